@@ -43,7 +43,7 @@ func (l *Live) apply() {
 	line.CutSteps()
 	l.readEvents()
 	s := line.Head()
-	if n := len(s.Store.Items); n > l.limit() && l.TooMany == 0 {
+	if n := len(s.Store.Items); n > l.scope.limit() && l.TooMany == 0 {
 		l.stopAt(n)
 	}
 	if l.skipping && backlog(s) == 0 {
@@ -52,11 +52,11 @@ func (l *Live) apply() {
 }
 
 // readEvents notes how far the changes have come.
-func (l *Live) readEvents() {
-	l.log.Scan()
-	l.advanceGraph()
-	if l.Following() {
-		l.following.replay.Extend()
+func (p *playhead) readEvents() {
+	p.log.Scan()
+	p.advanceGraph()
+	if p.Following() {
+		p.following.replay.Extend()
 	}
 }
 
@@ -95,8 +95,6 @@ func (l *Live) setSkipping(on bool) {
 	l.skipping = on
 	l.noteWorkers()
 	for _, name := range []string{"duration", "failure"} {
-		if err := l.world.Do(l.knob(name)); err != nil {
-			l.say(refusal(err), true)
-		}
+		l.do(l.knob(name))
 	}
 }

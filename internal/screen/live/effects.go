@@ -31,17 +31,54 @@ const (
 	RetryTimer = "live.retry"
 )
 
-func (l *Live) emit(e effect.Effect) { l.effects = append(l.effects, e) }
+// outbox collects the effects of the message that is being handled.
+type outbox struct {
+	env     Env
+	effects []effect.Effect
+	quiet   bool      // the message has changed nothing that is shown
+	tick    time.Time // when the next tick is due; zero is none
 
-func (l *Live) say(notice tell.Saying, bad bool) { l.emit(Notice{notice, bad}) }
-
-func (l *Live) timer(name string, after time.Duration) {
-	l.emit(effect.Timer{Name: name, After: after})
+	// A response is late unless it has the number of this view, or of its current simulation.
+	life, run int
 }
 
-func (l *Live) untimer(name string) { l.emit(effect.StopTimer(name)) }
+func (o *outbox) emit(e effect.Effect) { o.effects = append(o.effects, e) }
+
+func (o *outbox) say(notice tell.Saying, bad bool) { o.emit(Notice{notice, bad}) }
+
+func (o *outbox) timer(name string, after time.Duration) {
+	o.emit(effect.Timer{Name: name, After: after})
+}
+
+func (o *outbox) untimer(name string) { o.emit(effect.StopTimer(name)) }
 
 // t looks a message up in the user's language.
-func (l *Live) t(key string, args ...string) string { return l.env.Teller().Say(key, args...) }
+func (o *outbox) t(key string, args ...string) string { return o.env.Teller().Say(key, args...) }
 
 func refusal(err error) tell.Saying { return func(t tell.Teller) string { return t.Refusal(err) } }
+
+// tickIn shows what came after d at most; nobody looks at a hidden page.
+func (o *outbox) tickIn(d time.Duration) {
+	at := o.env.Now().Add(d)
+	if o.env.Hidden() || !o.tick.IsZero() && !at.Before(o.tick) {
+		return
+	}
+	o.tick = at
+	o.timer(TickTimer, d)
+}
+
+func (o *outbox) hello() { o.emit(effect.Get{Run: o.life, What: "info", URL: "informerscope/v1/info"}) }
+
+// askAgain says hello after a while; nobody looks at a hidden page.
+func (o *outbox) askAgain(d time.Duration) {
+	if !o.env.Hidden() {
+		o.timer(RetryTimer, d)
+	}
+}
+
+// end cancels what is under way in the World.
+func (o *outbox) end() {
+	if o.run != 0 {
+		o.emit(effect.Cancel{Run: o.run})
+	}
+}

@@ -65,15 +65,15 @@ type owner struct {
 }
 
 // keepReplayColours makes the legend remember the keys of a replay, which can outlast the graph's deleted objects.
-func (l *Live) keepReplayColours() {
-	current := l.Legend().Owner
-	l.Legend().Owner = func(key string) (string, draw.Ink) {
-		o, isKept := l.following.owners[key]
+func (p *playhead) keepReplayColours() {
+	current := p.Legend().Owner
+	p.Legend().Owner = func(key string) (string, draw.Ink) {
+		o, isKept := p.following.owners[key]
 		if !isKept {
 			o.name, o.ink = current(key)
 		}
-		if l.Following() {
-			l.following.owners[key] = o
+		if p.Following() {
+			p.following.owners[key] = o
 		}
 		return o.name, o.ink
 	}
@@ -104,11 +104,11 @@ func (m Hold) apply(l *Live) {
 }
 
 // holdList adds older changes below those that are listed, which keep their places.
-func (l *Live) holdList() {
-	if latest := l.list.latest(); latest != nil {
-		all := l.log.Latest(latest.At, heldRows)
+func (p *playhead) holdList() {
+	if latest := p.list.latest(); latest != nil {
+		all := p.log.Latest(latest.At, heldRows)
 		if at := slices.Index(all, latest); at >= 0 {
-			l.list.rows = all[at:]
+			p.list.rows = all[at:]
 		}
 	}
 }
@@ -176,14 +176,14 @@ func (l *Live) look() follow.Look {
 }
 
 // Following reports whether the view replays one change.
-func (l *Live) Following() bool { return l.following.replay != nil }
+func (p *playhead) Following() bool { return p.following.replay != nil }
 
 // FollowedStep describes the step of a replay that is shown.
 type FollowedStep = follow.FollowedStep
 
 // FollowedStep returns the zero value if there is no replay.
-func (l *Live) FollowedStep() FollowedStep {
-	f := l.following
+func (p *playhead) FollowedStep() FollowedStep {
+	f := p.following
 	if f.replay == nil {
 		return FollowedStep{}
 	}

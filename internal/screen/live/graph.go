@@ -11,12 +11,13 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/scrubber"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // ShowsGraph reports whether a plan is drawn as the running graph. A replay and the close-ups use the stepped diagram.
-func (l *Live) ShowsGraph(plan string) bool {
-	return l.graph != nil && plan == scene.All && !l.Following()
+func (p *playhead) ShowsGraph(plan string) bool {
+	return p.graph != nil && plan == scene.All && !p.Following()
 }
 
 // Animate moves the graph to the present, for the next frame. Sparse says that the host draws without WebGL.
@@ -32,28 +33,28 @@ func (m Animate) apply(l *Live) {
 }
 
 // advanceGraph brings the graph to the simulation's time.
-func (l *Live) advanceGraph() {
+func (p *playhead) advanceGraph() {
 	motion := running.Full
 	switch {
-	case l.env.Still():
+	case p.env.Still():
 		motion = running.None
-	case l.sparse:
+	case p.sparse:
 		motion = running.Sparse
 	}
-	if motion != l.motion {
-		l.motion = motion
-		l.graph.SetMotion(motion)
+	if motion != p.motion {
+		p.motion = motion
+		p.graph.SetMotion(motion)
 	}
-	l.graph.Advance(time.Duration(l.world.Now()))
+	p.graph.Advance(time.Duration(p.world.Now()))
 }
 
 // noteOwners gives the graph the owners of some objects, before the informer gets them.
-func (l *Live) noteOwners(a feed.Answer) {
+func (p *playhead) noteOwners(a feed.Answer) {
 	if a.Obj != nil {
-		l.graph.Own(a.Obj.Key(), a.Obj.Owner)
+		p.graph.Own(a.Obj.Key(), a.Obj.Owner)
 	}
 	for _, o := range a.List {
-		l.graph.Own(o.Key(), o.Owner)
+		p.graph.Own(o.Key(), o.Owner)
 	}
 }
 
@@ -62,41 +63,49 @@ func (l *Live) noteWorkers() {
 	l.graph.SetWorkers(time.Duration(l.world.Now()), l.Workers, l.knob("duration").After)
 }
 
+// canvas draws the running graph and the scrubber.
+type canvas struct {
+	shared
+	paused *running.Graph // of the state at which the view stands; nil until it is drawn
+	// awaitsWatch is true if an idle watch has ended. The ticks are enough to show whether it reopens.
+	awaitsWatch bool
+}
+
 // isStopped reports whether the graph shows one state, and not the passing time.
-func (l *Live) isStopped() bool { return l.Frozen() || l.TooMany > 0 }
+func (c *canvas) isStopped() bool { return c.Frozen() || c.live.TooMany > 0 }
 
 // shownGraph returns the running graph, or that of the state at which the view stands.
-func (l *Live) shownGraph() *running.Graph {
-	if !l.isStopped() {
-		return l.graph
+func (c *canvas) shownGraph() *running.Graph {
+	if !c.isStopped() {
+		return c.graph
 	}
-	if l.paused == nil {
-		l.paused = l.graph.Paused(l.State(), time.Duration(l.Moment()))
+	if c.paused == nil {
+		c.paused = c.graph.Paused(c.State(), time.Duration(c.Moment()))
 	}
-	return l.paused
+	return c.paused
 }
 
 // graphMoves reports whether the graph changes with time.
-func (l *Live) graphMoves() bool { return l.graph != nil && !l.isStopped() && l.graph.Moving() }
+func (c *canvas) graphMoves() bool { return c.graph != nil && !c.isStopped() && c.graph.Moving() }
 
 // NeedsFrames reports whether the host must draw the graph between the ticks.
-func (l *Live) NeedsFrames() bool { return l.graphMoves() && !l.awaitsWatch && !l.env.Still() }
+func (c *canvas) NeedsFrames() bool { return c.graphMoves() && !c.awaitsWatch && !c.env.Still() }
 
 // Frame returns the graph at a size. The next call overwrites the result. The informer must have started.
-func (l *Live) Frame(w, h float64) diagram.Frame { return l.shownGraph().Frame(l.graphView(w, h)) }
+func (c *canvas) Frame(w, h float64) diagram.Frame { return c.shownGraph().Frame(c.graphView(w, h)) }
 
 // Snapshot draws the state that is shown, with no tokens in transit. It visits every object.
-func (l *Live) Snapshot(w, h float64) []draw.Shape {
-	return l.graph.Paused(l.State(), time.Duration(l.Moment())).Frame(l.graphView(w, h)).Shapes
+func (c *canvas) Snapshot(w, h float64) []draw.Shape {
+	return c.graph.Paused(c.State(), time.Duration(c.Moment())).Frame(c.graphView(w, h)).Shapes
 }
 
-func (l *Live) graphView(w, h float64) running.View {
-	t := l.env.Teller()
+func (c *canvas) graphView(w, h float64) running.View {
+	t := c.env.Teller()
 	v := running.View{W: w, H: h, Lang: t.Lang, Text: t.Say, Live: true}
-	v.Source = t.Say("live.source." + l.Info.Source)
-	_, _, v.Cut = l.Spoke()
-	if id, found := l.State().Find(l.Link.Token); found {
-		v.Followed = l.State().Text(id)
+	v.Source = t.Say("live.source." + c.live.Info.Source)
+	_, _, v.Cut = c.live.Spoke()
+	if id, found := c.State().Find(c.live.Link.Token); found {
+		v.Followed = c.State().Text(id)
 	}
 	return v
 }
@@ -109,47 +118,47 @@ type GraphKey struct {
 }
 
 // GraphKey returns the current key, which is never the zero value.
-func (l *Live) GraphKey() GraphKey {
-	k := GraphKey{at: -1, workers: l.Workers}
-	_, _, k.cut = l.Spoke()
-	if l.graphMoves() {
-		k.at = l.Moment()
+func (c *canvas) GraphKey() GraphKey {
+	k := GraphKey{at: -1, workers: c.live.Workers}
+	_, _, k.cut = c.live.Spoke()
+	if c.graphMoves() {
+		k.at = c.Moment()
 	}
 	return k
 }
 
 // Tooltips returns a text for each ID that starts with "key:", and "" for the others.
-func (l *Live) Tooltips(ids []string) []string {
+func (c *canvas) Tooltips(ids []string) []string {
 	texts := make([]string, len(ids))
 	for i, id := range ids {
 		if key, isKey := strings.CutPrefix(id, "key:"); isKey {
-			texts[i] = l.tooltip(key)
+			texts[i] = c.tooltip(key)
 		}
 	}
 	return texts
 }
 
 // tooltip names a key and says where the graph shows it, which can be seconds behind the tables.
-func (l *Live) tooltip(key string) string {
-	place := l.shownGraph().Where(key)
+func (c *canvas) tooltip(key string) string {
+	place := c.shownGraph().Where(key)
 	facts := []string{text.Visible(key)}
 	worker := "W" + strconv.Itoa(place.Worker)
 	if place.Cached {
-		facts = append(facts, l.t("live.card.cached"))
+		facts = append(facts, c.t("live.card.cached"))
 	}
 	switch {
 	case place.Position > 0:
-		facts = append(facts, l.t("card.queue", "n", draw.Number(place.Position)))
+		facts = append(facts, c.t("card.queue", "n", draw.Number(place.Position)))
 	case place.Worker > 0 && place.Dirty:
-		facts = append(facts, l.t("card.both", "worker", worker))
+		facts = append(facts, c.t("card.both", "worker", worker))
 	case place.Worker > 0:
-		facts = append(facts, l.t("card.processing", "worker", worker))
+		facts = append(facts, c.t("card.processing", "worker", worker))
 	}
 	if place.Delayed {
-		facts = append(facts, l.t("live.card.delayed"))
+		facts = append(facts, c.t("live.card.delayed"))
 	}
 	if place.Failures > 0 {
-		facts = append(facts, l.t("card.failures", "n", strconv.Itoa(place.Failures)))
+		facts = append(facts, c.t("card.failures", "n", strconv.Itoa(place.Failures)))
 	}
 	return strings.Join(facts, " · ")
 }
@@ -178,4 +187,45 @@ func GraphSize(stageW, stageH, unit float64) (w, h float64) {
 func HasSlots(w, h float64) bool {
 	changes, _ := running.Slots(running.View{W: w, H: h, Live: true})
 	return changes.W > 0
+}
+
+// Scrubber is the scrubber of live mode: the length of the queue over the last minutes.
+func (c *canvas) Scrubber(plan string, width, h float64) []draw.Shape {
+	var data []int
+	for _, s := range c.samples {
+		data = append(data, s.queue)
+	}
+	length := c.queueLength(plan)
+	ago := 0.0
+	if c.Frozen() {
+		ago = float64(c.clock()-c.Moment()) / 1e9
+	}
+	return scrubber.Area(scrubber.AreaPlot{W: width, H: h, Left: areaLeft, Values: data, Now: length, Label: c.t("live.backlog"), Ago: ago, Text: c.t})
+}
+
+// queueLength returns the length of the queue as a plan draws it.
+func (c *canvas) queueLength(plan string) int {
+	switch {
+	case c.world == nil:
+		return 0
+	case c.ShowsGraph(plan):
+		return c.shownGraph().Counts().Queued
+	}
+	return len(c.State().Queue)
+}
+
+// ScrubKey changes whenever the result of Scrubber does.
+type ScrubKey struct {
+	samples, length, frozen int
+	second                  int64
+}
+
+// ScrubKey returns the current key.
+func (c *canvas) ScrubKey(plan string) (k ScrubKey) {
+	k.samples, k.frozen = c.sampled, c.frozen
+	k.length = c.queueLength(plan)
+	if c.Frozen() {
+		k.second = c.clock() / 1e9
+	}
+	return k
 }

@@ -39,9 +39,7 @@ func (l *Live) indexOwners(a feed.Answer) {
 		objects = []*cluster.Object{a.Obj}
 	}
 	if spec := l.indexes.OwnerIndex(objects...); spec != "" {
-		if err := l.world.Do(sim.Command{Verb: "add-index", Text: spec}); err != nil {
-			l.say(refusal(err), true)
-		}
+		l.do(sim.Command{Verb: "add-index", Text: spec})
 	}
 }
 
@@ -59,11 +57,4 @@ func (l *Live) ring(objects int) int {
 		return 2 * liveRing
 	}
 	return liveRing
-}
-
-// IndexPanel returns the panel of the user's indexes. Its type is internal to this module, and its API can change.
-func (l *Live) IndexPanel() liveindex.Panel {
-	return liveindex.Panel{
-		Tracker: &l.indexes, Teller: l.env.Teller(), State: l.State(), Resource: l.Res, MetadataOnly: l.scope.MetadataOnly,
-	}
 }

@@ -12,7 +12,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/live/activity"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
@@ -55,81 +54,46 @@ type Link struct {
 }
 
 // Live is the model. It drives a simulation's reflector with real LIST and WATCH requests.
+//
+// The playhead holds the simulation and the moment that is shown. Each of the other parts adds one subject to it.
 type Live struct {
-	Link Link
+	playhead
+	client
+	picker
+	canvas
+	narrator
+	sidePanel
 
-	env     Env
-	effects []effect.Effect
-	quiet   bool // the current message has changed nothing that is shown
-	sizer   pipeline.Sizer
+	Link       Link
+	Info       Info
+	Res        feed.Resource
+	Ready      bool // the server has answered
+	Namespaces []string
 
-	graph  *running.Graph // nil until the informer starts
-	paused *running.Graph // of the state at which the view stands; nil until it is drawn
-	motion running.Motion // of graph
-	sparse bool           // see Animate
-	// awaitsWatch is true if an idle watch has ended. The ticks are enough to show whether it reopens.
-	awaitsWatch bool
-
-	Info  Info
-	Res   feed.Resource
-	Ready bool // the server has answered
-
-	droppedNamespace string // that was chosen before a cluster-wide resource
+	Workers int
+	Seconds float64 // that a reconcile takes
+	Failing float64 // the share of reconciles that fail
+	Find    string
+	TooMany int
 
 	down   tell.Saying // why the server does not answer
 	downAt time.Time
 	away   tell.Saying // why the cluster does not, though the server does
 	awayAt time.Time   // when that was noticed
 	spoke  time.Time   // when the cluster last spoke of what is shown; zero is never
-	life   int         // of this Live, and
-	run    int         // of its World: what is brought for another one is late
 
-	recheckedAt time.Time // see recheck
+	scope    serverScope
+	indexes  liveindex.Tracker
+	acted    tell.Saying // the result of the last demo action
+	skipping bool        // see Skip
+	isBehind bool        // the last advance stopped at maxActions
+	swept    uint64      // the last event before history was dropped
+}
 
-	world *sim.World
-	line  *model.Timeline
-	began time.Time
-	tick  time.Time // when the next one is due; zero is none
-
-	Workers int
-	Seconds float64 // a pass takes
-	Failing float64 // share of passes that fail
-	Find    string
-	TooMany int
-
-	frozen      int          // step, -1 follows
-	frozenAt    int64        // the time of that step, which stays known after the history has dropped it
-	now, before *state.State // at that step and the one before it
-	changes     activity.Log
-	log         *history.Log
-	news        news
-	list        changeList
-	following   following
-	saving      saving
-	acted       tell.Saying // the result of the last demo action
-	details     bool        // the side panel is open
-	bookmarks   []bookmark
-	Namespaces  []string
-	samples     []sample
-	meter       model.Meter
-	sampled     int       // seconds noted
-	seen        int       // objects that the watch began with
-	initial     bool      // it begins with all there are
-	streaming   time.Time // when the list that streams brought something last; zero is none under way
-	watched     string    // the address of the watch that was opened last
-	chunked     bool      // WebSockets do not get through
-	passed      bool      // a watch has opened, or the way for it is settled
-	listing     bool      // a list that streams has no end here: a plain LIST is asked for
-	voice       tell.Voice
-
-	scope      serverScope
-	afterCount effect.Effect // the request that waits for a count
-	loading    int           // the result of the last count
-	skipping   bool          // see Skip
-	isBehind   bool          // the last advance stopped at maxActions
-	swept      uint64        // the last event before history was dropped
-	object     inspected
-	indexes    liveindex.Tracker
+// shared is what every part of [Live] can use.
+type shared struct {
+	*playhead
+	live *Live
 }
 
 // bookmark is a BOOKMARK event and when it arrived.
@@ -147,7 +111,12 @@ type sample struct {
 
 // New returns the model for a link. Send it [Open] to start.
 func New(env Env, link Link) *Live {
-	return &Live{Link: link, env: env, life: env.NextRun(), Workers: 2, Seconds: 0.5, Failing: 0.1, frozen: -1}
+	l := &Live{Link: link, Workers: 2, Seconds: 0.5, Failing: 0.1}
+	l.playhead = playhead{outbox: outbox{env: env, life: env.NextRun()}, frozen: -1}
+	for _, part := range []*shared{&l.client.shared, &l.picker.shared, &l.canvas.shared, &l.narrator.shared, &l.sidePanel.shared} {
+		*part = shared{&l.playhead, l}
+	}
+	return l
 }
 
 func (m Open) apply(l *Live) {
@@ -175,13 +144,6 @@ func (Close) apply(l *Live) {
 	l.end()
 	l.untimer(TickTimer)
 	l.untimer(RetryTimer)
-}
-
-// end cancels what is under way in the World.
-func (l *Live) end() {
-	if l.run != 0 {
-		l.emit(effect.Cancel{Run: l.run})
-	}
 }
 
 // begin starts the World's informer on the chosen resource.
@@ -230,10 +192,7 @@ func (l *Live) start(how string, count int) {
 		}
 	})
 	l.line.World = w
-	l.line.World = w
-	if err := w.Do(sim.Command{Verb: "start"}); err != nil {
-		l.say(refusal(err), true)
-	}
+	l.do(sim.Command{Verb: "start"})
 	l.pump()
 	l.tickIn(tickMoving)
 	listed := slices.ContainsFunc(l.Info.Resources, func(r Resource) bool { return r.Group == "" && r.Resource == "namespaces" })
@@ -274,9 +233,7 @@ func (m Knob) apply(l *Live) {
 	}
 	if l.world != nil {
 		l.advance()
-		if err := l.world.Do(l.knob(m.Name)); err != nil {
-			l.say(refusal(err), true)
-		}
+		l.do(l.knob(m.Name))
 		l.noteWorkers()
 		l.tickIn(tickMoving)
 	}
@@ -313,18 +270,6 @@ func (m Choose) apply(l *Live) {
 	l.heed()
 }
 
-// unspace leaves the namespace out where the resource belongs to none, and says so.
-func (l *Live) unspace() {
-	ns := l.Res.Namespace
-	l.droppedNamespace = ""
-	if ns == "" || !l.ClusterWide(l.Res) {
-		return
-	}
-	l.say(tell.Message("live.noNamespace", "res", l.Res.Name, "ns", ns), false)
-	l.Res.Namespace, l.Link.Namespace, l.droppedNamespace = "", "", ns
-	l.emit(effect.Clear{Act: "namespace"}) // what was typed stays in a field until it is taken out
-}
-
 // ClusterWide reports whether a resource belongs to no namespace, as the server says.
 func (l *Live) ClusterWide(r feed.Resource) bool {
 	for _, known := range l.Info.Resources {
@@ -334,6 +279,3 @@ func (l *Live) ClusterWide(r feed.Resource) bool {
 	}
 	return false
 }
-
-// clock is the moment of the World, ns since it began.
-func (l *Live) clock() int64 { return int64(l.env.Now().Sub(l.began)) }

@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // newsEvery is how often the headline changes at most, so that it can be read.
@@ -23,15 +24,22 @@ func (n *news) isQuiet() bool {
 	return n.burst.Events == 0 || n.burst.Relisted > 0 || n.at-n.burst.Last > history.QuietAfter
 }
 
+// narrator writes the headline, and the text for a screen reader.
+type narrator struct {
+	shared
+	news  news
+	voice tell.Voice
+}
+
 // updateNews finds the news of the moment that is shown.
-func (l *Live) updateNews() {
-	now := time.Duration(l.Moment())
-	if n := &l.news; n.at > 0 && now-n.at < newsEvery && !n.isQuiet() {
+func (n *narrator) updateNews() {
+	now := time.Duration(n.Moment())
+	if last := &n.news; last.at > 0 && now-last.at < newsEvery && !last.isQuiet() {
 		return
 	}
-	l.news = news{burst: l.log.Burst(now), at: now}
-	if l.news.isQuiet() {
-		l.news.command = l.suggestedCommand()
+	n.news = news{burst: n.log.Burst(now), at: now}
+	if n.news.isQuiet() {
+		n.news.command = n.suggestedCommand()
 	}
 }
 
@@ -47,35 +55,61 @@ func (l *Live) words() history.Words {
 	return history.Words{Teller: l.env.Teller(), Kind: l.Source().Kind, Resource: l.Res.Name, Selected: l.Link.Selector != ""}
 }
 
-func (l *Live) timeOfDay(at time.Duration) string { return tell.TimeOfDay(l.began.Add(at)) }
-
 // newsLine returns the headline of a healthy informer.
-func (l *Live) newsLine() string {
-	w, b, space := l.words(), l.news.burst, l.t("play.between")
+func (n *narrator) newsLine() string {
+	w, b, space := n.live.words(), n.news.burst, n.t("play.between")
 	switch {
 	case b.Dropped:
-		return l.t("live.news.dropped")
+		return n.t("live.news.dropped")
 	case b.Relisted > 0:
-		return l.t("live.news.relisted", "kinds", w.Plural(), "time", l.timeOfDay(b.Relisted))
+		return n.t("live.news.relisted", "kinds", w.Plural(), "time", n.timeOfDay(b.Relisted))
 	case b.Events == 0:
-		return l.t("live.quiet.first", "what", w.Count(len(l.State().Store.Items))) + space + l.invitation()
-	case l.news.isQuiet():
-		return l.t("live.quiet", "time", l.timeOfDay(b.Last)) + space + l.invitation()
+		return n.t("live.quiet.first", "what", w.Count(len(n.State().Store.Items))) + space + n.invitation()
+	case n.news.isQuiet():
+		return n.t("live.quiet", "time", n.timeOfDay(b.Last)) + space + n.invitation()
 	}
-	events := l.t("live.news.events", "n", draw.Number(b.Events), "time", l.timeOfDay(b.First))
+	events := n.t("live.news.events", "n", draw.Number(b.Events), "time", n.timeOfDay(b.First))
 	if b.Reconciles == 0 {
-		return w.News(b) + space + l.t("live.news.merged", "events", events)
+		return w.News(b) + space + n.t("live.news.merged", "events", events)
 	}
-	return w.News(b) + space + l.t("live.news.needed", "events", events, "n", strconv.Itoa(b.Reconciles))
+	return w.News(b) + space + n.t("live.news.needed", "events", events, "n", strconv.Itoa(b.Reconciles))
 }
 
 // invitation says how to cause a change.
-func (l *Live) invitation() string {
+func (n *narrator) invitation() string {
 	switch {
-	case len(l.scope.Actions) > 0:
-		return l.t("live.try.buttons")
-	case l.news.command != "":
-		return l.t("live.try", "command", "`"+l.news.command+"`")
+	case len(n.live.scope.Actions) > 0:
+		return n.t("live.try.buttons")
+	case n.news.command != "":
+		return n.t("live.try", "command", "`"+n.news.command+"`")
 	}
-	return l.t("live.try.wait")
+	return n.t("live.try.wait")
+}
+
+// Headline returns the two parts of the line above the headline, and the headline.
+func (n *narrator) Headline() (kick, rest, line string) {
+	facts := n.live.facts()
+	kick, rest, line = n.env.Teller().LiveHeadline(facts)
+	if f := n.following; f.replay != nil {
+		line = f.replay.Caption(f.step, n.live.look())
+		rest = n.t("live.follow.at", "rest", rest, "time", n.timeOfDay(time.Duration(n.Moment())))
+	} else if isHealthy(facts) {
+		line = n.newsLine()
+	}
+	if selector := n.live.Link.Selector; selector != "" && rest != "" {
+		rest = n.t("live.selected", "rest", rest, "selector", tell.Middle(text.Visible(selector), 40))
+	}
+	return kick, rest, line
+}
+
+// Heard is what was said last; frozen it is what was called at the step that the reader went to.
+func (n *narrator) Heard() string {
+	if !n.Frozen() || n.line == nil {
+		return n.env.Teller().Tell(n.voice.Said())
+	}
+	if f := n.following; f.replay != nil {
+		return text.Plain(f.replay.Caption(f.step, n.live.look()))
+	}
+	m := tell.Moment{Line: n.line, Step: n.frozen, State: n.now, Live: true}
+	return n.env.Teller().Frozen(m)
 }

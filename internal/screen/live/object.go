@@ -32,7 +32,7 @@ type inspected struct {
 // selected returns the inspected key and its resource version in the store that is shown.
 func (l *Live) selected() (key, rv string, ok bool) {
 	s := l.State()
-	if s == nil || !l.hasViews() {
+	if s == nil || !l.scope.hasViews() {
 		return "", "", false
 	}
 	id, found := s.Find(l.Link.Token)
@@ -46,28 +46,28 @@ func (l *Live) selected() (key, rv string, ok bool) {
 func (Inspect) apply(l *Live) { l.fetchObject() }
 
 // fetchObject requests the inspected object if the selection or the object has changed.
-func (l *Live) fetchObject() {
-	key, rv, ok := l.selected()
-	o := &l.object
+func (p *sidePanel) fetchObject() {
+	key, rv, ok := p.live.selected()
+	o := &p.object
 	switch {
 	case !ok:
 		*o = inspected{}
 		return
 	case key != o.key:
 		*o = inspected{key: key}
-	case o.pending || rv == o.wanted || l.env.Now().Sub(o.askedAt) < refetchEvery:
+	case o.pending || rv == o.wanted || p.env.Now().Sub(o.askedAt) < refetchEvery:
 		return
 	}
-	o.wanted, o.askedAt, o.pending = rv, l.env.Now(), true
-	l.getObject(objectWhat+key, key)
+	o.wanted, o.askedAt, o.pending = rv, p.env.Now(), true
+	p.getObject(objectWhat+key, key)
 }
 
-func (l *Live) getObject(what, key string) {
-	resource, name := l.Res, key
+func (p *sidePanel) getObject(what, key string) {
+	resource, name := p.live.Res, key
 	if namespace, rest, ok := strings.Cut(key, "/"); ok {
 		resource.Namespace, name = url.PathEscape(namespace), rest
 	}
-	l.emit(effect.Get{Run: l.run, What: what, URL: resource.Path() + "/" + url.PathEscape(name)})
+	p.emit(effect.Get{Run: p.run, What: what, URL: resource.Path() + "/" + url.PathEscape(name)})
 }
 
 func (o *inspected) fetched(m effect.Got) {

@@ -10,45 +10,77 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/live/activity"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/scrubber"
 	"github.com/informerscope/informerscope/wasm/tell"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// The playhead of live mode, and what is drawn and told of it.
+// playhead is the simulation, its history, and the moment of it that is shown.
+type playhead struct {
+	outbox
+
+	world  *sim.World
+	line   *model.Timeline
+	began  time.Time
+	graph  *running.Graph // nil until the informer starts
+	motion running.Motion // of graph
+	sparse bool           // see Animate
+	sizer  pipeline.Sizer
+
+	log       *history.Log
+	changes   activity.Log
+	bookmarks []bookmark
+	meter     model.Meter
+	samples   []sample
+	sampled   int // seconds noted
+
+	frozen      int          // the step at which the view is paused, or -1
+	frozenAt    int64        // the time of that step, which stays known after the history has dropped it
+	now, before *state.State // at that step and the one before it
+	list        changeList
+	following   following
+	saving      saving
+}
 
 // World returns the simulation, and Line its history. Both are nil until the informer starts.
-func (l *Live) World() *sim.World     { return l.world }
-func (l *Live) Line() *model.Timeline { return l.line }
+func (p *playhead) World() *sim.World     { return p.world }
+func (p *playhead) Line() *model.Timeline { return p.line }
+
+// do gives the simulation a command, and shows a notice if it refuses.
+func (p *playhead) do(c sim.Command) {
+	if err := p.world.Do(c); err != nil {
+		p.say(refusal(err), true)
+	}
+}
 
 // Sizer keeps the diagram's layout from tick to tick.
-func (l *Live) Sizer() *pipeline.Sizer {
-	if l.Following() {
-		return l.following.replay.Sizer()
+func (p *playhead) Sizer() *pipeline.Sizer {
+	if p.Following() {
+		return p.following.replay.Sizer()
 	}
-	return &l.sizer
+	return &p.sizer
 }
 
 // Legend returns the colours and tags of the keys. They last for the whole watch, and a replay shares them.
 // It is nil until the informer starts.
-func (l *Live) Legend() *diagram.Legend {
-	if l.graph == nil {
+func (p *playhead) Legend() *diagram.Legend {
+	if p.graph == nil {
 		return nil
 	}
-	return l.graph.Legend()
+	return p.graph.Legend()
 }
 
 // Before returns the state before the step that is shown, or nil if the view is not paused.
-func (l *Live) Before() *state.State {
-	if !l.Frozen() {
+func (p *playhead) Before() *state.State {
+	if !p.Frozen() {
 		return nil
 	}
-	return l.before
+	return p.before
 }
 
 // Detail adds to a view of the stepped diagram what the state does not hold.
@@ -81,56 +113,52 @@ func (l *Live) Detail(v *scene.View) {
 }
 
 // State returns the state that is shown, or nil until the informer starts.
-func (l *Live) State() *state.State {
+func (p *playhead) State() *state.State {
 	switch {
-	case l.world == nil:
+	case p.world == nil:
 		return nil
-	case l.frozen >= 0:
-		return l.now
+	case p.Frozen():
+		return p.now
 	}
-	return l.line.Head()
+	return p.line.Head()
 }
 
 // Moment returns the time that is shown, in ns since the informer started.
-func (l *Live) Moment() int64 {
+func (p *playhead) Moment() int64 {
 	switch {
-	case l.world == nil:
+	case p.world == nil:
 		return 0
-	case l.frozen >= 0:
-		return l.frozenAt
+	case p.Frozen():
+		return p.frozenAt
 	}
-	return l.clock()
+	return p.clock()
 }
 
 // Frozen reports whether the playhead stands while the World goes on, and AtFirst whether there
 // is nothing before it.
-func (l *Live) Frozen() bool { return l.frozen >= 0 }
-func (l *Live) AtFirst() bool {
-	first, _, at := l.Span()
-	return l.line == nil || l.Frozen() && at <= first
+func (p *playhead) Frozen() bool { return p.frozen >= 0 }
+func (p *playhead) AtFirst() bool {
+	first, _, at := p.Span()
+	return p.line == nil || p.Frozen() && at <= first
 }
 
 // Step returns the step of the timeline that is shown, or at which a replay began.
-func (l *Live) Step() int {
-	if l.Frozen() {
-		return l.frozen
+func (p *playhead) Step() int {
+	if p.Frozen() {
+		return p.frozen
 	}
-	return l.line.Last()
+	return p.line.Last()
 }
 
 // Span returns the first step, the last step and the step that is shown.
-func (l *Live) Span() (first, last, at int) {
-	if l.line == nil {
+func (p *playhead) Span() (first, last, at int) {
+	if p.line == nil {
 		return 0, 0, 0
 	}
-	if f := l.following; f.replay != nil {
+	if f := p.following; f.replay != nil {
 		return 1, len(f.replay.Steps), f.step + 1
 	}
-	line := l.line
-	if l.frozen >= 0 {
-		return line.First(), line.Last(), l.frozen
-	}
-	return line.First(), line.Last(), line.Last()
+	return p.line.First(), p.line.Last(), p.Step()
 }
 
 func (Next) apply(l *Live) {
@@ -157,7 +185,7 @@ func (Toggle) apply(l *Live) {
 	case l.line == nil:
 	case l.Following():
 		l.togglePlay()
-	case l.frozen >= 0:
+	case l.Frozen():
 		Resume{}.apply(l)
 	default:
 		l.seek(l.line.Last())
@@ -208,57 +236,16 @@ func (m SeekAt) apply(l *Live) {
 	l.seek(n)
 }
 
-// Scrubber is the scrubber of live mode: the length of the queue over the last minutes.
-func (l *Live) Scrubber(plan string, width, h float64) []draw.Shape {
-	var data []int
-	for _, s := range l.samples {
-		data = append(data, s.queue)
-	}
-	length := l.queueLength(plan)
-	ago := 0.0
-	if l.frozen >= 0 {
-		ago = float64(l.clock()-l.Moment()) / 1e9
-	}
-	return scrubber.Area(scrubber.AreaPlot{W: width, H: h, Left: areaLeft, Values: data, Now: length, Label: l.t("live.backlog"), Ago: ago, Text: l.t})
-}
-
-// queueLength returns the length of the queue as a plan draws it.
-func (l *Live) queueLength(plan string) int {
-	switch {
-	case l.world == nil:
-		return 0
-	case l.ShowsGraph(plan):
-		return l.shownGraph().Counts().Queued
-	}
-	return len(l.State().Queue)
-}
-
-// ScrubKey changes whenever the result of [Live.Scrubber] does.
-type ScrubKey struct {
-	samples, length, frozen int
-	second                  int64
-}
-
-// ScrubKey returns the current key.
-func (l *Live) ScrubKey(plan string) (k ScrubKey) {
-	k.samples, k.frozen = l.sampled, l.frozen
-	k.length = l.queueLength(plan)
-	if l.frozen >= 0 {
-		k.second = l.clock() / 1e9
-	}
-	return k
-}
-
 // Readings are the metrics of the last minutes, one a second, and where the playhead is.
-func (l *Live) Readings() (all []state.Metrics, at, span int) {
-	first, kept := l.meter.Readings()
+func (p *playhead) Readings() (all []state.Metrics, at, span int) {
+	first, kept := p.meter.Readings()
 	if len(kept) == 0 {
 		return nil, 0, 0
 	}
-	all = append(slices.Clone(kept), l.meter.Now())
+	all = append(slices.Clone(kept), p.meter.Now())
 	at = len(all) - 1
-	if l.frozen >= 0 {
-		at = min(max(int(l.Moment()/1e9)-first, 0), at)
+	if p.Frozen() {
+		at = min(max(int(p.Moment()/1e9)-first, 0), at)
 	}
 	return all, at, max(len(all), 60)
 }
@@ -297,13 +284,13 @@ func (l *Live) Spoke() (at time.Time, ago time.Duration, away bool) {
 
 // Fresh returns the ages of the last event and the last bookmark at the instant that is shown.
 // Negative means never. The initial list does not count as an event.
-func (l *Live) Fresh() (event, mark time.Duration, markRV string) {
-	now := time.Duration(l.Moment())
+func (p *playhead) Fresh() (event, mark time.Duration, markRV string) {
+	now := time.Duration(p.Moment())
 	event = -1
-	if at, ok := l.changes.Last(now); ok {
+	if at, ok := p.changes.Last(now); ok {
 		event = now - at
 	}
-	for _, b := range slices.Backward(l.bookmarks) {
+	for _, b := range slices.Backward(p.bookmarks) {
 		if age := now - time.Duration(b.at); age >= 0 {
 			return event, age, b.rv
 		}
@@ -312,8 +299,8 @@ func (l *Live) Fresh() (event, mark time.Duration, markRV string) {
 }
 
 // Busiest returns the objects that changed most often in the period before the instant that is shown.
-func (l *Live) Busiest() (ranking []activity.Object, period time.Duration) {
-	return l.changes.Busiest(time.Duration(l.Moment()))
+func (p *playhead) Busiest() (ranking []activity.Object, period time.Duration) {
+	return p.changes.Busiest(time.Duration(p.Moment()))
 }
 
 // facts are what is told of the session; frozen, nothing that came later.
@@ -328,41 +315,18 @@ func (l *Live) facts() tell.Live {
 			down = l.away
 		}
 	}
-	if l.frozen >= 0 && int64(noticed.Sub(l.began)) > l.Moment() {
+	if l.Frozen() && int64(noticed.Sub(l.began)) > l.Moment() {
 		down = nil
 	}
 	return tell.Live{State: l.State(), Now: l.Moment(), Ready: l.Ready, Down: down, DownAt: known, Context: l.Info.Context, Version: l.Info.Version,
-		Resource: l.Res.String(), Name: l.Res.Name, Namespace: l.Res.Namespace, Wide: l.ClusterWide(l.Res), TooMany: l.TooMany, Most: l.limit(),
+		Resource: l.Res.String(), Name: l.Res.Name, Namespace: l.Res.Namespace, Wide: l.ClusterWide(l.Res), TooMany: l.TooMany, Most: l.scope.limit(),
 		Loading: l.loading, Workers: l.Workers}
 }
 
 // Where is what the header says of the server.
 func (l *Live) Where() string { return l.env.Teller().Where(l.facts()) }
 
-// Headline returns the two parts of the line above the headline, and the headline.
-func (l *Live) Headline() (kick, rest, line string) {
-	facts := l.facts()
-	kick, rest, line = l.env.Teller().LiveHeadline(facts)
-	if f := l.following; f.replay != nil {
-		line = f.replay.Caption(f.step, l.look())
-		rest = l.t("live.follow.at", "rest", rest, "time", l.timeOfDay(time.Duration(l.Moment())))
-	} else if isHealthy(facts) {
-		line = l.newsLine()
-	}
-	if selector := l.Link.Selector; selector != "" && rest != "" {
-		rest = l.t("live.selected", "rest", rest, "selector", tell.Middle(text.Visible(selector), 40))
-	}
-	return kick, rest, line
-}
+// clock is the moment of the World, ns since it began.
+func (p *playhead) clock() int64 { return int64(p.env.Now().Sub(p.began)) }
 
-// Heard is what was said last; frozen it is what was called at the step that the reader went to.
-func (l *Live) Heard() string {
-	if l.frozen < 0 || l.line == nil {
-		return l.env.Teller().Tell(l.voice.Said())
-	}
-	if f := l.following; f.replay != nil {
-		return text.Plain(f.replay.Caption(f.step, l.look()))
-	}
-	m := tell.Moment{Line: l.line, Step: l.frozen, State: l.now, Live: true}
-	return l.env.Teller().Frozen(m)
-}
+func (p *playhead) timeOfDay(at time.Duration) string { return tell.TimeOfDay(p.began.Add(at)) }

@@ -61,22 +61,22 @@ func (SaveHTML) apply(l *Live) {
 	}
 }
 
-func (l *Live) saveHTML(m effect.Got) {
+func (p *playhead) saveHTML(m effect.Got) {
 	const file = fileStem + ".html"
-	doc := l.saving.doc
+	doc := p.saving.doc
 	if doc == nil {
 		return
 	}
-	l.saving.doc = nil
+	p.saving.doc = nil
 	assets, err := standalone.ParseAssets(string(m.Body))
 	switch {
 	case m.Code != 200:
-		l.saving.result = tell.Message("standalone.failed", "file", file, "why", text.Visible(cmp.Or(m.Reason, "HTTP "+strconv.Itoa(m.Code))))
+		p.saving.result = tell.Message("standalone.failed", "file", file, "why", text.Visible(cmp.Or(m.Reason, "HTTP "+strconv.Itoa(m.Code))))
 	case err != nil:
-		l.saving.result = tell.Message("standalone.failed", "file", file, "why", err.Error())
+		p.saving.result = tell.Message("standalone.failed", "file", file, "why", err.Error())
 	default:
-		l.emit(effect.Download{File: file, Mime: "text/html", Text: doc.HTML(assets)})
-		l.saving.result = tell.Message("share.saved", "file", file)
+		p.emit(effect.Download{File: file, Mime: "text/html", Text: doc.HTML(assets)})
+		p.saving.result = tell.Message("share.saved", "file", file)
 	}
 }
 

@@ -1,25 +1,15 @@
 package live
 
 import (
-	"cmp"
-	"encoding/json"
-	"maps"
-	"net/url"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
-
-// This file decides which objects live mode loads, and counts them before it does.
-
-// maxStreamed is the largest list that is streamed. A larger one is fetched with a single LIST,
-// which is much cheaper in a browser than one message per object.
-const maxStreamed = 500
 
 // serverScope is the part of the server's info that says where to start and what is allowed.
 type serverScope struct {
@@ -37,65 +27,50 @@ type serverScope struct {
 
 // hasViews reports whether the server supports view=summary and view=count. Older servers, which
 // do not, also send no starting point.
-func (l *Live) hasViews() bool { return l.scope.Start.Resource != "" }
+func (s *serverScope) hasViews() bool { return s.Start.Resource != "" }
 
 // limit returns the largest number of objects that the store may hold.
-func (l *Live) limit() int {
-	if l.hasViews() {
+func (s *serverScope) limit() int {
+	if s.hasViews() {
 		return feed.MaxSummaries
 	}
 	return feed.MaxObjects
 }
 
-// scoped adds the label selector, the view and the indexes' fields to the URL of a list or a watch.
-func (l *Live) scoped(request, view string) string {
-	query := url.Values{}
-	if selector := l.Link.Selector; selector != "" {
-		query.Set("labelSelector", selector)
-	}
-	if l.hasViews() {
-		query.Set("view", view)
-	}
-	if fields := l.indexes.Fields(); fields != "" && query.Get("view") == "summary" {
-		query.Set("fields", fields)
-	}
-	switch {
-	case len(query) == 0:
-		return request
-	case strings.Contains(request, "?"):
-		return request + "&" + query.Encode()
-	}
-	return request + "?" + query.Encode()
+// picker chooses the resource, the namespace and the label selector.
+type picker struct {
+	shared
+	droppedNamespace string // that was chosen before a cluster-wide resource
 }
 
 // applyDefaults uses the server's starting point if the link names no resource.
-func (l *Live) applyDefaults() {
-	start, err := feed.ParseResource(l.scope.Start.Resource)
-	if err != nil || l.Link.Resource != "" {
+func (p *picker) applyDefaults() {
+	start, err := feed.ParseResource(p.live.scope.Start.Resource)
+	if err != nil || p.live.Link.Resource != "" {
 		return
 	}
-	start.Namespace = l.Res.Namespace
-	l.Res = start
-	l.defaultNamespace(l.scope.Start.Namespace)
+	start.Namespace = p.live.Res.Namespace
+	p.live.Res = start
+	p.defaultNamespace(p.live.scope.Start.Namespace)
 }
 
 // defaultNamespace narrows all namespaces to ns, and reports whether it did.
-func (l *Live) defaultNamespace(ns string) bool {
-	if l.Res.Namespace != "" || !feed.IsName(ns) || l.ClusterWide(l.Res) {
+func (p *picker) defaultNamespace(ns string) bool {
+	if p.live.Res.Namespace != "" || !feed.IsName(ns) || p.live.ClusterWide(p.live.Res) {
 		return false
 	}
-	l.Res.Namespace, l.Link.Namespace = ns, ns
+	p.live.Res.Namespace, p.live.Link.Namespace = ns, ns
 	return true
 }
 
 // offer adds namespaces to the picker, unless the server restricts the choice.
-func (l *Live) offer(namespaces ...string) {
-	all := slices.Clone(l.scope.Namespaces)
+func (p *picker) offer(namespaces ...string) {
+	all := slices.Clone(p.live.scope.Namespaces)
 	if len(all) == 0 {
-		all = slices.Concat(l.Namespaces, namespaces)
+		all = slices.Concat(p.live.Namespaces, namespaces)
 	}
 	slices.Sort(all)
-	l.Namespaces = slices.DeleteFunc(slices.Compact(all), func(ns string) bool { return ns == "" })
+	p.live.Namespaces = slices.DeleteFunc(slices.Compact(all), func(ns string) bool { return ns == "" })
 }
 
 func (m Select) apply(l *Live) {
@@ -103,73 +78,11 @@ func (m Select) apply(l *Live) {
 	Choose{l.Res.String(), l.Res.Namespace}.apply(l)
 }
 
-// load sends a request that returns every object, once a count has shown that they fit.
-func (l *Live) load(gen uint32, request effect.Effect) {
-	l.indexes.Relist()
-	if l.line.Head().FIFO.Synced {
-		l.log.Relisted(time.Duration(l.clock()))
-	}
-	if !l.hasViews() {
-		l.emit(request)
-		return
-	}
-	l.afterCount = request
-	l.emit(effect.Get{Run: l.run, Gen: gen, What: "count", URL: l.scoped(l.Res.Path(), "count")})
-}
-
-func (l *Live) counted(m effect.Got) {
-	request := l.afterCount
-	if request == nil {
-		return
-	}
-	l.afterCount = nil
-	_, streams := request.(effect.Watch)
-	if m.Code != 200 {
-		l.countFailed(m, streams)
-		return
-	}
-	var count struct {
-		Count      int            `json:"count"`
-		Namespaces map[string]int `json:"namespaces"`
-	}
-	_ = json.Unmarshal(m.Body, &count) // if this is no count, the request itself reports the error
-	l.offer(slices.Collect(maps.Keys(count.Namespaces))...)
-	l.loading = count.Count
-	switch {
-	case count.Count > l.limit():
-		l.stopAt(count.Count)
-	case count.Count > maxStreamed && streams, l.ring(count.Count) > l.world.Config().MaxEvents:
-		l.start("list", count.Count)
-		l.quiet = false
-	default:
-		l.emit(request)
-		l.hello() // a list can come from a stale cache, and only the info says so
-	}
-}
-
-// countFailed passes the error to the reflector, which retries. If all namespaces are forbidden,
-// it tries the one that the server suggests instead.
-func (l *Live) countFailed(m effect.Got, streams bool) {
-	cause := feed.Cause(m.Body)
-	fallback := cmp.Or(l.scope.Start.Namespace, cmp.Or(l.scope.Namespaces...))
-	switch {
-	case (cause == "UpstreamForbidden" || cause == "NamespaceNotAllowed") && l.defaultNamespace(fallback):
-		l.say(tell.Message("live.narrowed", "res", l.Res.Name, "ns", fallback), false)
-		l.quiet = false
-		l.begin()
-		l.heed()
-	case streams:
-		l.answer(l.probed(m))
-	default:
-		l.answer(l.listed(m))
-	}
-}
-
 // Source describes the watched resource. Summaries have no object bodies.
 func (l *Live) Source() trace.Source {
 	for _, s := range l.scope.Resources {
 		if s.Group == l.Res.Group && s.Version == l.Res.Version && s.Resource == l.Res.Name {
-			s.Namespace, s.MetadataOnly = l.Res.Namespace, l.hasViews()
+			s.Namespace, s.MetadataOnly = l.Res.Namespace, l.scope.hasViews()
 			return s
 		}
 	}
@@ -178,3 +91,86 @@ func (l *Live) Source() trace.Source {
 
 // Warnings returns the number of warnings that the server has found in the resources that it follows.
 func (l *Live) Warnings() int { return l.scope.Warnings }
+
+// lastingTroubles stay until somebody grants or installs something. A resource that has one is greyed.
+var lastingTroubles = []string{"UpstreamForbidden", "NotFound", "UpstreamNotWatchable"}
+
+// barred returns why the server cannot follow a resource, or "".
+func (p *picker) barred(r Resource) string {
+	why := p.live.Trouble(feed.Resource{Group: r.Group, Version: r.Version, Name: r.Resource, Namespace: p.live.Res.Namespace})
+	if !slices.Contains(lastingTroubles, why) {
+		return ""
+	}
+	return p.t("live.barred." + why)
+}
+
+// spaces fills the picker; an account that may not list them types one instead.
+func (p *picker) spaces(m effect.Got) {
+	items, _, err := feed.DecodeList(m.Body)
+	if m.Code != 200 || err != nil {
+		return
+	}
+	var namespaces []string
+	for _, o := range items {
+		namespaces = append(namespaces, o.Name)
+	}
+	p.offer(namespaces...)
+}
+
+// unspace leaves the namespace out where the resource belongs to none, and says so.
+func (p *picker) unspace() {
+	ns := p.live.Res.Namespace
+	p.droppedNamespace = ""
+	if ns == "" || !p.live.ClusterWide(p.live.Res) {
+		return
+	}
+	p.say(tell.Message("live.noNamespace", "res", p.live.Res.Name, "ns", ns), false)
+	p.live.Res.Namespace, p.live.Link.Namespace, p.droppedNamespace = "", "", ns
+	p.emit(effect.Clear{Act: "namespace"}) // what was typed stays in a field until it is taken out
+}
+
+// Filters returns the fields that choose the objects.
+func (p *picker) Filters() *dom.Node {
+	everywhere := "live.allNamespaces"
+	if p.live.ClusterWide(p.live.Res) {
+		everywhere = "live.cluster"
+	}
+	namespace := dom.Input().Type("text").DataSet("act", "namespace").Value(p.live.Res.Namespace).Placeholder(p.t(everywhere)).
+		Disabled(p.live.ClusterWide(p.live.Res)).List("namespaces").Attr("autocomplete", "off").Attr("autocapitalize", "off").
+		OnChange(dom.Typed(func(v string) dom.Msg { return Choose{p.live.Res.String(), strings.TrimSpace(v)} }))
+	namespaces := dom.Each(p.live.Namespaces, func(i int) *dom.Node { return dom.Option().Value(p.live.Namespaces[i]).Text(p.live.Namespaces[i]) })
+	selector := dom.Input().Type("text").DataSet("act", "selector").Value(p.live.Link.Selector).Placeholder(p.t("live.selector.example")).
+		Attr("autocomplete", "off").Attr("autocapitalize", "off").Spellcheck(false).
+		OnChange(dom.Typed(func(v string) dom.Msg { return Select{v} }))
+	field := func(label string, control ...*dom.Node) *dom.Node {
+		return dom.Label().Body(dom.Span().Text(p.t(label))).Append(control...)
+	}
+	return dom.Div().Class("live-filters").Body(
+		field("live.resource", p.resourceMenu()),
+		field("live.namespace", namespace, dom.DataList().ID("namespaces").Body(namespaces...)),
+		field("live.selector", selector))
+}
+
+// choice returns the message that selects a resource in the namespace that was chosen last.
+func (p *picker) choice(resource string) Choose {
+	if p.live.ClusterWide(p.live.Res) {
+		return Choose{resource, p.droppedNamespace}
+	}
+	return Choose{resource, p.live.Res.Namespace}
+}
+
+func (p *picker) resourceMenu() *dom.Node {
+	chosen := p.live.Res.String()
+	menu := dom.Select().DataSet("act", "resource").OnChange(dom.Typed(func(v string) dom.Msg { return p.choice(v) }))
+	if !slices.ContainsFunc(p.live.Info.Resources, func(r Resource) bool { return r.String() == chosen }) {
+		menu.Append(dom.Option().Value(chosen).Selected(true).Text(chosen))
+	}
+	for _, r := range p.live.Info.Resources {
+		option := dom.Option().Value(r.String()).Selected(r.String() == chosen).Text(r.String())
+		if why := p.barred(r); why != "" {
+			option.Class("barred").Text(p.t("join.of", "a", r.String(), "b", why))
+		}
+		menu.Append(option)
+	}
+	return menu
+}

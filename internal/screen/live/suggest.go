@@ -23,27 +23,27 @@ const sampleName = "informerscope-demo"
 const maxSearched = 500
 
 // suggestedCommand returns a harmless kubectl command whose effect the view shows, or "".
-func (l *Live) suggestedCommand() string {
-	if l.Info.Source != "cluster" {
+func (n *narrator) suggestedCommand() string {
+	if n.live.Info.Source != "cluster" {
 		return ""
 	}
-	s := l.State()
+	s := n.State()
 	var keys []string // "" for an object that is being deleted
 	for _, item := range s.Store.Items[:min(len(s.Store.Items), maxSearched)] {
 		key := s.Text(item.Key)
-		if l.log.Status(item.Object, 0).Deleting {
+		if n.log.Status(item.Object, 0).Deleting {
 			key = ""
 		}
 		keys = append(keys, key)
 	}
-	if sample, ok := samples[l.Res.String()]; ok && l.Link.Selector == "" {
-		return l.sampleCommand(sample, keys)
+	if sample, ok := samples[n.live.Res.String()]; ok && n.live.Link.Selector == "" {
+		return n.sampleCommand(sample, keys)
 	}
 	at := slices.IndexFunc(keys, func(key string) bool { return key != "" && isShellSafe(key) && !isSystemObject(key) })
 	if at < 0 {
 		return ""
 	}
-	resource := strings.TrimSuffix(l.Res.Name+"."+l.Res.Group, ".")
+	resource := strings.TrimSuffix(n.live.Res.Name+"."+n.live.Res.Group, ".")
 	namespace, name, namespaced := strings.Cut(keys[at], "/")
 	if !namespaced {
 		namespace, name = "", keys[at]
@@ -72,11 +72,11 @@ var samples = map[string]sampleObject{
 }
 
 // sampleCommand creates the sample object, scales it, or deletes it.
-func (l *Live) sampleCommand(sample sampleObject, keys []string) string {
+func (n *narrator) sampleCommand(sample sampleObject, keys []string) string {
 	const manyReplicas = 5
-	namespace := cmp.Or(l.Res.Namespace, "default")
+	namespace := cmp.Or(n.live.Res.Namespace, "default")
 	prefix := namespace + "/" + sampleName
-	if l.ClusterWide(l.Res) {
+	if n.live.ClusterWide(n.live.Res) {
 		namespace, prefix = "", sampleName
 	}
 	found := 0
@@ -88,7 +88,7 @@ func (l *Live) sampleCommand(sample sampleObject, keys []string) string {
 	switch {
 	case found == 0:
 		return kubectl(namespace) + " create " + sample.create
-	case l.Res.Name == "pods" && found < manyReplicas:
+	case n.live.Res.Name == "pods" && found < manyReplicas:
 		return kubectl(namespace) + " scale deployment " + sampleName + " --replicas=" + strconv.Itoa(manyReplicas)
 	}
 	return kubectl(namespace) + " delete " + sample.kind + " " + sampleName

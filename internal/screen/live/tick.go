@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
@@ -30,16 +31,6 @@ func (l *Live) rang(m effect.Rang) {
 	}
 }
 
-// tickIn shows what came after d at most; nobody looks at a hidden page.
-func (l *Live) tickIn(d time.Duration) {
-	at := l.env.Now().Add(d)
-	if l.env.Hidden() || !l.tick.IsZero() && !at.Before(l.tick) {
-		return
-	}
-	l.tick = at
-	l.timer(TickTimer, d)
-}
-
 // ticked lets time pass, shows it, and asks for the next tick: soon while something moves.
 func (l *Live) ticked() {
 	if l.world == nil {
@@ -57,7 +48,7 @@ func (l *Live) ticked() {
 	if l.TooMany > 0 {
 		return
 	}
-	if l.graphMoves() || l.Moving() && l.frozen < 0 {
+	if l.graphMoves() || l.Moving() && !l.Frozen() {
 		d = tickMoving
 	} else if next, ok := l.world.Next(); ok {
 		d = min(d, max(time.Duration(next-l.clock()), tickMoving))
@@ -66,20 +57,12 @@ func (l *Live) ticked() {
 }
 
 // Moving reports whether the stepped diagram depends on the time: a worker is busy, or a key is delayed.
-func (l *Live) Moving() bool {
-	s := l.State()
-	if s == nil || l.Following() {
+func (p *playhead) Moving() bool {
+	s := p.State()
+	if s == nil || p.Following() {
 		return false
 	}
-	if len(s.Heap) > 0 {
-		return true
-	}
-	for _, w := range s.Workers {
-		if w.Busy {
-			return true
-		}
-	}
-	return false
+	return len(s.Heap) > 0 || slices.ContainsFunc(s.Workers, func(w state.Worker) bool { return w.Busy })
 }
 
 // show folds what happened, unless the playhead is frozen.
@@ -88,7 +71,7 @@ func (l *Live) show() {
 	l.line.Head().Retire(names(l.Workers))
 	l.sample()
 	l.forget()
-	if l.frozen >= 0 {
+	if l.Frozen() {
 		return
 	}
 	l.voice.Hear(l.facts(), l.env.Now())
@@ -115,31 +98,31 @@ func (l *Live) forget() {
 }
 
 // sample notes the length of the queue once a second.
-func (l *Live) sample() {
-	second := int(l.clock() / 1e9)
-	if second == l.sampled {
+func (p *playhead) sample() {
+	second := int(p.clock() / 1e9)
+	if second == p.sampled {
 		return
 	}
-	h := l.line.Head()
+	h := p.line.Head()
 	s := sample{queue: len(h.Queue), adds: h.Past.Adds, gets: h.Past.Passes}
 	for i := range h.Keys {
 		k := &h.Keys[i]
 		s.adds += k.Adds
 		s.gets += k.Passes
 	}
-	for ; l.sampled < second; l.sampled++ {
-		l.samples = append(l.samples, s)
+	for ; p.sampled < second; p.sampled++ {
+		p.samples = append(p.samples, s)
 	}
-	if n := len(l.samples) - sampleMax; n > 0 {
-		l.samples = slices.Delete(l.samples, 0, n)
+	if n := len(p.samples) - sampleMax; n > 0 {
+		p.samples = slices.Delete(p.samples, 0, n)
 	}
 }
 
 // noted are the samples up to the moment that is shown.
-func (l *Live) noted() []sample {
+func (p *playhead) noted() []sample {
 	later := 0
-	if l.frozen >= 0 {
-		later = l.sampled - int(l.Moment()/1e9)
+	if p.Frozen() {
+		later = p.sampled - int(p.Moment()/1e9)
 	}
-	return l.samples[:len(l.samples)-min(max(later, 0), len(l.samples))]
+	return p.samples[:len(p.samples)-min(max(later, 0), len(p.samples))]
 }

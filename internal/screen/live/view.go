@@ -4,11 +4,9 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -20,18 +18,6 @@ func button(act, label string, m Msg) *dom.Node {
 	return dom.Button().Type("button").DataSet("act", act).Text(label).OnClick(dom.Send(m))
 }
 
-// lastingTroubles stay until somebody grants or installs something. A resource that has one is greyed.
-var lastingTroubles = []string{"UpstreamForbidden", "NotFound", "UpstreamNotWatchable"}
-
-// barred returns why the server cannot follow a resource, or "".
-func (l *Live) barred(r Resource) string {
-	why := l.Trouble(feed.Resource{Group: r.Group, Version: r.Version, Name: r.Resource, Namespace: l.Res.Namespace})
-	if !slices.Contains(lastingTroubles, why) {
-		return ""
-	}
-	return l.t("live.barred." + why)
-}
-
 // InfoKey changes if a response of the server changes anything outside the parts.
 func (l *Live) InfoKey() string {
 	var barred []string
@@ -41,65 +27,11 @@ func (l *Live) InfoKey() string {
 	return fmt.Sprint(l.Ready, l.Info.Resources, l.Info.Insecure, l.Namespaces, l.Warnings(), l.scope.Actions, barred)
 }
 
-// Filters returns the fields that choose the objects.
-func (l *Live) Filters() *dom.Node {
-	everywhere := "live.allNamespaces"
-	if l.ClusterWide(l.Res) {
-		everywhere = "live.cluster"
-	}
-	namespace := dom.Input().Type("text").DataSet("act", "namespace").Value(l.Res.Namespace).Placeholder(l.t(everywhere)).
-		Disabled(l.ClusterWide(l.Res)).List("namespaces").Attr("autocomplete", "off").Attr("autocapitalize", "off").
-		OnChange(dom.Typed(func(v string) dom.Msg { return Choose{l.Res.String(), strings.TrimSpace(v)} }))
-	namespaces := dom.Each(l.Namespaces, func(i int) *dom.Node { return dom.Option().Value(l.Namespaces[i]).Text(l.Namespaces[i]) })
-	selector := dom.Input().Type("text").DataSet("act", "selector").Value(l.Link.Selector).Placeholder(l.t("live.selector.example")).
-		Attr("autocomplete", "off").Attr("autocapitalize", "off").Spellcheck(false).
-		OnChange(dom.Typed(func(v string) dom.Msg { return Select{v} }))
-	field := func(label string, control ...*dom.Node) *dom.Node {
-		return dom.Label().Body(dom.Span().Text(l.t(label))).Append(control...)
-	}
-	return dom.Div().Class("live-filters").Body(
-		field("live.resource", l.resourceMenu()),
-		field("live.namespace", namespace, dom.DataList().ID("namespaces").Body(namespaces...)),
-		field("live.selector", selector))
-}
-
-// choice returns the message that selects a resource in the namespace that was chosen last.
-func (l *Live) choice(resource string) Choose {
-	if l.ClusterWide(l.Res) {
-		return Choose{resource, l.droppedNamespace}
-	}
-	return Choose{resource, l.Res.Namespace}
-}
-
-func (l *Live) resourceMenu() *dom.Node {
-	chosen := l.Res.String()
-	menu := dom.Select().DataSet("act", "resource").OnChange(dom.Typed(func(v string) dom.Msg { return l.choice(v) }))
-	if !slices.ContainsFunc(l.Info.Resources, func(r Resource) bool { return r.String() == chosen }) {
-		menu.Append(dom.Option().Value(chosen).Selected(true).Text(chosen))
-	}
-	for _, r := range l.Info.Resources {
-		option := dom.Option().Value(r.String()).Selected(r.String() == chosen).Text(r.String())
-		if why := l.barred(r); why != "" {
-			option.Class("barred").Text(l.t("join.of", "a", r.String(), "b", why))
-		}
-		menu.Append(option)
-	}
-	return menu
-}
-
 func (ToggleDetails) apply(l *Live) {
 	l.details = !l.DetailsOpen()
 	if !l.details {
 		l.Link.Token = ""
 	}
-}
-
-// DetailsOpen reports whether the side panel is shown. It holds the inspector, so a selected key opens it.
-func (l *Live) DetailsOpen() bool { return l.details || l.Link.Token != "" }
-
-// DetailsButton returns the button that opens the side panel.
-func (l *Live) DetailsButton() *dom.Node {
-	return button("details", l.t("live.details"), ToggleDetails{}).Aria("pressed", l.DetailsOpen())
 }
 
 // Insecure returns the warning of a server that does not verify the cluster, or nil.
@@ -143,23 +75,23 @@ func (l *Live) Acted() *dom.Node {
 }
 
 // saveMenu returns the controls that save a replay.
-func (l *Live) saveMenu() *dom.Node {
-	if !l.Following() {
+func (p *playhead) saveMenu() *dom.Node {
+	if !p.Following() {
 		return dom.Span().Hidden(true)
 	}
-	s := &l.saving
+	s := &p.saving
 	anonymise := dom.Input().Type("checkbox").DataSet("act", "anonymise").Attr("checked", s.anonymise).OnChange(dom.Send(Anonymise{!s.anonymise}))
 	gif := button("save-gif", "GIF", SaveGIF{})
 	if s.job != 0 {
-		gif = button("save-stop", l.t("film.stop"), StopSaving{})
+		gif = button("save-stop", p.t("film.stop"), StopSaving{})
 	}
 	progress := dom.Elem("progress").Max(max(s.steps, 1)).Value(s.drawn).Aria("label", "GIF").Hidden(s.job == 0)
 	return dom.Details().Class("live-save").Body(
-		dom.Summary().DataSet("act", "save").Text(l.t("live.save")),
+		dom.Summary().DataSet("act", "save").Text(p.t("live.save")),
 		dom.Div().Body(
-			dom.Label().Body(anonymise, dom.Text(l.t("live.save.anonymise"))),
-			dom.Div().Class("tools").Body(button("save-html", l.t("live.save.html"), SaveHTML{}), gif, progress),
-			dom.P().DataSet("role", "saved").Role("status").Text(l.env.Teller().Tell(s.result))))
+			dom.Label().Body(anonymise, dom.Text(p.t("live.save.anonymise"))),
+			dom.Div().Class("tools").Body(button("save-html", p.t("live.save.html"), SaveHTML{}), gif, progress),
+			dom.P().DataSet("role", "saved").Role("status").Text(p.env.Teller().Tell(s.result))))
 }
 
 // The values that the settings of the simulated workers offer.

@@ -24,15 +24,15 @@ func (l *Live) Changes(part Parts) *dom.Node {
 		Body(part("changes", l.changesKey, l.changeRows))
 }
 
-func (l *Live) changesKey() any {
+func (p *playhead) changesKey() any {
 	type key struct {
 		latest       *history.Change
 		rows, merged int
 		held         bool
 	}
-	k := key{latest: l.list.latest(), rows: len(l.list.rows), held: l.list.held}
-	if l.Following() && l.following.replay.Change.Group != nil {
-		k.merged = l.following.replay.Change.Group.Size
+	k := key{latest: p.list.latest(), rows: len(p.list.rows), held: p.list.held}
+	if p.Following() && p.following.replay.Change.Group != nil {
+		k.merged = p.following.replay.Change.Group.Size
 	}
 	return k
 }
@@ -50,27 +50,27 @@ func (l *Live) changeRows() *dom.Node {
 	return dom.Div().Body(dom.P().Text(l.t(hint)), dom.Ol().Body(rows...))
 }
 
-func (l *Live) changeRow(c *history.Change, w history.Words) *dom.Node {
+func (p *playhead) changeRow(c *history.Change, w history.Words) *dom.Node {
 	var facts []string
 	for _, f := range c.Fields() {
 		facts = append(facts, text.Visible(w.Field(f)))
 	}
 	if len(facts) == 0 && c.OwnerName != "" {
-		facts = append(facts, l.t("live.changes.owner", "name", text.Visible(c.OwnerName)))
+		facts = append(facts, p.t("live.changes.owner", "name", text.Visible(c.OwnerName)))
 	}
 	detail := ""
 	if len(facts) > 0 {
 		detail = facts[0]
 	}
 	isFollowed, sharesReconcile := false, false
-	if l.Following() {
-		followed := l.following.replay.Change
+	if p.Following() {
+		followed := p.following.replay.Change
 		isFollowed = c == followed
 		sharesReconcile = !isFollowed && c.Group != nil && c.Group == followed.Group
 	}
-	tag, class := l.timeOfDay(c.At), strings.ToLower(trace.WatchNames[c.Type])
+	tag, class := p.timeOfDay(c.At), strings.ToLower(trace.WatchNames[c.Type])
 	if sharesReconcile {
-		tag = l.t("live.changes.merged")
+		tag = p.t("live.changes.merged")
 		class += " merged"
 	}
 	follows := func(e dom.Event) dom.Msg {
