@@ -79,10 +79,8 @@ type LimiterWait struct {
 
 // ServerWarning is a Warning header in the response to a write or an uncached read.
 type ServerWarning struct {
-	Seq     Seq
-	Write   WriteID
-	Request RequestID
-	Text    trace.ID
+	Write WriteID // 0 for a read
+	Text  trace.ID
 }
 
 // WriteDiff says how the object that the server returned differs from the one that a write sent. A
@@ -99,7 +97,6 @@ type Mutation struct {
 	Informer  trace.ComponentID
 	Object    trace.ID
 	Site      trace.ID // of the write that sent the cached object, or 0
-	RV        int64
 	trace.Diff
 }
 
@@ -155,7 +152,7 @@ func (a *Analysis) applySupplement(e *trace.Event) {
 		}
 	case trace.CacheMutation:
 		a.Mutations = append(a.Mutations, Mutation{Seq: a.seq, Reconcile: a.scopeReconcile(e), Informer: a.Rec.ComponentOf(e.Part),
-			Object: e.Key, Site: a.Rec.SiteOf(e.Seq), RV: e.B, Diff: a.Rec.Diff(e.A)})
+			Object: e.Key, Site: a.Rec.SiteOf(e.Seq), Diff: a.Rec.Diff(e.A)})
 	case trace.ObjectSize:
 		id := a.Rec.ComponentOf(e.Part)
 		sample := a.sizes[id]
@@ -203,7 +200,7 @@ func (a *Analysis) continueRequest(e *trace.Event) {
 		delivery.Retries = min(delivery.Retries, 254) + 1
 		delivery.RetriedCode = max(delivery.RetriedCode, int16(e.A))
 	case e.Op == trace.RequestWarning:
-		a.ServerWarnings = append(a.ServerWarnings, ServerWarning{Seq: a.seq, Write: write, Request: request, Text: e.Val})
+		a.ServerWarnings = append(a.ServerWarnings, ServerWarning{Write: write, Text: e.Val})
 	case e.Op == trace.WriteDiff && write != 0:
 		a.WriteDiffs = append(a.WriteDiffs, WriteDiff{write, a.Rec.Diff(e.A)})
 	}

@@ -189,3 +189,9 @@ func Labels(shapes []draw.Shape, except ...string) (all []layout.Rect) {
 	}
 	return all
 }
+
+// Chevron paints the sign that shows the direction of a track, in degrees.
+func Chevron(c *draw.Canvas, at layout.Point, direction, size float64) {
+	sin, cos := math.Sincos(direction * math.Pi / 180)
+	c.Arrow(at.X+cos*size/2, at.Y+sin*size/2, direction, draw.Neutral, size).Part = SignMark
+}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/linebreak"
 	"github.com/informerscope/informerscope/internal/ui/keycolour"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -27,18 +28,9 @@ func captionRuns(caption string, keys keycolour.Keys) (runs []draw.Run) {
 		if span.Key != "" {
 			run.Bold, run.Ink = true, span.Ink
 		}
-		runs = appendRun(runs, run)
+		runs = flow.AppendRun(runs, run)
 	}
 	return runs
-}
-
-// appendRun appends r, merging it into the last run if both have the same style.
-func appendRun(runs []draw.Run, r draw.Run) []draw.Run {
-	if n := len(runs); n > 0 && runs[n-1].Mono == r.Mono && runs[n-1].Ink == r.Ink {
-		runs[n-1].Text += r.Text
-		return runs
-	}
-	return append(runs, r)
 }
 
 func runsText(runs []draw.Run) string {

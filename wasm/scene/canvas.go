@@ -31,10 +31,4 @@ func fitted(room, size float64, runs ...draw.Run) bool {
 type canvas struct {
 	draw.Canvas
 	s *state.State
-	v View
-}
-
-func newCanvas(s *state.State, v *View) *canvas {
-	v.Now = max(v.Now, s.At)
-	return &canvas{Canvas: draw.Canvas{Text: Wording(s, v.Text)}, s: s, v: *v}
 }

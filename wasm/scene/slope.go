@@ -28,7 +28,7 @@ const maxVersions = 7
 // Holders lists who has which version of the object under key, in the order of the way:
 // API server, reflector, FIFO, store, handlers, and the workers that are on it.
 func Holders(s *state.State, key trace.ID, text func(key string, args ...string) string) []Holder {
-	c := newCanvas(s, &View{Text: text})
+	c := &canvas{Canvas: draw.Canvas{Text: Wording(s, text)}, s: s}
 	var out []Holder
 	add := func(h Holder, name, none string, args ...string) {
 		h.Name = c.Msg(name, args...)

@@ -173,9 +173,8 @@ func (p Path) BranchTo(ret Block) Block {
 // Fork is a branch at which two paths differ.
 type Fork struct {
 	Func  Func
-	Line  int   // of the if, case or for
-	Taken bool  // the first path entered the branch's body, and the second did not; or else the reverse
-	Body  Block // that only one path ran
+	Line  int  // of the if, case or for
+	Taken bool // the first path entered the branch's body, and the second did not; or else the reverse
 }
 
 // Diverge returns the first branch that only one of two paths took. It reports false if there is none.
@@ -184,9 +183,9 @@ func Diverge(a, b Path) (Fork, bool) {
 	inB, commonB := firstMissing(b, a)
 	switch {
 	case inA.Taken() && (!inB.Taken() || commonA < commonB || commonA == commonB && inA.Index <= inB.Index):
-		return Fork{inA.Func, inA.Branch, true, inA}, true
+		return Fork{inA.Func, inA.Branch, true}, true
 	case inB.Taken():
-		return Fork{inB.Func, inB.Branch, false, inB}, true
+		return Fork{inB.Func, inB.Branch, false}, true
 	}
 	return Fork{}, false
 }
@@ -203,7 +202,7 @@ func Forks(a, b Path) (forks []Fork) {
 			reaches := func(o Block) bool { return o.First <= body.Branch && body.Branch <= o.Last && o.Func == body.Func }
 			known := func(f Fork) bool { return f.Line == body.Branch && f.Func == body.Func }
 			if other := pair[1]; body.Taken() && !other.Truncated && !slices.Contains(other.Blocks, body) && slices.ContainsFunc(other.Blocks, reaches) && !slices.ContainsFunc(forks, known) {
-				forks = append(forks, Fork{body.Func, body.Branch, i == 0, body})
+				forks = append(forks, Fork{body.Func, body.Branch, i == 0})
 			}
 		}
 	}

@@ -21,10 +21,9 @@ const (
 
 // Options says how to write a finding. The zero value writes English, without source code.
 type Options struct {
-	Lang       string
-	Number     int           // the finding's number in a report, or 0
-	Occurrence int           // the number of the occurrence to draw, from 1; 0 is the finding's example
-	Process    trace.Process // the recorded program and its versions; zero for a watch
+	Lang    string
+	Number  int           // the finding's number in a report, or 0
+	Process trace.Process // the recorded program and its versions; zero for a watch
 	// Path returns the name to show for a source file, or "" for its package and base name. It can be nil.
 	Path func(file string) string
 	// Source adds the code of the lines at fault. It can be nil.
@@ -43,9 +42,6 @@ func Finding(f *evidence.Finding, o Options) string {
 	d.block(Text(Message(f, o.Lang)))
 
 	steps := f.Steps()
-	if o.Occurrence > 0 && o.Occurrence <= len(f.Occurrences) {
-		steps = f.Occurrences[o.Occurrence-1].Steps
-	}
 	if f.Chain.Leads {
 		steps = nil
 	}

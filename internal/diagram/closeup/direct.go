@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -30,7 +31,7 @@ func (s *sheet) callSentences() (sentences [][]draw.Run) {
 			if len(call.Args) == 1 {
 				arguments = s.brief(s.name(call.Args[0].Key))
 			}
-			sentences = append(sentences, rich("*"+call.Method+"("+arguments+")* "+s.outcome(call)))
+			sentences = append(sentences, flow.Rich("*"+call.Method+"("+arguments+")* "+s.outcome(call)))
 		}
 	}
 	return sentences

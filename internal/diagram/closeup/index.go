@@ -172,7 +172,7 @@ func indexFooter(s *sheet, slots *indexSlots) (sentences [][]draw.Run) {
 		if s.phase == 0 {
 			sentence += query.Outcome(s.Msg)
 		}
-		sentences = append(sentences, rich(sentence))
+		sentences = append(sentences, flow.Rich(sentence))
 	} else {
 		sentences = s.callSentences()
 	}

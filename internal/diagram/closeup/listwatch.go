@@ -145,7 +145,7 @@ func (listWatch) paintRequest(s *sheet, box, text layout.Rect, verb string) {
 	}
 	s.frame(box, look)
 	for i, line := range slices.Concat([]string{"*" + name + "*"}, lines, []string{s.Msg(outcome, "answer", draw.Plain(call.Answer))}) {
-		s.label(point(text.X, text.Y+12+float64(i)*16.5), draw.Start, text.W, rich(line)...)
+		s.label(point(text.X, text.Y+12+float64(i)*16.5), draw.Start, text.W, flow.Rich(line)...)
 	}
 }
 

@@ -84,8 +84,7 @@ func (s *sheet) track(points ...layout.Point) *draw.Shape {
 // chevron shows the direction of a track, in degrees.
 func (s *sheet) chevron(at layout.Point, direction float64) {
 	const size = 4.5
-	sin, cos := math.Sincos(direction * math.Pi / 180)
-	s.Arrow(at.X+cos*size/2, at.Y+sin*size/2, direction, draw.Neutral, size).Part = diagram.SignMark
+	diagram.Chevron(&s.Canvas, at, direction, size)
 }
 
 // pointer paints a curved arrow that starts and ends horizontally. It is hidden with the item that has the ID.

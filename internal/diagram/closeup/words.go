@@ -11,15 +11,7 @@ import (
 )
 
 // say returns a message as runs. Text between asterisks is bold. Pass users' text through draw.Plain.
-func (s *sheet) say(key string, args ...string) []draw.Run { return rich(s.Msg(key, args...)) }
-
-func rich(message string) []draw.Run {
-	runs := draw.Rich(message, draw.Text2, 0)
-	for i := range runs {
-		runs[i].Size = 0
-	}
-	return runs
-}
+func (s *sheet) say(key string, args ...string) []draw.Run { return flow.Rich(s.Msg(key, args...)) }
 
 func (s *sheet) width(runs ...draw.Run) float64 { return draw.Width(runs, s.view.TextSize) }
 
@@ -56,10 +48,10 @@ func (s *sheet) fairShare(runs []draw.Run, room float64) float64 {
 // title writes a message from a point. What follows two spaces in it is left out if room is short.
 func (s *sheet) title(at layout.Point, room float64, key string, args ...string) *draw.Shape {
 	message := s.Msg(key, args...)
-	if s.width(rich(message)...) > room {
+	if s.width(flow.Rich(message)...) > room {
 		message, _, _ = strings.Cut(message, "  ")
 	}
-	return s.label(at, draw.Start, room, rich(message)...)
+	return s.label(at, draw.Start, room, flow.Rich(message)...)
 }
 
 func (s *sheet) text(sentences [][]draw.Run) *flow.Part {

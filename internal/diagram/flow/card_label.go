@@ -161,7 +161,7 @@ func (c *Card) putLabel(f *Flow, m label, r layout.Rect, anchor draw.Anchor) {
 		default:
 			run.Text = separator(previous, field) + run.Text
 		}
-		lines[line-1] = appendRun(lines[line-1], run)
+		lines[line-1] = AppendRun(lines[line-1], run)
 		previous = field
 	}
 	if f.Canvas == nil {
@@ -208,7 +208,7 @@ func (c *Card) Footnote(withName bool) *Text {
 		run := c.run(field)
 		if run.Text != "" && (field != noteField || c.KeepNote) {
 			run.Text = separator(nameField, field) + run.Text
-			t.Runs = appendRun(t.Runs, run)
+			t.Runs = AppendRun(t.Runs, run)
 		}
 	}
 	*cached = t

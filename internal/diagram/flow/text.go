@@ -30,6 +30,15 @@ type word struct {
 	glued        bool
 }
 
+// Rich reads the marks of a message. All runs have the size of their label.
+func Rich(message string) []draw.Run {
+	runs := draw.Rich(message, draw.Text2, 0)
+	for i := range runs {
+		runs[i].Size = 0
+	}
+	return runs
+}
+
 // Width returns the width of the text in one line, without its gloss.
 func (t *Text) Width(f *Flow) float64 {
 	if t.words == nil {
@@ -133,7 +142,7 @@ func (t *Text) wrap(f *Flow, size float64) {
 		}
 		used += w.width + w.space
 		if f.Canvas != nil {
-			line = appendRun(line, w.Run)
+			line = AppendRun(line, w.Run)
 		}
 	}
 	flush()
@@ -151,8 +160,8 @@ func (t *Text) unbroken(i int) float64 {
 	return width
 }
 
-// appendRun appends a run, or extends the last run if it has the same style.
-func appendRun(line []draw.Run, run draw.Run) []draw.Run {
+// AppendRun appends a run, or extends the last run if it has the same style.
+func AppendRun(line []draw.Run, run draw.Run) []draw.Run {
 	if n := len(line); n > 0 {
 		style := line[n-1]
 		style.Text = run.Text

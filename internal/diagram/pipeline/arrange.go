@@ -20,10 +20,10 @@ const (
 )
 
 // pairs returns every combination of two lists of options.
-func pairs(first, second []option, cost float64, join func(a, b *layout.Node) *layout.Node) (all []option) {
+func pairs(first, second []option, join func(a, b *layout.Node) *layout.Node) (all []option) {
 	for _, a := range first {
 		for _, b := range second {
-			all = append(all, option{a.cost + b.cost + cost, func() *layout.Node { return join(a.build(), b.build()) }})
+			all = append(all, option{a.cost + b.cost, func() *layout.Node { return join(a.build(), b.build()) }})
 		}
 	}
 	return all
@@ -133,16 +133,16 @@ func (a *arranger) options() []option {
 	case Store:
 		boxes = a.indexerAlone()
 	case FIFO:
-		boxes = pairs(a.informers(), a.closedBox(closedQueue, 0), 0, a.fourBoxes)
+		boxes = pairs(a.informers(), a.closedBox(closedQueue, 0), a.fourBoxes)
 	case All:
 		boxes = slices.Concat(
-			pairs(a.informers(), a.queues(), 0, a.fourBoxes),
-			pairs(a.informers(), a.closedBox(closedQueue, closed), 0, a.fourBoxes),
-			pairs(a.closedBox(closedInformer, closed), a.queues(), 0, a.fourBoxes))
+			pairs(a.informers(), a.queues(), a.fourBoxes),
+			pairs(a.informers(), a.closedBox(closedQueue, closed), a.fourBoxes),
+			pairs(a.closedBox(closedInformer, closed), a.queues(), a.fourBoxes))
 	case Heap:
 		boxes = a.largeHeaps()
 	default:
-		boxes = pairs(a.closedBox(closedInformer, 0), a.queues(), 0, a.fourBoxes)
+		boxes = pairs(a.closedBox(closedInformer, 0), a.queues(), a.fourBoxes)
 	}
 	for i, o := range boxes {
 		boxes[i].build = func() *layout.Node {

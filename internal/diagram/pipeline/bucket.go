@@ -45,9 +45,9 @@ func (d *description) bucket() flow.Block {
 	status := d.bucketCount()
 	status.Inline = true
 	if wait := d.nextToken(); !d.Asked && wait > 0 {
-		status.Runs = append(status.Runs, rich("  "+d.say("stage.bucket.next", "t", draw.Due(wait)))...)
+		status.Runs = append(status.Runs, flow.Rich("  "+d.say("stage.bucket.next", "t", draw.Due(wait)))...)
 	} else if !d.Asked {
-		status.Gloss = rich("  " + d.say("stage.bucket.free"))
+		status.Gloss = flow.Rich("  " + d.say("stage.bucket.free"))
 	}
 	return flow.Func(func(f *flow.Flow) {
 		f.Space(3)

@@ -115,17 +115,8 @@ func (d *description) ended() bool { return d.s.Crash != "" }
 
 func (d *description) say(key string, args ...string) string { return d.style.Say(key, args...) }
 
-// rich reads the marks of a message. All runs have the size of their label.
-func rich(message string) []draw.Run {
-	runs := draw.Rich(message, draw.Text2, 0)
-	for i := range runs {
-		runs[i].Size = 0
-	}
-	return runs
-}
-
 func (d *description) text(key string, args ...string) *flow.Text {
-	return &flow.Text{Runs: rich(d.say(key, args...))}
+	return &flow.Text{Runs: flow.Rich(d.say(key, args...))}
 }
 
 // extra returns an explanation that is the first thing to go if room is short.
@@ -141,9 +132,9 @@ func (d *description) fact(key string, args ...string) flow.Block {
 // title returns the title of a zone. What follows two spaces in the message is left out if room is short.
 func (d *description) title(zone, key string, args ...string) *flow.Text {
 	name, gloss, found := strings.Cut(d.say(key, args...), "  ")
-	t := &flow.Text{Runs: rich(name), Zone: zone}
+	t := &flow.Text{Runs: flow.Rich(name), Zone: zone}
 	if found {
-		t.Gloss = rich("  " + gloss)
+		t.Gloss = flow.Rich("  " + gloss)
 	}
 	return t
 }

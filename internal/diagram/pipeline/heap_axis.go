@@ -224,9 +224,9 @@ func (d *description) linearDelays(k state.Key) flow.Block {
 			}
 			c.Box(x, r.Y+3, r.Right()-x, 14, 0, draw.None, draw.Wait, 2).Dash = [2]float64{4, 3}
 			labels := newAxisLabels(c, r, r.Y+34, d.style.Size)
-			labels.Put(r.Right(), rich(d.say("stage.heap.this", "n", draw.Int(n), "t", draw.Exact(k.Delay)))...)
+			labels.Put(r.Right(), flow.Rich(d.say("stage.heap.this", "n", draw.Int(n), "t", draw.Exact(k.Delay)))...)
 			if n > 1 {
-				labels.Put(r.X, rich(d.say("stage.heap.before", "n", draw.Int(n-1), "t", draw.Precise(earlier, 3)))...)
+				labels.Put(r.X, flow.Rich(d.say("stage.heap.before", "n", draw.Int(n-1), "t", draw.Precise(earlier, 3)))...)
 			}
 		})
 	})

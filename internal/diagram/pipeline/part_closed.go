@@ -151,7 +151,7 @@ func (d *description) addsText() *flow.Text {
 	if calls == nil {
 		return &flow.Text{}
 	}
-	return &flow.Text{Runs: rich(strings.Join(calls, "  ")), Inline: true}
+	return &flow.Text{Runs: flow.Rich(strings.Join(calls, "  ")), Inline: true}
 }
 
 func (p *painter) summaryFrame(n *layout.Node) {

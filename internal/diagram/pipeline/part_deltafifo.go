@@ -31,7 +31,7 @@ func (d *description) deltasByKey(title *flow.Text, list *flow.List, plain flow.
 	if list.Total == 0 || list.Total > mostDeltas || d.v.Plan == All || !d.inChapter(endsWithDeltas) {
 		return plain
 	}
-	title = &flow.Text{Runs: title.Runs, Zone: title.Zone, Gloss: rich("  " + d.say("diagram.fifo.queue"))}
+	title = &flow.Text{Runs: title.Runs, Zone: title.Zone, Gloss: flow.Rich("  " + d.say("diagram.fifo.queue"))}
 	t := &deltaTable{description: d, title: title, plain: plain}
 	cards := slices.Clone(list.Cards)
 	for i := range cards {
@@ -78,7 +78,7 @@ func (t *deltaTable) Set(f *flow.Flow) {
 		if t.v.narrow() {
 			x, step, namesX = r.X+3, columnW, r.Right()-namesW+6
 		}
-		c.Words(namesX, r.Y+25, f.Style.Size, draw.Start, draw.Text2, rich(t.say("diagram.fifo.items"))...)
+		c.Words(namesX, r.Y+25, f.Style.Size, draw.Start, draw.Text2, flow.Rich(t.say("diagram.fifo.items"))...)
 		for _, column := range t.columns {
 			top := layout.Point{X: x + f.Style.Token/2, Y: laneY}
 			bottom := r.Y + float64(len(column.deltas))*rowH
@@ -119,7 +119,7 @@ func (d *description) syncFields() []flow.Block {
 		synced = d.say("stage.fifo.waits")
 	}
 	field := func(name, value string) flow.Block {
-		return &flow.Text{Runs: append(rich("`"+name+"`  "), draw.Bold(value))}
+		return &flow.Text{Runs: append(flow.Rich("`"+name+"`  "), draw.Bold(value))}
 	}
 	return []flow.Block{
 		field("populated", strconv.FormatBool(fifo.Populated)),

@@ -112,7 +112,7 @@ func (d *description) transform() *flow.Text {
 		path, value, _ := strings.Cut(path, "=")
 		effects = append(effects, d.say("stage.transform."+verb, "field", path[strings.LastIndexByte(path, '.')+1:], "v", value))
 	}
-	return &flow.Text{Runs: rich(d.say("stage.transform") + " " + strings.Join(effects, d.say("join.list")))}
+	return &flow.Text{Runs: flow.Rich(d.say("stage.transform") + " " + strings.Join(effects, d.say("join.list")))}
 }
 
 // refusal adds the object that the transform failed for in this step.

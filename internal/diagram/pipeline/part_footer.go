@@ -59,7 +59,7 @@ func (d *description) alarm() *flow.Text {
 	const longest = 900 // px
 	bounded := func(s string) string { return d.style.Names.Fit(draw.Regular(draw.Plain(s)), d.style.Size, longest) }
 	if d.ended() {
-		return fault(rich(d.say("stage.crash.over") + "  " + d.say("stage.crash", "panic", bounded(d.s.Crash)))...)
+		return fault(flow.Rich(d.say("stage.crash.over") + "  " + d.say("stage.crash", "panic", bounded(d.s.Crash)))...)
 	}
 	if len(d.s.Broken) == 0 {
 		return nil
@@ -91,7 +91,7 @@ func (d *description) callLine(calls []string) flow.Block {
 			if n < len(calls) {
 				shown = slices.Concat(calls[:n/2], []string{d.say("stage.told.more", "n", draw.Number(len(calls)-n))}, calls[len(calls)-(n+1)/2:])
 			}
-			texts[n] = &flow.Text{Runs: append(rich(d.say("stage.told")), draw.Inked("  "+strings.Join(shown, " · "), draw.Text2)), Inline: true}
+			texts[n] = &flow.Text{Runs: append(flow.Rich(d.say("stage.told")), draw.Inked("  "+strings.Join(shown, " · "), draw.Text2)), Inline: true}
 		}
 		return texts[n]
 	}
@@ -139,7 +139,7 @@ func (p *painter) callsInHeading(box *layout.Node, room layout.Rect) {
 // would read as another.
 func (d *description) describeCalls() flow.Block {
 	if d.inMotion() && d.motion.isSample {
-		return &flow.Text{Runs: rich(d.say("diagram.sample")), Inline: true}
+		return &flow.Text{Runs: flow.Rich(d.say("diagram.sample")), Inline: true}
 	}
 	if d.inMotion() {
 		return d.motion.last.callsLine

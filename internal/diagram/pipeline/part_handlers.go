@@ -32,7 +32,7 @@ func (d *description) handlers() {
 		d.handlerNames = append(d.handlerNames, l.Name)
 		p.Add(flow.Named("handler "+l.Name, d.listener(l, len(d.s.Listeners) == 1)...))
 		if more := len(d.s.Listeners) - len(listeners); more > 0 && i == len(listeners)-1 {
-			p.Add(&flow.Text{Runs: rich(d.style.Count("diagram.handlers.more", more)), ID: flow.MorePrefix + HandlersPart})
+			p.Add(&flow.Text{Runs: flow.Rich(d.style.Count("diagram.handlers.more", more)), ID: flow.MorePrefix + HandlersPart})
 		}
 	}
 }
@@ -101,7 +101,7 @@ func (d *description) listener(l *state.Listener, alone bool) []flow.Block {
 		blocks = append(blocks, flow.From(layout.Plain, totals))
 	}
 	if !alone && !l.Gone && d.inChapter(syncsApart) {
-		inline(layout.TwoLines, &flow.Text{Runs: rich("`HasSynced` " + strconv.FormatBool(l.Synced))})
+		inline(layout.TwoLines, &flow.Text{Runs: flow.Rich("`HasSynced` " + strconv.FormatBool(l.Synced))})
 	}
 	if d.s.Refl.State == "Stopped" { // no resync is due any more
 		return blocks
@@ -216,7 +216,7 @@ func (d *description) resync(l *state.Listener) *flow.Text {
 	if check := d.resyncCheck(l); check != l.Due && !d.Asked {
 		message += d.say("diagram.resync.check", "t", draw.Exact(check))
 	}
-	return &flow.Text{Runs: rich(message)}
+	return &flow.Text{Runs: flow.Rich(message)}
 }
 
 // resyncCheck returns the time of the informer's first check at which a handler is due, ns.

@@ -87,7 +87,7 @@ func (d *description) heapFigure() flow.Block {
 	}
 	heading := d.title(HeapPart, title)
 	if d.namesLimiter() && d.v.low() {
-		heading.Gloss = rich("  " + d.say(d.limiter+".short"))
+		heading.Gloss = flow.Rich("  " + d.say(d.limiter+".short"))
 	}
 	blocks := []flow.Block{flow.Heading(heading), d.tree()}
 	switch {
@@ -129,7 +129,7 @@ func (d *description) explain(key string, args []string) {
 	var blocks []flow.Block
 	levels := []layout.Level{layout.OneLine, layout.Compact, layout.Names}
 	for i, line := range lines[:min(len(lines), len(levels))] {
-		blocks = append(blocks, flow.From(levels[i], &flow.Text{Runs: rich(line)}))
+		blocks = append(blocks, flow.From(levels[i], &flow.Text{Runs: flow.Rich(line)}))
 	}
 	wide := flow.Func(func(f *flow.Flow) { f.Ask(150, 220, 300) })
 	d.part(limiterPart).Add(wide, flow.Named("failures", blocks...))

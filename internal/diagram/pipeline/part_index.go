@@ -29,7 +29,7 @@ func (d *description) indexes() {
 		blocks = append(blocks, flow.Func(separate), d.indexTitle(in), d.indexValues(in))
 	}
 	whole := flow.Sequence(blocks[1:]...)
-	count := &flow.Text{Runs: rich(d.style.Count("diagram.indexes", len(all))), ID: flow.MorePrefix + IndexPart}
+	count := &flow.Text{Runs: flow.Rich(d.style.Count("diagram.indexes", len(all))), ID: flow.MorePrefix + IndexPart}
 	p.Add(flow.Func(func(f *flow.Flow) {
 		if f.Level == layout.Count && len(all) > 2 && d.lookup.Entry() == "" {
 			count.Set(f)
@@ -78,8 +78,8 @@ func (d *description) matchesNothing(in shownIndex) bool {
 
 // lookupLine returns the step's lookup with its outcome.
 func (d *description) lookupLine() flow.Block {
-	call := &flow.Text{Runs: rich("`" + d.lookup.Call(d.brief) + "`")}
-	outcome := &flow.Text{Runs: rich(d.lookup.Outcome(d.say)), Inline: true}
+	call := &flow.Text{Runs: flow.Rich("`" + d.lookup.Call(d.brief) + "`")}
+	outcome := &flow.Text{Runs: flow.Rich(d.lookup.Outcome(d.say)), Inline: true}
 	line := flow.Named("lookup", flow.Func(separate), call, outcome)
 	if d.lookup.Called {
 		return line

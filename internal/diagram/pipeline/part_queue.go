@@ -74,7 +74,7 @@ func (d *description) priorityCounts(starts []int) *flow.Text {
 		counts = append(counts, d.say("diagram.priorities.more", "n", draw.Number(len(starts)-most)))
 	}
 	slices.Reverse(counts)
-	return &flow.Text{Runs: rich(strings.Join(counts, d.say("join.list")))}
+	return &flow.Text{Runs: flow.Rich(strings.Join(counts, d.say("join.list")))}
 }
 
 // priorityStarts returns the position in the queue at which each priority starts.

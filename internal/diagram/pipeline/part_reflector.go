@@ -40,7 +40,7 @@ func (d *description) reflector() {
 	}
 	last := d.text("stage.refl.last", "rv", d.brief(refl.RV))
 	if d.v.Live == nil && d.Prev != nil && d.Prev.Refl.RV != "" && d.Prev.Refl.RV != refl.RV {
-		last.Gloss = rich("  " + d.say("stage.refl.was", "rv", d.brief(d.Prev.Refl.RV)))
+		last.Gloss = flow.Rich("  " + d.say("stage.refl.was", "rv", d.brief(d.Prev.Refl.RV)))
 	}
 	p.Add(flow.From(layout.TwoLines, last))
 }

@@ -45,7 +45,7 @@ func (d *description) store() {
 	}
 	handlersRun := slices.ContainsFunc(d.s.Listeners, func(l state.Listener) bool { return l.Busy || len(l.Pending) > 0 })
 	if (d.s.FIFO.Busy || handlersRun) && ListRemains(d.s) && !d.inMotion() {
-		p.Add(fault(rich(d.say("diagram.store.half"))...))
+		p.Add(fault(flow.Rich(d.say("diagram.store.half"))...))
 	}
 	if d.v.Plan == Store && d.v.Live == nil && !d.inMotion() {
 		d.upstream(p)

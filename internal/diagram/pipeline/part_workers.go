@@ -150,7 +150,7 @@ func (d *description) workerNotes() (notes []flow.Block) {
 			if isNamed {
 				level = layout.Count
 			}
-			notes = append(notes, flow.From(level, &flow.Text{Runs: rich("*" + d.brief(w.Name) + "* " + status), Inline: true}))
+			notes = append(notes, flow.From(level, &flow.Text{Runs: flow.Rich("*" + d.brief(w.Name) + "* " + status), Inline: true}))
 		}
 		if w.Blocked && !w.Busy {
 			waiting++

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -39,7 +40,7 @@ func (p *painter) processLoopInHeading() {
 	heading := layout.Rect{X: box.Rect.X, Y: box.Rect.Y, W: box.Rect.W, H: box.Pad.Top}
 	labels := diagram.Labels(p.Out)
 	title := slices.IndexFunc(labels, heading.Overlaps)
-	sentence := rich(p.say("diagram.processloop"))
+	sentence := flow.Rich(p.say("diagram.processloop"))
 	for _, runs := range [][]draw.Run{sentence, sentence[:1]} {
 		r := labels[title]
 		r.X, r.W = r.Right()+8, draw.Width(runs, p.style.Size)

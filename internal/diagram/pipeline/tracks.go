@@ -119,10 +119,7 @@ func (p *painter) rows(part string) (ys []float64) {
 // chevron shows the direction of a track. Signs are painted after all tracks.
 func (p *painter) chevron(at layout.Point, direction float64) {
 	size := p.trackWidth() * 0.75
-	sin, cos := math.Sincos(direction * math.Pi / 180)
-	p.signs = append(p.signs, func() {
-		p.Arrow(at.X+cos*size/2, at.Y+sin*size/2, direction, draw.Neutral, size).Part = diagram.SignMark
-	})
+	p.signs = append(p.signs, func() { diagram.Chevron(&p.Canvas, at, direction, size) })
 }
 
 // sign names a horizontal track above a point, if the diagram has room and the name fits in a width.

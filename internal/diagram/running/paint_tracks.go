@@ -1,7 +1,6 @@
 package running
 
 import (
-	"math"
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -56,8 +55,7 @@ func (p *painter) paintTracks(c *draw.Canvas) {
 
 func paintChevron(c *draw.Canvas, at point, direction float64) {
 	const size = 5.5
-	sin, cos := math.Sincos(direction * math.Pi / 180)
-	c.Arrow(at.X+cos*size/2, at.Y+sin*size/2, direction, draw.Neutral, size).Part = diagram.SignMark
+	diagram.Chevron(c, at, direction, size)
 }
 
 // paintSigns shows the directions of the tracks, and names them where there is room.
