@@ -79,13 +79,13 @@ func (f *flags) steps(run *scenarios.Run, what string, limit int) (from, to int,
 // renderStart writes "Start here".
 func (f *flags) renderStart(cmd *cobra.Command) error {
 	if f.format != htmlFormat {
-		return cli.Usagef("%s is available only as HTML: use -o with an .html file", start.Page)
+		return cli.Usagef("%s is available only as HTML: use -o with an .html file", start.PageName)
 	}
 	from, to, err := f.steps(&scenarios.Run{Steps: make([]scenarios.Step, start.Steps())}, "an HTML file", standalone.MaxSteps)
-	if err = cmp.Or(f.reject("does not apply to "+start.Page, "engine", "queue", "view", "informer", "controller", "key", "code", "func", "playable", "anonymise", "anonymize"), err); err != nil {
+	if err = cmp.Or(f.reject("does not apply to "+start.PageName, "engine", "queue", "view", "informer", "controller", "key", "code", "func", "playable", "anonymise", "anonymize"), err); err != nil {
 		return err
 	}
-	return f.writeHTML(cmd, start.Page, start.Standalone(from, to, f.lang, f.app()))
+	return f.writeHTML(cmd, start.PageName, start.Standalone(from, to, f.lang, f.app()))
 }
 
 func (f *flags) renderHTML(cmd *cobra.Command, name string, shown *film.Film, look film.Look) error {

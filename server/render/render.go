@@ -258,7 +258,7 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 	switch {
 	case f.given("finding"):
 		return f.renderFinding(cmd, name)
-	case name == start.Page && !exists(name):
+	case name == start.PageName && !exists(name):
 		return f.renderStart(cmd)
 	}
 	name = sample.AsStdin(cmd, name)

@@ -36,7 +36,7 @@ func (s *site) startHere() (err error) {
 		return err
 	}
 	for _, lang := range s.langs {
-		s.standalone(lessonFolder(lang, start.Page), start.Standalone(0, start.Steps()-1, lang, s.appURL()))
+		s.standalone(lessonFolder(lang, start.PageName), start.Standalone(0, start.Steps()-1, lang, s.appURL()))
 	}
 	return nil
 }

@@ -71,15 +71,15 @@ func TestAPageInAClassStandsAsWritten(t *testing.T) {
 		fmt.Fprintf(&out, "# %s\n", c.name)
 		o := outline{written: map[string]bool{}}
 		p := shown()
-		for _, el := range elementsOf(p.classBar()) {
+		for _, el := range elementsOf(p.ZZclassBar()) {
 			o.write("", el)
 		}
 		if p.Ask.Open {
-			for _, el := range elementsOf(p.question()) {
+			for _, el := range elementsOf(p.router.Lesson.question()) {
 				o.write("", el)
 			}
 		}
-		for _, el := range elementsOf(p.classCode()) {
+		for _, el := range elementsOf(p.ZZclassCode()) {
 			o.write("", el)
 		}
 		fmt.Fprintln(&out, strings.Join(o.lines, "\n"))

@@ -7,10 +7,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
-// Deprecated: Use the constants of [github.com/informerscope/informerscope/wasm/player].
-const (
-	Newest = player.Newest
-)
+const Newest = player.Newest
 
 // Deprecated: Use [player.Hash].
 type Hash = player.Hash

@@ -23,7 +23,7 @@ func taughtBy(l, needed *scenarios.Lesson) bool {
 func TestALessonOffersOnlyExercisesThatItHasPrepared(t *testing.T) {
 	p, offers := shownAt(1400, "#p=course"), 0
 	for _, l := range scenarios.List() {
-		links := htmlOf(dom.Div().Body(p.exercisesAfter(l)...))
+		links := htmlOf(dom.Div().Body(p.router.Course.ExercisesAfter(l)...))
 		for _, x := range scenarios.Exercises() {
 			if !strings.Contains(links, "ex="+x.ID) {
 				continue
@@ -44,11 +44,11 @@ func TestALessonOffersOnlyExercisesThatItHasPrepared(t *testing.T) {
 func TestAnExerciseStatesItsGoalExplainsItsSolutionAndLeadsOn(t *testing.T) {
 	for _, x := range scenarios.Exercises() {
 		p := shownAt(1400, "#ex="+x.ID)
-		if aboveCaption, _, _ := strings.Cut(htmlOf(p.headBox()), "<h1"); !strings.Contains(aboveCaption, `data-role="goal"`) {
+		if aboveCaption, _, _ := strings.Cut(htmlOf(p.ZZheadBox()), "<h1"); !strings.Contains(aboveCaption, `data-role="goal"`) {
 			t.Errorf("%s: the goal is not above the caption", x.ID)
 		}
 		why := p.T("lesson.exercise.why")
-		if strings.Contains(htmlOf(p.exercise()), why) || !strings.Contains(htmlOf(shownAt(1400, "#ex="+x.ID, player.Solve{}).exercise()), why) {
+		if strings.Contains(htmlOf(p.router.Playground.Exercise.panel()), why) || !strings.Contains(htmlOf(shownAt(1400, "#ex="+x.ID, player.Solve{}).router.Playground.Exercise.panel()), why) {
 			t.Errorf("%s: the explanation must appear with the solution, and not before", x.ID)
 		}
 		want, _ := shownAt(1400, "#s="+corepath.LessonOf(x).ID).Onward()
@@ -73,7 +73,7 @@ func TestAnExerciseNeedsNoExplanation(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	box := htmlOf(shownAt(1400, "#ex=two-hold-a", player.Solve{}).solutionExplanation(x))
+	box := htmlOf(shownAt(1400, "#ex=two-hold-a", player.Solve{}).router.Playground.Exercise.solutionExplanation(x))
 	if x.Lint() != nil || !strings.Contains(box, "hidden") {
 		t.Errorf("the linter reports %q, and the page shows %s", x.Lint(), box)
 	}
@@ -84,7 +84,7 @@ func TestTheEditorOfAnExerciseWarnsOfAnErrorThatGoWouldDiscard(t *testing.T) {
 	for code, want := range map[string]bool{"r.Status().Update(ctx, w)": true, "_ = r.Status().Update(ctx, w)": false} {
 		typed := player.LoopAction{Action: loopplay.Type, Value: strings.Replace(x.Fixed(), "Status.Patch w", code, 1)}
 		p := shownAt(1400, "#ex="+x.ID, typed, player.LoopAction{Action: loopplay.Apply})
-		if got := strings.Contains(htmlOf(p.exercise()), "Go would discard"); got != want {
+		if got := strings.Contains(htmlOf(p.router.Playground.Exercise.panel()), "Go would discard"); got != want {
 			t.Errorf("%s: got a warning: %v, want %v", code, got, want)
 		}
 	}

@@ -40,7 +40,7 @@ func TestOfTwoFuturesEachIsToldByItsOwnClock(t *testing.T) {
 			for n := range p.Head.Line.Last() + 1 {
 				p.Update(now, player.Branch{I: i})
 				p.Update(now, player.Seek{N: n})
-				all, here := p.differs(), places(p)
+				all, here := p.router.Playground.Branches.differs(), places(p)
 				_, _, _, at, _, ok := p.Other()
 				if !ok {
 					continue

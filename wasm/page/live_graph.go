@@ -9,7 +9,9 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/app"
+	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/keymark"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/player"
@@ -34,9 +36,6 @@ type graphLook struct {
 	palette    draw.Palette
 }
 
-// showsGraph reports whether the stage shows the Live view's running graph.
-func (p *Page) showsGraph() bool { return p.isLive() && p.LiveScreen().ShowsGraph(p.Plan()) }
-
 // show follows a change of the model or the window. If frames are running, the next one shows the model.
 func (g *liveGraph) show(p *Page) {
 	if g.page == nil {
@@ -46,7 +45,7 @@ func (g *liveGraph) show(p *Page) {
 	if !canWait || g.look != g.currentLook() {
 		g.paint()
 	}
-	p.later(p.placeTokens)
+	p.later(p.overlay.placeTokens)
 }
 
 // leave notes that the stage shows another picture.
@@ -60,11 +59,11 @@ func (g *liveGraph) start(p *Page) {
 		return nil
 	})
 	if app.InBrowser {
-		window().Get("IntersectionObserver").New(app.FuncOf(func(_ app.Value, args []app.Value) any {
+		browser.Window().Get("IntersectionObserver").New(app.FuncOf(func(_ app.Value, args []app.Value) any {
 			g.offScreen = !args[0].Index(args[0].Length() - 1).Get("isIntersecting").Bool()
 			g.wake()
 			return nil
-		})).Call("observe", element(stageID))
+		})).Call("observe", browser.Element(stage.ID))
 	}
 }
 
@@ -84,16 +83,16 @@ func (g *liveGraph) currentLook() graphLook {
 // next paints the next frame. The buttons over the graph follow with each tick, and after the last frame.
 func (g *liveGraph) next() (render bool) {
 	p := g.page
-	if !p.showsGraph() || !g.isVisible() {
+	if !p.router.Canvas.ShowsGraph() || !g.isVisible() {
 		return false
 	}
 	g.paint()
 	if !g.requested {
-		p.later(p.placeTokens)
-	} else if p.marks.key != "" {
-		p.drawRings()
-		id := "key:" + p.marks.key
-		hasTooltip := id == p.pointer.id && p.Card != ""
+		p.later(p.overlay.placeTokens)
+	} else if p.overlay.marks.key != "" {
+		p.overlay.drawRings()
+		id := "key:" + p.overlay.marks.key
+		hasTooltip := id == p.overlay.pointer.id && p.Card != ""
 		if hasTooltip && p.Card != p.Cards([]string{id})[0] {
 			p.take(player.Hover{ID: id})
 		}
@@ -125,9 +124,9 @@ func (g *liveGraph) request() {
 	switch {
 	case g.requested:
 	case g.page.stage.painter == nil:
-		window().Call("setTimeout", g.onFrame, svgFrameEvery.Milliseconds())
+		browser.Window().Call("setTimeout", g.onFrame, svgFrameEvery.Milliseconds())
 	default:
-		window().Call("requestAnimationFrame", g.onFrame)
+		browser.Window().Call("requestAnimationFrame", g.onFrame)
 	}
 	g.requested = true
 }

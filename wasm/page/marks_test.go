@@ -31,7 +31,7 @@ func TestCaptionsUseTheColoursOfTheDiagram(t *testing.T) {
 					continue
 				}
 				tokens++
-				if ink := p.legend().Ink(s.Key); s.Fill != ink && s.Stroke != ink {
+				if ink := p.router.Canvas.Legend().Ink(s.Key); s.Fill != ink && s.Stroke != ink {
 					t.Errorf("%s: %s is %v in the caption, but %v in the diagram", link, s.Key, ink, s.Fill)
 				}
 			}
@@ -56,7 +56,7 @@ func TestATokenInAComparisonDescribesItsOwnColumn(t *testing.T) {
 			t.Errorf("the cards are %q, want %q", got, want)
 		}
 		p.Player.Update(time.Now(), player.PickToken{ID: "key:b|priority"})
-		if text := p.inspector().TextContent(); !strings.HasPrefix(text, "b, priority") || !strings.Contains(text, "1st") {
+		if text := p.router.Panels.Inspected().TextContent(); !strings.HasPrefix(text, "b, priority") || !strings.Contains(text, "1st") {
 			t.Errorf("the inspector says %q", text)
 		}
 	})

@@ -8,7 +8,7 @@ func TestAPickedStateIsBroughtIntoView(t *testing.T) {
 		{0, 600, 300, 0}, {0, 600, 520, 0}, {0, 600, 521, 221}, {0, 600, 79, -221}, {1000, 600, 40, -260}, {1000, 600, 1300, 1000},
 		{0, 100, 50, 0}, {0, 100, 80, 30}, // in a small room its margin is smaller
 	} {
-		if got := scrolled(c.before, c.room, c.at); got != c.want {
+		if got := stage.scrolled(c.before, c.room, c.at); got != c.want {
 			t.Errorf("scrolled(%v, %v, %v) = %v, want %v", c.before, c.room, c.at, got, c.want)
 		}
 	}

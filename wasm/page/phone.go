@@ -3,6 +3,7 @@ package page
 import (
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/viewname"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -20,15 +21,15 @@ type above struct {
 
 // leaveRoom tells the style how much stands above the picture.
 func (p *Page) leaveRoom() {
-	if p.Layout() != "phone" || p.isLive() { // the Live view's headline has a fixed height
+	if p.Layout() != "phone" || p.router.IsStreaming() { // the Live view's headline has a fixed height
 		return
 	}
-	doc := window().Get("document")
+	doc := browser.Window().Get("document")
 	height := 0.0
 	for _, part := range []string{".top", ".classbar", ".head"} {
 		height += doc.Call("querySelector", part).Get("offsetHeight").Float()
 	}
-	of := p.Hash.Page + " " + p.Hash.Lesson + " " + p.Hash.Engine + p.Hash.Queue + " " + p.Lang() + px(p.Window.W)
+	of := p.Hash.Page + " " + p.Hash.Lesson + " " + p.Hash.Engine + p.Hash.Queue + " " + p.Lang() + browser.Px(p.Window.W)
 	if p.above.of != of {
 		p.above = above{of: of}
 	}
@@ -36,7 +37,7 @@ func (p *Page) leaveRoom() {
 		return
 	}
 	p.above.height = height
-	doc.Get("documentElement").Get("style").Call("setProperty", "--above", px(height))
+	doc.Get("documentElement").Get("style").Call("setProperty", "--above", browser.Px(height))
 }
 
 // stageRatio returns the ratio of height to width that the Indexer or a close-up needs on a phone to show all its
@@ -44,7 +45,7 @@ func (p *Page) leaveRoom() {
 func (p *Page) stageRatio() string {
 	isAloneOnPhone := p.Layout() == "phone" && p.Head != nil && p.Compared() == nil
 	canGrow := p.Plan() == scene.Store || viewname.Around(p.Plan()) != p.Plan()
-	if !isAloneOnPhone || !canGrow || p.isLive() { // an event must not resize the stage
+	if !isAloneOnPhone || !canGrow || p.router.IsStreaming() { // an event must not resize the stage
 		return "0"
 	}
 	v := scene.View{Plan: p.Plan(), Layout: scene.Phone, Text: p.T}

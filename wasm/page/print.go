@@ -2,6 +2,7 @@ package page
 
 import (
 	"github.com/informerscope/informerscope/internal/ui/app"
+	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/wasm/player"
 )
 
@@ -15,10 +16,10 @@ func (p *Page) print() {
 		started = true
 		return nil
 	})
-	window().Call("addEventListener", "beforeprint", listener)
-	app.Try(func() { window().Call("print") })
-	soon(func() {
-		window().Call("removeEventListener", "beforeprint", listener)
+	browser.Window().Call("addEventListener", "beforeprint", listener)
+	app.Try(func() { browser.Window().Call("print") })
+	browser.Soon(func() {
+		browser.Window().Call("removeEventListener", "beforeprint", listener)
 		listener.Release()
 		if !started {
 			p.say(player.PrintIgnored{})

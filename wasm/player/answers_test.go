@@ -72,8 +72,8 @@ func TestASmallFrameAsksWhenItIsTold(t *testing.T) {
 		if p.Ask.Open != asks || (p.Head.Step == 2) != asks {
 			t.Errorf("%q: it asks: %v, at step %d; want %v", predict, p.Ask.Open, p.Head.Step, asks)
 		}
-		if got := strings.Contains(p.link(), "predict=1"); got != asks {
-			t.Errorf("%q: the link is %s", predict, p.link())
+		if got := strings.Contains(p.app().CurrentLink(), "predict=1"); got != asks {
+			t.Errorf("%q: the link is %s", predict, p.app().CurrentLink())
 		}
 	}
 }

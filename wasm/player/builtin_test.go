@@ -12,7 +12,7 @@ const ownExercise = "id: poke\ntitle: Poke\ngoal: Make a dirty.\nafter: S01\nwor
 func withLinkedFile(link, text string) *Player {
 	p := opened(link)
 	f, err := ReadFile("link.iq", text, nil)
-	p.Update(noon, FileRead{p.reading, "link.iq", f, err})
+	p.Update(noon, FileRead{p.app().Files.Reading, "link.iq", f, err})
 	return p
 }
 
@@ -26,7 +26,7 @@ func TestEveryFigureHasALink(t *testing.T) {
 		}
 	}
 	p := opened("#s=by-index")
-	if start := opened("#s=by-index", Back{}).link(); p.Head.Step != figures.FirstStep || opened(start).Head.Step != 0 {
+	if start := opened("#s=by-index", Back{}).app().CurrentLink(); p.Head.Step != figures.FirstStep || opened(start).Head.Step != 0 {
 		t.Errorf("a figure opens at step %d, and step 0 has the link %s", p.Head.Step, start)
 	}
 }
@@ -40,9 +40,9 @@ func TestAnAuthorsExerciseRuns(t *testing.T) {
 		p := withLinkedFile(link, ownExercise)
 		p.Update(noon, Solve{})
 		p.Update(noon, End{Last: true})
-		again := withLinkedFile(p.link(), ownExercise)
+		again := withLinkedFile(p.app().CurrentLink(), ownExercise)
 		if !again.Practice.Reached || again.Progress().Any() {
-			t.Errorf("%s: reached %t, %q", p.link(), again.Practice.Reached, again.Notice())
+			t.Errorf("%s: reached %t, %q", p.app().CurrentLink(), again.Practice.Reached, again.Notice())
 		}
 	}
 	if p := withLinkedFile("#p=edit&iq=x", ownExercise); p.Head == nil {

@@ -16,7 +16,7 @@ var embedSize = Resized{W: 640, H: 360, BoxW: 632, BoxH: 252}
 
 func pressLabel(t *testing.T, p *Player, label string) {
 	t.Helper()
-	offered := CallRow(p).Calls
+	offered := p.app().Lesson.Turns.CallRow().Calls
 	i := slices.IndexFunc(offered, func(c calls.Call) bool { return c.Label == label })
 	if i < 0 {
 		t.Fatalf("no button %q among %q", label, offered)
@@ -26,12 +26,12 @@ func pressLabel(t *testing.T, p *Player, label string) {
 
 // changesPicture reports whether tokens move in the shown step, or its end differs from its start.
 func changesPicture(p *Player) bool {
-	step := shownStep(p)
+	step := p.app().Canvas.ShownStep()
 	step.Emphasised, step.View.Focus = false, ""
 	after := step.Draw()
 	step.Line, step.State = nil, step.View.Prev
 	step.View.Now = step.View.Began
-	if p.hasLoop() {
+	if p.app().HasLoop() {
 		return len(after.Acts()) > 0
 	}
 	return !reflect.DeepEqual(after.Shapes, step.Draw().Shapes) || len(after.Trips()) > 0
@@ -47,17 +47,17 @@ func TestEveryOfferedCallIsAcceptedAndVisible(t *testing.T) {
 	}
 	for _, l := range all {
 		p := opened("#embed&s="+l.ID, embedSize)
-		for n := 1; n < len(l.Items) && CallRow(p) != nil; n++ {
+		for n := 1; n < len(l.Items) && p.app().Lesson.Turns.CallRow() != nil; n++ {
 			p.Update(noon, Seek{n})
-			offered := CallRow(p).Calls
+			offered := p.app().Lesson.Turns.CallRow().Calls
 			if len(offered) == 0 || len(offered) < 2 && p.Shown().Crash+p.Shown().Refl.State == "Watching" {
 				t.Errorf("%s, step %d offers %q", l.ID, n, offered)
 			}
 			for _, c := range offered {
-				if !pressCall(p, c.Commands) || !changesPicture(p) || !strings.Contains(p.tale(), "**") {
-					t.Errorf("%s, step %d: %q has no visible result: %s %s", l.ID, n, c, p.tale(), p.Notice())
+				if !p.app().Lesson.Turns.PressCall(c.Commands) || !changesPicture(p) || !strings.Contains(p.app().Lesson.Tale(), "**") {
+					t.Errorf("%s, step %d: %q has no visible result: %s %s", l.ID, n, c, p.app().Lesson.Tale(), p.Notice())
 				}
-				leaveCalls(p)
+				p.app().LeaveCalls()
 			}
 		}
 	}
@@ -68,16 +68,16 @@ func TestCallsCanBeUndoneLinkedAndLeft(t *testing.T) {
 	queue := func(p *Player) string { return p.Shown().View("q", 0, 0) }
 	pressLabel(t, p, "Add web")
 	pressLabel(t, p, "W1: Done")
-	if linked := opened(p.link()); queue(p) != "[db web]" || queue(linked) != queue(p) {
+	if linked := opened(p.app().CurrentLink()); queue(p) != "[db web]" || queue(linked) != queue(p) {
 		t.Errorf("the queue is %s, and %s from the link", queue(p), queue(linked))
 	}
 	if p.Update(noon, Back{}); p.Hash.Turn != "3:Add default/web" || queue(p) != "[db]" {
 		t.Errorf("Back left %q and %s", p.Hash.Turn, queue(p))
 	}
-	pressed := p.link()
+	pressed := p.app().CurrentLink()
 	for m, step := range map[Msg]int{Next{}: 3, Back{}: 3, Forward{calls.Leave{}}: 3, Seek{5}: 5, End{true}: 5} {
 		if p := opened(pressed, m); p.InTurn() || p.Head.Step != step {
-			t.Errorf("%T leads to %s", m, p.link())
+			t.Errorf("%T leads to %s", m, p.app().CurrentLink())
 		}
 	}
 	for _, turn := range []string{"99:Add a", "x:Add a", "3:Ad a", "3:", "3:" + strings.Repeat("Add a%0A", 101)} {
@@ -90,13 +90,13 @@ func TestCallsCanBeUndoneLinkedAndLeft(t *testing.T) {
 func TestCallsYieldToAuthorsAndQuestions(t *testing.T) {
 	for _, off := range []string{"controls=steps", "controls=mini", "controls=none", "readonly=1"} {
 		p := opened("#embed&s=by-index&"+off, Forward{calls.Lookup("image=redis:7.4")})
-		if CallRow(p) != nil || TakesLookups(p) || p.InTurn() {
+		if p.app().Lesson.Turns.CallRow() != nil || p.app().Mode().TakesLookups() || p.InTurn() {
 			t.Errorf("%s takes calls", off)
 		}
 	}
 	l := scenarios.Find("dirty-and-processing")
-	if p := opened("#embed&predict=1&s="+l.ID, Seek{Asking(l) - 1}); CallRow(p).Calls != nil {
-		t.Errorf("before a question, the figure offers %q", CallRow(p).Calls)
+	if p := opened("#embed&predict=1&s="+l.ID, Seek{Asking(l) - 1}); p.app().Lesson.Turns.CallRow().Calls != nil {
+		t.Errorf("before a question, the figure offers %q", p.app().Lesson.Turns.CallRow().Calls)
 	}
 }
 
@@ -119,7 +119,9 @@ func TestUpdateMovesAKeyAndValuesCanBeLookedUp(t *testing.T) {
 func TestAPressKeepsTheColoursOfItsLesson(t *testing.T) {
 	p := opened("#")
 	read(t, p, "mine.iq", "id: mine\n\nAdd a\nAdd b\n")
-	inks := func() [2]draw.Ink { return [2]draw.Ink{p.legend().Ink("a"), p.legend().Ink("b")} }
+	inks := func() [2]draw.Ink {
+		return [2]draw.Ink{p.app().Comparison.legend().Ink("a"), p.app().Comparison.legend().Ink("b")}
+	}
 	want := inks()
 	if pressLabel(t, p, "Add b"); inks() != want {
 		t.Errorf("the colours are %v, want %v", inks(), want)

@@ -5,16 +5,16 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/scenarios"
-
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // playPage is the page of a playground that has been played, at its newest step.
 func playPage(t *testing.T, lang, engine, commands string) *Player {
 	t.Helper()
 	p := pageOf(Hash{Page: "play", Lang: lang}, played(t, engine, "", commands))
-	p.Head.follow(p.Head.Session.Branch().Last())
+	p.Head.Follow(p.Head.Session.Branch().Last())
 	return p
 }
 
@@ -55,16 +55,16 @@ func TestEveryStepOfThePlaygroundHasASentence(t *testing.T) {
 			if _, err := s.Do(s.Branch().Last(), l); err != nil {
 				continue // it makes no sense here
 			}
-			p.Head.follow(s.Branch().Last())
+			p.Head.Follow(s.Branch().Last())
 			for _, p.Hash.Lang = range []string{"en", "zh"} {
 				line := (play{story{bare{p}}}).line()
 				if strings.Count(line, "**") != 2 || strings.ContainsAny(line, "{}") || strings.Contains(line, "=[") {
 					t.Fatalf("%s, %s, step %d %q: %q is no headline", engine, p.Hash.Lang, p.Head.Step, p.Head.Line.Step(p.Head.Step).Label, line)
 				}
-				if !strings.HasSuffix(plain(line), map[string]string{"en": ".", "zh": "。"}[p.Hash.Lang]) {
+				if !strings.HasSuffix(text.Plain(line), map[string]string{"en": ".", "zh": "。"}[p.Hash.Lang]) {
 					t.Fatalf("%s, %s, step %d: %q does not end as a sentence does", engine, p.Hash.Lang, p.Head.Step, line)
 				}
-				if heard := p.Heard(); !strings.HasSuffix(heard, plain(line)) {
+				if heard := p.Heard(); !strings.HasSuffix(heard, text.Plain(line)) {
 					t.Fatalf("step %d is heard as %q, want its headline %q", p.Head.Step, heard, line)
 				}
 			}
@@ -83,7 +83,7 @@ func TestAStepWithoutABeatIsToldByWhatItDid(t *testing.T) {
 			p := pageOf(Hash{Page: "lesson", Lesson: l.ID, Lang: lang}, player)
 			for n, st := range player.Run.Steps {
 				player.Seek(n)
-				switch said := p.tale(); {
+				switch said := p.app().Lesson.Tale(); {
 				case st.Beat != "" && said != l.Said(lang, st.Beat, p.Head.Run.Engine):
 					t.Errorf("%s, step %d, %s: said %q, want the beat %s", l.ID, n, lang, said, st.Beat)
 				case st.Beat == "" && n > 0 && (said == p.Teller().Beat(p.Here()) || len(said) < 5):

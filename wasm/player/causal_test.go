@@ -214,7 +214,7 @@ func TestALinkAndReducedMotionShowTheResultOfAnActionAtOnce(t *testing.T) {
 	reduced.Window.Reduced = true
 	for p, m := range map[*Player]Msg{linked: Opened{"#s=owns&step=12&turn=delete"}, reduced: TakeTurn{"delete"}} {
 		if n := len(framesOf(p, m)); n != 2 || !p.InTurn() {
-			t.Errorf("%#v takes %d frames to %s", m, n, p.link())
+			t.Errorf("%#v takes %d frames to %s", m, n, p.app().CurrentLink())
 		}
 	}
 }
@@ -226,7 +226,7 @@ func TestTheCaptionWaitsForTheResultOfAnAction(t *testing.T) {
 		_, _, during := p.Headline()
 		p.Update(noon, end)
 		_, _, after := p.Headline()
-		if a := p.turn.action; !strings.Contains(during, a.Label()) || after != a.Caption() {
+		if a := p.app().Detour.Action; !strings.Contains(during, a.Label()) || after != a.Caption() {
 			t.Errorf("the caption is %q, and %q after %T", during, after, end)
 		}
 	}

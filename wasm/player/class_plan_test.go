@@ -32,8 +32,8 @@ func TestAttendeesFollowEveryScreenOfEveryPlan(t *testing.T) {
 	for _, screen := range screens {
 		c.says(presenter, Opened{screen})
 		c.tell()
-		if at := presenter.moment(); at == "" || attendee.moment() != at || presenter.Unshared() || attendee.Notice() != "" {
-			t.Errorf("%s: the presenter shares %q, and the attendee is at %q; notice %q", screen, at, attendee.moment(), attendee.Notice())
+		if at := presenter.app().Class.sharedLink(); at == "" || attendee.app().Class.sharedLink() != at || presenter.Unshared() || attendee.Notice() != "" {
+			t.Errorf("%s: the presenter shares %q, and the attendee is at %q; notice %q", screen, at, attendee.app().Class.sharedLink(), attendee.Notice())
 		}
 		if line := attendee.ClassLine(); !strings.HasPrefix(line, "You are following") {
 			t.Errorf("%s: the attendee reads %q", screen, line)
@@ -51,8 +51,8 @@ func TestAttendeesAreToldOfAScreenThatTheyCannotFollow(t *testing.T) {
 		}
 		c.says(presenter, Opened{screen})
 		c.tell()
-		if attendee.ClassLine() != words("en", "class.unseen") || presenter.ClassLine() != words("en", "class.unshared") || attendee.moment() != "p=lesson&s=owns&step=2" {
-			t.Errorf("%s: the attendee reads %q at %s, and the presenter %q", screen, attendee.ClassLine(), attendee.moment(), presenter.ClassLine())
+		if attendee.ClassLine() != words("en", "class.unseen") || presenter.ClassLine() != words("en", "class.unshared") || attendee.app().Class.sharedLink() != "p=lesson&s=owns&step=2" {
+			t.Errorf("%s: the attendee reads %q at %s, and the presenter %q", screen, attendee.ClassLine(), attendee.app().Class.sharedLink(), presenter.ClassLine())
 		}
 	}
 }
@@ -76,7 +76,7 @@ func TestAnAttendeeWhoActsOnASharedScreenStillFollows(t *testing.T) {
 func TestTheRoomTakesEveryParameterThatAPresenterCanSend(t *testing.T) {
 	personal := []string{"embed", "code", "side", "speed", "predict", "present", "lang", "theme"}
 	for _, param := range Params() {
-		if _, ofFrame := framed[param.Name]; !ofFrame && !slices.Contains(personal, param.Name) && !slices.Contains(room.Shown, param.Name) {
+		if _, ofFrame := route.framed[param.Name]; !ofFrame && !slices.Contains(personal, param.Name) && !slices.Contains(room.Shown, param.Name) {
 			t.Errorf("the room does not take %s", param.Name)
 		}
 	}

@@ -24,16 +24,16 @@ func TestAnAttendeeFollowsThroughEveryAction(t *testing.T) {
 			attendee.Window.Painter = true
 			c.says(presenter, TakeTurn{a.ID})
 			c.tell()
-			if attendee.Hash.Turn != a.ID || attendee.motion.what != "step" {
-				t.Errorf("%s: the attendee is at %s with the motion %q", a.Label(), attendee.link(), attendee.motion.what)
+			if attendee.Hash.Turn != a.ID || attendee.app().Motion.what != "step" {
+				t.Errorf("%s: the attendee is at %s with the motion %q", a.Label(), attendee.app().CurrentLink(), attendee.app().Motion.what)
 			}
 			c.says(presenter, Next{})
 			c.tell()
 			c.says(attendee, TakeTurn{a.ID})
 			c.says(presenter, Next{})
 			c.tell()
-			if attendee.moment() != presenter.moment() || attendee.Voting() != presenter.QuestionOpen() {
-				t.Errorf("%s: after their own action, the attendee is at %s, and votes: %v", a.Label(), attendee.link(), attendee.Voting())
+			if attendee.app().Class.sharedLink() != presenter.app().Class.sharedLink() || attendee.Voting() != presenter.QuestionOpen() {
+				t.Errorf("%s: after their own action, the attendee is at %s, and votes: %v", a.Label(), attendee.app().CurrentLink(), attendee.Voting())
 			}
 			if attendee.Voting() {
 				votes++
@@ -83,7 +83,7 @@ func TestAnAttendeeFollowsToTheEndOfThePath(t *testing.T) {
 		c.says(presenter, Opened{"#lang=en&p=" + page})
 		c.tell()
 		if attendee.Hash.Page != page {
-			t.Errorf("the presenter is at %s, and the attendee at %s", presenter.link(), attendee.link())
+			t.Errorf("the presenter is at %s, and the attendee at %s", presenter.app().CurrentLink(), attendee.app().CurrentLink())
 		}
 	}
 }
@@ -91,7 +91,7 @@ func TestAnAttendeeFollowsToTheEndOfThePath(t *testing.T) {
 func TestAProjectorKeepsTheLessonsPositionDuringAnAction(t *testing.T) {
 	p := opened("#s=control-loop&present=1&step=2")
 	p.Update(noon, TakeTurn{"create"})
-	want := fmt.Sprintf("%d of %d", p.turn.action.Step(), p.turn.lesson.Line.Last())
+	want := fmt.Sprintf("%d of %d", p.app().Detour.Action.Step(), p.app().Detour.Lesson.Line.Last())
 	if shapes, _ := p.Scrubber(400); !strings.Contains(fmt.Sprint(shapes), want) {
 		t.Errorf("the scrubber does not say %q: %v", want, shapes)
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 func shownCode(p *Player) loopplay.Code {
-	if p.hasLoop() {
+	if p.app().HasLoop() {
 		return p.Loop().Code
 	}
 	return p.Listing()
@@ -32,7 +32,7 @@ func TestTheRunningLineIsNeverFolded(t *testing.T) {
 		p := opened(link, laptop)
 		for step := range p.Head.Line.Last() + 1 {
 			p.Head.Seek(step)
-			lines := p.standaloneCode().Lines // marks the running lines of both kinds of pane
+			lines := p.app().Share.Recorder.standaloneCode().Lines // marks the running lines of both kinds of pane
 			for _, line := range lines {
 				if strings.Contains(line.Class, "current") && line.Check != nil {
 					t.Errorf("%s, step %d: line %s is running and folded", link, step, line.Gutter)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 )
 
@@ -28,8 +29,8 @@ func TestAPipelineLessonShowsItsBugAndThenItsFix(t *testing.T) {
 		if code.Bug >= 0 {
 			faulty = strings.TrimSpace(code.Lines[code.Bug].Text)
 		}
-		if faulty != c.faulty || code.Diff != c.diff || !p.AboutBug() || !p.CodeOpen() || p.codeColumns() < 60 {
-			t.Errorf("%s, step %d: faulty line %q, diff %v, in view %v, open %v, %d columns", c.lesson, c.step, faulty, code.Diff, p.AboutBug(), p.CodeOpen(), p.codeColumns())
+		if faulty != c.faulty || code.Diff != c.diff || !p.AboutBug() || !p.CodeOpen() || p.app().Code.codeColumns() < 60 {
+			t.Errorf("%s, step %d: faulty line %q, diff %v, in view %v, open %v, %d columns", c.lesson, c.step, faulty, code.Diff, p.AboutBug(), p.CodeOpen(), p.app().Code.codeColumns())
 		}
 		if follow(p, Fold{What: string(loopplay.ToggleDiff)}); code.HasDiff && p.Listing().Diff == c.diff {
 			t.Errorf("%s, step %d: the diff does not toggle", c.lesson, c.step)
@@ -39,7 +40,7 @@ func TestAPipelineLessonShowsItsBugAndThenItsFix(t *testing.T) {
 
 func TestAFailedDownloadLeavesTheSampleController(t *testing.T) {
 	p := opened("#s=dirty-and-processing&step=3&code=1")
-	p.gotSource(Got{What: sourceWhat, Code: 502})
+	p.app().Code.GotSource(Got{What: stage.SourceWhat, Code: 502})
 	if !p.OwnCode() || len(p.Listing().Rows) == 0 || !strings.Contains(p.Notice(), "could not be loaded") {
 		t.Errorf("after the failure, the tab is %q and the notice is %q", p.CodeTab(), p.Notice())
 	}

@@ -50,7 +50,7 @@ func TestEveryComparisonIsLegibleAndKeepsItsColours(t *testing.T) {
 					p.Update(noon, Seek{N: n})
 					pic, _ := p.Picture()
 					if fault := comparisonFault(pic, p.Head.Line.Sizer(n).Legend(p.Head.Now.Recorder())); fault != "" {
-						t.Errorf("%s at %v px: %s", p.link(), window.W, fault)
+						t.Errorf("%s at %v px: %s", p.app().CurrentLink(), window.W, fault)
 						break
 					}
 				}
@@ -79,7 +79,7 @@ func TestTokensTravelInEveryColumnOfAComparison(t *testing.T) {
 						continue
 					}
 					share := s.X / pic.W
-					if p.stacksQueues() {
+					if p.app().Comparison.stacksQueues() {
 						share = s.Y / pic.H
 					}
 					if i := int(share * float64(len(names))); !slices.Contains(places[i], diagram.Bounds(&s)) {

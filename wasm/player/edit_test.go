@@ -62,8 +62,8 @@ func TestATranslationStaysWithItsText(t *testing.T) {
 	does(p, Rang{"edit"})
 	does(p, Rang{"pack"})
 	was := p.Edit.Prose
-	if p = reads(p.link()); p.Edit.Prose != was {
-		t.Errorf("a lesson's translation that was edited is lost: its address is %s", p.link())
+	if p = reads(p.app().CurrentLink()); p.Edit.Prose != was {
+		t.Errorf("a lesson's translation that was edited is lost: its address is %s", p.app().CurrentLink())
 	}
 }
 
@@ -163,7 +163,7 @@ func TestTheEditorNeverLosesATranslation(t *testing.T) {
 		t.Errorf("of a server that does not answer it says %q, and begins with %q", lacks(p), p.Edit.Prose)
 	}
 	p.Update(noon, FileChosen{"mine.zh.md", len(prose)})
-	p.Update(noon, FileRead{N: p.reading, Name: "mine.zh.md", File: &File{Name: "mine.zh.md", Text: prose}, Err: errCut})
+	p.Update(noon, FileRead{N: p.app().Files.Reading, Name: "mine.zh.md", File: &File{Name: "mine.zh.md", Text: prose}, Err: share.errCut})
 	if p.Edit.Prose != prose || strings.Contains(lacks(p), "Could not check") || p.Edit.File == nil {
 		t.Errorf("the translation was opened: it has %q, and says %q", p.Edit.Prose, lacks(p))
 	}
@@ -175,7 +175,7 @@ func TestTheEditorNeverLosesATranslation(t *testing.T) {
 	p.Update(noon, readAs(0, "mine.iq"))
 	p.Update(noon, Opened{"#p=lesson&s=mine&src=file&lang=zh"})
 	p.Update(noon, FileChosen{"mine.zh.md", len(prose)})
-	p.Update(noon, FileRead{N: p.reading, Name: "mine.zh.md", File: &File{Name: "mine.zh.md", Text: prose}, Err: errCut})
+	p.Update(noon, FileRead{N: p.app().Files.Reading, Name: "mine.zh.md", File: &File{Name: "mine.zh.md", Text: prose}, Err: share.errCut})
 	if got := p.LessonShown().Text("zh", "title"); got != "我的" {
 		t.Errorf("the reader's own lesson got its translation: its title is %q, %s", got, p.Notice())
 	}
@@ -195,12 +195,12 @@ func TestALinkToAnotherSiteStaysAsItIs(t *testing.T) {
 		p := newPlayer()
 		p.Update(noon, Opened{link})
 		p.Update(noon, Language{"zh"})
-		if got := p.link(); got != link+"&lang=zh" {
+		if got := p.app().CurrentLink(); got != link+"&lang=zh" {
 			t.Errorf("while the reader is asked the address is %s, want %s&lang=zh", got, link)
 		}
 		p.Update(noon, Agree{})
 		p.Update(noon, FileLost{Name: "mine.iq", Why: "HTTP 500", Site: "elsewhere.example"})
-		if got := p.link(); got != link+"&lang=zh" {
+		if got := p.app().CurrentLink(); got != link+"&lang=zh" {
 			t.Errorf("the file did not come: the address is %s, want %s&lang=zh", got, link)
 		}
 	}

@@ -69,7 +69,7 @@ func TestWhatWasChosenStaysWhateverIsOpened(t *testing.T) {
 		return func(p *Player) { follow(p, HostSays{string(text)}) }
 	}
 	onward := func(p *Player) {
-		follow(p, Opened{strings.Replace(p.link(), "s=pipeline-under-load", "s=first-light", 1)}) // the last lesson leads to the course
+		follow(p, Opened{strings.Replace(p.app().CurrentLink(), "s=pipeline-under-load", "s=first-light", 1)}) // the last lesson leads to the course
 		link, _ := p.Onward()
 		follow(p, Opened{link})
 	}
@@ -78,20 +78,22 @@ func TestWhatWasChosenStaysWhateverIsOpened(t *testing.T) {
 		to   string   // the page
 		not  []string // what is given up on this way, and why it is
 	}{
-		"the host loads a lesson":    {host(map[string]any{"type": "load", "scenario": "first-light"}), "lesson", nil},
-		"the host loads a text":      {host(map[string]any{"type": "load", "text": text}), "lesson", nil},
-		"the host loads a trace":     {host(map[string]any{"type": "load", "text": recorded.String(), "name": "mine.jsonl"}), "trace", nil},
-		"the host sets the engine":   {host(map[string]any{"type": "set", "set": map[string]string{"engine": "classic"}}), "lesson", nil},
-		"the host seeks":             {host(map[string]any{"type": "seek", "step": 4}), "lesson", nil},
-		"the reader opens a file":    {func(p *Player) { read(t, p, "mine.iq", text) }, "lesson", nil},
-		"the reader opens a trace":   {func(p *Player) { read(t, p, "mine.jsonl", recorded.String()) }, "trace", nil},
-		"a lesson that there is not": {func(p *Player) { follow(p, Opened{strings.Replace(p.link(), "s=pipeline-under-load", "s=no-such", 1)}) }, "lesson", nil},
-		"another engine":             {func(p *Player) { follow(p, Engine{"classic"}) }, "lesson", nil},
-		"engines side by side":       {func(p *Player) { follow(p, Engine{"compare"}) }, "lesson", nil},
-		"what if":                    {func(p *Player) { follow(p, WhatIf{}) }, "play", []string{"Frame.ReadOnly"}}, // is not offered there
-		"the lesson that follows":    {onward, "lesson", []string{"Speed", "Predict"}},
-		"the course":                 {func(p *Player) { follow(p, Opened{p.Link(Hash{Page: "course"})}) }, "course", []string{"Speed", "Predict"}},
-		"the lesson of a search":     {func(p *Player) { follow(p, Search{"first-light"}, FindOpen{}) }, "lesson", []string{"Speed", "Predict"}},
+		"the host loads a lesson":  {host(map[string]any{"type": "load", "scenario": "first-light"}), "lesson", nil},
+		"the host loads a text":    {host(map[string]any{"type": "load", "text": text}), "lesson", nil},
+		"the host loads a trace":   {host(map[string]any{"type": "load", "text": recorded.String(), "name": "mine.jsonl"}), "trace", nil},
+		"the host sets the engine": {host(map[string]any{"type": "set", "set": map[string]string{"engine": "classic"}}), "lesson", nil},
+		"the host seeks":           {host(map[string]any{"type": "seek", "step": 4}), "lesson", nil},
+		"the reader opens a file":  {func(p *Player) { read(t, p, "mine.iq", text) }, "lesson", nil},
+		"the reader opens a trace": {func(p *Player) { read(t, p, "mine.jsonl", recorded.String()) }, "trace", nil},
+		"a lesson that there is not": {func(p *Player) {
+			follow(p, Opened{strings.Replace(p.app().CurrentLink(), "s=pipeline-under-load", "s=no-such", 1)})
+		}, "lesson", nil},
+		"another engine":          {func(p *Player) { follow(p, Engine{"classic"}) }, "lesson", nil},
+		"engines side by side":    {func(p *Player) { follow(p, Engine{"compare"}) }, "lesson", nil},
+		"what if":                 {func(p *Player) { follow(p, WhatIf{}) }, "play", []string{"Frame.ReadOnly"}}, // is not offered there
+		"the lesson that follows": {onward, "lesson", []string{"Speed", "Predict"}},
+		"the course":              {func(p *Player) { follow(p, Opened{p.Link(Hash{Page: "course"})}) }, "course", []string{"Speed", "Predict"}},
+		"the lesson of a search":  {func(p *Player) { follow(p, Search{"first-light"}, FindOpen{}) }, "lesson", []string{"Speed", "Predict"}},
 	}
 	all := append(slices.Clone(choices), strings.Join(slices.DeleteFunc(slices.Clone(choices), func(c string) bool { return c == "predict=1" }), "&"))
 	for name, way := range ways {

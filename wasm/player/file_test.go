@@ -125,7 +125,7 @@ func TestNoticesAreShownAfterAFileOpens(t *testing.T) {
 			if start == "#p=home" {
 				p.Update(noon, FileChosen{"file", len(data)})
 			}
-			for _, effect := range p.Update(noon, FileRead{p.reading, "file", f, err}) {
+			for _, effect := range p.Update(noon, FileRead{p.app().Files.Reading, "file", f, err}) {
 				if visit, ok := effect.(Visit); ok {
 					p.Update(noon, Opened(visit))
 				}

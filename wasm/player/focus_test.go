@@ -28,7 +28,7 @@ func TestAKeyWithANamespaceIsInFocus(t *testing.T) {
 			t.Errorf("after %q called(%q) = %q, want %q", c.commands, focus, name, c.called)
 		}
 		ringed := func(s draw.Shape) bool { return s.ID == focus && s.Piece == draw.Focus }
-		if s := p.Shown(); !slices.ContainsFunc(scene.Build(s, p.view(s)), ringed) {
+		if s := p.Shown(); !slices.ContainsFunc(scene.Build(s, p.app().Canvas.Scene(s)), ringed) {
 			t.Errorf("after %q with %q picked, the picture has no ring around %s", c.commands, c.token, focus)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // A result quotes the caption that its link opens, in the user's language, whatever the language of the query.
@@ -24,7 +25,7 @@ func TestSearchResultQuotesTheStepItOpens(t *testing.T) {
 					continue
 				}
 				p.Update(start, Opened{p.Link(Hash{Page: "lesson", Lesson: s.Lesson.ID, Step: s.N, Queue: s.Queue, Engine: s.Engine})})
-				if _, _, caption := p.Headline(); !strings.Contains(plain(caption), quote) || p.Notice() != "" {
+				if _, _, caption := p.Headline(); !strings.Contains(text.Plain(caption), quote) || p.Notice() != "" {
 					t.Errorf("%q quotes %q, but %s shows %q %s", query, quote, p.Hash, caption, p.Notice())
 				}
 				checked++

@@ -54,7 +54,7 @@ func TestAFrozenMomentStandsInWordsAndNumbers(t *testing.T) {
 		tells := func() string {
 			_, rest, line := p.Headline()
 			all, at, _ := p.Readings()
-			d := p.view(p.Shown()).Detail
+			d := p.app().Canvas.Scene(p.Shown()).Detail
 			return strings.Join([]string{"heard: " + p.Heard(), "headline: " + rest + ": " + line, fmt.Sprintf("step %d at %d", p.Here().Step, p.Moment()),
 				fmt.Sprintf("metrics: %+v", all[at]), fmt.Sprintf("a second: %.1f adds, %.1f gets", d.Adds, d.Gets)}, "\n")
 		}

@@ -57,7 +57,7 @@ func TestWhatIsTakenAlongIsTheFutureThatIsShown(t *testing.T) {
 				t.Fatal(where, err)
 			}
 			same("trace", whole(model.New(rec, rec.Len(), nil).Head()))
-			again := opened(strings.TrimPrefix(p.Address(false), p.env.Base))
+			again := opened(strings.TrimPrefix(p.Address(false), p.app().Env.Base))
 			same("link", whole(again.Head.Line.Head()))
 			if got, want := again.Head.Session.Shown(), i; got != want {
 				t.Errorf("%s: the link shows future %d", where, got)

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -74,9 +76,9 @@ func TestMistakesInAHashKeepTheDefaultAndAreNamed(t *testing.T) {
 		{"#p=play&z=Add+a&step=0&if=garbage", `link.future if="garbage" 5:W2 Get; Add b`},
 		{"#p=play&z=Add+a&step=0&if=1:Add+b%0A*nothing", `link.future if="*nothing"`},
 		{"#p=play&z=Add+a&step=0&if=1:%3B+", `link.future if="1:; "`},
-		{"#z=" + strings.Repeat("a", maxValue+1), "link.long"},
+		{"#z=" + strings.Repeat("a", route.MaxValue+1), "link.long"},
 		{"#s=first-light&iq=" + strings.Repeat("a", 5<<20), `link.long "iq"`},
-		{"#" + strings.Repeat("b", maxValue) + "=%zz", "link.unreadable"},
+		{"#" + strings.Repeat("b", route.MaxValue) + "=%zz", "link.unreadable"},
 	} {
 		h, problems := Parse(c.hash)
 		told := ""
@@ -100,7 +102,7 @@ func TestMistakesInAHashKeepTheDefaultAndAreNamed(t *testing.T) {
 func TestAnUnknownLessonLeavesNothingOfItselfInTheLink(t *testing.T) {
 	h, _ := Parse("#embed&s=nonsense&step=99&part=2&view=heap&engine=classic&compare=all&key=a&lang=zh&theme=dark&predict=0")
 	want := Hash{Page: "lesson", Lesson: "first-light", Embed: true, Lang: "zh", Theme: "dark", Predict: "0"}
-	if got := h.instead("first-light"); got != want {
+	if got := h.Instead("first-light"); got != want {
 		t.Errorf("instead = %+v, want %+v", got, want)
 	}
 }
@@ -124,11 +126,11 @@ func TestNamesFromStrangersAreShownAsTheyAre(t *testing.T) {
 		"<b>x</b>": "<b>x</b>", // text, never markup
 		"bell\x07": "bell‹U+0007›",
 	} {
-		if got := visible(in); got != want {
+		if got := text.Visible(in); got != want {
 			t.Errorf("visible(%q) = %q, want %q", in, got, want)
 		}
 	}
-	if got := middle("checkout-6d8c3549-7410", 12); got != "checko…-7410" {
+	if got := tell.Middle("checkout-6d8c3549-7410", 12); got != "checko…-7410" {
 		t.Errorf("middle = %q", got)
 	}
 }

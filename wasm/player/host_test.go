@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // posts is what the host page is told of messages.
@@ -22,7 +24,7 @@ func posts(p *Player, all ...Msg) (told []string) {
 func TestTheHostTurnsTheLanguage(t *testing.T) {
 	p := newPlayer()
 	told := posts(p, Opened{"#embed&s=dirty-and-processing&step=3"}, HostSays{`{"protocol":"informerscope/1","type":"set","set":{"lang":"zh"}}`})
-	if len(told) != 4 || !strings.Contains(told[1], plain(p.Head.Run.Beat(3, "zh"))) || !strings.Contains(told[0], p.Head.Lesson.Text("zh", "title")) || p.Lang() != "zh" {
+	if len(told) != 4 || !strings.Contains(told[1], text.Plain(p.Head.Run.Beat(3, "zh"))) || !strings.Contains(told[0], p.Head.Lesson.Text("zh", "title")) || p.Lang() != "zh" {
 		t.Errorf("set lang: told %q in %s", told, p.Lang())
 	}
 }
@@ -33,7 +35,7 @@ func TestLiveModeTellsTheHostNothing(t *testing.T) {
 	ping, seek, load := HostSays{`{"protocol":"informerscope/1","type":"ping"}`}, HostSays{`{"protocol":"informerscope/1","type":"seek","step":1}`}, HostSays{`{"protocol":"informerscope/1","type":"load","scenario":"first-light"}`}
 	told := posts(p, Opened{"#p=live"}, ping, seek, load, Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"server":"secret"}`)})
 	for _, text := range told {
-		if !strings.Contains(text, errHostLive.Error()) {
+		if !strings.Contains(text, hostpage.errHostLive.Error()) {
 			t.Errorf("live mode told the host %s", text)
 		}
 	}
@@ -58,14 +60,14 @@ func TestOnlyWhoAsksIsTold(t *testing.T) {
 	if told := posts(p, HostSays{`{"protocol":"informerscope/2","type":"ping"}`}); len(told) != 1 || !strings.Contains(told[0], `want \"informerscope/1\"`) {
 		t.Errorf("another protocol is answered %q", told)
 	}
-	if told := posts(p, HostSays{strings.Repeat(" ", maxHostText+1)}); len(told) != 1 || !strings.Contains(told[0], "at most") {
+	if told := posts(p, HostSays{strings.Repeat(" ", hostpage.maxHostText+1)}); len(told) != 1 || !strings.Contains(told[0], "at most") {
 		t.Errorf("a long message is answered %q", told)
 	}
 }
 
 // Each parameter of a frame reads what it prints, and a value that it cannot have is named beside those that it can.
 func TestParametersOfAFrame(t *testing.T) {
-	for _, k := range frameKeys {
+	for _, k := range route.frameKeys {
 		values := k.values
 		switch {
 		case k.number != nil:

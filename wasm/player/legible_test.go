@@ -43,7 +43,7 @@ var absent = regexp.MustCompile(`^no (predicate|handler|\w+ informer)|none regis
 // room of the store. It returns "" if there is none.
 func placeholder(p *Player, shapes []draw.Shape) string {
 	area := map[string]float64{}
-	missesHandler := p.showsLoop() && strings.HasPrefix(p.subject().named, "!handler ") // the step is about that
+	missesHandler := p.app().ShowsLoop() && strings.HasPrefix(p.app().Canvas.subject().named, "!handler ") // the step is about that
 	for _, s := range shapes {
 		if s.Kind == draw.Rect {
 			area[s.ID] = max(area[s.ID], s.W*s.H)
@@ -86,7 +86,7 @@ func TestEveryStepIsLegibleInEveryWindow(t *testing.T) {
 					scale := min(width/(pic.W+2*scene.Margin), w.StageH/(pic.H+2*scene.Margin))
 					timeline, _ := p.Scrubber(width)
 					faults := []string{tooSmall(pic.Shapes, scale, w.MinLabel), placeholder(p, pic.Shapes), tooSmall(timeline, 1, w.MinLabel)}
-					if w.H == 768 && p.view(p.Shown()).Layout != scene.Wide {
+					if w.H == 768 && p.app().Canvas.Scene(p.Shown()).Layout != scene.Wide {
 						faults = append(faults, "the diagram omits its details")
 					}
 					if p.Plan() == loop.Plan && w.MinLabel == 13 && (pic.W+2*scene.Margin != width || pic.H+2*scene.Margin != w.StageH) {

@@ -28,11 +28,11 @@ func TestLivePaintsOnlyWhatChanged(t *testing.T) {
 			t.Fatalf("%s: the view is %s, moving=%t", plan, s.Plan(), s.LiveScreen().Moving())
 		}
 		for range 10 {
-			key, before := s.painted, scene.Build(s.Shown(), s.view(s.Shown()))
+			key, before := s.app().Canvas.painted, scene.Build(s.Shown(), s.app().Canvas.Scene(s.Shown()))
 			s.elapse(time.Second)
-			changed := !reflect.DeepEqual(before, scene.Build(s.Shown(), s.view(s.Shown())))
+			changed := !reflect.DeepEqual(before, scene.Build(s.Shown(), s.app().Canvas.Scene(s.Shown())))
 			showsRates := plan == scene.Workqueue // it rounds them
-			if painted := s.painted != key; changed && !painted || painted && !changed && !showsRates {
+			if painted := s.app().Canvas.painted != key; changed && !painted || painted && !changed && !showsRates {
 				t.Errorf("%s: painted=%t, but changed=%t", plan, painted, changed)
 			}
 		}

@@ -11,7 +11,7 @@ func TestSavedTracesNameTheirResource(t *testing.T) {
 	want := trace.Source{Group: "apps", Version: "v1", Resource: "deployments", Kind: "Deployment", Namespaced: true, Namespace: "shop", MetadataOnly: true}
 	save := func(p *Player) string {
 		t.Helper()
-		text := must(p.traceIn(p.writeTrace))
+		text := must(p.app().Share.traceIn(p.app().Share.writeTrace))
 		if got := must(trace.ReadFile(strings.NewReader(text))).Source; got != want {
 			t.Errorf("the trace names %+v, want %+v", got, want)
 		}

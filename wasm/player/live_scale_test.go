@@ -163,7 +163,7 @@ func TestLiveRefusesFromTheCountUntilASelectorNarrowsIt(t *testing.T) {
 	s.pods = 3
 	s.deliver(LiveSelect{" app in (a,b) "})
 	s.elapse(time.Second)
-	for _, s := range []*liveSession{s, (&liveSession{pods: 3}).connect(t, s.link())} {
+	for _, s := range []*liveSession{s, (&liveSession{pods: 3}).connect(t, s.app().CurrentLink())} {
 		s.wantHeadline("3 objects")
 		s.wantRequests("labelSelector=app+in+%28a%2Cb%29&view=", 2)
 	}

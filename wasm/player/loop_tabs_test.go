@@ -78,7 +78,7 @@ func TestUnfoldedCodeIsGoWithWholeIdentifiers(t *testing.T) {
 			if !slices.Equal(identifier.FindAllString(source, -1), identifier.FindAllString(shown, -1)) {
 				t.Errorf("%s, step %d: a row breaks an identifier:\n%s", l.ID, step, shown)
 			}
-			if columns := p.loopCodeOptions().Columns; columns < 60 {
+			if columns := p.app().Loop.loopCodeOptions().Columns; columns < 60 {
 				t.Fatalf("the pane has %d columns on a laptop", columns)
 			}
 		}

@@ -25,8 +25,8 @@ func loopCommand(line string) Msg { return LoopAction{loopplay.Command, line} }
 // checkLink fails unless the player's link opens the same diagram.
 func checkLink(t *testing.T, p *Player) {
 	t.Helper()
-	if again := opened(p.link()); again.Notice() != "" || stageText(again) != stageText(p) {
-		t.Errorf("%s opens another diagram (notice %q)", p.link(), again.Notice())
+	if again := opened(p.app().CurrentLink()); again.Notice() != "" || stageText(again) != stageText(p) {
+		t.Errorf("%s opens another diagram (notice %q)", p.app().CurrentLink(), again.Notice())
 	}
 }
 
@@ -87,7 +87,7 @@ func TestInformerOpensAsAPipeline(t *testing.T) {
 	p := opened("#program=sample", Started{}, loopCommand("run until idle"))
 	follow(p, Click{Hit: loop.Hit{Kind: "open", Component: p.Loop().Diagram.Roster.Informers[1]}.ID()})
 	if p.Plan() != scene.All || p.Hash.Informer != "Pod" || len(p.Shown().Store.Items) != 2 {
-		t.Fatalf("%s shows the store %s", p.link(), p.Shown().View("S", 0, 0))
+		t.Fatalf("%s shows the store %s", p.app().CurrentLink(), p.Shown().View("S", 0, 0))
 	}
 	checkLink(t, p)
 	for _, step := range []struct {
@@ -99,7 +99,7 @@ func TestInformerOpensAsAPipeline(t *testing.T) {
 		}
 	}
 	if follow(p, Escape{}); p.Plan() != loop.Plan || p.Head.Step != 1 {
-		t.Errorf("Escape leads to %s", p.link())
+		t.Errorf("Escape leads to %s", p.app().CurrentLink())
 	}
 	if p := opened("#program=sample&informer=Pdo"); !strings.Contains(p.Notice(), "Widget, Pod") {
 		t.Errorf("an unknown informer gets the notice %q", p.Notice())
@@ -126,7 +126,7 @@ func TestQueuesOfAVersion1TraceStayApart(t *testing.T) {
 	p := opened("#p=play")
 	read(t, p, "queues.jsonl", file.String())
 	if follow(p, End{Last: true}); p.Loop() == nil || p.Head.Step != 8 {
-		t.Fatalf("%s (%s) is not the control loop with a step per call", p.link(), p.Notice())
+		t.Fatalf("%s (%s) is not the control loop with a step per call", p.app().CurrentLink(), p.Notice())
 	}
 	if pic, _ := p.Picture(); len(Spots(pic.Shapes)) != 1 {
 		t.Errorf("want only a's key:\n%s", stageText(p))
@@ -147,7 +147,7 @@ func TestInterleavingWithADuplicateCanBePlayed(t *testing.T) {
 		t.Fatalf("the dialog says %q beside\n%s", p.OrdersWay(), state)
 	}
 	if follow(p, PlayWay{}, End{Last: true}); p.Notice() != "" || !strings.Contains(stageText(p), "Pod × 2") {
-		t.Errorf("%s does not end with two Pods: %s", p.link(), p.Notice())
+		t.Errorf("%s does not end with two Pods: %s", p.app().CurrentLink(), p.Notice())
 	}
 }
 
@@ -205,8 +205,8 @@ func TestLoopSurvivesRandomInput(t *testing.T) {
 			}
 			pic, _ := p.Picture()
 			timeline, _ := p.Scrubber(600)
-			if _, _, caption := p.Headline(); len(pic.Shapes) == 0 || caption == "" || strings.Contains(caption, "{") || len(timeline) == 0 && !p.mini() {
-				t.Fatalf("seed %d: after %#v, %s has %d shapes and the caption %q", seed, m, p.link(), len(pic.Shapes), caption)
+			if _, _, caption := p.Headline(); len(pic.Shapes) == 0 || caption == "" || strings.Contains(caption, "{") || len(timeline) == 0 && !p.app().Scrubber.mini() {
+				t.Fatalf("seed %d: after %#v, %s has %d shapes and the caption %q", seed, m, p.app().CurrentLink(), len(pic.Shapes), caption)
 			}
 		}
 	}
@@ -216,7 +216,7 @@ func TestLinkToALoadedFileNeedsNoLessonID(t *testing.T) {
 	p := opened("#p=home")
 	read(t, p, "mine.iq", "id: mine\n\nAdd a\nAdd b\n")
 	if follow(p, Opened{"#p=lesson&src=file&step=2"}); p.Notice() != "" || p.Head.Step != 2 {
-		t.Errorf("the link opens %s with the notice %q", p.link(), p.Notice())
+		t.Errorf("the link opens %s with the notice %q", p.app().CurrentLink(), p.Notice())
 	}
 }
 

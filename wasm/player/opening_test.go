@@ -71,7 +71,7 @@ func TestAnOpeningFollowsItsStageAndShowsEachBoxOnce(t *testing.T) {
 		t.Fatalf("the move %q is %v wide, and the diagram after it %v", move.What, move.W, pic.W)
 	}
 	queues := 0
-	for _, s := range move.Frame(overviewMs + openingMs/4) {
+	for _, s := range move.Frame(stage.overviewMs + stage.openingMs/4) {
 		if labelOf(s) == "Queue" {
 			queues++
 		}

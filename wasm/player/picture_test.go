@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -15,7 +16,7 @@ func TestThePictureOfAStepIsBuiltOnce(t *testing.T) {
 	built := func() *draw.Shape { pic, _ := p.Picture(); return &pic.Shapes[0] }
 	was := built()
 	p.Update(start, Next{})
-	moved := &p.drawn[0].Shapes[0]
+	moved := &p.app().Canvas.drawn[0].Shapes[0]
 	if moved == was {
 		t.Fatal("the step has the picture of the step before")
 	}
@@ -32,7 +33,7 @@ func TestThePictureOfAStepIsBuiltOnce(t *testing.T) {
 // The plan and the composition follow from the page, the link and the room that there is.
 func TestTheViewFollowsPageAndRoom(t *testing.T) {
 	phone, wide := Resized{W: 390, H: 844, BoxW: 390, BoxH: 400}, Resized{W: 1400, H: 900, BoxW: 1000, BoxH: 600}
-	narrow := Resized{W: 1100, H: 800, BoxW: narrowStage - 1, BoxH: 500}
+	narrow := Resized{W: 1100, H: 800, BoxW: stage.NarrowStage - 1, BoxH: 500}
 	info := Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"resources":[{"version":"v1","resource":"pods","namespaced":true}]}`)}
 	for _, c := range []struct {
 		link   string
@@ -59,7 +60,7 @@ func TestTheViewFollowsPageAndRoom(t *testing.T) {
 		{"#p=live", phone, scene.All, scene.Phone},
 	} {
 		p := opened(c.link, c.room, info)
-		if v := p.view(p.Shown()); v.Plan != c.plan || v.Layout != c.layout {
+		if v := p.app().Canvas.Scene(p.Shown()); v.Plan != c.plan || v.Layout != c.layout {
 			t.Errorf("%s in %v of %v px: plan %s, layout %v, want %s, %v", c.link, c.room.BoxW, c.room.W, v.Plan, v.Layout, c.plan, c.layout)
 		}
 	}
@@ -158,7 +159,7 @@ func TestTheRulerIsThatOfTheLimiter(t *testing.T) {
 		"#p=play&set=limiter:slow&z=Add+a": {1e9, 60e9},
 	} {
 		p := opened(link)
-		v := p.view(p.Shown())
+		v := p.app().Canvas.Scene(p.Shown())
 		if got := [2]int64{v.Detail.Base, v.Detail.Cap}; got != want {
 			t.Errorf("%s: first and longest wait of the picture are %v ns, want %v", link, got, want)
 		}

@@ -34,7 +34,7 @@ func TestReleasedLinksReplayTheSameCommands(t *testing.T) {
 	var out strings.Builder
 	for _, link := range releasedLinks {
 		p := opened(link)
-		fmt.Fprintf(&out, "%s\n  opens at step %d as %s%s\n", link, p.Head.Step, p.link(), p.Notice())
+		fmt.Fprintf(&out, "%s\n  opens at step %d as %s%s\n", link, p.Head.Step, p.app().CurrentLink(), p.Notice())
 		for _, b := range p.Head.Session.Branches() {
 			rec := b.World.Recorder()
 			fmt.Fprintf(&out, "  %d steps, %d objects at the start, %d events\n", b.Last(), len(b.Line.At(0).Server.Objects.Items), rec.Len())

@@ -7,6 +7,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen/route/playlink"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Step does not skip minutes unasked: it says first what it waits for, and what to do instead.
@@ -19,16 +21,16 @@ func TestStepTellsBeforeItSkipsMinutes(t *testing.T) {
 	} {
 		p := playPage(t, "en", "", c.commands)
 		last := p.Head.Line.Last()
-		if p.act() || p.Head.Line.Last() != last || p.Head.World.Now() != 0 {
+		if p.app().Playground.act() || p.Head.Line.Last() != last || p.Head.World.Now() != 0 {
 			t.Errorf("after %q Step goes on to %v, want it to wait for a second press", c.commands, time.Duration(p.Head.World.Now()))
 		}
 		if got := (play{story{bare{p}}}).line(); got != c.want {
 			t.Errorf("after %q Step says %q, want %q", c.commands, got, c.want)
 		}
-		if heard := p.Heard(); !strings.HasSuffix(heard, plain(c.want)) {
+		if heard := p.Heard(); !strings.HasSuffix(heard, text.Plain(c.want)) {
 			t.Errorf("after %q is heard %q, want %q", c.commands, heard, c.want)
 		}
-		if !p.act() || p.Head.World.Now() < int64(5*time.Minute) {
+		if !p.app().Playground.act() || p.Head.World.Now() < int64(5*time.Minute) {
 			t.Errorf("after %q a second Step stays at %v", c.commands, time.Duration(p.Head.World.Now()))
 		}
 		if got := p.Head.Line.Step(p.Head.Line.Last()).Label; got != "reflector closed" {
@@ -49,7 +51,7 @@ func TestStepGoesToTheNextTimer(t *testing.T) {
 		{"create p1", "reflector read", 0},
 	} {
 		p := playPage(t, "en", "", c.commands)
-		if !p.act() {
+		if !p.app().Playground.act() {
 			t.Errorf("after %q Step says %q, want %s", c.commands, p.Tell(p.Tools.Rest), c.step)
 			continue
 		}
@@ -58,7 +60,7 @@ func TestStepGoesToTheNextTimer(t *testing.T) {
 			t.Errorf("after %q Step is %q at %v, want %q at %v", c.commands, got.Label, time.Duration(got.At), c.step, c.at)
 		}
 		p.Head.Seek(n)
-		if line := (play{story{bare{p}}}).line(); c.at > 0 && !strings.HasPrefix(line, "After "+waits(c.at)+": ") {
+		if line := (play{story{bare{p}}}).line(); c.at > 0 && !strings.HasPrefix(line, "After "+tell.Wait(c.at)+": ") {
 			t.Errorf("the headline of %q does not say that time passed: %q", c.step, line)
 		}
 	}
@@ -87,9 +89,9 @@ func TestALinkKeepsFuturesOfFutures(t *testing.T) {
 	do(2, "ShutDown") // what if 3
 	for show := range 4 {
 		s.Show(show)
-		link := p.futures()
+		link := p.app().Playground.Branches.futures()
 		q := playPage(t, "en", "", "Add a; Add b; W1 Get; Add c")
-		if q.takeFutures(link, false); q.Notice() != "" {
+		if q.app().Playground.Branches.takeFutures(link, false); q.Notice() != "" {
 			t.Fatalf("the link %q: %s", link, q.Notice())
 		}
 		got := q.Head.Session
@@ -105,7 +107,7 @@ func TestALinkKeepsFuturesOfFutures(t *testing.T) {
 				t.Errorf("future %d of %q is %q, want %q", i, link, a, b)
 			}
 		}
-		if again := q.futures(); again != link {
+		if again := q.app().Playground.Branches.futures(); again != link {
 			t.Errorf("the link %q prints as %q", link, again)
 		}
 	}
@@ -120,7 +122,7 @@ func TestABadFutureOfALinkIsNamed(t *testing.T) {
 		"1:Fly":              `unknown verb "Fly"`,
 	} {
 		p := playPage(t, "en", "", "Add a; Add b")
-		if p.takeFutures(link, false); !strings.Contains(p.Notice(), want) {
+		if p.app().Playground.Branches.takeFutures(link, false); !strings.Contains(p.Notice(), want) {
 			t.Errorf("the link %q says %q, want %q", link, p.Notice(), want)
 		}
 	}
@@ -132,7 +134,7 @@ func TestAWaitHasNoEmptyUnits(t *testing.T) {
 		10 * time.Millisecond: "10ms", 9600 * time.Millisecond: "9.6s", 40 * time.Second: "40s", 2 * time.Minute: "2m",
 		10 * time.Minute: "10m", 1000 * time.Second: "16m40s", time.Hour: "1h", 90 * time.Minute: "1h30m", 70 * time.Minute: "1h10m", 30*time.Minute + 20*time.Second: "30m20s",
 	} {
-		if got := waits(d); got != want {
+		if got := tell.Wait(d); got != want {
 			t.Errorf("waits(%d ns) = %q, want %q", d, got, want)
 		}
 	}

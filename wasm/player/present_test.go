@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -49,7 +50,7 @@ func TestARoomsAnswersAreNotTheTeachers(t *testing.T) {
 	for n := range p.Quiz.Questions {
 		if q, _ := p.Asked(); n%2 == 0 {
 			p.Update(start, Answer{len(q.Gate.Options) - 1})
-		} else if p.Update(start, Key{Name: "PageDown"}); p.Quiz.At != n || p.Quiz.Picked[n] != nobody {
+		} else if p.Update(start, Key{Name: "PageDown"}); p.Quiz.At != n || p.Quiz.Picked[n] != quiz.Skipped {
 			t.Errorf("question %d, left open: the remote goes on to %d, picked %v; want its answer told first", n+1, p.Quiz.At+1, p.Quiz.Picked)
 		}
 		p.Update(start, Key{Name: "PageDown"})
@@ -66,7 +67,7 @@ func TestARoomsAnswersAreNotTheTeachers(t *testing.T) {
 	for p.Update(start, Opened{"#s=dirty-and-processing&step=5&present=1"}); p.Head.Step < 6; {
 		p.Update(start, Key{Name: "PageDown"})
 	}
-	if g, picked := p.Verdict(); g == nil || picked != nobody {
+	if g, picked := p.Verdict(); g == nil || picked != quiz.Skipped {
 		t.Errorf("a question that nobody answered: %v, picked %d; want its answer told", g, picked)
 	}
 	if p.Update(start, Key{Name: "PageDown"}); p.Head.Step != 7 {

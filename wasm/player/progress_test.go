@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func TestTheBetterResultOfALessonCounts(t *testing.T) {
@@ -124,7 +125,7 @@ func TestTheSearchShowsTheLineAndWholeWordsFirst(t *testing.T) {
 		p := newPlayer()
 		p.Find, p.Hash.Lang = c.query, c.lang
 		search, l := p.Found(), scenarios.Find(c.id)
-		want := plain(l.Said(c.lang, c.step, l.Engines[len(l.Engines)-1]))
+		want := text.Plain(l.Said(c.lang, c.step, l.Engines[len(l.Engines)-1]))
 		if found := search.Lesson(l); found != (c.step != "-") {
 			t.Errorf("%q finds %s: %v", c.query, c.id, found)
 		} else if got := search.Line(l); found && got != want {
@@ -178,11 +179,11 @@ func TestALinkWithAPlaceIsKeptByTheID(t *testing.T) {
 	p := newPlayer()
 	p.Update(start, Opened{"#s=" + scenarios.Find("S02").Place() + "&step=2"})
 	p.Update(start, Next{})
-	if got := p.link(); !strings.Contains(got, "s=dirty-and-processing&step=2") {
+	if got := p.app().CurrentLink(); !strings.Contains(got, "s=dirty-and-processing&step=2") {
 		t.Errorf("the link is %s", got)
 	}
-	if p.Update(start, Opened{"#s=S02&step=3"}); !strings.Contains(p.link(), "s=S02&step=3") {
-		t.Errorf("S02 became %s", p.link())
+	if p.Update(start, Opened{"#s=S02&step=3"}); !strings.Contains(p.app().CurrentLink(), "s=S02&step=3") {
+		t.Errorf("S02 became %s", p.app().CurrentLink())
 	}
 }
 
@@ -216,13 +217,13 @@ func TestTheResultAsText(t *testing.T) {
 func TestUndoResetRestoresProgress(t *testing.T) {
 	const before = "bookmark:1/2 ex.two-hold-a"
 	p := newPlayer()
-	p.done = ReadProgress(before)
+	p.app().Course.done = ReadProgress(before)
 	p.Update(start, ForgetAll{})
 	if p.Update(start, ForgetAll{}); p.Progress().Any() || !p.CanUndoReset() {
 		t.Fatalf("after a reset the progress is %q and undo is %v", p.Progress(), p.CanUndoReset())
 	}
 	p.Progress().Finish("pages", Score{})
-	want := Keep{Name: progressKey, Text: before + " pages:0/0"}
+	want := Keep{Name: course.progressKey, Text: before + " pages:0/0"}
 	if effects := p.Update(start, UndoReset{}); effects[0] != want || p.CanUndoReset() {
 		t.Errorf("undo has the effects %v, want %v", effects, want)
 	}

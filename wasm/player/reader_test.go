@@ -35,7 +35,7 @@ func read(t *testing.T, p *Player, name, text string) {
 	t.Helper()
 	p.Update(noon, FileChosen{name, len(text)})
 	f, err := ReadFile(name, text, nil)
-	for _, e := range p.Update(noon, FileRead{p.reading, name, f, err}) {
+	for _, e := range p.Update(noon, FileRead{p.app().Files.Reading, name, f, err}) {
 		if v, ok := e.(Visit); ok {
 			p.Update(noon, Opened(v))
 		}
@@ -66,16 +66,16 @@ func TestAFileOfTheReaderIsOpenedAndTold(t *testing.T) {
 	}
 	p.Update(noon, Next{})
 	_, _, line := p.Headline()
-	if heard := p.Heard(); !strings.HasSuffix(heard, text.Plain(line)) || p.mode().about() != text.Plain(line) || strings.Count(line, "**") != 2 {
+	if heard := p.Heard(); !strings.HasSuffix(heard, text.Plain(line)) || p.app().Mode().About() != text.Plain(line) || strings.Count(line, "**") != 2 {
 		t.Errorf("a step of a trace has the headline %q, is heard as %q", line, heard)
 	}
 	for _, c := range []struct {
 		does Msg
 		want string
 	}{
-		{FileChosen{"huge.jsonl", maxTrace + 1}, tell.Bytes(maxTrace)},
-		{FileReading{p.reading, "a.jsonl", 40}, "40"},
-		{FileRead{p.reading, "bad\u202e.iq", nil, &scenarios.Error{Line: 3, Text: "no such verb"}}, "bad‹U+202E›.iq"},
+		{FileChosen{"huge.jsonl", files.maxTrace + 1}, tell.Bytes(files.maxTrace)},
+		{FileReading{p.app().Files.Reading, "a.jsonl", 40}, "40"},
+		{FileRead{p.app().Files.Reading, "bad\u202e.iq", nil, &scenarios.Error{Line: 3, Text: "no such verb"}}, "bad‹U+202E›.iq"},
 		{FileLost{Name: "gone.iq", Why: "it is gone"}, "it is gone"},
 		{FileLost{Name: "link.iq", Why: "truncated", Cut: true, Read: "id: x\n\nAdd"}, "cut off at line 3, after “Add”"},
 		{FileLost{Name: "link.iq", Why: "truncated", Cut: true, Read: "id: x\n\nAdd a\n\n"}, "cut off at line 3, after “Add a”"},
@@ -88,7 +88,7 @@ func TestAFileOfTheReaderIsOpenedAndTold(t *testing.T) {
 			t.Errorf("after %T the notice is %q, want %q in it", c.does, p.Notice(), c.want)
 		}
 	}
-	old := FileRead{p.reading - 1, "old.iq", nil, &scenarios.Error{Text: "late"}}
+	old := FileRead{p.app().Files.Reading - 1, "old.iq", nil, &scenarios.Error{Text: "late"}}
 	if p.Update(noon, old); strings.Contains(p.Notice(), "late") {
 		t.Errorf("a file that was opened earlier is told: %q", p.Notice())
 	}
@@ -121,7 +121,7 @@ func TestAHitOfTheScrubberSeeks(t *testing.T) {
 		"#embed&s=dirty-and-processing&step=3&controls=steps",
 		"#embed&s=dirty-and-processing&step=3", "#p=play&z=Add+a;+W1+Get", "#p=play&z=Add+a;+Add+b;+W1+Get&if=1:Add+c", "#p=play&z=" + strings.Repeat("Add+a;", 300)} {
 		p, least := opened(link), 40.0
-		if CallRow(p) != nil { // the buttons for calls take the blank strip below it
+		if p.app().Lesson.Turns.CallRow() != nil { // the buttons for calls take the blank strip below it
 			least = 32
 		}
 		if shapes, h := p.Scrubber(900); len(shapes) == 0 || h < least || h > p.ScrubHeight() {
@@ -190,14 +190,14 @@ func TestTheFileThatWasOpenedLastIsShown(t *testing.T) {
 	p := newPlayer()
 	p.Update(noon, Opened{"#p=home"})
 	p.Update(noon, FileChosen{"first.iq", 10})
-	first := p.reading
+	first := p.app().Files.Reading
 	p.Update(noon, FileChosen{"second.iq", 10})
 	for _, m := range []Msg{FileReading{first, "first.iq", 50}, FileRead{first, "first.iq", nil, io.EOF}} {
 		if p.Update(noon, m); p.Notice() != "" {
 			t.Errorf("%T of the first file says %q, want nothing", m, p.Notice())
 		}
 	}
-	if p.Update(noon, FileRead{p.reading, "second.iq", nil, io.EOF}); !strings.Contains(p.Notice(), "second.iq") {
+	if p.Update(noon, FileRead{p.app().Files.Reading, "second.iq", nil, io.EOF}); !strings.Contains(p.Notice(), "second.iq") {
 		t.Errorf("a second file that cannot be read says %q", p.Notice())
 	}
 }
@@ -352,7 +352,7 @@ func TestAFilmIsOfPlaygroundAndTraceToo(t *testing.T) {
 			}
 			drawn = n
 		}
-		first, last, _ := p.mode().span()
+		first, last, _ := p.app().Mode().Span()
 		if len(resting) != last-first+1 || last < 2 {
 			t.Fatalf("%s: %d steps are drawn, want %d to %d", name, len(resting), first, last)
 		}
@@ -360,7 +360,7 @@ func TestAFilmIsOfPlaygroundAndTraceToo(t *testing.T) {
 			p.Update(noon, Seek{first + i})
 			_, _, line := p.Headline()
 			svg = regexp.MustCompile(`</?tspan[^>]*>`).ReplaceAllString(svg, "") // a word may change style
-			for _, word := range strings.Fields(plain(line)) {
+			for _, word := range strings.Fields(text.Plain(line)) {
 				if !strings.Contains(svg, html.EscapeString(word)) {
 					t.Errorf("%s, step %d: its picture lacks %q of %q", name, first+i, word, line)
 				}

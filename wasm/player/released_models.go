@@ -112,7 +112,7 @@ func (p *Player) Votes() (votes []int, of int) {
 	if p.Class == nil {
 		return nil, 0
 	}
-	return p.Class.Votes(p.classEnv())
+	return p.Class.Votes(p.app().Class.ClassEnv())
 }
 
 // IsLost reports whether this attendee is lost at the step that is presented.
@@ -159,7 +159,7 @@ func (p *Player) Asked() (q Question, ok bool) {
 func (p *Player) Answered() (picked int, ok bool) { return p.Quiz.Answered() }
 
 // Presented reports whether the quiz is on a projector or had an answer revealed. It then has no score.
-func (p *Player) Presented() bool { return p.Quiz.Presented(p.quizEnv()) }
+func (p *Player) Presented() bool { return p.Quiz.Presented(p.app().Quiz.QuizEnv()) }
 
 // ReadProgress reads the result of [Progress.String], and skips what it does not understand.
 func ReadProgress(text string) *Progress { return progress.Parse(text) }

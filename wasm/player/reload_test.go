@@ -65,5 +65,5 @@ func seenOf(p *Player) []string {
 			knobs += p.LessonLink()
 		}
 	}
-	return []string{fmt.Sprint(p.Hash.Page, first, last, at), p.Hash.String(), p.Title(), p.About(), kick, rest, line, p.Focus(), strings.Join(shapes, "\n"), fmt.Sprint(bio), knobs, p.Lang(), p.chosen(), fmt.Sprint(p.Layout(), p.Stacked())}
+	return []string{fmt.Sprint(p.Hash.Page, first, last, at), p.Hash.String(), p.Title(), p.About(), kick, rest, line, p.Focus(), strings.Join(shapes, "\n"), fmt.Sprint(bio), knobs, p.Lang(), p.app().Theme(), fmt.Sprint(p.Layout(), p.Stacked())}
 }

@@ -15,10 +15,13 @@ import (
 
 	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scrubber"
+	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -85,7 +88,7 @@ var messages = map[string]func(args string) Msg{
 	"branch":     func(a string) Msg { return Branch{number(a)} },
 	"drop":       func(string) Msg { return Drop{} },
 	"plan":       func(a string) Msg { return Plan{a} },
-	"swap":       func(string) Msg { return NextSwap{} },
+	"swap":       func(string) Msg { return stage.NextSwap{} },
 	"tree":       func(string) Msg { return Tree{} },
 	"side":       func(a string) Msg { return ShowSide{a} },
 	"act":        func(a string) Msg { return TakeTurn{a} },
@@ -367,7 +370,7 @@ func scrubbed(p *Player) string {
 	if p.Head == nil || p.Live != nil {
 		return ""
 	}
-	b := p.biography(600)
+	b := p.app().Scrubber.biography(600)
 	said := cmp.Or(b.Rows, scrubber.RowsKeys)
 	for i, asks := range b.Gates {
 		if asks {
@@ -405,7 +408,7 @@ func standing(p *Player) string {
 			parts = append(parts, "playing")
 		}
 		if h.Speed != 1 {
-			parts = append(parts, rate(h.Speed)+"×")
+			parts = append(parts, screen.Decimal(h.Speed)+"×")
 		}
 		if h.Session != nil && len(h.Session.Branches()) > 1 {
 			parts = append(parts, fmt.Sprintf("future %d of %d", h.Session.Shown(), len(h.Session.Branches())-1))
@@ -532,16 +535,16 @@ func standing(p *Player) string {
 		parts = append(parts, "frozen")
 	}
 	if s := p.Shown(); s != nil && p.Live != nil {
-		if of := p.view(s).Detail; of.Adds+of.Gets != 0 {
+		if of := p.app().Canvas.Scene(s).Detail; of.Adds+of.Gets != 0 {
 			parts = append(parts, fmt.Sprintf("%.1f adds and %.1f gets a second", of.Adds, of.Gets))
 		}
 	}
 	_, _, line := p.Headline()
 	if line != "" {
-		parts = append(parts, strconv.Quote(middle(line, 70)))
+		parts = append(parts, strconv.Quote(tell.Middle(line, 70)))
 	}
 	if p.Notice() != "" {
-		parts = append(parts, "says "+strconv.Quote(middle(p.Notice(), 90)))
+		parts = append(parts, "says "+strconv.Quote(tell.Middle(p.Notice(), 90)))
 	}
 	return strings.Join(parts, ", ")
 }

@@ -19,7 +19,7 @@ func played(t *testing.T, engine, set, commands string) *Playhead {
 	if !ok {
 		t.Fatalf("settings %q are not readable", set)
 	}
-	pl, err := newSandbox(engine, s)
+	pl, err := playground.newSandbox(engine, s)
 	if err != nil {
 		t.Fatal(err)
 	}

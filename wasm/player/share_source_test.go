@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/upstream"
 )
@@ -38,7 +39,7 @@ func TestADownloadWaitsForTheListings(t *testing.T) {
 	if downloadedText(p.Update(noon, Take{"svg"})) != "" {
 		t.Error("the image was saved before the listings arrived")
 	}
-	if file := downloadedText(p.Update(noon, Got{What: listingsWhat, Code: 404})); !strings.Contains(file, "Follow the link") {
+	if file := downloadedText(p.Update(noon, Got{What: stage.ListingsWhat, Code: 404})); !strings.Contains(file, "Follow the link") {
 		t.Error("without the listings, the image does not refer to the link")
 	}
 }

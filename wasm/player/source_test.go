@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/upstream/extract"
@@ -30,7 +31,7 @@ func listingsResponse(t *testing.T) Got {
 	if listingsFile == "" {
 		listingsFile = extract.File(t.Context(), nil, io.Discard)
 	}
-	return Got{What: listingsWhat, Code: 200, Body: []byte(listingsFile)}
+	return Got{What: stage.ListingsWhat, Code: 200, Body: []byte(listingsFile)}
 }
 
 func TestNextLineFollowsThePathInBothDirections(t *testing.T) {
@@ -53,7 +54,7 @@ func TestNextLineFollowsThePathInBothDirections(t *testing.T) {
 	}
 	p.Update(noon, previousLine)
 	if p.Hash.Line != "Typed.Add:246" || p.Head.Step != 3 {
-		t.Errorf("the previous line is %s", p.link())
+		t.Errorf("the previous line is %s", p.app().CurrentLink())
 	}
 }
 
@@ -63,12 +64,12 @@ func TestWhatEndsAPauseAtALine(t *testing.T) {
 		step int
 	}{{Next{}, 3}, {Back{}, 2}, {Seek{3}, 3}, {Toggle{}, 4}, {ChooseCode{OwnCode}, 3}, {ShowSide{loopplay.StateTab}, 3}} {
 		p := opened("#s=dirty-and-processing&step=3&line=Add:233", listingsResponse(t))
-		if !momentOf(p).isInside {
+		if !p.app().Source.momentOf().isInside {
 			t.Fatal("the link does not pause at its line")
 		}
 		p.Update(noon, c.msg)
-		if p.Hash.Line != "" || p.Head.Step != c.step || p.pictureKey().line.isInside {
-			t.Errorf("after %#v, the link is %s, want the whole step %d", c.msg, p.link(), c.step)
+		if p.Hash.Line != "" || p.Head.Step != c.step || p.app().Canvas.PictureKey().line.isInside {
+			t.Errorf("after %#v, the link is %s, want the whole step %d", c.msg, p.app().CurrentLink(), c.step)
 		}
 	}
 }
@@ -83,11 +84,11 @@ func TestTheLinkOfEachLineShowsTheSamePicture(t *testing.T) {
 				continue
 			}
 			atLines++
-			again := opened(p.link(), listingsResponse(t))
+			again := opened(p.app().CurrentLink(), listingsResponse(t))
 			got, _ := again.Picture()
 			want, _ := p.Picture()
-			if again.sourcePanel.Position != p.sourcePanel.Position || !reflect.DeepEqual(got.Shapes, want.Shapes) {
-				t.Fatalf("%s shows another line or picture", p.link())
+			if again.app().Source.Panel.Position != p.app().Source.Panel.Position || !reflect.DeepEqual(got.Shapes, want.Shapes) {
+				t.Fatalf("%s shows another line or picture", p.app().CurrentLink())
 			}
 		}
 		if atLines < 10 {
@@ -99,18 +100,18 @@ func TestTheLinkOfEachLineShowsTheSamePicture(t *testing.T) {
 func TestNextLinePassesQuestionsAndStopsAtTheEnd(t *testing.T) {
 	p := opened("#s=dirty-and-processing&step=2&line=Typed.Get:283", listingsResponse(t), nextLine)
 	if p.QuestionOpen() || p.Head.Step != 3 || len(p.Ask.Answered) > 0 {
-		t.Errorf("at %s, a question is open or answered", p.link())
+		t.Errorf("at %s, a question is open or answered", p.app().CurrentLink())
 	}
 	p = opened("#s=dirty-and-processing&step=10&line=Typed.Done:299", listingsResponse(t), nextLine, nextLine)
 	if p.Hash.Line != "Typed.Done:300" {
-		t.Errorf("the last line leads to %s", p.link())
+		t.Errorf("the last line leads to %s", p.app().CurrentLink())
 	}
 }
 
 func TestABadSourceLinkSaysWhy(t *testing.T) {
 	for parameter, want := range map[string]string{"line=Typed.Add:249": "does not run", "line=::": "does not run", "func=Ad": "no listing"} {
 		p := opened("#s=dirty-and-processing&step=3&"+parameter, listingsResponse(t))
-		if !strings.Contains(p.Notice(), want) || SourcePanel(p).Step.Func(0).Name != "Typed.Add" {
+		if !strings.Contains(p.Notice(), want) || p.app().Source.SourcePanel().Step.Func(0).Name != "Typed.Add" {
 			t.Errorf("%s: the notice is %q, want %q beside the whole step", parameter, p.Notice(), want)
 		}
 	}
@@ -121,16 +122,16 @@ func TestOnlyAnOpenPanelDownloadsTheListings(t *testing.T) {
 		"#s=first-light": true, "#s=requeue-after": true, "#embed&s=first-light&code=client-go": true, "#embed&s=first-light&func=Pop": true,
 		"#embed&s=first-light": false, "#s=first-light&code=own": false, "#s=status-loop": false, "#p=play": false, "#": false,
 	} {
-		if got := opened(link).sourcePanel.isRequested; got != want {
+		if got := opened(link).app().Source.Panel.isRequested; got != want {
 			t.Errorf("%s: requested = %v", link, got)
 		}
 	}
 }
 
 func TestAFailedDownloadLeavesTheLinkAndCanBeRepeated(t *testing.T) {
-	p := opened("#s=dirty-and-processing&step=3", Got{What: listingsWhat, Code: 404, Body: []byte("not found")})
-	l := SourcePanel(p).Step.At(0, listings.Options{Lang: "en"})
-	if !SourcePanel(p).Failed || l.Rows != nil || !strings.HasSuffix(l.URL, "queue.go#L245") {
+	p := opened("#s=dirty-and-processing&step=3", Got{What: stage.ListingsWhat, Code: 404, Body: []byte("not found")})
+	l := p.app().Source.SourcePanel().Step.At(0, listings.Options{Lang: "en"})
+	if !p.app().Source.SourcePanel().Failed || l.Rows != nil || !strings.HasSuffix(l.URL, "queue.go#L245") {
 		t.Errorf("got %+v, want only a link", l)
 	}
 	if !slices.ContainsFunc(p.Update(noon, Forward{sourcepanel.Retry{}}), func(e Effect) bool { _, ok := e.(Get); return ok }) {
@@ -141,7 +142,7 @@ func TestAFailedDownloadLeavesTheLinkAndCanBeRepeated(t *testing.T) {
 func TestAFileThatArrivesLaterOpensAtItsLineWithItsNote(t *testing.T) {
 	p := opened("#s=first-light&step=2", listingsResponse(t))
 	openWithFile(t, p, "#src=mine.iq&step=1&line=Typed.Add:244", "id: mine\ntitle: Mine\n\nAdd shop/web\n@@note Typed.Add:244 <b>{key}</b>\n")
-	panel := SourcePanel(p)
+	panel := p.app().Source.SourcePanel()
 	rows := panel.Step.At(panel.Position, listings.Options{Lang: "en"}).Rows
 	row := rows[slices.IndexFunc(rows, func(r listings.Row) bool { return r.State == listings.Current })]
 	if row.Number != 244 || row.Author != "<b>{key}</b>" || !strings.Contains(row.Note, "web") {
@@ -161,7 +162,7 @@ func TestAFollowedChangeShowsTheFunctionOfEachStep(t *testing.T) {
 	_, last, _ := s.Span()
 	for range last {
 		name := "none"
-		if f := SourcePanel(s.Player).Step.Func(0); f != nil {
+		if f := s.app().Source.SourcePanel().Step.Func(0); f != nil {
 			name = f.Name
 		}
 		shown = append(shown, name)
@@ -181,12 +182,12 @@ func TestNextLineReachesTheEndOfEveryLesson(t *testing.T) {
 	for _, l := range scenarios.List() {
 		p := opened("#predict=0&code=client-go&s="+l.ID, listingsResponse(t), Started{})
 		for presses := 0; !p.Head.Last() && p.Compared() == nil; presses++ {
-			if s := p.sourcePanel; s.Position == 2 { // the lines in between are tested with their diagrams
+			if s := p.app().Source.Panel; s.Position == 2 { // the lines in between are tested with their diagrams
 				p.Update(noon, Forward{sourcepanel.Jump{Position: s.Step.Len()}})
 			}
 			p.Update(noon, nextLine)
 			if presses > 10000 || p.Notice() != "" {
-				t.Fatalf("stuck at %s: %s", p.link(), p.Notice())
+				t.Fatalf("stuck at %s: %s", p.app().CurrentLink(), p.Notice())
 			}
 		}
 	}

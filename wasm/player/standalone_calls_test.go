@@ -66,7 +66,7 @@ func TestAFileShowsWhatTheAppShowsAfterTheSamePresses(t *testing.T) {
 			if *everyPress {
 				last = p.Head.Line.Last()
 			}
-			doc := StandaloneWithSource(p, 1, last, "https://here/?token=secret", nil, true)
+			doc := p.app().Share.Recorder.Record(1, last, "https://here/?token=secret", nil, true)
 			doc.Play.Shallow = !*everyPress
 			html := doc.HTML(standalone.Assets{})
 			var f playableFile
@@ -97,8 +97,8 @@ func TestAFileShowsWhatTheAppShowsAfterTheSamePresses(t *testing.T) {
 					}
 					link := paths[i].link + url.QueryEscape(call[1].(string))
 					app.Update(noon, Opened{"#embed&" + link})
-					app.playTurn()
-					shown := standalone.Step{Caption: standalone.Spans(app.tale()), Tone: app.Tone(), Wide: recordedFigure(app)}
+					app.app().PlayTurn()
+					shown := standalone.Step{Caption: standalone.Spans(app.app().Lesson.Tale()), Tone: app.Tone(), Wide: app.app().Share.Recorder.recordedFigure()}
 					want := (&standalone.Doc{Lang: "en", Steps: []standalone.Step{shown}}).HTML(standalone.Assets{})
 					if got, want := shownIn(f.markup(result), html), shownIn(want, want); got != want {
 						n := 0

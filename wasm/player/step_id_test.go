@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/route/stepid"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -18,7 +19,7 @@ func openWithFile(t *testing.T, p *Player, link, source string) *Player {
 		t.Fatal(err)
 	}
 	p.Update(noon, Opened{link})
-	p.Update(noon, FileRead{N: p.reading, Name: f.Name, File: f})
+	p.Update(noon, FileRead{N: p.app().Files.Reading, Name: f.Name, File: f})
 	return p
 }
 
@@ -30,7 +31,7 @@ func sharedLink(p *Player) string {
 func TestStepIDsOfEveryLessonResolve(t *testing.T) {
 	for _, l := range scenarios.List() {
 		for n := range l.Items {
-			if id := stepID(l, n); id != "" {
+			if id := stepid.Of(l, n); id != "" {
 				got, problems := Parse(fmt.Sprintf("#s=%s&from=%s&to=%[2]s", l.ID, id))
 				if want, _ := Parse(fmt.Sprintf("#s=%s&from=%d&to=%[2]d", l.ID, n)); got != want || problems != nil {
 					t.Errorf("%s @%s: got %s, %v; want %s", l.ID, id, got, problems, want)

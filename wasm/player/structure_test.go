@@ -9,7 +9,7 @@ import (
 
 func TestALoneStructureCanBeForked(t *testing.T) {
 	p := opened("#s=delete-unknown&step=1")
-	fork, ok := p.whatIf()
+	fork, ok := p.app().WhatIf()
 	if !ok {
 		t.Fatal("the figure cannot be forked")
 	}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 )
 
 func TestNextSwapPausesAtEachComparison(t *testing.T) {
@@ -14,16 +15,16 @@ func TestNextSwapPausesAtEachComparison(t *testing.T) {
 		step  int
 		says  string
 	}{
-		{NextSwap{}, 4, first},
+		{stage.NextSwap{}, 4, first},
 		{Key{Name: "w"}, 4, second},
 		{Back{}, 4, first},
 		{Next{}, 4, ""},
-		{NextSwap{}, 5, "e 2 s  <  b 3 s: swap"},
-		{NextSwap{}, 5, "e 2 s  >  d 1 s: no swap"},
-		{NextSwap{}, 5, ""},
-		{NextSwap{}, 6, ""},
-		{NextSwap{}, 6, ""}, // a question opens
-		{NextSwap{}, 7, "a 500 ms  <  e 2 s: swap"},
+		{stage.NextSwap{}, 5, "e 2 s  <  b 3 s: swap"},
+		{stage.NextSwap{}, 5, "e 2 s  >  d 1 s: no swap"},
+		{stage.NextSwap{}, 5, ""},
+		{stage.NextSwap{}, 6, ""},
+		{stage.NextSwap{}, 6, ""}, // a question opens
+		{stage.NextSwap{}, 7, "a 500 ms  <  e 2 s: swap"},
 		{Seek{7}, 7, ""},
 	} {
 		p.Update(noon, c.press)
@@ -32,7 +33,7 @@ func TestNextSwapPausesAtEachComparison(t *testing.T) {
 			t.Fatalf("press %d: step %d says %q, want step %d and %q", i, p.Head.Step, says, c.step, c.says)
 		}
 	}
-	if OffersSwaps(opened("#s=inside-the-heap&step=4&view=heap")) {
+	if opened("#s=inside-the-heap&step=4&view=heap").app().Transport.OffersSwaps() {
 		t.Error("the view heap offers swaps")
 	}
 }

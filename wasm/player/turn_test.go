@@ -13,20 +13,20 @@ func TestAnActionBranchesFromItsLessonAndReturnsToIt(t *testing.T) {
 	for _, l := range corepath.Lessons() {
 		for _, a := range corepath.Actions(l) {
 			p := opened("#s="+l.ID, Seek{a.Step()})
-			before, lesson := p.link(), p.Head
+			before, lesson := p.app().CurrentLink(), p.Head
 			follow(p, TakeTurn{a.ID})
-			link := p.link()
+			link := p.app().CurrentLink()
 			for _, q := range []*Player{p, opened(link)} {
 				if _, _, line := q.Headline(); line != a.Caption() || q.Head.Step != a.Step()+1 || q.Notice() != "" || q.Ended() {
 					t.Errorf("%s shows %q at step %d; notice %q", link, line, q.Head.Step, q.Notice())
 				}
 			}
-			if follow(p, Next{}); p.link() != before || p.Head != lesson || p.Progress().Any() {
-				t.Errorf("%s continues at %s with progress %q, want %s and none", link, p.link(), p.Progress(), before)
+			if follow(p, Next{}); p.app().CurrentLink() != before || p.Head != lesson || p.Progress().Any() {
+				t.Errorf("%s continues at %s with progress %q, want %s and none", link, p.app().CurrentLink(), p.Progress(), before)
 			}
 			follow(p, TakeTurn{a.ID}, WhatIf{})
 			if p.Hash.Page != "play" || p.Notice() != "" || p.Head.Told() != a.Step() {
-				t.Errorf("%s does not open as a what-if branch: %s %s", link, p.link(), p.Notice())
+				t.Errorf("%s does not open as a what-if branch: %s %s", link, p.app().CurrentLink(), p.Notice())
 			}
 		}
 	}
@@ -35,8 +35,8 @@ func TestAnActionBranchesFromItsLessonAndReturnsToIt(t *testing.T) {
 func TestEveryWayOutOfAnActionLeadsToTheLesson(t *testing.T) {
 	for _, m := range []Msg{Back{}, Toggle{}, End{Last: true}, End{}, Marker{1}, Engine{"classic"}, Engine{"compare"}, OpenOrders{}, Opened{"#s=first-light&step=2"}} {
 		p := opened("#s=first-light&turn=create", m)
-		if p.InTurn() || p.Head.Line.Last() != 8 || strings.Contains(p.link(), "turn") {
-			t.Errorf("after %#v, the link is %s and there are %d steps", m, p.link(), p.Head.Line.Last())
+		if p.InTurn() || p.Head.Line.Last() != 8 || strings.Contains(p.app().CurrentLink(), "turn") {
+			t.Errorf("after %#v, the link is %s and there are %d steps", m, p.app().CurrentLink(), p.Head.Line.Last())
 		}
 	}
 	if p := opened("#s=first-light&turn=dance"); p.InTurn() || !strings.Contains(p.Notice(), "create, delete") {
@@ -53,7 +53,7 @@ func TestContinueUsesProgressFromEarlierReleases(t *testing.T) {
 		"three-adds-one-job:1/1":          "#p=lesson&s=dirty-and-processing",
 		"pipeline-under-load:0/0 s.start": "#p=lesson&s=control-loop",
 	} {
-		p := playerIn(func(name string) string { return map[string]string{progressKey: stored}[name] })
+		p := playerIn(func(name string) string { return map[string]string{course.progressKey: stored}[name] })
 		if link, _ := p.Continue(); link != want || p.Progress().String() != stored {
 			t.Errorf("%q is read as %q and continues with %s, want %s", stored, p.Progress(), link, want)
 		}
@@ -65,7 +65,7 @@ func TestARemoteLeadsFromStartHereIntoTheClassPlan(t *testing.T) {
 		p := opened("#p=start&step=11&present=1&of=" + plan.ID)
 		follow(p, Key{Name: "PageDown"}, Key{Name: "PageDown"})
 		if h := p.Hash; h.Lesson != plan.Stops[0].Lesson.ID || h.Of != plan.ID || !h.Present || p.Notice() != "" || p.Progress().Any() {
-			t.Errorf("plan %s goes on at %s; notice %q", plan.ID, p.link(), p.Notice())
+			t.Errorf("plan %s goes on at %s; notice %q", plan.ID, p.app().CurrentLink(), p.Notice())
 		}
 	}
 }
@@ -73,13 +73,13 @@ func TestARemoteLeadsFromStartHereIntoTheClassPlan(t *testing.T) {
 func TestTheCodeCanBeReachedFromEveryTab(t *testing.T) {
 	wide := Resized{W: 1366, H: 768, BoxW: 830, BoxH: 476}
 	if p := opened("#s=first-light&code=1", wide, ShowSide{loopplay.StateTab}, ShowSide{loopplay.CodeTab}); p.Hash.Code != "1" {
-		t.Errorf("State and back leads to %s, want the simulator's source again", p.link())
+		t.Errorf("State and back leads to %s, want the simulator's source again", p.app().CurrentLink())
 	}
 	if p := opened("#s=first-light&code=0", wide, ShowSide{loopplay.AboutTab}, Fold{"code"}); p.SideTab() != loopplay.CodeTab {
 		t.Errorf("opening the code from About shows %s", p.SideTab())
 	}
-	if p := opened("#s=owns&code=0", wide); p.loopTab() != loopplay.StateTab || p.loopTabs()[0] != loopplay.CodeTab {
-		t.Errorf("with code=0, a control loop shows %s of %v", p.loopTab(), p.loopTabs())
+	if p := opened("#s=owns&code=0", wide); p.app().Loop.loopTab() != loopplay.StateTab || p.app().Loop.loopTabs()[0] != loopplay.CodeTab {
+		t.Errorf("with code=0, a control loop shows %s of %v", p.app().Loop.loopTab(), p.app().Loop.loopTabs())
 	}
 }
 

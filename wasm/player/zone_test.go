@@ -19,12 +19,12 @@ func TestZonesLeadToAFunctionOfTheMachines(t *testing.T) {
 		for _, kind := range []string{"classic", "atomic"} {
 			head.Now.FIFO.Kind = kind
 			name := zone.Code(head.Now)
-			p.code.pinned = pinned{name: name, step: 1}
-			if p.pin() == nil {
+			p.app().Code.code.pinned = stage.pinned{name: name, step: 1}
+			if p.app().Code.pin() == nil {
 				t.Errorf("%s: there is no function %q with an anchor", zone.Name, name)
 			}
-			p.code.pinned.step = 0
-			if p.pin() != nil {
+			p.app().Code.code.pinned.step = 0
+			if p.app().Code.pin() != nil {
 				t.Errorf("%s: the function asked for at one step is still shown at the next", zone.Name)
 			}
 		}

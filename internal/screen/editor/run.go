@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -58,22 +59,10 @@ func (m *Model) run(env Env) {
 	}
 }
 
-// Parse reads a scenario or an exercise. The steps of an exercise are its setup and its solution.
-func Parse(name, text string) (*scenarios.Lesson, error) {
-	if !scenarios.IsExercise(text) {
-		return scenarios.Parse(name, text)
-	}
-	x, err := scenarios.ParseExercise(name, text)
-	if err != nil {
-		return nil, err
-	}
-	return x.Lesson, nil
-}
-
 func (m *Model) parseAndRun(env Env) {
 	m.runner.current, m.runner.pending = nil, nil
 	m.File, m.Shown, m.Marks, m.Ran = nil, false, nil, nil
-	file, err := Parse("", m.Text)
+	file, err := files.Parse("", m.Text)
 	if err != nil {
 		m.addError(err)
 		return

@@ -7,10 +7,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen/share"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/wasm/film"
-	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/still"
 )
 
@@ -93,12 +94,12 @@ func (g *Gallery) saveGIF(f *figure, file string) {
 		return forPost(pic), stays, frames.Drawn(), ok
 	}
 	progress := func(steps int) { g.Change(func() { f.done = steps }) }
-	g.Encode(player.Shoot{Kind: "gif", File: file, W: frames.W, H: frames.H, Next: next}, progress, func(saved bool, why string) {
+	g.Encode(effect.Shoot{Kind: "gif", File: file, W: frames.W, H: frames.H, Next: next}, progress, func(saved bool, why string) {
 		status := g.Say("film.stopped")
 		switch {
 		case saved:
 			status = g.saved(file)
-		case why == player.NoFilms:
+		case why == share.NoFilms:
 			status = g.Say("film.no." + why)
 		case why != "":
 			status = g.Say("film.failed", "why", why)

@@ -4,12 +4,13 @@ package gallery
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/share/export"
 	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 const guideURL = "https://github.com/informerscope/informerscope/blob/main/docs/LANG/guides/embedding.md"
@@ -20,7 +21,7 @@ const LessonsID = "lesson-cards"
 // Host is what the gallery needs from the page. Callbacks run outside event handlers, so they use Change.
 type Host struct {
 	Say         func(key string, args ...string) string
-	Link        func(player.Hash) string
+	Link        func(route.Hash) string
 	LessonTitle func(*scenarios.Lesson) string
 	Change      func(apply func()) // applies a change, and renders the page
 	Soon        func(f func())     // calls f after the browser has had time to paint
@@ -31,7 +32,7 @@ type Host struct {
 	AppURL  string // to which an HTML file links; "" if the app is not public
 	Save    func(file, mime, text string)
 	SavePNG func(file, svg string, w, h float64, done func(saved bool))
-	Encode  func(e player.Shoot, progress func(steps int), finished func(saved bool, why string))
+	Encode  func(e effect.Shoot, progress func(steps int), finished func(saved bool, why string))
 	Get     func(file string, done func(code int, body []byte, reason string)) // from the folder web
 }
 
@@ -107,10 +108,10 @@ func (g *Gallery) jump(id, label string) *dom.Node {
 func (g *Gallery) card(f *figure) *dom.Node {
 	picture := dom.A().Class("still").ID(f.stillID())
 	edit := dom.A().Class("go").DataSet("act", "figure-edit").Text(g.Say("figures.edit"))
-	picture.Href(g.Link(player.Hash{Page: "lesson", Lesson: f.ID, Step: figures.FirstStep}))
+	picture.Href(g.Link(route.Hash{Page: "lesson", Lesson: f.ID, Step: figures.FirstStep}))
 	picture.Aria("label", g.Say("figures.play", "title", f.Title))
 	if f.packed != "" {
-		edit.Href(g.Link(player.Hash{Page: "edit", File: true, Packed: f.packed, Step: f.Cover}))
+		edit.Href(g.Link(route.Hash{Page: "edit", File: true, Packed: f.packed, Step: f.Cover}))
 	}
 	download := func(format, label string, save func(f *figure, file string)) *dom.Node {
 		return dom.Button().Type("button").DataSet("act", "figure-"+format).Text(label).Aria("describedby", f.titleID()).
@@ -134,5 +135,5 @@ func (g *Gallery) card(f *figure) *dom.Node {
 		dom.P().Role("status").Body(progress, dom.Text(f.status)),
 		dom.Textarea().ReadOnly(true).Rows(3).Hidden(f.snippet == "").Aria("label", g.Say("standalone.offer")).Text(f.snippet),
 		dom.P().Class("quiet").Body(dom.Text(g.Say("figures.lesson")+" "),
-			dom.A().Href(g.Link(player.Hash{Page: "lesson", Lesson: lesson.ID})).Text(g.LessonTitle(lesson))))
+			dom.A().Href(g.Link(route.Hash{Page: "lesson", Lesson: lesson.ID})).Text(g.LessonTitle(lesson))))
 }

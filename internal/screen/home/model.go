@@ -11,8 +11,8 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
-// Page is the value of the link parameter p.
-const Page = "home"
+// PageName is the value of the link parameter p.
+const PageName = "home"
 
 const (
 	// idleLimit is how long the graph runs without input.

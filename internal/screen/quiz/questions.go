@@ -5,6 +5,7 @@ import (
 	"sort"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -15,9 +16,9 @@ const MaxQuestions = 8
 // The id of a quiz is the id of a part of the course, Missed, or ClassPrefix and the id of a class plan.
 const (
 	// Missed is the quiz of all questions whose last answer was wrong.
-	Missed = "missed"
+	Missed = route.MissedQuiz
 	// ClassPrefix is needed because parts and class plans share ids.
-	ClassPrefix = "class-"
+	ClassPrefix = route.ClassQuiz
 )
 
 // Question is the question that a lesson asks before a step. Option 0 is the right answer.

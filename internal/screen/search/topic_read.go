@@ -174,7 +174,7 @@ func expand(phrase string) []string {
 func parseStep(ref string) (Step, error) {
 	rest, queue, _ := strings.Cut(ref, "/")
 	id, beat, _ := strings.Cut(rest, "@")
-	if n := slices.Index(start.IDs(), beat); id == start.Page && n >= 0 {
+	if n := slices.Index(start.IDs(), beat); id == start.PageName && n >= 0 {
 		return Step{N: n}, nil
 	}
 	l := scenarios.Find(id)

@@ -21,8 +21,8 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 )
 
-// Page is the value of the URL parameter p that opens the lessons.
-const Page = "start"
+// PageName is the value of the URL parameter p that opens the lessons.
+const PageName = "start"
 
 // The last step opens the lesson with the full diagram, at the step that introduces its parts.
 const (

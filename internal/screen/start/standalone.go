@@ -26,7 +26,7 @@ func Standalone(from, to int, lang, app string) *standalone.Doc {
 		caption := append([]text.Span{{Text: lead + "\n", Bold: true}}, standalone.Spans(more)...)
 		step := standalone.Step{Number: n, ID: id, Caption: caption, Dwell: scenarios.Reading(lead + more), Card: recordCard(n, env)}
 		if app != "" {
-			step.Link = app + "#p=" + Page + "&step=" + strconv.Itoa(n) + "&lang=" + lang
+			step.Link = app + "#p=" + PageName + "&step=" + strconv.Itoa(n) + "&lang=" + lang
 		}
 		doc.Steps = append(doc.Steps, step)
 	}

@@ -1,4 +1,4 @@
-// Package effect has what a screen can ask the browser shell to do.
+// package effect has what a screen can ask the browser shell to do.
 //
 // A screen does no I/O. It emits effects, and the shell carries them out in order. The shell answers some of them
 // with a message.

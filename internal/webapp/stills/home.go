@@ -55,7 +55,7 @@ type homeLook struct {
 
 // writeHome writes home/SIZE.LANG.json, and home/SIZE.LANG.still.json for reduced motion.
 func writeHome(dir string) error {
-	dir = filepath.Join(dir, home.Page)
+	dir = filepath.Join(dir, home.PageName)
 	err := os.MkdirAll(dir, 0o755)
 	for _, lang := range scenarios.Languages {
 		for _, size := range demo.Sizes {

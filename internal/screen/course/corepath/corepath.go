@@ -38,7 +38,7 @@ const (
 
 // The stops that are not lessons.
 var (
-	Start = Stop{Page: start.Page}
+	Start = Stop{Page: start.PageName}
 	Recap = Stop{Page: RecapPage}
 	Lab   = Stop{Page: LabPage}
 )

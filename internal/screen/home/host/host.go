@@ -60,7 +60,7 @@ func (h *Host) Figure(m *home.Model, env home.Env) *dom.Node {
 	env.Send = h.send
 	h.renders++
 	return dom.Lazy(dom.Part{
-		Name: home.Page,
+		Name: home.PageName,
 		Key:  h.renders,
 		Render: func() *dom.Node {
 			h.summary = m.Summary()

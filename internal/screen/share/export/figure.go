@@ -1,13 +1,13 @@
 package export
 
 import (
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/animation"
 	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // FigureLayout is the layout of a figure's images, which must be legible in a blog's column.
@@ -57,5 +57,5 @@ func (f *Figure) Animation() *film.Reel {
 
 // Standalone returns the content of the figure's HTML file. packed is Source as the URL parameter iq has it.
 func (f *Figure) Standalone(packed, app string, lib *listing.Library) *standalone.Doc {
-	return Standalone(f.film, figures.FirstStep, f.film.Last(), player.Hash{Lang: f.look.Lang, Packed: packed}, app, lib, true)
+	return Standalone(f.film, figures.FirstStep, f.film.Last(), route.Hash{Lang: f.look.Lang, Packed: packed}, app, lib, true)
 }

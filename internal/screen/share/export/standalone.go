@@ -2,20 +2,24 @@
 package export
 
 import (
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/router"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/wasm/film"
-	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Standalone returns a range of a film's steps as the content of the HTML file that Share saves. The hash
 // has the language and the view, and says where the web app finds a scenario that is not built in. If app
 // is the URL of the web app, each step links to it. If lib is nil, the file has no listings.
-func Standalone(f *film.Film, from, to int, hash player.Hash, app string, lib *listing.Library, playable bool) *standalone.Doc {
-	p := player.New(player.Env{Text: text.In})
-	p.Head = &player.Playhead{Line: f.Line, Speed: 1}
+func Standalone(f *film.Film, from, to int, hash route.Hash, app string, lib *listing.Library, playable bool) *standalone.Doc {
+	p := &router.State{}
+	r := router.New(p, screen.Env{Text: text.In})
+	p.Head = &stage.Playhead{Line: f.Line, Speed: 1}
 	p.Window.W = 1280 // a phone would show only the queue of a trace
 	hash.Page, hash.File = "trace", true
 	if f.Run.World != nil {
@@ -31,5 +35,5 @@ func Standalone(f *film.Film, from, to int, hash player.Hash, app string, lib *l
 	if lib != nil {
 		code = &codefigure.Options{Library: lib, Author: f.Run.Author, Func: hash.Func}
 	}
-	return player.StandaloneWithSource(p, from, to, app, code, playable)
+	return r.Share.Recorder.Record(from, to, app, code, playable)
 }

@@ -1,0 +1,214 @@
+package screen
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/ui/app"
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/internal/ui/link"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// Context is what all screens share: the link, the window, the language, the notice and the effects.
+type Context struct {
+	Shell // nil outside a browser, where nothing calls View
+
+	Env     Env
+	Hash    *route.Hash
+	Window  *Window
+	Prefs   *Prefs
+	Present *Present
+
+	// Screens holds the screen of each page.
+	Screens map[string]Screen
+	// Send handles a message at once, and reports whether any part of the app knows it.
+	Send func(Msg) bool
+	// OnStage returns the state that the diagram shows, or nil.
+	OnStage func() *state.State
+
+	IsOpen   bool       // the first link has been opened
+	URL      string     // the fragment that was last read or written
+	LastLive route.Hash // the objects that the Live view watched last
+	Runs     int        // counts connections, so that a late response can be dropped
+
+	Said      tell.Saying // the notice
+	Bad       bool        // the notice is an error
+	Reference bool        // the notice links to the reference of the scenario language
+
+	// These describe the message that is being handled.
+	Now      time.Time
+	Effects  []effect.Shell
+	Quiet    bool // nothing visible has changed
+	Opening  bool // the address bar already has the new link
+	ByItself bool // the user did not cause it
+
+	timers   map[string]func()
+	drawings map[string]*app.Slot // by the prefix of their ids
+}
+
+// Current returns the screen of the open page.
+func (c *Context) Current() Screen {
+	if s := c.Screens[c.Hash.Page]; s != nil {
+		return s
+	}
+	return Static(func() View { return View{} })
+}
+
+// Shows reports whether s is the screen of the open page.
+func (c *Context) Shows(s Screen) bool { return c.Current() == s }
+
+// Reopen makes the page's screen read the link again.
+func (c *Context) Reopen() { c.Current().Update(Open{}) }
+
+// Env is what the player asks of the outside. Text is needed.
+type Env struct {
+	// Text looks a message up in a language, one of text.Langs.
+	Text func(lang, key string, args ...string) string
+	// Kept is what the browser keeps under a name, "" for nothing; nil keeps nothing. See Keep.
+	Kept func(name string) string
+	// Base is the address of the page without its hash; links to a moment begin with it.
+	Base string
+	// Web is where the page's files lie, seen from Base; "" is Web.
+	Web string
+	// Boxed tells that the page stands in a frame in which a browser refuses downloads.
+	Boxed bool
+}
+
+// Web is the folder of the page's files where nobody gave it another name.
+const Web = "web/"
+
+// Web is where the page's files lie, with a slash at its end.
+func (c *Context) Web() string { return c.Env.Web }
+
+func (c *Context) Emit(e effect.Shell) { c.Effects = append(c.Effects, e) }
+
+// Carry carries out a model's effect. If that starts a timer, the timer calls rang with its name.
+func (c *Context) Carry(e effect.Effect, rang func(name string)) {
+	switch e := e.(type) {
+	case effect.Timer:
+		if e.After < 0 {
+			c.StopTimer(e.Name)
+		} else {
+			c.StartTimer(e.Name, e.After, func() { rang(e.Name) })
+		}
+	case effect.SkipRender:
+		c.Quiet = true
+	case effect.Shell:
+		c.Emit(e)
+	}
+}
+
+// StartTimer calls f after a delay, and renders the page. It replaces a running timer with the same name.
+func (c *Context) StartTimer(name string, after time.Duration, f func()) {
+	if c.timers == nil {
+		c.timers = map[string]func(){}
+	}
+	c.timers[name] = f
+	c.Emit(effect.Timer{Name: name, After: after})
+}
+
+// HasTimer reports whether a timer is running.
+func (c *Context) HasTimer(name string) bool { return c.timers[name] != nil }
+
+// FireTimer calls the function of a timer. It returns false if the timer was stopped in the meantime.
+func (c *Context) FireTimer(name string) bool {
+	f := c.timers[name]
+	if f == nil {
+		return false
+	}
+	delete(c.timers, name)
+	f()
+	return true
+}
+
+// StopTimer stops a timer if it is running.
+func (c *Context) StopTimer(name string) {
+	if c.HasTimer(name) {
+		delete(c.timers, name)
+		c.Emit(effect.StopTimer(name))
+	}
+}
+
+// Kept is what the browser keeps under a name.
+func (c *Context) Kept(name string) string {
+	if c.Env.Kept == nil {
+		return ""
+	}
+	return c.Env.Kept(name)
+}
+
+// Say puts a message before the reader; nil takes it away.
+func (c *Context) Say(notice tell.Saying, bad bool) {
+	c.Said, c.Bad, c.Reference = notice, bad, false
+}
+
+// Notice is the message for the reader; "" is none.
+func (c *Context) Notice() string {
+	if c.Bad {
+		return sim.PlainText(c.Tell(c.Said)) // an error of ours, for people
+	}
+	return c.Tell(c.Said)
+}
+
+// ReportLink shows the problems of a link, if there are any.
+func (c *Context) ReportLink(problems []tell.Problem) {
+	if len(problems) > 0 {
+		c.Say(func(t tell.Teller) string { return t.Problems(problems) }, true)
+	}
+}
+
+// Href is a link to another page that keeps what holds elsewhere, but for speed and questions; what code is shown it may
+// say itself, and the projector has no room for the buttons of exercises. A link to the Live view that says
+// nothing else returns to the objects that were watched last.
+func (c *Context) Href(h route.Hash) string {
+	if h == (route.Hash{Page: link.LivePage}) {
+		h = c.LastLive
+	}
+	k := c.Hash.Elsewhere()
+	h.Lang, h.Theme, h.Embed, h.Code, h.Side, h.Frame = k.Lang, k.Theme, k.Embed, cmp.Or(h.Code, k.Code), k.Side, k.Frame
+	h.Present = c.InRoom() && h.Exercise == ""
+	return h.String()
+}
+
+// Visit goes to another place, with an entry in the history; it is opened when the shell says
+// that it is there.
+func (c *Context) Visit(h route.Hash) { c.Follow(h.String()) }
+
+// Follow goes where a link leads.
+func (c *Context) Follow(link string) {
+	c.URL = ""
+	c.Emit(effect.Visit{link})
+}
+
+// Today is the date of the last message, by the reader's clock.
+func (c *Context) Today() string { return c.Now.Format("2006-01-02") }
+
+// OwnFile reports whether what is shown is a file that no link carries.
+func (c *Context) OwnFile() bool { return c.Hash.File && !c.Hash.FromLink() }
+
+// PageLink returns the link that opens a page from a menu.
+func (c *Context) PageLink(page string) string {
+	if page == "play" {
+		return c.Href(route.PlaygroundHash())
+	}
+	return c.Href(route.Hash{Page: page})
+}
+
+func (c *Context) ViewerLink(l link.Link) string {
+	return c.Href(route.Hash{Page: link.Page, Viewer: l})
+}
+
+func (c *Context) ChangesLink(source string) string {
+	return c.Href(route.Hash{Page: link.ChangesPage, Viewer: link.Link{Source: source}})
+}
+
+// CurrentLink is the hash of what is shown, with the step of the playhead.
+func (c *Context) CurrentLink() string {
+	c.Hash.Part = 0
+	c.Current().Link(c.Hash)
+	return c.Hash.String()
+}

@@ -1,0 +1,69 @@
+// Package course keeps the user's progress and decides what comes next. It has the screens that list the lessons,
+// the class plans and the results, and the last two stops of the core path.
+package course
+
+import (
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/course/teaching"
+	"github.com/informerscope/informerscope/internal/screen/progress"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/search"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// Course is the user's way through the lessons.
+type Course struct {
+	*stage.Stage
+	done   *progress.Record
+	erased *progress.Record // by the last reset, until it is undone
+	notes  teaching.Notes
+}
+
+// Update handles a message of this package, and reports whether msg is one.
+func (co *Course) Update(msg screen.Msg) bool {
+	m, ok := msg.(interface{ do(*Course) })
+	if ok {
+		m.do(co)
+	}
+	return ok
+}
+
+// Pages has the views of the course's screens.
+type Pages struct {
+	*Course
+	Search *search.Dialog
+	Quiz   *quiz.Page
+	// Saved returns the status of the last download, and its text if the browser refused it.
+	Saved func() (status, text tell.Saying)
+}
+
+// Screens returns the screens by the names of their pages.
+func (p *Pages) Screens() map[string]screen.Screen {
+	page := func(name, class string, body func() []*dom.Node) screen.Static {
+		return func() screen.View { return screen.View{Title: p.T(name + ".title"), BodyClass: class, Body: body()} }
+	}
+	return map[string]screen.Screen{
+		"course":           page("course", "course", p.list),
+		"result":           page("result", "result", p.result),
+		"teach":            watching{page("teach", "teach", p.teach), p.wantTaughtNotes},
+		corepath.RecapPage: watching{page(corepath.RecapPage, "lab", p.recap), p.completeRecap},
+		corepath.LabPage:   page(corepath.LabPage, "lab", p.lab),
+	}
+}
+
+// watching is a static screen that calls a function after each change.
+type watching struct {
+	screen.Static
+	changed func()
+}
+
+func (w watching) Update(msg screen.Msg) bool {
+	_, ok := msg.(screen.Changed)
+	if ok {
+		w.changed()
+	}
+	return ok
+}

@@ -1,0 +1,225 @@
+package course
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/course/teaching"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Completed reports whether the reader has completed a stop of the core path.
+// The type is internal to this module, and its API can change.
+func (co *Course) Completed(s corepath.Stop) bool {
+	switch s {
+	case corepath.Start:
+		return co.Progress().Start
+	case corepath.Recap:
+		return co.Progress().Recap
+	case corepath.Lab:
+		return co.Progress().Lab
+	}
+	return co.Progress().Has(s.Lesson.ID)
+}
+
+// coreDone returns whether each stop of the core path is completed, starting with "Start here".
+func (co *Course) coreDone() (done []bool) {
+	for _, s := range corepath.Stops() {
+		done = append(done, co.Completed(s))
+	}
+	return done
+}
+
+// ToggleLabDone marks the lab as completed, or removes the mark.
+type ToggleLabDone struct{}
+
+func (ToggleLabDone) do(co *Course) {
+	co.Progress().Lab = !co.Progress().Lab
+	co.KeepProgress()
+}
+
+// completeRecap marks the recap as completed.
+func (co *Course) completeRecap() {
+	if !co.InRoom() && !co.Progress().Recap {
+		co.Progress().Recap = true
+		co.KeepProgress()
+	}
+}
+
+// CoreScore returns the number of completed stops on the core path.
+func (co *Course) CoreScore() int {
+	return len(slices.DeleteFunc(co.coreDone(), func(done bool) bool { return !done }))
+}
+
+// Continue returns the stop of the core path after the furthest completed lesson. After the last lesson, it
+// returns the first stop that is not completed. The link is "" if the path is complete.
+func (co *Course) Continue() (link, title string) {
+	done := co.coreDone()
+	recap := corepath.Recap.Position() - 1
+	next := 0
+	for i := range recap {
+		if done[i] {
+			next = i + 1
+		}
+	}
+	if next == recap {
+		next = slices.Index(done, false)
+	}
+	if next < 0 {
+		return "", ""
+	}
+	return co.stopLink(corepath.Stops()[next])
+}
+
+func (co *Course) stopLink(s corepath.Stop) (link, title string) {
+	if s.Lesson != nil {
+		return co.lessonLink(s.Lesson)
+	}
+	return co.Href(route.Hash{Page: s.Page}), co.T(s.Page + ".title")
+}
+
+// afterStop returns what follows the stop of the core path with that position.
+func (co *Course) afterStop(position int) (link, title string) {
+	if position == corepath.Length() {
+		return co.Href(route.Hash{Page: "course"}), co.T("core.choose")
+	}
+	return co.stopLink(corepath.Stops()[position])
+}
+
+func (co *Course) lessonLink(l *scenarios.Lesson) (link, title string) {
+	return co.Href(route.Hash{Page: "lesson", Lesson: l.ID}), co.LessonTitle(l)
+}
+
+// AfterStart returns what follows "Start here": the first stop of the class plan, or of the core path.
+func (co *Course) AfterStart() (link, title string) {
+	to := route.Hash{Page: "lesson", Lesson: start.Onward}
+	if plan := scenarios.PathNamed(co.Hash.Of); plan != nil {
+		to = route.StopHash(plan.Stops[0], plan.ID)
+	}
+	if to.Lesson == start.Onward {
+		to.Step = start.OnwardStep
+	}
+	return co.Href(to), co.LessonTitle(scenarios.Find(to.Lesson))
+}
+
+// afterLesson returns what follows a lesson outside a class plan. A branch leads back to the core path.
+// If at most the lab remains, or in a classroom, which has no progress, it leads to the next branch.
+func (co *Course) afterLesson(l *scenarios.Lesson) (link, title string) {
+	if n := corepath.Position(l); n > 0 {
+		return co.afterStop(n)
+	}
+	link, title = co.Continue()
+	lab, _ := co.stopLink(corepath.Lab)
+	lessonsRemain := link != "" && link != lab
+	if lessonsRemain && l.Ours() && !co.InRoom() {
+		return link, title
+	}
+	for next := scenarios.Next(l); next != nil; next = scenarios.Next(next) {
+		if corepath.Position(next) == 0 {
+			return co.lessonLink(next)
+		}
+	}
+	return "", ""
+}
+
+// PlanStop returns the class plan that the screen is part of, or nil, and the screen's number in it.
+// "Start here" is 1, the stops follow, and the quiz is last.
+func (co *Course) PlanStop() (plan *scenarios.Path, n int) {
+	if plan = quiz.Plan(co.Hash.Of); plan != nil {
+		return plan, len(plan.Stops) + 2
+	}
+	if plan = scenarios.PathNamed(co.Hash.Of); plan != nil && co.CorePosition() == corepath.Start.Position() {
+		return plan, 1
+	}
+	if h := co.Head(); plan != nil && h != nil && co.Hash.Stage() {
+		if i := teaching.StopIndex(plan, h.Lesson, h.Exercise); i >= 0 {
+			return plan, i + 2
+		}
+	}
+	return nil, 0
+}
+
+// Teaching reports whether a step past the end of a screen goes on to the next: on a projector, or in a class plan.
+func (co *Course) Teaching() bool {
+	plan, _ := co.PlanStop()
+	return co.InRoom() || plan != nil && !co.Hash.Embed
+}
+
+// Onward is where the lesson or exercise that is shown leads: on a path to its next stop, and from the last
+// one to its quiz; else along the core path. The link is "" where nothing follows.
+func (co *Course) Onward() (link, title string) {
+	if co.CorePosition() == corepath.Start.Position() {
+		return co.AfterStart()
+	}
+	if n := (corepath.Stop{Page: co.Hash.Page}).Position(); n > 0 {
+		return co.afterStop(n)
+	}
+	if plan, n := co.PlanStop(); plan != nil && n <= len(plan.Stops) {
+		next := plan.Stops[n-1]
+		return co.Href(route.StopHash(next, plan.ID)), co.StopTitle(next)
+	} else if plan != nil && co.Hash.Stage() {
+		return co.Href(route.Hash{Page: "quiz", Of: quiz.ClassPrefix + plan.ID}), quiz.Title(co.T, quiz.ClassPrefix+plan.ID)
+	}
+	h := co.Head()
+	if !co.Hash.Stage() || h == nil || h.Lesson == nil && h.Exercise == nil {
+		return "", ""
+	}
+	lesson := h.Lesson
+	if lesson != nil {
+		lesson = lesson.On(lesson.Queues[0]) // the course lists each lesson on its default queue
+	}
+	if h.Exercise != nil && co.Hash.File { // an author's own exercise is not on the course
+		return "", ""
+	}
+	if h.Exercise != nil {
+		lesson = corepath.LessonOf(h.Exercise)
+	}
+	return co.afterLesson(lesson)
+}
+
+// PartName names the part of the course that a lesson stands in; of another one the page's line.
+func (co *Course) PartName(l *scenarios.Lesson) string {
+	_, part := scenarios.PartOf(l.On(l.Queues[0]))
+	if part == nil {
+		return co.T("page.tagline")
+	}
+	return co.T("course." + part.ID)
+}
+
+// CorePosition returns the screen's number on the core path, or 0.
+func (co *Course) CorePosition() int {
+	if co.Hash.Stage() && co.Head() != nil {
+		return corepath.Position(co.Head().Lesson)
+	}
+	return corepath.Stop{Page: co.Hash.Page}.Position()
+}
+
+// Position says where the screen stands: in a class plan, on the core path, or on a branch.
+func (co *Course) Position() string {
+	if plan, n := co.PlanStop(); plan != nil {
+		return co.CountOf("path.position", n, len(plan.Stops)+2)
+	}
+	n := co.CorePosition()
+	if n == 0 {
+		return co.T("core.branch")
+	}
+	return co.CountOf("core.position", n, corepath.Length())
+}
+
+// OnPath says where the reader is and what comes next. A branch names its part of the course instead.
+func (co *Course) OnPath() string {
+	where := co.Position()
+	if plan, _ := co.PlanStop(); plan != nil {
+		where = co.T("path."+plan.ID) + " · " + where
+	} else if co.CorePosition() == 0 {
+		return where + " · " + co.PartName(co.Head().Lesson)
+	}
+	if _, next := co.Onward(); next != "" && !co.QuestionOpen() { // the next title can hint at the answer
+		return where + " · " + co.T("core.next", "title", text.Plain(next))
+	}
+	return where
+}

@@ -1,0 +1,213 @@
+package editor
+
+import (
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/files"
+	"github.com/informerscope/informerscope/internal/screen/lesson"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/model"
+)
+
+// Page is the screen of the editor. It plays the text's last run as a lesson.
+type Page struct {
+	*lesson.Page
+	Model       *Model
+	annotations string // after the previous message
+}
+
+// View implements [screen.Screen].
+func (p *Page) View() screen.View {
+	row := dom.Div().Class("kick").Body(p.Titled(), p.Explorer.OrdersButton(), p.Comparison.EngineChoice(), p.Comparison.QueueChoice())
+	side := []*dom.Node{p.editor(), p.belowEditor()}
+	return screen.View{Title: p.T("page.edit"), Where: p.T("page.edit"), Head: p.Heading(row), Side: side}
+}
+
+func (p *Page) belowEditor() *dom.Node {
+	if !p.HasLoop() {
+		return p.Source.SourceSection()
+	}
+	return dom.Details().Class("loop-more").Body(dom.Summary().Text(p.T("loop.edit.more")), p.Loop.SidePanels().Tabbed())
+}
+
+// Link implements [screen.Screen]. The link carries the text.
+func (p *Page) Link(h *route.Hash) {
+	p.Story.Link(h)
+	if text, translation, ok := p.Model.Carried(); ok {
+		h.Packed = text
+		h.Prose = translation
+		h.File = h.FromLink()
+	}
+}
+
+func (*Page) Features() stage.Features { return stage.Features{Editor: true} }
+
+// Sync marks the current line and the problems in the text, if they have changed.
+func (p *Page) Sync() {
+	if marked := p.marked(); marked != p.annotations {
+		p.annotations = marked
+		p.Emit(Annotate{Text: marked})
+	}
+}
+
+// TakeScenario and the next methods implement [files.Editor].
+func (p *Page) TakeScenario(f *files.File, isLinked bool) {
+	open := Open{Text: f.Text, Translation: f.Prose, Lesson: p.Hash.Lesson}
+	if isLinked {
+		open.Origin = p.Hash.Source()
+	} else {
+		p.SetHead(nil)
+	}
+	p.Apply(open)
+}
+
+func (p *Page) TakeProse(text string)        { p.Apply(OpenTranslation{Text: text}) }
+func (p *Page) Origin() string               { return p.Model.Origin }
+func (p *Page) AwaitTranslation(from string) { p.Apply(FetchingTranslation{Source: from}) }
+
+func (p *Page) TakeTranslation(m files.Translation) bool {
+	isAwaited := p.Model.AwaitsTranslation(m.From)
+	if isAwaited {
+		p.Apply(FetchedTranslation{Name: m.Name, Text: m.Text, Error: m.Why})
+	}
+	return isAwaited
+}
+
+func (p *Page) editorEnv() Env {
+	return Env{Say: p.T, Stored: p.Kept, Engine: p.Hash.Engine, Queue: p.Hash.Queue, MaxLoopEvents: editLoopEvents}
+}
+
+// EditorScreen returns the editor for display.
+func (p *Page) EditorScreen() Screen {
+	m := p.Model
+	return Screen{Model: m, Teller: p.Teller(), Problems: m.Marks, Results: m.Ran, Status: m.Said}
+}
+
+// Update implements [screen.Screen].
+func (p *Page) Update(msg screen.Msg) bool {
+	switch m := msg.(type) {
+	case screen.Stay:
+		return p.Stay(m.Was)
+	case screen.Open:
+		p.open()
+	case stage.Rerun:
+		p.Apply(Restart{})
+	case Typed, Cursor, ToLine, Fill, RunAll, Stop, Translate, TypedTranslation, Compressed:
+		p.Apply(msg)
+	case Save:
+		p.Send(screen.Take(m))
+	default:
+		return false
+	}
+	return true
+}
+
+func (p *Page) rang(timer string) {
+	if timer == ShareTimer {
+		p.Apply(Share{})
+	} else {
+		p.Notify(Run{})
+	}
+}
+
+// Notify tells the editor, if it is open, about something that concerns the whole app.
+func (p *Page) Notify(msg any) {
+	if p.Shows(p) {
+		p.Apply(msg)
+	}
+}
+
+func (p *Page) Apply(msg any) {
+	effects := p.Model.Update(p.editorEnv(), msg)
+	for _, e := range effects {
+		switch e := e.(type) {
+		case Changed:
+			p.Hash.Lesson, p.Hash.Src, p.Hash.Packed, p.Hash.Prose, p.Hash.File = "", "", "", "", false
+		case Show:
+			p.showRun(e.Run)
+		case ShowLine:
+			p.showLine(e.Line)
+		default:
+			p.Carry(e, p.rang)
+		}
+	}
+}
+
+// showRun shows a run at the step where the picture stood.
+func (p *Page) showRun(run *scenarios.Run) {
+	p.Stop()
+	h := &stage.Playhead{Lesson: run.Lesson, Run: run, Engine: run.Engine, World: run.World, Speed: 1, Line: model.Played(run)}
+	p.ResolveStepIDs(run.Lesson)
+	if was := p.Head(); was != nil {
+		h.Speed = was.Speed
+		h.Seek(was.Step)
+	} else {
+		h.Seek(p.Hash.Step)
+	}
+	p.SetHead(h)
+	p.Walked = stage.Walk{}
+}
+
+func (p *Page) showLine(line int) {
+	if p.Head() == nil {
+		return
+	}
+	if n := StepAt(p.Head().Run, line); n != p.Head().Step {
+		p.Mode().Seek(n)
+	}
+}
+
+// marked returns the text of the effect [editor.Annotate].
+func (p *Page) marked() string {
+	if !p.Shows(p) {
+		return ""
+	}
+	line := 0
+	if p.Model.Shown && p.Head() != nil {
+		line = p.Head().Run.Steps[p.Head().Step].Line
+	}
+	return p.Model.Annotations(p.Teller(), line)
+}
+
+// open begins with what the link brings: a file, a lesson, what was typed before, or a few lines.
+func (p *Page) open() {
+	p.SetHead(nil)
+	if of := p.Hash.Source(); of != "" && p.Model.Origin != of {
+		p.Apply(Clear{})
+		p.Files.Bring()
+		return
+	}
+	var open Open
+	switch l := route.BuiltIn(p.Hash.Lesson); {
+	case p.Hash.FromLink():
+		open.Text, open.Origin = p.Model.Text, p.Model.Origin
+	case l != nil && !p.Hash.File:
+		open.Origin = p.Hash.Lesson
+		open.Text, _ = route.BuiltInSource(l, p.Lang())
+	case p.Hash.File && p.Files.KeptFile() != nil && !p.Files.File().IsTrace():
+		open.Text, open.Translation = p.Files.File().Text, p.Files.File().Prose
+	default:
+		if p.Hash.Lesson != "" {
+			p.Say(screen.NoLesson(p.Hash.Lesson), true)
+		}
+		p.Hash.Lesson = ""
+		open.Text = p.Model.Draft(p.editorEnv())
+	}
+	open.Lesson = p.Hash.Lesson
+	p.Apply(open)
+}
+
+// This file connects the control loop playground and the exercises in which the user edits a controller.
+// In both, Hash.Program holds the user's text.
+
+// editLoopEvents limits a control loop in the editor. It allows a fan-out to 5,000 keys.
+const editLoopEvents = 500_000
+
+// editor mounts the editor.
+func (p *Page) editor() *dom.Node {
+	s := p.EditorScreen()
+	s.FileChooser, s.Tutorial, s.ReferenceLink = p.Files.Chooser(), p.Tutorial(), p.LanguageLink()
+	return s.View()
+}

@@ -1,0 +1,89 @@
+package screen
+
+import (
+	"strconv"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/ui/app"
+	"github.com/informerscope/informerscope/internal/ui/browser"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/still"
+)
+
+// Press is a button that says m.
+func Press(act, label string, m Msg) *dom.Node {
+	return dom.Button().Type("button").DataSet("act", act).Text(label).OnClick(dom.Send(m))
+}
+
+// ButtonLink is a link in the looks of a button.
+func (c *Context) ButtonLink(act, label string, h route.Hash) *dom.Node {
+	return dom.A().Class("plain").DataSet("act", act).Href(c.Href(h)).Text(label)
+}
+
+// List is a list of rows below a title; nothing where there are none.
+func List(level, title, class string, rows []*dom.Node) []*dom.Node {
+	if len(rows) == 0 {
+		return nil
+	}
+	return []*dom.Node{dom.Elem(level).Text(title), dom.Ul().Class(class).Body(rows...)}
+}
+
+func Icon(name string) *dom.Node {
+	d := map[string]string{
+		"back": "M15 5L8 12L15 19", "step": "M9 5L16 12L9 19", "play": "M8 5L19 12L8 19Z", "pause": "M8 5V19M16 5V19",
+	}[name]
+	fill := "none"
+	if name == "play" {
+		fill = "currentColor"
+	}
+	return dom.SVG("svg").Attr("class", "icon").Attr("viewBox", "0 0 24 24").Attr("aria-hidden", "true").Body(
+		dom.SVG("path").Attr("d", d).Attr("fill", fill))
+}
+
+// ExternalLink opens elsewhere, and that page learns nothing of this one.
+func ExternalLink(url, words string) *dom.Node {
+	return dom.A().Href(url).Target("_blank").Rel("noopener noreferrer").Text(words)
+}
+
+// Typed is the handler of a field. says turns the field's value into a message, or nil for none.
+func Typed(says func(value string) Msg) dom.Handler {
+	return dom.Typed(func(value string) dom.Msg { return says(value) })
+}
+
+// Number is that of a field whose value is a number.
+func Number(says func(v float64) Msg) dom.Handler {
+	return Typed(func(value string) Msg {
+		v, err := strconv.ParseFloat(value, 64)
+		if err != nil {
+			return nil
+		}
+		return says(v)
+	})
+}
+
+// LanguageLink leads to the reference, in a tab of its own, so that the session stays.
+func (c *Context) LanguageLink() *dom.Node {
+	return dom.A().DataSet("act", "language").Href(c.Href(route.Hash{Page: "language"})).Target("_blank").Rel("noopener").Text(c.T("lang.open"))
+}
+
+// DrawInto shows the shapes in el, and changes only what differs from the last drawing with this prefix.
+// The prefix keeps the drawing's ids apart from those of other drawings.
+func (c *Context) DrawInto(el app.Value, shapes []draw.Shape, w, h float64, prefix string) {
+	if c.drawings == nil {
+		c.drawings = map[string]*app.Slot{}
+	}
+	if c.drawings[prefix] == nil {
+		c.drawings[prefix] = app.NewSlot(browser.Window().Get("document"))
+	}
+	c.drawings[prefix].Show(el, browser.Picture(still.Options{W: w, H: h, Prefix: prefix}, shapes, c.Palette()))
+}
+
+// Forms: whatever a scenario can say can be filled in, and stands there as a scenario writes it.
+
+// VerbGroups are the places of forms, what one calls oneself first.
+var VerbGroups = []sim.Group{sim.AtQueue, sim.AtWorker, sim.AtServer, sim.AtWatch, sim.AtHandlers, sim.AtInformer, sim.AtReflector, sim.InTime}
+
+// ShareButton opens the Share dialog.
+func (c *Context) ShareButton() *dom.Node { return Press("share", c.T("share.open"), OpenShare{}) }

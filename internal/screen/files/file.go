@@ -1,0 +1,191 @@
+package files
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"math"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/live/watchtrace"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// MaxFile bounds what is read of a file, in bytes.
+const MaxFile = watchtrace.MaxFile
+
+// Bounds of a file that is opened, in bytes.
+const (
+	MaxScript  = 1 << 20
+	maxTrace   = MaxFile
+	maxKeptFor = 2 << 20 // kept for a reload
+)
+
+// ReadFile reads a scenario, a trace or kubectl output. text holds the file's bytes, which may be
+// compressed or UTF-16. If slow is not nil, it wraps them in a reader that yields to the browser. A
+// scenario that does not parse is returned together with its error, so that it can be edited.
+func ReadFile(name, text string, slow func(text string) io.Reader) (*File, error) {
+	var r io.Reader = strings.NewReader(text)
+	if slow != nil {
+		r = slow(text)
+	}
+	in, err := input.Open(r, MaxFile)
+	if err != nil {
+		return nil, err
+	}
+	f := &File{Name: name, Text: text}
+	if !in.IsText() {
+		if err := f.readTrace(in); err != nil {
+			return nil, err
+		}
+		return f, nil
+	}
+	if f.Text, err = in.Text(MaxFile + 1); err != nil {
+		return nil, err
+	}
+	if !utf8.ValidString(f.Text) {
+		return nil, &input.Message{Key: "input.encoding"}
+	}
+	f.Lesson, err = Parse(name, f.Text)
+	return f, err
+}
+
+// maxWarnings limits the scenario warnings shown when a file is opened.
+const maxWarnings = 3
+
+// showNotices says once what is missing from an opened file or was assumed, unless an error is shown.
+func (ld *Loader) showNotices(f *File) {
+	if f.announced || ld.Bad && ld.Notice() != "" {
+		return
+	}
+	f.announced = true
+	notices := func(t tell.Teller) string {
+		var all []string
+		if f.loaded != nil {
+			for _, m := range f.loaded.Notices {
+				all = append(all, inputMessage(m)(t))
+			}
+		} else if f.Lesson != nil {
+			warnings := f.Lesson.Warnings(t.Lang)
+			for _, w := range warnings[:min(len(warnings), maxWarnings)] {
+				all = append(all, t.Say("input.warning", "line", strconv.Itoa(w.Line), "why", text.Visible(w.Text)))
+			}
+		}
+		return strings.Join(all, t.Say("play.between"))
+	}
+	if ld.Tell(notices) != "" {
+		ld.Say(notices, false)
+	}
+}
+
+func inputMessage(m *input.Message) tell.Saying {
+	return func(t tell.Teller) string { return text.Visible(t.Say(m.Key, m.Args...)) }
+}
+
+// File is the reader's own file: a scenario or a recorded trace.
+type File struct {
+	Name, Text string
+	Lesson     *scenarios.Lesson // nil of a trace
+	rec        *trace.Recorder
+	loaded     *input.Trace      // nil for a scenario
+	watch      *input.Conversion // nil unless the trace was made from a watch
+	announced  bool              // its notices have been shown
+	Prose      string            // its translation, where there is one
+	from       string            // what the link said that brought it; "" is the reader's own
+}
+
+// IsTrace reports whether the file is a trace or was converted to one.
+func (f *File) IsTrace() bool { return f.rec != nil }
+
+// HasComponents reports whether the file is a trace of several queues or informers. The web app opens
+// such a trace in the recording viewer.
+func (f *File) HasComponents() bool { return f.IsTrace() && len(f.rec.Components()) > 1 }
+
+// isProse reports whether it is a translation, by its name.
+func (f *File) isProse() bool { return strings.HasSuffix(f.Name, "."+screen.Translation+".md") }
+
+// Changes returns the diagnosis of kubectl output or a saved watch, and nil for any other file or no file.
+func (f *File) Changes() *changes.Tracker {
+	if f == nil || f.loaded == nil {
+		return nil
+	}
+	return f.loaded.Changes
+}
+
+// IsWatch reports whether the file is kubectl output, a saved watch or a trace that carries one.
+func (f *File) IsWatch() bool { return f != nil && f.watch != nil }
+
+// Warnings returns the number of warnings in the diagnosis of a file.
+func (f *File) Warnings() int {
+	if !f.IsWatch() {
+		return 0
+	}
+	return f.watch.Warnings
+}
+
+// ErrConvert is what ReadFile returns for a watch in the web app's lessons program, which has no importer.
+// The diagnosis program converts the file. No other build returns it.
+var ErrConvert = errors.New("player: a watch must be converted to a trace first")
+
+// Convert has a watch converted to a trace, and answers with FileRead.
+type Convert struct {
+	N          int
+	Name, Text string
+}
+
+func (e Convert) String() string { return "convert " + e.Name }
+
+// ConvertedFile returns the file for a watch. Text holds the watch's bytes, and converted its trace.
+func ConvertedFile(name, text string, converted []byte, about *input.Conversion) (*File, error) {
+	if err := about.Err(); err != nil {
+		return nil, err
+	}
+	in, err := input.Open(bytes.NewReader(converted), math.MaxInt32)
+	if err != nil {
+		return nil, err
+	}
+	loaded, err := in.PlainTrace()
+	if err != nil {
+		return nil, err
+	}
+	loaded.Notices = about.Notices
+	return &File{Name: name, Text: text, rec: loaded.Recorder, loaded: loaded, watch: about}, nil
+}
+
+// Convert starts the conversion of a watch, and returns the number of that reading.
+func (ld *Loader) Convert(name, text string) int {
+	ld.reading++
+	ld.Emit(Convert{ld.reading, name, text})
+	return ld.reading
+}
+
+// Restoring reports whether the file from before a reload is being converted.
+func (ld *Loader) Restoring() bool { return ld.restores != 0 && ld.restores == ld.reading }
+
+// Parse reads a scenario or an exercise. The steps of an exercise are its setup and its solution.
+func Parse(name, text string) (*scenarios.Lesson, error) {
+	if !scenarios.IsExercise(text) {
+		return scenarios.Parse(name, text)
+	}
+	x, err := scenarios.ParseExercise(name, text)
+	if err != nil {
+		return nil, err
+	}
+	return x.Lesson, nil
+}
+
+// TraceOf returns the trace in a file and the resource that it came from, or nil if f is nil or a scenario.
+func TraceOf(f *File) (*trace.Recorder, trace.Source) {
+	if f == nil || f.loaded == nil {
+		return nil, trace.Source{}
+	}
+	return f.rec, f.loaded.Source
+}

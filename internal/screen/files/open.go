@@ -1,0 +1,319 @@
+// Package files opens the user's scenarios and traces: from disk, from a URL, or from the link itself.
+package files
+
+import (
+	"encoding/base64"
+	"errors"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/internal/ui/link"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Loader reads files, and opens them on the right screen.
+type Loader struct {
+	*stage.Stage
+	Editor Editor
+
+	file    **File
+	foreign string      // the URL of a file on another site, while the user is asked about it
+	asked   string      // the URL of the scenario whose translation was requested
+	loaded  func(error) // see Load
+
+	// Each reading of a file has a number, and only the latest one counts.
+	reading  int
+	brings   int // reads the link's file
+	restores int // converts the file from before a reload
+	loads    int // converts the text of Load
+}
+
+// Editor takes the scenarios that arrive while it is open.
+type Editor interface {
+	// TakeScenario takes a file, even if it has errors. isLinked is true for the link's own file.
+	TakeScenario(f *File, isLinked bool)
+	TakeProse(text string)
+	// Origin returns where the edited text came from.
+	Origin() string
+	AwaitTranslation(from string)
+	// TakeTranslation reports whether the editor was waiting for the translation.
+	TakeTranslation(Translation) bool
+}
+
+// Close asks the router to end the open screen, because a file replaces it.
+type Close struct{}
+
+// NewLoader returns a loader that keeps the open file in *file.
+func NewLoader(st *stage.Stage, file **File) *Loader { return &Loader{Stage: st, file: file} }
+
+// File returns the open file, or nil.
+func (ld *Loader) File() *File { return *ld.file }
+
+// Update handles a message of this package, and reports whether msg is one.
+func (ld *Loader) Update(msg screen.Msg) bool {
+	m, ok := msg.(interface{ do(*Loader) })
+	if ok {
+		m.do(ld)
+	}
+	return ok
+}
+
+// Load opens a text as a file. If it returns ErrConvert, it calls done after the conversion.
+func (ld *Loader) Load(name, text string, done func(error)) error {
+	f, err := ReadFile(name, text, nil)
+	if errors.Is(err, ErrConvert) {
+		ld.loads = ld.Convert(name, text)
+		ld.loaded = done
+	}
+	if err != nil {
+		return err
+	}
+	ld.Quiet = false
+	ld.reading++
+	FileRead{N: ld.reading, Name: name, File: f}.do(ld)
+	return nil
+}
+
+// edit gives the file of reading n to an open editor, and reports whether it belongs there.
+func (ld *Loader) edit(f *File, n int) bool {
+	isScript := f != nil && !f.IsTrace() && len(f.Text) <= MaxScript
+	if !ld.Has().Editor || !isScript {
+		return false
+	}
+	ld.Say(nil, false)
+	if f.isProse() && n != ld.brings {
+		ld.Editor.TakeProse(f.Text)
+		return true
+	}
+	ld.Editor.TakeScenario(f, ld.Hash.FromLink() && n == ld.brings)
+	ld.BesideIt()
+	return true
+}
+
+// FileChosen says that the reader chose a file of so many bytes.
+type FileChosen struct {
+	Name string
+	Size int
+}
+
+func (m FileChosen) do(ld *Loader) {
+	most := maxTrace
+	if strings.HasSuffix(m.Name, ".iq") || strings.HasSuffix(m.Name, ".txt") {
+		most = MaxScript
+	}
+	if m.Size > most {
+		ld.Say(tell.Message("file.large", "file", text.Visible(m.Name), "size", tell.Bytes(m.Size), "max", tell.Bytes(most)), true)
+		return
+	}
+	ld.reading++
+	ld.Emit(effect.Read{ld.reading})
+}
+
+// FileReading says how much of a file was read, in percent; N is that of Read.
+type FileReading struct {
+	N       int
+	Name    string
+	Percent int
+}
+
+func (m FileReading) do(ld *Loader) {
+	if m.N == ld.reading {
+		ld.Say(tell.Message("file.reading", "file", text.Visible(m.Name), "percent", strconv.Itoa(m.Percent)), false)
+	}
+}
+
+// FileRead brings a file that was read, or why not.
+type FileRead struct {
+	N    int
+	Name string
+	File *File
+	Err  error
+}
+
+// do shows a file that was read, or says why not; of several the one that was opened last.
+func (m FileRead) do(ld *Loader) {
+	if m.N != ld.reading {
+		return
+	}
+	ld.reading++ // what it told is over
+	if m.N != 0 && m.N == ld.loads {
+		defer ld.loaded(m.Err)
+		if m.Err != nil {
+			return
+		}
+	}
+	if ld.edit(m.File, m.N) {
+		return
+	}
+	if f := m.File; f != nil && f.isProse() && ld.OwnFile() && ld.File() != nil && ld.File().Lesson != nil {
+		ld.Say(nil, false)
+		ld.File().Prose = f.Text
+		ld.tellIn(ld.File(), m.Name)
+		return
+	}
+	err := m.Err
+	if err == nil && m.File.Lesson != nil {
+		_, err = stage.NewLesson(m.File.Lesson, "", 0)
+	}
+	if known := (*input.Message)(nil); errors.As(err, &known) {
+		ld.Say(tell.Message("file.bad", "file", text.Visible(m.Name), "why", inputMessage(known)), true)
+		return
+	}
+	if err != nil {
+		ld.Say(tell.Message("file.bad", "file", text.Visible(m.Name), "why", screen.Refusal(err)), true)
+		ld.Reference = errors.As(err, new(*scenarios.Error)) && !strings.HasSuffix(m.Name, ".jsonl") && !strings.HasSuffix(m.Name, ".ndjson")
+		return
+	}
+	if ld.Hash.FromLink() && m.N == ld.brings {
+		ld.brought(m.File)
+		ld.showNotices(m.File)
+		return
+	}
+	*ld.file = m.File
+	if m.N != 0 && m.N == ld.restores {
+		if ld.OwnFile() {
+			ld.Reopen()
+		}
+		return
+	}
+	keep := effect.Keep{Name: fileKey, Tab: true}
+	if len(m.File.Text) <= maxKeptFor {
+		keep.Text = m.File.Name + "\n" + m.File.Text
+		if !utf8.ValidString(m.File.Text) {
+			keep.Text = m.File.Name + "\n" + binaryPrefix + base64.StdEncoding.EncodeToString([]byte(m.File.Text))
+		}
+	}
+	ld.Emit(keep)
+	h := ld.Hash.Elsewhere()
+	if ld.opensAsChanges(m.File) {
+		h.Page, h.Viewer.Source = link.ChangesPage, "file"
+		ld.Say(nil, false)
+		ld.Visit(h)
+		return
+	}
+	h.Page, h.File = "trace", true
+	if m.File.Lesson != nil {
+		h.Page, h.Lesson = "lesson", m.File.Lesson.ID
+	}
+	ld.Send(Close{})
+	ld.SetHead(nil)
+	ld.Hash.Page = "home" // it is opened anew, even under the same name
+	ld.Opening = true
+	ld.Visit(h)
+}
+
+// FileLost says why a file could not be had at all.
+type FileLost struct {
+	Name, Why string
+	Site      string // whose server was asked for it; "" is the reader's own file
+	Shut      bool   // the server answers, and does not say that pages of other sites may read it
+	Barred    bool   // the page itself may ask no other site
+	Cut       bool   // it came in a link, and breaks off behind Read
+	Read      string
+}
+
+func (m FileLost) do(ld *Loader) {
+	key := "file.unread"
+	switch {
+	case m.Cut && strings.TrimSpace(m.Read) == "":
+		key = "link.damaged"
+	case m.Cut:
+		lines := strings.Split(strings.TrimRight(m.Read, " \t\r\n"), "\n")
+		ld.Say(tell.Message("link.cut", "line", strconv.Itoa(len(lines)), "text", text.Visible(tell.Middle(lines[len(lines)-1], screen.MaxShown))), true)
+		return
+	case m.Barred:
+		key = "file.barred"
+	case m.Shut:
+		key = "file.shut"
+	case m.Site != "":
+		key = "file.unfetched"
+	}
+	ld.Say(tell.Message(key, "file", text.Visible(m.Name), "why", m.Why, "site", text.Visible(m.Site)), true)
+}
+
+const fileKey = "informerscope.file"
+
+// binaryPrefix marks a stored file as base64, because browser storage holds only text.
+const binaryPrefix = "base64:"
+
+// KeptFile is the file that a link speaks of: the one open now, or before a reload.
+func (ld *Loader) KeptFile() *File {
+	if ld.File() != nil {
+		ld.showNotices(ld.File())
+		return ld.File()
+	}
+	name, text, ok := strings.Cut(ld.Kept(fileKey), "\n")
+	if !ok {
+		return nil
+	}
+	if encoded, ok := strings.CutPrefix(text, binaryPrefix); ok {
+		data, err := base64.StdEncoding.DecodeString(encoded)
+		if err != nil {
+			return nil
+		}
+		text = string(data)
+	}
+	f, err := ReadFile(name, text, nil)
+	if errors.Is(err, ErrConvert) && !ld.Restoring() {
+		ld.restores = ld.Convert(name, text)
+	}
+	if err != nil {
+		return nil
+	}
+	*ld.file = f
+	ld.showNotices(f)
+	return f
+}
+
+// NoFile goes home when the link's file is not here.
+func (ld *Loader) NoFile() {
+	ld.Say(tell.Message("file.gone"), true)
+	*ld.Hash = route.Hash{Page: "home", Lang: ld.Hash.Lang, Theme: ld.Hash.Theme}
+	ld.Opening = false
+}
+
+// FindLesson is the lesson that the hash names: of the course, or from the reader's file.
+func (ld *Loader) FindLesson() *scenarios.Lesson {
+	if !ld.Hash.File {
+		return route.BuiltIn(ld.Hash.Lesson)
+	}
+	if f := ld.KeptFile(); f != nil && f.Lesson != nil && f.Lesson.ID == ld.Hash.Lesson {
+		return f.Lesson
+	}
+	return nil
+}
+
+// opensAsChanges reports whether a file that the user chose opens on the "Who changes what" screen.
+func (ld *Loader) opensAsChanges(f *File) bool {
+	return f.IsWatch() && !f.watch.Diagram && (f.watch.Saved || f.watch.Findings > 0 || ld.Hash.Page == link.ChangesPage)
+}
+
+// Chooser is the button that opens a file; a file can also be dropped on the page.
+func (ld *Loader) Chooser() *dom.Node {
+	return dom.Label().Class("file").Body(
+		dom.Text(ld.T("file.open")),
+		dom.Input().Type("file").DataSet("act", "open").Accept(".iq,.md,.jsonl,.ndjson,.json,.yaml,.yml,.gz,.zip,.tar,.tgz,.kyaml,.txt").OnChange(func(e dom.Event) dom.Msg {
+			if files := e.Source.Get("files"); files.Get("length").Int() > 0 {
+				ld.ChooseFile(files.Index(0))
+				e.Source.Set("value", "")
+			}
+			return dom.Redraw{}
+		}),
+	)
+}
+
+// LacksLinkedFile reports whether the link names a scenario or trace that has not loaded, so there is nothing to show.
+func (ld *Loader) LacksLinkedFile() bool {
+	linked := ld.Hash.Src != "" || ld.Hash.Packed != ""
+	showsFile := ld.Hash.Stage() && !ld.Has().Editor && !ld.Has().Commands
+	return linked && showsFile && ld.File() == nil && ld.Loop.Panel() == nil
+}

@@ -1,0 +1,16 @@
+//go:build !ondemand
+
+package files
+
+import "github.com/informerscope/informerscope/internal/input"
+
+// readTrace reads a trace, or converts a watch to one.
+func (f *File) readTrace(in *input.File) (err error) {
+	if f.loaded, err = in.Trace(); err != nil {
+		return err
+	}
+	if f.rec = f.loaded.Recorder; f.loaded.Changes != nil {
+		f.watch = f.loaded.Conversion()
+	}
+	return nil
+}

@@ -1,0 +1,76 @@
+package gallery
+
+import (
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/course"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/ui/browser"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/still"
+)
+
+// Page is the screen of the gallery. The shell adds it to the router, because its downloads need the browser.
+type Page struct {
+	*course.Course
+	Host    func() Host
+	figures *Gallery // nil until the gallery is shown
+}
+
+func (*Page) Update(screen.Msg) bool { return false }
+func (*Page) Link(*route.Hash)       {}
+
+// View implements [screen.Screen].
+func (p *Page) View() screen.View {
+	return screen.View{Title: p.T("gallery.title"), BodyClass: "gallery", Body: p.gallery()}
+}
+
+// gallery shows the figures for posts, and one moment of every lesson. The pictures are drawn here, in the reader's
+// language and theme, a few at a time so that the page answers meanwhile.
+func (p *Page) gallery() []*dom.Node {
+	if p.figures == nil || p.figures.Lang != p.Lang() {
+		p.figures = New(p.Host(), p.Lang())
+	}
+	p.Later(func() { p.drawGallery(0) })
+	var cards []*dom.Node
+	for _, l := range scenarios.InOrder() {
+		cards = append(cards, dom.A().Href(p.Href(route.Hash{Page: "lesson", Lesson: l.ID, Step: course.Cover(l)})).DataSet("lesson", l.ID).Body(
+			dom.Div().Class("still").ID("still-"+l.ID).Aria("hidden", true),
+			dom.Span().Body(dom.Text(p.LessonTitle(l)), p.Tick(l))))
+	}
+	return []*dom.Node{
+		dom.H1().Text(p.T("gallery.title")),
+		p.figures.View(),
+		dom.H2().ID(LessonsID).TabIndex(-1).Text(p.T("home.gallery")),
+		dom.P().Text(p.T("gallery.lead")),
+		dom.Div().Class("cards").Body(cards...),
+	}
+}
+
+// drawGallery draws the next pictures that are missing or in another language or theme.
+func (p *Page) drawGallery(from int) {
+	if !p.Shows(p) {
+		return
+	}
+	look := p.Lang() + still.Vars(p.Palette())
+	for id, picture := range p.figures.Stills {
+		if el := browser.Element(id); el.Truthy() && el.Get("dataset").Get("look").String() != look {
+			el.Get("dataset").Set("look", look)
+			pic := picture()
+			el.Call("replaceChildren", browser.SVG(pic.Shapes, pic.W, pic.H, p.Palette(), id))
+			browser.Soon(func() { p.drawGallery(from) }, 0)
+			return
+		}
+	}
+	all := scenarios.InOrder()
+	for n := from; n < len(all); n++ {
+		el := browser.Element("still-" + all[n].ID)
+		if !el.Truthy() || el.Get("dataset").Get("look").String() == all[n].ID+look {
+			continue
+		}
+		el.Get("dataset").Set("look", all[n].ID+look)
+		p.Canvas.DrawStill("still-"+all[n].ID, all[n], course.Cover(all[n]), p.Palette())
+		browser.Soon(func() { p.drawGallery(n + 1) }, 0)
+		return
+	}
+}

@@ -1,0 +1,56 @@
+package home
+
+import (
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/wasm/scene"
+)
+
+// The pages for reading: home, course, gallery. Their pictures are states of their own.
+
+// Hero is the picture on the static site's home page: a pipeline caught in the middle of its work.
+func (p *Page) Hero() stage.Picture {
+	if p.hero == nil {
+		p.hero = heroState()
+	}
+	s := p.hero
+	v := scene.View{Plan: scene.All, Text: p.PlainT, Now: s.At}
+	if p.Layout() == "phone" {
+		v.Plan, v.Layout = scene.Workqueue, scene.Phone
+	}
+	w, h := v.Size()
+	return stage.Picture{Shapes: scene.Build(s, v), W: w, H: h}
+}
+
+// heroState is the state that the home page draws: a real world in the middle of its work,
+// never a drawing of one.
+func heroState() *state.State {
+	w, err := sim.New(sim.Config{Engine: "atomic", Start: "list", Workers: []string{"W1", "W2"}, Handlers: []string{"h1"},
+		Indexes: []string{"byNode=.spec.nodeName"}, Cluster: true})
+	if err != nil {
+		panic("player: the home page's world: " + err.Error())
+	}
+	for _, line := range []string{"auto off", "create p1 n1", "create p2 n2", "start", "run until idle", "W1 Get", "W1 read",
+		"AddAfter p3 40s", "update p1", "run until idle", "update p1", "reflector recv"} {
+		if err := do(w, line); err != nil {
+			break // a verb that has gone leaves the picture of the step before
+		}
+	}
+	s := state.New(w.Recorder())
+	s.AddWorker("W1")
+	s.AddWorker("W2")
+	for _, e := range w.Recorder().Since(1) {
+		s.Apply(e)
+	}
+	return s
+}
+
+// do gives a World one command.
+func do(w *sim.World, line string) error {
+	c, err := sim.ParseCommand(line)
+	if err != nil {
+		return err
+	}
+	return w.Do(c)
+}

@@ -1,0 +1,286 @@
+package hostpage
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/files"
+	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/lesson"
+	"github.com/informerscope/informerscope/internal/screen/playground"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+// API answers the host page's calls, and tells it about each step.
+type API struct {
+	*stage.Stage
+	Files      *files.Loader
+	Home       *home.Page
+	Playground *playground.Page
+	host       host
+}
+
+// Update handles a message for the host page or from it, and reports whether msg is one.
+func (a *API) Update(msg screen.Msg) bool {
+	switch m := msg.(type) {
+	case HostSays:
+		m.do(a)
+	case lesson.Answered:
+		a.tellAnswer(m.Gate, m.Step, m.Option)
+	default:
+		return false
+	}
+	return true
+}
+
+var errHostLive = errors.New("the embed API is not available in live mode")
+
+// hostCalls are the types of hostCall, each with what it does.
+var hostCalls = map[string]func(*API, hostCall) error{
+	"ping":     func(p *API, c hostCall) error { p.tellReady(c.ID); return nil },
+	"getState": func(p *API, c hostCall) error { p.tellStep(c.ID); return nil },
+	"play":     func(p *API, _ hostCall) error { return p.play(true) },
+	"pause":    func(p *API, _ hostCall) error { return p.play(false) },
+	"seek": func(p *API, c hostCall) error {
+		if c.Step == nil {
+			return errors.New("seek: missing step; pass a step number or a step id")
+		}
+		n, err := p.hostStep(p.LessonShown(), *c.Step)
+		if err != nil {
+			return err
+		}
+		return p.hears(stage.Seek{n})
+	},
+	"step": func(p *API, c hostCall) error {
+		n := 1
+		if c.N != nil {
+			n = *c.N
+		}
+		switch {
+		case n == 1:
+			return p.hears(stage.Next{})
+		case n == -1:
+			return p.hears(stage.Back{})
+		}
+		if p.Recording() != nil {
+			n += p.Head().Step
+		}
+		return p.hears(stage.Seek{n})
+	},
+	"set":  (*API).hostSets,
+	"load": (*API).hostLoads,
+	"do":   (*API).hostDoes,
+}
+
+// obey does what the host page asks for.
+func (a *API) obey(c hostCall) error {
+	call := hostCalls[c.Type]
+	switch {
+	case call == nil:
+		names := slices.Sorted(maps.Keys(hostCalls))
+		return fmt.Errorf("type %s: want one of %s%s", route.Short(c.Type), strings.Join(names, ", "), sim.Suggest(c.Type, names))
+	case a.IsStreaming():
+		return errHostLive
+	}
+	if a.Home.Model != nil {
+		if handled, err := a.answerHome(c); handled {
+			return err
+		}
+	}
+	return call(a, c)
+}
+
+// hears does what a reader could have done.
+func (a *API) hears(m screen.Msg) error {
+	if a.Recording() == nil {
+		return errors.New("this page has no diagram; load a lesson first")
+	}
+	a.Quiet = false
+	a.Send(m)
+	return nil
+}
+
+func (a *API) play(on bool) error {
+	if a.Head() != nil && a.Head().Playing == on {
+		return nil
+	}
+	return a.hears(stage.Toggle{})
+}
+
+// hostSets changes parameters of the link: the same names, the same values.
+func (a *API) hostSets(c hostCall) error {
+	names := slices.Sorted(maps.Keys(c.Set))
+	out := names
+	if c.Set["t"] != "" { // in the place of the step where it stands
+		out = append(slices.Clone(names), "step")
+	}
+	if a.IsPressed() && c.Set["step"]+c.Set["t"]+c.Set["s"] != "" { // the presses belong to the step that is left
+		out = append(slices.Clone(out), "turn")
+	}
+	link := strings.TrimPrefix(a.CurrentLink(), "#")
+	var kept []string
+	for part := range strings.SplitSeq(link, "&") {
+		if name, _, _ := strings.Cut(part, "="); !slices.Contains(out, name) {
+			kept = append(kept, part)
+		}
+	}
+	for _, name := range names {
+		kept = append(kept, name+"="+url.QueryEscape(c.Set[name]))
+	}
+	return a.hostOpens("#" + strings.Join(kept, "&"))
+}
+
+// hostOpens shows another moment, without an entry in the history, which is the host's.
+func (a *API) hostOpens(link string) error {
+	h, problems := route.Parse(link)
+	if len(problems) > 0 {
+		return errors.New(a.Teller().Problems(problems))
+	}
+	if h.Page == "live" {
+		return errHostLive
+	}
+	a.Quiet = false
+	a.Send(screen.Opened{link})
+	a.Opening = false // the address follows
+	return nil
+}
+
+// hostLoads shows a lesson of the course, or the text of another.
+func (a *API) hostLoads(c hostCall) error {
+	switch {
+	case c.Text != "":
+		return a.Files.Load(cmp.Or(c.Name, "scenario.iq"), c.Text, func(err error) { a.tellLoaded(c.ID, err) })
+	case route.BuiltIn(c.Scenario) == nil:
+		return errors.New(a.Teller().NoLesson(c.Scenario))
+	}
+	h := *a.Hash
+	a.Current().Link(&h)
+	frame := h.Frame // the host sets its stretch before or after
+	h = h.Instead(c.Scenario)
+	h.Frame = frame
+	if c.Step != nil {
+		n, err := a.hostStep(route.BuiltIn(c.Scenario), *c.Step)
+		if err != nil {
+			return err
+		}
+		h.Step = n
+	}
+	return a.hostOpens(h.String())
+}
+
+// hostDoes carries out a command where the playhead stands; of a lesson that begins a what-if.
+func (a *API) hostDoes(c hostCall) error {
+	if a.Hash.Frame.ReadOnly {
+		return errors.New("do: this embed is read-only")
+	}
+	l, err := sim.ParseLineFor(a.Structure(), c.Op)
+	if err != nil {
+		return err
+	}
+	if to, ok := a.WhatIf(); ok {
+		if err := a.hostOpens(to.String()); err != nil {
+			return err
+		}
+	}
+	if a.Head() == nil || a.Head().Session == nil {
+		return errors.New("do: commands need a lesson or the playground")
+	}
+	a.Quiet = false
+	a.Say(nil, false)
+	a.Playground.Give(l)
+	if said := a.Notice(); said != "" {
+		return errors.New(said)
+	}
+	return nil
+}
+
+func (m HostSays) do(a *API) {
+	a.Quiet = true
+	if len(m.Text) > maxHostText {
+		a.tell(hostNews{Type: "error", Message: fmt.Sprintf("the message has %d bytes; at most %d are allowed", len(m.Text), maxHostText)})
+		return
+	}
+	var c hostCall
+	if err := json.Unmarshal([]byte(m.Text), &c); err != nil || !strings.HasPrefix(c.Protocol, "informerscope/") {
+		return // not for us: pages are full of messages
+	}
+	a.host.asked = true
+	if c.Protocol != Protocol {
+		a.tell(hostNews{Type: "error", ID: c.ID, Message: fmt.Sprintf("protocol %q: want %q", route.Short(c.Protocol), Protocol)})
+		return
+	}
+	switch err := a.obey(c); {
+	case errors.Is(err, files.ErrConvert): // tellLoaded answers
+	case err != nil:
+		a.tell(hostNews{Type: "error", ID: c.ID, Message: sim.PlainText(err.Error())})
+	case c.ID != nil && c.Type != "ping" && c.Type != "getState":
+		a.tell(hostNews{Type: "done", ID: c.ID})
+	}
+}
+
+// hostStep returns the step that a message from the host page names by number or id.
+func (a *API) hostStep(l *scenarios.Lesson, value json.RawMessage) (int, error) {
+	name := strings.Trim(string(value), `"`)
+	if n, err := strconv.Atoi(name); err == nil {
+		return n, nil
+	}
+	n, problems := route.FindStep(l, "step", name)
+	if problems != nil {
+		return 0, errors.New(a.Teller().Problems(problems))
+	}
+	return n, nil
+}
+
+// maxHomeSteps limits the steps of one call.
+const maxHomeSteps = 100
+
+// answerHome handles the calls that differ from those of a lesson.
+func (a *API) answerHome(c hostCall) (handled bool, err error) {
+	switch c.Type {
+	case "play", "pause":
+		a.Home.Model.Update(home.Play{On: c.Type == "play"})
+		a.Quiet = false
+	case "step":
+		err = a.takeSteps(c.N)
+	case "getState":
+		a.tellSentence(c.ID)
+	case "seek":
+		err = errors.New("seek: the running graph has no step numbers; call step, or load a lesson first")
+	default:
+		return false, nil
+	}
+	return true, err
+}
+
+func (a *API) takeSteps(count *int) error {
+	n := 1
+	if count != nil {
+		n = *count
+	}
+	if n < 1 || n > maxHomeSteps {
+		return fmt.Errorf("step: n is %d; the running graph takes 1 to %d steps forward", n, maxHomeSteps)
+	}
+	for range n {
+		a.Home.Model.Update(home.Step{AtOnce: true})
+	}
+	a.Quiet = false
+	a.tellSentence(nil)
+	return nil
+}
+
+func (a *API) tellSentence(id json.RawMessage) {
+	ms := float64(a.Home.Model.Now()) / float64(time.Millisecond)
+	a.tell(hostNews{Type: "step", ID: id, T: &ms, Narration: a.Home.Model.Narration(a.T)})
+}

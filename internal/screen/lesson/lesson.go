@@ -1,0 +1,173 @@
+// Package lesson is the screen that plays a scenario: a lesson of the course, a figure, or the user's own file.
+package lesson
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/course"
+	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/files"
+	"github.com/informerscope/informerscope/internal/screen/progress"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Page is the screen of a lesson.
+type Page struct {
+	stage.Story
+	Files  *files.Loader
+	Course *course.Course
+	Turns  *Turns
+	// Ballot returns a question as a vote of the class, or nil outside a class.
+	Ballot func(quiz.Question) *dom.Node
+}
+
+// Update implements [screen.Screen].
+func (p *Page) Update(msg screen.Msg) bool {
+	switch m := msg.(type) {
+	case screen.Stay:
+		return p.Stay(m.Was)
+	case screen.Open, stage.Rerun:
+		p.open()
+	case quiz.Answer:
+		p.answer(m)
+	case Retry:
+		m.do(p)
+	default:
+		return false
+	}
+	return true
+}
+
+func (*Page) Features() stage.Features {
+	return stage.Features{Guided: true, Code: true, Comparison: true, Branches: true}
+}
+
+func (p *Page) TakesLookups() bool { return !p.HasLoop() && p.Turns.takesCalls() }
+
+func (p *Page) HasCallRow() bool { return p.Turns.hasCallRow() }
+
+func (p *Page) open() {
+	if p.Files.Missing() {
+		p.Files.Bring()
+		return
+	}
+	found := p.Files.FindLesson()
+	if found == nil && p.Hash.File {
+		p.Files.NoFile()
+		return
+	}
+	if found == nil {
+		p.Say(screen.NoLesson(p.Hash.Lesson), true)
+		found = scenarios.List()[0]
+		*p.Hash = p.Hash.Instead(found.ID)
+	}
+	if found.Exercise() != nil {
+		p.Hash.Page = "play"
+		p.Reopen()
+		return
+	}
+	p.onItsQueue(found)
+	was := p.Head()
+	p.SetHead(nil)
+	head, err := stage.NewLesson(found.On(p.Hash.Queue), p.Hash.Engine, p.Hash.Step)
+	if err != nil {
+		p.Say(screen.Refusal(err), true)
+		return
+	}
+	if was == nil || was.Lesson == nil || was.Lesson.On(found.Queue()) != found {
+		*p.Ask = stage.Ask{}
+	}
+	p.Ask.Open = false
+	p.SetHead(head)
+	if p.Hash.File && len(head.Run.Failures) > 0 {
+		p.Say(func(t tell.Teller) string { return t.Failures(head.Run.Failures) }, true)
+	}
+}
+
+// onItsQueue says when the link asks for a queue that the lesson is not told on, and forgets it.
+func (p *Page) onItsQueue(found *scenarios.Lesson) {
+	queue := p.Hash.Queue
+	if queue == "" || slices.Contains(found.Queues, queue) {
+		return
+	}
+	p.Hash.Queue = ""
+	p.Say(func(t tell.Teller) string {
+		return t.Problems([]tell.Problem{{Key: "link.queue", Name: "queue", Value: strconv.Quote(queue), Want: strings.Join(found.Queues, ", ")}})
+	}, true)
+}
+
+// Next goes on to what comes next at the end of a lesson in a class: there is no other way there
+// from a presenter's remote.
+func (p *Page) Next() {
+	if link, _ := p.Course.Onward(); p.Course.Teaching() && p.Ended() && link != "" {
+		p.Follow(link)
+		return
+	}
+	if p.asks() {
+		return
+	}
+	skipsQuestion := p.Ask.Open
+	p.Story.Next()
+	if skipsQuestion {
+		p.Ask.Told = p.Head().Step
+	}
+}
+
+func (p *Page) DefaultPlan() string {
+	switch {
+	case p.Head().Lesson != nil && p.Head().Lesson.View != "":
+		return p.Head().Lesson.UsualView()
+	}
+	return scene.Workqueue
+}
+
+func (p *Page) Headline() (kick, rest, line string) {
+	in := p.Head().Lesson
+	kick, rest = p.LessonTitle(in), in.Text(p.Lang(), "question")
+	if line = p.Tale(); line == "" {
+		line, rest = "**"+cmp.Or(rest, in.Title, in.ID)+"**", ""
+	}
+	if p.QuestionOpen() { // a title often states the answer
+		kick, rest = stage.Numbered(corepath.OwnNumber(in), p.T("lesson.question")), ""
+	}
+	return kick, rest, line
+}
+
+func (p *Page) About() string { return text.Plain(p.Tale()) }
+
+func (p *Page) Title() string { return p.LessonTitle(p.Head().Lesson) }
+
+// Tale is what is said at the step of a lesson.
+func (p *Page) Tale() string {
+	if p.InTurn() && p.Head().Part == 0 {
+		return p.Turns.turnCaption()
+	}
+	return p.Teller().Tale(p.Here())
+}
+
+// Reached notes a lesson as done when its last step is shown.
+func (p *Page) Reached() {
+	h := p.Head()
+	if p.InRoom() || !p.Has().Guided || h == nil || h.Lesson == nil || !h.Last() || !h.Lesson.Ours() {
+		return
+	}
+	if p.Course.Progress().Finish(h.Lesson.ID, progress.Score{Right: p.Ask.Right, Asked: len(p.Ask.Answered)}) {
+		p.Course.KeepProgress()
+	}
+}
+
+// Ended reports whether the end of a lesson is shown.
+func (p *Page) Ended() bool {
+	h := p.Head()
+	return p.Has().Guided && h != nil && h.Lesson != nil && h.Step > 0 && h.Last() && !h.Playing && !p.InTurn()
+}

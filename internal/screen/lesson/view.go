@@ -1,0 +1,174 @@
+package lesson
+
+import (
+	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/course"
+	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// View implements [screen.Screen].
+func (p *Page) View() screen.View {
+	if p.Head() == nil {
+		return screen.View{} // the notice says why
+	}
+	bar := stage.Bar{
+		Before:    []*dom.Node{p.Turns.View()},
+		After:     []*dom.Node{p.QuestionOn("transport"), p.endOn("transport"), p.turnOn("transport")},
+		Next:      p.nextLink(),
+		HidesStep: p.leadsOn(),
+		Position:  p.Course.Position(),
+	}
+	return screen.View{
+		Title:     p.Title(),
+		Where:     p.where(),
+		Head:      p.head(),
+		Question:  p.QuestionOn("embed"),
+		Side:      p.side(),
+		Transport: p.Transport.View(bar),
+	}
+}
+
+func (p *Page) where() string {
+	switch {
+	case p.Hash.File:
+		return text.Visible(p.Files.File().Name)
+	case !p.Head().Lesson.Ours():
+		return p.T("gallery.title")
+	}
+	return p.Course.OnPath()
+}
+
+func (p *Page) head() *dom.Node {
+	row := dom.Div().Class("kick").Body(p.Titled(), p.locator(), p.Explorer.OrdersButton())
+	if !p.Tidy() {
+		row.Append(p.whatIfButton())
+	}
+	if !p.enginesInAbout() {
+		row.Append(p.Comparison.EngineChoice())
+	}
+	return p.Heading(row.Append(p.Comparison.QueueChoice()))
+}
+
+func (p *Page) side() []*dom.Node {
+	switch {
+	case p.HasLoop():
+		return p.loopSide()
+	case p.Tidy():
+		return p.lessonSide()
+	}
+	return []*dom.Node{p.QuestionOn("wide"), p.endOn("wide"), p.Code.CodeOn("wide", "embed"), dom.Div().Class("rest").Body(p.details()...)}
+}
+
+func (p *Page) loopSide() []*dom.Node {
+	panels := p.Loop.SidePanels()
+	showsPipeline := panels.Pipeline != ""
+	if p.Tidy() {
+		panels.About = dom.Div()
+		if panels.Tab == loopplay.AboutTab || showsPipeline {
+			panels.About = p.about()
+		}
+	}
+	rest := dom.Div().Class("rest").Body(p.Loop.Sections(panels)...).Append(p.Panels.Warnings(), p.unaskedQuestion())
+	if showsPipeline {
+		rest.Append(panels.About)
+	}
+	return []*dom.Node{p.QuestionOn("wide"), p.endOn("wide"), rest, p.turnOn("wide")}
+}
+
+// details returns the state table with the panels around it. Without tabs, it includes the other tabs' contents.
+func (p *Page) details() []*dom.Node {
+	var orders, code, about *dom.Node
+	if !p.Tidy() {
+		orders = p.Explorer.OrdersBelow()
+		code = p.Code.CodeOn("phone")
+		about = p.about()
+	}
+	panels := p.Panels
+	violated, kept := panels.Invariants()
+	return []*dom.Node{
+		violated, panels.Slope(), panels.Metrics(true), panels.Inspected(), panels.Table(), orders,
+		panels.Metrics(false), kept, panels.Changed(), panels.Warnings(), code, panels.HeapChoice(), p.unaskedQuestion(), about,
+	}
+}
+
+// enginesInAbout reports whether the choice of a client-go version is in "About". Many branches are
+// about the differences between versions, so they keep it above the caption.
+func (p *Page) enginesInAbout() bool { return p.Tidy() && corepath.Position(p.Head().Lesson) > 0 }
+
+// lessonSide returns the side column of a lesson about a single pipeline, with the tabs of a control loop lesson.
+func (p *Page) lessonSide() []*dom.Node {
+	selected := p.Code.SideTab()
+	var tabs []*dom.Node
+	for _, tab := range []string{loopplay.CodeTab, loopplay.StateTab, loopplay.AboutTab} {
+		tabs = append(tabs, dom.Button().Type("button").DataSet("act", tab).Aria("pressed", tab == selected).
+			Text(p.T("loop.tab."+tab)).OnClick(dom.Send(stage.ShowSide{Tab: tab})))
+	}
+	code, rest := dom.Section().Hidden(true), dom.Div().Class("rest")
+	switch selected {
+	case loopplay.CodeTab:
+		code = p.Code.CodeOn("wide", "phone")
+		broken := dom.Section().Hidden(true)
+		if len(p.Shown().Broken) > 0 {
+			broken = p.Panels.Promises()
+		}
+		rest = rest.Class("below-code").Body(broken, p.Panels.Metrics(true), p.Panels.Inspected(), p.Panels.Warnings(), p.unaskedQuestion())
+	case loopplay.StateTab:
+		rest = rest.Body(p.details()...)
+	case loopplay.AboutTab:
+		rest = rest.Body(p.Panels.Inspected(), p.about())
+	default:
+		rest = rest.Body(p.Panels.Inspected())
+	}
+	bar := dom.Div().Class("tabbar").Body(dom.Div().Role("group").Aria("label", p.T("loop.tabs")).Body(tabs...))
+	return []*dom.Node{p.QuestionOn("wide"), p.endOn("wide"), bar, code, rest, p.turnOn("wide")}
+}
+
+// locator says which boxes of the control loop the diagram opens.
+func (p *Page) locator() *dom.Node {
+	if p.Plan() == loop.Plan {
+		return dom.Span().Class("locator").Hidden(true)
+	}
+	label := p.T("loop.locator." + course.OpenedBoxes(p.Plan()))
+	return dom.Span().Class("locator").Body(course.Glyph(p.Plan()).Role("img").Aria("label", label).Title(label), dom.Span().Aria("hidden", true).Text(label))
+}
+
+// whatIfButton stands over a lesson's headline.
+func (p *Page) whatIfButton() *dom.Node {
+	off := p.Head() == nil || p.Head().Lesson == nil || p.Hash.Frame.ReadOnly
+	return dom.Button().Type("button").Class("whatif").DataSet("act", "whatif").Hidden(off).Title(p.T("fork.whatif.title")).
+		Text(p.T("fork.whatif")).OnClick(dom.Send(stage.WhatIf{}))
+}
+
+// turnOn returns "Your turn" if the layout has its questions in that place. Between two turns, the side
+// column says when the next one comes.
+func (p *Page) turnOn(place string) *dom.Node {
+	box := dom.Section().Class("turn").Aria("label", p.T("turn.title"))
+	actions, later := p.Turns.Turn()
+	verdict, _ := p.Verdict()
+	title := dom.B().Text(p.T("turn.title") + " ")
+	at := p.AskPlace()
+	if p.Hash.Present { // a projector has no side column
+		at = "transport"
+	}
+	switch {
+	case at != place || p.QuestionOpen() || p.Hash.Frame.ReadOnly:
+		return box.Hidden(true)
+	case actions == nil:
+		return box.Hidden(later == 0 || place != "wide" || verdict != nil).Body(dom.P().Body(title, dom.Text(p.Count("turn.later", later))))
+	}
+	var buttons []*dom.Node
+	for _, a := range actions {
+		buttons = append(buttons, dom.Button().Type("button").DataSet("act", "turn-"+a.ID).Aria("pressed", a.ID == p.Hash.Turn).
+			Text(a.LabelIn(p.Lang())).OnClick(dom.Send(TakeTurn{ID: a.ID})))
+	}
+	hint := p.T("turn.offer")
+	if p.InTurn() {
+		hint = p.T("turn.taken")
+	}
+	return box.Class("open").Body(dom.P().Body(title, dom.Span().Text(hint)), dom.Div().Class("tools").Body(buttons...))
+}

@@ -1,0 +1,200 @@
+package live
+
+import (
+	"time"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/live/liveindex"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/still"
+)
+
+// Page is the screen of the Live view.
+type Page struct {
+	stage.Idle
+	Model *Live // nil on other pages
+}
+
+func (p *Page) Title() string { return p.T("page.live") }
+
+// stream is the model as a [stage.Stream].
+type stream struct {
+	*Live
+	page *Page
+}
+
+func (s stream) GraphKey() any            { return s.Live.GraphKey() }
+func (s stream) ScrubKey(plan string) any { return s.Live.ScrubKey(plan) }
+func (s stream) Inspect()                 { s.page.Apply(Inspect{}) }
+
+func (s stream) Controls(plan string) stage.Controls {
+	t := s.Transport(plan)
+	return stage.Controls{First: t.First, Last: t.Last, Playing: t.Playing, Play: t.Play, Under: t.Position}
+}
+
+func (s stream) GraphPicture() stage.Picture {
+	w, h := GraphSize(s.page.Window.BoxW, s.page.Window.BoxH, s.page.Unit())
+	return stage.Picture{Shapes: s.Snapshot(w, h), W: w, H: h}
+}
+
+// Apply gives a message to the Live view, if it is open. It reports whether nothing that is shown has changed.
+func (p *Page) Apply(m any) (quiet bool) {
+	l, h := p.Model, p.Hash
+	if l == nil {
+		return true
+	}
+	l.Link = Link{Resource: h.Resource, Namespace: h.Namespace, Selector: h.Selector, Index: h.Index, Token: h.Token}
+	before := l.FollowedStep()
+	effects, quiet := l.Update(m)
+	h.Resource, h.Namespace, h.Selector = l.Link.Resource, l.Link.Namespace, l.Link.Selector
+	h.Index, h.Token = l.Link.Index, l.Link.Token
+	for _, e := range effects {
+		p.carryLive(e)
+	}
+	p.placeLiveHead()
+	p.moveToLiveStep(before)
+	return quiet
+}
+
+// moveToLiveStep shows the way from one step of a replay to the next.
+func (p *Page) moveToLiveStep(before FollowedStep) {
+	step := p.Model.FollowedStep()
+	if step.Change == before.Change && step.Number == before.Number {
+		return
+	}
+	p.Stop()
+	if step.Change != before.Change {
+		p.Hash.View = "" // a replay chooses the parts that it needs, and returns to the graph
+	}
+	keepsPlan := step.Plan == before.Plan || p.Layout() == "wide"
+	goesOn := step.Change == before.Change && step.Number == before.Number+1 && keepsPlan
+	starts := step.Change != before.Change && len(step.Events) > 0
+	if starts || goesOn {
+		p.Walked = stage.Walk{What: "step", From: p.Model.Before(), Events: step.Events}
+	}
+}
+
+// placeLiveHead puts the playhead, which the panels read, at the step that the Live view shows.
+func (p *Page) placeLiveHead() {
+	l := p.Model
+	if l.World() == nil {
+		return
+	}
+	if p.Head() == nil || p.Head().World != l.World() {
+		p.SetHead(&stage.Playhead{Engine: sim.Newest(), World: l.World(), Line: l.Line(), Speed: 1})
+	}
+	p.Head().Step = l.Step()
+	if l.Frozen() {
+		p.Head().Now, p.Head().Whole, p.Head().Before = l.State(), l.State(), l.Before()
+	}
+}
+
+func (p *Page) carryLive(e effect.Effect) {
+	switch e := e.(type) {
+	case Encode:
+		p.Emit(p.liveFilm(e))
+	case StopEncoding:
+		p.Emit(effect.EndShoot{-e.Job})
+	case Notice:
+		p.Say(e.Text, e.Bad)
+	default:
+		p.Carry(e, func(timer string) { p.Quiet = p.Apply(effect.Rang{Name: timer}) })
+	}
+}
+
+// liveFilm returns the effect that makes a GIF of a replay. Its number is negative, unlike those of Share's films.
+func (p *Page) liveFilm(e Encode) effect.Shoot {
+	options := still.Options{W: e.Frames.W, H: e.Frames.H, Theme: p.PictureTheme(), Bg: true}
+	return effect.Shoot{N: -e.Job, Kind: "gif", File: e.File, W: options.W, H: options.H, Next: func() (string, time.Duration, int, bool) {
+		frame, stays, ok := e.Frames.Next()
+		if !ok {
+			return "", 0, e.Frames.Drawn(), false
+		}
+		return still.SVG(frame, options), stays, e.Frames.Drawn(), true
+	}}
+}
+
+// Update handles a message of the Live view's controls, and reports whether it is one.
+func (p *Page) Update(m screen.Msg) bool {
+	switch m := m.(type) {
+	case screen.Stay:
+		return p.Model != nil && m.Was.Watched() == p.Hash.Watched()
+	case screen.Leave:
+		p.Apply(Close{})
+		p.Model = nil
+		p.Stream = nil
+	case screen.Open:
+		p.open()
+	case stage.ScrubHit:
+		p.Apply(SeekAt{X: m.X, Width: m.Width})
+	case Choose, Knob, Find, Select, Skip, SetIndexes:
+		p.Apply(m)
+	case Msg:
+		p.Quiet = p.Apply(m)
+	case Pick:
+		p.Inspector.Pick(m.Name)
+	case liveindex.Change:
+		p.Apply(SetIndexes(m))
+	default:
+		return false
+	}
+	return true
+}
+
+func (p *Page) open() {
+	env := Env{
+		Now:     func() time.Time { return p.Now },
+		Hidden:  func() bool { return p.Window.Hidden },
+		Teller:  p.Teller,
+		Web:     p.Env.Web,
+		Still:   p.IsStill,
+		NextRun: func() int { p.Runs++; return p.Runs },
+	}
+	p.Model = New(env, Link{})
+	p.Stream = stream{p.Model, p}
+	p.SetHead(nil)
+	p.Apply(Open{Details: p.Panels.MetricsOpen()})
+}
+
+func (p *Page) Next() { p.Apply(Next{}) }
+
+func (p *Page) Back() { p.Apply(Back{}) }
+
+func (p *Page) Toggle() { p.Apply(Toggle{}) }
+
+func (p *Page) Seek(n int) { p.Apply(Seek{Step: n}) }
+
+func (p *Page) State() *state.State { return p.Model.State() }
+
+func (p *Page) Time() int64 { return p.Model.Moment() }
+
+func (p *Page) Span() (first, last, at int) { return p.Model.Span() }
+
+func (p *Page) Detail(v *scene.View) { p.Model.Detail(v) }
+
+func (p *Page) Headline() (kick, rest, line string) { return p.Model.Headline() }
+
+func (p *Page) Heard() string { return p.Model.Heard() }
+
+func (p *Page) DefaultPlan() string {
+	if p.Layout() != "wide" && p.Model.Following() {
+		return p.Model.FollowedStep().Plan
+	}
+	return scene.All
+}
+
+// Sync notes what the Live view watches, so that links from other pages return to it.
+func (p *Page) Sync() {
+	if p.Model == nil || p.Hash.Watched() == p.LastLive {
+		return
+	}
+	p.LastLive = p.Hash.Watched()
+	if !p.Hash.Embed { // an iframe shares the tab's storage
+		p.Emit(effect.Keep{Name: route.KeptLive, Text: p.LastLive.String(), Tab: true})
+	}
+}

@@ -1,0 +1,84 @@
+package live
+
+import (
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/scene"
+)
+
+// View implements [screen.Screen].
+func (p *Page) View() screen.View {
+	v := screen.View{Title: p.Title(), Where: p.Model.Where(), Head: p.liveHead(), Overlay: p.LiveOverlay(), Side: p.liveSide()}
+	if !p.Model.DetailsOpen() && p.Source.SourcePanel() == nil {
+		v.Class = " no-details"
+	}
+	return v
+}
+
+func (p *Page) changesTab() *dom.Node {
+	if !p.Model.Ready {
+		return nil
+	}
+	return p.ChangesTab(route.Hash{Namespace: p.Model.Res.Namespace}, p.Model.Warnings())
+}
+
+// liveHead returns the filters, the headline and the buttons beside it. A phone has its filters below the diagram.
+func (p *Page) liveHead() *dom.Node {
+	scope := p.Part("scope", func() any { _, rest, _ := p.Mode().Headline(); return rest }, func() *dom.Node {
+		kick, rest, _ := p.Mode().Headline()
+		return dom.Div().Class("titled").Body(dom.B().Text(kick), dom.Text(" "), dom.Span().Body(dom.Markup(rest)...))
+	})
+	headline := p.Part("headline", func() any { _, _, line := p.Mode().Headline(); return line }, func() *dom.Node {
+		_, _, line := p.Mode().Headline()
+		return p.Inspector.Headline(line).TabIndex(0) // it has a fixed height, and scrolls
+	})
+	bar := dom.Div().Class("kick").Body(scope, p.changesTab())
+	if p.Layout() == "wide" {
+		bar.Body(p.Model.Filters(), scope, p.Model.DetailsButton(), p.changesTab())
+	}
+	source := sourcepanel.ToggleButton(p.Lang(), p.Source.SourcePanel() != nil)
+	return dom.Div().Class("head live-head").Body(p.Model.Insecure(), bar, headline, p.Model.Actions(p.HasLiveSlots(), source), p.Model.Acted())
+}
+
+// HasLiveSlots reports whether the list of changes and the settings stand in the diagram.
+func (p *Page) HasLiveSlots() bool {
+	if !p.IsStreaming() || p.Layout() != "wide" {
+		return false
+	}
+	return !p.Canvas.ShowsGraph() || HasSlots(GraphSize(p.Window.BoxW, p.Window.BoxH, 1))
+}
+
+// LiveOverlay returns the controls that stand in the boxes of a wide diagram.
+func (p *Page) LiveOverlay() *dom.Node {
+	if !p.HasLiveSlots() {
+		return nil
+	}
+
+	return dom.Div().Class("live-over").Body(p.Model.Changes(p.Part), p.Model.Settings())
+}
+
+// liveSide returns the side column.
+func (p *Page) liveSide() []*dom.Node {
+	l, rest := p.Model, dom.Div().Class("rest")
+	if !p.HasLiveSlots() && p.Layout() != "embed" {
+		below := dom.Div().Class("live-below").Body(l.Changes(p.Part), l.Settings())
+		if p.Layout() == "phone" {
+			below.Append(l.Filters(), dom.Div().Class("tools").Body(l.DetailsButton()))
+		}
+		rest.Append(below)
+	}
+	if p.Model.DetailsOpen() {
+		rest.Append(p.Panels.Inspected()).Append(p.liveSections()...).Append(p.Panels.Details(nil)...)
+	}
+	source := p.Source.SourceView()
+	return []*dom.Node{dom.Section().Class("source-section").Hidden(source == nil).Body(source), rest}
+}
+
+// liveSections returns the Live view's own sections of the side column.
+func (p *Page) liveSections() []*dom.Node {
+
+	views := dom.Section().Body(dom.Div().Class("tools").Role("group").Aria("label", p.T("play.view")).Body(p.Panels.ViewButtons(scene.All, scene.Workqueue, scene.Store)...))
+	return append([]*dom.Node{views}, p.Model.Details(p.Part)...)
+}

@@ -1,0 +1,109 @@
+package playground
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+// taskOn returns the exercise's goal as a banner, or nil in another layout or without an exercise.
+func (ex *Exercise) taskOn(layouts ...string) *dom.Node {
+	hasExercise := ex.Head() != nil && ex.Head().Exercise != nil
+	if !hasExercise || !slices.Contains(layouts, ex.Layout()) || ex.goalIsInBar() {
+		return nil
+	}
+	label := dom.Span().Text(ex.T("ex.goal") + ex.T("join.colon"))
+	return dom.P().Class("task").DataSet("role", "goal").Body(append([]*dom.Node{label}, dom.Markup(ex.Head().Exercise.Text(ex.Lang(), "goal"))...)...)
+}
+
+// solutionExplanation says why the solution works, after the reader has found it or asked for it.
+func (ex *Exercise) solutionExplanation(x *scenarios.Exercise) *dom.Node {
+	box, why := dom.Div().Class("explanation"), x.Text(ex.Lang(), "explanation")
+	solved := ex.Practice.Reached || ex.Practice.Told
+	if !solved || why == "" {
+		return box.Hidden(true)
+	}
+	return box.Body(dom.H2().Text(ex.T("lesson.exercise.why")), dom.P().Body(dom.Markup(why)...))
+}
+
+// neededLessons links to the lessons that teach what an exercise needs.
+func (ex *Exercise) neededLessons(x *scenarios.Exercise) *dom.Node {
+	body := []*dom.Node{dom.Text(ex.T("lesson.exercise.needs"))}
+	for i, l := range x.Before() {
+		if i > 0 {
+			body = append(body, dom.Text(" · "))
+		}
+		body = append(body, ex.Course.LessonAnchor(l))
+	}
+	return dom.P().Hidden(ex.Layout() == "embed").Body(body...)
+}
+
+// goalIsInBar reports whether an exercise's goal stands above a phone's commands, instead of in the banner.
+// An exercise with an editor has no commands.
+func (ex *Exercise) goalIsInBar() bool {
+	hasExercise := ex.Head() != nil && ex.Head().Exercise != nil
+	return hasExercise && ex.Layout() == "phone" && ex.Head().Exercise.Program() == nil
+}
+
+// goal is the exercise's goal above a phone's buttons, where it stays in reach: a line, or all of it.
+func (ex *Exercise) goal() *dom.Node {
+	button := dom.Button().Type("button").Class("goal").DataSet("act", "goal")
+	if !ex.goalIsInBar() {
+		return button.Hidden(true)
+	}
+	mark := ""
+	if ex.Practice.Reached {
+		mark = "✓ "
+	}
+	return button.Aria("expanded", ex.Tools.Goal).Body(dom.B().Text(mark+ex.T("ex.goal")), dom.Text(" "), dom.Span().Body(dom.Markup(ex.Head().Exercise.Text(ex.Lang(), "goal"))...)).
+		OnClick(dom.Send(screen.Fold{What: "goal"}))
+}
+
+// panel returns the side panel of an exercise: the result, the editor if there is one, and the hints.
+func (ex *Exercise) panel() *dom.Node {
+	x := ex.Head().Exercise
+	if x == nil {
+		return dom.Section().Hidden(true)
+	}
+	is := *ex.Practice
+	var hints []*dom.Node
+	for n := range is.Hints {
+		hints = append(hints, dom.Li().Body(dom.Markup(x.Text(ex.Lang(), "hint"+strconv.Itoa(n+1)))...))
+	}
+	button := func(act, label string, off bool, m screen.Msg) *dom.Node {
+		return dom.Button().Type("button").DataSet("act", act).Disabled(off).Text(label).OnClick(dom.Send(m))
+	}
+	more := ex.T("ex.hint", "n", strconv.Itoa(min(is.Hints+1, x.Hints)), "of", strconv.Itoa(x.Hints))
+	next := dom.A().Class("button").DataSet("act", "next-exercise").Href(ex.Href(route.Hash{Page: "course"})).Text(ex.T("ex.course"))
+	if link, title := ex.Course.Onward(); link != "" {
+		next = dom.A().Class("button").DataSet("act", "next-exercise").Href(link).Text(ex.T("ex.next", "title", title))
+	}
+	var progress *dom.Node = dom.P().DataSet("role", "used").Hidden(is.Reached).Text(ex.T("ex.used", "n", strconv.Itoa(ex.Used())))
+	if x.Program() != nil {
+		progress = ex.Loop.Views().Attempt(ex.Head().BaseRun)
+	}
+	onward := dom.Div().Class("tools").Hidden(!is.Reached)
+	if is.Reached { // above the editor, so that it is in view
+		onward.Body(next)
+		next = nil
+	}
+	return dom.Section().Class("exercise").Body(
+		ex.taskOn("embed"),
+		dom.P().DataSet("role", "reached").Hidden(!is.Reached).Body(dom.Span().Class("tick").Aria("hidden", true).Text("✓ "), dom.B().Text(ex.Achieved())),
+		ex.solutionExplanation(x),
+		onward,
+		progress,
+		dom.Div().Aria("live", "polite").Body(dom.Ol().Hidden(len(hints) == 0).Body(hints...)),
+		dom.Div().Class("tools").Role("group").Aria("label", ex.T("ex.kick")).Body(
+			button("hint", more, is.Hints == x.Hints, Hint{}),
+			button("solve", ex.T("ex.solve"), false, Solve{}),
+			button("anew", ex.T("ex.anew"), ex.Head().Session.Branch().Last() == 0, Anew{}),
+			next,
+		),
+		ex.neededLessons(x),
+	)
+}

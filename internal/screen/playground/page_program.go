@@ -1,0 +1,164 @@
+package playground
+
+import (
+	"cmp"
+	"errors"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// maxReplayEvents limits the replay that finds the commands of an earlier step.
+const maxReplayEvents = 20_000
+
+// runProgram starts a playground with the declarations, or tests them if there is an exercise.
+func runProgram(x *scenarios.Exercise, source string) (*stage.Playhead, error) {
+	h := &stage.Playhead{Engine: sim.Newest(), Speed: 1, Exercise: x}
+	if x == nil {
+		w, err := loopplay.Start(source)
+		if err != nil {
+			return nil, err
+		}
+		h.Session = model.NewSession(w, model.New(w.Recorder(), w.Recorder().Len(), nil), []sim.Point{w.Point()}, false)
+	} else {
+		run, err := x.Attempt(source)
+		if err != nil {
+			return nil, err
+		}
+		h.BaseRun, h.Session = run, model.NewSession(run.World, model.Played(run), stage.Points(run), true)
+	}
+	h.Follow(0)
+	return h, nil
+}
+
+// openProgram runs the link's program. If that fails, the editor keeps its text and shows the error
+// beside the default program's diagram.
+func (p *Page) openProgram(x *scenarios.Exercise) (h *stage.Playhead, err error) {
+	fallback := loopplay.Source(loopplay.Sample)
+	if x != nil {
+		fallback, p.Hash.Inline, p.Hash.If = x.Starter(), "", ""
+	}
+	e := &p.Loop.Editor
+	e.Replace(cmp.Or(loopplay.Source(p.Hash.Program), fallback))
+	if h, e.Err = runProgram(x, e.Text); e.Err == nil {
+		return h, nil
+	}
+	e.Open, p.Hash.Inline, p.Hash.If = true, "", ""
+	return runProgram(x, fallback)
+}
+
+// applyProgram runs the editor's text. A playground replays its commands; an exercise goes to the first
+// step that fails.
+func (p *Page) applyProgram() {
+	e, old := &p.Loop.Editor, p.Head()
+	var h *stage.Playhead
+	if len(url.QueryEscape(e.Text)) > route.MaxValue {
+		e.Err = errors.New(p.T("loop.play.tooLong"))
+	} else {
+		h, e.Err = runProgram(old.Exercise, e.Text)
+	}
+	if e.Err != nil {
+		return
+	}
+	p.rest()
+	h.Speed = old.Speed
+	p.SetHead(h)
+	p.Hash.Program = e.Text
+	if h.Fixing() {
+		h.Seek(h.Line.Last())
+		if failures := h.BaseRun.Failures; len(failures) > 0 {
+			h.Seek(failures[0].Step)
+		}
+		p.Practice.Reached = false
+		p.Exercise.achieved()
+		return
+	}
+	b := old.Session.Branch()
+	skipped := Replay(h.Session, b.Commands(0, b.Last()))
+	h.Follow(h.Session.Branch().Last())
+	if len(skipped) > 0 {
+		p.Say(tell.Message("set.passed", "n", strconv.Itoa(h.Step), "passed", text.Visible(tell.Middle(strings.Join(skipped, "; "), quiz.MaxViewLength))), true)
+	}
+}
+
+// LoopCommands returns the playground's buttons for the step that is shown.
+func (p *Page) LoopCommands() []loopplay.Group {
+	h := p.Head()
+	if h.Fixing() {
+		return nil
+	}
+	w := h.World
+	if !h.Last() && h.Line.Source().Step(h.Step).End <= maxReplayEvents { // a longer replay would delay every step
+		if earlier, err := sim.Replay(w.Config(), sim.Between(w.Log(), sim.Point{}, h.Session.Branch().Point(h.Step)), -1); err == nil {
+			w = earlier
+		}
+	}
+	return loopplay.Commands(w)
+}
+
+// revealDiagram closes an exercise's editor if it has replaced the diagram.
+func (p *Page) revealDiagram() {
+	if p.Head().Fixing() && p.Layout() == "embed" && p.Window.W < sideBySideEmbed {
+		p.Loop.WhyOpen = false
+	}
+}
+
+// sideBySideEmbed is the width, in px, from which an embed shows an exercise's editor beside the diagram.
+// page.css has the same limit.
+const sideBySideEmbed = 900
+
+// playLoop handles an action that edits or commands the control loop, and reports whether m is one.
+func (p *Page) playLoop(m stage.LoopAction) bool {
+	h, e := p.Head(), &p.Loop.Editor
+
+	switch m.Action {
+	case loopplay.ToggleEdit:
+		if e.Open = !e.Open || h.Base != nil; h.Base != nil { // a lesson's own controller is fixed
+			p.Follow(p.Href(route.Hash{Page: "play", Program: loopplay.Declarations(h.Base)}))
+		}
+	case loopplay.Type:
+		e.Text, p.Quiet = m.Value, true
+	case loopplay.Apply:
+		p.applyProgram()
+	case loopplay.Preset:
+		p.Follow(p.Href(route.Hash{Page: "play", Program: m.Value}))
+	case loopplay.Command:
+		p.runCommands(m.Value)
+	default:
+		return false
+	}
+	return true
+}
+
+// runCommands runs a typed line, up to the first command that fails.
+func (p *Page) runCommands(line string) {
+	h := p.Head()
+	for command := range strings.SplitSeq(line, ";") { // links separate commands in the same way
+		if command = strings.TrimSpace(command); command == "" {
+			continue
+		}
+		l, err := sim.ParseLine(loopplay.Respell(h.World.Loop().Program(), command))
+		if err != nil && !loopplay.IsCommand(command) {
+			p.Say(tell.Message("loop.play.help"), command != "help")
+			return
+		}
+		if err != nil {
+			p.Say(screen.Unable(err), true)
+			return
+		}
+		if p.Give(l); p.Bad {
+			return
+		}
+	}
+}

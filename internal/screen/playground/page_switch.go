@@ -1,0 +1,64 @@
+package playground
+
+import (
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
+)
+
+// parked is the work that the user left in one of the playground's two modes. It holds the session itself,
+// because a link has no room for a long session or for text that was not applied.
+type parked struct {
+	hash   route.Hash
+	head   *stage.Playhead
+	tools  Tools
+	editor loopplay.Editor
+}
+
+// parkedModes holds the work of "Call the queue" and of "Run a controller".
+type parkedModes struct{ queue, loop parked }
+
+// of returns the work in the mode that h opens, and the work in the other mode.
+func (m *parkedModes) of(h route.Hash) (own, other *parked) {
+	if h.Program != "" {
+		return &m.loop, &m.queue
+	}
+	return &m.queue, &m.loop
+}
+
+// Park remembers the playground's work before another link opens.
+func (p *Page) Park() {
+	if !p.Hash.IsSandbox() || p.Head() == nil {
+		return
+	}
+	hash, _ := route.Parse(p.Hash.String()) // without the values that are too long for a link
+	own, _ := p.parked.of(*p.Hash)
+	*own = parked{hash, p.Head(), *p.Tools, p.Loop.Editor}
+}
+
+// modeLinks returns the links to the work in the other mode, and to a new playground in this mode.
+func (p *Page) modeLinks() (toOther, toNew string) {
+	own := route.PlaygroundHash()
+	other := route.Hash{Page: "play", Program: loopplay.Sample}
+	if p.Hash.Program != "" {
+		own, other = other, own
+	}
+	if _, left := p.parked.of(*p.Hash); left.head != nil {
+		other = left.hash
+	}
+	return p.Href(other), p.Href(own)
+}
+
+// resume returns to parked work if the link leads there from the other mode, and reports whether it did.
+func (p *Page) resume() bool {
+	own, other := p.parked.of(*p.Hash)
+	switchesMode := own.head != nil && p.Head() == other.head
+	if !switchesMode || !p.IsSame(own.hash) {
+		return false
+	}
+	p.SetHead(own.head)
+	*p.Tools = own.tools
+	own.editor.Revision = p.Loop.Editor.Revision + 1
+	p.Loop.Editor = own.editor
+	return true
+}

@@ -1,0 +1,106 @@
+package playground
+
+import (
+	"strconv"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/playground/settings"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// newSandbox returns a playground without a lesson or a goal.
+func newSandbox(engine string, s settings.Settings) (*stage.Playhead, error) {
+	if engine == "" || engine == "workqueue" {
+		engine = sim.Newest()
+	}
+	session, err := NewSession(engine, s)
+	if err != nil {
+		return nil, err
+	}
+	h := &stage.Playhead{Engine: engine, Speed: 1, Session: session}
+	h.Follow(0)
+	return h, nil
+}
+
+// earlier is a playground before its settings were changed.
+type earlier struct {
+	head *stage.Playhead
+	hash route.Hash
+}
+
+type (
+	// Settle begins the playground anew with other settings and gives it the commands of the
+	// future that is shown once more.
+	Settle struct {
+		Engine   string
+		Settings settings.Settings
+	}
+	// Unsettle changes the playground with the one before its settings were changed: nothing that
+	// was done in either is lost.
+	Unsettle struct{}
+)
+
+func (m Settle) do(fm *Forms) {
+	if fm.Head().Exercise != nil {
+		return // it begins with settings of its own
+	}
+	m.Settings = settings.FollowQueue(m.Settings, fm.Settings())
+	old := earlier{fm.Head(), *fm.Hash}
+	b := old.head.Session.Branch()
+	h, err := newSandbox(m.Engine, m.Settings)
+	if err != nil {
+		fm.Say(screen.Refusal(err), true)
+		return
+	}
+	fm.rest()
+	h.Speed = old.head.Speed
+	steps := b.Commands(0, b.Last())
+	passed := Replay(h.Session, steps)
+	fm.SetHead(h)
+	fm.Tools.earlier = old
+	fm.Hash.Engine, fm.Hash.Set = m.Engine, m.Settings.String()
+	h.Follow(h.Session.Branch().Last())
+	for i, l := range passed {
+		passed[i] = text.Visible(l)
+	}
+	switch {
+	case len(passed) > 0:
+		fm.Say(tell.Message("set.passed", "n", strconv.Itoa(h.Session.Branch().Last()), "passed", tell.Joined(passed, "join.parts")), true)
+	case len(steps) > 0:
+		fm.Say(tell.Message("set.replayed", "n", strconv.Itoa(len(steps))), false)
+	}
+	if said, bad := fm.Said, fm.Bad; fm.Branches.ranked() {
+		fm.Say(func(t tell.Teller) string { return t.Tell(said) + t.Say("play.between") + t.Say("queues.ranked") }, bad)
+	}
+}
+
+func (Unsettle) do(fm *Forms) {
+	was := fm.Tools.earlier
+	if was.head == nil {
+		return
+	}
+	fm.rest()
+	fm.Tools.earlier = earlier{fm.Head(), *fm.Hash}
+	fm.SetHead(was.head)
+	fm.Hash.Engine, fm.Hash.Set = was.hash.Engine, was.hash.Set
+}
+
+// Unsettles reports whether there is a playground from before the settings were changed.
+func (fm *Forms) Unsettles() bool { return fm.Tools.earlier.head != nil }
+
+// Settings are those of the playground.
+func (fm *Forms) Settings() settings.Settings {
+	s, _ := settings.Parse(fm.Hash.Set)
+	return s
+}
+
+// Knobs are those of the step that is shown.
+func (fm *Forms) Knobs() settings.Knobs {
+	b := fm.Head().Session.Branch()
+	log := b.World.Log()
+	return settings.KnobsOf(log[:min(max(b.Point(fm.Head().Step).N, 0), len(log))])
+}

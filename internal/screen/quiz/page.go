@@ -1,0 +1,102 @@
+package quiz
+
+import (
+	"cmp"
+
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+// Page is the screen of a quiz.
+type Page struct {
+	*screen.Context
+	Model  *Model
+	Course Course
+}
+
+// Course is what a quiz needs from the course, which keeps the user's progress.
+type Course interface {
+	Missed(Question) bool
+	TimesTaken(quizID string) int
+	RecordQuiz(Model, Record)
+	Teaching() bool
+	WantNotes()
+	Note(id string) (n scenarios.Note, here, lost bool)
+	LessonTitle(*scenarios.Lesson) string
+	DrawQuestion(elementID string, q Question)
+}
+
+// Update implements [screen.Screen].
+func (p *Page) Update(msg screen.Msg) bool {
+	switch msg.(type) {
+	case screen.Open:
+		p.open()
+	case screen.Changed:
+		if Plan(p.Hash.Of) != nil && p.Model.Presented(p.QuizEnv()) {
+			p.Course.WantNotes() // for the closing questions
+		}
+	case Answer, Next, Retry, Restart:
+		p.UpdateQuiz(msg)
+	default:
+		return false
+	}
+	return true
+}
+
+// Link implements [screen.Screen].
+func (p *Page) Link(h *route.Hash) { h.Seed = p.Model.Seed }
+
+// Key implements [screen.Keyed].
+func (p *Page) Key(name string) screen.Msg { return p.Model.Key(p.QuizEnv(), name) }
+
+func (p *Page) QuizEnv() Env {
+	return Env{Missed: p.Course.Missed, InRoom: p.InRoom(), Teaching: p.Course.Teaching()}
+}
+
+func (p *Page) UpdateQuiz(msg any) {
+
+	effects := p.Model.Update(p.QuizEnv(), msg)
+
+	for _, e := range effects {
+		if answer, ok := e.(Record); ok {
+			p.Course.RecordQuiz(*p.Model, answer)
+		} else {
+			p.Carry(e, nil)
+		}
+	}
+}
+
+// QuizScreen returns the quiz for display.
+func (p *Page) QuizScreen() Screen {
+	s := Screen{Model: *p.Model, ID: p.Model.Of, Env: p.QuizEnv(), Teller: p.Teller(), LessonTitle: p.Course.LessonTitle, Today: p.Today()}
+	s.Link = func(to Place) string {
+		return p.Href(route.Hash{Page: to.Page, Lesson: to.Lesson, Of: to.Of, Step: to.Step})
+	}
+	if plan := Plan(s.Of); plan != nil {
+		note, _, _ := p.Course.Note(plan.ID)
+		s.Closing = note.Ask
+	}
+	return s
+}
+
+// open starts a quiz, or continues the one that the user left to look at a lesson.
+func (p *Page) open() {
+	h := p.Hash
+	h.Of = cmp.Or(h.Of, scenarios.Course()[0].ID)
+	if h.Seed == 0 {
+		h.Seed = p.Course.TimesTaken(h.Of) + 1
+	} else if h.Seed == p.Model.Seed && h.Of == p.Model.Of {
+		return
+	}
+	*p.Model = Start(p.QuizEnv(), h.Of, h.Seed)
+}
+
+// View implements [screen.Screen].
+func (p *Page) View() screen.View {
+	s := p.QuizScreen()
+	if q, ok := s.Current(); ok {
+		p.Later(func() { p.Course.DrawQuestion(DiagramID, q) })
+	}
+	return screen.View{Title: Title(p.T, p.Hash.Of), BodyClass: "quiz", Body: s.View()}
+}

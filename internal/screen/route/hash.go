@@ -1,0 +1,393 @@
+// Package route reads and writes the links of the web app, and lists its pages.
+package route
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/screen/home/demo"
+	"github.com/informerscope/informerscope/internal/screen/playground/settings"
+	"github.com/informerscope/informerscope/internal/screen/route/playlink"
+	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/internal/ui/figures"
+	"github.com/informerscope/informerscope/internal/ui/link"
+	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/internal/viewname"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+var (
+	views    = append([]string{""}, viewname.All...)
+	engines  = append([]string{"", "workqueue"}, sim.AllEngines()...)
+	queues   = append([]string{""}, sim.Queues()...)
+	themes   = []string{"", "light", "dark", "hc"}
+	codes    = []string{"", "0", "1", OwnCode, sourcepanel.Tab}
+	sides    = []string{"", "metrics", "0"}
+	predicts = []string{"", "0", "1"}
+	speeds   = []string{"", "0.25", "0.5", "1", "2", "4", "8"}
+	langs    = append([]string{""}, text.Langs()...)
+)
+
+// Parse reads a hash, with or without its #. Unknown keys are ignored; a known key with a
+// value it cannot have keeps its default and is reported in problems.
+func Parse(hash string) (h Hash, problems []tell.Problem) {
+	h.Page = "home"
+	values := map[string]string{}
+	bad := func(key, name, value, want string) {
+		problems = append(problems, tell.Problem{Key: key, Name: name, Value: Short(value), Want: want})
+	}
+	for part := range strings.SplitSeq(strings.TrimPrefix(hash, "#"), "&") {
+		name, value, _ := strings.Cut(part, "=")
+		text, err := url.QueryUnescape(value)
+		switch {
+		case len(value) > MaxValue:
+			bad("link.long", Short(name), tell.Bytes(len(value)), tell.Bytes(MaxValue))
+			continue
+		case err != nil:
+			bad("link.unreadable", Short(name), value, "")
+			continue
+		}
+		values[name] = text
+	}
+	one := func(name string, of []string, into *string) {
+		v, ok := values[name]
+		switch {
+		case !ok || v == "auto":
+		case slices.Contains(of, v):
+			*into = v
+		default:
+			bad("link.other", name, v, strings.Join(slices.DeleteFunc(slices.Clone(of), func(s string) bool { return s == "" }), ", "))
+		}
+	}
+	h.Lesson, h.Resource, h.Namespace, h.Inline, h.Token = values["s"], values["res"], values["ns"], values["z"], values["key"]
+	h.Informer, h.Controller, h.Program = values["informer"], values["controller"], values["program"]
+	h.If, h.Exercise, h.Selector = values["if"], values["ex"], values["selector"]
+	h.Index = values["index"]
+	for line := range strings.SplitSeq(h.If, "\n") {
+		if _, ok := playlink.ParseFuture(line); !ok {
+			h.If = "" // a later line may leave what this one leads to
+			bad("link.future", "if", line, "5:W2 Get; Add b")
+			break
+		}
+	}
+	h.Src, h.Packed, h.Prose = values["src"], values["iq"], values["md"]
+	if h.File = h.Src != "" || h.Packed != ""; h.Src == "file" {
+		h.Src = ""
+	}
+	if (h.Lesson != "" || h.FromLink()) && h.If != "" {
+		h.Page = "play"
+	} else if h.Lesson != "" {
+		h.Page = "lesson"
+	} else if h.FromLink() {
+		h.Page = "lesson"
+	} else if h.Inline != "" || h.Exercise != "" || h.Program != "" {
+		h.Page = "play"
+	}
+	if values["rec"] != "" {
+		h.Page = "controller"
+	}
+	one("p", pageNames(), &h.Page)
+	if h.isLesson() {
+		h.Turn = values["turn"]
+	}
+	h.Viewer = parseViewerLink(h.Page, values)
+	if h.isHome() {
+		h.Home = demo.ParseLink(values, bad)
+	}
+	one("of", PageOf(h.Page).choices(), &h.Of)
+	one("view", views, &h.View)
+	one("engine", engines, &h.Engine)
+	one("queue", queues, &h.Queue)
+	if list, ok := parseCompare(values["compare"]); ok {
+		h.Compare = list
+	} else {
+		bad("link.compare", "compare", values["compare"], strings.Join(slices.Concat(abreast...), ", "))
+	}
+	if set, ok := settings.Parse(values["set"]); ok {
+		if h.IsSandbox() && h.Queue != "" { // it is one of the settings there
+			set, h.Queue = set.With("queue", h.Queue), ""
+		}
+		h.Set = set.String()
+	} else {
+		bad("link.set", "set", values["set"], "workers:1 … workers:"+strconv.Itoa(settings.MaxWorkers)+", limiter:"+strings.Join(settings.LimiterNames(), ", limiter:")+", queue:"+sim.PriorityQueue+", index:off, resync:30s")
+	}
+	if zone, of, _ := strings.Cut(values["zone"], "|"); zone == "" || slices.Contains(scene.ZoneNames(), zone) && slices.Contains(slices.Concat(engines, queues), of) {
+		h.Zone = values["zone"]
+	} else {
+		bad("link.other", "zone", values["zone"], strings.Join(scene.ZoneNames(), ", "))
+	}
+	one("theme", themes, &h.Theme)
+	one("lang", langs, &h.Lang)
+	one("code", codes, &h.Code)
+	h.Line = values["line"]
+	if name := values["func"]; name == "" || upstream.Find(name) != nil {
+		h.Func = name
+	} else {
+		bad("link.func", "func", name, "")
+	}
+	one("side", sides, &h.Side)
+	one("speed", speeds, &h.Speed)
+	one("predict", predicts, &h.Predict)
+	h.takeStepIDs(values)
+	if v, ok := values["step"]; ok {
+		n, err := strconv.Atoi(v)
+		if err != nil || n < 0 {
+			bad("link.number", "step", v, "0")
+		} else {
+			h.Step = n
+		}
+	}
+	if _, ok := values["step"]; !ok && h.Replays() {
+		h.Step = Newest
+	} else if !ok && h.IsFigure() {
+		h.Step = figures.FirstStep
+	}
+	if v, ok := values["part"]; ok {
+		n, err := strconv.Atoi(v)
+		if err != nil || n < 0 {
+			bad("link.number", "part", v, "1")
+		} else {
+			h.Part = n
+		}
+	}
+	if v, ok := values["seed"]; ok {
+		n, err := strconv.Atoi(v)
+		if err != nil || n < 1 {
+			bad("link.number", "seed", v, "1")
+		} else {
+			h.Seed = n
+		}
+	}
+	for _, k := range frameKeys {
+		if v, ok := values[k.name]; ok {
+			if want, ok := k.take(&h.Frame, v); !ok {
+				bad("link.other", k.name, v, want)
+			}
+		}
+	}
+	if _, ok := values["step"]; !ok && h.isLesson() && h.Frame.From > 0 {
+		h.Step = h.Frame.From
+	}
+	if _, ok := values["step"]; ok {
+		h.Frame.At = "" // the step says it
+	}
+	if !h.File && h.StepID+h.FromID+h.ToID != "" {
+		problems = append(problems, h.ResolveStepIDs(BuiltIn(h.Lesson))...)
+	}
+	h.Present = values["present"] == "1"
+	if v, ok := values["embed"]; ok && v != "0" && v != "false" {
+		h.Embed = true
+	}
+	return h, problems
+}
+
+// OwnCode is what a link says that shows the reader's own controller.
+const OwnCode = "own"
+
+// Newest is the step of a playground's link that names none.
+const Newest = -1
+
+// MaxValue bounds one value of a link, in bytes.
+const MaxValue = 16 << 10
+
+func Short(s string) string { return effect.Short(s) }
+
+// abreast are what can stand side by side: engines, or queues.
+var abreast = [][]string{sim.Engines(), sim.Queues()}
+
+// parseCompare reads a list of engines or of queues: "all", or two or more of them by name.
+func parseCompare(v string) (list string, ok bool) {
+	if v == "" || v == "all" {
+		return v, true
+	}
+	names := strings.Split(v, ",")
+	for _, all := range abreast {
+		if !slices.ContainsFunc(names, func(n string) bool { return !slices.Contains(all, n) }) {
+			slices.Sort(names)
+			return v, len(slices.Compact(names)) > 1
+		}
+	}
+	return "", false
+}
+
+// Hash is all the state a link carries. The zero value is the home page in the reader's
+// own language and theme. This file alone parses and formats the URL's fragment.
+type Hash struct {
+	Page      string // "home", "course", "gallery", "language", "teach", "quiz", "result", "lesson", "play", "live", "trace"
+	Lesson    string // s
+	Step      int    // 0 is before the first, Newest the last there is
+	Part      int    // of the step, from 1; 0 is the whole step
+	View      string // "", "all", "workqueue", "fifo", "store", "heap", "tree", or a close-up such as "index"
+	Engine    string
+	Queue     string // "client-go", "priority"
+	Compare   string // engines or queues side by side: "all", "classic,atomic", or "client-go,priority"
+	Lang      string
+	Theme     string // "", "light", "dark", "hc" (high contrast)
+	Embed     bool
+	Resource  string // res: "pods", "apps/v1/deployments"
+	Namespace string // ns
+	Selector  string // selector: the label selector in live mode
+	Index     string // index: the user's indexes in live mode; see LiveIndex
+	Inline    string // z: commands of a playground, "Add a; W1 Get"
+	File      bool   // the lesson or trace is a file: src=file is the reader's own, which a link cannot carry
+	Src       string // src: where that file is, when the link says it: "../mine.iq"
+	Packed    string // iq: or all of its text, packed; see Unpack
+	Prose     string // md: the translation of that text, packed as it is
+	Exercise  string // ex: the goal of a playground
+	Of        string // of: the path that teach shows or a lesson belongs to, the part or class that quiz asks of, or Missed
+	Seed      int    // seed: of a quiz, its order; 0 is another one each time
+	Set       string // settings of a playground, "workers:3,limiter:bucket"
+	If        string // if: other futures, a line each, "5:W2 Get; Add b"; see futures
+	Token     string // focus: the key whose biography is open
+	Zone      string // the zone whose explanation is open: "dirty", of several side by side "fifo|classic"
+	Code      string // "1" shows the machine's code beside the state, OwnCode the reader's, "0" none; "" as there is room
+	Side      string // "metrics" unfolds the metrics of the work queue
+	Speed     string // "2" plays twice as fast; one of Speeds
+	Predict   string // "0": questions are shown, not asked; "1": they are asked in a small frame, too
+	Present   bool   // present=1: for a projector
+	Frame     Frame  // how an author wants it shown
+
+	// StepID, FromID and ToID are step ids that take the place of Step, Frame.From and Frame.To.
+	// Parse sets them only for a scenario file; it resolves the ids of a built-in lesson itself.
+	StepID, FromID, ToID string
+
+	// Informer opens one pipeline of a control loop, and Controller selects one of its controllers.
+	Informer, Controller string
+	// Program holds the controllers of a control loop playground or exercise.
+	Program string
+	// Turn is the action of a lesson's "Your turn" whose result is shown.
+	Turn string
+	// Line is a line of client-go within the step, such as "Typed.Add:245". Func is the function to show first.
+	Line, Func string
+
+	Viewer link.Link // the recording viewer's selection
+	Home   demo.Link // the names and sliders of the home page
+}
+
+// Replays reports whether the link brings commands of a playground.
+func (h Hash) Replays() bool { return h.isPlayground() && (h.Inline != "" || h.If != "") }
+
+// IsFresh reports whether the link opens a playground and says nothing about its contents. Such a playground
+// gets two objects. Any other link must open the simulation that it always has.
+func (h Hash) IsFresh() bool {
+	hasContents := h.Lesson+h.Exercise+h.Program+h.Inline+h.If != "" || h.File
+	hasSettings := h.Set != "" && h.Set != PlaygroundHash().Set || h.View+h.Engine+h.Compare != ""
+	return h.isPlayground() && !hasContents && !hasSettings
+}
+
+// Elsewhere is what holds on whatever else is shown: what the reader has chosen, and how an author wants it shown.
+// The stretch that plays belongs to the story.
+func (h Hash) Elsewhere() Hash {
+	f := h.Frame
+	f.From, f.To, f.Loop, f.Autoplay, f.At = 0, 0, false, false, ""
+	return Hash{Lang: h.Lang, Theme: h.Theme, Embed: h.Embed, Code: h.Code, Side: h.Side, Speed: h.Speed, Predict: h.Predict, Present: h.Present, Frame: f}
+}
+
+// Instead is the link to another lesson's beginning, for one that names none that there is:
+// its step, view and engine belong to the unknown lesson.
+func (h Hash) Instead(lesson string) Hash {
+	h = h.Elsewhere()
+	h.Page, h.Lesson = "lesson", lesson
+	return h
+}
+
+// String prints the hash with its #, defaults left out. Parse(h.String()) is h.
+func (h Hash) String() string {
+	var parts []string
+	var last string
+	put := func(name, value string) {
+		if value != "" {
+			parts, last = append(parts, name+"="+url.QueryEscape(value)), value
+		}
+	}
+	if h.Embed {
+		parts = append(parts, "embed")
+	}
+	put("p", h.Page)
+	put("s", h.Lesson)
+	startsLater := h.Frame.From > 0 || h.FromID != "" || h.IsFigure()
+	needsZero := h.Replays() || startsLater
+	if h.StepID != "" {
+		put("step", h.StepID)
+	} else if h.Step > 0 || h.Step == 0 && needsZero {
+		put("step", strconv.Itoa(h.Step))
+	}
+	if h.Part > 0 {
+		put("part", strconv.Itoa(h.Part))
+	}
+	put("view", h.View)
+	put("informer", h.Informer)
+	put("controller", h.Controller)
+	put("engine", h.Engine)
+	put("queue", h.Queue)
+	put("compare", h.Compare)
+	put("res", h.Resource)
+	put("ns", h.Namespace)
+	put("selector", h.Selector)
+	put("index", h.Index)
+	put("ex", h.Exercise)
+	put("of", h.Of)
+	if h.Seed > 0 {
+		put("seed", strconv.Itoa(h.Seed))
+	}
+	put("set", h.Set)
+	put("program", h.Program)
+	put("z", h.Inline)
+	put("if", h.If)
+	put("turn", h.Turn)
+	if h.Src == "" && h.Packed == "" && h.File {
+		put("src", "file")
+	}
+	put("src", h.Src)
+	put("iq", h.Packed)
+	put("md", h.Prose)
+	put("key", h.Token)
+	put("zone", h.Zone)
+	put("code", h.Code)
+	put("func", h.Func)
+	put("line", h.Line)
+	put("side", h.Side)
+	put("speed", h.Speed)
+	put("predict", h.Predict)
+	if h.Present {
+		put("present", "1")
+	}
+	ids := map[string]string{"from": h.FromID, "to": h.ToID}
+	for _, k := range frameKeys {
+		put(k.name, cmp.Or(ids[k.name], k.say(h.Frame)))
+	}
+	h.Home.Each(put)
+	put("lang", h.Lang)
+	put("theme", h.Theme)
+	h.Viewer.Each(put)
+	if link.EndsLikeSentence(last) {
+		parts = append(parts, "")
+	}
+	return "#" + strings.Join(parts, "&")
+}
+
+// Watched returns the link to the Live view with only the objects and indexes of h.
+func (h Hash) Watched() Hash {
+	return Hash{Page: link.LivePage, Resource: h.Resource, Namespace: h.Namespace, Selector: h.Selector, Index: h.Index}
+}
+
+// IsSandbox reports whether the link opens a playground without a lesson or a goal.
+func (h Hash) IsSandbox() bool { return h.isPlayground() && h.Lesson+h.Exercise == "" && !h.File }
+
+// FromLink reports whether the link brings a file itself, or says where it is.
+func (h Hash) FromLink() bool { return h.Src != "" || h.Packed != "" }
+
+// Source is what the link says of the file that it brings; "" is none.
+func (h Hash) Source() string {
+	if h.Prose != "" {
+		return h.Src + h.Packed + " " + h.Prose
+	}
+	return h.Src + h.Packed
+}

@@ -1,0 +1,108 @@
+package route
+
+import (
+	"github.com/informerscope/informerscope/internal/ui/link"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+// Page is a value of the parameter p, with what the app must know before it opens the page's screen.
+type Page struct {
+	Name string
+	// Stage is true if the page shows the diagram and its controls.
+	Stage bool
+	// Flat is true if the stage has a layout for a phone on its side.
+	Flat bool
+	// Presentable is true if the page works on a projector.
+	Presentable bool
+	// HandsOn is true if a class opens the page together, and each attendee then acts alone.
+	HandsOn bool
+	// Private is true if a class cannot open the page.
+	Private bool
+	// StartsAtTop is true if a link to a page without a stage scrolls the window to the top.
+	StartsAtTop bool
+	// PlayedAs is the page that an embed or a class shows instead, or "".
+	PlayedAs string
+
+	of func() []string // the values of the parameter of
+}
+
+var pages = []Page{
+	{Name: "home"},
+	{Name: "course"},
+	{Name: "gallery"},
+	{Name: "language"},
+	{Name: "teach", StartsAtTop: true, of: classPlans},
+	{Name: "quiz", Presentable: true, HandsOn: true, of: quizzes},
+	{Name: "result"},
+	{Name: "lesson", Stage: true, Presentable: true, Flat: true, of: classPlans},
+	{Name: "play", Stage: true, Presentable: true, Flat: true, of: classPlans},
+	{Name: "edit", Stage: true, Presentable: true, PlayedAs: "lesson"},
+	{Name: link.LivePage, Stage: true, Presentable: true, Flat: true},
+	{Name: "trace", Stage: true, Presentable: true, Private: true},
+	{Name: link.Page},
+	{Name: "start", Presentable: true, HandsOn: true, StartsAtTop: true, of: classPlans},
+	{Name: link.ChangesPage},
+	{Name: "recap", HandsOn: true, StartsAtTop: true},
+	{Name: "lab", HandsOn: true, StartsAtTop: true},
+}
+
+// The ids of the quizzes that do not belong to one part of the course.
+const (
+	MissedQuiz = "missed" // all questions that were answered wrong
+	ClassQuiz  = "class-" // followed by the id of a class plan
+)
+
+// PageOf returns the page with a name, or the zero Page.
+func PageOf(name string) Page {
+	for i := range pages {
+		if pages[i].Name == name {
+			return pages[i]
+		}
+	}
+	return Page{}
+}
+
+func pageNames() (names []string) {
+	for _, page := range pages {
+		names = append(names, page.Name)
+	}
+	return names
+}
+
+// choices returns the values that the parameter of can have on the page.
+func (p Page) choices() []string {
+	if p.of == nil {
+		return []string{""}
+	}
+	return append([]string{""}, p.of()...)
+}
+
+func classPlans() (ids []string) {
+	for _, path := range scenarios.Paths() {
+		ids = append(ids, path.ID)
+	}
+	return ids
+}
+
+func quizzes() (ids []string) {
+	for _, part := range scenarios.Course() {
+		ids = append(ids, part.ID)
+	}
+	for _, plan := range classPlans() {
+		ids = append(ids, ClassQuiz+plan)
+	}
+	return append(ids, MissedQuiz)
+}
+
+// Stage reports whether the page shows the diagram and its controls.
+func (h Hash) Stage() bool { return PageOf(h.Page).Stage }
+
+// Presentable reports whether the link works on a projector, which has no room for the buttons of an exercise.
+func (h Hash) Presentable() bool {
+	isExercise := h.Stage() && h.Exercise != ""
+	return PageOf(h.Page).Presentable && !isExercise
+}
+
+func (h Hash) isLesson() bool     { return h.Page == "lesson" }
+func (h Hash) isPlayground() bool { return h.Page == "play" }
+func (h Hash) isHome() bool       { return h.Page == "home" }

@@ -1,0 +1,123 @@
+package route
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/screen/playground/settings"
+	"github.com/informerscope/informerscope/internal/ui/link"
+	"github.com/informerscope/informerscope/wasm/scene"
+)
+
+// Param is a key that a link's hash can have, as it is told to those who write links. Reading is
+// Parse's; a test holds that both have the same keys.
+type Param struct {
+	Name   string
+	Values []string // all that it can be; nil is anything of its kind
+	Means  string
+}
+
+// Params are the keys of a link, in the order in which String prints them.
+func Params() []Param {
+	some := func(all []string) []string {
+		return slices.DeleteFunc(slices.Clone(all), func(s string) bool { return s == "" })
+	}
+	all := []Param{
+		{"embed", nil, "Uses the compact layout for an iframe. Takes no value."},
+		{"p", pageNames(), "The page to open. By default, `s`, `src` or `iq` opens a lesson; `z`, `ex`, or `s` with `if` opens the playground; any other link opens the home page."},
+		{"s", nil, "The id of a lesson or a gallery figure, or a lesson's position in the course, such as 2.3, which can change. The playground and the editor start from this lesson."},
+		{"step", nil, "The step's id or number, where 0 is the initial state. A number past the end opens the last step. By default, a lesson opens at its start and the playground at its last step."},
+		{"part", nil, "The transition within the step, from 1. By default, the whole step is shown."},
+		{"view", some(views), "The part of the diagram to show. In a control loop, any value opens a single pipeline."},
+		{"informer", nil, "In a control loop, opens the pipeline of the informer for this kind, such as `Pod`."},
+		{"controller", nil, "In a control loop or a trace with several queues, the controller to show. By default, the diagram follows the active controller."},
+		{"engine", some(engines), "The range of client-go versions to simulate, if the lesson supports several."},
+		{"queue", some(queues), "The workqueue, in the playground and in lessons that support both."},
+		{"compare", append([]string{"all"}, sim.Engines()...), "Shows engines side by side: `all`, or a comma-separated list of two or more. `client-go,priority` compares the two queues, as `all` does in the playground."},
+		{"res", nil, "The resource to watch in the Live view, such as `pods` or `apps/v1/deployments`."},
+		{"ns", nil, "The namespace to watch in the Live view. With `p=changes` and no `rec`, the namespace whose changes are shown."},
+		{"selector", nil, "A label selector for the Live view, such as `app=web,tier!=cache`."},
+		{"index", nil, "Your indexes in the Live view, such as `byImage=.spec.containers[*].image,byApp=.metadata.labels.app`."},
+		{"ex", nil, "The id of an exercise."},
+		{"of", nil, "On the teaching page or in a lesson, the class plan: " + strings.Join(some(PageOf("teach").choices()), ", ") + ". In a quiz, the question set: " + strings.Join(some(PageOf("quiz").choices()), ", ") + "."},
+		{"seed", nil, "A positive number that fixes the order of a quiz. Questions that you missed earlier still come first. By default, the order is random."},
+		{"set", nil, "Comma-separated playground settings, such as workers:1 to workers:" + strconv.Itoa(settings.MaxWorkers) + ", limiter:" + strings.Join(settings.LimiterNames(), " or limiter:") + ", index:off and resync:30s. With p=play, begin:reconciled means that the listed objects have been reconciled before the first step."},
+		{"program", nil, "Opens the control loop playground with `sample`, the id of a control loop lesson, or the text of your own declarations. With `ex`, it is your answer to the exercise."},
+		{"z", nil, "Playground commands, separated by semicolons: `Add a; W1 Get`."},
+		{"if", nil, "What-if branches, one per line: the id or number of the step to branch from, a colon, and commands, as in `5:W2 Get; Add b`."},
+		{"turn", nil, "In a lesson, the action of \"Your turn\" to show, or a step and the reader's calls, such as `3:Add a`."},
+		{"src", nil, "The URL of a scenario or a trace to open or edit. A relative URL starts from the app (HOST/v1/), not from the host page. For another origin, the app asks the user first, and that server must send `Access-Control-Allow-Origin`. In Chinese and in the editor, the app also loads `mine.zh.md` next to `mine.iq`. The value `file` means a local file and works only in the tab that opened it."},
+		{"iq", nil, "The text of a scenario, compressed with raw DEFLATE and encoded as base64url."},
+		{"md", nil, "The Chinese translation of that scenario, encoded like `iq`."},
+		{"key", nil, "Opens the history of this key. In a control loop, explains why it is reconciled."},
+		{"zone", scene.ZoneNames(), "Opens the explanation of this zone. In a comparison, add a vertical bar and the engine or queue: fifo|classic."},
+		{"code", some(codes), "The source code next to the diagram: client-go shows the real library, 1 shows the state machine, " + OwnCode + " shows a controller, and 0 hides the code. By default, code is shown if there is room."},
+		{"func", nil, "The function of client-go or controller-runtime to show in the steps where it runs, such as `DeltaFIFO.Replace`. Older names work too."},
+		{"line", nil, "Pauses the step at a line of that source, such as `Typed.Add:245`. Add `:2` for the second time that the line runs."},
+		{"side", some(sides), "`metrics` expands the workqueue metrics, and 0 collapses them. By default, the lesson decides."},
+		{"speed", some(speeds), "The playback speed."},
+		{"predict", some(predicts), "0 skips the questions. 1 asks them in an embed too."},
+		{"present", []string{"1"}, "Uses the large layout for a projector."},
+	}
+	for _, k := range frameKeys {
+		values := k.values
+		if k.flag != nil && values == nil {
+			values = []string{"1"}
+		}
+		all = append(all, Param{k.name, values, framed[k.name]})
+	}
+	all = append(all,
+		Param{"names", nil, "On the home page, up to 12 workloads or Pods, such as `web,shop/db-0`."},
+		Param{"sliders", nil, "The home page's sliders: `none`, or a comma-separated list of `changes`, `workers`, `takes` and `fail`. By default, all are shown."},
+		Param{"changes", nil, "On the home page, the automatic changes per second."},
+		Param{"workers", nil, "On the home page, the number of workers."},
+		Param{"takes", nil, "On the home page, the duration of a reconcile, such as `800ms` or `2s`."},
+		Param{"fail", nil, "On the home page, the percentage of reconciles that fail."},
+		Param{"lang", append([]string{"auto"}, some(langs)...), "The language."},
+		Param{"theme", append([]string{"auto"}, some(themes)...), "The color theme; `hc` is high contrast."})
+	return append(all, viewerParams()...)
+}
+
+// framed says what the parameters of Frame mean.
+var framed = map[string]string{
+	"from":     "The id or number of the step where a loop starts. The lesson also opens there unless `step` is set.",
+	"to":       "The id or number of the step where playback stops.",
+	"loop":     "Restarts playback when it ends.",
+	"autoplay": "Starts playback on load, unless the user prefers reduced motion.",
+	"pause":    "Pauses playback at the steps that the lesson marks.",
+	"skipidle": "Skips the animation of idle time.",
+	"controls": "The controls to show. `steps` omits the buttons for calls. `mini` has Back, Play and Step.",
+	"narrate":  "Where to show the caption.",
+	"motion":   "`none` turns animations off.",
+	"readonly": "Rejects commands from the host page and hides the buttons for calls and what-if.",
+	"t":        "Opens the lesson at this simulated time, such as `2m30s`, unless `step` is set.",
+}
+
+// parseViewerLink returns the parameters of a diagnosis page. Other pages have none.
+func parseViewerLink(page string, values map[string]string) link.Link {
+	if !link.IsDiagnosis(page) {
+		return link.Link{}
+	}
+	return link.From(func(name string) string { return values[name] })
+}
+
+// viewerParams describes the parameters of link.Link, in order.
+func viewerParams() []Param {
+	return []Param{
+		{"rec", nil, "With `p=controller`, the recording or watch to open: its URL (with the same rules as `src`), `sample`, `case-1` to `case-3`, `server` (served by `informerscope open` or `run`) or `file` (asks for the file). With `p=changes`, a URL, `sample` or `file`."},
+		{"process", nil, "The process to show if a recording has several. By default, the newest."},
+		{"ctrl", nil, "The selected controller of a recording."},
+		{"item", nil, "The selected key of that controller. In a watch, the object, as `KIND/NAMESPACE/NAME`."},
+		{"reconcile", nil, "The selected reconcile of that key, given as its start time in seconds."},
+		{"finding", nil, "The selected finding: its number from 1, or its kind, such as `hot-loop`."},
+		{"tab", nil, "The view of a recording: `evidence`, `story`, `loop`, `pipeline` or `overview`. By default, a finding's evidence, or the timeline for a key. A watch takes `evidence` or `graph`."},
+		{"cache", nil, "The number of the informer that the pipeline diagram of a recording shows."},
+		{"time", nil, "The playhead in a recording, in seconds."},
+		{"range", nil, "The visible part of a recording's timeline in seconds, such as `1.5-2`."},
+		{"occurrence", nil, "The occurrence of the selected finding, or the change in a watch, from 1."},
+		{"test", nil, "The recorded test whose objects the story lists."},
+		{"object", nil, "The object of the story, such as `deployments.apps/shop/web` or `web`."},
+	}
+}

@@ -1,0 +1,140 @@
+// Package router is the web app as one state machine. It creates the screens, gives each message to the one that
+// is open or to a shared part, and returns the effects for the browser shell.
+package router
+
+import (
+	"time"
+
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/class"
+	"github.com/informerscope/informerscope/internal/screen/course"
+	"github.com/informerscope/informerscope/internal/screen/editor"
+	"github.com/informerscope/informerscope/internal/screen/files"
+	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/hostpage"
+	"github.com/informerscope/informerscope/internal/screen/lesson"
+	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/screen/playground"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/search"
+	"github.com/informerscope/informerscope/internal/screen/share"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/ui/effect"
+)
+
+// Router connects the screens. It is not safe for concurrent use.
+type Router struct {
+	*stage.Stage
+
+	// The screens that other code needs by name.
+	Home       *home.Page
+	Start      *start.Page
+	Lesson     *lesson.Page
+	Playground *playground.Page
+	Editor     *editor.Page
+	Live       *live.Page
+	Quiz       *quiz.Page
+
+	// The parts that work on every page.
+	Files  *files.Loader
+	Course *course.Course
+	Search *search.Dialog
+	Share  *share.Dialog
+	Class  *class.Member
+	Host   *hostpage.API
+
+	state        *State
+	handlers     []func(screen.Msg) bool // in the order in which they see a message
+	link         string                  // after the previous message
+	translations screen.Download
+	isFullscreen bool // the app asked for the full screen
+}
+
+// Update handles a message, and returns the effects in order.
+func (r *Router) Update(now time.Time, msg screen.Msg) []effect.Shell {
+	r.Now = now
+	r.Effects = nil
+	r.Quiet = false
+	r.Opening = false
+	r.ByItself = byItself(msg)
+	r.Walked = stage.Walk{}
+	if opened, ok := msg.(screen.Opened); ok && opened.Hash != r.URL {
+		r.send(search.ShowLookup{})
+	}
+	if r.send(msg) && !r.Quiet {
+		r.sync()
+	}
+	r.publish()
+	return r.Effects
+}
+
+// send gives a message to the first handler that knows it, and reports whether there is one.
+func (r *Router) send(msg screen.Msg) bool {
+	if m, ok := msg.(screen.Forward); ok {
+		msg = m.Msg
+	}
+	for _, handle := range r.handlers {
+		if handle(msg) {
+			return true
+		}
+	}
+	return false
+}
+
+// handle handles the messages that concern the whole app.
+func (r *Router) handle(msg screen.Msg) bool {
+	switch m := msg.(type) {
+	case screen.Opened:
+		r.open(m)
+	case screen.Key:
+		r.press(m)
+	case screen.Nothing:
+	case files.Close:
+		r.leave(r.Current())
+	case quiz.Print:
+		r.Emit(effect.Paper{})
+	case effect.Rang:
+		return r.FireTimer(m.Name)
+	case effect.Got:
+		r.got(m)
+	case effect.Hidden:
+		r.hidden(m)
+	case interface{ do(*Router) }:
+		m.do(r)
+	default:
+		return false
+	}
+	return true
+}
+
+// sync lets each part compare its state with that after the previous message. So the address, the picture, the
+// scrubber and the elements are each updated at most once for a message.
+func (r *Router) sync() {
+	r.Home.Sync()
+	r.Loop.Sync()
+	r.Source.Sync()
+	r.Live.Sync()
+	r.saveLink()
+	r.Canvas.Sync()
+	r.Editor.Sync()
+	r.Scrubber.Sync()
+	r.Transport.Sync()
+	r.Current().Update(screen.Changed{})
+	r.wantTranslations()
+	r.Code.WantSource()
+	if !r.awaitsLang() {
+		r.Host.Sync()
+	}
+	r.Class.Sync()
+	r.Emit(effect.Render{})
+}
+
+func (r *Router) saveLink() {
+	link := r.CurrentLink()
+	if r.IsOpen && !r.Opening && link != r.link {
+		r.URL = link
+		r.Emit(effect.Save{Hash: link})
+	}
+	r.link = link
+}

@@ -1,0 +1,111 @@
+package router
+
+import (
+	"cmp"
+	"maps"
+
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/class"
+	"github.com/informerscope/informerscope/internal/screen/course"
+	"github.com/informerscope/informerscope/internal/screen/editor"
+	"github.com/informerscope/informerscope/internal/screen/files"
+	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/hostpage"
+	"github.com/informerscope/informerscope/internal/screen/lesson"
+	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/screen/playground"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/recorded"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/search"
+	"github.com/informerscope/informerscope/internal/screen/share"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// New returns the router of an app in which no link is open yet. The app keeps its released fields in s.
+func New(s *State, env screen.Env) *Router {
+	env.Web = cmp.Or(env.Web, screen.Web)
+	s.Hash.Page = cmp.Or(s.Hash.Page, home.PageName)
+	c := &screen.Context{Env: env, Hash: &s.Hash, Window: &s.Window, Prefs: &s.Prefs, Present: &s.Present}
+	stored, _ := route.Parse(c.Kept(route.KeptLive))
+	c.LastLive = stored.Watched()
+
+	st := stage.New(&stage.Stage{Context: c, Ask: &s.Ask, Listed: &s.Listed, Term: &s.Term}, &s.Head, &s.Orders, &s.Scroll)
+	r := &Router{
+		Stage:  st,
+		Files:  files.NewLoader(st, &s.File),
+		Course: &course.Course{Stage: st},
+		Search: &search.Dialog{Stage: st, Lookup: &s.Lookup, Query: &s.Find},
+		state:  s,
+	}
+	c.Send = r.send
+	s.router = r
+	r.addScreens()
+	r.addParts()
+	return r
+}
+
+// addScreens creates a screen for each page of package route.
+func (r *Router) addScreens() {
+	s := r.state
+	idle := stage.Idle{Stage: r.Stage}
+	story := stage.Story{Idle: idle}
+	r.Home = &home.Page{Context: r.Context, Files: r.Files, Course: r.Course, Search: r.Search}
+	r.Start = &start.Page{Context: r.Context, Course: r.Course}
+	r.Lesson = &lesson.Page{Story: story, Files: r.Files, Course: r.Course, Turns: &lesson.Turns{Stage: r.Stage}}
+	r.Playground = playground.NewPage(&playground.Page{Story: story, Files: r.Files, Course: r.Course, Tools: &s.Tools, Practice: &s.Practice})
+	r.Editor = &editor.Page{Page: r.Lesson, Model: &s.Edit}
+	r.Live = &live.Page{Idle: idle}
+	r.Quiz = &quiz.Page{Context: r.Context, Model: &s.Quiz, Course: r.Course}
+
+	r.Screens = map[string]screen.Screen{
+		"home":       r.Home,
+		"start":      r.Start,
+		"lesson":     r.Lesson,
+		"play":       r.Playground,
+		"edit":       r.Editor,
+		"language":   screen.Static(r.Editor.LanguageView),
+		"live":       r.Live,
+		"trace":      &recorded.Page{Story: story, Files: r.Files},
+		"quiz":       r.Quiz,
+		"controller": r.diagnosis("viewer.title"),
+		"changes":    r.diagnosis("changes.view.title"),
+	}
+	pages := &course.Pages{Course: r.Course, Search: r.Search, Quiz: r.Quiz}
+	pages.Saved = func() (status, text tell.Saying) { return s.Share.Said, s.Share.File }
+	maps.Copy(r.Screens, pages.Screens())
+}
+
+// diagnosis returns the placeholder for a screen of the diagnosis program.
+func (r *Router) diagnosis(title string) screen.Static {
+	return func() screen.View { return screen.View{Title: r.T(title)} }
+}
+
+// addParts creates the parts that work across screens, and sets the order in which all parts see a message.
+func (r *Router) addParts() {
+	recorder := &share.Recorder{Stage: r.Stage, Lesson: r.Lesson, Playground: r.Playground}
+	recorder.New = func(env screen.Env) *share.Recorder { return New(&State{}, env).Share.Recorder }
+	r.Share = &share.Dialog{
+		Stage: r.Stage, State: &r.state.Share, Recorder: recorder, Files: r.Files, Course: r.Course,
+		Home: r.Home, Start: r.Start, Editor: r.Editor, Playground: r.Playground, Live: r.Live,
+	}
+	r.Host = &hostpage.API{Stage: r.Stage, Files: r.Files, Home: r.Home, Playground: r.Playground}
+	r.Class = &class.Member{Stage: r.Stage, Files: r.Files, Lesson: r.Lesson}
+	r.Lesson.Ballot = r.Class.Ballot
+	r.Files.Editor = r.Editor
+
+	r.handlers = []func(screen.Msg) bool{
+		r.Class.Update, // it takes an answer as a vote
+		func(msg screen.Msg) bool { return r.Current().Update(msg) },
+		r.handle,
+		r.Stage.Handle,
+		r.Lesson.Turns.Update,
+		r.Files.Update,
+		r.Course.Update,
+		r.Search.Update,
+		r.Share.Update,
+		r.Host.Update,
+	}
+}

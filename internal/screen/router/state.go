@@ -1,0 +1,69 @@
+package router
+
+import (
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/class"
+	"github.com/informerscope/informerscope/internal/screen/editor"
+	"github.com/informerscope/informerscope/internal/screen/files"
+	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/screen/playground"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/search"
+	"github.com/informerscope/informerscope/internal/screen/share"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// State holds the fields that player.Player has released. Do not add to it: a screen keeps its own state.
+type State struct {
+	// The screens work on these fields through pointers.
+	Hash     route.Hash
+	Head     *stage.Playhead // nil while no run is loaded
+	File     *files.File     // the user's own
+	Window   screen.Window
+	Prefs    screen.Prefs
+	Present  screen.Present
+	Find     string       // the query of the course page
+	Term     string       // the open entry of the glossary
+	Scroll   float64      // of the state table, px
+	Listed   tell.Listing // the keys of the state table
+	Ask      stage.Ask
+	Tools    playground.Tools
+	Practice playground.Practice
+	Edit     editor.Model
+	Quiz     quiz.Model
+	Share    share.Share
+	Lookup   search.Lookup
+	Orders   interleavings.Model
+
+	// These fields are set after each message.
+	Home      *home.Model  // nil on other pages
+	Live      *live.Live   // nil on other pages
+	Class     *class.Model // nil outside a class
+	Bad       bool         // the notice is an error
+	Reference bool         // the notice links to the reference of the scenario language
+	Card      string       // the tooltip, or ""
+
+	router *Router
+}
+
+// Router returns the router that works on s. The zero State gets one without texts.
+func (s *State) Router() *Router {
+	if s.router == nil {
+		return New(s, screen.Env{})
+	}
+	return s.router
+}
+
+func (r *Router) publish() {
+	s := r.state
+	s.Home = r.Home.Model
+	s.Live = r.Live.Model
+	s.Class = r.Class.Model
+	s.Bad = r.Bad
+	s.Reference = r.Reference
+	s.Card = r.Inspector.Card
+}

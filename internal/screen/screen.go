@@ -1,0 +1,80 @@
+// Package screen defines the screens of the web app, and the context that they share. Each folder below it is a
+// screen, or a part of several screens. Package router connects them.
+package screen
+
+import (
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// Screen is the model of one page. The router creates it once, so its state lasts while other pages are open.
+type Screen interface {
+	// Update handles a message, and reports whether the message was for this screen. It does no I/O: it asks the
+	// browser for work with [Context.Emit].
+	Update(msg Msg) (handled bool)
+	// View returns the screen's elements. Their handlers return messages.
+	View() View
+	// Link writes the screen's state into the link that the address bar shows.
+	Link(h *route.Hash)
+}
+
+// Keyed is a Screen with keys of its own.
+type Keyed interface {
+	// Key returns the message for a KeyboardEvent.key, or nil.
+	Key(name string) Msg
+}
+
+// The router sends these messages only to the screen of the page.
+type (
+	// Stay offers a new link. A screen that handles it keeps running, and gets no Leave or Open.
+	Stay struct{ Was route.Hash }
+	// Leave says that another link replaces the screen's.
+	Leave struct{}
+	// Open asks the screen to show what [Context.Hash] names.
+	Open struct{}
+	// Changed follows each message that causes a render.
+	Changed struct{}
+)
+
+// View is a screen's part of the page.
+type View struct {
+	Title string // in the browser's tab; "" is the app's own
+	Where string // in the header; "" is the tagline
+
+	// A page without a stage has only a body.
+	Body      []*dom.Node
+	BodyClass string
+
+	// A page with a stage has these parts around the diagram.
+	Head      *dom.Node
+	Actions   *dom.Node // over the diagram, before its keys in the tab order
+	Overlay   *dom.Node // over the diagram, after its keys
+	Question  *dom.Node // over the diagram of an embed
+	Side      []*dom.Node
+	Transport []*dom.Node // nil is the plain buttons and the scrubber
+	Class     string      // of the whole app, each with a space before it
+	// OnlyActions leaves the diagram's titles out of the tab order.
+	OnlyActions bool
+}
+
+// Static is a screen without state or messages of its own.
+type Static func() View
+
+func (Static) Update(Msg) bool  { return false }
+func (s Static) View() View     { return s() }
+func (Static) Link(*route.Hash) {}
+
+// Shell is what a view needs from the browser shell.
+type Shell interface {
+	// Mounted reports whether the app is in the document.
+	Mounted() bool
+	// Later calls f after the current render has reached the document.
+	Later(f func())
+	// Part returns an element that a tick of the Live view renders alone, when its key changes.
+	Part(name string, key func() any, render func() *dom.Node) *dom.Node
+	// Painted returns the shapes on the stage, and the width of their diagram.
+	Painted() (shapes []draw.Shape, width float64)
+	// ChooseFile opens a File of the browser.
+	ChooseFile(file dom.Value)
+}

@@ -1,0 +1,155 @@
+package search
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/search/funcsearch"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Dialog shows the search and the glossary over any page. It also runs the course page's search.
+type Dialog struct {
+	*stage.Stage
+	Lookup *Lookup
+	Query  *string // of the course page
+	stood  string  // Query when the last link was opened
+}
+
+// Update handles a message of this package, and reports whether msg is one.
+func (d *Dialog) Update(msg screen.Msg) bool {
+	m, ok := msg.(interface{ do(*Dialog) })
+	if ok {
+		m.do(d)
+	}
+	return ok
+}
+
+// LinkOpened notes the query with which the course page's field starts.
+func (d *Dialog) LinkOpened() { d.stood = *d.Query }
+
+// Lookup is the state of the dialog that shows the search or the glossary over any page.
+type Lookup struct {
+	Panel   string // SearchPanel or GlossaryPanel; "" if the dialog is closed
+	Query   string
+	Initial string // Query at the time the dialog was opened
+}
+
+// The dialog's element id and its panels. SearchPanel is also the id of the search field.
+const (
+	LookupID      = "lookup"
+	SearchPanel   = "search"
+	GlossaryPanel = "glossary"
+)
+
+type (
+	// ShowLookup opens a panel of the dialog. An empty Panel closes the dialog.
+	ShowLookup struct{ Panel string }
+	// SetQuery changes the query of the dialog.
+	SetQuery struct{ Text string }
+)
+
+func (m ShowLookup) do(d *Dialog) {
+	if m.Panel == d.Lookup.Panel {
+		return
+	}
+	d.Lookup.Panel, d.Lookup.Initial = m.Panel, d.Lookup.Query
+	d.Emit(effect.Dialog{LookupID, m.Panel != ""})
+	if m.Panel == SearchPanel {
+		d.Emit(effect.Select{ID: SearchPanel})
+	}
+}
+
+func (m SetQuery) do(d *Dialog) { d.Lookup.Query = m.Text }
+
+// Found is the result of the course page's search. An empty query matches everything.
+type Found struct {
+	all     bool
+	lang    string
+	results Results
+}
+
+// Found runs the course page's search.
+func (d *Dialog) Found() Found {
+	return Found{all: strings.TrimSpace(*d.Query) == "", lang: d.Lang(), results: Find(*d.Query)}
+}
+
+// Lesson reports whether the lesson is among the results.
+func (f Found) Lesson(l *scenarios.Lesson) bool { return f.all || f.index(l) >= 0 }
+
+// Line returns the caption of the lesson's matching step as plain text, or "" if there is none.
+func (f Found) Line(l *scenarios.Lesson) string {
+	if i := f.index(l); i >= 0 {
+		return text.Plain(f.results.Steps[i].Caption(f.lang))
+	}
+	return ""
+}
+
+// Exercise reports whether the exercise is among the results.
+func (f Found) Exercise(x *scenarios.Exercise) bool {
+	return f.all || slices.Contains(f.results.Exercises, x)
+}
+
+// Terms returns the matching glossary entries. An empty query has none.
+func (f Found) Terms() []*scenarios.Term { return f.results.Terms }
+
+// FindOpen opens the best result of the search dialog, or of the course page if the dialog is
+// closed. It does nothing if the results come with a note that the user should read first.
+type FindOpen struct{}
+
+func (FindOpen) do(d *Dialog) {
+	query := *d.Query
+	if d.Lookup.Panel == SearchPanel {
+		query = d.Lookup.Query
+	}
+	if functions := funcsearch.Find(query); functions.Leads {
+		ShowLookup{}.do(d)
+		d.Follow(d.Href(FuncHash(functions.Hits[0].Place)))
+		return
+	}
+	if r := Find(query); r.Covered() && len(r.Steps) > 0 && !slices.ContainsFunc(r.Topics, hasGap) {
+		ShowLookup{}.do(d)
+		d.Follow(d.Href(StepHash(r.Steps[0])))
+	}
+}
+
+func hasGap(t TopicMatch) bool { return t.Coverage != Covered }
+
+// StepHash returns the link to a search result.
+func StepHash(s Step) route.Hash {
+	if s.Lesson == nil {
+		return route.Hash{Page: start.PageName, Step: s.N}
+	}
+	return route.Hash{Page: "lesson", Lesson: s.Lesson.ID, Step: s.N, Queue: s.Queue, Engine: s.Engine}
+}
+
+// FuncHash returns the link to a function's listing. The type of at is internal to this module, and can change.
+func FuncHash(at funcsearch.Place) route.Hash {
+	h := route.Hash{Page: "lesson", Step: at.Step, Engine: at.Engine, Queue: at.Queue, Code: sourcepanel.Tab, Func: at.Func.Name}
+	if at.Lesson == nil {
+		h.Lesson = at.Figure.ID
+	} else {
+		h.Lesson = at.Lesson.ID
+	}
+	return h
+}
+
+// Stood returns the course page's query at the time the page was opened. Rendering the current
+// query instead would overwrite what the user is typing.
+func (d *Dialog) Stood() string { return d.stood }
+
+// Search is what the course is searched for.
+type Search struct{ Text string }
+
+func (m Search) do(d *Dialog) { *d.Query = m.Text }
+
+func (f Found) index(l *scenarios.Lesson) int {
+	return slices.IndexFunc(f.results.Steps, func(s Step) bool { return s.Lesson == l })
+}

@@ -1,0 +1,289 @@
+package share
+
+import (
+	"errors"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/ui/animation"
+	"github.com/informerscope/informerscope/internal/ui/codefigure"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/film"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Filming is what is chosen of a moving picture in the dialog, and how far it is.
+type Filming struct {
+	From, To int    // steps
+	File     string // that is being made; "" is none
+	Done     int    // steps of it that are drawn
+	n        int    // how many were begun
+}
+
+type (
+	// FilmFrom and FilmTo choose the first step of a film and the last.
+	FilmFrom struct{ N int }
+	FilmTo   struct{ N int }
+	// MakeFilm begins a film, "svg", "gif" or "webm", and StopFilm ends it.
+	MakeFilm struct{ Kind string }
+	StopFilm struct{}
+	// FilmAt says how many steps of a film are drawn, FilmMade that it is made, or why it is not: NoFilms,
+	// NoWebM, or what went wrong.
+	FilmAt   struct{ N, Done int }
+	FilmMade struct {
+		N   int
+		Why string
+	}
+)
+
+// What a film can fail for: the script is not there, the browser encodes no WebM.
+const (
+	NoFilms = "missing"
+	NoWebM  = "webm"
+)
+
+// filmed is what a film can be made of; ok is false where there is nothing.
+func (dl *Dialog) filmed() (of film.Story, ok bool) {
+	h := dl.Head()
+	if h == nil || dl.Shown() == nil || dl.Env.Boxed || dl.IsStreaming() {
+		return of, false
+	}
+	v := dl.Canvas.Scene(dl.Shown())
+	v.Options = pipeline.Options{} // an animation has the natural size
+	var code *codefigure.Options
+	if dl.sharesSource() {
+		code = dl.exportedSource()
+		if dl.State.source == codefigure.Below && v.Layout == scene.Wide {
+			v.Layout = scene.Embed // it fits a blog's column
+		}
+	}
+	look := film.Look{Layout: film.Layouts[v.Layout], View: v.Plan, Lang: dl.Lang(), Code: code}
+	if dl.HasLoop() {
+		look.View, look.Informer, look.Controller, look.Key = dl.Hash.View, dl.Hash.Informer, dl.Hash.Controller, dl.Hash.Token
+	}
+	if h.Run != nil && h.Lesson != nil {
+		f := &film.Film{Lesson: h.Lesson, Run: h.Run, Line: h.Line.Source()}
+		return f.Story(look), true
+	}
+	v.Focus, v.Detail = "", scene.Detail{Base: v.Detail.Base, Cap: v.Detail.Cap}
+	return film.Story{
+		Title: text.Visible(dl.Title()),
+		Line:  h.Line,
+		Look:  look,
+		View: func(n int) scene.View {
+			v := v
+			v.Now, v.Began = h.Line.Step(n).At, h.Line.Step(n-1).At
+			return v
+		},
+		Name:  func(n int) string { return h.Base.Label(dl.Lang(), h.Line.Step(n).Label) },
+		Said:  dl.Mode().StepCaption,
+		Dwell: func(n int) time.Duration { return scenarios.Reading(text.Plain(dl.Mode().StepCaption(n))) },
+	}, true
+}
+
+// NoFilm says why there is no film of what is shown; "" where there is one, or nothing is shown.
+func (dl *Dialog) NoFilm() string {
+	switch _, ok := dl.filmed(); {
+	case ok:
+		return ""
+	case dl.IsStreaming():
+		return dl.T("film.none")
+	case dl.Head() != nil:
+		return dl.T("film.none.boxed")
+	}
+	return ""
+}
+
+// Films are the first step that a film can have and the last, and what is to be said of the one that is chosen;
+// fits is false of one that is too long. Where there is none, ok is false.
+func (dl *Dialog) Films() (first, last int, says string, fits, ok bool) {
+	of, ok := dl.filmed()
+	if !ok {
+		return 0, 0, "", false, false
+	}
+	first, last = of.Line.First(), of.Line.Last()
+	f, takes := dl.State.Film, time.Duration(0)
+	n := f.To - f.From + 1
+	if n > film.MaxReel {
+		return first, last, dl.T("film.many", "n", strconv.Itoa(n), "most", strconv.Itoa(film.MaxReel), "last", strconv.Itoa(f.From+film.MaxReel-1)), false, true
+	}
+	for n := f.From; n <= f.To; n++ {
+		takes += of.Dwell(n)
+	}
+	if dl.sharesSource() {
+		takes += time.Duration(min(n*codefigure.TypicalLines, codefigure.MaxLines)) * codefigure.TypicalDwell
+	}
+	if !dl.IsStill() {
+		takes += time.Duration(f.To-f.From) * animation.TypicalMotion
+	}
+	return first, last, dl.T("film.takes", "n", strconv.Itoa(n), "time", tell.Wait(takes.Round(time.Second))), true, true
+}
+
+// filmAll chooses all steps, or of many the last that a film can have.
+func (dl *Dialog) filmAll() {
+	if of, ok := dl.filmed(); ok {
+		f := &dl.State.Film
+		f.To = of.Line.Last()
+		f.From = max(of.Line.First(), f.To-film.MaxReel+1)
+		startsEmpty := dl.Head().Lesson != nil && !dl.Head().Lesson.Ours() && !dl.Recorder.captionsStepZero()
+		if startsEmpty && f.From == 0 && f.To > 0 && dl.Head().Lesson.Items[1].Gate == nil {
+			f.From = 1
+		}
+	}
+}
+
+func (m FilmFrom) do(dl *Dialog) {
+	if first, last, _, _, ok := dl.Films(); ok {
+		f := &dl.State.Film
+		f.From = min(max(m.N, first), last)
+		f.To = max(f.From, f.To)
+	}
+}
+
+func (m FilmTo) do(dl *Dialog) {
+	if first, last, _, _, ok := dl.Films(); ok {
+		f := &dl.State.Film
+		f.To = min(max(m.N, first), last)
+		f.From = min(f.From, f.To)
+	}
+}
+
+func (m MakeFilm) do(dl *Dialog) {
+	_, _, says, fits, ok := dl.Films()
+	f := &dl.State.Film
+	switch {
+	case !ok || f.File != "":
+	case !fits:
+		dl.State.Said = tell.Verbatim(says)
+	case dl.sharesSource() && dl.awaitListings(m):
+	default:
+		dl.exportAnimation(m.Kind)
+	}
+}
+
+// exportAnimation saves the chosen steps as an SVG, or starts to encode them as a GIF or a WebM.
+func (dl *Dialog) exportAnimation(kind string) {
+	f := &dl.State.Film
+	file := strings.TrimSuffix(dl.fileName(""), "-"+strconv.Itoa(dl.Head().Step)) + "-" + strconv.Itoa(f.From) + "-" + strconv.Itoa(f.To) + "." + kind
+	of, _ := dl.filmed()
+	reel := film.NewReel(of, f.From, f.To)
+	var svg string
+	var err error
+	if kind == "svg" { // it follows the motion preference of each reader, not that of its author
+		svg, err = reel.SVG(dl.PictureTheme())
+	} else {
+		reel.Cut, reel.Tick = dl.IsStill(), animation.FrameTime
+		err = reel.CheckFrames(1)
+	}
+	var large animation.TooLarge
+	switch {
+	case errors.As(err, &large):
+		dl.State.Said = tell.Message("film.large", "last", strconv.Itoa(large.LastStep))
+	case kind == "svg":
+		dl.take(file, "image/svg+xml", tell.Verbatim(svg), err)
+	default:
+		f.n++
+		f.Done, f.File = 0, file
+		dl.State.Said = tell.Message("film.making", "file", file)
+		dl.Emit(dl.shoot(kind, reel))
+	}
+}
+
+// shoot is the effect that encodes a reel.
+func (dl *Dialog) shoot(kind string, reel *film.Reel) effect.Shoot {
+	f, theme := dl.State.Film, dl.PictureTheme()
+	return effect.Shoot{N: f.n, Kind: kind, File: f.File, W: reel.W, H: reel.H, Next: func() (string, time.Duration, int, bool) {
+		pic, stays, ok := reel.Next()
+		if !ok {
+			return "", 0, reel.Drawn(), false
+		}
+		return still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Theme: theme, Bg: true}), stays, reel.Drawn(), true
+	}}
+}
+
+func (StopFilm) do(dl *Dialog) {
+	if f := &dl.State.Film; f.File != "" {
+		f.File = ""
+		dl.State.Said = tell.Message("film.stopped")
+		dl.Emit(effect.EndShoot{f.n})
+	}
+}
+
+func (m FilmAt) do(dl *Dialog) {
+	if m.N < 0 {
+		dl.Live.Apply(live.Encoding{Job: -m.N, Drawn: m.Done})
+		return
+	}
+	if f := &dl.State.Film; f.File != "" && m.N == f.n {
+		f.Done = m.Done
+		return
+	}
+	dl.Quiet = true
+}
+
+func (m FilmMade) do(dl *Dialog) {
+	f := &dl.State.Film
+	switch {
+	case m.N < 0:
+		dl.Live.Apply(live.Encoded{Job: -m.N, Problem: m.problem()})
+	case f.File == "" || m.N != f.n:
+		dl.Quiet = true
+	case m.Why == "":
+		dl.State.Said, f.File = tell.Message("share.saved", "file", f.File), ""
+	default:
+		dl.State.Said, f.File = m.problem(), ""
+	}
+}
+
+// problem returns why the film was not made, or nil.
+func (m FilmMade) problem() tell.Saying {
+	switch m.Why {
+	case "":
+		return nil
+	case NoFilms, NoWebM:
+		return tell.Message("film.no." + m.Why)
+	}
+	return tell.Message("film.failed", "why", text.Visible(m.Why))
+}
+
+// shareFilm is the choice of steps for a moving picture, and while one is made, how far it is.
+func (dl *Dialog) shareFilm() []*dom.Node {
+	first, last, says, fits, ok := dl.Films()
+	if why := dl.NoFilm(); why != "" {
+		return []*dom.Node{dom.Small().Class("quiet").Text(why)}
+	}
+	if !ok {
+		return nil
+	}
+	f := dl.State.Film
+	step := func(act, label string, value int, says func(n int) screen.Msg) *dom.Node {
+		field := dom.Input().Type("number").Min(strconv.Itoa(first)).Step("1").Max(strconv.Itoa(last)).DataSet("act", act).Attr("value", value).
+			OnChange(screen.Number(func(v float64) screen.Msg { return says(int(v)) }))
+		if f.File != "" {
+			field.Attr("disabled", true)
+		}
+		return dom.Label().Body(dom.Text(dl.T(label)), field)
+	}
+	row := []*dom.Node{
+		dom.Span().Class("lab").Text(dl.T("film.title")),
+		step("film-from", "film.from", f.From, func(n int) screen.Msg { return FilmFrom{N: n} }),
+		step("film-to", "film.to", f.To, func(n int) screen.Msg { return FilmTo{N: n} }),
+	}
+	if f.File != "" {
+		row = append(row, dom.Elem("progress").Max(strconv.Itoa(f.To-f.From+1)).Attr("value", f.Done).Attr("aria-label", dl.T("film.making", "file", f.File)),
+			screen.Press("film-stop", dl.T("film.stop"), StopFilm{}))
+	} else if fits {
+		row = append(row, screen.Press("film-svg", dl.T("film.svg"), MakeFilm{Kind: "svg"}),
+			screen.Press("film-gif", "GIF", MakeFilm{Kind: "gif"}), screen.Press("film-webm", "WebM", MakeFilm{Kind: "webm"}))
+	}
+	return []*dom.Node{dom.Div().Class("tools film").Role("group").Body(row...).Attr("aria-label", dl.T("film.title")), dom.Small().Class("quiet").Text(says)}
+}

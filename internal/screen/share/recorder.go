@@ -1,0 +1,185 @@
+package share
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/lesson"
+	"github.com/informerscope/informerscope/internal/screen/playground"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/route/stepid"
+	"github.com/informerscope/informerscope/internal/screen/share/codepane"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/codefigure"
+	"github.com/informerscope/informerscope/internal/ui/standalone"
+	"github.com/informerscope/informerscope/internal/ui/standalone/sourcepane"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Recorder plays the open run in a second, unseen app, and records its steps for a standalone file.
+type Recorder struct {
+	*stage.Stage
+	Lesson     *lesson.Page
+	Playground *playground.Page
+	// New returns the recorder of a new app.
+	New func(screen.Env) *Recorder
+}
+
+// The room of a diagram in a blog's column while the code is closed, and the height below which a diagram
+// gets a second layout that fills this room, in px.
+const tallFigureW, tallFigureH, shortFigureH = 632, 396, 320
+
+// captionsStepZero reports whether a scenario has a caption for its initial state, which is otherwise empty.
+func (rc *Recorder) captionsStepZero() bool {
+	return rc.Head().Lesson != nil && rc.Head().Lesson.Items[0].Beat != ""
+}
+
+// standaloneHash returns the link to what is shown, without the user's preferences.
+func (rc *Recorder) standaloneHash() route.Hash {
+	h := rc.ShownHash(true)
+	h.Embed, h.Present, h.Frame, h.Lang = false, false, route.Frame{}, rc.Lang()
+	h.Theme, h.Code, h.Side, h.Speed, h.Predict, h.Zone, h.Of = "", "", "", "", "", "", ""
+	h.Line, h.Func = "", ""
+	return h
+}
+
+// recorder returns a second player of what is shown, in an embed or on a phone.
+func (rc *Recorder) recorder(step int, embed bool) *Recorder {
+	r, head := rc.New(screen.Env{Text: rc.Env.Text}), *rc.Head()
+	r.SetHead(&head)
+	*r.Hash = rc.standaloneHash()
+	*r.Playground.Practice = *rc.Playground.Practice
+	r.Hash.Embed, r.Hash.Code, r.Hash.Compare = embed, route.OwnCode, ""
+	*r.Window = screen.Window{W: 390, H: 844}
+	if !rc.HasLoop() && !rc.Has().Guided { // a lesson chooses the plan of each step
+		r.Hash.View = rc.Plan()
+	}
+	head.Seek(step)
+	return r
+}
+
+// figure goes to step n, and returns its diagram with the motion from the step before.
+func (rc *Recorder) figure(n int) standalone.Figure {
+	rc.Loop.Sync()
+	rc.Walked = stage.Walk{}
+	rc.GoTo(n)
+	rc.Loop.Sync()
+	rc.Ask.Open = rc.Gate() != nil // the diagram must not give the answer away
+	return rc.recordedFigure()
+}
+
+// recordedFigure returns the diagram at the playhead, with the motion of the last walk.
+func (rc *Recorder) recordedFigure() standalone.Figure {
+	pic := rc.Canvas.Draw(rc.Canvas.PictureKey())
+	f := standalone.Figure{Shapes: pic.Shapes, W: pic.W, H: pic.H, Label: pic.Step.Summary()}
+	if f.Label == "" && !rc.Head().First() {
+		f.Label = text.Plain(rc.Caption(rc.Head().Step))
+	}
+	f.Label = cmp.Or(f.Label, rc.Mode().Title())
+	f.Values = rc.recordedValues(f)
+	if rc.Walked.What != "" {
+		f.Moves = pic.Step.Trips()
+	}
+	return f
+}
+
+// subjectMetrics returns a line for each metric that the step is about. The file has no panel for them.
+func (rc *Recorder) subjectMetrics() (spans []text.Span) {
+	for _, metric := range tell.Metrics {
+		if !rc.Canvas.AboutMetric(metric.Name) {
+			continue
+		}
+		if all, at, _ := rc.Panels.Readings(); len(all) > 0 {
+			value, more := rc.Teller().Reading(metric, all[at])
+			spans = append(spans, text.Span{Text: "\n"}, text.Span{Text: metric.Name, Code: true}, text.Span{Text: " " + value, Bold: true}, text.Span{Text: " " + more})
+		}
+	}
+	return spans
+}
+
+// standaloneCode returns the controller with its current line. A trace has no code.
+func (rc *Recorder) standaloneCode() standalone.Code {
+	switch {
+	case !rc.Code.HasCode() || rc.Head().World == nil:
+		return standalone.Code{}
+	case rc.HasLoop():
+		code := rc.Loop.Panel().Code
+		return codepane.Convert(code.File, code, true, func(i int) (bool, string) { return i == code.Line, "" })
+	}
+	code := rc.Code.Listing()
+	own, _ := rc.Code.Own()
+	title := rc.T("code.tab." + route.OwnCode)
+	if own.Count == 0 && own.Origin.Line == 0 {
+		title += " · " + rc.Teller().OwnSays(own)
+	}
+	return codepane.Convert(title, code, rc.Code.AboutBug(), func(i int) (bool, string) {
+		line := code.Running(i) - 1
+		if line < 0 {
+			return false, ""
+		}
+		return line >= own.Line && line < own.Line+own.Count, rc.Teller().OwnMargin(rc.Here(), own, line)
+	})
+}
+
+func (rc *Recorder) standaloneQuestion(gate *scenarios.Gate) *standalone.Question {
+	l, lang := rc.Head().Lesson, rc.Lang()
+	q, options := &standalone.Question{Text: l.Text(lang, gate.ID)}, l.Options(lang, gate.ID)
+	for _, i := range gate.Order() {
+		q.Options = append(q.Options, standalone.Option{Text: options[i], Why: l.Why(lang, gate.ID, i), Right: i == 0})
+	}
+	return q
+}
+
+// Record is like Player.Standalone, but takes the listings, or nil for none. A playable file
+// of a lesson also has buttons for calls.
+func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, playable bool) *standalone.Doc {
+	var sources []sourcepane.Step
+	doc := &standalone.Doc{Lang: rc.Lang(), Title: text.Visible(text.Plain(rc.Mode().Title())), Last: rc.Head().Line.Last()}
+	wide, narrow, link := rc.recorder(from, true), rc.recorder(from, false), rc.standaloneHash()
+	tall := rc.recorder(from, true)
+	tall.Window.BoxW, tall.Window.BoxH = tallFigureW, tallFigureH
+	for _, r := range []*Recorder{wide, narrow, tall} {
+		r.Exporting = !playable
+	}
+	if wide.Lesson.Turns.IsPlayable() {
+		doc.Play = &standalone.Play{}
+	}
+	hasTall := doc.Play == nil || code == nil // a listing fills that room, and a third layout would cost presses
+	fitsLink := !rc.OwnFile() && !rc.Playground.Tools.Lost && max(len(link.Packed), len(link.Prose)) <= route.MaxValue
+	app, _, _ = strings.Cut(app, "?") // a query can hold a token
+	for n := from; n <= to; n++ {
+		step := standalone.Step{Number: n, Wide: wide.figure(n), Narrow: narrow.figure(n)}
+		if hasTall && step.Wide.H < shortFigureH {
+			step.Tall = tall.figure(n)
+		} else {
+			tall.GoTo(n)
+		}
+		_, _, caption := wide.Mode().Headline()
+		step.Caption, step.Tone, step.Dwell = append(standalone.Spans(caption), wide.subjectMetrics()...), wide.Canvas.Tone(), scenarios.Reading(text.Plain(caption))
+		step.ID, step.Code = stepid.Of(rc.Head().Lesson, n), wide.standaloneCode()
+		if gate := wide.Gate(); gate != nil && n < to {
+			step.Question = wide.standaloneQuestion(gate)
+		}
+		if link.Step = n; app != "" && fitsLink {
+			step.Link = app + link.String()
+		}
+		doc.Steps = append(doc.Steps, step)
+		if doc.Play != nil {
+			doc.Play.Start(recorders{wide, narrow, tall}.state(&step))
+		}
+		if code != nil {
+			source := code.Step(wide.Head().Line, n, wide.Plan(), doc.Lang)
+			sources = append(sources, sourcepane.Step{Source: source, Notes: code.Author(n, doc.Lang).Notes, Wide: wide.Canvas.ShownStep(), Narrow: narrow.Canvas.ShownStep()})
+		}
+	}
+	if code != nil {
+		sourcepane.Add(doc, code.Library, sources)
+	}
+	if from == 0 && to > 0 && !rc.captionsStepZero() && doc.Steps[0].Question == nil {
+		doc.Opening = 1
+	}
+	return doc
+}

@@ -1,0 +1,123 @@
+package share
+
+import (
+	"cmp"
+	"errors"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
+	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/internal/ui/link"
+	"github.com/informerscope/informerscope/internal/ui/standalone"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// StandaloneWhat names both the Take of a standalone file and the request for its assets.
+const StandaloneWhat = "html"
+
+// StandaloneOffer returns the name of the HTML file that Share offers for a post, the snippet that shows
+// it, and advice. The name is "" if there is no such file.
+func (dl *Dialog) StandaloneOffer() (file, snippet, note string) {
+	file, title, note := dl.Hash.Page, dl.T("start.title"), dl.T("standalone.note")
+	if !dl.Shows(dl.Start) {
+		first, last, _, fits, ok := dl.Films()
+		if !ok || !fits {
+			return "", "", ""
+		}
+		if f := dl.State.Film; f.From != first || f.To != last {
+			note += dl.T("play.between") + dl.T("standalone.range", "from", strconv.Itoa(f.From), "to", strconv.Itoa(f.To))
+		}
+		if title = text.Visible(text.Plain(dl.Title())); dl.LessonShown() != nil {
+			file = dl.LessonShown().ID
+		}
+	}
+	file += ".html"
+	tallest := 0.0
+	if !dl.Shows(dl.Start) && !dl.HasLoop() {
+		v := dl.Canvas.Scene(dl.Shown())
+		v.Layout, v.Options = scene.Phone, pipeline.Options{}
+		tallest = dl.Head().Line.FullHeight(v) + standalone.SourceRoom
+	}
+	return file, standalone.Snippet(url.PathEscape(file), title, tallest, dl.sharesCalls()), note
+}
+
+// SaveStandalone takes the answer to the request for the assets, and downloads the file.
+func (dl *Dialog) SaveStandalone(m effect.Got) {
+	file, _, _ := dl.StandaloneOffer()
+	if file == "" || !dl.State.Open {
+		return
+	}
+	assets, err := standalone.ParseAssets(string(m.Body))
+	if m.Code != 200 {
+		err = errors.New(cmp.Or(m.Reason, "HTTP "+strconv.Itoa(m.Code)))
+	}
+	if err != nil {
+		dl.State.Said = tell.Message("standalone.failed", "file", file, "why", err.Error())
+		return
+	}
+	app := dl.Env.Base
+	if link.IsLocal(app) {
+		app = ""
+	}
+	var doc *standalone.Doc
+	if dl.Shows(dl.Start) {
+		doc = start.Standalone(0, start.Steps()-1, dl.Lang(), app)
+	} else {
+		doc = dl.Recorder.Record(dl.State.Film.From, dl.State.Film.To, app, dl.exportedSource(), dl.sharesCalls())
+	}
+	dl.State.saving = &savingFile{file, doc, assets}
+	dl.continueStandalone()
+}
+
+// savingFile is a file whose calls are being computed.
+type savingFile struct {
+	name   string
+	doc    *standalone.Doc
+	assets standalone.Assets
+}
+
+// continueStandalone computes a few results and lets the browser paint, or downloads the finished file.
+func (dl *Dialog) continueStandalone() {
+	f := dl.State.saving
+	if f == nil || !dl.State.Open {
+		return
+	}
+	if f.doc.Play.Compute(standalone.Batch) {
+		dl.State.Said = tell.Message("calls.progress", "n", strconv.Itoa(f.doc.Play.Len()))
+		dl.StartTimer(StandaloneWhat, time.Millisecond, dl.continueStandalone)
+		return
+	}
+	dl.State.saving = nil
+	dl.take(f.name, "text/html", tell.Verbatim(f.doc.HTML(f.assets)), nil)
+	if notices := f.doc.Notices(); notices != nil {
+		dl.State.Said = tell.Verbatim(strings.Join(append([]string{dl.Tell(dl.State.Said)}, notices...), dl.T("play.between")))
+	}
+}
+
+// SharedCalls reports whether Share's file gets buttons for calls, and whether the dialog offers that choice. By
+// default, only the lessons of the course get none. Forward a calls.Toggle to choose.
+func (dl *Dialog) SharedCalls() (playable, isOffered bool) {
+	if dl.LessonShown() == nil || dl.InTurn() || !calls.Playable(dl.Head().Run) {
+		return false, false
+	}
+	return dl.Head().Lesson.Ours() == dl.State.togglesCalls, true
+}
+
+func (dl *Dialog) sharesCalls() bool {
+	playable, _ := dl.SharedCalls()
+	return playable
+}
+
+// Standalone plays a range of steps of what is shown, and returns them as the content of one HTML file. If
+// app is the URL of the web app, each step links to it. The result's type is internal to this module,
+// and its API can change.
+func (dl *Dialog) Standalone(from, to int, app string) *standalone.Doc {
+	return dl.Recorder.Record(from, to, app, dl.exportedSource(), false)
+}

@@ -1,0 +1,191 @@
+package share
+
+import (
+	"net/url"
+	"strconv"
+
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/home/demo"
+	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
+	"github.com/informerscope/informerscope/internal/ui/codefigure"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+)
+
+// sharePost offers one HTML file, with the snippet that shows it.
+func (dl *Dialog) sharePost() *dom.Node {
+	file, snippet, note := dl.StandaloneOffer()
+	if file == "" {
+		return dom.Div().Hidden(true)
+	}
+	playable, isOffered := dl.SharedCalls()
+	choice := dom.Input().Type("checkbox").DataSet("act", "share-calls").Attr("checked", playable).OnChange(dom.Send(calls.Toggle{}))
+	return dom.Div().Class("post").Body(
+		dl.shareField("post", dl.T("standalone.offer"), snippet, note, dl.fileButton("html", dl.T("standalone.save", "file", file))),
+		dom.Label().Hidden(!isOffered).Body(choice, dom.Text(" "+dl.T("calls.choice"))))
+}
+
+// sourceChoice offers the listing for images, animations and embeds.
+func (dl *Dialog) sourceChoice() *dom.Node {
+	chosen, isOffered := dl.SharedSource()
+	if !isOffered {
+		return nil
+	}
+	labels := []string{codefigure.Nowhere: "share.source.none", codefigure.Below: "share.source.below", codefigure.Beside: "share.source.beside"}
+	options := dom.Each(labels, func(i int) *dom.Node {
+		return dom.Option().Value(strconv.Itoa(i)).Selected(i == int(chosen)).Text(dl.T(labels[i]))
+	})
+	choose := func(v float64) screen.Msg { return screen.Forward{Msg: codefigure.Place(v)} }
+	return dom.Div().Class("copy").Body(dom.Label().For("share-source").Text(dl.T("share.source")),
+		dom.Select().ID("share-source").DataSet("act", "share-source").Body(options...).OnChange(screen.Number(choose)))
+}
+
+// shareWays are the ways into another page: a choice, what to write there, and how it looks.
+func (dl *Dialog) shareWays(note string) []*dom.Node {
+	way, m := dl.Way(), dl.Excerpt()
+	var ways []*dom.Node
+	for i, w := range Ways {
+		if dl.Leads(w) {
+			ways = append(ways, dom.Option().Value(strconv.Itoa(i)).Selected(w.Name == way.Name).Text(dl.T("share."+w.Name)))
+		}
+	}
+	var choice *dom.Node
+	if way.Sized {
+		choice = dl.frameChoice()
+		switch {
+		case m.W == 0 && dl.Home.Model != nil:
+			note = dl.T("front.share.fluid")
+		case m.W == 0:
+			note = dl.T("share.fluid")
+		default:
+			note = dl.T("share.fixed", "w", strconv.Itoa(m.W), "h", strconv.Itoa(m.H))
+		}
+	}
+	body := []*dom.Node{
+		dom.Div().Class("copy").Body(dom.Label().For("share-way").Text(dl.T("share.where")),
+			dom.Select().ID("share-way").DataSet("act", "way").Body(ways...).OnChange(screen.Number(func(v float64) screen.Msg { return ShareWay{I: int(v)} }))),
+		dl.shareField("snippet", dl.T("share."+way.Name), m.Fill(way.Text), note, choice),
+	}
+	for _, warning := range dl.ShareWarnings() {
+		body = append(body, dom.P().Role("note").DataSet("role", "share-warning").Text(warning))
+	}
+	if way.File != "" {
+		body = append(body, dl.shareField("once", dl.T("share.once", "file", way.File), m.Fill(way.Once), "", nil))
+	}
+	svg, w, h := dl.PictureSVG()
+	if dl.Home.Model != nil {
+		svg, w, h = dl.Home.Model.SharedPicture(dl.Lang(), dl.T, screen.OrAuto(dl.Hash.Theme))
+	}
+	if w > 0 && h > 0 {
+		body = append(body, dom.Img().Class("preview").Alt(m.Alt).Src("data:image/svg+xml,"+url.PathEscape(svg)))
+	}
+	return body
+}
+
+// shareFiles are the files to take along; of the reader's own file, what opens it again is
+// the first.
+func (dl *Dialog) shareFiles() []*dom.Node {
+	pictures := []*dom.Node{dl.fileButton("svg", "SVG"), dl.fileButton("png", "PNG")}
+	runs := []*dom.Node{dl.fileButton("trace", dl.T("share.trace")), dl.fileButton("chrome", dl.T("share.chrome"))}
+	if text, err := dl.Script(); text != "" || err != nil {
+		script := dl.fileButton("iq", dl.T("share.scenario"))
+		if dl.OwnFile() {
+			runs = append([]*dom.Node{script}, runs...)
+		} else {
+			runs = append(runs, script)
+		}
+	}
+	all := append(pictures, runs...)
+	if dl.OwnFile() {
+		all = append(runs, pictures...)
+	}
+	var file *dom.Node
+	if dl.State.File != nil {
+		file = dom.Textarea().ID("share-file").ReadOnly(true).Rows(6).Aria("label", dl.T("share.text")).Text(dl.Tell(dl.State.File))
+	}
+	return append([]*dom.Node{
+		dom.Div().Class("tools").Role("group").Aria("label", dl.T("share.files")).Body(append([]*dom.Node{dom.Span().Class("lab").Text(dl.T("share.files"))}, all...)...),
+		file,
+	}, dl.shareFilm()...)
+}
+
+func (dl *Dialog) fileButton(act, label string) *dom.Node {
+	return dom.Button().Type("button").DataSet("act", "file-"+act).Text(label).OnClick(dom.Send(screen.Take{What: act}))
+}
+
+// shareField is a text to copy with its label and button.
+func (dl *Dialog) shareField(name, label, value, note string, choice *dom.Node) *dom.Node {
+	id := "share-" + name
+	body := []*dom.Node{
+		dom.Label().For(id).Text(label),
+		dom.Textarea().ID(id).ReadOnly(true).Rows(2).Spellcheck(false).Text(value),
+		dom.Button().Type("button").DataSet("act", "copy-"+name).Aria("label", dl.T("share.copy")+dl.T("join.colon")+label).Text(dl.T("share.copy")).
+			OnClick(dom.Send(screen.CopyField{ID: id})),
+	}
+	if choice != nil {
+		body = append(body, choice)
+	}
+	return dom.Div().Class("copy").Body(append(body, dom.Small().Hidden(note == "").Text(note))...)
+}
+
+func (dl *Dialog) frameChoice() *dom.Node {
+	return dom.Select().DataSet("act", "frame").Aria("label", dl.T("share.size")).Body(dom.Each(Frames, func(i int) *dom.Node {
+		if w := Frames[i][0]; dl.Home.Model != nil && w > 0 && float64(w) < demo.Compact.From {
+			return nil // too small for the running graph
+		}
+		label := strconv.Itoa(Frames[i][0]) + " × " + strconv.Itoa(Frames[i][1])
+		if Frames[i][0] == 0 {
+			label = dl.T("share.column")
+		}
+		return dom.Option().Value(strconv.Itoa(i)).Selected(i == dl.State.Size).Text(label)
+	})...).OnChange(screen.Number(func(v float64) screen.Msg { return ShareSize{I: int(v)} }))
+}
+
+// View is a dialog of the browser's own: it keeps the focus in, closes with Esc, and
+// gives the focus back.
+func (dl *Dialog) View() *dom.Node {
+	d := dom.Dialog().ID(ShareID).Class("share").Aria("labelledby", "share-title").
+		On("close", dom.Send(ShareClosed{})).
+		OnClick(func(e dom.Event) dom.Msg {
+			onBackdrop := e.Get("target").Get("id").String() == ShareID
+			return dom.When(onBackdrop, CloseShare{})
+		})
+	if !dl.State.Open {
+		return d
+	}
+	note := ""
+	if dl.Playground.Tools.Lost && dl.Has().Commands {
+		note = dl.T("share.lost")
+	}
+	if dl.Has().Editor && dl.Editor.Model.Long {
+		note = dl.T("edit.long")
+	} else if dl.Has().Editor && dl.Editor.Model.Alone {
+		note = dl.T("edit.alone")
+	}
+	own := dl.OwnFile()
+	if own {
+		note = dl.T("share.here")
+	}
+	link := dl.shareField("link", dl.T("share.link"), dl.Address(false), note, nil)
+	title := dl.T("share.title")
+	if dl.Home.Model != nil {
+		title = dl.T("front.share.title")
+	}
+	body := []*dom.Node{
+		dom.H2().ID("share-title").Body(dom.Text(title), dom.Button().Type("button").Class("close").DataSet("act", "share-close").Aria("label", dl.T("page.close")).Text("×").
+			OnClick(dom.Send(CloseShare{}))),
+		dom.P().Class("quiet").Text(dl.Mode().About()),
+	}
+	switch {
+	case dl.Home.Model != nil:
+		body = append(body, dl.Home.Model.ShareFields(dl.T))
+		body = append(body, dl.shareWays("")...)
+		body = append(body, dom.Div().Class("tools").Body(dom.Span().Class("lab").Text(dl.T("share.files")), dl.fileButton("svg", "SVG"), dl.fileButton("png", "PNG")))
+	case own: // what can be sent comes first
+		body = append(append(body, dom.P().DataSet("role", "share-here").Text(dl.T("share.send")), dl.sourceChoice()), append(dl.shareFiles(), dl.sharePost(), link)...)
+	case dl.Shows(dl.Start):
+		body = append(body, dl.sharePost(), link)
+	default:
+		body = append(append(append(body, dl.sharePost(), dl.sourceChoice()), dl.shareWays(note)...), dl.shareFiles()...)
+	}
+	return d.Body(dom.Div().Class("inner").Body(append(body, dom.P().Class("said").Role("status").Aria("live", "polite").Text(dl.Tell(dl.State.Said)))...))
+}

@@ -1,0 +1,218 @@
+package stage
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/core"
+	"github.com/informerscope/informerscope/internal/ondemand"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// Code is the pane with the sample controller or the simulator's source.
+type Code struct {
+	*Stage
+	code           codePanel
+	own            ownPanel
+	listing        listing
+	source         *core.Source // read when it is first shown
+	sourceDownload screen.Download
+	aboutOf        string // the lesson whose tab "About" is selected
+	seen           litLine
+}
+
+// codePanel is what the panel of the code showed last. Reading the code of a step walks its
+// past, so it is done once a step.
+type codePanel struct {
+	key    codeKey
+	code   model.Code
+	rows   []model.Row
+	pinned pinned
+}
+
+type codeKey struct {
+	line          *model.Timeline
+	step, last    int
+	part          int
+	view          string
+	limiter, cols int
+	slips         string // of the reader's controller
+}
+
+// pinned is a function that the reader asked for, at a step.
+type pinned struct {
+	name       string
+	step, part int
+}
+
+// Sizes of the code pane, in px. page.css has the same figures.
+const (
+	codeCharPx       = 7.2
+	codePadPx        = 58   // the line numbers, the padding and a scrollbar
+	codeSidePx       = 492  // the side column, with 60 columns of code
+	narrowCodeSidePx = 400  // of a control loop in a narrower window
+	projectedSidePx  = 360  // in presentation mode, before page.css zooms it
+	projectedWindow  = 800  // the narrowest window that has room for projectedSidePx
+	wideCodeWindow   = 1280 // the narrowest window that has room for codeSidePx
+)
+
+// HasCode reports whether there is code to be shown here at all.
+func (cd *Code) HasCode() bool {
+	return cd.Head() != nil && cd.Has().Code &&
+		(cd.Layout() != "embed" || slices.Contains(CodeTabs, cd.Hash.Code))
+}
+
+// codeRoom is how high a window has to be to show the code unasked where other things than
+// the state table want the side column: the buttons of a playground, the versions of a pipeline.
+const codeRoom = 960
+
+// CodeOpen reports whether the code is unfolded: as the link says, else where there is room.
+func (cd *Code) CodeOpen() bool {
+	if cd.Hash.Code == "" && cd.Ask.Open && !cd.Stacked() && cd.Window.H < codeRoom {
+		return false // the question needs the side column
+	}
+	return cd.codeWanted()
+}
+
+// codeWanted reports whether the code is unfolded when no question is open.
+func (cd *Code) codeWanted() bool {
+	isBelow := cd.Layout() == "phone" || cd.Stacked()
+	switch {
+	case cd.Hash.Code != "":
+		return cd.Hash.Code != "0"
+	case cd.Panels.MetricsOpen():
+		return false
+	case cd.Tidy() && isBelow && cd.CodeTab() == sourcepanel.Tab: // it takes no room from the diagram
+		return true
+	case cd.Layout() != "wide":
+		return false
+	}
+	fitsBeside := cd.Plan() != scene.All || cd.Window.W >= wideCodeWindow
+	return cd.Window.H >= codeRoom || cd.Has().Guided && fitsBeside
+}
+
+// WideCode reports whether a pipeline's side column is widened for the code. A question does not
+// change that, so that the diagram keeps its size.
+func (cd *Code) WideCode() bool {
+	return cd.Layout() == "wide" && cd.Window.W >= wideCodeWindow && cd.HasCode() && !cd.HasLoop() && cd.Comparison.Names() == nil && cd.codeWanted()
+}
+
+// codeColumns returns how many characters fit in a row of the code pane.
+func (cd *Code) codeColumns() int {
+	width := cd.sidePx()
+	switch {
+	case cd.Hash.Present && cd.Window.W >= projectedWindow:
+		width = projectedSidePx
+	case cd.Layout() != "wide" || cd.Stacked():
+	case cd.Window.W >= wideCodeWindow && !cd.Has().Editor:
+		width = codeSidePx
+	case cd.HasLoop():
+		width = narrowCodeSidePx
+	}
+	return min(int((width-codePadPx)/codeCharPx), 80)
+}
+
+// sidePx is how wide the side column is unless the code widens it: page.css says the same.
+func (cd *Code) sidePx() float64 {
+	switch {
+	case cd.Layout() == "phone":
+		return cd.Window.W - 32
+	case cd.Stacked():
+		return (cd.Window.W - 24 - 32) / 2
+	case cd.Narrow():
+		return 288
+	}
+	return 320
+}
+
+// codeKey is what a panel of code depends on, and for whom src is read; passing tells that time
+// passes to the step.
+func (cd *Code) codeKey(src *core.Source) (k codeKey, a model.Asked, passing bool) {
+	h := cd.Head()
+	k = codeKey{line: h.Line, step: h.Step, part: h.Part, last: h.Line.Last(), view: cd.Plan(), cols: cd.codeColumns()}
+	a = model.Asked{Source: src, View: k.view}
+	if h.World.Config().QPS != 0 {
+		k.limiter = 1
+		a.Holds = []string{"max"}
+	}
+	if passing = cd.Motion.what == "time"; passing {
+		k.step--
+	}
+	return k, a, passing
+}
+
+// pin is the function asked for at the step that is shown; nil when there is none.
+func (cd *Code) pin() *core.Func {
+	at := cd.code.pinned
+	if at.name == "" || at.step != cd.Head().Step || at.part != cd.Head().Part {
+		return nil
+	}
+	for _, place := range cd.source.Places {
+		if place.Func.Name == at.name {
+			return place.Func
+		}
+	}
+	return nil
+}
+
+// Function returns what stands beside the step that is shown. While time passes to that step it is
+// still the code of the step before, and nothing of it is lit.
+func (cd *Code) Function() (model.Code, []model.Row) {
+	if !ondemand.Source.Available() {
+		return model.Code{}, nil
+	}
+	if cd.source == nil {
+		cd.source = core.Read()
+	}
+	k, asked, passing := cd.codeKey(cd.source)
+	if k != cd.code.key {
+		c := k.line.CodePart(k.step, k.part, asked)
+		if f := cd.pin(); f != nil {
+			c = model.Code{Func: f}
+		}
+		cd.code.key, cd.code.code, cd.code.rows = k, c, nil
+		if c.Func != nil {
+			cd.code.rows = model.Rows(c.Func, k.cols)
+		}
+	}
+	c := cd.code.code
+	if passing {
+		c.Count, c.Origin.Line = 0, 0
+	}
+	return c, cd.code.rows
+}
+
+const SourceWhat = "source"
+
+// WantSource requests the simulator's source for the code pane.
+func (cd *Code) WantSource() {
+	if cd.HasCode() && !ondemand.Source.Available() && cd.sourceDownload == screen.NotRequested {
+		cd.sourceDownload = screen.Requested
+		cd.Emit(effect.Get{What: SourceWhat, URL: cd.Env.Web + ondemand.Source.File})
+	}
+}
+
+func (cd *Code) GotSource(m effect.Got) {
+	if m.Code != 200 || ondemand.Source.Load(string(m.Body)) != nil {
+		if cd.HasCode() && !cd.OwnCode() {
+			cd.Say(tell.Message("code.failed"), true)
+		}
+		cd.sourceDownload = screen.DownloadFailed // the pane shows the sample controller instead
+	}
+}
+
+// Machine leads from a zone to the function of our machine that does what it is about.
+type Machine struct{ Func string }
+
+func (m Machine) do(cd *Code) {
+	if cd.Head() == nil {
+		return
+	}
+	cd.Hash.Code, cd.Hash.Zone, cd.aboutOf = "1", "", ""
+	cd.code.pinned, cd.code.key = pinned{m.Func, cd.Head().Step, cd.Head().Part}, codeKey{}
+	cd.Emit(effect.ToCode{})
+}

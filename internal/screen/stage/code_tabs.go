@@ -1,0 +1,168 @@
+package stage
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
+	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/wasm/model"
+)
+
+// The code panel has three tabs: client-go's source, the sample controller and the simulator's source. The
+// browser keeps the user's last choice, and a link names the tab while the panel is open.
+
+// ownPanel is the tab of the reader's controller as it was shown last.
+type ownPanel struct {
+	chosen     string                  // the tab that the user chose, or ""
+	isRestored bool                    // chosen was read from the browser
+	sources    map[string]*core.Source // by the slips in them
+	key        codeKey
+	own        model.Own
+	cols       int
+	of         *core.Func // whose rows
+	rows       []model.Row
+}
+
+// codeTabKey is the name under which the browser keeps the tab.
+const codeTabKey = "informerscope.code"
+
+// OwnCode reports whether the tab of the reader's controller is chosen: by the link, or else by
+// the reader before.
+func (cd *Code) OwnCode() bool { return cd.CodeTab() == route.OwnCode }
+
+// CodeTab is the tab that is chosen.
+func (cd *Code) CodeTab() string {
+	if !cd.own.isRestored {
+		cd.own.chosen, cd.own.isRestored = cmp.Or(cd.own.chosen, cd.Kept(codeTabKey)), true
+	}
+	tab := sourcepanel.Tab
+	switch {
+	case slices.Contains(CodeTabs, cd.Hash.Code):
+		tab = cd.Hash.Code
+	case slices.Contains(CodeTabs, cd.own.chosen):
+		tab = cd.own.chosen
+	case cd.isAboutController():
+		tab = route.OwnCode
+	}
+	if tab == "1" && cd.sourceDownload == screen.DownloadFailed {
+		return route.OwnCode
+	}
+	return tab
+}
+
+// isAboutController reports whether the page is a control loop, or shows a bug in the sample controller.
+func (cd *Code) isAboutController() bool {
+	return cd.HasCode() && (cd.HasLoop() || cd.bugAt(0) != nil)
+}
+
+// foldCode closes the panel, or opens it at the tab that was chosen last.
+func (cd *Code) foldCode() {
+	cd.aboutOf = ""
+	if cd.CodeOpen() {
+		cd.own.chosen = cd.CodeTab()
+		cd.Hash.Code = "0"
+	} else {
+		cd.Hash.Code = cd.CodeTab()
+	}
+}
+
+// ChooseCode chooses a tab of the code's panel: "1" the machine, OwnCode the reader's controller.
+type ChooseCode struct{ Tab string }
+
+func (m ChooseCode) do(cd *Code) {
+	cd.Hash.Code, cd.own.chosen = m.Tab, m.Tab
+	if m.Tab == "1" && cd.sourceDownload == screen.DownloadFailed {
+		cd.sourceDownload = screen.NotRequested
+		cd.Say(nil, false)
+	}
+	cd.Emit(effect.Keep{Name: codeTabKey, Text: m.Tab})
+	cd.Emit(effect.Focus{ID: CodeTabID + m.Tab, Stay: true})
+}
+
+// CodeTabs lists the tabs.
+var CodeTabs = []string{route.OwnCode, "1", sourcepanel.Tab}
+
+// TabKey is what an arrow says on a tab; nil where the key is another.
+func (cd *Code) TabKey(k screen.Key) screen.Msg {
+	tabs := sourcepanel.Tabs
+	i, n := slices.Index(tabs, cd.CodeTab()), len(tabs)
+	switch {
+	case k.On.Role == "tab" && cd.ShowsLoop():
+		return cd.Loop.loopTabKey(k)
+	case k.On.Role != "tab" || !cd.HasCode() || !cd.CodeOpen():
+		return nil
+	case k.Name == "ArrowRight":
+		return ChooseCode{tabs[(i+1)%n]}
+	case k.Name == "ArrowLeft":
+		return ChooseCode{tabs[(i+n-1)%n]}
+	case k.Name == "Home":
+		return ChooseCode{tabs[0]}
+	case k.Name == "End":
+		return ChooseCode{tabs[n-1]}
+	}
+	return nil
+}
+
+// CodeTabID is how the ids of the tabs begin.
+const CodeTabID = "code-tab-"
+
+// Own returns the reader's controller beside the step that is shown. While time passes to that step
+// nobody runs a line of it.
+func (cd *Code) Own() (model.Own, []model.Row) {
+	k, asked, passing := cd.codeKey(nil)
+	slips := cd.versionsAt(k.step)
+	k.slips = strings.Join(slips, " ")
+	if asked.Source = cd.own.sources[k.slips]; asked.Source == nil {
+		if asked.Source = core.Own(slips...); cd.own.sources == nil {
+			cd.own.sources = map[string]*core.Source{}
+		}
+		cd.own.sources[k.slips] = asked.Source
+	}
+	if k != cd.own.key {
+		cd.own.key, cd.own.own = k, k.line.OwnPart(k.step, k.part, asked)
+	}
+	if k.cols != cd.own.cols || cd.own.own.Func != cd.own.of {
+		cd.own.cols, cd.own.of, cd.own.rows = k.cols, cd.own.own.Func, model.Rows(cd.own.own.Func, k.cols)
+	}
+	o := cd.own.own
+	if passing {
+		o = model.Own{Func: o.Func, At: o.At}
+	}
+	return o, cd.own.rows
+}
+
+// SideTab returns the tab that a lesson about a single pipeline shows: code, state or about.
+// It returns "" while a question has taken the code's room, because the state could mislead or give the answer away.
+func (cd *Code) SideTab() string {
+	switch {
+	case cd.Tidy() && cd.aboutOf == cd.Hash.Lesson:
+		return loopplay.AboutTab
+	case cd.CodeOpen():
+		return loopplay.CodeTab
+	case cd.codeWanted():
+		return ""
+	}
+	return loopplay.StateTab
+}
+
+// ShowSide selects one of the tabs that SideTab returns.
+type ShowSide struct{ Tab string }
+
+func (m ShowSide) do(cd *Code) {
+	if cd.aboutOf = ""; m.Tab == loopplay.AboutTab {
+		cd.aboutOf = cd.Hash.Lesson
+	} else if m.Tab == loopplay.StateTab && cd.SideTab() == "" {
+		cd.Hash.Code = "0"
+	} else if m.Tab != cd.SideTab() {
+		cd.foldCode()
+	}
+}
+
+// RememberTab makes the pane open on its current tab the next time.
+func (cd *Code) RememberTab() { cd.own.chosen = cd.CodeTab() }

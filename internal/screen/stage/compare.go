@@ -1,0 +1,263 @@
+package stage
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// Comparison shows a run beside other engines, queues or branches.
+type Comparison struct{ *Stage }
+
+// Side by side: what is shown runs on several engines, or on both queues, and they stand at the same step
+// of its script, whatever one of them had to do for it.
+
+type (
+	// Engine shows a lesson on one engine, or all of them side by side: "compare".
+	Engine struct{ Name string }
+	// Queue shows a lesson, or what was done in the playground, on one queue, or on both side by side:
+	// "compare".
+	Queue struct{ Name string }
+)
+
+func (m Engine) do(cp *Comparison) {
+	if cp.Head() == nil || cp.Head().Lesson == nil {
+		return
+	}
+	cp.beside(m.Name, "all", &cp.Hash.Engine)
+}
+
+func (m Queue) do(cp *Comparison) {
+	canCompare := m.Name == "compare" && len(cp.Queues()) > 1
+	if canCompare || slices.Contains(cp.Turns(), m.Name) {
+		cp.beside(m.Name, strings.Join(sim.Queues(), ","), &cp.Hash.Queue)
+	}
+}
+
+// beside shows all side by side, or the one of that name, which the link says then.
+func (cp *Comparison) beside(name, all string, link *string) {
+	cp.EndTurn()
+	h := cp.Head()
+	cp.Stop()
+	cp.Hash.Step = h.Step
+	if name == "compare" {
+		cp.Hash.Compare = all
+		h.SeekPart(0)
+	} else {
+		cp.Hash.Compare = ""
+		if h.Lesson != nil {
+			*link = name
+			cp.Current().Update(Rerun{})
+		}
+	}
+	cp.Emit(effect.Fit{})
+}
+
+// Engines are those that the page offers: of a lesson.
+func (cp *Comparison) Engines() []string {
+	if h := cp.Head(); h != nil && h.Lesson != nil && cp.Detailed() {
+		return h.Lesson.Engines
+	}
+	return nil
+}
+
+// Queues are those that the page offers: of a lesson, and in the playground both, but for an exercise,
+// which is about its own.
+func (cp *Comparison) Queues() []string {
+	switch h := cp.Head(); {
+	case h == nil:
+	case h.Lesson != nil && cp.Detailed():
+		return slices.Clone(h.Lesson.Queues)
+	case cp.Has().Commands && h.Session != nil && h.Exercise == nil && !cp.HasLoop():
+		return sim.Queues()
+	}
+	return nil
+}
+
+// Turns are the queues that the page turns to, beside showing them side by side: a lesson that was left is
+// told on its own.
+func (cp *Comparison) Turns() []string {
+	h := cp.Head()
+	if h == nil || h.Base == nil {
+		return cp.Queues()
+	}
+	return slices.Clone(h.Base.Queues)
+}
+
+// OnlyItsQueue says when the link asks an exercise, or a lesson that was left, for a queue that it is not on, and
+// forgets it.
+func (cp *Comparison) OnlyItsQueue() {
+	h, asked := cp.Head(), cp.Hash.Queue
+	if asked == "" || !cp.Has().Commands || h == nil || h.Base == nil && h.Exercise == nil || h.Queue() == asked {
+		return
+	}
+	cp.Hash.Queue = ""
+	if own := h.Queue(); cp.Notice() == "" {
+		cp.Say(func(t tell.Teller) string {
+			return t.Problems([]tell.Problem{{Key: "link.other", Name: "queue", Value: asked, Want: own}})
+		}, true)
+	}
+}
+
+// OnlyBeside says when the link compares what does not stand side by side in what it opened, and forgets it.
+func (cp *Comparison) OnlyBeside() {
+	asked := cp.Hash.Compare
+	if asked == "" || cp.Head() == nil || !cp.Has().Comparison || cp.Names() != nil {
+		return
+	}
+	wrong := tell.Problem{Key: "link.beside.none", Name: "compare", Value: strconv.Quote(asked)}
+	for _, names := range [][]string{cp.Queues(), cp.Engines()} {
+		if len(names) > 1 && !cp.HasLoop() {
+			wrong.Key, wrong.Want = "link.beside", strings.Join(names, ", ")
+		}
+	}
+	cp.Hash.Compare = ""
+	if cp.Notice() == "" { // else what is said already has more to do with it
+		cp.Say(func(t tell.Teller) string { return t.Problems([]tell.Problem{wrong}) }, true)
+	}
+}
+
+// TwoQueues reports whether queues stand side by side.
+func (cp *Comparison) TwoQueues() bool {
+	all := cp.Names()
+	return all != nil && slices.Contains(sim.Queues(), all[0])
+}
+
+// Rivals are the playheads of what is compared, at the step that is shown.
+func (cp *Comparison) Rivals() (out []*Playhead) {
+	h := cp.Head()
+	for _, name := range cp.Names() {
+		if name == h.Engine || name == h.Queue() {
+			out = append(out, h)
+			continue
+		}
+		r, err := h.rival(name)
+		if err != nil {
+			cp.Say(screen.Refusal(err), true)
+			continue
+		}
+		if r.Step != h.Step {
+			r.Seek(h.Step)
+		}
+		if r.Part != h.Part {
+			r.SeekPart(h.Part)
+		}
+		out = append(out, r)
+	}
+	return out
+}
+
+// Column is what a column of a comparison is called.
+func (cp *Comparison) Column(r *Playhead) string {
+	if cp.TwoQueues() {
+		return r.Queue()
+	}
+	return r.Engine
+}
+
+// Names are the engines, or the queues, that the page shows side by side; nil when it shows one.
+func (cp *Comparison) Names() []string {
+	if cp.Hash.Compare == "" || cp.HasLoop() || !cp.Has().Comparison {
+		return nil
+	}
+	for _, names := range [][]string{cp.Engines(), cp.Queues()} {
+		var out []string
+		for _, n := range names {
+			if cp.Hash.Compare == "all" || slices.Contains(strings.Split(cp.Hash.Compare, ","), n) {
+				out = append(out, n)
+			}
+		}
+		if len(out) > 1 {
+			return out
+		}
+	}
+	return nil
+}
+
+// cutColumn splits the ID of a token in a comparison, such as "key:a|priority". For any other ID, column is "".
+func (cp *Comparison) cutColumn(id string) (token, column string) {
+	for _, name := range cp.Names() {
+		if token, found := strings.CutSuffix(id, "|"+name); found {
+			return token, name
+		}
+	}
+	return id, ""
+}
+
+// comparedCards describes each token by the state of its own column, and names that column.
+func (cp *Comparison) comparedCards(ids []string) []string {
+	cards := make([]string, len(ids))
+	for i, id := range ids {
+		token, column := cp.cutColumn(id)
+		column = cmp.Or(column, cp.Column(cp.Head()))
+		s, _ := cp.Inspector.ZoneState(column)
+		if card := cp.Teller().Cards(new(tell.Listing), s, cp.Moment(), []string{token})[0]; card != "" {
+			cards[i] = column + cp.T("join.colon") + card
+		}
+	}
+	return cards
+}
+
+// OtherBranch is the future that was left, as far from the fork as the playhead is.
+func (cp *Comparison) OtherBranch() (b *model.Branch, at int, ok bool) {
+	if !cp.Has().Commands || cp.Head() == nil || cp.Head().Session == nil || cp.HasLoop() {
+		return nil, 0, false
+	}
+	return cp.Head().Session.Other(cp.Head().Step)
+}
+
+// Other is the future that was left: its state as far from the fork as the playhead is, its
+// moment, ns, its name, the step, and whether it has come to its end.
+func (cp *Comparison) Other() (s *state.State, moment int64, name string, step int, ended, ok bool) {
+	b, at, ok := cp.OtherBranch()
+	if !ok {
+		return nil, 0, "", 0, false, false
+	}
+	return b.Line.At(at), b.Line.Step(at).At, cp.BranchName(cp.Head().Session.Branch().Parent), at, at == b.Last(), true
+}
+
+// BranchName is how a future is called: the original, or a number.
+func (cp *Comparison) BranchName(i int) string {
+	if i == 0 {
+		return cp.T("fork.original")
+	}
+	return cp.T("fork.name", "n", strconv.Itoa(i))
+}
+
+// rival is the same on another engine, or another queue.
+func (h *Playhead) rival(name string) (r *Playhead, err error) {
+	if h.rivals == nil {
+		h.rivals = map[string]*Playhead{}
+	}
+	switch r = h.rivals[name]; {
+	case h.Session != nil:
+		var was *model.Aside
+		if r != nil {
+			was = r.aside
+		}
+		a, err := h.Session.Branch().Aside(name, was)
+		if err != nil || r != nil && a == was && r.Line.Last() == r.until {
+			return r, err
+		}
+		r = &Playhead{Engine: h.Engine, World: a.World, Line: a.Line, Speed: 1, aside: a, until: a.Line.Last()}
+		r.Seek(h.Step)
+	case r != nil:
+		return r, nil
+	case slices.Contains(sim.Queues(), name):
+		r, err = NewLesson(h.Lesson.On(name), h.Engine, h.Step)
+	default:
+		r, err = NewLesson(h.Lesson, name, h.Step)
+	}
+	if err == nil {
+		h.rivals[name] = r
+	}
+	return r, err
+}

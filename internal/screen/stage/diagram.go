@@ -1,0 +1,142 @@
+package stage
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/ui/stepview"
+	"github.com/informerscope/informerscope/internal/viewname"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/scene"
+)
+
+// The smallest room of a diagram, px. On a smaller stage, its text shrinks.
+const minRoomW, minRoomH = 340, 230
+
+// diagramOptions fits the pipeline diagram to the stage. Without a stage, as in an exported file, the diagram
+// has its natural width and the height of its contents.
+func (cv *Canvas) diagramOptions(v scene.View) (o pipeline.Options) {
+	o.W, o.H = v.Size()
+	if cv.IsStreaming() {
+		o.Sizer, o.Live = cv.Stream.Sizer(), v.Options.Live
+	} else if cv.Head() != nil {
+		o.Sizer = cv.Head().Line.Sizer(cv.Head().Step)
+	}
+	if other, at, ok := cv.Comparison.OtherBranch(); ok { // both branches need one layout, or every key would seem to have moved
+		o.Sizer = o.Sizer.With(pipeline.Step{State: other.Line.At(at), Prev: other.Line.At(at - 1), Now: other.Line.Step(at).At})
+	}
+	o.Controls = cv.Mode().PipelineControls()
+	o.Lookups = cv.Mode().TakesLookups() && cv.DrawnPlan() == viewname.Index
+	boxW, boxH := cv.Window.BoxW, cv.Window.BoxH
+	if boxW <= 0 || boxH <= 0 {
+		if cv.Head() != nil {
+			o.H = cv.Head().Line.FullHeight(v)
+		}
+		return o
+	}
+	zoom := 1.0
+	if v.Detail.Recent && cv.Layout() == "wide" { // a real cluster needs room more than large text
+		zoom = 0.8
+	}
+	o.W, o.H = roomOnStage(v, boxW, boxH, zoom)
+	o.Links = cv.Layout() != "embed"
+	return o
+}
+
+// roomOnStage returns the size at which a view fills a stage. A zoom below 1 gives more room and smaller text.
+func roomOnStage(v scene.View, stageW, stageH, zoom float64) (w, h float64) {
+	w, h = v.Size()
+	scale := zoom * min(stageW/(w+2*scene.Margin), stageH/(h+2*scene.Margin))
+	scale = max(scale, (v.MinText()-1)/v.MinText())
+	w = max(math.Floor(stageW/scale-2*scene.Margin), minRoomW)
+	h = max(math.Floor(stageH/scale-2*scene.Margin), minRoomH)
+	return w, h
+}
+
+// followLink handles a click on a link in the pipeline diagram. It returns false if the ID is not a link.
+func (cv *Canvas) followLink(id string) bool {
+	if plan, ok := strings.CutPrefix(id, pipeline.PlanPrefix); ok {
+		Plan{Of: plan}.do(cv)
+		return true
+	}
+	zone, ok := strings.CutPrefix(id, flow.MorePrefix)
+	if ok {
+		cv.Inspector.Explain(zone)
+	}
+	return ok
+}
+
+// subject identifies the step, or the part of a step, whose subject a pipeline diagram emphasises.
+// The zero value emphasises nothing.
+type subject struct {
+	step, part int
+	named      string // see scenarios.Item
+}
+
+// subject returns the subject at the playhead.
+func (cv *Canvas) subject() subject {
+	if cv.Head() == nil {
+		return subject{}
+	}
+	if cv.IsStreaming() {
+		return cv.liveSubject()
+	}
+	return cv.subjectOf(cv.Head().Step, cv.Head().Part)
+}
+
+// subjectOf returns the subject of a step. There is none if the diagram points at something else:
+// a key that the user selected, or the differences from another branch.
+func (cv *Canvas) subjectOf(step, part int) subject {
+	_, _, branched := cv.Comparison.OtherBranch()
+	if branched || cv.IsStreaming() || cv.Hash.Token != "" || step <= cv.Head().Line.First() {
+		return subject{}
+	}
+	s := subject{step: step, part: part}
+	if part == 0 {
+		s.named = cv.Head().Line.Step(step).Subject
+	}
+	return s
+}
+
+// stepView returns the step at the playhead, with a state and a subject.
+func (cv *Canvas) stepView(s *state.State, about subject) stepview.Step {
+	step := stepview.Step{State: s, View: cv.Scene(s), Emphasised: about.step != 0}
+	step.View.Subject = about.named
+	if h := cv.Head(); h != nil && !cv.IsStreaming() { // the steps of a replay are not those of the timeline
+		step.Line, step.N, step.Part = h.Line, h.Step, h.Part
+	}
+	if cv.ShowsLoop() {
+		step.Loop, step.Selection = cv.Loop.loopView(), cv.selection()
+	}
+	return step
+}
+
+// Tone returns the colour of the step's subject, which the caption shares, or draw.None.
+func (cv *Canvas) Tone() draw.Ink {
+	k := cv.PictureKey()
+	if k.subject.step == 0 && k.loop == nil {
+		return draw.None
+	}
+	return cv.Draw(k).Step.Tone
+}
+
+// AboutMetric reports whether the step's subject includes a metric.
+func (cv *Canvas) AboutMetric(name string) bool {
+	return slices.Contains(strings.Split(strings.TrimPrefix(cv.subject().named, "!"), ","), "metric "+name)
+}
+
+// ghosts adds to the picture what stands elsewhere in the future that was left.
+func (cv *Canvas) ghosts(shapes []draw.Shape, v scene.View) []draw.Shape {
+	b, at, ok := cv.Comparison.OtherBranch()
+	if !ok {
+		return shapes
+	}
+	v.Prev, v.Focus = b.Line.At(at-1), ""
+	v.Now = b.Line.Step(at).At
+	v.Options.Legend = cv.Comparison.legend() // a key that only the other branch has needs a colour of its own
+	return scene.Elsewhere(shapes, scene.Build(b.Line.At(at), v), cv.Comparison.BranchName(cv.Head().Session.Branch().Parent))
+}

@@ -1,0 +1,50 @@
+package stage
+
+import (
+	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/wasm/scene"
+)
+
+// Stacked reports whether the side column stands beneath the picture.
+func (st *Stage) Stacked() bool {
+	return st.Layout() == "wide" && st.Hash.Stage() && st.Window.W < screen.StackedBelow && (st.Comparison.Names() == nil || st.Has().Commands)
+}
+
+// Narrow gives the pipeline of a lesson its width: the side column has less.
+func (st *Stage) Narrow() bool {
+	return st.Layout() == "embed" || st.Layout() == "wide" && st.Has().Guided && st.Plan() == scene.All && !st.Code.WideCode()
+}
+
+// Unit is the factor by which the embed's chrome is scaled, as --u in access.css.
+func (st *Stage) Unit() float64 {
+	if st.Layout() != "embed" || st.Source.ShowsSource() && !st.Hash.Present { // a listing needs the room
+		return 1
+	}
+	return max(1, min(st.Window.W/640, st.Window.H/360))
+}
+
+// Tidy reports whether the page is a lesson that keeps its rarely used controls in the tab "About".
+// An embed and a comparison have no side column for that tab.
+func (st *Stage) Tidy() bool {
+	return st.Has().Guided && st.Head() != nil && st.Head().Lesson != nil && st.Layout() != "embed" && st.Comparison.Names() == nil
+}
+
+// NarrowStage is the width, in px, below which a stage shows the embed's composition.
+const NarrowStage = 640
+
+// layoutFor returns the layout in which the stage draws a plan.
+func (st *Stage) layoutFor(plan string) scene.Layout {
+	switch {
+	case st.Layout() == "embed", st.Sideways():
+		return scene.Embed
+	case st.Layout() == "phone":
+		return scene.Phone
+	case plan == loop.Plan && st.Window.BoxW > 0 && st.Window.BoxW < loop.MinWideW:
+		return scene.Embed
+	case plan == loop.Plan, st.IsStreaming(), st.Window.BoxW == 0:
+	case plan != scene.All && st.Window.BoxW < NarrowStage:
+		return scene.Embed // beside the column of a narrow window its type is half as large again
+	}
+	return scene.Wide
+}

@@ -1,0 +1,137 @@
+package stage
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/stage/looppanel"
+	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
+	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	"github.com/informerscope/informerscope/internal/ui/browser"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+)
+
+// hasLoopCode reports whether there is a tab "Code". A lesson always has it, because selecting "State"
+// in an earlier lesson sets code=0.
+func (lp *Loop) hasLoopCode() bool {
+	return lp.Head().World != nil && (lp.Hash.Code != "0" || lp.Tidy())
+}
+
+func (lp *Loop) loopTabs() []string {
+	tabs := []string{loopplay.CodeTab, loopplay.SourceTab, loopplay.WhyTab, loopplay.StateTab}
+	if lp.Tidy() {
+		tabs = append(tabs, loopplay.AboutTab)
+	}
+	if lp.QuestionOpen() { // the causes could give the answer away
+		tabs = slices.Delete(tabs, 2, 3)
+	}
+	if !lp.hasLoopCode() {
+		return tabs[2:]
+	}
+	isAskedFor := lp.Hash.Code == sourcepanel.Tab
+	if lp.Tidy() && lp.Head().Lesson == corepath.Lessons()[0] && !isAskedFor { // the first lesson has few controls
+		return slices.Delete(tabs, 1, 2)
+	}
+	return tabs
+}
+
+// loopTab returns the tab that the user chose, or "Why?" if a key is selected, or "State" in a
+// lesson with code=0, or else the first.
+func (lp *Loop) loopTab() string {
+	tab := lp.Tab
+	if tab == "" && lp.Hash.Token != "" {
+		tab = loopplay.WhyTab
+	} else if tab == "" && lp.Hash.Code == "0" && lp.Tidy() {
+		tab = loopplay.StateTab
+	} else if tab == "" && lp.Hash.Code == sourcepanel.Tab && lp.Hash.Embed {
+		tab = loopplay.SourceTab
+	}
+	if tabs := lp.loopTabs(); !slices.Contains(tabs, tab) {
+		return tabs[0]
+	}
+	return tab
+}
+
+// loopTabKey moves between the tabs with the arrow keys, Home and End.
+func (lp *Loop) loopTabKey(k screen.Key) screen.Msg {
+	tabs := lp.loopTabs()
+	i, n := slices.Index(tabs, lp.loopTab()), len(tabs)
+	to, ok := map[string]int{"ArrowRight": (i + 1) % n, "ArrowLeft": (i + n - 1) % n, "Home": 0, "End": n - 1}[k.Name]
+	if !ok {
+		return nil
+	}
+	return LoopAction{loopplay.ShowTab, tabs[to]}
+}
+
+func (lp *Loop) loopCodeOptions() loopplay.CodeOptions {
+	if !lp.hasLoopCode() {
+		return loopplay.CodeOptions{}
+	}
+	o := loopplay.CodeOptions{Columns: lp.Code.codeColumns(), Unfolded: lp.unfolded, Opened: lp.Code.openedChecks(), Flipped: lp.flipped}
+	if lp.QuestionOpen() { // the fix could give the answer away
+		o.Flipped = ""
+	}
+	if l := lp.Head().Lesson; l != nil {
+		if bug := l.BugAt(lp.LessonStep()); bug != nil {
+			o.BugLine, o.BugText = bug.Line, l.Text(lp.Lang(), bug.ID)
+		}
+	}
+	return o
+}
+
+func (lp *Loop) LoopClass() string {
+	l := lp.Panel()
+	switch {
+	case l == nil:
+		return ""
+	case l.Pipeline != "":
+		return " loop"
+	}
+	class := " loop"
+	if l.Editor != nil && lp.Head().Exercise != nil {
+		class += " fixing"
+	}
+	if l.WhyOpen {
+		class += " why-open"
+	}
+	return class
+}
+
+// navigation stands beside the controls in an embed, and below the caption elsewhere.
+func (lp *Loop) navigation(embed bool) *dom.Node {
+	if embed != (lp.Layout() == "embed") || !lp.HasLoop() {
+		return nil
+	}
+	return lp.Views().Navigation(embed)
+}
+
+// SidePanels returns the panels for the side column, and scrolls them after the render.
+func (lp *Loop) SidePanels() looppanel.Panels {
+	lp.Later(func() {
+		if lp.HasLoop() {
+			lp.Views().Sync(browser.Element, browser.Enrich, browser.MarkLines)
+		}
+	})
+	panels := lp.Views()
+	if panels.Pipeline == "" {
+		panels.Source = lp.Source.SourceView()
+	}
+	return panels
+}
+
+// Sections returns the control loop's tabs, or the panels of its open pipeline.
+func (lp *Loop) Sections(panels looppanel.Panels) []*dom.Node {
+	if panels.Pipeline == "" {
+		return []*dom.Node{panels.Tabbed()}
+	}
+	p := lp.Panels
+	return []*dom.Node{lp.Source.SourceSection(), p.Inspected(), p.Metrics(true), p.Table(), panels.Listing(), p.Metrics(false)}
+}
+
+// Views returns the control loop's panels. p.Loop() must not be nil.
+func (lp *Loop) Views() looppanel.Panels {
+	return looppanel.Panels{Panel: lp.Panel(), Lang: lp.Lang(), ToggleCheck: toggleCheck, Do: func(action loopplay.Action, value string) dom.Msg {
+		return LoopAction{Action: action, Value: value}
+	}}
+}

@@ -1,0 +1,206 @@
+package stage
+
+import (
+	"cmp"
+	"math"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// Readings returns the metrics up to what may be seen, and the place of the playhead in
+// them; span is how many places the curve has room for.
+func (p *Panels) Readings() (all []state.Metrics, at, span int) {
+	if p.IsStreaming() {
+		return p.Stream.Readings()
+	}
+	if p.meter == nil {
+		p.meter = &model.Meter{}
+	}
+	p.meter.Steps(p.Head().Line)
+	first, all := p.meter.Readings()
+	at = min(max(p.Head().Step-first, 0), len(all)-1)
+	span = len(all)
+	if p.Head().Lesson != nil {
+		all = all[:at+1] // the future of a lesson is not told
+	}
+	return all, at, span
+}
+
+// HasMetrics reports whether the picture has a work queue.
+func (p *Panels) HasMetrics() bool {
+	if p.Layout() == "embed" || p.Head() == nil {
+		return false
+	}
+	s := p.Shown()
+	return s != nil && (len(s.Workers) > 0 || len(s.Keys) > 0)
+}
+
+// MetricsOpen reports whether their panel is unfolded: as the link says, else as the lesson does.
+func (p *Panels) MetricsOpen() bool { return cmp.Or(p.Hash.Side, p.ownSide()) == "metrics" }
+
+// ownSide is what the lesson unfolds, or the one that was left for the playground.
+func (p *Panels) ownSide() string {
+	switch h := p.Head(); {
+	case h == nil:
+	case h.Lesson != nil:
+		return h.Lesson.Side
+	case h.Base != nil:
+		return h.Base.Side
+	}
+	return ""
+}
+
+// foldMetrics opens or closes their panel. A link says so only where the lesson has it otherwise.
+func (p *Panels) foldMetrics() {
+	want := "metrics"
+	if p.MetricsOpen() {
+		want = "0"
+	}
+	if p.Hash.Side = want; want == cmp.Or(p.ownSide(), "0") {
+		p.Hash.Side = ""
+	}
+}
+
+// The metrics twin: what a dashboard would show of the work queue at the playhead, under the
+// names that Prometheus knows.
+
+const metricsID = "metrics"
+
+// Metrics is the panel, in the place for the open one or for the folded one.
+func (p *Panels) Metrics(place bool) *dom.Node {
+	open := p.MetricsOpen()
+	if !p.HasMetrics() || open != place {
+		return dom.Section().Hidden(true)
+	}
+	fold := "fold"
+	if open {
+		fold += " open"
+	}
+	right := p.T("page.time", "t", tell.Clock(p.Moment()))
+	head := dom.H2().Body(
+		dom.Button().Type("button").Class(fold).DataSet("act", "metrics").Aria("expanded", open).
+			Body(screen.Icon("step"), dom.Text(p.T("metrics.title"))).OnClick(dom.Send(screen.Fold{What: "metrics"})),
+		dom.Span().Hidden(!open).Text(right),
+	)
+	if !open {
+		return dom.Section().Class("metrics").Body(head)
+	}
+	all, at, span := p.Readings()
+	if len(all) == 0 {
+		return dom.Section().Class("metrics").Body(head)
+	}
+	now := all[at]
+	body := make([]*dom.Node, len(tell.Metrics))
+	for i, m := range tell.Metrics {
+		body[i] = p.metricRow(m, all, at, span)
+	}
+	var notes []*dom.Node
+	for _, text := range p.Teller().MetricNotes(p.Here(), now) {
+		notes = append(notes, dom.P().Text(text))
+	}
+	return dom.Section().Class("metrics").ID(metricsID).Body(
+		head,
+		dom.Table().Role("table").Body(
+			dom.Caption().Class("sr").Text(p.T("metrics.caption")),
+			dom.TBody().Role("rowgroup").Body(body...)),
+		dom.Div().Class("notes").Body(notes...),
+		dom.P().Class("quiet").Hidden(p.IsStreaming()).Text(p.T("metrics.checked", "library", scenarios.LibraryOf(p.Head().Queue()).String())),
+	)
+}
+
+// metricRow is name and meaning, the curve, and the value at the playhead.
+func (p *Panels) metricRow(m tell.Metric, all []state.Metrics, at, span int) *dom.Node {
+	value, more := p.Teller().Reading(m, all[at])
+	var name []*dom.Node
+	for i, part := range strings.SplitAfter(m.Name, "_") { // may break after each _
+		if i > 0 {
+			name = append(name, dom.Wbr())
+		}
+		name = append(name, dom.Text(part))
+	}
+	return dom.Tr().Role("row").DataSet("metric", m.Name).DataSet("subject", p.Canvas.AboutMetric(m.Name)).Body(
+		dom.Th().Scope("row").Role("rowheader").Body(dom.Code().Body(name...), dom.Span().Text(p.T("metrics."+m.Name))),
+		dom.Td().Role("cell").Class("curve").Aria("hidden", true).Body(sparkline(all, at, span, m.Curve)),
+		dom.Td().Role("cell").Class("value").Body(dom.B().Text(value), dom.Small().Hidden(more == "").Text(more)),
+	)
+}
+
+// Size of a curve, px, and how many points it is drawn from at most.
+const (
+	sparkW, sparkH = 96.0, 26.0
+	sparkPoints    = 192
+)
+
+// sparkline draws a curve from 0 up to its peak over span places, and marks the playhead.
+// A value holds until the next one, as a gauge's does.
+func sparkline(all []state.Metrics, at, span int, value func(state.Metrics) float64) *dom.Node {
+	svg := dom.SVG("svg").Attr("viewBox", "0 0 "+num(sparkW)+" "+num(sparkH)).Attr("width", num(sparkW)).Attr("height", num(sparkH))
+	line, x, y := spark(all, at, span, value)
+	body := []*dom.Node{
+		path("M0 "+num(sparkH-1.5)+"H"+num(sparkW), "var(--line)", "1"),
+		path(line, "var(--text2)", "1.5"),
+		path("M"+num(x)+" 0V"+num(sparkH-1.5), "var(--text)", "1"),
+	}
+	if !math.IsNaN(y) {
+		body = append(body, dom.SVG("circle").Attr("cx", num(x)).Attr("cy", num(y)).Attr("r", "2.5").Attr("fill", "var(--text)"))
+	}
+	return svg.Body(body...)
+}
+
+// spark is the path of a curve, and where the playhead meets it; y is NaN where there is
+// nothing yet.
+func spark(all []state.Metrics, at, span int, value func(state.Metrics) float64) (line string, x, y float64) {
+	left, right := 3.0, sparkW-3
+	place := func(i int) float64 {
+		if span < 2 {
+			return left
+		}
+		return left + (right-left)*float64(i)/float64(span-1)
+	}
+	stride := max(1, len(all)/sparkPoints)
+	peak := 0.0
+	for i := 0; i < len(all); i++ {
+		if v := value(all[i]); v > peak {
+			peak = v
+		}
+	}
+	level := func(v float64) float64 {
+		if peak == 0 {
+			return sparkH - 1.5
+		}
+		return sparkH - 1.5 - max(v, 0)/peak*(sparkH-6)
+	}
+	var b strings.Builder
+	open := false
+	for i := 0; i < len(all); i += stride {
+		v := value(all[i])
+		if math.IsNaN(v) {
+			open = false
+			continue
+		}
+		if !open {
+			b.WriteString("M" + num(place(i)) + " " + num(level(v)))
+		} else {
+			b.WriteString("H" + num(place(i)) + "V" + num(level(v)))
+		}
+		open = true
+	}
+	v := value(all[at])
+	if math.IsNaN(v) {
+		return b.String(), place(at), v
+	}
+	return b.String(), place(at), level(v)
+}
+
+func path(d, stroke, width string) *dom.Node {
+	return dom.SVG("path").Attr("d", d).Attr("fill", "none").Attr("stroke", stroke).Attr("stroke-width", width)
+}
+
+func num(v float64) string { return strconv.FormatFloat(math.Round(v*10)/10, 'f', -1, 64) }

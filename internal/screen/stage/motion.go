@@ -1,0 +1,199 @@
+package stage
+
+import (
+	"math"
+	"time"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/closeup"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/internal/ui/stepview"
+	lines "github.com/informerscope/informerscope/internal/upstream/walk"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// Walk is how the playhead came to where it is, when the way there is to be seen: by a step, back
+// by one, or by a part of a step. The zero value is a jump.
+type Walk struct {
+	What   string       // "step", "back", "part", "unpart", "line", "swap"
+	moment lines.Moment // of the line that it left
+	From   *state.State
+	Events []trace.Event
+	wait   time.Duration // before the events, for which nothing happens
+}
+
+// motion is what is on its way to the stage. It runs only while something moves.
+type motion struct {
+	what string       // as in Move; "" is nothing
+	then *effect.Move // what moves after time has passed
+
+	Long bool // the result is seconds away
+
+	outside *loop.Diagram // where an opening starts; nil is the empty loop
+}
+
+// timeMs is how long passing time is shown, whatever its length: time is compressed, and the
+// button said how much passes.
+const timeMs = 450
+
+// longMs is the duration above which an action keeps the caption of its result until the end.
+const longMs = 1000
+
+// paint shows the picture at hand.
+func (cv *Canvas) paint(k pictureKey) {
+	cv.painted = k
+	cv.Emit(effect.Show{})
+}
+
+// calm reports whether nothing is to move.
+func (cv *Canvas) calm() bool { return cv.IsStill() || !cv.Window.Painter || cv.Head() == nil }
+
+// way is the motion along which the playhead came: first time passes, then things move.
+// Backwards the same moves are seen reversed, at twice the speed.
+func (cv *Canvas) way(k pictureKey) effect.Move {
+	m := cv.moves(k)
+	showsTime := k.loop == nil && !cv.Hash.Frame.SkipIdle && !closeup.HasClock(cv.Draw(k).Shapes)
+	if w := cv.Walked; m.What == "step" && w.wait > 0 && showsTime {
+		cv.Motion = motion{what: "time", then: &m}
+		return cv.passing(w)
+	}
+	cv.Motion = motion{what: m.What, Long: m.Ms > longMs}
+	return m
+}
+
+// passing shows that time passes in the state before the step.
+func (cv *Canvas) passing(w Walk) effect.Move {
+	h, speed := cv.Head(), cv.Head().Speed
+	before := cv.stepView(w.From, cv.subjectOf(h.Step-1, 0))
+	before.N--
+	width, height := before.View.Size()
+	at := h.Line.Step(h.Step - 1).At
+	return effect.Move{What: "time", Ms: timeMs / speed, W: width, H: height, Title: cv.Spoken(), Frame: func(ms float64) []draw.Shape {
+		before.View.Now = at + int64(min(ms*speed/timeMs, 1)*float64(w.wait))
+		return before.Draw().Shapes
+	}}
+}
+
+// moves is what moves between the two states of the walk.
+func (cv *Canvas) moves(k pictureKey) effect.Move {
+	if cv.Comparison.Names() != nil {
+		return cv.Comparison.comparisonMove(cv.Draw(k).Picture)
+	}
+	if cv.Walked.What == lineWalk {
+		return cv.Source.lineMove()
+	}
+	if cv.Walked.What == swapWalk {
+		return cv.Transport.swapMove()
+	}
+	w, speed := cv.Walked, cv.Head().Speed
+	var end diagram.Picture
+	switch {
+	case w.What == "back" || w.What == "unpart":
+		end, speed = cv.undoneStep().Draw(), rewind
+	case cv.IsStreaming():
+		step := cv.stepView(cv.Head().Now, k.subject)
+		step.View.Prev, step.Events = w.From, w.Events
+		end = step.Draw()
+	case cv.Hash.Frame.SkipIdle && closeup.HasClock(cv.Draw(k).Shapes):
+		step := cv.ShownStep()
+		step.View.Began += int64(w.wait)
+		end = step.Draw()
+	default:
+		end = cv.Draw(k).Step
+	}
+	return playback(w.What, Picture{end.Shapes, end.W, end.H, cv.Spoken()}, end.Acts(), speed)
+}
+
+// undoneStep returns the step or the part that a walk back has left, as it was drawn.
+func (cv *Canvas) undoneStep() stepview.Step {
+	h, w := cv.Head(), cv.Walked
+	n, part := h.Step+1, 0
+	if w.What == "unpart" {
+		n, part = h.Step, h.Part+1
+	}
+	step := cv.stepView(w.From, cv.subjectOf(n, part))
+	step.N, step.Part, step.Events = n, part, w.Events
+	v := &step.View
+	v.Prev = h.Now
+	if part == 0 && step.Line != nil {
+		v.Began, v.Now = h.At(), h.Line.Step(n).At
+		v.Detail.Asked = h.Run != nil && h.Run.Asks(n)
+		v.Options.Sizer = h.Line.Sizer(n)
+	}
+	return step
+}
+
+// rewind is the speed of a step back.
+const rewind = -2
+
+// playback plays the acts that lead to a picture. A negative speed starts at their end.
+func playback(what string, end Picture, acts []diagram.Act, speed float64) effect.Move {
+	frames := diagram.NewSequence(end.Shapes, acts)
+	length, start := frames.Ms, 0.0
+	if speed < 0 {
+		start = length
+	}
+	return effect.Move{
+		What: what, Ms: length / math.Abs(speed), W: end.W, H: end.H, Title: end.Title,
+		Frame:  func(ms float64) []draw.Shape { return frames.Shapes(start + ms*speed) },
+		Layers: func(ms float64) diagram.Frame { return frames.Frame(start + ms*speed) },
+	}
+}
+
+// Arrived says that what moved has come to its end.
+type Arrived struct{}
+
+func (Arrived) do(cv *Canvas) {
+	m := cv.Motion
+	cv.Motion = motion{}
+	switch {
+	case m.then != nil:
+		cv.Motion.what = m.then.What
+		cv.Emit(*m.then)
+	case m.what != "":
+		cv.painted = pictureKey{} // the end is painted whole
+	}
+}
+
+// Durations of the opening of a box, in ms. At the start of a lesson, the four boxes stand still first.
+const (
+	openingMs  = 900.0
+	overviewMs = 900.0
+)
+
+// opens reports whether the stage has just gone inside a box of the control loop: the user opened one, or
+// went from one lesson to the start of a lesson about another box.
+func (cv *Canvas) opens(was, is pictureKey) bool {
+	if is.page == "" || is.engines != "" || cv.IsStreaming() {
+		return false
+	}
+	var boxes [2]bool
+	if is.loop == nil {
+		boxes[0], boxes[1] = loop.Inside(is.plan)
+	}
+	changed := boxes != cv.openBoxes && is.loop == nil
+	cv.openBoxes = boxes
+	starts := was.isGuided && is.isGuided && cv.Opening && cv.Head().First() && cv.Layout() != "embed"
+	return changed && !cv.calm() && (starts || was.loop != nil && cv.HasLoop())
+}
+
+// openingMove grows the box whose inside the picture shows. It starts from the loop that was on the stage, or
+// from an empty one at the start of a lesson.
+func (cv *Canvas) openingMove(outside *loop.Diagram, k pictureKey) effect.Move {
+	cv.Motion = motion{what: "open", outside: outside}
+	pic, wait := cv.Draw(k), 0.0
+	var from diagram.Picture
+	if outside != nil && cv.HasLoop() {
+		from = outside.Around(cv.selection())
+	} else {
+		from = loop.Overview(loop.View{Layout: k.layout, Lang: cv.Lang(), W: pic.W, H: pic.H}).Picture()
+		wait = overviewMs
+	}
+	informer, queue := loop.Inside(k.plan)
+	opening := diagram.NewOpening(from, pic.Step, [4]bool{diagram.Informer: informer, diagram.Queue: queue})
+	return effect.Move{What: "open", Ms: wait + openingMs, W: pic.W, H: pic.H, Title: pic.Title,
+		Frame: func(ms float64) []draw.Shape { return opening.At((ms - wait) / openingMs) }}
+}

@@ -1,0 +1,44 @@
+package stage
+
+import "github.com/informerscope/informerscope/internal/ui/effect"
+
+// Stop ends what moves, and the wait for the next step.
+func (st *Stage) Stop() {
+	if st.Motion.what != "" {
+		st.Motion = motion{}
+		st.Emit(effect.Still{})
+	}
+	st.StopTimer("play")
+}
+
+// GoTo stands at step n and shows the way there when it is the next or the one before.
+func (st *Stage) GoTo(n int) {
+	if st.EndTurn() {
+		n = min(n, st.Head().Step)
+	}
+	h := st.Head()
+	n = min(max(n, h.Line.First()), h.Line.Last())
+	st.Stop()
+	wasAtLine, wasAtSwap := st.Source.momentOf().isInside, st.Transport.swapOf() > 0
+	st.Transport.swap = swapState{}
+	if wasAtLine && !st.Source.Panel.IsLinked {
+		st.Hash.Line = ""
+	}
+	if n == h.Step {
+		h.SeekPart(0)
+		return
+	}
+	from, was, wait := h.Now, h.Step, h.Wait()
+	if h.Part > 0 {
+		from = h.Whole
+	}
+	st.Ask.Open = false
+	h.Seek(n)
+	st.Mode().Reached()
+	switch {
+	case n == was+1:
+		st.Walked = Walk{What: "step", From: from, Events: h.Events(), wait: wait}
+	case n == was-1 && !wasAtLine && !wasAtSwap:
+		st.Walked = Walk{What: "back", From: from, Events: h.Line.Events(was)}
+	}
+}

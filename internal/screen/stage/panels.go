@@ -1,0 +1,153 @@
+package stage
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/ui/browser"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Panels are the tables and figures of the side column.
+type Panels struct {
+	*Stage
+	Scroll *float64 // of the state table, px
+	meter  *model.Meter
+}
+
+// Promises says what always holds; once a promise was broken it lists them all, with the
+// ones that do not hold now and what that leads to.
+func (p *Panels) Promises() *dom.Node {
+	s := p.Shown()
+	if s != nil && len(s.Broken) == 0 && len(s.Workers) == 0 && len(s.Keys) == 0 {
+		return dom.P().Hidden(true) // nothing of the queue is shown
+	}
+	if s == nil || len(s.Broken) == 0 {
+		return dom.P().Body(dom.B().Text(p.T("page.always")+" "), dom.Text(p.T("page.invariant")))
+	}
+	all, count := p.Teller().Promises(p.Here())
+	rows := make([]*dom.Node, len(all))
+	for i, b := range all {
+		mark := "✓"
+		if b.Stands == "broken" {
+			mark = "✕"
+		}
+		rows[i] = dom.Li().Class(b.Stands).DataSet("promise", string(b.Promise)).Body(
+			dom.Span().Class("mark").Aria("hidden", true).Text(mark),
+			dom.Div().Body(dom.B().Text(b.Sentence), dom.Span().Class("sr").Text(" ("+b.Label+")"), dom.P().Hidden(b.So == "").Text(b.So)),
+		)
+	}
+	return dom.Section().Class("promises").Body(
+		dom.H2().Body(dom.Text(p.T("promise.title")), dom.Span().Text(count)),
+		dom.Ul().Body(rows...),
+	)
+}
+
+// Warnings are forgotten calls: they break no promise.
+func (p *Panels) Warnings() *dom.Node {
+	s := p.Shown()
+	if s == nil || p.IsStreaming() || !p.Hash.Stage() {
+		return dom.Section().Hidden(true)
+	}
+	var rows []*dom.Node
+	for _, w := range scene.Warnings(s) {
+		rows = append(rows, dom.P().Body(dom.Markup(p.T(w.Key, w.Args...))...))
+	}
+	return dom.Section().Class("warn").Hidden(len(rows) == 0).Body(append([]*dom.Node{dom.H2().Text(p.T("warn.title"))}, rows...)...)
+}
+
+// Changed is what the step that is shown changed, in the notation of scenarios.
+func (p *Panels) Changed() *dom.Node {
+	list := dom.Dl().Class("changed").DataSet("role", "changed").Aria("label", p.T("page.changed"))
+	if p.Head() == nil || p.IsStreaming() || p.Head().Before == nil {
+		return list.Hidden(true)
+	}
+	var rows []*dom.Node
+	for _, c := range p.Teller().Changes(p.Head().Before, p.Head().Now) {
+		rows = append(rows, dom.Dt().Text(c.Aspect), dom.Dd().Body(dom.Code().Text(c.Was), dom.Text(" → "), dom.Code().Text(c.Is)))
+	}
+	return list.Hidden(len(rows) == 0).Body(rows...)
+}
+
+const slopeID = "slope"
+
+// Slope is the picture "which version does each one have?" with its sentence.
+func (p *Panels) Slope() *dom.Node {
+	s := p.Shown()
+	id := p.Inspector.Followed()
+	if id == 0 {
+		return dom.Figure().Hidden(true)
+	}
+	p.Later(p.drawSlope)
+	var said []string
+	for _, h := range scene.Holders(s, id, p.T) {
+		what := h.Note
+		if h.RV != 0 {
+			what = "@" + strconv.FormatInt(h.RV, 10)
+		}
+		if h.Deleted {
+			what = p.T("slope.deleted", "rv", what)
+		}
+		said = append(said, h.Name+p.T("join.colon")+what)
+	}
+	// An element kind that nothing else here has: what is drawn into it by hand would stay when
+	// another page's section took its place.
+	return dom.Figure().Class("slope").Body(
+		dom.H2().Text(p.T("slope.title", "key", text.Visible(s.Name(id)))),
+		dom.Div().ID(slopeID).Role("img").Aria("label", strings.Join(said, p.T("join.parts"))),
+		dom.P().Text(p.T("slope.caption")),
+	)
+}
+
+func (p *Panels) drawSlope() {
+	el, s := browser.Element(slopeID), p.Shown()
+	id := p.Inspector.Followed()
+	if !el.Truthy() || id == 0 {
+		return
+	}
+	width := el.Get("clientWidth").Float()
+	if width <= 0 {
+		return
+	}
+	shapes, h := scene.Slope(scene.Holders(s, id, p.T), scene.Versions(s, id), width)
+	p.DrawInto(el, shapes, width, h, "slope")
+}
+
+// HeapChoice is the button that shows the heap as array and tree, or why there is none.
+func (p *Panels) HeapChoice() *dom.Node {
+	if p.Inspector.SortsWaits() {
+		return dom.Section().Body(dom.H2().Text(p.T("page.heap.title")), dom.P().Class("quiet").Text(p.T("page.heap.sorted")))
+	}
+	return dom.Section().Hidden(!p.Inspector.HasHeap()).Body(
+		dom.H2().Text(p.T("page.heap.title")),
+		dom.Div().Class("tools").Body(dom.Button().Type("button").DataSet("act", "tree").Aria("pressed", p.Plan() == scene.Tree).Title("h").
+			Text(p.T("view.tree")).OnClick(dom.Send(Tree{}))),
+	)
+}
+
+// ViewButtons choose the part of the plan that the stage shows.
+func (p *Panels) ViewButtons(parts ...string) []*dom.Node {
+	out := make([]*dom.Node, len(parts))
+	for i, part := range parts {
+		out[i] = dom.Button().Type("button").DataSet("view", part).Aria("pressed", p.Plan() == part).Text(p.T("view." + part)).OnClick(dom.Send(Plan{Of: part}))
+	}
+	return out
+}
+
+// Invariants returns the panel of the invariants as violated, which belongs at the top, or as kept. The other is nil.
+func (p *Panels) Invariants() (violated, kept *dom.Node) {
+	if s := p.Shown(); s != nil && len(s.Broken) > 0 {
+		return p.Promises(), nil
+	}
+	return nil, p.Promises()
+}
+
+// Details returns the state table of a trace or a cluster, with the panels around it. inspected can be nil.
+func (p *Panels) Details(inspected *dom.Node) []*dom.Node {
+	violated, kept := p.Invariants()
+	table := p.Part("table", p.StateKey, p.Table)
+	return []*dom.Node{violated, p.Metrics(true), inspected, table, p.Changed(), p.Metrics(false), p.Slope(), kept, p.Warnings(), p.HeapChoice()}
+}

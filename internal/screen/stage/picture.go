@@ -1,0 +1,295 @@
+package stage
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/ui/browser"
+	"github.com/informerscope/informerscope/internal/ui/keyboard"
+	"github.com/informerscope/informerscope/internal/ui/stepview"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/still"
+)
+
+// Canvas builds the diagram and its motion.
+type Canvas struct {
+	*Stage
+	drawn     [2]drawn   // the pictures that were built last, the newest first
+	painted   pictureKey // of the picture that was painted last
+	openBoxes [2]bool    // whether that picture showed the inside of the informer, and of the queue
+	looked    look       // after the previous message
+}
+
+// Picture is what the stage shows when nothing moves: shapes, their size in stage pixels, and
+// what it is called.
+type Picture struct {
+	Shapes []draw.Shape
+	W, H   float64
+	Title  string
+}
+
+// drawn is a picture that was built, with what it follows from.
+type drawn struct {
+	key pictureKey
+	Picture
+	Step diagram.Picture // without the last trip and the keys of another branch
+}
+
+// pictureKey is all that a picture follows from. Pages without one have the zero key.
+type pictureKey struct {
+	page        string
+	now, before *state.State
+	seq         uint64 // a live state grows
+	keys        int    // and forgets
+	at          int64
+	layout      scene.Layout
+	plan        string
+	focus       string
+	dress       string
+	prefs       screen.Prefs
+	pin         trace.ID
+	adds, gets  float64
+	other       *model.Branch // the future that was left
+	otherAt     int
+	engines     string // side by side
+	step, part  int    // of them
+	boxW, boxH  float64
+	reduced     bool
+	lookups     bool
+	loop        *loop.Diagram
+	subject     subject
+	controls    pipeline.Controls
+	graph       any
+	isGuided    bool
+	line        lineMoment
+	swap        int
+}
+
+func (cv *Canvas) PictureKey() pictureKey {
+	s := cv.Shown()
+	if s == nil {
+		return pictureKey{}
+	}
+	v := cv.Scene(s)
+	k := pictureKey{page: cv.Hash.Page, now: s, before: v.Prev, seq: s.Seq, keys: len(s.Keys), at: v.Now, layout: v.Layout, plan: v.Plan,
+		focus: v.Focus, dress: cv.Theme() + " " + cv.Lang(), prefs: *cv.Prefs, pin: v.Detail.Pin,
+		boxW: cv.Window.BoxW, boxH: cv.Window.BoxH, reduced: cv.IsStill(), loop: cv.Loop.shownLoop(), subject: cv.subject(), controls: v.Options.Controls}
+	if v.Layout == scene.Live { // no other layout shows a rate
+		k.adds, k.gets = v.Detail.Adds, v.Detail.Gets
+	}
+	if l := cv.liveGraph(); l != nil {
+		k.at, k.graph = 0, l.GraphKey()
+	} else if cv.IsStreaming() && !cv.Stream.Moving() {
+		k.at = 0 // what does not move does not depend on the time
+	}
+	k.isGuided = cv.Has().Guided
+	k.lookups = v.Options.Lookups
+	k.other, k.otherAt, _ = cv.Comparison.OtherBranch()
+	k.line, k.swap = cv.Source.momentOf(), cv.Transport.swapOf()
+	if engines := cv.Comparison.Names(); engines != nil {
+		k.engines, k.step, k.part = strings.Join(engines, ","), cv.Head().Step, cv.Head().Part
+	}
+	return k
+}
+
+// Spoken is the text of the picture for those who do not see it.
+func (cv *Canvas) Spoken() string {
+	if !cv.Detailed() || cv.Head().Lesson == nil {
+		return ""
+	}
+	return cv.Mode().About()
+}
+
+// Focus is the token the headline names: the one that was picked, or else what the step's last
+// event is about.
+func (cv *Canvas) Focus() string {
+	if d := cv.Loop.shownLoop(); d != nil {
+		return loop.Hit{Kind: "key", Component: d.Why.Controller, Key: cv.Shown().Text(d.Why.Key)}.ID()
+	}
+	if id, ok := cv.KeyCalled(cv.Hash.Token); ok {
+		return scene.KeyID(cv.Shown(), id)
+	}
+	if cv.Hash.Token != "" {
+		return "key:" + cv.Hash.Token // it is not there yet
+	}
+	if cv.IsStreaming() || cv.Head() == nil || cv.Head().First() {
+		return ""
+	}
+	if name, named := strings.CutPrefix(strings.TrimPrefix(cv.Head().Line.Step(cv.Head().Step).Subject, "!"), "key "); named && cv.Head().Part == 0 {
+		name, _, _ = strings.Cut(name, ",")
+		if id, ok := cv.KeyCalled(name); ok {
+			return scene.KeyID(cv.Shown(), id)
+		}
+	}
+	for _, e := range slices.Backward(cv.Head().Events()) {
+		if e.Key != 0 {
+			return scene.KeyID(cv.Head().Now, e.Key)
+		}
+	}
+	return ""
+}
+
+// Zones are those of the picture by their numbers.
+func (cv *Canvas) Zones() (all []string) {
+	pic, _ := cv.Picture()
+	return keyboard.Zones(pic.Shapes)
+}
+
+// Scene is how a state is seen: in this layout and language, at this moment.
+func (cv *Canvas) Scene(s *state.State) scene.View {
+	v := scene.View{Plan: cv.Plan(), Text: cv.PlainT, Focus: cv.Focus(), Now: s.At}
+	v.Layout = cv.layoutFor(v.Plan)
+	cv.Mode().Detail(&v)
+	if v.Plan != loop.Plan && cv.Comparison.Names() == nil {
+		if cv.Hash.Token != "" { // the inspected key is a token, also among dots
+			v.Detail.Pin, _ = s.Find(cv.Hash.Token)
+		}
+		v.Subject = cv.subject().named
+		v.Options = cv.diagramOptions(v)
+	}
+	return v
+}
+
+// Draw builds the picture of a key, which is that of now, once.
+func (cv *Canvas) Draw(k pictureKey) drawn {
+	for i, d := range cv.drawn {
+		if d.key == k {
+			cv.drawn[0], cv.drawn[i] = d, cv.drawn[0]
+			return d
+		}
+	}
+	d := drawn{key: k}
+	if l := cv.liveGraph(); l != nil {
+		d.Picture = l.GraphPicture()
+	} else if cv.Comparison.Names() != nil {
+		d.Shapes, d.W, d.H = cv.Comparison.comparison(cv.Comparison.Rivals())
+	} else if k.line.isInside {
+		d.Step = cv.Source.drawSpan(k.line.Moment, k.line.Moment)
+		d.Shapes, d.W, d.H = d.Step.Shapes, d.Step.W, d.Step.H
+	} else {
+		step := cv.stepView(cv.Shown(), k.subject)
+		step.Built = k.loop
+		d.Step = step.Draw()
+		d.Shapes, d.W, d.H = d.Step.Shapes, d.Step.W, d.Step.H
+		if k.swap > 0 {
+			d.Shapes = d.Step.Between(0, k.swap).Shapes
+		} else if cv.IsStill() && step.Line != nil {
+			d.Shapes = d.Step.Still()
+		}
+		d.Shapes = cv.ghosts(d.Shapes, step.View)
+	}
+	d.Title = cv.Spoken()
+	cv.drawn[1], cv.drawn[0] = cv.drawn[0], d
+	return d
+}
+
+// Picture is what the stage shows when nothing moves; ok is false where there is none.
+func (cv *Canvas) Picture() (pic Picture, ok bool) {
+	k := cv.PictureKey()
+	if k.page == "" {
+		return Picture{}, false
+	}
+	return cv.Draw(k).Picture, true
+}
+
+func (cv *Canvas) DrawnPlan() string { return cv.Head().Line.Sizer(cv.Head().Step).Drawn(cv.Plan()) }
+
+func (cv *Canvas) ShownStep() stepview.Step { return cv.stepView(cv.Shown(), cv.subject()) }
+
+// Still is a step of a lesson as the wide page shows it; ok is false when it does not run.
+func (cv *Canvas) Still(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
+	h, err := NewLesson(l, "", step)
+	if err != nil {
+		return Picture{}, false
+	}
+	v := scene.View{Plan: l.UsualView(), Text: cv.PlainT}
+	v.Detail.Base, v.Detail.Cap = h.World.Ladder()
+	v.Detail.Asked = h.Run.Asks(h.Step)
+	shown := stepview.At(h.Line, h.Step, v, cv.Lang())
+	shown.View.Options.Sizer = nil // one step does not need the layout of its chapter
+	d := shown.Draw()
+	return Picture{Shapes: d.Shapes, W: d.W, H: d.H}, true
+}
+
+// Plan chooses the part of the machinery that the stage shows.
+type Plan struct{ Of string }
+
+func (m Plan) do(cv *Canvas) {
+	cv.Hash.View = m.Of
+	if h := cv.Head(); h != nil && h.Base != nil && h.Base.View == m.Of {
+		cv.Hash.View = "" // the lesson's own needs no word in the link
+	}
+}
+
+// Tree shows the heap as array and tree, or again what was shown without.
+type Tree struct{}
+
+func (Tree) do(cv *Canvas) {
+	switch {
+	case cv.Plan() != scene.Tree:
+		cv.Hash.View = scene.Tree
+	case cv.Head() != nil && cv.Head().Lesson != nil && cv.Head().Lesson.View == scene.Tree:
+		cv.Hash.View = scene.Heap
+	default:
+		cv.Hash.View = ""
+	}
+	cv.Stop()
+}
+
+// Legend returns the colours of the diagram's keys, or nil if there is no diagram.
+func (cv *Canvas) Legend() *diagram.Legend {
+	switch s := cv.Shown(); {
+	case s == nil:
+	case cv.IsStreaming():
+		return cv.Stream.Legend()
+	case cv.Head() != nil:
+		return cv.Head().Line.Sizer(cv.Head().Step).Legend(s.Recorder())
+	}
+	return nil
+}
+
+// DrawStill draws a step of a lesson into an element, unless it is there already.
+func (cv *Canvas) DrawStill(id string, l *scenarios.Lesson, step int, pal draw.Palette) {
+	el := browser.Element(id)
+	look := l.ID + "/" + strconv.Itoa(step) + cv.Lang() + still.Vars(pal)
+	if !el.Truthy() || el.Get("dataset").Get("drawn").String() == look {
+		return
+	}
+	el.Get("dataset").Set("drawn", look)
+	if pic, ok := cv.Still(l, step); ok {
+		el.Call("replaceChildren", browser.SVG(pic.Shapes, pic.W, pic.H, pal, id))
+	}
+}
+
+// liveGraph returns the Live view if the stage shows its graph, and otherwise nil.
+func (cv *Canvas) liveGraph() Stream {
+	if l := cv.Stream; cv.IsStreaming() && l != nil && l.ShowsGraph(cv.Plan()) {
+		return l
+	}
+	return nil
+}
+
+// liveSubject returns the subject of a replay's step, or none.
+func (cv *Canvas) liveSubject() subject {
+	step := cv.Stream.FollowedStep()
+	return subject{step: step.Number, named: step.Subject}
+}
+
+// ShowsGraph reports whether the stage shows the Live view's running graph.
+func (cv *Canvas) ShowsGraph() bool { return cv.IsStreaming() && cv.Stream.ShowsGraph(cv.Plan()) }
+
+// Forget drops the pictures that were built, because their texts have changed.
+func (cv *Canvas) Forget() {
+	cv.painted = pictureKey{}
+	cv.drawn = [2]drawn{}
+}

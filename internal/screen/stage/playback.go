@@ -1,0 +1,176 @@
+package stage
+
+import (
+	"strconv"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/screen"
+)
+
+// Transport steps and plays.
+type Transport struct {
+	*Stage
+	playedFrom int // the step at which the user pressed Play
+	swap       swapState
+}
+
+type (
+	// Next steps once; at the newest step of a playground it lets whoever is next act.
+	Next struct{}
+	// Back goes one step back.
+	Back struct{}
+	// Toggle plays, or pauses; live it freezes, or follows.
+	Toggle struct{}
+	// Seek stands at a step.
+	Seek struct{ N int }
+	// Marker goes to the next or the last step where the lesson pauses.
+	Marker struct{ Dir int }
+	// End goes to the last step, or to the first.
+	End struct{ Last bool }
+	// Speed plays that much faster, from now on and in the link; Faster the next speed up or down.
+	Speed  struct{ V float64 }
+	Faster struct{ Up bool }
+)
+
+func (Next) do(tr *Transport) {
+	if !tr.Source.finishLines() && !tr.finishSwaps() {
+		tr.Mode().Next()
+	}
+}
+
+func (Back) do(tr *Transport) { tr.Mode().Back() }
+
+func (Toggle) do(tr *Transport) { tr.Mode().Toggle() }
+
+func (m Seek) do(tr *Transport) { tr.Mode().Seek(m.N) }
+
+func (m Marker) do(tr *Transport) {
+	h := tr.Head()
+	if h == nil || h.Run == nil {
+		return
+	}
+	n := h.Step + m.Dir
+	for n > 0 && n < h.Line.Last() && !h.Run.Steps[n].Marker {
+		n += m.Dir
+	}
+	tr.Mode().Seek(n)
+}
+
+func (m End) do(tr *Transport) {
+	tr.LeaveCalls()
+	first, last, _ := tr.Mode().Span()
+	if m.Last {
+		first = last
+	}
+	tr.Mode().Seek(first)
+}
+
+func (m Speed) do(tr *Transport) {
+	if tr.Head() == nil {
+		return
+	}
+	tr.Head().Speed = m.V
+	tr.Hash.Speed = ""
+	if m.V != 1 {
+		tr.Hash.Speed = screen.Decimal(m.V)
+	}
+}
+
+func (m Faster) do(tr *Transport) {
+	if tr.Head() == nil {
+		return
+	}
+	for i, v := range Speeds {
+		if v == tr.Head().Speed {
+			j := i - 1
+			if m.Up {
+				j = i + 1
+			}
+			Speed{Speeds[min(max(j, 0), len(Speeds)-1)]}.do(tr)
+			return
+		}
+	}
+}
+
+// dwell is how long a step is read before the next one: longer where the headline is new.
+func (tr *Transport) dwell() time.Duration {
+	h := tr.Head()
+	return time.Duration(float64(h.Run.Dwell(h.Step, tr.Teller().Beat(tr.Here()))) / h.Speed)
+}
+
+// Sync sets the timer of the next step while a story plays and nothing moves.
+func (tr *Transport) Sync() {
+	h := tr.Head()
+	switch {
+	case h == nil || !h.Playing || tr.IsStreaming():
+		tr.StopTimer("play")
+	case tr.Motion.what != "" || tr.HasTimer("play") && !tr.Window.Hidden:
+	case tr.Window.Hidden:
+		tr.StopTimer("play") // it goes on where somebody sees it
+	case tr.ends():
+		h.Playing = false
+	default:
+		tr.StartTimer("play", tr.dwell(), tr.goOn)
+	}
+}
+
+// Autoplay plays at once where the link says so, once things can move.
+func (tr *Transport) Autoplay() {
+	if h := tr.Head(); h != nil && tr.Hash.Frame.Autoplay && !tr.Canvas.calm() && !h.Last() {
+		h.Playing, tr.playedFrom = true, h.Step
+	}
+}
+
+// StandAt goes to the last step that was over at the moment that the link names.
+func (tr *Transport) StandAt() {
+	at, err := time.ParseDuration(tr.Hash.Frame.At)
+	if tr.Hash.Frame.At == "" || err != nil || tr.Head() == nil {
+		return
+	}
+	n := tr.Head().Line.First()
+	for n < tr.Head().Line.Last() && time.Duration(tr.Head().Line.Step(n+1).At) <= at {
+		n++
+	}
+	tr.Head().Seek(n)
+	tr.Hash.Frame.At = "" // from here on the step says it
+}
+
+// ends reports whether what plays stops at the step that is reached, and goOn whether it begins again there.
+func (tr *Transport) ends() bool {
+	h, f := tr.Head(), tr.Hash.Frame
+	switch {
+	case f.Loop:
+		return f.From >= tr.lastPlayed()
+	case h.Session == nil && h.Step >= tr.lastPlayed():
+		return true
+	}
+	return f.Markers && h.Run != nil && h.Run.Steps[h.Step].Marker && h.Step != tr.playedFrom
+}
+
+// lastPlayed is the step at which playing ends.
+func (tr *Transport) lastPlayed() int {
+	last := tr.Head().Line.Last()
+	if to := tr.Hash.Frame.To; to > 0 && (tr.Hash.Frame.Loop || tr.playedFrom <= to) {
+		last = min(last, to)
+	}
+	return last
+}
+
+// goOn plays the next step, or begins again.
+func (tr *Transport) goOn() {
+	if tr.Head() == nil || !tr.Head().Playing {
+		return
+	}
+	if tr.Hash.Frame.Loop && tr.Head().Step >= tr.lastPlayed() {
+		tr.GoTo(tr.Hash.Frame.From)
+		return
+	}
+	tr.Mode().Next()
+}
+
+// TakeSpeed plays as fast as the link says.
+func (tr *Transport) TakeSpeed() {
+	if v, err := strconv.ParseFloat(tr.Hash.Speed, 64); err == nil && tr.Head() != nil && v > 0 {
+		tr.Head().Speed = v
+	}
+}

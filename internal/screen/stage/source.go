@@ -1,0 +1,185 @@
+package stage
+
+import (
+	"cmp"
+
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
+	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/internal/ui/stepview"
+	"github.com/informerscope/informerscope/internal/upstream"
+	listings "github.com/informerscope/informerscope/internal/upstream/listing"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// Source is the panel with client-go's source.
+type Source struct {
+	*Stage
+	Panel      sourceState
+	sourceSeen sourceSeen
+}
+
+// This file keeps the panel with client-go's source at the playhead. source_move.go handles its messages.
+
+// ListingsWhat names the request for the listings.
+const ListingsWhat = "listings"
+
+// sourceState is what the player keeps for the panel.
+type sourceState struct {
+	sourcepanel.Model
+	place       sourcePlace // to which Hash.Line refers
+	key         sourceKey   // of Step
+	line        string      // Hash.Line after the previous message
+	IsLinked    bool        // this message has opened a link
+	isRequested bool
+	isChosen    bool // the user chose Hash.Func, so it holds for this step only
+}
+
+// sourcePlace identifies a step of a timeline, or of a change that Live follows.
+type sourcePlace struct {
+	Line         *model.Timeline
+	step, change int
+}
+
+// sourceKey is everything that a step's listings depend on.
+type sourceKey struct {
+	place                sourcePlace
+	library              *listings.Library
+	plan, function, lang string
+}
+
+// SourcePlaceOf returns the step that is shown, or the zero value if it can have no listing.
+func (sr *Source) SourcePlaceOf() sourcePlace {
+	switch {
+	case sr.IsStreaming():
+		step := sr.Stream.FollowedStep()
+		return sourcePlace{step: step.Number, change: step.Change}
+	case sr.Detailed() && sr.Comparison.Names() == nil:
+		return sourcePlace{Line: sr.Head().Line, step: sr.Head().Step}
+	}
+	return sourcePlace{}
+}
+
+// OffersSource reports whether the panel is open, or the user can open it.
+func (sr *Source) OffersSource() bool {
+	hasRoom := !sr.Hash.Embed || sr.ShowsSource()
+	return hasRoom && sr.SourcePlaceOf() != sourcePlace{}
+}
+
+func (sr *Source) ShowsSource() bool {
+	switch {
+	case sr.SourcePlaceOf() == sourcePlace{}:
+		return false
+	case sr.ShowsLoop():
+		isInView := sr.Layout() != "embed" || sr.Code.HasCode() || sr.Loop.WhyOpen
+		return isInView && sr.Loop.loopTab() == loopplay.SourceTab
+	case !sr.Has().Guided || sr.HasLoop():
+		return sr.Hash.Code == sourcepanel.Tab
+	}
+	return sr.Code.SideTab() == loopplay.CodeTab && sr.Code.CodeTab() == sourcepanel.Tab
+}
+
+func (sr *Source) openSource() {
+	sr.Hash.Code, sr.Code.aboutOf = sourcepanel.Tab, ""
+	if sr.ShowsLoop() {
+		sr.Loop.Tab = loopplay.SourceTab
+	}
+}
+
+// SourcePanel returns the panel with client-go's source, or nil if it is closed. The type is internal to this
+// module, and its API can change.
+func (sr *Source) SourcePanel() *sourcepanel.Model {
+	if !sr.ShowsSource() {
+		return nil
+	}
+	return &sr.Panel.Model
+}
+
+// WantListings requests the text of the listings once.
+func (sr *Source) WantListings() {
+	if s := &sr.Panel; !s.isRequested {
+		s.isRequested = true
+		sr.Emit(effect.Get{What: ListingsWhat, URL: sr.Env.Web + listings.File})
+	}
+}
+
+// Sync brings the panel up to date with the playhead and the link.
+func (sr *Source) Sync() {
+	s, h := &sr.Panel, sr.Hash
+	was := *s
+	from := sr.momentOf()
+	s.place, s.Position, s.IsLinked = sr.SourcePlaceOf(), 0, false
+	switch {
+	case sr.IsStreaming() && (s.place != was.place || was.IsLinked): // a link cannot name a followed change
+		h.Line, h.Func = "", ""
+	case was.IsLinked || was.place == sourcePlace{}: // a link's file can arrive later
+		s.isChosen = s.isChosen && h.Func == was.key.function
+		namesOtherTab := h.Code != "" && h.Code != sourcepanel.Tab
+		if h.Line != "" || h.Func != "" && !namesOtherTab {
+			sr.openSource()
+		}
+	case s.place != was.place && s.isChosen:
+		h.Line, h.Func = "", ""
+	case s.place != was.place || !sr.ShowsSource() || sr.Head().Part > 0:
+		h.Line = ""
+	}
+	if !sr.ShowsSource() {
+		return
+	}
+	sr.WantListings()
+	if sr.SourceStep() != nil {
+		sr.findLine(from)
+	}
+}
+
+// findLine stands at the link's line. If the link has moved within the step, as in a class, the tokens follow.
+func (sr *Source) findLine(from lineMoment) {
+	s, h := &sr.Panel, sr.Hash
+	s.Position = s.Step.Find(h.Line)
+	switch {
+	case s.Position == 0:
+		if h.Line != "" && h.Line != s.line { // the app's own links to another engine or step keep the line
+			sr.Say(tell.Message("listing.link.line", "line", route.Short(h.Line)), true)
+		}
+		h.Line = ""
+	case sr.Head().Part > 0:
+		sr.Head().SeekPart(0)
+	case from.isInside && from != sr.momentOf():
+		sr.Walked = Walk{What: lineWalk, moment: from.Moment}
+	case sr.Walked.What != lineWalk:
+		sr.Walked = Walk{}
+	}
+	s.line = h.Line
+}
+
+// SourceStep returns the listings of the step that is shown, or nil if there is none or the text is loading.
+func (sr *Source) SourceStep() *listings.Step {
+	s := &sr.Panel
+	key := sourceKey{sr.SourcePlaceOf(), s.Library, sr.Plan(), sr.Hash.Func, sr.Lang()}
+	switch {
+	case key == s.key:
+	case s.Library == nil || key.place == sourcePlace{}:
+		s.Step = nil
+	case sr.IsStreaming():
+		s.Step = sr.Stream.FollowedStep().Listings(s.Library, key.function)
+	default:
+		author := sr.AuthorOf(sr.Head().Step)
+		author.Func = cmp.Or(key.function, author.Func)
+		s.Step = listings.NewStep(s.Library, stepview.Walk(sr.Head().Line, sr.Head().Step), key.plan, author)
+	}
+	s.key = key
+	return s.Step
+}
+
+// AuthorOf returns what the scenario says about a step. A branch has only what holds for the whole scenario.
+func (sr *Source) AuthorOf(step int) upstream.Author {
+	const wholeScenario = -1
+	h := sr.Head()
+	isPress := sr.IsPressed() && step > sr.LessonStep()
+	if isPress || h.Run == nil && step > h.Told() {
+		step = wholeScenario
+	}
+	return cmp.Or(h.Run, h.BaseRun).Author(step, sr.Lang())
+}

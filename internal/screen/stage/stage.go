@@ -1,0 +1,244 @@
+// Package stage plays a run as a diagram, with its controls and side panels. The lesson, the playground, the editor,
+// a trace and the Live view share one [Stage], and each adapts it by implementing [Mode].
+//
+// A message's method do stands beside its type, and takes the part of the stage that handles it.
+package stage
+
+import (
+	"cmp"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
+	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
+	"github.com/informerscope/informerscope/internal/viewname"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// Stage is the playhead, and the parts that show it.
+type Stage struct {
+	*screen.Context
+
+	Canvas     *Canvas
+	Transport  *Transport
+	Scrubber   *Scrubber
+	Comparison *Comparison
+	Loop       *Loop
+	Code       *Code
+	Source     *Source
+	Inspector  *Inspector
+	Panels     *Panels
+	Explorer   *Explorer
+
+	Stream    Stream // nil unless the Live view is open
+	Ask       *Ask
+	Listed    *tell.Listing // the keys of the state table
+	Term      *string       // the open entry of the glossary
+	Detour    Detour
+	Left      route.Hash // the lesson's link when a what-if left it
+	Walked    Walk       // how the current message moved the playhead
+	Motion    motion
+	Exporting bool // the diagram is drawn for a file, which has no buttons
+
+	head **Playhead
+}
+
+// New completes a stage with its parts. The arguments point to state that the caller holds.
+func New(st *Stage, head **Playhead, orders *interleavings.Model, scroll *float64) *Stage {
+	st.head = head
+	st.OnStage = st.Shown
+	st.Canvas = &Canvas{Stage: st}
+	st.Transport = &Transport{Stage: st}
+	st.Scrubber = &Scrubber{Stage: st}
+	st.Comparison = &Comparison{Stage: st}
+	st.Loop = &Loop{Stage: st}
+	st.Code = &Code{Stage: st}
+	st.Source = &Source{Stage: st}
+	st.Inspector = &Inspector{Stage: st}
+	st.Panels = &Panels{Stage: st, Scroll: scroll}
+	st.Explorer = &Explorer{Stage: st, Orders: orders}
+	return st
+}
+
+// Handle gives a message to the part that declares it, and reports whether there is one.
+func (st *Stage) Handle(msg screen.Msg) bool {
+	switch m := msg.(type) {
+	case interface{ do(*Canvas) }:
+		m.do(st.Canvas)
+	case interface{ do(*Transport) }:
+		m.do(st.Transport)
+	case interface{ do(*Scrubber) }:
+		m.do(st.Scrubber)
+	case interface{ do(*Comparison) }:
+		m.do(st.Comparison)
+	case interface{ do(*Loop) }:
+		m.do(st.Loop)
+	case interface{ do(*Code) }:
+		m.do(st.Code)
+	case interface{ do(*Inspector) }:
+		m.do(st.Inspector)
+	case interface{ do(*Panels) }:
+		m.do(st.Panels)
+	case WhatIf:
+		m.do(st)
+	case screen.Fold:
+		st.fold(m.What)
+	default:
+		return st.Source.update(msg) || st.Explorer.update(msg)
+	}
+	return true
+}
+
+func (st *Stage) fold(what string) {
+	switch what {
+	case "code":
+		st.Code.foldCode()
+	case string(loopplay.ToggleFold):
+		st.Code.listing.unfolded = !st.Code.listing.unfolded
+	case string(loopplay.ToggleDiff):
+		st.Code.flipDiff()
+	case "metrics":
+		st.Panels.foldMetrics()
+	}
+}
+
+// Head returns the playhead, or nil while nothing is loaded. A page without a stage keeps the previous one.
+func (st *Stage) Head() *Playhead { return *st.head }
+
+// SetHead replaces the playhead.
+func (st *Stage) SetHead(h *Playhead) { *st.head = h }
+
+// Shown is the state under the playhead; nil when there is none.
+func (st *Stage) Shown() *state.State { return st.Mode().State() }
+
+// Moment is when the picture shows it, ns.
+func (st *Stage) Moment() int64 { return st.Mode().Time() }
+
+// Playing reports whether there is a picture with a playhead.
+func (st *Stage) Playing() bool { return st.Hash.Stage() && (st.Head() != nil || st.IsStreaming()) }
+
+// Detailed reports whether there is a playhead that can go into a step.
+func (st *Stage) Detailed() bool {
+	return st.Head() != nil && st.Hash.Stage() && !st.IsStreaming()
+}
+
+// Plan is which part of the machinery is shown.
+func (st *Stage) Plan() string {
+	plan := cmp.Or(st.Hash.View, st.Mode().DefaultPlan())
+	if st.ShowsLoop() {
+		return loop.Plan
+	} else if st.HasLoop() {
+		plan = cmp.Or(st.Hash.View, scene.All)
+	}
+	if s := st.Shown(); s != nil && s.Structure.Name != "" {
+		return cmp.Or(viewname.OfStructure(s.Structure.Name), plan)
+	}
+	if s := st.Shown(); plan == scene.Tree && s != nil && s.Priorities() { // it has no array
+		return scene.Heap
+	}
+	return plan
+}
+
+// LessonShown is the lesson, or the one that a playground left; nil elsewhere.
+func (st *Stage) LessonShown() *scenarios.Lesson {
+	switch {
+	case !st.Detailed():
+		return nil
+	case st.Head().Lesson != nil:
+		return st.Head().Lesson
+	}
+	return st.Head().Base
+}
+
+// Recording is the playhead that the host page is told of; nil where there is no picture, and in live mode.
+func (st *Stage) Recording() *Playhead {
+	if !st.Hash.Stage() || st.IsStreaming() {
+		return nil
+	}
+	return st.Head()
+}
+
+// HasLoop reports whether the page plays a trace with components, and showsLoop whether no pipeline is open.
+func (st *Stage) HasLoop() bool { return st.Detailed() && st.Head().Line.Source().IsLoop() }
+
+func (st *Stage) ShowsLoop() bool { return st.Detailed() && st.Head().Line.IsLoop() }
+
+func (st *Stage) LessonTitle(l *scenarios.Lesson) string {
+	return Numbered(corepath.OwnNumber(l), l.Text(st.Lang(), "title"))
+}
+
+func Numbered(place, title string) string {
+	if place == "" || title == "" {
+		return place + title
+	}
+	return place + " · " + title // a title may start with a number
+}
+
+// Here is where the playhead stands, for what is told of it.
+func (st *Stage) Here() tell.Moment {
+	m := tell.Moment{State: st.Shown(), Live: st.IsStreaming()}
+	if h := st.Head(); h != nil {
+		m.Line, m.Step, m.Part, m.Run, m.Beside = h.Line, h.Step, h.Part, h.Run, st.Comparison.Names() != nil
+		if m.Run == nil {
+			m.Run, m.Left = h.BaseRun, true
+		}
+	}
+	return m
+}
+
+// MomentAt is step n as a whole, unless the playhead stands there: then it is where it stands.
+func (st *Stage) MomentAt(n int) tell.Moment {
+	m := st.Here()
+	if m.Step != n {
+		m.Step, m.Part, m.State = n, 0, m.Line.At(n)
+	}
+	return m
+}
+
+// Caption says in sentences what step n did.
+func (st *Stage) Caption(n int) string { return st.Teller().Caption(st.MomentAt(n)) }
+
+// KeyCalled is the key of the state shown that is called name.
+func (st *Stage) KeyCalled(name string) (trace.ID, bool) { return st.Listed.Find(st.Shown(), name) }
+
+// Address is the link to what is shown.
+func (st *Stage) Address(embed bool) string { return st.Env.Base + st.ShownHash(embed).String() }
+
+func (st *Stage) ShownHash(embed bool) route.Hash {
+	h := *st.Hash
+	h.Part = 0
+	st.Current().Link(&h)
+	h.Embed = embed
+	if embed {
+		h.Page = cmp.Or(route.PageOf(h.Page).PlayedAs, h.Page)
+	}
+	return h
+}
+
+// Structure returns the Config.Structure of the playground's World, if there is one.
+func (st *Stage) Structure() string {
+	if st.Head() == nil || st.Head().World == nil {
+		return ""
+	}
+	return st.Head().World.Config().Structure
+}
+
+// ResolveStepIDs resolves the ids of a link to a scenario file, once that file has been read.
+func (st *Stage) ResolveStepIDs(l *scenarios.Lesson) { st.ReportLink(st.Hash.ResolveStepIDs(l)) }
+
+// ID is the id of the element that holds the picture.
+const ID = "stage"
+
+// StopTitle is what a stop is called.
+func (st *Stage) StopTitle(s scenarios.Stop) string {
+	if s.Exercise != nil {
+		return st.T("ex.named", "title", s.Exercise.Text(st.Lang(), "title"))
+	}
+	return st.LessonTitle(s.Lesson)
+}

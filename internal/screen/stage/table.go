@@ -1,0 +1,210 @@
+package stage
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/browser"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// The state table holds what the canvas shows, as text: one row a key. It draws only the
+// rows in sight.
+const (
+	rowPx    = 32
+	rowsPage = 40 // rows drawn at most
+)
+
+// structureColumns returns the columns for a scenario with one structure.
+func structureColumns(x *state.Structure) []string {
+	switch {
+	case x.Name == state.LoneIndexer:
+		return []string{"key", "store", "index"}
+	case x.KnownObjects:
+		return []string{"key", "fifo", "store"}
+	}
+	return []string{"key", "fifo"}
+}
+
+func (p *Panels) Table() *dom.Node {
+	s := p.Shown()
+	all := p.Listed.List(s)
+	if p.IsStreaming() {
+		all = p.Stream.Filter(s, all)
+	}
+	cols := tell.Columns(p.Plan(), s == nil || s.Server.Known)
+	if s != nil && s.Structure.Name != "" {
+		cols = structureColumns(&s.Structure)
+	}
+	from := 0
+	if len(all) > rowsPage {
+		from = min(max(int(*p.Scroll)/rowPx-5, 0), len(all)-rowsPage)
+	}
+	to := min(from+rowsPage, len(all))
+	most := 18 // characters of a key's name
+	if len(cols) > 4 {
+		most = 13
+	}
+	head := make([]*dom.Node, len(cols))
+	for i, c := range cols {
+		head[i] = dom.Th().Scope("col").Text(p.T("table." + c))
+	}
+	body := []*dom.Node{dom.Tr().Hidden(from == 0).Aria("hidden", true).Body(dom.Td().ColSpan(len(cols)).Style("height", browser.Px(float64(from*rowPx))))}
+	for i, r := range p.Listed.Rows(all[from:to]) {
+		body = append(body, p.tableRow(r, from+i+2, cols[1:], most))
+	}
+	body = append(body, dom.Tr().Hidden(to == len(all)).Aria("hidden", true).Body(dom.Td().ColSpan(len(cols)).Style("height", browser.Px(float64((len(all)-to)*rowPx)))))
+	height := "auto"
+	if len(all) > 12 {
+		height = browser.Px(13 * rowPx)
+	}
+	return dom.Section().Body(
+		dom.H2().Body(dom.Text(p.T("page.state")), dom.Span().Body(phrases(p.Teller().Standing(s, p.Moment()))...)),
+		dom.Div().Class("rows").Style("height", height).On("scroll", func(e dom.Event) dom.Msg {
+			y := e.Source.Get("scrollTop").Float()
+			otherRow := int(y)/rowPx != int(*p.Scroll)/rowPx
+			return dom.When(otherRow, Scrolled{Y: y})
+		}).Body(
+			dom.Table().Class("state").Attr("aria-rowcount", strconv.Itoa(len(all)+1)).Body(
+				dom.Caption().Class("sr").Text(p.T("page.state")),
+				dom.THead().Body(dom.Tr().Body(head...)),
+				dom.TBody().Body(body...),
+			),
+		),
+		dom.P().Hidden(len(all) > 0).Class("quiet").Text(p.T("page.state.empty")),
+	)
+}
+
+// tableRow returns a row of the state table. index counts from 1, which is the head. The key's name is
+// shortened to nameLength characters.
+func (p *Panels) tableRow(r tell.Row, index int, cols []string, nameLength int) *dom.Node {
+	pick := dom.Button().Type("button").DataSet("key", r.Name).Title(r.Name).Text(tell.Middle(text.Visible(r.Name), nameLength)).
+		OnClick(dom.Send(Pick{Name: r.Name}))
+	cells := []*dom.Node{dom.Th().Scope("row").Body(pick)}
+	for _, c := range cols {
+		says := p.Teller().Cell(r, c, p.Plan() == scene.All)
+		cells = append(cells, dom.Td().DataSet("col", c).Body(pieces(says)...))
+	}
+	class := ""
+	if p.Hash.Token == r.Name {
+		class = "on"
+	}
+	return dom.Tr().Class(class).DataSet("row", r.Name).Attr("aria-rowindex", strconv.Itoa(index)).Body(cells...)
+}
+
+// pieces are what a cell says, as elements.
+func pieces(says []tell.Piece) []*dom.Node {
+	out := make([]*dom.Node, len(says))
+	for i, s := range says {
+		switch {
+		case s.Pip != "":
+			out[i] = dom.Span().Class("pip "+s.Pip).Role("img").Aria("label", s.Label)
+		case s.Unheard:
+			out[i] = dom.Span().Aria("hidden", true).Text(s.Text)
+		default:
+			out[i] = dom.Span().Text(s.Text)
+		}
+	}
+	return out
+}
+
+func (p *Panels) closeInspector() *dom.Node {
+	return dom.Button().Type("button").Class("close").Aria("label", p.T("page.close")).Text("×").OnClick(dom.Send(Pick{}))
+}
+
+// phrases renders groups of words that are joined by no-break spaces. A group stays on one line
+// unless it is wider than its container.
+func phrases(s string) (out []*dom.Node) {
+	for phrase := range strings.SplitSeq(s, " ") {
+		if len(out) > 0 {
+			out = append(out, dom.Text(" "))
+		}
+		out = append(out, dom.Span().Class("phrase").Text(strings.ReplaceAll(phrase, "\u00a0", " ")))
+	}
+	return out
+}
+
+const lifeID = "life"
+
+// life is the life cycle of the inspected key with the state it is in lit.
+func (p *Panels) life(id trace.ID) *dom.Node {
+	p.Later(func() { p.drawLife(id) })
+	// A figure, since what is drawn into a div by hand could stay when a render reuses the div.
+	return dom.Figure().ID(lifeID).Class("life").Role("img").Aria("label", p.Teller().LifeLabel(p.Here(), p.Teller().Life(p.Here(), id)))
+}
+
+func (p *Panels) drawLife(id trace.ID) {
+	el := browser.Element(lifeID)
+	if !el.Truthy() || p.Shown() == nil {
+		return
+	}
+	width := min(el.Get("clientWidth").Float(), 420)
+	if width <= 0 {
+		return
+	}
+	p.DrawInto(el, scene.Lifecycle(p.Teller().Life(p.Here(), id), width), width, scene.LifeHeight, "life")
+}
+
+func (p *Panels) StateKey() any {
+	if s := p.Shown(); s != nil {
+		return [...]uint64{s.Seq, uint64(len(s.Keys))}
+	}
+	return nil
+}
+
+// Inspected shows the picked key: where it is everywhere, how it came there, its object.
+func (p *Panels) Inspected() *dom.Node {
+	name := p.Hash.Token
+	s := p.Shown()
+	if name == "" || s == nil {
+		return dom.Section().Hidden(true)
+	}
+	id, ok := p.KeyCalled(name)
+	if !ok {
+		return dom.Section().Class("inspect").Body(
+			dom.H2().Body(dom.Text(text.Visible(name)), p.closeInspector()),
+			dom.P().Text(p.T("inspect.nowhere")))
+	}
+	r := p.Listed.Rows([]trace.ID{id})[0]
+	var facts []*dom.Node
+	for _, l := range p.Teller().Inspect(s, r, p.Moment()) {
+		says := pieces(l.Cell)
+		switch {
+		case l.Code:
+			says = []*dom.Node{dom.Code().Text(l.Text)}
+		case l.Cell == nil:
+			says = []*dom.Node{dom.Text(l.Text)}
+		}
+		facts = append(facts, dom.Dt().Text(l.Label), dom.Dd().Body(says...))
+	}
+	var story []*dom.Node
+	for _, st := range p.Teller().Story(p.Here(), r.ID) {
+		story = append(story, dom.Li().Body(dom.Span().Text(st.When), dom.Text(st.What)))
+	}
+	var object *dom.Node
+	if p.IsStreaming() {
+		object = p.Stream.Inspected()
+	}
+	title := text.Visible(s.Text(r.ID))
+	if p.Comparison.Names() != nil { // the facts are those of one column
+		title = p.T("join.of", "a", title, "b", p.Comparison.Column(p.Head()))
+	}
+	return dom.Section().Class("inspect").Body(
+		dom.H2().Body(dom.Text(title), p.closeInspector()),
+		p.life(r.ID),
+		dom.Dl().Body(facts...),
+		dom.Ol().Aria("label", p.T("inspect.story")).Body(story...),
+		dom.Pre().Hidden(r.Store.Body == "").TabIndex(0).Text(tell.Pretty(r.Store.Body)),
+		object,
+	)
+}
+
+// Scrolled is how far the state table was.
+type Scrolled struct{ Y float64 }
+
+func (m Scrolled) do(p *Panels) { *p.Scroll = m.Y }

@@ -1,0 +1,184 @@
+package stage
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Controls are what the buttons below the picture say.
+type Controls struct {
+	First, Last bool // there is no way back, or on
+	Playing     bool
+	Play        string        // what the button of play and pause does
+	Skip        time.Duration // that Step lets pass first
+	Under       string        // where the playhead is
+	Long        string        // the same at length, where there is no room for it
+}
+
+// manySteps is how many steps leave room for their numbers only, beside the other buttons.
+const manySteps = 1000
+
+// Controls returns what the buttons say; ok is false where there is nothing to be played.
+func (tr *Transport) Controls() (c Controls, ok bool) {
+	if !tr.Playing() {
+		return c, false
+	}
+	if tr.IsStreaming() {
+		return tr.Stream.Controls(tr.Plan()), true
+	}
+	h := tr.Head()
+	if h == nil {
+		return c, false
+	}
+	n, of := strconv.Itoa(h.Step), strconv.Itoa(h.Line.Last())
+	c = Controls{Playing: h.Playing, First: h.First(), Last: (h.Session == nil || h.Fixing()) && h.Last(), Skip: tr.Mode().Ahead(), Play: tr.T("page.play.start"), Under: tr.T("page.stepOf", "n", n, "of", of)}
+	if h.Line.Last() >= manySteps {
+		c.Under, c.Long = n+" / "+of, c.Under
+	}
+	if tr.InTurn() {
+		c.Last, c.Under = false, tr.T("turn.title")
+	}
+	if tr.Source.momentOf().isInside { // Step finishes this step first
+		c.Last, c.Skip = false, 0
+	}
+	if h.Playing {
+		c.Play = tr.T("page.pause")
+	}
+	return c, true
+}
+
+// StepID is the id of the button Step.
+const StepID = "step"
+
+// embedTitle returns the title of the lesson or exercise in an embed, or "".
+func (tr *Transport) embedTitle() string {
+	if !tr.Hash.Embed || tr.Head() == nil || tr.Head().Lesson == nil && tr.Head().Exercise == nil {
+		return ""
+	}
+	return text.Visible(text.Plain(tr.StopTitle(scenarios.Stop{Lesson: tr.Head().Lesson, Exercise: tr.Head().Exercise})))
+}
+
+// fullPageLink opens an embed's current step in the full app.
+func (tr *Transport) fullPageLink() *dom.Node {
+	title := tr.embedTitle()
+	if title == "" {
+		return dom.A().Hidden(true)
+	}
+	label := tr.T("lesson.open", "title", title)
+	return screen.ExternalLink(tr.Address(false), "↗").DataSet("act", "full-page").Title(label).Aria("label", label)
+}
+
+func (tr *Transport) SpeedControl() *dom.Node {
+	if tr.IsStreaming() || tr.Head() == nil {
+		return dom.Span()
+	}
+	return dom.Label().Body(
+		dom.Text(tr.T("page.speed")+" "),
+		dom.Select().DataSet("act", "speed").Body(dom.Each(Speeds, func(i int) *dom.Node {
+			v := strconv.FormatFloat(Speeds[i], 'g', -1, 64)
+			return dom.Option().Value(v).Selected(Speeds[i] == tr.Head().Speed).Text(v + "×")
+		})...).OnChange(screen.Number(func(v float64) screen.Msg { return Speed{V: v} })),
+	)
+}
+
+// PartButton goes into the step, in the layout that it belongs to. A phone keeps its place
+// where a step has one transition, so that Step does not move under the finger.
+func (tr *Transport) PartButton(layouts ...string) *dom.Node {
+	if !tr.Detailed() || !slices.Contains(layouts, tr.Layout()) {
+		return dom.Button().Type("button").Class("detail").Hidden(true)
+	}
+	text, class := tr.T("parts.open"), "detail"
+	if part := tr.Head().Part; part > 0 {
+		text, class = strconv.Itoa(part)+" / "+strconv.Itoa(tr.Parts()), "detail on"
+	}
+	one := tr.Parts() < 2
+	if one {
+		class += " none"
+	}
+	label := text
+	if at := tr.PartOf(); at != "" {
+		label = at
+	}
+	return dom.Button().Type("button").Class(class).DataSet("act", "part").Disabled(one).Aria("hidden", one).
+		Aria("label", label+tr.T("join.colon")+tr.T("keys.time.part")).Title(tr.T("keys.time.part") + " (Alt →)").
+		Text(text).OnClick(dom.Send(OnPart{}))
+}
+
+// Bar is what a screen adds to the buttons that step and play.
+type Bar struct {
+	Before, After []*dom.Node
+	Next          *dom.Node // follows Step
+	HidesStep     bool
+	Position      string // in the course; it replaces the speed in a lesson with tabs
+	HasActions    bool   // the playground's actions need the room
+}
+
+// around returns the bar with its buttons. On a phone, it stays at the foot of the window.
+func (b Bar) around(buttons *dom.Node) *dom.Node {
+	return dom.Div().Class("bar").Body(b.Before...).Append(buttons).Append(b.After...)
+}
+
+// View returns the buttons and the scrubber.
+func (tr *Transport) View(bar Bar) []*dom.Node {
+	c, ok := tr.Controls()
+	if !ok {
+		return []*dom.Node{bar.around(dom.Div().Class("buttons")), tr.Scrubber.view(bar.HasActions)}
+	}
+	stepName, skip := tr.T("page.step"), ""
+	if c.Skip > 0 {
+		stepName, skip = tr.T("page.step.skip", "time", tell.Wait(c.Skip)), tr.T("page.skip", "time", tell.Wait(c.Skip))
+	}
+	step := tr.T("page.step")
+	if tr.InTurn() {
+		step, stepName = tr.T("turn.continue"), tr.T("turn.continue")
+	}
+	// A lesson has these in "About". The button for details comes back while the reader is inside a step.
+	details, speed := tr.PartButton, tr.SpeedControl()
+	if tr.Tidy() {
+		speed = dom.Span().Class("on-phone").Text(bar.Position)
+		if tr.Head().Part == 0 {
+			details = func(...string) *dom.Node { return tr.PartButton() }
+		}
+	}
+	if bar.HasActions { // the settings have it
+		speed = dom.Span()
+	}
+	under := "under"
+	if bar.HasActions && tr.Layout() == "phone" { // the actions need its room, and the scrubber shows the position
+		under += " sr"
+	}
+	if tr.OffersSwaps() {
+		details = func(layouts ...string) *dom.Node { return tr.swapButton(layouts) }
+	}
+	playIcon := "play"
+	if c.Playing {
+		playIcon = "pause"
+	}
+	return []*dom.Node{
+		bar.around(dom.Div().Class("buttons").Role("group").Aria("label", tr.T("page.controls")).Body(
+			dom.Button().Type("button").DataSet("act", "back").Disabled(c.First).Aria("label", tr.T("page.back")).Title(tr.T("page.back")).
+				Body(screen.Icon("back")).OnClick(dom.Send(Back{})),
+			dom.Button().Type("button").DataSet("act", "play").Aria("label", c.Play).Title(c.Play).
+				Body(screen.Icon(playIcon)).OnClick(dom.Send(Toggle{})),
+			dom.Button().Type("button").Class("main").ID(StepID).DataSet("act", "step").Disabled(c.Last).Hidden(bar.HidesStep).Aria("label", stepName).
+				Body(dom.Span().Body(dom.Text(step), dom.Small().Hidden(skip == "").Text(skip)), screen.Icon("step")).OnClick(dom.Send(Next{})),
+			bar.Next,
+			details("phone", "embed"),
+			dom.Div().Class(under).Body(
+				dom.Span().DataSet("role", "position").Title(c.Long).Text(c.Under),
+				details("wide"),
+				speed,
+			),
+		)),
+		tr.Scrubber.view(bar.HasActions),
+		dom.Div().Class("only-embed").Hidden(tr.Layout() != "embed").Body(tr.ShareButton().Hidden(tr.Shown() == nil), tr.fullPageLink()),
+		tr.Loop.navigation(true),
+	}
+}

@@ -1,0 +1,61 @@
+// Package browser has the few calls to the browser that the views and the shell share.
+package browser
+
+import (
+	"strconv"
+
+	"github.com/informerscope/informerscope/internal/ui/app"
+)
+
+// What the page can know of the window, of the reader's system and of where it stands.
+
+// Window is the browser's; tests put one in its place that writes down what is done to it.
+var Window = app.Window
+
+func Element(id string) app.Value {
+	return Window().Get("document").Call("getElementById", id)
+}
+
+func FocusOn(el app.Value) {
+	if el.Truthy() && el.Get("isConnected").Bool() {
+		el.Call("focus", map[string]any{"preventScroll": true})
+	}
+}
+
+// Once is a callback that is released when it has been called.
+func Once(f func(args []app.Value)) app.Func {
+	var fn app.Func
+	fn = app.FuncOf(func(_ app.Value, args []app.Value) any {
+		fn.Release()
+		f(args)
+		return nil
+	})
+	return fn
+}
+
+// Soon calls f once after so many ms.
+func Soon(f func(), ms int) { Window().Call("setTimeout", Once(func([]app.Value) { f() }), ms) }
+
+// Settled calls one of the two when the promise is, with its value or its error.
+func Settled(promise app.Value, good, bad func(app.Value)) {
+	var yes, no app.Func
+	end := func(f func(app.Value)) func(app.Value, []app.Value) any {
+		return func(_ app.Value, args []app.Value) any {
+			yes.Release()
+			no.Release()
+			if len(args) > 0 {
+				f(args[0])
+			} else {
+				f(app.Undefined())
+			}
+			return nil
+		}
+	}
+	yes, no = app.FuncOf(end(good)), app.FuncOf(end(bad))
+	promise.Call("then", yes, no)
+}
+
+// NextFrame calls f when the browser is about to paint.
+func NextFrame(f func()) { Window().Call("requestAnimationFrame", Once(func([]app.Value) { f() })) }
+
+func Px(v float64) string { return strconv.FormatFloat(v, 'f', 1, 64) + "px" }
