@@ -181,7 +181,7 @@ func (c *Context) Visit(h route.Hash) { c.Follow(h.String()) }
 // Follow goes where a link leads.
 func (c *Context) Follow(link string) {
 	c.URL = ""
-	c.Emit(effect.Visit{link})
+	c.Emit(effect.Visit{Hash: link})
 }
 
 // Today is the date of the last message, by the reader's clock.

@@ -54,7 +54,7 @@ func (mb *Member) goWith(moment string) {
 	h, _ := route.Parse(moment)
 	k := mb.Hash.Elsewhere()
 	h.Lang, h.Theme, h.Embed, h.Code, h.Side, h.Speed, h.Predict, h.Present, h.Frame = k.Lang, k.Theme, k.Embed, k.Code, k.Side, k.Speed, k.Predict, k.Present, k.Frame
-	mb.Send(screen.Opened{h.String()})
+	mb.Send(screen.Opened{Hash: h.String()})
 	mb.Quiet, mb.Opening, mb.ByItself = false, false, true // the address follows
 	if mb.Head() != nil {
 		mb.Head().Playing = false

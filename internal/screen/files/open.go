@@ -115,7 +115,7 @@ func (m FileChosen) do(ld *Loader) {
 		return
 	}
 	ld.reading++
-	ld.Emit(effect.Read{ld.reading})
+	ld.Emit(effect.Read{N: ld.reading})
 }
 
 // FileReading says how much of a file was read, in percent; N is that of Read.

@@ -61,7 +61,7 @@ var hostCalls = map[string]func(*API, hostCall) error{
 		if err != nil {
 			return err
 		}
-		return p.hears(stage.Seek{n})
+		return p.hears(stage.Seek{N: n})
 	},
 	"step": func(p *API, c hostCall) error {
 		n := 1
@@ -77,7 +77,7 @@ var hostCalls = map[string]func(*API, hostCall) error{
 		if p.Recording() != nil {
 			n += p.Head().Step
 		}
-		return p.hears(stage.Seek{n})
+		return p.hears(stage.Seek{N: n})
 	},
 	"set":  (*API).hostSets,
 	"load": (*API).hostLoads,
@@ -152,7 +152,7 @@ func (a *API) hostOpens(link string) error {
 		return errHostLive
 	}
 	a.Quiet = false
-	a.Send(screen.Opened{link})
+	a.Send(screen.Opened{Hash: link})
 	a.Opening = false // the address follows
 	return nil
 }

@@ -99,7 +99,7 @@ func (p *Page) carryLive(e effect.Effect) {
 	case Encode:
 		p.Emit(p.liveFilm(e))
 	case StopEncoding:
-		p.Emit(effect.EndShoot{-e.Job})
+		p.Emit(effect.EndShoot{N: -e.Job})
 	case Notice:
 		p.Say(e.Text, e.Bad)
 	default:

@@ -71,7 +71,7 @@ func (p *Page) beginPlay(either bool) {
 	}
 	p.SetHead(head)
 	if p.Tools.Form.Find != "" {
-		p.Emit(effect.Clear{"find-verb"})
+		p.Emit(effect.Clear{Act: "find-verb"})
 	}
 	*p.Tools = Tools{Key: "a", Pod: "p1", Settings: p.Tools.Settings, Form: Form{Shown: p.Tools.Form.Shown}, controls: p.Tools.controls}
 	p.Tools.controls.Settings = p.Tools.controls.Settings || p.Panels.MetricsOpen()

@@ -34,11 +34,11 @@ var Keyboard = []Shortcut{
 	{"time", "back", []string{"ArrowLeft"}, func(r *Router) bool { return r.Playing() }, stage.Back{}},
 	{"time", "part", []string{"Alt+ArrowRight"}, func(r *Router) bool { return r.Detailed() }, stage.OnPart{}},
 	{"time", "unpart", []string{"Alt+ArrowLeft"}, func(r *Router) bool { return r.Detailed() }, stage.BackPart{}},
-	{"time", "line", []string{"n"}, func(r *Router) bool { return r.Source.OffersSource() }, screen.Forward{sourcepanel.Move{By: 1}}},
-	{"time", "unline", []string{"Shift+N"}, func(r *Router) bool { return r.Source.OffersSource() }, screen.Forward{sourcepanel.Move{By: -1}}},
+	{"time", "line", []string{"n"}, func(r *Router) bool { return r.Source.OffersSource() }, screen.Forward{Msg: sourcepanel.Move{By: 1}}},
+	{"time", "unline", []string{"Shift+N"}, func(r *Router) bool { return r.Source.OffersSource() }, screen.Forward{Msg: sourcepanel.Move{By: -1}}},
 	{"time", "swap", []string{"w"}, func(r *Router) bool { return r.Transport.OffersSwaps() }, stage.NextSwap{}},
-	{"time", "next", []string{"Shift+ArrowRight"}, func(r *Router) bool { return r.Playing() }, stage.Marker{+1}},
-	{"time", "last", []string{"Shift+ArrowLeft"}, func(r *Router) bool { return r.Playing() }, stage.Marker{-1}},
+	{"time", "next", []string{"Shift+ArrowRight"}, func(r *Router) bool { return r.Playing() }, stage.Marker{Dir: +1}},
+	{"time", "last", []string{"Shift+ArrowLeft"}, func(r *Router) bool { return r.Playing() }, stage.Marker{Dir: -1}},
 	{"time", "home", []string{"Home"}, func(r *Router) bool { return r.Playing() }, stage.End{}},
 	{"time", "end", []string{"End"}, func(r *Router) bool { return r.Playing() }, stage.End{Last: true}},
 	{"time", "slower", []string{"["}, func(r *Router) bool { return r.Playing() }, stage.Faster{}},
@@ -53,7 +53,7 @@ var Keyboard = []Shortcut{
 	{"picture", "heap", []string{"h"}, func(r *Router) bool { return r.Inspector.HasHeap() }, stage.Tree{}},
 
 	{"page", "theme", []string{"t"}, nil, NextTheme{}},
-	{"page", "search", []string{"/"}, func(p *Router) bool { return p.Layout() != "embed" }, search.ShowLookup{search.SearchPanel}},
+	{"page", "search", []string{"/"}, func(p *Router) bool { return p.Layout() != "embed" }, search.ShowLookup{Panel: search.SearchPanel}},
 	{"page", "help", []string{"?"}, nil, Help{}},
 	{"page", "present", []string{"p"}, func(p *Router) bool { return p.Hash.Presentable() }, TogglePresent{}},
 	{"page", "leave", []string{"Escape"}, nil, Escape{}},
@@ -151,7 +151,7 @@ type Help struct{}
 // HelpID is the id of the dialog.
 const HelpID = "help"
 
-func (Help) do(r *Router) { r.Emit(effect.Dialog{HelpID, true}) }
+func (Help) do(r *Router) { r.Emit(effect.Dialog{ID: HelpID, Open: true}) }
 
 // Escape closes what is open, the innermost first.
 type Escape struct{}

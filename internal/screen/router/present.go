@@ -32,7 +32,7 @@ func (TogglePresent) do(r *Router) {
 	*r.Present = screen.Present{}
 	r.isFullscreen = r.Hash.Present
 	r.StopTimer("hud")
-	r.Emit(effect.Fullscreen{r.Hash.Present})
+	r.Emit(effect.Fullscreen{On: r.Hash.Present})
 	r.Emit(effect.Fit{})
 }
 

@@ -61,7 +61,7 @@ func (m ShowLookup) do(d *Dialog) {
 		return
 	}
 	d.Lookup.Panel, d.Lookup.Initial = m.Panel, d.Lookup.Query
-	d.Emit(effect.Dialog{LookupID, m.Panel != ""})
+	d.Emit(effect.Dialog{ID: LookupID, Open: m.Panel != ""})
 	if m.Panel == SearchPanel {
 		d.Emit(effect.Select{ID: SearchPanel})
 	}

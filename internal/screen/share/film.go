@@ -214,7 +214,7 @@ func (StopFilm) do(dl *Dialog) {
 	if f := &dl.State.Film; f.File != "" {
 		f.File = ""
 		dl.State.Said = tell.Message("film.stopped")
-		dl.Emit(effect.EndShoot{f.n})
+		dl.Emit(effect.EndShoot{N: f.n})
 	}
 }
 

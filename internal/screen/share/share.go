@@ -131,7 +131,7 @@ type (
 	Painted struct{ OK bool }
 )
 
-func (CloseShare) do(dl *Dialog) { dl.Emit(effect.Dialog{ShareID, false}) }
+func (CloseShare) do(dl *Dialog) { dl.Emit(effect.Dialog{ID: ShareID, Open: false}) }
 
 func (ShareClosed) do(dl *Dialog) { dl.State.Open = false; StopFilm{}.do(dl) }
 
@@ -178,7 +178,7 @@ func (dl *Dialog) take(name, mime string, text tell.Saying, err error) {
 		dl.State.Said = screen.Refusal(err)
 	case dl.Env.Boxed:
 		dl.State.File, dl.State.Said = text, tell.Message("share.selected")
-		dl.Emit(effect.Select{"share-file"})
+		dl.Emit(effect.Select{ID: "share-file"})
 	default:
 		dl.Emit(effect.Download{File: name, Mime: mime, Text: dl.Tell(text)})
 		dl.State.Said = tell.Message("share.saved", "file", name)
@@ -265,7 +265,7 @@ func (dl *Dialog) open() {
 		dl.Head().Playing = false
 	}
 	dl.Stop()
-	dl.Emit(effect.Dialog{ShareID, true})
+	dl.Emit(effect.Dialog{ID: ShareID, Open: true})
 }
 
 func (dl *Dialog) takeFile(m screen.Take) {

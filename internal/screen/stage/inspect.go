@@ -277,5 +277,5 @@ func (in *Inspector) showCard(id string) {
 	if id != "" {
 		in.Card = in.Cards([]string{id})[0]
 	}
-	in.Emit(effect.Card{in.Card})
+	in.Emit(effect.Card{Text: in.Card})
 }
