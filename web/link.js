@@ -15,7 +15,7 @@
   // How many layers of percent-encoding, and how many trailing marks, are removed.
   const MAX_LAYERS = 3, MAX_MARKS = 8;
 
-  // Browsers percent-encode the second group in a fragment. Hash.String (wasm/player/hash.go) ends a
+  // Browsers percent-encode the second group in a fragment. Hash.String (internal/screen/route/hash.go) ends a
   // link with "&" if its last value ends with a mark, so that value is never shortened.
   const MARKS = [...".,;:!?", ...[..." >`。，、；：！？）】」』》”’…"].map(encodeURIComponent)];
   // A closing mark is only removed if the value does not open it.

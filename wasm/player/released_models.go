@@ -1,111 +1,12 @@
 package player
 
 import (
-	"github.com/informerscope/informerscope/internal/screen/class"
-	"github.com/informerscope/informerscope/internal/screen/editor"
-	"github.com/informerscope/informerscope/internal/screen/progress"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
-	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/orders"
 )
 
-// This file keeps the released names of the models in internal/screen. The web app does not use them.
-
-// The types of a class.
-type (
-	Class       = class.Model
-	ClassView   = class.Room
-	Attend      = class.Connect
-	Send        = class.Send
-	ClassOpened = class.Connected
-	ClassFrame  = class.Frame
-	ClassClosed = class.Disconnected
-	Around      = class.Around
-	Return      = class.Return
-	Lost        = class.Lost
-	Reveal      = class.Reveal
-	ClassCode   = class.ToggleCode
-	CodeClosed  = class.CodeClosed
-	Rejoin      = class.Rejoin
-	LeaveClass  = class.Leave
-)
-
-// The constants of a class.
-const (
-	ClassJoining = class.Joining
-	ClassHere    = class.Here
-	ClassAway    = class.Away
-	ClassOver    = class.Over
-	CodeID       = class.CodeID
-)
-
-// The types of a quiz.
-type (
-	Quiz      = quiz.Model
-	Question  = quiz.Question
-	Answer    = quiz.Answer
-	QuizNext  = quiz.Next
-	QuizAgain = quiz.Retry
-	QuizAnew  = quiz.Restart
-	Print     = quiz.Print
-)
-
-// The constants of a quiz.
-const (
-	MaxQuiz    = quiz.MaxQuestions
-	Missed     = quiz.Missed
-	ClassQuiz  = quiz.ClassPrefix
-	QuizID     = quiz.QuestionID
-	QuizNextID = quiz.NextID
-)
-
-// The types of the editor.
-type (
-	Editor    = editor.Model
-	Wrong     = editor.Problem
-	Ran       = editor.Result
-	Typed     = editor.Typed
-	Cursor    = editor.Cursor
-	StopEdit  = editor.Stop
-	Fill      = editor.Fill
-	RunAll    = editor.RunAll
-	ToLine    = editor.ToLine
-	Packed    = editor.Compressed
-	Translate = editor.Translate
-	Prosed    = editor.TypedTranslation
-	Put       = editor.SetText
-	PutProse  = editor.SetTranslation
-	Caret     = editor.MoveCursor
-	Pack      = editor.Compress
-	Marked    = editor.Annotate
-)
-
-// The types of the user's progress.
-type (
-	Progress   = progress.Record
-	Score      = progress.Score
-	Taken      = progress.Attempts
-	Mark       = progress.Mark
-	PartResult = progress.Row
-)
-
-// The types of the dialog that explores interleavings.
-type (
-	Orders       = interleavings.Model
-	OpenOrders   = interleavings.Open
-	CloseOrders  = interleavings.Close
-	OrdersClosed = interleavings.Closed
-	PickState    = interleavings.PickState
-	TakeStep     = interleavings.TakeStep
-	UntakeStep   = interleavings.UntakeStep
-	PickFault    = interleavings.PickFault
-	OwnWay       = interleavings.PickOriginal
-	PlayWay      = interleavings.Play
-)
-
-// OrdersID is the id of that dialog.
-const OrdersID = interleavings.DialogID
+// These released methods read the models of the screens. The web app does not use them.
 
 // Votes returns the votes for each option of the open question, and their sum, or nil if they are not shown.
 func (p *Player) Votes() (votes []int, of int) {
@@ -138,9 +39,6 @@ func (p *Player) ClassSays() string {
 	return p.Class.Announcement()
 }
 
-// QuizClass returns the class plan that a quiz belongs to, or nil.
-func QuizClass(of string) *scenarios.Path { return quiz.Plan(of) }
-
 // QuizTitle returns the title of a quiz.
 func (p *Player) QuizTitle(of string) string { return quiz.Title(p.T, of) }
 
@@ -161,23 +59,14 @@ func (p *Player) Answered() (picked int, ok bool) { return p.Quiz.Answered() }
 // Presented reports whether the quiz is on a projector or had an answer revealed. It then has no score.
 func (p *Player) Presented() bool { return p.Quiz.Presented(p.app().Quiz.QuizEnv()) }
 
-// ReadProgress reads the result of [Progress.String], and skips what it does not understand.
-func ReadProgress(text string) *Progress { return progress.Parse(text) }
-
 // Result returns the progress in each part of the course.
 func (p *Player) Result() []PartResult { return p.Progress().Rows() }
-
-// Sum returns the total of the parts. It has no quiz.
-func Sum(all []PartResult) PartResult { return progress.Sum(all) }
 
 // Cells returns the name and the value of each number of a result.
 func (p *Player) Cells(r PartResult) [][2]string { return r.Cells(p.T) }
 
 // Missing returns the questions whose last answer was wrong.
 func (p *Player) Missing() []Question { return p.Progress().Marks.AllMissed() }
-
-// Vocabulary returns the words that the editor highlights.
-func Vocabulary() (verbs []string) { return editor.Verbs() }
 
 // CanPlayWay reports whether the path can be opened in the playground.
 func (p *Player) CanPlayWay() bool { return p.OrdersScreen().CanPlay() }

@@ -8,27 +8,53 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/course"
+	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/screen/hostpage"
 	"github.com/informerscope/informerscope/internal/screen/lesson"
+	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/playground"
+	"github.com/informerscope/informerscope/internal/screen/playground/settings"
+	"github.com/informerscope/informerscope/internal/screen/progress"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/screen/search"
 	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
 	starthere "github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/keymark"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
+// Each name is documented in the package that it comes from.
+
 const (
+	ClassAway    = class.Away
+	ClassHere    = class.Here
+	ClassJoining = class.Joining
+	ClassOver    = class.Over
+	CodeID       = class.CodeID
+
 	MaxFile = files.MaxFile
 
 	Protocol = hostpage.Protocol
+
+	OrdersID = interleavings.DialogID
+
+	LiveTick = live.TickTimer
+
+	ClassQuiz  = quiz.ClassPrefix
+	MaxQuiz    = quiz.MaxQuestions
+	Missed     = quiz.Missed
+	QuizID     = quiz.QuestionID
+	QuizNextID = quiz.NextID
 
 	Newest  = route.Newest
 	OwnCode = route.OwnCode
@@ -65,11 +91,79 @@ var (
 )
 
 type (
+	Around      = class.Around
+	Attend      = class.Connect
+	Class       = class.Model
+	ClassClosed = class.Disconnected
+	ClassCode   = class.ToggleCode
+	ClassFrame  = class.Frame
+	ClassOpened = class.Connected
+	ClassView   = class.Room
+	CodeClosed  = class.CodeClosed
+	LeaveClass  = class.Leave
+	Lost        = class.Lost
+	Rejoin      = class.Rejoin
+	Return      = class.Return
+	Reveal      = class.Reveal
+	Send        = class.Send
+
 	ForgetAll     = course.ForgetAll
 	LoadNotes     = course.LoadNotes
 	SaveResult    = course.SaveResult
 	ToggleLabDone = course.ToggleLabDone
 	UndoReset     = course.UndoReset
+
+	Caret     = editor.MoveCursor
+	Cursor    = editor.Cursor
+	Editor    = editor.Model
+	Fill      = editor.Fill
+	Marked    = editor.Annotate
+	Pack      = editor.Compress
+	Packed    = editor.Compressed
+	Prosed    = editor.TypedTranslation
+	Put       = editor.SetText
+	PutProse  = editor.SetTranslation
+	Ran       = editor.Result
+	RunAll    = editor.RunAll
+	StopEdit  = editor.Stop
+	ToLine    = editor.ToLine
+	Translate = editor.Translate
+	Typed     = editor.Typed
+	Wrong     = editor.Problem
+
+	Blur       = effect.Blur
+	Cancel     = effect.Cancel
+	Card       = effect.Card
+	Clear      = effect.Clear
+	Copy       = effect.Copy
+	Dialog     = effect.Dialog
+	Download   = effect.Download
+	Dress      = effect.Dress
+	Effect     = effect.Shell
+	EndShoot   = effect.EndShoot
+	Fit        = effect.Fit
+	Focus      = effect.Focus
+	Fullscreen = effect.Fullscreen
+	Get        = effect.Get
+	Got        = effect.Got
+	Hidden     = effect.Hidden
+	Keep       = effect.Keep
+	Light      = effect.Light
+	Move       = effect.Move
+	Paper      = effect.Paper
+	Rang       = effect.Rang
+	Read       = effect.Read
+	Render     = effect.Render
+	Save       = effect.Save
+	Scrub      = effect.Scrub
+	Select     = effect.Select
+	Shoot      = effect.Shoot
+	Show       = effect.Show
+	Still      = effect.Still
+	Timer      = effect.Timer
+	ToCode     = effect.ToCode
+	Visit      = effect.Visit
+	Watch      = effect.Watch
 
 	Agree       = files.Agree
 	Beside      = files.Beside
@@ -87,13 +181,39 @@ type (
 	Post     = hostpage.Post
 	Size     = hostpage.Size
 
+	CloseOrders  = interleavings.Close
+	OpenOrders   = interleavings.Open
+	Orders       = interleavings.Model
+	OrdersClosed = interleavings.Closed
+	OwnWay       = interleavings.PickOriginal
+	PickFault    = interleavings.PickFault
+	PickState    = interleavings.PickState
+	PlayWay      = interleavings.Play
+	TakeStep     = interleavings.TakeStep
+	UntakeStep   = interleavings.UntakeStep
+
 	Spot = keymark.Spot
 
 	Retry    = lesson.Retry
 	TakeTurn = lesson.TakeTurn
 
+	Feed        = live.Feed
+	Info        = live.Info
+	Live        = live.Live
+	LiveChoose  = live.Choose
+	LiveFind    = live.Find
+	LiveIndex   = live.SetIndexes
+	LiveKnob    = live.Knob
+	LiveSelect  = live.Select
+	LiveSkip    = live.Skip
+	Resource    = live.Resource
+	WatchClosed = live.WatchClosed
+	WatchFrame  = live.WatchFrame
+	WatchOpened = live.WatchOpened
+
 	Anew       = playground.Anew
 	Branch     = playground.Branch
+	Choose     = playground.Choose
 	Do         = playground.RunCommand
 	Drop       = playground.Drop
 	FillIn     = playground.FillIn
@@ -110,10 +230,23 @@ type (
 	Settle     = playground.Settle
 	Solve      = playground.Solve
 	Tools      = playground.Tools
-	Choose     = playground.Choose
 	Undo       = playground.Undo
 	Unsettle   = playground.Unsettle
 	Write      = playground.Write
+
+	Mark       = progress.Mark
+	PartResult = progress.Row
+	Progress   = progress.Record
+	Score      = progress.Score
+	Taken      = progress.Attempts
+
+	Answer    = quiz.Answer
+	Print     = quiz.Print
+	Question  = quiz.Question
+	Quiz      = quiz.Model
+	QuizAgain = quiz.Retry
+	QuizAnew  = quiz.Restart
+	QuizNext  = quiz.Next
 
 	Frame = route.Frame
 	Hash  = route.Hash
@@ -154,6 +287,10 @@ type (
 	Search     = search.Search
 	SetQuery   = search.SetQuery
 	ShowLookup = search.ShowLookup
+
+	Knobs    = settings.Knobs
+	Limiter  = settings.Limiter
+	Settings = settings.Settings
 
 	CloseShare  = share.CloseShare
 	Copied      = share.Copied
@@ -211,6 +348,12 @@ type (
 	StartAction = starthere.StartAction
 )
 
+func LimiterNames() []string                          { return settings.LimiterNames() }
+func ParseSettings(text string) (s Settings, ok bool) { return settings.Parse(text) }
+func QuizClass(of string) *scenarios.Path             { return quiz.Plan(of) }
+func ReadProgress(text string) *Progress              { return progress.Parse(text) }
+func Sum(all []PartResult) PartResult                 { return progress.Sum(all) }
+func Vocabulary() (verbs []string)                    { return editor.Verbs() }
 func ConvertedFile(name, text string, converted []byte, about *input.Conversion) (*File, error) {
 	return files.ConvertedFile(name, text, converted, about)
 }
