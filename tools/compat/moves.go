@@ -29,6 +29,7 @@ var movedPackages = map[string]string{
 	"internal/ui/start":         "internal/screen/start",
 	"internal/ui/viewer/link":   "internal/ui/link",
 	"internal/loopplay":         "internal/screen/stage/loopplay",
+	"internal/viewer/link":      "internal/ui/link",
 }
 
 // followMoves adds a package of aliases to both APIs for each moved package. The aliases give the reachable types
