@@ -18,16 +18,16 @@ import (
 // client sends the reflector's LIST and WATCH requests, and gives it the responses.
 type client struct {
 	shared
-	afterCount  effect.Effect // the request that waits for a count
-	loading     int           // the result of the last count
-	seen        int           // objects that the watch began with
-	initial     bool          // it begins with all there are
-	streaming   time.Time     // when the list that streams brought something last; zero is none under way
-	watched     string        // the address of the watch that was opened last
-	chunked     bool          // WebSockets do not get through
-	passed      bool          // a watch has opened, or the way for it is settled
-	listing     bool          // a list that streams has no end here: a plain LIST is asked for
-	recheckedAt time.Time     // see recheck
+	afterCount  Effect    // the request that waits for a count
+	loading     int       // the result of the last count
+	seen        int       // objects that the watch began with
+	initial     bool      // it begins with all there are
+	streaming   time.Time // when the list that streams brought something last; zero is none under way
+	watched     string    // the address of the watch that was opened last
+	chunked     bool      // WebSockets do not get through
+	passed      bool      // a watch has opened, or the way for it is settled
+	listing     bool      // a list that streams has no end here: a plain LIST is asked for
+	recheckedAt time.Time // see recheck
 }
 
 // pump carries the World's questions out.
@@ -220,7 +220,7 @@ func (c *client) stopAt(n int) {
 const maxStreamed = 500
 
 // load sends a request that returns every object, once a count has shown that they fit.
-func (c *client) load(gen uint32, request effect.Effect) {
+func (c *client) load(gen uint32, request Effect) {
 	c.live.indexes.Relist()
 	if c.line.Head().FIFO.Synced {
 		c.log.Relisted(time.Duration(c.clock()))

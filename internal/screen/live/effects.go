@@ -34,7 +34,7 @@ const (
 // outbox collects the effects of the message that is being handled.
 type outbox struct {
 	env     Env
-	effects []effect.Effect
+	effects []Effect
 	quiet   bool      // the message has changed nothing that is shown
 	tick    time.Time // when the next tick is due; zero is none
 
@@ -42,7 +42,7 @@ type outbox struct {
 	life, run int
 }
 
-func (o *outbox) emit(e effect.Effect) { o.effects = append(o.effects, e) }
+func (o *outbox) emit(e Effect) { o.effects = append(o.effects, e) }
 
 func (o *outbox) say(notice tell.Saying, bad bool) { o.emit(Notice{notice, bad}) }
 

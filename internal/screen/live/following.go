@@ -204,8 +204,8 @@ type Transport struct {
 	Play, Position       string // the label of the play button, and where the view stands
 }
 
-// Transport returns the state of the buttons below a plan.
-func (l *Live) Transport(plan string) Transport {
+// TransportFor returns the state of the buttons below a plan.
+func (l *Live) TransportFor(plan string) Transport {
 	f := l.following
 	switch {
 	case !l.Frozen():

@@ -27,7 +27,7 @@ func (s *session) captions() (all []string) {
 	for {
 		_, _, line := s.Headline()
 		all = append(all, text.Plain(line))
-		if s.Transport(scene.All).Last {
+		if s.TransportFor(scene.All).Last {
 			return all
 		}
 		s.send(Next{})
@@ -271,7 +271,7 @@ func TestAReplayPlaysAndStopsAtItsEnd(t *testing.T) {
 	s := bound(t)
 	s.send(Toggle{})
 	s.elapse(2 * time.Minute)
-	if got := s.Transport(scene.All); !got.Last || got.Playing || !s.Following() {
+	if got := s.TransportFor(scene.All); !got.Last || got.Playing || !s.Following() {
 		t.Errorf("after playing, the transport is %+v", got)
 	}
 }

@@ -189,8 +189,8 @@ func HasSlots(w, h float64) bool {
 	return changes.W > 0
 }
 
-// Scrubber is the scrubber of live mode: the length of the queue over the last minutes.
-func (c *canvas) Scrubber(plan string, width, h float64) []draw.Shape {
+// ScrubberFor is the scrubber of live mode: the length of the queue over the last minutes.
+func (c *canvas) ScrubberFor(plan string, width, h float64) []draw.Shape {
 	var data []int
 	for _, s := range c.samples {
 		data = append(data, s.queue)
@@ -220,8 +220,8 @@ type ScrubKey struct {
 	second                  int64
 }
 
-// ScrubKey returns the current key.
-func (c *canvas) ScrubKey(plan string) (k ScrubKey) {
+// ScrubKeyFor returns the current key.
+func (c *canvas) ScrubKeyFor(plan string) (k ScrubKey) {
 	k.samples, k.frozen = c.sampled, c.frozen
 	k.length = c.queueLength(plan)
 	if c.Frozen() {

@@ -101,7 +101,7 @@ func TestTheWatchIsCutWhileTheServerOrTheClusterIsUnreachable(t *testing.T) {
 		if !s.graphView(usualW, usualH).Cut || s.GraphKey() == healthy {
 			t.Errorf("code %d: the watch is not drawn as cut", response.Code)
 		}
-		if got := s.Transport("all").Position; got != s.t("live.notUpdating") {
+		if got := s.TransportFor("all").Position; got != s.t("live.notUpdating") {
 			t.Errorf("code %d: the footer says %q", response.Code, got)
 		}
 		if response.Code == 0 {

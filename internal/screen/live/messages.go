@@ -2,15 +2,21 @@ package live
 
 import "github.com/informerscope/informerscope/internal/ui/effect"
 
-// Msg is a message that only this view handles: an event of a watch, or an action of the user.
-type Msg interface{ apply(*Live) }
+// Msg is a message of this package or of package effect.
+type Msg any
 
-// Update handles a [Msg] or a message of package effect, and returns what the host must do, in order.
+// Effect is an effect of this package or of package effect.
+type Effect any
+
+// ownMsg is a message that only this view handles: an event of a watch, or an action of the user.
+type ownMsg interface{ apply(*Live) }
+
+// Update handles a message, and returns what the host must do, in order.
 // If quiet is true, nothing that is shown has changed.
-func (l *Live) Update(m any) (effects []effect.Effect, quiet bool) {
+func (l *Live) Update(m Msg) (effects []Effect, quiet bool) {
 	l.effects, l.quiet = nil, false
 	switch m := m.(type) {
-	case Msg:
+	case ownMsg:
 		m.apply(l)
 	case effect.Got:
 		l.got(m)

@@ -28,12 +28,12 @@ type stream struct {
 	page *Page
 }
 
-func (s stream) GraphKey() any            { return s.Live.GraphKey() }
-func (s stream) ScrubKey(plan string) any { return s.Live.ScrubKey(plan) }
-func (s stream) Inspect()                 { s.page.Apply(Inspect{}) }
+func (s stream) GraphKey() any               { return s.Live.GraphKey() }
+func (s stream) ScrubKeyFor(plan string) any { return s.Live.ScrubKey(plan) }
+func (s stream) Inspect()                    { s.page.Apply(Inspect{}) }
 
 func (s stream) Controls(plan string) stage.Controls {
-	t := s.Transport(plan)
+	t := s.TransportFor(plan)
 	return stage.Controls{First: t.First, Last: t.Last, Playing: t.Playing, Play: t.Play, Under: t.Position}
 }
 
@@ -94,7 +94,7 @@ func (p *Page) placeLiveHead() {
 	}
 }
 
-func (p *Page) carryLive(e effect.Effect) {
+func (p *Page) carryLive(e Effect) {
 	switch e := e.(type) {
 	case Encode:
 		p.Emit(p.liveFilm(e))
@@ -134,7 +134,7 @@ func (p *Page) Update(m screen.Msg) bool {
 		p.Apply(SeekAt{X: m.X, Width: m.Width})
 	case Choose, Knob, Find, Select, Skip, SetIndexes:
 		p.Apply(m)
-	case Msg:
+	case ownMsg:
 		p.Quiet = p.Apply(m)
 	case Pick:
 		p.Inspector.Pick(m.Name)

@@ -39,7 +39,7 @@ func (p *Page) liveHead() *dom.Node {
 		bar.Body(p.Model.Filters(), scope, p.Model.DetailsButton(), p.changesTab())
 	}
 	source := sourcepanel.ToggleButton(p.Lang(), p.Source.SourcePanel() != nil)
-	return dom.Div().Class("head live-head").Body(p.Model.Insecure(), bar, headline, p.Model.Actions(p.HasLiveSlots(), source), p.Model.Acted())
+	return dom.Div().Class("head live-head").Body(p.Model.Insecure(), bar, headline, p.Model.actionsWith(p.HasLiveSlots(), source), p.Model.Acted())
 }
 
 // HasLiveSlots reports whether the list of changes and the settings stand in the diagram.

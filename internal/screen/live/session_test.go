@@ -45,7 +45,7 @@ type session struct {
 	watch       effect.Watch
 	requests    []string
 	notice      tell.Saying
-	others      []effect.Effect
+	others      []Effect
 }
 
 func (s *session) teller() tell.Teller {

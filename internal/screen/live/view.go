@@ -42,10 +42,10 @@ func (l *Live) Insecure() *dom.Node {
 	return dom.P().Class("notice bad").Text(l.t("live.insecure"))
 }
 
-// Actions returns the buttons beside the headline: those of the demo cluster, or those of a paused view. If
+// actionsWith returns the buttons beside the headline: those of the demo cluster, or those of a paused view. If
 // hasList is false, the list of changes is out of sight, and a button follows the latest change instead. A replay
 // also shows the host's buttons.
-func (l *Live) Actions(hasList bool, inReplay ...*dom.Node) *dom.Node {
+func (l *Live) actionsWith(hasList bool, inReplay ...*dom.Node) *dom.Node {
 	box, buttons := dom.Div().Class("live-actions"), dom.Div().Class("tools")
 	if !hasList && !l.Following() {
 		buttons.Append(button("follow-latest", l.t("live.follow.latest"), Follow{}))

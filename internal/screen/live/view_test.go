@@ -42,7 +42,7 @@ func (s *session) click(view *dom.Node, act, text string) {
 	s.tb.Helper()
 	for _, button := range find(view, act) {
 		if strings.Contains(textOf(button), text) {
-			s.send(button.Handler("click")(dom.Event{Source: anyElement{}}).(Msg))
+			s.send(button.Handler("click")(dom.Event{Source: anyElement{}}).(ownMsg))
 			return
 		}
 	}

@@ -70,8 +70,8 @@ type Features struct {
 // Stream is a run that is still going on. It replaces the playhead's timeline. See package live for the methods.
 type Stream interface {
 	Controls(plan string) Controls
-	Scrubber(plan string, width, height float64) []draw.Shape
-	ScrubKey(plan string) any
+	ScrubberFor(plan string, width, height float64) []draw.Shape
+	ScrubKeyFor(plan string) any
 	Readings() (all []state.Metrics, at, span int)
 	Sizer() *pipeline.Sizer
 	Legend() *diagram.Legend

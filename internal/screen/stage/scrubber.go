@@ -164,7 +164,7 @@ func (sb *Scrubber) scrubKey() scrubKey {
 	k := scrubKey{page: sb.Hash.Page, layout: sb.Layout(), plan: sb.Plan(), dress: sb.Theme() + " " + sb.Lang(), prefs: *sb.Prefs, width: sb.Window.W, height: sb.Window.H, engines: sb.Comparison.Names() != nil}
 	if sb.IsStreaming() {
 		if sb.IsStreaming() {
-			k.live = sb.Stream.ScrubKey(sb.Plan())
+			k.live = sb.Stream.ScrubKeyFor(sb.Plan())
 		}
 		return k
 	}
@@ -207,7 +207,7 @@ func (sb *Scrubber) Draw(width float64) (shapes []draw.Shape, height float64) {
 		if !sb.IsStreaming() {
 			return nil, 0
 		}
-		return sb.Stream.Scrubber(sb.Plan(), width, sb.ScrubHeight()), sb.ScrubHeight()
+		return sb.Stream.ScrubberFor(sb.Plan(), width, sb.ScrubHeight()), sb.ScrubHeight()
 	case sb.Head() == nil:
 		return nil, 0
 	}
