@@ -29,7 +29,7 @@ type stream struct {
 }
 
 func (s stream) GraphKey() any               { return s.Live.GraphKey() }
-func (s stream) ScrubKeyFor(plan string) any { return s.Live.ScrubKey(plan) }
+func (s stream) ScrubKeyFor(plan string) any { return s.Live.ScrubKeyFor(plan) }
 func (s stream) Inspect()                    { s.page.Apply(Inspect{}) }
 
 func (s stream) Controls(plan string) stage.Controls {
