@@ -16,7 +16,7 @@ func classAt(width float64, lead bool, link string, views ...string) *Page {
 	if lead {
 		kept["informerscope.lead"] = "the-secret"
 	}
-	p := &Page{Player: player.New(player.Env{Text: words, Base: "https://example.org/", Kept: func(name string) string { return kept[name] }})}
+	p := newPage(Host{}, player.New(player.Env{Text: words, Base: "https://example.org/", Kept: func(name string) string { return kept[name] }}))
 	messages := []player.Msg{player.Preferred{Prefs: player.Prefs{Lang: "en"}}, player.Resized{W: width, H: 1000, BoxW: width - 350, BoxH: 600}, player.Opened{Hash: link}, player.Started{}, player.ClassOpened{Run: 1}}
 	for _, v := range views {
 		messages = append(messages, player.ClassFrame{Run: 1, Frame: []byte(`{"v":1,"led":true,` + v + `}`)})
@@ -71,15 +71,15 @@ func TestAPageInAClassStandsAsWritten(t *testing.T) {
 		fmt.Fprintf(&out, "# %s\n", c.name)
 		o := outline{written: map[string]bool{}}
 		p := shown()
-		for _, el := range elementsOf(p.ZZclassBar()) {
+		for _, el := range elementsOf(p.ClassScreen().Bar()) {
 			o.write("", el)
 		}
 		if p.Ask.Open {
-			for _, el := range elementsOf(p.router.Lesson.question()) {
+			for _, el := range elementsOf(questionOf(p)) {
 				o.write("", el)
 			}
 		}
-		for _, el := range elementsOf(p.ZZclassCode()) {
+		for _, el := range elementsOf(p.ClassScreen().CodeDialog()) {
 			o.write("", el)
 		}
 		fmt.Fprintln(&out, strings.Join(o.lines, "\n"))

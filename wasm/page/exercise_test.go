@@ -44,11 +44,11 @@ func TestALessonOffersOnlyExercisesThatItHasPrepared(t *testing.T) {
 func TestAnExerciseStatesItsGoalExplainsItsSolutionAndLeadsOn(t *testing.T) {
 	for _, x := range scenarios.Exercises() {
 		p := shownAt(1400, "#ex="+x.ID)
-		if aboveCaption, _, _ := strings.Cut(htmlOf(p.ZZheadBox()), "<h1"); !strings.Contains(aboveCaption, `data-role="goal"`) {
+		if aboveCaption, _, _ := strings.Cut(htmlOf(viewOf(p).Head), "<h1"); !strings.Contains(aboveCaption, `data-role="goal"`) {
 			t.Errorf("%s: the goal is not above the caption", x.ID)
 		}
 		why := p.T("lesson.exercise.why")
-		if strings.Contains(htmlOf(p.router.Playground.Exercise.panel()), why) || !strings.Contains(htmlOf(shownAt(1400, "#ex="+x.ID, player.Solve{}).router.Playground.Exercise.panel()), why) {
+		if strings.Contains(htmlOf(withClass(t, "exercise", viewOf(p).Side)), why) || !strings.Contains(htmlOf(withClass(t, "exercise", viewOf(shownAt(1400, "#ex="+x.ID, player.Solve{})).Side)), why) {
 			t.Errorf("%s: the explanation must appear with the solution, and not before", x.ID)
 		}
 		want, _ := shownAt(1400, "#s="+corepath.LessonOf(x).ID).Onward()
@@ -68,23 +68,12 @@ func TestAnExerciseStatesItsGoalExplainsItsSolutionAndLeadsOn(t *testing.T) {
 	}
 }
 
-func TestAnExerciseNeedsNoExplanation(t *testing.T) {
-	x, err := scenarios.ParseExercise("x.iq", "id: x\ntitle: T\ngoal: G\nafter: S01\nallow: Add\n\n----\nq=[a]\n\nhint: H\nsolution:\nAdd a\n")
-	if err != nil {
-		t.Fatal(err)
-	}
-	box := htmlOf(shownAt(1400, "#ex=two-hold-a", player.Solve{}).router.Playground.Exercise.solutionExplanation(x))
-	if x.Lint() != nil || !strings.Contains(box, "hidden") {
-		t.Errorf("the linter reports %q, and the page shows %s", x.Lint(), box)
-	}
-}
-
 func TestTheEditorOfAnExerciseWarnsOfAnErrorThatGoWouldDiscard(t *testing.T) {
 	x := shownAt(1400, "#ex=follow-the-child").Head.Exercise
 	for code, want := range map[string]bool{"r.Status().Update(ctx, w)": true, "_ = r.Status().Update(ctx, w)": false} {
 		typed := player.LoopAction{Action: loopplay.Type, Value: strings.Replace(x.Fixed(), "Status.Patch w", code, 1)}
 		p := shownAt(1400, "#ex="+x.ID, typed, player.LoopAction{Action: loopplay.Apply})
-		if got := strings.Contains(htmlOf(p.router.Playground.Exercise.panel()), "Go would discard"); got != want {
+		if got := strings.Contains(htmlOf(withClass(t, "exercise", viewOf(p).Side)), "Go would discard"); got != want {
 			t.Errorf("%s: got a warning: %v, want %v", code, got, want)
 		}
 	}

@@ -104,7 +104,7 @@ func TestLinksToLiveReturnToItsObjects(t *testing.T) {
 			stored[keep.Name] = keep.Text
 		}
 	}
-	reloaded := &Page{Player: player.New(player.Env{Text: words, Kept: func(name string) string { return stored[name] }})}
+	reloaded := newPage(Host{}, player.New(player.Env{Text: words, Kept: func(name string) string { return stored[name] }}))
 	for _, p := range []*Page{p, reloaded} {
 		for other, want := range map[string]int{"#p=course": 1, "#p=play": 1, "#p=home": 2} {
 			p.Update(time.Time{}, player.Opened{Hash: other})

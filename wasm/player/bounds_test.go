@@ -22,13 +22,13 @@ func TestKeysAnswerWhatThereIs(t *testing.T) {
 		if n, err := strconv.Atoi(k); err == nil && n >= 1 && n <= len(order) {
 			want = Answer{order[n-1]}
 		}
-		if got := p.ZZquizKey(k); got != want {
+		if got := p.app().Quiz.Key(k); got != want {
 			t.Errorf("of %d options %s is %v, want %v", len(order), k, got, want)
 		}
 	}
 	p.Update(noon, Answer{order[0]})
 	for k, want := range map[string]Msg{"1": nil, "2": nil, "Enter": QuizNext{}, "ArrowRight": QuizNext{}} {
-		if got := p.ZZquizKey(k); got != want {
+		if got := p.app().Quiz.Key(k); got != want {
 			t.Errorf("after the answer %s is %v, want %v", k, got, want)
 		}
 	}
@@ -36,7 +36,7 @@ func TestKeysAnswerWhatThereIs(t *testing.T) {
 
 // How large a file may be depends on what it is by its name: at the bound it is read, beyond it is not.
 func TestAFileIsBoundedByWhatItIs(t *testing.T) {
-	for name, most := range map[string]int{"a.iq": files.MaxScript, "a.txt": files.MaxScript, "a.jsonl": files.maxTrace, "a.json": files.maxTrace, "iq": files.maxTrace} {
+	for name, most := range map[string]int{"a.iq": files.MaxScript, "a.txt": files.MaxScript, "a.jsonl": MaxFile, "a.json": MaxFile, "iq": MaxFile} {
 		for size, want := range map[int]bool{most: true, most + 1: false} {
 			p := opened("#")
 			effects := p.Update(noon, FileChosen{name, size})
@@ -73,7 +73,7 @@ func TestALessonOfALinkHasTheElement(t *testing.T) {
 	const text = "id: mine\nnumber: X1\ntitle: of mine\nworkers: W1\n\nAdd a\n"
 	p := opened("#src=../lessons/mine.iq&lang=en")
 	f, err := ReadFile("mine.iq", text, nil)
-	p.Update(noon, FileRead{p.app().Files.Reading, "mine.iq", f, err})
+	p.Update(noon, FileRead{reading(p), "mine.iq", f, err})
 	element := Ways[slices.IndexFunc(Ways, func(w Way) bool { return w.Name == "element" })]
 	if !p.Leads(element) {
 		t.Fatalf("on %+v the element is not offered", p.Hash)

@@ -120,7 +120,8 @@ func TestAPressKeepsTheColoursOfItsLesson(t *testing.T) {
 	p := opened("#")
 	read(t, p, "mine.iq", "id: mine\n\nAdd a\nAdd b\n")
 	inks := func() [2]draw.Ink {
-		return [2]draw.Ink{p.app().Comparison.legend().Ink("a"), p.app().Comparison.legend().Ink("b")}
+		legend := p.app().Canvas.Legend()
+		return [2]draw.Ink{legend.Ink("a"), legend.Ink("b")}
 	}
 	want := inks()
 	if pressLabel(t, p, "Add b"); inks() != want {

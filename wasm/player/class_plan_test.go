@@ -1,7 +1,6 @@
 package player
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -32,8 +31,8 @@ func TestAttendeesFollowEveryScreenOfEveryPlan(t *testing.T) {
 	for _, screen := range screens {
 		c.says(presenter, Opened{screen})
 		c.tell()
-		if at := presenter.app().Class.sharedLink(); at == "" || attendee.app().Class.sharedLink() != at || presenter.Unshared() || attendee.Notice() != "" {
-			t.Errorf("%s: the presenter shares %q, and the attendee is at %q; notice %q", screen, at, attendee.app().Class.sharedLink(), attendee.Notice())
+		if at := presenter.app().Class.SharedLink(); at == "" || attendee.app().Class.SharedLink() != at || presenter.Unshared() || attendee.Notice() != "" {
+			t.Errorf("%s: the presenter shares %q, and the attendee is at %q; notice %q", screen, at, attendee.app().Class.SharedLink(), attendee.Notice())
 		}
 		if line := attendee.ClassLine(); !strings.HasPrefix(line, "You are following") {
 			t.Errorf("%s: the attendee reads %q", screen, line)
@@ -51,8 +50,8 @@ func TestAttendeesAreToldOfAScreenThatTheyCannotFollow(t *testing.T) {
 		}
 		c.says(presenter, Opened{screen})
 		c.tell()
-		if attendee.ClassLine() != words("en", "class.unseen") || presenter.ClassLine() != words("en", "class.unshared") || attendee.app().Class.sharedLink() != "p=lesson&s=owns&step=2" {
-			t.Errorf("%s: the attendee reads %q at %s, and the presenter %q", screen, attendee.ClassLine(), attendee.app().Class.sharedLink(), presenter.ClassLine())
+		if attendee.ClassLine() != words("en", "class.unseen") || presenter.ClassLine() != words("en", "class.unshared") || attendee.app().Class.SharedLink() != "p=lesson&s=owns&step=2" {
+			t.Errorf("%s: the attendee reads %q at %s, and the presenter %q", screen, attendee.ClassLine(), attendee.app().Class.SharedLink(), presenter.ClassLine())
 		}
 	}
 }
@@ -68,16 +67,6 @@ func TestAnAttendeeWhoActsOnASharedScreenStillFollows(t *testing.T) {
 		c.tell()
 		if c.says(attendee, act); !attendee.Class.Follows {
 			t.Errorf("%s: %#v ends following", screen, act)
-		}
-	}
-}
-
-// The room ends the presenter's connection if a link has a parameter that it does not know.
-func TestTheRoomTakesEveryParameterThatAPresenterCanSend(t *testing.T) {
-	personal := []string{"embed", "code", "side", "speed", "predict", "present", "lang", "theme"}
-	for _, param := range Params() {
-		if _, ofFrame := route.framed[param.Name]; !ofFrame && !slices.Contains(personal, param.Name) && !slices.Contains(room.Shown, param.Name) {
-			t.Errorf("the room does not take %s", param.Name)
 		}
 	}
 }

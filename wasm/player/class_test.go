@@ -143,14 +143,14 @@ func TestFollowersAreWhereThePresenterIs(t *testing.T) {
 			}
 			c.says(p, m)
 			c.tell()
-			if at := p.app().Class.sharedLink(); at != "" && len(at) <= class.MaxLink {
+			if at := p.app().Class.SharedLink(); at != "" && len(at) <= class.MaxLink {
 				for _, q := range []*inRoom{f, g} {
-					if q.Class.Follows && q.app().Class.place() != p.app().Class.place() {
-						t.Fatalf("seed %d, message %d %T: the presenter is at %s, a follower at %s", seed, i, m, p.app().Class.place(), q.app().Class.place())
+					if q.Class.Follows && q.place() != p.place() {
+						t.Fatalf("seed %d, message %d %T: the presenter is at %s, a follower at %s", seed, i, m, p.place(), q.place())
 					}
 				}
 				compared++
-				if !g.Class.Follows && g.app().Class.place() != p.app().Class.place() {
+				if !g.Class.Follows && g.place() != p.place() {
 					apart++
 				}
 				if !f.Class.Follows {
@@ -175,8 +175,8 @@ func TestFollowersAreWhereThePresenterIs(t *testing.T) {
 				c.says(g, Next{})
 			case 3:
 				c.says(g, Return{})
-				if at := p.app().Class.sharedLink(); at != "" && g.app().Class.place() != p.app().Class.place() && len(at) <= class.MaxLink {
-					t.Fatalf("seed %d: who returns is at %s, the presenter at %s", seed, g.app().Class.place(), p.app().Class.place())
+				if at := p.app().Class.SharedLink(); at != "" && g.place() != p.place() && len(at) <= class.MaxLink {
+					t.Fatalf("seed %d: who returns is at %s, the presenter at %s", seed, g.place(), p.place())
 				}
 			}
 			c.tell()
@@ -205,7 +205,7 @@ func TestAFileOfThePresentersComesToTheClassIfItIsShort(t *testing.T) {
 			t.Fatal(err)
 		}
 		packs := 0
-		for _, m := range []Msg{FileRead{lead.app().Files.Reading, row.name, f, nil}, Next{}, Back{}} {
+		for _, m := range []Msg{FileRead{reading(lead.Player), row.name, f, nil}, Next{}, Back{}} {
 			lead.pack = func(e Pack) Msg {
 				packs++
 				if e.Text != row.text {
@@ -252,7 +252,15 @@ func TestVoteAndLostSurviveReload(t *testing.T) {
 func TestLabelSelectorReachesAttendees(t *testing.T) {
 	c := &classroom{t: t, room: room.New("ABC234", "the-secret"), now: start}
 	presenter, f := c.enter(true, "#p=live&selector=a.io%2Fapp%20in%20%28x%2Cy%29%2C%21canary"), c.enter(false, "#")
-	if got := f.app().Class.sharedLink(); got != presenter.app().Class.sharedLink() || !strings.Contains(got, "canary") {
-		t.Errorf("attendee is at %q, presenter at %q", got, presenter.app().Class.sharedLink())
+	if got := f.app().Class.SharedLink(); got != presenter.app().Class.SharedLink() || !strings.Contains(got, "canary") {
+		t.Errorf("attendee is at %q, presenter at %q", got, presenter.app().Class.SharedLink())
 	}
+}
+
+// place returns the shared link without what leads the eye within a step.
+func (p *inRoom) place() string {
+	h, _ := Parse(p.app().Class.SharedLink())
+	h.Part = 0
+	h.View, h.Token, h.Zone = "", "", ""
+	return h.String()
 }

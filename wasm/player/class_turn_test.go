@@ -24,15 +24,15 @@ func TestAnAttendeeFollowsThroughEveryAction(t *testing.T) {
 			attendee.Window.Painter = true
 			c.says(presenter, TakeTurn{a.ID})
 			c.tell()
-			if attendee.Hash.Turn != a.ID || attendee.app().Motion.what != "step" {
-				t.Errorf("%s: the attendee is at %s with the motion %q", a.Label(), attendee.app().CurrentLink(), attendee.app().Motion.what)
+			if attendee.Hash.Turn != a.ID || startedMove(attendee.Player) != "step" {
+				t.Errorf("%s: the attendee is at %s with the motion %q", a.Label(), attendee.app().CurrentLink(), startedMove(attendee.Player))
 			}
 			c.says(presenter, Next{})
 			c.tell()
 			c.says(attendee, TakeTurn{a.ID})
 			c.says(presenter, Next{})
 			c.tell()
-			if attendee.app().Class.sharedLink() != presenter.app().Class.sharedLink() || attendee.Voting() != presenter.QuestionOpen() {
+			if attendee.app().Class.SharedLink() != presenter.app().Class.SharedLink() || attendee.Voting() != presenter.QuestionOpen() {
 				t.Errorf("%s: after their own action, the attendee is at %s, and votes: %v", a.Label(), attendee.app().CurrentLink(), attendee.Voting())
 			}
 			if attendee.Voting() {
@@ -95,4 +95,17 @@ func TestAProjectorKeepsTheLessonsPositionDuringAnAction(t *testing.T) {
 	if shapes, _ := p.Scrubber(400); !strings.Contains(fmt.Sprint(shapes), want) {
 		t.Errorf("the scrubber does not say %q: %v", want, shapes)
 	}
+}
+
+// startedMove names the move that the last message started, or is "".
+func startedMove(p *Player) (what string) {
+	for _, e := range p.app().Effects {
+		switch e := e.(type) {
+		case Move:
+			what = e.What
+		case Show, Still:
+			what = ""
+		}
+	}
+	return what
 }

@@ -79,7 +79,7 @@ func TestTokensTravelInEveryColumnOfAComparison(t *testing.T) {
 						continue
 					}
 					share := s.X / pic.W
-					if p.app().Comparison.stacksQueues() {
+					if p.Hash.Page == "play" { // it stacks the queues
 						share = s.Y / pic.H
 					}
 					if i := int(share * float64(len(names))); !slices.Contains(places[i], diagram.Bounds(&s)) {

@@ -1,6 +1,7 @@
 package player
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
@@ -163,7 +164,7 @@ func TestTheEditorNeverLosesATranslation(t *testing.T) {
 		t.Errorf("of a server that does not answer it says %q, and begins with %q", lacks(p), p.Edit.Prose)
 	}
 	p.Update(noon, FileChosen{"mine.zh.md", len(prose)})
-	p.Update(noon, FileRead{N: p.app().Files.Reading, Name: "mine.zh.md", File: &File{Name: "mine.zh.md", Text: prose}, Err: share.errCut})
+	p.Update(noon, FileRead{N: reading(p), Name: "mine.zh.md", File: &File{Name: "mine.zh.md", Text: prose}, Err: errors.New("not a scenario")})
 	if p.Edit.Prose != prose || strings.Contains(lacks(p), "Could not check") || p.Edit.File == nil {
 		t.Errorf("the translation was opened: it has %q, and says %q", p.Edit.Prose, lacks(p))
 	}
@@ -175,7 +176,7 @@ func TestTheEditorNeverLosesATranslation(t *testing.T) {
 	p.Update(noon, readAs(0, "mine.iq"))
 	p.Update(noon, Opened{"#p=lesson&s=mine&src=file&lang=zh"})
 	p.Update(noon, FileChosen{"mine.zh.md", len(prose)})
-	p.Update(noon, FileRead{N: p.app().Files.Reading, Name: "mine.zh.md", File: &File{Name: "mine.zh.md", Text: prose}, Err: share.errCut})
+	p.Update(noon, FileRead{N: reading(p), Name: "mine.zh.md", File: &File{Name: "mine.zh.md", Text: prose}, Err: errors.New("not a scenario")})
 	if got := p.LessonShown().Text("zh", "title"); got != "我的" {
 		t.Errorf("the reader's own lesson got its translation: its title is %q, %s", got, p.Notice())
 	}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -17,10 +18,11 @@ import (
 // viewTrace replays a file, then draws and captions its last steps.
 func viewTrace(t *testing.T, data string, steps int) {
 	f, err := ReadFile("x.jsonl", data, nil)
-	if err != nil || f.rec == nil {
+	if err != nil || !f.IsTrace() {
 		return
 	}
-	line, say := NewTrace(f.rec).Line, text.For("en").Text
+	rec, _ := files.TraceOf(f)
+	line, say := NewTrace(rec).Line, text.For("en").Text
 	for n := max(line.Last()-steps+1, 0); n <= line.Last(); n++ {
 		s := line.At(n)
 		for _, plan := range scene.Plans {
@@ -125,7 +127,7 @@ func TestNoticesAreShownAfterAFileOpens(t *testing.T) {
 			if start == "#p=home" {
 				p.Update(noon, FileChosen{"file", len(data)})
 			}
-			for _, effect := range p.Update(noon, FileRead{p.app().Files.Reading, "file", f, err}) {
+			for _, effect := range p.Update(noon, FileRead{reading(p), "file", f, err}) {
 				if visit, ok := effect.(Visit); ok {
 					p.Update(noon, Opened(visit))
 				}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/search"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -16,7 +17,7 @@ func TestSearchResultQuotesTheStepItOpens(t *testing.T) {
 			p := newPlayer()
 			p.Find, p.Hash.Lang = query, lang
 			found := p.Found()
-			for _, s := range found.results.Steps {
+			for _, s := range search.Find(query).Steps {
 				if s.Lesson == nil {
 					continue
 				}

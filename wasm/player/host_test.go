@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -35,7 +36,7 @@ func TestLiveModeTellsTheHostNothing(t *testing.T) {
 	ping, seek, load := HostSays{`{"protocol":"informerscope/1","type":"ping"}`}, HostSays{`{"protocol":"informerscope/1","type":"seek","step":1}`}, HostSays{`{"protocol":"informerscope/1","type":"load","scenario":"first-light"}`}
 	told := posts(p, Opened{"#p=live"}, ping, seek, load, Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"server":"secret"}`)})
 	for _, text := range told {
-		if !strings.Contains(text, hostpage.errHostLive.Error()) {
+		if !strings.Contains(text, "the embed API is not available in live mode") {
 			t.Errorf("live mode told the host %s", text)
 		}
 	}
@@ -60,35 +61,8 @@ func TestOnlyWhoAsksIsTold(t *testing.T) {
 	if told := posts(p, HostSays{`{"protocol":"informerscope/2","type":"ping"}`}); len(told) != 1 || !strings.Contains(told[0], `want \"informerscope/1\"`) {
 		t.Errorf("another protocol is answered %q", told)
 	}
-	if told := posts(p, HostSays{strings.Repeat(" ", hostpage.maxHostText+1)}); len(told) != 1 || !strings.Contains(told[0], "at most") {
+	if told := posts(p, HostSays{strings.Repeat(" ", files.MaxScript+4096+1)}); len(told) != 1 || !strings.Contains(told[0], "at most") {
 		t.Errorf("a long message is answered %q", told)
-	}
-}
-
-// Each parameter of a frame reads what it prints, and a value that it cannot have is named beside those that it can.
-func TestParametersOfAFrame(t *testing.T) {
-	for _, k := range route.frameKeys {
-		values := k.values
-		switch {
-		case k.number != nil:
-			values = []string{"0", "7"}
-		case k.check != nil:
-			values = []string{"2m30s"}
-		case k.flag != nil && values == nil:
-			values = []string{"0", "1"}
-		}
-		for _, v := range values {
-			h, bad := Parse("#s=x&" + k.name + "=" + v)
-			if again, _ := Parse(h.String()); len(bad) > 0 || again != h {
-				t.Errorf("%s=%s: %v; %s reads as %+v, want %+v", k.name, v, bad, h.String(), again.Frame, h.Frame)
-			}
-			if said := k.say(h.Frame); v != "0" && !slices.Contains([]string{"full", "above", "auto"}, v) && said != v {
-				t.Errorf("%s=%s is printed as %q", k.name, v, said)
-			}
-		}
-		if h, bad := Parse("#s=x&" + k.name + "=nonsense"); len(bad) != 1 || bad[0].Want == "" || h.Frame != (Frame{}) {
-			t.Errorf("%s=nonsense: %v, %+v", k.name, bad, h.Frame)
-		}
 	}
 }
 

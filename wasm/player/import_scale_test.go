@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -18,7 +19,8 @@ func BenchmarkStepThroughAnImport(b *testing.B) {
 			for i := range pods {
 				fmt.Fprintf(&file, `{"apiVersion":"v1","kind":"Pod","metadata":{"namespace":"shop","name":%q}}`, livePodName(i))
 			}
-			line := NewTrace(must(ReadFile("pods.json", file.String(), nil)).rec).Line
+			rec, _ := files.TraceOf(must(ReadFile("pods.json", file.String(), nil)))
+			line := NewTrace(rec).Line
 			teller := tell.Teller{Say: text.For("en").Text, Lang: "en"}
 			for b.Loop() {
 				for n := 1; n <= 16; n++ {

@@ -43,7 +43,7 @@ var absent = regexp.MustCompile(`^no (predicate|handler|\w+ informer)|none regis
 // room of the store. It returns "" if there is none.
 func placeholder(p *Player, shapes []draw.Shape) string {
 	area := map[string]float64{}
-	missesHandler := p.app().ShowsLoop() && strings.HasPrefix(p.app().Canvas.subject().named, "!handler ") // the step is about that
+	missesHandler := p.app().ShowsLoop() && strings.HasPrefix(p.Head.Line.Step(p.Head.Step).Subject, "!handler ") // the step is about that
 	for _, s := range shapes {
 		if s.Kind == draw.Rect {
 			area[s.ID] = max(area[s.ID], s.W*s.H)

@@ -98,7 +98,7 @@ func TestLiveReplacesTheLargestIndexInARelist(t *testing.T) {
 func TestASavedLiveTraceHasItsIndexUntilItIsAnonymised(t *testing.T) {
 	s := &liveSession{pods: 2, fields: `,"fields":{"spec":{"acmeField":["acme/web:1","a=acme b"]}}`}
 	s.connect(t, "#p=live&index=byImage=.spec.acmeField,acmeIndex=.spec.acmeAbsent")
-	saved := must(s.app().Share.traceIn(s.app().Share.writeTrace))
+	saved := savedTrace(t, s.Player)
 	reopen := func(text string) *Player {
 		p := opened("#")
 		read(t, p, "live.jsonl", text)

@@ -28,11 +28,12 @@ func TestLivePaintsOnlyWhatChanged(t *testing.T) {
 			t.Fatalf("%s: the view is %s, moving=%t", plan, s.Plan(), s.LiveScreen().Moving())
 		}
 		for range 10 {
-			key, before := s.app().Canvas.painted, scene.Build(s.Shown(), s.app().Canvas.Scene(s.Shown()))
+			paints := s.paints
+			before := scene.Build(s.Shown(), s.app().Canvas.Scene(s.Shown()))
 			s.elapse(time.Second)
 			changed := !reflect.DeepEqual(before, scene.Build(s.Shown(), s.app().Canvas.Scene(s.Shown())))
 			showsRates := plan == scene.Workqueue // it rounds them
-			if painted := s.app().Canvas.painted != key; changed && !painted || painted && !changed && !showsRates {
+			if painted := s.paints > paints; changed && !painted || painted && !changed && !showsRates {
 				t.Errorf("%s: painted=%t, but changed=%t", plan, painted, changed)
 			}
 		}

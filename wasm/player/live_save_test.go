@@ -11,7 +11,7 @@ func TestSavedTracesNameTheirResource(t *testing.T) {
 	want := trace.Source{Group: "apps", Version: "v1", Resource: "deployments", Kind: "Deployment", Namespaced: true, Namespace: "shop", MetadataOnly: true}
 	save := func(p *Player) string {
 		t.Helper()
-		text := must(p.app().Share.traceIn(p.app().Share.writeTrace))
+		text := savedTrace(t, p)
 		if got := must(trace.ReadFile(strings.NewReader(text))).Source; got != want {
 			t.Errorf("the trace names %+v, want %+v", got, want)
 		}
@@ -22,4 +22,16 @@ func TestSavedTracesNameTheirResource(t *testing.T) {
 	reopened := opened("#")
 	read(t, reopened, "live.jsonl", save(live.Player))
 	save(reopened)
+}
+
+// savedTrace returns the trace that Share downloads.
+func savedTrace(t *testing.T, p *Player) string {
+	t.Helper()
+	for _, e := range p.Update(p.app().Now, Take{What: "trace"}) {
+		if d, ok := e.(Download); ok {
+			return d.Text
+		}
+	}
+	t.Fatal("no trace was downloaded")
+	return ""
 }

@@ -28,6 +28,7 @@ type liveSession struct {
 	fields    string // what the parameter "fields" adds to each summary
 	watch     Watch
 	requests  []string
+	paints    int
 }
 
 func (s *liveSession) connect(tb testing.TB, link string) *liveSession {
@@ -56,6 +57,8 @@ func (s *liveSession) deliver(m Msg) {
 	s.at = s.at.Add(time.Microsecond)
 	for _, e := range s.Update(s.at, m) {
 		switch e := e.(type) {
+		case Show, Move:
+			s.paints++
 		case Get:
 			s.requests = append(s.requests, e.URL)
 			code, body := s.respond(e)

@@ -1,11 +1,7 @@
 package player
 
 import (
-	"go/parser"
-	"go/token"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -44,43 +40,6 @@ func TestCodePaneShowsTheBugAndTheFix(t *testing.T) {
 		}
 		if follow(p, toggle); changes(p) != nil {
 			t.Errorf("%s cannot be hidden", name)
-		}
-	}
-}
-
-func TestUnfoldedCodeIsGoWithWholeIdentifiers(t *testing.T) {
-	identifier := regexp.MustCompile(`\w+`)
-	for _, l := range scenarios.List() {
-		if l.Program() == nil {
-			continue
-		}
-		for step, it := range l.Items {
-			if !slices.ContainsFunc(it.Calls, func(c scenarios.Call) bool { return c.Command.Verb == "start" || c.Command.Verb == "deploy" }) {
-				continue
-			}
-			p := opened("#s="+l.ID+"&step="+strconv.Itoa(step), laptop, LoopAction{Action: loopplay.ToggleFold})
-			if p.Loop().Code.Diff {
-				follow(p, LoopAction{Action: loopplay.ToggleDiff})
-			}
-			c, source, shown := p.Loop().Code, "", ""
-			for _, line := range c.Lines {
-				source += line.Text + "\n"
-			}
-			for _, row := range c.Rows {
-				for _, span := range row.Spans {
-					shown += span.Text
-				}
-				shown += "\n"
-			}
-			if _, err := parser.ParseFile(token.NewFileSet(), c.File, "package p\n"+source, 0); err != nil || source == "" {
-				t.Errorf("%s, step %d: %v in\n%s", l.ID, step, err, source)
-			}
-			if !slices.Equal(identifier.FindAllString(source, -1), identifier.FindAllString(shown, -1)) {
-				t.Errorf("%s, step %d: a row breaks an identifier:\n%s", l.ID, step, shown)
-			}
-			if columns := p.app().Loop.loopCodeOptions().Columns; columns < 60 {
-				t.Fatalf("the pane has %d columns on a laptop", columns)
-			}
 		}
 	}
 }

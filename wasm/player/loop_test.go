@@ -178,6 +178,7 @@ func TestFixTheControllerExercises(t *testing.T) {
 
 // Whatever a user presses, the stage shows a diagram and a caption, and every animation can be drawn.
 func TestLoopSurvivesRandomInput(t *testing.T) {
+	const miniScrubHeight = 44
 	source, err := os.ReadFile("../../internal/diagram/loop/testdata/trip.iq")
 	if err != nil {
 		t.Fatal(err)
@@ -205,7 +206,7 @@ func TestLoopSurvivesRandomInput(t *testing.T) {
 			}
 			pic, _ := p.Picture()
 			timeline, _ := p.Scrubber(600)
-			if _, _, caption := p.Headline(); len(pic.Shapes) == 0 || caption == "" || strings.Contains(caption, "{") || len(timeline) == 0 && !p.app().Scrubber.mini() {
+			if _, _, caption := p.Headline(); len(pic.Shapes) == 0 || caption == "" || strings.Contains(caption, "{") || len(timeline) == 0 && p.ScrubHeight() != miniScrubHeight {
 				t.Fatalf("seed %d: after %#v, %s has %d shapes and the caption %q", seed, m, p.app().CurrentLink(), len(pic.Shapes), caption)
 			}
 		}

@@ -20,7 +20,7 @@ func TestALateTranslationReplacesTheEnglishButNotTheUsersText(t *testing.T) {
 			follow(p, Prosed{Text: typed})
 			want = typed
 		}
-		if p.app().gotTranslations(Got{What: router.translationsWhat, Code: 200}); p.Edit.Prose != want {
+		if p.Update(noon, Got{What: "translations", Code: 200}); p.Edit.Prose != want {
 			t.Errorf("after typing %q, the translation is %.60q", typed, p.Edit.Prose)
 		}
 	}

@@ -70,8 +70,9 @@ func TestAnOpeningFollowsItsStageAndShowsEachBoxOnce(t *testing.T) {
 	if pic, _ := p.Picture(); move.What != "open" || move.W != pic.W {
 		t.Fatalf("the move %q is %v wide, and the diagram after it %v", move.What, move.W, pic.W)
 	}
+	const overviewMs, openingMs = 900, 900
 	queues := 0
-	for _, s := range move.Frame(stage.overviewMs + stage.openingMs/4) {
+	for _, s := range move.Frame(overviewMs + openingMs/4) {
 		if labelOf(s) == "Queue" {
 			queues++
 		}

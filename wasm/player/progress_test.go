@@ -2,11 +2,13 @@ package player
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/search"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -91,9 +93,7 @@ func TestTheCourseFindsInAnyCaseAndLanguage(t *testing.T) {
 		"AddEventHandler after start": "late-handler", "modify cached object": "touching-the-cache", "does informer report every change": "nobody-saw",
 		"key waits 16 minutes": "the-bypass", "factory WaitForCacheSync": "forbidden",
 	} {
-		p := newPlayer()
-		p.Find = query
-		if i := p.Found().index(scenarios.Find(want)); i != 0 {
+		if i := slices.IndexFunc(search.Find(query).Steps, func(s search.Step) bool { return s.Lesson == scenarios.Find(want) }); i != 0 {
 			t.Errorf("%q does not find %s first: %d", query, want, i)
 		}
 	}
@@ -216,14 +216,13 @@ func TestTheResultAsText(t *testing.T) {
 
 func TestUndoResetRestoresProgress(t *testing.T) {
 	const before = "bookmark:1/2 ex.two-hold-a"
-	p := newPlayer()
-	p.app().Course.done = ReadProgress(before)
+	p := playerIn(func(name string) string { return map[string]string{progressKey: before}[name] })
 	p.Update(start, ForgetAll{})
 	if p.Update(start, ForgetAll{}); p.Progress().Any() || !p.CanUndoReset() {
 		t.Fatalf("after a reset the progress is %q and undo is %v", p.Progress(), p.CanUndoReset())
 	}
 	p.Progress().Finish("pages", Score{})
-	want := Keep{Name: course.progressKey, Text: before + " pages:0/0"}
+	want := Keep{Name: progressKey, Text: before + " pages:0/0"}
 	if effects := p.Update(start, UndoReset{}); effects[0] != want || p.CanUndoReset() {
 		t.Errorf("undo has the effects %v, want %v", effects, want)
 	}
@@ -245,3 +244,5 @@ func TestLessonCountsOnEitherQueue(t *testing.T) {
 		}
 	}
 }
+
+const progressKey = "informerscope.done"

@@ -35,7 +35,7 @@ func read(t *testing.T, p *Player, name, text string) {
 	t.Helper()
 	p.Update(noon, FileChosen{name, len(text)})
 	f, err := ReadFile(name, text, nil)
-	for _, e := range p.Update(noon, FileRead{p.app().Files.Reading, name, f, err}) {
+	for _, e := range p.Update(noon, FileRead{reading(p), name, f, err}) {
 		if v, ok := e.(Visit); ok {
 			p.Update(noon, Opened(v))
 		}
@@ -69,13 +69,15 @@ func TestAFileOfTheReaderIsOpenedAndTold(t *testing.T) {
 	if heard := p.Heard(); !strings.HasSuffix(heard, text.Plain(line)) || p.app().Mode().About() != text.Plain(line) || strings.Count(line, "**") != 2 {
 		t.Errorf("a step of a trace has the headline %q, is heard as %q", line, heard)
 	}
+	p.Update(noon, FileChosen{"a.jsonl", 10})
+	n := reading(p)
 	for _, c := range []struct {
 		does Msg
 		want string
 	}{
-		{FileChosen{"huge.jsonl", files.maxTrace + 1}, tell.Bytes(files.maxTrace)},
-		{FileReading{p.app().Files.Reading, "a.jsonl", 40}, "40"},
-		{FileRead{p.app().Files.Reading, "bad\u202e.iq", nil, &scenarios.Error{Line: 3, Text: "no such verb"}}, "bad‹U+202E›.iq"},
+		{FileChosen{"huge.jsonl", MaxFile + 1}, tell.Bytes(MaxFile)},
+		{FileReading{n, "a.jsonl", 40}, "40"},
+		{FileRead{n, "bad\u202e.iq", nil, &scenarios.Error{Line: 3, Text: "no such verb"}}, "bad‹U+202E›.iq"},
 		{FileLost{Name: "gone.iq", Why: "it is gone"}, "it is gone"},
 		{FileLost{Name: "link.iq", Why: "truncated", Cut: true, Read: "id: x\n\nAdd"}, "cut off at line 3, after “Add”"},
 		{FileLost{Name: "link.iq", Why: "truncated", Cut: true, Read: "id: x\n\nAdd a\n\n"}, "cut off at line 3, after “Add a”"},
@@ -88,7 +90,7 @@ func TestAFileOfTheReaderIsOpenedAndTold(t *testing.T) {
 			t.Errorf("after %T the notice is %q, want %q in it", c.does, p.Notice(), c.want)
 		}
 	}
-	old := FileRead{p.app().Files.Reading - 1, "old.iq", nil, &scenarios.Error{Text: "late"}}
+	old := FileRead{n, "old.iq", nil, &scenarios.Error{Text: "late"}}
 	if p.Update(noon, old); strings.Contains(p.Notice(), "late") {
 		t.Errorf("a file that was opened earlier is told: %q", p.Notice())
 	}
@@ -190,14 +192,15 @@ func TestTheFileThatWasOpenedLastIsShown(t *testing.T) {
 	p := newPlayer()
 	p.Update(noon, Opened{"#p=home"})
 	p.Update(noon, FileChosen{"first.iq", 10})
-	first := p.app().Files.Reading
+	first := reading(p)
 	p.Update(noon, FileChosen{"second.iq", 10})
+	second := reading(p)
 	for _, m := range []Msg{FileReading{first, "first.iq", 50}, FileRead{first, "first.iq", nil, io.EOF}} {
 		if p.Update(noon, m); p.Notice() != "" {
 			t.Errorf("%T of the first file says %q, want nothing", m, p.Notice())
 		}
 	}
-	if p.Update(noon, FileRead{p.app().Files.Reading, "second.iq", nil, io.EOF}); !strings.Contains(p.Notice(), "second.iq") {
+	if p.Update(noon, FileRead{second, "second.iq", nil, io.EOF}); !strings.Contains(p.Notice(), "second.iq") {
 		t.Errorf("a second file that cannot be read says %q", p.Notice())
 	}
 }
@@ -380,4 +383,19 @@ func TestAFilmOfALongRunIsOfItsEnd(t *testing.T) {
 	if _, last, _, fits, ok := p.Films(); !ok || !fits || last != film.MaxReel+20 || p.Share.Film.From != 21 || p.Share.Film.To != last {
 		t.Errorf("of %d steps %+v are chosen, which fits: %v, %v", last, p.Share.Film, fits, ok)
 	}
+}
+
+// reading returns the number of the reading that the last message asked for, or 0.
+func reading(p *Player) int {
+	for _, e := range p.app().Effects {
+		switch e := e.(type) {
+		case Read:
+			return e.N
+		case Fetch:
+			return e.N
+		case Unpack:
+			return e.N
+		}
+	}
+	return 0
 }

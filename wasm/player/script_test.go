@@ -6,6 +6,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"slices"
 	"strconv"
@@ -289,11 +290,11 @@ func TestEachMessageHasAWord(t *testing.T) {
 		if !ok {
 			arg = "1"
 		}
-		known = append(known, strings.TrimPrefix(fmt.Sprintf("%T", says(arg)), "player."))
+		known = append(known, fmt.Sprintf("%T", says(arg)))
 	}
-	for _, file := range must(filepath.Glob("*.go")) {
+	for _, file := range must(filepath.Glob("../../internal/screen/*/*.go")) {
 		for _, m := range regexp.MustCompile(`(?m)^func \((?:\w+ )?(\w+)\) do\(`).FindAllStringSubmatch(string(must(os.ReadFile(file))), -1) {
-			if !slices.Contains(known, m[1]) {
+			if !slices.Contains(known, filepath.Base(filepath.Dir(file))+"."+m[1]) {
 				t.Errorf("%s: no script can say %s: give it a word in messages, and a line in testdata", file, m[1])
 			}
 		}
@@ -370,7 +371,7 @@ func scrubbed(p *Player) string {
 	if p.Head == nil || p.Live != nil {
 		return ""
 	}
-	b := p.app().Scrubber.biography(600)
+	b := p.app().Scrubber.Biography(600)
 	said := cmp.Or(b.Rows, scrubber.RowsKeys)
 	for i, asks := range b.Gates {
 		if asks {
@@ -431,7 +432,7 @@ func standing(p *Player) string {
 			parts = append(parts, "too long for a link")
 		}
 	}
-	if p.Present.full {
+	if reflect.ValueOf(p.app()).Elem().FieldByName("isFullscreen").Bool() {
 		parts = append(parts, "full screen")
 	}
 	if p.Card != "" {

@@ -19,10 +19,11 @@ func played(t *testing.T, engine, set, commands string) *Playhead {
 	if !ok {
 		t.Fatalf("settings %q are not readable", set)
 	}
-	pl, err := playground.newSandbox(engine, s)
-	if err != nil {
-		t.Fatal(err)
+	p := opened("#p=play", Settle{Engine: engine, Settings: s})
+	if p.Bad {
+		t.Fatal(p.Notice())
 	}
+	pl := p.Head
 	lines, err := sim.ParseInline(commands)
 	if err != nil {
 		t.Fatal(err)

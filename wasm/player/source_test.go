@@ -11,7 +11,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/stage"
-	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/upstream/extract"
 	listings "github.com/informerscope/informerscope/internal/upstream/listing"
@@ -55,22 +54,6 @@ func TestNextLineFollowsThePathInBothDirections(t *testing.T) {
 	p.Update(noon, previousLine)
 	if p.Hash.Line != "Typed.Add:246" || p.Head.Step != 3 {
 		t.Errorf("the previous line is %s", p.app().CurrentLink())
-	}
-}
-
-func TestWhatEndsAPauseAtALine(t *testing.T) {
-	for _, c := range []struct {
-		msg  Msg
-		step int
-	}{{Next{}, 3}, {Back{}, 2}, {Seek{3}, 3}, {Toggle{}, 4}, {ChooseCode{OwnCode}, 3}, {ShowSide{loopplay.StateTab}, 3}} {
-		p := opened("#s=dirty-and-processing&step=3&line=Add:233", listingsResponse(t))
-		if !p.app().Source.momentOf().isInside {
-			t.Fatal("the link does not pause at its line")
-		}
-		p.Update(noon, c.msg)
-		if p.Hash.Line != "" || p.Head.Step != c.step || p.app().Canvas.PictureKey().line.isInside {
-			t.Errorf("after %#v, the link is %s, want the whole step %d", c.msg, p.app().CurrentLink(), c.step)
-		}
 	}
 }
 
@@ -122,7 +105,11 @@ func TestOnlyAnOpenPanelDownloadsTheListings(t *testing.T) {
 		"#s=first-light": true, "#s=requeue-after": true, "#embed&s=first-light&code=client-go": true, "#embed&s=first-light&func=Pop": true,
 		"#embed&s=first-light": false, "#s=first-light&code=own": false, "#s=status-loop": false, "#p=play": false, "#": false,
 	} {
-		if got := opened(link).app().Source.Panel.isRequested; got != want {
+		got := slices.ContainsFunc(opened(link).app().Effects, func(e Effect) bool {
+			get, ok := e.(Get)
+			return ok && get.What == stage.ListingsWhat
+		})
+		if got != want {
 			t.Errorf("%s: requested = %v", link, got)
 		}
 	}

@@ -19,11 +19,11 @@ func openWithFile(t *testing.T, p *Player, link, source string) *Player {
 		t.Fatal(err)
 	}
 	p.Update(noon, Opened{link})
-	p.Update(noon, FileRead{N: p.app().Files.Reading, Name: f.Name, File: f})
+	p.Update(noon, FileRead{N: reading(p), Name: f.Name, File: f})
 	return p
 }
 
-func sharedLink(p *Player) string {
+func SharedLink(p *Player) string {
 	_, hash, _ := strings.Cut(p.Excerpt().Link, "#")
 	return "#" + hash
 }
@@ -52,7 +52,7 @@ func TestShareWritesStepIDs(t *testing.T) {
 		"&if=*1:Add+b;Add+c%0A1.2:Add+d": "&if=%2Ataken%3AAdd+b%3B+Add+c%0A1.2%3AAdd+d",
 	} {
 		p := opened("#s=forgotten-done" + link)
-		got := sharedLink(p)
+		got := SharedLink(p)
 		if !strings.HasSuffix(got, "s=forgotten-done"+want) {
 			t.Errorf("%s is shared as %s, want %s", link, got, want)
 		}
@@ -63,7 +63,7 @@ func TestShareWritesStepIDs(t *testing.T) {
 }
 
 func TestStepIDsSurviveAnInsertedStep(t *testing.T) {
-	link := sharedLink(openWithFile(t, newPlayer(), "#src=mine.iq&step=2&from=1&to=2", lessonWithIDs))
+	link := SharedLink(openWithFile(t, newPlayer(), "#src=mine.iq&step=2&from=1&to=2", lessonWithIDs))
 	p := openWithFile(t, newPlayer(), link, strings.Replace(lessonWithIDs, "Add a", "Add x\n\nAdd a", 1))
 	if f := p.Hash.Frame; p.Head.Step != 3 || f.From != 2 || f.To != 3 {
 		t.Errorf("%s opens step %d, from %d to %d; want 3, from 2 to 3", link, p.Head.Step, f.From, f.To)
@@ -72,8 +72,8 @@ func TestStepIDsSurviveAnInsertedStep(t *testing.T) {
 		t.Errorf("with the file loaded, step=first opens step %d, want 2", p.Head.Step)
 	}
 	for _, n := range []int{4, 5} { // a numeric id, and no id
-		if p.Update(noon, Seek{n}); !strings.Contains(sharedLink(p), fmt.Sprintf("step=%d&", n)) {
-			t.Errorf("step %d is shared as %s", n, sharedLink(p))
+		if p.Update(noon, Seek{n}); !strings.Contains(SharedLink(p), fmt.Sprintf("step=%d&", n)) {
+			t.Errorf("step %d is shared as %s", n, SharedLink(p))
 		}
 	}
 }

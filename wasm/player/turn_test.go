@@ -53,7 +53,7 @@ func TestContinueUsesProgressFromEarlierReleases(t *testing.T) {
 		"three-adds-one-job:1/1":          "#p=lesson&s=dirty-and-processing",
 		"pipeline-under-load:0/0 s.start": "#p=lesson&s=control-loop",
 	} {
-		p := playerIn(func(name string) string { return map[string]string{course.progressKey: stored}[name] })
+		p := playerIn(func(name string) string { return map[string]string{progressKey: stored}[name] })
 		if link, _ := p.Continue(); link != want || p.Progress().String() != stored {
 			t.Errorf("%q is read as %q and continues with %s, want %s", stored, p.Progress(), link, want)
 		}
@@ -78,8 +78,8 @@ func TestTheCodeCanBeReachedFromEveryTab(t *testing.T) {
 	if p := opened("#s=first-light&code=0", wide, ShowSide{loopplay.AboutTab}, Fold{"code"}); p.SideTab() != loopplay.CodeTab {
 		t.Errorf("opening the code from About shows %s", p.SideTab())
 	}
-	if p := opened("#s=owns&code=0", wide); p.app().Loop.loopTab() != loopplay.StateTab || p.app().Loop.loopTabs()[0] != loopplay.CodeTab {
-		t.Errorf("with code=0, a control loop shows %s of %v", p.app().Loop.loopTab(), p.app().Loop.loopTabs())
+	if p := opened("#s=owns&code=0", wide); p.Loop().Tab != loopplay.StateTab || p.Loop().Tabs[0] != loopplay.CodeTab {
+		t.Errorf("with code=0, a control loop shows %s of %v", p.Loop().Tab, p.Loop().Tabs)
 	}
 }
 

@@ -18,7 +18,7 @@ func (mb *Member) resume(link string) {
 	if mb.Hash.Page == "home" && link != "" {
 		mb.goWith(link)
 	}
-	mb.Ask.Open = mb.sharedLink() == link && mb.roomAsks()
+	mb.Ask.Open = mb.SharedLink() == link && mb.roomAsks()
 }
 
 func (mb *Member) roomAsks() bool { return mb.Model.RoomAsks(mb.ClassEnv()) }
@@ -63,7 +63,7 @@ func (mb *Member) goWith(moment string) {
 
 // place is the moment without what leads the eye within a step: who looks there still follows.
 func (mb *Member) place() string {
-	h, _ := route.Parse(mb.sharedLink())
+	h, _ := route.Parse(mb.SharedLink())
 	h.Part, h.View, h.Token, h.Zone, h.Informer, h.Controller = 0, "", "", "", "", ""
 	h.Line, h.Func = "", ""
 	h.Turn = "" // an action returns to its step
@@ -99,7 +99,7 @@ func (mb *Member) Unshared() bool {
 	if showing := mb.Hash.Stage() && mb.Head() != nil || link.IsDiagnosis(mb.Hash.Page); !showing && c.View.Link == "" {
 		return false
 	}
-	return !CanShare(mb.sharedLink())
+	return !CanShare(mb.SharedLink())
 }
 
 // Sync compares what is shown with what the class has, after each message.
@@ -110,14 +110,14 @@ func (mb *Member) Sync() {
 	}
 	if c.Leads {
 		mb.packOwn()
-		mb.carryClass(c.Present(mb.ClassEnv(), mb.sharedLink()))
+		mb.carryClass(c.Present(mb.ClassEnv(), mb.SharedLink()))
 	} else {
 		mb.carryClass(c.Observe(mb.place(), !mb.ByItself))
 	}
 }
 
-// sharedLink is the link to what is shown, without how its reader wants to see it; "" where there is nothing to be shared.
-func (mb *Member) sharedLink() string {
+// SharedLink is the link to what is shown, without how its reader wants to see it; "" where there is nothing to be shared.
+func (mb *Member) SharedLink() string {
 	staged := mb.Playing() && !route.PageOf(mb.Hash.Page).Private
 	if !staged && !mb.handsOn() {
 		return ""

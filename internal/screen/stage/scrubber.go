@@ -29,8 +29,8 @@ type Scrubber struct {
 	synced scrubKey // after the previous message
 }
 
-// biography describes the scrubber of a width.
-func (sb *Scrubber) biography(width float64) scrubber.Bio {
+// Biography describes the scrubber of a width.
+func (sb *Scrubber) Biography(width float64) scrubber.Bio {
 	h := sb.Head()
 	b := scrubber.Bio{W: width, H: sb.ScrubHeight(), Text: sb.T}
 	first, last := h.Line.First(), h.Line.Last()
@@ -218,7 +218,7 @@ func (sb *Scrubber) Draw(width float64) (shapes []draw.Shape, height float64) {
 		sb.SetHead(sb.Detour.Lesson)
 		defer func() { sb.SetHead(branch) }()
 	}
-	b := sb.biography(width)
+	b := sb.Biography(width)
 	if sb.mini() && sb.Mode().HasCallRow() {
 		const cropped = 32 // px, as in access.css; nothing is drawn below
 		return scrubber.Mini(b), cropped

@@ -1,4 +1,4 @@
-package player
+package share_test
 
 import (
 	"encoding/json"
@@ -11,6 +11,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
+	"github.com/informerscope/informerscope/wasm/player"
 )
 
 var everyPress = flag.Bool("every-press", false, "compare every precomputed result of every figure with the app")
@@ -66,7 +67,7 @@ func TestAFileShowsWhatTheAppShowsAfterTheSamePresses(t *testing.T) {
 			if *everyPress {
 				last = p.Head.Line.Last()
 			}
-			doc := p.app().Share.Recorder.Record(1, last, "https://here/?token=secret", nil, true)
+			doc := routerOf(p).Share.Recorder.Record(1, last, "https://here/?token=secret", nil, true)
 			doc.Play.Shallow = !*everyPress
 			html := doc.HTML(standalone.Assets{})
 			var f playableFile
@@ -84,7 +85,7 @@ func TestAFileShowsWhatTheAppShowsAfterTheSamePresses(t *testing.T) {
 			for i, state := range f.starts {
 				paths = append(paths, path{state, between(doc.Steps[i].Link, "#", "\n") + "&turn=" + strconv.Itoa(i+1) + ":"})
 			}
-			app, visits := opened("#", Resized{W: 640, H: 360}), map[int]int{}
+			app, visits := opened("#", player.Resized{W: 640, H: 360}), map[int]int{}
 			for i := 0; i < len(paths); i++ {
 				const maxVisits = 2 // the second one checks a merge
 				if visits[paths[i].state]++; visits[paths[i].state] > maxVisits {
@@ -96,9 +97,9 @@ func TestAFileShowsWhatTheAppShowsAfterTheSamePresses(t *testing.T) {
 						continue
 					}
 					link := paths[i].link + url.QueryEscape(call[1].(string))
-					app.Update(noon, Opened{"#embed&" + link})
-					app.app().PlayTurn()
-					shown := standalone.Step{Caption: standalone.Spans(app.app().Lesson.Tale()), Tone: app.Tone(), Wide: app.app().Share.Recorder.recordedFigure()}
+					app.Update(noon, player.Opened{"#embed&" + link})
+					routerOf(app).PlayTurn()
+					shown := standalone.Step{Caption: standalone.Spans(routerOf(app).Lesson.Tale()), Tone: app.Tone(), Wide: routerOf(app).Share.Recorder.RecordedFigure()}
 					want := (&standalone.Doc{Lang: "en", Steps: []standalone.Step{shown}}).HTML(standalone.Assets{})
 					if got, want := shownIn(f.markup(result), html), shownIn(want, want); got != want {
 						n := 0

@@ -1,6 +1,8 @@
-package page
+package stage
 
-import "testing"
+import (
+	"testing"
+)
 
 // A picked state is brought to the middle, unless it stands well within already: then the reader's own scrolling stays.
 func TestAPickedStateIsBroughtIntoView(t *testing.T) {
@@ -8,7 +10,7 @@ func TestAPickedStateIsBroughtIntoView(t *testing.T) {
 		{0, 600, 300, 0}, {0, 600, 520, 0}, {0, 600, 521, 221}, {0, 600, 79, -221}, {1000, 600, 40, -260}, {1000, 600, 1300, 1000},
 		{0, 100, 50, 0}, {0, 100, 80, 30}, // in a small room its margin is smaller
 	} {
-		if got := stage.scrolled(c.before, c.room, c.at); got != c.want {
+		if got := scrolled(c.before, c.room, c.at); got != c.want {
 			t.Errorf("scrolled(%v, %v, %v) = %v, want %v", c.before, c.room, c.at, got, c.want)
 		}
 	}
