@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/screen/route/playlink"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -81,7 +81,7 @@ func TestAFormGivesItsCommand(t *testing.T) {
 		p.Update(noon, m)
 	}
 	b := p.Head.Session.Branch()
-	if got, want := playlink.Inline(b.Commands(0, b.Last())), "+2s AddAfter b 1h30m0s; Add k1; Add k2; Add k3"; got != want {
+	if got, want := route.Inline(b.Commands(0, b.Last())), "+2s AddAfter b 1h30m0s; Add k1; Add k2; Add k3"; got != want {
 		t.Errorf("the forms gave %q, want %q", got, want)
 	}
 	if !p.Bad || !strings.Contains(p.Notice(), "Addd") || !strings.Contains(p.Misread(), "Addd") {

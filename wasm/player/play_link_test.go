@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/screen/route/playlink"
+	"github.com/informerscope/informerscope/internal/screen/route"
 )
 
 func TestASessionIsWrittenAsALinkReadsIt(t *testing.T) {
@@ -26,7 +26,7 @@ func TestASessionIsWrittenAsALinkReadsIt(t *testing.T) {
 		steps = append(steps, sim.Between(w.Log(), from, w.Point()))
 		from = w.Point()
 	}
-	if got, want := playlink.Inline(steps), "Add a x3; +2s W1 Get; run t=5s; AddAfter b 1s; step; worker W1 = get, sleep 3s, ok"; got != want {
+	if got, want := route.Inline(steps), "Add a x3; +2s W1 Get; run t=5s; AddAfter b 1s; step; worker W1 = get, sleep 3s, ok"; got != want {
 		t.Errorf("inline = %q, want %q", got, want)
 	}
 }

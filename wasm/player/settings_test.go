@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
-	"github.com/informerscope/informerscope/internal/screen/route/playlink"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -64,7 +64,7 @@ func TestReplayPassesOverWhatMakesNoSense(t *testing.T) {
 		t.Errorf("passed over %q, want the two calls of W3", passed)
 	}
 	b := pl.Session.Branch()
-	if got := playlink.Inline(b.Commands(0, b.Last())); got != "Add a; Add b; +2s W1 Get; create p1 n1; step; step" {
+	if got := route.Inline(b.Commands(0, b.Last())); got != "Add a; Add b; +2s W1 Get; create p1 n1; step; step" {
 		t.Errorf("the replay is %q", got)
 	}
 	if b.World.Now() != int64(2*time.Second) || b.World.Cluster() == nil {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/screen/route/stepid"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -31,7 +31,7 @@ func SharedLink(p *Player) string {
 func TestStepIDsOfEveryLessonResolve(t *testing.T) {
 	for _, l := range scenarios.List() {
 		for n := range l.Items {
-			if id := stepid.Of(l, n); id != "" {
+			if id := route.StepID(l, n); id != "" {
 				got, problems := Parse(fmt.Sprintf("#s=%s&from=%s&to=%[2]s", l.ID, id))
 				if want, _ := Parse(fmt.Sprintf("#s=%s&from=%d&to=%[2]d", l.ID, n)); got != want || problems != nil {
 					t.Errorf("%s @%s: got %s, %v; want %s", l.ID, id, got, problems, want)

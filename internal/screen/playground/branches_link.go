@@ -7,8 +7,6 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/internal/screen/route/playlink"
-	"github.com/informerscope/informerscope/internal/screen/route/stepid"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -55,7 +53,7 @@ func (br *Branches) carryOut(lines string, fork int, either bool) bool {
 func (br *Branches) takeFutures(lines string, either bool) {
 	s, show := br.Head().Session, -1
 	for _, line := range strings.Split(lines, "\n") {
-		f, ok := playlink.ParseFuture(line)
+		f, ok := route.ParseFuture(line)
 		if !ok {
 			return // Parse has named it
 		}
@@ -74,7 +72,7 @@ func (br *Branches) takeFutures(lines string, either bool) {
 			return
 		}
 		s.Show(i)
-		if br.Head().Base != nil && i == 0 && stepid.Valid(f.Step) {
+		if br.Head().Base != nil && i == 0 && route.IsStepID(f.Step) {
 			n, problems := route.FindStep(br.Head().Base, "if", f.Step)
 			if problems != nil {
 				br.ReportLink(problems)
@@ -108,7 +106,7 @@ func (br *Branches) futuresOn(queue string) string {
 		if i == 0 {
 			continue
 		}
-		line := strconv.Itoa(b.Step) + ":" + playlink.Inline(playlink.Asked(b.Commands(b.Step, b.Last()), queue))
+		line := strconv.Itoa(b.Step) + ":" + route.Inline(route.Asked(b.Commands(b.Step, b.Last()), queue))
 		if b.Parent > 0 {
 			line = strconv.Itoa(b.Parent) + "." + line
 		}
@@ -151,7 +149,7 @@ func (br *Branches) keepPlay(h *route.Hash) {
 	h.Inline, h.If = "", br.futures()
 	if br.Head().Base == nil {
 		b := s.Branches()[0]
-		h.Inline = playlink.Inline(b.Commands(0, b.Last()))
+		h.Inline = route.Inline(b.Commands(0, b.Last()))
 	}
 	if br.Tools.Lost = len(h.Inline) > route.MaxValue || len(h.If) > route.MaxValue; br.Tools.Lost {
 		h.Inline, h.If = "", ""

@@ -9,7 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/screen/route/playlink"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -51,7 +51,7 @@ func TestALinkKeepsFuturesOfFutures(t *testing.T) {
 			if b.Parent != want.Parent || b.Step != want.Step || b.Name != want.Name || b.Last() != want.Last() || b.World.Now() != want.World.Now() {
 				t.Errorf("future %d of %q leaves %d at %d, has %d steps to %d ns; want %d at %d, %d to %d", i, link, b.Parent, b.Step, b.Last(), b.World.Now(), want.Parent, want.Step, want.Last(), want.World.Now())
 			}
-			if a, b := playlink.Inline(b.Commands(0, b.Last())), playlink.Inline(want.Commands(0, want.Last())); a != b {
+			if a, b := route.Inline(b.Commands(0, b.Last())), route.Inline(want.Commands(0, want.Last())); a != b {
 				t.Errorf("future %d of %q is %q, want %q", i, link, a, b)
 			}
 		}

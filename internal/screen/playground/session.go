@@ -6,7 +6,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
-	"github.com/informerscope/informerscope/internal/screen/route/playlink"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/wasm/model"
 )
 
@@ -69,7 +69,7 @@ func reconcile(w *sim.World, worker string) error {
 // such as a call by a worker who is not there, is passed over and returned. A queue without priorities is
 // asked without.
 func Replay(s *model.Session, steps [][]sim.Timed) (passed []string) {
-	for part := range strings.SplitSeq(playlink.Inline(playlink.Asked(steps, sim.PriorityQueue)), "; ") { // as they were meant
+	for part := range strings.SplitSeq(route.Inline(route.Asked(steps, sim.PriorityQueue)), "; ") { // as they were meant
 		if part == "" {
 			continue
 		}

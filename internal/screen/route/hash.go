@@ -11,7 +11,6 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
-	"github.com/informerscope/informerscope/internal/screen/route/playlink"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/figures"
@@ -71,7 +70,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	h.If, h.Exercise, h.Selector = values["if"], values["ex"], values["selector"]
 	h.Index = values["index"]
 	for line := range strings.SplitSeq(h.If, "\n") {
-		if _, ok := playlink.ParseFuture(line); !ok {
+		if _, ok := ParseFuture(line); !ok {
 			h.If = "" // a later line may leave what this one leads to
 			bad("link.future", "if", line, "5:W2 Get; Add b")
 			break

@@ -1,18 +1,92 @@
 package route
 
 import (
-	"github.com/informerscope/informerscope/internal/screen/route/stepid"
+	"cmp"
+	"strconv"
+	"strings"
+
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
+
+// A link names a step by its number or by the id of its caption ("@done" in the scenario file).
+// An id keeps pointing to the same step when the author inserts another one.
+
+// maxListed limits the ids that listStepIDs returns.
+const maxListed = 16
+
+// IsStepID reports whether a value is a step id. A value without a letter is always a number.
+func IsStepID(value string) bool {
+	const digits, letters = "0123456789-", "abcdefghijklmnopqrstuvwxyz"
+	return strings.ContainsAny(value, letters) && strings.Trim(value, digits+letters) == ""
+}
+
+// StepID returns the id of step n, or "" if the step has none that a link can use. l can be nil.
+func StepID(l *scenarios.Lesson, n int) string {
+	if l == nil || n < 0 || n >= len(l.Items) || !IsStepID(l.Items[n].Beat) {
+		return ""
+	}
+	return l.Items[n].Beat
+}
+
+// stepWithID returns the number of the step with an id. l can be nil.
+func stepWithID(l *scenarios.Lesson, id string) (n int, ok bool) {
+	for n := 0; l != nil && n < len(l.Items); n++ {
+		if id != "" && StepID(l, n) == id {
+			return n, true
+		}
+	}
+	return 0, false
+}
+
+// listStepIDs returns the first ids of a lesson for an error message, or "" if it has none. l can be nil.
+func listStepIDs(l *scenarios.Lesson) string {
+	var ids []string
+	for n := 0; l != nil && n < len(l.Items); n++ {
+		if id := StepID(l, n); id != "" {
+			ids = append(ids, id)
+		}
+	}
+	if len(ids) > maxListed {
+		ids = append(ids[:maxListed], "…")
+	}
+	return strings.Join(ids, ", ")
+}
+
+// BranchesWithIDs rewrites the branches of a playground's link, one on each line. A branch that leaves the lesson
+// at a step with an id gets that id in place of the number.
+func BranchesWithIDs(l *scenarios.Lesson, branches string) string {
+	lines := strings.Split(branches, "\n")
+	for i, line := range lines {
+		branch, _ := ParseFuture(line)
+		if n, err := strconv.Atoi(branch.Step); err == nil && branch.Parent == "0" {
+			lines[i] = strings.Replace(line, branch.Step+":", cmp.Or(StepID(l, n), branch.Step)+":", 1)
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// SharesStep reports whether a playground's current branch shares step n with its lesson. s is nil in the lesson itself.
+func SharesStep(s *model.Session, n int) bool {
+	if s == nil {
+		return true
+	}
+	for i := s.Shown(); i > 0; i = s.Branches()[i].Parent {
+		if n > s.Branches()[i].Step {
+			return false
+		}
+	}
+	return true
+}
 
 // FindStep returns the number of the step with the id that a link parameter gives. If there is no
 // such step, or l is nil, it returns 0 and a problem.
 func FindStep(l *scenarios.Lesson, param, id string) (int, []tell.Problem) {
-	if n, ok := stepid.Find(l, id); ok {
+	if n, ok := stepWithID(l, id); ok {
 		return n, nil
 	}
-	if ids := stepid.List(l); ids != "" {
+	if ids := listStepIDs(l); ids != "" {
 		return 0, []tell.Problem{{Key: "link.stepID", Name: param, Value: Short(id), Want: ids}}
 	}
 	return 0, []tell.Problem{{Key: "link.number", Name: param, Value: Short(id), Want: "0"}}
@@ -32,7 +106,7 @@ func (h *Hash) StepParams() []stepParam {
 // takeStepIDs moves the step ids from a link's values to the hash and leaves 0 in their place.
 func (h *Hash) takeStepIDs(values map[string]string) {
 	for _, s := range h.StepParams() {
-		if stepid.Valid(values[s.name]) {
+		if IsStepID(values[s.name]) {
 			*s.Id, values[s.name] = values[s.name], "0"
 		}
 	}

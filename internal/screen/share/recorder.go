@@ -8,7 +8,6 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/lesson"
 	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/internal/screen/route/stepid"
 	"github.com/informerscope/informerscope/internal/screen/share/codepane"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
@@ -159,7 +158,7 @@ func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, p
 		}
 		_, _, caption := wide.Mode().Headline()
 		step.Caption, step.Tone, step.Dwell = append(standalone.Spans(caption), wide.subjectMetrics()...), wide.Canvas.Tone(), scenarios.Reading(text.Plain(caption))
-		step.ID, step.Code = stepid.Of(rc.Head().Lesson, n), wide.standaloneCode()
+		step.ID, step.Code = route.StepID(rc.Head().Lesson, n), wide.standaloneCode()
 		if gate := wide.Gate(); gate != nil && n < to {
 			step.Question = wide.standaloneQuestion(gate)
 		}

@@ -20,7 +20,6 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/internal/screen/route/stepid"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
@@ -323,8 +322,8 @@ func (dl *Dialog) withStepIDs(h route.Hash) route.Hash {
 		return h
 	}
 	for _, s := range h.StepParams() {
-		if *s.Number > 0 && stepid.Shared(dl.Head().Session, *s.Number) {
-			*s.Id = stepid.Of(l, *s.Number)
+		if *s.Number > 0 && route.SharesStep(dl.Head().Session, *s.Number) {
+			*s.Id = route.StepID(l, *s.Number)
 		}
 	}
 	if !h.Replays() {
@@ -333,7 +332,7 @@ func (dl *Dialog) withStepIDs(h route.Hash) route.Hash {
 	if h.StepID == "" && dl.Head().Last() {
 		h.Step = route.Newest
 	}
-	h.If = stepid.InBranches(l, h.If)
+	h.If = route.BranchesWithIDs(l, h.If)
 	return h
 }
 

@@ -1,4 +1,4 @@
-package stepid
+package route
 
 import (
 	"fmt"
@@ -21,23 +21,23 @@ const threeSteps = "Add a\n@added A.\n\nAdd b\n\nW1 Get\n@taken B.\n"
 
 func TestOnlyAValueWithALetterIsAnID(t *testing.T) {
 	for value, want := range map[string]bool{"done": true, "try-2": true, "2nd": true, "12": false, "-1": false, "": false, "Done": false, "a b": false} {
-		if got := Valid(value); got != want {
-			t.Errorf("Valid(%q) = %v, want %v", value, got, want)
+		if got := IsStepID(value); got != want {
+			t.Errorf("IsStepID(%q) = %v, want %v", value, got, want)
 		}
 	}
 }
 
 func TestFindReturnsTheStepOfAnID(t *testing.T) {
 	l := parse(t, threeSteps)
-	if n, ok := Find(l, "taken"); n != 3 || !ok {
+	if n, ok := stepWithID(l, "taken"); n != 3 || !ok {
 		t.Errorf("taken is step %d (%v), want 3", n, ok)
 	}
 	for _, id := range []string{"", "gone"} {
-		if n, ok := Find(l, id); ok {
+		if n, ok := stepWithID(l, id); ok {
 			t.Errorf("%q is step %d, want none", id, n)
 		}
 	}
-	if _, ok := Find(nil, "taken"); ok || List(nil) != "" || Of(l, 99) != "" {
+	if _, ok := stepWithID(nil, "taken"); ok || listStepIDs(nil) != "" || StepID(l, 99) != "" {
 		t.Error("a missing lesson or step has an id")
 	}
 }
@@ -47,13 +47,13 @@ func TestListIsLimited(t *testing.T) {
 	for i := range maxListed + 1 {
 		fmt.Fprintf(&steps, "Add a\n@s%d A.\n\n", i)
 	}
-	if got := List(parse(t, steps.String())); !strings.HasPrefix(got, "s0, s1, ") || !strings.HasSuffix(got, "s15, …") {
+	if got := listStepIDs(parse(t, steps.String())); !strings.HasPrefix(got, "s0, s1, ") || !strings.HasSuffix(got, "s15, …") {
 		t.Errorf("the list is %q, want s0 to s15 and an ellipsis", got)
 	}
 }
 
 func TestBranchesKeepTheNumberOfAStepWithoutAnID(t *testing.T) {
-	if got, want := InBranches(parse(t, threeSteps), "1:Add c\n2:Add d"), "added:Add c\n2:Add d"; got != want {
+	if got, want := BranchesWithIDs(parse(t, threeSteps), "1:Add c\n2:Add d"), "added:Add c\n2:Add d"; got != want {
 		t.Errorf("the branches are %q, want %q", got, want)
 	}
 }

@@ -1,14 +1,4 @@
-// Package playlink reads and writes the commands in a link to a playground.
-//
-// A link holds a playground as the commands that lead there: z those of the original, and if
-// those of each other future, a line each, the first line the first future:
-//
-//	5:W2 Get; Add b     leaves the original after its step 5
-//	done:W2 Get         leaves a lesson after the step with that id
-//	1.6:Add c           leaves the first future after step 6
-//	*1.7:W1 Done        the same, and this one is shown; else it is the last line's
-//	*                   the original is shown
-package playlink
+package route
 
 import (
 	"strings"
@@ -16,6 +6,15 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 )
+
+// A link holds a playground as commands. The parameter z has those of the original run, and the parameter if
+// has one line for each branch, in order:
+//
+//	5:W2 Get; Add b     leaves the original after its step 5
+//	done:W2 Get         leaves a lesson after the step with that id
+//	1.6:Add c           leaves the first branch after step 6
+//	*1.7:W1 Done        the same, and this one is shown; else it is the last line's
+//	*                   the original is shown
 
 // Future is a line of a link's if. Without commands it leads nowhere: the line is empty, or only says
 // that the original is shown.
