@@ -279,9 +279,15 @@ func TestEachMessageHasItsEffects(t *testing.T) {
 
 // unscripted are messages that no line of a script can give: of files, of views, and those of keys, which are
 // given as "key".
-var unscripted = []string{"FileChosen", "FileLost", "FileReading", "Forward", "pressed", "nothing"}
+var unscripted = []string{
+	"files.FileChosen", "files.FileLost", "files.FileReading", "screen.Forward", "router.pressed", "screen.Nothing",
+	// The router and the screens send these to each other.
+	"screen.Stay", "screen.Leave", "screen.Open", "screen.Changed", "files.Close", "stage.OpenDetour", "stage.Rerun", "lesson.Answered",
+	// Only views send these.
+	"editor.Save", "calls.Call", "calls.Undo", "calls.Leave", "calls.Toggle", "codefigure.Place",
+}
 
-// Each message of this package has a word, so that a script can give it.
+// Each message of the screens has a word, so that a script can give it.
 func TestEachMessageHasAWord(t *testing.T) {
 	known := slices.Clone(unscripted)
 	args := map[string]string{"do": "Add a", "opened": "1.1", "frame": "1.1", "brought": "1 x.iq", "packed": "1 x", "typed": "1 x", "closed": "1.1", "got": "info 1.0 200", "resize": "1x1"}
@@ -292,13 +298,42 @@ func TestEachMessageHasAWord(t *testing.T) {
 		}
 		known = append(known, fmt.Sprintf("%T", says(arg)))
 	}
-	for _, file := range must(filepath.Glob("../../internal/screen/*/*.go")) {
-		for _, m := range regexp.MustCompile(`(?m)^func \((?:\w+ )?(\w+)\) do\(`).FindAllStringSubmatch(string(must(os.ReadFile(file))), -1) {
-			if !slices.Contains(known, filepath.Base(filepath.Dir(file))+"."+m[1]) {
-				t.Errorf("%s: no script can say %s: give it a word in messages, and a line in testdata", file, m[1])
+	sources := must(filepath.Glob("../../internal/screen/*/*.go"))
+	if len(sources) == 0 {
+		t.Fatal("the source of the screens is missing")
+	}
+	for _, file := range sources {
+		for _, name := range messagesIn(file) {
+			if !slices.Contains(known, name) {
+				t.Errorf("%s: no script can say %s: give it a word in messages, and a line in testdata", file, name)
 			}
 		}
 	}
+}
+
+var (
+	doMethod = regexp.MustCompile(`(?m)^func \((?:\w+ )?(\w+)\) do\(`)
+	handler  = regexp.MustCompile(`(?ms)^func [^\n]*\(msg screen\.Msg\)[^\n]*\{$.*?^\}`)
+	typeCase = regexp.MustCompile(`(?m)^\tcase ([\w., ]+):`)
+)
+
+// messagesIn returns the types that have a do method in a file, or a case in one of its handlers.
+func messagesIn(file string) (names []string) {
+	source := string(must(os.ReadFile(file)))
+	for _, m := range doMethod.FindAllStringSubmatch(source, -1) {
+		names = append(names, m[1])
+	}
+	for _, body := range handler.FindAllString(source, -1) {
+		for _, m := range typeCase.FindAllStringSubmatch(body, -1) {
+			names = append(names, strings.Split(m[1], ", ")...)
+		}
+	}
+	for i, name := range names {
+		if !strings.Contains(name, ".") {
+			names[i] = filepath.Base(filepath.Dir(file)) + "." + name
+		}
+	}
+	return names
 }
 
 func play1(t *testing.T, script string) string {

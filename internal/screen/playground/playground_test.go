@@ -19,8 +19,8 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// stage is a playground with a single pipeline, on a stage of some size.
-type stage struct {
+// testStage is a playground with a single pipeline, on a stage of some size.
+type testStage struct {
 	t *testing.T
 	*model.Session
 	Model
@@ -30,23 +30,23 @@ type stage struct {
 	isPhone            bool
 }
 
-func newStage(t *testing.T, set settings.Settings, commands ...string) *stage {
+func newStage(t *testing.T, set settings.Settings, commands ...string) *testStage {
 	t.Helper()
 	session, err := NewSession(sim.Newest(), set)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &stage{t: t, Session: session, lang: "en", plan: scene.Workqueue, w: 1310, h: 480}
+	s := &testStage{t: t, Session: session, lang: "en", plan: scene.Workqueue, w: 1310, h: 480}
 	s.run(commands...)
 	return s
 }
 
-func fresh(t *testing.T, commands ...string) *stage {
+func fresh(t *testing.T, commands ...string) *testStage {
 	t.Helper()
 	return newStage(t, settings.WithObjects(settings.ClientGo()), commands...)
 }
 
-func (s *stage) run(commands ...string) {
+func (s *testStage) run(commands ...string) {
 	s.t.Helper()
 	for _, command := range commands {
 		line, err := sim.ParseLine(command)
@@ -64,7 +64,7 @@ func sayIn(lang string) Say {
 }
 
 // show returns the controls at the newest step, with the diagram below them.
-func (s *stage) show() (*Controls, []draw.Shape) {
+func (s *testStage) show() (*Controls, []draw.Shape) {
 	b, say := s.Branch(), sayIn(s.lang)
 	actions := Pipeline{State: b.Line.At(b.Last()), Now: b.World.Now(), Cluster: b.World.Cluster() != nil, Allow: s.allow, Fresh: b.Last() == 0,
 		Keys: []string{"web", "a"}, Key: "web", Names: []string{"web", "db", "p1"}, Object: s.object, Say: say}
@@ -91,7 +91,7 @@ func unscaledSlots(shapes []draw.Shape, w, h float64) []Slot {
 	return slots
 }
 
-func (s *stage) controls() *Controls {
+func (s *testStage) controls() *Controls {
 	c, _ := s.show()
 	return c
 }
@@ -228,7 +228,7 @@ func TestTheSimulatorAcceptsEveryOfferedAction(t *testing.T) {
 }
 
 // exerciseStage returns an exercise with a single pipeline at its start.
-func exerciseStage(t *testing.T, x *scenarios.Exercise) *stage {
+func exerciseStage(t *testing.T, x *scenarios.Exercise) *testStage {
 	t.Helper()
 	w, err := x.Begin(x.Engines[len(x.Engines)-1])
 	if err != nil {
@@ -239,7 +239,7 @@ func exerciseStage(t *testing.T, x *scenarios.Exercise) *stage {
 			s.AddWorker(name)
 		}
 	})
-	return &stage{t: t, Session: model.NewSession(w, line, []sim.Point{w.Point()}, false), lang: "en", plan: x.View, w: 958, h: 480, allow: x.Allow}
+	return &testStage{t: t, Session: model.NewSession(w, line, []sim.Point{w.Point()}, false), lang: "en", plan: x.View, w: 958, h: 480, allow: x.Allow}
 }
 
 func TestAnExerciseShowsItsCommandsAndNoOthers(t *testing.T) {

@@ -59,7 +59,7 @@ func TestButtonsCoverNothingInThePipeline(t *testing.T) {
 	for i := range 30 {
 		many = append(many, fmt.Sprint("create ", long, i))
 	}
-	for name, s := range map[string]*stage{
+	for name, s := range map[string]*testStage{
 		"fresh": fresh(t),
 		"empty": newStage(t, settings.Settings{}),
 		"busy":  fresh(t, "update web", "run until idle", "W1 Get", "Add web", "AddAfter db 5s", "W2 Get", "partition"),
