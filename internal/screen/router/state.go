@@ -48,12 +48,17 @@ type State struct {
 	Card      string       // the tooltip, or ""
 
 	router *Router
+	class  *class.Model // Class after the previous message
 }
 
 // Router returns the router that works on s. The zero State gets one without texts.
 func (s *State) Router() *Router {
 	if s.router == nil {
 		return New(s, screen.Env{})
+	}
+	if s.Class != s.class { // the caller has replaced it
+		s.class = s.Class
+		s.router.Class.Model = s.Class
 	}
 	return s.router
 }
@@ -63,6 +68,7 @@ func (r *Router) publish() {
 	s.Home = r.Home.Model
 	s.Live = r.Live.Model
 	s.Class = r.Class.Model
+	s.class = s.Class
 	s.Bad = r.Bad
 	s.Reference = r.Reference
 	s.Card = r.Inspector.Card
