@@ -16,6 +16,8 @@ func (p *Page) View() screen.View {
 	v := screen.View{Title: p.T("page.playground"), Where: p.T("page.play"), Class: p.BeginPlayground()}
 	h := p.Head()
 	if h == nil {
+		v.Head = p.Heading(p.toolbar(p.Titled()))
+		v.Side = []*dom.Node{dom.Div().Class("rest").Body(p.Panels.Details(nil)...)}
 		return v // the notice says why
 	}
 	if h.Exercise != nil {
