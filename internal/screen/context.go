@@ -143,7 +143,9 @@ func (c *Context) Kept(name string) string {
 
 // Say puts a message before the reader; nil takes it away.
 func (c *Context) Say(notice tell.Saying, bad bool) {
-	c.Said, c.Bad, c.Reference = notice, bad, false
+	c.Said = notice
+	c.Bad = bad
+	c.Reference = false
 }
 
 // Notice is the message for the reader; "" is none.
@@ -168,8 +170,13 @@ func (c *Context) Href(h route.Hash) string {
 	if h == (route.Hash{Page: link.LivePage}) {
 		h = c.LastLive
 	}
-	k := c.Hash.Elsewhere()
-	h.Lang, h.Theme, h.Embed, h.Code, h.Side, h.Frame = k.Lang, k.Theme, k.Embed, cmp.Or(h.Code, k.Code), k.Side, k.Frame
+	shared := c.Hash.Elsewhere()
+	h.Lang = shared.Lang
+	h.Theme = shared.Theme
+	h.Embed = shared.Embed
+	h.Code = cmp.Or(h.Code, shared.Code)
+	h.Side = shared.Side
+	h.Frame = shared.Frame
 	h.Present = c.InRoom() && h.Exercise == ""
 	return h.String()
 }

@@ -80,8 +80,6 @@ func (c *Context) DrawInto(el app.Value, shapes []draw.Shape, w, h float64, pref
 	c.drawings[prefix].Show(el, browser.Picture(still.Options{W: w, H: h, Prefix: prefix}, shapes, c.Palette()))
 }
 
-// Forms: whatever a scenario can say can be filled in, and stands there as a scenario writes it.
-
 // VerbGroups are the places of forms, what one calls oneself first.
 var VerbGroups = []sim.Group{sim.AtQueue, sim.AtWorker, sim.AtServer, sim.AtWatch, sim.AtHandlers, sim.AtInformer, sim.AtReflector, sim.InTime}
 

@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"cmp"
 	"image/color"
 
 	"github.com/informerscope/informerscope/internal/screen/route"
@@ -24,11 +25,8 @@ type Prefs struct {
 	Lang           string // one of text.Langs
 }
 
-// The projector shows the embed's composition scaled to the screen (three times at 1080p:
-// the smallest type is 39 px, a key's letter 63), with what a room needs: the key that was
-// pressed, written large, a blank screen, and the question before its step.
-
-// Present is the projector's own state.
+// Present is the state of presentation mode. That mode scales the embed's layout to the screen: three times at
+// 1080p, where the smallest text is 39 px and a key's letter 63. It also asks the questions before their steps.
 type Present struct {
 	Blank bool   // the screen is black
 	Key   string // what was pressed last
@@ -61,10 +59,13 @@ const sidewaysW, sidewaysH = 560, 480
 // Sideways reports whether a lesson or a playground is in a low window, such as a phone on its side. It then has the
 // phone's controls around the embed's flat diagram.
 func (c *Context) Sideways() bool {
-	h, w := *c.Hash, *c.Window
+	h := *c.Hash
+	w := *c.Window
 	hasFlatLayout := route.PageOf(h.Page).Flat && h.Exercise == "" && h.Compare == ""
-	isLow := w.W >= sidewaysW && w.W < StackedBelow && w.H > 0 && w.H < sidewaysH
-	return hasFlatLayout && isLow && !h.Embed && !h.Present
+	hasWidth := w.W >= sidewaysW && w.W < StackedBelow
+	isLow := hasWidth && w.H > 0 && w.H < sidewaysH
+	isFramed := h.Embed || h.Present
+	return hasFlatLayout && isLow && !isFramed
 }
 
 // StackedBelow is how wide a window has to be for a column beside the picture: in a narrower
@@ -116,9 +117,5 @@ const (
 	DownloadFailed // choosing the language or the source's tab requests the bundle again
 )
 
-func OrAuto(theme string) string {
-	if theme == "" {
-		return "auto"
-	}
-	return theme
-}
+// OrAuto returns the theme, or "auto" for none.
+func OrAuto(theme string) string { return cmp.Or(theme, "auto") }

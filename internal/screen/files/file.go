@@ -19,14 +19,11 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// MaxFile bounds what is read of a file, in bytes.
-const MaxFile = watchtrace.MaxFile
-
-// Bounds of a file that is opened, in bytes.
+// Limits of a file's size, in bytes.
 const (
-	MaxScript  = 1 << 20
-	maxTrace   = MaxFile
-	maxKeptFor = 2 << 20 // kept for a reload
+	MaxFile    = watchtrace.MaxFile
+	MaxScript  = 1 << 20 // of a scenario
+	maxKeptFor = 2 << 20 // of a file that is stored for a reload
 )
 
 // ReadFile reads a scenario, a trace or kubectl output. text holds the file's bytes, which may be

@@ -58,6 +58,8 @@ func NewLoader(st *stage.Stage, file **File) *Loader { return &Loader{Stage: st,
 // File returns the open file, or nil.
 func (ld *Loader) File() *File { return *ld.file }
 
+func (ld *Loader) hasScenario() bool { return ld.File() != nil && ld.File().Lesson != nil }
+
 // Update handles a message of this package, and reports whether msg is one.
 func (ld *Loader) Update(msg screen.Msg) bool {
 	m, ok := msg.(interface{ do(*Loader) })
@@ -106,7 +108,7 @@ type FileChosen struct {
 }
 
 func (m FileChosen) do(ld *Loader) {
-	most := maxTrace
+	most := MaxFile
 	if strings.HasSuffix(m.Name, ".iq") || strings.HasSuffix(m.Name, ".txt") {
 		most = MaxScript
 	}
@@ -154,9 +156,10 @@ func (m FileRead) do(ld *Loader) {
 	if ld.edit(m.File, m.N) {
 		return
 	}
-	if f := m.File; f != nil && f.isProse() && ld.OwnFile() && ld.File() != nil && ld.File().Lesson != nil {
+	showsOwnScenario := ld.OwnFile() && ld.hasScenario()
+	if showsOwnScenario && m.File != nil && m.File.isProse() {
 		ld.Say(nil, false)
-		ld.File().Prose = f.Text
+		ld.File().Prose = m.File.Text
 		ld.tellIn(ld.File(), m.Name)
 		return
 	}
@@ -195,12 +198,14 @@ func (m FileRead) do(ld *Loader) {
 	ld.Emit(keep)
 	h := ld.Hash.Elsewhere()
 	if ld.opensAsChanges(m.File) {
-		h.Page, h.Viewer.Source = link.ChangesPage, "file"
+		h.Page = link.ChangesPage
+		h.Viewer.Source = "file"
 		ld.Say(nil, false)
 		ld.Visit(h)
 		return
 	}
-	h.Page, h.File = "trace", true
+	h.Page = "trace"
+	h.File = true
 	if m.File.Lesson != nil {
 		h.Page, h.Lesson = "lesson", m.File.Lesson.ID
 	}
@@ -294,7 +299,10 @@ func (ld *Loader) FindLesson() *scenarios.Lesson {
 
 // opensAsChanges reports whether a file that the user chose opens on the "Who changes what" screen.
 func (ld *Loader) opensAsChanges(f *File) bool {
-	return f.IsWatch() && !f.watch.Diagram && (f.watch.Saved || f.watch.Findings > 0 || ld.Hash.Page == link.ChangesPage)
+	if !f.IsWatch() || f.watch.Diagram {
+		return false
+	}
+	return f.watch.Saved || f.watch.Findings > 0 || ld.Hash.Page == link.ChangesPage
 }
 
 // Chooser is the button that opens a file; a file can also be dropped on the page.
@@ -313,7 +321,7 @@ func (ld *Loader) Chooser() *dom.Node {
 
 // LacksLinkedFile reports whether the link names a scenario or trace that has not loaded, so there is nothing to show.
 func (ld *Loader) LacksLinkedFile() bool {
-	linked := ld.Hash.Src != "" || ld.Hash.Packed != ""
+	isMissing := ld.Hash.FromLink() && ld.File() == nil
 	showsFile := ld.Hash.Stage() && !ld.Has().Editor && !ld.Has().Commands
-	return linked && showsFile && ld.File() == nil && ld.Loop.Panel() == nil
+	return isMissing && showsFile && ld.Loop.Panel() == nil
 }

@@ -3,6 +3,7 @@ package files
 import (
 	"net/url"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen"
@@ -81,7 +82,7 @@ func (ld *Loader) Bring() {
 	}
 	here, at, err := ld.SrcAddress()
 	switch {
-	case err != nil || at.Scheme != "https" && at.Scheme != "http" && at.Scheme != here.Scheme || at.User != nil:
+	case err != nil || !slices.Contains([]string{"https", "http", here.Scheme}, at.Scheme) || at.User != nil:
 		ld.Say(tell.Message("file.address", "address", text.Visible(tell.Middle(ld.Hash.Src, screen.MaxShown))), true)
 	case at.Scheme == here.Scheme && at.Host == here.Host:
 		ld.fetch(at.String())
@@ -104,10 +105,11 @@ func (ld *Loader) SrcAddress() (here, at *url.URL, err error) {
 // BesideIt asks, once, for the translation beside the scenario that the link brought from somewhere, where the reader
 // reads it; and whoever edits the text, in any language, so that a new one does not take its place.
 func (ld *Loader) BesideIt() {
-	from, lang := ld.Hash.Src, ld.Lang()
+	from := ld.Hash.Src
 	edits := ld.Has().Editor && ld.Editor.Origin() == from
-	reads := !ld.Has().Editor && ld.File() != nil && ld.File().Lesson != nil && ld.File().from == from && lang == screen.Translation
-	if from == "" || !edits && !reads || ld.asked == from {
+	isOpen := !ld.Has().Editor && ld.hasScenario() && ld.File().from == from
+	isNeeded := edits || isOpen && ld.Lang() == screen.Translation
+	if from == "" || !isNeeded || ld.asked == from {
 		return
 	}
 	ld.asked = from
@@ -129,7 +131,8 @@ func (m Translation) do(ld *Loader) {
 	}
 	f := ld.File()
 	edits := ld.Editor.TakeTranslation(m)
-	reads := !ld.Has().Editor && ld.Hash.Src == m.From && f != nil && f.from == m.From && m.Text != ""
+	isOpen := ld.Hash.Src == m.From && f != nil && f.from == m.From
+	reads := !ld.Has().Editor && isOpen && m.Text != ""
 	ld.Quiet = !edits && !reads
 
 	if reads {
@@ -187,5 +190,6 @@ func (ld *Loader) brought(f *File) {
 
 // Awaits reports whether the file of the link is on its way: there will be a picture that is not here yet.
 func (ld *Loader) Awaits() bool {
-	return ld.Missing() && !ld.Has().Editor && ld.foreign == "" && !ld.Bad
+	isHeldUp := ld.foreign != "" || ld.Bad
+	return ld.Missing() && !ld.Has().Editor && !isHeldUp
 }

@@ -9,7 +9,8 @@ func (f *File) readTrace(in *input.File) (err error) {
 	if f.loaded, err = in.Trace(); err != nil {
 		return err
 	}
-	if f.rec = f.loaded.Recorder; f.loaded.Changes != nil {
+	f.rec = f.loaded.Recorder
+	if f.loaded.Changes != nil {
 		f.watch = f.loaded.Conversion()
 	}
 	return nil

@@ -31,9 +31,9 @@ func ParseFuture(line string) (f Future, ok bool) {
 		return f, strings.TrimSpace(line) == ""
 	}
 	f.Commands = commands
-	var nested bool
-	if f.Parent, f.Step, nested = strings.Cut(where, "."); !nested {
-		f.Parent, f.Step = "0", f.Parent
+	f.Parent, f.Step = "0", where
+	if parent, step, nested := strings.Cut(where, "."); nested {
+		f.Parent, f.Step = parent, step
 	}
 	return f, strings.Trim(commands, "; \t\r") != ""
 }
@@ -57,7 +57,8 @@ func Inline(steps [][]sim.Timed) string {
 		var end int64
 		for _, t := range step {
 			if t.Verb == "advance" {
-				wait, end = wait+t.After, t.At+int64(t.After)
+				wait += t.After
+				end = t.At + int64(t.After)
 				continue
 			}
 			parts = append(parts, sim.Line{Wait: wait, Command: t.Command}.String())

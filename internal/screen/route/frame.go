@@ -43,10 +43,7 @@ func (k frameKey) take(f *Frame, value string) (want string, ok bool) {
 		}
 		*k.number(f) = n
 	case k.flag != nil:
-		on := "1"
-		if k.values != nil {
-			on = k.values[0]
-		}
+		on := k.values[0]
 		if value != on && value != "0" && value != "" {
 			return on, false
 		}
@@ -73,10 +70,7 @@ func (k frameKey) say(f Frame) string {
 		}
 	case k.flag != nil:
 		if *k.flag(&f) {
-			if k.values != nil {
-				return k.values[0]
-			}
-			return "1"
+			return k.values[0]
 		}
 	default:
 		return *k.text(&f)
@@ -87,13 +81,13 @@ func (k frameKey) say(f Frame) string {
 var frameKeys = []frameKey{
 	{name: "from", number: func(f *Frame) *int { return &f.From }},
 	{name: "to", number: func(f *Frame) *int { return &f.To }},
-	{name: "loop", flag: func(f *Frame) *bool { return &f.Loop }},
-	{name: "autoplay", flag: func(f *Frame) *bool { return &f.Autoplay }},
+	{name: "loop", values: []string{"1"}, flag: func(f *Frame) *bool { return &f.Loop }},
+	{name: "autoplay", values: []string{"1"}, flag: func(f *Frame) *bool { return &f.Autoplay }},
 	{name: "pause", values: []string{"markers"}, flag: func(f *Frame) *bool { return &f.Markers }},
-	{name: "skipidle", flag: func(f *Frame) *bool { return &f.SkipIdle }},
+	{name: "skipidle", values: []string{"1"}, flag: func(f *Frame) *bool { return &f.SkipIdle }},
 	{name: "controls", values: []string{"full", "steps", "mini", "none"}, text: func(f *Frame) *string { return &f.Controls }},
 	{name: "narrate", values: []string{"above", "overlay", "off"}, text: func(f *Frame) *string { return &f.Narrate }},
 	{name: "motion", values: []string{"auto", "none"}, text: func(f *Frame) *string { return &f.Motion }},
-	{name: "readonly", flag: func(f *Frame) *bool { return &f.ReadOnly }},
+	{name: "readonly", values: []string{"1"}, flag: func(f *Frame) *bool { return &f.ReadOnly }},
 	{name: "t", text: func(f *Frame) *string { return &f.At }, want: "2m30s", check: func(v string) bool { _, err := time.ParseDuration(v); return err == nil }},
 }

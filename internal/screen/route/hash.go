@@ -62,12 +62,28 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 		case slices.Contains(of, v):
 			*into = v
 		default:
-			bad("link.other", name, v, strings.Join(slices.DeleteFunc(slices.Clone(of), func(s string) bool { return s == "" }), ", "))
+			bad("link.other", name, v, strings.Join(nonEmpty(of), ", "))
 		}
 	}
-	h.Lesson, h.Resource, h.Namespace, h.Inline, h.Token = values["s"], values["res"], values["ns"], values["z"], values["key"]
-	h.Informer, h.Controller, h.Program = values["informer"], values["controller"], values["program"]
-	h.If, h.Exercise, h.Selector = values["if"], values["ex"], values["selector"]
+	number := func(name string, least int, example string, into *int) {
+		v, ok := values[name]
+		if n, err := strconv.Atoi(v); err == nil && n >= least {
+			*into = n
+		} else if ok {
+			bad("link.number", name, v, example)
+		}
+	}
+	h.Lesson = values["s"]
+	h.Resource = values["res"]
+	h.Namespace = values["ns"]
+	h.Inline = values["z"]
+	h.Token = values["key"]
+	h.Informer = values["informer"]
+	h.Controller = values["controller"]
+	h.Program = values["program"]
+	h.If = values["if"]
+	h.Exercise = values["ex"]
+	h.Selector = values["selector"]
 	h.Index = values["index"]
 	for line := range strings.SplitSeq(h.If, "\n") {
 		if _, ok := ParseFuture(line); !ok {
@@ -76,21 +92,20 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 			break
 		}
 	}
-	h.Src, h.Packed, h.Prose = values["src"], values["iq"], values["md"]
-	if h.File = h.Src != "" || h.Packed != ""; h.Src == "file" {
+	h.Src = values["src"]
+	h.Packed = values["iq"]
+	h.Prose = values["md"]
+	h.File = h.Src != "" || h.Packed != ""
+	if h.Src == "file" {
 		h.Src = ""
 	}
-	if (h.Lesson != "" || h.FromLink()) && h.If != "" {
-		h.Page = "play"
-	} else if h.Lesson != "" {
-		h.Page = "lesson"
-	} else if h.FromLink() {
-		h.Page = "lesson"
-	} else if h.Inline != "" || h.Exercise != "" || h.Program != "" {
-		h.Page = "play"
-	}
-	if values["rec"] != "" {
+	switch hasScenario := h.Lesson != "" || h.FromLink(); {
+	case values["rec"] != "":
 		h.Page = "controller"
+	case hasScenario && h.If == "":
+		h.Page = "lesson"
+	case hasScenario, h.Inline+h.Exercise+h.Program != "":
+		h.Page = "play"
 	}
 	one("p", pageNames(), &h.Page)
 	if h.isLesson() {
@@ -111,7 +126,8 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	}
 	if set, ok := settings.Parse(values["set"]); ok {
 		if h.IsSandbox() && h.Queue != "" { // it is one of the settings there
-			set, h.Queue = set.With("queue", h.Queue), ""
+			set = set.With("queue", h.Queue)
+			h.Queue = ""
 		}
 		h.Set = set.String()
 	} else {
@@ -135,35 +151,9 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	one("speed", speeds, &h.Speed)
 	one("predict", predicts, &h.Predict)
 	h.takeStepIDs(values)
-	if v, ok := values["step"]; ok {
-		n, err := strconv.Atoi(v)
-		if err != nil || n < 0 {
-			bad("link.number", "step", v, "0")
-		} else {
-			h.Step = n
-		}
-	}
-	if _, ok := values["step"]; !ok && h.Replays() {
-		h.Step = Newest
-	} else if !ok && h.IsFigure() {
-		h.Step = figures.FirstStep
-	}
-	if v, ok := values["part"]; ok {
-		n, err := strconv.Atoi(v)
-		if err != nil || n < 0 {
-			bad("link.number", "part", v, "1")
-		} else {
-			h.Part = n
-		}
-	}
-	if v, ok := values["seed"]; ok {
-		n, err := strconv.Atoi(v)
-		if err != nil || n < 1 {
-			bad("link.number", "seed", v, "1")
-		} else {
-			h.Seed = n
-		}
-	}
+	number("step", 0, "0", &h.Step)
+	number("part", 0, "1", &h.Part)
+	number("seed", 1, "1", &h.Seed)
 	for _, k := range frameKeys {
 		if v, ok := values[k.name]; ok {
 			if want, ok := k.take(&h.Frame, v); !ok {
@@ -171,11 +161,15 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 			}
 		}
 	}
-	if _, ok := values["step"]; !ok && h.isLesson() && h.Frame.From > 0 {
+	switch _, hasStep := values["step"]; {
+	case hasStep:
+		h.Frame.At = "" // step overrides t
+	case h.isLesson() && h.Frame.From > 0:
 		h.Step = h.Frame.From
-	}
-	if _, ok := values["step"]; ok {
-		h.Frame.At = "" // the step says it
+	case h.Replays():
+		h.Step = Newest
+	case h.IsFigure():
+		h.Step = figures.FirstStep
 	}
 	if !h.File && h.StepID+h.FromID+h.ToID != "" {
 		problems = append(problems, h.ResolveStepIDs(BuiltIn(h.Lesson))...)
@@ -285,7 +279,10 @@ func (h Hash) IsFresh() bool {
 // The stretch that plays belongs to the story.
 func (h Hash) Elsewhere() Hash {
 	f := h.Frame
-	f.From, f.To, f.Loop, f.Autoplay, f.At = 0, 0, false, false, ""
+	f.From, f.To = 0, 0
+	f.Loop = false
+	f.Autoplay = false
+	f.At = ""
 	return Hash{Lang: h.Lang, Theme: h.Theme, Embed: h.Embed, Code: h.Code, Side: h.Side, Speed: h.Speed, Predict: h.Predict, Present: h.Present, Frame: f}
 }
 
@@ -303,7 +300,8 @@ func (h Hash) String() string {
 	var last string
 	put := func(name, value string) {
 		if value != "" {
-			parts, last = append(parts, name+"="+url.QueryEscape(value)), value
+			parts = append(parts, name+"="+url.QueryEscape(value))
+			last = value
 		}
 	}
 	if h.Embed {

@@ -15,7 +15,7 @@ func BuiltIn(id string) *scenarios.Lesson {
 	return scenarios.Find(id)
 }
 
-// BuiltInSource returns the text of a result of builtIn, for an author to edit.
+// BuiltInSource returns the text of a result of BuiltIn, for an author to edit.
 func BuiltInSource(l *scenarios.Lesson, lang string) (string, error) {
 	if f, isFigure := figures.Find(l.ID); isFigure {
 		return f.Source(lang)

@@ -21,27 +21,24 @@ type Param struct {
 
 // Params are the keys of a link, in the order in which String prints them.
 func Params() []Param {
-	some := func(all []string) []string {
-		return slices.DeleteFunc(slices.Clone(all), func(s string) bool { return s == "" })
-	}
 	all := []Param{
 		{"embed", nil, "Uses the compact layout for an iframe. Takes no value."},
 		{"p", pageNames(), "The page to open. By default, `s`, `src` or `iq` opens a lesson; `z`, `ex`, or `s` with `if` opens the playground; any other link opens the home page."},
 		{"s", nil, "The id of a lesson or a gallery figure, or a lesson's position in the course, such as 2.3, which can change. The playground and the editor start from this lesson."},
 		{"step", nil, "The step's id or number, where 0 is the initial state. A number past the end opens the last step. By default, a lesson opens at its start and the playground at its last step."},
 		{"part", nil, "The transition within the step, from 1. By default, the whole step is shown."},
-		{"view", some(views), "The part of the diagram to show. In a control loop, any value opens a single pipeline."},
+		{"view", nonEmpty(views), "The part of the diagram to show. In a control loop, any value opens a single pipeline."},
 		{"informer", nil, "In a control loop, opens the pipeline of the informer for this kind, such as `Pod`."},
 		{"controller", nil, "In a control loop or a trace with several queues, the controller to show. By default, the diagram follows the active controller."},
-		{"engine", some(engines), "The range of client-go versions to simulate, if the lesson supports several."},
-		{"queue", some(queues), "The workqueue, in the playground and in lessons that support both."},
+		{"engine", nonEmpty(engines), "The range of client-go versions to simulate, if the lesson supports several."},
+		{"queue", nonEmpty(queues), "The workqueue, in the playground and in lessons that support both."},
 		{"compare", append([]string{"all"}, sim.Engines()...), "Shows engines side by side: `all`, or a comma-separated list of two or more. `client-go,priority` compares the two queues, as `all` does in the playground."},
 		{"res", nil, "The resource to watch in the Live view, such as `pods` or `apps/v1/deployments`."},
 		{"ns", nil, "The namespace to watch in the Live view. With `p=changes` and no `rec`, the namespace whose changes are shown."},
 		{"selector", nil, "A label selector for the Live view, such as `app=web,tier!=cache`."},
 		{"index", nil, "Your indexes in the Live view, such as `byImage=.spec.containers[*].image,byApp=.metadata.labels.app`."},
 		{"ex", nil, "The id of an exercise."},
-		{"of", nil, "On the teaching page or in a lesson, the class plan: " + strings.Join(some(PageOf("teach").choices()), ", ") + ". In a quiz, the question set: " + strings.Join(some(PageOf("quiz").choices()), ", ") + "."},
+		{"of", nil, "On the teaching page or in a lesson, the class plan: " + strings.Join(nonEmpty(PageOf("teach").choices()), ", ") + ". In a quiz, the question set: " + strings.Join(nonEmpty(PageOf("quiz").choices()), ", ") + "."},
 		{"seed", nil, "A positive number that fixes the order of a quiz. Questions that you missed earlier still come first. By default, the order is random."},
 		{"set", nil, "Comma-separated playground settings, such as workers:1 to workers:" + strconv.Itoa(settings.MaxWorkers) + ", limiter:" + strings.Join(settings.LimiterNames(), " or limiter:") + ", index:off and resync:30s. With p=play, begin:reconciled means that the listed objects have been reconciled before the first step."},
 		{"program", nil, "Opens the control loop playground with `sample`, the id of a control loop lesson, or the text of your own declarations. With `ex`, it is your answer to the exercise."},
@@ -53,20 +50,16 @@ func Params() []Param {
 		{"md", nil, "The Chinese translation of that scenario, encoded like `iq`."},
 		{"key", nil, "Opens the history of this key. In a control loop, explains why it is reconciled."},
 		{"zone", scene.ZoneNames(), "Opens the explanation of this zone. In a comparison, add a vertical bar and the engine or queue: fifo|classic."},
-		{"code", some(codes), "The source code next to the diagram: client-go shows the real library, 1 shows the state machine, " + OwnCode + " shows a controller, and 0 hides the code. By default, code is shown if there is room."},
+		{"code", nonEmpty(codes), "The source code next to the diagram: client-go shows the real library, 1 shows the state machine, " + OwnCode + " shows a controller, and 0 hides the code. By default, code is shown if there is room."},
 		{"func", nil, "The function of client-go or controller-runtime to show in the steps where it runs, such as `DeltaFIFO.Replace`. Older names work too."},
 		{"line", nil, "Pauses the step at a line of that source, such as `Typed.Add:245`. Add `:2` for the second time that the line runs."},
-		{"side", some(sides), "`metrics` expands the workqueue metrics, and 0 collapses them. By default, the lesson decides."},
-		{"speed", some(speeds), "The playback speed."},
-		{"predict", some(predicts), "0 skips the questions. 1 asks them in an embed too."},
+		{"side", nonEmpty(sides), "`metrics` expands the workqueue metrics, and 0 collapses them. By default, the lesson decides."},
+		{"speed", nonEmpty(speeds), "The playback speed."},
+		{"predict", nonEmpty(predicts), "0 skips the questions. 1 asks them in an embed too."},
 		{"present", []string{"1"}, "Uses the large layout for a projector."},
 	}
 	for _, k := range frameKeys {
-		values := k.values
-		if k.flag != nil && values == nil {
-			values = []string{"1"}
-		}
-		all = append(all, Param{k.name, values, framed[k.name]})
+		all = append(all, Param{k.name, k.values, framed[k.name]})
 	}
 	all = append(all,
 		Param{"names", nil, "On the home page, up to 12 workloads or Pods, such as `web,shop/db-0`."},
@@ -75,9 +68,13 @@ func Params() []Param {
 		Param{"workers", nil, "On the home page, the number of workers."},
 		Param{"takes", nil, "On the home page, the duration of a reconcile, such as `800ms` or `2s`."},
 		Param{"fail", nil, "On the home page, the percentage of reconciles that fail."},
-		Param{"lang", append([]string{"auto"}, some(langs)...), "The language."},
-		Param{"theme", append([]string{"auto"}, some(themes)...), "The color theme; `hc` is high contrast."})
+		Param{"lang", append([]string{"auto"}, nonEmpty(langs)...), "The language."},
+		Param{"theme", append([]string{"auto"}, nonEmpty(themes)...), "The color theme; `hc` is high contrast."})
 	return append(all, viewerParams()...)
+}
+
+func nonEmpty(all []string) []string {
+	return slices.DeleteFunc(slices.Clone(all), func(s string) bool { return s == "" })
 }
 
 // framed says what the parameters of Frame mean.

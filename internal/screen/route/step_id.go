@@ -107,7 +107,8 @@ func (h *Hash) StepParams() []stepParam {
 func (h *Hash) takeStepIDs(values map[string]string) {
 	for _, s := range h.StepParams() {
 		if IsStepID(values[s.name]) {
-			*s.Id, values[s.name] = values[s.name], "0"
+			*s.Id = values[s.name]
+			values[s.name] = "0"
 		}
 	}
 	if _, ok := values["step"]; !ok && h.isLesson() {
@@ -126,7 +127,8 @@ func (h *Hash) ResolveStepIDs(l *scenarios.Lesson) (problems []tell.Problem) {
 		if s.name != "step" || !implied {
 			problems = append(problems, unknown...)
 		}
-		*s.Number, *s.Id = n, ""
+		*s.Number = n
+		*s.Id = ""
 	}
 	return problems
 }

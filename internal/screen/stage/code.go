@@ -62,8 +62,8 @@ const (
 
 // HasCode reports whether there is code to be shown here at all.
 func (cd *Code) HasCode() bool {
-	return cd.Head() != nil && cd.Has().Code &&
-		(cd.Layout() != "embed" || slices.Contains(CodeTabs, cd.Hash.Code))
+	hasRoom := cd.Layout() != "embed" || slices.Contains(CodeTabs, cd.Hash.Code)
+	return cd.Head() != nil && cd.Has().Code && hasRoom
 }
 
 // codeRoom is how high a window has to be to show the code unasked where other things than
@@ -72,10 +72,8 @@ const codeRoom = 960
 
 // CodeOpen reports whether the code is unfolded: as the link says, else where there is room.
 func (cd *Code) CodeOpen() bool {
-	if cd.Hash.Code == "" && cd.Ask.Open && !cd.Stacked() && cd.Window.H < codeRoom {
-		return false // the question needs the side column
-	}
-	return cd.codeWanted()
+	questionNeedsRoom := cd.Ask.Open && !cd.Stacked() && cd.Window.H < codeRoom
+	return (cd.Hash.Code != "" || !questionNeedsRoom) && cd.codeWanted()
 }
 
 // codeWanted reports whether the code is unfolded when no question is open.
@@ -98,7 +96,9 @@ func (cd *Code) codeWanted() bool {
 // WideCode reports whether a pipeline's side column is widened for the code. A question does not
 // change that, so that the diagram keeps its size.
 func (cd *Code) WideCode() bool {
-	return cd.Layout() == "wide" && cd.Window.W >= wideCodeWindow && cd.HasCode() && !cd.HasLoop() && cd.Comparison.Names() == nil && cd.codeWanted()
+	isWide := cd.Layout() == "wide" && cd.Window.W >= wideCodeWindow
+	hasPipelineCode := cd.HasCode() && !cd.HasLoop() && !cd.isCompared()
+	return isWide && hasPipelineCode && cd.codeWanted()
 }
 
 // codeColumns returns how many characters fit in a row of the code pane.
@@ -139,7 +139,8 @@ func (cd *Code) codeKey(src *core.Source) (k codeKey, a model.Asked, passing boo
 		k.limiter = 1
 		a.Holds = []string{"max"}
 	}
-	if passing = cd.Motion.what == "time"; passing {
+	passing = cd.Motion.what == "time"
+	if passing {
 		k.step--
 	}
 	return k, a, passing
@@ -174,7 +175,9 @@ func (cd *Code) Function() (model.Code, []model.Row) {
 		if f := cd.pin(); f != nil {
 			c = model.Code{Func: f}
 		}
-		cd.code.key, cd.code.code, cd.code.rows = k, c, nil
+		cd.code.key = k
+		cd.code.code = c
+		cd.code.rows = nil
 		if c.Func != nil {
 			cd.code.rows = model.Rows(c.Func, k.cols)
 		}
@@ -212,7 +215,10 @@ func (m Machine) do(cd *Code) {
 	if cd.Head() == nil {
 		return
 	}
-	cd.Hash.Code, cd.Hash.Zone, cd.aboutOf = "1", "", ""
-	cd.code.pinned, cd.code.key = pinned{m.Func, cd.Head().Step, cd.Head().Part}, codeKey{}
+	cd.Hash.Code = "1"
+	cd.Hash.Zone = ""
+	cd.aboutOf = ""
+	cd.code.pinned = pinned{m.Func, cd.Head().Step, cd.Head().Part}
+	cd.code.key = codeKey{}
 	cd.Emit(effect.ToCode{})
 }

@@ -84,7 +84,8 @@ func (cd *Code) AboutBug() bool {
 	step := cd.own.key.step
 	changed := step <= 1 || strings.Join(cd.versionsAt(step-1), " ") != cd.own.key.slips
 	concludes := cd.Has().Guided && cd.Head().Last()
-	return changed || concludes || cd.listing.code.Diff || cd.Canvas.Tone() == draw.Err
+	showsChange := changed || cd.listing.code.Diff
+	return showsChange || concludes || cd.Canvas.Tone() == draw.Err
 }
 
 // flipDiff shows or hides the diff of the controller that runs now.

@@ -39,7 +39,8 @@ func (cd *Code) OwnCode() bool { return cd.CodeTab() == route.OwnCode }
 // CodeTab is the tab that is chosen.
 func (cd *Code) CodeTab() string {
 	if !cd.own.isRestored {
-		cd.own.chosen, cd.own.isRestored = cmp.Or(cd.own.chosen, cd.Kept(codeTabKey)), true
+		cd.own.chosen = cmp.Or(cd.own.chosen, cd.Kept(codeTabKey))
+		cd.own.isRestored = true
 	}
 	tab := sourcepanel.Tab
 	switch {
@@ -65,7 +66,7 @@ func (cd *Code) isAboutController() bool {
 func (cd *Code) foldCode() {
 	cd.aboutOf = ""
 	if cd.CodeOpen() {
-		cd.own.chosen = cd.CodeTab()
+		cd.RememberTab()
 		cd.Hash.Code = "0"
 	} else {
 		cd.Hash.Code = cd.CodeTab()
@@ -76,7 +77,8 @@ func (cd *Code) foldCode() {
 type ChooseCode struct{ Tab string }
 
 func (m ChooseCode) do(cd *Code) {
-	cd.Hash.Code, cd.own.chosen = m.Tab, m.Tab
+	cd.Hash.Code = m.Tab
+	cd.own.chosen = m.Tab
 	if m.Tab == "1" && cd.sourceDownload == screen.DownloadFailed {
 		cd.sourceDownload = screen.NotRequested
 		cd.Say(nil, false)
@@ -90,23 +92,25 @@ var CodeTabs = []string{route.OwnCode, "1", sourcepanel.Tab}
 
 // TabKey is what an arrow says on a tab; nil where the key is another.
 func (cd *Code) TabKey(k screen.Key) screen.Msg {
-	tabs := sourcepanel.Tabs
-	i, n := slices.Index(tabs, cd.CodeTab()), len(tabs)
-	switch {
-	case k.On.Role == "tab" && cd.ShowsLoop():
-		return cd.Loop.loopTabKey(k)
-	case k.On.Role != "tab" || !cd.HasCode() || !cd.CodeOpen():
-		return nil
-	case k.Name == "ArrowRight":
-		return ChooseCode{tabs[(i+1)%n]}
-	case k.Name == "ArrowLeft":
-		return ChooseCode{tabs[(i+n-1)%n]}
-	case k.Name == "Home":
-		return ChooseCode{tabs[0]}
-	case k.Name == "End":
-		return ChooseCode{tabs[n-1]}
+	switch current := cd.CodeTab(); {
+	case k.On.Role != "tab":
+	case cd.ShowsLoop():
+		if tab, ok := tabAfterKey(cd.Loop.loopTabs(), cd.Loop.loopTab(), k.Name); ok {
+			return LoopAction{loopplay.ShowTab, tab}
+		}
+	case cd.HasCode() && cd.CodeOpen():
+		if tab, ok := tabAfterKey(sourcepanel.Tabs, current, k.Name); ok {
+			return ChooseCode{tab}
+		}
 	}
 	return nil
+}
+
+// tabAfterKey returns the tab that an arrow key, Home or End selects. ok is false for any other key.
+func tabAfterKey(tabs []string, current, key string) (tab string, ok bool) {
+	i, n := slices.Index(tabs, current), len(tabs)
+	to, ok := map[string]int{"ArrowRight": (i + 1) % n, "ArrowLeft": (i + n - 1) % n, "Home": 0, "End": n - 1}[key]
+	return tabs[to], ok
 }
 
 // CodeTabID is how the ids of the tabs begin.
@@ -118,17 +122,18 @@ func (cd *Code) Own() (model.Own, []model.Row) {
 	k, asked, passing := cd.codeKey(nil)
 	slips := cd.versionsAt(k.step)
 	k.slips = strings.Join(slips, " ")
-	if asked.Source = cd.own.sources[k.slips]; asked.Source == nil {
-		if asked.Source = core.Own(slips...); cd.own.sources == nil {
-			cd.own.sources = map[string]*core.Source{}
-		}
-		cd.own.sources[k.slips] = asked.Source
+	if cd.own.sources[k.slips] == nil {
+		cd.own.sources[k.slips] = core.Own(slips...)
 	}
+	asked.Source = cd.own.sources[k.slips]
 	if k != cd.own.key {
-		cd.own.key, cd.own.own = k, k.line.OwnPart(k.step, k.part, asked)
+		cd.own.key = k
+		cd.own.own = k.line.OwnPart(k.step, k.part, asked)
 	}
 	if k.cols != cd.own.cols || cd.own.own.Func != cd.own.of {
-		cd.own.cols, cd.own.of, cd.own.rows = k.cols, cd.own.own.Func, model.Rows(cd.own.own.Func, k.cols)
+		cd.own.cols = k.cols
+		cd.own.of = cd.own.own.Func
+		cd.own.rows = model.Rows(cd.own.own.Func, k.cols)
 	}
 	o := cd.own.own
 	if passing {
@@ -155,7 +160,8 @@ func (cd *Code) SideTab() string {
 type ShowSide struct{ Tab string }
 
 func (m ShowSide) do(cd *Code) {
-	if cd.aboutOf = ""; m.Tab == loopplay.AboutTab {
+	cd.aboutOf = ""
+	if m.Tab == loopplay.AboutTab {
 		cd.aboutOf = cd.Hash.Lesson
 	} else if m.Tab == loopplay.StateTab && cd.SideTab() == "" {
 		cd.Hash.Code = "0"

@@ -35,13 +35,8 @@ func (cd *Code) CodeOn(layouts ...string) *dom.Node {
 		return dom.Section().Hidden(true)
 	}
 	open := cd.CodeOpen()
-	fold := "fold"
-	if open {
-		fold += " open"
-	}
 	head := dom.H2().Body(
-		dom.Button().Type("button").Class(fold).DataSet("act", "code").Aria("expanded", open).Aria("controls", CodeID).
-			Body(screen.Icon("step"), dom.Text(cd.T("code.title", "func", f.Name))).OnClick(dom.Send(screen.Fold{What: "code"})),
+		foldButton("code", cd.T("code.title", "func", f.Name), open).Aria("controls", CodeID),
 		dom.Span().Title(f.File).Text(f.File).Hidden(cd.OwnCode()),
 	)
 	if cd.Tidy() { // the tabs above open and close it
@@ -55,10 +50,14 @@ func (cd *Code) CodeOn(layouts ...string) *dom.Node {
 	pane := looppanel.Panels{Panel: &loopplay.Panel{Code: cd.Listing()}, Lang: cd.Lang(), ToggleCheck: toggleCheck, Do: func(action loopplay.Action, _ string) dom.Msg {
 		return screen.Fold{What: string(action)}
 	}}
-	class, mark, tools := "code unfolded", cd.markSource, (*dom.Node)(nil)
+	class := "code unfolded"
+	mark := cd.markSource
+	var tools *dom.Node
 	if cd.OwnCode() {
 		pane.Code.HasDiff = pane.Code.HasDiff && !cd.QuestionOpen() // the fix could give the answer away
-		class, mark, tools = class+" own", cd.markController(&pane.Code), pane.CodeTools()
+		class += " own"
+		mark = cd.markController(&pane.Code)
+		tools = pane.CodeTools()
 	}
 	lines := dom.Div().ID(CodeID).Class("lines").TabIndex(0).Role("tabpanel").Aria("label", cd.T("code.region", "func", f.Name, "file", f.File))
 	return dom.Section().Class(class).Body(head, cd.codeTabs(), cd.origin(), lines.Body(pane.CodeRows(mark)...), tools)
@@ -110,10 +109,12 @@ func (cd *Code) origin() *dom.Node {
 	said := ""
 	if cd.OwnCode() {
 		o, _ := cd.Own()
-		of, said = o.Origin, cd.Teller().OwnSays(o)
+		of = o.Origin
+		said = cd.Teller().OwnSays(o)
 	} else {
 		c, _ := cd.Function()
-		of, said = c.Origin, cd.Teller().OriginSays(c.Origin)
+		of = c.Origin
+		said = cd.Teller().OriginSays(c.Origin)
 	}
 	return dom.P().Class("origin").Hidden(said == "").Body(dom.Span().Text(said), originLink(of))
 }
@@ -124,14 +125,11 @@ func originLink(o core.Origin) *dom.Node {
 	if url == "" {
 		return dom.Span().Hidden(true)
 	}
-	return dom.A().Href(url).Target("_blank").Rel("noopener").Title(o.File + ":" + strconv.Itoa(o.Line)).Text(o.Func + ", " + tell.Place(o))
+	return sourceLink(url).Title(o.File + ":" + strconv.Itoa(o.Line)).Text(o.Func + ", " + tell.Place(o))
 }
 
-// Of the rows: their height, and what stands above the first.
-const (
-	codeRowPx = 20
-	codeTopPx = 8
-)
+// The height of a row of code, and the padding above the first row.
+const codeRowPx, codeTopPx = 20, 8
 
 // showLit scrolls the panel, once for each lit line, so that it is in view with some lines
 // around it; while nothing is lit the function stays where it is.
@@ -147,13 +145,17 @@ func (cd *Code) showLit() {
 	}
 	code := cd.Listing()
 	seen.width, seen.height = el.Get("offsetWidth").Float(), height
-	seen.diff, seen.unfolded = code.Diff, code.Unfolded
+	seen.diff = code.Diff
+	seen.unfolded = code.Unfolded
 	seen.bug = (code.Bug >= 0 || code.Diff) && cd.AboutBug()
-	if seen == cd.seen || seen.count == 0 && !seen.bug && cd.seen.of == seen.of && el.Get("scrollTop").Float() > 0 {
+	hasNoTarget := seen.count == 0 && !seen.bug
+	keepsPosition := hasNoTarget && cd.seen.of == seen.of
+	if seen == cd.seen || keepsPosition && el.Get("scrollTop").Float() > 0 {
 		return
 	}
 	cd.seen = seen
-	top, target := 0.0, ".lit.main"
+	top := 0.0
+	target := ".lit.main"
 	if seen.bug {
 		target = ".faulty, .added, .removed"
 	}

@@ -14,11 +14,12 @@ import (
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
-// Comparison shows a run beside other engines, queues or branches.
+// Comparison shows a run beside other engines, queues or branches. Engines and queues stay at the same step of
+// the script, however many transitions each needs for it.
 type Comparison struct{ *Stage }
 
-// Side by side: what is shown runs on several engines, or on both queues, and they stand at the same step
-// of its script, whatever one of them had to do for it.
+// isCompared reports whether engines or queues are shown side by side.
+func (st *Stage) isCompared() bool { return st.Comparison.Names() != nil }
 
 type (
 	// Engine shows a lesson on one engine, or all of them side by side: "compare".
@@ -29,10 +30,9 @@ type (
 )
 
 func (m Engine) do(cp *Comparison) {
-	if cp.Head() == nil || cp.Head().Lesson == nil {
-		return
+	if cp.Head() != nil && cp.Head().Lesson != nil {
+		cp.beside(m.Name, "all", &cp.Hash.Engine)
 	}
-	cp.beside(m.Name, "all", &cp.Hash.Engine)
 }
 
 func (m Queue) do(cp *Comparison) {
@@ -76,7 +76,8 @@ func (cp *Comparison) Queues() []string {
 	case h == nil:
 	case h.Lesson != nil && cp.Detailed():
 		return slices.Clone(h.Lesson.Queues)
-	case cp.Has().Commands && h.Session != nil && h.Exercise == nil && !cp.HasLoop():
+	case h.Exercise != nil, cp.HasLoop():
+	case cp.Has().Commands && h.Session != nil:
 		return sim.Queues()
 	}
 	return nil
@@ -95,34 +96,39 @@ func (cp *Comparison) Turns() []string {
 // OnlyItsQueue says when the link asks an exercise, or a lesson that was left, for a queue that it is not on, and
 // forgets it.
 func (cp *Comparison) OnlyItsQueue() {
-	h, asked := cp.Head(), cp.Hash.Queue
-	if asked == "" || !cp.Has().Commands || h == nil || h.Base == nil && h.Exercise == nil || h.Queue() == asked {
-		return
+	h := cp.Head()
+	asked := cp.Hash.Queue
+	hasOwnQueue := h != nil && (h.Base != nil || h.Exercise != nil)
+	asksForOther := hasOwnQueue && asked != "" && asked != h.Queue()
+	if asksForOther && cp.Has().Commands {
+		cp.Hash.Queue = ""
+		cp.report(tell.Problem{Key: "link.other", Name: "queue", Value: asked, Want: h.Queue()})
 	}
-	cp.Hash.Queue = ""
-	if own := h.Queue(); cp.Notice() == "" {
-		cp.Say(func(t tell.Teller) string {
-			return t.Problems([]tell.Problem{{Key: "link.other", Name: "queue", Value: asked, Want: own}})
-		}, true)
+}
+
+// report shows a problem of the link, unless there is a notice already, which is more relevant.
+func (cp *Comparison) report(problem tell.Problem) {
+	if cp.Notice() == "" {
+		cp.ReportLink([]tell.Problem{problem})
 	}
 }
 
 // OnlyBeside says when the link compares what does not stand side by side in what it opened, and forgets it.
 func (cp *Comparison) OnlyBeside() {
 	asked := cp.Hash.Compare
-	if asked == "" || cp.Head() == nil || !cp.Has().Comparison || cp.Names() != nil {
+	canCompare := cp.Head() != nil && cp.Has().Comparison
+	if asked == "" || !canCompare || cp.isCompared() {
 		return
 	}
 	wrong := tell.Problem{Key: "link.beside.none", Name: "compare", Value: strconv.Quote(asked)}
 	for _, names := range [][]string{cp.Queues(), cp.Engines()} {
 		if len(names) > 1 && !cp.HasLoop() {
-			wrong.Key, wrong.Want = "link.beside", strings.Join(names, ", ")
+			wrong.Key = "link.beside"
+			wrong.Want = strings.Join(names, ", ")
 		}
 	}
 	cp.Hash.Compare = ""
-	if cp.Notice() == "" { // else what is said already has more to do with it
-		cp.Say(func(t tell.Teller) string { return t.Problems([]tell.Problem{wrong}) }, true)
-	}
+	cp.report(wrong)
 }
 
 // TwoQueues reports whether queues stand side by side.
@@ -206,9 +212,10 @@ func (cp *Comparison) comparedCards(ids []string) []string {
 	return cards
 }
 
-// OtherBranch is the future that was left, as far from the fork as the playhead is.
-func (cp *Comparison) OtherBranch() (b *model.Branch, at int, ok bool) {
-	if !cp.Has().Commands || cp.Head() == nil || cp.Head().Session == nil || cp.HasLoop() {
+// otherBranch is the future that was left, as far from the fork as the playhead is.
+func (cp *Comparison) otherBranch() (b *model.Branch, at int, ok bool) {
+	hasSession := cp.Head() != nil && cp.Head().Session != nil
+	if !cp.Has().Commands || !hasSession || cp.HasLoop() {
 		return nil, 0, false
 	}
 	return cp.Head().Session.Other(cp.Head().Step)
@@ -217,7 +224,7 @@ func (cp *Comparison) OtherBranch() (b *model.Branch, at int, ok bool) {
 // Other is the future that was left: its state as far from the fork as the playhead is, its
 // moment, ns, its name, the step, and whether it has come to its end.
 func (cp *Comparison) Other() (s *state.State, moment int64, name string, step int, ended, ok bool) {
-	b, at, ok := cp.OtherBranch()
+	b, at, ok := cp.otherBranch()
 	if !ok {
 		return nil, 0, "", 0, false, false
 	}
@@ -237,14 +244,16 @@ func (h *Playhead) rival(name string) (r *Playhead, err error) {
 	if h.rivals == nil {
 		h.rivals = map[string]*Playhead{}
 	}
-	switch r = h.rivals[name]; {
+	r = h.rivals[name]
+	switch {
 	case h.Session != nil:
 		var was *model.Aside
 		if r != nil {
 			was = r.aside
 		}
 		a, err := h.Session.Branch().Aside(name, was)
-		if err != nil || r != nil && a == was && r.Line.Last() == r.until {
+		isCurrent := r != nil && a == was && r.Line.Last() == r.until
+		if err != nil || isCurrent {
 			return r, err
 		}
 		r = &Playhead{Engine: h.Engine, World: a.World, Line: a.Line, Speed: 1, aside: a, until: a.Line.Last()}

@@ -7,15 +7,10 @@ import (
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
-// legend returns the colours and tags of the playhead's run.
-func (cp *Comparison) legend() *diagram.Legend {
-	return cp.Head().Line.Sizer(cp.Head().Step).Legend(cp.Head().Now.Recorder())
-}
-
 // comparisonView returns the view of a comparison, in which keys have the colours of the caption and the timeline.
 func (cp *Comparison) comparisonView() scene.View {
 	v := cp.Canvas.Scene(cp.Head().Now)
-	v.Options.Legend = cp.legend()
+	v.Options.Legend = cp.Canvas.Legend()
 	return v
 }
 
@@ -35,7 +30,7 @@ func (cp *Comparison) comparison(heads []*Playhead) (shapes []draw.Shape, w, h f
 
 func (cp *Comparison) queueColumns(heads []*Playhead) (queues []scene.Queue) {
 	for _, r := range heads {
-		q := scene.Queue{Name: r.Queue(), State: r.Now, Prev: r.Before, Now: r.Time(), Sizer: r.Line.Sizer(r.Step)}
+		q := scene.Queue{Name: r.Queue(), State: r.Now, Prev: r.Before, Now: r.Time(), Sizer: r.sizer()}
 		if c, ok := r.Refused(); ok {
 			q.Refused = cp.T("compare.queue.refused", "call", c.String())
 		}
@@ -81,7 +76,7 @@ func (cp *Comparison) rivalsBeforeWalk() (heads []*Playhead) {
 // comparisonMove plays the walk in every column. A walk back plays the same trips in reverse, at twice the speed.
 func (cp *Comparison) comparisonMove(pic Picture) effect.Move {
 	from, to := cp.rivalsBeforeWalk(), cp.Rivals()
-	if cp.Walked.What == "back" || cp.Walked.What == "unpart" {
+	if cp.Walked.isBack() {
 		pic.Shapes, _, _ = cp.comparison(from)
 		return playback("engines", pic, diagram.Planned(cp.comparisonTrips(to, from)), rewind)
 	}

@@ -9,29 +9,21 @@ import (
 
 // EngineChoice is there on lessons that list several engines: one of them, or all side by side.
 func (cp *Comparison) EngineChoice() *dom.Node {
-	return cp.sides("engine", cp.T("page.engine"), cp.Engines(), cp.Engines(), cp.shownOf((*Playhead).OnEngine), func(name string) screen.Msg { return Engine{Name: name} })
+	return cp.sides("engine", cp.T("page.engine"), cp.Engines(), cp.Engines(), (*Playhead).OnEngine, func(name string) screen.Msg { return Engine{Name: name} })
 }
 
 // QueueChoice is there on lessons that list both queues, and in the playground: one of them, or both side by
 // side. A phone has it among the playground's settings.
 func (cp *Comparison) QueueChoice() *dom.Node {
-	names, turns := cp.Queues(), cp.Turns()
-	if cp.Has().Commands && cp.Layout() != "wide" && cp.Names() == nil {
+	names := cp.Queues()
+	if cp.Has().Commands && cp.Layout() != "wide" && !cp.isCompared() {
 		names = nil
 	}
-	return cp.sides("queue", cp.T("page.workqueue"), names, turns, cp.shownOf((*Playhead).Queue), func(name string) screen.Msg { return Queue{Name: name} })
-}
-
-// shownOf is the one that the page shows; "" where several stand side by side.
-func (cp *Comparison) shownOf(of func(*Playhead) string) string {
-	if cp.Head() == nil || cp.Names() != nil {
-		return ""
-	}
-	return of(cp.Head())
+	return cp.sides("queue", cp.T("page.workqueue"), names, cp.Turns(), (*Playhead).Queue, func(name string) screen.Msg { return Queue{Name: name} })
 }
 
 // sides are a button for each of several that the page turns to, and one for all side by side.
-func (cp *Comparison) sides(of, label string, names, turns []string, shown string, says func(string) screen.Msg) *dom.Node {
+func (cp *Comparison) sides(of, label string, names, turns []string, shown func(*Playhead) string, says func(string) screen.Msg) *dom.Node {
 	if len(names) < 2 {
 		return dom.Div().Hidden(true)
 	}
@@ -44,10 +36,10 @@ func (cp *Comparison) sides(of, label string, names, turns []string, shown strin
 		if of == "engine" {
 			label = cp.T("version." + name)
 		}
-		body = append(body, button(name, label, name == shown))
+		body = append(body, button(name, label, !cp.isCompared() && name == shown(cp.Head())))
 	}
 	if cp.Has().Comparison && cp.Loop.Panel() == nil {
-		body = append(body, button("compare", cp.T("page.compare"), cp.Names() != nil && cp.TwoQueues() == (of == "queue")))
+		body = append(body, button("compare", cp.T("page.compare"), cp.isCompared() && cp.TwoQueues() == (of == "queue")))
 	}
 	return dom.Div().Class("engines").Role("group").Aria("label", label).Title(label).Body(body...)
 }
@@ -71,14 +63,17 @@ func (cp *Comparison) EngineNote() *dom.Node {
 	return dom.Section().Body(body...)
 }
 
-// ComparedTable says in the notation of states what the picture of several shows.
-func (cp *Comparison) ComparedTable() *dom.Node {
-	if cp.Names() == nil {
+// comparedTable says in the notation of states what the picture of several shows.
+func (cp *Comparison) comparedTable() *dom.Node {
+	if !cp.isCompared() {
 		return dom.Div().Hidden(true)
 	}
-	of, heads, views := "engine", []string{"page.engine", "table.fifo", "table.store", "page.compare.calls"}, []string{"F", "S", "calls"}
+	of := "engine"
+	heads := []string{"page.engine", "table.fifo", "table.store", "page.compare.calls"}
+	views := []string{"F", "S", "calls"}
 	if cp.TwoQueues() {
-		of, views = "queue", []string{"q", "d", "p", "heap", "rq"}
+		of = "queue"
+		views = []string{"q", "d", "p", "heap", "rq"}
 		heads = []string{"page.workqueue", "table.queue", "table.dirty", "table.processing", "table.heap", "table.failures"}
 	}
 	var head []*dom.Node
@@ -97,7 +92,7 @@ func (cp *Comparison) ComparedTable() *dom.Node {
 		}
 		rows = append(rows, dom.Tr().Attr("data-"+of, cp.Column(r)).Body(row...))
 	}
-	return dom.Div().Class("sr").Body(dom.Table().Class("compared").Body(append([]*dom.Node{dom.Caption().Text(cp.T("page.compare.table"))}, rows...)...))
+	return dom.Div().Class("sr").Body(dom.Table().Class("compared").Body(dom.Caption().Text(cp.T("page.compare.table"))).Append(rows...))
 }
 
 // CompareClass tells the style sheet how many columns there are, and of what.

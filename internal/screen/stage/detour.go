@@ -35,7 +35,8 @@ func (st *Stage) EndTurn() bool {
 		st.Detour.Lesson.Speed = st.Head().Speed
 		st.SetHead(st.Detour.Lesson)
 	}
-	st.Hash.Turn, st.Detour = "", Detour{}
+	st.Hash.Turn = ""
+	st.Detour = Detour{}
 	return was
 }
 
@@ -85,14 +86,21 @@ func (WhatIf) do(st *Stage) {
 // WhatIf leaves the lesson, and says where for.
 func (st *Stage) WhatIf() (to route.Hash, ok bool) {
 	h := st.Head()
-	if !st.Has().Guided || h == nil || h.Lesson == nil || st.Hash.Frame.ReadOnly {
+	if !st.isGuidedLesson() || st.Hash.Frame.ReadOnly {
 		return to, false
 	}
 	h.Playing = false
-	st.Left, to = *st.Hash, *st.Hash
-	to.Page, to.Lesson, to.Engine, to.Step, to.Token = "play", h.Lesson.ID, h.Engine, h.Step, ""
+	st.Left = *st.Hash
+	to = *st.Hash
+	to.Page = "play"
+	to.Lesson = h.Lesson.ID
+	to.Engine = h.Engine
+	to.Step = h.Step
+	to.Token = ""
 	if st.InTurn() {
-		to.Turn, to.If, to.Step = "", st.turnAsBranch(), route.Newest
+		to.Turn = ""
+		to.If = st.turnAsBranch()
+		to.Step = route.Newest
 	}
 	if len(h.Lesson.Queues) > 1 {
 		to.Queue = h.Queue()

@@ -22,11 +22,12 @@ const minRoomW, minRoomH = 340, 230
 func (cv *Canvas) diagramOptions(v scene.View) (o pipeline.Options) {
 	o.W, o.H = v.Size()
 	if cv.IsStreaming() {
-		o.Sizer, o.Live = cv.Stream.Sizer(), v.Options.Live
+		o.Sizer = cv.Stream.Sizer()
+		o.Live = v.Options.Live
 	} else if cv.Head() != nil {
-		o.Sizer = cv.Head().Line.Sizer(cv.Head().Step)
+		o.Sizer = cv.Head().sizer()
 	}
-	if other, at, ok := cv.Comparison.OtherBranch(); ok { // both branches need one layout, or every key would seem to have moved
+	if other, at, ok := cv.Comparison.otherBranch(); ok { // both branches need one layout, or every key would seem to have moved
 		o.Sizer = o.Sizer.With(pipeline.Step{State: other.Line.At(at), Prev: other.Line.At(at - 1), Now: other.Line.Step(at).At})
 	}
 	o.Controls = cv.Mode().PipelineControls()
@@ -83,7 +84,8 @@ func (cv *Canvas) subject() subject {
 		return subject{}
 	}
 	if cv.IsStreaming() {
-		return cv.liveSubject()
+		step := cv.Stream.FollowedStep()
+		return subject{step: step.Number, named: step.Subject}
 	}
 	return cv.subjectOf(cv.Head().Step, cv.Head().Part)
 }
@@ -91,8 +93,9 @@ func (cv *Canvas) subject() subject {
 // subjectOf returns the subject of a step. There is none if the diagram points at something else:
 // a key that the user selected, or the differences from another branch.
 func (cv *Canvas) subjectOf(step, part int) subject {
-	_, _, branched := cv.Comparison.OtherBranch()
-	if branched || cv.IsStreaming() || cv.Hash.Token != "" || step <= cv.Head().Line.First() {
+	_, _, branched := cv.Comparison.otherBranch()
+	pointsElsewhere := branched || cv.Hash.Token != ""
+	if pointsElsewhere || cv.IsStreaming() || step <= cv.Head().Line.First() {
 		return subject{}
 	}
 	s := subject{step: step, part: part}
@@ -107,10 +110,13 @@ func (cv *Canvas) stepView(s *state.State, about subject) stepview.Step {
 	step := stepview.Step{State: s, View: cv.Scene(s), Emphasised: about.step != 0}
 	step.View.Subject = about.named
 	if h := cv.Head(); h != nil && !cv.IsStreaming() { // the steps of a replay are not those of the timeline
-		step.Line, step.N, step.Part = h.Line, h.Step, h.Part
+		step.Line = h.Line
+		step.N = h.Step
+		step.Part = h.Part
 	}
 	if cv.ShowsLoop() {
-		step.Loop, step.Selection = cv.Loop.loopView(), cv.selection()
+		step.Loop = cv.Loop.loopView()
+		step.Selection = cv.selection()
 	}
 	return step
 }
@@ -131,12 +137,13 @@ func (cv *Canvas) AboutMetric(name string) bool {
 
 // ghosts adds to the picture what stands elsewhere in the future that was left.
 func (cv *Canvas) ghosts(shapes []draw.Shape, v scene.View) []draw.Shape {
-	b, at, ok := cv.Comparison.OtherBranch()
+	b, at, ok := cv.Comparison.otherBranch()
 	if !ok {
 		return shapes
 	}
-	v.Prev, v.Focus = b.Line.At(at-1), ""
+	v.Prev = b.Line.At(at - 1)
+	v.Focus = ""
 	v.Now = b.Line.Step(at).At
-	v.Options.Legend = cv.Comparison.legend() // a key that only the other branch has needs a colour of its own
+	v.Options.Legend = cv.Legend() // a key that only the other branch has needs a colour of its own
 	return scene.Elsewhere(shapes, scene.Build(b.Line.At(at), v), cv.Comparison.BranchName(cv.Head().Session.Branch().Parent))
 }

@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -21,8 +22,7 @@ type Inspector struct {
 	zoneItems zonelist.Pager
 }
 
-// What the pointer, a finger or the focus is at: a card says it in a line, a click opens it.
-
+// Hovering over a shape shows its tooltip, and a click opens its panel.
 type (
 	// Hover is the pointer over a token or a title, by its id; "" is elsewhere.
 	Hover struct{ ID string }
@@ -44,8 +44,8 @@ func (m Hover) do(in *Inspector) {
 	in.showCard(m.ID)
 }
 
-// sameCard keeps the card true where the picture has changed under it.
-func (in *Inspector) sameCard() {
+// refreshCard keeps the card true where the picture has changed under it.
+func (in *Inspector) refreshCard() {
 	if in.Card != "" && in.Card != in.Cards([]string{in.cardOf})[0] {
 		in.showCard(in.cardOf)
 	}
@@ -115,13 +115,12 @@ func (m Held) do(in *Inspector) {
 	in.showCard(m.ID)
 }
 
-// Of a finger on the picture: the least way of a swipe, how long it may take, how long a finger
-// rests until it inspects, and within what, px.
+// Limits of touch gestures.
 const (
-	swipePx  = 48
-	swipeMax = 700 * time.Millisecond
-	HoldFor  = 500 * time.Millisecond
-	HoldPx   = 10
+	swipePx  = 48                     // the shortest swipe
+	swipeMax = 700 * time.Millisecond // the slowest swipe
+	HoldFor  = 500 * time.Millisecond // the shortest long press
+	HoldPx   = 10                     // how far a long press can move
 )
 
 // Swiped is what a finger says that went that way in that time: sideways it steps; nil is
@@ -145,7 +144,8 @@ func (in *Inspector) Explain(zone string) {
 	if zone == in.Hash.Zone {
 		zone = ""
 	}
-	in.Hash.Zone, *in.Term = zone, ""
+	in.Hash.Zone = zone
+	*in.Term = ""
 	in.NoCard()
 	if zone != "" {
 		in.Emit(effect.Focus{ID: ExplainID + "-title"})
@@ -167,7 +167,8 @@ func ZoneKey(i int) string {
 
 // ZoneKey opens the zone of a number, or closes it; nil where the key is another.
 func (in *Inspector) ZoneKey(k string) screen.Msg {
-	if !in.Playing() || len(k) != 1 || k[0] < '1' || k[0] > '0'+zoneKeys {
+	isZoneKey := len(k) == 1 && k[0] >= '1' && k[0] <= '0'+zoneKeys
+	if !in.Playing() || !isZoneKey {
 		return nil
 	}
 	if all, i := in.Canvas.Zones(), int(k[0]-'1'); i < len(all) {
@@ -191,14 +192,16 @@ func (in *Inspector) ZoneState(of string) (*state.State, *sim.World) {
 
 // HasHeap reports whether there is a heap that can be shown as array and tree: of what is shown by itself, once
 // anything was put off.
-func (in *Inspector) HasHeap() bool { return in.putOff() && !in.Shown().Priorities() }
+func (in *Inspector) HasHeap() bool { return in.hasDelayed() && !in.Shown().Priorities() }
 
 // SortsWaits reports whether what was put off waits in no heap: a queue with priorities sorts it by time.
-func (in *Inspector) SortsWaits() bool { return in.putOff() && in.Shown().Priorities() }
+func (in *Inspector) SortsWaits() bool { return in.hasDelayed() && in.Shown().Priorities() }
 
-func (in *Inspector) putOff() bool {
+func (in *Inspector) hasDelayed() bool {
 	s := in.Shown()
-	return in.Hash.Stage() && s != nil && in.Comparison.Names() == nil && (in.Plan() == scene.Tree || in.Plan() == scene.Heap || s.Walked(trace.HeapAdd))
+	showsOneRun := in.Hash.Stage() && s != nil && !in.isCompared()
+	showsHeap := in.Plan() == scene.Tree || in.Plan() == scene.Heap
+	return showsOneRun && (showsHeap || s.Walked(trace.HeapAdd))
 }
 
 // Followed is the object whose versions are compared: the one that was picked, else what
@@ -230,15 +233,7 @@ func (in *Inspector) Followed() trace.ID {
 func isObject(s *state.State, id trace.ID) bool {
 	_, served := s.Server.Objects.Get(id)
 	_, stored := s.Store.Get(id)
-	if served || stored {
-		return true
-	}
-	for _, e := range s.Server.Log {
-		if e.Key == id {
-			return true
-		}
-	}
-	return false
+	return served || stored || slices.ContainsFunc(s.Server.Log, func(e state.ServerEvent) bool { return e.Key == id })
 }
 
 func (m Turn) do(in *Inspector) {
@@ -262,10 +257,10 @@ func (in *Inspector) Cards(ids []string) []string {
 		}
 		return cards
 	}
-	if l := in.Canvas.liveGraph(); l != nil {
-		return l.Tooltips(ids)
+	if in.Canvas.ShowsGraph() {
+		return in.Stream.Tooltips(ids)
 	}
-	if in.Comparison.Names() != nil {
+	if in.isCompared() {
 		return in.Comparison.comparedCards(ids)
 	}
 	return in.Teller().Cards(in.Listed, in.Shown(), in.Moment(), ids)
@@ -273,7 +268,8 @@ func (in *Inspector) Cards(ids []string) []string {
 
 // showCard shows the line of what has the id.
 func (in *Inspector) showCard(id string) {
-	in.Card, in.cardOf = "", id
+	in.Card = ""
+	in.cardOf = id
 	if id != "" {
 		in.Card = in.Cards([]string{id})[0]
 	}

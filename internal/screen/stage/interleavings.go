@@ -27,13 +27,15 @@ type Explorer struct {
 // HasOrders reports whether there is something to explore where the playhead stands.
 func (ex *Explorer) HasOrders() bool {
 	h := ex.Head()
-	return h != nil && (h.Run != nil || h.Session != nil) && !h.Fixing() && !ex.Hash.Embed && ex.Detailed()
+	isSimulated := ex.Detailed() && (h.Run != nil || h.Session != nil)
+	return isSimulated && !h.Fixing() && !ex.Hash.Embed
 }
 
 // OrdersHint is what the lesson says, at one of its steps, of the orders in which it can go on; "" is nothing.
 func (ex *Explorer) OrdersHint() string {
 	h := ex.Head()
-	if !ex.HasOrders() || h.Lesson == nil || h.Lesson.Orders == nil || h.Step != h.Lesson.Orders.Step {
+	hasHint := ex.HasOrders() && h.Lesson != nil && h.Lesson.Orders != nil
+	if !hasHint || h.Step != h.Lesson.Orders.Step {
 		return ""
 	}
 	if len(h.Lesson.Orders.Wrong) == 0 {
@@ -101,7 +103,8 @@ func (ex *Explorer) carryOrders(effects []effect.Effect) {
 
 // branchWith adds a branch to the playground that is open.
 func (ex *Explorer) branchWith(replay interleavings.Replay) {
-	session, at := ex.Head().Session, replay.Step
+	session := ex.Head().Session
+	at := replay.Step
 	for _, c := range replay.Commands {
 		if _, err := session.Do(at, sim.Line{Command: c}); err != nil {
 			ex.Say(screen.Unable(err), true)
@@ -119,7 +122,8 @@ func (ex *Explorer) whatIfWith(replay interleavings.Replay) {
 		commands = append(commands, c.String())
 	}
 	if to, ok := ex.WhatIf(); ok {
-		to.Step, to.If = replay.Step, strconv.Itoa(replay.Step)+":"+strings.Join(commands, "; ")
+		to.Step = replay.Step
+		to.If = strconv.Itoa(replay.Step) + ":" + strings.Join(commands, "; ")
 		ex.Visit(to)
 	}
 }
@@ -144,7 +148,9 @@ func (ex *Explorer) OrdersScreen() interleavings.Screen {
 // ordersAbove reports whether the line above the headline has room for the button: not on a phone, and not
 // beside a choice of engines or queues.
 func (ex *Explorer) ordersAbove() bool {
-	return ex.HasOrders() && !ex.Tidy() && ex.Layout() == "wide" && len(ex.Comparison.Engines()) < 2 && (len(ex.Comparison.Queues()) < 2 || ex.Has().Commands)
+	hasChoice := len(ex.Comparison.Engines()) > 1 || len(ex.Comparison.Queues()) > 1 && !ex.Has().Commands
+	hasRoom := !ex.Tidy() && ex.Layout() == "wide" && !hasChoice
+	return ex.HasOrders() && hasRoom
 }
 
 // OrdersButton opens the dialog of the orders.
@@ -164,7 +170,8 @@ func (ex *Explorer) OrdersDialog() *dom.Node {
 	if ex.Orders.Open {
 		ex.Later(ex.drawOrders)
 	} else {
-		ex.ordersSeen, ex.ordersDrawn = ordersSeen{}, ordersDrawn{}
+		ex.ordersSeen = ordersSeen{}
+		ex.ordersDrawn = ordersDrawn{}
 	}
 	return ex.OrdersScreen().View(ex.clickOrders)
 }
@@ -229,7 +236,8 @@ func scrolled(before, room, at float64) float64 {
 
 // clickOrders picks the state that was hit.
 func (ex *Explorer) clickOrders(e dom.Event) dom.Msg {
-	el, g := browser.Element(interleavings.GraphID).Get("firstElementChild"), ex.OrdersScreen().Graph()
+	el := browser.Element(interleavings.GraphID).Get("firstElementChild")
+	g := ex.OrdersScreen().Graph()
 	if !el.Truthy() || g == nil {
 		return nil
 	}

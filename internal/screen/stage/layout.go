@@ -8,12 +8,14 @@ import (
 
 // Stacked reports whether the side column stands beneath the picture.
 func (st *Stage) Stacked() bool {
-	return st.Layout() == "wide" && st.Hash.Stage() && st.Window.W < screen.StackedBelow && (st.Comparison.Names() == nil || st.Has().Commands)
+	hasSide := st.Hash.Stage() && (!st.isCompared() || st.Has().Commands)
+	return hasSide && st.Layout() == "wide" && st.Window.W < screen.StackedBelow
 }
 
 // Narrow gives the pipeline of a lesson its width: the side column has less.
 func (st *Stage) Narrow() bool {
-	return st.Layout() == "embed" || st.Layout() == "wide" && st.Has().Guided && st.Plan() == scene.All && !st.Code.WideCode()
+	showsWholePipeline := st.Layout() == "wide" && st.Has().Guided && st.Plan() == scene.All
+	return st.Layout() == "embed" || showsWholePipeline && !st.Code.WideCode()
 }
 
 // Unit is the factor by which the embed's chrome is scaled, as --u in access.css.
@@ -27,7 +29,11 @@ func (st *Stage) Unit() float64 {
 // Tidy reports whether the page is a lesson that keeps its rarely used controls in the tab "About".
 // An embed and a comparison have no side column for that tab.
 func (st *Stage) Tidy() bool {
-	return st.Has().Guided && st.Head() != nil && st.Head().Lesson != nil && st.Layout() != "embed" && st.Comparison.Names() == nil
+	return st.isGuidedLesson() && st.Layout() != "embed" && !st.isCompared()
+}
+
+func (st *Stage) isGuidedLesson() bool {
+	return st.Has().Guided && st.Head() != nil && st.Head().Lesson != nil
 }
 
 // NarrowStage is the width, in px, below which a stage shows the embed's composition.

@@ -19,10 +19,8 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// This file connects the control loop diagram. While one of its pipelines is open, the playhead runs on
-// that pipeline's timeline, so the rest of the player needs no special cases.
-
-// Loop shows a control loop: its diagram, its tabs and its open pipeline.
+// Loop shows a control loop: its diagram, its tabs and its open pipeline. While a pipeline is open, the playhead
+// runs on that pipeline's timeline, so the rest of the stage needs no special cases.
 type Loop struct {
 	*Stage
 	panel   loopplay.Panel
@@ -60,7 +58,9 @@ func (lp *Loop) Sync() {
 	}
 	h := lp.Head()
 	if place := lp.Hash.Page + " " + lp.Hash.Lesson + " " + lp.Hash.Exercise; place != lp.place {
-		lp.place, lp.Tab, lp.flipped = place, "", ""
+		lp.place = place
+		lp.Tab = ""
+		lp.flipped = ""
 		lp.WhyOpen = h.Fixing() && lp.Layout() == "embed" // the editor is the main control
 	}
 	if s := lp.selection(); s != h.selection {
@@ -94,7 +94,7 @@ func (lp *Loop) loopView() loop.View {
 	v.Controls = lp.Mode().LoopControls(v.Layout)
 	v.Closed = corepath.Position(lp.Head().Lesson) > 0 // the path opens the boxes after its control loop lessons
 	v.NoBadges = lp.Ask.Open && lp.Gate() != nil       // a question hides the panel that explains them
-	v.Why = lp.loopTab() == loopplay.WhyTab && (lp.Layout() != "embed" || lp.WhyOpen || lp.Code.HasCode())
+	v.Why = lp.loopTab() == loopplay.WhyTab && lp.showsTabs()
 	if v.Why && lp.causeAt == lp.Head().Now.Seq {
 		v.Cause = lp.cause
 	}
@@ -126,14 +126,16 @@ func (m LoopAction) do(lp *Loop) {
 	case loopplay.Explain:
 		lp.explainKey(lp.Hash.Controller, strings.TrimSpace(m.Value))
 	case loopplay.Controller:
-		lp.Hash.Controller, lp.Hash.Token = m.Value, ""
+		lp.Hash.Controller = m.Value
+		lp.Hash.Token = ""
 	case loopplay.Cause:
 		lp.cause, lp.causeAt = n, h.Now.Seq
 	case loopplay.Seek:
 		lp.Mode().Seek(sort.Search(h.Line.Last(), func(step int) bool { return h.Line.Source().Step(step).End >= uint64(n) }))
 	case loopplay.Close:
 		lp.explainKey(lp.Hash.Controller, "")
-		lp.Hash.Informer, lp.Hash.View = "", ""
+		lp.Hash.Informer = ""
+		lp.Hash.View = ""
 		h.SeekPart(0)
 		lp.Emit(effect.Focus{ID: loopplay.PanelID, Stay: true})
 	case loopplay.Plan:
@@ -147,13 +149,15 @@ func (m LoopAction) do(lp *Loop) {
 		lp.Tab = m.Value
 		lp.Emit(effect.Focus{ID: loopplay.TabID + m.Value, Stay: true})
 	case loopplay.ToggleFold:
-		lp.unfolded, lp.Tab = !lp.unfolded, loopplay.CodeTab
+		lp.unfolded = !lp.unfolded
+		lp.Tab = loopplay.CodeTab
 	case loopplay.ToggleDiff:
 		file := lp.Panel().Code.File
 		if file == lp.flipped {
 			file = ""
 		}
-		lp.flipped, lp.Tab = file, loopplay.CodeTab
+		lp.flipped = file
+		lp.Tab = loopplay.CodeTab
 
 	}
 }
@@ -163,7 +167,9 @@ func (lp *Loop) explainKey(controller, key string) {
 	if n := len(lp.Panel().Diagram.Roster.Controllers); n < 2 || key == "" && n <= loop.MaxControllers {
 		controller = ""
 	}
-	lp.Hash.Controller, lp.Hash.Token, lp.cause = controller, key, 0
+	lp.Hash.Controller = controller
+	lp.Hash.Token = key
+	lp.cause = 0
 	if key != "" {
 		lp.Tab = ""
 	}
@@ -176,18 +182,22 @@ func (lp *Loop) selectInLoop(id string) {
 	hit, ok := loop.Target(id)
 	informer, controller := r.Name(r.Informers, hit.Component), r.Name(r.Controllers, hit.Component)
 	lp.Inspector.NoCard()
+	isSelected := hit.Kind == "key" && hit.Key == lp.Hash.Token && hit.Component == d.Why.Controller
 	switch {
-	case !ok, hit.Kind == "key" && hit.Key == lp.Hash.Token && hit.Component == d.Why.Controller:
+	case !ok, isSelected:
 		lp.explainKey(lp.Hash.Controller, "")
 	case hit.Kind == "key":
 		lp.explainKey(controller, hit.Key)
 	default:
-		if lp.Hash.Informer = informer; controller != "" {
-			lp.Hash.Controller, lp.Hash.View = controller, scene.Workqueue
+		lp.Hash.Informer = informer
+		if controller != "" {
+			lp.Hash.Controller = controller
+			lp.Hash.View = scene.Workqueue
 		} else if lp.layoutFor(scene.All) != scene.Wide { // the whole pipeline could close the Informer for lack of room
 			lp.Hash.View = scene.FIFO
 		}
-		lp.Hash.Token, lp.WhyOpen = "", false
+		lp.Hash.Token = ""
+		lp.WhyOpen = false
 		lp.Head().SeekPart(0)
 		lp.Emit(effect.Focus{ID: loopplay.CloseID, Stay: true})
 	}
@@ -209,14 +219,17 @@ func (lp *Loop) Panel() *loopplay.Panel {
 	if !lp.HasLoop() {
 		return nil
 	}
-	h, panel, v := lp.Head(), &lp.panel, lp.loopView()
+	h := lp.Head()
+	panel := &lp.panel
+	v := lp.loopView()
 	key := loopKey{h.Line, h.Step, h.Part, h.Line.Last(), lp.loopCodeOptions(), lp.selection(), v.Layout, v.W, v.H, v.Lang, v.Cause, v.Why, v.NoBadges, v.Controls}
 	if !lp.ShowsLoop() {
 		key.part = 0 // a pipeline numbers its own parts
 	}
 	if key != lp.key {
 		d := stepview.Step{Line: h.Line, N: key.step, Part: key.part, Loop: v, Selection: key.selection}.BuildLoop()
-		lp.key, *panel = key, loopplay.Panel{Diagram: d, Selection: key.selection, Plan: lp.Plan()}
+		lp.key = key
+		*panel = loopplay.Panel{Diagram: d, Selection: key.selection, Plan: lp.Plan()}
 		if r := d.Roster; !lp.ShowsLoop() {
 			informer, controller, _ := r.Pair(lp.Hash.Informer, lp.Hash.Controller)
 			panel.Pipeline = text.Visible(strings.Trim(r.Name(r.Informers, informer)+" → "+r.Name(r.Controllers, controller), " →"))
@@ -226,10 +239,13 @@ func (lp *Loop) Panel() *loopplay.Panel {
 			panel.Code = lp.code.At(h.World.Loop().Program(), d, key.code)
 		}
 		if h.Session != nil {
-			panel.Editor, panel.Commands = &lp.Editor, lp.Mode().LoopCommands()
+			panel.Editor = &lp.Editor
+			panel.Commands = lp.Mode().LoopCommands()
 		}
 	}
-	panel.WhyOpen, panel.Tabs, panel.Tab = lp.WhyOpen, lp.loopTabs(), lp.loopTab()
+	panel.WhyOpen = lp.WhyOpen
+	panel.Tabs = lp.loopTabs()
+	panel.Tab = lp.loopTab()
 	return panel
 }
 

@@ -3,7 +3,6 @@ package stage
 import (
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/stage/looppanel"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
@@ -40,11 +39,13 @@ func (lp *Loop) loopTabs() []string {
 // lesson with code=0, or else the first.
 func (lp *Loop) loopTab() string {
 	tab := lp.Tab
-	if tab == "" && lp.Hash.Token != "" {
+	switch {
+	case tab != "":
+	case lp.Hash.Token != "":
 		tab = loopplay.WhyTab
-	} else if tab == "" && lp.Hash.Code == "0" && lp.Tidy() {
+	case lp.Hash.Code == "0" && lp.Tidy():
 		tab = loopplay.StateTab
-	} else if tab == "" && lp.Hash.Code == sourcepanel.Tab && lp.Hash.Embed {
+	case lp.Hash.Code == sourcepanel.Tab && lp.Hash.Embed:
 		tab = loopplay.SourceTab
 	}
 	if tabs := lp.loopTabs(); !slices.Contains(tabs, tab) {
@@ -53,16 +54,8 @@ func (lp *Loop) loopTab() string {
 	return tab
 }
 
-// loopTabKey moves between the tabs with the arrow keys, Home and End.
-func (lp *Loop) loopTabKey(k screen.Key) screen.Msg {
-	tabs := lp.loopTabs()
-	i, n := slices.Index(tabs, lp.loopTab()), len(tabs)
-	to, ok := map[string]int{"ArrowRight": (i + 1) % n, "ArrowLeft": (i + n - 1) % n, "Home": 0, "End": n - 1}[k.Name]
-	if !ok {
-		return nil
-	}
-	return LoopAction{loopplay.ShowTab, tabs[to]}
-}
+// showsTabs reports whether the tabs are visible. An embed shows them only on request.
+func (lp *Loop) showsTabs() bool { return lp.Layout() != "embed" || lp.WhyOpen || lp.Code.HasCode() }
 
 func (lp *Loop) loopCodeOptions() loopplay.CodeOptions {
 	if !lp.hasLoopCode() {
@@ -74,7 +67,8 @@ func (lp *Loop) loopCodeOptions() loopplay.CodeOptions {
 	}
 	if l := lp.Head().Lesson; l != nil {
 		if bug := l.BugAt(lp.LessonStep()); bug != nil {
-			o.BugLine, o.BugText = bug.Line, l.Text(lp.Lang(), bug.ID)
+			o.BugLine = bug.Line
+			o.BugText = l.Text(lp.Lang(), bug.ID)
 		}
 	}
 	return o

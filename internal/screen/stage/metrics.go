@@ -7,10 +7,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -19,9 +17,6 @@ import (
 func (p *Panels) Readings() (all []state.Metrics, at, span int) {
 	if p.IsStreaming() {
 		return p.Stream.Readings()
-	}
-	if p.meter == nil {
-		p.meter = &model.Meter{}
 	}
 	p.meter.Steps(p.Head().Line)
 	first, all := p.meter.Readings()
@@ -35,12 +30,10 @@ func (p *Panels) Readings() (all []state.Metrics, at, span int) {
 
 // HasMetrics reports whether the picture has a work queue.
 func (p *Panels) HasMetrics() bool {
-	if p.Layout() == "embed" || p.Head() == nil {
-		return false
-	}
-	s := p.Shown()
-	return s != nil && (len(s.Workers) > 0 || len(s.Keys) > 0)
+	return p.Layout() != "embed" && p.Head() != nil && hasQueue(p.Shown())
 }
+
+func hasQueue(s *state.State) bool { return s != nil && (len(s.Workers) > 0 || len(s.Keys) > 0) }
 
 // MetricsOpen reports whether their panel is unfolded: as the link says, else as the lesson does.
 func (p *Panels) MetricsOpen() bool { return cmp.Or(p.Hash.Side, p.ownSide()) == "metrics" }
@@ -63,15 +56,11 @@ func (p *Panels) foldMetrics() {
 	if p.MetricsOpen() {
 		want = "0"
 	}
-	if p.Hash.Side = want; want == cmp.Or(p.ownSide(), "0") {
+	p.Hash.Side = want
+	if want == cmp.Or(p.ownSide(), "0") {
 		p.Hash.Side = ""
 	}
 }
-
-// The metrics twin: what a dashboard would show of the work queue at the playhead, under the
-// names that Prometheus knows.
-
-const metricsID = "metrics"
 
 // Metrics is the panel, in the place for the open one or for the folded one.
 func (p *Panels) Metrics(place bool) *dom.Node {
@@ -79,16 +68,8 @@ func (p *Panels) Metrics(place bool) *dom.Node {
 	if !p.HasMetrics() || open != place {
 		return dom.Section().Hidden(true)
 	}
-	fold := "fold"
-	if open {
-		fold += " open"
-	}
-	right := p.T("page.time", "t", tell.Clock(p.Moment()))
-	head := dom.H2().Body(
-		dom.Button().Type("button").Class(fold).DataSet("act", "metrics").Aria("expanded", open).
-			Body(screen.Icon("step"), dom.Text(p.T("metrics.title"))).OnClick(dom.Send(screen.Fold{What: "metrics"})),
-		dom.Span().Hidden(!open).Text(right),
-	)
+	clock := dom.Span().Hidden(!open).Text(p.T("page.time", "t", tell.Clock(p.Moment())))
+	head := dom.H2().Body(foldButton("metrics", p.T("metrics.title"), open), clock)
 	if !open {
 		return dom.Section().Class("metrics").Body(head)
 	}
@@ -96,16 +77,12 @@ func (p *Panels) Metrics(place bool) *dom.Node {
 	if len(all) == 0 {
 		return dom.Section().Class("metrics").Body(head)
 	}
-	now := all[at]
-	body := make([]*dom.Node, len(tell.Metrics))
-	for i, m := range tell.Metrics {
-		body[i] = p.metricRow(m, all, at, span)
-	}
+	body := dom.Each(tell.Metrics, func(i int) *dom.Node { return p.metricRow(tell.Metrics[i], all, at, span) })
 	var notes []*dom.Node
-	for _, text := range p.Teller().MetricNotes(p.Here(), now) {
+	for _, text := range p.Teller().MetricNotes(p.Here(), all[at]) {
 		notes = append(notes, dom.P().Text(text))
 	}
-	return dom.Section().Class("metrics").ID(metricsID).Body(
+	return dom.Section().Class("metrics").ID("metrics").Body(
 		head,
 		dom.Table().Role("table").Body(
 			dom.Caption().Class("sr").Text(p.T("metrics.caption")),
@@ -134,8 +111,9 @@ func (p *Panels) metricRow(m tell.Metric, all []state.Metrics, at, span int) *do
 
 // Size of a curve, px, and how many points it is drawn from at most.
 const (
-	sparkW, sparkH = 96.0, 26.0
-	sparkPoints    = 192
+	sparkW      = 96.0
+	sparkH      = 26.0
+	sparkPoints = 192
 )
 
 // sparkline draws a curve from 0 up to its peak over span places, and marks the playhead.
@@ -166,7 +144,7 @@ func spark(all []state.Metrics, at, span int, value func(state.Metrics) float64)
 	}
 	stride := max(1, len(all)/sparkPoints)
 	peak := 0.0
-	for i := 0; i < len(all); i++ {
+	for i := range all {
 		if v := value(all[i]); v > peak {
 			peak = v
 		}

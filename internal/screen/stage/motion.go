@@ -25,6 +25,8 @@ type Walk struct {
 	wait   time.Duration // before the events, for which nothing happens
 }
 
+func (w Walk) isBack() bool { return w.What == "back" || w.What == "unpart" }
+
 // motion is what is on its way to the stage. It runs only while something moves.
 type motion struct {
 	what string       // as in Move; "" is nothing
@@ -41,12 +43,6 @@ const timeMs = 450
 
 // longMs is the duration above which an action keeps the caption of its result until the end.
 const longMs = 1000
-
-// paint shows the picture at hand.
-func (cv *Canvas) paint(k pictureKey) {
-	cv.painted = k
-	cv.Emit(effect.Show{})
-}
 
 // calm reports whether nothing is to move.
 func (cv *Canvas) calm() bool { return cv.IsStill() || !cv.Window.Painter || cv.Head() == nil }
@@ -66,7 +62,8 @@ func (cv *Canvas) way(k pictureKey) effect.Move {
 
 // passing shows that time passes in the state before the step.
 func (cv *Canvas) passing(w Walk) effect.Move {
-	h, speed := cv.Head(), cv.Head().Speed
+	h := cv.Head()
+	speed := cv.Head().Speed
 	before := cv.stepView(w.From, cv.subjectOf(h.Step-1, 0))
 	before.N--
 	width, height := before.View.Size()
@@ -79,23 +76,23 @@ func (cv *Canvas) passing(w Walk) effect.Move {
 
 // moves is what moves between the two states of the walk.
 func (cv *Canvas) moves(k pictureKey) effect.Move {
-	if cv.Comparison.Names() != nil {
-		return cv.Comparison.comparisonMove(cv.Draw(k).Picture)
-	}
-	if cv.Walked.What == lineWalk {
-		return cv.Source.lineMove()
-	}
-	if cv.Walked.What == swapWalk {
-		return cv.Transport.swapMove()
-	}
-	w, speed := cv.Walked, cv.Head().Speed
+	w := cv.Walked
+	speed := cv.Head().Speed
 	var end diagram.Picture
 	switch {
-	case w.What == "back" || w.What == "unpart":
-		end, speed = cv.undoneStep().Draw(), rewind
+	case cv.isCompared():
+		return cv.Comparison.comparisonMove(cv.Draw(k).Picture)
+	case w.What == lineWalk:
+		end, speed = cv.Source.lineSpan()
+	case w.What == swapWalk:
+		end = cv.ShownStep().Draw().Between(cv.Transport.swap.from, cv.Transport.swap.to)
+	case w.isBack():
+		end = cv.undoneStep().Draw()
+		speed = rewind
 	case cv.IsStreaming():
 		step := cv.stepView(cv.Head().Now, k.subject)
-		step.View.Prev, step.Events = w.From, w.Events
+		step.View.Prev = w.From
+		step.Events = w.Events
 		end = step.Draw()
 	case cv.Hash.Frame.SkipIdle && closeup.HasClock(cv.Draw(k).Shapes):
 		step := cv.ShownStep()
@@ -109,13 +106,16 @@ func (cv *Canvas) moves(k pictureKey) effect.Move {
 
 // undoneStep returns the step or the part that a walk back has left, as it was drawn.
 func (cv *Canvas) undoneStep() stepview.Step {
-	h, w := cv.Head(), cv.Walked
+	h := cv.Head()
+	w := cv.Walked
 	n, part := h.Step+1, 0
 	if w.What == "unpart" {
 		n, part = h.Step, h.Part+1
 	}
 	step := cv.stepView(w.From, cv.subjectOf(n, part))
-	step.N, step.Part, step.Events = n, part, w.Events
+	step.N = n
+	step.Part = part
+	step.Events = w.Events
 	v := &step.View
 	v.Prev = h.Now
 	if part == 0 && step.Line != nil {
@@ -132,7 +132,8 @@ const rewind = -2
 // playback plays the acts that lead to a picture. A negative speed starts at their end.
 func playback(what string, end Picture, acts []diagram.Act, speed float64) effect.Move {
 	frames := diagram.NewSequence(end.Shapes, acts)
-	length, start := frames.Ms, 0.0
+	length := frames.Ms
+	start := 0.0
 	if speed < 0 {
 		start = length
 	}
@@ -176,15 +177,18 @@ func (cv *Canvas) opens(was, is pictureKey) bool {
 	}
 	changed := boxes != cv.openBoxes && is.loop == nil
 	cv.openBoxes = boxes
-	starts := was.isGuided && is.isGuided && cv.Opening && cv.Head().First() && cv.Layout() != "embed"
-	return changed && !cv.calm() && (starts || was.loop != nil && cv.HasLoop())
+	opensLesson := was.isGuided && is.isGuided && cv.Opening
+	startsLesson := opensLesson && cv.Head().First() && cv.Layout() != "embed"
+	goesInside := startsLesson || was.loop != nil && cv.HasLoop()
+	return changed && !cv.calm() && goesInside
 }
 
 // openingMove grows the box whose inside the picture shows. It starts from the loop that was on the stage, or
 // from an empty one at the start of a lesson.
 func (cv *Canvas) openingMove(outside *loop.Diagram, k pictureKey) effect.Move {
 	cv.Motion = motion{what: "open", outside: outside}
-	pic, wait := cv.Draw(k), 0.0
+	pic := cv.Draw(k)
+	wait := 0.0
 	var from diagram.Picture
 	if outside != nil && cv.HasLoop() {
 		from = outside.Around(cv.selection())

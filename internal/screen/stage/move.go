@@ -19,7 +19,8 @@ func (st *Stage) GoTo(n int) {
 	h := st.Head()
 	n = min(max(n, h.Line.First()), h.Line.Last())
 	st.Stop()
-	wasAtLine, wasAtSwap := st.Source.momentOf().isInside, st.Transport.swapOf() > 0
+	wasAtLine := st.Source.momentOf().isInside
+	wasAtSwap := st.Transport.swapOf() > 0
 	st.Transport.swap = swapState{}
 	if wasAtLine && !st.Source.Panel.IsLinked {
 		st.Hash.Line = ""
@@ -28,7 +29,9 @@ func (st *Stage) GoTo(n int) {
 		h.SeekPart(0)
 		return
 	}
-	from, was, wait := h.Now, h.Step, h.Wait()
+	from := h.Now
+	was := h.Step
+	wait := h.Wait()
 	if h.Part > 0 {
 		from = h.Whole
 	}

@@ -15,14 +15,14 @@ import (
 type Panels struct {
 	*Stage
 	Scroll *float64 // of the state table, px
-	meter  *model.Meter
+	meter  model.Meter
 }
 
 // Promises says what always holds; once a promise was broken it lists them all, with the
 // ones that do not hold now and what that leads to.
 func (p *Panels) Promises() *dom.Node {
 	s := p.Shown()
-	if s != nil && len(s.Broken) == 0 && len(s.Workers) == 0 && len(s.Keys) == 0 {
+	if s != nil && len(s.Broken) == 0 && !hasQueue(s) {
 		return dom.P().Hidden(true) // nothing of the queue is shown
 	}
 	if s == nil || len(s.Broken) == 0 {
@@ -56,7 +56,7 @@ func (p *Panels) Warnings() *dom.Node {
 	for _, w := range scene.Warnings(s) {
 		rows = append(rows, dom.P().Body(dom.Markup(p.T(w.Key, w.Args...))...))
 	}
-	return dom.Section().Class("warn").Hidden(len(rows) == 0).Body(append([]*dom.Node{dom.H2().Text(p.T("warn.title"))}, rows...)...)
+	return dom.Section().Class("warn").Hidden(len(rows) == 0).Body(dom.H2().Text(p.T("warn.title"))).Append(rows...)
 }
 
 // Changed is what the step that is shown changed, in the notation of scenarios.
@@ -93,8 +93,7 @@ func (p *Panels) Slope() *dom.Node {
 		}
 		said = append(said, h.Name+p.T("join.colon")+what)
 	}
-	// An element kind that nothing else here has: what is drawn into it by hand would stay when
-	// another page's section took its place.
+	// No other panel is a figure. A render could reuse a section on another page, with the drawing still in it.
 	return dom.Figure().Class("slope").Body(
 		dom.H2().Text(p.T("slope.title", "key", text.Visible(s.Name(id)))),
 		dom.Div().ID(slopeID).Role("img").Aria("label", strings.Join(said, p.T("join.parts"))),
@@ -103,7 +102,8 @@ func (p *Panels) Slope() *dom.Node {
 }
 
 func (p *Panels) drawSlope() {
-	el, s := browser.Element(slopeID), p.Shown()
+	el := browser.Element(slopeID)
+	s := p.Shown()
 	id := p.Inspector.Followed()
 	if !el.Truthy() || id == 0 {
 		return
@@ -148,6 +148,6 @@ func (p *Panels) Invariants() (violated, kept *dom.Node) {
 // Details returns the state table of a trace or a cluster, with the panels around it. inspected can be nil.
 func (p *Panels) Details(inspected *dom.Node) []*dom.Node {
 	violated, kept := p.Invariants()
-	table := p.Part("table", p.StateKey, p.Table)
+	table := p.Part("table", p.stateKey, p.Table)
 	return []*dom.Node{violated, p.Metrics(true), inspected, table, p.Changed(), p.Metrics(false), p.Slope(), kept, p.Warnings(), p.HeapChoice()}
 }

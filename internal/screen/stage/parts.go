@@ -2,9 +2,7 @@ package stage
 
 import "strconv"
 
-// In detail, the playhead stands between two transitions of a step: part k of the step has
-// happened, the rest of it has not. Stepping leaves the detail.
-
+// A part is one transition of a step. The playhead can pause after any part, and moving to another step ends that.
 type (
 	// OnPart goes one transition on inside the step that is shown, from the whole step to its
 	// first; after the last one the whole step is shown again.
@@ -76,7 +74,8 @@ func (tr *Transport) TakePart(k int) {
 	}
 	tr.Stop()
 	tr.Walked = Walk{}
-	if k = min(k, tr.Parts()); tr.Parts() < 2 {
+	k = min(k, tr.Parts())
+	if tr.Parts() < 2 {
 		k = 0
 	}
 	tr.Head().SeekPart(k)

@@ -87,17 +87,21 @@ func (cv *Canvas) PictureKey() pictureKey {
 	if v.Layout == scene.Live { // no other layout shows a rate
 		k.adds, k.gets = v.Detail.Adds, v.Detail.Gets
 	}
-	if l := cv.liveGraph(); l != nil {
-		k.at, k.graph = 0, l.GraphKey()
+	if cv.ShowsGraph() {
+		k.at = 0
+		k.graph = cv.Stream.GraphKey()
 	} else if cv.IsStreaming() && !cv.Stream.Moving() {
 		k.at = 0 // what does not move does not depend on the time
 	}
 	k.isGuided = cv.Has().Guided
 	k.lookups = v.Options.Lookups
-	k.other, k.otherAt, _ = cv.Comparison.OtherBranch()
-	k.line, k.swap = cv.Source.momentOf(), cv.Transport.swapOf()
+	k.other, k.otherAt, _ = cv.Comparison.otherBranch()
+	k.line = cv.Source.momentOf()
+	k.swap = cv.Transport.swapOf()
 	if engines := cv.Comparison.Names(); engines != nil {
-		k.engines, k.step, k.part = strings.Join(engines, ","), cv.Head().Step, cv.Head().Part
+		k.engines = strings.Join(engines, ",")
+		k.step = cv.Head().Step
+		k.part = cv.Head().Part
 	}
 	return k
 }
@@ -125,7 +129,8 @@ func (cv *Canvas) Focus() string {
 	if cv.IsStreaming() || cv.Head() == nil || cv.Head().First() {
 		return ""
 	}
-	if name, named := strings.CutPrefix(strings.TrimPrefix(cv.Head().Line.Step(cv.Head().Step).Subject, "!"), "key "); named && cv.Head().Part == 0 {
+	subject := strings.TrimPrefix(cv.Head().Line.Step(cv.Head().Step).Subject, "!")
+	if name, named := strings.CutPrefix(subject, "key "); named && cv.Head().Part == 0 {
 		name, _, _ = strings.Cut(name, ",")
 		if id, ok := cv.KeyCalled(name); ok {
 			return scene.KeyID(cv.Shown(), id)
@@ -150,7 +155,7 @@ func (cv *Canvas) Scene(s *state.State) scene.View {
 	v := scene.View{Plan: cv.Plan(), Text: cv.PlainT, Focus: cv.Focus(), Now: s.At}
 	v.Layout = cv.layoutFor(v.Plan)
 	cv.Mode().Detail(&v)
-	if v.Plan != loop.Plan && cv.Comparison.Names() == nil {
+	if v.Plan != loop.Plan && !cv.isCompared() {
 		if cv.Hash.Token != "" { // the inspected key is a token, also among dots
 			v.Detail.Pin, _ = s.Find(cv.Hash.Token)
 		}
@@ -169,9 +174,9 @@ func (cv *Canvas) Draw(k pictureKey) drawn {
 		}
 	}
 	d := drawn{key: k}
-	if l := cv.liveGraph(); l != nil {
-		d.Picture = l.GraphPicture()
-	} else if cv.Comparison.Names() != nil {
+	if cv.ShowsGraph() {
+		d.Picture = cv.Stream.GraphPicture()
+	} else if cv.isCompared() {
 		d.Shapes, d.W, d.H = cv.Comparison.comparison(cv.Comparison.Rivals())
 	} else if k.line.isInside {
 		d.Step = cv.Source.drawSpan(k.line.Moment, k.line.Moment)
@@ -202,7 +207,7 @@ func (cv *Canvas) Picture() (pic Picture, ok bool) {
 	return cv.Draw(k).Picture, true
 }
 
-func (cv *Canvas) DrawnPlan() string { return cv.Head().Line.Sizer(cv.Head().Step).Drawn(cv.Plan()) }
+func (cv *Canvas) DrawnPlan() string { return cv.Head().sizer().Drawn(cv.Plan()) }
 
 func (cv *Canvas) ShownStep() stepview.Step { return cv.stepView(cv.Shown(), cv.subject()) }
 
@@ -250,12 +255,12 @@ func (Tree) do(cv *Canvas) {
 func (cv *Canvas) Legend() *diagram.Legend {
 	switch s := cv.Shown(); {
 	case s == nil:
+		return nil
 	case cv.IsStreaming():
 		return cv.Stream.Legend()
-	case cv.Head() != nil:
-		return cv.Head().Line.Sizer(cv.Head().Step).Legend(s.Recorder())
+	default:
+		return cv.Head().sizer().Legend(s.Recorder())
 	}
-	return nil
 }
 
 // DrawStill draws a step of a lesson into an element, unless it is there already.
@@ -269,20 +274,6 @@ func (cv *Canvas) DrawStill(id string, l *scenarios.Lesson, step int, pal draw.P
 	if pic, ok := cv.Still(l, step); ok {
 		el.Call("replaceChildren", browser.SVG(pic.Shapes, pic.W, pic.H, pal, id))
 	}
-}
-
-// liveGraph returns the Live view if the stage shows its graph, and otherwise nil.
-func (cv *Canvas) liveGraph() Stream {
-	if l := cv.Stream; cv.IsStreaming() && l != nil && l.ShowsGraph(cv.Plan()) {
-		return l
-	}
-	return nil
-}
-
-// liveSubject returns the subject of a replay's step, or none.
-func (cv *Canvas) liveSubject() subject {
-	step := cv.Stream.FollowedStep()
-	return subject{step: step.Number, named: step.Subject}
 }
 
 // ShowsGraph reports whether the stage shows the Live view's running graph.

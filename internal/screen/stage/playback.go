@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"slices"
 	"strconv"
 	"time"
 
@@ -38,10 +39,8 @@ func (Next) do(tr *Transport) {
 	}
 }
 
-func (Back) do(tr *Transport) { tr.Mode().Back() }
-
+func (Back) do(tr *Transport)   { tr.Mode().Back() }
 func (Toggle) do(tr *Transport) { tr.Mode().Toggle() }
-
 func (m Seek) do(tr *Transport) { tr.Mode().Seek(m.N) }
 
 func (m Marker) do(tr *Transport) {
@@ -80,15 +79,12 @@ func (m Faster) do(tr *Transport) {
 	if tr.Head() == nil {
 		return
 	}
-	for i, v := range Speeds {
-		if v == tr.Head().Speed {
-			j := i - 1
-			if m.Up {
-				j = i + 1
-			}
-			Speed{Speeds[min(max(j, 0), len(Speeds)-1)]}.do(tr)
-			return
-		}
+	by := -1
+	if m.Up {
+		by = 1
+	}
+	if i := slices.Index(Speeds, tr.Head().Speed); i >= 0 {
+		Speed{Speeds[min(max(i+by, 0), len(Speeds)-1)]}.do(tr)
 	}
 }
 
@@ -116,15 +112,16 @@ func (tr *Transport) Sync() {
 
 // Autoplay plays at once where the link says so, once things can move.
 func (tr *Transport) Autoplay() {
-	if h := tr.Head(); h != nil && tr.Hash.Frame.Autoplay && !tr.Canvas.calm() && !h.Last() {
-		h.Playing, tr.playedFrom = true, h.Step
+	if h := tr.Head(); tr.Hash.Frame.Autoplay && !tr.Canvas.calm() && !h.Last() {
+		h.Playing = true
+		tr.playedFrom = h.Step
 	}
 }
 
 // StandAt goes to the last step that was over at the moment that the link names.
 func (tr *Transport) StandAt() {
 	at, err := time.ParseDuration(tr.Hash.Frame.At)
-	if tr.Hash.Frame.At == "" || err != nil || tr.Head() == nil {
+	if err != nil || tr.Head() == nil {
 		return
 	}
 	n := tr.Head().Line.First()
@@ -137,14 +134,16 @@ func (tr *Transport) StandAt() {
 
 // ends reports whether what plays stops at the step that is reached, and goOn whether it begins again there.
 func (tr *Transport) ends() bool {
-	h, f := tr.Head(), tr.Hash.Frame
+	h := tr.Head()
+	f := tr.Hash.Frame
 	switch {
 	case f.Loop:
 		return f.From >= tr.lastPlayed()
 	case h.Session == nil && h.Step >= tr.lastPlayed():
 		return true
 	}
-	return f.Markers && h.Run != nil && h.Run.Steps[h.Step].Marker && h.Step != tr.playedFrom
+	stopsAtMarker := f.Markers && h.Run != nil && h.Run.Steps[h.Step].Marker
+	return stopsAtMarker && h.Step != tr.playedFrom
 }
 
 // lastPlayed is the step at which playing ends.

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 )
@@ -46,7 +47,10 @@ func NewWhatIf(l *scenarios.Lesson, engine string, step int) (*Playhead, error) 
 	if err != nil {
 		return nil, err
 	}
-	h.Base, h.BaseRun, h.Lesson, h.Run = l, h.Run, nil, nil
+	h.Base = l
+	h.BaseRun = h.Run
+	h.Lesson = nil
+	h.Run = nil
 	h.Session = model.NewSession(h.World, h.Line, Points(h.BaseRun), true)
 	return h, nil
 }
@@ -116,7 +120,9 @@ type Playhead struct {
 func (h *Playhead) Seek(n int) {
 	n = min(max(n, h.Line.First()), h.Line.Last())
 	h.Line = h.Line.Open(n, h.selection)
-	h.Step, h.Part, h.Parts = n, 0, len(h.Line.Parts(n))
+	h.Step = n
+	h.Part = 0
+	h.Parts = len(h.Line.Parts(n))
 	h.Now = h.Line.At(n)
 	h.Whole = h.Now
 	h.Before = h.Line.At(n - 1)
@@ -158,6 +164,9 @@ func (h *Playhead) Time() int64 {
 	return h.At()
 }
 
+// sizer returns the layout's sizes at the step.
+func (h *Playhead) sizer() *pipeline.Sizer { return h.Line.Sizer(h.Step) }
+
 // Wait is how long nothing happens before the next step.
 func (h *Playhead) Wait() time.Duration {
 	if h.Last() {
@@ -169,7 +178,8 @@ func (h *Playhead) Wait() time.Duration {
 // Follow turns to the branch that the session shows, at step n.
 func (h *Playhead) Follow(n int) {
 	b := h.Session.Branch()
-	h.World, h.Line = b.World, b.Line
+	h.World = b.World
+	h.Line = b.Line
 	h.Seek(n)
 }
 

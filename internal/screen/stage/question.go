@@ -15,7 +15,8 @@ type Ask struct {
 // Gate returns the question before the next step, or nil.
 func (st *Stage) Gate() *scenarios.Gate {
 	h := st.Head()
-	if h == nil || h.Run == nil || !st.Has().Guided || h.Last() {
+	hasScript := h != nil && h.Run != nil
+	if !hasScript || !st.Has().Guided || h.Last() {
 		return nil
 	}
 	return h.Run.Steps[h.Step+1].Gate

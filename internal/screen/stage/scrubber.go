@@ -39,9 +39,10 @@ func (sb *Scrubber) Biography(width float64) scrubber.Bio {
 	}
 	sb.First = first
 	if !sb.mini() {
-		b.Ink = h.Line.Sizer(h.Step).Legend(h.Whole.Recorder()).Ink
+		b.Ink = h.sizer().Legend(h.Whole.Recorder()).Ink
 	}
-	b.Total, b.Now = last-first, h.Step-first
+	b.Total = last - first
+	b.Now = h.Step - first
 	switch viewname.Around(sb.Plan()) {
 	case scene.Heap:
 		b.Rows = scrubber.RowsBars
@@ -59,8 +60,9 @@ func (sb *Scrubber) Biography(width float64) scrubber.Bio {
 			b.Times, b.Writes = tell.Writes(h.Line)
 		}
 	}
-	if sb.Comparison.Names() != nil || h.Whole.Structure.Name != "" { // their stores differ, or there is no API server
-		b.Rows, b.H = scrubber.RowsNone, min(b.H, bareScrub)
+	if sb.isCompared() || h.Whole.Structure.Name != "" { // their stores differ, or there is no API server
+		b.Rows = scrubber.RowsNone
+		b.H = min(b.H, bareScrub)
 	}
 	switch {
 	case b.Long():
@@ -110,7 +112,8 @@ type longStory struct {
 
 // tell describes a story of more steps than there is room for.
 func (l *longStory) tell(b *scrubber.Bio, h *Playhead, lang string, first, last int) {
-	if l.line != h.Line || l.lang != lang || l.first != first || l.last != last {
+	hasSameSteps := l.line == h.Line && l.first == first && l.last == last
+	if !hasSameSteps || l.lang != lang {
 		*l = longStory{line: h.Line, lang: lang, first: first, last: last, labels: make([]string, last-first)}
 		for n := first; n <= last; n++ {
 			l.lengths = append(l.lengths, h.Line.Step(n).Queue)
@@ -121,7 +124,9 @@ func (l *longStory) tell(b *scrubber.Bio, h *Playhead, lang string, first, last 
 			}
 		}
 	}
-	b.Lengths, b.Labels, b.Gates = l.lengths, l.labels, l.gates
+	b.Lengths = l.lengths
+	b.Labels = l.labels
+	b.Gates = l.gates
 }
 
 // bareScrub is the height of a scrubber without rows: markers and what they are called.
@@ -158,21 +163,23 @@ type scrubKey struct {
 }
 
 func (sb *Scrubber) scrubKey() scrubKey {
-	if !sb.Hash.Stage() || sb.Head() == nil && !sb.IsStreaming() {
+	if !sb.Playing() {
 		return scrubKey{}
 	}
-	k := scrubKey{page: sb.Hash.Page, layout: sb.Layout(), plan: sb.Plan(), dress: sb.Theme() + " " + sb.Lang(), prefs: *sb.Prefs, width: sb.Window.W, height: sb.Window.H, engines: sb.Comparison.Names() != nil}
+	k := scrubKey{page: sb.Hash.Page, layout: sb.Layout(), plan: sb.Plan(), dress: sb.Theme() + " " + sb.Lang(), prefs: *sb.Prefs, width: sb.Window.W, height: sb.Window.H, engines: sb.isCompared()}
 	if sb.IsStreaming() {
-		if sb.IsStreaming() {
-			k.live = sb.Stream.ScrubKeyFor(sb.Plan())
-		}
+		k.live = sb.Stream.ScrubKeyFor(sb.Plan())
 		return k
 	}
 	h := sb.Head()
 	k.loop = sb.Loop.shownLoop()
-	k.line, k.first, k.last, k.step = h.Line, h.Line.First(), h.Line.Last(), h.Step
+	k.line = h.Line
+	k.first = h.Line.First()
+	k.last = h.Line.Last()
+	k.step = h.Step
 	if h.Session != nil {
-		k.futures, k.branch = len(h.Session.Branches()), h.Session.Shown()
+		k.futures = len(h.Session.Branches())
+		k.branch = h.Session.Shown()
 	}
 	return k
 }
@@ -191,9 +198,7 @@ func (m ScrubHit) do(sb *Scrubber) {
 		if i, err := strconv.Atoi(n); err == nil {
 			sb.Mode().Seek(sb.First + i)
 		}
-		return
-	}
-	if m.X < 40 {
+	} else if m.X < 40 {
 		sb.Mode().Seek(sb.Head().Line.First())
 	}
 }
@@ -201,22 +206,16 @@ func (m ScrubHit) do(sb *Scrubber) {
 // Draw is the picture of the steps, for a place of that width, px.
 func (sb *Scrubber) Draw(width float64) (shapes []draw.Shape, height float64) {
 	switch {
-	case !sb.Hash.Stage() || width <= 0:
+	case !sb.Playing() || width <= 0:
 		return nil, 0
 	case sb.IsStreaming():
-		if !sb.IsStreaming() {
-			return nil, 0
-		}
 		return sb.Stream.ScrubberFor(sb.Plan(), width, sb.ScrubHeight()), sb.ScrubHeight()
-	case sb.Head() == nil:
-		return nil, 0
-	}
-	if sb.HasLoop() && !sb.mini() {
+	case sb.HasLoop() && !sb.mini():
 		return sb.loopTimeline(width), sb.ScrubHeight()
 	}
 	if branch := sb.Head(); sb.InTurn() && sb.mini() { // the branch ends with its action, so the lesson would look finished
 		sb.SetHead(sb.Detour.Lesson)
-		defer func() { sb.SetHead(branch) }()
+		defer sb.SetHead(branch)
 	}
 	b := sb.Biography(width)
 	if sb.mini() && sb.Mode().HasCallRow() {
@@ -246,7 +245,8 @@ func (sb *Scrubber) addPartings(b *scrubber.Bio, first int) {
 			return
 		}
 		l := scrubber.Parting{Step: step - first, Steps: s.Branches()[i].Last() - first, ID: "future:" + strconv.Itoa(i), Name: sb.Comparison.BranchName(i), Long: long}
-		if b.Partings = append(b.Partings, l); long {
+		b.Partings = append(b.Partings, l)
+		if long {
 			b.Total = max(b.Total, l.Steps)
 		}
 	}

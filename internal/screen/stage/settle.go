@@ -20,7 +20,7 @@ func (cv *Canvas) Sync() {
 	}
 	cv.show(was, is)
 	if is.picture != was.picture {
-		cv.Inspector.sameCard()
+		cv.Inspector.refreshCard()
 	}
 	if is.headline != was.headline && !cv.showing() {
 		cv.Emit(effect.Fit{}) // a longer headline moves what lies below it
@@ -47,8 +47,8 @@ func (cv *Canvas) show(was, is look) {
 	if restyled && cv.InTurn() { // an action plays for too long to wait for its end
 		cv.Stop()
 	}
-	switch opens := cv.opens(was.picture, is.picture); {
-	case opens:
+	switch {
+	case cv.opens(was.picture, is.picture):
 		cv.Emit(cv.openingMove(was.picture.loop, is.picture))
 	case cv.Motion.what == "open" && isPipeline && resized: // the new lesson's stage has another size
 		cv.Emit(cv.openingMove(cv.Motion.outside, is.picture))
@@ -58,6 +58,7 @@ func (cv *Canvas) show(was, is look) {
 	case cv.Walked.What != "" && !cv.calm():
 		cv.Emit(cv.way(is.picture))
 	case cv.Motion.what == "" && is.picture != cv.painted:
-		cv.paint(is.picture)
+		cv.painted = is.picture
+		cv.Emit(effect.Show{})
 	}
 }

@@ -21,8 +21,6 @@ type Source struct {
 	sourceSeen sourceSeen
 }
 
-// This file keeps the panel with client-go's source at the playhead. source_move.go handles its messages.
-
 // ListingsWhat names the request for the listings.
 const ListingsWhat = "listings"
 
@@ -56,7 +54,7 @@ func (sr *Source) SourcePlaceOf() sourcePlace {
 	case sr.IsStreaming():
 		step := sr.Stream.FollowedStep()
 		return sourcePlace{step: step.Number, change: step.Change}
-	case sr.Detailed() && sr.Comparison.Names() == nil:
+	case sr.Detailed() && !sr.isCompared():
 		return sourcePlace{Line: sr.Head().Line, step: sr.Head().Step}
 	}
 	return sourcePlace{}
@@ -73,8 +71,7 @@ func (sr *Source) ShowsSource() bool {
 	case sr.SourcePlaceOf() == sourcePlace{}:
 		return false
 	case sr.ShowsLoop():
-		isInView := sr.Layout() != "embed" || sr.Code.HasCode() || sr.Loop.WhyOpen
-		return isInView && sr.Loop.loopTab() == loopplay.SourceTab
+		return sr.Loop.showsTabs() && sr.Loop.loopTab() == loopplay.SourceTab
 	case !sr.Has().Guided || sr.HasLoop():
 		return sr.Hash.Code == sourcepanel.Tab
 	}
@@ -82,7 +79,8 @@ func (sr *Source) ShowsSource() bool {
 }
 
 func (sr *Source) openSource() {
-	sr.Hash.Code, sr.Code.aboutOf = sourcepanel.Tab, ""
+	sr.Hash.Code = sourcepanel.Tab
+	sr.Code.aboutOf = ""
 	if sr.ShowsLoop() {
 		sr.Loop.Tab = loopplay.SourceTab
 	}
@@ -107,10 +105,13 @@ func (sr *Source) WantListings() {
 
 // Sync brings the panel up to date with the playhead and the link.
 func (sr *Source) Sync() {
-	s, h := &sr.Panel, sr.Hash
+	s := &sr.Panel
+	h := sr.Hash
 	was := *s
 	from := sr.momentOf()
-	s.place, s.Position, s.IsLinked = sr.SourcePlaceOf(), 0, false
+	s.place = sr.SourcePlaceOf()
+	s.Position = 0
+	s.IsLinked = false
 	switch {
 	case sr.IsStreaming() && (s.place != was.place || was.IsLinked): // a link cannot name a followed change
 		h.Line, h.Func = "", ""
@@ -136,7 +137,8 @@ func (sr *Source) Sync() {
 
 // findLine stands at the link's line. If the link has moved within the step, as in a class, the tokens follow.
 func (sr *Source) findLine(from lineMoment) {
-	s, h := &sr.Panel, sr.Hash
+	s := &sr.Panel
+	h := sr.Hash
 	s.Position = s.Step.Find(h.Line)
 	switch {
 	case s.Position == 0:

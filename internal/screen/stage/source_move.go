@@ -3,7 +3,6 @@ package stage
 import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
-	"github.com/informerscope/informerscope/internal/ui/effect"
 	lines "github.com/informerscope/informerscope/internal/upstream/walk"
 )
 
@@ -35,11 +34,14 @@ func (sr *Source) update(msg any) bool {
 			sr.goLine(min(m.Position, step.Len()))
 		}
 	case sourcepanel.Choose:
-		sr.Hash.Func, sr.Hash.Line, s.isChosen = m.Func, "", true
+		sr.Hash.Func = m.Func
+		sr.Hash.Line = ""
+		s.isChosen = true
 	case sourcepanel.Unfold:
 		s.Unfolded = !s.Unfolded
 	case sourcepanel.Retry:
-		s.Library, s.isRequested = nil, false
+		s.Library = nil
+		s.isRequested = false
 	case sourcepanel.Toggle:
 		if sr.ShowsSource() {
 			sr.Hash.Code = ""
@@ -63,7 +65,8 @@ func (sr *Source) moveLine(move sourcepanel.Move) {
 		sr.goLine(position)
 		return
 	}
-	was, line := s.place, sr.Hash.Line
+	was := s.place
+	line := sr.Hash.Line
 	switch {
 	case move.By < 0:
 		sr.Mode().Back()
@@ -98,8 +101,10 @@ func (sr *Source) goLine(position int) {
 		sr.Head().SeekPart(0)
 	}
 	from := sr.momentOf()
-	sr.Ask.Open, sr.Walked = false, Walk{}
-	sr.Hash.Line, s.Position = s.Step.Link(position), position
+	sr.Ask.Open = false
+	sr.Walked = Walk{}
+	sr.Hash.Line = s.Step.Link(position)
+	s.Position = position
 	if sr.momentOf() == from {
 		return // a token that is on its way goes on
 	}
@@ -122,20 +127,18 @@ func (sr *Source) finishLines() bool {
 
 // drawSpan returns the diagram at a moment of the step, with the motion from an earlier moment.
 func (sr *Source) drawSpan(from, to lines.Moment) diagram.Picture {
-	step := sr.Canvas.stepView(sr.Shown(), sr.Canvas.subject())
+	step := sr.Canvas.ShownStep()
 	if sr.IsStreaming() {
 		step.Origin, step.Events = sr.Stream.FollowedStep().Stretch()
 	}
 	return step.Span(from, to)
 }
 
-// lineMove returns the motion from the previous line to the current one.
-func (sr *Source) lineMove() effect.Move {
-	s := &sr.Panel
-	from, to, speed := sr.Walked.moment, s.Step.Moment(s.Position), sr.Head().Speed
+// lineSpan returns the diagram with the motion between the previous line and the current one, and its speed.
+func (sr *Source) lineSpan() (diagram.Picture, float64) {
+	from, to := sr.Walked.moment, sr.Panel.Step.Moment(sr.Panel.Position)
 	if to.Before(from) {
-		from, to, speed = to, from, rewind
+		return sr.drawSpan(to, from), rewind
 	}
-	end := sr.drawSpan(from, to)
-	return playback(lineWalk, Picture{end.Shapes, end.W, end.H, sr.Canvas.Spoken()}, end.Acts(), speed)
+	return sr.drawSpan(from, to), sr.Head().Speed
 }

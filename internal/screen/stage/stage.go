@@ -7,6 +7,7 @@ package stage
 import (
 	"cmp"
 
+	"github.com/informerscope/informerscope/core"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
@@ -58,7 +59,7 @@ func New(st *Stage, head **Playhead, orders *interleavings.Model, scroll *float6
 	st.Scrubber = &Scrubber{Stage: st}
 	st.Comparison = &Comparison{Stage: st}
 	st.Loop = &Loop{Stage: st}
-	st.Code = &Code{Stage: st}
+	st.Code = &Code{Stage: st, own: ownPanel{sources: map[string]*core.Source{}}}
 	st.Source = &Source{Stage: st}
 	st.Inspector = &Inspector{Stage: st}
 	st.Panels = &Panels{Stage: st, Scroll: scroll}
@@ -147,18 +148,15 @@ func (st *Stage) Plan() string {
 
 // LessonShown is the lesson, or the one that a playground left; nil elsewhere.
 func (st *Stage) LessonShown() *scenarios.Lesson {
-	switch {
-	case !st.Detailed():
+	if !st.Detailed() {
 		return nil
-	case st.Head().Lesson != nil:
-		return st.Head().Lesson
 	}
-	return st.Head().Base
+	return cmp.Or(st.Head().Lesson, st.Head().Base)
 }
 
 // Recording is the playhead that the host page is told of; nil where there is no picture, and in live mode.
 func (st *Stage) Recording() *Playhead {
-	if !st.Hash.Stage() || st.IsStreaming() {
+	if !st.Detailed() {
 		return nil
 	}
 	return st.Head()
@@ -167,6 +165,7 @@ func (st *Stage) Recording() *Playhead {
 // HasLoop reports whether the page plays a trace with components, and showsLoop whether no pipeline is open.
 func (st *Stage) HasLoop() bool { return st.Detailed() && st.Head().Line.Source().IsLoop() }
 
+// ShowsLoop reports whether the stage shows a control loop with no pipeline open.
 func (st *Stage) ShowsLoop() bool { return st.Detailed() && st.Head().Line.IsLoop() }
 
 func (st *Stage) LessonTitle(l *scenarios.Lesson) string {
@@ -184,9 +183,12 @@ func Numbered(place, title string) string {
 func (st *Stage) Here() tell.Moment {
 	m := tell.Moment{State: st.Shown(), Live: st.IsStreaming()}
 	if h := st.Head(); h != nil {
-		m.Line, m.Step, m.Part, m.Run, m.Beside = h.Line, h.Step, h.Part, h.Run, st.Comparison.Names() != nil
+		m.Line, m.Step, m.Part = h.Line, h.Step, h.Part
+		m.Run = h.Run
+		m.Beside = st.isCompared()
 		if m.Run == nil {
-			m.Run, m.Left = h.BaseRun, true
+			m.Run = h.BaseRun
+			m.Left = true
 		}
 	}
 	return m
@@ -196,7 +198,9 @@ func (st *Stage) Here() tell.Moment {
 func (st *Stage) MomentAt(n int) tell.Moment {
 	m := st.Here()
 	if m.Step != n {
-		m.Step, m.Part, m.State = n, 0, m.Line.At(n)
+		m.Step = n
+		m.Part = 0
+		m.State = m.Line.At(n)
 	}
 	return m
 }

@@ -37,11 +37,11 @@ func (s Story) Stay(was route.Hash) bool {
 	return true
 }
 
-func (s Story) Next() { s.GoTo(s.Head().Step + 1) }
-
+func (s Story) Next()                { s.GoTo(s.Head().Step + 1) }
 func (s Story) Ahead() time.Duration { return s.Head().Wait() }
-
-func (s Story) Heard() string { return s.StepHeard(false) }
+func (s Story) Heard() string        { return s.StepHeard(false) }
+func (s Story) State() *state.State  { return s.Head().Now }
+func (s Story) Time() int64          { return s.Head().Time() }
 
 func (s Story) Back() {
 	if s.Transport.undoSwap() || s.UndoCall() {
@@ -61,7 +61,8 @@ func (s Story) Seek(n int) {
 func (s Story) Toggle() {
 	s.EndTurn()
 	h := s.Head()
-	if h.Playing = !h.Playing; !h.Playing {
+	h.Playing = !h.Playing
+	if !h.Playing {
 		s.Stop()
 		return
 	}
@@ -75,21 +76,18 @@ func (s Story) Toggle() {
 	s.Mode().Next()
 }
 
-func (s Story) State() *state.State { return s.Head().Now }
-
-func (s Story) Time() int64 { return s.Head().Time() }
-
 func (s Story) Span() (first, last, at int) {
 	return s.Head().Line.First(), s.Head().Line.Last(), s.Head().Step
 }
 
 func (s Story) Detail(v *scene.View) {
-	_, _, v.Detail.Ghosts = s.Comparison.OtherBranch()
+	_, _, v.Detail.Ghosts = s.Comparison.otherBranch()
 	if w := s.Head().World; w != nil {
 		v.Detail.Base, v.Detail.Cap = w.Ladder()
 	}
 	v.Detail.Asked = s.Head().Run != nil && s.Head().Run.Asks(s.Head().Step)
-	v.Prev, v.Began = s.Head().Before, s.Head().Line.Step(s.Head().Step-1).At
+	v.Prev = s.Head().Before
+	v.Began = s.Head().Line.Step(s.Head().Step - 1).At
 	v.Now = max(v.Now, s.Head().Time())
 }
 

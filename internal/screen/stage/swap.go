@@ -6,7 +6,6 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/closeup"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
@@ -25,10 +24,10 @@ type swapState struct {
 
 // OffersSwaps reports whether the stage shows the delay heap's close-up, in which NextSwap works.
 func (tr *Transport) OffersSwaps() bool {
-	if !tr.Detailed() || tr.Comparison.Names() != nil || tr.Head().Part > 0 {
+	if !tr.Detailed() || tr.isCompared() || tr.Head().Part > 0 {
 		return false
 	}
-	plan := tr.Head().Line.Sizer(tr.Head().Step).Drawn(tr.Plan())
+	plan := tr.Canvas.DrawnPlan()
 	return plan == scene.Tree && closeup.Draws(plan, tr.Shown())
 }
 
@@ -47,7 +46,8 @@ func (NextSwap) do(tr *Transport) {
 	}
 	tr.Head().Playing, tr.Hash.Line = false, ""
 	count := func() int { return len(diagram.Stops(tr.Canvas.ShownStep().Draw().Trips())) }
-	from, place := tr.swapOf(), tr.Source.SourcePlaceOf()
+	from := tr.swapOf()
+	place := tr.Source.SourcePlaceOf()
 	wasPlayed := tr.swap.place == place && !tr.Head().Last()
 	if from == 0 && (wasPlayed || count() == 0) {
 		tr.Mode().Next()
@@ -85,15 +85,9 @@ func (tr *Transport) undoSwap() bool {
 	return true
 }
 
-// swapMove returns the motion to the current comparison.
-func (tr *Transport) swapMove() effect.Move {
-	end := tr.Canvas.ShownStep().Draw().Between(tr.swap.from, tr.swap.to)
-	return playback(swapWalk, Picture{end.Shapes, end.W, end.H, tr.Canvas.Spoken()}, end.Acts(), tr.Head().Speed)
-}
-
-// swapButton steps through the comparisons of the delay heap, in the place of partButton. A screen reader hears
+// swapButton steps through the comparisons of the delay heap, in the place of PartButton. A screen reader hears
 // each comparison.
-func (tr *Transport) swapButton(layouts []string) *dom.Node {
+func (tr *Transport) swapButton(layouts ...string) *dom.Node {
 	if !slices.Contains(layouts, tr.Layout()) {
 		return tr.PartButton()
 	}

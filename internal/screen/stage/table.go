@@ -13,8 +13,6 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// The state table holds what the canvas shows, as text: one row a key. It draws only the
-// rows in sight.
 const (
 	rowPx    = 32
 	rowsPage = 40 // rows drawn at most
@@ -31,6 +29,8 @@ func structureColumns(x *state.Structure) []string {
 	return []string{"key", "fifo"}
 }
 
+// Table returns the state table, which has the diagram's contents as text, one row per key. It renders only
+// the visible rows.
 func (p *Panels) Table() *dom.Node {
 	s := p.Shown()
 	all := p.Listed.List(s)
@@ -50,15 +50,15 @@ func (p *Panels) Table() *dom.Node {
 	if len(cols) > 4 {
 		most = 13
 	}
-	head := make([]*dom.Node, len(cols))
-	for i, c := range cols {
-		head[i] = dom.Th().Scope("col").Text(p.T("table." + c))
+	head := dom.Each(cols, func(i int) *dom.Node { return dom.Th().Scope("col").Text(p.T("table." + cols[i])) })
+	spacer := func(rows int) *dom.Node {
+		return dom.Tr().Hidden(rows == 0).Aria("hidden", true).Body(dom.Td().ColSpan(len(cols)).Style("height", browser.Px(float64(rows*rowPx))))
 	}
-	body := []*dom.Node{dom.Tr().Hidden(from == 0).Aria("hidden", true).Body(dom.Td().ColSpan(len(cols)).Style("height", browser.Px(float64(from*rowPx))))}
+	body := []*dom.Node{spacer(from)}
 	for i, r := range p.Listed.Rows(all[from:to]) {
 		body = append(body, p.tableRow(r, from+i+2, cols[1:], most))
 	}
-	body = append(body, dom.Tr().Hidden(to == len(all)).Aria("hidden", true).Body(dom.Td().ColSpan(len(cols)).Style("height", browser.Px(float64((len(all)-to)*rowPx)))))
+	body = append(body, spacer(len(all)-to))
 	height := "auto"
 	if len(all) > 12 {
 		height = browser.Px(13 * rowPx)
@@ -150,7 +150,7 @@ func (p *Panels) drawLife(id trace.ID) {
 	p.DrawInto(el, scene.Lifecycle(p.Teller().Life(p.Here(), id), width), width, scene.LifeHeight, "life")
 }
 
-func (p *Panels) StateKey() any {
+func (p *Panels) stateKey() any {
 	if s := p.Shown(); s != nil {
 		return [...]uint64{s.Seq, uint64(len(s.Keys))}
 	}
@@ -191,7 +191,7 @@ func (p *Panels) Inspected() *dom.Node {
 		object = p.Stream.Inspected()
 	}
 	title := text.Visible(s.Text(r.ID))
-	if p.Comparison.Names() != nil { // the facts are those of one column
+	if p.isCompared() { // the facts are those of one column
 		title = p.T("join.of", "a", title, "b", p.Comparison.Column(p.Head()))
 	}
 	return dom.Section().Class("inspect").Body(

@@ -23,7 +23,8 @@ func (m Term) do(in *Inspector) {
 		*in.Term = ""
 		in.Emit(effect.Focus{})
 	case scenarios.TermNamed(m.ID) != nil:
-		*in.Term, in.Hash.Zone = m.ID, ""
+		*in.Term = m.ID
+		in.Hash.Zone = ""
 		in.NoCard()
 		in.Emit(effect.Focus{ID: TermID + "-title"})
 	}
@@ -52,10 +53,7 @@ func (in *Inspector) Meaning() *dom.Node {
 		return dom.Section().ID(TermID).Class(ExplainID).Hidden(true)
 	}
 	return dom.Section().ID(TermID).Class(ExplainID).Role("dialog").Aria("labelledby", TermID+"-title").Body(
-		dom.Div().Class("titlebar").Body(
-			dom.H2().ID(TermID+"-title").TabIndex(-1).Text(t.Names(in.Lang())[0]),
-			dom.Button().Type("button").DataSet("act", "term-close").Class("close").Aria("label", in.T("page.close")).Text("×").OnClick(dom.Send(Term{})),
-		),
+		in.titleBar(TermID, t.Names(in.Lang())[0], Term{}),
 		dom.P().Body(dom.Markup(t.Text(in.Lang()))...),
 		in.shownBy(t),
 	)
@@ -110,7 +108,8 @@ const shortCaption = 145
 func captionClass(caption string) string {
 	width := 0
 	for _, r := range text.Plain(caption) {
-		if width++; r >= '\u2e80' { // Chinese characters and punctuation are twice as wide
+		width++
+		if r >= '\u2e80' { // Chinese characters and punctuation are twice as wide
 			width++
 		}
 	}

@@ -34,19 +34,19 @@ func (tr *Transport) Controls() (c Controls, ok bool) {
 		return tr.Stream.Controls(tr.Plan()), true
 	}
 	h := tr.Head()
-	if h == nil {
-		return c, false
-	}
 	n, of := strconv.Itoa(h.Step), strconv.Itoa(h.Line.Last())
 	c = Controls{Playing: h.Playing, First: h.First(), Last: (h.Session == nil || h.Fixing()) && h.Last(), Skip: tr.Mode().Ahead(), Play: tr.T("page.play.start"), Under: tr.T("page.stepOf", "n", n, "of", of)}
 	if h.Line.Last() >= manySteps {
-		c.Under, c.Long = n+" / "+of, c.Under
+		c.Long = c.Under
+		c.Under = n + " / " + of
 	}
 	if tr.InTurn() {
-		c.Last, c.Under = false, tr.T("turn.title")
+		c.Last = false
+		c.Under = tr.T("turn.title")
 	}
 	if tr.Source.momentOf().isInside { // Step finishes this step first
-		c.Last, c.Skip = false, 0
+		c.Last = false
+		c.Skip = 0
 	}
 	if h.Playing {
 		c.Play = tr.T("page.pause")
@@ -59,10 +59,12 @@ const StepID = "step"
 
 // embedTitle returns the title of the lesson or exercise in an embed, or "".
 func (tr *Transport) embedTitle() string {
-	if !tr.Hash.Embed || tr.Head() == nil || tr.Head().Lesson == nil && tr.Head().Exercise == nil {
+	h := tr.Head()
+	hasTitle := h != nil && (h.Lesson != nil || h.Exercise != nil)
+	if !tr.Hash.Embed || !hasTitle {
 		return ""
 	}
-	return text.Visible(text.Plain(tr.StopTitle(scenarios.Stop{Lesson: tr.Head().Lesson, Exercise: tr.Head().Exercise})))
+	return text.Visible(text.Plain(tr.StopTitle(scenarios.Stop{Lesson: h.Lesson, Exercise: h.Exercise})))
 }
 
 // fullPageLink opens an embed's current step in the full app.
@@ -82,7 +84,7 @@ func (tr *Transport) SpeedControl() *dom.Node {
 	return dom.Label().Body(
 		dom.Text(tr.T("page.speed")+" "),
 		dom.Select().DataSet("act", "speed").Body(dom.Each(Speeds, func(i int) *dom.Node {
-			v := strconv.FormatFloat(Speeds[i], 'g', -1, 64)
+			v := screen.Decimal(Speeds[i])
 			return dom.Option().Value(v).Selected(Speeds[i] == tr.Head().Speed).Text(v + "×")
 		})...).OnChange(screen.Number(func(v float64) screen.Msg { return Speed{V: v} })),
 	)
@@ -94,9 +96,11 @@ func (tr *Transport) PartButton(layouts ...string) *dom.Node {
 	if !tr.Detailed() || !slices.Contains(layouts, tr.Layout()) {
 		return dom.Button().Type("button").Class("detail").Hidden(true)
 	}
-	text, class := tr.T("parts.open"), "detail"
+	text := tr.T("parts.open")
+	class := "detail"
 	if part := tr.Head().Part; part > 0 {
-		text, class = strconv.Itoa(part)+" / "+strconv.Itoa(tr.Parts()), "detail on"
+		text = strconv.Itoa(part) + " / " + strconv.Itoa(tr.Parts())
+		class = "detail on"
 	}
 	one := tr.Parts() < 2
 	if one {
@@ -131,16 +135,20 @@ func (tr *Transport) View(bar Bar) []*dom.Node {
 	if !ok {
 		return []*dom.Node{bar.around(dom.Div().Class("buttons")), tr.Scrubber.view(bar.HasActions)}
 	}
-	stepName, skip := tr.T("page.step"), ""
+	stepName := tr.T("page.step")
+	skip := ""
 	if c.Skip > 0 {
-		stepName, skip = tr.T("page.step.skip", "time", tell.Wait(c.Skip)), tr.T("page.skip", "time", tell.Wait(c.Skip))
+		stepName = tr.T("page.step.skip", "time", tell.Wait(c.Skip))
+		skip = tr.T("page.skip", "time", tell.Wait(c.Skip))
 	}
 	step := tr.T("page.step")
 	if tr.InTurn() {
-		step, stepName = tr.T("turn.continue"), tr.T("turn.continue")
+		step = tr.T("turn.continue")
+		stepName = tr.T("turn.continue")
 	}
 	// A lesson has these in "About". The button for details comes back while the reader is inside a step.
-	details, speed := tr.PartButton, tr.SpeedControl()
+	details := tr.PartButton
+	speed := tr.SpeedControl()
 	if tr.Tidy() {
 		speed = dom.Span().Class("on-phone").Text(bar.Position)
 		if tr.Head().Part == 0 {
@@ -155,7 +163,7 @@ func (tr *Transport) View(bar Bar) []*dom.Node {
 		under += " sr"
 	}
 	if tr.OffersSwaps() {
-		details = func(layouts ...string) *dom.Node { return tr.swapButton(layouts) }
+		details = tr.swapButton
 	}
 	playIcon := "play"
 	if c.Playing {

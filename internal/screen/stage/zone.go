@@ -31,15 +31,8 @@ func (in *Inspector) Explanation() *dom.Node {
 		return dom.Section().ID(ExplainID).Class(ExplainID).Hidden(true)
 	}
 	row := scene.ZoneOf(zone)
-	body := []*dom.Node{
-		dom.Div().Class("titlebar").Body(
-			dom.H2().ID(ExplainID+"-title").TabIndex(-1).Text(in.Teller().ZoneName(in.Hash.Zone)),
-			dom.Button().Type("button").DataSet("act", "explain-close").Class("close").Aria("label", in.T("page.close")).Text("×").
-				OnClick(dom.Send(Explain{})),
-		),
-		in.zoneList(zone, s),
-		dom.P().Text(in.T(row.Explain(s))),
-	}
+	title := in.titleBar(ExplainID, in.Teller().ZoneName(in.Hash.Zone), Explain{})
+	body := []*dom.Node{title, in.zoneList(zone, s), dom.P().Text(in.T(row.Explain(s)))}
 	for _, g := range tell.Behind(zone, s, world) {
 		var rows []*dom.Node
 		for _, f := range g.Fields {
@@ -88,7 +81,7 @@ func (in *Inspector) sources(zone string, s *state.State) []*dom.Node {
 	for _, f := range all {
 		lines := dom.Each(f.Lines, func(i int) *dom.Node {
 			l := f.Lines[i]
-			return dom.A().Href(tell.OriginURL(l)).Target("_blank").Rel("noopener").Aria("label", f.Func+", "+tell.Place(l)).
+			return sourceLink(tell.OriginURL(l)).Aria("label", f.Func+", "+tell.Place(l)).
 				Title(strings.Join(append([]string{l.Op.String()}, l.Words...), " ")).Text(strconv.Itoa(l.Line))
 		})
 		rows = append(rows, dom.Div().Body(dom.Dt().Body(dom.B().Text(f.Func)), dom.Dd().Class("at").Body(lines...)))
@@ -130,7 +123,8 @@ func (in *Inspector) zoneSide() string {
 
 // machineButton leads to the function of our own machine, where the page shows code.
 func (in *Inspector) machineButton(name string) *dom.Node {
-	if !in.Code.HasCode() || in.Loop.Panel() != nil || in.Comparison.Names() != nil || in.Layout() == "embed" {
+	hasPipelineCode := in.Code.HasCode() && !in.HasLoop() && !in.isCompared()
+	if !hasPipelineCode || in.Layout() == "embed" {
 		return dom.Span().Hidden(true)
 	}
 	return dom.Button().Type("button").Class("machine").DataSet("act", "machine").Text(in.T("explain.code", "func", name)).
@@ -143,5 +137,5 @@ func structLink(s scene.Struct) *dom.Node {
 	if url == "" {
 		return dom.Span().Text(s.Name)
 	}
-	return dom.A().Href(url).Target("_blank").Rel("noopener").Text(s.Name)
+	return sourceLink(url).Text(s.Name)
 }

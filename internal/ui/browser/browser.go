@@ -7,8 +7,6 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/app"
 )
 
-// What the page can know of the window, of the reader's system and of where it stands.
-
 // Window is the browser's; tests put one in its place that writes down what is done to it.
 var Window = app.Window
 
