@@ -64,24 +64,24 @@ func (c *Context) Shows(s Screen) bool { return c.Current() == s }
 // Reopen makes the page's screen read the link again.
 func (c *Context) Reopen() { c.Current().Update(Open{}) }
 
-// Env is what the player asks of the outside. Text is needed.
+// Env is what the app needs from its host. Text is required.
 type Env struct {
 	// Text looks a message up in a language, one of text.Langs.
 	Text func(lang, key string, args ...string) string
-	// Kept is what the browser keeps under a name, "" for nothing; nil keeps nothing. See Keep.
+	// Kept returns the text that the browser stores under a name, or "". It can be nil. See effect.Keep.
 	Kept func(name string) string
-	// Base is the address of the page without its hash; links to a moment begin with it.
+	// Base is the app's URL without its fragment. Shared links start with it.
 	Base string
-	// Web is where the page's files lie, seen from Base; "" is Web.
+	// Web is the folder of the app's files, relative to Base. The default is [Web].
 	Web string
-	// Boxed tells that the page stands in a frame in which a browser refuses downloads.
+	// Boxed is true in an iframe where the browser blocks downloads.
 	Boxed bool
 }
 
-// Web is the folder of the page's files where nobody gave it another name.
+// Web is the default folder of the app's files.
 const Web = "web/"
 
-// Web is where the page's files lie, with a slash at its end.
+// Web returns the folder of the app's files, with a trailing slash.
 func (c *Context) Web() string { return c.Env.Web }
 
 func (c *Context) Emit(e effect.Shell) { c.Effects = append(c.Effects, e) }
@@ -133,7 +133,7 @@ func (c *Context) StopTimer(name string) {
 	}
 }
 
-// Kept is what the browser keeps under a name.
+// Kept returns the text that the browser stores under a name, or "".
 func (c *Context) Kept(name string) string {
 	if c.Env.Kept == nil {
 		return ""
@@ -141,17 +141,17 @@ func (c *Context) Kept(name string) string {
 	return c.Env.Kept(name)
 }
 
-// Say puts a message before the reader; nil takes it away.
+// Say shows a notice, as an error if bad is true. A nil notice removes it.
 func (c *Context) Say(notice tell.Saying, bad bool) {
 	c.Said = notice
 	c.Bad = bad
 	c.Reference = false
 }
 
-// Notice is the message for the reader; "" is none.
+// Notice returns the text of the notice, or "".
 func (c *Context) Notice() string {
 	if c.Bad {
-		return sim.PlainText(c.Tell(c.Said)) // an error of ours, for people
+		return sim.PlainText(c.Tell(c.Said)) // the simulator's errors are written for Go callers
 	}
 	return c.Tell(c.Said)
 }
@@ -163,9 +163,9 @@ func (c *Context) ReportLink(problems []tell.Problem) {
 	}
 }
 
-// Href is a link to another page that keeps what holds elsewhere, but for speed and questions; what code is shown it may
-// say itself, and the projector has no room for the buttons of exercises. A link to the Live view that says
-// nothing else returns to the objects that were watched last.
+// Href returns a link to h that keeps the display settings, except for speed and questions. h can choose its own code
+// tab. An exercise leaves presentation mode, which has no room for its buttons. A bare link to the Live view returns to
+// the objects that were watched last.
 func (c *Context) Href(h route.Hash) string {
 	if h == (route.Hash{Page: link.LivePage}) {
 		h = c.LastLive
@@ -181,20 +181,19 @@ func (c *Context) Href(h route.Hash) string {
 	return h.String()
 }
 
-// Visit goes to another place, with an entry in the history; it is opened when the shell says
-// that it is there.
+// Visit navigates to h and adds a history entry. The page opens when the shell sends [Opened].
 func (c *Context) Visit(h route.Hash) { c.Follow(h.String()) }
 
-// Follow goes where a link leads.
+// Follow is like Visit, but takes a fragment.
 func (c *Context) Follow(link string) {
 	c.URL = ""
 	c.Emit(effect.Visit{Hash: link})
 }
 
-// Today is the date of the last message, by the reader's clock.
+// Today returns the date of the last message, by the user's clock.
 func (c *Context) Today() string { return c.Now.Format("2006-01-02") }
 
-// OwnFile reports whether what is shown is a file that no link carries.
+// OwnFile reports whether the page shows a local file, which a link cannot carry.
 func (c *Context) OwnFile() bool { return c.Hash.File && !c.Hash.FromLink() }
 
 // PageLink returns the link that opens a page from a menu.
@@ -213,7 +212,7 @@ func (c *Context) ChangesLink(source string) string {
 	return c.Href(route.Hash{Page: link.ChangesPage, Viewer: link.Link{Source: source}})
 }
 
-// CurrentLink is the hash of what is shown, with the step of the playhead.
+// CurrentLink returns the fragment for the current page and step.
 func (c *Context) CurrentLink() string {
 	c.Hash.Part = 0
 	c.Current().Link(c.Hash)

@@ -12,17 +12,17 @@ import (
 	"github.com/informerscope/informerscope/wasm/still"
 )
 
-// Press is a button that says m.
+// Press returns a button that sends m.
 func Press(act, label string, m Msg) *dom.Node {
 	return dom.Button().Type("button").DataSet("act", act).Text(label).OnClick(dom.Send(m))
 }
 
-// ButtonLink is a link in the looks of a button.
+// ButtonLink returns a link that looks like a button.
 func (c *Context) ButtonLink(act, label string, h route.Hash) *dom.Node {
 	return dom.A().Class("plain").DataSet("act", act).Href(c.Href(h)).Text(label)
 }
 
-// List is a list of rows below a title; nothing where there are none.
+// List returns a heading and a list, or nil if there are no rows.
 func List(level, title, class string, rows []*dom.Node) []*dom.Node {
 	if len(rows) == 0 {
 		return nil
@@ -42,7 +42,7 @@ func Icon(name string) *dom.Node {
 		dom.SVG("path").Attr("d", d).Attr("fill", fill))
 }
 
-// ExternalLink opens elsewhere, and that page learns nothing of this one.
+// ExternalLink returns a link that opens in a new tab, with no referrer or opener.
 func ExternalLink(url, words string) *dom.Node {
 	return dom.A().Href(url).Target("_blank").Rel("noopener noreferrer").Text(words)
 }
@@ -52,7 +52,7 @@ func Typed(says func(value string) Msg) dom.Handler {
 	return dom.Typed(func(value string) dom.Msg { return says(value) })
 }
 
-// Number is that of a field whose value is a number.
+// Number is the handler of a numeric field. It ignores invalid numbers.
 func Number(says func(v float64) Msg) dom.Handler {
 	return Typed(func(value string) Msg {
 		v, err := strconv.ParseFloat(value, 64)
@@ -63,7 +63,7 @@ func Number(says func(v float64) Msg) dom.Handler {
 	})
 }
 
-// LanguageLink leads to the reference, in a tab of its own, so that the session stays.
+// LanguageLink opens the language reference in a new tab, so that the session is not lost.
 func (c *Context) LanguageLink() *dom.Node {
 	return dom.A().DataSet("act", "language").Href(c.Href(route.Hash{Page: "language"})).Target("_blank").Rel("noopener").Text(c.T("lang.open"))
 }
@@ -80,7 +80,7 @@ func (c *Context) DrawInto(el app.Value, shapes []draw.Shape, w, h float64, pref
 	c.drawings[prefix].Show(el, browser.Picture(still.Options{W: w, H: h, Prefix: prefix}, shapes, c.Palette()))
 }
 
-// VerbGroups are the places of forms, what one calls oneself first.
+// VerbGroups orders the groups of scenario verbs. The calls that a controller makes come first.
 var VerbGroups = []sim.Group{sim.AtQueue, sim.AtWorker, sim.AtServer, sim.AtWatch, sim.AtHandlers, sim.AtInformer, sim.AtReflector, sim.InTime}
 
 // ShareButton opens the Share dialog.

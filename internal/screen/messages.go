@@ -11,14 +11,14 @@ type Nothing struct{}
 // Forward carries a message of a feature that has its own model, such as the quiz or Live.
 type Forward struct{ Msg any }
 
-// Opened says what stands in the address bar: a link was followed, edited, or gone back to.
+// Opened reports a new link in the address bar: the user followed a link, edited it or went back.
 type Opened struct{ Hash string }
 
-// Key is a key that was pressed, with what it was pressed on.
+// Key is a key press.
 type Key struct {
 	Name                   string // as KeyboardEvent.key has it
 	Shift, Alt, Ctrl, Meta bool
-	Composing              bool   // it belongs to a character that is being made of several
+	Composing              bool   // an input method is composing a character
 	On                     Target // the element that has the focus
 	Dialog                 string // the dialog that is open over the page: "share", "help"
 }
@@ -30,10 +30,10 @@ type Target keyboard.Target
 type Fold struct{ What string }
 
 type (
-	// OpenShare opens the dialog; CloseShare closes it, and ShareClosed says that it is.
+	// OpenShare opens the Share dialog.
 	OpenShare struct{}
-	// Take takes the moment along as a file: "svg", "png", "html", "trace", "chrome", "iq", or "md", the translation in the editor.
+	// Take downloads a file: "svg", "png", "html", "trace", "chrome", "iq", or "md" for the editor's translation.
 	Take struct{ What string }
-	// CopyField copies a text of the dialog, and Copied says whether that went well.
+	// CopyField copies the text of a field to the clipboard.
 	CopyField struct{ ID string }
 )

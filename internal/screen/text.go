@@ -16,13 +16,13 @@ var Translation = scenarios.Languages[1]
 // Decimal formats a number with as few digits as it needs.
 func Decimal(f float64) string { return strconv.FormatFloat(f, 'g', -1, 64) }
 
-// MaxShown bounds what is shown of a command in a link, in characters.
+// MaxShown limits the characters of a link's command that a notice quotes.
 const MaxShown = 40
 
-// ChosenLang is the language of the link, or else the reader's.
+// ChosenLang returns the language of the link, or else the user's.
 func (c *Context) ChosenLang() string { return cmp.Or(c.Hash.Lang, c.Prefs.Lang) }
 
-// Lang is the language of the link, or the reader's. It is English until the translations arrive.
+// Lang returns the chosen language, or English until the translations arrive.
 func (c *Context) Lang() string {
 	if lang := c.ChosenLang(); lang != Translation || ondemand.Translations.Available() {
 		return lang
@@ -30,12 +30,12 @@ func (c *Context) Lang() string {
 	return "en"
 }
 
-// T looks a message of the page up in the reader's language, in the words of the queue that is shown.
+// T returns a message in the user's language, with the terms of the queue that is shown.
 func (c *Context) T(key string, args ...string) string {
 	return scene.Wording(c.OnStage(), c.PlainT)(key, args...)
 }
 
-// PlainT is T for a picture, which has the words of its own queue: beside the one shown may stand another.
+// PlainT is T without a queue's terms. Diagrams use it, because a comparison shows two kinds of queue.
 func (c *Context) PlainT(key string, args ...string) string {
 	if c.Env.Text == nil {
 		return key
@@ -46,10 +46,10 @@ func (c *Context) PlainT(key string, args ...string) string {
 // English looks up a message in English, whatever the reader's language.
 func (c *Context) English(key string, args ...string) string { return c.Env.Text("en", key, args...) }
 
-// Tell says something in the reader's language.
+// Tell returns the text of s in the user's language.
 func (c *Context) Tell(s tell.Saying) string { return c.Teller().Tell(s) }
 
-// Teller tells the reader of this page.
+// Teller returns a Teller for the current language and layout.
 func (c *Context) Teller() tell.Teller {
 	return tell.Teller{Say: c.T, Lang: c.Lang(), Narrow: c.Layout() == "phone"}
 }
@@ -62,13 +62,13 @@ func NoLesson(id string) tell.Saying {
 	return func(t tell.Teller) string { return t.NoLesson(id) }
 }
 
-// Count is a message with a number.
+// Count returns a message with the argument n.
 func (c *Context) Count(key string, n int) string { return c.T(key, "n", strconv.Itoa(n)) }
 
-// CountOf is a message with how many of how many.
+// CountOf returns a message with the arguments n and of.
 func (c *Context) CountOf(key string, n, of int) string {
 	return c.T(key, "n", strconv.Itoa(n), "of", strconv.Itoa(of))
 }
 
-// MaxAsked is how much of a query is said back, characters.
+// MaxAsked limits the characters of a query that a message quotes.
 const MaxAsked = 60

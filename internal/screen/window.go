@@ -8,16 +8,16 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// Window is what there is room for, and what can be shown in it.
+// Window is the size and the state of the browser window.
 type Window struct {
 	W, H       float64 // of the window, CSS px
 	BoxW, BoxH float64 // of the stage's element
-	Painter    bool    // it has started, so that things can move
-	Reduced    bool    // nothing is to move
-	Hidden     bool    // nobody sees it
+	Painter    bool    // the painter has started, so animations can run
+	Reduced    bool    // the user prefers reduced motion
+	Hidden     bool    // the tab is not visible
 }
 
-// Prefs is what the reader's system prefers.
+// Prefs holds the preferences of the user's system.
 type Prefs struct {
 	Dark, Contrast bool
 	Forced         bool // the system's own colours, Fg on Bg
@@ -29,20 +29,19 @@ type Prefs struct {
 // 1080p, where the smallest text is 39 px and a key's letter 63. It also asks the questions before their steps.
 type Present struct {
 	Blank bool   // the screen is black
-	Key   string // what was pressed last
-	Does  string // and the message that says what it does
-	Spot  bool   // all but a round place is dim
+	Key   string // the last key that was pressed, shown in large text
+	Does  string // the message that describes Key
+	Spot  bool   // the spotlight is on
 
-	// Room says that an exercise was come to from the projector: it has its buttons, in large type, and
-	// what comes next is presented again.
+	// Room is true in an exercise that was opened from presentation mode. The exercise has large buttons, and the next page
+	// is presented again.
 	Room bool
 }
 
-// InRoom reports whether a room looks on: what is answered and reached is then the room's, and nothing of
-// it is kept as the reader's own.
+// InRoom reports whether an audience is watching. Answers and progress are then not saved as the user's own.
 func (c *Context) InRoom() bool { return c.Hash.Present || c.Present.Room }
 
-// Layout is the chrome: wide, embed or phone.
+// Layout returns the page's layout: "wide", "embed" or "phone".
 func (c *Context) Layout() string {
 	switch {
 	case c.Hash.Embed, c.Hash.Present && c.Hash.Stage():
@@ -68,11 +67,11 @@ func (c *Context) Sideways() bool {
 	return hasFlatLayout && isLow && !isFramed
 }
 
-// StackedBelow is how wide a window has to be for a column beside the picture: in a narrower
-// one the type of the picture would be hard to read, so the column stands beneath it.
+// StackedBelow is the window width, in px, below which the side column moves under the diagram. Otherwise the diagram's
+// text would be too small.
 const StackedBelow = 1100
 
-// IsStill reports whether nothing is to move: the reader's system says so, or the link.
+// IsStill reports whether the user's system or the link turns animations off.
 func (c *Context) IsStill() bool { return c.Window.Reduced || c.Hash.Frame.Motion == "none" }
 
 // Theme is the theme of the link, or high contrast where the system asks for it.
@@ -83,7 +82,7 @@ func (c *Context) Theme() string {
 	return c.Hash.Theme
 }
 
-// Palette is the colours that are chosen.
+// Palette returns the current colours.
 func (c *Context) Palette() draw.Palette {
 	if c.Prefs.Forced && c.Prefs.Fg != c.Prefs.Bg {
 		return draw.TwoColours(c.Prefs.Fg, c.Prefs.Bg)
@@ -97,7 +96,7 @@ func (c *Context) Palette() draw.Palette {
 	return draw.Light()
 }
 
-// PictureTheme is the theme of still.Options that has the colours shown.
+// PictureTheme returns the theme for still.Options that matches the palette.
 func (c *Context) PictureTheme() string {
 	switch pal := c.Palette(); {
 	case pal.Two():

@@ -87,7 +87,7 @@ func inputMessage(m *input.Message) tell.Saying {
 	return func(t tell.Teller) string { return text.Visible(t.Say(m.Key, m.Args...)) }
 }
 
-// File is the reader's own file: a scenario or a recorded trace.
+// File is the user's scenario or recorded trace.
 type File struct {
 	Name, Text string
 	Lesson     *scenarios.Lesson // nil of a trace
@@ -96,7 +96,7 @@ type File struct {
 	watch      *input.Conversion // nil unless the trace was made from a watch
 	announced  bool              // its notices have been shown
 	Prose      string            // its translation, where there is one
-	from       string            // what the link said that brought it; "" is the reader's own
+	from       string            // the Source of its link, or "" for a local file
 }
 
 // IsTrace reports whether the file is a trace or was converted to one.
@@ -106,7 +106,7 @@ func (f *File) IsTrace() bool { return f.rec != nil }
 // such a trace in the recording viewer.
 func (f *File) HasComponents() bool { return f.IsTrace() && len(f.rec.Components()) > 1 }
 
-// isProse reports whether it is a translation, by its name.
+// isProse reports whether the file has the name of a translation.
 func (f *File) isProse() bool { return strings.HasSuffix(f.Name, "."+screen.Translation+".md") }
 
 // Changes returns the diagnosis of kubectl output or a saved watch, and nil for any other file or no file.

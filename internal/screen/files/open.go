@@ -101,7 +101,7 @@ func (ld *Loader) edit(f *File, n int) bool {
 	return true
 }
 
-// FileChosen says that the reader chose a file of so many bytes.
+// FileChosen reports that the user chose a file. Size is in bytes.
 type FileChosen struct {
 	Name string
 	Size int
@@ -120,7 +120,7 @@ func (m FileChosen) do(ld *Loader) {
 	ld.Emit(effect.Read{N: ld.reading})
 }
 
-// FileReading says how much of a file was read, in percent; N is that of Read.
+// FileReading reports the progress of the effect.Read with the same N.
 type FileReading struct {
 	N       int
 	Name    string
@@ -133,7 +133,7 @@ func (m FileReading) do(ld *Loader) {
 	}
 }
 
-// FileRead brings a file that was read, or why not.
+// FileRead is the result of reading a file.
 type FileRead struct {
 	N    int
 	Name string
@@ -141,12 +141,12 @@ type FileRead struct {
 	Err  error
 }
 
-// do shows a file that was read, or says why not; of several the one that was opened last.
+// do opens the file, or shows its error. It ignores all but the latest reading.
 func (m FileRead) do(ld *Loader) {
 	if m.N != ld.reading {
 		return
 	}
-	ld.reading++ // what it told is over
+	ld.reading++ // ignore late progress messages
 	if m.N != 0 && m.N == ld.loads {
 		defer ld.loaded(m.Err)
 		if m.Err != nil {
@@ -216,13 +216,13 @@ func (m FileRead) do(ld *Loader) {
 	ld.Visit(h)
 }
 
-// FileLost says why a file could not be had at all.
+// FileLost reports that a file's contents could not be loaded.
 type FileLost struct {
 	Name, Why string
-	Site      string // whose server was asked for it; "" is the reader's own file
-	Shut      bool   // the server answers, and does not say that pages of other sites may read it
-	Barred    bool   // the page itself may ask no other site
-	Cut       bool   // it came in a link, and breaks off behind Read
+	Site      string // the file's host, or "" for a local file
+	Shut      bool   // the server responds, but does not allow cross-origin requests
+	Barred    bool   // the app's own policy forbids requests to other sites
+	Cut       bool   // the link's text is truncated after Read
 	Read      string
 }
 
@@ -250,7 +250,7 @@ const fileKey = "informerscope.file"
 // binaryPrefix marks a stored file as base64, because browser storage holds only text.
 const binaryPrefix = "base64:"
 
-// KeptFile is the file that a link speaks of: the one open now, or before a reload.
+// KeptFile returns the open file, or restores the file from before a reload. It returns nil if there is none.
 func (ld *Loader) KeptFile() *File {
 	if ld.File() != nil {
 		ld.showNotices(ld.File())
@@ -279,14 +279,14 @@ func (ld *Loader) KeptFile() *File {
 	return f
 }
 
-// NoFile goes home when the link's file is not here.
+// NoFile reports that the link's file is missing, and returns to the home page.
 func (ld *Loader) NoFile() {
 	ld.Say(tell.Message("file.gone"), true)
 	*ld.Hash = route.Hash{Page: "home", Lang: ld.Hash.Lang, Theme: ld.Hash.Theme}
 	ld.Opening = false
 }
 
-// FindLesson is the lesson that the hash names: of the course, or from the reader's file.
+// FindLesson returns the link's lesson, which is built in or in the user's file, or nil.
 func (ld *Loader) FindLesson() *scenarios.Lesson {
 	if !ld.Hash.File {
 		return route.BuiltIn(ld.Hash.Lesson)

@@ -13,28 +13,24 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// A link may bring a scenario or a trace of its author's: by the address of its file, or whole, packed into
-// the link. What another site has is fetched once the reader agrees, without telling it who asks.
+// A link can contain a file or its URL. A file on another site is fetched anonymously, and only if the user agrees.
 
 type (
-	// Fetch gets a file by its address, without the reader's token, and answers with FileRead or FileLost.
+	// Fetch downloads a file without the user's token. The shell responds with FileRead or FileLost.
 	Fetch struct {
 		N               int
 		Name, URL, Site string
 	}
-	// Unpack unpacks the text of a link, and its translation where there is one: deflate, in base64 for addresses; it
-	// answers as Fetch does.
+	// Unpack decodes a link's text and translation (DEFLATE, base64url). The shell responds as it does to Fetch.
 	Unpack struct {
 		N           int
 		Text, Prose string
 	}
-	// Beside gets the translation that may lie beside the file of a link, and answers with Translation. That there is
-	// none is no fault.
+	// Beside downloads the optional translation next to a link's file. The shell responds with Translation.
 	Beside struct{ From, Name, URL string }
-	// Translation is that of the file that the link From brought; "" where there is none. Why says why it is not known
-	// whether there is one.
+	// Translation belongs to the file at From. Text is "" if there is none, and Why is set if the request failed.
 	Translation struct{ From, Name, Text, Why string }
-	// Agree says that the reader wants the file that another site has.
+	// Agree reports that the user allows the download from another site.
 	Agree struct{}
 )
 
@@ -49,7 +45,7 @@ func (e Unpack) String() string {
 
 func (e Beside) String() string { return "fetch beside " + e.URL }
 
-// Name is what the text of a link is called, and proseName its translation.
+// Name returns the file name for a link's text.
 func (Unpack) Name() string { return "link.iq" }
 
 const proseName = "link.zh.md"
@@ -60,15 +56,15 @@ func (Agree) do(ld *Loader) {
 	}
 }
 
-// Foreign is the address of a file that another site has, while the reader is asked; "" is none.
+// Foreign returns the URL of a file on another site while the user is asked about it, or "".
 func (ld *Loader) Foreign() string { return ld.foreign }
 
-// Missing reports whether the file that the link brings is not here yet.
+// Missing reports whether the link's file has not loaded yet.
 func (ld *Loader) Missing() bool {
 	return ld.Hash.FromLink() && (ld.File() == nil || ld.File().from != ld.Hash.Source())
 }
 
-// Bring gets the file of the link, or asks the reader first.
+// Bring loads the link's file. If the file is on another site, it asks the user first.
 func (ld *Loader) Bring() {
 	ld.SetHead(nil)
 	*ld.file = nil
@@ -92,7 +88,7 @@ func (ld *Loader) Bring() {
 	}
 }
 
-// SrcAddress is where the page is, and where the file of the link is.
+// SrcAddress returns the URLs of the app and of the link's file.
 func (ld *Loader) SrcAddress() (here, at *url.URL, err error) {
 	here, err = url.Parse(ld.Env.Base)
 	if err != nil {
@@ -102,8 +98,8 @@ func (ld *Loader) SrcAddress() (here, at *url.URL, err error) {
 	return here, at, err
 }
 
-// BesideIt asks, once, for the translation beside the scenario that the link brought from somewhere, where the reader
-// reads it; and whoever edits the text, in any language, so that a new one does not take its place.
+// BesideIt requests the translation next to the link's scenario once, if the user reads that language. The editor needs
+// it in any language, so that a new translation does not replace it.
 func (ld *Loader) BesideIt() {
 	from := ld.Hash.Src
 	edits := ld.Has().Editor && ld.Editor.Origin() == from
@@ -126,7 +122,7 @@ func (ld *Loader) BesideIt() {
 }
 
 func (m Translation) do(ld *Loader) {
-	if strings.HasPrefix(strings.TrimSpace(m.Text), "<") { // some hosts answer with a page of theirs for what is not there
+	if strings.HasPrefix(strings.TrimSpace(m.Text), "<") { // some hosts serve an HTML page for a missing file
 		m.Text = ""
 	}
 	f := ld.File()
@@ -141,7 +137,7 @@ func (m Translation) do(ld *Loader) {
 	}
 }
 
-// tellIn tells the file's lesson in the language of its translation, or says why that cannot be read.
+// tellIn applies the file's translation to its lesson, or shows the error.
 func (ld *Loader) tellIn(f *File, name string) {
 	if f.Lesson == nil || f.Prose == "" {
 		return
@@ -163,7 +159,7 @@ func (ld *Loader) fetch(address string) {
 	ld.Emit(Fetch{ld.reading, name, address, site})
 }
 
-// brought shows the file that the link brought.
+// brought opens the link's file.
 func (ld *Loader) brought(f *File) {
 	*ld.file = f
 	f.from = ld.Hash.Source()
@@ -188,7 +184,7 @@ func (ld *Loader) brought(f *File) {
 	ld.BesideIt()
 }
 
-// Awaits reports whether the file of the link is on its way: there will be a picture that is not here yet.
+// Awaits reports whether the link's file is loading, so that a diagram will follow.
 func (ld *Loader) Awaits() bool {
 	isHeldUp := ld.foreign != "" || ld.Bad
 	return ld.Missing() && !ld.Has().Editor && !isHeldUp

@@ -16,8 +16,7 @@ import (
 //	*1.7:W1 Done        the same, and this one is shown; else it is the last line's
 //	*                   the original is shown
 
-// Future is a line of a link's if. Without commands it leads nowhere: the line is empty, or only says
-// that the original is shown.
+// Future is a line of the parameter if. A line without commands adds no branch: it is empty, or selects the original.
 type Future struct {
 	Shown                  bool
 	Parent, Step, Commands string
@@ -38,7 +37,7 @@ func ParseFuture(line string) (f Future, ok bool) {
 	return f, strings.Trim(commands, "; \t\r") != ""
 }
 
-// Asked are the commands of steps as a queue is asked for them.
+// Asked adapts the commands to a queue, in place.
 func Asked(steps [][]sim.Timed, queue string) [][]sim.Timed {
 	for _, step := range steps {
 		for i := range step {
@@ -48,8 +47,7 @@ func Asked(steps [][]sim.Timed, queue string) [][]sim.Timed {
 	return steps
 }
 
-// Inline prints commands as links carry them, a step each. Time that passes with nothing
-// after it is a run until then.
+// Inline formats commands for a link. A wait at the end of a step becomes a run command.
 func Inline(steps [][]sim.Timed) string {
 	var parts []string
 	for _, step := range steps {

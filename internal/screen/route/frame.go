@@ -7,22 +7,21 @@ import (
 	"time"
 )
 
-// Frame is what an author says of how a moment is shown in a page of his own. The zero Frame is the
-// page as it is for everybody.
+// Frame holds the options with which an author embeds the app. The zero value is the normal app.
 type Frame struct {
 	From, To int    // from, to: the steps between which it plays; 0 is the beginning, or the end
-	Loop     bool   // loop=1: and begins again
-	Autoplay bool   // autoplay=1: plays at once, unless nothing is to move
+	Loop     bool   // loop=1: restarts at the end
+	Autoplay bool   // autoplay=1: plays on load, unless animations are off
 	Markers  bool   // pause=markers: stops where the lesson does
-	SkipIdle bool   // skipidle=1: time in which nothing happens passes at once
+	SkipIdle bool   // skipidle=1: idle time is not animated
 	Controls string // "steps" has no calls; "mini" is back, play and step; "none" is none; "" all
 	Narrate  string // "overlay" lays the sentence over the picture, "off" leaves it to the host page; "" above
 	Motion   string // "none" moves nothing
 	ReadOnly bool   // readonly=1: the host page cannot act, and the reader finds no what-if
-	At       string // t: the moment to stand at, "2m30s", where no step is named
+	At       string // t: the time to open at, such as "2m30s", unless the link has a step
 }
 
-// frameKey is a parameter of Frame: what it is called, what it may say, and where that is kept. A flag says 1.
+// frameKey is the link parameter for a field of Frame. A flag has one value, which turns it on.
 type frameKey struct {
 	name   string
 	values []string
@@ -30,10 +29,10 @@ type frameKey struct {
 	flag   func(*Frame) *bool
 	number func(*Frame) *int
 	check  func(value string) bool
-	want   string // what is wanted, where check says no
+	want   string // an example that passes check
 }
 
-// take reads the parameter from a link; false is a value that it cannot have, beside what it can.
+// take stores a link's value in f. If the value is invalid, it returns what is expected and false.
 func (k frameKey) take(f *Frame, value string) (want string, ok bool) {
 	switch {
 	case k.number != nil:
@@ -55,13 +54,13 @@ func (k frameKey) take(f *Frame, value string) (want string, ok bool) {
 		*k.text(f) = value
 	case !slices.Contains(k.values, value):
 		return strings.Join(k.values, ", "), false
-	case value != k.values[0]: // the first is what is so anyway
+	case value != k.values[0]: // the first value is the default
 		*k.text(f) = value
 	}
 	return "", true
 }
 
-// say is the value for a link; "" leaves it out.
+// say returns the value for a link, or "" to omit the parameter.
 func (k frameKey) say(f Frame) string {
 	switch {
 	case k.number != nil:

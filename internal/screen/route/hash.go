@@ -87,7 +87,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	h.Index = values["index"]
 	for line := range strings.SplitSeq(h.If, "\n") {
 		if _, ok := ParseFuture(line); !ok {
-			h.If = "" // a later line may leave what this one leads to
+			h.If = "" // later branches can depend on this one
 			bad("link.future", "if", line, "5:W2 Get; Add b")
 			break
 		}
@@ -181,7 +181,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	return h, problems
 }
 
-// OwnCode is what a link says that shows the reader's own controller.
+// OwnCode is the value of the parameter code that shows the sample controller.
 const OwnCode = "own"
 
 // Newest is the step of a playground's link that names none.
@@ -192,7 +192,7 @@ const MaxValue = 16 << 10
 
 func Short(s string) string { return effect.Short(s) }
 
-// abreast are what can stand side by side: engines, or queues.
+// abreast lists the groups whose members can be compared: the engines, and the queues.
 var abreast = [][]string{sim.Engines(), sim.Queues()}
 
 // parseCompare reads a list of engines or of queues: "all", or two or more of them by name.
@@ -210,10 +210,10 @@ func parseCompare(v string) (list string, ok bool) {
 	return "", false
 }
 
-// Hash is all the state a link carries. The zero value is the home page in the reader's
-// own language and theme. This file alone parses and formats the URL's fragment.
+// Hash is all the state that a link carries. The zero value is the home page in the user's language and theme. Only
+// this package parses and formats the URL's fragment.
 type Hash struct {
-	Page      string // "home", "course", "gallery", "language", "teach", "quiz", "result", "lesson", "play", "live", "trace"
+	Page      string // p: the name of a Page
 	Lesson    string // s
 	Step      int    // 0 is before the first, Newest the last there is
 	Part      int    // of the step, from 1; 0 is the whole step
@@ -230,22 +230,22 @@ type Hash struct {
 	Index     string // index: the user's indexes in live mode; see LiveIndex
 	Inline    string // z: commands of a playground, "Add a; W1 Get"
 	File      bool   // the lesson or trace is a file: src=file is the reader's own, which a link cannot carry
-	Src       string // src: where that file is, when the link says it: "../mine.iq"
-	Packed    string // iq: or all of its text, packed; see Unpack
-	Prose     string // md: the translation of that text, packed as it is
+	Src       string // src: the file's URL, such as "../mine.iq"
+	Packed    string // iq: the file's compressed text; see files.Unpack
+	Prose     string // md: the compressed translation of that text
 	Exercise  string // ex: the goal of a playground
-	Of        string // of: the path that teach shows or a lesson belongs to, the part or class that quiz asks of, or Missed
-	Seed      int    // seed: of a quiz, its order; 0 is another one each time
+	Of        string // of: the class plan, or a quiz's question set
+	Seed      int    // seed: the order of a quiz; 0 is random
 	Set       string // settings of a playground, "workers:3,limiter:bucket"
-	If        string // if: other futures, a line each, "5:W2 Get; Add b"; see futures
-	Token     string // focus: the key whose biography is open
+	If        string // if: one branch per line, such as "5:W2 Get; Add b"; see Future
+	Token     string // key: the key whose history is open
 	Zone      string // the zone whose explanation is open: "dirty", of several side by side "fifo|classic"
-	Code      string // "1" shows the machine's code beside the state, OwnCode the reader's, "0" none; "" as there is room
+	Code      string // the code pane's tab; "0" closes the pane, and "" opens it if there is room
 	Side      string // "metrics" unfolds the metrics of the work queue
 	Speed     string // "2" plays twice as fast; one of Speeds
 	Predict   string // "0": questions are shown, not asked; "1": they are asked in a small frame, too
 	Present   bool   // present=1: for a projector
-	Frame     Frame  // how an author wants it shown
+	Frame     Frame  // the options of an embed
 
 	// StepID, FromID and ToID are step ids that take the place of Step, Frame.From and Frame.To.
 	// Parse sets them only for a scenario file; it resolves the ids of a built-in lesson itself.
@@ -264,7 +264,7 @@ type Hash struct {
 	Home   demo.Link // the names and sliders of the home page
 }
 
-// Replays reports whether the link brings commands of a playground.
+// Replays reports whether the link has playground commands.
 func (h Hash) Replays() bool { return h.isPlayground() && (h.Inline != "" || h.If != "") }
 
 // IsFresh reports whether the link opens a playground and says nothing about its contents. Such a playground
@@ -275,8 +275,8 @@ func (h Hash) IsFresh() bool {
 	return h.isPlayground() && !hasContents && !hasSettings
 }
 
-// Elsewhere is what holds on whatever else is shown: what the reader has chosen, and how an author wants it shown.
-// The stretch that plays belongs to the story.
+// Elsewhere returns the user's and the author's display settings, which carry over to other pages. The playback range
+// does not, because it belongs to one run.
 func (h Hash) Elsewhere() Hash {
 	f := h.Frame
 	f.From, f.To = 0, 0
@@ -286,8 +286,7 @@ func (h Hash) Elsewhere() Hash {
 	return Hash{Lang: h.Lang, Theme: h.Theme, Embed: h.Embed, Code: h.Code, Side: h.Side, Speed: h.Speed, Predict: h.Predict, Present: h.Present, Frame: f}
 }
 
-// Instead is the link to another lesson's beginning, for one that names none that there is:
-// its step, view and engine belong to the unknown lesson.
+// Instead returns the link to the start of a lesson that replaces an unknown one, without its step, view and engine.
 func (h Hash) Instead(lesson string) Hash {
 	h = h.Elsewhere()
 	h.Page, h.Lesson = "lesson", lesson
@@ -378,10 +377,10 @@ func (h Hash) Watched() Hash {
 // IsSandbox reports whether the link opens a playground without a lesson or a goal.
 func (h Hash) IsSandbox() bool { return h.isPlayground() && h.Lesson+h.Exercise == "" && !h.File }
 
-// FromLink reports whether the link brings a file itself, or says where it is.
+// FromLink reports whether the link contains a file or its URL.
 func (h Hash) FromLink() bool { return h.Src != "" || h.Packed != "" }
 
-// Source is what the link says of the file that it brings; "" is none.
+// Source identifies the link's file, or is "" if there is none.
 func (h Hash) Source() string {
 	if h.Prose != "" {
 		return h.Src + h.Packed + " " + h.Prose

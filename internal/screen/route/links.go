@@ -33,7 +33,7 @@ func (h Hash) IsFigure() bool {
 // A link that names no limiter gets per-key backoff alone, so this one names it.
 func PlaygroundHash() Hash { return Hash{Page: "play", Set: settings.ClientGo().String()} }
 
-// StopHash is the link to a stop of a path; on the page that it opens, what comes next is the path's.
+// StopHash returns the link to a lesson or an exercise within a class plan, which decides the next page.
 func StopHash(s scenarios.Stop, of string) Hash {
 	if s.Exercise != nil {
 		return Hash{Page: "play", Exercise: s.Exercise.ID, Of: of}

@@ -11,15 +11,14 @@ import (
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
-// Param is a key that a link's hash can have, as it is told to those who write links. Reading is
-// Parse's; a test holds that both have the same keys.
+// Param documents a link parameter. A test checks that Parse reads the same parameters.
 type Param struct {
 	Name   string
-	Values []string // all that it can be; nil is anything of its kind
+	Values []string // the allowed values, or nil if they cannot be listed
 	Means  string
 }
 
-// Params are the keys of a link, in the order in which String prints them.
+// Params returns the parameters in the order in which String prints them.
 func Params() []Param {
 	all := []Param{
 		{"embed", nil, "Uses the compact layout for an iframe. Takes no value."},

@@ -25,8 +25,7 @@ type Code struct {
 	seen           litLine
 }
 
-// codePanel is what the panel of the code showed last. Reading the code of a step walks its
-// past, so it is done once a step.
+// codePanel caches the simulator's code for a step, because finding it reads the earlier steps.
 type codePanel struct {
 	key    codeKey
 	code   model.Code
@@ -40,10 +39,10 @@ type codeKey struct {
 	part          int
 	view          string
 	limiter, cols int
-	slips         string // of the reader's controller
+	slips         string // the bugs in the sample controller
 }
 
-// pinned is a function that the reader asked for, at a step.
+// pinned is a function that the user opened at a step.
 type pinned struct {
 	name       string
 	step, part int
@@ -60,17 +59,17 @@ const (
 	wideCodeWindow   = 1280 // the narrowest window that has room for codeSidePx
 )
 
-// HasCode reports whether there is code to be shown here at all.
+// HasCode reports whether the page has a code pane.
 func (cd *Code) HasCode() bool {
 	hasRoom := cd.Layout() != "embed" || slices.Contains(CodeTabs, cd.Hash.Code)
 	return cd.Head() != nil && cd.Has().Code && hasRoom
 }
 
-// codeRoom is how high a window has to be to show the code unasked where other things than
-// the state table want the side column: the buttons of a playground, the versions of a pipeline.
+// codeRoom is the window height, in px, from which the code opens by default even if a playground's buttons or a
+// pipeline's versions also need the side column.
 const codeRoom = 960
 
-// CodeOpen reports whether the code is unfolded: as the link says, else where there is room.
+// CodeOpen reports whether the pane is expanded. The link decides, or else the available room.
 func (cd *Code) CodeOpen() bool {
 	questionNeedsRoom := cd.Ask.Open && !cd.Stacked() && cd.Window.H < codeRoom
 	return (cd.Hash.Code != "" || !questionNeedsRoom) && cd.codeWanted()
@@ -116,7 +115,7 @@ func (cd *Code) codeColumns() int {
 	return min(int((width-codePadPx)/codeCharPx), 80)
 }
 
-// sidePx is how wide the side column is unless the code widens it: page.css says the same.
+// sidePx returns the width of the side column unless the code widens it. page.css has the same figures.
 func (cd *Code) sidePx() float64 {
 	switch {
 	case cd.Layout() == "phone":
@@ -129,8 +128,7 @@ func (cd *Code) sidePx() float64 {
 	return 320
 }
 
-// codeKey is what a panel of code depends on, and for whom src is read; passing tells that time
-// passes to the step.
+// codeKey returns the pane's cache key and the query for src. passing is true while the wait before the step plays.
 func (cd *Code) codeKey(src *core.Source) (k codeKey, a model.Asked, passing bool) {
 	h := cd.Head()
 	k = codeKey{line: h.Line, step: h.Step, part: h.Part, last: h.Line.Last(), view: cd.Plan(), cols: cd.codeColumns()}
@@ -146,7 +144,7 @@ func (cd *Code) codeKey(src *core.Source) (k codeKey, a model.Asked, passing boo
 	return k, a, passing
 }
 
-// pin is the function asked for at the step that is shown; nil when there is none.
+// pin returns the function that the user opened at this step, or nil.
 func (cd *Code) pin() *core.Func {
 	at := cd.code.pinned
 	if at.name == "" || at.step != cd.Head().Step || at.part != cd.Head().Part {
@@ -160,8 +158,8 @@ func (cd *Code) pin() *core.Func {
 	return nil
 }
 
-// Function returns what stands beside the step that is shown. While time passes to that step it is
-// still the code of the step before, and nothing of it is lit.
+// Function returns the simulator's code for the step. While the wait before the step plays, it returns the previous
+// step's code with no highlight.
 func (cd *Code) Function() (model.Code, []model.Row) {
 	if !ondemand.Source.Available() {
 		return model.Code{}, nil
@@ -208,7 +206,7 @@ func (cd *Code) GotSource(m effect.Got) {
 	}
 }
 
-// Machine leads from a zone to the function of our machine that does what it is about.
+// Machine opens the simulator's function for a zone.
 type Machine struct{ Func string }
 
 func (m Machine) do(cd *Code) {

@@ -17,26 +17,25 @@ import (
 // The code panel has three tabs: client-go's source, the sample controller and the simulator's source. The
 // browser keeps the user's last choice, and a link names the tab while the panel is open.
 
-// ownPanel is the tab of the reader's controller as it was shown last.
+// ownPanel holds the chosen tab, and caches the sample controller's code.
 type ownPanel struct {
 	chosen     string                  // the tab that the user chose, or ""
 	isRestored bool                    // chosen was read from the browser
-	sources    map[string]*core.Source // by the slips in them
+	sources    map[string]*core.Source // by the bugs in them
 	key        codeKey
 	own        model.Own
 	cols       int
-	of         *core.Func // whose rows
+	of         *core.Func // the function in rows
 	rows       []model.Row
 }
 
 // codeTabKey is the name under which the browser keeps the tab.
 const codeTabKey = "informerscope.code"
 
-// OwnCode reports whether the tab of the reader's controller is chosen: by the link, or else by
-// the reader before.
+// OwnCode reports whether the sample controller's tab is selected.
 func (cd *Code) OwnCode() bool { return cd.CodeTab() == route.OwnCode }
 
-// CodeTab is the tab that is chosen.
+// CodeTab returns the selected tab: the link's, or else the user's last choice, or else the page's default.
 func (cd *Code) CodeTab() string {
 	if !cd.own.isRestored {
 		cd.own.chosen = cmp.Or(cd.own.chosen, cd.Kept(codeTabKey))
@@ -73,7 +72,7 @@ func (cd *Code) foldCode() {
 	}
 }
 
-// ChooseCode chooses a tab of the code's panel: "1" the machine, OwnCode the reader's controller.
+// ChooseCode selects one of CodeTabs.
 type ChooseCode struct{ Tab string }
 
 func (m ChooseCode) do(cd *Code) {
@@ -87,10 +86,10 @@ func (m ChooseCode) do(cd *Code) {
 	cd.Emit(effect.Focus{ID: CodeTabID + m.Tab, Stay: true})
 }
 
-// CodeTabs lists the tabs.
+// CodeTabs lists the tabs: the sample controller, the simulator and client-go.
 var CodeTabs = []string{route.OwnCode, "1", sourcepanel.Tab}
 
-// TabKey is what an arrow says on a tab; nil where the key is another.
+// TabKey returns the message for a key that moves between tabs, or nil.
 func (cd *Code) TabKey(k screen.Key) screen.Msg {
 	switch current := cd.CodeTab(); {
 	case k.On.Role != "tab":
@@ -113,11 +112,10 @@ func tabAfterKey(tabs []string, current, key string) (tab string, ok bool) {
 	return tabs[to], ok
 }
 
-// CodeTabID is how the ids of the tabs begin.
+// CodeTabID is the prefix of the tabs' ids.
 const CodeTabID = "code-tab-"
 
-// Own returns the reader's controller beside the step that is shown. While time passes to that step
-// nobody runs a line of it.
+// Own returns the sample controller's code for the step. No line runs while the wait before the step plays.
 func (cd *Code) Own() (model.Own, []model.Row) {
 	k, asked, passing := cd.codeKey(nil)
 	slips := cd.versionsAt(k.step)

@@ -20,8 +20,7 @@ import (
 // CodeID is the id of the element that scrolls.
 const CodeID = "code"
 
-// CodeOn is the panel, in the layout that it belongs to: a tab with the machine that does what the
-// step is about, and one with the reader's own controller.
+// CodeOn returns the code pane, which is hidden unless the page has one of the layouts.
 func (cd *Code) CodeOn(layouts ...string) *dom.Node {
 	if !cd.HasCode() || !slices.Contains(layouts, cd.Layout()) {
 		return dom.Section().Hidden(true)
@@ -102,8 +101,7 @@ func (cd *Code) markSource(line int) (class, margin string) {
 	return class, cd.Teller().Margin(cd.Here(), c, line)
 }
 
-// origin is the way from what is lit to client-go's line that does it, or what is said where
-// nothing of the reader's controller is.
+// origin links to the line of client-go that matches the highlight, or explains why no controller line runs.
 func (cd *Code) origin() *dom.Node {
 	var of core.Origin
 	said := ""
@@ -119,7 +117,7 @@ func (cd *Code) origin() *dom.Node {
 	return dom.P().Class("origin").Hidden(said == "").Body(dom.Span().Text(said), originLink(of))
 }
 
-// originLink leads to a line of client-go.
+// originLink links to a line of client-go.
 func originLink(o core.Origin) *dom.Node {
 	url := tell.OriginURL(o)
 	if url == "" {
@@ -131,8 +129,7 @@ func originLink(o core.Origin) *dom.Node {
 // The height of a row of code, and the padding above the first row.
 const codeRowPx, codeTopPx = 20, 8
 
-// showLit scrolls the panel, once for each lit line, so that it is in view with some lines
-// around it; while nothing is lit the function stays where it is.
+// showLit scrolls each new highlight into view once. Without a highlight, the pane keeps its position.
 func (cd *Code) showLit() {
 	el := browser.Element(CodeID)
 	if !el.Truthy() || !cd.HasCode() {
@@ -171,7 +168,7 @@ func (cd *Code) showLit() {
 	el.Set("scrollTop", top)
 }
 
-// litNow is what the tab that is chosen lights.
+// litNow returns the highlight of the selected tab.
 func (cd *Code) litNow() litLine {
 	if cd.OwnCode() {
 		o, _ := cd.Own()
@@ -181,7 +178,7 @@ func (cd *Code) litNow() litLine {
 	return litLine{of: c.Func, line: c.Line, count: c.Count}
 }
 
-// litLine is what the panel was scrolled to last.
+// litLine is a highlight, with everything else that decides the scroll position.
 type litLine struct {
 	of             *core.Func
 	line, count    int

@@ -22,10 +22,9 @@ type Comparison struct{ *Stage }
 func (st *Stage) isCompared() bool { return st.Comparison.Names() != nil }
 
 type (
-	// Engine shows a lesson on one engine, or all of them side by side: "compare".
+	// Engine runs a lesson on one engine. The name "compare" shows all side by side.
 	Engine struct{ Name string }
-	// Queue shows a lesson, or what was done in the playground, on one queue, or on both side by side:
-	// "compare".
+	// Queue runs a lesson or a playground on one queue. The name "compare" shows both side by side.
 	Queue struct{ Name string }
 )
 
@@ -42,7 +41,7 @@ func (m Queue) do(cp *Comparison) {
 	}
 }
 
-// beside shows all side by side, or the one of that name, which the link says then.
+// beside compares all variants, or selects the named one and writes it to the link's parameter.
 func (cp *Comparison) beside(name, all string, link *string) {
 	cp.EndTurn()
 	h := cp.Head()
@@ -61,7 +60,7 @@ func (cp *Comparison) beside(name, all string, link *string) {
 	cp.Emit(effect.Fit{})
 }
 
-// Engines are those that the page offers: of a lesson.
+// Engines returns the engines that the lesson offers.
 func (cp *Comparison) Engines() []string {
 	if h := cp.Head(); h != nil && h.Lesson != nil && cp.Detailed() {
 		return h.Lesson.Engines
@@ -69,8 +68,7 @@ func (cp *Comparison) Engines() []string {
 	return nil
 }
 
-// Queues are those that the page offers: of a lesson, and in the playground both, but for an exercise,
-// which is about its own.
+// Queues returns the queues that the page offers: the lesson's, or both in a playground without an exercise.
 func (cp *Comparison) Queues() []string {
 	switch h := cp.Head(); {
 	case h == nil:
@@ -83,8 +81,7 @@ func (cp *Comparison) Queues() []string {
 	return nil
 }
 
-// Turns are the queues that the page turns to, beside showing them side by side: a lesson that was left is
-// told on its own.
+// Turns returns the queues that can be shown alone. A what-if has only those of its lesson.
 func (cp *Comparison) Turns() []string {
 	h := cp.Head()
 	if h == nil || h.Base == nil {
@@ -93,8 +90,7 @@ func (cp *Comparison) Turns() []string {
 	return slices.Clone(h.Base.Queues)
 }
 
-// OnlyItsQueue says when the link asks an exercise, or a lesson that was left, for a queue that it is not on, and
-// forgets it.
+// OnlyItsQueue reports and removes a link's queue if the exercise or the what-if runs on another.
 func (cp *Comparison) OnlyItsQueue() {
 	h := cp.Head()
 	asked := cp.Hash.Queue
@@ -113,7 +109,7 @@ func (cp *Comparison) report(problem tell.Problem) {
 	}
 }
 
-// OnlyBeside says when the link compares what does not stand side by side in what it opened, and forgets it.
+// OnlyBeside reports and removes a link's comparison if the page cannot show it.
 func (cp *Comparison) OnlyBeside() {
 	asked := cp.Hash.Compare
 	canCompare := cp.Head() != nil && cp.Has().Comparison
@@ -131,13 +127,13 @@ func (cp *Comparison) OnlyBeside() {
 	cp.report(wrong)
 }
 
-// TwoQueues reports whether queues stand side by side.
+// TwoQueues reports whether queues are compared.
 func (cp *Comparison) TwoQueues() bool {
 	all := cp.Names()
 	return all != nil && slices.Contains(sim.Queues(), all[0])
 }
 
-// Rivals are the playheads of what is compared, at the step that is shown.
+// Rivals returns the compared playheads, at the current step.
 func (cp *Comparison) Rivals() (out []*Playhead) {
 	h := cp.Head()
 	for _, name := range cp.Names() {
@@ -161,7 +157,7 @@ func (cp *Comparison) Rivals() (out []*Playhead) {
 	return out
 }
 
-// Column is what a column of a comparison is called.
+// Column returns the name of a playhead's column.
 func (cp *Comparison) Column(r *Playhead) string {
 	if cp.TwoQueues() {
 		return r.Queue()
@@ -169,7 +165,7 @@ func (cp *Comparison) Column(r *Playhead) string {
 	return r.Engine
 }
 
-// Names are the engines, or the queues, that the page shows side by side; nil when it shows one.
+// Names returns the compared engines or queues, or nil.
 func (cp *Comparison) Names() []string {
 	if cp.Hash.Compare == "" || cp.HasLoop() || !cp.Has().Comparison {
 		return nil
@@ -212,7 +208,7 @@ func (cp *Comparison) comparedCards(ids []string) []string {
 	return cards
 }
 
-// otherBranch is the future that was left, as far from the fork as the playhead is.
+// otherBranch returns the parent branch, and its step that is as far from the fork as the playhead.
 func (cp *Comparison) otherBranch() (b *model.Branch, at int, ok bool) {
 	hasSession := cp.Head() != nil && cp.Head().Session != nil
 	if !cp.Has().Commands || !hasSession || cp.HasLoop() {
@@ -221,8 +217,7 @@ func (cp *Comparison) otherBranch() (b *model.Branch, at int, ok bool) {
 	return cp.Head().Session.Other(cp.Head().Step)
 }
 
-// Other is the future that was left: its state as far from the fork as the playhead is, its
-// moment, ns, its name, the step, and whether it has come to its end.
+// Other describes the step that otherBranch returns. moment is in ns, and ended is true at the branch's last step.
 func (cp *Comparison) Other() (s *state.State, moment int64, name string, step int, ended, ok bool) {
 	b, at, ok := cp.otherBranch()
 	if !ok {
@@ -231,7 +226,7 @@ func (cp *Comparison) Other() (s *state.State, moment int64, name string, step i
 	return b.Line.At(at), b.Line.Step(at).At, cp.BranchName(cp.Head().Session.Branch().Parent), at, at == b.Last(), true
 }
 
-// BranchName is how a future is called: the original, or a number.
+// BranchName returns the display name of branch i. Branch 0 is the original run.
 func (cp *Comparison) BranchName(i int) string {
 	if i == 0 {
 		return cp.T("fork.original")
@@ -239,7 +234,7 @@ func (cp *Comparison) BranchName(i int) string {
 	return cp.T("fork.name", "n", strconv.Itoa(i))
 }
 
-// rival is the same on another engine, or another queue.
+// rival returns the same run on another engine or queue.
 func (h *Playhead) rival(name string) (r *Playhead, err error) {
 	if h.rivals == nil {
 		h.rivals = map[string]*Playhead{}

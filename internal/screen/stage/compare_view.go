@@ -7,13 +7,12 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
-// EngineChoice is there on lessons that list several engines: one of them, or all side by side.
+// EngineChoice returns the buttons that select an engine, if the lesson has several.
 func (cp *Comparison) EngineChoice() *dom.Node {
 	return cp.sides("engine", cp.T("page.engine"), cp.Engines(), cp.Engines(), (*Playhead).OnEngine, func(name string) screen.Msg { return Engine{Name: name} })
 }
 
-// QueueChoice is there on lessons that list both queues, and in the playground: one of them, or both side by
-// side. A phone has it among the playground's settings.
+// QueueChoice returns the buttons that select a queue. On a phone, the playground has them in its settings.
 func (cp *Comparison) QueueChoice() *dom.Node {
 	names := cp.Queues()
 	if cp.Has().Commands && cp.Layout() != "wide" && !cp.isCompared() {
@@ -22,7 +21,7 @@ func (cp *Comparison) QueueChoice() *dom.Node {
 	return cp.sides("queue", cp.T("page.workqueue"), names, cp.Turns(), (*Playhead).Queue, func(name string) screen.Msg { return Queue{Name: name} })
 }
 
-// sides are a button for each of several that the page turns to, and one for all side by side.
+// sides returns one button per variant in turns, plus one that shows all variants side by side.
 func (cp *Comparison) sides(of, label string, names, turns []string, shown func(*Playhead) string, says func(string) screen.Msg) *dom.Node {
 	if len(names) < 2 {
 		return dom.Div().Hidden(true)
@@ -44,7 +43,7 @@ func (cp *Comparison) sides(of, label string, names, turns []string, shown func(
 	return dom.Div().Class("engines").Role("group").Aria("label", label).Title(label).Body(body...)
 }
 
-// EngineNote says what the engine is, and the queue where there are two.
+// EngineNote describes the engine and the queue, if the lesson offers a choice.
 func (cp *Comparison) EngineNote() *dom.Node {
 	l := cp.Head().Lesson
 	var body []*dom.Node
@@ -63,7 +62,7 @@ func (cp *Comparison) EngineNote() *dom.Node {
 	return dom.Section().Body(body...)
 }
 
-// comparedTable says in the notation of states what the picture of several shows.
+// comparedTable returns the comparison as a table for screen readers.
 func (cp *Comparison) comparedTable() *dom.Node {
 	if !cp.isCompared() {
 		return dom.Div().Hidden(true)
@@ -95,7 +94,7 @@ func (cp *Comparison) comparedTable() *dom.Node {
 	return dom.Div().Class("sr").Body(dom.Table().Class("compared").Body(dom.Caption().Text(cp.T("page.compare.table"))).Append(rows...))
 }
 
-// CompareClass tells the style sheet how many columns there are, and of what.
+// CompareClass returns the page's classes for the number and the kind of columns.
 func (cp *Comparison) CompareClass() string {
 	switch n := len(cp.Names()); {
 	case n < 2:

@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/route"
 )
 
-// Detour is an action of "Your turn" whose result is shown. Player.Head then plays the action's branch.
+// Detour is an action of "Your turn" whose result is shown. [Stage.Head] then plays the action's branch.
 type Detour struct {
 	Action corepath.Action
 	Lesson *Playhead   // at the step that offers the action
@@ -74,7 +74,7 @@ func (st *Stage) PlayTurn() {
 	st.Walked = Walk{What: "step", From: st.Head().Before, Events: st.Head().Events()}
 }
 
-// WhatIf leaves a lesson where the playhead stands: the playground goes on from there.
+// WhatIf continues a lesson in the playground, from the current step.
 type WhatIf struct{}
 
 func (WhatIf) do(st *Stage) {
@@ -83,7 +83,7 @@ func (WhatIf) do(st *Stage) {
 	}
 }
 
-// WhatIf leaves the lesson, and says where for.
+// WhatIf pauses the lesson, and returns the link to its playground.
 func (st *Stage) WhatIf() (to route.Hash, ok bool) {
 	h := st.Head()
 	if !st.isGuidedLesson() || st.Hash.Frame.ReadOnly {
@@ -106,7 +106,7 @@ func (st *Stage) WhatIf() (to route.Hash, ok bool) {
 		to.Queue = h.Queue()
 	}
 	if !st.Comparison.TwoQueues() {
-		to.Compare = "" // what is done to a lesson is done on one engine
+		to.Compare = "" // a playground runs on one engine
 	}
 	return to, true
 }

@@ -135,7 +135,7 @@ func (cv *Canvas) AboutMetric(name string) bool {
 	return slices.Contains(strings.Split(strings.TrimPrefix(cv.subject().named, "!"), ","), "metric "+name)
 }
 
-// ghosts adds to the picture what stands elsewhere in the future that was left.
+// ghosts adds the keys that are in another place in the parent branch.
 func (cv *Canvas) ghosts(shapes []draw.Shape, v scene.View) []draw.Shape {
 	b, at, ok := cv.Comparison.otherBranch()
 	if !ok {

@@ -24,27 +24,27 @@ type Inspector struct {
 
 // Hovering over a shape shows its tooltip, and a click opens its panel.
 type (
-	// Hover is the pointer over a token or a title, by its id; "" is elsewhere.
+	// Hover reports the token or the title under the pointer, or "".
 	Hover struct{ ID string }
-	// Click is a press on the picture: what was hit there, and the title that it is in.
+	// Click reports the shape that was clicked, and the title that contains it.
 	Click struct{ Hit, Title string }
-	// Pick opens the inspector on a key by its name, or closes it; PickToken by its id.
+	// Pick toggles the inspector for a key's name, and PickToken for a token's ID.
 	Pick      struct{ Name string }
 	PickToken struct{ ID string }
-	// Held is a finger that rests on the picture.
+	// Held is a long press on the diagram.
 	Held struct{ ID string }
-	// Explain opens a zone, or closes it when it is open; "" closes it.
+	// Explain toggles the panel of a zone. An empty Zone closes it.
 	Explain struct{ Zone string }
-	// Turn opens another zone than the one that is open.
+	// Turn opens the panel of a zone, and never closes it.
 	Turn struct{ Zone string }
 )
 
 func (m Hover) do(in *Inspector) {
-	in.Quiet = true // the card is all that changes
+	in.Quiet = true // only the tooltip changes
 	in.showCard(m.ID)
 }
 
-// refreshCard keeps the card true where the picture has changed under it.
+// refreshCard updates the tooltip after the diagram has changed.
 func (in *Inspector) refreshCard() {
 	if in.Card != "" && in.Card != in.Cards([]string{in.cardOf})[0] {
 		in.showCard(in.cardOf)
@@ -123,8 +123,7 @@ const (
 	HoldPx   = 10                     // how far a long press can move
 )
 
-// Swiped is what a finger says that went that way in that time: sideways it steps; nil is
-// nothing.
+// Swiped returns Next or Back for a horizontal swipe, and nil for any other gesture.
 func Swiped(dx, dy float64, took time.Duration) screen.Msg {
 	switch {
 	case dx*dx < swipePx*swipePx || dy*dy > dx*dx/4 || took > swipeMax:
@@ -154,10 +153,10 @@ func (in *Inspector) Explain(zone string) {
 	}
 }
 
-// zoneKeys is how many zones a key opens.
+// zoneKeys is the number of zones that have a keyboard shortcut.
 const zoneKeys = 6
 
-// ZoneKey is the key that opens the zone of a place; "" is none.
+// ZoneKey returns the shortcut of the zone with index i, or "".
 func ZoneKey(i int) string {
 	if i >= zoneKeys {
 		return ""
@@ -165,7 +164,7 @@ func ZoneKey(i int) string {
 	return string(rune('1' + i))
 }
 
-// ZoneKey opens the zone of a number, or closes it; nil where the key is another.
+// ZoneKey returns the message for a zone's shortcut, or nil for any other key.
 func (in *Inspector) ZoneKey(k string) screen.Msg {
 	isZoneKey := len(k) == 1 && k[0] >= '1' && k[0] <= '0'+zoneKeys
 	if !in.Playing() || !isZoneKey {
@@ -177,7 +176,7 @@ func (in *Inspector) ZoneKey(k string) screen.Msg {
 	return nil
 }
 
-// ZoneState is where the values of a zone come from: of several side by side, that of one.
+// ZoneState returns the state and the World behind a zone. In a comparison, of names the column.
 func (in *Inspector) ZoneState(of string) (*state.State, *sim.World) {
 	for _, r := range in.Comparison.Rivals() {
 		if in.Comparison.Column(r) == of {
@@ -190,11 +189,10 @@ func (in *Inspector) ZoneState(of string) (*state.State, *sim.World) {
 	return in.Shown(), nil
 }
 
-// HasHeap reports whether there is a heap that can be shown as array and tree: of what is shown by itself, once
-// anything was put off.
+// HasHeap reports whether the delay heap can be shown as an array and a tree: a single run has delayed an item.
 func (in *Inspector) HasHeap() bool { return in.hasDelayed() && !in.Shown().Priorities() }
 
-// SortsWaits reports whether what was put off waits in no heap: a queue with priorities sorts it by time.
+// SortsWaits reports whether the delayed items are in a priority queue, which sorts them and has no heap.
 func (in *Inspector) SortsWaits() bool { return in.hasDelayed() && in.Shown().Priorities() }
 
 func (in *Inspector) hasDelayed() bool {
@@ -204,8 +202,7 @@ func (in *Inspector) hasDelayed() bool {
 	return showsOneRun && (showsHeap || s.Walked(trace.HeapAdd))
 }
 
-// Followed is the object whose versions are compared: the one that was picked, else what
-// the step is about, else the first there is. 0 is none.
+// Followed returns the object whose versions are compared: the selected one, the step's, the first, or else 0.
 func (in *Inspector) Followed() trace.ID {
 	s := in.Shown()
 	if s == nil || in.Plan() != scene.All {
@@ -215,7 +212,7 @@ func (in *Inspector) Followed() trace.ID {
 	if id, ok := s.Find(about); ok && isObject(s, id) {
 		return id
 	}
-	if in.IsStreaming() { // of thousands nobody means the first
+	if in.IsStreaming() { // the first of thousands would be arbitrary
 		return 0
 	}
 	for _, items := range [][]state.Item{s.Server.Objects.Items, s.Store.Items} {
@@ -229,7 +226,7 @@ func (in *Inspector) Followed() trace.ID {
 	return 0
 }
 
-// isObject reports whether the API server or the store has the object, or had it of late.
+// isObject reports whether the API server or the store has the object, or had it recently.
 func isObject(s *state.State, id trace.ID) bool {
 	_, served := s.Server.Objects.Get(id)
 	_, stored := s.Store.Get(id)
@@ -242,13 +239,13 @@ func (m Turn) do(in *Inspector) {
 	}
 }
 
-// Called is what a key of the picture is called in table and link.
+// Called returns the name that a token's key has in the state table and in links.
 func (in *Inspector) Called(token string) string {
 	token, _ = in.Comparison.cutColumn(token)
 	return in.Listed.Called(in.Shown(), token)
 }
 
-// Cards are the lines of several tokens.
+// Cards returns the tooltips of some shapes.
 func (in *Inspector) Cards(ids []string) []string {
 	if d := in.Loop.shownLoop(); d != nil {
 		cards := make([]string, len(ids))
@@ -266,7 +263,7 @@ func (in *Inspector) Cards(ids []string) []string {
 	return in.Teller().Cards(in.Listed, in.Shown(), in.Moment(), ids)
 }
 
-// showCard shows the line of what has the id.
+// showCard shows the tooltip of a shape. An empty id hides it.
 func (in *Inspector) showCard(id string) {
 	in.Card = ""
 	in.cardOf = id

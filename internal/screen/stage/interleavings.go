@@ -24,14 +24,14 @@ type Explorer struct {
 	ordersSeen  ordersSeen
 }
 
-// HasOrders reports whether there is something to explore where the playhead stands.
+// HasOrders reports whether interleavings can be explored from the playhead.
 func (ex *Explorer) HasOrders() bool {
 	h := ex.Head()
 	isSimulated := ex.Detailed() && (h.Run != nil || h.Session != nil)
 	return isSimulated && !h.Fixing() && !ex.Hash.Embed
 }
 
-// OrdersHint is what the lesson says, at one of its steps, of the orders in which it can go on; "" is nothing.
+// OrdersHint returns the lesson's hint about interleavings at this step, or "".
 func (ex *Explorer) OrdersHint() string {
 	h := ex.Head()
 	hasHint := ex.HasOrders() && h.Lesson != nil && h.Lesson.Orders != nil
@@ -145,21 +145,19 @@ func (ex *Explorer) OrdersScreen() interleavings.Screen {
 	return s
 }
 
-// ordersAbove reports whether the line above the headline has room for the button: not on a phone, and not
-// beside a choice of engines or queues.
+// ordersAbove reports whether the row above the caption has room for the button.
 func (ex *Explorer) ordersAbove() bool {
 	hasChoice := len(ex.Comparison.Engines()) > 1 || len(ex.Comparison.Queues()) > 1 && !ex.Has().Commands
 	hasRoom := !ex.Tidy() && ex.Layout() == "wide" && !hasChoice
 	return ex.HasOrders() && hasRoom
 }
 
-// OrdersButton opens the dialog of the orders.
+// OrdersButton returns the button that opens the dialog.
 func (ex *Explorer) OrdersButton() *dom.Node {
 	return interleavings.OpenButton(ex.T).Hidden(!ex.ordersAbove())
 }
 
-// OrdersBelow is the button where there is no room above, and what the lesson says of other orders at one of
-// its steps.
+// OrdersBelow returns the lesson's hint, and the button if there is no room for it above the caption.
 func (ex *Explorer) OrdersBelow() *dom.Node {
 	hint := ex.OrdersHint()
 	return interleavings.Invitation(ex.T, hint, ex.HasOrders() && (hint != "" || !ex.ordersAbove()))
@@ -176,7 +174,7 @@ func (ex *Explorer) OrdersDialog() *dom.Node {
 	return ex.OrdersScreen().View(ex.clickOrders)
 }
 
-// drawOrders draws the graph in its own size, and the picked state as wide as there is room.
+// drawOrders draws the graph at its natural size, and the selected state at the available width.
 func (ex *Explorer) drawOrders() {
 	if el, g := browser.Element(interleavings.GraphID), ex.OrdersScreen().Graph(); el.Truthy() && g != nil {
 		if is := (ordersDrawn{g, ex.Palette()}); is != ex.ordersDrawn {
@@ -196,19 +194,19 @@ func (ex *Explorer) drawOrders() {
 	}
 }
 
-// ordersDrawn is the graph that stands in the dialog, and its colours.
+// ordersDrawn is the graph that was drawn last, and its colours.
 type ordersDrawn struct {
 	graph *orders.Picture
 	pal   draw.Palette
 }
 
-// ordersSeen is what the graph was scrolled for last: states that are found on the way move those that are there.
+// ordersSeen is what the graph was last scrolled for. It includes the size, because new states move the others.
 type ordersSeen struct {
 	picked             int
 	w, h, roomW, roomH float64
 }
 
-// followOrders brings the picked state into view. Where nothing has changed since, the reader may have scrolled.
+// followOrders scrolls the selected state into view. If nothing has changed, it keeps the user's scroll position.
 func (ex *Explorer) followOrders(el app.Value, g *orders.Picture) {
 	is := ordersSeen{ex.Orders.Picked, g.W, g.H, el.Get("clientWidth").Float(), el.Get("clientHeight").Float()}
 	if is == ex.ordersSeen || is.roomW == 0 || is.roomH == 0 {
@@ -221,11 +219,10 @@ func (ex *Explorer) followOrders(el app.Value, g *orders.Picture) {
 	}
 }
 
-// orderMargin is how far from the edge a picked state stands at least, px: a card is not cut.
+// orderMargin is the least distance from a selected state to the edge, in px, so that its card is not clipped.
 const orderMargin = 80
 
-// scrolled is how far to scroll, so that what is at a place stands well within the room: as far as before, where it does,
-// else so that it stands in the middle.
+// scrolled returns the scroll offset that centres at, or the previous offset if at is well within view.
 func scrolled(before, room, at float64) float64 {
 	margin := min(orderMargin, room/4)
 	if at >= before+margin && at <= before+room-margin {
@@ -234,7 +231,7 @@ func scrolled(before, room, at float64) float64 {
 	return at - room/2
 }
 
-// clickOrders picks the state that was hit.
+// clickOrders selects the state that was clicked.
 func (ex *Explorer) clickOrders(e dom.Event) dom.Msg {
 	el := browser.Element(interleavings.GraphID).Get("firstElementChild")
 	g := ex.OrdersScreen().Graph()

@@ -6,13 +6,13 @@ import (
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
-// Stacked reports whether the side column stands beneath the picture.
+// Stacked reports whether the side column is below the diagram.
 func (st *Stage) Stacked() bool {
 	hasSide := st.Hash.Stage() && (!st.isCompared() || st.Has().Commands)
 	return hasSide && st.Layout() == "wide" && st.Window.W < screen.StackedBelow
 }
 
-// Narrow gives the pipeline of a lesson its width: the side column has less.
+// Narrow reports whether the side column gives up some width to the diagram.
 func (st *Stage) Narrow() bool {
 	showsWholePipeline := st.Layout() == "wide" && st.Has().Guided && st.Plan() == scene.All
 	return st.Layout() == "embed" || showsWholePipeline && !st.Code.WideCode()
@@ -50,7 +50,7 @@ func (st *Stage) layoutFor(plan string) scene.Layout {
 		return scene.Embed
 	case plan == loop.Plan, st.IsStreaming(), st.Window.BoxW == 0:
 	case plan != scene.All && st.Window.BoxW < NarrowStage:
-		return scene.Embed // beside the column of a narrow window its type is half as large again
+		return scene.Embed // its text is 1.5 times as large on a narrow stage
 	}
 	return scene.Wide
 }

@@ -213,8 +213,7 @@ func (lp *Loop) PipelineState() *state.State {
 	return lp.Head().Whole
 }
 
-// Panel returns the control loop's diagram and panels, or nil if the page has none. The type is internal to
-// this module, and its API can change.
+// Panel returns the control loop's diagram and panels, or nil if the page has none.
 func (lp *Loop) Panel() *loopplay.Panel {
 	if !lp.HasLoop() {
 		return nil

@@ -123,7 +123,7 @@ func (lp *Loop) Sections(panels looppanel.Panels) []*dom.Node {
 	return []*dom.Node{lp.Source.SourceSection(), p.Inspected(), p.Metrics(true), p.Table(), panels.Listing(), p.Metrics(false)}
 }
 
-// Views returns the control loop's panels. p.Loop() must not be nil.
+// Views returns the control loop's panels. The page must have a control loop.
 func (lp *Loop) Views() looppanel.Panels {
 	return looppanel.Panels{Panel: lp.Panel(), Lang: lp.Lang(), ToggleCheck: toggleCheck, Do: func(action loopplay.Action, value string) dom.Msg {
 		return LoopAction{Action: action, Value: value}

@@ -12,8 +12,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
-// Readings returns the metrics up to what may be seen, and the place of the playhead in
-// them; span is how many places the curve has room for.
+// Readings returns the visible metrics, the playhead's index in them, and the number of points on the x axis.
 func (p *Panels) Readings() (all []state.Metrics, at, span int) {
 	if p.IsStreaming() {
 		return p.Stream.Readings()
@@ -23,22 +22,22 @@ func (p *Panels) Readings() (all []state.Metrics, at, span int) {
 	at = min(max(p.Head().Step-first, 0), len(all)-1)
 	span = len(all)
 	if p.Head().Lesson != nil {
-		all = all[:at+1] // the future of a lesson is not told
+		all = all[:at+1] // a lesson does not reveal later steps
 	}
 	return all, at, span
 }
 
-// HasMetrics reports whether the picture has a work queue.
+// HasMetrics reports whether the page shows a workqueue and has room for its metrics.
 func (p *Panels) HasMetrics() bool {
 	return p.Layout() != "embed" && p.Head() != nil && hasQueue(p.Shown())
 }
 
 func hasQueue(s *state.State) bool { return s != nil && (len(s.Workers) > 0 || len(s.Keys) > 0) }
 
-// MetricsOpen reports whether their panel is unfolded: as the link says, else as the lesson does.
+// MetricsOpen reports whether the metrics are expanded. The link decides, or else the lesson.
 func (p *Panels) MetricsOpen() bool { return cmp.Or(p.Hash.Side, p.ownSide()) == "metrics" }
 
-// ownSide is what the lesson unfolds, or the one that was left for the playground.
+// ownSide returns the panel that the lesson, or a what-if's lesson, expands by default.
 func (p *Panels) ownSide() string {
 	switch h := p.Head(); {
 	case h == nil:
@@ -50,7 +49,7 @@ func (p *Panels) ownSide() string {
 	return ""
 }
 
-// foldMetrics opens or closes their panel. A link says so only where the lesson has it otherwise.
+// foldMetrics toggles the metrics. The link records the choice only if it differs from the lesson's default.
 func (p *Panels) foldMetrics() {
 	want := "metrics"
 	if p.MetricsOpen() {
@@ -62,7 +61,8 @@ func (p *Panels) foldMetrics() {
 	}
 }
 
-// Metrics is the panel, in the place for the open one or for the folded one.
+// Metrics returns the workqueue's metrics at the playhead, under their Prometheus names. The expanded and the collapsed
+// panel have different places, so the result is hidden unless place equals MetricsOpen.
 func (p *Panels) Metrics(place bool) *dom.Node {
 	open := p.MetricsOpen()
 	if !p.HasMetrics() || open != place {
@@ -92,7 +92,7 @@ func (p *Panels) Metrics(place bool) *dom.Node {
 	)
 }
 
-// metricRow is name and meaning, the curve, and the value at the playhead.
+// metricRow returns a metric's name, description, curve and current value.
 func (p *Panels) metricRow(m tell.Metric, all []state.Metrics, at, span int) *dom.Node {
 	value, more := p.Teller().Reading(m, all[at])
 	var name []*dom.Node
@@ -132,8 +132,7 @@ func sparkline(all []state.Metrics, at, span int, value func(state.Metrics) floa
 	return svg.Body(body...)
 }
 
-// spark is the path of a curve, and where the playhead meets it; y is NaN where there is
-// nothing yet.
+// spark returns the path of a curve and the playhead's point on it. y is NaN if there is no value yet.
 func spark(all []state.Metrics, at, span int, value func(state.Metrics) float64) (line string, x, y float64) {
 	left, right := 3.0, sparkW-3
 	place := func(i int) float64 {

@@ -15,40 +15,37 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// Walk is how the playhead came to where it is, when the way there is to be seen: by a step, back
-// by one, or by a part of a step. The zero value is a jump.
+// Walk is a move of the playhead that is animated. The zero value is a jump.
 type Walk struct {
 	What   string       // "step", "back", "part", "unpart", "line", "swap"
 	moment lines.Moment // of the line that it left
 	From   *state.State
 	Events []trace.Event
-	wait   time.Duration // before the events, for which nothing happens
+	wait   time.Duration // the idle time before the events
 }
 
 func (w Walk) isBack() bool { return w.What == "back" || w.What == "unpart" }
 
-// motion is what is on its way to the stage. It runs only while something moves.
+// motion is the running animation.
 type motion struct {
-	what string       // as in Move; "" is nothing
-	then *effect.Move // what moves after time has passed
+	what string       // as in effect.Move; "" if nothing moves
+	then *effect.Move // follows the wait
 
 	Long bool // the result is seconds away
 
 	outside *loop.Diagram // where an opening starts; nil is the empty loop
 }
 
-// timeMs is how long passing time is shown, whatever its length: time is compressed, and the
-// button said how much passes.
+// timeMs is how long any wait is animated. The Step button has already shown its real length.
 const timeMs = 450
 
 // longMs is the duration above which an action keeps the caption of its result until the end.
 const longMs = 1000
 
-// calm reports whether nothing is to move.
+// calm reports whether animations are off or impossible.
 func (cv *Canvas) calm() bool { return cv.IsStill() || !cv.Window.Painter || cv.Head() == nil }
 
-// way is the motion along which the playhead came: first time passes, then things move.
-// Backwards the same moves are seen reversed, at twice the speed.
+// way starts the walk's animation: first the wait before the step, if there is one, and then the moves.
 func (cv *Canvas) way(k pictureKey) effect.Move {
 	m := cv.moves(k)
 	showsTime := k.loop == nil && !cv.Hash.Frame.SkipIdle && !closeup.HasClock(cv.Draw(k).Shapes)
@@ -74,7 +71,7 @@ func (cv *Canvas) passing(w Walk) effect.Move {
 	}}
 }
 
-// moves is what moves between the two states of the walk.
+// moves animates the change between the walk's two states. A walk back plays in reverse, at twice the speed.
 func (cv *Canvas) moves(k pictureKey) effect.Move {
 	w := cv.Walked
 	speed := cv.Head().Speed
@@ -144,7 +141,7 @@ func playback(what string, end Picture, acts []diagram.Act, speed float64) effec
 	}
 }
 
-// Arrived says that what moved has come to its end.
+// Arrived reports that an animation has ended.
 type Arrived struct{}
 
 func (Arrived) do(cv *Canvas) {

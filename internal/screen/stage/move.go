@@ -2,7 +2,7 @@ package stage
 
 import "github.com/informerscope/informerscope/internal/ui/effect"
 
-// Stop ends what moves, and the wait for the next step.
+// Stop ends the animation, and cancels the timer of the next step.
 func (st *Stage) Stop() {
 	if st.Motion.what != "" {
 		st.Motion = motion{}
@@ -11,7 +11,7 @@ func (st *Stage) Stop() {
 	st.StopTimer("play")
 }
 
-// GoTo stands at step n and shows the way there when it is the next or the one before.
+// GoTo moves the playhead to step n. A move to a neighbouring step is animated.
 func (st *Stage) GoTo(n int) {
 	if st.EndTurn() {
 		n = min(n, st.Head().Step)

@@ -18,8 +18,7 @@ type Panels struct {
 	meter  model.Meter
 }
 
-// Promises says what always holds; once a promise was broken it lists them all, with the
-// ones that do not hold now and what that leads to.
+// Promises summarises the invariants. After a violation, it lists them all, with the consequences of each violation.
 func (p *Panels) Promises() *dom.Node {
 	s := p.Shown()
 	if s != nil && len(s.Broken) == 0 && !hasQueue(s) {
@@ -46,7 +45,7 @@ func (p *Panels) Promises() *dom.Node {
 	)
 }
 
-// Warnings are forgotten calls: they break no promise.
+// Warnings lists forgotten calls, which violate no invariant.
 func (p *Panels) Warnings() *dom.Node {
 	s := p.Shown()
 	if s == nil || p.IsStreaming() || !p.Hash.Stage() {
@@ -59,7 +58,7 @@ func (p *Panels) Warnings() *dom.Node {
 	return dom.Section().Class("warn").Hidden(len(rows) == 0).Body(dom.H2().Text(p.T("warn.title"))).Append(rows...)
 }
 
-// Changed is what the step that is shown changed, in the notation of scenarios.
+// Changed lists the step's changes, in the notation of scenarios.
 func (p *Panels) Changed() *dom.Node {
 	list := dom.Dl().Class("changed").DataSet("role", "changed").Aria("label", p.T("page.changed"))
 	if p.Head() == nil || p.IsStreaming() || p.Head().Before == nil {
@@ -74,7 +73,7 @@ func (p *Panels) Changed() *dom.Node {
 
 const slopeID = "slope"
 
-// Slope is the picture "which version does each one have?" with its sentence.
+// Slope returns the figure that shows which version of an object each component has.
 func (p *Panels) Slope() *dom.Node {
 	s := p.Shown()
 	id := p.Inspector.Followed()
@@ -116,7 +115,7 @@ func (p *Panels) drawSlope() {
 	p.DrawInto(el, shapes, width, h, "slope")
 }
 
-// HeapChoice is the button that shows the heap as array and tree, or why there is none.
+// HeapChoice returns the button that shows the heap as an array and a tree, or explains why there is no heap.
 func (p *Panels) HeapChoice() *dom.Node {
 	if p.Inspector.SortsWaits() {
 		return dom.Section().Body(dom.H2().Text(p.T("page.heap.title")), dom.P().Class("quiet").Text(p.T("page.heap.sorted")))
@@ -128,7 +127,7 @@ func (p *Panels) HeapChoice() *dom.Node {
 	)
 }
 
-// ViewButtons choose the part of the plan that the stage shows.
+// ViewButtons returns the buttons that select a part of the diagram.
 func (p *Panels) ViewButtons(parts ...string) []*dom.Node {
 	out := make([]*dom.Node, len(parts))
 	for i, part := range parts {

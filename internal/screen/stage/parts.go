@@ -4,10 +4,9 @@ import "strconv"
 
 // A part is one transition of a step. The playhead can pause after any part, and moving to another step ends that.
 type (
-	// OnPart goes one transition on inside the step that is shown, from the whole step to its
-	// first; after the last one the whole step is shown again.
+	// OnPart goes to the step's next part. The whole step comes before the first part and after the last.
 	OnPart struct{}
-	// BackPart takes one transition back, from the whole step its last.
+	// BackPart undoes one part. From the whole step, it undoes the last.
 	BackPart struct{}
 )
 
@@ -35,7 +34,7 @@ func (BackPart) do(tr *Transport) {
 	tr.goPart(k, true)
 }
 
-// Parts is how many parts the step that is shown has: of engines side by side, the most.
+// Parts returns the number of parts in the step. In a comparison, it returns the largest number.
 func (tr *Transport) Parts() int {
 	if !tr.Detailed() {
 		return 0
@@ -47,7 +46,7 @@ func (tr *Transport) Parts() int {
 	return n
 }
 
-// goPart stands after part k and shows the way there: the moves of that transition alone.
+// goPart moves the playhead to the end of part k, and animates that one transition.
 func (tr *Transport) goPart(k int, back bool) {
 	h := tr.Head()
 	h.Playing = false
@@ -64,7 +63,7 @@ func (tr *Transport) goPart(k int, back bool) {
 	}
 }
 
-// TakePart stands inside the step as the link says.
+// TakePart jumps to the part that a link names.
 func (tr *Transport) TakePart(k int) {
 	if !tr.Detailed() {
 		k = 0
@@ -81,7 +80,7 @@ func (tr *Transport) TakePart(k int) {
 	tr.Head().SeekPart(k)
 }
 
-// PartOf says where in the step the playhead stands; "" at the whole step.
+// PartOf describes the playhead's position within the step, or returns "" for the whole step.
 func (tr *Transport) PartOf() string {
 	if !tr.Detailed() || tr.Head().Part == 0 {
 		return ""

@@ -30,27 +30,26 @@ type Canvas struct {
 	looked    look       // after the previous message
 }
 
-// Picture is what the stage shows when nothing moves: shapes, their size in stage pixels, and
-// what it is called.
+// Picture is the diagram without motion: its shapes, its size in stage pixels and its text alternative.
 type Picture struct {
 	Shapes []draw.Shape
 	W, H   float64
 	Title  string
 }
 
-// drawn is a picture that was built, with what it follows from.
+// drawn is a cached picture.
 type drawn struct {
 	key pictureKey
 	Picture
 	Step diagram.Picture // without the last trip and the keys of another branch
 }
 
-// pictureKey is all that a picture follows from. Pages without one have the zero key.
+// pictureKey is everything that a picture depends on. A page without a picture has the zero key.
 type pictureKey struct {
 	page        string
 	now, before *state.State
 	seq         uint64 // a live state grows
-	keys        int    // and forgets
+	keys        int    // a live state also drops keys
 	at          int64
 	layout      scene.Layout
 	plan        string
@@ -59,10 +58,10 @@ type pictureKey struct {
 	prefs       screen.Prefs
 	pin         trace.ID
 	adds, gets  float64
-	other       *model.Branch // the future that was left
+	other       *model.Branch // the parent branch
 	otherAt     int
 	engines     string // side by side
-	step, part  int    // of them
+	step, part  int    // of a comparison
 	boxW, boxH  float64
 	reduced     bool
 	lookups     bool
@@ -106,7 +105,7 @@ func (cv *Canvas) PictureKey() pictureKey {
 	return k
 }
 
-// Spoken is the text of the picture for those who do not see it.
+// Spoken returns the picture's text alternative.
 func (cv *Canvas) Spoken() string {
 	if !cv.Detailed() || cv.Head().Lesson == nil {
 		return ""
@@ -114,8 +113,7 @@ func (cv *Canvas) Spoken() string {
 	return cv.Mode().About()
 }
 
-// Focus is the token the headline names: the one that was picked, or else what the step's last
-// event is about.
+// Focus returns the token that the caption names: the selected key, or else the key that the step is about.
 func (cv *Canvas) Focus() string {
 	if d := cv.Loop.shownLoop(); d != nil {
 		return loop.Hit{Kind: "key", Component: d.Why.Controller, Key: cv.Shown().Text(d.Why.Key)}.ID()
@@ -144,13 +142,13 @@ func (cv *Canvas) Focus() string {
 	return ""
 }
 
-// Zones are those of the picture by their numbers.
+// Zones returns the picture's zones, in the order of their shortcuts.
 func (cv *Canvas) Zones() (all []string) {
 	pic, _ := cv.Picture()
 	return keyboard.Zones(pic.Shapes)
 }
 
-// Scene is how a state is seen: in this layout and language, at this moment.
+// Scene returns the view of a state for the current layout, language and time.
 func (cv *Canvas) Scene(s *state.State) scene.View {
 	v := scene.View{Plan: cv.Plan(), Text: cv.PlainT, Focus: cv.Focus(), Now: s.At}
 	v.Layout = cv.layoutFor(v.Plan)
@@ -165,7 +163,7 @@ func (cv *Canvas) Scene(s *state.State) scene.View {
 	return v
 }
 
-// Draw builds the picture of a key, which is that of now, once.
+// Draw builds and caches the picture. k must be the current PictureKey.
 func (cv *Canvas) Draw(k pictureKey) drawn {
 	for i, d := range cv.drawn {
 		if d.key == k {
@@ -198,7 +196,7 @@ func (cv *Canvas) Draw(k pictureKey) drawn {
 	return d
 }
 
-// Picture is what the stage shows when nothing moves; ok is false where there is none.
+// Picture returns the current picture. ok is false if the page has none.
 func (cv *Canvas) Picture() (pic Picture, ok bool) {
 	k := cv.PictureKey()
 	if k.page == "" {
@@ -211,7 +209,7 @@ func (cv *Canvas) DrawnPlan() string { return cv.Head().sizer().Drawn(cv.Plan())
 
 func (cv *Canvas) ShownStep() stepview.Step { return cv.stepView(cv.Shown(), cv.subject()) }
 
-// Still is a step of a lesson as the wide page shows it; ok is false when it does not run.
+// Still draws a step of a lesson in the wide layout. ok is false if the lesson fails to run.
 func (cv *Canvas) Still(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
 	h, err := NewLesson(l, "", step)
 	if err != nil {
@@ -226,17 +224,17 @@ func (cv *Canvas) Still(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
 	return Picture{Shapes: d.Shapes, W: d.W, H: d.H}, true
 }
 
-// Plan chooses the part of the machinery that the stage shows.
+// Plan selects the part of the diagram to show.
 type Plan struct{ Of string }
 
 func (m Plan) do(cv *Canvas) {
 	cv.Hash.View = m.Of
 	if h := cv.Head(); h != nil && h.Base != nil && h.Base.View == m.Of {
-		cv.Hash.View = "" // the lesson's own needs no word in the link
+		cv.Hash.View = "" // the link omits the lesson's default
 	}
 }
 
-// Tree shows the heap as array and tree, or again what was shown without.
+// Tree toggles the view of the heap as an array and a tree.
 type Tree struct{}
 
 func (Tree) do(cv *Canvas) {

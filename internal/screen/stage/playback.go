@@ -16,19 +16,19 @@ type Transport struct {
 }
 
 type (
-	// Next steps once; at the newest step of a playground it lets whoever is next act.
+	// Next goes one step forward. At a playground's newest step, it runs the next actor.
 	Next struct{}
 	// Back goes one step back.
 	Back struct{}
-	// Toggle plays, or pauses; live it freezes, or follows.
+	// Toggle plays or pauses. The Live view freezes or follows instead.
 	Toggle struct{}
-	// Seek stands at a step.
+	// Seek goes to a step.
 	Seek struct{ N int }
-	// Marker goes to the next or the last step where the lesson pauses.
+	// Marker goes to the next or the previous step at which the lesson pauses.
 	Marker struct{ Dir int }
 	// End goes to the last step, or to the first.
 	End struct{ Last bool }
-	// Speed plays that much faster, from now on and in the link; Faster the next speed up or down.
+	// Speed sets the playback speed, also in the link. Faster selects the next higher or lower speed.
 	Speed  struct{ V float64 }
 	Faster struct{ Up bool }
 )
@@ -88,13 +88,13 @@ func (m Faster) do(tr *Transport) {
 	}
 }
 
-// dwell is how long a step is read before the next one: longer where the headline is new.
+// dwell returns the reading time of the step, which is longer if its caption is new.
 func (tr *Transport) dwell() time.Duration {
 	h := tr.Head()
 	return time.Duration(float64(h.Run.Dwell(h.Step, tr.Teller().Beat(tr.Here()))) / h.Speed)
 }
 
-// Sync sets the timer of the next step while a story plays and nothing moves.
+// Sync starts the timer of the next step during playback, once the animation has ended.
 func (tr *Transport) Sync() {
 	h := tr.Head()
 	switch {
@@ -102,7 +102,7 @@ func (tr *Transport) Sync() {
 		tr.StopTimer("play")
 	case tr.Motion.what != "" || tr.HasTimer("play") && !tr.Window.Hidden:
 	case tr.Window.Hidden:
-		tr.StopTimer("play") // it goes on where somebody sees it
+		tr.StopTimer("play") // playback resumes when the tab is visible
 	case tr.ends():
 		h.Playing = false
 	default:
@@ -110,7 +110,7 @@ func (tr *Transport) Sync() {
 	}
 }
 
-// Autoplay plays at once where the link says so, once things can move.
+// Autoplay starts playback if the link asks for it and animations can run.
 func (tr *Transport) Autoplay() {
 	if h := tr.Head(); tr.Hash.Frame.Autoplay && !tr.Canvas.calm() && !h.Last() {
 		h.Playing = true
@@ -118,7 +118,7 @@ func (tr *Transport) Autoplay() {
 	}
 }
 
-// StandAt goes to the last step that was over at the moment that the link names.
+// StandAt goes to the last step that has ended by the link's time.
 func (tr *Transport) StandAt() {
 	at, err := time.ParseDuration(tr.Hash.Frame.At)
 	if err != nil || tr.Head() == nil {
@@ -129,10 +129,10 @@ func (tr *Transport) StandAt() {
 		n++
 	}
 	tr.Head().Seek(n)
-	tr.Hash.Frame.At = "" // from here on the step says it
+	tr.Hash.Frame.At = "" // the link names the step from now on
 }
 
-// ends reports whether what plays stops at the step that is reached, and goOn whether it begins again there.
+// ends reports whether playback stops at the current step.
 func (tr *Transport) ends() bool {
 	h := tr.Head()
 	f := tr.Hash.Frame
@@ -146,7 +146,7 @@ func (tr *Transport) ends() bool {
 	return stopsAtMarker && h.Step != tr.playedFrom
 }
 
-// lastPlayed is the step at which playing ends.
+// lastPlayed returns the step at which playback ends.
 func (tr *Transport) lastPlayed() int {
 	last := tr.Head().Line.Last()
 	if to := tr.Hash.Frame.To; to > 0 && (tr.Hash.Frame.Loop || tr.playedFrom <= to) {
@@ -155,7 +155,7 @@ func (tr *Transport) lastPlayed() int {
 	return last
 }
 
-// goOn plays the next step, or begins again.
+// goOn plays the next step, or restarts a loop.
 func (tr *Transport) goOn() {
 	if tr.Head() == nil || !tr.Head().Playing {
 		return
@@ -167,7 +167,7 @@ func (tr *Transport) goOn() {
 	tr.Mode().Next()
 }
 
-// TakeSpeed plays as fast as the link says.
+// TakeSpeed applies the link's speed.
 func (tr *Transport) TakeSpeed() {
 	if v, err := strconv.ParseFloat(tr.Hash.Speed, 64); err == nil && tr.Head() != nil && v > 0 {
 		tr.Head().Speed = v

@@ -16,8 +16,7 @@ import (
 // Speeds are what the speed control offers.
 var Speeds = []float64{0.25, 0.5, 1, 2, 4, 8}
 
-// NewLesson runs a lesson to its end on an engine ("" is the lesson's first) and stands at
-// the step, clamped.
+// NewLesson runs a lesson to its end, and seeks to a step. The default engine is the last that the lesson lists.
 func NewLesson(l *scenarios.Lesson, engine string, step int) (*Playhead, error) {
 	if engine == "" || !slices.Contains(l.Engines, engine) {
 		engine = l.Engines[len(l.Engines)-1]
@@ -32,7 +31,7 @@ func NewLesson(l *scenarios.Lesson, engine string, step int) (*Playhead, error) 
 	return h, nil
 }
 
-// NewTrace stands at the first step of a recorded run.
+// NewTrace returns a playhead at the first step of a recorded run.
 func NewTrace(rec *trace.Recorder) *Playhead {
 	h := &Playhead{Speed: 1, Line: model.New(rec, 0, nil)}
 	h.Line.CutSteps()
@@ -40,8 +39,7 @@ func NewTrace(rec *trace.Recorder) *Playhead {
 	return h
 }
 
-// NewWhatIf is the playground that begins with a lesson: what is done in it makes other
-// futures beside the lesson's own.
+// NewWhatIf returns a playground whose commands branch off a lesson.
 func NewWhatIf(l *scenarios.Lesson, engine string, step int) (*Playhead, error) {
 	h, err := NewLesson(l, engine, step)
 	if err != nil {
@@ -64,10 +62,10 @@ func Points(run *scenarios.Run) []sim.Point {
 	return all
 }
 
-// OnEngine is the engine of what is shown.
+// OnEngine returns the run's engine.
 func (h *Playhead) OnEngine() string { return h.Engine }
 
-// Queue is the work queue of what is shown; "" is not known.
+// Queue returns the name of the run's workqueue, or "" if it is unknown.
 func (h *Playhead) Queue() string {
 	if h.World == nil {
 		return ""
@@ -75,7 +73,7 @@ func (h *Playhead) Queue() string {
 	return h.World.Config().Queue
 }
 
-// Refused is the step's command that the queue could not be asked for; ok is false where it could.
+// Refused returns the step's command if this queue does not support it.
 func (h *Playhead) Refused() (c sim.Command, ok bool) {
 	if h.aside != nil {
 		c, ok = h.aside.Refused[h.Step]
@@ -86,8 +84,7 @@ func (h *Playhead) Refused() (c sim.Command, ok bool) {
 // Fixing reports whether the playhead shows the test of a fix-the-controller exercise.
 func (h *Playhead) Fixing() bool { return h != nil && h.Exercise != nil && h.Exercise.Program() != nil }
 
-// Playhead stands at a step of a timeline, or after one of the parts of a step. The zero value
-// is not ready.
+// Playhead is a position in a timeline: a step, or a part of a step. The zero value is not usable.
 type Playhead struct {
 	Lesson *scenarios.Lesson // nil in playground, trace and live mode
 	Run    *scenarios.Run
@@ -111,12 +108,12 @@ type Playhead struct {
 
 	selection loop.Selection // decides which timeline Line is; see model.Timeline.Open
 
-	rivals map[string]*Playhead // the same on other engines or queues, once they were compared
+	rivals map[string]*Playhead // caches the run on other engines or queues
 	aside  *model.Aside         // of a rival in the playground
-	until  int                  // its last step when this was made
+	until  int                  // the last step of aside when this rival was created
 }
 
-// Seek stands at step n, clamped.
+// Seek goes to step n, clamped to the timeline.
 func (h *Playhead) Seek(n int) {
 	n = min(max(n, h.Line.First()), h.Line.Last())
 	h.Line = h.Line.Open(n, h.selection)
@@ -128,8 +125,8 @@ func (h *Playhead) Seek(n int) {
 	h.Before = h.Line.At(n - 1)
 }
 
-// SeekPart stands after part k of the step; 0 is the whole step. Beyond the step's own parts,
-// where another engine has more of them, nothing happens any more.
+// SeekPart goes to the end of part k, or to the whole step for 0. k can exceed Parts if a compared engine has more
+// parts, and the state then stays the same.
 func (h *Playhead) SeekPart(k int) {
 	h.Part = k
 	h.Now, h.Before = h.Whole, h.Line.At(h.Step-1)
@@ -141,7 +138,7 @@ func (h *Playhead) SeekPart(k int) {
 	}
 }
 
-// Events are those of what is shown: of the step, or of a part of it.
+// Events returns the events of the current step or part.
 func (h *Playhead) Events() []trace.Event {
 	if h.Part > h.Parts {
 		return nil
@@ -154,7 +151,7 @@ func (h *Playhead) First() bool { return h.Step == h.Line.First() }
 
 func (h *Playhead) Last() bool { return h.Step == h.Line.Last() }
 
-// At is the moment of the step, ns; Time that of what is shown: in detail, of the part.
+// At returns the time of the step in ns. Time returns that of the part, if one is shown.
 func (h *Playhead) At() int64 { return h.Line.Step(h.Step).At }
 
 func (h *Playhead) Time() int64 {
@@ -167,7 +164,7 @@ func (h *Playhead) Time() int64 {
 // sizer returns the layout's sizes at the step.
 func (h *Playhead) sizer() *pipeline.Sizer { return h.Line.Sizer(h.Step) }
 
-// Wait is how long nothing happens before the next step.
+// Wait returns the idle time before the next step.
 func (h *Playhead) Wait() time.Duration {
 	if h.Last() {
 		return 0
@@ -175,7 +172,7 @@ func (h *Playhead) Wait() time.Duration {
 	return time.Duration(h.Line.Step(h.Step+1).At - h.At())
 }
 
-// Follow turns to the branch that the session shows, at step n.
+// Follow switches to the session's current branch, at step n.
 func (h *Playhead) Follow(n int) {
 	b := h.Session.Branch()
 	h.World = b.World
@@ -183,8 +180,7 @@ func (h *Playhead) Follow(n int) {
 	h.Seek(n)
 }
 
-// Told is how many of the steps shown are those of the lesson that the playground left; -1 where
-// it left none.
+// Told returns the last step that a what-if's branch shares with its lesson, or -1 if there is no lesson.
 func (h *Playhead) Told() int {
 	if h.Base == nil {
 		return -1

@@ -2,14 +2,14 @@ package stage
 
 import "github.com/informerscope/informerscope/scenarios"
 
-// Ask is the question that stands before a step. Nobody has to answer: another press of
-// Step shows what happens and tells the answer, and the score counts only answers that were given.
+// Ask is the state of a lesson's questions. Answering is optional: pressing Step again reveals the answer, and the
+// score counts only the answers that were given.
 type Ask struct {
 	Open     bool
 	Answered map[int]int // step → place of the option that was picked last, 1 is the right one
 	Right    int         // at the first try
-	Repeats  bool        // what was wrong is asked once more
-	Told     int         // the step whose question nobody answered: its answer is told
+	Repeats  bool        // missed questions are asked once more
+	Told     int         // the step whose question was skipped, so its answer is shown
 }
 
 // Gate returns the question before the next step, or nil.
@@ -25,6 +25,5 @@ func (st *Stage) Gate() *scenarios.Gate {
 // QuestionOpen reports whether a lesson's question waits for its answer.
 func (st *Stage) QuestionOpen() bool { return st.Ask.Open && st.Gate() != nil }
 
-// AsksInFrame reports whether questions are asked in a small frame, where they lie over a part of the picture:
-// on a projector, and where the frame's author wants it.
+// AsksInFrame reports whether the embed's layout asks questions, which cover a part of the diagram.
 func (st *Stage) AsksInFrame() bool { return st.Hash.Present || st.Hash.Predict == "1" }

@@ -29,7 +29,7 @@ type Scrubber struct {
 	synced scrubKey // after the previous message
 }
 
-// Biography describes the scrubber of a width.
+// Biography returns the scrubber's contents for a width.
 func (sb *Scrubber) Biography(width float64) scrubber.Bio {
 	h := sb.Head()
 	b := scrubber.Bio{W: width, H: sb.ScrubHeight(), Text: sb.T}
@@ -100,7 +100,7 @@ func (sb *Scrubber) Biography(width float64) scrubber.Bio {
 // maxBiography is how many steps the scrubber of a playground shows, the newest ones.
 const maxBiography = 60
 
-// longStory is what a story of many steps is drawn from. It is the same at each of them.
+// longStory caches the scrubber's data for a long run, which is the same at every step.
 type longStory struct {
 	line        *model.Timeline
 	lang        string
@@ -110,7 +110,7 @@ type longStory struct {
 	gates       []bool
 }
 
-// tell describes a story of more steps than there is room for.
+// tell fills in b for a run with more steps than fit.
 func (l *longStory) tell(b *scrubber.Bio, h *Playhead, lang string, first, last int) {
 	hasSameSteps := l.line == h.Line && l.first == first && l.last == last
 	if !hasSameSteps || l.lang != lang {
@@ -129,16 +129,15 @@ func (l *longStory) tell(b *scrubber.Bio, h *Playhead, lang string, first, last 
 	b.Gates = l.gates
 }
 
-// bareScrub is the height of a scrubber without rows: markers and what they are called.
+// bareScrub is the height of a scrubber with only markers and labels, in px.
 const bareScrub = 56
 
-// mini reports whether the scrubber is the one of markers alone: in an embed, and where a phone
-// needs the room for a playground's commands.
+// mini reports whether the scrubber has only markers: in an embed, or if a phone needs the room for commands.
 func (sb *Scrubber) mini() bool {
 	return sb.Layout() == "embed" || sb.Layout() == "phone" && sb.Has().Commands
 }
 
-// ScrubHeight is how high the scrubber is, px.
+// ScrubHeight returns the scrubber's height in px.
 func (sb *Scrubber) ScrubHeight() float64 {
 	switch {
 	case sb.mini():
@@ -149,7 +148,7 @@ func (sb *Scrubber) ScrubHeight() float64 {
 	return 104
 }
 
-// scrubKey is all that the scrubber follows from.
+// scrubKey is everything that the scrubber depends on.
 type scrubKey struct {
 	page, layout, plan, dress string
 	prefs                     screen.Prefs
@@ -184,7 +183,7 @@ func (sb *Scrubber) scrubKey() scrubKey {
 	return k
 }
 
-// ScrubHit says that the scrubber was hit, at x of its width: at a shape, or beside all.
+// ScrubHit is a click on the scrubber. ID is "" if it hit no shape.
 type ScrubHit struct {
 	ID       string
 	X, Width float64
@@ -203,7 +202,7 @@ func (m ScrubHit) do(sb *Scrubber) {
 	}
 }
 
-// Draw is the picture of the steps, for a place of that width, px.
+// Draw returns the scrubber's shapes and height for a width, in px.
 func (sb *Scrubber) Draw(width float64) (shapes []draw.Shape, height float64) {
 	switch {
 	case !sb.Playing() || width <= 0:
@@ -235,8 +234,8 @@ func (sb *Scrubber) loopTimeline(width float64) []draw.Shape {
 	return sb.Loop.Panel().Diagram.Timeline(steps, width, sb.ScrubHeight())
 }
 
-// addPartings tells the scrubber, whose cells begin after step first, where other futures
-// leave the one that is shown. The one that it left itself is drawn with its steps.
+// addPartings adds the current branch's forks to b, whose cells start after step first. Only the parent branch is drawn
+// with its steps.
 func (sb *Scrubber) addPartings(b *scrubber.Bio, first int) {
 	s := sb.Head().Session
 	own := s.Branch()
@@ -263,8 +262,7 @@ func (sb *Scrubber) addPartings(b *scrubber.Bio, first int) {
 
 const ScrubID = "scrub"
 
-// view is the biography of the keys over the steps: a picture to click into, and a
-// range input for keyboard and screen reader.
+// view returns the clickable drawing, and a range input for keyboards and screen readers.
 func (sb *Scrubber) view(hasActions bool) *dom.Node {
 	return dom.Div().Class("scrub").OnClick(func(e dom.Event) dom.Msg {
 		box := browser.Element(ScrubID).Call("getBoundingClientRect")

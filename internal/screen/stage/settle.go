@@ -27,7 +27,7 @@ func (cv *Canvas) Sync() {
 	}
 }
 
-// showing reports whether the stage is painted by what is to be done.
+// showing reports whether a pending effect paints the stage, or there is no stage.
 func (cv *Canvas) showing() bool {
 	for _, e := range cv.Effects {
 		switch e.(type) {
@@ -38,8 +38,7 @@ func (cv *Canvas) showing() bool {
 	return !cv.Hash.Stage()
 }
 
-// show lets the stage follow the playhead: along the way, where it walked, or at once. While
-// something moves, what else has changed waits for its end.
+// show animates a walk, or paints a jump. Other changes wait until a running animation ends.
 func (cv *Canvas) show(was, is look) {
 	isPipeline := is.picture.page != "" && is.picture.loop == nil
 	resized := is.picture.boxW != was.picture.boxW || is.picture.boxH != was.picture.boxH

@@ -24,7 +24,7 @@ type Source struct {
 // ListingsWhat names the request for the listings.
 const ListingsWhat = "listings"
 
-// sourceState is what the player keeps for the panel.
+// sourceState is the panel's model, and its position in the run.
 type sourceState struct {
 	sourcepanel.Model
 	place       sourcePlace // to which Hash.Line refers
@@ -86,8 +86,7 @@ func (sr *Source) openSource() {
 	}
 }
 
-// SourcePanel returns the panel with client-go's source, or nil if it is closed. The type is internal to this
-// module, and its API can change.
+// SourcePanel returns the panel with client-go's source, or nil if it is closed.
 func (sr *Source) SourcePanel() *sourcepanel.Model {
 	if !sr.ShowsSource() {
 		return nil

@@ -115,10 +115,10 @@ func (st *Stage) Head() *Playhead { return *st.head }
 // SetHead replaces the playhead.
 func (st *Stage) SetHead(h *Playhead) { *st.head = h }
 
-// Shown is the state under the playhead; nil when there is none.
+// Shown returns the state at the playhead, or nil.
 func (st *Stage) Shown() *state.State { return st.Mode().State() }
 
-// Moment is when the picture shows it, ns.
+// Moment returns the diagram's time in ns.
 func (st *Stage) Moment() int64 { return st.Mode().Time() }
 
 // Playing reports whether there is a picture with a playhead.
@@ -129,7 +129,7 @@ func (st *Stage) Detailed() bool {
 	return st.Head() != nil && st.Hash.Stage() && !st.IsStreaming()
 }
 
-// Plan is which part of the machinery is shown.
+// Plan returns the part of the diagram that is shown.
 func (st *Stage) Plan() string {
 	plan := cmp.Or(st.Hash.View, st.Mode().DefaultPlan())
 	if st.ShowsLoop() {
@@ -146,7 +146,7 @@ func (st *Stage) Plan() string {
 	return plan
 }
 
-// LessonShown is the lesson, or the one that a playground left; nil elsewhere.
+// LessonShown returns the open lesson, the lesson of a what-if, or nil.
 func (st *Stage) LessonShown() *scenarios.Lesson {
 	if !st.Detailed() {
 		return nil
@@ -154,7 +154,7 @@ func (st *Stage) LessonShown() *scenarios.Lesson {
 	return cmp.Or(st.Head().Lesson, st.Head().Base)
 }
 
-// Recording is the playhead that the host page is told of; nil where there is no picture, and in live mode.
+// Recording returns the playhead that is reported to the host page. It is nil without a stage and in the Live view.
 func (st *Stage) Recording() *Playhead {
 	if !st.Detailed() {
 		return nil
@@ -162,7 +162,7 @@ func (st *Stage) Recording() *Playhead {
 	return st.Head()
 }
 
-// HasLoop reports whether the page plays a trace with components, and showsLoop whether no pipeline is open.
+// HasLoop reports whether the page plays a control loop, which is a trace with components.
 func (st *Stage) HasLoop() bool { return st.Detailed() && st.Head().Line.Source().IsLoop() }
 
 // ShowsLoop reports whether the stage shows a control loop with no pipeline open.
@@ -179,7 +179,7 @@ func Numbered(place, title string) string {
 	return place + " · " + title // a title may start with a number
 }
 
-// Here is where the playhead stands, for what is told of it.
+// Here returns the playhead's position for package tell.
 func (st *Stage) Here() tell.Moment {
 	m := tell.Moment{State: st.Shown(), Live: st.IsStreaming()}
 	if h := st.Head(); h != nil {
@@ -194,7 +194,7 @@ func (st *Stage) Here() tell.Moment {
 	return m
 }
 
-// MomentAt is step n as a whole, unless the playhead stands there: then it is where it stands.
+// MomentAt returns the position of step n. It includes the part only if the playhead is at that step.
 func (st *Stage) MomentAt(n int) tell.Moment {
 	m := st.Here()
 	if m.Step != n {
@@ -205,13 +205,13 @@ func (st *Stage) MomentAt(n int) tell.Moment {
 	return m
 }
 
-// Caption says in sentences what step n did.
+// Caption describes step n.
 func (st *Stage) Caption(n int) string { return st.Teller().Caption(st.MomentAt(n)) }
 
-// KeyCalled is the key of the state shown that is called name.
+// KeyCalled finds a key of the current state by its display name.
 func (st *Stage) KeyCalled(name string) (trace.ID, bool) { return st.Listed.Find(st.Shown(), name) }
 
-// Address is the link to what is shown.
+// Address returns the full URL of the current page and step.
 func (st *Stage) Address(embed bool) string { return st.Env.Base + st.ShownHash(embed).String() }
 
 func (st *Stage) ShownHash(embed bool) route.Hash {
@@ -239,7 +239,7 @@ func (st *Stage) ResolveStepIDs(l *scenarios.Lesson) { st.ReportLink(st.Hash.Res
 // ID is the id of the element that holds the picture.
 const ID = "stage"
 
-// StopTitle is what a stop is called.
+// StopTitle returns the title of a lesson or an exercise.
 func (st *Stage) StopTitle(s scenarios.Stop) string {
 	if s.Exercise != nil {
 		return st.T("ex.named", "title", s.Exercise.Text(st.Lang(), "title"))

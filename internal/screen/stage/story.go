@@ -99,7 +99,7 @@ func (s Story) Link(h *route.Hash) {
 	}
 }
 
-// StepHeard is what is heard of the step, or of the part of it.
+// StepHeard returns what a screen reader announces for the step or its part.
 func (s Story) StepHeard(isStuck bool) string {
 	if part := s.Transport.PartOf(); part != "" {
 		return s.Teller().HeardPart(s.Here(), part)

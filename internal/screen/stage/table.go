@@ -97,7 +97,7 @@ func (p *Panels) tableRow(r tell.Row, index int, cols []string, nameLength int) 
 	return dom.Tr().Class(class).DataSet("row", r.Name).Attr("aria-rowindex", strconv.Itoa(index)).Body(cells...)
 }
 
-// pieces are what a cell says, as elements.
+// pieces renders the contents of a cell.
 func pieces(says []tell.Piece) []*dom.Node {
 	out := make([]*dom.Node, len(says))
 	for i, s := range says {
@@ -131,7 +131,7 @@ func phrases(s string) (out []*dom.Node) {
 
 const lifeID = "life"
 
-// life is the life cycle of the inspected key with the state it is in lit.
+// life returns the figure of a key's life cycle, with its current state highlighted.
 func (p *Panels) life(id trace.ID) *dom.Node {
 	p.Later(func() { p.drawLife(id) })
 	// A figure, since what is drawn into a div by hand could stay when a render reuses the div.
@@ -157,7 +157,7 @@ func (p *Panels) stateKey() any {
 	return nil
 }
 
-// Inspected shows the picked key: where it is everywhere, how it came there, its object.
+// Inspected returns the panel of the selected key, with its state, its history and its object.
 func (p *Panels) Inspected() *dom.Node {
 	name := p.Hash.Token
 	s := p.Shown()
@@ -204,7 +204,7 @@ func (p *Panels) Inspected() *dom.Node {
 	)
 }
 
-// Scrolled is how far the state table was.
+// Scrolled reports the state table's scroll offset in px.
 type Scrolled struct{ Y float64 }
 
 func (m Scrolled) do(p *Panels) { *p.Scroll = m.Y }

@@ -10,11 +10,10 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// Term opens what a word of the glossary means, or closes it when it is open; "" closes it. A word
-// that there is not is left alone.
+// Term toggles a glossary entry. An empty ID closes the entry, and an unknown ID is ignored.
 type Term struct{ ID string }
 
-// TermID is the id of the panel that says what a word means.
+// TermID is the id of the glossary's panel.
 const TermID = "term"
 
 func (m Term) do(in *Inspector) {
@@ -30,7 +29,7 @@ func (m Term) do(in *Inspector) {
 	}
 }
 
-// asked makes buttons of the words of a sentence that can be asked, each once.
+// asked returns a function that renders text, with a button for the first use of each glossary term.
 func (in *Inspector) asked() func(string) []*dom.Node {
 	had := map[string]bool{}
 	return func(s string) (out []*dom.Node) {
@@ -46,7 +45,7 @@ func (in *Inspector) asked() func(string) []*dom.Node {
 	}
 }
 
-// Meaning is the panel of the word that is open.
+// Meaning returns the panel of the open glossary entry.
 func (in *Inspector) Meaning() *dom.Node {
 	t := scenarios.TermNamed(*in.Term)
 	if t == nil || !in.Hash.Stage() {
@@ -59,7 +58,7 @@ func (in *Inspector) Meaning() *dom.Node {
 	)
 }
 
-// shownBy leads to the lessons that show what a word means, or what client-go has in its place.
+// shownBy links to the lessons that show a term, or its counterpart in client-go.
 func (in *Inspector) shownBy(t *scenarios.Term) *dom.Node {
 	said := in.T("term.lessons")
 	if t.Beside {
@@ -73,7 +72,7 @@ func (in *Inspector) shownBy(t *scenarios.Term) *dom.Node {
 	return dom.P().Class("shown").Body(body...)
 }
 
-// Entries are terms with their meanings.
+// Entries returns a list of terms with their definitions.
 func (in *Inspector) Entries(terms []*scenarios.Term) *dom.Node {
 	var rows []*dom.Node
 	for _, t := range terms {

@@ -12,20 +12,20 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// Controls are what the buttons below the picture say.
+// Controls is the state of the buttons below the diagram.
 type Controls struct {
-	First, Last bool // there is no way back, or on
+	First, Last bool // Back or Step is disabled
 	Playing     bool
-	Play        string        // what the button of play and pause does
-	Skip        time.Duration // that Step lets pass first
-	Under       string        // where the playhead is
-	Long        string        // the same at length, where there is no room for it
+	Play        string        // the label of the play button
+	Skip        time.Duration // the idle time that Step skips
+	Under       string        // the playhead's position
+	Long        string        // the full text, if Under is abbreviated
 }
 
-// manySteps is how many steps leave room for their numbers only, beside the other buttons.
+// manySteps is the number of steps from which the position is abbreviated to fit beside the buttons.
 const manySteps = 1000
 
-// Controls returns what the buttons say; ok is false where there is nothing to be played.
+// Controls returns the state of the buttons. ok is false if there is nothing to play.
 func (tr *Transport) Controls() (c Controls, ok bool) {
 	if !tr.Playing() {
 		return c, false
@@ -90,8 +90,8 @@ func (tr *Transport) SpeedControl() *dom.Node {
 	)
 }
 
-// PartButton goes into the step, in the layout that it belongs to. A phone keeps its place
-// where a step has one transition, so that Step does not move under the finger.
+// PartButton returns the button that steps through parts, which is hidden outside the given layouts. On a phone, it
+// keeps its room in a step with one part, so that Step does not move under the finger.
 func (tr *Transport) PartButton(layouts ...string) *dom.Node {
 	if !tr.Detailed() || !slices.Contains(layouts, tr.Layout()) {
 		return dom.Button().Type("button").Class("detail").Hidden(true)

@@ -23,7 +23,7 @@ const valueRunes = 240 // shown of a value: a live store has thousands of keys
 // runtimeField is the field of controller-runtime's queue that a zone shows, where it has another name.
 var runtimeField = map[string]string{"queue": "ready", "dirty": "ready", "processing": "locked", "heap": "waiting"}
 
-// Explanation is the panel of the zone that is open.
+// Explanation returns the panel of the open zone.
 func (in *Inspector) Explanation() *dom.Node {
 	zone, engine, _ := strings.Cut(in.Hash.Zone, "|")
 	s, world := in.ZoneState(engine)
@@ -74,7 +74,7 @@ func (in *Inspector) pictureShapes() []draw.Shape {
 	return pic.Shapes
 }
 
-// sources lead to client-go's lines that do what the zone shows.
+// sources links to the lines of client-go that implement a zone.
 func (in *Inspector) sources(zone string, s *state.State) []*dom.Node {
 	var rows []*dom.Node
 	all := tell.Sources(zone, s)
@@ -96,7 +96,7 @@ func (in *Inspector) sources(zone string, s *state.State) []*dom.Node {
 	return []*dom.Node{dom.H3().Text(in.T(said, "version", scenarios.ClientGo, "runtime", scenarios.ControllerRuntime)), dom.Dl().Body(rows...)}
 }
 
-// zoneChoice leads to the other zones, with their keys.
+// zoneChoice returns a button for each zone, with its shortcut.
 func (in *Inspector) zoneChoice() *dom.Node {
 	all := keyboard.Zones(in.pictureShapes())
 	return dom.Div().Class("tools").Role("group").Aria("label", in.T("zones.label")).Body(dom.Each(all, func(i int) *dom.Node {
@@ -110,7 +110,7 @@ func (in *Inspector) zoneChoice() *dom.Node {
 	})...)
 }
 
-// zoneSide keeps the panel away from what it explains, where the picture takes the whole width.
+// zoneSide returns the class that keeps the panel from covering its zone in a full-width diagram.
 func (in *Inspector) zoneSide() string {
 	shapes, width := in.Painted()
 	for _, t := range scene.Titles(shapes) {
@@ -121,7 +121,7 @@ func (in *Inspector) zoneSide() string {
 	return ""
 }
 
-// machineButton leads to the function of our own machine, where the page shows code.
+// machineButton returns the button that opens a function of the simulator, if the page can show it.
 func (in *Inspector) machineButton(name string) *dom.Node {
 	hasPipelineCode := in.Code.HasCode() && !in.HasLoop() && !in.isCompared()
 	if !hasPipelineCode || in.Layout() == "embed" {
@@ -131,7 +131,7 @@ func (in *Inspector) machineButton(name string) *dom.Node {
 		OnClick(dom.Send(Machine{Func: name}))
 }
 
-// structLink leads to where a struct stands in client-go.
+// structLink links to a struct's declaration in client-go.
 func structLink(s scene.Struct) *dom.Node {
 	url := tell.URL(s)
 	if url == "" {

@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/app"
 )
 
-// Window is the browser's; tests put one in its place that writes down what is done to it.
+// Window returns the browser's window. Tests replace it with a fake that records the calls.
 var Window = app.Window
 
 func Element(id string) app.Value {
@@ -20,7 +20,7 @@ func FocusOn(el app.Value) {
 	}
 }
 
-// Once is a callback that is released when it has been called.
+// Once returns a callback that is released after its first call.
 func Once(f func(args []app.Value)) app.Func {
 	var fn app.Func
 	fn = app.FuncOf(func(_ app.Value, args []app.Value) any {
@@ -31,10 +31,10 @@ func Once(f func(args []app.Value)) app.Func {
 	return fn
 }
 
-// Soon calls f once after so many ms.
+// Soon calls f once, after ms milliseconds.
 func Soon(f func(), ms int) { Window().Call("setTimeout", Once(func([]app.Value) { f() }), ms) }
 
-// Settled calls one of the two when the promise is, with its value or its error.
+// Settled calls good with the promise's value, or bad with its error.
 func Settled(promise app.Value, good, bad func(app.Value)) {
 	var yes, no app.Func
 	end := func(f func(app.Value)) func(app.Value, []app.Value) any {

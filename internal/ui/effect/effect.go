@@ -1,4 +1,4 @@
-// package effect has what a screen can ask the browser shell to do.
+// Package effect has what a screen can ask the browser shell to do.
 //
 // A screen does no I/O. It emits effects, and the shell carries them out in order. The shell answers some of them
 // with a message.
@@ -37,14 +37,13 @@ func StopTimer(name string) Timer { return Timer{name, -1} }
 type (
 	// Save writes the hash into the address bar, without an entry in the history.
 	Save struct{ Hash string }
-	// Visit goes to another place, with an entry; the shell answers with Opened.
+	// Visit navigates to a link and adds a history entry. The shell answers with Opened.
 	Visit struct{ Hash string }
 	// Dress tells the style sheet which theme and language are chosen.
 	Dress struct{ Theme, Lang string }
-	// Show paints Player.Picture, once.
+	// Show paints the stage's picture once.
 	Show struct{}
-	// Move paints frames for so many ms, then answers with Arrived. A new Move, Show or Still ends
-	// the one before.
+	// Move plays an animation for Ms, and answers with Arrived. A later Move, Show or Still ends it.
 	Move struct {
 		What  string // "time", "step", "back", "part", "engines"
 		Ms    float64
@@ -55,54 +54,52 @@ type (
 		// Layers, if set, is a cheaper form of Frame. Each call overwrites the previous result.
 		Layers func(ms float64) diagram.Frame
 	}
-	// Still ends what moves; what was painted last stays.
+	// Still ends the animation, and keeps its last frame.
 	Still struct{}
-	// Scrub draws Player.Scrubber.
+	// Scrub draws the scrubber.
 	Scrub struct{}
 	// Render brings the elements around the picture up to date.
 	Render struct{}
-	// Timer answers with Rang after a while, and after none when the browser has had its turn; negative takes it back.
+	// Timer answers with Rang after a delay. A zero delay yields to the browser, and a negative one stops the timer.
 	Timer struct {
 		Name  string
 		After time.Duration
 	}
-	// Card writes the line beside the pointer; "" hides it.
+	// Card shows a tooltip, or hides it if Text is "".
 	Card struct{ Text string }
-	// Focus gives an element the focus; "" gives it back to who had it before the first Focus that
-	// is not there to stay.
+	// Focus focuses an element. An empty ID restores the focus from before the first Focus without Stay.
 	Focus struct {
 		ID   string
 		Stay bool
 	}
-	// Blur gives the keys to the page around.
+	// Blur returns the keyboard to the host page.
 	Blur struct{}
-	// Fit measures window and stage anew, once the elements are up to date; the shell answers
-	// with Resized.
+	// Fit measures the window and the stage after the next render, and answers with Resized.
 	Fit struct{}
-	// Keep keeps a text in the browser under a name; "" forgets it. Tab keeps it for this tab only.
+	// Keep stores a text in the browser, or deletes it if Text is "". Tab limits it to this tab.
 	Keep struct {
 		Name, Text string
 		Tab        bool
 	}
-	// Read reads the file that was chosen last and answers with Read and FileRead.
+	// Read reads the file that was chosen last, and answers with FileReading and FileRead.
 	Read struct{ N int }
 	// Dialog opens a dialog or closes it.
 	Dialog struct {
 		ID   string
 		Open bool
 	}
-	// Fullscreen asks for the whole screen or gives it back.
+	// Fullscreen enters or leaves full screen.
 	Fullscreen struct{ On bool }
-	// Light puts the light of the projector where it belongs.
+	// Light positions the spotlight of presentation mode.
 	Light struct{}
-	// Download hands a file to the browser. An SVG with PNG is painted first.
+	// Download saves a file. If PNG is set, Text is an SVG that is rasterised first.
 	Download struct {
 		File, Mime, Text string
 		PNG              bool
 		W, H             float64
 	}
-	// Shoot makes a film of pictures that Next gives one after the other, as SVG, with how long each stays and how
-	// many steps are drawn; ok is false after the last. It answers with FilmAt and FilmMade, and EndShoot ends it.
+	// Shoot exports an animation. Next returns each frame, its duration and the number of finished steps, until ok is
+	// false. The shell answers with FilmAt and FilmMade. EndShoot cancels the export.
 	Shoot struct {
 		N          int
 		Kind, File string
@@ -114,14 +111,14 @@ type (
 	Copy struct{ ID string }
 	// Select selects the text of a field.
 	Select struct{ ID string }
-	// Paper opens the browser's own dialog to print the page.
+	// Paper opens the browser's print dialog.
 	Paper struct{}
-	// Clear takes out what was typed into a field.
+	// Clear empties a field.
 	Clear struct{ Act string }
-	// ToCode brings the code's panel into view.
+	// ToCode scrolls the code pane into view.
 	ToCode struct{}
 
-	// Get asks the server and answers with Got.
+	// Get sends a GET request, and answers with Got.
 	Get struct {
 		Run  int
 		Gen  uint32
@@ -134,9 +131,9 @@ type (
 		Gen     uint32
 		URL     string
 		Initial bool
-		Chunked bool // as a plain answer that does not end, where WebSockets do not get through
+		Chunked bool // use a streaming HTTP response, because WebSockets are blocked
 	}
-	// Cancel ends a list or a watch; Gen 0 all of them.
+	// Cancel ends a list or a watch, or all of them if Gen is 0.
 	Cancel struct {
 		Run int
 		Gen uint32
