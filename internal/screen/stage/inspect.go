@@ -5,13 +5,16 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/stage/zonelist"
+	"github.com/informerscope/informerscope/internal/ui/browser"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Inspector explains the key, the zone or the word that the user points at.
@@ -134,61 +137,6 @@ func Swiped(dx, dy float64, took time.Duration) screen.Msg {
 	return Back{}
 }
 
-// ExplainID is the id of the panel that explains a zone.
-const ExplainID = "explain"
-
-func (m Explain) do(in *Inspector) { in.Explain(m.Zone) }
-
-func (in *Inspector) Explain(zone string) {
-	if zone == in.Hash.Zone {
-		zone = ""
-	}
-	in.Hash.Zone = zone
-	*in.Term = ""
-	in.NoCard()
-	if zone != "" {
-		in.Emit(effect.Focus{ID: ExplainID + "-title"})
-	} else {
-		in.Emit(effect.Focus{})
-	}
-}
-
-// zoneKeys is the number of zones that have a keyboard shortcut.
-const zoneKeys = 6
-
-// ZoneKey returns the shortcut of the zone with index i, or "".
-func ZoneKey(i int) string {
-	if i >= zoneKeys {
-		return ""
-	}
-	return string(rune('1' + i))
-}
-
-// ZoneKey returns the message for a zone's shortcut, or nil for any other key.
-func (in *Inspector) ZoneKey(k string) screen.Msg {
-	isZoneKey := len(k) == 1 && k[0] >= '1' && k[0] <= '0'+zoneKeys
-	if !in.Playing() || !isZoneKey {
-		return nil
-	}
-	if all, i := in.Canvas.Zones(), int(k[0]-'1'); i < len(all) {
-		return Explain{all[i]}
-	}
-	return nil
-}
-
-// ZoneState returns the state and the World behind a zone. In a comparison, of names the column.
-func (in *Inspector) ZoneState(of string) (*state.State, *sim.World) {
-	for _, r := range in.Comparison.Rivals() {
-		if in.Comparison.Column(r) == of {
-			return r.Now, r.World
-		}
-	}
-	if in.Head() != nil && !in.IsStreaming() && !in.HasLoop() {
-		return in.Shown(), in.Head().World
-	}
-	return in.Shown(), nil
-}
-
 // HasHeap reports whether the delay heap can be shown as an array and a tree: a single run has delayed an item.
 func (in *Inspector) HasHeap() bool { return in.hasDelayed() && !in.Shown().Priorities() }
 
@@ -233,12 +181,6 @@ func isObject(s *state.State, id trace.ID) bool {
 	return served || stored || slices.ContainsFunc(s.Server.Log, func(e state.ServerEvent) bool { return e.Key == id })
 }
 
-func (m Turn) do(in *Inspector) {
-	if m.Zone != in.Hash.Zone {
-		in.Explain(m.Zone)
-	}
-}
-
 // Called returns the name that a token's key has in the state table and in links.
 func (in *Inspector) Called(token string) string {
 	token, _ = in.Comparison.cutColumn(token)
@@ -271,4 +213,76 @@ func (in *Inspector) showCard(id string) {
 		in.Card = in.Cards([]string{id})[0]
 	}
 	in.Emit(effect.Card{Text: in.Card})
+}
+
+// Inspected returns the panel of the selected key, with its state, its history and its object.
+func (p *Panels) Inspected() *dom.Node {
+	name := p.Hash.Token
+	s := p.Shown()
+	if name == "" || s == nil {
+		return dom.Section().Hidden(true)
+	}
+	id, ok := p.KeyCalled(name)
+	if !ok {
+		return dom.Section().Class("inspect").Body(
+			dom.H2().Body(dom.Text(text.Visible(name)), p.closeInspector()),
+			dom.P().Text(p.T("inspect.nowhere")))
+	}
+	r := p.Listed.Rows([]trace.ID{id})[0]
+	var facts []*dom.Node
+	for _, l := range p.Teller().Inspect(s, r, p.Moment()) {
+		says := pieces(l.Cell)
+		switch {
+		case l.Code:
+			says = []*dom.Node{dom.Code().Text(l.Text)}
+		case l.Cell == nil:
+			says = []*dom.Node{dom.Text(l.Text)}
+		}
+		facts = append(facts, dom.Dt().Text(l.Label), dom.Dd().Body(says...))
+	}
+	var story []*dom.Node
+	for _, st := range p.Teller().Story(p.Here(), r.ID) {
+		story = append(story, dom.Li().Body(dom.Span().Text(st.When), dom.Text(st.What)))
+	}
+	var object *dom.Node
+	if p.IsStreaming() {
+		object = p.Stream.Inspected()
+	}
+	title := text.Visible(s.Text(r.ID))
+	if p.isCompared() { // the facts are those of one column
+		title = p.T("join.of", "a", title, "b", p.Comparison.Column(p.Head()))
+	}
+	return dom.Section().Class("inspect").Body(
+		dom.H2().Body(dom.Text(title), p.closeInspector()),
+		p.life(r.ID),
+		dom.Dl().Body(facts...),
+		dom.Ol().Aria("label", p.T("inspect.story")).Body(story...),
+		dom.Pre().Hidden(r.Store.Body == "").TabIndex(0).Text(tell.Pretty(r.Store.Body)),
+		object,
+	)
+}
+
+func (p *Panels) closeInspector() *dom.Node {
+	return dom.Button().Type("button").Class("close").Aria("label", p.T("page.close")).Text("×").OnClick(dom.Send(Pick{}))
+}
+
+const lifeID = "life"
+
+// life returns the figure of a key's life cycle, with its current state highlighted.
+func (p *Panels) life(id trace.ID) *dom.Node {
+	p.Later(func() { p.drawLife(id) })
+	// A figure, since what is drawn into a div by hand could stay when a render reuses the div.
+	return dom.Figure().ID(lifeID).Class("life").Role("img").Aria("label", p.Teller().LifeLabel(p.Here(), p.Teller().Life(p.Here(), id)))
+}
+
+func (p *Panels) drawLife(id trace.ID) {
+	el := browser.Element(lifeID)
+	if !el.Truthy() || p.Shown() == nil {
+		return
+	}
+	width := min(el.Get("clientWidth").Float(), 420)
+	if width <= 0 {
+		return
+	}
+	p.DrawInto(el, scene.Lifecycle(p.Teller().Life(p.Here(), id), width), width, scene.LifeHeight, "life")
 }

@@ -13,6 +13,35 @@ import (
 	"github.com/informerscope/informerscope/wasm/model"
 )
 
+// Playhead is a position in a timeline: a step, or a part of a step. The zero value is not usable.
+type Playhead struct {
+	Lesson *scenarios.Lesson // nil in playground, trace and live mode
+	Run    *scenarios.Run
+
+	Session  *model.Session    // of the playground; nil elsewhere
+	Base     *scenarios.Lesson // the lesson that a playground left, or nil
+	BaseRun  *scenarios.Run
+	Exercise *scenarios.Exercise // of a playground with a goal; nil without
+	Engine   string
+	World    *sim.World
+	Line     *model.Timeline
+
+	Step    int
+	Part    int          // of the step, from 1; 0 shows the whole step
+	Parts   int          // how many transitions the step has
+	Now     *state.State // at Step, or at the part of it
+	Whole   *state.State // at Step
+	Before  *state.State // at Step-1 or the part before, for ghosts and "was"
+	Playing bool
+	Speed   float64
+
+	selection loop.Selection // decides which timeline Line is; see model.Timeline.Open
+
+	rivals map[string]*Playhead // caches the run on other engines or queues
+	aside  *model.Aside         // of a rival in the playground
+	until  int                  // the last step of aside when this rival was created
+}
+
 // Speeds are what the speed control offers.
 var Speeds = []float64{0.25, 0.5, 1, 2, 4, 8}
 
@@ -83,35 +112,6 @@ func (h *Playhead) Refused() (c sim.Command, ok bool) {
 
 // Fixing reports whether the playhead shows the test of a fix-the-controller exercise.
 func (h *Playhead) Fixing() bool { return h != nil && h.Exercise != nil && h.Exercise.Program() != nil }
-
-// Playhead is a position in a timeline: a step, or a part of a step. The zero value is not usable.
-type Playhead struct {
-	Lesson *scenarios.Lesson // nil in playground, trace and live mode
-	Run    *scenarios.Run
-
-	Session  *model.Session    // of the playground; nil elsewhere
-	Base     *scenarios.Lesson // the lesson that a playground left, or nil
-	BaseRun  *scenarios.Run
-	Exercise *scenarios.Exercise // of a playground with a goal; nil without
-	Engine   string
-	World    *sim.World
-	Line     *model.Timeline
-
-	Step    int
-	Part    int          // of the step, from 1; 0 shows the whole step
-	Parts   int          // how many transitions the step has
-	Now     *state.State // at Step, or at the part of it
-	Whole   *state.State // at Step
-	Before  *state.State // at Step-1 or the part before, for ghosts and "was"
-	Playing bool
-	Speed   float64
-
-	selection loop.Selection // decides which timeline Line is; see model.Timeline.Open
-
-	rivals map[string]*Playhead // caches the run on other engines or queues
-	aside  *model.Aside         // of a rival in the playground
-	until  int                  // the last step of aside when this rival was created
-}
 
 // Seek goes to step n, clamped to the timeline.
 func (h *Playhead) Seek(n int) {

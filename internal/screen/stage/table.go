@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -113,10 +112,6 @@ func pieces(says []tell.Piece) []*dom.Node {
 	return out
 }
 
-func (p *Panels) closeInspector() *dom.Node {
-	return dom.Button().Type("button").Class("close").Aria("label", p.T("page.close")).Text("×").OnClick(dom.Send(Pick{}))
-}
-
 // phrases renders groups of words that are joined by no-break spaces. A group stays on one line
 // unless it is wider than its container.
 func phrases(s string) (out []*dom.Node) {
@@ -129,79 +124,11 @@ func phrases(s string) (out []*dom.Node) {
 	return out
 }
 
-const lifeID = "life"
-
-// life returns the figure of a key's life cycle, with its current state highlighted.
-func (p *Panels) life(id trace.ID) *dom.Node {
-	p.Later(func() { p.drawLife(id) })
-	// A figure, since what is drawn into a div by hand could stay when a render reuses the div.
-	return dom.Figure().ID(lifeID).Class("life").Role("img").Aria("label", p.Teller().LifeLabel(p.Here(), p.Teller().Life(p.Here(), id)))
-}
-
-func (p *Panels) drawLife(id trace.ID) {
-	el := browser.Element(lifeID)
-	if !el.Truthy() || p.Shown() == nil {
-		return
-	}
-	width := min(el.Get("clientWidth").Float(), 420)
-	if width <= 0 {
-		return
-	}
-	p.DrawInto(el, scene.Lifecycle(p.Teller().Life(p.Here(), id), width), width, scene.LifeHeight, "life")
-}
-
 func (p *Panels) stateKey() any {
 	if s := p.Shown(); s != nil {
 		return [...]uint64{s.Seq, uint64(len(s.Keys))}
 	}
 	return nil
-}
-
-// Inspected returns the panel of the selected key, with its state, its history and its object.
-func (p *Panels) Inspected() *dom.Node {
-	name := p.Hash.Token
-	s := p.Shown()
-	if name == "" || s == nil {
-		return dom.Section().Hidden(true)
-	}
-	id, ok := p.KeyCalled(name)
-	if !ok {
-		return dom.Section().Class("inspect").Body(
-			dom.H2().Body(dom.Text(text.Visible(name)), p.closeInspector()),
-			dom.P().Text(p.T("inspect.nowhere")))
-	}
-	r := p.Listed.Rows([]trace.ID{id})[0]
-	var facts []*dom.Node
-	for _, l := range p.Teller().Inspect(s, r, p.Moment()) {
-		says := pieces(l.Cell)
-		switch {
-		case l.Code:
-			says = []*dom.Node{dom.Code().Text(l.Text)}
-		case l.Cell == nil:
-			says = []*dom.Node{dom.Text(l.Text)}
-		}
-		facts = append(facts, dom.Dt().Text(l.Label), dom.Dd().Body(says...))
-	}
-	var story []*dom.Node
-	for _, st := range p.Teller().Story(p.Here(), r.ID) {
-		story = append(story, dom.Li().Body(dom.Span().Text(st.When), dom.Text(st.What)))
-	}
-	var object *dom.Node
-	if p.IsStreaming() {
-		object = p.Stream.Inspected()
-	}
-	title := text.Visible(s.Text(r.ID))
-	if p.isCompared() { // the facts are those of one column
-		title = p.T("join.of", "a", title, "b", p.Comparison.Column(p.Head()))
-	}
-	return dom.Section().Class("inspect").Body(
-		dom.H2().Body(dom.Text(title), p.closeInspector()),
-		p.life(r.ID),
-		dom.Dl().Body(facts...),
-		dom.Ol().Aria("label", p.T("inspect.story")).Body(story...),
-		dom.Pre().Hidden(r.Store.Body == "").TabIndex(0).Text(tell.Pretty(r.Store.Body)),
-		object,
-	)
 }
 
 // Scrolled reports the state table's scroll offset in px.

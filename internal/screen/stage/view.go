@@ -3,10 +3,15 @@ package stage
 import (
 	"cmp"
 
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/keycolour"
+	"github.com/informerscope/informerscope/internal/ui/keymark"
 	"github.com/informerscope/informerscope/internal/ui/link"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Titled returns the screen's name and subject, for the row above the caption.
@@ -32,12 +37,6 @@ func foldButton(what, title string, open bool) *dom.Node {
 		Body(screen.Icon("step"), dom.Text(title)).OnClick(dom.Send(screen.Fold{What: what}))
 }
 
-// titleBar returns the title and the close button of the panel with an id.
-func (in *Inspector) titleBar(id, title string, onClose screen.Msg) *dom.Node {
-	button := screen.Press(id+"-close", "×", onClose).Class("close").Aria("label", in.T("page.close"))
-	return dom.Div().Class("titlebar").Body(dom.H2().ID(id+"-title").TabIndex(-1).Text(title), button)
-}
-
 func sourceLink(url string) *dom.Node { return dom.A().Href(url).Target("_blank").Rel("noopener") }
 
 // ChangesTab links to "Who changes what", and says how many warnings that page has.
@@ -48,4 +47,84 @@ func (st *Stage) ChangesTab(to route.Hash, warnings int) *dom.Node {
 		return tab.Class("warned").Text(st.Count("changes.view.warnings", warnings))
 	}
 	return tab.Text(st.T("changes.view.title"))
+}
+
+// Stacked reports whether the side column is below the diagram.
+func (st *Stage) Stacked() bool {
+	hasSide := st.Hash.Stage() && (!st.isCompared() || st.Has().Commands)
+	return hasSide && st.Layout() == "wide" && st.Window.W < screen.StackedBelow
+}
+
+// Narrow reports whether the side column gives up some width to the diagram.
+func (st *Stage) Narrow() bool {
+	showsWholePipeline := st.Layout() == "wide" && st.Has().Guided && st.Plan() == scene.All
+	return st.Layout() == "embed" || showsWholePipeline && !st.Code.WideCode()
+}
+
+// Unit is the factor by which the embed's chrome is scaled, as --u in access.css.
+func (st *Stage) Unit() float64 {
+	if st.Layout() != "embed" || st.Source.ShowsSource() && !st.Hash.Present { // a listing needs the room
+		return 1
+	}
+	return max(1, min(st.Window.W/640, st.Window.H/360))
+}
+
+// Tidy reports whether the page is a lesson that keeps its rarely used controls in the tab "About".
+// An embed and a comparison have no side column for that tab.
+func (st *Stage) Tidy() bool {
+	return st.isGuidedLesson() && st.Layout() != "embed" && !st.isCompared()
+}
+
+func (st *Stage) isGuidedLesson() bool {
+	return st.Has().Guided && st.Head() != nil && st.Head().Lesson != nil
+}
+
+// NarrowStage is the width, in px, below which a stage shows the embed's composition.
+const NarrowStage = 640
+
+// layoutFor returns the layout in which the stage draws a plan.
+func (st *Stage) layoutFor(plan string) scene.Layout {
+	switch {
+	case st.Layout() == "embed", st.Sideways():
+		return scene.Embed
+	case st.Layout() == "phone":
+		return scene.Phone
+	case plan == loop.Plan && st.Window.BoxW > 0 && st.Window.BoxW < loop.MinWideW:
+		return scene.Embed
+	case plan == loop.Plan, st.IsStreaming(), st.Window.BoxW == 0:
+	case plan != scene.All && st.Window.BoxW < NarrowStage:
+		return scene.Embed // its text is 1.5 times as large on a narrow stage
+	}
+	return scene.Wide
+}
+
+// Headline returns the headline, with each key in the colour of its token.
+func (in *Inspector) Headline(line string) *dom.Node {
+	var keys keycolour.Keys
+	switch legend := in.Canvas.Legend(); {
+	case legend == nil:
+	case in.IsStreaming():
+		keys = keycolour.OfState(in.Shown(), legend.Ink)
+	default:
+		keys = keycolour.OfRun(in.Shown(), legend)
+	}
+	return dom.H1().Class(captionClass(line)).DataSet("role", "headline").Body(keymark.Caption(line, keys, in.Palette(), in.asked())...)
+}
+
+// shortCaption is how many Latin characters fit in two lines of an embed.
+const shortCaption = 145
+
+// captionClass returns "long" for a caption that needs smaller type in an embed.
+func captionClass(caption string) string {
+	width := 0
+	for _, r := range text.Plain(caption) {
+		width++
+		if r >= '\u2e80' { // Chinese characters and punctuation are twice as wide
+			width++
+		}
+	}
+	if width > shortCaption {
+		return "long"
+	}
+	return "short"
 }

@@ -6,10 +6,14 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core"
+	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage/zonelist"
 	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/keyboard"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -17,6 +21,61 @@ import (
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
 )
+
+// ExplainID is the id of the panel that explains a zone.
+const ExplainID = "explain"
+
+func (m Explain) do(in *Inspector) { in.Explain(m.Zone) }
+
+func (in *Inspector) Explain(zone string) {
+	if zone == in.Hash.Zone {
+		zone = ""
+	}
+	in.Hash.Zone = zone
+	*in.Term = ""
+	in.NoCard()
+	if zone != "" {
+		in.Emit(effect.Focus{ID: ExplainID + "-title"})
+	} else {
+		in.Emit(effect.Focus{})
+	}
+}
+
+// zoneKeys is the number of zones that have a keyboard shortcut.
+const zoneKeys = 6
+
+// ZoneKey returns the shortcut of the zone with index i, or "".
+func ZoneKey(i int) string {
+	if i >= zoneKeys {
+		return ""
+	}
+	return string(rune('1' + i))
+}
+
+// ZoneKey returns the message for a zone's shortcut, or nil for any other key.
+func (in *Inspector) ZoneKey(k string) screen.Msg {
+	isZoneKey := len(k) == 1 && k[0] >= '1' && k[0] <= '0'+zoneKeys
+	if !in.Playing() || !isZoneKey {
+		return nil
+	}
+	if all, i := in.Canvas.Zones(), int(k[0]-'1'); i < len(all) {
+		return Explain{all[i]}
+	}
+	return nil
+}
+
+// ZoneState returns the state and the World behind a zone. In a comparison, of names the column.
+func (in *Inspector) ZoneState(of string) (*state.State, *sim.World) {
+	for _, r := range in.Comparison.Rivals() {
+		if in.Comparison.Column(r) == of {
+			return r.Now, r.World
+		}
+	}
+	if in.Head() != nil && !in.IsStreaming() && !in.HasLoop() {
+		return in.Shown(), in.Head().World
+	}
+	return in.Shown(), nil
+}
 
 const valueRunes = 240 // shown of a value: a live store has thousands of keys
 
@@ -138,4 +197,93 @@ func structLink(s scene.Struct) *dom.Node {
 		return dom.Span().Text(s.Name)
 	}
 	return sourceLink(url).Text(s.Name)
+}
+
+// Term toggles a glossary entry. An empty ID closes the entry, and an unknown ID is ignored.
+type Term struct{ ID string }
+
+// TermID is the id of the glossary's panel.
+const TermID = "term"
+
+func (m Term) do(in *Inspector) {
+	switch {
+	case m.ID == "" || m.ID == *in.Term:
+		*in.Term = ""
+		in.Emit(effect.Focus{})
+	case scenarios.TermNamed(m.ID) != nil:
+		*in.Term = m.ID
+		in.Hash.Zone = ""
+		in.NoCard()
+		in.Emit(effect.Focus{ID: TermID + "-title"})
+	}
+}
+
+// asked returns a function that renders text, with a button for the first use of each glossary term.
+func (in *Inspector) asked() func(string) []*dom.Node {
+	had := map[string]bool{}
+	return func(s string) (out []*dom.Node) {
+		for _, w := range in.Teller().Words(s, had) {
+			if w.Term == "" {
+				out = append(out, dom.Text(w.Text))
+				continue
+			}
+			out = append(out, dom.Button().Type("button").Class("word").DataSet("term", w.Term).Aria("expanded", *in.Term == w.Term).
+				Text(w.Text).OnClick(dom.Send(Term{ID: w.Term})))
+		}
+		return out
+	}
+}
+
+// Meaning returns the panel of the open glossary entry.
+func (in *Inspector) Meaning() *dom.Node {
+	t := scenarios.TermNamed(*in.Term)
+	if t == nil || !in.Hash.Stage() {
+		return dom.Section().ID(TermID).Class(ExplainID).Hidden(true)
+	}
+	return dom.Section().ID(TermID).Class(ExplainID).Role("dialog").Aria("labelledby", TermID+"-title").Body(
+		in.titleBar(TermID, t.Names(in.Lang())[0], Term{}),
+		dom.P().Body(dom.Markup(t.Text(in.Lang()))...),
+		in.shownBy(t),
+	)
+}
+
+// shownBy links to the lessons that show a term, or its counterpart in client-go.
+func (in *Inspector) shownBy(t *scenarios.Term) *dom.Node {
+	said := in.T("term.lessons")
+	if t.Beside {
+		said = in.T("term.beside")
+	}
+	body := []*dom.Node{dom.Span().Text(said + in.T("play.between"))}
+	for _, id := range t.Lessons {
+		l := scenarios.Find(id)
+		body = append(body, dom.A().Href(in.Href(route.Hash{Page: "lesson", Lesson: id})).Text(in.LessonTitle(l)), dom.Text(" "))
+	}
+	return dom.P().Class("shown").Body(body...)
+}
+
+// Entries returns a list of terms with their definitions.
+func (in *Inspector) Entries(terms []*scenarios.Term) *dom.Node {
+	var rows []*dom.Node
+	for _, t := range terms {
+		also := ""
+		for _, n := range t.Names(in.Lang())[1:] {
+			also += in.T("join.list") + n
+		}
+		rows = append(rows, dom.Div().DataSet("term", t.ID).Body(
+			dom.Dt().Body(dom.B().Text(t.Names(in.Lang())[0]), dom.Span().Text(also)),
+			dom.Dd().Body(dom.P().Body(dom.Markup(t.Text(in.Lang()))...), in.shownBy(t))))
+	}
+	return dom.Dl().Class("terms").Body(rows...)
+}
+
+// titleBar returns the title and the close button of the panel with an id.
+func (in *Inspector) titleBar(id, title string, onClose screen.Msg) *dom.Node {
+	button := screen.Press(id+"-close", "×", onClose).Class("close").Aria("label", in.T("page.close"))
+	return dom.Div().Class("titlebar").Body(dom.H2().ID(id+"-title").TabIndex(-1).Text(title), button)
+}
+
+func (m Turn) do(in *Inspector) {
+	if m.Zone != in.Hash.Zone {
+		in.Explain(m.Zone)
+	}
 }
