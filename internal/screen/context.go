@@ -151,7 +151,7 @@ func (c *Context) Say(notice tell.Saying, bad bool) {
 // Notice returns the text of the notice, or "".
 func (c *Context) Notice() string {
 	if c.Bad {
-		return sim.PlainText(c.Tell(c.Said)) // the simulator's errors are written for Go callers
+		return sim.PlainText(c.Tell(c.Said)) // without the package's name
 	}
 	return c.Tell(c.Said)
 }
