@@ -90,7 +90,8 @@ func (c checkout) parseDir(dir string, mode parser.Mode) ([]*ast.File, error) {
 	return files, nil
 }
 
-// importedAliases returns the targets of a file's exported aliases of other packages' types, by alias.
+// importedAliases returns the targets of a file's exported aliases of other packages' types, by alias. It
+// counts a type that is defined as such a type too, because that exports the same fields.
 func importedAliases(file *ast.File) map[string]*ast.SelectorExpr {
 	targets := map[string]*ast.SelectorExpr{}
 	ast.Inspect(file, func(n ast.Node) bool {
@@ -99,7 +100,7 @@ func importedAliases(file *ast.File) map[string]*ast.SelectorExpr {
 			return true
 		case *ast.TypeSpec:
 			target, isImported := baseType(n.Type).(*ast.SelectorExpr)
-			if isImported && n.Assign.IsValid() && n.Name.IsExported() {
+			if isImported && n.Name.IsExported() {
 				targets[n.Name.Name] = target
 			}
 		}

@@ -24,4 +24,4 @@ func New(env Env) *Player {
 // Update handles a message at a time, and returns the effects in order.
 func (p *Player) Update(now time.Time, m Msg) []Effect { return p.app().Update(now, m) }
 
-func (p *Player) app() *router.Router { return (*router.State)(p).Router() }
+func (p *Player) app() *router.Router { return router.Of((*router.State)(p)) }

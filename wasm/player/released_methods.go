@@ -6,13 +6,10 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
-	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/internal/screen/progress"
-	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	starthere "github.com/informerscope/informerscope/internal/screen/start"
@@ -26,10 +23,9 @@ import (
 
 // These methods forward to package class.
 
-func (p *Player) Voting() bool              { return p.app().Class.Voting() }
-func (p *Player) Unshared() bool            { return p.app().Class.Unshared() }
-func (p *Player) Revealable() bool          { return p.app().Class.Revealable() }
-func (p *Player) ClassScreen() class.Screen { return p.app().Class.ClassScreen() }
+func (p *Player) Voting() bool     { return p.app().Class.Voting() }
+func (p *Player) Unshared() bool   { return p.app().Class.Unshared() }
+func (p *Player) Revealable() bool { return p.app().Class.Revealable() }
 
 // These methods forward to package course.
 
@@ -48,8 +44,6 @@ func (p *Player) Score() (done, right, asked int, next *scenarios.Lesson) {
 }
 
 // These methods forward to package editor.
-
-func (p *Player) EditorScreen() editor.Screen { return p.app().Editor.EditorScreen() }
 
 // These methods forward to package files.
 
@@ -99,8 +93,6 @@ func (p *Player) PodCommand(verb string) (c sim.Command, exists bool) {
 }
 
 // These methods forward to package quiz.
-
-func (p *Player) QuizScreen() quiz.Screen { return p.app().Quiz.QuizScreen() }
 
 // These methods forward to package router.
 

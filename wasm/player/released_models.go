@@ -1,6 +1,8 @@
 package player
 
 import (
+	"github.com/informerscope/informerscope/internal/screen/class"
+	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/orders"
@@ -82,3 +84,23 @@ func (p *Player) OrdersGraph() *orders.Picture { return p.OrdersScreen().Graph()
 
 // OrdersState returns the diagram of the selected state.
 func (p *Player) OrdersState() Picture { return Picture(p.OrdersScreen().Diagram()) }
+
+// QuizScreen returns the quiz for display.
+func (p *Player) QuizScreen() quiz.Screen {
+	p.Quiz.ID = p.Quiz.Of
+	return p.app().Quiz.QuizScreen()
+}
+
+// ClassScreen returns the class for display. Its model is nil outside a class.
+func (p *Player) ClassScreen() class.Screen {
+	if p.Class != nil {
+		class.SetOlderNames(p.Class)
+	}
+	return p.app().Class.ClassScreen()
+}
+
+// EditorScreen returns the editor for display.
+func (p *Player) EditorScreen() editor.Screen {
+	editor.SetOlderNames(p.app().Editor.Model)
+	return p.app().Editor.EditorScreen()
+}

@@ -115,7 +115,7 @@ type (
 
 	Caret     = editor.MoveCursor
 	Cursor    = editor.Cursor
-	Editor    = editor.Model
+	Editor    = editor.Released
 	Fill      = editor.Fill
 	Marked    = editor.Annotate
 	Pack      = editor.Compress

@@ -113,7 +113,7 @@ func (mb *Member) ClassScreen() Screen {
 	if mb.Model == nil {
 		return Screen{}
 	}
-	return Screen{Model: mb.Model, Room: mb.Model.View, Env: mb.ClassEnv(), Site: mb.Env.Base,
+	return Screen{Model: mb.Model, Env: mb.ClassEnv(), Site: mb.Env.Base,
 		Unshared: mb.Unshared(), HandsOn: mb.handsOn(), Projected: mb.Hash.Present}
 }
 

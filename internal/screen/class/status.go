@@ -24,9 +24,6 @@ type Screen struct {
 	HandsOn bool
 	// Projected is true on a projector.
 	Projected bool
-
-	// Room is the released name of View. The views do not read it.
-	Room Room
 }
 
 // Counts says how many attendees follow, browse on their own, and are lost.

@@ -61,6 +61,13 @@ type Model struct {
 	Long  bool // the text does not fit into a link
 	Alone bool // the text fits, but not with its translation
 
+	// Only SetOlderNames uses these fields.
+	Problems    []Problem
+	Results     []Result
+	Status      tell.Saying
+	Translation Translation
+	Link        Link
+
 	translation translationState
 	link        link
 	lesson      string // the id of the built-in lesson that was opened

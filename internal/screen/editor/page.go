@@ -80,10 +80,7 @@ func (p *Page) editorEnv() Env {
 }
 
 // EditorScreen returns the editor for display.
-func (p *Page) EditorScreen() Screen {
-	m := p.Model
-	return Screen{Model: m, Teller: p.Teller(), Problems: m.Marks, Results: m.Ran, Status: m.Said}
-}
+func (p *Page) EditorScreen() Screen { return Screen{Model: p.Model, Teller: p.Teller()} }
 
 // Update implements [screen.Screen].
 func (p *Page) Update(msg screen.Msg) bool {

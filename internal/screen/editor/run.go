@@ -40,17 +40,6 @@ type runner struct {
 	pending []scenarios.Side // of RunAll, starting with the current run
 }
 
-// Running reports whether a long run is in progress.
-func (m *Model) Running() bool { return m.runner.current != nil }
-
-// Running reports whether a long run is in progress, and how many steps it has done.
-func (s Screen) Running() (steps int, ok bool) {
-	if s.runner.current == nil {
-		return 0, false
-	}
-	return len(s.runner.current.Steps), true
-}
-
 func (m *Model) run(env Env) {
 	if m.runner.current != nil {
 		m.runBatch(env)
@@ -218,4 +207,12 @@ func (m *Model) fill(env Env) {
 		m.parseAndRun(env)
 		m.Said = tell.Message("edit.filled")
 	}
+}
+
+// Running reports whether a long run is in progress, and how many steps it has done.
+func (m *Model) Running() (steps int, ok bool) {
+	if m.runner.current == nil {
+		return 0, false
+	}
+	return len(m.runner.current.Steps), true
 }

@@ -26,11 +26,6 @@ type Screen struct {
 	Teller tell.Teller
 	// These elements are shared with other pages.
 	FileChooser, Tutorial, ReferenceLink *dom.Node
-
-	// These are the released names of Marks, Ran and Said. The view does not read them.
-	Problems []Problem
-	Results  []Result
-	Status   tell.Saying
 }
 
 // View returns the editor. It has its own tag, so that the patcher never reuses another page's text area.
@@ -79,7 +74,7 @@ func (s Screen) tools() *dom.Node {
 		s.FileChooser,
 		button("file-iq", say("edit.save"), Save{"iq"}),
 		button("beside", say("edit.beside"), Translate{}).Aria("pressed", s.Beside),
-		dom.Span().Class("busy").Hidden(!s.Model.Running()).Body(button("edit-stop", say("edit.stop"), Stop{})),
+		dom.Span().Class("busy").Hidden(s.runner.current == nil).Body(button("edit-stop", say("edit.stop"), Stop{})),
 	)
 }
 

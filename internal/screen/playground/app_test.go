@@ -25,7 +25,7 @@ func opened(link string, messages ...player.Msg) *player.Player {
 	return p
 }
 
-func routerOf(p *player.Player) *router.Router { return (*router.State)(p).Router() }
+func routerOf(p *player.Player) *router.Router { return router.Of((*router.State)(p)) }
 
 // played returns the playground after the commands.
 func played(t *testing.T, commands string) *player.Player {

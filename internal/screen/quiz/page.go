@@ -69,7 +69,7 @@ func (p *Page) UpdateQuiz(msg any) {
 
 // QuizScreen returns the quiz for display.
 func (p *Page) QuizScreen() Screen {
-	s := Screen{Model: *p.Model, ID: p.Model.Of, Env: p.QuizEnv(), Teller: p.Teller(), LessonTitle: p.Course.LessonTitle, Today: p.Today()}
+	s := Screen{Model: *p.Model, Env: p.QuizEnv(), Teller: p.Teller(), LessonTitle: p.Course.LessonTitle, Today: p.Today()}
 	s.Link = func(to Place) string {
 		return p.Href(route.Hash{Page: to.Page, Lesson: to.Lesson, Of: to.Of, Step: to.Step})
 	}

@@ -36,8 +36,6 @@ type Screen struct {
 	Today       string            // for a printed result
 	Closing     []scenarios.Reply // the closing questions of the class plan, if its notes are loaded
 
-	// ID is the released name of Of. The views do not read it.
-	ID string
 }
 
 // View returns the current question, or the result.

@@ -56,7 +56,7 @@ func (r *Router) addScreens() {
 	r.Start = &start.Page{Context: r.Context, Course: r.Course}
 	r.Lesson = &lesson.Page{Story: story, Files: r.Files, Course: r.Course, Turns: &lesson.Turns{Stage: r.Stage}}
 	r.Playground = playground.NewPage(&playground.Page{Story: story, Files: r.Files, Course: r.Course, Tools: &s.Tools, Practice: &s.Practice})
-	r.Editor = &editor.Page{Page: r.Lesson, Model: &s.Edit}
+	r.Editor = &editor.Page{Page: r.Lesson, Model: (*editor.Model)(&s.Edit)}
 	r.Live = &live.Page{Idle: idle}
 	r.Quiz = &quiz.Page{Context: r.Context, Model: &s.Quiz, Course: r.Course}
 

@@ -33,7 +33,7 @@ type State struct {
 	Ask      stage.Ask
 	Tools    playground.Tools
 	Practice playground.Practice
-	Edit     editor.Model
+	Edit     editor.Released
 	Quiz     quiz.Model
 	Share    share.Share
 	Lookup   search.Lookup
@@ -51,8 +51,8 @@ type State struct {
 	class  *class.Model // Class after the previous message
 }
 
-// Router returns the router that works on s. The zero State gets one without texts.
-func (s *State) Router() *Router {
+// Of returns the router that works on s. The zero State gets one without texts.
+func Of(s *State) *Router {
 	if s.router == nil {
 		return New(s, screen.Env{})
 	}

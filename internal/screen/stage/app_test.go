@@ -26,4 +26,4 @@ func opened(link string, messages ...player.Msg) *player.Player {
 	return p
 }
 
-func routerOf(p *player.Player) *router.Router { return (*router.State)(p).Router() }
+func routerOf(p *player.Player) *router.Router { return router.Of((*router.State)(p)) }
