@@ -20,13 +20,13 @@ func TestKeysAnswerWhatThereIs(t *testing.T) {
 	for _, k := range []string{"0", "1", "2", "3", "4", "5", "6", "7", "8", "9", "/", ":", "a", "12", "Enter"} {
 		var want Msg
 		if n, err := strconv.Atoi(k); err == nil && n >= 1 && n <= len(order) {
-			want = Answer{order[n-1]}
+			want = Answer{Option: order[n-1]}
 		}
 		if got := p.app().Quiz.Key(k); got != want {
 			t.Errorf("of %d options %s is %v, want %v", len(order), k, got, want)
 		}
 	}
-	p.Update(noon, Answer{order[0]})
+	p.Update(noon, Answer{Option: order[0]})
 	for k, want := range map[string]Msg{"1": nil, "2": nil, "Enter": QuizNext{}, "ArrowRight": QuizNext{}} {
 		if got := p.app().Quiz.Key(k); got != want {
 			t.Errorf("after the answer %s is %v, want %v", k, got, want)
@@ -39,7 +39,7 @@ func TestAFileIsBoundedByWhatItIs(t *testing.T) {
 	for name, most := range map[string]int{"a.iq": files.MaxScript, "a.txt": files.MaxScript, "a.jsonl": MaxFile, "a.json": MaxFile, "iq": MaxFile} {
 		for size, want := range map[int]bool{most: true, most + 1: false} {
 			p := opened("#")
-			effects := p.Update(noon, FileChosen{name, size})
+			effects := p.Update(noon, FileChosen{Name: name, Size: size})
 			read := slices.ContainsFunc(effects, func(e Effect) bool { _, ok := e.(Read); return ok })
 			if read != want || (p.Notice() == "") != want {
 				t.Errorf("%s of %d bytes is read: %v, the notice is %q; want %v", name, size, read, p.Notice(), want)
@@ -73,7 +73,7 @@ func TestALessonOfALinkHasTheElement(t *testing.T) {
 	const text = "id: mine\nnumber: X1\ntitle: of mine\nworkers: W1\n\nAdd a\n"
 	p := opened("#src=../lessons/mine.iq&lang=en")
 	f, err := ReadFile("mine.iq", text, nil)
-	p.Update(noon, FileRead{reading(p), "mine.iq", f, err})
+	p.Update(noon, FileRead{N: reading(p), Name: "mine.iq", File: f, Err: err})
 	element := Ways[slices.IndexFunc(Ways, func(w Way) bool { return w.Name == "element" })]
 	if !p.Leads(element) {
 		t.Fatalf("on %+v the element is not offered", p.Hash)

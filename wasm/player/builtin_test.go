@@ -12,7 +12,7 @@ const ownExercise = "id: poke\ntitle: Poke\ngoal: Make a dirty.\nafter: S01\nwor
 func withLinkedFile(link, text string) *Player {
 	p := opened(link)
 	f, err := ReadFile("link.iq", text, nil)
-	p.Update(noon, FileRead{reading(p), "link.iq", f, err})
+	p.Update(noon, FileRead{N: reading(p), Name: "link.iq", File: f, Err: err})
 	return p
 }
 

@@ -21,7 +21,7 @@ func pressLabel(t *testing.T, p *Player, label string) {
 	if i < 0 {
 		t.Fatalf("no button %q among %q", label, offered)
 	}
-	p.Update(noon, Forward{offered[i]})
+	p.Update(noon, Forward{Msg: offered[i]})
 }
 
 // changesPicture reports whether tokens move in the shown step, or its end differs from its start.
@@ -48,7 +48,7 @@ func TestEveryOfferedCallIsAcceptedAndVisible(t *testing.T) {
 	for _, l := range all {
 		p := opened("#embed&s="+l.ID, embedSize)
 		for n := 1; n < len(l.Items) && p.app().Lesson.Turns.CallRow() != nil; n++ {
-			p.Update(noon, Seek{n})
+			p.Update(noon, Seek{N: n})
 			offered := p.app().Lesson.Turns.CallRow().Calls
 			if len(offered) == 0 || len(offered) < 2 && p.Shown().Crash+p.Shown().Refl.State == "Watching" {
 				t.Errorf("%s, step %d offers %q", l.ID, n, offered)
@@ -75,7 +75,7 @@ func TestCallsCanBeUndoneLinkedAndLeft(t *testing.T) {
 		t.Errorf("Back left %q and %s", p.Hash.Turn, queue(p))
 	}
 	pressed := p.app().CurrentLink()
-	for m, step := range map[Msg]int{Next{}: 3, Back{}: 3, Forward{calls.Leave{}}: 3, Seek{5}: 5, End{true}: 5} {
+	for m, step := range map[Msg]int{Next{}: 3, Back{}: 3, Forward{Msg: calls.Leave{}}: 3, Seek{N: 5}: 5, End{Last: true}: 5} {
 		if p := opened(pressed, m); p.InTurn() || p.Head.Step != step {
 			t.Errorf("%T leads to %s", m, p.app().CurrentLink())
 		}
@@ -89,13 +89,13 @@ func TestCallsCanBeUndoneLinkedAndLeft(t *testing.T) {
 
 func TestCallsYieldToAuthorsAndQuestions(t *testing.T) {
 	for _, off := range []string{"controls=steps", "controls=mini", "controls=none", "readonly=1"} {
-		p := opened("#embed&s=by-index&"+off, Forward{calls.Lookup("image=redis:7.4")})
+		p := opened("#embed&s=by-index&"+off, Forward{Msg: calls.Lookup("image=redis:7.4")})
 		if p.app().Lesson.Turns.CallRow() != nil || p.app().Mode().TakesLookups() || p.InTurn() {
 			t.Errorf("%s takes calls", off)
 		}
 	}
 	l := scenarios.Find("dirty-and-processing")
-	if p := opened("#embed&predict=1&s="+l.ID, Seek{Asking(l) - 1}); p.app().Lesson.Turns.CallRow().Calls != nil {
+	if p := opened("#embed&predict=1&s="+l.ID, Seek{N: Asking(l) - 1}); p.app().Lesson.Turns.CallRow().Calls != nil {
 		t.Errorf("before a question, the figure offers %q", p.app().Lesson.Turns.CallRow().Calls)
 	}
 }
@@ -109,7 +109,7 @@ func TestUpdateMovesAKeyAndValuesCanBeLookedUp(t *testing.T) {
 		if !slices.ContainsFunc(calls.Values(pic.Shapes), func(v calls.Value) bool { return v.ID == id }) {
 			t.Errorf("view %s has the values %v", view, calls.Values(pic.Shapes))
 		}
-		p.Update(noon, Forward{calls.Lookup(id)})
+		p.Update(noon, Forward{Msg: calls.Lookup(id)})
 		if found := p.Shown().View("found", 0, 0); found != "{pod-1 pod-2}" {
 			t.Errorf("view %s: found %s", view, found)
 		}

@@ -157,7 +157,7 @@ func TestNoFrameOfAnActionHasACacheAheadOfTheAPIServer(t *testing.T) {
 		for _, a := range corepath.Actions(l) {
 			for _, size := range []Resized{laptopWindow, phoneWindow} {
 				p := animated(fmt.Sprintf("#s=%s&step=%d", l.ID, a.Step()), size)
-				frames := cardsOf(p, TakeTurn{a.ID})
+				frames := cardsOf(p, TakeTurn{ID: a.ID})
 				if fault := cacheAhead(frames, p); fault != "" {
 					t.Errorf("%s at %v px: %s", a.Label(), size.W, fault)
 				}
@@ -188,7 +188,7 @@ func TestDeletedPodsGoRoundTheLoopInOrder(t *testing.T) {
 	p := animated("#s=owns&turn=delete", laptopWindow)
 	p.Update(noon, Next{})
 	var got []string
-	for _, frame := range framesOf(p, TakeTurn{"delete"}) {
+	for _, frame := range framesOf(p, TakeTurn{ID: "delete"}) {
 		pods := map[bool]int{}
 		for _, c := range cardsIn(p.Head.Now.Recorder(), frame, nil) {
 			if strings.HasPrefix(c.object, "Pod ") {
@@ -212,7 +212,7 @@ func TestDeletedPodsGoRoundTheLoopInOrder(t *testing.T) {
 func TestALinkAndReducedMotionShowTheResultOfAnActionAtOnce(t *testing.T) {
 	linked, reduced := animated("#s=owns", laptopWindow), animated("#s=owns", laptopWindow)
 	reduced.Window.Reduced = true
-	for p, m := range map[*Player]Msg{linked: Opened{"#s=owns&step=12&turn=delete"}, reduced: TakeTurn{"delete"}} {
+	for p, m := range map[*Player]Msg{linked: Opened{Hash: "#s=owns&step=12&turn=delete"}, reduced: TakeTurn{ID: "delete"}} {
 		if n := len(framesOf(p, m)); n != 2 || !p.InTurn() {
 			t.Errorf("%#v takes %d frames to %s", m, n, p.app().CurrentLink())
 		}
@@ -222,7 +222,7 @@ func TestALinkAndReducedMotionShowTheResultOfAnActionAtOnce(t *testing.T) {
 func TestTheCaptionWaitsForTheResultOfAnAction(t *testing.T) {
 	for _, end := range []Msg{Arrived{}, NextTheme{}} {
 		p := animated("#s=owns", laptopWindow)
-		p.Update(noon, TakeTurn{"delete"})
+		p.Update(noon, TakeTurn{ID: "delete"})
 		_, _, during := p.Headline()
 		p.Update(noon, end)
 		_, _, after := p.Headline()

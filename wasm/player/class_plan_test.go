@@ -29,7 +29,7 @@ func TestAttendeesFollowEveryScreenOfEveryPlan(t *testing.T) {
 	screens = append(screens, "#s=owns&step=3&informer=Pod", "#program=sample", "#s=owns&turn="+corepath.Actions(scenarios.Find("owns"))[0].ID)
 	c, presenter, attendee := newClass(t)
 	for _, screen := range screens {
-		c.says(presenter, Opened{screen})
+		c.says(presenter, Opened{Hash: screen})
 		c.tell()
 		if at := presenter.app().Class.SharedLink(); at == "" || attendee.app().Class.SharedLink() != at || presenter.Unshared() || attendee.Notice() != "" {
 			t.Errorf("%s: the presenter shares %q, and the attendee is at %q; notice %q", screen, at, attendee.app().Class.SharedLink(), attendee.Notice())
@@ -43,12 +43,12 @@ func TestAttendeesFollowEveryScreenOfEveryPlan(t *testing.T) {
 func TestAttendeesAreToldOfAScreenThatTheyCannotFollow(t *testing.T) {
 	c, presenter, attendee := newClass(t)
 	for _, screen := range []string{"#p=teach&of=loop", "#p=course", "#p=controller&rec=file", "#p=changes", "#p=quiz&of=missed"} {
-		c.says(presenter, Opened{"#s=owns&step=2"})
+		c.says(presenter, Opened{Hash: "#s=owns&step=2"})
 		c.tell()
 		if line := attendee.ClassLine(); line != words("en", "class.following") {
 			t.Errorf("before %s, the attendee reads %q", screen, line)
 		}
-		c.says(presenter, Opened{screen})
+		c.says(presenter, Opened{Hash: screen})
 		c.tell()
 		if attendee.ClassLine() != words("en", "class.unseen") || presenter.ClassLine() != words("en", "class.unshared") || attendee.app().Class.SharedLink() != "p=lesson&s=owns&step=2" {
 			t.Errorf("%s: the attendee reads %q at %s, and the presenter %q", screen, attendee.ClassLine(), attendee.app().Class.SharedLink(), presenter.ClassLine())
@@ -59,11 +59,11 @@ func TestAttendeesAreToldOfAScreenThatTheyCannotFollow(t *testing.T) {
 func TestAnAttendeeWhoActsOnASharedScreenStillFollows(t *testing.T) {
 	c, presenter, attendee := newClass(t)
 	for screen, act := range map[string]Msg{
-		"#p=start&step=1":          StartAction{"delete 0"},
-		"#p=quiz&of=class-loop":    Answer{0},
-		"#p=controller&rec=case-1": Opened{"#p=controller&rec=case-1&item=web"},
+		"#p=start&step=1":          StartAction{Action: "delete 0"},
+		"#p=quiz&of=class-loop":    Answer{Option: 0},
+		"#p=controller&rec=case-1": Opened{Hash: "#p=controller&rec=case-1&item=web"},
 	} {
-		c.says(presenter, Opened{screen})
+		c.says(presenter, Opened{Hash: screen})
 		c.tell()
 		if c.says(attendee, act); !attendee.Class.Follows {
 			t.Errorf("%s: %#v ends following", screen, act)
@@ -81,7 +81,7 @@ func TestPageDownLeadsThroughEveryPlan(t *testing.T) {
 				if p.Hash.Exercise != "" && !p.Practice.Reached { // an exercise waits for its solution
 					p.Update(start, Solve{})
 					for n := 0; n < 50 && p.Head.Playing; n++ {
-						p.Update(start, Rang{"play"})
+						p.Update(start, Rang{Name: "play"})
 					}
 				}
 				for _, e := range p.Update(start, Key{Name: "PageDown"}) {

@@ -50,8 +50,8 @@ func (c *classroom) openTab(kept map[string]string, link string) *inRoom {
 	c.t.Helper()
 	p := &inRoom{storage: kept, Player: playerIn(func(name string) string { return kept[name] })}
 	c.people = append(c.people, p)
-	c.says(p, Opened{link})
-	c.says(p, ClassOpened{p.Class.Run})
+	c.says(p, Opened{Hash: link})
+	c.says(p, ClassOpened{Run: p.Class.Run})
 	c.tell()
 	return p
 }
@@ -93,7 +93,7 @@ func (c *classroom) tell() {
 	for _, p := range c.people {
 		if frame, version := c.room.Frame(p.id); version != p.seen {
 			p.seen = version
-			c.says(p, ClassFrame{p.Class.Run, frame})
+			c.says(p, ClassFrame{Run: p.Class.Run, Frame: frame})
 		}
 	}
 }
@@ -121,17 +121,17 @@ func TestFollowersAreWhereThePresenterIs(t *testing.T) {
 			case k < 10:
 				m = Back{}
 			case k == 10:
-				m = Seek{rnd.IntN(12)}
+				m = Seek{N: rnd.IntN(12)}
 			case k == 11:
-				m = Opened{link()}
+				m = Opened{Hash: link()}
 			case k == 12:
-				m = Explain{"queue"}
+				m = Explain{Zone: "queue"}
 			case k == 13:
 				m = OnPart{}
 			case k == 14:
 				m = WhatIf{}
 			case k == 15:
-				m = Opened{"#p=course"}
+				m = Opened{Hash: "#p=course"}
 			case k == 16:
 				m = Reveal{}
 			case k == 17:
@@ -167,7 +167,7 @@ func TestFollowersAreWhereThePresenterIs(t *testing.T) {
 			case 0, 5:
 				if f.Voting() {
 					voted++
-					c.says(f, Answer{rnd.IntN(len(f.Gate().Order()))})
+					c.says(f, Answer{Option: rnd.IntN(len(f.Gate().Order()))})
 				}
 			case 1:
 				c.says(f, Lost{})
@@ -205,7 +205,7 @@ func TestAFileOfThePresentersComesToTheClassIfItIsShort(t *testing.T) {
 			t.Fatal(err)
 		}
 		packs := 0
-		for _, m := range []Msg{FileRead{reading(lead.Player), row.name, f, nil}, Next{}, Back{}} {
+		for _, m := range []Msg{FileRead{N: reading(lead.Player), Name: row.name, File: f, Err: nil}, Next{}, Back{}} {
 			lead.pack = func(e Pack) Msg {
 				packs++
 				if e.Text != row.text {
@@ -235,7 +235,7 @@ func TestVoteAndLostSurviveReload(t *testing.T) {
 		c.says(presenter, Next{})
 		c.tell()
 	}
-	c.says(f, Answer{1})
+	c.says(f, Answer{Option: 1})
 	c.says(f, Lost{})
 	for _, when := range []string{"before", "after"} {
 		f = c.reload(f)

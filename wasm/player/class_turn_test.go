@@ -22,14 +22,14 @@ func TestAnAttendeeFollowsThroughEveryAction(t *testing.T) {
 		for _, a := range corepath.Actions(l) {
 			c, presenter, attendee := classAt(t, fmt.Sprintf("#s=%s&step=%d&present=1", l.ID, a.Step()))
 			attendee.Window.Painter = true
-			c.says(presenter, TakeTurn{a.ID})
+			c.says(presenter, TakeTurn{ID: a.ID})
 			c.tell()
 			if attendee.Hash.Turn != a.ID || startedMove(attendee.Player) != "step" {
 				t.Errorf("%s: the attendee is at %s with the motion %q", a.Label(), attendee.app().CurrentLink(), startedMove(attendee.Player))
 			}
 			c.says(presenter, Next{})
 			c.tell()
-			c.says(attendee, TakeTurn{a.ID})
+			c.says(attendee, TakeTurn{ID: a.ID})
 			c.says(presenter, Next{})
 			c.tell()
 			if attendee.app().Class.SharedLink() != presenter.app().Class.SharedLink() || attendee.Voting() != presenter.QuestionOpen() {
@@ -70,7 +70,7 @@ func TestAnAttendeeWhoBrowsesIsCountedApartAndToldOfAVote(t *testing.T) {
 	attendee.id, attendee.seen = 0, 0
 	c.says(attendee, ClassClosed{Run: attendee.Class.Run})
 	c.says(attendee, Rejoin{})
-	c.says(attendee, ClassOpened{attendee.Class.Run})
+	c.says(attendee, ClassOpened{Run: attendee.Class.Run})
 	c.tell()
 	counts("on a new connection", browsing)
 	c.reload(attendee)
@@ -80,7 +80,7 @@ func TestAnAttendeeWhoBrowsesIsCountedApartAndToldOfAVote(t *testing.T) {
 func TestAnAttendeeFollowsToTheEndOfThePath(t *testing.T) {
 	c, presenter, attendee := classAt(t, "#s=pipeline-under-load")
 	for _, page := range []string{corepath.RecapPage, corepath.LabPage} {
-		c.says(presenter, Opened{"#lang=en&p=" + page})
+		c.says(presenter, Opened{Hash: "#lang=en&p=" + page})
 		c.tell()
 		if attendee.Hash.Page != page {
 			t.Errorf("the presenter is at %s, and the attendee at %s", presenter.app().CurrentLink(), attendee.app().CurrentLink())
@@ -90,7 +90,7 @@ func TestAnAttendeeFollowsToTheEndOfThePath(t *testing.T) {
 
 func TestAProjectorKeepsTheLessonsPositionDuringAnAction(t *testing.T) {
 	p := opened("#s=control-loop&present=1&step=2")
-	p.Update(noon, TakeTurn{"create"})
+	p.Update(noon, TakeTurn{ID: "create"})
 	want := fmt.Sprintf("%d of %d", p.app().Detour.Action.Step(), p.app().Detour.Lesson.Line.Last())
 	if shapes, _ := p.Scrubber(400); !strings.Contains(fmt.Sprint(shapes), want) {
 		t.Errorf("the scrubber does not say %q: %v", want, shapes)

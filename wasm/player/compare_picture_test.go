@@ -97,7 +97,7 @@ func TestTokensTravelInEveryColumnOfAComparison(t *testing.T) {
 }
 
 func TestAGhostDoesNotTakeTheColourOfAnotherKey(t *testing.T) {
-	p := opened("#p=play&z=Add+a;+Add+old&step=1", Do{sim.Command{Verb: "Add", Key: "new"}})
+	p := opened("#p=play&z=Add+a;+Add+old&step=1", Do{Command: sim.Command{Verb: "Add", Key: "new"}})
 	shapes := shapesOf(p, "key:new")
 	token := shapes[slices.IndexFunc(shapes, func(s draw.Shape) bool { return diagram.IsBody(&s) })]
 	if ghost := shapesOf(p, "other:key:old")[0]; !ghost.Stroke.IsToken() || ghost.Stroke == token.Fill {

@@ -19,7 +19,7 @@ func TestTheEditorOffersWhatIsSo(t *testing.T) {
 	}
 	types := func(text string) {
 		p.Update(noon, Typed{Text: text, Line: strings.Count(text, "\n") + 1})
-		p.Update(noon, Rang{"edit"})
+		p.Update(noon, Rang{Name: "edit"})
 	}
 	types(text)
 	types(text + "q")

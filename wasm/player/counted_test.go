@@ -17,7 +17,7 @@ import (
 func TestWhatIsCountedIsNotForgotten(t *testing.T) {
 	p, now := livePage(t), start
 	p.Update(now, WatchOpened{Run: 2, Gen: 1})
-	p.Update(now, LiveKnob{"duration", .1})
+	p.Update(now, LiveKnob{Name: "duration", V: .1})
 	p.Update(now, WatchFrame{Run: 2, Gen: 1, Frame: []byte(`{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"1","annotations":{"k8s.io/initial-events-end":"true"}}}}`)})
 	adds, unmerged, seen := 0, int64(0), uint64(0)
 	for s := range 12 * 60 {
@@ -26,7 +26,7 @@ func TestWhatIsCountedIsNotForgotten(t *testing.T) {
 			p.Update(now, liveFrame("DELETED", fmt.Sprintf("q%d", s-20), 2+s))
 		}
 		now = now.Add(time.Second)
-		p.Update(now, Rang{"live.tick"})
+		p.Update(now, Rang{Name: "live.tick"})
 		state := p.Shown()
 		for _, e := range state.Recorder().Since(seen + 1) {
 			seen = e.Seq

@@ -13,11 +13,11 @@ import (
 func TestATranslationSaysWhatItLacks(t *testing.T) {
 	p := opened("#p=edit")
 	p.Update(noon, Typed{Text: "id: x\nworkers: W1\n\n@nobody Nobody waits.\n\nAdd a\n@owed a waits.\n", Line: 1})
-	p.Update(noon, Rang{"edit"})
+	p.Update(noon, Rang{Name: "edit"})
 	p.Update(noon, Translate{})
 	for prose, want := range map[string]string{"# owed\na 在等。": "Not translated yet: nobody.", "# owd\na": `"owd" is not an id of x`, "# nobody\n没有人在等。\n\n# owed\na 在等。": ""} {
-		p.Update(noon, Prosed{prose})
-		p.Update(noon, Rang{"edit"})
+		p.Update(noon, Prosed{Text: prose})
+		p.Update(noon, Rang{Name: "edit"})
 		if got := p.Tell(p.Edit.Lacks); want == "" && got != "" || !strings.Contains(got, want) {
 			t.Errorf("of %q it says %q, want %q", prose, got, want)
 		}
@@ -30,7 +30,7 @@ func TestATranslationStaysWithItsText(t *testing.T) {
 	kept := map[string]string{}
 	reads := func(hash string) *Player {
 		p := New(Env{Text: text.In, Kept: func(name string) string { return kept[name] }})
-		p.Update(noon, Opened{hash})
+		p.Update(noon, Opened{Hash: hash})
 		return p
 	}
 	does := func(p *Player, m Msg) {
@@ -42,26 +42,26 @@ func TestATranslationStaysWithItsText(t *testing.T) {
 	}
 	p := reads("#p=edit")
 	does(p, Typed{Text: typed, Line: 1})
-	does(p, Rang{"edit"})
+	does(p, Rang{Name: "edit"})
 	does(p, Translate{})
-	does(p, Prosed{prose})
-	does(p, Rang{"edit"})
-	does(p, Rang{"pack"})
+	does(p, Prosed{Text: prose})
+	does(p, Rang{Name: "edit"})
+	does(p, Rang{Name: "pack"})
 	if p = reads("#p=edit"); p.Edit.Text != typed || p.Edit.Prose != prose {
 		t.Errorf("loaded again it has %q and %q, want %q and %q", p.Edit.Text, p.Edit.Prose, typed, prose)
 	}
 	does(p, Typed{Text: strings.Replace(typed, "id: x", "id: y", 1), Line: 1})
-	does(p, Rang{"edit"})
-	does(p, Rang{"pack"})
+	does(p, Rang{Name: "edit"})
+	does(p, Rang{Name: "pack"})
 	kept[editor.TextKey] = "id: another\nworkers: W1\n\nAdd a\n"
 	if p = reads("#p=edit"); p.Edit.Prose != "" {
 		t.Errorf("another text has the translation %q", p.Edit.Prose)
 	}
 	p = reads("#p=edit&s=first-light")
 	does(p, Translate{})
-	does(p, Prosed{p.Edit.Prose + "\n"})
-	does(p, Rang{"edit"})
-	does(p, Rang{"pack"})
+	does(p, Prosed{Text: p.Edit.Prose + "\n"})
+	does(p, Rang{Name: "edit"})
+	does(p, Rang{Name: "pack"})
 	was := p.Edit.Prose
 	if p = reads(p.app().CurrentLink()); p.Edit.Prose != was {
 		t.Errorf("a lesson's translation that was edited is lost: its address is %s", p.app().CurrentLink())
@@ -83,11 +83,11 @@ func TestALinkCarriesTheTranslation(t *testing.T) {
 		return pack
 	}
 	const text, prose = "id: mine\ntitle: Mine\n\n@owed a is owed.\n\nAdd a\n", "# title\n我的\n\n# owed\n欠 a 一次。\n"
-	pack := packed(Opened{"#p=edit&lang=zh"}, Typed{text, 1}, Rang{"edit"}, Translate{}, Rang{"pack"})
+	pack := packed(Opened{Hash: "#p=edit&lang=zh"}, Typed{Text: text, Line: 1}, Rang{Name: "edit"}, Translate{}, Rang{Name: "pack"})
 	if pack.Text != text || pack.Prose != "" {
 		t.Errorf("nothing is translated yet, and packed are %q and %q", pack.Text, pack.Prose)
 	}
-	pack = packed(Prosed{prose}, Rang{"edit"}, Rang{"pack"})
+	pack = packed(Prosed{Text: prose}, Rang{Name: "edit"}, Rang{Name: "pack"})
 	if pack.Text != text || pack.Prose != prose {
 		t.Errorf("packed are %q and %q, want %q and %q", pack.Text, pack.Prose, text, prose)
 	}
@@ -102,8 +102,8 @@ func TestALinkCarriesTheTranslation(t *testing.T) {
 		{"abc", "", "&iq=abc&lang", false, false},
 		{half + half + "x", "def", "&lang", true, false},
 	} {
-		pack = packed(Prosed{p.Edit.Prose + "\n"}, Rang{"edit"}, Rang{"pack"})
-		p.Update(noon, Packed{pack.N, c.text, c.prose})
+		pack = packed(Prosed{Text: p.Edit.Prose + "\n"}, Rang{Name: "edit"}, Rang{Name: "pack"})
+		p.Update(noon, Packed{N: pack.N, Text: c.text, Prose: c.prose})
 		link := p.Address(false)
 		if !strings.Contains(link, c.want) || strings.Contains(link, "md=") != strings.Contains(c.want, "md=") || p.Edit.Long != c.long || p.Edit.Alone != c.alone {
 			t.Errorf("of %d and %d bytes: too long: %v, alone: %v, want %v, %v; the link is %.200s", len(c.text), len(c.prose), p.Edit.Long, p.Edit.Alone, c.long, c.alone, link)
@@ -118,7 +118,7 @@ func TestTheEditorNeverLosesATranslation(t *testing.T) {
 	lacks := func(p *Player) string { return p.Tell(p.Edit.Lacks) }
 	opens := func(t *testing.T) (*Player, string) {
 		p := newPlayer()
-		p.Update(noon, Opened{"#p=edit&lang=en&src=" + src})
+		p.Update(noon, Opened{Hash: "#p=edit&lang=en&src=" + src})
 		asked := ""
 		for _, e := range p.Update(noon, readAs(1, "mine.iq")) {
 			if b, ok := e.(Beside); ok {
@@ -136,7 +136,7 @@ func TestTheEditorNeverLosesATranslation(t *testing.T) {
 			p, text := opens(t)
 			for _, m := range msgs {
 				if typed, ok := m.(Typed); ok {
-					m = Typed{text + typed.Text, 1}
+					m = Typed{Text: text + typed.Text, Line: 1}
 				}
 				p.Update(noon, m)
 			}
@@ -145,25 +145,25 @@ func TestTheEditorNeverLosesATranslation(t *testing.T) {
 	}
 	for name, play := range map[string]func(*testing.T) *Player{
 		"at once":                     after(came),
-		"while one types":             after(Typed{"\n\nAdd b\n", 1}, Rang{"edit"}, came),
-		"while one looks for it":      after(Translate{}, Prosed{"# title\nx"}, came),
-		"and one comes back":          after(came, Opened{"#"}, Opened{"#p=edit"}),
-		"while one is elsewhere":      after(Opened{"#"}, came, Opened{"#p=edit"}),
-		"and the text cannot be read": after(Typed{"\nnonsense\n", 1}, Rang{"edit"}, came),
+		"while one types":             after(Typed{Text: "\n\nAdd b\n", Line: 1}, Rang{Name: "edit"}, came),
+		"while one looks for it":      after(Translate{}, Prosed{Text: "# title\nx"}, came),
+		"and one comes back":          after(came, Opened{Hash: "#"}, Opened{Hash: "#p=edit"}),
+		"while one is elsewhere":      after(Opened{Hash: "#"}, came, Opened{Hash: "#p=edit"}),
+		"and the text cannot be read": after(Typed{Text: "\nnonsense\n", Line: 1}, Rang{Name: "edit"}, came),
 	} {
 		if p := play(t); p.Edit.Prose != prose || p.Edit.Asks {
 			t.Errorf("%s: the translation is %q, want %q", name, p.Edit.Prose, prose)
 		}
 	}
 	p := after(Translate{})(t)
-	if takes := p.Update(noon, Take{"md"}); p.Edit.Prose != "" || len(takes) > 1 || lacks(p) != p.T("edit.asks") {
+	if takes := p.Update(noon, Take{What: "md"}); p.Edit.Prose != "" || len(takes) > 1 || lacks(p) != p.T("edit.asks") {
 		t.Errorf("before the translation came it has %q, saves %v and says %q", p.Edit.Prose, takes, lacks(p))
 	}
 	p.Update(noon, Translation{From: src, Name: "mine.zh.md", Why: "Failed to fetch"})
 	if !strings.Contains(lacks(p), "Could not check whether the translation mine.zh.md exists: Failed to fetch") || !strings.HasPrefix(p.Edit.Prose, "# title") {
 		t.Errorf("of a server that does not answer it says %q, and begins with %q", lacks(p), p.Edit.Prose)
 	}
-	p.Update(noon, FileChosen{"mine.zh.md", len(prose)})
+	p.Update(noon, FileChosen{Name: "mine.zh.md", Size: len(prose)})
 	p.Update(noon, FileRead{N: reading(p), Name: "mine.zh.md", File: &File{Name: "mine.zh.md", Text: prose}, Err: errors.New("not a scenario")})
 	if p.Edit.Prose != prose || strings.Contains(lacks(p), "Could not check") || p.Edit.File == nil {
 		t.Errorf("the translation was opened: it has %q, and says %q", p.Edit.Prose, lacks(p))
@@ -174,17 +174,17 @@ func TestTheEditorNeverLosesATranslation(t *testing.T) {
 	}
 	p = newPlayer()
 	p.Update(noon, readAs(0, "mine.iq"))
-	p.Update(noon, Opened{"#p=lesson&s=mine&src=file&lang=zh"})
-	p.Update(noon, FileChosen{"mine.zh.md", len(prose)})
+	p.Update(noon, Opened{Hash: "#p=lesson&s=mine&src=file&lang=zh"})
+	p.Update(noon, FileChosen{Name: "mine.zh.md", Size: len(prose)})
 	p.Update(noon, FileRead{N: reading(p), Name: "mine.zh.md", File: &File{Name: "mine.zh.md", Text: prose}, Err: errors.New("not a scenario")})
 	if got := p.LessonShown().Text("zh", "title"); got != "我的" {
 		t.Errorf("the reader's own lesson got its translation: its title is %q, %s", got, p.Notice())
 	}
-	p.Update(noon, Opened{"#p=edit&src=file"})
+	p.Update(noon, Opened{Hash: "#p=edit&src=file"})
 	if p.Edit.Prose != prose {
 		t.Errorf("the reader's own lesson has a translation, and the editor has %q", p.Edit.Prose)
 	}
-	p = after(came, Take{"iq"})(t)
+	p = after(came, Take{What: "iq"})(t)
 	if got := p.Tell(p.Edit.Said); !strings.Contains(got, "separate file") {
 		t.Errorf("the text was saved, and there is a translation: it says %q", got)
 	}
@@ -194,8 +194,8 @@ func TestTheEditorNeverLosesATranslation(t *testing.T) {
 func TestALinkToAnotherSiteStaysAsItIs(t *testing.T) {
 	for _, link := range []string{"#p=lesson&step=3&src=https%3A%2F%2Felsewhere.example%2Fmine.iq", "#embed&p=lesson&s=mine&step=3&engine=atomic&src=https%3A%2F%2Felsewhere.example%2Fmine.iq"} {
 		p := newPlayer()
-		p.Update(noon, Opened{link})
-		p.Update(noon, Language{"zh"})
+		p.Update(noon, Opened{Hash: link})
+		p.Update(noon, Language{To: "zh"})
 		if got := p.app().CurrentLink(); got != link+"&lang=zh" {
 			t.Errorf("while the reader is asked the address is %s, want %s&lang=zh", got, link)
 		}

@@ -66,12 +66,12 @@ func TestWhatWasChosenStaysWhateverIsOpened(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return func(p *Player) { follow(p, HostSays{string(text)}) }
+		return func(p *Player) { follow(p, HostSays{Text: string(text)}) }
 	}
 	onward := func(p *Player) {
-		follow(p, Opened{strings.Replace(p.app().CurrentLink(), "s=pipeline-under-load", "s=first-light", 1)}) // the last lesson leads to the course
+		follow(p, Opened{Hash: strings.Replace(p.app().CurrentLink(), "s=pipeline-under-load", "s=first-light", 1)}) // the last lesson leads to the course
 		link, _ := p.Onward()
-		follow(p, Opened{link})
+		follow(p, Opened{Hash: link})
 	}
 	ways := map[string]struct {
 		open func(*Player)
@@ -86,14 +86,14 @@ func TestWhatWasChosenStaysWhateverIsOpened(t *testing.T) {
 		"the reader opens a file":  {func(p *Player) { read(t, p, "mine.iq", text) }, "lesson", nil},
 		"the reader opens a trace": {func(p *Player) { read(t, p, "mine.jsonl", recorded.String()) }, "trace", nil},
 		"a lesson that there is not": {func(p *Player) {
-			follow(p, Opened{strings.Replace(p.app().CurrentLink(), "s=pipeline-under-load", "s=no-such", 1)})
+			follow(p, Opened{Hash: strings.Replace(p.app().CurrentLink(), "s=pipeline-under-load", "s=no-such", 1)})
 		}, "lesson", nil},
-		"another engine":          {func(p *Player) { follow(p, Engine{"classic"}) }, "lesson", nil},
-		"engines side by side":    {func(p *Player) { follow(p, Engine{"compare"}) }, "lesson", nil},
+		"another engine":          {func(p *Player) { follow(p, Engine{Name: "classic"}) }, "lesson", nil},
+		"engines side by side":    {func(p *Player) { follow(p, Engine{Name: "compare"}) }, "lesson", nil},
 		"what if":                 {func(p *Player) { follow(p, WhatIf{}) }, "play", []string{"Frame.ReadOnly"}}, // is not offered there
 		"the lesson that follows": {onward, "lesson", []string{"Speed", "Predict"}},
-		"the course":              {func(p *Player) { follow(p, Opened{p.Link(Hash{Page: "course"})}) }, "course", []string{"Speed", "Predict"}},
-		"the lesson of a search":  {func(p *Player) { follow(p, Search{"first-light"}, FindOpen{}) }, "lesson", []string{"Speed", "Predict"}},
+		"the course":              {func(p *Player) { follow(p, Opened{Hash: p.Link(Hash{Page: "course"})}) }, "course", []string{"Speed", "Predict"}},
+		"the lesson of a search":  {func(p *Player) { follow(p, Search{Text: "first-light"}, FindOpen{}) }, "lesson", []string{"Speed", "Predict"}},
 	}
 	all := append(slices.Clone(choices), strings.Join(slices.DeleteFunc(slices.Clone(choices), func(c string) bool { return c == "predict=1" }), "&"))
 	for name, way := range ways {

@@ -42,7 +42,7 @@ func TestEveryExerciseCanBeReachedByItsButtons(t *testing.T) {
 		}
 		for _, engine := range x.Engines {
 			p := newPlayer()
-			p.Update(start, Opened{"#p=play&ex=" + x.ID + "&engine=" + engine})
+			p.Update(start, Opened{Hash: "#p=play&ex=" + x.ID + "&engine=" + engine})
 			if p.Head == nil || p.Head.Exercise != x || p.Head.Engine != engine || p.Practice.Reached || p.Notice() != "" {
 				t.Fatalf("%s on %s opens with %+v, says %q", x.ID, engine, p.Practice, p.Notice())
 			}
@@ -52,7 +52,7 @@ func TestEveryExerciseCanBeReachedByItsButtons(t *testing.T) {
 					if calls++; !hasButton(p, l.Command) {
 						t.Errorf("%s: no button gives %q, or the keys %q and pods %q lack what it is about", x.ID, l.Command, p.Keys(), p.Pods())
 					}
-					p.Update(start, Do{l.Command})
+					p.Update(start, Do{Command: l.Command})
 					continue
 				}
 				for n := 0; n < 40 && !p.Practice.Reached; n++ {
@@ -80,7 +80,7 @@ func TestEveryExerciseCanBeReachedByItsButtons(t *testing.T) {
 func TestAnExerciseShowsItsPartInEverySize(t *testing.T) {
 	for _, x := range scenarios.Exercises() {
 		p := newPlayer()
-		p.Update(start, Opened{"#p=play&ex=" + x.ID})
+		p.Update(start, Opened{Hash: "#p=play&ex=" + x.ID})
 		for _, w := range []float64{360, 640, 1280} {
 			p.Window.W = w
 			want := x.View
@@ -97,11 +97,11 @@ func TestAnExerciseShowsItsPartInEverySize(t *testing.T) {
 func TestTheSolutionPlaysToItsEndAndIsNoSuccess(t *testing.T) {
 	for _, x := range scenarios.Exercises() {
 		p := newPlayer()
-		p.Update(start, Opened{"#p=play&ex=" + x.ID})
+		p.Update(start, Opened{Hash: "#p=play&ex=" + x.ID})
 		p.Update(start, Solve{})
 		for n := 0; n < 50 && p.Head.Playing; n++ {
 			p.Update(start, Arrived{})
-			p.Update(start, Rang{"play"})
+			p.Update(start, Rang{Name: "play"})
 		}
 		if p.Head.Playing || !p.Head.Last() || !p.Practice.Reached || !p.Practice.Told || p.Progress().Exercises[x.ID] {
 			t.Errorf("%s: the solution stands at step %d of %d, playing %v, %+v, kept %v; want its end, reached and not kept",

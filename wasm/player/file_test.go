@@ -125,9 +125,9 @@ func TestNoticesAreShownAfterAFileOpens(t *testing.T) {
 			p := opened(start)
 			f, err := ReadFile("file", data, nil)
 			if start == "#p=home" {
-				p.Update(noon, FileChosen{"file", len(data)})
+				p.Update(noon, FileChosen{Name: "file", Size: len(data)})
 			}
-			for _, effect := range p.Update(noon, FileRead{reading(p), "file", f, err}) {
+			for _, effect := range p.Update(noon, FileRead{N: reading(p), Name: "file", File: f, Err: err}) {
 				if visit, ok := effect.(Visit); ok {
 					p.Update(noon, Opened(visit))
 				}

@@ -57,7 +57,7 @@ func TestEveryVerbHasAFormThatSaysWhatItDoes(t *testing.T) {
 					default:
 						value = strconv.Itoa(1 + r.IntN(100))
 					}
-					p.Update(noon, FillIn{f.Name, value})
+					p.Update(noon, FillIn{Field: f.Name, Value: value})
 				}
 			}
 			line := p.FormLine()
@@ -76,8 +76,8 @@ func TestEveryVerbHasAFormThatSaysWhatItDoes(t *testing.T) {
 // What a form says is done as if it were a line of the link.
 func TestAFormGivesItsCommand(t *testing.T) {
 	p := opened("#p=play")
-	for _, m := range []Msg{OpenForm{"AddAfter"}, FillIn{"key", "b"}, FillIn{"after", "90m"}, FillIn{sim.FieldWait, "2s"}, Give{},
-		Write{"create p{1..2} n1"}, Give{}, Write{"Add k{1..3}"}, Give{}, Write{"Addd a"}, Give{}} {
+	for _, m := range []Msg{OpenForm{Verb: "AddAfter"}, FillIn{Field: "key", Value: "b"}, FillIn{Field: "after", Value: "90m"}, FillIn{Field: sim.FieldWait, Value: "2s"}, Give{},
+		Write{Text: "create p{1..2} n1"}, Give{}, Write{Text: "Add k{1..3}"}, Give{}, Write{Text: "Addd a"}, Give{}} {
 		p.Update(noon, m)
 	}
 	b := p.Head.Session.Branch()
@@ -96,8 +96,8 @@ func TestAFormTellsWhatCannotBeDoneNow(t *testing.T) {
 		"W1 ok": "W1 is not processing a key", "start": "already running", "add-handler h1=5x": "expected enqueue", "W1 Get": "", "+1s W1 ok": "", "W9 Get": "not a worker", "remove-handler h7": "no such handler",
 	} {
 		p.Update(noon, OpenForm{})
-		p.Update(noon, OpenForm{"Get"})
-		p.Update(noon, Write{line})
+		p.Update(noon, OpenForm{Verb: "Get"})
+		p.Update(noon, Write{Text: line})
 		if got := p.Trouble(); want == "" && got != "" || !strings.Contains(got, want) || p.Misread() != "" || p.Head.Step != 1 {
 			t.Errorf("%q: %q, want %q; %q at step %d", line, got, want, p.Misread(), p.Head.Step)
 		}
@@ -107,12 +107,12 @@ func TestAFormTellsWhatCannotBeDoneNow(t *testing.T) {
 // What was just done is not called undoable because it is done; once it is written anew, it is.
 func TestAFormIsQuietAboutWhatItJustDid(t *testing.T) {
 	p := opened("#p=play")
-	p.Update(noon, OpenForm{"remove-handler"})
+	p.Update(noon, OpenForm{Verb: "remove-handler"})
 	p.Update(noon, Give{})
 	if p.Bad || p.Head.Step != 1 || p.Trouble() != "" {
 		t.Errorf("after remove-handler h1 at step %d: %q, and the form says %q; want nothing", p.Head.Step, p.Notice(), p.Trouble())
 	}
-	p.Update(noon, Write{"remove-handler h1"})
+	p.Update(noon, Write{Text: "remove-handler h1"})
 	if p.Trouble() == "" {
 		t.Error("remove-handler h1 is written once more: want that there is no such handler")
 	}
@@ -166,9 +166,9 @@ func TestSettingsOfTheHeaderMakeTheWorldAndTheLink(t *testing.T) {
 		{"detector", []string{"on", "on"}, "detector: on", func(w *sim.World) bool { return w.Config().Detector }},
 	} {
 		p := opened("#p=play&z=Add+a")
-		p.Update(noon, OpenHeader{c.header})
+		p.Update(noon, OpenHeader{Key: c.header})
 		for i := 0; i < len(c.fields); i += 2 {
-			p.Update(noon, FillIn{c.fields[i], c.fields[i+1]})
+			p.Update(noon, FillIn{Field: c.fields[i], Value: c.fields[i+1]})
 		}
 		if got := p.FormLine(); got != c.line || p.Misread() != "" {
 			t.Errorf("%s: the form says %q, %q; want %q", c.header, got, p.Misread(), c.line)
@@ -185,7 +185,7 @@ func TestSettingsOfTheHeaderMakeTheWorldAndTheLink(t *testing.T) {
 		}
 		if h, _ := scenarios.HeaderNamed(c.header); h.Many {
 			words := strings.Fields(c.line)
-			p.Update(noon, LeaveOut{c.header, words[len(words)-1]})
+			p.Update(noon, LeaveOut{Key: c.header, Word: words[len(words)-1]})
 		} else {
 			p.Update(noon, LeaveOut{Key: c.header})
 		}
@@ -199,8 +199,8 @@ func TestSettingsOfTheHeaderMakeTheWorldAndTheLink(t *testing.T) {
 func TestAHeaderLineThatMakesNoWorldIsRefused(t *testing.T) {
 	for _, line := range []string{"pages: 0", "handlers: h1=x", "worker: W1", "title: Mine", "resync 5s", "server: p1 p1"} {
 		p := opened("#p=play&z=Add+a")
-		p.Update(noon, OpenHeader{"pages"})
-		p.Update(noon, Write{line})
+		p.Update(noon, OpenHeader{Key: "pages"})
+		p.Update(noon, Write{Text: line})
 		was := p.Head
 		if p.Update(noon, SetHeader{}); !p.Bad || p.Head != was || p.Hash.Set != "" {
 			t.Errorf("%q: says %q, the link %q", line, p.Notice(), p.Hash.Set)
@@ -236,7 +236,7 @@ func TestFormsAreThoseThatAreAllowed(t *testing.T) {
 func TestCommandsAreFound(t *testing.T) {
 	p := opened("#p=play&lang=zh")
 	for find, want := range map[string]string{"endm": "", "end-mark": "end-mark", "过期": "token", "happens to": "token", "API SERVER": "create"} {
-		p.Update(noon, FindVerb{find})
+		p.Update(noon, FindVerb{Text: find})
 		if got := offered(p); want == "" && len(got) > 0 || want != "" && !slices.Contains(got, want) {
 			t.Errorf("%q finds %q, want %q", find, got, want)
 		}

@@ -25,7 +25,7 @@ func TestSearchResultQuotesTheStepItOpens(t *testing.T) {
 				if quote == "" {
 					continue
 				}
-				p.Update(start, Opened{p.Link(Hash{Page: "lesson", Lesson: s.Lesson.ID, Step: s.N, Queue: s.Queue, Engine: s.Engine})})
+				p.Update(start, Opened{Hash: p.Link(Hash{Page: "lesson", Lesson: s.Lesson.ID, Step: s.N, Queue: s.Queue, Engine: s.Engine})})
 				if _, _, caption := p.Headline(); !strings.Contains(text.Plain(caption), quote) || p.Notice() != "" {
 					t.Errorf("%q quotes %q, but %s shows %q %s", query, quote, p.Hash, caption, p.Notice())
 				}
@@ -40,16 +40,16 @@ func TestSearchResultQuotesTheStepItOpens(t *testing.T) {
 
 func TestLookupDialogKeepsKeysAndClosesOnNavigation(t *testing.T) {
 	p := newPlayer()
-	p.Update(start, Opened{"#s=S02"})
+	p.Update(start, Opened{Hash: "#s=S02"})
 	p.Update(start, Key{Name: "/"})
 	if p.Lookup.Panel != SearchPanel || p.Took(Key{Name: "ArrowRight"}) {
 		t.Fatalf("the dialog is %+v; it should be open and keep the arrow keys", p.Lookup)
 	}
-	p.Update(start, SetQuery{"webhook"})
+	p.Update(start, SetQuery{Text: "webhook"})
 	if p.Update(start, FindOpen{}); p.Lookup.Panel == "" {
 		t.Error("Enter opened a lesson for a topic that is not covered")
 	}
-	if p.Update(start, Opened{"#p=course"}); p.Lookup.Panel != "" {
+	if p.Update(start, Opened{Hash: "#p=course"}); p.Lookup.Panel != "" {
 		t.Error("the dialog stays open on another page")
 	}
 }

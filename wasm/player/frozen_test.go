@@ -18,8 +18,8 @@ var whileFrozen = map[string][]Msg{
 	"a watch that breaks": {WatchClosed{Run: 2, Gen: 1, Reason: "broken"}, WatchClosed{Run: 2, Gen: 1, Reason: "refused"}},
 	"no cluster":          {Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"upstream":{"state":"down","reason":"UpstreamUnreachable"}}`)}},
 	"no server":           {Got{Run: 1, What: "info", Reason: "refused"}},
-	"a page out of sight": {Hidden{true}, Hidden{}},
-	"knobs":               {LiveKnob{"failure", 1}, LiveKnob{"duration", 3}},
+	"a page out of sight": {Hidden{On: true}, Hidden{}},
+	"knobs":               {LiveKnob{Name: "failure", V: 1}, LiveKnob{Name: "duration", V: 3}},
 }
 
 func liveFrame(kind, name string, rv int) Msg {
@@ -32,15 +32,15 @@ func busyLive(t *testing.T) (*Player, time.Time) {
 	t.Helper()
 	p, now := livePage(t), start
 	p.Update(now, WatchOpened{Run: 2, Gen: 1})
-	p.Update(now, LiveKnob{"failure", 0})
-	p.Update(now, LiveKnob{"duration", 2})
+	p.Update(now, LiveKnob{Name: "failure", V: 0})
+	p.Update(now, LiveKnob{Name: "duration", V: 2})
 	p.Update(now, WatchFrame{Run: 2, Gen: 1, Frame: []byte(`{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"1","annotations":{"k8s.io/initial-events-end":"true"}}}}`)})
 	for s := range 60 {
 		for i := range 3 {
 			p.Update(now, liveFrame("ADDED", fmt.Sprintf("q%d-%d", s, i), 2+s))
 		}
 		now = now.Add(time.Second)
-		p.Update(now, Rang{"live.tick"})
+		p.Update(now, Rang{Name: "live.tick"})
 	}
 	return p, now
 }
@@ -65,7 +65,7 @@ func TestAFrozenMomentStandsInWordsAndNumbers(t *testing.T) {
 		}
 		for s := range 90 {
 			now = now.Add(time.Second)
-			p.Update(now, Rang{"live.tick"})
+			p.Update(now, Rang{Name: "live.tick"})
 			if got := tells(); got != was {
 				t.Fatalf("%s, frozen for %d s: %s\nwas\n%s", name, s+1, firstDifference(was, got), was)
 			}

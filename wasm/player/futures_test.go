@@ -28,7 +28,7 @@ func TestWhatIsTakenAlongIsTheFutureThatIsShown(t *testing.T) {
 			p.Update(noon, anything(rnd, p))
 		}
 		for i := range p.Head.Session.Branches() {
-			p.Update(noon, Branch{i})
+			p.Update(noon, Branch{I: i})
 			p.Update(noon, End{Last: true})
 			where := fmt.Sprintf("seed %d, %s, %s", seed, link, p.BranchName(i))
 			want := whole(p.Head.Line.Head())
@@ -63,8 +63,8 @@ func TestWhatIsTakenAlongIsTheFutureThatIsShown(t *testing.T) {
 				t.Errorf("%s: the link shows future %d", where, got)
 			}
 			if s, moment, name, at, ended, ok := p.Other(); ok {
-				p.Update(noon, Branch{p.Head.Session.Branch().Parent})
-				p.Update(noon, Seek{at})
+				p.Update(noon, Branch{I: p.Head.Session.Branch().Parent})
+				p.Update(noon, Seek{N: at})
 				if got, want := fmt.Sprint(whole(s), moment, name, ended), fmt.Sprint(whole(p.Head.Whole), p.Head.At(), p.BranchName(p.Head.Session.Shown()), p.Head.Last()); got != want {
 					t.Errorf("%s: of the future that was left is told\n%s\nit is\n%s", where, got, want)
 				}
@@ -83,21 +83,21 @@ func anything(rnd *rand.Rand, p *Player) Msg {
 	worker := fmt.Sprintf("W%d", 1+rnd.IntN(2))
 	switch n := rnd.IntN(12); n {
 	case 0, 1:
-		return Seek{rnd.IntN(p.Head.Line.Last() + 1)}
+		return Seek{N: rnd.IntN(p.Head.Line.Last() + 1)}
 	case 2:
-		return Branch{rnd.IntN(len(p.Head.Session.Branches()))}
+		return Branch{I: rnd.IntN(len(p.Head.Session.Branches()))}
 	case 3:
-		return Do{sim.Command{Verb: "AddAfter", Key: key, After: time.Duration(1+rnd.IntN(9)) * time.Second}}
+		return Do{Command: sim.Command{Verb: "AddAfter", Key: key, After: time.Duration(1+rnd.IntN(9)) * time.Second}}
 	case 4:
-		return Do{sim.Command{Verb: "AddRateLimited", Key: key}}
+		return Do{Command: sim.Command{Verb: "AddRateLimited", Key: key}}
 	case 5, 6:
-		return Do{sim.Command{Verb: "Get", Actor: worker}}
+		return Do{Command: sim.Command{Verb: "Get", Actor: worker}}
 	case 7:
-		return Do{sim.Command{Verb: "Done", Key: key}}
+		return Do{Command: sim.Command{Verb: "Done", Key: key}}
 	case 8:
 		return Next{}
 	default:
-		return Do{sim.Command{Verb: "Add", Key: key}}
+		return Do{Command: sim.Command{Verb: "Add", Key: key}}
 	}
 }
 
@@ -109,7 +109,7 @@ func whole(s *state.State) string {
 // taken is the file that something is taken along as.
 func taken(t *testing.T, p *Player, what string) string {
 	t.Helper()
-	for _, e := range p.Update(noon, Take{what}) {
+	for _, e := range p.Update(noon, Take{What: what}) {
 		if d, ok := e.(Download); ok {
 			return d.Text
 		}

@@ -42,7 +42,7 @@ func TestAHostPageControlsTheRunningGraph(t *testing.T) {
 		{`"set","set":{"workers":"4"}`, "workers=4", false},
 		{`"set","set":{"workers":"40"}`, `"error"`, false},
 	} {
-		effects := fmt.Sprint(p.Update(noon, HostSays{`{"protocol":"informerscope/1","id":1,"type":` + c.call + "}"}))
+		effects := fmt.Sprint(p.Update(noon, HostSays{Text: `{"protocol":"informerscope/1","id":1,"type":` + c.call + "}"}))
 		if !strings.Contains(effects, c.answer) || p.Home.Playing() != c.playing {
 			t.Errorf("%s: playing is %v after %s", c.call, p.Home.Playing(), effects)
 		}

@@ -24,7 +24,7 @@ func posts(p *Player, all ...Msg) (told []string) {
 // The host turns the frame to another language, and hears what it is called there.
 func TestTheHostTurnsTheLanguage(t *testing.T) {
 	p := newPlayer()
-	told := posts(p, Opened{"#embed&s=dirty-and-processing&step=3"}, HostSays{`{"protocol":"informerscope/1","type":"set","set":{"lang":"zh"}}`})
+	told := posts(p, Opened{Hash: "#embed&s=dirty-and-processing&step=3"}, HostSays{Text: `{"protocol":"informerscope/1","type":"set","set":{"lang":"zh"}}`})
 	if len(told) != 4 || !strings.Contains(told[1], text.Plain(p.Head.Run.Beat(3, "zh"))) || !strings.Contains(told[0], p.Head.Lesson.Text("zh", "title")) || p.Lang() != "zh" {
 		t.Errorf("set lang: told %q in %s", told, p.Lang())
 	}
@@ -33,8 +33,8 @@ func TestTheHostTurnsTheLanguage(t *testing.T) {
 // What a cluster holds is nothing for the page around, whatever it asks; nor is it told where there is no picture.
 func TestLiveModeTellsTheHostNothing(t *testing.T) {
 	p := newPlayer()
-	ping, seek, load := HostSays{`{"protocol":"informerscope/1","type":"ping"}`}, HostSays{`{"protocol":"informerscope/1","type":"seek","step":1}`}, HostSays{`{"protocol":"informerscope/1","type":"load","scenario":"first-light"}`}
-	told := posts(p, Opened{"#p=live"}, ping, seek, load, Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"server":"secret"}`)})
+	ping, seek, load := HostSays{Text: `{"protocol":"informerscope/1","type":"ping"}`}, HostSays{Text: `{"protocol":"informerscope/1","type":"seek","step":1}`}, HostSays{Text: `{"protocol":"informerscope/1","type":"load","scenario":"first-light"}`}
+	told := posts(p, Opened{Hash: "#p=live"}, ping, seek, load, Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"server":"secret"}`)})
 	for _, text := range told {
 		if !strings.Contains(text, "the embed API is not available in live mode") {
 			t.Errorf("live mode told the host %s", text)
@@ -43,7 +43,7 @@ func TestLiveModeTellsTheHostNothing(t *testing.T) {
 	if len(told) != 3 || p.Hash.Page != "live" {
 		t.Errorf("live mode told the host %q, want three refusals, and stands at %s", told, p.Hash.Page)
 	}
-	if told := posts(p, Opened{"#p=course"}, ping, seek, HostSays{`{"protocol":"informerscope/1","type":"getState"}`}); len(told) != 3 {
+	if told := posts(p, Opened{Hash: "#p=course"}, ping, seek, HostSays{Text: `{"protocol":"informerscope/1","type":"getState"}`}); len(told) != 3 {
 		t.Errorf("without a picture the host is told %q", told)
 	}
 }
@@ -51,17 +51,17 @@ func TestLiveModeTellsTheHostNothing(t *testing.T) {
 // Nothing is told before the host has asked, and messages that are not ours are not answered.
 func TestOnlyWhoAsksIsTold(t *testing.T) {
 	p := newPlayer()
-	all := []Msg{Opened{"#embed&s=first-light"}, Next{}, Arrived{}, Next{}}
+	all := []Msg{Opened{Hash: "#embed&s=first-light"}, Next{}, Arrived{}, Next{}}
 	for _, text := range []string{"", "null", "7", `"x"`, "[]", "{}", `{"protocol":1}`, `{"protocol":"other/1","type":"ping"}`, `{"protocol":`} {
-		all = append(all, HostSays{text})
+		all = append(all, HostSays{Text: text})
 	}
 	if told := posts(p, all...); told != nil {
 		t.Errorf("told %q, and nobody has asked", told)
 	}
-	if told := posts(p, HostSays{`{"protocol":"informerscope/2","type":"ping"}`}); len(told) != 1 || !strings.Contains(told[0], `want \"informerscope/1\"`) {
+	if told := posts(p, HostSays{Text: `{"protocol":"informerscope/2","type":"ping"}`}); len(told) != 1 || !strings.Contains(told[0], `want \"informerscope/1\"`) {
 		t.Errorf("another protocol is answered %q", told)
 	}
-	if told := posts(p, HostSays{strings.Repeat(" ", files.MaxScript+4096+1)}); len(told) != 1 || !strings.Contains(told[0], "at most") {
+	if told := posts(p, HostSays{Text: strings.Repeat(" ", files.MaxScript+4096+1)}); len(told) != 1 || !strings.Contains(told[0], "at most") {
 		t.Errorf("a long message is answered %q", told)
 	}
 }
@@ -78,12 +78,12 @@ func TestAStepGoesBeforeAMoment(t *testing.T) {
 			t.Errorf("%s stands at step %d, want %d", link, got, want)
 		}
 	}
-	follow(p, Seek{1}, HostSays{`{"protocol":"informerscope/1","type":"set","set":{"theme":"dark"}}`})
+	follow(p, Seek{N: 1}, HostSays{Text: `{"protocol":"informerscope/1","type":"set","set":{"theme":"dark"}}`})
 	if p.Head.Step != 1 || p.Hash.Theme != "dark" {
 		t.Errorf("a theme leads to step %d", p.Head.Step)
 	}
 	for set, want := range map[string]int{`"t":"2s"`: moment, `"t":"2s","step":"1"`: 1, `"t":""`: 1} {
-		follow(p, Seek{1}, HostSays{`{"protocol":"informerscope/1","type":"set","set":{` + set + `}}`})
+		follow(p, Seek{N: 1}, HostSays{Text: `{"protocol":"informerscope/1","type":"set","set":{` + set + `}}`})
 		if p.Head.Step != want {
 			t.Errorf("set %s leads to step %d, want %d", set, p.Head.Step, want)
 		}
@@ -112,7 +112,7 @@ func TestAFrameSaysHowHighItWouldLikeToBe(t *testing.T) {
 		u := max(1, min(w/640, h/360))
 		return Resized{W: w, H: h, BoxW: w - 16*u, BoxH: h - 108*u}
 	}
-	if got := said(room(640, 300), Opened{"#embed&s=dirty-and-processing&step=3"}, room(640, 360), Next{}, Arrived{}); !slices.Equal(got, []string{"size 640x365"}) {
+	if got := said(room(640, 300), Opened{Hash: "#embed&s=dirty-and-processing&step=3"}, room(640, 360), Next{}, Arrived{}); !slices.Equal(got, []string{"size 640x365"}) {
 		t.Errorf("at 640 px it says %q, want once 640x365", got)
 	}
 	if got := said(room(1280, 360), room(1280, 500), room(1280, 720), room(1280, 2000)); !slices.Equal(got, []string{"size 1280x730"}) {
@@ -128,12 +128,12 @@ func TestAFrameSaysHowHighItWouldLikeToBe(t *testing.T) {
 	if got := said(room(320, 900)); len(got) != 1 || got[0] != "size 320x234" {
 		t.Errorf("at 320 px it says %q, want 320x234", got)
 	}
-	ping := HostSays{`{"protocol":"informerscope/1","type":"ping","id":0}`}
+	ping := HostSays{Text: `{"protocol":"informerscope/1","type":"ping","id":0}`}
 	if got := said(ping, ping, room(640, 360)); len(got) != 3 || !strings.Contains(got[0], `"type":"resize","height":234}`) || got[1] != "size 640x365" || !strings.Contains(got[2], `"height":365}`) {
 		t.Errorf("to who asks it says %q", got)
 	}
 	p = newPlayer()
-	if got := said(Opened{"#s=dirty-and-processing&step=3"}, room(640, 360), ping); got != nil {
+	if got := said(Opened{Hash: "#s=dirty-and-processing&step=3"}, room(640, 360), ping); got != nil {
 		t.Errorf("a page that scrolls says %q", got)
 	}
 }

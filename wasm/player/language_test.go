@@ -43,7 +43,7 @@ func TestTheReaderMayTurnToAnotherLanguageAtAnyTime(t *testing.T) {
 				}
 				turning.Update(now, messages[word](args))
 				for _, lang := range []string{"zh", "en"} {
-					turning.Update(now, Language{lang})
+					turning.Update(now, Language{To: lang})
 					if turning.Hash.Page == "edit" && !turning.Edit.Shown {
 						continue // the picture is still that of the text before, in whatever language that began
 					}

@@ -77,7 +77,7 @@ func TestEveryStepIsLegibleInEveryWindow(t *testing.T) {
 		for _, lang := range langs {
 			p, reported := opened("#motion=none&s="+l.ID+"&lang="+lang), map[string]bool{"": true}
 			for _, w := range stages.Windows {
-				p.Update(noon, Opened{"#motion=none&s=" + l.ID + "&lang=" + lang + w.Link})
+				p.Update(noon, Opened{Hash: "#motion=none&s=" + l.ID + "&lang=" + lang + w.Link})
 				width := w.Width(p.Plan() == scene.All)
 				p.Update(noon, Resized{W: w.W, H: w.H, BoxW: width, BoxH: w.StageH})
 				for n := range p.Head.Line.Last() + 1 {

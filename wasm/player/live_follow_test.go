@@ -17,7 +17,7 @@ func TestThePlayerShowsAReplay(t *testing.T) {
 	s.elapse(5 * time.Second)
 	s.event("MODIFIED", 1)
 	s.elapse(time.Second)
-	wantEffect(t, s.Update(s.at, Forward{live.Follow{}}), "move step")
+	wantEffect(t, s.Update(s.at, Forward{Msg: live.Follow{}}), "move step")
 	s.deliver(Arrived{})
 	if first, _, at := s.Span(); at != first || s.Hash.View != "" {
 		t.Errorf("the replay opens at step %d with the view %q", at, s.Hash.View)
@@ -26,7 +26,7 @@ func TestThePlayerShowsAReplay(t *testing.T) {
 	s.deliver(Arrived{})
 	s.wantHeadline("FIFO")
 
-	shoot := s.Update(s.at, Forward{live.SaveGIF{}})[0].(Shoot)
+	shoot := s.Update(s.at, Forward{Msg: live.SaveGIF{}})[0].(Shoot)
 	if svg, _, _, ok := shoot.Next(); !ok || svg == "" {
 		t.Error("the GIF has no frame")
 	}

@@ -51,8 +51,8 @@ func TestLiveIndexFollowsEventsAndTheLink(t *testing.T) {
 		if strings.Contains(s.watch.URL, "fields") || s.Hash.Index != "" {
 			t.Errorf("without an index, %s watches %s", s.Hash, s.watch.URL)
 		}
-		s.deliver(Opened{link})
-		s.deliver(LiveChoose{"pods", "shop"})
+		s.deliver(Opened{Hash: link})
+		s.deliver(LiveChoose{Resource: "pods", Namespace: "shop"})
 		s.elapse(time.Second)
 		wantImages(t, s.Player, map[string]int{"web:2": pods, "proxy": pods})
 	}
@@ -63,7 +63,7 @@ func TestLiveFetchesSamplesOnceForAnEmptyIndex(t *testing.T) {
 	if !strings.Contains(s.Notice(), "An index in the link was skipped") {
 		t.Errorf("the notice is %q", s.Notice())
 	}
-	s.deliver(LiveIndex{".status.phaze"})
+	s.deliver(LiveIndex{Indexes: ".status.phaze"})
 	s.elapse(5 * time.Second)
 	s.wantRequests("/pods/", 8)
 	if key := s.LiveScreen().IndexPanel().ResultsKey(); !strings.Contains(key, ".status.phase") {

@@ -27,7 +27,7 @@ func TestLiveCountsTheObjectsThatItLoads(t *testing.T) {
 		}
 		return held
 	}
-	list := next(Opened{"#p=live"}).(Get)
+	list := next(Opened{Hash: "#p=live"}).(Get)
 	s.elapse(2 * tickMoving)
 	s.wantHeadline("Loading 600 objects")
 	if _, rest, _ := s.Headline(); strings.Contains(rest, "0 objects") {
@@ -37,12 +37,12 @@ func TestLiveCountsTheObjectsThatItLoads(t *testing.T) {
 	held := next(Got{Run: list.Run, Gen: list.Gen, What: "list", Code: 200, Body: []byte(body)})
 	for i := 0; held == nil && i < 10; i++ {
 		s.at = s.at.Add(tickMoving)
-		held = next(Rang{"live.tick"})
+		held = next(Rang{Name: "live.tick"})
 	}
 	watch := held.(Watch)
 	s.elapse(2 * tickMoving)
 	s.wantHeadline("Opening the watch")
-	s.deliver(WatchOpened{watch.Run, watch.Gen})
+	s.deliver(WatchOpened{Run: watch.Run, Gen: watch.Gen})
 	s.elapse(2 * tickMoving)
 	s.wantHeadline("600 objects")
 }

@@ -13,7 +13,7 @@ func TestLiveInspectsAnObjectWithAnyLegalName(t *testing.T) {
 		s := (&liveSession{}).connect(t, "#p=live")
 		s.push(fmt.Sprintf(`{"type":"ADDED","object":{"metadata":{"namespace":"d","name":%q,"uid":"u","resourceVersion":"1"}}}`, name))
 		s.elapse(time.Second)
-		s.deliver(Pick{"d/" + name})
+		s.deliver(Pick{Name: "d/" + name})
 		request, err := url.Parse(s.requests[len(s.requests)-1])
 		if body, note := s.Live.Object(); err != nil || request.Path != "api/v1/namespaces/d/pods/"+name || body == "" {
 			t.Errorf("%q: the request is %v (%v), and the inspector shows %q", name, request, err, note)
@@ -27,6 +27,6 @@ func TestLiveInspectsAnObjectWithAnyLegalName(t *testing.T) {
 func TestLiveNamesAnUnavailableGroup(t *testing.T) {
 	s := (&liveSession{forbidden: "UpstreamGroupUnavailable"}).connect(t, "#p=live&res=dead.example.com/v1/widgets")
 	s.wantHeadline("The API group dead.example.com/v1 is unavailable")
-	s.deliver(Language{"zh"})
+	s.deliver(Language{To: "zh"})
 	s.wantHeadline("API 组 dead.example.com/v1 不可用")
 }

@@ -33,7 +33,7 @@ type liveSession struct {
 
 func (s *liveSession) connect(tb testing.TB, link string) *liveSession {
 	s.Player, s.tb, s.at = newPlayer(), tb, start
-	s.deliver(Opened{link})
+	s.deliver(Opened{Hash: link})
 	s.elapse(2 * time.Second)
 	return s
 }
@@ -46,7 +46,7 @@ func (s *liveSession) pod(i int) string {
 }
 
 func (s *liveSession) push(frame string) {
-	s.deliver(WatchFrame{s.watch.Run, s.watch.Gen, []byte(frame)})
+	s.deliver(WatchFrame{Run: s.watch.Run, Gen: s.watch.Gen, Frame: []byte(frame)})
 }
 
 func (s *liveSession) event(kind string, i int) {
@@ -65,7 +65,7 @@ func (s *liveSession) deliver(m Msg) {
 			s.deliver(Got{Run: e.Run, Gen: e.Gen, What: e.What, Code: code, Body: []byte(body)})
 		case Watch:
 			s.requests, s.watch = append(s.requests, e.URL), e
-			s.deliver(WatchOpened{e.Run, e.Gen})
+			s.deliver(WatchOpened{Run: e.Run, Gen: e.Gen})
 			if e.Initial {
 				for i := range s.pods {
 					s.event("ADDED", i)
@@ -97,7 +97,7 @@ func (s *liveSession) respond(get Get) (code int, body string) {
 func (s *liveSession) elapse(d time.Duration) {
 	for range d / tickMoving {
 		s.at = s.at.Add(tickMoving)
-		s.deliver(Rang{"live.tick"})
+		s.deliver(Rang{Name: "live.tick"})
 	}
 }
 
@@ -164,7 +164,7 @@ func TestLiveRefusesFromTheCountUntilASelectorNarrowsIt(t *testing.T) {
 		t.Errorf("offered namespaces: %q", s.Live.Namespaces)
 	}
 	s.pods = 3
-	s.deliver(LiveSelect{" app in (a,b) "})
+	s.deliver(LiveSelect{Selector: " app in (a,b) "})
 	s.elapse(time.Second)
 	for _, s := range []*liveSession{s, (&liveSession{pods: 3}).connect(t, s.app().CurrentLink())} {
 		s.wantHeadline("3 objects")
@@ -178,13 +178,13 @@ func TestLiveChurnInAHiddenTabIsNeitherLostNorTooMany(t *testing.T) {
 		t.Skip("simulates a long session")
 	}
 	s := (&liveSession{pods: 1}).connect(t, "#p=live")
-	s.deliver(Hidden{true})
+	s.deliver(Hidden{On: true})
 	s.event("ADDED", 1)
 	for range feed.MaxSummaries {
 		s.event("ADDED", 2)
 		s.event("DELETED", 2)
 	}
-	s.deliver(Hidden{false})
+	s.deliver(Hidden{On: false})
 	s.wantHeadline(": 2 objects")
 }
 
@@ -215,7 +215,7 @@ func TestLiveJudgesHealthByItsOwnResource(t *testing.T) {
 		{`"stale","trouble":"Other","message":"disk full"`, "disk full"},
 	} {
 		s.info = `,"upstream":{"state":"down","reason":"UpstreamFailed"},"feeds":[{"resource":"nodes","state":"failed"},{"resource":"pods","state":` + c[0] + `}]`
-		s.deliver(Rang{"live.retry"})
+		s.deliver(Rang{Name: "live.retry"})
 		s.wantHeadline(c[1])
 	}
 	since := tell.TimeOfDay(s.at)
@@ -235,7 +235,7 @@ func TestLiveFetchesTheInspectedObject(t *testing.T) {
 		}
 	}
 	s.wantRequests(path, 0)
-	s.deliver(Pick{livePodName(0)})
+	s.deliver(Pick{Name: livePodName(0)})
 	want(1, "Running")
 	s.event("MODIFIED", 0)
 	s.elapse(tickMoving)
@@ -294,7 +294,7 @@ func TestLiveHistoryGivesTheCauseOfEachAdd(t *testing.T) {
 	s.event("ADDED", 0)
 	want(tickMoving, "by OnDelete", "by OnAdd")
 	want(time.Second, "added again")
-	s.deliver(LiveKnob{"failure", 1})
+	s.deliver(LiveKnob{Name: "failure", V: 1})
 	s.event("MODIFIED", 0)
 	want(2*time.Second, "reconcile failed", "retry after")
 }

@@ -20,7 +20,7 @@ func TestNamespacesAreAskedForWhereTheyAreServed(t *testing.T) {
 		`{"version":"v1","resource":"pods","namespaced":true},{"version":"v1","resource":"namespaces"}`: true,
 	} {
 		p := newPlayer()
-		p.Update(start, Opened{"#p=live"})
+		p.Update(start, Opened{Hash: "#p=live"})
 		asked := slices.ContainsFunc(p.Update(start, Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"resources":[` + resources + `]}`)}), func(e Effect) bool {
 			get, ok := e.(Get)
 			return ok && get.What == "namespaces"
@@ -44,11 +44,11 @@ func TestWatchesGoAsPlainStreamsWhereSocketsDoNotPass(t *testing.T) {
 	p.Update(start, CloseNotice{})
 	p.Update(start, WatchOpened{Run: 2, Gen: 1})
 	p.Update(start, WatchFrame{Run: 2, Gen: 1, Frame: []byte(`{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"9","annotations":{"k8s.io/initial-events-end":"true"}}}}`)})
-	p.Update(start.Add(time.Second), Rang{"live.tick"})
+	p.Update(start.Add(time.Second), Rang{Name: "live.tick"})
 	p.Update(start.Add(2*time.Second), WatchClosed{Run: 2, Gen: 1, Reason: "closed"})
 	var again []Effect
 	for s := 3; s < 12 && len(again) == 0; s++ {
-		for _, e := range p.Update(start.Add(time.Duration(s)*time.Second), Rang{"live.tick"}) {
+		for _, e := range p.Update(start.Add(time.Duration(s)*time.Second), Rang{Name: "live.tick"}) {
 			if w, ok := e.(Watch); ok {
 				again = append(again, w)
 			}
@@ -87,12 +87,12 @@ func TestAWatchThatBreaksGoesOnWhereItStood(t *testing.T) {
 		p := livePage(t)
 		p.Update(start, WatchOpened{Run: 2, Gen: 1})
 		p.Update(start, WatchFrame{Run: 2, Gen: 1, Frame: []byte(`{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"9","annotations":{"k8s.io/initial-events-end":"true"}}}}`)})
-		p.Update(start.Add(time.Second), Rang{"live.tick"})
+		p.Update(start.Add(time.Second), Rang{Name: "live.tick"})
 		p.Update(start.Add(2*time.Second), WatchClosed{Run: 2, Gen: 1, Reason: "broken"})
 		watches := 0
 		for s := 3; s < 40; s++ {
 			now := start.Add(time.Duration(s) * time.Second)
-			for todo := p.Update(now, Rang{"live.tick"}); len(todo) > 0; todo = todo[1:] {
+			for todo := p.Update(now, Rang{Name: "live.tick"}); len(todo) > 0; todo = todo[1:] {
 				switch e := todo[0].(type) {
 				case Get:
 					if e.What == "list" {
@@ -136,7 +136,7 @@ func TestAStreamWithoutItsEndIsGivenUp(t *testing.T) {
 		case s%3 == 0:
 			p.Update(now, WatchFrame{Run: 2, Gen: 1, Frame: frame("MODIFIED", "p1", strconv.Itoa(s))})
 		}
-		for _, e := range p.Update(now, Rang{"live.tick"}) {
+		for _, e := range p.Update(now, Rang{Name: "live.tick"}) {
 			if get, ok := e.(Get); ok && get.What == "list" {
 				gaveUp = s
 			}
@@ -153,7 +153,7 @@ func TestAStreamWithoutItsEndIsGivenUp(t *testing.T) {
 	p.Update(start, WatchOpened{Run: 2, Gen: 1})
 	p.Update(start, WatchFrame{Run: 2, Gen: 1, Frame: []byte(`{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"9","annotations":{"k8s.io/initial-events-end":"true"}}}}`)})
 	for s := 1; s <= 60; s++ {
-		p.Update(start.Add(time.Duration(s)*time.Second), Rang{"live.tick"})
+		p.Update(start.Add(time.Duration(s)*time.Second), Rang{Name: "live.tick"})
 	}
 	if p.Notice() != "" {
 		t.Errorf("a list that ended is said to have none: %q", p.Notice())
@@ -164,7 +164,7 @@ func TestAStreamWithoutItsEndIsGivenUp(t *testing.T) {
 func livePage(t *testing.T) *Player {
 	t.Helper()
 	p := newPlayer()
-	p.Update(start, Opened{"#p=live"})
+	p.Update(start, Opened{Hash: "#p=live"})
 	wantEffect(t, p.Update(start, Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"resources":[{"version":"v1","resource":"pods","namespaced":true}]}`)}), "watch 2.1")
 	return p
 }
@@ -183,7 +183,7 @@ func wantEffect(t *testing.T, effects []Effect, words ...string) {
 // many; one with as many as it takes goes on.
 func TestAStreamOfTooManyObjectsIsEnded(t *testing.T) {
 	p := newPlayer()
-	p.Update(start, Opened{"#p=live"})
+	p.Update(start, Opened{Hash: "#p=live"})
 	p.Update(start, Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"resources":[{"version":"v1","resource":"pods","namespaced":true}]}`)})
 	p.Update(start, WatchOpened{Run: 2, Gen: 1})
 	send := func(i int) (cancelled bool) {
@@ -210,7 +210,7 @@ func TestAStreamOfTooManyObjectsIsEnded(t *testing.T) {
 		t.Errorf("what comes after the end does %v", effects)
 	}
 	for s := 1; s <= 60; s++ { // what was ended is not waited for
-		p.Update(start.Add(time.Duration(s)*time.Second), Rang{"live.tick"})
+		p.Update(start.Add(time.Duration(s)*time.Second), Rang{Name: "live.tick"})
 	}
 	if p.Live.TooMany != feed.MaxObjects+1 || p.Notice() != "" {
 		t.Errorf("a minute later %d are too many, and the reader is told %q; want what was said", p.Live.TooMany, p.Notice())
@@ -229,7 +229,7 @@ func TestFrozenMetricsAreThoseOfTheMoment(t *testing.T) {
 			if s == seconds-9 {
 				p.Update(now.Add(-time.Second/2), WatchFrame{Run: 2, Gen: 1, Frame: []byte(`{"type":"ADDED","object":{"metadata":{"name":"p1","namespace":"shop","resourceVersion":"2","uid":"u"}}}`)})
 			}
-			p.Update(now, Rang{"live.tick"})
+			p.Update(now, Rang{Name: "live.tick"})
 		}
 		p.Update(start.Add(time.Duration(seconds)*time.Second), Toggle{})
 		all, at, _ := p.Readings()
@@ -242,15 +242,15 @@ func TestFrozenMetricsAreThoseOfTheMoment(t *testing.T) {
 // What was looked for is not looked for among other things.
 func TestAnotherResourceIsNotSearchedForTheOldName(t *testing.T) {
 	p := newPlayer()
-	p.Update(start, Opened{"#p=live&res=pods"})
+	p.Update(start, Opened{Hash: "#p=live&res=pods"})
 	p.Update(start, Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"source":"demo","resources":[{"version":"v1","resource":"pods","namespaced":true},{"version":"v1","resource":"nodes"}]}`)})
-	p.Update(start, LiveFind{"p1"})
+	p.Update(start, LiveFind{Text: "p1"})
 	for _, c := range []struct {
 		choose LiveChoose
 		want   string
-	}{{LiveChoose{"pods", "shop"}, "p1"}, {LiveChoose{"nodes", ""}, ""}} {
+	}{{LiveChoose{Resource: "pods", Namespace: "shop"}, "p1"}, {LiveChoose{Resource: "nodes", Namespace: ""}, ""}} {
 		out := p.Update(start, c.choose)
-		cleared := slices.Contains(out, Effect(Clear{"find"}))
+		cleared := slices.Contains(out, Effect(Clear{Act: "find"}))
 		if p.Live.Find != c.want || cleared != (c.want == "") {
 			t.Errorf("after %+v it looks for %q, the field is emptied: %v; want %q", c.choose, p.Live.Find, cleared, c.want)
 		}
@@ -265,7 +265,7 @@ func TestAnotherResourceBeginsAsIfItWereTheFirst(t *testing.T) {
 		"passed", "chunked", "listing"} // how watches get through here
 	begun := func(link string, then ...Msg) any {
 		p, now := newPlayer(), start
-		for i, m := range slices.Concat([]Msg{Opened{link}, Got{Run: 1, What: "info", Code: 200, Body: []byte(info)}}, then) {
+		for i, m := range slices.Concat([]Msg{Opened{Hash: link}, Got{Run: 1, What: "info", Code: 200, Body: []byte(info)}}, then) {
 			if i > 0 {
 				now = start.Add(time.Minute) // all else happens in one moment
 			}
@@ -280,7 +280,7 @@ func TestAnotherResourceBeginsAsIfItWereTheFirst(t *testing.T) {
 	got := reflect.ValueOf(begun("#p=live", WatchOpened{Run: 2, Gen: 1},
 		frame(`{"type":"ADDED","object":{"metadata":{"name":"p1","namespace":"shop","resourceVersion":"7","uid":"u1"}}}`),
 		frame(`{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"9","annotations":{"k8s.io/initial-events-end":"true"}}}}`),
-		Rang{"live.tick"}, LiveKnob{"workers", 3}, LiveFind{"p1"}, Toggle{}, Got{Run: 1, What: "info", Reason: "refused"}, Got{Run: 1, What: "info", Code: 200, Body: []byte(info)},
+		Rang{Name: "live.tick"}, LiveKnob{Name: "workers", V: 3}, LiveFind{Text: "p1"}, Toggle{}, Got{Run: 1, What: "info", Reason: "refused"}, Got{Run: 1, What: "info", Code: 200, Body: []byte(info)},
 		LiveChoose{Resource: "apps/v1/deployments"}))
 	want := reflect.ValueOf(begun("#p=live&res=apps/v1/deployments"))
 	for _, field := range reflect.VisibleFields(got.Type()) {
@@ -305,7 +305,7 @@ func TestAClusterThatIsAwayBehindItsServerIsTold(t *testing.T) {
 	}
 	bookmark(start, `,"annotations":{"k8s.io/initial-events-end":"true"}`)
 	p.Update(start, WatchFrame{Run: 2, Gen: 1, Frame: []byte(`{"type":"MODIFIED","object":{"metadata":{"name":"a","namespace":"d","resourceVersion":"9"}}}`)})
-	p.Update(start.Add(time.Second), Rang{"live.tick"})
+	p.Update(start.Add(time.Second), Rang{Name: "live.tick"})
 	// info is what the server says at a moment, by a clock that is an hour ahead.
 	info := func(at time.Time, more string) {
 		body := `{"source":"cluster","resources":[{"version":"v1","resource":"pods","namespaced":true}],"time":"` + at.Add(time.Hour).UTC().Format(time.RFC3339Nano) + `",` + more + `}`
@@ -334,7 +334,7 @@ func TestAClusterThatIsAwayBehindItsServerIsTold(t *testing.T) {
 		t.Errorf("the cluster spoke at %v, %v ago, away %v", spoke, ago, away)
 	}
 	// The cluster as a whole is told of where its resource is not, in the reader's language.
-	p.Update(at, Language{"zh"})
+	p.Update(at, Language{To: "zh"})
 	info(at, `"upstream":{"state":"down","reason":"UpstreamCredentials"}`)
 	if !strings.Contains(headline(), "凭据已过期") {
 		t.Errorf("the headline is %q", headline())
@@ -354,11 +354,11 @@ func feedOf(name string) feed.Resource { return feed.Resource{Version: "v1", Nam
 func TestAResourceThatMayNotBeReadIsToldInTheReadersLanguage(t *testing.T) {
 	for lang, want := range map[string]string{"en": "cannot read this resource", "zh": "无权读取"} {
 		p := newPlayer()
-		p.Update(start, Opened{"#p=live&lang=" + lang})
+		p.Update(start, Opened{Hash: "#p=live&lang=" + lang})
 		p.Update(start, Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"resources":[{"version":"v1","resource":"pods","namespaced":true}]}`)})
 		p.Update(start, WatchClosed{Run: 2, Gen: 1, Reason: "refused"})
 		p.Update(start, Got{Run: 2, Gen: 1, What: "probe", Code: 403, Body: []byte(`{"kind":"Status","message":"the account may not","details":{"causes":[{"reason":"UpstreamForbidden","message":"ask"}]}}`)})
-		p.Update(start.Add(time.Second), Rang{"live.tick"})
+		p.Update(start.Add(time.Second), Rang{Name: "live.tick"})
 		if _, _, line := p.Headline(); !strings.Contains(line, want) || strings.Contains(line, "the account may not") {
 			t.Errorf("%s: the headline is %q", lang, line)
 		}

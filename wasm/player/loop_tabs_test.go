@@ -49,8 +49,8 @@ func TestTheChainIsDrawnOnlyWhenTheUserAsksWhy(t *testing.T) {
 	for _, c := range []struct {
 		do    Msg
 		chain bool
-	}{{Started{}, false}, {LoopAction{loopplay.ShowTab, loopplay.SourceTab}, false}, {Key{Name: "ArrowRight", On: Target{Tag: "button", Role: "tab"}}, true}, {LoopAction{loopplay.ShowTab, loopplay.StateTab}, false},
-		{LoopAction{loopplay.Explain, "web"}, true}, {LoopAction{loopplay.ShowTab, loopplay.CodeTab}, false}} {
+	}{{Started{}, false}, {LoopAction{Action: loopplay.ShowTab, Value: loopplay.SourceTab}, false}, {Key{Name: "ArrowRight", On: Target{Tag: "button", Role: "tab"}}, true}, {LoopAction{Action: loopplay.ShowTab, Value: loopplay.StateTab}, false},
+		{LoopAction{Action: loopplay.Explain, Value: "web"}, true}, {LoopAction{Action: loopplay.ShowTab, Value: loopplay.CodeTab}, false}} {
 		follow(p, c.do)
 		if l := p.Loop(); strings.Contains(stageText(p), "#badge:1") != c.chain || (l.Tab == loopplay.WhyTab) != c.chain || (l.Diagram.Subject == nil) != c.chain {
 			t.Errorf("after %#v the tab is %s and the subject %v, want chain = %v", c.do, l.Tab, l.Diagram.Subject, c.chain)

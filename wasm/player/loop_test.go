@@ -20,7 +20,7 @@ func stageText(p *Player) string {
 	return draw.Lines(pic.Shapes)
 }
 
-func loopCommand(line string) Msg { return LoopAction{loopplay.Command, line} }
+func loopCommand(line string) Msg { return LoopAction{Action: loopplay.Command, Value: line} }
 
 // checkLink fails unless the player's link opens the same diagram.
 func checkLink(t *testing.T, p *Player) {
@@ -42,14 +42,14 @@ func TestLoopPlaygroundShowsDuplicatesUnderLag(t *testing.T) {
 	checkLink(t, p)
 
 	fixed := strings.Replace(p.Loop().Editor.Text, "= List", "= APIReader.List", 1)
-	follow(p, LoopAction{loopplay.Type, fixed}, LoopAction{Action: loopplay.Apply})
+	follow(p, LoopAction{Action: loopplay.Type, Value: fixed}, LoopAction{Action: loopplay.Apply})
 	if !strings.Contains(stageText(p), "Pod × 3") || p.Head.Step != 6 {
 		t.Errorf("the edited controller does not replay to three Pods at step 6:\n%s", stageText(p))
 	}
 	checkLink(t, p)
 
 	before, broken := stageText(p), strings.Replace(fixed, "Owns Pod", "Owns Pdo", 1)
-	follow(p, LoopAction{loopplay.Type, broken}, LoopAction{Action: loopplay.Apply})
+	follow(p, LoopAction{Action: loopplay.Type, Value: broken}, LoopAction{Action: loopplay.Apply})
 	for _, p := range []*Player{p, opened("#program=" + url.QueryEscape(broken))} {
 		if e := p.Loop().Editor; e.Err == nil || e.Text != broken {
 			t.Fatalf("the editor has error %v and text %q", e.Err, e.Text)
@@ -60,7 +60,7 @@ func TestLoopPlaygroundShowsDuplicatesUnderLag(t *testing.T) {
 	if stageText(p) != before {
 		t.Error("an invalid controller replaced the session")
 	}
-	if follow(p, LoopAction{loopplay.Type, ""}, LoopAction{Action: loopplay.Apply}); p.Loop() == nil || p.Loop().Editor.Err == nil {
+	if follow(p, LoopAction{Action: loopplay.Type, Value: ""}, LoopAction{Action: loopplay.Apply}); p.Loop() == nil || p.Loop().Editor.Err == nil {
 		t.Error("an empty text is accepted")
 	}
 }
@@ -132,7 +132,7 @@ func TestQueuesOfAVersion1TraceStayApart(t *testing.T) {
 		t.Errorf("want only a's key:\n%s", stageText(p))
 	}
 	for name, want := range map[string]uint8{"a": trace.Processing, "b": 0} {
-		if follow(p, LoopAction{loopplay.Controller, name}, LoopAction{loopplay.Plan, scene.Workqueue}); p.Shown().Keys[0].Bits != want {
+		if follow(p, LoopAction{Action: loopplay.Controller, Value: name}, LoopAction{Action: loopplay.Plan, Value: scene.Workqueue}); p.Shown().Keys[0].Bits != want {
 			t.Errorf("x has the bits %d in queue %s, want %d", p.Shown().Keys[0].Bits, name, want)
 		}
 	}
@@ -141,7 +141,7 @@ func TestQueuesOfAVersion1TraceStayApart(t *testing.T) {
 func TestInterleavingWithADuplicateCanBePlayed(t *testing.T) {
 	p := opened("#s=duplicate-children&step=1", OpenOrders{})
 	for p.Orders.Going {
-		follow(p, Rang{"orders"})
+		follow(p, Rang{Name: "orders"})
 	}
 	if state := draw.Lines(p.OrdersState().Shapes); !strings.Contains(p.OrdersWay(), "duplicate child") || !strings.Contains(state, "Pod × 2") {
 		t.Fatalf("the dialog says %q beside\n%s", p.OrdersWay(), state)
@@ -166,7 +166,7 @@ func TestFixTheControllerExercises(t *testing.T) {
 		if follow(p, Anew{}); p.Practice.Reached || p.Loop().Editor.Text != x.Starter() {
 			t.Errorf("%s: starting over keeps the solution", x.ID)
 		}
-		if follow(p, LoopAction{loopplay.Type, x.Fixed()}, LoopAction{Action: loopplay.Apply}); !p.Progress().Exercises[x.ID] {
+		if follow(p, LoopAction{Action: loopplay.Type, Value: x.Fixed()}, LoopAction{Action: loopplay.Apply}); !p.Progress().Exercises[x.ID] {
 			t.Errorf("%s: the fix does not complete the exercise", x.ID)
 		}
 		if _, _, line := p.Headline(); strings.Count(line, "You have fixed the controller") != 1 {
@@ -183,9 +183,9 @@ func TestLoopSurvivesRandomInput(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	messages := []Msg{Next{}, Next{}, Next{}, Next{}, Back{}, OnPart{}, BackPart{}, Seek{15}, End{}, Arrived{}, Escape{}, Undo{}, Redo{}, Branch{0}, Tree{},
-		Explain{"fifo"}, Pick{"web"}, Hover{"key:1:web"}, Click{Hit: "key:1:web"}, Click{Hit: "open:1:"}, Click{Hit: "open:3:"}, Click{}, Take{What: "svg"},
-		LoopAction{loopplay.Cause, "1"}, LoopAction{loopplay.Seek, "90"}, LoopAction{loopplay.Plan, scene.Store}, LoopAction{Action: loopplay.Close},
+	messages := []Msg{Next{}, Next{}, Next{}, Next{}, Back{}, OnPart{}, BackPart{}, Seek{N: 15}, End{}, Arrived{}, Escape{}, Undo{}, Redo{}, Branch{I: 0}, Tree{},
+		Explain{Zone: "fifo"}, Pick{Name: "web"}, Hover{ID: "key:1:web"}, Click{Hit: "key:1:web"}, Click{Hit: "open:1:"}, Click{Hit: "open:3:"}, Click{}, Take{What: "svg"},
+		LoopAction{Action: loopplay.Cause, Value: "1"}, LoopAction{Action: loopplay.Seek, Value: "90"}, LoopAction{Action: loopplay.Plan, Value: scene.Store}, LoopAction{Action: loopplay.Close},
 		loopCommand("restart"), loopCommand("kubectl delete Widget web"), loopCommand("Add a"), loopCommand("?"), Language{To: "zh"},
 		Resized{W: 390, H: 844, BoxW: 374, BoxH: 448}, Resized{W: 1280, H: 800, BoxW: 880, BoxH: 496}}
 	for seed := range int64(8) {
@@ -216,7 +216,7 @@ func TestLoopSurvivesRandomInput(t *testing.T) {
 func TestLinkToALoadedFileNeedsNoLessonID(t *testing.T) {
 	p := opened("#p=home")
 	read(t, p, "mine.iq", "id: mine\n\nAdd a\nAdd b\n")
-	if follow(p, Opened{"#p=lesson&src=file&step=2"}); p.Notice() != "" || p.Head.Step != 2 {
+	if follow(p, Opened{Hash: "#p=lesson&src=file&step=2"}); p.Notice() != "" || p.Head.Step != 2 {
 		t.Errorf("the link opens %s with the notice %q", p.app().CurrentLink(), p.Notice())
 	}
 }
@@ -230,7 +230,7 @@ func TestQueueWithALockedKeyIsNotCalledEmpty(t *testing.T) {
 }
 
 func TestQuestionHidesTheCauseBadges(t *testing.T) {
-	p := opened("#s=status-loop&step=5", LoopAction{loopplay.ShowTab, loopplay.WhyTab})
+	p := opened("#s=status-loop&step=5", LoopAction{Action: loopplay.ShowTab, Value: loopplay.WhyTab})
 	check := func(want bool) {
 		t.Helper()
 		pic, _ := p.Picture()
@@ -241,6 +241,6 @@ func TestQuestionHidesTheCauseBadges(t *testing.T) {
 	check(true)
 	follow(p, Next{})
 	check(false)
-	follow(p, Answer{}, Seek{5})
+	follow(p, Answer{}, Seek{N: 5})
 	check(true)
 }

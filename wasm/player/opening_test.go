@@ -33,7 +33,7 @@ func TestABoxOpensWhenALessonLooksInsideIt(t *testing.T) {
 		{"#s=one-hot-key&step=2", draw.None},
 		{"#s=gone-relist&motion=none", draw.None},
 	} {
-		move := openingOf(p, Opened{c.link})
+		move := openingOf(p, Opened{Hash: c.link})
 		if (move == nil) != (c.box == draw.None) {
 			t.Fatalf("%s: the animation is %v", c.link, move)
 		} else if move == nil {
@@ -60,7 +60,7 @@ func TestABoxOpensWhenALessonLooksInsideIt(t *testing.T) {
 }
 
 func TestAnOpeningFollowsItsStageAndShowsEachBoxOnce(t *testing.T) {
-	p := opened("#s=resync-is-not-relist", Resized{W: 1366, H: 768, BoxW: 826, BoxH: 484}, Started{}, Opened{"#s=pipeline-under-load"})
+	p := opened("#s=resync-is-not-relist", Resized{W: 1366, H: 768, BoxW: 826, BoxH: 484}, Started{}, Opened{Hash: "#s=pipeline-under-load"})
 	var move Move
 	for _, e := range p.Update(noon, Resized{W: 1366, H: 768, BoxW: 842, BoxH: 484}) {
 		if m, ok := e.(Move); ok {

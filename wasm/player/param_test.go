@@ -90,7 +90,7 @@ func TestALessonAboutAMetricOpensWithTheMetrics(t *testing.T) {
 		p := opened(link)
 		for _, say := range says {
 			was := p.MetricsOpen()
-			p.Update(noon, Fold{"metrics"})
+			p.Update(noon, Fold{What: "metrics"})
 			at := p.Address(false)
 			if p.MetricsOpen() == was || strings.Contains(at, "side=") != (say != "") || !strings.Contains(at, say) {
 				t.Errorf("%s: folded or unfolded they are open: %v, and the link is %s, want %q in it", link, p.MetricsOpen(), at, say)

@@ -18,7 +18,7 @@ func TestTheBetterResultOfALessonCounts(t *testing.T) {
 	for _, c := range []struct {
 		s    Score
 		want bool
-	}{{Score{0, 0}, true}, {Score{0, 2}, true}, {Score{1, 2}, true}, {Score{1, 2}, false}, {Score{1, 1}, false}, {Score{2, 2}, true}} {
+	}{{Score{Right: 0, Asked: 0}, true}, {Score{Right: 0, Asked: 2}, true}, {Score{Right: 1, Asked: 2}, true}, {Score{Right: 1, Asked: 2}, false}, {Score{Right: 1, Asked: 1}, false}, {Score{Right: 2, Asked: 2}, true}} {
 		if got := p.Finish("bookmark", c.s); got != c.want {
 			t.Errorf("finish(%v) = %t, want %t", c.s, got, c.want)
 		}
@@ -177,12 +177,12 @@ func TestAPlaceOrANumberFindsOneLesson(t *testing.T) {
 // A place is another lesson's once one is put before it: no link keeps it.
 func TestALinkWithAPlaceIsKeptByTheID(t *testing.T) {
 	p := newPlayer()
-	p.Update(start, Opened{"#s=" + scenarios.Find("S02").Place() + "&step=2"})
+	p.Update(start, Opened{Hash: "#s=" + scenarios.Find("S02").Place() + "&step=2"})
 	p.Update(start, Next{})
 	if got := p.app().CurrentLink(); !strings.Contains(got, "s=dirty-and-processing&step=2") {
 		t.Errorf("the link is %s", got)
 	}
-	if p.Update(start, Opened{"#s=S02&step=3"}); !strings.Contains(p.app().CurrentLink(), "s=S02&step=3") {
+	if p.Update(start, Opened{Hash: "#s=S02&step=3"}); !strings.Contains(p.app().CurrentLink(), "s=S02&step=3") {
 		t.Errorf("S02 became %s", p.app().CurrentLink())
 	}
 }
@@ -191,12 +191,12 @@ func TestALinkWithAPlaceIsKeptByTheID(t *testing.T) {
 func TestTheResultAsText(t *testing.T) {
 	p := newPlayer()
 	l := scenarios.Find("dirty-and-processing")
-	p.Progress().Finish(l.ID, Score{1, 2})
+	p.Progress().Finish(l.ID, Score{Right: 1, Asked: 2})
 	p.Progress().Marks.Answer(quiz.Questions(l)[0], true)
 	p.Progress().Marks.Answer(quiz.Questions(l)[1], false)
-	p.Progress().Quizzes["queue"] = Taken{6, 8, 1}
+	p.Progress().Quizzes["queue"] = Taken{Right: 6, Asked: 8, Times: 1}
 	p.Progress().Exercises["two-hold-a"] = true
-	p.Update(start, Opened{"#p=result"})
+	p.Update(start, Opened{Hash: "#p=result"})
 	got := p.ResultText()
 	part := scenarios.Course()[0]
 	for _, want := range []string{
@@ -237,7 +237,7 @@ func TestLessonCountsOnEitherQueue(t *testing.T) {
 		for _, core := range corepath.Lessons() {
 			p.Progress().Finish(core.ID, Score{})
 		}
-		p.Update(start, Opened{Hash{Page: "lesson", Lesson: l.ID, Queue: queue, Step: len(l.Items) - 2, Predict: "0"}.String()})
+		p.Update(start, Opened{Hash: Hash{Page: "lesson", Lesson: l.ID, Queue: queue, Step: len(l.Items) - 2, Predict: "0"}.String()})
 		p.Update(start, Next{})
 		if next, _ := p.Onward(); !p.Progress().Has(l.ID) || !strings.Contains(next, "s=own-write") {
 			t.Errorf("on %s the progress is %q and the next lesson is %q", queue, p.Progress(), next)

@@ -32,8 +32,8 @@ func TestALessonIsShownOnEitherQueueAndOnBoth(t *testing.T) {
 	if p.Notice() != "" || p.Head.Queue() != "client-go" {
 		t.Fatalf("opened on %q: %s", p.Head.Queue(), p.Notice())
 	}
-	p.Update(noon, Seek{2})
-	p.Update(noon, Queue{"priority"})
+	p.Update(noon, Seek{N: 2})
+	p.Update(noon, Queue{Name: "priority"})
 	if got := p.Head.Now.View("heap", 0, 0); p.Head.Queue() != "priority" || p.Head.Step != 2 || got != "[]" {
 		t.Errorf("on %q at step %d: heap=%s, want priority, 2, []", p.Head.Queue(), p.Head.Step, got)
 	}
@@ -43,7 +43,7 @@ func TestALessonIsShownOnEitherQueueAndOnBoth(t *testing.T) {
 	if _, _, line := p.Headline(); !strings.Contains(line, "it is fetched") {
 		t.Errorf("on priority the headline is %q", line)
 	}
-	p.Update(noon, Queue{"compare"})
+	p.Update(noon, Queue{Name: "compare"})
 	if got := strings.Join(columns(p), ", "); got != "client-go [a] [a@5s], priority [a] []" {
 		t.Errorf("side by side: %s", got)
 	}
@@ -53,7 +53,7 @@ func TestALessonIsShownOnEitherQueueAndOnBoth(t *testing.T) {
 	if link := p.Address(false); !strings.Contains(link, "compare=client-go%2Cpriority") {
 		t.Errorf("the link %q does not say that they are side by side", link)
 	}
-	p.Update(noon, Seek{5})
+	p.Update(noon, Seek{N: 5})
 	if got := strings.Join(columns(p), ", "); got != "client-go [a] [], priority [] []" {
 		t.Errorf("side by side at the end: %s", got)
 	}
@@ -140,7 +140,7 @@ func TestALinkComparesWhatThereIsOrIsTold(t *testing.T) {
 // A playground's commands go to both queues, and as much time passes; what one of them cannot be asked is said.
 func TestAPlaygroundIsShownOnBothQueues(t *testing.T) {
 	p := opened("#p=play&z=AddAfter+a+5s;+Add+a;+W1+Get;+W1+ok")
-	p.Update(noon, Queue{"compare"})
+	p.Update(noon, Queue{Name: "compare"})
 	both := func(want string) {
 		t.Helper()
 		if got := strings.Join(columns(p), ", "); got != want {
@@ -198,7 +198,7 @@ func TestWhatIfTurnsToTheQueuesOfItsLesson(t *testing.T) {
 	p := opened("#s=add-ends-the-wait&step=2&queue=client-go&predict=0")
 	follow(p, WhatIf{})
 	p.Update(noon, typedLine("Add late"))
-	p.Update(noon, Queue{"priority"})
+	p.Update(noon, Queue{Name: "priority"})
 	p.Update(noon, typedLine("Add c prio=7"))
 	at := func(queue, line string) {
 		t.Helper()
@@ -214,16 +214,16 @@ func TestWhatIfTurnsToTheQueuesOfItsLesson(t *testing.T) {
 	if _, link, _ := strings.Cut(p.Address(false), "#"); !strings.Contains(link, "queue=priority") || opened("#"+link).Head.Now.View("q", 0, 0) != "[c:7 b late]" {
 		t.Errorf("the link %s leads to %s", link, opened("#"+link).Head.Now.View("q", 0, 0))
 	}
-	p.Update(noon, Queue{"client-go"})
+	p.Update(noon, Queue{Name: "client-go"})
 	at("client-go", "[b late c]")
 	if p.Head.Step != step || len(p.Head.Session.Branches()) != 2 {
 		t.Errorf("at step %d of %d futures, want %d of 2", p.Head.Step, len(p.Head.Session.Branches()), step)
 	}
-	p.Update(noon, Queue{"compare"})
+	p.Update(noon, Queue{Name: "compare"})
 	if got := strings.Join(p.Compared(), " "); got != "client-go priority" {
 		t.Errorf("side by side: %s", got)
 	}
-	p.Update(noon, Queue{"priority"})
+	p.Update(noon, Queue{Name: "priority"})
 	if p.Compared() != nil || p.Head.Queue() != "priority" {
 		t.Errorf("from both to priority: %v, on %s", p.Compared(), p.Head.Queue())
 	}
@@ -241,7 +241,7 @@ func TestWhatIfTurnsToTheQueuesOfItsLesson(t *testing.T) {
 		}
 		for _, to := range []string{"client-go", "priority"} {
 			was := p.Head
-			if p.Update(noon, Queue{to}); !strings.Contains(turns, to) && (p.Head != was || p.Head.Queue() != own) {
+			if p.Update(noon, Queue{Name: to}); !strings.Contains(turns, to) && (p.Head != was || p.Head.Queue() != own) {
 				t.Errorf("%s: asked for %s it does something", link, to)
 			} else if strings.Contains(turns, to) && p.Head.Queue() != to {
 				t.Errorf("%s: asked for %s it stays on %s", link, to, p.Head.Queue())
@@ -259,7 +259,7 @@ func TestPrioritiesComeBackWithTheQueueThatHasThem(t *testing.T) {
 		do := func(text string) { p.Update(noon, typedLine(text)) }
 		on := func(queue, line string) {
 			t.Helper()
-			if p.Update(noon, Queue{queue}); p.Head.Queue() != queue || p.Head.Now.View("q", 0, 0) != line {
+			if p.Update(noon, Queue{Name: queue}); p.Head.Queue() != queue || p.Head.Now.View("q", 0, 0) != line {
 				t.Errorf("%s: on %s q=%s, want %s on %s: %s", begin, p.Head.Queue(), p.Head.Now.View("q", 0, 0), line, queue, p.Notice())
 			}
 			if told := strings.Contains(p.Notice(), p.T("queues.ranked")); told != (queue == "client-go") || p.Bad {
@@ -280,7 +280,7 @@ func TestPrioritiesComeBackWithTheQueueThatHasThem(t *testing.T) {
 		do("Add late")
 		p.Update(noon, Undo{})
 		p.Update(noon, Redo{})
-		p.Update(noon, Queue{"compare"})
+		p.Update(noon, Queue{Name: "compare"})
 		if got := strings.Join(columns(p), ", "); !strings.Contains(got, "client-go [y z late]") || !strings.Contains(got, "priority [z:5 x:2 late]") {
 			t.Errorf("%s: side by side %s", begin, got)
 		}

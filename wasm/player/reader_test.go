@@ -24,7 +24,7 @@ var noon = time.Date(2026, 11, 28, 12, 0, 0, 0, time.UTC)
 // opened is a page in a window of a computer, at a link.
 func opened(link string, messages ...Msg) *Player {
 	p := New(Env{Text: words, Base: "https://here/"})
-	for _, m := range append([]Msg{Preferred{Prefs: Prefs{Lang: "en"}}, Resized{W: 1400, H: 900, BoxW: 1000, BoxH: 600}, Opened{link}}, messages...) {
+	for _, m := range append([]Msg{Preferred{Prefs: Prefs{Lang: "en"}}, Resized{W: 1400, H: 900, BoxW: 1000, BoxH: 600}, Opened{Hash: link}}, messages...) {
 		p.Update(noon, m)
 	}
 	return p
@@ -33,9 +33,9 @@ func opened(link string, messages ...Msg) *Player {
 // read lets the reader open a file, and goes where the page goes then.
 func read(t *testing.T, p *Player, name, text string) {
 	t.Helper()
-	p.Update(noon, FileChosen{name, len(text)})
+	p.Update(noon, FileChosen{Name: name, Size: len(text)})
 	f, err := ReadFile(name, text, nil)
-	for _, e := range p.Update(noon, FileRead{reading(p), name, f, err}) {
+	for _, e := range p.Update(noon, FileRead{N: reading(p), Name: name, File: f, Err: err}) {
 		if v, ok := e.(Visit); ok {
 			p.Update(noon, Opened(v))
 		}
@@ -69,15 +69,15 @@ func TestAFileOfTheReaderIsOpenedAndTold(t *testing.T) {
 	if heard := p.Heard(); !strings.HasSuffix(heard, text.Plain(line)) || p.app().Mode().About() != text.Plain(line) || strings.Count(line, "**") != 2 {
 		t.Errorf("a step of a trace has the headline %q, is heard as %q", line, heard)
 	}
-	p.Update(noon, FileChosen{"a.jsonl", 10})
+	p.Update(noon, FileChosen{Name: "a.jsonl", Size: 10})
 	n := reading(p)
 	for _, c := range []struct {
 		does Msg
 		want string
 	}{
-		{FileChosen{"huge.jsonl", MaxFile + 1}, tell.Bytes(MaxFile)},
-		{FileReading{n, "a.jsonl", 40}, "40"},
-		{FileRead{n, "bad\u202e.iq", nil, &scenarios.Error{Line: 3, Text: "no such verb"}}, "bad‹U+202E›.iq"},
+		{FileChosen{Name: "huge.jsonl", Size: MaxFile + 1}, tell.Bytes(MaxFile)},
+		{FileReading{N: n, Name: "a.jsonl", Percent: 40}, "40"},
+		{FileRead{N: n, Name: "bad\u202e.iq", File: nil, Err: &scenarios.Error{Line: 3, Text: "no such verb"}}, "bad‹U+202E›.iq"},
 		{FileLost{Name: "gone.iq", Why: "it is gone"}, "it is gone"},
 		{FileLost{Name: "link.iq", Why: "truncated", Cut: true, Read: "id: x\n\nAdd"}, "cut off at line 3, after “Add”"},
 		{FileLost{Name: "link.iq", Why: "truncated", Cut: true, Read: "id: x\n\nAdd a\n\n"}, "cut off at line 3, after “Add a”"},
@@ -90,7 +90,7 @@ func TestAFileOfTheReaderIsOpenedAndTold(t *testing.T) {
 			t.Errorf("after %T the notice is %q, want %q in it", c.does, p.Notice(), c.want)
 		}
 	}
-	old := FileRead{n, "old.iq", nil, &scenarios.Error{Text: "late"}}
+	old := FileRead{N: n, Name: "old.iq", File: nil, Err: &scenarios.Error{Text: "late"}}
 	if p.Update(noon, old); strings.Contains(p.Notice(), "late") {
 		t.Errorf("a file that was opened earlier is told: %q", p.Notice())
 	}
@@ -179,7 +179,7 @@ func TestPagesForReadingHavePictures(t *testing.T) {
 			t.Errorf("%s has no still", l.ID)
 		}
 	}
-	for _, m := range []Msg{Next{}, Back{}, Toggle{}, Seek{3}} {
+	for _, m := range []Msg{Next{}, Back{}, Toggle{}, Seek{N: 3}} {
 		if p.Update(noon, m); p.Head != nil || p.Moment() != 0 || p.Heard() != "" {
 			t.Errorf("after %T the home page has a playhead", m)
 		}
@@ -190,17 +190,17 @@ func TestPagesForReadingHavePictures(t *testing.T) {
 // took.
 func TestTheFileThatWasOpenedLastIsShown(t *testing.T) {
 	p := newPlayer()
-	p.Update(noon, Opened{"#p=home"})
-	p.Update(noon, FileChosen{"first.iq", 10})
+	p.Update(noon, Opened{Hash: "#p=home"})
+	p.Update(noon, FileChosen{Name: "first.iq", Size: 10})
 	first := reading(p)
-	p.Update(noon, FileChosen{"second.iq", 10})
+	p.Update(noon, FileChosen{Name: "second.iq", Size: 10})
 	second := reading(p)
-	for _, m := range []Msg{FileReading{first, "first.iq", 50}, FileRead{first, "first.iq", nil, io.EOF}} {
+	for _, m := range []Msg{FileReading{N: first, Name: "first.iq", Percent: 50}, FileRead{N: first, Name: "first.iq", File: nil, Err: io.EOF}} {
 		if p.Update(noon, m); p.Notice() != "" {
 			t.Errorf("%T of the first file says %q, want nothing", m, p.Notice())
 		}
 	}
-	if p.Update(noon, FileRead{second, "second.iq", nil, io.EOF}); !strings.Contains(p.Notice(), "second.iq") {
+	if p.Update(noon, FileRead{N: second, Name: "second.iq", File: nil, Err: io.EOF}); !strings.Contains(p.Notice(), "second.iq") {
 		t.Errorf("a second file that cannot be read says %q", p.Notice())
 	}
 }
@@ -208,24 +208,24 @@ func TestTheFileThatWasOpenedLastIsShown(t *testing.T) {
 // What is taken along leads to the moment: the frame embedded, the link not.
 func TestLinksLeadToTheMoment(t *testing.T) {
 	p := newPlayer()
-	p.Update(noon, Opened{"#s=dirty-and-processing&step=4&lang=en"})
+	p.Update(noon, Opened{Hash: "#s=dirty-and-processing&step=4&lang=en"})
 	p.Update(noon, OpenShare{})
 	if got, want := p.Address(false), "https://example.org/#p=lesson&s=dirty-and-processing&step=4&lang=en"; got != want {
 		t.Errorf("the link is %q, want %q", got, want)
 	}
 	snippet := func(way string) string {
 		i := slices.IndexFunc(Ways, func(w Way) bool { return w.Name == way })
-		p.Update(noon, ShareWay{i})
+		p.Update(noon, ShareWay{I: i})
 		return p.Excerpt().Fill(p.Way().Text)
 	}
 	if got := snippet("embed"); !strings.Contains(got, `src="https://example.org/#embed&amp;p=lesson&amp;s=dirty-and-processing&amp;step=merge&amp;lang=en"`) || !strings.Contains(got, "aspect-ratio:16/9") {
 		t.Errorf("the frame is %q", got)
 	}
-	p.Update(noon, ShareSize{2})
+	p.Update(noon, ShareSize{I: 2})
 	if got := snippet("embed"); !strings.Contains(got, `width="800" height="450"`) {
 		t.Errorf("the frame of 800 px is %q", got)
 	}
-	p.Update(noon, ShareSize{3})
+	p.Update(noon, ShareSize{I: 3})
 	if got := snippet("embed"); !strings.Contains(got, `width="480" height="270"`) {
 		t.Errorf("the frame of 480 px is %q", got)
 	}
@@ -239,7 +239,7 @@ func TestLinksLeadToTheMoment(t *testing.T) {
 		t.Errorf("the slide is %q", got)
 	}
 	// The element shows lessons of the page's own only: elsewhere its ways are not offered.
-	p.Update(noon, Opened{"#p=play&z=Add+a"})
+	p.Update(noon, Opened{Hash: "#p=play&z=Add+a"})
 	p.Update(noon, OpenShare{})
 	if got := snippet("hugo"); got != p.Address(false) {
 		t.Errorf("of a playground Hugo has %q", got)
@@ -253,14 +253,14 @@ func TestAWhatIfLeadsBackToItsLesson(t *testing.T) {
 		does Msg
 		want string
 	}{
-		{Seek{3}, "step=3"},
-		{Seek{5}, "step=5"},
-		{Seek{3}, "step=3"},
-		{Do{must(sim.ParseCommand("Add b"))}, "step=3"},
-		{Do{must(sim.ParseCommand("Add c"))}, "step=3"},
+		{Seek{N: 3}, "step=3"},
+		{Seek{N: 5}, "step=5"},
+		{Seek{N: 3}, "step=3"},
+		{Do{Command: must(sim.ParseCommand("Add b"))}, "step=3"},
+		{Do{Command: must(sim.ParseCommand("Add c"))}, "step=3"},
 		{Back{}, "step=3"},
-		{Seek{2}, "step=2"},
-		{Branch{0}, "step=2"},
+		{Seek{N: 2}, "step=2"},
+		{Branch{I: 0}, "step=2"},
 		{End{Last: true}, "step=10"},
 	} {
 		p.Update(noon, c.does)
@@ -282,11 +282,11 @@ func TestWhatCannotBeDownloadedStandsThere(t *testing.T) {
 				continue // their buttons stand in the dialog
 			}
 			p := New(Env{Text: words, Boxed: true})
-			for _, m := range append([]Msg{Resized{W: 1400, H: 900, BoxW: 1000, BoxH: 600}, Opened{"#p=play&z=Add+a&lang=en"}}, before...) {
+			for _, m := range append([]Msg{Resized{W: 1400, H: 900, BoxW: 1000, BoxH: 600}, Opened{Hash: "#p=play&z=Add+a&lang=en"}}, before...) {
 				p.Update(noon, m)
 			}
 			opened := p.Share.Open
-			for _, e := range p.Update(noon, Take{what}) {
+			for _, e := range p.Update(noon, Take{What: what}) {
 				switch e := e.(type) {
 				case Download:
 					t.Errorf("%s after %v is downloaded", what, before)
@@ -314,7 +314,7 @@ func TestTheDialogSaysWhyThereIsNoFilm(t *testing.T) {
 	}
 	p := New(Env{Text: words, Base: "https://here/", Boxed: true})
 	p.Update(noon, Preferred{Prefs: Prefs{Lang: "en"}})
-	p.Update(noon, Opened{"#p=play"})
+	p.Update(noon, Opened{Hash: "#p=play"})
 	if got := p.NoFilm(); !strings.Contains(got, "not allowed to save files") {
 		t.Errorf("in a frame that may not save: %q", got)
 	}
@@ -325,7 +325,7 @@ func TestTheDialogSaysWhyThereIsNoFilm(t *testing.T) {
 func TestAFilmIsOfPlaygroundAndTraceToo(t *testing.T) {
 	var add, get Do
 	add.Command, get.Command = must(sim.ParseCommand("Add a")), must(sim.ParseCommand("W1 Get"))
-	play := opened("#p=play", Plan{"workqueue"}, add, get, add)
+	play := opened("#p=play", Plan{Of: "workqueue"}, add, get, add)
 	left := opened("#s=dirty-and-processing&p=play&step=2", add)
 	var b strings.Builder
 	if err := play.Shown().Recorder().WriteJSON(&b); err != nil {
@@ -336,7 +336,7 @@ func TestAFilmIsOfPlaygroundAndTraceToo(t *testing.T) {
 	for name, p := range map[string]*Player{"play": play, "left": left, "trace": recorded} {
 		p.Update(noon, OpenShare{})
 		var shots []Shoot
-		for _, e := range p.Update(noon, MakeFilm{"gif"}) {
+		for _, e := range p.Update(noon, MakeFilm{Kind: "gif"}) {
 			if e, ok := e.(Shoot); ok {
 				shots = append(shots, e)
 			}
@@ -360,7 +360,7 @@ func TestAFilmIsOfPlaygroundAndTraceToo(t *testing.T) {
 			t.Fatalf("%s: %d steps are drawn, want %d to %d", name, len(resting), first, last)
 		}
 		for i, svg := range resting {
-			p.Update(noon, Seek{first + i})
+			p.Update(noon, Seek{N: first + i})
 			_, _, line := p.Headline()
 			svg = regexp.MustCompile(`</?tspan[^>]*>`).ReplaceAllString(svg, "") // a word may change style
 			for _, word := range strings.Fields(text.Plain(line)) {
@@ -375,7 +375,7 @@ func TestAFilmIsOfPlaygroundAndTraceToo(t *testing.T) {
 // Of a run that is longer than a film can be, its last steps are chosen.
 func TestAFilmOfALongRunIsOfItsEnd(t *testing.T) {
 	p := opened("#p=play")
-	add := Do{must(sim.ParseCommand("Add a"))}
+	add := Do{Command: must(sim.ParseCommand("Add a"))}
 	for range film.MaxReel + 20 {
 		p.Update(noon, add)
 	}

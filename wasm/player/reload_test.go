@@ -18,7 +18,7 @@ func TestTheLinkShowsWhatIsShown(t *testing.T) {
 	for i := range 24 {
 		dice := rand.New(rand.NewPCG(5, uint64(i)))
 		p := newPlayer()
-		p.Update(start, Opened{starts[i%len(starts)]})
+		p.Update(start, Opened{Hash: starts[i%len(starts)]})
 		script := []string{"open " + starts[i%len(starts)]}
 		for range 12 {
 			line := does[dice.IntN(len(does))]
@@ -30,7 +30,7 @@ func TestTheLinkShowsWhatIsShown(t *testing.T) {
 			}
 			q := newPlayer()
 			q.Update(start, Resized{W: p.Window.W, H: p.Window.H, BoxW: p.Window.BoxW, BoxH: p.Window.BoxH})
-			q.Update(start, Opened{p.Hash.String()})
+			q.Update(start, Opened{Hash: p.Hash.String()})
 			p.Update(start, Arrived{})
 			if p.Tools.Rest != nil {
 				continue // a remark on what was just pressed

@@ -28,51 +28,53 @@ import (
 
 // messages are the words by which scripts give messages.
 var messages = map[string]func(args string) Msg{
-	"open":       func(a string) Msg { return Opened{a} },
+	"open":       func(a string) Msg { return Opened{Hash: a} },
 	"next":       func(string) Msg { return Next{} },
 	"back":       func(string) Msg { return Back{} },
 	"toggle":     func(string) Msg { return Toggle{} },
 	"arrived":    func(string) Msg { return Arrived{} },
-	"rang":       func(a string) Msg { return Rang{a} },
-	"seek":       func(a string) Msg { return Seek{number(a)} },
+	"rang":       func(a string) Msg { return Rang{Name: a} },
+	"seek":       func(a string) Msg { return Seek{N: number(a)} },
 	"scrub":      func(a string) Msg { return ScrubHit{ID: a, X: 300, Width: 600} },
-	"marker":     func(a string) Msg { return Marker{number(a)} },
-	"end":        func(a string) Msg { return End{a == "last"} },
-	"speed":      func(a string) Msg { v, _ := strconv.ParseFloat(a, 64); return Speed{v} },
-	"faster":     func(string) Msg { return Faster{true} },
-	"slower":     func(string) Msg { return Faster{false} },
+	"marker":     func(a string) Msg { return Marker{Dir: number(a)} },
+	"end":        func(a string) Msg { return End{Last: a == "last"} },
+	"speed":      func(a string) Msg { v, _ := strconv.ParseFloat(a, 64); return Speed{V: v} },
+	"faster":     func(string) Msg { return Faster{Up: true} },
+	"slower":     func(string) Msg { return Faster{Up: false} },
 	"part":       func(string) Msg { return OnPart{} },
 	"unpart":     func(string) Msg { return BackPart{} },
-	"answer":     func(a string) Msg { return Answer{number(a)} },
+	"answer":     func(a string) Msg { return Answer{Option: number(a)} },
 	"whatif":     func(string) Msg { return WhatIf{} },
-	"do":         func(a string) Msg { c, err := sim.ParseCommand(a); return Do{must(c, err)} },
+	"do":         func(a string) Msg { c, err := sim.ParseCommand(a); return Do{Command: must(c, err)} },
 	"typed":      func(a string) Msg { return typed(a) },
-	"cursor":     func(a string) Msg { return Cursor{number(a)} },
+	"cursor":     func(a string) Msg { return Cursor{Line: number(a)} },
 	"fill-in":    func(string) Msg { return Fill{} },
 	"run-all":    func(string) Msg { return RunAll{} },
 	"stop":       func(string) Msg { return StopEdit{} },
 	"translate":  func(string) Msg { return Translate{} },
-	"prosed":     func(a string) Msg { return Prosed{strings.ReplaceAll(a, `\n`, "\n")} },
-	"to-line":    func(a string) Msg { return ToLine{number(a)} },
-	"start-here": func(a string) Msg { return StartAction{a} },
+	"prosed":     func(a string) Msg { return Prosed{Text: strings.ReplaceAll(a, `\n`, "\n")} },
+	"to-line":    func(a string) Msg { return ToLine{N: number(a)} },
+	"start-here": func(a string) Msg { return StartAction{Action: a} },
 	"loop": func(a string) Msg {
 		action, value, _ := strings.Cut(a, " ")
-		return LoopAction{loopplay.Action(action), value}
+		return LoopAction{Action: loopplay.Action(action), Value: value}
 	},
 	"packed": func(a string) Msg {
 		n, text, _ := strings.Cut(a, " ")
 		text, prose, _ := strings.Cut(text, " ")
-		return Packed{number(n), text, prose}
+		return Packed{N: number(n), Text: text, Prose: prose}
 	},
 	"translation": func(a string) Msg {
 		from, text, _ := strings.Cut(a, " ")
 		return Translation{From: from, Name: "mine.zh.md", Text: strings.ReplaceAll(text, `\n`, "\n")}
 	},
-	"agree":      func(string) Msg { return Agree{} },
-	"brought":    func(a string) Msg { n, name, _ := strings.Cut(a, " "); return readAs(number(n), name) },
-	"host":       func(a string) Msg { return HostSays{strings.Replace(a, "{", `{"protocol":"informerscope/1",`, 1)} },
+	"agree":   func(string) Msg { return Agree{} },
+	"brought": func(a string) Msg { n, name, _ := strings.Cut(a, " "); return readAs(number(n), name) },
+	"host": func(a string) Msg {
+		return HostSays{Text: strings.Replace(a, "{", `{"protocol":"informerscope/1",`, 1)}
+	},
 	"hint":       func(string) Msg { return Hint{} },
-	"check":      func(a string) Msg { return ToggleCheck{number(a)} },
+	"check":      func(a string) Msg { return ToggleCheck{Line: number(a)} },
 	"retry":      func(string) Msg { return Retry{} },
 	"onward":     func(string) Msg { return QuizNext{} },
 	"requiz":     func(string) Msg { return QuizAgain{} },
@@ -86,86 +88,86 @@ var messages = map[string]func(args string) Msg{
 	"anew":       func(string) Msg { return Anew{} },
 	"undo":       func(string) Msg { return Undo{} },
 	"redo":       func(string) Msg { return Redo{} },
-	"branch":     func(a string) Msg { return Branch{number(a)} },
+	"branch":     func(a string) Msg { return Branch{I: number(a)} },
 	"drop":       func(string) Msg { return Drop{} },
-	"plan":       func(a string) Msg { return Plan{a} },
+	"plan":       func(a string) Msg { return Plan{Of: a} },
 	"swap":       func(string) Msg { return stage.NextSwap{} },
 	"tree":       func(string) Msg { return Tree{} },
-	"side":       func(a string) Msg { return ShowSide{a} },
-	"act":        func(a string) Msg { return TakeTurn{a} },
-	"fold":       func(a string) Msg { return Fold{a} },
-	"tab":        func(a string) Msg { return ChooseCode{a} },
-	"engine":     func(a string) Msg { return Engine{a} },
-	"queue":      func(a string) Msg { return Queue{a} },
-	"lang":       func(a string) Msg { return Language{a} },
+	"side":       func(a string) Msg { return ShowSide{Tab: a} },
+	"act":        func(a string) Msg { return TakeTurn{ID: a} },
+	"fold":       func(a string) Msg { return Fold{What: a} },
+	"tab":        func(a string) Msg { return ChooseCode{Tab: a} },
+	"engine":     func(a string) Msg { return Engine{Name: a} },
+	"queue":      func(a string) Msg { return Queue{Name: a} },
+	"lang":       func(a string) Msg { return Language{To: a} },
 	"theme":      func(string) Msg { return NextTheme{} },
 	"present":    func(string) Msg { return TogglePresent{} },
 	"escape":     func(string) Msg { return Escape{} },
-	"hover":      func(a string) Msg { return Hover{a} },
+	"hover":      func(a string) Msg { return Hover{ID: a} },
 	"click":      func(a string) Msg { return Click{Hit: a} },
 	"title":      func(a string) Msg { return Click{Title: a} },
-	"pick":       func(a string) Msg { return Pick{a} },
-	"hold":       func(a string) Msg { return Held{a} },
-	"explain":    func(a string) Msg { return Explain{a} },
-	"machine":    func(a string) Msg { return Machine{a} },
+	"pick":       func(a string) Msg { return Pick{Name: a} },
+	"hold":       func(a string) Msg { return Held{ID: a} },
+	"explain":    func(a string) Msg { return Explain{Zone: a} },
+	"machine":    func(a string) Msg { return Machine{Func: a} },
 	"share":      func(string) Msg { return OpenShare{} },
-	"take":       func(a string) Msg { return Take{a} },
-	"search":     func(a string) Msg { return Search{a} },
+	"take":       func(a string) Msg { return Take{What: a} },
+	"search":     func(a string) Msg { return Search{Text: a} },
 	"forget":     func(string) Msg { return ForgetAll{} },
 	"lab-done":   func(string) Msg { return ToggleLabDone{} },
 	"undo-reset": func(string) Msg { return UndoReset{} },
-	"lookup":     func(a string) Msg { return ShowLookup{a} },
-	"query":      func(a string) Msg { return SetQuery{a} },
+	"lookup":     func(a string) Msg { return ShowLookup{Panel: a} },
+	"query":      func(a string) Msg { return SetQuery{Text: a} },
 	"unsettle":   func(string) Msg { return Unsettle{} },
 	"started":    func(string) Msg { return Started{} },
 	"left":       func(string) Msg { return LeftFullscreen{} },
 	"blank":      func(string) Msg { return Blank{} },
 	"spot":       func(string) Msg { return Spotlight{} },
 	"help":       func(string) Msg { return Help{} },
-	"term":       func(a string) Msg { return Term{a} },
-	"turn":       func(a string) Msg { return Turn{a} },
-	"token":      func(a string) Msg { return PickToken{a} },
-	"choose-key": func(a string) Msg { return Choose{"key", a} },
-	"choose-pod": func(a string) Msg { return Choose{"pod", a} },
+	"term":       func(a string) Msg { return Term{ID: a} },
+	"turn":       func(a string) Msg { return Turn{Zone: a} },
+	"token":      func(a string) Msg { return PickToken{ID: a} },
+	"choose-key": func(a string) Msg { return Choose{What: "key", Value: a} },
+	"choose-pod": func(a string) Msg { return Choose{What: "pod", Value: a} },
 	"orders":     func(string) Msg { return OpenOrders{} },
 	"unorder":    func(string) Msg { return CloseOrders{} },
 	"unordered":  func(string) Msg { return OrdersClosed{} },
-	"pick-state": func(a string) Msg { return PickState{number(a)} },
-	"take-step":  func(a string) Msg { return TakeStep{number(a)} },
+	"pick-state": func(a string) Msg { return PickState{N: number(a)} },
+	"take-step":  func(a string) Msg { return TakeStep{N: number(a)} },
 	"untake":     func(string) Msg { return UntakeStep{} },
-	"pick-fault": func(a string) Msg { return PickFault{number(a)} },
+	"pick-fault": func(a string) Msg { return PickFault{I: number(a)} },
 	"own-way":    func(string) Msg { return OwnWay{} },
 	"play-way":   func(string) Msg { return PlayWay{} },
 	"unsay":      func(string) Msg { return CloseNotice{} },
 	"unshare":    func(string) Msg { return CloseShare{} },
 	"unshared":   func(string) Msg { return ShareClosed{} },
-	"size":       func(a string) Msg { return ShareSize{number(a)} },
-	"way":        func(a string) Msg { return ShareWay{number(a)} },
-	"film-from":  func(a string) Msg { return FilmFrom{number(a)} },
-	"film-to":    func(a string) Msg { return FilmTo{number(a)} },
-	"film":       func(a string) Msg { return MakeFilm{a} },
+	"size":       func(a string) Msg { return ShareSize{I: number(a)} },
+	"way":        func(a string) Msg { return ShareWay{I: number(a)} },
+	"film-from":  func(a string) Msg { return FilmFrom{N: number(a)} },
+	"film-to":    func(a string) Msg { return FilmTo{N: number(a)} },
+	"film":       func(a string) Msg { return MakeFilm{Kind: a} },
 	"film-stop":  func(string) Msg { return StopFilm{} },
 	"film-at": func(a string) Msg {
 		n, done, _ := strings.Cut(a, " ")
-		return FilmAt{number(n), number(cmp.Or(done, "1"))}
+		return FilmAt{N: number(n), Done: number(cmp.Or(done, "1"))}
 	},
-	"film-made": func(a string) Msg { n, why, _ := strings.Cut(a, " "); return FilmMade{number(n), why} },
-	"copy":      func(a string) Msg { return CopyField{a} },
-	"copied":    func(a string) Msg { return Copied{a == "well"} },
-	"painted":   func(a string) Msg { return Painted{a == "well"} },
-	"find":      func(a string) Msg { return LiveFind{a} },
-	"index":     func(a string) Msg { return LiveIndex{a} },
-	"selector":  func(a string) Msg { return LiveSelect{a} },
+	"film-made": func(a string) Msg { n, why, _ := strings.Cut(a, " "); return FilmMade{N: number(n), Why: why} },
+	"copy":      func(a string) Msg { return CopyField{ID: a} },
+	"copied":    func(a string) Msg { return Copied{OK: a == "well"} },
+	"painted":   func(a string) Msg { return Painted{OK: a == "well"} },
+	"find":      func(a string) Msg { return LiveFind{Text: a} },
+	"index":     func(a string) Msg { return LiveIndex{Indexes: a} },
+	"selector":  func(a string) Msg { return LiveSelect{Selector: a} },
 	"backlog":   func(string) Msg { return LiveSkip{} },
-	"form":      func(a string) Msg { return OpenForm{a} },
-	"header":    func(a string) Msg { return OpenHeader{a} },
-	"fill":      func(a string) Msg { f, v, _ := strings.Cut(a, " "); return FillIn{f, v} },
-	"write":     func(a string) Msg { return Write{a} },
+	"form":      func(a string) Msg { return OpenForm{Verb: a} },
+	"header":    func(a string) Msg { return OpenHeader{Key: a} },
+	"fill":      func(a string) Msg { f, v, _ := strings.Cut(a, " "); return FillIn{Field: f, Value: v} },
+	"write":     func(a string) Msg { return Write{Text: a} },
 	"give":      func(string) Msg { return Give{} },
 	"set":       func(string) Msg { return SetHeader{} },
-	"without":   func(a string) Msg { key, word, _ := strings.Cut(a, " "); return LeaveOut{key, word} },
-	"find-verb": func(a string) Msg { return FindVerb{a} },
-	"scrolled":  func(a string) Msg { return Scrolled{float64(number(a))} },
+	"without":   func(a string) Msg { key, word, _ := strings.Cut(a, " "); return LeaveOut{Key: key, Word: word} },
+	"find-verb": func(a string) Msg { return FindVerb{Text: a} },
+	"scrolled":  func(a string) Msg { return Scrolled{Y: float64(number(a))} },
 	"key": func(a string) Msg {
 		if d, k, ok := strings.Cut(a, " over "); ok {
 			return Key{Name: d, Dialog: k}
@@ -184,7 +186,7 @@ var messages = map[string]func(args string) Msg{
 		}
 		return Key{Name: a}
 	},
-	"reduced": func(a string) Msg { return Preferred{Prefs{Lang: "en"}, a == "on"} },
+	"reduced": func(a string) Msg { return Preferred{Prefs: Prefs{Lang: "en"}, Reduced: a == "on"} },
 	"resize": func(a string) Msg {
 		w, h, _ := strings.Cut(a, "x")
 		return Resized{W: float64(number(w)), H: float64(number(h)), BoxW: float64(number(w)) - 380, BoxH: float64(number(h)) - 220}
@@ -192,21 +194,27 @@ var messages = map[string]func(args string) Msg{
 	"settle": func(a string) Msg {
 		engine, set, _ := strings.Cut(a, " ")
 		s, _ := ParseSettings(set)
-		return Settle{engine, s}
+		return Settle{Engine: engine, Settings: s}
 	},
-	"hidden": func(a string) Msg { return Hidden{a == "on"} },
-	"choose": func(a string) Msg { r, ns, _ := strings.Cut(a, " "); return LiveChoose{r, ns} },
+	"hidden": func(a string) Msg { return Hidden{On: a == "on"} },
+	"choose": func(a string) Msg { r, ns, _ := strings.Cut(a, " "); return LiveChoose{Resource: r, Namespace: ns} },
 	"knob": func(a string) Msg {
 		n, v, _ := strings.Cut(a, " ")
 		f, _ := strconv.ParseFloat(v, 64)
-		return LiveKnob{n, f}
+		return LiveKnob{Name: n, V: f}
 	},
-	"opened":      func(a string) Msg { run, gen, _ := ofWatch(a); return WatchOpened{run, gen} },
-	"frame":       func(a string) Msg { run, gen, f := ofWatch(a); return WatchFrame{run, gen, []byte(f)} },
-	"closed":      func(a string) Msg { run, gen, why := ofWatch(a); return WatchClosed{run, gen, why} },
-	"attended":    func(a string) Msg { return ClassOpened{number(a)} },
-	"told":        func(a string) Msg { run, f, _ := strings.Cut(a, " "); return ClassFrame{number(run), []byte(f)} },
-	"hung-up":     func(a string) Msg { run, why, _ := strings.Cut(a, " "); return ClassClosed{number(run), why} },
+	"opened":   func(a string) Msg { run, gen, _ := ofWatch(a); return WatchOpened{Run: run, Gen: gen} },
+	"frame":    func(a string) Msg { run, gen, f := ofWatch(a); return WatchFrame{Run: run, Gen: gen, Frame: []byte(f)} },
+	"closed":   func(a string) Msg { run, gen, why := ofWatch(a); return WatchClosed{Run: run, Gen: gen, Reason: why} },
+	"attended": func(a string) Msg { return ClassOpened{Run: number(a)} },
+	"told": func(a string) Msg {
+		run, f, _ := strings.Cut(a, " ")
+		return ClassFrame{Run: number(run), Frame: []byte(f)}
+	},
+	"hung-up": func(a string) Msg {
+		run, why, _ := strings.Cut(a, " ")
+		return ClassClosed{Run: number(run), Reason: why}
+	},
 	"around":      func(string) Msg { return Around{} },
 	"return":      func(string) Msg { return Return{} },
 	"lost":        func(string) Msg { return Lost{} },
@@ -608,7 +616,7 @@ func pageOf(h Hash, head *Playhead) *Player {
 // typed is a text in one line, with \n between its own, behind the line of the cursor.
 func typed(a string) Msg {
 	line, text, _ := strings.Cut(a, " ")
-	return Typed{strings.ReplaceAll(text, `\n`, "\n"), number(line)}
+	return Typed{Text: strings.ReplaceAll(text, `\n`, "\n"), Line: number(line)}
 }
 
 func readAs(n int, name string) Msg {

@@ -120,8 +120,8 @@ func TestKnobsAreThoseOfTheStep(t *testing.T) {
 		{1, 1, Knobs{Auto: true, Takes: time.Second}},
 		{1, 2, Knobs{Auto: true, Takes: time.Second, Fails: 1}},
 	} {
-		p.Update(noon, Branch{c.future})
-		p.Update(noon, Seek{c.step})
+		p.Update(noon, Branch{I: c.future})
+		p.Update(noon, Seek{N: c.step})
 		if got := p.Knobs(); got != c.want {
 			t.Errorf("future %d, step %d: knobs %+v, want %+v", c.future, c.step, got, c.want)
 		}
@@ -159,7 +159,7 @@ func TestDefaultLimiterFollowsTheQueue(t *testing.T) {
 		"#p=play&set=limiter:tight":  {1, 1, 1},
 	} {
 		p := newPlayer()
-		for i, m := range []Msg{Opened{link}, Queue{"priority"}, Queue{"client-go"}} {
+		for i, m := range []Msg{Opened{Hash: link}, Queue{Name: "priority"}, Queue{Name: "client-go"}} {
 			if p.Update(start, m); p.Head.World.Config().QPS != want[i] {
 				t.Errorf("%s after %v: %v qps, want %v", link, m, p.Head.World.Config().QPS, want[i])
 			}

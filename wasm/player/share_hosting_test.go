@@ -22,7 +22,7 @@ func TestShareNamesAnImageThatExistsOrSaysWhatToSave(t *testing.T) {
 		if got := p.ShareWarnings(); got != nil {
 			t.Errorf("%s: a plain link has the warnings %q", c.link, got)
 		}
-		p.Update(noon, ShareWay{markdown})
+		p.Update(noon, ShareWay{I: markdown})
 		warned := slices.Contains(p.ShareWarnings(), p.T("share.saveImage", "file", saved))
 		if got := p.Excerpt().Picture; got != c.want || warned != (c.want == saved) {
 			t.Errorf("%s: image %s, warned %v; want %s", c.link, got, warned, c.want)
@@ -36,7 +36,7 @@ func TestShareWarnsOfLocalURLs(t *testing.T) {
 		"https://example.org/": false, "https://127.example.org/": false, "https://notlocalhost/": false,
 	} {
 		p := New(Env{Base: base, Text: text.In})
-		p.Update(noon, Opened{"#s=first-light&lang=en"})
+		p.Update(noon, Opened{Hash: "#s=first-light&lang=en"})
 		if got := slices.Contains(p.ShareWarnings(), p.T("share.local")); got != want {
 			t.Errorf("%s: warned %v, want %v", base, got, want)
 		}

@@ -19,9 +19,9 @@ func downloadedText(effects []Effect) string {
 }
 
 func TestShareAddsTheListingOnlyOnRequest(t *testing.T) {
-	p := opened("#s=dirty-and-processing&step=3&code=client-go", listingsResponse(t), OpenShare{}, FilmFrom{3}, FilmTo{3})
+	p := opened("#s=dirty-and-processing&step=3&code=client-go", listingsResponse(t), OpenShare{}, FilmFrom{N: 3}, FilmTo{N: 3})
 	for _, isChosen := range []bool{false, true} {
-		for _, download := range []Msg{Take{"svg"}, Take{"png"}, MakeFilm{"svg"}} {
+		for _, download := range []Msg{Take{What: "svg"}, Take{What: "png"}, MakeFilm{Kind: "svg"}} {
 			file := downloadedText(p.Update(noon, download))
 			if file == "" || strings.Contains(file, upstream.LicenceURL) != isChosen {
 				t.Errorf("%#v saves %d bytes; want a listing: %t", download, len(file), isChosen)
@@ -30,13 +30,13 @@ func TestShareAddsTheListingOnlyOnRequest(t *testing.T) {
 		if frame := p.Excerpt().Frame; strings.Contains(frame, "code=client-go") != isChosen {
 			t.Errorf("the embed is %s; want a listing: %t", frame, isChosen)
 		}
-		p.Update(noon, Forward{codefigure.Below})
+		p.Update(noon, Forward{Msg: codefigure.Below})
 	}
 }
 
 func TestADownloadWaitsForTheListings(t *testing.T) {
-	p := opened("#s=dirty-and-processing&step=3&code=own", OpenShare{}, Forward{codefigure.Beside})
-	if downloadedText(p.Update(noon, Take{"svg"})) != "" {
+	p := opened("#s=dirty-and-processing&step=3&code=own", OpenShare{}, Forward{Msg: codefigure.Beside})
+	if downloadedText(p.Update(noon, Take{What: "svg"})) != "" {
 		t.Error("the image was saved before the listings arrived")
 	}
 	if file := downloadedText(p.Update(noon, Got{What: stage.ListingsWhat, Code: 404})); !strings.Contains(file, "Follow the link") {

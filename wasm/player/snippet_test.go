@@ -88,7 +88,7 @@ func TestAPicturesAddressStays(t *testing.T) {
 		{"http://127.0.0.1:8080/", "", "zh", "http://127.0.0.1:8080/web/dist/stills/first-light/4.svg"},
 	} {
 		p := New(Env{Base: c.base, Web: c.web})
-		p.Update(noon, Opened{"#s=first-light&step=4&lang=" + c.lang})
+		p.Update(noon, Opened{Hash: "#s=first-light&step=4&lang=" + c.lang})
 		if got := p.Excerpt().Picture; got != c.want {
 			t.Errorf("at %s%s in %s the picture is %s, want %s", c.base, c.web, c.lang, got, c.want)
 		}
@@ -98,7 +98,7 @@ func TestAPicturesAddressStays(t *testing.T) {
 func TestSnippetsUseAPublishedImageOnlyIfItShowsTheSameVariant(t *testing.T) {
 	for variant, want := range map[string]bool{"": true, "&queue=client-go": true, "&queue=priority": false, "&engine=classic": false, "&compare=all": false} {
 		p := New(Env{Base: "https://example.org/v1/", Web: "web-0123/"})
-		p.Update(noon, Opened{"#s=requeue-after&step=4" + variant})
+		p.Update(noon, Opened{Hash: "#s=requeue-after&step=4" + variant})
 		if got := p.Excerpt().Picture; strings.HasPrefix(got, "https:") != want {
 			t.Errorf("%q: the image is %s, want a published image: %t", variant, got, want)
 		}

@@ -121,7 +121,7 @@ func TestAFailedDownloadLeavesTheLinkAndCanBeRepeated(t *testing.T) {
 	if !p.app().Source.SourcePanel().Failed || l.Rows != nil || !strings.HasSuffix(l.URL, "queue.go#L245") {
 		t.Errorf("got %+v, want only a link", l)
 	}
-	if !slices.ContainsFunc(p.Update(noon, Forward{sourcepanel.Retry{}}), func(e Effect) bool { _, ok := e.(Get); return ok }) {
+	if !slices.ContainsFunc(p.Update(noon, Forward{Msg: sourcepanel.Retry{}}), func(e Effect) bool { _, ok := e.(Get); return ok }) {
 		t.Error("Try again sends no request")
 	}
 }
@@ -142,7 +142,7 @@ func TestAFollowedChangeShowsTheFunctionOfEachStep(t *testing.T) {
 	s.elapse(10 * time.Second)
 	s.event("ADDED", 7)
 	s.elapse(10 * time.Second)
-	for _, m := range []Msg{Forward{live.Follow{}}, Forward{sourcepanel.Toggle{}}, listingsResponse(t)} {
+	for _, m := range []Msg{Forward{Msg: live.Follow{}}, Forward{Msg: sourcepanel.Toggle{}}, listingsResponse(t)} {
 		s.deliver(m)
 	}
 	var shown []string
@@ -170,7 +170,7 @@ func TestNextLineReachesTheEndOfEveryLesson(t *testing.T) {
 		p := opened("#predict=0&code=client-go&s="+l.ID, listingsResponse(t), Started{})
 		for presses := 0; !p.Head.Last() && p.Compared() == nil; presses++ {
 			if s := p.app().Source.Panel; s.Position == 2 { // the lines in between are tested with their diagrams
-				p.Update(noon, Forward{sourcepanel.Jump{Position: s.Step.Len()}})
+				p.Update(noon, Forward{Msg: sourcepanel.Jump{Position: s.Step.Len()}})
 			}
 			p.Update(noon, nextLine)
 			if presses > 10000 || p.Notice() != "" {

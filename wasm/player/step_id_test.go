@@ -18,7 +18,7 @@ func openWithFile(t *testing.T, p *Player, link, source string) *Player {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p.Update(noon, Opened{link})
+	p.Update(noon, Opened{Hash: link})
 	p.Update(noon, FileRead{N: reading(p), Name: f.Name, File: f})
 	return p
 }
@@ -68,11 +68,11 @@ func TestStepIDsSurviveAnInsertedStep(t *testing.T) {
 	if f := p.Hash.Frame; p.Head.Step != 3 || f.From != 2 || f.To != 3 {
 		t.Errorf("%s opens step %d, from %d to %d; want 3, from 2 to 3", link, p.Head.Step, f.From, f.To)
 	}
-	if p.Update(noon, Opened{"#s=mine&src=mine.iq&step=first"}); p.Head.Step != 2 {
+	if p.Update(noon, Opened{Hash: "#s=mine&src=mine.iq&step=first"}); p.Head.Step != 2 {
 		t.Errorf("with the file loaded, step=first opens step %d, want 2", p.Head.Step)
 	}
 	for _, n := range []int{4, 5} { // a numeric id, and no id
-		if p.Update(noon, Seek{n}); !strings.Contains(SharedLink(p), fmt.Sprintf("step=%d&", n)) {
+		if p.Update(noon, Seek{N: n}); !strings.Contains(SharedLink(p), fmt.Sprintf("step=%d&", n)) {
 			t.Errorf("step %d is shared as %s", n, SharedLink(p))
 		}
 	}
@@ -102,7 +102,7 @@ func TestHostPageUsesStepIDs(t *testing.T) {
 		{`"seek","step":[]`, "error", 1},
 	} {
 		p := opened("#embed&s=forgotten-done&step=taken")
-		replies := strings.Join(posts(p, HostSays{`{"protocol":"informerscope/1","id":1,"type":` + c.call + "}"}), "\n")
+		replies := strings.Join(posts(p, HostSays{Text: `{"protocol":"informerscope/1","id":1,"type":` + c.call + "}"}), "\n")
 		if p.Head.Step != c.step || !strings.Contains(replies, `"type":"`+c.reply+`","id":1`) {
 			t.Errorf("%s: step %d, want %d and %s; replies:\n%s", c.call, p.Head.Step, c.step, c.reply, replies)
 		}

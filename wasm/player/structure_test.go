@@ -17,7 +17,7 @@ func TestALoneStructureCanBeForked(t *testing.T) {
 	if verbs := offered(p); !slices.Contains(verbs, "Replace") || slices.Contains(verbs, "AddAfter") {
 		t.Errorf("the forms are %v", verbs)
 	}
-	for _, m := range []Msg{OpenForm{"Replace"}, FillIn{"objects", "x1 default/pod-b"}, Give{}, Write{"pop()"}, Give{}, Write{"Add x1 n1"}, Give{}} {
+	for _, m := range []Msg{OpenForm{Verb: "Replace"}, FillIn{Field: "objects", Value: "x1 default/pod-b"}, Give{}, Write{Text: "pop()"}, Give{}, Write{Text: "Add x1 n1"}, Give{}} {
 		p.Update(noon, m)
 	}
 	const want = "F=[x1:[Replaced@3 Added@4] pod-a:[Deleted(DFSU)@1]]  S={pod-a@1 pod-b@2}"

@@ -25,7 +25,7 @@ func TestNextSwapPausesAtEachComparison(t *testing.T) {
 		{stage.NextSwap{}, 6, ""},
 		{stage.NextSwap{}, 6, ""}, // a question opens
 		{stage.NextSwap{}, 7, "a 500 ms  <  e 2 s: swap"},
-		{Seek{7}, 7, ""},
+		{Seek{N: 7}, 7, ""},
 	} {
 		p.Update(noon, c.press)
 		pic, _ := p.Picture()

@@ -12,9 +12,9 @@ import (
 func TestAnActionBranchesFromItsLessonAndReturnsToIt(t *testing.T) {
 	for _, l := range corepath.Lessons() {
 		for _, a := range corepath.Actions(l) {
-			p := opened("#s="+l.ID, Seek{a.Step()})
+			p := opened("#s="+l.ID, Seek{N: a.Step()})
 			before, lesson := p.app().CurrentLink(), p.Head
-			follow(p, TakeTurn{a.ID})
+			follow(p, TakeTurn{ID: a.ID})
 			link := p.app().CurrentLink()
 			for _, q := range []*Player{p, opened(link)} {
 				if _, _, line := q.Headline(); line != a.Caption() || q.Head.Step != a.Step()+1 || q.Notice() != "" || q.Ended() {
@@ -24,7 +24,7 @@ func TestAnActionBranchesFromItsLessonAndReturnsToIt(t *testing.T) {
 			if follow(p, Next{}); p.app().CurrentLink() != before || p.Head != lesson || p.Progress().Any() {
 				t.Errorf("%s continues at %s with progress %q, want %s and none", link, p.app().CurrentLink(), p.Progress(), before)
 			}
-			follow(p, TakeTurn{a.ID}, WhatIf{})
+			follow(p, TakeTurn{ID: a.ID}, WhatIf{})
 			if p.Hash.Page != "play" || p.Notice() != "" || p.Head.Told() != a.Step() {
 				t.Errorf("%s does not open as a what-if branch: %s %s", link, p.app().CurrentLink(), p.Notice())
 			}
@@ -33,7 +33,7 @@ func TestAnActionBranchesFromItsLessonAndReturnsToIt(t *testing.T) {
 }
 
 func TestEveryWayOutOfAnActionLeadsToTheLesson(t *testing.T) {
-	for _, m := range []Msg{Back{}, Toggle{}, End{Last: true}, End{}, Marker{1}, Engine{"classic"}, Engine{"compare"}, OpenOrders{}, Opened{"#s=first-light&step=2"}} {
+	for _, m := range []Msg{Back{}, Toggle{}, End{Last: true}, End{}, Marker{Dir: 1}, Engine{Name: "classic"}, Engine{Name: "compare"}, OpenOrders{}, Opened{Hash: "#s=first-light&step=2"}} {
 		p := opened("#s=first-light&turn=create", m)
 		if p.InTurn() || p.Head.Line.Last() != 8 || strings.Contains(p.app().CurrentLink(), "turn") {
 			t.Errorf("after %#v, the link is %s and there are %d steps", m, p.app().CurrentLink(), p.Head.Line.Last())
@@ -72,10 +72,10 @@ func TestARemoteLeadsFromStartHereIntoTheClassPlan(t *testing.T) {
 
 func TestTheCodeCanBeReachedFromEveryTab(t *testing.T) {
 	wide := Resized{W: 1366, H: 768, BoxW: 830, BoxH: 476}
-	if p := opened("#s=first-light&code=1", wide, ShowSide{loopplay.StateTab}, ShowSide{loopplay.CodeTab}); p.Hash.Code != "1" {
+	if p := opened("#s=first-light&code=1", wide, ShowSide{Tab: loopplay.StateTab}, ShowSide{Tab: loopplay.CodeTab}); p.Hash.Code != "1" {
 		t.Errorf("State and back leads to %s, want the simulator's source again", p.app().CurrentLink())
 	}
-	if p := opened("#s=first-light&code=0", wide, ShowSide{loopplay.AboutTab}, Fold{"code"}); p.SideTab() != loopplay.CodeTab {
+	if p := opened("#s=first-light&code=0", wide, ShowSide{Tab: loopplay.AboutTab}, Fold{What: "code"}); p.SideTab() != loopplay.CodeTab {
 		t.Errorf("opening the code from About shows %s", p.SideTab())
 	}
 	if p := opened("#s=owns&code=0", wide); p.Loop().Tab != loopplay.StateTab || p.Loop().Tabs[0] != loopplay.CodeTab {
@@ -88,7 +88,7 @@ func TestAQuestionDoesNotOpenTheStateTab(t *testing.T) {
 	if !p.QuestionOpen() || p.SideTab() != "" {
 		t.Errorf("the question is open: %v, beside the tab %q", p.QuestionOpen(), p.SideTab())
 	}
-	if p.Update(start, ShowSide{loopplay.StateTab}); p.SideTab() != loopplay.StateTab {
+	if p.Update(start, ShowSide{Tab: loopplay.StateTab}); p.SideTab() != loopplay.StateTab {
 		t.Errorf("State shows %q", p.SideTab())
 	}
 }

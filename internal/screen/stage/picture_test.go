@@ -10,7 +10,7 @@ import (
 // A step forwards builds its picture once: what moved there ends as the picture that is shown.
 func TestThePictureOfAStepIsBuiltOnce(t *testing.T) {
 	p := opened("#", player.Started{})
-	p.Update(noon, player.Opened{"#s=dirty-and-processing&predict=0"})
+	p.Update(noon, player.Opened{Hash: "#s=dirty-and-processing&predict=0"})
 	built := func() *draw.Shape { pic, _ := p.Picture(); return &pic.Shapes[0] }
 	was := built()
 	p.Update(noon, player.Next{})
@@ -22,7 +22,7 @@ func TestThePictureOfAStepIsBuiltOnce(t *testing.T) {
 	if built() != moved {
 		t.Error("the picture was built again when what moved had arrived")
 	}
-	p.Update(noon, player.Language{"zh"})
+	p.Update(noon, player.Language{To: "zh"})
 	if built() == moved {
 		t.Error("another language is shown in the picture from before")
 	}
