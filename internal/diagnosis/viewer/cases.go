@@ -24,8 +24,8 @@ var cases = []classCase{
 }
 
 // caseIndex returns the place of the open recording in cases, or -1.
-func (m *Model) caseIndex() int {
-	return slices.IndexFunc(cases, func(c classCase) bool { return c.source == m.source })
+func (l *loader) caseIndex() int {
+	return slices.IndexFunc(cases, func(c classCase) bool { return c.source == l.source })
 }
 
 // asking reports whether the viewer waits for the learner's diagnosis.

@@ -30,14 +30,17 @@ const phoneLoopHeight = 600
 // projectionRadius is how many events around the playhead the pipeline diagram replays.
 const projectionRadius = 64
 
-func (m *Model) component() trace.ComponentID { return m.a.Controllers[m.controller].Component }
+// diagrams draws the selection as a diagram, and steps through the events that the diagram shows.
+type diagrams struct{ navigator }
+
+func (g *diagrams) component() trace.ComponentID { return g.a.Controllers[g.controller].Component }
 
 // informers returns the informers that feed the selected controller or that it reads, or all if none feeds it.
 // The one that the user or a finding selected is always among them.
-func (m *Model) informers() []trace.ComponentID { return m.informersOf(m.controller) }
+func (g *diagrams) informers() []trace.ComponentID { return g.informersOf(g.controller) }
 
-func (m *Model) informersOf(controller analysis.ControllerID) (list []trace.ComponentID) {
-	rec, c := m.a.Rec, &m.a.Controllers[controller]
+func (g *diagrams) informersOf(controller analysis.ControllerID) (list []trace.ComponentID) {
+	rec, c := g.a.Rec, &g.a.Controllers[controller]
 	feeds, fed := make([]bool, len(rec.Components())), false
 	for _, e := range rec.Edges() {
 		if e.To == c.Component {
@@ -48,7 +51,7 @@ func (m *Model) informersOf(controller analysis.ControllerID) (list []trace.Comp
 		feeds[id] = true
 	}
 	for id, c := range rec.Components() {
-		if c.Kind == trace.InformerComponent && (feeds[id] || !fed || id == m.informer) {
+		if c.Kind == trace.InformerComponent && (feeds[id] || !fed || id == g.informer) {
 			list = append(list, trace.ComponentID(id))
 		}
 	}
@@ -56,10 +59,10 @@ func (m *Model) informersOf(controller analysis.ControllerID) (list []trace.Comp
 }
 
 // pipelineInformer returns the selected informer, or else the one behind the explained cause.
-func (m *Model) pipelineInformer() trace.ComponentID {
-	list := m.informers()
-	cause := m.a.Rec.ComponentOf(m.a.Calls[m.a.Causes[m.shownCause()].Call].Listener)
-	for _, id := range append([]trace.ComponentID{trace.ComponentID(m.informer), cause}, list...) {
+func (g *diagrams) pipelineInformer() trace.ComponentID {
+	list := g.informers()
+	cause := g.a.Rec.ComponentOf(g.a.Calls[g.a.Causes[g.shownCause()].Call].Listener)
+	for _, id := range append([]trace.ComponentID{trace.ComponentID(g.informer), cause}, list...) {
 		if slices.Contains(list, id) {
 			return id
 		}
@@ -68,8 +71,8 @@ func (m *Model) pipelineInformer() trace.ComponentID {
 }
 
 // transition returns the first and last event of the transition that contains seq.
-func (m *Model) transition(seq uint64) (first, last uint64) {
-	rec := m.a.Rec
+func (p *process) transition(seq uint64) (first, last uint64) {
+	rec := p.a.Rec
 	continues := func(seq uint64) bool {
 		e := rec.Event(seq)
 		return e.Flag == 0 && rec.ComponentOf(e.Part) == rec.ComponentOf(rec.Event(seq-1).Part)
@@ -82,74 +85,74 @@ func (m *Model) transition(seq uint64) (first, last uint64) {
 }
 
 // momentAt returns the transition that contains seq as a step of the control loop diagram.
-func (m *Model) momentAt(seq uint64) loop.Moment {
-	first, last := m.transition(seq)
-	return loop.Moment{System: m.system, Analysis: m.a, From: first - 1, To: last, Now: m.now(), Run: &m.run}
+func (g *diagrams) momentAt(seq uint64) loop.Moment {
+	first, last := g.transition(seq)
+	return loop.Moment{System: g.system, Analysis: g.a, From: first - 1, To: last, Now: g.now(), Run: &g.run}
 }
 
 // showMoment opens an event in a diagram. The selected reconcile stays.
-func (m *Model) showMoment(seq analysis.Seq) {
-	m.playhead, m.following = max(1, min(seq, m.last())), false
-	if m.reconcile == 0 {
-		m.setPlayhead(m.playhead)
+func (g *diagrams) showMoment(seq analysis.Seq) {
+	g.playhead, g.following = max(1, min(seq, g.last())), false
+	if g.reconcile == 0 {
+		g.setPlayhead(g.playhead)
 	}
-	rec := m.a.Rec
-	if id := rec.ComponentOf(rec.Event(uint64(m.playhead)).Part); rec.Components()[id].Kind == trace.InformerComponent {
-		m.informer = int(id)
+	rec := g.a.Rec
+	if id := rec.ComponentOf(rec.Event(uint64(g.playhead)).Part); rec.Components()[id].Kind == trace.InformerComponent {
+		g.informer = int(id)
 	}
-	m.reveal(m.now())
-	if m.tab != pipelineTab {
-		m.tab = loopTab
+	g.reveal(g.now())
+	if g.tab != pipelineTab {
+		g.tab = loopTab
 	}
 }
 
-func (m *Model) clickDiagram(x, y float64) {
-	p := &m.picture
+func (g *diagrams) clickDiagram(x, y float64) {
+	p := &g.picture
 	hit, ok := loop.Target(draw.Hit(p.shapes, x*(p.w+2*scene.Margin)-scene.Margin, y*(p.h+2*scene.Margin)-scene.Margin))
-	if !ok || m.tab != loopTab {
+	if !ok || g.tab != loopTab {
 		return
 	}
 	if hit.Kind == "open" {
-		m.tab, m.informer = pipelineTab, int(hit.Component)
-	} else if name, ok := m.a.Rec.Lookup(hit.Key); ok {
-		m.setKey(m.a.KeyOf(m.controller, name))
-		m.setPlayhead(m.playhead)
+		g.tab, g.informer = pipelineTab, int(hit.Component)
+	} else if name, ok := g.a.Rec.Lookup(hit.Key); ok {
+		g.setKey(g.a.KeyOf(g.controller, name))
+		g.setPlayhead(g.playhead)
 	}
 }
 
 // draw builds the diagram of the current tab.
-func (m *Model) draw(lang string) {
+func (g *diagrams) draw(lang string) {
 	layout := scene.Wide
-	if m.narrow() {
+	if g.narrow() {
 		layout = scene.Phone
 	}
-	moment := m.momentAt(max(1, m.drawnEvent(uint64(m.playhead), -1)))
-	if m.tab == pipelineTab {
-		m.drawPipeline(max(moment.To, uint64(m.playhead)), layout, lang)
+	moment := g.momentAt(max(1, g.drawnEvent(uint64(g.playhead), -1)))
+	if g.tab == pipelineTab {
+		g.drawPipeline(max(moment.To, uint64(g.playhead)), layout, lang)
 		// The pipeline has no steps for these events, so its own caption would describe an earlier one.
-		switch at := uint64(m.playhead); m.a.Rec.Event(at).Op {
+		switch at := uint64(g.playhead); g.a.Rec.Event(at).Op {
 		case trace.CacheList, trace.WriteSend:
-			if at == m.drawnEvent(at, -1) || m.reconcile != 0 && m.a.Rec.CauseOf(at) == uint64(m.a.Reconciles[m.reconcile].Start) {
-				m.picture.caption = loop.Caption(m.momentAt(at), lang)
+			if at == g.drawnEvent(at, -1) || g.reconcile != 0 && g.a.Rec.CauseOf(at) == uint64(g.a.Reconciles[g.reconcile].Start) {
+				g.picture.caption = loop.Caption(g.momentAt(at), lang)
 			}
 		}
 		return
 	}
 	steps := []explain.Step{} // the badges match the Why panel, wherever the playhead is
-	if cause := m.shownCause(); cause != 0 {
-		steps = explain.New(m.a, lang).Cause(cause)
+	if cause := g.shownCause(); cause != 0 {
+		steps = explain.New(g.a, lang).Cause(cause)
 	}
-	view := loop.View{Layout: layout, Lang: lang, Controller: m.component(), Only: true, Key: m.a.KeyName(m.key), Steps: steps}
+	view := loop.View{Layout: layout, Lang: lang, Controller: g.component(), Only: true, Key: g.a.KeyName(g.key), Steps: steps}
 	view.W, view.H = loop.Size(layout)
-	if m.narrow() {
+	if g.narrow() {
 		view.H = phoneLoopHeight
-	} else if w := max(loop.MinWideW, m.width-2*scene.Margin); w < view.W { // scaling would shrink the labels
+	} else if w := max(loop.MinWideW, g.width-2*scene.Margin); w < view.W { // scaling would shrink the labels
 		view.W, view.H = w, view.H*w/view.W
 	}
 	d := loop.Build(moment, view)
-	m.picture = picture{shapes: d.Shapes, w: d.W, h: d.H, caption: loop.Caption(moment, lang), summary: d.Summary()}
-	if m.stepped {
-		m.picture.trips = d.Trips()
+	g.picture = picture{shapes: d.Shapes, w: d.W, h: d.H, caption: loop.Caption(moment, lang), summary: d.Summary()}
+	if g.stepped {
+		g.picture.trips = d.Trips()
 	}
 }
 
@@ -177,35 +180,35 @@ type loopTokens struct {
 
 func (t loopTokens) ObjectKey(key string) string { return t.TokenKey(t.informer, key) }
 
-func (m *Model) drawPipeline(seq uint64, layout scene.Layout, lang string) {
-	informer, say := m.pipelineInformer(), pipelineText(lang)
-	p := m.system.Project(informer, m.component(), seq, projectionRadius)
+func (g *diagrams) drawPipeline(seq uint64, layout scene.Layout, lang string) {
+	informer, say := g.pipelineInformer(), pipelineText(lang)
+	p := g.system.Project(informer, g.component(), seq, projectionRadius)
 	line := model.New(p.Recorder, p.Start, nil)
 	line.CutSteps()
 	step := tell.StepOf(line, p.Local(seq))
 	s := line.At(step)
-	view := scene.View{Layout: layout, Plan: scene.All, Text: say, Now: m.now(), Detail: scene.Detail{Recent: true}}
-	m.sizer.Outer = loopTokens{m.momentAt(seq), informer}
-	view.Options.Sizer = &m.sizer
+	view := scene.View{Layout: layout, Plan: scene.All, Text: say, Now: g.now(), Detail: scene.Detail{Recent: true}}
+	g.sizer.Outer = loopTokens{g.momentAt(seq), informer}
+	view.Options.Sizer = &g.sizer
 	if informer == 0 {
 		view.Plan = scene.Workqueue
 	}
-	if key, ok := p.Recorder.Lookup(m.a.KeyName(m.key)); ok && key != 0 {
+	if key, ok := p.Recorder.Lookup(g.a.KeyName(g.key)); ok && key != 0 {
 		view.Focus, view.Detail.Pin = scene.KeyID(s, key), key
 	}
-	m.picture = picture{}
-	teller := tell.Teller{Say: scene.Wording(s, say), Lang: lang, Narrow: m.narrow()}
+	g.picture = picture{}
+	teller := tell.Teller{Say: scene.Wording(s, say), Lang: lang, Narrow: g.narrow()}
 	if step > line.First() {
 		view.Prev = line.At(step - 1)
-		m.picture.caption = teller.Caption(tell.Moment{State: s, Line: line, Step: step})
+		g.picture.caption = teller.Caption(tell.Moment{State: s, Line: line, Step: step})
 	}
-	m.picture.shapes = scene.Build(s, view)
-	if m.stepped && view.Prev != nil {
-		m.picture.trips = scene.Trips(view.Prev, s, line.Events(step), view)
+	g.picture.shapes = scene.Build(s, view)
+	if g.stepped && view.Prev != nil {
+		g.picture.trips = scene.Trips(view.Prev, s, line.Events(step), view)
 	}
-	m.picture.w, m.picture.h = view.Size()
-	m.picture.summary = say("viewer.tab.pipeline") + "."
-	for _, card := range teller.Cards(new(tell.Listing), s, m.now(), []string{view.Focus}) {
-		m.picture.summary += " " + card
+	g.picture.w, g.picture.h = view.Size()
+	g.picture.summary = say("viewer.tab.pipeline") + "."
+	for _, card := range teller.Cards(new(tell.Listing), s, g.now(), []string{view.Focus}) {
+		g.picture.summary += " " + card
 	}
 }

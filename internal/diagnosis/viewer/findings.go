@@ -9,23 +9,23 @@ import (
 )
 
 // currentFinding returns the latest version of the selected finding, or nil.
-func (m *Model) currentFinding() *analysis.Finding {
-	if i := m.findingIndex(); i >= 0 {
-		return &m.findings[i]
+func (nav *navigator) currentFinding() *analysis.Finding {
+	if i := nav.findingIndex(); i >= 0 {
+		return &nav.findings[i]
 	}
 	return nil
 }
 
 // findingIndex returns the place of the selected finding in the list, or -1. Findings can differ only
 // in their line, but a note's line can also change while a recording grows.
-func (m *Model) findingIndex() int {
-	was, similar := &m.finding, -1
-	for i := len(m.findings) - 1; i >= 0; i-- {
-		f := &m.findings[i]
+func (nav *navigator) findingIndex() int {
+	was, similar := &nav.finding, -1
+	for i := len(nav.findings) - 1; i >= 0; i-- {
+		f := &nav.findings[i]
 		if f.Kind != was.Kind || f.Controller != was.Controller || f.Informer != was.Informer || f.Listener != was.Listener || f.Variant != was.Variant {
 			continue
 		}
-		if f.Severity == was.Severity && m.a.Frame(f.Site) == m.a.Frame(was.Site) && f.Key == was.Key {
+		if f.Severity == was.Severity && nav.a.Frame(f.Site) == nav.a.Frame(was.Site) && f.Key == was.Key {
 			return i
 		}
 		similar = i
@@ -34,40 +34,40 @@ func (m *Model) findingIndex() int {
 }
 
 // selectFinding selects a finding and its example.
-func (m *Model) selectFinding(i int) {
-	if i < 0 || i >= len(m.findings) {
+func (nav *navigator) selectFinding(i int) {
+	if i < 0 || i >= len(nav.findings) {
 		return
 	}
-	f := &m.findings[i]
-	m.filter = filter{}
-	m.show(f, analysis.Occurrence{Seq: f.Seq, Key: f.Key, Reconcile: f.Reconcile})
-	m.selectOccurrence(f.Example)
+	f := &nav.findings[i]
+	nav.filter = filter{}
+	nav.show(f, analysis.Occurrence{Seq: f.Seq, Key: f.Key, Reconcile: f.Reconcile})
+	nav.selectOccurrence(f.Example)
 }
 
 // selectOccurrence selects an occurrence of the current finding, in all tabs.
-func (m *Model) selectOccurrence(i int) {
-	if f := m.currentFinding(); f != nil && i >= 0 && i < len(f.Occurrences) {
-		m.show(f, f.Occurrences[i])
+func (nav *navigator) selectOccurrence(i int) {
+	if f := nav.currentFinding(); f != nil && i >= 0 && i < len(f.Occurrences) {
+		nav.show(f, f.Occurrences[i])
 	}
 }
 
-func (m *Model) show(f *analysis.Finding, o analysis.Occurrence) {
-	m.setKey(cmp.Or(o.Key, f.Key))
+func (nav *navigator) show(f *analysis.Finding, o analysis.Occurrence) {
+	nav.setKey(cmp.Or(o.Key, f.Key))
 	if o.Reconcile != 0 {
-		m.selectReconcile(o.Reconcile)
-		m.zoomTo(o.Reconcile)
+		nav.selectReconcile(o.Reconcile)
+		nav.zoomTo(o.Reconcile)
 	} else {
-		m.setPlayhead(cmp.Or(o.Seq, m.playhead))
-		m.reveal(m.now())
+		nav.setPlayhead(cmp.Or(o.Seq, nav.playhead))
+		nav.reveal(nav.now())
 	}
-	m.listRows()
-	m.finding, m.occurrence, m.informer = *f, o, int(f.Informer)
+	nav.listRows()
+	nav.finding, nav.occurrence, nav.informer = *f, o, int(f.Informer)
 }
 
 // occurrenceIndex returns the place of the selected occurrence in a finding's sample. The sample changes
 // while a recording grows, so the result can be the place of a neighbour.
-func (m *Model) occurrenceIndex(f *analysis.Finding) int {
-	was := &m.occurrence
+func (nav *navigator) occurrenceIndex(f *analysis.Finding) int {
+	was := &nav.occurrence
 	i := slices.IndexFunc(f.Occurrences, func(o analysis.Occurrence) bool {
 		return o.Seq == was.Seq && o.Key == was.Key && o.Write == was.Write && o.Read == was.Read && o.Cause == was.Cause && o.Change == was.Change && o.Call == was.Call
 	})
@@ -78,26 +78,26 @@ func (m *Model) occurrenceIndex(f *analysis.Finding) int {
 }
 
 // stepOccurrence selects the occurrence that is n places after the selected one.
-func (m *Model) stepOccurrence(n int) {
-	if f := m.currentFinding(); f != nil {
-		m.selectOccurrence(m.occurrenceIndex(f) + n)
+func (nav *navigator) stepOccurrence(n int) {
+	if f := nav.currentFinding(); f != nil {
+		nav.selectOccurrence(nav.occurrenceIndex(f) + n)
 	}
 }
 
 // selectOccurrenceNear selects the occurrence that is closest to a time.
-func (m *Model) selectOccurrenceNear(at int64) {
-	f := m.currentFinding()
+func (nav *navigator) selectOccurrenceNear(at int64) {
+	f := nav.currentFinding()
 	if f == nil {
 		return
 	}
-	distance := func(i int) int64 { return max(at-m.a.At(f.Occurrences[i].Seq), m.a.At(f.Occurrences[i].Seq)-at) }
+	distance := func(i int) int64 { return max(at-nav.a.At(f.Occurrences[i].Seq), nav.a.At(f.Occurrences[i].Seq)-at) }
 	nearest := 0
 	for i := range f.Occurrences {
 		if distance(i) < distance(nearest) {
 			nearest = i
 		}
 	}
-	m.selectOccurrence(nearest)
+	nav.selectOccurrence(nearest)
 }
 
 // openTab shows a tab. The evidence needs a finding.

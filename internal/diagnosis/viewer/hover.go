@@ -21,9 +21,9 @@ type hover struct {
 const hoverReach = 6
 
 // hoverAt finds the item at a position in a key's row.
-func (m *Model) hoverAt(key analysis.KeyID, x, y float64) (h hover) {
-	from, to := m.visible()
-	at, reach := m.timeAt(x), int64(float64(to-from)*hoverReach/m.chartWidth())
+func (nav *navigator) hoverAt(key analysis.KeyID, x, y float64) (h hover) {
+	from, to := nav.visible()
+	at, reach := nav.timeAt(x), int64(float64(to-from)*hoverReach/nav.chartWidth())
 	best := reach
 	closer := func(start, end int64) bool {
 		distance := max(0, start-at, at-end)
@@ -33,25 +33,25 @@ func (m *Model) hoverAt(key analysis.KeyID, x, y float64) (h hover) {
 		best = distance
 		return true
 	}
-	lane := timeline.LaneAt(y, key == m.key)
+	lane := timeline.LaneAt(y, key == nav.key)
 	if lane == timeline.Events {
-		for _, id := range m.a.Keys[key].Causes {
-			if c := &m.a.Causes[id]; c.Call != 0 && closer(m.a.At(c.Seq), m.a.At(c.Seq)) {
+		for _, id := range nav.a.Keys[key].Causes {
+			if c := &nav.a.Causes[id]; c.Call != 0 && closer(nav.a.At(c.Seq), nav.a.At(c.Seq)) {
 				h.cause = id
 			}
 		}
 		return h
 	}
-	for _, id := range m.a.Between(m.a.Keys[key].Reconciles, at-reach, at+reach) {
-		r := &m.a.Reconciles[id]
+	for _, id := range nav.a.Between(nav.a.Keys[key].Reconciles, at-reach, at+reach) {
+		r := &nav.a.Reconciles[id]
 		if lane == timeline.Reconciles {
-			if closer(m.a.At(r.Start), m.a.Until(r.End)) {
+			if closer(nav.a.At(r.Start), nav.a.Until(r.End)) {
 				h.reconcile = id
 			}
 			continue
 		}
-		for _, write := range m.a.WritesOf(id) {
-			if w := &m.a.Writes[write]; closer(m.a.At(w.Sent), m.a.Until(cmp.Or(w.Answered, r.End))) {
+		for _, write := range nav.a.WritesOf(id) {
+			if w := &nav.a.Writes[write]; closer(nav.a.At(w.Sent), nav.a.Until(cmp.Or(w.Answered, r.End))) {
 				h.write = write
 			}
 		}
@@ -60,18 +60,18 @@ func (m *Model) hoverAt(key analysis.KeyID, x, y float64) (h hover) {
 }
 
 // updateHover handles a move of the pointer. A move does not count as the user's choice.
-func (m *Model) updateHover(msg Msg) Effect {
+func (nav *navigator) updateHover(msg Msg) Effect {
 	var now hover
-	if key, _ := strconv.Atoi(msg.Value); key > 0 && key < len(m.a.Keys) {
-		now = m.hoverAt(analysis.KeyID(key), msg.X, msg.Y)
-		if now != m.hover {
-			m.hoverKey, m.hoverX = analysis.KeyID(key), msg.X
+	if key, _ := strconv.Atoi(msg.Value); key > 0 && key < len(nav.a.Keys) {
+		now = nav.hoverAt(analysis.KeyID(key), msg.X, msg.Y)
+		if now != nav.hover {
+			nav.hoverKey, nav.hoverX = analysis.KeyID(key), msg.X
 		}
 	}
-	if now == m.hover {
+	if now == nav.hover {
 		return 0
 	}
-	m.hover = now
+	nav.hover = now
 	return Redraw
 }
 

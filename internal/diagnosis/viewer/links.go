@@ -96,16 +96,16 @@ func (m *Model) apply(l link.Link) {
 }
 
 // applyKey selects the link's controller and key, and reports whether they exist.
-func (m *Model) applyKey(l link.Link) bool {
-	name, known := m.a.Rec.Lookup(l.Key)
-	for id := analysis.ControllerID(1); int(id) < len(m.a.Controllers); id++ {
+func (nav *navigator) applyKey(l link.Link) bool {
+	name, known := nav.a.Rec.Lookup(l.Key)
+	for id := analysis.ControllerID(1); int(id) < len(nav.a.Controllers); id++ {
 		var key analysis.KeyID
 		if known {
-			key = m.a.KeyOf(id, name)
+			key = nav.a.KeyOf(id, name)
 		}
-		if m.a.Controllers[id].Name == l.Controller || l.Controller == "" && key != 0 {
-			m.selectController(id)
-			m.selectKey(key)
+		if nav.a.Controllers[id].Name == l.Controller || l.Controller == "" && key != 0 {
+			nav.selectController(id)
+			nav.selectKey(key)
 			return key != 0 || l.Key == ""
 		}
 	}
@@ -118,25 +118,25 @@ func findingName(f *analysis.Finding) string {
 }
 
 // linkName returns a finding's name, or its number if the name belongs to an earlier finding too.
-func (m *Model) linkName(f *analysis.Finding) string {
-	for i := range m.findings[:m.findingIndex()] {
-		if other := &m.findings[i]; findingName(other) == findingName(f) && (other.Controller == f.Controller || other.Informer == f.Informer && f.Informer != 0) {
-			return strconv.Itoa(m.findingIndex() + 1)
+func (nav *navigator) linkName(f *analysis.Finding) string {
+	for i := range nav.findings[:nav.findingIndex()] {
+		if other := &nav.findings[i]; findingName(other) == findingName(f) && (other.Controller == f.Controller || other.Informer == f.Informer && f.Informer != 0) {
+			return strconv.Itoa(nav.findingIndex() + 1)
 		}
 	}
 	return findingName(f)
 }
 
 // findingOf returns the place of the finding that a link names, or -1.
-func (m *Model) findingOf(l link.Link) int {
-	if n, err := strconv.Atoi(l.Finding); err == nil && n >= 1 && n <= len(m.findings) {
+func (nav *navigator) findingOf(l link.Link) int {
+	if n, err := strconv.Atoi(l.Finding); err == nil && n >= 1 && n <= len(nav.findings) {
 		return n - 1
 	}
-	for i := range m.findings {
-		f := &m.findings[i]
+	for i := range nav.findings {
+		f := &nav.findings[i]
 		named := findingName(f) == l.Finding || string(f.Kind) == l.Finding && l.Reconcile == ""
 		anywhere := l.Controller == "" && l.Key == "" || f.Controller == 0 && f.Informer == 0
-		if named && (anywhere || f.Controller == m.controller || f.Informer != 0 && int(f.Informer) == m.informer) {
+		if named && (anywhere || f.Controller == nav.controller || f.Informer != 0 && int(f.Informer) == nav.informer) {
 			return i
 		}
 	}

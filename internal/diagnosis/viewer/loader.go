@@ -6,11 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/rules"
-	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/segments"
 	"github.com/informerscope/informerscope/internal/ui/link"
@@ -55,30 +53,9 @@ type loader struct {
 	skips     []*input.Message // about files that were not read
 }
 
-// process is the analysed recording of one process.
-type process struct {
-	file     *trace.File
-	a        *analysis.Analysis
-	system   *state.System
-	run      loop.Run
-	findings []analysis.Finding
-	examined uint64 // the events that findings cover
-	replayed uint64 // the events that system has checkpoints for
-
-	// Results that take a pass over the recording, and the selection that each belongs to.
-	ignoredCalls []analysis.CallID
-	ignoredOf    trace.ID
-	triggers     []analysis.Trigger
-	triggersOf   analysis.ControllerID
-}
-
-func newProcess(f *trace.File) *process {
-	return &process{file: f, a: analysis.New(f.Recorder), system: state.NewSystem(f.Recorder)}
-}
-
 // inStream returns the processes that the stream has delivered, newest first, and their names.
-func (m *Model) inStream() (files []*trace.File, names []string) {
-	files = slices.Clone(m.decoder.Files())
+func (l *loader) inStream() (files []*trace.File, names []string) {
+	files = slices.Clone(l.decoder.Files())
 	slices.SortStableFunc(files, func(a, b *trace.File) int { return segments.Older(a.Recorder.Process, b.Recorder.Process) })
 	namer := segments.Namer{}
 	for _, f := range files {
@@ -234,9 +211,9 @@ func (m *Model) replay() Effect {
 }
 
 // isPart reports whether the recording has events that were not loaded.
-func (m *Model) isPart() bool {
-	isBehind := !m.caughtUp || m.paused
-	return m.skipped || isBehind && (m.problem == "full" || m.problem == "disconnected")
+func (l *loader) isPart() bool {
+	isBehind := !l.caughtUp || l.paused
+	return l.skipped || isBehind && (l.problem == "full" || l.problem == "disconnected")
 }
 
 // refresh brings the findings and the selection up to date with the data.
@@ -279,20 +256,20 @@ func (m *Model) examine() {
 	m.findings, m.examined, m.triggersOf, m.ignoredOf, m.stories = find(m.a), m.a.Rec.Len(), 0, 0, stories{}
 }
 
-func (m *Model) processOf(f *trace.File) *process {
-	if i := slices.IndexFunc(m.peers, func(p *process) bool { return p.file == f }); i >= 0 {
-		return m.peers[i]
+func (l *loader) processOf(f *trace.File) *process {
+	if i := slices.IndexFunc(l.peers, func(p *process) bool { return p.file == f }); i >= 0 {
+		return l.peers[i]
 	}
-	p := m.first
+	p := l.first
 	if f != p.file {
 		p = newProcess(f)
 	}
-	m.peers = append(m.peers, p)
+	l.peers = append(l.peers, p)
 	return p
 }
 
-func (m *Model) analyses() (all []*analysis.Analysis) {
-	for _, p := range m.peers {
+func (l *loader) analyses() (all []*analysis.Analysis) {
+	for _, p := range l.peers {
 		all = append(all, p.a)
 	}
 	return all

@@ -53,22 +53,20 @@ type Model struct {
 
 	wanted link.Link // from the URL; applied as soon as there is data
 	loader
-	*process // nil until a recording is shown
-	selection
+	diagrams
 	sources   sources
 	summary   summary
 	lang      string            // of the last view
 	agreed    string            // the URL on another site that the user has agreed to fetch
 	diagnoses map[string]string // the learner's answer to each case
 
-	width, height float64 // of the middle column and of the window, in pixels
-	maxEvents     uint64
-	maxBytes      int
+	maxEvents uint64
+	maxBytes  int
 }
 
 // New returns a viewer without a recording.
 func New() *Model {
-	return &Model{width: 632, height: 800, maxEvents: maxEvents, maxBytes: maxBytes, diagnoses: map[string]string{}}
+	return &Model{diagrams: diagrams{navigator{width: 632, height: 800}}, maxEvents: maxEvents, maxBytes: maxBytes, diagnoses: map[string]string{}}
 }
 
 // Navigate shows what a link names.
@@ -106,7 +104,7 @@ func (m *Model) Close(source string) bool {
 }
 
 // Loading reports whether the viewer is reading data that it does not show yet.
-func (m *Model) Loading() bool { return m.phase == loading }
+func (l *loader) Loading() bool { return l.phase == loading }
 
 // shown reports whether a recording is on screen.
 func (m *Model) shown() bool { return m.process != nil && m.wanted.Source == m.source }

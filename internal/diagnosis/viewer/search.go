@@ -17,85 +17,85 @@ type filter struct {
 	matches []analysis.ReconcileID // in order of start; nil if the query matches keys
 }
 
-func (m *Model) filtered() bool { return m.query != "" || m.trigger.Count > 0 }
+func (nav *navigator) filtered() bool { return nav.query != "" || nav.trigger.Count > 0 }
 
 // applyFilter lists the matching keys of all controllers.
-func (m *Model) applyFilter() {
-	m.rows, m.matches = nil, nil
-	if m.trigger.Count > 0 {
-		m.matches = m.triggeredBy(m.trigger)
-	} else if keys, reconcile := m.a.Search(m.query, len(m.a.Keys)); reconcile != 0 {
-		m.matches = []analysis.ReconcileID{reconcile}
-	} else if m.rows = keys; len(keys) == 0 {
-		m.matches = findReconciles(m.a, m.query)
+func (nav *navigator) applyFilter() {
+	nav.rows, nav.matches = nil, nil
+	if nav.trigger.Count > 0 {
+		nav.matches = nav.triggeredBy(nav.trigger)
+	} else if keys, reconcile := nav.a.Search(nav.query, len(nav.a.Keys)); reconcile != 0 {
+		nav.matches = []analysis.ReconcileID{reconcile}
+	} else if nav.rows = keys; len(keys) == 0 {
+		nav.matches = findReconciles(nav.a, nav.query)
 	}
-	listed := make([]bool, len(m.a.Keys))
-	for _, id := range m.matches {
-		if key := m.a.Reconciles[id].Key; !listed[key] {
-			m.rows, listed[key] = append(m.rows, key), true
+	listed := make([]bool, len(nav.a.Keys))
+	for _, id := range nav.matches {
+		if key := nav.a.Reconciles[id].Key; !listed[key] {
+			nav.rows, listed[key] = append(nav.rows, key), true
 		}
 	}
 }
 
 // setFilter shows the matches of a filter in the timeline, and selects the first.
-func (m *Model) setFilter(f filter) {
-	m.filter, m.tab = f, timelineTab
-	m.listRows()
-	m.top = 0
+func (nav *navigator) setFilter(f filter) {
+	nav.filter, nav.tab = f, timelineTab
+	nav.listRows()
+	nav.top = 0
 	switch {
-	case len(m.matches) == 1:
-		m.selectReconcile(m.matches[0])
-		m.zoomTo(m.matches[0])
-	case len(m.matches) > 1:
-		m.from, m.to = 0, 0
-		m.selectReconcile(m.matches[0])
-	case !m.filtered():
-		m.scrollToKey()
+	case len(nav.matches) == 1:
+		nav.selectReconcile(nav.matches[0])
+		nav.zoomTo(nav.matches[0])
+	case len(nav.matches) > 1:
+		nav.from, nav.to = 0, 0
+		nav.selectReconcile(nav.matches[0])
+	case !nav.filtered():
+		nav.scrollToKey()
 	}
 }
 
 // stepMatch selects the match that is n places after the selected reconcile, wrapping around. If the
 // query matches keys, it selects the first of them.
-func (m *Model) stepMatch(n int) {
-	if len(m.matches) == 0 {
-		m.selectRow(0)
+func (nav *navigator) stepMatch(n int) {
+	if len(nav.matches) == 0 {
+		nav.selectRow(0)
 		return
 	}
-	i, selected := slices.BinarySearch(m.matches, m.reconcile)
+	i, selected := slices.BinarySearch(nav.matches, nav.reconcile)
 	if selected || n < 0 {
 		i += n
 	}
-	m.selectReconcile(m.matches[(i%len(m.matches)+len(m.matches))%len(m.matches)])
+	nav.selectReconcile(nav.matches[(i%len(nav.matches)+len(nav.matches))%len(nav.matches)])
 }
 
-func (m *Model) controllerTriggers() []analysis.Trigger {
-	if m.triggersOf != m.controller {
-		m.triggers, m.triggersOf = m.a.Triggers(m.controller), m.controller
+func (nav *navigator) controllerTriggers() []analysis.Trigger {
+	if nav.triggersOf != nav.controller {
+		nav.triggers, nav.triggersOf = nav.a.Triggers(nav.controller), nav.controller
 	}
-	return m.triggers
+	return nav.triggers
 }
 
 // toggleTrigger marks the reconciles that had one of the controller's triggers, or unmarks them.
-func (m *Model) toggleTrigger(i int) {
-	if list := m.controllerTriggers(); i >= 0 && i < len(list) && !m.isSelected(list[i]) {
-		m.setFilter(filter{trigger: list[i]})
+func (nav *navigator) toggleTrigger(i int) {
+	if list := nav.controllerTriggers(); i >= 0 && i < len(list) && !nav.isSelected(list[i]) {
+		nav.setFilter(filter{trigger: list[i]})
 	} else {
-		m.setFilter(filter{})
+		nav.setFilter(filter{})
 	}
 }
 
-func (m *Model) isSelected(t analysis.Trigger) bool {
-	return m.trigger.Count > 0 && m.sameTrigger(t, m.trigger)
+func (nav *navigator) isSelected(t analysis.Trigger) bool {
+	return nav.trigger.Count > 0 && nav.sameTrigger(t, nav.trigger)
 }
 
-func (m *Model) sameTrigger(a, b analysis.Trigger) bool {
-	sameLine := m.a.Frame(a.Site) == m.a.Frame(b.Site) // one line can have many site IDs
+func (p *process) sameTrigger(a, b analysis.Trigger) bool {
+	sameLine := p.a.Frame(a.Site) == p.a.Frame(b.Site) // one line can have many site IDs
 	return a.Kind == b.Kind && a.Source == b.Source && a.Informer == b.Informer && a.By == b.By && a.Manager == b.Manager && sameLine
 }
 
-func (m *Model) triggeredBy(t analysis.Trigger) (list []analysis.ReconcileID) {
-	for _, id := range m.a.Controllers[m.controller].Reconciles {
-		if slices.ContainsFunc(m.a.CausesOf(id), func(c analysis.CauseID) bool { return m.sameTrigger(m.a.TriggerOf(c), t) }) {
+func (nav *navigator) triggeredBy(t analysis.Trigger) (list []analysis.ReconcileID) {
+	for _, id := range nav.a.Controllers[nav.controller].Reconciles {
+		if slices.ContainsFunc(nav.a.CausesOf(id), func(c analysis.CauseID) bool { return nav.sameTrigger(nav.a.TriggerOf(c), t) }) {
 			list = append(list, id)
 		}
 	}

@@ -1,6 +1,8 @@
 package viewer
 
 import (
+	"slices"
+
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/viewer/timeline"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
@@ -47,81 +49,88 @@ const (
 	narrowWidth = 500
 )
 
-func (m *Model) narrow() bool { return m.width < narrowWidth }
+// navigator moves the selection through the process that is shown. It knows nothing of loading.
+type navigator struct {
+	*process // nil until a recording is shown
+	selection
+	width, height float64 // of the middle column and of the window, in pixels
+}
+
+func (nav *navigator) narrow() bool { return nav.width < narrowWidth }
 
 // pageSize is the number of rows that fit the window.
-func (m *Model) pageSize() int {
+func (nav *navigator) pageSize() int {
 	const fewest, reserved = 10, 440
-	if m.narrow() {
+	if nav.narrow() {
 		return fewest
 	}
-	return max(fewest, int(m.height-reserved)/(timeline.RowHeight+1))
+	return max(fewest, int(nav.height-reserved)/(timeline.RowHeight+1))
 }
 
 // chartWidth is the width of the timeline without the column of key names, or of lane names in a narrow layout.
-func (m *Model) chartWidth() float64 {
+func (nav *navigator) chartWidth() float64 {
 	const keyColumn, laneColumn = 190, 84
-	if m.narrow() {
-		return m.width - laneColumn
+	if nav.narrow() {
+		return nav.width - laneColumn
 	}
-	return m.width - keyColumn
+	return nav.width - keyColumn
 }
 
-func (m *Model) selectDefault() {
+func (nav *navigator) selectDefault() {
 	busiest := 0
-	for id := range m.a.Controllers {
-		if busiest == 0 || len(m.a.Controllers[id].Reconciles) > len(m.a.Controllers[busiest].Reconciles) {
+	for id := range nav.a.Controllers {
+		if busiest == 0 || len(nav.a.Controllers[id].Reconciles) > len(nav.a.Controllers[busiest].Reconciles) {
 			busiest = id
 		}
 	}
-	m.selectController(analysis.ControllerID(busiest))
-	m.selectFinding(0)
-	if len(m.findings) > 0 {
-		m.tab = evidenceTab
-	} else if len(m.a.Reconciles) == 1 {
-		m.tab = overviewTab
+	nav.selectController(analysis.ControllerID(busiest))
+	nav.selectFinding(0)
+	if len(nav.findings) > 0 {
+		nav.tab = evidenceTab
+	} else if len(nav.a.Reconciles) == 1 {
+		nav.tab = overviewTab
 	}
 }
 
-func (m *Model) selectController(id analysis.ControllerID) {
-	m.controller, m.key, m.reconcile, m.finding = id, 0, 0, analysis.Finding{}
-	m.filter, m.top, m.from, m.to = filter{}, 0, 0, 0
-	m.listRows()
-	m.selectRow(0)
+func (nav *navigator) selectController(id analysis.ControllerID) {
+	nav.controller, nav.key, nav.reconcile, nav.finding = id, 0, 0, analysis.Finding{}
+	nav.filter, nav.top, nav.from, nav.to = filter{}, 0, 0, 0
+	nav.listRows()
+	nav.selectRow(0)
 }
 
-func (m *Model) selectRow(i int) {
-	if i >= 0 && i < len(m.rows) {
-		m.selectKey(m.rows[i])
+func (nav *navigator) selectRow(i int) {
+	if i >= 0 && i < len(nav.rows) {
+		nav.selectKey(nav.rows[i])
 	}
 }
 
 // selectKey selects a key and its reconcile that is nearest to the playhead.
-func (m *Model) selectKey(key analysis.KeyID) {
-	if m.setKey(key); m.following {
-		m.followEnd()
+func (nav *navigator) selectKey(key analysis.KeyID) {
+	if nav.setKey(key); nav.following {
+		nav.followEnd()
 	} else {
-		m.selectReconcile(m.nearest(m.now()))
+		nav.selectReconcile(nav.nearest(nav.now()))
 	}
 }
 
 // clickRow selects the visible reconcile that is nearest to a time, without moving the range.
-func (m *Model) clickRow(key analysis.KeyID, at int64) {
-	m.setKey(key)
-	m.seek(at)
-	from, to := m.visible()
-	id := m.nearest(at)
-	if r := &m.a.Reconciles[id]; id != 0 && m.a.At(r.Ready) <= to && m.a.Until(r.End) >= from {
-		m.reconcile, m.playhead = id, r.Start
+func (nav *navigator) clickRow(key analysis.KeyID, at int64) {
+	nav.setKey(key)
+	nav.seek(at)
+	from, to := nav.visible()
+	id := nav.nearest(at)
+	if r := &nav.a.Reconciles[id]; id != 0 && nav.a.At(r.Ready) <= to && nav.a.Until(r.End) >= from {
+		nav.reconcile, nav.playhead = id, r.Start
 	}
 }
 
 // nearest returns the selected key's reconcile that was queued or running closest to a time.
-func (m *Model) nearest(at int64) analysis.ReconcileID {
-	before, list := m.a.ReconcileAt(m.key, m.seqAt(at)), m.a.Keys[m.key].Reconciles
-	r := &m.a.Reconciles[before]
+func (nav *navigator) nearest(at int64) analysis.ReconcileID {
+	before, list := nav.a.ReconcileAt(nav.key, nav.seqAt(at)), nav.a.Keys[nav.key].Reconciles
+	r := &nav.a.Reconciles[before]
 	if int(r.Number) < len(list) {
-		if after := list[r.Number]; before == 0 || max(0, m.a.At(m.a.Reconciles[after].Ready)-at) < at-m.a.Until(r.End) {
+		if after := list[r.Number]; before == 0 || max(0, nav.a.At(nav.a.Reconciles[after].Ready)-at) < at-nav.a.Until(r.End) {
 			return after
 		}
 	}
@@ -129,85 +138,80 @@ func (m *Model) nearest(at int64) analysis.ReconcileID {
 }
 
 // neighbour returns the key's reconcile that is n places after the selected one, or 0.
-func (m *Model) neighbour(n int) analysis.ReconcileID {
-	list := m.a.Keys[m.key].Reconciles
-	if i := int(m.a.Reconciles[m.reconcile].Number) - 1 + n; i >= 0 && i < len(list) {
+func (nav *navigator) neighbour(n int) analysis.ReconcileID {
+	list := nav.a.Keys[nav.key].Reconciles
+	if i := int(nav.a.Reconciles[nav.reconcile].Number) - 1 + n; i >= 0 && i < len(list) {
 		return list[i]
 	}
 	return 0
 }
 
-func (m *Model) selectReconcile(id analysis.ReconcileID) {
+func (nav *navigator) selectReconcile(id analysis.ReconcileID) {
 	if id == 0 {
 		return
 	}
-	r := &m.a.Reconciles[id]
-	m.setKey(r.Key)
-	m.reconcile, m.playhead, m.following = id, r.Start, false
-	m.reveal(m.now())
+	r := &nav.a.Reconciles[id]
+	nav.setKey(r.Key)
+	nav.reconcile, nav.playhead, nav.following = id, r.Start, false
+	nav.reveal(nav.now())
 }
 
 // setKey selects a key of any controller and makes its row visible.
-func (m *Model) setKey(key analysis.KeyID) {
+func (nav *navigator) setKey(key analysis.KeyID) {
 	if key == 0 {
 		return
 	}
-	if key != m.key {
-		m.finding, m.informer = analysis.Finding{}, 0
+	if key != nav.key {
+		nav.finding, nav.informer = analysis.Finding{}, 0
 	}
-	m.key, m.controller, m.reconcile, m.cause = key, m.a.Keys[key].Controller, 0, 0
-	if m.rowOf(key) < 0 {
-		m.filter = filter{}
-		m.listRows()
+	nav.key, nav.controller, nav.reconcile, nav.cause = key, nav.a.Keys[key].Controller, 0, 0
+	if nav.rowOf(key) < 0 {
+		nav.filter = filter{}
+		nav.listRows()
 	}
-	m.scrollToKey()
+	nav.scrollToKey()
 }
 
-func (m *Model) scrollToKey() { m.top = max(0, m.rowOf(m.key)) / m.pageSize() * m.pageSize() }
-
-func (m *Model) rowOf(key analysis.KeyID) int {
-	for i, k := range m.rows {
-		if k == key {
-			return i
-		}
-	}
-	return -1
+func (nav *navigator) scrollToKey() {
+	nav.top = max(0, nav.rowOf(nav.key)) / nav.pageSize() * nav.pageSize()
 }
+
+func (nav *navigator) rowOf(key analysis.KeyID) int { return slices.Index(nav.rows, key) }
 
 // listRows lists the controller's keys, with those that ran in the visible range first. With a filter, it
 // lists the keys that match.
-func (m *Model) listRows() {
-	was := m.rowOf(m.key)
-	if !m.filtered() {
-		active, keys := m.activeKeys(), m.a.Busiest(m.controller)
-		m.rows = make([]analysis.KeyID, 0, len(keys))
+func (nav *navigator) listRows() {
+	was := nav.rowOf(nav.key)
+	if !nav.filtered() {
+		active, keys := nav.activeKeys(), nav.a.Busiest(nav.controller)
+		nav.rows = make([]analysis.KeyID, 0, len(keys))
 		for _, inRange := range [...]bool{true, false} {
 			for _, key := range keys {
 				if active[key] == inRange {
-					m.rows = append(m.rows, key)
+					nav.rows = append(nav.rows, key)
 				}
 			}
 		}
 	} else {
-		m.applyFilter()
+		nav.applyFilter()
 	}
-	if was >= m.top && was < m.top+m.pageSize() || m.top >= len(m.rows) {
-		m.scrollToKey()
+	if was >= nav.top && was < nav.top+nav.pageSize() || nav.top >= len(nav.rows) {
+		nav.scrollToKey()
 	}
 }
 
 // shownCause returns the cause that the Why panel explains, or 0.
-func (m *Model) shownCause() analysis.CauseID {
-	if causes := m.causes(); len(causes) > 0 {
-		return causes[min(m.cause, len(causes)-1)]
+func (nav *navigator) shownCause() analysis.CauseID {
+	if causes := nav.causes(); len(causes) > 0 {
+		return causes[min(nav.cause, len(causes)-1)]
 	}
 	return 0
 }
 
 // causes returns the causes of the selected reconcile, or else the key's pending requests.
-func (m *Model) causes() []analysis.CauseID {
-	if m.reconcile != 0 {
-		return m.a.CausesOf(m.reconcile)
+func (nav *navigator) causes() []analysis.CauseID {
+	if nav.reconcile != 0 {
+		return nav.a.CausesOf(nav.reconcile)
 	}
-	return m.a.Pending(m.key, m.playhead)
+	return nav.a.Pending(nav.key, nav.playhead)
 }

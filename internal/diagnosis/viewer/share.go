@@ -23,11 +23,11 @@ func (v *view) markdown(f *analysis.Finding) string {
 }
 
 // sharedFinding returns the finding whose evidence is shown, or nil.
-func (m *Model) sharedFinding() *analysis.Finding {
-	if m.tab != evidenceTab {
+func (nav *navigator) sharedFinding() *analysis.Finding {
+	if nav.tab != evidenceTab {
 		return nil
 	}
-	return m.currentFinding()
+	return nav.currentFinding()
 }
 
 // CanShare reports whether there is a Subject.

@@ -42,7 +42,9 @@ func (v *view) excerpt(frame trace.Frame) trace.Excerpt {
 	return e
 }
 
-func (m *Model) canHaveSource() bool { return !m.file.Source.Anonymised && m.a.Rec.Process.Start != "" }
+func (p *process) canHaveSource() bool {
+	return !p.file.Source.Anonymised && p.a.Rec.Process.Start != ""
+}
 
 // requestSources adds the queries that web/viewer-dom.js sends to the server.
 func (v *view) requestSources(in *dom.Node) {

@@ -8,33 +8,33 @@ import (
 )
 
 // drawnComponents marks the components that the diagram shows, by ComponentID.
-func (m *Model) drawnComponents() []bool {
-	rec := m.a.Rec
+func (g *diagrams) drawnComponents() []bool {
+	rec := g.a.Rec
 	drawn := make([]bool, len(rec.Components()))
-	if m.tab == pipelineTab {
-		drawn[m.pipelineInformer()] = true
+	if g.tab == pipelineTab {
+		drawn[g.pipelineInformer()] = true
 	} else {
-		for _, id := range m.informers() {
+		for _, id := range g.informers() {
 			drawn[id], drawn[rec.ResourceOf(id)] = true, true
 		}
-		for _, id := range seen.Outside(m.a, m.controller, m.playhead) {
+		for _, id := range seen.Outside(g.a, g.controller, g.playhead) {
 			drawn[id] = true
 		}
 	}
 	drawn[0] = false
-	drawn[m.component()] = true
+	drawn[g.component()] = true
 	return drawn
 }
 
 // drawnEvent returns the first event from seq on, going in a direction, that the diagram shows. It
 // returns 0 if there is none.
-func (m *Model) drawnEvent(seq uint64, direction int) uint64 {
-	return m.eventOf(m.drawnComponents(), seq, direction)
+func (g *diagrams) drawnEvent(seq uint64, direction int) uint64 {
+	return g.eventOf(g.drawnComponents(), seq, direction)
 }
 
 // eventOf is like drawnEvent, for the marked components.
-func (m *Model) eventOf(components []bool, seq uint64, direction int) uint64 {
-	rec := m.a.Rec
+func (p *process) eventOf(components []bool, seq uint64, direction int) uint64 {
+	rec := p.a.Rec
 	for ; seq >= 1 && seq <= rec.Len(); seq += uint64(direction) {
 		e := rec.Event(seq)
 		isChange := e.Flag&trace.Restated == 0 && e.Op != trace.Snapshot && e.Op != trace.ObjectDiff
@@ -47,13 +47,13 @@ func (m *Model) eventOf(components []bool, seq uint64, direction int) uint64 {
 
 // adjacentInstance returns the controller that replaced the selected one after a restart, or for direction -1 the
 // one that it replaced. It returns 0 if there is none.
-func (m *Model) adjacentInstance(direction int) analysis.ControllerID {
-	all := m.a.Controllers
-	if m.tab != loopTab || all[m.controller].Direct {
+func (g *diagrams) adjacentInstance(direction int) analysis.ControllerID {
+	all := g.a.Controllers
+	if g.tab != loopTab || all[g.controller].Direct {
 		return 0
 	}
-	for id := int(m.controller) + direction; id > 0 && id < len(all); id += direction {
-		if all[id].First == all[m.controller].First {
+	for id := int(g.controller) + direction; id > 0 && id < len(all); id += direction {
+		if all[id].First == all[g.controller].First {
 			return analysis.ControllerID(id)
 		}
 	}
@@ -61,27 +61,27 @@ func (m *Model) adjacentInstance(direction int) analysis.ControllerID {
 }
 
 // nextEvent is like drawnEvent, but selects the adjacent instance if that instance's event comes first.
-func (m *Model) nextEvent(seq uint64, direction int) uint64 {
-	other := m.adjacentInstance(direction)
+func (g *diagrams) nextEvent(seq uint64, direction int) uint64 {
+	other := g.adjacentInstance(direction)
 	if other == 0 {
-		return m.drawnEvent(seq, direction)
+		return g.drawnEvent(seq, direction)
 	}
-	drawn, either := m.drawnComponents(), m.drawnComponents()
-	for _, id := range append(m.informersOf(other), m.a.Controllers[other].Component) {
+	drawn, either := g.drawnComponents(), g.drawnComponents()
+	for _, id := range append(g.informersOf(other), g.a.Controllers[other].Component) {
 		either[id] = true
 	}
-	earlier := &m.a.Controllers[min(m.controller, other)]
-	seq = m.eventOf(either, seq, direction)
-	if seq == 0 || drawn[m.a.Rec.ComponentOf(m.a.Rec.Event(seq).Part)] {
+	earlier := &g.a.Controllers[min(g.controller, other)]
+	seq = g.eventOf(either, seq, direction)
+	if seq == 0 || drawn[g.a.Rec.ComponentOf(g.a.Rec.Event(seq).Part)] {
 		return seq
 	}
 	if direction > 0 && analysis.Seq(seq) < earlier.ShutDown() { // the next instance starts before this one stops
-		return m.drawnEvent(seq, direction)
+		return g.drawnEvent(seq, direction)
 	}
-	name := m.a.Keys[m.key].Name
-	m.informer = 0
-	m.selectController(other)
-	m.setKey(m.a.KeyOf(other, name))
+	name := g.a.Keys[g.key].Name
+	g.informer = 0
+	g.selectController(other)
+	g.setKey(g.a.KeyOf(other, name))
 	return seq
 }
 
@@ -90,25 +90,25 @@ const maxSkipped = 100
 
 // step moves the playhead to the next or previous transition that the diagram shows. It follows a controller
 // across its restarts.
-func (m *Model) step(direction int) {
-	seq := uint64(m.playhead)
+func (g *diagrams) step(direction int) {
+	seq := uint64(g.playhead)
 	for range maxSkipped {
-		if first, last := m.transition(seq); direction < 0 {
-			seq = m.nextEvent(first-1, -1)
+		if first, last := g.transition(seq); direction < 0 {
+			seq = g.nextEvent(first-1, -1)
 		} else {
-			seq = m.nextEvent(last+1, 1)
+			seq = g.nextEvent(last+1, 1)
 		}
 		if seq == 0 {
 			return
 		}
-		if m.tab == pipelineTab || loop.Caption(m.momentAt(seq), "en") != "" {
+		if g.tab == pipelineTab || loop.Caption(g.momentAt(seq), "en") != "" {
 			break
 		}
 	}
-	if m.tab == pipelineTab {
-		m.informer = int(m.pipelineInformer()) // keep it when another reconcile is selected
+	if g.tab == pipelineTab {
+		g.informer = int(g.pipelineInformer()) // keep it when another reconcile is selected
 	}
-	m.setPlayhead(analysis.Seq(seq))
-	m.reveal(m.now())
-	m.stepped = direction > 0
+	g.setPlayhead(analysis.Seq(seq))
+	g.reveal(g.now())
+	g.stepped = direction > 0
 }

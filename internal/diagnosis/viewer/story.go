@@ -196,8 +196,8 @@ func (m *Model) reconcileOf(event int) story.Reconcile {
 }
 
 // canDraw reports whether the control loop diagram can show a moment of a story.
-func (m *Model) canDraw(at story.Moment) bool {
-	return at.Process == m.a && at.ID != 0 && !m.a.IsDirect(at.ID)
+func (p *process) canDraw(at story.Moment) bool {
+	return at.Process == p.a && at.ID != 0 && !p.a.IsDirect(at.ID)
 }
 
 // actOnStory handles the controls of the Story tab. It returns 0 for other messages.
@@ -253,9 +253,9 @@ func (m *Model) actOnStory(msg Msg, n int) Effect {
 func objectName(o story.Object) string { return o.Resource + "/" + o.Key }
 
 // addStory adds the test and the object to a link.
-func (m *Model) addStory(l *link.Link) {
-	l.Tab, l.Test = storyTab, m.told.test
-	if o := m.told.object; o.First != nil && len(o.Key) <= maxLinkedKey {
+func (s *selection) addStory(l *link.Link) {
+	l.Tab, l.Test = storyTab, s.told.test
+	if o := s.told.object; o.First != nil && len(o.Key) <= maxLinkedKey {
 		l.Object = objectName(o)
 	}
 }

@@ -126,7 +126,7 @@ func (v *view) main(in *frame.Frame) (announcement string) {
 	if v.asking() {
 		v.question(in.Headline, in.Above)
 	} else if v.tab == storyTab {
-		v.storyHeadline(in.Headline)
+		storyView{v}.storyHeadline(in.Headline)
 		f = nil
 	} else {
 		v.headline(in.Headline)
@@ -148,7 +148,7 @@ func (v *view) main(in *frame.Frame) (announcement string) {
 		return v.t("tab.overview")
 	}
 	if v.tab == storyTab {
-		return v.storyPanes(panes, middle)
+		return storyView{v}.storyPanes(panes, middle)
 	}
 	middle.Set("aria-describedby", "v-keys")
 	if v.tab == evidenceTab && f != nil {

@@ -12,7 +12,7 @@ import (
 )
 
 // fieldMenu lists the fields that a reconcile changed, or else those of a failed test's last write.
-func (v *view) fieldMenu(in *dom.Node, r story.Reconcile) {
+func (v storyView) fieldMenu(in *dom.Node, r story.Reconcile) {
 	writes := v.a.WritesOf(r.ID)
 	if t := v.teller(); r.ID == 0 && t.failure != nil && t.test.Process == v.a {
 		writes = append(writes, t.failure.Write)
@@ -29,7 +29,7 @@ func (v *view) fieldMenu(in *dom.Node, r story.Reconcile) {
 }
 
 // field shows the statements that computed the selected field.
-func (v *view) field(in *dom.Node, path codepath.Path, r story.Reconcile) {
+func (v storyView) field(in *dom.Node, path codepath.Path, r story.Reconcile) {
 	field, limit := v.teller().Field(path, v.told.field, v.excerpt), story.MaxFieldLines
 	v.teller().AddKinds(field, r)
 	if v.told.allLines {

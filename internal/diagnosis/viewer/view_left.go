@@ -14,7 +14,7 @@ import (
 func (v *view) left(in *frame.Frame) {
 	v.processPicker(in.Source)
 	if !v.asking() {
-		v.storyLists(in.Cases)
+		storyView{v}.storyLists(in.Cases)
 		v.findingList(in)
 	}
 	in.SearchBox(v.query, v.t("search"), v.t("search.about"))

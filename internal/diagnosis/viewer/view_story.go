@@ -34,8 +34,11 @@ func menu(in *dom.Node, action, label, current string) *dom.Node {
 	return in.Add("select", "").Set("data-input", action).Set("data-shows", current).Set("aria-label", label)
 }
 
+// storyView shows the story of an object or of a test.
+type storyView struct{ *view }
+
 // storyLists lists the failed tests, and the selected test's objects or else those that are not finished.
-func (v *view) storyLists(in *dom.Node) {
+func (v storyView) storyLists(in *dom.Node) {
 	s, open := v.teller(), v.tab == storyTab
 	if tests := s.Tests(); len(tests) > 0 {
 		box, failures := in.Add("section.v-tests", ""), s.Failures()
@@ -79,7 +82,7 @@ func (v *view) storyLists(in *dom.Node) {
 	v.more(box, len(list)-maxCards)
 }
 
-func (v *view) storyHeadline(h1 *dom.Node) {
+func (v storyView) storyHeadline(h1 *dom.Node) {
 	switch s, test := v.story(), v.teller().test; {
 	case v.teller().failure != nil:
 		h1.Add("b", v.teller().Result(test))
@@ -91,7 +94,7 @@ func (v *view) storyHeadline(h1 *dom.Node) {
 }
 
 // storyPanes fills the Story tab, and returns the gist of the selected event for screen readers.
-func (v *view) storyPanes(panes, middle *dom.Node) (announcement string) {
+func (v storyView) storyPanes(panes, middle *dom.Node) (announcement string) {
 	if _, all := v.processes(); len(all) > 1 && len(v.peers) == 1 && !v.skipped {
 		notice := middle.Add("p.v-notice", v.count("story.apart", len(all))+" ")
 		notice.Add("button.v-link", v.t("story.join")).Set("data-act", "join")
@@ -126,7 +129,7 @@ func (v *view) storyPanes(panes, middle *dom.Node) (announcement string) {
 }
 
 // failure shows a test's message, its last step, the last write, and what the reconciled object missed.
-func (v *view) failure(in *dom.Node, f *story.Failure) {
+func (v storyView) failure(in *dom.Node, f *story.Failure) {
 	if v.canDraw(f.Moment) {
 		button(in, "v-button v-primary", v.t("failure.diagram"), "failure-moment", 0)
 	}
@@ -160,7 +163,7 @@ func (v *view) failure(in *dom.Node, f *story.Failure) {
 }
 
 // storyFacts lists the facts, with one line for the state, and the warnings about the object.
-func (v *view) storyFacts(in *dom.Node, s *story.Story) {
+func (v storyView) storyFacts(in *dom.Node, s *story.Story) {
 	var value *dom.Node
 	for i, f := range s.Facts {
 		if i > 0 && f.Topic == "state" {
@@ -179,7 +182,7 @@ func (v *view) storyFacts(in *dom.Node, s *story.Story) {
 	}
 }
 
-func (v *view) history(in *dom.Node, s *story.Story) (selected string) {
+func (v storyView) history(in *dom.Node, s *story.Story) (selected string) {
 	if len(s.History) == 0 {
 		return ""
 	}
@@ -219,7 +222,7 @@ func (v *view) history(in *dom.Node, s *story.Story) (selected string) {
 }
 
 // storyLines shows the functions in which a reconcile returned or differed, or the one that the user chose.
-func (v *view) storyLines(in *dom.Node, r story.Reconcile) {
+func (v storyView) storyLines(in *dom.Node, r story.Reconcile) {
 	l, number := v.toldLines(), strconv.Itoa(int(v.a.Reconciles[r.ID].Number))
 	controller := &v.a.Controllers[v.a.Keys[v.a.Reconciles[r.ID].Key].Controller]
 	title := v.t("story.lines", "number", number)
@@ -273,7 +276,7 @@ func (v *view) storyLines(in *dom.Node, r story.Reconcile) {
 	in.Add("button.v-link v-block", v.t("why.link", "number", number)).Set("data-act", "tab").Set("data-value", timelineTab)
 }
 
-func (v *view) compareMenu(in *dom.Node, r story.Reconcile) {
+func (v storyView) compareMenu(in *dom.Node, r story.Reconcile) {
 	others := slices.DeleteFunc(v.toldEvents(), func(i int) bool { return v.reconcileOf(i) == r })
 	if len(others) == 0 {
 		return
@@ -290,7 +293,7 @@ func (v *view) compareMenu(in *dom.Node, r story.Reconcile) {
 }
 
 // function shows a function around its marked lines, or whole. It reports whether it has the source.
-func (v *view) function(in *dom.Node, l *story.Lines, f codepath.Func, whole bool) bool {
+func (v storyView) function(in *dom.Node, l *story.Lines, f codepath.Func, whole bool) bool {
 	lines, notice := v.teller().Source(l, f, v.excerpt)
 	title := in.Add("p.v-pair", "").Set("translate", "no")
 	title.Add("b", name(f.Name))
@@ -329,7 +332,7 @@ func (v *view) function(in *dom.Node, l *story.Lines, f codepath.Func, whole boo
 }
 
 // statements shows what why --test prints of a function: the statements that ran and led to its marks.
-func (v *view) statements(box *dom.Node, lines []story.Line) {
+func (v storyView) statements(box *dom.Node, lines []story.Line) {
 	statements, hidden := story.Statements(lines, false), len(lines)
 	for i, line := range statements {
 		if story.IsNearMark(statements, i, story.StatementsBeforeFailure) {
@@ -342,7 +345,7 @@ func (v *view) statements(box *dom.Node, lines []story.Line) {
 	}
 }
 
-func (v *view) line(box *dom.Node, line story.Line) {
+func (v storyView) line(box *dom.Node, line story.Line) {
 	row := box.Add("p", "").Flag("data-ran", line.Ran).Set("data-mark", line.Mark.Kind)
 	row.Add("i", strconv.Itoa(line.Number))
 	findingview.Highlight(row.Add("code", ""), line.Text)
