@@ -44,7 +44,7 @@ func OfLoop(l Loop) *Walk {
 			controller := l.System.Recorder().ComponentOf(e.Part)
 			w.s = l.System.At(controller, e.Seq-1).Apart()
 			w.priorities = l.System.Priorities(controller)
-			w.workqueue(e)
+			queueWalk{w}.workqueue(e)
 		}
 		w.next = max(w.next, at+1)
 	}
@@ -61,7 +61,7 @@ func OfOpened(l Loop, before *state.State, events []trace.Event) *Walk {
 func (w *walker) inLoop() bool { return w.loop != nil }
 
 // controllerWorker adds the lines of a controller's worker, and reports whether the next event is a worker's.
-func (w *walker) controllerWorker(e trace.Event) bool {
+func (w queueWalk) controllerWorker(e trace.Event) bool {
 	switch e.Op {
 	case trace.QueueBlocked: // it only introduces a worker that has not started
 	case trace.QueueSkip, trace.QueueGet:
@@ -78,13 +78,13 @@ func (w *walker) controllerWorker(e trace.Event) bool {
 	return true
 }
 
-func (w *walker) enterWorker(name string, e trace.Event) *Call {
+func (w queueWalk) enterWorker(name string, e trace.Event) *Call {
 	w.enter(name, e.Key).Leads = w.loop.leads
 	w.set("worker", w.workerName(e))
 	return w.call()
 }
 
-func (w *walker) beginReconcile(get trace.Event) {
+func (w queueWalk) beginReconcile(get trace.Event) {
 	outer := len(w.frames)
 	w.enterWorker("Controller.processNextWorkItem", get).Open = true
 	w.run("423*")
@@ -100,7 +100,7 @@ func (w *walker) beginReconcile(get trace.Event) {
 }
 
 // endReconcile adds the lines after Reconcile returns. In an opened pipeline, e lacks the result's details.
-func (w *walker) endReconcile(e, result trace.Event) {
+func (w queueWalk) endReconcile(e, result trace.Event) {
 	began := w.loop.reconciling[e.Actor]
 	delete(w.loop.reconciling, e.Actor)
 	for _, f := range began {
@@ -123,7 +123,7 @@ func (w *walker) endReconcile(e, result trace.Event) {
 	w.leave()
 }
 
-func (w *walker) handleResult(result trace.Event) {
+func (w queueWalk) handleResult(result trace.Event) {
 	w.run("485", "delay", state.Duration(result.Wait()))
 	switch {
 	case result.After&trace.ResultError != 0:
@@ -145,7 +145,7 @@ func (w *walker) handleResult(result trace.Event) {
 	}
 }
 
-func (w *walker) handleError(result trace.Event) {
+func (w queueWalk) handleError(result trace.Event) {
 	switch {
 	case result.After&trace.ResultTerminal != 0:
 		w.run("486! 487+* 488")
@@ -163,7 +163,7 @@ func (w *walker) handleError(result trace.Event) {
 	}
 }
 
-func (w *walker) nextQueueCall() {
+func (w queueWalk) nextQueueCall() {
 	if w.peek(0).Op == trace.Enqueue {
 		w.skip()
 	}

@@ -11,7 +11,7 @@ func setsReadyTime(e trace.Event) bool {
 }
 
 // addAfter adds a call of AddAfter, if the next event is one.
-func (w *walker) addAfter() {
+func (w queueWalk) addAfter() {
 	e := w.peek(0)
 	path := ""
 	switch {
@@ -39,7 +39,7 @@ func (w *walker) addAfter() {
 }
 
 // waitingLoop adds the lines from the case that wakes the loop to its next select.
-func (w *walker) waitingLoop(e trace.Event) {
+func (w queueWalk) waitingLoop(e trace.Event) {
 	hasTimer := len(w.s.Heap) > 0 || w.hasHadTimer(e)
 	w.enterGoroutine("delayingType.waitingLoop", e.Key)
 	defer w.leave()
@@ -71,7 +71,7 @@ func (w *walker) waitingLoop(e trace.Event) {
 }
 
 // hasHadTimer reports whether a key has left the heap before e. The loop keeps the variable of that timer.
-func (w *walker) hasHadTimer(e trace.Event) bool {
+func (w queueWalk) hasHadTimer(e trace.Event) bool {
 	if !w.s.Walked(trace.HeapDue) || !w.s.Walked(trace.Restart) {
 		return w.s.Walked(trace.HeapDue)
 	}
@@ -80,7 +80,7 @@ func (w *walker) hasHadTimer(e trace.Event) bool {
 
 // wakesByTimer reports whether a ready key is the heap's first event at its time. If not, the loop is
 // already awake.
-func (w *walker) wakesByTimer(due trace.Event) bool {
+func (w queueWalk) wakesByTimer(due trace.Event) bool {
 	previous := w.latest(func(e trace.Event) bool {
 		return e.At < due.At || e.Part == due.Part && e.Op.Group() == trace.GroupHeap
 	})
@@ -89,7 +89,7 @@ func (w *walker) wakesByTimer(due trace.Event) bool {
 
 // reachesReadyKey reports whether the iteration that began with first pops a key next. It passes over a Step
 // event before that key.
-func (w *walker) reachesReadyKey(first trace.Event) bool {
+func (w queueWalk) reachesReadyKey(first trace.Event) bool {
 	pops := func(e trace.Event) bool { return e.Op == trace.HeapDue && e.At == first.At && e.Part == first.Part }
 	if w.peek(0).Op == trace.Step && pops(w.peek(1)) {
 		w.skip()
@@ -98,7 +98,7 @@ func (w *walker) reachesReadyKey(first trace.Event) bool {
 }
 
 // wake runs the chosen case of the select.
-func (w *walker) wake(e trace.Event) {
+func (w queueWalk) wake(e trace.Event) {
 	switch why := w.s.Case(e); {
 	case e.Op == trace.HeapDue:
 		w.run("327")
@@ -118,7 +118,7 @@ func (w *walker) wake(e trace.Event) {
 	}
 }
 
-func (w *walker) drainChannel() {
+func (w queueWalk) drainChannel() {
 	w.run("337")
 	for w.peek(0).Op == trace.HeapReceive && !w.IsCut {
 		w.receiveEntry("338+ 339 340> 341+ 342*", "338+ 339 340> 341- 344*")
@@ -127,7 +127,7 @@ func (w *walker) drainChannel() {
 }
 
 // receiveEntry runs one of two paths for the next entry of the channel.
-func (w *walker) receiveEntry(delayed, ready string) {
+func (w queueWalk) receiveEntry(delayed, ready string) {
 	e := w.peek(0)
 	w.describeEntry(e)
 	if e.Case() == trace.CaseReady {
@@ -141,12 +141,12 @@ func (w *walker) receiveEntry(delayed, ready string) {
 	}
 }
 
-func (w *walker) describeEntry(e trace.Event) {
+func (w queueWalk) describeEntry(e trace.Event) {
 	w.set("key", w.s.Name(e.Key), "at", state.Duration(e.Due()))
 }
 
 // heapInsert adds a call of insert, if the next event is one.
-func (w *walker) heapInsert() {
+func (w queueWalk) heapInsert() {
 	e := w.peek(0)
 	if !setsReadyTime(e) {
 		return

@@ -8,7 +8,7 @@ import (
 )
 
 // deltasOf returns a key's deltas in the DeltaFIFO.
-func (w *walker) deltasOf(key trace.ID) []state.Delta {
+func (w fifoWalk) deltasOf(key trace.ID) []state.Delta {
 	for _, tray := range w.s.FIFO.Trays {
 		if tray.Key == key {
 			return tray.Deltas
@@ -18,7 +18,7 @@ func (w *walker) deltasOf(key trace.ID) []state.Delta {
 }
 
 // deltaChange adds Add, Update or Delete for a watch event.
-func (w *walker) deltaChange(e trace.Event) {
+func (w fifoWalk) deltaChange(e trace.Event) {
 	defer w.leave()
 	switch e.Type() {
 	case trace.WatchAdded:
@@ -41,15 +41,15 @@ func (w *walker) deltaChange(e trace.Event) {
 }
 
 // populate runs lines that end by marking a FIFO as synced, unless it was filled before.
-func (w *walker) populate(path string) {
+func (w fifoWalk) populate(path string) {
 	w.run(path)
 	w.cause(trace.FIFOSynced)
 }
 
-func (w *walker) hasKnownObjects() bool { return !w.isLone() || w.s.Structure.KnownObjects }
+func (w fifoWalk) hasKnownObjects() bool { return !w.isLone() || w.s.Structure.KnownObjects }
 
 // isUnknownKey adds the test with which Delete drops a key.
-func (w *walker) isUnknownKey(key trace.ID) bool {
+func (w fifoWalk) isUnknownKey(key trace.ID) bool {
 	w.call().Leads = w.isLone() && w.ahead(trace.FIFOPush).Before == 0 // unless two deletions merge
 	if !w.either(w.hasKnownObjects(), "417-", "417+") {
 		return w.either(w.comes(trace.FIFOSkip), "418+* 421", "418- 438")
@@ -60,7 +60,7 @@ func (w *walker) isUnknownKey(key trace.ID) bool {
 }
 
 // nextDelta returns the event that queues or refuses the next delta.
-func (w *walker) nextDelta() trace.Event {
+func (w fifoWalk) nextDelta() trace.Event {
 	if w.comes(trace.FIFOPush) {
 		return w.ahead(trace.FIFOPush)
 	}
@@ -68,7 +68,7 @@ func (w *walker) nextDelta() trace.Event {
 }
 
 // queueAction adds queueActionLocked for the next delta.
-func (w *walker) queueAction() {
+func (w fifoWalk) queueAction() {
 	e := w.nextDelta()
 	w.enter("DeltaFIFO.queueActionLocked", e.Key)
 	w.run("483", "type", deltaType(e.Type()))
@@ -76,7 +76,7 @@ func (w *walker) queueAction() {
 	w.leave()
 }
 
-func (w *walker) queueActionInternal(e trace.Event) {
+func (w fifoWalk) queueActionInternal(e trace.Event) {
 	// A merged deletion's event describes the delta that stays. Only Replace passes tombstones.
 	isTombstone := e.Type() == trace.DeltaDeleted && w.s.Refl.Whole
 	w.enter("DeltaFIFO.queueActionInternalLocked", e.Key)
@@ -108,7 +108,7 @@ func (w *walker) queueActionInternal(e trace.Event) {
 	w.run("527 540")
 }
 
-func (w *walker) dedupDeltas(e trace.Event, old []state.Delta) {
+func (w fifoWalk) dedupDeltas(e trace.Event, old []state.Delta) {
 	w.enter("dedupDeltas", e.Key)
 	w.run("444", "count", strconv.Itoa(len(old)+1))
 	if len(old) == 0 {
@@ -132,7 +132,7 @@ func (w *walker) dedupDeltas(e trace.Event, old []state.Delta) {
 	w.returns("452")
 }
 
-func (w *walker) deltaReplace() bool {
+func (w fifoWalk) deltaReplace() bool {
 	w.enter("DeltaFIFO.Replace", 0).Leads = true
 	action := trace.DeltaSync
 	if w.either(!w.isLone() || w.s.Structure.EmitReplaced, "620 621 622 625 626+ 627", "620 621 622 625 626-*") {
@@ -164,7 +164,7 @@ func (w *walker) deltaReplace() bool {
 }
 
 // deleteUnlisted adds the loops of Replace that queue tombstones, first for queued keys and then for cached ones.
-func (w *walker) deleteUnlisted(inList map[trace.ID]bool) {
+func (w fifoWalk) deleteUnlisted(inList map[trace.ID]bool) {
 	deletions := 0
 	for _, tray := range w.s.FIFO.Trays {
 		w.run("644/next", "key", w.s.Name(tray.Key))
@@ -196,7 +196,7 @@ func (w *walker) deleteUnlisted(inList map[trace.ID]bool) {
 	w.run("669/end")
 }
 
-func (w *walker) deltaResync() {
+func (w fifoWalk) deltaResync() {
 	w.enter("DeltaFIFO.Resync", 0)
 	if !w.hasKnownObjects() {
 		w.returns("705 706 708+* 709")
@@ -220,7 +220,7 @@ func (w *walker) deltaResync() {
 }
 
 // deltaPop adds Pop up to its call of the process function.
-func (w *walker) deltaPop(e trace.Event) {
+func (w fifoWalk) deltaPop(e trace.Event) {
 	w.enter("DeltaFIFO.Pop", e.Key)
 	w.remarkOnDrain()
 	w.run("563 564 565")
@@ -228,7 +228,7 @@ func (w *walker) deltaPop(e trace.Event) {
 }
 
 // takeFirstKey adds the lines of Pop from the test that finds a key.
-func (w *walker) takeFirstKey() {
+func (w fifoWalk) takeFirstKey() {
 	fifo := &w.s.FIFO
 	w.run("566- 576 577 578! 579", "initial", strconv.FormatBool(!fifo.Synced))
 	w.set("left", decimal(fifo.Left-1), "deltas", listed(deltaTypes(fifo.Out)))
@@ -240,7 +240,7 @@ func (w *walker) takeFirstKey() {
 }
 
 // remarkOnDrain says that only older versions call Pop after the informer has stopped.
-func (w *walker) remarkOnDrain() {
+func (w fifoWalk) remarkOnDrain() {
 	if w.isStopped() {
 		w.call().Remark, w.call().Version = "pops-after-stop", classicVersion
 	}

@@ -24,9 +24,9 @@ func (w *walker) directCall() {
 	}
 	stops := len(w.Stops)
 	if w.s.Structure.Name == state.LoneFIFO {
-		w.callFIFO(call, object.Key)
+		fifoWalk{w}.callFIFO(call, object.Key)
 	} else {
-		w.callIndexer(call, object)
+		storeWalk{w}.callIndexer(call, object)
 	}
 	if len(w.Stops) > stops && call.Outcome != state.OutcomeRequeued { // no listed line requeues
 		w.causeUpTo(end.Seq)
@@ -35,7 +35,7 @@ func (w *walker) directCall() {
 
 var watchTypes = map[string]int64{"Add": trace.WatchAdded, "Update": trace.WatchModified, "Delete": trace.WatchDeleted}
 
-func (w *walker) callFIFO(call state.DirectCall, key trace.ID) {
+func (w fifoWalk) callFIFO(call state.DirectCall, key trace.ID) {
 	switch call.Method {
 	case "Add", "Update", "Delete":
 		w.deltaChange(trace.Event{Key: key, B: watchTypes[call.Method]})
@@ -58,7 +58,7 @@ func (w *walker) callFIFO(call state.DirectCall, key trace.ID) {
 	}
 }
 
-func (w *walker) directPop(outcome state.Outcome) {
+func (w fifoWalk) directPop(outcome state.Outcome) {
 	key := w.ahead(trace.FIFOBegin).Key
 	if w.s.Structure.Waker.Seq != 0 {
 		w.proceed("DeltaFIFO.Pop")
@@ -84,19 +84,19 @@ func (w *walker) directPop(outcome state.Outcome) {
 }
 
 // writeKnownObjects adds the calls of Pop's process function.
-func (w *walker) writeKnownObjects() {
+func (w fifoWalk) writeKnownObjects() {
 	for _, d := range w.s.FIFO.Out {
 		switch {
 		case !w.hasKnownObjects() || w.IsCut:
 		case d.Type == trace.DeltaDeleted:
-			w.storeDelete(d)
+			storeWalk(w).storeDelete(d)
 		default:
-			w.storePut(w.changeTo(d.Key, d.Object))
+			storeWalk(w).storePut(w.changeTo(d.Key, d.Object))
 		}
 	}
 }
 
-func (w *walker) callIndexer(call state.DirectCall, object trace.Ref) {
+func (w storeWalk) callIndexer(call state.DirectCall, object trace.Ref) {
 	switch call.Method {
 	case "Add", "Update":
 		w.storePut(w.changeTo(object.Key, object.Object))
@@ -123,7 +123,7 @@ func (w *walker) callIndexer(call state.DirectCall, object trace.Ref) {
 }
 
 // replacedObjects returns the objects that Replace stores. One for which an index function fails comes first.
-func (w *walker) replacedObjects() (list []trace.Ref) {
+func (w storeWalk) replacedObjects() (list []trace.Ref) {
 	failing := w.ahead(trace.Crash).Key
 	for _, e := range w.rest() {
 		switch ref := (trace.Ref{Key: e.Key, Object: e.Val}); {
@@ -137,7 +137,7 @@ func (w *walker) replacedObjects() (list []trace.Ref) {
 	return list
 }
 
-func (w *walker) getByKey(key trace.ID) {
+func (w storeWalk) getByKey(key trace.ID) {
 	w.enter("cache.GetByKey", key)
 	w.run("362", "full", w.s.Text(key))
 	w.enter("threadSafeMap.Get", key)
@@ -148,7 +148,7 @@ func (w *walker) getByKey(key trace.ID) {
 	w.returns("363")
 }
 
-func (w *walker) listItems(name, start, each, end string) {
+func (w storeWalk) listItems(name, start, each, end string) {
 	w.enter(name, 0)
 	w.run(start)
 	w.forEach(w.storedRefs(), each)

@@ -33,7 +33,7 @@ func (w *walker) startFactory() {
 		}
 		if w.peek(0).Op == trace.ReflState { // the informer's own goroutine
 			depth := len(w.frames)
-			w.listAndWatch()
+			reflectorWalk{w}.listAndWatch()
 			for len(w.frames) > depth {
 				w.suspend()
 			}

@@ -19,7 +19,10 @@ const tracedDepth = 10
 
 func (w *walker) isClassic() bool { return w.s.Engine().Trays }
 
-func (w *walker) isStored(key trace.ID) bool {
+// fifoWalk walks through DeltaFIFO and RealFIFO, and the loop that pops them.
+type fifoWalk struct{ *walker }
+
+func (w fifoWalk) isStored(key trace.ID) bool {
 	_, ok := w.s.Store.Get(key)
 	return ok
 }
@@ -34,7 +37,7 @@ func deltaTypes(deltas []state.Delta) (types []string) {
 }
 
 // replace adds the FIFO's Replace, and reports whether it succeeded.
-func (w *walker) replace() bool {
+func (w fifoWalk) replace() bool {
 	if w.isClassic() {
 		return w.deltaReplace()
 	}
@@ -42,7 +45,7 @@ func (w *walker) replace() bool {
 }
 
 // checkSynced adds the test behind HasSynced.
-func (w *walker) checkSynced() {
+func (w fifoWalk) checkSynced() {
 	name, synced, waiting := "RealFIFO.checkSynced_locked", "246 247+ 249 250", "246 247-*"
 	if w.isClassic() {
 		name, synced, waiting = "DeltaFIFO.checkSynced_locked", "376 377+ 379 380", "376 377-*"

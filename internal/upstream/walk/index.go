@@ -20,7 +20,7 @@ type indexUpdate struct {
 
 // updateIndices visits the indexes in the order of their declaration. A failing one comes first, because the
 // simulator changes no entry of that object.
-func (w *walker) updateIndices(c change, rebuilt map[string]bool) {
+func (w storeWalk) updateIndices(c change, rebuilt map[string]bool) {
 	if w.IsCut {
 		return
 	}
@@ -42,7 +42,7 @@ func (w *walker) updateIndices(c change, rebuilt map[string]bool) {
 }
 
 // failIndex adds a caller's path, and the call of updateSingleIndex that panics.
-func (w *walker) failIndex(path string, c change) {
+func (w storeWalk) failIndex(path string, c change) {
 	_, quoted, _ := strings.Cut(w.s.Text(w.ahead(trace.Crash).Val), ` on index "`)
 	index, _, _ := strings.Cut(quoted, `"`)
 	w.run(path, "index", index, "key", w.s.Name(c.key))
@@ -54,7 +54,7 @@ func (w *walker) failIndex(path string, c change) {
 	w.leave()
 }
 
-func (w *walker) updateSingleIndex(u indexUpdate) {
+func (w storeWalk) updateSingleIndex(u indexUpdate) {
 	const name = "storeIndex.updateSingleIndex"
 	values := []string{"index", u.index, "old", listed(u.oldValues), "new", listed(u.newValues)}
 	w.enter(name, u.key)
@@ -91,11 +91,11 @@ func (w *walker) updateSingleIndex(u indexUpdate) {
 
 // wasMutated reports whether a cached object was changed in place. client-go's indexes can then hold stale
 // entries, which the simulator's lack.
-func (w *walker) wasMutated() bool { return w.s.Walked(trace.StoreTouch) }
+func (w storeWalk) wasMutated() bool { return w.s.Walked(trace.StoreTouch) }
 
 // indexExists reports whether client-go has made the index's map. It does so for the first object, and only the
 // store's Replace removes the map again.
-func (w *walker) indexExists(u indexUpdate) (exists, isKnown bool) {
+func (w storeWalk) indexExists(u indexUpdate) (exists, isKnown bool) {
 	if u.rebuilt != nil {
 		exists = u.rebuilt[u.index]
 		u.rebuilt[u.index] = true
@@ -122,7 +122,7 @@ func (w *walker) indexExists(u indexUpdate) (exists, isKnown bool) {
 }
 
 // otherKeys returns how many keys besides one are in an entry.
-func (w *walker) otherKeys(entry string, key trace.ID) int {
+func (w storeWalk) otherKeys(entry string, key trace.ID) int {
 	keys := w.entryKeys(entry)
 	if slices.Contains(keys, key) {
 		return len(keys) - 1
@@ -131,7 +131,7 @@ func (w *walker) otherKeys(entry string, key trace.ID) int {
 }
 
 // entryKeys returns the keys in an entry such as "byNode=n1".
-func (w *walker) entryKeys(entry string) []trace.ID {
+func (w storeWalk) entryKeys(entry string) []trace.ID {
 	if found, _ := w.s.FindEntry(entry); found.Name == entry {
 		return found.Keys
 	}
@@ -139,7 +139,7 @@ func (w *walker) entryKeys(entry string) []trace.ID {
 }
 
 // causeEntry makes the latest line bring about a change of an entry, if the action has that event.
-func (w *walker) causeEntry(op trace.Op, entry string, key trace.ID) {
+func (w storeWalk) causeEntry(op trace.Op, entry string, key trace.ID) {
 	for _, e := range w.rest() {
 		if e.Op == op && e.Key == key && w.s.Text(e.Val) == entry {
 			w.causeUpTo(e.Seq)
@@ -147,7 +147,7 @@ func (w *walker) causeEntry(op trace.Op, entry string, key trace.ID) {
 	}
 }
 
-func (w *walker) deleteKeyFromIndex(u indexUpdate, value string, isRepeated bool) {
+func (w storeWalk) deleteKeyFromIndex(u indexUpdate, value string, isRepeated bool) {
 	entry := u.index + "=" + value
 	if w.wasMutated() {
 		w.causeEntry(trace.IndexDel, entry, u.key)
@@ -166,7 +166,7 @@ func (w *walker) deleteKeyFromIndex(u indexUpdate, value string, isRepeated bool
 	w.leave()
 }
 
-func (w *walker) addKeyToIndex(u indexUpdate, value string, isRepeated bool) {
+func (w storeWalk) addKeyToIndex(u indexUpdate, value string, isRepeated bool) {
 	entry := u.index + "=" + value
 	exists := isRepeated || w.otherKeys(entry, u.key) > 0
 	if u.rebuilt != nil {
@@ -182,7 +182,7 @@ func (w *walker) addKeyToIndex(u indexUpdate, value string, isRepeated bool) {
 	w.causeEntry(trace.IndexAdd, entry, u.key)
 }
 
-func (w *walker) addIndexers() {
+func (w storeWalk) addIndexers() {
 	if w.isStopped() {
 		w.Reason = "informer-stopped"
 		if !w.s.FIFO.Busy && len(w.s.FIFO.Trays) == 0 { // client-go refuses only after the last Pop

@@ -11,7 +11,7 @@ import (
 
 // indexUpdate returns a change's values in one index. The entries and the events tell which values there are.
 // Only the index function tells their order, whether one repeats, and the values of a mutated object.
-func (w *walker) indexUpdate(index state.Indexer, c change, rebuilt map[string]bool) indexUpdate {
+func (w storeWalk) indexUpdate(index state.Indexer, c change, rebuilt map[string]bool) indexUpdate {
 	var before []string
 	for _, entry := range w.s.Index {
 		if value, ok := strings.CutPrefix(entry.Name, index.Name+"="); ok && slices.Contains(entry.Keys, c.key) {
@@ -34,7 +34,7 @@ func (w *walker) indexUpdate(index state.Indexer, c change, rebuilt map[string]b
 }
 
 // indexValues runs an index function on an object. It returns the recorded values if the trace lacks the fields.
-func (w *walker) indexValues(index state.Indexer, object trace.ID, recorded []string) []string {
+func (w storeWalk) indexValues(index state.Indexer, object trace.ID, recorded []string) []string {
 	if object == 0 {
 		return nil
 	}

@@ -24,15 +24,15 @@ func (w *walker) informer(e trace.Event) {
 	case trace.DirectCall:
 		w.directCall()
 	case trace.HandlerAdd:
-		w.addHandler(e)
+		listenerWalk{w}.addHandler(e)
 	case trace.HandlerDel:
-		w.removeHandler(e)
+		listenerWalk{w}.removeHandler(e)
 	case trace.NoteTake, trace.NoteDone:
-		w.runHandler(e)
+		listenerWalk{w}.runHandler(e)
 	case trace.IndexLookup:
-		w.lookUp()
+		storeWalk{w}.lookUp()
 	case trace.WorkerRead:
-		w.listerGet(e)
+		storeWalk{w}.listerGet(e)
 	case trace.FactoryInformer:
 		w.informerFor(e)
 	case trace.OtherKind:
@@ -51,20 +51,25 @@ func (w *walker) informer(e trace.Event) {
 
 // informerActions has the simulator's actions by their label. Each function starts after the Step event.
 var informerActions = map[string]func(*walker){
-	"start":             (*walker).listAndWatch,
+	"start":             by(reflectorWalk.listAndWatch),
 	"start-factory":     (*walker).startFactory,
-	"stop":              (*walker).stopInformer,
-	"add-index":         (*walker).addIndexers,
-	"reflector list":    (*walker).listAnswered,
-	"reflector replace": (*walker).storeList,
-	"reflector watch":   (*walker).watchAnswered,
-	"reflector read":    (*walker).watchEvent,
-	"reflector closed":  (*walker).watchEvent,
-	"reflector timer":   (*walker).backoffEnded,
-	"resync resync":     (*walker).resync,
-	"controller pop":    (*walker).beginPop,
-	"controller store":  (*walker).process,
-	"controller end":    (*walker).endPop,
+	"stop":              by(reflectorWalk.stopInformer),
+	"add-index":         by(storeWalk.addIndexers),
+	"reflector list":    by(reflectorWalk.listAnswered),
+	"reflector replace": by(reflectorWalk.storeList),
+	"reflector watch":   by(reflectorWalk.watchAnswered),
+	"reflector read":    by(reflectorWalk.watchEvent),
+	"reflector closed":  by(reflectorWalk.watchEvent),
+	"reflector timer":   by(reflectorWalk.backoffEnded),
+	"resync resync":     by(reflectorWalk.resync),
+	"controller pop":    by(fifoWalk.beginPop),
+	"controller store":  by(fifoWalk.process),
+	"controller end":    by(fifoWalk.endPop),
+}
+
+// by adapts the method of one component's walk for informerActions.
+func by[W ~struct{ *walker }](action func(W)) func(*walker) {
+	return func(w *walker) { action(W{w}) }
 }
 
 func (w *walker) informerAction(label string) {

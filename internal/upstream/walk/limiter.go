@@ -9,7 +9,7 @@ import (
 )
 
 // limiterAnswer returns the LimitWhen with which the next events start, and the delay of its token, if any.
-func (w *walker) limiterAnswer() (when trace.Event, tokenDelay int64, ok bool) {
+func (w queueWalk) limiterAnswer() (when trace.Event, tokenDelay int64, ok bool) {
 	when = w.peek(0)
 	if when.Op == trace.LimitToken && when.Key != 0 {
 		tokenDelay = max(0, when.Token()-when.At)
@@ -18,7 +18,7 @@ func (w *walker) limiterAnswer() (when trace.Event, tokenDelay int64, ok bool) {
 	return when, tokenDelay, when.Op == trace.LimitWhen
 }
 
-func (w *walker) addRateLimited(e trace.Event) {
+func (w queueWalk) addRateLimited(e trace.Event) {
 	when, _, ok := w.limiterAnswer()
 	if !ok {
 		return
@@ -31,7 +31,7 @@ func (w *walker) addRateLimited(e trace.Event) {
 }
 
 // limiterWhen adds the calls of When for limiterAnswer, and applies its events.
-func (w *walker) limiterWhen() {
+func (w queueWalk) limiterWhen() {
 	when, tokenDelay, _ := w.limiterAnswer()
 	hasBucket := w.peek(0).Op == trace.LimitToken
 	own, known := w.perKeyDelay(when, tokenDelay)
@@ -75,7 +75,7 @@ type perKey struct {
 
 // perKeyDelay returns the answer that leads to the event. It fails if no setting does, or if two settings
 // that do take different paths.
-func (w *walker) perKeyDelay(when trace.Event, tokenDelay int64) (answer perKey, known bool) {
+func (w queueWalk) perKeyDelay(when trace.Event, tokenDelay int64) (answer perKey, known bool) {
 	if l := w.s.FastSlow; l.Valid() {
 		answer = perKey{function: "TypedItemFastSlowRateLimiter.When", path: "182 183 185 187+* 188", delay: l.Delay(when.Failures())}
 		if when.Failures() > int64(l.Attempts) {
@@ -110,7 +110,7 @@ func (b Backoff) answer(failures int64) perKey {
 	return answer
 }
 
-func (w *walker) perKeyWhen(when trace.Event, answer perKey) {
+func (w queueWalk) perKeyWhen(when trace.Event, answer perKey) {
 	w.enter(answer.function, when.Key)
 	failures := int(when.Failures())
 	w.set("failures", strconv.Itoa(failures), "earlier", strconv.Itoa(failures-1), "attempts", strconv.Itoa(w.s.FastSlow.Attempts))
@@ -119,7 +119,7 @@ func (w *walker) perKeyWhen(when trace.Event, answer perKey) {
 }
 
 // limiterForget adds the limiters' calls of Forget, and applies the event.
-func (w *walker) limiterForget(e trace.Event) {
+func (w queueWalk) limiterForget(e trace.Event) {
 	name, path := "TypedItemExponentialFailureRateLimiter.Forget", "145 146 148!*"
 	if w.s.FastSlow.Valid() {
 		name, path = "TypedItemFastSlowRateLimiter.Forget", "202 203 205!*"

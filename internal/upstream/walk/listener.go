@@ -10,7 +10,10 @@ import (
 // tracedBacklog is the length of a listener's ring buffer above which run measures the handler's time.
 const tracedBacklog = 1024
 
-func (w *walker) listenerOf(e trace.Event) state.Listener {
+// listenerWalk walks through the listeners and their handlers.
+type listenerWalk struct{ *walker }
+
+func (w listenerWalk) listenerOf(e trace.Event) state.Listener {
 	for _, l := range w.s.Listeners {
 		if l.Part == e.Part {
 			return l
@@ -20,7 +23,7 @@ func (w *walker) listenerOf(e trace.Event) state.Listener {
 }
 
 // notify adds a caller's path, and the call of distribute for a change.
-func (w *walker) notify(path string, c change) {
+func (w listenerWalk) notify(path string, c change) {
 	if w.hasPanicked() || w.IsCut {
 		return
 	}
@@ -45,7 +48,7 @@ func (w *walker) notify(path string, c change) {
 }
 
 // listenerAdd adds the send on addCh, and the turn of pop that receives the notification.
-func (w *walker) listenerAdd(e trace.Event) {
+func (w listenerWalk) listenerAdd(e trace.Event) {
 	l := w.listenerOf(e)
 	w.enter("processorListener.add", e.Key)
 	w.set("handler", l.Name)
@@ -61,7 +64,7 @@ func (w *walker) listenerAdd(e trace.Event) {
 }
 
 // runHandler adds the start of a handler's call, its return, or both.
-func (w *walker) runHandler(e trace.Event) {
+func (w listenerWalk) runHandler(e trace.Event) {
 	l := w.listenerOf(e)
 	if e.Op == trace.NoteDone {
 		w.stretch("processorListener.run", e.Key)
@@ -77,7 +80,7 @@ func (w *walker) runHandler(e trace.Event) {
 	}
 	for w.s.Seq+1 < done.Seq && !w.IsCut { // the handler's own calls
 		at := w.next
-		w.workqueue(w.peek(0))
+		queueWalk(w).workqueue(w.peek(0))
 		if w.next == at {
 			w.skip()
 		}
@@ -92,7 +95,7 @@ func (w *walker) runHandler(e trace.Event) {
 }
 
 // callHandler hands the oldest notification from pop to run, which calls the handler.
-func (w *walker) callHandler(l state.Listener) {
+func (w listenerWalk) callHandler(l state.Listener) {
 	note, ring := l.Pending[0], l.Ring()
 	w.stretch("processorListener.pop", note.Key)
 	w.run("1453! 1455 1456", "handler", l.Name, "count", strconv.Itoa(len(ring)-1))
@@ -115,7 +118,7 @@ func (w *walker) callHandler(l state.Listener) {
 }
 
 // addHandler starts after the lines that adjust the resync period, because the events lack the informer's period.
-func (w *walker) addHandler(e trace.Event) {
+func (w listenerWalk) addHandler(e trace.Event) {
 	w.stretch("sharedIndexInformer.AddEventHandlerWithOptions", 0)
 	w.call().Leads = true
 	period := w.peek(1)
@@ -138,7 +141,7 @@ func (w *walker) addHandler(e trace.Event) {
 	w.returns("1046/end 1059+ 1060 1063")
 }
 
-func (w *walker) removeHandler(e trace.Event) {
+func (w listenerWalk) removeHandler(e trace.Event) {
 	l := w.listenerOf(e)
 	if !e.Discards() {
 		if w.isStopped() { // the processor may have dropped its listeners
@@ -159,7 +162,7 @@ func (w *walker) removeHandler(e trace.Event) {
 }
 
 // shouldResync asks each listener whether its resync is due.
-func (w *walker) shouldResync() {
+func (w listenerWalk) shouldResync() {
 	w.enter("sharedProcessor.shouldResync", 0)
 	w.run("1307 1308 1310 1311")
 	for _, l := range w.s.Listeners {

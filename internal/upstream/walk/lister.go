@@ -8,7 +8,7 @@ import (
 )
 
 // lookUp adds a query of the store.
-func (w *walker) lookUp() {
+func (w storeWalk) lookUp() {
 	query, result := w.peek(0), w.peek(1)
 	if result.Op != trace.IndexResult {
 		return
@@ -54,7 +54,7 @@ func (w *walker) lookUp() {
 }
 
 // indexByObject adds Index and getKeysFromIndex.
-func (w *walker) indexByObject(query trace.Event, found []trace.Ref, values []string) {
+func (w storeWalk) indexByObject(query trace.Event, found []trace.Ref, values []string) {
 	w.enter("threadSafeMap.Index", 0)
 	w.run("420 421 423", values...)
 	if query.After&trace.LookupNoIndex != 0 {
@@ -90,7 +90,7 @@ func (w *walker) indexByObject(query trace.Event, found []trace.Ref, values []st
 }
 
 // keysByIndex adds a caller's path and getKeysByIndex. It reports whether client-go finds the simulator's keys.
-func (w *walker) keysByIndex(path string, hasIndex bool, values []string) bool {
+func (w storeWalk) keysByIndex(path string, hasIndex bool, values []string) bool {
 	w.run(path, values...)
 	if hasIndex && w.endsAfterMutation() {
 		return false
@@ -103,7 +103,7 @@ func (w *walker) keysByIndex(path string, hasIndex bool, values []string) bool {
 }
 
 // endsAfterMutation ends a lookup at the latest line if client-go's index can differ from the simulator's.
-func (w *walker) endsAfterMutation() bool {
+func (w storeWalk) endsAfterMutation() bool {
 	if w.wasMutated() {
 		w.call().Remark = "index-after-mutation"
 		w.cause(trace.IndexResult)
@@ -111,7 +111,7 @@ func (w *walker) endsAfterMutation() bool {
 	return w.wasMutated()
 }
 
-func (w *walker) listByNamespace(namespace string, hasIndex bool, found []trace.Ref, selector string) {
+func (w storeWalk) listByNamespace(namespace string, hasIndex bool, found []trace.Ref, selector string) {
 	switch {
 	case namespace == "":
 		w.run("66+ 67")
@@ -143,7 +143,7 @@ func (w *walker) listByNamespace(namespace string, hasIndex bool, found []trace.
 }
 
 // filter runs one of two paths for each examined object.
-func (w *walker) filter(examined, found []trace.Ref, match, mismatch string) {
+func (w storeWalk) filter(examined, found []trace.Ref, match, mismatch string) {
 	matches := keySet(found)
 	for _, ref := range examined {
 		w.set("key", w.s.Name(ref.Key))
@@ -151,7 +151,7 @@ func (w *walker) filter(examined, found []trace.Ref, match, mismatch string) {
 	}
 }
 
-func (w *walker) listerGet(e trace.Event) {
+func (w storeWalk) listerGet(e trace.Event) {
 	key := w.s.Text(e.Key)
 	w.enter("ResourceIndexer.Get", e.Key)
 	w.set("full", key, "rv", decimal(e.RV()))

@@ -8,7 +8,7 @@ import (
 )
 
 // priorityCall adds the calls of controller-runtime's queue that start with the next event, if there are any.
-func (w *walker) priorityCall(e trace.Event) {
+func (w queueWalk) priorityCall(e trace.Event) {
 	switch e.Op {
 	case trace.QueueDropped:
 		w.enter("priorityqueue.AddWithOpts", e.Key)
@@ -37,7 +37,7 @@ func (w *walker) priorityCall(e trace.Event) {
 }
 
 // addOutcome returns the last event of the AddWithOpts with which the next events start.
-func (w *walker) addOutcome() (e trace.Event, ok bool) {
+func (w queueWalk) addOutcome() (e trace.Event, ok bool) {
 	n := 0
 	for _, optional := range [...]trace.Op{trace.LimitToken, trace.LimitWhen, trace.QueuePriority, trace.QueueRaise} {
 		if w.peek(n).Op == optional {
@@ -48,7 +48,7 @@ func (w *walker) addOutcome() (e trace.Event, ok bool) {
 	return e, e.Op == trace.QueueAdd || e.Op == trace.QueueFetch || setsReadyTime(e)
 }
 
-func (w *walker) addWithOpts() {
+func (w queueWalk) addWithOpts() {
 	e, ok := w.addOutcome()
 	if !ok {
 		return
@@ -77,9 +77,9 @@ func (w *walker) addWithOpts() {
 	}
 }
 
-func (w *walker) setPriority(priority int64) { w.set("priority", strconv.FormatInt(priority, 10)) }
+func (w queueWalk) setPriority(priority int64) { w.set("priority", strconv.FormatInt(priority, 10)) }
 
-func (w *walker) newItem(e trace.Event) {
+func (w queueWalk) newItem(e trace.Event) {
 	w.setPriority(0)
 	if first := w.peek(0); first.Op == trace.QueuePriority {
 		w.setPriority(first.Priority())
@@ -92,7 +92,7 @@ func (w *walker) newItem(e trace.Event) {
 	}
 }
 
-func (w *walker) existingItem(e trace.Event) {
+func (w queueWalk) existingItem(e trace.Event) {
 	existing, waits := w.s.Waiting(e.Key)
 	w.run("235-*", "old", state.Duration(existing.Due))
 	switch {
@@ -134,7 +134,7 @@ func (w *walker) existingItem(e trace.Event) {
 }
 
 // getOutcome returns the next event that is not a locked key which Get passes over.
-func (w *walker) getOutcome() trace.Event {
+func (w queueWalk) getOutcome() trace.Event {
 	n := 0
 	for w.peek(n).Op == trace.QueueSkip {
 		n++
@@ -142,7 +142,7 @@ func (w *walker) getOutcome() trace.Event {
 	return w.peek(n)
 }
 
-func (w *walker) priorityGet() {
+func (w queueWalk) priorityGet() {
 	e := w.getOutcome()
 	waited := w.enterGet("priorityqueue.GetWithPriority", e)
 	defer w.leave()
@@ -171,7 +171,7 @@ func (w *walker) priorityGet() {
 
 // handleReadyItems adds the scan for the Get that ends with e. One scan can serve several blocked workers,
 // so only the lines of its own key are certain for such a worker.
-func (w *walker) handleReadyItems(e trace.Event, wasBlocked bool) {
+func (w queueWalk) handleReadyItems(e trace.Event, wasBlocked bool) {
 	w.enterGoroutine("priorityqueue.handleReadyItems", e.Key)
 	defer w.leave()
 	w.set("worker", w.workerName(e))
@@ -190,7 +190,7 @@ func (w *walker) handleReadyItems(e trace.Event, wasBlocked bool) {
 	}
 }
 
-func (w *walker) handleWaitingItems(e trace.Event) {
+func (w queueWalk) handleWaitingItems(e trace.Event) {
 	w.enterGoroutine("priorityqueue.handleWaitingItems", e.Key)
 	defer w.leave()
 	if w.wakesByTimer(e) {

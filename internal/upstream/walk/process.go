@@ -7,13 +7,13 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 )
 
-func (w *walker) popsBatches() bool { return w.s.Engine().Batch > 1 }
+func (w fifoWalk) popsBatches() bool { return w.s.Engine().Batch > 1 }
 
 // isTransaction reports whether the popped deltas go to processDeltasInBatch.
-func (w *walker) isTransaction() bool { return w.popsBatches() && len(w.s.FIFO.Out) > 1 }
+func (w fifoWalk) isTransaction() bool { return w.popsBatches() && len(w.s.FIFO.Out) > 1 }
 
 // repeatsKey reports whether the popped batch has a key twice, which the pinned version does not allow.
-func (w *walker) repeatsKey() bool {
+func (w fifoWalk) repeatsKey() bool {
 	keys := map[trace.ID]bool{}
 	for _, d := range w.s.FIFO.Out {
 		keys[d.Key] = true
@@ -21,10 +21,10 @@ func (w *walker) repeatsKey() bool {
 	return w.isTransaction() && len(keys) < len(w.s.FIFO.Out)
 }
 
-func (w *walker) isFIFOEmpty() bool { return len(w.s.FIFO.Tape)+len(w.s.FIFO.Trays) == 0 }
+func (w fifoWalk) isFIFOEmpty() bool { return len(w.s.FIFO.Tape)+len(w.s.FIFO.Trays) == 0 }
 
 // beginPop adds one turn of processLoop, up to the first delta.
-func (w *walker) beginPop() {
+func (w fifoWalk) beginPop() {
 	e := w.peek(0)
 	if e.Op != trace.FIFOBegin || w.isFIFOEmpty() {
 		return
@@ -48,7 +48,7 @@ func (w *walker) beginPop() {
 }
 
 // endPop adds the return from Pop.
-func (w *walker) endPop() {
+func (w fifoWalk) endPop() {
 	if w.repeatsKey() {
 		w.Reason = "batch-repeats-key"
 		return
@@ -76,7 +76,7 @@ func (w *walker) endPop() {
 }
 
 // stopProcessLoop adds the end of processLoop if the informer stops while no deltas are being processed.
-func (w *walker) stopProcessLoop() {
+func (w fifoWalk) stopProcessLoop() {
 	if !w.isFIFOEmpty() {
 		if !w.isClassic() {
 			w.stretch("controller.processLoop", 0)
@@ -97,7 +97,7 @@ func (w *walker) stopProcessLoop() {
 }
 
 // process adds the next change of the store: one delta, or a whole batch.
-func (w *walker) process() {
+func (w fifoWalk) process() {
 	deltas := w.s.FIFO.Out
 	switch at := w.processedDeltas(); {
 	case w.repeatsKey():
@@ -118,7 +118,7 @@ func (w *walker) process() {
 }
 
 // processedDeltas returns how many of the popped deltas came before this action, or all if that is unknown.
-func (w *walker) processedDeltas() (count int) {
+func (w fifoWalk) processedDeltas() (count int) {
 	if len(w.s.FIFO.Out) == 1 {
 		return 0
 	}
@@ -135,7 +135,7 @@ func (w *walker) processedDeltas() (count int) {
 }
 
 // processDelta adds one turn of the loop in processDeltas, and reports whether the function returns.
-func (w *walker) processDelta(deltas []state.Delta, at int) bool {
+func (w fifoWalk) processDelta(deltas []state.Delta, at int) bool {
 	d := deltas[at]
 	if at == 0 {
 		w.enter("processDeltas", d.Key)
@@ -151,7 +151,7 @@ func (w *walker) processDelta(deltas []state.Delta, at int) bool {
 	case trace.DeltaSyncAll:
 		w.run("845 846 847- 850", "known", w.storedNames())
 		for _, item := range w.s.Store.Items {
-			w.notify("851/next 852", w.changeTo(item.Key, item.Object))
+			listenerWalk(w).notify("851/next 852", w.changeTo(item.Key, item.Object))
 		}
 		w.returns("851/end 854")
 		return true
@@ -160,13 +160,13 @@ func (w *walker) processDelta(deltas []state.Delta, at int) bool {
 		w.cause(trace.StoreRV)
 	case trace.DeltaDeleted:
 		w.run("867 868")
-		w.storeDelete(d)
-		w.notify("871", change{key: d.Key})
+		storeWalk(w).storeDelete(d)
+		listenerWalk(w).notify("871", change{key: d.Key})
 	default:
 		c := w.changeTo(d.Key, d.Object)
 		w.either(c.old != 0, "855 856+ 857", "855 856- 862")
-		w.storePut(c)
-		w.notify(c.choose("865", "860", ""), c)
+		storeWalk(w).storePut(c)
+		listenerWalk(w).notify(c.choose("865", "860", ""), c)
 	}
 	if w.hasPanicked() || at < len(deltas)-1 {
 		return false
@@ -175,7 +175,7 @@ func (w *walker) processDelta(deltas []state.Delta, at int) bool {
 	return true
 }
 
-func (w *walker) processBatch(deltas []state.Delta) {
+func (w fifoWalk) processBatch(deltas []state.Delta) {
 	w.enter("processDeltasInBatch", 0).Leads = true
 	w.run("901 902 903 904-")
 	var changes []change
@@ -189,18 +189,18 @@ func (w *walker) processBatch(deltas []state.Delta) {
 		w.run(c.choose("920 922- 932 936 937", "920 922+ 923 927 928", "941 942 946 947"))
 	}
 	w.run("917/end 955", "count", strconv.Itoa(len(deltas)))
-	w.transaction(changes, deltas[len(deltas)-1])
+	storeWalk(w).transaction(changes, deltas[len(deltas)-1])
 	if w.hasPanicked() {
 		return
 	}
 	w.run("956-")
 	for _, c := range changes {
-		w.notify(c.choose("966/next 967 938", "966/next 967 929", "966/next 967 948"), c)
+		listenerWalk(w).notify(c.choose("966/next 967 938", "966/next 967 929", "966/next 967 948"), c)
 	}
 	w.returns("966/end 969")
 }
 
-func (w *walker) processReplacedAll(d state.Delta) {
+func (w fifoWalk) processReplacedAll(d state.Delta) {
 	w.enter("processReplacedAllInfo", 0).Leads = true
 	w.run("973 974 978 980")
 	var deletions, changes []change
@@ -214,16 +214,16 @@ func (w *walker) processReplacedAll(d state.Delta) {
 		w.either(w.isStored(key), "987+ 988 992", "987- 990 992")
 	}})
 	w.run("995- 1000", "keys", w.refNames(d.List))
-	w.storeReplace(d)
+	storeWalk(w).storeReplace(d)
 	if w.hasPanicked() {
 		return
 	}
 	for _, c := range deletions {
-		w.notify("1004/next 1005", c)
+		listenerWalk(w).notify("1004/next 1005", c)
 	}
 	w.run("1004/end")
 	for _, c := range changes {
-		w.notify(c.choose("1008/next 1009- 1012", "1008/next 1009+ 1010", ""), c)
+		listenerWalk(w).notify(c.choose("1008/next 1009- 1012", "1008/next 1009+ 1010", ""), c)
 	}
 	w.returns("1008/end 1015")
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // realChange adds Add, Update or Delete for a watch event.
-func (w *walker) realChange(e trace.Event) {
+func (w fifoWalk) realChange(e trace.Event) {
 	name, start, end := "RealFIFO.Delete", "364 365 367 368 369", "371"
 	switch e.Type() {
 	case trace.WatchAdded:
@@ -24,7 +24,7 @@ func (w *walker) realChange(e trace.Event) {
 }
 
 // addToItems appends the next delta, unless the transform fails.
-func (w *walker) addToItems() {
+func (w fifoWalk) addToItems() {
 	e := w.nextDelta()
 	w.enter("RealFIFO.addToItems_locked", e.Key)
 	defer w.leave()
@@ -44,7 +44,7 @@ func (w *walker) addToItems() {
 	w.run("288 289 291")
 }
 
-func (w *walker) realBookmark(rv string) {
+func (w fifoWalk) realBookmark(rv string) {
 	w.enter("RealFIFO.Bookmark", 0)
 	w.set("rv", rv)
 	if w.either(w.s.Engine().Atomic, "586- 589 590 592", "586+* 587") {
@@ -54,7 +54,7 @@ func (w *walker) realBookmark(rv string) {
 	w.leave()
 }
 
-func (w *walker) realReplace() bool {
+func (w fifoWalk) realReplace() bool {
 	failed := w.comes(trace.FIFORefuse)
 	isAtomic := w.s.Engine().Atomic
 	w.enter("RealFIFO.Replace", 0).Leads = !failed
@@ -76,7 +76,7 @@ func (w *walker) realReplace() bool {
 	return true
 }
 
-func (w *walker) addReplacedAll(e trace.Event) {
+func (w fifoWalk) addReplacedAll(e trace.Event) {
 	call := w.enter("RealFIFO.addReplaceToItemsLocked", e.Key)
 	if e.Op == trace.FIFORefuse { // the events do not name the objects before this one
 		call.Resumed = true
@@ -92,7 +92,7 @@ func (w *walker) addReplacedAll(e trace.Event) {
 }
 
 // queueReplacement adds a Replace that queues one delta for each object.
-func (w *walker) queueReplacement(failed bool) {
+func (w fifoWalk) queueReplacement(failed bool) {
 	r := replacement{queued: w.s.FIFO.Tape, failed: failed}
 	for _, e := range w.rest() {
 		isDelta := e.Op == trace.FIFOPush || e.Op == trace.FIFORefuse
@@ -107,7 +107,7 @@ func (w *walker) queueReplacement(failed bool) {
 	w.reconcileReplacement(r)
 }
 
-func (w *walker) realResync() {
+func (w fifoWalk) realResync() {
 	w.enter("RealFIFO.Resync", 0).Leads = true
 	defer w.leave()
 	if w.either(w.s.Engine().Atomic, "741 742 744+ 745", "741 742 744- 748- 752") {
@@ -131,7 +131,7 @@ func (w *walker) realResync() {
 }
 
 // realPop adds Pop up to its call of the process function.
-func (w *walker) realPop(e trace.Event) {
+func (w fifoWalk) realPop(e trace.Event) {
 	fifo := &w.s.FIFO
 	w.enter("RealFIFO.Pop", e.Key)
 	w.set("initial", strconv.FormatBool(!fifo.Synced), "delta", w.describe(fifo.Tape[0]))
@@ -142,7 +142,7 @@ func (w *walker) realPop(e trace.Event) {
 }
 
 // popBatch adds PopBatch up to its call of a process function.
-func (w *walker) popBatch(e trace.Event) {
+func (w fifoWalk) popBatch(e trace.Event) {
 	fifo := &w.s.FIFO
 	call := w.enter("RealFIFO.PopBatch", e.Key)
 	w.run("487 488 490- 501 502 503 504", "initial", strconv.FormatBool(!fifo.Synced))
@@ -159,7 +159,7 @@ func (w *walker) popBatch(e trace.Event) {
 }
 
 // collectBatch adds the loop of PopBatch, and returns the size of the pinned version's batch.
-func (w *walker) collectBatch() int {
+func (w fifoWalk) collectBatch() int {
 	fifo := &w.s.FIFO
 	inBatch := map[trace.ID]bool{}
 	for i, d := range fifo.Tape[:min(len(fifo.Tape), machine.FullBatch)] {
@@ -184,14 +184,14 @@ func (w *walker) collectBatch() int {
 	return len(inBatch)
 }
 
-func (w *walker) whileProcessing() {
+func (w fifoWalk) whileProcessing() {
 	w.enter("RealFIFO.whileProcessing_locked", 0)
 	w.either(w.s.FIFO.Held, "458-* 462 463", "458+ 459* 460 462 463")
 	w.suspend()
 }
 
 // endRealPop adds the rest of Pop or PopBatch after the deltas are processed.
-func (w *walker) endRealPop() {
+func (w fifoWalk) endRealPop() {
 	name, initial, later := "RealFIFO.Pop", "448! 414+ 415! 416", "448! 414-"
 	if w.popsBatches() {
 		name, initial, later = "RealFIFO.PopBatch", "545+! 546! 547", "545-!"
@@ -207,7 +207,7 @@ func (w *walker) endRealPop() {
 }
 
 // describe returns a delta as "Updated p1@11", or its type if it has no key.
-func (w *walker) describe(d state.Delta) string {
+func (w fifoWalk) describe(d state.Delta) string {
 	if d.Key == 0 {
 		return deltaType(d.Type)
 	}

@@ -14,10 +14,13 @@ import (
 
 func (w *walker) isStopped() bool { return w.s.Refl.State == "Stopped" }
 
-func (w *walker) isStreaming() bool { return w.s.Refl.State == "WatchListing" }
+// reflectorWalk walks through the Reflector.
+type reflectorWalk struct{ *walker }
+
+func (w reflectorWalk) isStreaming() bool { return w.s.Refl.State == "WatchListing" }
 
 // listAndWatch adds the start of a cycle, up to its first request.
-func (w *walker) listAndWatch() {
+func (w reflectorWalk) listAndWatch() {
 	w.stretch("Reflector.RunWithContext", 0)
 	w.run("429")
 	w.enter("Reflector.ListAndWatchWithContext", 0).Leads = true
@@ -33,32 +36,32 @@ func (w *walker) listAndWatch() {
 }
 
 // request runs a path whose last line sends the action's next LIST or WATCH.
-func (w *walker) request(op trace.Op, path string) {
+func (w reflectorWalk) request(op trace.Op, path string) {
 	e := w.ahead(op)
 	w.run(path, "rv", strconv.Quote(w.s.Text(e.Val)), "page", decimal(e.Page()))
 	w.cause(op)
 }
 
-func (w *walker) requestList() {
+func (w reflectorWalk) requestList() {
 	w.run("500+ 501", "rv", strconv.Quote(w.s.Text(w.ahead(trace.ReflList).Val)))
 	w.enter("Reflector.list", 0)
 	w.request(trace.ReflList, "675 676 678 679 680 681 682 683 684 685")
 	w.run("737")
 }
 
-func (w *walker) requestStream() {
+func (w reflectorWalk) requestStream() {
 	w.request(trace.ReflWatch, "840 841 844 847 848 849 853 854 861 863")
 }
 
 // backOff runs a path whose last line waits for the backoff.
-func (w *walker) backOff(path string) {
+func (w reflectorWalk) backOff(path string) {
 	wait := time.Duration(w.ahead(trace.ReflArm).A).Round(time.Millisecond)
 	w.run(path, "wait", state.Duration(int64(wait)))
 	w.cause(trace.ReflArm)
 }
 
 // endCycle adds the return from ListAndWatch, whose stretch or that of watch is the innermost.
-func (w *walker) endCycle(hasError bool) {
+func (w reflectorWalk) endCycle(hasError bool) {
 	w.suspend()
 	w.proceed("Reflector.RunWithContext")
 	if hasError {
@@ -67,14 +70,14 @@ func (w *walker) endCycle(hasError bool) {
 	w.backOff("432")
 }
 
-func (w *walker) listFailed() {
+func (w reflectorWalk) listFailed() {
 	w.proceed("Reflector.ListAndWatchWithContext")
 	w.run("502+* 503")
 	w.endCycle(true)
 }
 
 // faultName returns an HTTP status, or the text of an error without one.
-func (w *walker) faultName(e trace.Event) string {
+func (w reflectorWalk) faultName(e trace.Event) string {
 	if e.Code() > 0 {
 		return strconv.Itoa(e.Code())
 	}
@@ -82,7 +85,7 @@ func (w *walker) faultName(e trace.Event) string {
 }
 
 // listAnswered adds the lines after a response to a LIST. Further requests come from the pager's goroutine.
-func (w *walker) listAnswered() {
+func (w reflectorWalk) listAnswered() {
 	e := w.ahead(trace.ReflListed)
 	wasLaterPage := len(w.s.API) > 0 && w.s.API[len(w.s.API)-1].Page > 1
 	w.stretch("Reflector.list", 0)
@@ -105,14 +108,14 @@ func (w *walker) listAnswered() {
 }
 
 // storeList hands a complete list to the FIFO, and starts to watch.
-func (w *walker) storeList() {
+func (w reflectorWalk) storeList() {
 	if w.isStreaming() {
 		w.storeStream()
 		return
 	}
 	w.stretch("Reflector.list", 0)
 	w.run("764 765 766- 769 770 771 772- 775 776", "count", strconv.Itoa(w.s.Refl.InHand))
-	if !w.replace() {
+	if !fifoWalk(w).replace() {
 		w.returns("777")
 		w.listFailed()
 		return
@@ -123,10 +126,10 @@ func (w *walker) storeList() {
 	w.requestWatch()
 }
 
-func (w *walker) storeStream() {
+func (w reflectorWalk) storeStream() {
 	w.stretch("Reflector.watchList", 0)
 	w.run("893 894 899 901", "count", strconv.Itoa(w.s.Refl.InHand))
-	if !w.replace() { // the transform has accepted each object before
+	if !fifoWalk(w).replace() { // the transform has accepted each object before
 		return
 	}
 	w.setLastSync("904 905")
@@ -138,7 +141,7 @@ func (w *walker) storeStream() {
 }
 
 // setLastSync runs a path whose last line sets lastSyncResourceVersion.
-func (w *walker) setLastSync(path string) {
+func (w reflectorWalk) setLastSync(path string) {
 	rv := w.s.Refl.RV
 	if w.comes(trace.ReflRV) {
 		rv = w.s.Text(w.ahead(trace.ReflRV).Val)
@@ -148,7 +151,7 @@ func (w *walker) setLastSync(path string) {
 }
 
 // streamFailed adds watchList's reaction to an error. It runs one of two paths after the error is classified.
-func (w *walker) streamFailed(retry, giveUp string) {
+func (w reflectorWalk) streamFailed(retry, giveUp string) {
 	switch {
 	case w.comes(trace.ReflArm):
 		w.backOff("815+* 816 817")
@@ -166,7 +169,7 @@ func (w *walker) streamFailed(retry, giveUp string) {
 	}
 }
 
-func (w *walker) backoffEnded() {
+func (w reflectorWalk) backoffEnded() {
 	next := w.ahead(trace.ReflWatch)
 	switch {
 	case next.Op == trace.None:
@@ -183,13 +186,13 @@ func (w *walker) backoffEnded() {
 }
 
 // hasCycleEnded reports whether the trace shows that the backoff began outside watchList.
-func (w *walker) hasCycleEnded() bool {
+func (w reflectorWalk) hasCycleEnded() bool {
 	e := w.latest(func(e trace.Event) bool { return e.Op == trace.ReflState && w.s.Text(e.Val) != "BackingOff" })
 	return e.Op != trace.None && w.s.Text(e.Val) != "WatchListing"
 }
 
 // resync adds a turn of startResync if its timer fired. The resync command only calls the FIFO.
-func (w *walker) resync() {
+func (w reflectorWalk) resync() {
 	if len(w.rest()) == 0 {
 		w.Reason = "nothing-to-resync"
 		return
@@ -202,7 +205,7 @@ func (w *walker) resync() {
 	w.stretch("Reflector.startResync", 0)
 	w.run("522!", "period", state.Duration(timer.For()))
 	isDue := w.either(w.comes(trace.HandlerDue), "526+", "526-*")
-	w.shouldResync()
+	listenerWalk(w).shouldResync()
 	if isDue {
 		w.run("527 528*")
 		w.resyncFIFO()
@@ -210,15 +213,15 @@ func (w *walker) resync() {
 	w.run("533 534")
 }
 
-func (w *walker) resyncFIFO() {
+func (w reflectorWalk) resyncFIFO() {
 	if w.isClassic() {
-		w.deltaResync()
+		fifoWalk(w).deltaResync()
 	} else {
-		w.realResync()
+		fifoWalk(w).realResync()
 	}
 }
 
-func (w *walker) stopInformer() {
+func (w reflectorWalk) stopInformer() {
 	w.Reason = "informer-stopped"
 	if w.isStopped() {
 		return
@@ -230,6 +233,6 @@ func (w *walker) stopInformer() {
 		w.suspend()
 	}
 	if !w.s.FIFO.Busy {
-		w.stopProcessLoop()
+		fifoWalk(w).stopProcessLoop()
 	}
 }

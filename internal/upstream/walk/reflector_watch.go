@@ -6,7 +6,7 @@ import (
 )
 
 // enterWatch runs the last path of ListAndWatch, and the first lines of watch.
-func (w *walker) enterWatch(path string) {
+func (w reflectorWalk) enterWatch(path string) {
 	w.proceed("Reflector.ListAndWatchWithContext")
 	w.run(path)
 	w.cause(trace.ReflArm)
@@ -15,17 +15,17 @@ func (w *walker) enterWatch(path string) {
 }
 
 // requestWatch adds a turn of watch's loop. It follows a list, so its version is neither "" nor "0".
-func (w *walker) requestWatch() {
+func (w reflectorWalk) requestWatch() {
 	w.request(trace.ReflWatch, "572 574 579 583 586 587+ 588 589 599- 605")
 }
 
-func (w *walker) awaitEvents() {
+func (w reflectorWalk) awaitEvents() {
 	w.enter("handleAnyWatch", 0)
 	w.run("986 987 988 989 990 991 992 993 1000 1001")
 }
 
 // watchAnswered adds the lines after a response to a WATCH.
-func (w *walker) watchAnswered() {
+func (w reflectorWalk) watchAnswered() {
 	e := w.peek(0)
 	if w.isStreaming() {
 		w.proceed("Reflector.watchList")
@@ -52,7 +52,7 @@ func (w *walker) watchAnswered() {
 }
 
 // watchEvent adds one turn of the loop in handleAnyWatch, for an informer of a Go type.
-func (w *walker) watchEvent() {
+func (w reflectorWalk) watchEvent() {
 	e := w.peek(0)
 	if e.Op != trace.ReflEvent || e.Type() == trace.WatchError {
 		w.watchEnded(e)
@@ -87,7 +87,7 @@ var changePaths = [...]struct{ fifo, stream, failed, stored string }{
 	{"1049 1053 1054*", "1049 1053 1054*/stream", "1055+* 1056", "1055-"},
 }
 
-func (w *walker) watchChange(e trace.Event, isRefused bool) {
+func (w reflectorWalk) watchChange(e trace.Event, isRefused bool) {
 	if e.Type() < trace.WatchAdded || e.Type() > trace.WatchDeleted {
 		return
 	}
@@ -96,23 +96,23 @@ func (w *walker) watchChange(e trace.Event, isRefused bool) {
 	case w.either(w.isStreaming(), paths.stream, paths.fifo):
 		w.cause(trace.FIFORefuse)
 	case w.isClassic():
-		w.deltaChange(e)
+		fifoWalk(w).deltaChange(e)
 	default:
-		w.realChange(e)
+		fifoWalk(w).realChange(e)
 	}
 	w.either(isRefused, paths.failed, paths.stored)
 }
 
-func (w *walker) watchBookmark(e trace.Event) {
+func (w reflectorWalk) watchBookmark(e trace.Event) {
 	w.either(e.Case() == trace.CaseEnd, "1058 1060 1061+ 1062", "1058* 1060 1061-")
 	if w.either(!w.isStreaming() && !w.isClassic(), "1065+ 1066", "1065-") {
-		w.realBookmark(decimal(e.RV()))
+		fifoWalk(w).realBookmark(decimal(e.RV()))
 		w.run("1067-")
 	}
 }
 
 // watchEnded adds the return from handleAnyWatch after an ERROR event or a closed channel, and what follows.
-func (w *walker) watchEnded(e trace.Event) {
+func (w reflectorWalk) watchEnded(e trace.Event) {
 	hasError := e.Op == trace.ReflEvent || e.Val != 0
 	w.stretch("handleAnyWatch", 0)
 	if e.Op == trace.ReflEvent {

@@ -13,7 +13,7 @@ type replacement struct {
 	callback func(key trace.ID, isDeleted bool) // adds the lines of the caller's closure
 }
 
-func (w *walker) reconcileReplacement(r replacement) {
+func (w fifoWalk) reconcileReplacement(r replacement) {
 	call := w.enter("reconcileReplacement", 0)
 	if r.failed {
 		call.Resumed = true
@@ -32,7 +32,7 @@ func (w *walker) reconcileReplacement(r replacement) {
 	w.leave()
 }
 
-func (w *walker) findDeletions(r replacement) {
+func (w fifoWalk) findDeletions(r replacement) {
 	w.run("647")
 	w.forEach(r.list, "648/next 649 650- 653")
 	w.run("648/end 656 657", "keys", w.refNames(r.list))
@@ -78,7 +78,7 @@ func (w *walker) findDeletions(r replacement) {
 }
 
 // callBack runs the closure, whose lines belong to the caller. Its calls count as those of reconcileReplacement.
-func (w *walker) callBack(r replacement, key trace.ID, isDeleted bool) {
+func (w fifoWalk) callBack(r replacement, key trace.ID, isDeleted bool) {
 	first := len(w.Calls)
 	w.frames = append(w.frames, frame{call: w.call().Caller})
 	w.set("key", w.s.Name(key))

@@ -62,8 +62,11 @@ func (w *walker) forEach(refs []trace.Ref, path string) {
 	}
 }
 
+// storeWalk walks through the store, its indexes and the listers.
+type storeWalk struct{ *walker }
+
 // storePut adds the store's Add or Update.
-func (w *walker) storePut(c change) {
+func (w storeWalk) storePut(c change) {
 	isAdd := c.old == 0
 	if w.s.Structure.Name == state.LoneIndexer {
 		isAdd = w.s.Structure.Call.Method == "Add"
@@ -94,7 +97,7 @@ func (w *walker) storePut(c change) {
 	w.leave()
 }
 
-func (w *walker) updateLocked(c change) {
+func (w storeWalk) updateLocked(c change) {
 	w.enter("threadSafeMap.updateLocked", c.key)
 	w.run(c.choose("324/none 325! 326", "324 325! 326", ""), "old", w.rvOf(c.old), "rv", w.rvOf(c.new))
 	w.updateIndices(c, nil)
@@ -103,7 +106,7 @@ func (w *walker) updateLocked(c change) {
 	}
 }
 
-func (w *walker) storeDelete(d state.Delta) {
+func (w storeWalk) storeDelete(d state.Delta) {
 	w.enter("cache.Delete", d.Key)
 	w.run("288 289- 292", "full", w.s.Text(d.Key))
 	w.enter("threadSafeMap.DeleteWithObject", d.Key)
@@ -117,7 +120,7 @@ func (w *walker) storeDelete(d state.Delta) {
 	w.returns("293")
 }
 
-func (w *walker) deleteLocked(c change) {
+func (w storeWalk) deleteLocked(c change) {
 	w.enter("threadSafeMap.deleteLocked", c.key)
 	if w.either(c.old != 0, "353+ 354", "353-*") {
 		w.updateIndices(c, nil)
@@ -127,7 +130,7 @@ func (w *walker) deleteLocked(c change) {
 }
 
 // transaction adds the changes of a batch. The last delta sets the store's resourceVersion.
-func (w *walker) transaction(changes []change, last state.Delta) {
+func (w storeWalk) transaction(changes []change, last state.Delta) {
 	w.enter("threadSafeMap.Transaction", 0)
 	w.run("270- 273 274 275 276 277 278 281", "rv", last.RV)
 	for _, c := range changes {
@@ -150,7 +153,7 @@ func (w *walker) transaction(changes []change, last state.Delta) {
 }
 
 // storeReplace adds the store's Replace. Its events mix objects and index entries, so one line brings about all.
-func (w *walker) storeReplace(d state.Delta) {
+func (w storeWalk) storeReplace(d state.Delta) {
 	w.enter("threadSafeMap.Replace", 0)
 	if len(w.s.Indexers) > 0 {
 		w.call().Remark = "indexes-rebuilt"

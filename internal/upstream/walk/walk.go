@@ -70,7 +70,7 @@ func (w *walker) pipeline(before *state.State) *Walk {
 	w.priorities = before.Priorities()
 	for w.next < len(w.events) && !w.IsCut {
 		at := w.next
-		w.workqueue(w.events[at])
+		queueWalk{w}.workqueue(w.events[at])
 		if w.next == at {
 			w.informer(w.events[at])
 		}

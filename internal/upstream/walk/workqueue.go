@@ -8,15 +8,18 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 )
 
+// queueWalk walks through the workqueues, their rate limiters and the workers that call them.
+type queueWalk struct{ *walker }
+
 // workqueue adds the workqueue's calls that start with the next event, if there are any.
-func (w *walker) workqueue(e trace.Event) {
+func (w queueWalk) workqueue(e trace.Event) {
 	if !w.inLoop() || !w.controllerWorker(e) {
 		w.queueCall(e)
 	}
 }
 
 // queueCall is workqueue without the worker that makes the call.
-func (w *walker) queueCall(e trace.Event) {
+func (w queueWalk) queueCall(e trace.Event) {
 	if w.priorities {
 		w.priorityCall(e)
 		return
@@ -53,7 +56,7 @@ func (w *walker) queueCall(e trace.Event) {
 }
 
 // queueAdd adds a call of Add, if the next event is one.
-func (w *walker) queueAdd() {
+func (w queueWalk) queueAdd() {
 	e := w.peek(0)
 	if e.Op != trace.QueueAdd && e.Op != trace.QueueDropped {
 		return
@@ -83,7 +86,7 @@ func (w *walker) queueAdd() {
 	}
 }
 
-func (w *walker) queueGet(e trace.Event) {
+func (w queueWalk) queueGet(e trace.Event) {
 	if waited := w.enterGet("Typed.Get", e); !waited {
 		w.run("266 267")
 	}
@@ -101,7 +104,7 @@ func (w *walker) queueGet(e trace.Event) {
 
 // enterGet starts a worker's call of Get, and reports whether the call began earlier. A controller's worker
 // calls Get as soon as it is idle, which leaves no event.
-func (w *walker) enterGet(name string, e trace.Event) (waited bool) {
+func (w queueWalk) enterGet(name string, e trace.Event) (waited bool) {
 	call := w.enter(name, e.Key)
 	call.Resumed = w.inLoop() || w.workerOf(e.Actor).Blocked
 	call.Open = e.Op == trace.QueueBlocked
@@ -109,7 +112,7 @@ func (w *walker) enterGet(name string, e trace.Event) (waited bool) {
 	return call.Resumed
 }
 
-func (w *walker) queueDone(e trace.Event) {
+func (w queueWalk) queueDone(e trace.Event) {
 	w.enter("Typed.Done", e.Key)
 	defer w.leave()
 	w.describeQueue(e)
@@ -131,7 +134,7 @@ func (w *walker) queueDone(e trace.Event) {
 	}
 }
 
-func (w *walker) queueShutDown(e trace.Event) {
+func (w queueWalk) queueShutDown(e trace.Event) {
 	if e.Drain() {
 		w.drain()
 		return
@@ -154,7 +157,7 @@ func (w *walker) queueShutDown(e trace.Event) {
 	w.run("243 244")
 }
 
-func (w *walker) drain() {
+func (w queueWalk) drain() {
 	w.enter("Typed.ShutDownWithDrain", 0)
 	defer w.leave()
 	w.run("328 329")
@@ -171,7 +174,7 @@ func (w *walker) drain() {
 }
 
 // drainReturns ends a blocked ShutDownWithDrain if the step is its caller's.
-func (w *walker) drainReturns(step trace.Event) {
+func (w queueWalk) drainReturns(step trace.Event) {
 	if w.s.Text(step.Val) != "main return" {
 		return
 	}
@@ -184,7 +187,7 @@ func (w *walker) drainReturns(step trace.Event) {
 	w.leave()
 }
 
-func (w *walker) workerOf(actor uint16) state.Worker {
+func (w queueWalk) workerOf(actor uint16) state.Worker {
 	for _, worker := range w.s.Workers {
 		if worker.Actor == actor {
 			return worker
@@ -194,7 +197,7 @@ func (w *walker) workerOf(actor uint16) state.Worker {
 }
 
 // workerName returns the actor of an event. A program's own trace need not name its workers.
-func (w *walker) workerName(e trace.Event) string {
+func (w queueWalk) workerName(e trace.Event) string {
 	if e.Actor == 0 {
 		return "worker"
 	}
@@ -205,7 +208,7 @@ func (w *walker) workerName(e trace.Event) string {
 const maxKeysInNote = 4
 
 // describeQueue sets the two sets as they are after e, and the queue as it is after a push of e's key.
-func (w *walker) describeQueue(e trace.Event) {
+func (w queueWalk) describeQueue(e trace.Event) {
 	var queue []string
 	for _, key := range w.s.Queue[:min(len(w.s.Queue), maxKeysInNote)] {
 		queue = append(queue, w.s.Name(key))
@@ -219,7 +222,7 @@ func (w *walker) describeQueue(e trace.Event) {
 }
 
 // members returns the set of keys that have a bit after e, with e's key first.
-func (w *walker) members(bit uint8, e trace.Event) string {
+func (w queueWalk) members(bit uint8, e trace.Event) string {
 	var names []string
 	if e.After&bit != 0 {
 		names = append(names, w.s.Name(e.Key))
