@@ -45,7 +45,7 @@ func (*delayHeap) exists(s *state.State) bool { return !s.Priorities() && !s.Cha
 func (h *delayHeap) measure(chapter []*sheet) (w, height float64) {
 	h.from = chapter[0].now
 	for _, s := range chapter {
-		from, to := s.timeSpan()
+		from, to := s.step.timeSpan()
 		h.from, h.to = min(h.from, from), max(h.to, to)
 		h.fullest = max(h.fullest, len(s.state.Heap), len(s.step.Prev.Heap))
 	}

@@ -14,18 +14,18 @@ import (
 )
 
 // timeSpan returns the stretch of time that holds the step and all its ready times, ns.
-func (s *sheet) timeSpan() (from, to int64) {
-	to = s.step.Now
-	for _, w := range slices.Concat(s.step.Prev.Heap, s.step.State.Heap) {
+func (s Step) timeSpan() (from, to int64) {
+	to = s.Now
+	for _, w := range slices.Concat(s.Prev.Heap, s.State.Heap) {
 		to = max(to, w.Due)
 	}
-	return s.step.Began, to
+	return s.Began, to
 }
 
 // paintClock draws the time, and an axis on which it moves towards the ready times.
 func (h *delayHeap) paintClock(s *sheet, r layout.Rect, entries []state.Wait) {
 	const radius, mostZoom = 15, 8
-	from, to := s.timeSpan()
+	from, to := s.step.timeSpan()
 	if to-from > (h.to-h.from)/mostZoom { // the steps share a scale, unless it crowds their keys
 		from, to = min(from, h.from), max(to, h.to)
 	}

@@ -47,16 +47,16 @@ func (p heapPose) logLines(s *sheet) [][]draw.Run {
 	lines := [][]draw.Run{s.say("closeup.heap."+c.name, "key", s.tag(entry.Key).Text, "i", strconv.Itoa(c.index))}
 	if c.event.Op == trace.HeapIgnored {
 		asked := state.Wait{Key: entry.Key, Due: c.event.Due()}
-		return append(lines, s.comparison(siftMove{kind: siftStay, a: asked, b: entry}))
+		return append(lines, siftMove{kind: siftStay, a: asked, b: entry}.comparison(s))
 	}
 	for _, m := range c.moves[:p.told] {
-		lines = append(lines, s.comparison(m))
+		lines = append(lines, m.comparison(s))
 	}
 	return lines
 }
 
 // comparison returns a line such as "c 2 s < a 5 s: swap".
-func (s *sheet) comparison(m siftMove) []draw.Run {
+func (m siftMove) comparison(s *sheet) []draw.Run {
 	sign, earlier := "  >  ", m.b
 	if m.a.Due < m.b.Due {
 		sign, earlier = "  <  ", m.a

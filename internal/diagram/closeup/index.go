@@ -186,7 +186,7 @@ func indexFooter(s *sheet, slots *indexSlots) (sentences [][]draw.Run) {
 	}
 	for _, in := range slots.indices {
 		for _, e := range in.entries {
-			if len(s.posting(e.name)) > 0 {
+			if len(posting(s.state, e.name)) > 0 {
 				values--
 			}
 		}

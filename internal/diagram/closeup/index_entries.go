@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
@@ -23,8 +24,8 @@ func entryKeyID(entry, key string) string { return "tag:" + entry + ":" + key }
 func indexHeading(name string) draw.Run { return draw.Bold(`indices["` + draw.Plain(name) + `"]`) }
 
 // posting returns the keys of an entry.
-func (s *sheet) posting(entry string) []trace.ID {
-	if p, _ := s.state.FindEntry(entry); p.Name == entry {
+func posting(s *state.State, entry string) []trace.ID {
+	if p, _ := s.FindEntry(entry); p.Name == entry {
 		return p.Keys
 	}
 	return nil
@@ -98,7 +99,7 @@ func (p *indexPainter) heading(in indexSlot, y float64, isFirst bool) {
 
 // membership reports whether a key is in an entry, and whether the step has changed that so far.
 func (p *indexPainter) membership(entry string, key trace.ID) (isIn, changed bool) {
-	isIn = slices.Contains(p.posting(entry), key)
+	isIn = slices.Contains(posting(p.state, entry), key)
 	for _, e := range p.happened() {
 		isWrite := e.Op == trace.IndexAdd || e.Op == trace.IndexDel
 		if !isWrite || e.Key != key || p.state.Text(e.Val) != entry {
@@ -153,7 +154,7 @@ func (p *indexPainter) paintEntry(e entrySlot, top float64) {
 	if exists && !p.form.rowPerKey {
 		p.keySet(from, isRead && p.phase != valueFound || gained)
 	}
-	isOutlined := lost || isRead || len(p.posting(e.name)) > 0
+	isOutlined := lost || isRead || len(posting(p.state, e.name)) > 0
 	if !exists && !isOutlined {
 		return
 	}
@@ -167,7 +168,7 @@ func (p *indexPainter) paintEntry(e entrySlot, top float64) {
 // drawnKeys returns the keys that fit in an entry's row, and the number of the others. The keys that the step writes
 // stay.
 func (p *indexPainter) drawnKeys(e entrySlot) (keys []string, undrawn int) {
-	members := p.posting(e.name)
+	members := posting(p.state, e.name)
 	columns := int(p.keys.W / lowestKeyRow)
 	if p.lacksObjects || len(e.keys) > columns {
 		columns-- // for the count

@@ -94,7 +94,7 @@ func playLookup(m *motion) {
 	query := after.lookup()
 	var legs []leg
 	for _, entry := range query.entries() {
-		for _, key := range after.posting(entry) {
+		for _, key := range posting(after.state, entry) {
 			name := m.state.Text(key)
 			id := entryKeyID(entry, name)
 			if _, isDrawn := after.places[id]; isDrawn && query.Method != trace.LookupKeys {

@@ -112,7 +112,7 @@ func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
 		gap := min(4, pitch/16)
 		box := s.Box(left+float64(i)*pitch+gap, floor-h, pitch-2*gap, h, 3, draw.Wait, draw.Wait, 1)
 		box.FillAlpha, box.StrokeAlpha = 0.14, 0.45
-		delays[i], counts[i] = s.stairLabels(st)
+		delays[i], counts[i] = st.labels(s)
 		if isSecret {
 			box.Fill, box.Dash = draw.None, [2]float64{3, 3}
 			delays[i], counts[i] = "", draw.Int(st.first)
@@ -134,7 +134,7 @@ func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
 		}
 		if len(st.keys) == 1 {
 			k, _ := s.state.Key(st.keys[0])
-			delays[i], counts[i] = s.stairLabels(stair{first: k.Failures, last: k.Failures})
+			delays[i], counts[i] = stair{first: k.Failures, last: k.Failures}.labels(s)
 		}
 		s.pile(layout.Rect{X: left + float64(i)*pitch, Y: r.Y + titleH - 4, W: pitch, H: floor - h - r.Y - titleH + 3}, st.keys)
 	}
@@ -159,7 +159,7 @@ func (s *sheet) stairHeight(n, top int64) float64 {
 	return (share + float64(n)/float64(top)) / 2
 }
 
-func (s *sheet) stairLabels(st stair) (delay, count string) {
+func (st stair) labels(s *sheet) (delay, count string) {
 	delay, count = draw.Exact(s.backoff(st.first)), draw.Int(st.first)
 	if s.backoff(st.last) != s.backoff(st.first) {
 		delay = "…"

@@ -34,14 +34,14 @@ func (d *Diagram) Tables() []Table {
 	if d.tables == nil {
 		f := d.frame
 		for i := range f.controllers {
-			d.tables = append(d.tables, f.keyTable(&f.controllers[i]))
+			d.tables = append(d.tables, frameTables{f}.keyTable(&f.controllers[i]))
 		}
 		drawn := f.rows
 		for _, s := range f.sources {
 			if len(drawn) > 0 && drawn[0].source == s {
-				d.tables, drawn = append(d.tables, f.objectTable(drawn[0])), drawn[1:]
+				d.tables, drawn = append(d.tables, frameTables{f}.objectTable(drawn[0])), drawn[1:]
 			} else if !f.view.Only {
-				d.tables = append(d.tables, f.objectTable(f.newRow(s)))
+				d.tables = append(d.tables, frameTables{f}.objectTable(frameBuilder{f}.newRow(s)))
 			}
 		}
 	}
@@ -54,7 +54,10 @@ func (t *Table) note(s string) {
 	}
 }
 
-func (f *frame) keyTable(c *controller) Table {
+// frameTables describes a frame as tables.
+type frameTables struct{ *frame }
+
+func (f frameTables) keyTable(c *controller) Table {
 	t := Table{Component: c.id, Title: label(f.rec, c.id) + " " + f.say("controller"),
 		Head: []string{f.say("table.key"), f.say("table.state"), f.say("table.reconciles")}}
 	t.note(f.controllerStatus(c))
@@ -73,7 +76,7 @@ func (f *frame) keyTable(c *controller) Table {
 	return t
 }
 
-func (f *frame) keyState(c *controller, k *state.Key) string {
+func (f frameTables) keyState(c *controller, k *state.Key) string {
 	var parts []string
 	if k.Bits&trace.Processing != 0 {
 		parts = append(parts, strings.TrimSpace("processing "+clean(f.rec.ActorName(k.Actor))))
@@ -99,7 +102,7 @@ func (f *frame) keyState(c *controller, k *state.Key) string {
 }
 
 // outsideTable describes a kind that has no informer, because it is not in the cluster.
-func (f *frame) outsideTable(r *row) Table {
+func (f frameTables) outsideTable(r *row) Table {
 	t := Table{Title: r.kind + " (" + f.say("outside") + ")", Head: []string{f.say("table.object")}}
 	items := r.server.Server.Objects.Items
 	for _, it := range items[:min(len(items), maxTableRows)] {
@@ -111,7 +114,7 @@ func (f *frame) outsideTable(r *row) Table {
 	return t
 }
 
-func (f *frame) objectTable(r *row) Table {
+func (f frameTables) objectTable(r *row) Table {
 	if r.external && !f.simulated {
 		return f.outsideTable(r)
 	}
@@ -159,7 +162,7 @@ func (f *frame) objectTable(r *row) Table {
 	return t
 }
 
-func (f *frame) objectCells(r *row, key trace.ID) []string {
+func (f frameTables) objectCells(r *row, key trace.ID) []string {
 	cells := []string{keyName(f.rec, key), f.say("none"), f.say("none")}
 	if it, ok := r.cache.Store.Get(key); ok {
 		if cells[1] = version(f.rv(it)); f.stale(r, it) {
@@ -216,7 +219,7 @@ func (d *Diagram) Tooltip(id string) string {
 	key, _ := f.rec.Lookup(hit.Key)
 	if i := f.controllerIndex(hit.Component); i >= 0 && hit.Kind == "key" {
 		k, _ := f.controllers[i].Key(key)
-		return clean(hit.Key) + " · " + label(f.rec, hit.Component) + " · " + f.keyState(&f.controllers[i], &k)
+		return clean(hit.Key) + " · " + label(f.rec, hit.Component) + " · " + frameTables{f}.keyState(&f.controllers[i], &k)
 	}
 	for _, r := range f.rows {
 		objects := &r.cache.Store

@@ -83,23 +83,27 @@ func newFrame(m Moment, v View) *frame {
 		f.view.Controller = f.roster.Find(f.roster.Controllers, baseName(rec, c)) // the same controller in this run
 	}
 	f.asked = !v.NoBadges && (v.Why || v.Key != "" || v.Steps != nil || v.Cause > 0)
+	b := frameBuilder{f}
 	if !f.asked {
-		f.subject = f.chooseSubject()
+		f.subject = b.chooseSubject()
 	}
-	f.why = f.explain()
+	f.why = b.explain()
 	f.lastWrite = f.causingWrite()
-	f.chooseControllers()
-	f.findSources()
-	f.chooseRows()
-	f.markStep()
-	f.resolveSubject()
-	f.chooseWrite()
-	f.chooseReads()
+	b.chooseControllers()
+	b.findSources()
+	b.chooseRows()
+	b.markStep()
+	b.resolveSubject()
+	b.chooseWrite()
+	b.chooseReads()
 	return f
 }
 
+// frameBuilder chooses what a new frame shows.
+type frameBuilder struct{ *frame }
+
 // chooseControllers prefers the explained controller, and then the one whose write triggered it.
-func (f *frame) chooseControllers() {
+func (f frameBuilder) chooseControllers() {
 	all := f.roster.Controllers
 	limit := MaxControllers
 	if f.view.Only {
@@ -120,7 +124,7 @@ func (f *frame) chooseControllers() {
 	}
 }
 
-func (f *frame) addController(id trace.ComponentID) {
+func (f frameBuilder) addController(id trace.ComponentID) {
 	s := f.System.At(id, f.To)
 	// The priority queue keeps the entry of a key that is being processed, but Get skips it.
 	s.Queue = slices.DeleteFunc(s.Queue, func(key trace.ID) bool { k, _ := s.Key(key); return k.Bits&trace.Processing != 0 })
@@ -139,7 +143,7 @@ func (f *frame) controllerIndex(id trace.ComponentID) int {
 
 // findSources lists the informers that feed the controllers. A missing watch is often the bug, so a recording also
 // has the caches that they only read, and a simulation has every kind that it uses.
-func (f *frame) findSources() {
+func (f frameBuilder) findSources() {
 	if f.simulated {
 		for id, c := range f.rec.Components() {
 			if id := trace.ComponentID(id); c.Kind == trace.ResourceComponent {
@@ -172,7 +176,7 @@ func (f *frame) findSources() {
 
 // chooseRows prefers the subject, the informer in the numbered chain, the explained controller's own kind, the kinds
 // that were active last in this step, those that were drawn before, and then those that the drawn controllers watch.
-func (f *frame) chooseRows() {
+func (f frameBuilder) chooseRows() {
 	most := f.view.maxInformers()
 	chosen, n := make([]bool, len(f.sources)), 0
 	choose := func(id trace.ComponentID) {
@@ -218,7 +222,7 @@ func (f *frame) chooseRows() {
 	}
 }
 
-func (f *frame) newRow(s source) *row {
+func (f frameBuilder) newRow(s source) *row {
 	r := &row{source: s, cache: f.stateOf(s.informer), server: f.stateOf(s.resource)}
 	if s.resource != 0 {
 		r.kind = label(f.rec, s.resource)
@@ -250,7 +254,7 @@ func (f *frame) newRow(s source) *row {
 }
 
 // stateOf returns the state of an informer or a resource, which is empty for 0. Do not modify it.
-func (f *frame) stateOf(id trace.ComponentID) *state.State {
+func (f frameBuilder) stateOf(id trace.ComponentID) *state.State {
 	if id == 0 {
 		return state.New(f.rec)
 	}
@@ -264,7 +268,7 @@ func (f *frame) stateOf(id trace.ComponentID) *state.State {
 }
 
 // markStep notes what the current step changed.
-func (f *frame) markStep() {
+func (f frameBuilder) markStep() {
 	for seq := f.From + 1; seq <= f.To; seq++ {
 		e := f.rec.Event(seq)
 		ref := objectRef{f.rec.ComponentOf(e.Part), e.Key}
@@ -302,7 +306,7 @@ func (f *frame) markStep() {
 
 // chooseWrite selects the subject's write, or else the step's last, but prefers any other to one that
 // changed nothing.
-func (f *frame) chooseWrite() {
+func (f frameBuilder) chooseWrite() {
 	a := f.Analysis
 	first, end := analysis.WriteID(f.writesUpTo(f.From)), analysis.WriteID(f.writesUpTo(f.To))
 	if !f.simulated && first > 0 && uint64(a.Writes[first-1].Answered) > f.From { // in flight, or answered in this step
@@ -330,7 +334,7 @@ func (f *frame) chooseWrite() {
 
 // countWrites counts the writes from first up to end that are like the chosen one. If a step repeats a
 // write that succeeds, the diagram shows the controller's total. Rejected writes are the retries of one step.
-func (f *frame) countWrites(first, end analysis.WriteID) (n int) {
+func (f frameBuilder) countWrites(first, end analysis.WriteID) (n int) {
 	a := f.Analysis
 	chosen := &a.Writes[f.lastWrite]
 	sent, effect := f.rec.Event(uint64(chosen.Sent)), f.effect(f.lastWrite)
@@ -345,7 +349,7 @@ func (f *frame) countWrites(first, end analysis.WriteID) (n int) {
 }
 
 // chooseReads finds each controller's last read, unless its reconcile ended before this step.
-func (f *frame) chooseReads() {
+func (f frameBuilder) chooseReads() {
 	for i := range f.controllers {
 		c := &f.controllers[i]
 		read := f.components[c.id].lastRead

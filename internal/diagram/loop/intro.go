@@ -61,7 +61,7 @@ func (f *frame) introDemand() demand {
 }
 
 // paintCluster draws the API server as one list: the owner, and then its Pods.
-func (p *painter) paintCluster() {
+func (p sourcePainter) paintCluster() {
 	const ownerW = 100 // on a phone, px
 	flow.ServerBox.Paint(&p.back, p.server)
 	p.title(p.server.Inset(layout.Even(p.pad+2, 0)), line(draw.Bold(p.sayIntro("part.cluster"))))
@@ -83,7 +83,7 @@ func (p *painter) paintCluster() {
 }
 
 // podTokens returns the wanted and the surplus Pods. A missing one keeps its place.
-func (p *painter) podTokens(r *row) tokenList {
+func (p sourcePainter) podTokens(r *row) tokenList {
 	names := slices.Clone(p.view.Intro.Pods)
 	for _, it := range r.server.Server.Objects.Items {
 		if name := p.rec.Text(it.Key); !slices.Contains(names, name) { // this step deletes it
@@ -109,7 +109,7 @@ func (p *painter) podTokens(r *row) tokenList {
 }
 
 // paintIntroCache draws the title and the tokens of the informer, whose track is at y.
-func (p *painter) paintIntroCache(r *row, frame rect, y float64) {
+func (p sourcePainter) paintIntroCache(r *row, frame rect, y float64) {
 	room := between(frame.X+p.pad+2, frame.Y, p.readX-p.token/2, frame.Bottom())
 	p.title(room, line(draw.Bold(p.say("part.informer"))))
 	s := p.objectTokens(r, cachePlace, r.informer, withAbsent(r.cache.Store.Items, nil), p.cacheCard)
@@ -120,7 +120,7 @@ func (p *painter) paintIntroCache(r *row, frame rect, y float64) {
 }
 
 // paintIntroWorker draws the title of the Reconcile box, and its one seat.
-func (p *painter) paintIntroWorker(c *controller) {
+func (p controllerPainter) paintIntroWorker(c *controller) {
 	p.title(p.reconcile.Inset(layout.Even(p.pad+2, 2)), line(draw.Bold(p.view.Intro.Title)))
 	room, place := p.workerRoom(), placeOf(workerPlace, c.id)
 	at := pt(room.Centre().X, p.workerY)
@@ -140,7 +140,7 @@ func (p *painter) paintIntroWorker(c *controller) {
 }
 
 // paintIntroRead draws the latest list of Pods at the end of the track of the reads.
-func (p *painter) paintIntroRead(at point, words rect, anchor draw.Anchor) {
+func (p controllerPainter) paintIntroRead(at point, words rect, anchor draw.Anchor) {
 	if p.view.Intro.NoInformer {
 		y := p.reconcile.Y - p.gutter*0.7
 		p.branch(pt(p.writeX, y), pt(at.X, y), at)

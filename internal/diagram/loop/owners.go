@@ -49,7 +49,7 @@ func (o ownedCard) owns(child ownedCard) bool {
 
 // paintOwners joins each child to its owner. The lines of more than two owners could not be told apart, so then
 // only the explained key has them. The labels name every owner.
-func (p *painter) paintOwners() {
+func (p sourcePainter) paintOwners() {
 	const mostOwners, apart = 2, 4
 	var owners []ownedCard
 	for _, o := range p.owned {
@@ -70,7 +70,7 @@ func (p *painter) paintOwners() {
 }
 
 // paintOwner draws a line in the owner's colour. It is dashed if the owner is not the controller.
-func (p *painter) paintOwner(owner, child ownedCard, offset float64) {
+func (p sourcePainter) paintOwner(owner, child ownedCard, offset float64) {
 	x := p.server.X + p.pad + offset
 	way := []point{child.at, pt(x, child.at.Y), pt(x, owner.at.Y), owner.at}
 	if p.vertical {

@@ -62,23 +62,25 @@ func (p *painter) repaint(f *frame, at *places) *painter {
 
 func (p *painter) paintParts() {
 	p.paintControls()
-	p.paintSources()
+	sources := sourcePainter{p}
+	controllers := controllerPainter{p}
+	sources.paintSources()
 	if p.stopped {
-		p.paintStopped()
+		controllers.paintStopped()
 		return
 	}
 	for i, r := range p.rows {
 		if p.drawsInformer(r) {
-			p.paintWatch(r, i)
-			p.paintInformer(r, i)
-			p.paintHandlers(r, p.lanes[i].informer)
+			sources.paintWatch(r, i)
+			sources.paintInformer(r, i)
+			sources.paintHandlers(r, p.lanes[i].informer)
 		}
 	}
 	if len(p.controllers) > 0 && !p.view.Intro.NoReconcile {
-		p.paintQueues()
-		p.paintReconcile()
-		p.paintRead()
-		p.paintWrite()
+		controllers.paintQueues()
+		controllers.paintReconcile()
+		controllers.paintRead()
+		controllers.paintWrite()
 		p.paintHotLoop()
 	}
 	if omitted := p.omitted(); omitted != "" && p.footer {

@@ -23,7 +23,7 @@ func (f *frame) describesHandlers(r *row) bool {
 }
 
 // paintHandlers draws the ways from an informer to the queues.
-func (p *painter) paintHandlers(r *row, informer rect) {
+func (p sourcePainter) paintHandlers(r *row, informer rect) {
 	area := between(p.readX+p.token/2-2, informer.Y, informer.Right()-2, informer.Bottom())
 	y, isSubject := p.railY(informer), p.about(handlerPart, r.kind)
 	p.emphasise(isSubject, part{handlerPart, r.kind, ""}, func() {
@@ -44,7 +44,7 @@ func (p *painter) paintHandlers(r *row, informer rect) {
 }
 
 // chooseHandlers returns at most n handlers. It prefers the one in the numbered chain, and then an active one.
-func (p *painter) chooseHandlers(r *row, n int) []handler {
+func (p sourcePainter) chooseHandlers(r *row, n int) []handler {
 	if len(r.handlers) <= n {
 		return r.handlers
 	}
@@ -62,7 +62,7 @@ func (p *painter) chooseHandlers(r *row, n int) []handler {
 }
 
 // paintHandler draws a handler as a station, and its predicates as a gate before it.
-func (p *painter) paintHandler(r *row, h *handler, area rect, fromY float64, omitted int) {
+func (p sourcePainter) paintHandler(r *row, h *handler, area rect, fromY float64, omitted int) {
 	y := p.railY(area)
 	station := pt(math.Round(area.Centre().X), y)
 	waiting := station
@@ -119,7 +119,7 @@ func (h *handler) isUnmapped() bool {
 }
 
 // paintGate draws two posts beside the track, or one bar across it.
-func (p *painter) paintGate(at point, closed bool) {
+func (p sourcePainter) paintGate(at point, closed bool) {
 	if closed {
 		p.barrier(at, draw.Err)
 		return
@@ -131,7 +131,7 @@ func (p *painter) paintGate(at point, closed bool) {
 
 // paintNotes draws the notification that a handler has, and the next one. An event that ended here in this
 // step leaves its outline.
-func (p *painter) paintNotes(r *row, h *handler, waiting, station point) {
+func (p sourcePainter) paintNotes(r *row, h *handler, waiting, station point) {
 	var taken []point
 	put := func(note state.Note, passed bool, look diagram.Token) {
 		place, at := gatePlace, waiting
@@ -175,7 +175,7 @@ func (m *Moment) callOf(listener uint16, seq uint64) *analysis.Call {
 }
 
 // handlerTitle names a handler. A lesson that is not about handlers gets the word only with the first event.
-func (p *painter) handlerTitle(r *row, h *handler, width float64) []draw.Run {
+func (p sourcePainter) handlerTitle(r *row, h *handler, width float64) []draw.Run {
 	kind := cmp.Or(clean(h.Kind), p.say("handler"))
 	switch {
 	case p.describesHandlers(r):
@@ -190,7 +190,7 @@ func (p *painter) handlerTitle(r *row, h *handler, width float64) []draw.Run {
 
 // handlerLines describes a handler in at most n lines. It shows what the handler maps an event to only after a
 // call, because lessons ask about that.
-func (p *painter) handlerLines(h *handler, width float64, n int) (lines [][]draw.Run) {
+func (p sourcePainter) handlerLines(h *handler, width float64, n int) (lines [][]draw.Run) {
 	var predicate, mapping [][]draw.Run
 	heading := line(draw.Inked(p.say("predicate"), draw.Text3))
 	if len(h.Predicates) > 0 {

@@ -19,7 +19,7 @@ func (f *frame) drawsInformer(r *row) bool {
 }
 
 // paintInformer draws the informer of row i with its cache.
-func (p *painter) paintInformer(r *row, i int) {
+func (p sourcePainter) paintInformer(r *row, i int) {
 	frame, s := p.lanes[i].informer, p.cacheTokens(r)
 	y, isSubject := p.railY(frame), p.about(cachePart, r.kind)
 	room := between(frame.X+p.pad, frame.Y, p.readX-p.token/2, frame.Bottom()-1)
@@ -51,7 +51,7 @@ func (p *painter) paintInformer(r *row, i int) {
 }
 
 // paintInformerTitle writes the title. A tall informer has its link in the corner below the handler.
-func (p *painter) paintInformerTitle(r *row, name []draw.Run, title, frame rect) {
+func (p sourcePainter) paintInformerTitle(r *row, name []draw.Run, title, frame rect) {
 	const handlerLines = 4
 	corner := p.below(p.readX+p.gutter/2, frame.Right()-p.pad, p.railY(frame), frame.Bottom()-p.pad)
 	link := draw.Regular(p.say("inside") + " ›")
@@ -67,7 +67,7 @@ func (p *painter) paintInformerTitle(r *row, name []draw.Run, title, frame rect)
 }
 
 // paintCache hangs the objects below the track at y. If that would hide some of their labels, they lie on the track.
-func (p *painter) paintCache(s tokenList, d listDemand, room rect, y float64) {
+func (p sourcePainter) paintCache(s tokenList, d listDemand, room rect, y float64) {
 	on := between(room.X, y-p.token/2, room.Right(), room.Bottom())
 	under := on.Inset(layout.Insets{Top: p.gutter + 2 + p.air})
 	up := func(at point) []point { return []point{pt(at.X, y)} }
@@ -91,7 +91,7 @@ func (p *painter) paintCache(s tokenList, d listDemand, room rect, y float64) {
 }
 
 // cacheStatus says why a cache differs from the API server.
-func (p *painter) cacheStatus(r *row) draw.Run {
+func (p sourcePainter) cacheStatus(r *row) draw.Run {
 	status, bad := p.informerStatus(r)
 	isSubject := p.about(cachePart, r.kind)
 	if isSubject && status == "" && p.isBehind(r) {
@@ -108,7 +108,7 @@ func (f *frame) isBehind(r *row) bool {
 }
 
 // informerTitle returns as much of an informer's name, kind, size and status as fits in a width.
-func (p *painter) informerTitle(r *row, status draw.Run, width float64) []draw.Run {
+func (p sourcePainter) informerTitle(r *row, status draw.Run, width float64) []draw.Run {
 	const easilyCounted = 4
 	name, kind, count := draw.Bold(p.say("part.informer")), draw.Bold(r.kind), grey("")
 	if n := len(r.cache.Store.Items); n > easilyCounted {

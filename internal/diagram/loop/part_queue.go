@@ -20,8 +20,11 @@ func (l *places) wayToQueue(y float64, i int) []point {
 	return []point{pt(l.addX, y), pt(l.addX, laneY), pt(l.queue.Centre().X, laneY)}
 }
 
+// controllerPainter paints the queues and the workers, with their reads and writes.
+type controllerPainter struct{ *painter }
+
 // paintQueues draws the Queue box, with a section for each controller.
-func (p *painter) paintQueues() {
+func (p controllerPainter) paintQueues() {
 	isSubject := p.about(queuePart, "")
 	if !p.view.Intro.NoQueue {
 		flow.QueueBox.Paint(&p.back, p.queue)
@@ -38,7 +41,7 @@ func (p *painter) paintQueues() {
 }
 
 // paintQueue draws the ready keys in a lane with its head at the exit, and the other keys on a side track.
-func (p *painter) paintQueue(i int) {
+func (p controllerPainter) paintQueue(i int) {
 	c, section := &p.controllers[i], p.queueOf(i)
 	y := p.railY(section)
 	room := section.Inset(layout.Even(p.gutter-3, 0))
@@ -70,7 +73,7 @@ func (p *painter) paintQueue(i int) {
 		leg{op: trace.QueueAdd, component: c.id, badge: pt(p.getX, y+p.token)})
 }
 
-func (p *painter) paintQueueTitle(i int, section, room rect) {
+func (p controllerPainter) paintQueueTitle(i int, section, room rect) {
 	c := &p.controllers[i]
 	if i > 0 {
 		p.back.Line(section.X, section.Y, section.Right(), section.Y, draw.Dirty, 1)
@@ -89,7 +92,7 @@ func (p *painter) paintQueueTitle(i int, section, room rect) {
 }
 
 // paintKeys draws a row of keys. It labels all of them, or else counts them and labels the pinned one.
-func (p *painter) paintKeys(s tokenList, row, words rect) {
+func (p controllerPainter) paintKeys(s tokenList, row, words rect) {
 	if s.total == 0 {
 		return
 	}
@@ -124,14 +127,14 @@ func (p *painter) paintKeys(s tokenList, row, words rect) {
 }
 
 // hasSecondRow reports whether the keys of a side track need two rows to stay tokens, and have room for them.
-func (p *painter) hasSecondRow(s tokenList, row, words rect) bool {
+func (p controllerPainter) hasSecondRow(s tokenList, row, words rect) bool {
 	columns := int((row.W + 4) / (p.token + 4))
 	needsTwo := columns < s.total && s.total <= 2*columns
 	return needsTwo && strings.HasPrefix(s.place, laterPlace) && p.linesIn(words.H-p.token-4) >= 3
 }
 
 // keyLines returns a key's label in at most n lines. In one line, a delay matters more than a name.
-func (p *painter) keyLines(c *card, width float64, n int) [][]draw.Run {
+func (p controllerPainter) keyLines(c *card, width float64, n int) [][]draw.Run {
 	if len(c.notes) > 0 && (n == 1 || !fits(width, grey(c.notes[0]))) {
 		c.notes[0] = lastWords(c.notes[0])
 	}
@@ -153,7 +156,7 @@ func (f *frame) keyTokens(c *controller, place string, keys []trace.ID, describe
 	return tokenList{placeOf(place, c.id), c.id, len(keys), slices.Index(keys, f.why.Key), key, describe}
 }
 
-func (p *painter) readyTokens(c *controller) tokenList {
+func (p controllerPainter) readyTokens(c *controller) tokenList {
 	return p.keyTokens(c, queuePlace, c.Queue, func(i int) card {
 		k, _ := c.Key(c.Queue[i])
 		it := p.keyCard(c, k.ID, "")
@@ -209,7 +212,7 @@ func (f *frame) hasChannel() bool {
 }
 
 // paintChannel draws a source.Channel, with the number of events that it sent in this step.
-func (p *painter) paintChannel() {
+func (p controllerPainter) paintChannel() {
 	frame, isSubject, received := p.channelBox, p.about(channelPart, ""), 0
 	y := math.Round(frame.Centre().Y)
 	for i, c := range p.controllers {

@@ -65,7 +65,7 @@ func (f *frame) wasStale(read *trace.Event) bool {
 }
 
 // paintRead draws the track from the caches to Reconcile, with the result of the last read at its end.
-func (p *painter) paintRead() {
+func (p controllerPainter) paintRead() {
 	at := pt(p.readX, p.workerY-p.gutter-1-p.air/2)
 	words, anchor := between(at.X+p.gutter/2+p.pad, at.Y-p.lineH/2, p.getX-p.gutter/2, at.Y+p.lineH/2), draw.Start
 	if p.vertical {
@@ -102,7 +102,7 @@ func (p *painter) paintRead() {
 	}
 }
 
-func (p *painter) paintReadResult(e *trace.Event, at point) {
+func (p controllerPainter) paintReadResult(e *trace.Event, at point) {
 	if e.Op == trace.CacheWait {
 		return
 	}
@@ -113,7 +113,7 @@ func (p *painter) paintReadResult(e *trace.Event, at point) {
 	p.put(&c, readPlace, at)
 }
 
-func (p *painter) readLabel(e *trace.Event, width float64) []draw.Run {
+func (p controllerPainter) readLabel(e *trace.Event, width float64) []draw.Run {
 	call, result := p.describeRead(e)
 	verb, _, _ := strings.Cut(call, " ")
 	value, note := draw.Bold(result), grey("")

@@ -13,7 +13,7 @@ import (
 
 // workers returns at most n workers, and the number of busy ones that it left out. It prefers the worker
 // that has the explained key, and then other busy workers.
-func (p *painter) workers(c *controller, n int) (shown []state.Worker, more int) {
+func (p controllerPainter) workers(c *controller, n int) (shown []state.Worker, more int) {
 	all := append([]state.Worker(nil), c.Workers...)
 	for i := range c.Keys { // a traced queue does not always know its callers
 		if k := &c.Keys[i]; k.Bits&trace.Processing != 0 && k.Actor == 0 {
@@ -64,7 +64,7 @@ func (l *places) writeRoom() rect {
 }
 
 // paintReconcile draws the Reconcile box, with the workers of each controller along its track.
-func (p *painter) paintReconcile() {
+func (p controllerPainter) paintReconcile() {
 	restarted, busy := p.about(managerPart, ""), p.about(workerPart, "")
 	flow.ReconcileBox.Paint(&p.back, p.reconcile).FillAlpha = 0.5 // the track must stand out
 	p.emphasise(restarted, part{what: managerPart}, func() {
@@ -85,7 +85,7 @@ func (p *painter) paintReconcile() {
 	})
 }
 
-func (p *painter) paintReconcileTitle(hiddenWorkers int) {
+func (p controllerPainter) paintReconcileTitle(hiddenWorkers int) {
 	room := between(p.reconcile.X+p.pad+2, p.reconcile.Y+2, p.readX-p.token/2, 0)
 	note := grey("")
 	if hiddenWorkers > 0 {
@@ -110,7 +110,7 @@ func (p *painter) paintReconcileTitle(hiddenWorkers int) {
 }
 
 // paintWorkers draws a seat for each worker above its label. It returns the number of busy workers that it left out.
-func (p *painter) paintWorkers(c *controller, room rect) (hidden int) {
+func (p controllerPainter) paintWorkers(c *controller, room rect) (hidden int) {
 	workers, hidden := p.workers(c, max(1, int(room.W/(p.gutter*1.7))))
 	if len(workers) == 0 {
 		workers = []state.Worker{{}}
@@ -136,7 +136,7 @@ func (p *painter) paintWorkers(c *controller, room rect) (hidden int) {
 }
 
 // workerName names a worker and its key, and its controller if there are several.
-func (p *painter) workerName(c *controller, w state.Worker, width float64) []draw.Run {
+func (p controllerPainter) workerName(c *controller, w state.Worker, width float64) []draw.Run {
 	const readable = 70 // px of a shortened name
 	name := grey(clean(w.Name))
 	if len(p.controllers) > 1 {
@@ -154,7 +154,7 @@ func (p *painter) workerName(c *controller, w state.Worker, width float64) []dra
 }
 
 // workerState says which reconcile of its key a worker runs, why it is blocked, or what it returned in this step.
-func (p *painter) workerState(c *controller, w state.Worker, width float64) []draw.Run {
+func (p controllerPainter) workerState(c *controller, w state.Worker, width float64) []draw.Run {
 	var result []draw.Run
 	switch {
 	case w.Busy:
@@ -185,7 +185,7 @@ func (f *frame) showsResult(c *controller, w state.Worker) bool {
 }
 
 // paintStopped draws a manager that has stopped.
-func (p *painter) paintStopped() {
+func (p controllerPainter) paintStopped() {
 	title, means := p.say("stopped"), p.say("stopped.means")
 	if p.isIntro() {
 		title, means = p.sayIntro("state.stopped"), p.sayIntro("stopped.means")

@@ -19,8 +19,11 @@ func (f *frame) drawsKind(r *row) bool {
 	return hasObjects || isSubject || isInUse
 }
 
+// sourcePainter paints the way of an event: the API server, the watches, the informers and the handlers.
+type sourcePainter struct{ *painter }
+
 // paintSources draws the API server, and the box of the kinds that are outside the cluster.
-func (p *painter) paintSources() {
+func (p sourcePainter) paintSources() {
 	if p.isIntro() {
 		p.paintCluster()
 		return
@@ -53,7 +56,7 @@ func (l *places) junction(box rect) point {
 
 // paintKind draws the objects of row i. It outlines the kind if the subject is all of it, or an object that does
 // not exist.
-func (p *painter) paintKind(r *row, i int) {
+func (p sourcePainter) paintKind(r *row, i int) {
 	s, area := p.serverTokens(r), p.lanes[i].objects
 	var whole part
 	for _, it := range p.parts {
@@ -72,7 +75,7 @@ func (p *painter) paintKind(r *row, i int) {
 }
 
 // bottomFrom returns how far down the tokens and labels reach, from the shape first on.
-func (p *painter) bottomFrom(first int) (y float64) {
+func (p sourcePainter) bottomFrom(first int) (y float64) {
 	for i := first; i < len(p.Out); i++ {
 		y = max(y, diagram.Bounds(&p.Out[i]).Bottom())
 	}
@@ -80,7 +83,7 @@ func (p *painter) bottomFrom(first int) (y float64) {
 }
 
 // paintKindTitle returns the room for the objects.
-func (p *painter) paintKindTitle(r *row, area rect) rect {
+func (p sourcePainter) paintKindTitle(r *row, area rect) rect {
 	title := area.Inset(layout.Insets{Left: 2})
 	if !p.vertical {
 		area = area.Inset(layout.Insets{Left: ownerRoom})
@@ -101,7 +104,7 @@ func (p *painter) paintKindTitle(r *row, area rect) rect {
 	return between(area.X, top, area.Right(), area.Bottom())
 }
 
-func (p *painter) paintObjects(r *row, s tokenList, d listDemand, area rect) {
+func (p sourcePainter) paintObjects(r *row, s tokenList, d listDemand, area rect) {
 	home := p.server
 	if r.external {
 		home = p.outside

@@ -72,7 +72,7 @@ func (f *frame) watchTokens(r *row) tokenList {
 }
 
 // paintWatch draws the track from the API server to the informer of row i, with the events that are on it.
-func (p *painter) paintWatch(r *row, i int) {
+func (p sourcePainter) paintWatch(r *row, i int) {
 	informer := p.lanes[i].informer
 	y, start := p.railY(informer), p.junction(p.server)
 	left, right := p.server.Right(), informer.X
@@ -106,7 +106,7 @@ func (p *painter) paintWatch(r *row, i int) {
 	})
 }
 
-func (p *painter) watchLabel(r *row, width float64) draw.Run {
+func (p sourcePainter) watchLabel(r *row, width float64) draw.Run {
 	if p.isIntro() && p.components[r.resource].paused {
 		return draw.Run{Text: p.sayIntro("arrow.cut"), Ink: draw.Err, Bold: !p.vertical}
 	}
@@ -120,7 +120,7 @@ func (p *painter) watchLabel(r *row, width float64) draw.Run {
 }
 
 // labelEvents counts the events on a watch, and gives the version of a single one.
-func (p *painter) labelEvents(r *row, s tokenList, room rect) {
+func (p sourcePainter) labelEvents(r *row, s tokenList, room rect) {
 	lines := [][]draw.Run{firstFitting(room.W, line(grey(p.count("events", s.total))), line(grey(draw.Number(s.total))))}
 	if rv := s.card(0).Which; s.total == 1 && rv != 0 {
 		lines = [][]draw.Run{line(grey(version(rv)))}

@@ -42,7 +42,7 @@ func (p *painter) writeToken(id analysis.WriteID) diagram.Token {
 }
 
 // paintWrite draws the track through Reconcile and back to the API server, and the chosen write.
-func (p *painter) paintWrite() {
+func (p controllerPainter) paintWrite() {
 	y := p.workerY
 	way := []point{pt(p.getX-p.token, y), pt(p.writeX, y), p.junction(p.server)}
 	request := pt(p.reconcile.X+p.pad+p.token/2, y)
@@ -87,7 +87,7 @@ func (p *painter) paintWrite() {
 }
 
 // paintRequest draws a write that has not reached an object, and the bar that a rejected one has bounced off.
-func (p *painter) paintRequest(at, door point) {
+func (p controllerPainter) paintRequest(at, door point) {
 	c := card{Card: flow.Card{ID: "request", Token: p.writeToken(p.lastWrite)}}
 	switch p.effect(p.lastWrite) {
 	case analysis.InFlight:
@@ -111,7 +111,7 @@ func (p *painter) paintRequest(at, door point) {
 
 // writeLines returns two lines about the chosen write, or else about the writes that wait in the client's rate
 // limiter, or nil.
-func (p *painter) writeLines(width float64) (lines [][]draw.Run, isWrite bool) {
+func (p controllerPainter) writeLines(width float64) (lines [][]draw.Run, isWrite bool) {
 	writer := p.writer()
 	for i := range p.controllers {
 		if wait := p.throttled(&p.controllers[i]); wait != "" && (writer == nil || p.about(writePart, "")) {
@@ -148,7 +148,7 @@ func (p *painter) writeLines(width float64) (lines [][]draw.Run, isWrite bool) {
 }
 
 // shortCall returns a call that fits in a width. It drops a name that it would have to cut too much.
-func (p *painter) shortCall(method, name string, width float64) string {
+func (p controllerPainter) shortCall(method, name string, width float64) string {
 	const readable = 70 // px
 	rest := width - draw.TextWidth(method+"()", minText, false, false)
 	if rest < readable && !fits(rest, draw.Regular(name)) {

@@ -39,13 +39,14 @@ func (r *replay) after(seq uint64) *frame {
 	if f.simulated { // a gap in a recording changes every component
 		f.states = r.states
 	}
+	builder := frameBuilder{f}
 	if r.restarts {
 		f.roster, f.moreControllers = f.Roster(), 0
 		f.why.Controller = f.roster.Find(f.roster.Controllers, baseName(f.rec, f.why.Controller))
-		f.chooseControllers()
+		builder.chooseControllers()
 	} else {
 		for _, c := range last.controllers {
-			f.addController(c.id)
+			builder.addController(c.id)
 		}
 	}
 	for _, old := range last.rows {
@@ -53,10 +54,10 @@ func (r *replay) after(seq uint64) *frame {
 		if r.restarts {
 			s.informer = f.roster.Find(f.roster.Informers, baseName(f.rec, s.resource))
 		}
-		f.rows = append(f.rows, f.newRow(s))
+		f.rows = append(f.rows, builder.newRow(s))
 	}
-	f.markStep()
-	f.chooseWrite()
-	f.chooseReads()
+	builder.markStep()
+	builder.chooseWrite()
+	builder.chooseReads()
 	return f
 }

@@ -11,7 +11,7 @@ import (
 
 // inferServer fills the API server of a recording's row, and notes what this step revealed. It starts from the cache
 // and applies only later versions, so the server is never behind the cache.
-func (f *frame) inferServer(r *row) {
+func (f frameBuilder) inferServer(r *row) {
 	r.server = r.cache.Clone()
 	r.server.Server = state.Server{Known: true, Objects: r.server.Store}
 	newest := seen.Recent(f.Analysis, r.informer, analysis.Seq(f.To))
@@ -39,7 +39,7 @@ func (f *frame) inferServer(r *row) {
 }
 
 // addDeltas adds the watch events that wait in the informer's FIFO.
-func (f *frame) addDeltas(r *row, newest *seen.Newest) {
+func (f frameBuilder) addDeltas(r *row, newest *seen.Newest) {
 	for _, d := range queuedDeltas(&r.cache.FIFO) {
 		if d.Key != 0 && d.Object != 0 {
 			newest.Add(seen.Version{Key: d.Key, Object: d.Object, RV: trace.Number(d.RV), Removed: d.Type == trace.DeltaDeleted})
@@ -49,7 +49,7 @@ func (f *frame) addDeltas(r *row, newest *seen.Newest) {
 
 // passedVersion returns a version up to which the cache has every change. An older object that it lacks is not
 // on its way: it is gone, or the informer excludes it.
-func (f *frame) passedVersion(r *row) (rv int64) {
+func (f frameBuilder) passedVersion(r *row) (rv int64) {
 	if !r.cache.FIFO.Synced || len(r.cache.FIFO.Trays) > 0 { // lists and a DeltaFIFO are not in order of version
 		return 0
 	}
@@ -60,7 +60,7 @@ func (f *frame) passedVersion(r *row) (rv int64) {
 }
 
 // findOutside adds the kinds that the controllers of a recording write on other servers.
-func (f *frame) findOutside() {
+func (f frameBuilder) findOutside() {
 	for _, c := range f.controllers {
 		for _, id := range seen.Outside(f.Analysis, f.Analysis.ControllerOf(c.id), analysis.Seq(f.To)) {
 			if s := (source{resource: id}); !slices.Contains(f.sources, s) {
@@ -71,7 +71,7 @@ func (f *frame) findOutside() {
 }
 
 // inferOutside fills the row of such a kind from the responses to writes.
-func (f *frame) inferOutside(r *row) {
+func (f frameBuilder) inferOutside(r *row) {
 	r.external = true
 	r.server = state.New(f.rec)
 	r.server.Server.Known = true

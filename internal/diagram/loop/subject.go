@@ -54,7 +54,7 @@ func parseSubject(text string) subject {
 
 // chooseSubject returns the subject that the scenario names, or else the part where the step's most
 // important event happened. A generated caption puts the same event in bold.
-func (f *frame) chooseSubject() subject {
+func (f frameBuilder) chooseSubject() subject {
 	if f.Subject != "" {
 		return parseSubject(f.Subject)
 	}
@@ -109,7 +109,7 @@ var colours = map[string]draw.Ink{objectPart: draw.Text, watchPart: draw.OK, cac
 
 // resolveSubject replaces a part of an informer that does not exist with the objects of its kind, and
 // chooses the subject's colour.
-func (f *frame) resolveSubject() {
+func (f frameBuilder) resolveSubject() {
 	for i, s := range f.parts {
 		unwatched := slices.ContainsFunc(f.rows, func(r *row) bool { return r.kind == s.kind && r.informer == 0 })
 		if unwatched && s.what != objectPart {

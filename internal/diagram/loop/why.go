@@ -39,7 +39,7 @@ func (f *frame) drawnChain() []explain.Step {
 	return f.why.chain()
 }
 
-func (f *frame) explain() Why {
+func (f frameBuilder) explain() Why {
 	a := f.Analysis
 	x := explain.New(a, f.view.Lang)
 	w := Why{Controller: f.view.Controller}
@@ -69,7 +69,7 @@ func (f *frame) explain() Why {
 }
 
 // ignoredCall returns the step's last handler call if it has finished and enqueued nothing.
-func (f *frame) ignoredCall() analysis.CallID {
+func (f frameBuilder) ignoredCall() analysis.CallID {
 	id := f.callsUpTo(f.To) - 1
 	c := &f.Analysis.Calls[id]
 	if uint64(c.End) <= f.From || uint64(c.End) > f.To || c.Enqueued > 0 {
@@ -95,12 +95,12 @@ func (m *Moment) writesUpTo(seq uint64) int {
 	return sort.Search(len(writes), func(i int) bool { return uint64(writes[i].Sent) > seq })
 }
 
-func (f *frame) selects(controller trace.ComponentID) bool {
+func (f frameBuilder) selects(controller trace.ComponentID) bool {
 	return f.view.Controller == controller || f.view.Controller == 0 && slices.Contains(f.roster.Controllers, controller)
 }
 
 // explainedKey returns the key to explain, or 0.
-func (f *frame) explainedKey() analysis.KeyID {
+func (f frameBuilder) explainedKey() analysis.KeyID {
 	a := f.Analysis
 	if f.view.Key != "" {
 		return f.namedKey()
@@ -126,7 +126,7 @@ func (f *frame) explainedKey() analysis.KeyID {
 }
 
 // namedKey returns the key that the view names. It prefers an exact match to one without the namespace.
-func (f *frame) namedKey() (found analysis.KeyID) {
+func (f frameBuilder) namedKey() (found analysis.KeyID) {
 	suffix := "/" + f.view.Key
 	for _, c := range f.Analysis.Controllers {
 		if !f.selects(c.Component) {

@@ -8,10 +8,10 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-func (d *description) hasBucket() bool { return d.s.Bucket.Every > 0 && d.s.Bucket.Burst > 0 }
+func (d delayParts) hasBucket() bool { return d.s.Bucket.Every > 0 && d.s.Bucket.Burst > 0 }
 
 // tokens returns how many whole tokens the bucket holds, and how many future tokens are reserved.
-func (d *description) tokens() (available, reserved int) {
+func (d delayParts) tokens() (available, reserved int) {
 	const rounding = 1e-3 // the bucket drops fractions of a nanosecond
 	n := d.s.Bucket.Tokens(d.Now)
 	if n < 0 {
@@ -21,14 +21,14 @@ func (d *description) tokens() (available, reserved int) {
 }
 
 // nextToken returns how long the next failure waits for a token, ns.
-func (d *description) nextToken() int64 {
+func (d delayParts) nextToken() int64 {
 	if b := d.s.Bucket; d.hasBucket() && b.Tokens(d.Now) < 1 {
 		return max(0, b.Last+b.Every-d.Now)
 	}
 	return 0
 }
 
-func (d *description) bucketCount() *flow.Text {
+func (d delayParts) bucketCount() *flow.Text {
 	available, reserved := d.tokens()
 	if reserved > 0 {
 		return d.text("stage.bucket.short.owed", "n", draw.Number(reserved))
@@ -37,7 +37,7 @@ func (d *description) bucketCount() *flow.Text {
 }
 
 // bucket draws the token bucket with a dot for each token, and the reserved tokens beside it.
-func (d *description) bucket() flow.Block {
+func (d delayParts) bucket() flow.Block {
 	const rows, pitch = 4, 8.0
 	burst := d.s.Bucket.Burst
 	available, reserved := d.tokens()

@@ -11,7 +11,7 @@ import (
 )
 
 // callTexts returns the calls, oldest first. idle is true if the step did nothing but wait.
-func (d *description) callTexts() (texts []string, idle bool) {
+func (d footerParts) callTexts() (texts []string, idle bool) {
 	list, idle := d.calls()
 	return d.summarise(list), idle
 }
@@ -25,7 +25,7 @@ type call struct {
 }
 
 // calls are what the step called, oldest first; idle reports that it did nothing but wait.
-func (d *description) calls() (list []call, idle bool) {
+func (d footerParts) calls() (list []call, idle bool) {
 	if d.Prev == nil {
 		return nil, false
 	}
@@ -48,7 +48,7 @@ func (d *description) calls() (list []call, idle bool) {
 		list = append(list, call{text, who, 1, e.Op})
 	}
 	var of entryCall
-	add := func(e trace.Event, name string) { put(e, of.told(d, e, d.call(e, name))) }
+	add := func(e trace.Event, name string) { put(e, of.told(d.description, e, d.call(e, name))) }
 	heard := map[int64]bool{} // the versions of the API server that came in this step
 	for _, e := range events {
 		heard[e.RV()] = heard[e.RV()] || e.Op == trace.ReflEvent
@@ -56,7 +56,7 @@ func (d *description) calls() (list []call, idle bool) {
 	link := d.Prev.Server.Link
 	var limited trace.Event // a failure was counted, and the key is on no heap yet
 	for _, e := range events {
-		if of.heard(d, e) {
+		if of.heard(d.description, e) {
 			idle = false
 			continue
 		}
@@ -89,7 +89,7 @@ func (d *description) calls() (list []call, idle bool) {
 				name = "link." + link
 			}
 		case e.Op == trace.HeapIgnored:
-			name = of.ignored(d, e, name)
+			name = of.ignored(d.description, e, name)
 		case e.Op.Group() == trace.GroupServer && e.Key == 0: // what it did beside its objects
 			name = e.Op.String()
 		case e.Op == trace.ReflClosed && d.State.Text(e.Val) == "stop":
@@ -150,12 +150,12 @@ func registers(step string) string {
 
 // indexRefused reports whether an index of that name could not be added: it is there, or the informer has
 // stopped.
-func (d *description) indexRefused(index string) bool {
+func (d footerParts) indexRefused(index string) bool {
 	return d.State.Refl.State == "Stopped" || slices.ContainsFunc(d.Prev.Indexers, func(x state.Indexer) bool { return x.Name == index })
 }
 
 // call is the text of e.
-func (d *description) call(e trace.Event, name string) string {
+func (d footerParts) call(e trace.Event, name string) string {
 	key, rv, handler, rec := "", "", "", d.State.Recorder()
 	if e.Key != 0 {
 		key = d.name(e.Key)
@@ -193,7 +193,7 @@ func (d *description) call(e trace.Event, name string) string {
 }
 
 // caller is the worker that e is a call of; "" where there is no other.
-func (d *description) caller(e trace.Event) string {
+func (d footerParts) caller(e trace.Event) string {
 	i := slices.IndexFunc(d.State.Workers, func(w state.Worker) bool { return w.Actor == e.Actor })
 	if i < 0 || len(d.State.Workers) < 2 || e.Op == trace.HeapDue {
 		return ""
@@ -210,7 +210,7 @@ func shared(a, b string) int {
 }
 
 // summarise returns the texts of the calls. A run of the same call with different keys becomes a range.
-func (d *description) summarise(calls []call) (texts []string) {
+func (d footerParts) summarise(calls []call) (texts []string) {
 	who := ""
 	for i := 0; i < len(calls); i++ {
 		first := calls[i]

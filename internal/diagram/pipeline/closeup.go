@@ -72,9 +72,9 @@ func closeUpStep(step Step, v View) closeup.Step {
 	s := closeup.Step{
 		Object: d.token, Key: d.queueToken,
 		State: d.s, Prev: cmp.Or(d.Prev, d.s), Events: d.events,
-		Now: d.Now, Began: d.began(), Subject: d.Subject, Asked: d.Asked,
+		Now: d.Now, Began: footerParts{d}.began(), Subject: d.Subject, Asked: d.Asked,
 	}
-	if alarm := d.alarm(); alarm != nil {
+	if alarm := (footerParts{d}).alarm(); alarm != nil {
 		s.Alarm = alarm.Runs
 	}
 	return s

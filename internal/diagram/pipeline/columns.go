@@ -37,7 +37,7 @@ func (c *columns) x(right float64, column int) float64 {
 	return right - c.titleW - (float64(c.n-column)-0.5)*c.pitch
 }
 
-func (d *description) workerColumns() columns {
+func (d queueParts) workerColumns() columns {
 	const mostExtra = 2
 	c := columns{n: max(1, len(d.s.Workers)), held: d.heldKeys()}
 	c.titleW = math.Ceil(draw.Width(d.title("", "diagram.processing").Runs, d.style.Size)) + 2
@@ -66,7 +66,7 @@ func (d *description) workerColumns() columns {
 }
 
 // heldKeys returns the keys in the processing set, and the outlines of those that this step finished.
-func (d *description) heldKeys() (held []heldKey) {
+func (d queueParts) heldKeys() (held []heldKey) {
 	copies := map[trace.ID]int{}
 	taken := map[int]bool{-1: true}
 	columnOf := func(actor uint16) int {

@@ -41,7 +41,7 @@ func (d *description) showsCluster() bool {
 }
 
 // serverObjects returns the objects of the API server with their slots.
-func (d *description) serverObjects(list *flow.List) (blocks []flow.Block) {
+func (d serverParts) serverObjects(list *flow.List) (blocks []flow.Block) {
 	const steadyW, cardW = 150, 84 // the box does not grow with the first few writes
 	c := &d.v.Controls
 	if c.Object.Len() == 0 {
@@ -61,7 +61,7 @@ func (d *description) serverObjects(list *flow.List) (blocks []flow.Block) {
 }
 
 // serverSlot returns the slot of the API server itself.
-func (d *description) serverSlot() flow.Block {
+func (d serverParts) serverSlot() flow.Block {
 	c := &d.v.Controls
 	if c.Object.Len() > 0 && len(d.s.Server.Objects.Items) > MaxSlots {
 		return flow.Slot(ServerPart, c.Server.With(c.ChoiceW))

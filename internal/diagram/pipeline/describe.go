@@ -50,7 +50,7 @@ func describe(step Step, v View, namespace string) *description {
 	d.namespace = namespace
 	d.findSubject()
 	d.keys = d.s.Totals()
-	d.columns = d.workerColumns()
+	d.columns = queueParts{d}.workerColumns()
 	for _, row := range partTable {
 		if hasPlan(row.plans, d.v.Plan) {
 			row.describe(d)

@@ -27,7 +27,7 @@ type deltaRun struct {
 func (r deltaRun) isList() bool { return len(r.deltas[0].List) > 0 }
 
 // deltaRuns returns the contents of the FIFO in the order in which they are processed, and the number of tokens.
-func (d *description) deltaRuns() (runs []deltaRun, total int) {
+func (d informerParts) deltaRuns() (runs []deltaRun, total int) {
 	add := func(deltas []state.Delta, popped bool) {
 		for len(deltas) > 0 {
 			n := slices.IndexFunc(deltas, func(delta state.Delta) bool { return len(delta.List) > 0 })
@@ -49,7 +49,7 @@ func (d *description) deltaRuns() (runs []deltaRun, total int) {
 }
 
 // deltas describes the tokens of the FIFO, and a line for each ReplacedAll among them.
-func (d *description) deltas() (list *flow.List, lines []flow.Block) {
+func (d informerParts) deltas() (list *flow.List, lines []flow.Block) {
 	runs, total := d.deltaRuns()
 	at := func(i int) (state.Delta, deltaRun) {
 		run := runs[sort.Search(len(runs), func(j int) bool { return runs[j].start > i })-1]
@@ -102,7 +102,7 @@ func (d *description) deltas() (list *flow.List, lines []flow.Block) {
 	return list, lines
 }
 
-func (d *description) deltaCard(delta state.Delta, ids map[string]int) flow.Card {
+func (d informerParts) deltaCard(delta state.Delta, ids map[string]int) flow.Card {
 	c := d.card(numbered(ids, "delta:"+d.s.Text(delta.Key)+"@"+delta.RV+":"+draw.Int(delta.Type)), delta.Key)
 	c.Verb = DeltaName(delta)
 	c.Which = trace.Number(delta.RV)
@@ -118,7 +118,7 @@ func (d *description) deltaCard(delta state.Delta, ids map[string]int) flow.Card
 
 // popped returns the deltas of the current Pop. Those whose tokens have travelled on are left out, unless the step
 // ends before the Pop does.
-func (d *description) popped() []state.Delta {
+func (d informerParts) popped() []state.Delta {
 	out := d.s.FIFO.Out
 	if !d.inMotion() || d.motion.last.s.FIFO.Busy || len(out) > MaxNamed {
 		return out
@@ -127,7 +127,7 @@ func (d *description) popped() []state.Delta {
 }
 
 // hasStored reports whether the current Pop has already applied a delta to the Indexer.
-func (d *description) hasStored(delta state.Delta) bool {
+func (d informerParts) hasStored(delta state.Delta) bool {
 	for _, e := range slices.Backward(d.events) {
 		isPut := e.Op == trace.StorePut && e.RV() == trace.Number(delta.RV)
 		isDelete := e.Op == trace.StoreDel && delta.Type == trace.DeltaDeleted
@@ -143,7 +143,7 @@ func (d *description) hasStored(delta state.Delta) bool {
 }
 
 // listLine names a ReplacedAll, whose objects share an outline in the lane.
-func (d *description) listLine(run deltaRun) flow.Block {
+func (d informerParts) listLine(run deltaRun) flow.Block {
 	line := d.text("diagram.fifo.list", "rv", d.brief(run.deltas[0].RV))
 	if run.popped {
 		line.Runs = append(line.Runs, draw.Inked(" "+d.say("stage.fifo.out"), draw.Text2))

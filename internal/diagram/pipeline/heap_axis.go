@@ -14,15 +14,15 @@ import (
 
 // axis is a logarithmic time axis. It is a chart of the delays, and no key travels along it.
 type axis struct {
-	*description
+	delayParts
 	key      state.Key // whose failures the steps count
 	timeOnly bool
 	total    int
 	bins     [20]int // of all delayed keys
 }
 
-func (d *description) axis(key state.Key) flow.Block {
-	a := &axis{description: d, key: key, timeOnly: d.axisIsTimeOnly(key), total: len(d.s.Heap)}
+func (d delayParts) axis(key state.Key) flow.Block {
+	a := &axis{delayParts: d, key: key, timeOnly: d.axisIsTimeOnly(key), total: len(d.s.Heap)}
 	var ends [len(a.bins) - 1]int64 // of the bins, by the inverse of draw.Fraction
 	for i := range ends {
 		ends[i] = int64(float64(d.v.Base) * (math.Pow(1+float64(d.v.Cap)/float64(d.v.Base), float64(i+1)/float64(len(a.bins))) - 1))
@@ -185,7 +185,7 @@ func (a *axis) fastSlowLabels(c *draw.Canvas, r layout.Rect, y float64, numbers,
 
 // linearDelays draws a key's delays end to end, because the logarithmic axis hides how long the last one is.
 // It returns nil unless the key spent its time in those delays.
-func (d *description) linearDelays(k state.Key) flow.Block {
+func (d delayParts) linearDelays(k state.Key) flow.Block {
 	n := k.Failures
 	if n == 0 || n > 64 || k.Delay != d.backoff(n) {
 		return nil

@@ -23,8 +23,8 @@ type tree struct {
 // smallTree is the number of entries in a tree of three levels.
 const smallTree = 7
 
-func (d *description) tree() flow.Block {
-	t := &tree{description: d, lane: flow.Lane{List: d.delayed(), ExitLeft: true, Open: true}}
+func (d delayParts) tree() flow.Block {
+	t := &tree{description: d.description, lane: flow.Lane{List: d.delayed(), ExitLeft: true, Open: true}}
 	if total := len(d.s.Heap); d.s.Priorities() || total > smallTree || len(t.lane.Cards) > total {
 		return t.lane
 	}

@@ -36,7 +36,7 @@ func limiterMessage(s *state.State, v View) string {
 }
 
 // backoff returns the per-key limiter's delay after n failures, ns.
-func (d *description) backoff(n int64) int64 {
+func (d delayParts) backoff(n int64) int64 {
 	if d.s.FastSlow.Valid() {
 		return d.s.FastSlow.Delay(n)
 	}
@@ -49,7 +49,7 @@ func (d *description) backoff(n int64) int64 {
 
 // limiterSubject returns the key whose backoff a large heap shows: the subject, or else the key that failed
 // in this step, the key that is due first, or the newest key.
-func (d *description) limiterSubject() (state.Key, bool) {
+func (d delayParts) limiterSubject() (state.Key, bool) {
 	for _, key := range d.pinned {
 		if k, ok := d.s.Key(key); ok {
 			return k, true
@@ -68,17 +68,17 @@ func (d *description) limiterSubject() (state.Key, bool) {
 }
 
 // nextWait is how long the next failure of k waits.
-func (d *description) nextWait(k state.Key) int64 {
+func (d delayParts) nextWait(k state.Key) int64 {
 	return max(d.backoff(k.Failures+1), d.nextToken())
 }
 
 // overruled reports whether k waits longer than its ladder says: the bucket decided.
-func (d *description) overruled(k state.Key) bool {
+func (d delayParts) overruled(k state.Key) bool {
 	return d.hasBucket() && k.Failures > 0 && k.Delay > d.backoff(k.Failures)
 }
 
 // limited is the key whose failure this step counted last, and what the bucket said.
-func (d *description) limited() (k state.Key, bucket int64, ok bool) {
+func (d delayParts) limited() (k state.Key, bucket int64, ok bool) {
 	if d.Prev == nil {
 		return k, 0, false
 	}
@@ -96,7 +96,7 @@ func (d *description) limited() (k state.Key, bucket int64, ok bool) {
 }
 
 // verdict says which of the limiters decided how long the step's key waits.
-func (d *description) verdict() (key string, args []string, ok bool) {
+func (d delayParts) verdict() (key string, args []string, ok bool) {
 	k, bucket, ok := d.limited()
 	if !ok || !d.hasBucket() {
 		return "", nil, false
@@ -110,13 +110,13 @@ func (d *description) verdict() (key string, args []string, ok bool) {
 }
 
 // usesLimiter reports whether the chapter calls the rate limiter, or a step that is not known yet can call it.
-func (d *description) usesLimiter() bool {
+func (d delayParts) usesLimiter() bool {
 	isOpen := d.v.Sizer.Steps == nil || d.v.Controls.hasQueueSlots()
 	return isOpen || d.inChapter(func(step Step) bool { return step.State.Walked(trace.LimitWhen) })
 }
 
 // heapLines chooses the message.
-func (d *description) heapLines(k state.Key, ok bool) (string, []string) {
+func (d delayParts) heapLines(k state.Key, ok bool) (string, []string) {
 	key, args := "stage.heap.start", []string(nil)
 	name, next := d.name(k.ID), draw.Exact(d.nextWait(k))
 	w, waits := d.s.Waiting(k.ID)
@@ -149,7 +149,7 @@ func (d *description) heapLines(k state.Key, ok bool) (string, []string) {
 
 // axisIsTimeOnly reports whether failure counts on the delay axis would mislead, because the
 // delays come from the token bucket or from AddAfter instead of from backoff.
-func (d *description) axisIsTimeOnly(subject state.Key) bool {
+func (d delayParts) axisIsTimeOnly(subject state.Key) bool {
 	if !d.s.Walked(trace.LimitWhen) {
 		return !d.usesLimiter() || d.s.Walked(trace.HeapAdd) || d.s.Walked(trace.HeapSend)
 	}

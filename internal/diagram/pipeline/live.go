@@ -105,7 +105,7 @@ func (d *description) version(text string) string {
 }
 
 // liveServer describes a real API server: a slot for the list of changes, or else one event.
-func (d *description) liveServer(p *flow.Part) {
+func (d serverParts) liveServer(p *flow.Part) {
 	live := d.v.Live
 	p.Add(d.boxTitle(ServerPart, "loop.server"))
 	source := &flow.Text{Runs: []draw.Run{draw.Inked(live.Source, draw.Text2)}, Inline: true}
@@ -135,7 +135,7 @@ func (d *description) liveServer(p *flow.Part) {
 	d.linkFault(p)
 }
 
-func (d *description) liveEvent() *flow.List {
+func (d serverParts) liveEvent() *flow.List {
 	e := d.v.Live.Event
 	list := &flow.List{Place: ServerPart, Unit: "live.events"}
 	if e.Key == "" {
@@ -156,7 +156,7 @@ func (d *description) liveEvent() *flow.List {
 }
 
 // simulatedMark follows the title of the Reconcile box.
-func (d *description) simulatedMark() []flow.Block {
+func (d queueParts) simulatedMark() []flow.Block {
 	if d.v.Live == nil {
 		return nil
 	}
@@ -177,7 +177,7 @@ func paintSlot(f *flow.Flow, name string, r layout.Rect) {
 }
 
 // markLiveObject says on a cached object's card whether the object is new or being deleted.
-func (d *description) markLiveObject(c *flow.Card, item state.Item) {
+func (d informerParts) markLiveObject(c *flow.Card, item state.Item) {
 	c.Note, c.Edge = d.v.Live.Status(item.Object, d.Now)
 	c.Note = draw.Plain(c.Note)
 	c.KeepNote = true

@@ -19,8 +19,11 @@ func (d *description) boxTitle(zone, key string) flow.Block {
 	return flow.Named(BoxMark, d.boxName(zone, key))
 }
 
+// closedParts describes the informer and the workqueue as closed boxes.
+type closedParts struct{ *description }
+
 // onMainTrack moves to the heading above the main track, in a closed box.
-func (d *description) onMainTrack(f *flow.Flow) {
+func (d closedParts) onMainTrack(f *flow.Flow) {
 	f.SkipTo(d.m.laneTop() - d.m.pad.Top - flow.HeadingH)
 }
 
@@ -32,10 +35,10 @@ func (d *description) titleSize() float64 {
 	return d.style.Size + 1
 }
 
-func (d *description) hasInformer() bool { return d.s.Engine().Name != "" || d.s.Refl.State != "" }
+func (d closedParts) hasInformer() bool { return d.s.Engine().Name != "" || d.s.Refl.State != "" }
 
 // closedInformer describes the Informer box without its inside.
-func (d *description) closedInformer() {
+func (d closedParts) closedInformer() {
 	p := d.part(closedInformer)
 	p.Add(d.boxTitle("", "loop.part.informer"))
 	if !d.v.narrow() {
@@ -68,10 +71,10 @@ func (d *description) hasLegendBeside() bool {
 }
 
 // closedQueue describes the Queue box without its inside.
-func (d *description) closedQueue() {
+func (d closedParts) closedQueue() {
 	p := d.part(closedQueue)
 	d.unused[closedQueue] = len(d.s.Workers) == 0 && !d.s.Walked(trace.QueueAdd) && !d.v.Controls.hasQueueSlots()
-	keys := d.queued()
+	keys := queueParts(d).queued()
 	if lane := (flow.Lane{List: keys, Round: true}); d.v.narrow() {
 		p.Add(d.titled(d.boxName("", "loop.part.queue"), keys, lane))
 	} else {
@@ -83,10 +86,10 @@ func (d *description) closedQueue() {
 }
 
 // queueSummary describes the queue beside a heap that needs the room of the sets.
-func (d *description) queueSummary() {
+func (d closedParts) queueSummary() {
 	p := d.part(countsPart)
 	p.Zone = QueuePart
-	p.Add(flow.Heading(d.title(QueuePart, "diagram.queue.name")), flow.Lane{List: d.queued(), Round: true})
+	p.Add(flow.Heading(d.title(QueuePart, "diagram.queue.name")), flow.Lane{List: queueParts(d).queued(), Round: true})
 	if len(d.keys.Processing)+d.keys.Dirty > 0 {
 		p.Add(d.counts(true)[1:]...)
 	}
@@ -94,7 +97,7 @@ func (d *description) queueSummary() {
 }
 
 // link adds the label that opens a closed box. If both boxes do not fit, it shows the plan of this box alone.
-func (d *description) link(p *flow.Part, alone string) {
+func (d closedParts) link(p *flow.Part, alone string) {
 	if !d.v.Links {
 		return
 	}
@@ -107,7 +110,7 @@ func (d *description) link(p *flow.Part, alone string) {
 }
 
 // counts returns the sizes of the queue, the sets and the delay heap.
-func (d *description) counts(inline bool) (blocks []flow.Block) {
+func (d closedParts) counts(inline bool) (blocks []flow.Block) {
 	add := func(zone string, n int) {
 		runs := []draw.Run{draw.Bold(d.say("page." + zone)), draw.Regular("\u00a0" + draw.Number(n))}
 		blocks = append(blocks, flow.Named("counter "+zone, &flow.Text{Runs: runs, Zone: zone, Inline: inline}))
@@ -122,11 +125,11 @@ func (d *description) counts(inline bool) (blocks []flow.Block) {
 }
 
 // adds says how often the event handlers called Add.
-func (d *description) adds() flow.Block {
+func (d closedParts) adds() flow.Block {
 	return d.forSubject("adds", layout.OneLine, d.addsText())
 }
 
-func (d *description) addsText() *flow.Text {
+func (d closedParts) addsText() *flow.Text {
 	if d.v.Adds > 0 || d.v.Merges > 0 {
 		perSecond := func(rate float64) string { return draw.Number(int(math.Round(rate))) }
 		return d.text("diagram.rates", "n", perSecond(d.v.Adds), "m", perSecond(d.v.Gets))

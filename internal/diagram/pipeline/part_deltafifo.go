@@ -26,13 +26,13 @@ type deltaColumn struct {
 }
 
 // deltasByKey describes a DeltaFIFO whose deltas are in a list.
-func (d *description) deltasByKey(title *flow.Text, list *flow.List, plain flow.Block) flow.Block {
+func (d informerParts) deltasByKey(title *flow.Text, list *flow.List, plain flow.Block) flow.Block {
 	const mostDeltas = 12
 	if list.Total == 0 || list.Total > mostDeltas || d.v.Plan == All || !d.inChapter(endsWithDeltas) {
 		return plain
 	}
 	title = &flow.Text{Runs: title.Runs, Zone: title.Zone, Gloss: flow.Rich("  " + d.say("diagram.fifo.queue"))}
-	t := &deltaTable{description: d, title: title, plain: plain}
+	t := &deltaTable{description: d.description, title: title, plain: plain}
 	cards := slices.Clone(list.Cards)
 	for i := range cards {
 		cards[i].Name = ""
@@ -97,7 +97,7 @@ func (t *deltaTable) Set(f *flow.Flow) {
 }
 
 // deduplicated says which of two deletions dedupDeltas last kept in this step.
-func (d *description) deduplicated(p *flow.Part) {
+func (d informerParts) deduplicated(p *flow.Part) {
 	for _, e := range slices.Backward(d.events) {
 		if e.Op != trace.FIFOPush || !e.Replaces() {
 			continue
@@ -112,7 +112,7 @@ func (d *description) deduplicated(p *flow.Part) {
 }
 
 // syncFields shows HasSynced and the two fields that it reads.
-func (d *description) syncFields() []flow.Block {
+func (d informerParts) syncFields() []flow.Block {
 	fifo := &d.s.FIFO
 	synced := strconv.FormatBool(fifo.Synced)
 	if fifo.Busy {

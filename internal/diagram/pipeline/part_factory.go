@@ -10,7 +10,7 @@ import (
 )
 
 // factoryRows describes a row for each informer: its callers, whether it runs, and what Start did in this step.
-func (d *description) factoryRows() []flow.Block {
+func (d informerParts) factoryRows() []flow.Block {
 	group := &flow.Group{Total: len(d.s.Factory), Unit: "factory.informers"}
 	for _, entry := range d.s.Factory {
 		informer := flow.Card{ID: "informer:" + entry.Type, Name: draw.Plain(entry.Type) + " informer", Status: d.say(d.status(entry)), Dashed: !entry.Started}
@@ -29,7 +29,7 @@ func (d *description) factoryRows() []flow.Block {
 	return []flow.Block{d.title("", "factory.title"), group}
 }
 
-func (d *description) callers(entry state.FactoryEntry) string {
+func (d informerParts) callers(entry state.FactoryEntry) string {
 	const mostNames = 4
 	var names []string
 	for _, actor := range entry.Callers[:min(len(entry.Callers), mostNames)] {
@@ -42,7 +42,7 @@ func (d *description) callers(entry state.FactoryEntry) string {
 }
 
 // status returns the message for an informer's state.
-func (d *description) status(entry state.FactoryEntry) string {
+func (d informerParts) status(entry state.FactoryEntry) string {
 	if !entry.Started {
 		return "factory.new"
 	}
@@ -60,7 +60,7 @@ func (d *description) status(entry state.FactoryEntry) string {
 
 // factory describes the informer factory. The part also exists before the first InformerFor, because
 // the steps of a chapter share a layout.
-func (d *description) factory() {
+func (d informerParts) factory() {
 	p := d.part(factoryPart)
 	p.Zone = ""
 	d.unused[factoryPart] = len(d.s.Factory) == 0

@@ -13,7 +13,7 @@ import (
 )
 
 // fifo describes the DeltaFIFO, with a column for each key, or the RealFIFO, which is one list.
-func (d *description) fifo() {
+func (d informerParts) fifo() {
 	fifo := &d.s.FIFO
 	engine := d.s.Engine()
 	p := d.part(FIFOPart)
@@ -52,7 +52,7 @@ func (d *description) fifo() {
 }
 
 // isAboutPopulation reports whether it matters in this step if the initial list has been processed.
-func (d *description) isAboutPopulation() bool {
+func (d informerParts) isAboutPopulation() bool {
 	wasSynced := d.Prev != nil && d.Prev.FIFO.Synced
 	isOnItsWay := func(step Step) bool {
 		return !step.inMotion() && step.State.Refl.Lists+step.State.Refl.Watches > 0 && !step.State.FIFO.Synced
@@ -81,7 +81,7 @@ func numbered(ids map[string]int, id string) string {
 }
 
 // align gives the labels of rows one width.
-func (d *description) align(labels []*flow.Text) {
+func (d informerParts) align(labels []*flow.Text) {
 	widest := 0.0
 	for _, label := range labels {
 		widest = max(widest, draw.Width(label.Runs, d.style.Size))
@@ -92,7 +92,7 @@ func (d *description) align(labels []*flow.Text) {
 }
 
 // population says how much of the initial list has been processed.
-func (d *description) population() *flow.Text {
+func (d informerParts) population() *flow.Text {
 	switch fifo := &d.s.FIFO; {
 	case fifo.Synced:
 		return d.text("stage.fifo.synced")
@@ -105,7 +105,7 @@ func (d *description) population() *flow.Text {
 }
 
 // transform says what happens to each object on its way into the FIFO.
-func (d *description) transform() *flow.Text {
+func (d informerParts) transform() *flow.Text {
 	var effects []string
 	for word := range strings.FieldsSeq(draw.Plain(d.s.FIFO.Transform)) {
 		verb, path, _ := strings.Cut(word, "=")
@@ -116,7 +116,7 @@ func (d *description) transform() *flow.Text {
 }
 
 // refusal adds the object that the transform failed for in this step.
-func (d *description) refusal(p *flow.Part) {
+func (d informerParts) refusal(p *flow.Part) {
 	fifo := &d.s.FIFO
 	if fifo.Refusals == 0 || d.Prev != nil && fifo.Refusals <= d.Prev.FIFO.Refusals {
 		return
@@ -144,7 +144,7 @@ func ListRemains(s *state.State) bool {
 }
 
 // inFIFO names the first versions in the FIFO that are not stored, and counts the others.
-func (d *description) inFIFO(most int) string {
+func (d informerParts) inFIFO(most int) string {
 	var names []string
 	total := 0
 	object := func(key trace.ID, rv string) {

@@ -11,8 +11,11 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
+// footerParts describes the calls and the notes below the diagram.
+type footerParts struct{ *description }
+
 // footer describes the lines below the boxes: what is broken, the calls of the step, and the shared namespace.
-func (d *description) footer() {
+func (d footerParts) footer() {
 	p := d.part(footerPart)
 	if alarm := d.alarm(); alarm != nil {
 		alarm.ID = "broken"
@@ -30,7 +33,7 @@ func (d *description) footer() {
 }
 
 // footerLines describes what the tokens leave out: their namespace, their names and the calls that moved them.
-func (d *description) footerLines(p *flow.Part) {
+func (d footerParts) footerLines(p *flow.Part) {
 	if d.namespace != "" {
 		p.Add(d.text("diagram.namespace", "name", d.brief(d.renamer().namespace(d.namespace))))
 	}
@@ -55,7 +58,7 @@ func (d *description) footerLines(p *flow.Part) {
 }
 
 // alarm returns the panic that ended the process, or else the last violated invariant, or nil.
-func (d *description) alarm() *flow.Text {
+func (d footerParts) alarm() *flow.Text {
 	const longest = 900 // px
 	bounded := func(s string) string { return d.style.Names.Fit(draw.Regular(draw.Plain(s)), d.style.Size, longest) }
 	if d.ended() {
@@ -81,7 +84,7 @@ func (d *description) alarm() *flow.Text {
 
 // callLine sets the calls in one line, or in two if the diagram has room. It counts those in the middle if
 // there are too many.
-func (d *description) callLine(calls []string) flow.Block {
+func (d footerParts) callLine(calls []string) flow.Block {
 	const most = 12
 	const wideDot = 6              // px; the separator is wider in a Chinese font
 	var texts [most + 1]*flow.Text // by the number of calls shown
@@ -116,7 +119,7 @@ func (d *description) callLine(calls []string) flow.Block {
 }
 
 // began returns when the previous step ended, ns.
-func (d *description) began() int64 {
+func (d footerParts) began() int64 {
 	if d.Prev == nil {
 		return d.Now
 	}
@@ -137,7 +140,7 @@ func (p *painter) callsInHeading(box *layout.Node, room layout.Rect) {
 
 // describeCalls returns the line of the step's calls, or nil. It is the same in every frame, because half a call
 // would read as another.
-func (d *description) describeCalls() flow.Block {
+func (d footerParts) describeCalls() flow.Block {
 	if d.inMotion() && d.motion.isSample {
 		return &flow.Text{Runs: flow.Rich(d.say("diagram.sample")), Inline: true}
 	}

@@ -16,7 +16,7 @@ import (
 var handlerParts = [...]string{"handler 1", "handler 2", "handler 3", "handler 4"}
 
 // handlers describes a lane for each listener: the calls of this step, the running call and the backlog.
-func (d *description) handlers() {
+func (d informerParts) handlers() {
 	listeners := d.shownListeners()
 	isNamed := func(l *state.Listener) bool { return d.names("handler " + l.Name) }
 	for i, name := range handlerParts {
@@ -38,7 +38,7 @@ func (d *description) handlers() {
 }
 
 // shownListeners returns the listeners that get a lane: the first ones, and one that the step is about.
-func (d *description) shownListeners() (shown []*state.Listener) {
+func (d informerParts) shownListeners() (shown []*state.Listener) {
 	most := len(handlerParts)
 	if !d.v.roomy() {
 		most--
@@ -65,7 +65,7 @@ func (p *painter) handlerFrames(n *layout.Node) {
 	}
 }
 
-func (d *description) listenerBefore(l *state.Listener) (state.Listener, bool) {
+func (d informerParts) listenerBefore(l *state.Listener) (state.Listener, bool) {
 	if d.Prev != nil {
 		for _, before := range d.Prev.Listeners {
 			if before.Part == l.Part && before.Name == l.Name {
@@ -76,7 +76,7 @@ func (d *description) listenerBefore(l *state.Listener) (state.Listener, bool) {
 	return state.Listener{}, false
 }
 
-func (d *description) listener(l *state.Listener, alone bool) []flow.Block {
+func (d informerParts) listener(l *state.Listener, alone bool) []flow.Block {
 	before, _ := d.listenerBefore(l)
 	name := d.title(HandlersPart, "diagram.handler", "name", d.brief(handlerName(l.Name)))
 	if alone && d.v.cramped() {
@@ -129,7 +129,7 @@ func syncsApart(step Step) bool {
 }
 
 // notifications lists what a handler finished in this step, what it is running and what is pending.
-func (d *description) notifications(l *state.Listener, finished int) *flow.List {
+func (d informerParts) notifications(l *state.Listener, finished int) *flow.List {
 	if d.Prev == nil {
 		finished = min(finished, 1)
 	}
@@ -184,7 +184,7 @@ func (d *description) notifications(l *state.Listener, finished int) *flow.List 
 }
 
 // finishedCalls returns a handler's last n calls that have returned, oldest first.
-func (d *description) finishedCalls(l *state.Listener, n int) (notes []state.Note) {
+func (d informerParts) finishedCalls(l *state.Listener, n int) (notes []state.Note) {
 	running := l.Busy
 	for i := len(d.s.Calls) - 1; i >= 0 && len(notes) < n; i-- {
 		if call := d.s.Calls[i]; call.Handler == l.Name {
@@ -199,7 +199,7 @@ func (d *description) finishedCalls(l *state.Listener, n int) (notes []state.Not
 }
 
 // resync says when a handler gets its next resync. It returns nil if no handler asked for one.
-func (d *description) resync(l *state.Listener) *flow.Text {
+func (d informerParts) resync(l *state.Listener) *flow.Text {
 	switch {
 	case l.Gone || !slices.ContainsFunc(d.s.Listeners, func(l state.Listener) bool { return l.Asked != 0 }):
 		return nil
@@ -220,7 +220,7 @@ func (d *description) resync(l *state.Listener) *flow.Text {
 }
 
 // resyncCheck returns the time of the informer's first check at which a handler is due, ns.
-func (d *description) resyncCheck(l *state.Listener) int64 {
+func (d informerParts) resyncCheck(l *state.Listener) int64 {
 	next, every := d.s.Refl.CheckAt, d.s.Refl.CheckEvery
 	if every <= 0 {
 		return l.Due
@@ -228,7 +228,7 @@ func (d *description) resyncCheck(l *state.Listener) int64 {
 	return next + (max(0, l.Due-next)+every-1)/every*every
 }
 
-func (d *description) resyncClock(l *state.Listener) clockGauge {
+func (d informerParts) resyncClock(l *state.Listener) clockGauge {
 	clock := clockGauge{ID: "clock:" + l.Name, Now: d.Now, Next: d.s.Refl.CheckAt, Every: d.s.Refl.CheckEvery, Due: l.Due}
 	if !d.Asked {
 		clock.Resync = d.resyncCheck(l)

@@ -12,8 +12,11 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
+// delayParts describes the delay heap, the waiting loop and the rate limiter.
+type delayParts struct{ *description }
+
 // heap describes the delayed keys and the rate limiter.
-func (d *description) heap() {
+func (d delayParts) heap() {
 	p := d.part(HeapPart)
 	p.Subject = p.Subject || d.v.Plan == Heap
 	slot := flow.Slot(HeapPart, d.v.Controls.Heap)
@@ -58,7 +61,7 @@ func (d *description) heap() {
 }
 
 // ignoredDelay names the last delay of this step that lost to an earlier ready time, or returns nil.
-func (d *description) ignoredDelay() *flow.Text {
+func (d delayParts) ignoredDelay() *flow.Text {
 	for _, e := range slices.Backward(d.events) {
 		if e.Op == trace.HeapIgnored {
 			return d.text("diagram.heap.ignored", "key", d.shortName(e.Key), "t", draw.Exact(max(0, e.Due()-e.At)))
@@ -67,12 +70,12 @@ func (d *description) ignoredDelay() *flow.Text {
 	return nil
 }
 
-func (d *description) namesLimiter() bool {
+func (d delayParts) namesLimiter() bool {
 	return d.limiter != "" && d.s.Walked(trace.LimitWhen)
 }
 
 // backoffRule says how the delay depends on the failure count.
-func (d *description) backoffRule() flow.Block {
+func (d delayParts) backoffRule() flow.Block {
 	if l := d.s.FastSlow; l.Valid() {
 		return d.extra("fastslow.rule", "n", draw.Number(l.Attempts), "fast", draw.Exact(d.v.Base), "slow", draw.Exact(d.v.Cap))
 	}
@@ -80,7 +83,7 @@ func (d *description) backoffRule() flow.Block {
 }
 
 // heapFigure returns the heap's title, its keys, and why they will never be added.
-func (d *description) heapFigure() flow.Block {
+func (d delayParts) heapFigure() flow.Block {
 	title := "diagram.heap"
 	if d.v.cramped() {
 		title = "diagram.heap.short"
@@ -104,7 +107,7 @@ func (d *description) heapFigure() flow.Block {
 }
 
 // limiterName names the rate limiter, in full if that takes one line.
-func (d *description) limiterName() flow.Block {
+func (d delayParts) limiterName() flow.Block {
 	long := d.text(d.limiter)
 	short := d.text(d.limiter + ".short")
 	return flow.Func(func(f *flow.Flow) {
@@ -117,7 +120,7 @@ func (d *description) limiterName() flow.Block {
 }
 
 // explain describes the sentences beside a large heap. Bars separate them in the message.
-func (d *description) explain(key string, args []string) {
+func (d delayParts) explain(key string, args []string) {
 	if d.inMotion() { // they would change too fast to read
 		d.part(limiterPart)
 		return
@@ -136,7 +139,7 @@ func (d *description) explain(key string, args []string) {
 }
 
 // delayed lists the delayed keys in the order in which they are due.
-func (d *description) delayed() *flow.List {
+func (d delayParts) delayed() *flow.List {
 	order := dueOrderOf(d.s)
 	list := &flow.List{Place: HeapPart, Total: len(d.s.Heap), Unit: "diagram.keys"}
 	list.Dot = func(i int) diagram.Token { return d.queueDot(order.at(i).Key) }
@@ -152,7 +155,7 @@ func (d *description) delayed() *flow.List {
 }
 
 // ticket returns the card of a delayed key.
-func (d *description) ticket(w state.Wait) flow.Card {
+func (d delayParts) ticket(w state.Wait) flow.Card {
 	c := d.queueKey("ticket:"+UniqueName(d.s, w.Key), w.Key)
 	c.Delayed = true
 	c.Remaining = float64(d.remaining(w)) / float64(max(1, w.Due-w.Since))
@@ -169,10 +172,10 @@ func (d *description) ticket(w state.Wait) flow.Card {
 	return c
 }
 
-func (d *description) remaining(w state.Wait) int64 { return max(0, w.Due-d.Now) }
+func (d delayParts) remaining(w state.Wait) int64 { return max(0, w.Due-d.Now) }
 
 // failures lists the rate limiter's counts, and those that this step reset. It returns nil if there are none.
-func (d *description) failures() *flow.Text {
+func (d delayParts) failures() *flow.Text {
 	if d.keys.Failing > maxListed || d.keys.Failing > 0 && d.v.Recent {
 		return d.text("diagram.failing", "n", draw.Number(d.keys.Failing))
 	}

@@ -16,7 +16,7 @@ import (
 )
 
 // indexes describes every index with its values and their keys.
-func (d *description) indexes() {
+func (d informerParts) indexes() {
 	p := d.part(IndexPart)
 	all := collectIndexes(d.s, d.lookup.Entry(), d.pinned)
 	if len(all) == 0 {
@@ -57,7 +57,7 @@ func separate(f *flow.Flow) {
 
 // indexTitle returns the name of an index and its path. Only the Indexer's own diagram, and an empty index, give
 // the path more room than the title's line.
-func (d *description) indexTitle(in shownIndex) flow.Block {
+func (d informerParts) indexTitle(in shownIndex) flow.Block {
 	title := d.title(IndexPart, "diagram.index", "name", d.brief(d.renamer().index(in.Name)))
 	if in.Path == "" || d.renamer() != nil {
 		return title
@@ -71,13 +71,13 @@ func (d *description) indexTitle(in shownIndex) flow.Block {
 	return flow.Sequence(title, flow.Essential(&flow.Text{Runs: []draw.Run{path}, Inline: true}))
 }
 
-func (d *description) matchesNothing(in shownIndex) bool {
+func (d informerParts) matchesNothing(in shownIndex) bool {
 	isCurrent := !d.ended() && !d.s.Walked(trace.StoreTouch) // a panic or a mutation bypasses the index
 	return in.Total == 0 && len(d.s.Store.Items) > 0 && isCurrent
 }
 
 // lookupLine returns the step's lookup with its outcome.
-func (d *description) lookupLine() flow.Block {
+func (d informerParts) lookupLine() flow.Block {
 	call := &flow.Text{Runs: flow.Rich("`" + d.lookup.Call(d.brief) + "`")}
 	outcome := &flow.Text{Runs: flow.Rich(d.lookup.Outcome(d.say)), Inline: true}
 	line := flow.Named("lookup", flow.Func(separate), call, outcome)
@@ -87,7 +87,7 @@ func (d *description) lookupLine() flow.Block {
 	return flow.From(layout.OneLine, line)
 }
 
-func (d *description) indexValues(in shownIndex) flow.Block {
+func (d informerParts) indexValues(in shownIndex) flow.Block {
 	deleted, lastKey := deletedEntry(d.s, d.events, in.Name)
 	if in.Total == 0 && deleted == "" {
 		if d.matchesNothing(in) {

@@ -15,8 +15,11 @@ import (
 // longQueue is the number of keys above which nobody counts them by eye.
 const longQueue = 8
 
+// queueParts describes the queue, its sets and the workers.
+type queueParts struct{ *description }
+
 // queue describes the keys that wait for a worker, in the order in which Get considers them.
-func (d *description) queue() {
+func (d queueParts) queue() {
 	p := d.part(QueuePart)
 	starts := d.priorityStarts()
 	dirty := d.title(dirtyBox, "stage.dirty")
@@ -62,7 +65,7 @@ func (d *description) queue() {
 const labelledPriorities = 5
 
 // priorityCounts says how many keys have each priority, in the order of the lane.
-func (d *description) priorityCounts(starts []int) *flow.Text {
+func (d queueParts) priorityCounts(starts []int) *flow.Text {
 	const most = 3
 	ends := append(slices.Clone(starts[1:]), len(d.s.Queue))
 	var counts []string
@@ -78,7 +81,7 @@ func (d *description) priorityCounts(starts []int) *flow.Text {
 }
 
 // priorityStarts returns the position in the queue at which each priority starts.
-func (d *description) priorityStarts() (starts []int) {
+func (d queueParts) priorityStarts() (starts []int) {
 	queue := d.s.Queue
 	for i := 0; d.s.Priorities() && i < len(queue); {
 		starts = append(starts, i)
@@ -97,13 +100,13 @@ func (d *description) priority(key trace.ID) int64 {
 }
 
 // locked reports whether a priority queue's Get skips a key, because a worker holds it.
-func (d *description) locked(key trace.ID) bool {
+func (d queueParts) locked(key trace.ID) bool {
 	k := d.s.Look(key)
 	return k != nil && k.Bits&trace.Processing != 0 && d.s.Priorities()
 }
 
 // takable returns the key that Get returns after n others, or 0.
-func (d *description) takable(n int) trace.ID {
+func (d queueParts) takable(n int) trace.ID {
 	for _, key := range d.s.Queue {
 		if d.locked(key) {
 			continue
@@ -116,7 +119,7 @@ func (d *description) takable(n int) trace.ID {
 	return 0
 }
 
-func (d *description) queueTitle(priorities int) *flow.Text {
+func (d queueParts) queueTitle(priorities int) *flow.Text {
 	queue := d.s.Queue
 	whole := func(key string, args ...string) *flow.Text { // what follows the name is never left out
 		t := d.text(key, args...)
@@ -147,7 +150,7 @@ func (d *description) queueTitle(priorities int) *flow.Text {
 }
 
 // queued describes the keys in the queue.
-func (d *description) queued() *flow.List {
+func (d queueParts) queued() *flow.List {
 	keys := d.s.Queue
 	list := &flow.List{Place: QueuePart, Total: len(keys), Unit: "diagram.keys"}
 	list.Dot = func(i int) diagram.Token { return d.queueDot(keys[i]) }

@@ -13,8 +13,11 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
+// informerParts describes the parts of the informer, from the reflector to the handlers.
+type informerParts struct{ *description }
+
 // reflector describes what the list and watch loop is doing, and the last version that it saw.
-func (d *description) reflector() {
+func (d informerParts) reflector() {
 	refl := &d.s.Refl
 	p := d.part(ReflectorPart)
 	doing := cmp.Or(refl.State, "none")
@@ -46,7 +49,7 @@ func (d *description) reflector() {
 }
 
 // trouble adds the error of the reflector's last request.
-func (d *description) trouble(p *flow.Part) {
+func (d informerParts) trouble(p *flow.Part) {
 	const longest = 480 // px
 	refl := &d.s.Refl
 	if refl.Code == trace.CodeExpired {
@@ -64,7 +67,7 @@ func (d *description) trouble(p *flow.Part) {
 }
 
 // collected says how much of a list has arrived.
-func (d *description) collected(p *flow.Part) {
+func (d informerParts) collected(p *flow.Part) {
 	refl := &d.s.Refl
 	streams := refl.State == "WatchListing" && refl.Open
 	lists := refl.State == "Listing" && refl.InHand > 0
@@ -87,7 +90,7 @@ func (d *description) collected(p *flow.Part) {
 
 // listInHand describes the objects of a list that has not reached the FIFO. A trace only counts those of a list in
 // one piece, so they are grey unless the API server still has exactly that list.
-func (d *description) listInHand() *flow.List {
+func (d informerParts) listInHand() *flow.List {
 	refl := &d.s.Refl
 	if e, holds := d.eventInHand(); holds {
 		c := d.card("obj:"+ReflectorPart+":"+d.s.Text(e.Key), e.Key)
@@ -104,7 +107,7 @@ func (d *description) listInHand() *flow.List {
 }
 
 // eventInHand returns the watch event that the Reflector has read and not yet given to the FIFO.
-func (d *description) eventInHand() (trace.Event, bool) {
+func (d informerParts) eventInHand() (trace.Event, bool) {
 	for _, e := range slices.Backward(d.events) {
 		if e.Op != trace.ReflRV {
 			collectsList := d.s.Refl.InHand != 0 || d.s.Refl.State == "WatchListing"

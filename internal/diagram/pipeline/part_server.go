@@ -10,8 +10,11 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
+// serverParts describes the API server and its connection to the informer.
+type serverParts struct{ *description }
+
 // server describes the API server: its objects, its latest writes and what it has compacted.
-func (d *description) server() {
+func (d serverParts) server() {
 	if d.v.Plan == Workqueue && !d.showsCluster() && !d.hasLiveSlots() {
 		return
 	}
@@ -26,7 +29,7 @@ func (d *description) server() {
 	}
 	list := d.objects(ServerPart, &server.Objects, nil)
 	if d.v.Controls.Object.Len() == 0 {
-		d.addRemoved(list, trace.ServerDel, func(s *state.State) *state.Shelf { return &s.Server.Objects })
+		informerParts(d).addRemoved(list, trace.ServerDel, func(s *state.State) *state.Shelf { return &s.Server.Objects })
 	}
 	if d.v.narrow() && d.v.Controls.Object.Len() == 0 {
 		p.Add(d.titled(d.boxName(ServerPart, "loop.server"), list, flow.Grid{List: list}))
@@ -71,14 +74,14 @@ func (d *description) belowMainTrack(blocks ...flow.Block) flow.Block {
 	})
 }
 
-func (d *description) linkFault(p *flow.Part) {
+func (d serverParts) linkFault(p *flow.Part) {
 	if link := d.s.Server.Link; link != "up" && link != "" {
 		p.Add(fault(draw.Bold(d.linkText(link))), flow.Func((*flow.Flow).Break))
 	}
 }
 
 // requests adds the number and the size of the Reflector's requests, if they matter in the chapter.
-func (d *description) requests(p *flow.Part) {
+func (d serverParts) requests(p *flow.Part) {
 	refl := &d.s.Refl
 	if d.v.Plan != FIFO || refl.Lists+refl.Watches == 0 {
 		return
@@ -98,7 +101,7 @@ func (p *painter) serverFrame(n *layout.Node) {
 }
 
 // latestVersion returns the API server's resource version. A list can report one that no write in the trace has.
-func (d *description) latestVersion() int64 { return max(d.s.Server.RV, trace.Number(d.s.Refl.RV)) }
+func (d serverParts) latestVersion() int64 { return max(d.s.Server.RV, trace.Number(d.s.Refl.RV)) }
 
 // isAboutVersions reports whether it matters where the Reflector is in the API server's history: in this step
 // or another of its chapter, the history is compacted or a watch has to resume.
@@ -110,7 +113,7 @@ func (d *description) isAboutVersions() bool {
 	return d.inChapter(matters)
 }
 
-func (d *description) versionRuler() rulerGauge {
+func (d serverParts) versionRuler() rulerGauge {
 	ruler := rulerGauge{Latest: d.latestVersion(), Reflector: trace.Number(d.s.Refl.RV), Compacted: d.s.Server.Compacted}
 	for _, e := range d.s.Server.Log {
 		ruler.Writes = append(ruler.Writes, e.RV)
@@ -119,7 +122,7 @@ func (d *description) versionRuler() rulerGauge {
 }
 
 // latestWrites lists the last events of the watch cache, and those that it no longer has.
-func (d *description) latestWrites(p *flow.Part) {
+func (d serverParts) latestWrites(p *flow.Part) {
 	const latest = 5
 	server := &d.s.Server
 	level := layout.Names
@@ -143,7 +146,7 @@ func (d *description) latestWrites(p *flow.Part) {
 }
 
 // write returns a write to the API server as a line of text.
-func (d *description) write(e state.ServerEvent) []draw.Run {
+func (d serverParts) write(e state.ServerEvent) []draw.Run {
 	mark := draw.Bold("Δ\u00a0")
 	switch e.Type {
 	case trace.WatchAdded:
@@ -155,7 +158,7 @@ func (d *description) write(e state.ServerEvent) []draw.Run {
 }
 
 // watchEvents describes a real API server, which is known only from what it sent.
-func (d *description) watchEvents(p *flow.Part) {
+func (d serverParts) watchEvents(p *flow.Part) {
 	refl := &d.s.Refl
 	if refl.Events == 0 {
 		p.Add(d.fact("stage.server.none"))
@@ -166,7 +169,7 @@ func (d *description) watchEvents(p *flow.Part) {
 	p.Add(d.extra("stage.server.live"), last, d.extra("stage.server.events", "n", draw.Number(refl.Events)))
 }
 
-func (d *description) linkText(link string) string {
+func (d serverParts) linkText(link string) string {
 	switch link {
 	case "partition", "endless", "unmarked":
 		return d.say("stage.server.link." + link)

@@ -15,7 +15,7 @@ import (
 const maxListed = 3
 
 // sets describes the keys that are both dirty and processing, and below them those that are only processing.
-func (d *description) sets() {
+func (d queueParts) sets() {
 	inBoth, title := d.text("diagram.both"), d.title(ProcessingPart, "diagram.processing")
 	both, only := d.heldRow(true), d.heldRow(false)
 	d.part(BothPart).Add(flow.Func(func(f *flow.Flow) {
@@ -47,7 +47,7 @@ func (d *description) sets() {
 func space(h float64) flow.Block { return flow.Func(func(f *flow.Flow) { f.Space(h) }) }
 
 // besideTitle sets the keys of a set, with the set's title at their right.
-func (d *description) besideTitle(f *flow.Flow, keys, title []flow.Block) {
+func (d queueParts) besideTitle(f *flow.Flow, keys, title []flow.Block) {
 	c := &d.columns
 	if c.n > 0 {
 		f.Ask(c.width()+c.titleW, 0, 0)
@@ -59,7 +59,7 @@ func (d *description) besideTitle(f *flow.Flow, keys, title []flow.Block) {
 }
 
 // heldRow draws the keys in processing that are dirty, or those that are not.
-func (d *description) heldRow(dirty bool) flow.Block {
+func (d queueParts) heldRow(dirty bool) flow.Block {
 	c := &d.columns
 	list := &flow.List{Place: ProcessingPart, Unit: "diagram.keys"}
 	drop := c.drop
@@ -127,7 +127,7 @@ func (p *painter) setFrames(queue *layout.Node) {
 }
 
 // keyCard returns the card of a key. Each earlier copy of the key adds a plus sign to its ID.
-func (d *description) keyCard(k state.Key, copies int) flow.Card {
+func (d queueParts) keyCard(k state.Key, copies int) flow.Card {
 	c := d.queueKey(KeyID(d.s, k.ID), k.ID)
 	c.ID += strings.Repeat("+", copies)
 	return c
@@ -139,7 +139,7 @@ func markViolation(c *flow.Card, status string) {
 }
 
 // holders returns how many cards a key has in the processing set.
-func (d *description) holders(k state.Key) int {
+func (d queueParts) holders(k state.Key) int {
 	if k.Bits&trace.Processing == 0 {
 		return 0
 	}
@@ -153,7 +153,7 @@ func (d *description) holders(k state.Key) int {
 }
 
 // isDuplicate reports whether a key is in two places, which violates an invariant.
-func (d *description) isDuplicate(k state.Key) bool {
+func (d queueParts) isDuplicate(k state.Key) bool {
 	if len(d.s.Broken) == 0 {
 		return false
 	}

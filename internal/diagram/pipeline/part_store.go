@@ -18,7 +18,7 @@ import (
 const fewCards = 4
 
 // store describes the Indexer's items.
-func (d *description) store() {
+func (d informerParts) store() {
 	p := d.part(StorePart)
 	title := "diagram.indexer"
 	if d.v.Plan == Store {
@@ -53,7 +53,7 @@ func (d *description) store() {
 }
 
 // markLookup shows whether the step's lookup examined an object, and whether it returned it.
-func (d *description) markLookup(c *flow.Card, item state.Item) {
+func (d informerParts) markLookup(c *flow.Card, item state.Item) {
 	verdict := "lookup.mismatch"
 	if d.lookup.Returned(item.Key) {
 		verdict = "lookup.match"
@@ -82,7 +82,7 @@ func (d *description) objects(place string, objects *state.Shelf, finish func(*f
 	list.Cards = make([]flow.Card, len(positions))
 	for i, position := range positions {
 		item := objects.Items[position]
-		list.Cards[i] = d.object("obj:"+place+":"+d.s.Text(item.Key), item)
+		list.Cards[i] = informerParts{d}.object("obj:"+place+":"+d.s.Text(item.Key), item)
 		list.Cards[i].Index = position
 		if finish != nil {
 			finish(&list.Cards[i], item)
@@ -91,7 +91,7 @@ func (d *description) objects(place string, objects *state.Shelf, finish func(*f
 	return list
 }
 
-func (d *description) object(id string, item state.Item) flow.Card {
+func (d informerParts) object(id string, item state.Item) flow.Card {
 	c := d.card(id, item.Key)
 	rv := cmp.Or(d.s.Recorder().Object(item.Object).RV, draw.Int(item.RV))
 	c.Which = trace.Number(rv)
@@ -103,7 +103,7 @@ func (d *description) object(id string, item state.Item) flow.Card {
 }
 
 // storeNote returns an object's indexed field or node if the diagram is about indexes, or else what the step did to the object.
-func (d *description) storeNote(item state.Item) string {
+func (d informerParts) storeNote(item state.Item) string {
 	rec := d.s.Recorder()
 	now := rec.Object(item.Object)
 	old := now
@@ -145,7 +145,7 @@ func (d *description) storeNote(item state.Item) string {
 }
 
 // addRemoved adds the outlines of the first objects that this step removed, where they were.
-func (d *description) addRemoved(list *flow.List, op trace.Op, objects func(*state.State) *state.Shelf) {
+func (d informerParts) addRemoved(list *flow.List, op trace.Op, objects func(*state.State) *state.Shelf) {
 	const most = 4
 	var seen []trace.ID
 	for _, e := range d.events {
@@ -175,7 +175,7 @@ func (d *description) addRemoved(list *flow.List, op trace.Op, objects func(*sta
 }
 
 // whyRemoved explains a removal that no watch event reported.
-func (d *description) whyRemoved(key trace.ID) string {
+func (d informerParts) whyRemoved(key trace.ID) string {
 	for _, e := range d.events {
 		isTombstone := e.Op == trace.NotePush && e.Before == trace.NoteDelete && e.After&trace.NoteUnknown != 0
 		if isTombstone && e.Key == key {
@@ -186,7 +186,7 @@ func (d *description) whyRemoved(key trace.ID) string {
 }
 
 // upstream says what has not reached the Indexer, in a diagram without the parts before it.
-func (d *description) upstream(p *flow.Part) {
+func (d informerParts) upstream(p *flow.Part) {
 	const most = 3
 	fifo := &d.s.FIFO
 	if fifo.Transform != "" {
@@ -209,7 +209,7 @@ func (d *description) upstream(p *flow.Part) {
 			ahead.Runs = append(ahead.Runs, draw.Regular(" …"))
 			break
 		}
-		ahead.Runs = slices.Concat(ahead.Runs, []draw.Run{draw.Regular("  ")}, d.write(e))
+		ahead.Runs = slices.Concat(ahead.Runs, []draw.Run{draw.Regular("  ")}, serverParts(d).write(e))
 	}
 	p.Add(d.forSubject(ServerPart, layout.Compact, ahead))
 }

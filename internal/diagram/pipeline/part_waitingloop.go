@@ -12,13 +12,13 @@ import (
 )
 
 // hasWaitingLoop reports whether the scenario shows the goroutine of the delaying queue and its channel.
-func (d *description) hasWaitingLoop() bool {
+func (d delayParts) hasWaitingLoop() bool {
 	queueIsUnused := d.v.Plan == All && len(d.s.Keys) == 0
 	return d.s.Channels.On && !d.s.Priorities() && !queueIsUnused
 }
 
 // channel describes waitingForAddCh.
-func (d *description) channel() {
+func (d delayParts) channel() {
 	p := d.part(ChannelPart)
 	p.Zone = HeapPart
 	d.unused[ChannelPart] = !d.hasWaitingLoop()
@@ -45,7 +45,7 @@ func (d *description) channel() {
 }
 
 // waitingLoop describes the goroutine of the delaying queue.
-func (d *description) waitingLoop() {
+func (d delayParts) waitingLoop() {
 	p := d.part(LoopPart)
 	d.unused[LoopPart] = !d.hasWaitingLoop()
 	if d.s.Channels.On {
@@ -54,7 +54,7 @@ func (d *description) waitingLoop() {
 }
 
 // received shows where the first entries that left the channel in this step went.
-func (d *description) received() (ghosts []flow.Card) {
+func (d delayParts) received() (ghosts []flow.Card) {
 	const most = 4
 	for _, e := range d.events {
 		if e.Op != trace.HeapReceive || len(ghosts) == most {
@@ -73,7 +73,7 @@ func (d *description) received() (ghosts []flow.Card) {
 }
 
 // loopBlocks describes the cases of waitingLoop's select, and marks those that woke the loop in this step.
-func (d *description) loopBlocks() []flow.Block {
+func (d delayParts) loopBlocks() []flow.Block {
 	if d.loopEnded() {
 		return []flow.Block{d.title("", "channels.loop.ended")}
 	}
@@ -91,7 +91,7 @@ func (d *description) loopBlocks() []flow.Block {
 	}
 }
 
-func (d *description) selectCase(why trace.Case, name, next string) flow.Block {
+func (d delayParts) selectCase(why trace.Case, name, next string) flow.Block {
 	woke := slices.ContainsFunc(d.events, func(e trace.Event) bool {
 		return e.Op == trace.HeapWake && d.s.Recorder().Case(e) == why
 	})
@@ -109,9 +109,9 @@ func (d *description) selectCase(why trace.Case, name, next string) flow.Block {
 	})
 }
 
-func (d *description) loopEnded() bool { return d.s.Shut || d.s.Crash != "" }
+func (d delayParts) loopEnded() bool { return d.s.Shut || d.s.Crash != "" }
 
-func (d *description) until(due int64) string {
+func (d delayParts) until(due int64) string {
 	if due <= d.Now {
 		return d.say("channels.ready")
 	}

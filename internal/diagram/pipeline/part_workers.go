@@ -12,7 +12,7 @@ import (
 
 // workers describes the Reconcile box: a tile with a progress bar under each worker's column, and beside the
 // tiles what the workers wait for or have read.
-func (d *description) workers() {
+func (d queueParts) workers() {
 	p := d.part(WorkersPart)
 	d.unused[WorkersPart] = len(d.s.Workers) == 0 && !d.s.Waits
 	title := d.boxTitle("", "diagram.reconcile")
@@ -51,7 +51,7 @@ func (d *description) workers() {
 	}))
 }
 
-func (d *description) busyCount() flow.Block {
+func (d queueParts) busyCount() flow.Block {
 	busy := 0
 	for i := range d.s.Workers {
 		if d.s.Workers[i].Busy {
@@ -65,7 +65,7 @@ func (d *description) busyCount() flow.Block {
 }
 
 // workerTiles draws each worker's name, and a bar in the colour of its key.
-func (d *description) workerTiles(f *flow.Flow) {
+func (d queueParts) workerTiles(f *flow.Flow) {
 	h, inset := 26.0, 3.0
 	if d.v.roomy() {
 		h, inset = 40, 7
@@ -90,13 +90,13 @@ func (d *description) workerTiles(f *flow.Flow) {
 	})
 }
 
-func (d *description) workerName(f *flow.Flow, w state.Worker, at layout.Point) {
+func (d queueParts) workerName(f *flow.Flow, w state.Worker, at layout.Point) {
 	name := d.style.Names.Fit(draw.Bold(draw.Plain(w.Name)), f.Style.Size, d.columns.pitch-6)
 	f.Canvas.Words(at.X, at.Y, f.Style.Size, draw.Middle, draw.Text, draw.Bold(name))
 }
 
 // progressBar fills the part of a reconcile that is over. If the trace does not give its length, the bar is striped.
-func (d *description) progressBar(c *draw.Canvas, w state.Worker, r layout.Rect) {
+func (d queueParts) progressBar(c *draw.Canvas, w state.Worker, r layout.Rect) {
 	bar := c.Box(r.X, r.Y, r.W, r.H, r.H/2, draw.None, draw.None, 0)
 	ink := d.queueDot(w.Key).Ink
 	if length := d.reconcileEnd(w) - w.Since; length > 0 {
@@ -110,7 +110,7 @@ func (d *description) progressBar(c *draw.Canvas, w state.Worker, r layout.Rect)
 }
 
 // reconcileEnd returns when a worker calls Done, ns, or 0 if the next events do not say.
-func (d *description) reconcileEnd(w state.Worker) int64 {
+func (d queueParts) reconcileEnd(w state.Worker) int64 {
 	const lookAhead = 512
 	rec := d.s.Recorder()
 	if d.v.Live != nil || d.s.Seq < rec.Oldest() {
@@ -132,7 +132,7 @@ func (d *description) reconcileEnd(w state.Worker) int64 {
 const workerCardW = 36
 
 // workerNotes says what the first workers are doing, if their tiles do not, and what they read.
-func (d *description) workerNotes() (notes []flow.Block) {
+func (d queueParts) workerNotes() (notes []flow.Block) {
 	const mostReads = 2
 	var slots, reads []flow.Block
 	waiting := 0                            // workers that are blocked in Get
@@ -163,7 +163,7 @@ func (d *description) workerNotes() (notes []flow.Block) {
 }
 
 // workerStatus returns what a worker's tile does not show, or "", and the level from which to say it.
-func (d *description) workerStatus(w state.Worker, ahead int) (string, layout.Level) {
+func (d queueParts) workerStatus(w state.Worker, ahead int) (string, layout.Level) {
 	const shortestShown = 100e6 // ns
 	k, _ := d.s.Key(w.Key)
 	switch {
@@ -180,7 +180,7 @@ func (d *description) workerStatus(w state.Worker, ahead int) (string, layout.Le
 }
 
 // idleStatus says what a worker without a key is doing. ahead is the number of workers that blocked in Get before it.
-func (d *description) idleStatus(w state.Worker, ahead int) string {
+func (d queueParts) idleStatus(w state.Worker, ahead int) string {
 	switch {
 	case d.ended():
 		return d.say("stage.worker.ended.short")
@@ -199,7 +199,7 @@ func (d *description) idleStatus(w state.Worker, ahead int) string {
 }
 
 // read says what a worker got from the lister.
-func (d *description) read(w state.Worker) *flow.Text {
+func (d queueParts) read(w state.Worker) *flow.Text {
 	key := "diagram.read"
 	if w.ReadRV == 0 {
 		key = "diagram.read.none"

@@ -24,27 +24,32 @@ const (
 
 // partTable lists the parts, and the boxes around them. Each part has a file part_*.go.
 var partTable = []partRow{
-	{ServerPart, informerPlans + " " + Workqueue, (*description).server, (*painter).serverFrame},
-	{ReflectorPart, informerPlans, (*description).reflector, (*painter).stationZone},
-	{FIFOPart, informerPlans + " " + OnlyFIFO, (*description).fifo, (*painter).stationZone},
-	{StorePart, indexerPlans, (*description).store, (*painter).zone},
-	{IndexPart, indexerPlans, (*description).indexes, (*painter).zone},
-	{HandlersPart, indexerPlans, (*description).handlers, (*painter).handlerFrames},
-	{QueuePart, queuePlans + " " + OnlySets, (*description).queue, (*painter).setFrames},
-	{ProcessingPart, queuePlans + " " + OnlySets, (*description).sets, nil},
-	{ChannelPart, queuePlans + " " + OnlySets, (*description).channel, (*painter).zone},
-	{LoopPart, queuePlans + " " + OnlySets, (*description).waitingLoop, (*painter).panel},
-	{HeapPart, queuePlans + " " + OnlySets, (*description).heap, (*painter).zone},
-	{countsPart, Workqueue + " " + Heap, (*description).queueSummary, (*painter).summaryFrame},
-	{WorkersPart, queuePlans + " " + FIFO, (*description).workers, boxFrame(flow.ReconcileBox)},
-	{closedInformer, All + " " + Workqueue, (*description).closedInformer, boxFrame(flow.InformerBox)},
-	{closedQueue, informerPlans, (*description).closedQueue, boxFrame(flow.QueueBox)},
-	{factoryPart, boxedPlans, (*description).factory, (*painter).panel},
-	{footerPart, boxedPlans, (*description).footer, nil},
+	{ServerPart, informerPlans + " " + Workqueue, by(serverParts.server), (*painter).serverFrame},
+	{ReflectorPart, informerPlans, by(informerParts.reflector), (*painter).stationZone},
+	{FIFOPart, informerPlans + " " + OnlyFIFO, by(informerParts.fifo), (*painter).stationZone},
+	{StorePart, indexerPlans, by(informerParts.store), (*painter).zone},
+	{IndexPart, indexerPlans, by(informerParts.indexes), (*painter).zone},
+	{HandlersPart, indexerPlans, by(informerParts.handlers), (*painter).handlerFrames},
+	{QueuePart, queuePlans + " " + OnlySets, by(queueParts.queue), (*painter).setFrames},
+	{ProcessingPart, queuePlans + " " + OnlySets, by(queueParts.sets), nil},
+	{ChannelPart, queuePlans + " " + OnlySets, by(delayParts.channel), (*painter).zone},
+	{LoopPart, queuePlans + " " + OnlySets, by(delayParts.waitingLoop), (*painter).panel},
+	{HeapPart, queuePlans + " " + OnlySets, by(delayParts.heap), (*painter).zone},
+	{countsPart, Workqueue + " " + Heap, by(closedParts.queueSummary), (*painter).summaryFrame},
+	{WorkersPart, queuePlans + " " + FIFO, by(queueParts.workers), boxFrame(flow.ReconcileBox)},
+	{closedInformer, All + " " + Workqueue, by(closedParts.closedInformer), boxFrame(flow.InformerBox)},
+	{closedQueue, informerPlans, by(closedParts.closedQueue), boxFrame(flow.QueueBox)},
+	{factoryPart, boxedPlans, by(informerParts.factory), (*painter).panel},
+	{footerPart, boxedPlans, by(footerParts.footer), nil},
 
 	{name: InformerBox, frame: (*painter).informerFrame},
 	{name: QueueBox, frame: (*painter).queueFrame},
 	{name: indexerBox, frame: (*painter).indexerFrame},
+}
+
+// by adapts the method of one group of parts for partTable.
+func by[P ~struct{ *description }](describe func(P)) func(*description) {
+	return func(d *description) { describe(P{d}) }
 }
 
 func hasPlan(plans, plan string) bool { return strings.Contains(" "+plans+" ", " "+plan+" ") }

@@ -50,8 +50,8 @@ func (g *Graph) Frame(v View) diagram.Frame {
 	scale := p.showQueue()
 	p.showWorkers()
 	p.showHeap()
-	p.showChanges()
-	arriving := p.showTrips()
+	tripPainter{p}.showChanges()
+	arriving := tripPainter{p}.showTrips()
 	p.showQueueLabels(scale, arriving)
 	return p.stack.Frame(p.passing, p.scenery.shapes, p.cacheLayer.shapes, p.indexLayer.shapes, p.ownerLayer.shapes, p.backlog.shapes)
 }

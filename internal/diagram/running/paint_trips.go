@@ -31,19 +31,22 @@ func pointAt(way []point, px float64) point {
 	return way[len(way)-1]
 }
 
+// tripPainter paints the tokens that are in transit.
+type tripPainter struct{ *painter }
+
 // informerSpeed returns the speed of a token between the Reflector and the handler, in px a second.
-func (p *painter) informerSpeed() float64 {
+func (p tripPainter) informerSpeed() float64 {
 	return diagram.Length([]point{p.reflector.Centre(), p.handler.Centre()}) / (handlerLag - reflectorLag).Seconds()
 }
 
 // reaches returns how long after a change its token passes a point of the informer's track.
-func (p *painter) reaches(at point) time.Duration {
+func (p tripPainter) reaches(at point) time.Duration {
 	seconds := diagram.Length([]point{p.reflector.Centre(), at}) / p.informerSpeed()
 	return reflectorLag + time.Duration(seconds*float64(time.Second))
 }
 
 // transitSize returns the largest size at which a token does not cover its neighbours in a train.
-func (p *painter) transitSize(c *change, speed float64) float64 {
+func (p tripPainter) transitSize(c *change, speed float64) float64 {
 	const overlap, smallest = 3, 4
 	room := speed * c.room.Seconds()
 	if room+overlap >= diagram.SmallToken {
@@ -53,7 +56,7 @@ func (p *painter) transitSize(c *change, speed float64) float64 {
 }
 
 // showChanges draws the objects on their way from the API server to the cache and the handler.
-func (p *painter) showChanges() {
+func (p tripPainter) showChanges() {
 	atBranch := min(p.reaches(p.branch), cacheLag-hopTime)
 	for _, c := range p.g.plan.changes {
 		age := p.g.now - c.leaves
@@ -75,7 +78,7 @@ func (p *painter) showChanges() {
 }
 
 // onMainTrack returns where a change is at some age. A token that is not part of a train stops in each part.
-func (p *painter) onMainTrack(c *change, age time.Duration) point {
+func (p tripPainter) onMainTrack(c *change, age time.Duration) point {
 	reflector, fifo := p.reflector.Centre(), p.fifo.Centre()
 	if age < reflectorLag {
 		way := []point{p.source, reflector}
@@ -96,7 +99,7 @@ func (p *painter) onMainTrack(c *change, age time.Duration) point {
 	return mix(from, to, t)
 }
 
-func (p *painter) showChange(r role, c *change, at point) {
+func (p tripPainter) showChange(r role, c *change, at point) {
 	if c.object == nil {
 		p.pass(look{role: r, n: c.listed}, c.serial, at, func(canvas *draw.Canvas) { paintStack(canvas, c.listed) })
 		return
@@ -112,7 +115,7 @@ func (p *painter) showChange(r role, c *change, at point) {
 }
 
 // showStation draws the objects that wait in a part of a paused informer.
-func (p *painter) showStation(label int, waiting []*object, box rect) {
+func (p tripPainter) showStation(label int, waiting []*object, box rect) {
 	if len(waiting) == 1 {
 		p.passToken(look{role: roleEvent, object: waiting[0], size: p.token}, label, box.Centre())
 	} else if len(waiting) > 1 {
@@ -132,7 +135,7 @@ func paintStack(c *draw.Canvas, n int) {
 
 // showTrips draws the keys that travel to the workqueue and inside it. It returns how many tokens are in the lane
 // before their Add.
-func (p *painter) showTrips() (arriving int) {
+func (p tripPainter) showTrips() (arriving int) {
 	now := p.g.clock(Lag)
 	for _, t := range p.g.plan.trips {
 		awaitsKey := t.to == inBoth && t.object.is(trace.Processing) && t.object.dirtiedAt == t.end // the key slides up to meet it
@@ -155,7 +158,7 @@ func (p *painter) showTrips() (arriving int) {
 	return arriving
 }
 
-func (p *painter) tripLook(t *trip, way []point) look {
+func (p tripPainter) tripLook(t *trip, way []point) look {
 	l := look{role: roleTrip, object: t.object, size: max(p.heldSize(), p.token/2), style: asKey}
 	switch {
 	case t.from == atHandler:
@@ -170,7 +173,7 @@ func (p *painter) tripLook(t *trip, way []point) look {
 }
 
 // way returns the track of a trip. Its end follows the key's place.
-func (p *painter) way(t *trip) (way []point) {
+func (p tripPainter) way(t *trip) (way []point) {
 	x := p.column(t.worker)
 	switch t.from {
 	case atHandler:
@@ -206,7 +209,7 @@ func (p *painter) way(t *trip) (way []point) {
 }
 
 // overtake turns a second Add of a key into a dot on the lane's edge, so that the queue never seems to hold a key twice.
-func (p *painter) overtake(t *trip, size float64, at point) (float64, point) {
+func (p tripPainter) overtake(t *trip, size float64, at point) (float64, point) {
 	inLane := at.X - p.lane.X
 	if inLane <= 0 || at.Y != p.laneY {
 		return size, at
