@@ -104,10 +104,5 @@ func (a *Analysis) Stale(id ReadID) bool {
 	if read.Missed == 0 || a.Rec.Components()[read.Informer].Selector == "" || !read.List && read.Count > 0 {
 		return read.Missed != 0
 	}
-	for _, c := range a.ChangesOf(read.Missed) {
-		if a.Changes[c].Informer == read.Informer {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(a.ChangesOf(read.Missed), func(c ChangeID) bool { return a.Changes[c].Informer == read.Informer })
 }

@@ -65,14 +65,14 @@ func (t Teller) Failure(f scenarios.Failure) string {
 	}
 	quote := func(s string) string { return Middle(text.Visible(s), maxFailing) }
 	return t.Say("file.fails", "at", at, "engine", f.Engine,
-		"want", quote(f.Item), "got", quote(t.actual(f)), "try", quote(f.Advice()))
+		"want", quote(f.Item), "got", quote(actual(t.Say, f)), "try", quote(f.Advice()))
 }
 
 // actual returns what a failed assertion found. Traces store an invariant in fixed words, which
 // are replaced with its message in the user's language.
-func (t Teller) actual(f scenarios.Failure) string {
+func actual(say Say, f scenarios.Failure) string {
 	if stored, ok := strings.CutPrefix(f.Got, "violated: "); ok && scene.PromiseKey(stored) != "" {
-		return t.Say("orders.broke", "promise", t.Say(scene.PromiseKey(stored)))
+		return say("orders.broke", "promise", say(scene.PromiseKey(stored)))
 	}
 	return f.Got
 }
@@ -88,7 +88,7 @@ func (t Teller) Otherwise(queue string, failures []scenarios.Failure, refused er
 	}
 	f := failures[0]
 	return t.Say("edit.other", "queue", queue, "n", strconv.Itoa(len(failures)), "line", strconv.Itoa(f.Line),
-		"want", Middle(text.Visible(f.Item), maxFailing), "got", Middle(text.Visible(t.actual(f)), maxFailing))
+		"want", Middle(text.Visible(f.Item), maxFailing), "got", Middle(text.Visible(actual(t.Say, f)), maxFailing))
 }
 
 // Of a lesson that there is not: how much of its name is shown, and how many it may have meant.

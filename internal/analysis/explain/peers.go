@@ -15,8 +15,8 @@ func (x *Explainer) peer(w analysis.PeerWrite, message string) string {
 }
 
 // peerStep describes another process's write, at a time on this process's clock.
-func (x *Explainer) peerStep(w analysis.PeerWrite) evidence.Step {
-	there := Explainer{a: w.Process, catalog: x.catalog}
+func (x stepWriter) peerStep(w analysis.PeerWrite) evidence.Step {
+	there := stepWriter{&Explainer{a: w.Process, catalog: x.catalog}}
 	s, shift := there.writeStep(w.Write), w.Process.Offset-x.a.Offset
 	s.Actor = evidence.Actor{Role: evidence.Client, Name: x.peer(w, "who.peer")}
 	s.At, s.Until = max(0, s.At+shift), max(0, s.Until+shift)

@@ -11,27 +11,28 @@ import (
 
 // Steps describes the evidence of one occurrence.
 func (x *Explainer) Steps(steps []analysis.Step) []evidence.Step {
+	writer := stepWriter{x}
 	out := make([]evidence.Step, len(steps))
 	for i, s := range steps {
 		switch {
 		case s.Write != 0:
-			out[i] = x.writeStep(s.Write)
+			out[i] = writer.writeStep(s.Write)
 		case s.Read != 0:
-			out[i] = x.readStep(s.Read)
+			out[i] = writer.readStep(s.Read)
 		case s.Writer != 0:
-			out[i] = x.writerStep(s.Writer)
+			out[i] = writer.writerStep(s.Writer)
 		case s.Change != 0:
-			out[i] = x.changeStep(s.Change)
+			out[i] = writer.changeStep(s.Change)
 		case s.Cause != 0:
-			out[i] = x.causeStep(s.Cause)
+			out[i] = writer.causeStep(s.Cause)
 		case s.Call != 0:
-			out[i] = x.callStep(s.Call)
+			out[i] = writer.callStep(s.Call)
 		case s.Result != 0:
-			out[i] = x.resultStep(s.Result)
+			out[i] = writer.resultStep(s.Result)
 		case s.Peer.Process != nil:
-			out[i] = x.peerStep(s.Peer)
+			out[i] = writer.peerStep(s.Peer)
 		case s.Remark != nil:
-			out[i] = x.remarkStep(s.Remark)
+			out[i] = writer.remarkStep(s.Remark)
 		}
 		out[i].Until = max(out[i].Until, out[i].At)
 		if s.Fault != "" {
@@ -41,32 +42,35 @@ func (x *Explainer) Steps(steps []analysis.Step) []evidence.Step {
 	return out
 }
 
+// stepWriter describes the steps of a causal chain.
+type stepWriter struct{ *Explainer }
+
 // actor returns an actor whose name needs no argument.
-func (x *Explainer) actor(role evidence.Role) evidence.Actor {
+func (x stepWriter) actor(role evidence.Role) evidence.Actor {
 	return evidence.Actor{Role: role, Name: x.say("actor." + string(role))}
 }
 
 // controllerActor returns a controller, or the rest of the process for 0.
-func (x *Explainer) controllerActor(id analysis.ControllerID) evidence.Actor {
+func (x stepWriter) controllerActor(id analysis.ControllerID) evidence.Actor {
 	if id == 0 {
 		return evidence.Actor{Role: evidence.Controller, Name: cmp.Or(Safe(x.a.Rec.Process.Program), x.say("actor.process"))}
 	}
 	return evidence.Actor{Role: evidence.Controller, Name: x.say("actor.controller", "name", x.controllerName(id))}
 }
 
-func (x *Explainer) cacheActor(informer trace.ComponentID) evidence.Actor {
+func (x stepWriter) cacheActor(informer trace.ComponentID) evidence.Actor {
 	return evidence.Actor{Role: evidence.Cache, Name: x.say("actor.cache", "kind", x.kind(informer))}
 }
 
 // during returns a step that a reconcile takes.
-func (x *Explainer) during(id analysis.ReconcileID, action evidence.Action, seq analysis.Seq) evidence.Step {
+func (x stepWriter) during(id analysis.ReconcileID, action evidence.Action, seq analysis.Seq) evidence.Step {
 	r := &x.a.Reconciles[id]
 	return evidence.Step{Actor: x.controllerActor(x.a.Keys[r.Key].Controller), Action: action, Object: x.key(r.Key),
 		At: x.a.At(seq), Reconcile: int(r.Number)}
 }
 
 // stack returns a site from its first frame in the user's code, or nil if it has none.
-func (x *Explainer) stack(site trace.ID) []trace.Frame {
+func (x stepWriter) stack(site trace.ID) []trace.Frame {
 	frames := slices.Clone(x.a.UserFrames(site))
 	for i := range frames {
 		frames[i].Func, frames[i].File = Safe(frames[i].Func), Safe(frames[i].File)
@@ -74,7 +78,7 @@ func (x *Explainer) stack(site trace.ID) []trace.Frame {
 	return frames
 }
 
-func (x *Explainer) writeStep(id analysis.WriteID) evidence.Step {
+func (x stepWriter) writeStep(id analysis.WriteID) evidence.Step {
 	w, action := &x.a.Writes[id], x.Write(id)
 	s := x.during(w.Reconcile, evidence.Request, w.Sent)
 	s.Target, s.Object, s.Label, s.Result = x.actor(evidence.Server), x.text(w.Object), action.Title, action.Detail
@@ -88,7 +92,7 @@ func (x *Explainer) writeStep(id analysis.WriteID) evidence.Step {
 	return s
 }
 
-func (x *Explainer) readStep(id analysis.ReadID) evidence.Step {
+func (x stepWriter) readStep(id analysis.ReadID) evidence.Step {
 	read, action := &x.a.Reads[id], x.read(id)
 	s := x.during(read.Reconcile, evidence.Read, read.Seq)
 	s.Target, s.Object, s.Label, s.Result, s.Stack = x.cacheActor(read.Informer), x.text(read.Object), action.Title, action.Detail, x.stack(read.Site)
@@ -101,7 +105,7 @@ func (x *Explainer) readStep(id analysis.ReadID) evidence.Step {
 	return s
 }
 
-func (x *Explainer) writerStep(id analysis.ChangeID) evidence.Step {
+func (x stepWriter) writerStep(id analysis.ChangeID) evidence.Step {
 	if w, confidence := x.a.Writer(id); w != 0 && confidence != analysis.Unknown {
 		return x.writeStep(w)
 	}
@@ -119,7 +123,7 @@ func (x *Explainer) writerStep(id analysis.ChangeID) evidence.Step {
 		Label: x.say("step.wrote."+c.Type.String(), "kind", x.kind(c.Informer), "object", x.text(c.Object)), Result: versions(c.OldRV, c.RV)}
 }
 
-func (x *Explainer) changeStep(id analysis.ChangeID) evidence.Step {
+func (x stepWriter) changeStep(id analysis.ChangeID) evidence.Step {
 	c := &x.a.Changes[id]
 	s := evidence.Step{Actor: x.actor(evidence.Server), Target: x.cacheActor(c.Informer), Action: evidence.Event, Object: x.text(c.Object),
 		At: x.a.At(c.Seq), Until: x.a.At(c.Seq), Result: x.changed(id)}
@@ -140,7 +144,7 @@ func (x *Explainer) changeStep(id analysis.ChangeID) evidence.Step {
 
 // causeStep draws a request from a handler as an arrow from the handler's cache to the controller, so
 // that a diagram needs few lanes.
-func (x *Explainer) causeStep(id analysis.CauseID) evidence.Step {
+func (x stepWriter) causeStep(id analysis.CauseID) evidence.Step {
 	c := &x.a.Causes[id]
 	controller := x.a.Keys[c.Key].Controller
 	s := x.during(c.From, evidence.Enqueue, c.Seq)
@@ -170,7 +174,7 @@ func (x *Explainer) causeStep(id analysis.CauseID) evidence.Step {
 	return s
 }
 
-func (x *Explainer) callStep(id analysis.CallID) evidence.Step {
+func (x stepWriter) callStep(id analysis.CallID) evidence.Step {
 	call := &x.a.Calls[id]
 	edge := x.a.Edge(call.Listener, 0)
 	s := evidence.Step{Actor: x.cacheActor(x.a.Rec.ComponentOf(call.Listener)), Action: evidence.Local, Object: x.text(call.Object),
@@ -183,7 +187,7 @@ func (x *Explainer) callStep(id analysis.CallID) evidence.Step {
 	return s
 }
 
-func (x *Explainer) resultStep(id analysis.ReconcileID) evidence.Step {
+func (x stepWriter) resultStep(id analysis.ReconcileID) evidence.Step {
 	r := &x.a.Reconciles[id]
 	s := x.during(id, evidence.Local, r.Start)
 	s.At = x.a.Until(cmp.Or(r.Returned, r.End))
@@ -197,7 +201,7 @@ func (x *Explainer) resultStep(id analysis.ReconcileID) evidence.Step {
 	return s
 }
 
-func (x *Explainer) remarkStep(m *analysis.Remark) evidence.Step {
+func (x stepWriter) remarkStep(m *analysis.Remark) evidence.Step {
 	s := x.during(m.Reconcile, evidence.Local, m.Seq)
 	controller := cmp.Or(m.Controller, x.a.Keys[x.a.Reconciles[m.Reconcile].Key].Controller)
 	actor := func(role evidence.Role) evidence.Actor {

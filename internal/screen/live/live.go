@@ -6,6 +6,7 @@
 package live
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -120,11 +121,7 @@ func New(env Env, link Link) *Live {
 }
 
 func (m Open) apply(l *Live) {
-	res := l.Link.Resource
-	if res == "" {
-		res = "pods"
-	}
-	r, err := feed.ParseResource(res)
+	r, err := feed.ParseResource(cmp.Or(l.Link.Resource, "pods"))
 	if err != nil {
 		l.say(refusal(err), true)
 		r = feed.Resource{Version: "v1", Name: "pods"}

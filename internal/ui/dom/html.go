@@ -59,7 +59,6 @@ func (e *Node) For(v string) *Node         { return e.Attr("for", v) }
 func (e *Node) Hidden(v bool) *Node        { return e.Attr("hidden", v) }
 func (e *Node) Href(v string) *Node        { return e.Attr("href", v) }
 func (e *Node) ID(v string) *Node          { return e.Attr("id", v) }
-func (e *Node) Label(v string) *Node       { return e.Attr("label", v) }
 func (e *Node) Lang(v string) *Node        { return e.Attr("lang", v) }
 func (e *Node) List(v string) *Node        { return e.Attr("list", v) }
 func (e *Node) Max(v any) *Node            { return e.Attr("max", v) }

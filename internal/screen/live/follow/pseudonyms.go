@@ -1,6 +1,7 @@
 package follow
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -36,10 +37,7 @@ var commonWords = strings.Fields(`Pending Running Succeeded Failed Unknown Activ
 
 // NewPseudonyms returns the pseudonyms for objects of a kind, which can be empty.
 func NewPseudonyms(kind string) *Pseudonyms {
-	role := strings.ToLower(kind)
-	if role == "" {
-		role = "object"
-	}
+	role := cmp.Or(strings.ToLower(kind), "object")
 	return &Pseudonyms{objectRole: role, given: map[[2]string]string{}, counts: map[string]int{}}
 }
 
