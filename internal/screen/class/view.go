@@ -123,7 +123,7 @@ func (s Screen) CodeDialog() *dom.Node {
 	say := s.Env.Say
 	var image *dom.Node
 	if url := s.QRCode(); url != "" {
-		image = dom.Img().Class("qr").Src(url).Alt(say("class.qr"))
+		image = dom.Img().Class("qr").Attr("src", url).Attr("alt", say("class.qr"))
 	}
 	return dialog.Body(dom.Div().Class("inner").Body(
 		dom.H2().ID(codeTitleID).Text(say("class.join")),

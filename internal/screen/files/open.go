@@ -309,7 +309,7 @@ func (ld *Loader) opensAsChanges(f *File) bool {
 func (ld *Loader) Chooser() *dom.Node {
 	return dom.Label().Class("file").Body(
 		dom.Text(ld.T("file.open")),
-		dom.Input().Type("file").DataSet("act", "open").Accept(".iq,.md,.jsonl,.ndjson,.json,.yaml,.yml,.gz,.zip,.tar,.tgz,.kyaml,.txt").OnChange(func(e dom.Event) dom.Msg {
+		dom.Input().Type("file").DataSet("act", "open").Attr("accept", ".iq,.md,.jsonl,.ndjson,.json,.yaml,.yml,.gz,.zip,.tar,.tgz,.kyaml,.txt").OnChange(func(e dom.Event) dom.Msg {
 			if files := e.Source.Get("files"); files.Get("length").Int() > 0 {
 				ld.ChooseFile(files.Index(0))
 				e.Source.Set("value", "")

@@ -76,7 +76,7 @@ func (dl *Dialog) shareWays(note string) []*dom.Node {
 		svg, w, h = dl.Home.Model.SharedPicture(dl.Lang(), dl.T, screen.OrAuto(dl.Hash.Theme))
 	}
 	if w > 0 && h > 0 {
-		body = append(body, dom.Img().Class("preview").Alt(m.Alt).Src("data:image/svg+xml,"+url.PathEscape(svg)))
+		body = append(body, dom.Img().Class("preview").Attr("alt", m.Alt).Attr("src", "data:image/svg+xml,"+url.PathEscape(svg)))
 	}
 	return body
 }

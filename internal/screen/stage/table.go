@@ -51,7 +51,7 @@ func (p *Panels) Table() *dom.Node {
 	}
 	head := dom.Each(cols, func(i int) *dom.Node { return dom.Th().Scope("col").Text(p.T("table." + cols[i])) })
 	spacer := func(rows int) *dom.Node {
-		return dom.Tr().Hidden(rows == 0).Aria("hidden", true).Body(dom.Td().ColSpan(len(cols)).Style("height", browser.Px(float64(rows*rowPx))))
+		return dom.Tr().Hidden(rows == 0).Aria("hidden", true).Body(dom.Td().Attr("colspan", len(cols)).Style("height", browser.Px(float64(rows*rowPx))))
 	}
 	body := []*dom.Node{spacer(from)}
 	for i, r := range p.Listed.Rows(all[from:to]) {
