@@ -15,7 +15,7 @@ import (
 
 // Context is what all screens share: the link, the window, the language, the notice and the effects.
 type Context struct {
-	Shell // nil outside a browser, where nothing calls View
+	Shell Shell // nil outside a browser, where nothing calls View
 
 	Env     Env
 	Hash    *route.Hash

@@ -84,7 +84,7 @@ func (p *Pages) pathTitle(path scenarios.Path) string {
 
 // class is the stops with all that a teacher wants beside them.
 func (p *Pages) class(stops []scenarios.Stop) []*dom.Node {
-	p.Later(func() { p.drawStops(stops) })
+	p.Shell.Later(func() { p.drawStops(stops) })
 	path := scenarios.PathNamed(p.Hash.Of)
 	out := []*dom.Node{dom.H1().Text(p.T("teach.title"))}
 	if path != nil {

@@ -311,7 +311,7 @@ func (ld *Loader) Chooser() *dom.Node {
 		dom.Text(ld.T("file.open")),
 		dom.Input().Type("file").DataSet("act", "open").Attr("accept", ".iq,.md,.jsonl,.ndjson,.json,.yaml,.yml,.gz,.zip,.tar,.tgz,.kyaml,.txt").OnChange(func(e dom.Event) dom.Msg {
 			if files := e.Source.Get("files"); files.Get("length").Int() > 0 {
-				ld.ChooseFile(files.Index(0))
+				ld.Shell.ChooseFile(files.Index(0))
 				e.Source.Set("value", "")
 			}
 			return dom.Redraw{}

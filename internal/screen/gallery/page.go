@@ -31,7 +31,7 @@ func (p *Page) gallery() []*dom.Node {
 	if p.figures == nil || p.figures.Lang != p.Lang() {
 		p.figures = New(p.Host(), p.Lang())
 	}
-	p.Later(func() { p.drawGallery(0) })
+	p.Shell.Later(func() { p.drawGallery(0) })
 	var cards []*dom.Node
 	for _, l := range scenarios.InOrder() {
 		cards = append(cards, dom.A().Href(p.Href(route.Hash{Page: "lesson", Lesson: l.ID, Step: course.Cover(l)})).DataSet("lesson", l.ID).Body(

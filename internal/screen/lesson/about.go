@@ -144,7 +144,7 @@ func (p *Page) nextLink() *dom.Node {
 
 // passFocus moves the focus from a Step button that is about to be hidden to the link that replaces it.
 func (p *Page) passFocus() {
-	if p.Mounted() && browser.Window().Get("document").Call("querySelector", "[data-act=step]:focus").Truthy() {
-		p.Later(func() { browser.FocusOn(browser.Element(nextID)) })
+	if p.Shell.Mounted() && browser.Window().Get("document").Call("querySelector", "[data-act=step]:focus").Truthy() {
+		p.Shell.Later(func() { browser.FocusOn(browser.Element(nextID)) })
 	}
 }

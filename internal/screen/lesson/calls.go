@@ -166,9 +166,9 @@ func (tn *Turns) replayCalls(step, presses string) bool {
 // View returns the buttons of a figure. If the render removes the one with the focus, Step gets the focus.
 func (tn *Turns) View() *dom.Node {
 	row := tn.CallRow()
-	if tn.Mounted() {
+	if tn.Shell.Mounted() {
 		focused := browser.Window().Get("document").Call("querySelector", "#"+calls.RowID+" :focus")
-		tn.Later(func() {
+		tn.Shell.Later(func() {
 			if focused.Truthy() && !focused.Get("offsetParent").Truthy() {
 				browser.FocusOn(browser.Element(stage.StepID))
 			}

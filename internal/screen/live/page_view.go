@@ -26,11 +26,11 @@ func (p *Page) changesTab() *dom.Node {
 
 // liveHead returns the filters, the headline and the buttons beside it. A phone has its filters below the diagram.
 func (p *Page) liveHead() *dom.Node {
-	scope := p.Part("scope", func() any { _, rest, _ := p.Mode().Headline(); return rest }, func() *dom.Node {
+	scope := p.Shell.Part("scope", func() any { _, rest, _ := p.Mode().Headline(); return rest }, func() *dom.Node {
 		kick, rest, _ := p.Mode().Headline()
 		return dom.Div().Class("titled").Body(dom.B().Text(kick), dom.Text(" "), dom.Span().Body(dom.Markup(rest)...))
 	})
-	headline := p.Part("headline", func() any { _, _, line := p.Mode().Headline(); return line }, func() *dom.Node {
+	headline := p.Shell.Part("headline", func() any { _, _, line := p.Mode().Headline(); return line }, func() *dom.Node {
 		_, _, line := p.Mode().Headline()
 		return p.Inspector.Headline(line).TabIndex(0) // it has a fixed height, and scrolls
 	})
@@ -56,14 +56,14 @@ func (p *Page) LiveOverlay() *dom.Node {
 		return nil
 	}
 
-	return dom.Div().Class("live-over").Body(p.Model.Changes(p.Part), p.Model.Settings())
+	return dom.Div().Class("live-over").Body(p.Model.Changes(p.Shell.Part), p.Model.Settings())
 }
 
 // liveSide returns the side column.
 func (p *Page) liveSide() []*dom.Node {
 	l, rest := p.Model, dom.Div().Class("rest")
 	if !p.HasLiveSlots() && p.Layout() != "embed" {
-		below := dom.Div().Class("live-below").Body(l.Changes(p.Part), l.Settings())
+		below := dom.Div().Class("live-below").Body(l.Changes(p.Shell.Part), l.Settings())
 		if p.Layout() == "phone" {
 			below.Append(l.Filters(), dom.Div().Class("tools").Body(l.DetailsButton()))
 		}
@@ -80,5 +80,5 @@ func (p *Page) liveSide() []*dom.Node {
 func (p *Page) liveSections() []*dom.Node {
 
 	views := dom.Section().Body(dom.Div().Class("tools").Role("group").Aria("label", p.T("play.view")).Body(p.Panels.ViewButtons(scene.All, scene.Workqueue, scene.Store)...))
-	return append([]*dom.Node{views}, p.Model.Details(p.Part)...)
+	return append([]*dom.Node{views}, p.Model.Details(p.Shell.Part)...)
 }

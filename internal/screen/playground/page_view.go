@@ -70,7 +70,7 @@ func (p *Page) BeginPlayground() string {
 	opensSettings := before != nil && !before.Settings && p.actions.Settings
 	opensCode := before != nil && !before.Code && p.actions.Code
 	if isBelow && (opensSettings || opensCode) {
-		p.Later(func() { browser.Window().Get("document").Call("querySelector", ".side").Call("scrollIntoView") })
+		p.Shell.Later(func() { browser.Window().Get("document").Call("querySelector", ".side").Call("scrollIntoView") })
 	}
 	if p.SideIsClosed() {
 		return " playground no-side"
@@ -81,7 +81,7 @@ func (p *Page) BeginPlayground() string {
 // keepActionFocus moves the focus after the render if an action has it. The action may be gone by then,
 // and its element may show another.
 func (p *Page) keepActionFocus() {
-	if !p.Mounted() {
+	if !p.Shell.Mounted() {
 		return
 	}
 	el := browser.Window().Get("document").Get("activeElement")
@@ -90,7 +90,7 @@ func (p *Page) keepActionFocus() {
 	}
 	was := Focused{ID: el.Get("id").String(), Slot: el.Get("dataset").Get("slot").String(), InMenu: el.Call("closest", ".menu").Truthy()}
 	next := cmp.Or(p.actions.Refocus(was), stage.StepID)
-	p.Later(func() { browser.FocusOn(browser.Element(next)) })
+	p.Shell.Later(func() { browser.FocusOn(browser.Element(next)) })
 }
 
 // SideIsClosed reports whether the playground's diagram has the whole width. An embed's classes decide that.

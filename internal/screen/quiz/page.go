@@ -11,8 +11,9 @@ import (
 // Page is the screen of a quiz.
 type Page struct {
 	*screen.Context
-	Model  *Model
-	Course Course
+	Model       *Model
+	Course      Course
+	LessonTitle func(*scenarios.Lesson) string
 }
 
 // Course is what a quiz needs from the course, which keeps the user's progress.
@@ -23,7 +24,6 @@ type Course interface {
 	Teaching() bool
 	WantNotes()
 	Note(id string) (n scenarios.Note, here, lost bool)
-	LessonTitle(*scenarios.Lesson) string
 	DrawQuestion(elementID string, q Question)
 }
 
@@ -69,7 +69,7 @@ func (p *Page) UpdateQuiz(msg any) {
 
 // QuizScreen returns the quiz for display.
 func (p *Page) QuizScreen() Screen {
-	s := Screen{Model: *p.Model, Env: p.QuizEnv(), Teller: p.Teller(), LessonTitle: p.Course.LessonTitle, Today: p.Today()}
+	s := Screen{Model: *p.Model, Env: p.QuizEnv(), Teller: p.Teller(), LessonTitle: p.LessonTitle, Today: p.Today()}
 	s.Link = func(to Place) string {
 		return p.Href(route.Hash{Page: to.Page, Lesson: to.Lesson, Of: to.Of, Step: to.Step})
 	}
@@ -96,7 +96,7 @@ func (p *Page) open() {
 func (p *Page) View() screen.View {
 	s := p.QuizScreen()
 	if q, ok := s.Current(); ok {
-		p.Later(func() { p.Course.DrawQuestion(DiagramID, q) })
+		p.Shell.Later(func() { p.Course.DrawQuestion(DiagramID, q) })
 	}
 	return screen.View{Title: Title(p.T, p.Hash.Of), BodyClass: "quiz", Body: s.View()}
 }

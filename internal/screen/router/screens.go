@@ -58,7 +58,7 @@ func (r *Router) addScreens() {
 	r.Playground = playground.NewPage(&playground.Page{Story: story, Files: r.Files, Course: r.Course, Tools: &s.Tools, Practice: &s.Practice})
 	r.Editor = &editor.Page{Page: r.Lesson, Model: (*editor.Model)(&s.Edit)}
 	r.Live = &live.Page{Idle: idle}
-	r.Quiz = &quiz.Page{Context: r.Context, Model: &s.Quiz, Course: r.Course}
+	r.Quiz = &quiz.Page{Context: r.Context, Model: &s.Quiz, Course: r.Course, LessonTitle: r.LessonTitle}
 
 	r.Screens = map[string]screen.Screen{
 		"home":       r.Home,

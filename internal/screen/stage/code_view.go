@@ -45,7 +45,7 @@ func (cd *Code) CodeOn(layouts ...string) *dom.Node {
 		cd.seen = litLine{} // the pane loses its scroll position
 		return dom.Section().Class("code").Body(head)
 	}
-	cd.Later(cd.showLit)
+	cd.Shell.Later(cd.showLit)
 	pane := looppanel.Panels{Panel: &loopplay.Panel{Code: cd.Listing()}, Lang: cd.Lang(), ToggleCheck: toggleCheck, Do: func(action loopplay.Action, _ string) dom.Msg {
 		return screen.Fold{What: string(action)}
 	}}

@@ -126,7 +126,7 @@ func (in *Inspector) zoneList(zone string, s *state.State) *dom.Node {
 // pictureShapes returns the shapes of the picture. A snapshot of the running graph would cost too much for each tick.
 func (in *Inspector) pictureShapes() []draw.Shape {
 	if in.Canvas.ShowsGraph() {
-		shapes, _ := in.Painted()
+		shapes, _ := in.Shell.Painted()
 		return shapes
 	}
 	pic, _ := in.Canvas.Picture()
@@ -171,7 +171,7 @@ func (in *Inspector) zoneChoice() *dom.Node {
 
 // zoneSide returns the class that keeps the panel from covering its zone in a full-width diagram.
 func (in *Inspector) zoneSide() string {
-	shapes, width := in.Painted()
+	shapes, width := in.Shell.Painted()
 	for _, t := range scene.Titles(shapes) {
 		if t.Zone == in.Hash.Zone && (t.N0+t.N1)/2 > width/2 {
 			return " left"

@@ -270,7 +270,7 @@ const lifeID = "life"
 
 // life returns the figure of a key's life cycle, with its current state highlighted.
 func (p *Panels) life(id trace.ID) *dom.Node {
-	p.Later(func() { p.drawLife(id) })
+	p.Shell.Later(func() { p.drawLife(id) })
 	// A figure, since what is drawn into a div by hand could stay when a render reuses the div.
 	return dom.Figure().ID(lifeID).Class("life").Role("img").Aria("label", p.Teller().LifeLabel(p.Here(), p.Teller().Life(p.Here(), id)))
 }

@@ -166,7 +166,7 @@ func (ex *Explorer) OrdersBelow() *dom.Node {
 // OrdersDialog mounts the dialog of the interleavings, and draws its pictures.
 func (ex *Explorer) OrdersDialog() *dom.Node {
 	if ex.Orders.Open {
-		ex.Later(ex.drawOrders)
+		ex.Shell.Later(ex.drawOrders)
 	} else {
 		ex.ordersSeen = ordersSeen{}
 		ex.ordersDrawn = ordersDrawn{}

@@ -102,7 +102,7 @@ func (lp *Loop) navigation(embed bool) *dom.Node {
 
 // SidePanels returns the panels for the side column, and scrolls them after the render.
 func (lp *Loop) SidePanels() looppanel.Panels {
-	lp.Later(func() {
+	lp.Shell.Later(func() {
 		if lp.HasLoop() {
 			lp.Views().Sync(browser.Element, browser.Enrich, browser.MarkLines)
 		}

@@ -80,7 +80,7 @@ func (p *Panels) Slope() *dom.Node {
 	if id == 0 {
 		return dom.Figure().Hidden(true)
 	}
-	p.Later(p.drawSlope)
+	p.Shell.Later(p.drawSlope)
 	var said []string
 	for _, h := range scene.Holders(s, id, p.T) {
 		what := h.Note
@@ -147,6 +147,6 @@ func (p *Panels) Invariants() (violated, kept *dom.Node) {
 // Details returns the state table of a trace or a cluster, with the panels around it. inspected can be nil.
 func (p *Panels) Details(inspected *dom.Node) []*dom.Node {
 	violated, kept := p.Invariants()
-	table := p.Part("table", p.stateKey, p.Table)
+	table := p.Shell.Part("table", p.stateKey, p.Table)
 	return []*dom.Node{violated, p.Metrics(true), inspected, table, p.Changed(), p.Metrics(false), p.Slope(), kept, p.Warnings(), p.HeapChoice()}
 }

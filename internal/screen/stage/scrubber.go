@@ -272,7 +272,7 @@ func (sb *Scrubber) view(hasActions bool) *dom.Node {
 	}).Body(
 		dom.Div().ID(ScrubID).Style("position", "absolute").Style("inset", "0").Aria("hidden", true),
 		dom.Small().Hidden(sb.Transport.embedTitle() == "").Text(sb.Transport.embedTitle()),
-		sb.Part("scrub", sb.spanKey, func() *dom.Node { return sb.scrubInput(hasActions) }),
+		sb.Shell.Part("scrub", sb.spanKey, func() *dom.Node { return sb.scrubInput(hasActions) }),
 	)
 }
 

@@ -31,7 +31,7 @@ func (sr *Source) SourceView() *dom.Node {
 	if panel == nil {
 		return nil
 	}
-	sr.Later(func() { sr.showSourceLine(panel) })
+	sr.Shell.Later(func() { sr.showSourceLine(panel) })
 	return panel.View(sr.Lang())
 }
 
