@@ -24,7 +24,8 @@ func IsStepID(value string) bool {
 
 // StepID returns the id of step n, or "" if the step has none that a link can use. l can be nil.
 func StepID(l *scenarios.Lesson, n int) string {
-	if l == nil || n < 0 || n >= len(l.Items) || !IsStepID(l.Items[n].Beat) {
+	exists := l != nil && n >= 0 && n < len(l.Items)
+	if !exists || !IsStepID(l.Items[n].Beat) {
 		return ""
 	}
 	return l.Items[n].Beat
