@@ -28,7 +28,7 @@ import (
 func New(s *State, env screen.Env) *Router {
 	env.Web = cmp.Or(env.Web, screen.Web)
 	s.Hash.Page = cmp.Or(s.Hash.Page, home.PageName)
-	c := &screen.Context{Env: env, Hash: &s.Hash, Window: &s.Window, Prefs: &s.Prefs, Present: &s.Present}
+	c := screen.Context{Env: env, Hash: &s.Hash, Window: &s.Window, Prefs: &s.Prefs, Present: &s.Present}
 	stored, _ := route.Parse(c.Kept(route.KeptLive))
 	c.LastLive = stored.Watched()
 
@@ -40,7 +40,7 @@ func New(s *State, env screen.Env) *Router {
 		Search: &search.Dialog{Stage: st, Lookup: &s.Lookup, Query: &s.Find},
 		state:  s,
 	}
-	c.Send = r.send
+	r.Send = r.send
 	s.router = r
 	r.addScreens()
 	r.addParts()
@@ -52,13 +52,13 @@ func (r *Router) addScreens() {
 	s := r.state
 	idle := stage.Idle{Stage: r.Stage}
 	story := stage.Story{Idle: idle}
-	r.Home = &home.Page{Context: r.Context, Files: r.Files, Course: r.Course, Search: r.Search}
-	r.Start = &start.Page{Context: r.Context, Course: r.Course}
+	r.Home = &home.Page{Context: &r.Context, Files: r.Files, Course: r.Course, Search: r.Search}
+	r.Start = &start.Page{Context: &r.Context, Course: r.Course}
 	r.Lesson = &lesson.Page{Story: story, Files: r.Files, Course: r.Course, Turns: &lesson.Turns{Stage: r.Stage}}
 	r.Playground = playground.NewPage(&playground.Page{Story: story, Files: r.Files, Course: r.Course, Tools: &s.Tools, Practice: &s.Practice})
 	r.Editor = &editor.Page{Page: r.Lesson, Model: (*editor.Model)(&s.Edit)}
 	r.Live = &live.Page{Idle: idle}
-	r.Quiz = &quiz.Page{Context: r.Context, Model: &s.Quiz, Course: r.Course, LessonTitle: r.LessonTitle}
+	r.Quiz = &quiz.Page{Context: &r.Context, Model: &s.Quiz, Course: r.Course, LessonTitle: r.LessonTitle}
 
 	r.Screens = map[string]screen.Screen{
 		"home":       r.Home,

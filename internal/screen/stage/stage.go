@@ -24,7 +24,7 @@ import (
 
 // Stage is the playhead, and the parts that show it.
 type Stage struct {
-	*screen.Context
+	screen.Context
 
 	Canvas     *Canvas
 	Transport  *Transport
