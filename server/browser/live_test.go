@@ -120,3 +120,25 @@ func TestLiveShowsTheWholeStateTable(t *testing.T) {
 		p.Settle()
 	}
 }
+
+func TestBothProgramsLinkBackToTheWatchedObjects(t *testing.T) {
+	t.Parallel()
+	p, _ := liveDemo(t, "", Options{})
+	choose(p, "resource", "apps/v1/deployments")
+	choose(p, "selector", "app=coredns")
+	returnBy := func(selector string) {
+		t.Helper()
+		link := `document.querySelector('` + selector + `')`
+		p.Wait(link + `?.hash.includes('selector=app')`)
+		Eval[bool](p, link+`.click(), true`)
+		has(p, ".kick", "deployments in ")
+		chosen(p, "selector", "app=coredns")
+	}
+	p.Click("changes")
+	returnBy(".c-root a.v-tab")
+	for _, page := range []string{"course", "controller"} {
+		Eval[bool](p, `location.hash = '#p=`+page+`', true`)
+		p.Wait(`document.querySelector('nav a[aria-current]')?.hash === '#p=` + page + `'`)
+		returnBy(`nav a[href*="p=live"]`)
+	}
+}

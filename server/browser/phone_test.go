@@ -79,3 +79,11 @@ func TestAPhoneAsksBeneathThePicture(t *testing.T) {
 		}
 	}
 }
+
+func TestAPhoneShowsAGoalOnce(t *testing.T) {
+	t.Parallel()
+	for _, exercise := range []string{"two-hold-a", "finish-the-cleanup"} {
+		p := playground(t, "&ex="+exercise, Options{Width: 390, Height: 844, Touch: true})
+		p.Wait(`[...document.querySelectorAll('.task, .goal')].filter(e => e.offsetHeight > 0).length === 1`)
+	}
+}

@@ -219,3 +219,36 @@ func TestAPhoneListsTheActionsOfATappedPart(t *testing.T) {
 		t.Errorf("the page is %v px wide", over)
 	}
 }
+
+func TestEachModeKeepsItsWork(t *testing.T) {
+	t.Parallel()
+	p := playground(t, "&z=Add+a%3B+W1+Get", Options{})
+	p.Click("loop")
+	p.Click("run-until-idle")
+	at(p, 1, 1, "en")
+	p.Click("queue")
+	has(p, headline, "W1 takes a.")
+	p.Click("show-settings")
+	p.Click("start-over")
+	has(p, headline, "Press Change on web.")
+	Eval[bool](p, `history.back(), true`)
+	at(p, 2, 2, "en")
+	p.Click("loop")
+	at(p, 1, 1, "en")
+}
+
+func TestTheKeyboardChoosesAControllersObject(t *testing.T) {
+	t.Parallel()
+	for _, o := range []Options{{}, {Width: 390, Height: 844, Touch: true}} {
+		p := playground(t, "&program=sample&z=kubectl+create+Widget+with-a-very-long-name-7", o)
+		if o.Touch {
+			p.Click("part-kind:Widget")
+		}
+		tabTo(p, "pick-Widget", false)
+		p.Key(kb.ArrowDown)
+		has(p, ".picker > span", "e-7")
+		hasFocus(p, "pick-Widget")
+		p.Click("delete-Widget")
+		p.Wait(`location.hash.includes('delete+Widget+with-a-very-long-name-7')`)
+	}
+}
