@@ -2,12 +2,14 @@ package screen
 
 import (
 	"strconv"
+	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/still"
 )
@@ -85,3 +87,15 @@ var VerbGroups = []sim.Group{sim.AtQueue, sim.AtWorker, sim.AtServer, sim.AtWatc
 
 // ShareButton opens the Share dialog.
 func (c *Context) ShareButton() *dom.Node { return Press("share", c.T("share.open"), OpenShare{}) }
+
+// WithFrames returns e with next as the source of its frames. drawn returns the number of finished steps.
+func WithFrames(e effect.Shoot, theme string, next func() ([]draw.Shape, time.Duration, bool), drawn func() int) effect.Shoot {
+	e.Next = func() (string, time.Duration, int, bool) {
+		shapes, stays, ok := next()
+		if !ok {
+			return "", 0, drawn(), false
+		}
+		return still.SVG(shapes, still.Options{W: e.W, H: e.H, Theme: theme, Bg: true}), stays, drawn(), true
+	}
+	return e
+}

@@ -6,9 +6,11 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // view returns the whole page. The children of the root and of the player keep their places, so that the stage
@@ -121,4 +123,26 @@ func (p *Page) inFront(part func() *dom.Node) *dom.Node {
 		return dom.Span().Hidden(true)
 	}
 	return part()
+}
+
+// rewindSide scrolls the side column to its top when it shows another lesson, exercise or page.
+func (p *Page) rewindSide() {
+	shown := p.Hash.Page + " " + p.Hash.Lesson + " " + p.Hash.Exercise
+	if shown == p.sideOf {
+		return
+	}
+	p.sideOf = shown
+	panes := browser.Window().Get("document").Call("querySelectorAll", ".side, .side > .rest")
+	for i := range panes.Length() {
+		panes.Index(i).Set("scrollTop", 0)
+	}
+}
+
+// updateTitle sets the document's title if it has changed.
+func (p *Page) updateTitle(name string) {
+	title := text.Visible(text.Plain(cmp.Or(name, p.T("front.title")))) + " – Informerscope"
+	if title != p.lastTitle {
+		p.lastTitle = title
+		browser.Window().Get("document").Set("title", title)
+	}
 }

@@ -1,11 +1,13 @@
 package player
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/screen/files"
+	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -135,5 +137,20 @@ func TestAFrameSaysHowHighItWouldLikeToBe(t *testing.T) {
 	p = newPlayer()
 	if got := said(Opened{Hash: "#s=dirty-and-processing&step=3"}, room(640, 360), ping); got != nil {
 		t.Errorf("a page that scrolls says %q", got)
+	}
+}
+
+func TestReadyHasTheLinkOfTheShareDialog(t *testing.T) {
+	p := opened("#p=home")
+	before := p.Address(false)
+	p.Home.Update(home.Slide{Name: "changes", Value: "3"})
+	told := posts(p, OpenShare{}, HostSays{Text: `{"protocol":"informerscope/1","type":"ping"}`})
+	want := p.Address(false)
+	if want == before {
+		t.Fatalf("the dialog's link %s lacks the slider", want)
+	}
+	var ready struct{ Link string }
+	if len(told) != 1 || json.Unmarshal([]byte(told[0]), &ready) != nil || ready.Link != want {
+		t.Errorf("told %q, want the link %s", told, want)
 	}
 }

@@ -39,10 +39,11 @@ func (mb *Member) Ballot(q quiz.Question) *dom.Node {
 func (mb *Member) EnterClass() {
 	if m, effects := Join(mb.Kept); m != nil && !mb.Hash.Embed {
 		mb.Model = m
-		mb.carryClass(effects)
+		mb.carry(effects)
 	}
 }
 
+// ClassEnv returns the app's state for the model.
 func (mb *Member) ClassEnv() Env {
 	env := Env{Now: mb.Now, Say: mb.T, Asking: mb.Ask.Open}
 	if g := mb.Gate(); g != nil {
@@ -73,15 +74,16 @@ func (mb *Member) Update(msg screen.Msg) bool {
 	return false
 }
 
+// Apply passes a message to the model, if there is a class.
 func (mb *Member) Apply(msg any) {
 	if mb.Model == nil {
 		mb.Quiet = true
 		return
 	}
-	mb.carryClass(mb.Model.Update(mb.ClassEnv(), msg))
+	mb.carry(mb.Model.Update(mb.ClassEnv(), msg))
 }
 
-func (mb *Member) carryClass(effects []effect.Effect) {
+func (mb *Member) carry(effects []effect.Effect) {
 	c := mb.Model
 	for _, e := range effects {
 		switch e := e.(type) {
@@ -97,7 +99,7 @@ func (mb *Member) carryClass(effects []effect.Effect) {
 		case Resume:
 			mb.resume(e.Link)
 		case Follow:
-			mb.followClass(e)
+			mb.follow(e)
 		case CloseQuestion:
 			mb.Ask.Open = false
 		case Left:
@@ -123,8 +125,10 @@ func (mb *Member) Voting() bool { return mb.Model != nil && mb.Model.Voting(mb.C
 // Revealable reports whether there are votes that only the presenter sees.
 func (mb *Member) Revealable() bool { return mb.Model != nil && mb.Model.CanReveal(mb.ClassEnv()) }
 
+// IsActive reports whether the app is in a class that has not ended.
 func (mb *Member) IsActive() bool { return mb.Model != nil && mb.Model.State != Over }
 
 func (mb *Member) IsAttendee() bool { return mb.IsActive() && !mb.Model.Leads }
 
+// HasWandered reports whether an attendee has stopped following the presenter.
 func (mb *Member) HasWandered() bool { return mb.IsAttendee() && !mb.Model.Follows }

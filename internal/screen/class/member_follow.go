@@ -11,27 +11,27 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
-// This file translates between the player's screens and the links that a class shares.
-
 // resume takes a presenter who has reloaded the page to the screen of the class.
 func (mb *Member) resume(link string) {
 	if mb.Hash.Page == "home" && link != "" {
-		mb.goWith(link)
+		mb.openShared(link)
 	}
 	mb.Ask.Open = mb.SharedLink() == link && mb.roomAsks()
 }
 
 func (mb *Member) roomAsks() bool { return mb.Model.RoomAsks(mb.ClassEnv()) }
 
-// followClass shows the presenter's screen. If that is the step after a vote, it says whether the vote was right.
-func (mb *Member) followClass(to Follow) {
-	head, gate := mb.Head(), mb.Gate()
+// follow shows the presenter's screen. If that is the step after a vote, it says whether the vote was right.
+func (mb *Member) follow(to Follow) {
+	head := mb.Head()
+	gate := mb.Gate()
 	answerStep := -1
 	if to.VoteEnded && mb.QuestionOpen() {
 		answerStep = head.Step + 1
 	}
-	if shown := mb.Hash.Turn; to.Link != "" {
-		mb.goWith(to.Link)
+	if to.Link != "" {
+		shown := mb.Hash.Turn
+		mb.openShared(to.Link)
 		if mb.InTurn() && mb.Hash.Turn != shown && mb.Head().Part == 0 {
 			mb.PlayTurn()
 		}
@@ -49,23 +49,30 @@ func (mb *Member) followClass(to Follow) {
 	mb.Ask.Open = mb.roomAsks()
 }
 
-// goWith shows a moment of somebody else's the way this page's reader wants to see it.
-func (mb *Member) goWith(moment string) {
-	h, _ := route.Parse(moment)
-	k := mb.Hash.Elsewhere()
-	h.Lang, h.Theme, h.Embed, h.Code, h.Side, h.Speed, h.Predict, h.Present, h.Frame = k.Lang, k.Theme, k.Embed, k.Code, k.Side, k.Speed, k.Predict, k.Present, k.Frame
+// openShared opens the presenter's link with this user's display settings.
+func (mb *Member) openShared(fragment string) {
+	h, _ := route.Parse(fragment)
+	route.SetDisplay(&h, mb.Hash.Elsewhere())
 	mb.Send(screen.Opened{Hash: h.String()})
-	mb.Quiet, mb.Opening, mb.ByItself = false, false, true // the address follows
+	mb.Quiet = false
+	mb.Opening = false // so that the address bar is updated
+	mb.ByItself = true
 	if mb.Head() != nil {
 		mb.Head().Playing = false
 	}
 }
 
-// place is the moment without what leads the eye within a step: who looks there still follows.
+// place returns the link without the selection within a step, which an attendee can change and still follow.
 func (mb *Member) place() string {
 	h, _ := route.Parse(mb.SharedLink())
-	h.Part, h.View, h.Token, h.Zone, h.Informer, h.Controller = 0, "", "", "", "", ""
-	h.Line, h.Func = "", ""
+	h.Part = 0
+	h.View = ""
+	h.Token = ""
+	h.Zone = ""
+	h.Informer = ""
+	h.Controller = ""
+	h.Line = ""
+	h.Func = ""
 	h.Turn = "" // an action returns to its step
 	h.Viewer = link.Link{Source: h.Viewer.Source}
 	return h.String()
@@ -80,11 +87,13 @@ func (mb *Member) handsOn() bool {
 	return route.PageOf(h.Page).HandsOn && h.Of != quiz.Missed
 }
 
-// packOwn packs the scenario that a presenter has opened, once: if it is short, a link brings it to the class.
+// packOwn compresses the presenter's local scenario once, so that a link can carry it if it is short.
 func (mb *Member) packOwn() {
-	if f := mb.Files.File(); f != nil && f.Lesson != nil && f != mb.packed.file && mb.OwnFile() {
+	f := mb.Files.File()
+	isScenario := f != nil && f.Lesson != nil
+	if isScenario && f != mb.packed.file && mb.OwnFile() {
 		mb.Runs++
-		mb.packed = packedFile{file: f, n: -mb.Runs} // the editor's have numbers of their own
+		mb.packed = packedFile{file: f, n: -mb.Runs} // the editor uses positive numbers
 		mb.Emit(editor.Compress{N: mb.packed.n, Text: f.Text})
 	}
 }
@@ -96,7 +105,8 @@ func (mb *Member) Unshared() bool {
 	if c == nil || !c.Leads {
 		return false
 	}
-	if showing := mb.Hash.Stage() && mb.Head() != nil || link.IsDiagnosis(mb.Hash.Page); !showing && c.View.Link == "" {
+	showing := mb.Hash.Stage() && mb.Head() != nil || link.IsDiagnosis(mb.Hash.Page)
+	if !showing && c.View.Link == "" {
 		return false
 	}
 	return !CanShare(mb.SharedLink())
@@ -110,13 +120,13 @@ func (mb *Member) Sync() {
 	}
 	if c.Leads {
 		mb.packOwn()
-		mb.carryClass(c.Present(mb.ClassEnv(), mb.SharedLink()))
+		mb.carry(c.Present(mb.ClassEnv(), mb.SharedLink()))
 	} else {
-		mb.carryClass(c.Observe(mb.place(), !mb.ByItself))
+		mb.carry(c.Observe(mb.place(), !mb.ByItself))
 	}
 }
 
-// SharedLink is the link to what is shown, without how its reader wants to see it; "" where there is nothing to be shared.
+// SharedLink returns the current link without display settings, or "" if a class cannot share the screen.
 func (mb *Member) SharedLink() string {
 	staged := mb.Playing() && !route.PageOf(mb.Hash.Page).Private
 	if !staged && !mb.handsOn() {
@@ -125,13 +135,14 @@ func (mb *Member) SharedLink() string {
 	h := *mb.Hash
 	h.Part = 0
 	mb.Current().Link(&h)
-	h.Lang, h.Theme, h.Embed, h.Code, h.Side, h.Speed, h.Predict, h.Present, h.Frame = "", "", false, "", "", "", "", false, route.Frame{}
+	route.SetDisplay(&h, route.Hash{})
 	h.Page = cmp.Or(route.PageOf(h.Page).PlayedAs, h.Page)
 	if h.File && h.Src == "" && h.Packed == "" {
 		if mb.packed.file != mb.Files.File() || mb.packed.text == "" {
 			return ""
 		}
-		h.Lesson, h.Packed = "", mb.packed.text
+		h.Lesson = ""
+		h.Packed = mb.packed.text
 	}
 	return strings.TrimPrefix(h.String(), "#")
 }

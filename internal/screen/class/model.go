@@ -1,8 +1,8 @@
 // Package class is one browser tab's part in a class. A presenter shows screens, and attendees follow,
 // vote on questions and say when they are lost. Only a link and some numbers pass through server/room.
 //
-// The package does no I/O and knows nothing about the screens. The host passes messages to [Model.Update],
-// carries out the effects, reports what it shows, and displays a [Screen].
+// The package does no I/O. [Model] knows nothing about the screens: [Member] passes messages to it, carries out its
+// effects and reports what the app shows.
 package class
 
 import (

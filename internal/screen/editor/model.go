@@ -1,7 +1,7 @@
 // Package editor edits a scenario and its translation, and runs the scenario when the user stops typing.
 // A text that cannot be parsed or run leaves the diagram of the last text that could.
 //
-// The package does no I/O and draws no diagram. The host passes messages to [Model.Update], carries out the
+// The package does no I/O. [Page] passes messages to [Model.Update], carries out the
 // effects, and displays a [Screen]. The browser owns the content of the text areas: the model writes it
 // only through [SetText] and [SetTranslation].
 package editor

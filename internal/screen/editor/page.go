@@ -116,12 +116,17 @@ func (p *Page) Notify(msg any) {
 	}
 }
 
+// Apply passes a message to the model, and carries out its effects.
 func (p *Page) Apply(msg any) {
 	effects := p.Model.Update(p.editorEnv(), msg)
 	for _, e := range effects {
 		switch e := e.(type) {
 		case Changed:
-			p.Hash.Lesson, p.Hash.Src, p.Hash.Packed, p.Hash.Prose, p.Hash.File = "", "", "", "", false
+			p.Hash.Lesson = ""
+			p.Hash.Src = ""
+			p.Hash.Packed = ""
+			p.Hash.Prose = ""
+			p.Hash.File = false
 		case Show:
 			p.showRun(e.Run)
 		case ShowLine:
@@ -132,7 +137,7 @@ func (p *Page) Apply(msg any) {
 	}
 }
 
-// showRun shows a run at the step where the picture stood.
+// showRun shows a new run, and keeps the current step.
 func (p *Page) showRun(run *scenarios.Run) {
 	p.Stop()
 	h := &stage.Playhead{Lesson: run.Lesson, Run: run, Engine: run.Engine, World: run.World, Speed: 1, Line: model.Played(run)}
@@ -156,7 +161,7 @@ func (p *Page) showLine(line int) {
 	}
 }
 
-// marked returns the text of the effect [editor.Annotate].
+// marked returns the text of the effect [Annotate].
 func (p *Page) marked() string {
 	if !p.Shows(p) {
 		return ""
@@ -168,7 +173,7 @@ func (p *Page) marked() string {
 	return p.Model.Annotations(p.Teller(), line)
 }
 
-// open begins with what the link brings: a file, a lesson, what was typed before, or a few lines.
+// open loads the link's file or lesson. Without one, it loads the user's draft or a short example.
 func (p *Page) open() {
 	p.SetHead(nil)
 	if of := p.Hash.Source(); of != "" && p.Model.Origin != of {
@@ -177,14 +182,17 @@ func (p *Page) open() {
 		return
 	}
 	var open Open
-	switch l := route.BuiltIn(p.Hash.Lesson); {
+	l := route.BuiltIn(p.Hash.Lesson)
+	switch {
 	case p.Hash.FromLink():
-		open.Text, open.Origin = p.Model.Text, p.Model.Origin
+		open.Text = p.Model.Text
+		open.Origin = p.Model.Origin
 	case l != nil && !p.Hash.File:
 		open.Origin = p.Hash.Lesson
 		open.Text, _ = route.BuiltInSource(l, p.Lang())
 	case p.Hash.File && p.Files.KeptFile() != nil && !p.Files.File().IsTrace():
-		open.Text, open.Translation = p.Files.File().Text, p.Files.File().Prose
+		open.Text = p.Files.File().Text
+		open.Translation = p.Files.File().Prose
 	default:
 		if p.Hash.Lesson != "" {
 			p.Say(screen.NoLesson(p.Hash.Lesson), true)
@@ -196,15 +204,14 @@ func (p *Page) open() {
 	p.Apply(open)
 }
 
-// This file connects the control loop playground and the exercises in which the user edits a controller.
-// In both, Hash.Program holds the user's text.
-
 // editLoopEvents limits a control loop in the editor. It allows a fan-out to 5,000 keys.
 const editLoopEvents = 500_000
 
-// editor mounts the editor.
+// editor returns the text areas and their controls.
 func (p *Page) editor() *dom.Node {
 	s := p.EditorScreen()
-	s.FileChooser, s.Tutorial, s.ReferenceLink = p.Files.Chooser(), p.Tutorial(), p.LanguageLink()
+	s.FileChooser = p.Files.Chooser()
+	s.Tutorial = p.Tutorial()
+	s.ReferenceLink = p.LanguageLink()
 	return s.View()
 }

@@ -7,9 +7,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
-// The pages for reading: home, course, gallery. Their pictures are states of their own.
-
-// Hero is the picture on the static site's home page: a pipeline caught in the middle of its work.
+// Hero returns the diagram of a busy pipeline for the static site's home page.
 func (p *Page) Hero() stage.Picture {
 	if p.hero == nil {
 		p.hero = heroState()
@@ -17,14 +15,14 @@ func (p *Page) Hero() stage.Picture {
 	s := p.hero
 	v := scene.View{Plan: scene.All, Text: p.PlainT, Now: s.At}
 	if p.Layout() == "phone" {
-		v.Plan, v.Layout = scene.Workqueue, scene.Phone
+		v.Plan = scene.Workqueue
+		v.Layout = scene.Phone
 	}
 	w, h := v.Size()
 	return stage.Picture{Shapes: scene.Build(s, v), W: w, H: h}
 }
 
-// heroState is the state that the home page draws: a real world in the middle of its work,
-// never a drawing of one.
+// heroState runs the simulator, so that the diagram shows a state that can really occur.
 func heroState() *state.State {
 	w, err := sim.New(sim.Config{Engine: "atomic", Start: "list", Workers: []string{"W1", "W2"}, Handlers: []string{"h1"},
 		Indexes: []string{"byNode=.spec.nodeName"}, Cluster: true})
@@ -33,8 +31,9 @@ func heroState() *state.State {
 	}
 	for _, line := range []string{"auto off", "create p1 n1", "create p2 n2", "start", "run until idle", "W1 Get", "W1 read",
 		"AddAfter p3 40s", "update p1", "run until idle", "update p1", "reflector recv"} {
-		if err := do(w, line); err != nil {
-			break // a verb that has gone leaves the picture of the step before
+		command, err := sim.ParseCommand(line)
+		if err != nil || w.Do(command) != nil {
+			break // draw the state before the failed command
 		}
 	}
 	s := state.New(w.Recorder())
@@ -44,13 +43,4 @@ func heroState() *state.State {
 		s.Apply(e)
 	}
 	return s
-}
-
-// do gives a World one command.
-func do(w *sim.World, line string) error {
-	c, err := sim.ParseCommand(line)
-	if err != nil {
-		return err
-	}
-	return w.Do(c)
 }

@@ -23,8 +23,8 @@ type Page struct {
 	// Figure returns the running graph, which the shell paints.
 	Figure func(*Model, Env) *dom.Node
 
-	lastHome *Model // kept on other pages
-	hero     *state.State
+	kept *Model // kept on other pages
+	hero *state.State
 }
 
 // Update implements [screen.Screen].
@@ -44,22 +44,22 @@ func (p *Page) Update(msg screen.Msg) bool {
 }
 
 // View implements [screen.Screen].
-func (p *Page) View() screen.View { return screen.View{BodyClass: "front", Body: p.home()} }
+func (p *Page) View() screen.View { return screen.View{BodyClass: "front", Body: p.body()} }
 
 // Link implements [screen.Screen]. Only a shared link has the sliders' values.
 func (*Page) Link(*route.Hash) {}
 
-// Sync sets p.Home for as long as the link names the home page. A user who comes back finds the same run.
+// Sync sets p.Model for as long as the link names the home page. A user who comes back finds the same run.
 func (p *Page) Sync() {
 	if !p.IsOpen || !p.Shows(p) {
 		p.Model = nil
 		return
 	}
-	if p.lastHome == nil {
-		p.lastHome = New(p.Hash.Home)
+	if p.kept == nil {
+		p.kept = New(p.Hash.Home)
 	}
 	if p.Model == nil {
-		p.Model = p.lastHome
+		p.Model = p.kept
 		p.Model.Enter()
 	}
 	p.Model.Open(p.Hash.Home)
@@ -76,8 +76,8 @@ func (p *Page) Key(name string) screen.Msg {
 	return nil
 }
 
-// home shows the running graph and, outside an embed, the links below it.
-func (p *Page) home() []*dom.Node {
+// body shows the running graph and, outside an embed, the links below it.
+func (p *Page) body() []*dom.Node {
 	if p.Model == nil {
 		return nil
 	}
@@ -100,6 +100,7 @@ func (p *Page) home() []*dom.Node {
 	return []*dom.Node{graph, directory.View(env)}
 }
 
+// ViewEnv returns the app's state for the views.
 func (p *Page) ViewEnv() Env {
 	env := Env{
 		Lang:       p.Lang(),

@@ -29,14 +29,17 @@ type API struct {
 	Files      *files.Loader
 	Home       *home.Page
 	Playground *playground.Page
-	host       host
+	// SharedURL returns the link that the Share dialog offers.
+	SharedURL func(embed bool) string
+
+	host host
 }
 
 // Update handles a message for the host page or from it, and reports whether msg is one.
 func (a *API) Update(msg screen.Msg) bool {
 	switch m := msg.(type) {
 	case HostSays:
-		m.do(a)
+		a.receive(m)
 	case lesson.Answered:
 		a.tellAnswer(m.Gate, m.Step, m.Option)
 	default:
@@ -47,45 +50,51 @@ func (a *API) Update(msg screen.Msg) bool {
 
 var errHostLive = errors.New("the embed API is not available in live mode")
 
-// hostCalls are the types of hostCall, each with what it does.
+// hostCalls holds the handler of each type of call.
 var hostCalls = map[string]func(*API, hostCall) error{
-	"ping":     func(p *API, c hostCall) error { p.tellReady(c.ID); return nil },
-	"getState": func(p *API, c hostCall) error { p.tellStep(c.ID); return nil },
-	"play":     func(p *API, _ hostCall) error { return p.play(true) },
-	"pause":    func(p *API, _ hostCall) error { return p.play(false) },
-	"seek": func(p *API, c hostCall) error {
+	"ping": func(a *API, c hostCall) error {
+		a.tellReady(c.ID)
+		return nil
+	},
+	"getState": func(a *API, c hostCall) error {
+		a.tellStep(c.ID)
+		return nil
+	},
+	"play":  func(a *API, _ hostCall) error { return a.play(true) },
+	"pause": func(a *API, _ hostCall) error { return a.play(false) },
+	"seek": func(a *API, c hostCall) error {
 		if c.Step == nil {
 			return errors.New("seek: missing step; pass a step number or a step id")
 		}
-		n, err := p.hostStep(p.LessonShown(), *c.Step)
+		n, err := a.findStep(a.LessonShown(), *c.Step)
 		if err != nil {
 			return err
 		}
-		return p.hears(stage.Seek{N: n})
+		return a.control(stage.Seek{N: n})
 	},
-	"step": func(p *API, c hostCall) error {
+	"step": func(a *API, c hostCall) error {
 		n := 1
 		if c.N != nil {
 			n = *c.N
 		}
 		switch {
 		case n == 1:
-			return p.hears(stage.Next{})
+			return a.control(stage.Next{})
 		case n == -1:
-			return p.hears(stage.Back{})
+			return a.control(stage.Back{})
 		}
-		if p.Recording() != nil {
-			n += p.Head().Step
+		if a.Recording() != nil {
+			n += a.Head().Step
 		}
-		return p.hears(stage.Seek{N: n})
+		return a.control(stage.Seek{N: n})
 	},
-	"set":  (*API).hostSets,
-	"load": (*API).hostLoads,
-	"do":   (*API).hostDoes,
+	"set":  (*API).set,
+	"load": (*API).load,
+	"do":   (*API).do,
 }
 
-// obey does what the host page asks for.
-func (a *API) obey(c hostCall) error {
+// dispatch runs a call of the host page.
+func (a *API) dispatch(c hostCall) error {
 	call := hostCalls[c.Type]
 	switch {
 	case call == nil:
@@ -102,8 +111,8 @@ func (a *API) obey(c hostCall) error {
 	return call(a, c)
 }
 
-// hears does what a reader could have done.
-func (a *API) hears(m screen.Msg) error {
+// control sends the message of a playback control.
+func (a *API) control(m screen.Msg) error {
 	if a.Recording() == nil {
 		return errors.New("this page has no diagram; load a lesson first")
 	}
@@ -116,14 +125,14 @@ func (a *API) play(on bool) error {
 	if a.Head() != nil && a.Head().Playing == on {
 		return nil
 	}
-	return a.hears(stage.Toggle{})
+	return a.control(stage.Toggle{})
 }
 
-// hostSets changes parameters of the link: the same names, the same values.
-func (a *API) hostSets(c hostCall) error {
+// set changes parameters of the link.
+func (a *API) set(c hostCall) error {
 	names := slices.Sorted(maps.Keys(c.Set))
 	out := names
-	if c.Set["t"] != "" { // in the place of the step where it stands
+	if c.Set["t"] != "" { // a time replaces the current step
 		out = append(slices.Clone(names), "step")
 	}
 	if a.IsPressed() && c.Set["step"]+c.Set["t"]+c.Set["s"] != "" { // the presses belong to the step that is left
@@ -139,11 +148,11 @@ func (a *API) hostSets(c hostCall) error {
 	for _, name := range names {
 		kept = append(kept, name+"="+url.QueryEscape(c.Set[name]))
 	}
-	return a.hostOpens("#" + strings.Join(kept, "&"))
+	return a.open("#" + strings.Join(kept, "&"))
 }
 
-// hostOpens shows another moment, without an entry in the history, which is the host's.
-func (a *API) hostOpens(link string) error {
+// open opens a link. It adds no history entry, because the history belongs to the host page.
+func (a *API) open(link string) error {
 	h, problems := route.Parse(link)
 	if len(problems) > 0 {
 		return errors.New(a.Teller().Problems(problems))
@@ -153,35 +162,35 @@ func (a *API) hostOpens(link string) error {
 	}
 	a.Quiet = false
 	a.Send(screen.Opened{Hash: link})
-	a.Opening = false // the address follows
+	a.Opening = false // so that the address bar is updated
 	return nil
 }
 
-// hostLoads shows a lesson of the course, or the text of another.
-func (a *API) hostLoads(c hostCall) error {
+// load opens a built-in lesson, or the text of a file.
+func (a *API) load(c hostCall) error {
 	switch {
 	case c.Text != "":
-		return a.Files.Load(cmp.Or(c.Name, "scenario.iq"), c.Text, func(err error) { a.tellLoaded(c.ID, err) })
+		return a.Files.Load(cmp.Or(c.Name, "scenario.iq"), c.Text, func(err error) { a.tellResult(c.ID, err) })
 	case route.BuiltIn(c.Scenario) == nil:
 		return errors.New(a.Teller().NoLesson(c.Scenario))
 	}
 	h := *a.Hash
 	a.Current().Link(&h)
-	frame := h.Frame // the host sets its stretch before or after
+	frame := h.Frame // the host page sets the range of steps in a separate call
 	h = h.Instead(c.Scenario)
 	h.Frame = frame
 	if c.Step != nil {
-		n, err := a.hostStep(route.BuiltIn(c.Scenario), *c.Step)
+		n, err := a.findStep(route.BuiltIn(c.Scenario), *c.Step)
 		if err != nil {
 			return err
 		}
 		h.Step = n
 	}
-	return a.hostOpens(h.String())
+	return a.open(h.String())
 }
 
-// hostDoes carries out a command where the playhead stands; of a lesson that begins a what-if.
-func (a *API) hostDoes(c hostCall) error {
+// do runs a command at the playhead. In a lesson, it starts a what-if branch.
+func (a *API) do(c hostCall) error {
 	if a.Hash.Frame.ReadOnly {
 		return errors.New("do: this embed is read-only")
 	}
@@ -190,7 +199,7 @@ func (a *API) hostDoes(c hostCall) error {
 		return err
 	}
 	if to, ok := a.WhatIf(); ok {
-		if err := a.hostOpens(to.String()); err != nil {
+		if err := a.open(to.String()); err != nil {
 			return err
 		}
 	}
@@ -206,7 +215,7 @@ func (a *API) hostDoes(c hostCall) error {
 	return nil
 }
 
-func (m HostSays) do(a *API) {
+func (a *API) receive(m HostSays) {
 	a.Quiet = true
 	if len(m.Text) > maxHostText {
 		a.tell(hostNews{Type: "error", Message: fmt.Sprintf("the message has %d bytes; at most %d are allowed", len(m.Text), maxHostText)})
@@ -214,24 +223,22 @@ func (m HostSays) do(a *API) {
 	}
 	var c hostCall
 	if err := json.Unmarshal([]byte(m.Text), &c); err != nil || !strings.HasPrefix(c.Protocol, "informerscope/") {
-		return // not for us: pages are full of messages
+		return // other scripts post messages too
 	}
 	a.host.asked = true
 	if c.Protocol != Protocol {
 		a.tell(hostNews{Type: "error", ID: c.ID, Message: fmt.Sprintf("protocol %q: want %q", route.Short(c.Protocol), Protocol)})
 		return
 	}
-	switch err := a.obey(c); {
-	case errors.Is(err, files.ErrConvert): // tellLoaded answers
-	case err != nil:
-		a.tell(hostNews{Type: "error", ID: c.ID, Message: sim.PlainText(err.Error())})
-	case c.ID != nil && c.Type != "ping" && c.Type != "getState":
-		a.tell(hostNews{Type: "done", ID: c.ID})
+	err := a.dispatch(c)
+	isAnswered := err == nil && (c.Type == "ping" || c.Type == "getState")
+	if !isAnswered && !errors.Is(err, files.ErrConvert) { // a conversion answers when it ends
+		a.tellResult(c.ID, err)
 	}
 }
 
-// hostStep returns the step that a message from the host page names by number or id.
-func (a *API) hostStep(l *scenarios.Lesson, value json.RawMessage) (int, error) {
+// findStep returns the step that a message from the host page names by number or id.
+func (a *API) findStep(l *scenarios.Lesson, value json.RawMessage) (int, error) {
 	name := strings.Trim(string(value), `"`)
 	if n, err := strconv.Atoi(name); err == nil {
 		return n, nil

@@ -3,7 +3,6 @@ package hostpage
 import (
 	"encoding/json"
 	"math"
-	"slices"
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
@@ -27,15 +26,15 @@ func (a *API) tell(n hostNews) {
 	a.Emit(Post{string(text)})
 }
 
-// natural is how large a frame of this width would like to be. What stands around the picture grows with the width, as
-// --u in access.css, whatever the height is now. The zero Size is that of a page that has no picture, or takes the height
-// that it needs.
-func (a *API) natural() Size {
+// preferredSize returns the iframe's preferred size at its current width. The controls around the diagram grow with the
+// width, like --u in access.css, at any height. The size is zero if the page has no diagram or sets its own height.
+func (a *API) preferredSize() Size {
 	w := *a.Window
 	if a.Hash.Embed && a.Home.Model != nil && w.W > 0 {
 		return Size{int(w.W), home.EmbedHeight(w.W)}
 	}
-	if !a.Hash.Embed || a.Recording() == nil || w.BoxW <= 0 || w.BoxH <= 0 {
+	isMeasured := w.BoxW > 0 && w.BoxH > 0
+	if !a.Hash.Embed || a.Recording() == nil || !isMeasured {
 		return Size{}
 	}
 	if a.Source.ShowsSource() {
@@ -53,24 +52,24 @@ func (a *API) natural() Size {
 	return Size{int(w.W), int(math.Ceil((w.H-w.BoxH)*grows + width*(high+2*scene.Margin)/(wide+2*scene.Margin)))}
 }
 
-// Sync tells the host page what has changed since it was told last. How large the frame would like to be is told to
-// whoever shows it: it is no secret, and hosts that never ask make room by it.
+// Sync reports changes to the host page. It sends the preferred size even to a host page that has made no call, because
+// the size is not secret and such pages use it for layout.
 func (a *API) Sync() {
-	if size := a.natural(); size.H > 0 {
-		// A pixel more or less is what a browser's rounding makes of a frame that has just been given what it wants.
+	if size := a.preferredSize(); size.H > 0 {
+		// Ignore a difference of one pixel, which comes from the browser's rounding after a resize.
 		if was := a.host.size; size.W != was.W || size.H < was.H-1 || size.H > was.H+1 {
 			a.host.size = size
 			a.Emit(size)
 		}
-		defer a.tellHeight() // after what it is of
+		defer a.tellHeight() // after "ready" and "step"
 	}
 	if !a.host.asked || a.Recording() == nil {
 		return
 	}
-	if of := a.hostRun(); of != a.host.of {
+	if a.hostRun() != a.host.of {
 		a.tellReady(nil)
 	}
-	if at := a.hostAt(); at != a.host.told {
+	if a.hostAt() != a.host.told {
 		a.tellStep(nil)
 		if h := a.Recording(); h.Run != nil && h.Run.Steps[h.Step].Marker {
 			n := h.Step
@@ -89,19 +88,23 @@ func (a *API) hostRun() hostRun {
 
 func (a *API) hostAt() hostAt { return hostAt{a.Head().Step, a.Head().Line, a.Lang()} }
 
-// tellReady says what is shown.
+// tellReady describes the open page and its run.
 func (a *API) tellReady(id json.RawMessage) {
-	n := hostNews{Type: "ready", ID: id, ClientGo: scenarios.ClientGo, Page: a.Hash.Page, Lang: a.Lang(), Link: a.Address(false)}
+	n := hostNews{Type: "ready", ID: id, ClientGo: scenarios.ClientGo, Page: a.Hash.Page, Lang: a.Lang(), Link: a.SharedURL(false)}
 	if a.Recording() != nil {
 		a.host.of = a.hostRun()
-		n.Scenario, n.Engine, n.Queue, n.Title = a.host.of.lesson, a.Head().Engine, a.Head().Queue(), a.Mode().Title()
+		n.Scenario = a.host.of.lesson
+		n.Engine = a.Head().Engine
+		n.Queue = a.Head().Queue()
+		n.Title = a.Mode().Title()
 		if l := a.LessonShown(); l != nil { // the protocol's title starts with the place
 			n.Title = stage.Numbered(l.Place(), l.Text(a.Lang(), "title"))
 		}
 		last := a.Head().Line.Last()
 		n.Of = &last
 		if run := a.Head().Run; run != nil {
-			n.Engines, n.Queues = a.Head().Lesson.Engines, a.Head().Lesson.Queues
+			n.Engines = a.Head().Lesson.Engines
+			n.Queues = a.Head().Lesson.Queues
 			for i, st := range run.Steps {
 				n.Steps = append(n.Steps, st.Label)
 				if st.Marker {
@@ -119,15 +122,16 @@ func (a *API) tellReady(id json.RawMessage) {
 	}
 }
 
-// tellHeight says how high the frame would like to be.
+// tellHeight reports the preferred height if it has changed.
 func (a *API) tellHeight() {
-	if h := a.host.size.H; a.host.asked && h != a.host.high {
+	h := a.host.size.H
+	if a.host.asked && h != a.host.high {
 		a.host.high = h
 		a.tell(hostNews{Type: "resize", Height: h})
 	}
 }
 
-// tellStep says where the playhead is, and what is so there.
+// tellStep reports the current step and its state.
 func (a *API) tellStep(id json.RawMessage) {
 	h := a.Recording()
 	if h == nil {
@@ -135,20 +139,20 @@ func (a *API) tellStep(id json.RawMessage) {
 		return
 	}
 	a.host.told = a.hostAt()
-	at, last, ms := h.Step, h.Line.Last(), float64(h.At())/float64(time.Millisecond)
+	at := h.Step
+	last := h.Line.Last()
+	ms := float64(h.At()) / float64(time.Millisecond)
 	_, _, line := a.Mode().Headline()
 	n := hostNews{Type: "step", ID: id, Index: &at, Of: &last, T: &ms, Op: h.Line.Step(at).Label, State: hostState(a.Loop.PipelineState()), Narration: text.Plain(line)}
 	a.tell(n)
 }
 
-// hostViews are the parts of the state that the host page is told, those of an informer where there is one.
-var hostViews = struct{ queue, informer []string }{[]string{"q", "d", "p", "heap"}, []string{"F", "S", "rv", "synced"}}
-
+// hostState returns the state of the queue, and that of the informer if there is one.
 func hostState(s *state.State) map[string]string {
 	out := map[string]string{}
-	names := hostViews.queue
+	names := []string{"q", "d", "p", "heap"}
 	if s.FIFO.Kind != "" {
-		names = append(slices.Clone(names), hostViews.informer...)
+		names = append(names, "F", "S", "rv", "synced")
 	}
 	for _, name := range names {
 		out[name] = s.View(name, 0, 0)
@@ -156,7 +160,7 @@ func hostState(s *state.State) map[string]string {
 	return out
 }
 
-// tellAnswer says what was answered to a question.
+// tellAnswer reports the user's answer to a question.
 func (a *API) tellAnswer(gate string, step, option int) {
 	if a.host.asked {
 		right := option == 0
@@ -164,8 +168,8 @@ func (a *API) tellAnswer(gate string, step, option int) {
 	}
 }
 
-// tellLoaded answers the host page's call "load" once its text has been converted.
-func (a *API) tellLoaded(id json.RawMessage, err error) {
+// tellResult reports a call's error, or its success if the call has an id.
+func (a *API) tellResult(id json.RawMessage, err error) {
 	if err != nil {
 		a.tell(hostNews{Type: "error", ID: id, Message: sim.PlainText(err.Error())})
 	} else if id != nil {

@@ -1,4 +1,7 @@
 // Package hostpage implements the embed protocol, with which a page controls the app in its iframe.
+//
+// The host page sends JSON calls and receives each step, so that an article can highlight its own text. It receives only
+// the iframe's size before its first call. The Live view refuses all calls, because cluster data must not reach the host.
 package hostpage
 
 import (
@@ -8,44 +11,40 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/files"
 )
 
-// A page that shows this one in a frame may speak with it, in JSON: it asks, and is told of each step, so
-// that an article can light up its own lines. Nothing is told before it has asked, and nothing at all in
-// live mode: what a cluster holds is not the host's.
-
-// Protocol is what each message names, both ways.
+// Protocol is named in every message, in both directions.
 const Protocol = "informerscope/1"
 
-// maxHostText bounds a message of the host page, in bytes: a scenario, and what stands around it.
+// maxHostText limits a message from the host page, in bytes. It allows a scenario and the JSON around it.
 const maxHostText = files.MaxScript + 4096
 
-// HostSays is a message of the page around the frame. One that names no protocol is not for us.
+// HostSays is a message from the host page. It is ignored unless it names the protocol.
 type HostSays struct{ Text string }
 
-// Post tells the page around the frame something.
+// Post sends a message to the host page.
 type Post struct{ Text string }
 
 func (e Post) String() string { return "post " + e.Text }
 
-// Size says how large the frame would like to be at its width, px: as high as its picture needs.
+// Size reports the iframe's width, and the height that its diagram needs, in px.
 type Size struct{ W, H int }
 
 func (e Size) String() string { return fmt.Sprintf("size %dx%d", e.W, e.H) }
 
-// hostCall is what the host page may say.
+// hostCall is a request from the host page.
 type hostCall struct {
 	Protocol string            `json:"protocol"`
 	Type     string            `json:"type"` // one of hostCalls
-	ID       json.RawMessage   `json:"id"`   // comes back with the answer
+	ID       json.RawMessage   `json:"id"`   // repeated in the response
 	Step     *json.RawMessage  `json:"step"` // of seek and load: a number or a step id
 	N        *int              `json:"n"`    // of step: how many, negative is back
 	Scenario string            `json:"scenario"`
 	Text     string            `json:"text"` // of load: a scenario or a trace
-	Name     string            `json:"name"` // of load: what the text's file is called
+	Name     string            `json:"name"` // of load: the file name
 	Set      map[string]string `json:"set"`  // parameters of a link
 	Op       string            `json:"op"`   // of do: "Add a"
 }
 
-// hostNews is what the host page is told. Fields that do not belong to the type are left out.
+// hostNews is a message to the host page. Each type uses only some of the fields.
 type hostNews struct {
 	Protocol  string            `json:"protocol"`
 	Type      string            `json:"type"`
@@ -61,11 +60,11 @@ type hostNews struct {
 	Lang      string            `json:"lang,omitempty"`
 	Index     *int              `json:"index,omitempty"`
 	Of        *int              `json:"of,omitempty"`
-	T         *float64          `json:"t,omitempty"` // ms of the story's own time
+	T         *float64          `json:"t,omitempty"` // simulated time, ms
 	Op        string            `json:"op,omitempty"`
-	State     map[string]string `json:"state,omitempty"` // by hostViews, in the notation of scenarios
+	State     map[string]string `json:"state,omitempty"` // in the notation of scenarios; see hostState
 	Narration string            `json:"narration,omitempty"`
-	Steps     []string          `json:"steps,omitempty"`   // what each is called; the first is before them
+	Steps     []string          `json:"steps,omitempty"`   // labels, starting with the initial state
 	Markers   []int             `json:"markers,omitempty"` // the steps at which the lesson pauses
 	Marker    string            `json:"marker,omitempty"`
 	Gate      string            `json:"gate,omitempty"`
@@ -76,19 +75,19 @@ type hostNews struct {
 	Height    int               `json:"height,omitempty"` // px, at which the picture fills the frame's width
 }
 
-// host is what is known of the page around.
+// host records what the host page has received.
 type host struct {
-	asked bool    // it spoke with us
-	told  hostAt  // where it was told that we stand
-	of    hostRun // and of what
-	size  Size    // that everybody around was told
-	high  int     // that it was told, having asked
+	asked bool    // the host page has made a call
+	told  hostAt  // of the last "step" message
+	of    hostRun // of the last "ready" message
+	size  Size    // the last Size effect
+	high  int     // of the last "resize" message
 }
 
 type hostAt struct {
 	index int
 	line  any    // the timeline
-	lang  string // in which it was told
+	lang  string // of the narration
 }
 
 type hostRun struct{ page, lesson, engine, queue, lang string }

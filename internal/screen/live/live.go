@@ -1,7 +1,7 @@
 // Package live is the Live view: an informer and a workqueue that run on the events of a real API server,
 // with simulated workers.
 //
-// The package does no I/O. The host passes messages to [Live.Update], carries out the effects, and displays
+// The package does no I/O. [Page] passes messages to [Live.Update], carries out the effects, and displays
 // the nodes that the view methods return.
 package live
 

@@ -11,7 +11,6 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
 )
 
 // Page is the screen of the Live view.
@@ -44,25 +43,29 @@ func (s stream) GraphPicture() stage.Picture {
 
 // Apply gives a message to the Live view, if it is open. It reports whether nothing that is shown has changed.
 func (p *Page) Apply(m any) (quiet bool) {
-	l, h := p.Model, p.Hash
+	l := p.Model
+	h := p.Hash
 	if l == nil {
 		return true
 	}
 	l.Link = Link{Resource: h.Resource, Namespace: h.Namespace, Selector: h.Selector, Index: h.Index, Token: h.Token}
 	before := l.FollowedStep()
 	effects, quiet := l.Update(m)
-	h.Resource, h.Namespace, h.Selector = l.Link.Resource, l.Link.Namespace, l.Link.Selector
-	h.Index, h.Token = l.Link.Index, l.Link.Token
+	h.Resource = l.Link.Resource
+	h.Namespace = l.Link.Namespace
+	h.Selector = l.Link.Selector
+	h.Index = l.Link.Index
+	h.Token = l.Link.Token
 	for _, e := range effects {
-		p.carryLive(e)
+		p.carry(e)
 	}
-	p.placeLiveHead()
-	p.moveToLiveStep(before)
+	p.placeHead()
+	p.animateStep(before)
 	return quiet
 }
 
-// moveToLiveStep shows the way from one step of a replay to the next.
-func (p *Page) moveToLiveStep(before FollowedStep) {
+// animateStep animates a replay from one step to the next.
+func (p *Page) animateStep(before FollowedStep) {
 	step := p.Model.FollowedStep()
 	if step.Change == before.Change && step.Number == before.Number {
 		return
@@ -79,8 +82,8 @@ func (p *Page) moveToLiveStep(before FollowedStep) {
 	}
 }
 
-// placeLiveHead puts the playhead, which the panels read, at the step that the Live view shows.
-func (p *Page) placeLiveHead() {
+// placeHead puts the playhead, which the panels read, at the step that the Live view shows.
+func (p *Page) placeHead() {
 	l := p.Model
 	if l.World() == nil {
 		return
@@ -94,10 +97,11 @@ func (p *Page) placeLiveHead() {
 	}
 }
 
-func (p *Page) carryLive(e Effect) {
+func (p *Page) carry(e Effect) {
 	switch e := e.(type) {
 	case Encode:
-		p.Emit(p.liveFilm(e))
+		shoot := effect.Shoot{N: -e.Job, Kind: "gif", File: e.File, W: e.Frames.W, H: e.Frames.H} // Share uses positive numbers
+		p.Emit(screen.WithFrames(shoot, p.PictureTheme(), e.Frames.Next, e.Frames.Drawn))
 	case StopEncoding:
 		p.Emit(effect.EndShoot{N: -e.Job})
 	case Notice:
@@ -105,18 +109,6 @@ func (p *Page) carryLive(e Effect) {
 	default:
 		p.Carry(e, func(timer string) { p.Quiet = p.Apply(effect.Rang{Name: timer}) })
 	}
-}
-
-// liveFilm returns the effect that makes a GIF of a replay. Its number is negative, unlike those of Share's films.
-func (p *Page) liveFilm(e Encode) effect.Shoot {
-	options := still.Options{W: e.Frames.W, H: e.Frames.H, Theme: p.PictureTheme(), Bg: true}
-	return effect.Shoot{N: -e.Job, Kind: "gif", File: e.File, W: options.W, H: options.H, Next: func() (string, time.Duration, int, bool) {
-		frame, stays, ok := e.Frames.Next()
-		if !ok {
-			return "", 0, e.Frames.Drawn(), false
-		}
-		return still.SVG(frame, options), stays, e.Frames.Drawn(), true
-	}}
 }
 
 // Update handles a message of the Live view's controls, and reports whether it is one.
@@ -148,12 +140,15 @@ func (p *Page) Update(m screen.Msg) bool {
 
 func (p *Page) open() {
 	env := Env{
-		Now:     func() time.Time { return p.Now },
-		Hidden:  func() bool { return p.Window.Hidden },
-		Teller:  p.Teller,
-		Web:     p.Env.Web,
-		Still:   p.IsStill,
-		NextRun: func() int { p.Runs++; return p.Runs },
+		Now:    func() time.Time { return p.Now },
+		Hidden: func() bool { return p.Window.Hidden },
+		Teller: p.Teller,
+		Web:    p.Env.Web,
+		Still:  p.IsStill,
+		NextRun: func() int {
+			p.Runs++
+			return p.Runs
+		},
 	}
 	p.Model = New(env, Link{})
 	p.Stream = stream{p.Model, p}

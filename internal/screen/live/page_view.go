@@ -10,7 +10,7 @@ import (
 
 // View implements [screen.Screen].
 func (p *Page) View() screen.View {
-	v := screen.View{Title: p.Title(), Where: p.Model.Where(), Head: p.liveHead(), Overlay: p.LiveOverlay(), Side: p.liveSide()}
+	v := screen.View{Title: p.Title(), Where: p.Model.Where(), Head: p.heading(), Overlay: p.overlay(), Side: p.side()}
 	if !p.Model.DetailsOpen() && p.Source.SourcePanel() == nil {
 		v.Class = " no-details"
 	}
@@ -24,13 +24,19 @@ func (p *Page) changesTab() *dom.Node {
 	return p.ChangesTab(route.Hash{Namespace: p.Model.Res.Namespace}, p.Model.Warnings())
 }
 
-// liveHead returns the filters, the headline and the buttons beside it. A phone has its filters below the diagram.
-func (p *Page) liveHead() *dom.Node {
-	scope := p.Shell.Part("scope", func() any { _, rest, _ := p.Mode().Headline(); return rest }, func() *dom.Node {
+// heading returns the filters, the headline and the buttons beside it. A phone has its filters below the diagram.
+func (p *Page) heading() *dom.Node {
+	scope := p.Shell.Part("scope", func() any {
+		_, rest, _ := p.Mode().Headline()
+		return rest
+	}, func() *dom.Node {
 		kick, rest, _ := p.Mode().Headline()
 		return dom.Div().Class("titled").Body(dom.B().Text(kick), dom.Text(" "), dom.Span().Body(dom.Markup(rest)...))
 	})
-	headline := p.Shell.Part("headline", func() any { _, _, line := p.Mode().Headline(); return line }, func() *dom.Node {
+	headline := p.Shell.Part("headline", func() any {
+		_, _, line := p.Mode().Headline()
+		return line
+	}, func() *dom.Node {
 		_, _, line := p.Mode().Headline()
 		return p.Inspector.Headline(line).TabIndex(0) // it has a fixed height, and scrolls
 	})
@@ -42,7 +48,7 @@ func (p *Page) liveHead() *dom.Node {
 	return dom.Div().Class("head live-head").Body(p.Model.Insecure(), bar, headline, p.Model.actionsWith(p.HasLiveSlots(), source), p.Model.Acted())
 }
 
-// HasLiveSlots reports whether the list of changes and the settings stand in the diagram.
+// HasLiveSlots reports whether the list of changes and the settings are inside the diagram.
 func (p *Page) HasLiveSlots() bool {
 	if !p.IsStreaming() || p.Layout() != "wide" {
 		return false
@@ -50,8 +56,8 @@ func (p *Page) HasLiveSlots() bool {
 	return !p.Canvas.ShowsGraph() || HasSlots(GraphSize(p.Window.BoxW, p.Window.BoxH, 1))
 }
 
-// LiveOverlay returns the controls that stand in the boxes of a wide diagram.
-func (p *Page) LiveOverlay() *dom.Node {
+// overlay returns the controls that are inside the boxes of a wide diagram.
+func (p *Page) overlay() *dom.Node {
 	if !p.HasLiveSlots() {
 		return nil
 	}
@@ -59,9 +65,10 @@ func (p *Page) LiveOverlay() *dom.Node {
 	return dom.Div().Class("live-over").Body(p.Model.Changes(p.Shell.Part), p.Model.Settings())
 }
 
-// liveSide returns the side column.
-func (p *Page) liveSide() []*dom.Node {
-	l, rest := p.Model, dom.Div().Class("rest")
+// side returns the side column.
+func (p *Page) side() []*dom.Node {
+	l := p.Model
+	rest := dom.Div().Class("rest")
 	if !p.HasLiveSlots() && p.Layout() != "embed" {
 		below := dom.Div().Class("live-below").Body(l.Changes(p.Shell.Part), l.Settings())
 		if p.Layout() == "phone" {
@@ -70,15 +77,14 @@ func (p *Page) liveSide() []*dom.Node {
 		rest.Append(below)
 	}
 	if p.Model.DetailsOpen() {
-		rest.Append(p.Panels.Inspected()).Append(p.liveSections()...).Append(p.Panels.Details(nil)...)
+		rest.Append(p.Panels.Inspected()).Append(p.sections()...).Append(p.Panels.Details(nil)...)
 	}
 	source := p.Source.SourceView()
 	return []*dom.Node{dom.Section().Class("source-section").Hidden(source == nil).Body(source), rest}
 }
 
-// liveSections returns the Live view's own sections of the side column.
-func (p *Page) liveSections() []*dom.Node {
-
+// sections returns the Live view's own sections of the side column.
+func (p *Page) sections() []*dom.Node {
 	views := dom.Section().Body(dom.Div().Class("tools").Role("group").Aria("label", p.T("play.view")).Body(p.Panels.ViewButtons(scene.All, scene.Workqueue, scene.Store)...))
 	return append([]*dom.Node{views}, p.Model.Details(p.Shell.Part)...)
 }

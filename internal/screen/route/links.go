@@ -58,3 +58,16 @@ func Resolve(link string) (Hash, []tell.Problem) {
 	}
 	return h, problems
 }
+
+// SetDisplay copies the user's display settings from another link.
+func SetDisplay(h *Hash, from Hash) {
+	h.Lang = from.Lang
+	h.Theme = from.Theme
+	h.Embed = from.Embed
+	h.Code = from.Code
+	h.Side = from.Side
+	h.Speed = from.Speed
+	h.Predict = from.Predict
+	h.Present = from.Present
+	h.Frame = from.Frame
+}

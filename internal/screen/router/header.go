@@ -12,31 +12,36 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
+// NoticeBar returns the notice with its buttons.
 func (r *Router) NoticeBar() *dom.Node {
 	class := "notice"
 	if r.Bad {
 		class += " bad"
 	}
 	var chooser *dom.Node
-	if failed := r.Bad && r.Notice() != ""; failed && r.Files.LacksLinkedFile() {
+	failed := r.Bad && r.Notice() != ""
+	if failed && r.Files.LacksLinkedFile() {
 		chooser = r.Files.Chooser()
 	}
 	return dom.Div().Class(class).Hidden(r.Notice() == "").Role("alert").Body(
 		dom.Span().Text(r.Notice()),
 		dom.Span().Hidden(!r.Reference).Body(r.LanguageLink()),
 		chooser,
-		dom.Button().Type("button").DataSet("act", "agree").Hidden(r.Files.Foreign() == "").Text(r.T("file.agree")).OnClick(dom.Send(files.Agree{})),
+		screen.Press("agree", r.T("file.agree"), files.Agree{}).Hidden(r.Files.Foreign() == ""),
 		dom.Button().Type("button").Text(r.T("page.close")).OnClick(dom.Send(CloseNotice{})),
 	)
 }
 
+// MenuID is the id of the header's menu.
 const MenuID = "more"
 
 // moreMenu holds the header's rarely used controls. The browser opens and closes it.
 func (r *Router) moreMenu() *dom.Node {
-	theme := dom.Button().Type("button").DataSet("act", "theme").Title(r.T("page.theme." + screen.OrAuto(r.Hash.Theme))).Text(r.T("page.theme")).OnClick(dom.Send(NextTheme{}))
+	theme := screen.Press("theme", r.T("page.theme"), NextTheme{}).Title(r.T("page.theme." + screen.OrAuto(r.Hash.Theme)))
+	present := screen.Press("present", r.T("page.present"), TogglePresent{}).Hidden(!r.Hash.Presentable()).Title(r.T("present.title"))
+	help := screen.Press("help", r.T("page.help"), Help{}).Title(r.T("keys.title")+" (?)").Aria("haspopup", "dialog")
 	return dom.Span().Body(dom.Button().Type("button").DataSet("act", "more").Attr("popovertarget", MenuID).Text(r.T("lesson.more")),
-		dom.Div().Attr("popover", "auto").ID(MenuID).Body(theme, r.presentButton(), r.helpButton()))
+		dom.Div().Attr("popover", "auto").ID(MenuID).Body(theme, present, help))
 }
 
 // SkipLink lets a keyboard user skip the header. It is a button, because the fragment holds the app's state.
@@ -48,50 +53,6 @@ func (r *Router) SkipLink() *dom.Node {
 			content.Call("focus")
 			return nil
 		})
-}
-
-// helpSheet is rendered when the language changes, and not with every step.
-func (r *Router) helpSheet() *dom.Node {
-	var groups []*dom.Node
-	for i := 0; i < len(Keyboard); {
-		group := Keyboard[i].Group
-		var rows []*dom.Node
-		for ; i < len(Keyboard) && Keyboard[i].Group == group; i++ {
-			s := Keyboard[i]
-			var keys []*dom.Node
-			for _, k := range s.Keys {
-				keys = append(keys, dom.Kbd().Text(r.KeyLabel(k)))
-			}
-			rows = append(rows, dom.Div().Body(dom.Dt().Body(keys...), dom.Dd().Text(r.T("keys."+group+"."+s.Name))))
-		}
-		groups = append(groups, dom.Section().Body(dom.H3().Text(r.T("keys."+group)), dom.Dl().Body(rows...)))
-	}
-	return dom.Elem("dialog").ID(HelpID).Attr("class", "help").Attr("aria-labelledby", "help-title").
-		On("click", func(e dom.Event) dom.Msg {
-			onBackdrop := e.Get("target").Equal(e.Source)
-			return dom.When(onBackdrop, Help{})
-		}).Body(
-		dom.Div().Class("sheet").Body(
-			dom.H2().ID("help-title").Text(r.T("keys.title")),
-			dom.Div().Class("groups").Body(groups...),
-			dom.P().Class("quiet").Text(r.T("keys.touch")),
-			dom.Button().Type("button").DataSet("act", "help-close").Text(r.T("page.close")).OnClick(dom.Send(Help{})),
-		),
-	)
-}
-
-// helpButton opens the overlay.
-func (r *Router) helpButton() *dom.Node {
-	return dom.Button().Type("button").DataSet("act", "help").Title(r.T("keys.title")+" (?)").
-		Aria("haspopup", "dialog").Text(r.T("page.help")).OnClick(dom.Send(Help{}))
-}
-
-// The help overlay is the keyboard map, printed. It is a dialog of the browser's own: focus
-// stays inside, Escape closes it, and the page behind is inert.
-
-// HelpDialog is the overlay with the keyboard map.
-func (r *Router) HelpDialog() *dom.Node {
-	return dom.Lazy(dom.Part{Name: "help", Key: r.Lang(), Render: r.helpSheet})
 }
 
 // Header returns the top of the page. where is the screen's own line, which a place on a path replaces.
@@ -107,7 +68,7 @@ func (r *Router) Header(where string) *dom.Node {
 		if r.Hash.Page == page {
 			a = a.Aria("current", "page")
 		}
-		return a
+		return dom.Span().Class("far").Body(a)
 	}
 	next, other := "zh", "中文"
 	if r.Lang() == "zh" {
@@ -118,13 +79,13 @@ func (r *Router) Header(where string) *dom.Node {
 		dom.Span().Class("where").Text(where),
 		dom.Div().Class("lookups").Body(r.Search.LookupButton(search.SearchPanel), r.Search.LookupButton(search.GlossaryPanel)),
 		dom.Nav().Aria("label", r.T("page.nav")).Body(
-			dom.Span().Class("far").Body(nav("course", r.T("page.lessons"))),
-			dom.Span().Class("far").Body(nav("gallery", r.T("gallery.title"))),
-			dom.Span().Class("far").Body(nav("play", r.T("page.playground"))),
-			dom.Span().Class("far").Body(nav("live", r.T("page.live"))),
-			dom.Span().Class("far").Body(nav("controller", r.T("viewer.title"))),
+			nav("course", r.T("page.lessons")),
+			nav("gallery", r.T("gallery.title")),
+			nav("play", r.T("page.playground")),
+			nav("live", r.T("page.live")),
+			nav("controller", r.T("viewer.title")),
 			r.ShareButton().Hidden(!r.Share.IsOffered()),
-			dom.Button().Type("button").DataSet("act", "lang").Lang(next).Text(other).OnClick(dom.Send(Language{To: next})),
+			screen.Press("lang", other, Language{To: next}).Lang(next),
 			r.moreMenu(),
 		),
 	)

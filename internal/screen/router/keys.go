@@ -1,6 +1,7 @@
 package router
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen"
@@ -17,65 +18,75 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/keyboard"
 )
 
-// Shortcut is a row of the keyboard map. The help overlay prints the rows, so that a key
-// which does something is also told of.
+// Shortcut is a row of the keyboard map. The help dialog lists the same rows, so it covers every key.
 type Shortcut struct {
 	Group string   // message "keys.<group>"
 	Name  string   // message "keys.<group>.<name>"
-	Keys  []string // as KeyboardEvent.key has them, letters small, "Shift+" before a key that prints nothing
-	when  func(p *Router) bool
-	does  screen.Msg // nil: the browser or another part of the page does it
+	Keys  []string // KeyboardEvent.key, with letters in lower case and "Shift+" before a non-printing key
+	when  func(*Router) bool
+	does  screen.Msg // nil if the browser or another part of the app handles the key
 }
 
-// Keyboard is the keyboard map. Source: the design of the page, section 7.
+// Keyboard is the keyboard map.
 var Keyboard = []Shortcut{
-	{"time", "play", []string{" ", "k"}, func(r *Router) bool { return r.Playing() }, stage.Toggle{}},
-	{"time", "step", []string{"ArrowRight"}, func(r *Router) bool { return r.Playing() }, stage.Next{}},
-	{"time", "back", []string{"ArrowLeft"}, func(r *Router) bool { return r.Playing() }, stage.Back{}},
-	{"time", "part", []string{"Alt+ArrowRight"}, func(r *Router) bool { return r.Detailed() }, stage.OnPart{}},
-	{"time", "unpart", []string{"Alt+ArrowLeft"}, func(r *Router) bool { return r.Detailed() }, stage.BackPart{}},
-	{"time", "line", []string{"n"}, func(r *Router) bool { return r.Source.OffersSource() }, screen.Forward{Msg: sourcepanel.Move{By: 1}}},
-	{"time", "unline", []string{"Shift+N"}, func(r *Router) bool { return r.Source.OffersSource() }, screen.Forward{Msg: sourcepanel.Move{By: -1}}},
-	{"time", "swap", []string{"w"}, func(r *Router) bool { return r.Transport.OffersSwaps() }, stage.NextSwap{}},
-	{"time", "next", []string{"Shift+ArrowRight"}, func(r *Router) bool { return r.Playing() }, stage.Marker{Dir: +1}},
-	{"time", "last", []string{"Shift+ArrowLeft"}, func(r *Router) bool { return r.Playing() }, stage.Marker{Dir: -1}},
-	{"time", "home", []string{"Home"}, func(r *Router) bool { return r.Playing() }, stage.End{}},
-	{"time", "end", []string{"End"}, func(r *Router) bool { return r.Playing() }, stage.End{Last: true}},
-	{"time", "slower", []string{"["}, func(r *Router) bool { return r.Playing() }, stage.Faster{}},
-	{"time", "faster", []string{"]"}, func(r *Router) bool { return r.Playing() }, stage.Faster{Up: true}},
+	{"time", "play", []string{" ", "k"}, hasStory, stage.Toggle{}},
+	{"time", "step", []string{"ArrowRight"}, hasStory, stage.Next{}},
+	{"time", "back", []string{"ArrowLeft"}, hasStory, stage.Back{}},
+	{"time", "part", []string{"Alt+ArrowRight"}, hasParts, stage.OnPart{}},
+	{"time", "unpart", []string{"Alt+ArrowLeft"}, hasParts, stage.BackPart{}},
+	{"time", "line", []string{"n"}, offersSource, screen.Forward{Msg: sourcepanel.Move{By: 1}}},
+	{"time", "unline", []string{"Shift+N"}, offersSource, screen.Forward{Msg: sourcepanel.Move{By: -1}}},
+	{"time", "swap", []string{"w"}, offersSwaps, stage.NextSwap{}},
+	{"time", "next", []string{"Shift+ArrowRight"}, hasStory, stage.Marker{Dir: +1}},
+	{"time", "last", []string{"Shift+ArrowLeft"}, hasStory, stage.Marker{Dir: -1}},
+	{"time", "home", []string{"Home"}, hasStory, stage.End{}},
+	{"time", "end", []string{"End"}, hasStory, stage.End{Last: true}},
+	{"time", "slower", []string{"["}, hasStory, stage.Faster{}},
+	{"time", "faster", []string{"]"}, hasStory, stage.Faster{Up: true}},
 	{"time", "answer", []string{"1…4"}, nil, nil},
-	{"time", "whatif", []string{"f"}, func(r *Router) bool { return r.Playing() }, stage.WhatIf{}},
+	{"time", "whatif", []string{"f"}, hasStory, stage.WhatIf{}},
 	{"time", "undo", []string{"Ctrl+Z", "Ctrl+Y"}, nil, nil},
 
 	{"picture", "tab", []string{"Tab", "Shift+Tab"}, nil, nil},
 	{"picture", "inspect", []string{"Enter"}, nil, nil},
 	{"picture", "zone", []string{"1…6"}, nil, nil},
-	{"picture", "heap", []string{"h"}, func(r *Router) bool { return r.Inspector.HasHeap() }, stage.Tree{}},
+	{"picture", "heap", []string{"h"}, hasHeap, stage.Tree{}},
 
 	{"page", "theme", []string{"t"}, nil, NextTheme{}},
-	{"page", "search", []string{"/"}, func(p *Router) bool { return p.Layout() != "embed" }, search.ShowLookup{Panel: search.SearchPanel}},
+	{"page", "search", []string{"/"}, hasHeader, search.ShowLookup{Panel: search.SearchPanel}},
 	{"page", "help", []string{"?"}, nil, Help{}},
-	{"page", "present", []string{"p"}, func(p *Router) bool { return p.Hash.Presentable() }, TogglePresent{}},
+	{"page", "present", []string{"p"}, canPresent, TogglePresent{}},
 	{"page", "leave", []string{"Escape"}, nil, Escape{}},
 
-	{"class", "return", []string{"r"}, func(r *Router) bool { return r.Class.HasWandered() }, class.Return{}},
-	{"class", "lost", []string{"l"}, func(r *Router) bool { return r.Class.IsAttendee() }, class.Lost{}},
-	{"class", "code", []string{"c"}, func(r *Router) bool { return r.Class.IsActive() }, class.ToggleCode{}},
-	{"class", "reveal", []string{"v"}, func(r *Router) bool { return r.Class.Revealable() }, class.Reveal{}},
+	{"class", "return", []string{"r"}, hasWandered, class.Return{}},
+	{"class", "lost", []string{"l"}, isAttendee, class.Lost{}},
+	{"class", "code", []string{"c"}, inClass, class.ToggleCode{}},
+	{"class", "reveal", []string{"v"}, canReveal, class.Reveal{}},
 
-	{"remote", "step", []string{"PageDown"}, func(r *Router) bool { return r.Playing() }, stage.Next{}},
-	{"remote", "back", []string{"PageUp"}, func(r *Router) bool { return r.Playing() }, stage.Back{}},
-	{"remote", "blank", []string{"b", "."}, func(r *Router) bool { return r.presenting() }, Blank{}},
-	{"remote", "spot", []string{"s"}, func(r *Router) bool { return r.presenting() }, Spotlight{}},
+	{"remote", "step", []string{"PageDown"}, hasStory, stage.Next{}},
+	{"remote", "back", []string{"PageUp"}, hasStory, stage.Back{}},
+	{"remote", "blank", []string{"b", "."}, isPresenting, Blank{}},
+	{"remote", "spot", []string{"s"}, isPresenting, Spotlight{}},
 }
 
-func (r *Router) presenting() bool { return r.Hash.Present }
+func hasStory(r *Router) bool     { return r.Playing() }
+func hasParts(r *Router) bool     { return r.Detailed() }
+func offersSource(r *Router) bool { return r.Source.OffersSource() }
+func offersSwaps(r *Router) bool  { return r.Transport.OffersSwaps() }
+func hasHeap(r *Router) bool      { return r.Inspector.HasHeap() }
+func canPresent(r *Router) bool   { return r.Hash.Presentable() }
+func hasWandered(r *Router) bool  { return r.Class.HasWandered() }
+func isAttendee(r *Router) bool   { return r.Class.IsAttendee() }
+func inClass(r *Router) bool      { return r.Class.IsActive() }
+func canReveal(r *Router) bool    { return r.Class.Revealable() }
+func hasHeader(r *Router) bool    { return r.Layout() != "embed" }
+func isPresenting(r *Router) bool { return r.Hash.Present }
 
-// Took reports whether the page takes a key; the browser keeps those it does not.
+// Took reports whether the app handles a key. The browser handles all others.
 func (r *Router) Took(k screen.Key) bool { return r.meaning(k) != nil }
 
-// meaning is what a key says here and now; nil is nothing to us. Nothing is taken from a field,
-// from a browser's own combination, or from a button that the key presses.
+// meaning returns the message for a key, or nil. It ignores typing in a field, the browser's own shortcuts, and a key
+// that presses the focused button.
 func (r *Router) meaning(k screen.Key) screen.Msg {
 	if k.Dialog == share.ShareID || k.Dialog == interleavings.DialogID || r.Search.Lookup.Panel != "" {
 		return nil
@@ -83,16 +94,19 @@ func (r *Router) meaning(k screen.Key) screen.Msg {
 	if m := r.Playground.UndoKey(k); m != nil {
 		return m
 	}
-	name, alt := k.Name, k.Alt
+	name := k.Name
+	alt := k.Alt
 	if alt && (name == "ArrowRight" || name == "ArrowLeft") {
-		name, alt = "Alt+"+name, false
+		name = "Alt+" + name
+		alt = false
 	}
 	followsFunctionMenu := k.On.Tag == "select" && strings.EqualFold(name, "n") && r.Source.ShowsSource()
 	isTyped := k.Composing || keyboard.Target(k.On).Wants(name) && !followsFunctionMenu
-	if isCombination := k.Ctrl || alt || k.Meta; isCombination || isTyped {
-		return nil
-	}
-	if k.Dialog == HelpID && name != "?" || k.Dialog == class.CodeID && name != "c" { // a dialog has its own keys
+	isCombination := k.Ctrl || alt || k.Meta
+	isForHelp := k.Dialog == HelpID && name != "?"
+	isForClassCode := k.Dialog == class.CodeID && name != "c"
+	isForDialog := isForHelp || isForClassCode
+	if isCombination || isTyped || isForDialog {
 		return nil
 	}
 	if r.Present.Blank { // any key brings the picture back
@@ -107,13 +121,17 @@ func (r *Router) meaning(k screen.Key) screen.Msg {
 	if m := r.Inspector.ZoneKey(name); m != nil {
 		return m
 	}
-	if s, ok := r.shortcut(name, k.Shift); ok {
-		return pressed{name, s}
+	fullName := keyboard.Name(name, k.Shift)
+	for _, s := range Keyboard {
+		matches := s.does != nil && slices.Contains(s.Keys, fullName)
+		if matches && (s.when == nil || s.when(r)) {
+			return pressed{name, s}
+		}
 	}
 	return nil
 }
 
-// pressed is a shortcut, told to the room.
+// pressed is a shortcut that the user pressed. Presentation mode shows its key.
 type pressed struct {
 	key string
 	Shortcut
@@ -124,20 +142,7 @@ func (m pressed) do(r *Router) {
 	r.Send(m.does)
 }
 
-// shortcut finds the row of a key that does something here and now.
-func (r *Router) shortcut(k string, shift bool) (Shortcut, bool) {
-	k = keyboard.Name(k, shift)
-	for _, s := range Keyboard {
-		for _, name := range s.Keys {
-			if name == k && s.does != nil && (s.when == nil || s.when(r)) {
-				return s, true
-			}
-		}
-	}
-	return Shortcut{}, false
-}
-
-// KeyLabel is what is printed on a key.
+// KeyLabel returns the name of a key for display.
 func (r *Router) KeyLabel(k string) string {
 	if k == " " {
 		return r.T("keys.space")
@@ -145,15 +150,7 @@ func (r *Router) KeyLabel(k string) string {
 	return keyboard.Label(k)
 }
 
-// Help opens the keyboard map, or closes it.
-type Help struct{}
-
-// HelpID is the id of the dialog.
-const HelpID = "help"
-
-func (Help) do(r *Router) { r.Emit(effect.Dialog{ID: HelpID, Open: true}) }
-
-// Escape closes what is open, the innermost first.
+// Escape closes the innermost open panel or mode.
 type Escape struct{}
 
 func (Escape) do(r *Router) {
@@ -179,7 +176,7 @@ func (Escape) do(r *Router) {
 	case r.Hash.Present:
 		TogglePresent{}.do(r)
 	default:
-		r.Emit(effect.Blur{}) // the keys are the host page's again
+		r.Emit(effect.Blur{}) // returns the keyboard to the host page
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
-// leave ends what the last page kept running.
+// leave stops everything that the previous page started.
 func (r *Router) leave(previous screen.Screen) {
 	r.Stop()
 	if r.Share.State.Open {
@@ -30,17 +30,21 @@ func (r *Router) leave(previous screen.Screen) {
 	}
 }
 
-// open brings up what the hash names.
+// open shows the page that a link names.
 func (r *Router) open(m screen.Opened) {
 	if r.IsOpen && m.Hash == r.URL {
 		r.Quiet = true
-		return // the first page is told of twice
+		return // the shell reports the first link twice
 	}
 	first := !r.IsOpen
-	r.IsOpen, r.Opening, r.URL = true, true, m.Hash
+	r.IsOpen = true
+	r.Opening = true
+	r.URL = m.Hash
 	r.Source.Panel.IsLinked = true
 	hash, problems := route.Resolve(m.Hash)
-	room := hash.Exercise != "" && (hash.Present || hash.Of != "" && (r.Hash.Present || r.Present.Room))
+	wasPresenting := r.Hash.Present || r.Present.Room
+	keepsRoom := hash.Of != "" && wasPresenting
+	room := hash.Exercise != "" && (hash.Present || keepsRoom)
 	hash.Present = hash.Present && !room
 	r.EndTurn()
 	r.Playground.Park()
@@ -72,12 +76,12 @@ func (r *Router) open(m screen.Opened) {
 	if hash.Turn != "" && r.Head() != nil {
 		r.send(stage.OpenDetour{Turn: hash.Turn})
 	} else if r.Files.Missing() {
-		r.Hash.Turn = hash.Turn // for brought
+		r.Hash.Turn = hash.Turn // applied when the file arrives
 	}
 	r.Transport.TakePart(hash.Part)
 	r.Transport.StandAt()
 	if r.Hash.Frame != was.Frame && r.Head() != nil {
-		r.Head().Playing = false // it is another stretch that plays
+		r.Head().Playing = false // the range of steps may have changed
 	}
 	r.Transport.Autoplay()
 	if first {
@@ -85,10 +89,12 @@ func (r *Router) open(m screen.Opened) {
 	}
 }
 
-// byItself reports whether a message comes by itself, and not from the reader.
+// byItself reports whether a message arrives without a user's action.
 func byItself(m screen.Msg) bool {
 	switch m.(type) {
-	case class.Connected, class.Frame, class.Disconnected, effect.Got, live.WatchOpened, live.WatchFrame, live.WatchClosed, stage.Arrived, Resized, Preferred, Started, files.FileRead, effect.Hidden:
+	case class.Connected, class.Frame, class.Disconnected,
+		live.WatchOpened, live.WatchFrame, live.WatchClosed,
+		effect.Got, stage.Arrived, Resized, Preferred, Started, files.FileRead, effect.Hidden:
 		return true
 	}
 	return false

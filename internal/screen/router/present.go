@@ -9,14 +9,13 @@ import (
 )
 
 type (
-	// TogglePresent turns the page into one for a projector, or back.
+	// TogglePresent enters or leaves presentation mode.
 	TogglePresent struct{}
-	// LeftFullscreen says that Escape took the full screen away.
+	// LeftFullscreen reports that the browser has left full screen.
 	LeftFullscreen struct{}
 	// Blank makes the screen black, or brings the picture back.
 	Blank struct{}
-	// Spotlight dims all but a round place: at the pointer, or where a room has none, at what the
-	// step is about.
+	// Spotlight dims everything but a circle around the pointer, or around the step's subject if there is no pointer.
 	Spotlight struct{}
 )
 
@@ -49,35 +48,29 @@ func (Spotlight) do(r *Router) {
 	r.Emit(effect.Light{})
 }
 
-// hud shows a pressed key to the room.
+// hud shows a pressed key in presentation mode.
 func (r *Router) hud(k string, s Shortcut) {
 	if !r.Hash.Present {
 		return
 	}
-	r.Present.Key, r.Present.Does = k, "keys."+s.Group+"."+s.Name
+	r.Present.Key = k
+	r.Present.Does = "keys." + s.Group + "." + s.Name
 	r.StartTimer("hud", hudFor, func() { r.Present.Key = "" })
 }
 
-// The projector shows the embed's composition scaled to the screen (three times at 1080p:
-// the smallest type is 39 px, a key's letter 63), with what a room needs: the key that was
-// pressed, written large, a blank screen, and the question before its step.
-
+// SpotID is the id of the spotlight.
 const SpotID = "spotlight"
 
-// Projector is what lies over the picture on a projector.
+// Projector returns the overlays of presentation mode: the spotlight, the pressed key and the blank screen. That mode
+// scales the embed's layout to the screen: three times at 1080p, where the smallest text is 39 px and a key's letter
+// 63.
 func (r *Router) Projector() *dom.Node {
 	on := r.Hash.Present && r.Hash.Stage()
 	return dom.Div().Class("projector").Hidden(!on).Body(
 		dom.Div().ID(SpotID).Class(SpotID).Aria("hidden", true).Hidden(!r.Present.Spot),
 		dom.Div().Class("hud").Aria("hidden", true).Hidden(r.Present.Key == "").Body(dom.Kbd().Text(r.KeyLabel(r.Present.Key)), dom.Span().Text(r.T(r.Present.Does))),
-		dom.Button().Type("button").DataSet("act", "leave").Aria("label", r.T("present.leave")).Title(r.T("present.leave")+" (Esc)").Text("×").
-			OnClick(dom.Send(TogglePresent{})),
+		screen.Press("leave", "×", TogglePresent{}).Aria("label", r.T("present.leave")).Title(r.T("present.leave")+" (Esc)"),
 		dom.Button().Type("button").Class("blank").DataSet("act", "blank").Hidden(!r.Present.Blank).Aria("label", r.T("present.back")).
 			OnClick(dom.Send(Blank{})),
 	)
-}
-
-func (r *Router) presentButton() *dom.Node {
-	return dom.Button().Type("button").DataSet("act", "present").Hidden(!r.Hash.Presentable()).Title(r.T("present.title")).Text(r.T("page.present")).
-		OnClick(dom.Send(TogglePresent{}))
 }

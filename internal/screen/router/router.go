@@ -3,6 +3,7 @@
 package router
 
 import (
+	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/screen"
@@ -19,8 +20,10 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/search"
 	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/scenarios"
 )
 
 // Router connects the screens. It is not safe for concurrent use.
@@ -137,4 +140,45 @@ func (r *Router) saveLink() {
 		r.Emit(effect.Save{Hash: link})
 	}
 	r.link = link
+}
+
+// got passes a response to the part that requested it.
+func (r *Router) got(m effect.Got) {
+	if lang, ok := strings.CutPrefix(m.What, course.NoteWhat); ok {
+		r.Course.Noted(lang, m)
+		return
+	}
+	switch m.What {
+	case translationsWhat:
+		r.gotTranslations(m)
+	case stage.ListingsWhat:
+		r.Source.Panel.Load(string(m.Body))
+		r.Share.ResumeShare()
+	case stage.SourceWhat:
+		r.Code.GotSource(m)
+	case share.StandaloneWhat:
+		r.Share.SaveStandalone(m)
+	case "class":
+		r.Class.Apply(class.Probed{Run: m.Run, Status: m.Code})
+	default:
+		r.Quiet = r.Live.Apply(m)
+	}
+}
+
+// Complete returns the options at a line of the editor. before is the text of that line before the cursor.
+func (r *Router) Complete(line int, before string) (typed string, options []scenarios.Option) {
+	h := r.Head()
+	if h == nil {
+		h = &stage.Playhead{}
+	}
+	at := r.Editor.Model.Place(line, before, h.Run, h.Line)
+	if r.Shows(r.Playground) && r.HasLoop() { // the editor holds only declarations
+		head := "id: mine\n\n"
+		if h.Fixing() {
+			head += loopplay.Declarations(h.Exercise.Lesson) + "\n"
+		}
+		at.Text = head + r.Loop.Editor.Text
+		at.Line = line + strings.Count(head, "\n")
+	}
+	return scenarios.Complete(r.Lang(), at)
 }

@@ -91,7 +91,7 @@ func (r *Router) addParts() {
 		Stage: r.Stage, State: &r.state.Share, Recorder: recorder, Files: r.Files, Course: r.Course,
 		Home: r.Home, Start: r.Start, Editor: r.Editor, Playground: r.Playground, Live: r.Live,
 	}
-	r.Host = &hostpage.API{Stage: r.Stage, Files: r.Files, Home: r.Home, Playground: r.Playground}
+	r.Host = &hostpage.API{Stage: r.Stage, Files: r.Files, Home: r.Home, Playground: r.Playground, SharedURL: r.Share.Address}
 	r.Class = &class.Member{Stage: r.Stage, Files: r.Files, Lesson: r.Lesson}
 	r.Lesson.Ballot = r.Class.Ballot
 	r.Files.Editor = r.Editor

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/effect"
@@ -15,26 +16,28 @@ import (
 )
 
 type (
-	// Resized says how large window and stage are now.
+	// Resized reports the sizes of the window and the stage, in px.
 	Resized struct{ W, H, BoxW, BoxH float64 }
-	// Preferred says what the reader's system prefers.
+	// Preferred reports the preferences of the user's system.
 	Preferred struct {
 		Prefs   screen.Prefs
 		Reduced bool
 	}
-	// Started says that the page is up: from now on things may move.
+	// Started reports that the app has loaded, so animations can start.
 	Started struct{}
 )
 
 func (m Resized) do(r *Router) {
-	r.Window.W, r.Window.H, r.Window.BoxW, r.Window.BoxH = m.W, m.H, m.BoxW, m.BoxH
+	r.Window.W, r.Window.H = m.W, m.H
+	r.Window.BoxW, r.Window.BoxH = m.BoxW, m.BoxH
 }
 
 // languageKey names the language that the user chose last in the browser's storage. boot.js reads it too.
 const languageKey = "informerscope.lang"
 
 func (m Preferred) do(r *Router) {
-	*r.Prefs, r.Window.Reduced = m.Prefs, m.Reduced
+	*r.Prefs = m.Prefs
+	r.Window.Reduced = m.Reduced
 	if lang := r.Kept(languageKey); slices.Contains(text.Langs(), lang) {
 		r.Prefs.Lang = lang
 	}
@@ -46,9 +49,9 @@ func (Started) do(r *Router) {
 }
 
 type (
-	// Language turns to a language.
+	// Language switches the language.
 	Language struct{ To string }
-	// NextTheme goes round: what the system says, the other one, high contrast, and back.
+	// NextTheme cycles through the system's theme, its opposite and high contrast.
 	NextTheme struct{}
 )
 
@@ -84,7 +87,8 @@ const translationsWhat = "translations"
 // wantTranslations requests the translations if the page needs them. Search covers every language,
 // and the editor shows a lesson's translation.
 func (r *Router) wantTranslations() {
-	needed := r.ChosenLang() == screen.Translation || r.Search.Lookup.Panel != "" || *r.Search.Query != "" || r.Shows(r.Editor)
+	isSearching := r.Search.Lookup.Panel != "" || *r.Search.Query != ""
+	needed := r.ChosenLang() == screen.Translation || isSearching || r.Shows(r.Editor)
 	if needed && !ondemand.Translations.Available() && r.translations == screen.NotRequested {
 		r.translations = screen.Requested
 		r.Emit(effect.Get{What: translationsWhat, URL: r.Env.Web + ondemand.Translations.File})
@@ -115,7 +119,7 @@ func (r *Router) gotTranslations(m effect.Got) {
 	r.Editor.Notify(editor.TranslationsLoaded{})
 }
 
-// CloseNotice takes the message away.
+// CloseNotice dismisses the notice.
 type CloseNotice struct{}
 
 func (CloseNotice) do(r *Router) { r.Say(nil, false) }
@@ -124,3 +128,11 @@ func (CloseNotice) do(r *Router) { r.Say(nil, false) }
 type PrintIgnored struct{}
 
 func (PrintIgnored) do(r *Router) { r.Say(tell.Message("page.printIgnored"), false) }
+
+func (r *Router) hidden(m effect.Hidden) {
+	r.Window.Hidden = m.On
+	if r.HasTimer("class") && !m.On {
+		r.Class.Apply(class.Reconnect{})
+	}
+	r.Live.Apply(m)
+}

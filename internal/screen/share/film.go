@@ -14,30 +14,30 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// Filming is what is chosen of a moving picture in the dialog, and how far it is.
+// Filming holds the chosen steps of an animation, and the progress of its export.
 type Filming struct {
 	From, To int    // steps
-	File     string // that is being made; "" is none
-	Done     int    // steps of it that are drawn
-	n        int    // how many were begun
+	File     string // the file being encoded, or ""
+	Done     int    // steps drawn so far
+	n        int    // counts the exports
 }
 
 type (
-	// FilmFrom and FilmTo choose the first step of a film and the last.
+	// FilmFrom and FilmTo choose the first and last step of the animation.
 	FilmFrom struct{ N int }
 	FilmTo   struct{ N int }
-	// MakeFilm begins a film, "svg", "gif" or "webm", and StopFilm ends it.
+	// MakeFilm starts an export as "svg", "gif" or "webm". StopFilm cancels it.
 	MakeFilm struct{ Kind string }
 	StopFilm struct{}
-	// FilmAt says how many steps of a film are drawn, FilmMade that it is made, or why it is not: NoFilms,
-	// NoWebM, or what went wrong.
+	// FilmAt reports how many steps are drawn, and FilmMade that the export has ended. Why is "" on success, or else
+	// NoFilms, NoWebM or an error message. A negative N belongs to the Live view.
 	FilmAt   struct{ N, Done int }
 	FilmMade struct {
 		N   int
@@ -45,16 +45,17 @@ type (
 	}
 )
 
-// What a film can fail for: the script is not there, the browser encodes no WebM.
+// An export fails if the encoder's script is missing, or if the browser cannot encode WebM.
 const (
 	NoFilms = "missing"
 	NoWebM  = "webm"
 )
 
-// filmed is what a film can be made of; ok is false where there is nothing.
+// filmed returns the run to animate, if there is one.
 func (dl *Dialog) filmed() (of film.Story, ok bool) {
 	h := dl.Head()
-	if h == nil || dl.Shown() == nil || dl.Env.Boxed || dl.IsStreaming() {
+	hasRun := h != nil && dl.Shown() != nil
+	if !hasRun || dl.Env.Boxed || dl.IsStreaming() {
 		return of, false
 	}
 	v := dl.Canvas.Scene(dl.Shown())
@@ -68,20 +69,25 @@ func (dl *Dialog) filmed() (of film.Story, ok bool) {
 	}
 	look := film.Look{Layout: film.Layouts[v.Layout], View: v.Plan, Lang: dl.Lang(), Code: code}
 	if dl.HasLoop() {
-		look.View, look.Informer, look.Controller, look.Key = dl.Hash.View, dl.Hash.Informer, dl.Hash.Controller, dl.Hash.Token
+		look.View = dl.Hash.View
+		look.Informer = dl.Hash.Informer
+		look.Controller = dl.Hash.Controller
+		look.Key = dl.Hash.Token
 	}
 	if h.Run != nil && h.Lesson != nil {
 		f := &film.Film{Lesson: h.Lesson, Run: h.Run, Line: h.Line.Source()}
 		return f.Story(look), true
 	}
-	v.Focus, v.Detail = "", scene.Detail{Base: v.Detail.Base, Cap: v.Detail.Cap}
+	v.Focus = ""
+	v.Detail = scene.Detail{Base: v.Detail.Base, Cap: v.Detail.Cap}
 	return film.Story{
 		Title: text.Visible(dl.Title()),
 		Line:  h.Line,
 		Look:  look,
 		View: func(n int) scene.View {
 			v := v
-			v.Now, v.Began = h.Line.Step(n).At, h.Line.Step(n-1).At
+			v.Now = h.Line.Step(n).At
+			v.Began = h.Line.Step(n - 1).At
 			return v
 		},
 		Name:  func(n int) string { return h.Base.Label(dl.Lang(), h.Line.Step(n).Label) },
@@ -90,9 +96,10 @@ func (dl *Dialog) filmed() (of film.Story, ok bool) {
 	}, true
 }
 
-// NoFilm says why there is no film of what is shown; "" where there is one, or nothing is shown.
+// NoFilm returns why the run cannot be animated. It returns "" if it can, or if there is no run.
 func (dl *Dialog) NoFilm() string {
-	switch _, ok := dl.filmed(); {
+	_, ok := dl.filmed()
+	switch {
 	case ok:
 		return ""
 	case dl.IsStreaming():
@@ -103,15 +110,16 @@ func (dl *Dialog) NoFilm() string {
 	return ""
 }
 
-// Films are the first step that a film can have and the last, and what is to be said of the one that is chosen;
-// fits is false of one that is too long. Where there is none, ok is false.
+// Films returns the range of available steps and a description of the chosen ones. fits is false if too many are
+// chosen, and ok is false if there is nothing to animate.
 func (dl *Dialog) Films() (first, last int, says string, fits, ok bool) {
 	of, ok := dl.filmed()
 	if !ok {
 		return 0, 0, "", false, false
 	}
 	first, last = of.Line.First(), of.Line.Last()
-	f, takes := dl.State.Film, time.Duration(0)
+	f := dl.State.Film
+	takes := time.Duration(0)
 	n := f.To - f.From + 1
 	if n > film.MaxReel {
 		return first, last, dl.T("film.many", "n", strconv.Itoa(n), "most", strconv.Itoa(film.MaxReel), "last", strconv.Itoa(f.From+film.MaxReel-1)), false, true
@@ -128,14 +136,15 @@ func (dl *Dialog) Films() (first, last int, says string, fits, ok bool) {
 	return first, last, dl.T("film.takes", "n", strconv.Itoa(n), "time", tell.Wait(takes.Round(time.Second))), true, true
 }
 
-// filmAll chooses all steps, or of many the last that a film can have.
+// filmAll chooses all steps, or the last film.MaxReel of a longer run.
 func (dl *Dialog) filmAll() {
 	if of, ok := dl.filmed(); ok {
 		f := &dl.State.Film
 		f.To = of.Line.Last()
 		f.From = max(of.Line.First(), f.To-film.MaxReel+1)
 		startsEmpty := dl.Head().Lesson != nil && !dl.Head().Lesson.Ours() && !dl.Recorder.captionsStepZero()
-		if startsEmpty && f.From == 0 && f.To > 0 && dl.Head().Lesson.Items[1].Gate == nil {
+		hasFirstTwo := f.From == 0 && f.To > 0
+		if startsEmpty && hasFirstTwo && dl.Head().Lesson.Items[1].Gate == nil {
 			f.From = 1
 		}
 	}
@@ -181,7 +190,8 @@ func (dl *Dialog) exportAnimation(kind string) {
 	if kind == "svg" { // it follows the motion preference of each reader, not that of its author
 		svg, err = reel.SVG(dl.PictureTheme())
 	} else {
-		reel.Cut, reel.Tick = dl.IsStill(), animation.FrameTime
+		reel.Cut = dl.IsStill()
+		reel.Tick = animation.FrameTime
 		err = reel.CheckFrames(1)
 	}
 	var large animation.TooLarge
@@ -192,22 +202,21 @@ func (dl *Dialog) exportAnimation(kind string) {
 		dl.take(file, "image/svg+xml", tell.Verbatim(svg), err)
 	default:
 		f.n++
-		f.Done, f.File = 0, file
+		f.Done = 0
+		f.File = file
 		dl.State.Said = tell.Message("film.making", "file", file)
 		dl.Emit(dl.shoot(kind, reel))
 	}
 }
 
-// shoot is the effect that encodes a reel.
+// shoot returns the effect that encodes a reel.
 func (dl *Dialog) shoot(kind string, reel *film.Reel) effect.Shoot {
-	f, theme := dl.State.Film, dl.PictureTheme()
-	return effect.Shoot{N: f.n, Kind: kind, File: f.File, W: reel.W, H: reel.H, Next: func() (string, time.Duration, int, bool) {
+	next := func() ([]draw.Shape, time.Duration, bool) {
 		pic, stays, ok := reel.Next()
-		if !ok {
-			return "", 0, reel.Drawn(), false
-		}
-		return still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Theme: theme, Bg: true}), stays, reel.Drawn(), true
-	}}
+		return pic.Shapes, stays, ok
+	}
+	e := effect.Shoot{N: dl.State.Film.n, Kind: kind, File: dl.State.Film.File, W: reel.W, H: reel.H}
+	return screen.WithFrames(e, dl.PictureTheme(), next, reel.Drawn)
 }
 
 func (StopFilm) do(dl *Dialog) {
@@ -238,13 +247,15 @@ func (m FilmMade) do(dl *Dialog) {
 	case f.File == "" || m.N != f.n:
 		dl.Quiet = true
 	case m.Why == "":
-		dl.State.Said, f.File = tell.Message("share.saved", "file", f.File), ""
+		dl.State.Said = tell.Message("share.saved", "file", f.File)
+		f.File = ""
 	default:
-		dl.State.Said, f.File = m.problem(), ""
+		dl.State.Said = m.problem()
+		f.File = ""
 	}
 }
 
-// problem returns why the film was not made, or nil.
+// problem returns why the export failed, or nil.
 func (m FilmMade) problem() tell.Saying {
 	switch m.Why {
 	case "":
@@ -255,7 +266,7 @@ func (m FilmMade) problem() tell.Saying {
 	return tell.Message("film.failed", "why", text.Visible(m.Why))
 }
 
-// shareFilm is the choice of steps for a moving picture, and while one is made, how far it is.
+// shareFilm returns the fields for an animation's steps, with the export buttons or a progress bar.
 func (dl *Dialog) shareFilm() []*dom.Node {
 	first, last, says, fits, ok := dl.Films()
 	if why := dl.NoFilm(); why != "" {
@@ -268,10 +279,7 @@ func (dl *Dialog) shareFilm() []*dom.Node {
 	step := func(act, label string, value int, says func(n int) screen.Msg) *dom.Node {
 		field := dom.Input().Type("number").Min(strconv.Itoa(first)).Step("1").Max(strconv.Itoa(last)).DataSet("act", act).Attr("value", value).
 			OnChange(screen.Number(func(v float64) screen.Msg { return says(int(v)) }))
-		if f.File != "" {
-			field.Attr("disabled", true)
-		}
-		return dom.Label().Body(dom.Text(dl.T(label)), field)
+		return dom.Label().Body(dom.Text(dl.T(label)), field.Attr("disabled", f.File != ""))
 	}
 	row := []*dom.Node{
 		dom.Span().Class("lab").Text(dl.T("film.title")),

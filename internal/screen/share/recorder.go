@@ -8,7 +8,6 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/lesson"
 	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/internal/screen/share/codepane"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
@@ -39,19 +38,23 @@ func (rc *Recorder) captionsStepZero() bool {
 // standaloneHash returns the link to what is shown, without the user's preferences.
 func (rc *Recorder) standaloneHash() route.Hash {
 	h := rc.ShownHash(true)
-	h.Embed, h.Present, h.Frame, h.Lang = false, false, route.Frame{}, rc.Lang()
-	h.Theme, h.Code, h.Side, h.Speed, h.Predict, h.Zone, h.Of = "", "", "", "", "", "", ""
+	route.SetDisplay(&h, route.Hash{Lang: rc.Lang()})
+	h.Zone = ""
+	h.Of = ""
 	h.Line, h.Func = "", ""
 	return h
 }
 
-// recorder returns a second player of what is shown, in an embed or on a phone.
+// recorder returns a second app that shows the same run, in an embed or on a phone.
 func (rc *Recorder) recorder(step int, embed bool) *Recorder {
-	r, head := rc.New(screen.Env{Text: rc.Env.Text}), *rc.Head()
+	r := rc.New(screen.Env{Text: rc.Env.Text})
+	head := *rc.Head()
 	r.SetHead(&head)
 	*r.Hash = rc.standaloneHash()
 	*r.Playground.Practice = *rc.Playground.Practice
-	r.Hash.Embed, r.Hash.Code, r.Hash.Compare = embed, route.OwnCode, ""
+	r.Hash.Embed = embed
+	r.Hash.Code = route.OwnCode
+	r.Hash.Compare = ""
 	*r.Window = screen.Window{W: 390, H: 844}
 	if !rc.HasLoop() && !rc.Has().Guided { // a lesson chooses the plan of each step
 		r.Hash.View = rc.Plan()
@@ -99,45 +102,25 @@ func (rc *Recorder) subjectMetrics() (spans []text.Span) {
 	return spans
 }
 
-// standaloneCode returns the controller with its current line. A trace has no code.
-func (rc *Recorder) standaloneCode() standalone.Code {
-	switch {
-	case !rc.Code.HasCode() || rc.Head().World == nil:
-		return standalone.Code{}
-	case rc.HasLoop():
-		code := rc.Loop.Panel().Code
-		return codepane.Convert(code.File, code, true, func(i int) (bool, string) { return i == code.Line, "" })
-	}
-	code := rc.Code.Listing()
-	own, _ := rc.Code.Own()
-	title := rc.T("code.tab." + route.OwnCode)
-	if own.Count == 0 && own.Origin.Line == 0 {
-		title += " · " + rc.Teller().OwnSays(own)
-	}
-	return codepane.Convert(title, code, rc.Code.AboutBug(), func(i int) (bool, string) {
-		line := code.Running(i) - 1
-		if line < 0 {
-			return false, ""
-		}
-		return line >= own.Line && line < own.Line+own.Count, rc.Teller().OwnMargin(rc.Here(), own, line)
-	})
-}
-
 func (rc *Recorder) standaloneQuestion(gate *scenarios.Gate) *standalone.Question {
-	l, lang := rc.Head().Lesson, rc.Lang()
-	q, options := &standalone.Question{Text: l.Text(lang, gate.ID)}, l.Options(lang, gate.ID)
+	l := rc.Head().Lesson
+	lang := rc.Lang()
+	q := &standalone.Question{Text: l.Text(lang, gate.ID)}
+	options := l.Options(lang, gate.ID)
 	for _, i := range gate.Order() {
 		q.Options = append(q.Options, standalone.Option{Text: options[i], Why: l.Why(lang, gate.ID, i), Right: i == 0})
 	}
 	return q
 }
 
-// Record is like Player.Standalone, but takes the listings, or nil for none. A playable file
-// of a lesson also has buttons for calls.
+// Record is like [Dialog.Standalone], but takes the listings, or nil for none. A playable file of a lesson also has
+// buttons for calls.
 func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, playable bool) *standalone.Doc {
 	var sources []sourcepane.Step
 	doc := &standalone.Doc{Lang: rc.Lang(), Title: text.Visible(text.Plain(rc.Mode().Title())), Last: rc.Head().Line.Last()}
-	wide, narrow, link := rc.recorder(from, true), rc.recorder(from, false), rc.standaloneHash()
+	wide := rc.recorder(from, true)
+	narrow := rc.recorder(from, false)
+	link := rc.standaloneHash()
 	tall := rc.recorder(from, true)
 	tall.Window.BoxW, tall.Window.BoxH = tallFigureW, tallFigureH
 	for _, r := range []*Recorder{wide, narrow, tall} {
@@ -157,12 +140,16 @@ func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, p
 			tall.GoTo(n)
 		}
 		_, _, caption := wide.Mode().Headline()
-		step.Caption, step.Tone, step.Dwell = append(standalone.Spans(caption), wide.subjectMetrics()...), wide.Canvas.Tone(), scenarios.Reading(text.Plain(caption))
-		step.ID, step.Code = route.StepID(rc.Head().Lesson, n), wide.standaloneCode()
+		step.Caption = append(standalone.Spans(caption), wide.subjectMetrics()...)
+		step.Tone = wide.Canvas.Tone()
+		step.Dwell = scenarios.Reading(text.Plain(caption))
+		step.ID = route.StepID(rc.Head().Lesson, n)
+		step.Code = wide.standaloneCode()
 		if gate := wide.Gate(); gate != nil && n < to {
 			step.Question = wide.standaloneQuestion(gate)
 		}
-		if link.Step = n; app != "" && fitsLink {
+		link.Step = n
+		if app != "" && fitsLink {
 			step.Link = app + link.String()
 		}
 		doc.Steps = append(doc.Steps, step)
@@ -177,7 +164,8 @@ func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, p
 	if code != nil {
 		sourcepane.Add(doc, code.Library, sources)
 	}
-	if from == 0 && to > 0 && !rc.captionsStepZero() && doc.Steps[0].Question == nil {
+	hasFirstTwo := from == 0 && to > 0
+	if hasFirstTwo && !rc.captionsStepZero() && doc.Steps[0].Question == nil {
 		doc.Opening = 1
 	}
 	return doc

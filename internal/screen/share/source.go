@@ -15,9 +15,8 @@ import (
 // sourceFrame is the default size of an embed with a listing, for which 16:9 has no room, px.
 var sourceFrame = [2]int{700, 720}
 
-// SharedSource returns where Share puts the listing in images, animations and embeds, and whether it offers that
-// choice. Forward a codefigure.Place to choose. The type is internal to this module, and its API can change.
-func (dl *Dialog) SharedSource() (place codefigure.Place, isOffered bool) {
+// sharedSource returns where images, animations and embeds show the listing, and whether the dialog offers that choice.
+func (dl *Dialog) sharedSource() (place codefigure.Place, isOffered bool) {
 	if !dl.State.Open || dl.Source.SourcePlaceOf().Line == nil {
 		return codefigure.Nowhere, false
 	}
@@ -25,20 +24,22 @@ func (dl *Dialog) SharedSource() (place codefigure.Place, isOffered bool) {
 }
 
 func (dl *Dialog) sharesSource() bool {
-	place, _ := dl.SharedSource()
+	place, _ := dl.sharedSource()
 	return place != codefigure.Nowhere
 }
 
-// awaitListings reports whether a download has to wait for the listings. resumeShare then repeats its message.
+// awaitListings reports whether a download has to wait for the listings. ResumeShare then repeats its message.
 func (dl *Dialog) awaitListings(download screen.Msg) bool {
 	if dl.Head() == nil || dl.Source.Panel.Library != nil {
 		return false
 	}
-	dl.State.Said, dl.State.pending = tell.Message("standalone.preparing"), download
+	dl.State.Said = tell.Message("standalone.preparing")
+	dl.State.pending = download
 	dl.Source.WantListings()
 	return true
 }
 
+// ResumeShare repeats the download that waited for the listings.
 func (dl *Dialog) ResumeShare() {
 	pending := dl.State.pending
 	dl.State.pending = nil
@@ -73,7 +74,9 @@ func (dl *Dialog) sharedHash(embed bool) route.Hash {
 	case dl.sharesSource():
 		h.Code = sourcepanel.Tab
 	case embed && h.Code == sourcepanel.Tab:
-		h.Code, h.Line, h.Func = "", "", ""
+		h.Code = ""
+		h.Line = ""
+		h.Func = ""
 	}
 	return h
 }

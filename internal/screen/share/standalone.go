@@ -25,7 +25,9 @@ const StandaloneWhat = "html"
 // StandaloneOffer returns the name of the HTML file that Share offers for a post, the snippet that shows
 // it, and advice. The name is "" if there is no such file.
 func (dl *Dialog) StandaloneOffer() (file, snippet, note string) {
-	file, title, note := dl.Hash.Page, dl.T("start.title"), dl.T("standalone.note")
+	file = dl.Hash.Page
+	title := dl.T("start.title")
+	note = dl.T("standalone.note")
 	if !dl.Shows(dl.Start) {
 		first, last, _, fits, ok := dl.Films()
 		if !ok || !fits {
@@ -34,7 +36,8 @@ func (dl *Dialog) StandaloneOffer() (file, snippet, note string) {
 		if f := dl.State.Film; f.From != first || f.To != last {
 			note += dl.T("play.between") + dl.T("standalone.range", "from", strconv.Itoa(f.From), "to", strconv.Itoa(f.To))
 		}
-		if title = text.Visible(text.Plain(dl.Title())); dl.LessonShown() != nil {
+		title = text.Visible(text.Plain(dl.Title()))
+		if dl.LessonShown() != nil {
 			file = dl.LessonShown().ID
 		}
 	}
@@ -42,13 +45,14 @@ func (dl *Dialog) StandaloneOffer() (file, snippet, note string) {
 	tallest := 0.0
 	if !dl.Shows(dl.Start) && !dl.HasLoop() {
 		v := dl.Canvas.Scene(dl.Shown())
-		v.Layout, v.Options = scene.Phone, pipeline.Options{}
+		v.Layout = scene.Phone
+		v.Options = pipeline.Options{}
 		tallest = dl.Head().Line.FullHeight(v) + standalone.SourceRoom
 	}
 	return file, standalone.Snippet(url.PathEscape(file), title, tallest, dl.sharesCalls()), note
 }
 
-// SaveStandalone takes the answer to the request for the assets, and downloads the file.
+// SaveStandalone receives the assets, and downloads the file.
 func (dl *Dialog) SaveStandalone(m effect.Got) {
 	file, _, _ := dl.StandaloneOffer()
 	if file == "" || !dl.State.Open {
@@ -101,9 +105,9 @@ func (dl *Dialog) continueStandalone() {
 	}
 }
 
-// SharedCalls reports whether Share's file gets buttons for calls, and whether the dialog offers that choice. By
-// default, only the lessons of the course get none. Forward a calls.Toggle to choose.
-func (dl *Dialog) SharedCalls() (playable, isOffered bool) {
+// sharedCalls reports whether Share's file gets buttons for calls, and whether the dialog offers that choice. By
+// default, only the lessons of the course get none.
+func (dl *Dialog) sharedCalls() (playable, isOffered bool) {
 	if dl.LessonShown() == nil || dl.InTurn() || !calls.Playable(dl.Head().Run) {
 		return false, false
 	}
@@ -111,13 +115,12 @@ func (dl *Dialog) SharedCalls() (playable, isOffered bool) {
 }
 
 func (dl *Dialog) sharesCalls() bool {
-	playable, _ := dl.SharedCalls()
+	playable, _ := dl.sharedCalls()
 	return playable
 }
 
 // Standalone plays a range of steps of what is shown, and returns them as the content of one HTML file. If
-// app is the URL of the web app, each step links to it. The result's type is internal to this module,
-// and its API can change.
+// app is the URL of the web app, each step links to it.
 func (dl *Dialog) Standalone(from, to int, app string) *standalone.Doc {
 	return dl.Recorder.Record(from, to, app, dl.exportedSource(), false)
 }

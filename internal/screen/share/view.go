@@ -17,7 +17,7 @@ func (dl *Dialog) sharePost() *dom.Node {
 	if file == "" {
 		return dom.Div().Hidden(true)
 	}
-	playable, isOffered := dl.SharedCalls()
+	playable, isOffered := dl.sharedCalls()
 	choice := dom.Input().Type("checkbox").DataSet("act", "share-calls").Attr("checked", playable).OnChange(dom.Send(calls.Toggle{}))
 	return dom.Div().Class("post").Body(
 		dl.shareField("post", dl.T("standalone.offer"), snippet, note, dl.fileButton("html", dl.T("standalone.save", "file", file))),
@@ -26,7 +26,7 @@ func (dl *Dialog) sharePost() *dom.Node {
 
 // sourceChoice offers the listing for images, animations and embeds.
 func (dl *Dialog) sourceChoice() *dom.Node {
-	chosen, isOffered := dl.SharedSource()
+	chosen, isOffered := dl.sharedSource()
 	if !isOffered {
 		return nil
 	}
@@ -39,9 +39,10 @@ func (dl *Dialog) sourceChoice() *dom.Node {
 		dom.Select().ID("share-source").DataSet("act", "share-source").Body(options...).OnChange(screen.Number(choose)))
 }
 
-// shareWays are the ways into another page: a choice, what to write there, and how it looks.
+// shareWays returns the menu of snippets, the chosen snippet and a preview.
 func (dl *Dialog) shareWays(note string) []*dom.Node {
-	way, m := dl.Way(), dl.Excerpt()
+	way := dl.Way()
+	m := dl.Excerpt()
 	var ways []*dom.Node
 	for i, w := range Ways {
 		if dl.Leads(w) {
@@ -81,8 +82,7 @@ func (dl *Dialog) shareWays(note string) []*dom.Node {
 	return body
 }
 
-// shareFiles are the files to take along; of the reader's own file, what opens it again is
-// the first.
+// shareFiles returns the download buttons. For a local file, the formats that the app can reopen come first.
 func (dl *Dialog) shareFiles() []*dom.Node {
 	pictures := []*dom.Node{dl.fileButton("svg", "SVG"), dl.fileButton("png", "PNG")}
 	runs := []*dom.Node{dl.fileButton("trace", dl.T("share.trace")), dl.fileButton("chrome", dl.T("share.chrome"))}
@@ -103,45 +103,42 @@ func (dl *Dialog) shareFiles() []*dom.Node {
 		file = dom.Textarea().ID("share-file").ReadOnly(true).Rows(6).Aria("label", dl.T("share.text")).Text(dl.Tell(dl.State.File))
 	}
 	return append([]*dom.Node{
-		dom.Div().Class("tools").Role("group").Aria("label", dl.T("share.files")).Body(append([]*dom.Node{dom.Span().Class("lab").Text(dl.T("share.files"))}, all...)...),
+		dom.Div().Class("tools").Role("group").Aria("label", dl.T("share.files")).Body(dom.Span().Class("lab").Text(dl.T("share.files"))).Append(all...),
 		file,
 	}, dl.shareFilm()...)
 }
 
 func (dl *Dialog) fileButton(act, label string) *dom.Node {
-	return dom.Button().Type("button").DataSet("act", "file-"+act).Text(label).OnClick(dom.Send(screen.Take{What: act}))
+	return screen.Press("file-"+act, label, screen.Take{What: act})
 }
 
-// shareField is a text to copy with its label and button.
+// shareField returns a labelled text with a Copy button. choice can be nil.
 func (dl *Dialog) shareField(name, label, value, note string, choice *dom.Node) *dom.Node {
 	id := "share-" + name
-	body := []*dom.Node{
+	return dom.Div().Class("copy").Body(
 		dom.Label().For(id).Text(label),
 		dom.Textarea().ID(id).ReadOnly(true).Rows(2).Spellcheck(false).Text(value),
-		dom.Button().Type("button").DataSet("act", "copy-"+name).Aria("label", dl.T("share.copy")+dl.T("join.colon")+label).Text(dl.T("share.copy")).
-			OnClick(dom.Send(screen.CopyField{ID: id})),
-	}
-	if choice != nil {
-		body = append(body, choice)
-	}
-	return dom.Div().Class("copy").Body(append(body, dom.Small().Hidden(note == "").Text(note))...)
+		screen.Press("copy-"+name, dl.T("share.copy"), screen.CopyField{ID: id}).Aria("label", dl.T("share.copy")+dl.T("join.colon")+label),
+		choice,
+		dom.Small().Hidden(note == "").Text(note),
+	)
 }
 
 func (dl *Dialog) frameChoice() *dom.Node {
 	return dom.Select().DataSet("act", "frame").Aria("label", dl.T("share.size")).Body(dom.Each(Frames, func(i int) *dom.Node {
-		if w := Frames[i][0]; dl.Home.Model != nil && w > 0 && float64(w) < demo.Compact.From {
+		w, h := Frames[i][0], Frames[i][1]
+		if dl.Home.Model != nil && w > 0 && float64(w) < demo.Compact.From {
 			return nil // too small for the running graph
 		}
-		label := strconv.Itoa(Frames[i][0]) + " × " + strconv.Itoa(Frames[i][1])
-		if Frames[i][0] == 0 {
+		label := strconv.Itoa(w) + " × " + strconv.Itoa(h)
+		if w == 0 {
 			label = dl.T("share.column")
 		}
 		return dom.Option().Value(strconv.Itoa(i)).Selected(i == dl.State.Size).Text(label)
 	})...).OnChange(screen.Number(func(v float64) screen.Msg { return ShareSize{I: int(v)} }))
 }
 
-// View is a dialog of the browser's own: it keeps the focus in, closes with Esc, and
-// gives the focus back.
+// View returns a native dialog, which keeps the focus, closes on Escape and then restores the focus.
 func (dl *Dialog) View() *dom.Node {
 	d := dom.Dialog().ID(ShareID).Class("share").Aria("labelledby", "share-title").
 		On("close", dom.Send(ShareClosed{})).
@@ -170,22 +167,26 @@ func (dl *Dialog) View() *dom.Node {
 	if dl.Home.Model != nil {
 		title = dl.T("front.share.title")
 	}
-	body := []*dom.Node{
+	body := dom.Div().Class("inner").Body(
 		dom.H2().ID("share-title").Body(dom.Text(title), dom.Button().Type("button").Class("close").DataSet("act", "share-close").Aria("label", dl.T("page.close")).Text("×").
 			OnClick(dom.Send(CloseShare{}))),
 		dom.P().Class("quiet").Text(dl.Mode().About()),
-	}
+	)
 	switch {
 	case dl.Home.Model != nil:
-		body = append(body, dl.Home.Model.ShareFields(dl.T))
-		body = append(body, dl.shareWays("")...)
-		body = append(body, dom.Div().Class("tools").Body(dom.Span().Class("lab").Text(dl.T("share.files")), dl.fileButton("svg", "SVG"), dl.fileButton("png", "PNG")))
-	case own: // what can be sent comes first
-		body = append(append(body, dom.P().DataSet("role", "share-here").Text(dl.T("share.send")), dl.sourceChoice()), append(dl.shareFiles(), dl.sharePost(), link)...)
+		body.Append(dl.Home.Model.ShareFields(dl.T))
+		body.Append(dl.shareWays("")...)
+		body.Append(dom.Div().Class("tools").Body(dom.Span().Class("lab").Text(dl.T("share.files")), dl.fileButton("svg", "SVG"), dl.fileButton("png", "PNG")))
+	case own: // a link cannot carry the file, so the downloads come first
+		body.Append(dom.P().DataSet("role", "share-here").Text(dl.T("share.send")), dl.sourceChoice())
+		body.Append(dl.shareFiles()...)
+		body.Append(dl.sharePost(), link)
 	case dl.Shows(dl.Start):
-		body = append(body, dl.sharePost(), link)
+		body.Append(dl.sharePost(), link)
 	default:
-		body = append(append(append(body, dl.sharePost(), dl.sourceChoice()), dl.shareWays(note)...), dl.shareFiles()...)
+		body.Append(dl.sharePost(), dl.sourceChoice())
+		body.Append(dl.shareWays(note)...)
+		body.Append(dl.shareFiles()...)
 	}
-	return d.Body(dom.Div().Class("inner").Body(append(body, dom.P().Class("said").Role("status").Aria("live", "polite").Text(dl.Tell(dl.State.Said)))...))
+	return d.Body(body.Append(dom.P().Class("said").Role("status").Aria("live", "polite").Text(dl.Tell(dl.State.Said))))
 }

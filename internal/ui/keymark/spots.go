@@ -10,18 +10,18 @@ import (
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
-// lineOf is how close in height tokens stand that are in one line, px.
-const lineOf = 40
+// rowHeight is the height within which tokens count as one row, in px.
+const rowHeight = 40
 
-// Spot is the place of a token, stage px.
+// Spot is the bounding box of a token, in stage px.
 type Spot struct {
 	ID             string
 	X0, Y0, X1, Y1 float64
-	Gap            float64 // to the nearest other; 0 where they overlap, and +Inf where there is none
+	Gap            float64 // to the nearest spot; 0 if they overlap, +Inf if there is none
 }
 
-// Spots finds the keys among shapes, in reading order; of more than have names there are none, the table
-// lists them.
+// Spots returns the keys among shapes, in reading order. It returns nil for more than scene.MostNamed keys, which only
+// the state table lists.
 func Spots(shapes []draw.Shape) []Spot {
 	at := map[string]int{}
 	var all []Spot
@@ -37,7 +37,8 @@ func Spots(shapes []draw.Shape) []Spot {
 			continue
 		}
 		t := &all[i]
-		t.X0, t.Y0, t.X1, t.Y1 = math.Min(t.X0, x0), math.Min(t.Y0, y0), math.Max(t.X1, x1), math.Max(t.Y1, y1)
+		t.X0, t.Y0 = min(t.X0, x0), min(t.Y0, y0)
+		t.X1, t.Y1 = max(t.X1, x1), max(t.Y1, y1)
 	}
 	if len(all) > scene.MostNamed {
 		return nil
@@ -51,7 +52,7 @@ func Spots(shapes []draw.Shape) []Spot {
 			}
 		}
 	}
-	line := func(s Spot) int { return int((s.Y0 + s.Y1) / 2 / lineOf) }
+	line := func(s Spot) int { return int((s.Y0 + s.Y1) / 2 / rowHeight) }
 	slices.SortStableFunc(all, func(a, b Spot) int {
 		return cmp.Or(cmp.Compare(line(a), line(b)), cmp.Compare(a.X0, b.X0))
 	})

@@ -1,5 +1,4 @@
-// Package codepane prepares the code pane of a standalone file.
-package codepane
+package share
 
 import (
 	"cmp"
@@ -8,15 +7,16 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// Convert converts a listing. mark reports whether a line is running, and returns the text for its margin.
+// codePane converts a listing. mark reports whether a line is running, and returns the text for its margin.
 // With aboutBug, the pane scrolls to the bug or its fix rather than to the running line.
-func Convert(title string, code loopplay.Code, aboutBug bool, mark func(line int) (current bool, note string)) standalone.Code {
+func codePane(title string, code loopplay.Code, aboutBug bool, mark func(line int) (current bool, note string)) standalone.Code {
 	out := standalone.Code{Title: title}
 	code.Wrap(math.MaxInt32) // the browser wraps the lines
 	for _, row := range code.Rows {
@@ -25,11 +25,14 @@ func Convert(title string, code loopplay.Code, aboutBug bool, mark func(line int
 		line := standalone.Line{Gutter: strconv.Itoa(source.Number), Note: note}
 		switch {
 		case source.Number == 0:
-			line.Gutter, line.Class = "−", "removed"
+			line.Gutter = "−"
+			line.Class = "removed"
 		case source.OldNumber == 0:
-			line.Gutter, line.Class = "+"+line.Gutter, "added"
+			line.Gutter = "+" + line.Gutter
+			line.Class = "added"
 		case row.Line == code.Bug:
-			line.Class, line.Note = "faulty", cmp.Or(text.Plain(code.BugText), note)
+			line.Class = "faulty"
+			line.Note = cmp.Or(text.Plain(code.BugText), note)
 		}
 		if current {
 			line.Class += " current"
@@ -39,8 +42,9 @@ func Convert(title string, code loopplay.Code, aboutBug bool, mark func(line int
 		}
 		if source.Folded {
 			check := loopplay.Code{Lines: source.Unfold(), Bug: -1}
-			line.Check = Convert("", check, false, func(int) (bool, string) { return false, "" }).Lines
-			line.Check[0].Class, line.Check[0].Note = line.Class, line.Note
+			line.Check = codePane("", check, false, func(int) (bool, string) { return false, "" }).Lines
+			line.Check[0].Class = line.Class
+			line.Check[0].Note = line.Note
 		}
 		out.Lines = append(out.Lines, line)
 	}
@@ -55,4 +59,28 @@ func Convert(title string, code loopplay.Code, aboutBug bool, mark func(line int
 		}
 	}
 	return out
+}
+
+// standaloneCode returns the controller with its current line. A trace has no code.
+func (rc *Recorder) standaloneCode() standalone.Code {
+	switch {
+	case !rc.Code.HasCode() || rc.Head().World == nil:
+		return standalone.Code{}
+	case rc.HasLoop():
+		code := rc.Loop.Panel().Code
+		return codePane(code.File, code, true, func(i int) (bool, string) { return i == code.Line, "" })
+	}
+	code := rc.Code.Listing()
+	own, _ := rc.Code.Own()
+	title := rc.T("code.tab." + route.OwnCode)
+	if own.Count == 0 && own.Origin.Line == 0 {
+		title += " · " + rc.Teller().OwnSays(own)
+	}
+	return codePane(title, code, rc.Code.AboutBug(), func(i int) (bool, string) {
+		line := code.Running(i) - 1
+		if line < 0 {
+			return false, ""
+		}
+		return line >= own.Line && line < own.Line+own.Count, rc.Teller().OwnMargin(rc.Here(), own, line)
+	})
 }
