@@ -68,7 +68,7 @@ func (co *Course) CoreAbout() string {
 
 // CoreCount says how much of the core path is completed.
 func (co *Course) CoreCount() string {
-	return co.T("core.count", "n", strconv.Itoa(co.CoreScore()), "of", strconv.Itoa(corepath.Length()))
+	return co.CountOf("core.count", co.CoreScore(), corepath.Length())
 }
 
 // NextStop returns the link to the reader's next stop on the core path, or to the branches once it is complete.
@@ -77,7 +77,7 @@ func (co *Course) NextStop() (link, label string) {
 	label = co.T("course.go") + " " + title
 	switch {
 	case link == "":
-		link, label = co.PageLink("course"), co.T("core.choose")
+		return co.PageLink("course"), co.T("core.choose")
 	case co.CoreScore() == 0:
 		label = co.T("core.begin")
 	}
@@ -125,13 +125,15 @@ func OpenedBoxes(plan string) string {
 	return "queue"
 }
 
-// Cover is the step that stands for a lesson in the gallery: the second of those where it pauses,
-// or the only one.
+// Cover returns the step that represents a lesson in the gallery: its second marked step, or its only one. Without
+// markers, it returns the middle step.
 func Cover(l *scenarios.Lesson) int {
-	step, markers := len(l.Items)/2, 0
+	step := len(l.Items) / 2
+	markers := 0
 	for n, it := range l.Items {
 		if n > 0 && it.Marker {
-			step, markers = n, markers+1
+			step = n
+			markers++
 		}
 		if markers == 2 {
 			break
@@ -140,7 +142,7 @@ func Cover(l *scenarios.Lesson) int {
 	return step
 }
 
-// Asking is the step that stands for a lesson on paper: the one that its first question was about.
+// Asking returns the step that represents a lesson in print: the step of its first question, or else its Cover.
 func Asking(l *scenarios.Lesson) int {
 	if all := quiz.Questions(l); len(all) > 0 {
 		return all[0].Step

@@ -19,7 +19,7 @@ func (p *Pages) resetButton() *dom.Node {
 	if p.CanUndoReset() && !p.Progress().Any() {
 		act, label, m = "undo-reset", "progress.undo", UndoReset{}
 	}
-	return dom.Button().Type("button").DataSet("act", act).Hidden(!p.Progress().Any() && !p.CanUndoReset()).Text(p.T(label)).OnClick(dom.Send(m))
+	return screen.Press(act, p.T(label), m).Hidden(!p.Progress().Any() && !p.CanUndoReset())
 }
 
 // after names the lessons to know first. It returns "" if there are none.

@@ -6,21 +6,18 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// The page for teachers: paths, and notes beside lessons. Notes are no part of the program; they are asked
-// for once a page wants them.
-
-// NoteWhat begins the name of what is got, before a language.
+// NoteWhat is the prefix of a request for teacher notes. The language follows it.
 const NoteWhat = "notes."
 
-// LoadNotes asks for the notes once more, after they could not be had.
+// LoadNotes requests the notes again after a failed download.
 type LoadNotes struct{}
 
 func (LoadNotes) do(co *Course) { co.notes.Retry(co.Lang()) }
 
-// Noted takes the notes of a language that were asked for.
+// Noted handles the response to a request for a language's notes.
 func (co *Course) Noted(lang string, m effect.Got) { co.notes.Receive(lang, m.Code, m.Body) }
 
-// Taught are the stops of the page for teachers: those of a path, or the one lesson that is asked for.
+// Taught returns the stops that the page for teachers shows: those of a class plan, or a single lesson.
 func (co *Course) Taught() []scenarios.Stop {
 	if co.Hash.Page != "teach" {
 		return nil
@@ -28,13 +25,12 @@ func (co *Course) Taught() []scenarios.Stop {
 	return teaching.Stops(co.Hash.Of, co.Hash.Lesson)
 }
 
-// Note is what a teacher has beside a lesson or a class, and whether the notes are here; lost says that they
-// could not be had.
-func (co *Course) Note(id string) (n scenarios.Note, here, lost bool) {
+// Note returns the teacher note of a lesson or a class plan, and the state of the download.
+func (co *Course) Note(id string) (n scenarios.Note, loaded, failed bool) {
 	return co.notes.Note(co.Lang(), id)
 }
 
-// WantNotes requests the teacher notes, once for each language.
+// WantNotes requests the teacher notes, once for each language. They are not part of the binary.
 func (co *Course) WantNotes() {
 	if co.notes.Request(co.Lang()) {
 		co.Emit(effect.Get{What: NoteWhat + co.Lang(), URL: co.Env.Web + teaching.NotesFile(co.Lang())})

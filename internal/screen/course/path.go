@@ -12,49 +12,6 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// Completed reports whether the reader has completed a stop of the core path.
-// The type is internal to this module, and its API can change.
-func (co *Course) Completed(s corepath.Stop) bool {
-	switch s {
-	case corepath.Start:
-		return co.Progress().Start
-	case corepath.Recap:
-		return co.Progress().Recap
-	case corepath.Lab:
-		return co.Progress().Lab
-	}
-	return co.Progress().Has(s.Lesson.ID)
-}
-
-// coreDone returns whether each stop of the core path is completed, starting with "Start here".
-func (co *Course) coreDone() (done []bool) {
-	for _, s := range corepath.Stops() {
-		done = append(done, co.Completed(s))
-	}
-	return done
-}
-
-// ToggleLabDone marks the lab as completed, or removes the mark.
-type ToggleLabDone struct{}
-
-func (ToggleLabDone) do(co *Course) {
-	co.Progress().Lab = !co.Progress().Lab
-	co.KeepProgress()
-}
-
-// completeRecap marks the recap as completed.
-func (co *Course) completeRecap() {
-	if !co.InRoom() && !co.Progress().Recap {
-		co.Progress().Recap = true
-		co.KeepProgress()
-	}
-}
-
-// CoreScore returns the number of completed stops on the core path.
-func (co *Course) CoreScore() int {
-	return len(slices.DeleteFunc(co.coreDone(), func(done bool) bool { return !done }))
-}
-
 // Continue returns the stop of the core path after the furthest completed lesson. After the last lesson, it
 // returns the first stop that is not completed. The link is "" if the path is complete.
 func (co *Course) Continue() (link, title string) {
@@ -94,8 +51,8 @@ func (co *Course) lessonLink(l *scenarios.Lesson) (link, title string) {
 	return co.Href(route.Hash{Page: "lesson", Lesson: l.ID}), co.LessonTitle(l)
 }
 
-// AfterStart returns what follows "Start here": the first stop of the class plan, or of the core path.
-func (co *Course) AfterStart() (link, title string) {
+// afterStart returns what follows "Start here": the first stop of the class plan, or of the core path.
+func (co *Course) afterStart() (link, title string) {
 	to := route.Hash{Page: "lesson", Lesson: start.Onward}
 	if plan := scenarios.PathNamed(co.Hash.Of); plan != nil {
 		to = route.StopHash(plan.Stops[0], plan.ID)
@@ -129,10 +86,12 @@ func (co *Course) afterLesson(l *scenarios.Lesson) (link, title string) {
 // PlanStop returns the class plan that the screen is part of, or nil, and the screen's number in it.
 // "Start here" is 1, the stops follow, and the quiz is last.
 func (co *Course) PlanStop() (plan *scenarios.Path, n int) {
-	if plan = quiz.Plan(co.Hash.Of); plan != nil {
+	plan = quiz.Plan(co.Hash.Of)
+	if plan != nil {
 		return plan, len(plan.Stops) + 2
 	}
-	if plan = scenarios.PathNamed(co.Hash.Of); plan != nil && co.CorePosition() == corepath.Start.Position() {
+	plan = scenarios.PathNamed(co.Hash.Of)
+	if plan != nil && co.corePosition() == corepath.Start.Position() {
 		return plan, 1
 	}
 	if h := co.Head(); plan != nil && h != nil && co.Hash.Stage() {
@@ -149,11 +108,11 @@ func (co *Course) Teaching() bool {
 	return co.InRoom() || plan != nil && !co.Hash.Embed
 }
 
-// Onward is where the lesson or exercise that is shown leads: on a path to its next stop, and from the last
-// one to its quiz; else along the core path. The link is "" where nothing follows.
+// Onward returns what follows the current screen: in a class plan, the next stop or the final quiz, and otherwise the
+// next stop of the core path. The link is "" if nothing follows.
 func (co *Course) Onward() (link, title string) {
-	if co.CorePosition() == corepath.Start.Position() {
-		return co.AfterStart()
+	if co.corePosition() == corepath.Start.Position() {
+		return co.afterStart()
 	}
 	if n := (corepath.Stop{Page: co.Hash.Page}).Position(); n > 0 {
 		return co.afterStop(n)
@@ -165,23 +124,18 @@ func (co *Course) Onward() (link, title string) {
 		return co.Href(route.Hash{Page: "quiz", Of: quiz.ClassPrefix + plan.ID}), quiz.Title(co.T, quiz.ClassPrefix+plan.ID)
 	}
 	h := co.Head()
-	if !co.Hash.Stage() || h == nil || h.Lesson == nil && h.Exercise == nil {
-		return "", ""
+	switch {
+	case !co.Hash.Stage() || h == nil:
+	case h.Exercise != nil && co.Hash.File: // an author's own exercise is not on the course
+	case h.Exercise != nil:
+		return co.afterLesson(corepath.LessonOf(h.Exercise))
+	case h.Lesson != nil:
+		return co.afterLesson(h.Lesson.On(h.Lesson.Queues[0])) // the course lists each lesson on its default queue
 	}
-	lesson := h.Lesson
-	if lesson != nil {
-		lesson = lesson.On(lesson.Queues[0]) // the course lists each lesson on its default queue
-	}
-	if h.Exercise != nil && co.Hash.File { // an author's own exercise is not on the course
-		return "", ""
-	}
-	if h.Exercise != nil {
-		lesson = corepath.LessonOf(h.Exercise)
-	}
-	return co.afterLesson(lesson)
+	return "", ""
 }
 
-// PartName names the part of the course that a lesson stands in; of another one the page's line.
+// PartName returns the title of a lesson's part of the course, or the tagline for a lesson outside the course.
 func (co *Course) PartName(l *scenarios.Lesson) string {
 	_, part := scenarios.PartOf(l.On(l.Queues[0]))
 	if part == nil {
@@ -190,20 +144,20 @@ func (co *Course) PartName(l *scenarios.Lesson) string {
 	return co.T("course." + part.ID)
 }
 
-// CorePosition returns the screen's number on the core path, or 0.
-func (co *Course) CorePosition() int {
+// corePosition returns the screen's number on the core path, or 0.
+func (co *Course) corePosition() int {
 	if co.Hash.Stage() && co.Head() != nil {
 		return corepath.Position(co.Head().Lesson)
 	}
 	return corepath.Stop{Page: co.Hash.Page}.Position()
 }
 
-// Position says where the screen stands: in a class plan, on the core path, or on a branch.
+// Position says where the screen is: in a class plan, on the core path, or on a branch.
 func (co *Course) Position() string {
 	if plan, n := co.PlanStop(); plan != nil {
 		return co.CountOf("path.position", n, len(plan.Stops)+2)
 	}
-	n := co.CorePosition()
+	n := co.corePosition()
 	if n == 0 {
 		return co.T("core.branch")
 	}
@@ -215,7 +169,7 @@ func (co *Course) OnPath() string {
 	where := co.Position()
 	if plan, _ := co.PlanStop(); plan != nil {
 		where = co.T("path."+plan.ID) + " · " + where
-	} else if co.CorePosition() == 0 {
+	} else if co.corePosition() == 0 {
 		return where + " · " + co.PartName(co.Head().Lesson)
 	}
 	if _, next := co.Onward(); next != "" && !co.QuestionOpen() { // the next title can hint at the answer

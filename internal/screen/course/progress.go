@@ -1,6 +1,9 @@
 package course
 
 import (
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/progress"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/ui/effect"
@@ -22,8 +25,7 @@ func (co *Course) RecordQuiz(q quiz.Model, answer quiz.Record) {
 	}
 }
 
-// Progress returns what the browser has kept. A browser that keeps nothing, or forbids to
-// ask, has an empty one.
+// Progress returns the stored progress. It is empty if the browser has none or denies access to its storage.
 func (co *Course) Progress() *progress.Record {
 	if co.done == nil {
 		co.done = progress.Parse(co.Kept(progressKey))
@@ -35,7 +37,7 @@ func (co *Course) KeepProgress() {
 	co.Emit(effect.Keep{Name: progressKey, Text: co.Progress().String()})
 }
 
-// ForgetAll is the reset of the course page.
+// ForgetAll erases the user's progress.
 type ForgetAll struct{}
 
 func (ForgetAll) do(co *Course) {
@@ -53,19 +55,22 @@ func (UndoReset) do(co *Course) {
 	if co.erased == nil {
 		return
 	}
-	co.done, co.erased = progress.Parse(co.Progress().String()+" "+co.erased.String()), nil
+	co.done = progress.Parse(co.Progress().String() + " " + co.erased.String())
+	co.erased = nil
 	co.KeepProgress()
 }
 
 // CanUndoReset reports whether UndoReset has progress to restore.
 func (co *Course) CanUndoReset() bool { return co.erased != nil }
 
-// Score is how many lessons are done, how many questions of theirs were answered, and how many
-// rightly; next is the first lesson that is not done, nil when all are.
+// Score counts the completed lessons, their right answers and all their answers. next is the first lesson that is not
+// completed, or nil.
 func (co *Course) Score() (done, right, asked int, next *scenarios.Lesson) {
 	for _, l := range scenarios.InOrder() {
 		if s, ok := co.Progress().Lessons[l.ID]; ok {
-			done, right, asked = done+1, right+s.Right, asked+s.Asked
+			done++
+			right += s.Right
+			asked += s.Asked
 		} else if next == nil {
 			next = l
 		}
@@ -73,7 +78,7 @@ func (co *Course) Score() (done, right, asked int, next *scenarios.Lesson) {
 	return done, right, asked, next
 }
 
-// ResultText is the result as a text.
+// ResultText returns the user's results as plain text.
 func (co *Course) ResultText() string {
 	return co.Progress().Report(co.Teller(), co.Today(), co.Env.Base, co.LessonTitle)
 }
@@ -84,10 +89,52 @@ func (co *Course) Missed(q quiz.Question) bool { return co.Progress().Missed(q) 
 // TimesTaken returns how often the user has finished a quiz.
 func (co *Course) TimesTaken(quizID string) int { return co.Progress().Quizzes[quizID].Times }
 
+// Completed reports whether the reader has completed a stop of the core path.
+func (co *Course) Completed(s corepath.Stop) bool {
+	switch s {
+	case corepath.Start:
+		return co.Progress().Start
+	case corepath.Recap:
+		return co.Progress().Recap
+	case corepath.Lab:
+		return co.Progress().Lab
+	}
+	return co.Progress().Has(s.Lesson.ID)
+}
+
+// coreDone returns whether each stop of the core path is completed, starting with "Start here".
+func (co *Course) coreDone() (done []bool) {
+	for _, s := range corepath.Stops() {
+		done = append(done, co.Completed(s))
+	}
+	return done
+}
+
+// CoreScore returns the number of completed stops on the core path.
+func (co *Course) CoreScore() int {
+	return len(slices.DeleteFunc(co.coreDone(), func(done bool) bool { return !done }))
+}
+
+// ToggleLabDone marks the lab as completed, or removes the mark.
+type ToggleLabDone struct{}
+
+func (ToggleLabDone) do(co *Course) {
+	co.Progress().Lab = !co.Progress().Lab
+	co.KeepProgress()
+}
+
 // CompleteStart marks "Start here" as completed.
 func (co *Course) CompleteStart() {
 	if !co.InRoom() && !co.Progress().Start {
 		co.Progress().Start = true
+		co.KeepProgress()
+	}
+}
+
+// completeRecap marks the recap as completed.
+func (co *Course) completeRecap() {
+	if !co.InRoom() && !co.Progress().Recap {
+		co.Progress().Recap = true
 		co.KeepProgress()
 	}
 }

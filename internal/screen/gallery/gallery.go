@@ -1,4 +1,4 @@
-// Package gallery is the part of the web app's gallery that offers figures for posts.
+// Package gallery is the screen that shows figures for posts, and a picture of each lesson.
 package gallery
 
 import (

@@ -26,7 +26,7 @@ func (p *Page) View() screen.View {
 }
 
 // gallery shows the figures for posts, and one moment of every lesson. The pictures are drawn here, in the reader's
-// language and theme, a few at a time so that the page answers meanwhile.
+// language and theme, a few at a time so that the page stays responsive.
 func (p *Page) gallery() []*dom.Node {
 	if p.figures == nil || p.figures.Lang != p.Lang() {
 		p.figures = New(p.Host(), p.Lang())

@@ -2,7 +2,6 @@ package lesson
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen"
@@ -17,7 +16,7 @@ type Answered struct {
 	Step, Option int
 }
 
-// Answered notes an answer to the question before a step.
+// Answered records an answer to the question before a step.
 func (p *Page) Answered(g *scenarios.Gate, step, option int) {
 	if p.Ask.Answered == nil {
 		p.Ask.Answered = map[int]int{}
@@ -34,7 +33,7 @@ func (p *Page) Answered(g *scenarios.Gate, step, option int) {
 	}
 }
 
-// Retry asks a question again that was answered wrong: the one whose answer is shown, or the first.
+// Retry repeats a wrongly answered question: the one whose answer is shown, or else the first.
 type Retry struct{}
 
 func (Retry) do(p *Page) {
@@ -48,66 +47,70 @@ func (Retry) do(p *Page) {
 	}
 	p.GoTo(at - 1)
 	p.Head().Playing = false
-	p.Ask.Open, p.Ask.Repeats, p.Hash.Zone = true, true, ""
+	p.Ask.Open = true
+	p.Ask.Repeats = true
+	p.Hash.Zone = ""
 }
 
-// Wrong are the steps of the lesson whose questions were answered wrong, now or before, and not rightly
-// since. A room is not asked again.
+// Wrong returns the steps whose questions were last answered wrongly, in this visit or an earlier one. It returns nil
+// in front of an audience.
 func (p *Page) Wrong() (steps []int) {
 	h := p.Head()
-	if p.InRoom() || h == nil || h.Lesson == nil || !p.Has().Guided || p.Hash.Predict == "0" {
+	if p.InRoom() || !p.showsLesson() || p.Hash.Predict == "0" {
 		return nil
 	}
 	ours := h.Lesson.Ours()
 	for _, q := range quiz.Questions(h.Lesson) {
-		if picked := p.Ask.Answered[q.Step]; picked > 1 || picked == 0 && ours && p.Course.Progress().Missed(q) {
+		picked := p.Ask.Answered[q.Step]
+		missedBefore := picked == 0 && ours && p.Course.Missed(q)
+		if picked > 1 || missedBefore {
 			steps = append(steps, q.Step)
 		}
 	}
 	return steps
 }
 
-// asks opens the question before the next step instead of taking it; false when there is
-// none, it is open already, or it was answered before.
+// asks opens the question before the next step, if one is due and not open yet, and reports whether it did.
 func (p *Page) asks() bool {
-	g := p.Gate()
-	if g == nil || p.Ask.Open || p.Hash.Predict == "0" || p.Layout() == "embed" && !p.AsksInFrame() || p.Ask.Answered[p.Head().Step+1] != 0 {
+	if p.Ask.Open || !p.Turns.questionIsDue() {
 		return false
 	}
-	p.Ask.Open, p.Hash.Zone = true, "" // their keys are the same
+	p.Ask.Open = true
+	p.Hash.Zone = "" // a zone uses the same number keys
 	p.Head().Playing = false
 	return true
 }
 
-// Verdict is the question before the step that is shown and the option that was picked, nobody's where it was
-// left open; nil where there is nothing to say of it.
+// Verdict returns the question before the current step, and the chosen option or quiz.Skipped. The question is nil if
+// there is no result to show.
 func (p *Page) Verdict() (g *scenarios.Gate, picked int) {
 	h := p.Head()
 	if h == nil || h.Run == nil || !p.Has().Guided {
 		return nil, 0
 	}
 	picked = p.Ask.Answered[h.Step] - 1
-	if g = h.Run.Steps[h.Step].Gate; picked == quiz.Skipped && p.Ask.Told != h.Step {
+	if picked == quiz.Skipped && p.Ask.Told != h.Step {
 		return nil, 0
 	}
-	return g, picked
+	return h.Run.Steps[h.Step].Gate, picked
 }
 
-// AskPlace is where questions stand, and the end of a lesson: over the side column of the wide
-// page; above Step on a phone, and where engines take that column or it stands beneath the
-// picture. It never covers the picture it asks about.
+// AskPlace returns the place for questions and for the end of a lesson, so that they never cover the diagram. A wide
+// page uses the side column. They go above Step on a phone, in a comparison, and if that column is below the diagram.
 func (p *Page) AskPlace() string {
 	at := p.Layout()
-	if at == "phone" || at == "wide" && (p.Comparison.Names() != nil || p.Stacked()) {
+	lacksColumn := at == "wide" && (p.Comparison.Names() != nil || p.Stacked())
+	if at == "phone" || lacksColumn {
 		return "transport"
 	}
 	return at
 }
 
-// Key is the answer that a key from 1 to 4 gives to an open question; nil where none is open.
+// Key returns the answer that a key from 1 to 4 chooses, or nil if no question is open.
 func (p *Page) Key(k string) screen.Msg {
 	g := p.Gate()
-	if !p.Ask.Open || g == nil || len(k) != 1 || !strings.Contains("1234", k) {
+	isOption := len(k) == 1 && strings.Contains("1234", k)
+	if !p.Ask.Open || g == nil || !isOption {
 		return nil
 	}
 	n := int(k[0] - '1')
@@ -117,7 +120,7 @@ func (p *Page) Key(k string) screen.Msg {
 	return screen.Nothing{}
 }
 
-// question is the panel: the open question, or what came of the last answer.
+// question returns the open question, or the result of the last answer.
 func (p *Page) question() *dom.Node {
 	g := p.Gate()
 	if p.Ask.Open && g != nil {
@@ -125,7 +128,8 @@ func (p *Page) question() *dom.Node {
 		if ballot := p.Ballot(q); ballot != nil {
 			return ballot
 		}
-		order, texts := g.Order(), p.Head().Lesson.Options(p.Lang(), g.ID)
+		order := g.Order()
+		texts := p.Head().Lesson.Options(p.Lang(), g.ID)
 		return dom.Div().Class("ask").Role("group").Aria("label", p.T("ask.title")).Body(
 			dom.P().Body(dom.B().Body(q.Heading(p.Lang())...)),
 			dom.Div().Class("tools").Body(dom.Each(order, func(i int) *dom.Node {
@@ -141,28 +145,27 @@ func (p *Page) question() *dom.Node {
 	return dom.Div().Class("ask done").Class(quiz.OutcomeClass(picked)).Role("status").Body(p.verdict(gate, picked)...)
 }
 
-// verdict is what came of an answer: right or not, why, and how many were.
+// verdict returns the result of an answer, with its explanation and the score.
 func (p *Page) verdict(g *scenarios.Gate, picked int) []*dom.Node {
 	score := ""
 	if of := len(p.Ask.Answered); of > 0 {
-		score = p.T("ask.first", "n", strconv.Itoa(p.Ask.Right), "of", strconv.Itoa(of))
+		score = p.CountOf("ask.first", p.Ask.Right, of)
 	}
-	label, left := p.T("ask.again"), len(p.Wrong())
+	label := p.T("ask.again")
+	left := len(p.Wrong())
 	if picked <= 0 {
-		label = p.T("ask.others", "n", strconv.Itoa(left))
+		label = p.Count("ask.others", left)
 	}
 	q := quiz.Question{Lesson: p.Head().Lesson, Gate: g}
 	return append(q.Verdict(p.Teller(), picked, score), p.retry(label, left == 0 || picked <= 0 && !p.Ask.Repeats))
 }
 
-// retry asks a question again that was answered wrong.
+// retry returns the button that sends Retry.
 func (p *Page) retry(label string, off bool) *dom.Node {
 	return dom.Button().Type("button").Class("retry").DataSet("act", "retry").Hidden(off).Text(label).OnClick(dom.Send(Retry{}))
 }
 
-// QuestionOn is the question where the layout has room for it: over the side column of the
-// wide page; above Step on a phone, and where engines take that column or it stands beneath
-// the picture. It never covers the picture it asks about.
+// QuestionOn returns the question if place is the AskPlace, and otherwise a hidden element.
 func (p *Page) QuestionOn(place string) *dom.Node {
 	if at := p.AskPlace(); at != place || at == "embed" && !p.AsksInFrame() {
 		return dom.Div().Class("ask").Hidden(true)
@@ -170,7 +173,7 @@ func (p *Page) QuestionOn(place string) *dom.Node {
 	return p.question()
 }
 
-// unaskedQuestion shows the question that stands before the next step where it is not asked.
+// unaskedQuestion shows the next step's question as plain text if the link turns questions off.
 func (p *Page) unaskedQuestion() *dom.Node {
 	g := p.Gate()
 	if g == nil || p.Hash.Predict != "0" {
@@ -182,7 +185,7 @@ func (p *Page) unaskedQuestion() *dom.Node {
 	)
 }
 
-// answer takes an option of the open question. A lesson says at once whether it is right, and shows the step.
+// answer records the answer to the open question, and shows the step with the result.
 func (p *Page) answer(m quiz.Answer) {
 	g := p.Gate()
 	if g == nil || !p.Ask.Open {

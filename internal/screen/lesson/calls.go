@@ -15,10 +15,10 @@ import (
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
-// This file connects package calls. The reader's presses are a turn: Player.Head plays their branch, and Hash.Turn
-// is the lesson's step, a colon, and a line of commands for each press.
+// The user's calls form a turn. The playhead plays their branch, and Hash.Turn holds the lesson's step, a colon,
+// and a line of commands for each press.
 
-// offer is the calls that were chosen last.
+// offer caches the result of OfferedCalls.
 type offer struct {
 	key   offerKey
 	calls []calls.Call
@@ -46,9 +46,13 @@ func (tn *Turns) takesCalls() bool {
 	if tn.InTurn() {
 		return tn.IsPressed() && len(tn.Detour.Before) < calls.MaxPresses
 	}
+	return !tn.questionIsDue() && !tn.QuestionOpen()
+}
+
+// questionIsDue reports whether the user must be asked a question before the next step.
+func (tn *Turns) questionIsDue() bool {
 	skipsQuestions := tn.Hash.Predict == "0" || tn.Layout() == "embed" && !tn.AsksInFrame()
-	isSettled := tn.Gate() == nil || skipsQuestions || tn.Ask.Answered[tn.Head().Step+1] != 0
-	return isSettled && !tn.QuestionOpen()
+	return tn.Gate() != nil && !skipsQuestions && tn.Ask.Answered[tn.Head().Step+1] == 0
 }
 
 // hasCallRow reports whether the page has buttons for calls. A lesson of the course has them only in an embed,
@@ -60,7 +64,7 @@ func (tn *Turns) hasCallRow() bool {
 	return tn.Hash.Embed || !tn.Head().Lesson.Ours()
 }
 
-// CallRow returns the buttons of a figure, or nil. The type is internal to this module, and its API can change.
+// CallRow returns the buttons of a figure, or nil.
 func (tn *Turns) CallRow() *calls.Row {
 	if !tn.hasCallRow() {
 		return nil
@@ -72,7 +76,8 @@ func (tn *Turns) OfferedCalls() []calls.Call {
 	if !tn.takesCalls() {
 		return nil
 	}
-	if key := (offerKey{tn.Head().Run, tn.Head().Step, tn.Canvas.DrawnPlan(), tn.Lang()}); key != tn.offer.key {
+	key := offerKey{tn.Head().Run, tn.Head().Step, tn.Canvas.DrawnPlan(), tn.Lang()}
+	if key != tn.offer.key {
 		tn.offer = offer{key, tn.CallsFigure().Offer()}
 	}
 	return tn.offer.calls
@@ -85,7 +90,8 @@ func (tn *Turns) CallsFigure() calls.Figure {
 
 // pressCaption describes the last press as briefly as on a phone, because a longer caption would move the diagram.
 func (tn *Turns) pressCaption() string {
-	t, m := tn.Teller(), tn.Here()
+	t := tn.Teller()
+	m := tn.Here()
 	t.Narrow = true
 	if ops := tn.CallsFigure().CaptionOps(tn.Head().Events()); ops != nil {
 		m.Only = &ops
@@ -94,31 +100,10 @@ func (tn *Turns) pressCaption() string {
 	return t.Caption(m)
 }
 
-// Update handles an action or a call, and reports whether msg is one.
-func (tn *Turns) Update(msg screen.Msg) bool {
-	switch m := msg.(type) {
-	case calls.Call:
-		if tn.takesCalls() && tn.PressCall(m.Commands) {
-			tn.Hash.Line = ""
-			tn.PlayTurn()
-		}
-	case calls.Undo:
-		tn.UndoCall()
-	case TakeTurn:
-		m.do(tn)
-	case stage.OpenDetour:
-		tn.begin(m.Turn)
-	case calls.Leave:
-		tn.LeaveCalls()
-	default:
-		return false
-	}
-	return true
-}
-
 // PressCall adds a step with some commands, or says why it cannot.
 func (tn *Turns) PressCall(commands string) bool {
-	from, lesson := tn.Head(), tn.LessonHead()
+	from := tn.Head()
+	lesson := tn.LessonHead()
 	run, err := calls.Press(from.Run, from.Step, commands)
 	if err != nil {
 		tn.Say(screen.Unable(err), true)

@@ -76,7 +76,7 @@ func (p *Page) open() {
 		p.Reopen()
 		return
 	}
-	p.onItsQueue(found)
+	p.checkQueue(found)
 	was := p.Head()
 	p.SetHead(nil)
 	head, err := stage.NewLesson(found.On(p.Hash.Queue), p.Hash.Engine, p.Hash.Step)
@@ -94,8 +94,8 @@ func (p *Page) open() {
 	}
 }
 
-// onItsQueue says when the link asks for a queue that the lesson is not told on, and forgets it.
-func (p *Page) onItsQueue(found *scenarios.Lesson) {
+// checkQueue reports and removes the link's queue if the lesson does not support it.
+func (p *Page) checkQueue(found *scenarios.Lesson) {
 	queue := p.Hash.Queue
 	if queue == "" || slices.Contains(found.Queues, queue) {
 		return
@@ -106,8 +106,8 @@ func (p *Page) onItsQueue(found *scenarios.Lesson) {
 	}, true)
 }
 
-// Next goes on to what comes next at the end of a lesson in a class: there is no other way there
-// from a presenter's remote.
+// Next asks the next question or takes a step. In a class, it also leads on from the end of a lesson, because a
+// presenter's remote has no other way to the next page.
 func (p *Page) Next() {
 	if link, _ := p.Course.Onward(); p.Course.Teaching() && p.Ended() && link != "" {
 		p.Follow(link)
@@ -124,21 +124,24 @@ func (p *Page) Next() {
 }
 
 func (p *Page) DefaultPlan() string {
-	switch {
-	case p.Head().Lesson != nil && p.Head().Lesson.View != "":
-		return p.Head().Lesson.UsualView()
+	if l := p.Head().Lesson; l != nil && l.View != "" {
+		return l.UsualView()
 	}
 	return scene.Workqueue
 }
 
 func (p *Page) Headline() (kick, rest, line string) {
 	in := p.Head().Lesson
-	kick, rest = p.LessonTitle(in), in.Text(p.Lang(), "question")
-	if line = p.Tale(); line == "" {
-		line, rest = "**"+cmp.Or(rest, in.Title, in.ID)+"**", ""
+	kick = p.LessonTitle(in)
+	rest = in.Text(p.Lang(), "question")
+	line = p.Tale()
+	if line == "" {
+		line = "**" + cmp.Or(rest, in.Title, in.ID) + "**"
+		rest = ""
 	}
 	if p.QuestionOpen() { // a title often states the answer
-		kick, rest = stage.Numbered(corepath.OwnNumber(in), p.T("lesson.question")), ""
+		kick = stage.Numbered(corepath.OwnNumber(in), p.T("lesson.question"))
+		rest = ""
 	}
 	return kick, rest, line
 }
@@ -147,7 +150,7 @@ func (p *Page) About() string { return text.Plain(p.Tale()) }
 
 func (p *Page) Title() string { return p.LessonTitle(p.Head().Lesson) }
 
-// Tale is what is said at the step of a lesson.
+// Tale returns the caption of the current step.
 func (p *Page) Tale() string {
 	if p.InTurn() && p.Head().Part == 0 {
 		return p.Turns.turnCaption()
@@ -155,10 +158,11 @@ func (p *Page) Tale() string {
 	return p.Teller().Tale(p.Here())
 }
 
-// Reached notes a lesson as done when its last step is shown.
+// Reached marks a lesson as completed when its last step is shown.
 func (p *Page) Reached() {
 	h := p.Head()
-	if p.InRoom() || !p.Has().Guided || h == nil || h.Lesson == nil || !h.Last() || !h.Lesson.Ours() {
+	isComplete := p.showsLesson() && h.Last() && h.Lesson.Ours()
+	if p.InRoom() || !isComplete {
 		return
 	}
 	if p.Course.Progress().Finish(h.Lesson.ID, progress.Score{Right: p.Ask.Right, Asked: len(p.Ask.Answered)}) {
@@ -169,5 +173,11 @@ func (p *Page) Reached() {
 // Ended reports whether the end of a lesson is shown.
 func (p *Page) Ended() bool {
 	h := p.Head()
-	return p.Has().Guided && h != nil && h.Lesson != nil && h.Step > 0 && h.Last() && !h.Playing && !p.InTurn()
+	isAtEnd := p.showsLesson() && h.Step > 0 && h.Last()
+	return isAtEnd && !h.Playing && !p.InTurn()
+}
+
+// showsLesson reports whether the lesson page is open and has a lesson. It is false in the editor.
+func (p *Page) showsLesson() bool {
+	return p.Has().Guided && p.Head() != nil && p.Head().Lesson != nil
 }

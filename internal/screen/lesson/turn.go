@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -20,10 +21,28 @@ type Turns struct {
 // TakeTurn shows the result of one of the actions that Turn returns.
 type TakeTurn struct{ ID string }
 
-func (m TakeTurn) do(tn *Turns) {
-	if tn.begin(m.ID) {
-		tn.PlayTurn()
+// Update handles an action or a call, and reports whether msg is one.
+func (tn *Turns) Update(msg screen.Msg) bool {
+	switch m := msg.(type) {
+	case calls.Call:
+		if tn.takesCalls() && tn.PressCall(m.Commands) {
+			tn.Hash.Line = ""
+			tn.PlayTurn()
+		}
+	case calls.Undo:
+		tn.UndoCall()
+	case TakeTurn:
+		if tn.begin(m.ID) {
+			tn.PlayTurn()
+		}
+	case stage.OpenDetour:
+		tn.begin(m.Turn)
+	case calls.Leave:
+		tn.LeaveCalls()
+	default:
+		return false
 	}
+	return true
 }
 
 // turnCaption names the action while it plays, and then describes its result.
@@ -39,14 +58,14 @@ func (tn *Turns) turnCaption() string {
 
 // actions returns all actions of the open lesson.
 func (tn *Turns) actions() []corepath.Action {
-	if !tn.Has().Guided || tn.Head() == nil || tn.Hash.File || tn.Comparison.Names() != nil {
+	isLesson := tn.Has().Guided && tn.Head() != nil
+	if !isLesson || tn.Hash.File || tn.Comparison.Names() != nil {
 		return nil
 	}
 	return corepath.Actions(tn.Head().Lesson)
 }
 
 // Turn returns the actions that the reader can take now, and the next step that offers some, or 0.
-// The type is internal to this module, and its API can change.
 func (tn *Turns) Turn() (now []corepath.Action, later int) {
 	for _, a := range tn.actions() {
 		switch at := a.Step(); {
@@ -75,7 +94,8 @@ func (tn *Turns) begin(id string) bool {
 		tn.ReportLink([]tell.Problem{{Key: "link.other", Name: "turn", Value: route.Short(id), Want: tell.OrDash(strings.Join(known, ", "))}})
 		return false
 	}
-	action, lesson := all[i], tn.Head()
+	action := all[i]
+	lesson := tn.Head()
 	branch, err := action.Branch(tn.T("turn.title"))
 	var head *stage.Playhead
 	if err == nil {
@@ -86,9 +106,11 @@ func (tn *Turns) begin(id string) bool {
 		return false
 	}
 	tn.Stop()
-	lesson.Playing, tn.Ask.Open = false, false
+	lesson.Playing = false
+	tn.Ask.Open = false
 	lesson.Seek(action.Step())
-	head.Lesson, head.Speed = lesson.Lesson, lesson.Speed
+	head.Lesson = lesson.Lesson
+	head.Speed = lesson.Speed
 	tn.SetHead(head)
 	tn.Hash.Turn = id
 	tn.Detour = stage.Detour{Action: action, Lesson: lesson}

@@ -105,10 +105,10 @@ func (p *Page) lessonSide() []*dom.Node {
 	selected := p.Code.SideTab()
 	var tabs []*dom.Node
 	for _, tab := range []string{loopplay.CodeTab, loopplay.StateTab, loopplay.AboutTab} {
-		tabs = append(tabs, dom.Button().Type("button").DataSet("act", tab).Aria("pressed", tab == selected).
-			Text(p.T("loop.tab."+tab)).OnClick(dom.Send(stage.ShowSide{Tab: tab})))
+		tabs = append(tabs, screen.Press(tab, p.T("loop.tab."+tab), stage.ShowSide{Tab: tab}).Aria("pressed", tab == selected))
 	}
-	code, rest := dom.Section().Hidden(true), dom.Div().Class("rest")
+	code := dom.Section().Hidden(true)
+	rest := dom.Div().Class("rest")
 	switch selected {
 	case loopplay.CodeTab:
 		code = p.Code.CodeOn("wide", "phone")
@@ -116,13 +116,13 @@ func (p *Page) lessonSide() []*dom.Node {
 		if len(p.Shown().Broken) > 0 {
 			broken = p.Panels.Promises()
 		}
-		rest = rest.Class("below-code").Body(broken, p.Panels.Metrics(true), p.Panels.Inspected(), p.Panels.Warnings(), p.unaskedQuestion())
+		rest.Class("below-code").Body(broken, p.Panels.Metrics(true), p.Panels.Inspected(), p.Panels.Warnings(), p.unaskedQuestion())
 	case loopplay.StateTab:
-		rest = rest.Body(p.details()...)
+		rest.Body(p.details()...)
 	case loopplay.AboutTab:
-		rest = rest.Body(p.Panels.Inspected(), p.about())
+		rest.Body(p.Panels.Inspected(), p.about())
 	default:
-		rest = rest.Body(p.Panels.Inspected())
+		rest.Body(p.Panels.Inspected())
 	}
 	bar := dom.Div().Class("tabbar").Body(dom.Div().Role("group").Aria("label", p.T("loop.tabs")).Body(tabs...))
 	return []*dom.Node{p.QuestionOn("wide"), p.endOn("wide"), bar, code, rest, p.turnOn("wide")}
@@ -137,10 +137,9 @@ func (p *Page) locator() *dom.Node {
 	return dom.Span().Class("locator").Body(course.Glyph(p.Plan()).Role("img").Aria("label", label).Title(label), dom.Span().Aria("hidden", true).Text(label))
 }
 
-// whatIfButton stands over a lesson's headline.
+// whatIfButton opens the current step in the playground.
 func (p *Page) whatIfButton() *dom.Node {
-	off := p.Head() == nil || p.Head().Lesson == nil || p.Hash.Frame.ReadOnly
-	return dom.Button().Type("button").Class("whatif").DataSet("act", "whatif").Hidden(off).Title(p.T("fork.whatif.title")).
+	return dom.Button().Type("button").Class("whatif").DataSet("act", "whatif").Hidden(p.Hash.Frame.ReadOnly).Title(p.T("fork.whatif.title")).
 		Text(p.T("fork.whatif")).OnClick(dom.Send(stage.WhatIf{}))
 }
 
@@ -163,8 +162,7 @@ func (p *Page) turnOn(place string) *dom.Node {
 	}
 	var buttons []*dom.Node
 	for _, a := range actions {
-		buttons = append(buttons, dom.Button().Type("button").DataSet("act", "turn-"+a.ID).Aria("pressed", a.ID == p.Hash.Turn).
-			Text(a.LabelIn(p.Lang())).OnClick(dom.Send(TakeTurn{ID: a.ID})))
+		buttons = append(buttons, screen.Press("turn-"+a.ID, a.LabelIn(p.Lang()), TakeTurn{ID: a.ID}).Aria("pressed", a.ID == p.Hash.Turn))
 	}
 	hint := p.T("turn.offer")
 	if p.InTurn() {

@@ -12,39 +12,42 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// Branches are the other ways in which the session went on from a step.
+// Branches shows and changes the session's branches, and has Undo and Redo.
 type Branches struct{ *Page }
 
 type (
-	// Branch turns to another future at the same number of steps; Drop throws the shown one away.
+	// Branch shows another branch at the same step. Drop deletes the current branch.
 	Branch struct{ I int }
 	Drop   struct{}
 	Redo   struct{}
 )
 
-// forkOn leaves the same lesson at the same step on another of its queues, and carries out there what was done.
+// forkOn repeats a lesson's what-if on another queue, and stays at the same step.
 func (br *Branches) forkOn(queue string) {
 	h := br.Head()
 	br.rest()
-	br.Hash.Compare, br.Hash.Queue, br.Hash.Step, br.Hash.If = "", queue, h.Step, br.futuresOn(sim.PriorityQueue) // as they were meant
-	if br.beginPlay(true); br.Head() == nil {
+	br.Hash.If = br.futuresOn(sim.PriorityQueue) // keeps the priorities that the user gave
+	br.Hash.Compare = ""
+	br.Hash.Queue = queue
+	br.Hash.Step = h.Step
+	br.beginPlay(true)
+	if br.Head() == nil {
 		return
 	}
-	br.Head().Speed, br.Hash.If = h.Speed, br.futures()
+	br.Head().Speed = h.Speed
+	br.Hash.If = br.futures()
 	if br.ranked() && br.Notice() == "" {
 		br.Say(tell.Message("queues.ranked"), false)
 	}
 }
 
-func (m Branch) do(br *Branches) { br.showBranch(m.I) }
-
-func (br *Branches) showBranch(i int) {
+func (m Branch) do(br *Branches) {
 	h := br.Head()
-	if h == nil || h.Session == nil || i == h.Session.Shown() {
+	if h == nil || h.Session == nil || m.I == h.Session.Shown() {
 		return
 	}
 	br.rest()
-	h.Session.Show(i)
+	h.Session.Show(m.I)
 	h.Follow(h.Step)
 }
 
@@ -59,6 +62,13 @@ func (Drop) do(br *Branches) {
 	br.Say(notice, bad)
 	h.Session.Delete(h.Session.Shown())
 	h.Follow(min(h.Step, b.Step))
+}
+
+func (br *Branches) undo() {
+	if br.Buttons.hidesInformer() && IsDelivery(br.Head().Session.Branch(), br.Head().Line.Last()) { // one button made both steps
+		br.rewind(br.Head().Session.Undo)
+	}
+	br.rewind(br.Head().Session.Undo)
 }
 
 func (Redo) do(br *Branches) {
@@ -79,19 +89,25 @@ func (br *Branches) rewind(do func() (int, error)) {
 	br.Head().Follow(at)
 }
 
-// LessonLink leads back to the lesson, to the step and the view that were left.
+// LessonLink returns the link to the step and the view at which the user left the lesson.
 func (br *Branches) LessonLink() string {
 	h := *br.Hash
-	h.Page, h.Inline, h.If, h.Token, h.Step = "lesson", "", "", "", min(br.Head().Step, br.Head().Told())
-	h.View, h.Compare = "", ""
+	h.Page = "lesson"
+	h.Inline = ""
+	h.If = ""
+	h.Token = ""
+	h.Step = min(br.Head().Step, br.Head().Told())
+	h.View = ""
+	h.Compare = ""
 	if l := scenarios.Find(br.Left.Lesson); br.Left.Lesson == br.Head().Base.ID || l != nil && l == br.Head().Base.On(l.Queue()) {
-		h.View, h.Compare = br.Left.View, br.Left.Compare
+		h.View = br.Left.View
+		h.Compare = br.Left.Compare
 	}
 	return h.String()
 }
 
-// seekFuture turns to the future whose mark was hit on the scrubber.
-func (br *Branches) seekFuture(id string) bool {
+// seekBranch shows the branch whose mark was clicked on the scrubber, and reports whether id is such a mark.
+func (br *Branches) seekBranch(id string) bool {
 	rest, ok := strings.CutPrefix(id, "future:")
 	if !ok || br.Head().Session == nil {
 		return false
@@ -102,15 +118,15 @@ func (br *Branches) seekFuture(id string) bool {
 	if err1 != nil || err2 != nil {
 		return false
 	}
-	br.showBranch(i)
+	Branch{I: i}.do(br)
 	br.Mode().Seek(br.Scrubber.First + n)
 	return true
 }
 
-// maxDifferences bounds the list of what is otherwise in the other future.
+// maxDifferences limits the list of differences from the other branch.
 const maxDifferences = 4
 
-// differs lists what is otherwise in the future that was left.
+// differs returns the differences from the other branch.
 func (br *Branches) differs() []tell.Difference {
 	there, moment, _, _, _, ok := br.Comparison.Other()
 	if !ok {
@@ -121,25 +137,21 @@ func (br *Branches) differs() []tell.Difference {
 
 // history returns Redo, and the controls that concern the whole session.
 func (br *Branches) history() *dom.Node {
-	pl := br.Head()
-	s := pl.Session
-	button := func(act, label string, off bool, m screen.Msg) *dom.Node {
-		return dom.Button().Type("button").DataSet("act", act).Disabled(off).Text(label).OnClick(dom.Send(m))
-	}
-	tools := []*dom.Node{button("redo", br.T("fork.redo"), !s.CanRedo(), Redo{}), button("save", br.T("save.button"), false, screen.Take{What: "iq"})}
-	if pl.Base == nil {
+	h := br.Head()
+	s := h.Session
+	tools := []*dom.Node{screen.Press("redo", br.T("fork.redo"), Redo{}).Disabled(!s.CanRedo()), screen.Press("save", br.T("save.button"), screen.Take{What: "iq"})}
+	if h.Base == nil {
 		tools = append(tools, br.Files.Chooser(), br.actions.StartOver())
 	}
-	if pl.Line.Last() == 0 { // after that, the toolbar has it
+	if h.Line.Last() == 0 { // after that, the toolbar has it
 		tools = append(tools, br.Explorer.OrdersButton())
 	}
 	tools = append(tools, br.Transport.SpeedControl())
 	return dom.Section().Class("fork").Body(dom.Div().Class("tools").Role("group").Aria("label", br.T("fork.history")).Body(tools...))
 }
 
-// futuresPanel is what there is to know of the others. It stands below the commands, which stay
-// where they are when a future begins.
-func (br *Branches) futuresPanel() *dom.Node {
+// branchesPanel describes the other branches. It is below the commands, so that a new branch does not move them.
+func (br *Branches) branchesPanel() *dom.Node {
 	text := br.forkText()
 	return dom.Section().Class("fork").Body(
 		br.branchSwitch(),
@@ -159,28 +171,27 @@ func (br *Branches) branchSwitch() *dom.Node {
 			Text(br.Comparison.BranchName(i)).OnClick(dom.Send(Branch{I: i})))
 	}
 	if s.Shown() > 0 {
-		out = append(out, dom.Button().Type("button").DataSet("act", "drop").Aria("label", br.T("fork.drop", "name", br.Comparison.BranchName(s.Shown()))).
-			Title(br.T("fork.drop", "name", br.Comparison.BranchName(s.Shown()))).Text("×").OnClick(dom.Send(Drop{})))
+		label := br.T("fork.drop", "name", br.Comparison.BranchName(s.Shown()))
+		out = append(out, screen.Press("drop", "×", Drop{}).Aria("label", label).Title(label))
 	}
 	return dom.Div().Class("tools").Role("group").Aria("label", br.T("fork.futures")).Body(out...)
 }
 
-// forkText says where the shown future left, or what a command here would do.
+// forkText says where the current branch starts, or that a command here would start a new one.
 func (br *Branches) forkText() []*dom.Node {
-	pl := br.Head()
-	s := pl.Session
+	h := br.Head()
+	s := h.Session
 	b := s.Branch()
-	step := strconv.Itoa(pl.Step)
 	switch {
-	case b.Parent >= 0 && pl.Step >= b.Last():
+	case b.Parent >= 0 && h.Step >= b.Last():
 		return []*dom.Node{dom.B().Text(text.Visible(b.Name)), dom.Text(" " + br.T("fork.leaves", "name", br.Comparison.BranchName(b.Parent), "n", strconv.Itoa(b.Step)))}
-	case pl.Step < b.Last() || pl.Base != nil && s.Shown() == 0:
-		return []*dom.Node{dom.Text(br.T("fork.here", "n", step))}
+	case h.Step < b.Last() || h.Base != nil && s.Shown() == 0:
+		return []*dom.Node{dom.Text(br.Count("fork.here", h.Step))}
 	}
 	return nil
 }
 
-// differenceList says in words what the ghosts show, to ear as to eye.
+// differenceList describes the differences that the diagram outlines, also for screen readers.
 func (br *Branches) differenceList() *dom.Node {
 	all := br.differs()
 	_, _, there, at, ended, ok := br.Comparison.Other()
@@ -199,14 +210,4 @@ func (br *Branches) differenceList() *dom.Node {
 	}
 	note := br.Teller().Apart(len(all), maxDifferences, there, at)
 	return box.Body(dom.Dl().Hidden(len(items) == 0).Body(items...), dom.P().Hidden(note == "").Text(note))
-}
-
-func (br *Branches) undo() {
-	if br.Head() == nil || br.Head().Session == nil {
-		return
-	}
-	if br.Buttons.hidesInformer() && IsDelivery(br.Head().Session.Branch(), br.Head().Line.Last()) { // one button made both steps
-		br.rewind(br.Head().Session.Undo)
-	}
-	br.rewind(br.Head().Session.Undo)
 }

@@ -2,7 +2,6 @@ package playground
 
 import (
 	"slices"
-	"strconv"
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
@@ -14,13 +13,10 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// Exercise adds a goal, hints and a solution to the playground.
+// Exercise adds a goal, hints and a solution to the playground, if Playhead.Exercise is set. It starts at step 0.
 type Exercise struct{ *Page }
 
-// An exercise is the playground with a goal on it: Playhead.Exercise. Its step 0 is where it
-// begins.
-
-// Practice is how far the reader is with an exercise.
+// Practice is the user's progress in an exercise.
 type Practice struct {
 	Hints   int  // shown so far
 	Told    bool // the solution was shown
@@ -32,9 +28,9 @@ type Practice struct {
 type (
 	// Hint shows the next hint of the exercise.
 	Hint struct{}
-	// Solve begins the exercise anew and plays its solution.
+	// Solve restarts the exercise and plays its solution.
 	Solve struct{}
-	// Anew begins the exercise anew.
+	// Anew restarts the exercise.
 	Anew struct{}
 )
 
@@ -51,7 +47,7 @@ func (Solve) do(ex *Exercise) {
 		ex.applyProgram()
 		return
 	}
-	if !ex.again() {
+	if !ex.restart() {
 		return
 	}
 	h := ex.Head()
@@ -66,10 +62,10 @@ func (Solve) do(ex *Exercise) {
 	ex.Mode().Toggle()
 }
 
-func (Anew) do(ex *Exercise) { ex.again() }
+func (Anew) do(ex *Exercise) { ex.restart() }
 
-// again begins the exercise anew; the hints that were shown stay.
-func (ex *Exercise) again() bool {
+// restart starts the exercise again, and reports whether it could. The hints stay visible.
+func (ex *Exercise) restart() bool {
 	if ex.Head() == nil || ex.Head().Exercise == nil {
 		return false
 	}
@@ -94,7 +90,7 @@ func (ex *Exercise) openExercise(x *scenarios.Exercise, engine string) (*stage.P
 	return newExercise(x, engine)
 }
 
-// newExercise is the playground where an exercise begins, on an engine that it lists.
+// newExercise returns the playhead at the start of an exercise, on an engine that the exercise supports.
 func newExercise(x *scenarios.Exercise, engine string) (*stage.Playhead, error) {
 	if !slices.Contains(x.Engines, engine) {
 		engine = x.Engines[len(x.Engines)-1]
@@ -114,31 +110,35 @@ func newExercise(x *scenarios.Exercise, engine string) (*stage.Playhead, error) 
 	return h, nil
 }
 
-// practise looks at an exercise that a link brought: its commands may have reached the goal.
-func (ex *Exercise) practise() {
+// startPractice resets the progress, and checks whether the link's commands have reached the goal.
+func (ex *Exercise) startPractice() {
 	*ex.Practice = Practice{}
 	if h := ex.Head(); h.Fixing() {
-		ex.achieved()
+		ex.checkGoal()
 	} else if h.Exercise != nil {
 		for n := 1; n <= h.Step && !ex.Practice.Reached; n++ {
-			ex.achieve(n, h.Line.At(n))
+			ex.checkGoalAt(n, h.Line.At(n))
 		}
 	}
 }
 
-// achieved sees whether the goal is reached at the step that is shown. Once it was, it stays so.
-func (ex *Exercise) achieved() {
+// checkGoal checks the goal at the current step. A goal that was reached stays reached.
+func (ex *Exercise) checkGoal() {
 	if h := ex.Head(); h.Exercise != nil && !ex.Practice.Reached {
-		ex.achieve(h.Step, h.Whole)
+		ex.checkGoalAt(h.Step, h.Whole)
 	}
 }
 
-func (ex *Exercise) achieve(n int, s *state.State) {
+func (ex *Exercise) checkGoalAt(n int, s *state.State) {
 	h := ex.Head()
-	if h.Fixing() && len(h.BaseRun.Failures) > 0 || !h.Fixing() && !h.Exercise.Reached(h.Engine, h.Line.At(0), s) {
+	failsTests := h.Fixing() && len(h.BaseRun.Failures) > 0
+	missesGoal := !h.Fixing() && !h.Exercise.Reached(h.Engine, h.Line.At(0), s)
+	if failsTests || missesGoal {
 		return
 	}
-	ex.Practice.Reached, ex.Practice.At, ex.Practice.Used = true, n, ex.used(n)
+	ex.Practice.Reached = true
+	ex.Practice.At = n
+	ex.Practice.Used = ex.used(n)
 	counts := !ex.InRoom() && !ex.Practice.Told && !ex.Hash.File
 	if done := ex.Course.Progress().Exercises; counts && !done[h.Exercise.ID] {
 		done[h.Exercise.ID] = true
@@ -146,7 +146,7 @@ func (ex *Exercise) achieve(n int, s *state.State) {
 	}
 }
 
-// refuses says of a command that the exercise does not allow it.
+// refuses reports whether the exercise forbids a command, and if so shows a notice.
 func (ex *Exercise) refuses(c sim.Command) bool {
 	x := ex.Head().Exercise
 	if x == nil || x.Allowed(c) {
@@ -163,7 +163,7 @@ func (ex *Exercise) Offers(c sim.Command) bool {
 	return x == nil || slices.Contains(x.Allow, c.Verb)
 }
 
-// Used is how many calls were made up to the step that is shown: steps of actors are none.
+// Used returns the number of calls up to the current step. Steps of actors do not count.
 func (ex *Exercise) Used() int { return ex.used(ex.Head().Step) }
 
 func (ex *Exercise) used(step int) (n int) {
@@ -178,7 +178,7 @@ func (ex *Exercise) used(step int) (n int) {
 	return n
 }
 
-// Achieved says that the goal is reached; "" before it is.
+// Achieved returns the message that the goal is reached, or "" if it is not.
 func (ex *Exercise) Achieved() string {
 	switch {
 	case !ex.Practice.Reached:
@@ -188,5 +188,5 @@ func (ex *Exercise) Achieved() string {
 	case ex.Head().Fixing():
 		return ex.T("loop.exercise.passed")
 	}
-	return ex.T("ex.reached", "n", strconv.Itoa(ex.Practice.Used))
+	return ex.Count("ex.reached", ex.Practice.Used)
 }

@@ -12,17 +12,17 @@ import (
 
 // taskOn returns the exercise's goal as a banner, or nil in another layout or without an exercise.
 func (ex *Exercise) taskOn(layouts ...string) *dom.Node {
-	hasExercise := ex.Head() != nil && ex.Head().Exercise != nil
-	if !hasExercise || !slices.Contains(layouts, ex.Layout()) || ex.goalIsInBar() {
+	if ex.Head().Exercise == nil || !slices.Contains(layouts, ex.Layout()) || ex.goalIsInBar() {
 		return nil
 	}
 	label := dom.Span().Text(ex.T("ex.goal") + ex.T("join.colon"))
-	return dom.P().Class("task").DataSet("role", "goal").Body(append([]*dom.Node{label}, dom.Markup(ex.Head().Exercise.Text(ex.Lang(), "goal"))...)...)
+	return dom.P().Class("task").DataSet("role", "goal").Body(label).Append(dom.Markup(ex.Head().Exercise.Text(ex.Lang(), "goal"))...)
 }
 
 // solutionExplanation says why the solution works, after the reader has found it or asked for it.
 func (ex *Exercise) solutionExplanation(x *scenarios.Exercise) *dom.Node {
-	box, why := dom.Div().Class("explanation"), x.Text(ex.Lang(), "explanation")
+	box := dom.Div().Class("explanation")
+	why := x.Text(ex.Lang(), "explanation")
 	solved := ex.Practice.Reached || ex.Practice.Told
 	if !solved || why == "" {
 		return box.Hidden(true)
@@ -42,14 +42,13 @@ func (ex *Exercise) neededLessons(x *scenarios.Exercise) *dom.Node {
 	return dom.P().Hidden(ex.Layout() == "embed").Body(body...)
 }
 
-// goalIsInBar reports whether an exercise's goal stands above a phone's commands, instead of in the banner.
+// goalIsInBar reports whether an exercise's goal is above a phone's commands, instead of in the banner.
 // An exercise with an editor has no commands.
 func (ex *Exercise) goalIsInBar() bool {
-	hasExercise := ex.Head() != nil && ex.Head().Exercise != nil
-	return hasExercise && ex.Layout() == "phone" && ex.Head().Exercise.Program() == nil
+	return ex.Head().Exercise != nil && ex.Layout() == "phone" && ex.Head().Exercise.Program() == nil
 }
 
-// goal is the exercise's goal above a phone's buttons, where it stays in reach: a line, or all of it.
+// goal returns the goal above a phone's buttons, where it stays visible. A tap expands it from one line.
 func (ex *Exercise) goal() *dom.Node {
 	button := dom.Button().Type("button").Class("goal").DataSet("act", "goal")
 	if !ex.goalIsInBar() {
@@ -74,15 +73,12 @@ func (ex *Exercise) panel() *dom.Node {
 	for n := range is.Hints {
 		hints = append(hints, dom.Li().Body(dom.Markup(x.Text(ex.Lang(), "hint"+strconv.Itoa(n+1)))...))
 	}
-	button := func(act, label string, off bool, m screen.Msg) *dom.Node {
-		return dom.Button().Type("button").DataSet("act", act).Disabled(off).Text(label).OnClick(dom.Send(m))
-	}
-	more := ex.T("ex.hint", "n", strconv.Itoa(min(is.Hints+1, x.Hints)), "of", strconv.Itoa(x.Hints))
+	more := ex.CountOf("ex.hint", min(is.Hints+1, x.Hints), x.Hints)
 	next := dom.A().Class("button").DataSet("act", "next-exercise").Href(ex.Href(route.Hash{Page: "course"})).Text(ex.T("ex.course"))
 	if link, title := ex.Course.Onward(); link != "" {
-		next = dom.A().Class("button").DataSet("act", "next-exercise").Href(link).Text(ex.T("ex.next", "title", title))
+		next.Href(link).Text(ex.T("ex.next", "title", title))
 	}
-	var progress *dom.Node = dom.P().DataSet("role", "used").Hidden(is.Reached).Text(ex.T("ex.used", "n", strconv.Itoa(ex.Used())))
+	progress := dom.P().DataSet("role", "used").Hidden(is.Reached).Text(ex.Count("ex.used", ex.Used()))
 	if x.Program() != nil {
 		progress = ex.Loop.Views().Attempt(ex.Head().BaseRun)
 	}
@@ -99,9 +95,9 @@ func (ex *Exercise) panel() *dom.Node {
 		progress,
 		dom.Div().Aria("live", "polite").Body(dom.Ol().Hidden(len(hints) == 0).Body(hints...)),
 		dom.Div().Class("tools").Role("group").Aria("label", ex.T("ex.kick")).Body(
-			button("hint", more, is.Hints == x.Hints, Hint{}),
-			button("solve", ex.T("ex.solve"), false, Solve{}),
-			button("anew", ex.T("ex.anew"), ex.Head().Session.Branch().Last() == 0, Anew{}),
+			screen.Press("hint", more, Hint{}).Disabled(is.Hints == x.Hints),
+			screen.Press("solve", ex.T("ex.solve"), Solve{}),
+			screen.Press("anew", ex.T("ex.anew"), Anew{}).Disabled(ex.Head().Session.Branch().Last() == 0),
 			next,
 		),
 		ex.neededLessons(x),

@@ -89,7 +89,7 @@ func (fm *Forms) form(kind, name, help, does string, says screen.Msg) *dom.Node 
 				OnInput(screen.Typed(func(v string) screen.Msg { return Write{Text: v} })).OnKeyDown(fm.entered(says)))),
 		dom.Div().Class("tools").Body(
 			dom.Button().Type("button").Class("main").DataSet("act", "give").Disabled(misread).Text(does).OnClick(dom.Send(says)),
-			dom.Button().Type("button").DataSet("act", "copy-line").Text(fm.T("share.copy")).OnClick(dom.Send(screen.CopyField{ID: formLineID})),
+			screen.Press("copy-line", fm.T("share.copy"), screen.CopyField{ID: formLineID}),
 			dom.Span().Role("status").Text(fm.Tell(fm.Tools.Form.Said))),
 		dom.P().Class("wrong").Role("status").Text(wrong)) // last, so that no button moves while one types
 	return dom.Elem(kind).Attr("class", "form").Attr("role", "group").Attr("aria-label", name).Body(body...)

@@ -16,10 +16,8 @@ import (
 // Buttons are the actions in and below the diagram.
 type Buttons struct{ *Page }
 
-// This file connects package playground.
-
-// HasActions reports whether the page has the playground's controls. The player that records an export is
-// never opened.
+// HasActions reports whether the page has the playground's controls. It is false while an export is recorded, because
+// the recorder's page is never opened.
 func (bt *Buttons) HasActions() bool {
 	isOpen := bt.Shows(bt.Page) && bt.IsOpen
 	hasSession := bt.Head() != nil && bt.Head().Session != nil
@@ -88,16 +86,19 @@ func (bt *Buttons) update(m any) bool {
 
 func (bt *Buttons) toggleCode() {
 	if !bt.showsCode() {
-		bt.Hash.Code, bt.Loop.Tab = bt.Code.CodeTab(), ""
+		bt.Hash.Code = bt.Code.CodeTab()
+		bt.Loop.Tab = ""
 		return
 	}
 	bt.Code.RememberTab()
-	bt.Hash.Code, bt.Loop.Editor.Open = "", false
+	bt.Hash.Code = ""
+	bt.Loop.Editor.Open = false
 }
 
 // hidesInformer reports whether the diagram would not show the steps of an event through the informer.
 func (bt *Buttons) hidesInformer() bool {
-	return bt.HasActions() && !bt.HasLoop() && bt.Head().Exercise == nil && bt.Plan() == scene.Workqueue
+	isPipeline := bt.HasActions() && !bt.HasLoop()
+	return isPipeline && bt.Head().Exercise == nil && bt.Plan() == scene.Workqueue
 }
 
 // press runs the command of a button. If the informer is closed, a second step delivers a write to the queue.
@@ -131,24 +132,25 @@ func (bt *Buttons) tap(hit string) bool {
 // maxChoices bounds the keys and pods that the playground's menus offer.
 const maxChoices = 12
 
-// Keys are the keys that the buttons can be about: those that were met, and some more.
+// Keys returns the keys that the buttons offer: those of the session, and a few new ones.
 func (bt *Buttons) Keys() []string {
-	keys := StructureKeys(bt.Head().Line.Head())
-	for _, k := range bt.Head().Line.Head().Keys {
-		if name := bt.Head().Line.Head().Text(k.ID); len(keys) < maxChoices {
-			keys = append(keys, name)
+	newest := bt.Head().Line.Head()
+	keys := StructureKeys(newest)
+	for _, k := range newest.Keys {
+		if len(keys) < maxChoices {
+			keys = append(keys, newest.Text(k.ID))
 		}
 	}
 	more := []string{"a", "b", "c", "d"}
-	if x := bt.Head().Exercise; x != nil && bt.Head().World.Cluster() != nil {
+	if bt.Head().Exercise != nil && bt.Head().World.Cluster() != nil {
 		more = nil // the keys of its objects
 	} else if bt.Head().World.Cluster() != nil && bt.Head().Base == nil && !bt.Forms.Settings().Reconciled {
 		more = append(more, "default/p1", "default/p2")
 	}
-	return some(keys, more)
+	return sortedWith(keys, more)
 }
 
-// Pods are the objects of the API server, as the menu of its buttons names them.
+// Pods returns the names in the menu of the API server's buttons.
 func (bt *Buttons) Pods() []string {
 	if bt.Structure() != "" {
 		return bt.Keys()
@@ -156,23 +158,24 @@ func (bt *Buttons) Pods() []string {
 	if bt.Head().World.Cluster() == nil {
 		return nil
 	}
+	newest := bt.Head().Line.Head()
 	var pods []string
-	for _, it := range bt.Head().Line.Head().Server.Objects.Items {
-		if name := bt.Head().Line.Head().Text(it.Key); len(pods) < maxChoices {
-			pods = append(pods, name)
+	for _, it := range newest.Server.Objects.Items {
+		if len(pods) < maxChoices {
+			pods = append(pods, newest.Text(it.Key))
 		}
 	}
 	if bt.Head().Exercise != nil {
-		return some(pods, []string{"p1"})
+		return sortedWith(pods, []string{"p1"})
 	}
 	if bt.Head().Base == nil && !bt.Forms.Settings().Reconciled {
-		return some(pods, []string{"default/p1", "default/p2", "default/p3", "default/p4"})
+		return sortedWith(pods, []string{"default/p1", "default/p2", "default/p3", "default/p4"})
 	}
-	return some(pods, []string{"p1", "p2", "p3", "p4"})
+	return sortedWith(pods, []string{"p1", "p2", "p3", "p4"})
 }
 
-// some is list, sorted, with those of more that are not in it.
-func some(list, more []string) []string {
+// sortedWith sorts list, and appends the items of more that it lacks.
+func sortedWith(list, more []string) []string {
 	slices.Sort(list)
 	for _, m := range more {
 		if !slices.Contains(list, m) {
@@ -182,7 +185,7 @@ func some(list, more []string) []string {
 	return list
 }
 
-// PodCommand is a command about the chosen pod, and exists whether the API server has it.
+// PodCommand returns a command for the chosen pod, and whether the API server has that pod.
 func (bt *Buttons) PodCommand(verb string) (c sim.Command, exists bool) {
 	ns, name, ok := strings.Cut(bt.Tools.Pod, "/")
 	if !ok {
@@ -198,7 +201,7 @@ func (bt *Buttons) PodCommand(verb string) (c sim.Command, exists bool) {
 	return c, exists
 }
 
-// Plans are the parts of the machinery that a playground offers.
+// Plans returns the diagrams that the playground offers.
 func (bt *Buttons) Plans() []string {
 	if bt.Structure() != "" {
 		return []string{bt.Plan()}
@@ -213,8 +216,7 @@ func (bt *Buttons) Plans() []string {
 	return plans
 }
 
-// Controls returns the playground's controls, or nil if the page has none. The type is internal to this
-// module, and its API can change.
+// Controls returns the playground's controls, or nil if the page has none.
 func (bt *Buttons) Controls() *Controls {
 	if !bt.HasActions() {
 		return nil
@@ -232,7 +234,8 @@ func (bt *Buttons) Controls() *Controls {
 		c.Groups = Loop{Commands: bt.Loop.Panel().Commands, Chosen: c.Objects, Fresh: bt.isUntouched(), Say: bt.PlainT}.Groups(c.Slots)
 	default:
 		actions := bt.pipelineActions()
-		actions.Keys, actions.Names = bt.Keys(), bt.Pods()
+		actions.Keys = bt.Keys()
+		actions.Names = bt.Pods()
 		c.Groups = actions.Groups(c.Slots)
 	}
 	return c
@@ -254,11 +257,12 @@ func (p *Page) PipelineControls() (c pipeline.Controls) {
 	if p.Buttons.hasSlots() {
 		c = p.Buttons.pipelineActions().Room()
 	}
-	c.Cluster, c.Areas = p.Head().World.Cluster() != nil, p.Buttons.listsByPart()
+	c.Cluster = p.Head().World.Cluster() != nil
+	c.Areas = p.Buttons.listsByPart()
 	return c
 }
 
-// LoopControls is like pipelineControls, for the control loop.
+// LoopControls is like PipelineControls, for the control loop.
 func (p *Page) LoopControls(layout scene.Layout) loop.Controls {
 	if p.Buttons.hasSlots() && layout == scene.Wide && LoopFits(p.Head().World, p.Window.H) {
 		return Loop{Say: p.PlainT}.Room()

@@ -36,7 +36,8 @@ func runProgram(x *scenarios.Exercise, source string) (*stage.Playhead, error) {
 		if err != nil {
 			return nil, err
 		}
-		h.BaseRun, h.Session = run, model.NewSession(run.World, model.Played(run), stage.Points(run), true)
+		h.BaseRun = run
+		h.Session = model.NewSession(run.World, model.Played(run), stage.Points(run), true)
 	}
 	h.Follow(0)
 	return h, nil
@@ -47,21 +48,27 @@ func runProgram(x *scenarios.Exercise, source string) (*stage.Playhead, error) {
 func (p *Page) openProgram(x *scenarios.Exercise) (h *stage.Playhead, err error) {
 	fallback := loopplay.Source(loopplay.Sample)
 	if x != nil {
-		fallback, p.Hash.Inline, p.Hash.If = x.Starter(), "", ""
+		fallback = x.Starter()
+		p.Hash.Inline = ""
+		p.Hash.If = ""
 	}
 	e := &p.Loop.Editor
 	e.Replace(cmp.Or(loopplay.Source(p.Hash.Program), fallback))
-	if h, e.Err = runProgram(x, e.Text); e.Err == nil {
+	h, e.Err = runProgram(x, e.Text)
+	if e.Err == nil {
 		return h, nil
 	}
-	e.Open, p.Hash.Inline, p.Hash.If = true, "", ""
+	e.Open = true
+	p.Hash.Inline = ""
+	p.Hash.If = ""
 	return runProgram(x, fallback)
 }
 
 // applyProgram runs the editor's text. A playground replays its commands; an exercise goes to the first
 // step that fails.
 func (p *Page) applyProgram() {
-	e, old := &p.Loop.Editor, p.Head()
+	e := &p.Loop.Editor
+	old := p.Head()
 	var h *stage.Playhead
 	if len(url.QueryEscape(e.Text)) > route.MaxValue {
 		e.Err = errors.New(p.T("loop.play.tooLong"))
@@ -81,7 +88,7 @@ func (p *Page) applyProgram() {
 			h.Seek(failures[0].Step)
 		}
 		p.Practice.Reached = false
-		p.Exercise.achieved()
+		p.Exercise.checkGoal()
 		return
 	}
 	b := old.Session.Branch()
@@ -120,15 +127,17 @@ const sideBySideEmbed = 900
 
 // playLoop handles an action that edits or commands the control loop, and reports whether m is one.
 func (p *Page) playLoop(m stage.LoopAction) bool {
-	h, e := p.Head(), &p.Loop.Editor
-
+	h := p.Head()
+	e := &p.Loop.Editor
 	switch m.Action {
 	case loopplay.ToggleEdit:
-		if e.Open = !e.Open || h.Base != nil; h.Base != nil { // a lesson's own controller is fixed
+		e.Open = !e.Open || h.Base != nil
+		if h.Base != nil { // a lesson's own controller is fixed
 			p.Follow(p.Href(route.Hash{Page: "play", Program: loopplay.Declarations(h.Base)}))
 		}
 	case loopplay.Type:
-		e.Text, p.Quiet = m.Value, true
+		e.Text = m.Value
+		p.Quiet = true
 	case loopplay.Apply:
 		p.applyProgram()
 	case loopplay.Preset:
@@ -145,7 +154,8 @@ func (p *Page) playLoop(m stage.LoopAction) bool {
 func (p *Page) runCommands(line string) {
 	h := p.Head()
 	for command := range strings.SplitSeq(line, ";") { // links separate commands in the same way
-		if command = strings.TrimSpace(command); command == "" {
+		command = strings.TrimSpace(command)
+		if command == "" {
 			continue
 		}
 		l, err := sim.ParseLine(loopplay.Respell(h.World.Loop().Program(), command))
@@ -157,7 +167,8 @@ func (p *Page) runCommands(line string) {
 			p.Say(screen.Unable(err), true)
 			return
 		}
-		if p.Give(l); p.Bad {
+		p.Give(l)
+		if p.Bad {
 			return
 		}
 	}

@@ -22,7 +22,7 @@ type Tools struct {
 	Rest tell.Saying // instead of the headline at the newest step: why Step did nothing
 
 	Lost     bool // the session is too long for a link
-	Settings bool // the fold of the settings is open
+	Settings bool // the settings are expanded
 	Goal     bool // a phone shows all of the exercise's goal
 	Form     Form
 
@@ -32,14 +32,16 @@ type Tools struct {
 	controls Model
 }
 
-// Give gives a command at the step that is shown.
+// Give runs a command at the current step.
 func (p *Page) Give(l sim.Line) {
 	h := p.Head()
-	if h == nil || h.Session == nil || h.Fixing() || p.Exercise.refuses(l.Command) {
+	takesCommands := h != nil && h.Session != nil && !h.Fixing()
+	if !takesCommands || p.Exercise.refuses(l.Command) {
 		return
 	}
 	p.Stop()
-	h.Playing, p.Tools.controls.Menu = false, ""
+	h.Playing = false
+	p.Tools.controls.Menu = ""
 	if _, err := h.Session.Do(h.Step, l); err != nil {
 		p.Say(screen.Unable(err), true)
 		return
@@ -47,21 +49,21 @@ func (p *Page) Give(l sim.Line) {
 	p.rest()
 	h.Follow(h.Session.Branch().Last())
 	p.Walked = stage.Walk{What: "step", From: h.Before, Events: h.Events()}
-	p.Exercise.achieved()
+	p.Exercise.checkGoal()
 }
 
-// startPlay brings up a world with an API server, an informer and two workers, or the world
-// of the lesson that was left. The link's commands are carried out first; one that fails
-// stops there and says why.
+// startPlay starts a simulation with an API server, an informer and two workers, or continues a lesson's. It runs the
+// link's commands, and stops with a notice at the first one that fails.
 func (p *Page) startPlay() {
 	p.Tools.controls = Model{}
 	if p.Hash.IsFresh() {
-		p.Hash.Set, p.Hash.View = settings.WithObjects(p.Forms.Settings()).String(), scene.Workqueue
+		p.Hash.Set = settings.WithObjects(p.Forms.Settings()).String()
+		p.Hash.View = scene.Workqueue
 	}
 	p.beginPlay(false)
 }
 
-// beginPlay is startPlay; the commands can be meant for either queue.
+// beginPlay starts the link's session. If either is true, its commands may have been written for either queue.
 func (p *Page) beginPlay(either bool) {
 	p.SetHead(nil)
 	head, err := p.newPlay()
@@ -85,17 +87,16 @@ func (p *Page) beginPlay(either bool) {
 		p.Tools.Pod = head.Now.Text(objects[0].Key)
 		p.Tools.Key = p.Tools.Pod
 	}
-	s := head.Session
 	if head.Base == nil {
 		p.Branches.carryOut(p.Hash.Inline, -1, either)
 	}
 	p.Branches.takeFutures(p.Hash.If, either)
 	at := p.Hash.Step
 	if at == route.Newest {
-		at = s.Branch().Last()
+		at = head.Session.Branch().Last()
 	}
 	head.Follow(at)
-	p.Exercise.practise()
+	p.Exercise.startPractice()
 }
 
 func (p *Page) newPlay() (*stage.Playhead, error) {
@@ -119,18 +120,20 @@ func (p *Page) newPlay() (*stage.Playhead, error) {
 		} else {
 			p.Say(screen.NoLesson(p.Hash.Lesson), true)
 		}
-		p.Hash.Lesson, p.Hash.File = "", false
-		p.Hash.Step, p.Hash.Part, p.Hash.If = 0, 0, "" // they belong to what is not here
+		p.Hash.Lesson = ""
+		p.Hash.File = false
+		// The position and the branches belong to the missing lesson.
+		p.Hash.Step, p.Hash.Part = 0, 0
+		p.Hash.If = ""
 	}
 	if p.Hash.Program != "" {
 		return p.openProgram(nil)
 	}
-	s, _ := settings.Parse(p.Hash.Set)
-	return newSandbox(p.Hash.Engine, s)
+	return newSandbox(p.Hash.Engine, p.Forms.Settings())
 }
 
-// act lets whoever is next act, or time pass until somebody is; false when nobody ever will, or
-// only after so long a time that the reader is told first.
+// act runs the next actor, and advances the clock to it if needed. It returns false if no actor will ever run, or if
+// the wait is so long that the user is warned first.
 func (p *Page) act() bool {
 	h := p.Head()
 	if h.Session == nil || h.Fixing() {
@@ -149,12 +152,11 @@ func (p *Page) act() bool {
 	return true
 }
 
-// farOff is how long Step lets pass unasked until somebody acts whom no call has put off, such
-// as the reflector at the watch's timeout. What was called for is waited for however long.
+// farOff is the wait from which Step warns before it advances to a background event, such as the watch's timeout. A
+// delay that a call asked for has no such limit.
 const farOff = time.Minute
 
-// far says, at the newest step, that nothing happens for a long time unless the reader does
-// something; nil where Step goes on.
+// far returns a warning if nothing happens for a long time after the newest step, or else nil.
 func (p *Page) far() tell.Saying {
 	h := p.Head()
 	w := h.World
@@ -164,17 +166,18 @@ func (p *Page) far() tell.Saying {
 	}
 	var next sim.Actor
 	for _, a := range w.Actors() {
-		if a.What != "" && a.At == at && (next.Name == "" || a.Name == "delay") {
+		isDue := a.What != "" && a.At == at
+		if isDue && (next.Name == "" || a.Name == "delay") {
 			next = a
 		}
 	}
 	if next.Name != "reflector" && next.Name != "resync" {
-		return nil // an appointment, a pass or a call of a handler
+		return nil // a delayed item, a reconcile or a handler call
 	}
 	return tell.Far(h.Line.Head(), next, time.Duration(at-w.Now()))
 }
 
-// Ahead is how long nothing happens before what Step does next.
+// Ahead returns the simulated time until the next step.
 func (p *Page) Ahead() time.Duration {
 	h := p.Head()
 	if h.Session != nil && h.Last() && !h.Fixing() {
@@ -185,7 +188,7 @@ func (p *Page) Ahead() time.Duration {
 	return h.Wait()
 }
 
-// rest ends what moves and plays, and what was said about it.
+// rest stops the animation and the playback, and clears the notices.
 func (p *Page) rest() {
 	p.Stop()
 	p.Head().Playing = false
@@ -193,8 +196,5 @@ func (p *Page) rest() {
 	p.Say(nil, false)
 }
 
-// RunCommand carries out one command of the playground where the playhead stands, and shows what it
-// did. At an earlier step that begins a what-if.
+// RunCommand runs a command at the current step and shows its result. Before the newest step, it starts a branch.
 type RunCommand struct{ Command sim.Command }
-
-func (m RunCommand) do(p *Page) { p.Give(sim.Line{Command: m.Command}) }

@@ -13,7 +13,7 @@ import (
 
 // View implements [screen.Screen].
 func (p *Page) View() screen.View {
-	v := screen.View{Title: p.T("page.playground"), Where: p.T("page.play"), Class: p.BeginPlayground()}
+	v := screen.View{Title: p.T("page.playground"), Where: p.T("page.play"), Class: p.prepareControls()}
 	h := p.Head()
 	if h == nil {
 		v.Head = p.Heading(p.toolbar(p.Titled()))
@@ -30,7 +30,7 @@ func (p *Page) View() screen.View {
 	v.Actions = p.actions.Overlay()
 	v.Transport = p.Transport.View(stage.Bar{Before: []*dom.Node{p.Exercise.goal(), p.actions.List()}, HasActions: p.actions != nil})
 	switch {
-	case p.SideIsClosed():
+	case p.sideIsClosed():
 		v.OnlyActions = true
 	case p.HasLoop():
 		v.Side = p.loopSide()
@@ -46,9 +46,10 @@ func (p *Page) loopSide() []*dom.Node {
 	if p.Head().Exercise != nil {
 		rest.Append(p.Exercise.panel())
 	} else {
-		settings, code := dom.Div(), dom.Div()
+		settings := dom.Div()
+		code := dom.Div()
 		if p.actions.Settings || p.Layout() == "embed" {
-			settings.Body(p.Branches.history(), panels.CommandLine(), p.Branches.futuresPanel())
+			settings.Body(p.Branches.history(), panels.CommandLine(), p.Branches.branchesPanel())
 		}
 		if p.actions.Code || p.Layout() == "embed" {
 			code.Body(panels.Program(p.Hash.Program))
@@ -58,8 +59,8 @@ func (p *Page) loopSide() []*dom.Node {
 	return []*dom.Node{rest.Append(p.Loop.Sections(panels)...).Append(p.Explorer.OrdersBelow())}
 }
 
-// BeginPlayground fetches the playground's controls for this render, and returns the page's classes for them.
-func (p *Page) BeginPlayground() string {
+// prepareControls fetches the playground's controls for this render, and returns the page's classes for them.
+func (p *Page) prepareControls() string {
 	before := p.actions
 	p.actions = p.Buttons.Controls()
 	if p.actions == nil {
@@ -72,7 +73,7 @@ func (p *Page) BeginPlayground() string {
 	if isBelow && (opensSettings || opensCode) {
 		p.Shell.Later(func() { browser.Window().Get("document").Call("querySelector", ".side").Call("scrollIntoView") })
 	}
-	if p.SideIsClosed() {
+	if p.sideIsClosed() {
 		return " playground no-side"
 	}
 	return " playground"
@@ -93,8 +94,8 @@ func (p *Page) keepActionFocus() {
 	p.Shell.Later(func() { browser.FocusOn(browser.Element(next)) })
 }
 
-// SideIsClosed reports whether the playground's diagram has the whole width. An embed's classes decide that.
-func (p *Page) SideIsClosed() bool {
+// sideIsClosed reports whether the playground's diagram has the whole width. An embed's classes decide that.
+func (p *Page) sideIsClosed() bool {
 	c := p.actions
 	if c == nil || p.Layout() == "embed" {
 		return false
@@ -131,9 +132,11 @@ func (p *Page) playSide() []*dom.Node {
 	if p.actions.Code {
 		code = p.Code.CodeOn("wide", "phone", "embed")
 	}
-	broken, invariant := dom.Section().Hidden(true), p.Panels.Promises()
+	broken := dom.Section().Hidden(true)
+	invariant := p.Panels.Promises()
 	if len(p.Shown().Broken) > 0 {
-		broken, invariant = invariant, nil
+		broken = invariant
+		invariant = nil
 	}
 	rest := dom.Div().Class("rest").Body(p.Exercise.panel(), broken, p.Panels.Warnings(), p.Panels.Inspected())
 	if !p.actions.Settings {
@@ -144,7 +147,7 @@ func (p *Page) playSide() []*dom.Node {
 	if p.Head().Exercise == nil {
 		settings = p.Forms.settingsPanel()
 	}
-	rest.Append(p.Branches.history(), dom.Section().Body(views, dom.P().Text(p.T("play.hint"))), p.Branches.futuresPanel(), p.Forms.commands(), settings)
+	rest.Append(p.Branches.history(), dom.Section().Body(views, dom.P().Text(p.T("play.hint"))), p.Branches.branchesPanel(), p.Forms.commands(), settings)
 	rest.Append(p.Panels.Metrics(true), p.Panels.Table(), p.Panels.Changed(), p.Explorer.OrdersBelow(), p.Panels.Metrics(false), p.Panels.Slope(), invariant, p.Panels.HeapChoice())
 	return []*dom.Node{code, rest}
 }

@@ -33,20 +33,18 @@ type earlier struct {
 }
 
 type (
-	// Settle begins the playground anew with other settings and gives it the commands of the
-	// future that is shown once more.
+	// Settle restarts the playground with other settings, and replays the commands of the current branch.
 	Settle struct {
 		Engine   string
 		Settings settings.Settings
 	}
-	// Unsettle changes the playground with the one before its settings were changed: nothing that
-	// was done in either is lost.
+	// Unsettle swaps the playground with the one from before the last Settle. Both keep their steps.
 	Unsettle struct{}
 )
 
 func (m Settle) do(fm *Forms) {
 	if fm.Head().Exercise != nil {
-		return // it begins with settings of its own
+		return // an exercise has its own settings
 	}
 	m.Settings = settings.FollowQueue(m.Settings, fm.Settings())
 	old := earlier{fm.Head(), *fm.Hash}
@@ -59,22 +57,24 @@ func (m Settle) do(fm *Forms) {
 	fm.rest()
 	h.Speed = old.head.Speed
 	steps := b.Commands(0, b.Last())
-	passed := Replay(h.Session, steps)
+	skipped := Replay(h.Session, steps)
 	fm.SetHead(h)
 	fm.Tools.earlier = old
-	fm.Hash.Engine, fm.Hash.Set = m.Engine, m.Settings.String()
+	fm.Hash.Engine = m.Engine
+	fm.Hash.Set = m.Settings.String()
 	h.Follow(h.Session.Branch().Last())
-	for i, l := range passed {
-		passed[i] = text.Visible(l)
+	for i, l := range skipped {
+		skipped[i] = text.Visible(l)
 	}
 	switch {
-	case len(passed) > 0:
-		fm.Say(tell.Message("set.passed", "n", strconv.Itoa(h.Session.Branch().Last()), "passed", tell.Joined(passed, "join.parts")), true)
+	case len(skipped) > 0:
+		fm.Say(tell.Message("set.passed", "n", strconv.Itoa(h.Session.Branch().Last()), "passed", tell.Joined(skipped, "join.parts")), true)
 	case len(steps) > 0:
 		fm.Say(tell.Message("set.replayed", "n", strconv.Itoa(len(steps))), false)
 	}
-	if said, bad := fm.Said, fm.Bad; fm.Branches.ranked() {
-		fm.Say(func(t tell.Teller) string { return t.Tell(said) + t.Say("play.between") + t.Say("queues.ranked") }, bad)
+	if fm.Branches.ranked() {
+		said := fm.Said
+		fm.Say(func(t tell.Teller) string { return t.Tell(said) + t.Say("play.between") + t.Say("queues.ranked") }, fm.Bad)
 	}
 }
 
@@ -86,19 +86,20 @@ func (Unsettle) do(fm *Forms) {
 	fm.rest()
 	fm.Tools.earlier = earlier{fm.Head(), *fm.Hash}
 	fm.SetHead(was.head)
-	fm.Hash.Engine, fm.Hash.Set = was.hash.Engine, was.hash.Set
+	fm.Hash.Engine = was.hash.Engine
+	fm.Hash.Set = was.hash.Set
 }
 
 // Unsettles reports whether there is a playground from before the settings were changed.
 func (fm *Forms) Unsettles() bool { return fm.Tools.earlier.head != nil }
 
-// Settings are those of the playground.
+// Settings returns the settings in the link.
 func (fm *Forms) Settings() settings.Settings {
 	s, _ := settings.Parse(fm.Hash.Set)
 	return s
 }
 
-// Knobs are those of the step that is shown.
+// Knobs returns the settings that commands can change, at the current step.
 func (fm *Forms) Knobs() settings.Knobs {
 	b := fm.Head().Session.Branch()
 	log := b.World.Log()

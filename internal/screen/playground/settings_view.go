@@ -14,9 +14,9 @@ import (
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
-// settingsPanel is the fold of the playground's settings.
+// settingsPanel returns the collapsible section with the playground's settings.
 func (fm *Forms) settingsPanel() *dom.Node {
-	pl := fm.Head()
+	h := fm.Head()
 	open := fm.Tools.Settings
 	fold := "fold"
 	if open {
@@ -29,11 +29,12 @@ func (fm *Forms) settingsPanel() *dom.Node {
 	if !open {
 		return dom.Section().Class("settings").Body(head)
 	}
+	same := func(v string) string { return v }
 	k := fm.Knobs()
 	body := []*dom.Node{head,
-		fm.setting("auto", fm.T("set.auto"), []string{"off", "on"}, onOff(k.Auto), func(v string) string { return fm.T("set.auto." + v) },
+		fm.setting("auto", fm.T("set.auto"), []string{"off", "on"}, onOff(k.Auto), fm.optionLabel("set.auto."),
 			func(v string) screen.Msg { return RunCommand{Command: sim.Command{Verb: "auto", Text: v}} }),
-		fm.setting("duration", fm.T("live.duration"), withValue([]string{"0s", "100ms", "500ms", "1s", "3s", "10s"}, k.Takes.String()), k.Takes.String(), func(v string) string { return v },
+		fm.setting("duration", fm.T("live.duration"), withValue([]string{"0s", "100ms", "500ms", "1s", "3s", "10s"}, k.Takes.String()), k.Takes.String(), same,
 			func(v string) screen.Msg {
 				d, _ := time.ParseDuration(v)
 				return RunCommand{Command: sim.Command{Verb: "set", Text: "duration", After: d}}
@@ -45,8 +46,8 @@ func (fm *Forms) settingsPanel() *dom.Node {
 			}),
 		dom.P().Text(fm.T("set.knobs")),
 	}
-	if pl.Base != nil {
-		c := pl.World.Config()
+	if h.Base != nil {
+		c := h.World.Config()
 		body = append(body, dom.P().Text(fm.T("set.lesson", "engine", c.Engine, "n", strconv.Itoa(len(c.Workers)))))
 		if turns := fm.Comparison.Turns(); len(turns) > 1 {
 			body = append(body, fm.queueSetting(turns))
@@ -55,52 +56,48 @@ func (fm *Forms) settingsPanel() *dom.Node {
 		return dom.Section().Class("settings").Body(body...)
 	}
 	s := fm.Settings()
-	same := func(v string) string { return v }
 	change := func(set func(s settings.Settings, v string) settings.Settings) func(v string) screen.Msg {
 		return func(v string) screen.Msg { return Settle{Engine: fm.Head().Engine, Settings: set(fm.Settings(), v)} }
 	}
 	body = append(body,
 		fm.setting("workers", fm.T("live.workers"), withValue([]string{"1", "2", "3", "4"}, workerCount(s)), workerCount(s), same,
-			change(func(s settings.Settings, v string) settings.Settings { return s.Workers(v) })),
-		fm.setting("engine", fm.T("page.engine"), sim.AllEngines(), pl.Engine, same,
+			change(settings.Settings.Workers)),
+		fm.setting("engine", fm.T("page.engine"), sim.AllEngines(), h.Engine, same,
 			func(v string) screen.Msg { return Settle{Engine: v, Settings: fm.Settings()} }),
 		fm.queueSetting(fm.Comparison.Turns()),
 		fm.besideButton(),
-		fm.setting("limiter", fm.T("set.limiter"), withValue(settings.LimiterNames(), s.Limits().Name), s.Limits().Name, fm.limiterName,
-			change(func(s settings.Settings, v string) settings.Settings { return s.Limiter(v) })),
-		fm.setting("index", fm.T("set.index"), withValue([]string{"on", "off"}, indexChoice(s)), indexChoice(s), fm.indexName,
+		fm.setting("limiter", fm.T("set.limiter"), withValue(settings.LimiterNames(), s.Limits().Name), s.Limits().Name, fm.optionLabel("set.limiter."),
+			change(settings.Settings.Limiter)),
+		fm.setting("index", fm.T("set.index"), withValue([]string{"on", "off"}, indexChoice(s)), indexChoice(s), fm.optionLabel("set.index."),
 			change(func(s settings.Settings, v string) settings.Settings { return s.Index(v == "on") })),
-		fm.setting("begin", fm.T("set.informer"), []string{"listed", "reconciled", "cold"}, beginChoice(s), func(v string) string { return fm.T("set.informer." + v) },
+		fm.setting("begin", fm.T("set.informer"), []string{"listed", "reconciled", "cold"}, beginChoice(s), fm.optionLabel("set.informer."),
 			change(func(s settings.Settings, v string) settings.Settings {
-				s.Cold, s.Reconciled = v == "cold", v == "reconciled"
+				s.Cold = v == "cold"
+				s.Reconciled = v == "reconciled"
 				return s
 			})),
 		dom.P().DataSet("role", "waits").Text(fm.limiterText(s.Limits())),
 		fm.headerForms(),
 		dom.P().Text(fm.T("set.anew")),
 		dom.Div().Class("tools").Hidden(!fm.Unsettles()).Body(
-			dom.Button().Type("button").DataSet("act", "unsettle").Text(fm.T("set.back")).OnClick(dom.Send(Unsettle{}))),
+			screen.Press("unsettle", fm.T("set.back"), Unsettle{})),
 	)
 	return dom.Section().Class("settings").Body(body...)
 }
 
-// queueSetting is the menu of the queues that the playground turns to.
+// queueSetting returns the menu of queues.
 func (fm *Forms) queueSetting(queues []string) *dom.Node {
 	return fm.setting("queue", fm.T("page.workqueue"), queues, fm.Head().Queue(), func(v string) string { return fm.T("set.queue." + v) },
 		func(v string) screen.Msg { return stage.Queue{Name: v} })
 }
 
+// besideButton switches between both queues side by side and the playground's own queue.
 func (fm *Forms) besideButton() *dom.Node {
-	return dom.Div().Class("tools").Body(dom.Button().Type("button").DataSet("act", "set-beside").Aria("pressed", fm.Comparison.TwoQueues()).Text(fm.T("set.beside")).
-		OnClick(dom.Send(fm.besides())))
-}
-
-// besides shows both queues side by side, or the playground's own again.
-func (fm *Forms) besides() screen.Msg {
+	toggle := stage.Queue{Name: "compare"}
 	if fm.Comparison.TwoQueues() {
-		return stage.Queue{Name: fm.Head().Queue()}
+		toggle.Name = fm.Head().Queue()
 	}
-	return stage.Queue{Name: "compare"}
+	return dom.Div().Class("tools").Body(screen.Press("set-beside", fm.T("set.beside"), toggle).Aria("pressed", fm.Comparison.TwoQueues()))
 }
 
 // beginChoice names the state in which the informer starts.
@@ -114,19 +111,12 @@ func beginChoice(s settings.Settings) string {
 	return "listed"
 }
 
-// workerCount is how many workers of the usual names there are; "" where they have others.
+// workerCount returns the number of workers, or "" if they have custom names.
 func workerCount(s settings.Settings) string {
 	if n := s.Count(); n > 0 {
 		return strconv.Itoa(n)
 	}
 	return ""
-}
-
-func (fm *Forms) limiterName(v string) string {
-	if v == "" {
-		return "–"
-	}
-	return fm.T("set.limiter." + v)
 }
 
 // indexChoice is "on" for the usual index, "off" for none, and "" for others.
@@ -139,14 +129,7 @@ func indexChoice(s settings.Settings) string {
 	return ""
 }
 
-func (fm *Forms) indexName(v string) string {
-	if v == "" {
-		return "–"
-	}
-	return fm.T("set.index." + v)
-}
-
-// limiterText says how long a limiter lets wait.
+// limiterText describes a rate limiter's delays.
 func (fm *Forms) limiterText(l settings.Limiter) string {
 	key := "set.waits"
 	if l.QPS != 0 {
@@ -166,6 +149,16 @@ func (fm *Forms) setting(act, label string, values []string, chosen string, text
 		})...).OnChange(screen.Typed(says)))
 }
 
+// optionLabel returns a function that looks up the message prefix+value. An empty value is shown as a dash.
+func (fm *Forms) optionLabel(prefix string) func(string) string {
+	return func(value string) string {
+		if value == "" {
+			return "–"
+		}
+		return fm.T(prefix + value)
+	}
+}
+
 func onOff(on bool) string {
 	if on {
 		return "on"
@@ -173,7 +166,7 @@ func onOff(on bool) string {
 	return "off"
 }
 
-// withValue is list with the value that a link or a script set, where it is none of them.
+// withValue appends value if list lacks it, because a link or a script can set any value.
 func withValue(list []string, value string) []string {
 	if slices.Contains(list, value) {
 		return list

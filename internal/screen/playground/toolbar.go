@@ -1,6 +1,9 @@
 package playground
 
-import "github.com/informerscope/informerscope/internal/ui/dom"
+import (
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+)
 
 // Modes returns the switch between the two modes. Its link returns to the work in the other mode.
 func (c *Controls) Modes(isLoop bool) *dom.Node {
@@ -26,8 +29,8 @@ func (c *Controls) StartOver() *dom.Node {
 // Toggles returns Undo, and the buttons that open the side panel.
 func (c *Controls) Toggles() *dom.Node {
 	return dom.Div().Class("toggles").Body(
-		button("undo", c.Say("fork.undo"), Undo{}).Disabled(!c.CanUndo),
-		button("show-code", c.Say("playground.code"), ToggleCode{}).Aria("expanded", c.Code),
-		button("show-settings", c.Say("set.title"), ToggleSettings{}).Aria("expanded", c.Settings),
+		screen.Press("undo", c.Say("fork.undo"), Undo{}).Disabled(!c.CanUndo),
+		screen.Press("show-code", c.Say("playground.code"), ToggleCode{}).Aria("expanded", c.Code),
+		screen.Press("show-settings", c.Say("set.title"), ToggleSettings{}).Aria("expanded", c.Settings),
 	)
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -13,10 +14,6 @@ import (
 const allCommands = "all-commands"
 
 func number(v float64) string { return strconv.FormatFloat(v, 'f', 2, 64) }
-
-func button(act, label string, m dom.Msg) *dom.Node {
-	return dom.Button().Type("button").DataSet("act", act).Text(label).OnClick(dom.Send(m))
-}
 
 // Overlay returns the buttons that lie over the diagram. c can be nil.
 func (c *Controls) Overlay() *dom.Node {
@@ -65,7 +62,7 @@ func (c *Controls) partChooser() *dom.Node {
 	chooser := dom.Div().Class("parts").Role("group").Aria("label", c.Say("playground.parts")).Hidden(!c.ByPart)
 	listed := c.ListedPart()
 	for _, part := range c.parts() {
-		chooser.Append(button(partPrefix+part.ID, text.Visible(part.Label), ShowPart{part.ID}).Aria("pressed", part.ID == listed))
+		chooser.Append(screen.Press(partPrefix+part.ID, text.Visible(part.Label), ShowPart{part.ID}).Aria("pressed", part.ID == listed))
 	}
 	return chooser
 }
@@ -88,7 +85,7 @@ func (c *Controls) group(g Group, title *dom.Node) *dom.Node {
 			toggle = ShowMenu{}
 		}
 		label := c.Say("playground.more", "name", name)
-		group.Append(control(button(morePrefix+g.Slot, "…", toggle), g).Style("--w", number(moreW)).
+		group.Append(control(screen.Press(morePrefix+g.Slot, "…", toggle), g).Style("--w", number(moreW)).
 			Aria("expanded", c.Menu == g.Slot).Aria("label", label).Title(label))
 	}
 	return group
@@ -139,7 +136,7 @@ func control(e *dom.Node, g Group) *dom.Node {
 
 func (c *Controls) action(g Group, a Action) *dom.Node {
 	command := text.Visible(a.Command.String())
-	b := control(button(a.ID, text.Visible(a.Label), Do{a.Command}), g).Title(command)
+	b := control(screen.Press(a.ID, text.Visible(a.Label), Do{a.Command}), g).Title(command)
 	if a.Suggested {
 		b.Class("suggested").Aria("description", c.Say("playground.suggested"))
 	}
@@ -167,7 +164,7 @@ func (c *Controls) menu(g Group) []*dom.Node {
 		}
 	}
 	if c.HasForm {
-		menu.Append(control(button(allCommands, c.Say("playground.all"), AllCommands{}), g).Class("quiet"))
+		menu.Append(control(screen.Press(allCommands, c.Say("playground.all"), AllCommands{}), g).Class("quiet"))
 	}
 	return []*dom.Node{dom.Div().Class("backdrop").OnClick(dom.Send(ShowMenu{})), menu}
 }

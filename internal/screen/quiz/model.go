@@ -1,7 +1,7 @@
 // Package quiz asks the questions of several lessons again, each with the diagram of its step.
 //
-// The package does no I/O and stores nothing. The host passes messages to [Model.Update], carries out the
-// effects, and displays a [Screen].
+// The model does no I/O and stores nothing. [Page] passes messages to [Model.Update], carries out the effects,
+// and displays a [Screen].
 package quiz
 
 import (

@@ -23,7 +23,7 @@ type Course interface {
 	RecordQuiz(Model, Record)
 	Teaching() bool
 	WantNotes()
-	Note(id string) (n scenarios.Note, here, lost bool)
+	Note(id string) (n scenarios.Note, loaded, failed bool)
 	DrawQuestion(elementID string, q Question)
 }
 
@@ -37,7 +37,7 @@ func (p *Page) Update(msg screen.Msg) bool {
 			p.Course.WantNotes() // for the closing questions
 		}
 	case Answer, Next, Retry, Restart:
-		p.UpdateQuiz(msg)
+		p.updateModel(msg)
 	default:
 		return false
 	}
@@ -54,11 +54,8 @@ func (p *Page) QuizEnv() Env {
 	return Env{Missed: p.Course.Missed, InRoom: p.InRoom(), Teaching: p.Course.Teaching()}
 }
 
-func (p *Page) UpdateQuiz(msg any) {
-
-	effects := p.Model.Update(p.QuizEnv(), msg)
-
-	for _, e := range effects {
+func (p *Page) updateModel(msg any) {
+	for _, e := range p.Model.Update(p.QuizEnv(), msg) {
 		if answer, ok := e.(Record); ok {
 			p.Course.RecordQuiz(*p.Model, answer)
 		} else {

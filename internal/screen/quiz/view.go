@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -64,7 +65,7 @@ func (s Screen) question(q Question) *dom.Node {
 		lesson := dom.A().Href(s.Link(Place{Page: "lesson", Lesson: q.Lesson.ID})).Text(s.LessonTitle(q.Lesson))
 		verdict.Class(OutcomeClass(picked)).Body(q.Verdict(s.Teller, picked, "")...)
 		verdict.Append(dom.P().Class("quiet").Body(dom.Text(s.Teller.Say("quiz.from")+" "), lesson))
-		buttons.Body(s.button("quiz-next", s.Teller.Say(s.nextLabel()), Next{}).Class("main").ID(NextID))
+		buttons.Body(screen.Press("quiz-next", s.Teller.Say(s.nextLabel()), Next{}).Class("main").ID(NextID))
 	} else {
 		options := q.Lesson.Options(lang, q.Gate.ID)
 		for position, option := range s.Order(q) {
@@ -143,26 +144,22 @@ func (s Screen) links() *dom.Node {
 	say := s.Teller.Say
 	bar := dom.Div().Class("bar")
 	if wrong := len(s.Wrong()); wrong > 0 && !s.Presented(s.Env) {
-		bar.Append(s.button("quiz-again", say("quiz.again", "n", strconv.Itoa(wrong)), Retry{}))
+		bar.Append(screen.Press("quiz-again", say("quiz.again", "n", strconv.Itoa(wrong)), Retry{}))
 	}
 	if s.Of != Missed {
-		bar.Append(s.button("quiz-anew", say("quiz.anew"), Restart{}))
+		bar.Append(screen.Press("quiz-anew", say("quiz.anew"), Restart{}))
 	}
 	course := s.link("course", say("ex.course"), Place{Page: "course"})
 	if s.Env.InRoom { // the teacher's notes and progress are not for the class
 		return bar.Append(course)
 	}
 	if len(s.Questions) > 0 {
-		bar.Append(s.button("print", say("page.print"), Print{}))
+		bar.Append(screen.Press("print", say("page.print"), Print{}))
 	}
 	if plan := Plan(s.Of); plan != nil {
 		bar.Append(s.link("class", say("quiz.plan"), Place{Page: "teach", Of: plan.ID}))
 	}
 	return bar.Append(s.link("result", say("result.title"), Place{Page: "result"}), course)
-}
-
-func (s Screen) button(act, label string, m dom.Msg) *dom.Node {
-	return dom.Button().Type("button").DataSet("act", act).Text(label).OnClick(dom.Send(m))
 }
 
 func (s Screen) link(act, label string, to Place) *dom.Node {

@@ -53,7 +53,7 @@ func (p *Page) side() []*dom.Node {
 
 func (p *Page) Title() string { return p.T("page.trace") }
 
-// open shows the recorded run that was opened.
+// open shows the trace of the current file.
 func (p *Page) open() {
 	p.SetHead(nil)
 	if p.Files.Missing() {
@@ -91,7 +91,7 @@ func (p *Page) Headline() (kick, rest, line string) {
 
 func (p *Page) About() string { return text.Plain(p.Caption(p.Head().Step)) }
 
-// StepCaption is the headline of a trace at step n.
+// StepCaption returns the caption of step n.
 func (p *Page) StepCaption(n int) string {
 	if n == p.Head().Line.First() {
 		return p.T("file.start")

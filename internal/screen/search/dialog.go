@@ -18,9 +18,9 @@ import (
 // Dialog shows the search and the glossary over any page. It also runs the course page's search.
 type Dialog struct {
 	*stage.Stage
-	Lookup *Lookup
-	Query  *string // of the course page
-	stood  string  // Query when the last link was opened
+	Lookup  *Lookup
+	Query   *string // of the course page
+	initial string  // Query when the last link was opened
 }
 
 // Update handles a message of this package, and reports whether msg is one.
@@ -32,8 +32,8 @@ func (d *Dialog) Update(msg screen.Msg) bool {
 	return ok
 }
 
-// LinkOpened notes the query with which the course page's field starts.
-func (d *Dialog) LinkOpened() { d.stood = *d.Query }
+// LinkOpened records the query with which the course page's field starts.
+func (d *Dialog) LinkOpened() { d.initial = *d.Query }
 
 // Lookup is the state of the dialog that shows the search or the glossary over any page.
 type Lookup struct {
@@ -60,7 +60,8 @@ func (m ShowLookup) do(d *Dialog) {
 	if m.Panel == d.Lookup.Panel {
 		return
 	}
-	d.Lookup.Panel, d.Lookup.Initial = m.Panel, d.Lookup.Query
+	d.Lookup.Panel = m.Panel
+	d.Lookup.Initial = d.Lookup.Query
 	d.Emit(effect.Dialog{ID: LookupID, Open: m.Panel != ""})
 	if m.Panel == SearchPanel {
 		d.Emit(effect.Select{ID: SearchPanel})
@@ -100,6 +101,10 @@ func (f Found) Exercise(x *scenarios.Exercise) bool {
 // Terms returns the matching glossary entries. An empty query has none.
 func (f Found) Terms() []*scenarios.Term { return f.results.Terms }
 
+func (f Found) index(l *scenarios.Lesson) int {
+	return slices.IndexFunc(f.results.Steps, func(s Step) bool { return s.Lesson == l })
+}
+
 // FindOpen opens the best result of the search dialog, or of the course page if the dialog is
 // closed. It does nothing if the results come with a note that the user should read first.
 type FindOpen struct{}
@@ -111,7 +116,7 @@ func (FindOpen) do(d *Dialog) {
 	}
 	if functions := funcsearch.Find(query); functions.Leads {
 		ShowLookup{}.do(d)
-		d.Follow(d.Href(FuncHash(functions.Hits[0].Place)))
+		d.Follow(d.Href(funcHash(functions.Hits[0].Place)))
 		return
 	}
 	if r := Find(query); r.Covered() && len(r.Steps) > 0 && !slices.ContainsFunc(r.Topics, hasGap) {
@@ -130,8 +135,8 @@ func StepHash(s Step) route.Hash {
 	return route.Hash{Page: "lesson", Lesson: s.Lesson.ID, Step: s.N, Queue: s.Queue, Engine: s.Engine}
 }
 
-// FuncHash returns the link to a function's listing. The type of at is internal to this module, and can change.
-func FuncHash(at funcsearch.Place) route.Hash {
+// funcHash returns the link to a function's listing.
+func funcHash(at funcsearch.Place) route.Hash {
 	h := route.Hash{Page: "lesson", Step: at.Step, Engine: at.Engine, Queue: at.Queue, Code: sourcepanel.Tab, Func: at.Func.Name}
 	if at.Lesson == nil {
 		h.Lesson = at.Figure.ID
@@ -143,13 +148,9 @@ func FuncHash(at funcsearch.Place) route.Hash {
 
 // Stood returns the course page's query at the time the page was opened. Rendering the current
 // query instead would overwrite what the user is typing.
-func (d *Dialog) Stood() string { return d.stood }
+func (d *Dialog) Stood() string { return d.initial }
 
-// Search is what the course is searched for.
+// Search changes the query of the course page.
 type Search struct{ Text string }
 
 func (m Search) do(d *Dialog) { *d.Query = m.Text }
-
-func (f Found) index(l *scenarios.Lesson) int {
-	return slices.IndexFunc(f.results.Steps, func(s Step) bool { return s.Lesson == l })
-}

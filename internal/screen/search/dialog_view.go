@@ -80,7 +80,8 @@ func (d *Dialog) SearchForm(id, initial string, changed func(string) screen.Msg)
 
 // SearchResults says how sure the search is. Then it lists the answer, steps, related questions, exercises and glossary entries.
 func (d *Dialog) SearchResults(query string) *dom.Node {
-	r, named := Find(query), funcsearch.Find(query)
+	r := Find(query)
+	named := funcsearch.Find(query)
 	marked := highlighted(query)
 	var status, steps, questions, exercises, functions []*dom.Node
 	for _, hit := range named.Hits {
@@ -97,9 +98,12 @@ func (d *Dialog) SearchResults(query string) *dom.Node {
 			dom.B().Body(marked(x.Text(d.Lang(), "title"))...), dom.Span().Class("quote").Body(marked(x.Text(d.Lang(), "goal"))...)).
 			Attr("href", d.Href(route.Hash{Page: "play", Exercise: x.ID}))))
 	}
-	heading, asked := d.T("search.related"), tell.Middle(text.Visible(query), screen.MaxAsked)
-	switch found := len(r.Topics) + len(questions) + len(steps) + len(exercises) + len(r.Terms); {
-	case named.Leads && !r.Covered(), found == 0 && len(functions) > 0:
+	heading := d.T("search.related")
+	asked := tell.Middle(text.Visible(query), screen.MaxAsked)
+	found := len(r.Topics) + len(questions) + len(steps) + len(exercises) + len(r.Terms)
+	onlyFunctions := found == 0 && len(functions) > 0
+	switch {
+	case named.Leads && !r.Covered(), onlyFunctions:
 		status = append(status, dom.P().Class("sr").Text(d.Count("search.count", len(functions))))
 	case found == 0 && strings.TrimSpace(query) != "":
 		status = append(status, dom.P().Class("gap").Body(dom.B().Text(d.T("search.nothing", "q", asked)), dom.Text(d.T("search.advice"))))
@@ -112,21 +116,25 @@ func (d *Dialog) SearchResults(query string) *dom.Node {
 	for _, t := range r.Topics {
 		status = append(status, d.topicResult(t, marked))
 	}
-	body, terms := []*dom.Node{dom.Div().Role("status").Body(status...)}, r.Terms
+	body := []*dom.Node{dom.Div().Role("status").Body(status...)}
+	terms := r.Terms
 	sources := screen.List("h2", d.T("search.functions"), "hits", functions)
 	if named.Leads {
-		body, sources = append(sources, body...), nil
+		body = append(sources, body...)
+		sources = nil
 	}
 	if r.Defines {
-		body, terms = append(body, d.Inspector.Entries(terms[:1])), terms[1:]
+		body = append(body, d.Inspector.Entries(terms[:1]))
+		terms = terms[1:]
 	}
-	first, second := screen.List("h2", heading, "hits", steps), screen.List("h2", d.T("search.questions"), "hits", questions)
+	first := screen.List("h2", heading, "hits", steps)
+	second := screen.List("h2", d.T("search.questions"), "hits", questions)
 	if r.Unsure { // a question is quicker to judge than a step
 		first, second = second, first
 	}
 	lists := slices.Concat(first, second)
 	if r.Unsure && !named.Leads && len(steps)+len(questions) > 0 {
-		lists[0].Class("sr") // "Closest matches" stands in place of the first heading
+		lists[0].Class("sr") // "Closest matches" replaces the first heading
 	}
 	body = slices.Concat(body, lists, sources)
 	body = append(body, screen.List("h2", d.T("ex.list"), "hits", exercises)...)
@@ -137,11 +145,15 @@ func (d *Dialog) SearchResults(query string) *dom.Node {
 }
 
 func (d *Dialog) stepResult(s Step, marked func(string) []*dom.Node) *dom.Node {
-	title, place, quote := "", d.T("start.title"), s.Caption(d.Lang())
+	title := ""
+	place := d.T("start.title")
+	quote := s.Caption(d.Lang())
 	if s.Lesson == nil {
 		title = s.StartTitle(d.Lang())
 	} else {
-		title, place, quote = d.LessonTitle(s.Lesson), d.Count("search.step", s.N), cmp.Or(quote, s.Lesson.Text(d.Lang(), "question"))
+		title = d.LessonTitle(s.Lesson)
+		place = d.Count("search.step", s.N)
+		quote = cmp.Or(quote, s.Lesson.Text(d.Lang(), "question"))
 	}
 	return dom.Li().Body(d.stepLink(s, dom.B().Body(marked(title)...), dom.Small().Text(" "+place), dom.Span().Class("quote").Body(marked(quote)...)))
 }
@@ -157,23 +169,28 @@ func (d *Dialog) funcResult(hit funcsearch.Hit) *dom.Node {
 		title = d.LessonTitle(hit.Lesson)
 	}
 	place := dom.Span().Class("quote").Text(title + " · " + d.Count("search.step", hit.Step))
-	link := dom.A().Href(d.Href(FuncHash(hit.Place))).DataSet("func", hit.Func.Name)
+	link := dom.A().Href(d.Href(funcHash(hit.Place))).DataSet("func", hit.Func.Name)
 	return dom.Li().Body(link.Body(dom.B().Text(cmp.Or(hit.Mechanism, hit.Func.Name)), dom.Small().Text(" "+about), place))
 }
 
 // topicResult names a topic, with its short answer and links to its screen and its finding.
 func (d *Dialog) topicResult(t TopicMatch, marked func(string) []*dom.Node) *dom.Node {
-	title, note, class := t.Title(d.Lang()), t.Note(d.Lang()), "answer"
+	title := t.Title(d.Lang())
+	note := t.Note(d.Lang())
+	class := "answer"
 	var body []*dom.Node
 	switch {
 	case t.Coverage != Covered:
-		title, class = d.T("search."+string(t.Coverage), "topic", title), "gap"
+		title = d.T("search."+string(t.Coverage), "topic", title)
+		class = "gap"
 	case note != "" && t.Screen == "":
 		title = d.T("search.answer", "topic", title)
 	case note == "" && t.As != "" && !strings.Contains(title, t.As):
-		title, class = d.T("search.topic.as", "topic", title, "as", t.As), "topic"
+		title = d.T("search.topic.as", "topic", title, "as", t.As)
+		class = "topic"
 	case note == "":
-		title, class = d.T("search.topic", "topic", title), "topic"
+		title = d.T("search.topic", "topic", title)
+		class = "topic"
 	}
 	if class == "topic" {
 		body = marked(title)

@@ -1,8 +1,8 @@
 // Package start is "Start here": three short lessons for a reader who has only used kubectl.
 //
 // Each step runs its own simulation of one controller. The picture shows only the parts that the
-// captions have introduced, and every number in it comes from the simulator. The package does no
-// I/O: the host calls Do and Tick, and displays the result of View.
+// captions have introduced, and every number in it comes from the simulator. The model does no
+// I/O: [Page] calls Do and Tick, and displays the result of View.
 package start
 
 import (

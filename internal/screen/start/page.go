@@ -1,8 +1,6 @@
 package start
 
 import (
-	"slices"
-
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -34,13 +32,13 @@ func (p *Page) Update(msg screen.Msg) bool {
 // View implements [screen.Screen].
 func (p *Page) View() screen.View {
 	title := p.T("start.title")
-	return screen.View{Title: title, BodyClass: "guided", Body: []*dom.Node{dom.H1().Text(title), p.startCard()}}
+	return screen.View{Title: title, BodyClass: "guided", Body: []*dom.Node{dom.H1().Text(title), p.card()}}
 }
 
 // Link implements [screen.Screen]. The link already has the step.
 func (*Page) Link(*route.Hash) {}
 
-// StartAction is a press of a button in "Start here". Action is one of package start's actions.
+// StartAction is a press of a button in "Start here". Action is Back, Next or an action of the step.
 type StartAction struct{ Action string }
 
 // StartStep returns the step of "Start here" that the URL names.
@@ -53,20 +51,19 @@ func (p *Page) StartStep() *Model {
 }
 
 func (m StartAction) do(p *Page) {
-
 	switch step := p.StartStep(); m.Action {
 	case Back:
 		p.Hash.Step = max(step.N-1, 0)
 	case Next:
-		p.nextInStart(step.N)
+		p.next(step.N)
 	default:
 		step.Do(m.Action)
 	}
-	p.scheduleStart()
+	p.schedule()
 }
 
-// nextInStart goes to the step after n. A presenter's remote has no other way to the next lesson.
-func (p *Page) nextInStart(n int) {
+// next goes to the step after n. A presenter's remote has no other way to the next lesson.
+func (p *Page) next(n int) {
 	last := Steps() - 1
 	if n == last && p.Course.Teaching() {
 		link, _ := p.Course.Onward()
@@ -78,16 +75,16 @@ func (p *Page) nextInStart(n int) {
 	}
 }
 
-func (p *Page) scheduleStart() {
+func (p *Page) schedule() {
 	if p.StartStep().Busy() {
-		p.StartTimer(PageName, p.StartStep().Dwell(), p.tickStart)
+		p.StartTimer(PageName, p.StartStep().Dwell(), p.tick)
 	} else {
 		p.StopTimer(PageName)
 	}
 }
 
-// tickStart shows the controller's next action.
-func (p *Page) tickStart() {
+// tick shows the controller's next action.
+func (p *Page) tick() {
 	if !p.Shows(p) {
 		p.model = nil // the reader has left in the middle of the step
 		return
@@ -95,24 +92,22 @@ func (p *Page) tickStart() {
 	if step := p.StartStep(); step.Busy() {
 		step.Tick()
 	}
-	p.scheduleStart()
+	p.schedule()
 }
 
 // Key returns the message of a key in "Start here".
 func (p *Page) Key(name string) screen.Msg {
-	back, next := []string{"ArrowLeft", "PageUp"}, []string{"ArrowRight", "PageDown"}
-	switch {
-
-	case slices.Contains(back, name):
+	switch name {
+	case "ArrowLeft", "PageUp":
 		return StartAction{Back}
-	case slices.Contains(next, name):
+	case "ArrowRight", "PageDown":
 		return StartAction{Next}
 	}
 	return nil
 }
 
-// startCard shows the current step of "Start here".
-func (p *Page) startCard() *dom.Node {
+// card shows the current step of "Start here".
+func (p *Page) card() *dom.Node {
 	onward, _ := p.Course.Onward()
 	message := func(action string) dom.Msg { return StartAction{Action: action} }
 	env := Env{Lang: p.Lang(), Text: p.T, Onward: onward, Message: message, Palette: p.Palette(), Still: p.Hash.Frame.Motion == "none"}
