@@ -5,7 +5,6 @@ package course
 import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
-	"github.com/informerscope/informerscope/internal/screen/course/teaching"
 	"github.com/informerscope/informerscope/internal/screen/progress"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/search"
@@ -19,7 +18,7 @@ type Course struct {
 	*stage.Stage
 	done   *progress.Record
 	erased *progress.Record // by the last reset, until it is undone
-	notes  teaching.Notes
+	notes  teacherNotes
 }
 
 // Update handles a message of this package, and reports whether msg is one.

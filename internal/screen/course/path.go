@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
-	"github.com/informerscope/informerscope/internal/screen/course/teaching"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/start"
@@ -95,7 +94,7 @@ func (co *Course) PlanStop() (plan *scenarios.Path, n int) {
 		return plan, 1
 	}
 	if h := co.Head(); plan != nil && h != nil && co.Hash.Stage() {
-		if i := teaching.StopIndex(plan, h.Lesson, h.Exercise); i >= 0 {
+		if i := stopIndex(plan, h.Lesson, h.Exercise); i >= 0 {
 			return plan, i + 2
 		}
 	}
@@ -176,4 +175,26 @@ func (co *Course) OnPath() string {
 		return where + " · " + co.T("core.next", "title", text.Plain(next))
 	}
 	return where
+}
+
+// stopsOf returns the stops of the plan with that id. Without such a plan, it returns the lesson as the only stop,
+// or nil if there is no such lesson either.
+func stopsOf(planID, lessonID string) []scenarios.Stop {
+	if plan := scenarios.PathNamed(planID); plan != nil {
+		return plan.Stops
+	}
+	if l := scenarios.Find(lessonID); l != nil {
+		return []scenarios.Stop{{Lesson: l, Span: scenarios.Span{Minutes: l.Minutes()}}}
+	}
+	return nil
+}
+
+// stopIndex returns the position in a plan of an exercise, or else of a lesson on any of its queues, or -1.
+func stopIndex(plan *scenarios.Path, l *scenarios.Lesson, x *scenarios.Exercise) int {
+	return slices.IndexFunc(plan.Stops, func(s scenarios.Stop) bool {
+		if x != nil || s.Exercise != nil {
+			return s.Exercise == x
+		}
+		return l != nil && s.Lesson == l.On(l.Queues[0])
+	})
 }

@@ -28,7 +28,7 @@ func (p *Pages) teach() []*dom.Node {
 			p.minutes(path),
 			dom.A().Class("plain").DataSet("path", path.ID).Href(p.Href(route.Hash{Page: "teach", Of: path.ID})).Text(p.T("teach.open"))))
 	}
-	out = append(out, p.labView().Plan(p.PageLink(corepath.LabPage)), p.diagnosisPlan(), dom.H2().Text(p.T("teach.each")))
+	out = append(out, p.labView().plan(p.PageLink(corepath.LabPage)), p.diagnosisPlan(), dom.H2().Text(p.T("teach.each")))
 	for _, part := range scenarios.Course() {
 		var rows []*dom.Node
 		for _, l := range part.Lessons {

@@ -1,4 +1,4 @@
-package teaching
+package course
 
 import (
 	"testing"
@@ -7,21 +7,21 @@ import (
 )
 
 func TestNotesAreRequestedOnceForEachLanguageUntilARetry(t *testing.T) {
-	var notes Notes
-	if !notes.Request("en") || notes.Request("en") || !notes.Request("zh") {
+	var notes teacherNotes
+	if !notes.request("en") || notes.request("en") || !notes.request("zh") {
 		t.Fatal("want one request for English and one for Chinese")
 	}
 	for body, status := range map[string]int{"{}": 404, "<!doctype html>": 200, "null": 200} {
-		notes.Receive("en", status, []byte(body))
-		if _, loaded, failed := notes.Note("en", "x"); loaded || !failed || notes.Request("en") {
+		notes.receive("en", status, []byte(body))
+		if _, loaded, failed := notes.Note("en", "x"); loaded || !failed || notes.request("en") {
 			t.Errorf("after %d %s: loaded %v, failed %v, or requested again", status, body, loaded, failed)
 		}
 	}
-	if notes.Retry("en"); !notes.Request("en") {
+	if notes.retry("en"); !notes.request("en") {
 		t.Fatal("a retry requests nothing")
 	}
-	notes.Receive("en", 200, []byte(`{"x":{"ask":[{"text":"Why?"}]}}`))
-	notes.Receive("en", 500, nil)
+	notes.receive("en", 200, []byte(`{"x":{"ask":[{"text":"Why?"}]}}`))
+	notes.receive("en", 500, nil)
 	if note, loaded, failed := notes.Note("en", "x"); len(note.Ask) != 1 || !loaded || failed {
 		t.Errorf("the note is %+v; loaded %v, failed %v", note, loaded, failed)
 	}
@@ -32,7 +32,7 @@ func TestNotesAreRequestedOnceForEachLanguageUntilARetry(t *testing.T) {
 
 func TestEveryStopIsFoundOnEveryQueue(t *testing.T) {
 	for _, plan := range scenarios.Paths() {
-		for want, stop := range Stops(plan.ID, "") {
+		for want, stop := range stopsOf(plan.ID, "") {
 			lessons := []*scenarios.Lesson{nil}
 			if stop.Exercise == nil {
 				lessons = nil
@@ -41,12 +41,12 @@ func TestEveryStopIsFoundOnEveryQueue(t *testing.T) {
 				}
 			}
 			for _, l := range lessons {
-				if got := StopIndex(&plan, l, stop.Exercise); got != want {
+				if got := stopIndex(&plan, l, stop.Exercise); got != want {
 					t.Errorf("stop %d of %s is found at %d", want, plan.ID, got)
 				}
 			}
 		}
-		if got := StopIndex(&plan, nil, nil); got != -1 {
+		if got := stopIndex(&plan, nil, nil); got != -1 {
 			t.Errorf("a playground is stop %d of %s", got, plan.ID)
 		}
 	}

@@ -1,4 +1,4 @@
-package labview
+package course
 
 import "github.com/informerscope/informerscope/internal/ui/dom"
 
@@ -13,11 +13,15 @@ var rules = []struct{ id, lesson string }{
 	{"cleanup", "finalizers"},
 }
 
-// Recap returns the rules for a correct Reconcile, each with its lesson.
-func (v View) Recap() []*dom.Node {
+// recap returns the rules for a correct Reconcile, each with its lesson.
+func (v labView) recap() []*dom.Node {
 	list := dom.Ol().Class("points")
 	for _, rule := range rules {
 		list.Append(v.item("recap."+rule.id, rule.lesson))
 	}
-	return []*dom.Node{dom.H1().Text(v.Say("recap.title")), v.paragraph("recap.lead").Class("lead"), list}
+	return []*dom.Node{dom.H1().Text(v.say("recap.title")), v.paragraph("recap.lead").Class("lead"), list}
+}
+
+func (p *Pages) recap() []*dom.Node {
+	return append(p.labView().recap(), dom.Div().Class("onward").Body(p.onwardLink("go")))
 }

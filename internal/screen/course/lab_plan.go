@@ -1,4 +1,4 @@
-package labview
+package course
 
 import (
 	"strconv"
@@ -26,33 +26,33 @@ func timetable(class int) []slot {
 	prefix := "lab.plan." + strconv.Itoa(class)
 	slots := []slot{{key: prefix + ".opening"}}
 	minute := openingLength
-	for _, s := range stages[(class-1)*stagesPerClass:][:stagesPerClass] {
+	for _, s := range labStages[(class-1)*stagesPerClass:][:stagesPerClass] {
 		slots = append(slots, slot{minute, "lab." + s.id, s.lesson})
 		minute += s.coding + reviewLength
 	}
 	return append(slots, slot{minute: minute, key: prefix + ".end"})
 }
 
-// Plan returns the class plan. labURL leads to the page of Lab.
-func (v View) Plan(labURL string) *dom.Node {
+// plan returns the class plan. labURL leads to the lab's page.
+func (v labView) plan(labURL string) *dom.Node {
 	plan := dom.Section().Class("lab-plan").Body(
-		dom.H2().Text(v.Say("lab.plan", "n", strconv.Itoa(classLength))),
-		dom.P().Class("quiet").Text(v.Say("lab.plan.about", "n", strconv.Itoa(reviewLength))),
+		dom.H2().Text(v.say("lab.plan", "n", strconv.Itoa(classLength))),
+		dom.P().Class("quiet").Text(v.say("lab.plan.about", "n", strconv.Itoa(reviewLength))),
 	)
-	for class := 1; class <= len(stages)/stagesPerClass; class++ {
+	for class := 1; class <= len(labStages)/stagesPerClass; class++ {
 		rows := dom.Ol().Class("stops")
 		for _, s := range timetable(class) {
-			when := dom.Span().Class("when").Text(v.Say("teach.minute", "n", strconv.Itoa(s.minute)))
+			when := dom.Span().Class("when").Text(v.say("teach.minute", "n", strconv.Itoa(s.minute)))
 			rows.Append(dom.Li().Body(when, v.activity(s)))
 		}
-		plan.Append(dom.H3().Text(v.Say("lab.plan.class", "n", strconv.Itoa(class))), rows)
+		plan.Append(dom.H3().Text(v.say("lab.plan.class", "n", strconv.Itoa(class))), rows)
 	}
-	return plan.Append(dom.A().Class("plain").DataSet("to", "lab").Href(labURL).Text(v.Say("lab.title")))
+	return plan.Append(dom.A().Class("plain").DataSet("to", "lab").Href(labURL).Text(v.say("lab.title")))
 }
 
-func (v View) activity(s slot) *dom.Node {
+func (v labView) activity(s slot) *dom.Node {
 	if s.lesson == "" {
 		return v.paragraph(s.key)
 	}
-	return dom.Div().Body(dom.B().Text(v.Say(s.key)), dom.Text(" · "), v.Lesson(s.lesson), v.paragraph(s.key+".ask").Class("quiet"))
+	return dom.Div().Body(dom.B().Text(v.say(s.key)), dom.Text(" · "), v.lesson(s.lesson), v.paragraph(s.key+".ask").Class("quiet"))
 }

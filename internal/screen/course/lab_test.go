@@ -1,4 +1,4 @@
-package labview
+package course
 
 import (
 	"os"
@@ -13,15 +13,15 @@ import (
 )
 
 // strictView fails the test for a missing message, and for a lesson that is not on the core path.
-func strictView(t *testing.T, lang string) View {
-	return View{
-		Say: func(key string, args ...string) string {
+func strictView(t *testing.T, lang string) labView {
+	return labView{
+		say: func(key string, args ...string) string {
 			if !text.For(lang).Has(key) {
 				t.Errorf("%s has no message %s", lang, key)
 			}
 			return text.For(lang).Text(key, args...) + " "
 		},
-		Lesson: func(id string) *dom.Node {
+		lesson: func(id string) *dom.Node {
 			if corepath.Position(scenarios.Find(id)) == 0 {
 				t.Errorf("%s is not on the core path", id)
 			}
@@ -33,24 +33,24 @@ func strictView(t *testing.T, lang string) View {
 func TestTheScreensAreTranslatedAndNeedOnlyThePath(t *testing.T) {
 	for _, lang := range scenarios.Languages {
 		v := strictView(t, lang)
-		v.Recap()
-		v.Lab("web/")
-		v.Plan("#p=lab")
+		v.recap()
+		v.lab("web/")
+		v.plan("#p=lab")
 	}
 }
 
 func TestTheStagesAreThoseOfTheDownload(t *testing.T) {
 	section := regexp.MustCompile(`(?s)\n## [^\n]*\d[^\n]*?(?:: |：)([^\n]+).*?\[([^\]\n]+)\]\(http[^)]*#s=([\w-]+)`)
 	for lang, file := range map[string]string{"en": "README.md", "zh": "README.zh.md"} {
-		readme, err := os.ReadFile("../../../../lab/" + file)
+		readme, err := os.ReadFile("../../../lab/" + file)
 		if err != nil {
 			t.Fatal(err)
 		}
 		found := section.FindAllStringSubmatch(string(readme), -1)
-		if len(found) != len(stages) {
-			t.Fatalf("%s has %d stages, want %d", file, len(found), len(stages))
+		if len(found) != len(labStages) {
+			t.Fatalf("%s has %d stages, want %d", file, len(found), len(labStages))
 		}
-		for i, s := range stages {
+		for i, s := range labStages {
 			want := text.For(lang).Text("lab."+s.id) + " | " + scenarios.Find(s.lesson).Text(lang, "title") + " | " + s.lesson
 			if got := strings.Join(found[i][1:], " | "); got != want {
 				t.Errorf("%s has %q, want %q", file, got, want)
@@ -60,7 +60,7 @@ func TestTheStagesAreThoseOfTheDownload(t *testing.T) {
 }
 
 func TestEveryHintOfTheLabLinksToAStep(t *testing.T) {
-	hints, err := os.ReadFile("../../../../lab/internal/trial/text.yaml")
+	hints, err := os.ReadFile("../../../lab/internal/trial/text.yaml")
 	links := regexp.MustCompile(`lesson: ([\w-]+)&step=([\w-]+)`).FindAllStringSubmatch(string(hints), -1)
 	if len(links) == 0 {
 		t.Fatalf("found no links (error: %v)", err)
@@ -73,7 +73,7 @@ func TestEveryHintOfTheLabLinksToAStep(t *testing.T) {
 }
 
 func TestTheRecapTakesTheStatedTime(t *testing.T) {
-	words := dom.Div().Body(strictView(t, "en").Recap()...).TextContent()
+	words := dom.Div().Body(strictView(t, "en").recap()...).TextContent()
 	if got := corepath.Estimate([]string{words}, len(rules), 0); got != corepath.RecapMinutes {
 		t.Errorf("the recap takes %d minutes, but RecapMinutes is %d", got, corepath.RecapMinutes)
 	}
