@@ -39,7 +39,8 @@ ACTIONLINT  = .bin/actionlint
 SOURCEVET   = .bin/sourcevet
 # Packages that run in the web app but need no browser. They are also tested as WebAssembly on Node.
 NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios wasm/model wasm/text wasm/tell wasm/player wasm/outline wasm/draw wasm/scrubber wasm/scene wasm/still \
-                internal/analysis internal/analysis/explain internal/analysis/rules internal/controlloop/... internal/input internal/live/activity internal/diagram/loop internal/diagram/pipeline internal/screen/search internal/diagnosis/viewer)
+                internal/analysis internal/analysis/explain internal/analysis/rules internal/controlloop/... internal/input internal/live/activity internal/diagram/loop internal/diagram/pipeline internal/diagnosis/viewer \
+                $(addprefix internal/screen/,playground route search share stage))
 # The other modules that CI compiles and lints.
 MODULES = core/conformance/priority deploy examples lab server/clients tools/bench tools/compat tools/pinned
 # Packages whose cluster tests depend on the version of Kubernetes.
