@@ -142,7 +142,10 @@ type kept struct {
 func (br *Branches) keepPlay(h *route.Hash) {
 	s := br.Head().Session
 	is := kept{line: br.Head().Line, last: br.Head().Line.Last(), i: s.Shown(), of: len(s.Branches())}
-	if was := br.Tools.kept; was.line == is.line && was.last == is.last && was.i == is.i && was.of == is.of {
+	was := br.Tools.kept
+	sameSteps := was.line == is.line && was.last == is.last
+	sameBranches := was.i == is.i && was.of == is.of
+	if sameSteps && sameBranches {
 		h.Inline, h.If = was.inline, was.futures
 		return
 	}

@@ -163,9 +163,10 @@ func (fm *Forms) Verbs(g sim.Group) []sim.Verb {
 	find := strings.ToLower(strings.TrimSpace(fm.Tools.Form.Find))
 	return slices.DeleteFunc(sim.VerbsFor(fm.Structure()), func(v sim.Verb) bool {
 		said := strings.ToLower(v.Name + "\n" + v.Help + "\n" + scenarios.VerbHelp(fm.Lang(), v) + "\n" + fm.T("group."+g.Name()))
-		return v.At != g || !fm.Exercise.Offers(sim.Command{Verb: v.Name}) || !strings.Contains(said, find) ||
-			(v.Server || v.Informer) && fm.Head().World.Cluster() == nil ||
-			!fm.has(v.Queue)
+		isWanted := v.At == g && strings.Contains(said, find)
+		isAllowed := fm.Exercise.Offers(sim.Command{Verb: v.Name}) && fm.has(v.Queue)
+		lacksCluster := (v.Server || v.Informer) && fm.Head().World.Cluster() == nil
+		return !isWanted || !isAllowed || lacksCluster
 	})
 }
 
@@ -325,7 +326,8 @@ func (fm *Forms) Lines() ([]sim.Line, error) {
 // be done where the playhead stands. A line that was just done is not called undoable for that.
 func (fm *Forms) Trouble() string {
 	said, f := fm.Misread(), fm.Tools.Form
-	if said != "" || f.Verb == "" || f.given || !fm.Head().Last() {
+	isPending := f.Verb != "" && !f.given
+	if said != "" || !isPending || !fm.Head().Last() {
 		return said
 	}
 	lines, _ := fm.Lines()

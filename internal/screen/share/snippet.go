@@ -162,15 +162,11 @@ func parameters(address string) (all [][2]string) {
 	return all
 }
 
-// lessonOfOurs reports whether what is shown is a lesson of the page's own, as the element shows it.
-func (dl *Dialog) lessonOfOurs() bool {
-	return dl.Has().Guided && dl.Head() != nil && dl.Head().Lesson != nil && !dl.Hash.File
-}
-
 // Leads reports whether a way leads to what is shown: the element has the home page and lessons, of ours or fetched from where a link says.
 func (dl *Dialog) Leads(w Way) bool {
-	fetched := dl.Has().Guided && dl.Hash.Src != "" && dl.Head() != nil && dl.Head().Lesson != nil
-	fitsElement := dl.lessonOfOurs() || fetched || dl.Home.Model != nil
+	isLesson := dl.Has().Guided && dl.LessonShown() != nil
+	hasURL := !dl.Hash.File || dl.Hash.Src != ""
+	fitsElement := isLesson && hasURL || dl.Home.Model != nil
 	return !w.Runs || fitsElement
 }
 
@@ -202,7 +198,10 @@ func (dl *Dialog) publishedImage() string {
 		return ""
 	}
 	// Images are published only for a lesson's first queue and newest engine.
-	if h := *dl.Hash; h.Compare != "" || h.Queue != "" && h.Queue != l.Queues[0] || h.Engine != "" && h.Engine != l.Engines[len(l.Engines)-1] {
+	h := dl.Hash
+	otherQueue := h.Queue != "" && h.Queue != l.Queues[0]
+	otherEngine := h.Engine != "" && h.Engine != l.Engines[len(l.Engines)-1]
+	if h.Compare != "" || otherQueue || otherEngine {
 		return ""
 	}
 	image := l.ID + "/" + strconv.Itoa(dl.Head().Step) + ".svg"
