@@ -18,7 +18,7 @@ var (
 		"Exercise", "Of", "Seed", "Set", "If", "Token", "Zone", "Frame.From", "Frame.To", "Frame.Loop", "Frame.Autoplay", "Frame.At", "StepID", "FromID", "ToID", "Selector", "Index",
 		"Informer", "Controller", "Program", "Turn", "Viewer.Source", "Viewer.Process", "Viewer.Controller", "Viewer.Key", "Viewer.Reconcile",
 		"Viewer.Finding", "Viewer.Tab", "Viewer.Informer", "Viewer.Time", "Viewer.Range", "Viewer.Occurrence", "Viewer.Object", "Viewer.Test",
-		"Home.Names", "Home.Hidden", "Home.Values"}
+		"Home.Names", "Home.Hidden", "Home.Values", "Own"}
 	ofTheReader = []string{"Lang", "Theme", "Embed", "Code", "Side", "Speed", "Predict", "Present",
 		"Frame.Markers", "Frame.SkipIdle", "Frame.Controls", "Frame.Narrate", "Frame.Motion", "Frame.ReadOnly"}
 )

@@ -288,7 +288,7 @@ func TestEachMessageHasItsEffects(t *testing.T) {
 // unscripted are messages that no line of a script can give: of files, of views, and those of keys, which are
 // given as "key".
 var unscripted = []string{
-	"files.FileChosen", "files.FileLost", "files.FileReading", "screen.Forward", "router.pressed", "screen.Nothing",
+	"files.FileChosen", "files.FileLost", "files.FileReading", "screen.Forward", "screen.Nothing",
 	// The router and the screens send these to each other.
 	"screen.Stay", "screen.Leave", "screen.Open", "screen.Changed", "files.Close", "stage.OpenDetour", "stage.Rerun", "lesson.Answered",
 	// Only views send these.
@@ -312,7 +312,9 @@ func TestEachMessageHasAWord(t *testing.T) {
 	}
 	for _, file := range sources {
 		for _, name := range messagesIn(file) {
-			if !slices.Contains(known, name) {
+			_, typeName, _ := strings.Cut(name, ".")
+			isPrivate := typeName[:1] == strings.ToLower(typeName[:1]) // only its own package can send it
+			if !isPrivate && !slices.Contains(known, name) {
 				t.Errorf("%s: no script can say %s: give it a word in messages, and a line in testdata", file, name)
 			}
 		}

@@ -136,6 +136,7 @@ func (mb *Member) SharedLink() string {
 	h.Part = 0
 	mb.Current().Link(&h)
 	route.SetDisplay(&h, route.Hash{})
+	h.Own = "" // the server passes on only the parameters that it knows
 	h.Page = cmp.Or(route.PageOf(h.Page).PlayedAs, h.Page)
 	if h.File && h.Src == "" && h.Packed == "" {
 		if mb.packed.file != mb.Files.File() || mb.packed.text == "" {

@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/progress"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/search"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -30,6 +31,11 @@ func (co *Course) Update(msg screen.Msg) bool {
 	return ok
 }
 
+var (
+	recapPage = route.Add(route.Page{Name: corepath.RecapPage, HandsOn: true, StartsAtTop: true})
+	labPage   = route.Add(route.Page{Name: corepath.LabPage, HandsOn: true, StartsAtTop: true})
+)
+
 // Pages has the views of the course's screens.
 type Pages struct {
 	*Course
@@ -45,11 +51,11 @@ func (p *Pages) Screens() map[string]screen.Screen {
 		return func() screen.View { return screen.View{Title: p.T(name + ".title"), BodyClass: class, Body: body()} }
 	}
 	return map[string]screen.Screen{
-		"course":           page("course", "course", p.list),
-		"result":           page("result", "result", p.result),
-		"teach":            watching{page("teach", "teach", p.teach), p.wantTaughtNotes},
-		corepath.RecapPage: watching{page(corepath.RecapPage, "lab", p.recap), p.completeRecap},
-		corepath.LabPage:   page(corepath.LabPage, "lab", p.lab),
+		"course":  page("course", "course", p.list),
+		"result":  page("result", "result", p.result),
+		"teach":   watching{page("teach", "teach", p.teach), p.wantTaughtNotes},
+		recapPage: watching{page(recapPage, "lab", p.recap), p.completeRecap},
+		labPage:   page(labPage, "lab", p.lab),
 	}
 }
 

@@ -63,6 +63,7 @@ type Hash struct {
 
 	Viewer link.Link // the recording viewer's selection
 	Home   demo.Link // the names and sliders of the home page
+	Own    string    // the parameters that only this page has, encoded
 }
 
 // Replays reports whether the link has playground commands.
@@ -164,6 +165,9 @@ func (h Hash) String() string {
 	put("lang", h.Lang)
 	put("theme", h.Theme)
 	h.Viewer.Each(put)
+	for _, param := range ownParams() {
+		put(param.Name, Own(h, param.Name))
+	}
 	if link.EndsLikeSentence(last) {
 		parts = append(parts, "")
 	}

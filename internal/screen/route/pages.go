@@ -22,10 +22,13 @@ type Page struct {
 	StartsAtTop bool
 	// PlayedAs is the page that an embed or a class shows instead, or "".
 	PlayedAs string
+	// Params are the link parameters that only this page has. See [Own].
+	Params []Param
 
 	of func() []string // the values of the parameter of
 }
 
+// pages lists the pages that links and other packages refer to by name, and then those of [Add].
 var pages = []Page{
 	{Name: "home"},
 	{Name: "course"},
@@ -42,8 +45,12 @@ var pages = []Page{
 	{Name: link.Page},
 	{Name: "start", Presentable: true, HandsOn: true, StartsAtTop: true, of: classPlans},
 	{Name: link.ChangesPage},
-	{Name: "recap", HandsOn: true, StartsAtTop: true},
-	{Name: "lab", HandsOn: true, StartsAtTop: true},
+}
+
+// Add adds a page, and returns its name. A screen calls it to initialise a package variable.
+func Add(page Page) string {
+	pages = append(pages, page)
+	return page.Name
 }
 
 // The ids of the quizzes that do not belong to one part of the course.

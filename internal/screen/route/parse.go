@@ -109,6 +109,9 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 		h.Turn = values["turn"]
 	}
 	h.Viewer = parseViewerLink(h.Page, values)
+	for _, param := range PageOf(h.Page).Params {
+		SetOwn(&h, param.Name, values[param.Name])
+	}
 	if h.isHome() {
 		h.Home = demo.ParseLink(values, bad)
 	}
