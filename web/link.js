@@ -6,8 +6,8 @@
 
   const address = /** @type {any} */ (window).informerscopeAddress;
 
-  // Parameters whose values can contain an encoded "&".
-  const FREE_TEXT = /^(z|if|turn|key|src|token)=/;
+  // Parameters whose values can contain an encoded "&". A name with a dot belongs to one screen.
+  const FREE_TEXT = /^(z|if|turn|key|src|token|\w+\.\w+)=/;
   // A query string with one of these parameters was meant as the fragment.
   const OPENS_PAGE = /^(embed(=|$)|(p|s|src|iq|z|ex|class)=)/;
   // pym.js passes these in the query string.

@@ -41,6 +41,7 @@ func TestDamagedLinksAreRepaired(t *testing.T) {
 		"?childId=c#embed&s=x": {"?embed&s=x&childId=c"},
 		"#z=Add+%22a%26b%22":   nil,
 		"#src=a%3Fb%3D1%26c":   nil,
+		"#p=x&x.key=a+%26+b":   nil,
 		"#token=secret!":       nil,
 		"?s=20#s=x":            nil,
 		"?utm_source=a":        nil,

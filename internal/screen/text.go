@@ -30,7 +30,8 @@ func (c *Context) Lang() string {
 	return "en"
 }
 
-// T returns a message in the user's language, with the terms of the queue that is shown.
+// T returns a message in the user's language, with the terms of the queue that is shown. args are pairs of a
+// placeholder's name and its value.
 func (c *Context) T(key string, args ...string) string {
 	return scene.Wording(c.OnStage(), c.PlainT)(key, args...)
 }

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
-	"github.com/informerscope/informerscope/internal/screen/route"
 )
 
 // Whatever a link can carry has a row, and no row tells of what it cannot: the hash whose every
@@ -16,9 +15,6 @@ import (
 func TestParamsAreTheKeysOfALink(t *testing.T) {
 	var h Hash
 	fill(t, reflect.ValueOf(&h).Elem())
-	for _, p := range Params() {
-		route.SetOwn(&h, p.Name, "x")
-	}
 	var printed, told []string
 	for part := range strings.SplitSeq(strings.TrimPrefix(h.String(), "#"), "&") {
 		name, _, _ := strings.Cut(part, "=")

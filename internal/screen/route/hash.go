@@ -165,8 +165,8 @@ func (h Hash) String() string {
 	put("lang", h.Lang)
 	put("theme", h.Theme)
 	h.Viewer.Each(put)
-	for _, param := range ownParams() {
-		put(param.Name, Own(h, param.Name))
+	for _, name := range PageOf(h.Page).Params {
+		put(h.Page+"."+name, Own(h, name))
 	}
 	if link.EndsLikeSentence(last) {
 		parts = append(parts, "")

@@ -17,11 +17,3 @@ func SetOwn(h *Hash, name, value string) {
 	}
 	h.Own = values.Encode()
 }
-
-// ownParams returns the own parameters of all pages. Their names must differ.
-func ownParams() (all []Param) {
-	for _, page := range pages {
-		all = append(all, page.Params...)
-	}
-	return all
-}

@@ -22,8 +22,8 @@ type Page struct {
 	StartsAtTop bool
 	// PlayedAs is the page that an embed or a class shows instead, or "".
 	PlayedAs string
-	// Params are the link parameters that only this page has. See [Own].
-	Params []Param
+	// Params are the link parameters that only this page has. A link writes each as PAGE.NAME. See [Own].
+	Params []string
 
 	of func() []string // the values of the parameter of
 }

@@ -69,7 +69,7 @@ func Params() []Param {
 		Param{"fail", nil, "On the home page, the percentage of reconciles that fail."},
 		Param{"lang", append([]string{"auto"}, nonEmpty(langs)...), "The language."},
 		Param{"theme", append([]string{"auto"}, nonEmpty(themes)...), "The color theme; `hc` is high contrast."})
-	return slices.Concat(all, viewerParams(), ownParams())
+	return append(all, viewerParams()...)
 }
 
 func nonEmpty(all []string) []string {

@@ -109,8 +109,8 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 		h.Turn = values["turn"]
 	}
 	h.Viewer = parseViewerLink(h.Page, values)
-	for _, param := range PageOf(h.Page).Params {
-		SetOwn(&h, param.Name, values[param.Name])
+	for _, name := range PageOf(h.Page).Params {
+		SetOwn(&h, name, values[h.Page+"."+name])
 	}
 	if h.isHome() {
 		h.Home = demo.ParseLink(values, bad)

@@ -13,7 +13,7 @@ import (
 
 // This file is the example of a screen that ARCHITECTURE.md refers to.
 
-var counterPage = route.Add(route.Page{Name: "counter", Params: []route.Param{{Name: "count", Means: "The counter's value."}}})
+var counterPage = route.Add(route.Page{Name: "counter", Params: []string{"count"}})
 
 type counter struct {
 	*screen.Context
@@ -55,12 +55,12 @@ func TestAnAddedScreenGetsItsLinkKeysAndTimers(t *testing.T) {
 		link string
 		n    int
 	}{
-		{screen.Opened{Hash: "#p=counter&count=4"}, "#p=counter&count=4", 4},
-		{c.View().Body[0].Handler("click")(dom.Event{}), "#p=counter&count=5", 5},
-		{screen.Key{Name: "+"}, "#p=counter&count=6", 6},
-		{effect.Rang{Name: counterPage}, "#p=counter&count=7", 7},
-		{screen.Opened{Hash: "#p=counter&count=1"}, "#p=counter&count=1", 1},
-		{screen.Opened{Hash: "#p=course&count=9"}, "#p=course", 1},
+		{screen.Opened{Hash: "#p=counter&counter.count=4"}, "#p=counter&counter.count=4", 4},
+		{c.View().Body[0].Handler("click")(dom.Event{}), "#p=counter&counter.count=5", 5},
+		{screen.Key{Name: "+"}, "#p=counter&counter.count=6", 6},
+		{effect.Rang{Name: counterPage}, "#p=counter&counter.count=7", 7},
+		{screen.Opened{Hash: "#p=counter&counter.count=1"}, "#p=counter&counter.count=1", 1},
+		{screen.Opened{Hash: "#p=course&counter.count=9"}, "#p=course", 1},
 		{effect.Rang{Name: counterPage}, "#p=course", 1},
 		{increment{}, "#p=course", 1},
 	} {
