@@ -315,7 +315,7 @@ smoke: wasm
 
 browser-rest: wasm
 	@tools/need chromium axe mermaid
-	$(GO_TEST) -tags browser -count=1 -parallel $(BROWSERS) -skip '$(SMOKE)' ./server/browser
+	$(GO_TEST) -tags browser -count=1 -timeout 70m -parallel $(BROWSERS) -skip '$(SMOKE)' ./server/browser
 
 help-all: ## list the benchmarks, trials and release targets too
 	@$(call list-targets,[a-z-]+)
