@@ -50,9 +50,9 @@ func TestBudgetOmitsOnlyUnusedMessages(t *testing.T) {
 	}
 	// These files complete a prefix only to the keys that match.
 	completions := map[string]*regexp.Regexp{
-		"explain/explain.go":  regexp.MustCompile(`^analysis\.([^f]|f[^i]|fi[^n])`), // all but the findings
-		"search/index.go":     regexp.MustCompile(`^(changes|analysis\.finding)\.[^.]+\.title$`),
-		"page/teach_cases.go": regexp.MustCompile(`^viewer\.case-\d+$`),
+		"explain/explain.go":    regexp.MustCompile(`^analysis\.([^f]|f[^i]|fi[^n])`), // all but the findings
+		"search/index.go":       regexp.MustCompile(`^(changes|analysis\.finding)\.[^.]+\.title$`),
+		"course/teach_cases.go": regexp.MustCompile(`^viewer\.case-\d+$`),
 	}
 	for _, path := range lessonsSources(t) {
 		name := filepath.Base(filepath.Dir(path)) + "/" + filepath.Base(path)
