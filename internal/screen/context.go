@@ -36,8 +36,8 @@ type Context struct {
 	Runs     int        // counts connections, so that a late response can be dropped
 
 	Said      tell.Saying // the notice
-	Bad       bool        // the notice is an error
-	Reference bool        // the notice links to the reference of the scenario language
+	Bad       *bool       // the notice is an error
+	Reference *bool       // the notice links to the reference of the scenario language
 
 	// These describe the message that is being handled.
 	Now      time.Time
@@ -144,13 +144,13 @@ func (c *Context) Kept(name string) string {
 // Say shows a notice, as an error if bad is true. A nil notice removes it.
 func (c *Context) Say(notice tell.Saying, bad bool) {
 	c.Said = notice
-	c.Bad = bad
-	c.Reference = false
+	*c.Bad = bad
+	*c.Reference = false
 }
 
 // Notice returns the text of the notice, or "".
 func (c *Context) Notice() string {
-	if c.Bad {
+	if *c.Bad {
 		return sim.PlainText(c.Tell(c.Said)) // without the package's name
 	}
 	return c.Tell(c.Said)

@@ -173,7 +173,7 @@ func (m FileRead) do(ld *Loader) {
 	}
 	if err != nil {
 		ld.Say(tell.Message("file.bad", "file", text.Visible(m.Name), "why", screen.Refusal(err)), true)
-		ld.Reference = errors.As(err, new(*scenarios.Error)) && !strings.HasSuffix(m.Name, ".jsonl") && !strings.HasSuffix(m.Name, ".ndjson")
+		*ld.Reference = errors.As(err, new(*scenarios.Error)) && !strings.HasSuffix(m.Name, ".jsonl") && !strings.HasSuffix(m.Name, ".ndjson")
 		return
 	}
 	if ld.Hash.FromLink() && m.N == ld.brings {

@@ -186,6 +186,6 @@ func (ld *Loader) brought(f *File) {
 
 // Awaits reports whether the link's file is loading, so that a diagram will follow.
 func (ld *Loader) Awaits() bool {
-	isHeldUp := ld.foreign != "" || ld.Bad
+	isHeldUp := ld.foreign != "" || *ld.Bad
 	return ld.Missing() && !ld.Has().Editor && !isHeldUp
 }

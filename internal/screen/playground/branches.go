@@ -57,7 +57,7 @@ func (Drop) do(br *Branches) {
 		return
 	}
 	b := h.Session.Branch()
-	notice, bad := br.Said, br.Bad
+	notice, bad := br.Said, *br.Bad
 	br.rest()
 	br.Say(notice, bad)
 	h.Session.Delete(h.Session.Shown())

@@ -104,7 +104,7 @@ func (bt *Buttons) hidesInformer() bool {
 // press runs the command of a button. If the informer is closed, a second step delivers a write to the queue.
 func (bt *Buttons) press(c sim.Command) {
 	bt.Give(sim.Line{Command: c})
-	if !bt.Bad && bt.hidesInformer() && NeedsDelivery(c, bt.Head().World) {
+	if !*bt.Bad && bt.hidesInformer() && NeedsDelivery(c, bt.Head().World) {
 		bt.Give(sim.Line{Command: Deliver})
 	}
 }

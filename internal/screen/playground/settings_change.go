@@ -74,7 +74,7 @@ func (m Settle) do(fm *Forms) {
 	}
 	if fm.Branches.ranked() {
 		said := fm.Said
-		fm.Say(func(t tell.Teller) string { return t.Tell(said) + t.Say("play.between") + t.Say("queues.ranked") }, fm.Bad)
+		fm.Say(func(t tell.Teller) string { return t.Tell(said) + t.Say("play.between") + t.Say("queues.ranked") }, *fm.Bad)
 	}
 }
 

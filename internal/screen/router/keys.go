@@ -162,7 +162,7 @@ func (Escape) do(r *Router) {
 		r.Inspector.Explain("")
 	case r.Present.Spot:
 		Spotlight{}.do(r)
-	case r.Inspector.Card != "" || r.Hash.Token != "":
+	case *r.Card != "" || r.Hash.Token != "":
 		r.Inspector.NoCard()
 		r.Hash.Token = ""
 	case r.HasLoop() && r.Loop.WhyOpen:

@@ -28,11 +28,14 @@ import (
 func New(s *State, env screen.Env) *Router {
 	env.Web = cmp.Or(env.Web, screen.Web)
 	s.Hash.Page = cmp.Or(s.Hash.Page, home.PageName)
-	c := screen.Context{Env: env, Hash: &s.Hash, Window: &s.Window, Prefs: &s.Prefs, Present: &s.Present}
+	c := screen.Context{
+		Env: env, Hash: &s.Hash, Window: &s.Window, Prefs: &s.Prefs, Present: &s.Present,
+		Bad: &s.Bad, Reference: &s.Reference,
+	}
 	stored, _ := route.Parse(c.Kept(route.KeptLive))
 	c.LastLive = stored.Watched()
 
-	st := stage.New(&stage.Stage{Context: c, Ask: &s.Ask, Listed: &s.Listed, Term: &s.Term}, &s.Head, &s.Orders, &s.Scroll)
+	st := stage.New(&stage.Stage{Context: c, Ask: &s.Ask, Listed: &s.Listed, Term: &s.Term, Card: &s.Card}, &s.Head, &s.Orders, &s.Scroll)
 	r := &Router{
 		Stage:  st,
 		Files:  files.NewLoader(st, &s.File),

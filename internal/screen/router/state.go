@@ -20,32 +20,32 @@ import (
 // State holds the fields that player.Player has released. Do not add to it: a screen keeps its own state.
 type State struct {
 	// The screens work on these fields through pointers.
-	Hash     route.Hash
-	Head     *stage.Playhead // nil while no run is loaded
-	File     *files.File     // the user's own
-	Window   screen.Window
-	Prefs    screen.Prefs
-	Present  screen.Present
-	Find     string       // the query of the course page
-	Term     string       // the open entry of the glossary
-	Scroll   float64      // of the state table, px
-	Listed   tell.Listing // the keys of the state table
-	Ask      stage.Ask
-	Tools    playground.Tools
-	Practice playground.Practice
-	Edit     editor.Released
-	Quiz     quiz.Model
-	Share    share.Share
-	Lookup   search.Lookup
-	Orders   interleavings.Model
-
-	// These fields are set after each message.
-	Home      *home.Model  // nil on other pages
-	Live      *live.Live   // nil on other pages
-	Class     *class.Model // nil outside a class
+	Hash      route.Hash
+	Head      *stage.Playhead // nil while no run is loaded
+	File      *files.File     // the user's own
+	Window    screen.Window
+	Prefs     screen.Prefs
+	Present   screen.Present
 	Bad       bool         // the notice is an error
 	Reference bool         // the notice links to the reference of the scenario language
 	Card      string       // the tooltip, or ""
+	Find      string       // the query of the course page
+	Term      string       // the open entry of the glossary
+	Scroll    float64      // of the state table, px
+	Listed    tell.Listing // the keys of the state table
+	Ask       stage.Ask
+	Tools     playground.Tools
+	Practice  playground.Practice
+	Edit      editor.Released
+	Quiz      quiz.Model
+	Share     share.Share
+	Lookup    search.Lookup
+	Orders    interleavings.Model
+
+	// These fields are set after each message.
+	Home  *home.Model  // nil on other pages
+	Live  *live.Live   // nil on other pages
+	Class *class.Model // nil outside a class
 
 	router *Router
 	class  *class.Model // Class after the previous message
@@ -69,7 +69,4 @@ func (r *Router) publish() {
 	s.Live = r.Live.Model
 	s.Class = r.Class.Model
 	s.class = s.Class
-	s.Bad = r.Bad
-	s.Reference = r.Reference
-	s.Card = r.Inspector.Card
 }

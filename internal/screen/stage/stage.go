@@ -41,6 +41,7 @@ type Stage struct {
 	Ask       *Ask
 	Listed    *tell.Listing // the keys of the state table
 	Term      *string       // the open entry of the glossary
+	Card      *string       // the tooltip, or ""
 	Detour    Detour
 	Left      route.Hash // the lesson's link when a what-if left it
 	Walked    Walk       // how the current message moved the playhead
