@@ -293,7 +293,9 @@ race: RACE_PACKAGES = $(or $(shell tools/race-packages),$(error tools/race-packa
 # The sweeps that -short leaves out take ten times as long on Node. unit-slow runs them natively.
 node:
 	@tools/need node
-	GOOS=js GOARCH=wasm $(GO_TEST) -short -exec="$(CURDIR)/tools/cache-test-pass $$(node --version) $(CURDIR)/tools/node-exec" $(NODE_PACKAGES)
+	$(GO) build -o .bin/build-webapp ./build/webapp
+	GOOS=js GOARCH=wasm $(GO_TEST) -short -exec="$(CURDIR)/tools/cache-test-pass $(RUNNER_VERSION) $(CURDIR)/tools/node-test" $(NODE_PACKAGES)
+node: RUNNER_VERSION = $$(node --version)-$$(cat build/webapp/*.go | git hash-object --stdin)
 
 npm:
 	@tools/need npm

@@ -102,15 +102,20 @@ func compile(ctx context.Context, unpatched bool) error {
 		return err
 	}
 	for pkg, name := range programs {
-		wasm, err := os.ReadFile(built + path.Base(pkg))
-		if err != nil {
-			return err
-		}
-		if err := write(filepath.Join("web", name), shrink(wasm)); err != nil {
+		if err := shrinkFile(filepath.Join("web", name), built+path.Base(pkg)); err != nil {
 			return err
 		}
 	}
 	return writeRuntime(filepath.Join(t.GOROOT, "lib", "wasm", "wasm_exec.js"))
+}
+
+// shrinkFile applies shrink to a file. Both names can be the same.
+func shrinkFile(to, from string) error {
+	wasm, err := os.ReadFile(from)
+	if err != nil {
+		return err
+	}
+	return write(to, shrink(wasm))
 }
 
 // shrink returns an equivalent program that compresses better.

@@ -40,6 +40,7 @@ func main() {
 	quality := flag.Int("quality", 9, "brotli quality, from 0 to 11")
 	vendor := flag.Bool("vendor", false, "only update "+vendored+" from package-lock.json; needs npm")
 	program := flag.String("program", "", "only build the `package` of a benchmark into "+built)
+	rewrite := flag.String("rewrite", "", "only rewrite the WebAssembly `file` in place, like the app's programs")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
@@ -59,6 +60,9 @@ func main() {
 			_, err := link(ctx, *unpatched, *program)
 			return err
 		}}}
+	}
+	if *rewrite != "" {
+		stages = []stage{{"rewriting " + filepath.Base(*rewrite), func() error { return shrinkFile(*rewrite, *rewrite) }}}
 	}
 	for _, s := range stages {
 		if err := s.runWithProgress(ctx); err != nil {
