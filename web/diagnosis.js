@@ -172,11 +172,15 @@
       if (lang && document.documentElement.lang !== lang) document.documentElement.lang = lang;
     }
 
-    /** Tells the program the URL and the user's preferences, if they have changed. */
+    /**
+     * Tells the program the URL and the user's preferences, if they have changed.
+     * @returns {Promise<void>}
+     */
     async function describe() {
       const mine = start();
+      const lang = page.language();
       let untranslated = "";
-      if (page.language() === "zh" && !mine.translated) {
+      if (lang === "zh" && !mine.translated) {
         const value = await get(page.web + "dist/translations.txt").then((response) => response.text(), (error) => void (untranslated = error.message));
         if (value && mine === session) mine.translated = (await request({ action: "translations", value })).used;
         if (value && mine.translated) scope.informerscope.bundles["dist/translations.txt"] = value; // for the lessons program
@@ -184,13 +188,15 @@
       await mine.client;
       while (inputs.size) await Promise.all(inputs); // Their replies can change the URL.
       writeLater();
+      if (mine !== session) return;
+      if (page.language() !== lang) return describe(); // The program needs the new language's texts first.
       const state = {
         ...dress(), base: location.href.replace(/#.*/, ""), web: page.web, hidden: !showing, report: page.report,
-        files: fileCount, lang: page.language(), untranslated, live: storage.tab.get("informerscope.live"),
+        files: fileCount, lang, untranslated, live: storage.tab.get("informerscope.live"),
       };
       // The program's own links are not news to it, and it may have moved on since it wrote them.
       const news = JSON.stringify([state, visits]);
-      if (mine !== session || news === mine.opened) return;
+      if (news === mine.opened) return;
       mine.opened = news;
       await request({ action: "open", value: JSON.stringify({ ...state, hash }), draw: true });
     }

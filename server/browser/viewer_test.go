@@ -76,6 +76,15 @@ func TestViewerOpensADroppedRecording(t *testing.T) {
 	p.waitForText(".v-tab[aria-pressed=true]", "控制循环")
 }
 
+func TestViewerChangesItsLanguageWhileItFollowsALink(t *testing.T) {
+	t.Parallel()
+	p := Open(t, Serve(t).URL+"/#p=controller", Options{})
+	p.waitForText("#diagnosis", "Open a recording")
+	// The event arrives before the program has answered the click.
+	Eval[bool](p, `(document.querySelector('#diagnosis [data-act=lang]').click(), dispatchEvent(new HashChangeEvent('hashchange')))`)
+	p.waitForText("#diagnosis [data-act=lang]", "English")
+}
+
 func TestViewerOpensAnArchiveWithDamageAndStrayFiles(t *testing.T) {
 	t.Parallel()
 	data := syntheticRecording(t, 20000)
