@@ -185,6 +185,9 @@ func TestOtherBrowsersRunThePage(t *testing.T) {
 				if name, begins := value[string](w, "files[0].name"), value[string](w, "files[0].blob.slice(0, 6).text()"); begins != "GIF89a" || !strings.HasSuffix(name, "-2-3.gif") {
 					w.Errorf("%s begins with %q, want a GIF of steps 2 and 3", name, begins)
 				}
+				// The dialog's sticky status line now covers its lower edge.
+				w.wait("document.querySelector('#share .said').innerText.includes('.gif')")
+				value[any](w, "(document.querySelector('[data-act=film-webm]').scrollIntoView({block: 'center'}), 0)")
 				w.click("[data-act=film-webm]")
 				w.wait("files.length === 2 || document.querySelector('#share').innerText.includes('WebM export needs HTTPS and a browser that can encode WebM')")
 				if value[int](w, "files.length") == 2 {
