@@ -1,0 +1,72 @@
+package load
+
+import "time"
+
+// backlog is the current stretch of time in which the queue is not empty. An outage does not count.
+type backlog struct {
+	isOpen    bool
+	since     time.Duration
+	successes int
+	repeats   int // successes since an object last had its first
+}
+
+// minEvidence is the smallest number of reconciles after which a backlog counts as endless.
+const minEvidence = 1000
+
+func (r *Run) countSuccess(key int) {
+	r.backlog.successes++
+	r.backlog.repeats++
+	o := &r.objects[key]
+	if !o.HasSucceeded && key < r.settings.Objects {
+		r.backlog.repeats = 0
+		r.result.Unfinished--
+		r.result.Drain = r.now
+	}
+	o.HasSucceeded = true
+}
+
+// watchBacklog follows each instant. It ends a run of Auto duration soon after its answer is known.
+func (r *Run) watchBacklog() {
+	depth := r.queue.depth()
+	r.result.PeakDepth = max(r.result.PeakDepth, depth)
+	b := &r.backlog
+	if b.isOpen {
+		r.result.Backlog = max(r.result.Backlog, r.now-b.since)
+	} else {
+		*b = backlog{since: max(r.now, r.settings.Outage)}
+	}
+	b.isOpen = depth > 0
+	if r.end == Forever && r.isSettled() {
+		r.end = roundUp(max(r.now+r.now/10, time.Second))
+	}
+}
+
+func (r *Run) isSettled() bool {
+	s := &r.settings
+	switch {
+	case r.nextChange != Forever || r.result.Unseen > 0:
+		return false
+	case r.result.Unfinished > 0:
+		return r.isStarving()
+	case r.backlog.isOpen:
+		return r.isEndless()
+	}
+	// The first round can use the client's burst, so frequent polls and resyncs need later rounds too.
+	isRare := s.period() > 2*s.round()
+	return isRare || r.now >= r.result.Drain+2*s.period()
+}
+
+// isEndless reports whether polls or resyncs have kept the queue from emptying for two rounds of all objects.
+func (r *Run) isEndless() bool {
+	period := r.settings.period()
+	isLong := r.backlog.successes >= r.evidence() && r.now-r.backlog.since >= 2*period
+	return period > 0 && r.backlog.isOpen && isLong
+}
+
+// isStarving reports whether keys of a higher priority keep some objects from their first reconcile.
+func (r *Run) isStarving() bool {
+	isStuck := r.result.Unfinished > 0 && r.backlog.repeats >= r.evidence()
+	return isStuck && r.settings.Queue == PriorityQueue && r.isEndless()
+}
+
+func (r *Run) evidence() int { return max(2*len(r.objects), minEvidence) }

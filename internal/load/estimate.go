@@ -1,0 +1,99 @@
+package load
+
+import "time"
+
+// The estimates in this file choose what to run. Every number in an answer comes from a run.
+
+// attempts returns the mean number of reconciles for each success.
+func (s *Settings) attempts() float64 { return 100 / (100 - s.Failures) }
+
+// workSeconds returns the time that one worker needs to reconcile every object once, without a client limit.
+func (s *Settings) workSeconds() float64 {
+	slow := 0
+	if s.SlowEvery > 0 {
+		slow = (s.Objects + s.SlowEvery - 1) / s.SlowEvery
+	}
+	return s.attempts() * (float64(s.Objects-slow)*s.Work.Seconds() + float64(slow)*s.SlowWork.Seconds())
+}
+
+// round returns the time in which the controller can reconcile every object once.
+func (s *Settings) round() time.Duration {
+	seconds := s.workSeconds() / float64(min(s.Workers, s.Objects))
+	if s.HasClientLimit() {
+		seconds = max(seconds, s.attempts()*float64(s.Objects*s.Calls)/s.QPS)
+	}
+	return time.Duration(min(seconds, MaxDuration.Seconds()) * float64(time.Second))
+}
+
+// period returns the shorter of the poll interval and the resync period, or 0 if the load has neither.
+func (s *Settings) period() time.Duration {
+	if s.Poll == 0 || s.Resync == 0 {
+		return max(s.Poll, s.Resync)
+	}
+	return min(s.Poll, s.Resync)
+}
+
+// stepsUntil estimates the steps that polls and resyncs cause.
+func (s *Settings) stepsUntil(end time.Duration) float64 {
+	if s.period() == 0 {
+		return 0
+	}
+	perObject := s.attempts() * float64(end) / float64(max(s.round(), s.period()))
+	if s.HasClientLimit() {
+		perObject *= float64(1 + s.Calls)
+	}
+	if s.Resync > 0 {
+		perObject += float64(end / s.Resync)
+	}
+	return perObject * float64(s.Objects)
+}
+
+// quickSteps is the size of a run that takes about a second in a browser.
+const quickSteps = 1_000_000
+
+// firstChange returns the time of the user's first change.
+func (s *Settings) firstChange() time.Duration {
+	if s.ChangeAt != Auto {
+		return s.ChangeAt
+	}
+	end := s.Duration
+	if end == Auto {
+		end = MaxDuration
+	}
+	if at := s.busyMoment(); at < end {
+		return at
+	}
+	return 0
+}
+
+// busyMoment returns a time at which the load is in the way of a change.
+func (s *Settings) busyMoment() time.Duration {
+	const longBacklog = 20 * time.Second
+	start := time.Duration(0)
+	if s.round() >= longBacklog {
+		start = time.Second // playback then shows the change apart from the first keys
+	}
+	switch {
+	case s.Question == Restart:
+		return start
+	case s.Outage > 0:
+		return s.Outage
+	case s.Resync > 0 && s.stepsUntil(s.Resync) <= quickSteps:
+		return s.Resync
+	case s.Poll > 0:
+		return roundUp(s.round() + s.Poll)
+	}
+	return start
+}
+
+// roundUp returns a round time that is at least d, and at most a quarter longer.
+func roundUp(d time.Duration) time.Duration {
+	unit := time.Millisecond
+	for _, factor := range []time.Duration{10, 10, 10, 5, 2, 3, 2, 5, 2, 3, 2} {
+		if 4*unit*factor > d {
+			break
+		}
+		unit *= factor
+	}
+	return (d + unit - 1) / unit * unit
+}

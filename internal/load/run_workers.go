@@ -1,0 +1,104 @@
+package load
+
+import "time"
+
+// dispatch gives keys to the idle workers.
+func (r *Run) dispatch() {
+	for len(r.idle) > 0 {
+		name, priority, ok := r.queue.get()
+		if !ok {
+			return
+		}
+		last := len(r.idle) - 1
+		worker := r.idle[last]
+		r.idle = r.idle[:last]
+		r.start(worker, numberOf(name), priority)
+	}
+}
+
+func (r *Run) start(worker, key, priority int) {
+	r.steps++
+	r.result.Reconciles++
+	o := &r.objects[key]
+	r.result.noteWaits(key, o, r.now)
+	r.result.Series.taken(r.now, r.now-o.dirtyAt)
+	if o.IsChanged {
+		r.result.Unseen--
+	}
+	o.IsDirty = false
+	o.IsChanged = false
+
+	r.workers[worker] = Worker{IsBusy: true, IsThrottled: true, Key: key, priority: priority}
+	r.tell(Event{Kind: Started, Key: key, Worker: worker})
+	r.proceed(worker)
+}
+
+// proceed continues a reconcile until it has to wait. A reconcile makes its API calls, and then does its work.
+func (r *Run) proceed(worker int) {
+	s := &r.settings
+	w := &r.workers[worker]
+	for r.client != nil && w.calls < s.Calls {
+		r.steps++
+		w.calls++
+		if r.sleep(worker, time.Duration(r.client.When(int64(r.now), ""))) {
+			return
+		}
+	}
+	if w.IsThrottled {
+		w.IsThrottled = false
+		work := s.Work
+		if s.IsSlow(w.Key) {
+			work = s.SlowWork
+		}
+		if r.sleep(worker, work) {
+			return
+		}
+	}
+	r.finish(worker)
+}
+
+// sleep reports whether the worker has to wait.
+func (r *Run) sleep(worker int, d time.Duration) bool {
+	if d <= 0 {
+		return false
+	}
+	r.workers[worker].Since = r.now
+	r.workers[worker].Until = r.now + d
+	r.sleeping.AddAfter(int64(r.now), r.names.of(worker), int64(d), false)
+	return true
+}
+
+// finish treats a reconcile's result as controller-runtime does.
+func (r *Run) finish(worker int) {
+	w := &r.workers[worker]
+	o := &r.objects[w.Key]
+	name := r.names.of(w.Key)
+	kind := Succeeded
+	o.HasFailed = r.now < r.settings.Outage || r.settings.Fails(w.Key, o.attempts)
+	o.attempts++
+	if o.HasFailed {
+		kind = Failed
+		r.delay(w.Key, w.priority, time.Duration(r.limiter.When(int64(r.now), name)))
+	} else {
+		r.limiter.Forget(name)
+		r.poll(w.Key, w.priority)
+		r.countSuccess(w.Key)
+	}
+	r.queue.done(name)
+	w.IsBusy = false
+	r.idle = append(r.idle, worker)
+	r.tell(Event{Kind: kind, Key: w.Key, Worker: worker})
+}
+
+func (r *Run) poll(key, priority int) {
+	if r.settings.Poll == 0 {
+		return
+	}
+	switch r.settings.PollPriority {
+	case LowPriority:
+		priority = lowPriority
+	case NormalPriority:
+		priority = 0
+	}
+	r.delay(key, priority, r.settings.Poll)
+}
