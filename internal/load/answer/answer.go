@@ -1,0 +1,125 @@
+// Package answer puts a load study into words, for the web app and the terminal. Its texts mark code with backticks.
+package answer
+
+import (
+	
+	"time"
+
+	"github.com/informerscope/informerscope/internal/load"
+)
+
+// Answer is the result of a study. A sentence that does not apply is "".
+type Answer struct {
+	Wait    string // how long a change waits
+	Backlog string // how long the backlog lasts
+	Limit   string // what limits it; "" until the study has ended
+	// Cut says that the run ended before its answer was complete. Show it with every other sentence.
+	Cut   string
+	Facts []string
+}
+
+// Of returns the answer of a study whose base run has ended.
+func Of(t load.Text, study *load.Study) Answer {
+	r := study.Base
+	return Answer{Wait: WaitOf(t, r), Backlog: BacklogOf(t, r), Limit: limit(t, study), Cut: CutOf(t, r), Facts: FactsOf(t, r)}
+}
+
+// Join joins the sentences that are not empty.
+func Join(t load.Text, sentences ...string) string {
+	joined := ""
+	for _, sentence := range sentences {
+		if joined != "" && sentence != "" {
+			joined = t("load.join", "first", joined, "second", sentence)
+		} else {
+			joined += sentence
+		}
+	}
+	return joined
+}
+
+// LeftOut says what the model leaves out.
+func LeftOut(t load.Text) string { return t("load.left-out") }
+
+// WaitOf says how long the user's change waits in a run, or returns "" if there was no change.
+func WaitOf(t load.Text, r *load.Result) string {
+	wait := r.Wait()
+	key := "load.wait." + r.Settings.Change
+	switch {
+	case r.Changes == 0:
+		return ""
+	case wait == load.Measure{}:
+		key += ".none"
+	case r.Changes > 1 && !wait.IsLowerBound:
+		key += ".longest"
+	}
+	return t(key, "time", measured(t, wait))
+}
+
+// BacklogOf says how long the backlog of a run lasts.
+func BacklogOf(t load.Text, r *load.Result) string {
+	switch {
+	case r.IsStarving:
+		return t("load.backlog.starving", "n", load.Count(r.Unfinished), "of", load.Count(r.Settings.Objects))
+	case r.IsEndless:
+		return t("load.backlog.endless")
+	case r.Settings.Outage >= r.Settings.Duration:
+		return t("load.backlog.in-outage")
+	case r.Settings.Outage > 0:
+		return t("load.backlog.outage", "time", measured(t, r.LongestBacklog()))
+	}
+	return t("load.backlog.lasts", "time", measured(t, r.LongestBacklog()))
+}
+
+// CutOf says why some numbers of a run are only lower bounds, or returns "".
+func CutOf(t load.Text, r *load.Result) string {
+	end := load.Span(t, r.Settings.Duration)
+	isBacklogOpen := !r.IsEndless && r.LongestBacklog().IsLowerBound
+	switch {
+	case r.IsCut:
+		return t("load.cut.limit", "time", end, "steps", load.Count(load.MaxSteps), "days", load.Count(int(load.MaxDuration.Hours())/24))
+	case r.Wait().IsLowerBound || isBacklogOpen:
+		return t("load.cut.duration", "time", end)
+	case r.Changes < r.Settings.Changes:
+		return t("load.cut.changes", "time", end, "n", load.Count(r.Changes), "of", load.Count(r.Settings.Changes))
+	}
+	return ""
+}
+
+// FactsOf returns the other results of a run.
+func FactsOf(t load.Text, r *load.Result) (facts []string) {
+	switch {
+	case r.Changes == 1:
+		facts = append(facts, t("load.fact.change", "time", load.Span(t, r.Change.At)))
+	case r.Changes > 1:
+		facts = append(facts, t("load.fact.changes", "n", load.Count(r.Changes), "time", load.Span(t, r.Change.At)))
+	}
+	if r.Unfinished == 0 {
+		facts = append(facts, t("load.fact.drain", "time", load.Span(t, r.Drain)))
+	} else {
+		facts = append(facts, t("load.fact.unfinished", "n", load.Count(r.Unfinished)))
+	}
+	end := load.Span(t, r.Settings.Duration)
+	return append(facts, t("load.fact.run", "end", end, "n", load.Count(r.Reconciles), "time", load.Span(t, r.LongestWait)))
+}
+
+func limit(t load.Text, study *load.Study) string {
+	if !study.IsDone() {
+		return ""
+	}
+	r := study.Base
+	if study.Limit == nil {
+		isQuick := max(r.Change.Wait, r.LongestBacklog().Time) <= 2*time.Second && !r.IsEndless
+		if isQuick || CutOf(t, r) != "" {
+			return ""
+		}
+		return t("load.limit.none")
+	}
+		return t("load.limit." + study.Limit.Name)
+}
+
+func measured(t load.Text, m load.Measure) string {
+	if m.IsLowerBound {
+		return t("load.at-least", "time", load.SpanDown(t, m.Time))
+	}
+	return load.Span(t, m.Time)
+}

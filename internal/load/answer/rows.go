@@ -1,0 +1,50 @@
+package answer
+
+import "github.com/informerscope/informerscope/internal/load"
+
+// Row is a line of the table that compares the fixes.
+type Row struct{ Label, Wait, Backlog, Effect string }
+
+// Header returns the names of the columns.
+func Header(t load.Text) Row {
+	return Row{t("load.column.label"), t("load.column.wait"), t("load.column.backlog"), t("load.column.effect")}
+}
+
+// BaseRow returns the row of the user's own settings.
+func BaseRow(t load.Text, base *load.Result) Row { return row(t, t("load.row.base"), base) }
+
+// TrialRow returns the row of a fix.
+func TrialRow(t load.Text, trial *load.Trial) Row {
+	s := &trial.Settings
+	label := t("load.fix."+trial.Name,
+		"workers", load.Count(s.Workers), "qps", value(s, "qps"), "burst", value(s, "burst"), "rate", value(s, "bucket-qps"),
+		"delay", load.Span(t, s.MaxDelay), "poll", load.Span(t, s.Poll))
+	r := row(t, label, trial.Result)
+	r.Effect = t("load.effect." + string(trial.Effect))
+	return r
+}
+
+// About explains how a fix works and what it costs.
+func About(t load.Text, trial *load.Trial) string { return t("load.fix." + trial.Name + ".about") }
+
+func row(t load.Text, label string, result *load.Result) Row {
+	r := Row{Label: label, Wait: measured(t, result.Wait()), Backlog: measured(t, result.LongestBacklog())}
+	if result.IsCut {
+		r.Label = t("load.row.cut", "label", label)
+	}
+	switch {
+	case result.Changes == 0:
+		r.Wait = "–"
+	case result.Wait() == load.Measure{}:
+		r.Wait = t("load.row.no-wait")
+	}
+	switch {
+	case result.IsStarving:
+		r.Backlog = t("load.row.starving")
+	case result.IsEndless:
+		r.Backlog = t("load.row.endless")
+	}
+	return r
+}
+
+func value(s *load.Settings, field string) string { return load.FieldOf(field).Get(s) }

@@ -1,0 +1,99 @@
+package load
+
+import (
+	"math"
+	"time"
+)
+
+// The names of the fixes. Links store them.
+const (
+	MoreWorkers    = "workers"
+	HigherQPS      = "qps"
+	WorkersAndQPS  = "workers-qps"
+	AddAtOnce      = "add"
+	LargerBucket   = "bucket"
+	ShorterBackoff = "backoff"
+	UsePriority    = "priority"
+	UseClientGo    = "client-go"
+	LowPolls       = "low-polls"
+	RarerPolls     = "poll"
+	NoResync       = "resync"
+	NoSlowKeys     = "slow"
+)
+
+// fix changes one thing, or nothing if it does not apply to the load.
+type fix struct {
+	name        string
+	raisesLimit bool
+	apply       func(*Settings)
+}
+
+var fixes = []fix{
+	{MoreWorkers, true, addWorkers},
+	{HigherQPS, true, raiseQPS},
+	{WorkersAndQPS, true, func(s *Settings) {
+		if s.HasClientLimit() {
+			addWorkers(s)
+			raiseQPS(s)
+		}
+	}},
+	{AddAtOnce, true, func(s *Settings) { s.Handler = PlainAdd }},
+	{LargerBucket, true, func(s *Settings) {
+		isUsed := s.CanFail() || s.Handler == LimitedAdd
+		if s.HasBucket() && isUsed {
+			s.BucketQPS = min(math.Ceil(10*s.BucketQPS), maxRate)
+			s.BucketBurst = min(10*s.BucketBurst, maxRate)
+		}
+	}},
+	{ShorterBackoff, true, func(s *Settings) {
+		if s.CanFail() && s.MaxDelay > time.Second {
+			s.MaxDelay = min(30*time.Second, roundUp(s.MaxDelay/3))
+		}
+	}},
+	{UsePriority, false, func(s *Settings) { s.Queue = PriorityQueue }},
+	{UseClientGo, false, func(s *Settings) { s.Queue = ClientGoQueue }},
+	{LowPolls, false, func(s *Settings) {
+		if s.Poll > 0 && s.PollPriority != LowPriority {
+			s.Queue = PriorityQueue
+			s.PollPriority = LowPriority
+		}
+	}},
+	{RarerPolls, false, func(s *Settings) {
+		if s.Poll > 0 {
+			s.Poll = min(roundUp(max(2*s.Poll, s.round()+s.round()/10)), MaxDuration)
+		}
+	}},
+	{NoResync, false, func(s *Settings) { s.Resync = 0 }},
+	{NoSlowKeys, false, func(s *Settings) {
+		if s.SlowWork > s.Work {
+			s.SlowEvery = 0
+		}
+	}},
+}
+
+// addWorkers chooses four times the workers, at least ten, and enough for the polls and resyncs.
+func addWorkers(s *Settings) {
+	workers := float64(max(4*s.Workers, 10))
+	if s.period() > 0 {
+		needed := math.Ceil(s.workSeconds() / s.period().Seconds())
+		if needed > float64(s.Workers) && s.Resync == 0 {
+			workers = float64(max(2*s.Workers, 10)) // polls spread out by themselves
+		}
+		workers = max(workers, needed)
+	}
+	s.Workers = int(min(workers, MaxWorkers))
+}
+
+// raiseQPS chooses ten times the client limit, and enough for the polls and resyncs.
+func raiseQPS(s *Settings) {
+	if !s.HasClientLimit() {
+		return
+	}
+	factor := 10.0
+	if s.period() > 0 {
+		needed := s.attempts() * float64(s.Objects*s.Calls) / s.period().Seconds()
+		factor = max(factor, math.Floor(needed/s.QPS)+1)
+	}
+	s.QPS = min(math.Ceil(factor*s.QPS), maxRate)
+	s.Burst = int(min(factor*float64(s.Burst), maxRate))
+}
