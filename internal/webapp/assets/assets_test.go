@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"io/fs"
 	"math/rand/v2"
+	"sync"
 	"testing"
 	"testing/fstest"
 
@@ -40,5 +41,31 @@ func TestArchiveStoresEachFileOnceAndReturnsEveryEncoding(t *testing.T) {
 	}
 	if archive[len(archive)/2] ^= 1; Verify(archive) == nil {
 		t.Error("Verify accepts a flipped bit")
+	}
+}
+
+func TestSimilarStepsAreCompressedTogether(t *testing.T) {
+	common := make([]byte, 20_000)
+	rand.NewChaCha8([32]byte{}).Read(common)
+	web := fstest.MapFS{Wasm: {}, "dist/stills/a/empty.svg": {}}
+	for _, name := range []string{"a/0.svg", "a/1.svg", "a/page.en.json", "b/0.svg", "b/1.svg"} {
+		web["dist/stills/"+name] = &fstest.MapFile{Data: append([]byte(name), common...)}
+	}
+	archive, err := Pack(web)
+	if err != nil || len(archive) > 3*len(common) || Verify(archive) != nil {
+		t.Fatalf("Pack: %d bytes, want about %d for each folder: %v; Verify: %v", len(archive), len(common), err, Verify(archive))
+	}
+	mounted := Mount(fstest.MapFS{}, archive)
+	var readers sync.WaitGroup
+	for name, want := range web {
+		readers.Go(func() {
+			if got, err := fs.ReadFile(mounted, name); err != nil || !bytes.Equal(got, want.Data) {
+				t.Errorf("%s: %d bytes, %v; want %d bytes", name, len(got), err, len(want.Data))
+			}
+		})
+	}
+	readers.Wait()
+	if archive[len(common)/2] ^= 1; Verify(archive) == nil {
+		t.Error("Verify accepts a flipped bit in a folder")
 	}
 }

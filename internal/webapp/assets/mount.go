@@ -7,8 +7,6 @@ import (
 	"io/fs"
 	"strings"
 	"sync"
-
-	"github.com/andybalholm/brotli"
 )
 
 // Mount returns web with its folder dist replaced by the content of archive.
@@ -28,12 +26,13 @@ func Embedded(web fs.FS) fs.FS {
 }
 
 func mount(web fs.FS, archive io.ReaderAt, size int64) fs.FS {
-	return &mounted{web, sync.OnceValues(func() (*zip.Reader, error) { return zip.NewReader(archive, size) })}
+	return &mounted{web: web, archive: sync.OnceValues(func() (*zip.Reader, error) { return zip.NewReader(archive, size) })}
 }
 
 type mounted struct {
 	web     fs.FS
 	archive func() (*zip.Reader, error)
+	folders folderReader
 }
 
 func inDist(name string) bool { return name == "dist" || strings.HasPrefix(name, "dist/") }
@@ -63,24 +62,22 @@ func (m *mounted) Open(name string) (fs.File, error) {
 	if err != nil || info.IsDir() {
 		return archive.Open(name)
 	}
-	data, err := content(archive, name)
+	data, err := m.content(archive, name, info)
 	if err != nil {
 		return nil, &fs.PathError{Op: "open", Path: name, Err: err}
 	}
 	return NewFile(data, info), nil
 }
 
-func content(archive fs.FS, name string) ([]byte, error) {
+func (m *mounted) content(archive fs.FS, name string, info fs.FileInfo) ([]byte, error) {
+	if header, ok := info.Sys().(*zip.FileHeader); ok && isJoined(header) {
+		return m.folders.read(archive, header)
+	}
 	source, derived := brotliSource(archive, name)
 	if !derived {
 		return fs.ReadFile(archive, name)
 	}
-	f, err := archive.Open(source)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	data, err := io.ReadAll(brotli.NewReader(f))
+	data, err := decompress(archive, source)
 	if err == nil && strings.HasSuffix(name, ".gz") {
 		data = Gzip(data)
 	}

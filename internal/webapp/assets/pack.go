@@ -2,12 +2,15 @@
 //
 // The archive holds each file once. If a file has a .br copy, only that copy is stored. The plain
 // file and its .gz copy are entries without content, and are derived when they are opened.
+// The rendered lesson steps are such entries too: each of their folders is compressed as a whole.
+
 package assets
 
 import (
 	"archive/zip"
 	"bytes"
 	"compress/gzip"
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -45,6 +48,7 @@ func Gzip(data []byte) []byte {
 func Pack(web fs.FS) ([]byte, error) {
 	var out bytes.Buffer
 	archive := zip.NewWriter(&out)
+	folders := folderWriter{}
 	err := fs.WalkDir(web, "dist", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || strings.HasPrefix(d.Name(), ".") {
 			return err
@@ -54,7 +58,11 @@ func Pack(web fs.FS) ([]byte, error) {
 			return err
 		}
 		header := &zip.FileHeader{Name: name}
-		if _, derived := brotliSource(web, name); derived {
+		_, derived := brotliSource(web, name)
+		if !derived && joinable(name) {
+			folders.add(header, data)
+		}
+		if derived || isJoined(header) {
 			header.UncompressedSize64 = uint64(len(data))
 			_, err := archive.CreateRaw(header)
 			return err
@@ -69,7 +77,7 @@ func Pack(web fs.FS) ([]byte, error) {
 		return err
 	})
 	if err == nil {
-		err = archive.Close()
+		err = errors.Join(folders.writeTo(archive), archive.Close())
 	}
 	return out.Bytes(), err
 }
@@ -81,7 +89,7 @@ func Verify(archive []byte) error {
 		return err
 	}
 	for _, f := range files.File {
-		if _, derived := brotliSource(files, f.Name); derived {
+		if _, derived := brotliSource(files, f.Name); derived || isJoined(&f.FileHeader) {
 			continue
 		}
 		r, err := f.Open()
