@@ -67,7 +67,9 @@ func TestUnknownAndTruncatedInstructionsAreRejected(t *testing.T) {
 	}
 }
 
-func TestASimplifiedProgramBehavesTheSame(t *testing.T) {
+// buildFlow returns the program in testdata/flow, as the linker writes it.
+func buildFlow(t *testing.T) []byte {
+	t.Helper()
 	if testing.Short() {
 		t.Skip("compiles the runtime to WebAssembly")
 	}
@@ -79,11 +81,16 @@ func TestASimplifiedProgramBehavesTheSame(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return original
+}
+
+func TestASimplifiedProgramBehavesTheSame(t *testing.T) {
+	original, file := buildFlow(t), filepath.Join(t.TempDir(), "flow.wasm")
 	simplified, err := simplifyCode(original)
 	if err != nil || len(simplified) >= len(original) {
 		t.Fatalf("%d bytes became %d: %v", len(original), len(simplified), err)
 	}
-	for _, program := range [][]byte{original, simplified} {
+	for _, program := range [][]byte{original, simplified, shrink(original)} {
 		if err := write(file, program); err != nil {
 			t.Fatal(err)
 		}

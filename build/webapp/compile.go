@@ -120,7 +120,7 @@ func shrinkFile(to, from string) error {
 
 // shrink returns an equivalent program that compresses better.
 func shrink(wasm []byte) []byte {
-	for _, rewrite := range []func([]byte) ([]byte, error){simplifyCode, mergeSegments} {
+	for _, rewrite := range []func([]byte) ([]byte, error){simplifyCode, mergeSegments, packTables} {
 		smaller, err := rewrite(wasm)
 		if err != nil {
 			fmt.Println("  note: the app is larger than usual:", err)

@@ -23,6 +23,9 @@ const (
 	opLocalTee     = 0x22
 	opGlobalSet    = 0x24
 	opFirstLoad    = 0x28
+	opI32Load      = 0x28
+	opI32Load8U    = 0x2d
+	opI32Store     = 0x36
 	opFirstStore   = 0x36
 	opLastStore    = 0x3e
 	opMemorySize   = 0x3f
@@ -31,6 +34,13 @@ const (
 	opF32Const     = 0x43
 	opF64Const     = 0x44
 	opFirstNumeric = 0x45
+	opI32Eq        = 0x46
+	opI32LtU       = 0x49
+	opI32Add       = 0x6a
+	opI32Sub       = 0x6b
+	opI32Mul       = 0x6c
+	opI32Shl       = 0x74
+	opI32ShrS      = 0x75
 	opI64Add       = 0x7c
 	opWrap         = 0xa7
 	opExtend       = 0xad // unsigned
@@ -45,8 +55,10 @@ const (
 
 // Types of WebAssembly.
 const (
-	typeEmpty = 0x40
-	typeI64   = 0x7e
+	typeEmpty    = 0x40
+	typeFunction = 0x60
+	typeI64      = 0x7e
+	typeI32      = 0x7f
 )
 
 // instruction is a decoded WebAssembly instruction.
@@ -62,7 +74,8 @@ func (in instruction) is(op byte, operand int64) bool { return in.op == op && in
 func encode(op byte, operand int64) instruction {
 	encoded := binary.AppendUvarint([]byte{op}, uint64(operand))
 	last := len(encoded) - 1
-	if op == opI64Const && encoded[last]&signBit != 0 {
+	signed := op == opI32Const || op == opI64Const
+	if signed && encoded[last]&signBit != 0 {
 		encoded[last] |= moreBit
 		encoded = append(encoded, 0)
 	}

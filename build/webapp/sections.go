@@ -10,7 +10,10 @@ import (
 const (
 	wasmHeaderSize   = 8
 	typeSection      = 1
+	importSection    = 2
 	functionSection  = 3
+	startSection     = 8
+	elementSection   = 9
 	codeSection      = 10
 	dataSection      = 11
 	dataCountSection = 12
