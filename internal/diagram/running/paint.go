@@ -19,7 +19,7 @@ type painter struct {
 
 	scenery, cacheLayer, indexLayer, backlog, ownerLayer layer
 
-	cacheGrid  grid
+	cacheGrid  diagram.Grid
 	cacheScale int
 	named      []*group // the owners in the legend
 	seats      seats

@@ -52,20 +52,20 @@ func (p *painter) showCache() {
 func (p *painter) placeCache(isQuiet bool) {
 	all := p.g.cache.objects.sorted()
 	area := p.cacheArea.Inset(layout.Insets{Top: p.headingH() + 1})
-	if len(all) > gridOf(area, p.dotPitch()).cells {
+	if len(all) > diagram.GridOf(area, p.dotPitch()).Cells {
 		area.H -= lineH // for the scale
 	}
 	largest := p.token + math.Floor(p.pad*0.45)
-	withRoom := fitGrid(area, len(all)*3/2, largest, p.dotPitch())
-	if tagged := fitGrid(area, len(all), diagram.SmallToken+2, p.dotPitch()); tagged.pitch > max(diagram.SmallToken, withRoom.pitch) {
+	withRoom := diagram.FitGrid(area, len(all)*3/2, largest, p.dotPitch())
+	if tagged := diagram.FitGrid(area, len(all), diagram.SmallToken+2, p.dotPitch()); tagged.Pitch > max(diagram.SmallToken, withRoom.Pitch) {
 		withRoom = tagged
 	}
 	old := p.cacheGrid
-	isTooFine := isQuiet && fitGrid(area, len(all)*2, largest, p.dotPitch()).pitch > old.pitch
-	if old.area != area || old.cells < len(all) || isTooFine {
+	isTooFine := isQuiet && diagram.FitGrid(area, len(all)*2, largest, p.dotPitch()).Pitch > old.Pitch
+	if old.Area != area || old.Cells < len(all) || isTooFine {
 		p.cacheGrid = withRoom
 	}
-	p.cacheScale = p.cacheGrid.scaleFor(len(all))
+	p.cacheScale = p.cacheGrid.ScaleFor(len(all))
 	isSmall := len(all) <= largeCache && p.cacheScale == 1
 	if isQuiet || !isSmall || p.cacheGrid != old {
 		p.seats = seats{}
@@ -82,15 +82,15 @@ func (p *painter) cell(o *object) point {
 			o.position = p.g.cache.objects.position(o)
 			o.positionOf = p.g.cache.version
 		}
-		return p.cacheGrid.at(o.position / p.cacheScale)
+		return p.cacheGrid.At(o.position / p.cacheScale)
 	}
 	if seat, isSeated := p.seats.of[o]; isSeated {
-		return p.cacheGrid.at(seat)
+		return p.cacheGrid.At(seat)
 	}
-	return p.cacheGrid.at(p.seats.free)
+	return p.cacheGrid.At(p.seats.free)
 }
 
-func (p *painter) cachedSize() float64 { return p.cacheGrid.tokenSize(p.token) }
+func (p *painter) cachedSize() float64 { return p.cacheGrid.TokenSize(p.token) }
 
 // recedes reports whether an owner's dots are pale. Many owners share each colour in a large cluster, so only
 // those in the legend stand out.
@@ -140,7 +140,7 @@ func (p *painter) paintCache(c *draw.Canvas) {
 		p.heading(c, at, area.W, pipeline.StorePart, c.Msg("running.indexer"))
 	}
 	for i, o := range p.cachedSample() {
-		at := p.cacheGrid.at(i)
+		at := p.cacheGrid.At(i)
 		if p.seats.of != nil {
 			at = p.cell(o)
 		}

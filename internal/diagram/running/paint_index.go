@@ -93,18 +93,18 @@ func (p *painter) paintIndex(c *draw.Canvas, x *index, rows int, row rect) {
 
 // paintValue draws the keys of an index value, in the form that fits the longest row.
 func (p *painter) paintValue(c *draw.Canvas, value *group, longest int, area rect) {
-	cells := fitGrid(area, longest, math.Floor(min(area.H, diagram.SmallToken+4)), p.dotPitch()+1)
-	if cells.columns < longest { // the lines of one value are closer than those of two
-		cells = fitGrid(area.Inset(layout.Insets{Bottom: area.H / 6}), longest, cells.pitch, p.dotPitch()+1)
+	cells := diagram.FitGrid(area, longest, math.Floor(min(area.H, diagram.SmallToken+4)), p.dotPitch()+1)
+	if cells.Columns < longest { // the lines of one value are closer than those of two
+		cells = diagram.FitGrid(area.Inset(layout.Insets{Bottom: area.H / 6}), longest, cells.Pitch, p.dotPitch()+1)
 	}
-	if cells.cells < longest {
+	if cells.Cells < longest {
 		paintBar(c, value.colours, longest, area)
 		return
 	}
-	lines := (value.count + cells.columns - 1) / cells.columns
-	cells.area.Y += math.Floor((area.H - float64(lines)*cells.pitch) / 2)
+	lines := (value.count + cells.Columns - 1) / cells.Columns
+	cells.Area.Y += math.Floor((area.H - float64(lines)*cells.Pitch) / 2)
 	for i, o := range value.keys.sorted() {
-		p.paintToken(c, look{object: o, size: cells.tokenSize(p.token), style: asKey}, cells.at(i))
+		p.paintToken(c, look{object: o, size: cells.TokenSize(p.token), style: asKey}, cells.At(i))
 	}
 }
 

@@ -4,6 +4,8 @@ import (
 	"math"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
+
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -92,15 +94,15 @@ func (p *painter) showBacklog(keys []*object) (scale int) {
 	right := p.getX - (float64(p.taggedSlots())-0.5)*p.lanePitch()
 	left := p.lane.X + p.lane.H/3
 	turned := rect{W: p.lane.H - 4, H: right - left} // its rows are the lane's columns
-	cells := fitGrid(turned, len(keys), math.Floor(turned.W/2), p.dotPitch())
-	scale = cells.scaleFor(len(keys))
+	cells := diagram.FitGrid(turned, len(keys), math.Floor(turned.W/2), p.dotPitch())
+	scale = cells.ScaleFor(len(keys))
 	skipped := (scale - keys[0].ticket%scale) % scale // a dot keeps its key while the queue moves up
 	dots := (len(keys) - skipped + scale - 1) / scale
-	top := math.Round(p.laneY - float64(cells.columns)*cells.pitch/2)
+	top := math.Round(p.laneY - float64(cells.Columns)*cells.Pitch/2)
 	p.update(&p.backlog, [3]int{keys[0].ticket + skipped, dots, scale}, func(c *draw.Canvas) {
 		for i := range dots {
-			at := cells.at(i)
-			p.paintToken(c, look{object: keys[skipped+i*scale], size: cells.tokenSize(p.token), style: asKey}, pt(right-at.Y, top+at.X))
+			at := cells.At(i)
+			p.paintToken(c, look{object: keys[skipped+i*scale], size: cells.TokenSize(p.token), style: asKey}, pt(right-at.Y, top+at.X))
 		}
 	})
 	return scale

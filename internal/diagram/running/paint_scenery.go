@@ -71,7 +71,7 @@ func (p *painter) paintServer(c *draw.Canvas) {
 	cells := p.serverGrid()
 	for i, o := range p.served() {
 		c.As("obj:"+pipeline.ServerPart+":"+o.key, func() {
-			p.paintToken(c, look{object: o, size: cells.tokenSize(p.token)}, cells.at(i))
+			p.paintToken(c, look{object: o, size: cells.TokenSize(p.token)}, cells.At(i))
 		})
 	}
 }
@@ -84,12 +84,12 @@ func (p *painter) served() []*object {
 	return p.g.server.objects.sorted()
 }
 
-func (p *painter) serverGrid() grid {
+func (p *painter) serverGrid() diagram.Grid {
 	pitch := 38.0
 	if p.arrangement == compact {
 		pitch = p.token + 2 // three columns
 	}
-	return fitGrid(p.serverArea, len(p.served()), pitch, smallestPitch)
+	return diagram.FitGrid(p.serverArea, len(p.served()), pitch, smallestPitch)
 }
 
 func (p *painter) paintInformer(c *draw.Canvas) {

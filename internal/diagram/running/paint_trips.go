@@ -83,7 +83,7 @@ func (p tripPainter) onMainTrack(c *change, age time.Duration) point {
 	if age < reflectorLag {
 		way := []point{p.source, reflector}
 		if c.object != nil && len(p.served()) > 0 {
-			from := p.serverGrid().at(p.g.server.objects.position(c.object))
+			from := p.serverGrid().At(p.g.server.objects.position(c.object))
 			way = []point{from, pt(from.X, p.source.Y), pt(reflector.X, p.source.Y), reflector}
 		}
 		return along(way, share(age, reflectorLag))

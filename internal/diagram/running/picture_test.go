@@ -196,7 +196,7 @@ func TestPodsKeepTheirCellsDuringARollout(t *testing.T) {
 	}
 	r.wait(time.Minute)
 	for i, body := range bodies(r.resting(), r.painter.cacheArea) {
-		if diagram.Bounds(&body).Centre() != r.painter.cacheGrid.at(i) {
+		if diagram.Bounds(&body).Centre() != r.painter.cacheGrid.At(i) {
 			t.Fatalf("afterwards, %s is not in cell %d", body.Key, i)
 		}
 	}
