@@ -15,7 +15,7 @@ type queue interface {
 	// add adds a key after a delay, and reports whether the key became ready now.
 	add(now time.Duration, key string, priority int, after time.Duration) (ready bool)
 	// expire adds the next delayed key, which must be due.
-	expire(now time.Duration) (key string, ready bool)
+	expire(now time.Duration) (key string, priority int, ready bool)
 	nextDue() (machine.Time, bool)
 	get() (key string, priority int, ok bool)
 	done(key string)
@@ -39,9 +39,9 @@ func (q *clientGoQueue) add(now time.Duration, key string, _ int, after time.Dur
 	return ready
 }
 
-func (q *clientGoQueue) expire(now time.Duration) (string, bool) {
+func (q *clientGoQueue) expire(now time.Duration) (string, int, bool) {
 	key, _ := q.delayed.Expire(int64(now))
-	return key, q.add(now, key, 0, 0)
+	return key, 0, q.add(now, key, 0, 0)
 }
 
 func (q *clientGoQueue) get() (string, int, bool) {
@@ -67,9 +67,9 @@ func (q *priorityQueue) add(now time.Duration, key string, priority int, after t
 	return q.keys.Add(int64(now), key, priority, int64(after)).Ready
 }
 
-func (q *priorityQueue) expire(now time.Duration) (string, bool) {
-	key, _, ready := q.keys.Expire(int64(now))
-	return key, ready
+func (q *priorityQueue) expire(now time.Duration) (string, int, bool) {
+	key, outcome, ready := q.keys.Expire(int64(now))
+	return key, outcome.Priority, ready
 }
 
 func (q *priorityQueue) get() (string, int, bool) {

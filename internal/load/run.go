@@ -120,10 +120,10 @@ func (r *Run) moveClock(to time.Duration) {
 // instant applies everything that is due now. Real goroutines race here, so the order is a choice.
 func (r *Run) instant() {
 	for orForever(r.queue.nextDue()) <= r.now {
-		name, ready := r.queue.expire(r.now)
+		name, priority, ready := r.queue.expire(r.now)
 		key := numberOf(name)
 		r.objects[key].DueAt = 0
-		r.arrive(Due, key, ready)
+		r.arrive(Due, key, priority, ready)
 	}
 	if r.nextList == r.now {
 		r.list()
@@ -201,16 +201,17 @@ func (r *Run) handle(kind EventKind, key, priority int) {
 	if r.settings.Queue == PriorityQueue {
 		r.objects[key].DueAt = 0 // an Add ends the delay
 	}
-	r.arrive(kind, key, r.queue.add(r.now, name, priority, 0))
+	r.arrive(kind, key, priority, r.queue.add(r.now, name, priority, 0))
 }
 
 // arrive records an Add without a delay.
-func (r *Run) arrive(kind EventKind, key int, ready bool) {
+func (r *Run) arrive(kind EventKind, key, priority int, ready bool) {
 	if ready {
 		r.objects[key].IsDirty = true
 		r.objects[key].dirtyAt = r.now
 	}
-	r.tell(Event{Kind: kind, Key: key, IsMerged: !ready})
+	isLow := priority < 0 && r.settings.Queue == PriorityQueue
+	r.tell(Event{Kind: kind, Key: key, IsMerged: !ready, IsLow: isLow})
 }
 
 // delay adds a key after a positive time.

@@ -48,6 +48,8 @@ type Event struct {
 	Key      int
 	Worker   int  // from 0, for Started, Succeeded and Failed
 	IsMerged bool // the key was already dirty
+	IsLow    bool // an Add without a delay, or a key that is due, has a low priority
+
 }
 
 // Now returns the simulated time.

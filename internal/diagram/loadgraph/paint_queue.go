@@ -1,0 +1,119 @@
+package loadgraph
+
+import (
+	"strconv"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// laneAt returns the centre of a dot of the queue. The head is at the right.
+func (p *painter) laneAt(i int) point {
+	at := p.laneGrid.At(i)
+	return pt(p.lane.Right()-(at.Y-p.lane.X), at.X)
+}
+
+// heapAt returns the centre of a dot of the heap. The root is at the left.
+func (p *painter) heapAt(i int) point {
+	at := p.heapGrid.At(i)
+	return pt(at.Y, at.X)
+}
+
+// lengthOf returns how far some keys reach from the first column of a grid, px.
+func (p *painter) lengthOf(g diagram.Grid, keys int) float64 {
+	return g.Pitch * min(float64(keys)/float64(p.key.scale*g.Columns), float64(g.Cells/g.Columns-1))
+}
+
+func (p *painter) showQueue() {
+	g, n, scale := p.g, &p.counts, p.key.scale
+	// A slow key is shown if it is rare among the dots, and if it stays in its cell for long enough.
+	showsSlow := g.settings.SlowEvery > 4*(scale-1) && !g.isBrief(g.settings.SlowWork)
+	skipped := (scale - g.taken%scale) % scale // a dot keeps its key while the queue advances
+	p.showFreeLane()
+	p.showDots("queue", p.laneGrid, dotsFor(n.queued, scale), p.laneAt, func(i int) dot {
+		first, end := i*scale, min((i+1)*scale, n.queued)
+		d := p.keyDot(g.order.at(min(first+skipped, end-1)))
+		if first >= n.queued-n.low {
+			d |= asHollow
+		}
+		for ahead := first; showsSlow && ahead < end; ahead++ {
+			if g.settings.IsSlow(g.order.at(ahead)) {
+				d |= asSlow
+			}
+		}
+		return d
+	})
+	l := p.headingOf(p.dirty)
+	p.write(&l, draw.Start, draw.Text2, p.count("loadgraph.queued", n.queued))
+	p.explain(&l, noBand|asHollow, draw.Text2, p.countIfAny("loadgraph.low", n.low))
+	p.explain(&l, asSlow, draw.Text2, p.countIfAny("loadgraph.slow-key", oneIf(showsSlow)))
+	p.write(&l, draw.End, draw.Text2, p.view.Text("loadgraph.head"))
+}
+
+// showFreeLane continues the track up to the tail of the queue.
+func (p *painter) showFreeLane() {
+	end := p.lane.Right()
+	if n := p.counts.queued; n > 0 {
+		end = max(p.lane.X, p.laneAt((n-1)/p.key.scale).X-p.laneGrid.Pitch/2-p.rail)
+	}
+	p.pass("lane", strconv.Itoa(int(end)), point{}, func(c *draw.Canvas) {
+		diagram.PaintTrack(c, p.rail, pt(p.lane.X-1, p.laneY), pt(end, p.laneY))
+	})
+}
+
+// showHeap draws the delayed keys band by band, starting with the band that is due first.
+func (p *painter) showHeap() {
+	left, band, passed := p.counts.heap, 0, 0
+	p.showDots("heap", p.heapGrid, dotsFor(p.counts.delayed, p.key.scale), p.heapAt, func(i int) dot {
+		for passed <= i*p.key.scale {
+			for b := range left {
+				if left[b].count > 0 && (left[band].count == 0 || left[b].due < left[band].due) {
+					band = b
+				}
+			}
+			passed += left[band].count
+			left[band].count = 0
+		}
+		return p.bandDot(band)
+	})
+	l := p.headingOf(p.heap)
+	p.write(&l, draw.Start, draw.Text2, p.count("loadgraph.heap", p.counts.delayed))
+	p.showCountdown()
+}
+
+// showCountdown says why the keys are delayed, and when the next one is due.
+func (p *painter) showCountdown() {
+	const radius, steps = 4.5, 48
+	l, next := p.noteOf(p.heap), p.counts.next
+	ring, due, left := "", "", time.Duration(0)
+	if next != nil && !p.g.isBrief(next.DueAt-max(next.DelayedAt, p.g.lastDue)) {
+		left = steps * (next.DueAt - p.g.Now()) / (next.DueAt - next.DelayedAt)
+		due = p.view.Text("loadgraph.due", "time", load.Span(p.view.Text, next.DueAt-p.g.Now()))
+	}
+	p.write(&l, draw.Start, draw.Text2, p.delayReason())
+	at := pt(l.right-radius, l.y-radius)
+	l.right -= 2*radius + 5
+	if p.write(&l, draw.End, draw.Text2, due) {
+		ring = strconv.Itoa(int(left))
+	}
+	p.pass("countdown", ring, at, func(c *draw.Canvas) { c.Ring(0, 0, radius, float64(left+1)/steps, draw.Wait, 2, draw.Line) })
+}
+
+func (p *painter) delayReason() string {
+	n, s := &p.counts, p.g.settings
+	switch {
+	case n.delayed == 0:
+		return ""
+	case n.retries == n.delayed:
+		return p.view.Text("loadgraph.retries")
+	case n.retries > 0:
+		return p.count("running.heap", n.retries)
+	case s.Poll == 0:
+		return p.view.Text("loadgraph.limited")
+	case s.Handler == load.LimitedAdd:
+		return p.view.Text("loadgraph.mixed")
+	}
+	return p.view.Text("loadgraph.polls")
+}

@@ -1,0 +1,108 @@
+package loadgraph
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// showScenery draws the boxes and the tracks.
+func (p *painter) showScenery() {
+	isOutage := p.g.Now() < p.g.settings.Outage
+	p.layers = append(p.layers, p.piece("scenery", strconv.FormatBool(isOutage), func(c *draw.Canvas) {
+		if p.hasInformer() {
+			p.paintBox(c, flow.ServerBox, p.server, "loop.server")
+			p.paintBox(c, flow.InformerBox, p.informer, "diagram.informer")
+		}
+		p.paintBox(c, flow.Box{Fill: draw.Plate, Edge: flow.QueueBox.Edge}, p.workqueue, "running.workqueue")
+		paintSet(c, p.dirty, draw.Lit, draw.Dirty, 0.5)
+		paintRect(c, p.lane, 7, draw.Plate, draw.Dirty).StrokeAlpha = 0.5
+		paintSet(c, p.heap, draw.WaitTint, draw.Wait, 0.25)
+		if isOutage {
+			flow.Box{Fill: draw.Err, Edge: draw.Err}.Paint(c, p.processing)
+		} else {
+			paintSet(c, p.processing, flow.ReconcileBox.Fill, flow.ReconcileBox.Edge, 0.7)
+		}
+		p.paintTracks(c)
+	}))
+}
+
+func (p *painter) titleOf(key string) draw.Run { return draw.Bold(strings.Trim(p.view.Text(key), "*")) }
+
+func (p *painter) titleLine(box rect) line {
+	return line{box.X + 10, box.Right() - 10, box.Y + p.title + p.pad - 4}
+}
+
+func (p *painter) paintBox(c *draw.Canvas, box flow.Box, r rect, key string) {
+	box.Paint(c, r)
+	l := p.titleLine(r)
+	c.Words(l.left, l.y, p.title, draw.Start, draw.Text, p.titleOf(key))
+}
+
+func paintSet(c *draw.Canvas, r rect, fill, edge draw.Ink, opacity float64) {
+	s := paintRect(c, r, 9, fill, edge)
+	s.FillAlpha = opacity
+	s.StrokeAlpha = 0.5
+}
+
+func (p *painter) paintTracks(c *draw.Canvas) {
+	const sign = 5.5
+	isLimited := p.g.settings.Handler == load.LimitedAdd
+	for t := range tracks {
+		if t != limitTrack || isLimited {
+			diagram.PaintTrack(c, p.rail, p.way(t)...)
+		}
+	}
+	middle := p.flagRow.Centre().Y
+	diagram.Chevron(c, pt(p.getX, middle), draw.Down, sign)
+	diagram.Chevron(c, pt((p.heap.Right()+p.processing.X)/2, p.returnY), draw.Left, sign)
+	diagram.Chevron(c, pt(p.dueX, middle), draw.Up, sign)
+	diagram.Chevron(c, pt(p.dirty.X-3, p.laneY), draw.Right, sign)
+	if isLimited {
+		diagram.Chevron(c, pt(p.dueX, middle+14), draw.Down, sign)
+	}
+	if p.hasInformer() {
+		diagram.Chevron(c, pt(p.source.X, (p.server.Bottom()+p.informer.Y)/2), draw.Down, sign)
+		diagram.Chevron(c, pt((p.informer.Right()+p.workqueue.X)/2, p.laneY), draw.Right, sign)
+	}
+}
+
+// showLegend says what the dots and the tokens stand for.
+func (p *painter) showLegend() {
+	l := p.titleLine(p.workqueue)
+	l.left += diagram.TextWidth(p.title, p.titleOf("running.workqueue")) + 12
+	p.write(&l, draw.Start, draw.Text2, p.count("loadgraph.scale", p.key.scale))
+	sample, colours := "", ""
+	if t := &p.g.traffic; t.now < t.sampledUntil {
+		sample = p.view.Text("loadgraph.sample")
+	}
+	if !p.isBlurred && p.g.settings.Objects > bands {
+		colours = p.view.Text("loadgraph.colours")
+	}
+	p.write(&l, draw.End, draw.Text2, sample)
+	p.write(&l, draw.Start, draw.Text2, colours)
+}
+
+// showInformer draws the first objects in the order of their keys. They are pale until they have been reconciled.
+func (p *painter) showInformer() {
+	objects, first := p.g.run.Objects(), p.g.settings.Objects
+	l := p.titleLine(p.server)
+	l.y += 18
+	p.write(&l, draw.Start, draw.Text2, p.count("loadgraph.objects", len(objects)))
+	scale := p.cacheGrid.ScaleFor(first)
+	l = line{p.cacheArea.X, p.cacheArea.Right(), p.cacheArea.Y - 6}
+	p.write(&l, draw.Start, draw.Text2, p.count("loadgraph.cache", scale))
+	p.showDots("cache", p.cacheGrid, dotsFor(first, scale), p.cacheGrid.At, func(i int) dot {
+		d := dot(p.g.bandOf(i*scale)) | asObject
+		if !objects[min((i+1)*scale, first)-1].HasSucceeded {
+			d |= asPale
+		}
+		return d
+	})
+	l = line{p.cacheArea.X, p.cacheArea.Right(), p.informer.Bottom() - 9}
+	p.explain(&l, noBand|asObject, draw.Text2, p.count("loadgraph.reconciled", p.counts.reconciled))
+}

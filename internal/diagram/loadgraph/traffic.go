@@ -1,0 +1,94 @@
+package loadgraph
+
+import (
+	"time"
+
+	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/wasm/outline"
+)
+
+// track is a way that tokens take.
+type track int
+
+const (
+	addTrack     track = iota // from the handler to the queue
+	dueTrack                  // from the heap to the queue
+	limitTrack                // from the handler to the heap
+	getTrack                  // from the queue to the workers
+	requeueTrack              // from the workers to the heap
+	tracks
+)
+
+// The times of the traffic are wall times.
+const (
+	tripTime   = 900 * time.Millisecond
+	headway    = tripTime / 4    // between two tokens on a track
+	noticeTime = 3 * time.Second // for which the graph says that it left an event out
+)
+
+// trip is a token in transit.
+type trip struct {
+	event     load.Event
+	track     track
+	start     time.Duration
+	isThrough bool // a worker took the key before its token had left, so the token goes on to the workers
+
+	route   *outline.Route // fixed in the first frame, so that the token moves evenly
+	painter *painter       // that chose the route
+
+}
+
+// traffic is the sample of the events that is on the tracks.
+type traffic struct {
+	now          time.Duration
+	trips        []trip // the oldest first
+	freeAt       [tracks]time.Duration
+	sampledUntil time.Duration
+}
+
+func (t *traffic) advance(elapsed time.Duration) {
+	t.now += elapsed
+	for len(t.trips) > 0 && t.now >= t.trips[0].start+tripTime {
+		t.trips = t.trips[1:]
+	}
+}
+
+func (t *traffic) observe(e load.Event, o *load.Object, s *load.Settings) {
+	switch {
+	case e.Kind == load.Due:
+		t.send(e, dueTrack)
+	case e.Kind == load.Started:
+		if !t.extend(e.Key) {
+			t.send(e, getTrack)
+		}
+	case e.Kind == load.Succeeded || e.Kind == load.Failed:
+		if o.DueAt > 0 && o.DelayedAt == e.At {
+			t.send(e, requeueTrack)
+		}
+	case s.Handler == load.LimitedAdd:
+		t.send(e, limitTrack)
+	default:
+		t.send(e, addTrack)
+	}
+}
+
+func (t *traffic) send(e load.Event, on track) {
+	if t.now < t.freeAt[on] {
+		t.sampledUntil = t.now + noticeTime
+		return
+	}
+	t.freeAt[on] = t.now + headway
+	t.trips = append(t.trips, trip{event: e, track: on, start: t.now})
+}
+
+// extend sends a key's token on to the workers, if it is about to leave for the queue.
+func (t *traffic) extend(key int) bool {
+	for i := len(t.trips) - 1; i >= 0 && t.trips[i].start == t.now; i-- {
+		if trip := &t.trips[i]; trip.event.Key == key && trip.track <= dueTrack {
+			trip.isThrough = true
+			t.freeAt[getTrack] = t.now + tripTime
+			return true
+		}
+	}
+	return false
+}
