@@ -78,6 +78,9 @@ func (g *Graph) Play(to, elapsed time.Duration, budget int) (reached bool) {
 	}
 	g.target = to
 	g.traffic.advance(elapsed)
+	if g.taken-g.finished < g.settings.Workers {
+		g.traffic.idleUntil = g.traffic.now + noticeTime
+	}
 	return g.run.Advance(to, budget)
 }
 
@@ -101,10 +104,12 @@ func (g *Graph) observe(e load.Event) {
 	default:
 		g.order.isStale = true
 	}
+	hasMarker := false
 	if e.Key == g.result.Change.Key {
 		g.followChange(e)
+		hasMarker = g.stage == queued || g.stage == working
 	}
-	if g.speed > 0 {
+	if g.speed > 0 && !hasMarker {
 		g.traffic.observe(e, o, g.settings)
 	}
 }
@@ -118,6 +123,9 @@ func (g *Graph) followChange(e load.Event) {
 		g.stage = working
 	case g.stage == working && isDone:
 		g.stage = seen
+		if g.isBrief(e.At-g.result.Change.At) && g.settings.Handler == load.PlainAdd { // nobody saw its marker
+			g.traffic.sendChange()
+		}
 	}
 }
 
@@ -131,5 +139,5 @@ func (g *Graph) isBrief(d time.Duration) bool {
 func (g *Graph) isBlurred() bool {
 	s := g.settings
 	rounds := max(1, g.result.Reconciles/s.Objects)
-	return s.Poll+s.Resync > 0 && g.isBrief(s.Duration/time.Duration(rounds*bands))
+	return s.Poll+s.Resync > 0 && g.isBrief(s.Duration/time.Duration(rounds*bands/2))
 }

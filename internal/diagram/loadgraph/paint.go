@@ -37,11 +37,13 @@ func Frame(graphs []*Graph, views []View) diagram.Frame {
 	return graphs[0].stack.Frame(passing, layers...)
 }
 
+func (g *Graph) mostObjects() int { return min(g.settings.Keys(), g.settings.Objects+g.result.Changes) }
+
 // mostKeys returns a limit for the keys in the queue, and for those in the heap.
 func (g *Graph) mostKeys() int {
 	s := g.settings
 	if s.Poll > 0 || s.CanFail() || s.Handler == load.LimitedAdd {
-		return min(s.Keys(), s.Objects+g.result.Changes)
+		return g.mostObjects()
 	}
 	return g.result.PeakDepth
 }
@@ -56,6 +58,7 @@ type painter struct {
 
 	laneGrid, heapGrid, cacheGrid, workerGrid diagram.Grid
 	crew                                      rect // around the workers
+	cacheScale                                int
 	hasCards, isBlurred                       bool
 
 	pieces  []piece
@@ -80,7 +83,9 @@ func (g *Graph) painterFor(v View, dots, scale int) *painter {
 		p := &painter{places: place(v), g: g, view: v, key: key}
 		p.laneGrid = centredGrid(p.laneArea(), dots, largest)
 		p.heapGrid = centredGrid(p.heapArea(), dots, p.laneGrid.Pitch)
-		p.cacheGrid = diagram.FitGrid(p.cacheArea, min(g.settings.Objects, maxDots(v)/4), largest, 7)
+		squares := diagram.Grid{Cells: min(diagram.GridOf(p.cacheArea, 7).Cells, maxDots(v)/3)}
+		p.cacheScale = squares.ScaleFor(g.mostObjects())
+		p.cacheGrid = diagram.FitGrid(p.cacheArea, dotsFor(g.mostObjects(), p.cacheScale), largest, 1)
 		p.placeWorkers()
 		g.painter = p
 	}

@@ -18,21 +18,17 @@ func (p *painter) showChange() {
 	at, size := p.changeAt()
 	stem, marker := "", ""
 	if size > 0 {
-		size = max(size, p.token+3)
+		size = max(size, p.token+4)
 		marker = string(n.stage)
 	}
 	if n.stage == queued {
 		stem = marker
 	}
 	p.pass("stem", stem, pt(at.X, 0), func(c *draw.Canvas) {
-		c.Line(0, p.lane.Y+1, 0, p.lane.Bottom()-1, draw.Plate, 6)
-		c.Line(0, p.lane.Y, 0, p.flagRow.Centre().Y, draw.Text, 2)
+		c.Line(0, p.lane.Y+1, 0, p.lane.Bottom()-1, draw.Plate, 4)
+		c.Line(0, p.lane.Y, 0, p.flagRow.Centre().Y-flagHeight/2+2, draw.Text, 2)
 	})
-	p.pass("change", marker, at, func(c *draw.Canvas) {
-		c.Disc(0, 0, size/2+2, draw.Plate, draw.None, 0)
-		c.Disc(0, 0, size/2, draw.Text, draw.None, 0)
-		paintStar(c, point{}, size*0.38, draw.Bg)
-	})
+	p.pass("change", marker, at, func(c *draw.Canvas) { paintMarker(c, size) })
 	p.showFlag(at.X)
 }
 
@@ -40,17 +36,16 @@ func (p *painter) showChange() {
 // Among small dots, the marker keeps to the middle of its column, because it would otherwise jump up and down.
 func (p *painter) changeAt() (at point, size float64) {
 	n := &p.counts
-	hasOwnCell := p.key.scale == 1 && p.laneGrid.Pitch >= 18
 	switch {
 	case n.stage == coming:
 		return pt(p.flagRow.X, 0), 0
 	case n.stage == seen:
 		return pt(p.flagRow.Right(), 0), 0
-	case n.stage == queued && hasOwnCell:
+	case n.stage == queued && p.hasLargeKeys():
 		return p.laneAt(n.ahead), dotSize(p.laneGrid)
 	case n.stage == queued:
-		return pt(p.laneAt(0).X-p.lengthOf(p.laneGrid, n.ahead), p.laneY), p.token + 7
-	case n.stage == delayed && hasOwnCell:
+		return pt(p.laneAt(0).X-p.lengthOf(p.laneGrid, n.ahead), p.laneY), p.token + 8
+	case n.stage == delayed && p.hasLargeKeys():
 		return p.heapAt(n.ahead), dotSize(p.heapGrid)
 	case n.stage == delayed:
 		return pt(p.heapAt(0).X+p.lengthOf(p.heapGrid, n.ahead), p.returnY), p.token
@@ -78,6 +73,12 @@ func (p *painter) showFlag(x float64) {
 		}
 		c.Words(left, 4.5, textSize, draw.Start, ink, runs...)
 	})
+}
+
+func paintMarker(c *draw.Canvas, size float64) {
+	c.Disc(0, 0, size/2+2, draw.Plate, draw.None, 0)
+	c.Disc(0, 0, size/2, draw.Text, draw.None, 0)
+	paintStar(c, point{}, size*0.38, draw.Bg)
 }
 
 func paintStar(c *draw.Canvas, at point, radius float64, ink draw.Ink) {

@@ -10,6 +10,7 @@ type dot uint8
 
 const (
 	bandMask dot = 7
+	neutral  dot = bands
 	noBand   dot = bands + 1 // the colours would flicker
 	asHollow dot = 1 << 3    // it has a low priority, or waits for the client limit
 	asPale   dot = 1 << 4
@@ -17,16 +18,20 @@ const (
 	asDirty  dot = 1 << 6
 	asObject dot = 1 << 7
 
-	idleWorker = noBand | asHollow | asPale
+	idleWorker = neutral | asHollow | asPale
 )
 
 func (d dot) look() string { return string([]byte{byte(d)}) }
 
 func (d dot) ink() draw.Ink {
-	if d&bandMask >= bands {
+	switch d & bandMask {
+	case noBand:
+		return draw.Proc
+	case neutral:
 		return draw.Neutral
 	}
-	return draw.TokenInk(int(d & bandMask))
+	byHue := [bands]int{0, 2, 5, 1, 3, 4}
+	return draw.TokenInk(byHue[d&bandMask])
 }
 
 func (d dot) paint(c *draw.Canvas, at point, size float64) *draw.Shape {
@@ -41,7 +46,7 @@ func (d dot) paint(c *draw.Canvas, at point, size float64) *draw.Shape {
 		outlineInside(body, draw.Plate, d.ink(), min(2, size/4.5))
 	}
 	if d&asPale != 0 {
-		body.Alpha = 0.3
+		body.Alpha = 0.4
 	}
 	return body
 }
@@ -56,14 +61,12 @@ func outlineInside(s *draw.Shape, fill, edge draw.Ink, width float64) {
 	s.R -= width / 2
 }
 
-func (p *painter) bandDot(band int) dot {
+func (p *painter) keyDot(key int) dot {
 	if p.isBlurred {
 		return noBand
 	}
-	return dot(band)
+	return dot(p.g.bandOf(key))
 }
-
-func (p *painter) keyDot(key int) dot { return p.bandDot(p.g.bandOf(key)) }
 
 func dotSize(g diagram.Grid) float64 { return max(g.Pitch*0.8, g.TokenSize(diagram.SmallToken)) }
 

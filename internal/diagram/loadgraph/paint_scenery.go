@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/load"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -17,6 +18,8 @@ func (p *painter) showScenery() {
 		if p.hasInformer() {
 			p.paintBox(c, flow.ServerBox, p.server, "loop.server")
 			p.paintBox(c, flow.InformerBox, p.informer, "diagram.informer")
+			paintRect(c, layout.Square(p.handler, 28), 8, draw.Plate, draw.Line)
+			c.Words(p.handler.X-20, p.handler.Y+8, textSize, draw.End, draw.Text2, draw.Regular(p.g.settings.Handler))
 		}
 		p.paintBox(c, flow.Box{Fill: draw.Plate, Edge: flow.QueueBox.Edge}, p.workqueue, "running.workqueue")
 		paintSet(c, p.dirty, draw.Lit, draw.Dirty, 0.5)
@@ -28,6 +31,9 @@ func (p *painter) showScenery() {
 			paintSet(c, p.processing, flow.ReconcileBox.Fill, flow.ReconcileBox.Edge, 0.7)
 		}
 		p.paintTracks(c)
+		if !p.hasCards {
+			paintRect(c, p.crew.Inset(layout.Even(-3, -2)), 6, draw.Plate, draw.Proc).StrokeAlpha = 0.45
+		}
 	}))
 }
 
@@ -80,29 +86,29 @@ func (p *painter) showLegend() {
 	if t := &p.g.traffic; t.now < t.sampledUntil {
 		sample = p.view.Text("loadgraph.sample")
 	}
-	if !p.isBlurred && p.g.settings.Objects > bands {
+	if p.g.settings.Objects > bands {
 		colours = p.view.Text("loadgraph.colours")
 	}
 	p.write(&l, draw.End, draw.Text2, sample)
 	p.write(&l, draw.Start, draw.Text2, colours)
 }
 
-// showInformer draws the first objects in the order of their keys. They are pale until they have been reconciled.
+// showInformer draws the objects in the order of their keys. They are pale until they have been reconciled.
 func (p *painter) showInformer() {
-	objects, first := p.g.run.Objects(), p.g.settings.Objects
+	objects := p.g.run.Objects()
 	l := p.titleLine(p.server)
 	l.y += 18
 	p.write(&l, draw.Start, draw.Text2, p.count("loadgraph.objects", len(objects)))
-	scale := p.cacheGrid.ScaleFor(first)
+	scale := p.cacheScale
 	l = line{p.cacheArea.X, p.cacheArea.Right(), p.cacheArea.Y - 6}
 	p.write(&l, draw.Start, draw.Text2, p.count("loadgraph.cache", scale))
-	p.showDots("cache", p.cacheGrid, dotsFor(first, scale), p.cacheGrid.At, func(i int) dot {
+	p.showDots("cache", p.cacheGrid, dotsFor(len(objects), scale), p.cacheGrid.At, func(i int) dot {
 		d := dot(p.g.bandOf(i*scale)) | asObject
-		if !objects[min((i+1)*scale, first)-1].HasSucceeded {
+		if !objects[min((i+1)*scale, len(objects))-1].HasSucceeded {
 			d |= asPale
 		}
 		return d
 	})
 	l = line{p.cacheArea.X, p.cacheArea.Right(), p.informer.Bottom() - 9}
-	p.explain(&l, noBand|asObject, draw.Text2, p.count("loadgraph.reconciled", p.counts.reconciled))
+	p.explain(&l, neutral|asObject, draw.Text2, p.count("loadgraph.reconciled", p.counts.reconciled))
 }

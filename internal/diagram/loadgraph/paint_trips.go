@@ -46,7 +46,7 @@ func (p *painter) wayOf(t *trip) []point {
 }
 
 func (p *painter) showTrips() {
-	const seats = int(tracks) * int(tripTime/headway)
+	const seats = int(tracks)*int(tripTime/headway) + 1
 	traffic := &p.g.traffic
 	for i := range traffic.trips {
 		t := &traffic.trips[i]
@@ -54,11 +54,16 @@ func (p *painter) showTrips() {
 			t.route = outline.NewRoute(diagram.Rounded(p.wayOf(t)...).Segs)
 			t.painter = p
 		}
-		at := pt(t.route.At(float64(traffic.now-t.start) / float64(tripTime)))
+		at := pt(t.route.At(float64(traffic.now-t.start) / float64(t.duration())))
 		at.X = max(at.X, p.view.X+p.token/2+1)
-		p.showToken(t.event, at)
+		if t.isChange {
+			at.X = max(at.X, p.view.X+p.token)
+			p.pass("trip", "change", at, func(c *draw.Canvas) { paintMarker(c, p.token+6) })
+		} else {
+			p.showToken(t.event, at)
+		}
 	}
-	for range seats - len(traffic.trips) {
+	for range seats - len(traffic.trips) { // the later pieces keep their numbers
 		p.piece("", "", nil)
 	}
 }
@@ -78,7 +83,7 @@ func (p *painter) showToken(e load.Event, at point) {
 		body := d.paint(c, point{}, p.token)
 		if hasFailed {
 			body.Fill = draw.Err
-			c.Path(draw.From(0, -4).V(1).Move(0, 2).V(4), draw.Bg, 2)
+			c.Path(draw.From(0, -3.5).V(0.5).Move(0, 1.8).V(3.5), draw.Bg, 2)
 		}
 	})
 }

@@ -17,7 +17,7 @@ func (p *painter) placeWorkers() {
 	p.hasCards = pitch >= narrowest
 	w, h := pitch*float64(n), min(area.H, 60)
 	if !p.hasCards {
-		p.workerGrid = centredGrid(area, n, narrowest)
+		p.workerGrid = centredGrid(area.Inset(layout.Even(2, 2)), n, 16)
 		w = float64(p.workerGrid.Columns) * p.workerGrid.Pitch
 		h = float64(dotsFor(n, p.workerGrid.Columns)) * p.workerGrid.Pitch
 	}
@@ -45,12 +45,17 @@ func (p *painter) workerDot(worker int) dot {
 		return idleWorker
 	}
 	d := p.keyDot(w.Key)
-	if p.g.settings.Failures > 0 && p.g.isBrief(w.Until-w.Since) { // retries shuffle the bands
+	isBrief := p.g.isBrief(w.Until - w.Since)
+	if isBrief && p.g.settings.Failures > 0 { // retries shuffle the bands
 		d = noBand
+	}
+	if t := &p.g.traffic; isBrief && t.now < t.idleUntil { // it would flash between busy and idle
+		d |= asPale
 	}
 	switch {
 	case w.IsThrottled:
 		d |= asHollow
+	case isBrief:
 	case p.g.settings.IsSlow(w.Key):
 		d |= asSlow
 	case p.g.run.Objects()[w.Key].IsDirty:
@@ -76,10 +81,11 @@ func (p *painter) showWorkers() {
 		outage = t("loadgraph.outage", "time", load.Span(t, left))
 	}
 	p.write(&l, draw.Start, draw.Err, outage)
-	p.explain(&l, noBand|asHollow, draw.Text, p.countIfAny("loadgraph.throttled", n.throttled))
+	p.explain(&l, neutral|asHollow, draw.Text, p.countIfAny("loadgraph.throttled", n.throttled))
 	p.explain(&l, asSlow, draw.Text, p.countIfAny("loadgraph.slow", n.slow))
-	p.explain(&l, noBand|asDirty, draw.Text2, p.countIfAny("loadgraph.both", n.both))
+	p.explain(&l, neutral|asDirty, draw.Text2, p.countIfAny("loadgraph.both", n.both))
 	p.write(&l, draw.End, draw.Text2, p.count("loadgraph.reconciles", p.g.finished))
+	p.write(&l, draw.Start, draw.Text2, p.countIfAny("loadgraph.per-worker", oneIf(!p.hasCards)))
 }
 
 // showCard draws a worker with its key and its progress. A bar that would flicker is full and pale.

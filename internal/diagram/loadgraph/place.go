@@ -31,10 +31,10 @@ type places struct {
 
 func place(v View) places {
 	const wide, roomy, tall = 720, 420, 260
-	p := places{pad: 8, lineH: 22, title: 16, rail: 6, token: 13}
+	p := places{pad: 8, lineH: 22, title: 16, rail: 6, token: 12}
 	margin, gap := 30.0, 30.0
 	if v.W < roomy || v.H < tall {
-		p = places{pad: 5, lineH: 19, title: 14, rail: 5, token: 11}
+		p = places{pad: 5, lineH: 19, title: 14, rail: 5, token: 10}
 		margin, gap = 19, 16
 	}
 	whole := rect{X: v.X + 1, Y: v.Y + 1, W: math.Floor(max(v.W, 240)) - 2, H: math.Floor(max(v.H, 180)) - 2}
@@ -61,7 +61,7 @@ func place(v View) places {
 	if p.hasInformer() {
 		p.handler.X = p.informer.Right() - 24
 		p.source = pt(p.handler.X, p.server.Centre().Y)
-		p.cacheArea = p.informer.Inset(layout.Insets{Left: 10, Right: 8, Top: p.laneY + 36 - p.informer.Y, Bottom: p.lineH + 2})
+		p.cacheArea = p.informer.Inset(layout.Insets{Left: 10, Right: 8, Top: p.laneY + 40 - p.informer.Y, Bottom: p.lineH + 2})
 	}
 	return p
 }
@@ -70,7 +70,7 @@ func (p *places) hasInformer() bool { return p.informer.W > 0 }
 
 // content returns the area of a box between its heading and its note.
 func (p *places) content(box rect) rect {
-	return box.Inset(layout.Insets{Left: p.pad, Right: p.pad, Top: p.lineH + 1, Bottom: p.lineH - 2})
+	return box.Inset(layout.Insets{Left: p.pad, Right: p.pad, Top: p.lineH, Bottom: p.lineH - 1})
 }
 
 // laneArea and heapArea are turned, because their dots fill one column after another.
@@ -84,13 +84,14 @@ func maxDots(v View) int {
 	if v.Sparse {
 		return 320
 	}
-	return 1100
+	return 720
 }
 
 // scaleFor returns how many keys a dot must stand for, so that some keys fit in the lane and in the heap.
 func scaleFor(v View, keys int) int {
-	const lanePitch, heapPitch = 6, 3
+	const lanePitch = 7
 	p := place(v)
+	heapPitch := min(4, math.Floor(p.heapArea().W/10))
 	room := min(maxDots(v), diagram.GridOf(p.laneArea(), lanePitch).Cells, diagram.GridOf(p.heapArea(), heapPitch).Cells)
 	return diagram.Grid{Cells: room}.ScaleFor(keys)
 }
