@@ -1,5 +1,5 @@
 // Package coursefile reads the course section of a lesson's files: the lesson's place in the course, its
-// actions and its search topics. docs/development/lessons.md describes the format.
+// actions, its load and its search topics. docs/development/lessons.md describes the format.
 package coursefile
 
 import (
@@ -20,6 +20,7 @@ const (
 	Part     = "part"
 	Core     = "core"
 	Action   = "action"
+	Load     = "load"
 	Topic    = "topic"
 	Symptom  = "symptom"
 	Overview = "overview"
@@ -29,7 +30,7 @@ const (
 // TopicKinds are the kinds of entries that search reads.
 var TopicKinds = []string{Topic, Symptom, Overview, Wrapper}
 
-var kinds = append([]string{Part, Core, Action}, TopicKinds...)
+var kinds = append([]string{Part, Core, Action, Load}, TopicKinds...)
 
 // fieldsOf returns the keys that an entry of a kind can have.
 func fieldsOf(kind string) []string {
@@ -38,8 +39,10 @@ func fieldsOf(kind string) []string {
 		return []string{"order"}
 	case Action:
 		return []string{"at", "label", "commands", "caption", "subject", "assert"}
+	case Load:
+		return []string{"settings", "label"}
 	}
-	return []string{"order", "title", "steps", "terms", "names", "phrases", "error", "finding", "screen", "answer", "partly", "told", "missing"}
+	return []string{"order", "title", "steps", "terms", "names", "phrases", "error", "finding", "screen", "load-of", "answer", "partly", "told", "missing"}
 }
 
 // Entry is a line "kind: id" and the fields below it.

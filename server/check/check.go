@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/versions"
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -37,7 +38,7 @@ func Command() *cobra.Command {
 		Short: "Run scenarios and check their assertions",
 		Long: `check runs each scenario on every engine and queue that it lists. For each failed assertion
 it prints the line, the actual and expected values, and a suggested fix. The exit status is
-1 if any scenario fails.
+1 if any scenario fails. A load scenario has no assertions, so check validates its settings.
 
 A directory is searched recursively for .iq files; - reads standard input. Translations
 next to a file (<name>.zh.md) are checked too: an unknown id is an error, and a missing
@@ -100,7 +101,9 @@ Verbs (start a step with +2s to advance the clock first):
 Assertion fields:
 ` + assertions() + `
 A scenario that declares a controller has these lines instead of the verbs above:
-` + loopLines()
+` + loopLines() + `
+A load scenario has only a header, with id, title and these keys:
+` + loadLines()
 }
 
 // helpRow writes a name and its wrapped description in two columns.
@@ -210,6 +213,10 @@ func check(f flags, args []string, cmd *cobra.Command) error {
 
 // checkOne reports whether the scenario holds; an error is why it cannot be told.
 func (f flags) checkOne(s cli.Script, out, stdout io.Writer) (good bool, err error) {
+	if loadfile.Is(s.Text) {
+		err = f.checkLoad(s, out, stdout)
+		return err == nil, err
+	}
 	l, err := s.Parse()
 	if err != nil {
 		return false, err

@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/versions"
+	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -66,6 +67,10 @@ func (o *oracles) of(v versions.Version) (one *versions.Oracle, err error) {
 // told.
 func (o *oracles) check(s cli.Script, on []versions.Version, out io.Writer) (good bool, err error) {
 	if good = true; len(on) == 0 {
+		return true, nil
+	}
+	if loadfile.Is(s.Text) {
+		fmt.Fprintf(out, "skip  %s  client-go: a load scenario runs only in the simulator\n", text.Visible(s.Name))
 		return true, nil
 	}
 	l, err := s.Parse()

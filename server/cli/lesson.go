@@ -15,6 +15,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/cli/lessonpath"
+	"github.com/informerscope/informerscope/internal/cli/loadscript"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
@@ -81,6 +82,9 @@ func Film(cmd *cobra.Command, name, engine, queue, lang string) (f *film.Film, s
 func translated(err error, lang string) error {
 	if e, ok := errors.AsType[*scenarios.Error](err); ok {
 		e.Text = scenarios.ErrorText(lang, e.Text)
+	}
+	if e, ok := errors.AsType[*loadscript.NoStepsError](err); ok {
+		e.Lang = lang
 	}
 	return err
 }

@@ -11,7 +11,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/cli/lessonpath"
+	"github.com/informerscope/informerscope/internal/cli/loadscript"
 	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -89,6 +91,9 @@ func read(name string, stdin io.Reader, traces bool) (Script, *input.Trace, erro
 
 // Parse reads the script, also that of an exercise, and the translations that lie beside it as <name>.<lang>.md.
 func (s Script) Parse() (l *scenarios.Lesson, err error) {
+	if loadfile.Is(s.Text) {
+		return nil, &loadscript.NoStepsError{Name: s.Name, Text: s.Text, Lang: "en"}
+	}
 	if scenarios.IsExercise(s.Text) {
 		var x *scenarios.Exercise
 		if x, err = scenarios.ParseExercise(s.Name, s.Text); err == nil {

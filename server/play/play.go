@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -18,6 +19,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/cli/codeflags"
+	"github.com/informerscope/informerscope/internal/cli/loadscript"
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/outfile"
 	"github.com/informerscope/informerscope/server/cli"
@@ -54,6 +56,9 @@ kubectl get. For each step it prints the command, the caption, the state and the
 
 If the output is not a terminal, play prints every step. With no argument, it lists the
 lessons.
+
+For a load scenario, which starts with a line such as "load: polling", play prints how long
+a change waits and which settings help. "informerscope check --syntax" lists its keys.
 
 --code also prints the function of client-go that each step runs. "|" marks the lines that
 ran, and ">" the line that decides the outcome. --func prints only that function.
@@ -111,6 +116,9 @@ func (f flags) play(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	shown, source, refused := cli.Film(cmd, sample.AsStdin(cmd, name), f.engine, f.queue, lang)
+	if script, isLoad := errors.AsType[*loadscript.NoStepsError](refused); isLoad {
+		return f.playLoad(cmd, p, script.Name, script.Text)
+	}
 	if shown == nil {
 		return refused
 	}

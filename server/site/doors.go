@@ -2,6 +2,7 @@ package site
 
 import (
 	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/search"
@@ -25,6 +26,9 @@ func (p page) doors() []door {
 		hash := "s=" + step.Lesson.ID + "&step=" + strconv.Itoa(step.N)
 		if step.Queue != "" {
 			hash += "&queue=" + step.Queue
+		}
+		if topic.Load != nil {
+			hash = strings.TrimPrefix(topic.Load.Hash().String(), "#")
 		}
 		symptoms.Links = append(symptoms.Links, link{topic.Title(p.Lang), p.App(hash)})
 	}

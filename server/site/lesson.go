@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/versions"
+	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/share/export"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
@@ -281,6 +282,10 @@ func (s *site) readOwn(dir string) (own []*scenarios.Lesson, err error) {
 		data, err := os.ReadFile(name)
 		if err != nil {
 			return nil, err
+		}
+		if loadfile.Is(string(data)) {
+			s.Progress(name + ": skipped, because a load scenario is not a lesson; open it in the web app and share its link")
+			continue
 		}
 		l, err := scenarios.Parse(name, string(data))
 		if err != nil {

@@ -25,6 +25,7 @@ import (
 	"github.com/informerscope/informerscope/internal/input/segments"
 	"github.com/informerscope/informerscope/internal/live/blocking"
 	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -230,7 +231,7 @@ func (s *source) decode(cmd *cobra.Command, name string, in *load.Input, p *prog
 	slices.SortStableFunc(rec.Processes, func(a, b *trace.File) int { return strings.Compare(a.Name, b.Name) })
 	if len(rec.Processes) == 0 && rec.Changes == nil {
 		lesson, err := cli.Script{Name: in.Other.Path, Text: rec.Text}.Parse()
-		if err != nil && !strings.HasSuffix(name, cli.Extension) {
+		if err != nil && !strings.HasSuffix(name, cli.Extension) && !loadfile.Is(rec.Text) {
 			err = fmt.Errorf("%s has no trace header and is not a valid scenario: %w", in.Other.Path, err)
 		}
 		if err != nil {

@@ -24,8 +24,10 @@ const (
 	titleKey    = "title"
 )
 
-// maxBytes limits the size of a file, as for other scenarios.
-const maxBytes = 1 << 20
+const (
+	maxBytes  = 1 << 20  // of a file, as for other scenarios
+	headBytes = 32 << 10 // that Is looks at, because the editor asks at each key press
+)
 
 // File is a load scenario.
 type File struct {
@@ -55,7 +57,7 @@ func isSetting(line string) bool {
 // Is reports whether a text is meant as a load scenario, even an invalid one. Such a text starts with settings that
 // include load or objects, which no other scenario has.
 func Is(text string) bool {
-	for _, line := range cleanLines(text[:min(len(text), maxBytes)]) {
+	for _, line := range cleanLines(text[:min(len(text), headBytes)]) {
 		key, value := cutSetting(line)
 		switch {
 		case key == questionKey, key == "objects" && value != "":

@@ -91,7 +91,9 @@ func (p *Page) Update(msg screen.Msg) bool {
 		p.open()
 	case stage.Rerun:
 		p.Apply(Restart{})
-	case Typed, Cursor, ToLine, Fill, RunAll, Stop, Translate, TypedTranslation, Compressed:
+	case Typed:
+		p.typed(m)
+	case Cursor, ToLine, Fill, RunAll, Stop, Translate, TypedTranslation, Compressed:
 		p.Apply(msg)
 	case Save:
 		p.Send(screen.Take(m))
@@ -213,5 +215,8 @@ func (p *Page) editor() *dom.Node {
 	s.FileChooser = p.Files.Chooser()
 	s.Tutorial = p.Tutorial()
 	s.ReferenceLink = p.LanguageLink()
+	if p.Model.File == nil {
+		s.LoadLink = p.loadLink(p.Model.Text)
+	}
 	return s.View()
 }

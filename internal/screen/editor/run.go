@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
@@ -51,6 +52,10 @@ func (m *Model) run(env Env) {
 func (m *Model) parseAndRun(env Env) {
 	m.runner.current, m.runner.pending = nil, nil
 	m.File, m.Shown, m.Marks, m.Ran = nil, false, nil, nil
+	if loadfile.Is(m.Text) {
+		m.checkLoad()
+		return
+	}
 	file, err := files.Parse("", m.Text)
 	if err != nil {
 		m.addError(err)

@@ -23,7 +23,8 @@ const maxListed = 20
 // Screen is the editor with what its view needs.
 type Screen struct {
 	*Model
-	Teller tell.Teller
+	Teller   tell.Teller
+	LoadLink string // runs the text if it is a load scenario
 	// These elements are shared with other pages.
 	FileChooser, Tutorial, ReferenceLink *dom.Node
 }
@@ -39,7 +40,7 @@ func (s Screen) View() *dom.Node {
 		s.translation(),
 		statusLine(s.Teller.Tell(s.Lacks)),
 		s.tools(),
-		statusLine(s.status()),
+		s.statusOrLoad(),
 		s.results(),
 		s.problems(),
 		dom.Details().Body(dom.Summary().Text(say("tutorial.title")), s.Tutorial),

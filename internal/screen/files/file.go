@@ -13,6 +13,8 @@ import (
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/live/watchtrace"
+	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -50,6 +52,9 @@ func ReadFile(name, text string, slow func(text string) io.Reader) (*File, error
 	}
 	if !utf8.ValidString(f.Text) {
 		return nil, &input.Message{Key: "input.encoding"}
+	}
+	if loadfile.Is(f.Text) {
+		return f, f.readLoad()
 	}
 	f.Lesson, err = Parse(name, f.Text)
 	return f, err
@@ -90,7 +95,8 @@ func inputMessage(m *input.Message) tell.Saying {
 // File is the user's scenario or recorded trace.
 type File struct {
 	Name, Text string
-	Lesson     *scenarios.Lesson // nil of a trace
+	Lesson     *scenarios.Lesson // nil for a trace or a load scenario
+	load       *load.Settings    // nil unless the file is a valid load scenario
 	rec        *trace.Recorder
 	loaded     *input.Trace      // nil for a scenario
 	watch      *input.Conversion // nil unless the trace was made from a watch

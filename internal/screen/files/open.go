@@ -153,6 +153,12 @@ func (m FileRead) do(ld *Loader) {
 			return
 		}
 	}
+	isLinked := ld.Hash.FromLink() && m.N == ld.brings
+	isForEditing := isLinked && ld.Has().Editor
+	if m.File != nil && m.File.load != nil && !isForEditing {
+		ld.openLoad(*m.File.load, isLinked)
+		return
+	}
 	if ld.edit(m.File, m.N) {
 		return
 	}
@@ -167,16 +173,11 @@ func (m FileRead) do(ld *Loader) {
 	if err == nil && m.File.Lesson != nil {
 		_, err = stage.NewLesson(m.File.Lesson, "", 0)
 	}
-	if known := (*input.Message)(nil); errors.As(err, &known) {
-		ld.Say(tell.Message("file.bad", "file", text.Visible(m.Name), "why", inputMessage(known)), true)
-		return
-	}
 	if err != nil {
-		ld.Say(tell.Message("file.bad", "file", text.Visible(m.Name), "why", screen.Refusal(err)), true)
-		*ld.Reference = errors.As(err, new(*scenarios.Error)) && !strings.HasSuffix(m.Name, ".jsonl") && !strings.HasSuffix(m.Name, ".ndjson")
+		ld.refuse(m.Name, err)
 		return
 	}
-	if ld.Hash.FromLink() && m.N == ld.brings {
+	if isLinked {
 		ld.brought(m.File)
 		ld.showNotices(m.File)
 		return
@@ -214,6 +215,19 @@ func (m FileRead) do(ld *Loader) {
 	ld.Hash.Page = "home" // it is opened anew, even under the same name
 	ld.Opening = true
 	ld.Visit(h)
+}
+
+// refuse says why a file cannot be opened.
+func (ld *Loader) refuse(name string, err error) {
+	why := screen.Refusal(err)
+	if known := (*input.Message)(nil); errors.As(err, &known) {
+		why = inputMessage(known)
+	}
+	if invalid := (*loadError)(nil); errors.As(err, &invalid) {
+		why = LoadProblem(invalid.problem)
+	}
+	ld.Say(tell.Message("file.bad", "file", text.Visible(name), "why", why), true)
+	*ld.Reference = errors.As(err, new(*scenarios.Error)) && !strings.HasSuffix(name, ".jsonl") && !strings.HasSuffix(name, ".ndjson")
 }
 
 // FileLost reports that a file's contents could not be loaded.

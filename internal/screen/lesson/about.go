@@ -117,6 +117,7 @@ func (p *Page) endOn(place string) *dom.Node {
 	}
 	if place == "wide" { // the other places have no room, and about lists them too
 		body = append(body, p.Course.ExercisesAfter(pl.Lesson)...)
+		body = append(body, p.loadLink()...)
 	}
 	return dom.Div().Class("end").Body(body...)
 }

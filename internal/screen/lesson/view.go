@@ -28,7 +28,7 @@ func (p *Page) View() screen.View {
 		Where:     p.where(),
 		Head:      p.head(),
 		Question:  p.QuestionOn("embed"),
-		Side:      p.side(),
+		Side:      append(p.side(), p.loadLinkBelowSide()...),
 		Transport: p.Transport.View(bar),
 	}
 }

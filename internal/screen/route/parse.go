@@ -105,6 +105,9 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 		h.Page = "play"
 	}
 	one("p", pageNames(), &h.Page)
+	if h.Page == LoadPage && h.FromLink() {
+		h.Page = "lesson" // it reads the file, and a load scenario then opens its own page
+	}
 	if h.isLesson() {
 		h.Turn = values["turn"]
 	}

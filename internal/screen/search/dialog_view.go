@@ -204,6 +204,9 @@ func (d *Dialog) topicResult(t TopicMatch, marked func(string) []*dom.Node) *dom
 		}
 		body = append(body, dom.A().DataSet("to", t.Screen).Text(d.T("search.open")).Attr("href", link))
 	}
+	if t.Load != nil {
+		body = append(body, t.Load.Anchor(&d.Context))
+	}
 	if t.Finding != "" {
 		manual := strings.Replace(findingsURL, "LANG/", strings.TrimPrefix(d.Lang()+"/", "en/"), 1)
 		body = append(body, dom.A().Target("_blank").Rel("noopener").Text(d.T("search.finding", "kind", t.Finding)).Attr("href", manual+"#"+t.Finding))
@@ -214,6 +217,9 @@ func (d *Dialog) topicResult(t TopicMatch, marked func(string) []*dom.Node) *dom
 // relatedQuestion shows a topic's question. Its answer is folded, because the user may have asked something else.
 func (d *Dialog) relatedQuestion(t *Topic, marked func(string) []*dom.Node) *dom.Node {
 	body := []*dom.Node{dom.Summary().Text(t.Title(d.Lang())), dom.P().Class("quote").Text(t.Note(d.Lang()))}
+	if t.Load != nil {
+		body = append(body, t.Load.Anchor(&d.Context))
+	}
 	if t.Coverage != Told {
 		body = append(body, dom.Ul().Class("hits").Body(d.stepResult(t.Steps[0], marked)))
 	}
@@ -236,11 +242,16 @@ func highlighted(query string) func(string) []*dom.Node {
 	return func(s string) []*dom.Node { return dom.Rich(s, words) }
 }
 
-// Symptoms links each common problem to the step that explains it.
+// Symptoms links each common problem to the load or the step that explains it.
 func (d *Dialog) Symptoms() *dom.Node {
 	var rows []*dom.Node
 	for _, t := range Symptoms() {
-		rows = append(rows, dom.Li().Body(d.stepLink(t.Steps[0], dom.Text(t.Title(d.Lang())))))
+		title := dom.Text(t.Title(d.Lang()))
+		link := d.stepLink(t.Steps[0], title)
+		if t.Load != nil {
+			link = dom.A().Href(d.Href(t.Load.Hash())).DataSet("to", route.LoadPage).Body(title)
+		}
+		rows = append(rows, dom.Li().Body(link))
 	}
 	return dom.Ul().Class("hits symptoms").Body(rows...)
 }

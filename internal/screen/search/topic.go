@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/screen/course/lessonload"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -60,6 +61,8 @@ type Topic struct {
 	Terms []*scenarios.Term
 	// Screen is the page of the web app that the topic is about, or "".
 	Screen string
+	// Load shows the problem with thousands of objects, or is nil. A symptom leads there instead of to its step.
+	Load *lessonload.Load
 	// Finding is the kind of finding that reports the problem in a real controller, or "".
 	Finding string
 

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/informerscope/informerscope/internal/coursefile"
+	"github.com/informerscope/informerscope/internal/screen/course/lessonload"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -116,6 +117,13 @@ func (t *Topic) set(from origin, key, value string) error {
 		}
 	case "screen":
 		t.Screen = value
+	case "load-of":
+		if l := scenarios.Find(value); l != nil {
+			t.Load = lessonload.Of(l)
+		}
+		if t.Load == nil {
+			return fmt.Errorf("%q is not a lesson with a load entry", value)
+		}
 	case "finding":
 		t.Finding = value
 	case "steps":

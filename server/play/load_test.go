@@ -1,0 +1,67 @@
+package play
+
+import (
+	"context"
+	"errors"
+	"io"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/server/cli/clitest"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// restartLoad drains after 1,001 × 7 ms.
+const restartLoad = "load: restart\nobjects: 1001\nreconcile: 7ms\nchange-at: 1s\n"
+
+func TestPlayAnswersTheExampleLoad(t *testing.T) {
+	for _, lang := range text.Langs() {
+		code, stdout, stderr := command(t, "", "play", "../../examples/load/polling.iq", "--lang", lang)
+		if code != 0 || stderr != "" {
+			t.Errorf("exit status %d: %s", code, stderr)
+		}
+		clitest.Golden(t, "load-"+lang+".txt", stdout)
+	}
+}
+
+func TestPlayOfALoad(t *testing.T) {
+	utf16 := "\xff\xfe" + strings.Join(strings.Split(restartLoad, ""), "\x00") + "\x00"
+	for _, c := range []struct {
+		source, flags string
+		code          int
+		want          string
+	}{
+		{restartLoad, "--all --no-color", 0, "Your change waits 6.007s Every object reconciled after 7.007s"},
+		{utf16, "", 0, "Your change waits 6.007s"},
+		{restartLoad, "--queue controller-runtime", 0, "Your change waits 1ms"},
+		{restartLoad + "duration: 3s", "", 0, "Your change waits at least 2s Every object reconciled after at least 3s"},
+		{restartLoad + "title: a\x07b", "", 0, text.Visible("a\x07b")},
+		{restartLoad + "workers: 0", "", 1, "stdin:5: workers must be"},
+		{restartLoad + "worker: 2", "--lang zh", 1, "stdin:5: 未知的设置项"},
+		{restartLoad, "--queue fifo", 2, "--queue must be one of client-go, priority"},
+		{restartLoad, "--engine classic", 2, "--engine does not apply"},
+		{restartLoad, "--trace a.json", 2, "--trace does not apply"},
+		{restartLoad, "--code", 2, "--code does not apply"},
+		{restartLoad, "--func Typed.Add", 2, "--func does not apply"},
+	} {
+		code, stdout, stderr := command(t, c.source, strings.Fields("play - "+c.flags)...)
+		if got := strings.Join(strings.Fields(stdout+stderr), " "); code != c.code || !strings.Contains(got, c.want) {
+			t.Errorf("%q %s: exit status %d, want %d and %q:\n%s%s", c.source, c.flags, code, c.code, c.want, stdout, stderr)
+		}
+	}
+}
+
+func TestALoadShowsProgressAndCanBeInterrupted(t *testing.T) {
+	say := text.For("en").Text
+	var terminal strings.Builder
+	err := finishStudy(t.Context(), load.NewStudy(load.Defaults()), &terminal, say)
+	if err != nil || !strings.HasSuffix(terminal.String(), "%\r\x1b[K") {
+		t.Errorf("the terminal shows %q, and the error is %v", terminal.String(), err)
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if err := finishStudy(ctx, load.NewStudy(load.Defaults()), io.Discard, say); !errors.Is(err, context.Canceled) {
+		t.Errorf("after an interrupt, the error is %v", err)
+	}
+}
