@@ -52,8 +52,7 @@ func (r *Run) isSettled() bool {
 		return r.isEndless()
 	}
 	// The first round can use the client's burst, so frequent polls and resyncs need later rounds too.
-	isRare := s.period() > 2*s.round()
-	return isRare || r.now >= r.result.Drain+2*s.period()
+	return s.isLight() || r.now >= r.result.Drain+2*s.period()
 }
 
 // isEndless reports whether polls or resyncs have kept the queue from emptying for two rounds of all objects.

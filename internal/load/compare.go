@@ -40,7 +40,7 @@ func (r *Result) LongestBacklog() Measure {
 	return first
 }
 
-// Two times differ only if the longer one exceeds both noticeable and the shorter one times significant.
+// Two times differ only if they are noticeable apart, and by a significant factor.
 const (
 	noticeable  = time.Second
 	significant = 1.2
@@ -49,10 +49,10 @@ const (
 // gain returns how many times shorter after is than before. It is 1 if they do not differ, or if nobody can tell.
 func gain(before, after Measure) (factor float64, isKnown bool) {
 	factor = float64(max(before.Time, noticeable)) / float64(max(after.Time, noticeable))
-		isShorter := factor >= significant && !after.IsLowerBound
+	isShorter := factor >= significant && !after.IsLowerBound
 	isLonger := factor <= 1/significant && !before.IsLowerBound
-	if isShorter || isLonger {
-
+	isNoticeable := (before.Time - after.Time).Abs() >= noticeable
+	if isNoticeable && (isShorter || isLonger) {
 		return factor, true
 	}
 	return 1, !before.IsLowerBound && !after.IsLowerBound

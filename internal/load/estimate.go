@@ -33,6 +33,22 @@ func (s *Settings) period() time.Duration {
 	return min(s.Poll, s.Resync)
 }
 
+// isLight reports whether polls and resyncs leave the controller idle for most of the time.
+func (s *Settings) isLight() bool { return s.period() == 0 || s.period() > 2*s.round() }
+
+// IsMarginal reports whether an uneven load is near the controller's capacity. Its queue can stay full, or keep
+// emptying, for many rounds by chance, so one run cannot tell whether it ever drains.
+func (s *Settings) IsMarginal() bool {
+	rest := s.period() // how long a key can stay out of the queue
+	if s.SlowEvery > 0 {
+		rest += time.Duration(s.Workers) * s.SlowWork
+	}
+	hasTwoPeriods := s.Poll > 0 && s.Resync > 0
+	hasDelays := s.CanFail() || s.Handler == LimitedAdd
+	isUneven := hasTwoPeriods || hasDelays || s.SlowEvery > 0
+	return isUneven && !s.isLight() && s.round() < 2*rest
+}
+
 // stepsUntil estimates the steps that polls and resyncs cause.
 func (s *Settings) stepsUntil(end time.Duration) float64 {
 	if s.period() == 0 {

@@ -39,8 +39,7 @@ var fixes = []fix{
 	}},
 	{AddAtOnce, true, func(s *Settings) { s.Handler = PlainAdd }},
 	{LargerBucket, true, func(s *Settings) {
-		isUsed := s.CanFail() || s.Handler == LimitedAdd
-		if s.HasBucket() && isUsed {
+		if s.UsesBucket() {
 			s.BucketQPS = min(math.Ceil(10*s.BucketQPS), maxRate)
 			s.BucketBurst = min(10*s.BucketBurst, maxRate)
 		}

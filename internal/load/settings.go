@@ -123,5 +123,10 @@ func (s *Settings) HasBucket() bool {
 	return s.Limiter == BucketLimiter || s.Limiter == DefaultLimiter && s.Queue == ClientGoQueue
 }
 
+// UsesBucket reports whether any key takes a token from that bucket.
+func (s *Settings) UsesBucket() bool {
+	return s.HasBucket() && (s.CanFail() || s.Handler == LimitedAdd)
+}
+
 // CanFail reports whether any reconcile returns an error.
 func (s *Settings) CanFail() bool { return s.Outage > 0 || s.Failures > 0 }

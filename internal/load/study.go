@@ -1,7 +1,5 @@
 package load
 
-
-
 // Trial is the same load with one fix.
 type Trial struct {
 	Name     string   // such as MoreWorkers
@@ -132,7 +130,6 @@ func (s *Study) namesLimit(trial *Trial) bool {
 var effectOrder = map[Effect]int{Helps: 0, Mixed: 1, NoEffect: 2, Unknown: 3, Hurts: 4}
 
 func (s *Study) precedes(a, b *Trial) bool {
-	
 	switch {
 	case a == s.Limit || b == s.Limit:
 		return a == s.Limit
@@ -152,14 +149,14 @@ func (s *Study) Trial(name string) *Trial {
 	return nil
 }
 
-// Prolonged returns a trial's run again, as long as the base run, for charts and playback. It returns nil if the
-// trial is that long already, or if the run would be too large.
-func (s *Study) Prolonged(trial *Trial) *Run {
-	longer := trial.Result.Settings
+// Rerun returns a trial's run again, as long as the base run, for charts and playback. It returns nil if the
+// trial has that duration already, or if the run would be too large.
+func (s *Study) Rerun(trial *Trial) *Run {
+	again := trial.Result.Settings
 	end := s.Base.Settings.Duration
-	if longer.Duration >= end || longer.stepsUntil(end) > 2*quickSteps {
+	if again.Duration == end || again.stepsUntil(end) > 2*quickSteps {
 		return nil
 	}
-	longer.Duration = end
-	return NewRun(longer)
+	again.Duration = end
+	return NewRun(again)
 }

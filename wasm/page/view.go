@@ -22,7 +22,7 @@ func (p *Page) view() *dom.Node {
 	p.later(func() { p.updateTitle(v.Title) })
 	p.later(p.rewindSide)
 	p.later(p.transfers.route)
-	p.later(p.syncHome)
+	p.later(p.syncGraphs)
 	v = r.Current().View()
 	p.onlyActions = v.OnlyActions
 	p.later(p.overlay.refreshMarks)

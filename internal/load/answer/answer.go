@@ -1,8 +1,7 @@
-// Package answer puts a load study into words, for the web app and the terminal. Its texts mark code with backticks.
+// Package answer puts a load study into words, for the web app and the terminal.
 package answer
 
 import (
-	
 	"time"
 
 	"github.com/informerscope/informerscope/internal/load"
@@ -16,12 +15,38 @@ type Answer struct {
 	// Cut says that the run ended before its answer was complete. Show it with every other sentence.
 	Cut   string
 	Facts []string
+
+	isWaitShort bool
 }
 
 // Of returns the answer of a study whose base run has ended.
 func Of(t load.Text, study *load.Study) Answer {
 	r := study.Base
-	return Answer{Wait: WaitOf(t, r), Backlog: BacklogOf(t, r), Limit: limit(t, study), Cut: CutOf(t, r), Facts: FactsOf(t, r)}
+	return Answer{
+		Wait: WaitOf(t, r), Backlog: BacklogOf(t, r), Limit: limit(t, study), Cut: CutOf(t, r), Facts: FactsOf(t, r),
+		isWaitShort: isWaitShort(r),
+	}
+}
+
+// short is a time that users do not complain about.
+const short = 2 * time.Second
+
+func isWaitShort(r *load.Result) bool { return r.Change.Wait <= short && !r.Wait().IsLowerBound }
+
+// Lead returns the first sentence of the headline. A short wait does not lead, because it would hide a long backlog.
+func (a Answer) Lead() string {
+	if a.isWaitShort {
+		return a.Backlog
+	}
+	return a.Wait
+}
+
+// Headline returns all sentences except the facts.
+func (a Answer) Headline(t load.Text) string {
+	if a.isWaitShort {
+		return Join(t, a.Backlog, a.Limit, a.Wait, a.Cut)
+	}
+	return Join(t, a.Wait, a.Backlog, a.Limit, a.Cut)
 }
 
 // Join joins the sentences that are not empty.
@@ -57,20 +82,31 @@ func WaitOf(t load.Text, r *load.Result) string {
 
 // BacklogOf says how long the backlog of a run lasts.
 func BacklogOf(t load.Text, r *load.Result) string {
+	end := load.Span(t, r.Settings.Duration)
 	switch {
 	case r.IsStarving:
-		return t("load.backlog.starving", "n", load.Count(r.Unfinished), "of", load.Count(r.Settings.Objects))
+		return t("load.backlog.starving", "n", load.Count(r.Unfinished), "of", load.Count(r.Settings.Objects), "time", end)
+	case r.IsEndless && r.Settings.IsMarginal():
+		return t("load.backlog.full", "time", end)
 	case r.IsEndless:
 		return t("load.backlog.endless")
 	case r.Settings.Outage >= r.Settings.Duration:
 		return t("load.backlog.in-outage")
 	case r.Settings.Outage > 0:
 		return t("load.backlog.outage", "time", measured(t, r.LongestBacklog()))
+	case isOnlyAtStart(r):
+		return t("load.backlog.first", "time", measured(t, r.LongestBacklog()))
 	}
 	return t("load.backlog.lasts", "time", measured(t, r.LongestBacklog()))
 }
 
-// CutOf says why some numbers of a run are only lower bounds, or returns "".
+// isOnlyAtStart reports whether the longest backlog of a controller that polls is its first one.
+func isOnlyAtStart(r *load.Result) bool {
+	onlyPolls := r.Settings.Poll > 0 && r.Settings.Resync == 0
+	return onlyPolls && r.Unfinished == 0 && r.Backlog <= r.Drain
+}
+
+// CutOf says why a longer run could give other numbers, or returns "".
 func CutOf(t load.Text, r *load.Result) string {
 	end := load.Span(t, r.Settings.Duration)
 	isBacklogOpen := !r.IsEndless && r.LongestBacklog().IsLowerBound
@@ -81,6 +117,8 @@ func CutOf(t load.Text, r *load.Result) string {
 		return t("load.cut.duration", "time", end)
 	case r.Changes < r.Settings.Changes:
 		return t("load.cut.changes", "time", end, "n", load.Count(r.Changes), "of", load.Count(r.Settings.Changes))
+	case r.Settings.IsMarginal():
+		return t("load.cut.marginal")
 	}
 	return ""
 }
@@ -107,14 +145,17 @@ func limit(t load.Text, study *load.Study) string {
 		return ""
 	}
 	r := study.Base
-	if study.Limit == nil {
-		isQuick := max(r.Change.Wait, r.LongestBacklog().Time) <= 2*time.Second && !r.IsEndless
-		if isQuick || CutOf(t, r) != "" {
-			return ""
-		}
+	isComplete := CutOf(t, r) == ""
+	keepsUp := isComplete && !r.IsEndless && max(r.Change.Wait, r.LongestBacklog().Time) <= short
+	switch {
+	case keepsUp:
+		return t("load.limit.keeps-up")
+	case study.Limit != nil:
+		return t("load.limit." + study.Limit.Name)
+	case isComplete:
 		return t("load.limit.none")
 	}
-		return t("load.limit." + study.Limit.Name)
+	return ""
 }
 
 func measured(t load.Text, m load.Measure) string {

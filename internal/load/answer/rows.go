@@ -27,6 +27,15 @@ func TrialRow(t load.Text, trial *load.Trial) Row {
 // About explains how a fix works and what it costs.
 func About(t load.Text, trial *load.Trial) string { return t("load.fix." + trial.Name + ".about") }
 
+// Caveat says how a trial differs from the base run besides its fix, or returns "".
+func Caveat(t load.Text, study *load.Study, trial *load.Trial) string {
+	moved := ""
+	if at := trial.Result.Settings.ChangeAt; at != study.Base.Settings.ChangeAt {
+		moved = t("load.fix.moved", "time", load.Span(t, at))
+	}
+	return Join(t, moved, CutOf(t, trial.Result))
+}
+
 func row(t load.Text, label string, result *load.Result) Row {
 	r := Row{Label: label, Wait: measured(t, result.Wait()), Backlog: measured(t, result.LongestBacklog())}
 	if result.IsCut {
@@ -41,7 +50,7 @@ func row(t load.Text, label string, result *load.Result) Row {
 	switch {
 	case result.IsStarving:
 		r.Backlog = t("load.row.starving")
-	case result.IsEndless:
+	case result.IsEndless && !result.Settings.IsMarginal():
 		r.Backlog = t("load.row.endless")
 	}
 	return r

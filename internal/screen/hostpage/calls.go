@@ -20,6 +20,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/screen/underload"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -28,6 +29,7 @@ type API struct {
 	*stage.Stage
 	Files      *files.Loader
 	Home       *home.Page
+	Load       *underload.Page
 	Playground *playground.Page
 	// SharedURL returns the link that the Share dialog offers.
 	SharedURL func(embed bool) string
@@ -105,6 +107,11 @@ func (a *API) dispatch(c hostCall) error {
 	}
 	if a.Home.Model != nil {
 		if handled, err := a.answerHome(c); handled {
+			return err
+		}
+	}
+	if a.Shows(a.Load) {
+		if handled, err := a.answerLoad(c); handled {
 			return err
 		}
 	}
@@ -290,4 +297,21 @@ func (a *API) takeSteps(count *int) error {
 func (a *API) tellSentence(id json.RawMessage) {
 	ms := float64(a.Home.Model.Now()) / float64(time.Millisecond)
 	a.tell(hostNews{Type: "step", ID: id, T: &ms, Narration: a.Home.Model.Narration(a.T)})
+}
+
+// answerLoad is like answerHome, for the screen "Under load".
+func (a *API) answerLoad(c hostCall) (handled bool, err error) {
+	switch c.Type {
+	case "play", "pause":
+		a.Quiet = false
+		a.Send(underload.Play{On: c.Type == "play"})
+	case "getState":
+		ms := float64(a.Load.Now()) / float64(time.Millisecond)
+		a.tell(hostNews{Type: "step", ID: c.ID, T: &ms, Narration: a.Load.Headline()})
+	case "step", "seek":
+		err = errors.New(c.Type + ": a load has no steps; set the parameter t to a time, such as 40m")
+	default:
+		return false, nil
+	}
+	return true, err
 }

@@ -76,8 +76,8 @@ type Controls struct {
 	ByPart bool // the list below the diagram has room for only one part at a time
 	Say    Say
 
-	// OtherLink leads to the other mode, and NewLink starts this mode over. A what-if or an exercise has neither.
-	OtherLink, NewLink string
+	// NewLink starts this mode over. A what-if or an exercise has none.
+	NewLink string
 
 	HasForm       bool // the page can show the form of all commands
 	CanUndo, Code bool // Code is whether the side panel shows the code

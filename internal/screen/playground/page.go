@@ -21,6 +21,8 @@ type Page struct {
 	Course   *course.Course
 	Tools    *Tools
 	Practice *Practice
+	// LoadLink returns the link to the mode "Under load", which is a screen of its own.
+	LoadLink func() string
 
 	Buttons  *Buttons
 	Forms    *Forms

@@ -225,7 +225,7 @@ func (bt *Buttons) Controls() *Controls {
 	c := &Controls{Model: bt.Tools.controls, ByPart: bt.listsByPart(), Say: bt.PlainT, CanUndo: bt.Head().Session.CanUndo(), Code: bt.showsCode()}
 	c.HasForm = bt.Layout() != "embed"
 	if bt.Hash.IsSandbox() {
-		c.OtherLink, c.NewLink = bt.modeLinks()
+		c.NewLink = bt.Href(newMode(bt.Hash.Program != ""))
 	}
 	c.Slots = Slots(pic.Shapes, pic.W, pic.H, bt.Window.BoxW, bt.Window.BoxH)
 	switch {

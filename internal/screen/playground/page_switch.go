@@ -6,7 +6,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 )
 
-// parked is the work that the user left in one of the playground's two modes. It holds the session itself,
+// parked is the work that the user left in one of the playground's modes. It holds the session itself,
 // because a link has no room for a long session or for text that was not applied.
 type parked struct {
 	hash   route.Hash
@@ -16,7 +16,10 @@ type parked struct {
 }
 
 // parkedModes holds the work of "Call the queue" and of "Run a controller".
-type parkedModes struct{ queue, loop parked }
+type parkedModes struct {
+	queue, loop parked
+	leftLoad    bool // the previous page was the mode "Under load"
+}
 
 // of returns the work in the mode that h opens, and the work in the other mode.
 func (m *parkedModes) of(h route.Hash) (own, other *parked) {
@@ -28,6 +31,8 @@ func (m *parkedModes) of(h route.Hash) (own, other *parked) {
 
 // Park remembers the playground's work before another link opens.
 func (p *Page) Park() {
+	p.parked.leftLoad = p.Hash.Page == route.LoadPage
+
 	if !p.Hash.IsSandbox() || p.Head() == nil {
 		return
 	}
@@ -36,23 +41,27 @@ func (p *Page) Park() {
 	*own = parked{hash, p.Head(), *p.Tools, p.Loop.Editor}
 }
 
-// modeLinks returns the links to the work in the other mode, and to a new playground in this mode.
-func (p *Page) modeLinks() (toOther, toNew string) {
-	own := route.PlaygroundHash()
-	other := route.Hash{Page: "play", Program: loopplay.Sample}
-	if p.Hash.Program != "" {
-		own, other = other, own
+// newMode returns the link to a new playground in one of the modes.
+func newMode(isLoop bool) route.Hash {
+	if isLoop {
+		return route.Hash{Page: "play", Program: loopplay.Sample}
 	}
-	if _, left := p.parked.of(*p.Hash); left.head != nil {
-		other = left.hash
-	}
-	return p.Href(other), p.Href(own)
+	return route.PlaygroundHash()
 }
 
-// resume returns to parked work if the link leads there from the other mode, and reports whether it did.
+// workLink returns the link to the work in a mode, or to a new playground if there is none.
+func (p *Page) workLink(isLoop bool) string {
+	h := newMode(isLoop)
+	if left, _ := p.parked.of(h); left.head != nil {
+		h = left.hash
+	}
+	return p.Href(h)
+}
+
+// resume returns to parked work if the link leads there from another mode, and reports whether it did.
 func (p *Page) resume() bool {
 	own, other := p.parked.of(*p.Hash)
-	switchesMode := own.head != nil && p.Head() == other.head
+	switchesMode := own.head != nil && (p.Head() == other.head || p.parked.leftLoad)
 	if !switchesMode || !p.IsSame(own.hash) {
 		return false
 	}

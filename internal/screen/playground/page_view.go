@@ -114,7 +114,7 @@ func (p *Page) toolbar(title *dom.Node) *dom.Node {
 	if p.Head().Base != nil {
 		back = dom.A().Class("button").DataSet("act", "to-lesson").Href(p.Branches.LessonLink()).Text(p.T("core.back"))
 	} else if p.Head().Exercise == nil {
-		modes = p.actions.Modes(p.Loop.Panel() != nil)
+		modes = p.Modes()
 		title = dom.Div().Class("titled").Text(p.Transport.PartOf())
 	}
 	if p.Head().Line.Last() > 0 { // before that, the settings have it

@@ -5,17 +5,22 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
-// Modes returns the switch between the two modes. Its link returns to the work in the other mode.
-func (c *Controls) Modes(isLoop bool) *dom.Node {
-	mode := func(name string, isCurrent bool) *dom.Node {
-		label := c.Say("playground.mode." + name)
+// Modes returns the switch between the modes. Each link returns to the work in its mode.
+func (p *Page) Modes() *dom.Node {
+	mode := func(name, link string, isCurrent bool) *dom.Node {
+		label := p.T("playground.mode." + name)
 		if isCurrent {
 			return dom.Span().Aria("current", "true").Text(label)
 		}
-		return dom.A().DataSet("act", name).Href(c.OtherLink).Text(label)
+		return dom.A().DataSet("act", name).Href(link).Text(label)
 	}
-	return dom.Div().Class("modes").Role("group").Aria("label", c.Say("playground.modes")).
-		Body(mode("queue", !isLoop), mode("loop", isLoop))
+	isOpen := p.Shows(p)
+	isLoop := isOpen && p.Loop.Panel() != nil
+	return dom.Div().Class("modes").Role("group").Aria("label", p.T("playground.modes")).Body(
+		mode("queue", p.workLink(false), isOpen && !isLoop),
+		mode("loop", p.workLink(true), isLoop),
+		mode("load", p.LoadLink(), !isOpen),
+	)
 }
 
 // StartOver returns the link to a new playground in the same mode, or nil if there are no modes. c can be nil.

@@ -65,7 +65,7 @@ func (r *Router) Header(where string) *dom.Node {
 	where = cmp.Or(where, r.T("page.tagline"))
 	nav := func(page, label string) *dom.Node {
 		a := dom.A().Href(r.PageLink(page)).Text(label)
-		if r.Hash.Page == page {
+		if r.Hash.Page == page || page == "play" && r.Shows(r.Load) {
 			a = a.Aria("current", "page")
 		}
 		return dom.Span().Class("far").Body(a)

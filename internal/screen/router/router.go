@@ -22,6 +22,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/screen/underload"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -35,6 +36,7 @@ type Router struct {
 	Start      *start.Page
 	Lesson     *lesson.Page
 	Playground *playground.Page
+	Load       *underload.Page
 	Editor     *editor.Page
 	Live       *live.Page
 	Quiz       *quiz.Page

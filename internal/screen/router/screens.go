@@ -21,6 +21,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/screen/underload"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -59,22 +60,25 @@ func (r *Router) addScreens() {
 	r.Start = &start.Page{Context: &r.Context, Course: r.Course}
 	r.Lesson = &lesson.Page{Story: story, Files: r.Files, Course: r.Course, Turns: &lesson.Turns{Stage: r.Stage}}
 	r.Playground = playground.NewPage(&playground.Page{Story: story, Files: r.Files, Course: r.Course, Tools: &s.Tools, Practice: &s.Practice})
+	r.Load = underload.New(&r.Context, r.Playground.Modes)
+	r.Playground.LoadLink = r.Load.Href
 	r.Editor = &editor.Page{Page: r.Lesson, Model: (*editor.Model)(&s.Edit)}
 	r.Live = &live.Page{Idle: idle}
 	r.Quiz = &quiz.Page{Context: &r.Context, Model: &s.Quiz, Course: r.Course, LessonTitle: r.LessonTitle}
 
 	r.Screens = map[string]screen.Screen{
-		"home":       r.Home,
-		"start":      r.Start,
-		"lesson":     r.Lesson,
-		"play":       r.Playground,
-		"edit":       r.Editor,
-		"language":   screen.Static(r.Editor.LanguageView),
-		"live":       r.Live,
-		"trace":      &recorded.Page{Story: story, Files: r.Files},
-		"quiz":       r.Quiz,
-		"controller": r.diagnosis("viewer.title"),
-		"changes":    r.diagnosis("changes.view.title"),
+		"home":         r.Home,
+		"start":        r.Start,
+		"lesson":       r.Lesson,
+		"play":         r.Playground,
+		route.LoadPage: r.Load,
+		"edit":         r.Editor,
+		"language":     screen.Static(r.Editor.LanguageView),
+		"live":         r.Live,
+		"trace":        &recorded.Page{Story: story, Files: r.Files},
+		"quiz":         r.Quiz,
+		"controller":   r.diagnosis("viewer.title"),
+		"changes":      r.diagnosis("changes.view.title"),
 	}
 	pages := &course.Pages{Course: r.Course, Search: r.Search, Quiz: r.Quiz}
 	pages.Saved = func() (status, text tell.Saying) { return s.Share.Said, s.Share.File }
@@ -92,9 +96,9 @@ func (r *Router) addParts() {
 	recorder.New = func(env screen.Env) *share.Recorder { return New(&State{}, env).Share.Recorder }
 	r.Share = &share.Dialog{
 		Stage: r.Stage, State: &r.state.Share, Recorder: recorder, Files: r.Files, Course: r.Course,
-		Home: r.Home, Start: r.Start, Editor: r.Editor, Playground: r.Playground, Live: r.Live,
+		Home: r.Home, Start: r.Start, Editor: r.Editor, Playground: r.Playground, Live: r.Live, Load: r.Load,
 	}
-	r.Host = &hostpage.API{Stage: r.Stage, Files: r.Files, Home: r.Home, Playground: r.Playground, SharedURL: r.Share.Address}
+	r.Host = &hostpage.API{Stage: r.Stage, Files: r.Files, Home: r.Home, Load: r.Load, Playground: r.Playground, SharedURL: r.Share.Address}
 	r.Class = &class.Member{Stage: r.Stage, Files: r.Files, Lesson: r.Lesson}
 	r.Lesson.Ballot = r.Class.Ballot
 	r.Files.Editor = r.Editor

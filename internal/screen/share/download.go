@@ -90,6 +90,9 @@ func (dl *Dialog) sharedPicture() (svg string, w, h float64) {
 	if dl.Home.Model != nil {
 		return dl.Home.Model.SharedPicture(dl.Lang(), dl.T, dl.PictureTheme())
 	}
+	if dl.Load.IsReady() {
+		return dl.Load.Picture(dl.PictureTheme())
+	}
 	return dl.PictureSVG()
 }
 
@@ -110,6 +113,9 @@ func (dl *Dialog) Script() (string, error) {
 	h := dl.Head()
 	if dl.Has().Editor {
 		return dl.Editor.Model.Text, nil
+	}
+	if dl.Shows(dl.Load) {
+		return dl.Load.Scenario(), nil
 	}
 	if h == nil {
 		return "", nil

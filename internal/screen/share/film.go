@@ -170,7 +170,10 @@ func (m MakeFilm) do(dl *Dialog) {
 	_, _, says, fits, ok := dl.Films()
 	f := &dl.State.Film
 	switch {
-	case !ok || f.File != "":
+	case f.File != "":
+	case dl.Load.IsReady():
+		dl.exportLoad(m.Kind)
+	case !ok:
 	case !fits:
 		dl.State.Said = tell.Verbatim(says)
 	case dl.sharesSource() && dl.awaitListings(m):
@@ -201,21 +204,27 @@ func (dl *Dialog) exportAnimation(kind string) {
 	case kind == "svg":
 		dl.take(file, "image/svg+xml", tell.Verbatim(svg), err)
 	default:
-		f.n++
-		f.Done = 0
-		f.File = file
-		dl.State.Said = tell.Message("film.making", "file", file)
-		dl.Emit(dl.shoot(kind, reel))
+		dl.Emit(dl.shoot(kind, file, reel))
 	}
 }
 
+// beginFilm notes the start of an export, and returns its effect without the frames.
+func (dl *Dialog) beginFilm(kind, file string, w, h float64) effect.Shoot {
+	f := &dl.State.Film
+	f.n++
+	f.Done = 0
+	f.File = file
+	dl.State.Said = tell.Message("film.making", "file", file)
+	return effect.Shoot{N: f.n, Kind: kind, File: file, W: w, H: h}
+}
+
 // shoot returns the effect that encodes a reel.
-func (dl *Dialog) shoot(kind string, reel *film.Reel) effect.Shoot {
+func (dl *Dialog) shoot(kind, file string, reel *film.Reel) effect.Shoot {
 	next := func() ([]draw.Shape, time.Duration, bool) {
 		pic, stays, ok := reel.Next()
 		return pic.Shapes, stays, ok
 	}
-	e := effect.Shoot{N: dl.State.Film.n, Kind: kind, File: dl.State.Film.File, W: reel.W, H: reel.H}
+	e := dl.beginFilm(kind, file, reel.W, reel.H)
 	return screen.WithFrames(e, dl.PictureTheme(), next, reel.Drawn)
 }
 
@@ -287,11 +296,20 @@ func (dl *Dialog) shareFilm() []*dom.Node {
 		step("film-to", "film.to", f.To, func(n int) screen.Msg { return FilmTo{N: n} }),
 	}
 	if f.File != "" {
-		row = append(row, dom.Elem("progress").Max(strconv.Itoa(f.To-f.From+1)).Attr("value", f.Done).Attr("aria-label", dl.T("film.making", "file", f.File)),
-			screen.Press("film-stop", dl.T("film.stop"), StopFilm{}))
+		row = append(row, dl.filmProgress(f.To-f.From+1)...)
 	} else if fits {
-		row = append(row, screen.Press("film-svg", dl.T("film.svg"), MakeFilm{Kind: "svg"}),
-			screen.Press("film-gif", "GIF", MakeFilm{Kind: "gif"}), screen.Press("film-webm", "WebM", MakeFilm{Kind: "webm"}))
+		row = append(row, screen.Press("film-svg", dl.T("film.svg"), MakeFilm{Kind: "svg"}))
+		row = append(row, encodeButtons()...)
 	}
 	return []*dom.Node{dom.Div().Class("tools film").Role("group").Body(row...).Attr("aria-label", dl.T("film.title")), dom.Small().Class("quiet").Text(says)}
+}
+
+func (dl *Dialog) filmProgress(steps int) []*dom.Node {
+	f := dl.State.Film
+	progress := dom.Elem("progress").Max(steps).Value(f.Done).Aria("label", dl.T("film.making", "file", f.File))
+	return []*dom.Node{progress, screen.Press("film-stop", dl.T("film.stop"), StopFilm{})}
+}
+
+func encodeButtons() []*dom.Node {
+	return []*dom.Node{screen.Press("film-gif", "GIF", MakeFilm{Kind: "gif"}), screen.Press("film-webm", "WebM", MakeFilm{Kind: "webm"})}
 }

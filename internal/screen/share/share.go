@@ -16,6 +16,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/screen/underload"
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -34,6 +35,7 @@ type Dialog struct {
 	Editor     *editor.Page
 	Playground *playground.Page
 	Live       *live.Page
+	Load       *underload.Page
 }
 
 // Update handles a message of the dialog, and reports whether msg is one.
@@ -62,16 +64,24 @@ func (dl *Dialog) Update(msg screen.Msg) bool {
 
 // IsOffered reports whether the open screen has something to share.
 func (dl *Dialog) IsOffered() bool {
-	return dl.Shown() != nil || dl.Home.Model != nil || dl.Shows(dl.Start)
+	return dl.Shown() != nil || dl.isRunningGraph() || dl.Shows(dl.Start)
 }
+
+func (dl *Dialog) isRunningGraph() bool { return dl.Home.Model != nil || dl.Shows(dl.Load) }
 
 // Title returns the name of what is shared.
 func (dl *Dialog) Title() string {
 	if dl.Home.Model != nil {
 		return dl.T("front.title")
 	}
+	if dl.Shows(dl.Load) {
+		return dl.Load.Title()
+	}
 	return dl.Mode().Title()
 }
+
+// about describes what is shared.
+func (dl *Dialog) about() string { return cmp.Or(dl.Load.Headline(), dl.Mode().About()) }
 
 // Address returns the URL of what is shared.
 func (dl *Dialog) Address(embed bool) string { return dl.Env.Base + dl.ShownHash(embed).String() }

@@ -127,7 +127,7 @@ func (dl *Dialog) Excerpt() Excerpt {
 		size = sourceFrame
 	}
 	m := Excerpt{Link: dl.shareURL(false), Frame: dl.shareURL(true), Picture: cmp.Or(dl.publishedImage(), dl.fileName(".svg")), Element: dl.appFolder() + "embed.js",
-		Title: dl.Title(), Alt: dl.Mode().About(), W: size[0], H: size[1]}
+		Title: dl.Title(), Alt: dl.about(), W: size[0], H: size[1]}
 	m.Parameters = parameters(m.Frame)
 	if dl.Home.Model != nil {
 		m.Parameters = append([][2]string{{"p", home.PageName}}, m.Parameters...)
@@ -176,8 +176,11 @@ func (dl *Dialog) Way() Way {
 	if !dl.Leads(w) {
 		return Ways[0]
 	}
-	if fillsColumn := w.Sized && dl.State.Size == 0; fillsColumn && dl.Home.Model != nil {
+	switch fillsColumn := w.Sized && dl.State.Size == 0; {
+	case fillsColumn && dl.Home.Model != nil:
 		w.Text = home.FluidFrame(w.Text)
+	case fillsColumn && dl.Shows(dl.Load):
+		w.Text = fluidLoadFrame(w.Text)
 	}
 	return w
 }

@@ -53,7 +53,7 @@ func (dl *Dialog) shareWays(note string) []*dom.Node {
 	if way.Sized {
 		choice = dl.frameChoice()
 		switch {
-		case m.W == 0 && dl.Home.Model != nil:
+		case m.W == 0 && dl.isRunningGraph():
 			note = dl.T("front.share.fluid")
 		case m.W == 0:
 			note = dl.T("share.fluid")
@@ -71,6 +71,9 @@ func (dl *Dialog) shareWays(note string) []*dom.Node {
 	}
 	if way.File != "" {
 		body = append(body, dl.shareField("once", dl.T("share.once", "file", way.File), m.Fill(way.Once), "", nil))
+	}
+	if dl.Shows(dl.Load) {
+		return body // the picture has too many shapes to draw on each render
 	}
 	svg, w, h := dl.PictureSVG()
 	if dl.Home.Model != nil {
@@ -98,14 +101,19 @@ func (dl *Dialog) shareFiles() []*dom.Node {
 	if dl.OwnFile() {
 		all = append(runs, pictures...)
 	}
+	return append(dl.fileRow(all...), dl.shareFilm()...)
+}
+
+// fileRow returns download buttons, and the text of a file that the browser refuses to download.
+func (dl *Dialog) fileRow(all ...*dom.Node) []*dom.Node {
 	var file *dom.Node
 	if dl.State.File != nil {
 		file = dom.Textarea().ID("share-file").ReadOnly(true).Rows(6).Aria("label", dl.T("share.text")).Text(dl.Tell(dl.State.File))
 	}
-	return append([]*dom.Node{
+	return []*dom.Node{
 		dom.Div().Class("tools").Role("group").Aria("label", dl.T("share.files")).Body(dom.Span().Class("lab").Text(dl.T("share.files"))).Append(all...),
 		file,
-	}, dl.shareFilm()...)
+	}
 }
 
 func (dl *Dialog) fileButton(act, label string) *dom.Node {
@@ -127,7 +135,7 @@ func (dl *Dialog) shareField(name, label, value, note string, choice *dom.Node) 
 func (dl *Dialog) frameChoice() *dom.Node {
 	return dom.Select().DataSet("act", "frame").Aria("label", dl.T("share.size")).Body(dom.Each(Frames, func(i int) *dom.Node {
 		w, h := Frames[i][0], Frames[i][1]
-		if dl.Home.Model != nil && w > 0 && float64(w) < demo.Compact.From {
+		if dl.isRunningGraph() && w > 0 && float64(w) < demo.Compact.From {
 			return nil // too small for the running graph
 		}
 		label := strconv.Itoa(w) + " × " + strconv.Itoa(h)
@@ -164,19 +172,24 @@ func (dl *Dialog) View() *dom.Node {
 	}
 	link := dl.shareField("link", dl.T("share.link"), dl.Address(false), note, nil)
 	title := dl.T("share.title")
-	if dl.Home.Model != nil {
+	if dl.isRunningGraph() {
 		title = dl.T("front.share.title")
 	}
 	body := dom.Div().Class("inner").Body(
 		dom.H2().ID("share-title").Body(dom.Text(title), dom.Button().Type("button").Class("close").DataSet("act", "share-close").Aria("label", dl.T("page.close")).Text("×").
 			OnClick(dom.Send(CloseShare{}))),
-		dom.P().Class("quiet").Text(dl.Mode().About()),
+		dom.P().Class("quiet").Text(dl.about()),
 	)
 	switch {
 	case dl.Home.Model != nil:
 		body.Append(dl.Home.Model.ShareFields(dl.T))
 		body.Append(dl.shareWays("")...)
 		body.Append(dom.Div().Class("tools").Body(dom.Span().Class("lab").Text(dl.T("share.files")), dl.fileButton("svg", "SVG"), dl.fileButton("png", "PNG")))
+	case dl.Shows(dl.Load):
+		body.Append(dl.shareWays("")...)
+		if dl.Load.IsReady() {
+			body.Append(dl.loadFiles()...)
+		}
 	case own: // a link cannot carry the file, so the downloads come first
 		body.Append(dom.P().DataSet("role", "share-here").Text(dl.T("share.send")), dl.sourceChoice())
 		body.Append(dl.shareFiles()...)

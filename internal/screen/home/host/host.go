@@ -1,5 +1,4 @@
-// Package host runs the home page's graph in a browser. It requests frames only while the graph moves and is visible,
-// and never renders the rest of the page.
+// Package host connects the home page's graph, its controls and its preview to package graphhost.
 package host
 
 import (
@@ -8,51 +7,21 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/screen/home"
-	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/ui/graphhost"
 )
 
-// Painter paints frames with WebGL.
-type Painter interface {
-	ShowFrame(f diagram.Frame, pal draw.Palette, scale, dx, dy float64)
-	// Painted calls back when the last frame is on the screen.
-	Painted(func())
-}
-
-// Page is what the page around the graph decides.
-type Page struct {
-	Model   *home.Model // nil on other pages
-	Env     home.Env
-	Painter Painter // nil without WebGL
-	Unseen  bool    // the tab is hidden, or a dialog covers the graph
-
+// Host implements [graphhost.Graph] and [graphhost.Preview] for the home page.
+type Host struct {
+	Graphs *graphhost.Host
 	// Dispatch runs a function on the page's loop.
 	Dispatch func(func() (render bool))
-	// Borrow moves the painter's canvas into the element home.StageID, and Return moves it back.
-	Borrow, Return func()
-}
 
-// svgInterval is the shortest time between two frames in SVG.
-const svgInterval = 45 * time.Millisecond
-
-// Host connects a model to the document. The zero Host is ready for use.
-type Host struct {
-	page    Page
+	model   *home.Model // nil on other pages
+	env     home.Env
 	figure  dom.Mounted
 	renders int
 	summary home.Summary // of the rendered figure
-
-	stage    app.Value // nil on other pages
-	width    float64   // of the stage, in CSS pixels
-	inView   bool
-	cleanups []func() // end the observers of the stage
-	svg      layeredSVG
-	painted  bool // the first frame is on the screen
-
-	onFrame   app.Func
-	requested bool
-	lastFrame time.Duration // 0 after a stop
 }
 
 // Figure returns the model's figure as a part that the host can render alone.
@@ -70,112 +39,60 @@ func (h *Host) Figure(m *home.Model, env home.Env) *dom.Node {
 	})
 }
 
-// Sync starts, updates or stops the graph. Call it after each render of the page.
-func (h *Host) Sync(p Page) {
-	if h.stage != nil && !h.stage.Get("isConnected").Bool() {
-		h.detach()
-	}
-	h.page = p
-	if p.Model == nil {
+// Offer puts the home page's graph into p if that page is open. Call it after each render.
+func (h *Host) Offer(page *home.Page, p *graphhost.Page) {
+	h.model = page.Model
+	if h.model == nil {
 		closePreview()
 		return
 	}
+	h.env = page.ViewEnv()
 	switch {
-	case p.Env.Still:
-		p.Model.SetMotion(running.None)
+	case h.env.Still:
+		h.model.SetMotion(running.None)
 	case p.Painter == nil:
-		p.Model.SetMotion(running.Sparse)
+		h.model.SetMotion(running.Sparse)
 	default:
-		p.Model.SetMotion(running.Full)
+		h.model.SetMotion(running.Full)
 	}
-	if h.stage == nil {
-		h.attach()
-	}
-	h.show()
+	p.Graph = h
+	p.Preview = h
+	p.StageID = home.StageID
+	p.OnInput = h.model.KeepAwake
+	h.refresh()
+}
+
+// Frame returns the picture at the size that the window has chosen.
+func (h *Host) Frame(graphhost.Size) (diagram.Frame, graphhost.Size) {
+	return h.model.Frame(h.env), graphhost.Size{W: h.env.Size.W, H: h.env.Size.H}
+}
+
+// NeedsFrames reports whether the graph moves.
+func (h *Host) NeedsFrames() bool { return h.model.NeedsFrames() }
+
+// Tick advances the model.
+func (h *Host) Tick(elapsed time.Duration) {
+	h.model.Tick(elapsed)
+	h.refreshIfChanged()
 }
 
 func (h *Host) send(msg dom.Msg) {
-	if h.page.Model != nil {
-		h.page.Model.Update(msg)
-		h.show()
+	if h.model != nil {
+		h.model.Update(msg)
+		h.refresh()
+		h.Graphs.Show()
 	}
 }
 
-// show brings the HTML and the picture up to date, and resumes the frames if they are needed.
-func (h *Host) show() {
-	h.refresh()
-	h.paint()
-	h.request()
-}
-
-func (h *Host) refresh() {
-	h.page.Dispatch(func() bool {
-		h.figure.Refresh()
-		return false
-	})
-}
-
-func (h *Host) runs() bool {
-	isSeen := h.stage != nil && h.inView && !h.page.Unseen
-	return isSeen && h.page.Model.NeedsFrames()
-}
-
-func (h *Host) request() {
-	if !h.runs() {
-		h.lastFrame = 0
-		return
-	}
-	if h.onFrame == nil {
-		h.onFrame = app.FuncOf(func(app.Value, []app.Value) any {
-			h.requested = false
-			h.frame(duration(app.Window().Get("performance").Call("now")))
-			h.request()
-			return nil
-		})
-	}
-	if !h.requested {
-		h.requested = true
-		app.Window().Call("requestAnimationFrame", h.onFrame)
-	}
-}
-
-func (h *Host) frame(now time.Duration) {
-	if h.lastFrame == 0 {
-		h.lastFrame = now
-	}
-	elapsed := now - h.lastFrame
-	isEarly := h.page.Painter == nil && elapsed < svgInterval
-	if !h.runs() || isEarly {
-		return
-	}
-	h.lastFrame = now
-	m := h.page.Model
-	if h.painted {
-		m.Tick(elapsed)
-	} else {
-		followPreview(m)
-	}
-	h.paint()
-	if m.Summary() != h.summary {
+func (h *Host) refreshIfChanged() {
+	if h.model.Summary() != h.summary {
 		h.refresh()
 	}
 }
 
-func (h *Host) paint() {
-	p := &h.page
-	f := p.Model.Frame(p.Env)
-	if p.Painter != nil && h.width > 0 {
-		p.Painter.ShowFrame(f, p.Env.Palette, h.width/p.Env.Size.W, 0, 0)
-	}
-	// The painter's first frame takes a while, because it compiles shaders.
-	isBlank := !h.painted && !preview().Truthy()
-	if p.Painter == nil || isBlank {
-		h.svg.show(h.stage, f, p.Env)
-	} else {
-		h.svg.clear()
-	}
-}
-
-func duration(ms app.Value) time.Duration {
-	return time.Duration(ms.Float() * float64(time.Millisecond))
+func (h *Host) refresh() {
+	h.Dispatch(func() bool {
+		h.figure.Refresh()
+		return false
+	})
 }

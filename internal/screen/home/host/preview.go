@@ -3,26 +3,32 @@ package host
 import (
 	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/ui/app"
+	"github.com/informerscope/informerscope/internal/ui/graphhost"
 )
 
 // preview returns the animation that the boot scripts show until the program has painted. It is falsy afterwards.
 func preview() app.Value { return app.Window().Get("informerscope").Get("home") }
 
-// followPreview gives the model the preview's time.
-func followPreview(m *home.Model) {
+// IsShown reports whether the preview still covers the stage.
+func (*Host) IsShown() bool { return preview().Truthy() }
+
+// Follow gives the model the preview's time.
+func (h *Host) Follow() {
 	if p := preview(); p.Truthy() {
-		m.AdvanceTo(duration(p.Call("time")))
+		h.model.AdvanceTo(graphhost.Duration(p.Call("time")))
+		h.refreshIfChanged()
 	}
 }
 
-// replacePreview continues where the preview is. The user's inputs happen now, because the preview could not show
+// Replace continues where the preview is. The user's inputs happen now, because the preview could not show
 // their effects.
-func replacePreview(m *home.Model) {
+func (h *Host) Replace() {
 	p := preview()
 	if !p.Truthy() {
 		return
 	}
-	followPreview(m)
+	h.Follow()
+	m := h.model
 	m.Update(home.Play{On: !p.Call("paused").Truthy()})
 	inputs := p.Get("inputs")
 	for i := range inputs.Length() {
@@ -42,6 +48,7 @@ func replacePreview(m *home.Model) {
 		}
 	}
 	closePreview()
+	h.refresh()
 }
 
 func closePreview() {

@@ -1,8 +1,7 @@
-package host
+package graphhost
 
 import (
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/ui/app"
 )
 
@@ -11,38 +10,46 @@ var inputEvents = []string{"pointermove", "pointerdown", "keydown", "scroll"}
 
 // attach takes the stage that the page has just rendered.
 func (h *Host) attach() {
-	stage := app.Window().Get("document").Call("getElementById", home.StageID)
+	stage := app.Window().Get("document").Call("getElementById", h.page.StageID)
 	h.stage = stage
-	h.width = stage.Call("getBoundingClientRect").Get("width").Float()
+	h.size = sizeOf(stage.Call("getBoundingClientRect"))
 	h.inView = true
 	h.observe("ResizeObserver", func(entry app.Value) {
-		h.width = entry.Get("contentRect").Get("width").Float()
+		h.size = sizeOf(entry.Get("contentRect"))
 		h.paint()
 	})
 	h.observe("IntersectionObserver", func(entry app.Value) {
 		h.inView = entry.Get("isIntersecting").Bool()
 		h.request()
 	})
-	for _, event := range inputEvents {
-		h.listen(event, func() { h.page.Model.KeepAwake() })
+	if h.page.OnInput != nil {
+		for _, event := range inputEvents {
+			h.listen(event, func() { h.page.OnInput() })
+		}
 	}
 
 	h.painted = false
 	takeOver := func() {
 		if h.stage != nil && h.stage.Equal(stage) {
 			h.painted = true
-			replacePreview(h.page.Model)
-			h.show()
+			if h.page.Preview != nil {
+				h.page.Preview.Replace()
+			}
+			h.Show()
 		}
 	}
 	if h.page.Painter == nil {
 		takeOver()
 		return
 	}
-	followPreview(h.page.Model)
-	h.page.Borrow()
+	if h.page.Preview != nil {
+		h.page.Preview.Follow()
+	}
+	h.page.Borrow(h.page.StageID)
 	h.page.Painter.Painted(takeOver)
 }
+
+func sizeOf(rect app.Value) Size { return Size{rect.Get("width").Float(), rect.Get("height").Float()} }
 
 func (h *Host) detach() {
 	for _, cleanup := range h.cleanups {
@@ -52,7 +59,7 @@ func (h *Host) detach() {
 	h.stage = nil
 	h.svg.clear()
 	if p := h.page; p.Painter != nil {
-		p.Painter.ShowFrame(diagram.Frame{}, p.Env.Palette, 1, 0, 0)
+		p.Painter.ShowFrame(diagram.Frame{}, p.Palette, 1, 0, 0)
 		p.Return()
 	}
 }

@@ -1,10 +1,9 @@
-package host
+package graphhost
 
 import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -15,8 +14,15 @@ import (
 type layeredSVG struct {
 	resting, passing *app.Slot // nil if nothing is shown
 	shown            diagram.Frame
-	palette          draw.Palette
+	sheet            sheet
 	tokens           map[look][]*dom.Node // of the last frame
+}
+
+// sheet is what a drawing needs besides its shapes.
+type sheet struct {
+	size    Size
+	palette draw.Palette
+	prefix  string
 }
 
 // look identifies the shapes of a diagram.Passing.
@@ -25,25 +31,25 @@ type look struct {
 	count int
 }
 
-func (s *layeredSVG) show(stage app.Value, f diagram.Frame, env home.Env) {
-	if s.resting == nil || s.palette != env.Palette {
+func (s *layeredSVG) show(stage app.Value, f diagram.Frame, on sheet) {
+	if s.resting == nil || s.sheet != on {
 		s.clear()
 		document := app.Window().Get("document")
 		s.resting, s.passing = app.NewSlot(document), app.NewSlot(document)
-		s.palette = env.Palette
+		s.sheet = on
 	}
 	if !f.RestsLike(s.shown) {
-		s.resting.Show(stage, drawing(f.Resting(), env))
+		s.resting.Show(stage, drawing(f.Resting(), on))
 	}
 	s.shown = f
 
-	layer := drawing(nil, env)
+	layer := drawing(nil, on)
 	tokens := make(map[look][]*dom.Node, len(f.Passing))
 	for _, p := range f.Passing {
 		id := look{&p.Shapes[0], len(p.Shapes)}
 		tokens[id] = s.tokens[id]
 		if tokens[id] == nil {
-			tokens[id] = drawing(p.Shapes, env).Children()
+			tokens[id] = drawing(p.Shapes, on).Children()
 		}
 		shift := "translate(" + strconv.FormatFloat(p.DX, 'f', 1, 64) + " " + strconv.FormatFloat(p.DY, 'f', 1, 64) + ")"
 		layer.Append(dom.SVG("g").Set("transform", shift).Body(tokens[id]...))
@@ -60,7 +66,7 @@ func (s *layeredSVG) clear() {
 	}
 }
 
-func drawing(shapes []draw.Shape, env home.Env) *dom.Node {
-	tree := still.Tree(env.Palette.Suit(shapes), still.Options{W: env.Size.W, H: env.Size.H, Inherit: true, Prefix: home.StageID})
+func drawing(shapes []draw.Shape, on sheet) *dom.Node {
+	tree := still.Tree(on.palette.Suit(shapes), still.Options{W: on.size.W, H: on.size.H, Inherit: true, Prefix: on.prefix})
 	return dom.Drawing(&tree).Flag("aria-hidden", true)
 }

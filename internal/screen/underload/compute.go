@@ -1,0 +1,91 @@
+package underload
+
+import "github.com/informerscope/informerscope/internal/load"
+
+const (
+	computeTimer = "underload"
+	// sliceSteps is the work between two chances for the browser to handle input: about 30 ms.
+	sliceSteps = 20_000
+	// progressStep is the progress, in percent, that is worth a render.
+	progressStep = 4
+)
+
+// startStudy cancels the running study, unless it has the form's settings.
+func (p *Page) startStudy() {
+	switch {
+	case p.form.problem() != nil:
+		p.study = nil
+	case p.study == nil || p.study.Settings != p.form.settings:
+		p.study = load.NewStudy(p.form.settings)
+		p.percent = 0
+		p.study.Advance(sliceSteps) // most answers are ready at once, so the sentence does not flicker
+	}
+	p.showRuns()
+	p.compute()
+}
+
+func (p *Page) isComputing() bool {
+	return p.study != nil && (!p.study.IsDone() || p.rerun != nil)
+}
+
+// compute schedules the next slice of work, if there is any.
+func (p *Page) compute() {
+	if !p.isComputing() {
+		p.app.StopTimer(computeTimer)
+		return
+	}
+	p.app.StartTimer(computeTimer, 0, func() {
+		p.app.Quiet = !p.computeSlice()
+		p.compute()
+	})
+}
+
+// computeSlice reports whether the page has something new to show.
+func (p *Page) computeSlice() bool {
+	if run := p.rerun; run != nil {
+		if !run.Advance(load.Forever, sliceSteps) {
+			return false
+		}
+		p.rerun = nil
+		p.player.show(p.study.Base, run.Result())
+		return true
+	}
+	base := p.study.Base
+	if p.study.Advance(sliceSteps) || p.study.Base != base {
+		p.showRuns()
+		return true
+	}
+	percent := int(100 * p.study.Progress())
+	if percent < p.percent+progressStep {
+		return false
+	}
+	p.percent = percent
+	return true
+}
+
+// chosen returns the trial that plays beside the base run, or nil.
+func (p *Page) chosen() *load.Trial {
+	if p.study == nil {
+		return nil
+	}
+	return p.study.Trial(p.fix)
+}
+
+// showRuns gives the player its runs when the study has ended. Until then, the study has the CPU to itself.
+func (p *Page) showRuns() {
+	p.rerun = nil
+	p.player.isStale = true
+	if p.study == nil || !p.study.IsDone() {
+		return
+	}
+	trial := p.chosen()
+	if trial == nil {
+		p.fix = ""
+		p.player.show(p.study.Base)
+		return
+	}
+	p.rerun = p.study.Rerun(trial)
+	if p.rerun == nil {
+		p.player.show(p.study.Base, trial.Result)
+	}
+}

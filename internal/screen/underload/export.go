@@ -1,0 +1,47 @@
+package underload
+
+import (
+	"time"
+
+	"github.com/informerscope/informerscope/internal/load/answer"
+	"github.com/informerscope/informerscope/internal/load/loadfile"
+	"github.com/informerscope/informerscope/internal/ui/loadfigure"
+	"github.com/informerscope/informerscope/wasm/still"
+)
+
+// IsReady reports whether the screen is open and has its answer.
+func (p *Page) IsReady() bool { return p.app.Shows(p) && p.player.isReady() }
+
+// Headline returns the answer, or "" if the screen is not ready.
+func (p *Page) Headline() string {
+	if !p.IsReady() {
+		return ""
+	}
+	return answer.Of(p.t, p.study).Headline(p.t)
+}
+
+// Now returns the time of the playhead.
+func (p *Page) Now() time.Duration {
+	if !p.IsReady() {
+		return 0
+	}
+	return p.player.playback.Target()
+}
+
+// Scenario returns the settings as a file.
+func (p *Page) Scenario() string { return loadfile.Write(p.form.settings) }
+
+// Picture returns the current frame as an SVG file, and its size. The screen must be ready.
+func (p *Page) Picture(theme string) (svg string, w, h float64) {
+	f := p.figure(p.player.playback)
+	return still.SVG(f.Shapes(), still.Options{W: f.W, H: f.H, Title: p.Headline(), Desc: p.Describe(), Theme: theme, Bg: true}), f.W, f.H
+}
+
+// Animation returns a figure that plays the runs from their start. The screen must be ready.
+func (p *Page) Animation() *loadfigure.Figure {
+	return p.figure(loadfigure.NewPlayback(p.player.playback.Runs, 0))
+}
+
+func (p *Page) figure(playback *loadfigure.Playback) *loadfigure.Figure {
+	return loadfigure.New(p.t, p.app.Lang(), p.study, p.chosen(), playback)
+}

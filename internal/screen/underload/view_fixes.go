@@ -1,0 +1,75 @@
+package underload
+
+import (
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/internal/load/answer"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+)
+
+const codeID = "load-code"
+
+// fixes returns the table of trials, under a heading for each effect, and the details of the chosen one.
+func (p *Page) fixes() *dom.Node {
+	section := dom.Section().Class("load-fixes").Aria("label", p.t("load.fixes"))
+	if p.study == nil || p.study.Base == nil {
+		return section
+	}
+	header := answer.Header(p.t)
+	column := func(name string) *dom.Node { return dom.Th().Scope("col").Text(name) }
+	group := dom.TBody().Body(p.row("", answer.BaseRow(p.t, p.study.Base)))
+	table := dom.Table().Body(dom.THead().Body(dom.Tr().Body(column(p.t("load.fixes")), column(header.Wait), column(header.Backlog))), group)
+	var effect load.Effect
+	for _, trial := range p.study.Trials {
+		row := answer.TrialRow(p.t, trial)
+		if trial.Effect != effect {
+			effect = trial.Effect
+			heading := dom.Th().Scope("rowgroup").ColSpan(3).Text(row.Effect)
+			group = dom.TBody().DataSet("effect", string(effect)).Body(dom.Tr().Body(heading))
+			table.Append(group)
+		}
+		group.Append(p.row(trial.Name, row))
+	}
+	return section.Body(table, p.details())
+}
+
+func (p *Page) row(name string, row answer.Row) *dom.Node {
+	choice := dom.Input().Type("radio").Name("load-fix").DataSet("fix", name).Attr("checked", name == p.fix)
+	label := dom.Label().Body(choice.OnChange(dom.Send(chooseFix{name})), dom.Span().Text(row.Label))
+	return dom.Tr().Body(dom.Th().Scope("row").Body(label), dom.Td().Text(row.Wait), dom.Td().Text(row.Backlog))
+}
+
+func (p *Page) details() *dom.Node {
+	trial := p.chosen()
+	switch {
+	case !p.study.IsDone():
+		return dom.P().Text(p.t("load.fixes.computing"))
+	case trial == nil:
+		return dom.P().Text(p.t("load.fixes.choose"))
+	}
+	code := answer.Code(&p.study.Settings, trial)
+	lines := dom.Textarea().ID(codeID).ReadOnly(true).Rows(strings.Count(code, "\n")+1).Attr("wrap", "off").Spellcheck(false)
+	return dom.Div().Body(
+		dom.P().Text(answer.Join(p.t, answer.About(p.t, trial), answer.Caveat(p.t, p.study, trial))),
+		lines.Aria("label", p.t("load.code")).Text(code),
+		dom.Div().Class("load-actions").Body(
+			screen.Press("copy-go", p.t("load.code.copy"), screen.CopyField{ID: codeID}),
+			dom.A().DataSet("act", "apply").Href(p.href(&form{settings: trial.Settings})).Text(p.t("load.apply")),
+		),
+	)
+}
+
+// fixMenu takes the place of the table in an embed.
+func (p *Page) fixMenu() *dom.Node {
+	menu := dom.Select().DataSet("act", "fix").Aria("label", p.t("load.fixes")).Value(p.fix)
+	menu.Append(dom.Option().Value("").Text(p.t("load.fixes")))
+	if p.study != nil {
+		for _, trial := range p.study.Trials {
+			row := answer.TrialRow(p.t, trial)
+			menu.Append(dom.Option().Value(trial.Name).Text(row.Label + p.t("join.colon") + row.Effect))
+		}
+	}
+	return menu.OnChange(screen.Typed(func(name string) screen.Msg { return chooseFix{name} }))
+}

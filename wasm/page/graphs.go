@@ -1,0 +1,32 @@
+package page
+
+import (
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/graphhost"
+)
+
+// syncGraphs tells the host of the running graphs what the last render has changed.
+func (p *Page) syncGraphs() {
+	if !p.mounted {
+		return
+	}
+	painter, _ := p.stage.painter.(graphhost.Painter)
+	// StartPainter fails only after a lost context, which OnLost reports.
+	moveCanvas := func(id string) { _, _ = p.host.StartPainter(id) }
+	page := graphhost.Page{
+		Palette: p.router.Palette(),
+		Painter: painter,
+		Unseen:  p.unseen() || p.Share.Open || p.Lookup.Panel != "",
+		Borrow:  moveCanvas,
+		Return: func() {
+			moveCanvas(stage.ID)
+			p.stage.repaint()
+		},
+	}
+	p.homeHost.Offer(p.router.Home, &page)
+	p.router.Load.Offer(&page, p.dispatch)
+	p.graphs.Sync(page)
+}
+
+// dispatch runs a function on the page's loop.
+func (p *Page) dispatch(f func() (render bool)) { p.loop.Dispatch(f) }
