@@ -43,7 +43,7 @@ func (t toolchain) whyNoStubs() string {
 	return ""
 }
 
-// inlining returns flags that turn inlining off except in the code that determines the frame rate.
+// inlining returns flags that turn inlining off except in the code that draws frames or simulates a load.
 // That makes the download about a tenth smaller.
 func (t toolchain) inlining() []string {
 	flags := []string{"-gcflags=all=-l"}
@@ -53,7 +53,7 @@ func (t toolchain) inlining() []string {
 	for _, tree := range []string{"runtime", "internal", "math", "sync", "unicode", "slices", "strings"} {
 		flags = append(flags, "-gcflags="+tree+"/...=")
 	}
-	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "internal/diagram", "wasm/draw", "wasm/graph"} {
+	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "internal/diagram", "internal/load", "wasm/draw", "wasm/graph"} {
 		flags = append(flags, "-gcflags="+module+"/"+pkg+"=")
 	}
 	return append(flags, "-gcflags="+ebitengine+"=")

@@ -46,6 +46,7 @@ var screens = []screen{
 	{name: "settings", hash: "p=play", ready: `document.querySelector('[data-act=show-settings]')`, js: unfolded("show-settings") + `.then(() => ` + unfolded("settings") + `).then(() => document.querySelector('[data-header=handlers]').click())`, done: `document.querySelector('form-header-handlers #form-line')`},
 	{name: "exercise", hash: "p=play&ex=two-hold-a&z=Add+a", ready: `document.querySelector('[data-role=goal], .goal:not([hidden])')`},
 	{name: "object menu", hash: "program=sample&z=kubectl+create+Widget+db", ready: `document.querySelector('.picker')`},
+	{name: "load", hash: "p=load&load.question=restart&load.try=priority&t=1m", ready: loadIsReady},
 	{name: "language", hash: "p=language", ready: `document.querySelector('main:not([hidden]) .whole')`},
 	{name: "edit", hash: "p=edit&s=first-light", ready: `document.querySelector('#edit-text')?.value`},
 	{name: "live", hash: "p=live", ready: `document.querySelector('h1[data-role=headline]').innerText !== ''`},

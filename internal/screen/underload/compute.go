@@ -47,7 +47,7 @@ func (p *Page) computeSlice() bool {
 			return false
 		}
 		p.rerun = nil
-		p.player.show(p.study.Base, run.Result())
+		p.player.playback.Runs[1] = run.Result()
 		return true
 	}
 	base := p.study.Base
@@ -71,21 +71,28 @@ func (p *Page) chosen() *load.Trial {
 	return p.study.Trial(p.fix)
 }
 
-// showRuns gives the player its runs when the study has ended. Until then, the study has the CPU to itself.
+// showRuns gives the player the runs that have ended.
 func (p *Page) showRuns() {
 	p.rerun = nil
 	p.player.isStale = true
-	if p.study == nil || !p.study.IsDone() {
+	if p.study == nil || p.study.Base == nil {
 		return
 	}
+	p.player.isHeld = !p.study.IsDone()
 	trial := p.chosen()
 	if trial == nil {
-		p.fix = ""
-		p.player.show(p.study.Base)
+		if p.study.IsDone() {
+			p.fix = "" // it does not apply to this load
+		}
+		if p.fix == "" {
+			p.player.show(p.study.Base)
+		}
 		return
 	}
+	after := *trial.Result
 	p.rerun = p.study.Rerun(trial)
-	if p.rerun == nil {
-		p.player.show(p.study.Base, trial.Result)
+	if p.rerun != nil { // the graph need not wait for the rest of the charts
+		after.Settings.Duration = p.study.Base.Settings.Duration
 	}
+	p.player.show(p.study.Base, &after)
 }

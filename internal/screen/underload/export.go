@@ -10,7 +10,7 @@ import (
 )
 
 // IsReady reports whether the screen is open and has its answer.
-func (p *Page) IsReady() bool { return p.app.Shows(p) && p.player.isReady() }
+func (p *Page) IsReady() bool { return p.app.Shows(p) && p.player.isReady() && !p.isComputing() }
 
 // Headline returns the answer, or "" if the screen is not ready.
 func (p *Page) Headline() string {

@@ -35,6 +35,7 @@ type player struct {
 	app      *screen.Context
 	playback *loadfigure.Playback // nil before the first study has ended
 	isStale  bool                 // the playback is not that of the form
+	isHeld   bool                 // until the study has ended, it has the CPU to itself
 
 	wantsPlay bool          // new runs play by themselves
 	isPlaying bool          // false at the end of a run
@@ -158,7 +159,8 @@ func (pl *player) play(on bool) {
 
 // NeedsFrames reports whether the graph plays or seeks.
 func (pl *player) NeedsFrames() bool {
-	return pl.isReady() && (pl.isPlaying || pl.playback.IsBehind())
+	canMove := pl.isReady() && !pl.isHeld
+	return canMove && (pl.isPlaying || pl.playback.IsBehind())
 }
 
 // Tick advances the playback, which stops at the end unless the link asks for a loop.

@@ -45,7 +45,8 @@ func (p *Page) picture() *dom.Node {
 	}
 	graph.Body(dom.Div().ID(stageID).Class("stage").Aria("hidden", true), titles)
 	transport := dom.Part{Name: "transport", Key: p.renders, Render: p.transport, Rendered: func(part dom.Mounted) { pl.transport = part }}
-	return dom.Div().Class("load-picture").Body(graph, dom.Lazy(transport))
+	picture := dom.Div().Class("load-picture").Attr("style", still.Vars(p.app.Palette())).Aria("busy", pl.isStale)
+	return picture.Body(graph, dom.Lazy(transport))
 }
 
 // transport returns everything that follows the playhead.
@@ -73,7 +74,7 @@ func (p *Page) transport() *dom.Node {
 		whole := route.Hash{Page: h.Page, Own: h.Own, Lang: h.Lang}
 		bar.Append(p.fixMenu().Hidden(h.Frame.Controls != ""), screen.ExternalLink(whole.String(), p.t("load.open")))
 	}
-	charts := dom.Part{Name: "charts", Key: chartsKey{pl.playback, pl.width, p.app.Lang(), p.app.Palette()}, Render: p.charts}
+	charts := dom.Part{Name: "charts", Key: chartsKey{pl.playback, p.rerun, pl.width, p.app.Lang(), p.app.Palette()}, Render: p.charts}
 	return dom.Div().Style("--played", screen.Decimal(played)).Body(dom.P().Class("sr").Text(p.Describe()), bar, dom.Lazy(charts))
 }
 
@@ -106,6 +107,7 @@ func (p *Page) speedMenu() *dom.Node {
 
 type chartsKey struct {
 	playback *loadfigure.Playback
+	rerun    *load.Run
 	width    float64
 	lang     string
 	palette  draw.Palette
