@@ -27,12 +27,12 @@ type queue interface {
 
 type clientGoQueue struct {
 	ready   *machine.Queue[string]
-	delayed *machine.Delay[string]
+	delayed delayHeap
 }
 
 func (q *clientGoQueue) add(now time.Duration, key string, _ int, after time.Duration) bool {
 	if after > 0 {
-		q.delayed.AddAfter(int64(now), key, int64(after), false)
+		q.delayed.add(key, now+min(after, Forever-now))
 		return false
 	}
 	_, _, ready := q.ready.AddSlot(key)
@@ -40,7 +40,7 @@ func (q *clientGoQueue) add(now time.Duration, key string, _ int, after time.Dur
 }
 
 func (q *clientGoQueue) expire(now time.Duration) (string, int, bool) {
-	key, _ := q.delayed.Expire(int64(now))
+	key := q.delayed.take()
 	return key, 0, q.add(now, key, 0, 0)
 }
 
@@ -49,9 +49,15 @@ func (q *clientGoQueue) get() (string, int, bool) {
 	return key, 0, got == machine.GotKey
 }
 
-func (q *clientGoQueue) nextDue() (machine.Time, bool) { return q.delayed.Next() }
-func (q *clientGoQueue) done(key string)               { q.ready.Done(key) }
-func (q *clientGoQueue) depth() int                    { return q.ready.Len() }
+func (q *clientGoQueue) nextDue() (machine.Time, bool) {
+	if q.delayed.Len() == 0 {
+		return 0, false
+	}
+	return int64(q.delayed.entries[0].due), true
+}
+
+func (q *clientGoQueue) done(key string) { q.ready.Done(key) }
+func (q *clientGoQueue) depth() int      { return q.ready.Len() }
 
 func (q *clientGoQueue) each(f func(string, int)) {
 	q.ready.Each(func(key string, bits uint8) {
@@ -93,7 +99,7 @@ func newQueue(s *Settings) queue {
 	if s.Queue == PriorityQueue {
 		return &priorityQueue{machine.NewPriority[string](trace.Tap{}, nil)}
 	}
-	return &clientGoQueue{machine.NewQueue[string](trace.Tap{}, nil), machine.NewDelay[string](trace.Tap{}, nil)}
+	return &clientGoQueue{machine.NewQueue[string](trace.Tap{}, nil), delayHeap{byKey: make([]delayed, s.Keys())}}
 }
 
 func newLimiter(s *Settings) machine.Limiter[string] {
