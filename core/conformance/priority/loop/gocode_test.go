@@ -21,6 +21,7 @@ import (
 
 const imports = `import (
 	"context"; "errors"; "fmt"; "slices"; "strings"; "sync"; "time"
+	"golang.org/x/time/rate"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
