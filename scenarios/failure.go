@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/controlloop/engine"
 )
@@ -94,7 +93,7 @@ func (f Failure) Advice() string {
 		}
 		return "write => " + got + ", or change the earlier steps"
 	case failedLoop:
-		return fmt.Sprintf("the run was stopped as a loop (the limit is %d reconciles that trigger each other, or %d actions): fix the controller, or assert %s", engine.MaxChain, sim.MaxActions, f.Got)
+		return fmt.Sprintf("the run was stopped as a loop (%d reconciles that trigger each other, %d in a very large run, or an endless RequeueAfter below 1ms): fix the controller, or assert %s", engine.MaxChain, engine.LongChain, f.Got)
 	case failedWithin:
 		return "widen the range, or change the run until condition"
 	case failedOrders:

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"errors"
 	"fmt"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,6 +18,16 @@ import (
 // Program returns the declarations of a control loop scenario, or nil for any other scenario. The type
 // is internal to this module, and its API can change.
 func (l *Lesson) Program() *script.Program { return l.program }
+
+// maxLoopEvents replaces MaxEvents for a control loop, except in a browser, which has less memory.
+const maxLoopEvents = 10_000_000
+
+func (l *Lesson) eventLimit() uint64 {
+	if l.program == nil || runtime.GOARCH == "wasm" {
+		return MaxEvents
+	}
+	return maxLoopEvents
+}
 
 // WithVariant returns a copy of a control loop scenario that starts with the named variant deployed.
 func (l *Lesson) WithVariant(name string) (*Lesson, error) {
@@ -131,7 +142,10 @@ func (p *parser) checkLoopCommand(text string, c sim.Command) error {
 		if err != nil {
 			return p.fail("%s: %w", c.Verb, err)
 		}
-		p.calls += len(parsed.Edit.Names)
+		p.edits += len(parsed.Edit.Names)
+		if p.edits > engine.MaxEdits {
+			return p.fail("kubectl can make at most %d writes in a scenario", engine.MaxEdits)
+		}
 		return nil
 	case c.Verb == "" || slices.Contains(engine.Verbs, c.Verb) || p.meant(text) != "":
 		return nil

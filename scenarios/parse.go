@@ -63,6 +63,7 @@ type parser struct {
 	expect  bool // after ----
 	ids     map[string]int
 	header  map[string]int // key → line
+	edits   int            // objects that kubectl commands have named
 	calls   int            // commands so far, each as often as it repeats
 	wait    time.Duration  // that passes before steps so far
 	x       *Exercise      // that the file is; nil in a lesson

@@ -81,7 +81,7 @@ type Seen func(n int, s *state.State, calls, api int, r *Run)
 
 // Play is Run that calls seen, when it is not nil, after each step.
 func (l *Lesson) Play(engine string, seen Seen) (*Run, error) {
-	p, err := l.Begin(engine, MaxEvents)
+	p, err := l.Begin(engine, l.eventLimit())
 	if err != nil {
 		if p == nil {
 			return nil, err
@@ -179,16 +179,19 @@ func (p *Playing) Next() error {
 // call does one command of item n and checks its result.
 func (r *Run) call(n int, c *Call, most uint64) error {
 	w, l := r.World, r.Lesson
-	w.Advance(c.Wait)
-	if err := w.Do(c.Command); err != nil {
-		return failure(l.File, l.lineOf(err, c.Line), r.On(), err)
+	err := w.Wait(c.Wait)
+	if err == nil {
+		err = w.Do(c.Command)
 	}
 	if r.Recorder.Len() > most {
 		advice := "shorten the scenario"
-		if w.Loop() != nil && w.Loop().Chain() > 1 {
-			advice = fmt.Sprintf("%d reconciles in a row triggered each other, so this may be a loop; try it with fewer objects", w.Loop().Chain())
+		if w.Loop() != nil {
+			advice = w.Loop().AdviceAtLimit(advice)
 		}
 		return failure(l.File, c.Line, r.On(), fmt.Errorf("the run exceeds the limit of %d events: %s", most, advice))
+	}
+	if err != nil {
+		return failure(l.File, l.lineOf(err, c.Line), r.On(), err)
 	}
 	if c.Result != "" && w.Result() != c.Result && r.qualifiedRead() != c.Result {
 		r.fail(n, c.Line, Failure{kind: failedResult, Item: c.Command.String() + " => " + c.Result, Got: c.Command.String() + " => " + w.Result()})

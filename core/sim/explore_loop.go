@@ -85,10 +85,10 @@ func (w *World) onlyPeriodic() bool {
 // probe runs w in the default order until it settles, and returns what prevents that. Unless the state
 // is final, a later command can still end a retry or a wait, so only a loop counts.
 func probe(w *World, final bool) []Mark {
-	spent := w.budget()
+	start := w.effort()
 	for range maxProbe {
 		a := w.first()
-		if a == nil || spent() || a.at > w.now && w.onlyPeriodic() && !(final && w.loop.Retrying()) {
+		if a == nil || w.exceeds(start, maxProbe) || a.at > w.now && w.onlyPeriodic() && !(final && w.loop.Retrying()) {
 			break
 		}
 		w.act(a)

@@ -14,6 +14,8 @@ type Timed struct {
 	At int64 `json:"at"` // ns since the start
 	Command
 	Answer *machine.In[*cluster.Object] `json:"answer,omitempty"`
+
+	bound uint64 // the World's Bound, if that let the command exceed MaxActions
 }
 
 // Log returns the commands so far, oldest first: with the Config they are the whole run.
@@ -76,7 +78,7 @@ func Between(log []Timed, from, to Point) []Timed {
 	if !ok || to.At == from.At {
 		return part
 	}
-	rest := Timed{At: from.At, Command: t.Command}
+	rest := Timed{At: from.At, Command: t.Command, bound: t.bound}
 	rest.After = time.Duration(min(t.At+int64(t.After), to.At) - from.At)
 	return append([]Timed{rest}, part...)
 }
@@ -85,6 +87,10 @@ func Between(log []Timed, from, to Point) []Timed {
 func (w *World) again(t Timed) error {
 	if t.Answer != nil {
 		return w.Answer(*owned(*t.Answer))
+	}
+	if t.bound > 0 {
+		defer w.Bound(w.most)
+		w.Bound(t.bound)
 	}
 	switch c := t.Command; c.Verb {
 	case "advance":
@@ -100,12 +106,30 @@ func (w *World) again(t Timed) error {
 	return nil
 }
 
+// splitLongAdvance gives the latest advance, which began at from and start, its own log entry if a replay of the
+// merged entry would reach the limit for one command.
+func (w *World) splitLongAdvance(from int64, start effort) {
+	if w.unlogged || !w.exceeds(w.noted, MaxActions) {
+		return
+	}
+	merged := &w.log[len(w.log)-1]
+	if merged.At < from {
+		latest := *merged
+		latest.At = from
+		latest.After = time.Duration(w.now - from)
+		merged.After -= latest.After
+		w.log = append(w.log, latest)
+		w.noted = start
+	}
+}
+
 // note logs a command. Advances in a row are one.
 func (w *World) note(c Command) {
 	if n := len(w.log); c.Verb == "advance" && n > 0 && w.log[n-1].Verb == "advance" {
 		w.log[n-1].After += time.Duration(c.After)
 		return
 	}
+	w.noted = w.effort()
 	if w.unlogged {
 		return
 	}

@@ -15,9 +15,6 @@ import (
 
 // This file connects the control loop engine to the World's clock, scheduler and command log.
 
-// maxWork limits the statements run and objects scanned by one command.
-const maxWork = 10_000_000
-
 // Loop returns the control loop engine, or nil if Config.Program is empty. The engine is internal to
 // this module, and its API can change.
 func (w *World) Loop() *engine.Engine { return w.loop }
@@ -106,16 +103,10 @@ func (w *World) prepareLoop(c Command) (run func() error, err error) {
 	}, err
 }
 
-// budget returns a test for whether one command has done as much as it may.
-func (w *World) budget() (spent func() bool) {
-	actions, work := w.acts+MaxActions, w.loop.Work()+maxWork
-	return func() bool { return w.acts >= actions || w.loop.Work() >= work }
-}
-
 func (w *World) repeatLoop(c Command) error {
-	spent := w.budget()
+	start := w.effort()
 	for n := range max(c.Times, 1) {
-		if spent() {
+		if w.exceeds(start, max(MaxActions, w.most)) {
 			return fmt.Errorf("sim: %s: reached the limit for one command after %d repeats: use a smaller count", c, n)
 		}
 		if c.Verb == "step" {
@@ -127,34 +118,21 @@ func (w *World) repeatLoop(c Command) error {
 	return nil
 }
 
-// drainLoop runs everything that is due up to a time. If that exceeds the budget, it reports a loop.
-func (w *World) drainLoop(until int64) {
-	spent := w.budget()
-	for a := w.first(); a != nil && a.at <= until && !w.full(); a = w.first() {
-		if spent() {
-			w.loop.Halt()
-			w.refresh()
-			return
-		}
-		w.act(a)
-	}
-}
-
 // runLoop is Run for every condition but a time.
 func (w *World) runLoop(until string) error {
 	if until == "idle" {
 		w.note(Command{Verb: "run", Text: until})
-		w.drainLoop(w.now)
-		return nil
+		return w.drain(w.now)
 	}
 	met, err := w.loop.Until(until)
 	if err == nil {
 		w.note(Command{Verb: "run", Text: until})
 	}
-	for spent := w.budget(); err == nil && !met() && !w.full(); {
+	for start := w.effort(); err == nil && !met(); {
+		mustStop := w.mustStop(start)
 		_, looping := w.loop.Looping()
 		switch a := w.first(); {
-		case a != nil && a.at <= MaxTime && !spent():
+		case a != nil && a.at <= MaxTime && !mustStop:
 			w.act(a)
 		case looping != "":
 			err = errors.New("the workers are paused because " + strconv.Quote(looping) + " is in a loop: change an object or deploy a fix first")

@@ -129,12 +129,18 @@ func (w *World) Next() (ns int64, ok bool) {
 }
 
 // MaxActions bounds what one Advance or Run does, so that two actors that keep each other
-// busy cannot hang the page.
+// busy cannot hang the page. A World with a larger Bound can do more.
 const MaxActions = 200_000
 
 // Advance lets d pass: what falls due on the way happens in order, at its time. A
-// negative d is 0. It stops early after MaxActions actions.
-func (w *World) Advance(d time.Duration) { w.AdvanceTo(w.now + max(min(int64(d), MaxTime), 0)) }
+// negative d is 0. After MaxActions actions, the rest of d passes without any.
+func (w *World) Advance(d time.Duration) { _ = w.Wait(d) }
+
+// Wait is Advance, but returns an error if it reached a limit. The remaining actions are then late, so later
+// times and counts are wrong.
+func (w *World) Wait(d time.Duration) error {
+	return w.waitUntil(w.now + max(min(int64(d), MaxTime), 0))
+}
 
 // MaxTime bounds the time of a World, and what one command can wait: a hundred years, in ns.
 // At that time the clock stands.
@@ -142,24 +148,20 @@ const MaxTime = 100 * 365 * 24 * int64(time.Hour)
 
 // AdvanceTo lets time pass until ns; what is due at ns itself still happens. It does
 // nothing when ns is not ahead.
-func (w *World) AdvanceTo(ns int64) {
+func (w *World) AdvanceTo(ns int64) { _ = w.waitUntil(ns) }
+
+func (w *World) waitUntil(ns int64) error {
 	if ns = min(ns, MaxTime); ns <= w.now {
-		return
+		return nil
 	}
+	from := w.now
+	start := w.effort()
 	w.note(Command{Verb: "advance", After: time.Duration(ns - w.now)})
-	if w.loop != nil {
-		w.drainLoop(ns)
-	} else {
-		for range MaxActions {
-			a := w.first()
-			if a == nil || a.at > ns || w.full() {
-				break
-			}
-			w.act(a)
-		}
-	}
+	err := w.drain(ns)
 	w.now = max(w.now, ns)
 	w.refresh()
+	w.splitLongAdvance(from, start)
+	return err
 }
 
 // StepActor lets the named actor do his next action, now; what says which it was. ok is
@@ -195,7 +197,7 @@ func (w *World) StepActor(name string) (what string, ok bool) {
 //	synced   the informer has synced
 //	t=10s    that time has come
 //
-// It fails, with the events it made standing, when the condition cannot come.
+// It fails, with the events it made standing, when the condition cannot come or the run reaches a limit.
 func (w *World) Run(until string) error {
 	if w.inf == nil && w.loop == nil && (until == "list" || until == "watch" || until == "synced" || until == "call") {
 		return fmt.Errorf("sim: run until %s: the workqueue engine has no informer: use idle or t=10s", until)
@@ -210,16 +212,14 @@ func (w *World) Run(until string) error {
 		if int64(d) < w.now {
 			return fmt.Errorf("sim: run until %s: the clock is already at %s: use a later time", until, time.Duration(w.now))
 		}
-		w.AdvanceTo(int64(d))
-		return nil
+		return w.waitUntil(int64(d))
 	}
 	if span, ok := strings.CutPrefix(until, "for "); ok && w.loop != nil {
 		d, err := duration(span)
 		if err != nil {
 			return fmt.Errorf("sim: run %s: expected %s", until, wantDuration("10s", span))
 		}
-		w.Advance(d)
-		return nil
+		return w.Wait(d)
 	}
 	if w.loop != nil {
 		return w.runLoop(until)
@@ -253,5 +253,5 @@ func (w *World) Run(until string) error {
 		}
 		w.act(a)
 	}
-	return fmt.Errorf("sim: run until %s: the condition is not met after %d actions: stop the actor that is looping, or use run until t=10s", until, MaxActions)
+	return fmt.Errorf("sim: run until %s: the condition is not met after %d actions: check whether an actor is looping, or use run until t=10s", until, MaxActions)
 }

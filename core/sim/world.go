@@ -112,6 +112,7 @@ type World struct {
 	rand   machine.Rand
 	actors []*actor
 	log    []Timed
+	noted  effort // before the last entry of log
 	result string
 
 	most     uint64 // events, and nobody acts any more; 0 is no bound

@@ -114,7 +114,9 @@ func (s *Session) Do(at int, l sim.Line) (forked bool, err error) {
 
 // do gives the command and says how its step is called.
 func (b *Branch) do(l sim.Line) (label string, err error) {
-	b.World.Advance(l.Wait)
+	if err := b.World.Wait(l.Wait); err != nil {
+		return "", err
+	}
 	if l.Verb == "step" && l.Actor == "" {
 		if _, ok := b.World.Next(); !ok {
 			return "", ErrIdle

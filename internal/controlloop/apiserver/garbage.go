@@ -3,8 +3,16 @@ package apiserver
 import "slices"
 
 // Garbage returns the objects that refer to a missing owner and are not being deleted, sorted by
-// kind, namespace and name. It takes constant time. The slice is valid until the next write.
-func (s *Server) Garbage() []*Object { return s.garbage }
+// kind, namespace and name.
+func (s *Server) Garbage() []*Object { return s.garbage.List("") }
+
+// NextGarbage returns the first object of Garbage, or nil. It takes constant time.
+func (s *Server) NextGarbage() *Object {
+	if s.garbage.size == 0 {
+		return nil
+	}
+	return s.garbage.blocks[0][0]
+}
 
 // Collect does one step of background garbage collection. It deletes the object if all its owners
 // are gone, and otherwise removes the references to missing owners. It changes nothing if the
@@ -39,9 +47,9 @@ func (s *Server) existingOwners(o *Object) (refs []OwnerRef) {
 
 func (s *Server) classify(o *Object) {
 	if !o.Deleting && len(s.existingOwners(o)) < len(o.Owners) {
-		s.garbage.put(o)
+		s.garbage.Put(o)
 	} else {
-		s.garbage.remove(o)
+		s.garbage.Remove(o)
 	}
 }
 
@@ -58,7 +66,7 @@ func (s *Server) trackOwners(old, o *Object) {
 }
 
 func (s *Server) trackRemoval(o *Object) {
-	s.garbage.remove(o)
+	s.garbage.Remove(o)
 	for _, dependent := range s.dependents[o.UID] {
 		if current := s.objects.get(dependent); current != nil {
 			s.classify(current)

@@ -7,7 +7,6 @@
 package apiserver
 
 import (
-	"sort"
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/labelselector"
@@ -15,8 +14,8 @@ import (
 
 // Server stores objects of any number of kinds. The zero value is an empty server.
 type Server struct {
-	objects    objectSet
-	garbage    objectSet            // the objects that Collect would change
+	objects    ObjectSet
+	garbage    ObjectSet            // the objects that Collect would change
 	dependents map[string][]*Object // by owner UID; may list objects that dropped the reference
 	managers   map[string]managers  // by UID; only for objects that have been applied
 	rv         int64
@@ -28,7 +27,7 @@ type Server struct {
 func (s *Server) RV() int64 { return s.rv }
 
 // Len returns the number of stored objects.
-func (s *Server) Len() int { return len(s.objects) }
+func (s *Server) Len() int { return s.objects.size }
 
 // Get returns the stored object, or nil.
 func (s *Server) Get(kind, key string) *Object {
@@ -40,11 +39,7 @@ func (s *Server) Get(kind, key string) *Object {
 // kind lists all kinds.
 func (s *Server) List(kind string, selector labelselector.Selector) []*Object {
 	var list []*Object
-	first, _ := s.objects.find(&Object{Kind: kind})
-	for _, o := range s.objects[first:] {
-		if kind != "" && o.Kind != kind {
-			break
-		}
+	for _, o := range s.objects.List(kind) {
 		if selector.Matches(o.label) {
 			list = append(list, o)
 		}
@@ -55,8 +50,8 @@ func (s *Server) List(kind string, selector labelselector.Selector) []*Object {
 // AppendFingerprint appends everything that affects later responses, except resource versions.
 // See Object.AppendFingerprint.
 func (s *Server) AppendFingerprint(b []byte) []byte {
-	b = appendStrings(b, strconv.Itoa(s.created), strconv.Itoa(s.generated), strconv.Itoa(len(s.objects)))
-	for _, o := range s.objects {
+	b = appendStrings(b, strconv.Itoa(s.created), strconv.Itoa(s.generated), strconv.Itoa(s.objects.size))
+	for _, o := range s.objects.List("") {
 		b = s.appendManagers(o.AppendFingerprint(b), o)
 	}
 	return b
@@ -66,7 +61,7 @@ func (s *Server) AppendFingerprint(b []byte) []byte {
 func (s *Server) store(old, o *Object) Event {
 	s.rv++
 	o.RV = s.rv
-	s.objects.put(o)
+	s.objects.Put(o)
 	s.trackOwners(old, o)
 	if old == nil {
 		return Event{Type: Added, Object: o}
@@ -77,48 +72,8 @@ func (s *Server) store(old, o *Object) Event {
 
 func (s *Server) remove(old *Object) Event {
 	s.rv++
-	s.objects.remove(old)
+	s.objects.Remove(old)
 	s.trackRemoval(old)
 	delete(s.managers, old.UID)
 	return deleted(old, s.rv)
-}
-
-// objectSet is sorted by kind, namespace and name, and identifies objects by those three.
-type objectSet []*Object
-
-func (s objectSet) find(o *Object) (int, bool) {
-	i := sort.Search(len(s), func(i int) bool { return !before(s[i], o) })
-	return i, i < len(s) && !before(o, s[i])
-}
-
-func before(a, b *Object) bool {
-	if a.Kind != b.Kind {
-		return a.Kind < b.Kind
-	}
-	if a.Namespace != b.Namespace {
-		return a.Namespace < b.Namespace
-	}
-	return a.Name < b.Name
-}
-
-func (s objectSet) get(o *Object) *Object {
-	if i, ok := s.find(o); ok {
-		return s[i]
-	}
-	return nil
-}
-
-func (s *objectSet) put(o *Object) {
-	i, ok := s.find(o)
-	if !ok {
-		*s = append(*s, nil)
-		copy((*s)[i+1:], (*s)[i:])
-	}
-	(*s)[i] = o
-}
-
-func (s *objectSet) remove(o *Object) {
-	if i, ok := s.find(o); ok {
-		*s = append((*s)[:i], (*s)[i+1:]...)
-	}
 }

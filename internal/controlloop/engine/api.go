@@ -14,10 +14,12 @@ type Engine struct{ methods }
 // methods are documented on simulation.
 type methods interface {
 	Actors() []*Actor
+	AdviceAtLimit(usual string) string
 	Chain() int
 	Findings() []Finding
 	Fingerprint() []byte
-	Halt()
+	HaltIfLooping(isNearLimit bool) (halted bool)
+	HaltOpenChain()
 	Halts() []string
 	Held(actor string, held bool)
 	History() []*Record

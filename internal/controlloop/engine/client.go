@@ -142,8 +142,8 @@ func (w *worker) list(s *script.Stmt, f *informer, v *variable) {
 	case s.Owner == "":
 		v.items = f.store.List()
 	default:
-		for _, name := range f.children[want] {
-			o, _ := f.store.Get(name)
+		for _, child := range f.children[want].List("") {
+			o, _ := f.store.Get(child.Name)
 			v.items = append(v.items, o)
 		}
 	}

@@ -43,6 +43,7 @@ type keyState struct {
 	creates, deletes int    // outstanding expectations
 	chain            int    // reconciles in a row that led to the pending one
 	requeues         int    // expired delays since the user's last write
+	spins            int    // reconciles in a row that returned a RequeueAfter below minPoll
 	delayedBy        uint64 // the queue.call event that set the ready time
 	unchecked        object // a child that an earlier reconcile created without any check
 }

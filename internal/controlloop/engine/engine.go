@@ -6,6 +6,7 @@
 package engine
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/informerscope/informerscope/core/machine"
@@ -17,10 +18,13 @@ import (
 // Limits on a run.
 const (
 	MaxChain      = 100 // reconciles in a row, each triggered by a write of the previous one
+	LongChain     = 10  // replaces MaxChain in a very large command
 	MaxStatements = 50_000
 	MaxRestarts   = 200
-	maxEdits      = 200_000 // writes by the user
+	MaxEdits      = 500_000 // writes by the user
 	maxValue      = 1024    // bytes in a field
+
+	minPoll = time.Millisecond // a shorter RequeueAfter is a busy loop
 )
 
 // Defaults of controller-runtime v0.25.2.
@@ -125,12 +129,13 @@ type simulation struct {
 	terminating  bool // the manager has received SIGTERM
 	terminatedAt int64
 
-	editedRV int64     // the server's version after the user's last write; chains start again there
-	deepest  int       // the longest chain since then
-	latest   *keyState // of the latest reconcile
-	looping  *keyState
-	work     int
-	edits    int
+	editedRV    int64     // the server's version after the user's last write; chains start again there
+	deepest     int       // the longest chain since then
+	latest      *keyState // of the latest reconcile
+	latestChain int       // reconciles in a row that led to it
+	looping     *keyState
+	work        int
+	edits       int
 
 	history  []*Record
 	findings []Finding
@@ -184,8 +189,38 @@ func (e *simulation) Looping() (controller, key string) {
 // Halts returns the key of every loop so far.
 func (e *simulation) Halts() []string { return e.halts }
 
-// Halt reports the latest reconcile as a loop and pauses the workers.
-func (e *simulation) Halt() { e.halt(e.latest) }
+// HaltIfLooping is for a command that has run for long. It reports a loop and pauses the workers if the latest key
+// requeues itself almost at once, or if the command is near its limit and that key is part of a LongChain.
+func (e *simulation) HaltIfLooping(isNearLimit bool) (halted bool) {
+	if e.looping != nil || e.latest == nil {
+		return false
+	}
+	isChained := isNearLimit && e.latestChain >= LongChain
+	if !isChained && e.latest.spins < MaxChain {
+		return false
+	}
+	e.halt(e.latest)
+	return true
+}
+
+// HaltOpenChain is for the end of such a command. It reports a loop if a LongChain is still being reconciled.
+func (e *simulation) HaltOpenChain() {
+	for _, c := range e.controllers {
+		for _, w := range c.workers {
+			if w.chain >= LongChain {
+				e.halt(w.key)
+			}
+		}
+	}
+}
+
+// AdviceAtLimit returns advice for a run that was cut short: usual, unless reconciles still trigger each other.
+func (e *simulation) AdviceAtLimit(usual string) string {
+	if e.latestChain <= 1 {
+		return usual
+	}
+	return fmt.Sprintf("%d reconciles in a row triggered each other, so this may be a loop; try it with fewer objects", e.deepest)
+}
 
 func (e *simulation) halt(k *keyState) {
 	if k != nil && e.looping == nil {
@@ -236,7 +271,7 @@ func (e *simulation) build(v *script.Variant) {
 		workers += spec.Workers
 		e.readsClock = e.readsClock || script.Uses(spec.Body, "now", "nowSeconds")
 	}
-	e.addActor("gc", Collector, func() (int64, string, bool) { return 0, "collect", len(e.server.Garbage()) > 0 }, e.collect)
+	e.addActor("gc", Collector, func() (int64, string, bool) { return 0, "collect", e.server.NextGarbage() != nil }, e.collect)
 	e.addActor("manager", Timer, e.nextExit, e.exit)
 }
 
@@ -281,6 +316,7 @@ func (e *simulation) Synced() bool {
 // resetChains restarts loop detection, because a change from outside may have ended the loop.
 func (e *simulation) resetChains() {
 	e.editedRV, e.deepest, e.looping = e.server.RV(), 0, nil
+	e.latestChain = 0
 	for _, c := range e.controllers {
 		for _, k := range c.keys {
 			k.chain, k.requeues = 0, 0

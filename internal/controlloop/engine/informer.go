@@ -31,7 +31,7 @@ type informer struct {
 
 	fifo     machine.FIFO[object]
 	store    *machine.Index[object]
-	children map[string][]string // names by the UID of the controlling owner
+	children map[string]*apiserver.ObjectSet // by the UID of the controlling owner; only the names are current
 	shared   *machine.Informer[object]
 	handlers []*handler
 	syncedAt int64
@@ -51,7 +51,7 @@ func (e *simulation) informer(kind string) *informer {
 	if f := e.findInformer(kind); f != nil {
 		return f
 	}
-	f := &informer{e: e, resource: e.resource(kind), children: map[string][]string{}}
+	f := &informer{e: e, resource: e.resource(kind), children: map[string]*apiserver.ObjectSet{}}
 	if options := e.variant.Cache(kind); options.Label != "" {
 		f.selector = labelselector.Equal(options.Label, options.Value)
 	}
@@ -210,12 +210,16 @@ func (f *informer) indexOwner(n *machine.Note[object]) {
 	if before == after {
 		return
 	}
-	if i := slices.Index(f.children[before], n.Key); i >= 0 {
-		f.children[before] = slices.Delete(f.children[before], i, i+1)
+	if before != "" {
+		f.children[before].Remove(n.Old)
 	}
-	if after != "" {
-		f.children[after] = append(f.children[after], n.Key)
+	if after == "" {
+		return
 	}
+	if f.children[after] == nil {
+		f.children[after] = &apiserver.ObjectSet{}
+	}
+	f.children[after].Put(n.New)
 }
 
 func (f *informer) markSynced() {

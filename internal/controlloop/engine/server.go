@@ -114,7 +114,7 @@ func (e *simulation) chainOf(o object) int {
 }
 
 func (e *simulation) collect() {
-	o := e.server.Garbage()[0]
+	o := e.server.NextGarbage()
 	for _, owner := range o.Owners {
 		e.rec.Cause = max(e.rec.Cause, e.deletions[owner.UID])
 	}
@@ -183,8 +183,8 @@ func (e *simulation) checkEdit(edit script.Edit) error {
 	if edit.Verb == "create" && e.server.Len()+len(edit.Names) > script.MaxObjects {
 		return fmt.Errorf("the simulated API server holds at most %d objects", script.MaxObjects)
 	}
-	if e.edits >= maxEdits {
-		return fmt.Errorf("kubectl can make at most %d writes in a scenario", maxEdits)
+	if e.edits >= MaxEdits {
+		return fmt.Errorf("kubectl can make at most %d writes in a scenario", MaxEdits)
 	}
 	for _, name := range e.targets(edit) {
 		if _, err := e.edited(edit, name); err != nil {

@@ -109,7 +109,8 @@ func (w *worker) begin() {
 	if c.Timeout > 0 {
 		w.deadline = e.now() + int64(c.Timeout)
 	}
-	k.chain, e.latest = 0, k
+	e.latest, e.latestChain = k, k.chain
+	k.chain = 0
 	k.reconciles++
 	c.reconciles++
 	e.rec.Cause, e.rec.Site = w.scope, c.site("Reconcile", 0)
@@ -163,6 +164,10 @@ func (w *worker) finish(s *script.Stmt) {
 	default:
 		k.chain = max(k.chain, w.chain)
 		c.enqueue(k, trace.CallAddRateLimited, 0, w.priority)
+	}
+	k.spins++
+	if outcome != "RequeueAfter" || r.RequeueAfter >= minPoll {
+		k.spins = 0
 	}
 	if r.Error != "" {
 		c.errors++

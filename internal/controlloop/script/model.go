@@ -11,12 +11,12 @@ import "time"
 const (
 	MaxKinds       = 12 // declared kinds
 	MaxControllers = 8
-	MaxWatches     = 8  // per controller
-	MaxWorkers     = 16 // per controller
+	MaxWatches     = 8   // per controller
+	MaxWorkers     = 256 // per controller
 	MaxVariants    = 8
 	MaxNesting     = 8 // blocks in a reconciler
 	MaxTokens      = 200
-	MaxObjects     = 10_000
+	MaxObjects     = 200_000
 )
 
 // Original names the variant that consists of the top-level declarations.
