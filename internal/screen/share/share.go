@@ -155,6 +155,9 @@ func (m Copied) do(dl *Dialog) {
 	}
 	dl.State.Said = said
 	dl.Playground.Tools.Form.Said = said
+	if !dl.State.Open {
+		dl.Load.Copied = said
+	}
 }
 
 func (m Painted) do(dl *Dialog) {

@@ -73,6 +73,7 @@ func (p *Page) chosen() *load.Trial {
 
 // showRuns gives the player the runs that have ended.
 func (p *Page) showRuns() {
+	p.Copied = nil
 	p.rerun = nil
 	p.player.isStale = true
 	if p.study == nil || p.study.Base == nil {

@@ -7,10 +7,14 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // Page is the screen.
 type Page struct {
+	// Copied is the result of copying the Go code.
+	Copied tell.Saying
+
 	app   *screen.Context
 	modes func() *dom.Node
 

@@ -57,6 +57,7 @@ func (p *Page) details() *dom.Node {
 		dom.Div().Class("load-actions").Body(
 			screen.Press("copy-go", p.t("load.code.copy"), screen.CopyField{ID: codeID}),
 			dom.A().DataSet("act", "apply").Href(p.href(&form{settings: trial.Settings})).Text(p.t("load.apply")),
+			dom.Span().Role("status").Text(p.app.Tell(p.Copied)),
 		),
 	)
 }
