@@ -12,6 +12,8 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/core/workqueue"
+	"github.com/informerscope/informerscope/internal/cli/loadscript"
+	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 )
@@ -75,6 +77,12 @@ func TestScenariosInTheDocsHold(t *testing.T) {
 		for _, m := range blocks.FindAllStringSubmatch(text, -1) {
 			switch m[1] {
 			case "iq":
+				if loadfile.Is(m[2]) {
+					if _, err := loadscript.Read(name, m[2], "en"); err != nil {
+						t.Error(err)
+					}
+					continue
+				}
 				l, err := scenarios.Parse(name, m[2])
 				if err != nil {
 					t.Error(err)
