@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/cli/loadstudy"
 	"github.com/informerscope/informerscope/internal/load"
 	"github.com/informerscope/informerscope/internal/load/answer"
 	"github.com/informerscope/informerscope/server/cli"
@@ -14,12 +15,14 @@ import (
 func (p *teller) loadAnswer(title string, study *load.Study) {
 	a := answer.Of(p.say, study)
 	p.block("", text.Visible(title))
-	p.block(strong, answer.Join(p.say, a.Wait, a.Backlog, a.Limit, a.Cut))
+	p.block(strong, a.Headline(p.say))
+	p.block(quiet, answer.Inputs(p.say, &study.Settings))
 	p.block("", answer.Join(p.say, a.Facts...))
 	p.columns(p.exactResults(study.Base))
-	if len(study.Trials) > 0 {
-		p.columns(p.fixRows(study))
-		p.bestFix(study)
+	p.columns(p.fixRows(study))
+	p.caveats(study)
+	if best := loadstudy.Best(study); best != nil {
+		p.fix(study, best)
 	}
 	p.paragraph("", quiet, answer.LeftOut(p.say))
 }
@@ -52,12 +55,18 @@ func (p *teller) fixRows(study *load.Study) [][]string {
 	return rows
 }
 
-// bestFix prints the Go lines of the first fix, unless it improves nothing.
-func (p *teller) bestFix(study *load.Study) {
-	best := study.Trials[0]
-	if best.Effect != load.Helps && best.Effect != load.Mixed {
-		return
+// caveats says which rows of the table differ from the user's run in more than their fix.
+func (p *teller) caveats(study *load.Study) {
+	for _, trial := range study.Trials {
+		caveat := answer.Caveat(p.say, study, trial)
+		if caveat != "" && caveat != answer.CutOf(p.say, study.Base) {
+			p.block("", answer.TrialRow(p.say, trial).Label+p.say("join.colon")+caveat)
+		}
 	}
+}
+
+// fix explains a fix, and prints its lines of Go.
+func (p *teller) fix(study *load.Study, best *load.Trial) {
 	p.paragraph("", strong, answer.TrialRow(p.say, best).Label)
 	p.block("", answer.About(p.say, best))
 	code := strings.ReplaceAll(answer.Code(&study.Settings, best), "\t", "    ")

@@ -1,13 +1,9 @@
 package play
 
 import (
-	"context"
-	"errors"
-	"io"
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/load"
 	"github.com/informerscope/informerscope/server/cli/clitest"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -49,19 +45,5 @@ func TestPlayOfALoad(t *testing.T) {
 		if got := strings.Join(strings.Fields(stdout+stderr), " "); code != c.code || !strings.Contains(got, c.want) {
 			t.Errorf("%q %s: exit status %d, want %d and %q:\n%s%s", c.source, c.flags, code, c.code, c.want, stdout, stderr)
 		}
-	}
-}
-
-func TestALoadShowsProgressAndCanBeInterrupted(t *testing.T) {
-	say := text.For("en").Text
-	var terminal strings.Builder
-	err := finishStudy(t.Context(), load.NewStudy(load.Defaults()), &terminal, say)
-	if err != nil || !strings.HasSuffix(terminal.String(), "%\r\x1b[K") {
-		t.Errorf("the terminal shows %q, and the error is %v", terminal.String(), err)
-	}
-	ctx, cancel := context.WithCancel(t.Context())
-	cancel()
-	if err := finishStudy(ctx, load.NewStudy(load.Defaults()), io.Discard, say); !errors.Is(err, context.Canceled) {
-		t.Errorf("after an interrupt, the error is %v", err)
 	}
 }

@@ -68,6 +68,15 @@ func (f *flags) encodeReel(ctx context.Context, d *drawer, reel *film.Reel) ([]b
 	if err := reel.CheckFrames(f.perPixel(reel.W)); err != nil {
 		return nil, err
 	}
+	return f.encodeFrames(ctx, d, reel)
+}
+
+// frames are the pictures of an animation. Next returns false after the last one.
+type frames interface {
+	Next() (p film.Picture, stays time.Duration, ok bool)
+}
+
+func (f *flags) encodeFrames(ctx context.Context, d *drawer, reel frames) ([]byte, error) {
 	if f.format == "gif" {
 		return f.gif(d, reel)
 	}
@@ -83,7 +92,7 @@ func (f *flags) perPixel(width float64) float64 {
 }
 
 // next paints the reel's next picture, and says how long it stays; nil after the last.
-func (f *flags) next(d *drawer, reel *film.Reel) (*image.RGBA, time.Duration, error) {
+func (f *flags) next(d *drawer, reel frames) (*image.RGBA, time.Duration, error) {
 	p, stays, ok := reel.Next()
 	if !ok {
 		return nil, 0, nil
@@ -99,7 +108,7 @@ func (f *flags) next(d *drawer, reel *film.Reel) (*image.RGBA, time.Duration, er
 	return img, stays, err
 }
 
-func (f *flags) gif(d *drawer, pictures *film.Reel) ([]byte, error) {
+func (f *flags) gif(d *drawer, pictures frames) ([]byte, error) {
 	var reel raster.Reel
 	for {
 		img, stays, err := f.next(d, pictures)
@@ -121,7 +130,7 @@ func (f *flags) gif(d *drawer, pictures *film.Reel) ([]byte, error) {
 const rate = float64(time.Second) / float64(animation.FrameTime)
 
 // webm has ffmpeg, where the system has it, make a film of PNGs.
-func (f *flags) webm(ctx context.Context, d *drawer, reel *film.Reel) ([]byte, error) {
+func (f *flags) webm(ctx context.Context, d *drawer, reel frames) ([]byte, error) {
 	program, err := exec.LookPath("ffmpeg")
 	if err != nil {
 		return nil, errors.New("WebM output requires ffmpeg, which is not on the PATH: install it (for example, apt install ffmpeg) or write a .gif")
@@ -157,7 +166,7 @@ func (f *flags) webm(ctx context.Context, d *drawer, reel *film.Reel) ([]byte, e
 }
 
 // feed writes each picture as often as its time asks for.
-func (f *flags) feed(d *drawer, w io.Writer, reel *film.Reel) error {
+func (f *flags) feed(d *drawer, w io.Writer, reel frames) error {
 	for {
 		img, stays, err := f.next(d, reel)
 		if err != nil || img == nil {

@@ -23,6 +23,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/cli/codeflags"
+	"github.com/informerscope/informerscope/internal/cli/loadscript"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
@@ -93,6 +94,8 @@ func Command(web fs.FS) *cobra.Command {
 		Long: `render draws the web app's diagram for a built-in lesson, a scenario, a trace, or the JSON
 or YAML output of kubectl get. With --finding, it draws a finding of a recording.
 The name start is "Start here", and sample is the web app's sample recording.
+
+For a load scenario, render draws the answer, and the run beside its best fix.
 
 An .html file plays the steps from --from to --to without a server or a network.
 
@@ -263,6 +266,9 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 	}
 	name = sample.AsStdin(cmd, name)
 	shown, _, err := cli.Film(cmd, name, f.engine, f.queue, f.lang)
+	if script, isLoad := errors.AsType[*loadscript.NoStepsError](err); isLoad {
+		return f.renderLoad(cmd, script.Name, script.Text)
+	}
 	if err == nil && f.anonymise {
 		shown, err = anonymised(shown)
 	}

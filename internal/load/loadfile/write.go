@@ -22,7 +22,6 @@ func Write(s load.Settings) string {
 }
 
 func matters(field string, s *load.Settings) bool {
-	usesLimiter := s.CanFail() || s.Handler == load.LimitedAdd
 	switch field {
 	case "slow-every", "slow-reconcile":
 		return s.SlowEvery > 0
@@ -33,9 +32,9 @@ func matters(field string, s *load.Settings) bool {
 	case "outage", "failures":
 		return s.CanFail()
 	case "limiter", "base-delay", "max-delay":
-		return usesLimiter
+		return s.CanFail() || s.Handler == load.LimitedAdd
 	case "bucket-qps", "bucket-burst":
-		return usesLimiter && s.HasBucket()
+		return s.UsesBucket()
 	case "change", "change-at":
 		return s.Changes > 0
 	case "change-every":

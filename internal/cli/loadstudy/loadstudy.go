@@ -1,0 +1,78 @@
+// Package loadstudy runs a load scenario for a command.
+package loadstudy
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"strconv"
+
+	"github.com/spf13/cobra"
+
+	"github.com/informerscope/informerscope/internal/cli/loadscript"
+	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// batch is the number of steps between two checks for an interrupt.
+const batch = 100_000
+
+// Run returns the scenario's title and its finished study. queue is the value of --queue.
+func Run(cmd *cobra.Command, name, source, queue, lang string) (title string, study *load.Study, err error) {
+	file, err := loadscript.Read(name, source, lang)
+	if err != nil {
+		return "", nil, err
+	}
+	say := text.For(lang).Text
+	if err := chooseQueue(&file.Settings, queue, say); err != nil {
+		return "", nil, err
+	}
+	progress := io.Discard
+	if _, isTerminal := cli.Terminal(cmd.ErrOrStderr()); isTerminal && os.Getenv("TERM") != "dumb" {
+		progress = cmd.ErrOrStderr()
+	}
+	study = load.NewStudy(file.Settings)
+	return file.Title, study, finish(cmd.Context(), study, progress, say)
+}
+
+// Best returns the first fix of a finished study that improves anything, or nil.
+func Best(study *load.Study) *load.Trial {
+	for _, trial := range study.Trials {
+		if trial.Effect == load.Helps || trial.Effect == load.Mixed {
+			return trial
+		}
+	}
+	return nil
+}
+
+// chooseQueue applies --queue.
+func chooseQueue(s *load.Settings, flag string, say load.Text) error {
+	queue := cmp.Or(flag, s.Queue)
+	if queue == "controller-runtime" {
+		queue = load.PriorityQueue
+	}
+	if problem := load.FieldOf("queue").Set(s, queue); problem != nil {
+		return cli.Usagef("%s", problem.Say(say, "--queue"))
+	}
+	if problem := s.Check(); problem != nil {
+		return cli.Usagef("%s", problem.Say(say, problem.Field))
+	}
+	return nil
+}
+
+// finish computes a study. It shows the progress on one line of a terminal, and clears that line at the end.
+func finish(ctx context.Context, study *load.Study, terminal io.Writer, say load.Text) error {
+	const clearLine = "\r\x1b[K"
+	defer fmt.Fprint(terminal, clearLine)
+	for !study.Advance(batch) {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		percent := strconv.Itoa(int(100 * study.Progress()))
+		fmt.Fprint(terminal, clearLine+say("loadplay.progress", "percent", percent))
+	}
+	return nil
+}
