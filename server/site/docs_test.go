@@ -14,6 +14,7 @@ import (
 	"github.com/informerscope/informerscope/core/workqueue"
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
 	"github.com/informerscope/informerscope/internal/load/loadfile"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 )
@@ -146,7 +147,10 @@ func TestLinksIntoTheProgramAreUnderstood(t *testing.T) {
 				t.Errorf("%s: #%s: %s=%s", name, hash, p.Name, p.Value)
 			}
 			for part := range strings.SplitSeq(hash, "&") {
-				if key, _, _ := strings.Cut(part, "="); !slices.Contains(keys, key) {
+				key, _, _ := strings.Cut(part, "=")
+				own, hasPage := strings.CutPrefix(key, h.Page+".")
+				isOwn := hasPage && slices.Contains(route.PageOf(h.Page).Params, own)
+				if !isOwn && !slices.Contains(keys, key) {
 					t.Errorf("%s: #%s: there is no key %q", name, hash, key)
 				}
 			}

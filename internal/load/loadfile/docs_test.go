@@ -15,18 +15,18 @@ func TestTheReferenceListsTheFields(t *testing.T) {
 	defaults := load.Defaults()
 	var want []string
 	for _, f := range load.Fields {
-		values := strings.Join(f.Choices, "`, `")
+		values := strings.Join(f.Choices, ", ")
 		if f.Kind() != load.Choice {
-			values = f.Format(f.Min) + "`–`" + f.Format(f.Max)
+			values = f.Format(f.Min) + "–" + f.Format(f.Max)
 		}
 		if f.Word != "" {
-			values += "`, `" + f.Word
+			values += ", " + f.Word
 		}
-		want = append(want, "| `"+f.Name+"` | `"+values+"` | `"+f.Get(&defaults)+"` |")
+		want = append(want, "| "+f.Name+" | "+values+" | "+f.Get(&defaults)+" |")
 	}
-	row := regexp.MustCompile("(?m)^\\|( `[^|]+` \\|){3}")
+	row := regexp.MustCompile(`(?m)^\| [a-z-]+ \|( [^|\n]+ \|){2}`)
 	for _, manual := range manuals {
-		page := strings.ReplaceAll(contents(t, manual+"reference/load-scenarios.md"), "、", ", ")
+		page := strings.NewReplacer("、", ", ", "`", "").Replace(contents(t, manual+"reference/load-scenarios.md"))
 		if !slices.Equal(row.FindAllString(page, -1), want) {
 			t.Errorf("%s: the rows of the field table must start with:\n%s", manual, strings.Join(want, "\n"))
 		}
