@@ -121,8 +121,16 @@ func (FindOpen) do(d *Dialog) {
 	}
 	if r := Find(query); r.Covered() && len(r.Steps) > 0 && !slices.ContainsFunc(r.Topics, hasGap) {
 		ShowLookup{}.do(d)
-		d.Follow(d.Href(StepHash(r.Steps[0])))
+		d.Follow(d.Href(bestHash(r)))
 	}
+}
+
+// bestHash returns the link to the best result. A symptom leads to the same place as on the home page.
+func bestHash(r Results) route.Hash {
+	if len(r.Topics) > 0 && r.Topics[0].symptom && r.Topics[0].Load != nil {
+		return r.Topics[0].Load.Hash()
+	}
+	return StepHash(r.Steps[0])
 }
 
 func hasGap(t TopicMatch) bool { return t.Coverage != Covered }

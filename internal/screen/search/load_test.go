@@ -34,3 +34,11 @@ func TestSearchFindsTheLoadScreen(t *testing.T) {
 		}
 	}
 }
+
+func TestEnterOpensTheLoadOfASymptom(t *testing.T) {
+	for query, want := range map[string]string{"slow after restart": "load", "queue depth keeps growing": "load", "client-side throttling": "lesson"} {
+		if got := bestHash(Find(query)).Page; got != want {
+			t.Errorf("%q opens the page %s, want %s", query, got, want)
+		}
+	}
+}
