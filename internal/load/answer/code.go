@@ -10,8 +10,8 @@ import (
 // Code returns the lines of Go that apply a fix to a controller-runtime project. base has the settings before the fix.
 func Code(base *load.Settings, trial *load.Trial) string {
 	s := &trial.Settings
-	workers := options("MaxConcurrentReconciles: " + value(s, "workers"))
-	priority := options("UsePriorityQueue: ptr.To(" + strconv.FormatBool(s.Queue == load.PriorityQueue) + ")")
+	workers := inSetup + options("MaxConcurrentReconciles: " + value(s, "workers"))
+	priority := inSetup + options("UsePriorityQueue: ptr.To(" + strconv.FormatBool(s.Queue == load.PriorityQueue) + ")")
 	client := "// main, before ctrl.NewManager(cfg, opts)\ncfg.QPS = " + value(s, "qps") + "\ncfg.Burst = " + value(s, "burst")
 	requeue := "// Reconcile\nreturn ctrl.Result{\n\tRequeueAfter: " + goDuration(s.Poll) + ",\n"
 	switch trial.Name {
@@ -46,7 +46,7 @@ func Code(base *load.Settings, trial *load.Trial) string {
 const inSetup = "// SetupWithManager\n"
 
 func options(field string) string {
-	return inSetup + "builder.WithOptions(controller.Options{\n\t" + field + ",\n})"
+	return "ctrl.NewControllerManagedBy(mgr).\n\tWithOptions(controller.Options{\n\t\t" + field + ",\n\t})"
 }
 
 func rateLimiter(s *load.Settings) string {
@@ -57,7 +57,7 @@ func rateLimiter(s *load.Settings) string {
 			"\tLimiter: rate.NewLimiter(" + value(s, "bucket-qps") + ", " + value(s, "bucket-burst") + "),\n}\n" +
 			"limiter = workqueue.NewTypedMaxOfRateLimiter(limiter, bucket)\n"
 	}
-	return code + "builder.WithOptions(controller.Options{\n\tRateLimiter: limiter,\n})"
+	return code + options("RateLimiter: limiter")
 }
 
 func goDuration(d time.Duration) string {

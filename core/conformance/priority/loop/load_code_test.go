@@ -11,7 +11,7 @@ import (
 
 // aroundFix declares the variables that a fix expects in the user's code.
 const aroundFix = `func _(
-	builder *ctrl.Builder, cfg *rest.Config, opts ctrl.Options,
+	mgr ctrl.Manager, cfg *rest.Config, opts ctrl.Options,
 	queue workqueue.TypedRateLimitingInterface[ctrl.Request], req ctrl.Request, ready bool,
 ) (ctrl.Result, error) {
 %s
