@@ -22,8 +22,8 @@ type Run struct {
 	client   *machine.Bucket[string] // nil without a client limit
 	objects  []Object
 	workers  []Worker
-	idle     []int                  // a stack of workers
-	sleeping *machine.Delay[string] // the busy workers
+	idle     []int // a stack of workers
+	sleeping []int // the busy workers; the last one wakes first
 
 	now        time.Duration
 	end        time.Duration // Forever until the run has chosen its duration
@@ -41,12 +41,11 @@ func NewRun(s Settings) *Run {
 	s.ChangeAt = s.firstChange()
 	r := &Run{
 		settings: s,
-		names:    newNames(max(s.Keys(), s.Workers)),
+		names:    newNames(s.Keys()),
 		queue:    newQueue(&s),
 		limiter:  newLimiter(&s),
 		objects:  make([]Object, s.Objects, s.Keys()),
 		workers:  make([]Worker, s.Workers),
-		sleeping: machine.NewDelay[string](trace.Tap{}, nil),
 		end:      s.Duration,
 		result:   Result{Unfinished: s.Objects, Series: newSeries()},
 	}
@@ -100,7 +99,7 @@ func (r *Run) Advance(until time.Duration, budget int) bool {
 }
 
 func (r *Run) nextEvent() time.Duration {
-	return min(r.nextList, r.nextChange, orForever(r.queue.nextDue()), orForever(r.sleeping.Next()))
+	return min(r.nextList, r.nextChange, orForever(r.queue.nextDue()), r.nextWake())
 }
 
 func orForever(at machine.Time, ok bool) time.Duration {
@@ -129,12 +128,8 @@ func (r *Run) instant() {
 		r.list()
 	}
 	r.dispatch()
-	for {
-		name, ok := r.sleeping.Expire(int64(r.now))
-		if !ok {
-			break
-		}
-		r.proceed(numberOf(name))
+	for r.nextWake() <= r.now {
+		r.proceed(pop(&r.sleeping))
 		r.dispatch()
 	}
 	for r.nextChange == r.now {

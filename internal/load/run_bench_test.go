@@ -22,19 +22,27 @@ func processCost(b *testing.B) runCost {
 	return runCost{time.Duration(usage.Utime.Nano() + usage.Stime.Nano()).Seconds(), float64(memory.TotalAlloc)}
 }
 
-// addPolling simulates 10,000 objects that poll every minute, and adds the cost.
-func (c *runCost) addPolling(b *testing.B, queue string, hours int) {
+// pollingRun returns a run of 10,000 objects that poll every minute.
+func pollingRun(queue string, hours int) *Run {
 	s := Defaults()
 	s.Objects = 10_000
 	s.Workers = 50
 	s.Poll = time.Minute
 	s.Queue = queue
 	s.Duration = time.Duration(hours) * time.Hour
+	return NewRun(s)
+}
 
-	before := processCost(b)
-	if r := Simulate(s); r.IsCut || r.Reconciles < hours*590_000 {
-		b.Fatalf("only %d reconciles in %d hours", r.Reconciles, hours)
+func runUntil(b *testing.B, r *Run, hours int) {
+	r.Advance(time.Duration(hours)*time.Hour, MaxSteps)
+	if n := r.result.Reconciles; n < hours*590_000 {
+		b.Fatalf("only %d reconciles in %d hours", n, hours)
 	}
+}
+
+func (c *runCost) add(b *testing.B, work func()) {
+	before := processCost(b)
+	work()
 	after := processCost(b)
 	c.seconds += after.seconds - before.seconds
 	c.bytes += after.bytes - before.bytes
@@ -48,10 +56,12 @@ func BenchmarkPolling(b *testing.B) {
 		b.Run(queue, func(b *testing.B) {
 			var short, long runCost
 			for b.Loop() {
-				for range factor {
-					short.addPolling(b, queue, 1)
+				var run *Run
+				long.add(b, func() { run = pollingRun(queue, factor) })
+				for hour := range factor { // in turns, so that other programs slow both down equally
+					short.add(b, func() { runUntil(b, pollingRun(queue, 1), 1) })
+					long.add(b, func() { runUntil(b, run, hour+1) })
 				}
-				long.addPolling(b, queue, factor)
 			}
 			hours := float64(factor * b.N)
 			b.ReportMetric(0, "ns/op")

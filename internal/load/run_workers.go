@@ -1,6 +1,9 @@
 package load
 
-import "time"
+import (
+	"sort"
+	"time"
+)
 
 // dispatch gives keys to the idle workers.
 func (r *Run) dispatch() {
@@ -9,11 +12,22 @@ func (r *Run) dispatch() {
 		if !ok {
 			return
 		}
-		last := len(r.idle) - 1
-		worker := r.idle[last]
-		r.idle = r.idle[:last]
-		r.start(worker, numberOf(name), priority)
+		r.start(pop(&r.idle), numberOf(name), priority)
 	}
+}
+
+func pop(workers *[]int) int {
+	last := len(*workers) - 1
+	worker := (*workers)[last]
+	*workers = (*workers)[:last]
+	return worker
+}
+
+func (r *Run) nextWake() time.Duration {
+	if len(r.sleeping) == 0 {
+		return Forever
+	}
+	return r.workers[r.sleeping[len(r.sleeping)-1]].Until
 }
 
 func (r *Run) start(worker, key, priority int) {
@@ -57,14 +71,17 @@ func (r *Run) proceed(worker int) {
 	r.finish(worker)
 }
 
-// sleep reports whether the worker has to wait.
+// sleep reports whether the worker has to wait. Workers that wake together keep their order.
 func (r *Run) sleep(worker int, d time.Duration) bool {
 	if d <= 0 {
 		return false
 	}
 	r.workers[worker].Since = r.now
 	r.workers[worker].Until = r.now + d
-	r.sleeping.AddAfter(int64(r.now), r.names.of(worker), int64(d), false)
+	place := sort.Search(len(r.sleeping), func(i int) bool { return r.workers[r.sleeping[i]].Until <= r.now+d })
+	r.sleeping = append(r.sleeping, 0)
+	copy(r.sleeping[place+1:], r.sleeping[place:])
+	r.sleeping[place] = worker
 	return true
 }
 

@@ -10,8 +10,8 @@ import (
 // Code returns the lines of Go that apply a fix to a controller-runtime project. base has the settings before the fix.
 func Code(base *load.Settings, trial *load.Trial) string {
 	s := &trial.Settings
-	workers := inSetup + options("MaxConcurrentReconciles: " + value(s, "workers"))
-	priority := inSetup + options("UsePriorityQueue: ptr.To(" + strconv.FormatBool(s.Queue == load.PriorityQueue) + ")")
+	workers := inSetup + options("MaxConcurrentReconciles: "+value(s, "workers"))
+	priority := inSetup + options("UsePriorityQueue: ptr.To("+strconv.FormatBool(s.Queue == load.PriorityQueue)+")")
 	client := "// main, before ctrl.NewManager(cfg, opts)\ncfg.QPS = " + value(s, "qps") + "\ncfg.Burst = " + value(s, "burst")
 	requeue := "// Reconcile\nreturn ctrl.Result{\n\tRequeueAfter: " + goDuration(s.Poll) + ",\n"
 	switch trial.Name {

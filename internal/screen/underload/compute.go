@@ -4,8 +4,8 @@ import "github.com/informerscope/informerscope/internal/load"
 
 const (
 	computeTimer = "underload"
-	// sliceSteps is the work between two chances for the browser to handle input: about 30 ms.
-	sliceSteps = 20_000
+	// sliceSteps is the work between two chances for the browser to handle input: about 50 ms.
+	sliceSteps = 12_000
 	// progressStep is the progress, in percent, that is worth a render.
 	progressStep = 4
 )
@@ -18,7 +18,7 @@ func (p *Page) startStudy() {
 	case p.study == nil || p.study.Settings != p.form.settings:
 		p.study = load.NewStudy(p.form.settings)
 		p.percent = 0
-		p.study.Advance(sliceSteps) // most answers are ready at once, so the sentence does not flicker
+		p.study.Advance(2 * sliceSteps) // most answers are ready at once, so the sentence does not flicker
 	}
 	p.showRuns()
 	p.compute()

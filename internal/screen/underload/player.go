@@ -102,7 +102,7 @@ func (pl *player) show(runs ...*load.Result) {
 	} else if pl.isPlaying {
 		pl.playback.SeekTo(runs[0].Change.At - leadIn*time.Duration(pl.factor()))
 	}
-	pl.playback.Advance(0, 0, sliceSteps)
+	pl.playback.Advance(0, 0, 2*sliceSteps)
 }
 
 func (pl *player) isReady() bool { return pl.playback != nil && !pl.isStale }
