@@ -6,6 +6,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
@@ -243,4 +244,19 @@ func TestQuestionHidesTheCauseBadges(t *testing.T) {
 	check(false)
 	follow(p, Answer{}, Seek{N: 5})
 	check(true)
+}
+
+func TestLoopPlaygroundTakesBackARunThatIsCutShort(t *testing.T) {
+	const polling = "kind W\nobject W web\ncontroller w {\nFor W\nReconcile {\nreturn RequeueAfter 1s\n}\n}"
+	p := opened("#program=sample", LoopAction{Action: loopplay.Type, Value: polling}, LoopAction{Action: loopplay.Apply})
+	for _, command := range []string{"run for 100h", "+100h resync"} {
+		follow(p, loopCommand(command))
+		if !strings.Contains(p.Notice(), "cut short") || p.Head.Step != 0 {
+			t.Errorf("%s: step %d says %q", command, p.Head.Step, p.Notice())
+		}
+	}
+	follow(p, loopCommand("run for 10s"))
+	if now := time.Duration(p.Head.World.Now()); now != 10*time.Second {
+		t.Errorf("the next command ends at %v", now)
+	}
 }
