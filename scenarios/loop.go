@@ -19,12 +19,18 @@ import (
 // is internal to this module, and its API can change.
 func (l *Lesson) Program() *script.Program { return l.program }
 
-// maxLoopEvents replaces MaxEvents for a control loop, except in a browser, which has less memory.
-const maxLoopEvents = 10_000_000
+// These limits replace MaxEvents for a control loop.
+const (
+	maxLoopEvents        = 10_000_000
+	maxBrowserLoopEvents = 1_500_000 // a run blocks the page
+)
 
 func (l *Lesson) eventLimit() uint64 {
-	if l.program == nil || runtime.GOARCH == "wasm" {
+	switch {
+	case l.program == nil:
 		return MaxEvents
+	case runtime.GOARCH == "wasm":
+		return maxBrowserLoopEvents
 	}
 	return maxLoopEvents
 }
