@@ -2,7 +2,7 @@ package load
 
 import "time"
 
-// The estimates in this file choose what to run. Every number in an answer comes from a run.
+// The estimates in this file choose what to run, and guard the claims of an answer. Its times all come from runs.
 
 // attempts returns the mean number of reconciles for each success.
 func (s *Settings) attempts() float64 { return 100 / (100 - s.Failures) }
@@ -48,6 +48,15 @@ func (s *Settings) IsMarginal() bool {
 	isUneven := hasTwoPeriods || hasDelays || s.SlowEvery > 0
 	return isUneven && !s.isLight() && s.round() < 2*rest
 }
+
+// PollWorkers returns the number of workers that the polls keep busy if no key waits. Poll must not be 0.
+func (s *Settings) PollWorkers() float64 {
+	work := s.workSeconds()
+	return work / (s.Poll.Seconds() + work/float64(s.Objects))
+}
+
+// HasTimeForPolls reports whether a round of all objects fits into the poll interval.
+func (s *Settings) HasTimeForPolls() bool { return s.Poll > 0 && s.round() <= s.Poll }
 
 // stepsUntil estimates the steps that polls and resyncs cause.
 func (s *Settings) stepsUntil(end time.Duration) float64 {

@@ -94,16 +94,19 @@ func BacklogOf(t load.Text, r *load.Result) string {
 		return t("load.backlog.in-outage")
 	case r.Settings.Outage > 0:
 		return t("load.backlog.outage", "time", measured(t, r.LongestBacklog()))
-	case isOnlyAtStart(r):
+	case keepsUpWithPolls(r):
 		return t("load.backlog.first", "time", measured(t, r.LongestBacklog()))
 	}
 	return t("load.backlog.lasts", "time", measured(t, r.LongestBacklog()))
 }
 
-// isOnlyAtStart reports whether the longest backlog of a controller that polls is its first one.
-func isOnlyAtStart(r *load.Result) bool {
-	onlyPolls := r.Settings.Poll > 0 && r.Settings.Resync == 0
-	return onlyPolls && r.Unfinished == 0 && r.Backlog <= r.Drain
+// keepsUpWithPolls reports whether a controller that polls has a backlog only at its start.
+func keepsUpWithPolls(r *load.Result) bool {
+	s := &r.Settings
+	onlyPolls := s.Resync == 0 && !s.CanFail() && s.Changes <= 1
+	hasRoom := s.HasTimeForPolls() && !s.IsMarginal()
+	hasDrained := r.Unfinished == 0 && r.Backlog <= r.Drain && !r.IsEndless
+	return onlyPolls && hasRoom && hasDrained
 }
 
 // CutOf says why a longer run could give other numbers, or returns "".
@@ -137,7 +140,11 @@ func FactsOf(t load.Text, r *load.Result) (facts []string) {
 		facts = append(facts, t("load.fact.unfinished", "n", load.Count(r.Unfinished)))
 	}
 	end := load.Span(t, r.Settings.Duration)
-	return append(facts, t("load.fact.run", "end", end, "n", load.Count(r.Reconciles), "time", load.Span(t, r.LongestWait)))
+	facts = append(facts, t("load.fact.run", "end", end, "n", load.Count(r.Reconciles), "time", load.Span(t, r.LongestWait)))
+	if r.Settings.Handler == load.LimitedAdd || r.Settings.CanFail() {
+		facts = append(facts, t("load.fact.heap"))
+	}
+	return facts
 }
 
 func limit(t load.Text, study *load.Study) string {
@@ -148,8 +155,12 @@ func limit(t load.Text, study *load.Study) string {
 	isComplete := CutOf(t, r) == ""
 	keepsUp := isComplete && !r.IsEndless && max(r.Change.Wait, r.LongestBacklog().Time) <= short
 	switch {
+	case keepsUp && keepsUpWithPolls(r): // the sentence about the backlog says so
+		return ""
 	case keepsUp:
 		return t("load.limit.keeps-up")
+	case keepsUpWithPolls(r) && study.Limit != nil && study.Limit.Name == load.MoreWorkers:
+		return t("load.limit.workers.start")
 	case study.Limit != nil:
 		return t("load.limit." + study.Limit.Name)
 	case isComplete:

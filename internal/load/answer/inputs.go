@@ -48,5 +48,6 @@ func matters(field *load.Field, s *load.Settings) bool {
 		return s.Changes > 1
 	}
 	defaults := load.Defaults()
-	return field.Get(s) != field.Get(&defaults)
+	question, _ := load.QuestionOf(s.Question)
+	return field.Get(s) != field.Get(&defaults) || slices.Contains(question.Controls, field.Name)
 }

@@ -1,6 +1,10 @@
 package answer
 
-import "github.com/informerscope/informerscope/internal/load"
+import (
+	"strconv"
+
+	"github.com/informerscope/informerscope/internal/load"
+)
 
 // Row is a line of the table that compares the fixes.
 type Row struct{ Label, Wait, Backlog, Effect string }
@@ -25,7 +29,17 @@ func TrialRow(t load.Text, trial *load.Trial) Row {
 }
 
 // About explains how a fix works and what it costs.
-func About(t load.Text, trial *load.Trial) string { return t("load.fix." + trial.Name + ".about") }
+func About(t load.Text, trial *load.Trial) string {
+	s := &trial.Settings
+	note := ""
+	switch {
+	case trial.Name == load.MoreWorkers && s.Poll > 0:
+		note = t("load.fix.workers.polls", "n", strconv.FormatFloat(s.PollWorkers(), 'f', 1, 64))
+	case trial.Name == load.UsePriority && s.Poll > 0 && s.PollPriority == load.KeptPriority:
+		note = t("load.fix.priority.polls")
+	}
+	return Join(t, t("load.fix."+trial.Name+".about"), note)
+}
 
 // Caveat says how a trial differs from the base run besides its fix, or returns "".
 func Caveat(t load.Text, study *load.Study, trial *load.Trial) string {

@@ -1,11 +1,19 @@
 package underload
 
-import "github.com/informerscope/informerscope/internal/load"
+import (
+	"time"
+
+	"github.com/informerscope/informerscope/internal/load"
+)
 
 const (
 	computeTimer = "underload"
 	// sliceSteps is the work between two chances for the browser to handle input: about 50 ms.
 	sliceSteps = 12_000
+	// smallRun is the number of steps that can run inside an event's handler.
+	smallRun = 2 * sliceSteps
+	// sliderRest delays the other steps, so that a slider that is still moving does not wait for them.
+	sliderRest = 100 * time.Millisecond
 	// progressStep is the progress, in percent, that is worth a render.
 	progressStep = 4
 )
@@ -18,10 +26,12 @@ func (p *Page) startStudy() {
 	case p.study == nil || p.study.Settings != p.form.settings:
 		p.study = load.NewStudy(p.form.settings)
 		p.percent = 0
-		p.study.Advance(2 * sliceSteps) // most answers are ready at once, so the sentence does not flicker
+		if p.form.settings.Objects <= smallRun {
+			p.study.Advance(smallRun) // most answers are ready at once, so the sentence does not flicker
+		}
 	}
 	p.showRuns()
-	p.compute()
+	p.compute(sliderRest)
 }
 
 func (p *Page) isComputing() bool {
@@ -29,14 +39,14 @@ func (p *Page) isComputing() bool {
 }
 
 // compute schedules the next slice of work, if there is any.
-func (p *Page) compute() {
+func (p *Page) compute(after time.Duration) {
 	if !p.isComputing() {
 		p.app.StopTimer(computeTimer)
 		return
 	}
-	p.app.StartTimer(computeTimer, 0, func() {
+	p.app.StartTimer(computeTimer, after, func() {
 		p.app.Quiet = !p.computeSlice()
-		p.compute()
+		p.compute(0)
 	})
 }
 
@@ -80,14 +90,16 @@ func (p *Page) showRuns() {
 		return
 	}
 	p.player.isHeld = !p.study.IsDone()
-	trial := p.chosen()
-	if trial == nil {
-		if p.study.IsDone() {
-			p.fix = "" // it does not apply to this load
-		}
-		if p.fix == "" {
+	if p.player.isHeld {
+		if p.fix == "" && p.study.Base.Reconciles <= smallRun {
 			p.player.show(p.study.Base)
 		}
+		return
+	}
+	trial := p.chosen()
+	if trial == nil {
+		p.fix = "" // it does not apply to this load
+		p.player.show(p.study.Base)
 		return
 	}
 	after := *trial.Result

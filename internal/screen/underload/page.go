@@ -60,7 +60,7 @@ func (p *Page) Update(msg screen.Msg) bool {
 		p.fix = m.name
 		p.player.startAt = load.Auto
 		p.showRuns()
-		p.compute()
+		p.compute(0)
 	case toggleSettings:
 		p.showsSettings = !p.showsSettings
 	default:

@@ -102,7 +102,7 @@ func (pl *player) show(runs ...*load.Result) {
 	} else if pl.isPlaying {
 		pl.playback.SeekTo(runs[0].Change.At - leadIn*time.Duration(pl.factor()))
 	}
-	pl.playback.Advance(0, 0, 2*sliceSteps)
+	pl.playback.Advance(0, 0, smallRun)
 }
 
 func (pl *player) isReady() bool { return pl.playback != nil && !pl.isStale }
@@ -167,7 +167,7 @@ func (pl *player) NeedsFrames() bool {
 func (pl *player) Tick(elapsed time.Duration) {
 	elapsed = min(elapsed, longestTick)
 	b := pl.playback
-	b.Advance(elapsed*time.Duration(pl.factor()), elapsed, 2*sliceSteps)
+	b.Advance(elapsed*time.Duration(pl.factor()), elapsed, smallRun)
 	if hasEnded := b.Target() == b.End() && !b.IsBehind(); hasEnded && pl.isPlaying {
 		pl.isPlaying = pl.app.Hash.Frame.Loop
 		if pl.isPlaying {

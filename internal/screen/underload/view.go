@@ -90,7 +90,8 @@ func (p *Page) headline(problem *load.Problem) *dom.Node {
 func (p *Page) facts() *dom.Node {
 	facts := dom.P()
 	if p.study != nil && p.study.Base != nil {
-		facts.Text(answer.Join(p.t, answer.FactsOf(p.t, p.study.Base)...))
+		label := dom.B().Text(p.t("load.row.base") + p.t("join.colon"))
+		facts.Body(label, dom.Text(answer.Join(p.t, answer.FactsOf(p.t, p.study.Base)...)))
 	}
 	folder := ""
 	if p.app.Lang() == screen.Translation {
