@@ -73,7 +73,10 @@ function reduced(pixels, last) {
     }
     return { shades, channel, extent, middle: low + (extent >> 1) };
   };
-  const boxes = [box(Array.from(seen, ([p, n]) => [p & 255, (p >> 8) & 255, (p >> 16) & 255, p, n]))];
+  const all = Array.from(seen, ([p, n]) => [p & 255, (p >> 8) & 255, (p >> 16) & 255, p, n]).sort((a, b) => b[4] - a[4]);
+  // The commonest colours are the areas. Each gets its own group, or a pale one would merge with white.
+  const AREAS = 32;
+  const boxes = [...all.slice(0, AREAS).map((shade) => box([shade])), box(all.slice(AREAS))];
   while (boxes.length < 255) {
     const widest = boxes.reduce((a, b) => (b.extent > a.extent ? b : a));
     if (widest.extent === 0) break;
