@@ -38,7 +38,7 @@ func TestWasmIsWithinBudget(t *testing.T) {
 			// Quality 10 takes a third of the time and gives a file that is 4% larger. If that file
 			// is within the budget, so is the one of quality 11.
 			qualities := []int{10, 11}
-			if *exact || name == "app.wasm" { // which is less than 4% below its budget
+			if *exact || name == "app.wasm" { // which is only about 4% below its budget
 				qualities = []int{11}
 			}
 			for _, quality := range qualities {
