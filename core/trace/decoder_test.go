@@ -112,8 +112,7 @@ func TestSavedFormat2File(t *testing.T) {
 }
 
 func TestFormat2PageMatchesTheCode(t *testing.T) {
-	page := fileText(t, "../../docs/reference/trace-format-2.md")
-	page += fileText(t, "../../docs/reference/trace-format.md") // it numbers the ops of format 1
+	page := fileText(t, "../../docs/reference/trace-format.md")
 	whole, _ := fixture(t)
 	whole += fileText(t, "testdata/supplement.jsonl") + fileText(t, "testdata/faults.jsonl") + fileText(t, "testdata/direct.jsonl")
 	for op := trace.Op(1); op != 0; op++ {

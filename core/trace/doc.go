@@ -18,7 +18,7 @@
 //
 // # What a recording must contain
 //
-// docs/reference/trace-format-2.md describes the syntax. Record each change under the lock that protects
+// docs/reference/trace-format.md describes the syntax. Record each change under the lock that protects
 // it, and set flag 1 on the first event of each item below. Other ops are optional. Do not add worker.read
 // or worker.end: replay derives them from cache.get and reconcile.end.
 //

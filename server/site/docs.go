@@ -21,43 +21,44 @@ type docPage struct {
 var docPages = []docPage{
 	{"quick-start", "getting-started.md", "docs.group.start"},
 	{"install", "install.md", ""},
-	{"lab", "guides/lab.md", ""},
 	{"faq", "faq.md", ""},
-	{answersPage, "answers.md", ""},
-	{"glossary", "glossary.md", ""},
 	{"upgrading", "upgrading.md", ""},
 
-	{"debug-controller", "guides/debug-controller.md", "docs.group.guides"},
-	{"provoke", "guides/provoke.md", ""},
-	{"viewer", "guides/viewer.md", ""},
-	{"load", "guides/load.md", ""},
-	{"troubleshooting", "guides/troubleshooting.md", ""},
-	{"diagram", "guides/diagram.md", ""},
+	{"diagram", "guides/diagram.md", "docs.group.learn"},
 	{"source", "guides/source.md", ""},
 	{"close-ups", "guides/close-ups.md", ""},
 	{"control-loop", "guides/control-loop.md", ""},
-	{"changes", "guides/find-what-keeps-changing.md", ""},
-	{"why", "guides/why.md", ""},
-	{"operators", "guides/live-cluster.md", ""},
-	{"traces", "guides/traces.md", ""},
-	{"deployment", "guides/deployment.md", ""},
+	{"load", "guides/load.md", ""},
+	{"lab", "guides/lab.md", ""},
+	{"answers", "answers.md", ""},
+	{"glossary", "glossary.md", ""},
+
+	{"authors", "guides/embedding.md", "docs.group.teach"},
 	{"teachers", "guides/teaching.md", ""},
 	{"writing-scenarios", "guides/writing-scenarios.md", ""},
-	{"authors", "guides/embedding.md", ""},
 	{"hosting", "guides/hosting.md", ""},
-	{"developers", "guides/go-library.md", ""},
+
+	{"operators", "guides/live-cluster.md", "docs.group.cluster"},
+	{"traces", "guides/traces.md", ""},
+	{"changes", "guides/find-what-keeps-changing.md", ""},
+	{"why", "guides/why.md", ""},
+	{"deployment", "guides/deployment.md", ""},
+
+	{"debug-controller", "guides/debug-controller.md", "docs.group.debug"},
+	{"viewer", "guides/viewer.md", ""},
+	{"provoke", "guides/provoke.md", ""},
 
 	{"commands", "reference/cli.md", "docs.group.reference"},
-	{"recorder", "reference/recorder.md", ""},
-	{"findings", "reference/findings.md", ""},
 	{"keys", "reference/shortcuts.md", ""},
 	{"links", "reference/url-parameters.md", ""},
 	{"embed-api", "reference/embed-api.md", ""},
 	{"scenarios", "reference/scenario-language.md", ""},
 	{"control-loop-language", "reference/control-loop-language.md", ""},
 	{"load-scenarios", "reference/load-scenarios.md", ""},
+	{"developers", "guides/go-library.md", ""},
+	{"recorder", "reference/recorder.md", ""},
+	{"findings", "reference/findings.md", ""},
 	{"trace", "reference/trace-format.md", ""},
-	{"trace-2", "reference/trace-format-2.md", ""},
 	{"http-api", "reference/http-api.md", ""},
 	{"security", "reference/security.md", ""},
 	{"limits", "reference/limits.md", ""},
@@ -78,9 +79,8 @@ func (d docPage) url(lang string) string { return langFolder(lang) + "docs/" + d
 // doc is the data of templates/doc.html.
 type doc struct {
 	page
-	List    []docLink
-	Body    template.HTML
-	Answers []answerGroup
+	List []docLink
+	Body template.HTML
 }
 
 // docLink is a sidebar entry.
@@ -155,9 +155,6 @@ func (s *site) writeDoc(d docPage, p doc) error {
 	p.Nav, p.Title, p.Description = "docs", docTitle(text), docSummary(text)
 	if p.Body, err = docHTML(p.page, d, text); err != nil {
 		return err
-	}
-	if d.name == answersPage {
-		p.Answers = p.answers()
 	}
 	if err := s.render(p.Name, "doc.html", p); err != nil || d != docPages[0] {
 		return err

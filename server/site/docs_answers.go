@@ -6,41 +6,47 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen/search"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
-// answersPage names the page of the manual below which the site lists search's short answers.
-const answersPage = "answers"
+// localApp is the default URL of "informerscope serve". In the repository, the answers link to the
+// lessons there. siteHref points those links at the site's own copy of the app.
+const localApp = "http://127.0.0.1:8350/"
 
-// answerGroup is one section of that page.
+var emphasisEscapes = strings.NewReplacer("*", `\*`, "_", `\_`, "`", "\\`")
+
+// markdownLiteral escapes plain text, such as a log line that contains *v1.Pod.
+func markdownLiteral(text string) string { return emphasisEscapes.Replace(proseEscapes.Replace(text)) }
+
+// answerGroup is one section of answers.md.
 type answerGroup struct {
 	ID, Title string
 	Answers   []answer
 }
 
+// answer is one question and its answer, in Markdown.
 type answer struct {
 	ID, Question, Text string
 	Steps              []link // the steps that show the answer
 }
 
-// answers groups the short answers by the part of the course that shows them.
-func (p page) answers() []answerGroup {
-	basics := answerGroup{ID: "start", Title: p.T("docs.group.start")}
-	other := answerGroup{ID: "other", Title: p.T("docs.answers.other")}
+// Answers groups the short answers by the part of the course that shows them.
+func (r reference) Answers() []answerGroup {
+	basics := answerGroup{ID: "start", Title: r.T("docs.group.start")}
+	other := answerGroup{ID: "other", Title: r.T("docs.answers.other")}
 	parts := make([]answerGroup, len(scenarios.Course()))
 	groupOf := map[*scenarios.Lesson]*answerGroup{nil: &basics} // a step of "Start here" has no lesson
 	for i, part := range scenarios.Course() {
-		parts[i] = answerGroup{ID: part.ID, Title: p.T("course." + part.ID)}
+		parts[i] = answerGroup{ID: part.ID, Title: r.T("course." + part.ID)}
 		for _, l := range part.Lessons {
 			groupOf[l] = &parts[i]
 		}
 	}
 	for _, topic := range search.Answers() {
-		a := answer{ID: topic.ID, Question: topic.Title(p.Lang), Text: topic.Note(p.Lang)}
+		a := answer{ID: topic.ID, Question: markdownLiteral(topic.Title(r.Lang)), Text: markdownLiteral(topic.Note(r.Lang))}
 		group := &other
 		if topic.Coverage != search.Told {
 			group = groupOf[topic.Steps[0].Lesson]
-			a.Steps = p.stepLinks(topic.Steps)
+			a.Steps = r.stepLinks(topic.Steps)
 		}
 		group.Answers = append(group.Answers, a)
 	}
@@ -48,17 +54,17 @@ func (p page) answers() []answerGroup {
 }
 
 // stepLinks links to the steps in the web app. Of several steps in one lesson, it keeps the first.
-func (p page) stepLinks(steps []search.Step) (links []link) {
+func (r reference) stepLinks(steps []search.Step) (links []link) {
 	for _, step := range steps {
 		var title string
 		if step.Lesson == nil {
-			title = step.StartTitle(p.Lang)
+			title = step.StartTitle(r.Lang)
 		} else {
-			title = lessonTitle(step.Lesson, p.Lang)
+			title = lessonTitle(step.Lesson, r.Lang)
 		}
 		if !slices.ContainsFunc(links, func(l link) bool { return l.Text == title }) {
-			hash := strings.TrimPrefix(player.StepHash(step).String(), "#")
-			links = append(links, link{title, p.App(hash)})
+			hash := strings.TrimPrefix(search.StepHash(step).String(), "#")
+			links = append(links, link{title, localApp + "#" + hash + "&lang=" + r.Lang})
 		}
 	}
 	return links

@@ -71,6 +71,9 @@ func docHTML(p page, d docPage, text string) (template.HTML, error) {
 
 // siteHref converts a link between files of the repository into a link between pages of the site.
 func siteHref(p page, from docPage, href string) string {
+	if strings.HasPrefix(href, localApp+"#p=") {
+		return p.Program + strings.TrimPrefix(href, localApp)
+	}
 	file, _, _ := strings.Cut(href, "#")
 	if file == "" || strings.Contains(file, ":") {
 		return href

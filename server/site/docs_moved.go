@@ -9,12 +9,14 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// movedPages lists the released pages whose text is now elsewhere. Each Markdown file holds only a
-// link to the new place, for readers of the repository, and the site redirects to that link.
+// movedPages lists the released pages whose text is now elsewhere. Each Markdown file holds one line
+// of links to the new place, for readers of the repository, and the site redirects to the first link.
 var movedPages = []docPage{
 	{name: "examples", file: "guides/embed-examples.md"},
 	{name: "drop-in", file: "guides/drop-in.md"},
 	{name: "recording", file: "guides/recording.md"},
+	{name: "troubleshooting", file: "guides/troubleshooting.md"},
+	{name: "trace-2", file: "reference/trace-format-2.md"},
 	{name: "weight", file: "web-performance.md"},
 }
 

@@ -250,7 +250,7 @@ func TestCodeOfTheDocsCanBeScrolled(t *testing.T) {
 
 // Chinese texts are held to what lessons are held to: their words, punctuation and length.
 func TestChineseTextsReadAsTheLessonsDo(t *testing.T) {
-	hidden := regexp.MustCompile("`[^`]*`|\\]\\([^)]*\\)|[\\[*]|(?m)^(?:#+|-|[{|]).? ?")
+	hidden := regexp.MustCompile("<a id=\"[^\"]*\"></a>|`[^`]*`|\\]\\([^)]*\\)|[\\[*]|(?m)^(?:#+|-|[{|]).? ?")
 	for name, text := range texts(t) {
 		if !strings.HasPrefix(name, "docs/zh/") {
 			continue

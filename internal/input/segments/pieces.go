@@ -12,7 +12,7 @@ import (
 // An export can be one segment of any size. This file divides such a segment into pieces that open alone:
 // each has the header, the earlier definitions that its events use, and its own lines.
 
-// The columns of an event row that this file reads; see docs/reference/trace-format-2.md.
+// The columns of an event row that this file reads; see docs/reference/trace-format.md.
 const (
 	colOp, colTime, colKey, colVal, colA, colB = 0, 1, 4, 9, 10, 11
 	columns                                    = 13
