@@ -1,4 +1,4 @@
-# The trials keep their recordings in .bin/_artifacts. See docs/development/recorder-trials.md.
+# The trials keep their recordings in .bin/_artifacts. See docs/development/testing.md.
 TRIAL = mkdir -p .bin && $(GO) test -tags trials -count=1 -timeout 2h -v -artifacts -outputdir "$(CURDIR)/.bin"
 
 .PHONY: trial-examples trial-sample trial-kuberay trial-kcm trial-load sample-recording

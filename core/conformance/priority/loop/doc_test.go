@@ -1,5 +1,5 @@
 // Package loop checks the control loop simulation against controller-runtime and kube-apiserver.
-// It has only tests. See docs/development/control-loop-tests.md.
+// It has only tests. See docs/development/testing.md.
 //
 // The test builds a real manager for each scenario and runs it under testing/synctest. A second
 // interpreter runs the scenario's reconciler on the real client, against its own simulated API server.
