@@ -35,11 +35,6 @@ func TestGeneratedSectionsLackNoText(t *testing.T) {
 	if len(rows) < 100 {
 		t.Errorf("the Chinese command reference has only %d descriptions", len(rows))
 	}
-	for _, page := range []string{"docs/reference/findings.md", "docs/zh/reference/findings.md"} {
-		if missing := regexp.MustCompile(`finding\.[a-z-]+\.[a-z]+`).FindAllString(docs[page], -1); missing != nil || docs[page] == "" {
-			t.Errorf("%s lacks the messages %v", page, missing)
-		}
-	}
 }
 
 // A flag that the command's own section omits must have the same help in a shared section that it links to.

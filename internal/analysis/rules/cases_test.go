@@ -18,7 +18,6 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/rules"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 const web = "shop/web"
@@ -321,24 +320,6 @@ func checkEvidence(t *testing.T, name string, a *analysis.Analysis) {
 			})
 			if !faulty || incomplete {
 				t.Errorf("%s: %s/%s has the steps %+v", name, f.Kind, f.Variant, o.Steps)
-			}
-		}
-	}
-}
-
-func TestEveryRuleIsStatedWithItsThresholds(t *testing.T) {
-	for _, rule := range rules.All {
-		for _, lang := range text.Langs() {
-			key := "analysis.finding." + string(rule.Kind) + ".rule"
-			statement := text.In(lang, key)
-			for name := range rule.Thresholds {
-				if !strings.Contains(statement, "{"+name+"}") {
-					t.Errorf("%s in %s does not mention {%s}", key, lang, name)
-				}
-				statement = strings.ReplaceAll(statement, "{"+name+"}", "")
-			}
-			if !text.For(lang).Has(key) || strings.Contains(statement, "{") {
-				t.Errorf("%s in %s is missing or has an unknown threshold: %s", key, lang, statement)
 			}
 		}
 	}

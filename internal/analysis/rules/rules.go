@@ -36,11 +36,10 @@ var All = []*Rule{
 // Rule declares one kind of finding.
 //
 // Its messages have the prefix "analysis.finding.KIND.". They are "title", "headline", "detail" and
-// "advice", which a variant or an HTTP status can override as "VARIANT.title" and so on, and "rule",
-// which states the rule in the manual.
+// "advice", which a variant or an HTTP status can override as "VARIANT.title" and so on.
 type Rule struct {
 	Kind analysis.Kind
-	// Thresholds are the values for the placeholders of the message "rule". An int is a count, and an
+	// Thresholds are the values that docs/reference/findings.md must state. An int is a count, and an
 	// int64 is a duration in ns.
 	Thresholds map[string]any
 	// Lessons maps a variant to the step of a lesson that shows it, such as "conflict@7". The entry ""
