@@ -41,9 +41,8 @@ func Command(version string) *cobra.Command {
 		Use:   "record RESOURCE -o FILE.jsonl",
 		Short: "Record the changes to a resource as a trace",
 		Long: `record lists and watches one resource until you interrupt it or --for elapses. It passes the
-events through a simulated informer, workqueue and two workers, and writes a trace. Open the
-trace in the web app, or use it with play, render or serve --replay. record never modifies
-the cluster. RESOURCE is any name that kubectl accepts, such as pods, deploy or a CRD.
+events through a simulated informer, workqueue and two workers, and writes a trace. record never
+modifies the cluster. RESOURCE is any name that kubectl accepts, such as pods, deploy or a CRD.
 
 A name that ends in .gz is compressed. A long trace continues in FILE.part2.jsonl and so on.
 

@@ -151,8 +151,8 @@ func whyCommand() *cobra.Command {
 	in, q := source{stuckAfter: time.Duration(analysis.DefaultStuckAfter)}, report.Question{}
 	var live liveQuestion
 	cmd := &cobra.Command{
-		Use:   "why RECORDING [KEY]",
-		Short: "Explain an object: its state, its history and the lines that its reconcile ran",
+		Use:   "why (KIND/NAME | -n NAMESPACE | RECORDING [KEY])",
+		Short: "Explain an object's state in a cluster, or its reconciles in a recording",
 		Long: `why KIND/NAME (or KIND NAME) reads one object in the current cluster. It says what state the object is
 in, and then the cause of any problem. In the tree of related objects, → marks what the object waits
 for. --all adds every field and Event. why -n NAMESPACE lists the blocked objects by root cause.
@@ -167,8 +167,8 @@ see which reconcile wrote it. The default is the key with the most reconciles.
 
 ` + inputHelp,
 		Example: `  informerscope why deploy/web -n shop
-  informerscope why -n shop
   informerscope why sample
+  informerscope why -n shop
   informerscope why must-gather.tar.gz
   informerscope why rec shop/web
   informerscope why rec widget/web -n shop

@@ -64,7 +64,8 @@ func commands(files serve.Page) *cobra.Command {
 		Short: "See how a Kubernetes controller works, step by step",
 		Long: `Informerscope shows what a Kubernetes controller does, and why.
 
-"serve" opens the web app, which has lessons, a playground and a live view of a cluster.
+"serve" opens the web app: a moving graph of an informer and a workqueue, with lessons,
+a playground and a live view of a cluster. "render" draws a figure for a post.
 "why" explains an object in a cluster or in a recording. The name sample is a built-in recording.`,
 		Example: `  informerscope serve --demo
   informerscope play dirty-and-processing
@@ -89,6 +90,7 @@ func commands(files serve.Page) *cobra.Command {
 	root.AddCommand(recorderCommands(files.Index, app)...)
 	root.AddCommand(watchCommand(b.version, files.Index, app))
 	addGroups(root)
+	addFilesHelp(root)
 	followHabits(root)
 	return root
 }

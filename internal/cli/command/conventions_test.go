@@ -18,7 +18,7 @@ func TestHelpGroupsEveryCommand(t *testing.T) {
 			t.Errorf("%s is in no group", cmd.Name())
 		}
 	}
-	expect(t, map[string]string{"--help": "0 Debug a controller:\n  analyze "})
+	expect(t, map[string]string{"--help": "0 Debug a controller:\n  run "})
 }
 
 func TestSharedFlags(t *testing.T) {
