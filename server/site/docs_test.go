@@ -57,6 +57,9 @@ func TestEveryTextIsAPage(t *testing.T) {
 			}
 			continue
 		}
+		if path.Dir(file) == "development" && strings.HasPrefix(text, "This page has moved") {
+			continue // it was never published, so it needs no redirect
+		}
 		if index := strings.TrimSuffix(name, file) + "README.md"; !strings.Contains(all[index], "("+file+")") {
 			t.Errorf("%s does not link to %s", index, name)
 		}
