@@ -65,6 +65,7 @@ func docHTML(p page, d docPage, text string) (template.HTML, error) {
 	body = generatedSection.ReplaceAllStringFunc(body, func(section string) string {
 		return strings.ReplaceAll(section, "<table>", stackedTable)
 	})
+	body = withSitePictures(body)
 	body = twoColumns.ReplaceAllString(body, stackedTable+"$1")
 	return template.HTML(withFormerAnchors(d.name, focusable.Replace(body))), nil
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net/url"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/ondemand"
@@ -89,7 +90,9 @@ func (s *site) offlineSections() (sections []page) {
 // cachedOnInstall reports whether a file is a home or course page, or is needed to show one.
 func (s *site) cachedOnInstall(name string) bool {
 	if rest, ok := strings.CutPrefix(name, s.app); ok {
-		return rest == "app.css" || rest == "favicon.svg" || rest == heroImage || path.Ext(rest) == ".woff2"
+		isStyle := rest == "app.css" || path.Ext(rest) == ".woff2"
+		isHero := slices.ContainsFunc(scenarios.Languages, func(lang string) bool { return rest == heroImage(lang) })
+		return isStyle || isHero || rest == "favicon.svg"
 	}
 	for _, lang := range scenarios.Languages {
 		if root := langFolder(lang); name == root+"index.html" || name == root+"course/index.html" {

@@ -65,7 +65,11 @@ func (s *site) page(lang, name string) page {
 	if root == "" {
 		root = "./"
 	}
-	return page{Name: name, Lang: lang, Root: root, Home: root + langFolder(lang), Program: root + v1, Base: s.Base, site: s}
+	p := page{Name: name, Lang: lang, Root: root, Home: root + langFolder(lang), Program: root + v1, Base: s.Base, site: s}
+	if !s.EmbedOnly {
+		p.Picture = pictureURL(lang, previewPicture)
+	}
+	return p
 }
 
 // T is a message in the page's language: the site's own, or one of the program's.

@@ -51,10 +51,6 @@ func (s *site) shelves() error {
 			{"course/index.html", "course.html", s.fillCourse},
 		} {
 			p := shelf{page: s.page(lang, langFolder(lang)+kind.name)}
-			if featured := s.featured(); len(featured) > 0 {
-				folder, cover := s.cover(featured[0], lang)
-				p.Picture = folder + cover.PNG
-			}
 			kind.fill(&p)
 			if p.Nav == "gallery" {
 				if err := s.figures(&p); err != nil {
@@ -91,14 +87,22 @@ func (s *site) fillHome(p *shelf) {
 		p.Cards = append(p.Cards, s.card(l, p.page))
 	}
 	p.Start = p.App("p=start")
-	p.Hero = p.Root + s.app + heroImage
+	p.Hero = p.Root + s.app + heroImage(p.Lang)
 	p.Doors = p.doors()
 	p.Ways = []way{
 		{p.T("site.teach"), p.T("site.teach.text"), p.App("p=teach"), ""},
 		{p.T("site.embed"), p.T("site.embed.text"), p.Doc("authors"), ""},
 		{p.T("site.write"), p.T("site.write.text"), p.App("p=edit"), ""},
-		{p.T("site.watch"), p.T("site.watch.text"), p.Doc("quick-start"), "informerscope serve"},
+		{p.T("site.watch"), p.T("site.watch.text"), p.Doc("operators"), "informerscope serve"},
 	}
+}
+
+// heroImage returns the file of the web app that the home page shows until the graph runs.
+func heroImage(lang string) string {
+	if lang == scenarios.Languages[0] {
+		return "dist/stills/home.svg"
+	}
+	return "dist/stills/home." + lang + ".svg"
 }
 
 func (s *site) fillGallery(p *shelf) {

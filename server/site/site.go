@@ -55,9 +55,8 @@ const serveFolder = "web/"
 
 // Paths within the web app's folder.
 const (
-	wasmFile  = "dist/app.wasm"
-	labFile   = "lab.zip"
-	heroImage = "dist/stills/home.svg"
+	wasmFile = "dist/app.wasm"
+	labFile  = "lab.zip"
 )
 
 // site is one site in the making.
@@ -104,7 +103,7 @@ func Make(ctx context.Context, o Options) (*Tree, error) {
 	if s.EmbedOnly {
 		stages = append(stages, s.embedHome)
 	} else {
-		stages = append(stages, s.shelves, s.docs, s.examples, s.siteMap, s.redirectOmitted, s.offline)
+		stages = append(stages, s.shelves, s.docs, s.docPictures, s.examples, s.siteMap, s.redirectOmitted, s.offline)
 	}
 	if !s.NoPrecompress && !s.onlyGzip() {
 		stages = append(stages, func() error { return s.pack(ctx) })

@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
-// Hero returns the diagram of a busy pipeline for the static site's home page.
+// Hero returns the diagram of a busy pipeline, for the released method Player.Hero.
 func (p *Page) Hero() stage.Picture {
 	if p.hero == nil {
 		p.hero = heroState()

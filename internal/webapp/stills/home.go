@@ -68,6 +68,21 @@ func writeHome(dir string) error {
 	return err
 }
 
+// writeHero writes the graph's first state for the site's front page, as home.svg and home.LANG.svg.
+func writeHero(dir string) (err error) {
+	for _, lang := range scenarios.Languages {
+		name := "home.svg"
+		if lang != scenarios.Languages[0] {
+			name = "home." + lang + ".svg"
+		}
+		m, env := home.New(demo.Link{}), homeEnv(demo.Medium, lang)
+		m.SetMotion(running.None)
+		pic := player.Picture{Shapes: m.Frame(env).Shapes, W: env.Size.W, H: env.Size.H, Title: env.Text("front.title")}
+		err = errors.Join(err, savePicture(filepath.Join(dir, name), pic))
+	}
+	return err
+}
+
 func homeEnv(size demo.Size, lang string) home.Env {
 	href := func(page, lesson string) string { return player.Hash{Page: page, Lesson: lesson}.String() }
 	return home.Env{Lang: lang, Text: text.For(lang).Text, Palette: draw.Light(), Size: size, Href: href}

@@ -47,7 +47,7 @@ func Write(dir string) (n int, err error) {
 			return n, err
 		}
 	}
-	if err := errors.Join(writeStart(dir), writeHome(dir)); err != nil {
+	if err := errors.Join(writeStart(dir), writeHome(dir), writeHero(dir)); err != nil {
 		return n, err
 	}
 	return n, first(dir)
@@ -90,13 +90,12 @@ func first(dir string) error {
 	if !ok {
 		return fmt.Errorf("the playground has no picture")
 	}
-	for name, pic := range map[string]player.Picture{"home.svg": p.Hero(), "play.svg": play} {
-		svg := still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: pic.Title, Theme: "auto", Bg: true})
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(svg), 0o644); err != nil {
-			return err
-		}
-	}
-	return nil
+	return savePicture(filepath.Join(dir, "play.svg"), play)
+}
+
+func savePicture(name string, pic player.Picture) error {
+	svg := still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: pic.Title, Theme: "auto", Bg: true})
+	return os.WriteFile(name, []byte(svg), 0o644)
 }
 
 func save(name string, v any) error {
