@@ -81,10 +81,10 @@ $(LESS_GC_TARGETS): export GOMEMLIMIT = 3GiB
 GO_TEST = $(GO) test -vet=off -timeout 45m -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1))) -toolexec '$(LESS_GC)'
 RACE_TEST = tools/retry-detector-crash $(GO_TEST) -race
 
-.PHONY: help help-all vet-platforms run test test-all test-slow test-cluster test-pinned-cluster dependencies check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
+.PHONY: help help-all vet-platforms run test test-all test-slow test-cluster test-pinned-cluster dependencies check compat docs pictures snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
         wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-quick unit-slow oracles race node npm weight vendored smoke browser browser-rest other-browsers clean
 
-MAIN_TARGETS = run|wasm|test|test-all|check|compat|docs|lessons|site|cluster|help-all
+MAIN_TARGETS = run|wasm|test|test-all|check|compat|docs|pictures|lessons|site|cluster|help-all
 # $(call list-targets,PATTERN) describes the targets whose names match.
 list-targets = awk -F':.*[\#] ' '/^($(1)):.*[\#][\#] / { printf "  make %-19s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
@@ -119,10 +119,15 @@ check: fmt unit vet lint lint-js ## run every package's unit tests with -short, 
 compat: ## check that the released API, commands, links and stored files still work
 	cd tools/compat && $(GO_TEST) -count=1 ./...
 
-docs: ## update the generated tables in docs/, the README's picture, the lesson titles and the functions for search
+docs: ## update the generated tables in docs/, the READMEs' animations and output, the lesson titles and the functions for search
 	$(GO) test ./internal/diagnosis -run TitlesAreCurrent -update
 	$(GO) test ./internal/screen/search/funcsearch -run PlacesAreCurrent -update
 	$(GO) test ./server/site ./internal/cli/analyze ./internal/webapp/stills -run TestDocsAreCurrent -update
+	$(GO) test ./internal/cli/command -run TestTheFirstCommandsWork -update
+
+pictures: wasm docs ## redraw every picture of the READMEs and the manual
+	@tools/need chromium
+	$(GO_TEST) -tags browser -count=1 -run '^TestDocs' ./server/browser -pictures
 
 test-cluster: wasm ## test against an installed etcd and kube-apiserver of any version
 	@tools/need chromium

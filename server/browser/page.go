@@ -263,7 +263,8 @@ func (p *Page) Shot(name string) image.Image {
 	return p.shot(name, page.CaptureScreenshotParams{Format: page.CaptureScreenshotFormatPng})
 }
 
-func (p *Page) shot(name string, params page.CaptureScreenshotParams) image.Image {
+// capture returns an encoded screenshot.
+func (p *Page) capture(name string, params page.CaptureScreenshotParams) []byte {
 	p.T.Helper()
 	ctx, cancel := context.WithTimeout(p.Ctx, patience)
 	defer cancel()
@@ -273,15 +274,21 @@ func (p *Page) shot(name string, params page.CaptureScreenshotParams) image.Imag
 	if err != nil {
 		p.T.Fatalf("browser: screenshot %s: %v", name, err)
 	}
+	return res.Data
+}
+
+func (p *Page) shot(name string, params page.CaptureScreenshotParams) image.Image {
+	p.T.Helper()
+	data := p.capture(name, params)
 	if dir := os.Getenv("SHOTS"); dir != "" {
 		if err := os.MkdirAll(dir, 0o755); err != nil {
 			p.T.Fatal(err)
 		}
-		if err := os.WriteFile(filepath.Join(dir, name+".png"), res.Data, 0o644); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, name+".png"), data, 0o644); err != nil {
 			p.T.Fatal(err)
 		}
 	}
-	img, err := png.Decode(bytes.NewReader(res.Data))
+	img, err := png.Decode(bytes.NewReader(data))
 	if err != nil {
 		p.T.Fatalf("browser: screenshot %s: %v", name, err)
 	}

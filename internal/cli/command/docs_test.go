@@ -2,19 +2,17 @@ package command
 
 import (
 	"io/fs"
-	"os"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
-	"github.com/spf13/cobra"
-
-	informerscope "github.com/informerscope/informerscope"
+	"github.com/informerscope/informerscope"
 	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/serve"
+	"github.com/spf13/cobra"
 )
 
 // shown are the command lines in a text, one a line.
@@ -96,11 +94,9 @@ func docs(t *testing.T) map[string]string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	readme, err := os.ReadFile("../../../README.md")
-	if err != nil {
-		t.Fatal(err)
+	for _, name := range []string{"README.md", "README.zh.md"} {
+		all[name] = readText(t, "../../../"+name)
 	}
-	all["README.md"] = string(readme)
 	return all
 }
 

@@ -2,7 +2,7 @@ package command
 
 import (
 	"context"
-	"image/png"
+	"flag"
 	"io"
 	"net/http"
 	"os"
@@ -17,31 +17,23 @@ import (
 	"github.com/informerscope/informerscope/server/serve"
 )
 
-// firstCommands says how to check each command of the READMEs and Getting started.
-var firstCommands = map[string]func(t *testing.T, args []string){
-	"serve --demo":                                               servesTheDemo,
-	"play dirty-and-processing":                                  prints("step 10 of 10", "q=[]  d={a}  p={a:W1}"),
-	"play dirty-and-processing --lang zh":                        prints("队列", "q=[]  d={a}  p={a:W1}"),
-	"analyze sample":                                             prints("warning [hot-loop]", "warning [stale-read]", "// BUG hot-loop"),
-	"analyze sample --lang zh":                                   prints("警告", "[hot-loop]", "// BUG hot-loop"),
-	"why sample help-center":                                     prints("Website shop/help-center", "// BUG never-ready"),
-	"why sample help-center --lang zh":                           prints("调谐", "// BUG never-ready"),
-	"render dirty-and-processing --sheet -o sheet.png":           drawsAnImage,
-	"render dirty-and-processing --sheet --lang zh -o sheet.png": drawsAnImage,
+// firstCommands says how to check each command of the READMEs and Getting started. root is the repository.
+func firstCommands(root string) map[string]func(t *testing.T, args []string) {
+	const animate = "render indexer --animate --theme auto"
+	return map[string]func(*testing.T, []string){
+		"serve --demo":                        servesTheDemo,
+		"analyze sample":                      isQuotedIn(root + "/README.md"),
+		"analyze sample --lang zh":            isQuotedIn(root + "/README.zh.md"),
+		animate + " -o indexer.svg":           draws(root + "/docs/pictures/indexer.svg"),
+		animate + " --lang zh -o indexer.svg": draws(root + "/docs/zh/pictures/indexer.svg"),
+	}
 }
 
 // notRun gives the reason for each of their other commands.
 var notRun = map[string]string{
 	"go install github.com/informerscope/informerscope/cmd/informerscope@main": "needs the network; see make install-check",
-	"make run":                          "rebuilds the web app that other tests read, and then runs serve --demo",
-	"make test":                         "runs this test",
-	"why deploy/web":                    "needs a cluster",
-	"watch -A --for 1m":                 "needs a cluster",
-	"why deploy/web --lang zh":          "needs a cluster",
-	"watch -A --for 1m --lang zh":       "needs a cluster",
-	"run -o rec -- make run":            "needs a controller and its cluster",
-	"run -- make test":                  "needs a module with tests; see make recorder-versions",
-	"run --provoke errors -- make test": "needs a module with tests; see make recorder-versions",
+	"serve --demo --class --listen 0.0.0.0:8350 --public":                      "listens beyond loopback; the browser tests run a class",
+	"serve": "needs a cluster; see make test-cluster",
 }
 
 // shellLines returns the distinct commands in the pages' sh blocks, without comments or our name.
@@ -61,8 +53,13 @@ func shellLines(t *testing.T, pages ...string) (lines []string) {
 }
 
 func TestTheFirstCommandsWork(t *testing.T) {
-	lines := shellLines(t, "README.md", "docs/zh/README.md", "docs/getting-started.md", "docs/zh/getting-started.md")
-	if known := len(firstCommands) + len(notRun); len(lines) != known {
+	lines := shellLines(t, "README.md", "README.zh.md", "docs/getting-started.md", "docs/zh/getting-started.md")
+	root, err := filepath.Abs("../../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	checks := firstCommands(root)
+	if known := len(checks) + len(notRun); len(lines) != known {
 		t.Errorf("the pages have %d commands, but this test lists %d: %q", len(lines), known, lines)
 	}
 	for _, line := range lines {
@@ -70,7 +67,7 @@ func TestTheFirstCommandsWork(t *testing.T) {
 			continue
 		}
 		t.Run(line, func(t *testing.T) {
-			check := firstCommands[line]
+			check := checks[line]
 			if check == nil {
 				t.Fatal("add this command to firstCommands or notRun")
 			}
@@ -83,26 +80,46 @@ func TestTheFirstCommandsWork(t *testing.T) {
 	}
 }
 
-// prints returns a check that a command succeeds and prints each text.
-func prints(texts ...string) func(*testing.T, []string) {
+func outputOf(t *testing.T, args []string) string {
+	t.Helper()
+	code, stdout, stderr := command(t, "", args...)
+	if code != 0 {
+		t.Fatalf("exit status %d: %s", code, stderr)
+	}
+	return stdout
+}
+
+// isQuotedIn returns a check that a README shows the first finding, down to the line that has the bug.
+func isQuotedIn(readme string) func(*testing.T, []string) {
+	finding := regexp.MustCompile(`(?m)^1\. .*\[hot-loop\].*\n(.*\n){1,10}.*// BUG hot-loop\n`)
+	quotation := regexp.MustCompile(`(?s)<!-- output of analyze -->(.*)<!-- end of output -->`)
 	return func(t *testing.T, args []string) {
-		code, stdout, stderr := command(t, "", args...)
-		if code != 0 {
-			t.Fatalf("exit status %d: %s", code, stderr)
+		output, page := outputOf(t, args), readText(t, readme)
+		lines, at := finding.FindString(output), quotation.FindStringSubmatchIndex(page)
+		if lines == "" || at == nil {
+			t.Fatalf("%s has no place for the output, or the first finding is not a hot loop:\n%s", readme, output)
 		}
-		for _, text := range texts {
-			if !strings.Contains(stdout, text) {
-				t.Errorf("the output lacks %q:\n%s", text, stdout)
-			}
-		}
+		keepCurrent(t, readme, page[:at[2]]+"\n\n```text\n"+lines+"…\n```\n\n"+page[at[3]:])
 	}
 }
 
-func drawsAnImage(t *testing.T, args []string) {
-	prints()(t, args)
-	size, err := png.DecodeConfig(strings.NewReader(readText(t, args[len(args)-1])))
-	if err != nil || min(size.Width, size.Height) < 1000 {
-		t.Errorf("got %d×%d pixels (%v), want a sheet of several steps", size.Width, size.Height, err)
+// draws returns a check that a picture is what the command writes.
+func draws(picture string) func(*testing.T, []string) {
+	return func(t *testing.T, args []string) {
+		outputOf(t, args)
+		keepCurrent(t, picture, readText(t, args[len(args)-1]))
+	}
+}
+
+func keepCurrent(t *testing.T, name, want string) {
+	t.Helper()
+	if flag.Lookup("update").Value.String() == "true" {
+		if err := os.WriteFile(name, []byte(want), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if readText(t, name) != want {
+		t.Errorf("%s is outdated; run make docs", name)
 	}
 }
 
