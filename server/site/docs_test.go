@@ -254,8 +254,14 @@ func TestCodeOfTheDocsCanBeScrolled(t *testing.T) {
 // Chinese texts are held to what lessons are held to: their words, punctuation and length.
 func TestChineseTextsReadAsTheLessonsDo(t *testing.T) {
 	hidden := regexp.MustCompile("<a id=\"[^\"]*\"></a>|`[^`]*`|\\]\\([^)]*\\)|[\\[*]|(?m)^(?:#+|-|[{|]).? ?")
-	for name, text := range texts(t) {
-		if !strings.HasPrefix(name, "docs/zh/") {
+	readme, err := fs.ReadFile(repository, "README.zh.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	all := texts(t)
+	all["README.zh.md"] = string(readme)
+	for name, text := range all {
+		if !strings.HasPrefix(name, "docs/zh/") && !strings.HasSuffix(name, ".zh.md") {
 			continue
 		}
 		for paragraph := range strings.SplitSeq(blocks.ReplaceAllString(text, ""), "\n") {
