@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// localApp is the default URL of "informerscope serve". In the repository, the answers link to the
+// localApp is the default URL of "informerscope serve". In the repository, the manual links to the
 // lessons there. siteHref points those links at the site's own copy of the app.
 const localApp = "http://127.0.0.1:8350/"
 

@@ -253,7 +253,7 @@ func TestCodeOfTheDocsCanBeScrolled(t *testing.T) {
 
 // Chinese texts are held to what lessons are held to: their words, punctuation and length.
 func TestChineseTextsReadAsTheLessonsDo(t *testing.T) {
-	hidden := regexp.MustCompile("<a id=\"[^\"]*\"></a>|`[^`]*`|\\]\\([^)]*\\)|[\\[*]|(?m)^(?:#+|-|[{|]).? ?")
+	hidden := regexp.MustCompile("<a id=\"[^\"]*\"></a>|`[^`]*`|\\]\\([^)]*\\)|!\\[|[\\[*]|(?m)^(?:#+|-|[{|]).? ?")
 	readme, err := fs.ReadFile(repository, "README.zh.md")
 	if err != nil {
 		t.Fatal(err)
