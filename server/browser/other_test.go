@@ -6,6 +6,8 @@ import (
 	_ "embed"
 	"image"
 	"net/http"
+	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
@@ -117,6 +119,7 @@ func TestOtherBrowsersRunThePage(t *testing.T) {
 				w.open(site.URL + "/#p=home")
 				w.wait(homeIsUp + " && document.querySelector('" + strings.Replace(o.stage, "#", "#front-", 1) + "')")
 				w.wait(homeCounter + " !== " + strconv.Quote(value[string](w, homeCounter)))
+				w.moves("home-moving", "#front-stage")
 				w.click("[data-act=pause]")
 				w.click("[data-key=db-2]")
 				w.wait(homeStatus + ".startsWith('db-2')")
@@ -125,6 +128,17 @@ func TestOtherBrowsersRunThePage(t *testing.T) {
 				w.wait("document.querySelector('" + o.stage + "')")
 				w.painted("lesson-after-home", "#stage")
 				quiet(w)
+			})
+			part("the README's picture moves", func(w *window) {
+				for _, name := range []string{"readme.svg", "readme.zh.svg"} {
+					svg, err := os.ReadFile(filepath.Join(Root(w.T), "web/pictures", name))
+					if err != nil {
+						w.Fatal(err)
+					}
+					site.File("/"+name, http.StatusOK, "image/svg+xml", string(svg))
+					w.open(site.Page("/"+name+".html", `<!doctype html><title>README</title><img width="830" src="`+name+`">`))
+					w.moves(name, "img")
+				}
 			})
 			part("300 quick steps end at the right URL", func(w *window) {
 				lesson(w, "predict=0&step=5")
@@ -250,10 +264,10 @@ func (w *window) position(want string) {
 // than an empty one and its frame.
 func (w *window) painted(name, selector string) image.Image {
 	w.Helper()
-	r := value[[4]int](w, "(r => [r.left, r.top, r.right, r.bottom].map(Math.round))(document.querySelector("+strconv.Quote(selector)+").getBoundingClientRect())")
+	area := w.bounds(selector)
 	for end := time.Now().Add(patience); ; time.Sleep(100 * time.Millisecond) {
 		img := w.picture(name)
-		n := Colours(img, image.Rect(r[0], r[1], r[2], r[3]))
+		n := Colours(img, area)
 		if n > 40 {
 			return img
 		}
@@ -261,4 +275,40 @@ func (w *window) painted(name, selector string) image.Image {
 			w.Fatalf("%s shows %d colours: no picture", selector, n)
 		}
 	}
+}
+
+// moves waits until the picture in an element has changed several times. A single change could be a font that loads.
+func (w *window) moves(name, selector string) {
+	w.Helper()
+	const want = 4
+	last, area := w.painted(name, selector), w.bounds(selector)
+	end := time.Now().Add(patience)
+	for changes := 0; changes < want; time.Sleep(200 * time.Millisecond) {
+		if time.Now().After(end) {
+			w.Fatalf("%s changed %d times, want %d", selector, changes, want)
+		}
+		img := w.painted(name, selector)
+		if differsWithin(area, last, img) {
+			changes++
+		}
+		last = img
+	}
+}
+
+func differsWithin(area image.Rectangle, a, b image.Image) bool {
+	for y := area.Min.Y; y < area.Max.Y; y++ {
+		for x := area.Min.X; x < area.Max.X; x++ {
+			if a.At(x, y) != b.At(x, y) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// bounds returns the rectangle of an element in the viewport.
+func (w *window) bounds(selector string) image.Rectangle {
+	w.Helper()
+	r := value[[4]int](w, "(r => [r.left, r.top, r.right, r.bottom].map(Math.round))(document.querySelector("+strconv.Quote(selector)+").getBoundingClientRect())")
+	return image.Rect(r[0], r[1], r[2], r[3])
 }
