@@ -53,7 +53,7 @@ func TestSnippetsOfAProxyHoldAClass(t *testing.T) {
 		},
 		"caddy": func(at, backend, _ string) (string, []string) {
 			site := strings.NewReplacer("127.0.0.1:8350", backend, "scope.example.com", "http://"+at).Replace(shown[3][1])
-			return "{\nadmin off\nauto_https off\n}\n" + site, []string{"caddy", "run", "--adapter", "caddyfile", "--config"}
+			return "{\nadmin off\nauto_https off\ndefault_bind 127.0.0.1\n}\n" + site, []string{"caddy", "run", "--adapter", "caddyfile", "--config"}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

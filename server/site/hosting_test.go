@@ -144,7 +144,7 @@ func TestSnippetsOfHostingRunInCaddy(t *testing.T) {
 	tree, dir := written(t)
 	at := "http://" + free(t)
 	shown := shownFor(t, "Caddy", "/srv/informerscope", dir, "docs.example.org", at)
-	config := "{\nadmin off\nauto_https off\n}\n" + strings.Join(shown, "\n")
+	config := "{\nadmin off\nauto_https off\ndefault_bind 127.0.0.1\n}\n" + strings.Join(shown, "\n")
 	holds(t, begin(t, tree, at+"/", config, "caddy", "run", "--adapter", "caddyfile", "--config"))
 }
 
