@@ -46,10 +46,14 @@ func TestObjectsWithoutAnOwnerThatPodsUse(t *testing.T) {
 }
 
 func TestWhatABuiltInOwnerAsksFor(t *testing.T) {
+	const unseen = "unseen" // in place of a field: the owner's kind is watched, but the owner sends no event
 	// pile creates ten dependents of an owner with a number in its spec, and calls then for each.
 	pile := func(ownerKind, field string, number int, kind string, then func(owner, dependent *thing)) func(*world, *thing) {
 		return func(w *world, _ *thing) {
 			owner := w.create("helm", ownerKind, "web", nil)
+			if field == unseen {
+				owner = newWorld(w.tb).create("helm", ownerKind, "older", nil)
+			}
 			owner.set("helm", "spec."+field, number)
 			w.every(5*second, 10, func(i int) {
 				w.unwatched = []string{strings.Split(kind, ".")[0]}
@@ -67,6 +71,7 @@ func TestWhatABuiltInOwnerAsksFor(t *testing.T) {
 	ready := status("status.conditions", []any{fields{"type": "Ready", "status": "True"}})
 	fails := status("status.phase", "Failed")
 	collides := func(owner, _ *thing) { owner.set(kcm+"/status", detect.CollisionPath, owner.w.version) }
+	const scaleUp = `note pile-up/owned  ["kube-controller-manager"] scaleUp`
 	const set, deployment, limit = "ReplicaSet.apps", "Deployment.apps", "revisionHistoryLimit"
 	const warning = `warning pile-up/owned  ["kube-controller-manager"]`
 	checkRule(t, []ruleCase{
@@ -80,6 +85,10 @@ func TestWhatABuiltInOwnerAsksFor(t *testing.T) {
 				owner.set(kcm, "spec.replicas", 0)
 			}
 		})},
+		{"a scale-up that began before the watch", scaleUp, pile(set, unseen, 0, "Pod", ready)},
+		{"the same in a StatefulSet", scaleUp, pile("StatefulSet.apps", unseen, 0, "Pod", ready)},
+		{"rejected Pods of an unseen workload", warning, pile(set, unseen, 0, "Pod", fails)},
+		{"the Pods of an unseen custom owner", warning, pile("Gadget.example.com", unseen, 0, "Pod", ready)},
 		{"its claims", "aside wanted", pile("StatefulSet.apps", "replicas", 5, "PersistentVolumeClaim", ready)},
 		{"other objects", warning, pile(deployment, "replicas", 50, "ConfigMap", ready)},
 		{"its revisions", "aside wanted", pile(deployment, limit, 10, set, ready)},

@@ -51,6 +51,7 @@ var exemptions = []exemption{
 	{"progress", doubt, canBeProgress, []*rule{&busyRule}},
 	{"slow", doubt, isDeliberate, []*rule{&fightRule}},
 	{"unwatched", doubt, isUnwatched, []*rule{&pileRule, &recreateRule, &evictRule, &rolloutRule}},
+	{"scaleUp", doubt, canBeScaleUp, []*rule{&pileRule, &growthRule}},
 	{"slow", doubt, isSlowRollout, []*rule{&rolloutRule}},
 	{"slow", doubt, isSlowPile, []*rule{&pileRule}},
 	{"input", doubt, hasRealInput, []*rule{&frequentRolloutRule}},

@@ -107,6 +107,14 @@ func isWanted(c *candidate) bool {
 	return c.Object.IsClaim()
 }
 
+// canBeScaleUp reports whether a built-in workload may ask for the Pods. A watch sees a spec only when its object
+// changes, and a ReplicaSet does not change while its controller creates one batch of up to 500 Pods.
+func canBeScaleUp(c *candidate) bool {
+	isReplica := c.Owner.Group == "apps" && c.Object.IsPod()
+	isDemandUnknown := c.family.Demand.Amount == 0 && c.store.Find(c.Owner).Spec("replicas") == nil
+	return isReplica && isDemandUnknown && !c.mostly(wasRejected)
+}
+
 // wasRejected reports whether a Pod failed before it was ready. A Pod that is stopped later often fails too.
 func wasRejected(l *history.Life) bool { return l.Failed && l.NeverReady }
 

@@ -16,6 +16,9 @@ import (
 //   - most deleted Pods were evicted from cordoned Nodes (isDrain)
 //   - a built-in workload asks for that many (isWanted)
 //   - it is a note, and the series has missed two changes (isOverdue)
+//
+// It is only a note if:
+//   - the objects are the Pods of a built-in workload whose replicas are unknown (canBeScaleUp)
 var growthRule = rule{ofFamily: findGrowth}
 
 func findGrowth(s *history.Store, f *history.Family) []candidate {

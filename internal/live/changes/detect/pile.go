@@ -17,6 +17,7 @@ import (
 //
 // It is only a note if:
 //   - the owner's kind is not watched (isUnwatched)
+//   - the objects are the Pods of a built-in workload whose replicas are unknown (canBeScaleUp)
 //   - on average, an object comes less often than every 90 seconds, or every 15 without an owner (isSlowPile)
 //   - most objects are tasks, or they are Pods, Jobs, Namespaces, volumes or CSRs without an owner (isWork)
 //   - the objects have no owner, and each serves a Pod (isUsed)
