@@ -69,17 +69,17 @@ func (g tutorial) followThePod() {
 }
 
 func (g tutorial) readTheSource() {
-	const maxLines = 20
 	g.Wait(`document.querySelector(".source-lines")?.ariaLabel === "Typed.Add"`)
-	for i, note := range []string{"dirty = {p1}", "queue = [p1]"} {
-		line := g.find(fmt.Sprintf(`(?m)^%d\. .*(?:line|第) (\d{3})`, i+2))
-		for range maxLines {
+	g.choose("next-line")
+	for _, item := range []struct {
+		number, presses int
+		note            string
+	}{{2, 4, "dirty = {p1}"}, {3, 2, "queue = [p1]"}} {
+		for range item.presses {
 			g.choose("next-line")
-			if Eval[bool](g.Page, lineInView(line)) {
-				break
-			}
 		}
-		has(g.Page, ".source .current", note)
+		g.Wait(lineInView(g.find(fmt.Sprintf(`(?m)^%d\. .*(?:line|第) (\d{3})`, item.number))))
+		has(g.Page, ".source .current", item.note)
 	}
 	docsPicture(g.Page, g.lang, "source.webp")
 }
@@ -107,9 +107,10 @@ func (g tutorial) openThePost(name, figure string) {
 			g.T.Fatal(err)
 		}
 	}
-	post := Open(g.T, "file://"+dir+"/post.html", Options{Width: 800, Height: 940, ReducedMotion: true, Before: hearsPosition})
+	post := Open(g.T, "file://"+dir+"/post.html", Options{Width: 800, Height: docsWindow.Height, ReducedMotion: true, Before: hearsPosition})
 	post.Wait(`window.position?.includes(" 3 ")`)
 	docsPicture(post, g.lang, "post.webp")
+	// Step must be in the window without scrolling.
 	corner := Eval[[]float64](post, `{ const box = document.querySelector("iframe").getBoundingClientRect(); [box.left, box.bottom] }`)
 	clickStepInFrame(post, corner[0]+90, corner[1]-28)
 	post.Wait(`window.position.includes(" 4 ")`)

@@ -90,18 +90,25 @@ func (d *Doc) Tallest() (h float64) {
 }
 
 // Snippet returns the HTML that shows a file in a post. The iframe is higher than usual if the tallest
-// diagram, in px, would have to scroll.
+// diagram, in px, would have to scroll. In a short window it gives up the room for the source, so that
+// the caption and the buttons are in view together.
 func Snippet(file, title string, tallest float64, playable bool) string {
 	const usual, tallDiagram, aroundDiagram = 600, 560, 150
 	height := usual
 	if tallest > tallDiagram {
 		height = int(tallest) + aroundDiagram
 	}
+	least := max(usual, height-SourceRoom)
 	if playable {
 		height += callsRoom
+		least += callsRoom
+	}
+	style := "border:0"
+	if least < height {
+		style += ";max-height:max(88vh," + strconv.Itoa(least) + "px)"
 	}
 	return `<iframe src="` + link.Attribute.Replace(file) + `" title="` + link.Attribute.Replace(title) +
-		`" width="100%" height="` + strconv.Itoa(height) + `" sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox" style="border:0"></iframe>`
+		`" width="100%" height="` + strconv.Itoa(height) + `" sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox" style="` + style + `"></iframe>`
 }
 
 // policy lets the file make no request.
