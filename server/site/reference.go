@@ -267,14 +267,20 @@ func (reference) Served() (groups []section) {
 	return groups
 }
 
-// Limits are the server's, and that of the page.
-func (reference) Limits() []gate.Limit {
-	return append(gate.Limits(),
+// Limits returns the limits of the server and the Live view. A translation's key holds the English label.
+func (r reference) Limits() []gate.Limit {
+	all := append(gate.Limits(),
 		gate.Limit{Of: "objects in the Live view", Most: strconv.Itoa(feed.MaxSummaries)},
 		gate.Limit{Of: "your indexes in the Live view", Most: strconv.Itoa(liveindex.MaxIndexes)},
 		gate.Limit{Of: "entries (a value and a key) in all those indexes", Most: strconv.Itoa(liveindex.MaxEntries)},
 		gate.Limit{Of: "characters in the name of such an index", Most: strconv.Itoa(liveindex.MaxNameLength)},
 		gate.Limit{Of: "bytes in a path", Most: strconv.Itoa(objectpath.MaxLength)})
+	for i, limit := range all {
+		if key := "limit." + limit.Of; words[r.Lang].Has(key) {
+			all[i].Of = r.T(key)
+		}
+	}
+	return all
 }
 
 // snippet is a way to put a moment into another page, filled for one of them.
