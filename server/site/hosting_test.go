@@ -153,7 +153,7 @@ var types = map[string]string{
 	".html": "text/html; charset=utf-8", ".iq": "text/plain; charset=utf-8", ".ts": "text/plain; charset=utf-8", ".txt": "text/plain; charset=utf-8",
 	".css": "text/css", ".js": "text/javascript", ".json": "application/json", ".wasm": "application/wasm", ".svg": "image/svg+xml",
 	".png": "image/png", ".woff2": "font/woff2", ".xml": "application/xml",
-	".gif": "image/gif", ".zip": "application/zip", ".rec": anyType,
+	".gif": "image/gif", ".webp": "image/webp", ".zip": "application/zip", ".rec": anyType,
 }
 
 // anyType is for a file that the app fetches and recognises by its content.
