@@ -1,6 +1,7 @@
 package assets
 
 import (
+	"archive/zip"
 	"bytes"
 	"io/fs"
 	"math/rand/v2"
@@ -11,7 +12,7 @@ import (
 	"github.com/andybalholm/brotli"
 )
 
-func TestArchiveStoresEachFileOnceAndReturnsEveryEncoding(t *testing.T) {
+func TestArchiveReturnsEveryEncoding(t *testing.T) {
 	wasm := make([]byte, 20_000)
 	rand.NewChaCha8([32]byte{}).Read(wasm)
 	var br bytes.Buffer
@@ -23,8 +24,8 @@ func TestArchiveStoresEachFileOnceAndReturnsEveryEncoding(t *testing.T) {
 		Wasm: {Data: wasm}, Wasm + ".br": {Data: br.Bytes()}, Wasm + ".gz": {Data: Gzip(wasm)},
 	}
 	archive, err := Pack(web)
-	if err != nil || len(archive) > len(wasm)*11/10 || Verify(archive) != nil {
-		t.Fatalf("Pack: %d bytes for a binary of %d, %v; Verify: %v", len(archive), len(wasm), err, Verify(archive))
+	if err != nil || Verify(archive) != nil {
+		t.Fatalf("Pack: %v; Verify: %v", err, Verify(archive))
 	}
 	mounted := Embedded(fstest.MapFS{"boot.js": web["boot.js"], Archive: {Data: archive}})
 	for name, want := range web {
@@ -44,28 +45,36 @@ func TestArchiveStoresEachFileOnceAndReturnsEveryEncoding(t *testing.T) {
 	}
 }
 
-func TestSimilarStepsAreCompressedTogether(t *testing.T) {
+func TestArchiveIsAnOrdinaryZipFile(t *testing.T) {
 	common := make([]byte, 20_000)
 	rand.NewChaCha8([32]byte{}).Read(common)
-	web := fstest.MapFS{Wasm: {}, "dist/stills/a/empty.svg": {}}
+	web := fstest.MapFS{Wasm: {Data: common}, Wasm + ".br": {Data: []byte("br")}, "dist/stills/a/empty.svg": {}}
 	for _, name := range []string{"a/0.svg", "a/1.svg", "a/page.en.json", "b/0.svg", "b/1.svg"} {
 		web["dist/stills/"+name] = &fstest.MapFile{Data: append([]byte(name), common...)}
 	}
 	archive, err := Pack(web)
-	if err != nil || len(archive) > 3*len(common) || Verify(archive) != nil {
-		t.Fatalf("Pack: %d bytes, want about %d for each folder: %v; Verify: %v", len(archive), len(common), err, Verify(archive))
+	if err != nil || Verify(archive) != nil {
+		t.Fatalf("Pack: %v; Verify: %v", err, Verify(archive))
 	}
-	mounted := Mount(fstest.MapFS{}, archive)
+	plain, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(plain.File) != len(web) {
+		t.Errorf("the archive has %d entries for %d files", len(plain.File), len(web))
+	}
 	var readers sync.WaitGroup
-	for name, want := range web {
-		readers.Go(func() {
-			if got, err := fs.ReadFile(mounted, name); err != nil || !bytes.Equal(got, want.Data) {
-				t.Errorf("%s: %d bytes, %v; want %d bytes", name, len(got), err, len(want.Data))
-			}
-		})
+	for _, files := range []fs.FS{plain, Mount(fstest.MapFS{}, archive)} {
+		for name, want := range web {
+			readers.Go(func() {
+				if got, err := fs.ReadFile(files, name); err != nil || !bytes.Equal(got, want.Data) {
+					t.Errorf("%s in %T: %d bytes, %v; want %d bytes", name, files, len(got), err, len(want.Data))
+				}
+			})
+		}
 	}
 	readers.Wait()
 	if archive[len(common)/2] ^= 1; Verify(archive) == nil {
-		t.Error("Verify accepts a flipped bit in a folder")
+		t.Error("Verify accepts a flipped bit")
 	}
 }

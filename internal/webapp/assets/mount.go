@@ -32,7 +32,6 @@ func mount(web fs.FS, archive io.ReaderAt, size int64) fs.FS {
 type mounted struct {
 	web     fs.FS
 	archive func() (*zip.Reader, error)
-	folders folderReader
 }
 
 func inDist(name string) bool { return name == "dist" || strings.HasPrefix(name, "dist/") }
@@ -62,26 +61,11 @@ func (m *mounted) Open(name string) (fs.File, error) {
 	if err != nil || info.IsDir() {
 		return archive.Open(name)
 	}
-	data, err := m.content(archive, name, info)
+	data, err := fs.ReadFile(archive, name)
 	if err != nil {
 		return nil, &fs.PathError{Op: "open", Path: name, Err: err}
 	}
 	return NewFile(data, info), nil
-}
-
-func (m *mounted) content(archive fs.FS, name string, info fs.FileInfo) ([]byte, error) {
-	if header, ok := info.Sys().(*zip.FileHeader); ok && isJoined(header) {
-		return m.folders.read(archive, header)
-	}
-	source, derived := brotliSource(archive, name)
-	if !derived {
-		return fs.ReadFile(archive, name)
-	}
-	data, err := decompress(archive, source)
-	if err == nil && strings.HasSuffix(name, ".gz") {
-		data = Gzip(data)
-	}
-	return data, err
 }
 
 // NewFile returns an open file that has the content data, and the name and mode of info.
@@ -92,7 +76,6 @@ type file struct {
 	fs.FileInfo
 }
 
-// Size can differ from the archive's entry, because gzip's output depends on the Go version.
 func (f file) Size() int64                { return f.Reader.Size() }
 func (f file) Stat() (fs.FileInfo, error) { return f, nil }
 func (f file) Close() error               { return nil }

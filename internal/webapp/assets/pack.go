@@ -1,16 +1,10 @@
-// Package assets stores the built web app (web/dist) in one zip archive and reads it back.
-//
-// The archive holds each file once. If a file has a .br copy, only that copy is stored. The plain
-// file and its .gz copy are entries without content, and are derived when they are opened.
-// The rendered lesson steps are such entries too: each of their folders is compressed as a whole.
-
+// Package assets stores the built web app (web/dist) in an ordinary zip archive and reads it back.
 package assets
 
 import (
 	"archive/zip"
 	"bytes"
 	"compress/gzip"
-	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -27,18 +21,14 @@ const (
 	Report    = "dist/report.txt"          // the template of an HTML report; web/diagnosis.js names it too
 )
 
-// brotliSource returns the .br file in files from which name is derived, if there is one.
-func brotliSource(files fs.FS, name string) (source string, derived bool) {
-	source = strings.TrimSuffix(name, ".gz") + ".br"
-	_, err := fs.Stat(files, source)
-	return source, err == nil
-}
+// BrotliLevel is the level of the .br copies that releases ship.
+const BrotliLevel = 9
 
 // Gzip returns the content of the .gz copy of a file.
 func Gzip(data []byte) []byte {
 	var out bytes.Buffer
-	w, _ := gzip.NewWriterLevel(&out, gzip.BestCompression) // every HTML report holds such a copy
-	_, _ = w.Write(data)                                    // writing to memory does not fail
+	w := gzip.NewWriter(&out)
+	_, _ = w.Write(data) // writing to memory does not fail
 	_ = w.Close()
 	return out.Bytes()
 }
@@ -48,7 +38,6 @@ func Gzip(data []byte) []byte {
 func Pack(web fs.FS) ([]byte, error) {
 	var out bytes.Buffer
 	archive := zip.NewWriter(&out)
-	folders := folderWriter{}
 	err := fs.WalkDir(web, "dist", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || strings.HasPrefix(d.Name(), ".") {
 			return err
@@ -58,16 +47,7 @@ func Pack(web fs.FS) ([]byte, error) {
 			return err
 		}
 		header := &zip.FileHeader{Name: name}
-		_, derived := brotliSource(web, name)
-		if !derived && joinable(name) {
-			folders.add(header, data)
-		}
-		if derived || isJoined(header) {
-			header.UncompressedSize64 = uint64(len(data))
-			_, err := archive.CreateRaw(header)
-			return err
-		}
-		if path.Ext(name) != ".br" {
+		if ext := path.Ext(name); ext != ".br" && ext != ".gz" {
 			header.Method = zip.Deflate
 		}
 		w, err := archive.CreateHeader(header)
@@ -77,7 +57,7 @@ func Pack(web fs.FS) ([]byte, error) {
 		return err
 	})
 	if err == nil {
-		err = errors.Join(folders.writeTo(archive), archive.Close())
+		err = archive.Close()
 	}
 	return out.Bytes(), err
 }
@@ -89,9 +69,6 @@ func Verify(archive []byte) error {
 		return err
 	}
 	for _, f := range files.File {
-		if _, derived := brotliSource(files, f.Name); derived || isJoined(&f.FileHeader) {
-			continue
-		}
 		r, err := f.Open()
 		if err == nil {
 			_, err = io.Copy(io.Discard, r)
