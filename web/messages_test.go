@@ -16,9 +16,9 @@ import (
 	"testing"
 )
 
-// To stay within its budget, the lessons program has only some folders of web/locales. No string in its source may be
+// The lessons program has only some folders of web/locales. No string in its source may be
 // the key of an omitted message, or the start of one.
-func TestBudgetOmitsOnlyUnusedMessages(t *testing.T) {
+func TestTheLessonsProgramOmitsOnlyUnusedMessages(t *testing.T) {
 	lessons, diagnosis := readFile(t, "dist/app.wasm"), readFile(t, "dist/diagnosis.wasm")
 	omitted := map[string]string{}
 	catalogs, _ := filepath.Glob("locales/*/en.json")

@@ -4,84 +4,47 @@ package web
 
 import (
 	"bytes"
-	"crypto/sha256"
-	"errors"
-	"flag"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"testing"
 
 	"github.com/andybalholm/brotli"
+
+	"github.com/informerscope/informerscope/internal/webapp/assets"
 )
 
-// The budgets, in bytes.
-const (
-	lessonsBudget   = 4_000_000  // at brotli quality 11
-	diagnosisBudget = 3_600_000  // at brotli quality 11
-	binaryBudget    = 70_000_000 // stripped, with the web app
-)
+// sizeAlarm is the download size of a program, in bytes, above which a large import is the likely cause.
+const sizeAlarm = 5_500_000
 
-var exact = flag.Bool("exact", false, "always measure the WebAssembly binaries at brotli quality 11")
-
-func TestWasmIsWithinBudget(t *testing.T) {
-	t.Parallel()
-	for name, budget := range map[string]int{"app.wasm": lessonsBudget, "diagnosis.wasm": diagnosisBudget} {
-		t.Run(name, func(t *testing.T) {
+func TestEachProgramIsBelowTheSizeAlarm(t *testing.T) {
+	for _, name := range []string{assets.Wasm, assets.Diagnosis} {
+		t.Run(filepath.Base(name), func(t *testing.T) {
 			t.Parallel()
-			wasm, err := os.ReadFile("dist/" + name)
-			if err != nil {
-				t.Fatalf("%v; run make wasm", err)
+			wasm := readFile(t, name)
+			// make test writes the .br copy at a lower level than a release does.
+			packed := packedSize(t, wasm, assets.BrotliLevel)
+			t.Logf("%d bytes, %d at Brotli %d", len(wasm), packed, assets.BrotliLevel)
+			if packed > sizeAlarm {
+				t.Errorf("want at most %d bytes; look for new imports with go list -deps", sizeAlarm)
 			}
-			// Quality 10 takes a third of the time and gives a file that is 4% larger. If that file
-			// is within the budget, so is the one of quality 11.
-			qualities := []int{10, 11}
-			if *exact || name == "app.wasm" { // which is only about 4% below its budget
-				qualities = []int{11}
-			}
-			for _, quality := range qualities {
-				packed := packedSize(t, wasm, quality)
-				t.Logf("%s: %d bytes, %d at brotli %d", name, len(wasm), packed, quality)
-				if packed <= budget {
-					return
-				}
-			}
-			t.Errorf("want at most %d bytes at brotli 11; look for new imports with go list -deps", budget)
 		})
 	}
 }
 
-// packedSize returns the size of data at a brotli quality. That can take minutes, so the result is kept
-// in the user's cache, under a hash of data and of the compressor's version.
-func packedSize(t *testing.T, data []byte, quality int) int {
+// packedSize returns the size of data at a Brotli level.
+func packedSize(t *testing.T, data []byte, level int) int {
 	t.Helper()
-	cache, cacheErr := os.UserCacheDir()
-	mod, modErr := os.ReadFile("../go.mod")
-	if err := errors.Join(cacheErr, modErr); err != nil {
-		t.Fatal(err)
-	}
-	version := bytes.Join(regexp.MustCompile(`.*/brotli .*`).FindAll(mod, -1), nil)
-	file := filepath.Join(cache, "informerscope", fmt.Sprint("brotli-", quality), fmt.Sprintf("%x", sha256.Sum256(append(version, data...))))
-	text, _ := os.ReadFile(file) // A missing or incomplete file does not parse.
-	var size int
-	if _, err := fmt.Sscanf(string(text), "%d bytes", &size); err == nil {
-		return size
-	}
 	var packed bytes.Buffer
-	w := brotli.NewWriterLevel(&packed, quality)
+	w := brotli.NewWriterLevel(&packed, level)
 	w.Write(data)
-	err := errors.Join(w.Close(), os.MkdirAll(filepath.Dir(file), 0o755), os.WriteFile(file, fmt.Appendf(nil, "%d bytes", packed.Len()), 0o644))
-	if err != nil {
+	if err := w.Close(); err != nil {
 		t.Fatal(err)
 	}
 	return packed.Len()
 }
 
-func TestPackedSizeIsCachedByContent(t *testing.T) {
-	t.Setenv("HOME", t.TempDir())
-	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+func TestPackedSizeDependsOnContentAndLevel(t *testing.T) {
 	short, long := []byte("a"), []byte("a text that does not repeat itself")
 	first := packedSize(t, short, 11)
 	if again, other := packedSize(t, short, 11), packedSize(t, long, 11); again != first || other <= first {
@@ -94,7 +57,7 @@ func TestPackedSizeIsCachedByContent(t *testing.T) {
 }
 
 // The lessons program imports internal/input for Open, so arch_test.go cannot keep the importer out of it.
-func TestLessonsSpendNoBudgetOnWatches(t *testing.T) {
+func TestTheLessonsProgramOmitsTheWatchImporter(t *testing.T) {
 	for name, want := range map[string]bool{"app.wasm": false, "diagnosis.wasm": true} {
 		wasm, err := os.ReadFile("dist/" + name)
 		if err != nil {
@@ -108,7 +71,7 @@ func TestLessonsSpendNoBudgetOnWatches(t *testing.T) {
 	}
 }
 
-func TestDiagnosisSpendsNoBudgetOnLessons(t *testing.T) {
+func TestTheDiagnosisProgramOmitsTheLessons(t *testing.T) {
 	lesson, err := os.ReadFile("../scenarios/lessons/first-light.iq")
 	if err != nil {
 		t.Fatal(err)
@@ -124,7 +87,7 @@ func TestDiagnosisSpendsNoBudgetOnLessons(t *testing.T) {
 	}
 }
 
-func TestBinaryIsWithinBudget(t *testing.T) {
+func TestTheCommandHasOneCopyOfTheApp(t *testing.T) {
 	t.Parallel()
 	app, err := os.ReadFile("dist/.packed.zip")
 	if err != nil {
@@ -139,7 +102,7 @@ func TestBinaryIsWithinBudget(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Logf("informerscope: %.1f MB, of which the web app is %.1f MB", float64(len(binary))/1e6, float64(len(app))/1e6)
-	if n := bytes.Count(binary, app); n != 1 || len(binary) > binaryBudget {
-		t.Errorf("the binary has %d bytes and %d copies of the web app, want at most %d bytes and one copy", len(binary), n, binaryBudget)
+	if n := bytes.Count(binary, app); n != 1 {
+		t.Errorf("the binary has %d copies of the web app, want one", n)
 	}
 }

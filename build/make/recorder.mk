@@ -38,6 +38,7 @@ next: ## compile the library with the next client-go, and run a few tests with t
 	$(GO) get -modfile=.bin/next.mod k8s.io/client-go@$(NEXT_CLIENT_GO)
 	$(GO) build -modfile=.bin/next.mod -mod=mod ./core/cache/... ./core/clientgo/... ./core/informers/... ./core/workqueue/...
 	$(GO) test -modfile=.bin/next.mod -mod=mod ./core/trace ./internal/input ./internal/recorder/instrument/hookruntime
+	$(GO) test -vet=off ./build/webapp
 
 newest: ## test the hooks on the newest published client-go and controller-runtime, including prereleases
 	$(GO) test -count=1 -v -timeout 30m -tags recorder -run NewestPublished ./internal/cli/runcmd -prereleases

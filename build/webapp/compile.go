@@ -20,36 +20,40 @@ import (
 
 const module = "github.com/informerscope/informerscope"
 
-// testedGo lists the Go versions on which the browser tests pass with the stubs of the standard library.
+// testedGo lists the Go versions on which the tests pass with rewritten programs.
 var testedGo = []string{"go1.26", "go1.27"}
 
 // toolchain is the output of "go env -json".
-type toolchain struct{ GOVERSION, GOROOT, GOMODCACHE string }
+type toolchain struct{ GOVERSION, GOROOT string }
+
+func findToolchain(ctx context.Context) (t toolchain, err error) {
+	err = goJSON(ctx, &t, "env", "-json", "GOVERSION", "GOROOT")
+	return t, err
+}
 
 func (t toolchain) isTested() bool {
 	release, _, _ := strings.Cut(t.GOVERSION, " ")
 	return slices.Contains(testedGo, version.Lang(release))
 }
 
-// whyNoStubs returns why the standard library cannot be stubbed with t, or "" if it can. The
-// Ebitengine patches, which include the idle patch, do not depend on the Go version.
-func (t toolchain) whyNoStubs() string {
+// rewriter returns the function that turns the linker's output into the program that users download. The
+// rewriter depends on details of the compiler and the runtime, so it runs only on tested versions of Go.
+func (t toolchain) rewriter(unpatched bool) func(wasm []byte) []byte {
+	unchanged := func(wasm []byte) []byte { return wasm }
+	if unpatched {
+		return unchanged
+	}
 	if !t.isTested() {
-		return fmt.Sprintf("the standard library patches are tested with %s, not %s", strings.Join(testedGo, " and "), t.GOVERSION)
+		fmt.Printf("  note: the web app is larger than usual, because its rewriter is tested with %s, not %s\n", strings.Join(testedGo, " and "), t.GOVERSION)
+		return unchanged
 	}
-	if strings.HasPrefix(t.GOROOT, t.GOMODCACHE+string(filepath.Separator)) {
-		return "Go does not allow patches to a toolchain in the module cache"
-	}
-	return ""
+	return shrink
 }
 
 // inlining returns flags that turn inlining off except in the code that draws frames or simulates a load.
 // That makes the download about a tenth smaller.
-func (t toolchain) inlining() []string {
+func inlining() []string {
 	flags := []string{"-gcflags=all=-l"}
-	if t.isTested() { // three more optimisations add 1%, but a later compiler may lack their switches
-		flags[0] += " -d=variablemakehash=n,literalallochash=n,noopendefer"
-	}
 	for _, tree := range []string{"runtime", "internal", "math", "sync", "unicode", "slices", "strings"} {
 		flags = append(flags, "-gcflags="+tree+"/...=")
 	}
@@ -67,55 +71,55 @@ const built = work + "/programs/"
 
 // link builds some programs with the web app's patches and flags. One go command builds them all, so that they
 // share their compiled packages.
-func link(ctx context.Context, unpatched bool, pkgs ...string) (t toolchain, err error) {
-	if err := goJSON(ctx, &t, "env", "-json", "GOVERSION", "GOROOT", "GOMODCACHE"); err != nil {
-		return t, err
-	}
-	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags=ondemand", "-o", built}, t.inlining()...)
+func link(ctx context.Context, unpatched bool, pkgs ...string) error {
+	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags=ondemand", "-o", built}, inlining()...)
 	if !unpatched {
 		modfile, err := patchEbitengine(ctx)
 		if err != nil {
-			return t, err
+			return err
 		}
 		args = append(args, "-modfile", modfile)
-	}
-	if reason := t.whyNoStubs(); reason != "" {
-		fmt.Printf("  note: %s. Building with the stock standard library: the web app is larger.\n", reason)
-	} else if !unpatched {
-		overlay, err := stubStdlib(t.GOROOT)
-		if err != nil {
-			return t, err
-		}
-		args = append(args, "-overlay", overlay)
 	}
 	for _, pkg := range pkgs {
 		args = append(args, "./"+pkg)
 	}
-	_, err = runGo(ctx, []string{"GOOS=js", "GOARCH=wasm"}, args...)
-	return t, err
+	_, err := runGo(ctx, []string{"GOOS=js", "GOARCH=wasm"}, args...)
+	return err
 }
 
 // compile writes the programs and the scripts that run them.
 func compile(ctx context.Context, unpatched bool) error {
-	t, err := link(ctx, unpatched, slices.Sorted(maps.Keys(programs))...)
+	t, err := findToolchain(ctx)
 	if err != nil {
 		return err
 	}
+	if err := link(ctx, unpatched, slices.Sorted(maps.Keys(programs))...); err != nil {
+		return err
+	}
+	rewrite := t.rewriter(unpatched)
 	for pkg, name := range programs {
-		if err := shrinkFile(filepath.Join("web", name), built+path.Base(pkg)); err != nil {
+		wasm, err := os.ReadFile(built + path.Base(pkg))
+		if err != nil {
+			return err
+		}
+		if err := write(filepath.Join("web", name), rewrite(wasm)); err != nil {
 			return err
 		}
 	}
 	return writeRuntime(filepath.Join(t.GOROOT, "lib", "wasm", "wasm_exec.js"))
 }
 
-// shrinkFile applies shrink to a file. Both names can be the same.
-func shrinkFile(to, from string) error {
-	wasm, err := os.ReadFile(from)
+// rewriteFile rewrites a program in place, as compile would.
+func rewriteFile(ctx context.Context, unpatched bool, name string) error {
+	t, err := findToolchain(ctx)
 	if err != nil {
 		return err
 	}
-	return write(to, shrink(wasm))
+	wasm, err := os.ReadFile(name)
+	if err != nil {
+		return err
+	}
+	return write(name, t.rewriter(unpatched)(wasm))
 }
 
 // shrink returns an equivalent program that compresses better.

@@ -34,10 +34,10 @@ const (
 const progressInterval = 10 * time.Second
 
 func main() {
-	unpatched := flag.Bool("unpatched", false, "build with the stock standard library and Ebitengine")
+	unpatched := flag.Bool("unpatched", false, "build with the stock Ebitengine, and do not rewrite the programs")
 	noStills := flag.Bool("no-stills", false, "do not render the lesson steps")
 	noListings := flag.Bool("no-listings", false, "leave out the source of client-go and controller-runtime")
-	quality := flag.Int("quality", 9, "brotli quality, from 0 to 11")
+	quality := flag.Int("quality", assets.BrotliLevel, "brotli quality, from 0 to 11")
 	vendor := flag.Bool("vendor", false, "only update "+vendored+" from package-lock.json; needs npm")
 	program := flag.String("program", "", "only build the `package` of a benchmark into "+built)
 	rewrite := flag.String("rewrite", "", "only rewrite the WebAssembly `file` in place, like the app's programs")
@@ -56,13 +56,10 @@ func main() {
 		stages = []stage{{"updating " + vendored, func() error { return updateVendored(ctx) }}}
 	}
 	if *program != "" {
-		stages = []stage{{"compiling " + *program, func() error {
-			_, err := link(ctx, *unpatched, *program)
-			return err
-		}}}
+		stages = []stage{{"compiling " + *program, func() error { return link(ctx, *unpatched, *program) }}}
 	}
 	if *rewrite != "" {
-		stages = []stage{{"rewriting " + filepath.Base(*rewrite), func() error { return shrinkFile(*rewrite, *rewrite) }}}
+		stages = []stage{{"rewriting " + filepath.Base(*rewrite), func() error { return rewriteFile(ctx, *unpatched, *rewrite) }}}
 	}
 	for _, s := range stages {
 		if err := s.runWithProgress(ctx); err != nil {

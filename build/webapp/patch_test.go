@@ -41,26 +41,28 @@ func TestPatchFailsIfEbitengineChanges(t *testing.T) {
 	}
 }
 
-func TestUntestedToolchainsKeepTheirStandardLibrary(t *testing.T) {
+func TestUntestedToolchainsAndUnpatchedBuildsKeepTheLinkersOutput(t *testing.T) {
+	const twoSegments = "\x00asm\x01\x00\x00\x00\x05\x03\x01\x00\x01\x0b\x0d\x02" + "\x00\x41\x04\x0b\x01a" + "\x00\x41\x07\x0b\x01b"
 	for _, c := range []struct {
-		version, root string
-		stubbed       bool
+		version              string
+		unpatched, rewritten bool
 	}{
-		{"go1.26.8", "/usr/go", true},
-		{"go1.26.1 X:nodwarf5", "/usr/go", true},
-		{"go1.27.3", "/usr/go", true},
-		{"go1.26.0", filepath.Join("mod", "toolchain"), false},
-		{"go1.99.0", "/usr/go", false},
-		{"devel go1.99-abcdef", "/usr/go", false},
+		{version: "go1.26.8", rewritten: true},
+		{version: "go1.26.1 X:nodwarf5", rewritten: true},
+		{version: "go1.27.3", rewritten: true},
+		{version: "go1.26.8", unpatched: true},
+		{version: "go1.99.0"},
+		{version: "devel go1.99-abcdef"},
 	} {
-		if reason := (toolchain{c.version, c.root, "mod"}).whyNoStubs(); (reason == "") != c.stubbed {
-			t.Errorf("%+v: got %q", c, reason)
+		rewrite := toolchain{GOVERSION: c.version}.rewriter(c.unpatched)
+		if got := string(rewrite([]byte(twoSegments))); (got != twoSegments) != c.rewritten {
+			t.Errorf("%+v: got %q", c, got)
 		}
 	}
 }
 
-// A stub compiles but panics when it is called, and unit tests run without the stubs.
-func TestTheWebAppImportsNoStubbedPackage(t *testing.T) {
+// Such an import would undo the patch of Ebitengine's shader compiler.
+func TestTheWebAppImportsNoTemplatePackage(t *testing.T) {
 	out, err := runGo(t.Context(), []string{"GOOS=js", "GOARCH=wasm"}, "list", "-deps", "-f", `{{if .Module}}{{.ImportPath}} {{join .Imports " "}}{{end}}`, module+"/wasm")
 	if err != nil || len(out) == 0 {
 		t.Fatalf("go list: %q, %v", out, err)
@@ -71,8 +73,8 @@ func TestTheWebAppImportsNoStubbedPackage(t *testing.T) {
 			continue
 		}
 		for name := range strings.FieldsSeq(imports) {
-			if stubs[name] != "" {
-				t.Errorf("%s imports %s, which is a stub in the web app", pkg, name)
+			if name == "text/template" || name == "html/template" {
+				t.Errorf("%s imports %s, which makes the linker keep every exported method", pkg, name)
 			}
 		}
 	}

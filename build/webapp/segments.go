@@ -89,8 +89,7 @@ func encodeMemory(memory []byte) []byte {
 		rest = bytes.TrimLeft(after, "\x00")
 	}
 	out := binary.AppendUvarint(nil, uint64(len(segments)))
-	// Segments that do not overlap can come in any order. With Brotli 11, the lessons program is 1% smaller in reverse.
-	for _, s := range slices.Backward(segments) {
+	for _, s := range segments {
 		header := slices.Concat([]byte{0}, constant(s.address).encoded, []byte{opEnd})
 		out = appendSized(append(out, header...), s.data)
 	}
