@@ -60,7 +60,7 @@ func (a address) listen(ctx context.Context) (net.Listener, error) {
 		switch {
 		case err == nil:
 			return l, nil
-		case !errors.Is(err, syscall.EADDRINUSE):
+		case !isPortInUse(err):
 			return nil, fmt.Errorf("--listen %s: %w; choose an address of this machine", net.JoinHostPort(a.host, strconv.Itoa(port)), err)
 		case port >= last && a.move:
 			return nil, fmt.Errorf("ports %d to %d are all in use: choose one with --listen HOST:PORT", a.port, last)
@@ -68,6 +68,13 @@ func (a address) listen(ctx context.Context) (net.Listener, error) {
 			return nil, fmt.Errorf("--listen %s: the port is in use: stop the process that uses it, or choose another port", net.JoinHostPort(a.host, strconv.Itoa(port)))
 		}
 	}
+}
+
+// windowsAddrInUse is WSAEADDRINUSE, which Windows returns instead of EADDRINUSE. No other system uses the number.
+const windowsAddrInUse = syscall.Errno(10048)
+
+func isPortInUse(err error) bool {
+	return errors.Is(err, syscall.EADDRINUSE) || errors.Is(err, windowsAddrInUse)
 }
 
 // sendBuffer is how much the kernel keeps for a client that does not read, in bytes. Left to itself it

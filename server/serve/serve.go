@@ -187,8 +187,12 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 	if f.proxied {
 		logProxied(log, origin, f.hosts)
 	}
+	hasSecret := token != "" || class != nil
+	if where.loopback && !f.proxied {
+		printNextStep(stderr, origin+page, hasSecret)
+	}
 	if f.open {
-		if token != "" || class != nil {
+		if hasSecret {
 			page, server.Handler = launch.RedirectOnce(server.Handler, page)
 		}
 		launch.Browser(origin+page, func(err error) { log.Info("could not start a browser; open the URL above", "err", err) })
@@ -212,6 +216,14 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 		_ = server.Close() // what is left is cut off
 	}
 	return nil
+}
+
+// printNextStep tells the person who started the server what to open. A URL with a secret stays out of the log.
+func printNextStep(stderr io.Writer, url string, hasSecret bool) {
+	if hasSecret {
+		url = "the first URL above"
+	}
+	fmt.Fprintf(stderr, "Open %s in your browser. Press Ctrl+C to stop.\n", url)
 }
 
 // logVisible says who can see what, where that is more than the person at this machine.
