@@ -223,7 +223,6 @@ func TestRenderSaysWhatIsWrongWithItsFlags(t *testing.T) {
 		"S02 -o - --scale 99":                     "--scale 99: expected 0.25 to 8",
 		"S02 -o - --columns 99":                   "--columns 99: expected 1 to 24",
 		"S02 -o - --engine x":                     `--engine "x": this lesson runs on workqueue`,
-		"S02 -o /dev/full --format svg":           "/dev/full cannot be written: no space left on device: choose another file with -o",
 		"nope -o -":                               "nope: no such file or lesson",
 		"S02 -o x.png --font absent.ttf":          "the font absent.ttf: no such file",
 		"S02 -o render.go/x.svg":                  "render.go/x.svg cannot be written: not a directory: choose another file with -o",
