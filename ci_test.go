@@ -32,7 +32,7 @@ func TestEveryTestedPackageWithAGoroutineIsRaced(t *testing.T) {
 	native.BuildTags = []string{"slow"}
 	others := otherModules(t)
 	for dir, files := range packages(t) {
-		files = slices.DeleteFunc(files, func(f file) bool {
+		files = slices.DeleteFunc(slices.Clone(files), func(f file) bool {
 			isBuilt, _ := native.MatchFile(dir, path.Base(f.name))
 			return !isBuilt
 		})

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/testing/sweep"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 )
@@ -78,7 +79,7 @@ func TestACaptionsFiguresAreTheDiagrams(t *testing.T) {
 func TestNoLabelOfALessonIsCutInsideAWord(t *testing.T) {
 	cut, seen := regexp.MustCompile(`\p{Latin}…\S*\p{Latin}|\p{Han}…\S`), map[string]bool{}
 	eachStep(t, func(f *film.Film, n int) {
-		for _, look := range looks {
+		for _, look := range sweep.InTurn(looks, n) {
 			for _, s := range f.Panel(n, look).Shapes {
 				for _, r := range s.Runs {
 					if cut.MatchString(r.Text) && !seen[r.Text] {

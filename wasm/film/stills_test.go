@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/golden"
+	"github.com/informerscope/informerscope/internal/testing/sweep"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -59,7 +60,7 @@ func TestEveryStepOfEveryLessonKeepsTheLayoutInvariants(t *testing.T) {
 	for _, l := range scenarios.List() {
 		f := recordNewest(t, l)
 		for step := range f.Last() + 1 {
-			for _, look := range looks {
+			for _, look := range sweep.InTurn(looks, step) {
 				for _, fault := range layoutFaults(f.Panel(step, look)) {
 					t.Errorf("render %s --step %d --layout %s --lang %s: %s", l.ID, step, look.Layout, look.Lang, fault)
 				}

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/testing/sweep"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -17,14 +18,14 @@ import (
 // number, its name in the reader's language, and what the lesson says of that engine then, and of no other.
 func TestWhatStandsBesideAPictureIsSaidOfItsRun(t *testing.T) {
 	apart := 0
-	for _, l := range scenarios.List() {
+	for i, l := range scenarios.List() {
 		newest := l.Engines[len(l.Engines)-1:]
 		for _, engine := range engines(l) {
 			f, err := film.Record(l, engine)
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, lang := range scenarios.Languages {
+			for _, lang := range sweep.InTurn(scenarios.Languages, i) {
 				holds := func(what string, n int, drawn, beat string) {
 					t.Helper()
 					name := []rune(squeezed(strconv.Itoa(n) + scenarios.Label(lang, f.Run.Steps[n].Label)))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/testing/stages"
+	"github.com/informerscope/informerscope/internal/testing/sweep"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -76,7 +77,7 @@ func TestEveryStepIsLegibleInEveryWindow(t *testing.T) {
 		}
 		for _, lang := range langs {
 			p, reported := opened("#motion=none&s="+l.ID+"&lang="+lang), map[string]bool{"": true}
-			for _, w := range stages.Windows {
+			for _, w := range sweep.InTurn(stages.Windows, i/2) {
 				p.Update(noon, Opened{Hash: "#motion=none&s=" + l.ID + "&lang=" + lang + w.Link})
 				width := w.Width(p.Plan() == scene.All)
 				p.Update(noon, Resized{W: w.W, H: w.H, BoxW: width, BoxH: w.StageH})

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/testing/sweep"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -47,7 +48,7 @@ func TestAnyStateHasAPicture(t *testing.T) {
 			}
 			p.step("step")
 		}
-		for _, lang := range text.Langs() {
+		for _, lang := range sweep.InTurn(text.Langs(), int(seed)) {
 			for layout := scene.Wide; layout <= scene.Live; layout++ {
 				for _, part := range []string{scene.Workqueue, scene.All, scene.Heap, scene.Tree, scene.Store, scene.FIFO} {
 					v := scene.View{Layout: layout, Plan: part, Prev: p.prev, Text: text.For(lang).Text, Trails: true}

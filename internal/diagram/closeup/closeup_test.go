@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/closeup"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/testing/sweep"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/internal/viewname"
 	"github.com/informerscope/informerscope/scenarios"
@@ -125,8 +126,8 @@ func TestEveryFrameIsLegible(t *testing.T) {
 			if viewname.Around(plan) == plan {
 				continue
 			}
-			for _, room := range []scene.Layout{scene.Wide, scene.Embed, scene.Phone} {
-				for _, lang := range []string{"en", "zh"} {
+			for _, room := range sweep.InTurn([]scene.Layout{scene.Wide, scene.Embed, scene.Phone}, n) {
+				for _, lang := range sweep.InTurn([]string{"en", "zh"}, n) {
 					pic := pictureAt(f, n, plan, room, lang)
 					seen[plan] = seen[plan] || pic.Shapes[0].Part == closeup.Mark
 					moves := pic.Trips()
