@@ -1,13 +1,13 @@
-# Building needs only Go. Tests also need Node, npm, a C compiler and Chrome or Chromium ($CHROME
-# selects one). tools/need installs the missing ones with Homebrew, or with apt-get and sudo.
+# Building needs only Go. make test also needs Chrome or Chromium ($CHROME selects one), and the other tests
+# need Node, npm and a C compiler. tools/need installs the missing ones with Homebrew, or with apt-get and sudo.
 
 GO         ?= go
 # Set to true to skip rendering the lesson steps in make wasm.
 STILLS     ?=
 # Set to false to leave the source of client-go and controller-runtime out of make wasm.
 LISTINGS   ?=
-# Brotli quality for make wasm, from 0 to 11.
-BROTLI     ?= 9
+# Brotli quality for make wasm, from 0 to 11 (default: 9, as in releases).
+BROTLI     ?=
 # Arguments for make run.
 SERVE      ?= serve --demo
 # Output folder, public URL and further flags for make site.
@@ -27,12 +27,12 @@ DIR        ?=
 # Suites for make peers (default: client-go,controller-runtime,kubernetes), and a bug to inject (1 to 3).
 PEERS      ?=
 FAULT      ?= 0
-# Number of browser tests that run in parallel.
-BROWSERS   ?= 3
 # Duration of make soak.
 DURATION   ?= 10m
 
 MODULE      = github.com/informerscope/informerscope
+COMMAND     = .bin/informerscope$(shell $(GO) env GOEXE)
+BUILD_TOOL  = .bin/build-webapp
 # Built as a binary, because go tool would compile it for js when it checks the web app.
 STATICCHECK = .bin/staticcheck
 ACTIONLINT  = .bin/actionlint
@@ -50,18 +50,22 @@ RACE_SHORT_PACKAGES = ./core/conformance
 # Packages that mostly compute on one goroutine. make race runs only their tests that start others.
 RACE_PARTIAL_PACKAGES = ./internal/cli/analyze ./server/site ./wasm/page
 RACE_PARTIAL_TESTS    = Anonymised|InterruptedExport|UnavailableAPI|OwnLessonsBecomePages|MouseAndFinger|EachEffectIsDone
-# The browser tests of make test.
-SMOKE = ^(TestKeysAndScrubberMoveThePlayhead|TestAPlaygroundSessionFollowsTheCommands|TestLiveControlsFollowALink)$$
-TAGS  = browser cluster bench gallery install others snippets release slow soak versions
-# To keep its first run short, make test leaves out two groups of packages: those
-# that need Kubernetes' typed clients or OpenAPI code, and the web app's. make check and unit-slow test them.
-HEAVY_PACKAGES = core/clientgo core/conformance core/controller core/sim/internal/factory internal/live/changes tools/peers/kcm web/docs
-UI_PACKAGES    = wasm wasm/% internal/ui/% internal/screen internal/screen/% internal/diagnosis internal/diagnosis/% internal/diagram internal/diagram/%
+# The library and the proxy, which the gate tests with -race.
+RACE_CORE_PACKAGES = $(addprefix ./core/,cache informers leak priorityqueue workqueue) $(addprefix ./server/,gate hub room upstream)
+TAGS = browser cluster bench gallery install others snippets release slow soak versions
+# make test covers the main job: the core, the lessons, the diagram, the screens and the proxy.
+MAIN_PACKAGES = core core/% scenarios internal/controlloop/% internal/diagram internal/diagram/% internal/screen/% wasm/% \
+                $(addprefix server/,gate hub serve upstream)
+# Of those, it leaves search and the library's development tools to the gate.
+SIDE_PACKAGES = internal/screen/search% core/chrome core/dropin core/golden core/leak core/peers/% core/versions
+# It also leaves out the packages that need Kubernetes' typed clients or OpenAPI code, which take minutes to compile.
+HEAVY_PACKAGES = core/clientgo core/controller core/sim/internal/factory internal/live/changes tools/peers/kcm web/docs
 ALL_PACKAGES   = $(patsubst $(MODULE)%,.%,$(shell $(GO) list -e ./...))
-QUICK_PACKAGES = $(filter-out $(addprefix ./,$(HEAVY_PACKAGES) $(UI_PACKAGES)),$(ALL_PACKAGES))
+QUICK_PACKAGES = $(filter-out $(addprefix ./,$(SIDE_PACKAGES) $(HEAVY_PACKAGES)),$(filter $(addprefix ./,$(MAIN_PACKAGES)),$(ALL_PACKAGES)))
+REST_PACKAGES  = $(filter-out $(QUICK_PACKAGES),$(ALL_PACKAGES))
 # Packages with tests that make test shortens or leaves out.
-SLOW_PACKAGES = $(sort $(filter-out $(QUICK_PACKAGES),$(ALL_PACKAGES)) \
-                $(shell git grep -lE 'testing\.Short\(\)|^//go:build slow' -- '*_test.go' | sed 's,^,./,; s,/[^/]*$$,,'))
+SLOW_PACKAGES = $(sort $(REST_PACKAGES) \
+                $(shell git grep -lE 'testing\.Short\(\)|sweep\.InTurn|^//go:build slow' -- '*_test.go' | sed 's,^,./,; s,/[^/]*$$,,'))
 
 # Compiling takes most of the time of the tests, and Go compiles a package again for each set of flags. All
 # targets except the releases therefore share one set. It turns off debug information and the compiler's
@@ -73,7 +77,7 @@ endif
 # Fewer garbage collections in the Go tools save another tenth.
 LESS_GC = env GOGC=400 GOMEMLIMIT=3GiB
 # In these targets, the tests and the programs that they start also collect garbage less often.
-LESS_GC_TARGETS = compat dependencies lab lint-all next node oracles recorder test-cluster test-pinned-cluster unit-slow vet-platforms weight
+LESS_GC_TARGETS = compat dependencies lab lint-all next node oracles recorder test-cluster test-pinned-cluster unit-modules unit-slow vet-platforms weight
 $(LESS_GC_TARGETS): export GOGC = 400
 $(LESS_GC_TARGETS): export GOMEMLIMIT = 3GiB
 # make lint-all vets the tests. A third process uses the time in which a test waits. With empty caches, tests
@@ -81,10 +85,10 @@ $(LESS_GC_TARGETS): export GOMEMLIMIT = 3GiB
 GO_TEST = $(GO) test -vet=off -timeout 45m -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1))) -toolexec '$(LESS_GC)'
 RACE_TEST = tools/retry-detector-crash $(GO_TEST) -race
 
-.PHONY: help help-all vet-platforms run test test-all test-slow test-cluster test-pinned-cluster dependencies check compat docs pictures snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
-        wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-quick unit-slow oracles race node npm weight vendored smoke browser browser-rest other-browsers clean
+.PHONY: help help-all vet-platforms run command install test test-all test-slow test-cluster test-pinned-cluster dependencies check compat docs pictures snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
+        wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-quick unit-rest unit-modules unit-slow oracles race race-core node npm weight vendored other-browsers clean
 
-MAIN_TARGETS = run|wasm|test|test-all|check|compat|docs|pictures|lessons|site|cluster|help-all
+MAIN_TARGETS = run|install|wasm|test|test-all|check|compat|docs|pictures|lessons|site|cluster|help-all
 # $(call list-targets,PATTERN) describes the targets whose names match.
 list-targets = awk -F':.*[\#] ' '/^($(1)):.*[\#][\#] / { printf "  make %-19s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
@@ -93,23 +97,29 @@ help:
 	@$(call list-targets,$(MAIN_TARGETS))
 	@echo "To start, run make run and open the URL that it prints."
 
-run: wasm ## build the web app and serve it with a simulated cluster; SERVE replaces the arguments "serve --demo"
-	$(GO) run ./cmd/informerscope $(SERVE)
+run: command ## build the web app and serve it with a simulated cluster; SERVE replaces the arguments "serve --demo"
+	@$(COMMAND) $(SERVE)
+
+install: command ## put the informerscope command, with its web app, in your PATH; GOBIN chooses the folder
+	@tools/install $(COMMAND)
+
+command: wasm
+	@tools/progress "Compiling the informerscope command" $(LESS_GC) $(GO) build -ldflags='-s -w' -o $(COMMAND) ./cmd/informerscope
 
 wasm: ## build the web app into web/dist
-	@echo "Building the web app"
-	@$(LESS_GC) $(GO) run ./build/webapp -quality $(BROTLI) $(if $(filter true,$(STILLS)),-no-stills) $(if $(filter false,$(LISTINGS)),-no-listings)
+	@echo "Building the web app. The first build takes a few minutes."
+	@tools/progress "  compiling the build tool" $(LESS_GC) $(GO) build -ldflags='-s -w' -o $(BUILD_TOOL) ./build/webapp
+	@$(LESS_GC) $(BUILD_TOOL) $(if $(BROTLI),-quality $(BROTLI)) $(if $(filter true,$(STILLS)),-no-stills) $(if $(filter false,$(LISTINGS)),-no-listings)
 
-# wasm comes first because the root package embeds its output. unit-quick then compiles most of what smoke
-# needs. fmt reads every folder, so it cannot run while wasm replaces its output.
-test: ## run the quick unit tests and a browser smoke test, and check formatting and JavaScript
-	@tools/need node lint chromium
-	@$(MAKE) -j2 BROTLI=5 wasm lint-js
-	@$(MAKE) unit-quick
-	@$(MAKE) -j2 -o wasm smoke fmt
+# wasm comes first because the root package embeds its output. unit-quick then compiles most of what smoke needs.
+test: ## test the core against client-go, the lessons, the diagram, the screens, the proxy and the moving graph
+	@tools/need chromium
+	@$(MAKE) --no-print-directory BROTLI=5 wasm
+	@$(MAKE) --no-print-directory -o wasm unit-quick
+	@$(MAKE) --no-print-directory -o wasm smoke
 
-test-all: ## run everything that CI runs; .ci/run STAGE runs one stage
-	@.ci/run
+test-all: ## run every suite; .ci/run runs the shorter gate, and .ci/run STAGE runs one stage
+	@.ci/run --all
 
 test-slow:
 	@.ci/run --slow
@@ -184,10 +194,11 @@ peers-kcm: ## benchmark kube-controller-manager on client-go and on this core (h
 	$(GO) run ./tools/peers lay kubernetes
 	$(GO) run ./tools/peers/kcm
 
-soak: wasm ## run the server with random faults and 50 clients for DURATION, then with 30 browser tabs
+soak: wasm ## run the server with random faults and 50 clients for DURATION, then with 30 browser tabs, then Live for 20 minutes
 	$(GO) test -tags soak -count=1 -v -timeout 0 -run TestSoak ./server/hub -soak $(DURATION) -soak.seed $(SEED)
 	@tools/need chromium
 	$(GO) test -tags 'browser soak' -count=1 -v -run ThirtyPages ./server/browser
+	$(GO) test -tags 'browser bench' -count=1 -v -timeout 30m -run LiveMemoryIsFlat ./server/browser
 
 cover: ## show the test coverage of core/; fails below 90%
 	@tools/cover 90
@@ -208,7 +219,7 @@ release-check: ## test the output of make release: reproducibility, krew, contai
 	$(GO) build -modfile=tools/pinned/release.mod -o .bin/ sigs.k8s.io/krew/cmd/krew sigs.k8s.io/krew/cmd/validate-krew-manifest
 	VERSION="$(VERSION)" $(GO) test -tags release -count=1 -timeout 60m -v -run Release ./tools/release
 
-install-check: ## install HEAD by commit, by tag and from an archive, and try each in Chromium
+install-check: ## install HEAD from a clone, by commit, by tag and from an archive, and try each in Chromium
 	@tools/need chromium
 	$(GO) test -tags 'browser cluster install' -count=1 -v -timeout 60m -run TestInstall ./server/browser
 
@@ -245,9 +256,9 @@ lint-all: $(STATICCHECK) $(ACTIONLINT)
 		(cd $$module && $(GO) vet -tags '$(TAGS)' ./... && $(CURDIR)/$(STATICCHECK) -tags '$(TAGS)' ./...) || exit 1; \
 	done
 
-# The command is tested only on Linux, but it is released for these platforms too.
+# The command is tested only on Linux, but it is released for these platforms too, and make test must compile on macOS.
 vet-platforms: $(SOURCEVET)
-	GOOS=darwin GOARCH=arm64 $(SOURCEVET) ./cmd/informerscope
+	@GOOS=darwin GOARCH=arm64 GOFLAGS="$$GOFLAGS -tags=browser" $(SOURCEVET) ./cmd/informerscope ./build/webapp ./server/browser $(QUICK_PACKAGES)
 	GOOS=windows GOARCH=amd64 $(SOURCEVET) ./cmd/informerscope
 
 # Two go commands that need the same package at the same time both compile it. CI therefore compiles the
@@ -273,12 +284,22 @@ $(SOURCEVET): tools/pinned/go.mod tools/pinned/sourcevet/main.go
 
 unit: PACKAGES = ./...
 unit-quick: PACKAGES = $(QUICK_PACKAGES)
-unit unit-quick:
-	@tools/need node # runs embed.js
-	@$(LESS_GC) $(GO_TEST) -short $(PACKAGES)
+unit-rest: PACKAGES = $(REST_PACKAGES)
+unit unit-rest: npm # some tests run scripts on Node
+unit unit-quick unit-rest:
+	@PROGRESS_SECONDS=60 tools/progress "Running the unit tests" $(LESS_GC) $(GO_TEST) -short $(call with-tests,$(PACKAGES))
+with-tests = $(shell $(GO) list -e -f '{{if or .TestGoFiles .XTestGoFiles .Error}}{{.ImportPath}}{{end}}' $(1))
+
+# The short tests of the other modules. The test in lab's root is meant to fail, the examples' tests need a
+# cluster, and compat has its own stage.
+unit-modules:
+	for module in core/conformance/priority deploy server/clients; do \
+		(cd $$module && $(GO_TEST) -short ./...) || exit 1; \
+	done
+	cd lab && $(GO_TEST) -short ./selftest ./internal/...
 
 # What make test shortens or leaves out, and the modules that hold only tests.
-unit-slow:
+unit-slow: npm
 	@$(GO_TEST) -tags slow $(SLOW_PACKAGES)
 	cd core/conformance/priority && $(GO_TEST) ./...
 	cd deploy && $(GO_TEST) ./...
@@ -291,38 +312,31 @@ oracles:
 race:
 	@tools/need gcc
 	$(RACE_TEST) -tags slow $(filter-out $(RACE_SHORT_PACKAGES) $(RACE_PARTIAL_PACKAGES),$(RACE_PACKAGES))
-	$(RACE_TEST) -short $(RACE_SHORT_PACKAGES)
+	$(RACE_TEST) -short -tags slow $(RACE_SHORT_PACKAGES)
 	$(RACE_TEST) -run '$(RACE_PARTIAL_TESTS)' $(RACE_PARTIAL_PACKAGES)
 race: RACE_PACKAGES = $(or $(shell tools/race-packages),$(error tools/race-packages failed))
+
+race-core:
+	@tools/need gcc
+	$(RACE_TEST) -short $(RACE_CORE_PACKAGES)
 
 # The sweeps that -short leaves out take ten times as long on Node. unit-slow runs them natively.
 node:
 	@tools/need node
-	$(GO) build -o .bin/build-webapp ./build/webapp
+	$(GO) build -ldflags='-s -w' -o $(BUILD_TOOL) ./build/webapp
 	GOOS=js GOARCH=wasm $(GO_TEST) -short -exec="$(CURDIR)/tools/cache-test-pass $(RUNNER_VERSION) $(CURDIR)/tools/node-test" $(NODE_PACKAGES)
 node: RUNNER_VERSION = $$(node --version)-$$(cat build/webapp/*.go | git hash-object --stdin)
 
 npm:
-	@tools/need npm
+	@tools/need node npm
 
-# The size budgets. Go's test cache does not see the build that one test runs. CI gives this target only idle
-# CPU time, so it needs a longer timeout.
+# The size alarm, and what each program contains. Go's test cache does not see the build that one test runs.
 weight: wasm
-	$(GO_TEST) -tags browser -count=1 -timeout 90m -v -run 'Budget|PackedSize' ./web
+	@tools/test-tagged browser ./web -vet=off -count=1 -timeout 45m -v
 
 # The copies of npm packages in web/.
 vendored: npm
 	$(GO_TEST) -tags browser -count=1 -run Vendored ./build/webapp
-
-browser: smoke browser-rest
-
-smoke: wasm
-	@tools/need chromium
-	$(GO_TEST) -tags browser -count=1 -run '$(SMOKE)' ./server/browser
-
-browser-rest: wasm
-	@tools/need chromium axe mermaid
-	$(GO_TEST) -tags browser -count=1 -timeout 70m -parallel $(BROWSERS) -skip '$(SMOKE)' ./server/browser
 
 help-all: ## list the benchmarks, trials and release targets too
 	@$(call list-targets,[a-z-]+)

@@ -38,7 +38,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: make test unit-slow lint lint-all
+      - run: make test fmt lint-js unit-slow lint lint-all
   # The recorder uses its portable code everywhere except on linux/amd64.
   portable:
     strategy:

@@ -13,7 +13,7 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-var liveDuration = flag.Duration("live-duration", 0, "how long TestLiveMemoryIsFlat runs; its target is for 20m")
+var liveDuration = flag.Duration("live-duration", 20*time.Minute, "how long TestLiveMemoryIsFlat runs; its target is for 20m")
 
 // busyLive opens Live on a cluster that sends rate events a second until the test ends.
 func busyLive(t *testing.T, pods, rate int) *Page {
@@ -91,9 +91,6 @@ func memoryOf(p *Page) map[string]float64 {
 // The history takes five minutes to fill, so the end of the run is compared with its middle.
 func TestLiveMemoryIsFlat(t *testing.T) {
 	const samples, target = 10, 1.1
-	if *liveDuration == 0 {
-		t.Skip("pass -live-duration=20m -timeout=30m")
-	}
 	p := busyLive(t, 5_000, 100)
 	var all []map[string]float64
 	for i := range time.Duration(samples) {

@@ -47,6 +47,15 @@ func TestInstall(t *testing.T) {
 		return dir
 	}
 
+	t.Run("clone", func(t *testing.T) {
+		clone, dir := t.TempDir(), t.TempDir()
+		output(t, clone, nil, "git", "clone", "-q", "--config", "core.autocrlf=true", repo, ".")
+		output(t, clone, nil, "make", "install", "GOBIN="+dir)
+		if err := os.RemoveAll(clone); err != nil {
+			t.Fatal(err)
+		}
+		useInstalled(t, dir)
+	})
 	t.Run("commit", func(t *testing.T) {
 		dir := install(t, output(t, repo, nil, "git", "rev-parse", "HEAD"))
 		cache := "INFORMERSCOPE_CACHE=" + t.TempDir()
