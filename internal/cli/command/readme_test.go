@@ -33,7 +33,10 @@ func firstCommands(root string) map[string]func(t *testing.T, args []string) {
 var notRun = map[string]string{
 	"go install github.com/informerscope/informerscope/cmd/informerscope@main": "needs the network; see make install-check",
 	"serve --demo --class --listen 0.0.0.0:8350 --public":                      "listens beyond loopback; the browser tests run a class",
-	"serve": "needs a cluster; see make test-cluster",
+	"make run":     "builds the app; TestTheDemoOpensOnAMovingGraph opens what it serves",
+	"make test":    "the gate starts with it",
+	"make install": "builds the app; see make install-check",
+	"serve":        "needs a cluster; see make test-cluster",
 }
 
 // shellLines returns the distinct commands in the pages' sh blocks, without comments or our name.
