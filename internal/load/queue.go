@@ -13,24 +13,24 @@ const lowPriority = -100
 // queue is client-go's delaying queue, or controller-runtime's priority queue.
 type queue interface {
 	// add adds a key after a delay, and reports whether the key became ready now.
-	add(now time.Duration, key string, priority int, after time.Duration) (ready bool)
+	add(now time.Duration, key, priority int, after time.Duration) (ready bool)
 	// expire adds the next delayed key, which must be due.
-	expire(now time.Duration) (key string, priority int, ready bool)
+	expire(now time.Duration) (key, priority int, ready bool)
 	nextDue() (machine.Time, bool)
-	get() (key string, priority int, ok bool)
-	done(key string)
+	get() (key, priority int, ok bool)
+	done(key int)
 	// depth is the number of keys that a worker could take.
 	depth() int
 	// each lists those keys from the head of the queue.
-	each(f func(key string, priority int))
+	each(f func(key, priority int))
 }
 
 type clientGoQueue struct {
-	ready   *machine.Queue[string]
+	ready   *machine.Queue[int]
 	delayed delayHeap
 }
 
-func (q *clientGoQueue) add(now time.Duration, key string, _ int, after time.Duration) bool {
+func (q *clientGoQueue) add(now time.Duration, key, _ int, after time.Duration) bool {
 	if after > 0 {
 		q.delayed.add(key, now+min(after, Forever-now))
 		return false
@@ -39,12 +39,12 @@ func (q *clientGoQueue) add(now time.Duration, key string, _ int, after time.Dur
 	return ready
 }
 
-func (q *clientGoQueue) expire(now time.Duration) (string, int, bool) {
+func (q *clientGoQueue) expire(now time.Duration) (int, int, bool) {
 	key := q.delayed.take()
 	return key, 0, q.add(now, key, 0, 0)
 }
 
-func (q *clientGoQueue) get() (string, int, bool) {
+func (q *clientGoQueue) get() (int, int, bool) {
 	key, got := q.ready.TryGet()
 	return key, 0, got == machine.GotKey
 }
@@ -56,39 +56,39 @@ func (q *clientGoQueue) nextDue() (machine.Time, bool) {
 	return int64(q.delayed.entries[0].due), true
 }
 
-func (q *clientGoQueue) done(key string) { q.ready.Done(key) }
-func (q *clientGoQueue) depth() int      { return q.ready.Len() }
+func (q *clientGoQueue) done(key int) { q.ready.Done(key) }
+func (q *clientGoQueue) depth() int   { return q.ready.Len() }
 
-func (q *clientGoQueue) each(f func(string, int)) {
-	q.ready.Each(func(key string, bits uint8) {
+func (q *clientGoQueue) each(f func(int, int)) {
+	q.ready.Each(func(key int, bits uint8) {
 		if bits&trace.Queued != 0 {
 			f(key, 0)
 		}
 	})
 }
 
-type priorityQueue struct{ keys *machine.Priority[string] }
+type priorityQueue struct{ keys *machine.Priority[int] }
 
-func (q *priorityQueue) add(now time.Duration, key string, priority int, after time.Duration) bool {
+func (q *priorityQueue) add(now time.Duration, key, priority int, after time.Duration) bool {
 	return q.keys.Add(int64(now), key, priority, int64(after)).Ready
 }
 
-func (q *priorityQueue) expire(now time.Duration) (string, int, bool) {
+func (q *priorityQueue) expire(now time.Duration) (int, int, bool) {
 	key, outcome, ready := q.keys.Expire(int64(now))
 	return key, outcome.Priority, ready
 }
 
-func (q *priorityQueue) get() (string, int, bool) {
+func (q *priorityQueue) get() (int, int, bool) {
 	key, priority, got := q.keys.TryGet()
 	return key, priority, got == machine.GotKey
 }
 
 func (q *priorityQueue) nextDue() (machine.Time, bool) { return q.keys.Next() }
-func (q *priorityQueue) done(key string)               { q.keys.Done(key) }
+func (q *priorityQueue) done(key int)                  { q.keys.Done(key) }
 func (q *priorityQueue) depth() int                    { return q.keys.Takable() }
 
-func (q *priorityQueue) each(f func(string, int)) {
-	q.keys.Each(func(key string, bits uint8, priority int) {
+func (q *priorityQueue) each(f func(int, int)) {
+	q.keys.Each(func(key int, bits uint8, priority int) {
 		if bits&(trace.Queued|trace.Processing) == trace.Queued {
 			f(key, priority)
 		}
@@ -97,32 +97,16 @@ func (q *priorityQueue) each(f func(string, int)) {
 
 func newQueue(s *Settings) queue {
 	if s.Queue == PriorityQueue {
-		return &priorityQueue{machine.NewPriority[string](trace.Tap{}, nil)}
+		return &priorityQueue{machine.NewPriority[int](trace.Tap{}, nil)}
 	}
-	return &clientGoQueue{machine.NewQueue[string](trace.Tap{}, nil), delayHeap{byKey: make([]delayed, s.Keys())}}
+	return &clientGoQueue{machine.NewQueue[int](trace.Tap{}, nil), delayHeap{byKey: make([]delayed, s.Keys())}}
 }
 
-func newLimiter(s *Settings) machine.Limiter[string] {
-	backoff := machine.NewExponential[string](int64(s.BaseDelay), int64(s.MaxDelay), trace.Tap{}, nil)
+func newLimiter(s *Settings) machine.Limiter[int] {
+	backoff := machine.NewExponential[int](int64(s.BaseDelay), int64(s.MaxDelay), trace.Tap{}, nil)
 	if !s.HasBucket() {
 		return backoff
 	}
-	bucket := machine.NewBucket[string](s.BucketQPS, s.BucketBurst, trace.Tap{}, nil)
-	return machine.NewMaxOf([]machine.Limiter[string]{backoff, bucket}, trace.Tap{}, nil)
+	bucket := machine.NewBucket[int](s.BucketQPS, s.BucketBurst, trace.Tap{}, nil)
+	return machine.NewMaxOf([]machine.Limiter[int]{backoff, bucket}, trace.Tap{}, nil)
 }
-
-// names gives each number a name of three bytes. The machines get strings, because machines for a second type of
-// key would make the WebAssembly binary larger.
-type names string
-
-func newNames(n int) names {
-	all := make([]byte, 0, 3*n)
-	for i := range n {
-		all = append(all, byte(i), byte(i>>8), byte(i>>16))
-	}
-	return names(all)
-}
-
-func (n names) of(i int) string { return string(n[3*i : 3*i+3]) }
-
-func numberOf(name string) int { return int(name[0]) | int(name[1])<<8 | int(name[2])<<16 }

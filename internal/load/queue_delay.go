@@ -13,17 +13,17 @@ type delayHeap struct {
 }
 
 type delayed struct {
-	name  string
+	key   int
 	due   time.Duration // 0 if the key is not in the heap
 	index int
 }
 
 // add delays a key. If it is delayed already, the earlier time wins.
-func (h *delayHeap) add(name string, due time.Duration) {
-	entry := &h.byKey[numberOf(name)]
+func (h *delayHeap) add(key int, due time.Duration) {
+	entry := &h.byKey[key]
 	switch {
 	case entry.due == 0:
-		*entry = delayed{name: name, due: due, index: h.Len()}
+		*entry = delayed{key: key, due: due, index: h.Len()}
 		heap.Push(h, entry)
 	case due < entry.due:
 		entry.due = due
@@ -32,10 +32,10 @@ func (h *delayHeap) add(name string, due time.Duration) {
 }
 
 // take removes the key that is due first.
-func (h *delayHeap) take() (name string) {
+func (h *delayHeap) take() (key int) {
 	entry := heap.Pop(h).(*delayed)
 	entry.due = 0
-	return entry.name
+	return entry.key
 }
 
 func (h *delayHeap) Len() int           { return len(h.entries) }

@@ -16,10 +16,9 @@ type Run struct {
 	Observe func(Event)
 
 	settings Settings
-	names    names
 	queue    queue
-	limiter  machine.Limiter[string]
-	client   *machine.Bucket[string] // nil without a client limit
+	limiter  machine.Limiter[int]
+	client   *machine.Bucket[int] // nil without a client limit
 	objects  []Object
 	workers  []Worker
 	idle     []int // a stack of workers
@@ -41,7 +40,6 @@ func NewRun(s Settings) *Run {
 	s.ChangeAt = s.firstChange()
 	r := &Run{
 		settings: s,
-		names:    newNames(s.Keys()),
 		queue:    newQueue(&s),
 		limiter:  newLimiter(&s),
 		objects:  make([]Object, s.Objects, s.Keys()),
@@ -53,7 +51,7 @@ func NewRun(s Settings) *Run {
 		r.end = Forever
 	}
 	if s.HasClientLimit() {
-		r.client = machine.NewBucket[string](s.QPS, s.Burst, trace.Tap{}, nil)
+		r.client = machine.NewBucket[int](s.QPS, s.Burst, trace.Tap{}, nil)
 	}
 	for i := s.Workers - 1; i >= 0; i-- {
 		r.idle = append(r.idle, i)
@@ -119,8 +117,7 @@ func (r *Run) moveClock(to time.Duration) {
 // instant applies everything that is due now. Real goroutines race here, so the order is a choice.
 func (r *Run) instant() {
 	for orForever(r.queue.nextDue()) <= r.now {
-		name, priority, ready := r.queue.expire(r.now)
-		key := numberOf(name)
+		key, priority, ready := r.queue.expire(r.now)
 		r.objects[key].DueAt = 0
 		r.arrive(Due, key, priority, ready)
 	}
@@ -187,16 +184,15 @@ func (r *Run) scheduleChange(at time.Duration) {
 // handle is the event handler.
 func (r *Run) handle(kind EventKind, key, priority int) {
 	r.steps++
-	name := r.names.of(key)
 	if r.settings.Handler == LimitedAdd {
-		r.delay(key, priority, time.Duration(r.limiter.When(int64(r.now), name)))
+		r.delay(key, priority, time.Duration(r.limiter.When(int64(r.now), key)))
 		r.tell(Event{Kind: kind, Key: key})
 		return
 	}
 	if r.settings.Queue == PriorityQueue {
 		r.objects[key].DueAt = 0 // an Add ends the delay
 	}
-	r.arrive(kind, key, priority, r.queue.add(r.now, name, priority, 0))
+	r.arrive(kind, key, priority, r.queue.add(r.now, key, priority, 0))
 }
 
 // arrive records an Add without a delay.
@@ -211,7 +207,7 @@ func (r *Run) arrive(kind EventKind, key, priority int, ready bool) {
 
 // delay adds a key after a positive time.
 func (r *Run) delay(key, priority int, after time.Duration) {
-	r.queue.add(r.now, r.names.of(key), priority, after)
+	r.queue.add(r.now, key, priority, after)
 	o := &r.objects[key]
 	isIgnored := o.IsDirty && r.settings.Queue == PriorityQueue
 	isSooner := o.DueAt == 0 || r.now+after < o.DueAt

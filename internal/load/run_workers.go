@@ -8,11 +8,11 @@ import (
 // dispatch gives keys to the idle workers.
 func (r *Run) dispatch() {
 	for len(r.idle) > 0 {
-		name, priority, ok := r.queue.get()
+		key, priority, ok := r.queue.get()
 		if !ok {
 			return
 		}
-		r.start(pop(&r.idle), numberOf(name), priority)
+		r.start(pop(&r.idle), key, priority)
 	}
 }
 
@@ -54,7 +54,7 @@ func (r *Run) proceed(worker int) {
 	for r.client != nil && w.calls < s.Calls {
 		r.steps++
 		w.calls++
-		if r.sleep(worker, time.Duration(r.client.When(int64(r.now), ""))) {
+		if r.sleep(worker, time.Duration(r.client.When(int64(r.now), 0))) {
 			return
 		}
 	}
@@ -89,19 +89,18 @@ func (r *Run) sleep(worker int, d time.Duration) bool {
 func (r *Run) finish(worker int) {
 	w := &r.workers[worker]
 	o := &r.objects[w.Key]
-	name := r.names.of(w.Key)
 	kind := Succeeded
 	o.HasFailed = r.now < r.settings.Outage || r.settings.Fails(w.Key, o.attempts)
 	o.attempts++
 	if o.HasFailed {
 		kind = Failed
-		r.delay(w.Key, w.priority, time.Duration(r.limiter.When(int64(r.now), name)))
+		r.delay(w.Key, w.priority, time.Duration(r.limiter.When(int64(r.now), w.Key)))
 	} else {
-		r.limiter.Forget(name)
+		r.limiter.Forget(w.Key)
 		r.poll(w.Key, w.priority)
 		r.countSuccess(w.Key)
 	}
-	r.queue.done(name)
+	r.queue.done(w.Key)
 	w.IsBusy = false
 	r.idle = append(r.idle, worker)
 	r.tell(Event{Kind: kind, Key: w.Key, Worker: worker})

@@ -66,5 +66,5 @@ func (r *Run) Depth() int { return r.queue.depth() }
 
 // EachQueued lists those keys from the head of the queue. For the priority queue, it sorts them.
 func (r *Run) EachQueued(f func(key int, isLow bool)) {
-	r.queue.each(func(name string, priority int) { f(numberOf(name), priority < 0) })
+	r.queue.each(func(key, priority int) { f(key, priority < 0) })
 }
