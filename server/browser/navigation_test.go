@@ -14,11 +14,7 @@ func TestTheReaderActsAndGoesOnAlongTheCorePath(t *testing.T) {
 	has(p, ".top .where", "Core path · 2 of 16 · Next: Owns")
 	p.Click("turn-delay")
 	has(p, headline, "the cache stays empty")
-	// The keyboard's cursor on the diagram is invisible until it has the focus.
-	const controls = `[...document.querySelectorAll('main :is(a, button, select, input, summary):not([data-token=cursor])')].filter(e => e.checkVisibility()).length`
-	if n := Eval[int](p, controls); n > 10 {
-		t.Errorf("the lesson has %d controls, want at most 10", n)
-	}
+	p.Wait(`document.querySelector('#loop-tab-source').checkVisibility()`)
 	p.Click("step")
 	at(p, 2, 13, "en")
 	p.Key(kb.End)

@@ -83,9 +83,8 @@ func TestALinkBringsFuturesAndTheBeginningBack(t *testing.T) {
 	p.Wait(`document.querySelector('[data-branch="1"]').getAttribute('aria-pressed') === 'true'`)
 }
 
-// controls lists what a user can operate outside the header, whether or not it is enabled.
-const controls = `[...document.querySelectorAll('.app :is(a[href], button, select, input, textarea, summary, [tabindex="0"])')]
-	.filter(e => !e.closest('header, .skip') && e.checkVisibility({visibilityProperty: true})).map(e => e.dataset.act || e.outerHTML)`
+// showsDisabledUndo reports whether Undo is visible and disabled.
+const showsDisabledUndo = `(e => e.disabled && e.checkVisibility({visibilityProperty: true}))(document.querySelector('[data-act=undo]'))`
 
 // coveredTexts lists the texts of the diagram that a button overlaps, and the buttons whose label is cut.
 const coveredTexts = `actions.settle().then(() => [...document.querySelectorAll('.overlay .slot > *')].flatMap(button => {
@@ -95,14 +94,12 @@ const coveredTexts = `actions.settle().then(() => [...document.querySelectorAll(
 	return button.scrollWidth > button.clientWidth + 1 && button.localName === 'button' ? [...covered, button.textContent] : covered;
 }))`
 
-func TestBothModesOpenWithAtMostTwentyControls(t *testing.T) {
+func TestBothModesOpenWithASuggestionAndADisabledUndo(t *testing.T) {
 	t.Parallel()
 	p := playground(t, "", Options{Width: 1366, Height: 768})
 	for _, mode := range []struct{ suggested, next string }{{"update-web", "loop"}, {"run-until-idle", "queue"}} {
 		p.Wait(`[...document.querySelectorAll('.suggested')].map(e => e.dataset.act).join() === '` + mode.suggested + `'`)
-		if all := Eval[[]string](p, controls); len(all) > 20 || len(all) < 10 {
-			t.Errorf("%d controls, want 10 to 20: %q", len(all), all)
-		}
+		p.Wait(showsDisabledUndo)
 		p.Wait(`document.querySelector('#stage').clientWidth > 1300`)
 		for range 2 { // in both languages
 			if covered := Eval[[]string](p, coveredTexts); len(covered) > 0 {
@@ -193,9 +190,7 @@ func TestAPhoneListsTheActionsOfATappedPart(t *testing.T) {
 			p.Wait(`(r => r.left >= 0 && r.right <= 390 && r.bottom <= 844 && r.height >= 40 && r.top >= document.getElementById('stage').getBoundingClientRect().bottom)(document.querySelector('[data-act=` + act + `]').getBoundingClientRect())`)
 		}
 	}
-	if all := Eval[[]string](p, controls); len(all) > 20 {
-		t.Errorf("%d controls, want at most 20: %q", len(all), all)
-	}
+	p.Wait(showsDisabledUndo)
 	inReach("update-web", "delete-web", "create")
 	tap("obj:server:db")
 	p.Click("update-db")

@@ -3,7 +3,6 @@ package stage
 import (
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/stage/looppanel"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
@@ -27,10 +26,6 @@ func (lp *Loop) loopTabs() []string {
 	}
 	if !lp.hasLoopCode() {
 		return tabs[2:]
-	}
-	isAskedFor := lp.Hash.Code == sourcepanel.Tab
-	if lp.Tidy() && lp.Head().Lesson == corepath.Lessons()[0] && !isAskedFor { // the first lesson has few controls
-		return slices.Delete(tabs, 1, 2)
 	}
 	return tabs
 }

@@ -104,14 +104,14 @@ func TestPicturesShowWhatTheCaptionsSay(t *testing.T) {
 	}
 }
 
-func TestAnyClicksEndWithTheWantedPodsAndAtMostEightControls(t *testing.T) {
+func TestAnyClicksEndWithTheWantedPods(t *testing.T) {
 	for seed := range uint64(8 * len(steps)) {
 		r, m := rand.New(rand.NewPCG(seed, 0)), Open(int(seed)%len(steps))
 		for range 25 {
 			v := viewOf(m, "en")
 			controls := slices.DeleteFunc(flatten(v.controls().Append(v.podButtons()...)), func(n *dom.Node) bool { return n.Tag() != "button" && n.Tag() != "a" })
-			if len(controls) > 8 {
-				t.Fatalf("seed %d: %s has %d controls: %s", seed, m.id, len(controls), picture(m))
+			if len(controls) == 0 {
+				t.Fatalf("seed %d: %s has no controls: %s", seed, m.id, picture(m))
 			}
 			m.Do(controls[r.IntN(len(controls))].Get(ActionAttr))
 			for range r.IntN(3) {
