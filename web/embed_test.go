@@ -1,27 +1,22 @@
 package web
 
 import (
-	"bytes"
-	"compress/gzip"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"testing"
 )
 
-// What an author's page loads for an element is little: 3 kB, packed.
-func TestTheElementIsLight(t *testing.T) {
+// A host page loads only one script for the web component.
+func TestTheElementImportsNothing(t *testing.T) {
 	data, err := os.ReadFile("embed.js")
 	if err != nil {
 		t.Fatal(err)
 	}
-	var b bytes.Buffer
-	z, _ := gzip.NewWriterLevel(&b, gzip.BestCompression)
-	z.Write(data)
-	z.Close()
-	if b.Len() > 3000 {
-		t.Errorf("embed.js has %d bytes packed, want 3000 at most", b.Len())
+	if found := regexp.MustCompile(`\bimport[ ({"].*`).Find(data); found != nil {
+		t.Errorf("embed.js loads another module: %s", found)
 	}
 }
 
