@@ -59,8 +59,6 @@
     const root = Object.assign(document.createElement("div"), { id: "diagnosis" });
     /** @type {Promise<Blob> | null} */
     let program = null;
-    // Whether the server may have the program as one .gz file.
-    let hasGzipCopy = false;
     /** @type {{ client: Promise<any>, stop: AbortController, opened: string, translated: boolean, loading: boolean } | null} */
     let session = null;
     /** @type {(File | FileSystemEntry)[]} */
@@ -74,9 +72,8 @@
     /** @param {AbortSignal} signal */
     async function download(signal) {
       const onProgress = (/** @type {number} */ fraction) => signal.aborted || page.status.progress(fraction);
-      const { url, split, response, rethrow } = await scope.informerscopeDownload({ url: page.web + "dist/diagnosis.wasm", inline: page.single, after: Promise.resolve(), onProgress, signal });
+      const { url, response, rethrow } = await scope.informerscopeDownload({ url: page.web + "dist/diagnosis.wasm", inline: page.single, after: Promise.resolve(), onProgress, signal });
       const blob = await response.blob().catch(rethrow);
-      hasGzipCopy = !page.single && !split;
       page.downloaded(url);
       return blob;
     }
@@ -283,16 +280,9 @@
       async report() {
         const gzip = (/** @type {Blob} */ blob) => new Response(blob.stream().pipeThrough(new CompressionStream("gzip"))).blob();
         const part = async (/** @type {string} */ path) => ({ path, file: await (await get(page.web + path)).blob() });
-        // The server's copy is smaller than the browser's. A gzip file ends with the size of its content.
-        const packed = async (/** @type {Blob} */ blob) => {
-          if (!hasGzipCopy) return gzip(blob);
-          const copy = await get(page.web + "dist/diagnosis.wasm.gz").then((response) => response.arrayBuffer()).catch(() => new ArrayBuffer(0));
-          const view = new DataView(copy), size = copy.byteLength;
-          return size > 4 && view.getUint16(0) === 0x1f8b && view.getUint32(size - 4, true) === blob.size ? new Blob([copy]) : gzip(blob);
-        };
         const answer = await Promise.all([
           part("dist/report.txt"),
-          program?.then(packed).then((file) => ({ path: "dist/diagnosis.wasm", file })),
+          program?.then(gzip).then((file) => ({ path: "dist/diagnosis.wasm", file })),
           part("dist/translations.txt"),
         ]).then((files) => ({ files }), (error) => ({ value: error.message }));
         tell({ action: "report", draw: true, ...answer }, "call");
