@@ -4,6 +4,7 @@
 "use strict";
 
 /**
+ * @typedef {{Head: number, Mark: number, Row: number, Link: string, Changes: Record<number, string>}} Stop
  * @typedef {{step: HTMLElement, head: string[], rows: string[], row: number, mark: number, link: string}} Position
  * @param {HTMLElement[]} steps
  * @param {{all: (selector: string, within?: ParentNode) => HTMLElement[], open: () => void, move: (by: number) => void}} player
@@ -12,23 +13,20 @@ function sourcePanel(steps, { all, open, move }) {
   const [panel] = all("#source"), [main] = all("main"), [said] = all("#said");
   const [previous, next, unfold, swap] = all("button", panel), [where, credit, older] = all("a", panel);
   const [title, lines, footer, omitted, remark] = all("h2, .lines, .footer, .omitted, .remark", panel);
-  /** @type {{Funcs: Record<string, string[]>, Heads: string[][], Steps: string[][], Entries: number[][]}} */
+  /** @type {{Funcs: Record<string, string[]>, Heads: string[][], Steps: Stop[][], Entries: number[][]}} */
   const data = JSON.parse(all("#listings")[0].textContent ?? "");
   /** @type {Record<string, string[]>} */
   const latest = {};
   const positions = data.Steps.map(decode);
   let current = 0, at = 0, frame = 0, unfolded = false;
 
-  /** @type {(encoded: string[], index: number) => Position[]} */
-  function decode(encoded, index) {
-    let mark = 0;
-    return encoded.map((position, n) => {
-      const [call, marks, row, visit, ...changes] = position.split("\t"), head = data.Heads[Number(call)], [name] = head;
-      const rows = latest[name] = [...latest[name] ?? []];
-      for (const change of changes) rows[parseInt(change) + Number(row)] = change.replace(/-?\d+/, "");
-      const link = n ? name + ":" + (Number(data.Funcs[name][0]) + Number(row)) + visit : "";
-      mark += Number(marks);
-      return { step: steps[index], head, rows, row: Number(row), mark, link };
+  /** @type {(stops: Stop[], index: number) => Position[]} */
+  function decode(stops, index) {
+    return stops.map((stop) => {
+      const head = data.Heads[stop.Head], [name] = head;
+      const rows = Object.assign([...latest[name] ?? []], stop.Changes);
+      latest[name] = rows;
+      return { step: steps[index], head, rows, row: stop.Row, mark: stop.Mark, link: stop.Link };
     });
   }
 
@@ -77,7 +75,7 @@ function sourcePanel(steps, { all, open, move }) {
     point(older, olderURL);
     point(credit, url && url + "#L" + (Number(first) + row));
     point(where, link && `#step=${step.dataset.step}&line=${link}`);
-    panel.dataset.unfolded = unfold.ariaPressed = String(unfolded);
+    unfold.ariaPressed = String(unfolded);
   }
 
   /** @type {(from: number, to: number) => void} */

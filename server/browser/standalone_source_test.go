@@ -55,22 +55,22 @@ func TestAStandaloneFileHasTheListingAndTheDiagramOfEachLine(t *testing.T) {
 		p := Open(t, fmt.Sprintf("%s#step=%d&line=%s", url, n, source.Link(source.Positions(source.Main)[0])), Options{Width: 700, Height: 800})
 		p.Wait(`window.pass && ` + fileLine)
 		Eval[bool](p, `(() => { while (!document.querySelector("#source .bar a").text.startsWith("1/")) document.querySelector("#source button").click(); return true; })()`)
-		var data struct{ Steps [][]string }
+		var data struct{ Steps [][]struct{ Mark int } }
 		if err := json.Unmarshal([]byte(doc.Source.Data), &data); err != nil {
 			t.Fatal(err)
 		}
 		figure, marks := doc.Steps[1].Wide, 0
 		previous := 0
-		for _, encoded := range data.Steps[1][1:] {
+		for _, stop := range data.Steps[1][1:] {
 			link, rows, _ := strings.Cut(Eval[string](p, fileLine+` + "\n" + `+fileRows), "\n")
 			position := source.Find(link)
-			if position <= previous {
+			if position != previous+1 {
 				t.Fatalf("%s: Next line leads from position %d to %q", id, previous, link)
 			}
 			if want := rowsAsText(source.At(position, listing.Options{Lang: "en"})); rows != want {
 				t.Fatalf("%s at %s shows\n%swant\n%s", id, link, rows, want)
 			}
-			if advances := strings.Split(encoded, "\t")[1] == "1"; advances {
+			if stop.Mark > marks {
 				mark := figure.Marks[marks]
 				if mark.Shapes == nil {
 					mark.Shapes = diagram.At(diagram.MarkLastTrip(figure.Shapes, figure.Moves), figure.Moves, mark.At)

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"cmp"
 	"compress/gzip"
+	"encoding/json"
+	"io"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -14,7 +16,9 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
-	"github.com/informerscope/informerscope/internal/ui/standalone/sourcepane"
+	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/internal/upstream/extract"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -87,13 +91,13 @@ func gzipped(file string) int {
 	return packed.Len()
 }
 
-func TestEveryLessonsFileHasItsStepsAndIsSmall(t *testing.T) {
+func TestEveryLessonsFileHasItsStepsAndCommentedListings(t *testing.T) {
 	lessons := scenarios.List()
 	if testing.Short() {
 		lessons = []*scenarios.Lesson{scenarios.Find("dirty-and-processing"), scenarios.Find("status-loop"), scenarios.Find("forgotten-done")}
 	}
 	var sizes, plainSizes []int
-	mostAdded := 0
+	lib := extract.Library(t.Context(), nil, io.Discard)
 	for _, l := range lessons {
 		for _, lang := range scenarios.Languages {
 			file, doc := renderHTML(t, "", l.ID, "--lang", lang)
@@ -109,14 +113,10 @@ func TestEveryLessonsFileHasItsStepsAndIsSmall(t *testing.T) {
 			if questions := len(find(doc, "section.ask")); questions != len(find(doc, "details.right")) {
 				t.Errorf("%s: not each of %d questions has one right answer", l.ID, questions)
 			}
-			_, bare, _ := command(t, "", "render", l.ID, "--lang", lang, "--code=false", "--format", "html", "-o", "-")
-			size := gzipped(file)
-			added := size - gzipped(bare)
-			if added <= 0 || added > sourcepane.Budget {
-				t.Errorf("%s, %s: the listings add %d bytes, want 1 to %d", l.ID, lang, added, sourcepane.Budget)
+			for _, problem := range listingProblems(file, lib) {
+				t.Errorf("%s, %s: %s", l.ID, lang, problem)
 			}
-			mostAdded = max(mostAdded, added)
-			sizes, plainSizes = append(sizes, size), append(plainSizes, len(file))
+			sizes, plainSizes = append(sizes, gzipped(file)), append(plainSizes, len(file))
 		}
 	}
 	slices.Sort(sizes)
@@ -124,10 +124,31 @@ func TestEveryLessonsFileHasItsStepsAndIsSmall(t *testing.T) {
 	median, largest := sizes[len(sizes)/2], sizes[len(sizes)-1]
 	t.Logf("%d files, gzipped: median %d kB, largest %d kB; uncompressed: median %d kB, largest %d kB",
 		len(sizes), median/1000, largest/1000, plainSizes[len(sizes)/2]/1000, plainSizes[len(sizes)-1]/1000)
-	t.Logf("the listings add at most %d bytes", mostAdded)
-	if median > 80_000 || largest > 200_000 {
-		t.Error("want at most 80 kB for the median and 200 kB for the largest")
+}
+
+// listingProblems compares each function of a file with its source, including the comments.
+func listingProblems(file string, lib *listing.Library) (problems []string) {
+	_, listings, _ := strings.Cut(file, `id="listings">`)
+	var data struct{ Funcs map[string][]string }
+	if err := json.NewDecoder(strings.NewReader(listings)).Decode(&data); err != nil {
+		return []string{"cannot read the listings: " + err.Error()}
 	}
+	hasComment := false
+	for name, fields := range data.Funcs {
+		var want []string
+		for _, line := range lib.Lines(upstream.Named(name)) {
+			want = append(want, line.Text)
+			hasComment = hasComment || line.Kind == listing.Comment
+		}
+		const facts = 3 // the first line number, the credit and the URL
+		if !slices.Equal(fields[facts:], want) {
+			problems = append(problems, name+" differs from its source")
+		}
+	}
+	if !hasComment {
+		problems = append(problems, "no listing has a comment")
+	}
+	return problems
 }
 
 // stepProblems compares a step of a file with the scenario.

@@ -3,11 +3,9 @@ package render
 import (
 	"strings"
 	"testing"
-
-	"github.com/informerscope/informerscope/internal/ui/standalone"
 )
 
-func TestAPlayableFileIsSmallOrSaysThatItHasFewerPresses(t *testing.T) {
+func TestAPlayableFileSaysIfItHasFewerPresses(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it computes hundreds of states")
 	}
@@ -22,8 +20,8 @@ func TestAPlayableFileIsSmallOrSaysThatItHasFewerPresses(t *testing.T) {
 		{"status-loop --playable", true, true},
 	} {
 		code, file, said := command(t, endpoints, strings.Fields("render --format html -o - "+c.args)...)
-		if code != 0 || gzipped(file) > standalone.MaxSize {
-			t.Errorf("%s: exit code %d, %d bytes", c.args, code, gzipped(file))
+		if code != 0 {
+			t.Errorf("%s: exit code %d, %s", c.args, code, said)
 		}
 		if playable := strings.Contains(file, `id="results"`); playable != c.playable || strings.Contains(said, "too many states") != c.fewer {
 			t.Errorf("%s: playable is %t, and the notices are %q", c.args, playable, said)

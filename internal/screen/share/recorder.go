@@ -158,7 +158,7 @@ func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, p
 		}
 		if code != nil {
 			source := code.Step(wide.Head().Line, n, wide.Plan(), doc.Lang)
-			sources = append(sources, sourcepane.Step{Source: source, Notes: code.Author(n, doc.Lang).Notes, Wide: wide.Canvas.ShownStep(), Narrow: narrow.Canvas.ShownStep()})
+			sources = append(sources, sourcepane.Step{Source: source, Wide: wide.Canvas.ShownStep(), Narrow: narrow.Canvas.ShownStep()})
 		}
 	}
 	if code != nil {

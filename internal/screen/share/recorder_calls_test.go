@@ -38,13 +38,13 @@ func (f *playableFile) markup(result int) string {
 	return b.String()
 }
 
-var paintClass, tag = regexp.MustCompile(`class=p\d+`), regexp.MustCompile(`<.*?>`)
+var paintClass, tag = regexp.MustCompile(`class="p\d+"`), regexp.MustCompile(`<.*?>`)
 
 // shownIn returns the caption and the wide diagram of a step, with the paints of its file written out.
 func shownIn(markup, file string) string {
 	svg := between(markup, `class="wide"`, "</svg>")
 	svg = svg[strings.IndexByte(svg, '>'):]
-	svg = paintClass.ReplaceAllStringFunc(svg, func(class string) string { return between(file, "."+class[len("class="):]+"{", "}") })
+	svg = paintClass.ReplaceAllStringFunc(svg, func(class string) string { return between(file, "."+between(class, `"`, `"`)+"{", "}") })
 	return tag.ReplaceAllString(between(markup, `<p class="caption`, "</p>"), "") + strings.ReplaceAll(svg, "w0", "wp")
 }
 
@@ -93,7 +93,7 @@ func TestAFileShowsWhatTheAppShowsAfterTheSamePresses(t *testing.T) {
 				}
 				for _, call := range f.states[paths[i].state] {
 					result := int(call[2].(float64)) - 1
-					if result < 0 || result >= len(f.results) {
+					if result < 0 {
 						continue
 					}
 					link := paths[i].link + url.QueryEscape(call[1].(string))

@@ -26,8 +26,8 @@ func ReadAssets(web fs.FS) (a Assets, err error) {
 		err = errors.Join(err, failed)
 		return data
 	}
-	code := func(name string) string { return withoutComments(string(read(name))) }
-	a = Assets{style: code("standalone.css"), startStyle: string(read("start.css")), script: code("standalone-diagram.js") + code("standalone.js")}
+	code := func(name string) string { return string(read(name)) }
+	a = Assets{style: code("standalone.css"), startStyle: code("start.css"), script: code("standalone-diagram.js") + code("standalone.js")}
 	a.sourceStyle, a.sourceScript = code("standalone-source.css"), code("standalone-marks.js")+code("standalone-source.js")
 	a.callsStyle, a.callsScript = code("standalone-calls.css"), code("standalone-calls.js")
 	// The diagrams are laid out for this font. System fonts for code are as wide as ours.
@@ -37,24 +37,6 @@ func ReadAssets(web fs.FS) (a Assets, err error) {
 		a.fonts += `@font-face{font-family:"Source Sans 3";font-weight:` + weight + `;font-display:swap;src:url(data:font/woff2;base64,` + font + `)}`
 	}
 	return a, err
-}
-
-// withoutComments removes the indentation of a script or a style sheet, and the comments that start a line.
-func withoutComments(code string) string {
-	var b strings.Builder
-	for code != "" {
-		var line string
-		code = strings.TrimSpace(code)
-		if strings.HasPrefix(code, "/*") {
-			_, code, _ = strings.Cut(code, "*/")
-			continue
-		}
-		line, code, _ = strings.Cut(code, "\n")
-		if !strings.HasPrefix(line, "//") {
-			b.WriteString(line + "\n")
-		}
-	}
-	return b.String()
 }
 
 // String returns the content of AssetsFile.

@@ -8,8 +8,6 @@ import (
 	"github.com/informerscope/informerscope/wasm/still"
 )
 
-// Short markup matters even after gzip, which finds a repeated shape only within 32 kB.
-
 // paints holds the CSS declarations of each class that compact has given out.
 type paints []string
 
@@ -52,19 +50,4 @@ func (p paints) css() string {
 		b.WriteString(".p" + strconv.Itoa(i) + "{" + declarations + "}")
 	}
 	return b.String()
-}
-
-// shortened removes the quotes around numbers and paint classes, and the end tags of shapes. The markup must have
-// escaped every quote in its texts and values.
-func shortened(markup string) string {
-	var b strings.Builder
-	for i, part := range strings.Split(markup, `"`) {
-		isValue := i%2 == 1
-		isSimple := part != "" && strings.Trim(part, "0123456789.-p") == ""
-		if isValue && !isSimple {
-			part = `"` + part + `"`
-		}
-		b.WriteString(part)
-	}
-	return strings.NewReplacer("></rect>", " />", "></path>", " />", "></circle>", " />").Replace(b.String())
 }

@@ -20,8 +20,7 @@ type Mark struct {
 	Trips []float64
 }
 
-// markTable collects the marks of all figures, and the shapes that only their pictures have. It follows the
-// steps, because gzip finds the repetitions of a figure only if the previous one is near.
+// markTable collects the marks of all figures, and the shapes that only their pictures have.
 type markTable struct {
 	figures []string
 	spares  []still.Node

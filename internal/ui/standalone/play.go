@@ -10,11 +10,10 @@ import (
 
 // Limits of a playable file.
 const (
-	Presses = 2       // the number that should work from every step
-	MaxSize = 150_000 // bytes after gzip
-	Batch   = 8       // results between two reports of progress
+	Presses = 2 // the number that should work from every step
+	Batch   = 8 // results between two reports of progress
 
-	maxDepth  = 6      // presses, while there is room
+	maxDepth  = 6      // presses
 	maxWork   = 70_000 // elements and events of all results; it keeps an export within a few seconds
 	spareWork = 40_000 // the same limit, for more than Presses
 )
@@ -42,7 +41,7 @@ type Result struct {
 
 // Play computes the results of calls, breadth first.
 type Play struct {
-	Shallow bool // stop after Presses, even if there is room
+	Shallow bool // stop after Presses, even if spareWork allows more
 
 	states  []*State
 	depths  []int // by state: the presses that lead to it
@@ -62,7 +61,6 @@ type Play struct {
 type encoded struct {
 	pieces []int // indexes of Play.pieces
 	then   int   // a state
-	known  int   // the number of pieces up to this result
 }
 
 // Start sets the state of the next step of the file.
@@ -98,7 +96,7 @@ func (p *Play) Compute(n int) bool {
 		}
 		if r, ok := calls[p.call].Press(); ok {
 			pieces := p.encode(&r)
-			p.results = append(p.results, encoded{pieces, p.add(r.Then, depth+1), len(p.pieces)})
+			p.results = append(p.results, encoded{pieces, p.add(r.Then, depth+1)})
 			calls[p.call].result = len(p.results)
 		}
 		p.call++
@@ -133,7 +131,7 @@ func (r *Result) markup(p *paints) string {
 	all := &tables{keys: keysOf(r.Step), paints: *p}
 	r.picture(item, "p", all)
 	*p = all.paints
-	return shortened(item.HTML())
+	return item.HTML()
 }
 
 func captionWidth(spans []text.Span) (n int) {
@@ -146,7 +144,7 @@ func captionWidth(spans []text.Span) (n int) {
 // presses returns how many presses work from every step.
 func (p *Play) presses() int {
 	for i, s := range p.states {
-		if slices.ContainsFunc(s.Calls, func(c Call) bool { return c.result == 0 || c.result > len(p.results) }) {
+		if slices.ContainsFunc(s.Calls, func(c Call) bool { return c.result == 0 }) {
 			return p.depths[i]
 		}
 	}

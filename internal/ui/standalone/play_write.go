@@ -1,11 +1,7 @@
 package standalone
 
 import (
-	"bytes"
-	"compress/flate"
 	"encoding/json"
-	"math"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -34,34 +30,6 @@ func addValues(svg *still.Node, values []Value) {
 	}
 }
 
-// HTML returns the file. It drops the deepest results of calls until the file has at most MaxSize.
-func (d *Doc) HTML(a Assets) string {
-	const limit = MaxSize - 6_000 // GNU gzip gives up to 3% more
-	p := d.Play
-	p.Compute(math.MaxInt)
-	for {
-		file := d.html(a)
-		if p == nil || p.Len() == 0 {
-			return file
-		}
-		excess := CompressedSize(file) - limit
-		if excess <= 0 {
-			return file
-		}
-		dropped := 1 + p.Len()*excess/CompressedSize(p.data())
-		p.results = p.results[:max(0, p.Len()-dropped)]
-	}
-}
-
-// CompressedSize returns the size of some content after gzip, without the header.
-func CompressedSize(content string) int {
-	var b bytes.Buffer
-	w, _ := flate.NewWriter(&b, flate.DefaultCompression) // the level is valid, and a buffer does not fail
-	_, _ = w.Write([]byte(content))
-	_ = w.Close()
-	return b.Len()
-}
-
 // Notices tells the author what the readers of a playable file cannot do. Call it after HTML.
 func (d *Doc) Notices() (notices []string) {
 	if d.Play == nil {
@@ -79,29 +47,17 @@ func (d *Doc) Notices() (notices []string) {
 // data returns the JSON that web/standalone-calls.js reads.
 func (p *Play) data() string {
 	states, results := [][]any{}, [][]any{}
-	lastState, known := 0, 0
 	for _, r := range p.results {
-		lastState, known = max(lastState, r.then), r.known
+		results = append(results, []any{r.pieces, r.then})
 	}
-	sorted := slices.Sorted(slices.Values(p.pieces[:known])) // similar pieces compress better side by side
-	for _, r := range p.results {
-		pieces := make([]int, len(r.pieces))
-		for i, piece := range r.pieces {
-			pieces[i], _ = slices.BinarySearch(sorted, p.pieces[piece])
-		}
-		results = append(results, []any{pieces, r.then})
-	}
-	for i, s := range p.states {
-		if i > lastState && p.depths[i] > 0 {
-			break
-		}
+	for _, s := range p.states {
 		calls := []any{}
 		for _, c := range s.Calls {
 			calls = append(calls, []any{c.Label, c.Commands, c.result})
 		}
 		states = append(states, calls)
 	}
-	data, _ := json.Marshal([]any{p.starts, states, results, sorted}) // it has only strings and numbers
+	data, _ := json.Marshal([]any{p.starts, states, results, p.pieces}) // it has only strings and numbers
 	return string(data)
 }
 

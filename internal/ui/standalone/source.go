@@ -1,9 +1,14 @@
 package standalone
 
 import (
+	"strconv"
+
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
+
+// MaxLines limits the lines that a reader can step through in one step, and so the time that an export takes. Each
+// line can need two drawings, and a step with thousands of objects runs the same functions for each object.
+const MaxLines = 1000
 
 // SourceRoom is the height that a post gives the panel of a Source, px.
 const SourceRoom = 220
@@ -16,27 +21,6 @@ type Source struct {
 	Opens       bool   // the file starts with this panel
 	Notice      string // the copyright and the licence
 	Copyright   string // its short form
-	HasComments bool
-}
-
-// SourceSampler returns a function that writes only what the current Source and Marks add to the file, apart from
-// the assets. It draws each figure at most once.
-func (d *Doc) SourceSampler() func() string {
-	drawn := map[*Figure][]*draw.Shape{}
-	return func() string {
-		main, all := dom.New("main"), tables{marks: markTable{spareOf: map[string]int{}}}
-		for i := range d.Steps {
-			for _, f := range []*Figure{&d.Steps[i].Wide, &d.Steps[i].Narrow} {
-				if drawn[f] == nil && f.Marks != nil {
-					_, drawn[f] = f.tree(f.animation(), "")
-				}
-				all.marks.add(f.Marks, drawn[f])
-			}
-		}
-		d.source(main)
-		all.marks.write(main, &all.paints)
-		return all.paints.css() + shortened(main.HTML()) + d.Source.Data
-	}
 }
 
 func (d *Doc) source(main *dom.Node) {
@@ -59,8 +43,5 @@ func (d *Doc) source(main *dom.Node) {
 	credit := footer.Add("div", "").Set("title", s.Notice)
 	link(credit, "")
 	credit.Add("", " "+s.Copyright)
-	footer.Add("div.omitted", d.t("standalone.omits.lines"))
-	if !s.HasComments {
-		footer.Add("div.comments", d.t("standalone.omits.comments"))
-	}
+	footer.Add("div.omitted", d.t("standalone.omits.lines", "n", strconv.Itoa(MaxLines)))
 }

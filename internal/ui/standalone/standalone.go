@@ -4,6 +4,7 @@ package standalone
 
 import (
 	"html"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -121,8 +122,9 @@ type tables struct {
 	marks  markTable
 }
 
-// html returns the file. The fonts come last, so that they do not delay the first step.
-func (d *Doc) html(a Assets) string {
+// HTML returns the file. The fonts come last, so that they do not delay the first step.
+func (d *Doc) HTML(a Assets) string {
+	d.Play.Compute(math.MaxInt)
 	style := colours(d.Theme) + a.style
 	if d.Steps[0].Card != nil {
 		style += a.startStyle
@@ -164,7 +166,7 @@ func (d *Doc) html(a Assets) string {
 <title>` + html.EscapeString(d.Title) + `</title>
 <style>` + style + all.paints.css() + `</style>
 <script>document.documentElement.className = "loading"</script>
-` + shortened(main.HTML()) + listings + "\n<script>\n" + a.script + "</script>\n<style>" + a.fonts + "</style>\n</html>\n"
+` + main.HTML() + listings + "\n<script>\n" + a.script + "</script>\n<style>" + a.fonts + "</style>\n</html>\n"
 }
 
 // followsCode reports whether several steps mark a line, and at least three in four. Otherwise the code starts

@@ -53,7 +53,6 @@ func newMarker(figure *standalone.Figure, step stepview.Step) *marker {
 
 // mark gives the figure a mark for each moment after the first, which is the start of the step.
 func (m *marker) mark(moments []walk.Moment) {
-	m.figure.Marks = nil
 	reached, wasFound := 0.0, true
 	unused := trips(m.figure.Moves)
 	for i, moment := range moments[1:] {

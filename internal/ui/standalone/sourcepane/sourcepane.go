@@ -1,4 +1,4 @@
-// Package sourcepane adds the source of client-go and controller-runtime to a standalone file, within a budget.
+// Package sourcepane adds the source of client-go and controller-runtime to a standalone file.
 package sourcepane
 
 import (
@@ -16,12 +16,8 @@ import (
 // Step is the source of a step, with the ways to draw its figures.
 type Step struct {
 	Source       *listing.Step
-	Notes        []upstream.Note
 	Wide, Narrow stepview.Step
 }
-
-// Budget is what the panel may add to a file, in bytes after gzip. Its script and style take assetsSize of that.
-const Budget, assetsSize = 15_000, 3_700
 
 // Add adds the panel to a file with the given steps, unless they run no function.
 func Add(doc *standalone.Doc, lib *listing.Library, steps []Step) {
@@ -34,26 +30,11 @@ func Add(doc *standalone.Doc, lib *listing.Library, steps []Step) {
 		doc.Source.Name, doc.Source.Other = text.In(doc.Lang, "loop.tab.source"), "Reconcile"
 		doc.Source.Opens = len(doc.Steps[0].Code.Lines) == 0
 	}
-	var markers []*marker
+	e := encode(lib, steps, doc.Lang)
+	data, _ := json.Marshal(e.data) // it has only strings and numbers
+	doc.Source.Data = string(data)
 	for i, step := range steps {
-		markers = append(markers, newMarker(&doc.Steps[i].Wide, step.Wide), newMarker(&doc.Steps[i].Narrow, step.Narrow))
-	}
-	const room = Budget - assetsSize
-	sample := doc.SourceSampler()
-	for _, d := range details {
-		e := encode(lib, steps, doc.Lang, d)
-		data, _ := json.Marshal(e.data) // it has only strings and numbers
-		doc.Source.Data, doc.Source.HasComments = string(data), d.hasComments
-		const momentSize = 30 // drawing is slow, so an estimate comes first
-		estimate := standalone.CompressedSize(doc.Source.Data) + momentSize*len(slices.Concat(e.moments...))
-		if d.lines > 0 && estimate > room {
-			continue
-		}
-		for i, m := range markers {
-			m.mark(e.moments[i/2])
-		}
-		if standalone.CompressedSize(sample()) <= room {
-			return
-		}
+		newMarker(&doc.Steps[i].Wide, step.Wide).mark(e.moments[i])
+		newMarker(&doc.Steps[i].Narrow, step.Narrow).mark(e.moments[i])
 	}
 }

@@ -42,7 +42,7 @@ func TestEachMarkShowsWhatTheAppShowsAtItsLine(t *testing.T) {
 	for _, id := range []string{"dirty-and-processing", "two-fifos", "two-indexes"} {
 		doc, steps := lessonFile(t, id, lib)
 		moving := 0
-		for i, moments := range encode(lib, steps, "en", details[0]).moments {
+		for i, moments := range encode(lib, steps, "en").moments {
 			figure := &doc.Steps[i].Wide
 			newMarker(figure, steps[i].Wide).mark(moments)
 			for j, mark := range figure.Marks {
@@ -64,14 +64,21 @@ func TestEachMarkShowsWhatTheAppShowsAtItsLine(t *testing.T) {
 	}
 }
 
-func TestAFileSaysIfItOmitsComments(t *testing.T) {
+func TestAFileHasEveryLineOfAStepWithinTheLimit(t *testing.T) {
 	lib := extract.Library(t.Context(), nil, io.Discard)
-	for id, want := range map[string]bool{"dirty-and-processing": false, "first-light": true} {
-		doc, steps := lessonFile(t, id, lib)
-		Add(doc, lib, steps)
-		omits := !strings.Contains(doc.Source.Data, `\t// `)
-		if says := strings.Contains(doc.HTML(standalone.Assets{}), "omits comments"); omits != want || says != want {
-			t.Errorf("%s omits comments: %t, and says so: %t; want %t", id, omits, says, want)
+	for id, wantsLimit := range map[string]bool{"dirty-and-processing": false, "first-light": false, "everyone-waits": true} {
+		_, steps := lessonFile(t, id, lib)
+		e := encode(lib, steps, "en")
+		isLimited := false
+		for i, step := range steps {
+			kept, omitted := len(e.Steps[i])-1, e.Entries[i][2]
+			if kept > standalone.MaxLines || kept+omitted != step.Source.Len() {
+				t.Errorf("%s, step %d: %d of %d lines are kept, and %d are reported as omitted", id, i+1, kept, step.Source.Len(), omitted)
+			}
+			isLimited = isLimited || omitted > 0
+		}
+		if isLimited != wantsLimit {
+			t.Errorf("%s omits lines: %t, want %t", id, isLimited, wantsLimit)
 		}
 	}
 }
