@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -93,6 +94,18 @@ func (c checkout) probe(name, stdin string, args ...string) (string, error) {
 		return "", err
 	}
 	return c.run(nil, stdin, binary, args...)
+}
+
+// probeInside is like probe for a source file that imports internal packages.
+func (c checkout) probeInside(name, source string, args ...string) (string, error) {
+	overlay := map[string]string{filepath.Join(c.dir, "internal", "compatprobe", "main.go"): source}
+	maps.Copy(overlay, c.overlay)
+	c.overlay = overlay
+	binary, err := c.build(name, "./internal/compatprobe")
+	if err != nil {
+		return "", err
+	}
+	return c.run(nil, "", binary, args...)
 }
 
 // readStored returns what the checkout reads from the files stored in a release's record.

@@ -144,6 +144,7 @@ func TestCommand(t *testing.T) {
 		{"watches", "shared.zip", cli.watches},
 		{"evidence", "evidence.zip", cli.evidence},
 		{"details", "details.zip", cli.details},
+		{"authored", "authored.zip", cli.authored},
 	} {
 		t.Run(check.name, func(t *testing.T) {
 			compare(t, check.name+".txt", func(release string) (string, error) {

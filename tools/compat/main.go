@@ -24,6 +24,8 @@
 //	evidence.txt    their events and exit codes, and the fields of "why --json" and "analyze --json"
 //	details.zip     recordings of direct calls and fakes, and scenarios and traces with object fields and lookups
 //	details.txt     each of their events, their exit codes, and the fields of "why --json"
+//	authored.zip    load scenarios, scenarios with source notes or direct calls, and links to them
+//	authored.txt    their settings, computed times, states and exit codes, and the line of each note
 //	names.txt.gz    the exported names of wasm/ and server/; testdata/new-names.txt lists later ones
 //	accepted.txt    changes that are allowed; this file is not generated
 //
@@ -99,6 +101,8 @@ func record(dir, out string, dataOnly bool) error {
 			file{"evidence.txt", func() (string, error) { return command.observe(out, "evidence.zip", cli.evidence) }},
 			file{"details.zip", command.storeDetails},
 			file{"details.txt", func() (string, error) { return command.observe(out, "details.zip", cli.details) }},
+			file{"authored.zip", command.storeAuthored},
+			file{"authored.txt", func() (string, error) { return command.observe(out, "authored.zip", cli.authored) }},
 			file{"names.txt.gz", c.exportedNames})
 	}
 	for _, f := range files {

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -153,13 +152,7 @@ func (c cli) viewerLinks(facts *strings.Builder) error {
 	if err := os.WriteFile(probe, []byte(text), 0o644); err != nil {
 		return err
 	}
-	c.overlay = maps.Clone(c.overlay)
-	c.overlay[filepath.Join(c.dir, "internal", "compatprobe", "main.go")] = probe
-	binary, err := c.build("viewer", "./internal/compatprobe")
-	if err != nil {
-		return err
-	}
-	selected, err := c.run(nil, "", binary, filepath.Join(c.files, "export.jsonl.gz"))
+	selected, err := c.probeInside("viewer", probe, filepath.Join(c.files, "export.jsonl.gz"))
 	facts.WriteString(selected)
 	return err
 }
