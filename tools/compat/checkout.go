@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -20,27 +21,18 @@ type checkout struct {
 	dir     string
 	tmp     string            // directory for binaries
 	overlay map[string]string // absolute path → file to read in its place
-	results map[string]result // of the work that once has done; the copies of a checkout share it
-}
-
-type result struct {
-	text string
-	err  error
+	results *sync.Map         // name → the function that once made for it; the copies of a checkout share it
 }
 
 func newCheckout(dir, tmp string) checkout {
-	return checkout{dir: dir, tmp: tmp, results: map[string]result{}}
+	return checkout{dir: dir, tmp: tmp, results: &sync.Map{}}
 }
 
 // once does a piece of work only the first time that its name is used. Use it for work that does not depend
 // on a release, so that each further release adds little time.
 func (c checkout) once(name string, work func() (string, error)) (string, error) {
-	r, ok := c.results[name]
-	if !ok {
-		r.text, r.err = work()
-		c.results[name] = r
-	}
-	return r.text, r.err
+	result, _ := c.results.LoadOrStore(name, sync.OnceValues(work))
+	return result.(func() (string, error))()
 }
 
 // run runs a program in the checkout and returns its standard output.
@@ -69,7 +61,7 @@ func (c checkout) compile(name string, sources []string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	overlayFile, binary := filepath.Join(c.tmp, "overlay.json"), filepath.Join(c.tmp, name)
+	overlayFile, binary := filepath.Join(c.tmp, name+".overlay.json"), filepath.Join(c.tmp, name)
 	if err := os.WriteFile(overlayFile, overlay, 0o644); err != nil {
 		return "", err
 	}

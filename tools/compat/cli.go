@@ -1,9 +1,11 @@
 package main
 
 import (
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"maps"
 	"os"
@@ -64,7 +66,7 @@ func (c cli) analyzeFields() (string, error) {
 func (c cli) fields(command string, inputs ...string) (string, error) {
 	var outputs []string
 	for _, input := range inputs {
-		out, err := c.call(nil, command+" "+input)
+		out, err := c.callOnce(command + " " + input)
 		if err != nil {
 			return "", err
 		}
@@ -166,7 +168,7 @@ func (c cli) listExitCodes(facts *strings.Builder, lines []string) error {
 	for _, line := range lines {
 		code := 0
 		var exit *exec.ExitError
-		if err := c.try(line); errors.As(err, &exit) {
+		if _, err := c.callOnce(line); errors.As(err, &exit) {
 			code = exit.ExitCode()
 		} else if err != nil {
 			return err
@@ -176,15 +178,34 @@ func (c cli) listExitCodes(facts *strings.Builder, lines []string) error {
 	return nil
 }
 
-// try runs a command line for its exit code. A line that reads no stored file runs once for all releases.
-func (c cli) try(line string) error {
-	call := func() (string, error) { return c.call(nil, line) }
-	if strings.Contains(line, "$F") {
-		_, err := call()
-		return err
+// callOnce is call for a line whose output files nothing reads. Releases store many identical files, so it runs
+// the line again only if a stored file that the line names is different.
+func (c cli) callOnce(line string) (string, error) {
+	inputs := sha256.New()
+	for arg := range strings.FieldsSeq(line) {
+		name, isStored := strings.CutPrefix(arg, "$F/")
+		if !isStored {
+			continue
+		}
+		stem := strings.TrimSuffix(name, ".iq") // a scenario's translation is an input too
+		if err := hashFiles(inputs, os.DirFS(c.files), stem); err != nil {
+			return "", err
+		}
 	}
-	_, err := c.once("informerscope "+line, call)
-	return err
+	key := fmt.Sprintf("informerscope %s %x", line, inputs.Sum(nil))
+	return c.once(key, func() (string, error) { return c.call(nil, line) })
+}
+
+// hashFiles writes the name and the checksum of each file whose path has the prefix.
+func hashFiles(w io.Writer, files fs.FS, prefix string) error {
+	return fs.WalkDir(files, ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() || !strings.HasPrefix(name, prefix) {
+			return err
+		}
+		data, err := fs.ReadFile(files, name)
+		fmt.Fprintln(w, name, sha256.Sum256(data))
+		return err
+	})
 }
 
 func (c cli) variables(facts *strings.Builder) error {

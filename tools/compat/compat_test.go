@@ -1,6 +1,7 @@
 package main
 
 import (
+	"log"
 	"os"
 	"path/filepath"
 	"slices"
@@ -11,13 +12,21 @@ import (
 // maxReported bounds the failures that one comparison prints.
 const maxReported = 40
 
-func workingTree(t *testing.T) checkout {
-	t.Helper()
+// workingTree is shared, so that the tests build each program once.
+var workingTree checkout
+
+func TestMain(m *testing.M) {
 	dir, err := filepath.Abs("../..")
 	if err != nil {
-		t.Fatal(err)
+		log.Fatal(err)
 	}
-	return newCheckout(dir, t.TempDir())
+	tmp, err := os.MkdirTemp("", "compat")
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer os.RemoveAll(tmp)
+	workingTree = newCheckout(dir, tmp)
+	m.Run()
 }
 
 // releasesWith returns the directories of the releases whose record has the file.
@@ -75,7 +84,7 @@ func TestGoAPI(t *testing.T) {
 	t.Parallel()
 	for _, p := range platforms {
 		t.Run(p.goos, func(t *testing.T) {
-			current, err := workingTree(t).loadAPI(p, p.pattern)
+			current, err := workingTree.loadAPI(p, p.pattern)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -98,7 +107,7 @@ func TestGoAPI(t *testing.T) {
 func compareOnce(t *testing.T, file string, observe func(checkout) (string, error)) {
 	t.Helper()
 	t.Parallel()
-	current, err := observe(workingTree(t))
+	current, err := observe(workingTree)
 	compare(t, file, func(string) (string, error) { return current, err })
 }
 
@@ -116,21 +125,20 @@ func TestLinksAndEmbedProtocol(t *testing.T) {
 
 func TestScenarioFilesAndTraces(t *testing.T) {
 	t.Parallel()
-	compare(t, "stored.txt", workingTree(t).readStored)
+	compare(t, "stored.txt", workingTree.readStored)
 }
 
 func TestStoredProgress(t *testing.T) {
 	t.Parallel()
-	c := workingTree(t)
 	compare(t, "progress.txt", func(release string) (string, error) {
-		return c.probe("app", fixture(t, release, "progress.txt"), "read-progress")
+		return workingTree.probe("app", fixture(t, release, "progress.txt"), "read-progress")
 	})
 }
 
 // The subtests of TestCommand share one build of the command.
 func TestCommand(t *testing.T) {
 	t.Parallel()
-	command, err := workingTree(t).newCLI()
+	command, err := workingTree.newCLI()
 	if err != nil {
 		t.Fatal(err)
 	}

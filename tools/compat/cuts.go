@@ -18,7 +18,7 @@ type finding struct {
 func (f finding) String() string { return f.Kind + "." + f.Severity }
 
 func (c cli) findings(input string) ([]finding, error) {
-	out, err := c.call(nil, "analyze --json "+input)
+	out, err := c.callOnce("analyze --json " + input)
 	if err != nil {
 		return nil, err
 	}
@@ -89,12 +89,7 @@ func (c cli) cuts() (string, error) {
 	}
 	var facts strings.Builder
 	for _, name := range names {
-		data, err := os.ReadFile(filepath.Join(c.files, name))
-		if err != nil {
-			return "", err
-		}
-		// Most cuts are the same, byte for byte, in several releases.
-		result, err := c.once(name+string(data), func() (string, error) { return c.checkCut(name) })
+		result, err := c.checkCut(name)
 		if err != nil {
 			return "", err
 		}

@@ -17,7 +17,7 @@ const baseline = "testdata/releases/f850b58"
 // mutate returns the working tree with a regular expression replaced in the files that match glob.
 func mutate(t *testing.T, glob, pattern, replacement string) checkout {
 	t.Helper()
-	c, re := workingTree(t), regexp.MustCompile(pattern)
+	c, re := newCheckout(workingTree.dir, t.TempDir()), regexp.MustCompile(pattern)
 	c.overlay = map[string]string{}
 	names, err := filepath.Glob(filepath.Join(c.dir, glob))
 	if err != nil {
@@ -41,6 +41,15 @@ func mutate(t *testing.T, glob, pattern, replacement string) checkout {
 	return c
 }
 
+// slow marks a test of the check itself that compiles or type-checks an edited tree.
+func slow(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("builds an edited copy of the working tree")
+	}
+	t.Parallel()
+}
+
 func wantChange(t *testing.T, changes []string, prefix string) {
 	t.Helper()
 	if !slices.ContainsFunc(changes, func(c string) bool { return strings.HasPrefix(c, prefix) && !accepted(t, baseline, c) }) {
@@ -49,7 +58,7 @@ func wantChange(t *testing.T, changes []string, prefix string) {
 }
 
 func TestCatchesAPIChanges(t *testing.T) {
-	t.Parallel()
+	slow(t)
 	linux, js := platforms[0], platforms[1]
 	for _, tc := range []struct {
 		name                            string
@@ -76,7 +85,7 @@ func TestCatchesAPIChanges(t *testing.T) {
 }
 
 func TestCatchesRemovedFlag(t *testing.T) {
-	t.Parallel()
+	slow(t)
 	current, err := mutate(t, "server/serve/*.go", `.*BoolVar\(.*"verbose".*`, "").commands("./server")
 	if err != nil {
 		t.Fatal(err)
@@ -85,7 +94,7 @@ func TestCatchesRemovedFlag(t *testing.T) {
 }
 
 func TestCatchesInsertedLessonStep(t *testing.T) {
-	t.Parallel()
+	slow(t)
 	current, err := mutate(t, "scenarios/lessons/forgotten-done.iq", `(?m)^== others`, "Add a\n\n$0").probe("app", "", "links")
 	if err != nil {
 		t.Fatal(err)
@@ -96,7 +105,7 @@ func TestCatchesInsertedLessonStep(t *testing.T) {
 }
 
 func TestCatchesRemovedJSONField(t *testing.T) {
-	t.Parallel()
+	slow(t)
 	const release = "testdata/releases/7d711ee1"
 	c := mutate(t, "internal/analysis/report/*.go", `json:"(advice|site,omitempty)"`, `json:"-"`)
 	command, err := c.newCLI()
@@ -121,7 +130,7 @@ func TestAdditionsAreCompatible(t *testing.T) {
 
 // Each edit makes core/trace lose one kind of data. The check must report an event or a part that had it.
 func TestCatchesDroppedDetails(t *testing.T) {
-	t.Parallel()
+	slow(t)
 	const release = "testdata/releases/88867d14"
 	for _, tc := range []struct{ name, method, edit, want string }{
 		{"direct calls", "Event", "if r.event(seq).Op == DirectBegin { return Event{Seq: seq} }", `^direct: .*\(direct\.begin\): removed`},

@@ -35,7 +35,7 @@ func unlistedNames(t *testing.T, c checkout) []string {
 
 func TestNewExportedNamesAreListed(t *testing.T) {
 	t.Parallel()
-	if names := unlistedNames(t, workingTree(t)); len(names) > 0 {
+	if names := unlistedNames(t, workingTree); len(names) > 0 {
 		t.Errorf("move these new exported names to internal/, or list them in tools/compat/testdata/new-names.txt:\n%s", strings.Join(names, "\n"))
 	}
 }

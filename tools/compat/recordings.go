@@ -120,7 +120,7 @@ func (c cli) listRecordings(facts *strings.Builder, names []string) error {
 // listCounts lists what analyze counts in each process of stored recordings.
 func (c cli) listCounts(facts *strings.Builder, names []string) error {
 	for _, name := range names {
-		out, err := c.call(nil, "analyze --json $F/"+name)
+		out, err := c.callOnce("analyze --json $F/" + name)
 		if err != nil {
 			return err
 		}

@@ -54,7 +54,7 @@ func (c cli) watches() (string, error) {
 	var facts strings.Builder
 	var reports []string
 	for _, name := range names {
-		out, err := c.call(nil, "analyze --json $F/"+name)
+		out, err := c.callOnce("analyze --json $F/" + name)
 		if err != nil {
 			return "", err
 		}
