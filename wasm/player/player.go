@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/router"
 )
 
-// Player is the state of the web app. It must not be copied, and is not safe for concurrent use.
+// Player is the state of the web app. It must not be copied after its first message, and is not safe for concurrent use.
 type Player router.State
 
 // New returns a player in which no link is open yet.
@@ -22,6 +22,14 @@ func New(env Env) *Player {
 }
 
 // Update handles a message at a time, and returns the effects in order.
-func (p *Player) Update(now time.Time, m Msg) []Effect { return p.app().Update(now, m) }
+func (p *Player) Update(now time.Time, m Msg) []Effect {
+	if plain := plainMessage(m); plain != nil {
+		m = plain
+	}
+	return p.app().Update(now, m)
+}
 
-func (p *Player) app() *router.Router { return router.Of((*router.State)(p)) }
+func (p *Player) app() *router.Router {
+	forwardVariables()
+	return router.Of((*router.State)(p))
+}

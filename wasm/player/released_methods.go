@@ -226,4 +226,4 @@ func (p *Player) Other() (s *state.State, moment int64, name string, step int, e
 
 func (p *Player) StartStep() *starthere.Model { return p.app().Start.StartStep() }
 
-func (p *Player) LiveScreen() *Live { return p.Live }
+func (p *Player) LiveScreen() *Live { return p.app().Live.Model }

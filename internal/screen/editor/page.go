@@ -155,7 +155,7 @@ func (p *Page) showRun(run *scenarios.Run) {
 }
 
 func (p *Page) showLine(line int) {
-	if p.Head() == nil {
+	if p.Head() == nil || p.Head().Run == nil {
 		return
 	}
 	if n := StepAt(p.Head().Run, line); n != p.Head().Step {

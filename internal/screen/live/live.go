@@ -114,10 +114,14 @@ type sample struct {
 func New(env Env, link Link) *Live {
 	l := &Live{Link: link, Workers: 2, Seconds: 0.5, Failing: 0.1}
 	l.playhead = playhead{outbox: outbox{env: env, life: env.NextRun()}, frozen: -1}
+	l.connectParts()
+	return l
+}
+
+func (l *Live) connectParts() {
 	for _, part := range []*shared{&l.client.shared, &l.picker.shared, &l.canvas.shared, &l.narrator.shared, &l.sidePanel.shared} {
 		*part = shared{&l.playhead, l}
 	}
-	return l
 }
 
 func (m Open) apply(l *Live) {

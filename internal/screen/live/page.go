@@ -21,6 +21,9 @@ type Page struct {
 
 func (p *Page) Title() string { return p.T("page.live") }
 
+// IsLoaded reports whether there is a model. A playhead alone is not enough for this screen.
+func (p *Page) IsLoaded() bool { return p.Model != nil }
+
 // stream is the model as a [stage.Stream].
 type stream struct {
 	*Live
@@ -118,8 +121,7 @@ func (p *Page) Update(m screen.Msg) bool {
 		return p.Model != nil && m.Was.Watched() == p.Hash.Watched()
 	case screen.Leave:
 		p.Apply(Close{})
-		p.Model = nil
-		p.Stream = nil
+		p.SetModel(nil)
 	case screen.Open:
 		p.open()
 	case stage.ScrubHit:
@@ -138,8 +140,8 @@ func (p *Page) Update(m screen.Msg) bool {
 	return true
 }
 
-func (p *Page) open() {
-	env := Env{
+func (p *Page) modelEnv() Env {
+	return Env{
 		Now:    func() time.Time { return p.Now },
 		Hidden: func() bool { return p.Window.Hidden },
 		Teller: p.Teller,
@@ -150,8 +152,26 @@ func (p *Page) open() {
 			return p.Runs
 		},
 	}
-	p.Model = New(env, Link{})
-	p.Stream = stream{p.Model, p}
+}
+
+// SetModel replaces the model. l can be nil, a literal or a copy of another model.
+func (p *Page) SetModel(l *Live) {
+	p.Model = l
+	p.Stream = nil
+	if l == nil {
+		return
+	}
+	l.connectParts()
+	if l.env.Now == nil {
+		l.env = p.modelEnv()
+	}
+	if p.Shows(p) {
+		p.Stream = stream{l, p}
+	}
+}
+
+func (p *Page) open() {
+	p.SetModel(New(p.modelEnv(), Link{}))
 	p.SetHead(nil)
 	p.Apply(Open{Details: p.Panels.MetricsOpen()})
 }
@@ -185,7 +205,7 @@ func (p *Page) DefaultPlan() string {
 
 // Sync notes what the Live view watches, so that links from other pages return to it.
 func (p *Page) Sync() {
-	if p.Model == nil || p.Hash.Watched() == p.LastLive {
+	if !p.IsStreaming() || p.Hash.Watched() == p.LastLive {
 		return
 	}
 	p.LastLive = p.Hash.Watched()

@@ -25,6 +25,9 @@ func (r *Router) leave(previous screen.Screen) {
 		r.Explorer.UpdateOrders(interleavings.Closed{})
 	}
 	previous.Update(screen.Leave{})
+	if r.Live.Model != nil { // a caller has assigned State.Live or State.Hash
+		r.Live.Update(screen.Leave{})
+	}
 	if r.Head() != nil {
 		r.Head().Playing = false
 	}

@@ -106,6 +106,7 @@ func (r *Router) addParts() {
 	r.handlers = []func(screen.Msg) bool{
 		r.Class.Update, // it takes an answer as a vote
 		func(msg screen.Msg) bool { return r.Current().Update(msg) },
+		r.sendReleased,
 		r.handle,
 		r.Stage.Handle,
 		r.Lesson.Turns.Update,

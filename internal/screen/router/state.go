@@ -42,21 +42,31 @@ type State struct {
 	Lookup    search.Lookup
 	Orders    interleavings.Model
 
-	// These fields are set after each message.
+	// These fields are set after each message. A caller can replace Live and Class.
 	Home  *home.Model  // nil on other pages
 	Live  *live.Live   // nil on other pages
 	Class *class.Model // nil outside a class
 
 	router *Router
+	live   *live.Live   // Live after the previous message
 	class  *class.Model // Class after the previous message
 }
 
 // Of returns the router that works on s. The zero State gets one without texts.
 func Of(s *State) *Router {
 	if s.router == nil {
-		return New(s, screen.Env{})
+		New(s, screen.Env{})
 	}
-	if s.Class != s.class { // the caller has replaced it
+	if s.router.state != s && !s.router.IsOpen { // as in p := *player.New(env)
+		s.live, s.class = nil, nil
+		New(s, s.router.Env)
+	}
+	// The caller can have replaced these models.
+	if s.Live != s.live {
+		s.live = s.Live
+		s.router.Live.SetModel(s.Live)
+	}
+	if s.Class != s.class {
 		s.class = s.Class
 		s.router.Class.Model = s.Class
 	}
@@ -68,5 +78,6 @@ func (r *Router) publish() {
 	s.Home = r.Home.Model
 	s.Live = r.Live.Model
 	s.Class = r.Class.Model
+	s.live = s.Live
 	s.class = s.Class
 }

@@ -52,7 +52,7 @@ func (cp *Comparison) beside(name, all string, link *string) {
 		h.SeekPart(0)
 	} else {
 		cp.Hash.Compare = ""
-		if h.Lesson != nil {
+		if h.Lesson != nil && cp.Hash.Stage() {
 			*link = name
 			cp.Current().Update(Rerun{})
 		}

@@ -18,6 +18,8 @@ import (
 
 // Mode is a screen that shows the stage. [Idle] and [Story] have the defaults.
 type Mode interface {
+	// IsLoaded reports whether there is a run to show.
+	IsLoaded() bool
 	Features() Features
 
 	Next()
@@ -91,8 +93,7 @@ type Stream interface {
 // Mode returns the open screen, or an idle mode if it has nothing to play.
 func (st *Stage) Mode() Mode {
 	mode, ok := st.Current().(Mode)
-	isLoaded := st.Head() != nil || st.IsStreaming()
-	if !ok || !isLoaded {
+	if !ok || !mode.IsLoaded() {
 		return Idle{st}
 	}
 	return mode
@@ -111,6 +112,8 @@ func (st *Stage) IsStreaming() bool { return st.Stream != nil }
 
 // Idle is the mode that shows and does nothing.
 type Idle struct{ *Stage }
+
+func (m Idle) IsLoaded() bool { return m.Head() != nil }
 
 func (Idle) Next()                                   {}
 func (Idle) Back()                                   {}
