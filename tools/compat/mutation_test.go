@@ -1,6 +1,7 @@
 package main
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -150,4 +151,23 @@ func TestCatchesDroppedDetails(t *testing.T) {
 			}
 		})
 	}
+}
+
+// Each edit changes the meaning of stored files. The edits are independent, so they share one build.
+func TestCatchesMisreadAuthoredFiles(t *testing.T) {
+	slow(t)
+	const release = "testdata/releases/ba6ce9cb"
+	c := mutate(t, "internal/load/questions.go", `Burst: +10,`, "Burst: 20,")
+	maps.Copy(c.overlay, mutate(t, "scenarios/*.go", `Line: m\.sourceLine`, "$0 + 1").overlay)
+	maps.Copy(c.overlay, mutate(t, "scenarios/parse_header.go", `LegacySync = .*`, "LegacySync = false").overlay)
+	read := func(c cli) (string, error) { return c.probeAuthored("read") }
+	current, err := cli{checkout: c}.observe(release, "authored.zip", read)
+	if err != nil {
+		t.Fatal(err)
+	}
+	changes := broken(fixture(t, release, "authored.txt"), current)
+	wantChange(t, changes, "load-defaults.iq: burst: changed")
+	wantChange(t, changes, "#p=load&load.question=client-limit: the change waits: changed")
+	wantChange(t, changes, "notes.iq in zh, step 3: listing: changed")
+	wantChange(t, changes, "figure-emit-replaced.iq: changed") // its assertions fail
 }
