@@ -77,7 +77,7 @@ endif
 # Fewer garbage collections in the Go tools save another tenth.
 LESS_GC = env GOGC=400 GOMEMLIMIT=3GiB
 # In these targets, the tests and the programs that they start also collect garbage less often.
-LESS_GC_TARGETS = compat dependencies lab lint-all next node oracles recorder test-cluster test-pinned-cluster unit-modules unit-slow vet-platforms weight
+LESS_GC_TARGETS = compat compat-all dependencies lab lint-all next node oracles recorder test-cluster test-pinned-cluster unit-modules unit-slow vet-platforms weight
 $(LESS_GC_TARGETS): export GOGC = 400
 $(LESS_GC_TARGETS): export GOMEMLIMIT = 3GiB
 # make lint-all vets the tests. A third process uses the time in which a test waits. With empty caches, tests
@@ -85,7 +85,7 @@ $(LESS_GC_TARGETS): export GOMEMLIMIT = 3GiB
 GO_TEST = $(GO) test -vet=off -timeout 45m -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1))) -toolexec '$(LESS_GC)'
 RACE_TEST = tools/retry-detector-crash $(GO_TEST) -race
 
-.PHONY: help help-all vet-platforms run command install test test-all test-slow test-cluster test-pinned-cluster dependencies check compat docs pictures snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
+.PHONY: help help-all vet-platforms run command install test test-all test-slow test-cluster test-pinned-cluster dependencies check compat compat-all docs pictures snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
         wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-quick unit-rest unit-modules unit-slow oracles race race-core node npm weight vendored other-browsers clean
 
 MAIN_TARGETS = run|install|wasm|test|test-all|check|compat|docs|pictures|lessons|site|cluster|help-all
@@ -127,6 +127,10 @@ test-slow:
 check: fmt unit vet lint lint-js ## run every package's unit tests with -short, go vet and staticcheck
 
 compat: ## check that the released API, commands, links and stored files still work
+	cd tools/compat && $(GO_TEST) -count=1 -short ./...
+
+# This also injects bugs, to check that the records detect them.
+compat-all:
 	cd tools/compat && $(GO_TEST) -count=1 ./...
 
 docs: ## update the generated tables in docs/, the READMEs' animations and output, the lesson titles and the functions for search

@@ -97,7 +97,7 @@ func TestTheWorkflowRunsEveryStage(t *testing.T) {
 	if !slices.Equal(listed, all) {
 		t.Errorf("--list gives %v, but --all runs %v", listed, all)
 	}
-	partOf := map[string]string{"browser-main": "browser-rest", "cluster-smoke": "test-cluster", "unit-rest": "unit-slow", "race-core": "race"}
+	partOf := map[string]string{"browser-main": "browser-rest", "cluster-smoke": "test-cluster", "unit-rest": "unit-slow", "race-core": "race", "compat": "compat-all"}
 	gate, _ := runCI(t, "")
 	for _, stage := range gate {
 		if !slices.Contains(all, stage) && !slices.Contains(all, partOf[stage]) {
