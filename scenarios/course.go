@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
@@ -31,16 +30,6 @@ func (l *Lesson) Place() string {
 		return of.place
 	}
 	return l.Number
-}
-
-// placed gives each lesson of the course its place.
-func placed(parts []Part) []Part {
-	for i, p := range parts {
-		for k, l := range p.Lessons {
-			l.place = strconv.Itoa(i+1) + "." + strconv.Itoa(k+1)
-		}
-	}
-	return parts
 }
 
 // Places are those of the lessons to know first, with a comma between two.
@@ -84,7 +73,7 @@ func Dangling(text string) []string { return append(unknown(text), unseen(text).
 
 func unknown(text string) (bad []string) {
 	for _, number := range referredNumbers(text) {
-		if Find(number) == nil {
+		if Index().Find(number) == nil {
 			bad = append(bad, "there is no lesson "+number)
 		}
 	}
@@ -99,20 +88,18 @@ func unseen(text string) (bad []string) {
 }
 
 // Course returns all lessons, in the parts and the order in which to take them.
-func Course() []Part { return parts }
+func Course() []Part { return course.Get().parts.Get() }
 
 // CorePath returns the stages of the core path. The title of a stage is the message "core.<ID>".
-func CorePath() []Part { return grouped(course, coursefile.Core, stageIDs) }
-
-func planned(course []*Lesson) []Part { return grouped(course, coursefile.Part, partIDs) }
+func CorePath() []Part { return course.Get().parseGroups(Index().Stages) }
 
 // grouped sorts lessons into the parts that their entries of one kind name. It panics on an unknown part,
 // because the lessons are embedded.
-func grouped(lessons []*Lesson, kind string, ids []string) []Part {
-	parts := make([]Part, len(ids))
-	order := map[*Lesson]int{}
+func grouped(lessons []*coursefile.Summary, kind string, ids []string) []coursefile.Group {
+	parts := make([]coursefile.Group, len(ids))
+	order := map[*coursefile.Summary]int{}
 	for _, l := range lessons {
-		for _, entry := range l.CourseSection("en").Of(kind) {
+		for _, entry := range l.Section.Of(kind) {
 			i := slices.Index(ids, entry.ID)
 			if i < 0 {
 				panic(failure(l.File, entry.Line, "", fmt.Errorf("%s: unknown %q%s", kind, entry.ID, sim.Instead(entry.ID, ids))))
@@ -123,25 +110,22 @@ func grouped(lessons []*Lesson, kind string, ids []string) []Part {
 	}
 	for i, id := range ids {
 		parts[i].ID = id
-		slices.SortStableFunc(parts[i].Lessons, func(a, b *Lesson) int { return cmp.Compare(order[a], order[b]) })
+		slices.SortStableFunc(parts[i].Lessons, func(a, b *coursefile.Summary) int { return cmp.Compare(order[a], order[b]) })
 	}
 	return parts
 }
 
 // InOrder is the course without its parts.
-func InOrder() []*Lesson {
-	var all []*Lesson
-	for _, p := range Course() {
-		all = append(all, p.Lessons...)
-	}
-	return all
-}
+func InOrder() []*Lesson { return course.Get().parse(Index().InOrder) }
 
 // Next is the lesson that follows l in the course; nil after the last one.
 func Next(l *Lesson) *Lesson {
-	all := InOrder()
-	if i := slices.Index(all, l.origin()); i >= 0 && i+1 < len(all) {
-		return all[i+1]
+	if l == nil || !l.Ours() {
+		return nil
+	}
+	all := Index().InOrder
+	if i := Index().Position(l.ID); i >= 0 && i+1 < len(all) {
+		return Find(all[i+1].ID)
 	}
 	return nil
 }
@@ -159,6 +143,7 @@ func (l *Lesson) Before() []*Lesson {
 
 // PartOf is the part that a lesson stands in, and its number, from 1; nil of one that is not of the course.
 func PartOf(l *Lesson) (n int, p *Part) {
+	parts := Course()
 	for i := range parts {
 		if slices.Contains(parts[i].Lessons, l.origin()) {
 			return i + 1, &parts[i]

@@ -67,16 +67,12 @@ func TestCourseSectionErrors(t *testing.T) {
 }
 
 func TestLessonsAreGroupedByTheirOrder(t *testing.T) {
-	var lessons []*Lesson
+	var lessons []*coursefile.Summary
 	for i, entry := range []string{"loop", "loop\norder: 100", "loop\norder: 20", "queue"} {
-		l, err := Parse("x.iq", "id: "+"abcd"[i:i+1]+"\n\nAdd a\n==== course\npart: "+entry)
-		if err != nil {
-			t.Fatal(err)
-		}
-		lessons = append(lessons, l)
+		lessons = append(lessons, summarize("x.iq", "id: "+"abcd"[i:i+1]+"\n\nAdd a\n==== course\npart: "+entry))
 	}
 	got := ""
-	for _, part := range planned(lessons) {
+	for _, part := range newIndex(lessons).Parts {
 		for _, l := range part.Lessons {
 			got += l.ID
 		}

@@ -65,7 +65,7 @@ func ParseExercise(name, text string) (*Exercise, error) {
 	if err != nil {
 		return nil, err
 	}
-	if x.Lesson = l; Find(l.After[0]) == nil {
+	if x.Lesson = l; Index().Find(l.After[0]) == nil {
 		return nil, failure(name, l.headers["after"], "", fmt.Errorf("after: there is no lesson %q: expected a number such as S02", l.After[0]))
 	}
 	l.exercise = x
@@ -344,27 +344,27 @@ func practised() (all []*Exercise) {
 		translateBuiltIn(x.Lesson, "exercises/"+name)
 		all = append(all, x)
 	}
-	order := InOrder()
+	index := Index()
 	slices.SortStableFunc(all, func(a, b *Exercise) int {
-		return slices.Index(order, Find(a.After[0])) - slices.Index(order, Find(b.After[0]))
+		return index.Position(a.After[0]) - index.Position(b.After[0])
 	})
 	return all
 }
 
 // Exercises are all of them, in the order in which to do them.
-func Exercises() []*Exercise { return exercises }
+func Exercises() []*Exercise { return exercises.Get() }
 
 // ExerciseNamed is the exercise of that id, or nil.
 func ExerciseNamed(id string) *Exercise {
-	if i := slices.IndexFunc(exercises, func(x *Exercise) bool { return x.ID == id }); i >= 0 {
-		return exercises[i]
+	if i := slices.IndexFunc(Exercises(), func(x *Exercise) bool { return x.ID == id }); i >= 0 {
+		return Exercises()[i]
 	}
 	return nil
 }
 
 // Exercises are those that follow a lesson of the part.
 func (p Part) Exercises() (of []*Exercise) {
-	for _, x := range exercises {
+	for _, x := range Exercises() {
 		if slices.Contains(p.Lessons, Find(x.After[0])) {
 			of = append(of, x)
 		}
@@ -374,8 +374,8 @@ func (p Part) Exercises() (of []*Exercise) {
 
 // Following is the exercise after this one; nil after the last.
 func (x *Exercise) Following() *Exercise {
-	if i := slices.Index(exercises, x); i+1 < len(exercises) {
-		return exercises[i+1]
+	if i := slices.Index(Exercises(), x); i+1 < len(Exercises()) {
+		return Exercises()[i+1]
 	}
 	return nil
 }

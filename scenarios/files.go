@@ -2,7 +2,11 @@
 
 package scenarios
 
-import "embed"
+import (
+	"embed"
+
+	"github.com/informerscope/informerscope/internal/lazy"
+)
 
 //go:embed lessons/*.iq lessons/*.md glossary*.md
 var files embed.FS
@@ -20,9 +24,9 @@ var languageZH string
 var errorsZH string
 
 var (
-	course    = sorted()
-	parts     = placed(planned(course))
-	exercises = practised()
-	paths     = walked()
-	glossary  = written()
+	course       = lazy.New(readCatalog)
+	exercises    = lazy.New(practised)
+	paths        = lazy.New(walked)
+	glossary     = lazy.New(written)
+	lessonLabels = lazy.New(readLessonLabels)
 )

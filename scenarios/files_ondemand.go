@@ -6,6 +6,7 @@ import (
 	"embed"
 
 	"github.com/informerscope/informerscope/internal/chinese"
+	"github.com/informerscope/informerscope/internal/lazy"
 	"github.com/informerscope/informerscope/internal/ondemand"
 )
 
@@ -19,28 +20,32 @@ var labelsZH, languageZH, errorsZH string
 
 // These are empty until LoadCourse runs.
 var (
-	course    []*Lesson
-	parts     []Part
-	exercises []*Exercise
-	paths     []Path
-	glossary  []*Term
+	course       *lazy.Value[catalog]
+	exercises    *lazy.Value[[]*Exercise]
+	paths        *lazy.Value[[]Path]
+	glossary     *lazy.Value[[]*Term]
+	lessonLabels *lazy.Value[map[labelKey]string]
 )
 
-// LoadCourse parses the lessons, exercises and glossary. The linker leaves them out of a program that does not call it.
+// LoadCourse makes the lessons, exercises and glossary available. The linker leaves them out of a program that does not call it.
 func LoadCourse() {
-	course = sorted()
-	parts = placed(planned(course))
-	exercises = practised()
-	paths = walked()
-	glossary = written()
+	course = lazy.New(readCatalog)
+	exercises = lazy.New(practised)
+	paths = lazy.New(walked)
+	glossary = lazy.New(written)
+	lessonLabels = lazy.New(readLessonLabels)
 	ondemand.Translations.OnLoad(func() {
-		for _, l := range course {
-			translateBuiltIn(l, lessonFolder+l.ID)
+		// Anything that is parsed later gets its translation then.
+		for _, lesson := range course.Peek().lessons {
+			if l := lesson.Peek(); l != nil {
+				translateBuiltIn(l, lessonFolder+l.ID)
+			}
 		}
-		for _, x := range exercises {
+		for _, x := range exercises.Peek() {
 			translateBuiltIn(x.Lesson, "exercises/"+x.ID)
 		}
-		glossary = written()
+		glossary = lazy.New(written)
+		lessonLabels = lazy.New(readLessonLabels)
 	})
 }
 

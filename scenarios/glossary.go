@@ -88,7 +88,7 @@ func latin(r rune) bool {
 }
 
 // Glossary is all terms, in the order in which one meets them.
-func Glossary() []*Term { return glossary }
+func Glossary() []*Term { return glossary.Get() }
 
 // TermNamed is the term of that id, or nil.
 func TermNamed(id string) *Term {
@@ -177,7 +177,7 @@ func readTerms(terms []*Term, file, lang, text string) ([]*Term, error) {
 		case (mark == ">" || mark == ">~") && lang == "en":
 			t.Beside = mark == ">~"
 			for _, id := range strings.Fields(rest) {
-				if Find(id) == nil {
+				if Index().Find(id) == nil {
 					return nil, at.fail("there is no lesson %q", id)
 				}
 				t.Lessons = append(t.Lessons, id)

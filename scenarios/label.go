@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/chinese"
@@ -22,12 +23,33 @@ type labelTranslation struct {
 // Label translates a step's label with the built-in lessons' labels and the shared patterns. It returns
 // any other label, such as "MODIFIED p1@11", unchanged.
 func Label(lang, label string) string {
-	for _, l := range course {
-		if translated := l.ownLabel(lang, label); translated != "" {
-			return translated
-		}
+	if translated := lessonLabels.Get()[labelKey{lang, label}]; translated != "" {
+		return translated
 	}
 	return labels[lang].Label(label)
+}
+
+type labelKey struct{ lang, english string }
+
+// readLessonLabels returns the translated labels of the built-in lessons without parsing the lessons. If several
+// translate a label, the lowest number wins. A test checks that the result agrees with [Lesson.Translate].
+func readLessonLabels() map[labelKey]string {
+	all := map[labelKey]string{}
+	for _, lang := range Languages[1:] {
+		for _, s := range Index().ByNumber {
+			prose, _ := Files(s.ID + "." + lang + ".md")
+			_, section, _ := strings.Cut(prose, "# "+labelsHeading)
+			section, _, _ = strings.Cut(section, "\n# ")
+			for line := range strings.Lines(section) {
+				english, translated, ok := strings.Cut(trimSpace(line), " = ")
+				key := labelKey{lang, english}
+				if ok && all[key] == "" {
+					all[key] = translated
+				}
+			}
+		}
+	}
+	return all
 }
 
 // Label is like the function [Label], but it prefers the lesson's own translation. l can be nil.

@@ -289,46 +289,12 @@ func translateBuiltIn(l *Lesson, name string) {
 	}
 }
 
-// sorted parses all embedded lessons. A test holds that they parse; so a failure here is a
-// broken build.
-func sorted() []*Lesson {
-	entries, err := files.ReadDir(strings.TrimSuffix(lessonFolder, "/"))
-	if err != nil {
-		panic("scenarios: " + err.Error())
-	}
-	var all []*Lesson
-	for _, e := range entries {
-		name, ok := strings.CutSuffix(lessonFolder+e.Name(), ".iq")
-		if !ok {
-			continue
-		}
-		text, _ := readFile(name + ".iq")
-		l, err := Parse("scenarios/"+name+".iq", text)
-		if err != nil {
-			panic(err)
-		}
-		translateBuiltIn(l, name)
-		all = append(all, l)
-	}
-	slices.SortStableFunc(all, func(a, b *Lesson) int {
-		return cmp.Or(cmp.Compare(len(a.Number), len(b.Number)), strings.Compare(a.Number, b.Number))
-	})
-	return all
-}
-
 // List returns the lessons in the order of their numbers, which is that in which they were written;
 // InOrder is that of the course.
-func List() []*Lesson { return course }
+func List() []*Lesson { return course.Get().parse(Index().ByNumber) }
 
 // Find returns the lesson with that id, number or place in the course, or nil.
-func Find(id string) *Lesson {
-	for _, l := range course {
-		if id != "" && (l.ID == id || strings.EqualFold(l.Number, id) || l.place == id) {
-			return l
-		}
-	}
-	return nil
-}
+func Find(id string) *Lesson { return course.Get().lessons[Index().Find(id)].Get() }
 
 // known fails when the lesson does not run on the engine.
 func (l *Lesson) known(engine string) error {

@@ -60,12 +60,12 @@ var classes = []struct {
 }
 
 // Paths are the classes that the course can be taught in.
-func Paths() []Path { return paths }
+func Paths() []Path { return paths.Get() }
 
 // PathNamed is the path of that id, or nil.
 func PathNamed(id string) *Path {
-	if i := slices.IndexFunc(paths, func(p Path) bool { return p.ID == id }); i >= 0 {
-		return &paths[i]
+	if i := slices.Index(Index().Plans, id); i >= 0 {
+		return &Paths()[i]
 	}
 	return nil
 }
