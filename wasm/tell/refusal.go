@@ -100,7 +100,7 @@ const (
 // NoLesson says that there is no lesson of that name, and which ones are called nearly so.
 func (t Teller) NoLesson(id string) string {
 	var ids []string
-	for _, l := range scenarios.List() {
+	for _, l := range scenarios.Index().ByNumber {
 		ids = append(ids, l.ID)
 	}
 	near := sim.Nearest(id[:min(len(id), maxName)], ids, maxNear)

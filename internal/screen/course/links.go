@@ -1,6 +1,7 @@
 package course
 
 import (
+	"slices"
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/diagram/loop"
@@ -33,7 +34,8 @@ func (co *Course) quizAnchor(of string) *dom.Node {
 // ExercisesAfter returns a link to each exercise that practises a lesson.
 func (co *Course) ExercisesAfter(l *scenarios.Lesson) (links []*dom.Node) {
 	for _, x := range scenarios.Exercises() {
-		if l.Ours() && corepath.LessonOf(x).ID == l.ID {
+		needsLesson := l.Ours() && slices.Contains(x.After, l.Number)
+		if needsLesson && corepath.LessonOf(x).ID == l.ID {
 			link := dom.A().DataSet("act", "exercise").Href(co.Href(route.Hash{Page: "play", Exercise: x.ID})).Body(dom.Markup(co.T("lesson.exercise", "title", x.Text(co.Lang(), "title")))...)
 			links = append(links, dom.P().Class("toquiz").Body(link))
 		}
@@ -47,7 +49,7 @@ func (co *Course) CoreRows(row func(link *dom.Node, s corepath.Stop) *dom.Node) 
 	group := func(id string, rows ...*dom.Node) *dom.Node {
 		return dom.Div().Class("stage-of-path").Body(dom.H3().Text(co.T("core."+id)), dom.Ol().Body(rows...))
 	}
-	for i, stage := range corepath.Stages {
+	for i, stage := range corepath.Stages() {
 		var rows []*dom.Node
 		if i == 0 {
 			rows = append(rows, page(corepath.Start))

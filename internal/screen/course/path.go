@@ -28,7 +28,7 @@ func (co *Course) Continue() (link, title string) {
 	if next < 0 {
 		return "", ""
 	}
-	return co.stopLink(corepath.Stops()[next])
+	return co.stopLink(corepath.StopAt(next + 1))
 }
 
 func (co *Course) stopLink(s corepath.Stop) (link, title string) {
@@ -43,7 +43,7 @@ func (co *Course) afterStop(position int) (link, title string) {
 	if position == corepath.Length() {
 		return co.Href(route.Hash{Page: "course"}), co.T("core.choose")
 	}
-	return co.stopLink(corepath.Stops()[position])
+	return co.stopLink(corepath.StopAt(position + 1))
 }
 
 func (co *Course) lessonLink(l *scenarios.Lesson) (link, title string) {
@@ -136,11 +136,10 @@ func (co *Course) Onward() (link, title string) {
 
 // PartName returns the title of a lesson's part of the course, or the tagline for a lesson outside the course.
 func (co *Course) PartName(l *scenarios.Lesson) string {
-	_, part := scenarios.PartOf(l.On(l.Queues[0]))
-	if part == nil {
+	if !l.Ours() {
 		return co.T("page.tagline")
 	}
-	return co.T("course." + part.ID)
+	return co.T("course." + scenarios.Index().Find(l.ID).Part)
 }
 
 // corePosition returns the screen's number on the core path, or 0.

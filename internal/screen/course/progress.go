@@ -104,10 +104,11 @@ func (co *Course) Completed(s corepath.Stop) bool {
 
 // coreDone returns whether each stop of the core path is completed, starting with "Start here".
 func (co *Course) coreDone() (done []bool) {
-	for _, s := range corepath.Stops() {
-		done = append(done, co.Completed(s))
+	done = append(done, co.Completed(corepath.Start))
+	for _, l := range scenarios.Index().CorePath {
+		done = append(done, co.Progress().Has(l.ID))
 	}
-	return done
+	return append(done, co.Completed(corepath.Recap), co.Completed(corepath.Lab))
 }
 
 // CoreScore returns the number of completed stops on the core path.

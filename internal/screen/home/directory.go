@@ -33,7 +33,7 @@ func (d Directory) View(env Env) *dom.Node {
 		column("core-path", "core.title", quiet(d.CoreAbout), dom.Div().Body(d.CorePath...), dom.P().Class("sub").Text(checked)),
 		column("", "front.symptoms", quiet(t("front.symptoms.about")), d.Symptoms),
 		column("own", "home.all",
-			page("course", "course.title", counted(t, "home.course", len(scenarios.InOrder()))),
+			page("course", "course.title", counted(t, "home.course", len(scenarios.Index().InOrder))),
 			page("gallery", "gallery.title", t("figures.home")),
 			page("teach", "teach.title", t("home.teach")),
 			link("sample", d.SampleRecording, "viewer.home.sample", t("front.sample")),

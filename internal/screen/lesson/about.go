@@ -112,8 +112,9 @@ func (p *Page) endOn(place string) *dom.Node {
 	if wrong := len(p.Wrong()); wrong > 0 {
 		body = append(body, p.retry(p.T("ask.missed", "n", strconv.Itoa(wrong)), false))
 	}
-	if part := scenarios.LastOf(pl.Lesson.On(pl.Lesson.Queues[0])); part != nil && corepath.Position(pl.Lesson) == 0 {
-		body = append(body, p.Course.QuizLink(part.ID))
+	isBranch := pl.Lesson.Ours() && corepath.Position(pl.Lesson) == 0
+	if part := scenarios.Index().PartEndingWith(pl.Lesson.ID); part != "" && isBranch {
+		body = append(body, p.Course.QuizLink(part))
 	}
 	if place == "wide" { // the other places have no room, and about lists them too
 		body = append(body, p.Course.ExercisesAfter(pl.Lesson)...)

@@ -68,7 +68,7 @@ func (p *Page) open() {
 	}
 	if found == nil {
 		p.Say(screen.NoLesson(p.Hash.Lesson), true)
-		found = scenarios.List()[0]
+		found = scenarios.Find(scenarios.Index().ByNumber[0].ID)
 		*p.Hash = p.Hash.Instead(found.ID)
 	}
 	if found.Exercise() != nil {

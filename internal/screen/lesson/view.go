@@ -86,6 +86,8 @@ func (p *Page) details() []*dom.Node {
 	if !p.Tidy() {
 		orders = p.Explorer.OrdersBelow()
 		code = p.Code.CodeOn("phone")
+	}
+	if !p.Tidy() && p.Layout() != "embed" { // an embed never shows the links, for which other lessons are parsed
 		about = p.about()
 	}
 	panels := p.Panels

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/coursefile"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -43,9 +44,9 @@ func Parse(text string) *Record {
 	return r
 }
 
-// lessonWithID is scenarios.Find without the other names of a lesson, such as its place in the course.
-func lessonWithID(id string) *scenarios.Lesson {
-	if l := scenarios.Find(id); l != nil && l.ID == id {
+// lessonWithID returns a lesson's summary, or nil. It does not accept a lesson's number or place.
+func lessonWithID(id string) *coursefile.Summary {
+	if l := scenarios.Index().Find(id); l != nil && l.ID == id {
 		return l
 	}
 	return nil
@@ -77,14 +78,14 @@ func (r *Record) parseMarks(text string) {
 	if l == nil {
 		return
 	}
-	for _, q := range quiz.Questions(l) {
+	for _, question := range l.Questions {
 		for word := range strings.SplitSeq(list, ",") {
-			if len(word) < 2 || word[1:] != q.Gate.ID {
+			if len(word) < 2 || word[1:] != question {
 				continue
 			}
 			switch mark := Mark(word[0]); mark {
 			case Right, Forgotten, Wrong, Corrected:
-				r.Marks.set(q, mark)
+				r.Marks.set(l.ID, question, mark)
 			}
 		}
 	}

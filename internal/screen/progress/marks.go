@@ -55,15 +55,15 @@ func (m Marks) AllMissed() (missed []quiz.Question) {
 // Answer records an answer, and reports whether the mark changed.
 func (m Marks) Answer(q quiz.Question, right bool) bool {
 	before := m.Of(q)
-	m.set(q, before.after(right))
+	m.set(q.Lesson.ID, q.Gate.ID, before.after(right))
 	return m.Of(q) != before
 }
 
-func (m Marks) set(q quiz.Question, mark Mark) {
-	if m[q.Lesson.ID] == nil {
-		m[q.Lesson.ID] = map[string]Mark{}
+func (m Marks) set(lesson, question string, mark Mark) {
+	if m[lesson] == nil {
+		m[lesson] = map[string]Mark{}
 	}
-	m[q.Lesson.ID][q.Gate.ID] = mark
+	m[lesson][question] = mark
 }
 
 // FirstTry returns the score of the first answers to a lesson's questions.

@@ -52,12 +52,15 @@ func Plan(id string) *scenarios.Path {
 }
 
 // partIndex returns the position in the course of the part with that id, or -1.
-func partIndex(id string) int {
-	return slices.IndexFunc(scenarios.Course(), func(part scenarios.Part) bool { return part.ID == id })
-}
+func partIndex(id string) int { return scenarios.Index().PartIndex(id) }
 
 // IsScored reports whether id names a quiz whose best score is stored.
-func IsScored(id string) bool { return Plan(id) != nil || partIndex(id) >= 0 }
+func IsScored(id string) bool {
+	if plan, ok := strings.CutPrefix(id, ClassPrefix); ok {
+		return slices.Contains(scenarios.Index().Plans, plan)
+	}
+	return partIndex(id) >= 0
+}
 
 // Title returns the title of a quiz.
 func Title(say tell.Say, id string) string {

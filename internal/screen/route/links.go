@@ -54,7 +54,7 @@ func Resolve(link string) (Hash, []tell.Problem) {
 		h.Page = "start"
 	}
 	if h.isLesson() && h.Lesson == "" && !h.File {
-		h.Lesson = scenarios.List()[0].ID
+		h.Lesson = scenarios.Index().ByNumber[0].ID
 	}
 	return h, problems
 }

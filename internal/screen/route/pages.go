@@ -84,15 +84,10 @@ func (p Page) choices() []string {
 	return append([]string{""}, p.of()...)
 }
 
-func classPlans() (ids []string) {
-	for _, path := range scenarios.Paths() {
-		ids = append(ids, path.ID)
-	}
-	return ids
-}
+func classPlans() []string { return scenarios.Index().Plans }
 
 func quizzes() (ids []string) {
-	for _, part := range scenarios.Course() {
+	for _, part := range scenarios.Index().Parts {
 		ids = append(ids, part.ID)
 	}
 	for _, plan := range classPlans() {

@@ -76,6 +76,7 @@ var courseIndex = sync.OnceValue(newIndex)
 func init() {
 	ondemand.Translations.OnLoad(func() {
 		topics = sync.OnceValue(builtInTopics)
+		symptoms = sync.OnceValue(builtInSymptoms)
 		courseIndex = sync.OnceValue(newIndex)
 	})
 }

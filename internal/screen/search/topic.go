@@ -83,6 +83,4 @@ func (t *Topic) Title(lang string) string { return cmp.Or(t.texts["title."+lang]
 func (t *Topic) Note(lang string) string { return cmp.Or(t.texts["note."+lang], t.texts["note.en"]) }
 
 // Symptoms returns the common problems that the home page lists. Each has at least one step.
-func Symptoms() []*Topic {
-	return slices.DeleteFunc(slices.Clone(topics()), func(t *Topic) bool { return !t.symptom })
-}
+func Symptoms() []*Topic { return slices.Clone(symptoms()) }

@@ -19,26 +19,34 @@ var topicsFile string
 
 var topics = sync.OnceValue(builtInTopics)
 
-// builtInTopics returns the topics of the lessons and of topics.txt, sorted by their order fields. It
+// symptoms are read separately, so that the home page parses only the lessons that they name.
+var symptoms = sync.OnceValue(builtInSymptoms)
+
+func builtInTopics() []*Topic { return readTopics(coursefile.TopicKinds...) }
+
+func builtInSymptoms() []*Topic { return readTopics(coursefile.Symptom) }
+
+// readTopics returns the topics of some kinds in the lessons and in topics.txt, sorted by their order fields. It
 // panics on an error, because the files are embedded and a test reads them.
-func builtInTopics() (all []*Topic) {
+func readTopics(kinds ...string) (all []*Topic) {
 	add := func(topics []*Topic, err error) {
 		if err != nil {
 			panic(err)
 		}
 		all = append(all, topics...)
 	}
-	for _, l := range scenarios.List() {
-		add(lessonTopics(l))
+	for _, s := range scenarios.Index().ByNumber {
+		add(lessonTopics(s, kinds))
 	}
-	add(parseTopics(topicsFile))
+	add(parseTopics(topicsFile, kinds))
 	slices.SortStableFunc(all, func(a, b *Topic) int { return cmp.Compare(a.order, b.order) })
 	return all
 }
 
 // lessonTopics reads the topics in a lesson's file and its translations.
-func lessonTopics(l *scenarios.Lesson) (all []*Topic, err error) {
-	for _, entry := range l.CourseSection("en").Of(coursefile.TopicKinds...) {
+func lessonTopics(s *coursefile.Summary, kinds []string) (all []*Topic, err error) {
+	for _, entry := range s.Section.Of(kinds...) {
+		l := scenarios.Find(s.ID)
 		t := newTopic(entry)
 		for _, lang := range scenarios.Languages {
 			from := origin{file: l.File, lesson: l.ID, langs: []string{lang}}
@@ -55,7 +63,7 @@ func lessonTopics(l *scenarios.Lesson) (all []*Topic, err error) {
 }
 
 // parseTopics reads the text of topics.txt.
-func parseTopics(file string) (all []*Topic, err error) {
+func parseTopics(file string, kinds []string) (all []*Topic, err error) {
 	from := origin{file: "topics.txt", langs: scenarios.Languages}
 	var section coursefile.Section
 	for i, line := range strings.Split(file, "\n") {
@@ -63,7 +71,7 @@ func parseTopics(file string) (all []*Topic, err error) {
 			return nil, fmt.Errorf("%s:%d: %w", from.file, i+1, err)
 		}
 	}
-	for _, entry := range section {
+	for _, entry := range section.Of(kinds...) {
 		t := newTopic(entry)
 		if err := t.read(from, entry); err != nil {
 			return nil, err

@@ -8,17 +8,17 @@ import (
 	"strings"
 	"time"
 
-	_ "github.com/informerscope/informerscope/internal/screen/course/builtincourse" // for Stages
+	_ "github.com/informerscope/informerscope/internal/screen/course/builtincourse" // for scenarios.Index
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// Stages are the groups of lessons between "Start here" and the recap. A title is the message core.ID.
-var Stages = scenarios.CorePath()
+// Stages returns the groups of lessons between "Start here" and the recap. A title is the message core.ID.
+func Stages() []scenarios.Part { return scenarios.CorePath() }
 
 // Lessons returns the lessons of the path in order, without "Start here".
 func Lessons() (all []*scenarios.Lesson) {
-	for _, s := range Stages {
+	for _, s := range Stages() {
 		all = append(all, s.Lessons...)
 	}
 	return all
@@ -52,16 +52,34 @@ func Stops() []Stop {
 	return append(all, Recap, Lab)
 }
 
+// StopAt returns the stop with a position from 1 to Length. Unlike Stops, it parses at most one lesson.
+func StopAt(position int) Stop {
+	for _, page := range []Stop{Start, Recap, Lab} {
+		if page.Position() == position {
+			return page
+		}
+	}
+	return Stop{Lesson: scenarios.Find(scenarios.Index().CorePath[position-2].ID)}
+}
+
 // Position returns the stop's number, where Start is 1. It returns 0 if the stop is not on the path.
 func (s Stop) Position() int {
 	if s.Lesson != nil {
 		return Position(s.Lesson)
 	}
-	return slices.Index(Stops(), s) + 1
+	switch s {
+	case Start:
+		return 1
+	case Recap:
+		return Length() - 1
+	case Lab:
+		return Length()
+	}
+	return 0
 }
 
-// Length returns the number of stops.
-func Length() int { return len(Stops()) }
+// Length returns the number of stops: the lessons, Start, Recap and Lab.
+func Length() int { return len(scenarios.Index().CorePath) + 3 }
 
 // Position returns a lesson's number on the path, where "Start here" is 1. It returns 0 for a
 // branch, for a user's own scenario and for nil.
@@ -69,7 +87,8 @@ func Position(l *scenarios.Lesson) int {
 	if l == nil {
 		return 0
 	}
-	i := slices.IndexFunc(Lessons(), func(core *scenarios.Lesson) bool { return core.ID == l.ID })
+	index := scenarios.Index()
+	i := slices.Index(index.CorePath, index.Find(l.ID))
 	if i < 0 || !l.Ours() {
 		return 0
 	}
@@ -87,17 +106,18 @@ func OwnNumber(l *scenarios.Lesson) string {
 
 // Next returns the lesson after l on the path, or nil if l is the last one or is not on the path.
 func Next(l *scenarios.Lesson) *scenarios.Lesson {
-	if n := Position(l); n > 0 && n <= len(Lessons()) {
-		return Lessons()[n-1]
+	if n := Position(l); n > 0 {
+		return StopAt(n + 1).Lesson
 	}
 	return nil
 }
 
 // Branches returns the lessons off the path that name l as a prerequisite.
 func Branches(l *scenarios.Lesson) (branches []*scenarios.Lesson) {
-	for _, other := range scenarios.InOrder() {
-		if slices.Contains(other.After, l.Number) && Position(other) == 0 {
-			branches = append(branches, other)
+	index := scenarios.Index()
+	for _, other := range index.InOrder {
+		if slices.Contains(other.After, l.Number) && !slices.Contains(index.CorePath, other) {
+			branches = append(branches, scenarios.Find(other.ID))
 		}
 	}
 	return branches
