@@ -22,6 +22,7 @@ import (
 	"github.com/hajimehoshi/ebiten/v2"
 
 	"github.com/informerscope/informerscope/internal/ui/app"
+	"github.com/informerscope/informerscope/internal/ui/browser"
 )
 
 type host struct {
@@ -189,6 +190,7 @@ func (h *host) run() {
 	ebiten.SetFPSMode(ebiten.FPSModeVsyncOffMinimum)
 	ebiten.SetScreenClearedEveryFrame(false) // Draw replaces every pixel
 	go func() {
+		browser.Yield() // the task that calls run also renders the page for the first time
 		var err error
 		// A browser can refuse a WebGL context, or take it away in the middle of a call.
 		app.Try(func() {

@@ -59,11 +59,12 @@ func (g *liveGraph) start(p *Page) {
 		return nil
 	})
 	if app.InBrowser {
-		browser.Window().Get("IntersectionObserver").New(app.FuncOf(func(_ app.Value, args []app.Value) any {
+		observer := browser.Window().Get("IntersectionObserver").New(app.FuncOf(func(_ app.Value, args []app.Value) any {
 			g.offScreen = !args[0].Index(args[0].Length() - 1).Get("isIntersecting").Bool()
 			g.wake()
 			return nil
-		})).Call("observe", browser.Element(stage.ID))
+		}))
+		p.later(func() { observer.Call("observe", browser.Element(stage.ID)) }) // the first link opens before the stage exists
 	}
 }
 

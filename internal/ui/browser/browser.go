@@ -34,6 +34,20 @@ func Once(f func(args []app.Value)) app.Func {
 // Soon calls f once, after ms milliseconds.
 func Soon(f func(), ms int) { Window().Call("setTimeout", Once(func([]app.Value) { f() }), ms) }
 
+// Yield ends the browser's current task, and returns in a later one. Do not call it from a JavaScript callback,
+// which cannot block. It uses a message, because browsers delay the timers of a hidden tab.
+func Yield() {
+	if !app.InBrowser {
+		return
+	}
+	resumed := make(chan struct{})
+	channel := Window().Get("MessageChannel").New()
+	channel.Get("port1").Set("onmessage", Once(func([]app.Value) { close(resumed) }))
+	channel.Get("port2").Call("postMessage", nil)
+	<-resumed
+	channel.Get("port1").Call("close")
+}
+
 // Settled calls good with the promise's value, or bad with its error.
 func Settled(promise app.Value, good, bad func(app.Value)) {
 	var yes, no app.Func
