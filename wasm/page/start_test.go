@@ -50,7 +50,7 @@ func TestAPageParsesOnlyTheLessonsThatItNeeds(t *testing.T) {
 		{"branch", "#s=gone-relist&step=3&lang=zh", 2},
 		{"embed", "#embed&s=dirty-and-processing", 2},
 		{"playground", "#p=play", 1},
-		{"home", "#", 50},
+		{"home", "#", 25},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if os.Getenv(inChild) == "" { // a lesson stays parsed, so each case needs a new process

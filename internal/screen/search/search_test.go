@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/analysis/rules"
-	"github.com/informerscope/informerscope/internal/coursefile"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/scenarios"
@@ -219,7 +218,7 @@ func TestParseTopicsErrors(t *testing.T) {
 		"topic: x\nsteps: pages@nope":    `no step "nope"`,
 		"topic: x\nsteps: pages@end/odd": `queue "odd"`,
 	} {
-		if _, err := parseTopics(text, coursefile.TopicKinds); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := parseTopics(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %s", text, err, want)
 		}
 	}

@@ -82,5 +82,5 @@ func (t *Topic) Title(lang string) string { return cmp.Or(t.texts["title."+lang]
 // Note is a short answer, or says what the lessons leave out. A covered topic may have none.
 func (t *Topic) Note(lang string) string { return cmp.Or(t.texts["note."+lang], t.texts["note.en"]) }
 
-// Symptoms returns the common problems that the home page lists. Each has at least one step.
+// Symptoms returns the common problems that the home page lists. Each has only its first step.
 func Symptoms() []*Topic { return slices.Clone(symptoms()) }

@@ -19,51 +19,85 @@ var topicsFile string
 
 var topics = sync.OnceValue(builtInTopics)
 
-// symptoms are read separately, so that the home page parses only the lessons that they name.
-var symptoms = sync.OnceValue(builtInSymptoms)
-
-func builtInTopics() []*Topic { return readTopics(coursefile.TopicKinds...) }
-
-func builtInSymptoms() []*Topic { return readTopics(coursefile.Symptom) }
-
-// readTopics returns the topics of some kinds in the lessons and in topics.txt, sorted by their order fields. It
+// builtInTopics returns the topics of the lessons and of topics.txt, sorted by their order fields. It
 // panics on an error, because the files are embedded and a test reads them.
-func readTopics(kinds ...string) (all []*Topic) {
+func builtInTopics() (all []*Topic) {
 	add := func(topics []*Topic, err error) {
 		if err != nil {
 			panic(err)
 		}
 		all = append(all, topics...)
 	}
-	for _, s := range scenarios.Index().ByNumber {
-		add(lessonTopics(s, kinds))
+	for _, l := range scenarios.List() {
+		add(lessonTopics(l))
 	}
-	add(parseTopics(topicsFile, kinds))
-	slices.SortStableFunc(all, func(a, b *Topic) int { return cmp.Compare(a.order, b.order) })
+	add(parseTopics(topicsFile))
+	slices.SortStableFunc(all, byOrder)
 	return all
 }
 
+func byOrder(a, b *Topic) int { return cmp.Compare(a.order, b.order) }
+
+var symptoms = sync.OnceValue(builtInSymptoms)
+
+// builtInSymptoms reads the lessons' symptoms without the other topics, so that the home page parses only the
+// lessons that it links to.
+func builtInSymptoms() (all []*Topic) {
+	for _, s := range scenarios.Index().ByNumber {
+		for _, entry := range s.Section.Of(coursefile.Symptom) {
+			t, err := lessonTopic(scenarios.Find(s.ID), withFirstStep(entry))
+			if err != nil {
+				panic(err)
+			}
+			all = append(all, t)
+		}
+	}
+	slices.SortStableFunc(all, byOrder)
+	return all
+}
+
+// withFirstStep returns a copy of an entry whose steps field names only its first step.
+func withFirstStep(entry coursefile.Entry) coursefile.Entry {
+	entry.Fields = slices.Clone(entry.Fields)
+	for i, f := range entry.Fields {
+		if f.Key == "steps" {
+			entry.Fields[i].Value = strings.Fields(f.Value)[0]
+		}
+	}
+	return entry
+}
+
 // lessonTopics reads the topics in a lesson's file and its translations.
-func lessonTopics(s *coursefile.Summary, kinds []string) (all []*Topic, err error) {
-	for _, entry := range s.Section.Of(kinds...) {
-		l := scenarios.Find(s.ID)
-		t := newTopic(entry)
-		for _, lang := range scenarios.Languages {
-			from := origin{file: l.File, lesson: l.ID, langs: []string{lang}}
-			if lang != "en" {
-				from.file = strings.TrimSuffix(l.File, "iq") + lang + ".md"
-			}
-			if err := t.read(from, l.CourseSection(lang).Find(entry.Kind, entry.ID)); err != nil {
-				return nil, err
-			}
+func lessonTopics(l *scenarios.Lesson) (all []*Topic, err error) {
+	for _, entry := range l.CourseSection("en").Of(coursefile.TopicKinds...) {
+		t, err := lessonTopic(l, entry)
+		if err != nil {
+			return nil, err
 		}
 		all = append(all, t)
 	}
 	return all, nil
 }
 
+// lessonTopic reads an English entry and its translations.
+func lessonTopic(l *scenarios.Lesson, english coursefile.Entry) (*Topic, error) {
+	t := newTopic(english)
+	for _, lang := range scenarios.Languages {
+		from := origin{file: l.File, lesson: l.ID, langs: []string{lang}}
+		entry := english
+		if lang != "en" {
+			from.file = strings.TrimSuffix(l.File, "iq") + lang + ".md"
+			entry = l.CourseSection(lang).Find(english.Kind, english.ID)
+		}
+		if err := t.read(from, entry); err != nil {
+			return nil, err
+		}
+	}
+	return t, nil
+}
+
 // parseTopics reads the text of topics.txt.
-func parseTopics(file string, kinds []string) (all []*Topic, err error) {
+func parseTopics(file string) (all []*Topic, err error) {
 	from := origin{file: "topics.txt", langs: scenarios.Languages}
 	var section coursefile.Section
 	for i, line := range strings.Split(file, "\n") {
@@ -71,7 +105,7 @@ func parseTopics(file string, kinds []string) (all []*Topic, err error) {
 			return nil, fmt.Errorf("%s:%d: %w", from.file, i+1, err)
 		}
 	}
-	for _, entry := range section.Of(kinds...) {
+	for _, entry := range section {
 		t := newTopic(entry)
 		if err := t.read(from, entry); err != nil {
 			return nil, err
