@@ -119,6 +119,9 @@ const useImports = "var _ = []any{sync.OnceFunc, time.Now, apierrors.IsConflict,
 
 // The learner's test is built once with all the mistakes. Each runs in its own process, because some never end.
 func TestMistakesGetTheirHints(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds and grades many controllers; make lab runs it")
+	}
 	files := map[string]string{}
 	var controllers []string
 	for i, mistake := range mistakes {

@@ -43,6 +43,9 @@ var correct = map[string]trial.Factory{
 func TestCorrectControllersPass(t *testing.T) {
 	for name, factory := range correct {
 		t.Run(name, func(t *testing.T) {
+			if testing.Short() && name != "solution" {
+				t.Skip("takes seconds; make lab runs it")
+			}
 			if failure := trial.Run(t, io.Discard, "", factory); failure != nil {
 				t.Fatal(failure)
 			}
