@@ -173,7 +173,7 @@
   }
 
   /**
-   * Downloads a binary. It returns a response for streaming compilation, whether the binary is split, and
+   * Downloads a binary. It returns a response for streaming compilation, and
    * the URL of the file or of its first part. If reading or compiling the response fails, pass the error
    * to rethrow, which adds the file's name and whether the file is damaged.
    * @param {object} options
@@ -195,7 +195,7 @@
       // A broken connection and a truncated gzip file cause the same error, but only the file arrives whole.
       throw Object.assign(error, { file: file.url, damaged: error instanceof TypeError && file.arrived() });
     };
-    return { url: file.url, split: Boolean(parts), response, rethrow };
+    return { url: file.url, response, rethrow };
   }
 
   Object.assign(window, { informerscopeDownload: download });
