@@ -167,7 +167,7 @@ bench: weight ## benchmark the core and the web app; updates docs/benchmarks.md
 	$(GO) test -run '^$$' -bench . -benchtime $(BENCHTIME) ./core/... ./wasm/... ./server/... ./internal/...
 	@tools/need node chromium
 	GOOS=js GOARCH=wasm $(GO) test -exec="$(CURDIR)/tools/node-exec" -run '^$$' -bench "TenThousand|Seek" ./wasm/scene ./wasm/model
-	$(GO) test -tags 'browser bench' -count=1 -v -timeout 30m -run 'FirstPicture|FrameCost|TestTiming|LoadTiming|LiveIsCheap|LiveIndexByImage' ./server/browser
+	$(GO) test -tags 'browser bench' -count=1 -v -timeout 30m -run 'FirstPicture|LongestTask|FrameCost|TestTiming|LoadTiming|LiveIsCheap|LiveIndexByImage' ./server/browser
 	$(GO) test ./core/conformance -run TestBenchTable -tags bench -count=1 -timeout 60m -v
 	cd core/conformance/priority && $(GO) test -run TestBenchTable -tags bench -count=1 -timeout 60m -v
 

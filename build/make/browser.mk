@@ -24,7 +24,7 @@ AREA_live       = away live* proxy
 AREA_class      = class present teach turn
 AREA_recording  = changes input mermaid objects share_watch viewer
 AREA_site       = docs_* offline* publish site split
-AREA_startup    = boot layer profile programs refusals rest startup* translat*
+AREA_startup    = boot* layer profile programs refusals rest translat*
 
 BROWSER_TEST = $(GO_TEST) -count=1 -timeout 70m -parallel $(BROWSERS)
 # $(call exactly,NAMES) is a quoted pattern that matches only these tests.

@@ -45,6 +45,9 @@ func TestMain(m *testing.M) {
 		for lines.Scan() {
 			dump(lines.Text())
 		}
+		if err := lines.Err(); err != nil {
+			panic(err)
+		}
 	}()
 	os.Exit(run(ctx, os.Args[1:], os.Stdout, os.Stderr, built))
 }
