@@ -56,8 +56,8 @@ TAGS = browser cluster bench gallery install others snippets release slow soak v
 # make test covers the main job: the core, the lessons, the diagram, the screens and the proxy.
 MAIN_PACKAGES = core core/% scenarios internal/controlloop/% internal/diagram internal/diagram/% internal/screen/% wasm/% \
                 $(addprefix server/,gate hub serve upstream)
-# Of those, it leaves search and the library's development tools to the gate.
-SIDE_PACKAGES = internal/screen/search% core/chrome core/dropin core/golden core/leak core/peers/% core/versions
+# Of those, it leaves search, PNG output and the library's development tools to the gate.
+SIDE_PACKAGES = internal/screen/search% core/chrome core/dropin core/golden core/leak core/peers/% core/versions wasm/raster
 # It also leaves out the packages that need Kubernetes' typed clients or OpenAPI code, which take minutes to compile.
 HEAVY_PACKAGES = core/clientgo core/controller core/sim/internal/factory internal/live/changes tools/peers/kcm web/docs
 ALL_PACKAGES   = $(patsubst $(MODULE)%,.%,$(shell $(GO) list -e ./...))
