@@ -130,7 +130,8 @@ func TestAFrameIsReadyWhenItsPictureStands(t *testing.T) {
 WebGL2RenderingContext.prototype.getSyncParameter = function (...a) { const v = ask.apply(this, a); if (v === this.SIGNALED && meter.triangles > 0) parent.reports.push({type: "painted"}); return v; }; }`
 	site := Serve(t)
 	p := Open(t, host(site, "/?childId=child-1#embed&s=dirty-and-processing&step=5", ""), Options{WebGL: true, Before: done})
-	Eval[bool](p, `(window.asking = setInterval(() => { for (const m of [{type: "ping", id: 0}, {type: "seek", step: 2}]) f.contentWindow.postMessage({protocol: "informerscope/1", ...m}, "*"); }, 30), true)`)
+	// The host waits until the app listens. Otherwise the app could start between the two messages, and hear seek first.
+	Eval[bool](p, `(window.asking = setInterval(() => { if (f.contentWindow.informerscope?.settled) for (const m of [{type: "ping", id: 0}, {type: "seek", step: 2}]) f.contentWindow.postMessage({protocol: "informerscope/1", ...m}, "*"); }, 30), true)`)
 	p.Wait(`reports.some((m) => m.type === "step" && m.index === 2) && reports.some((m) => m.type === "resize")`)
 	Eval[bool](p, "(clearInterval(asking), true)")
 	order := Eval[[]string](p, `reports.map((m) => m.type ?? m).filter((m) => ["painted", "ready", "step"].includes(m))`)
