@@ -64,8 +64,8 @@ ALL_PACKAGES   = $(patsubst $(MODULE)%,.%,$(shell $(GO) list -e ./...))
 QUICK_PACKAGES = $(filter-out $(addprefix ./,$(SIDE_PACKAGES) $(HEAVY_PACKAGES)),$(filter $(addprefix ./,$(MAIN_PACKAGES)),$(ALL_PACKAGES)))
 REST_PACKAGES  = $(filter-out $(QUICK_PACKAGES),$(ALL_PACKAGES))
 # Packages with tests that make test shortens or leaves out.
-SLOW_PACKAGES = $(sort $(REST_PACKAGES) \
-                $(shell git grep -lE 'testing\.Short\(\)|sweep\.InTurn|^//go:build slow' -- '*_test.go' | sed 's,^,./,; s,/[^/]*$$,,'))
+SLOW_PACKAGES = $(filter $(ALL_PACKAGES),$(sort $(REST_PACKAGES) \
+                $(shell git grep -lE 'testing\.Short\(\)|sweep\.InTurn|^//go:build slow' -- '*_test.go' | sed 's,^,./,; s,/[^/]*$$,,')))
 
 # Compiling takes most of the time of the tests, and Go compiles a package again for each set of flags. All
 # targets except the releases therefore share one set. It turns off debug information and the compiler's

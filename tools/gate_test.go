@@ -65,6 +65,16 @@ func TestMakeTestCoversTheMainJob(t *testing.T) {
 	}
 }
 
+func TestUnitSlowRunsTheShortenedTestsOfThisModule(t *testing.T) {
+	needCheckout(t)
+	slow := makeWords(t, "$(SLOW_PACKAGES)")
+	for dir, want := range map[string]bool{"./core/conformance": true, "./internal/diagram/closeup": true, "./lab/selftest": false, "./tools/compat": false} {
+		if got := slices.Contains(slow, dir); got != want {
+			t.Errorf("SLOW_PACKAGES has %s: %t, want %t", dir, got, want)
+		}
+	}
+}
+
 // runCI runs a copy of .ci/run in which every stage passes at once, except for the one that is named failing.
 func runCI(t *testing.T, failing string, args ...string) (stages []string, passed bool) {
 	dir := t.TempDir()

@@ -40,6 +40,12 @@ func script(name string) string {
 	return path
 }
 
+func needCheckout(t *testing.T) {
+	if _, err := os.Stat("../.git"); err != nil {
+		t.Skip("not a checkout:", err)
+	}
+}
+
 func writeProgram(name, text string) {
 	must(0, os.MkdirAll(filepath.Dir(name), 0o755))
 	must(0, os.WriteFile(name, []byte("#!/bin/sh\n"+text+"\n"), 0o755))
@@ -91,9 +97,7 @@ func TestInstallChoosesAFolderInPath(t *testing.T) {
 }
 
 func TestACloneWithWindowsLineEndingsHasTheSameFiles(t *testing.T) {
-	if _, err := os.Stat("../.git"); err != nil {
-		t.Skip("not a checkout:", err)
-	}
+	needCheckout(t)
 	must(os.ReadFile("../.gitattributes")) // for Go's test cache
 	checkout := func(autocrlf string) fs.FS {
 		dir := t.TempDir()
