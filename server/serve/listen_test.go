@@ -36,7 +36,7 @@ func TestTheLastLineSaysWhatToOpenWithoutASecret(t *testing.T) {
 		url, _, hasSecret := strings.Cut(printed[strings.Index(printed, "http"):], "#")
 		status(t, url, "") // the server answers only after it has printed everything
 		if hasSecret {
-			url = "the first URL above"
+			url = "the http:// link above"
 		}
 		if want := "\nOpen " + url + " in your browser. Press Ctrl+C to stop.\n"; !strings.HasSuffix(log.String(), want) {
 			t.Errorf("%s: the log does not end with %q:\n%s", flag, want, log)

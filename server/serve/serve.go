@@ -221,7 +221,7 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 // printNextStep tells the person who started the server what to open. A URL with a secret stays out of the log.
 func printNextStep(stderr io.Writer, url string, hasSecret bool) {
 	if hasSecret {
-		url = "the first URL above"
+		url = "the http:// link above" // the log also has the API server's https:// URL
 	}
 	fmt.Fprintf(stderr, "Open %s in your browser. Press Ctrl+C to stop.\n", url)
 }
