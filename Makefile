@@ -118,7 +118,7 @@ test: ## test the core against client-go, the lessons, the diagram, the screens,
 	@$(MAKE) --no-print-directory -o wasm unit-quick
 	@$(MAKE) --no-print-directory -o wasm smoke
 
-test-all: ## run every suite; .ci/run runs the shorter gate, and .ci/run STAGE runs one stage
+test-all: ## run the full suites; .ci/run runs the shorter gate, and .ci/run STAGE runs one stage
 	@.ci/run --all
 
 test-slow:
