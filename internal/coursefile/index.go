@@ -56,7 +56,8 @@ type Index struct {
 // Find returns the lesson with that id, number or place, or nil.
 func (x Index) Find(name string) *Summary {
 	for _, s := range x.ByNumber {
-		if name != "" && (s.ID == name || strings.EqualFold(s.Number, name) || s.Place == name) {
+		hasName := s.ID == name || strings.EqualFold(s.Number, name) || s.Place == name
+		if name != "" && hasName {
 			return s
 		}
 	}
