@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/internal/controlloop/engine"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
 	"github.com/informerscope/informerscope/internal/pasted"
+	"github.com/informerscope/informerscope/internal/quantity"
 )
 
 // Program returns the declarations of a control loop scenario, or nil for any other scenario. The type
@@ -169,14 +170,12 @@ func (p *parser) checkLoopCommand(text string, c sim.Command) error {
 }
 
 // numberRange parses "3" or "1..3".
-func numberRange(text string) (low, high int, ok bool) {
-	from, to, isRange := strings.Cut(text, "..")
-	if !isRange {
-		to = from
+func numberRange(text string) (low, high int, err error) {
+	if strings.Contains(text, "..") {
+		return quantity.Range(text)
 	}
-	low, err1 := strconv.Atoi(from)
-	high, err2 := strconv.Atoi(to)
-	return low, high, err1 == nil && err2 == nil
+	n, err := quantity.Count(text)
+	return n, n, err
 }
 
 func (p *parser) checkLoopWant(w Want) error {
@@ -184,9 +183,9 @@ func (p *parser) checkLoopWant(w Want) error {
 	if err != nil {
 		return err
 	}
-	_, _, number := numberRange(w.Value)
-	if v.Shape == engine.Number && !number && w.Value != "*" && w.Value != "NotFound" {
-		return fmt.Errorf("%s: expected a number, or a range such as 1..3", w)
+	_, _, err = numberRange(w.Value)
+	if v.Shape == engine.Number && err != nil && w.Value != "*" && w.Value != "NotFound" {
+		return quantity.Explain(err, fmt.Errorf("%s: expected a number, or a range such as 1..3", w))
 	}
 	like := [...]string{engine.Word: "rv", engine.Number: "rv", engine.List: "q", engine.Set: "d"}[v.Shape]
 	if err := state.Check(like, w.Value); err != nil {
@@ -207,7 +206,7 @@ func (r *Run) loopValue(view string) (engine.View, string) {
 func (r *Run) loopHolds(w Want) (got string, ok bool) {
 	v, value := r.loopValue(w.View)
 	got = w.View + "=" + value
-	if low, high, ok := numberRange(w.Value); ok && v.Shape == engine.Number {
+	if low, high, err := numberRange(w.Value); err == nil && v.Shape == engine.Number {
 		n, err := strconv.Atoi(value)
 		return got, err == nil && low <= n && n <= high
 	}

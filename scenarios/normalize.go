@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -113,12 +114,15 @@ func normalizeHeader(line string) string {
 	if strings.HasPrefix(value, "[") && strings.HasSuffix(value, "]") { // a YAML list
 		value = value[1 : len(value)-1]
 	}
-	// A comma separates items, except before a handler's resync period or an index's next field.
+	// A comma separates items, except in a number, or before a handler's resync period or an index's next field.
 	var b strings.Builder
+	const digits = "0123456789"
+	hasNumbers := slices.Contains([]string{"limiter", "pages", "resync", "seed"}, key)
 	for i, part := range strings.Split(value, ",") {
+		isInNumber := hasNumbers && strings.TrimRight(b.String(), digits) != b.String() && strings.IndexAny(part, digits) == 0
 		part = strings.TrimSpace(part)
 		option := key == "handlers" && strings.HasPrefix(part, "resync") || key == "indexes" && strings.HasPrefix(part, ".")
-		if i > 0 && option {
+		if i > 0 && option || isInNumber {
 			b.WriteString("," + part)
 		} else {
 			b.WriteString(" " + part)
@@ -187,6 +191,9 @@ func (p *parser) normalizeCommand(line string) string {
 	words := strings.Fields(line)
 	if strings.ContainsAny(line, "(（") && p.structure() == "" {
 		if m := callSyntax.FindStringSubmatch(strings.Join(words, " ")); m != nil && !isVerb(m[2]) && isVerb(m[3]) {
+			if p.namesQueue(m[2]) {
+				m[2] = ""
+			}
 			args := strings.NewReplacer(", priority ", " prio=", ",", " ", "，", " ").Replace(m[4])
 			words = strings.Fields(m[1] + m[2] + " " + m[3] + " " + args + m[5])
 		}
@@ -197,7 +204,7 @@ func (p *parser) normalizeCommand(line string) string {
 		}
 		words[i] = unquote(ascii(word, nil))
 		nonLatin := strings.ContainsFunc(words[i], func(r rune) bool { return r > unicode.MaxLatin1 && unicode.IsLetter(r) })
-		if !nonLatin && !strings.ContainsFunc(trimSpace(word), invisible) {
+		if isQuantity(words[i]) || !nonLatin && !strings.ContainsFunc(trimSpace(word), invisible) {
 			continue
 		}
 		// Punctuation in a name such as 订单（一）, or an invisible character in the middle of a word,
@@ -208,6 +215,18 @@ func (p *parser) normalizeCommand(line string) string {
 		}
 	}
 	return strings.Join(words, " ")
+}
+
+var queueVariable = regexp.MustCompile(`(?i)(^|\.)(w?q|\w*queue)$`)
+
+// namesQueue reports whether the receiver of a call is a Go variable such as q or c.workqueue, and not an actor.
+func (p *parser) namesQueue(receiver string) bool {
+	if !queueVariable.MatchString(receiver) || slices.Contains(p.l.Workers, receiver) {
+		return false
+	}
+	return !slices.ContainsFunc(p.l.Items, func(item Item) bool {
+		return slices.ContainsFunc(item.Calls, func(c Call) bool { return c.Command.Actor == receiver })
+	})
 }
 
 func isVerb(word string) bool {

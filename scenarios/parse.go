@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/coursefile"
+	"github.com/informerscope/informerscope/internal/quantity"
 )
 
 // Rule is a kind of line that an .iq file can have.
@@ -246,12 +247,12 @@ func (p *parser) step(text string) (err error) {
 			return p.fail("within %q: use within only after run, as in run until idle within 0.8s..1.6s", right)
 		}
 		low, high, _ := strings.Cut(right, "..")
-		c.Within[0], err = time.ParseDuration(low)
+		c.Within[0], err = quantity.Duration(low)
 		if err == nil {
-			c.Within[1], err = time.ParseDuration(high)
+			c.Within[1], err = quantity.Duration(high)
 		}
 		if err != nil {
-			return p.fail("within %q: expected a range such as 0.8s..1.6s", right)
+			return p.failValue(err, "within %q: expected a range such as 0.8s..1.6s", right)
 		}
 		command = left
 	}
@@ -396,6 +397,10 @@ func (p *parser) expectation() error {
 	text := p.text
 	if isStep(text) || isCall(p.structure(), text) {
 		return p.fail("the step %q is inside an assertion block: add a blank line above it", text)
+	}
+	text, err := respellTimes(text)
+	if err != nil {
+		return p.fail("%w", err)
 	}
 	p.l.asserted[p.line] = text
 	var only []string

@@ -2,13 +2,12 @@ package scenarios
 
 import (
 	"slices"
-	"strconv"
 	"strings"
-	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/objectfields"
+	"github.com/informerscope/informerscope/internal/quantity"
 	"github.com/informerscope/informerscope/internal/viewname"
 )
 
@@ -51,6 +50,10 @@ func (p *parser) noHeader(text, key string, pair bool) error {
 	return p.fail("%q: expected a header line (key: value), or a blank line to end the header", text)
 }
 
+// queueLabels turns the names that the app shows into those of the header.
+var queueLabels = strings.NewReplacer("priority queue", sim.PriorityQueue, "priorityqueue", sim.PriorityQueue, "priority-queue", sim.PriorityQueue,
+	"优先级队列", sim.PriorityQueue, "优先队列", sim.PriorityQueue, "client-go workqueue", sim.ClientGoQueue, "client-go queue", sim.ClientGoQueue)
+
 var engines = append([]string{"workqueue"}, sim.AllEngines()...)
 
 func (p *parser) set(key, value string) (err error) {
@@ -86,6 +89,7 @@ func (p *parser) set(key, value string) (err error) {
 		l.Engines = words
 		return p.listed(key, words, engines, "workqueue, or any of "+strings.Join(sim.AllEngines(), ", "))
 	case "queue":
+		words = strings.Fields(queueLabels.Replace(strings.ToLower(value)))
 		l.Queues = queueAliases(words)
 		return p.listed(key, words, sim.Queues(), strings.Join(sim.Queues(), ", ")+" or both")
 	case "view":
@@ -103,8 +107,11 @@ func (p *parser) set(key, value string) (err error) {
 		l.config.Workers = append([]string{}, words...)
 		return p.names(key, words, sim.MaxWorkers, nil)
 	case "handlers":
-		l.config.Handlers = words
-		return p.names(key, words, MaxActs, sim.CheckHandler)
+		if value, err = quantity.Respell(value, beforeHandlerTime); err != nil {
+			return p.fail("%w", err)
+		}
+		l.config.Handlers = strings.Fields(value)
+		return p.names(key, l.config.Handlers, MaxActs, sim.CheckHandler)
 	case "indexes":
 		for i := range words {
 			words[i] = objectfields.ExpandIndex(words[i])
@@ -129,14 +136,14 @@ func (p *parser) set(key, value string) (err error) {
 	case "start":
 		l.config.Start, err = value, oneOf("list", "stream")
 	case "seed":
-		if l.config.Seed, err = strconv.ParseUint(value, 10, 64); err != nil {
-			return p.fail("seed %q: expected a whole number such as 42", value)
+		if l.config.Seed, err = readSeed(value); err != nil {
+			return p.failValue(err, "seed %q: expected a whole number such as 42", value)
 		}
 	case "resync":
 		return p.resync(value)
 	case "pages":
-		if l.config.Pages, err = strconv.Atoi(value); err != nil || l.config.Pages < 1 {
-			return p.fail("pages %q: expected the number of objects per page, such as 2", value)
+		if l.config.Pages, err = quantity.Count(value); err != nil || l.config.Pages < 1 {
+			return p.failValue(err, "pages %q: expected the number of objects per page, such as 2", value)
 		}
 	case "detector":
 		l.config.Detector, err = value == "on", oneOf("on", "off")
@@ -155,7 +162,7 @@ func (p *parser) set(key, value string) (err error) {
 	case "channels":
 		l.config.Channels, err = value == "on", oneOf("on", "off")
 	case "limiter":
-		return p.limiter(words)
+		return p.limiter(splitSettings(value))
 	case "invariants":
 		for _, w := range words {
 			promise, ok := promises[w]
@@ -219,31 +226,31 @@ func (p *parser) limiter(words []string) (err error) {
 		good := false
 		switch key {
 		case "base":
-			c.Base, err = time.ParseDuration(value)
+			c.Base, err = quantity.Duration(value)
 			good = c.Base > 0
 		case "max":
-			c.Max, err = time.ParseDuration(value)
+			c.Max, err = quantity.Duration(value)
 			good = c.Max > 0 && int64(c.Max) <= sim.MaxTime
 		case "fast":
-			c.FastSlow.Fast, err = time.ParseDuration(value)
+			c.FastSlow.Fast, err = quantity.Duration(value)
 			good = c.FastSlow.Fast > 0
 		case "slow":
-			c.FastSlow.Slow, err = time.ParseDuration(value)
+			c.FastSlow.Slow, err = quantity.Duration(value)
 			good = c.FastSlow.Slow > 0 && int64(c.FastSlow.Slow) <= sim.MaxTime
 		case "attempts":
-			c.FastSlow.Attempts, err = strconv.Atoi(value)
+			c.FastSlow.Attempts, err = quantity.Count(value)
 			good = c.FastSlow.Attempts > 0
 		case "qps":
-			c.QPS, err = strconv.ParseFloat(value, 64)
+			c.QPS, err = quantity.Rate(value)
 			good = c.QPS > 0 && c.QPS <= maxQPS
 		case "burst":
-			c.Burst, err = strconv.Atoi(value)
+			c.Burst, err = quantity.Count(value)
 			good = c.Burst > 0
 		default:
 			return p.fail("limiter: unknown key %q%s", key, sim.Instead(key, append([]string{"base", "max", "qps", "burst", "fast", "slow", "attempts"}, limiterPresets...)))
 		}
 		if err != nil || !good {
-			return p.fail("limiter: %q: expected positive values, as in base=5ms max=1000s qps=10 burst=100, or %s", w, fastSlowExample)
+			return p.failValue(err, "limiter: %q: expected positive values, as in base=5ms max=1000s qps=10 burst=100, or %s", w, fastSlowExample)
 		}
 	}
 	switch {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/kindname"
+	"github.com/informerscope/informerscope/internal/quantity"
 )
 
 func (p *parser) checkKind(kind string) error {
@@ -18,17 +19,20 @@ func (p *parser) checkKind(kind string) error {
 
 // resync reads the default period and the periods of single kinds: "30s Node=10s".
 func (p *parser) resync(value string) error {
+	if value == "" {
+		return p.fail("resync %q: expected a duration such as 30s", value)
+	}
 	periods := map[string]time.Duration{}
-	for _, word := range strings.Split(strings.Join(strings.Fields(value), " "), " ") {
+	for _, word := range splitSettings(value) {
 		kind, text, isCustom := strings.Cut(word, "=")
 		if !isCustom || p.l.program != nil {
 			kind, text = "", word
 		} else if err := p.checkKind(kind); err != nil {
 			return err
 		}
-		period, err := time.ParseDuration(text)
+		period, err := quantity.Duration(text)
 		if _, isRepeated := periods[kind]; err != nil || period < 0 || isRepeated {
-			return p.fail("resync %q: expected a duration such as 30s", value)
+			return p.failValue(err, "resync %q: expected a duration such as 30s", value)
 		}
 		periods[kind] = period
 		if isCustom {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/objectfields"
+	"github.com/informerscope/informerscope/internal/quantity"
 )
 
 // form is which words follow a verb in the text form, how they are read and how printed.
@@ -68,12 +69,12 @@ func takePriority(c *Command, words []string, want func(string) error) ([]string
 			return nil, want("only one priority, as in prio=-100")
 		}
 		met = true
-		n, err := strconv.Atoi(text)
-		if errors.Is(err, strconv.ErrRange) {
+		n, err := quantity.Count(text)
+		if errors.Is(err, quantity.ErrRange) {
 			return nil, want(fmt.Sprintf("prio=%d to prio=%d, not %s", math.MinInt, math.MaxInt, strconv.Quote(word)))
 		}
 		if err != nil {
-			return nil, want("a whole number, as in prio=-100, not " + strconv.Quote(word))
+			return nil, quantity.Explain(err, want("a whole number, as in prio=-100, not "+strconv.Quote(word)))
 		}
 		c.Priority = n
 	}
@@ -115,15 +116,18 @@ var formKeyAfter = form{
 		if bad != nil {
 			return bad
 		}
-		if len(words) == 1 && c.Actor != "" {
-			words = []string{"", words[0]}
+		switch {
+		case len(words) > 1 && isDuration(words[1:]):
+			words = []string{words[0], strings.Join(words[1:], " ")}
+		case c.Actor != "" && (len(words) == 1 || isDuration(words)):
+			words = []string{"", strings.Join(words, " ")}
 		}
 		if len(words) != 2 {
 			return want("a key and a duration, as in AddAfter a 5s")
 		}
 		d, err := duration(words[1])
 		if err != nil {
-			return want(wantDuration("5s", words[1]))
+			return quantity.Explain(err, want(wantDuration("5s", words[1])))
 		}
 		c.Key, c.After = words[0], d
 		return nil
@@ -133,6 +137,12 @@ var formKeyAfter = form{
 		word(c.After.String())
 		printPriority(c, word)
 	},
+}
+
+// isDuration reports whether the words spell one duration, which can be ambiguous or too long.
+func isDuration(words []string) bool {
+	_, err := quantity.Duration(strings.Join(words, " "))
+	return !errors.Is(err, quantity.ErrSyntax)
 }
 
 // formAfter is a duration.

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/cluster"
+	"github.com/informerscope/informerscope/internal/quantity"
 )
 
 // ParseCommand reads one command: "Add a", "Add a x10", "W1 Get", "W1 Done a",
@@ -26,6 +28,12 @@ func ParseCommand(text string) (Command, error) {
 // parseVerb reads a command of a World without a Config.Structure.
 func parseVerb(text string) (Command, error) {
 	c, err := parseCommand(text)
+	if at := strings.LastIndex(text, " x"); err != nil && at > 0 { // x1k is a count only if it cannot be a name
+		times, notCount := quantity.Count(text[at+2:])
+		if err = quantity.Explain(notCount, err); notCount == nil {
+			c, err = parseCommand(text[:at] + " x" + strconv.Itoa(times))
+		}
+	}
 	// A worker or handler can have the name of a control loop verb, so the other reading comes first.
 	if err != nil || c.Actor != "" && verbs[c.Verb].writes() {
 		if loop, ok := parseLoopCommand(text); ok {
@@ -39,8 +47,11 @@ func parseCommand(text string) (Command, error) {
 	var c Command
 	if name, script, ok := strings.Cut(text, "="); ok {
 		if f := strings.Fields(name); len(f) == 2 && verbs[f[0]] != nil && verbs[f[0]].form.script {
+			script, err := quantity.Respell(script, beforeDuration[f[0]])
 			c = Command{Verb: f[0], Actor: f[1], Text: strings.TrimSpace(script)}
-			_, err := parseScript(c.Text)
+			if err == nil {
+				_, err = parseScript(c.Text)
+			}
 			return c, err
 		}
 	}
@@ -95,26 +106,42 @@ func parseCommand(text string) (Command, error) {
 		return c, fmt.Errorf("sim: %q: %s takes no actor: remove %s", text, c.Verb, c.Actor)
 	}
 	words = takeKind(&c, words)
+	if before := beforeDuration[c.Verb]; before != nil {
+		arguments, err := quantity.Respell(strings.Join(words, " "), before)
+		if err != nil {
+			return c, err
+		}
+		words = strings.Fields(arguments)
+	}
 	return c, v.form.read(&c, words, func(what string) error {
 		return fmt.Errorf("sim: %s: expected %s", strings.Join(append([]string{c.Verb}, words...), " "), what)
 	})
 }
 
+// beforeDuration matches, by verb, what precedes a duration in the arguments. A Command holds Go's spelling,
+// because the programs that repeat it on client-go read no other.
+var beforeDuration = map[string]*regexp.Regexp{
+	"add-handler": regexp.MustCompile(`=`),
+	"latency":     regexp.MustCompile(`^`),
+	"restart":     regexp.MustCompile(`resync=`),
+	"run":         regexp.MustCompile(`^for |\bt=`),
+	"set":         regexp.MustCompile(`^duration `),
+	"worker":      regexp.MustCompile(`sleep `),
+}
+
 // duration reads how long something takes: not less than nothing, not more than MaxTime.
 func duration(text string) (time.Duration, error) {
-	d, err := time.ParseDuration(text)
+	d, err := quantity.Duration(text)
 	if err == nil && (d < 0 || int64(d) > MaxTime) {
 		err = fmt.Errorf("sim: %s: expected 0s to %s", d, time.Duration(MaxTime))
 	}
 	return d, err
 }
 
-var amount = regexp.MustCompile(`^[-+]*[0-9.]+(ns|us|µs|ms|s|m|h)`)
-
 // wantDuration is what is wanted instead of a text that duration does not take: one such as that, or where
 // it is too long or less than nothing, how long it can be.
 func wantDuration(such, text string) string {
-	if amount.MatchString(text) {
+	if _, err := quantity.Duration(strings.TrimPrefix(text, "+")); !errors.Is(err, quantity.ErrSyntax) {
 		return fmt.Sprintf("a duration of 0s to %s, not %q", time.Duration(MaxTime), text)
 	}
 	return fmt.Sprintf("a duration such as %s, not %q", such, text)
@@ -159,11 +186,14 @@ func ParseLineFor(structure, text string) (Line, error) {
 
 func parseLine(text string, parse func(string) (Command, error)) (l Line, err error) {
 	if rest, ok := strings.CutPrefix(strings.TrimSpace(text), "+"); ok {
-		word, rest, _ := strings.Cut(rest, " ")
-		if l.Wait, err = duration(word); err != nil {
-			return l, fmt.Errorf("sim: expected %s", wantDuration("+2s", "+"+word))
+		word, command, _ := strings.Cut(rest, " ")
+		if _, after, err := quantity.Cut(rest, quantity.Duration); err == nil && len(after) <= len(command) {
+			word, command = strings.TrimSuffix(rest, after), strings.TrimSpace(after)
 		}
-		text = rest
+		if l.Wait, err = duration(word); err != nil {
+			return l, quantity.Explain(err, fmt.Errorf("sim: expected %s", wantDuration("+2s", "+"+word)))
+		}
+		text = command
 	}
 	l.Command, err = parse(text)
 	return l, err

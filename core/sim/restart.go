@@ -2,13 +2,13 @@ package sim
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/sim/internal/factory"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/quantity"
 )
 
 // asks is what a program of the World asks for: how it gets its first list, and how often handlers
@@ -23,8 +23,8 @@ type asks struct {
 func parseAsks(text string, a asks) (asks, error) {
 	for _, word := range strings.Fields(text) {
 		key, value, _ := strings.Cut(word, "=")
-		n, err := strconv.Atoi(value)
-		period, bad := time.ParseDuration(value)
+		n, err := quantity.Count(value)
+		period, bad := quantity.Duration(value)
 		switch {
 		case key == "start" && (value == "list" || value == "stream"):
 			a.start = value
@@ -33,7 +33,7 @@ func parseAsks(text string, a asks) (asks, error) {
 		case key == "resync" && bad == nil && period >= 0:
 			a.resync = period
 		default:
-			return a, fmt.Errorf("%q: expected start=list, start=stream, pages=2 or resync=30s", word)
+			return a, quantity.Explain(err, fmt.Errorf("%q: expected start=list, start=stream, pages=2 or resync=30s", word))
 		}
 	}
 	return a, nil

@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/internal/controlloop/engine"
+	"github.com/informerscope/informerscope/internal/quantity"
 )
 
 // actor is somebody who acts by himself: at most one action of his is due at a time.
@@ -205,7 +206,7 @@ func (w *World) Run(until string) error {
 	since := w.now
 	defer func() { w.result = strconv.FormatInt(w.now-since, 10) }()
 	if at, ok := strings.CutPrefix(until, "t="); ok {
-		d, err := time.ParseDuration(at)
+		d, err := quantity.Duration(at)
 		if err != nil {
 			return fmt.Errorf("sim: run until %s: expected %s", until, wantDuration("10s", at))
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim/internal/steplabel"
+	"github.com/informerscope/informerscope/internal/quantity"
 )
 
 // The verbs by which actors act: what they do by themselves, and how time and scripts move
@@ -148,21 +149,26 @@ var formKnob = form{
 		{Name: "value", Like: []string{"3", "2s", "0.2"}, Usual: "3", Must: true},
 	},
 	read: func(c *Command, words []string, want func(string) error) error {
-		if len(words) != 2 {
+		if len(words) < 2 {
 			return want("workers 3, duration 2s or failure 0.2")
 		}
 		c.Text = words[0]
+		typed := strings.Join(words[1:], " ")
 		if c.Text == "duration" {
-			d, err := duration(words[1])
+			d, err := duration(typed)
 			if err != nil {
 				return want("a duration such as 2s")
 			}
 			c.After = d
 			return nil
 		}
-		value, err := strconv.ParseFloat(words[1], 64)
+		read := quantity.Decimal
+		if c.Text == "failure" {
+			read = quantity.Fraction
+		}
+		value, err := read(typed)
 		if err != nil {
-			return want("a number")
+			return quantity.Explain(err, want("a number"))
 		}
 		c.Value = value
 		return nil

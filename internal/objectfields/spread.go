@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"github.com/informerscope/informerscope/internal/quantity"
 )
 
 // MaxSpread bounds how many keys one command may stand for.
@@ -16,11 +18,9 @@ func Spread(key string) ([]string, error) {
 	if !ok || !closed {
 		return []string{key}, nil
 	}
-	low, high, _ := strings.Cut(span, "..")
-	from, err1 := strconv.Atoi(low)
-	to, err2 := strconv.Atoi(high)
-	if err1 != nil || err2 != nil || from < 0 || to < from || to-from >= MaxSpread {
-		return nil, fmt.Errorf("%q: expected a range of at most %d keys, such as k{1..100}", key, MaxSpread)
+	from, to, err := quantity.Range(span)
+	if err != nil || from < 0 || to < from || to-from >= MaxSpread {
+		return nil, quantity.Explain(err, fmt.Errorf("%q: expected a range of at most %d keys, such as k{1..100}", key, MaxSpread))
 	}
 	var keys []string
 	for n := from; n <= to; n++ {

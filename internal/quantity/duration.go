@@ -66,18 +66,18 @@ func DurationIn(text string, unit time.Duration) (time.Duration, error) {
 	return nanoseconds(n * float64(unit))
 }
 
-// sumOfUnits reads one or more numbers that each have a unit.
+// sumOfUnits reads one or more numbers that each have a unit, from the largest to the smallest.
 func sumOfUnits(text string) (time.Duration, error) {
 	sign, text := cutSign(text)
 	if text == "0" {
 		return 0, nil
 	}
-	total := 0.0
+	total, previous := 0.0, time.Duration(math.MaxInt64)
 	for {
 		digits, rest := cutDigits(text)
 		text = strings.TrimLeftFunc(rest, unicode.IsLetter)
 		unit, known := units[strings.TrimSuffix(rest, text)]
-		if !known {
+		if !known || unit >= previous {
 			return 0, ErrSyntax
 		}
 		n, err := readDigits(digits, "")
@@ -85,6 +85,7 @@ func sumOfUnits(text string) (time.Duration, error) {
 			return 0, err
 		}
 		total += n * float64(unit)
+		previous = unit
 		if text == "" {
 			return nanoseconds(sign * total)
 		}

@@ -50,6 +50,15 @@ func Count(text string) (int, error) {
 	return int(n), nil
 }
 
+// Range reads two counts, as in 1..10k.
+func Range(text string) (from, to int, err error) {
+	low, high, _ := strings.Cut(text, "..")
+	if from, err = Count(low); err == nil {
+		to, err = Count(high)
+	}
+	return from, to, err
+}
+
 // Decimal reads a finite number that can have a fraction, in the spellings of Count. A measurement such as
 // 2.333 is a fraction. 1.000 and 1.500 are ambiguous, because a fraction needs no trailing zeros.
 func Decimal(text string) (float64, error) {

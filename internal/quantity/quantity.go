@@ -41,6 +41,14 @@ func Ambiguous(err error) *AmbiguousError {
 	return ambiguous
 }
 
+// Explain returns err if it names two readings, and otherwise the caller's usual error, which can be nil.
+func Explain(err, usual error) error {
+	if Ambiguous(err) != nil {
+		return err
+	}
+	return usual
+}
+
 // lookalikes maps what input methods and word processors write to ASCII.
 var lookalikes = map[rune]rune{'。': '.', '−': '-', '–': '-', '×': '*', '’': '\'', '‘': '\'', '“': '"', '”': '"'}
 

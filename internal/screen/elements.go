@@ -1,10 +1,10 @@
 package screen
 
 import (
-	"strconv"
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/quantity"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/browser"
@@ -57,7 +57,7 @@ func Typed(says func(value string) Msg) dom.Handler {
 // Number is the handler of a numeric field. It ignores invalid numbers.
 func Number(says func(v float64) Msg) dom.Handler {
 	return Typed(func(value string) Msg {
-		v, err := strconv.ParseFloat(value, 64)
+		v, err := quantity.Decimal(value)
 		if err != nil {
 			return nil
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/report"
 	"github.com/informerscope/informerscope/internal/analysis/story"
+	"github.com/informerscope/informerscope/internal/quantity"
 	"github.com/informerscope/informerscope/server/cli"
 )
 
@@ -79,7 +80,7 @@ func checkTest(cmd *cobra.Command, name string, hasKey bool, others ...string) e
 // period returns --since and --until in ns after start, for a recording of the given length.
 func (c *cutFlags) period(start time.Time, length int64) (since, until int64, err error) {
 	parse := func(flag, value string, otherwise int64) int64 {
-		offset, notOffset := time.ParseDuration(value)
+		offset, notOffset := quantity.Duration(value)
 		clock, notClock := time.Parse(time.RFC3339, value)
 		switch {
 		case value == "":

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
+	"github.com/informerscope/informerscope/internal/quantity"
 	"github.com/informerscope/informerscope/internal/suggest"
 )
 
@@ -49,8 +49,8 @@ func (p *Program) Command(verb, arguments string) (c Command, err error) {
 		return c, err
 	case "lag":
 		c.Kind = first
-		if c.Lag, err = time.ParseDuration(rest); err != nil || c.Lag < 0 || c.Lag > maxDuration {
-			return c, fmt.Errorf("expected a kind and a duration, as in lag Pod 2s")
+		if c.Lag, err = quantity.Duration(rest); err != nil || c.Lag < 0 || c.Lag > maxDuration {
+			return c, quantity.Explain(err, fmt.Errorf("expected a kind and a duration, as in lag Pod 2s"))
 		}
 	case "forbid", "permit":
 		if c.Request, c.Kind = first, rest; rest == "" {
@@ -100,11 +100,9 @@ func expand(pattern string) ([]string, error) {
 	names := []string{pattern}
 	if head, rest, ok := strings.Cut(pattern, "{"); ok && len(pattern) <= maxName {
 		span, tail, closed := strings.Cut(rest, "}")
-		low, high, _ := strings.Cut(span, "..")
-		from, err1 := strconv.Atoi(low)
-		to, err2 := strconv.Atoi(high)
-		if !closed || err1 != nil || err2 != nil || from < 0 || to < from || to-from >= MaxObjects {
-			return nil, fmt.Errorf("%q: expected a range of at most %d names, such as w{1..100}", pattern, MaxObjects)
+		from, to, err := quantity.Range(span)
+		if !closed || err != nil || from < 0 || to < from || to-from >= MaxObjects {
+			return nil, quantity.Explain(err, fmt.Errorf("%q: expected a range of at most %d names, such as w{1..100}", pattern, MaxObjects))
 		}
 		names = nil
 		for n := range to - from + 1 {
@@ -143,9 +141,9 @@ func (p *Program) value(k *Kind, word string) (Value, error) {
 	}
 	switch f.Type {
 	case Int:
-		n, err := strconv.Atoi(v.Text)
+		n, err := quantity.Count(v.Text)
 		if err != nil {
-			return v, fmt.Errorf("%q: expected a whole number", word)
+			return v, quantity.Explain(err, fmt.Errorf("%q: expected a whole number", word))
 		}
 		v.Text = FromInt(n)
 	case Bool:

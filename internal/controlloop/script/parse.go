@@ -175,7 +175,7 @@ func (p *parser) client() Client {
 	c := Client{text: "client " + p.rest}
 	if p.oneOf("client option", "qps", "unlimited") == "qps" {
 		p.want("=")
-		c.QPS = p.number(1, maxRate)
+		c.QPS = p.rate(maxRate)
 		p.want("burst")
 		p.want("=")
 		c.Burst = p.number(1, maxRate)
@@ -270,7 +270,7 @@ func (p *parser) controller(c *Controller) {
 		case "ReconciliationTimeout":
 			c.Timeout = p.duration()
 		case "RateLimiter":
-			if c.Base, c.Max = p.duration(), p.duration(); c.Base == 0 || c.Max < c.Base {
+			if c.Base, c.Max = p.twoDurations(); c.Base == 0 || c.Max < c.Base {
 				p.fail("expected a positive first delay and then the longest delay, as in RateLimiter 1s 5m")
 			}
 		case "UsePriorityQueue":

@@ -2,12 +2,14 @@ package script
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 	"unicode/utf8"
 
+	"github.com/informerscope/informerscope/internal/quantity"
 	"github.com/informerscope/informerscope/internal/suggest"
 )
 
@@ -179,25 +181,55 @@ func (s *scanner) quoted(example string) string {
 }
 
 func (s *scanner) number(least, most int) int {
-	sign := ""
-	if s.accept("-") {
-		sign = "-"
-	}
-	n, err := strconv.Atoi(sign + s.peek())
-	if err != nil || n < least || n > most {
-		s.expected(fmt.Sprintf("a whole number from %d to %d", least, most))
-	}
-	s.take()
+	n, rest, err := quantity.Cut(s.rest, quantity.Count)
+	s.takeValue(rest, err, least <= n && n <= most, fmt.Sprintf("a whole number from %d to %d", least, most))
 	return n
+}
+
+// rate reads a whole number per second.
+func (s *scanner) rate(most int) int {
+	n, rest, err := quantity.Cut(s.rest, quantity.Rate)
+	isValid := n == math.Trunc(n) && 1 <= n && n <= float64(most)
+	s.takeValue(rest, err, isValid, fmt.Sprintf("a whole number from 1 to %d", most))
+	return int(n)
 }
 
 const maxDuration = 10_000 * time.Hour
 
-func (s *scanner) duration() time.Duration {
-	d, err := time.ParseDuration(s.peek())
-	if err != nil || d > maxDuration {
-		s.expected("a duration such as 10s, up to 10000h")
-	}
-	s.take()
+func (s *scanner) duration() time.Duration { return s.durationIn(s.rest) }
+
+// durationIn reads a duration that ends within head, a prefix of the unread text.
+func (s *scanner) durationIn(head string) time.Duration {
+	d, rest, err := quantity.Cut(head, quantity.Duration)
+	s.takeValue(rest+s.rest[len(head):], err, 0 <= d && d <= maxDuration, "a duration such as 10s, up to 10000h")
 	return d
+}
+
+// twoDurations reads the rest of the line. The first one is as short as possible, because 1m 90s is also one duration.
+func (s *scanner) twoDurations() (first, second time.Duration) {
+	head := s.rest
+	for i, r := range s.rest[:min(len(s.rest), maxName)] {
+		if r != ' ' && r != '\t' {
+			continue
+		}
+		_, notFirst := quantity.Duration(s.rest[:i])
+		_, notSecond := quantity.Duration(s.rest[i:])
+		if notFirst == nil && notSecond == nil {
+			head = s.rest[:i]
+			break
+		}
+	}
+	first = s.durationIn(head)
+	s.accept(",")
+	return first, s.duration()
+}
+
+// takeValue moves to the rest that quantity.Cut returned, or fails and says what is expected.
+func (s *scanner) takeValue(rest string, err error, isValid bool, what string) {
+	s.check(quantity.Explain(err, nil))
+	if err != nil || !isValid {
+		s.expected(what)
+	}
+	s.take() // a value counts as one token
+	s.rest = strings.TrimSpace(rest)
 }

@@ -1,10 +1,13 @@
 package route
 
 import (
+	"cmp"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
+
+	"github.com/informerscope/informerscope/internal/quantity"
 )
 
 // Frame holds the options with which an author embeds the app. The zero value is the normal app.
@@ -28,36 +31,37 @@ type frameKey struct {
 	text   func(*Frame) *string
 	flag   func(*Frame) *bool
 	number func(*Frame) *int
-	check  func(value string) bool
-	want   string // an example that passes check
+	isTime bool
 }
 
-// take stores a link's value in f. If the value is invalid, it returns what is expected and false.
-func (k frameKey) take(f *Frame, value string) (want string, ok bool) {
+var atStart = regexp.MustCompile(`^`)
+
+// take stores a link's value in f. If the value is invalid, it returns what is expected and an error.
+func (k frameKey) take(f *Frame, value string) (want string, err error) {
 	switch {
 	case k.number != nil:
-		n, err := strconv.Atoi(value)
+		n, err := quantity.Count(value)
 		if err != nil || n < 0 {
-			return "0", false
+			return "0", cmp.Or(err, quantity.ErrRange)
 		}
 		*k.number(f) = n
 	case k.flag != nil:
 		on := k.values[0]
 		if value != on && value != "0" && value != "" {
-			return on, false
+			return on, quantity.ErrSyntax
 		}
 		*k.flag(f) = value == on
-	case k.check != nil:
-		if !k.check(value) {
-			return k.want, false
+	case k.isTime:
+		if _, err := quantity.Duration(value); err != nil {
+			return "2m30s", err
 		}
-		*k.text(f) = value
+		*k.text(f), _ = quantity.Respell(value, atStart)
 	case !slices.Contains(k.values, value):
-		return strings.Join(k.values, ", "), false
+		return strings.Join(k.values, ", "), quantity.ErrSyntax
 	case value != k.values[0]: // the first value is the default
 		*k.text(f) = value
 	}
-	return "", true
+	return "", nil
 }
 
 // say returns the value for a link, or "" to omit the parameter.
@@ -88,5 +92,5 @@ var frameKeys = []frameKey{
 	{name: "narrate", values: []string{"above", "overlay", "off"}, text: func(f *Frame) *string { return &f.Narrate }},
 	{name: "motion", values: []string{"auto", "none"}, text: func(f *Frame) *string { return &f.Motion }},
 	{name: "readonly", values: []string{"1"}, flag: func(f *Frame) *bool { return &f.ReadOnly }},
-	{name: "t", text: func(f *Frame) *string { return &f.At }, want: "2m30s", check: func(v string) bool { _, err := time.ParseDuration(v); return err == nil }},
+	{name: "t", text: func(f *Frame) *string { return &f.At }, isTime: true},
 }

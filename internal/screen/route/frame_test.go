@@ -12,7 +12,7 @@ func TestParametersOfAFrame(t *testing.T) {
 		switch {
 		case k.number != nil:
 			values = []string{"0", "7"}
-		case k.check != nil:
+		case k.isTime:
 			values = []string{"2m30s"}
 		case k.flag != nil && values == nil:
 			values = []string{"0", "1"}

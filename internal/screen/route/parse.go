@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/quantity"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
@@ -39,6 +40,12 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	bad := func(key, name, value, want string) {
 		problems = append(problems, tell.Problem{Key: key, Name: name, Value: Short(value), Want: want})
 	}
+	badValue := func(err error, key, name, value, want string) {
+		if ambiguous := quantity.Ambiguous(err); ambiguous != nil {
+			key, want = "link.ambiguous", strings.Join(ambiguous.Readings[:], " / ")
+		}
+		bad(key, name, value, want)
+	}
 	for part := range strings.SplitSeq(strings.TrimPrefix(hash, "#"), "&") {
 		name, value, _ := strings.Cut(part, "=")
 		text, err := url.QueryUnescape(value)
@@ -64,10 +71,10 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	}
 	number := func(name string, least int, example string, into *int) {
 		v, ok := values[name]
-		if n, err := strconv.Atoi(v); err == nil && n >= least {
+		if n, err := quantity.Count(v); err == nil && n >= least {
 			*into = n
 		} else if ok {
-			bad("link.number", name, v, example)
+			badValue(err, "link.number", name, v, example)
 		}
 	}
 	h.Lesson = values["s"]
@@ -151,6 +158,9 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 		bad("link.func", "func", name, "")
 	}
 	one("side", sides, &h.Side)
+	if speed, err := quantity.Decimal(strings.TrimRight(values["speed"], "x×")); err == nil {
+		values["speed"] = strconv.FormatFloat(speed, 'g', -1, 64)
+	}
 	one("speed", speeds, &h.Speed)
 	one("predict", predicts, &h.Predict)
 	h.takeStepIDs(values)
@@ -159,8 +169,8 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	number("seed", 1, "1", &h.Seed)
 	for _, k := range frameKeys {
 		if v, ok := values[k.name]; ok {
-			if want, ok := k.take(&h.Frame, v); !ok {
-				bad("link.other", k.name, v, want)
+			if want, err := k.take(&h.Frame, v); err != nil {
+				badValue(err, "link.other", k.name, v, want)
 			}
 		}
 	}

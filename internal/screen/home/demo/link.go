@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/informerscope/informerscope/internal/quantity"
 )
 
 // Link holds the link parameters of the home page. The zero Link has the default Pods and settings, and all sliders.
@@ -26,9 +28,11 @@ func ParseLink(values map[string]string, report func(id, name, value, want strin
 	settings := Defaults
 	for _, s := range Sliders {
 		text := values[s.Name]
-		switch isNumber, isExact := s.Read(&settings, text); {
+		switch isExact, err := s.Read(&settings, text); {
 		case text == "" || isExact:
-		case isNumber:
+		case quantity.Ambiguous(err) != nil:
+			report("link.ambiguous", s.Name, text, strings.Join(quantity.Ambiguous(err).Readings[:], " / "))
+		case err == nil:
 			report("front.link.clamped", s.Name, text, s.inLink(settings))
 		default:
 			report("link.other", s.Name, text, s.inLink(Min)+" … "+s.inLink(Max))

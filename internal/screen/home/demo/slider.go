@@ -3,61 +3,62 @@ package demo
 import (
 	"math"
 	"strconv"
-	"strings"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/quantity"
 )
 
 // Slider is one setting of the simulation. Its name is that of its input, its link parameter and its messages.
 type Slider struct {
 	Name string
 	unit string // follows the number in a link
-	sign string // can follow it too
+	read func(text string) (float64, error)
 	get  func(Settings) float64
 	set  func(*Settings, float64)
 }
 
-const milliseconds = "ms"
+func readMilliseconds(text string) (float64, error) {
+	d, err := quantity.DurationIn(text, time.Millisecond)
+	return float64(d.Milliseconds()), err
+}
 
 // Sliders starts with the API server's slider. The others belong to Reconcile.
 var Sliders = [...]Slider{
 	{
 		Name: "changes",
-		sign: "/s",
+		read: quantity.Rate,
 		get:  func(s Settings) float64 { return math.Round(s.Changes*100) / 100 },
 		set:  func(s *Settings, v float64) { s.Changes = v },
 	},
 	{
 		Name: "workers",
+		read: quantity.Decimal,
 		get:  func(s Settings) float64 { return float64(s.Workers) },
 		set:  func(s *Settings, v float64) { s.Workers = int(math.Round(v)) },
 	},
 	{
 		Name: "takes",
-		unit: milliseconds,
+		unit: "ms",
+		read: readMilliseconds,
 		get:  func(s Settings) float64 { return float64(s.Takes.Milliseconds()) },
 		set:  func(s *Settings, v float64) { s.Takes = time.Duration(v) * time.Millisecond },
 	},
 	{
 		Name: "fail",
-		sign: "%",
+		read: quantity.Percent,
 		get:  func(s Settings) float64 { return math.Round(s.Failing * 100) },
 		set:  func(s *Settings, v float64) { s.Failing = math.Round(v) / 100 },
 	},
 }
 
 // Read sets the slider to the valid value that is nearest to text. It changes nothing if text is not a number.
-func (s Slider) Read(into *Settings, text string) (isNumber, isExact bool) {
-	v, err := strconv.ParseFloat(strings.TrimSuffix(text, s.sign), 64)
-	if err != nil && s.unit == milliseconds {
-		var d time.Duration
-		d, err = time.ParseDuration(text)
-		v = float64(d.Milliseconds())
-	}
-	if err != nil || math.IsNaN(v) {
-		return false, false
+func (s Slider) Read(into *Settings, text string) (isExact bool, err error) {
+	v, err := s.read(text)
+	if err != nil {
+		return false, err
 	}
 	s.set(into, min(max(v, s.get(Min)), s.get(Max)))
-	return true, s.get(*into) == v
+	return s.get(*into) == v, nil
 }
 
 // Number returns the value of the slider, without its unit.
