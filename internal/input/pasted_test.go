@@ -189,6 +189,29 @@ func TestValidYAMLIsReadAsKubectlReadsIt(t *testing.T) {
 	}
 }
 
+func TestAnEllipsisCanBeData(t *testing.T) {
+	for _, spec := range []string{
+		"args:\n  - echo\n  - …", "args:\n    - ...\n    - x", "command: # why\n  # a: b\n  - ...", "marks:\n  - ……\n  - ⋮\n  - ..",
+		"paths:\n  - ../..\n  - ./...", "rows:\n  - - …", "args: [echo, …]", "a: …", "a: wait...", "…: a", "args:\n  - 'a: b'\n  - …\n  - 'c: d'",
+		"env:\n  - name: a\n    value: ...", "data:\n    a: b\n    c: ...", "args:\n  - |\n    a: b\n    …\n  - …", "c:\n  - args:\n    - …\n  - name: b",
+		"args:\n  - '{\"a\": 1}'\n  - …", "args: [\n    a,\n    …,\n    b]", "message:\n    …", "args: &a\n  - …",
+	} {
+		text := yamlPod("a") + "spec:\n  " + spec + "\n"
+		want := []string{string(must(yaml.YAMLToJSON([]byte(text))))}
+		if got := contents(strings.NewReader(text)); !slices.Equal(got, want) || entries(text) != "a" {
+			t.Errorf("got %q (%s), want %q", got, entries(text), want)
+		}
+	}
+	for _, spec := range []string{
+		"conditions:\n  - …", "parts:\n  - name: a\n  - …", "parts:\n  - …\n  - name: a", "parts:\n  - args:\n    - a\n  - …",
+		"hosts:\n  - a\n  - ...", "args:\n  - a\n  …", "data:\n    a: b\n  template: ...", "args: [...]", "data:\n    …", "args:\n    - a\n    ...",
+	} {
+		if got := entries(yamlPod("a") + "spec:\n  " + spec + "\n"); !strings.HasPrefix(got, "a damaged input.elision") {
+			t.Errorf("%q: %s", spec, got)
+		}
+	}
+}
+
 func TestOnlyTheObjectAroundAnElisionIsIncomplete(t *testing.T) {
 	name := regexp.MustCompile(`( +)"?name"?: "?b.*\n`)
 	for _, layout := range []string{"indented objects", "indented list", "YAML events", "YAML list"} {

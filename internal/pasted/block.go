@@ -55,7 +55,7 @@ func (b *block) clean(line, text string) (string, Cause) {
 		return line, none
 	case content == "..." && !isNested && b.endsDocument(following):
 		return removed, none
-	case isElision(content):
+	case isElision(content) && (b.isJSON || !b.values.isData(line, strings.TrimPrefix(following, b.margin))):
 		return removed, Elision
 	case isNested:
 		return b.nested(line, content)
@@ -190,7 +190,8 @@ func (b *block) keep(line, content string) (string, Cause) {
 		key, value := cutKey(strings.TrimPrefix(content, "- "))
 		isDots := strings.Trim(value, "[]{} ") == "..." // kubectl would put this string in quotes
 		isSection := line[0] != ' ' && isMapKey(key)
-		if isDots || isSection && isElision(value) {
+		isText := value == "..." && b.values.holdsText(key)
+		if isDots && !isText || isSection && isElision(value) {
 			return line, Elision
 		}
 	}
