@@ -17,10 +17,13 @@ type Rule struct {
 	Lesson string // the step of a lesson that shows the problem, such as "owns@12"; "" if none does
 }
 
+// fightLesson shows two controllers that undo each other's writes.
+const fightLesson = "controller-fight@7"
+
 // Rules returns the rules, in the order in which their findings are listed.
 func Rules() []Rule {
 	return []Rule{
-		{KindFight, "controller-fight@7"},
+		{KindFight, fightLesson},
 		{KindLoop, "status-loop@6"},
 		{KindRollout, ""},
 		{KindRestart, ""},
@@ -67,6 +70,8 @@ type Finding struct {
 	Entries bool `json:"entries,omitempty"`
 	// OwnerDoubt is one of the Owner constants of package history, or "" if Owner was seen and is valid.
 	OwnerDoubt string `json:"ownerDoubt,omitempty"`
+	// Rivals are the kinds and names of the owners that take Object from each other.
+	Rivals []string `json:"rivals,omitempty"`
 	// Before is what changes just before most rounds of the finding. If it is a probable cause, Cascade starts with it.
 	Before    *Link `json:"before,omitempty"`
 	Owner     Ref   `json:"owner,omitzero"`      // of the dependent that a program recreates or rewrites

@@ -90,6 +90,7 @@ func (t *Tracker) findingOf(p *link.Problem, n *link.Node) Finding {
 	}
 	t.addSuspects(&f, o)
 	t.addMethods(&f)
+	t.findRivals(&f)
 	return f
 }
 

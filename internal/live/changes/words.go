@@ -239,6 +239,7 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 		out.Detail = w.sentences(out.Detail, w.Say("value.hidden"))
 	}
 	w.addDoubt(&out, f, args)
+	w.addRivals(&out, f)
 	w.addReasons(&out, f)
 	if f.Variant == detect.VariantRemoval && f.Writers[len(f.Writers)-1] == "" {
 		out.Detail = w.sentences(out.Detail, w.Say("fight.removal.unknown"))

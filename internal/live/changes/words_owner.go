@@ -7,7 +7,7 @@ import (
 
 // addOwner says what a finding's ownerReference names. It calls that object the owner only if the watch has seen it.
 func (w Words) addOwner(out *evidence.Finding, f Finding) {
-	if f.Owner.Name == "" {
+	if f.Owner.Name == "" || len(f.Rivals) > 0 {
 		return
 	}
 	dependent := f.Object

@@ -21,7 +21,7 @@ import (
 // some work is not fought.
 //
 // It is set aside if:
-//   - the field is set and removed, but fewer than three in four removals are fought (isUnfought)
+//   - the field is set and removed, but fewer than three in four removals are fought and no owners take turns (isUnfought)
 //
 // It is only a note if:
 //   - no writer usually reacts within a minute, or kubectl takes over ten seconds (isDeliberate)
@@ -99,7 +99,7 @@ func describeFight(path string, field *history.Series, series history.Samples) c
 
 // isUnfought reports whether a field is set and removed, but not by two opponents.
 func isUnfought(c *candidate) bool {
-	return c.Variant == VariantRemoval && !isRemovalFight(c.Path(), c.samples()[:len(c.run)])
+	return c.Variant == VariantRemoval && !c.isClaimedInTurn() && !isRemovalFight(c.Path(), c.samples()[:len(c.run)])
 }
 
 // isDeliberate reports whether the turns can be those of two schedules, or a person's edits.

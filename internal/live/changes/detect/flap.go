@@ -20,7 +20,7 @@ import (
 //
 // It is only a note if:
 //   - the field is in a status that also reports numbers (isGauge)
-//   - the field only comes and goes, as a lock does (isMarker)
+//   - the field only comes and goes, as a lock does, and no owners take turns in it (isMarker)
 //   - kubectl makes the changes, over ten seconds apart (isByHand)
 //   - a status has a name or a value such as Syncing (namesActivity)
 //   - the field is named message or reason (namesMessage)
@@ -99,12 +99,17 @@ func isGauge(c *candidate) bool {
 func isMarker(c *candidate) bool {
 	path := c.Path()
 	switch {
-	case c.samples().Count(history.Sample.IsRemoval) < 2:
+	case c.samples().Count(history.Sample.IsRemoval) < 2, c.isClaimedInTurn():
 		return false
 	case history.IsStatus(path):
 		return !strings.HasSuffix(path, "]") || strings.HasPrefix(path, "status.conditions")
 	}
 	return !strings.HasPrefix(path, "metadata.labels") && !strings.HasPrefix(path, "spec.")
+}
+
+// isClaimedInTurn reports whether the field is an ownerReference, and several owners take the object from each other.
+func (c *candidate) isClaimedInTurn() bool {
+	return history.IsOwnership(c.Path()) && c.record.Rivals(c.First) != nil
 }
 
 var (

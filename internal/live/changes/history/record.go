@@ -52,6 +52,7 @@ type Record struct {
 	listed     []Reference // see noteElement
 	references []Reference // a cache; see References
 	evictions  Run         // that led to the Pod
+	claims     []claim     // the latest changes of owner
 	firstOwner Ref         // at the latest creation
 	uid        string      // of the latest object with the name
 	ownerUID   string
@@ -118,6 +119,9 @@ func (o *Record) update(next Object, number int, at time.Time, clock *clock) (Ch
 	newGeneration := !bytes.Equal(rawjson.Lookup(o.State.meta, "generation"), rawjson.Lookup(next.meta, "generation"))
 	c.Spec = newGeneration && !onlyStatus(edits) // without a status subresource, a status raises the generation too
 	clock.stamp(&c, at, writer.at, edits)
+	if slices.ContainsFunc(edits, edit.changesOwners) {
+		o.noteClaims(next, c.At)
+	}
 	unseen := c.Sample("")
 	unseen.Opaque = true
 	switch {
