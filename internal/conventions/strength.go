@@ -185,3 +185,12 @@ func reportsError(parts []string) bool {
 	}
 	return false
 }
+
+// dependenceWords say that an object needs another to act first.
+var dependenceWords = wordsOf("wait waits waiting awaiting until depends dependency dependencies requires blocked still")
+
+// ReportsWaiting reports whether the reason or the message of a condition says that its object waits for something.
+func ReportsWaiting(reason, message string) bool {
+	parts := words(reason + " " + withoutNames(message))
+	return dependenceWords.hasAny(parts) || negations.hasAny(parts) && summaryTypes.hasAny(parts)
+}

@@ -27,3 +27,30 @@ func TestWhyNamesAnUnavailableAPI(t *testing.T) {
 	expectWhy(t, "namespace old --kubeconfig config", 0, "Namespace old is blocked", "metrics.example.org/v1 failed: this API is unavailable")
 	expectWhy(t, "podmetrics/x --kubeconfig config", 1, "unavailable API: metrics.example.org/v1")
 }
+
+func TestWhyFindsTheDependentOfASuspendedJob(t *testing.T) {
+	const readable = `"namespaced":true,"verbs":["get","list","watch","delete"]`
+	responses := map[string]string{
+		"/apis":                      `{"groups":[{"name":"batch","versions":[{"version":"v1"}]},{"name":"queue.example.org","versions":[{"version":"v1"}]}]}`,
+		"/api/v1":                    `{"resources":[{"name":"pods","kind":"Pod",` + readable + `}]}`,
+		"/apis/batch/v1":             `{"resources":[{"name":"jobs","kind":"Job",` + readable + `}]}`,
+		"/apis/queue.example.org/v1": `{"resources":[{"name":"tickets","kind":"Ticket",` + readable + `}]}`,
+
+		"/api/v1/namespaces/shop/pods":   `{}`,
+		"/api/v1/namespaces/shop/events": `{}`,
+		"/apis/batch/v1/namespaces/shop/jobs/j": `{"metadata":{"name":"j","namespace":"shop","uid":"j",
+			"labels":{"queue.example.org/name":"q"}},"spec":{"suspend":true}}`,
+		"/apis/queue.example.org/v1/namespaces/shop/tickets": `{"items":[{"metadata":{"name":"t","namespace":"shop","uid":"t","ownerReferences":[{"uid":"j"}]},
+			"status":{"conditions":[{"type":"Seated","status":"False","message":"all seats are taken"}]}}]}`,
+	}
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "application/json")
+		if responses[r.URL.Path] == "" {
+			w.WriteHeader(http.StatusNotFound)
+		}
+		fmt.Fprint(w, responses[r.URL.Path])
+	}))
+	defer server.Close()
+	inFolderWith(t, map[string]string{"config": fmt.Sprintf(shopKubeconfig, server.URL)})
+	expectWhy(t, "job/j --kubeconfig config", 0, "Job shop/j is suspended", "all seats are taken")
+}

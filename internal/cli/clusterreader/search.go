@@ -78,6 +78,27 @@ func (r *Reader) resourcesOwnedBy(owner blocking.Object) ([]gate.Resource, block
 	return found.dependents[owner.UID], found.coverage
 }
 
+// resourcesOfHolder returns the custom resources in which a controller can say why it holds back a Job or a Pod.
+func (r *Reader) resourcesOfHolder(owner blocking.Object) []gate.Resource {
+	domains := owner.HolderDomains()
+	if len(domains) == 0 {
+		return nil
+	}
+	likely := slices.DeleteFunc(r.resourcesIn(owner.Ref.Namespace), func(of gate.Resource) bool {
+		hasGroup := func(domain string) bool { return conventions.SameVendor(of.Group, domain) }
+		return !conventions.IsCustom(of.Group) || !slices.ContainsFunc(domains, hasGroup)
+	})
+	if r.isLimited && len(likely) > searchBudget {
+		r.note("", errBudget, "")
+		exact := slices.DeleteFunc(slices.Clone(likely), func(of gate.Resource) bool { return !slices.Contains(domains, of.Group) })
+		if len(exact) > 0 {
+			likely = exact
+		}
+		return likely[:min(len(likely), searchBudget)]
+	}
+	return likely
+}
+
 func kindOf(of gate.Resource) conventions.Ref { return conventions.Ref{Group: of.Group, Kind: of.Kind} }
 
 func likeliestFirst(resources []gate.Resource, target changes.Ref) []gate.Resource {

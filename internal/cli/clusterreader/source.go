@@ -141,6 +141,9 @@ func (r *Reader) Dependents(owner blocking.Object, each func(blocking.Object)) (
 		l.Dependents(owner, each)
 		coverage = max(coverage, l.coverage)
 	}
+	for _, of := range r.resourcesOfHolder(owner) { // their objects lack the labels of the Pods
+		r.cached(of, owner.Ref.Namespace, url.Values{}).Dependents(owner, each)
+	}
 	return coverage
 }
 

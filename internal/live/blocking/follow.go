@@ -28,6 +28,8 @@ type Story struct {
 	// Blocking lists the ends of the chains in WaitsFor, or the object itself if only it is unfinished.
 	Blocking []State `json:"blocking"`
 	Gaps     []Gap   `json:"notChecked,omitempty"`
+	// Cycle is the first dependency cycle that the object is in or waits for.
+	Cycle Cycle `json:"cycle,omitempty"`
 	// Manager is the field manager that last wrote the status of a custom resource.
 	Manager string `json:"statusManager,omitempty"`
 }
@@ -48,6 +50,8 @@ type Node struct {
 	Others       []Node  `json:"others,omitempty"`
 	Related      int     `json:"related"`        // all related objects, listed or not
 	More         int     `json:"more,omitempty"` // blocking ones that are not in WaitsFor
+
+	cycle Cycle // see noteCycle
 
 	ranking     int  // see blame
 	hasEvents   bool // they have been read
@@ -88,6 +92,8 @@ type follower struct {
 	brief bool
 	// targets holds the referenced objects that have been followed.
 	targets map[changes.Ref]Node
+	// cycles holds the result for each object that a search for a cycle has visited.
+	cycles map[changes.Ref]Cycle
 
 	path       []State // from the first object to the current one
 	owners     []State
@@ -97,7 +103,7 @@ type follower struct {
 }
 
 func newFollower(source Source, all bool) *follower {
-	f := &follower{Source: source, limits: usualLimits, targets: map[changes.Ref]Node{}}
+	f := &follower{Source: source, limits: usualLimits, targets: map[changes.Ref]Node{}, cycles: map[changes.Ref]Cycle{}}
 	if all {
 		f.limits = widest
 	}
@@ -142,6 +148,9 @@ func (s *Story) collect(n Node, seen map[changes.Ref]bool) {
 	for _, next := range n.WaitsFor {
 		s.collect(next, seen)
 	}
+	if s.Cycle == nil {
+		s.Cycle = n.cycle
+	}
 }
 
 // follow adds the related objects to the node of o, and corrects its verdict.
@@ -149,6 +158,7 @@ func (f *follower) follow(n *Node, o Object, inDetail bool) {
 	f.followed++
 	if len(f.path) == f.depth || f.followed > f.objects {
 		f.limited, n.partial = true, true
+		f.noteCycle(n, o)
 		n.settle()
 		if o.is("", "Pod") {
 			f.judgeProgress(n, o)

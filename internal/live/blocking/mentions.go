@@ -21,6 +21,10 @@ func (f *follower) followMentions(n *Node, o Object, inDetail bool) {
 	}
 	inStatus, inEvents := f.mentions(n, o)
 	for _, ref := range slices.Backward(inStatus) { // each goes to the front
+		clusterScoped := changes.Ref{Group: ref.Group, Kind: ref.Kind, Name: ref.Name}
+		if f.isAbove(changes.Ref(ref)) || f.isAbove(clusterScoped) {
+			f.noteCycle(n, o)
+		}
 		f.addMention(n, ref, roleIf(n.isBlocked(), part), inDetail)
 	}
 	for _, ref := range inEvents {
@@ -78,7 +82,7 @@ func (f *follower) addMention(n *Node, ref conventions.Ref, as role, inDetail bo
 	if node := target.text("spec", "nodeName"); target.is("", "Pod") && node != "" {
 		child.addSetting("spec.nodeName", node)
 	}
-	if child.isBlocked() || target.is("", "Service") {
+	if child.isBlocked() || target.is("", "Service") || inDetail && child.hasObjection() {
 		child = f.followTarget(child, target, inDetail)
 	}
 	child.Relation, child.named = mentioned, as == part
@@ -111,6 +115,9 @@ func (f *follower) mentions(n *Node, o Object) (inStatus, inEvents []conventions
 		if mayBeProblem(fact) {
 			found = f.appendMentions(found, explanation(fact), o)
 		}
+	}
+	if !f.brief {
+		found = f.appendMentions(found, n.objection().Message, o)
 	}
 	fromStatus := len(found)
 	if events := n.tellingEvents(); len(events) > 0 && events[0].warning {

@@ -39,6 +39,7 @@ type Overview struct {
 type Cause struct {
 	Roots   []changes.Ref `json:"roots"`             // objects of one kind and namespace that give the same reason
 	Waiting []changes.Ref `json:"waiting,omitempty"` // the objects that they block
+	Cycle   Cycle         `json:"cycle,omitempty"`   // a dependency cycle among these objects
 
 	isFailure bool
 	relation  string // of roots that are in the way
@@ -192,7 +193,7 @@ func (v *Overview) firstBlocked(c Cause) changes.Ref {
 // it joins only the objects of one owner, or with one name but for a generated suffix.
 func (s State) causeKey() string {
 	lead, scope := s.lead(), s.Object.Namespace
-	givesCause := lead.Message != "" && s.Object.Kind != "Pod" && s.Object.Group != "apps"
+	givesCause := lead.Kind == factUnscheduled || lead.Message != "" && s.Object.Kind != "Pod" && s.Object.Group != "apps"
 	if !givesCause && lead.Kind != conventions.FactFinalizer && lead.Name != "PodScheduled" {
 		scope += "/" + cmp.Or(s.owner.UID, strings.TrimSuffix(s.Object.Name, conventions.GeneratedSuffix(s.Object.Name)))
 	}
@@ -211,7 +212,9 @@ func (v *Overview) file(n Node, above State, causes map[string]int, filed map[ch
 	}
 	if len(n.WaitsFor) == 0 {
 		signature := n.causeKey()
-		if n.isInTheWay() {
+		if n.cycle != nil {
+			signature = "cycle " + n.cycle[0].String()
+		} else if n.isInTheWay() {
 			signature = n.Relation + above.Object.String()
 			if above.Object.Kind == "Pod" { // those of one workload meet the same obstacle on each Node
 				signature = n.Relation + above.owner.UID + n.causeKey()
@@ -220,7 +223,7 @@ func (v *Overview) file(n Node, above State, causes map[string]int, filed map[ch
 		i, ok := causes[signature]
 		if !ok {
 			i = len(v.Causes)
-			v.Causes = append(v.Causes, Cause{isFailure: n.ownStrength() == conventions.Failure})
+			v.Causes = append(v.Causes, Cause{Cycle: n.cycle, isFailure: n.cycle != nil || n.ownStrength() == conventions.Failure})
 			if n.isInTheWay() {
 				v.Causes[i].relation = n.Relation
 			}
@@ -231,6 +234,9 @@ func (v *Overview) file(n Node, above State, causes map[string]int, filed map[ch
 	}
 	i := v.file(n.WaitsFor[0], n.State, causes, filed)
 	filed[n.Object] = i
+	if v.Causes[i].Cycle == nil {
+		v.Causes[i].Cycle = n.cycle
+	}
 	v.Causes[i].Waiting = append(v.Causes[i].Waiting, n.Object)
 	for _, next := range n.WaitsFor[1:] {
 		v.file(next, n.State, causes, filed)

@@ -28,6 +28,7 @@ func (p *printer) cause(s *Story) {
 	for i := start; i < len(p.lines); i++ {
 		p.lines[i].Cause = true
 	}
+	p.line(1, p.cycle(s.Cycle))
 	p.report(s.Node)
 }
 
@@ -84,6 +85,9 @@ func (p *printer) suspects(n Node, owners []State) (clues []clue) {
 	hasReason := n.ownStrength() >= conventions.Reason
 	for _, group := range p.groups(n.Others) {
 		strength, isSuspect := group[0].suspicion()
+		if n.isHeldBack() && group[0].hasObjection() {
+			strength = conventions.Reason
+		}
 		isStrong := strength >= conventions.Reason || group[0].isAbsent()
 		if isSuspect && (isStrong || !hasReason) {
 			clues = append(clues, clue{strength, func(indent int) { p.suspect(group, indent) }})
@@ -109,13 +113,16 @@ func (p *printer) suspect(group []Node, indent int) {
 		return
 	case n.Missing != "":
 		p.line(indent, words)
+	case n.hasObjection():
+		p.objections(group, indent)
 	case n.isSilentPart():
 		p.link(indent, n.Object, explain.Join(words, p.say("silent-part")))
 	default:
 		p.link(indent, n.Object, explain.Join(words, p.reason(n)))
 	}
+	isUnsaid := func(other Node) bool { return other.hasProblem() && !p.listed[other.Object] }
 	for _, member := range group {
-		if !slices.ContainsFunc(member.Others, Node.hasProblem) { // the tree has nothing to add
+		if !slices.ContainsFunc(member.Others, isUnsaid) { // the tree has nothing to add
 			p.listed[member.Object] = true
 		}
 	}

@@ -15,7 +15,11 @@ func (p *printer) ordinary(n Node) {
 	// Conventions can miss a custom resource's own word for a failure.
 	mayHideFailure := n.Verdict != conventions.Ready && conventions.IsCustom(n.Object.Group)
 	if p.all || mayHideFailure {
-		p.details(n, 1, true)
+		var reasons []clue
+		if n.isHeldBack() {
+			reasons = p.suspects(n, nil)
+		}
+		p.details(n, 1, true, reasons...)
 	} else {
 		p.essentials(n)
 	}

@@ -42,7 +42,7 @@ func (v *Overview) Lines(lang string, all bool) []Line {
 	}
 	p.some(1, len(others), shownCauses-fullCauses, func(i int) {
 		n := v.shallow(others[i].Roots[0])
-		p.link(1, n.Object, explain.Join(p.names(others[i].Roots, 1), p.rootSummary(others[i], n)))
+		p.link(1, n.Object, explain.Join(p.names(others[i].Roots, 1), p.cycle(others[i].Cycle), p.rootSummary(others[i], n)))
 	})
 	if len(v.InProgress) > 0 {
 		p.line(0, p.say("overview.progress"))
@@ -64,6 +64,7 @@ func (v *Overview) printCause(p *printer, number int, cause Cause) {
 	n := v.shallow(cause.Roots[0])
 	p.said = nil
 	p.link(0, n.Object, explain.Count(number)+". "+p.names(cause.Roots, 1))
+	p.line(1, p.cycle(cause.Cycle))
 	p.line(1, p.rootSummary(cause, n))
 	p.bestEvent(n, 1)
 	if len(cause.Waiting) > 0 {

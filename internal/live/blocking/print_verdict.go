@@ -24,6 +24,9 @@ func (n Node) isOrdinary() bool {
 func (p *printer) verdict(s *Story) {
 	headline := p.say("is."+string(s.Stage), "object", s.Object.String())
 	switch {
+	case s.endsInCycle():
+		p.deadlock(s)
+		return
 	case len(s.WaitsFor) > 0 && s.isBlocked():
 		p.cause(s)
 	case s.isOrdinary():
@@ -48,9 +51,14 @@ func (p *printer) pointToLog(s *Story) {
 	hasReason := s.lead().Reason != "" && s.isBlocked() || s.fullest().Kind != ""
 	hasLead := hasReason || len(s.Events)+len(s.WaitsFor) > 0
 	isController := s.Manager != "" && !strings.HasPrefix(s.Manager, "kubectl")
-	if isController && !reportsSuccess && !hasLead {
-		p.line(1, p.say("log", "manager", p.clip(s.Manager)))
+	if !isController || reportsSuccess || hasLead {
+		return
 	}
+	key := "log"
+	if slices.ContainsFunc(s.Facts, func(f Fact) bool { return f.Signal != conventions.Normal && givesReason(f) }) {
+		key = "log.more"
+	}
+	p.line(1, p.say(key, "manager", p.clip(s.Manager)))
 }
 
 // unknown starts with the facts, because they say more than this verdict does. It then says what is missing.

@@ -20,8 +20,9 @@ func (f *follower) clock() time.Time { return cmp.Or(f.Now(), f.Latest()) }
 // judgeProgress tells work in progress from a blocked object, after the related objects have been followed.
 // Work is in progress if nothing has failed, and if it or a part has advanced within its deadline.
 func (f *follower) judgeProgress(n *Node, o Object) {
+	f.checkScheduler(n, o)
 	switch {
-	case n.ended, len(n.WaitsFor)+n.More > 0:
+	case n.ended, len(n.WaitsFor)+n.More > 0, n.cycle != nil:
 	case n.Stage == LastRunSucceeded, n.Stage == NotRunYet:
 		f.checkSchedule(n, o)
 	case n.isBlocked() && n.unused:

@@ -92,7 +92,7 @@ func (n Node) suspicion() (conventions.Strength, bool) {
 		return conventions.Reason, true
 	case n.isBlocked() && !n.onlyObserves():
 		return min(conventions.Reason, n.end().ownStrength()), true
-	case n.isSilentPart():
+	case n.isSilentPart(), n.hasObjection():
 		return conventions.Underway, true
 	case n.hasFact(conventions.FactNoStatus), n.Stage == Suspended:
 		return conventions.Symptom, true

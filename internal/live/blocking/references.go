@@ -71,6 +71,9 @@ func (f *follower) followReference(n *Node, o Object, r conventions.Reference, i
 		n.add(Fact{Kind: factEarlier, Path: r.Path, Name: state.Object.String(), Value: r.UID, Wanted: current.UID,
 			Signal: conventions.Doubt, Strength: conventions.Failure})
 	}
+	if f.isAbove(state.Object) {
+		f.noteCycle(n, o)
+	}
 	if f.isListed(n, state.Object) {
 		return
 	}
@@ -110,7 +113,7 @@ func (f *follower) followExisting(n *Node, child Node, target Object, r conventi
 	maySuspect := n.Verdict != conventions.Ready && !isInTemplate(r) && inDetail
 	canExplain := canBlock || maySuspect
 	switch {
-	case canExplain && child.hintsAtProblem(), canBlock && dependsOnOthers:
+	case canExplain && child.hintsAtProblem(), maySuspect && child.hasObjection(), canBlock && dependsOnOthers:
 		child = f.followTarget(child, target, inDetail)
 	case inDetail && (child.isBlocked() || f.limits == widest):
 		f.readEvents(&child, target)
@@ -251,9 +254,13 @@ func canWaitFor(s State, o Object, r conventions.Reference) bool {
 	return s.isBlocked()
 }
 
+// isAbove reports whether an object is on the way to the current one, or owns the first one.
+func (f *follower) isAbove(ref changes.Ref) bool {
+	return f.isOnPath(ref) || slices.ContainsFunc(f.owners, func(owner State) bool { return owner.Object == ref })
+}
+
 // isListed reports whether an object is above n in the story, or directly below it.
 func (f *follower) isListed(n *Node, ref changes.Ref) bool {
 	isChild := func(child Node) bool { return child.Object == ref }
-	isAbove := f.isOnPath(ref) || slices.ContainsFunc(f.owners, func(owner State) bool { return owner.Object == ref })
-	return isAbove || slices.ContainsFunc(n.WaitsFor, isChild) || slices.ContainsFunc(n.Others, isChild)
+	return f.isAbove(ref) || slices.ContainsFunc(n.WaitsFor, isChild) || slices.ContainsFunc(n.Others, isChild)
 }

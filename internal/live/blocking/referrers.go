@@ -51,13 +51,21 @@ func (f *follower) followReferrers(n *Node, o Object, inDetail bool) {
 	}
 }
 
+// messageWords splits a message at the characters that can surround a name.
+func messageWords(message string) []string {
+	return strings.FieldsFunc(message, func(r rune) bool { return strings.ContainsRune(" \n\"'`\\/,;:()[]{}", r) })
+}
+
+func hasName(words []string, name string) bool {
+	return slices.Contains(words, name) || slices.Contains(words, name+".")
+}
+
 // complainsOf reports whether a problem in an object's status or Events names another object.
 func (f *follower) complainsOf(n *Node, o Object, other changes.Ref) bool {
 	names := func(message string) bool {
-		words := strings.FieldsFunc(message, func(r rune) bool { return strings.ContainsRune(" \n\"'`\\/,;:()[]{}", r) })
-		hasName := slices.Contains(words, other.Name) || slices.Contains(words, other.Name+".")
+		words := messageWords(message)
 		// Objects of several kinds often share one name.
-		return hasName && strings.Contains(strings.ToLower(strings.Join(words, "")), strings.ToLower(other.Kind))
+		return hasName(words, other.Name) && strings.Contains(strings.ToLower(strings.Join(words, "")), strings.ToLower(other.Kind))
 	}
 	if slices.ContainsFunc(n.Facts, func(f Fact) bool { return mayBeProblem(f) && names(explanation(f)) }) {
 		return true

@@ -82,6 +82,7 @@ func (m *family) gather() Coverage {
 		return max(m.countEndpoints(), m.gatherSelected())
 	case o.is("policy", "PodDisruptionBudget"):
 		return m.gatherSelected()
+	case o.is("", "Pod") && o.UID != "" && m.node.isHeldBack(): // a dependent can say why
 	case o.is("", "Pod") && o.text("spec", "nodeName") == "":
 		m.gatherPortHolders()
 		return Complete
