@@ -2,7 +2,8 @@ package load
 
 import "time"
 
-// backlog is the current stretch of time in which the queue is not empty. An outage does not count.
+// backlog is the current stretch of time in which keys wait, in the queue or for the client limit. An outage does
+// not count.
 type backlog struct {
 	isOpen    bool
 	since     time.Duration
@@ -21,8 +22,14 @@ func (r *Run) countSuccess(key int) {
 		r.backlog.repeats = 0
 		r.result.Unfinished--
 		r.result.Drain = r.now
+		r.result.steady = steadyWaits{}
 	}
 	o.HasSucceeded = true
+	if o.isApplying {
+		o.isApplying = false
+		r.result.Finish.Time = max(r.result.Finish.Time, r.now-r.applying[key])
+		delete(r.applying, key)
+	}
 }
 
 // watchBacklog follows each instant. It ends a run of Auto duration soon after its answer is known.
@@ -35,7 +42,10 @@ func (r *Run) watchBacklog() {
 	} else {
 		*b = backlog{since: max(r.now, r.settings.Outage)}
 	}
-	b.isOpen = depth > 0
+	if depth == 0 {
+		r.emptyAt = r.now
+	}
+	b.isOpen = depth > 0 || r.now < r.throttledUntil
 	if r.end == Forever && r.isSettled() {
 		r.end = roundUp(max(r.now+r.now/10, time.Second))
 	}
@@ -44,7 +54,7 @@ func (r *Run) watchBacklog() {
 func (r *Run) isSettled() bool {
 	s := &r.settings
 	switch {
-	case r.nextChange != Forever || r.result.Unseen > 0:
+	case r.nextChange != Forever || r.result.Unseen > 0 || len(r.applying) > 0:
 		return false
 	case r.result.Unfinished > 0:
 		return r.isStarving()
@@ -55,7 +65,7 @@ func (r *Run) isSettled() bool {
 	return s.isLight() || r.now >= r.result.Drain+2*s.period()
 }
 
-// isEndless reports whether polls or resyncs have kept the queue from emptying for two rounds of all objects.
+// isEndless reports whether polls or resyncs have kept the backlog from ending for two rounds of all objects.
 func (r *Run) isEndless() bool {
 	period := r.settings.period()
 	isLong := r.backlog.successes >= r.evidence() && r.now-r.backlog.since >= 2*period

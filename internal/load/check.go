@@ -24,16 +24,20 @@ func (p *Problem) Say(t Text, label string) string {
 // maxQuoted limits the characters of a value that a problem quotes.
 const maxQuoted = 24
 
-func (f *Field) problem(typed string) *Problem {
+func shorten(typed string) string {
 	if runes := []rune(typed); len(runes) > maxQuoted {
-		typed = string(runes[:maxQuoted]) + "…"
+		return string(runes[:maxQuoted]) + "…"
 	}
+	return typed
+}
+
+func (f *Field) problem(typed string) *Problem {
 	key := "load.bad." + string(f.Kind())
 	if f.Word != "" {
 		key += ".or"
 	}
 	return &Problem{f.Name, key, []string{
-		"value", strconv.Quote(typed), "min", f.Format(f.Min), "max", f.Format(f.Max),
+		"value", strconv.Quote(shorten(typed)), "min", f.Format(f.Min), "max", f.Format(f.Max),
 		"word", f.Word, "choices", strings.Join(f.Choices, ", "),
 	}}
 }
@@ -53,9 +57,16 @@ func (s *Settings) Check() *Problem {
 		return &Problem{"change-at", "load.bad.late", []string{"end", FormatTime(end)}}
 	}
 	if steps := s.stepsUntil(end); steps > MaxSteps {
-		const million = 1_000_000
-		args := []string{"n", strconv.Itoa(int(steps/million) + 1), "max", strconv.Itoa(MaxSteps / million)}
-		return &Problem{field, "load.bad.long", args}
+		return tooLarge(field, "load.bad.long", steps)
+	}
+	if steps, field := s.size(); steps > MaxSteps {
+		return tooLarge(field, "load.bad.large", steps)
 	}
 	return nil
+}
+
+// tooLarge returns the problem of a run that needs too many steps.
+func tooLarge(field, key string, steps float64) *Problem {
+	const million = 1_000_000
+	return &Problem{field, key, []string{"n", strconv.Itoa(int(steps/million) + 1), "max", strconv.Itoa(MaxSteps / million)}}
 }

@@ -2,7 +2,7 @@ package load
 
 import "time"
 
-// Effect says what a fix did to the wait of the change and to the backlog.
+// Effect says what a fix did to the time until the change is finished, and to the backlog.
 type Effect string
 
 // The effects.
@@ -31,7 +31,7 @@ func (r *Result) FirstRound() Measure {
 	return Measure{max(r.Drain-r.Settings.Outage, 0), r.Unfinished > 0}
 }
 
-// LongestBacklog returns the first round, or a longer time for which the queue was not empty. See also IsEndless.
+// LongestBacklog returns the first round, or a longer time for which keys waited. See also IsEndless.
 func (r *Result) LongestBacklog() Measure {
 	first := r.FirstRound()
 	if r.Backlog > first.Time {
@@ -71,15 +71,48 @@ func backlogGain(before, after *Result) (factor float64, isKnown bool) {
 		}
 		return r.LongestBacklog()
 	}
-	return gain(measure(before), measure(after))
+	factor, isKnown = gain(measure(before), measure(after))
+	if factor > 1 && keepsWaiting(before, after) {
+		return gain(before.FirstRound(), after.FirstRound())
+	}
+	return factor, isKnown
+}
+
+// keepsWaiting reports whether later rounds wait about as long after a fix. Its backlog can still look shorter,
+// because the queue is empty for a moment, or because the keys wait for the bucket in the delay heap.
+func keepsWaiting(before, after *Result) bool {
+	from, to := &before.Settings, &after.Settings
+	isSameStrain := from.round() == to.round() && from.roundsPerSecond() == to.roundsPerSecond()
+	if before.IsEndless && !before.IsStarving && to.IsMarginal() && isSameStrain {
+		return true // near capacity, a run can end in a lucky gap
+	}
+	hasLaterRounds := before.Unfinished == 0 && (after.isHeldBack || !after.Settings.isLight())
+	return hasLaterRounds && significant*after.steady.mean() > before.steady.mean()
+}
+
+// FinishesLate reports whether the change is finished much later than its reconcile starts.
+func (r *Result) FinishesLate() bool {
+	factor, _ := gain(r.Finish, r.Wait())
+	return factor > 1
+}
+
+// finishGain compares when the change is finished. Its wait in the queue would favour a fix that lets the change
+// wait in a worker instead.
+func finishGain(before, after *Result) (factor float64, isKnown bool) {
+	isMoved := before.Settings.ChangeAt != after.Settings.ChangeAt
+	if isMoved && before.MissesResync() != after.MissesResync() {
+		return 1, false
+	}
+	return gain(before.Finish, after.Finish)
 }
 
 // compare returns the effect of a fix, and a score that is higher for a better one.
 func compare(before, after *Result) (effect Effect, score float64) {
-	wait, knowsWait := gain(before.Wait(), after.Wait())
+	finish, knowsFinish := finishGain(before, after)
 	backlog, knowsBacklog := backlogGain(before, after)
-	isBetter := max(wait, backlog) > 1
-	isWorse := min(wait, backlog) < 1
+	firstRound, _ := gain(before.FirstRound(), after.FirstRound())
+	isBetter := max(finish, backlog) > 1
+	isWorse := min(finish, backlog, firstRound) < 1
 	switch {
 	case isBetter && isWorse:
 		effect = Mixed
@@ -87,10 +120,10 @@ func compare(before, after *Result) (effect Effect, score float64) {
 		effect = Helps
 	case isWorse:
 		effect = Hurts
-	case knowsWait && knowsBacklog:
+	case knowsFinish && knowsBacklog:
 		effect = NoEffect
 	default:
 		effect = Unknown
 	}
-	return effect, wait * backlog
+	return effect, finish * backlog
 }

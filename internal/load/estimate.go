@@ -20,7 +20,7 @@ func (s *Settings) workSeconds() float64 {
 func (s *Settings) round() time.Duration {
 	seconds := s.workSeconds() / float64(min(s.Workers, s.Objects))
 	if s.HasClientLimit() {
-		seconds = max(seconds, s.attempts()*float64(s.Objects*s.Calls)/s.QPS)
+		seconds = max(seconds, s.attempts()*float64(s.Objects)*s.Calls/s.QPS)
 	}
 	return time.Duration(min(seconds, MaxDuration.Seconds()) * float64(time.Second))
 }
@@ -31,6 +31,16 @@ func (s *Settings) period() time.Duration {
 		return max(s.Poll, s.Resync)
 	}
 	return min(s.Poll, s.Resync)
+}
+
+// roundsPerSecond returns how often polls and resyncs together ask for a reconcile of every object.
+func (s *Settings) roundsPerSecond() (rate float64) {
+	for _, period := range []time.Duration{s.Poll, s.Resync} {
+		if period > 0 {
+			rate += 1 / period.Seconds()
+		}
+	}
+	return rate
 }
 
 // isLight reports whether polls and resyncs leave the controller idle for most of the time.
@@ -44,7 +54,7 @@ func (s *Settings) IsMarginal() bool {
 		rest += time.Duration(s.Workers) * s.SlowWork
 	}
 	hasTwoPeriods := s.Poll > 0 && s.Resync > 0
-	hasDelays := s.CanFail() || s.Handler == LimitedAdd
+	hasDelays := s.UsesLimiter()
 	isUneven := hasTwoPeriods || hasDelays || s.SlowEvery > 0
 	return isUneven && !s.isLight() && s.round() < 2*rest
 }
@@ -65,7 +75,7 @@ func (s *Settings) stepsUntil(end time.Duration) float64 {
 	}
 	perObject := s.attempts() * float64(end) / float64(max(s.round(), s.period()))
 	if s.HasClientLimit() {
-		perObject *= float64(1 + s.Calls)
+		perObject *= 1 + s.Calls
 	}
 	if s.Resync > 0 {
 		perObject += float64(end / s.Resync)

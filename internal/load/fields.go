@@ -1,9 +1,7 @@
 package load
 
 import (
-	"math"
 	"strconv"
-	"strings"
 	"time"
 )
 
@@ -113,6 +111,14 @@ func (f *Field) Get(s *Settings) string {
 	return f.Format(f.Number(s))
 }
 
+// Written is like Get, but keeps a QPS of 0, so that a link or a saved file still gets its notice.
+func (f *Field) Written(s *Settings) string {
+	if f.Name == "qps" && s.IsQPSZero {
+		return "0"
+	}
+	return f.Get(s)
+}
+
 // Format returns a number in the form that Set reads.
 func (f *Field) Format(n float64) string {
 	switch {
@@ -126,19 +132,22 @@ func (f *Field) Format(n float64) string {
 
 // Set reads a value as a user types it. If the value is invalid, Set changes nothing and returns the problem.
 func (f *Field) Set(s *Settings, typed string) *Problem {
-	text := normalise(typed)
 	if f.Kind() == Choice {
 		for _, choice := range f.Choices {
-			if strings.EqualFold(choice, text) {
+			if isLabel(typed, choice, labels[f.Name+"."+choice]) {
 				*f.in(s).(*string) = choice
 				return nil
 			}
 		}
 		return f.problem(typed)
 	}
-	n, ok := f.read(text)
-	if !ok {
-		return f.problem(typed)
+	n, problem := f.read(typed)
+	if problem != nil {
+		return problem
+	}
+	if f.Name == "qps" {
+		written, err := f.parse(typed)
+		s.IsQPSZero = err == nil && written == 0
 	}
 	switch value := f.in(s).(type) {
 	case *int:
@@ -149,27 +158,4 @@ func (f *Field) Set(s *Settings, typed string) *Problem {
 		*value = time.Duration(n)
 	}
 	return nil
-}
-
-// read returns the number in a normalised text, and whether the field allows it.
-func (f *Field) read(text string) (n float64, ok bool) {
-	switch {
-	case f.Word == auto && text == auto:
-		return float64(Auto), true
-	case f.Word == off && text == off:
-		return 0, true
-	case f.Name == "qps" && text == "-1": // rest.Config turns the limit off with -1
-		return 0, true
-	case f.Name == "failures":
-		n, ok = parseNumber(strings.TrimSuffix(text, "%"))
-	case f.Kind() == Time:
-		n, ok = parseTime(text)
-	default:
-		n, ok = parseNumber(text)
-	}
-	isOff := f.Word == off && n == 0
-	isInRange := f.Min <= n && n <= f.Max
-	isAllowed := isOff || isInRange
-	isFraction := f.Kind() == Whole && n != math.Trunc(n)
-	return n, ok && isAllowed && !isFraction
 }

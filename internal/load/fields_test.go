@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/internal/load/answer"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func TestTypedValues(t *testing.T) {
@@ -35,9 +37,13 @@ func TestTypedValues(t *testing.T) {
 
 func TestCheckRefusesWithoutRunning(t *testing.T) {
 	for spec, want := range map[string]string{
-		"polling workers=100 duration=100h":  "duration is too large",
-		"polling workers=100 change-at=100h": "change-at is too large",
-		"polling duration=1m change-at=1m":   "change-at must be before the end of the run at 1m.",
+		"polling workers=100 duration=100h":                      "duration is too large",
+		"polling workers=100 change-at=100h":                     "change-at is too large",
+		"client-limit objects=100k calls=500 qps=500":            "objects is too large",
+		"restart objects=100k resync=1s":                         "objects is too large",
+		"outage objects=50k workers=100 outage=12h max-delay=1m": "outage is too large",
+		"polling workers=100 changes=100 change-every=1h":        "changes is too large",
+		"polling duration=1m change-at=1m":                       "change-at must be before the end of the run at 1m.",
 	} {
 		s := asked(t, spec)
 		if problem := s.Check(); problem == nil || !strings.HasPrefix(problem.Say(english, problem.Field), want) {
@@ -63,6 +69,47 @@ func TestExamplesAreStable(t *testing.T) {
 		}
 		if got := strings.Join(values, " "); got != want+same {
 			t.Errorf("%s: %s", name, got)
+		}
+	}
+}
+
+func TestSpellings(t *testing.T) {
+	for line, want := range map[string]string{
+		"objects=10k": "10000", "objects=1万": "10000", "workers=4.000": "4", "calls=0.3": "0.3", "calls=2.333": "2.333",
+		"qps=20/s": "20", "qps=2.500": "2.5", "qps=关闭": "off", "bucket-qps=600/min": "10", "failures=1.25e-1": "0.125",
+		"poll=5秒": "5s", "poll=5 * time.Minute": "5m", "resync=1 hr": "1h", "reconcile=0.35": "350ms", "reconcile=2.000": "2s",
+		"objects=10.000": `objects is ambiguous: "10.000" can mean 10 or 10000. Write the one that you mean.`,
+		"reconcile=350":  `reconcile is ambiguous: "350" can mean 350s or 350ms. Write the one that you mean.`,
+		"burst=0":        "burst must be at least 1. In a rest.Config, a burst of 0 means 10.",
+	} {
+		name, typed, _ := strings.Cut(line, "=")
+		s := load.Defaults()
+		problem := load.FieldOf(name).Set(&s, typed)
+		got := load.FieldOf(name).Get(&s)
+		if problem != nil {
+			got = problem.Say(english, name)
+		}
+		if got != want {
+			t.Errorf("%s: got %s, want %s", line, got, want)
+		}
+	}
+}
+
+func TestEveryLabelIsAValue(t *testing.T) {
+	for _, lang := range text.Langs() {
+		say := text.For(lang).Text
+		for _, field := range load.Fields {
+			for _, choice := range field.Choices {
+				var s load.Settings
+				if label := answer.Choice(say, &field, choice); field.Set(&s, label) != nil || field.Get(&s) != choice {
+					t.Errorf("%s: %q is not read as %s", field.Name, label, choice)
+				}
+			}
+		}
+		for _, want := range load.Questions {
+			if got, ok := load.QuestionOf(say("load.question." + want.Name)); !ok || got.Name != want.Name {
+				t.Errorf("%s: the label of %s is not read", lang, want.Name)
+			}
 		}
 	}
 }

@@ -45,10 +45,10 @@ var Questions = []Question{
 	}},
 }
 
-// QuestionOf returns the question with a name. If there is none, it returns the default and false.
+// QuestionOf returns the question with a name or a label. If there is none, it returns the default and false.
 func QuestionOf(name string) (Question, bool) {
 	for _, q := range Questions {
-		if q.Name == name {
+		if isLabel(name, q.Name, labels["question."+q.Name]) {
 			return q, true
 		}
 	}

@@ -101,12 +101,3 @@ func newQueue(s *Settings) queue {
 	}
 	return &clientGoQueue{machine.NewQueue[int](trace.Tap{}, nil), delayHeap{byKey: make([]delayed, s.Keys())}}
 }
-
-func newLimiter(s *Settings) machine.Limiter[int] {
-	backoff := machine.NewExponential[int](int64(s.BaseDelay), int64(s.MaxDelay), trace.Tap{}, nil)
-	if !s.HasBucket() {
-		return backoff
-	}
-	bucket := machine.NewBucket[int](s.BucketQPS, s.BucketBurst, trace.Tap{}, nil)
-	return machine.NewMaxOf([]machine.Limiter[int]{backoff, bucket}, trace.Tap{}, nil)
-}

@@ -20,20 +20,27 @@ type Result struct {
 	Change  Change
 	Changes int // that the user made
 	Unseen  int // changed objects that still wait at the end
+	// Finish is the longest time from a change to the end of the first successful reconcile that saw it.
+	Finish Measure
 
 	// Drain is when each of the first objects had succeeded once. If Unfinished is not 0, it is the end of the run.
 	Drain      time.Duration
 	Unfinished int
-	// Backlog is the longest time for which the queue was not empty, after any outage.
+	// Backlog is the longest time for which keys waited in the queue or for the client limit, after any outage.
 	Backlog    time.Duration
 	IsGrowing  bool // that backlog has not ended
-	IsEndless  bool // polls or resyncs keep the queue from emptying
+	IsEndless  bool // polls or resyncs keep the backlog from ending
+	IsInClient bool // late in the last backlog, the queue was empty while workers waited for the client limit
 	IsStarving bool // keys of a higher priority keep the unfinished objects waiting
 
 	LongestWait      time.Duration // of any key in the queue, up to the end
 	Depth, PeakDepth int           // at the end, and at most
 	Reconciles       int
 	Series           Series
+
+	used       usage
+	steady     steadyWaits
+	isHeldBack bool // keys wait for the queue's bucket at the end
 }
 
 // Result returns the measurements of a run that has reached its end.
@@ -54,8 +61,29 @@ func (r *Run) Result() *Result {
 	for key := range r.objects {
 		result.noteWaits(key, &r.objects[key], r.now)
 	}
+	result.IsInClient = r.backlog.isOpen && r.emptyAt > r.now-(r.now-r.backlog.since)/2
+	if r.settings.Queue == PriorityQueue && result.used.hasResynced {
+		result.used.hasPolled = true // a poll that is not due yet still passes its priority on to a resync
+	}
+	result.isHeldBack = r.now < r.bucketEmptyUntil
+	result.Finish.IsLowerBound = result.Wait().IsLowerBound || len(r.applying) > 0
+	result.Finish.Time = max(result.Finish.Time, result.Change.Wait)
+	for _, changedAt := range r.applying {
+		result.Finish.Time = max(result.Finish.Time, r.now-changedAt)
+	}
 	return &result
 }
+
+// ThrottledShare returns the part of the workers' busy time in which they waited for the client limit, from 0 to 1.
+func (r *Result) ThrottledShare() float64 {
+	if r.used.throttled == 0 {
+		return 0
+	}
+	return r.used.throttled / (r.used.throttled + r.used.working)
+}
+
+// MissesResync reports whether the run ended before its first resync.
+func (r *Result) MissesResync() bool { return r.Settings.Resync > 0 && !r.used.hasResynced }
 
 // noteWaits records how long a key and its change have waited.
 func (r *Result) noteWaits(key int, o *Object, now time.Duration) {

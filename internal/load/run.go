@@ -17,19 +17,27 @@ type Run struct {
 
 	settings Settings
 	queue    queue
-	limiter  machine.Limiter[int]
+	backoff  machine.Limiter[int]
+	bucket   *machine.Bucket[int] // nil if the queue's rate limiter has none
 	client   *machine.Bucket[int] // nil without a client limit
 	objects  []Object
 	workers  []Worker
 	idle     []int // a stack of workers
 	sleeping []int // the busy workers; the last one wakes first
+	// applying has the time of each key's oldest change that a reconcile has seen, but not yet finished.
+	applying map[int]time.Duration
 
 	now        time.Duration
 	end        time.Duration // Forever until the run has chosen its duration
 	nextList   time.Duration // the start, and then the next resync
 	nextChange time.Duration
+	emptyAt    time.Duration // when the queue was last empty
 	steps      int
+	maxSteps   int
 	isOver     bool
+
+	// Until these times, a worker waits for the client limit, and a key waits for the queue's bucket.
+	throttledUntil, bucketEmptyUntil time.Duration
 
 	result  Result
 	backlog backlog
@@ -41,7 +49,9 @@ func NewRun(s Settings) *Run {
 	r := &Run{
 		settings: s,
 		queue:    newQueue(&s),
-		limiter:  newLimiter(&s),
+		backoff:  machine.NewExponential[int](int64(s.BaseDelay), int64(s.MaxDelay), trace.Tap{}, nil),
+		applying: map[int]time.Duration{},
+		maxSteps: MaxSteps,
 		objects:  make([]Object, s.Objects, s.Keys()),
 		workers:  make([]Worker, s.Workers),
 		end:      s.Duration,
@@ -49,6 +59,9 @@ func NewRun(s Settings) *Run {
 	}
 	if s.Duration == Auto {
 		r.end = Forever
+	}
+	if s.HasBucket() {
+		r.bucket = machine.NewBucket[int](s.BucketQPS, s.BucketBurst, trace.Tap{}, nil)
 	}
 	if s.HasClientLimit() {
 		r.client = machine.NewBucket[int](s.QPS, s.Burst, trace.Tap{}, nil)
@@ -82,7 +95,7 @@ func (r *Run) Advance(until time.Duration, budget int) bool {
 			r.isOver = until >= end
 			r.result.IsCut = r.isOver && r.end == Forever
 			return true
-		case r.steps > MaxSteps:
+		case r.steps > r.maxSteps:
 			r.isOver = true
 			r.result.IsCut = true
 		case r.steps >= pauseAt:
@@ -119,6 +132,9 @@ func (r *Run) instant() {
 	for orForever(r.queue.nextDue()) <= r.now {
 		key, priority, ready := r.queue.expire(r.now)
 		r.objects[key].DueAt = 0
+		if r.objects[key].HasSucceeded {
+			r.result.used.hasPolled = true
+		}
 		r.arrive(Due, key, priority, ready)
 	}
 	if r.nextList == r.now {
@@ -141,6 +157,7 @@ func (r *Run) list() {
 	kind, priority := Listed, lowPriority
 	if r.now > 0 {
 		kind = Resynced
+		r.result.used.hasResynced = true
 	} else if s.Start == Create {
 		priority = 0
 	}
@@ -185,7 +202,7 @@ func (r *Run) scheduleChange(at time.Duration) {
 func (r *Run) handle(kind EventKind, key, priority int) {
 	r.steps++
 	if r.settings.Handler == LimitedAdd {
-		r.delay(key, priority, time.Duration(r.limiter.When(int64(r.now), key)))
+		r.delay(key, priority, r.limiterDelay(key))
 		r.tell(Event{Kind: kind, Key: key})
 		return
 	}

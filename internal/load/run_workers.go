@@ -36,13 +36,22 @@ func (r *Run) start(worker, key, priority int) {
 	o := &r.objects[key]
 	r.result.noteWaits(key, o, r.now)
 	r.result.Series.taken(r.now, r.now-o.dirtyAt)
+	r.result.steady.seconds += (r.now - o.dirtyAt).Seconds()
+	r.result.steady.reconciles++
 	if o.IsChanged {
 		r.result.Unseen--
+	}
+	if o.IsChanged && !o.isApplying {
+		o.isApplying = true
+		r.applying[key] = o.ChangedAt
 	}
 	o.IsDirty = false
 	o.IsChanged = false
 
 	r.workers[worker] = Worker{IsBusy: true, IsThrottled: true, Key: key, priority: priority}
+	if r.client != nil {
+		r.workers[worker].callsLeft = r.settings.CallsOf(key, o.attempts)
+	}
 	r.tell(Event{Kind: Started, Key: key, Worker: worker})
 	r.proceed(worker)
 }
@@ -51,10 +60,10 @@ func (r *Run) start(worker, key, priority int) {
 func (r *Run) proceed(worker int) {
 	s := &r.settings
 	w := &r.workers[worker]
-	for r.client != nil && w.calls < s.Calls {
+	for w.callsLeft > 0 {
 		r.steps++
-		w.calls++
-		if r.sleep(worker, time.Duration(r.client.When(int64(r.now), 0))) {
+		w.callsLeft--
+		if r.sleep(worker, r.clientDelay()) {
 			return
 		}
 	}
@@ -64,6 +73,7 @@ func (r *Run) proceed(worker int) {
 		if s.IsSlow(w.Key) {
 			work = s.SlowWork
 		}
+		r.result.used.working += work.Seconds()
 		if r.sleep(worker, work) {
 			return
 		}
@@ -94,9 +104,10 @@ func (r *Run) finish(worker int) {
 	o.attempts++
 	if o.HasFailed {
 		kind = Failed
-		r.delay(w.Key, w.priority, time.Duration(r.limiter.When(int64(r.now), w.Key)))
+		r.countFailure()
+		r.delay(w.Key, w.priority, r.limiterDelay(w.Key))
 	} else {
-		r.limiter.Forget(w.Key)
+		r.backoff.Forget(w.Key)
 		r.poll(w.Key, w.priority)
 		r.countSuccess(w.Key)
 	}
@@ -104,6 +115,15 @@ func (r *Run) finish(worker int) {
 	w.IsBusy = false
 	r.idle = append(r.idle, worker)
 	r.tell(Event{Kind: kind, Key: w.Key, Worker: worker})
+}
+
+// countFailure records the cause of a reconcile's error.
+func (r *Run) countFailure() {
+	if r.now < r.settings.Outage {
+		r.result.used.hasOutageError = true
+	} else {
+		r.result.used.hasRandomError = true
+	}
 }
 
 func (r *Run) poll(key, priority int) {

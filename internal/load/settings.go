@@ -57,9 +57,11 @@ type Settings struct {
 	SlowEvery int // objects 0, n, 2n and so on take SlowWork instead; 0 is none
 	SlowWork  time.Duration
 
-	Calls int     // API calls at the start of each reconcile
+	Calls float64 // the mean number of API calls at the start of a reconcile
 	QPS   float64 // of the client that all workers share; 0 is no limit
 	Burst int
+	// IsQPSZero is true if the user turned the limit off with 0, which means 5 in a rest.Config.
+	IsQPSZero bool
 
 	Queue        string
 	Handler      string        // PlainAdd or LimitedAdd
@@ -115,6 +117,12 @@ func (s *Settings) Fails(key, attempt int) bool {
 	return s.Failures > 0 && float64(random.Below(100*perPercent)) < s.Failures*perPercent
 }
 
+// CallsOf returns the API calls of a key's reconcile number attempt, from 0. It spreads a fraction evenly.
+func (s *Settings) CallsOf(key, attempt int) int {
+	n := float64(key + attempt)
+	return int((n+1)*s.Calls) - int(n*s.Calls)
+}
+
 // HasClientLimit reports whether reconciles take tokens from the client's bucket.
 func (s *Settings) HasClientLimit() bool { return s.Calls > 0 && s.QPS > 0 }
 
@@ -124,9 +132,10 @@ func (s *Settings) HasBucket() bool {
 }
 
 // UsesBucket reports whether any key takes a token from that bucket.
-func (s *Settings) UsesBucket() bool {
-	return s.HasBucket() && (s.CanFail() || s.Handler == LimitedAdd)
-}
+func (s *Settings) UsesBucket() bool { return s.HasBucket() && s.UsesLimiter() }
+
+// UsesLimiter reports whether any key passes the queue's rate limiter.
+func (s *Settings) UsesLimiter() bool { return s.CanFail() || s.Handler == LimitedAdd }
 
 // CanFail reports whether any reconcile returns an error.
 func (s *Settings) CanFail() bool { return s.Outage > 0 || s.Failures > 0 }

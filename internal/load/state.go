@@ -8,6 +8,7 @@ type Object struct {
 	IsChanged    bool // no reconcile has seen the user's change yet
 	HasSucceeded bool // at least once
 	HasFailed    bool // in its last reconcile
+	isApplying   bool // the key is in Run.applying
 
 	ChangedAt time.Duration
 	// DueAt is 0 unless the key is in the delay heap. In client-go's queue, a key can be both delayed and dirty.
@@ -24,7 +25,7 @@ type Worker struct {
 	Key          int
 	Since, Until time.Duration // of that wait, or else of the work
 
-	priority, calls int
+	priority, callsLeft int
 }
 
 // EventKind says what happened to a key.

@@ -1,5 +1,10 @@
 package load
 
+import (
+	"slices"
+	"time"
+)
+
 // Trial is the same load with one fix.
 type Trial struct {
 	Name     string   // such as MoreWorkers
@@ -49,6 +54,7 @@ func (s *Study) Advance(budget int) bool {
 	}
 	if s.Base == nil {
 		s.Base = s.run.Result()
+		s.planned = slices.DeleteFunc(s.planned, func(t *Trial) bool { return !isRelevant(t.Name, s.Base) })
 	} else {
 		trial := s.planned[s.finished-1]
 		trial.Result = s.run.Result()
@@ -57,6 +63,9 @@ func (s *Study) Advance(budget int) bool {
 	s.run = nil
 	if s.finished < len(s.planned) {
 		s.run = NewRun(s.sameLoad(s.planned[s.finished].Settings))
+		if steps, _ := s.run.settings.size(); steps > MaxSteps {
+			s.run.maxSteps = quickSteps // it would be cut short in any case
+		}
 	} else {
 		s.rank()
 	}
@@ -74,7 +83,12 @@ func (s *Study) Progress() float64 {
 	if end == Auto {
 		end = max(of.ChangeAt, of.Outage) + 2*of.round()
 	}
-	part := min(float64(s.run.now)/float64(end+1), 1)
+	if of.Duration == Auto && of.Changes > 1 {
+		end += min(of.ChangeEvery, MaxDuration/time.Duration(of.Changes)) * time.Duration(of.Changes-1)
+	}
+	ofTime := float64(s.run.now) / float64(end+1)
+	ofSteps := float64(s.run.steps) / float64(s.run.maxSteps)
+	part := min(max(ofTime, ofSteps), 1)
 	return (float64(s.finished) + part) / float64(len(s.planned)+1)
 }
 
@@ -124,7 +138,16 @@ func (s *Study) namesLimit(trial *Trial) bool {
 	if !trial.raisesLimit || !hasHelped {
 		return false
 	}
+	// Workers that mostly wait for the client limit are not too few, even if more of them change the order.
+	if trial.Name == MoreWorkers && s.Base.ThrottledShare() > 0.5 {
+		return false
+	}
 	return s.Limit == nil || trial.Name != WorkersAndQPS && trial.score > s.Limit.score
+}
+
+// HasTestedLimits reports whether each trial that raises a limit ran long enough to show its effect.
+func (s *Study) HasTestedLimits() bool {
+	return !slices.ContainsFunc(s.Trials, func(t *Trial) bool { return t.raisesLimit && t.Effect == Unknown })
 }
 
 var effectOrder = map[Effect]int{Helps: 0, Mixed: 1, NoEffect: 2, Unknown: 3, Hurts: 4}
@@ -154,7 +177,7 @@ func (s *Study) Trial(name string) *Trial {
 func (s *Study) Rerun(trial *Trial) *Run {
 	again := trial.Result.Settings
 	end := s.Base.Settings.Duration
-	if again.Duration == end || again.stepsUntil(end) > 2*quickSteps {
+	if again.Duration == end || trial.Result.IsCut || again.stepsUntil(end) > 2*quickSteps {
 		return nil
 	}
 	again.Duration = end

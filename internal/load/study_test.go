@@ -76,7 +76,7 @@ func TestAnswers(t *testing.T) {
 		{"restart", "A new object waits 4.2 min. The backlog lasts 4.2 min. The workers are the limit.",
 			"workers:helps priority:helps"},
 		{"client-limit", "A new object waits 6.6 min. The backlog lasts 6.6 min. The client's QPS is the limit.",
-			"qps:helps workers:none priority:none"},
+			"qps:helps calls:helps workers:none priority:none"},
 		{"outage", "Recovery takes 11 min after the outage ends. The retry backoff is the limit. The new object does not wait.",
 			"backoff:helps client-go:helps workers:none"},
 		{"slow-keys", "A new object waits 2.3 min. The backlog lasts 2.3 min. The workers are the limit.",
@@ -84,8 +84,8 @@ func TestAnswers(t *testing.T) {
 		{"restart reconcile=10ms handler=AddRateLimited", "A new object waits 8.2 min. The backlog lasts 8.2 min. The queue's rate limiter holds the keys back.",
 			"add:helps priority:helps bucket:helps workers:none"},
 		{"client-limit workers=1 reconcile=200ms", "A new object waits 6.7 min. The backlog lasts 6.7 min. The workers and the client's QPS are both limits.",
-			"workers-qps:helps workers:none qps:none priority:none"},
-		{"restart objects=1 reconcile=1m", "The backlog lasts 60 s. Raising a limit did not help. The new object does not wait.",
+			"workers-qps:helps workers:none qps:none calls:none priority:none"},
+		{"restart objects=1 reconcile=1m", "A new object gets a worker at once, but is done only after 60 s. The backlog lasts 60 s. Raising a limit did not help.",
 			"workers:none priority:none"},
 		{"polling objects=1065 reconcile=1.6s poll=10m workers=4",
 			"The controller keeps up with its polls after a first backlog of 7.1 min. More workers would shorten it. The new object does not wait.",
@@ -96,7 +96,18 @@ func TestAnswers(t *testing.T) {
 			"workers:none priority:none low-polls:none poll:none"},
 		{"polling objects=90 reconcile=1s poll=30s queue=priority start=restart poll-priority=normal",
 			"Keys of a higher priority starve the others: after 19 min, 59 of 90 objects still wait. The workers are the limit. A new object waits 1 s.",
-			"workers:helps low-polls:helps poll:helps client-go:mixed"},
+			"workers:helps poll:helps low-polls:helps client-go:mixed"},
+		{"client-limit objects=120 workers=40 calls=5",
+			"A new object waits 79 s for a worker, and is done after 118 s. The backlog lasts 119 s. The client's QPS is the limit.",
+			"qps:helps calls:helps workers:none priority:none"},
+		{"client-limit objects=120 workers=200 calls=5 poll=30s",
+			"A new object gets a worker at once, but is done only after 106 s. " +
+				"After 25 min, workers still wait for the client limit all the time. The client's QPS is the limit.",
+			"qps:helps poll:helps calls:helps workers:none priority:none low-polls:none"},
+		{"restart objects=10 resync=10h",
+			"The backlog lasts 500 ms. The controller keeps up with this load. A new object waits 500 ms. " +
+				"No resync ran, and a change can wait longer during one.",
+			"workers:none priority:none"},
 		{"restart duration=10s",
 			"A new object waits at least 9 s. The backlog lasts at least 10 s. The run ends after 10 s, before the answer is complete. Set its duration to auto.",
 			"priority:helps workers:unknown"},
@@ -178,7 +189,7 @@ func TestEveryAnswerIsTranslatedAndEveryFixRuns(t *testing.T) {
 			all := fmt.Sprint(answer.Of(say, study).Headline(say), answer.FactsOf(say, study.Base), answer.Inputs(say, &study.Settings))
 			for _, trial := range study.Trials {
 				row := answer.TrialRow(say, trial)
-				all += row.Label + row.Wait + row.Backlog + row.Effect + answer.About(say, trial)
+				all += row.Label + row.Wait + row.Finish + row.Backlog + row.Effect + answer.About(say, trial)
 				if trial.Settings.Check() != nil || answer.Code(&study.Settings, trial) == "" {
 					t.Errorf("seed %d: the fix %s is invalid, or has no code", seed, trial.Name)
 				}

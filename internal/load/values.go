@@ -4,45 +4,85 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
+
+	"github.com/informerscope/informerscope/internal/quantity"
 )
 
-// normalise returns a typed value in lower case, without spaces, and with ASCII for full-width characters.
-func normalise(typed string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsSpace(r) {
-			return -1
+// read returns the number that a text means in a field, or why the field refuses it.
+func (f *Field) read(typed string) (float64, *Problem) {
+	switch {
+	case f.Word == auto && isLabel(typed, auto, "automatic|自动"):
+		return float64(Auto), nil
+	case f.Word == off && isLabel(typed, off, "none|never|no limit|unlimited|关闭|无|不限"):
+		return 0, nil
+	}
+	n, err := f.parse(typed)
+	if ambiguous := quantity.Ambiguous(err); ambiguous != nil {
+		fraction, isKept := f.keptFraction(typed, ambiguous)
+		if !isKept {
+			return 0, &Problem{f.Name, "load.bad.ambiguous", readings(ambiguous)}
 		}
-		if '！' <= r && r <= '～' {
-			r += '!' - '！'
-		}
-		return unicode.ToLower(r)
-	}, typed)
+		n, err = fraction, nil
+	}
+	switch {
+	case err != nil:
+		return 0, f.problem(typed)
+	case f.Name == "qps" && n == -1: // rest.Config turns the limit off with -1
+		return 0, nil
+	case f.Name == "burst" && n == 0:
+		return 0, &Problem{f.Name, "load.bad.burst", nil}
+	case !f.allows(n):
+		return 0, f.problem(typed)
+	}
+	return n, nil
 }
 
-// parseNumber accepts a comma only between thousands, because "1,5" may mean 1.5.
-func parseNumber(text string) (float64, bool) {
-	whole, _, _ := strings.Cut(text, ".")
-	groups := strings.Split(whole, ",")
-	for _, group := range groups[1:] {
-		if len(group) != 3 || strings.TrimLeft(groups[0], "0") == "" {
-			return 0, false
-		}
+func (f *Field) allows(n float64) bool {
+	isOff := f.Word == off && n == 0
+	return isOff || f.Min <= n && n <= f.Max
+}
+
+// parse reads a number in the field's unit, whatever its range.
+func (f *Field) parse(typed string) (float64, error) {
+	switch {
+	case f.Name == "failures":
+		return quantity.Percent(typed)
+	case f.Name == "qps", f.Name == "bucket-qps":
+		return quantity.Rate(typed)
+	case f.Kind() == Decimal:
+		return quantity.Decimal(typed)
+	case f.Kind() == Whole:
+		n, err := quantity.Count(typed)
+		return float64(n), err
 	}
-	n, err := strconv.ParseFloat(strings.Replace(text, ",", "", len(groups)-1), 64)
+	// Prometheus reports seconds with a fraction. A whole number more likely lacks its unit.
+	if n, err := strconv.Atoi(normalise(typed)); err == nil && n > 0 {
+		digits, other := strconv.Itoa(n), "m"
+		if f.Max == hour {
+			other = "ms"
+		}
+		return 0, &quantity.AmbiguousError{Text: digits, Readings: [2]string{digits + "s", digits + other}}
+	}
+	d, err := quantity.DurationIn(typed, time.Second)
+	return float64(d), err
+}
+
+// keptFraction reads a number such as 2.500 with a decimal point, as stored files and links expect. It returns
+// false for any other text, and for a count that is also valid as thousands. See [surprises] for the notice.
+func (f *Field) keptFraction(typed string, e *quantity.AmbiguousError) (float64, bool) {
+	if !strings.Contains(e.Text, ".") || normalise(typed) != e.Text {
+		return 0, false
+	}
+	if thousands, _ := f.parse(e.Readings[1]); f.Kind() == Whole && f.allows(thousands) {
+		return 0, false
+	}
+	n, err := f.parse(e.Text + "0") // four digits are never thousands
 	return n, err == nil
 }
 
-var timeUnits = strings.NewReplacer(
-	"milliseconds", "ms", "seconds", "s", "second", "s", "secs", "s", "sec", "s",
-	"minutes", "m", "minute", "m", "mins", "m", "min", "m", "hours", "h", "hour", "h",
-	"毫秒", "ms", "秒", "s", "分钟", "m", "分", "m", "小时", "h",
-)
-
-// parseTime reads a Go duration, whose units may be spelled out, and returns nanoseconds.
-func parseTime(text string) (float64, bool) {
-	d, err := time.ParseDuration(timeUnits.Replace(text))
-	return float64(d), err == nil
+// readings returns the placeholders of a message about an ambiguous value.
+func readings(e *quantity.AmbiguousError) []string {
+	return []string{"value", strconv.Quote(shorten(e.Text)), "first", shorten(e.Readings[0]), "second", shorten(e.Readings[1])}
 }
 
 // FormatTime returns an exact Go duration without empty units, such as 10m, 1000s or 350ms.

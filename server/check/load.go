@@ -3,15 +3,17 @@ package check
 import (
 	"fmt"
 	"io"
+	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
 	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// checkLoad validates a load scenario. It does not run the scenario, which has no assertions.
+// checkLoad validates a load scenario. Its notices do not fail the check.
 func (f flags) checkLoad(s cli.Script, out, stdout io.Writer) error {
 	file, err := loadscript.Read(s.Name, s.Text, "en")
 	if err != nil {
@@ -20,11 +22,30 @@ func (f flags) checkLoad(s cli.Script, out, stdout io.Writer) error {
 	if !f.quiet {
 		objects := cli.Count(file.Settings.Objects, "object")
 		fmt.Fprintf(out, "ok    %s  a valid load scenario with %s\n", text.Visible(s.Name), objects)
+		printNotices(out, s.Name, file)
 	}
 	if f.update && s.Path == "" {
 		_, err = io.WriteString(stdout, s.Text)
 	}
 	return err
+}
+
+// noticeSteps limits the run that finds the settings without an effect, to less than a second.
+const noticeSteps = 1_000_000
+
+// printNotices prints a load's notices with their lines. A large load gets only those that need no run.
+func printNotices(out io.Writer, name string, file loadfile.File) {
+	var result *load.Result
+	if run := load.NewRun(file.Settings); run.Advance(load.Forever, noticeSteps) {
+		result = run.Result()
+	}
+	for _, notice := range load.Notices(&file.Settings, file.Typed, result) {
+		place := text.Visible(name)
+		if line := file.Lines[notice.Fields[0]]; line > 0 {
+			place += ":" + strconv.Itoa(line)
+		}
+		fmt.Fprintf(out, "note  %s: %s\n", place, notice.Say(text.For("en").Text, strconv.Quote))
+	}
 }
 
 // loadLines lists the keys of a load scenario, with their values and defaults.

@@ -1,21 +1,26 @@
 package play
 
 import (
+	"strconv"
 	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/cli/loadstudy"
 	"github.com/informerscope/informerscope/internal/load"
 	"github.com/informerscope/informerscope/internal/load/answer"
+	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // loadAnswer prints a study that has ended.
-func (p *teller) loadAnswer(title string, study *load.Study) {
+func (p *teller) loadAnswer(file loadfile.File, study *load.Study) {
 	a := answer.Of(p.say, study)
-	p.block("", text.Visible(title))
+	p.block("", text.Visible(file.Title))
 	p.block(strong, a.Headline(p.say))
+	for _, notice := range load.Notices(&study.Settings, file.Typed, study.Base) {
+		p.block("", p.say("loadplay.notice", "text", notice.Say(p.say, strconv.Quote)))
+	}
 	p.block(quiet, answer.Inputs(p.say, &study.Settings))
 	p.block("", answer.Join(p.say, a.Facts...))
 	p.columns(p.exactResults(study.Base))
@@ -30,7 +35,7 @@ func (p *teller) loadAnswer(title string, study *load.Study) {
 // exactResults returns the numbers that the sentences round.
 func (p *teller) exactResults(r *load.Result) (rows [][]string) {
 	if r.Changes > 0 {
-		rows = append(rows, []string{p.say("loadplay.wait"), p.exactTime(r.Wait())})
+		rows = append(rows, []string{p.say("loadplay.wait"), p.exactTime(r.Wait())}, []string{p.say("loadplay.finish"), p.exactTime(r.Finish)})
 	}
 	drain := load.Measure{Time: r.Drain, IsLowerBound: r.Unfinished > 0}
 	return append(rows,
@@ -47,7 +52,7 @@ func (p *teller) exactTime(m load.Measure) string {
 }
 
 func (p *teller) fixRows(study *load.Study) [][]string {
-	cells := func(r answer.Row) []string { return []string{r.Label, r.Wait, r.Backlog, r.Effect} }
+	cells := func(r answer.Row) []string { return []string{r.Label, r.Wait, r.Finish, r.Backlog, r.Effect} }
 	rows := [][]string{cells(answer.Header(p.say)), cells(answer.BaseRow(p.say, study.Base))}
 	for _, trial := range study.Trials {
 		rows = append(rows, cells(answer.TrialRow(p.say, trial)))

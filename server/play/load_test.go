@@ -28,10 +28,11 @@ func TestPlayOfALoad(t *testing.T) {
 		code          int
 		want          string
 	}{
-		{restartLoad, "--all --no-color", 0, "Your change waits 6.007s Every object reconciled after 7.007s"},
+		{restartLoad, "--all --no-color", 0, "Your change waits 6.007s Your change is done after 6.014s Every object reconciled after 7.007s"},
+		{restartLoad + "qps: 5", "", 0, `Note: "qps" has no effect, because a reconcile makes no API calls.`},
 		{utf16, "", 0, "Your change waits 6.007s"},
 		{restartLoad, "--queue controller-runtime", 0, "Your change waits 1ms"},
-		{restartLoad + "duration: 3s", "", 0, "Your change waits at least 2s Every object reconciled after at least 3s"},
+		{restartLoad + "duration: 3s", "", 0, "Your change waits at least 2s Your change is done after at least 2s Every object reconciled after at least 3s"},
 		{restartLoad + "title: a\x07b", "", 0, text.Visible("a\x07b")},
 		{restartLoad + "workers: 0", "", 1, "stdin:5: workers must be"},
 		{restartLoad + "worker: 2", "--lang zh", 1, "stdin:5: 未知的设置项"},

@@ -38,7 +38,7 @@ func (f *flags) renderLoad(cmd *cobra.Command, name, source string) error {
 	if err := f.checkLoad(name); err != nil {
 		return err
 	}
-	title, study, err := loadstudy.Run(cmd, name, source, f.queue, f.lang)
+	file, study, err := loadstudy.Run(cmd, name, source, f.queue, f.lang)
 	if err != nil {
 		return err
 	}
@@ -49,7 +49,7 @@ func (f *flags) renderLoad(cmd *cobra.Command, name, source string) error {
 		data, err = f.encodeFrames(d.ctx, d, loadFrames{figure})
 	} else {
 		say := text.For(f.lang).Text
-		title = cmp.Or(text.Visible(title), say("load.title"))
+		title := cmp.Or(text.Visible(file.Title), say("load.title"))
 		headline := answer.Of(say, study).Headline(say)
 		data, err = d.encode(film.Picture{Shapes: figure.Shapes(), W: figure.W, H: figure.H, Title: title, Desc: headline})
 	}

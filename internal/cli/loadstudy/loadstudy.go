@@ -4,8 +4,6 @@ package loadstudy
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"io"
 	"os"
 	"strconv"
 
@@ -13,6 +11,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
 	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -20,22 +19,21 @@ import (
 // batch is the number of steps between two checks for an interrupt.
 const batch = 100_000
 
-// Run returns the scenario's title and its finished study. queue is the value of --queue.
-func Run(cmd *cobra.Command, name, source, queue, lang string) (title string, study *load.Study, err error) {
+// Run returns the scenario and its finished study. queue is the value of --queue.
+func Run(cmd *cobra.Command, name, source, queue, lang string) (loadfile.File, *load.Study, error) {
 	file, err := loadscript.Read(name, source, lang)
 	if err != nil {
-		return "", nil, err
+		return file, nil, err
 	}
 	say := text.For(lang).Text
 	if err := chooseQueue(&file.Settings, queue, say); err != nil {
-		return "", nil, err
+		return file, nil, err
 	}
-	progress := io.Discard
-	if _, isTerminal := cli.Terminal(cmd.ErrOrStderr()); isTerminal && os.Getenv("TERM") != "dumb" {
-		progress = cmd.ErrOrStderr()
-	}
-	study = load.NewStudy(file.Settings)
-	return file.Title, study, finish(cmd.Context(), study, progress, say)
+	file.Typed["queue"] = cmp.Or(queue, file.Typed["queue"])
+	_, isTerminal := cli.Terminal(cmd.ErrOrStderr())
+	shown := progress{out: cmd.ErrOrStderr(), canRedraw: isTerminal && os.Getenv("TERM") != "dumb"}
+	study := load.NewStudy(file.Settings)
+	return file, study, finish(cmd.Context(), study, &shown, say)
 }
 
 // Best returns the first fix of a finished study that improves anything, or nil.
@@ -51,9 +49,6 @@ func Best(study *load.Study) *load.Trial {
 // chooseQueue applies --queue.
 func chooseQueue(s *load.Settings, flag string, say load.Text) error {
 	queue := cmp.Or(flag, s.Queue)
-	if queue == "controller-runtime" {
-		queue = load.PriorityQueue
-	}
 	if problem := load.FieldOf("queue").Set(s, queue); problem != nil {
 		return cli.Usagef("%s", problem.Say(say, "--queue"))
 	}
@@ -63,16 +58,15 @@ func chooseQueue(s *load.Settings, flag string, say load.Text) error {
 	return nil
 }
 
-// finish computes a study. It shows the progress on one line of a terminal, and clears that line at the end.
-func finish(ctx context.Context, study *load.Study, terminal io.Writer, say load.Text) error {
-	const clearLine = "\r\x1b[K"
-	defer fmt.Fprint(terminal, clearLine)
+// finish computes a study, and shows its progress.
+func finish(ctx context.Context, study *load.Study, shown *progress, say load.Text) error {
+	defer shown.clear()
 	for !study.Advance(batch) {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
 		percent := strconv.Itoa(int(100 * study.Progress()))
-		fmt.Fprint(terminal, clearLine+say("loadplay.progress", "percent", percent))
+		shown.update(say("loadplay.progress", "percent", percent))
 	}
 	return nil
 }

@@ -62,7 +62,7 @@ func randomRun(seed int64) *load.Result {
 	s.Outage = oneOf(r, 0, 3*time.Second)
 	s.Failures = oneOf(r, 0, 30.0)
 	s.SlowEvery, s.SlowWork = oneOf(r, 0, 7), 5*time.Second
-	s.Calls, s.QPS = oneOf(r, 0, 2), 20
+	s.Calls, s.QPS = oneOf(r, 0.0, 2), 20
 	s.Change = oneOf(r, load.Create, load.Edit)
 	s.Changes = oneOf(r, 0, 1, 4)
 	s.ChangeAt, s.ChangeEvery = oneOf(r, 0, 2*time.Second), time.Second

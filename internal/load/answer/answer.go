@@ -23,7 +23,8 @@ type Answer struct {
 func Of(t load.Text, study *load.Study) Answer {
 	r := study.Base
 	return Answer{
-		Wait: WaitOf(t, r), Backlog: BacklogOf(t, r), Limit: limit(t, study), Cut: CutOf(t, r), Facts: FactsOf(t, r),
+		Wait: WaitOf(t, r), Backlog: BacklogOf(t, r), Limit: limit(t, study), Facts: FactsOf(t, r),
+		Cut:         Join(t, CutOf(t, r), missedResync(t, r)),
 		isWaitShort: isWaitShort(r),
 	}
 }
@@ -31,7 +32,20 @@ func Of(t load.Text, study *load.Study) Answer {
 // short is a time that users do not complain about.
 const short = 2 * time.Second
 
-func isWaitShort(r *load.Result) bool { return r.Change.Wait <= short && !r.Wait().IsLowerBound }
+func isWaitShort(r *load.Result) bool {
+	return r.Change.Wait <= short && !r.Finish.IsLowerBound && !isLate(r)
+}
+
+// isLate reports whether the wait alone would hide how long the change takes.
+func isLate(r *load.Result) bool { return r.FinishesLate() && r.Finish.Time > short }
+
+// missedResync says that a run ended before its first resync, or returns "".
+func missedResync(t load.Text, r *load.Result) string {
+	if !r.MissesResync() {
+		return ""
+	}
+	return t("load.cut.resync")
+}
 
 // Lead returns the first sentence of the headline. A short wait does not lead, because it would hide a long backlog.
 func (a Answer) Lead() string {
@@ -77,7 +91,10 @@ func WaitOf(t load.Text, r *load.Result) string {
 	case r.Changes > 1 && !wait.IsLowerBound:
 		key += ".longest"
 	}
-	return t(key, "time", measured(t, wait))
+	if !isLate(r) {
+		return t(key, "time", measured(t, wait))
+	}
+	return t(key+".late", "time", measured(t, wait), "finish", measured(t, r.Finish))
 }
 
 // BacklogOf says how long the backlog of a run lasts.
@@ -86,6 +103,8 @@ func BacklogOf(t load.Text, r *load.Result) string {
 	switch {
 	case r.IsStarving:
 		return t("load.backlog.starving", "n", load.Count(r.Unfinished), "of", load.Count(r.Settings.Objects), "time", end)
+	case r.IsEndless && r.IsInClient:
+		return t("load.backlog.throttled", "time", end)
 	case r.IsEndless && r.Settings.IsMarginal():
 		return t("load.backlog.full", "time", end)
 	case r.IsEndless:
@@ -116,7 +135,7 @@ func CutOf(t load.Text, r *load.Result) string {
 	switch {
 	case r.IsCut:
 		return t("load.cut.limit", "time", end, "steps", load.Count(load.MaxSteps), "days", load.Count(int(load.MaxDuration.Hours())/24))
-	case r.Wait().IsLowerBound || isBacklogOpen:
+	case r.Finish.IsLowerBound || isBacklogOpen:
 		return t("load.cut.duration", "time", end)
 	case r.Changes < r.Settings.Changes:
 		return t("load.cut.changes", "time", end, "n", load.Count(r.Changes), "of", load.Count(r.Settings.Changes))
@@ -141,7 +160,10 @@ func FactsOf(t load.Text, r *load.Result) (facts []string) {
 	}
 	end := load.Span(t, r.Settings.Duration)
 	facts = append(facts, t("load.fact.run", "end", end, "n", load.Count(r.Reconciles), "time", load.Span(t, r.LongestWait)))
-	if r.Settings.Handler == load.LimitedAdd || r.Settings.CanFail() {
+	if percent := int(100 * r.ThrottledShare()); percent > 0 {
+		facts = append(facts, t("load.fact.throttled", "percent", load.Count(percent)))
+	}
+	if r.Settings.UsesLimiter() {
 		facts = append(facts, t("load.fact.heap"))
 	}
 	return facts
@@ -153,7 +175,7 @@ func limit(t load.Text, study *load.Study) string {
 	}
 	r := study.Base
 	isComplete := CutOf(t, r) == ""
-	keepsUp := isComplete && !r.IsEndless && max(r.Change.Wait, r.LongestBacklog().Time) <= short
+	keepsUp := isComplete && !r.IsEndless && max(r.Finish.Time, r.LongestBacklog().Time) <= short
 	switch {
 	case keepsUp && keepsUpWithPolls(r): // the sentence about the backlog says so
 		return ""
@@ -163,7 +185,7 @@ func limit(t load.Text, study *load.Study) string {
 		return t("load.limit.workers.start")
 	case study.Limit != nil:
 		return t("load.limit." + study.Limit.Name)
-	case isComplete:
+	case isComplete && study.HasTestedLimits():
 		return t("load.limit.none")
 	}
 	return ""

@@ -21,6 +21,8 @@ func Code(base *load.Settings, trial *load.Trial) string {
 		return client
 	case load.WorkersAndQPS:
 		return client + "\n\n" + workers
+	case load.FewerCalls:
+		return "// Reconcile, before Status().Update\nif equality.Semantic.DeepEqual(old.Status, obj.Status) {\n\treturn result, nil\n}"
 	case load.AddAtOnce:
 		return "// the event handler\nqueue.Add(req) // not AddRateLimited"
 	case load.LargerBucket, load.ShorterBackoff:
@@ -46,7 +48,8 @@ func Code(base *load.Settings, trial *load.Trial) string {
 const inSetup = "// SetupWithManager\n"
 
 func options(field string) string {
-	return "ctrl.NewControllerManagedBy(mgr).\n\tWithOptions(controller.Options{\n\t\t" + field + ",\n\t})"
+	return "// Merge this into your WithOptions:\n// a second call replaces the first.\n" +
+		"ctrl.NewControllerManagedBy(mgr).\n\tWithOptions(controller.Options{\n\t\t" + field + ",\n\t})"
 }
 
 func rateLimiter(s *load.Settings) string {

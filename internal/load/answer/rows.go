@@ -7,11 +7,11 @@ import (
 )
 
 // Row is a line of the table that compares the fixes.
-type Row struct{ Label, Wait, Backlog, Effect string }
+type Row struct{ Label, Wait, Finish, Backlog, Effect string }
 
 // Header returns the names of the columns.
 func Header(t load.Text) Row {
-	return Row{t("load.column.label"), t("load.column.wait"), t("load.column.backlog"), t("load.column.effect")}
+	return Row{t("load.column.label"), t("load.column.wait"), t("load.column.finish"), t("load.column.backlog"), t("load.column.effect")}
 }
 
 // BaseRow returns the row of the user's own settings.
@@ -22,7 +22,7 @@ func TrialRow(t load.Text, trial *load.Trial) Row {
 	s := &trial.Settings
 	label := t("load.fix."+trial.Name,
 		"workers", load.Count(s.Workers), "qps", value(s, "qps"), "burst", value(s, "burst"), "rate", value(s, "bucket-qps"),
-		"delay", load.Span(t, s.MaxDelay), "poll", load.Span(t, s.Poll))
+		"calls", rounded(s.Calls), "delay", load.Span(t, s.MaxDelay), "poll", load.Span(t, s.Poll))
 	r := row(t, label, trial.Result)
 	r.Effect = t("load.effect." + string(trial.Effect))
 	return r
@@ -46,18 +46,22 @@ func Caveat(t load.Text, study *load.Study, trial *load.Trial) string {
 	moved := ""
 	if at := trial.Result.Settings.ChangeAt; at != study.Base.Settings.ChangeAt {
 		moved = t("load.fix.moved", "time", load.Span(t, at))
+		if !study.Base.MissesResync() {
+			moved = Join(t, moved, missedResync(t, trial.Result))
+		}
 	}
 	return Join(t, moved, CutOf(t, trial.Result))
 }
 
 func row(t load.Text, label string, result *load.Result) Row {
 	r := Row{Label: label, Wait: measured(t, result.Wait()), Backlog: measured(t, result.LongestBacklog())}
+	r.Finish = measured(t, result.Finish)
 	if result.IsCut {
 		r.Label = t("load.row.cut", "label", label)
 	}
 	switch {
 	case result.Changes == 0:
-		r.Wait = "–"
+		r.Wait, r.Finish = "–", "–"
 	case result.Wait() == load.Measure{}:
 		r.Wait = t("load.row.no-wait")
 	}
@@ -71,3 +75,6 @@ func row(t load.Text, label string, result *load.Result) Row {
 }
 
 func value(s *load.Settings, field string) string { return load.FieldOf(field).Get(s) }
+
+// rounded returns a number below 1,000 with at most three digits.
+func rounded(n float64) string { return strconv.FormatFloat(n, 'g', 3, 64) }

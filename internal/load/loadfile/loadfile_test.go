@@ -49,7 +49,7 @@ func TestStoredFilesKeepTheirMeaning(t *testing.T) {
 			Change: "create", Changes: 1, ChangeAt: load.Auto, ChangeEvery: 10 * s, Duration: load.Auto,
 		}},
 	} {
-		if got := mustRead(t, contents(t, "testdata/stored/"+name)); got != want {
+		if got := mustRead(t, contents(t, "testdata/stored/"+name)); got.Title != want.Title || got.Settings != want.Settings {
 			t.Errorf("%s:\n got %+v\nwant %+v", name, got, want)
 		}
 	}
@@ -89,7 +89,7 @@ func TestAPastedFileReadsLikeACleanOne(t *testing.T) {
 		"id: a\nmax-delay: 2s\nobjects: 50\nload: restart",
 		"\x1b[32mload\x1b[0m: restart\nobjects: 50\nmax-delay: 2s\n",
 	} {
-		if got := mustRead(t, source); got != want {
+		if got := mustRead(t, source); got.Title != want.Title || got.Settings != want.Settings {
 			t.Errorf("%q gives %+v", source, got)
 		}
 	}

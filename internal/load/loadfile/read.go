@@ -33,6 +33,8 @@ const (
 type File struct {
 	Title    string // can be empty
 	Settings load.Settings
+	Typed    load.Typed
+	Lines    map[string]int // the line of each key that the file has, from 1
 }
 
 func keys() []string {
@@ -71,7 +73,7 @@ func Is(text string) bool {
 
 // Read returns the scenario in a UTF-8 text, if its settings pass [load.Settings.Check]. name is for messages.
 func Read(name, text string) (File, *Problem) {
-	r := reader{name: name, file: File{Settings: load.Defaults()}, lineOf: map[string]int{}}
+	r := reader{name: name, file: File{Settings: load.Defaults(), Typed: load.Typed{}, Lines: map[string]int{}}}
 	if len(text) > maxBytes {
 		return File{}, r.fail("loadfile.large")
 	}
@@ -81,20 +83,19 @@ func Read(name, text string) (File, *Problem) {
 			return File{}, problem
 		}
 	}
-	if r.lineOf[questionKey] == 0 {
+	if r.file.Lines[questionKey] == 0 {
 		return File{}, &Problem{File: name, key: "loadfile.no-question"}
 	}
 	if refused := r.file.Settings.Check(); refused != nil {
-		return File{}, &Problem{File: name, Line: r.lineOf[refused.Field], refused: refused}
+		return File{}, &Problem{File: name, Line: r.file.Lines[refused.Field], refused: refused}
 	}
 	return r.file, nil
 }
 
 type reader struct {
-	name   string
-	file   File
-	line   int
-	lineOf map[string]int // by key
+	name string
+	file File
+	line int
 }
 
 func (r *reader) fail(key string, args ...string) *Problem {
@@ -110,10 +111,10 @@ func (r *reader) read(line string) *Problem {
 		return r.fail("loadfile.no-setting", "text", quote(line))
 	case !slices.Contains(keys(), key):
 		return r.unknown("loadfile.unknown-key", key, keys())
-	case r.lineOf[key] > 0:
-		return r.fail("loadfile.duplicate", "name", key, "line", strconv.Itoa(r.lineOf[key]))
+	case r.file.Lines[key] > 0:
+		return r.fail("loadfile.duplicate", "name", key, "line", strconv.Itoa(r.file.Lines[key]))
 	}
-	r.lineOf[key] = r.line
+	r.file.Lines[key] = r.line
 	switch key {
 	case idKey:
 	case titleKey:
@@ -121,6 +122,7 @@ func (r *reader) read(line string) *Problem {
 	case questionKey:
 		return r.setQuestion(strings.ToLower(bare(value)))
 	default:
+		r.file.Typed[key] = bare(value)
 		if refused := load.FieldOf(key).Set(&r.file.Settings, bare(value)); refused != nil {
 			return &Problem{File: r.name, Line: r.line, refused: refused}
 		}
@@ -133,10 +135,11 @@ func (r *reader) setQuestion(name string) *Problem {
 	for _, q := range load.Questions {
 		names = append(names, q.Name)
 	}
-	if !slices.Contains(names, name) {
+	question, isKnown := load.QuestionOf(name)
+	if !isKnown {
 		return r.unknown("loadfile.unknown-question", name, names)
 	}
-	r.file.Settings.Question = name
+	r.file.Settings.Question = question.Name
 	return nil
 }
 

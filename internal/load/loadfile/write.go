@@ -14,7 +14,7 @@ func Write(s load.Settings) string {
 	b.WriteString(questionKey + ": " + s.Question + "\n")
 	for i := range load.Fields {
 		f := &load.Fields[i]
-		if value := f.Get(&s); value != f.Get(&defaults) || matters(f.Name, &s) {
+		if value := f.Written(&s); value != f.Get(&defaults) || matters(f.Name, &s) {
 			b.WriteString(f.Name + ": " + value + "\n")
 		}
 	}
@@ -32,7 +32,7 @@ func matters(field string, s *load.Settings) bool {
 	case "outage", "failures":
 		return s.CanFail()
 	case "limiter", "base-delay", "max-delay":
-		return s.CanFail() || s.Handler == load.LimitedAdd
+		return s.UsesLimiter()
 	case "bucket-qps", "bucket-burst":
 		return s.UsesBucket()
 	case "change", "change-at":

@@ -28,7 +28,7 @@ func LoadHash(s load.Settings) Hash {
 	SetOwn(&h, LoadQuestion, question.Name)
 	for i := range load.Fields {
 		f := &load.Fields[i]
-		if value := f.Get(&s); value != f.Get(&example) {
+		if value := f.Written(&s); value != f.Get(&example) {
 			SetOwn(&h, f.Name, value)
 		}
 	}

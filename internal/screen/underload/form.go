@@ -13,6 +13,7 @@ import (
 type form struct {
 	settings load.Settings
 	refused  map[string]string // the invalid values, by field
+	typed    load.Typed
 }
 
 func readForm(h route.Hash) (f form, problems []tell.Problem) {
@@ -25,7 +26,7 @@ func readForm(h route.Hash) (f form, problems []tell.Problem) {
 		}
 		problems = badParameter(route.LoadQuestion, name, strings.Join(names, ", "))
 	}
-	f = form{question.Settings(), map[string]string{}}
+	f = form{question.Settings(), map[string]string{}, load.Typed{}}
 	for i := range load.Fields {
 		if value := route.Own(h, load.Fields[i].Name); value != "" {
 			f.set(&load.Fields[i], value)
@@ -47,6 +48,7 @@ func (f *form) link() route.Hash {
 }
 
 func (f *form) set(field *load.Field, value string) {
+	f.typed[field.Name] = value
 	delete(f.refused, field.Name)
 	if field.Set(&f.settings, value) != nil {
 		f.refused[field.Name] = value
@@ -57,7 +59,7 @@ func (f *form) value(field *load.Field) string {
 	if typed, isRefused := f.refused[field.Name]; isRefused {
 		return typed
 	}
-	return field.Get(&f.settings)
+	return field.Written(&f.settings)
 }
 
 // problem returns the first reason why the form cannot run, or nil.

@@ -161,3 +161,21 @@ func TestAnimationPlaysTheWholeRun(t *testing.T) {
 		}
 	}
 }
+
+func TestNoticesFollowTheFormAndItsLink(t *testing.T) {
+	p := opened("p=load&load.question=client-limit&load.objects=20")
+	if got := domtest.Text(p.finish().notices()); got != "" {
+		t.Errorf("the example has a notice: %s", got)
+	}
+	p.enter("qps", "0")
+	for _, page := range []*Page{p, opened(p.app.CurrentLink()), opened(p.app.CurrentLink() + "&embed")} {
+		got := domtest.Text(page.finish().body())
+		if !strings.Contains(got, "0 means 5") || !strings.Contains(got, "“Calls per reconcile” has no effect") {
+			t.Errorf("%s lacks a notice: %s", page.app.CurrentLink(), got)
+		}
+	}
+	p.enter("qps", "5/s")
+	if got := domtest.Text(p.finish().notices()); got != "" {
+		t.Errorf("a notice stays after the correction: %s", got)
+	}
+}

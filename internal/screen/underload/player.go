@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loadgraph"
 	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/internal/quantity"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
@@ -68,13 +69,13 @@ func (p *Page) Offer(page *graphhost.Page, dispatch func(func() (render bool))) 
 
 func (pl *player) open(h route.Hash) []tell.Problem {
 	pl.startAt = load.Auto
-	if at, err := time.ParseDuration(h.Frame.At); err == nil {
+	if at, err := quantity.Duration(h.Frame.At); err == nil {
 		pl.startAt = max(at, 0)
 	}
 	pl.wantsPlay = h.Frame.Autoplay || !h.Embed && pl.startAt == load.Auto
 	pl.speed = 0
 	typed := route.Own(h, route.LoadSpeed)
-	if speed, _ := strconv.Atoi(typed); speed >= 1 && speed <= maxSpeed {
+	if speed, _ := quantity.Count(typed); speed >= 1 && speed <= maxSpeed {
 		pl.speed = speed
 	} else if typed != "" {
 		return badParameter(route.LoadSpeed, typed, "1 … "+strconv.Itoa(maxSpeed))

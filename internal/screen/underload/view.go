@@ -33,9 +33,9 @@ func (p *Page) body() *dom.Node {
 	if p.app.Hash.Embed {
 		frame := p.app.Hash.Frame
 		controls := p.controls(problem).Hidden(frame.Controls != "" || frame.ReadOnly)
-		return body.Body(p.headline(problem).Hidden(frame.Narrate == "off" && problem == nil), controls, p.picture())
+		return body.Body(p.headline(problem).Hidden(frame.Narrate == "off" && problem == nil), controls, p.picture(), p.foldedNotices())
 	}
-	side := dom.Div().Class("load-side").Body(p.fixes(), p.facts())
+	side := dom.Div().Class("load-side").Body(p.notices(), p.fixes(), p.facts())
 	return body.Body(p.toolbar(), p.headline(problem), p.controls(problem), p.settings(problem), side, p.picture())
 }
 

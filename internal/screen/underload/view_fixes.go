@@ -20,13 +20,19 @@ func (p *Page) fixes() *dom.Node {
 	header := answer.Header(p.t)
 	column := func(name string) *dom.Node { return dom.Th().Scope("col").Text(name) }
 	group := dom.TBody().Body(p.row("", answer.BaseRow(p.t, p.study.Base)))
-	table := dom.Table().Body(dom.THead().Body(dom.Tr().Body(column(p.t("load.fixes")), column(header.Wait), column(header.Backlog))), group)
+	columns := dom.Tr().Body(
+		column(p.t("load.fixes")),
+		column(header.Wait).Title(p.t("load.column.wait.about")),
+		column(header.Finish).Title(p.t("load.column.finish.about")),
+		column(header.Backlog),
+	)
+	table := dom.Table().Body(dom.THead().Body(columns), group)
 	var effect load.Effect
 	for _, trial := range p.study.Trials {
 		row := answer.TrialRow(p.t, trial)
 		if trial.Effect != effect {
 			effect = trial.Effect
-			heading := dom.Th().Scope("rowgroup").ColSpan(3).Text(row.Effect)
+			heading := dom.Th().Scope("rowgroup").ColSpan(4).Text(row.Effect)
 			group = dom.TBody().DataSet("effect", string(effect)).Body(dom.Tr().Body(heading))
 			table.Append(group)
 		}
@@ -38,7 +44,7 @@ func (p *Page) fixes() *dom.Node {
 func (p *Page) row(name string, row answer.Row) *dom.Node {
 	choice := dom.Input().Type("radio").Name("load-fix").DataSet("fix", name).Attr("checked", name == p.fix)
 	label := dom.Label().Body(choice.OnChange(dom.Send(chooseFix{name})), dom.Span().Text(row.Label))
-	return dom.Tr().Body(dom.Th().Scope("row").Body(label), dom.Td().Text(row.Wait), dom.Td().Text(row.Backlog))
+	return dom.Tr().Body(dom.Th().Scope("row").Body(label), dom.Td().Text(row.Wait), dom.Td().Text(row.Finish), dom.Td().Text(row.Backlog))
 }
 
 func (p *Page) details() *dom.Node {

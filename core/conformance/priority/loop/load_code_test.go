@@ -13,6 +13,7 @@ import (
 const aroundFix = `func _(
 	mgr ctrl.Manager, cfg *rest.Config, opts ctrl.Options,
 	queue workqueue.TypedRateLimitingInterface[ctrl.Request], req ctrl.Request, ready bool,
+	old, obj *corev1.Pod, result ctrl.Result,
 ) (ctrl.Result, error) {
 %s
 	return ctrl.Result{}, nil
@@ -49,7 +50,7 @@ func TestLoadFixesTypeCheck(t *testing.T) {
 	}
 	for _, name := range []string{
 		load.MoreWorkers, load.HigherQPS, load.WorkersAndQPS, load.AddAtOnce, load.LargerBucket, load.ShorterBackoff,
-		load.UsePriority, load.UseClientGo, load.LowPolls, load.RarerPolls, load.NoResync, load.NoSlowKeys,
+		load.UsePriority, load.UseClientGo, load.LowPolls, load.RarerPolls, load.NoResync, load.NoSlowKeys, load.FewerCalls,
 	} {
 		if !checked[name] {
 			t.Errorf("no load suggests the fix %s", name)

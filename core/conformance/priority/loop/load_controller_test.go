@@ -148,7 +148,7 @@ func (r *realLoad) Reconcile(ctx context.Context, key int) (reconcile.Result, er
 		r.wait = max(r.wait, r.now()-at)
 		delete(r.changedAt, key)
 	}
-	for range r.Calls {
+	for range r.CallsOf(key, r.attempts[key]) {
 		if !r.pause(ctx, r.client.Accept) {
 			return reconcile.Result{}, nil
 		}
