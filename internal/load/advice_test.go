@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/load"
 )
 
-var seeds = flag.Uint64("loads", 60, "the number of random loads in each test of the advice and the notices")
+var seeds = flag.Uint64("loads", 100, "the number of random loads in each test of the advice and the notices")
 
 // crowdedSpec is like randomSpec, but half of its loads have many workers behind a client limit.
 func crowdedSpec(seed uint64) string {

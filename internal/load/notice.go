@@ -20,13 +20,20 @@ type Notice struct {
 	args []string
 }
 
-// Say returns the notice as sentences. label returns a field's name as the user sees it.
-func (n Notice) Say(t Text, label func(field string) string) string {
+// Say returns the notice as sentences that name the fields as a file does.
+func (n Notice) Say(t Text) string { return n.say(t, func(field string) string { return field }) }
+
+// SayWithLabels is like Say, but names the fields as the app does.
+func (n Notice) SayWithLabels(t Text) string {
+	return n.say(t, func(field string) string { return t("load.field." + field) })
+}
+
+func (n Notice) say(t Text, label func(field string) string) string {
 	var names []string
 	for _, field := range n.Fields {
 		names = append(names, label(field))
 	}
-	name := strings.Join(names, t("load.comma"))
+	name := strings.Join(names, t("load.comma")) // the comma has the inner quotes, and the message has the outer ones
 	message := t(n.key, append([]string{"name", name, "change-at", label("change-at")}, n.args...)...)
 	if !n.IsUnused {
 		return message

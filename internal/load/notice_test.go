@@ -26,11 +26,11 @@ func TestNotices(t *testing.T) {
 		"":                                         "",
 		"qps=-1 resync=off calls=0":                "",
 		"poll=1s calls=1 qps=1":                    "",
-		"qps=5 burst=10":                           "qps, burst have no effect, because a reconcile makes no API calls",
-		"calls=2":                                  "calls has no effect, because the client has no QPS limit",
+		"qps=5 burst=10":                           `"qps", "burst" have no effect, because a reconcile makes no API calls`,
+		"calls=2":                                  `"calls" has no effect, because the client has no QPS limit`,
 		"calls=1 qps=1000":                         "no call had to wait",
 		"qps=0":                                    "0 means 5",
-		"calls=1 qps=1.000":                        `qps is read as 1. If "1.000" means 1000`,
+		"calls=1 qps=1.000":                        `"qps" is read as 1. If "1.000" means 1000`,
 		"start=restart":                            "controller-runtime's default is the priority queue",
 		"start=create":                             "client-go's queue has no priorities",
 		"queue=priority":                           "already has the normal priority",
@@ -50,13 +50,13 @@ func TestNotices(t *testing.T) {
 		"changes=0 change=edit":                    "has no changes",
 		"change-every=1m":                          "only one change",
 		"resync=1h duration=1m":                    "shorter than one period",
-		"resync=10h poll=1s workers=30 objects=90": "set change-at to 10h",
+		"resync=10h poll=1s workers=30 objects=90": `set "change-at" to 10h`,
 		"resync=99h poll=100ms reconcile=1ms":      "set a shorter period",
 	} {
 		notices, _ := noticesOf(t, "polling objects=30 poll=off "+pairs)
 		got := ""
 		for _, notice := range notices {
-			got += notice.Say(english, func(field string) string { return field })
+			got += notice.Say(english)
 		}
 		if !strings.Contains(got, want) || (got == "") != (want == "") {
 			t.Errorf("%s: got %q, want %q", pairs, got, want)

@@ -44,7 +44,7 @@ func printNotices(out io.Writer, name string, file loadfile.File) {
 		if line := file.Lines[notice.Fields[0]]; line > 0 {
 			place += ":" + strconv.Itoa(line)
 		}
-		fmt.Fprintf(out, "note  %s: %s\n", place, notice.Say(text.For("en").Text, strconv.Quote))
+		fmt.Fprintf(out, "note  %s: %s\n", place, notice.Say(text.For("en").Text))
 	}
 }
 

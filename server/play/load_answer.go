@@ -1,7 +1,6 @@
 package play
 
 import (
-	"strconv"
 	"strings"
 	"time"
 
@@ -19,7 +18,7 @@ func (p *teller) loadAnswer(file loadfile.File, study *load.Study) {
 	p.block("", text.Visible(file.Title))
 	p.block(strong, a.Headline(p.say))
 	for _, notice := range load.Notices(&study.Settings, file.Typed, study.Base) {
-		p.block("", p.say("loadplay.notice", "text", notice.Say(p.say, strconv.Quote)))
+		p.block("", p.say("loadplay.notice", "text", notice.Say(p.say)))
 	}
 	p.block(quiet, answer.Inputs(p.say, &study.Settings))
 	p.block("", answer.Join(p.say, a.Facts...))

@@ -170,7 +170,7 @@ func TestNoticesFollowTheFormAndItsLink(t *testing.T) {
 	p.enter("qps", "0")
 	for _, page := range []*Page{p, opened(p.app.CurrentLink()), opened(p.app.CurrentLink() + "&embed")} {
 		got := domtest.Text(page.finish().body())
-		if !strings.Contains(got, "0 means 5") || !strings.Contains(got, "“Calls per reconcile” has no effect") {
+		if !strings.Contains(got, "0 means 5") || !strings.Contains(got, `"Calls per reconcile" has no effect`) {
 			t.Errorf("%s lacks a notice: %s", page.app.CurrentLink(), got)
 		}
 	}

@@ -11,9 +11,8 @@ func (p *Page) notices() *dom.Node {
 	if p.study == nil {
 		return list
 	}
-	label := func(field string) string { return p.t("load.label", "name", p.t("load.field."+field)) }
 	for _, notice := range load.Notices(&p.study.Settings, p.form.typed, p.study.Base) {
-		list.Append(dom.P().Text(notice.Say(p.t, label)))
+		list.Append(dom.P().Text(notice.SayWithLabels(p.t)))
 	}
 	return list
 }
