@@ -42,7 +42,7 @@ func (c *cycleSearch) from(s State, o Object) (found Cycle) {
 	c.visited++
 	c.trail = append(c.trail, o.Ref)
 	for r := range c.prerequisites(s, o) {
-		target, state := c.resolve(r)
+		target, state := c.recall(r)
 		if found = c.from(state, target); found != nil {
 			break
 		}
@@ -50,6 +50,16 @@ func (c *cycleSearch) from(s State, o Object) (found Cycle) {
 	c.trail = c.trail[:len(c.trail)-1]
 	c.cycles[o.Ref] = found
 	return found
+}
+
+// recall is resolve, but does not judge an object on the follower's path again.
+func (f *follower) recall(r conventions.Reference) (Object, State) {
+	at := slices.IndexFunc(f.path, func(s State) bool { return s.Object == changes.Ref(r.Ref) })
+	if at < 0 || r.UID != "" {
+		return f.resolve(r)
+	}
+	o, _ := f.Get(r) // it has been read
+	return o, f.path[at]
 }
 
 // prerequisites yields the objects that o depends on by its spec, or waits for by its status. A reference alone is

@@ -211,14 +211,17 @@ func (v *Overview) file(n Node, above State, causes map[string]int, filed map[ch
 		return i
 	}
 	if len(n.WaitsFor) == 0 {
-		signature := n.causeKey()
-		if n.cycle != nil {
+		var signature string
+		switch {
+		case n.cycle != nil:
 			signature = "cycle " + n.cycle[0].String()
-		} else if n.isInTheWay() {
+		case n.isInTheWay():
 			signature = n.Relation + above.Object.String()
 			if above.Object.Kind == "Pod" { // those of one workload meet the same obstacle on each Node
 				signature = n.Relation + above.owner.UID + n.causeKey()
 			}
+		default:
+			signature = n.causeKey()
 		}
 		i, ok := causes[signature]
 		if !ok {
