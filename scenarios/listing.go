@@ -2,6 +2,8 @@ package scenarios
 
 import (
 	"cmp"
+	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -33,7 +35,7 @@ func funcNames(functions []*upstream.Func) (names []string) {
 }
 
 // findFunc returns the function that has a name, or the parts into which the library has split that function.
-func (p *parser) findFunc(name string) ([]*upstream.Func, error) {
+func findFunc(name string) ([]*upstream.Func, error) {
 	name = strings.Trim(name, "\"'`")
 	found := upstream.Find(name)
 	if len(found) > 0 {
@@ -42,7 +44,7 @@ func (p *parser) findFunc(name string) ([]*upstream.Func, error) {
 				return found, nil
 			}
 		}
-		return nil, p.fail("several functions are named %q: expected %s", name, strings.Join(funcNames(found), ", "))
+		return nil, fmt.Errorf("several functions are named %q: expected %s", name, strings.Join(funcNames(found), ", "))
 	}
 	var names []string
 	for _, f := range upstream.Funcs {
@@ -51,7 +53,7 @@ func (p *parser) findFunc(name string) ([]*upstream.Func, error) {
 		}
 	}
 	hint := cmp.Or(sim.Suggest(name, names), ": expected a function name such as Typed.Add")
-	return nil, p.fail("no listing has the function %q%s", name, hint)
+	return nil, fmt.Errorf("no listing has the function %q%s", name, hint)
 }
 
 // selectFuncs reads the names after "func:" or "@@func".
@@ -61,43 +63,62 @@ func (p *parser) selectFuncs(text string) error {
 		return p.fail("the function is missing: expected a function name such as Typed.Add")
 	}
 	for _, name := range names {
-		functions, err := p.findFunc(name)
+		functions, err := findFunc(name)
 		if err != nil {
-			return err
+			return p.fail("%w", err)
 		}
 		p.l.mentions = append(p.l.mentions, mention{line: p.line, step: len(p.l.Items) - 1, functions: functions})
 	}
 	return nil
 }
 
-// note reads "function:line text".
+var citedVersion = regexp.MustCompile(`^@v[\d.]+`)
+
+// note reads "function:line text" or "function:line@version text".
 func (p *parser) note(text string) error {
 	colon := max(strings.IndexAny(text, ":："), 0)
 	name := trimSpace(ascii(text[:colon], nil))
 	rest := trimSpace(strings.TrimLeft(text[colon:], ":："))
 	words := strings.TrimLeftFunc(rest, unicode.IsDigit)
 	line, err := strconv.Atoi(ascii(strings.TrimSuffix(rest, words), nil))
+	version := citedVersion.FindString(words)
+	words = words[len(version):]
 	// Chinese text needs no space after the number, but 245-246 is not a line and a text.
 	isSeparate := words != "" && (words != trimSpace(words) || unicode.Is(unicode.Han, []rune(words)[0]))
 	if err != nil || name == "" || !isSeparate {
 		return p.fail("expected a function with one line number and then the text, as in @@note Typed.Add:245 The key waits.")
 	}
-	parts, err := p.findFunc(name)
-	if err != nil {
-		return err
-	}
-	distance := func(f *upstream.Func) int { return max(f.First-line, line-f.Last) }
-	f := slices.MinFunc(parts, func(a, b *upstream.Func) int { return distance(a) - distance(b) })
-	if distance(f) > 0 {
-		return p.fail("%s has no line %d: its lines are %d to %d of %s in %s", f.Name, line, f.First, f.Last, f.File, f.Module())
-	}
-	id := name + ":" + strconv.Itoa(line)
+	cited := strconv.Itoa(line) + version
+	id := name + ":" + cited
 	p.noteCounts[id]++
 	if count := p.noteCounts[id]; count > 1 {
 		id += ":" + strconv.Itoa(count)
 	}
-	p.l.mentions = append(p.l.mentions, mention{p.line, len(p.l.Items) - 1, []*upstream.Func{f}, line, id})
+	if err := p.placeNote(name, cited, id); err != nil {
+		p.warn(unplacedNote, err.Error())
+	}
 	return p.say(id, trimSpace(words))
+}
+
+// unplacedNote is the kind of warning about a note whose line is not in a listing.
+const unplacedNote = "note"
+
+func (p *parser) placeNote(name, cited, id string) error {
+	parts, err := findFunc(name)
+	if err != nil {
+		return err
+	}
+	f, line, err := upstream.Locate(parts, cited)
+	if err == nil {
+		p.l.mentions = append(p.l.mentions, mention{p.line, len(p.l.Items) - 1, []*upstream.Func{f}, line, id})
+	}
+	return err
+}
+
+// HasUnplacedNotes reports whether a note names a function or a line that no listing has. The scenario runs
+// without such a note, and Warnings describes it.
+func (l *Lesson) HasUnplacedNotes() bool {
+	return slices.ContainsFunc(l.warnings, func(w warning) bool { return w.kind == unplacedNote })
 }
 
 // Author returns the scenario's choice of function and its notes for the listing of step n. A negative n gives
@@ -131,7 +152,7 @@ func (l *Lesson) sharedMentions() (lines string) {
 		case m.id == "":
 			lines += "@@func " + strings.Join(funcNames(m.functions), " ") + "\n\n"
 		default:
-			lines += "@@note " + m.functions[0].Name + ":" + strconv.Itoa(m.sourceLine) + " " + l.Text("en", m.id) + "\n\n"
+			lines += "@@note " + m.functions[0].Name + ":" + m.functions[0].Cite(m.sourceLine) + " " + l.Text("en", m.id) + "\n\n"
 		}
 	}
 	return lines

@@ -88,8 +88,6 @@ func TestTheNameOfASplitFunctionMeansItsParts(t *testing.T) {
 
 func TestErrorsInFunctionsAndNotes(t *testing.T) {
 	for line, want := range map[string][2]string{
-		"@@note Typed.Add:252 Late.":    {"its lines are 227 to 251 of util/workqueue/queue.go", "第 227 到 251 行"},
-		"@@note Typed.Add:3 Relative.":  {"Typed.Add has no line 3", "没有第 3 行"},
 		"@@note Typed.Add:245-246 Two.": {"one line number", "一个行号"},
 		"@@note Typed.Add:245":          {"then the text", "注释文字"},
 		"@@note 245 No name.":           {"expected a function", "函数名"},
@@ -103,6 +101,28 @@ func TestErrorsInFunctionsAndNotes(t *testing.T) {
 		chinese := ErrorText("zh", text)
 		if !located || !strings.Contains(text, want[0]) || !strings.Contains(chinese, want[1]) {
 			t.Errorf("%s: got %q and %q, want %q", line, text, chinese, want)
+		}
+	}
+}
+
+func TestANoteThatCannotBePlacedIsAWarning(t *testing.T) {
+	for line, want := range map[string][2]string{
+		"@@note Typed.Add:252 Late.":        {"its lines are 227 to 251 of util/workqueue/queue.go", "第 227 到 251 行"},
+		"@@note Typed.Add:3 Relative.":      {"Typed.Add has no line 3", "没有第 3 行"},
+		"@@note Typed.Dnoe:245 Typo.":       {`did you mean "Typed.Done"`, "没有函数"},
+		"@@note Typed.Add:245@v0.99.0 New.": {`"v0.99.0" are unknown`, "无法识别"},
+	} {
+		l, err := Parse("x.iq", "id: x\n\nAdd a\n"+line+"\n@@note Typed.Add:249@v0.37.2 Kept.\n")
+		if err != nil || !l.HasUnplacedNotes() {
+			t.Fatalf("%s: got %v, want a warning", line, err)
+		}
+		for i, lang := range []string{"en", "zh"} {
+			if got := l.Warnings(lang); len(got) != 1 || got[0].Line != 4 || !strings.Contains(got[0].Text, want[i]) {
+				t.Errorf("%s: got %v, want %q", line, got, want[i])
+			}
+		}
+		if got := authorOf(t, l, 1, "en"); got != "Typed.Add|Typed.Add:249 Kept." {
+			t.Errorf("%s: the listing has %q", line, got)
 		}
 	}
 }

@@ -20,6 +20,7 @@ var warningTexts = map[string]string{
 	"subject":    "the subject {word} matches no key, handler or worker in this scenario: check the name",
 	"func":       "{word} does not run in this scenario, so its listing never appears: check the name, the engine and the queue",
 	"step-func":  "{word} does not run in the step above: move this line below the step that calls it",
+	unplacedNote: "this note is not shown: {word}",
 	"yaml":       "these lines set no fields: {word}",
 	"path":       "a path on this line matches no object: did you mean {word}?",
 	"identity":   "the command overrides the name, namespace or node in the YAML: to keep them, write {word}",
@@ -47,7 +48,7 @@ func (l *Lesson) describeWarnings(warnings []warning, lang string) []*Error {
 			text = strings.NewReplacer("a Pod", "the kind "+l.config.Kind, "Pod", l.config.Kind).Replace(text)
 		}
 		switch w.kind {
-		case "yaml":
+		case "yaml", unplacedNote:
 			word = ErrorText(lang, w.word)
 		case "path", "identity", "value", "func", "step-func": // a correction is useful only if it is whole
 			word = w.word

@@ -232,3 +232,10 @@ func TestCheckWarnsOfASubjectThatMatchesNothing(t *testing.T) {
 		t.Errorf("exit code %d with %q", code, stdout)
 	}
 }
+
+func TestCheckFailsOnANoteThatCannotBePlaced(t *testing.T) {
+	code, stdout, _ := command(t, "id: x\n\nAdd a\n@@note Typed.Add:9 Lost.\n", "check", "--quiet", "-")
+	if code != 1 || !strings.Contains(stdout, "FAIL") || !strings.Contains(stdout, "Typed.Add has no line 9") {
+		t.Errorf("check = %d:\n%s", code, stdout)
+	}
+}

@@ -80,17 +80,21 @@ func (f *Flags) checkFunc() error {
 func (f *Flags) checkLine() error {
 	f.Line = strings.ReplaceAll(f.Line, "：", ":")
 	name, rest, _ := strings.Cut(f.Line, ":")
-	number, _, _ := strings.Cut(rest, ":")
-	line, err := strconv.Atoi(number)
-	if err != nil {
+	cited, _, _ := strings.Cut(rest, ":")
+	number, _, hasVersion := strings.Cut(cited, "@")
+	if _, err := strconv.Atoi(number); err != nil {
 		return f.errorf("expected a function and a line, such as Typed.Add:245")
 	}
 	f.Func = name
+	_, _, err := upstream.Locate(upstream.Find(name), cited)
+	if err == nil {
+		return nil
+	}
+	if hasVersion {
+		return cmp.Or(f.checkFunc(), f.errorf("%v", err))
+	}
 	var ranges []string
 	for _, function := range upstream.Find(name) {
-		if function.First <= line && line <= function.Last {
-			return nil
-		}
 		ranges = append(ranges, function.Name+" has lines "+strconv.Itoa(function.First)+" to "+strconv.Itoa(function.Last)+" in "+function.Module().String())
 	}
 	return cmp.Or(f.checkFunc(), f.errorf("%s", strings.Join(ranges, "; ")))

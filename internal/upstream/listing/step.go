@@ -107,7 +107,7 @@ func (s *Step) Link(position int) string {
 		return ""
 	}
 	f, line := s.Func(position), s.Stop(position).Line
-	link := f.Name + ":" + strconv.Itoa(line)
+	link := f.Name + ":" + f.Cite(line)
 	if earlier := slices.Index(s.visits([]*upstream.Func{f}, line), position); earlier > 0 {
 		link += ":" + strconv.Itoa(earlier+1)
 	}
@@ -120,9 +120,13 @@ func (s *Step) Find(link string) int {
 	if len(parts) < 3 {
 		return 0
 	}
-	line, _ := strconv.Atoi(parts[1])
+	funcs := upstream.Find(parts[0])
+	_, line, err := upstream.Locate(funcs, parts[1])
+	if err != nil {
+		return 0
+	}
 	visit, _ := strconv.Atoi(parts[2])
-	positions := s.visits(upstream.Find(parts[0]), line)
+	positions := s.visits(funcs, line)
 	if visit < 1 || visit > len(positions) {
 		return 0
 	}
