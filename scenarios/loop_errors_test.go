@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
 )
 
@@ -131,6 +132,16 @@ func TestSolutionsAvoidTheMistakesOfTheLab(t *testing.T) {
 					t.Errorf("%s:%d: the status is written even if it has not changed", x.File, s.Line)
 				}
 			}
+		}
+	}
+}
+
+func TestEveryKindIsBuiltInOrCanBeDeclared(t *testing.T) {
+	const text = "id: x\n\nkind W\nkind Job\nobject W w\ncontroller c {\nFor W\nOwns $\nReconcile {\n}\n}\n" +
+		"start\nrun until idle\nkubectl create $ child owner=W/w\nrun until idle\n----\nreconciles=2"
+	for _, kind := range append(apiserver.Builtin[:], apiserver.KindOf("Job")) {
+		if r := runLoop(t, strings.ReplaceAll(text, "$", kind.Name)); len(r.Failures) > 0 {
+			t.Errorf("Owns %s: %v", kind.Name, r.Failures)
 		}
 	}
 }

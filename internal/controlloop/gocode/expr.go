@@ -26,11 +26,11 @@ func conversions(kind, path string) (read, write string) {
 	switch kind + " " + path {
 	case "Pod status.phase":
 		return "string(%)", "corev1.PodPhase(%)"
-	case "Deployment spec.replicas":
+	case "Deployment spec.replicas", "ReplicaSet spec.replicas", "StatefulSet spec.replicas":
 		return "int(ptr.Deref(%, 0))", "ptr.To(int32(%))"
-	case "Deployment status.readyReplicas":
+	case "Deployment status.readyReplicas", "ReplicaSet status.readyReplicas", "StatefulSet status.readyReplicas":
 		return "int(%)", "int32(%)"
-	case "Deployment status.observedGeneration", kind + " generation":
+	case "Deployment status.observedGeneration", "ReplicaSet status.observedGeneration", "StatefulSet status.observedGeneration", kind + " generation":
 		return "int(%)", "int64(%)"
 	}
 	if kind == "Secret" && strings.HasPrefix(path, "data.") {

@@ -14,7 +14,12 @@ var builtin = []*Kind{
 	{Name: "Deployment", Package: "appsv1", Fields: []Field{{"spec.replicas", Int}, {"spec.paused", Bool}, {"status.readyReplicas", Int}, {"status.observedGeneration", Int}}},
 	{Name: "ConfigMap", Package: "corev1", Fields: []Field{{"data.", String}}},
 	{Name: "Secret", Package: "corev1", Fields: []Field{{"data.", String}}},
+	{Name: "ReplicaSet", Package: "appsv1", Fields: replicaFields},
+	{Name: "StatefulSet", Package: "appsv1", Fields: append([]Field{{"spec.serviceName", String}}, replicaFields...)},
+	{Name: "Service", Package: "corev1", Fields: []Field{{"spec.clusterIP", String}, {"spec.externalName", String}}},
 }
+
+var replicaFields = []Field{{"spec.replicas", Int}, {"status.readyReplicas", Int}, {"status.observedGeneration", Int}}
 
 // AllFields returns the fields of k, followed by the metadata fields that every kind has.
 func (k *Kind) AllFields() []Field {

@@ -101,7 +101,7 @@ func (p *parser) declareKind(words []string) {
 	case !madeOf(k.Name, upper, lower+upper+digits):
 		p.fail("invalid kind %q: use letters and digits and start with a capital, as in Widget", k.Name)
 	case !apiserver.KindOf(k.Name).Custom():
-		p.fail("%s is a Kubernetes kind and cannot be declared: choose another name", k.Name)
+		p.fail("%s is a Kubernetes kind and is built in: remove this line, or choose another name", k.Name)
 	case p.program.Kind(k.Name) != nil:
 		p.fail("kind %s is declared twice: merge the two lines", k.Name)
 	}
