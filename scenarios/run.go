@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/controlloop/engine"
 )
 
 // Run is a lesson played to its end on one engine, with the queue that the lesson stands on.
@@ -186,7 +187,7 @@ func (r *Run) call(n int, c *Call, most uint64) error {
 	if r.Recorder.Len() > most {
 		advice := "shorten the scenario"
 		if w.Loop() != nil {
-			advice = w.Loop().AdviceAtLimit(advice)
+			advice = w.Loop().AdviceAtLimit(engine.LoadAdvice)
 		}
 		return failure(l.File, c.Line, r.On(), fmt.Errorf("the run exceeds the limit of %d events: %s", most, advice))
 	}

@@ -129,6 +129,9 @@ func (w *World) runLoop(until string) error {
 		w.note(Command{Verb: "run", Text: until})
 	}
 	for start := w.effort(); err == nil && !met(); {
+		if err := w.checkMemory(); err != nil {
+			return err
+		}
 		mustStop := w.mustStop(start)
 		_, looping := w.loop.Looping()
 		switch a := w.first(); {

@@ -53,7 +53,7 @@ func load(name string, stdin io.Reader, traces bool) (*scenarios.Lesson, *input.
 
 // Film loads a lesson, a scenario, a trace or kubectl output, and prints any warnings. The source is
 // the resource that a trace names. If a scenario fails part way, Film returns the completed steps
-// together with the error.
+// together with the error, unless the run is very large.
 func Film(cmd *cobra.Command, name, engine, queue, lang string) (f *film.Film, source trace.Source, err error) {
 	l, t, err := load(name, cmd.InOrStdin(), true)
 	if err != nil {
@@ -75,8 +75,15 @@ func Film(cmd *cobra.Command, name, engine, queue, lang string) (f *film.Film, s
 	if l, engine, err = On(l, engine, queue); err == nil {
 		f, err = film.Record(l, engine)
 	}
+	if err != nil && f != nil && l.Program() != nil && f.Run.Recorder.Len() > maxFailedEvents {
+		f = nil
+	}
 	return f, source, translated(err, lang)
 }
+
+// maxFailedEvents is the size above which a control loop that failed gives only its error. Showing any step
+// analyses the whole run, and a run that reached a limit leaves no memory for that.
+const maxFailedEvents = 500_000
 
 // translated returns a scenario's error in a language, and any other error unchanged.
 func translated(err error, lang string) error {

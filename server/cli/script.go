@@ -14,6 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/load/loadfile"
+	"github.com/informerscope/informerscope/internal/memory"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -104,6 +105,9 @@ func (s Script) Parse() (l *scenarios.Lesson, err error) {
 	}
 	if err != nil {
 		return nil, err
+	}
+	if l.Program() != nil {
+		memory.Watch()
 	}
 	if s.Path == "" {
 		return l, nil

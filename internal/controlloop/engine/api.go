@@ -24,6 +24,7 @@ type methods interface {
 	Held(actor string, held bool)
 	History() []*Record
 	Lagging() (kinds []string)
+	LeastEvents(until int64) float64
 	Looping() (controller, key string)
 	Prepare(verb, arguments string) (run func(), err error)
 	Program() *script.Program

@@ -46,6 +46,7 @@ type keyState struct {
 	spins            int    // reconciles in a row that returned a RequeueAfter below minPoll
 	delayedBy        uint64 // the queue.call event that set the ready time
 	unchecked        object // a child that an earlier reconcile created without any check
+	last             round  // the latest reconcile that has finished
 }
 
 func (e *simulation) addController(spec *script.Controller, earlierWorkers int) {
@@ -86,7 +87,7 @@ func (c *controller) newQueue() {
 	}
 	annotate(c.tap, "", "created", 0, 0)
 	tap := e.addPart(c.component, c.Name+"-limiter", "limiter")
-	base, longest := int64(cmp.Or(c.Base, 5*time.Millisecond)), int64(cmp.Or(c.Max, 1000*time.Second))
+	base, longest := int64(cmp.Or(c.Base, 5*time.Millisecond)), int64(c.longestBackoff())
 	if c.priority != nil || c.Base != 0 {
 		c.limiter = machine.NewExponential(base, longest, tap, keyer)
 		return
@@ -95,6 +96,8 @@ func (c *controller) newQueue() {
 	c.bucket.Tell(tap)
 	c.limiter = machine.NewMaxOf([]machine.Limiter[string]{machine.NewExponential(base, longest, trace.Tap{}, keyer), c.bucket}, tap, keyer)
 }
+
+func (c *controller) longestBackoff() time.Duration { return cmp.Or(c.Max, 1000*time.Second) }
 
 func (c *controller) key(name string) *keyState {
 	if c.keys[name] == nil {

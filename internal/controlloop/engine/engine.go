@@ -22,6 +22,7 @@ const (
 	MaxStatements = 50_000
 	MaxRestarts   = 200
 	MaxEdits      = 500_000 // writes by the user
+	fullHistory   = 200_000 // records, after which History keeps only what assertions read
 	maxValue      = 1024    // bytes in a field
 
 	minPoll = time.Millisecond // a shorter RequeueAfter is a busy loop
@@ -136,6 +137,7 @@ type simulation struct {
 	looping     *keyState
 	work        int
 	edits       int
+	changes     int // counts whatever can make a reconcile differ from the previous one of its key
 
 	history  []*Record
 	findings []Finding
@@ -169,7 +171,7 @@ func (e *simulation) Server() *apiserver.Server { return &e.server }
 // Actors returns the current actors. A restart replaces them all, and a new informer adds some.
 func (e *simulation) Actors() []*Actor { return e.actors }
 
-// History returns everything that has happened, oldest first. The result is read-only.
+// History returns everything that has happened, oldest first, within fullHistory. The result is read-only.
 func (e *simulation) History() []*Record { return e.history }
 
 // Running reports whether the manager is running.
@@ -214,6 +216,9 @@ func (e *simulation) HaltOpenChain() {
 	}
 }
 
+// LoadAdvice is the usual advice for a run that is too large.
+const LoadAdvice = "run for a shorter time, use fewer objects, or write a load scenario, such as load: polling"
+
 // AdviceAtLimit returns advice for a run that was cut short: usual, unless reconciles still trigger each other.
 func (e *simulation) AdviceAtLimit(usual string) string {
 	if e.latestChain <= 1 {
@@ -234,7 +239,14 @@ func (e *simulation) log(r Record) {
 	if e.awaited != nil && r.meets(e.awaited) {
 		e.awaited = nil
 	}
-	if !e.cfg.Audit {
+	isAsserted := false
+	switch r.Type {
+	case "handled", "read", "write", "return":
+		isAsserted = true
+	case "command", "hold", "release", "synced", "wait":
+		e.changes++
+	}
+	if !e.cfg.Audit && (isAsserted || len(e.history) < fullHistory) {
 		kept := r
 		kept.At = e.now()
 		e.history = append(e.history, &kept)

@@ -186,6 +186,7 @@ func (f *informer) pop() {
 			n := &notes[i]
 			o, verb := subject(n)
 			f.e.log(Record{Type: "cached", Verb: verb, Kind: f.kind, Name: n.Key, Object: o})
+			f.e.countChange(n.Old, n.New)
 			f.indexOwner(n)
 			for _, h := range f.handlers { // all have the same resync period
 				h.listener.Push(*n)

@@ -85,7 +85,9 @@ func (e *simulation) traceChange(change apiserver.Event) {
 	if !tap.On() {
 		return
 	}
+	e.countChange(old, o)
 	if change.Type == apiserver.Deleted {
+		e.changes++
 		e.emit(tap, trace.ServerDel, o.Name).A = o.RV
 		e.deletions[o.UID] = e.rec.Len()
 		return

@@ -24,6 +24,7 @@ type reconcile struct {
 	chain    int
 	scope    uint64 // the queue.get event
 	deadline int64  // 0 is none
+	round    round
 
 	at         *script.Stmt // the next action
 	stack      []frame
@@ -75,15 +76,17 @@ func (w *worker) run() {
 		w.begin()
 		return
 	}
-	s := w.at
+	s, before := w.at, w.e.rec.Len()
 	w.e.rec.Cause, w.e.rec.Site = w.scope, w.c.site("Reconcile", s.Line)
 	switch {
 	case s.Op == script.Return || s.Op == script.Panic:
 		w.finish(s)
+		return
 	case w.throttle(s):
 	case s.Op == script.Get || s.Op == script.List:
 		w.read(s)
 	case s.Op == script.Sleep:
+		w.round.takes += float64(s.Duration)
 		w.log(Record{Type: "wake"})
 		w.advance()
 	case isLocal(s):
@@ -94,6 +97,7 @@ func (w *worker) run() {
 	default:
 		w.write(s)
 	}
+	w.round.events += float64(w.e.rec.Len() - before)
 }
 
 func (w *worker) log(r Record) {
@@ -106,6 +110,7 @@ func (w *worker) begin() {
 	name, priority := c.get()
 	k := c.key(name)
 	w.reconcile = reconcile{key: k, priority: priority, chain: k.chain, scope: e.rec.Len(), stack: []frame{{body: c.Body}}}
+	w.round = round{changes: e.changes, events: eventsAroundReconcile}
 	if c.Timeout > 0 {
 		w.deadline = e.now() + int64(c.Timeout)
 	}
@@ -172,6 +177,7 @@ func (w *worker) finish(s *script.Stmt) {
 	if r.Error != "" {
 		c.errors++
 	}
+	w.endRound(outcome, r.RequeueAfter)
 	c.done(k.name)
 	w.auditReturn(r.Err)
 	w.log(Record{Type: "return", Outcome: outcome, Priority: w.priority})

@@ -4,7 +4,8 @@ import (
 	"fmt"
 	"runtime"
 	"runtime/debug"
-	"runtime/metrics"
+
+	"github.com/informerscope/informerscope/internal/memory"
 )
 
 const (
@@ -22,30 +23,24 @@ type memoryGuard struct {
 // newMemoryGuard returns nil if the available memory is unknown. It also tells the garbage collector
 // about the limit.
 func newMemoryGuard() *memoryGuard {
-	available := availableMemory()
+	available := memory.Available()
 	if available <= 0 {
 		return nil
 	}
-	used := heapBytes()
+	used := memory.Heap()
 	debug.SetMemoryLimit(min(debug.SetMemoryLimit(-1), used+available*3/4))
 	return &memoryGuard{available: available, limit: used + available*eventShare/100}
-}
-
-func heapBytes() int64 {
-	sample := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
-	metrics.Read(sample)
-	return int64(sample[0].Value.Uint64())
 }
 
 func (g *memoryGuard) check(read int64) error {
 	if g == nil || read < g.next {
 		return nil
 	}
-	if g.next = read + checkEvery; heapBytes() <= g.limit {
+	if g.next = read + checkEvery; memory.Heap() <= g.limit {
 		return nil
 	}
 	// Stop a little early, so that a recording near the limit does not collect garbage at every look.
-	if runtime.GC(); heapBytes() <= g.limit*9/10 {
+	if runtime.GC(); memory.Heap() <= g.limit*9/10 {
 		return nil
 	}
 	return fmt.Errorf("the recording needs more than the %d MB of memory that are available; read one process with --process, or fewer segment files", g.available/1e6)

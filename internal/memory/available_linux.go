@@ -1,4 +1,4 @@
-package load
+package memory
 
 import (
 	"math"
@@ -9,8 +9,8 @@ import (
 	"syscall"
 )
 
-// availableMemory returns how many more bytes the process can use, or 0 if that is unknown.
-func availableMemory() int64 {
+// Available returns how many more bytes the process can use, or 0 if that is unknown.
+func Available() int64 {
 	available := int64(math.MaxInt64)
 	if free := numberIn("/proc/meminfo", "MemAvailable:"); free > 0 {
 		available = (free + numberIn("/proc/meminfo", "SwapFree:")) << 10
