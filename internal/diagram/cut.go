@@ -40,10 +40,18 @@ func FirstTrip(moves []Move) *Move {
 	return nil
 }
 
-// Postpone changes moves in place so that nothing else starts or ends between the start of their first trip and
+// TripAt returns the trip that is on its way at a time, or else the first trip.
+func TripAt(moves []Move, ms float64) *Move {
+	if i := slices.IndexFunc(moves, func(m Move) bool { return m.From != "" && Runs(&m, ms) }); i >= 0 {
+		return &moves[i]
+	}
+	return FirstTrip(moves)
+}
+
+// Postpone changes moves in place so that nothing else starts or ends between the start of a trip and
 // a time within it. Items that make room for a token then stay at rest while that token pauses.
 func Postpone(moves []Move, until float64) {
-	departure := FirstTrip(moves).StartMs
+	departure := TripAt(moves, until).StartMs
 	later := func(ms float64) float64 {
 		if ms > departure+rounding {
 			return max(ms, until+1)

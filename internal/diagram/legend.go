@@ -1,6 +1,8 @@
 package diagram
 
 import (
+	"path"
+	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -16,9 +18,13 @@ type Legend struct {
 
 	keys    []string
 	by      grouping
-	groups  []string       // in the order of their colours
-	colours map[string]int // by group
+	groups  []string               // in the order in which they got their colours
+	uses    [draw.TokenColours]int // how many groups have each colour
+	colours map[string]int         // by group
 	tags    tags
+
+	longest  string // the widest name of the first measured keys
+	measured int
 }
 
 // grouping says which keys share a colour.
@@ -112,12 +118,15 @@ func ownerPrefix(key string) string {
 	return ""
 }
 
+// generatedLength is the length of the suffix that the API server adds to a generateName.
+const generatedLength = 5
+
 // hasGeneratedSuffix reports whether a name ends like one that the API server made from a generateName.
 func hasGeneratedSuffix(name string) bool {
-	const length, alphabet = 5, "bcdfghjklmnpqrstvwxz0123456789"
+	const alphabet = "bcdfghjklmnpqrstvwxz0123456789"
 	dash := strings.LastIndexByte(name, '-')
 	suffix := name[dash+1:]
-	return dash >= 0 && len(suffix) == length && strings.Trim(suffix, alphabet) == ""
+	return dash >= 0 && len(suffix) == generatedLength && strings.Trim(suffix, alphabet) == ""
 }
 
 // Ink returns the colour of a key.
@@ -136,9 +145,33 @@ func (l *Legend) Ink(key string) draw.Ink {
 	if l.colours == nil {
 		l.colours = map[string]int{}
 	}
-	l.colours[group] = len(l.groups)
+	colour := UsualColour(group)
+	for l.uses[colour] > len(l.groups)/draw.TokenColours { // no colour repeats while another is free
+		colour = (colour + draw.TokenColours - 1) % draw.TokenColours
+	}
+	l.uses[colour]++
+	l.colours[group] = colour
 	l.groups = append(l.groups, group)
-	return draw.TokenInk(len(l.groups) - 1)
+	return draw.TokenInk(colour)
+}
+
+// UsualColour returns the colour that a key has in every run, unless an earlier key of that run has taken it.
+// Names in a series, such as a and b, or web, web-0 and web-1, get consecutive colours.
+func UsualColour(key string) int {
+	name := path.Base(key)
+	stem := strings.TrimRight(name, digits)
+	ordinal, err := strconv.ParseUint(name[len(stem):], 10, 16)
+	stem = strings.TrimSuffix(stem, "-")
+	colour := hash(stem) - hash("web") // the most common name in examples has the first colour
+	switch hasOrdinal := err == nil; {
+	case hasOrdinal && len(stem) <= 1:
+		colour = int(ordinal) - 1
+	case hasOrdinal:
+		colour += int(ordinal) + 1
+	case len(stem) == 1:
+		colour = int(stem[0]) - 'a'
+	}
+	return (colour%draw.TokenColours + draw.TokenColours) % draw.TokenColours
 }
 
 func (l *Legend) owner(key string) (name string, ink draw.Ink) {
@@ -156,10 +189,13 @@ func hash(s string) (h int) {
 }
 
 // Tag returns the few characters that stand for a key on its token.
-func (l *Legend) Tag(key string) string { return l.tags.of(key) }
+func (l *Legend) Tag(key string) string { return l.tags.entry(key).tag }
 
-// Token returns the square token of a key.
-func (l *Legend) Token(key string) Token { return Token{Key: key, Tag: l.Tag(key), Ink: l.Ink(key)} }
+// Token returns the smallest token of an object. Token.Fit gives it more of its name.
+func (l *Legend) Token(key string) Token {
+	names := l.tags.entry(key)
+	return Token{Key: key, Tag: names.tag, Ink: l.Ink(key), names: names}
+}
 
 // Group returns the name of the keys that share a key's colour, such as "shop/web-*". It returns "" if
 // each key has its own colour.

@@ -21,7 +21,7 @@ func MarkLastTrip(still []draw.Shape, moves []Move) []draw.Shape {
 	for _, m := range all {
 		repeats := slices.ContainsFunc(trips, func(later Move) bool { return later.To == m.To })
 		if m.Shapes[0].Key == all[chosen].Shapes[0].Key && !repeats {
-			m.Path = pieces(m.Path, func(r layout.Rect) bool { return isOnTrack(r, still) })
+			m.Path, m.Mark = pieces(m.marked(), func(r layout.Rect) bool { return isOnTrack(r, still) }), nil
 			trips = append(trips, m)
 		}
 	}
@@ -40,16 +40,16 @@ func marked(shapes []draw.Shape, trips []Move) []draw.Shape {
 	missesLabels := func(r layout.Rect) bool { return !slices.ContainsFunc(labels, r.Overlaps) }
 	for _, m := range trips {
 		body := &m.Shapes[0]
-		way := draw.Shape{Kind: draw.Path, Part: TrackMark, Segs: pieces(m.Path, missesLabels), RoundCap: true}
+		way := draw.Shape{Kind: draw.Path, Part: TrackMark, Segs: pieces(m.marked(), missesLabels), RoundCap: true}
 		way.Stroke = cmp.Or(body.Stroke, body.Fill)
-		way.StrokeWidth = body.W / 10
+		way.StrokeWidth = body.H / 10
 		isFree := func(tip layout.Rect) bool { // of tokens, and of a trip that could go the other way
-			isShared := func(other Move) bool { return other.To != m.To && pieces(other.Path, tip.Overlaps) != nil }
+			isShared := func(other Move) bool { return other.To != m.To && pieces(other.marked(), tip.Overlaps) != nil }
 			isCovered := func(s draw.Shape) bool { return s.Key != "" && Bounds(&s).Overlaps(tip) }
 			return !slices.ContainsFunc(trips, isShared) && !slices.ContainsFunc(shapes, isCovered)
 		}
 		head := way
-		head.Segs = arrowhead(way.Segs, body.W, isFree)
+		head.Segs = arrowhead(way.Segs, body.H, isFree)
 		if body.Dash != [2]float64{} {
 			way.Dash = [2]float64{4, 7}
 		}

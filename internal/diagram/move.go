@@ -37,6 +37,8 @@ type Move struct {
 
 	// From and To name the parts that a trip joins. They are empty if a token only waits or closes a gap.
 	From, To string
+	// Mark is the track that lights up, if that is not Path. An Add has effects beyond the gate at which it ends.
+	Mark []draw.Seg
 }
 
 // rounding keeps one move from overlapping the next after their times were scaled, ms.
@@ -45,6 +47,14 @@ const rounding = 1e-6
 // Runs reports whether a move has started at a time, and has not ended.
 func Runs(m *Move, ms float64) bool {
 	return m.StartMs-rounding <= ms && ms < m.StartMs+m.DurMs-rounding
+}
+
+// marked returns the track that a trip lights up.
+func (m *Move) marked() []draw.Seg {
+	if m.Mark != nil {
+		return m.Mark
+	}
+	return m.Path
 }
 
 // Total returns how long moves take, ms.

@@ -120,7 +120,7 @@ func (o *Opening) origin(body *draw.Shape, from, to Boxes) int {
 // holding returns the index of the box in which a token stands, or -1.
 func (b Boxes) holding(body *draw.Shape) int { return slices.IndexFunc(b[:], rectOf(body).Overlaps) }
 
-func isRound(body *draw.Shape) bool { return body.R > body.W/3 }
+func isRound(body *draw.Shape) bool { return body.R > body.H/3 }
 
 func rectOf(s *draw.Shape) layout.Rect { return layout.Rect{X: s.X, Y: s.Y, W: s.W, H: s.H} }
 
@@ -164,9 +164,9 @@ func (o *Opening) At(t float64) (frame []draw.Shape) {
 	for _, token := range o.tokens {
 		to := rectOf(&token.shapes[0])
 		r := between(token.from, to, moved)
-		k := r.W / to.W
+		k, centre := r.H/to.H, to.Centre()
 		for _, s := range token.shapes {
-			frame = append(frame, s.Scaled(k).Shifted(r.X-k*to.X, r.Y-k*to.Y))
+			frame = append(frame, s.Scaled(k).Shifted(r.Centre().X-k*centre.X, r.Y-k*to.Y))
 		}
 	}
 	return frame

@@ -53,6 +53,9 @@ func ScaleMoves(moves []Move, k float64) []Move {
 	for i := 0; k != 1 && i < len(moves); i++ {
 		m := &moves[i]
 		m.Path = draw.Shape{Kind: draw.Path, Segs: m.Path}.Scaled(k).Segs
+		if m.Mark != nil {
+			m.Mark = draw.Shape{Kind: draw.Path, Segs: m.Mark}.Scaled(k).Segs
+		}
 		for j := range m.Shapes {
 			m.Shapes[j] = m.Shapes[j].Scaled(k)
 		}

@@ -24,6 +24,7 @@ type Trip struct {
 	Token    Token
 	From, To string
 	Way      []layout.Point
+	Mark     []layout.Point // the track that lights up; nil is Way
 }
 
 // Schedule collects the states and the trips of a step, in the order of their events.
@@ -42,6 +43,9 @@ func (s *Schedule) Show(shapes []draw.Shape, ms float64) {
 
 // Shown returns when the latest state appeared, ms.
 func (s *Schedule) Shown() float64 { return s.holds[len(s.holds)-1].StartMs }
+
+// Arrived returns when the latest trip ends, ms.
+func (s *Schedule) Arrived() float64 { return s.arrived }
 
 // Hide leaves an item out of the states for a time.
 func (s *Schedule) Hide(id string, from, to float64) {
@@ -64,6 +68,8 @@ type Arrival struct {
 	Trip
 	Leaves string      // the ID of the item that sets out, or "" if it stays in its place
 	Place  layout.Rect // of the item that it becomes
+	// StopsShort says that the way ends before Place, where the item then appears.
+	StopsShort bool
 }
 
 // Bring sends a train of tokens across the latest state, and returns when the next state must be shown. That is
@@ -78,9 +84,14 @@ func (s *Schedule) Bring(train []Arrival, start float64) (changed float64) {
 	blocked := math.Inf(1)
 	for i, a := range train {
 		starts[i] = start + float64(i)*TrainMs
+		if a.StopsShort {
+			a.ID = ""
+		}
 		arrivals[i] = s.Travel(a.Trip, starts[i])
-		if free := Clearance(a.Way, s.Token, labels) / Length(a.Way); free < 1 {
+		if free := a.Token.Clearance(a.Way, s.Token, labels) / Length(a.Way); free < 1 {
 			blocked = min(blocked, starts[i]+(arrivals[i]-starts[i])*TimeShare(free))
+		} else if a.StopsShort && slices.ContainsFunc(labels, a.Place.Overlaps) {
+			blocked = min(blocked, arrivals[i])
 		}
 	}
 	changed = max(s.Shown(), min(slices.Max(arrivals), blocked))
@@ -88,9 +99,10 @@ func (s *Schedule) Bring(train []Arrival, start float64) (changed float64) {
 		s.Hide(a.Leaves, starts[i], changed)
 		s.Hide(a.ID, changed, arrivals[i])
 		if a.ID != "" {
+			a.Token.Request = false
 			s.Wait(a.Trip, a.Place, arrivals[i], changed)
-		} else { // no state has it here, but it is seen to stop
-			s.Wait(a.Trip, layout.Square(a.Way[len(a.Way)-1], s.Token), arrivals[i], arrivals[i]+StopMs)
+		} else if !a.StopsShort { // no state has it here, but it is seen to stop
+			s.Wait(a.Trip, a.Token.Rect(a.Way[len(a.Way)-1], s.Token), arrivals[i], arrivals[i]+StopMs)
 		}
 	}
 	return changed
@@ -98,7 +110,10 @@ func (s *Schedule) Bring(train []Arrival, start float64) (changed float64) {
 
 // Wait keeps a token in the place at which its trip ends. If that is a dot's place, it becomes the dot.
 func (s *Schedule) Wait(t Trip, place layout.Rect, from, to float64) {
-	s.move(Trip{ID: t.ID, Token: t.Token, Way: []layout.Point{place.Centre()}}, place.W, from, to)
+	if place.W != t.Token.Width(place.H) {
+		t.Token = t.Token.Fit(place.H, place.W)
+	}
+	s.move(Trip{ID: t.ID, Token: t.Token, Way: []layout.Point{place.Centre()}}, place.H, from, to)
 }
 
 // Slide moves items of the latest state so that they arrive at a time.
@@ -116,18 +131,42 @@ func (s *Schedule) move(t Trip, size, start, end float64) {
 	}
 	var c draw.Canvas
 	t.Token.Paint(&c, t.Way[0], size)
-	s.others = append(s.others, Move{
+	s.add(t, c.Out, start, end)
+}
+
+// Pulse makes a resting token glow, lights the trip's Mark, and returns when that ends. It shows a call that
+// changes a key without moving it. The trip needs no Way.
+func (s *Schedule) Pulse(t Trip, place layout.Rect, start float64) float64 {
+	var c draw.Canvas
+	t.Token.width = place.W
+	t.Token.PaintPulse(&c, place.Centre(), place.H)
+	t.ID, t.Way = "", []layout.Point{place.Centre()}
+	s.arrived = max(start+SettleMs, s.arrived+TrainMs)
+	s.add(t, c.Out, start, s.arrived)
+	s.End = max(s.End, s.arrived)
+	return s.arrived
+}
+
+func (s *Schedule) add(t Trip, shapes []draw.Shape, start, end float64) {
+	m := Move{
 		ID: t.ID, Kind: Travel, From: t.From, To: t.To,
-		Path: Rounded(t.Way...).Segs, StartMs: start, DurMs: end - start, Shapes: c.Out,
-	})
+		Path: Rounded(t.Way...).Segs, StartMs: start, DurMs: end - start, Shapes: shapes,
+	}
+	if t.Mark != nil {
+		m.Mark = Rounded(t.Mark...).Segs
+	}
+	s.others = append(s.others, m)
 }
 
 // TimeShare returns the part of a trip's time after which it has covered a part of its way, less a margin for
 // the round corners.
 func TimeShare(way float64) float64 {
 	const margin = 0.04
-	return 0.5 - math.Sin(math.Asin(1-2*max(0, way-margin))/3)
+	return TimeAt(max(0, way-margin))
 }
+
+// TimeAt is like TimeShare, without the margin.
+func TimeAt(way float64) float64 { return 0.5 - math.Sin(math.Asin(1-2*way)/3) }
 
 // Moves returns the schedule within MaxStepMs. Each state marks the tracks on which tokens set out from it.
 func (s *Schedule) Moves() (moves []Move) {

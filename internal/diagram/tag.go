@@ -21,12 +21,21 @@ const maxTags = 8192
 // tags gives keys short and distinct names.
 type tags struct {
 	byKey  map[string]*list.Element
-	taken  map[string]bool // by look
-	recent list.List       // of taggedKey, least recently used first
-	serial int             // of the next arbitrary tag
+	owners map[string]string // the key that each tag, name and label stands for, by look
+	recent list.List         // of *taggedKey, least recently used first
+	serial int               // of the next arbitrary tag
+
+	siblings []string        // the names of the first keys, from which a short form must differ
+	isShared map[string]bool // by name: several of those keys have it
 }
 
-type taggedKey struct{ key, tag string }
+// taggedKey is a key with all the forms of its name.
+type taggedKey struct {
+	all            *tags
+	key, tag, name string
+	nameW          float64        // at TagSize, px
+	labels         map[int]string // by their room, in units of labelStep
+}
 
 // look maps a capital I and some Cyrillic and Greek letters to the Latin letters that they resemble.
 func look(tag string) string {
@@ -39,34 +48,67 @@ var lookalikes = map[rune]rune{
 
 // assign tags the first keys. A key that is short enough to be its own tag comes first, so that no other key takes it.
 func (t *tags) assign(keys []string, first int) {
+	t.isShared = make(map[string]bool, len(keys))
+	for _, key := range keys {
+		name := nameOf(key)
+		_, t.isShared[name] = t.isShared[name]
+	}
+	for _, key := range keys {
+		t.siblings = append(t.siblings, t.wholeName(key))
+	}
 	for _, key := range keys {
 		if fitsToken(nameOf(key)) {
-			t.of(key)
+			t.entry(key)
 		}
 	}
 	for _, key := range keys[:min(first, len(keys))] {
-		t.of(key)
+		t.entry(key)
 	}
 }
 
-func (t *tags) of(key string) string {
+func (t *tags) entry(key string) *taggedKey {
 	if entry, known := t.byKey[key]; known {
 		t.recent.MoveToBack(entry)
-		return entry.Value.(taggedKey).tag
+		return entry.Value.(*taggedKey)
 	}
 	if t.byKey == nil {
 		t.byKey = map[string]*list.Element{}
-		t.taken = map[string]bool{}
+		t.owners = map[string]string{}
 	}
 	if t.recent.Len() == maxTags {
-		oldest := t.recent.Remove(t.recent.Front()).(taggedKey)
-		delete(t.taken, look(oldest.tag))
-		delete(t.byKey, oldest.key)
+		t.forget(t.recent.Remove(t.recent.Front()).(*taggedKey))
 	}
-	tag := t.choose(key)
-	t.byKey[key] = t.recent.PushBack(taggedKey{key, tag})
-	t.taken[look(tag)] = true
-	return tag
+	k := &taggedKey{all: t, key: key, tag: t.choose(key), name: t.wholeName(key)}
+	if k.name == "" || !t.isFreeFor(k.name, key) { // it looks like another key
+		k.name = k.tag
+	}
+	k.nameW = labelWidth(k.name)
+	t.byKey[key] = t.recent.PushBack(k)
+	t.owners[look(k.tag)], t.owners[look(k.name)] = key, key
+	return k
+}
+
+func (t *tags) forget(k *taggedKey) {
+	delete(t.byKey, k.key)
+	delete(t.owners, look(k.tag))
+	delete(t.owners, look(k.name))
+	for _, label := range k.labels {
+		delete(t.owners, look(label))
+	}
+}
+
+// wholeName returns a key without its namespace, unless that would be ambiguous.
+func (t *tags) wholeName(key string) string {
+	name := nameOf(key)
+	if t.isShared[name] || !t.isFreeFor(name, key) {
+		name = draw.Plain(key)
+	}
+	return strings.TrimSpace(name)
+}
+
+func (t *tags) isFreeFor(label, key string) bool {
+	owner, taken := t.owners[look(label)]
+	return !taken || owner == key
 }
 
 func nameOf(key string) string { return draw.Plain(key[strings.LastIndexByte(key, '/')+1:]) }
@@ -76,24 +118,43 @@ func fitsToken(tag string) bool {
 	return tag != "" && draw.TextWidth(tag, TagSize, true, false) <= SmallToken && !strings.ContainsFunc(tag, isBlank)
 }
 
-func (t *tags) isFree(tag string) bool { return !t.taken[look(tag)] && fitsToken(tag) }
+// misleads reports whether a tag could be read as a word, such as "we", or as the name of a worker.
+func misleads(tag string) bool {
+	tag = strings.ToLower(tag)
+	isWord := strings.Trim(tag, letters) == "" && strings.ContainsAny(tag, "aeiouy")
+	isWorker := strings.TrimRight(tag, digits) == "w"
+	return len(tag) > 1 && (isWord || isWorker)
+}
 
-// choose returns the first free tag for a key. More than maxTags tags of three letters fit, so one is always free.
+// arbitraryTags is the number of tags that arbitraryTag makes.
+const arbitraryTags = len(letters) * len(middles) * len(letters)
+
+const middles = "-" + digits + letters
+
+func arbitraryTag(serial int) string {
+	const n = len(letters)
+	return string([]byte{letters[serial/n%n], middles[serial/n/n], letters[serial%n]})
+}
+
+// choose returns the first free tag for a key. More than maxTags arbitrary tags fit, so one is always free.
 func (t *tags) choose(key string) string {
 	natural, initial := abbreviations(key)
-	if i := slices.IndexFunc(natural, t.isFree); i >= 0 {
+	isFree := func(tag string) bool {
+		isName := tag == natural[0]
+		return t.isFreeFor(tag, key) && fitsToken(tag) && (isName || !misleads(tag))
+	}
+	if i := slices.IndexFunc(natural, isFree); i >= 0 {
 		return natural[i]
 	}
 	for _, second := range letters {
-		if tag := initial + string(second); t.isFree(tag) {
+		if tag := initial + string(second); isFree(tag) {
 			return tag
 		}
 	}
 	for {
-		const n = len(letters)
-		tag := string([]byte{letters[t.serial/n/n], letters[t.serial/n%n], letters[t.serial%n]})
-		t.serial = (t.serial + 1) % (n * n * n)
-		if t.isFree(tag) {
+		tag := arbitraryTag(t.serial)
+		t.serial = (t.serial + 1) % arbitraryTags
+		if isFree(tag) {
 			return tag
 		}
 	}
@@ -122,7 +183,7 @@ func abbreviations(key string) (all []string, initial string) {
 		}
 		for _, word := range []string{words[0], words[max(0, len(words)-2)], key} { // a key starts with its namespace
 			if first := []rune(word)[0]; unicode.IsLetter(first) {
-				all = append(all, string(first)+ordinal)
+				all = append(all, string(first)+ordinal, string(first)+"-"+ordinal)
 			}
 		}
 		all = append(all, ordinal)
@@ -134,8 +195,11 @@ func abbreviations(key string) (all []string, initial string) {
 		all = append(all, last) // pod-a is a
 	}
 	rest = slices.DeleteFunc(rest, unicode.IsDigit)
+	if len(words) == 1 && !strings.Contains(digits, initial) {
+		all = append(all, initial+"…", initial)
+	}
 	for _, r := range rest {
-		all = append(all, initial+string(r))
+		all = append(all, initial+string(r), initial+"-"+string(r))
 	}
 	if !strings.Contains(digits, initial) {
 		all = append(all, initial)

@@ -18,18 +18,18 @@ func numberedKeys(format string, n int) (keys []string) {
 func TestTagsCanBeGuessed(t *testing.T) {
 	for keys, want := range map[string]string{
 		"a,default/p1,p10,db":                  "a p1 p10 db",
-		"pod-1,p1":                             "1 p1",
-		"pod-a,pod-b,web-0,my-node1":           "a b w0 m1",
-		"shop/web-0,blog/web-0":                "w0 b0",
+		"pod-1,p1":                             "p-1 p1",
+		"pod-a,pod-b,web-0,my-node1":           "a b w-0 m1",
+		"shop/web-0,blog/web-0":                "w-0 b0",
 		"x/pod-12,y/pod-12,z/pod-12,x/pod-1":   "p12 y12 z12 p1",
-		"frontend,frontend-blue,frontend-back": "fr fb fa",
-		"web-7d9f-x2k4p,web-7d9f-x2k4q,web-2":  "x2k 4q w2",
+		"frontend,frontend-blue,frontend-back": "f… fb f-b",
+		"web-7d9f-x2k4p,web-7d9f-x2k4q,web-2":  "x2k 4q w-2",
 		"web-7d9f-2k4pq,web-7d9f-24567":        "2k w",
 		"订单服务,支付服务,订单服务乙,订单-2":                 "订 支 乙 订2",
-		"<script>,**bold**,`code`":             "sc bo co",
-		"a,a ,\u0430":                          "a ab \u0430a",
+		"<script>,**bold**,`code`":             "s… b… c…",
+		"a,a ,\u0430":                          "a a-a \u0430…",
 		"pod-0003,pod-0000,pod-0120":           "p3 p0 120",
-		"pl,pI":                                "pl p",
+		"pl,pI":                                "pl p…",
 		strings.Repeat("long", 60) + "-7":      "l7",
 	} {
 		all := strings.Split(keys, ",")
@@ -88,20 +88,16 @@ func TestAKeyInUseKeepsItsTagThroughALongWatch(t *testing.T) {
 			t.Fatalf("after %s, the tag changed from %q to %q", key, want, got)
 		}
 	}
-	if n := max(len(legend.tags.byKey), len(legend.tags.taken)); n > maxTags {
+	if n := max(len(legend.tags.byKey), len(legend.tags.owners)/2); n > maxTags { // each has a tag and a name
 		t.Errorf("the legend holds %d tags, want at most %d", n, maxTags)
 	}
 }
 
 func TestArbitraryTagsNeverRunOut(t *testing.T) {
 	fitting := 0
-	for _, a := range letters {
-		for _, b := range letters {
-			for _, c := range letters {
-				if fitsToken(string([]rune{a, b, c})) {
-					fitting++
-				}
-			}
+	for serial := range arbitraryTags {
+		if tag := arbitraryTag(serial); fitsToken(tag) && !misleads(tag) {
+			fitting++
 		}
 	}
 	if fitting <= maxTags {

@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// Token is an object, drawn as a square, or only its key, drawn as a circle.
+// Token is an object, drawn with square corners, or only its key, drawn with round ends.
 type Token struct {
 	Key   string // the whole key; see draw.Shape
 	Tag   string // written on the token
@@ -17,12 +17,16 @@ type Token struct {
 
 	MinText float64 // the size of its smallest text, if that is above TagSize, px
 
+	Request bool // it is a call such as Add, and no member of a set, so it has no fill
 	Hollow  bool // it was deleted or has left, so only its outline is drawn
 	Crossed bool // it carries a deletion
 	Done    bool // its call has returned
 	Busy    bool // it is being processed
 	Failed  bool // its reconcile called AddRateLimited
 	Count   int  // merged Adds; a count above 1 is drawn as a badge
+
+	names *taggedKey // nil if the tag is all that it has
+	width float64    // set by Fit; 0 is a square or a circle
 }
 
 // The sizes of a token with a tag, px. Anything smaller is a dot.
@@ -37,18 +41,85 @@ const TagSize = 13.0
 // BadgeReach is how far a badge extends above its token, px.
 const BadgeReach = 7.0
 
-// Paint draws the token around a point. Its first shape is its body.
+// Width returns the width of the token at a height, px.
+func (t Token) Width(size float64) float64 {
+	if size < SmallToken {
+		return size
+	}
+	return max(size, t.width)
+}
+
+// Rect returns the place of the token around a point.
+func (t Token) Rect(at layout.Point, size float64) layout.Rect {
+	return layout.Around(at, t.Width(size), size)
+}
+
+// PaintOutline draws a second outline, some px outside the token.
+func (t Token) PaintOutline(c *draw.Canvas, at layout.Point, size, apart float64, ink draw.Ink) *draw.Shape {
+	r := t.Rect(at, size).Inset(layout.Even(-apart, -apart))
+	radius := r.H / 4.5
+	if t.IsKey {
+		radius = r.H / 2
+	}
+	return paintRect(c, r, radius, draw.None, ink, 2)
+}
+
+// PulseMark is the Part of the glow around a key that an Add was merged into.
+const PulseMark = "pulse"
+
+// PaintPulse draws that glow.
+func (t Token) PaintPulse(c *draw.Canvas, at layout.Point, size float64) {
+	glow := t.PaintOutline(c, at, size, 2, t.Ink)
+	glow.Key, glow.Part = t.Key, PulseMark
+	glow.StrokeWidth, glow.StrokeAlpha = size/4, 0.4
+}
+
+// PaintDelay draws the share of a delay that is left, clockwise around the key's token. Paint the token after it.
+func (t Token) PaintDelay(c *draw.Canvas, at layout.Point, size, remaining float64) {
+	const apart, thickness = 3.5, 3
+	r, straight := size/2+apart, (t.Width(size)-size)/2
+	if straight == 0 {
+		c.Disc(at.X, at.Y, r, draw.Plate, draw.Line, 1)
+		c.Ring(at.X, at.Y, r, remaining, draw.Wait, thickness, draw.None)
+		return
+	}
+	dial := t.PaintOutline(c, at, size, apart, draw.Line)
+	dial.Fill, dial.StrokeWidth = draw.Plate, 1
+	const perEnd = 12 // corners
+	pen := draw.From(at.X, at.Y-r)
+	left := min(1, remaining) * (4*straight + 2*math.Pi*r)
+	lineTo := func(x, y float64) {
+		if length := math.Hypot(x-pen.X, y-pen.Y); left > 0 {
+			share := min(1, left/length)
+			pen.To(pen.X+(x-pen.X)*share, pen.Y+(y-pen.Y)*share)
+			left -= length
+		}
+	}
+	for _, side := range [...]float64{1, -1} {
+		for i := 0.0; i <= perEnd; i++ {
+			sin, cos := math.Sincos(math.Pi * i / perEnd)
+			lineTo(at.X+side*(straight+r*sin), at.Y-side*r*cos)
+		}
+	}
+	lineTo(at.X, at.Y-r)
+	if remaining > 0 {
+		c.Path(pen, draw.Wait, thickness)
+	}
+}
+
+// Paint draws the token around a point. size is its height. Its first shape is its body.
 func (t Token) Paint(c *draw.Canvas, at layout.Point, size float64) {
 	first := len(c.Out)
-	isOutline := t.Hollow || t.Crossed || t.Done
-	if isOutline && size >= SmallToken { // the outline must not touch a wide tag
-		size = max(size, draw.TextWidth(t.Tag, max(TagSize, t.MinText), true, false)+3)
+	isOutline := t.Request || t.Hollow || t.Crossed || t.Done
+	if isOutline && size >= SmallToken && t.width == 0 { // the outline must not touch a wide tag
+		t.width = draw.TextWidth(t.Tag, max(TagSize, t.MinText), true, false) + 3
 	}
 	radius := math.Round(size / 6)
 	if t.IsKey {
 		radius = size / 2
 	}
-	body := c.Box(at.X-size/2, at.Y-size/2, size, size, radius, t.Ink, draw.None, 0)
+	r := t.Rect(at, size)
+	body := paintRect(c, r, radius, t.Ink, draw.None, 0)
 	tagInk := draw.Bg
 	if isOutline {
 		body.Fill = draw.Plate
@@ -61,7 +132,7 @@ func (t Token) Paint(c *draw.Canvas, at layout.Point, size float64) {
 	}
 	if size >= SmallToken {
 		t.paintTag(c, at, size, tagInk)
-		t.paintBadge(c, layout.Point{X: at.X + size/2, Y: at.Y - size/2})
+		t.paintBadge(c, layout.Point{X: r.Right(), Y: r.Y})
 	}
 	for i := first; i < len(c.Out); i++ {
 		c.Out[i].Key = t.Key
@@ -99,10 +170,10 @@ func (t Token) paintBadge(c *draw.Canvas, corner layout.Point) {
 		c.Path(draw.From(x-3, y).To(x-1, y+arm).To(x+3, y-arm), draw.Bg, 1.6)
 	case t.Count > 1:
 		label := "×" + strconv.Itoa(t.Count)
-		if t.Count > 99 {
+		size := max(TagSize, t.MinText)
+		if t.Count > 99 && draw.TextWidth(label, size, true, false) > t.width+2 { // it would touch the next badge
 			label = "99+"
 		}
-		size := max(TagSize, t.MinText)
 		w := draw.TextWidth(label, size, true, false) + 4
 		right := corner.X + 9
 		c.Box(right-w, corner.Y-BadgeReach, w, height, 6, draw.Text, draw.None, 0)
@@ -113,7 +184,7 @@ func (t Token) paintBadge(c *draw.Canvas, corner layout.Point) {
 // IsBody reports whether a shape is the body of a token or a dot.
 func IsBody(s *draw.Shape) bool {
 	isColoured := s.Fill.IsToken() || s.Stroke.IsToken()
-	return s.Key != "" && s.Kind == draw.Rect && s.W == s.H && isColoured
+	return s.Key != "" && s.Kind == draw.Rect && isColoured && s.Part != PulseMark
 }
 
 // SpellOut replaces the tag with a name of three letters, if a token of that size has room for it.

@@ -154,13 +154,19 @@ func Length(way []layout.Point) (px float64) {
 // Clearance returns how far a token of some size can follow a way before it touches an obstacle, px.
 // That is the length of the way if it touches none.
 func Clearance(way []layout.Point, size float64, obstacles []layout.Rect) (px float64) {
+	return Token{}.Clearance(way, size, obstacles)
+}
+
+// Clearance is like the function Clearance, for a token that can be wider than high.
+func (t Token) Clearance(way []layout.Point, size float64, obstacles []layout.Rect) (px float64) {
 	for i := 1; i < len(way); i++ {
 		a, b := way[i-1], way[i]
-		swept := layout.Square(a, size).Union(layout.Square(b, size))
+		from := t.Rect(a, size)
+		swept := from.Union(t.Rect(b, size))
 		free := math.Inf(1)
 		for _, o := range obstacles {
 			if swept.Overlaps(o) {
-				gap := max(o.X-a.X, a.X-o.Right(), o.Y-a.Y, a.Y-o.Bottom()) - size/2
+				gap := max(o.X-from.Right(), from.X-o.Right(), o.Y-from.Bottom(), from.Y-o.Bottom())
 				free = min(free, max(gap, 0))
 			}
 		}
@@ -170,6 +176,54 @@ func Clearance(way []layout.Point, size float64, obstacles []layout.Rect) (px fl
 		px += distance(a, b)
 	}
 	return px
+}
+
+// FitWay returns the token with as much of its name as lets it follow a way between obstacles, in a picture of some
+// width. It ignores the obstacles that even the smallest token would touch.
+func (t Token) FitWay(way []layout.Point, size, pictureW float64, obstacles []layout.Rect) Token {
+	half := MaxTokenW / 2
+	for i, at := range way {
+		half = min(half, at.X, pictureW-at.X)
+		swept := layout.Square(way[max(0, i-1)], size).Union(layout.Square(at, size))
+		for _, o := range obstacles {
+			isBeside := o.Y < swept.Bottom() && swept.Y < o.Bottom()
+			if gap := max(o.X-swept.Right(), swept.X-o.Right()); isBeside && gap >= 0 {
+				half = min(half, size/2+gap)
+			}
+		}
+	}
+	return t.Fit(size, 2*half)
+}
+
+// Until returns the start of a way, up to a distance from its beginning, px.
+func Until(way []layout.Point, px float64) []layout.Point {
+	for i := 1; i < len(way); i++ {
+		length := distance(way[i-1], way[i])
+		if px < length {
+			return corners(append(slices.Clone(way[:i]), towards(way[i-1], way[i], max(0, px))))
+		}
+		px -= length
+	}
+	return way
+}
+
+// PointAt returns the point of a way at a distance from its beginning, px.
+func PointAt(way []layout.Point, px float64) layout.Point {
+	for i := 1; i < len(way); i++ {
+		length := distance(way[i-1], way[i])
+		if px < length {
+			return towards(way[i-1], way[i], max(0, px))
+		}
+		px -= length
+	}
+	return way[len(way)-1]
+}
+
+// Reversed returns a way from its end to its beginning.
+func Reversed(way []layout.Point) []layout.Point {
+	way = slices.Clone(way)
+	slices.Reverse(way)
+	return way
 }
 
 // Bounds returns the rectangle that a shape covers.

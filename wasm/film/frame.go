@@ -106,6 +106,7 @@ func (f *Film) view(n int, k Look) scene.View {
 	v.Detail.Asked = f.Run.Asks(n)
 	w, _ := v.Size()
 	v.Options = pipeline.Options{W: w, H: f.Line.FullHeight(v), Sizer: f.Line.Sizer(n)}
+	v.Options.Crop = f.Line.ContentHeight(v)
 	v.Subject = f.Line.Step(n).Subject
 	return v
 }

@@ -80,6 +80,7 @@ func (f *Film) Reel(from, to int, k Look) *Reel { return NewReel(f.Story(k), fro
 func NewReel(of Story, from, to int) *Reel {
 	v := of.View(from)
 	w, h := v.Size()
+	h = cmp.Or(v.Options.Crop, h)
 	r := &Reel{of: of, w: w, h: h, from: from, next: from}
 	code := of.Look.Code
 	r.place = codefigure.NewLayout(w, h, code != nil && code.Beside)

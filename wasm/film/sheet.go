@@ -1,6 +1,7 @@
 package film
 
 import (
+	"cmp"
 	"math"
 	"strconv"
 	"strings"
@@ -66,6 +67,7 @@ func (f *Film) Sheet(k Look, columns int) Picture {
 	panels := f.Panels()
 	v := f.view(0, k)
 	w, h := v.Size()
+	h = cmp.Or(v.Options.Crop, h)
 	switch {
 	case columns > 0:
 	case v.Layout == scene.Phone:

@@ -134,3 +134,15 @@ func (t *Timeline) FullHeight(v scene.View) float64 {
 	}
 	return h
 }
+
+// ContentHeight returns how much of a view's height the fullest step needs. It returns 0 for a long timeline, a
+// branch and a control loop, which use the whole height.
+func (t *Timeline) ContentHeight(v scene.View) (h float64) {
+	if t.trunk != nil || len(t.chapters) > maxSizedSteps {
+		return 0
+	}
+	for _, v.Options.Sizer = range slices.Compact(slices.Clone(t.chapters)) {
+		h = max(h, v.ContentHeight())
+	}
+	return h
+}

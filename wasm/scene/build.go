@@ -27,6 +27,7 @@ func Draw(s *state.State, events []trace.Event, v View) diagram.Picture {
 	k := v.scaleOf(d)
 	pic := diagram.Picture{Shapes: scaled(d.Shapes, k), Boxes: pipeline.Boxes(d.Parts, k)}
 	pic.W, pic.H = v.Size()
+	pic.H = cmp.Or(v.Options.Crop, pic.H)
 	pic.Acts = func() []diagram.Act { return diagram.Planned(Trips(v.Prev, s, events, v)) }
 	pic.Summary = func() string { return "" }
 	return pic
@@ -54,10 +55,13 @@ func (v View) FullHeight() float64 {
 	return cmp.Or(v.Options.Sizer, &pipeline.Sizer{}).Height(v.pipeline())
 }
 
+// ContentHeight returns how much of the view's height the chapter of Options.Sizer needs. Options.Sizer must be set.
+func (v View) ContentHeight() float64 { return v.Options.Sizer.ContentHeight(v.pipeline()) }
+
 // scaleOf returns the factor from a diagram's px to the view's. A diagram that is larger than its room shrinks.
 func (v View) scaleOf(d *pipeline.Diagram) float64 {
 	w, h := v.Size()
-	return v.Scale() * min(w/d.W, h/d.H)
+	return v.Scale() * min(w/d.W, cmp.Or(v.Options.Crop, h)/d.H)
 }
 
 // scaled returns a copy of shapes that is k times as large.

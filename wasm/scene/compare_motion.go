@@ -38,6 +38,9 @@ func columnTrips(before, after []*column) []Move {
 			m.ID = c.own(m.ID)
 			m.Shapes = c.placed(m.Shapes)
 			m.Path = c.placed([]draw.Shape{{Kind: draw.Path, Segs: m.Path}})[0].Segs
+			if m.Mark != nil {
+				m.Mark = c.placed([]draw.Shape{{Kind: draw.Path, Segs: m.Mark}})[0].Segs
+			}
 			tokens = append(tokens, m)
 		}
 	}

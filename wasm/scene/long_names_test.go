@@ -71,7 +71,7 @@ func busyCluster(t *testing.T, engine, queue string, workers int) *state.State {
 	return s
 }
 
-// A Pod has the same tag in every zone, no other Pod has it, and a shortened name keeps both ends.
+// No two Pods have the same text on a token, and a shortened name keeps both ends.
 func TestEveryZoneKeepsBothEndsOfAPodName(t *testing.T) {
 	for engine, queue := range map[string]string{"atomic": "client-go", "classic": "priority"} {
 		for _, workers := range []int{3, 4, 8} {

@@ -3,6 +3,7 @@ package scene_test
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -48,17 +49,14 @@ func TestALineOfOnePriorityLooksAsTheOneThatPeopleKnow(t *testing.T) {
 			for i, queue := range []string{"", sim.PriorityQueue} {
 				s := simtest.Fold(simtest.Play(t, sim.Config{Queue: queue, Workers: []string{"W1"}}, script))
 				for _, shape := range scene.Build(s, scene.View{Layout: layout, Text: text.For("en").Text, Now: s.At}) {
-					if strings.HasPrefix(shape.ID, "ticket:") { // it is the root of a heap, or the first of a sorted list
-						shape.X = 0
-					}
-					if shape.Kind != draw.Words || strings.HasPrefix(shape.ID, "key:") {
-						if shape.Fill != draw.DirtyTint && shape.Fill != draw.ProcTint { // plates are as wide as what they say
-							line[i] += draw.Lines([]draw.Shape{shape})
-						}
+					isLane := shape.Part == diagram.TrackMark && shape.Stroke == draw.Dirty
+					isQueued := slices.ContainsFunc(s.Queue, func(key trace.ID) bool { return shape.ID == scene.KeyID(s, key) })
+					if isLane || isQueued || shape.ID == diagram.GateID { // below them, only client-go's sets overlap
+						line[i] += draw.Lines([]draw.Shape{shape})
 					}
 				}
 			}
-			if line[0] != line[1] {
+			if line[0] != line[1] || line[0] == "" {
 				t.Errorf("%s, layout %d: with priorities the picture is another\n%s", script, layout, firstDiff(line[1], line[0]))
 			}
 		}
@@ -215,7 +213,7 @@ func TestTheLifeOfAKeyWithAnEntry(t *testing.T) {
 func TestAWaitThatEndsIsNoCallOfAdd(t *testing.T) {
 	played(t, priorities, "Add a; AddAfter b 1s\nrun until idle", func(step string, before, now *state.State, _ []trace.Event) {
 		said := ""
-		for _, shape := range scene.Build(now, scene.View{Prev: before, Text: text.For("en").Text}) {
+		for _, shape := range scene.Build(now, scene.View{Prev: before, Subject: "adds", Text: text.For("en").Text}) {
 			if shape.Part == "adds" {
 				said += " "
 				for _, r := range shape.Runs {

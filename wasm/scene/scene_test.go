@@ -151,7 +151,7 @@ func firstTrip(t *testing.T, moves []scene.Move, want int) scene.Move {
 	return trips[0]
 }
 
-// A merged Add travels to the waiting key, which stays in its place and counts it.
+// A merged Add ends at the gate. The waiting key stays in its place and counts it.
 func TestAMergedAddRaisesTheCount(t *testing.T) {
 	p := s02()
 	eachStep(p, func(i int, events []trace.Event) {
@@ -160,10 +160,10 @@ func TestAMergedAddRaisesTheCount(t *testing.T) {
 		}
 		v := scene.View{Prev: p.steps[3]}
 		shapes, moves := scene.Build(p.steps[4], v), scene.Moves(p.steps[3], p.steps[4], events, v)
-		trip := firstTrip(t, moves, 10)
+		trip := firstTrip(t, moves, 20) // a request and a pulse for each
 		during := scene.At(shapes, moves, trip.StartMs+trip.DurMs/2)
-		if was, is := shapeOf(during, "key:a"), shapeOf(shapes, "key:a"); trip.ID != "key:a" || was.X != is.X || was.Y != is.Y {
-			t.Errorf("the Add goes to %q, and the key from %v to %v", trip.ID, was, is)
+		if was, is := shapeOf(during, "key:a"), shapeOf(shapes, "key:a"); trip.To != "gate" || was.X != is.X || was.Y != is.Y {
+			t.Errorf("the Add goes to %q, and the key from %v to %v", trip.To, was, is)
 		}
 		if strings.Contains(draw.Lines(during), "×") || !strings.Contains(draw.Lines(shapes), "×11") {
 			t.Error("the count does not rise to 11 as the Adds arrive")

@@ -12,7 +12,7 @@ type Box struct{ Fill, Edge draw.Ink }
 var (
 	ServerBox    = Box{draw.Panel, draw.Line}
 	InformerBox  = Box{draw.OK, draw.OK}
-	QueueBox     = Box{draw.DirtyTint, draw.Dirty}
+	QueueBox     = Box{draw.Plate, draw.Dirty} // the dirty set inside it has the tint
 	ReconcileBox = Box{draw.ProcTint, draw.Proc}
 )
 

@@ -48,10 +48,27 @@ const textGap = 8.0
 
 func (c *Card) hasToken() bool { return c.Token.Ink != draw.None }
 
+func (c *Card) tokenW(f *Flow) float64 { return c.Token.Width(f.Style.Token) }
+
+// Fit returns the card with as much of its name on its token as fits in a width, px. size is the token's height.
+// The label does not repeat what the token says.
+func (c *Card) Fit(size, width float64) Card {
+	fit := *c
+	fit.Token = c.Token.Fit(size, width)
+	fit.em, fit.footnote, fit.namedFootnote = [fields]float64{}, nil, nil
+	if fit.Name == fit.Token.Tag {
+		fit.Name = ""
+	}
+	if fit.Note == fit.Token.Tag {
+		fit.Note = ""
+	}
+	return fit
+}
+
 // margin returns the width that a card needs besides the label at its right.
 func (c *Card) margin(f *Flow) float64 {
 	if c.hasToken() {
-		return f.Style.Token + textGap
+		return c.tokenW(f) + textGap
 	}
 	return 2 * textGap
 }
@@ -75,12 +92,12 @@ func (c *Card) Set(f *Flow) {
 func (c *Card) putBeside(f *Flow, m label, r layout.Rect, place string) {
 	words := layout.Rect{X: r.X + textGap, Y: r.Centre().Y - m.height()/2, W: m.w, H: m.height()}
 	if c.hasToken() {
-		words.X += f.Style.Token
+		words.X += c.tokenW(f)
 		words.Y = r.Y + max(0, f.Style.Token-words.H)/2
 		if c.Fill == draw.Lit && f.Canvas != nil && r.W > 0 {
 			f.Canvas.Box(r.X, r.Y-2, r.W+2, r.H+4, 7, draw.Lit, draw.None, 0).Part = diagram.TrackMark
 		}
-		c.Put(f, layout.Point{X: r.X + f.Style.Token/2, Y: r.Y + f.Style.Token/2}, place)
+		c.Put(f, layout.Point{X: r.X + c.tokenW(f)/2, Y: r.Y + f.Style.Token/2}, place)
 	} else if f.Canvas != nil {
 		f.Canvas.As(c.ID, func() { c.paintFrame(f.Canvas, r) })
 	}
@@ -105,8 +122,7 @@ func (c *Card) Put(f *Flow, at layout.Point, place string) *Item {
 	token.Hollow = token.Hollow || c.Ghost
 	switch {
 	case c.Delayed:
-		canvas.Disc(at.X, at.Y, size/2+RingGap-1.5, draw.Plate, draw.Line, 1)
-		canvas.Ring(at.X, at.Y, size/2+RingGap-1.5, c.Remaining, draw.Wait, 3, draw.None)
+		token.PaintDelay(canvas, at, size, c.Remaining)
 	case c.Edge == draw.Err:
 		c.halo(f, at, c.Fill, c.Edge).Dash = [2]float64{4, 3}
 	case c.Fill == draw.Lit || c.Edge != draw.None:
@@ -116,17 +132,14 @@ func (c *Card) Put(f *Flow, at layout.Point, place string) *Item {
 	}
 	token.Paint(canvas, at, size)
 	c.own(canvas.Out[first:])
-	return c.record(f, layout.Square(at, size), at, place)
+	return c.record(f, token.Rect(at, size), at, place)
 }
 
 // halo draws an outline around the token.
 func (c *Card) halo(f *Flow, at layout.Point, fill, edge draw.Ink) *draw.Shape {
-	r := layout.Square(at, f.Style.Token+6)
-	radius := r.W / 4.5
-	if c.Token.IsKey {
-		radius = r.W / 2
-	}
-	return f.Canvas.Box(r.X, r.Y, r.W, r.H, radius, fill, edge, 2)
+	s := c.Token.PaintOutline(f.Canvas, at, f.Style.Token, 3, edge)
+	s.Fill = fill
+	return s
 }
 
 func (c *Card) own(shapes []draw.Shape) {

@@ -182,7 +182,8 @@ func (c *Card) hasFacts() bool {
 	return c.Verb != "" || c.Version != "" || c.Status != "" || c.KeepNote && c.Note != ""
 }
 
-// Footnote returns the label as a line of text that has a short name, or else the token's tag, in its colour.
+// Footnote returns the label as a line of text that has the name in its token's colour. Without withName, the
+// token's tag stands for a long name.
 func (c *Card) Footnote(withName bool) *Text {
 	cached := &c.footnote
 	if withName {
@@ -197,13 +198,10 @@ func (c *Card) Footnote(withName bool) *Text {
 	}
 	const shortName = 7 // bytes
 	coloured := c.Token.Tag
-	if c.Name != "" && len(c.Name) <= shortName {
+	if c.Name != "" && (withName || len(c.Name) <= shortName) {
 		coloured = c.Name
 	}
 	t.Runs = append(t.Runs, draw.Run{Text: coloured, Bold: true, Ink: c.Token.Ink})
-	if withName && len(c.Name) > shortName {
-		t.Runs = append(t.Runs, draw.Regular(" "), c.run(nameField))
-	}
 	for field := versionField; field < fields; field++ {
 		run := c.run(field)
 		if run.Text != "" && (field != noteField || c.KeepNote) {

@@ -57,7 +57,15 @@ func (l *List) Dots(f *Flow, r layout.Rect, fromRight bool) (per int) {
 		}
 	}
 	reserved := max(len(tokens), min(l.Largest, 1))
-	g := fitDots(max(l.Total, l.Largest), r.W-float64(reserved)*f.pitch(), r.H, reserved)
+	room := r.W - float64(reserved)*f.pitch()
+	for i, c := range tokens {
+		if l.Largest == 0 && !c.Token.IsWhole() { // lists that share a scale need the same room for their dots
+			named := c.Fit(f.Style.Token, r.W/3/float64(len(tokens)))
+			tokens[i] = &named
+			room -= named.tokenW(f) - f.Style.Token
+		}
+	}
+	g := fitDots(max(l.Total, l.Largest), room, r.H, reserved)
 	if f.Canvas != nil {
 		l.paintDots(f, g, r, tokens, fromRight)
 	}
@@ -91,9 +99,10 @@ func (l *List) paintDots(f *Flow, g dotGrid, r layout.Rect, tokens []*Card, from
 	// putTokens draws the tokens up to a position, and reports whether one is at that position.
 	putTokens := func(position int) bool {
 		for len(pending) > 0 && (!inPlace || pending[0].Index <= position) {
-			pending[0].Put(f, layout.Point{X: x(used + f.pitch()/2), Y: trackY}, l.Place)
+			pitch := pending[0].tokenW(f) + tokenGap
+			pending[0].Put(f, layout.Point{X: x(used + pitch/2), Y: trackY}, l.Place)
 			pending = pending[1:]
-			used += f.pitch()
+			used += pitch
 			row = 0
 		}
 		return slices.ContainsFunc(tokens, func(c *Card) bool { return c.Index == position })
@@ -109,13 +118,17 @@ func (l *List) paintDots(f *Flow, g dotGrid, r layout.Rect, tokens []*Card, from
 		at := layout.Point{X: x(used - g.pitch/2), Y: top + (float64(row)+0.5)*g.pitch}
 		row = (row + 1) % g.rows
 		size := g.pitch - 2
-		if hasCard := i < len(l.Cards) && l.Cards[i].Index == i; !hasCard {
-			l.Dot(i).Paint(f.Canvas, at, size)
+		shown := i
+		for shown < l.Total-1 && slices.ContainsFunc(tokens, func(c *Card) bool { return c.Index == shown }) {
+			shown++ // an item with a token has no dot
+		}
+		if hasCard := shown < len(l.Cards) && l.Cards[shown].Index == shown; !hasCard {
+			l.Dot(shown).Paint(f.Canvas, at, size)
 			continue
 		}
-		c := &l.Cards[i]
+		c := &l.Cards[shown]
 		c.Token.Paint(f.Canvas, at, size)
-		if g.per == 1 {
+		if g.per == 1 || shown == 0 { // the first item can leave
 			c.own(f.Canvas.Out[len(f.Canvas.Out)-1:])
 			inside := max(r.X+f.Style.Token/2, min(at.X, r.Right()-f.Style.Token/2))
 			c.record(f, layout.Square(at, size), layout.Point{X: inside, Y: trackY}, l.Place)

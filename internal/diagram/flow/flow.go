@@ -18,6 +18,7 @@ const (
 	CardH    = 22.0 // of a card with one line
 	baseline = 15.0 // from the top of either
 	gap      = 5.0  // between cards
+	tokenGap = 6.0  // between tokens
 	wordGap  = 8.0  // between blocks in one line
 	lineGap  = 3.0  // above and below a line of cards
 )
@@ -58,11 +59,12 @@ func AtMost(level layout.Level) Block {
 
 // Style is what the parts of one diagram share.
 type Style struct {
-	Size  float64 // of the smallest text, px
-	Token float64 // the size of a token, px
-	Say   func(key string, args ...string) string
-	Names Names
-	Links bool // the reader can click a count to see the items
+	Size   float64 // of the smallest text, px
+	Token  float64 // the height of a token, px
+	Widest float64 // the width of the widest token, px; 0 if it is unknown
+	Say    func(key string, args ...string) string
+	Names  Names
+	Links  bool // the reader can click a count to see the items
 }
 
 // Count returns the message that counts n hidden items.
@@ -94,6 +96,7 @@ type Result struct {
 	Height    float64
 	Hidden    int // items without their tag or their label
 	Shortened int // names and words that are not whole
+	CutNames  int // short lists whose tokens lack a part of their names
 	Omitted   int // essential blocks that are left out
 	Items     []Item
 	Stops     []Stop // one for each list, for the items that it does not draw

@@ -29,25 +29,42 @@ func (g Grid) Set(f *Flow) {
 		rows = 1
 	}
 	height := func(rows int) float64 { return float64(rows-1)*f.pitch() + f.Style.Token }
-	perRow := max(1, 1+int((r.W-f.Style.Token)/f.pitch()))
-	needed := max(1, (len(g.Cards)+perRow-1)/perRow)
-
-	if at, h := g.labelled(f, r); h <= height(rows) {
-		g.putLabelled(f, r, at, true)
-		g.reserve(f, h)
-		return
-	}
-	if g.isComplete() && needed <= rows {
-		for i := range g.Cards {
-			at := layout.Point{X: r.X + r.H/2 + float64(i%perRow)*f.pitch(), Y: r.Centre().Y + float64(i/perRow)*f.pitch()}
-			g.Cards[i].Put(f, at, g.Place)
+	perRow := func(width float64) int { return max(1, 1+int((r.W-width)/(width+tokenGap))) }
+	if g.isComplete() {
+		inRow := max(1, (len(g.Cards)+rows-1)/rows)
+		fit := g
+		fit.List = g.named(f)
+		if room := (r.W+tokenGap)/float64(inRow) - tokenGap; fit.widest(f) > room {
+			fit.List = g.within(f, room)
 		}
-		g.reserve(f, height(needed))
-		g.footnotes(f, rows-needed, true)
-		return
+		fit.noteCutNames(f)
+		labelled := fit
+		if !fit.hasWholeNames() { // the label has the name, so the token leaves it the room
+			labelled = g
+			if _, h := g.labelled(f, r); math.IsInf(h, 1) {
+				labelled.List = fit.withoutNames()
+			}
+		}
+		if at, h := labelled.labelled(f, r); h <= height(rows) {
+			labelled.putLabelled(f, r, at, true)
+			g.reserve(f, h)
+			return
+		}
+		width := fit.widest(f)
+		n := perRow(width)
+		if needed := max(1, (len(g.Cards)+n-1)/n); needed <= rows {
+			for i := range fit.Cards {
+				c := &fit.Cards[i]
+				x := r.X + float64(i%n)*(width+tokenGap) + c.tokenW(f)/2
+				c.Put(f, layout.Point{X: x, Y: r.Centre().Y + float64(i/n)*f.pitch()}, g.Place)
+			}
+			g.reserve(f, height(needed))
+			fit.footnotes(f, rows-needed, true)
+			return
+		}
 	}
 	if !f.inGroup {
-		r.H = height(min(rows, mostRowsOfDots, 1+g.Total/(4*perRow)))
+		r.H = height(min(rows, mostRowsOfDots, 1+g.Total/(4*perRow(f.Style.Token))))
 	}
 	g.reserve(f, r.H)
 	g.putDots(f, r, false)
@@ -74,6 +91,9 @@ func (g Grid) ask(f *Flow) {
 	if g.Total > maxLabelled {
 		f.Ask(0, 3*f.pitch(), 6*f.pitch())
 		return
+	}
+	if named := g.named(f); named.hasWholeNames() {
+		g.List = named
 	}
 	for i := range g.Cards {
 		g.Cards[i].ask(f)
@@ -102,9 +122,9 @@ func (g Grid) labelled(f *Flow, r layout.Rect) (position, float64) {
 func (g Grid) putLabelled(f *Flow, r layout.Rect, at position, put bool) (height float64) {
 	const readable, cellStep = 76, 16 // rounding keeps a longer label from moving its neighbours
 	size := f.Style.Token
-	room, cell := r.W-size-textGap, r.W
+	room, cell := r.W-g.widest(f)-textGap, r.W
 	if at == below {
-		room, cell = r.W, size
+		room, cell = r.W, g.widest(f)
 		for i := range g.Cards {
 			cell = max(cell, g.Cards[i].label(f, room, at).w)
 		}
@@ -118,7 +138,7 @@ func (g Grid) putLabelled(f *Flow, r layout.Rect, at position, put bool) (height
 	for i := range g.Cards {
 		c := &g.Cards[i]
 		m := c.label(f, room, at)
-		if m.cut && (room < readable || at == below) {
+		if m.cut && (room < readable || at == below || c.tokenW(f) > size) {
 			return math.Inf(1)
 		}
 		if i > 0 && i%perRow == 0 {
@@ -132,7 +152,7 @@ func (g Grid) putLabelled(f *Flow, r layout.Rect, at position, put bool) (height
 		if put && at == beside {
 			c.putBeside(f, m, box, g.Place)
 		} else if put {
-			c.Put(f, layout.Point{X: box.X + size/2, Y: box.Y + size/2}, g.Place)
+			c.Put(f, layout.Point{X: box.X + c.tokenW(f)/2, Y: box.Y + size/2}, g.Place)
 			c.putLabel(f, m, layout.Rect{X: box.X, Y: box.Y + size + lineGap}, draw.Start)
 		}
 	}

@@ -3,6 +3,7 @@ package flow
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
@@ -15,6 +16,9 @@ type Lane struct {
 	ExitLeft bool
 	Round    bool // it holds keys
 	Open     bool // it has no frame
+	// Overhang is how far the frame extends beyond the right side of its part, px. No label stands there, so a
+	// track can lead down from the lane's head.
+	Overhang float64
 }
 
 // LaneH returns the height of a lane, px.
@@ -25,8 +29,10 @@ func (s *Style) lanePad() float64 { return math.Floor(s.Token/4) - 3 }
 // Set places the lane.
 func (l Lane) Set(f *Flow) {
 	frame := l.room(f, f.Style.LaneH())
-	l.PaintFrame(f, frame)
+	whole := frame.Inset(layout.Insets{Right: -l.Overhang})
+	l.PaintFrame(f, whole)
 	l.ask(f)
+	l = l.fitted(f, whole.W)
 	for _, at := range [...]position{below, belowUnnamed} {
 		const fewNames = 3
 		wantsNames := f.Level >= layout.Plain && l.Total <= fewNames
@@ -35,15 +41,38 @@ func (l Lane) Set(f *Flow) {
 		}
 		w, lines := l.labelled(f, at)
 		hasHeight := lines <= f.limit() || f.Subject && lines == 1
-		if w <= frame.W && hasHeight {
+		if w <= frame.W && hasHeight && lines > 0 {
 			l.putTokens(f, frame, func(c *Card) label { return c.label(f, math.Inf(1), at) })
-			f.Place(f.Room.W, frame.H+float64(lines)*LabelH+float64(min(lines, 1))*l.labelGap())
+			f.Place(f.Room.W, frame.H+float64(lines)*LabelH+l.labelGap())
 			return
 		}
 	}
 	f.Place(f.Room.W, frame.H)
-	l.putBare(f, frame)
+	l.putBare(f, whole)
 	l.footnotes(f, f.limit(), false)
+}
+
+// fitted returns the lane with as much of its names as fits in a width. The longest names are shortened first.
+func (l Lane) fitted(f *Flow, width float64) Lane {
+	spare := width - l.bareWidth(f)
+	if spare < 0 || !l.isComplete() || l.hasWholeNames() {
+		return l
+	}
+	fit := l
+	if fit.List = l.named(f); fit.bareWidth(f) > width {
+		wanted := make([]float64, len(l.Cards))
+		for i := range wanted {
+			wanted[i] = fit.Cards[i].tokenW(f) - f.Style.Token
+		}
+		slices.Sort(wanted)
+		for len(wanted) > 1 && wanted[0]*float64(len(wanted)) <= spare {
+			spare -= wanted[0]
+			wanted = wanted[1:]
+		}
+		fit.List = l.within(f, f.Style.Token+spare/float64(len(wanted)))
+	}
+	fit.noteCutNames(f)
+	return fit
 }
 
 // PaintFrame draws the empty lane, and records the stop at its entrance.
@@ -59,6 +88,10 @@ func (l Lane) PaintFrame(f *Flow, r layout.Rect) {
 }
 
 func (l Lane) paintBox(f *Flow, r layout.Rect) {
+	if l.Round {
+		diagram.PaintLane(f.Canvas, r)
+		return
+	}
 	f.Canvas.Box(r.X, r.Y, r.W, r.H, l.radius(r), draw.Plate, draw.Soft, 1.25).Part = diagram.TrackMark
 }
 
@@ -82,16 +115,20 @@ func (l Lane) ask(f *Flow) {
 		return
 	}
 	const longest = 3 // tokens
+	if named := l.named(f); named.hasWholeNames() {
+		l.List = named
+	}
 	labelled, _ := l.labelled(f, belowUnnamed)
 	if l.Total > maxLabelled {
 		labelled = maxLabelled * f.pitch()
 	}
-	f.Ask(1.8*f.pitch(), min(l.bareWidth(f), longest*f.pitch()), max(labelled, longest*f.pitch()))
+	whole := min(l.bareWidth(f), max(longest*f.pitch(), l.widest(f)+tokenGap+2*endPad(f)))
+	f.Ask(1.8*f.pitch()-l.Overhang, whole-l.Overhang, max(labelled, longest*f.pitch()))
 }
 
 // cell returns the width that a card takes in a lane.
 func (c *Card) cell(f *Flow, m label) float64 {
-	token := f.pitch()
+	token := c.tokenW(f) + tokenGap
 	if c.Delayed {
 		token += RingGap + 1
 	}
@@ -105,7 +142,11 @@ func (l Lane) bareWidth(f *Flow) float64 {
 	if len(l.Cards) == 0 {
 		return 0
 	}
-	return float64(len(l.Cards))*l.Cards[0].cell(f, label{}) + 2*endPad(f)
+	w := 2 * endPad(f)
+	for i := range l.Cards {
+		w += l.Cards[i].cell(f, label{})
+	}
+	return w
 }
 
 // labelled returns the width of all tokens with their labels, and the lines of the highest label.
@@ -137,7 +178,7 @@ func (l Lane) putTokens(f *Flow, frame layout.Rect, labelOf func(*Card) label) {
 		c.Put(f, at, l.Place)
 		c.putLabel(f, m, cell, draw.Middle)
 
-		around := layout.Square(at, f.Style.Token+gap)
+		around := layout.Around(at, c.tokenW(f)+gap, f.Style.Token+gap)
 		bundle = cmp.Or(bundle, around).Union(around)
 		if continues := i+1 < len(l.Cards) && l.Cards[i+1].Bundle == c.Bundle; continues {
 			continue
@@ -161,7 +202,8 @@ type ShortLane struct {
 func (s ShortLane) Set(f *Flow) {
 	l := Lane{List: s.List, ExitLeft: true}
 	frame := l.room(f, f.Style.LaneH())
-	frame.W = float64(s.Tokens)*f.pitch() + 2*endPad(f)
+	frame.W = max(float64(s.Tokens)*f.pitch(), min(f.Style.Widest+tokenGap, frame.W*maxIndent)) + 2*endPad(f)
+	l = l.fitted(f, frame.W)
 	l.PaintFrame(f, frame)
 	f.Room = f.Room.Inset(layout.Insets{Left: frame.W + wordGap})
 	f.Height = f.y + frame.H

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"math"
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -33,7 +34,72 @@ type List struct {
 	// their lengths, and a Scale follows them.
 	Largest int
 
-	counts map[int]*Text // by the number of items for each dot
+	counts  map[int]*Text     // by the number of items for each dot
+	fits    map[float64]*List // by the width of their tokens
+	unnamed *List
+}
+
+// within returns the list with as much of each name as fits a token of some width.
+func (l *List) within(f *Flow, width float64) *List {
+	const step = 4 // px
+	if l.hasWholeNames() {
+		return l
+	}
+	width = max(f.Style.Token, math.Floor(min(width, diagram.MaxTokenW)/step)*step)
+	if l.fits[width] == nil {
+		fit := *l
+		fit.Cards, fit.fits, fit.unnamed = make([]Card, len(l.Cards)), nil, nil
+		for i := range l.Cards {
+			fit.Cards[i] = l.Cards[i].Fit(f.Style.Token, width)
+		}
+		if l.fits == nil {
+			l.fits = map[float64]*List{}
+		}
+		l.fits[width] = &fit
+	}
+	return l.fits[width]
+}
+
+// named returns the list with the widest tokens.
+func (l *List) named(f *Flow) *List { return l.within(f, diagram.MaxTokenW) }
+
+// withoutNames returns the list for a place in which a label could show no more of a name than its token does.
+func (l *List) withoutNames() *List {
+	if l.unnamed == nil {
+		unnamed := *l
+		unnamed.Cards = slices.Clone(l.Cards)
+		for i := range unnamed.Cards {
+			c := &unnamed.Cards[i]
+			c.Name, c.em = "", [fields]float64{}
+		}
+		l.unnamed = &unnamed
+	}
+	return l.unnamed
+}
+
+func (l *List) hasWholeNames() bool {
+	for i := range l.Cards {
+		if !l.Cards[i].Token.IsWhole() {
+			return false
+		}
+	}
+	return true
+}
+
+// widest returns the width of the widest token, px.
+func (l *List) widest(f *Flow) float64 {
+	w := f.Style.Token
+	for i := range l.Cards {
+		w = max(w, l.Cards[i].tokenW(f))
+	}
+	return w
+}
+
+// noteCutNames counts a short list whose tokens lack a part of their names, so that a layout can avoid it.
+func (l *List) noteCutNames(f *Flow) {
+	if l.Total <= maxLabelled && !l.hasWholeNames() {
+		f.CutNames++
+	}
 }
 
 func (l *List) isComplete() bool {
@@ -55,7 +121,8 @@ func (l *List) room(f *Flow, h float64) layout.Rect {
 	}
 	const mostOfRow = 0.68
 	wanted := max(l.Title.Width(f), l.Title.MinW)
-	tokens := float64(min(max(l.Total, 2), 4))*f.pitch() + wordGap
+	pitch := l.named(f).widest(f) + tokenGap
+	tokens := max(float64(min(max(l.Total, 2), 4))*f.pitch(), float64(min(l.Total, 2))*pitch) + wordGap
 	f.Ask(min(wanted, 60)+f.pitch()+wordGap, max(wanted/mostOfRow, wanted+tokens), 0)
 	title := layout.Rect{X: r.X, Y: r.Centre().Y - LineH/2 - 1, W: min(wanted, r.W*mostOfRow, r.W-f.pitch()-wordGap)}
 	r.W -= title.W + wordGap
@@ -64,7 +131,7 @@ func (l *List) room(f *Flow, h float64) layout.Rect {
 	} else {
 		hasLabel := func(c Card) bool { return c.Note != "" || c.hasFacts() }
 		if l.Largest > 0 && !slices.ContainsFunc(l.Cards, hasLabel) { // a value stays near its keys
-			r.W = min(r.W, float64(max(l.Largest, 3))*f.pitch())
+			r.W = min(r.W, max(3*f.pitch(), float64(l.Largest)*max(pitch, f.Style.Widest+tokenGap)))
 		}
 		title.X += r.W + wordGap
 	}
@@ -73,7 +140,7 @@ func (l *List) room(f *Flow, h float64) layout.Rect {
 }
 
 // pitch returns the distance between neighbouring tokens.
-func (f *Flow) pitch() float64 { return f.Style.Token + gap + 1 }
+func (f *Flow) pitch() float64 { return f.Style.Token + tokenGap }
 
 // footnotes writes the labels that had no room at their tokens. If they need more than some lines, it writes only
 // the pinned ones, because the start of a list would look like all of it.
@@ -90,9 +157,11 @@ func (l *List) footnotes(f *Flow, lines int, withNames bool) {
 		switch c := &l.Cards[i]; {
 		case !saysSomething(c):
 		case isShort && lines >= 0, c.Pinned && showsPinned:
+			const shortName = 112 // px
+			c = &l.within(f, min(f.Room.W/2, shortName)).Cards[i]
 			note := c.Footnote(withNames)
 			mayWrap := isShort && f.Level > layout.Count || f.Subject && !c.hasFacts()
-			if note.Width(f) > f.Room.W && !mayWrap {
+			if note.Width(f) > f.Room.W && (!mayWrap || note.widestWord > f.Room.W) {
 				note = c.Footnote(false)
 			}
 			isReadable := note == c.namedFootnote || c.hasFacts() && note.Width(f) > 0 && note.widestWord <= f.Room.W

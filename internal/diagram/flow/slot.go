@@ -100,6 +100,10 @@ func CardWithSlot(c Card, cardW float64, place, name string, b Buttons) Block {
 	return Func(func(f *Flow) {
 		widest, _ := b.Size(0)
 		f.Ask(widest, b.Width(), b.Width())
+		c := c
+		if named := c.Fit(f.Style.Token, f.Room.W/2); named.Token.IsWhole() {
+			c = named
+		}
 		room := f.Room.W - b.Width() - gap
 		isBeside := room >= cardW
 		if !isBeside {

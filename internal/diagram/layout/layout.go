@@ -149,6 +149,9 @@ func (n *Node) Fit(w, h float64, least Level) {
 	n.setHeight(0, h)
 }
 
+// Shrink takes the spare height out of a tree that Fit has placed.
+func (n *Node) Shrink() { n.setHeight(0, n.height()) }
+
 // raise gives the parts more detail in turn, up to a level, as long as the tree fits in the height h.
 func (n *Node) raise(parts []*Node, most Level, h float64) {
 	for level := OneLine; level <= most; level++ {

@@ -38,6 +38,12 @@ func Square(centre Point, side float64) Rect {
 	return Rect{centre.X - side/2, centre.Y - side/2, side, side}
 }
 
+// Around returns the rectangle with a centre, a width and a height.
+func Around(centre Point, w, h float64) Rect { return Rect{centre.X - w/2, centre.Y - h/2, w, h} }
+
+// Contains reports whether a point is inside r, and not on its edge.
+func (r Rect) Contains(p Point) bool { return r.Overlaps(Rect{X: p.X, Y: p.Y}) }
+
 // Overlaps reports whether two rectangles share more than an edge.
 func (r Rect) Overlaps(other Rect) bool {
 	return r.X < other.Right() && other.X < r.Right() && r.Y < other.Bottom() && other.Y < r.Bottom()

@@ -89,12 +89,12 @@ func (m Motion) wayFault(move *diagram.Move) string {
 	for i := range samples {
 		ms := move.StartMs + move.DurMs*(float64(i)+0.5)/samples
 		at, shapes := point(diagram.Position(move, ms)), m.Held(ms)
-		isRestingDot := body.W < diagram.SmallToken
+		isRestingDot := body.H < diagram.SmallToken
 		hasTrack := isOnTrack(at, shapes) || isOnTrack(at, next) || isOnTrack(at, m.Held(move.StartMs))
 		if !isRestingDot && !hasTrack {
 			return fmt.Sprintf("leaves the tracks at %.0f", at)
 		}
-		token := layout.Square(at, body.W-2*blankAroundLetters)
+		token := layout.Around(at, body.W-2*blankAroundLetters, body.H-2*blankAroundLetters)
 		for j := range shapes {
 			s := &shapes[j]
 			isLabel := s.Kind == draw.Words && s.Key == ""
@@ -112,7 +112,7 @@ func (m Motion) wayFault(move *diagram.Move) string {
 	end := move.Path[len(move.Path)-1]
 	standsThere := func(s draw.Shape) bool {
 		isBody := s.Kind == draw.Rect && s.Key == body.Key && s.ID == move.ID
-		if isDot := s.W < body.W; isBody && isDot {
+		if isDot := s.H < body.H; isBody && isDot {
 			return math.Abs(s.X+s.W/2-end.X) < body.W/2
 		}
 		return isBody && math.Hypot(s.X+s.W/2-end.X, s.Y+s.H/2-end.Y) < 0.5

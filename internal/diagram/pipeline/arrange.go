@@ -1,6 +1,7 @@
 package pipeline
 
 import (
+	"github.com/informerscope/informerscope/internal/diagram"
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram/layout"
@@ -38,7 +39,7 @@ type arranger struct {
 }
 
 func newArranger(steps []*description) *arranger {
-	return &arranger{metrics: steps[0].m, v: steps[0].v, steps: steps, parts: map[string]*samples{}}
+	return &arranger{metrics: steps[len(steps)-1].m, v: steps[0].v, steps: steps, parts: map[string]*samples{}}
 }
 
 // samples returns a part at every step.
@@ -99,6 +100,9 @@ func (a *arranger) plainBox(name string) *layout.Node {
 		n.Pad.Left = a.box.Left + a.gutter
 		n.Pad.Right = a.box.Right + a.station.Right
 		n.Pad.Top++
+		if name == closedQueue {
+			n.Pad.Left += diagram.GateGap
+		}
 		n.Pad.Bottom++
 		return short(n)
 	}
@@ -107,6 +111,15 @@ func (a *arranger) plainBox(name string) *layout.Node {
 	most := max(widths.Floor, a.v.W/4) // long names must not take the room of the open boxes
 	if a.v.Plan == All && a.v.Controls.Object.Len() == 0 {
 		most = max(widths.Floor, a.v.W/8, 3.4*a.gutter)
+	}
+	if named := a.aisle + a.steps[0].style.Widest + 2; named < a.v.W/4 {
+		most = max(most, named)
+		if name == ServerPart && a.v.roomy() && named < a.v.W/5 { // a reader meets the names here first
+			widths.Floor = max(widths.Floor, min(named, widths.Whole))
+		}
+	}
+	if name == closedQueue {
+		n.Pad.Left = a.pad.Left + diagram.GateGap
 	}
 	widths.Whole = min(widths.Whole, most)
 	widths.Want = min(widths.Want, most)

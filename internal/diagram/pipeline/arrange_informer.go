@@ -14,7 +14,7 @@ const (
 // indexer puts the items and the indexes in one panel. The track runs down the left side of the items.
 func (a *arranger) indexer(beside bool) *layout.Node {
 	pad := a.pad
-	pad.Left = a.gutter
+	pad.Left = a.aisle
 	pad.Bottom++
 	if a.steps[0].titlesBeside() {
 		pad.Top++
@@ -40,10 +40,10 @@ func (a *arranger) handlers() *layout.Node {
 		return nil
 	}
 	n.Name = HandlersPart
-	pad := layout.Insets{Left: a.gutter - a.station.Left}
+	pad := layout.Insets{Left: a.aisle - a.station.Left}
 	hasQueue := a.v.Plan == All || a.samples(closedQueue).used
 	if len(n.Cells) > 1 && hasQueue && !a.v.narrow() { // their tracks join again
-		pad.Right = a.gutter - a.station.Right
+		pad.Right = a.aisle - a.station.Right
 	}
 	return padded(n, pad)
 }
@@ -82,7 +82,7 @@ func (a *arranger) informers() (all []option) {
 	if a.v.narrow() {
 		add(0, func() *layout.Node {
 			source := layout.Column(0, a.part(ReflectorPart, a.station), a.part(FIFOPart, a.station))
-			source.Pad.Left = a.gutter - a.station.Left
+			source.Pad.Left = a.aisle - a.station.Left
 			return layout.Column(0, short(source), a.indexer(indexBelow), short(a.handlers()))
 		})
 		return all
@@ -92,7 +92,7 @@ func (a *arranger) informers() (all []option) {
 		reflector.Narrow = true
 		n := layout.Row(a.gap/2, reflector, a.part(FIFOPart, a.station))
 		if !a.samples(handlerParts[0]).used { // the branch to the Indexer still needs its room
-			n.Pad.Right = a.gutter
+			n.Pad.Right = a.aisle
 		}
 		return short(n)
 	}

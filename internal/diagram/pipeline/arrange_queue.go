@@ -2,40 +2,56 @@ package pipeline
 
 import (
 	"cmp"
+	"github.com/informerscope/informerscope/internal/diagram"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
+// columns returns the widths of the workers' columns and of the tracks around them.
+func (a *arranger) columns() *columns { return &a.steps[len(a.steps)-1].columns }
+
 // sets returns the queue above the workers' columns, with a node at the left of the processing set. One gutter
-// runs down the right side for Get, and one up the left side for keys that come back.
+// runs down the right side for Get. Another runs outside the dirty set, between the gate and the delay heap.
 func (a *arranger) sets(beside *layout.Node) *layout.Node {
-	queue := a.part(QueuePart, layout.Insets{Left: a.gutter, Top: a.station.Top, Right: a.gutter, Bottom: a.gap - 1})
-	held := layout.Insets{Left: a.pad.Left - 2, Right: a.gutter, Bottom: a.pad.Bottom - 1}
+	c := a.columns()
+	queue := a.part(QueuePart, layout.Insets{Left: a.gutter, Top: a.station.Top, Right: c.exit, Bottom: a.gap - 1})
+	held := layout.Insets{Left: a.pad.Left - 2, Right: c.exit, Bottom: a.pad.Bottom - 1}
 	both := a.part(BothPart, held)
 	both.Narrow = a.steps[0].columns.n > 0
 	held.Top = a.station.Top
-	left := layout.Insets{Left: a.gutter}
+	if beside != nil && a.samples(HeapPart).used { // their tracks have one height
+		held.Top += a.heapBox().Pad.Top
+	}
 	grid := &layout.Node{Cells: [][]*layout.Node{
-		{short(a.part(donePart, left)), both},
-		{cmp.Or(beside, a.part(outsidePart, left)), a.part(ProcessingPart, held)},
+		{short(a.part(donePart, layout.Insets{Left: c.entry() + a.token})), both},
+		{cmp.Or(beside, a.part(outsidePart, layout.Insets{})), a.part(ProcessingPart, held)},
 	}}
-	queue.Short = beside != nil
-	return layout.Column(0, queue, grid)
+	dirty := padded(queue, layout.Insets{Left: c.entry()})
+	dirty.Short = beside != nil
+	return layout.Column(0, dirty, grid)
 }
 
 // heap returns the delay heap with what belongs below it, or nil if no step uses it.
 func (a *arranger) heap() *layout.Node {
-	return padded(layout.Column(0, a.heapAndChannel(), short(a.part(limiterPart, layout.Even(a.station.Left, 0)))), a.heapPad())
+	pad := a.heapPad()
+	pad.Top = a.station.Top
+	return padded(layout.Column(0, a.heapAndChannel(), short(a.part(limiterPart, layout.Even(a.station.Left, 0)))), pad)
 }
 
 func (a *arranger) heapPad() layout.Insets {
-	return layout.Insets{Left: a.gutter - a.station.Left, Right: a.gap - a.station.Right}
+	return layout.Insets{Left: a.columns().turn, Top: 2, Right: a.gap}
+}
+
+func (a *arranger) heapBox() *layout.Node {
+	pad := layout.Even(a.station.Left+2, a.station.Top)
+	pad.Top -= 2
+	return a.part(HeapPart, pad)
 }
 
 func (a *arranger) heapAndChannel() *layout.Node {
 	loop := layout.Row(a.gap, a.part(ChannelPart, a.station), a.part(LoopPart, a.pad))
-	return layout.Column(0, a.part(HeapPart, a.station), short(loop))
+	return layout.Column(0, a.heapBox(), short(loop))
 }
 
 // queues returns the arrangements of an open Queue.
@@ -47,7 +63,7 @@ func (a *arranger) queues() (all []option) {
 	switch {
 	case !a.samples(HeapPart).used:
 	case a.v.narrow(): // the heap gets the whole width
-		add(2*incomplete, func() *layout.Node { return layout.Column(a.gap, a.heap(), short(a.sets(nil))) })
+		add(incomplete, func() *layout.Node { return layout.Column(a.gap, a.heap(), short(a.sets(nil))) })
 	case a.samples(ChannelPart).used && a.v.Plan != All && !a.v.Controls.hasQueueSlots():
 		add(closed, a.heapAndSummary)
 	}
@@ -56,8 +72,11 @@ func (a *arranger) queues() (all []option) {
 
 // heapAndSummary returns the delay heap with only the lane of the queue, for a room that is too low for the sets.
 func (a *arranger) heapAndSummary() *layout.Node {
-	heap := layout.Column(0, a.part(HeapPart, a.station), short(a.part(ChannelPart, a.station)))
-	summary := layout.Column(2, short(a.part(countsPart, a.station)), a.part(LoopPart, a.pad), a.part(limiterPart, a.station))
+	heap := layout.Column(0, a.heapBox(), short(a.part(ChannelPart, a.station)))
+	behindGate := a.station
+	behindGate.Top = a.heapBox().Pad.Top
+	behindGate.Left += a.token + 2*diagram.GateGap
+	summary := layout.Column(2, short(a.part(countsPart, behindGate)), a.part(LoopPart, a.pad), a.part(limiterPart, a.station))
 	if a.v.narrow() {
 		return padded(layout.Column(a.gap, heap, short(summary)), a.heapPad())
 	}

@@ -2,6 +2,7 @@ package pipeline
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
@@ -116,4 +117,17 @@ func sampleBeats(beats []beat, pinned []trace.ID) []beat {
 		beats[i].hops = b.hops[:min(len(b.hops), maxHops)]
 	}
 	return beats
+}
+
+// isOnlyHopInQueue reports whether a hop is outside the workqueue, or its key's only one there. The hops of a beat
+// run together, so a second one would show the key twice.
+func (b beat) isOnlyHopInQueue(h hop) bool {
+	isInQueue := func(h hop) bool { return h.isKey && !strings.HasPrefix(h.to, IndexPart) }
+	n := 0
+	for _, other := range b.hops {
+		if isInQueue(other) && other.key == h.key {
+			n++
+		}
+	}
+	return n == 1 || !isInQueue(h)
 }

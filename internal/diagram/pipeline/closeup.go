@@ -40,6 +40,7 @@ func (v View) resolve(step Step) (View, *closeup.Figure) {
 		v.Plan = viewname.Around(v.Plan)
 		return v, nil
 	}
+	v.H = cmp.Or(v.Crop, v.H)
 	key := keyOf(v)
 	if z.Steps == nil || len(z.figures) >= maxLayouts && z.figures[key] == nil {
 		clear(z.figures)
@@ -68,7 +69,6 @@ func newFigure(v View, chapter []Step) *closeup.Figure {
 func closeUpStep(step Step, v View) closeup.Step {
 	d := newDescription(step, v)
 	d.namespace = sharedNamespace(step)
-	d.m.token = closeup.TokenSize
 	s := closeup.Step{
 		Object: d.token, Key: d.queueToken,
 		State: d.s, Prev: cmp.Or(d.Prev, d.s), Events: d.events,

@@ -20,7 +20,17 @@ type columns struct {
 	pitch  float64 // px
 	titleW float64 // the room at their right for the titles of the sets, px
 	drop   float64 // how far a key in processing stands below its track, px
+
+	exit     float64 // the width of the gutter for Get, px
+	turn     float64 // the width of the gutter that leads to the delay heap, px
+	approach float64 // from that gutter to the gate, px
 }
+
+// entry returns the width that is outside the dirty set, at its left.
+func (c *columns) entry() float64 { return c.turn + c.approach }
+
+// keyW returns the width of the widest token in a column.
+func (c *columns) keyW() float64 { return c.pitch - 8 }
 
 // heldKey is a key in the processing set, or the outline of one that left it in this step.
 type heldKey struct {
@@ -55,6 +65,14 @@ func (d queueParts) workerColumns() columns {
 		widest = d.m.token + 10
 	}
 	c.pitch = 2 * math.Floor(min(room/float64(c.n), widest)/2)
+	d.widenForNames(&c)
+	if d.inMotion() {
+		last := &d.motion.last.columns
+		c.exit, c.turn = last.exit, last.turn
+		if last.n == c.n {
+			c.pitch = last.pitch
+		}
+	}
 	overflows := d.inMotion() && !c.fit(d.motion.root)
 	if c.pitch < d.m.token+10 || c.extra > mostExtra || overflows {
 		c.n, c.extra = 0, 0
@@ -65,6 +83,52 @@ func (d queueParts) workerColumns() columns {
 	return c
 }
 
+// widenForNames gives the columns, and then the gutters, the width of the widest token as far as there is room.
+func (d queueParts) widenForNames(c *columns) {
+	const margins, heapW, informerW = 24, 130, 150 // px
+	c.exit, c.turn, c.approach = d.m.gutter, d.m.gutter, 2
+	if d.startsAtQueue() {
+		c.approach = math.Round(d.v.W / 22)
+	}
+	more := d.style.Widest - d.m.token
+	if more == 0 || c.pitch < d.m.token+10 {
+		return
+	}
+	room := d.v.W
+	switch {
+	case d.v.narrow() || d.startsAtQueue():
+	case d.v.Plan == All || d.showsCluster():
+		room *= 0.4
+	default:
+		room -= informerW
+	}
+	workers := float64(c.n)
+	if steps := d.v.Sizer.chapter(); steps != nil {
+		workers = max(workers, float64(len(steps[len(steps)-1].State.Workers)))
+	}
+	beside := d.m.gutter + c.approach
+	hasHeap := d.v.Plan == Heap || d.v.Controls.Heap.Len() > 0 || d.inChapter(usesHeap)
+	if hasHeap && (!d.v.narrow() || d.v.Plan == All) { // on a phone, it can have its own row
+		beside = max(heapW, d.style.Widest+margins)
+	}
+	spare := room - margins - c.turn - beside - workers*c.pitch - c.titleW - c.exit
+	wider := 2 * math.Floor(max(0, min(d.style.Widest+10-c.pitch, spare/workers))/2)
+	c.pitch += wider
+	spare -= wider * workers
+	if d.v.Sizer.Steps == nil { // a new key must not move the tracks of a running system
+		return
+	}
+	if spare >= more {
+		c.exit += more
+	}
+	leavesLaneRoom := d.style.Widest < room/5
+	if spare >= 2*more && leavesLaneRoom && !d.hasDownwardTrack() {
+		c.turn += more
+	}
+}
+
+func usesHeap(step Step) bool { return step.State.Walked(trace.HeapAdd) }
+
 // heldKeys returns the keys in the processing set, and the outlines of those that this step finished.
 func (d queueParts) heldKeys() (held []heldKey) {
 	copies := map[trace.ID]int{}
@@ -73,7 +137,7 @@ func (d queueParts) heldKeys() (held []heldKey) {
 		return slices.IndexFunc(d.s.Workers, func(w state.Worker) bool { return w.Actor == actor })
 	}
 	add := func(k state.Key, actor uint16, column int) *flow.Card {
-		h := heldKey{d.keyCard(k, copies[k.ID]), column, k.Bits&trace.Dirty != 0}
+		h := heldKey{d.keyCard(k, copies[k.ID]), column, heldPlace(d.s, k.Bits) == BothPart}
 		if d.hasFailed(k.ID) {
 			h.Token.Failed = true
 			h.Status = d.say("diagram.failed")
@@ -114,7 +178,8 @@ func (d queueParts) heldKeys() (held []heldKey) {
 			continue
 		}
 		k, _ := d.s.Key(e.Key)
-		if column := max(0, columnOf(e.Actor)); k.Bits == 0 && copies[e.Key] == 0 && !taken[column] {
+		hasLeft := k.Bits == 0 && copies[e.Key] == 0 && !d.returns(e.Key)
+		if column := max(0, columnOf(e.Actor)); hasLeft && !taken[column] {
 			c := add(k, e.Actor, column)
 			c.ID = ""
 			c.Part = "key " + UniqueName(d.s, e.Key)
@@ -126,10 +191,18 @@ func (d queueParts) heldKeys() (held []heldKey) {
 	return held
 }
 
+// returns reports whether a key is added later in the step. Its outline would then be a second token.
+func (d queueParts) returns(key trace.ID) bool {
+	isLaterAdd := func(e trace.Event) bool {
+		return e.Seq > d.s.Seq && e.Key == key && (e.Op == trace.QueueAdd || e.Op == trace.QueueFetch)
+	}
+	return d.inMotion() && slices.ContainsFunc(d.motion.last.events, isLaterAdd)
+}
+
 // fit reports whether a layout has room for the columns.
 func (c *columns) fit(root *layout.Node) bool {
 	held := root.Find(ProcessingPart)
-	return held == nil || c.width()+c.titleW <= held.Inner().W+1
+	return held == nil || c.width()+c.titleW <= held.Inner().W+1 && c.exit == held.Pad.Right
 }
 
 // hasFailed reports whether this step counted a failure in a key's latest reconcile.

@@ -69,6 +69,11 @@ func newDescription(step Step, v View) *description {
 	d.m = metricsOf(v)
 	d.legend = v.legend(s)
 	d.style = flow.Style{Token: d.m.token, Size: v.TextSize, Say: Wording(s, v.Text), Links: v.Links}
+	d.style.Widest = d.legend.Widest(d.m.token, v.TextSize)
+	if step.inMotion() {
+		d.style.Widest = step.motion.last.style.Widest
+	}
+	d.m.aisle = d.m.aisleFor(v, d.style.Widest)
 	if v.Text == nil {
 		d.style.Say = func(key string, _ ...string) string { return key }
 	}

@@ -16,6 +16,10 @@ type hop struct {
 	target   int64 // and which it becomes
 
 	isKey, crossed, hollow, failed bool // see diagram.Token
+
+	isCall    bool // it is a request to the workqueue, such as Add
+	merges    bool // the place to which it leads already has the key
+	isDelayed bool // the delay heap has the key
 }
 
 // hopTable gives the hops of each operation that moves a token. A row reads the state before the event.
@@ -37,7 +41,7 @@ var hopTable = map[trace.Op]func(*hopReader, trace.Event){
 
 	trace.QueueAdd:     (*hopReader).added,
 	trace.QueueDropped: callHop(gatePlace),
-	trace.QueueFetch:   keyHop(HeapPart, QueuePart),
+	trace.QueueFetch:   (*hopReader).fetched,
 	trace.QueueGet:     (*hopReader).taken,
 	trace.QueueDone:    (*hopReader).done,
 	trace.QueueStray:   (*hopReader).done,
@@ -94,7 +98,14 @@ func callHop(to string) func(*hopReader, trace.Event) {
 	return func(r *hopReader, e trace.Event) {
 		from, source := r.caller(e)
 		delete(r.left, e.Key)
-		r.add(hop{key: e.Key, from: from, to: to, source: source, isKey: true, failed: r.limited == e.Key})
+		h := hop{key: e.Key, from: from, to: to, source: source, isKey: true, isCall: true, failed: r.limited == e.Key}
+		if isAdd := to != HeapPart && to != ChannelPart; isAdd && (from == ProcessingPart || from == BothPart) {
+			h.from = callerPlace // the workers' track leads to the delay heap
+		}
+		_, h.isDelayed = r.s.Waiting(e.Key)
+		k, _ := r.s.Key(e.Key)
+		h.merges = to == HeapPart && h.isDelayed || to == QueuePart && k.Bits&trace.Dirty != 0
+		r.add(h)
 		r.limited = 0
 	}
 }
@@ -113,14 +124,14 @@ func (r *hopReader) caller(e trace.Event) (place string, which int64) {
 	isWorker := slices.ContainsFunc(r.s.Workers, func(w state.Worker) bool { return w.Actor == e.Actor })
 	isRequeue := e.Actor == 0 && e.Op.Group() == trace.GroupHeap && k.Bits&trace.Processing != 0 // a scenario can omit the worker
 	if isWorker || isRequeue {
-		return heldPlace(k.Bits), int64(e.Actor)
+		return heldPlace(r.s, k.Bits), int64(e.Actor)
 	}
 	return callerPlace, 0
 }
 
-// heldPlace returns where a worker has a key.
-func heldPlace(bits uint8) string {
-	if bits&trace.Dirty != 0 && bits&trace.Processing != 0 {
+// heldPlace returns where a worker has a key. The sets of a priority queue do not overlap.
+func heldPlace(s *state.State, bits uint8) string {
+	if bits&trace.Dirty != 0 && bits&trace.Processing != 0 && !s.Priorities() {
 		return BothPart
 	}
 	return ProcessingPart
@@ -207,6 +218,12 @@ func (r *hopReader) added(e trace.Event) {
 	}
 }
 
+// fetched brings a delayed entry of a priority queue to the lane, because an Add has made it ready.
+func (r *hopReader) fetched(e trace.Event) {
+	leaves(HeapPart)(r, e)
+	callHop(QueuePart)(r, e)
+}
+
 // ignored brings a delay to the entry that makes it unnecessary.
 func (r *hopReader) ignored(e trace.Event) {
 	if _, waits := r.s.Waiting(e.Key); waits {
@@ -214,10 +231,11 @@ func (r *hopReader) ignored(e trace.Event) {
 	} else {
 		callHop(QueuePart)(r, e)
 	}
-	r.hops[len(r.hops)-1].hollow = true
+	h := &r.hops[len(r.hops)-1]
+	h.hollow, h.merges = true, true
 }
 
-func (r *hopReader) taken(e trace.Event) { keyHop(QueuePart, heldPlace(e.After))(r, e) }
+func (r *hopReader) taken(e trace.Event) { keyHop(QueuePart, heldPlace(r.s, e.After))(r, e) }
 
 func (r *hopReader) done(e trace.Event) {
 	if e.Pushed() { // also a stray Done, whose key no worker had

@@ -90,9 +90,6 @@ func (d *description) tokenAs(key trace.ID, inLegend string) diagram.Token {
 	}
 	token := d.legend.Token(inLegend)
 	token.MinText = d.style.Size
-	if inLegend == d.shownWhole(key) { // or else its owner has that name
-		token.SpellOut(d.fullName(key), d.m.token)
-	}
 	return token
 }
 
@@ -140,8 +137,11 @@ func (d *description) legendEntries() (entries []flow.Block) {
 		name := text.Visible(strings.TrimPrefix(d.legend.Group(token.Key), d.renamer().namespace(d.namespace)+"/"))
 		if name == "" && !cardsHaveNames && len(d.s.Keys) <= draw.TokenColours {
 			card := cardOf("", key)
+			card = card.Fit(d.m.token, d.columns.keyW()) // no place is narrower, unless it is crowded
 			name, token.Ink = card.Name, card.Token.Ink
-			token.Tag = card.Token.Tag
+			if !strings.HasPrefix(name, card.Token.Tag) && !strings.Contains(card.Token.Tag, "…") {
+				token.Tag = card.Token.Tag
+			}
 		}
 		if name != "" && !slices.Contains(names, name) {
 			names = append(names, name)

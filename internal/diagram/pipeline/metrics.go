@@ -22,6 +22,7 @@ func (v View) low() bool { return v.H < 330 }
 type metrics struct {
 	token   float64
 	gutter  float64       // the width that a track keeps free of labels
+	aisle   float64       // the same in the API server and the Informer, where it grows for names if there is room
 	gap     float64       // between parts
 	boxGap  float64       // between boxes on the main track
 	pad     layout.Insets // inside a part with a frame
@@ -51,6 +52,18 @@ func metricsOf(v View) metrics {
 	}
 	m.gutter = m.token + 6
 	return m
+}
+
+// aisleFor returns the width of an aisle for tokens of some width.
+func (m metrics) aisleFor(v View, widest float64) float64 {
+	most := v.W / 10
+	if v.Plan == All || v.Plan == Workqueue {
+		most = (v.W - 400) / 9
+	}
+	if v.narrow() || widest > most {
+		return m.gutter
+	}
+	return widest + m.gutter - m.token
 }
 
 // laneTop returns the distance from the top of a box to the lanes of the main track.

@@ -65,13 +65,13 @@ func (d *description) shownKey(key string) string {
 // name returns a key for use inside a sentence.
 func (d *description) name(key trace.ID) string { return d.brief(d.fullName(key)) }
 
-// shortName is like name, but returns the tag of a long key in the workqueue.
+// shortName is like name, but shortens a long key as its token does.
 func (d *description) shortName(key trace.ID) string {
-	const longest = 12 // bytes
+	const longest = 16 // bytes
 	if name := d.fullName(key); len(name) <= longest {
 		return name
 	}
-	return d.queueToken(key).Tag
+	return d.queueToken(key).Fit(d.m.token, 4*d.m.token).Tag
 }
 
 // brief makes a user's text safe and short enough for a sentence.

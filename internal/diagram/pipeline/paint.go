@@ -11,7 +11,7 @@ import (
 )
 
 // BoxMark is the Part of the frames and titles of the four boxes and the two sets. They are never a subject.
-const BoxMark = "box"
+const BoxMark = diagram.BoxMark
 
 // painter paints one step in a layout.
 type painter struct {
@@ -130,8 +130,8 @@ func boxFrame(look flow.Box) func(*painter, *layout.Node) {
 func (p *painter) indexerFrame(n *layout.Node) { p.rect(n.Rect, panelRadius, draw.Plate, draw.Line) }
 
 func (p *painter) queueFrame(n *layout.Node) {
-	p.box(n.Rect, flow.Box{Fill: draw.Plate, Edge: flow.QueueBox.Edge}) // the dirty set inside it has the tint
-	p.heading(n, "diagram.queue", FIFO)
+	p.box(n.Rect, flow.QueueBox)
+	p.heading(n, diagram.WorkqueueTitle, FIFO)
 }
 
 func (p *painter) informerFrame(n *layout.Node) {
@@ -160,7 +160,7 @@ func (p *painter) first(names ...string) layout.Rect {
 // one is closed.
 func (p *painter) heading(n *layout.Node, key, closedIn string) {
 	room := n.Inner().Inset(layout.Even(2, 0))
-	if p.v.narrow() { // the main track passes it
+	if p.hasDownwardTrack() { // the main track passes it
 		room = room.Inset(layout.Insets{Left: p.m.gutter - 2})
 	}
 	y := n.Rect.Y + n.Pad.Top/2 + p.titleSize()*0.36

@@ -35,14 +35,34 @@ func (d *description) titleSize() float64 {
 	return d.style.Size + 1
 }
 
-func (d closedParts) hasInformer() bool { return d.s.Engine().Name != "" || d.s.Refl.State != "" }
+// isQueueAlone reports whether the run only calls a queue, so that the diagram has no Informer.
+func (d *description) isQueueAlone() bool {
+	return d.v.Plan == Workqueue && !d.hasInformer() && !d.showsCluster() && d.v.Live == nil
+}
+
+// startsAtQueue reports whether the calls come from outside the diagram.
+func (d *description) startsAtQueue() bool {
+	return d.isQueueAlone() || d.v.Plan == Heap || d.v.Plan == OnlySets
+}
+
+// hasDownwardTrack reports whether the main track runs down the left side.
+func (d *description) hasDownwardTrack() bool { return d.v.narrow() && !d.startsAtQueue() }
+
+func (d *description) hasInformer() bool { return d.s.Engine().Name != "" || d.s.Refl.State != "" }
 
 // closedInformer describes the Informer box without its inside.
 func (d closedParts) closedInformer() {
 	p := d.part(closedInformer)
+	if d.unused[closedInformer] = d.isQueueAlone(); d.unused[closedInformer] {
+		return
+	}
 	p.Add(d.boxTitle("", "loop.part.informer"))
 	if !d.v.narrow() {
-		p.Add(flow.Func(d.onMainTrack), d.station(d.text("diagram.handlers.name"), &flow.List{Place: callerPlace}), space(4))
+		handlers := d.station(d.text("diagram.handlers.name"), &flow.List{Place: callerPlace})
+		if d.showsCluster() { // the branch to the store comes first
+			handlers = flow.Indented(d.m.aisle, handlers)
+		}
+		p.Add(flow.Func(d.onMainTrack), handlers, space(4))
 	}
 	if d.showsCluster() && !d.v.narrow() {
 		p.Add(d.belowMainTrack(flow.Heading(d.title(StorePart, "zone.store.name")), flow.Grid{List: d.objects(StorePart, &d.s.Store, nil), Column: true}))
@@ -67,7 +87,7 @@ func (d closedParts) closedInformer() {
 
 // hasLegendBeside reports whether the legend stands in the closed Informer, because the footer has no room.
 func (d *description) hasLegendBeside() bool {
-	return d.v.Plan == Workqueue && d.v.low() && !d.v.narrow()
+	return d.v.Plan == Workqueue && d.v.low() && !d.v.narrow() && !d.isQueueAlone()
 }
 
 // closedQueue describes the Queue box without its inside.

@@ -21,6 +21,9 @@ func (d footerParts) footer() {
 		alarm.ID = "broken"
 		p.Add(alarm, space(d.m.gap/2-2))
 	}
+	if d.isQueueAlone() && (d.chapterNames("adds") || d.v.Adds > 0) {
+		p.Add(closedParts(d).adds())
+	}
 	var lines flow.Part
 	d.footerLines(&lines)
 	p.Add(flow.Func(func(f *flow.Flow) {

@@ -84,7 +84,7 @@ func (d delayParts) backoffRule() flow.Block {
 
 // heapFigure returns the heap's title, its keys, and why they will never be added.
 func (d delayParts) heapFigure() flow.Block {
-	title := "diagram.heap"
+	title := diagram.HeapTitle
 	if d.v.cramped() {
 		title = "diagram.heap.short"
 	}

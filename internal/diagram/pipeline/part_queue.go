@@ -15,6 +15,9 @@ import (
 // longQueue is the number of keys above which nobody counts them by eye.
 const longQueue = 8
 
+// queueStatusID is the ID of what follows the title of the queue, if that needs its own line.
+const queueStatusID = "zone:queue status"
+
 // queueParts describes the queue, its sets and the workers.
 type queueParts struct{ *description }
 
@@ -22,28 +25,25 @@ type queueParts struct{ *description }
 func (d queueParts) queue() {
 	p := d.part(QueuePart)
 	starts := d.priorityStarts()
-	dirty := d.title(dirtyBox, "stage.dirty")
+	dirty := d.title(dirtyBox, diagram.DirtyTitle)
 	title := d.queueTitle(len(starts))
 	name := &flow.Text{Runs: title.Runs[:1], Zone: QueuePart}
-	status := &flow.Text{Runs: slices.Clone(title.Runs[1:])}
+	status := &flow.Text{Runs: slices.Clone(title.Runs[1:]), ID: queueStatusID}
 	if len(status.Runs) > 0 {
 		status.Runs[0].Text = strings.TrimLeft(status.Runs[0].Text, " ")
 	}
-	lane := flow.Lane{List: d.queued(), Round: true}
+	lane := flow.Lane{List: d.queued(), Round: true, Overhang: d.columns.exit - 4}
 	p.Add(flow.Func(func(f *flow.Flow) {
 		const gap = 14
-		f.Ask(dirty.Width(f)+gap+name.Width(f), 0, 120)
-		r := f.Place(f.Room.W, flow.HeadingH)
-		if !d.v.narrow() { // the title of the set stands in its corner, unless a track passes there
-			r = r.Inset(layout.Insets{Left: 9 - d.m.gutter})
-		}
+		const corner = 9
+		f.Ask(dirty.Width(f)+gap+name.Width(f)+2*corner-d.m.gutter-d.columns.exit, 0, 120)
+		r := f.Place(f.Room.W, flow.HeadingH).Inset(layout.Insets{Left: corner - d.m.gutter, Right: corner - d.columns.exit})
 		right := r.Inset(layout.Insets{Left: dirty.Width(f) + gap})
 		shown := title
 		if title.Width(f) > right.W {
 			shown = name
 		}
-		spare := right.W - shown.Width(f)
-		right.W -= min(spare/3, right.W/4) // away from the sign Get
+		right.W -= min(right.W-shown.Width(f), d.m.gutter) // away from the badge of the first key
 		r.W = right.Right() - r.X - shown.Line(f, right, draw.End) - gap
 		dirty.Line(f, r, draw.Start)
 		lane.Set(f)
@@ -136,7 +136,7 @@ func (d queueParts) queueTitle(priorities int) *flow.Text {
 	case d.s.Shut:
 		return whole("stage.queue.over")
 	case len(queue) == 0:
-		return whole("diagram.queue.name")
+		return whole(diagram.LaneTitle)
 	case len(queue) > longQueue:
 		return whole("diagram.queue.length", "n", draw.Number(len(queue)))
 	case slices.ContainsFunc(queue, d.locked):
@@ -146,7 +146,7 @@ func (d queueParts) queueTitle(priorities int) *flow.Text {
 	case priorities == 1:
 		return whole("stage.queue.short", "n", draw.Int(d.priority(queue[0])))
 	}
-	return whole("diagram.queue.name")
+	return whole(diagram.LaneTitle)
 }
 
 // queued describes the keys in the queue.

@@ -66,7 +66,7 @@ func (d *description) belowMainTrack(blocks ...flow.Block) flow.Block {
 	if d.v.narrow() {
 		return flow.Sequence(blocks...)
 	}
-	beside := flow.Indented(d.m.gutter, blocks...)
+	beside := flow.Indented(d.m.aisle, blocks...)
 	return flow.Func(func(f *flow.Flow) {
 		f.SkipTo(d.m.laneTop() - d.m.pad.Top + f.Style.LaneH())
 		beside.Set(f)

@@ -16,9 +16,12 @@ const maxListed = 3
 
 // sets describes the keys that are both dirty and processing, and below them those that are only processing.
 func (d queueParts) sets() {
-	inBoth, title := d.text("diagram.both"), d.title(ProcessingPart, "diagram.processing")
+	inBoth, title := d.text(diagram.BothTitle), d.title(ProcessingPart, diagram.ProcessingTitle)
 	both, only := d.heldRow(true), d.heldRow(false)
 	d.part(BothPart).Add(flow.Func(func(f *flow.Flow) {
+		if d.s.Priorities() { // a locked key's next entry waits in the lane
+			return
+		}
 		top := diagram.BadgeReach
 		if d.v.roomy() && d.inChapter(func(step Step) bool { return step.State.Returned() }) { // for the sign Done
 			top = flow.HeadingH - 4
@@ -35,7 +38,9 @@ func (d queueParts) sets() {
 		if d.columns.n == 0 || isCopy || h.Status == "" || len(notes) > maxListed {
 			continue
 		}
-		notes = append(notes, flow.From(layout.OneLine, h.Footnote(false)))
+		card := h.Fit(d.m.token, d.columns.titleW)
+		card.Name = ""
+		notes = append(notes, flow.From(layout.OneLine, card.Footnote(false)))
 	}
 	d.part(ProcessingPart).Add(flow.Func(func(f *flow.Flow) {
 		d.besideTitle(f, []flow.Block{space(flow.HeadingH), only}, notes)
@@ -86,14 +91,16 @@ func (d queueParts) heldRow(dirty bool) flow.Block {
 			f.Stops = append(f.Stops, flow.Stop{Place: list.Place, At: point(c.x(r.Right()+c.titleW, 0), r.Centre().Y)})
 			for _, h := range c.held {
 				if h.dirty == dirty {
-					h.Put(f, layout.Point{X: c.x(r.Right()+c.titleW, h.column), Y: r.Centre().Y + drop}, list.Place)
+					card := h.Fit(f.Style.Token, c.keyW())
+					card.Put(f, layout.Point{X: c.x(r.Right()+c.titleW, h.column), Y: r.Centre().Y + drop}, list.Place)
 				}
 			}
 		})
 		if d.v.Plan == OnlySets && !dirty {
 			f.Figure(flow.LabelH, func(_ *draw.Canvas, r layout.Rect) {
 				for i, w := range d.s.Workers {
-					d.workerName(f, w, layout.Point{X: c.x(r.Right()+c.titleW, i), Y: r.Bottom() - 4})
+					name := draw.Bold(d.workerName(w, c.pitch-6))
+					f.Canvas.Words(c.x(r.Right()+c.titleW, i), r.Bottom()-4, f.Style.Size, draw.Middle, draw.Text, name)
 				}
 			})
 		}
@@ -102,27 +109,14 @@ func (d queueParts) heldRow(dirty bool) flow.Block {
 
 // setFrames draws the dirty and processing sets, which overlap.
 func (p *painter) setFrames(queue *layout.Node) {
-	const radius, apart = 10, 3 // px between borders that run side by side
-	both := p.nodes[BothPart].Rect
-	dirty := queue.Rect.Union(both)
-	processing := p.nodes[ProcessingPart].Rect.Union(both)
-	processing.W -= apart
-	p.rect(dirty, radius, draw.DirtyTint, draw.None).ID = "zone:" + dirtyBox
-	held := p.rect(processing, radius, draw.ProcTint, draw.None)
-	held.ID = "zone:" + ProcessingPart
-	held.FillAlpha = 0.6
-	tint := p.rect(dirty, radius, draw.Dirty, draw.Dirty) // the overlap gets both colours
-	tint.FillAlpha = 0.04
-	tint.StrokeAlpha = 0.5
-	tint.Part = BoxMark
-	border := p.rect(processing, radius, draw.None, draw.Proc)
-	border.StrokeWidth = 2 // high contrast doubles this width, to tell the sets apart
-	border.StrokeAlpha = 0.4
-	border.Part = BoxMark
-	lane := queue.Inner().Inset(layout.Even(-4, -2))
-	if !p.v.narrow() {
-		lane = lane.Inset(layout.Insets{Left: 8 - p.m.gutter})
+	const apart = 3 // px between borders that run side by side
+	dirty, processing := queue.Rect, p.nodes[ProcessingPart].Rect
+	if both := p.nodes[BothPart].Rect; !p.s.Priorities() {
+		dirty, processing = dirty.Union(both), processing.Union(both)
+		processing.W -= apart
 	}
+	diagram.PaintSets(&p.Canvas, dirty, processing)
+	lane := queue.Inner().Inset(layout.Insets{Left: 4 - queue.Pad.Left, Top: -2, Right: 2 - queue.Pad.Right, Bottom: -2})
 	p.rect(lane, panelRadius, draw.None, draw.None).ID = "zone:" + QueuePart
 }
 

@@ -1,6 +1,7 @@
 package pipeline
 
 import (
+	"github.com/informerscope/informerscope/internal/diagram"
 	"slices"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -24,7 +25,7 @@ func (d queueParts) workers() {
 		notes = append(notes, main)
 	}
 	if d.columns.n == 0 {
-		p.Add(title, d.busyCount())
+		p.Add(title, d.busyCount(), flow.Func(d.workersWithCalls))
 		p.Add(notes...)
 		return
 	}
@@ -32,21 +33,26 @@ func (d queueParts) workers() {
 	p.Add(flow.Func(func(f *flow.Flow) {
 		const notesW = 230
 		w := float64(d.columns.n) * d.columns.pitch
-		rightOfColumns := d.columns.titleW + d.m.gutter + d.m.box.Right - d.m.pad.Right
+		rightOfColumns := d.columns.titleW + d.columns.exit + d.m.box.Right - d.m.pad.Right
 		if d.v.Plan == FIFO {
 			rightOfColumns = 0
 		}
 		f.Ask(w+rightOfColumns+5*d.titleSize(), 0, 0)
 		x := f.Room.W - rightOfColumns - w
 		left, below := []flow.Block{space(d.m.pad.Top - 2), title}, notes
-		needed := max(notesW, float64(min(len(d.s.Workers), MaxSlots)/2)*(d.v.Controls.Worker.Width()+workerCardW+24))
+		calls := d.v.Controls.Worker.Width()
+		if calls > 0 && x < calls+5*d.titleSize() {
+			flow.Sequence(title, flow.Func(d.workersWithCalls), flow.Sequence(notes...)).Set(f)
+			return
+		}
+		needed := notesW + calls
 		if d.hasLiveSlots() {
 			needed = settingsW
 		}
 		if x > needed {
 			left, below = append(left, notes...), nil
 		}
-		f.Columns(flow.Column{W: x - 2, Blocks: left}, flow.Column{X: x, W: w, Blocks: []flow.Block{tiles}})
+		f.Columns(flow.Column{W: x - 2 - calls, Blocks: left}, flow.Column{X: x, W: w, Blocks: []flow.Block{tiles}})
 		flow.Sequence(below...).Set(f)
 	}))
 }
@@ -64,49 +70,62 @@ func (d queueParts) busyCount() flow.Block {
 	return count
 }
 
-// workerTiles draws each worker's name, and a bar in the colour of its key.
+// workerTiles draws each worker's card below its column. A worker with buttons has its own row, so that they can
+// stand beside it.
 func (d queueParts) workerTiles(f *flow.Flow) {
-	h, inset := 26.0, 3.0
-	if d.v.roomy() {
-		h, inset = 40, 7
+	const widest = 84
+	h, rows, calls := 26.0, 1, d.v.Controls.Worker.Width()
+	if calls > 0 {
+		h, rows = flow.ButtonH, max(1, min(len(d.s.Workers), MaxSlots))
+	} else if d.v.roomy() {
+		h = 40
 	}
-	f.Figure(h, func(c *draw.Canvas, r layout.Rect) {
+	pitch, rowH := d.columns.pitch, h+flow.ButtonGap
+	f.Figure(float64(rows-1)*rowH+h, func(c *draw.Canvas, r layout.Rect) {
 		for i, w := range d.s.Workers {
-			tile := layout.Rect{X: r.X + float64(i)*d.columns.pitch + 2, Y: r.Y, W: d.columns.pitch - 4, H: h}
-			bar := layout.Rect{X: tile.X + inset, Y: tile.Bottom() - inset - 6, W: tile.W - 2*inset, H: 6}
-			c.As("base:"+w.Name, func() {
-				isBusy := w.Busy && !d.ended()
-				if frame := c.Box(tile.X, tile.Y, tile.W, tile.H, panelRadius, draw.Plate, draw.Soft, 1.25); isBusy {
-					frame.Stroke = d.queueDot(w.Key).Ink
-					frame.StrokeWidth = 2
-				}
-				d.workerName(f, w, layout.Point{X: tile.Centre().X, Y: bar.Y - inset})
-				c.Box(bar.X, bar.Y, bar.W, bar.H, bar.H/2, draw.Body, draw.None, 0)
-				if isBusy {
-					d.progressBar(c, w, bar)
-				}
-			})
+			at := point(r.X+(float64(i)+0.5)*pitch, r.Y+float64(min(i, rows-1))*rowH+h/2)
+			tile := layout.Around(at, min(pitch-4, widest), h)
+			d.workerCard(f, w, tile)
+			f.Stops = append(f.Stops, flow.Stop{Place: WorkerSlot + w.Name, At: point(at.X, tile.Y)})
+			if calls > 0 && i < MaxSlots {
+				flow.PaintSlot(c, WorkerSlot+w.Name, layout.Rect{X: tile.X - flow.ButtonGap - calls, Y: tile.Y, W: calls, H: h})
+			}
 		}
 	})
 }
 
-func (d queueParts) workerName(f *flow.Flow, w state.Worker, at layout.Point) {
-	name := d.style.Names.Fit(draw.Bold(draw.Plain(w.Name)), f.Style.Size, d.columns.pitch-6)
-	f.Canvas.Words(at.X, at.Y, f.Style.Size, draw.Middle, draw.Text, draw.Bold(name))
+// workersWithCalls draws the cards of the workers that have buttons, if they cannot stand below their columns.
+func (d queueParts) workersWithCalls(f *flow.Flow) {
+	const cardW = 44
+	buttons := d.v.Controls.Worker
+	for i := 0; buttons.Len() > 0 && i < min(len(d.s.Workers), MaxSlots); i++ {
+		w, h := buttons.Size(f.Room.W - cardW - flow.ButtonGap)
+		r := f.Place(cardW+flow.ButtonGap+w, h+flow.ButtonGap)
+		if worker := d.s.Workers[i]; f.Canvas != nil {
+			d.workerCard(f, worker, layout.Rect{X: r.X, Y: r.Y, W: cardW, H: flow.ButtonH})
+			flow.PaintSlot(f.Canvas, WorkerSlot+worker.Name, layout.Rect{X: r.Right() - w, Y: r.Y, W: w, H: h})
+		}
+	}
 }
 
-// progressBar fills the part of a reconcile that is over. If the trace does not give its length, the bar is striped.
-func (d queueParts) progressBar(c *draw.Canvas, w state.Worker, r layout.Rect) {
-	bar := c.Box(r.X, r.Y, r.W, r.H, r.H/2, draw.None, draw.None, 0)
-	ink := d.queueDot(w.Key).Ink
-	if length := d.reconcileEnd(w) - w.Since; length > 0 {
-		bar.W = max(r.H, r.W*min(1, float64(d.Now-w.Since)/float64(length)))
-		bar.Fill = ink
-		return
-	}
-	bar.Hatch = ink
-	bar.HatchPitch = 6
-	bar.HatchWidth = 4
+// workerCard draws a worker, with the part of its reconcile that is over.
+func (d queueParts) workerCard(f *flow.Flow, w state.Worker, r layout.Rect) {
+	card := diagram.WorkerCard{Rect: r, Name: d.workerName(w, r.W-2), TextSize: f.Style.Size}
+	f.Canvas.As("base:"+w.Name, func() {
+		card.Paint(f.Canvas)
+		if !w.Busy || d.ended() {
+			return
+		}
+		share := diagram.UnknownProgress
+		if length := d.reconcileEnd(w) - w.Since; length > 0 {
+			share = float64(d.Now-w.Since) / float64(length)
+		}
+		diagram.PaintProgress(f.Canvas, card.Bar(), d.queueDot(w.Key).Ink, share)
+	})
+}
+
+func (d queueParts) workerName(w state.Worker, room float64) string {
+	return d.style.Names.Fit(draw.Bold(draw.Plain(w.Name)), d.style.Size, room)
 }
 
 // reconcileEnd returns when a worker calls Done, ns, or 0 if the next events do not say.
@@ -128,20 +147,13 @@ func (d queueParts) reconcileEnd(w state.Worker) int64 {
 	return 0
 }
 
-// workerCardW is the width of a worker's name beside its buttons, px.
-const workerCardW = 36
-
 // workerNotes says what the first workers are doing, if their tiles do not, and what they read.
 func (d queueParts) workerNotes() (notes []flow.Block) {
 	const mostReads = 2
-	var slots, reads []flow.Block
+	var reads []flow.Block
 	waiting := 0                            // workers that are blocked in Get
 	runsLive := d.v.Recent && d.Prev == nil // the notes would change too fast to read
 	for i, w := range d.s.Workers {
-		if buttons := d.v.Controls.Worker; buttons.Len() > 0 && i < MaxSlots {
-			card := flow.Card{Name: draw.Plain(w.Name), Edge: draw.Soft}
-			slots = append(slots, flow.CardWithSlot(card, workerCardW, "", WorkerSlot+w.Name, buttons))
-		}
 		isNamed := d.names("worker " + w.Name)
 		if runsLive || i >= MaxSlots && !isNamed {
 			continue
@@ -159,7 +171,7 @@ func (d queueParts) workerNotes() (notes []flow.Block) {
 			reads = append(reads, d.read(w))
 		}
 	}
-	return append(append(slots, notes...), d.forSubject("read", layout.OneLine, reads...))
+	return append(notes, d.forSubject("read", layout.OneLine, reads...))
 }
 
 // workerStatus returns what a worker's tile does not show, or "", and the level from which to say it.

@@ -34,7 +34,7 @@ var partTable = []partRow{
 	{ProcessingPart, queuePlans + " " + OnlySets, by(queueParts.sets), nil},
 	{ChannelPart, queuePlans + " " + OnlySets, by(delayParts.channel), (*painter).zone},
 	{LoopPart, queuePlans + " " + OnlySets, by(delayParts.waitingLoop), (*painter).panel},
-	{HeapPart, queuePlans + " " + OnlySets, by(delayParts.heap), (*painter).zone},
+	{HeapPart, queuePlans + " " + OnlySets, by(delayParts.heap), nil},
 	{countsPart, Workqueue + " " + Heap, by(closedParts.queueSummary), (*painter).summaryFrame},
 	{WorkersPart, queuePlans + " " + FIFO, by(queueParts.workers), boxFrame(flow.ReconcileBox)},
 	{closedInformer, All + " " + Workqueue, by(closedParts.closedInformer), boxFrame(flow.InformerBox)},

@@ -13,9 +13,19 @@ import (
 // and is inside exactly the given sets, trace.Dirty and trace.Processing. It returns 0 if no token travels, or if
 // its track has no such place.
 func Pause(shapes []draw.Shape, moves []diagram.Move, sets uint8) (ms float64) {
+	for i := range moves {
+		if trip := &moves[i]; trip.From != "" {
+			if ms = pauseOf(shapes, trip, sets); ms > 0 || trip.To != gatePlace { // an Add continues behind the gate
+				break
+			}
+		}
+	}
+	return ms
+}
+
+func pauseOf(shapes []draw.Shape, trip *diagram.Move, sets uint8) (ms float64) {
 	const samples, enoughPx = 120, 24
-	trip := diagram.FirstTrip(moves)
-	if trip == nil {
+	if trip.Shapes[0].Part == diagram.PulseMark {
 		return 0
 	}
 	fromX, fromY := diagram.Position(trip, trip.StartMs)

@@ -68,10 +68,13 @@ type View struct {
 
 // Options are the settings that depend on where the diagram is shown.
 type Options struct {
-	W, H  float64 // the room, px
-	Links bool    // the reader can click the diagram
-	Live  *Live   // nil outside the Live view
-	Sizer *Sizer  // nil lays out every state by itself
+	W, H float64 // the room, px
+	// Crop, if set, is the height of an image that shows only the top of the room. The boxes then take no spare
+	// height. See Sizer.ContentHeight.
+	Crop  float64
+	Links bool   // the reader can click the diagram
+	Live  *Live  // nil outside the Live view
+	Sizer *Sizer // nil lays out every state by itself
 
 	Legend *diagram.Legend // the columns of a comparison share one; nil uses the Sizer's
 

@@ -86,7 +86,10 @@ func place(steps []*description, least layout.Level, current *layout.Node) *layo
 		}
 	}
 	if lowest == chosen.cost && a.v.Sizer.Enlarge {
-		return a.enlarged(chosen, best)
+		best = a.enlarged(chosen, best)
+	}
+	if a.v.Crop > 0 {
+		best.Shrink()
 	}
 	return best
 }
@@ -135,7 +138,7 @@ func (a *arranger) loss(root *layout.Node, least layout.Level) float64 {
 		}
 		worst := 0.0
 		for i, r := range content.measure(n.Inner().W, n.Level) {
-			lost := float64(6*min(r.Shortened, 3) + 5*min(r.Omitted, 1))
+			lost := float64(6*min(r.Shortened, 3) + 5*min(r.Omitted, 1) + 2*min(r.CutNames, 1))
 			if r.Hidden > 0 {
 				lost += float64(max(0, layout.ThreeLines-n.Level))
 			}
@@ -167,7 +170,8 @@ func (d *description) lacksSubject(root *layout.Node) bool {
 		if !d.subjects[name] {
 			continue
 		}
-		if root.Find(name) != nil || name == QueuePart && root.Find(countsPart) != nil {
+		isInSummary := name == QueuePart && !d.subjects[ProcessingPart] && root.Find(countsPart) != nil
+		if root.Find(name) != nil || isInSummary {
 			return false
 		}
 		lacks = lacks || d.parts[name] != nil && !d.unused[name]

@@ -219,7 +219,7 @@ func tally(d *Diagram, part string) (items int, rows map[string]int) {
 	var tokens, dots, total int
 	var words, counts []string
 	for _, item := range d.Items {
-		if item.Part == part && !item.Ghost && item.Place != fifoKeysPlace && item.Rect.W == d.token {
+		if item.Part == part && !item.Ghost && item.Place != fifoKeysPlace && item.Rect.H == d.token {
 			tokens++
 		}
 	}
@@ -279,7 +279,7 @@ func countFaults(d *Diagram, s *state.State) (faults []string) {
 		QueuePart: len(s.Queue), closedQueue: len(s.Queue), FIFOPart: len(s.FIFO.Tape) + len(s.FIFO.Out), ChannelPart: len(s.Channels.Sent)}
 	for _, k := range s.Keys {
 		if k.Bits&trace.Processing != 0 {
-			want[heldPlace(k.Bits)]++
+			want[heldPlace(s, k.Bits)]++
 		}
 	}
 	for _, tray := range s.FIFO.Trays {
@@ -340,7 +340,7 @@ func viewAt(plan, lang string, width float64) View {
 func TestRandomStatesAreDrawnWhole(t *testing.T) {
 	seeds := uint64(120)
 	if testing.Short() {
-		seeds = 18
+		seeds = 30
 	}
 	drawn := map[string]int{}
 	for seed := range seeds {

@@ -1,6 +1,7 @@
 package pipeline
 
 import (
+	"math"
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -45,28 +46,29 @@ const (
 
 // sharedLayout is a layout with the steps that it was made for.
 type sharedLayout struct {
-	key        layoutKey
-	namespace  string
-	steps      []*description
-	root       *layout.Node
-	fullHeight float64                 // see Sizer.Height; 0 until it is known
-	grewAt     int64                   // ns
-	own        map[uint64]*layout.Node // of the steps that do not suit root, by sequence number
+	key           layoutKey
+	namespace     string
+	steps         []*description
+	root          *layout.Node
+	fullHeight    float64                 // see Sizer.Height; 0 until it is known
+	contentHeight float64                 // the same for Sizer.ContentHeight
+	grewAt        int64                   // ns
+	own           map[uint64]*layout.Node // of the steps that do not suit root, by sequence number
 }
 
 // layoutKey is the part of a view that a layout depends on.
 type layoutKey struct {
-	plan, language  string
-	w, h, textSize  float64
-	base, cap       int64
-	links, branched bool
-	lookups         bool
-	controls        Controls
+	plan, language   string
+	w, h, textSize   float64
+	base, cap        int64
+	links, branched  bool
+	lookups, cropped bool
+	controls         Controls
 }
 
 func keyOf(v View) layoutKey {
 	key := layoutKey{plan: v.Plan, w: v.W, h: v.H, textSize: v.TextSize, base: v.Base, cap: v.Cap, links: v.Links, branched: v.Branched, controls: v.Controls}
-	key.lookups = v.Lookups
+	key.lookups, key.cropped = v.Lookups, v.Crop > 0
 	if v.Text != nil {
 		key.language = v.Text("diagram.processing")
 	}
@@ -107,6 +109,28 @@ func (z *Sizer) Height(v View) float64 {
 		shared.fullHeight = max(shared.fullHeight, min(place(shared.steps, layout.Compact, nil).Rect.H, maxHeight))
 	}
 	return shared.fullHeight
+}
+
+// ContentHeight returns how much of the view's height the fullest step of the chapter needs.
+func (z *Sizer) ContentHeight(v View) (h float64) {
+	v.Sizer, v.Crop = z, v.H
+	v, figure := v.resolve(Step{})
+	if figure != nil {
+		return min(v.H, math.Ceil(figure.FullHeight*v.W/figure.W))
+	}
+	shared := z.layoutFor(v)
+	if shared.contentHeight > 0 {
+		return shared.contentHeight
+	}
+	for _, d := range shared.steps {
+		root := shared.root
+		if !d.suits(root) {
+			_, root = z.place(d.Step, v)
+		}
+		h = max(h, root.Rect.H*v.W/root.Rect.W)
+	}
+	shared.contentHeight = min(v.H, math.Ceil(h))
+	return shared.contentHeight
 }
 
 // hides reports whether a layout leaves out items, figures or parts of names that more height might show.

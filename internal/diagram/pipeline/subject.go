@@ -91,7 +91,7 @@ func (d *description) aboutKey(key trace.ID) {
 		d.subjects[QueuePart] = true
 	}
 	switch held := k.Bits&trace.Processing != 0; {
-	case held && k.Bits&trace.Dirty != 0:
+	case heldPlace(d.s, k.Bits) == BothPart:
 		d.subjects[BothPart] = true
 	case k.Bits == 0 && delayed:
 		d.subjects[HeapPart] = true

@@ -14,7 +14,7 @@ import (
 // Places that are not parts. The others have the name of their part, or are "handler NAME" or "index NAME=VALUE".
 const (
 	callerPlace   = "caller" // where an Add comes from if no handler or worker is drawn for it
-	gatePlace     = "gate"   // where an Add ends after ShutDown
+	gatePlace     = "gate"   // where an Add is merged or admitted
 	fifoKeysPlace = "fifo keys"
 )
 
@@ -25,7 +25,8 @@ func (p *painter) tracks() {
 	switch {
 	case p.v.Plan == OnlyFIFO:
 		p.fifoTrack()
-	case p.v.Plan == OnlySets:
+	case p.startsAtQueue():
+		p.callersTrack()
 	case p.v.narrow():
 		p.downwardTrack()
 	case p.v.Plan == Store:
@@ -66,7 +67,7 @@ func (p *painter) laneY(part string) float64 {
 }
 
 // gutterX returns the middle of the gutter at the left of a part.
-func (p *painter) gutterX(part string) float64 { return p.nodes[part].Inner().X - p.m.gutter/2 }
+func (p *painter) gutterX(part string) float64 { return p.nodes[part].Inner().X - p.m.aisle/2 }
 
 // branch lays a track from a point down to every row of some parts, and along each row.
 func (p *painter) branch(from layout.Point, parts ...string) {
@@ -78,7 +79,7 @@ func (p *painter) branch(from layout.Point, parts ...string) {
 			stops[0].At = point(from.X, stops[0].At.Y) // the first place in the row is another object's
 		}
 		room := p.nodes[part].Inner()
-		near, far := max(room.X, from.X+p.m.gutter/2)+p.m.token/2, room.Right()
+		near, far := max(room.X, from.X+p.m.aisle/2)+p.m.token/2, room.Right()
 		if room.Right() < from.X {
 			near, far = room.Right(), room.X
 		}
@@ -148,14 +149,4 @@ func (p *painter) watchSign(at layout.Point, direction, room float64) {
 		p.sign(at, direction, "watch", room)
 	}
 	p.watchSlot(at)
-}
-
-// addSign marks the track into the Queue.
-func (p *painter) addSign(at layout.Point, direction, room float64) {
-	p.stop(gatePlace, at)
-	if p.s.Shut {
-		p.cross(at, "gate")
-	} else {
-		p.sign(at, direction, "Add", room)
-	}
 }

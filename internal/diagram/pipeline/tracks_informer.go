@@ -1,8 +1,6 @@
 package pipeline
 
 import (
-	"cmp"
-
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -11,14 +9,8 @@ import (
 // mainTrack runs from the API server at the left to the queue at the right.
 func (p *painter) mainTrack() {
 	informer, queue := p.first(InformerBox, closedInformer), p.first(QueueBox, closedQueue)
-	y := cmp.Or(informer, queue).Y + p.m.laneTop() + p.style.LaneH()/2
-	if informer.W == 0 {
-		p.track(point(queue.X, y), p.junction())
-		p.stop(callerPlace, p.junction())
-		p.addSign(point(queue.X+p.m.box.Left, y), draw.Right, 0)
-		return
-	}
-	start := point(informer.X+p.m.pad.Left+p.m.token/2, y)
+	y := informer.Y + p.m.laneTop() + p.style.LaneH()/2
+	start := point(informer.X+p.m.pad.Left+p.m.aisle/2-3, y)
 	if p.nodes[closedInformer] != nil && p.showsCluster() {
 		p.branch(start, closedInformer)
 	}
@@ -38,7 +30,7 @@ func (p *painter) mainTrack() {
 	}
 	p.track(start, end)
 	if queue.W > 0 {
-		p.addSign(point((informer.Right()+queue.X)/2, y), draw.Right, p.m.boxGap)
+		p.sign(point((informer.Right()+queue.X)/2, y), draw.Right, "Add", p.m.boxGap)
 	}
 }
 
@@ -50,7 +42,7 @@ func (p *painter) serverTrack(informer layout.Rect, y float64) layout.Point {
 		p.stop(ServerPart, point(server.Inner().Right()+p.m.token/2, y))
 		return point(server.Rect.Right(), y)
 	}
-	x := server.Inner().X + p.m.token/2
+	x := server.Inner().X + p.m.aisle/2 - 3
 	below := point(x, y+p.m.token*0.7)
 	start := point(x+p.m.token, y)
 	p.track(below, point(x, y), start)
@@ -62,7 +54,7 @@ func (p *painter) serverTrack(informer layout.Rect, y float64) layout.Point {
 // informerTracks adds the branches to the Indexer and the handlers. It returns the end of the main track in the box.
 func (p *painter) informerTracks(y float64, hasQueue bool) layout.Point {
 	fifo, indexer := p.first(FIFOPart), p.first(indexerBox)
-	fork := point(fifo.Right()+p.m.gutter/2, y)
+	fork := point(fifo.Right()+p.m.aisle/2, y)
 	top := point(p.gutterX(StorePart), indexer.Y+p.m.token/4)
 	if indexer.X >= fifo.Right() {
 		fork.X = top.X
@@ -71,7 +63,7 @@ func (p *painter) informerTracks(y float64, hasQueue bool) layout.Point {
 	p.track(point(fork.X-p.m.token, y), fork, point(fork.X, across), point(top.X, across), top)
 	p.branch(top, StorePart, IndexPart)
 	p.chevron(point(top.X, top.Y+2), draw.Down)
-	p.nameProcessLoop(point(max(fork.X, top.X)+p.m.gutter/2, across), point(min(fork.X, top.X)-p.m.gutter/2, across))
+	p.nameProcessLoop(point(max(fork.X, top.X)+p.m.aisle/2, across), point(min(fork.X, top.X)-p.m.aisle/2, across))
 	p.readsLine(top.X)
 	if p.nodes[HandlersPart] == nil {
 		return point(fork.X-p.m.token/2, y)
@@ -79,7 +71,7 @@ func (p *painter) informerTracks(y float64, hasQueue bool) layout.Point {
 	p.branch(point(p.gutterX(handlerParts[0]), y), handlerParts[:]...)
 	room := p.nodes[handlerParts[0]].Inner()
 	for _, part := range handlerParts[1:] {
-		if x := room.Right() + p.m.gutter/2; hasQueue && len(p.stops[part]) > 0 {
+		if x := room.Right() + p.m.aisle/2; hasQueue && len(p.stops[part]) > 0 {
 			p.track(point(room.X, p.laneY(part)), point(x, p.laneY(part)), point(x, y), point(x+p.m.token/2, y))
 		}
 	}
@@ -143,7 +135,7 @@ func (p *painter) downwardTrack() {
 		p.track(top, p.junction())
 	}
 	if queue.W > 0 {
-		p.addSign(point(x, max(top.Y, queue.Y+p.m.box.Top/3)), draw.Down, 0)
+		p.chevron(point(x, max(top.Y, queue.Y+p.m.box.Top/3)), draw.Down)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Trips returns the motion of a step: the states that its events lead through, and the tokens that travel
@@ -32,7 +33,7 @@ func Trips(step Step, events []trace.Event, v View) []diagram.Move {
 		for _, b := range beats {
 			whole.hops = append(whole.hops, b.hops...)
 		}
-		beats = []beat{whole}
+		beats = keepHops([]beat{whole}, whole.isOnlyHopInQueue)
 	}
 	for _, b := range beats {
 		t.play(b)
@@ -55,9 +56,10 @@ type planner struct {
 	s       *state.State // after the first applied events
 	applied int
 
-	shown    *Diagram // the latest state on the schedule
-	previous hop      // the latest trip
-	departed float64  // and its start, ms
+	shown    *Diagram     // the latest state on the schedule
+	held     []draw.Shape // its shapes, with the latest counts
+	previous hop          // the latest trip
+	departed float64      // and its start, ms
 }
 
 // shows reports whether the diagram has a way for a hop.
@@ -93,7 +95,7 @@ func (t *planner) draw(s *state.State, now int64) *Diagram {
 
 func (t *planner) show(d *Diagram, at float64) {
 	t.Show(d.Shapes, at)
-	t.shown = d
+	t.shown, t.held = d, d.Shapes
 }
 
 // play adds a beat to the schedule.
@@ -133,6 +135,11 @@ type trip struct {
 	diagram.Trip
 	hop            hop
 	source, target flow.Item
+	stopsShort     bool // see diagram.Arrival
+	pulses         bool // the target glows, and no token travels to it
+
+	request diagram.Trip // of a call, before the trip itself; it has no way if there is none
+	origin  flow.Item    // the item that turns into the request
 }
 
 // plan finds the way of a hop from one diagram to another. The way is nil if the diagrams lack a place.
@@ -151,8 +158,23 @@ func (t *planner) plan(h hop, before, after *Diagram) trip {
 	}
 	source, _ := before.find(h.from, token.Key, h.source, strings.HasPrefix(h.from, "handler "))
 	target, _ := after.find(h.to, token.Key, h.target, true)
+	if h.isCall && source.Place == BothPart { // its worker's track starts in the processing set
+		source.Stop = before.stops[ProcessingPart]
+	}
 	way := route(before, after, source.Stop, target.Stop)
-	return trip{diagram.Trip{ID: target.ID, Token: token, From: h.from, To: h.to, Way: way}, h, source, target}
+	tr := trip{Trip: diagram.Trip{ID: target.ID, Token: token, From: h.from, To: h.to, Way: way}, hop: h, source: source, target: target}
+	if h.isCall {
+		t.planCall(&tr, before, after)
+	}
+	if tr.pulses || len(tr.Way) < 2 {
+		tr.Way = nil
+		return tr
+	}
+	t.keepToAisles(&tr, before, after)
+	tr.pulses = tr.stopsShort && h.to == HeapPart // or else its arrival would be easy to miss
+	becomesDot := tr.ID == "" && (h.to == QueuePart || h.to == HeapPart || h.to == ProcessingPart)
+	tr.stopsShort = tr.stopsShort || becomesDot
+	return tr
 }
 
 // travel plays the hops of a beat. The first ones bring the change. Those that continue from where they arrive,
@@ -166,29 +188,80 @@ func (t *planner) travel(hops []hop, after *Diagram) {
 		if isIndexing := h.from == StorePart && h.isKey; reached[h.from] || isIndexing {
 			list, from = &effects, after
 		}
-		if planned := t.plan(h, from, after); len(planned.Way) > 1 {
-			*list = append(*list, planned)
+		if tr := t.plan(h, from, after); tr.Way != nil || tr.request.Way != nil || tr.pulses {
+			*list = append(*list, tr)
 			reached[h.to] = h.to != h.from
 		}
 	}
-	var changed float64
-	if causes == nil {
-		changed = t.change(after)
-	} else {
-		changed = t.bring(causes, after)
-	}
+	changed := t.cause(causes, after)
 	start := t.End
 	for _, effect := range effects {
-		arrival := t.Travel(effect.Trip, start)
-		t.Hide(effect.target.ID, changed, arrival)
+		at := start
 		start += diagram.TrainMs
+		if effect.request.Way != nil {
+			at = t.Travel(effect.request, at)
+		}
+		if effect.stopsShort {
+			effect.ID = ""
+		}
+		if effect.Way != nil {
+			t.Hide(effect.target.ID, changed, t.Travel(effect.Trip, at))
+		}
 	}
 }
 
+// cause sends the requests of some trips, and then their tokens. It returns when the next state is shown.
+func (t *planner) cause(trips []trip, after *Diagram) (changed float64) {
+	var train []trip
+	var leaving []string
+	starts, arrivals := make([]float64, len(trips)), make([]float64, len(trips))
+	for i, tr := range trips {
+		if tr.request.Way != nil {
+			starts[i] = t.End
+			arrivals[i] = t.Travel(tr.request, t.End)
+			leaving = append(leaving, departing(tr.origin, after))
+			if tr.origin.Place == HeapPart {
+				t.recount(HeapPart, after, starts[i])
+			}
+		}
+		if tr.Way != nil {
+			train = append(train, tr)
+		}
+	}
+	admitted := t.End
+	if train == nil {
+		changed = t.change(after, leaving...)
+	} else {
+		changed = t.bring(train, after, leaving)
+	}
+	for i, tr := range trips {
+		if tr.pulses {
+			t.Pulse(tr.Trip, cmp.Or(tr.target.Rect, layout.Square(tr.target.At, t.Token)), changed)
+		}
+		if way := tr.request.Way; way != nil {
+			until := changed
+			if enters := tr.Way != nil && tr.From == gatePlace; enters {
+				until = admitted
+			}
+			t.Wait(tr.request, tr.request.Token.Rect(way[len(way)-1], t.Token), arrivals[i], until)
+			t.Hide(departing(tr.origin, after), starts[i], changed)
+		}
+	}
+	return changed
+}
+
+// departing returns the ID of an item if the next state no longer has it in its place, or else "".
+func departing(item flow.Item, after *Diagram) string {
+	if moved, stays := after.sameItem(item); stays && moved.Place == item.Place && !moved.Done {
+		return ""
+	}
+	return item.ID
+}
+
 // change shows a state that no token brings, and returns when.
-func (t *planner) change(after *Diagram) float64 {
+func (t *planner) change(after *Diagram, leaving ...string) float64 {
 	at := t.End + diagram.SettleMs/2
-	t.settle(after, nil, at)
+	t.settle(after, leaving, at)
 	t.show(after, at)
 	t.End = at + diagram.SettleMs/2
 	t.previous = hop{}
@@ -196,25 +269,23 @@ func (t *planner) change(after *Diagram) float64 {
 }
 
 // bring sends a train of tokens, and returns when the next state is shown.
-func (t *planner) bring(train []trip, after *Diagram) (changed float64) {
+func (t *planner) bring(train []trip, after *Diagram, leaving []string) (changed float64) {
 	first, start := train[0].hop, t.End
-	staysPut := first.from == callerPlace || first.from == ServerPart
 	followsLast := first.from == t.previous.from && first.to == t.previous.to
-	if staysPut && followsLast && first.to != HeapPart {
+	if first.from == ServerPart && followsLast {
 		start = t.departed + diagram.TrainMs
 	}
-	var leaving []string
 	arrivals := make([]diagram.Arrival, len(train))
 	for i, tr := range train {
-		arrivals[i] = diagram.Arrival{Trip: tr.Trip, Place: tr.target.Rect}
-		if moved, stays := after.sameItem(tr.source); !stays || moved.Place != tr.source.Place || moved.Done {
-			arrivals[i].Leaves = tr.source.ID
-			leaving = append(leaving, tr.source.ID)
-		}
+		arrivals[i] = diagram.Arrival{Trip: tr.Trip, Leaves: departing(tr.source, after), Place: tr.target.Rect, StopsShort: tr.stopsShort}
+		leaving = append(leaving, arrivals[i].Leaves)
 		t.previous, t.departed = tr.hop, start+float64(i)*diagram.TrainMs
 	}
 	changed = t.Bring(arrivals, start)
 	t.settle(after, leaving, changed)
+	if share, crosses := t.laneCrossing(&train[0], after); crosses && len(train) == 1 {
+		t.recount(QueuePart, after, min(changed, start+share*(t.Arrived()-start)))
+	}
 	t.show(after, changed)
 	return changed
 }

@@ -28,14 +28,14 @@ func lastMotion(t *testing.T, room int, plan, header, commands string) motion {
 func TestTripsFollowTheEvents(t *testing.T) {
 	const classic = "engines: classic\n" + informerHeader
 	for name, c := range map[string]struct{ plan, header, commands, want string }{
-		"a merge":               {Workqueue, "", "Add a | Add a", "a caller>queue"},
-		"an Add of a held key":  {Workqueue, "", "Add a; W1 Get | Add a", "a caller>both"},
+		"a merge":               {Workqueue, "", "Add a | Add a", "a caller>gate, a gate>queue"},
+		"an Add of a held key":  {Workqueue, "", "Add a; W1 Get | Add a", "a caller>gate, a processing>both"},
 		"a requeue":             {Workqueue, "", "Add a; W1 Get; Add a | W1 Done a", "a both>queue"},
 		"an Add after ShutDown": {Workqueue, "", "ShutDown | Add a", "a caller>gate"},
 		"a retry": {Heap, "", "Add a; W1 Get; W1 fail | +1s run until idle; W1 Get; W1 fail",
-			"a heap>queue, a queue>processing, a processing>heap"},
+			"a heap>gate, a gate>queue, a queue>processing, a processing>heap"},
 		"an update": {All, classic, "start; run until idle | update p1@11; run until idle",
-			"p1 server>reflector, p1 reflector>fifo, p1 fifo>store, p1 store>handler h1, p1 handler h1>queue"},
+			"p1 server>reflector, p1 reflector>fifo, p1 fifo>store, p1 store>handler h1, p1 handler h1>gate, p1 gate>queue"},
 		"a tombstone": {FIFO, classic, "start; run until idle; partition; delete p2 | heal error(410); reflector read; run until list",
 			"p1 server>reflector, p1 reflector>fifo, p2 store>fifo"},
 	} {
@@ -51,7 +51,7 @@ func TestTheHandlerTurnsASquareIntoACircle(t *testing.T) {
 	trips := lastMotion(t, 0, All, "engines: atomic\n"+informerHeader, "start; run until idle | update p1@11; run until idle").Trips()
 	for i, trip := range trips {
 		body := trip.Shapes[0]
-		if isCircle := body.R == body.W/2; isCircle != (i == len(trips)-1) || body.Fill != trips[0].Shapes[0].Fill {
+		if isCircle := body.R == body.H/2; isCircle != (i >= len(trips)-2) || max(body.Fill, body.Stroke) != trips[0].Shapes[0].Fill {
 			t.Errorf("from %s to %s, the token is %v with the radius %v", trip.From, trip.To, body, body.R)
 		}
 	}
@@ -140,7 +140,7 @@ func TestALongStepFollowsAFewKeysAndSaysSo(t *testing.T) {
 	for _, fault := range m.GeometryFaults() {
 		t.Error(fault)
 	}
-	if !strings.Contains(m.Itinerary(), "handler controller0>queue") || !strings.Contains(draw.Lines(m.Held(0)), "only some") {
+	if !strings.Contains(m.Itinerary(), "gate>queue") || !strings.Contains(draw.Lines(m.Held(0)), "only some") {
 		t.Errorf("no key reaches the queue, or the diagram hides that it shows a sample: %s", m.Itinerary())
 	}
 }

@@ -44,7 +44,7 @@ func (m motion) startsWithATrip() bool {
 	}
 	opening := readBeats(m.step.Prev, m.events)[0]
 	isChange := func(e trace.Event) bool { return e.Op != trace.Step }
-	isFirstTrip := func(h hop) bool { return h.from == trips[0].From && h.to == trips[0].To }
+	isFirstTrip := func(h hop) bool { return h.from == trips[0].From && (h.to == trips[0].To || trips[0].To == gatePlace) }
 	return !slices.ContainsFunc(m.events[:opening.first], isChange) && slices.ContainsFunc(opening.hops, isFirstTrip)
 }
 

@@ -15,9 +15,12 @@ func (t *planner) settle(after *Diagram, travelling []string, end float64) {
 	var slides []diagram.Trip
 	for _, old := range t.shown.Items {
 		item, stays := after.sameItem(old.Item)
-		isToken := old.Rect.W == t.Token && item.Rect.W == t.Token
+		isToken := old.Rect.H == t.Token && item.Rect.H == t.Token
 		if !stays || !isToken || item.At == old.At || slices.Contains(travelling, old.ID) {
 			continue
+		}
+		if item.Rect.W < old.Rect.W { // it makes room
+			old.Token = old.Fit(t.Token, item.Rect.W)
 		}
 		slides = append(slides, diagram.Trip{ID: old.ID, Token: old.Token, Way: t.slideWay(old.Item, item, after)})
 	}
@@ -28,7 +31,7 @@ func (t *planner) settle(after *Diagram, travelling []string, end float64) {
 		}
 		labels := diagram.Labels(t.shown.Shapes, hidden...)
 		isBlocked := func(s diagram.Trip) bool {
-			return s.Way == nil || diagram.Clearance(s.Way, t.Token, labels) < diagram.Length(s.Way)
+			return s.Way == nil || s.Token.Clearance(s.Way, t.Token, labels) < diagram.Length(s.Way)
 		}
 		if !slices.ContainsFunc(slides, isBlocked) {
 			t.Slide(slides, end)
@@ -43,10 +46,7 @@ func (t *planner) slideWay(from, to flow.Item, after *Diagram) []layout.Point {
 	isHeld := from.Place == ProcessingPart || from.Place == BothPart
 	inColumn := isHeld && from.At.X == to.At.X && len(route(t.shown, after, from.Stop, to.Stop)) == 2
 	inRow := !isHeld && from.At.Y == to.At.Y && from.Siding == nil
-	switch {
-	case from.Place == HeapPart:
-		return route(t.shown, after, from.Stop, to.Stop)
-	case inColumn, inRow:
+	if inColumn || inRow || from.Place == HeapPart {
 		return []layout.Point{from.At, to.At}
 	}
 	return nil

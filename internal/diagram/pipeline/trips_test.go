@@ -60,6 +60,9 @@ func checkMotion(t *testing.T, name, plan string, steps []Step) (trips int) {
 			if fault := m.orderFault(); fault != "" && !m.isSample() {
 				faults = append(faults, fault)
 			}
+			if fault := m.truthFault(); fault != "" {
+				faults = append(faults, fault)
+			}
 			if faults != nil {
 				t.Errorf("%s, step %d, %s at %v px: %s", name, n, plan, v.W, faults[0])
 			}

@@ -56,7 +56,7 @@ func Rings(shapes []draw.Shape, key string) (rings []draw.Shape) {
 		if !ink.IsToken() {
 			ink = s.Stroke
 		}
-		if s.W < diagram.SmallToken { // a dot stands among others of its colour
+		if s.H < diagram.SmallToken { // a dot stands among others of its colour
 			rings = append(rings, around(s, 3, draw.Bg, 6), around(s, 3, draw.Text, 2))
 			continue
 		}
@@ -81,9 +81,14 @@ func badge(body *draw.Shape, following []draw.Shape) (shapes []draw.Shape) {
 
 // countdownWidth returns how far a countdown ring extends beyond a token, or 0. A mark must not hide it.
 func countdownWidth(shapes []draw.Shape, body *draw.Shape) float64 {
-	radius := body.W / 2
+	radius := body.H / 2
 	for i := range shapes {
 		s := &shapes[i]
+		gap := body.Y - s.Y
+		surrounds := gap > 0 && math.Hypot(body.X-s.X-gap, s.H-body.H-2*gap) < 1
+		if s.Kind == draw.Rect && s.Stroke == draw.Line && surrounds {
+			return gap // the dial of a wide token
+		}
 		isCountdown := s.Stroke == draw.Wait && (s.Kind == draw.Arc || s.Kind == draw.Circle)
 		if isCountdown && math.Hypot(s.X-body.X-radius, s.Y-body.Y-radius) < 1 {
 			return s.R - radius

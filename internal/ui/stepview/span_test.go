@@ -55,7 +55,7 @@ func TestATokenWaitsInExactlyTheSetsThatHoldItsKey(t *testing.T) {
 		if pause == 0 {
 			return
 		}
-		x, y := diagram.Position(diagram.FirstTrip(moves), pause)
+		x, y := diagram.Position(diagram.TripAt(moves, pause), pause)
 		for _, m := range moves {
 			if m.From == "" && len(m.Path) > 1 && diagram.Runs(&m, pause) {
 				t.Errorf("%s, step %d, %s:%d: %s stands between two places", l.ID, s.N, function, stop.Line, m.ID)
@@ -63,7 +63,7 @@ func TestATokenWaitsInExactlyTheSetsThatHoldItsKey(t *testing.T) {
 		}
 		acts := pic.Acts()
 		if arrival := acts[len(acts)-1]; arrival.Ms > 0 {
-			endX, endY := diagram.Position(diagram.FirstTrip(arrival.Plan()), arrival.Ms)
+			endX, endY := diagram.Position(diagram.TripAt(arrival.Plan(), arrival.Ms-0.1), arrival.Ms)
 			if math.Hypot(x-endX, y-endY) > 0.5 {
 				t.Errorf("%s, step %d, %s:%d: the token jumps when its motion ends", l.ID, s.N, function, stop.Line)
 			}
