@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -289,10 +290,11 @@ func (c *column) frameCell(r rect4, s, last *state.State, key string) {
 	}
 	label, room := []draw.Run{version}, r.w()-size-tokenGap
 	name := nameOrTag(token, shortName(c.s, key), textSize, room-draw.Width(label, textSize))
-	if !repeatsTag(name, token, size) {
+	token = token.Fit(size, size+room-draw.Width(label, textSize))
+	if size < diagram.SmallToken {
 		label = []draw.Run{name, version}
 	}
-	w := max(usualW, size+tokenGap+draw.Width(label, textSize))
+	w := max(usualW, token.Width(size)+tokenGap+draw.Width(label, textSize))
 	x := c.putToken(token, max(r.x0, r.cx()-w/2), r.cy(), size)
 	c.Fitted(x, r.cy()+textSize*.34, textSize, r.x1+tokenGap-x, draw.Start, draw.Text, label...)
 }

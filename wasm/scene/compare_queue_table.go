@@ -121,12 +121,13 @@ func (t *queueTable) keyRow(key string) {
 	t.write(passes, draw.Run{Text: is.passes, Bold: bold})
 }
 
-// key draws the circle of a key, and its name if that fits.
+// key draws the token of a key, or a dot and its name.
 func (t *queueTable) key(key string, r rect4) {
 	token, size := t.token(key), tokenSize(t.pitch)
 	token.IsKey = true
-	x := t.putToken(token, r.x0, r.cy(), size)
-	if name := nameOrTag(token, shortName(t.s, key), t.textSize, r.x1-x); !repeatsTag(name, token, size) {
+	x := t.putToken(token.Fit(size, r.w()-tokenGap), r.x0, r.cy(), size)
+	if size == tableDot {
+		name := nameOrTag(token, shortName(t.s, key), t.textSize, r.x1-x)
 		t.Words(x, r.cy()+t.textSize*.34, t.textSize, draw.Start, draw.Text, name)
 	}
 }

@@ -25,19 +25,15 @@ func tokenSize(pitch float64) float64 {
 
 // putToken draws a token that starts at x and has its middle at y. It returns where its label starts.
 func (c *column) putToken(t diagram.Token, x, y, size float64) float64 {
-	t.Paint(&c.Canvas, layout.Point{X: x + size/2, Y: y}, size)
-	return x + size + tokenGap
+	t.Paint(&c.Canvas, layout.Point{X: x + t.Width(size)/2, Y: y}, size)
+	return x + t.Width(size) + tokenGap
 }
 
-// nameOrTag returns a name in the colour of its token, or the tag if the name is wider than room.
+// nameOrTag returns a name in the colour of its token, shortened if it is wider than room.
 func nameOrTag(t diagram.Token, name string, textSize, room float64) draw.Run {
 	if name = draw.Plain(name); draw.TextWidth(name, textSize, true, false) > room {
-		name = t.Tag
+		t.MinText = textSize
+		name = t.Fit(diagram.SmallToken, room).Tag
 	}
 	return draw.Run{Text: name, Bold: true, Ink: t.Ink}
-}
-
-// repeatsTag reports whether a label says only what is written on a token of some size.
-func repeatsTag(label draw.Run, t diagram.Token, size float64) bool {
-	return size >= diagram.SmallToken && label.Text == t.Tag
 }

@@ -49,7 +49,7 @@ type keyToken struct {
 	tag *draw.Shape // nil for a dot
 }
 
-func (t keyToken) outline() layout.Rect { return layout.Square(t.Centre(), t.W+2*ghostRoom) }
+func (t keyToken) outline() layout.Rect { return t.Inset(layout.Even(-ghostRoom, -ghostRoom)) }
 
 // keyTokens lists the keys of a picture, without the outlines of those that have left.
 func keyTokens(shapes []draw.Shape) (all []keyToken) {
@@ -91,7 +91,7 @@ func newGhostPainter(shapes []draw.Shape) *ghostPainter {
 func (p *ghostPainter) outline(g keyToken) {
 	r := g.outline()
 	p.ID = "other:" + g.id
-	p.Box(r.X, r.Y, r.W, r.H, r.W/2, draw.None, g.ink, 2).Dash = [2]float64{5, 4}
+	p.Box(r.X, r.Y, r.W, r.H, r.H/2, draw.None, g.ink, 2).Dash = [2]float64{5, 4}
 	p.used = append(p.used, r)
 }
 
@@ -106,7 +106,7 @@ func (p *ghostPainter) tag(g keyToken, taken bool) {
 		p.label(g, tag)
 		return
 	}
-	p.Box(g.X, g.Y, g.W, g.H, g.W/2, draw.Bg, draw.None, 0) // keeps the track out of the tag
+	p.Box(g.X, g.Y, g.W, g.H, g.H/2, draw.Bg, draw.None, 0) // keeps the track out of the tag
 	p.Words(g.tag.X, g.tag.Y, g.tag.Size, draw.Middle, g.ink, tag)
 }
 

@@ -89,7 +89,7 @@ func TestEveryZoneKeepsBothEndsOfAPodName(t *testing.T) {
 }
 
 func podNameFault(shapes []draw.Shape) string {
-	tags := map[string]string{} // by key
+	tags := map[string]string{} // the key of each
 	for _, shape := range shapes {
 		label := said(shape)
 		if label == "" || !strings.Contains(shape.ID, "frontend") || strings.HasPrefix(label, "×") {
@@ -101,12 +101,10 @@ func podNameFault(shapes []draw.Shape) string {
 			}
 			continue
 		}
-		for key, tag := range tags {
-			if (key == shape.Key) != (tag == label) {
-				return fmt.Sprintf("%s has the tag %q, and %s has %q", key, tag, shape.Key, label)
-			}
+		if other, taken := tags[label]; taken && other != shape.Key {
+			return fmt.Sprintf("%s and %s are both %q", other, shape.Key, label)
 		}
-		tags[shape.Key] = label
+		tags[label] = shape.Key
 	}
 	if len(tags) == 0 {
 		return "no pod is drawn"

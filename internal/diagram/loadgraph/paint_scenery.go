@@ -21,16 +21,18 @@ func (p *painter) showScenery() {
 			paintRect(c, layout.Square(p.handler, 28), 8, draw.Plate, draw.Line)
 			c.Words(p.handler.X-20, p.handler.Y+8, textSize, draw.End, draw.Text2, draw.Regular(p.g.settings.Handler))
 		}
-		p.paintBox(c, flow.Box{Fill: draw.Plate, Edge: flow.QueueBox.Edge}, p.workqueue, "running.workqueue")
-		paintSet(c, p.dirty, draw.Lit, draw.Dirty, 0.5)
-		paintRect(c, p.lane, 7, draw.Plate, draw.Dirty).StrokeAlpha = 0.5
-		paintSet(c, p.heap, draw.WaitTint, draw.Wait, 0.25)
+		p.paintBox(c, flow.QueueBox, p.workqueue, diagram.WorkqueueTitle)
 		if isOutage {
+			diagram.PaintSets(c, p.dirty, rect{})
 			flow.Box{Fill: draw.Err, Edge: draw.Err}.Paint(c, p.processing)
 		} else {
-			paintSet(c, p.processing, flow.ReconcileBox.Fill, flow.ReconcileBox.Edge, 0.7)
+			diagram.PaintSets(c, p.dirty, p.processing)
 		}
 		p.paintTracks(c)
+		lane := diagram.PaintLane(c, p.lane)
+		lane.R = min(lane.R, p.token) // its dots reach into the corners
+		diagram.PaintHeapBox(c, p.heap)
+		diagram.PaintGate(c, pt(p.dirty.X, p.laneY), draw.Right, diagram.SmallToken)
 		if !p.hasCards {
 			paintRect(c, p.crew.Inset(layout.Even(-3, -2)), 6, draw.Plate, draw.Proc).StrokeAlpha = 0.45
 		}
@@ -49,12 +51,6 @@ func (p *painter) paintBox(c *draw.Canvas, box flow.Box, r rect, key string) {
 	c.Words(l.left, l.y, p.title, draw.Start, draw.Text, p.titleOf(key))
 }
 
-func paintSet(c *draw.Canvas, r rect, fill, edge draw.Ink, opacity float64) {
-	s := paintRect(c, r, 9, fill, edge)
-	s.FillAlpha = opacity
-	s.StrokeAlpha = 0.5
-}
-
 func (p *painter) paintTracks(c *draw.Canvas) {
 	const sign = 5.5
 	isLimited := p.g.settings.Handler == load.LimitedAdd
@@ -67,7 +63,6 @@ func (p *painter) paintTracks(c *draw.Canvas) {
 	diagram.Chevron(c, pt(p.getX, middle), draw.Down, sign)
 	diagram.Chevron(c, pt((p.heap.Right()+p.processing.X)/2, p.returnY), draw.Left, sign)
 	diagram.Chevron(c, pt(p.dueX, middle), draw.Up, sign)
-	diagram.Chevron(c, pt(p.dirty.X-3, p.laneY), draw.Right, sign)
 	if isLimited {
 		diagram.Chevron(c, pt(p.dueX, middle+14), draw.Down, sign)
 	}
@@ -80,7 +75,7 @@ func (p *painter) paintTracks(c *draw.Canvas) {
 // showLegend says what the dots and the tokens stand for.
 func (p *painter) showLegend() {
 	l := p.titleLine(p.workqueue)
-	l.left += diagram.TextWidth(p.title, p.titleOf("running.workqueue")) + 12
+	l.left += diagram.TextWidth(p.title, p.titleOf(diagram.WorkqueueTitle)) + 12
 	p.write(&l, draw.Start, draw.Text2, p.count("loadgraph.scale", p.key.scale))
 	sample, colours := "", ""
 	if t := &p.g.traffic; t.now < t.sampledUntil {

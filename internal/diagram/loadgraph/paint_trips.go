@@ -36,6 +36,8 @@ func (p *painter) wayOf(t *trip) []point {
 	switch {
 	case t.isThrough:
 		return append(way, p.way(getTrack)...)
+	case t.track <= dueTrack && t.event.IsMerged: // it ends at the gate
+		return diagram.Until(way, diagram.Length(way)-(p.lane.X-p.dirty.X)-diagram.GateGap-p.token/2)
 	case t.track <= dueTrack:
 		ahead := n.queued - n.low*oneIf(!t.event.IsLow)
 		return append(way, pt(p.laneAt(0).X-p.lengthOf(p.laneGrid, ahead), p.laneY))

@@ -4,6 +4,7 @@ import (
 	"math"
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/load"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -91,11 +92,9 @@ func (p *painter) showWorkers() {
 // showCard draws a worker with its key and its progress. A bar that would flicker is full and pale.
 func (p *painter) showCard(worker int) {
 	w, d, r := &p.g.run.Workers()[worker], p.workerDot(worker), p.card(worker)
-	bar := rect{X: r.X + r.W/7, Y: r.Y + math.Round(r.H*0.74), W: r.W * 5 / 7, H: math.Round(r.H / 9)}
-	p.layers = append(p.layers, p.piece("card", "card", func(c *draw.Canvas) {
-		paintRect(c, r, min(8, r.W/4), draw.Plate, draw.Proc).StrokeAlpha = 0.45
-		paintRect(c, bar, bar.H/2, draw.Body, draw.None)
-	}))
+	card := diagram.WorkerCard{Rect: r}
+	bar := card.Bar()
+	p.layers = append(p.layers, p.piece("card", "card", card.Paint))
 	at, size := p.seat(worker)
 	p.pass("worker", d.look(), at, func(c *draw.Canvas) { d.paint(c, point{}, size) })
 
@@ -112,5 +111,8 @@ func (p *painter) showCard(worker int) {
 	if w.IsThrottled {
 		ink = draw.Neutral
 	}
-	p.pass("progress", look, point{}, func(c *draw.Canvas) { paintRect(c, bar, bar.H/2, ink, draw.None).Alpha = opacity })
+	p.pass("progress", look, point{}, func(c *draw.Canvas) {
+		diagram.PaintProgress(c, bar, ink, 1)
+		c.Out[0].Alpha = opacity
+	})
 }

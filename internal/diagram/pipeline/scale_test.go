@@ -39,7 +39,11 @@ func TestFiftyThousandKeysAreCountedExactly(t *testing.T) {
 		for _, fault := range append(labelFaults(d), countFaults(d, step.State)...) {
 			t.Errorf("%v px: %s", width, fault)
 		}
-		if !strings.Contains(draw.Lines(d.Shapes), "position 25,001") {
+		text := "" // the label can wrap
+		for _, s := range d.Shapes {
+			text += label(s) + " "
+		}
+		if !strings.Contains(text, "position 25,001") {
 			t.Errorf("%v px: the subject is not drawn with its position", width)
 		}
 	}
