@@ -241,7 +241,7 @@ func (p *parser) limiter(words []string) (err error) {
 			c.FastSlow.Attempts, err = quantity.Count(value)
 			good = c.FastSlow.Attempts > 0
 		case "qps":
-			c.QPS, err = quantity.Rate(value)
+			c.QPS, err = p.readQPS(value)
 			good = c.QPS > 0 && c.QPS <= maxQPS
 		case "burst":
 			c.Burst, err = quantity.Count(value)

@@ -23,6 +23,17 @@ func (p *parser) failValue(err error, format string, args ...any) error {
 	return p.fail("%w", quantity.Explain(err, fmt.Errorf(format, args...)))
 }
 
+// readQPS reads a rate. Stored scenarios can have a fraction such as 2.500, so that gets only a warning.
+func (p *parser) readQPS(text string) (float64, error) {
+	qps, err := quantity.Rate(text)
+	fraction, notFraction := strconv.ParseFloat(text, 64)
+	if ambiguous := quantity.Ambiguous(err); ambiguous != nil && notFraction == nil {
+		p.warn("fraction", strings.Join(ambiguous.Readings[:], " / "))
+		return fraction, nil
+	}
+	return qps, err
+}
+
 // readSeed reads a count, or any uint64.
 func readSeed(text string) (uint64, error) {
 	if n, err := quantity.Count(text); n >= 0 && !errors.Is(err, quantity.ErrRange) {

@@ -107,3 +107,13 @@ func TestNeighboursOfANumberKeepTheirMeaning(t *testing.T) {
 		t.Errorf("the default period after that of a kind: %v", err)
 	}
 }
+
+func TestAStoredFractionKeepsItsMeaningAndGetsAWarning(t *testing.T) {
+	l, err := Parse("x.iq", "id: x\nlimiter: qps=2.500 burst=1\n\nAddRateLimited a")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := fmt.Sprint(l.Warnings("en")); l.config.QPS != 2.5 || !strings.Contains(got, "2.5 / 2500") {
+		t.Errorf("qps is %v, with the warnings %s", l.config.QPS, got)
+	}
+}

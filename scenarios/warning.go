@@ -21,6 +21,7 @@ var warningTexts = map[string]string{
 	"func":       "{word} does not run in this scenario, so its listing never appears: check the name, the engine and the queue",
 	"step-func":  "{word} does not run in the step above: move this line below the step that calls it",
 	unplacedNote: "this note is not shown: {word}",
+	"fraction":   "the dot in qps is read as a decimal point: write the value that you mean, {word}",
 	"yaml":       "these lines set no fields: {word}",
 	"path":       "a path on this line matches no object: did you mean {word}?",
 	"identity":   "the command overrides the name, namespace or node in the YAML: to keep them, write {word}",

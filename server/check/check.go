@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/versions"
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/cli/heartbeat"
 	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
@@ -172,12 +173,16 @@ func check(f flags, args []string, cmd *cobra.Command) error {
 	if f.update && slices.Contains(names, "-") {
 		out = cmd.ErrOrStderr() // standard output is the new text
 	}
+	progress := cmd.ErrOrStderr()
+	if f.quiet {
+		progress = io.Discard
+	}
 	bad, untried, unread := 0, 0, false
 	for _, name := range names {
 		s, err := cli.Read(name, stdin)
 		if err == nil {
 			var good bool
-			if good, err = f.checkOne(s, out, stdout); err == nil {
+			if good, err = f.checkOne(s, out, stdout, progress); err == nil {
 				var holds bool
 				if holds, err = there.check(s, on, out); err == nil && good && holds {
 					continue
@@ -212,7 +217,7 @@ func check(f flags, args []string, cmd *cobra.Command) error {
 }
 
 // checkOne reports whether the scenario holds; an error is why it cannot be told.
-func (f flags) checkOne(s cli.Script, out, stdout io.Writer) (good bool, err error) {
+func (f flags) checkOne(s cli.Script, out, stdout, progress io.Writer) (good bool, err error) {
 	if loadfile.Is(s.Text) {
 		err = f.checkLoad(s, out, stdout)
 		return err == nil, err
@@ -221,7 +226,9 @@ func (f flags) checkOne(s cli.Script, out, stdout io.Writer) (good bool, err err
 	if err != nil {
 		return false, err
 	}
+	stop := heartbeat.Start(progress, s.Name, "en")
 	runs, failures, err := play(l)
+	stop()
 	changed := 0
 	if f.update && err == nil {
 		if l, failures, changed, err = updated(s, l, runs, failures, stdout); err != nil {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/cli/heartbeat"
 	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
 	"github.com/informerscope/informerscope/internal/input"
@@ -73,7 +74,9 @@ func Film(cmd *cobra.Command, name, engine, queue, lang string) (f *film.Film, s
 	}
 	Warn(cmd.ErrOrStderr(), l, lang)
 	if l, engine, err = On(l, engine, queue); err == nil {
+		stop := heartbeat.Start(cmd.ErrOrStderr(), name, lang)
 		f, err = film.Record(l, engine)
+		stop()
 	}
 	if err != nil && f != nil && l.Program() != nil && f.Run.Recorder.Len() > maxFailedEvents {
 		f = nil
