@@ -51,6 +51,8 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 	// These tests name the versions of recorded programs, which do not follow ours.
 	otherVersions := []string{"internal/recorder/gobuild/gobuild_test.go", "internal/cli/runcmd/modes_test.go", "internal/cli/runcmd/versions_test.go",
 		"internal/cli/runcmd/commands_test.go", "internal/cli/runcmd/types_test.go", "internal/analysis/markdown/markdown_test.go"}
+	// The line numbers in users' files keep their version after an upgrade.
+	otherVersions = append(otherVersions, "internal/upstream/numbering.go", "internal/upstream/numbering_test.go")
 	for _, name := range tracked(t) {
 		ext := path.Ext(name)
 		if slices.Contains(otherVersions, name) {

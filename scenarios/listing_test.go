@@ -107,12 +107,12 @@ func TestErrorsInFunctionsAndNotes(t *testing.T) {
 
 func TestANoteThatCannotBePlacedIsAWarning(t *testing.T) {
 	for line, want := range map[string][2]string{
-		"@@note Typed.Add:252 Late.":        {"its lines are 227 to 251 of util/workqueue/queue.go", "第 227 到 251 行"},
-		"@@note Typed.Add:3 Relative.":      {"Typed.Add has no line 3", "没有第 3 行"},
-		"@@note Typed.Dnoe:245 Typo.":       {`did you mean "Typed.Done"`, "没有函数"},
-		"@@note Typed.Add:245@v0.99.0 New.": {`"v0.99.0" are unknown`, "无法识别"},
+		"@@note Typed.Add:252 Late.":       {"its lines are 227 to 251 of util/workqueue/queue.go", "第 227 到 251 行"},
+		"@@note Typed.Add:3 Relative.":     {"Typed.Add has no line 3", "没有第 3 行"},
+		"@@note Typed.Dnoe:245 Typo.":      {`did you mean "Typed.Done"`, "没有函数"},
+		"@@note Typed.Add:245@v9.9.9 New.": {`"v9.9.9" are unknown`, "无法识别"},
 	} {
-		l, err := Parse("x.iq", "id: x\n\nAdd a\n"+line+"\n@@note Typed.Add:249@v0.37.2 Kept.\n")
+		l, err := Parse("x.iq", "id: x\n\nAdd a\n"+line+"\n@@note Typed.Add:249@"+ClientGo+" Kept.\n")
 		if err != nil || !l.HasUnplacedNotes() {
 			t.Fatalf("%s: got %v, want a warning", line, err)
 		}

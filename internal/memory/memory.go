@@ -34,12 +34,15 @@ func Watch() {
 }
 
 // Exhausted reports whether live objects nearly fill the memory. It is false without Watch.
-func Exhausted() bool {
+func Exhausted() bool { return Lacks(0) }
+
+// Lacks reports whether so many more bytes would exhaust the memory.
+func Lacks(bytes int64) bool {
 	most := limit.Load()
-	if most == 0 || Heap() <= most {
+	if most == 0 || Heap()+bytes <= most {
 		return false
 	}
 	// Stop a little early, so that work near the limit does not collect garbage at every call.
 	runtime.GC()
-	return Heap() > most*95/100
+	return Heap()+bytes > most*95/100
 }

@@ -21,4 +21,7 @@ func TestOnlyLiveObjectsExhaustTheMemory(t *testing.T) {
 	if Exhausted() {
 		t.Error("garbage exhausts the memory")
 	}
+	if !Lacks(size) {
+		t.Error("more bytes than the limit fit")
+	}
 }

@@ -12,16 +12,19 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
+	loopengine "github.com/informerscope/informerscope/internal/controlloop/engine"
 	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/memory"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/text"
-	"github.com/spf13/cobra"
 )
 
 // Lesson finds what a person named: a lesson of the course by its id, place or number, a file, or -
@@ -53,7 +56,7 @@ func load(name string, stdin io.Reader, traces bool) (*scenarios.Lesson, *input.
 
 // Film loads a lesson, a scenario, a trace or kubectl output, and prints any warnings. The source is
 // the resource that a trace names. If a scenario fails part way, Film returns the completed steps
-// together with the error, unless the run is very large.
+// together with the error, unless there is no memory to show them.
 func Film(cmd *cobra.Command, name, engine, queue, lang string) (f *film.Film, source trace.Source, err error) {
 	l, t, err := load(name, cmd.InOrStdin(), true)
 	if err != nil {
@@ -75,15 +78,15 @@ func Film(cmd *cobra.Command, name, engine, queue, lang string) (f *film.Film, s
 	if l, engine, err = On(l, engine, queue); err == nil {
 		f, err = film.Record(l, engine)
 	}
-	if err != nil && f != nil && l.Program() != nil && f.Run.Recorder.Len() > maxFailedEvents {
-		f = nil
+	if f != nil && l.Program() != nil && memory.Lacks(int64(f.Run.Recorder.Len())*analysisBytesPerEvent) {
+		tooLarge := &scenarios.Error{File: l.File, Text: "the run needs more memory than is available: " + loopengine.LoadAdvice}
+		f, err = nil, cmp.Or[error](err, tooLarge)
 	}
 	return f, source, translated(err, lang)
 }
 
-// maxFailedEvents is the size above which a control loop that failed gives only its error. Showing any step
-// analyses the whole run, and a run that reached a limit leaves no memory for that.
-const maxFailedEvents = 500_000
+// analysisBytesPerEvent estimates the memory for showing a control loop. Showing any step analyses the whole run.
+const analysisBytesPerEvent = 64
 
 // translated returns a scenario's error in a language, and any other error unchanged.
 func translated(err error, lang string) error {
