@@ -139,3 +139,17 @@ func TestTheSizeOfARunIsNotOverestimated(t *testing.T) {
 		}
 	}
 }
+
+func TestALargeBurstDoesNotHideAnOverload(t *testing.T) {
+	study := studied(asked(t, "client-limit objects=100 poll=10s burst=1000"))
+	if !study.Base.IsEndless || study.Limit != study.Trial(load.HigherQPS) {
+		t.Errorf("10 calls a second at QPS 5: endless is %v, and the limit is %+v", study.Base.IsEndless, study.Limit)
+	}
+}
+
+func TestKeysInBackoffDoNotStarveBehindTheClientLimit(t *testing.T) {
+	r := load.Simulate(asked(t, "outage objects=51 workers=52 reconcile=501ms handler=AddRateLimited poll=3s calls=2.5 qps=14 burst=350"))
+	if r.IsStarving || r.Unfinished > 0 {
+		t.Errorf("starving is %v, and %d objects are unfinished", r.IsStarving, r.Unfinished)
+	}
+}

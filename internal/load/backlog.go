@@ -44,6 +44,7 @@ func (r *Run) watchBacklog() {
 	}
 	if depth == 0 {
 		r.emptyAt = r.now
+		b.repeats = 0 // no key starves in an empty queue
 	}
 	b.isOpen = depth > 0 || r.now < r.throttledUntil
 	if r.end == Forever && r.isSettled() {
@@ -62,7 +63,7 @@ func (r *Run) isSettled() bool {
 		return r.isEndless()
 	}
 	// The first round can use the client's burst, so frequent polls and resyncs need later rounds too.
-	return s.isLight() || r.now >= r.result.Drain+2*s.period()
+	return s.isLight() || r.now >= r.result.Drain+2*s.period()+s.burstTime()
 }
 
 // isEndless reports whether polls or resyncs have kept the backlog from ending for two rounds of all objects.

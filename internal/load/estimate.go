@@ -43,6 +43,17 @@ func (s *Settings) roundsPerSecond() (rate float64) {
 	return rate
 }
 
+// burstTime returns how long the client's burst can hide that polls or resyncs exceed its QPS, or 0 if they do not.
+// The load must have a period.
+func (s *Settings) burstTime() time.Duration {
+	demand := float64(s.Objects) * s.Calls / (s.period().Seconds() + s.meanWork())
+	if !s.HasClientLimit() || demand <= s.QPS {
+		return 0
+	}
+	seconds := min(float64(s.Burst)/(demand-s.QPS), quickSteps/demand, MaxDuration.Seconds()/2)
+	return time.Duration(seconds * float64(time.Second))
+}
+
 // isLight reports whether polls and resyncs leave the controller idle for most of the time.
 func (s *Settings) isLight() bool { return s.period() == 0 || s.period() > 2*s.round() }
 

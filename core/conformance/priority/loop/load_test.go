@@ -34,7 +34,7 @@ func randomLoad(seed uint64) load.Settings {
 	s.Work = upTo(time.Second)
 	s.SlowEvery = r.IntN(2) * r.IntN(20)
 	s.SlowWork = upTo(5 * time.Second)
-	s.Calls = []float64{0, 1, 2, 2.5}[r.IntN(4)]
+	s.Calls = float64(r.IntN(4))
 	s.QPS = float64(r.IntN(2)) * perSecond()
 	s.Burst = 1 + r.IntN(20)
 	s.Queue = oneOf("queue")
