@@ -13,9 +13,8 @@ import (
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
-// leave stops everything that the previous page started.
-func (r *Router) leave(previous screen.Screen) {
-	r.Stop()
+// closeDialogs closes the dialogs that remember steps of the run behind them.
+func (r *Router) closeDialogs() {
 	if r.Share.State.Open {
 		r.Send(share.ShareClosed{})
 		r.Send(share.CloseShare{})
@@ -24,6 +23,12 @@ func (r *Router) leave(previous screen.Screen) {
 		r.Explorer.UpdateOrders(interleavings.Close{})
 		r.Explorer.UpdateOrders(interleavings.Closed{})
 	}
+}
+
+// leave stops everything that the previous page started.
+func (r *Router) leave(previous screen.Screen) {
+	r.Stop()
+	r.closeDialogs()
 	previous.Update(screen.Leave{})
 	if r.Live.Model != nil { // a caller has assigned State.Live or State.Hash
 		r.Live.Update(screen.Leave{})
@@ -49,6 +54,7 @@ func (r *Router) open(m screen.Opened) {
 	keepsRoom := hash.Of != "" && wasPresenting
 	room := hash.Exercise != "" && (hash.Present || keepsRoom)
 	hash.Present = hash.Present && !room
+	turn := r.Hash.Turn
 	r.EndTurn()
 	r.Playground.Park()
 	was := *r.Hash
@@ -71,6 +77,9 @@ func (r *Router) open(m screen.Opened) {
 	if !r.Current().Update(screen.Stay{Was: was}) {
 		r.leave(previous)
 		r.Reopen()
+	}
+	if hash.Turn != turn { // the screen can stay, but its run is another
+		r.closeDialogs()
 	}
 	r.Comparison.OnlyItsQueue()
 	r.Comparison.OnlyBeside()

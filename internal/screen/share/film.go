@@ -118,6 +118,9 @@ func (dl *Dialog) Films() (first, last int, says string, fits, ok bool) {
 		return 0, 0, "", false, false
 	}
 	first, last = of.Line.First(), of.Line.Last()
+	if f := dl.State.Film; f.From < first || f.To > last { // a file or a host page has replaced the run
+		dl.filmAll()
+	}
 	f := dl.State.Film
 	takes := time.Duration(0)
 	n := f.To - f.From + 1
