@@ -20,18 +20,25 @@ const (
 type fact struct {
 	trace.Event
 	message string // after "loop.step."
+	text    string // replaces the message
 	weight  int    // the heaviest facts are mentioned
 	count   int    // similar events of the step
 
 	shortest, longest int64 // of the delays, in ns
 }
 
-// Caption says what the current step did: its first event and its most important ones, in order, with the
-// most important in bold. It returns "" if nothing is worth mentioning.
+// Caption says what the current step did: the outcome of its reconciles, or else its first event and its most
+// important ones. The sentences are in order, with the most important in bold.
+// It returns "" if nothing is worth mentioning.
 func Caption(m Moment, lang string) string {
-	l, facts := language(lang), m.facts()
+	l, facts := language(lang), changesFirst(m.facts())
 	if len(facts) == 0 {
 		return ""
+	}
+	isBrief := len(facts) < maxSentences
+	if summary := m.sumUp(l, facts); summary != nil {
+		facts = summary
+		isBrief = false
 	}
 	rest := facts[1:]
 	sort.SliceStable(rest, func(i, j int) bool { return rest[i].weight > rest[j].weight })
@@ -39,7 +46,7 @@ func Caption(m Moment, lang string) string {
 		facts[0], rest[0] = rest[0], facts[0]
 	}
 	for n := min(len(facts), maxSentences); ; n-- {
-		caption := m.compose(l, append([]fact(nil), facts[:n]...), len(facts) < maxSentences && n == len(facts))
+		caption := m.compose(l, append([]fact(nil), facts[:n]...), isBrief && n == len(facts))
 		if n == 1 || draw.TextWidth(caption, 1, false, false) <= maxCaptionEm {
 			return caption
 		}
@@ -281,6 +288,9 @@ func (m *Moment) writeAt(seq uint64) analysis.WriteID {
 }
 
 func (m *Moment) sentence(l language, f fact) string {
+	if f.text != "" {
+		return f.text
+	}
 	rec := m.System.Recorder()
 	component := rec.ComponentOf(f.Part)
 	if f.message == "delayed.range" {
@@ -293,6 +303,11 @@ func (m *Moment) sentence(l language, f fact) string {
 		what, _, _ = m.describeWrite(l, m.writeAt(f.Seq))
 	case trace.WriteDone:
 		what, outcome, _ = m.describeWrite(l, m.writeAt(rec.CauseOf(f.Seq)))
+	case trace.ServerPut:
+		what, outcome = soleField(rec, f.Event)
+		if what != "" && f.message == "updated" && f.count == 1 {
+			f.message = "updated.field"
+		}
 	case trace.CacheList:
 		lookup, _ := lookupAfter(rec, f.Seq)
 		what = draw.Int(lookup.Examined())

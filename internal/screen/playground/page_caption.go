@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -62,6 +63,13 @@ func (p *Page) StepCaption(n int) string {
 	h := p.Head()
 	m := p.MomentAt(n)
 	isEnd := n == h.Line.Last() && m.Part == 0
+	if h.Fixing() && m.Part == 0 {
+		for _, f := range h.BaseRun.Failures {
+			if f.Step == n {
+				return p.T("loop.exercise.failed", "text", loopplay.Reason(f, p.Lang()))
+			}
+		}
+	}
 	switch {
 	case h.Base != nil && n <= h.Told() && p.Teller().Beat(m) != "":
 		return p.Teller().Tale(m)

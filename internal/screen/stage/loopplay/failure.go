@@ -9,8 +9,13 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// Sentence says in words why an exercise's test failed.
+// Sentence says at which step an exercise's test failed, and why.
 func Sentence(l *scenarios.Lesson, f scenarios.Failure, lang string) string {
+	return text.In(lang, "loop.failure", "n", strconv.Itoa(f.Step), "step", l.Label(lang, f.Label), "text", Reason(f, lang))
+}
+
+// Reason says in words why an exercise's test failed.
+func Reason(f scenarios.Failure, lang string) string {
 	view, want, _ := strings.Cut(f.Item, "=")
 	_, got, _ := strings.Cut(f.Got, "=")
 	value := func(s string) string {
@@ -38,6 +43,5 @@ func Sentence(l *scenarios.Lesson, f scenarios.Failure, lang string) string {
 		key, field, _ = strings.Cut(key, ".")
 		message, what = "field", object+" "+key
 	}
-	return text.In(lang, "loop.failure", "n", strconv.Itoa(f.Step), "step", l.Label(lang, f.Label),
-		"text", text.In(lang, "loop.failure."+message, "what", what, "field", field, "want", value(want), "got", value(got)))
+	return text.In(lang, "loop.failure."+message, "what", what, "field", field, "want", value(want), "got", value(got))
 }
