@@ -28,7 +28,7 @@ var screens = []screen{
 	{name: "teach", hash: "p=teach", ready: `document.querySelector('.notes')`},
 	{name: "class", hash: "p=teach&of=queue", ready: `document.querySelectorAll('.replies dt').length > 12`},
 	{name: "quiz", hash: "p=quiz&of=queue&seed=1", ready: `document.querySelector('#quiz-still svg')`},
-	{name: "quiz, answered", hash: "p=quiz&of=informer&seed=1", ready: `document.querySelector('[data-answer]')`, js: `document.querySelector('[data-answer]').click()`, done: `document.querySelector('#quiz-next:not([hidden])')`},
+	{name: "quiz, answered", hash: "p=quiz&of=informer&seed=1", ready: `document.querySelector('#quiz-question')`, js: `document.querySelector('[data-answer]')?.click()`, done: `document.querySelector('#quiz-next:not([hidden])')`},
 	{name: "lab", hash: "p=lab", ready: `document.querySelector('.lab .points')`},
 	{name: "result", hash: "p=result", ready: `document.querySelector('table.result')`},
 	{name: "start", hash: "s=dirty-and-processing", ready: onStage},

@@ -11,15 +11,17 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/search"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // Course is the user's way through the lessons.
 type Course struct {
 	*stage.Stage
-	done   *progress.Record
-	erased *progress.Record // by the last reset, until it is undone
-	notes  teacherNotes
+	done       *progress.Record
+	erased     *progress.Record // by the last reset, until it is undone
+	erasedWork []effect.Keep    // restores the quizzes and exercises of erased
+	notes      teacherNotes
 }
 
 // Update handles a message of this package, and reports whether msg is one.

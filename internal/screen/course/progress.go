@@ -37,15 +37,26 @@ func (co *Course) KeepProgress() {
 	co.Emit(effect.Keep{Name: progressKey, Text: co.Progress().String()})
 }
 
-// ForgetAll erases the user's progress.
+// ForgetAll erases the user's progress, with the work on quizzes and exercises.
 type ForgetAll struct{}
 
 func (ForgetAll) do(co *Course) {
 	if co.Progress().Any() {
 		co.erased = co.done
+		co.erasedWork = nil
 	}
 	co.done = progress.Parse("")
 	co.Emit(effect.Keep{Name: progressKey})
+	keys := quiz.AttemptKeys()
+	for _, x := range scenarios.Exercises() {
+		keys = append(keys, progress.ExerciseKey(x.ID))
+	}
+	for _, key := range keys {
+		if work := co.Kept(key); work != "" {
+			co.erasedWork = append(co.erasedWork, effect.Keep{Name: key, Text: work})
+			co.Emit(effect.Keep{Name: key})
+		}
+	}
 }
 
 // UndoReset restores the progress that ForgetAll erased, and keeps what was completed since.
@@ -56,7 +67,12 @@ func (UndoReset) do(co *Course) {
 		return
 	}
 	co.done = progress.Parse(co.Progress().String() + " " + co.erased.String())
-	co.erased = nil
+	for _, work := range co.erasedWork {
+		if co.Kept(work.Name) == "" {
+			co.Emit(work)
+		}
+	}
+	co.erased, co.erasedWork = nil, nil
 	co.KeepProgress()
 }
 

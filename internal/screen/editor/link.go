@@ -2,17 +2,8 @@ package editor
 
 import "github.com/informerscope/informerscope/internal/ui/effect"
 
-// The keys in the tab's storage. The translation is stored after a line with the scenario's id.
-const (
-	TextKey        = "informerscope.draft"
-	TranslationKey = "informerscope.draft.prose"
-)
-
-const (
-	// MaxLink limits the compressed text and translation in a link, in bytes.
-	MaxLink   = 8 << 10
-	maxStored = 2 << 20
-)
+// MaxLink limits the compressed text and translation in a link, in bytes.
+const MaxLink = 8 << 10
 
 // link is the compressed text that the page's URL carries.
 type link struct {
@@ -22,7 +13,7 @@ type link struct {
 }
 
 type (
-	// Share is the message that stores the text for a reload, and puts it into the link.
+	// Share is the message that puts the text into the link.
 	Share struct{}
 	// Compress is the effect that compresses a text and its translation. The host answers with [Compressed].
 	Compress struct {
@@ -60,20 +51,7 @@ func (m *Model) share() {
 		request.Prose = m.Prose
 	}
 	m.emit(request)
-	m.store(TextKey, "", m.Text)
-	// Otherwise the stored translation stays. It may belong to this text, which is invalid for the moment.
-	if m.File != nil && m.Prose != "" {
-		m.store(TranslationKey, m.File.ID+"\n", m.Prose)
-	}
-}
-
-// store saves a text after a header, or deletes the key if the text is too long.
-func (m *Model) store(key, header, text string) {
-	store := effect.Keep{Tab: true, Name: key}
-	if len(text) <= maxStored {
-		store.Text = header + text
-	}
-	m.emit(store)
+	m.storeTranslation()
 }
 
 func (m *Model) compressed(msg Compressed) {

@@ -7,7 +7,6 @@
 package editor
 
 import (
-	"cmp"
 	"strconv"
 	"strings"
 	"time"
@@ -72,6 +71,7 @@ type Model struct {
 	link        link
 	lesson      string // the id of the built-in lesson that was opened
 	example     string // the text that an empty editor started with
+	earlier     string // the draft that another text replaced
 	shownText   string // the text of the host's diagram
 	runner      runner
 	subjects    subjectWarnings
@@ -144,6 +144,10 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 	switch msg := msg.(type) {
 	case Open:
 		m.open(env, msg)
+	case startOver:
+		m.startOver(env)
+	case restoreDraft:
+		m.open(env, Open{Text: m.earlier})
 	case Clear:
 		*m = Model{link: link{requests: m.link.requests, stale: m.link.stale}}
 	case LanguageChanged:
@@ -184,9 +188,6 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 
 func (m *Model) emit(e effect.Effect) { m.effects = append(m.effects, e) }
 
-// Draft returns the text to open if the link names none: the current text, or the text from before a reload.
-func (m *Model) Draft(env Env) string { return cmp.Or(m.Text, env.Stored(TextKey)) }
-
 func (m *Model) open(env Env, msg Open) {
 	before := *m
 	*m = Model{Text: msg.Text, Origin: msg.Origin, lesson: msg.Lesson, link: link{requests: before.link.requests}}
@@ -197,7 +198,8 @@ func (m *Model) open(env Env, msg Open) {
 		m.Asks = before.Asks
 		m.translation = before.translation
 	}
-	if m.Text == "" {
+	m.setDraftAside(env)
+	if m.Text == "" || msg.Origin == "" && m.Text == before.example {
 		m.example = example(env.Say)
 		m.Text = m.example
 	} else if m.Origin == "" {
@@ -234,11 +236,12 @@ func (m *Model) translateExample(env Env) {
 	m.parseAndRun(env)
 }
 
-// changed forgets what belonged to the earlier text or translation.
+// changed stores the text for a reload, and forgets what belonged to the earlier text or translation.
 func (m *Model) changed() {
 	m.Origin, m.Said, m.Ran = "", nil, nil
 	m.link.text, m.link.translation = "", ""
 	m.emit(Changed{})
+	m.store(TextKey, "", m.Text)
 	m.shareLater()
 }
 

@@ -93,7 +93,7 @@ func (p *Page) Update(msg screen.Msg) bool {
 		p.Apply(Restart{})
 	case Typed:
 		p.typed(m)
-	case Cursor, ToLine, Fill, RunAll, Stop, Translate, TypedTranslation, Compressed:
+	case Cursor, ToLine, Fill, RunAll, Stop, Translate, TypedTranslation, Compressed, startOver, restoreDraft:
 		p.Apply(msg)
 	case Save:
 		p.Send(screen.Take(m))

@@ -48,6 +48,7 @@ func (m *Model) updateTranslation(env Env, msg any) {
 		m.emit(effect.SkipRender{})
 		if msg.Text != m.Prose && !m.Asks {
 			m.Prose = msg.Text
+			m.storeTranslation()
 			m.changed() // or else a reload would restore the lesson's own translation
 			m.runLater()
 		}

@@ -75,6 +75,8 @@ func (s Screen) tools() *dom.Node {
 		s.FileChooser,
 		button("file-iq", say("edit.save"), Save{"iq"}),
 		button("beside", say("edit.beside"), Translate{}).Aria("pressed", s.Beside),
+		button("edit-start-over", say("ex.anew"), startOver{}).Hidden(s.Text == s.example || s.Text == ""),
+		button("edit-restore", say("edit.restore"), restoreDraft{}).Hidden(s.earlier == "" || s.earlier == s.Text),
 		dom.Span().Class("busy").Hidden(s.runner.current == nil).Body(button("edit-stop", say("edit.stop"), Stop{})),
 	)
 }

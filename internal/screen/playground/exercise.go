@@ -41,6 +41,13 @@ func (Hint) do(ex *Exercise) {
 }
 
 func (Solve) do(ex *Exercise) {
+	ex.solve()
+	if ex.Practice.Told && ex.Head() != nil {
+		ex.draft = ex.currentDraft() // looking at the solution leaves the user's own attempt in the storage
+	}
+}
+
+func (ex *Exercise) solve() {
 	if ex.Head().Fixing() {
 		ex.Practice.Told = true
 		ex.Loop.Editor.Replace(ex.Head().Exercise.Fixed())
@@ -112,7 +119,7 @@ func newExercise(x *scenarios.Exercise, engine string) (*stage.Playhead, error) 
 
 // startPractice resets the progress, and checks whether the link's commands have reached the goal.
 func (ex *Exercise) startPractice() {
-	*ex.Practice = Practice{}
+	*ex.Practice = Practice{Told: ex.draft.told}
 	if h := ex.Head(); h.Fixing() {
 		ex.checkGoal()
 	} else if h.Exercise != nil {

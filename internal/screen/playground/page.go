@@ -31,6 +31,7 @@ type Page struct {
 
 	actions *Controls // of the last render, or nil
 	parked  parkedModes
+	draft   draft // as it was opened or last stored
 }
 
 // NewPage completes a page with its parts.
@@ -51,6 +52,10 @@ func (p *Page) Update(msg screen.Msg) bool {
 		p.actions = nil
 	case screen.Open:
 		p.open()
+	case screen.Changed:
+		p.keepDraft()
+	case discardTyped:
+		p.discardTyped()
 	case screen.Fold:
 		return p.fold(m.What)
 	case stage.Click:

@@ -81,12 +81,12 @@ func (p *Page) applyProgram() {
 	p.rest()
 	h.Speed = old.Speed
 	p.SetHead(h)
+	if old.Exercise == nil && isPreset(p.Hash.Program) { // the text is now the user's own controller
+		p.dropDraft(programKey(p.Hash.Program))
+	}
 	p.Hash.Program = e.Text
 	if h.Fixing() {
-		h.Seek(h.Line.Last())
-		if failures := h.BaseRun.Failures; len(failures) > 0 {
-			h.Seek(failures[0].Step)
-		}
+		seekVerdict(h)
 		p.Practice.Reached = false
 		p.Exercise.checkGoal()
 		return
@@ -96,6 +96,14 @@ func (p *Page) applyProgram() {
 	h.Follow(h.Session.Branch().Last())
 	if len(skipped) > 0 {
 		p.Say(tell.Message("set.passed", "n", strconv.Itoa(h.Step), "passed", text.Visible(tell.Middle(strings.Join(skipped, "; "), quiz.MaxViewLength))), true)
+	}
+}
+
+// seekVerdict goes to the first step at which an exercise's test fails, or else to its last step.
+func seekVerdict(h *stage.Playhead) {
+	h.Seek(h.Line.Last())
+	if failures := h.BaseRun.Failures; len(failures) > 0 {
+		h.Seek(failures[0].Step)
 	}
 }
 
@@ -137,6 +145,7 @@ func (p *Page) playLoop(m stage.LoopAction) bool {
 		}
 	case loopplay.Type:
 		e.Text = m.Value
+		p.keepDraft()
 		p.Quiet = true
 	case loopplay.Apply:
 		p.applyProgram()

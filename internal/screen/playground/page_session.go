@@ -66,6 +66,7 @@ func (p *Page) startPlay() {
 // beginPlay starts the link's session. If either is true, its commands may have been written for either queue.
 func (p *Page) beginPlay(either bool) {
 	p.SetHead(nil)
+	p.draft = draft{}
 	head, err := p.newPlay()
 	if err != nil {
 		p.Say(screen.Refusal(err), true)
@@ -96,12 +97,17 @@ func (p *Page) beginPlay(either bool) {
 		at = head.Session.Branch().Last()
 	}
 	head.Follow(at)
+	if head.Fixing() && p.Hash.Step == route.Newest && p.draft.program != "" {
+		seekVerdict(head)
+	}
 	p.Exercise.startPractice()
+	p.showDraft()
 }
 
 func (p *Page) newPlay() (*stage.Playhead, error) {
 	if p.Hash.Exercise != "" {
 		if x := scenarios.ExerciseNamed(p.Hash.Exercise); x != nil {
+			p.loadDraft(x)
 			return p.Exercise.openExercise(x, p.Hash.Engine)
 		}
 		p.Say(tell.Message("ex.none", "id", text.Visible(tell.Middle(p.Hash.Exercise, screen.MaxShown))), true)
@@ -110,6 +116,7 @@ func (p *Page) newPlay() (*stage.Playhead, error) {
 	if p.Hash.Lesson != "" || p.Hash.File {
 		if l := p.Files.FindLesson(); l != nil {
 			if x := l.Exercise(); x != nil {
+				p.loadDraft(x)
 				return p.Exercise.openExercise(x, p.Hash.Engine)
 			}
 			p.Hash.Program = ""
@@ -127,6 +134,7 @@ func (p *Page) newPlay() (*stage.Playhead, error) {
 		p.Hash.If = ""
 	}
 	if p.Hash.Program != "" {
+		p.loadDraft(nil)
 		return p.openProgram(nil)
 	}
 	return newSandbox(p.Hash.Engine, p.Forms.Settings())

@@ -1,6 +1,8 @@
 package playground
 
 import (
+	"cmp"
+
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
@@ -54,6 +56,8 @@ func (p *Page) workLink(isLoop bool) string {
 	h := newMode(isLoop)
 	if left, _ := p.parked.of(h); left.head != nil {
 		h = left.hash
+	} else if isLoop {
+		h.Program = cmp.Or(p.ownProgram(), h.Program)
 	}
 	return p.Href(h)
 }
@@ -69,5 +73,6 @@ func (p *Page) resume() bool {
 	*p.Tools = own.tools
 	own.editor.Revision = p.Loop.Editor.Revision + 1
 	p.Loop.Editor = own.editor
+	p.draft = p.currentDraft()
 	return true
 }

@@ -52,7 +52,11 @@ func (p *Page) loopSide() []*dom.Node {
 			settings.Body(p.Branches.history(), panels.CommandLine(), p.Branches.branchesPanel())
 		}
 		if p.actions.Code || p.Layout() == "embed" {
-			code.Body(panels.Program(p.Hash.Program))
+			var startOver *dom.Node
+			if len(settings.Children()) == 0 { // the settings have it too
+				startOver = p.actions.StartOver()
+			}
+			code.Body(panels.Program(p.Hash.Program, p.ownProgram(), startOver))
 		}
 		rest.Append(settings, code)
 	}

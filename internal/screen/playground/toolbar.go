@@ -28,7 +28,7 @@ func (c *Controls) StartOver() *dom.Node {
 	if c == nil || c.NewLink == "" {
 		return nil
 	}
-	return dom.A().Class("button").DataSet("act", "start-over").Href(c.NewLink).Text(c.Say("ex.anew"))
+	return dom.A().Class("button").DataSet("act", "start-over").Href(c.NewLink).Text(c.Say("ex.anew")).OnClick(dom.Send(discardTyped{}))
 }
 
 // Toggles returns Undo, and the buttons that open the side panel.

@@ -75,3 +75,6 @@ func (a Attempts) With(s Score) Attempts {
 	a.Times = min(a.Times+1, maxTimes)
 	return a
 }
+
+// ExerciseKey names the user's work on an exercise in the browser's storage.
+func ExerciseKey(id string) string { return "informerscope.exercise." + id }

@@ -47,6 +47,8 @@ type (
 	Retry struct{}
 	// Restart starts the quiz of the next seed.
 	Restart struct{}
+	// startOver discards the answers, and keeps the seed.
+	startOver struct{}
 	// Print asks the host to print the page. Update ignores it.
 	Print struct{}
 )
@@ -82,6 +84,9 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 			*m = Model{Of: m.Of, Seed: m.Seed, Questions: wrong, Repeat: true, Reorder: !m.Reorder}
 			return focusQuestion()
 		}
+	case startOver:
+		*m = Start(env, m.Of, m.Seed)
+		return focusQuestion()
 	case Restart:
 		*m = Start(env, m.Of, m.Seed+1)
 		return focusQuestion()

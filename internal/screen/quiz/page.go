@@ -5,6 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -36,7 +37,7 @@ func (p *Page) Update(msg screen.Msg) bool {
 		if Plan(p.Hash.Of) != nil && p.Model.Presented(p.QuizEnv()) {
 			p.Course.WantNotes() // for the closing questions
 		}
-	case Answer, Next, Retry, Restart:
+	case Answer, Next, Retry, Restart, startOver:
 		p.updateModel(msg)
 	default:
 		return false
@@ -62,6 +63,26 @@ func (p *Page) updateModel(msg any) {
 			p.Carry(e, nil)
 		}
 	}
+	if p.Shows(p) {
+		p.keepAttempt()
+	}
+}
+
+// attemptKey names the attempt in the browser's storage. A projector's attempt is not the teacher's own.
+func (p *Page) attemptKey() string {
+	if p.InRoom() {
+		return attemptPrefix + p.Hash.Of + ".room"
+	}
+	return attemptPrefix + p.Hash.Of
+}
+
+func (p *Page) keepAttempt() {
+	p.Emit(effect.Keep{Name: p.attemptKey(), Text: p.Model.stored(), Tab: p.InRoom()})
+	// Without its seed, the address of a finished quiz would start the next one.
+	if _, asked := p.Model.Current(); !asked && p.URL != p.CurrentLink() {
+		p.URL = p.CurrentLink()
+		p.Emit(effect.Save{Hash: p.URL})
+	}
 }
 
 // QuizScreen returns the quiz for display.
@@ -77,15 +98,22 @@ func (p *Page) QuizScreen() Screen {
 	return s
 }
 
-// open starts a quiz, or continues the one that the user left to look at a lesson.
+// open continues the attempt that has the link's seed or, without a seed, an unfinished one. Otherwise it starts a quiz.
 func (p *Page) open() {
 	h := p.Hash
 	h.Of = cmp.Or(h.Of, scenarios.Course()[0].ID)
-	if h.Seed == 0 {
-		h.Seed = p.Course.TimesTaken(h.Of) + 1
-	} else if h.Seed == p.Model.Seed && h.Of == p.Model.Of {
+	if h.Seed != 0 && h.Seed == p.Model.Seed && h.Of == p.Model.Of {
 		return
 	}
+	if last, ok := restore(h.Of, p.Kept(p.attemptKey())); ok {
+		_, isUnfinished := last.Current()
+		if h.Seed == last.Seed || h.Seed == 0 && isUnfinished {
+			h.Seed = last.Seed
+			*p.Model = last
+			return
+		}
+	}
+	h.Seed = cmp.Or(h.Seed, p.Course.TimesTaken(h.Of)+1)
 	*p.Model = Start(p.QuizEnv(), h.Of, h.Seed)
 }
 

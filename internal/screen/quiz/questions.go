@@ -94,7 +94,7 @@ func choose(env Env, id string, seed int) []Question {
 			others = append(others, q)
 		}
 	}
-	rank := func(q Question) uint32 { return scenarios.Lot(seed, q.Lesson.ID+"/"+q.Gate.ID) }
+	rank := func(q Question) uint32 { return scenarios.Lot(seed, q.id()) }
 	sort.SliceStable(others, func(i, j int) bool { return rank(others[i]) < rank(others[j]) })
 	chosen := append(missed, others...)
 	return chosen[:min(len(chosen), MaxQuestions)]

@@ -45,7 +45,7 @@ func (s Screen) View() []*dom.Node {
 	q, asked := s.Current()
 	switch {
 	case asked:
-		return append(out, s.question(q))
+		return append(out, s.question(q), dom.Div().Class("bar").Hidden(s.At == 0 && !s.Repeat).Body(s.startOverButton()))
 	case len(s.Questions) == 0:
 		out = append(out, dom.P().Class("lead").Text(s.Teller.Say("quiz.none")))
 	case s.Presented(s.Env):
@@ -81,6 +81,10 @@ func (s Screen) question(q Question) *dom.Node {
 		verdict,
 		buttons,
 	)
+}
+
+func (s Screen) startOverButton() *dom.Node {
+	return screen.Press("quiz-start-over", s.Teller.Say("ex.anew"), startOver{})
 }
 
 func (s Screen) nextLabel() string {
@@ -145,6 +149,9 @@ func (s Screen) links() *dom.Node {
 	bar := dom.Div().Class("bar")
 	if wrong := len(s.Wrong()); wrong > 0 && !s.Presented(s.Env) {
 		bar.Append(screen.Press("quiz-again", say("quiz.again", "n", strconv.Itoa(wrong)), Retry{}))
+	}
+	if len(s.Picked) > 0 {
+		bar.Append(s.startOverButton())
 	}
 	if s.Of != Missed {
 		bar.Append(screen.Press("quiz-anew", say("quiz.anew"), Restart{}))

@@ -16,7 +16,8 @@ import (
 const maxFailures = 3
 
 // Program returns the controls that choose or edit a link's program, which is "" in a branch of a lesson.
-func (p Panels) Program(program string) *dom.Node {
+// own is the controller that the user wrote last, or "". startOver can be nil.
+func (p Panels) Program(program, own string, startOver *dom.Node) *dom.Node {
 	editing := p.Editor.Open && program != ""
 	tools := []*dom.Node{p.button("", p.say("play.edit"), loopplay.ToggleEdit, "").Attr("aria-expanded", strconv.FormatBool(editing))}
 	if program != "" {
@@ -27,7 +28,10 @@ func (p Panels) Program(program string) *dom.Node {
 			}
 		}
 		if loopplay.Source(program) == program {
-			presets = append(presets, loopplay.Option{Label: p.say("play.custom"), Value: program})
+			own = program
+		}
+		if own != "" {
+			presets = append(presets, loopplay.Option{Label: p.say("play.custom"), Value: own})
 		}
 		tools = append([]*dom.Node{p.menu(p.say("play.pick"), loopplay.Preset, presets, program)}, tools...)
 	}
@@ -35,7 +39,7 @@ func (p Panels) Program(program string) *dom.Node {
 	if editing {
 		editor = p.editor(p.say("play.apply"))
 	}
-	return el("section", "loop-play", "", el("div", "tools", "", tools...), editor)
+	return el("section", "loop-play", "", el("div", "tools", "", tools...).Append(startOver), editor)
 }
 
 // CommandLine returns the field in which any command can be typed.

@@ -1,0 +1,75 @@
+package quiz
+
+import (
+	"encoding/json"
+	"slices"
+
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+// attemptPrefix and the id of a quiz name its last attempt in the browser's storage.
+const attemptPrefix = "informerscope.quiz."
+
+// AttemptKeys returns the storage keys of the user's attempts at all quizzes.
+func AttemptKeys() []string {
+	keys := []string{attemptPrefix + Missed}
+	for _, part := range scenarios.Course() {
+		keys = append(keys, attemptPrefix+part.ID)
+	}
+	for _, plan := range scenarios.Index().Plans {
+		keys = append(keys, attemptPrefix+ClassPrefix+plan)
+	}
+	return keys
+}
+
+// attempt is the stored form of a [Model]. It lists the questions, because each answer changes what a seed chooses.
+type attempt struct {
+	Seed      int      `json:"seed"`
+	Questions []string `json:"questions"`
+	Picked    []int    `json:"picked"`
+	At        int      `json:"at"`
+	Repeat    bool     `json:"repeat,omitempty"`
+	Reorder   bool     `json:"reorder,omitempty"`
+}
+
+func (q Question) id() string { return q.Lesson.ID + "/" + q.Gate.ID }
+
+// stored returns the attempt for the browser's storage, or "" if the seed alone describes it.
+func (m Model) stored() string {
+	if len(m.Picked) == 0 && !m.Repeat {
+		return ""
+	}
+	a := attempt{Seed: m.Seed, Picked: m.Picked, At: m.At, Repeat: m.Repeat, Reorder: m.Reorder}
+	for _, q := range m.Questions {
+		a.Questions = append(a.Questions, q.id())
+	}
+	text, _ := json.Marshal(a) // of numbers and strings
+	return string(text)
+}
+
+// restore is the reverse of stored. ok is false if the text is damaged, or if the course no longer has its questions.
+func restore(id, stored string) (m Model, ok bool) {
+	var a attempt
+	if json.Unmarshal([]byte(stored), &a) != nil {
+		return Model{}, false
+	}
+	isAtLastAnswer := a.At >= 0 && (a.At == len(a.Picked) || a.At == len(a.Picked)-1)
+	if !isAtLastAnswer || len(a.Questions) == 0 || len(a.Picked) > len(a.Questions) {
+		return Model{}, false
+	}
+	m = Model{Of: id, Seed: a.Seed, Picked: a.Picked, At: a.At, Repeat: a.Repeat, Reorder: a.Reorder}
+	known := Questions(lessonsOf(id)...)
+	for _, name := range a.Questions {
+		i := slices.IndexFunc(known, func(q Question) bool { return q.id() == name })
+		if i < 0 {
+			return Model{}, false
+		}
+		m.Questions = append(m.Questions, known[i])
+	}
+	for i, option := range m.Picked {
+		if option < Skipped || option >= len(m.Questions[i].Gate.Options) {
+			return Model{}, false
+		}
+	}
+	return m, true
+}

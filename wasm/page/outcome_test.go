@@ -1,0 +1,65 @@
+package page
+
+import (
+	"net/url"
+	"testing"
+)
+
+func TestAControllersCaptionSaysTheOutcome(t *testing.T) {
+	for _, c := range []struct{ commands, want string }{
+		{"forbid create Pod; kubectl patch Widget web spec.replicas=3; run for 1s",
+			"The Widget watch delivers MODIFIED `web` @5. **`Create(web-)` fails: 403 Forbidden (and 7 similar).** 8 delays range from 5 ms to 640 ms."},
+		{"forbid update Widget; kubectl patch Widget web spec.replicas=3; run for 1s",
+			"**Reconcile creates Pod `web-3`.** `Status().Update(web)` fails: 403 Forbidden (and 7 similar). 7 delays range from 10 ms to 640 ms."},
+		{"kubectl create Widget db spec.replicas=1; run until idle",
+			"Widget `db` was created. **Reconcile creates Pod `db-3`.** Reconcile sets `status.ready: 1` on Widget `db`."},
+		{"kubectl delete Pod web-1; run until idle",
+			"Pod `web-1` was deleted. **Reconcile creates Pod `web-3`.** Reconcile sets `status.ready: 2` on Widget `web` (2 writes)."},
+		{"kubectl delete Widget web; run until idle",
+			"The Widget watch delivers DELETED `web` @5 (and 4 similar). **The API server removes Pod `web-1` (and 1 similar).**"},
+		{"kubectl patch Widget web spec.replicas=1; run until idle",
+			"The Widget watch delivers MODIFIED `web` @5. W1 starts reconcile 4 of `web`. **`Status().Update(web)` changes nothing.**"},
+		{"kubectl patch Widget web spec.replicas=3",
+			"**Widget `web` @5 now has `spec.replicas: 3`.**"},
+		{"kubectl patch Widget web spec.replicas=3; run until idle",
+			"Widget `web` now has `spec.replicas: 3`. **Reconcile creates Pod `web-3`.** Reconcile sets `status.ready: 3` on Widget `web`."},
+		{"kubectl patch Widget web spec.replicas=9; run for 10s",
+			"Widget `web` now has `spec.replicas: 9`. **Reconcile creates 7 Pod objects.** Reconcile sets `status.ready: 9` on Widget `web`."},
+	} {
+		p := shownAt(1400, sampleLink+"&z="+url.QueryEscape("run until idle; "+c.commands))
+		if _, _, got := p.Headline(); got != c.want {
+			t.Errorf("%s:\n got %s\nwant %s", c.commands, got, c.want)
+		}
+	}
+}
+
+func TestACaptionSaysWhatAFinalizerDelayed(t *testing.T) {
+	const program = `kind Widget
+object Widget db
+controller widget {
+  For Widget
+  Reconcile {
+    w = Get Widget
+    if deleting(w) {
+      RemoveFinalizer w "example.com/cleanup"
+    } else {
+      AddFinalizer w "example.com/cleanup"
+    }
+    Update w
+  }
+}`
+	const want = "Widget `db` was marked for deletion. **Reconcile removes the last finalizer, which deletes Widget `db`.**"
+	p := shownAt(1400, "#p=play&program="+url.QueryEscape(program)+"&z=run+until+idle;kubectl+delete+Widget+db;run+until+idle")
+	if _, _, got := p.Headline(); got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestAFailedTestIsHeadedByItsFailure(t *testing.T) {
+	const want = "**The test fails. The number of Pod objects should be 2 to 3, but it is 5.**"
+	b := openTab(exerciseLink)
+	b.applyProgram()
+	if _, _, got := b.page.Headline(); got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
