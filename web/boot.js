@@ -87,7 +87,7 @@
 
   // A diagnosis page does without the lessons program, unless the tab attends a class.
   const programs = (times.programs = window.informerscopePrograms({
-    web: WEB, single, report, explain, downloaded, lessons: startLessons, running: () => times.lessons,
+    web: WEB, single, report, explain, uncover, downloaded, lessons: startLessons, running: () => times.lessons,
     shown() {
       times.running ||= performance.now();
       const boot = document.getElementById("boot");
@@ -378,8 +378,16 @@
     bar.firstElementChild.style.transform = "scaleX(" + part + ")";
   }
 
+  // Dialogs, popovers and a full-screen element are above any z-index, and a modal dialog disables the rest of the page.
+  function uncover() {
+    for (const dialog of document.querySelectorAll("dialog")) dialog.close();
+    for (const popover of document.querySelectorAll("[popover]")) /** @type {HTMLElement} */ (popover).togglePopover?.(false);
+    if (document.fullscreenElement) document.exitFullscreen().catch(() => {});
+  }
+
   function fail([what, todo]) {
     over = true;
+    uncover();
     stopNoting();
     let box = document.getElementById("boot-error");
     document.getElementById("boot-bar")?.remove();
@@ -387,8 +395,8 @@
       box = document.createElement("div");
       box.id = "boot-error";
       box.setAttribute("role", "alert");
-      document.body.append(box);
     }
+    if (mounted || !box.isConnected) document.body.append(box);
     box.hidden = false;
     box.replaceChildren();
     for (const text of [what, todo]) {
@@ -396,7 +404,8 @@
       p.textContent = text;
       box.append(p);
     }
-    box.append(reload());
+    const button = box.appendChild(reload());
+    if (mounted && document.hasFocus()) button.focus();
   }
 
   // mounted is called by the program once its first page is in the document; up is for who waits for that.

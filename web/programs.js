@@ -19,6 +19,7 @@
    * @property {() => Lessons | undefined} running
    * @property {() => Promise<Lessons>} lessons Starts the lessons program unless it runs.
    * @property {(error: any) => string[]} explain Says what went wrong with a download, and what to do.
+   * @property {() => void} uncover Closes everything that would hide a notice.
    * @property {(url: string) => void} downloaded Called with the file of the diagnosis program.
    * @property {() => void} shown Called whenever a diagnosis page appears.
    */
@@ -90,6 +91,7 @@
        */
       fail(error, again) {
         console.warn("informerscope: " + error);
+        boot.uncover();
         const words = WORDS[language()], kind = /** @type {"memory" | "crash" | undefined} */ (error.kind);
         const lines = kind ? [words[kind]] : [words.download, ...boot.explain(error)];
         const alone = !document.querySelector("main:not([hidden])"), alert = element("div", { role: "alert" });

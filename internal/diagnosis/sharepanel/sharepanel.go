@@ -128,7 +128,7 @@ func (d Dialog) Show(in *dom.Node, s *Subject) {
 	d.snippet(inner.Add("div", ""), s)
 	d.files(inner.Add("div", ""), s)
 	inner.Add("p.quiet private", d.t("viewer.share.private"))
-	if said := inner.Add("p.said", "").Set("role", "status"); d.said != nil {
+	if said := dialog.Add("p.said", "").Set("role", "status"); d.said != nil {
 		said.Text(d.t(d.said[0], d.said[1:]...))
 	}
 }

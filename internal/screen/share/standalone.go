@@ -49,7 +49,20 @@ func (dl *Dialog) StandaloneOffer() (file, snippet, note string) {
 		v.Options = pipeline.Options{}
 		tallest = dl.Head().Line.FullHeight(v) + standalone.SourceRoom
 	}
-	return file, standalone.Snippet(url.PathEscape(file), title, tallest, dl.sharesCalls()), note
+	return file, standalone.Snippet(url.PathEscape(file)+dl.stepFragment(), title, tallest, dl.sharesCalls()), note
+}
+
+// stepFragment returns the fragment that opens the HTML file at the current step. It returns "" for the file's first
+// step, and for a step that the file lacks.
+func (dl *Dialog) stepFragment() string {
+	step, from, to := dl.Hash.Step, 0, start.Steps()-1
+	if !dl.Shows(dl.Start) {
+		step, from, to = dl.Head().Step, dl.State.Film.From, dl.State.Film.To
+	}
+	if step <= from || step > to {
+		return ""
+	}
+	return "#step=" + strconv.Itoa(step)
 }
 
 // SaveStandalone receives the assets, and downloads the file.

@@ -201,5 +201,5 @@ func (dl *Dialog) View() *dom.Node {
 		body.Append(dl.shareWays(note)...)
 		body.Append(dl.shareFiles()...)
 	}
-	return d.Body(body.Append(dom.P().Class("said").Role("status").Aria("live", "polite").Text(dl.Tell(dl.State.Said))))
+	return d.Body(body, dom.P().Class("said").Role("status").Aria("live", "polite").Text(dl.Tell(dl.State.Said)))
 }
