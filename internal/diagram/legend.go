@@ -147,7 +147,7 @@ func (l *Legend) Ink(key string) draw.Ink {
 	}
 	colour := UsualColour(group)
 	for l.uses[colour] > len(l.groups)/draw.TokenColours { // no colour repeats while another is free
-		colour = (colour + draw.TokenColours - 1) % draw.TokenColours
+		colour = (colour + 1) % draw.TokenColours
 	}
 	l.uses[colour]++
 	l.colours[group] = colour
@@ -162,7 +162,9 @@ func UsualColour(key string) int {
 	stem := strings.TrimRight(name, digits)
 	ordinal, err := strconv.ParseUint(name[len(stem):], 10, 16)
 	stem = strings.TrimSuffix(stem, "-")
-	colour := hash(stem) - hash("web") // the most common name in examples has the first colour
+	// The first colours are the brightest, and the most common name in examples has the very first.
+	const bright = 4
+	colour := (hash(stem) + bright - hash("web")%bright) % bright
 	switch hasOrdinal := err == nil; {
 	case hasOrdinal && len(stem) <= 1:
 		colour = int(ordinal) - 1

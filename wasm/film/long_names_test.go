@@ -1,6 +1,7 @@
 package film_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -38,7 +39,8 @@ func TestAnImageGrowsToShowLongNamesWithTheirNodes(t *testing.T) {
 	for _, layout := range film.Layouts {
 		for _, lang := range scenarios.Languages {
 			shapes := f.Frame(1, film.Look{Layout: layout, Lang: lang}).Shapes
-			words := draw.Lines(shapes)
+			isOnToken := func(s draw.Shape) bool { return s.Key != "" }
+			words := draw.Lines(slices.DeleteFunc(slices.Clone(shapes), isOnToken))
 			nodes := strings.Count(words, "nodeName: ip-10-0-")
 			names := strings.Count(words, "*checkout-api-7d9f8b6c5d-x2k4p*") + strings.Count(words, "/checkout-api-7d9f8b6c5d-x2k4p*")
 			tokens := 0 // in the store and in both indexes

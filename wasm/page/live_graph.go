@@ -3,31 +3,23 @@ package page
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/stage"
-	"github.com/informerscope/informerscope/internal/ui/app"
-	"github.com/informerscope/informerscope/internal/ui/browser"
+	"github.com/informerscope/informerscope/internal/ui/graphhost"
 	"github.com/informerscope/informerscope/internal/ui/keymark"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/player"
 )
 
-// svgFrameEvery is the pause between two frames without WebGL.
-const svgFrameEvery = 70 * time.Millisecond
-
-// liveGraph paints the Live view's graph on the stage. It requests frames only while the graph moves and is visible.
+// liveGraph paints the Live view's graph on the stage. It implements [graphhost.Guest].
 type liveGraph struct {
-	page      *Page
-	onFrame   app.Func
-	requested bool // the browser will call onFrame
-	offScreen bool
-	look      graphLook         // of the last frame; zero if the stage shows something else
-	passing   []diagram.Passing // a copy of the last frame's
+	page    *Page
+	look    graphLook         // of the last frame; zero if the stage shows something else
+	passing []diagram.Passing // a copy of the last frame's
 }
 
 // graphLook is what decides the picture, besides the frame.
@@ -38,10 +30,11 @@ type graphLook struct {
 
 // show follows a change of the model or the window. If frames are running, the next one shows the model.
 func (g *liveGraph) show(p *Page) {
-	if g.page == nil {
-		g.start(p)
+	g.page = p
+	if g.look == (graphLook{}) {
+		p.later(p.syncGraphs)
 	}
-	canWait := g.requested || !g.isVisible()
+	canWait := p.graphs.IsRunning() || p.graphs.IsHidden()
 	if !canWait || g.look != g.currentLook() {
 		g.paint()
 	}
@@ -51,31 +44,20 @@ func (g *liveGraph) show(p *Page) {
 // leave notes that the stage shows another picture.
 func (g *liveGraph) leave() { g.look = graphLook{} }
 
-func (g *liveGraph) start(p *Page) {
-	g.page = p
-	g.onFrame = app.FuncOf(func(app.Value, []app.Value) any {
-		g.requested = false
-		p.loop.Dispatch(g.next)
-		return nil
-	})
-	if app.InBrowser {
-		observer := browser.Window().Get("IntersectionObserver").New(app.FuncOf(func(_ app.Value, args []app.Value) any {
-			g.offScreen = !args[0].Index(args[0].Length() - 1).Get("isIntersecting").Bool()
-			g.wake()
-			return nil
-		}))
-		p.later(func() { observer.Call("observe", browser.Element(stage.ID)) }) // the first link opens before the stage exists
+// offer gives the host the graph, if the stage shows it.
+func (g *liveGraph) offer(to *graphhost.Page) {
+	if g.page != nil && g.page.router.Canvas.ShowsGraph() {
+		to.Guest, to.StageID, to.Unseen = g, stage.ID, g.page.Window.Hidden
 	}
 }
 
-// wake shows what has happened while the stage was out of sight.
-func (g *liveGraph) wake() {
-	if g.page != nil {
-		g.page.loop.Dispatch(g.next)
-	}
+// NeedsFrames reports whether the graph is shown and moves.
+func (g *liveGraph) NeedsFrames() bool {
+	return g.page.router.Canvas.ShowsGraph() && g.page.LiveScreen().NeedsFrames()
 }
 
-func (g *liveGraph) isVisible() bool { return !g.offScreen && !g.page.Window.Hidden }
+// Repaint paints the next frame on the page's loop.
+func (g *liveGraph) Repaint() { g.page.loop.Dispatch(g.next) }
 
 func (g *liveGraph) currentLook() graphLook {
 	return graphLook{g.page.Window.BoxW, g.page.Window.BoxH, g.page.Palette()}
@@ -84,11 +66,11 @@ func (g *liveGraph) currentLook() graphLook {
 // next paints the next frame. The buttons over the graph follow with each tick, and after the last frame.
 func (g *liveGraph) next() (render bool) {
 	p := g.page
-	if !p.router.Canvas.ShowsGraph() || !g.isVisible() {
+	if !p.router.Canvas.ShowsGraph() {
 		return false
 	}
 	g.paint()
-	if !g.requested {
+	if !g.NeedsFrames() {
 		p.later(p.overlay.placeTokens)
 	} else if p.overlay.marks.key != "" {
 		p.overlay.drawRings()
@@ -112,24 +94,11 @@ func (g *liveGraph) paint() {
 		g.look, g.passing = look, append(g.passing[:0], f.Passing...)
 		p.stage.showFrame(f, look.palette, w, h, "")
 	}
-	if g.isVisible() && p.LiveScreen().NeedsFrames() {
-		g.request()
-	}
+	p.graphs.Resume()
 }
 
 func isSameToken(a, b diagram.Passing) bool {
 	return a.DX == b.DX && a.DY == b.DY && &a.Shapes[0] == &b.Shapes[0]
-}
-
-func (g *liveGraph) request() {
-	switch {
-	case g.requested:
-	case g.page.stage.painter == nil:
-		browser.Window().Call("setTimeout", g.onFrame, svgFrameEvery.Milliseconds())
-	default:
-		browser.Window().Call("requestAnimationFrame", g.onFrame)
-	}
-	g.requested = true
 }
 
 // hitInGraph is like draw.Hit, but every token and dot stands for its key, and the delay heap opens its list.

@@ -73,11 +73,11 @@ func TestAnOpeningFollowsItsStageAndShowsEachBoxOnce(t *testing.T) {
 	const overviewMs, openingMs = 900, 900
 	queues := 0
 	for _, s := range move.Frame(overviewMs + openingMs/4) {
-		if labelOf(s) == "Queue" {
+		if labelOf(s) == "Workqueue" {
 			queues++
 		}
 	}
 	if queues != 1 {
-		t.Errorf("%d boxes are called Queue", queues)
+		t.Errorf("%d boxes are called Workqueue", queues)
 	}
 }

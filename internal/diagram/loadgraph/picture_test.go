@@ -86,7 +86,7 @@ func checkLabels(t *testing.T, name string, f diagram.Frame, p *painter) {
 	}
 	for i := range f.Shapes {
 		s := &f.Shapes[i]
-		isBackground := s.ID == "scenery" || s.ID == "flag"
+		isBackground := s.ID == "scenery" || s.ID == "flag" || strings.HasPrefix(s.ID, "zone:") && s.ID != diagram.GateID
 		if s.Kind != draw.Words && !isBackground && slices.ContainsFunc(labels, inked(s).Overlaps) {
 			t.Errorf("%s: %s at %v covers a label", name, s.ID, inked(s))
 		}

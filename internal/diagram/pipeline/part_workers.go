@@ -41,7 +41,9 @@ func (d queueParts) workers() {
 		x := f.Room.W - rightOfColumns - w
 		left, below := []flow.Block{space(d.m.pad.Top - 2), title}, notes
 		calls := d.v.Controls.Worker.Width()
-		if calls > 0 && x < calls+5*d.titleSize() {
+		const mostRows = 2
+		fitBelowColumns := x >= calls+5*d.titleSize() && len(d.s.Workers) <= mostRows
+		if calls > 0 && !fitBelowColumns {
 			flow.Sequence(title, flow.Func(d.workersWithCalls), flow.Sequence(notes...)).Set(f)
 			return
 		}
@@ -76,7 +78,7 @@ func (d queueParts) workerTiles(f *flow.Flow) {
 	const widest = 84
 	h, rows, calls := 26.0, 1, d.v.Controls.Worker.Width()
 	if calls > 0 {
-		h, rows = flow.ButtonH, max(1, min(len(d.s.Workers), MaxSlots))
+		h, rows = flow.ButtonH, max(1, len(d.s.Workers))
 	} else if d.v.roomy() {
 		h = 40
 	}
@@ -87,7 +89,7 @@ func (d queueParts) workerTiles(f *flow.Flow) {
 			tile := layout.Around(at, min(pitch-4, widest), h)
 			d.workerCard(f, w, tile)
 			f.Stops = append(f.Stops, flow.Stop{Place: WorkerSlot + w.Name, At: point(at.X, tile.Y)})
-			if calls > 0 && i < MaxSlots {
+			if calls > 0 {
 				flow.PaintSlot(c, WorkerSlot+w.Name, layout.Rect{X: tile.X - flow.ButtonGap - calls, Y: tile.Y, W: calls, H: h})
 			}
 		}

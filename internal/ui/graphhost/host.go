@@ -29,6 +29,14 @@ type Graph interface {
 	Tick(elapsed time.Duration)
 }
 
+// Guest is a graph on the stage of the lessons. That stage places and paints it, because its pointer and its
+// overlays need the same frame. The host decides when.
+type Guest interface {
+	NeedsFrames() bool
+	// Repaint brings the graph to the present, and paints it.
+	Repaint()
+}
+
 // Preview is a recording that covers the stage until the first frame is on the screen.
 type Preview interface {
 	IsShown() bool
@@ -41,6 +49,7 @@ type Preview interface {
 // Page is what the page around the graph decides.
 type Page struct {
 	Graph   Graph // nil on a page without one
+	Guest   Guest // instead of Graph
 	StageID string
 	Preview Preview // can be nil
 	OnInput func()  // if set, it is called whenever the user shows that they are still there
@@ -53,8 +62,11 @@ type Page struct {
 	Return func()
 }
 
-// svgInterval is the shortest time between two frames in SVG.
-const svgInterval = 45 * time.Millisecond
+// The shortest times between two frames in SVG. A guest's stage redraws both layers.
+const (
+	svgInterval      = 45 * time.Millisecond
+	guestSVGInterval = 70 * time.Millisecond
+)
 
 // Host connects a graph to the document. The zero Host is ready for use.
 type Host struct {
@@ -74,11 +86,11 @@ type Host struct {
 
 // Sync starts, updates or stops the graph. Call it after each render of the page.
 func (h *Host) Sync(p Page) {
-	if h.stage != nil && !h.stage.Get("isConnected").Bool() {
+	if h.stage != nil && (p.StageID != h.page.StageID || !h.stage.Get("isConnected").Bool()) {
 		h.detach()
 	}
 	h.page = p
-	if p.Graph == nil {
+	if p.Graph == nil && p.Guest == nil {
 		return
 	}
 	if h.stage == nil {
@@ -90,15 +102,27 @@ func (h *Host) Sync(p Page) {
 // Show brings the picture up to date, and resumes the frames if they are needed.
 func (h *Host) Show() {
 	h.paint()
-	h.request()
+	h.Resume()
 }
+
+// IsHidden reports whether a graph's stage is out of sight.
+func (h *Host) IsHidden() bool { return h.stage != nil && (!h.inView || h.page.Unseen) }
+
+// IsRunning reports whether another frame will be painted.
+func (h *Host) IsRunning() bool { return h.requested && h.runs() }
 
 func (h *Host) runs() bool {
-	isSeen := h.stage != nil && h.inView && !h.page.Unseen
-	return isSeen && h.page.Graph.NeedsFrames()
+	switch {
+	case h.stage == nil || h.IsHidden():
+		return false
+	case h.page.Guest != nil:
+		return h.page.Guest.NeedsFrames()
+	}
+	return h.page.Graph.NeedsFrames()
 }
 
-func (h *Host) request() {
+// Resume requests the next frame if it is needed.
+func (h *Host) Resume() {
 	if !h.runs() {
 		h.lastFrame = 0
 		return
@@ -107,7 +131,7 @@ func (h *Host) request() {
 		h.onFrame = app.FuncOf(func(app.Value, []app.Value) any {
 			h.requested = false
 			h.frame(Duration(app.Window().Get("performance").Call("now")))
-			h.request()
+			h.Resume()
 			return nil
 		})
 	}
@@ -122,21 +146,41 @@ func (h *Host) frame(now time.Duration) {
 		h.lastFrame = now
 	}
 	elapsed := now - h.lastFrame
-	isEarly := h.page.Painter == nil && elapsed < svgInterval
-	if !h.runs() || isEarly {
+	interval := svgInterval
+	if h.page.Guest != nil {
+		interval = guestSVGInterval
+	}
+	isEarly := h.page.Painter == nil && elapsed < interval
+	if !h.runs() {
+		h.repaintGuest() // its clock can have ended the motion since the last frame
+		return
+	}
+	if isEarly {
 		return
 	}
 	h.lastFrame = now
-	if h.painted || h.page.Preview == nil {
+	switch {
+	case h.page.Guest != nil: // it has its own clock
+	case h.painted || h.page.Preview == nil:
 		h.page.Graph.Tick(elapsed)
-	} else {
+	default:
 		h.page.Preview.Follow()
 	}
 	h.paint()
 }
 
+func (h *Host) repaintGuest() {
+	if h.page.Guest != nil && !h.IsHidden() {
+		h.page.Guest.Repaint()
+	}
+}
+
 func (h *Host) paint() {
 	p := &h.page
+	if p.Guest != nil {
+		h.repaintGuest()
+		return
+	}
 	f, size := p.Graph.Frame(h.size)
 	if p.Painter != nil && h.size.W > 0 {
 		p.Painter.ShowFrame(f, p.Palette, h.size.W/size.W, 0, 0)

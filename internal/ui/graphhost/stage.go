@@ -20,7 +20,8 @@ func (h *Host) attach() {
 	})
 	h.observe("IntersectionObserver", func(entry app.Value) {
 		h.inView = entry.Get("isIntersecting").Bool()
-		h.request()
+		h.repaintGuest()
+		h.Resume()
 	})
 	if h.page.OnInput != nil {
 		for _, event := range inputEvents {
@@ -38,7 +39,7 @@ func (h *Host) attach() {
 			h.Show()
 		}
 	}
-	if h.page.Painter == nil {
+	if h.page.Painter == nil || h.page.Guest != nil {
 		takeOver()
 		return
 	}
@@ -58,7 +59,7 @@ func (h *Host) detach() {
 	h.cleanups = nil
 	h.stage = nil
 	h.svg.clear()
-	if p := h.page; p.Painter != nil {
+	if p := h.page; p.Painter != nil && p.Guest == nil {
 		p.Painter.ShowFrame(diagram.Frame{}, p.Palette, 1, 0, 0)
 		p.Return()
 	}

@@ -51,7 +51,7 @@ func TestAMentionHasItsWholeKeyItsInkAndItsStyle(t *testing.T) {
 	got := split([]string{"a", "ns/p1"}, "**Store p1@2**`a`")
 	want := []Span{
 		{Span: text.Span{Text: "Store ", Bold: true}},
-		{text.Span{Text: "p1@2", Bold: true}, "ns/p1", draw.TokenInk(7)},
+		{text.Span{Text: "p1@2", Bold: true}, "ns/p1", draw.TokenInk(1)},
 		{text.Span{Text: "a", Code: true}, "a", draw.TokenInk(0)},
 	}
 	if !slices.Equal(got, want) {
