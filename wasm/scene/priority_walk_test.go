@@ -88,7 +88,7 @@ func TestAKeyWithAPriorityGoesWhereItStands(t *testing.T) {
 		trip, shapes := trips[0], Build(m.now, m.view)
 		end := trip.Path[len(trip.Path)-1]
 		standsThere := func(s draw.Shape) bool {
-			return diagram.IsBody(&s) && s.Key == trip.Shapes[0].Key && beside(around(s, 0), end.X, end.Y) <= trip.Shapes[0].W-s.W
+			return diagram.IsBody(&s) && s.Key == trip.Shapes[0].Key && beside(around(s, 0), end.X, end.Y) <= trip.Shapes[0].H-s.H
 		}
 		if !slices.ContainsFunc(shapes, standsThere) {
 			t.Errorf("%s: %s arrives at %.0f, %.0f and does not stand there", m.name, trip.ID, end.X, end.Y)

@@ -92,9 +92,7 @@ func (g Grid) ask(f *Flow) {
 		f.Ask(0, 3*f.pitch(), 6*f.pitch())
 		return
 	}
-	if named := g.named(f); named.hasWholeNames() {
-		g.List = named
-	}
+	g.List = g.deserving(f)
 	for i := range g.Cards {
 		g.Cards[i].ask(f)
 	}

@@ -115,9 +115,7 @@ func (l Lane) ask(f *Flow) {
 		return
 	}
 	const longest = 3 // tokens
-	if named := l.named(f); named.hasWholeNames() {
-		l.List = named
-	}
+	l.List = l.deserving(f)
 	labelled, _ := l.labelled(f, belowUnnamed)
 	if l.Total > maxLabelled {
 		labelled = maxLabelled * f.pitch()

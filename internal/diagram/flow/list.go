@@ -63,6 +63,16 @@ func (l *List) within(f *Flow, width float64) *List {
 // named returns the list with the widest tokens.
 func (l *List) named(f *Flow) *List { return l.within(f, diagram.MaxTokenW) }
 
+// deserving returns the list with the tokens for which it asks room. Long names get what is left, so that they do
+// not take the room of other parts.
+func (l *List) deserving(f *Flow) *List {
+	const longName = 150 // px
+	if named := l.within(f, longName); named.hasWholeNames() {
+		return named
+	}
+	return l
+}
+
 // withoutNames returns the list for a place in which a label could show no more of a name than its token does.
 func (l *List) withoutNames() *List {
 	if l.unnamed == nil {
@@ -121,7 +131,7 @@ func (l *List) room(f *Flow, h float64) layout.Rect {
 	}
 	const mostOfRow = 0.68
 	wanted := max(l.Title.Width(f), l.Title.MinW)
-	pitch := l.named(f).widest(f) + tokenGap
+	pitch := l.deserving(f).widest(f) + tokenGap
 	tokens := max(float64(min(max(l.Total, 2), 4))*f.pitch(), float64(min(l.Total, 2))*pitch) + wordGap
 	f.Ask(min(wanted, 60)+f.pitch()+wordGap, max(wanted/mostOfRow, wanted+tokens), 0)
 	title := layout.Rect{X: r.X, Y: r.Centre().Y - LineH/2 - 1, W: min(wanted, r.W*mostOfRow, r.W-f.pitch()-wordGap)}

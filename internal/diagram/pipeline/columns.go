@@ -85,7 +85,7 @@ func (d queueParts) workerColumns() columns {
 
 // widenForNames gives the columns, and then the gutters, the width of the widest token as far as there is room.
 func (d queueParts) widenForNames(c *columns) {
-	const margins, heapW, informerW = 24, 130, 150 // px
+	const margins, heapW, largeHeapW, informerW = 24, 130, 260, 150 // px
 	c.exit, c.turn, c.approach = d.m.gutter, d.m.gutter, 2
 	if d.startsAtQueue() {
 		c.approach = math.Round(d.v.W / 22)
@@ -110,6 +110,9 @@ func (d queueParts) widenForNames(c *columns) {
 	hasHeap := d.v.Plan == Heap || d.v.Controls.Heap.Len() > 0 || d.inChapter(usesHeap)
 	if hasHeap && (!d.v.narrow() || d.v.Plan == All) { // on a phone, it can have its own row
 		beside = max(heapW, d.style.Widest+margins)
+		if d.v.Plan == Heap || d.s.Channels.On {
+			beside = largeHeapW
+		}
 	}
 	spare := room - margins - c.turn - beside - workers*c.pitch - c.titleW - c.exit
 	wider := 2 * math.Floor(max(0, min(d.style.Widest+10-c.pitch, spare/workers))/2)

@@ -21,8 +21,8 @@ func (d footerParts) footer() {
 		alarm.ID = "broken"
 		p.Add(alarm, space(d.m.gap/2-2))
 	}
-	if d.isQueueAlone() && (d.chapterNames("adds") || d.v.Adds > 0) {
-		p.Add(closedParts(d).adds())
+	if d.isQueueAlone() && (d.names("adds") || d.v.Adds > 0) {
+		p.Add(d.text("diagram.adds.so-far"), closedParts(d).adds())
 	}
 	var lines flow.Part
 	d.footerLines(&lines)

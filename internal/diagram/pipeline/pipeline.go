@@ -1,5 +1,5 @@
 // Package pipeline draws an informer and a workqueue inside the four boxes of the control loop: API server,
-// Informer, Queue and Reconcile.
+// Informer, Workqueue and Reconcile.
 //
 //  1. Describe. Each row of partTable turns a state into the contents of one part, without coordinates.
 //  2. Place. The arrange files list the ways to put the parts in rows and columns, and place.go picks the one
