@@ -66,8 +66,21 @@ func (t Token) Fit(size, width float64) Token {
 	return t
 }
 
+// FitKey is like Fit, but the token also shows the namespace if the whole key fits.
+func (t Token) FitKey(size, width float64) Token {
+	if t.names == nil || size < SmallToken || !strings.Contains(t.Key, "/") {
+		return t.Fit(size, width)
+	}
+	key := draw.Plain(t.Key)
+	if w := widthFor(key, max(TagSize, t.MinText)); w <= min(width, MaxTokenW) {
+		t.Tag, t.width = key, w
+		return t
+	}
+	return t.Fit(size, width)
+}
+
 // IsWhole reports whether the token shows its whole name.
-func (t Token) IsWhole() bool { return t.names == nil || t.Tag == t.names.name }
+func (t Token) IsWhole() bool { return t.names == nil || t.Tag == t.names.name || t.Tag == t.Key }
 
 func labelWidth(label string) float64 { return draw.TextWidth(label, TagSize, true, false) }
 

@@ -52,7 +52,7 @@ type Step struct {
 
 	Alarm []draw.Run // a panic or a violated invariant, or nil
 
-	Object, Key func(trace.ID) diagram.Token // the square of an object, and the circle of a workqueue's key
+	Object, Key func(trace.ID) diagram.Token // the smallest tokens of an object and of a workqueue's key
 }
 
 // View says how to draw.
@@ -76,6 +76,9 @@ type Figure struct {
 	structure structure
 	style     flow.Style
 	room      layout.Rect
+
+	firstTokens []diagram.Token // of the chapter
+	tokenW      float64         // of the widest of them with its whole name, px
 }
 
 // Draws reports whether a view is a close-up of a structure that a run has.
@@ -93,6 +96,10 @@ func New(v View, chapter []Step) *Figure {
 	for i, step := range chapter {
 		sheets[i] = f.sheet(step, step.State, step.Now)
 		alarmH = max(alarmH, sheets[i].paragraphHeight(min(v.W, narrowW), step.Alarm))
+	}
+	f.firstTokens, f.tokenW = firstTokens(sheets), TokenSize
+	for _, t := range f.firstTokens {
+		f.tokenW = max(f.tokenW, widthOf(fit(t, diagram.MaxTokenW)))
 	}
 	w, h := f.structure.measure(sheets)
 	f.FullHeight = math.Ceil(h + alarmH)

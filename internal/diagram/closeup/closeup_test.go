@@ -22,7 +22,7 @@ import (
 )
 
 // filmsOf plays a scenario on each of its engines.
-func filmsOf(t *testing.T, name, source string) (films []*film.Film) {
+func filmsOf(t testing.TB, name, source string) (films []*film.Film) {
 	t.Helper()
 	l, err := scenarios.Parse(name, source)
 	if err != nil {

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -74,26 +73,19 @@ func (c *factory) measure(chapter []*sheet) (w, h float64) {
 	}
 	s := chapter[len(chapter)-1]
 	_, h = c.place(s, c.kinds, maxCallers, 0)
-	return 660, h + s.paragraphHeight(min(660, s.view.W), c.legend(s)...)
+	w = 660 + 4*s.growth()
+	return w, h + s.legendHeight(w)
 }
 
 // maxCallers limits the rows of callers in a band.
 const maxCallers = 8
 
-func (c *factory) legend(s *sheet) [][]draw.Run {
-	var keys []trace.ID
-	for _, kind := range c.kinds {
-		o, _ := summary(s.step.State, kind)
-		for _, it := range o.Server.Items[:min(len(o.Server.Items), 3)] {
-			keys = withItem(keys, it.Key)
-		}
-	}
-	return s.legend(keys)
-}
-
 // place returns the bands of some kinds with at most some rows of callers, and their height. spare is added to each band.
 func (c *factory) place(s *sheet, kinds []string, rows int, spare float64) (bands []band, h float64) {
+	const narrowestInformer = 200
 	w := s.room.W
+	informerW := w*0.55 - 126
+	growth := max(0, min(s.growth(), (informerW-narrowestInformer)/2)) // of the server and of the callers
 	h = factoryTitleH
 	for i, kind := range kinds {
 		b := band{kind: kind}
@@ -108,9 +100,9 @@ func (c *factory) place(s *sheet, kinds []string, rows int, spare float64) (band
 			bandH := max(c.informerH, callersH)
 			above := max(0, min(callersH/2-trackY, bandH-c.informerH))
 			top := h + spare/2
-			b.server = layout.Rect{X: 8, Y: top + above, W: w*0.2 - 12, H: c.informerH}
-			b.informer = layout.Rect{X: w*0.2 + 80, Y: top + above, W: w*0.55 - 126, H: c.informerH}
-			b.callers = layout.Rect{X: w * 0.75, Y: top + max(0, trackY-callersH/2), W: w*0.25 - 1, H: callersH}
+			b.server = layout.Rect{X: 8, Y: top + above, W: w*0.2 - 12 + growth, H: c.informerH}
+			b.informer = layout.Rect{X: w*0.2 + 80 + growth, Y: top + above, W: informerW - 2*growth, H: c.informerH}
+			b.callers = layout.Rect{X: w*0.75 - growth, Y: top + max(0, trackY-callersH/2), W: w*0.25 - 1 + growth, H: callersH}
 			h += bandH + bandGap + spare
 		}
 		bands = append(bands, b)
@@ -182,5 +174,5 @@ func (c *factory) paint(s *sheet) {
 		at.Y = first.callers.Y - 10
 	}
 	s.title(point(first.callers.X, at.Y), first.callers.W, "shared.callers")
-	s.legendBelow(h, c.legend(s))
+	s.legendBelow(h)
 }

@@ -27,7 +27,7 @@ func (c *factory) paintBand(s *sheet, b band, o state.OtherKind, entry state.Fac
 		inside = b.informer.Inset(layout.Insets{Left: spineW, Right: 3})
 	}
 	s.label(point(b.server.X+1, b.server.Y+titleY), draw.Start, b.server.W, draw.Inked(draw.Plain(kindname.Resource(b.kind)), draw.Text2))
-	s.objectRow("server "+b.kind, row(b.server), source, versionsOn(s.state, o.Server))
+	objects := s.objectRow("server "+b.kind, row(b.server), source, versionsOn(s.state, o.Server))
 	if entry.Type == "" && !entry.Started && o.Handlers == nil {
 		return
 	}
@@ -37,6 +37,7 @@ func (c *factory) paintBand(s *sheet, b band, o state.OtherKind, entry state.Fac
 	footer := point(inside.X, inside.Y+rowY+TokenSize+10)
 	if entry.Started {
 		status = s.say("factory.started")
+		s.branches(source, objects)
 		s.track(source, in, out)
 		lists, watches := draw.Number(o.Lists)+" LIST", draw.Number(o.Watches)+" WATCH"
 		if s.isNarrow() {
@@ -68,7 +69,7 @@ func (c *factory) paintBand(s *sheet, b band, o state.OtherKind, entry state.Fac
 		title = title[:1]
 	}
 	s.label(point(inside.X, inside.Y+titleY), draw.Start, room, title...)
-	s.objectRow("cache "+b.kind, row(inside), in, versionsOn(s.state, o.Cache))
+	s.branches(in, s.objectRow("cache "+b.kind, row(inside), in, versionsOn(s.state, o.Cache)))
 	switch {
 	case entry.Custom && entry.Resync == 0:
 		s.title(footer, inside.W, "stage.resync.none")
@@ -91,6 +92,9 @@ func (c *factory) paintCallers(s *sheet, b band, out layout.Point, handlers []st
 		hasHandler, hasCalled := roles(name)
 		return !hasHandler && !hasCalled
 	})
+	const shortestText = 76 // px
+	tokenW := s.tokenRoom(min(b.callers.W/2, b.callers.W-cardMargins-shortestText))
+	x, room := b.callers.X+cardInset+tokenW+cardGap, b.callers.W-tokenW-cardMargins
 	hidden := 0
 	if rows := int(b.callers.H / callerPitch); len(names) > rows { // the newest callers stay
 		hidden = len(names) - rows + 1
@@ -99,7 +103,7 @@ func (c *factory) paintCallers(s *sheet, b band, out layout.Point, handlers []st
 		l := listenerNamed(handlers, name)
 		hasHandler, hasCalled := roles(name)
 		card := layout.Rect{X: b.callers.X, Y: b.callers.Y + float64(i)*callerPitch + 1.5, W: b.callers.W, H: callerPitch - 3}
-		at := point(card.X+5+TokenSize/2, card.Centre().Y)
+		at := point(card.X+cardInset+tokenW/2, card.Centre().Y)
 		way := []layout.Point{at, point(card.X-spineW/2, at.Y), point(card.X-spineW/2, out.Y), out}
 		id, note, isNews := "call "+b.kind+":"+name, s.Msg("shared.no-handler"), false
 		if hasHandler {
@@ -122,19 +126,18 @@ func (c *factory) paintCallers(s *sheet, b band, out layout.Point, handlers []st
 			background.Part = "handler " + name
 		}
 		if hasHandler && callCount(l) > 0 {
-			s.token(id, noteToken(s, l.Hand), at)
+			s.token(id, fit(noteToken(s, l.Hand), tokenW), at)
 			method := methodOf(s, l.Hand)
 			if l.Hand.Flags&trace.NoteSync != 0 {
 				method = "resync"
 			}
 			note = s.Msg("shared.call", "n", draw.Number(callCount(l)), "method", method)
-			if s.width(draw.Regular(note)) > card.W-cardIndent-3 {
+			if s.width(draw.Regular(note)) > room {
 				note = method
 			}
 		} else if hasHandler {
-			s.plate(layout.Square(at, TokenSize-2), 4, plate{dashed: true})
+			s.plate(layout.Around(at, tokenW-2, TokenSize-2), 4, plate{dashed: true})
 		}
-		x, room := card.X+cardIndent, card.W-cardIndent-3
 		s.label(point(x, at.Y-7.5), draw.Start, room, draw.Bold(draw.Plain(name)))
 		s.label(point(x, at.Y+7.5), draw.Start, room, draw.Inked(note, draw.Text2))
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -13,17 +14,19 @@ import (
 
 // fifo draws a FIFO as a comparison. Each key has a row: in the call's list, in knownObjects, and in the queue.
 type fifo struct {
-	chapter              []*sheet
-	shared               keyList    // the rows of the whole chapter
-	orders               [][]string // of those rows after each step
-	cardW, nameW, deltaW float64    // of the widest, px
-	mostDeltas           int        // in one row
-	hasList, hasKnown    bool
+	chapter           []*sheet
+	shared            keyList    // the rows of the whole chapter
+	orders            [][]string // of those rows after each step
+	cardW, deltaW     float64    // of the widest, px
+	mostDeltas        int        // in one row
+	longestVersion    string
+	hasList, hasKnown bool
 
 	// The first paint sets these.
 	list, known, queue layout.Rect // the columns, below their headings
 	gap                float64
-	isNameless         bool // the footer has the names
+	nameW              float64 // the most room that a row has for its name
+	keyW               float64 // of a queued key
 	mostRows           int
 	rowH               float64
 }
@@ -31,11 +34,11 @@ type fifo struct {
 // Distances in the FIFO close-up, px.
 const (
 	lowestFIFORow  = 36.0
-	usualFIFORow   = 50.0
+	usualFIFORow   = 54.0
 	highestFIFORow = 68.0
 	fifoHeadingH   = 22.0
 	columnGap      = 40.0
-	queueKeyW      = 58.0  // a key with its position
+	positionW      = 32.0  // beside a queued key
 	twoLineDeltaW  = 118.0 // a card with the type above the version
 )
 
@@ -53,25 +56,31 @@ func (f *fifo) measure(chapter []*sheet) (w, h float64) {
 		deltas := s.deltasByKey()
 		for _, key := range keyIDs(s.step, f.shared.texts) {
 			object, _, _ := s.stored(key)
-			f.nameW = max(f.nameW, s.cardWidth(s.cardName(key), ""))
-			f.cardW = max(f.cardW, s.cardWidth(s.cardName(key), cmp.Or(s.version(object), "@1")+"0"))
+			growth := widthOf(s.fitObject(s.step.Object(key), diagram.MaxTokenW)) - TokenSize
+			f.cardW = max(f.cardW, growth+s.cardWidth("", cmp.Or(s.version(object), "@1")+"0"))
+			if version := s.version(object); len(version) > len(f.longestVersion) {
+				f.longestVersion = version
+			}
 			f.mostDeltas = max(f.mostDeltas, len(deltas[key]))
 			for _, d := range deltas[key] {
 				f.deltaW = max(f.deltaW, s.cardWidth(deltaType(d), s.deltaNote(d)))
 			}
 		}
 	}
+	if s := chapter[0]; s.state.Engine().Trays && s.growth() > 0 { // the deltas beside a key have no tokens
+		f.deltaW -= TokenSize
+	}
 	f.orderRows()
 	f.hasKnown = chapter[0].shows("knownObjects")
 	f.setColumns(chapter[0])
 	h = chapter[0].room.H - f.queue.H + pad + float64(max(2, len(f.shared.texts)))*usualFIFORow
 	f.mostRows = 0 // the room can still change
-	return 2*(f.cardW+columnGap) + f.queueWidth(), h
+	return 2*(f.cardW+columnGap) + f.queueWidth() + 2*chapter[0].growth(), h
 }
 
-// queueWidth returns the width that the FIFO needs. More than two deltas of a key do without their tokens.
+// queueWidth returns the width that the FIFO needs with the smallest tokens. More than two deltas of a key do without their tokens.
 func (f *fifo) queueWidth() float64 {
-	return queueKeyW + max(f.deltaW, min(float64(f.mostDeltas), 2.2)*twoLineDeltaW) + pad
+	return positionW + TokenSize + max(f.deltaW, min(float64(f.mostDeltas), 2.2)*twoLineDeltaW) + pad
 }
 
 // orderRows starts with the order of the first queue, and moves a row only when a later queue needs that.
@@ -86,24 +95,32 @@ func (f *fifo) orderRows() {
 	}
 }
 
-// cardName returns the name on a key's card, or "" if its token has the whole name.
-func (s *sheet) cardName(key trace.ID) string {
-	if name := s.name(key); name != s.step.Object(key).Tag {
-		return name
+// fitObject fits the token of a card. It has its namespace if there is room and the footer does not give it.
+func (s *sheet) fitObject(t diagram.Token, w float64) diagram.Token {
+	if s.view.Namespace == "" {
+		return t.FitKey(TokenSize, w)
 	}
-	return ""
+	return fit(t, w)
 }
 
-// setColumns shares the room. Cards lose their names if too little of a name would remain.
+// setColumns shares the room. A long name is shortened in the queue before it is on a card.
 func (f *fifo) setColumns(s *sheet) {
-	const narrowestCard, narrowestNamed, usualCard = 74.0, 124.0, 132.0
+	const narrowestCard, usualCard, shortName = 78.0, 132.0, 60.0
 	columns := 0.0
 	for _, isShown := range []bool{f.hasList, f.hasKnown} {
 		if isShown {
 			columns++
 		}
 	}
-	queueW := f.queueWidth()
+	nameW := s.tokenRoom(s.room.W - columns*(f.cardW+TokenSize+4) - f.queueWidth() + TokenSize)
+	if !s.isNarrow() || f.mostDeltas == 1 {
+		nameW = max(nameW, s.tokenRoom(shortName))
+	}
+	f.keyW = TokenSize // a RealFIFO has no keys, so its deltas have the names
+	if s.state.Engine().Trays {
+		f.keyW = nameW
+	}
+	queueW := f.queueWidth() + nameW - TokenSize
 	if !s.shows("fifo") {
 		queueW = 0
 	}
@@ -112,8 +129,8 @@ func (f *fifo) setColumns(s *sheet) {
 	if s.isNarrow() {
 		f.gap = 20
 	}
-	cardW := max(narrowestCard, min(max(f.cardW, usualCard), share-f.gap))
-	f.isNameless = cardW < min(f.nameW, narrowestNamed) || !f.hasKnown || !hasKnownObjects(s.state)
+	cardW := max(narrowestCard, min(max(f.cardW+s.growth()/2, usualCard), share-f.gap)) // a token passes beside its text
+	f.nameW = max(nameW, min(1, columns)*s.besideNote(cardW, cmp.Or(f.longestVersion, "@1")))
 
 	footerH := 0.0
 	for range 2 { // a higher footer can leave out more rows, which it then counts
@@ -249,18 +266,18 @@ func (f *fifo) footer(s *sheet, rows []string) [][]draw.Run {
 		undrawn[item.Key] = true
 	}
 	ids, deltas := keyIDs(s.step, rows), s.deltasByKey()
-	var drawn []trace.ID
+	var drawn []diagram.Token
 	for _, name := range rows {
 		key := ids[name]
 		if object, _, _ := s.stored(key); deltas[key] != nil || object != 0 || hasKey(s.input().objects, key) {
-			drawn = append(drawn, key)
+			drawn = append(drawn, fit(s.step.Object(key), f.nameW))
 		}
 		delete(undrawn, key)
 	}
 	say(len(undrawn) > 0, "closeup.more.keys", "n", draw.Number(len(undrawn)))
-	if f.isNameless {
-		slices.Sort(drawn)
-		sentences = append(sentences, s.legend(drawn)...)
-	}
-	return sentences
+	slices.SortFunc(drawn, func(a, b diagram.Token) int { return cmp.Compare(a.Key, b.Key) })
+	return append(sentences, s.legend(drawn)...)
 }
+
+// indent returns the distance from the left of the queue to its deltas.
+func (f *fifo) indent() float64 { return positionW + f.keyW }

@@ -13,7 +13,7 @@ import (
 // play queues one delta after another, as the FIFO does. The writes of one transaction reach knownObjects together.
 func (f *fifo) play(m *motion) {
 	textH := 18.0 // of a card; a token passes between the texts of two rows
-	if max(f.list.W, f.known.W) < f.cardW || f.queue.W < queueKeyW+float64(f.mostDeltas)*(f.deltaW+pad/2) {
+	if max(f.list.W, f.known.W) < f.cardW || f.queue.W < f.indent()+float64(f.mostDeltas)*(f.deltaW+pad/2) {
 		textH = 29
 	}
 	m.Token = max(pad, min(TokenSize, f.rowH-textH, f.gap-4))
@@ -43,8 +43,11 @@ func (f *fifo) play(m *motion) {
 		for _, e := range m.events[i:end] {
 			legs = append(legs, f.legs(m.shown, after, e, input, before[e.Key])...)
 		}
-		startsRow := e.Op == trace.FIFOPush && before[e.Key] == nil // no label has to make room
-		if train := route(m.shown, after, legs); startsRow && train != nil {
+		var train []diagram.Arrival
+		if startsRow := e.Op == trace.FIFOPush && before[e.Key] == nil; startsRow { // no label has to make room
+			train = route(m.shown, after, legs, nil)
+		}
+		if train != nil {
 			m.show(after, m.Travel(train[0].Trip, m.End))
 		} else {
 			m.bring(after, legs...)
@@ -64,13 +67,13 @@ func (f *fifo) legs(before, after *sheet, e trace.Event, input fifoInput, earlie
 	case trace.FIFOReplace:
 		deltas := after.deltasByKey()
 		for _, ref := range input.objects {
-			legs = append(legs, f.arrival(after, deltas[ref.Key], input))
+			legs = append(legs, f.arrival(after, deltas[ref.Key], input, false))
 		}
 	case trace.FIFOPush:
 		isRequeue := after.state.Structure.Call.Method == "Pop"
 		keepsObject := e.Replaces() && input.method == methodReplace // dedupDeltas
 		if !isRequeue && !keepsObject {
-			legs = append(legs, f.arrival(after, after.deltasByKey()[e.Key], input))
+			legs = append(legs, f.arrival(after, after.deltasByKey()[e.Key], input, earlier != nil))
 		}
 	case trace.FIFOSkip:
 		way := f.wayIn(after.places[entranceID(name)].Y)
@@ -100,7 +103,7 @@ func (f *fifo) below(y float64, from, to layout.Point) []layout.Point {
 
 // arrival returns the trip of a key's newest delta. Its object comes from the list, from knownObjects, or, for the
 // tombstone of a queued key, from the delta before it.
-func (f *fifo) arrival(s *sheet, deltas []queued, input fifoInput) leg {
+func (f *fifo) arrival(s *sheet, deltas []queued, input fifoInput, isRowInUse bool) leg {
 	if len(deltas) == 0 {
 		return leg{}
 	}
@@ -115,7 +118,7 @@ func (f *fifo) arrival(s *sheet, deltas []queued, input fifoInput) leg {
 	case isFromKnown(deltas[last].Delta, input):
 		l.from = objectID(name)
 		l.way = []layout.Point{point(f.known.Right()+pad, y), point(to.X, y)}
-	case last > 0:
+	case last > 0 || isRowInUse:
 		l.way = f.below(y, point(f.list.Right()+f.gap/2, y), to)
 	default:
 		l.way = append(f.wayIn(y), point(to.X, y))

@@ -47,26 +47,23 @@ func (r fifoRow) paint() {
 	if r.hasList && r.key != 0 {
 		r.paintListed()
 	}
-	if r.hasKnown && r.key != 0 && hasKnownObjects(r.s.state) {
-		r.paintKnown()
-	}
 	if r.s.shows("fifo") {
 		r.s.places[entranceID(r.text())] = point(r.queue.X, r.y)
 		r.paintDeltas()
 	}
+	if r.hasKnown && r.key != 0 && hasKnownObjects(r.s.state) {
+		r.paintKnown()
+	}
 }
 
 func (r fifoRow) objectCard(id string, column layout.Rect, look plate, token diagram.Token, note string) {
-	name := r.s.cardName(r.key)
-	if r.isNameless && r.nameW > column.W {
-		name = ""
+	token = r.s.fitObject(token, r.s.besideNote(column.W, note))
+	namespace, _, hasNamespace := strings.Cut(r.s.name(r.key), "/")
+	isLeftOut := hasNamespace && !strings.Contains(token.Tag, "/")
+	if isLeftOut && widthOf(token)+cardMargins+r.s.width(draw.Regular(namespace)) <= column.W {
+		note = strings.TrimSpace(note + "  " + namespace)
 	}
-	if namespace, own, found := strings.Cut(name, "/"); found && r.nameW > column.W && r.s.cardWidth(own, "") <= column.W {
-		if both := note + "  " + namespace; r.s.cardWidth("", both) <= column.W {
-			name, note = own, both
-		}
-	}
-	r.s.card(id, r.cell(column), look, token, name, note)
+	r.s.card(id, r.cell(column), look, token, "", note)
 }
 
 // remark writes a few words in a cell, in two lines if one is too short.
@@ -130,13 +127,24 @@ func isFromKnown(first state.Delta, input fifoInput) bool {
 	return first.Unknown || first.Type == trace.DeltaSync && input.method == methodResync
 }
 
+// hasQueuedKey reports whether a key stands before the row's deltas.
+func (r fifoRow) hasQueuedKey() bool {
+	return r.s.state.Engine().Trays && len(r.deltas) > 0 && r.deltas[len(r.deltas)-1].position > 0
+}
+
+// isNamedInQueue reports whether a painted token in the FIFO says all of the row's name.
+func (r fifoRow) isNamedInQueue() bool {
+	name := r.s.name(r.key)
+	return r.s.painted("queued:"+r.text()).Tag == name || r.s.painted(deltaID(r.text(), 0)).Tag == name
+}
+
 func (r fifoRow) paintKnown() {
 	object, exists, written := r.s.stored(r.key)
 	if object == 0 {
 		var name draw.Run
 		isListed := r.hasList && hasKey(r.input.objects, r.key)
-		if !isListed && !r.isNameless {
-			name = draw.Bold(r.s.cardName(r.key))
+		if !isListed && !r.isNamedInQueue() {
+			name = draw.Bold(r.s.name(r.key))
 		}
 		if isListed || len(r.deltas) > 0 {
 			r.remark(r.known, name, r.say("closeup.fifo.unknown"))
@@ -153,7 +161,7 @@ func (r fifoRow) paintKnown() {
 	if !exists {
 		token.Crossed = true
 		look = plate{dashed: true, edge: draw.Err}
-		if removed := r.s.Msg("stage.removed"); r.s.cardWidth("", removed) <= r.known.W {
+		if removed := r.s.Msg("stage.removed"); r.s.cardWidth("", removed)+widthOf(fit(token, r.known.W/2))-TokenSize <= r.known.W {
 			note = removed
 		}
 	}
@@ -192,10 +200,13 @@ func (s *sheet) deltaToken(d queued) diagram.Token {
 // paintDeltas paints the key's place in the queue, and its deltas from the oldest to the newest.
 func (r fifoRow) paintDeltas() {
 	const narrowestDelta, countW, between = 62.0, 26.0, 4.0
-	room := r.cell(r.queue).Inset(layout.Insets{Left: queueKeyW, Right: between})
+	room := r.cell(r.queue).Inset(layout.Insets{Left: r.indent(), Right: between})
 	if len(r.deltas) == 0 {
 		r.explainNoDelta()
 		return
+	}
+	if !r.hasQueuedKey() { // the deltas get its room for their names
+		room = room.Inset(layout.Insets{Left: TokenSize - r.keyW})
 	}
 	r.paintPosition()
 	first := 0
@@ -204,7 +215,7 @@ func (r fifoRow) paintDeltas() {
 		r.s.label(point(room.X, r.y), draw.Start, countW+pad, draw.Inked("+"+draw.Number(first), draw.Text2))
 		room = room.Inset(layout.Insets{Left: countW})
 	}
-	w := min(room.W/float64(len(r.deltas)-first), max(r.deltaW+between, room.W/float64(r.mostDeltas)))
+	w := min(room.W/float64(len(r.deltas)-first), max(r.deltaW+r.s.growth()+between, room.W/float64(r.mostDeltas)))
 	for i := first; i < len(r.deltas); i++ {
 		r.paintDelta(i, layout.Rect{X: room.X + float64(i-first)*w, Y: room.Y, W: w - between, H: room.H})
 	}
@@ -218,7 +229,7 @@ func (r fifoRow) explainNoDelta() {
 		dropped := draw.Run{Text: "✕ " + r.s.Msg("closeup.fifo.dropped"), Bold: true, Ink: draw.Err}
 		r.s.label(at, draw.Start, r.queue.Right()-at.X, dropped)
 	case isKnown && holdsList(r.s.state):
-		at.X = r.queue.X + queueKeyW
+		at.X = r.queue.X + r.indent()
 		r.s.label(at, draw.Start, r.queue.Right()-at.X, r.say("closeup.fifo.later"))
 	}
 }
@@ -228,7 +239,7 @@ func (r fifoRow) paintPosition() {
 	const numberW = 22.0
 	x, last := r.queue.X, r.deltas[len(r.deltas)-1]
 	if last.position == 0 {
-		r.s.label(point(x+queueKeyW-pad, r.y), draw.End, queueKeyW, draw.Bold("Pop"))
+		r.s.label(point(x+positionW+TokenSize-pad, r.y), draw.End, r.indent(), draw.Bold("Pop"))
 		return
 	}
 	if !r.s.state.Engine().Trays {
@@ -241,18 +252,18 @@ func (r fifoRow) paintPosition() {
 				positions += " " + strconv.Itoa(d.position) + "."
 			}
 		}
-		r.s.label(point(x+queueKeyW-pad, r.y), draw.End, queueKeyW-pad, draw.Inked(positions[1:], draw.Text2))
+		r.s.label(point(x+r.indent()-pad, r.y), draw.End, r.indent()-pad, draw.Inked(positions[1:], draw.Text2))
 		return
 	}
-	token := r.s.step.Object(r.key)
+	token := r.s.fitObject(r.s.step.Object(r.key), r.keyW)
 	token.IsKey = true
-	at := point(x+numberW+TokenSize/2, r.y)
-	r.s.rails.Line(at.X, r.y, x+queueKeyW, r.y, draw.Neutral, 1.5)
+	at := point(x+numberW+widthOf(token)/2, r.y)
+	r.s.rails.Line(at.X, r.y, x+r.indent(), r.y, draw.Neutral, 1.5)
 	if call := r.s.directCall(); call.Method == "ListKeys" && call.Outcome != "" {
-		r.s.plate(layout.Square(at, TokenSize+6), TokenSize/2+3, plate{lit: true})
+		r.s.plate(layout.Around(at, widthOf(token)+6, TokenSize+6), TokenSize/2+3, plate{lit: true})
 	}
 	r.s.token("queued:"+r.text(), token, at)
-	r.s.label(point(x+numberW-4, r.y), draw.End, queueKeyW, draw.Inked(strconv.Itoa(last.position), draw.Text2))
+	r.s.label(point(x+numberW-4, r.y), draw.End, r.indent(), draw.Inked(strconv.Itoa(last.position), draw.Text2))
 }
 
 // continuesList joins the row to an earlier one that shows the same ReplacedAll, and reports whether the row has no
@@ -261,7 +272,7 @@ func (r fifoRow) continuesList() bool {
 	if r.deltas[0].Type != trace.DeltaReplacedAll {
 		return false
 	}
-	place, at := "list "+strconv.Itoa(r.deltas[0].position), point(r.queue.X+queueKeyW, r.y)
+	place, at := "list "+strconv.Itoa(r.deltas[0].position), point(r.queue.X+r.indent(), r.y)
 	first, continues := r.s.places[place]
 	if !continues {
 		r.s.places[place] = at
@@ -295,20 +306,32 @@ func (r fifoRow) paintDelta(i int, cell layout.Rect) {
 	} else if d.Unknown {
 		look.edge = draw.Err
 	}
-	note := r.s.deltaNote(d)
+	note, title := r.s.deltaNote(d), deltaType(d)
 	if r.s.cardWidth("", note) > cell.W {
 		note = r.s.version(d.Object)
 	}
-	if r.s.cardWidth(deltaType(d), "") <= cell.W {
-		r.s.card(id, cell, look, r.s.deltaToken(d), deltaType(d), note)
+	tokenW := cell.W + TokenSize - max(r.s.cardWidth(title, ""), r.s.cardWidth("", note))
+	repeatsName := r.hasQueuedKey() && r.s.growth() > 0 // the key beside it has the name
+	if tokenW >= TokenSize && !repeatsName {
+		r.s.card(id, cell, look, r.s.fitObject(r.s.deltaToken(d), tokenW), title, note)
 		return
+	}
+	if look.edge == draw.None && !look.lit {
+		look.edge = r.s.deltaToken(d).Ink
+	}
+	if whole := r.s.deltaNote(d); r.s.width(draw.Regular(whole)) <= cell.W {
+		note = whole
 	}
 	r.s.places[id] = point(cell.Centre().X, r.y+r.rowH/2)
 	r.s.As(id, func() { // the row says which object it is
 		r.s.plate(cell, 6, look)
-		if r.s.width(draw.Bold(deltaType(d))) <= cell.W+2*fontSlack {
+		if line := cardText(title, note); r.s.width(line...) <= cell.W-pad {
+			r.s.label(cell.Centre(), draw.Middle, cell.W, line...)
+			return
+		}
+		if r.s.width(draw.Bold(title)) <= cell.W+2*fontSlack {
 			cell = cell.Inset(layout.Even(-fontSlack, 0))
 		}
-		r.remark(cell, draw.Bold(deltaType(d)), draw.Inked(note, draw.Text2))
+		r.remark(cell, draw.Bold(title), draw.Inked(note, draw.Text2))
 	})
 }

@@ -1,6 +1,8 @@
 package closeup
 
 import (
+	"math"
+
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -27,15 +29,16 @@ type heapPose struct {
 	isMoving bool      // its tokens are on their way
 }
 
-// The numbers of entries in a tree of three and of four levels.
-const smallTree, largeTree = 7, 15
+// The numbers of entries in a tree of two, three and four levels.
+const tinyTree, smallTree, largeTree = 3, 7, 15
 
 // Sizes, px.
 const (
-	clockH     = 53.0
+	clockH     = 59.0
 	arrayH     = 52.0
 	siftLogW   = 236.0
 	siftLogH   = 6 * lineH // on a phone
+	turnH      = 30.0      // on a phone, of the track from the array's end back to the gate
 	lowestTree = 116.0
 )
 
@@ -47,16 +50,33 @@ func (h *delayHeap) measure(chapter []*sheet) (w, height float64) {
 	for _, s := range chapter {
 		from, to := s.step.timeSpan()
 		h.from, h.to = min(h.from, from), max(h.to, to)
-		h.fullest = max(h.fullest, len(s.state.Heap), len(s.step.Prev.Heap))
+		h.fullest = max(h.fullest, s.step.mostDelayed())
 	}
 	w, height = 630, 170+arrayH+clockH
 	if chapter[0].isNarrow() {
-		height += siftLogH + clockH
+		height += siftLogH + clockH + turnH
 	} else if h.fullest > smallTree {
 		w, height = 720, height+40
 	}
-	h.legendH = queueLegendHeight(chapter, w)
+	w += 3 * chapter[0].growth()
+	h.legendH = chapter[0].legendHeight(w)
 	return w, height + h.legendH
+}
+
+// mostDelayed returns the most entries that the heap has during a step.
+func (s Step) mostDelayed() int {
+	n := len(s.Prev.Heap)
+	most := max(n, len(s.State.Heap))
+	for _, e := range s.Events {
+		switch e.Op {
+		case trace.HeapAdd:
+			n++
+			most = max(most, n)
+		case trace.HeapDue:
+			n--
+		}
+	}
+	return most
 }
 
 // restingPose returns the state's array with the step's latest call.
@@ -77,39 +97,53 @@ func restingPose(s *sheet) heapPose {
 }
 
 func (h *delayHeap) paint(s *sheet) {
+	const narrowestQueue, entranceW, queueGap = 196, 112, 5
 	pose := h.pose
 	if s.phase != posed {
 		pose = restingPose(s)
 	}
 	least := lowestTree + arrayH + clockH
 	if s.isNarrow() {
-		least += 3*lineH + clockH
+		least += 3*lineH + clockH + turnH
 	}
 	r := s.aboveLegend(h.legendH, least)
 	box := layout.Rect{W: r.W, H: r.H - clockH}
-	tree := layout.Rect{X: pad, W: r.W - siftLogW - 2*pad, H: box.H - arrayH}
-	log := layout.Rect{X: tree.Right() + pad/2, Y: 6, W: siftLogW, H: tree.H - 6}
-	clock := layout.Rect{Y: box.H, W: r.W - 190, H: clockH}
-	queue := layout.Rect{X: clock.W + pad, Y: box.H, W: r.W - clock.W - pad, H: clockH}
-	slots := smallTree
+	fullest := max(h.fullest, len(pose.array))
+	slots, logW := smallTree, siftLogW
+	if fullest <= tinyTree {
+		slots = tinyTree
+	}
+	if fullest <= smallTree {
+		logW = max(logW, min(logW+2*s.growth(), 0.38*r.W))
+	}
+	tree := layout.Rect{X: pad, W: r.W - logW - 2*pad, H: box.H - arrayH}
+	log := layout.Rect{X: tree.Right() + pad/2, Y: 6, W: logW, H: tree.H - 6}
+	arrayW := max(0.55*r.W, pad+float64(fullest)*(s.tokenW+cellMargins))
+	arrayW = math.Floor(min(arrayW, r.W-narrowestQueue))
+	clock := layout.Rect{Y: box.H + 3, W: arrayW - pad, H: clockH}
+	queue := layout.Rect{X: arrayW, Y: box.H + queueGap, W: r.W - arrayW, H: clockH - queueGap}
 	if s.isNarrow() {
-		box.H -= clockH
+		box.H -= clockH + turnH
 		log = layout.Rect{X: pad, W: r.W - 2*pad, H: max(2*lineH, min(siftLogH, box.H-arrayH-lowestTree))}
 		log.Y = box.H - arrayH - log.H
 		tree.W, tree.H = log.W, log.Y
-		queue.X, queue.Y, queue.W = 0, box.H, r.W
-		clock.W = r.W
-	} else if h.fullest > smallTree && tree.W >= 360 {
+		queue.X, queue.Y, queue.W = 0, box.H+turnH+queueGap, r.W
+		clock.W, arrayW = r.W, r.W-entranceW
+	} else if fullest > smallTree && tree.W >= 360 {
 		slots = largeTree
 		log.X, log.W = log.X+pad, log.W-pad+2 // the last time of the third level needs the room
 	}
-	s.frame(box, delayBox).ID = "zone:heap"
-	s.title(point(pad, 16), tree.W/2-40, "closeup.heap").Zone = "heap"
+	diagram.PaintHeapBox(&s.frames, box)
+	s.title(point(pad, 16), max(heapTitleW, (tree.W-s.tokenW)/2-40), diagram.HeapTitle).Zone = "heap"
 	pose.paintTree(s, tree, slots)
 	pose.paintLog(s, log)
-	end := pose.paintArray(s, layout.Rect{X: pad, Y: box.H - arrayH, W: r.W - pad, H: arrayH}, slots)
-	paintReadyQueue(s, queue, end.Y)
+	array := layout.Rect{X: pad, Y: box.H - arrayH, W: arrayW - pad, H: arrayH}
+	addW := s.tokenRoom(r.W - arrayW - 46) // leaves room for the call's name
+	pose.paintArray(s, array, slots, fullest)
+	pose.paintCall(s, array, addW)
+	paintReadyQueue(s, queue, addW)
 	h.paintClock(s, clock, pose.array)
+	s.legendBelow(r.H)
 }
 
 func (h *delayHeap) play(m *motion) {
@@ -126,11 +160,18 @@ func (h *delayHeap) play(m *motion) {
 			h.pose.call = call
 			return m.paint(posed)
 		}
-		token := m.step.Key(e.Key)
+		addAfter := leg{token: m.step.Key(e.Key), from: heapEntrance, to: arrayEnd}
+		addAfter.token.Request = true
 		m.hold(paint(heapPose{array: m.state.Heap}), 0)
-		if e.Op != trace.HeapDue {
+		switch e.Op {
+		case trace.HeapAdd:
 			arrived := paint(heapPose{array: call.start})
-			m.bring(arrived, leg{token: token, from: heapEntrance, to: arrived.slotOf(e.Key)})
+			addAfter.to = arrived.slotOf(e.Key)
+			m.bring(arrived, addAfter)
+		case trace.HeapEarlier, trace.HeapIgnored: // the call ends outside the array, which has the key
+			m.request(addAfter)
+			m.hold(paint(heapPose{array: call.start}), 0)
+			m.pulse(m.shown.queueID("ticket", e.Key))
 		}
 		for n, move := range call.moves {
 			pose := heapPose{array: call.after(n), told: n + 1, current: &move}
@@ -149,34 +190,30 @@ func (h *delayHeap) play(m *motion) {
 	})
 }
 
+// subdivided returns a straight way in short pieces, whose bounds follow a diagonal closely.
+func subdivided(from, to layout.Point) (way []layout.Point) {
+	const pieces = 12
+	for i := 0.0; i <= pieces; i++ {
+		way = append(way, point(from.X+(to.X-from.X)*i/pieces, from.Y+(to.Y-from.Y)*i/pieces))
+	}
+	return way
+}
+
 // exchange lets two entries of the tree change places.
 func (m *motion) exchange(a, b trace.ID) {
 	var trips []diagram.Trip
 	s := m.shown
+	labels := diagram.Labels(s.Out, s.queueID("ticket", a), s.queueID("ticket", b))
 	for _, pair := range [][2]trace.ID{{b, a}, {a, b}} {
 		id := s.queueID("ticket", pair[0])
 		from, hasFrom := s.places[id]
 		to, hasTo := s.places[s.queueID("ticket", pair[1])]
 		if hasFrom && hasTo {
-			trips = append(trips, diagram.Trip{ID: id, Token: s.step.Key(pair[0]), Way: []layout.Point{from, to}})
+			way := []layout.Point{from, to}
+			w := min(widthOf(s.painted(id)), widthOf(s.step.Key(pair[0]).FitWay(subdivided(from, to), TokenSize, s.W, labels)))
+			trips = append(trips, diagram.Trip{ID: id, Token: fit(s.painted(id), w), Way: way})
 		}
 	}
 	m.End += diagram.SettleMs
 	m.Slide(trips, m.End)
-}
-
-// addDue takes a popped key from the end of the array to the queue, if the next event adds it.
-func (m *motion) addDue(key trace.ID) {
-	if m.applied == len(m.events) || m.events[m.applied].Key != key {
-		return
-	}
-	m.advance(m.applied + 1)
-	after := m.paint(0)
-	to := after.queueID("key", key)
-	if _, isDrawn := after.places[to]; !isDrawn {
-		to = queueTail
-	}
-	left, ticket := m.End, after.queueID("ticket", key)
-	m.bring(after, leg{token: after.step.Key(key), from: m.shown.slotOf(key), to: to, leaves: true})
-	m.Hide(ticket, left, m.Shown())
 }

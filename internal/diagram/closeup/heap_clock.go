@@ -6,9 +6,6 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -24,7 +21,7 @@ func (s Step) timeSpan() (from, to int64) {
 
 // paintClock draws the time, and an axis on which it moves towards the ready times.
 func (h *delayHeap) paintClock(s *sheet, r layout.Rect, entries []state.Wait) {
-	const radius, mostZoom = 15, 8
+	const radius, mostZoom, dot = 15, 8, 14
 	from, to := s.step.timeSpan()
 	if to-from > (h.to-h.from)/mostZoom { // the steps share a scale, unless it crowds their keys
 		from, to = min(from, h.from), max(to, h.to)
@@ -57,38 +54,12 @@ func (h *delayHeap) paintClock(s *sheet, r layout.Rect, entries []state.Wait) {
 			continue
 		}
 		if len(entries) <= largeTree {
-			s.step.Key(w.Key).Paint(&s.Canvas, point(at, y), diagram.SmallToken)
+			s.step.Key(w.Key).Paint(&s.Canvas, point(at, y), dot)
 		}
-		tokenEnd = at + diagram.SmallToken
+		tokenEnd = at + dot
 		if half := s.width(draw.Regular(due)) / 2; at-half >= max(labelEnd, left-24) {
 			s.note(point(at, y+21), draw.Middle, due)
 			labelEnd = at + half + 2
 		}
-	}
-}
-
-// paintReadyQueue draws the queue with its head on the left, and the track that comes down from the array.
-func paintReadyQueue(s *sheet, r layout.Rect, arrayY float64) {
-	const pitch, laneH = TokenSize + 2, TokenSize + 6
-	tail := point(r.Right()-laneH/2, r.Y+4+laneH/2)
-	head := point(r.X+laneH/2, tail.Y)
-	s.places[queueTail] = tail
-	s.track(point(tail.X, arrayY), tail, head)
-	if latest(s.step.Events, []trace.Op{trace.HeapDue}) >= 0 { // otherwise AddAfter would seem to go this way
-		s.chevron(point(tail.X, r.Y-8), draw.Down)
-	}
-	s.frames.Box(r.X, tail.Y-laneH/2, r.W, laneH, laneH/2, draw.DirtyTint, draw.Dirty, 1.5).ID = "zone:queue"
-	keys := s.state.Queue
-	shown := min(len(keys), int((tail.X-head.X)/pitch)+1)
-	for i, key := range keys[:shown] {
-		s.token(s.queueID("key", key), s.step.Key(key), point(head.X+float64(i)*pitch, head.Y))
-	}
-	title, busy := "closeup.heap.queue", len(s.state.Totals().Processing)
-	if busy > 0 && shown == len(keys) {
-		title = "closeup.heap.queue.busy"
-	}
-	s.title(point(r.X+6, r.Bottom()-8.5), r.W, title, "n", draw.Number(busy)).Zone = "queue"
-	if shown < len(keys) {
-		s.note(point(r.Right()-6, r.Bottom()-8.5), draw.End, s.Msg("closeup.delay.more", "n", draw.Number(len(keys)-shown))).ID = flow.MorePrefix + "queue"
 	}
 }

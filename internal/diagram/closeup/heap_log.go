@@ -1,6 +1,7 @@
 package closeup
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -12,16 +13,41 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
+// siftLog writes the lines of a call.
+type siftLog struct {
+	*sheet
+	w, nameW float64 // the room of a line, and of a name's token, px
+}
+
+// tag returns a key's name in its colour.
+func (s siftLog) tag(key trace.ID) draw.Run {
+	t := fit(s.step.Key(key), s.nameW)
+	return draw.Run{Text: cmp.Or(t.Tag, s.name(key)), Bold: true, Ink: t.Ink}
+}
+
+// line returns a sentence with the longest names that let it fit.
+func (s siftLog) line(write func(siftLog) []draw.Run) []draw.Run {
+	const leastCut = 8 // px
+	for s.nameW = s.tokenW; ; {
+		runs := write(s)
+		excess := s.width(runs...) - s.w
+		if excess <= 0 || s.nameW <= TokenSize {
+			return runs
+		}
+		s.nameW -= max(leastCut, excess/3) // a line has up to three names
+	}
+}
+
 // paintLog lists the call and its comparisons so far. If room is short, the oldest of them are counted.
 func (p heapPose) paintLog(s *sheet, r layout.Rect) {
 	const indent = 6
-	lines := p.logLines(s)
+	log := siftLog{sheet: s, w: r.W - indent - 2}
+	lines := p.logLines(log)
 	if extra := len(lines) - max(3, int(r.H/lineH)); extra > 0 {
 		lines = slices.Replace(lines, 1, extra+2, s.say("closeup.heap.earlier", "n", draw.Number(extra+1)))
 	}
-	timer := timerLine(s)
 	if s.phase != posed && float64(len(lines)+1)*lineH <= r.H {
-		lines = append(lines, timer)
+		lines = append(lines, log.line(timerLine))
 	}
 	pitch := min(max(lineH, r.H/7), lineH+8)
 	pitch = min(pitch, r.H/float64(len(lines)))
@@ -31,32 +57,34 @@ func (p heapPose) paintLog(s *sheet, r layout.Rect) {
 		if isCurrent {
 			s.plate(row, 5, plate{lit: true})
 		}
-		text := s.label(point(r.X+indent, row.Centre().Y), draw.Start, r.W-indent-2, runs...)
+		text := s.label(point(r.X+indent, row.Centre().Y), draw.Start, log.w, runs...)
 		if isCurrent && !p.isMoving {
 			text.Part = diagram.StopMark
 		}
 	}
 }
 
-func (p heapPose) logLines(s *sheet) [][]draw.Run {
+func (p heapPose) logLines(s siftLog) [][]draw.Run {
 	c := p.call
 	if c == nil {
 		return [][]draw.Run{s.say("closeup.heap.rule")}
 	}
 	entry := c.start[c.index]
-	lines := [][]draw.Run{s.say("closeup.heap."+c.name, "key", s.tag(entry.Key).Text, "i", strconv.Itoa(c.index))}
+	lines := [][]draw.Run{s.line(func(s siftLog) []draw.Run {
+		return s.say("closeup.heap."+c.name, "key", s.tag(entry.Key).Text, "i", strconv.Itoa(c.index))
+	})}
 	if c.event.Op == trace.HeapIgnored {
 		asked := state.Wait{Key: entry.Key, Due: c.event.Due()}
-		return append(lines, siftMove{kind: siftStay, a: asked, b: entry}.comparison(s))
+		return append(lines, s.line(siftMove{kind: siftStay, a: asked, b: entry}.comparison))
 	}
 	for _, m := range c.moves[:p.told] {
-		lines = append(lines, m.comparison(s))
+		lines = append(lines, s.line(m.comparison))
 	}
 	return lines
 }
 
 // comparison returns a line such as "c 2 s < a 5 s: swap".
-func (m siftMove) comparison(s *sheet) []draw.Run {
+func (m siftMove) comparison(s siftLog) []draw.Run {
 	sign, earlier := "  >  ", m.b
 	if m.a.Due < m.b.Due {
 		sign, earlier = "  <  ", m.a
@@ -75,7 +103,7 @@ func (m siftMove) comparison(s *sheet) []draw.Run {
 }
 
 // timerLine says when waitingLoop wakes up, or why it does not.
-func timerLine(s *sheet) []draw.Run {
+func timerLine(s siftLog) []draw.Run {
 	switch {
 	case len(s.state.Heap) == 0:
 		return s.say("closeup.heap.timer.none")

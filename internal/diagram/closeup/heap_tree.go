@@ -1,7 +1,6 @@
 package closeup
 
 import (
-	"math/bits"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,11 +16,13 @@ import (
 const (
 	heapEntrance = "AddAfter"
 	arrayEnd     = "array"
-	queueTail    = "tail"
 )
 
-// levelOf returns the level of entry i. The root has level 0.
-func levelOf(i int) int { return bits.Len(uint(i+1)) - 1 }
+// Widths, px.
+const (
+	heapTitleW  = 80.0
+	cellMargins = 4.0 // beside a token in the array
+)
 
 func (p heapPose) isCompared(i int) bool {
 	return p.current != nil && (p.current.i == i || p.current.j == i)
@@ -36,113 +37,153 @@ func (p heapPose) size() int {
 	return len(p.array)
 }
 
-// edgeLook returns the look of the edge from entry i to its parent. It is strong if the call has swapped along it.
-func (p heapPose) edgeLook(i int) (ink draw.Ink, width float64) {
+// paintEdge joins entry i to its parent. The edge is strong if the call compares or has swapped along it.
+func (p heapPose) paintEdge(s *sheet, i int, child, parent layout.Point) {
 	swapped := func(m siftMove) bool { return m.kind == siftSwap && m.i == i }
+	edge := diagram.PaintHeapEdge(&s.rails, child, parent)
 	switch {
 	case i >= p.size():
-		return draw.Line, 1
+		edge.StrokeAlpha /= 3
 	case p.isCompared(i) && p.isCompared(parentOf(i)):
-		return draw.Text, 4
+		edge.Stroke, edge.StrokeWidth, edge.StrokeAlpha = draw.Text, 4, 0
 	case p.told > 0 && slices.ContainsFunc(p.call.moves[:p.told], swapped):
-		return draw.Wait, 4
+		edge.StrokeWidth, edge.StrokeAlpha = 4, 0
 	}
-	return draw.Soft, 2.5
 }
 
 func (p heapPose) paintTree(s *sheet, r layout.Rect, slots int) {
-	const above, below, tallestRow, reach = 24, 32, 76, TokenSize/2 + 9
-	leaves := levelOf(slots - 1)
-	rowH := min(tallestRow, (r.H-above-below)/float64(leaves))
-	top := r.Y + above + (r.H-above-below-rowH*float64(leaves))/2
-	pitch := func(i int) float64 { return r.W / float64(int(1)<<levelOf(i)) }
+	const above, below, tallestRow = 24, 32, 76
+	leaves := float64(diagram.HeapLevel(slots - 1))
+	rowH := min(tallestRow, (r.H-above-below)/leaves)
+	root := point(r.Centre().X, r.Y+above+(r.H-above-below-rowH*leaves)/2)
 	centre := func(i int) layout.Point {
-		column := float64(i + 1 - 1<<levelOf(i))
-		return point(r.X+(column+0.5)*pitch(i), top+float64(levelOf(i))*rowH)
+		at, _ := diagram.HeapSlot(root, r.W, rowH, i)
+		return at
 	}
 	crossesTree := p.isMoving && p.current.kind == siftLast && p.current.j < slots
 	if crossesTree {
 		diagram.PaintTrack(&s.rails, trackW, centre(p.current.i), centre(p.current.j))
 	}
 	for i := range slots {
-		at := centre(i)
+		node := treeNode{i: i, isLeaf: i >= slots/2, hasIndex: slots < largeTree}
+		node.at, node.w = diagram.HeapSlot(root, r.W, rowH, i)
 		if i > 0 {
-			edge := diagram.PaintTrack(&s.rails, 0, centre(parentOf(i)), at)
-			edge.Stroke, edge.StrokeWidth = p.edgeLook(i)
+			p.paintEdge(s, i, node.at, centre(parentOf(i)))
 		}
 		if i >= len(p.array) {
-			s.vacancy(at, 7)
+			s.vacancy(node.at, 7)
 			continue
 		}
+		entry, room := p.array[i], node.tokenRoom()
+		if isBesideCount := i == 1 && len(p.array) > slots && rowH < 2*lineH; isBesideCount {
+			room = min(room, node.w-2*heapTitleW)
+		}
+		id, token := s.queueID("ticket", entry.Key), fit(s.step.Key(entry.Key), room)
 		if p.isCompared(i) {
-			s.Disc(at.X, at.Y, reach-4, draw.Lit, draw.Text, 2)
+			token.PaintOutline(&s.Canvas, node.at, TokenSize, 4, draw.Text).Fill = draw.Lit
 		}
-		entry := p.array[i]
-		id, token := s.queueID("ticket", entry.Key), s.step.Key(entry.Key)
 		token.Hollow = i >= p.size()
-		s.token(id, token, at)
-		if crossesTree {
-			continue
+		s.token(id, token, node.at)
+		if !crossesTree {
+			s.As(id, func() { node.paintLabels(s, widthOf(token), entry.Due) })
 		}
-		if i == 0 { // its edges are the flattest
-			at.Y -= 5
-		}
-		if slots == smallTree {
-			s.note(point(at.X-reach, at.Y), draw.End, "["+strconv.Itoa(i)+"]").ID = id
-		}
-		if levelOf(i) == leaves {
-			s.readyTime(point(at.X, at.Y+reach+3), draw.Middle, pitch(i)-2, entry.Due).ID = id
-		} else {
-			s.readyTime(point(at.X+reach-2, at.Y+2), draw.Start, min(pitch(i)-2*reach, pitch(i)/2), entry.Due).ID = id
-		}
+	}
+}
+
+// treeNode is the place of entry i. A leaf has its labels below its token, and any other entry beside it.
+type treeNode struct {
+	i                int
+	at               layout.Point
+	w                float64 // that it has to itself, px
+	isLeaf, hasIndex bool
+}
+
+// nodeTimeW is the least room for a ready time beside a token, px.
+const nodeTimeW = 44.0
+
+func (n treeNode) tokenRoom() float64 {
+	const indexW = 30
+	switch {
+	case n.isLeaf:
+		return n.w - cellMargins
+	case n.i == 0:
+		return n.w - 2*(heapTitleW+indexW)
+	case n.hasIndex:
+		return n.w - 2*nodeTimeW
+	}
+	return n.w - nodeTimeW - 2*pad
+}
+
+func (n treeNode) paintLabels(s *sheet, tokenW float64, due int64) {
+	reach, y := tokenW/2+7, n.at.Y
+	left, right := n.at.X-reach, n.at.X+reach
+	switch {
+	case n.isLeaf:
+		y += TokenSize/2 + 12
+		left, right = n.at.X-6, n.at.X-2
+	case n.i == 0: // its edges are the flattest
+		y -= 5
+	}
+	if n.hasIndex {
+		s.note(point(left, y), draw.End, "["+strconv.Itoa(n.i)+"]")
+	}
+	if n.isLeaf && !n.hasIndex {
+		s.readyTime(point(n.at.X, y), draw.Middle, n.w-2, due)
+	} else {
+		s.readyTime(point(right, y), draw.Start, max(nodeTimeW, n.at.X+n.w/2-right), due)
 	}
 }
 
 // readyTime writes a time with as many digits as fit in a room.
-func (s *sheet) readyTime(at layout.Point, anchor draw.Anchor, room float64, ns int64) *draw.Shape {
+func (s *sheet) readyTime(at layout.Point, anchor draw.Anchor, room float64, ns int64) {
 	run := draw.Bold(instant(ns))
 	for digits := 3; digits >= 0 && s.width(run) > room; digits-- {
 		run = draw.Regular(strings.ReplaceAll(draw.Precise(ns, digits), " ", ""))
 	}
-	return s.label(at, anchor, room, run)
+	s.label(at, anchor, room, run)
 }
 
-// paintArray draws the entries in a row, on the track that comes from AddAfter. It returns the end of the row.
-func (p heapPose) paintArray(s *sheet, r layout.Rect, slots int) layout.Point {
-	const cellH, entranceW, widestCell = TokenSize + 4, 112, 54
-	pitch := min(widestCell, (r.W-entranceW)/float64(slots))
-	y := r.Y + 4 + cellH/2
-	end, entrance := point(r.X+pitch*float64(slots)+TokenSize/2, y), point(r.Right()-TokenSize/2, y)
-	s.places[arrayEnd], s.places[heapEntrance] = end, entrance
-	s.track(point(r.X+pitch/2, y), point(r.Right()-trackW/2, y))
-	call, direction := heapEntrance, draw.Left
-	if p.call != nil && p.call.event.Op == trace.HeapDue {
-		call, direction = "Add", draw.Right
-	}
-	s.chevron(point(r.Right()-60, y), direction)
-	s.note(point(r.Right()-36, r.Bottom()-10), draw.End, call)
-	for i := range slots {
-		at, fill := point(r.X+(float64(i)+0.5)*pitch, y), draw.Panel
+// arrayRows returns the middles of the array's cells and of the labels below them.
+func arrayRows(r layout.Rect) (cells, labels float64) { return r.Y + 6 + TokenSize/2, r.Bottom() - 10 }
+
+// paintArray draws the entries in a row. It leaves out the cells that no step fills if the names need their room.
+func (p heapPose) paintArray(s *sheet, r layout.Rect, slots, fullest int) {
+	const cellH, usualCell = TokenSize + 4, 54
+	cells := min(slots, max(1, fullest, int(r.W/(s.tokenW+cellMargins))))
+	pitch := min(max(usualCell, s.tokenW+2*cellMargins), r.W/float64(cells))
+	y, below := arrayRows(r)
+	for i := range cells {
+		at, fill := point(r.X+(float64(i)+0.5)*pitch, y), draw.Plate
 		if p.isCompared(i) {
 			fill = draw.Lit
 		}
 		s.Box(at.X-pitch/2, y-cellH/2, pitch, cellH, 0, fill, draw.Soft, 1)
-		s.note(point(at.X, r.Bottom()-10), draw.Middle, strconv.Itoa(i))
+		s.note(point(at.X, below), draw.Middle, strconv.Itoa(i))
 		if i < len(p.array) {
-			s.token(s.queueID("slot", p.array[i].Key), s.step.Key(p.array[i].Key), at)
+			s.token(s.queueID("slot", p.array[i].Key), fit(s.step.Key(p.array[i].Key), pitch-cellMargins), at)
 		}
 	}
 	if hidden := len(p.array) - slots; hidden > 0 {
 		s.note(point(pad, 16+lineH), draw.Start, s.Msg("closeup.delay.more", "n", draw.Number(hidden))).ID = flow.MorePrefix + "heap"
 	}
-	return end
+}
+
+// paintCall draws the track from the edge of the heap into the array, and names the call that uses it.
+func (p heapPose) paintCall(s *sheet, array layout.Rect, addW float64) {
+	y, below := arrayRows(array)
+	end := point(array.Right()+pad+addW/2, y)
+	s.places[arrayEnd], s.places[heapEntrance] = end, point(s.W-addW/2, y)
+	s.track(point(array.X+pad, y), point(s.W-trackW/2, y))
+	if p.call != nil && p.call.event.Op == trace.HeapDue {
+		s.chevron(point(end.X, below), draw.Down)
+		s.note(point(end.X+addW/2+4, below), draw.Start, "Add")
+		return
+	}
+	s.chevron(point(s.W-3*pad, y), draw.Left)
+	s.note(point(s.W-6, below), draw.End, heapEntrance)
 }
 
 // slotOf returns the place of a key in the array.
 func (s *sheet) slotOf(key trace.ID) string {
-	id := s.queueID("slot", key)
-	if _, isDrawn := s.places[id]; isDrawn {
-		return id
-	}
-	return arrayEnd
+	return s.placeOr(s.queueID("slot", key), arrayEnd)
 }

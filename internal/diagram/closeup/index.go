@@ -1,10 +1,12 @@
 package closeup
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -41,13 +43,14 @@ func (*indexer) exists(s *state.State) bool { return s.Recorder().HasPart("store
 func (x *indexer) measure(chapter []*sheet) (w, h float64) {
 	const mostKeyRows = 9 // more arrows are easier to follow from shared rows
 	x.chapter = chapter
-	x.valueW = 96
+	x.valueW, x.keyW = 96, TokenSize
 	x.cardW = chapter[0].width(chapter[0].say("closeup.items", "kind", chapter[0].brief(chapter[0].state.Kind()))...) + 1
 	for i, s := range chapter {
 		slots := slotsOf(chapter[i:i+1], maxObjects)
-		for name, key := range keyIDs(s.step, slots.objects) {
-			x.cardW = max(x.cardW, s.cardWidth(name, objectNote(s, key, narrowW/2)))
-			x.keyW = max(x.keyW, s.cardWidth(name, ""))
+		for _, key := range keyIDs(s.step, slots.objects) {
+			keyW := widthOf(s.step.Object(key).FitKey(TokenSize, diagram.MaxTokenW))
+			x.cardW = max(x.cardW, keyW-TokenSize+s.cardWidth("", objectNote(s, key, narrowW/2)))
+			x.keyW = max(x.keyW, keyW)
 		}
 		for _, in := range slots.indices {
 			x.nameW = max(x.nameW, s.width(draw.Bold(in.Name)))
@@ -61,12 +64,16 @@ func (x *indexer) measure(chapter []*sheet) (w, h float64) {
 		if rows > mostKeyRows {
 			rows, headings = slots.extent(indexForms[1])
 		}
-		cardsH := lineH + float64(len(slots.objects))*(usualKeyRow+4)
+		cardH := usualKeyRow
+		if x.keyW > TokenSize && x.cardW > s.view.W/3 {
+			cardH = tallCardH
+		}
+		cardsH := lineH + float64(len(slots.objects))*(cardH+4)
 		footerH := s.paragraphHeight(min(s.view.W, narrowW)-2*pad, indexFooter(s, slots)...)
 		h = max(h, max(headings+rows*usualKeyRow, cardsH)+max(footerH, lineH))
 	}
-	x.valueW = max(x.valueW, x.pathW-valueToKey-TokenSize)
-	return x.valueW + valueToKey + TokenSize + keyToObject + x.cardW + 2*pad, h + 2*indexPadY
+	x.valueW = max(x.valueW, x.pathW-valueToKey-chapter[0].tokenW)
+	return x.valueW + valueToKey + x.keyW + keyToObject + x.cardW + 2*pad, h + 2*indexPadY
 }
 
 // slots returns the slots of a sheet's step. Steps share them, unless that would leave large gaps.
@@ -107,11 +114,13 @@ type indexPainter struct {
 	query   Lookup
 
 	values, keys, cards layout.Rect // the columns
-	rowH                float64
+	rowH, keyPitch      float64
+	wholeKeyW           float64 // of the widest token with its namespace
+	wholeCardW          float64 // of the widest card in one line
 }
 
 func (x *indexer) paint(s *sheet) {
-	p := indexPainter{sheet: s, indexSlots: x.slots(s), query: s.lookup()}
+	p := indexPainter{sheet: s, indexSlots: x.slots(s), query: s.lookup(), wholeKeyW: x.keyW, wholeCardW: x.cardW}
 	p.ids = keyIDs(s.step, p.objects)
 	if s.phase == objectsWritten {
 		p.pending = x.pending
@@ -130,7 +139,19 @@ func (x *indexer) paint(s *sheet) {
 	if s.view.Lookups && len(s.state.Index) > 0 && s.shows("indices") {
 		hints = []string{"closeup.index.select", "closeup.version"}
 	}
-	s.footer(layout.Rect{X: body.X, Y: body.Bottom(), W: body.W, H: p.footerH}, indexFooter(s, p.indexSlots), hints...)
+	footer := indexFooter(s, p.indexSlots)
+	if legend := s.legend(s.tokens); legend != nil && s.paragraphHeight(body.W, slices.Concat(footer, legend)...) <= p.footerH {
+		footer = append(footer, legend...)
+	}
+	s.footer(layout.Rect{X: body.X, Y: body.Bottom(), W: body.W, H: p.footerH}, footer, hints...)
+}
+
+// fitKey fits a token in a column. It has its namespace if all keys of that column can.
+func (p *indexPainter) fitKey(t diagram.Token, w float64) diagram.Token {
+	if p.wholeKeyW <= w {
+		return t.FitKey(TokenSize, w)
+	}
+	return fit(t, w)
 }
 
 // setColumns shares the width. The arrows give way first, and then the values and the cards alike.
@@ -147,11 +168,18 @@ func (x *indexer) setColumns(p *indexPainter, body layout.Rect) {
 	if p.lacksObjects {
 		columns++ // for the count
 	}
-	keysW := float64(min(columns, max(2, int(body.W/4/lowestKeyRow)))) * lowestKeyRow
-	cardW := min(x.cardW, max(x.keyW, body.W/3, body.W*0.8-keysW-x.valueW)) // a note can go below its name
+	columns = min(columns, max(2, int(body.W/4/lowestKeyRow)))
+	cardW := x.cardW
 	if !p.shows("items") {
-		cardW = body.W / 4
+		cardW = body.W / 8
 	}
+	keyRoom := max(body.W*min(0.3, 0.17*float64(columns)), body.W*0.8-x.valueW-cardW)/float64(columns) - 2
+	p.keyPitch = p.tokenRoom(keyRoom) + 2
+	if x.keyW <= keyRoom {
+		p.keyPitch = x.keyW + 2
+	}
+	keysW := float64(columns) * p.keyPitch
+	cardW = min(cardW, max(body.W/2, body.W*0.8-keysW-x.valueW)) // a note can take two lines
 	arrowsW := max(shortestArrows, body.W/5, body.W-keysW-x.valueW-cardW)
 	shrink := (body.W - keysW - arrowsW) / (x.valueW + cardW)
 	p.values, p.keys, p.cards = body, body, body
@@ -178,10 +206,9 @@ func indexFooter(s *sheet, slots *indexSlots) (sentences [][]draw.Run) {
 	}
 	ids := keyIDs(s.step, slots.objects)
 	objects, values := len(s.state.Store.Items), len(s.state.Index)
-	var drawn []trace.ID
 	for _, name := range slots.objects {
 		if _, exists := s.state.Store.Get(ids[name]); exists {
-			drawn = append(drawn, ids[name])
+			objects--
 		}
 	}
 	for _, in := range slots.indices {
@@ -191,11 +218,8 @@ func indexFooter(s *sheet, slots *indexSlots) (sentences [][]draw.Run) {
 			}
 		}
 	}
-	if !s.shows("items") {
-		sentences = append(sentences, s.legend(drawn)...)
-	}
-	if objects > len(drawn) {
-		sentences = append(sentences, s.say("closeup.more.objects", "n", draw.Number(objects-len(drawn))))
+	if objects > 0 {
+		sentences = append(sentences, s.say("closeup.more.objects", "n", draw.Number(objects)))
 	}
 	if values > 0 && s.shows("indices") {
 		sentences = append(sentences, s.say("closeup.more.values", "n", draw.Number(values)))

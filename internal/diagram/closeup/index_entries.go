@@ -119,12 +119,12 @@ func (p *indexPainter) paintEntry(e entrySlot, top float64) {
 	pill := layout.Rect{X: p.values.X, Y: top + (p.form.rowsOf(e)*p.rowH-h)/2, W: p.values.W, H: h}
 	from := point(pill.Right(), pill.Centre().Y)
 	isRead := slices.Contains(p.query.entries(), e.name)
-	at := point(p.keys.X+lowestKeyRow/2, top+p.rowH/2)
+	at := point(p.keys.X+p.keyPitch/2, top+p.rowH/2)
 	keys, undrawn := p.drawnKeys(e)
 	if undrawn > 0 {
 		count := draw.Inked("+"+draw.Number(undrawn), draw.Text2)
-		p.label(point(p.keys.X+lowestKeyRow-1, at.Y), draw.End, p.width(count), count)
-		at.X += lowestKeyRow
+		p.label(point(p.keys.X+p.keyPitch-1, at.Y), draw.End, p.width(count), count)
+		at.X += p.keyPitch
 	}
 	var hasKeys, gained, lost bool
 	for _, name := range keys {
@@ -134,7 +134,7 @@ func (p *indexPainter) paintEntry(e entrySlot, top float64) {
 		isNew := isIn && changed && p.showsWrites()
 		gained = gained || isNew
 		lost = lost || !isIn && changed
-		token := p.step.Object(key)
+		token := p.fitKey(p.step.Object(key), p.keyPitch-2)
 		token.IsKey, token.Hollow = true, !isIn
 		if isIn || changed {
 			p.token(entryKeyID(e.name, name), token, at)
@@ -142,12 +142,12 @@ func (p *indexPainter) paintEntry(e entrySlot, top float64) {
 		if isIn {
 			p.arrows(e.name, name, from, isRead, isNew)
 		} else if changed && p.form.rowPerKey {
-			p.pointer("", from, point(p.keys.X-2, at.Y), draw.Soft, 1.5).Dash = [2]float64{3, 4}
+			p.pointer("", from, point(at.X-widthOf(token)/2-3, at.Y), draw.Soft, 1.5).Dash = [2]float64{3, 4}
 		}
 		if p.form.rowPerKey {
 			at.Y += p.rowH
 		} else {
-			at.X += lowestKeyRow
+			at.X += p.keyPitch
 		}
 	}
 	exists := hasKeys || undrawn > 0
@@ -169,7 +169,7 @@ func (p *indexPainter) paintEntry(e entrySlot, top float64) {
 // stay.
 func (p *indexPainter) drawnKeys(e entrySlot) (keys []string, undrawn int) {
 	members := posting(p.state, e.name)
-	columns := int(p.keys.W / lowestKeyRow)
+	columns := int(math.Round(p.keys.W / p.keyPitch))
 	if p.lacksObjects || len(e.keys) > columns {
 		columns-- // for the count
 	}
@@ -235,8 +235,9 @@ func (p *indexPainter) arrows(entry, key string, value layout.Point, isRead, isN
 	y := p.places[id].Y
 	exit := point(p.keys.Right()+1, y)
 	if p.form.rowPerKey {
-		exit.X = p.keys.X + lowestKeyRow + 1
-		p.indexArrow(id, value, point(p.keys.X-2, y), draw.Text, isNew || isRead && p.phase != valueFound)
+		body := p.painted(id).Rect(p.places[id], TokenSize)
+		exit.X = body.Right() + 2
+		p.indexArrow(id, value, point(body.X-3, y), draw.Text, isNew || isRead && p.phase != valueFound)
 	}
 	if object, isDrawn := p.places[objectID(key)]; isDrawn {
 		isFollowed := isRead && p.phase == 0 && p.query.Method != trace.LookupKeys

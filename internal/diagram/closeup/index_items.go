@@ -20,13 +20,17 @@ func (p *indexPainter) items() {
 	room := p.cards.Inset(layout.Insets{Top: lineH})
 	rowH := min(highestRow, room.H/float64(max(1, len(p.objects))))
 	top := room.Y + min(2*lineH, (room.H-rowH*float64(len(p.objects)))/2)
+	h := min(highestCard, rowH-2)
+	isTall := p.wholeCardW > room.W+pad && p.wholeKeyW > TokenSize && rowH > tallCardH
+	if isTall {
+		h = tallCardH
+	}
 	for i, name := range p.objects {
 		key := p.ids[name]
 		object, exists, written := p.stored(key)
 		if object == 0 {
 			continue
 		}
-		h := min(highestCard, rowH-2)
 		r := layout.Rect{X: room.X, Y: top + float64(i)*rowH + (rowH-h)/2, W: room.W, H: h}
 		token := p.step.Object(key)
 		token.Crossed = !exists
@@ -36,7 +40,12 @@ func (p *indexPainter) items() {
 		if item, _ := p.state.Store.Get(key); !exists || item.Touched {
 			look.edge = draw.Err
 		}
-		p.card(objectID(name), r, look, token, draw.Plain(name), objectNote(p.sheet, key, r.W))
+		if isTall {
+			p.tallCard(objectID(name), r, look, token.FitKey(TokenSize, r.W-2*cardInset), objectNote(p.sheet, key, r.W+TokenSize))
+			continue
+		}
+		note := objectNote(p.sheet, key, r.W+TokenSize+pad-p.tokenRoom(r.W/2))
+		p.card(objectID(name), r, look, token.FitKey(TokenSize, p.besideNote(r.W, note)), "", note)
 	}
 }
 

@@ -78,11 +78,11 @@ func (l *rateLimiter) measure(chapter []*sheet) (w, h float64) {
 		}
 	}
 	s := chapter[len(chapter)-1]
-	w, h = 630, 270
+	w, h = 630+3*s.growth(), 270
 	if backoff, bucket := s.limiterParts(); backoff && bucket && s.isNarrow() {
 		h += 170
 	}
-	l.legendH = queueLegendHeight(chapter, w)
+	l.legendH = s.legendHeight(w)
 	return w, h + l.legendH
 }
 
@@ -125,7 +125,7 @@ func (l *rateLimiter) paint(s *sheet) {
 		steps.H = (r.H - pad) / 2
 		bucket.Y, bucket.H = steps.H+pad, steps.H
 	} else if hasBackoff && hasBucket {
-		bucket.W = max(280, 0.46*r.W)
+		bucket.W = max(280, min(0.46*r.W, 290+s.growth()))
 		bucket.X = r.W - bucket.W
 		steps.W = bucket.X - pad
 	}
@@ -136,6 +136,7 @@ func (l *rateLimiter) paint(s *sheet) {
 		pose.paintBucket(s, bucket)
 	}
 	l.paintDelays(s, layout.Rect{Y: r.H + 5, W: r.W}, pose)
+	s.legendBelow(r.H + barsH)
 }
 
 // The places of the limiter that hold no key.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -78,7 +79,8 @@ func (l *rateLimiter) stairs(s *sheet, room int64, focus trace.ID) []stair {
 
 // paintBackoff draws a step for each failure count, and every key on its step.
 func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
-	const groundW, narrowest, titleH, lowest = 54, TokenSize + 2, 30, 6
+	const narrowest, titleH, lowest = TokenSize + 2, 30, 6
+	groundW := max(54, s.tokenRoom(r.W/6))
 	s.frame(r, delayBox).ID = "zone:backoff"
 	title := "closeup.limiter.backoff"
 	if s.state.FastSlow.Valid() {
@@ -91,8 +93,10 @@ func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
 	s.Line(r.X+pad, floor, r.Right()-pad, floor, draw.Soft, 1.5)
 	before, _ := s.step.Prev.Key(p.call.Key)
 	focus, _ := s.state.Key(p.call.Key)
+	free := r.X + pad // from here on, no key stands on a lower step
 	if p.call.Key != 0 && focus.Failures == 0 {
-		s.token(s.queueID("key", p.call.Key), s.step.Key(p.call.Key), point(left-groundW/2, floor-TokenSize/2-2))
+		free = left
+		s.token(s.queueID("key", p.call.Key), fit(s.step.Key(p.call.Key), groundW), point(left-groundW/2, floor-TokenSize/2-2))
 	}
 	stairs := l.stairs(s, int64(max(3, (r.Right()-pad-left)/narrowest)), p.call.Key)
 	pitch := (r.Right() - pad - left) / float64(len(stairs))
@@ -120,11 +124,13 @@ func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
 		if isSecret && st.first == reached+1 {
 			delays[i] = "?"
 		}
+		above := layout.Rect{X: left + float64(i)*pitch, Y: r.Y + titleH - 4, W: pitch, H: floor - h - r.Y - titleH + 3}
 		stoodHere := st.first <= before.Failures && before.Failures <= st.last
 		if stoodHere && p.call.Op == trace.LimitForget && st.keys == nil {
 			outline := s.step.Key(p.call.Key)
 			outline.Hollow = true
-			s.token("", outline, point(left+(float64(i)+0.5)*pitch, floor-h-TokenSize/2-2))
+			s.onStair("", outline, above, free)
+			free = above.Right()
 		}
 		hasOnlyKey := p.call.Key == 0 && st.keys != nil && !l.isCrowded
 		if hasOnlyKey || slices.Contains(st.keys, p.call.Key) {
@@ -136,7 +142,10 @@ func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
 			k, _ := s.state.Key(st.keys[0])
 			delays[i], counts[i] = stair{first: k.Failures, last: k.Failures}.labels(s)
 		}
-		s.pile(layout.Rect{X: left + float64(i)*pitch, Y: r.Y + titleH - 4, W: pitch, H: floor - h - r.Y - titleH + 3}, st.keys)
+		if st.keys != nil {
+			s.pile(above, free, st.keys)
+			free = above.Right()
+		}
 	}
 	row := layout.Rect{X: left, Y: floor + 3, W: r.Right() - pad - left, H: lineH}
 	if !l.isForeign {
@@ -191,25 +200,37 @@ func (s *sheet) columnLabels(row layout.Rect, texts []string, lit int) {
 	}
 }
 
+// onStair paints a token at the bottom of the room above a step. A long name juts out to the left, as far as free.
+func (s *sheet) onStair(id string, t diagram.Token, r layout.Rect, free float64) {
+	t = fit(t, min(r.Right()-free, 2*r.W)-2) // its centre stays above its own step
+	s.token(id, t, point(min(r.Centre().X, r.Right()-1-widthOf(t)/2), r.Bottom()-TokenSize/2-1))
+}
+
 // pile stacks keys from the bottom of a room. If they are too many, the last one stands on dots, below their number.
-func (s *sheet) pile(r layout.Rect, keys []trace.ID) {
+func (s *sheet) pile(r layout.Rect, free float64, keys []trace.ID) {
 	const pitch, dotPitch = TokenSize + 2, 6.0
-	place := func(i, columns int, pitch float64) layout.Point {
-		x := r.Centre().X + (float64(i%columns)-float64(columns-1)/2)*pitch
-		return point(x, r.Bottom()-(float64(i/columns)+0.5)*pitch)
+	place := func(i, columns int) layout.Point {
+		x := r.Centre().X + (float64(i%columns)-float64(columns-1)/2)*dotPitch
+		return point(x, r.Bottom()-(float64(i/columns)+0.5)*dotPitch)
 	}
-	columns := max(1, min(len(keys), int(r.W/pitch)))
-	if others := len(keys) - 1; len(keys) > columns*max(1, int(r.H/pitch)) {
+	levels := max(1, int(r.H/pitch))
+	columns := max((len(keys)+levels-1)/levels, min(len(keys), int(r.W/(s.tokenW+2))))
+	if others := len(keys) - 1; columns > max(1, int(r.W/pitch)) {
 		columns = max(1, int(r.W/dotPitch)-1)
 		rows := max(0, min((others+columns-1)/columns, int((r.H-pitch-lineH)/dotPitch)))
 		for i, key := range keys[:min(others, rows*columns)] {
-			s.step.Key(key).Paint(&s.Canvas, place(i, columns, dotPitch), dotPitch-1)
+			s.step.Key(key).Paint(&s.Canvas, place(i, columns), dotPitch-1)
 		}
 		r.H -= float64(rows) * dotPitch
 		s.note(point(r.Centre().X, r.Bottom()-pitch-lineH/2), draw.Middle, "+"+draw.Number(others)).ID = s.queueID("key", keys[others])
 		keys, columns = keys[others:], 1
 	}
 	for i, key := range keys {
-		s.token(s.queueID("key", key), s.step.Key(key), place(i, columns, pitch))
+		cell := layout.Rect{Y: r.Y, W: r.W / float64(columns), H: r.H - float64(i/columns)*pitch}
+		cell.X = r.X + float64(i%columns)*cell.W
+		if columns > 1 {
+			free = cell.X
+		}
+		s.onStair(s.queueID("key", key), s.step.Key(key), cell, free)
 	}
 }

@@ -13,12 +13,16 @@ import (
 // of the diagram is a key.
 const coinRadius = 8.0
 
+// besideClaim is the width of the coin and the delay beside a key, px.
+const besideClaim = 106.0
+
 // paintBucket draws the bucket with its coins, and the keys that get the next ones.
 func (p limiterPose) paintBucket(s *sheet, r layout.Rect) {
-	const listW, widest, tallest, slant = 150, 130, 120, 9
+	const narrowest, widest, tallest, slant = 84, 130, 120, 9
 	const rounding = 1e-6 // the bucket drops fractions of a nanosecond
 	s.frame(r, delayBox).ID = "zone:tokens"
 	s.title(point(r.X+pad, r.Y+16), r.W-2*pad, "closeup.limiter.bucket")
+	listW := max(150, besideClaim+s.tokenRoom(r.W-besideClaim-narrowest-3*pad))
 	pail := layout.Rect{W: min(widest, r.W-listW-3*pad), H: min(tallest, r.H-2*lineH-46)}
 	pail.X = r.X + (r.W-listW-pail.W)/2
 	pail.Y = r.Bottom() - 2*lineH - 9 - pail.H
@@ -95,7 +99,8 @@ func (p limiterPose) reservations(s *sheet) (events []trace.Event) {
 // paintClaims lists the keys that have reserved a coin, or else the key that has just taken one.
 func (p limiterPose) paintClaims(s *sheet, r layout.Rect) {
 	const rowH = TokenSize + 2
-	coinX, keyX, textX := r.X+coinRadius+2, r.X+38, r.X+57
+	keyW := s.tokenRoom(r.W - besideClaim)
+	coinX, keyX, textX := r.X+coinRadius+2, r.X+25+keyW/2, r.X+31+keyW
 	s.places[bucketEntrance] = point(keyX, r.Bottom()-TokenSize/2)
 	claims, heading := p.reservations(s), "closeup.limiter.reserved"
 	isServed := p.call.Op == trace.LimitWhen && p.stage >= limiterAsking && p.call.At == s.now
@@ -109,7 +114,7 @@ func (p limiterPose) paintClaims(s *sheet, r layout.Rect) {
 		if p.stage >= limiterServed {
 			s.As(takenCoin, func() { s.coin(point(coinX, y), coinRadius, 1) })
 		}
-		s.token(s.queueID("slot", p.call.Key), s.step.Key(p.call.Key), point(keyX, y))
+		s.token(s.queueID("slot", p.call.Key), fit(s.step.Key(p.call.Key), keyW), point(keyX, y))
 		s.label(point(textX, y), draw.Start, r.Right()-textX, draw.Bold(s.Msg("closeup.limiter.nowait")))
 	}
 	s.title(point(r.X, r.Y+lineH/2-1), r.W, heading)
@@ -127,7 +132,7 @@ func (p limiterPose) paintClaims(s *sheet, r layout.Rect) {
 			id = s.queueID("slot", e.Key)
 		}
 		s.coin(point(coinX, y), coinRadius, 1-float64(e.Token()-s.now)/float64(e.Every()))
-		s.token(id, s.step.Key(e.Key), point(keyX, y))
+		s.token(id, fit(s.step.Key(e.Key), keyW), point(keyX, y))
 		wait := draw.Run{Text: s.Msg("closeup.limiter.in", "t", draw.Exact(e.Token()-s.now)), Bold: isNew}
 		s.label(point(textX, y), draw.Start, r.Right()-textX, wait)
 		y += rowH

@@ -28,7 +28,9 @@ func (l *rateLimiter) delayBars(s *sheet, call trace.Event) []delayBar {
 
 // paintDelays names the call, and draws a bar for each delay. The key stands at the end of the longest.
 func (l *rateLimiter) paintDelays(s *sheet, r layout.Rect, p limiterPose) {
-	const nameW, valueW, thickness, clockW = 70, 96, 14, 92
+	const nameW, thickness, clockW = 70, 14, 92
+	keyW := s.tokenRoom(r.W / 3)
+	valueW := keyW + 70
 	bars := l.delayBars(s, p.call)
 	message := "closeup.limiter.idle"
 	switch {
@@ -67,11 +69,13 @@ func (l *rateLimiter) paintDelays(s *sheet, r layout.Rect, p limiterPose) {
 		fill := s.Box(start.X, start.Y-thickness/2, w, thickness, min(3, w/2), draw.Wait, draw.None, 0)
 		end := point(start.X+w, start.Y)
 		if i == winner {
-			end.X += TokenSize/2 + 5
+			token := fit(s.step.Key(p.call.Key), keyW)
+			start.X += (widthOf(token) - TokenSize) / 2
+			end.X += widthOf(token)/2 + 5
 			s.places[barStart] = start
 			s.tracks.Lay(start, end)
-			s.token(s.queueID("ticket", p.call.Key), s.step.Key(p.call.Key), end)
-			end.X += TokenSize / 2
+			s.token(s.queueID("ticket", p.call.Key), token, end)
+			end.X += widthOf(token) / 2
 		} else {
 			fill.FillAlpha = 0.4
 		}

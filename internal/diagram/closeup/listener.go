@@ -57,7 +57,12 @@ func (c *listeners) measure(chapter []*sheet) (w, h float64) {
 	}
 	s := chapter[len(chapter)-1]
 	_, h = c.stack(s, c.names, 1, c.needsRing, 0)
-	return 600, max(h, plainLaneH) + s.paragraphHeight(min(600, s.view.W), c.legend(s)...)
+	w, h = 600, max(h, plainLaneH)
+	if len(c.keys) == 1 {
+		return w, h
+	}
+	w += 3 * s.growth()
+	return w, h + s.legendHeight(w)
 }
 
 func withItem[T comparable](list []T, item T) []T {
@@ -69,14 +74,17 @@ func withItem[T comparable](list []T, item T) []T {
 
 func (c *listeners) needsRing(name string) bool { return c.usesRing[name] || len(c.names) == 1 }
 
-func (c *listeners) legend(s *sheet) [][]draw.Run {
-	var keys []trace.ID
-	for _, text := range c.keys {
-		if key, found := s.state.Recorder().Lookup(text); found && len(c.keys) > 1 {
-			keys = append(keys, key)
-		}
+// tokenRoom returns the width of a notification's place in a lane.
+func (c *listeners) tokenRoom(s *sheet, at lane) float64 {
+	const fixedW, narrowFixedW = 400, 290 // of what does not grow with the names, px
+	const places = 3.2                    // side by side
+	switch {
+	case len(c.keys) == 1:
+		return TokenSize
+	case at.isNarrow:
+		return s.tokenRoom(min(40, TokenSize+(at.W-narrowFixedW)/places))
 	}
-	return s.legend(keys)
+	return s.tokenRoom(TokenSize + (at.W-fixedW)/places)
 }
 
 // stack places lanes in columns, and returns their height. spare is added to each lane.
@@ -174,7 +182,7 @@ func (c *listeners) paint(s *sheet) {
 	}
 	s.label(title, draw.Middle, sourceW, s.say(sourceOf(s))...)
 	c.paintNotes(s, notes, hidden)
-	s.legendBelow(h, c.legend(s))
+	s.legendBelow(h)
 }
 
 // sourceOf returns the message for the sender of the next notification, or else of the step's last one. A late
@@ -224,7 +232,7 @@ func (c *listeners) paintNotes(s *sheet, r layout.Rect, hidden int) {
 func (c *listeners) token(s *sheet, n state.Note) diagram.Token {
 	t := noteToken(s, n)
 	if len(c.keys) == 1 && t.Key == c.keys[0] {
-		t.Tag = draw.Int(n.RV % 1000)
+		t = diagram.Token{Key: t.Key, Tag: draw.Int(n.RV % 1000), Ink: t.Ink, MinText: t.MinText, Crossed: t.Crossed, Hollow: t.Hollow}
 		if max(c.newest, n.RV) < 10 {
 			t.Tag = "@" + t.Tag
 		}

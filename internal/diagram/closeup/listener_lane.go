@@ -17,9 +17,11 @@ import (
 func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 	frame := s.frame(at.Rect, flow.InformerBox)
 	frame.Part = "handler " + l.Name
-	pop := layout.Rect{X: at.X + at.W*0.345, Y: at.Bottom() - goroutineH - 5 - at.spare/3, W: 76, H: goroutineH}
+	tokenW := c.tokenRoom(s, at)
+	growth := tokenW - TokenSize
+	pop := layout.Rect{X: at.X + at.W*0.345, Y: at.Bottom() - goroutineH - 5 - at.spare/3, W: 76 + growth, H: goroutineH}
 	run := pop
-	run.W = at.W * 0.35
+	run.W = min(at.W*0.35+growth, at.Right()-pop.Right()-56)
 	if at.isNarrow {
 		pop.X, pop.W = at.X+48, 66
 		if at.hasRing { // its labels need room on the left
@@ -29,7 +31,7 @@ func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 	}
 	run.X = at.Right() - 6 - run.W
 	y, below := pop.Y+17, pop.Bottom()-9
-	fork, held, called := point(pop.X+18, y), point(pop.Right()-19, y), point(run.X+19, y)
+	fork, held, called := point(pop.X+18, y), point(pop.Right()-6-tokenW/2, y), point(run.X+6+tokenW/2, y)
 	from := s.places["distribute"]
 	if l.Gone {
 		frame.Dash = [2]float64{6, 4}
@@ -44,11 +46,11 @@ func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 		s.frame([]layout.Rect{pop, run}[i], flow.Box{Fill: draw.Plate, Edge: draw.Line})
 	}
 	s.label(point(pop.Centre().X, below-1), draw.Middle, pop.W, draw.Bold("pop"))
-	s.label(point(called.X, below-1), draw.Middle, run.W, draw.Bold("run"))
+	s.label(point(run.X+19, below-1), draw.Middle, run.W, draw.Bold("run"))
 	if len(l.Pending) > 0 {
-		s.token("pop:"+l.Name, c.token(s, l.Pending[0]), held)
+		s.token("pop:"+l.Name, fit(c.token(s, l.Pending[0]), tokenW), held)
 	}
-	c.paintCall(s, run, called, l)
+	c.paintCall(s, run, called, tokenW, l)
 	s.places["ring:"+l.Name] = fork
 
 	_, size := l.RingPosition()
@@ -71,15 +73,15 @@ func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 	case at.isNarrow:
 		s.label(point(heading.X, heading.Y+16), draw.Start, room, append([]draw.Run{buffer, draw.Regular(" ")}, count...)...)
 	default:
-		room = hub.X - 82 - heading.X
-		x := hub.X + 116
+		room = hub.X - growth - 82 - heading.X
+		x := hub.X + growth + 116
 		for i, line := range [][]draw.Run{{buffer}, count, s.say("listener.doubles"), s.say("listener.goroutines")} {
 			s.label(point(x, hub.Y-24+float64(i)*lineH), draw.Start, at.Right()-x-4, line...)
 		}
 	}
 	name := s.say("listener.name", "name", draw.Plain(l.Name))
 	if at.hasRing && !at.isNarrow && s.width(name...) > room { // a long name stands to the right of the ring
-		heading.X = hub.X + 116
+		heading.X = hub.X + growth + 116
 		room = at.Right() - pad - heading.X
 	}
 	s.label(heading, draw.Start, room, name...)
@@ -90,11 +92,13 @@ func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 }
 
 // paintCall draws the call that runs with its progress, or the last one if nothing is pending.
-func (c *listeners) paintCall(s *sheet, box layout.Rect, at layout.Point, l *state.Listener) {
-	x := at.X + TokenSize/2 + 7
-	room, y := box.Right()-x-5, box.Bottom()-13
+func (c *listeners) paintCall(s *sheet, box layout.Rect, at layout.Point, tokenW float64, l *state.Listener) {
+	x := box.X + TokenSize + 13
+	room, y := box.Right()-x-5, box.Bottom()-10
 	if l.Busy || l.Handled > 0 && len(l.Pending) == 0 {
-		t := c.token(s, l.Hand)
+		t := fit(c.token(s, l.Hand), tokenW)
+		callX := at.X + tokenW/2 + 7
+		callW := box.Right() - callX - 2
 		t.Done, t.Busy = !l.Busy, l.Busy && !t.Crossed
 		s.token("run:"+l.Name, t, at)
 		version := "@" + draw.Int(l.Hand.RV)
@@ -102,11 +106,11 @@ func (c *listeners) paintCall(s *sheet, box layout.Rect, at layout.Point, l *sta
 			version = draw.Int(l.Hand.Old) + "→" + draw.Int(l.Hand.RV)
 		}
 		call := cardText(methodOf(s, l.Hand), version)
-		if s.width(call...) > room {
+		if s.width(call...) > callW {
 			call = call[:1]
 		}
-		if s.width(call...) <= room {
-			s.label(point(x, at.Y-3), draw.Start, room, call...)
+		if s.width(call...) <= callW {
+			s.label(point(callX, at.Y-3), draw.Start, callW, call...)
 		}
 	}
 	began, takes := callTimes(s.state, l)
@@ -149,12 +153,22 @@ const ringH = 106.0
 // ringSlots are the slots that are drawn, clockwise around the hub. All others are in the gap at the bottom.
 var ringSlots = [...]layout.Point{{X: -32, Y: 37}, {X: -49, Y: 8}, {X: -44, Y: -21}, {X: -15, Y: -42}, {X: 15, Y: -42}, {X: 44, Y: -21}, {X: 49, Y: 8}, {X: 32, Y: 37}}
 
+// ringSlot returns the centre of a slot of some width. Wide slots need a row each.
+func ringSlot(hub layout.Point, place int, w float64) layout.Point {
+	offset := ringSlots[place]
+	if w > TokenSize {
+		offset.X += math.Copysign((w-TokenSize)/2, offset.X)
+		offset.Y = ringSlots[0].Y - (TokenSize+1)*float64(min(place, len(ringSlots)-1-place))
+	}
+	return point(hub.X+offset.X, hub.Y+offset.Y)
+}
+
 // paintRing draws the slots from the read position to the write position, with a hand that points at each.
 // If those are too many, one place counts the slots in the middle. In the phase that is the listener's Part,
 // the ring has not turned for its newest notification yet.
 func (c *listeners) paintRing(s *sheet, at lane, hub layout.Point, l *state.Listener) {
 	const last, counter = len(ringSlots) - 1, len(ringSlots) - 3
-	notes := l.Ring()
+	notes, w := l.Ring(), c.tokenRoom(s, at)
 	read, size := l.RingPosition()
 	span := len(notes)
 	if s.phase == int(l.Part) {
@@ -164,9 +178,9 @@ func (c *listeners) paintRing(s *sheet, at lane, hub layout.Point, l *state.List
 	s.places["hub:"+l.Name] = hub
 	s.frames.Dotted(draw.From(hub.X-19, hub.Y+43).Q(hub.X, hub.Y+52, hub.X+19, hub.Y+43), draw.Neutral, 2)
 	for place, offset := range ringSlots {
-		centre := point(hub.X+offset.X, hub.Y+offset.Y)
+		centre := ringSlot(hub, place, w)
 		if place > 0 {
-			diagram.PaintTrack(&s.rails, trackW, point(hub.X+ringSlots[place-1].X, hub.Y+ringSlots[place-1].Y), centre)
+			diagram.PaintTrack(&s.rails, trackW, ringSlot(hub, place-1, w), centre)
 		}
 		i := place - first
 		if span > last && place > counter {
@@ -178,10 +192,10 @@ func (c *listeners) paintRing(s *sheet, at lane, hub layout.Point, l *state.List
 			continue
 		}
 		id := "slot:" + l.Name + ":" + draw.Number((read+i)%size)
-		s.plate(layout.Square(centre, TokenSize-1), 4, plate{})
+		s.plate(layout.Around(centre, w-1, TokenSize-1), 4, plate{})
 		s.places[id] = centre
 		if 0 <= i && i < len(notes) {
-			s.token(id, c.token(s, notes[i]), centre)
+			s.token(id, fit(c.token(s, notes[i]), w), centre)
 		}
 		var hands []string
 		if i == 0 {
@@ -193,7 +207,7 @@ func (c *listeners) paintRing(s *sheet, at lane, hub layout.Point, l *state.List
 		for n, hand := range hands {
 			diagram.PaintTrack(&s.rails, trackW, hub, centre)
 			y := centre.Y + float64(2*n+1-len(hands))*7
-			away := max(17, math.Abs(offset.Y)*0.65) // a token that turns with the ring passes it
+			away := (w-TokenSize)/2 + max(17, math.Abs(offset.Y)*0.65) // a token that turns with the ring passes it
 			if isTop := offset.Y == ringSlots[last/2].Y; isTop && len(hands) > 1 {
 				away += 17 // the lower label has to clear the next slot
 			}

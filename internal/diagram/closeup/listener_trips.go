@@ -49,18 +49,18 @@ func (c *listeners) play(m *motion) {
 			before = after
 			m.hold(m.paint(0), 0)
 		}
-		c.turnRing(m, before, l)
+		turnRing(m, before, l)
 	})
 }
 
 // turnRing slides the notifications whose slots have moved so that the write position stays in view.
-func (c *listeners) turnRing(m *motion, before *sheet, l *state.Listener) {
+func turnRing(m *motion, before *sheet, l *state.Listener) {
 	var slides []diagram.Trip
 	read, size := l.RingPosition()
-	for i, n := range l.Ring() {
+	for i := range l.Ring() {
 		id := slotID(m.shown, l.Name, (read+i)%size)
 		if from, wasDrawn := before.places[id]; wasDrawn && from != m.shown.places[id] {
-			slides = append(slides, diagram.Trip{ID: id, Token: c.token(m.shown, n), Way: []layout.Point{from, m.shown.places[id]}})
+			slides = append(slides, diagram.Trip{ID: id, Token: m.shown.painted(id), Way: []layout.Point{from, m.shown.places[id]}})
 		}
 	}
 	if slides != nil {

@@ -19,7 +19,10 @@ const listWatchH = 250.0
 
 func (listWatch) exists(s *state.State) bool { return new(factory).exists(s) }
 
-func (listWatch) measure([]*sheet) (w, h float64) { return 600, listWatchH + lineH }
+func (listWatch) measure(chapter []*sheet) (w, h float64) {
+	w = 600 + 3*chapter[0].growth()
+	return w, listWatchH + chapter[0].legendHeight(w)
+}
 
 // received returns the objects of the latest list, and the latest event of each key since then.
 func received(s *state.State) (listed, events []state.Note) {
@@ -53,7 +56,8 @@ func received(s *state.State) (listed, events []state.Note) {
 }
 
 func (c listWatch) paint(s *sheet) {
-	const gutter, serverH, reflectorH = 34, 36, 54
+	const serverH, reflectorH, requestW = 36, 54, 180
+	gutter := s.tokenRoom(s.room.W/2-requestW) + 8
 	spare := max(-24, s.spare(listWatchH, 2))
 	between, h := 28+spare, listWatchH+2*spare
 	w, middle := s.room.W-2, s.room.W/2
@@ -75,33 +79,32 @@ func (c listWatch) paint(s *sheet) {
 
 	source := point(middle, server.Bottom()+between/2)
 	objects := versionsOn(s.state, s.state.Server.Objects)
-	s.objectRow("server", layout.Rect{X: 90, Y: server.Y, W: w - 120, H: serverH}, source, objects)
+	s.branches(source, s.objectRow("server", layout.Rect{X: 90, Y: server.Y, W: w - 94, H: serverH}, source, objects))
 	listed, events := received(s.state)
 	for i, verb := range []string{"LIST", "WATCH"} {
 		box := layout.Rect{X: 5, Y: both.Y + 25, W: middle - 8, H: both.H - 29}
 		text := box.Inset(layout.Insets{Left: gutter - 4, Right: 2})
-		row := layout.Rect{X: gutter, Y: reflector.Y + 6, W: pill.X - gutter - 6, H: TokenSize}
-		x, got := 20.0, listed
+		row := layout.Rect{X: 7, Y: reflector.Y + 6, W: pill.X - 13, H: TokenSize}
+		x, got := gutter/2+3, listed
 		from, to, towards := point(middle-18, box.Bottom()), point(middle-18, pill.Y), draw.Down
 		if i == 1 {
 			box.X = middle + 3
-			text.X, row.X = box.X+6, pill.Right()+12
+			text.X, row.X = box.X+6, pill.Right()+8
 			x, got = s.room.W-x, events
 			from, to, towards = point(middle+18, pill.Y), point(middle+18, box.Bottom()), draw.Up
 		}
 		port := point(x, reflector.Y-between/2)
-		s.track(source, point(x, source.Y), port, point(x, reflector.Y))
+		s.track(source, point(x, source.Y), port)
+		if len(got) == 0 {
+			s.track(port, point(x, reflector.Y))
+		}
 		s.chevron(point(x, box.Centre().Y), draw.Down)
-		s.objectRow(verb, row, port, got)
+		s.branches(port, s.objectRow(verb, row, port, got))
 		c.paintRequest(s, box, text, verb)
 		s.Line(from.X, from.Y, to.X, to.Y, draw.Text2, 1.5)
 		s.Arrow(to.X, to.Y, towards, draw.Text2, 5)
 	}
-	var keys []trace.ID
-	for _, o := range objects {
-		keys = append(keys, o.Key)
-	}
-	s.legendBelow(h, s.legend(keys))
+	s.legendBelow(h)
 }
 
 // paintRequest draws a function with the main parameters of its latest request. It is lit if the step made that request.

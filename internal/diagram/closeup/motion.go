@@ -1,7 +1,9 @@
 package closeup
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
@@ -99,8 +101,27 @@ type leg struct {
 	way      []layout.Point // nil is the shortest way on the tracks
 }
 
-// route completes the legs between two sheets. It drops those whose places are not drawn.
-func route(before, after *sheet, legs []leg) (train []diagram.Arrival) {
+// fitted returns the leg's token with as much of its name as passes the labels beside its way. It keeps the
+// namespace that it has at its destination, if that passes too.
+func (l leg) fitted(before *sheet, target diagram.Token, later []draw.Shape) diagram.Token {
+	hasNamespace := target.Tag == l.token.Key && strings.Contains(target.Tag, "/")
+	if l.token.IsWhole() && !hasNamespace {
+		return l.token
+	}
+	leaving := ""
+	if l.leaves {
+		leaving = l.from
+	}
+	labels := slices.Concat(diagram.Labels(before.Out, leaving), diagram.Labels(later, l.to))
+	if t := l.token.FitKey(TokenSize, widthOf(target)); hasNamespace && t.Clearance(l.way, TokenSize, labels) >= diagram.Length(l.way) {
+		return t
+	}
+	return l.token.FitWay(l.way, TokenSize, before.W, labels)
+}
+
+// route completes the legs between two sheets. It drops those whose places are not drawn. later is a state
+// that can appear while the tokens travel, or nil.
+func route(before, after *sheet, legs []leg, later []draw.Shape) (train []diagram.Arrival) {
 	for _, l := range legs {
 		start, hasStart := before.places[l.from]
 		end, hasEnd := after.places[l.to]
@@ -113,11 +134,12 @@ func route(before, after *sheet, legs []leg) (train []diagram.Arrival) {
 		if len(l.way) < 2 {
 			continue
 		}
-		trip := diagram.Trip{ID: l.to, Token: l.token, From: l.from, To: l.to, Way: l.way}
+		target := after.painted(l.to)
+		trip := diagram.Trip{ID: l.to, Token: l.fitted(before, target, later), From: l.from, To: l.to, Way: l.way}
 		if !slices.ContainsFunc(after.Out, func(s draw.Shape) bool { return s.ID == l.to }) { // it is only a place
 			trip.ID = ""
 		}
-		arrival := diagram.Arrival{Trip: trip, Place: layout.Square(l.way[len(l.way)-1], TokenSize)}
+		arrival := diagram.Arrival{Trip: trip, Place: cmp.Or(target, trip.Token).Rect(l.way[len(l.way)-1], TokenSize)}
 		if l.leaves {
 			arrival.Leaves = l.from
 		}
@@ -128,10 +150,26 @@ func route(before, after *sheet, legs []leg) (train []diagram.Arrival) {
 
 // bring sends a train of tokens across the shown sheet, and shows the next one when they arrive.
 func (m *motion) bring(after *sheet, legs ...leg) {
-	if train := route(m.shown, after, legs); train != nil {
+	if train := route(m.shown, after, legs, after.Out); train != nil {
 		m.show(after, m.Bring(train, m.End))
 	} else {
 		m.hold(after, diagram.SettleMs/2)
+	}
+}
+
+// request sends a call across the shown sheet to a place at which it stops for a moment and ends.
+func (m *motion) request(l leg) {
+	for _, a := range route(m.shown, m.shown, []leg{l}, nil) {
+		arrived := m.Travel(a.Trip, m.End)
+		m.Wait(a.Trip, a.Place, arrived, m.End)
+	}
+}
+
+// pulse makes a token of the shown sheet glow, if it is drawn.
+func (m *motion) pulse(id string) {
+	if at, isDrawn := m.shown.places[id]; isDrawn {
+		t := m.shown.painted(id)
+		m.Pulse(diagram.Trip{Token: t}, t.Rect(at, TokenSize), m.End)
 	}
 }
 
@@ -139,9 +177,9 @@ func (m *motion) bring(after *sheet, legs ...leg) {
 // that leaves its place waits there for its turn.
 func (m *motion) follow(legs ...leg) {
 	start := m.End
-	for _, a := range route(m.shown, m.shown, legs) {
+	for _, a := range route(m.shown, m.shown, legs, nil) {
 		if a.Leaves != "" {
-			m.Wait(a.Trip, layout.Square(a.Way[0], m.Token), m.Shown(), start)
+			m.Wait(a.Trip, a.Token.Rect(a.Way[0], m.Token), m.Shown(), start)
 		}
 		m.Hide(a.ID, m.Shown(), m.Travel(a.Trip, start))
 		start += diagram.TrainMs

@@ -5,45 +5,54 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// objectRow draws objects side by side, each with a branch to a horizontal track through a port. They have their
-// names and versions if those fit. The row's ID names the port, which stands for the objects that are only counted.
-func (s *sheet) objectRow(id string, r layout.Rect, port layout.Point, objects []state.Note) {
-	const bare, counterW = TokenSize + 4, 36
+// objectRow draws objects side by side, with their versions if those leave room for their names, and returns their
+// places. The row's ID names a port, which stands for the objects that are only counted.
+func (s *sheet) objectRow(id string, r layout.Rect, port layout.Point, objects []state.Note) (places []layout.Point) {
+	const gap, counterW, shortestName = 4, 36, 72
 	s.places[id] = port
-	y, shown := r.Centre().Y, len(objects)
-	if float64(shown)*bare > r.W {
-		shown = max(0, int((r.W-counterW)/bare))
-		s.label(point(r.X+float64(shown)*bare, y), draw.Start, r.W, draw.Bold("+"+draw.Number(len(objects)-shown)))
+	y := r.Centre().Y
+	if float64(len(objects))*(TokenSize+gap) > r.W {
+		shown := max(0, int((r.W-counterW)/(TokenSize+gap)))
+		r.W = float64(shown) * (TokenSize + gap)
+		s.label(point(r.Right(), y), draw.Start, s.W, draw.Bold("+"+draw.Number(len(objects)-shown)))
+		objects = objects[:shown]
 	}
-	var texts [][]draw.Run
-	var versionW, wholeW float64
-	for _, o := range objects[:shown] {
-		text := []draw.Run{draw.Bold(s.name(o.Key) + " "), draw.Inked("@"+draw.Int(o.RV), draw.Text2)}
-		if s.name(o.Key) == s.step.Object(o.Key).Tag {
-			text[0].Text = ""
+	tokens, versions := make([]diagram.Token, len(objects)), make([]draw.Run, len(objects))
+	var namesW, versionsW float64
+	for i, o := range objects {
+		tokens[i], versions[i] = noteToken(s, o), draw.Inked("@"+draw.Int(o.RV), draw.Text2)
+		namesW += widthOf(fit(tokens[i], shortestName))
+		versionsW += s.width(versions[i]) + gap
+	}
+	room := r.W - gap*float64(len(objects))
+	hasVersions := namesW+versionsW <= room
+	if hasVersions {
+		room -= versionsW
+	}
+	fitRow(tokens, room)
+	x := r.X
+	for i, t := range tokens {
+		item := id + ":" + s.state.Text(objects[i].Key)
+		places = append(places, point(x+widthOf(t)/2, y))
+		s.token(item, t, places[i])
+		x += widthOf(t) + gap
+		if hasVersions {
+			s.As(item, func() { s.label(point(x-1, y), draw.Start, r.W, versions[i]) })
+			x += s.width(versions[i]) + gap
 		}
-		texts = append(texts, text)
-		versionW = max(versionW, s.width(text[1]))
-		wholeW = max(wholeW, s.width(text...))
 	}
-	pitch, omitted := bare, 2
-	for i, w := range []float64{versionW, wholeW} {
-		if (bare+w+6)*float64(len(objects)) <= r.W {
-			pitch, omitted = bare+w+6, 1-i
-		}
-	}
-	for i, o := range objects[:shown] {
-		at := point(r.X+float64(i)*pitch+TokenSize/2, y)
-		item := id + ":" + s.state.Text(o.Key)
+	return places
+}
+
+// branches joins places to a horizontal track through a port.
+func (s *sheet) branches(port layout.Point, places []layout.Point) {
+	for _, at := range places {
 		s.track(at, point(at.X, port.Y), port)
-		s.token(item, noteToken(s, o), at)
-		if text := texts[i][omitted:]; len(text) > 0 {
-			s.As(item, func() { s.label(point(at.X+bare/2+1, y), draw.Start, pitch, text...) })
-		}
 	}
 }
 
@@ -63,13 +72,6 @@ func versionsOn(s *state.State, shelf state.Shelf) (objects []state.Note) {
 		objects = append(objects, state.Note{Key: it.Key, RV: cmp.Or(it.RV, trace.Number(s.Recorder().Object(it.Object).RV))})
 	}
 	return objects
-}
-
-// legendBelow writes a legend below a height, if it fits.
-func (s *sheet) legendBelow(y float64, legend [][]draw.Run) {
-	if y+s.paragraphHeight(s.room.W, legend...) <= s.room.H+0.5 {
-		s.paragraph(layout.Rect{Y: y, W: s.room.W}, legend...)
-	}
 }
 
 // spare returns how much taller each of n rows can be if they need a height in all. It leaves room for a legend.

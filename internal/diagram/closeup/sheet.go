@@ -15,7 +15,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// TokenSize is the size of a close-up's tokens, px.
+// TokenSize is the height of a close-up's tokens, px.
 const TokenSize = 26.0
 
 // Distances, px.
@@ -39,6 +39,9 @@ type sheet struct {
 
 	places map[string]layout.Point // of each token by its ID, and of any other stop
 	tracks diagram.Tracks
+
+	tokens   []diagram.Token // as they were painted
+	tokenIDs []string
 }
 
 func point(x, y float64) layout.Point { return layout.Point{X: x, Y: y} }
@@ -115,7 +118,16 @@ func along(from, to layout.Point) (way []layout.Point) {
 // token paints a token as an item. The IDs "key:K", "ticket:K", "obj:store:K" and "delta:K@RV" can be subjects.
 func (s *sheet) token(id string, t diagram.Token, at layout.Point) {
 	s.places[id] = at
+	s.tokens, s.tokenIDs = append(s.tokens, t), append(s.tokenIDs, id)
 	s.As(id, func() { t.Paint(&s.Canvas, at, TokenSize) })
+}
+
+// painted returns the token with an ID, or the zero value.
+func (s *sheet) painted(id string) diagram.Token {
+	if i := slices.Index(s.tokenIDs, id); i >= 0 {
+		return s.tokens[i]
+	}
+	return diagram.Token{}
 }
 
 // plate is the look of a card's background.
@@ -137,26 +149,55 @@ func (s *sheet) plate(r layout.Rect, radius float64, look plate) *draw.Shape {
 	return box
 }
 
-// cardIndent is the distance from a card's left side to its text, px.
-const cardIndent = TokenSize + 11
+// Distances in a card, px.
+const (
+	cardInset   = 4.0 // to the left of its token
+	cardGap     = 6.0 // between its token and its text
+	cardMargins = cardInset + cardGap + 1
+)
 
-// card paints a token on a plate, with a bold name and a note. If one line is too short and the card is high
-// enough, the note goes below the name.
-func (s *sheet) card(id string, r layout.Rect, look plate, t diagram.Token, name, note string) {
+// card paints a fitted token on a plate, with a bold title and a note. If one line is too short and the card is
+// high enough, the note goes below the title, or else breaks at two spaces.
+func (s *sheet) card(id string, r layout.Rect, look plate, t diagram.Token, title, note string) {
 	const halfLine = 7.5
-	middle := r.Centre().Y
+	middle, w := r.Centre().Y, widthOf(t)
 	s.As(id, func() { s.plate(r, 6, look) })
-	s.token(id, t, point(r.X+5+TokenSize/2, middle))
-	x, room := r.X+cardIndent, r.W-cardIndent-3
-	needsTwoLines := name != "" && note != "" && s.cardWidth(name, note) > r.W
+	s.token(id, t, point(r.X+cardInset+w/2, middle))
+	x, room := r.X+cardInset+w+cardGap, r.W-w-cardMargins
+	line := cardText(title, note)
+	upper, lower := draw.Bold(title), draw.Inked(note, draw.Text2)
+	if title == "" {
+		upper = lower
+		upper.Text, lower.Text, _ = strings.Cut(note, "  ")
+	}
+	needsTwoLines := lower.Text != "" && s.width(line...) > room
 	s.As(id, func() {
 		if needsTwoLines && r.H >= 4*halfLine+2 {
-			s.label(point(x, middle-halfLine), draw.Start, room, draw.Bold(name))
-			s.label(point(x, middle+halfLine), draw.Start, room, draw.Inked(note, draw.Text2))
-		} else if name != "" || note != "" {
-			s.label(point(x, middle), draw.Start, room, cardText(name, note)...)
+			s.label(point(x, middle-halfLine), draw.Start, room, upper)
+			s.label(point(x, middle+halfLine), draw.Start, room, lower)
+		} else if line != nil {
+			s.label(point(x, middle), draw.Start, room, line...)
 		}
 	})
+}
+
+// tallCardH is the height of a card with its note below its token, px.
+const tallCardH = 48.0
+
+// tallCard is like card, for a token and a note that each need the card's width.
+func (s *sheet) tallCard(id string, r layout.Rect, look plate, t diagram.Token, note string) {
+	s.As(id, func() { s.plate(r, 6, look) })
+	s.token(id, t, point(r.X+cardInset+widthOf(t)/2, r.Y+3+TokenSize/2))
+	s.As(id, func() {
+		s.label(point(r.X+cardGap, r.Bottom()-10), draw.Start, r.W-cardMargins, draw.Inked(note, draw.Text2))
+	})
+}
+
+// besideNote returns the width that a card has for its token, if its note takes two lines and at most two thirds of it.
+func (s *sheet) besideNote(cardW float64, note string) float64 {
+	upper, lower, _ := strings.Cut(note, "  ")
+	noteW := max(s.width(draw.Regular(upper)), s.width(draw.Regular(lower)))
+	return cardW - cardMargins - min(noteW, cardW*2/3)
 }
 
 func cardText(name, note string) (runs []draw.Run) {
@@ -172,7 +213,7 @@ func cardText(name, note string) (runs []draw.Run) {
 	return runs
 }
 
-// cardWidth returns the width at which a card has its text in one line.
+// cardWidth returns the width at which a card with the smallest token has its text in one line.
 func (s *sheet) cardWidth(name, note string) float64 {
-	return math.Ceil(cardIndent + s.width(cardText(name, note)...) + 4)
+	return math.Ceil(TokenSize + cardMargins + s.width(cardText(name, note)...) + 2)
 }

@@ -21,7 +21,11 @@ func (s *sheet) label(at layout.Point, anchor draw.Anchor, room float64, runs ..
 	size := s.view.TextSize
 	if s.width(runs...) > room {
 		runs = slices.Clone(runs)
-		widest := s.fairShare(runs, room)
+		widths := make([]float64, len(runs))
+		for i, run := range runs {
+			widths[i] = s.width(run)
+		}
+		widest := fairShare(widths, room)
 		for i, run := range runs {
 			if s.width(run) > widest {
 				runs[i].Text = s.style.Names.Fit(run, size, widest)
@@ -29,20 +33,6 @@ func (s *sheet) label(at layout.Point, anchor draw.Anchor, room float64, runs ..
 		}
 	}
 	return s.Words(at.X, at.Y+size*0.34, size, anchor, draw.Text, runs...)
-}
-
-// fairShare returns the width to which the widest runs have to shrink so that all fit in a room.
-func (s *sheet) fairShare(runs []draw.Run, room float64) float64 {
-	widths := make([]float64, len(runs))
-	for i, run := range runs {
-		widths[i] = s.width(run)
-	}
-	slices.Sort(widths)
-	for len(widths) > 1 && widths[0] <= room/float64(len(widths)) {
-		room -= widths[0]
-		widths = widths[1:]
-	}
-	return room / float64(len(widths))
 }
 
 // title writes a message from a point. What follows two spaces in it is left out if room is short.
@@ -90,15 +80,4 @@ func (s *sheet) name(key trace.ID) string {
 func (s *sheet) brief(text string) string {
 	const room = 230
 	return s.style.Names.Fit(draw.Regular(draw.Plain(text)), s.view.TextSize, room)
-}
-
-// legend returns a sentence for each key whose tag is not its name. Use it where tokens have no cards.
-func (s *sheet) legend(keys []trace.ID) (sentences [][]draw.Run) {
-	for _, key := range keys[:min(len(keys), draw.TokenColours)] {
-		if t := s.step.Object(key); t.Tag != s.name(key) {
-			tag := draw.Run{Text: t.Tag + "\u00a0", Bold: true, Ink: t.Ink}
-			sentences = append(sentences, []draw.Run{tag, draw.Inked(s.brief(s.name(key)), draw.Text2)})
-		}
-	}
-	return sentences
 }
