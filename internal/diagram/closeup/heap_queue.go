@@ -26,6 +26,7 @@ func paintReadyQueue(s *sheet, r layout.Rect, addW float64) {
 		s.track(exit, gate)
 	}
 	s.tracks.Lay(gate, tail, point(lane.Right(), tail.Y))
+	s.tracks.Lay(tail, point(lane.X, tail.Y)) // a full lane reaches back past the gate
 	diagram.PaintSets(&s.frames, r, layout.Rect{})
 	diagram.PaintLane(&s.frames, lane).ID = "zone:queue"
 	diagram.PaintGate(&s.Canvas, gate, draw.Down, TokenSize)

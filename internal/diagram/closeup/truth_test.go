@@ -104,7 +104,11 @@ func TestEveryFrameOfTheHeapIsTrue(t *testing.T) {
 				seen[e.Op] = true
 			}
 			pic, lengths := pictureAt(f, n, scene.Tree, rooms[seed%3], "en"), lengthsDuring(f, n)
-			fault := motionOf(pic).FrameFault(func(frame []draw.Shape) string {
+			m := motionOf(pic)
+			if faults := m.GeometryFaults(); faults != nil {
+				t.Errorf("seed %d, step %d: %s", seed, n, faults[0])
+			}
+			fault := m.FrameFault(func(frame []draw.Shape) string {
 				return heapFault(frame, lengths) + frameFault(frame, pic.W, pic.H)
 			})
 			if fault += heapFault(pic.Shapes, lengths[len(lengths)-1:]); fault != "" {
