@@ -107,6 +107,10 @@ func (f *Film) view(n int, k Look) scene.View {
 	w, _ := v.Size()
 	v.Options = pipeline.Options{W: w, H: f.Line.FullHeight(v), Sizer: f.Line.Sizer(n)}
 	v.Options.Crop = f.Line.ContentHeight(v)
+	if v.Plan == loop.Plan {
+		m := f.Line.Loop(n, 0)
+		v.Options.Crop = loop.ContentHeight(m, k.selection().Apply(m, loop.View{Layout: v.Layout, Lang: k.Lang}))
+	}
 	v.Subject = f.Line.Step(n).Subject
 	return v
 }

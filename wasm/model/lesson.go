@@ -27,8 +27,29 @@ func Played(run *scenarios.Run) *Timeline {
 	t.findChapters(run)
 	if t.IsLoop() {
 		t.loop.detail = detailOf(run)
+		t.loop.run.Story = storyOf(run.Lesson)
 	}
 	return t
+}
+
+// storyOf returns the code, commands and captions of a control loop scenario, without its declarations.
+func storyOf(l *scenarios.Lesson) string {
+	if l.Program() == nil {
+		return ""
+	}
+	var story strings.Builder
+	for line := range strings.Lines(l.Program().Source) {
+		if word, _, _ := strings.Cut(strings.TrimSpace(line), " "); word != "kind" && word != "object" {
+			story.WriteString(line)
+		}
+	}
+	for _, item := range l.Items {
+		story.WriteString(l.Text("en", item.Beat) + "\n")
+		for _, call := range item.Calls {
+			story.WriteString(call.Command.String() + "\n")
+		}
+	}
+	return story.String()
 }
 
 // detailOf returns the optional parts that the diagram of a control loop scenario shows.

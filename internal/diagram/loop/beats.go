@@ -6,16 +6,37 @@ import "slices"
 const (
 	maxBeats = 18
 	maxTrain = 5 // tokens
+
+	maxReadBeats = 2048 // in memory while a step is read
 )
 
+// coupled adds hops to a train. It keeps one more than a step shows, so that sample knows of the others.
+func coupled(train []hop, more ...hop) []hop {
+	return append(train, more[:min(len(more), maxTrain+1-len(train))]...)
+}
+
+// compact drops beats that sample would not keep. The latest beat stays, because it can still grow.
+func (r *hopReader) compact() {
+	latest := r.beats[len(r.beats)-1]
+	kept := joinTrains(r.beats[:len(r.beats)-1])
+	if len(kept) > maxReadBeats/2 {
+		kept = withoutRepeats(kept, maxBeats/2)
+		kept = kept[:min(len(kept), maxReadBeats/2)]
+		r.isSample, latest.resumes = true, true
+	}
+	r.beats = append(append(r.beats[:0], kept...), latest)
+}
+
 // joinTrains makes one beat of neighbours that send different tokens the same way.
-func joinTrains(beats []beat) (joined []beat) {
+// It reuses the slice.
+func joinTrains(beats []beat) []beat {
+	joined := beats[:0]
 	for _, b := range beats {
-		if n := len(joined); n > 0 && joined[n-1].leads(&b) {
+		if n := len(joined); n > 0 && !b.resumes && joined[n-1].leads(&b) {
 			train := &joined[n-1]
 			train.last = b.last
-			train.causes = append(train.causes, b.causes...)
-			train.effects = append(train.effects, b.effects...)
+			train.causes = coupled(train.causes, b.causes...)
+			train.effects = coupled(train.effects, b.effects...)
 		} else {
 			joined = append(joined, b)
 		}
@@ -53,6 +74,9 @@ func sample(beats []beat) (kept []beat, isSample bool) {
 	}
 	return beats, isSample
 }
+
+// isCalls reports whether the beat's causes are calls of a workqueue.
+func (b *beat) isCalls() bool { return b.causes != nil && b.causes[0].isCall }
 
 func (b *beat) destination() string {
 	if b.causes == nil {

@@ -21,7 +21,12 @@ type card struct {
 }
 
 func (c *card) title() []draw.Run {
-	if c.Version == "" {
+	switch {
+	case c.Name == "" && c.Version == "":
+		return nil
+	case c.Name == "":
+		return line(grey(c.Version))
+	case c.Version == "":
 		return line(draw.Bold(c.Name))
 	}
 	return line(draw.Bold(c.Name), grey(" "+c.Version))
@@ -41,7 +46,7 @@ func fits(width float64, runs ...draw.Run) bool { return draw.Width(runs, minTex
 // cardLines returns a card's label in at most n lines of a width. It leaves out a note that it cannot shorten.
 func (p *painter) cardLines(c *card, width float64, n int) [][]draw.Run {
 	lines := [][]draw.Run{c.title()}
-	if !fits(width, lines[0]...) {
+	if c.Name != "" && !fits(width, lines[0]...) {
 		lines = p.nameLines(c, width, n)
 	}
 	for i, note := range c.notes {
@@ -52,17 +57,24 @@ func (p *painter) cardLines(c *card, width float64, n int) [][]draw.Run {
 		last := &lines[len(lines)-1]
 		isShortOfLines := len(lines)+len(c.notes)-i > n
 		switch joined := append(slices.Clip(*last), grey("  "), run); {
+		case *last == nil && fits(width, run):
+			*last = line(run)
 		case isShortOfLines && fits(width, joined...):
 			*last = joined
 		case len(lines) < n && fits(width, run):
 			lines = append(lines, line(run))
-		case i == 0 && c.alarmed: // no other note may take its place
+		case i == 0 && (c.alarmed || c.Token.Hollow): // no other note may take its place
+			if *last == nil {
+				lines = nil
+			}
 			pieces := wrapped(run, width)
 			isWhole := !slices.ContainsFunc(pieces, func(piece []draw.Run) bool { return !fits(width, piece...) })
 			if isWhole && len(lines)+len(pieces) <= n {
 				return append(lines, pieces...)
 			}
-			lines[0][0].Ink = draw.Err
+			if lines != nil && c.alarmed {
+				lines[0][0].Ink = draw.Err
+			}
 			return lines[:min(len(lines), n)]
 		}
 	}
@@ -88,10 +100,6 @@ func (p *painter) nameLines(c *card, width float64, n int) [][]draw.Run {
 
 // put draws a card's token, and the siding that joins it to the tracks.
 func (p *painter) put(c *card, place string, at point, siding ...point) {
-	if c.key != 0 {
-		t := p.tokenOf(c.component, c.key)
-		c.Token.Key, c.Token.Tag, c.Token.Ink, c.Token.IsKey = t.Key, t.Tag, t.Ink, t.IsKey
-	}
 	c.Put(&p.flow, at, place).Siding = siding
 	if siding != nil {
 		diagram.PaintTrack(&p.rails, p.trackWidth()/2, append([]point{at}, siding...)...)

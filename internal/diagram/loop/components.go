@@ -52,6 +52,12 @@ func baseName(rec *trace.Recorder, id trace.ComponentID) string {
 	return cmp.Or(c.ObjectKind, c.Name, c.Resource, c.Kind)
 }
 
+// isExternal reports whether a simulated resource stands for a system outside the cluster. Its objects have no
+// resourceVersion and no generation.
+func isExternal(rec *trace.Recorder, id trace.ComponentID) bool {
+	return rec.Components()[id].Cluster != "" && rec.HasPart("world")
+}
+
 // label returns a component's name for display.
 func label(rec *trace.Recorder, id trace.ComponentID) string { return cardName(baseName(rec, id)) }
 

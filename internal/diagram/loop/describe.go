@@ -170,7 +170,7 @@ func (f frameTables) objectCells(r *row, key trace.ID) []string {
 		}
 	}
 	if it, ok := r.server.Server.Objects.Get(key); ok {
-		cells[2] = strings.Join(append([]string{version(f.rv(it))}, f.objectNotes(it)...), ", ")
+		cells[2] = strings.Join(append([]string{f.objectVersion(r, it)}, f.objectNotes(r, it)...), ", ")
 	}
 	return cells
 }
@@ -229,7 +229,7 @@ func (d *Diagram) Tooltip(id string) string {
 			continue
 		}
 		if it, ok := objects.Get(key); ok && hit.Kind == "obj" {
-			return strings.Join(append([]string{r.kind + " " + clean(hit.Key) + " " + version(f.rv(it))}, f.objectNotes(it)...), " · ")
+			return strings.Join(append([]string{r.kind + " " + clean(hit.Key) + " " + f.objectVersion(r, it)}, f.objectNotes(r, it)...), " · ")
 		}
 	}
 	return ""

@@ -67,6 +67,8 @@ type controller struct {
 	returned trace.Event // the last ReconcileEnd in this step, or zero
 	lastRead trace.Event // by a reconcile that is running or ended in this step, or zero
 	received int         // events from a source.Channel in this step
+
+	usedHeap, heldDirty bool // at some time in this step
 }
 
 func newFrame(m Moment, v View) *frame {
@@ -226,7 +228,7 @@ func (f frameBuilder) newRow(s source) *row {
 	r := &row{source: s, cache: f.stateOf(s.informer), server: f.stateOf(s.resource)}
 	if s.resource != 0 {
 		r.kind = label(f.rec, s.resource)
-		r.external = f.simulated && f.rec.Components()[s.resource].Cluster != ""
+		r.external = isExternal(f.rec, s.resource)
 	}
 	if s.informer == 0 {
 		if !f.simulated {
@@ -285,6 +287,14 @@ func (f frameBuilder) markStep() {
 			}
 			if i := f.controllerIndex(ref.component); i >= 0 && f.rec.Text(e.Val) == "channel" {
 				f.controllers[i].received++
+			}
+		case trace.HeapAdd, trace.HeapDue:
+			if i := f.controllerIndex(ref.component); i >= 0 {
+				f.controllers[i].usedHeap = true
+			}
+		case trace.QueueAdd, trace.QueueFetch, trace.QueueDone:
+			if i := f.controllerIndex(ref.component); i >= 0 && (isHeldDirty(e.Before) || isHeldDirty(e.After)) {
+				f.controllers[i].heldDirty = true
 			}
 		case trace.ReconcileEnd:
 			if i := f.controllerIndex(ref.component); i >= 0 {

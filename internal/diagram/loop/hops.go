@@ -17,6 +17,8 @@ type hop struct {
 	which    int64 // see flow.Card
 
 	crossed, failed bool
+	isCall          bool // it is an Add or an AddAfter
+	merges          bool // and its key is already there
 }
 
 // beat is one change of state. Its causes arrive before the change, and its effects set out after it.
@@ -31,17 +33,28 @@ type hopReader struct {
 	*frame
 	beats []beat
 	due   trace.Event // the latest HeapDue
+
+	isSample bool // some beats were dropped
 }
 
-// readBeats returns the changes that the diagram shows, in order.
-func (f *frame) readBeats() []beat {
+// readBeats returns the changes that the diagram shows, in order, and whether it left out any trip.
+func (f *frame) readBeats() (beats []beat, isSample bool) {
+	r := f.readHops()
+	beats, isSample = sample(joinTrains(r.beats))
+	return beats, isSample || r.isSample
+}
+
+func (f *frame) readHops() *hopReader {
 	r := &hopReader{frame: f}
 	for seq := f.From + 1; seq <= f.To; seq++ {
 		if e := f.rec.Event(seq); e.Flag&trace.Restated == 0 && f.concerns(&e) {
 			r.read(e)
 		}
+		if len(r.beats) >= maxReadBeats {
+			r.compact()
+		}
 	}
-	return r.beats
+	return r
 }
 
 // concerns reports whether an event belongs to a drawn component. A simulation's can change within a step.
@@ -86,7 +99,7 @@ func (r *hopReader) read(e trace.Event) {
 		r.move(h, placeOf(queuePlace, at), placeOf(workerPlace, at))
 	case trace.QueueDone:
 		if e.After&trace.Queued != 0 {
-			r.move(h, placeOf(laterPlace, at), placeOf(queuePlace, at))
+			r.move(h, placeOf(heldPlace, at), placeOf(queuePlace, at))
 		} else {
 			r.change(e.Seq)
 		}
@@ -117,7 +130,7 @@ func (r *hopReader) change(seq uint64) *beat {
 func (r *hopReader) move(h hop, from, to string) *beat {
 	h.from, h.to = from, to
 	b := r.change(h.event.Seq)
-	b.causes = append(b.causes, h)
+	b.causes = coupled(b.causes, h)
 	return b
 }
 
@@ -129,7 +142,7 @@ func (r *hopReader) follow(h hop, from, to string) {
 	h.from, h.to = from, to
 	b := &r.beats[len(r.beats)-1]
 	b.last = max(b.last, h.event.Seq)
-	b.effects = append(b.effects, h)
+	b.effects = coupled(b.effects, h)
 }
 
 func (r *hopReader) annotated(h hop) {
@@ -180,9 +193,11 @@ func (r *hopReader) notified(h hop) {
 func (r *hopReader) added(h hop) {
 	e, at := &h.event, h.holder.component
 	to := placeOf(queuePlace, at)
-	isDelayed := e.Op == trace.HeapAdd || e.Op == trace.HeapEarlier
-	if isDelayed || e.After&trace.Processing != 0 {
-		to = placeOf(laterPlace, at)
+	h.isCall, h.merges = true, isDirty(e.Before)
+	if e.Op == trace.HeapAdd || e.Op == trace.HeapEarlier {
+		to, h.merges = placeOf(heapPlace, at), e.Op == trace.HeapEarlier
+	} else if e.After&trace.Processing != 0 {
+		to = placeOf(heldPlace, at)
 	}
 	caller := scopeOf(r.rec, e.Seq)
 	if caller.Op == trace.Enqueue {
@@ -190,13 +205,10 @@ func (r *hopReader) added(h hop) {
 		caller = scopeOf(r.rec, caller.Seq)
 	}
 	isDue := r.due.Key == e.Key && r.rec.ComponentOf(r.due.Part) == at
-	if isDelayed || isDue {
-		h.which = delayedKey
-	}
 	switch {
 	case isDue:
 		h.failed = false
-		b := r.move(h, placeOf(laterPlace, at), to)
+		b := r.move(h, placeOf(heapPlace, at), to)
 		b.first = min(b.first, r.due.Seq)
 		r.due = trace.Event{}
 	case caller.Op == trace.NoteTake:

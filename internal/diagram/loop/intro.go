@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
@@ -51,10 +52,11 @@ func (f *frame) introResult() IntroResult {
 
 // introDemand is the same in every step, so that no box moves when a part is added.
 func (f *frame) introDemand() demand {
-	d := demand{queues: 1, lags: true}
+	d := demand{queues: 1, lags: true, skipsQueue: f.view.Intro.NoQueue}
+	d.workqueues[0].holdsDirty = true
 	for i, r := range f.rows {
 		if r.kind == f.view.Intro.Kind {
-			d.kinds[i] = kindDemand{shown: true, watched: true, server: listDemand{cards: IntroPods, lines: 2, em: 7}, cache: listDemand{cards: IntroPods, lines: 1, em: 10}}
+			d.kinds[i] = kindDemand{shown: true, watched: true, server: listDemand{cards: IntroPods, lines: 2, em: 7.5}, cache: listDemand{cards: IntroPods, lines: 1, em: 10}}
 		}
 	}
 	return d
@@ -76,7 +78,7 @@ func (p sourcePainter) paintCluster() {
 		if r.kind == p.view.Intro.Kind {
 			p.paintObjects(r, p.podTokens(r), listDemand{cards: IntroPods - 1, lines: 2}, pods)
 		} else {
-			p.paintObjects(r, p.serverTokens(r), listDemand{cards: 1, lines: 2}, owner)
+			p.paintObjects(r, p.serverTokens(r), listDemand{cards: 1, lines: 1, em: em(grey(p.view.Intro.Wants)), tokenW: shortNameW}, owner)
 		}
 	}
 	p.paintOwners()
@@ -116,26 +118,24 @@ func (p sourcePainter) paintIntroCache(r *row, frame rect, y float64) {
 	room = p.below(room.X-2, room.Right()+p.pad, y+p.pad, room.Bottom())
 	used, _ := p.paintTokens(s, room, false, func(at point) []point { return []point{pt(at.X, y)} })
 	words := room.Inset(layout.Insets{Top: cmp.Or(used, p.token) + p.pad})
-	p.write(words, draw.Start, line(draw.Regular(p.sayIntro("state.cache", "n", draw.Number(s.total)))))
+	count := line(draw.Regular(p.sayIntro("state.cache", "n", draw.Number(s.total))))
+	p.As(countID(s.place), func() { p.write(words, draw.Start, count) })
 }
 
-// paintIntroWorker draws the title of the Reconcile box, and its one seat.
+// paintIntroWorker draws the title of the Reconcile box, and its one worker.
 func (p controllerPainter) paintIntroWorker(c *controller) {
 	p.title(p.reconcile.Inset(layout.Even(p.pad+2, 2)), line(draw.Bold(p.view.Intro.Title)))
-	room, place := p.workerRoom(), placeOf(workerPlace, c.id)
-	at := pt(room.Centre().X, p.workerY)
-	p.stop(place, at)
-	p.station(layout.Square(at, p.token+6), p.token/2+3, draw.Proc)
-	state := p.introResult().Worker
+	var worker state.Worker
 	for _, w := range c.Workers {
-		if held := p.keyCard(c, w.Key, ""); w.Busy {
-			p.put(&held, place, at)
-			if state == p.sayIntro("state.idle") { // it has the key, and has not read yet
-				state = ""
-			}
-		}
+		worker.Key, worker.Busy = w.Key, w.Busy
 	}
-	p.write(room, draw.Middle, line(draw.Bold(state)))
+	room, result := p.workerRoom(), p.introResult().Worker
+	if worker.Busy && result == p.sayIntro("state.idle") { // it has the key, and has not read yet
+		result = ""
+	}
+	p.stop(placeOf(workerPlace, c.id), pt(room.Centre().X, p.workerY))
+	words, _ := p.paintWorker(c, worker, room)
+	p.write(words, draw.End, line(draw.Bold(result)))
 	p.write(p.writeRoom().Inset(layout.Insets{Left: p.pad}), draw.Start, line(draw.Bold(p.view.Intro.Write)))
 }
 
@@ -147,7 +147,7 @@ func (p controllerPainter) paintIntroRead(at point, words rect, anchor draw.Anch
 		p.sign(pt((p.reconcile.X+at.X)/2, y), rightwards)
 	}
 	if e := p.shownRead(); isList(p.rec, e) {
-		p.paintReadResult(e, at)
+		p.paintReadResult(e, at, p.token)
 	} else {
 		p.Arrow(at.X, at.Y+2, downwards, draw.Neutral, p.token/5)
 	}

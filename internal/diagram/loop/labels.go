@@ -22,7 +22,7 @@ func (f *frame) stale(r *row, cached state.Item) bool {
 }
 
 // objectNotes returns short facts about an object, the most important first.
-func (f *frame) objectNotes(it state.Item) (notes []string) {
+func (f *frame) objectNotes(r *row, it state.Item) (notes []string) {
 	meta := f.rec.Meta(it.Object)
 	if meta.Deleting {
 		notes = append(notes, f.say("deleting"))
@@ -51,17 +51,34 @@ func (f *frame) objectNotes(it state.Item) (notes []string) {
 			notes = append(notes, clean(path)+": "+f.changeText(change))
 		}
 	}
-	if at := min(afterFirstChange, len(notes)); owners != nil {
-		notes = slices.Insert(notes, at, owners...)
-	} else if meta.Generation != 0 && !f.Detail.NoGeneration {
-		notes = slices.Insert(notes, at, "generation "+draw.Int(meta.Generation))
-	}
+	at := min(afterFirstChange, len(notes))
+	notes = slices.Insert(notes, at, owners...)
+	unused := fields[:0]
 	for _, field := range fields {
-		if field != "" {
+		if path, _, _ := strings.Cut(field, ": "); field != "" && f.Run.mentions(lastField(path)) {
 			notes = append(notes, clean(field))
+		} else if field != "" {
+			unused = append(unused, clean(field))
 		}
 	}
-	return notes
+	if showsGeneration := owners == nil && !f.Detail.NoGeneration && !r.external; showsGeneration && meta.Generation != 0 {
+		if !f.Run.mentions("generation") && !f.Run.mentions("Generation") {
+			at = len(notes)
+		}
+		notes = slices.Insert(notes, at, "generation "+draw.Int(meta.Generation))
+	}
+	return append(notes, unused...)
+}
+
+// mentions reports whether the run's story names a field. Without a story, every field matters.
+func (r *Run) mentions(field string) bool { return r.Story == "" || strings.Contains(r.Story, field) }
+
+// objectVersion returns the resourceVersion of an object, or a word for an external one.
+func (f *frame) objectVersion(r *row, it state.Item) string {
+	if r.external {
+		return f.say("exists")
+	}
+	return version(f.rv(it))
 }
 
 // ownerNotes describes an owner reference. Most owners are controllers, so only the others say what they are.
@@ -242,6 +259,8 @@ func (m *Moment) describeWrite(l language, id analysis.WriteID) (call, outcome s
 		outcome = l.say("write.noop")
 	case effect == analysis.Rejected, w.RV == 0:
 		outcome = statusText(int64(w.Code))
+	case isExternal(rec, w.Resource):
+		outcome = "OK"
 	case w.SentRV != 0 && w.SentRV != w.RV:
 		outcome = version(w.SentRV) + " → " + version(w.RV)
 	default:

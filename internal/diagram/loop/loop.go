@@ -45,6 +45,7 @@ type Moment struct {
 type View struct {
 	Layout     scene.Layout
 	W, H       float64 // the room to fill, in px; zero is the layout's default size
+	Crop       float64 // if not 0, the height of an exported image; see ContentHeight
 	Lang       string
 	Controller trace.ComponentID
 	Only       bool           // omits the other controllers
@@ -84,6 +85,15 @@ func Build(m Moment, v View) *Diagram {
 		d.Tone = f.tone
 	}
 	return d
+}
+
+// ContentHeight returns how much of a view's height the fullest step of the moment's run needs, or 0 if the
+// steps are not known.
+func ContentHeight(m Moment, v View) float64 {
+	if m.Run == nil || m.Run.Steps == nil {
+		return 0
+	}
+	return m.Run.contentHeight(v)
 }
 
 // Hit is a part of the diagram that responds to a click.

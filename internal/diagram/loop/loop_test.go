@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -62,6 +63,17 @@ func words(shapes []draw.Shape, prefix string) string {
 		}
 	}
 	return strings.Join(all, " | ")
+}
+
+// tokenNames returns the texts on the tokens whose ID has the prefix.
+func tokenNames(shapes []draw.Shape, prefix string) string {
+	var all []string
+	for i := 1; i < len(shapes); i++ {
+		if s := &shapes[i]; s.Kind == draw.Words && diagram.IsBody(&shapes[i-1]) && s.Key != "" && strings.HasPrefix(s.ID, prefix) {
+			all = append(all, s.Runs[0].Text)
+		}
+	}
+	return strings.Join(all, " ")
 }
 
 // inked returns the box that a shape covers. The table of advances allows 12% for other fonts than ours.
@@ -206,7 +218,7 @@ func TestBadgesFollowTheSelectedCause(t *testing.T) {
 	if _, second, _ := draw.Centre(pod.Shapes, "badge:2"); second <= first {
 		t.Errorf("the Pod watch's badge is at y=%v, not below the Widget watch's at %v", second, first)
 	}
-	if got := words(status.Shapes, "key:"); got != "W1 web" {
+	if got := tokenNames(status.Shapes, "key:"); got != "web" {
 		t.Errorf("a key that is dirty and processing has the tokens %q, want one", got)
 	}
 }
@@ -214,7 +226,7 @@ func TestBadgesFollowTheSelectedCause(t *testing.T) {
 func TestLagAndFilterAreVisible(t *testing.T) {
 	line := open(t, "testdata/trip.iq")
 	lagging := loop.Build(line.Loop(12, 0), loop.View{})
-	if got := words(lagging.Shapes, "watch:"); got != "@5" || !strings.Contains(words(lagging.Shapes, "obj:"), "web @4  stale") {
+	if got := words(lagging.Shapes, "watch:"); got != "@5" || !strings.Contains(words(lagging.Shapes, "obj:"), "@4  stale") {
 		t.Errorf("want an event on the watch and a stale @4 in the cache: %s", words(lagging.Shapes, ""))
 	}
 	if strings.Contains(words(lagging.Shapes, ""), "GenerationChanged") {
@@ -258,7 +270,7 @@ func TestActiveComponentsAreDrawn(t *testing.T) {
 			t.Errorf("layout %d: %s", layout, found)
 		}
 	}
-	if d := loop.Build(m, loop.Selection{Controller: "ee"}.Apply(m, loop.View{})); !strings.Contains(words(d.Shapes, "open:"), "Informer  Ee") || !strings.Contains(words(d.Shapes, "open:"), "Queue ee") {
+	if d := loop.Build(m, loop.Selection{Controller: "ee"}.Apply(m, loop.View{})); !strings.Contains(words(d.Shapes, "open:"), "Informer  Ee") || !strings.Contains(words(d.Shapes, "open:"), "Workqueue ee") {
 		t.Errorf("the selected controller's watch is missing: %s", words(d.Shapes, ""))
 	}
 }
@@ -309,5 +321,22 @@ func BenchmarkBuild(b *testing.B) {
 				loop.Build(c.at, loop.View{})
 			}
 		})
+	}
+}
+
+func BenchmarkStep(b *testing.B) {
+	line := open(b, "testdata/trip.iq")
+	for b.Loop() {
+		for n := 1; n <= line.Last(); n++ {
+			loop.Build(line.Loop(n, 0), loop.View{}).Trips()
+		}
+	}
+}
+
+func BenchmarkFrame(b *testing.B) {
+	m := motionOf(loop.Build(open(b, "testdata/trip.iq").Loop(9, 0), loop.View{}))
+	playback, total := diagram.NewPlayback(m.Still, m.Moves), int(diagram.Total(m.Moves))
+	for ms := 0; b.Loop(); ms += 16 {
+		playback.At(float64(ms % total))
 	}
 }

@@ -108,21 +108,21 @@ func (f *frame) pin(r *row, holder trace.ComponentID, items []state.Item) int {
 }
 
 // objectCard returns what the API server and the cache both say about an object.
-func (f *frame) objectCard(s *state.State, it state.Item) card {
+func (f *frame) objectCard(r *row, s *state.State, it state.Item) card {
 	c := card{Card: flow.Card{Name: cardName(s.Name(it.Key))}}
 	if it.Object == 0 {
 		c.Token.Hollow = true
 		return c
 	}
-	if rv := f.rv(it); rv != 0 {
+	if rv := f.rv(it); rv != 0 && !r.external {
 		c.Version = version(rv)
 	}
-	c.notes = f.objectNotes(it)
+	c.notes = f.objectNotes(r, it)
 	return c
 }
 
 func (f *frame) serverCard(r *row, it state.Item) card {
-	c := f.objectCard(r.server, it)
+	c := f.objectCard(r, r.server, it)
 	if name := keyName(f.rec, it.Key); f.aboutObject(r.kind, name) {
 		c.subject = part{objectPart, r.kind, name}
 	}
@@ -146,7 +146,7 @@ func (f *frame) serverCard(r *row, it state.Item) card {
 }
 
 func (f *frame) cacheCard(r *row, it state.Item) card {
-	c := f.objectCard(r.cache, it)
+	c := f.objectCard(r, r.cache, it)
 	switch {
 	case it.Object == 0 && f.hasSelector(r):
 		c.notes = []string{f.say("uncached")}

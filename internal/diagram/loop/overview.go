@@ -28,7 +28,7 @@ func Overview(v View) *Diagram {
 	}
 	start, y := p.junction(p.server), p.railY(p.informers)
 	way := append([]point{start, pt(p.watchX, start.Y), pt(p.watchX, y)}, p.wayToQueue(y, 0)...)
-	way = append(way, pt(p.getX, p.railY(p.queue)), pt(p.getX, p.workerY), pt(p.writeX, p.workerY), start)
+	way = append(way, pt(p.getX, p.queueParts[0].gate.Y), pt(p.getX, p.workerY), pt(p.writeX, p.workerY), start)
 	diagram.PaintTrack(&p.Canvas, p.trackWidth(), way...)
 	return &Diagram{Shapes: p.Out, W: p.w, H: p.h, Parts: p.boxes()}
 }

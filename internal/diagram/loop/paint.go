@@ -33,6 +33,8 @@ type painter struct {
 	legs     []leg
 	owned    []ownedCard
 	emphases []Emphasis
+
+	labelBounds []rect // see labels
 }
 
 func paint(f *frame, at *places) *painter { return new(painter).repaint(f, at) }

@@ -2,6 +2,7 @@ package loop
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -16,6 +17,7 @@ type palette struct {
 	inks   map[string]draw.Ink // by kind; nil unless the objects are coloured by kind
 
 	components map[trace.ComponentID]string // the kind of each
+	widths     map[trace.ID]float64         // see nameW
 }
 
 // Legend returns the colours and tags of the moment's run. Its keys are those of TokenKey.
@@ -43,6 +45,7 @@ func (p *palette) read(rec *trace.Recorder) {
 	const mostKeys = 128
 	p.kinds = map[string]string{}
 	p.components = map[trace.ComponentID]string{}
+	p.widths = map[trace.ID]float64{}
 	var keys []string
 	first := max(1, rec.Oldest())
 	last := min(rec.Len(), first+diagram.ScannedEvents-1)
@@ -57,6 +60,9 @@ func (p *palette) read(rec *trace.Recorder) {
 			}
 		}
 	}
+	// Of two names with the same usual colour, the first keeps it. A series such as a1, a2 gives way.
+	inSeries := func(key string) int { return min(1, len(key)-len(strings.TrimRight(key, "0123456789"))) }
+	slices.SortStableFunc(keys, func(a, b string) int { return inSeries(a) - inSeries(b) })
 	p.legend = diagram.NewLegend(keys)
 	if len(keys) > draw.TokenColours && hasSeveralKinds(rec) {
 		p.inks = map[string]draw.Ink{}
@@ -134,12 +140,4 @@ func (f *frame) dot(component trace.ComponentID, key trace.ID) diagram.Token {
 	name := f.TokenKey(component, f.rec.Text(key))
 	isKey := f.rec.Components()[component].Kind == trace.ControllerComponent
 	return diagram.Token{Key: name, Ink: f.Legend().Ink(name), IsKey: isKey}
-}
-
-// tokenOf is like dot, with the tag.
-func (p *painter) tokenOf(component trace.ComponentID, key trace.ID) diagram.Token {
-	t := p.dot(component, key)
-	t.Tag = p.Legend().Tag(t.Key)
-	t.SpellOut(t.Key, p.token)
-	return t
 }

@@ -24,7 +24,7 @@ func (f *frame) describesHandlers(r *row) bool {
 
 // paintHandlers draws the ways from an informer to the queues.
 func (p sourcePainter) paintHandlers(r *row, informer rect) {
-	area := between(p.readX+p.token/2-2, informer.Y, informer.Right()-2, informer.Bottom())
+	area := between(p.readX+max(p.token, compactW)/2-1, informer.Y, informer.Right(), informer.Bottom())
 	y, isSubject := p.railY(informer), p.about(handlerPart, r.kind)
 	p.emphasise(isSubject, part{handlerPart, r.kind, ""}, func() {
 		if len(r.handlers) == 0 && isSubject { // the missing handler is the point of the step
@@ -67,9 +67,14 @@ func (p sourcePainter) paintHandler(r *row, h *handler, area rect, fromY float64
 	station := pt(math.Round(area.Centre().X), y)
 	waiting := station
 	hasGate := len(h.Predicates) > 0 || h.call.FilteredBy != 0
+	width := area.W - 2*(lanePad+2) // of a token
 	if hasGate {
-		station.X = math.Round(min(station.X+p.gutter*0.7, area.Right()-p.gutter/2-4))
-		waiting.X = max(p.readX, station.X-p.gutter-12)
+		width = max(compactW, (area.W-tokenGap)/2)
+	}
+	width = max(p.token, min(width, p.kinds[slices.Index(p.rows, r)].cache.tokenW))
+	if hasGate {
+		station.X = math.Round(min(station.X+width/2+7, area.Right()-width/2-5))
+		waiting.X = max(p.readX, station.X-width-14)
 	}
 	p.track(append([]point{pt(p.readX, fromY), pt(p.readX, y)}, p.wayToQueue(y, h.target)...)...)
 	p.stop(placeOf(gatePlace, h.Listener), waiting)
@@ -84,17 +89,17 @@ func (p sourcePainter) paintHandler(r *row, h *handler, area rect, fromY float64
 	}
 	if p.about(handlerPart, r.kind) {
 		bottom := min(area.Bottom(), words.Y+float64(len(lines))*p.lineH+p.pad)
-		frame := between(area.X-3, area.Y, area.Right()+2, bottom)
+		frame := between(area.X-3, area.Y, area.Right(), bottom)
 		box(&p.back, frame, boxRadius, draw.Plate, draw.None)
 		p.outlineIf(true, frame, boxRadius)
 	}
-	p.station(layout.Square(station, p.token+6), p.token/4, draw.Soft)
+	p.station(layout.Around(station, width+6, p.token+6), p.token/4, draw.Soft)
 	if hasGate {
-		p.paintGate(pt(station.X-p.gutter/2-8, y), h.call.FilteredBy != 0)
+		p.paintGate(pt(station.X-width/2-8, y), h.call.FilteredBy != 0)
 	} else if h.isUnmapped() {
-		p.barrier(pt(station.X+p.gutter/2+6, y), draw.Err)
+		p.barrier(pt(station.X+width/2+7, y), draw.Err)
 	}
-	p.paintNotes(r, h, waiting, station)
+	p.paintNotes(r, h, waiting, station, width)
 	title := p.handlerTitle(r, h, area.W-p.pad)
 	if h.call.FilteredBy != 0 && lines != nil && p.linesIn(words.H) == 0 {
 		title = lines[0]
@@ -110,7 +115,7 @@ func (p sourcePainter) paintHandler(r *row, h *handler, area rect, fromY float64
 	p.write(p.above(area.X, area.Right(), y), draw.Middle, title)
 	p.write(words, draw.Middle, lines...)
 	exit := pt(area.Right()+p.pad, y)
-	p.legs = append(p.legs, leg{op: trace.NoteTake, listener: h.Listener, badge: pt(waiting.X-p.token, y)},
+	p.legs = append(p.legs, leg{op: trace.NoteTake, listener: h.Listener, badge: pt(waiting.X-(width+p.token)/2, y)},
 		leg{op: trace.Enqueue, component: h.To, listener: h.Listener, badge: exit}, leg{op: trace.HandlerMap, listener: h.Listener, badge: exit})
 }
 
@@ -131,7 +136,7 @@ func (p sourcePainter) paintGate(at point, closed bool) {
 
 // paintNotes draws the notification that a handler has, and the next one. An event that ended here in this
 // step leaves its outline.
-func (p sourcePainter) paintNotes(r *row, h *handler, waiting, station point) {
+func (p sourcePainter) paintNotes(r *row, h *handler, waiting, station point, width float64) {
 	var taken []point
 	put := func(note state.Note, passed bool, look diagram.Token) {
 		place, at := gatePlace, waiting
@@ -146,6 +151,7 @@ func (p sourcePainter) paintNotes(r *row, h *handler, waiting, station point) {
 		c.ID = "note:" + placeOf(place, h.Listener) + ":" + p.rec.Text(note.Key)
 		c.Token = look
 		c.Token.Crossed = note.Kind == trace.NoteDelete && look.Count < 2
+		p.dress(&c, width)
 		p.put(&c, placeOf(place, h.Listener), at)
 	}
 	if h.listener.Busy {

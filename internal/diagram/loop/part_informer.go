@@ -38,12 +38,12 @@ func (p sourcePainter) paintInformer(r *row, i int) {
 		status := p.cacheStatus(r)
 		if words := p.below(room.X+2, room.Right(), y, room.Bottom()); s.total == 0 && p.linesIn(words.H) > 0 {
 			status.Text = cmp.Or(status.Text, p.say("cache.empty"))
-			p.write(words, draw.Start, line(status))
+			p.As(countID(s.place), func() { p.write(words, draw.Start, line(status)) })
 			status.Text = ""
 		}
-		title := room.Inset(layout.Insets{Left: 2})
+		title := room.Inset(layout.Insets{Left: 2, Right: 2})
 		if frame.Y == p.informers.Y { // no read passes it
-			title.W += p.token / 2
+			title.W += p.token/2 + 2
 		}
 		p.paintInformerTitle(r, p.informerTitle(r, status, title.W), title, frame)
 		p.paintCache(s, p.kinds[i].cache, room, y)
@@ -53,7 +53,7 @@ func (p sourcePainter) paintInformer(r *row, i int) {
 // paintInformerTitle writes the title. A tall informer has its link in the corner below the handler.
 func (p sourcePainter) paintInformerTitle(r *row, name []draw.Run, title, frame rect) {
 	const handlerLines = 4
-	corner := p.below(p.readX+p.gutter/2, frame.Right()-p.pad, p.railY(frame), frame.Bottom()-p.pad)
+	corner := p.below(p.readX+p.gutter/2, frame.Right()-2*p.pad, p.railY(frame), frame.Bottom()-p.pad)
 	link := draw.Regular(p.say("inside") + " ›")
 	hasCorner := len(r.handlers) <= 1 && p.linesIn(corner.H) > handlerLines && fits(corner.W, link)
 	if p.view.Closed || !hasCorner {
@@ -75,10 +75,14 @@ func (p sourcePainter) paintCache(s tokenList, d listDemand, room rect, y float6
 	if hasNarrowCells := d.em*minText*float64(s.total) > on.W; hasNarrowCells && s.total > 1 {
 		row = min(row, 2)
 	}
+	x := math.Round(room.X + p.pad*0.8 + p.token/2)
+	if row > 0 && s.total == 1 && d.tokenW-2*tokenGap > max(shortNameW, p.columnOf(1, d, under, x).tokenW) {
+		column = 0 // only a row has room for the name
+	}
 	switch {
 	case s.total == 0:
 	case column > 0 && column >= min(row, 3):
-		p.paintColumn(s, d, under, math.Round(room.X+p.pad*0.8+p.token/2), up)
+		p.paintColumn(s, d, under, x, up)
 	case row > 0 && p.rowLines(s, d, under) == p.rowLines(s, d, on):
 		p.paintRow(s, d, under, up)
 	case row > 0:

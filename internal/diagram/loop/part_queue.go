@@ -6,24 +6,23 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// queueOf returns the part of the Queue box that belongs to controller i.
-func (l *places) queueOf(i int) rect { return band(l.queue, i, max(l.queues, 1)) }
-
-// wayToQueue returns the corners of the way from the height y, at the right of the informers, into queue i.
+// wayToQueue returns the corners of the way from the height y, at the right of the informers, to the gate of queue i.
 func (l *places) wayToQueue(y float64, i int) []point {
-	laneY := l.railY(l.queueOf(i))
-	return []point{pt(l.addX, y), pt(l.addX, laneY), pt(l.queue.Centre().X, laneY)}
+	gate := l.queueParts[i].gate
+	return []point{pt(l.addX, y), pt(l.addX, gate.Y), gate}
 }
 
 // controllerPainter paints the queues and the workers, with their reads and writes.
 type controllerPainter struct{ *painter }
 
-// paintQueues draws the Queue box, with a section for each controller.
+// paintQueues draws the Workqueue box, with a section for each controller.
 func (p controllerPainter) paintQueues() {
 	isSubject := p.about(queuePart, "")
 	if !p.view.Intro.NoQueue {
@@ -40,37 +39,139 @@ func (p controllerPainter) paintQueues() {
 	}
 }
 
-// paintQueue draws the ready keys in a lane with its head at the exit, and the other keys on a side track.
+// paintQueue draws the dirty set with its gate and its lane, and the other parts that the run uses.
 func (p controllerPainter) paintQueue(i int) {
-	c, section := &p.controllers[i], p.queueOf(i)
-	y := p.railY(section)
-	room := section.Inset(layout.Even(p.gutter-3, 0))
-	ready, later := p.readyTokens(c), p.laterTokens(c)
 	if p.view.Intro.NoWatch {
 		return
 	}
-	p.track(pt(room.Centre().X, y), pt(p.getX, y), pt(p.getX, p.workerY), pt(p.getX-p.token, p.workerY))
-	p.stop(ready.place, pt(room.Centre().X, y))
+	c, q := &p.controllers[i], &p.queueParts[i]
+	ready, held := p.readyTokens(c), p.heldTokens(c)
+	head := pt(q.lane.Centre().X, q.headY)
+	p.track(q.gate, pt(head.X, q.gate.Y), head, pt(p.getX, head.Y), pt(p.getX, p.workerY), pt(p.getX-p.token, p.workerY))
+	p.stop(ready.place, head)
 	if p.view.Intro.NoQueue {
 		return
 	}
-	p.paintQueueTitle(i, section, section.Inset(layout.Even(p.gutter+1, 0)))
-	spare := section.Bottom() - y - 1.5*p.gutter // for the labels of both rows
-	laterY := math.Round(y + p.gutter + min(spare*0.47, 5*p.lineH))
-	lane := between(room.X-p.pad, y-p.token/2-3, room.Right()+p.pad, y+p.token/2+3)
-	p.station(lane, lane.H/2, draw.Soft)
-	words := p.below(room.X+2, room.Right()-2, y+1, laterY-p.gutter/2)
-	p.paintKeys(ready, lane.Inset(layout.Even(3, 3)), words)
-	if ready.total+later.total == 0 {
-		p.write(words, draw.Middle, line(draw.Inked(p.say("empty"), draw.Text3)))
+	p.paintQueueTitle(i, q.section, between(q.words.X, q.section.Y, q.words.Right(), q.dirty.Y))
+	p.legs = append(p.legs, leg{op: trace.QueueAdd, component: c.id, badge: pt(p.getX, head.Y+p.token*0.7)})
+	var overlap rect
+	if held.total > 0 {
+		overlap = q.held
 	}
+	diagram.PaintSets(&p.back, q.dirty, overlap)
+	diagram.PaintLane(&p.stations, q.lane)
+	diagram.PaintGate(&p.stations, q.gate, rightwards, p.token)
+	name := p.partName(diagram.DirtyTitle)
+	if p.isIntro() {
+		name = nil // the term comes later
+	}
+	p.paintHeading(q.heading.Inset(layout.Insets{Top: 1}), ready.place, p.keyCount(ready.total+held.total), name)
+	per, words := p.paintLane(ready, q), q.words
+	if q.held.H > 0 {
+		p.paintHeld(held, q)
+		if held.total > 0 {
+			p.write(words, draw.Middle, p.heldLabel(c, held, words.W))
+			words = words.Inset(layout.Insets{Top: p.lineH})
+		}
+	}
+	p.labelKeys(ready, words, per)
+	if q.heap.H > 0 {
+		p.paintHeap(c, q)
+	}
+}
 
-	p.branch(pt(p.getX-p.token, p.workerY), pt(p.getX, p.workerY), pt(p.getX, laterY), pt(p.addX, laterY), pt(p.addX, y), pt(room.Centre().X, y))
-	p.stop(later.place, pt(room.Centre().X, laterY))
-	unused := max(0, room.W-float64(later.total)*(p.token+4)+3.9) / 2
-	p.paintKeys(later, between(room.X+unused, laterY-p.token/2, room.Right()-unused, laterY+p.token/2), p.below(room.X, room.Right(), laterY+3, section.Bottom()))
-	p.legs = append(p.legs, leg{op: trace.HeapAdd, component: c.id, badge: pt(p.addX, laterY)},
-		leg{op: trace.QueueAdd, component: c.id, badge: pt(p.getX, y+p.token)})
+// partName returns a name that all graphs share, without its explanation.
+func (f *frame) partName(message string) []draw.Run {
+	name, _, _ := strings.Cut(text.In(f.view.Lang, message), "  ")
+	return line(draw.Bold(strings.Trim(name, "*")))
+}
+
+// keyCount returns the ways to say how many keys a set has, longest first. One key needs no count.
+func (f *frame) keyCount(n int) [][]draw.Run {
+	switch n {
+	case 0:
+		return [][]draw.Run{line(grey(f.say("empty")))}
+	case 1:
+		return nil
+	}
+	return [][]draw.Run{line(grey(f.shared("keys", n))), line(grey(draw.Number(n)))}
+}
+
+// paintHeading writes one of a set's names, and one of some summaries of its keys if that fits at the right.
+func (p controllerPainter) paintHeading(r rect, place string, summaries [][]draw.Run, names ...[]draw.Run) {
+	least := 0.0
+	if summaries != nil {
+		least = draw.Width(summaries[len(summaries)-1], minText)
+	}
+	name := firstFitting(r.W-least, names...)
+	nameRoom := r
+	nameRoom.W = min(r.W, max(draw.Width(name, minText), min(draw.Width(name, p.size), r.W-least)))
+	p.write(nameRoom, draw.Start, name)
+	rest := r.Inset(layout.Insets{Left: nameRoom.W - 1})
+	p.As(countID(place), func() { p.write(rest, draw.End, firstFitting(rest.W, append(summaries, nil)...)) })
+}
+
+// paintLane draws the ready keys from the lane's head on, and returns how many keys a dot stands for.
+func (p controllerPainter) paintLane(s tokenList, q *queuePlaces) (per int) {
+	room, pitch := q.lane.Inset(layout.Even(lanePad, lanePad)), p.token+tokenGap
+	isUpright := room.H > p.token
+	if !isUpright {
+		_, per = p.paintTokens(s, room, !p.vertical, nil)
+		return per
+	}
+	rows := int((room.H + tokenGap) / pitch)
+	toAisle := func(at point) []point { return []point{pt(room.Centre().X, at.Y)} }
+	if s.total > rows*int((room.W+tokenGap)/pitch) {
+		return p.paintDots(s, room, !p.vertical, toAisle)
+	}
+	columns := (s.total + rows - 1) / rows
+	for i := range s.total {
+		c, cell := s.card(i), (room.W+tokenGap)/float64(columns)
+		p.dress(&c, cell-tokenGap)
+		at := pt(room.Centre().X+(float64(columns-1)/2-float64(i%columns))*cell, q.headY-float64(i/columns)*pitch)
+		if columns == 1 {
+			p.put(&c, s.place, at)
+		} else {
+			p.put(&c, s.place, at, toAisle(at)...)
+		}
+	}
+	return 1
+}
+
+// paintHeld draws the overlap of the dirty and processing sets, on the way back from the workers to the lane.
+func (p controllerPainter) paintHeld(s tokenList, q *queuePlaces) {
+	at, tail := q.held.Centre(), q.lane.X+p.token/2+lanePad
+	if p.vertical {
+		tail = q.lane.Right() - p.token/2 - lanePad
+	}
+	p.branch(at, pt(tail, at.Y), pt(tail, q.gate.Y))
+	back := []point{pt(p.getX-p.token, p.workerY), pt(p.getX, p.workerY), pt(p.getX, at.Y), pt(tail, at.Y)}
+	p.tracks.LayOneWay(back...)
+	back[len(back)-1] = at
+	diagram.PaintTrack(&p.rails, p.trackWidth()/2, back...)
+	p.stop(s.place, at)
+	room := layout.Around(at, q.held.W-2*(lanePad+tokenGap), p.token)
+	if s.total != 1 {
+		p.paintTokens(s, room, false, nil)
+		return
+	}
+	c := s.card(0)
+	p.dress(&c, room.W)
+	p.put(&c, s.place, at)
+}
+
+// heldLabel names the overlap, or the worker that holds its key.
+func (p controllerPainter) heldLabel(c *controller, s tokenList, width float64) []draw.Run {
+	short := line(grey(p.say("held")))
+	if p.isIntro() {
+		return firstFitting(width, line(grey(p.sayIntro("part.again"))), nil)
+	}
+	for _, w := range c.Workers {
+		if s.total == 1 && w.Busy && w.Key == s.key(0) {
+			return firstFitting(width, line(draw.Regular(p.say("held.by", "actor", clean(w.Name)))), short, nil)
+		}
+	}
+	return firstFitting(width, short, nil)
 }
 
 func (p controllerPainter) paintQueueTitle(i int, section, room rect) {
@@ -78,7 +179,7 @@ func (p controllerPainter) paintQueueTitle(i int, section, room rect) {
 	if i > 0 {
 		p.back.Line(section.X, section.Y, section.Right(), section.Y, draw.Dirty, 1)
 	} else if p.vertical {
-		room = between(section.X+p.pad+2, room.Y, room.Right(), room.Bottom())
+		room = between(section.X+p.pad+2, room.Y, p.addX-compactW/2, room.Bottom())
 	} else {
 		room = section.Inset(layout.Even(p.pad+2, 0))
 	}
@@ -91,46 +192,32 @@ func (p controllerPainter) paintQueueTitle(i int, section, room rect) {
 	p.linkedTitle(c.id, room, name)
 }
 
-// paintKeys draws a row of keys. It labels all of them, or else counts them and labels the pinned one.
-func (p controllerPainter) paintKeys(s tokenList, row, words rect) {
-	if s.total == 0 {
-		return
-	}
-	var up siding
-	if y := row.Centre().Y; p.hasSecondRow(s, row, words) {
-		up = func(at point) []point { return []point{pt(at.X, y)} }
-		row.H += p.token + 4
-		words = words.Inset(layout.Insets{Top: p.token + 4})
-	}
-	_, per := p.paintTokens(s, row, !p.vertical, up)
+// labelKeys writes what the painted tokens of some keys do not say: for all of them, or else for the pinned one.
+func (p controllerPainter) labelKeys(s tokenList, words rect, per int) {
 	free := p.linesIn(words.H)
 	add := func(id string, lines ...[]draw.Run) {
 		p.As(id, func() { p.write(words, draw.Middle, lines...) })
 		words = words.Inset(layout.Insets{Top: float64(len(lines)) * p.lineH})
 		free -= len(lines)
 	}
-	if s.total <= free {
-		for i := range s.total {
-			c := s.card(i)
-			add(c.ID, p.keyLines(&c, words.W, free/(s.total-i))...)
-		}
-		return
-	}
-	add("", firstFitting(words.W, line(draw.Bold(p.shared("keys", s.total))), line(draw.Bold(draw.Number(s.total)))))
-	c := s.card(max(s.pinned, 0))
 	if per > 1 && free > 1 { // otherwise, the count gives the scale
 		add("", firstFitting(words.W, p.scale(per), line(grey("1 : "+draw.Number(per)))))
 	}
-	if free > 0 {
-		add(c.ID, p.keyLines(&c, words.W, free)...)
+	first, end := 0, s.total
+	if s.total > min(free, maxLabelled) {
+		first = max(s.pinned, 0)
+		end = first + 1
 	}
-}
-
-// hasSecondRow reports whether the keys of a side track need two rows to stay tokens, and have room for them.
-func (p controllerPainter) hasSecondRow(s tokenList, row, words rect) bool {
-	columns := int((row.W + 4) / (p.token + 4))
-	needsTwo := columns < s.total && s.total <= 2*columns
-	return needsTwo && strings.HasPrefix(s.place, laterPlace) && p.linesIn(words.H-p.token-4) >= 3
+	for i := first; i < end && free > 0; i++ {
+		c := s.card(i)
+		switch isNamed := p.showsName(&c); {
+		case isNamed && c.notes == nil:
+		case isNamed && s.total == 1:
+			add(c.ID, firstFitting(words.W, line(grey(c.notes[0])), line(grey(lastWords(c.notes[0])))))
+		default:
+			add(c.ID, p.keyLines(&c, words.W, free/(end-i))...)
+		}
+	}
 }
 
 // keyLines returns a key's label in at most n lines. In one line, a delay matters more than a name.
@@ -160,11 +247,7 @@ func (p controllerPainter) readyTokens(c *controller) tokenList {
 	return p.keyTokens(c, queuePlace, c.Queue, func(i int) card {
 		k, _ := c.Key(c.Queue[i])
 		it := p.keyCard(c, k.ID, "")
-		if p.hasRoomForBadges() {
-			it.Token.Count = k.Merged + 1
-		} else if k.Merged > 0 {
-			it.Version = "×" + draw.Number(k.Merged+1)
-		}
+		it.Token.Count = k.Merged + 1
 		if k.Priority != 0 && p.view.Intro.Kind == "" {
 			it.notes = []string{p.say("key.priority", "n", draw.Int(k.Priority))}
 		}
@@ -172,40 +255,30 @@ func (p controllerPainter) readyTokens(c *controller) tokenList {
 	})
 }
 
-// laterTokens returns the keys that wait for their own reconcile to end, and then the delayed keys.
-func (f *frame) laterTokens(c *controller) tokenList {
-	var keys []trace.ID
+// isDirty reports whether a key with those bits needs a reconcile.
+func isDirty(bits uint8) bool { return bits&(trace.Dirty|trace.Queued) != 0 }
+
+func isHeldDirty(bits uint8) bool { return bits&trace.Processing != 0 && isDirty(bits) }
+
+// heldKeys returns the keys that wait for their own reconcile to end.
+func (c *controller) heldKeys() (keys []trace.ID) {
 	for i := range c.Keys {
-		if k := &c.Keys[i]; k.Bits&trace.Processing != 0 && k.Bits&(trace.Dirty|trace.Queued) != 0 {
+		if k := &c.Keys[i]; isHeldDirty(k.Bits) {
 			keys = append(keys, k.ID)
 		}
 	}
-	dirty, waits := len(keys), c.Sorted()
-	for _, wait := range waits {
-		keys = append(keys, wait.Key)
-	}
-	return f.keyTokens(c, laterPlace, keys, func(i int) card {
-		if i < dirty {
-			it := f.keyCard(c, keys[i], "again:")
-			if !f.isIntro() {
-				it.notes = []string{"dirty"}
-			}
-			return it
-		}
-		wait, prefix := waits[i-dirty], ""
-		if k, _ := c.Key(wait.Key); k.Bits != 0 {
-			prefix = "delayed:"
-		}
-		it := f.keyCard(c, wait.Key, prefix)
-		it.Delayed, it.Which = true, delayedKey
-		it.Remaining = float64(max(wait.Due-f.Now, 0)) / float64(max(wait.Due-wait.Since, 1))
-		it.notes = []string{f.say("key.in", "t", draw.Due(wait.Due-f.Now))}
+	return keys
+}
+
+func (f *frame) heldTokens(c *controller) tokenList {
+	keys := c.heldKeys()
+	return f.keyTokens(c, heldPlace, keys, func(i int) card {
+		k, _ := c.Key(keys[i])
+		it := f.keyCard(c, k.ID, "")
+		it.Token.Count = k.Merged + 1
 		return it
 	})
 }
-
-// delayedKey tells a key's delayed token from its dirty one; see flow.Card.Which.
-const delayedKey = 1
 
 func (f *frame) hasChannel() bool {
 	return slices.ContainsFunc(f.controllers, func(c controller) bool { return f.components[c.id].hasChannel })

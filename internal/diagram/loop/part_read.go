@@ -24,6 +24,8 @@ func (f *frame) describeRead(e *trace.Event) (call, result string) {
 		return call, statusText(e.B)
 	case e.A == 0:
 		return call, "NotFound"
+	case isExternal(f.rec, f.rec.ComponentOf(e.Part)):
+		return call, "OK"
 	}
 	return call, version(e.A)
 }
@@ -94,7 +96,10 @@ func (p controllerPainter) paintRead() {
 	case p.isSample:
 		p.write(words, anchor, line(draw.Inked(p.say("sample"), draw.Text3)))
 	case e.Op != trace.None:
-		p.paintReadResult(e, at)
+		extra := p.paintReadResult(e, at, p.token+max(words.W/3, words.W-longNameW))
+		if words.W -= extra; !p.vertical {
+			words.X += extra
+		}
 		p.write(words, anchor, p.readLabel(e, words.W))
 	case hasCache:
 		p.Arrow(at.X, at.Y+2, downwards, draw.Neutral, p.token/5)
@@ -102,15 +107,22 @@ func (p controllerPainter) paintRead() {
 	}
 }
 
-func (p controllerPainter) paintReadResult(e *trace.Event, at point) {
+// paintReadResult draws a token of at most some width. It returns how far that reaches into the label's room.
+func (p controllerPainter) paintReadResult(e *trace.Event, at point, width float64) (extra float64) {
 	if e.Op == trace.CacheWait {
-		return
+		return 0
 	}
-	c := card{Card: flow.Card{ID: "read:" + draw.Int(int64(e.Seq)), Token: p.readToken(e)}}
+	c := card{Card: flow.Card{ID: "read:" + draw.Int(int64(e.Seq)), Token: p.fitted(p.readToken(e), width)}}
 	if p.wasStale(e) {
 		c.Edge = draw.Err
 	}
-	p.put(&c, readPlace, at)
+	extra = c.Token.Width(p.token) - p.token
+	centre := pt(at.X+extra/2, at.Y)
+	if p.vertical {
+		centre.X -= extra
+	}
+	p.put(&c, readPlace, centre, at)
+	return extra
 }
 
 func (p controllerPainter) readLabel(e *trace.Event, width float64) []draw.Run {

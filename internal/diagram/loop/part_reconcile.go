@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -109,48 +110,95 @@ func (p controllerPainter) paintReconcileTitle(hiddenWorkers int) {
 	p.title(room, name)
 }
 
-// paintWorkers draws a seat for each worker above its label. It returns the number of busy workers that it left out.
+// paintWorkers draws a card for each worker, below its key. It returns the number of busy workers that it left out.
 func (p controllerPainter) paintWorkers(c *controller, room rect) (hidden int) {
 	workers, hidden := p.workers(c, max(1, int(room.W/(p.gutter*1.7))))
 	if len(workers) == 0 {
 		workers = []state.Worker{{}}
 	}
-	place := placeOf(workerPlace, c.id)
-	p.stop(place, pt(math.Round(room.Centre().X), p.workerY))
+	p.stop(placeOf(workerPlace, c.id), pt(math.Round(room.Centre().X), p.workerY))
 	room.W /= float64(len(workers))
 	for _, w := range workers {
-		at := pt(math.Round(room.Centre().X), p.workerY)
-		p.station(layout.Square(at, p.token+6), p.token/2+3, draw.Proc)
-		id := ""
-		if w.Busy {
-			held := p.keyCard(c, w.Key, "")
-			held.Which = int64(w.Actor)
-			p.put(&held, place, at)
-			id = held.ID
+		words, showsName := p.paintWorker(c, w, room)
+		lines := [][]draw.Run{p.workerTask(c, w, showsName, words.W), p.workerState(c, w, words.W)}
+		if lines[0] == nil {
+			lines, words.Y = lines[1:], words.Y+p.lineH/2
 		}
-		p.As(id, func() { p.write(room, draw.Middle, p.workerName(c, w, room.W)) })
-		p.write(room, draw.Middle, nil, p.workerState(c, w, room.W))
+		p.write(words, draw.End, lines...)
 		room.X += room.W
 	}
 	return hidden
 }
 
-// workerName names a worker and its key, and its controller if there are several.
-func (p controllerPainter) workerName(c *controller, w state.Worker, width float64) []draw.Run {
+// paintWorker draws a worker's card and its key. It returns the room for labels, and whether the key's name is there.
+func (p controllerPainter) paintWorker(c *controller, w state.Worker, room rect) (words rect, showsName bool) {
+	const leastWords, mostWords = 4, 10 // em
+	name := p.flow.Style.Names.Fit(draw.Bold(clean(w.Name)), minText, min(room.W-2*tokenGap, 2*readableW))
+	face := diagram.WorkerCard{Name: name, TextSize: min(p.size, minText+1)}
+	face.W = max(draw.TextWidth(name, face.TextSize, true, false)+tokenGap, min(room.W/4, 2*p.token))
+	face.X, face.Y, face.H = room.Centre().X-face.W/2, room.Y-1, min(2*p.lineH, room.H-1)
+	if name == "" { // only the bar
+		face.Y, face.H = room.Y+2, p.lineH-3
+	}
+	if rest := min(room.W-face.W, mostWords*p.size); rest >= leastWords*p.size {
+		face.X += rest / 2
+		words = between(room.X, room.Y, face.X-p.pad+2, room.Bottom())
+	} else {
+		face.Rect = layout.Around(face.Centre(), max(face.W, min(room.W-2*tokenGap, 2*p.token)), face.H)
+	}
+	seat := flow.Stop{Place: placeOf(workerPlace, c.id), At: pt(math.Round(face.Centre().X), p.workerY)}
+	p.stations.Line(seat.At.X, seat.At.Y, seat.At.X, face.Y, draw.Soft, 1.5)
+	p.stations.Disc(seat.At.X, seat.At.Y, p.token/5, draw.Plate, draw.Soft, 1.25)
+	face.Paint(&p.Canvas)
+	if !w.Busy {
+		return words, false
+	}
+	held := p.keyCard(c, w.Key, "")
+	held.Which = int64(w.Actor)
+	p.dress(&held, room.W-2*tokenGap)
+	diagram.PaintProgress(&p.Canvas, face.Bar(), held.Token.Ink, diagram.UnknownProgress)
+	if p.isInOverlap(c, w.Key) { // its writes still start here
+		p.flow.Items = append(p.flow.Items, flow.Item{Token: held.Token, Stop: seat})
+		p.paintHold(seat.At, p.queueParts[p.controllerIndex(c.id)].held.Centre(), held.Token.Ink)
+		return words, false
+	}
+	seat.At.X = min(seat.At.X, math.Floor(room.Right()-held.Token.Width(p.token)/2))
+	p.put(&held, seat.Place, seat.At)
+	return words, held.Token.IsWhole()
+}
+
+// paintHold ties a key in the dirty set to the worker that still holds it.
+func (p controllerPainter) paintHold(seat, key point, ink draw.Ink) {
+	p.stations.Path(diagram.Rounded(seat, pt(p.getX, seat.Y), pt(p.getX, key.Y), key), ink, 1.5).Dash = dashed
+	p.stations.Disc(seat.X, seat.Y, p.token/5, draw.Plate, ink, 2)
+}
+
+// isInOverlap reports whether the one token of a worker's key is drawn in the dirty set.
+func (p controllerPainter) isInOverlap(c *controller, key trace.ID) bool {
+	k, _ := c.Key(key)
+	return isHeldDirty(k.Bits) && p.find(placeOf(heldPlace, c.id), "", 0).Place != ""
+}
+
+// workerTask names a worker's controller if there are several, and its key unless a token does.
+func (p controllerPainter) workerTask(c *controller, w state.Worker, showsName bool, width float64) (runs []draw.Run) {
 	const readable = 70 // px of a shortened name
-	name := grey(clean(w.Name))
-	if len(p.controllers) > 1 {
-		own := grey(label(p.rec, c.id))
-		if rest := width - draw.Width(line(name, grey(" ")), minText); rest >= readable || fits(rest, own) {
-			name.Text = p.flow.Style.Names.Fit(own, minText, rest) + " " + name.Text
+	add := func(name draw.Run) {
+		if width >= readable || fits(width, name) {
+			name.Text = p.flow.Style.Names.Fit(name, minText, width)
+			width -= draw.Width(line(name, draw.Bold(" ")), minText)
+			if runs != nil {
+				name.Text = " " + name.Text
+			}
+			runs = append(runs, name)
 		}
 	}
-	key := draw.Bold(cardName(c.Name(w.Key)))
-	rest := width - draw.Width(line(name, draw.Bold(" ")), minText)
-	if !w.Busy || rest < readable && !fits(rest, key) {
-		return line(name)
+	if len(p.controllers) > 1 {
+		add(grey(label(p.rec, c.id)))
 	}
-	return line(name, draw.Bold(" "+p.flow.Style.Names.Fit(key, minText, rest)))
+	if w.Busy && !showsName {
+		add(draw.Bold(cardName(c.Name(w.Key))))
+	}
+	return runs
 }
 
 // workerState says which reconcile of its key a worker runs, why it is blocked, or what it returned in this step.

@@ -106,7 +106,20 @@ func (p controllerPainter) paintRequest(at, door point) {
 	default:
 		return
 	}
+	c.Token = p.fitted(c.Token, min(p.firstSeatX()-at.X, longNameW))
+	at.X += (c.Token.Width(p.token) - p.token) / 2
 	p.put(&c, requestPlace, at)
+}
+
+// firstSeatX returns the left edge of the leftmost key at a worker, or the middle of the workers' room.
+func (p controllerPainter) firstSeatX() float64 {
+	x := p.workerRoom().Centre().X
+	for i := range p.flow.Items {
+		if it := &p.flow.Items[i]; it.ID != "" && strings.HasPrefix(it.Place, workerPlace) {
+			x = min(x, it.Rect.X)
+		}
+	}
+	return x
 }
 
 // writeLines returns two lines about the chosen write, or else about the writes that wait in the client's rate

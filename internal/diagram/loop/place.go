@@ -63,6 +63,7 @@ type places struct {
 	channelBox       rect
 	queue, reconcile rect
 	lanes            [MaxInformers]lane // by row
+	queueParts       [MaxControllers]queuePlaces
 
 	// The vertical tracks. Except on a phone, writes and watches share one.
 	writeX, watchX, readX, addX, getX float64
@@ -96,9 +97,39 @@ func (v *View) maxInformers() int {
 	return max(2, min(int(h-others)/row, MaxInformers))
 }
 
-// arrange returns the layout with the largest tokens and labels that suit the room.
+// arrange returns the layout of a view.
 func arrange(v View, d *demand) *places {
-	var t *tree
+	t := largestTree(v, d)
+	if v.Crop > 0 && v.Crop != t.h {
+		t = t.atHeight(v.Crop)
+	}
+	t.assign()
+	return t.places
+}
+
+// atHeight returns a tree with the same metrics in another height. In a smaller one, each part asks for all that
+// it can use, because no height is spare.
+func (t *tree) atHeight(h float64) *tree {
+	at := *t.places
+	at.h = h
+	other := &tree{places: &at, controls: t.controls, isCropped: h < t.h}
+	other.build()
+	return other
+}
+
+// contentH returns the height that the parts need. It exceeds the view's only if they do not fit at all.
+func (t *tree) contentH() float64 {
+	const unlimited = 1e4
+	at := *t.places
+	at.h = unlimited
+	full := &tree{places: &at, controls: t.controls, isCropped: true}
+	full.build()
+	full.root.Shrink()
+	return min(full.root.Rect.H, t.root.Rect.H)
+}
+
+// largestTree returns the parts with the largest tokens and labels that suit the room.
+func largestTree(v View, d *demand) (t *tree) {
 	for _, m := range [...]metrics{largeMetrics, tallMetrics, mediumMetrics, smallMetrics, tightMetrics} {
 		if v.Intro.Kind != "" {
 			m = introMetrics
@@ -110,8 +141,7 @@ func arrange(v View, d *demand) *places {
 			break
 		}
 	}
-	t.assign()
-	return t.places
+	return t
 }
 
 // suits reports whether the parts have enough room at the tree's metrics. The largest must show everything.
@@ -124,6 +154,9 @@ func (t *tree) suits() bool {
 		if n != nil {
 			level = min(level, n.Level)
 		}
+	}
+	if t.queueNode.Rect.H < t.queuesH(0)+float64(t.queues)*(t.lineH+4) { // the dirty set would lose its name
+		return false
 	}
 	switch t.metrics {
 	case largeMetrics:
@@ -164,12 +197,11 @@ func (t *tree) assign() {
 	t.readX = first.Right() - half
 	t.writeX = t.server.Right() - half - 4
 	t.watchX = t.writeX
-	t.addX, t.getX = t.queue.X+half, t.queue.Right()-half
 	t.workerY = t.reconcile.Y + t.gutter + 4 + 1.5*t.air + half
 	if t.vertical {
 		t.writeX = outsideFrame + 4
 		t.watchX = t.writeX + t.token - 2
-		t.addX, t.getX = t.getX, t.addX
 		t.workerY += t.titleH - 3
 	}
+	t.placeQueues()
 }

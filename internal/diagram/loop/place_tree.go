@@ -1,6 +1,7 @@
 package loop
 
 import (
+	"math"
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram/layout"
@@ -9,7 +10,8 @@ import (
 // tree holds the parts in the rows and columns of package layout.
 type tree struct {
 	*places
-	controls *Controls
+	controls  *Controls
+	isCropped bool
 
 	root                     *layout.Node
 	serverNode, outsideNode  *layout.Node
@@ -30,13 +32,21 @@ const phoneIndent = 45
 func (t *tree) build() {
 	t.buildSources()
 	t.buildInformers()
-	lane := t.titleH + t.air + 2*t.gutter
-	queues := float64(max(t.queues, 1))
-	floor := 4*t.gutter + 8
-	if t.w >= MinWideW {
-		floor = max(floor, float64(t.keys)*(t.token+4)+2*(t.gutter-t.pad))
+	edge, entry, exit := t.queueMargins()
+	around := edge + min(edge, t.token/2) + entry + exit + 2*(t.pad+lanePad)
+	keys := float64(max(t.workqueues[0].keys, t.workqueues[1].keys, 1))
+	floor := around + 5*t.size
+	if t.workqueues[0].delayed+t.workqueues[1].delayed > 0 {
+		floor += 1.5 * t.size // for a time beside a delayed key
 	}
-	t.queueNode = t.sizedPart(floor, 2*t.gutter+min(max(t.keyEm, 6.6), 10)*t.size, queues*lane, lane+4*t.lineH)
+	if t.w >= MinWideW {
+		floor = max(floor, around+keys*(t.token+tokenGap)-tokenGap, around+t.keyW-tokenGap)
+	}
+	whole := around + min(keys*(t.keyW+tokenGap), longNameW)
+	t.queueNode = t.sizedPart(floor, whole, t.queuesH(0), t.queuesH(math.Inf(1)))
+	roomy := t.queueNode.Content.(need)
+	roomy.widths.Want = max(roomy.widths.Whole, around+3*(t.token+tokenGap)) // a lane must look like one
+	t.queueNode.Content = roomy
 	height := 2*t.gutter + 2*t.lineH + 2*t.pad - 4 + 2.5*t.air
 	if t.vertical {
 		height += t.titleH + 2*t.lineH + t.pad
@@ -78,7 +88,14 @@ func (t *tree) buildPhone() {
 		row[1].Content, row[1].Narrow = need{}, true
 	}
 	queue := t.queueNode.Content.(need)
-	t.queueNode = t.sizedPart(queueW, queueW, queue.least, queue.least)
+	queue.widths = layout.Widths{Floor: queueW, Whole: queueW, Want: queueW}
+	queue.step = t.lineH + tokenGap // the first is for the name of the dirty set
+	t.queueNode = &layout.Node{Content: queue, First: t.queues == 1}
+	for _, n := range slices.Concat(t.objects[:], t.caches[:]) {
+		if n != nil {
+			n.Subject = true // the fields of objects matter more than a longer lane
+		}
+	}
 	t.reconcileNode.Pad.Left = t.token
 	bottom := []*layout.Node{t.reconcileNode, t.queueNode}
 	manager := &layout.Node{Cells: append(slices.Clip(t.grid), bottom), GapX: t.pad, GapY: t.pad}
@@ -133,9 +150,12 @@ func (t *tree) kindNode(d listDemand) *layout.Node {
 	label := d.em*t.size + t.pad
 	if t.vertical {
 		least += ownerRoom / 2
-		return t.sizedPart(max(2*t.gutter, min(d.kindEm, 7)*t.size+t.pad), label*float64(min(max(d.cards, 1), 3)), least, least+float64(min(d.lines, 3))*t.lineH+2)
+		return t.sizedPart(max(2*t.gutter, min(d.kindEm, 7)*t.size+t.pad), max(label, d.tokenW+t.pad)*float64(min(max(d.cards, 1), 3)), least, least+float64(min(d.lines, 3))*t.lineH+2)
 	}
 	full := t.lineH + 2 + float64(min(max(d.cards, 1), 5))*t.cardH(d.lines)
+	if t.isCropped {
+		full = max(full, t.lineH+2+float64(d.cards)*t.cardH(d.lines+1))
+	}
 	around := ownerRoom + t.gutter + t.drop
 	floor := around + 7*t.size
 	if t.controls.hasSlots() {
@@ -144,16 +164,16 @@ func (t *tree) kindNode(d listDemand) *layout.Node {
 		least = min(least+2*slotRow, t.h*mostOfHeight)
 		full += 2 * slotRow
 	}
-	return t.sizedPart(floor, around+label, least, full)
+	return t.sizedPart(floor, around+label+max(0, d.tokenW-t.token), least, full)
 }
 
 func (t *tree) buildInformers() {
 	row := func(cache *layout.Node) {
 		floor := t.gutter + 2*t.size
 		if t.handlerEm > 0 {
-			floor = 6.3 * t.size
+			floor = 6.6 * t.size
 		}
-		t.grid = append(t.grid, []*layout.Node{cache, t.sizedPart(floor, min(t.handlerEm, 10)*t.size+t.pad, 0, 0)})
+		t.grid = append(t.grid, []*layout.Node{cache, t.sizedPart(floor, max(min(t.handlerEm, 10)*t.size, min(t.keyW, 80)+t.pad)+t.pad, 0, 0)})
 	}
 	least := t.titleH + t.air + t.gutter
 	floor := 7*t.size + 2*t.gutter
@@ -165,7 +185,14 @@ func (t *tree) buildInformers() {
 		if k.cache.cards > 1 {
 			full += t.gutter
 		}
-		t.caches[i] = t.sizedPart(floor, k.cache.em*t.size+2*t.gutter+2*t.pad, least, full)
+		if t.isCropped {
+			full = max(full, least+t.air+float64(k.cache.cards)*t.cardH(k.cache.lines+1), float64(k.handlers)*(least+4*t.lineH))
+		}
+		cards := k.cache.em*t.size + t.gutter
+		if w := k.cache.tokenW; w > shortNameW { // in a column, or in a row
+			cards = max(cards+w-t.gutter, min(float64(k.cache.cards)*(w+t.pad), 2*longNameW))
+		}
+		t.caches[i] = t.sizedPart(floor, cards+t.gutter+2*t.pad, least, full)
 		row(t.caches[i])
 	}
 	if t.grid == nil {

@@ -88,7 +88,7 @@ func TestARecordedWriteComesBackAsOneEvent(t *testing.T) {
 	pods.Deliver(written)
 
 	at := loop.Moment{System: state.NewSystem(p.Rec), Analysis: analysis.Of(p.Rec), From: from, To: p.Rec.Len()}
-	const want = "a cache>read, a worker>request, a request>server, a server>watch, a watch>cache, a cache>gate, a handler>later"
+	const want = "a cache>read, a worker>request, a request>server, a server>watch, a watch>cache, a cache>gate, a handler>add, a worker>held"
 	if got := stations(motionOf(loop.Build(at, loop.View{}))); got != want {
 		t.Errorf("the trips are %s, want %s", got, want)
 	}

@@ -13,6 +13,8 @@ type Run struct {
 	// Steps, if set, returns the moments of a lesson. The boxes get the size of the fullest one.
 	// Otherwise, they grow with the moments that are drawn.
 	Steps func() []Moment
+	// Story, if set, is a scenario's code, commands and captions. A card keeps the fields that it names longest.
+	Story string
 
 	palette
 	drawn   []source // in the latest diagram of a recording, so that a kind stays until another needs its place
@@ -25,6 +27,9 @@ type Run struct {
 type sized struct {
 	demand demand
 	places *places // nil until the next use
+	crop   float64 // the View.Crop of places
+
+	contentH float64 // of all layouts of a room, or 0 until it is needed
 }
 
 // layoutKey is what two frames must share to share a layout.
@@ -45,22 +50,43 @@ const maxLayouts = 64
 
 // place returns the layout of a frame. A frame in motion does not change it.
 func (r *Run) place(f *frame) *places {
-	v := &f.view
+	if len(r.layouts) > maxLayouts && !f.inMotion {
+		r.layouts = nil
+	}
+	s := r.grow(r.measure(f.view), f)
+	if s.places == nil || s.crop != f.view.Crop {
+		s.places, s.crop = arrange(f.view, &s.demand), f.view.Crop
+	}
+	return s.places
+}
+
+// measure makes room for all steps in the layouts of a view, once.
+func (r *Run) measure(v View) roomKey {
 	room := roomKey{v.Layout, v.W, v.H, v.Lang, v.Controls}
-	if r.layouts == nil || len(r.layouts) > maxLayouts && !f.inMotion {
+	if r.layouts == nil {
 		r.layouts = map[layoutKey]*sized{}
 	}
 	if measured := (layoutKey{roomKey: room}); r.Steps != nil && r.layouts[measured] == nil {
 		r.layouts[measured] = &sized{}
 		for _, m := range r.Steps() {
-			r.grow(room, newFrame(m, f.view))
+			r.grow(room, newFrame(m, v))
 		}
 	}
-	s := r.grow(room, f)
-	if s.places == nil {
-		s.places = arrange(f.view, &s.demand)
+	return room
+}
+
+func (r *Run) contentHeight(v View) float64 {
+	room := r.measure(v)
+	all := r.layouts[layoutKey{roomKey: room}]
+	if all.contentH > 0 {
+		return all.contentH
 	}
-	return s.places
+	for key, s := range r.layouts {
+		if key.roomKey == room && s != all {
+			all.contentH = max(all.contentH, largestTree(v, &s.demand).contentH())
+		}
+	}
+	return all.contentH
 }
 
 func (r *Run) remember(f *frame) {

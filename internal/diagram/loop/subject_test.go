@@ -79,14 +79,14 @@ func TestDiagramsShowWhatTheirCaptionsSay(t *testing.T) {
 		has, lacks string
 	}{
 		{"duplicate-children", 5, "stale|not here yet|List Pod: 0|Create(web-2)", "needs a reconcile"},
-		{"duplicate-children", 3, "web/dirty", "processing"},
+		{"duplicate-children", 3, "dirty/W1 holds it", "processing"},
 		{"controller-fight", 7, "× Patch(web)", "no change"},
 		{"conflict", 8, "7× Status().Update(web)/409 Conflict", "return nil"},
 		{"finalizers", 8, "manager stopped", "Reconcile"},
 		{"client-throttle", 2, "client rate limiter|W1 waits 200 ms", "Patch(w20)"},
 		{"client-throttle", 5, "4 workers wait", "Patch("},
-		{"source-channel", 2, "Queue/inside ›/empty", "source.Channel"},
-		{"source-channel", 4, "source.Channel ×3", "Queue/inside ›/empty"},
+		{"source-channel", 2, "dirty/empty", "source.Channel"},
+		{"source-channel", 4, "source.Channel ×3", "dirty/empty"},
 		{"shutdown", 3, "got SIGTERM|context canceled", "no response"},
 		{"lazy-cache", 3, "Secret cache × 301", "not synced"},
 		{"lazy-cache", 6, "not cached|Get other1: NotFound", "stale"},
@@ -102,7 +102,7 @@ func TestDiagramsShowWhatTheirCaptionsSay(t *testing.T) {
 		}
 	}
 	phone := loop.Build(lesson(t, "fan-out").Loop(8, 0), loop.View{Layout: scene.Phone})
-	if got := words(phone.Shapes, "key:"); !strings.Contains(got, "web") {
+	if got := tokenNames(phone.Shapes, "key:"); !strings.Contains(got, "web") {
 		t.Errorf("a phone shows the keys %s, want the new one among them", got)
 	}
 }
@@ -129,7 +129,8 @@ func TestNoLabelIsCutInsideAWord(t *testing.T) {
 					v := loop.View{Layout: layout, Lang: "en", Why: why}
 					for _, s := range loop.Build(line.Loop(n, 0), v).Shapes {
 						for _, run := range s.Runs {
-							if cut.MatchString(run.Text) {
+							isLastWord := strings.HasSuffix(s.Key, strings.Replace(run.Text, "…", "-", 1)) // …main for web-main
+							if cut.MatchString(run.Text) && !isLastWord {
 								t.Errorf("%s@%d, layout %d, why %t: %q", l.ID, n, layout, why, run.Text)
 							}
 						}

@@ -33,32 +33,6 @@ func (m *metrics) columnLines(s tokenList, d listDemand, h float64) int {
 	return min(m.linesIn(pitch-m.pad), max(d.lines, 2))
 }
 
-// paintColumn draws cards from the top of r, with their tokens at x, which is near one of r's sides.
-func (p *painter) paintColumn(s tokenList, d listDemand, r rect, x float64, way siding) {
-	words := between(x+p.gutter/2+p.pad/2, 0, r.Right()-2, 0)
-	if x > r.Centre().X {
-		words = between(r.X+p.pad, 0, x-p.token/2, 0)
-	}
-	wanted := max(d.lines, 1)
-	if d.em*minText > words.W { // a name or a version needs another line
-		wanted++
-	}
-	pitch := min(p.cardH(wanted), r.H/float64(s.total))
-	for i := range s.total {
-		c := s.card(i)
-		plate := rect{X: r.X, Y: r.Y + float64(i)*pitch, W: r.W, H: pitch - p.pad*0.6}
-		at := pt(x, math.Round(plate.Centre().Y))
-		lines := p.cardLines(&c, words.W, p.linesIn(pitch-p.pad))
-		words.H = float64(len(lines)) * p.lineH
-		words.Y = at.Y - words.H/2
-		p.putPlate(&c, plate, false, func() {
-			p.put(&c, s.place, at, way(at)...)
-			p.putLabel(&c, words, lines)
-		})
-		p.noteOwner(&c, pt(plate.X, at.Y))
-	}
-}
-
 // rowLines returns how many lines each card of a row gets in r, or 0 if the cards do not fit.
 func (m *metrics) rowLines(s tokenList, d listDemand, r rect) int {
 	const readable = 96 // px of a longer name
@@ -76,14 +50,17 @@ func (m *metrics) rowLines(s tokenList, d listDemand, r rect) int {
 
 // paintRow draws tokens along the top of r, with their labels below.
 func (p *painter) paintRow(s tokenList, d listDemand, r rect, way siding) {
-	cell := min(r.W/float64(s.total), max(d.em*p.size+3*p.pad, r.W/float64(max(d.cards, 1))))
+	cell := min(r.W/float64(s.total), max(d.em*p.size+3*p.pad, d.tokenW+2*p.pad, r.W/float64(max(d.cards, 1))))
 	for i := range s.total {
 		c := s.card(i)
 		left := r.X + float64(i)*cell
-		at := pt(math.Round(left+p.pad*0.8+p.token/2), r.Y+p.token/2)
+		if p.dressWhole(&c, cell-tokenGap); !c.Token.IsWhole() {
+			p.dressWhole(&c, cell)
+		}
+		widest := c.Token.Width(p.token)
+		at := pt(math.Round(left+p.pad*0.8+widest/2), r.Y+p.token/2)
 		words := between(left+p.pad*0.8, r.Y+p.gutter, left+cell-p.pad*0.2, r.Bottom())
 		lines := p.cardLines(&c, words.W, min(p.linesIn(words.H), maxCardLines))
-		widest := p.token
 		for _, runs := range lines {
 			widest = max(widest, draw.Width(runs, p.size))
 		}
@@ -101,6 +78,7 @@ func (p *painter) paintCrowd(s tokenList, r rect, way siding) {
 	s.pinned = max(s.pinned, 0)
 	tokens := r
 	tokens.H = max(p.token, r.H-2*p.lineH-2)
+	first := len(p.flow.Items)
 	used, per := p.paintTokens(s, tokens, false, way)
 	words := between(r.X, r.Y+used+3, r.Right(), r.Bottom())
 	if per > 1 {
@@ -112,11 +90,14 @@ func (p *painter) paintCrowd(s tokenList, r rect, way siding) {
 	if besideOthers := n - (s.total - 1); besideOthers >= 2 {
 		n = besideOthers
 	}
-	lines := p.footnote(&c, words.W, min(n, maxCardLines))
 	item := p.find(s.place, p.dot(c.component, c.key).Key, 0)
+	if isOnlyToken := len(p.flow.Items) == first+1; isOnlyToken && p.showsName(&c) {
+		c.Name = ""
+	}
+	lines := p.footnote(&c, words.W, min(n, maxCardLines))
 	isSubject := c.subject != part{}
 	p.emphasise(isSubject, c.subject, func() {
-		p.outlineIf(isSubject, layout.Square(item.At, p.token+6), p.token/4)
+		p.outlineIf(isSubject, layout.Around(item.At, max(item.Rect.W, p.token)+6, p.token+6), p.token/4)
 		p.putLabel(&c, words, lines)
 	})
 	p.nameOthers(s, words.Inset(layout.Insets{Top: float64(len(lines)) * p.lineH}))
@@ -141,7 +122,7 @@ func (p *painter) nameOthers(s tokenList, words rect) {
 // footnote is like cardLines for a label that is apart from its token, so the name has the token's colour.
 func (p *painter) footnote(c *card, width float64, n int) [][]draw.Run {
 	lines := p.cardLines(c, width, n)
-	if len(lines) > 0 {
+	if len(lines) > 0 && lines[0] != nil {
 		lines[0][0].Ink = p.dot(c.component, c.key).Ink
 	}
 	return lines
@@ -159,13 +140,20 @@ func (p *painter) paintTokens(s tokenList, r rect, fromRight bool, way siding) (
 		r.H = min(r.H, 2*p.token)
 		return r.H, p.paintDots(s, r, fromRight, way)
 	}
+	columns, cell := p.tokenGrid(s, r.W, rows)
+	taken := 0.0
 	for i := range s.total {
-		offset := p.token/2 + float64(i%columns)*pitch
+		c := s.card(i)
+		p.dress(&c, cell)
+		offset := cell/2 + float64(i%columns)*(cell+tokenGap)
+		if width := c.Token.Width(p.token); s.total <= columns { // one row needs no columns
+			offset = taken + width/2
+			taken += width + tokenGap
+		}
 		at := pt(r.X+offset, r.Y+p.token/2+float64(i/columns)*pitch)
 		if fromRight {
 			at.X = r.Right() - offset
 		}
-		c := s.card(i)
 		if way == nil {
 			p.put(&c, s.place, at)
 		} else {
@@ -176,19 +164,41 @@ func (p *painter) paintTokens(s tokenList, r rect, fromRight bool, way siding) (
 	return used, 1
 }
 
+// tokenGrid returns the columns in which tokens show the most of their names, and the width of a column.
+func (p *painter) tokenGrid(s tokenList, width float64, rows int) (columns int, cell float64) {
+	sum := 0.0
+	for i := range s.total {
+		w := max(p.token, p.nameW(s.component, s.key(i)))
+		cell, sum = max(cell, w), sum+w+tokenGap
+	}
+	if width += tokenGap; sum <= width || s.total == 0 {
+		return s.total, cell
+	}
+	columns = max(int(width/(cell+tokenGap)), (s.total+rows-1)/rows)
+	return columns, max(p.token, min(cell, math.Floor(width/float64(columns))-tokenGap))
+}
+
 func (p *painter) paintDots(s tokenList, r rect, fromRight bool, way siding) (per int) {
 	list := flow.List{Place: s.place, Total: s.total}
 	list.Dot = func(i int) diagram.Token { return p.dot(s.component, s.key(i)) }
 	if s.pinned >= 0 {
 		c := s.card(s.pinned)
-		look := c.Token
-		c.Token = p.tokenOf(c.component, c.key)
-		c.Token.Hollow, c.Token.Crossed = look.Hollow, look.Crossed
+		p.dressWhole(&c, min(r.W/2, r.W-p.token-2*tokenGap))
+		if t := c.Token; !t.IsWhole() { // its label has the name, so the dots get the room
+			c.Token = diagram.Token{Key: t.Key, Tag: t.Tag, Ink: t.Ink, IsKey: t.IsKey, Hollow: t.Hollow, Crossed: t.Crossed, Count: t.Count}
+		}
+		extra := c.Token.Width(p.token) - p.token // Dots makes room for a square
+		if r.W -= extra; fromRight {
+			r.X += extra
+		}
 		c.Index, c.Pinned = s.pinned, true
 		list.Cards = []flow.Card{c.Card}
 	}
-	first := len(p.flow.Items)
+	first, firstShape := len(p.flow.Items), len(p.Out)
 	per = list.Dots(&p.flow, r, fromRight)
+	for i := firstShape; i < len(p.Out); i++ {
+		p.Out[i].Part = s.place // see source
+	}
 	for i := first; i < len(p.flow.Items) && way != nil; i++ {
 		item := &p.flow.Items[i]
 		item.Siding = way(item.At)

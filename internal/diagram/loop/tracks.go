@@ -3,6 +3,7 @@ package loop
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
@@ -17,7 +18,9 @@ const (
 	gatePlace    = "gate"
 	handlerPlace = "handler"
 	queuePlace   = "queue"
-	laterPlace   = "later" // keys that wait for a delay, or for their own reconcile to end
+	addPlace     = "add"  // where a call ends: at the gate of the dirty set, or before the heap
+	heldPlace    = "held" // dirty keys that wait for their own reconcile to end
+	heapPlace    = "heap"
 	workerPlace  = "worker"
 
 	// These exist only once.
@@ -81,6 +84,31 @@ func (p *painter) find(place, key string, which int64) (found flow.Item) {
 	}
 	return found
 }
+
+// source is like find, for a token that is about to leave. It gives a key's dot an ID, so that the dot can be hidden.
+func (p *painter) source(place, key string, which int64) flow.Item {
+	found := p.find(place, key, which)
+	if found.ID != "" || !isSet(place) {
+		return found
+	}
+	for i := range p.Out {
+		if dot := &p.Out[i]; dot.Key == key && dot.Part == place {
+			dot.ID = "dot:" + place + ":" + key
+			found.ID = dot.ID
+		}
+	}
+	return found
+}
+
+// isSet reports whether a place is a part of a workqueue, which holds a key only once.
+func isSet(place string) bool {
+	name, _, _ := strings.Cut(place, " ")
+	return name == queuePlace || name == heldPlace || name == heapPlace
+}
+
+// countID returns the ID of the labels that count the tokens of a place, or call it empty. The held keys count
+// with the lane, because both are dirty.
+func countID(place string) string { return "count:" + strings.Replace(place, heldPlace, queuePlace, 1) }
 
 // route returns the way between two stops, or nil.
 func (p *painter) route(from, to flow.Stop) []point {

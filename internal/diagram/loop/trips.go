@@ -16,7 +16,7 @@ func (d *Diagram) Trips() []diagram.Move { return diagram.Join(d.acts()) }
 const actBeats = 3
 
 func (d *Diagram) acts() (acts []diagram.Act) {
-	beats, isSample := sample(joinTrains(d.frame.readBeats()))
+	beats, isSample := d.frame.readBeats()
 	t := &planner{still: d.painted, isSample: isSample}
 	if len(beats) > 0 && !isSample && !d.frame.asked { // badges lie on the tracks
 		t.final = &beats[len(beats)-1]
@@ -37,6 +37,9 @@ func usualMs(beats []beat) (ms float64) {
 	const hopMs = 330 + diagram.StopMs
 	for _, b := range beats {
 		ms += hopMs + diagram.TrainMs*float64(len(b.causes)-1)
+		if b.isCalls() { // each has two trips
+			ms += diagram.SettleMs * float64(len(b.causes))
+		}
 		if b.effects != nil {
 			ms += hopMs + diagram.TrainMs*float64(len(b.effects)-1)
 		}
@@ -97,12 +100,17 @@ func (t *planner) play(b *beat) {
 	}
 	t.Token = after.token
 	before, changed := t.shown, t.End+diagram.SettleMs/2
-	if train := findWays(b.causes, before, after); train != nil {
+	began := t.End
+	if b.isCalls() && before.places == after.places {
+		changed = t.bringCalls(b.causes, before, after)
+		t.Slide(slides(before, after), changed)
+	} else if train := findWays(b.causes, before, after); train != nil {
 		changed = t.Bring(train, t.End)
 		t.Slide(slides(before, after), changed)
 	} else {
 		t.End = changed + diagram.SettleMs/2
 	}
+	t.hideCounts(b.causes, began)
 	t.show(after, changed)
 	start := t.End
 	for _, effect := range findWays(b.effects, after, after) {
@@ -112,6 +120,22 @@ func (t *planner) play(b *beat) {
 		}
 		t.Hide(effect.ID, changed, t.Travel(effect.Trip, start))
 		start += diagram.TrainMs
+	}
+}
+
+// hideCounts leaves out the counts of the places that tokens enter or leave, from a time until they have arrived.
+func (t *planner) hideCounts(hops []hop, start float64) {
+	for i := range hops {
+		h := &hops[i]
+		if h.merges && !isSet(h.from) {
+			continue
+		}
+		if isSet(h.from) {
+			t.Hide(countID(h.from), start, t.Arrived())
+		}
+		if isSet(h.to) || strings.HasPrefix(h.to, cachePlace) {
+			t.Hide(countID(h.to), start, t.Arrived())
+		}
 	}
 }
 
@@ -132,7 +156,7 @@ func findWays(hops []hop, before, after *painter) (train []diagram.Arrival) {
 		if scope := scopeOf(after.rec, h.event.Seq); h.write != 0 && h.from != requestPlace && h.from != doorPlace {
 			source.Stop = before.find(h.from, after.dot(after.rec.ComponentOf(scope.Part), scope.Key).Key, 0).Stop
 		} else {
-			source = before.find(h.from, token.Key, h.which)
+			source = before.source(h.from, token.Key, h.which)
 		}
 		target := after.find(h.to, token.Key, h.which)
 		isEvent := strings.HasPrefix(h.to, watchPlace)
@@ -140,12 +164,13 @@ func findWays(hops []hop, before, after *painter) (train []diagram.Arrival) {
 			continue
 		}
 		token.Crossed = token.Crossed || isEvent && target.Crossed
-		a := diagram.Arrival{Place: target.Rect}
+		a := diagram.Arrival{Place: target.Rect, StopsShort: target.ID == "" && token.IsKey}
 		a.Trip = diagram.Trip{ID: target.ID, Token: token, From: h.from, To: h.to, Way: after.route(source.Stop, target.Stop)}
 		if now := after.item(source.ID); now == nil || now.Place != source.Place || h.from == requestPlace {
 			a.Leaves = source.ID
 		}
 		if len(a.Way) > 1 {
+			a.Token = fitWay(token, a.Way, before, after)
 			train = append(train, a)
 		}
 	}
@@ -184,8 +209,9 @@ func slides(before, after *painter) (all []diagram.Trip) {
 		if now == nil || now.Place != old.Place || now.At == old.At {
 			continue
 		}
-		areTokens := old.Rect.W == before.token && now.Rect.W == before.token
-		if areTokens && old.Siding == nil && now.At.Y == old.At.Y {
+		areTokens := old.Rect.H == before.token && now.Rect.H == before.token
+		isInLine := now.At.Y == old.At.Y || now.At.X == old.At.X
+		if areTokens && isInLine && old.Siding == nil && !strings.HasPrefix(old.Place, heapPlace) {
 			all = append(all, diagram.Trip{ID: old.ID, Token: old.Token, Way: []point{old.At, now.At}})
 		}
 	}

@@ -113,7 +113,7 @@ func agrees(shapes []draw.Shape, at loop.Moment, seq uint64) bool {
 		}
 		label := words(shapes, s.ID+"\x00") + " "
 		hasOtherVersion := strings.Contains(label, "@") && !strings.Contains(label, "@"+rec.Object(it.Object).RV+" ")
-		if exists != s.Fill.IsToken() && s.W >= diagram.SmallToken || hasOtherVersion {
+		if exists != s.Fill.IsToken() && s.H >= diagram.SmallToken || hasOtherVersion {
 			return false
 		}
 	}
@@ -201,7 +201,7 @@ func TestTokensOfRandomScenariosKeepToTheirTracks(t *testing.T) {
 }
 
 func TestEachIdeaHasItsTrip(t *testing.T) {
-	const lap = "web queue>worker, web worker>server, web server>watch, web watch>cache, web cache>gate, web handler>later, web later>queue, "
+	const lap = "web queue>worker, web worker>server, web server>watch, web watch>cache, web cache>gate, web handler>add, web worker>held, web held>queue, "
 	for _, c := range []struct {
 		idea, id string
 		step     int
@@ -211,8 +211,8 @@ func TestEachIdeaHasItsTrip(t *testing.T) {
 		{"a read comes from the cache", "status-loop", 4, "web queue>worker, web cache>read$"},
 		{"a hot loop circles", "status-loop", 6, lap + lap[:len(lap)-2]},
 		{"a filtered event ends at the gate", "status-loop", 11, "^web watch>cache, web cache>gate$"},
-		{"a child's event becomes its owner's key", "owns", 7, "web-0 cache>gate, web handler>later$"},
-		{"a conflict bounces back", "conflict", 8, "web worker>door, web door>request, web worker>later"},
+		{"a child's event becomes its owner's key", "owns", 7, "web-0 cache>gate, web handler>add, web worker>held$"},
+		{"a conflict bounces back", "conflict", 8, "web worker>door, web door>request, web worker>add, web add>heap, web heap>add, web add>queue"},
 	} {
 		for _, v := range rooms {
 			got := stations(motionOf(loop.Build(lesson(t, c.id).Loop(c.step, 0), v)))

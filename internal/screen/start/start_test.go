@@ -81,8 +81,8 @@ func TestPicturesShowWhatTheCaptionsSay(t *testing.T) {
 		{"broken", "missing|broken|fetched all Pods once|Reconcile|idle", "delete 0", nil, "missing|Pod|missing|broken"},
 		{"informer", "missing|broken|Informer|cache: 3 Pods", Connection, []string{"cache: 2 Pods", "creates a Pod"}, "Pod|Pod|Pod|watch|Informer|cache: 3 Pods"},
 		{"cache", "cache: 2 Pods|reads|Reconcile|wants 3, found 2", "delete 0", []string{"missing|Pod|Pod|watch|Informer|cache: 3 Pods", "cache: 2 Pods"}, "found 3"},
-		{"queue", "Pod|missing|missing|watch|Informer|cache: 1 Pod|Queue|web ×2|reads|Reconcile|idle", "delete 0", nil, "Queue|web ×3|reads|Reconcile|idle"},
-		{"name", "wants 3, found 1|creates 2 Pods", "delete 0", []string{"Queue|web", "found 2"}, "Queue|empty"},
+		{"queue", "Pod|missing|missing|watch|Informer|cache: 1 Pod|Workqueue|web ×2|reads|Reconcile|idle", "delete 0", nil, "Workqueue|web ×3|reads|Reconcile|idle"},
+		{"name", "wants 3, found 1|creates 2 Pods", "delete 0", []string{"Workqueue|web", "found 2"}, "Workqueue|empty"},
 		{"missed", "Pod|missing|missing|watch|Informer|stopped", Power, []string{"found 1", "creates 2 Pods"}, "found 3"},
 	} {
 		m := open(t, c.id)
@@ -159,8 +159,8 @@ func TestTheStepSurvivesTheSimulatorsRestartLimit(t *testing.T) {
 // A term is introduced where a caption sets it in bold. Lesson titles are questions about the terms.
 func TestNoTermIsUsedBeforeItIsIntroduced(t *testing.T) {
 	terms := map[string][]string{
-		"en": {"controller", "reconcile", "poll", "watch", "informer", "cache", "queue", "level-triggered"},
-		"zh": {"控制器", "reconcile", "轮询", "watch", "informer", "缓存", "队列", "水平触发"},
+		"en": {"controller", "reconcile", "poll", "watch", "informer", "cache", "workqueue", "level-triggered"},
+		"zh": {"控制器", "reconcile", "轮询", "watch", "informer", "缓存", "工作队列", "水平触发"},
 	}
 	for lang, pending := range terms {
 		words := 0
@@ -218,7 +218,7 @@ func TestBothLayoutsDrawEveryLabelInFull(t *testing.T) {
 }
 
 func TestADeletedPodGoesAroundTheLoop(t *testing.T) {
-	const whole = "watch cache gate queue worker read server"
+	const whole = "watch cache gate add queue worker read server"
 	for id, want := range map[string]string{"controller": "read server", "watch": whole, "level": whole} {
 		for _, f := range figures {
 			m := open(t, id)

@@ -40,7 +40,7 @@ func At(line *model.Timeline, n int, v scene.View, lang string) Step {
 	v.Subject = line.Step(n).Subject
 	v.Options.Sizer = line.Sizer(n)
 	s.View = v
-	s.Loop = loop.View{Layout: v.Layout, Lang: lang, Closed: true}
+	s.Loop = loop.View{Layout: v.Layout, Lang: lang, Closed: true, Crop: v.Options.Crop}
 	return s
 }
 

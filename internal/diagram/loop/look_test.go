@@ -1,0 +1,117 @@
+package loop_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/diagram/motiontest"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/scene"
+)
+
+// widgets returns a scenario with some objects, the body of their Reconcile, and commands.
+func widgets(names, body, commands string) string {
+	source := "id: widgets\n\nkind Widget spec.colour spec.size:int\nkind Disk external\n"
+	for name := range strings.FieldsSeq(names) {
+		source += "object Widget " + name + " spec.colour=red spec.size=1\n"
+	}
+	return source + "controller c {\nFor Widget\nReconcile {\nw = Get Widget\n" + body + "\n}\n}\n\nstart\n" + commands + "\n"
+}
+
+func lastStep(line *model.Timeline, v loop.View) *loop.Diagram {
+	return loop.Build(line.Loop(line.Last(), 0), v)
+}
+
+func TestNamesStandWholeAndOnceInAPost(t *testing.T) {
+	for _, names := range []string{"inventory-sync billing-report search-indexer checkout-redis", "basket ledger prices review"} {
+		shapes := lastStep(play(t, widgets(names, "return", "run until handled x4")), rooms[1]).Shapes
+		for name := range strings.FieldsSeq(names) {
+			if got := tokenNames(shapes, ""); strings.Count(got, name) != 3 || strings.Contains(words(shapes, "obj:"), name) {
+				t.Errorf("want %s on a token of the API server, the cache and the lane, and in no label: %s; %s", name, got, words(shapes, "obj:"))
+			}
+		}
+	}
+}
+
+func TestWebHasOneColourInAllLessons(t *testing.T) {
+	eachLoopLesson(t, func(l *scenarios.Lesson, line *model.Timeline) {
+		legend := line.Loop(1, 0).Legend()
+		if slices.Contains(legend.Keys(), "web") && legend.Ink("web") != draw.TokenInk(diagram.UsualColour("web")) {
+			t.Errorf("%s: web is %v among %v", l.ID, legend.Ink("web"), legend.Keys())
+		}
+	})
+}
+
+func TestADelayedKeyAndADirtyKeyHaveTheirOwnPlaces(t *testing.T) {
+	for _, v := range rooms {
+		keysIn := func(id string, step int, zone string) string {
+			shapes := loop.Build(lesson(t, id).Loop(step, 0), v).Shapes
+			return strings.Join(motiontest.KeysIn(shapes, zones(shapes, zone)...), " ")
+		}
+		if keysIn("conflict", 2, diagram.DirtyZone) != "web" || keysIn("conflict", 2, diagram.HeapZone) != "" {
+			t.Errorf("layout %d: a key that was added during its reconcile is not only in the dirty set", v.Layout)
+		}
+		if keysIn("results-and-retries", 4, diagram.DirtyZone) != "" || keysIn("results-and-retries", 4, diagram.HeapZone) != "web" {
+			t.Errorf("layout %d: a key in backoff is not only in the heap", v.Layout)
+		}
+		if zones(lastStep(lesson(t, "control-loop"), v).Shapes, diagram.HeapZone) != nil {
+			t.Errorf("layout %d: a lesson without delays has a heap", v.Layout)
+		}
+	}
+}
+
+func TestACardListsTheUsedFieldsFirst(t *testing.T) {
+	line := play(t, widgets("tea", "if w.spec.size > 1 {\nreturn\n}", "run until idle"))
+	if got := words(lastStep(line, rooms[0]).Shapes, "obj:"); !strings.HasPrefix(got, "@1 | spec.size: 1 | generation 1 | spec.colour") {
+		t.Errorf("the cards say %s", got)
+	}
+}
+
+func TestAnExternalObjectHasNoVersion(t *testing.T) {
+	d := lastStep(play(t, widgets("tea", "Create Disk name=name\nd = APIReader.Get Disk name", "run until idle")), rooms[0])
+	if got := words(d.Shapes, ""); strings.Contains(got, "@2") || strings.Count(got, "OK") != 2 || strings.Count(got, "generation") != 2 {
+		t.Errorf("want a write and a read without a version, and a generation only for the Widget: %s", got)
+	}
+}
+
+func TestAnExportIsShorterAndLosesNoLabel(t *testing.T) {
+	shorter := 0
+	eachLoopLesson(t, func(l *scenarios.Lesson, line *model.Timeline) {
+		for _, layout := range []scene.Layout{scene.Wide, scene.Phone} {
+			whole := loop.View{Layout: layout, Closed: true}
+			cropped := whole
+			cropped.Crop = loop.ContentHeight(line.Loop(1, 0), whole)
+			if _, h := loop.Size(layout); cropped.Crop >= h {
+				continue
+			}
+			shorter++
+			for n := 1; n <= line.Last(); n++ {
+				d := loop.Build(line.Loop(n, 0), cropped)
+				got, want := words(d.Shapes, "obj:"), words(loop.Build(line.Loop(n, 0), whole).Shapes, "obj:")
+				if fault := problem(d.Shapes, d.W, d.H); fault != "" || d.H != cropped.Crop || strings.Count(got, ":") < strings.Count(want, ":") {
+					t.Errorf("%s@%d at %v px: %s\n%s\nwant\n%s", l.ID, n, d.H, fault, got, want)
+				}
+			}
+		}
+	})
+	if shorter < 5 {
+		t.Errorf("only %d exports are shorter than the stage", shorter)
+	}
+}
+
+func TestALongStepIsReadInBoundedMemory(t *testing.T) {
+	line := play(t, widgets("poll-{1..40}", "return RequeueAfter 1s", "run for 2m"))
+	d := lastStep(line, rooms[0])
+	if held, limit := loop.BeatsHeld(d); held > limit {
+		t.Errorf("the reader has room for %d beats, want at most %d", held, limit)
+	}
+	m := motionOf(d)
+	if fault := m.FrameFault(func(frame []draw.Shape) string { return paintedFault(frame, d) }); fault != "" || !isSample(m, "en") {
+		t.Errorf("want a true motion that says that it is shortened: %s", fault)
+	}
+}
