@@ -38,6 +38,16 @@ func TestNamesStandWholeAndOnceInAPost(t *testing.T) {
 	}
 }
 
+func TestEightShortNamesStandWholeInAPost(t *testing.T) {
+	const names = "orders search basket stocks emails ledger prices review"
+	got := tokenNames(lastStep(play(t, widgets(names, "return", "run until handled x8")), rooms[1]).Shapes, "")
+	for name := range strings.FieldsSeq(names) {
+		if strings.Count(got, name) != 3 {
+			t.Errorf("want %s in the API server, the cache and the lane: %s", name, got)
+		}
+	}
+}
+
 func TestWebHasOneColourInAllLessons(t *testing.T) {
 	eachLoopLesson(t, func(l *scenarios.Lesson, line *model.Timeline) {
 		legend := line.Loop(1, 0).Legend()

@@ -45,7 +45,9 @@ func (m *metrics) fitted(t diagram.Token, width float64) diagram.Token {
 	if width < diagram.LargeToken+tokenGap { // just above that size, Fit needs more padding than it gains
 		width = min(width, diagram.LargeToken)
 	}
-	if fit := t.Fit(m.token, width); fit.IsWhole() || width >= readableW {
+	fit := t.Fit(m.token, width)
+	showsStart := width >= shortNameW && strings.HasSuffix(fit.Tag, "…") && !strings.HasPrefix(fit.Tag, "…")
+	if fit.IsWhole() || width >= readableW || showsStart {
 		return fit
 	}
 	return t

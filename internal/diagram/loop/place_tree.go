@@ -158,6 +158,9 @@ func (t *tree) kindNode(d listDemand) *layout.Node {
 	}
 	around := ownerRoom + t.gutter + t.drop
 	floor := around + 7*t.size
+	if t.w >= MinWideW {
+		floor += max(0, min(d.tokenW, 2*compactW)-shortNameW)
+	}
 	if t.controls.hasSlots() {
 		const mostOfHeight = 0.9 / MaxInformers
 		floor = max(floor, t.controls.Object.Width()+t.gutter+ownerRoom+4)
