@@ -69,6 +69,13 @@ func NewLegend(keys []string) *Legend {
 	return l
 }
 
+// Expect tells a zero Legend of a key that it may have to draw, so that short forms keep the part of a name that
+// differs from the latest such keys.
+func (l *Legend) Expect(key string) {
+	kept := l.tags.siblings[max(0, len(l.tags.siblings)-scannedKeys):]
+	l.tags.siblings = append(kept, nameOf(key))
+}
+
 // Keys returns the keys that the legend was made with, and those that have got their own colour since.
 func (l *Legend) Keys() []string {
 	if l.by == byKey && len(l.groups) > len(l.keys) {

@@ -89,16 +89,16 @@ func TestHomePreviewKeepsInputs(t *testing.T) {
 	clickInPreview(p, "[data-act=pause]")
 	clickInPreview(p, "[name=fail]")
 	chosen := Eval[string](p, `document.querySelector("[name=fail]").value`) + "%"
-	clickInPreview(p, "[data-key=cart-2]")
+	clickInPreview(p, "[data-key=cart]")
 	has(p, "label:has([name=fail])", chosen)
 	has(p, ".front-counter", "when the app has loaded")
 	p.Shot("takeover-inputs")
 
 	letTheAppTakeOver(p)
 	has(p, ".front-sentence", "because you clicked it")
-	has(p, ".front-token", "c2")
+	has(p, ".front-token", "cart")
 	has(p, "label:has([name=fail])", chosen)
-	p.Wait(`document.activeElement.dataset.key === "cart-2"`)
+	p.Wait(`document.activeElement.dataset.key === "cart"`)
 }
 
 func TestHomePreviewWithoutTheApp(t *testing.T) {
@@ -108,7 +108,7 @@ func TestHomePreviewWithoutTheApp(t *testing.T) {
 	p.Wait("meter.pending === 0")
 	show()
 	Eval[bool](p, "informerscope.home.ms = informerscope.home.recording.ms - 50, true")
-	p.Wait(`meter.pending === 0 && document.querySelectorAll("#boot svg + svg > g").length > 10`) // the last frame stays
+	p.Wait(`meter.pending === 0 && document.querySelectorAll("#boot svg + svg > g").length > 5`) // the last frame stays
 
 	windows := [][2]float64{{480, 479}, {479, 479}, {1366, 480}, {1366, 479}}
 	for _, size := range demo.Sizes[:len(demo.Sizes)-1] {

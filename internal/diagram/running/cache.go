@@ -38,9 +38,8 @@ type mark struct {
 
 // How long writes are marked, and how many at once.
 const (
-	updateMarkTime = 700 * time.Millisecond
-	markTime       = 2500 * time.Millisecond
-	maxMarks       = 40
+	markTime = 2500 * time.Millisecond
+	maxMarks = 40
 )
 
 type index struct {
@@ -101,7 +100,7 @@ func (c *cache) mark(b *beat) {
 		c.deleted = append(c.deleted, m)
 	case b.object.cached:
 		m.kind = trace.DeltaUpdated
-		m.until = b.at + updateMarkTime
+		m.until = b.at + pulseTime
 		isMarked = b.change != nil
 		limit = maxMarks / 2
 	}

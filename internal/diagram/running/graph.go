@@ -4,9 +4,10 @@
 // is drawn as it is now, the cache as it was a moment ago, and the workqueue as it was [Lag] ago. Each part is
 // exact for its own time, and tokens travel between them. The stages run one way:
 //
-//  1. Plan. Each event gets its time on its part's clock, and possibly a trip (plan*.go).
+//  1. Plan. Each event gets its time on its part's clock, and possibly a trip (plan*.go, trip.go).
 //  2. Apply. A part changes when its clock reaches the event (server.go, cache.go, workqueue.go).
-//  3. Place. Boxes and tracks depend only on the view and the number of workers (place*.go).
+//  3. Place. Boxes and tracks depend only on the view, the number of workers and a simulated server's Pods
+//     (place*.go).
 //  4. Paint. Only what has changed is drawn again (paint*.go).
 //
 // The graph expects client-go's queue, and an informer that takes no time and has one handler.
@@ -82,9 +83,7 @@ func (g *Graph) SetWorkers(at time.Duration, n int, takes time.Duration) {
 func (g *Graph) SetMotion(m Motion) {
 	g.plan.motion = m
 	if m == None {
-		for _, t := range g.plan.trips {
-			t.end = t.cause // its key no longer waits for it
-		}
+		g.notify()
 		g.plan.changes = nil
 		g.plan.trips = nil
 	}
@@ -116,7 +115,7 @@ func (g *Graph) Advance(now time.Duration) {
 func (g *Graph) Moving() bool {
 	hasTimers := len(g.queue.heap) > 0 || g.queue.busy() > 0
 	isReopening := g.server.isClosed && !g.server.isCut(g.now)
-	awaitsEvent := isReopening || g.plan.isPending()
+	awaitsEvent := isReopening || g.plan.isPending() || len(g.happened) > 0
 	return hasTimers || awaitsEvent || g.now < max(g.restsAt, g.plan.sampledUntil)
 }
 

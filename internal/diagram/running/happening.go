@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 )
 
-// Happening is an event at the time when the graph shows it.
+// Happening is an event at the time when the graph shows it, which is when its token arrives.
 type Happening struct {
 	Kind   Kind
 	At     time.Duration
@@ -15,6 +15,8 @@ type Happening struct {
 	Worker int           // from 1; 0 if no worker holds the key
 	Count  int           // see Kind
 	Delay  time.Duration // of Failed: the rate limiter's answer
+	// Stays is the time until the key's next event in the workqueue, as far as the graph can see ahead.
+	Stays time.Duration
 }
 
 // Kind says what happened to a key.
@@ -39,7 +41,15 @@ func (g *Graph) tell(kind Kind, b *beat, lag time.Duration, count int) {
 	if g.Notify == nil {
 		return
 	}
-	h := Happening{Kind: kind, At: b.at + g.now - g.clock(lag), Key: b.object.key, Count: count}
+	h := Happening{Kind: kind, At: b.shownAt() + g.now - g.clock(lag), Key: b.object.key, Count: count, Stays: Lag}
+	if lag == Lag && g.plan.motion != None {
+		if b.trip != nil {
+			h.At = b.trip.end + Lag
+		}
+		h.At = max(h.At, b.object.toldAt)
+		b.object.toldAt = h.At
+		h.Stays = g.nextEvent(b) + Lag - h.At
+	}
 	if lag == Lag && b.object.is(trace.Processing) {
 		h.Worker = b.object.worker + 1
 	}
@@ -53,10 +63,29 @@ func (g *Graph) tell(kind Kind, b *beat, lag time.Duration, count int) {
 	g.happened = slices.Insert(g.happened, at, h)
 }
 
+// nextEvent returns when the workqueue next shows something about the key of the beat that it is applying. It looks
+// only as far as every plan has read by then, so the result does not depend on the frame rate.
+func (g *Graph) nextEvent(b *beat) time.Duration {
+	horizon := b.shownAt() + Lag - maxEarly
+	for _, next := range g.plan.toQueue.waiting[1:] {
+		if next.shownAt() >= horizon {
+			break
+		}
+		isRetry := next.Op == trace.QueueAdd && next.change == nil
+		isPlainDone := next.Op == trace.QueueDone && !next.Pushed()
+		isConsequence := isRetry || isPlainDone || next.Op == trace.HeapAdd || next.Op == trace.HeapEarlier
+		if next.object == b.object && !isConsequence {
+			return next.shownAt()
+		}
+	}
+	return horizon + Lag
+}
+
 func (g *Graph) notify() {
-	happened := g.happened
-	g.happened = nil
-	for _, h := range happened {
+	for len(g.happened) > 0 && (g.happened[0].At <= g.now || g.plan.motion == None) {
+		h := g.happened[0]
+		h.At = min(h.At, g.now)
+		g.happened = g.happened[1:]
 		g.Notify(h)
 	}
 }

@@ -12,7 +12,7 @@ import (
 type delay struct {
 	key        *object
 	since, due time.Duration
-	arriving   *trip
+	carrier    *trip // the last trip that took its token to or from its slot
 	index      int
 
 	from, to int // the indexes before and after its last move
@@ -29,7 +29,7 @@ func (h *delayHeap) apply(b *beat) {
 	d := b.object.delay
 	switch {
 	case b.Op == trace.HeapAdd:
-		d = &delay{key: b.object, since: time.Duration(b.At), due: time.Duration(b.Due()), arriving: b.trip}
+		d = &delay{key: b.object, since: time.Duration(b.At), due: time.Duration(b.Due())}
 		heap.Push(h, d)
 		d.from = d.index
 		d.to = d.index

@@ -30,8 +30,10 @@ type object struct {
 	worker     int   // from 0
 	adds       int   // since it became dirty
 	failures   int
-	dirtiedAt  time.Duration
-	arriving   *trip // to its place in the queue or at a worker
+	mergedAt   time.Duration // of its last Add
+	toldAt     time.Duration // of its last Happening in the workqueue
+	nameW      float64       // see painter.nameWidth
+	arriving   *trip         // to its place in the queue or at a worker
 	delay      *delay
 }
 
@@ -90,6 +92,7 @@ func (all *objects) meet(key, ownerName string) *object {
 		all.serial++
 		o = &object{key: key, owner: all.owners.meet(namespace, ownerName), serial: all.serial}
 		o.owner.known++
+		all.legend.Expect(key)
 		all.byKey[key] = o
 		all.setExists(o, true)
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -59,8 +60,7 @@ func (all *owners) grow(o *owner, by int) {
 
 // The reasons against a colour, weakest first. Each outweighs all before it.
 const (
-	usedMore = 1 << iota
-	usedByFormerSibling
+	usedByFormerSibling = 1 << iota
 	usedByNeighbour
 	resemblesSibling
 	usedAtAll
@@ -76,9 +76,6 @@ func (all *owners) colourFor(o *owner, at int) int {
 	for colour, users := range all.users {
 		if users > 0 && areDistinct {
 			against[colour] |= usedAtAll
-		}
-		if users > slices.Min(all.users[:]) {
-			against[colour] |= usedMore
 		}
 	}
 	for i := max(0, at-searched); i < min(at+searched, len(all.sorted)); i++ {
@@ -96,7 +93,12 @@ func (all *owners) colourFor(o *owner, at int) int {
 			against[other.colour] |= usedByNeighbour
 		}
 	}
-	return slices.Index(against[:], slices.Min(against[:]))
+	// The search starts from the name, so that a reload gives the same colour although other owners have gone.
+	colour := diagram.UsualColour(cmp.Or(o.name, o.namespace))
+	for least := slices.Min(against[:]); against[colour] != least; {
+		colour = (colour + 1) % draw.TokenColours
+	}
+	return colour
 }
 
 // resembles reports whether two colours are hard to tell apart as dots. The second half of the palette has the

@@ -1,11 +1,9 @@
 package running
 
 import (
-	"slices"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -19,10 +17,13 @@ type painter struct {
 
 	scenery, cacheLayer, indexLayer, backlog, ownerLayer layer
 
-	cacheGrid  diagram.Grid
+	serverGrid cells
+	cacheGrid  cells
 	cacheScale int
 	named      []*group // the owners in the legend
 	seats      seats
+
+	line line
 
 	looks   map[look][]draw.Shape
 	passing []diagram.Passing
@@ -35,47 +36,61 @@ type viewKey struct {
 	lang, source, followed string
 	sample                 string // a translation can arrive late
 	isLive, isCut          bool
-	columns                int
+	cast                   cast
 	motion                 Motion
 }
 
 // Frame returns the picture at the time of the last Advance. The next call overwrites it.
 func (g *Graph) Frame(v View) diagram.Frame {
 	p := g.painterFor(v)
+	p.view.Marked = v.Marked
 	p.passing = p.passing[:0]
 	p.update(&p.scenery, [3]int{g.server.version, g.queue.size, g.plan.workers}, p.paintScenery)
 	p.update(&p.indexLayer, [3]int{g.cache.indexVersion}, p.paintIndexes)
 	p.update(&p.ownerLayer, [3]int{g.cache.version}, p.paintLegend)
 	p.showCache()
-	scale := p.showQueue()
+	p.showMarked()
+	p.showLitTracks()
+	p.placeLine()
 	p.showWorkers()
+	p.showQueue()
 	p.showHeap()
 	tripPainter{p}.showChanges()
-	arriving := tripPainter{p}.showTrips()
-	p.showQueueLabels(scale, arriving)
+	tripPainter{p}.showTrips()
+	p.showQueueLabels()
 	return p.stack.Frame(p.passing, p.scenery.shapes, p.cacheLayer.shapes, p.indexLayer.shapes, p.ownerLayer.shapes, p.backlog.shapes)
 }
 
 func (g *Graph) painterFor(v View) *painter {
 	key := viewKey{
 		w: v.W, h: v.H, lang: v.Lang, source: v.Source, followed: v.Followed, sample: v.Text("diagram.both"),
-		isLive: v.Live, isCut: v.Cut || g.server.isCut(g.now), columns: max(g.plan.workers, g.queue.size), motion: g.plan.motion,
-	}
-	for i, w := range g.queue.workers {
-		if w.key != nil {
-			key.columns = max(key.columns, i+1)
-		}
+		isLive: v.Live, isCut: v.Cut || g.server.isCut(g.now), motion: g.plan.motion,
 	}
 	if g.painter == nil {
 		g.painter = &painter{legend: g.Legend()}
 	}
+	key.cast = g.castOf(v)
 	if old := g.painter; old.key != key {
 		g.painter = &painter{
-			places: place(v, key.columns), g: g, view: v, key: key,
+			places: place(v, key.cast), g: g, view: v, key: key,
 			legend: old.legend, cacheGrid: old.cacheGrid, seats: old.seats,
 		}
 	}
 	return g.painter
+}
+
+func (g *Graph) castOf(v View) cast {
+	c := cast{columns: max(1, g.plan.workers, g.queue.size), nameW: liveNameW}
+	for i, w := range g.queue.workers {
+		if w.key != nil {
+			c.columns = max(c.columns, i+1)
+		}
+	}
+	if !v.Live {
+		pods := g.server.objects.sorted()
+		c.pods, c.nameW = len(pods), g.painter.widest(pods)
+	}
+	return c
 }
 
 // layer is resting shapes, with the version of what they show.
@@ -100,19 +115,24 @@ func (p *painter) paint(capacity int, paint func(*draw.Canvas)) []draw.Shape {
 type role int
 
 const (
-	roleLabel role = iota
+	roleResting role = iota // part of a layer
+	roleLabel
 	roleMark
 	roleQueued
 	roleHeld
 	roleProgress
 	roleDelayed
-	roleDial
 	roleRing
 	roleDue
 	roleEdge
 	roleEvent
 	roleStoring
 	roleTrip
+	roleLit
+	rolePulse
+	roleSent
+	roleWritten
+	roleFocus
 	roles
 )
 
@@ -121,7 +141,8 @@ type look struct {
 	role   role
 	object *object
 	n      int
-	size   float64
+	size   float64 // the height of a token
+	width  float64 // the most that it may grow to
 	style  style
 }
 
@@ -141,71 +162,6 @@ func (p *painter) pass(l look, serial int, at point, paint func(*draw.Canvas)) {
 	if len(shapes) > 0 {
 		p.passing = append(p.passing, diagram.Passing{Shapes: shapes, DX: at.X, DY: at.Y, ID: serial*int(roles) + int(l.role)})
 	}
-}
-
-// style is the state that a token shows.
-type style uint8
-
-const (
-	asKey style = 1 << iota
-	asDeletion
-	asGone
-	asFailed
-	asDone
-	asPale
-	asAwaited // the place of a key whose token is on its way
-)
-
-func (p *painter) passToken(l look, serial int, at point) {
-	p.pass(l, serial, at, func(c *draw.Canvas) { p.paintToken(c, l, point{}) })
-}
-
-// paintToken draws an object or its key. l.n is the count on its badge.
-func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
-	const pale = 0.28
-	has := func(s style) bool { return l.style&s != 0 }
-	t := diagram.Token{
-		Key: l.object.key, Ink: l.object.owner.ink(), Count: l.n, IsKey: has(asKey),
-		Crossed: has(asDeletion | asGone), Hollow: has(asGone | asAwaited), Failed: has(asFailed), Done: has(asDone),
-	}
-	if l.size >= diagram.SmallToken && !has(asAwaited) {
-		t.Tag = p.legend.Tag(t.Key)
-	}
-	first := len(c.Out)
-	t.Paint(c, at, l.size)
-	isInTransit := l.role == roleEvent || l.role == roleStoring || l.role == roleTrip
-	if isInTransit && t.Tag != "" && c.Out[first].Stroke == draw.None {
-		setApart(&c.Out[first])
-	}
-	body := c.Out[first]
-	if badge := first + 2; badge < len(c.Out) {
-		setApart(&c.Out[badge])
-	}
-	isUnfollowed := p.view.Followed != "" && t.Key != p.view.Followed
-	switch {
-	case has(asPale) || isUnfollowed:
-		c.Out[first].Alpha = pale
-		if t.Tag != "" {
-			c.Out[first+1].Fill = draw.Text2
-			body.Fill = draw.Plate // so that no track shows through
-			body.Stroke = draw.None
-			c.Out = slices.Insert(c.Out, first, body)
-		}
-	case t.Key == p.view.Followed && !has(asAwaited):
-		paintRing(c, at, l.size, body.R, draw.Text)
-	}
-}
-
-// setApart gives a shape an edge, so that it does not blend with a token below it.
-func setApart(s *draw.Shape) {
-	s.Stroke = draw.Bg
-	s.StrokeWidth = 1
-}
-
-// paintRing outlines a token.
-func paintRing(c *draw.Canvas, at point, size, radius float64, ink draw.Ink) {
-	const away = 2
-	paintRect(c, layout.Square(at, size+2*away), radius+away, draw.None, ink).StrokeWidth = 2
 }
 
 func paintRect(c *draw.Canvas, r rect, radius float64, fill, edge draw.Ink) *draw.Shape {

@@ -1,6 +1,7 @@
 package running
 
 import (
+	"cmp"
 	"math"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -38,9 +39,15 @@ func (p *painter) showCache() {
 		p.paintCache(c)
 	})
 	for _, m := range store.marks {
-		p.pass(look{role: roleMark, n: int(m.kind), size: p.cachedSize()}, m.serial, p.cell(m.object), func(c *draw.Canvas) {
-			paintMark(c, m.kind, p.cachedSize())
-		})
+		l := p.fitted(roleMark, m.object, p.cachedSize(), p.cacheGrid.room())
+		// A glow would be lost among the small dots of a cluster. Elsewhere, a ring means View.Marked.
+		glows := l.size >= diagram.SmallToken || !p.view.Live
+		if m.kind == trace.DeltaUpdated && glows {
+			p.passPulse(roleWritten, l, m.serial, p.cell(m.object))
+			continue
+		}
+		l.object, l.n = nil, int(m.kind)
+		p.pass(l, m.serial, p.cell(m.object), func(c *draw.Canvas) { paintMark(c, m.kind, l.size, l.width) })
 	}
 	if store.lists > 0 && p.g.cacheClock() < store.listedAt+markTime {
 		p.passLabel(listMark, 0, point{}, func(c *draw.Canvas) { paintRect(c, p.indexer, 8, draw.None, draw.Text).StrokeWidth = 3 })
@@ -55,14 +62,14 @@ func (p *painter) placeCache(isQuiet bool) {
 	if len(all) > diagram.GridOf(area, p.dotPitch()).Cells {
 		area.H -= lineH // for the scale
 	}
-	largest := p.token + math.Floor(p.pad*0.45)
-	withRoom := diagram.FitGrid(area, len(all)*3/2, largest, p.dotPitch())
-	if tagged := diagram.FitGrid(area, len(all), diagram.SmallToken+2, p.dotPitch()); tagged.Pitch > max(diagram.SmallToken, withRoom.Pitch) {
-		withRoom = tagged
+	old, withRoom := p.cacheGrid, p.namedCache(area, all)
+	isTooFine := isQuiet
+	if withRoom.Cells == 0 {
+		withRoom = squareCells(diagram.FitGrid(area, len(all)*3/2, largestDot+cellGap, p.dotPitch()))
+		isTooFine = isQuiet && diagram.FitGrid(area, len(all)*2, largestDot+cellGap, p.dotPitch()).Pitch > old.Pitch
 	}
-	old := p.cacheGrid
-	isTooFine := isQuiet && diagram.FitGrid(area, len(all)*2, largest, p.dotPitch()).Pitch > old.Pitch
-	if old.Area != area || old.Cells < len(all) || isTooFine {
+	isTooNarrow := old.Pitch > diagram.SmallToken && old.room() < min(shortestNameW, p.widest(all))
+	if old.Area != area || old.Cells < len(all) || isTooFine || isTooNarrow {
 		p.cacheGrid = withRoom
 	}
 	p.cacheScale = p.cacheGrid.ScaleFor(len(all))
@@ -73,6 +80,19 @@ func (p *painter) placeCache(isQuiet bool) {
 	if isSmall {
 		p.seats.assign(all)
 	}
+}
+
+// namedCache returns cells that show names, or the zero value in a crowd. A real cluster gets spare cells, because a
+// rollout adds Pods before it deletes others.
+func (p *painter) namedCache(area rect, all []*object) cells {
+	if len(all) > maxNamed {
+		return cells{}
+	}
+	pitch, nameW := p.token+math.Floor(p.pad*0.7), p.widest(all)
+	if !p.view.Live {
+		return namedCells(area, len(all), pitch, nameW, shortestNameW)
+	}
+	return cmp.Or(namedCells(area, len(all)*4/3, pitch, nameW, shortNameW), namedCells(area, len(all), pitch, nameW, shortNameW))
 }
 
 // cell returns where an object is drawn in the cache, or where it will be.
@@ -121,7 +141,7 @@ func (p *painter) cachedSample() (sample []*object) {
 }
 
 func (p *painter) cachedLook(o *object) look {
-	l := look{object: o, size: p.cachedSize()}
+	l := p.fitted(roleResting, o, p.cachedSize(), p.cacheGrid.room())
 	if !o.cached {
 		l.style = asGone
 	} else if p.recedes(o.owner) {
@@ -156,19 +176,23 @@ func (p *painter) paintCache(c *draw.Canvas) {
 	}
 }
 
-// paintMark draws a ring for an update, a plus for a new object and a cross for a deleted one.
-func paintMark(c *draw.Canvas, kind int64, size float64) {
+// paintMark draws a ring for an updated dot, a plus for a new object and a cross for a deleted one.
+func paintMark(c *draw.Canvas, kind int64, size, width float64) {
 	radius := max(4.5, min(6, size/4))
-	x, y, arm := size/2-1, -size/2, radius/2
 	switch {
 	case kind == trace.DeltaUpdated:
-		paintRing(c, point{}, size, size/6, draw.Text)
+		diagram.Token{}.PaintOutline(c, point{}, size, 2, draw.Text)
 	case kind == trace.DeltaAdded:
-		c.Disc(x, y, radius, draw.Text, draw.Bg, 1)
-		c.Path(draw.From(x-arm, y).H(x+arm).Move(x, y-arm).V(y+arm), draw.Bg, 1.4)
+		paintPlus(c, pt(width/2-1, -size/2), radius)
 	case size < diagram.SmallToken: // a larger token has its own cross
 		paintCross(c, point{}, radius+0.5)
 	}
+}
+
+func paintPlus(c *draw.Canvas, at point, radius float64) {
+	r := layout.Square(at, radius)
+	c.Disc(at.X, at.Y, radius, draw.Text, draw.Bg, 1)
+	c.Path(draw.From(r.X, at.Y).H(r.Right()).Move(at.X, r.Y).V(r.Bottom()), draw.Bg, 1.4)
 }
 
 func paintCross(c *draw.Canvas, at point, radius float64) {

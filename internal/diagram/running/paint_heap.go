@@ -9,74 +9,95 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-func (p *painter) heapLabel() point { return pt(p.heapArea.X+2, p.heapArea.Y+p.label-1) }
+func (p *painter) heapLabel() point { return pt(p.heapArea.X+p.pad/2+2, p.heapArea.Y+p.label+p.pad/4) }
 
 // heapName returns the message that names the heap, and leaves room for its count.
 func (p *painter) heapName() string {
 	if p.heapArea.W < 7*p.label {
 		return "diagram.heap.short"
 	}
-	return "diagram.heap"
+	return diagram.HeapTitle
 }
 
-// paintEdge joins a slot of the heap to its parent.
-func (p *painter) paintEdge(c *draw.Canvas, index int, ink draw.Ink, alpha float64) {
-	if index > 0 {
-		child, _ := p.heapSlot(index)
-		parent, _ := p.heapSlot((index - 1) / 2)
-		c.Line(child.X, child.Y, parent.X, parent.Y, ink, 1.5).StrokeAlpha = alpha
+// paintEdge joins a slot of the heap to its parent. Both have a seat, which shows while a token is on its way.
+func (p *painter) paintEdge(c *draw.Canvas, index int) {
+	child, parent := p.heapSlot(index), p.heapSlot((index-1)/2)
+	diagram.PaintHeapEdge(c, child.Centre(), parent.Centre())
+	paintSeat(c, child.Centre(), child.H)
+	paintSeat(c, parent.Centre(), parent.H)
+}
+
+// delayedAt returns the place of an entry, which can be on its way to another slot.
+func (p *painter) delayedAt(d *delay) point {
+	return mix(p.heapSlot(d.from).Centre(), p.heapSlot(d.index).Centre(), p.progress(p.g.clock(Lag)-d.movedAt))
+}
+
+// carryEntries notes which entries are in transit. It returns how many are outside the heap's box, and how many
+// have neither a slot nor a trip.
+func (p *painter) carryEntries() (outside, hidden int) {
+	hidden = max(0, len(p.g.queue.heap)-p.heapSlots())
+	for _, t := range p.g.plan.trips {
+		trips, d := tripPainter{p}, t.object.delay
+		if t.from != inHeap && t.to != inHeap || !trips.isShown(t) {
+			continue
+		}
+		d.carrier = t
+		if _, at := trips.tokenOn(t); !p.heapArea.Contains(at) {
+			outside++
+		}
+		if d.index >= p.heapSlots() {
+			hidden--
+		}
 	}
-}
-
-// delayedAt returns the place and the size of an entry, which can be on its way to another slot.
-func (p *painter) delayedAt(d *delay) (point, float64) {
-	from, _ := p.heapSlot(d.from)
-	to, size := p.heapSlot(d.index)
-	return mix(from, to, p.progress(p.g.clock(Lag)-d.movedAt)), size
+	return outside, hidden
 }
 
 func (p *painter) showHeap() {
 	all := p.g.queue.heap
 	shown := all[:min(len(all), p.heapSlots())]
-	for i := range shown {
-		p.pass(look{role: roleEdge, n: i}, i, point{}, func(c *draw.Canvas) { p.paintEdge(c, i, draw.Wait, 0.4) })
+	for i := 1; i < len(shown); i++ {
+		p.pass(look{role: roleEdge, n: i}, i, point{}, func(c *draw.Canvas) { p.paintEdge(c, i) })
 	}
+	outside, hidden := p.carryEntries()
 	for _, d := range shown {
-		at, size := p.delayedAt(d)
-		if size >= diagram.SmallToken && !d.arriving.isUnfinished(p.g.clock(Lag)) {
-			p.showDelay(d, at, size)
+		if (tripPainter{p}).isShown(d.carrier) {
+			continue
 		}
-		p.passToken(p.keyLook(roleDelayed, d.key, size, d.arriving), d.key.serial, at)
+		slot, at := p.heapSlot(d.index), p.delayedAt(d)
+		if hidden > 0 && d.index == 0 { // their number stands beside the root
+			slot.W = max(slot.W-64, 36)
+		}
+		l := p.fitted(roleDelayed, d.key, slot.H, slot.W)
+		l.style = asKey
+		at.X = max(p.heapArea.X+l.width/2, min(at.X, p.heapArea.Right()-l.width/2))
+		if l.size >= diagram.SmallToken {
+			p.showDelay(d, l, at)
+		}
+		p.passToken(l, d.key.serial, at)
 	}
-	p.passLabel(heapCount, len(all), p.heapLabel(), func(c *draw.Canvas) {
+	p.passLabel(heapCount, len(all)-outside, p.heapLabel(), func(c *draw.Canvas) {
 		x := diagram.TextWidth(p.label, c.Say(draw.Text, p.label, p.heapName())[0]) + 6
-		p.paintCount(c, pt(x, 0), p.heapArea.W-x-2, pipeline.HeapPart, "running.heap", len(all))
-		if hidden := len(all) - len(shown); hidden > 0 {
-			paintSmall(c, pt(p.heapArea.W-4, lineH-2), draw.End, "+"+draw.Number(hidden))
-		}
+		p.paintCount(c, pt(x, 0), p.heapArea.W-x-p.pad, pipeline.HeapPart, "running.heap", len(all)-outside)
 	})
+	if hidden > 0 {
+		p.passLabel(hiddenCount, hidden, pt(p.heapArea.Right()-3, p.heapLabel().Y+lineH-3), func(c *draw.Canvas) {
+			paintSmall(c, point{}, draw.End, "+"+draw.Number(hidden))
+		})
+	}
 }
 
-// showDelay draws the time that is left as a ring, and in seconds if there is room.
-func (p *painter) showDelay(d *delay, at point, size float64) {
-	const steps, labelW = 96, 34
+// showDelay draws the time that is left as a ring around the token of a look, and in seconds if there is room.
+func (p *painter) showDelay(d *delay, l look, at point) {
+	const steps, labelW = 32, 28
 	left := d.due - p.g.eventTime()
-	part := min(steps-1, int(math.Ceil(steps*share(left, d.due-d.since))))
-	p.pass(look{role: roleDial, size: size}, d.key.serial, at, func(c *draw.Canvas) {
-		c.Disc(0, 0, size/2+2.5, draw.None, draw.WaitTint, 2.5)
-	})
-	p.pass(look{role: roleRing, n: part, size: size}, d.key.serial, at, func(c *draw.Canvas) {
-		c.Ring(0, 0, size/2+2.5, float64(part)/steps, draw.Wait, 2.5, draw.None)
-	})
-	room := p.heapArea.W / 2
-	if d.index > 0 {
-		room /= 2
-	}
-	if d.index > 2 || room < size/2+labelW {
+	l.role = roleRing
+	l.n = min(steps-1, int(math.Ceil(steps*share(left, d.due-d.since))))
+	p.pass(l, d.key.serial, at, func(c *draw.Canvas) { p.tokenOf(l).PaintDelay(c, point{}, l.size, float64(l.n)/steps) })
+	if p.heapSlot(d.index).W < l.width+2*labelW || len(p.g.queue.heap) > p.heapSlots() {
 		return
 	}
 	seconds := max(0, int(math.Ceil(left.Seconds())))
-	p.pass(look{role: roleDue, n: seconds}, d.key.serial, pt(at.X+size/2+8, at.Y+5), func(c *draw.Canvas) {
+	p.pass(look{role: roleDue, n: seconds}, d.key.serial, pt(at.X+l.width/2+ringRoom+1, at.Y+5), func(c *draw.Canvas) {
 		paintSmall(c, point{}, draw.Start, strconv.Itoa(seconds)+" s")
 	})
 }

@@ -3,6 +3,7 @@ package running
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
@@ -76,8 +77,13 @@ func (p *painter) paintIndex(c *draw.Canvas, x *index, rows int, row rect) {
 		}
 	}
 	keys := row.Inset(layout.Insets{Left: math.Ceil(labelW + p.pad/2)})
+	room := p.roomForNames(named, longest, keys)
 	for _, value := range named {
-		p.paintValue(c, value, longest, keys)
+		if room > 0 {
+			p.paintNames(c, value, room, keys)
+		} else {
+			p.paintValue(c, value, longest, keys)
+		}
 		keys.Y += row.H
 	}
 	if more := len(x.values) - len(named); more > 0 {
@@ -91,9 +97,41 @@ func (p *painter) paintIndex(c *draw.Canvas, x *index, rows int, row rect) {
 	}
 }
 
-// paintValue draws the keys of an index value, in the form that fits the longest row.
+// roomForNames returns how wide a key can be in the rows of some values, or 0 if the rows are too full for names.
+func (p *painter) roomForNames(values []*group, longest int, row rect) float64 {
+	each := math.Floor((row.W+cellGap)/float64(longest)) - cellGap
+	if min(row.H, each) < diagram.SmallToken {
+		return 0
+	}
+	overflows := func(value *group) bool {
+		free := row.W + cellGap
+		for _, o := range value.keys.sorted() {
+			free -= p.nameWidth(o) + cellGap
+		}
+		return free < 0
+	}
+	switch {
+	case !slices.ContainsFunc(values, overflows):
+		return row.W
+	case each >= shortNameW:
+		return each
+	}
+	return 0
+}
+
+// paintNames draws the keys of an index value as tokens.
+func (p *painter) paintNames(c *draw.Canvas, value *group, room float64, row rect) {
+	for _, o := range value.keys.sorted() {
+		l := p.fitted(roleResting, o, diagram.SmallToken, room)
+		l.style = asKey
+		p.paintToken(c, l, pt(row.X+l.width/2, row.Centre().Y))
+		row.X += l.width + cellGap
+	}
+}
+
+// paintValue draws the keys of an index value as dots, or as a bar if the longest row has too many.
 func (p *painter) paintValue(c *draw.Canvas, value *group, longest int, area rect) {
-	cells := diagram.FitGrid(area, longest, math.Floor(min(area.H, diagram.SmallToken+4)), p.dotPitch()+1)
+	cells := diagram.FitGrid(area, longest, math.Floor(min(area.H, largestDot)), p.dotPitch()+1)
 	if cells.Columns < longest { // the lines of one value are closer than those of two
 		cells = diagram.FitGrid(area.Inset(layout.Insets{Bottom: area.H / 6}), longest, cells.Pitch, p.dotPitch()+1)
 	}

@@ -17,6 +17,10 @@ func (p *painter) paintLegend(c *draw.Canvas) {
 	const mostOwners = 12
 	all := p.g.cache.owners
 	p.named = nil
+	if namesItself := p.pods > 0 && len(all) == p.pods && p.serverGrid.room() >= p.nameW; namesItself {
+		p.endLegend(c, pt(p.legendArea.X, p.legendArea.Y+lineH-4))
+		return
+	}
 	for named := mostTelling(all, mostOwners); len(named) > 0; named = named[:len(named)-1] {
 		end, fits := p.paintOwners(c, sortedGroups(named))
 		if !fits {
@@ -29,10 +33,32 @@ func (p *painter) paintLegend(c *draw.Canvas) {
 		}
 		break
 	}
-	if p.arrangement == wide && p.view.Live {
+	if p.arrangement != tall && p.view.Live {
 		title := p.titleLine(p.informer)
-		p.paintShapeLegend(c, title.X+180, pt(p.informer.Right()-p.titleInset, title.Y))
+		end := pt(p.informer.Right()-p.titleInset, title.Y)
+		left := 140.0
+		if !p.key.isCut { // that notice needs the room
+			left = 4 * p.title
+			end.X = p.paintMarkLegend(c, end)
+		}
+		p.paintShapeLegend(c, title.X+left, end)
 	}
+}
+
+// paintMarkLegend explains the marks of the cache up to the end of a line, and returns the x that is still free.
+func (p *painter) paintMarkLegend(c *draw.Canvas, end point) float64 {
+	explain := func(paint func(*draw.Canvas, point, float64), words string) {
+		paintSmall(c, end, draw.End, words)
+		end.X -= smallWidth(words) + swatchW
+		paint(c, pt(end.X+6, end.Y-4.5), 6)
+		end.X -= legendGap
+	}
+	explain(paintCross, c.Msg("running.deleted"))
+	explain(paintPlus, c.Msg("running.added"))
+	if p.arrangement == wide {
+		explain(func(c *draw.Canvas, at point, r float64) { diagram.Token{}.PaintOutline(c, at, r, 2, draw.Text) }, c.Msg("running.updated"))
+	}
+	return end.X
 }
 
 // endLegend explains the shapes behind the owners, or below them. A tall graph does that in the API server's box.
@@ -108,8 +134,8 @@ func (p *painter) paintShapeLegend(c *draw.Canvas, left float64, end point) (fit
 	return true
 }
 
-// paintBadgeLegend explains the badges of keys, to the left of the origin.
-func paintBadgeLegend(c *draw.Canvas) {
+// paintKeyLegend explains the hollow token and the badges, to the left of the origin.
+func (p *painter) paintKeyLegend(c *draw.Canvas) {
 	x := 0.0
 	explain := func(badge string, ink draw.Ink, words string) {
 		w := max(14, diagram.TextWidth(diagram.TagSize, draw.Bold(badge))+6)
@@ -118,8 +144,32 @@ func paintBadgeLegend(c *draw.Canvas) {
 		x -= w + 4
 		c.Box(x, -11, w, 14, 7, ink, draw.None, 0)
 		c.Words(x+w/2, 0.3, diagram.TagSize, draw.Middle, draw.Bg, draw.Bold(badge))
-		x -= legendGap
+		x -= p.pad
 	}
 	explain("!", draw.Err, c.Msg("diagram.failed"))
-	explain("×2", draw.Text, c.Msg("running.merged"))
+	if p.arrangement == wide {
+		explain("×2", draw.Text, c.Msg("running.merged"))
+	} else {
+		explain("×2", draw.Text, c.Msg("running.merged.short"))
+	}
+	x -= smallWidth("Add") + swatchW
+	if -x <= p.noteRoom() {
+		c.Box(x, -10, 11, 11, 5.5, draw.Plate, draw.Neutral, 2)
+		paintSmall(c, pt(x+swatchW, 0), draw.Start, "Add")
+	}
+}
+
+// noteRoom returns the width that is free beside the workqueue's title.
+func (p *painter) noteRoom() float64 {
+	const titleEms = 5.4 // the width of "Workqueue"
+	return p.workqueue.W - p.titleInset - titleEms*p.title - 2*p.pad
+}
+
+// paintSampleNote says that some events have no token, to the left of the origin.
+func (p *painter) paintSampleNote(c *draw.Canvas) {
+	words := c.Msg("diagram.sample")
+	if smallWidth(words) > p.noteRoom() {
+		words = c.Msg("running.sample.short")
+	}
+	paintSmall(c, point{}, draw.End, words)
 }

@@ -3,85 +3,152 @@ package running
 import (
 	"math"
 
-	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
-
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// keyLook returns the look of a key at rest. It is an empty outline until its token has arrived.
-func (p *painter) keyLook(r role, o *object, size float64, arriving *trip) look {
-	l := look{role: r, object: o, size: size, style: asKey}
-	switch {
-	case arriving.isUnfinished(p.g.clock(Lag)):
-		l.style |= asAwaited
-	case r == roleDelayed: // a badge would hide its ring
-	case o.adds > 1:
+// line is the contents of the lane in one frame.
+type line struct {
+	room  float64 // for each name
+	free  float64 // the length that the queue leaves
+	taken float64 // the length from the head that keys take on their way to a worker
+	named int     // keys with a token; in a long queue, the others are dots
+	scale int     // keys per dot
+	drawn int     // keys whose token or dot is in the lane
+}
+
+// laneGap is the distance between two tokens in the lane, px.
+const laneGap = 6
+
+// keyLook returns the look of a key in the sets.
+func (p *painter) keyLook(r role, o *object, size, room float64) look {
+	l := p.fitted(r, o, size, room)
+	l.style = asKey
+	if o.adds > 1 {
 		l.n = o.adds
-	case o.failures > 0:
+	} else if o.failures > 0 {
 		l.style |= asFailed
 	}
 	return l
 }
 
-// taggedSlots returns how many keys of the queue have a token. In a long queue, the others are dots.
-func (p *painter) taggedSlots() int {
-	if len(p.g.queue.keys) > p.slots {
-		return p.slots / 2
+// legOf returns the trip that a key's token is on, or nil.
+func (p *painter) legOf(o *object) *trip {
+	if p.g.plan.motion == None {
+		return nil
 	}
-	return p.slots
+	return o.arriving.leg(p.g.clock(Lag))
 }
 
-// slot returns the place of the key with a ticket. The keys move up after each Get.
-func (p *painter) slot(ticket int) point {
-	q := &p.g.queue
-	if ticket-q.served >= p.taggedSlots() {
-		return p.laneAt(float64(p.slots - 1))
+// showMember draws the one token that a key has in the dirty and processing sets.
+func (p *painter) showMember(l look, at point) {
+	o := l.object
+	if o.adds > 1 && p.g.plan.motion != None && p.g.clock(Lag) < o.mergedAt+pulseTime {
+		p.passPulse(rolePulse, l, o.serial, at)
 	}
-	behind := 0.0
-	for _, at := range q.gets {
-		behind += 1 - p.progress(p.g.clock(Lag)-at)
+	if l.role == roleHeld && at.Y < p.laneY+p.token {
+		p.line.taken = max(p.line.taken, (p.laneEnd()-at.X+l.width/2+laneGap)*min(1, 2*(p.laneY+p.token-at.Y)/p.token))
 	}
-	free := p.slots - len(q.keys)
-	if free < 0 {
-		free = 1 // before the dots
+	if p.lane.Contains(at) {
+		p.line.drawn++
 	}
-	return p.laneAt(float64(ticket-q.served) + min(behind, float64(free)))
+	p.passToken(l, o.serial, at)
 }
 
-// showQueue draws the keys in the lane, and returns how many keys a dot stands for.
-func (p *painter) showQueue() (scale int) {
-	q := &p.g.queue
-	tagged := min(len(q.keys), p.taggedSlots())
-	for _, o := range q.keys[:tagged] {
-		p.passToken(p.keyLook(roleQueued, o, p.token, o.arriving), o.serial, p.slot(o.ticket))
-	}
-	return p.showBacklog(q.keys[tagged:])
+// laneEnd returns the x of the right side of the first key.
+func (p *painter) laneEnd() float64 { return p.getX + p.token/2 }
+
+func (p *painter) laneLength() float64 { return p.laneEnd() - p.lane.X }
+
+// namedLength returns the part of the lane that has tokens if the queue is long.
+func (p *painter) namedLength() float64 { return math.Round(p.laneLength() * 0.62) }
+
+func (p *painter) pitchOf(o *object) float64 {
+	return p.fitted(roleQueued, o, p.token, p.line.room).width + laneGap
 }
 
-func (p *painter) showQueueLabels(scale, arriving int) {
-	q := &p.g.queue
-	at := pt(p.queueLabelX()+3*p.label+4, p.laneLabelY())
-	p.passLabel(queueCount, len(q.keys), at, func(c *draw.Canvas) {
-		room := p.lane.Right() - at.X
-		if scale > 1 {
-			words := c.Msg("diagram.scale", "n", draw.Number(scale))
-			paintSmall(c, pt(room, 0), draw.End, words)
-			room -= smallWidth(words) + legendGap
+// placeLine shortens the names until the queue fits in the lane.
+func (p *painter) placeLine() {
+	keys := p.g.queue.keys
+	fill := func(room, length float64) {
+		p.line = line{room: min(room, p.laneLength()-laneGap), free: length}
+		for ; p.line.named < len(keys) && p.pitchOf(keys[p.line.named]) <= p.line.free; p.line.named++ {
+			p.line.free -= p.pitchOf(keys[p.line.named])
 		}
-		p.paintCount(c, point{}, room, pipeline.QueuePart, "diagram.keys", len(q.keys))
-	})
-	if arriving > 0 && len(q.keys) <= p.slots {
-		p.passLabel(arrivingCount, arriving, pt(p.lane.Right(), at.Y), func(c *draw.Canvas) {
-			paintSmall(c, point{}, draw.End, c.Msg("running.arriving", "n", draw.Number(arriving)))
-		})
 	}
+	for _, room := range [...]float64{164, liveNameW, 92, shortNameW} {
+		if fill(room, p.laneLength()); p.line.named == len(keys) {
+			return
+		}
+	}
+	fill(shortNameW, p.namedLength())
+}
+
+// stillAhead returns how much of the lane is taken by keys that workers have got before the trip of a Get. A nil
+// trip is after all of them.
+func (p *painter) stillAhead(of *trip) (px float64) {
+	for _, t := range p.g.queue.gets {
+		if t == of {
+			break
+		}
+		leaves := t.start + (t.end-t.start)/6
+		if left := 1 - p.progress(p.g.clock(Lag)-leaves); left > 0 {
+			px += left * p.pitchOf(t.object)
+		}
+	}
+	return px
+}
+
+// showQueue draws the keys of the queue.
+func (p *painter) showQueue() {
+	keys := p.g.queue.keys
+	right := p.laneEnd() - min(p.line.free, max(p.line.taken, p.stillAhead(nil)))
+	limit := min(right, p.laneEnd()-p.line.taken) // a token does not catch up with the one before it
+	for _, o := range keys[:p.line.named] {
+		l := p.keyLook(roleQueued, o, p.token, p.line.room)
+		at := pt(right-l.width/2, p.laneY)
+		if t := p.legOf(o); t != nil && p.line.named == len(keys) {
+			at = p.entering(t, l, at)
+			if at.Y == p.laneY {
+				at.X = min(at.X, max(limit-l.width/2, p.doneX))
+			}
+		}
+		if at.Y == p.laneY {
+			limit = at.X - l.width/2 - laneGap
+		}
+		right -= l.width + laneGap
+		p.showMember(l, at)
+	}
+	p.line.scale = p.showBacklog(keys[p.line.named:])
+	p.line.drawn += len(keys) - p.line.named
+}
+
+// entering returns where a key is on its trip to a place in the lane.
+func (p *painter) entering(t *trip, l look, to point) point {
+	done := t.covered(p.g.clock(Lag))
+	if t.from == atGate {
+		from := p.beforeGate(min(l.width, p.transitW))
+		return mix(pt(max(from.X, l.width/2), from.Y), to, done)
+	}
+	return along(append(diagram.Reversed(p.toBoth(t.worker)), to), done)
+}
+
+func (p *painter) showQueueLabels() {
+	at := pt(p.queueLabelX()+3*p.label+4, p.laneLabelY())
+	l := look{role: roleLabel, size: queueCount, n: p.line.drawn, width: float64(p.line.scale)}
+	p.pass(l, queueCount, at, func(c *draw.Canvas) {
+		p.paintCount(c, point{}, p.lane.Right()-at.X, pipeline.QueuePart, "diagram.keys", l.n)
+		if p.line.scale > 1 {
+			below := pt(p.lane.X-at.X, p.lane.Bottom()+lineH-2-at.Y)
+			paintSmall(c, below, draw.Start, c.Msg("diagram.scale", "n", draw.Number(p.line.scale)))
+		}
+	})
 	corner := pt(p.workqueue.Right()-p.pad-2, p.titleLine(p.workqueue).Y)
 	if p.g.Counts().Sampled {
-		p.passLabel(titleNote, 0, corner, func(c *draw.Canvas) { paintSmall(c, point{}, draw.End, c.Msg("diagram.sample")) })
+		p.passLabel(titleNote, 0, corner, p.paintSampleNote)
 	} else {
-		p.passLabel(titleNote, 1, corner, paintBadgeLegend)
+		p.passLabel(titleNote, 1, corner, p.paintKeyLegend)
 	}
 }
 
@@ -91,7 +158,7 @@ func (p *painter) showBacklog(keys []*object) (scale int) {
 		p.backlog = layer{}
 		return 1
 	}
-	right := p.getX - (float64(p.taggedSlots())-0.5)*p.lanePitch()
+	right := p.laneEnd() - p.namedLength()
 	left := p.lane.X + p.lane.H/3
 	turned := rect{W: p.lane.H - 4, H: right - left} // its rows are the lane's columns
 	cells := diagram.FitGrid(turned, len(keys), math.Floor(turned.W/2), p.dotPitch())
@@ -106,28 +173,4 @@ func (p *painter) showBacklog(keys []*object) (scale int) {
 		}
 	})
 	return scale
-}
-
-// heldAt returns the place of a key that a worker holds. An Add lifts it into the dirty set.
-func (p *painter) heldAt(o *object, worker int) point {
-	held := pt(p.column(worker), p.heldY)
-	if !o.is(trace.Dirty) || !o.is(trace.Processing) {
-		return held
-	}
-	return mix(held, pt(held.X, p.bothY), p.progress(p.g.clock(Lag)-o.dirtiedAt))
-}
-
-func (p *painter) showWorkers() {
-	for i, w := range p.g.queue.workers {
-		o := w.key
-		if o == nil {
-			continue
-		}
-		p.passToken(p.keyLook(roleHeld, o, p.heldSize(), o.arriving), o.serial, p.heldAt(o, i))
-		bar := p.progressBar(i)
-		width := math.Round(bar.H + (bar.W-bar.H)*share(p.g.eventTime()-w.since, w.takes))
-		p.pass(look{role: roleProgress, n: o.owner.colour, size: width}, i, pt(bar.X, bar.Y), func(c *draw.Canvas) {
-			c.Box(0, 0, width, bar.H, bar.H/2, o.owner.ink(), draw.None, 0)
-		})
-	}
 }

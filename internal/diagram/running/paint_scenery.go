@@ -1,11 +1,11 @@
 package running
 
 import (
-	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -18,9 +18,9 @@ func (p *painter) paintScenery(c *draw.Canvas) {
 		informer = flow.Box{Fill: draw.Err, Edge: draw.Err}
 	}
 	informer.Paint(c, p.informer)
-	flow.Box{Fill: draw.Plate, Edge: flow.QueueBox.Edge}.Paint(c, p.workqueue)
+	flow.QueueBox.Paint(c, p.workqueue)
 	flow.ReconcileBox.Paint(c, p.reconcile).FillAlpha = 0.6
-	p.paintSets(c)
+	diagram.PaintSets(c, p.dirty, p.processing)
 	p.paintWatch(c)
 	p.paintTracks(c)
 	p.paintSigns(c)
@@ -68,29 +68,30 @@ func (p *painter) paintServer(c *draw.Canvas) {
 	if p.arrangement == tall {
 		p.paintShapeLegend(c, source.X+smallWidth(p.view.Source), pt(p.server.Right()-p.pad, at.Y))
 	}
-	cells := p.serverGrid()
-	for i, o := range p.served() {
-		c.As("obj:"+pipeline.ServerPart+":"+o.key, func() {
-			p.paintToken(c, look{object: o, size: cells.TokenSize(p.token)}, cells.At(i))
-		})
+	if p.pods > 0 {
+		p.paintPods(c)
 	}
 }
 
-// served returns the objects in the API server's box.
-func (p *painter) served() []*object {
-	if p.view.Live {
-		return nil
+// paintPods draws the objects of a simulated API server on a panel, at which the watch starts.
+func (p *painter) paintPods(c *draw.Canvas) {
+	p.serverGrid = namedCells(p.serverArea, p.pods, p.token+8, p.nameW, shortestNameW)
+	if p.serverGrid.Cells == 0 { // a Pod is a button, so it keeps at least its tag
+		p.serverGrid = squareCells(diagram.FitGrid(p.serverArea, p.pods, p.token+2, smallestPitch))
 	}
-	return p.g.server.objects.sorted()
+	panel := p.serverArea
+	panel.H = p.serverGrid.At(p.pods-1).Y + p.serverGrid.Pitch/2 - panel.Y
+	paintRect(c, panel.Inset(layout.Even(0, -2)), 8, draw.Plate, draw.Line)
+	for i, o := range p.g.server.objects.sorted() {
+		c.As("obj:"+pipeline.ServerPart+":"+o.key, func() { p.paintToken(c, p.servedLook(o), p.serverGrid.At(i)) })
+	}
 }
 
-func (p *painter) serverGrid() diagram.Grid {
-	pitch := 38.0
-	if p.arrangement == compact {
-		pitch = p.token + 2 // three columns
-	}
-	return diagram.FitGrid(p.serverArea, len(p.served()), pitch, smallestPitch)
+func (p *painter) servedLook(o *object) look {
+	return p.fitted(roleResting, o, p.serverGrid.TokenSize(p.token), p.serverGrid.room())
 }
+
+func (p *painter) servedAt(o *object) point { return p.serverGrid.At(p.g.server.objects.position(o)) }
 
 func (p *painter) paintInformer(c *draw.Canvas) {
 	beside := p.paintTitle(c, p.titleLine(p.informer), "diagram.informer")
@@ -117,80 +118,29 @@ func (p *painter) paintStation(c *draw.Canvas, r rect, zone, name string) {
 	c.Words(r.Centre().X, r.Y-p.pad/2-2, p.label, draw.Middle, draw.Text, draw.Bold(name))
 }
 
-// paintSets draws the dirty set, and the processing set that overlaps it.
-func (p *painter) paintSets(c *draw.Canvas) {
-	d, o := p.dirty, p.overlap
-	top := pt(d.Centre().X, d.Y)
-	outline := diagram.Rounded(top, pt(d.Right(), d.Y), pt(d.Right(), o.Bottom()), pt(o.X, o.Bottom()),
-		pt(o.X, d.Bottom()), pt(d.X, d.Bottom()), pt(d.X, d.Y), top)
-	dirty := c.Path(outline.Close(), draw.Dirty, 1.2)
-	dirty.ID = "zone:dirty"
-	dirty.Fill = draw.Lit
-	dirty.FillAlpha = 0.5
-	dirty.StrokeAlpha = 0.5
-	paintRect(c, p.heapArea, 0, draw.None, draw.None).ID = "zone:" + pipeline.HeapPart
-	held := paintRect(c, p.processing, 10, draw.Proc, draw.None)
-	held.ID = "zone:" + pipeline.ProcessingPart
-	held.FillAlpha = 0.08
-	border := paintRect(c, p.processing, 10, draw.None, draw.Proc)
-	border.StrokeWidth = 2 // high contrast doubles this width, to tell the sets apart
-	border.StrokeAlpha = 0.35
-}
-
 func (p *painter) laneLabelY() float64 { return p.lane.Y - p.pad/2 - 3 }
 
 // queueLabelX returns where the lane's name starts.
 func (p *painter) queueLabelX() float64 {
-	return p.lane.X + max(40, min(p.lane.W*0.55, p.lane.W-13*p.label))
+	if p.view.Live { // its count is a link, and can be large
+		return p.lane.Right() - 3*p.label - 76
+	}
+	return p.lane.Right() - 3*p.label - 58
 }
+
+// setLabelEnd returns where the names of the processing set and of the overlap end.
+func (p *painter) setLabelEnd() float64 { return p.getX - p.pad - 3 }
 
 func (p *painter) paintQueueLabels(c *draw.Canvas) {
-	p.paintTitle(c, p.titleLine(p.workqueue), "running.workqueue")
-	lane := paintRect(c, p.lane, p.lane.H/2, draw.Plate, draw.Dirty)
-	lane.ID = "zone:" + pipeline.QueuePart
-	lane.StrokeAlpha = 0.5
+	p.paintTitle(c, p.titleLine(p.workqueue), diagram.WorkqueueTitle)
+	diagram.PaintLane(c, p.lane).ID = "zone:" + pipeline.QueuePart
+	diagram.PaintGate(c, pt(p.dirty.X, p.laneY), draw.Right, p.token)
+	diagram.PaintHeapBox(c, p.heapArea)
 	left := p.dirty.X + p.pad + 2
-	p.heading(c, pt(left, p.laneLabelY()), p.queueLabelX()-left-10, "dirty", c.Msg("stage.dirty"))
-	p.heading(c, pt(p.queueLabelX(), p.laneLabelY()), 0, pipeline.QueuePart, c.Msg("diagram.queue.name"))
-	left = p.processing.X + p.pad - 1
-	paintSmall(c, pt(left, p.bothY+4), draw.Start, c.Msg("diagram.both"))
-	p.heading(c, pt(left, p.overlap.Bottom()+p.label+p.pad/2), 0, pipeline.ProcessingPart, c.Msg("diagram.processing"))
+	p.heading(c, pt(left, p.laneLabelY()), p.queueLabelX()-left-10, "dirty", c.Msg(diagram.DirtyTitle))
+	p.heading(c, pt(p.queueLabelX(), p.laneLabelY()), 0, pipeline.QueuePart, c.Msg(diagram.LaneTitle))
+	paintSmall(c, pt(p.setLabelEnd(), p.processing.Y+diagram.TagSize), draw.End, c.Msg(diagram.BothTitle))
+	name := pt(p.setLabelEnd()-p.setLabelW()+3, p.dirty.Bottom()+p.label+p.pad/4)
+	p.heading(c, name, 0, pipeline.ProcessingPart, c.Msg(diagram.ProcessingTitle))
 	p.heading(c, p.heapLabel(), 0, pipeline.HeapPart, c.Msg(p.heapName()))
-	for i := range min(3, p.heapSlots()) { // an empty heap still looks like a tree
-		p.paintEdge(c, i, draw.Line, 0)
-	}
-	for i := range min(3, p.heapSlots()) {
-		at, size := p.heapSlot(i)
-		c.Disc(at.X, at.Y, size/3, draw.Plate, draw.Line, 1.5)
-	}
-}
-
-func (p *painter) paintWorkers(c *draw.Canvas) {
-	at := pt(p.reconcile.X+p.pad+2, p.reconcile.Centre().Y+p.title/3)
-	if p.arrangement == wide && p.view.Live {
-		at = p.titleLine(p.reconcile)
-	}
-	beside := p.paintTitle(c, at, "diagram.reconcile")
-	if p.view.Live {
-		p.heading(c, beside, p.workerBox(0).X-beside.X, "", c.Msg("live.simulated"))
-	}
-	for i := range p.columns {
-		box := p.workerBox(i)
-		frame := paintRect(c, box, min(8, box.W/4), draw.Plate, draw.Proc)
-		number := strconv.Itoa(i + 1)
-		frame.ID = "base:W" + number
-		frame.StrokeAlpha = 0.45
-		if i >= min(p.g.queue.size, p.g.plan.workers) { // it is about to start or to leave
-			frame.Fill = draw.None
-			frame.Dash = [2]float64{3, 3}
-		}
-		bar := p.progressBar(i)
-		paintRect(c, bar, bar.H/2, draw.Body, draw.None)
-		for _, name := range []string{"W" + number, number} {
-			if diagram.TextWidth(p.label, draw.Bold(name)) <= box.W-2 {
-				c.Words(box.Centre().X, (box.Y+bar.Y)/2+p.label/3+1, p.label, draw.Middle, draw.Text, draw.Bold(name))
-				break
-			}
-		}
-	}
 }

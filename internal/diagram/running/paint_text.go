@@ -63,7 +63,7 @@ func shorten(names *flow.Names, name string, room float64) string {
 // The labels and other single things of the upper layer.
 const (
 	queueCount = iota
-	arrivingCount
+	hiddenCount
 	heapCount
 	titleNote
 	listMark

@@ -15,11 +15,19 @@ func (p *painter) watchGap() point {
 	return pt((p.server.Right()+p.informer.X)/2, p.source.Y)
 }
 
+// fromServer returns the way of a change to the Reflector.
+func (p *places) fromServer() []point {
+	if p.arrangement == tall && p.pods > 0 {
+		return []point{pt(3*p.source.X, p.source.Y), p.source, p.reflector.Centre()}
+	}
+	return []point{p.source, p.reflector.Centre()}
+}
+
 // paintWatch draws the track to the Reflector, which is broken if the watch is cut.
 func (p *painter) paintWatch(c *draw.Canvas) {
-	way := []point{p.source, p.reflector.Centre()}
-	if p.arrangement == tall && !p.view.Live {
-		way = slices.Insert(way, 0, pt(p.serverArea.Right()-p.token/2, p.source.Y))
+	way := p.fromServer()
+	if p.pods > 0 { // it starts below the panel of the Pods
+		way = slices.Insert(way, 0, pt(way[0].X, p.serverArea.Y+p.rail))
 	}
 	track, at := diagram.PaintTrack(c, p.rail, way...), p.watchGap()
 	if !p.key.isCut {
@@ -37,20 +45,32 @@ func (p *painter) paintWatch(c *draw.Canvas) {
 }
 
 func (p *painter) paintTracks(c *draw.Canvas) {
-	entry, thin := pt(p.lane.X+p.rail, p.laneY), p.rail*2/3
+	entry, rootY := pt(p.lane.X+p.rail, p.laneY), p.levels[0].y
 	diagram.PaintTrack(c, p.rail, p.reflector.Centre(), pt(p.retryX, p.laneY), entry)
-	diagram.PaintTrack(c, p.rail, p.toDoor()...)
-	diagram.PaintTrack(c, thin, append(p.fromHeap(), entry)...)
+	diagram.PaintTrack(c, p.rail, p.branch, p.door)
+	diagram.PaintTrack(c, p.rail, pt(p.heapArea.X, rootY), pt(p.retryX, rootY), pt(p.retryX, p.laneY), entry)
+	diagram.PaintTrack(c, p.rail, p.toBoth(p.columns-1)...)
+	diagram.PaintTrack(c, p.rail, pt(p.column(0)+p.token/2, p.getY), pt(p.heapArea.Right(), p.getY))
 	for i := range p.columns {
-		x := p.column(i)
-		c.Line(x, p.bothY, x, p.workerBox(i).Y, draw.Soft, 1.2)
+		diagram.PaintTrack(c, p.rail, p.toWorker(i)...)
 	}
 	for i := range p.columns {
-		x := p.column(i)
-		diagram.PaintTrack(c, thin, p.toBoth(i)...)
-		diagram.PaintTrack(c, thin, p.toWorker(i)...)
-		diagram.PaintTrack(c, thin, pt(x, p.heldY), pt(x, p.errorY), pt(p.heapArea.Right(), p.errorY))
+		x, top := p.column(i), p.bothY
+		if x > p.setLabelEnd()-p.setLabelW() { // the line would cross the name of the set
+			top = p.getY
+		}
+		c.Line(x, top, x, p.workerCard(i).Y, draw.Soft, 1.2)
+		paintSeat(c, pt(x, p.bothY), p.heldSize())
+		paintSeat(c, pt(x, p.heldY), p.heldSize())
 	}
+	if p.pods == 0 {
+		paintSeat(c, p.source, p.token)
+	}
+}
+
+// paintSeat ends a track with the place of a token.
+func paintSeat(c *draw.Canvas, at point, size float64) {
+	c.Disc(at.X, at.Y, size/4, draw.Plate, draw.Soft, 1.2)
 }
 
 func paintChevron(c *draw.Canvas, at point, direction float64) {
@@ -61,32 +81,25 @@ func paintChevron(c *draw.Canvas, at point, direction float64) {
 // paintSigns shows the directions of the tracks, and names them where there is room.
 func (p *painter) paintSigns(c *draw.Canvas) {
 	aside := p.token/2 + 3 // from the middle of a track
-	bypass := pt(p.doneX+(p.overlap.X-p.doneX)*0.22, p.doneY)
-	done := pt(p.doneX+(p.overlap.X-p.doneX)*0.78, p.doneY)
-	failure := pt(p.processing.X+p.pad+14, p.errorY)
-	get := pt(p.getX, (p.overlap.Bottom()+p.getY)/2-4)
+	done := pt((p.doneX+p.processing.X)/2, p.bothY)
 	paintChevron(c, done, draw.Left)
-	paintChevron(c, failure, draw.Left)
-	paintChevron(c, get, draw.Down)
-	paintChevron(c, pt(p.retryX, p.heapArea.Y), draw.Up)
-	if door := p.toDoor(); p.arrangement == tall {
+	paintChevron(c, p.heapDoor(), draw.Left)
+	paintChevron(c, pt(p.getX, p.dirty.Bottom()+p.pad+4), draw.Down)
+	paintChevron(c, pt(p.retryX, p.bothY), draw.Up)
+	if p.arrangement == tall {
 		paintChevron(c, mix(p.branch, p.door, 0.6), draw.Right)
 		paintChevron(c, pt(p.retryX, p.workqueue.Y+16), draw.Down)
 	} else {
-		paintChevron(c, mix(door[1], door[2], 0.5), draw.Left)
+		paintChevron(c, mix(p.branch, p.door, 0.6), draw.Down)
 	}
-	paintSmall(c, pt(failure.X, failure.Y-aside), draw.Middle, c.Msg("running.error"))
-	if p.hasSigns {
-		paintChevron(c, bypass, draw.Right)
-		paintSmall(c, pt(bypass.X, bypass.Y+aside+9), draw.Middle, "Add")
-		paintSmall(c, pt(done.X, done.Y+aside+9), draw.Middle, "Done")
-		paintSmall(c, pt(p.getX+1, p.getY+aside+9), draw.Middle, "Get")
-	}
+	paintSmall(c, pt(done.X, done.Y+p.rail/2+11), draw.Middle, "Done")
 	if p.arrangement != wide {
 		return
 	}
-	add := pt((p.informer.Right()+p.workqueue.X)/2, p.laneY)
-	paintChevron(c, add, draw.Right)
+	paintSmall(c, pt(p.processing.X+3, p.getY-p.rail), draw.Start, c.Msg("running.error"))
+	paintSmall(c, pt(p.getX+1, p.getY+aside+9), draw.Middle, "Get")
+	add := pt((p.workqueue.X+p.dirty.X)/2, p.laneY)
+	paintChevron(c, pt((p.informer.Right()+p.workqueue.X)/2, p.laneY), draw.Right)
 	paintSmall(c, pt(add.X, add.Y-aside-6), draw.Middle, "Add")
 	paintSmall(c, pt(p.watchGap().X, add.Y-aside-6), draw.Middle, "watch")
 	if x := p.reconcile.X + 40; !p.view.Live {

@@ -2,12 +2,9 @@ package running
 
 import (
 	"math"
-	"slices"
 	"time"
 
-	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -17,18 +14,7 @@ func along(way []point, t float64) point {
 	length := diagram.Length(way)
 	px := t * length
 	reach := min(radius, px, length-px)
-	return mix(pointAt(way, px-reach), pointAt(way, px+reach), 0.5)
-}
-
-func pointAt(way []point, px float64) point {
-	for i := 1; i < len(way); i++ {
-		piece := diagram.Length(way[i-1 : i+1])
-		if px < piece {
-			return mix(way[i-1], way[i], px/piece)
-		}
-		px -= piece
-	}
-	return way[len(way)-1]
+	return mix(diagram.PointAt(way, px-reach), diagram.PointAt(way, px+reach), 0.5)
 }
 
 // tripPainter paints the tokens that are in transit.
@@ -45,31 +31,40 @@ func (p tripPainter) reaches(at point) time.Duration {
 	return reflectorLag + time.Duration(seconds*float64(time.Second))
 }
 
-// transitSize returns the largest size at which a token does not cover its neighbours in a train.
-func (p tripPainter) transitSize(c *change, speed float64) float64 {
-	const overlap, smallest = 3, 4
-	room := speed * c.room.Seconds()
-	if room+overlap >= diagram.SmallToken {
-		return max(diagram.SmallToken, min(p.token, math.Floor(room)-2))
+// changeLook returns the largest token that does not cover its neighbours in a train. That is a dot if there is no
+// room for a name.
+func (p tripPainter) changeLook(r role, c *change) look {
+	const smallest, step = 4, 3 // px; with steps, the size rarely changes
+	toReflector := diagram.Length(p.fromServer()) / reflectorLag.Seconds()
+	room := step * math.Floor(min(toReflector, p.informerSpeed())*c.room.Seconds()/step)
+	switch {
+	case c.room >= ampleRoom, p.arrangement == tall && room >= p.token:
+		return p.fitted(r, c.object, p.token, p.transitW)
+	case p.arrangement != tall && room >= p.token && room >= min(p.nameWidth(c.object), shortestNameW):
+		return p.fitted(r, c.object, p.token, min(room, p.transitW))
 	}
-	return max(smallest, 3*math.Floor((room-1)/3)) // in steps, so that the size rarely changes
+	return p.fitted(r, c.object, max(smallest, min(room, largestDot)), 0)
 }
 
 // showChanges draws the objects on their way from the API server to the cache and the handler.
 func (p tripPainter) showChanges() {
-	atBranch := min(p.reaches(p.branch), cacheLag-hopTime)
+	atBranch := min(p.reaches(p.branch), cacheLag-slideTime)
 	for _, c := range p.g.plan.changes {
 		age := p.g.now - c.leaves
 		if age < 0 {
 			break
 		}
 		if age >= atBranch && age < cacheLag {
-			to := p.cacheArea.Centre()
-			if c.object != nil {
-				to = p.cell(c.object)
+			// It stops outside the Indexer, where the object then glows, so that it crosses no other object.
+			to := pt(p.door.X, p.door.Y-p.token/2+p.pad/2)
+			if p.arrangement == tall {
+				to = pt(p.door.X-p.transitW/2, p.door.Y)
 			}
-			way := slices.Concat([]point{p.onMainTrack(c, atBranch)}, p.toDoor(), []point{pt(p.door.X, to.Y), to})
+			way := []point{p.onMainTrack(c, atBranch), p.branch, to}
 			p.showChange(roleStoring, c, along(way, share(age-atBranch, cacheLag-atBranch)))
+		}
+		if age < pulseTime && c.object != nil && p.pods > 0 {
+			p.passPulse(roleSent, p.servedLook(c.object), c.serial, p.servedAt(c.object))
 		}
 		p.showChange(roleEvent, c, p.onMainTrack(c, age))
 	}
@@ -81,12 +76,7 @@ func (p tripPainter) showChanges() {
 func (p tripPainter) onMainTrack(c *change, age time.Duration) point {
 	reflector, fifo := p.reflector.Centre(), p.fifo.Centre()
 	if age < reflectorLag {
-		way := []point{p.source, reflector}
-		if c.object != nil && len(p.served()) > 0 {
-			from := p.serverGrid().At(p.g.server.objects.position(c.object))
-			way = []point{from, pt(from.X, p.source.Y), pt(reflector.X, p.source.Y), reflector}
-		}
-		return along(way, share(age, reflectorLag))
+		return along(p.fromServer(), share(age, reflectorLag))
 	}
 	from, to, start, end := reflector, fifo, reflectorLag, p.reaches(fifo)
 	if age >= end {
@@ -104,10 +94,7 @@ func (p tripPainter) showChange(r role, c *change, at point) {
 		p.pass(look{role: r, n: c.listed}, c.serial, at, func(canvas *draw.Canvas) { paintStack(canvas, c.listed) })
 		return
 	}
-	l := look{role: r, object: c.object, size: p.transitSize(c, p.informerSpeed())}
-	if r == roleStoring {
-		l.size = min(l.size, max(p.cachedSize(), p.token/2))
-	}
+	l := p.changeLook(r, c)
 	if c.deletes {
 		l.style = asDeletion
 	}
@@ -117,7 +104,7 @@ func (p tripPainter) showChange(r role, c *change, at point) {
 // showStation draws the objects that wait in a part of a paused informer.
 func (p tripPainter) showStation(label int, waiting []*object, box rect) {
 	if len(waiting) == 1 {
-		p.passToken(look{role: roleEvent, object: waiting[0], size: p.token}, label, box.Centre())
+		p.passToken(p.fitted(roleEvent, waiting[0], p.token, max(box.W, shortestNameW)), label, box.Centre())
 	} else if len(waiting) > 1 {
 		p.passLabel(label, len(waiting), box.Centre(), func(c *draw.Canvas) { paintStack(c, len(waiting)) })
 	}
@@ -133,88 +120,63 @@ func paintStack(c *draw.Canvas, n int) {
 	c.Words(-4, 8, diagram.TagSize, draw.Middle, draw.Bg, count)
 }
 
-// showTrips draws the keys that travel to the workqueue and inside it. It returns how many tokens are in the lane
-// before their Add.
-func (p tripPainter) showTrips() (arriving int) {
-	now := p.g.clock(Lag)
+// isShown reports whether a trip with its own token is drawn now. A key that is in the sets cannot also leave them.
+func (p tripPainter) isShown(t *trip) bool {
+	if p.g.plan.motion == None || !t.isUnderway(p.g.clock(Lag)) {
+		return false
+	}
+	isStillMember := t.from == inProcessing && t.object.bits != 0
+	lacksEntry := (t.from == inHeap || t.to == inHeap) && t.object.delay == nil
+	return !isStillMember && !lacksEntry
+}
+
+// showTrips draws the Adds on their way to the gate, and the keys that leave their workers.
+func (p tripPainter) showTrips() {
 	for _, t := range p.g.plan.trips {
-		awaitsKey := t.to == inBoth && t.object.is(trace.Processing) && t.object.dirtiedAt == t.end // the key slides up to meet it
-		if now < t.start || now >= t.end && !awaitsKey {
-			continue
+		if p.isShown(t) {
+			l, at := p.tokenOn(t)
+			p.passToken(l, t.serial, at)
 		}
-		done := share(now-t.start, t.end-t.start)
-		if t.change == nil || t.change.room >= ampleRoom {
-			done = (done + ease(done)) / 2
-		}
-		way := p.way(t)
-		l, at := p.tripLook(t, way), along(way, done)
-		if t.isSecond && t.to == inQueue {
-			l.size, at = p.overtake(t, l.size, at)
-		} else if t.from == atHandler && p.lane.Overlaps(layout.Square(at, 1)) {
-			arriving++
-		}
-		p.passToken(l, t.serial, at)
 	}
-	return arriving
 }
 
-func (p tripPainter) tripLook(t *trip, way []point) look {
-	l := look{role: roleTrip, object: t.object, size: max(p.heldSize(), p.token/2), style: asKey}
-	switch {
-	case t.from == atHandler:
-		l.size = p.transitSize(t.change, diagram.Length(way)/(t.end-t.start).Seconds())
-	case t.to == atWorker:
-		l.size = p.heldSize()
-		l.style |= asDone
-	case t.to == inHeap || t.object.failures > 0:
-		l.style |= asFailed
+// tokenOn returns the look and the place of a trip's own token.
+func (p tripPainter) tokenOn(t *trip) (look, point) {
+	done := t.covered(p.g.clock(Lag))
+	if t.to == atGate {
+		room := p.transitW
+		if t.from == inHeap && p.arrangement != tall { // it passes between the Indexer and the dirty set
+			room = min(shortNameW, p.dirty.X-diagram.GateGap-p.cacheArea.Right())
+		}
+		l := p.fitted(roleTrip, t.object, p.token, room)
+		l.style = asKey | asRequest
+		return l, along(p.toGate(t, p.beforeGate(l.width)), done)
 	}
-	return l
+	l, x := p.heldLook(roleTrip, t.object), p.column(t.worker)
+	l.n, l.style = 0, asKey|asFailed
+	way := []point{pt(x, p.heldY), pt(x, p.getY), p.heapDoor()}
+	if t.to == gone {
+		l.style = asKey | asPale
+		return l, way[0]
+	}
+	if t.from == beforeHeap {
+		l.style |= asRequest
+		way = way[2:]
+	}
+	if t.to == inHeap { // a new leaf is the last of its level, so that row is free
+		slot := p.delayedAt(t.object.delay)
+		way = append(way, pt(p.heapDoor().X, slot.Y), slot)
+	}
+	return l, along(way, done)
 }
 
-// way returns the track of a trip. Its end follows the key's place.
-func (p tripPainter) way(t *trip) (way []point) {
-	x := p.column(t.worker)
-	switch t.from {
-	case atHandler:
-		way = []point{p.handler.Centre(), pt(p.retryX, p.laneY)}
-	case inQueue:
-		way = []point{p.laneAt(min(t.behind, 2))}
-	case inHeap:
-		way = p.fromHeap()
-	case inProcessing:
-		way = []point{pt(x, p.heldY)}
-	case inBoth:
-		way = []point{pt(x, p.bothY)}
-		if t.to == inQueue {
-			way = p.toBoth(t.worker)
-			slices.Reverse(way)
-		}
+// toGate returns the way of an Add to its stop before the gate.
+func (p tripPainter) toGate(t *trip, stop point) []point {
+	x := min(p.retryX, stop.X)
+	if t.from == atHandler {
+		from := p.handler.Centre()
+		return []point{from, pt(from.X, p.laneY), stop}
 	}
-	switch t.to {
-	case inQueue:
-		return append(way, p.slot(t.ticket))
-	case inBoth:
-		return append(way, p.toBoth(t.worker)...)
-	case inProcessing:
-		return slices.Concat(way, p.toWorker(t.worker)[:3], []point{p.heldAt(t.object, t.worker)})
-	case inHeap:
-		to, _ := p.heapSlot(0)
-		if d := t.object.delay; d != nil {
-			to, _ = p.delayedAt(d)
-		}
-		return append(way, pt(x, p.errorY), pt(to.X, p.errorY), to)
-	}
-	return append(way, pt(x, p.workerBox(t.worker).Y-p.heldSize()/2))
-}
-
-// overtake turns a second Add of a key into a dot on the lane's edge, so that the queue never seems to hold a key twice.
-func (p tripPainter) overtake(t *trip, size float64, at point) (float64, point) {
-	inLane := at.X - p.lane.X
-	if inLane <= 0 || at.Y != p.laneY {
-		return size, at
-	}
-	left := p.slot(t.ticket).X - at.X
-	at.Y += (p.token/2 + 4) * min(1, 2*min(inLane, left)/p.token)
-	return min(size, p.token/2), at
+	root := p.heapSlot(0).Centre()
+	return []point{p.delayedAt(t.object.delay), root, pt(x, root.Y), pt(x, p.laneY), stop}
 }

@@ -222,7 +222,7 @@ func TestASmallRolloutStandsOutInALargeCluster(t *testing.T) {
 	}
 }
 
-func TestADozenPodsHaveTagsAndFourOwnersHaveNames(t *testing.T) {
+func TestADozenPodsAndFourOwnersHaveNames(t *testing.T) {
 	r := newRun(t, 1)
 	for i := range 12 {
 		owner := []string{"cert-manager", "ingress-nginx", "prometheus", "coredns"}[i/3]
@@ -232,9 +232,34 @@ func TestADozenPodsHaveTagsAndFourOwnersHaveNames(t *testing.T) {
 	r.start()
 	for _, size := range [][2]float64{{1318, 436}, {960, 420}, {624, 250}, {358, 560}} {
 		f := r.Frame(view(size[0], size[1], "en", false))
-		tagged := slices.DeleteFunc(bodies(f.Shapes, rect{W: size[0], H: size[1]}), func(s draw.Shape) bool { return s.W < diagram.SmallToken })
-		if len(tagged) != 3*12 || !strings.Contains(wordsOf(f.Shapes...), "cert-manager|coredns|ingress-nginx|prometheus|") {
-			t.Errorf("%v: %d tokens have a tag, and the words are %s", size, len(tagged), wordsOf(f.Shapes...))
+		named := slices.DeleteFunc(bodies(f.Shapes, r.painter.server), func(s draw.Shape) bool { return s.W < 1.5*s.H })
+		isComplete := len(named) == 12 && len(bodies(f.Shapes, r.painter.indexer)) == 2*12
+		if !isComplete || !strings.Contains(wordsOf(f.Shapes...), "cert-manager|coredns|ingress-nginx|prometheus|") {
+			t.Errorf("%v: %d tokens have a name, and the words are %s", size, len(named), wordsOf(f.Shapes...))
+		}
+	}
+}
+
+func TestAReloadKeepsAColourAlthoughOtherOwnersHaveGone(t *testing.T) {
+	inkAfter := func(owners ...string) draw.Ink {
+		r := newRun(t, 1)
+		for _, owner := range owners {
+			r.create(owner, 1)
+		}
+		return r.Legend().Ink(r.pods[len(r.pods)-1])
+	}
+	if before, after := inkAfter("db", "cart", "web"), inkAfter("web"); before != after {
+		t.Errorf("web had the colour %v, and then %v", before, after)
+	}
+}
+
+func TestShortNamesKeepWhatDiffers(t *testing.T) {
+	r := newRun(t, 1)
+	r.createNamed([]string{"customer-portal-eu-gateway", "customer-portal-us-gateway"})
+	r.start()
+	for i, want := range []string{"eu-", "us-"} {
+		if got := r.Legend().Token(r.pods[i]).Fit(diagram.SmallToken, 100).Tag; !strings.Contains(got, want) {
+			t.Errorf("%s is shortened to %s", r.pods[i], got)
 		}
 	}
 }

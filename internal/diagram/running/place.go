@@ -35,6 +35,7 @@ type View struct {
 	Live     bool
 	Cut      bool   // the cluster is unreachable, although the watch is open
 	Followed string // a key that is ringed, while the others are pale
+	Marked   string // a key that is ringed, because a sentence is about it
 }
 
 // arrangement is one way to place the four boxes.
@@ -60,10 +61,18 @@ var (
 // lineH is the height of a line of small text, px.
 const lineH = 17
 
+// cast is what the boxes make room for.
+type cast struct {
+	columns int     // workers
+	pods    int     // in the API server's box
+	nameW   float64 // the width of the widest token, px
+}
+
 // places says where everything stands.
 type places struct {
 	arrangement
 	metrics
+	cast
 
 	server, informer, workqueue, reconcile rect
 	serverSlot, settingsSlot               rect
@@ -71,6 +80,7 @@ type places struct {
 	source     point // the start of the main track
 	serverArea rect  // for its objects
 	titleInset float64
+	transitW   float64 // of the widest token on the main track
 
 	informerPlaces
 	queuePlaces
@@ -79,12 +89,12 @@ type places struct {
 // Slots returns the room for the page's own controls in the API server's box and in the Reconcile box.
 // Both are empty unless the view is wide.
 func Slots(v View) (server, settings layout.Rect) {
-	p := place(v, 1)
+	p := place(v, cast{})
 	return p.serverSlot, p.settingsSlot
 }
 
-func place(v View, workers int) *places {
-	p := &places{}
+func place(v View, c cast) *places {
+	p := &places{cast: c}
 	switch {
 	case v.W < 600:
 		p.placeTall(v)
@@ -94,7 +104,7 @@ func place(v View, workers int) *places {
 		p.placeWide(v)
 	}
 	p.placeInformer(v.Live)
-	p.placeQueue(workers)
+	p.placeQueue()
 	if p.arrangement == wide {
 		p.placeSlots(v.Live)
 	}
@@ -116,7 +126,7 @@ func (p *places) placeWide(v View) {
 	p.metrics = roomy
 	serverW, share := 146.0, 0.465
 	if v.Live {
-		serverW, share = 220, 0.53
+		serverW, share = 220, 0.51
 	}
 	if v.W < 1150 {
 		p.token = 26
@@ -125,8 +135,9 @@ func (p *places) placeWide(v View) {
 	}
 	p.placeRow(v, serverW, gap, share, v.H-reconcileH-12)
 	p.reconcile = between(p.informer.X, v.H-reconcileH, v.W-1, v.H-1)
-	p.source = pt(24, trackY)
-	p.serverArea = between(16, trackY+42, serverW-15, p.informer.Bottom())
+	p.source = pt(73, trackY)
+	p.transitW = 108
+	p.serverArea = between(8, trackY+36, serverW-7, p.informer.Bottom())
 }
 
 func (p *places) placeSlots(isLive bool) {
@@ -144,24 +155,33 @@ func (p *places) placeSlots(isLive bool) {
 }
 
 func (p *places) placeCompact(v View) {
-	const serverW, trackY = 84, 59
+	const trackY, podsInColumn = 59, 6
+	serverW := 84.0
+	if p.pods > podsInColumn || p.pods > 0 && p.nameW > serverW {
+		serverW = 124
+	}
 	p.arrangement = compact
 	p.metrics = tight
 	reconcileH := min(44, v.H/7)
 	p.placeRow(v, serverW, 10, 0.47, v.H-reconcileH-6)
 	p.informer.H = p.server.H
 	p.reconcile = between(p.workqueue.X, v.H-reconcileH, v.W-1, v.H-1)
-	p.source = pt(15, trackY)
-	p.serverArea = between(4, trackY+20, serverW-1, v.H-4)
+	p.source = pt(serverW/2, trackY)
+	p.transitW = 76
+	p.serverArea = between(4, trackY+22, serverW-3, v.H-6)
 }
 
 func (p *places) placeTall(v View) {
-	const trackX, gap, reconcileH = 22, 7, 36
+	const trackX, gap, reconcileH = 32, 7, 36
 	p.arrangement = tall
 	p.metrics = tight
-	p.titleInset = 2*trackX - 3
-	serverH, queueH := 70.0, 218+max(0, v.H-560)*0.4
-	p.source = pt(trackX, serverH-10)
+	p.titleInset = 2*trackX + 1
+	p.transitW = 2*trackX - 4
+	serverH, queueH := 80.0, 214+max(0, v.H-560)*0.4
+	if float64(p.pods)*(p.nameW+cellGap) > v.W-12 {
+		serverH += p.token // for a second row
+	}
+	p.source = pt(trackX, serverH-9)
 	if v.Live {
 		serverH = 30
 		p.source.Y = serverH / 2
@@ -170,5 +190,5 @@ func (p *places) placeTall(v View) {
 	p.reconcile = between(1, v.H-reconcileH, v.W-1, v.H-1)
 	p.workqueue = between(1, p.reconcile.Y-gap-queueH, v.W-1, p.reconcile.Y-gap)
 	p.informer = between(1, serverH+gap, v.W-1, p.workqueue.Y-gap)
-	p.serverArea = between(6, 24, v.W-6, 24+p.token+5)
+	p.serverArea = between(6, 26, v.W-6, serverH-24)
 }

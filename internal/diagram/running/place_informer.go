@@ -32,52 +32,47 @@ func (p *places) placeInformer(isLive bool) {
 
 	inner := p.indexer.Inset(layout.Even(p.pad-1, p.pad/2))
 	legendH := float64(lineH)
-	if inner.H > 170 || inner.H > 148 && !isLive {
+	if inner.H > 170 || inner.H > 148 && p.pods > fewPods {
 		legendH *= 2
 	}
 	bottom := p.indexer.Bottom() - (p.pad - tight.pad)
-	share := 0.47
-	if inner.W < 300 && !isLive {
-		share = 0.35
+	share := 0.5
+	if inner.W > 400 && isLive {
+		share = 0.44
+	} else if inner.W < 300 && !isLive {
+		share = 0.58
 	}
 	split := inner.X + inner.W*share
 	p.legendArea = between(inner.X, bottom-legendH, inner.Right(), bottom)
-	p.cacheArea = between(inner.X, inner.Y, split, p.legendArea.Y)
-	p.indexes = between(split+2*p.pad-4, inner.Y, inner.Right(), p.legendArea.Y)
-	p.door = pt(math.Round(split-p.token/2+p.pad), p.indexer.Y)
+	p.indexes = between(inner.X, inner.Y, split-p.pad+2, p.legendArea.Y)
+	p.cacheArea = between(split, inner.Y, inner.Right(), p.legendArea.Y)
+	p.door = pt(p.branch.X, p.indexer.Y)
 }
 
+// fewPods is the number of Pods whose owners fit in one line of the legend.
+const fewPods = 5
+
 func (p *places) placeInformerDownwards(isLive bool) {
-	const labelsW = 106
+	const labelsW = 126
 	box, x := p.informer, p.source.X
 	side := p.token + 6
 	legendH := float64(lineH)
-	if box.H > 208 && !isLive {
+	if box.H > 180 && p.pods > fewPods {
 		legendH *= 2
 	}
-	p.reflector = around(pt(x, box.Y+42), side, side)
-	p.handler = around(pt(x, box.Bottom()-legendH-21), side, side)
+	p.reflector = around(pt(x, box.Y+42), p.transitW-6, side)
+	p.handler = around(pt(x, box.Bottom()-legendH-21), p.transitW-6, side)
 	p.branch = pt(x, p.handler.Y-16)
 	p.fifo = between(p.reflector.X, p.reflector.Bottom()+8, p.reflector.Right(), p.branch.Y-14)
 	p.legendArea = between(box.X+p.titleInset, box.Bottom()-legendH-3, box.Right()-p.pad, box.Bottom()-3)
 	p.indexer = between(labelsW, box.Y+p.pad, box.Right()-p.pad, p.legendArea.Y-1)
 	p.door = pt(p.indexer.X, p.branch.Y)
 
-	// The cache is at the bottom, where the track enters.
 	inner := p.indexer.Inset(layout.Even(p.pad, 2))
-	split := inner.Y + inner.H*0.56
+	split := inner.Y + inner.H*0.45
 	if isLive {
-		split = inner.Y + inner.H*0.5
+		split = inner.Y + inner.H*0.56
 	}
-	p.indexes = between(inner.X, inner.Y, inner.Right(), split)
-	p.cacheArea = between(inner.X, split, inner.Right(), inner.Bottom())
-}
-
-// toDoor returns the track from the main track to the Indexer.
-func (p *places) toDoor() []point {
-	if p.arrangement == tall {
-		return []point{p.branch, p.door}
-	}
-	y := math.Round((p.fifo.Bottom() + p.door.Y) / 2)
-	return []point{p.branch, pt(p.branch.X, y), pt(p.door.X, y), p.door}
+	p.cacheArea = between(inner.X, inner.Y, inner.Right(), split)
+	p.indexes = between(inner.X, split, inner.Right(), inner.Bottom())
 }

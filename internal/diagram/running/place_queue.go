@@ -4,128 +4,115 @@ import (
 	"math"
 
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
 type queuePlaces struct {
-	lane, dirty, overlap, processing rect // dirty also includes overlap
-	heapArea                         rect
-	hasSigns                         bool // there is room to name the tracks
+	lane, dirty, processing, heapArea rect
 
 	// The tracks and the rows of keys.
-	retryX, doneX, getX                      float64
-	laneY, doneY, bothY, getY, heldY, errorY float64
+	retryX, doneX, getX       float64
+	laneY, bothY, getY, heldY float64
 
-	slots       int // in the lane
-	columns     int
 	columnPitch float64
 	levels      []heapLevel
 }
 
+// heapLevel is a row of the tree. size is the height of its tokens.
 type heapLevel struct{ y, size float64 }
 
-func (p *places) placeQueue(workers int) {
+func (p *places) placeQueue() {
 	box, half := p.workqueue, p.token/2
 	p.laneY = p.source.Y
-	p.retryX = box.X + half + p.pad - 4
+	p.retryX = box.X + 2*p.pad
+	gateX := p.retryX + 2*p.pad + 15
 	if p.arrangement == tall {
 		p.laneY = box.Y + 57
 		p.retryX = p.source.X
+		gateX = p.retryX + p.transitW/2 + diagram.GateGap
 	}
 	laneH := p.token + p.pad + 1
-	p.doneX = p.retryX + half + p.pad + 2
-	p.doneY = p.laneY + p.token + p.pad - 1
-	span := box.Bottom() - p.doneY
-	row := func(share float64) float64 { return math.Round(p.doneY + share*span) }
-	p.bothY = row(0.24)
-	p.getY = row(0.52)
-	p.heldY = row(0.70)
-	p.errorY = row(0.88)
-	p.hasSigns = span >= 130
-
-	dirtyBottom := row(0.08)
-	if p.hasSigns {
-		dirtyBottom = p.doneY + half + lineH
-	}
-	p.dirty = between(p.doneX-p.rail-2, p.laneY-laneH/2-p.label-p.pad-1, box.Right()-p.pad, dirtyBottom)
-	p.lane = between(p.doneX+p.rail+2, p.laneY-laneH/2, p.dirty.Right()-p.pad/2-2, p.laneY+laneH/2)
+	p.doneX = gateX + p.rail + 5
+	p.lane = between(p.doneX+p.rail+2, p.laneY-laneH/2, box.Right()-1.5*p.pad-2, p.laneY+laneH/2)
 	p.getX = math.Round(p.lane.Right() - laneH/2)
-	p.slots = max(1, int((p.lane.W-laneH)/p.lanePitch())+1)
 
-	const labelEms = 5.2 // the width of "processing"
-	labelW := labelEms*p.label + p.pad
-	left := p.getX - half - max(2*p.token+4, box.W*0.25) - labelW
-	const spare = 50 // px that more workers can take from the heap
-	left = max(box.X+box.W*0.38, left-spare, min(left, p.getX-half-float64(workers)*(p.token+2)-labelW))
-	p.processing = between(left, row(0.115), p.dirty.Right()-3, box.Bottom()-p.pad/2-1)
-	p.overlap = between(left-p.pad/2, p.processing.Y, p.dirty.Right(), row(0.37))
-	p.columns = max(1, workers)
-	p.columnPitch = math.Floor(min(80, (p.getX-half-left-labelW)/float64(p.columns)))
+	top := p.lane.Bottom() + math.Ceil(p.pad*0.6)
+	p.bothY = top + lineH + half
+	p.dirty = between(gateX, p.lane.Y-p.label-p.pad-1, box.Right()-p.pad, p.bothY+half+p.pad/2+2)
+	bottom := box.Bottom() - p.pad/2 - 1
+	p.getY = p.dirty.Bottom() + math.Round(min(lineH+half+2*p.pad, (bottom-p.dirty.Bottom())*0.42))
+	p.heldY = math.Round(min(p.getY+p.token+2*p.pad, bottom-half-2))
 
-	p.heapArea = between(p.retryX+half, dirtyBottom+p.pad/2, p.overlap.X-2, box.Bottom()-4)
+	heapX, gap := p.retryX+p.pad+7, p.pad+4
+	left := p.placeColumns(heapX + gap)
+	p.processing = between(left, top, p.dirty.Right()-3, bottom)
+	p.heapArea = between(heapX, p.dirty.Bottom()+p.pad/2+2, left-gap, bottom)
 	p.placeHeap()
 }
 
-// placeHeap gives each level of the tree the largest tokens that fit.
+// placeColumns shares the width between the heap and the workers, and returns where the processing set starts.
+func (p *places) placeColumns(heapX float64) (left float64) {
+	const narrowestHeap = 84
+	right, columns := p.getX-p.token/2, float64(max(1, p.columns))
+	most := min((right-heapX)*(0.43+0.05*columns), right-heapX-narrowestHeap, (right-heapX)*0.7)
+	wanted := max(p.nameW+p.pad+2, 2*p.token+p.pad)
+	p.columnPitch = max(1, math.Floor(min(wanted, (most-2)/columns)))
+	return right - min(most, columns*p.columnPitch+p.setLabelW())
+}
+
+// setLabelW returns the room for the word "processing".
+func (p *places) setLabelW() float64 { return 5.2 * p.label }
+
+// ringRoom is the width that the ring of a delay adds to its token, px.
+const ringRoom = 8
+
+// placeHeap gives tokens to the levels of the tree that have room for names, and dots to the others.
 func (p *places) placeHeap() {
-	const smallest = 6
-	ring := min(p.pad, 8)
-	y := p.heapArea.Y + lineH + ring
+	const dot, smallest = 12, 6
+	y := p.heapArea.Y + lineH + p.pad + 2
 	for depth := range maxHeapDepth {
-		room := p.heapArea.Bottom() - y - ring/2
-		size := math.Floor(min(p.token, p.heapArea.W/float64(int(1)<<depth)-ring/2, room))
-		if size < diagram.SmallToken {
-			size = min(size, 12)
+		w, h := p.heapArea.W/float64(int(1)<<depth), p.heapArea.Bottom()-y-ringRoom/2
+		size := p.token
+		if h < size || w-ringRoom < min(p.nameW, shortNameW) {
+			size = math.Floor(min(dot, w-3, h))
 		}
 		if size < smallest && depth > 0 {
 			return
 		}
 		p.levels = append(p.levels, heapLevel{math.Round(y + size/2), max(size, smallest)})
-		y += size + max(1, min(p.heapArea.H/12-6, size/2))
+		y += size + max(4, min(p.heapArea.H/12, size/2))
 	}
-}
-
-func (p *places) lanePitch() float64 { return p.token + math.Floor(p.pad/2) }
-
-// laneAt returns the place of a position in the queue. The head is 0.
-func (p *places) laneAt(position float64) point {
-	return pt(p.getX-max(0, min(position, float64(p.slots-1)))*p.lanePitch(), p.laneY)
 }
 
 // column returns the x of a worker.
 func (p *places) column(worker int) float64 {
-	return math.Round(p.getX - p.token/2 - (float64(p.columns-min(worker, p.columns-1))-0.5)*p.columnPitch)
+	return math.Round(p.processing.X + 2 + (float64(min(worker, p.columns-1))+0.5)*p.columnPitch)
 }
 
 func (p *places) heldSize() float64 { return max(4, min(p.token, p.columnPitch)) }
 
 func (p *places) heapSlots() int { return 1<<len(p.levels) - 1 }
 
-// heapSlot returns the place and the size of an entry. Entries below the last level have the last place.
-func (p *places) heapSlot(index int) (at point, size float64) {
+// heapSlot returns the place of an entry, and the room for its token. Entries below the last level have the last place.
+func (p *places) heapSlot(index int) rect {
 	index = min(index, p.heapSlots()-1)
-	depth := 0
-	for 2<<depth <= index+1 {
-		depth++
-	}
-	width := 1 << depth
-	x := p.heapArea.X + p.heapArea.W*(float64(index+1-width)+0.5)/float64(width)
-	return pt(math.Round(x), p.levels[depth].y), p.levels[depth].size
+	level := p.levels[diagram.HeapLevel(index)]
+	at, room := diagram.HeapSlot(pt(p.heapArea.Centre().X, level.y), p.heapArea.W, 0, index)
+	return layout.Around(at, min(math.Floor(room)-ringRoom, p.heapArea.W-2*ringRoom), level.size)
 }
 
-func (p *places) workerBox(worker int) rect {
-	w := p.columnPitch - math.Ceil(p.columnPitch/10)
-	return around(pt(p.column(worker), p.reconcile.Centre().Y), w, p.reconcile.H-2*p.pad+2)
+// heapDoor returns the point between the processing set and the heap.
+func (p *places) heapDoor() point { return pt((p.heapArea.Right()+p.processing.X)/2, p.getY) }
+
+// beforeGate returns where an Add of some width stops.
+func (p *places) beforeGate(width float64) point {
+	return pt(p.dirty.X-diagram.GateGap-width/2, p.laneY)
 }
 
-func (p *places) progressBar(worker int) rect {
-	box := p.workerBox(worker)
-	return around(pt(box.Centre().X, box.Bottom()-box.H*0.24), box.W*0.8, p.rail*2/3)
-}
-
-// fromHeap returns the track from the root of the heap to the main track.
-func (p *places) fromHeap() []point {
-	root, _ := p.heapSlot(0)
-	return []point{root, pt(p.retryX, root.Y), pt(p.retryX, p.laneY)}
+func (p *places) workerCard(worker int) diagram.WorkerCard {
+	w := min(80, p.columnPitch-math.Ceil(p.columnPitch/10))
+	box := around(pt(p.column(worker), p.reconcile.Centre().Y), w, max(26, min(44, p.reconcile.H-2*p.pad+2)))
+	return diagram.WorkerCard{Rect: box, TextSize: p.label}
 }
 
 // toWorker returns the track from the head of the queue to a worker's column.
@@ -134,9 +121,8 @@ func (p *places) toWorker(worker int) []point {
 	return []point{pt(p.getX, p.laneY), pt(p.getX, p.getY), pt(x, p.getY), pt(x, p.heldY)}
 }
 
-// toBoth returns the track that passes the queue. An Add takes it to a key that is being processed, and Done
-// takes it back.
+// toBoth returns the track that passes the queue. It lights up for an Add of a key that is being processed, and
+// Done takes the key back on it.
 func (p *places) toBoth(worker int) []point {
-	x := p.column(worker)
-	return []point{pt(p.doneX, p.laneY), pt(p.doneX, p.doneY), pt(x, p.doneY), pt(x, p.bothY)}
+	return []point{pt(p.doneX, p.laneY), pt(p.doneX, p.bothY), pt(p.column(worker), p.bothY)}
 }

@@ -11,6 +11,7 @@ import (
 type beat struct {
 	trace.Event
 	at     time.Duration
+	early  time.Duration // see maxEarly
 	object *object
 	text   string  // of Event.Val, which the recorder can forget
 	change *change // that caused it, if any
@@ -18,6 +19,8 @@ type beat struct {
 	worker int           // from 0; of setWorkers, their number
 	takes  time.Duration // of a Get
 }
+
+func (b *beat) shownAt() time.Duration { return b.at - b.early }
 
 // beats wait for a clock, in the order of their events.
 type beats struct {
@@ -32,7 +35,7 @@ func (s *beats) push(b beat) {
 }
 
 func (s *beats) until(now time.Duration, apply func(*beat)) {
-	for len(s.waiting) > 0 && s.waiting[0].at <= now {
+	for len(s.waiting) > 0 && s.waiting[0].shownAt() <= now {
 		apply(&s.waiting[0])
 		s.waiting = s.waiting[1:]
 	}
@@ -146,12 +149,11 @@ func claim(changes *[]*change, b *beat) *change {
 
 // The spacing of a burst. Its tokens leave one after another, and close up if the last one is late.
 const (
-	trainGap  = 110 * time.Millisecond
+	trainGap  = 220 * time.Millisecond
 	closeGap  = time.Second / 30
-	sparseGap = 200 * time.Millisecond
-	closeLate = 1200 * time.Millisecond
+	closeLate = time.Second
 	maxLate   = 2 * time.Second // a change that would be later has no token
-	ampleRoom = 400 * time.Millisecond
+	ampleRoom = 500 * time.Millisecond
 )
 
 // pace returns the change of a beat, with the time at which it leaves.
@@ -179,10 +181,7 @@ func (p *plan) pace(b *beat) *change {
 }
 
 func (p *plan) gap(late time.Duration) time.Duration {
-	switch {
-	case p.motion == Sparse:
-		return sparseGap
-	case late > closeLate:
+	if late > closeLate && p.motion != Sparse {
 		return closeGap
 	}
 	return trainGap
@@ -194,7 +193,7 @@ func (p *plan) sampled(at time.Duration) { p.sampledUntil = max(p.sampledUntil, 
 // expire drops the tokens that have arrived.
 func (p *plan) expire(now time.Duration) {
 	p.changes = slices.DeleteFunc(p.changes, func(c *change) bool { return c.leaves+handlerLag <= now })
-	p.trips = slices.DeleteFunc(p.trips, func(t *trip) bool { return t.end+slideTime+Lag <= now })
+	p.trips = slices.DeleteFunc(p.trips, func(t *trip) bool { return t.end+Lag <= now })
 }
 
 func (p *plan) isPending() bool {

@@ -6,63 +6,26 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 )
 
-// port is an end of a trip.
-type port int
-
-const (
-	atHandler port = iota
-	inQueue
-	inProcessing
-	inBoth
-	inHeap
-	atWorker
-)
-
-// trip is the way of a key, on the workqueue's clock. An Add of the handler arrives at the time of its event.
-// The other trips are part of a loop, so they start at that time, and an outline holds the key's new place until
-// the token arrives.
-type trip struct {
-	serial     int
-	object     *object
-	from, to   port
-	isSecond   bool // the queue holds the key during the trip
-	ticket     int
-	worker     int
-	behind     float64       // of a Get: how many places the key still had to move up
-	change     *change       // of an Add of the handler
-	cause      time.Duration // the time of its event
-	start, end time.Duration
-	waitsFor   *trip // an earlier trip of the key that delays it
-}
-
-// The lengths of trips.
-const (
-	slideTime  = 250 * time.Millisecond
-	hopTime    = 320 * time.Millisecond
-	failTime   = 650 * time.Millisecond
-	returnTime = 850 * time.Millisecond
-	minTrip    = 120 * time.Millisecond
-)
-
 // plannedKey is where a key will be.
 type plannedKey struct {
-	bits           uint8
-	ticket, worker int
-	isDue          bool // its next Add comes from the heap
-	leavesLane     time.Duration
-	last, toHeap   *trip
+	bits         uint8
+	worker       int
+	isDelayed    bool
+	isDue        bool          // its next Add comes from the heap
+	restsFrom    time.Duration // no trip to the gate starts earlier
+	last, toHeap *trip
 }
 
 // queuePlan is the part of a plan that concerns the workqueue.
 type queuePlan struct {
-	workers   int
-	takes     time.Duration
-	tickets   int
-	trips     []*trip
-	lastCause time.Duration // the time of the last event
-	lastGet   *trip
-	returnsAt time.Duration // the earliest start of the next trip back to the queue
-	spentTo   time.Duration // see affords
+	workers    int
+	takes      time.Duration
+	trips      []*trip       // that have their own token
+	lastCause  time.Duration // the time of the last event
+	lastShown  time.Duration // and when it is drawn
+	lastAdd    time.Duration // the end of the last trip from the handler
+	lastReturn *trip         // from the overlap to the queue
+	spentTo    time.Duration // see affords
 }
 
 // setWorkers is the Op of a beat that changes the number of workers.
@@ -87,8 +50,12 @@ func (p *plan) queueTime(cause time.Duration) time.Duration {
 
 func (p *plan) pushToQueue(b beat) {
 	p.lastCause = max(p.lastCause, time.Duration(b.At))
+	p.lastShown = b.shownAt()
 	p.toQueue.push(b)
 }
+
+// maxEarly is how long before its time an Add of the handler can reach the gate. It never overtakes an event.
+const maxEarly = 450 * time.Millisecond
 
 func (p *plan) planKey(b beat) {
 	k := &b.object.planned
@@ -99,14 +66,13 @@ func (p *plan) planKey(b beat) {
 			b.change = p.pace(&b)
 		}
 		at = max(at, b.change.leaves)
+		if p.motion != None { // the key needs time to cross the lane before an idle worker gets it
+			b.early = min(maxEarly, (at-p.lastShown)*3/4)
+		}
 	}
 	b.at = at
 	if b.Op.Bits() {
 		k.bits = b.After
-		if b.Pushed() {
-			k.ticket = p.tickets
-			p.tickets++
-		}
 	}
 	b.trip = p.tripOf(&b, k)
 	b.worker = k.worker
@@ -114,109 +80,130 @@ func (p *plan) planKey(b beat) {
 	p.pushToQueue(b)
 }
 
-// tripOf plans the trip that shows a beat. It returns nil if there is none.
+// tripOf plans the trips that show a beat, and returns the one that follows it, or nil.
 func (p *plan) tripOf(b *beat, k *plannedKey) *trip {
 	switch b.Op {
 	case trace.QueueAdd:
 		return p.planAdd(b, k)
 	case trace.QueueGet:
-		return p.planGet(b, k)
+		k.worker = workerIndex(p.rec.ActorName(b.Actor))
+		p.move(b, inQueue, inProcessing, hopTime).hurry(b.at + p.takes*2/3)
+		return k.last
 	case trace.LimitForget:
 		k.last.hurry(b.at)
-		return p.follow(b, k.last, k.port(), atWorker, hopTime)
+		if k.bits&trace.Dirty == 0 {
+			return p.launch(p.move(b, inProcessing, gone, slideTime))
+		}
 	case trace.LimitWhen:
-		k.last.hurry(b.at)
-		k.toHeap = p.follow(b, k.last, k.port(), inHeap, failTime)
+		return p.planFailure(b, k)
 	case trace.HeapAdd:
-		return k.toHeap
+		k.isDelayed = true
+		k.restsFrom = b.at
 	case trace.HeapDue:
-		k.isDue = true
+		p.planRetry(b, k)
 	case trace.QueueDone:
 		if b.Pushed() {
-			k.last = p.follow(b, k.last, inBoth, inQueue, returnTime)
-			return k.last
+			k.last.hurry(b.at)
+			p.lastReturn = p.move(b, inBoth, inQueue, returnTime)
+			return p.lastReturn
 		}
-		k.last = nil
 	}
 	return nil
 }
 
-func (k *plannedKey) port() port {
-	switch {
-	case k.bits&trace.Processing == 0:
-		return inQueue
-	case k.bits&trace.Dirty != 0:
-		return inBoth
+func (p *plan) planAdd(b *beat, k *plannedKey) *trip {
+	at := b.shownAt()
+	if !k.isDue && b.change.room > 0 {
+		start := max(b.change.leaves+handlerLag-Lag, p.lastAdd) // the track has room for one name
+		if p.request(b, atHandler, start) {
+			p.lastAdd = at
+		}
 	}
-	return inProcessing
+	k.isDue = false
+	if b.Before&trace.Dirty != 0 {
+		return nil
+	}
+	k.last.hurry(at)
+	if !b.Pushed() {
+		return p.move(b, inProcessing, inBoth, hopTime)
+	}
+	if ahead := p.lastReturn; ahead != nil { // it must reach the lane first
+		ahead.hurry(at + (at-ahead.start)/2)
+	}
+	return p.move(b, atGate, inQueue, enterTime)
 }
 
-func (p *plan) planAdd(b *beat, k *plannedKey) (t *trip) {
-	if k.isDue {
-		t = p.follow(b, k.toHeap, inHeap, k.port(), returnTime)
-		k.isDue = false
-		k.toHeap = nil
-	} else if b.change.room > 0 {
-		t = p.addTrip(b, atHandler, k.port(), b.change.leaves+handlerLag-Lag, b.at)
+// planFailure sends a key to the heap. If either end keeps a token of the key, the trip stays outside that end.
+func (p *plan) planFailure(b *beat, k *plannedKey) *trip {
+	k.last.hurry(b.at)
+	k.toHeap.hurry(b.at)
+	to := inHeap
+	if k.isDelayed {
+		to = beforeHeap
 	}
-	if t != nil {
-		t.isSecond = !b.Pushed() || t.start < k.leavesLane
+	if k.bits&trace.Dirty == 0 {
+		k.toHeap = p.move(b, inProcessing, to, heapTime)
+	} else {
+		k.toHeap = p.newTrip(b, beforeHeap, to, b.at, b.at+hopTime)
 	}
-	if b.Pushed() {
-		k.last = t
-	}
-	return t
+	return p.launch(k.toHeap)
 }
 
-func (p *plan) planGet(b *beat, k *plannedKey) *trip {
-	k.worker = workerIndex(p.rec.ActorName(b.Actor))
-	t := p.follow(b, k.last, inQueue, inProcessing, hopTime)
-	startsAtOnce := t != nil && t.waitsFor == nil
-	if ahead := p.lastGet; ahead != nil && startsAtOnce {
-		t.behind = (ahead.behind + 1) * (1 - ease(share(b.at-ahead.cause, slideTime)))
+func (p *plan) planRetry(b *beat, k *plannedKey) {
+	start := b.at - heapTime
+	if t := k.toHeap; t != nil {
+		t.hurry((t.start + b.at) / 2)
+		start = max(start, t.end)
 	}
-	k.leavesLane = b.at
-	if t != nil {
-		k.leavesLane = t.end
+	p.request(b, inHeap, start)
+	k.isDue = true
+	k.isDelayed = false
+}
+
+// request plans the way of an Add to the gate, and reports whether there is time for it.
+func (p *plan) request(b *beat, from port, start time.Duration) bool {
+	k, end := &b.object.planned, b.shownAt()
+	start = max(start, k.restsFrom)
+	if end-start < minTrip {
+		return false
+	}
+	k.restsFrom = end
+	return p.launch(p.newTrip(b, from, atGate, start, end)) != nil
+}
+
+// move plans the next trip of the token that a key has in the sets.
+func (p *plan) move(b *beat, from, to port, length time.Duration) *trip {
+	k, at := &b.object.planned, b.shownAt()
+	t := p.newTrip(b, from, to, at, at+length)
+	if t != nil && k.last.isUnfinished(at) {
+		t.waitsFor = k.last
+		t.start = k.last.end
+		t.end = t.start + length
 	}
 	k.last = t
-	p.lastGet = t
 	return t
 }
 
-// follow plans a trip that starts with a beat, or at the end of the key's previous trip.
-func (p *plan) follow(b *beat, previous *trip, from, to port, length time.Duration) *trip {
-	const maxWait = failTime + returnTime
+// newTrip returns nil if nothing moves.
+func (p *plan) newTrip(b *beat, from, to port, start, end time.Duration) *trip {
 	if p.motion == None {
 		return nil
 	}
-	start := b.at
-	if previous.isUnfinished(b.at) {
-		start = previous.end
+	p.serial++
+	return &trip{
+		serial: p.serial, object: b.object, from: from, to: to, worker: b.object.planned.worker,
+		change: b.change, cause: start, start: start, end: end,
 	}
-	if to == inQueue {
-		start = max(start, p.returnsAt)
-	}
-	if start-b.at > maxWait || !p.affords(b.at) {
-		p.sampled(b.at)
-		return nil
-	}
-	t := p.addTrip(b, from, to, start, start+length)
-	if previous.isUnfinished(b.at) {
-		t.waitsFor = previous
-	}
-	if to == inQueue {
-		p.returnsAt = start + trainGap
-	}
-	return t
 }
 
-func (p *plan) addTrip(b *beat, from, to port, start, end time.Duration) *trip {
-	p.serial++
-	k := &b.object.planned
-	t := &trip{
-		serial: p.serial, object: b.object, from: from, to: to, ticket: k.ticket, worker: k.worker,
-		change: b.change, cause: b.at, start: start, end: end,
+// launch gives a trip a token of its own. It returns nil if too many are in transit.
+func (p *plan) launch(t *trip) *trip {
+	if t == nil {
+		return nil
+	}
+	if !p.affords(p.lastShown) {
+		p.sampled(t.start)
+		return nil
 	}
 	p.trips = append(p.trips, t)
 	return t
@@ -234,24 +221,4 @@ func (p *plan) affords(at time.Duration) bool {
 	}
 	p.spentTo = max(p.spentTo, at) + cost
 	return true
-}
-
-func (t *trip) isUnfinished(at time.Duration) bool { return t != nil && at < t.end }
-
-// hurry shortens a trip to a worker, and those that it waits for, so that the key arrives before its reconcile
-// ends. The plan is ahead of the picture, so none of them has started.
-func (t *trip) hurry(deadline time.Duration) {
-	if t == nil {
-		return
-	}
-	if t.end > deadline {
-		if earlier := t.waitsFor; earlier != nil {
-			earlier.hurry(max(t.cause, deadline-max(minTrip, (deadline-earlier.start)/3)))
-			t.start = max(t.cause, earlier.end)
-		} else {
-			t.start = t.cause
-		}
-		t.end = max(deadline, t.start+minTrip)
-	}
-	t.waitsFor = nil
 }

@@ -10,7 +10,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -51,6 +50,14 @@ func (r *run) do(format string, args ...any) {
 	}
 }
 
+// write changes a Pod. Unlike a scenario, it takes any name.
+func (r *run) write(verb, key string) {
+	r.t.Helper()
+	if err := r.world.Do(sim.Command{Verb: verb, NS: "shop", Name: strings.TrimPrefix(key, "shop/")}); err != nil {
+		r.t.Fatal(err)
+	}
+}
+
 func (r *run) set(workers int, takes time.Duration, failing float64) {
 	r.do("set workers %d", workers)
 	r.do("set duration %v", takes)
@@ -74,7 +81,7 @@ func (r *run) create(owner string, n int) {
 }
 
 func (r *run) delete(i int) {
-	r.do("delete %s", r.pods[i])
+	r.write("delete", r.pods[i])
 	r.pods = slices.Delete(r.pods, i, i+1)
 }
 
@@ -98,14 +105,14 @@ func (r *run) start() {
 func (r *run) stir(random *rand.Rand) {
 	switch n := random.IntN(200); {
 	case n < 25:
-		r.do("update %s", r.pods[random.IntN(len(r.pods))])
+		r.write("update", r.pods[random.IntN(len(r.pods))])
 	case n < 28:
 		r.create("web-5f7c9d8b6", 1+random.IntN(3))
 	case n < 34 && len(r.pods) > 1:
 		r.delete(random.IntN(len(r.pods)))
 	case n == 34:
 		for range random.IntN(70) {
-			r.do("update %s", r.pods[random.IntN(len(r.pods))])
+			r.write("update", r.pods[random.IntN(len(r.pods))])
 		}
 	case n == 35:
 		r.do("error(410)")
@@ -143,7 +150,7 @@ func passing(f diagram.Frame, r role) (found []diagram.Passing) {
 // bodies returns the tokens and dots whose middle is in an area.
 func bodies(shapes []draw.Shape, area rect) (found []draw.Shape) {
 	for _, s := range shapes {
-		if diagram.IsBody(&s) && area.Overlaps(layout.Square(diagram.Bounds(&s).Centre(), 0.1)) {
+		if diagram.IsBody(&s) && area.Contains(diagram.Bounds(&s).Centre()) {
 			found = append(found, s)
 		}
 	}

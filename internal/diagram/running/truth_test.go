@@ -88,7 +88,12 @@ func checkWorkqueue(t *testing.T, g *Graph, f diagram.Frame, s *state.State) {
 		}
 	}
 	for _, w := range s.Heap[:min(len(s.Heap), g.painter.heapSlots())] {
-		delayed = append(delayed, w.Key)
+		carries := func(t *trip) bool {
+			return t.object.key == s.Text(w.Key) && t.isUnderway(g.clock(Lag)) && (t.from == inHeap || t.to == inHeap)
+		}
+		if !slices.ContainsFunc(g.plan.trips, carries) {
+			delayed = append(delayed, w.Key)
+		}
 	}
 	got := fmt.Sprint(queued, keysOf(passing(f, roleHeld)), keysOf(passing(f, roleDelayed)), g.Counts().Delayed)
 	if want := fmt.Sprint(texts(s, s.Queue), texts(s, held), texts(s, delayed), len(s.Heap)); got != want {
@@ -100,8 +105,8 @@ func checkWorkqueue(t *testing.T, g *Graph, f diagram.Frame, s *state.State) {
 		if k.Bits&trace.Dirty != 0 {
 			y = g.painter.bothY
 		}
-		slides := g.clock(Lag)-g.objects.byKey[s.Text(k.ID)].dirtiedAt < slideTime
-		if x := g.painter.column(workerIndex(s.Recorder().ActorName(k.Actor))); token.DX != x || token.DY != y && !slides {
+		travels := g.painter.legOf(g.objects.byKey[s.Text(k.ID)]) != nil
+		if x := g.painter.column(workerIndex(s.Recorder().ActorName(k.Actor))); pt(token.DX, token.DY) != pt(x, y) && !travels {
 			t.Fatalf("at %v, %s is at %v, %v, want %v, %v", g.now, s.Text(k.ID), token.DX, token.DY, x, y)
 		}
 	}
@@ -130,7 +135,9 @@ func TestEveryPartShowsAStateOfTheCore(t *testing.T) {
 				checkCache(t, r.Graph, f, stored.State)
 				checkWorkqueue(t, r.Graph, f, queued.State)
 				checkLag(t, r.Graph)
-				checkLane(t, r.Graph, f)
+				if fault := FrameFault(f.Shapes); fault != "" {
+					t.Fatalf("at %v, %s", r.now, fault)
+				}
 				if i%50 == 0 {
 					head.upTo(&beats{})
 					paused := r.Paused(head.State, r.now)
@@ -143,23 +150,10 @@ func TestEveryPartShowsAStateOfTheCore(t *testing.T) {
 	}
 }
 
-// checkLane checks that an Add never looks like a second copy of a queued key.
-func checkLane(t *testing.T, g *Graph, f diagram.Frame) {
-	t.Helper()
-	queued := keysOf(slices.DeleteFunc(passing(f, roleQueued), isOutline))
-	for _, token := range passing(f, roleTrip) {
-		body := token.Shapes[0]
-		isInLane := token.DY == g.painter.laneY && token.DX > g.painter.lane.X
-		if isInLane && body.W >= diagram.SmallToken && slices.Contains(queued, body.Key) {
-			t.Fatalf("at %v, the lane shows %s twice", g.now, body.Key)
-		}
-	}
-}
-
 // checkLag checks that no part falls far behind, and that a key never overtakes its object.
 func checkLag(t *testing.T, g *Graph) {
 	t.Helper()
-	if behind := g.now - g.eventTime(); behind > Lag+maxLate+2*sparseGap {
+	if behind := g.now - g.eventTime(); behind > Lag+maxLate+2*trainGap {
 		t.Fatalf("at %v, the workqueue is %v behind", g.now, behind)
 	}
 	for _, b := range g.plan.toCache.waiting {
@@ -187,8 +181,7 @@ func TestAChangeTravelsToAWorkerWithoutAJump(t *testing.T) {
 		for range 700 {
 			r.wait(10 * ms)
 			f := r.Frame(v)
-			tokens := slices.Concat(passing(f, roleEvent), passing(f, roleTrip), passing(f, roleHeld), passing(f, roleDelayed))
-			tokens = slices.DeleteFunc(tokens, isOutline)
+			tokens := slices.Concat(passing(f, roleEvent), passing(f, roleTrip), passing(f, roleQueued), passing(f, roleHeld), passing(f, roleDelayed))
 			if len(tokens) != 1 {
 				t.Fatalf("width %v, at %v: %d tokens, want 1", v.W, r.now, len(tokens))
 			}
@@ -202,7 +195,7 @@ func TestAChangeTravelsToAWorkerWithoutAJump(t *testing.T) {
 				continue
 			}
 			visited = slices.Compact(append(visited, part))
-			if isCircle := body.R == body.W/2; parts[part] != p.handler && isCircle != (part > 3) {
+			if isCircle := body.R == body.H/2; parts[part] != p.handler && isCircle != (part > 3) {
 				t.Fatalf("width %v: in part %d, being a circle is %t", v.W, part, isCircle)
 			}
 		}
@@ -293,9 +286,7 @@ func TestOnlyAFailedWatchIsCut(t *testing.T) {
 	}
 }
 
-func isOutline(p diagram.Passing) bool { return p.Shapes[0].Dash != [2]float64{} }
-
-func TestNoKeyStaysAnOutlineWithoutMotion(t *testing.T) {
+func TestNoKeyStaysInTransitWithoutMotion(t *testing.T) {
 	r := newRun(t, 1)
 	r.create("web", 1)
 	r.start()
@@ -303,7 +294,7 @@ func TestNoKeyStaysAnOutlineWithoutMotion(t *testing.T) {
 	r.wait(10 * ms)
 	r.SetMotion(None)
 	r.wait(10 * ms)
-	if held := passing(r.Frame(laptop), roleHeld); len(held) != 1 || isOutline(held[0]) {
+	if held := passing(r.Frame(laptop), roleHeld); len(held) != 1 || held[0].DY != r.painter.heldY {
 		t.Errorf("the worker holds %v", held)
 	}
 }

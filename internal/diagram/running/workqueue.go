@@ -11,8 +11,8 @@ import (
 // workqueue is the queue, its sets, its delay heap and the workers, as drawn.
 type workqueue struct {
 	keys    []*object
-	served  int             // Gets
-	gets    []time.Duration // the times of the latest, after which the queue moves up
+	served  int     // Gets
+	gets    []*trip // the latest, after which the queue moves up
 	heap    delayHeap
 	retries int
 	workers []worker
@@ -52,7 +52,7 @@ func (q *workqueue) hand(n int, w worker) {
 // eventTime returns the time of the trace that the workqueue shows. It is the inverse of plan.queueTime.
 func (g *Graph) eventTime() time.Duration {
 	q, now := &g.queue, g.clock(Lag)
-	t := min(now, q.lastCause+(now-q.lastAt)*(catchUp+1)/catchUp)
+	t := min(now, q.lastCause+max(now-q.lastAt, (now-q.lastAt)*(catchUp+1)/catchUp))
 	if next := g.plan.toQueue.waiting; len(next) > 0 {
 		return min(t, time.Duration(next[0].At))
 	}
@@ -63,7 +63,10 @@ func (g *Graph) applyToQueue(b *beat) {
 	q, o := &g.queue, b.object
 	q.lastAt = b.at
 	q.lastCause = time.Duration(b.At)
-	g.movesUntil(b.at + Lag + slideTime)
+	g.movesUntil(b.at + Lag + pulseTime)
+	if b.trip != nil {
+		g.movesUntil(b.trip.end + Lag + slideTime)
+	}
 	switch b.Op {
 	case setWorkers:
 		q.size = b.worker
@@ -105,9 +108,10 @@ func (g *Graph) add(b *beat) {
 		g.queue.push(o, b.trip)
 		g.tell(Queued, b, Lag, len(g.queue.keys))
 	case wasDirty:
+		o.mergedAt = b.shownAt()
 		g.tell(Merged, b, Lag, o.adds)
 	default:
-		o.dirtiedAt = b.at
+		o.arriving = b.trip
 		g.tell(Dirtied, b, Lag, 0)
 	}
 }
@@ -117,8 +121,13 @@ func (g *Graph) get(b *beat) {
 	q, o := &g.queue, b.object
 	q.keys = q.keys[min(1, len(q.keys)):]
 	q.served++
-	q.gets = append(q.gets[max(0, len(q.gets)-maxSliding):], b.at)
-	q.hand(b.worker, worker{key: o, since: time.Duration(b.At), takes: b.takes})
+	since, takes := time.Duration(b.At), b.takes
+	if b.trip != nil {
+		q.gets = append(q.gets[max(0, len(q.gets)-maxSliding):], b.trip)
+		travel := b.trip.end - b.at // the bar starts when the token arrives
+		since, takes = since+travel, takes-travel
+	}
+	q.hand(b.worker, worker{key: o, since: since, takes: takes})
 	o.bits = b.After
 	o.arriving = b.trip
 	g.tell(Started, b, Lag, o.adds)

@@ -2,10 +2,13 @@ package home
 
 import (
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/motiontest"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -114,8 +117,8 @@ func TestReducedMotionAnswersAClickAndAStep(t *testing.T) {
 	m := New(demo.Link{})
 	m.SetMotion(running.None)
 	before, start := m.Summary().changes, m.Now()
-	domtest.Click(t, "data-key", "db-2", figure(m))
-	if m.Summary().changes != before+1 || !strings.HasPrefix(status(m), "db-2 ") {
+	domtest.Click(t, "data-key", "db", figure(m))
+	if m.Summary().changes != before+1 || !strings.HasPrefix(status(m), "db ") {
 		t.Errorf("after a click: %d changes, %d before, and the status %q", m.Summary().changes, before, status(m))
 	}
 	domtest.Click(t, "data-act", "step", figure(m))
@@ -174,5 +177,27 @@ func TestOnlyOtherNamesRestartTheRun(t *testing.T) {
 	m.Open(l)
 	if m.Now() != 0 || len(m.demo.Keys()) != 1 {
 		t.Errorf("new names: %v at %v", m.demo.Keys(), m.Now())
+	}
+}
+
+func TestOnlyTheKeyOfTheSentenceIsRinged(t *testing.T) {
+	for _, size := range demo.Sizes {
+		m := New(demo.Link{})
+		for range 120 {
+			m.Tick(maxTick)
+			shapes, ringed := m.Frame(envOf(m, size)).Shapes, 0
+			for _, ring := range shapes {
+				if ring.Stroke != draw.Text || ring.Kind != draw.Rect {
+					continue
+				}
+				ringed++
+				if !slices.Contains(motiontest.KeysIn(shapes, diagram.Bounds(&ring)), m.sentence().Key) {
+					t.Fatalf("%s at %v: a ring is not around %s", size.Name, m.Now(), m.sentence().Key)
+				}
+			}
+			if ringed == 0 {
+				t.Fatalf("%s at %v: %s has no ring", size.Name, m.Now(), m.sentence().Key)
+			}
+		}
 	}
 }

@@ -3,6 +3,7 @@ package home
 import (
 	"cmp"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -87,8 +88,8 @@ func (m *Model) sentenceLine(env Env) *dom.Node {
 	s, t := m.sentence(), env.Text
 	token := dom.Span().Class("front-token").Hidden(s.Key == "")
 	if s.Key != "" {
-		legend := m.demo.Graph().Legend()
-		token.Role("img").Aria("label", s.Key).Title(s.Key).Style("background", still.Var(legend.Ink(s.Key))).Text(legend.Tag(s.Key))
+		named := m.demo.Graph().Legend().Token(s.Key).Fit(diagram.SmallToken, env.Size.W/5)
+		token.Role("img").Aria("label", s.Key).Title(s.Key).Style("background", still.Var(named.Ink)).Text(named.Tag)
 	}
 	hold, release := env.send(holdSentence{true}), env.send(holdSentence{false})
 	why := dom.A().DataSet("act", "why").Href(env.Href("lesson", s.Lesson)).Body(dom.Text(t("front.why")), chevron())

@@ -20,7 +20,14 @@ const podID = "obj:server:"
 
 func (m *Model) view(env Env) running.View {
 	source := counted(env.Text, "front.pods", len(m.demo.Keys()))
-	return running.View{W: env.Size.W, H: env.Size.H, Lang: env.Lang, Text: env.Text, Source: source, Followed: m.Followed()}
+	marked := m.sentence().Key
+	if env.NoSentence {
+		marked = ""
+	}
+	return running.View{
+		W: env.Size.W, H: env.Size.H, Lang: env.Lang, Text: env.Text, Source: source,
+		Followed: m.Followed(), Marked: marked,
+	}
 }
 
 // Frame returns the picture, with rings around the key that the user points at. The next call overwrites it.

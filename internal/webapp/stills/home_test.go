@@ -14,7 +14,7 @@ func TestHomePreviewIsNarrated(t *testing.T) {
 		if _, err := json.Marshal(v); err != nil {
 			t.Errorf("%s: %v", size.Name, err)
 		}
-		if len(v.Sentences) < 4 || len(v.Counters) < 40 {
+		if len(v.Sentences) < 4 || len(v.Counters) < 12 {
 			t.Errorf("%s has only %d sentences and %d counters", size.Name, len(v.Sentences), len(v.Counters))
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -29,18 +30,21 @@ func readmePicture(t *testing.T, lang string) string {
 		t.Fatal(err)
 	}
 	say := text.For(lang).Text
-	view := running.View{W: width, H: graphHeight, Lang: lang, Text: say, Source: say("front.pods", "n", "12")}
+	view := running.View{W: width, H: graphHeight, Lang: lang, Text: say, Source: say("front.pods", "n", strconv.Itoa(len(d.Keys())))}
 	clip := animation.Sample(homeMs, func(ms int) diagram.Frame {
 		d.AdvanceTo(time.Duration(ms) * time.Millisecond)
 		s := d.Sentence()
 		var line draw.Canvas
-		token := d.Graph().Legend().Token(s.Key)
+		token := d.Graph().Legend().Token(s.Key).Fit(28, diagram.MaxTokenW)
 		token.IsKey = true
-		token.Paint(&line, layout.Point{X: 16, Y: 24}, 28)
+		at := layout.Point{X: 26, Y: 24}
+		token.PaintOutline(&line, at, 28, 2.5, draw.Text)
+		token.Paint(&line, at, 28)
 		fact := draw.Run{Text: say(s.ID, s.Args...), Bold: true}
 		consequence := draw.Run{Text: say("play.between") + say(s.ID+".so", s.Args...)}
-		line.Fitted(38, 30, 19, width-38, draw.Start, draw.Text, fact, consequence)
+		line.Fitted(58, 30, 19, width-58, draw.Start, draw.Text, fact, consequence)
 
+		view.Marked = s.Key
 		f := d.Graph().Frame(view)
 		f.Shapes = slices.Concat(f.Shapes, line.Out)
 		f.Passing = append(slices.Clip(f.Passing), diagram.Passing{Shapes: line.Out, DY: graphHeight, ID: -1})

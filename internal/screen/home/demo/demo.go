@@ -11,7 +11,7 @@ import (
 
 const (
 	// With this seed and warm-up, the default run opens as TestOpening requires.
-	seed   = 3393
+	seed   = 348
 	warmUp = 20 * time.Second
 
 	// tick is the resolution of automatic changes and of Step.
@@ -29,7 +29,7 @@ type Demo struct {
 	narrator narrator
 }
 
-// New returns a run at time 0, when the controller is already busy. Each name is a workload or a Pod, with or
+// New returns a run at time 0, when the controller is already running. Each name is a workload or a Pod, with or
 // without a namespace. No names give the default Pods, and invalid names a *NameError. The settings are clamped.
 func New(names []string, s Settings) (*Demo, error) { return newSeeded(names, s, seed) }
 
@@ -90,7 +90,7 @@ func (d *Demo) Followed() string { return d.narrator.followed }
 func (d *Demo) Moving() bool {
 	counts := d.graph.Counts()
 	hasWork := d.world.nextChange() != never || counts.Queued+counts.Processing+counts.Delayed > 0
-	return hasWork || d.graph.Moving() || d.narrator.pending != nil
+	return hasWork || d.graph.Moving()
 }
 
 // AdvanceTo runs until time t. It does nothing if t has passed.
@@ -104,7 +104,6 @@ func (d *Demo) AdvanceTo(t time.Duration) {
 // publish brings the graph and the sentence up to date.
 func (d *Demo) publish() {
 	d.graph.Advance(d.world.now())
-	d.narrator.advance(d.Now())
 	d.world.forget()
 }
 
@@ -146,7 +145,6 @@ func (d *Demo) Step() time.Duration {
 // StepTowards runs a Step no further than time t, and reports whether the step has ended. Call it once a frame
 // to animate a step.
 func (d *Demo) StepTowards(t time.Duration) (ended bool) {
-	d.narrator.pending = nil
 	d.narrator.stepping = true
 	for d.narrator.stepping && d.Moving() && d.Now() < t {
 		d.AdvanceTo(min(t, d.Now().Truncate(tick)+tick))

@@ -41,37 +41,28 @@ func sentences(d *Demo, span time.Duration) []Sentence {
 
 // openingFault says what a run lacks as a first impression, or returns "".
 func openingFault(d *Demo) string {
-	inBothSets := func(key string) bool {
-		place := d.graph.Where(key)
-		return place.Dirty && place.Worker > 0
-	}
-	first := d.graph.Counts()
+	first, opening := d.graph.Counts(), d.Sentence()
 	switch {
-	case first.Queued < 4 || first.Delayed != 3 || !slices.ContainsFunc(d.Keys(), inBothSets):
-		return "the first frame does not fill every part of the workqueue"
-	case d.Sentence().ID != merged || d.graph.Where(d.Sentence().Key).Position < 2:
-		return "the first sentence is not about a merged key that is still waiting"
+	case first.Queued > 0 || first.Processing > 1 || first.Delayed != 1:
+		return "the first frame lacks an idle worker, or one delayed key"
+	case opening.ID != changed || opening.At < -time.Second/2 || d.graph.Where(opening.Key) != running.Place{Cached: true}:
+		return "the first sentence is not about an idle Pod that has just changed"
 	}
 	missing := map[running.Kind]bool{running.Merged: true, running.Failed: true, running.Retried: true, running.Dirtied: true}
 	narrate := d.graph.Notify
 	d.graph.Notify = func(h running.Happening) {
 		narrate(h)
-		if d.Now() <= 10*time.Second {
-			delete(missing, h.Kind)
-		}
+		delete(missing, h.Kind)
 	}
-	readable := 0
-	for range 100 {
-		d.AdvanceTo(d.Now() + time.Minute/100)
-		if n := d.graph.Counts().Queued; n >= 2 && n <= 6 {
-			readable++
-		}
+	if d.AdvanceTo(2 * time.Second); d.graph.Counts().Changes > first.Changes {
+		return "the first change does not cross the informer alone"
 	}
+	told := sentences(d, 23*time.Second)
 	switch {
+	case len(told) < 3 || told[1].ID != started || told[2].ID != succeeded || told[1].Key != opening.Key || told[2].Key != opening.Key:
+		return "the first sentences do not follow one Pod to the end of its reconcile"
 	case len(missing) > 0:
-		return "the first ten seconds lack a merge, a failure, a retry or an Add during a reconcile"
-	case readable < 85:
-		return "the queue is too often shorter than 2 keys or longer than 6"
+		return "the first 25 seconds lack a merge, a failure, a retry or an Add during a reconcile"
 	}
 	return ""
 }
@@ -106,7 +97,7 @@ func TestRunDoesNotDependOnHowTimeIsSliced(t *testing.T) {
 			if !reflect.DeepEqual(coarse.graph.Frame(view).Shapes, fine.graph.Frame(view).Shapes) {
 				t.Fatalf("seed %d at %v: the frames differ", seed, end)
 			}
-			settings, key := randomSettings(r), fine.Keys()[r.IntN(MaxNames)]
+			settings, key := randomSettings(r), fine.Keys()[r.IntN(len(defaultPods))]
 			for _, d := range []*Demo{coarse, fine} {
 				d.Set(settings)
 				d.Change(key)
@@ -146,13 +137,13 @@ func TestQuietRunStops(t *testing.T) {
 	if d.Moving() || d.Step() != 0 || d.Sentence().ID == "" {
 		t.Fatalf("moving: %t, at %v, with %v", d.Moving(), d.Now(), d.Sentence())
 	}
-	d.Change("db-1")
+	d.Change("db")
 	var got []string
 	for d.Moving() {
 		got = append(got, d.Sentence().ID)
 		d.Step()
 	}
-	if want := []string{clicked, cached, queued, succeeded}; !slices.Equal(got, want) {
+	if want := []string{clicked, cached, queued, started, succeeded}; !slices.Equal(got, want) {
 		t.Errorf("got the steps %v, want %v", got, want)
 	}
 }
@@ -166,7 +157,7 @@ func TestClamp(t *testing.T) {
 
 func TestNames(t *testing.T) {
 	for names, want := range map[string]string{
-		" , ":                            "api-1 api-2 api-3 blog-1 blog-2 blog-3 cart-1 cart-2 cart-3 db-1 db-2 db-3",
+		" , ":                            "api cart db shop web",
 		"shop/web, shop/web":             "shop/web-1 shop/web-2 shop/web-3",
 		"订单,My App":                      "订单-1 订单-2 订单-3 My-App-1 My-App-2 My-App-3",
 		"web,web-2":                      "web-1 web-3 web-2",

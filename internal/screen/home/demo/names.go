@@ -18,7 +18,8 @@ const (
 	maxReplicas   = 3
 )
 
-var defaultNames = []string{"api", "blog", "cart", "db"}
+// defaultPods are few, and each has its own colour, so that a reader can follow one.
+var defaultPods = []pod{{"api", "api"}, {"cart", "cart"}, {"db", "db"}, {"shop", "shop"}, {"web", "web"}}
 
 // NameError says why New rejected a list of names, as a message that the caller can translate.
 type NameError struct {
@@ -36,6 +37,9 @@ func podsOf(names []string) ([]pod, error) {
 	names, err := cleaned(names)
 	if err != nil {
 		return nil, err
+	}
+	if len(names) == 0 {
+		return defaultPods, nil
 	}
 	workloads := 0
 	for _, name := range names {
@@ -61,7 +65,7 @@ func podsOf(names []string) ([]pod, error) {
 	return pods, nil
 }
 
-// cleaned returns the distinct names, or the default names if there is none.
+// cleaned returns the distinct names.
 func cleaned(names []string) (distinct []string, err error) {
 	for _, name := range names {
 		name = strings.Join(strings.Fields(name), "-")
@@ -76,9 +80,6 @@ func cleaned(names []string) (distinct []string, err error) {
 			return nil, err
 		}
 		distinct = append(distinct, name)
-	}
-	if len(distinct) == 0 {
-		return defaultNames, nil
 	}
 	return distinct, nil
 }

@@ -9,10 +9,12 @@ import (
 )
 
 const (
-	// readingTime is the least time for which a sentence stays, unless the user acts.
-	readingTime = 4 * time.Second
-	// focusedReadingTime is shorter, so that the sentences keep up with a clicked or followed key.
-	focusedReadingTime = 2500 * time.Millisecond
+	// readingTime is how long a sentence stays, unless its key moves on or the user acts.
+	readingTime = 3 * time.Second
+	// A key that stays for less than glanceTime is only passing through, so its sentence is skipped.
+	glanceTime = 1200 * time.Millisecond
+	// The narrator turns to another key only if that key stays for restTime.
+	restTime = 2 * time.Second
 
 	// A sentence has to wait longer if it is minor, or is one of the last few.
 	minorWait       = 1500 * time.Millisecond
@@ -20,17 +22,17 @@ const (
 	recentSentences = 5
 )
 
-// narrator chooses the sentence to display.
+// narrator chooses the sentence to display. If the key of that sentence moves on, the next sentence says where to.
 type narrator struct {
-	keys    map[string]*history
-	current Sentence
-	since   time.Duration // when current appeared
-	recent  []string      // the IDs of the last sentences
+	keys       map[string]*history
+	current    Sentence
+	since      time.Duration // when current appeared
+	outdatedAt time.Duration // when its key moved on, or never
+	recent     []string      // the IDs of the last sentences
 
 	followed string
 	clicked  click
-	pending  *Sentence // about the clicked or followed key; it appears when current has been read
-	stepping bool      // the next sentence appears at once
+	stepping bool // the next sentence appears at once
 }
 
 // click is a user's change on its way to the end of a reconcile.
@@ -51,7 +53,6 @@ func (n *narrator) history(key string) *history {
 
 // observe takes an event at the time when the graph shows it.
 func (n *narrator) observe(h running.Happening) {
-	n.advance(h.At - 1)
 	key := n.history(h.Key)
 	s := key.describe(h)
 	if s.ID == "" {
@@ -59,78 +60,65 @@ func (n *narrator) observe(h running.Happening) {
 	}
 	key.latest = s
 	focus := cmp.Or(n.clicked.key, n.followed)
-	switch {
-	case h.At <= 0 && focus == "":
-		n.open(s)
-	case focus == "":
-		n.offer(s)
-	case focus == h.Key:
-		n.offerFocused(s, h.Kind)
-	}
-}
-
-// open chooses the sentence of the first frame: the last of the warm-up, or a merge just before it, because a merge
-// is the first thing to learn about a workqueue.
-func (n *narrator) open(s Sentence) {
-	isAfterMerge := n.current.ID == merged && s.At-n.current.At < time.Second
-	if isAfterMerge && s.ID != merged {
+	if focus != "" && focus != h.Key {
 		return
 	}
-	n.recent = n.recent[:0]
-	n.show(s, 0)
+	if n.clicked.key != "" {
+		n.clicked.advance(h.Kind)
+	}
+	isInInformer := h.Kind == running.Changed || h.Kind == running.Cached
+	awaitsClick := n.current.ID == clicked && n.clicked.key != "" && n.clicked.stage == running.Changed
+	awaitsChange := n.current.ID == changed && h.At > n.current.At && h.At < n.current.At+restTime
+	switch {
+	case h.At <= 0 && focus == "": // the first frame has the last sentence of the warm-up
+		n.recent = n.recent[:0]
+		n.show(s, 0)
+	case n.stepping && (focus != "" || !isInInformer):
+		n.show(s, s.At)
+	case awaitsClick, awaitsChange: // the change is still on its way
+	case h.Kind == running.Cached: // there is no time to read about the cache before the Add
+	case !isInInformer && (h.Key == n.current.Key || focus != ""):
+		n.keepUp(s, h.Stays)
+	case h.Stays >= restTime && n.isDue(s):
+		n.show(s, s.At)
+	}
 }
 
-// offer shows a sentence now or never.
-func (n *narrator) offer(s Sentence) {
+// keepUp replaces a sentence whose key has moved on. It skips events for at most glanceTime.
+func (n *narrator) keepUp(s Sentence, stays time.Duration) {
+	n.outdatedAt = min(n.outdatedAt, s.At)
+	if s.At+stays-n.outdatedAt >= glanceTime {
+		n.show(s, s.At)
+	}
+}
+
+// isDue reports whether the current sentence has been there long enough to give way to s.
+func (n *narrator) isDue(s Sentence) bool {
 	wait := readingTime
+	if endsStory := n.current.ID == succeeded || n.current.ID == recovered; endsStory {
+		return s.At-n.since >= wait
+	}
 	if topics[s.ID].minor {
 		wait += minorWait
 	}
 	if slices.Contains(n.recent, s.ID) {
 		wait += repeatWait
 	}
-	isStep := n.stepping && s.ID != changed && s.ID != cached
-	if isStep || s.At-n.since >= wait {
-		n.show(s, s.At)
-	}
+	return s.At-n.since >= wait
 }
 
-// offerFocused shows a sentence about the clicked or followed key as soon as possible, unless a later one replaces it.
-func (n *narrator) offerFocused(s Sentence, kind running.Kind) {
-	isOnTopic := s.ID != cached // there is no time to read it before the Add
-	if n.clicked.key != "" {
-		isOnTopic = n.clicked.advance(kind)
-	}
-	// A graph without motion shows a change and its Add at the same time. The Add says more.
-	isSameChange := n.current.ID == changed && n.current.At == s.At && isAdd(kind)
+// advance takes the next event of the clicked key.
+func (c *click) advance(kind running.Kind) {
 	switch {
-	case n.stepping || isSameChange:
-		n.show(s, s.At)
-	case !isOnTopic:
-	case s.At-n.since >= focusedReadingTime:
-		n.show(s, s.At)
-	default:
-		n.pending = &s
-	}
-}
-
-// advance takes the next event of the clicked key, and reports whether it concerns the user's change.
-func (c *click) advance(kind running.Kind) bool {
-	switch {
+	case c.stage == running.Changed && isAdd(kind) && c.ahead > 0:
+		c.ahead--
 	case c.stage == running.Changed && isAdd(kind):
-		if c.ahead > 0 {
-			c.ahead--
-			return false
-		}
 		c.stage = running.Queued
 	case c.stage == running.Queued && kind == running.Started:
 		c.stage = running.Started
 	case c.stage == running.Started && endsReconcile(kind):
 		*c = click{}
-	default:
-		return false
 	}
-	return true
 }
 
 func isAdd(k running.Kind) bool {
@@ -139,17 +127,10 @@ func isAdd(k running.Kind) bool {
 
 func endsReconcile(k running.Kind) bool { return k == running.Succeeded || k == running.Failed }
 
-// advance shows the pending sentence if its time has come.
-func (n *narrator) advance(now time.Duration) {
-	if due := n.since + focusedReadingTime; n.pending != nil && due <= now {
-		n.show(*n.pending, due)
-	}
-}
-
 func (n *narrator) show(s Sentence, at time.Duration) {
 	n.current = s
 	n.since = at
-	n.pending = nil
+	n.outdatedAt = never
 	n.stepping = false
 	if len(n.recent) == recentSentences {
 		n.recent = slices.Delete(n.recent, 0, 1)

@@ -74,10 +74,14 @@ func (o *oracle) meaning(e trace.Event) (id string, args []string) {
 	return "", nil
 }
 
+// longestTravel is the time from the overlap through the lane to a worker.
+const longestTravel = 1500 * time.Millisecond
+
 // confirms reports whether a sentence's event occurred, as much earlier as its part of the graph lags.
 func (o *oracle) confirms(s Sentence) bool {
-	const spacing = 250 * time.Millisecond // the graph delays a token that would cover the one before it
-	earliest, latest := s.At-running.Lag, s.At-running.Lag
+	const spacing = 2 * minGap // the graph delays a token that would cover the one before it
+	// A sentence waits for its token, and an Add reaches the gate a little early.
+	earliest, latest := s.At-running.Lag-longestTravel, s.At-running.Lag+time.Second/2
 	switch s.ID {
 	case clicked, changed:
 		s.ID = changed
@@ -102,7 +106,7 @@ func TestSentencesAreTrue(t *testing.T) {
 				t.Fatalf("seed %d at %v: the trace does not confirm %+v", seed, d.Now(), s)
 			}
 			examples[s.ID] = s
-			key := d.Keys()[r.IntN(MaxNames)]
+			key := d.Keys()[r.IntN(len(defaultPods))]
 			switch n := r.IntN(100); {
 			case n < 2:
 				d.Change(key)
@@ -135,7 +139,11 @@ func TestSentencesStayAndVary(t *testing.T) {
 	for i, s := range all[1:] {
 		kinds[s.ID] = true
 		stayed := s.At - max(0, all[i].At)
-		if stayed < readingTime || stayed > 2*readingTime || s.ID == all[i].ID {
+		least := readingTime
+		if s.Key == all[i].Key {
+			least = glanceTime
+		}
+		if stayed < least || stayed > 3*readingTime {
 			t.Errorf("%v replaced %v after %v", s, all[i], stayed)
 		}
 	}
@@ -153,7 +161,7 @@ func TestClickedPodHasPriorityUntilItIsReconciled(t *testing.T) {
 			return slices.Contains([]string{succeeded, recovered, failed, failedAgain, failedDelayed}, s.ID)
 		})
 		other := slices.IndexFunc(all, func(s Sentence) bool { return s.Key != key })
-		opensWithTheClick := all[0].ID == clicked && all[1].At >= running.Lag && all[1].At < running.Lag+minGap
+		opensWithTheClick := all[0].ID == clicked && (all[1].At-running.Lag).Abs() < longestTravel+glanceTime
 		if !opensWithTheClick || end < 2 || other <= end {
 			t.Errorf("%s: %v", key, all)
 		}
@@ -161,7 +169,7 @@ func TestClickedPodHasPriorityUntilItIsReconciled(t *testing.T) {
 }
 
 func TestFollow(t *testing.T) {
-	const key = "cart-2"
+	const key = "cart"
 	d := open(t, Defaults)
 	d.Follow(key)
 	all := sentences(d, time.Minute)
@@ -179,5 +187,43 @@ func TestFollow(t *testing.T) {
 	d.Follow("")
 	if !slices.ContainsFunc(sentences(d, time.Minute), isOther) {
 		t.Error("the key is still followed")
+	}
+}
+
+// agrees reports whether a key is where a sentence says.
+func agrees(s Sentence, p running.Place) bool {
+	switch s.ID {
+	case queued, bypassed, requeued:
+		return p.Position > 0
+	case merged, retried:
+		return p.Dirty
+	case dirtied:
+		return p.Dirty && p.Worker > 0
+	case started:
+		return s.Args[1] == fmt.Sprint("W", p.Worker)
+	case succeeded, recovered:
+		return p.Worker == 0
+	case failed, failedAgain, failedDelayed:
+		return p.Delayed
+	}
+	return true
+}
+
+func TestASentenceDoesNotOutlastItsPicture(t *testing.T) {
+	for seed := range uint64(12) {
+		settings := Defaults
+		if seed > 0 {
+			settings = randomSettings(rand.New(rand.NewPCG(seed, 1)))
+		}
+		d := open(t, settings)
+		for agreed := d.Now(); d.Now() < 2*time.Minute; d.AdvanceTo(d.Now() + 5*tick) {
+			s := d.Sentence()
+			if agrees(s, d.graph.Where(s.Key)) {
+				agreed = d.Now()
+			}
+			if late := d.Now() - max(agreed, s.At); late > longestTravel+glanceTime {
+				t.Fatalf("seed %d at %v: the key of %+v moved on %v ago", seed, d.Now(), s, late)
+			}
+		}
 	}
 }

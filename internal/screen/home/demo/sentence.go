@@ -7,8 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/running"
 )
 
-// Sentence is a fact about a key and its consequence. The fact is in the past tense and the consequence is a rule,
-// so both stay true while the key moves on.
+// Sentence is a fact about a key and its consequence. The fact is in the past tense and the consequence is a rule.
 type Sentence struct {
 	Key    string   // the subject, whose token comes before the fact
 	ID     string   // the message of the fact; that of the consequence is ID + ".so"

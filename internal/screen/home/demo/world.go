@@ -14,8 +14,8 @@ import (
 
 const (
 	// The backoff is much longer than client-go's, so that keys stay in the delay heap long enough to be seen.
-	firstBackoff = 2500 * time.Millisecond
-	maxBackoff   = 10 * time.Second
+	firstBackoff = 4 * time.Second
+	maxBackoff   = 16 * time.Second
 
 	// minGap separates automatic changes, so that their tokens do not overlap.
 	minGap = 220 * time.Millisecond
@@ -66,7 +66,7 @@ func (w *world) start(pods []pod) {
 }
 
 // nodeOf spreads the Pods evenly, but not by ordinal, so that the index does not look like a copy of the cache.
-func nodeOf(pod int) int { return [MaxNames]int{1, 2, 3, 1, 1, 2, 3, 2, 1, 3, 3, 2}[pod] }
+func nodeOf(pod int) int { return [MaxNames]int{1, 2, 2, 3, 1, 3, 1, 2, 1, 3, 3, 2}[pod] }
 
 func (w *world) change(key string) {
 	w.do(write("update", key))

@@ -1,0 +1,130 @@
+package running
+
+import (
+	"slices"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// style is the state that a token shows.
+type style uint8
+
+const (
+	asKey style = 1 << iota
+	asDeletion
+	asGone
+	asFailed
+	asPale
+	asRequest
+	asMarked
+)
+
+// pulseTime is how long a token glows after a write or a merged Add.
+const pulseTime = 700 * time.Millisecond
+
+// nameWidth returns the width of a small token that has all the room it needs.
+func (p *painter) nameWidth(o *object) float64 {
+	if o.nameW == 0 {
+		o.nameW = p.legend.Token(o.key).Fit(diagram.SmallToken, diagram.MaxTokenW).Width(diagram.SmallToken)
+	}
+	return o.nameW
+}
+
+func (p *painter) widest(all []*object) float64 {
+	w := diagram.SmallToken
+	for _, o := range all[:min(len(all), maxNamed)] {
+		w = max(w, p.nameWidth(o))
+	}
+	return w
+}
+
+// fitted returns the look of a token that grows to its name, within some room.
+func (p *painter) fitted(r role, o *object, size, room float64) look {
+	l := look{role: r, object: o, size: size, width: size}
+	if size >= diagram.SmallToken {
+		l.width = max(size, min(p.nameWidth(o), room))
+	}
+	return l
+}
+
+// tokenOf returns the token of a look. l.n is the count on its badge.
+func (p *painter) tokenOf(l look) diagram.Token {
+	has := func(s style) bool { return l.style&s != 0 }
+	t := diagram.Token{Key: l.object.key}
+	if l.size >= diagram.SmallToken {
+		t = p.legend.Token(t.Key).Fit(l.size, l.width)
+	}
+	t.Ink, t.Count = l.object.owner.ink(), l.n
+	t.IsKey, t.Request, t.Failed = has(asKey), has(asRequest), has(asFailed)
+	t.Crossed, t.Hollow = has(asDeletion|asGone), has(asGone)
+	return t
+}
+
+func (p *painter) passToken(l look, serial int, at point) {
+	if l.object.key == p.view.Marked {
+		l.style |= asMarked
+	}
+	p.pass(l, serial, at, func(c *draw.Canvas) { p.paintToken(c, l, point{}) })
+}
+
+// passPulse makes the token of a look glow.
+func (p *painter) passPulse(r role, l look, serial int, at point) {
+	l.role, l.n = r, 0
+	p.pass(l, serial, at, func(c *draw.Canvas) { p.tokenOf(l).PaintPulse(c, point{}, l.size) })
+}
+
+// ringApart is the distance of the ring around a marked or followed token, px.
+const ringApart = 2.5
+
+// showMarked rings the marked Pod in the API server, so that it has a ring even while nothing else shows its key.
+func (p *painter) showMarked() {
+	o := p.g.objects.byKey[p.view.Marked]
+	if o == nil || p.pods == 0 {
+		return
+	}
+	l := p.servedLook(o)
+	l.role = roleFocus
+	p.pass(l, 0, p.servedAt(o), func(c *draw.Canvas) { p.tokenOf(l).PaintOutline(c, point{}, l.size, ringApart, draw.Text) })
+}
+
+// paintToken draws an object or its key.
+func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
+	const pale = 0.28
+	t := p.tokenOf(l)
+	if l.style&asMarked != 0 || t.Key == p.view.Followed {
+		apart := ringApart
+		if l.role == roleDelayed && t.Tag != "" {
+			apart += ringRoom / 2
+		}
+		t.PaintOutline(c, at, l.size, apart, draw.Text)
+	}
+	first := len(c.Out)
+	t.Paint(c, at, l.size)
+	isResting := l.role == roleResting
+	if !isResting && t.Tag != "" && c.Out[first].Stroke == draw.None {
+		setApart(&c.Out[first])
+	}
+	if badge := first + 2; badge < len(c.Out) {
+		setApart(&c.Out[badge])
+	}
+	isUnfollowed := p.view.Followed != "" && t.Key != p.view.Followed
+	if l.style&asPale == 0 && !isUnfollowed {
+		return
+	}
+	body := c.Out[first]
+	c.Out[first].Alpha = pale
+	if t.Tag != "" {
+		c.Out[first+1].Fill = draw.Text2
+		body.Fill = draw.Plate // so that no track shows through
+		body.Stroke = draw.None
+		c.Out = slices.Insert(c.Out, first, body)
+	}
+}
+
+// setApart gives a shape an edge, so that it does not blend with a token below it.
+func setApart(s *draw.Shape) {
+	s.Stroke = draw.Bg
+	s.StrokeWidth = 1
+}
