@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 )
 
-// Happening is an event at the time when the graph shows it, which is when its token arrives.
+// Happening is an event at the time when the graph shows it, usually when its token arrives.
 type Happening struct {
 	Kind   Kind
 	At     time.Duration
@@ -43,12 +43,17 @@ func (g *Graph) tell(kind Kind, b *beat, lag time.Duration, count int) {
 	}
 	h := Happening{Kind: kind, At: b.shownAt() + g.now - g.clock(lag), Key: b.object.key, Count: count, Stays: Lag}
 	if lag == Lag && g.plan.motion != None {
-		if b.trip != nil {
+		// The way back from the overlap is itself what a requeue looks like, so nothing waits for its end.
+		if b.trip != nil && b.trip.from != inBoth && b.trip.from != beforeHeap {
 			h.At = b.trip.end + Lag
 		}
 		h.At = max(h.At, b.object.toldAt)
 		b.object.toldAt = h.At
-		h.Stays = g.nextEvent(b) + Lag - h.At
+		next := g.nextEvent(b)
+		if kind == Requeued && b.trip != nil {
+			next = max(next, b.trip.end+(b.trip.end-b.trip.start)/2) // a Get follows that trip
+		}
+		h.Stays = next + Lag - h.At
 	}
 	if lag == Lag && b.object.is(trace.Processing) {
 		h.Worker = b.object.worker + 1

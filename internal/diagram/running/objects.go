@@ -35,6 +35,8 @@ type object struct {
 	nameW      float64       // see painter.nameWidth
 	arriving   *trip         // to its place in the queue or at a worker
 	delay      *delay
+	fitted     *diagram.Token // its last named token,
+	fittedTo   float64        // and the room for that
 }
 
 func (o *object) is(bit uint8) bool { return o.bits&bit != 0 }

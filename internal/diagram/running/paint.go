@@ -151,6 +151,10 @@ const maxLooks = 2048
 
 // pass adds shapes to the upper layer. paint draws them around the origin, unless their look is known.
 func (p *painter) pass(l look, serial int, at point, paint func(*draw.Canvas)) {
+	id := serial*int(roles) + int(l.role)
+	if l.role == roleStoring { // it is a copy of the token on the main track
+		l.role = roleEvent
+	}
 	shapes, known := p.looks[l]
 	if !known {
 		if p.looks == nil || len(p.looks) == maxLooks {
@@ -160,7 +164,7 @@ func (p *painter) pass(l look, serial int, at point, paint func(*draw.Canvas)) {
 		p.looks[l] = shapes
 	}
 	if len(shapes) > 0 {
-		p.passing = append(p.passing, diagram.Passing{Shapes: shapes, DX: at.X, DY: at.Y, ID: serial*int(roles) + int(l.role)})
+		p.passing = append(p.passing, diagram.Passing{Shapes: shapes, DX: at.X, DY: at.Y, ID: id})
 	}
 }
 

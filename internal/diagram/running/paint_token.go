@@ -54,7 +54,10 @@ func (p *painter) tokenOf(l look) diagram.Token {
 	has := func(s style) bool { return l.style&s != 0 }
 	t := diagram.Token{Key: l.object.key}
 	if l.size >= diagram.SmallToken {
-		t = p.legend.Token(t.Key).Fit(l.size, l.width)
+		if o := l.object; o.fitted == nil || o.fittedTo != l.width {
+			o.fitted, o.fittedTo = new(p.legend.Token(o.key).Fit(diagram.SmallToken, l.width)), l.width
+		}
+		t = *l.object.fitted
 	}
 	t.Ink, t.Count = l.object.owner.ink(), l.n
 	t.IsKey, t.Request, t.Failed = has(asKey), has(asRequest), has(asFailed)

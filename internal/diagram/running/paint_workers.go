@@ -44,6 +44,9 @@ func (p *painter) showWorkers() {
 			continue
 		}
 		p.showHeld(w.key, i)
+		if t := p.legOf(w.key); t != nil && t.to != inBoth {
+			continue // the bar starts when the token arrives
+		}
 		bar, owner := p.workerCard(i).Bar(), w.key.owner
 		width := math.Round(bar.W * share(p.g.eventTime()-w.since, w.takes))
 		p.pass(look{role: roleProgress, n: owner.colour, size: width}, i, pt(bar.X, bar.Y), func(c *draw.Canvas) {

@@ -124,7 +124,7 @@ func (g *Graph) get(b *beat) {
 	since, takes := time.Duration(b.At), b.takes
 	if b.trip != nil {
 		q.gets = append(q.gets[max(0, len(q.gets)-maxSliding):], b.trip)
-		travel := b.trip.end - b.at // the bar starts when the token arrives
+		travel := b.trip.end - b.at
 		since, takes = since+travel, takes-travel
 	}
 	q.hand(b.worker, worker{key: o, since: since, takes: takes})

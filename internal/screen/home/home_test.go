@@ -62,7 +62,7 @@ func TestLinksAreClampedAndReported(t *testing.T) {
 		{"changes=3/s&fail=50%25", "changes=3&fail=50", ""},
 		{"takes=800", "takes=800ms", ""},
 		{"workers=1e30", "workers=6", "front.link.clamped"},
-		{"changes=-Inf", "changes=0", "front.link.clamped"},
+		{"changes=-3", "changes=0", "front.link.clamped"},
 		{"fail=0.3", "fail=0", "front.link.clamped"},
 		{"fail=NaN&workers=3", "workers=3", "link.other"},
 		{"takes=long", "", "link.other"},

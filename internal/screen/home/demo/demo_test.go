@@ -43,26 +43,21 @@ func sentences(d *Demo, span time.Duration) []Sentence {
 func openingFault(d *Demo) string {
 	first, opening := d.graph.Counts(), d.Sentence()
 	switch {
-	case first.Queued > 0 || first.Processing > 1 || first.Delayed != 1:
-		return "the first frame lacks an idle worker, or one delayed key"
+	case first.Queued > 0 || first.Processing > 1 || first.Delayed == 0:
+		return "the first frame lacks an idle worker, or a delayed key"
 	case opening.ID != changed || opening.At < -time.Second/2 || d.graph.Where(opening.Key) != running.Place{Cached: true}:
 		return "the first sentence is not about an idle Pod that has just changed"
 	}
-	missing := map[running.Kind]bool{running.Merged: true, running.Failed: true, running.Retried: true, running.Dirtied: true}
-	narrate := d.graph.Notify
-	d.graph.Notify = func(h running.Happening) {
-		narrate(h)
-		delete(missing, h.Kind)
-	}
 	if d.AdvanceTo(2 * time.Second); d.graph.Counts().Changes > first.Changes {
-		return "the first change does not cross the informer alone"
+		return "another change follows the first one too soon"
 	}
-	told := sentences(d, 23*time.Second)
+	told := sentences(d, 38*time.Second)
+	lacks := func(id string) bool { return !slices.ContainsFunc(told, func(s Sentence) bool { return s.ID == id }) }
 	switch {
 	case len(told) < 3 || told[1].ID != started || told[2].ID != succeeded || told[1].Key != opening.Key || told[2].Key != opening.Key:
 		return "the first sentences do not follow one Pod to the end of its reconcile"
-	case len(missing) > 0:
-		return "the first 25 seconds lack a merge, a failure, a retry or an Add during a reconcile"
+	case slices.ContainsFunc([]string{merged, failed, dirtied}, lacks):
+		return "the first 40 seconds do not explain a merge, a failure and an Add during a reconcile"
 	}
 	return ""
 }

@@ -15,6 +15,8 @@ const (
 	glanceTime = 1200 * time.Millisecond
 	// The narrator turns to another key only if that key stays for restTime.
 	restTime = 2 * time.Second
+	// After storyTime, a key that is always busy gives way to the others.
+	storyTime = 8 * time.Second
 
 	// A sentence has to wait longer if it is minor, or is one of the last few.
 	minorWait       = 1500 * time.Millisecond
@@ -27,6 +29,7 @@ type narrator struct {
 	keys       map[string]*history
 	current    Sentence
 	since      time.Duration // when current appeared
+	keySince   time.Duration // when the sentences turned to its key
 	outdatedAt time.Duration // when its key moved on, or never
 	recent     []string      // the IDs of the last sentences
 
@@ -42,7 +45,7 @@ type click struct {
 	ahead int          // earlier changes of the key that have not reached the workqueue
 }
 
-func newNarrator() narrator { return narrator{keys: map[string]*history{}} }
+func newNarrator() narrator { return narrator{keys: map[string]*history{}, outdatedAt: never} }
 
 func (n *narrator) history(key string) *history {
 	if n.keys[key] == nil {
@@ -78,26 +81,41 @@ func (n *narrator) observe(h running.Happening) {
 	case awaitsClick, awaitsChange: // the change is still on its way
 	case h.Kind == running.Cached: // there is no time to read about the cache before the Add
 	case !isInInformer && (h.Key == n.current.Key || focus != ""):
-		n.keepUp(s, h.Stays)
+		n.keepUp(s, h)
 	case h.Stays >= restTime && n.isDue(s):
 		n.show(s, s.At)
 	}
 }
 
-// keepUp replaces a sentence whose key has moved on. It skips events for at most glanceTime.
-func (n *narrator) keepUp(s Sentence, stays time.Duration) {
+// keepUp replaces a sentence whose key has moved on. It skips events for at most glanceTime, and never the end of
+// a reconcile.
+func (n *narrator) keepUp(s Sentence, h running.Happening) {
+	awaitsAdd := n.current.ID == changed || n.current.ID == clicked
+	if h.Kind == running.Merged && s.At-n.since < glanceTime && !awaitsAdd {
+		return // a merge moves nothing, so the current sentence is still true
+	}
 	n.outdatedAt = min(n.outdatedAt, s.At)
-	if s.At+stays-n.outdatedAt >= glanceTime {
+	isResult := endsReconcile(h.Kind) || h.Kind == running.Requeued
+	if isResult || s.At+h.Stays-n.outdatedAt >= glanceTime {
 		n.show(s, s.At)
 	}
 }
 
 // isDue reports whether the current sentence has been there long enough to give way to s.
 func (n *narrator) isDue(s Sentence) bool {
-	wait := readingTime
-	if endsStory := n.current.ID == succeeded || n.current.ID == recovered; endsStory {
-		return s.At-n.since >= wait
+	switch {
+	case endsStory(s): // the reader would look for a token that has gone
+		return false
+	case s.Key != n.current.Key && s.At-n.keySince >= storyTime:
+		return s.At-n.since >= restTime
+	case n.outdatedAt != never: // its sequel is about to come
+		return false
+	case endsStory(n.current) && s.Key == n.current.Key:
+		return s.At-n.since >= glanceTime
+	case endsStory(n.current):
+		return s.At-n.since >= restTime
 	}
+	wait := readingTime
 	if topics[s.ID].minor {
 		wait += minorWait
 	}
@@ -106,6 +124,8 @@ func (n *narrator) isDue(s Sentence) bool {
 	}
 	return s.At-n.since >= wait
 }
+
+func endsStory(s Sentence) bool { return s.ID == succeeded || s.ID == recovered }
 
 // advance takes the next event of the clicked key.
 func (c *click) advance(kind running.Kind) {
@@ -128,6 +148,9 @@ func isAdd(k running.Kind) bool {
 func endsReconcile(k running.Kind) bool { return k == running.Succeeded || k == running.Failed }
 
 func (n *narrator) show(s Sentence, at time.Duration) {
+	if s.Key != n.current.Key {
+		n.keySince = at
+	}
 	n.current = s
 	n.since = at
 	n.outdatedAt = never

@@ -139,11 +139,11 @@ func TestSentencesStayAndVary(t *testing.T) {
 	for i, s := range all[1:] {
 		kinds[s.ID] = true
 		stayed := s.At - max(0, all[i].At)
-		least := readingTime
+		least := restTime
 		if s.Key == all[i].Key {
-			least = glanceTime
+			least = glanceTime / 2 // the sentence keeps up with its key
 		}
-		if stayed < least || stayed > 3*readingTime {
+		if stayed < least || stayed > 3*readingTime || s.ID == all[i].ID && s.ID != merged {
 			t.Errorf("%v replaced %v after %v", s, all[i], stayed)
 		}
 	}
@@ -158,11 +158,11 @@ func TestClickedPodHasPriorityUntilItIsReconciled(t *testing.T) {
 		d.Change(key)
 		all := sentences(d, 30*time.Second)
 		end := slices.IndexFunc(all, func(s Sentence) bool {
-			return slices.Contains([]string{succeeded, recovered, failed, failedAgain, failedDelayed}, s.ID)
+			return slices.Contains([]string{succeeded, recovered, failed, failedAgain, failedDelayed, requeued}, s.ID)
 		})
 		other := slices.IndexFunc(all, func(s Sentence) bool { return s.Key != key })
 		opensWithTheClick := all[0].ID == clicked && (all[1].At-running.Lag).Abs() < longestTravel+glanceTime
-		if !opensWithTheClick || end < 2 || other <= end {
+		if !opensWithTheClick || end < 1 || other <= end {
 			t.Errorf("%s: %v", key, all)
 		}
 	}

@@ -20,6 +20,10 @@ const (
 	// minGap separates automatic changes, so that their tokens do not overlap.
 	minGap = 220 * time.Millisecond
 
+	// The warm-up ends with a lull, so that the first frame has one change to follow.
+	lull        = 5 * time.Second
+	firstChange = warmUp - 100*time.Millisecond
+
 	// keptEvents covers more than running.Lag at any settings.
 	keptEvents = 2048
 
@@ -107,7 +111,11 @@ func (w *world) nextChange() time.Duration {
 		return never
 	}
 	gap := minGap + (time.Hour/perHour-minGap)*w.gapPercent/100
-	return max(w.now(), w.lastChange+gap.Round(tick))
+	at := max(w.now(), w.lastChange+gap.Round(tick))
+	if at > firstChange-lull && at < firstChange {
+		return firstChange
+	}
+	return at
 }
 
 func (w *world) advanceTo(t time.Duration) {
