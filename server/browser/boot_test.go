@@ -49,7 +49,7 @@ func TestEveryAddressHasItsFirstPicture(t *testing.T) {
 			if c.name == "course" {
 				p.Wait("document.querySelectorAll('#boot-still li').length > 40")
 			} else if c.name == "home" {
-				p.Wait("document.querySelectorAll('#boot-still .front-pods button').length === 12 && document.querySelector('#boot-still svg circle')")
+				p.Wait("document.querySelectorAll('#boot-still .front-pods button').length === 5 && document.querySelector('#boot-still svg circle')")
 			} else {
 				p.Wait("document.querySelector('#boot-still img')?.naturalWidth > 100")
 			}

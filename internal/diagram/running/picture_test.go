@@ -12,6 +12,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/motiontest"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -260,6 +261,21 @@ func TestShortNamesKeepWhatDiffers(t *testing.T) {
 	for i, want := range []string{"eu-", "us-"} {
 		if got := r.Legend().Token(r.pods[i]).Fit(diagram.SmallToken, 100).Tag; !strings.Contains(got, want) {
 			t.Errorf("%s is shortened to %s", r.pods[i], got)
+		}
+	}
+}
+
+func TestNoWorkerIsBelowTheSettings(t *testing.T) {
+	for _, v := range []View{laptop, view(940, 400, "en", true), view(1318, 436, "en", false), view(960, 420, "en", false)} {
+		r := newRun(t, 1)
+		r.create("web-7d4b9c6f5", 3)
+		_, settings := Slots(v)
+		for workers := 2; workers <= 10; workers++ {
+			r.set(workers, time.Second, 0)
+			r.wait(2 * Lag)
+			if card := motiontest.Zone(r.Frame(v).Shapes, "base:W1"); card.X < settings.Right() {
+				t.Errorf("width %v, %d workers: the card %v is below %v", v.W, workers, card, settings)
+			}
 		}
 	}
 }

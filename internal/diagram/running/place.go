@@ -142,16 +142,16 @@ func (p *places) placeWide(v View) {
 
 func (p *places) placeSlots(isLive bool) {
 	s, r := p.server, p.reconcile
-	right := p.processing.X - p.pad
+	right := p.workersFrom - p.pad
 	if isLive {
 		p.serverSlot = between(s.X+8, p.source.Y+24, s.Right()-8, s.Bottom()-8)
-		p.settingsSlot = between(r.X+p.titleInset, r.Bottom()-36, right+40, r.Bottom()-8)
+		p.settingsSlot = between(r.X+p.titleInset, r.Bottom()-36, right, r.Bottom()-8)
 		return
 	}
-	const sliders = 520
+	const titleW, sliders = 112, 520
 	p.serverSlot = between(s.X+13, r.Y+13, s.Right()-13, r.Bottom()-11)
-	spare := max(0, right-r.X-130-sliders) / 2
-	p.settingsSlot = between(r.X+130+spare, r.Y+13, right-spare, r.Bottom()-11)
+	spare := max(0, right-r.X-titleW-sliders) / 2
+	p.settingsSlot = between(r.X+titleW+spare, r.Y+13, right-spare, r.Bottom()-11)
 }
 
 func (p *places) placeCompact(v View) {

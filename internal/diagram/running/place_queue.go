@@ -14,6 +14,7 @@ type queuePlaces struct {
 	retryX, doneX, getX       float64
 	laneY, bothY, getY, heldY float64
 
+	workersFrom float64 // no number of workers reaches further left
 	columnPitch float64
 	levels      []heapLevel
 }
@@ -54,7 +55,8 @@ func (p *places) placeQueue() {
 func (p *places) placeColumns(heapX float64) (left float64) {
 	const narrowestHeap = 84
 	right, columns := p.getX-p.token/2, float64(max(1, p.columns))
-	most := min((right-heapX)*(0.43+0.05*columns), right-heapX-narrowestHeap, (right-heapX)*0.7)
+	p.workersFrom = heapX + max(narrowestHeap, (right-heapX)*0.3)
+	most := min((right-heapX)*(0.43+0.05*columns), right-p.workersFrom)
 	wanted := max(p.nameW+p.pad+2, 2*p.token+p.pad)
 	p.columnPitch = max(1, math.Floor(min(wanted, (most-2)/columns)))
 	return right - min(most, columns*p.columnPitch+p.setLabelW())
@@ -73,7 +75,7 @@ func (p *places) placeHeap() {
 	for depth := range maxHeapDepth {
 		w, h := p.heapArea.W/float64(int(1)<<depth), p.heapArea.Bottom()-y-ringRoom/2
 		size := p.token
-		if h < size || w-ringRoom < min(p.nameW, shortNameW) {
+		if h < size || w-ringRoom < min(p.nameW, shortestNameW) {
 			size = math.Floor(min(dot, w-3, h))
 		}
 		if size < smallest && depth > 0 {
