@@ -14,9 +14,9 @@ func TestTypedValues(t *testing.T) {
 	for name, cases := range map[string]map[string]string{
 		"objects":   {"6,000": "6000", " 6 000 ": "6000", "６０００": "6000", "1e5": "100000", "200001": refused, "1.5": refused, "NaN": refused, "": refused},
 		"workers":   {"200": "200", "0": refused, "-1": refused},
-		"reconcile": {"1.6 s": "1.6s", "350 毫秒": "350ms", "0": "0s", "350": refused, "-1s": refused, "1,5s": refused},
+		"reconcile": {"1.6 s": "1.6s", "350 毫秒": "350ms", "0": "0s", "350": refused, "-1s": refused, "1,5s": "1.5s", "1,500s": refused},
 		"poll":      {"10 minutes": "10m", "1m30s": "90s", "OFF": "off", "0": "off", "999999999h": refused},
-		"qps":       {"-1": "off", "0.5": "0.5", "1,5": refused, "0,500": refused, "Inf": refused},
+		"qps":       {"-1": "off", "0.5": "0.5", "1,5": refused, "0,500": "0.5", "Inf": refused},
 		"failures":  {"5 %": "5", "100": refused},
 		"duration":  {"auto": "auto", "-1ns": refused, "0": refused, "169h": refused},
 		"handler":   {"addratelimited": "AddRateLimited", "AddAfter": refused},

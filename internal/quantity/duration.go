@@ -31,7 +31,7 @@ var units = func() map[string]time.Duration {
 var clock = regexp.MustCompile(`^(\d+):([0-5]\d)(?::([0-5]\d(?:\.\d+)?))?$`)
 
 // Duration reads what time.ParseDuration reads, and also 1 min, 1 hr 30 min, 1分30秒, 2d, 00:01:30 and Go
-// expressions such as 30 * time.Second. Every number but 0 needs a unit. 1:30 is ambiguous.
+// expressions such as 30 * time.Second. Every number but 0 needs a unit. 1:30 and 1,500s are ambiguous.
 func Duration(text string) (time.Duration, error) {
 	if d, err := time.ParseDuration(text); err == nil {
 		return d, nil
@@ -50,7 +50,7 @@ func Duration(text string) (time.Duration, error) {
 	if unit, isHalf := strings.CutPrefix(text, "半"); isHalf && units[unit] != 0 {
 		return units[unit] / 2, nil
 	}
-	return sumOfUnits(text)
+	return sumOfUnits(arabic(text))
 }
 
 // DurationIn is like Duration, but also reads a bare number as a multiple of unit. Prometheus reports seconds.
@@ -58,6 +58,9 @@ func DurationIn(text string, unit time.Duration) (time.Duration, error) {
 	_, unsigned := cutSign(tidy(text))
 	if _, suffix := cutDigits(unsigned); suffix != "" {
 		return Duration(text)
+	}
+	if _, err := readAmount(unsigned, unit); Ambiguous(err) != nil {
+		return 0, err
 	}
 	n, err := Decimal(text)
 	if err != nil {
@@ -80,7 +83,7 @@ func sumOfUnits(text string) (time.Duration, error) {
 		if !known || unit >= previous {
 			return 0, ErrSyntax
 		}
-		n, err := readDigits(digits, "")
+		n, err := readAmount(digits, unit)
 		if err != nil {
 			return 0, err
 		}
@@ -91,6 +94,24 @@ func sumOfUnits(text string) (time.Duration, error) {
 		}
 		text = strings.TrimPrefix(strings.TrimSpace(text), "and ")
 	}
+}
+
+// oneComma matches a number whose comma can be a decimal comma.
+var oneComma = regexp.MustCompile(`^([1-9]\d{0,2}),(\d{1,3})$`)
+
+// readAmount reads the number before a unit. Unlike a count, it often has a fraction.
+func readAmount(digits string, unit time.Duration) (float64, error) {
+	parts := oneComma.FindStringSubmatch(digits)
+	isRoundThousands := unit < time.Second && strings.HasSuffix(digits, ",000")
+	if parts == nil || isRoundThousands {
+		return readDigits(digits, "")
+	}
+	decimal := parts[1] + "." + parts[2]
+	if !thousands.MatchString(digits) {
+		return readDigits(decimal, "")
+	}
+	decimal = strings.TrimSuffix(strings.TrimRight(decimal, "0"), ".")
+	return 0, &AmbiguousError{Text: digits, Readings: [2]string{decimal, parts[1] + parts[2]}}
 }
 
 func nanoseconds(n float64) (time.Duration, error) {

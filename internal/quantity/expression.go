@@ -17,23 +17,35 @@ type operand struct {
 	isFloat bool // Go truncates the quotient of other operands
 }
 
-// expression evaluates a constant Go expression in lower case.
+// expression evaluates a constant Go expression. Names from package time are in lower case.
 type expression struct {
 	rest    string
 	invalid bool
 }
 
-// goDuration reads an expression such as time.minute + 30*time.second. It can end in the comma of a struct field.
+// goDuration reads an expression such as time.minute + 30*time.second.
 func goDuration(text string) (time.Duration, error) {
+	n, err := evaluate(text, 1)
+	if err != nil {
+		return 0, err
+	}
+	return nanoseconds(n)
+}
+
+// evaluate returns the value of an expression with a given power of time. It can end in the comma of a struct field.
+func evaluate(text string, power int) (float64, error) {
 	if len(text) > maxExpression {
 		return 0, ErrSyntax
 	}
 	e := expression{rest: strings.TrimSuffix(text, ",")}
 	result := e.sum()
-	if e.invalid || e.rest != "" || result.power != 1 {
+	if e.invalid || e.rest != "" || result.power != power {
 		return 0, ErrSyntax
 	}
-	return nanoseconds(result.value)
+	if math.IsNaN(result.value) || math.IsInf(result.value, 0) {
+		return 0, ErrRange
+	}
+	return result.value, nil
 }
 
 func (e *expression) take(prefix string) (found bool) {
@@ -80,10 +92,12 @@ func (e *expression) factor() operand {
 		negated := e.factor()
 		negated.value = -negated.value
 		return negated
-	case e.take("("), e.take("time.duration("), e.take("float64("):
+	case e.take("("), e.take("time.duration("):
 		inner := e.sum()
 		e.invalid = e.invalid || !e.take(")")
 		return inner
+	case conversion.MatchString(e.rest):
+		return e.converted()
 	case e.take("time."):
 		rest := strings.TrimLeftFunc(e.rest, unicode.IsLetter)
 		unit, known := units[strings.TrimSuffix(e.rest, rest)]
@@ -92,6 +106,17 @@ func (e *expression) factor() operand {
 	}
 	digits, rest := cutDigits(e.rest)
 	n, err := readDigits(digits, "")
-	e.rest, e.invalid = rest, e.invalid || err != nil
+	e.rest, e.invalid = rest, e.invalid || err != nil || strings.Contains(digits, ",")
 	return operand{value: n, isFloat: strings.ContainsAny(digits, ".e")}
+}
+
+// converted reads a conversion such as float32(50). Like Go, it refuses to make an integer of a fraction.
+func (e *expression) converted() operand {
+	name := conversion.FindStringSubmatch(e.rest)[1]
+	e.take(name)
+	inner := e.factor()
+	inner.isFloat = !strings.Contains(name, "int")
+	losesFraction := !inner.isFloat && inner.value != math.Trunc(inner.value)
+	e.invalid = e.invalid || losesFraction
+	return inner
 }

@@ -23,6 +23,7 @@ var (
 	thousands     = regexp.MustCompile(`^[1-9]\d*([,' ]\d\d\d)+(\.\d*)?$`)
 	dotThousands  = regexp.MustCompile(`^[1-9]\d?\d?(\.\d\d\d)+$`)
 	decimalComma  = regexp.MustCompile(`^\d+,\d+$`)
+	conversion    = regexp.MustCompile(`^(u?int(?:8|16|32|64)?|float32|float64|rate\.Limit)\(`)
 	separators    = strings.NewReplacer(",", "", "'", "", " ", "")
 	perUnit       = regexp.MustCompile(`(?i)^(.+?) ?(?:req|requests?|ops|次|个)? ?(?:/|per |每) ?(.+)$`)
 	perSecond     = regexp.MustCompile(`(?i) ?[qr]ps$`)
@@ -121,9 +122,12 @@ func checkDot(text string) error {
 	return &AmbiguousError{Text: text, Readings: [2]string{fraction, strings.Replace(text, ".", "", 1)}}
 }
 
-// number reads a tidy text that has a sign, digits and one of the exponents.
+// number reads a tidy text that has a sign, digits and one of the exponents, or a Go conversion.
 func number(text string) (float64, error) {
-	sign, text := cutSign(text)
+	if conversion.MatchString(text) {
+		return evaluate(text, 0)
+	}
+	sign, text := cutSign(arabic(text))
 	digits, suffix := cutDigits(text)
 	exponent, known := exponents[suffix]
 	if !known {
@@ -146,6 +150,8 @@ func readDigits(digits, exponent string) (float64, error) {
 		digits = separators.Replace(digits)
 	case strings.Count(digits, ".") > 1 && dotThousands.MatchString(digits):
 		digits = strings.ReplaceAll(digits, ".", "")
+	case strings.HasPrefix(digits, "0,"): // no group of thousands follows a zero
+		digits = strings.Replace(digits, ",", ".", 1)
 	case decimalComma.MatchString(digits):
 		whole, fraction, _ := strings.Cut(digits, ",")
 		return 0, &AmbiguousError{Text: digits, Readings: [2]string{whole + "." + fraction, strings.TrimLeft(whole, "0") + fraction}}
