@@ -4,10 +4,12 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/internal/load/answer"
 )
 
 var seeds = flag.Uint64("loads", 100, "the number of random loads in each test of the advice and the notices")
@@ -151,5 +153,56 @@ func TestKeysInBackoffDoNotStarveBehindTheClientLimit(t *testing.T) {
 	r := load.Simulate(asked(t, "outage objects=51 workers=52 reconcile=501ms handler=AddRateLimited poll=3s calls=2.5 qps=14 burst=350"))
 	if r.IsStarving || r.Unfinished > 0 {
 		t.Errorf("starving is %v, and %d objects are unfinished", r.IsStarving, r.Unfinished)
+	}
+}
+
+func TestRetryTimingRatesNoFix(t *testing.T) {
+	byChance := 0
+	for minutes := 22; minutes < 42; minutes++ {
+		for _, variant := range []string{"queue=priority", "queue=client-go", "change-at=1s"} {
+			spec := fmt.Sprintf("outage objects=150 outage=%dm %s", minutes, variant)
+			for _, trial := range studied(asked(t, spec)).Trials {
+				switch {
+				case trial.Effect == load.Chance:
+					byChance++
+				case trial.Name == load.ShorterBackoff && trial.Effect == load.Helps:
+				case trial.Name == load.ShorterBackoff, trial.Effect != load.NoEffect:
+					t.Errorf("%s: %s is rated %s", spec, trial.Name, trial.Effect)
+				}
+			}
+		}
+	}
+	if byChance == 0 {
+		t.Error("no fix depends on timing")
+	}
+}
+
+func TestASlowKeyPollsLessOften(t *testing.T) {
+	study := studied(asked(t, "slow-keys objects=300 workers=4 reconcile=0 slow-every=10 slow-reconcile=1m poll=2m"))
+	if busy, suggested := study.Settings.PollWorkers(), study.Limit.Settings.Workers; busy != 10 || suggested != 13 {
+		t.Errorf("%v workers are busy and %d are suggested, want 10 and 13", busy, suggested)
+	}
+	if got := answer.Of(english, study); got.Backlog != "The queue never drains." || got.Cut != "" {
+		t.Errorf("the headline is %q", got.Headline(english))
+	}
+}
+
+func TestAControllerThatKeepsUpNeedsNoFix(t *testing.T) {
+	for _, trial := range studied(asked(t, "polling objects=18 reconcile=100ms poll=5m")).Trials {
+		if about := answer.About(english, trial); trial.Effect == load.Helps || strings.Contains(about, "0.0") {
+			t.Errorf("%s is rated %s: %s", trial.Name, trial.Effect, about)
+		}
+	}
+}
+
+func TestAFixSaysThatItRemovesTheBucket(t *testing.T) {
+	for limiter, want := range map[string]bool{"default": true, "bucket": false, "backoff": false} {
+		study := studied(asked(t, "restart objects=500 handler=AddRateLimited limiter="+limiter))
+		trial := study.Trial(load.UsePriority)
+		for _, got := range []string{answer.TrialRow(english, trial).Label, answer.Caveat(english, study, trial)} {
+			if strings.Contains(got, "bucket") != want {
+				t.Errorf("limiter %s: got %q", limiter, got)
+			}
+		}
 	}
 }

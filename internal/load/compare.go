@@ -11,6 +11,7 @@ const (
 	Mixed    Effect = "mixed" // one is shorter and the other is longer
 	NoEffect Effect = "none"
 	Unknown  Effect = "unknown" // a run ended too early
+	Chance   Effect = "chance"  // the result depends on where in a backoff the outage ends
 	Hurts    Effect = "hurts"
 )
 
@@ -45,6 +46,16 @@ const (
 	noticeable  = time.Second
 	significant = 1.2
 )
+
+// Short is a time that users do not complain about, so it needs no fix.
+const Short = 2 * time.Second
+
+// KeepsUp reports whether the change and every backlog were finished within a Short time.
+func (r *Result) KeepsUp() bool {
+	backlog := r.LongestBacklog()
+	isOpen := r.IsEndless || r.Finish.IsLowerBound || backlog.IsLowerBound
+	return !isOpen && max(r.Finish.Time, backlog.Time) <= Short
+}
 
 // gain returns how many times shorter after is than before. It is 1 if they do not differ, or if nobody can tell.
 func gain(before, after Measure) (factor float64, isKnown bool) {
@@ -106,13 +117,25 @@ func finishGain(before, after *Result) (factor float64, isKnown bool) {
 	return gain(before.Finish, after.Finish)
 }
 
-// compare returns the effect of a fix, and a score that is higher for a better one.
-func compare(before, after *Result) (effect Effect, score float64) {
+// gains has the result of [gain] for each time that rates a fix.
+type gains struct {
+	finish, backlog, firstRound float64
+	isKnown                     bool
+	isByChance                  bool // a factor was left out because it depends on retry timing
+}
+
+func gainsOf(before, after *Result) gains {
 	finish, knowsFinish := finishGain(before, after)
 	backlog, knowsBacklog := backlogGain(before, after)
 	firstRound, _ := gain(before.FirstRound(), after.FirstRound())
-	isBetter := max(finish, backlog) > 1
-	isWorse := min(finish, backlog, firstRound) < 1
+	return gains{finish: finish, backlog: backlog, firstRound: firstRound, isKnown: knowsFinish && knowsBacklog}
+}
+
+// compare returns the effect of a fix, and a score that is higher for a better one.
+func compare(before, after *Result) (effect Effect, score float64) {
+	g := reliableGains(before, after)
+	isBetter := max(g.finish, g.backlog) > 1 && !before.KeepsUp()
+	isWorse := min(g.finish, g.backlog, g.firstRound) < 1
 	switch {
 	case isBetter && isWorse:
 		effect = Mixed
@@ -120,10 +143,12 @@ func compare(before, after *Result) (effect Effect, score float64) {
 		effect = Helps
 	case isWorse:
 		effect = Hurts
-	case knowsFinish && knowsBacklog:
+	case g.isKnown && g.isByChance:
+		effect = Chance
+	case g.isKnown:
 		effect = NoEffect
 	default:
 		effect = Unknown
 	}
-	return effect, finish * backlog
+	return effect, g.finish * g.backlog
 }

@@ -7,12 +7,17 @@ import "time"
 // attempts returns the mean number of reconciles for each success.
 func (s *Settings) attempts() float64 { return 100 / (100 - s.Failures) }
 
+// slowKeys returns the number of objects whose reconciles take SlowWork.
+func (s *Settings) slowKeys() int {
+	if s.SlowEvery == 0 {
+		return 0
+	}
+	return (s.Objects + s.SlowEvery - 1) / s.SlowEvery
+}
+
 // workSeconds returns the time that one worker needs to reconcile every object once, without a client limit.
 func (s *Settings) workSeconds() float64 {
-	slow := 0
-	if s.SlowEvery > 0 {
-		slow = (s.Objects + s.SlowEvery - 1) / s.SlowEvery
-	}
+	slow := s.slowKeys()
 	return s.attempts() * (float64(s.Objects-slow)*s.Work.Seconds() + float64(slow)*s.SlowWork.Seconds())
 }
 
@@ -67,13 +72,29 @@ func (s *Settings) IsMarginal() bool {
 	hasTwoPeriods := s.Poll > 0 && s.Resync > 0
 	hasDelays := s.UsesLimiter()
 	isUneven := hasTwoPeriods || hasDelays || s.SlowEvery > 0
-	return isUneven && !s.isLight() && s.round() < 2*rest
+	isOverloaded := s.Poll > 0 && !hasDelays && s.PollWorkers() > 2*float64(s.Workers)
+	return isUneven && !isOverloaded && !s.isLight() && s.round() < 2*rest
 }
 
 // PollWorkers returns the number of workers that the polls keep busy if no key waits. Poll must not be 0.
 func (s *Settings) PollWorkers() float64 {
-	work := s.workSeconds()
-	return work / (s.Poll.Seconds() + work/float64(s.Objects))
+	busy := func(keys int, reconcile time.Duration) float64 {
+		work := s.attempts() * reconcile.Seconds()
+		return float64(keys) * work / (s.Poll.Seconds() + work) // the interval starts when the key's reconcile ends
+	}
+	slow := s.slowKeys()
+	return busy(s.Objects-slow, s.Work) + busy(slow, s.SlowWork)
+}
+
+// steadyWorkers returns the number of workers that polls and resyncs together keep busy.
+func (s *Settings) steadyWorkers() (workers float64) {
+	if s.Poll > 0 {
+		workers = s.PollWorkers()
+	}
+	if s.Resync > 0 {
+		workers += s.workSeconds() / s.Resync.Seconds()
+	}
+	return workers
 }
 
 // HasTimeForPolls reports whether a round of all objects fits into the poll interval.

@@ -75,8 +75,8 @@ var fixes = []fix{
 func addWorkers(s *Settings) {
 	workers := float64(max(4*s.Workers, 10))
 	if s.period() > 0 {
-		needed := math.Ceil(margin * s.workSeconds() * s.roundsPerSecond())
-		if needed > margin*float64(s.Workers) && s.Resync == 0 {
+		needed := math.Ceil(margin * s.steadyWorkers())
+		if needed > float64(s.Workers) && s.Resync == 0 {
 			workers = float64(max(2*s.Workers, 10)) // polls spread out by themselves
 		}
 		workers = max(workers, needed)

@@ -13,12 +13,15 @@ type Typed map[string]string
 // Notice says that settings have no effect, or may not mean what the user expects. It never stops a run.
 type Notice struct {
 	Fields []string
-	// IsUnused is true if the fields have no effect.
+	// IsUnused is true if the fields have no effect on this run.
 	IsUnused bool
 
 	key  string
 	args []string
 }
+
+// unreachedLimits has the reasons about a limit that is in force, and that a fix can therefore reach.
+var unreachedLimits = []string{"load.unused.not-throttled", "load.unused.short-backoff", "load.unused.full-bucket"}
 
 // Say returns the notice as sentences that name the fields as a file does.
 func (n Notice) Say(t Text) string { return n.say(t, func(field string) string { return field }) }
@@ -37,6 +40,9 @@ func (n Notice) say(t Text, label func(field string) string) string {
 	message := t(n.key, append([]string{"name", name, "change-at", label("change-at")}, n.args...)...)
 	if !n.IsUnused {
 		return message
+	}
+	if slices.Contains(unreachedLimits, n.key) {
+		return t("load.unreached", "name", name, "why", message)
 	}
 	return t("load.unused", "n", Count(len(names)), "name", name, "why", message)
 }

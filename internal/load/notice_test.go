@@ -28,7 +28,7 @@ func TestNotices(t *testing.T) {
 		"poll=1s calls=1 qps=1":                    "",
 		"qps=5 burst=10":                           `"qps", "burst" have no effect, because a reconcile makes no API calls`,
 		"calls=2":                                  `"calls" has no effect, because the client has no QPS limit`,
-		"calls=1 qps=1000":                         "no call had to wait",
+		"calls=1 qps=1000":                         `does not reach the limit set by "calls", "qps": no call had to wait`,
 		"qps=0":                                    "0 means 5",
 		"calls=1 qps=1.000":                        `"qps" is read as 1. If "1.000" means 1000`,
 		"start=restart":                            "controller-runtime's default is the priority queue",

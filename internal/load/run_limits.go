@@ -9,6 +9,9 @@ type usage struct {
 	hasResynced, hasPolled          bool
 	hasOutageError, hasRandomError  bool
 	hasEmptiedBucket, hasMaxBackoff bool
+
+	// The longest backoff during the outage, of the first objects and of those with an unfinished change.
+	outageBackoff, changeBackoff time.Duration
 }
 
 // steadyWaits sums the waits in the queue and for both token buckets, after the first round.
@@ -34,6 +37,9 @@ func (r *Run) limiterDelay(key int) time.Duration {
 	if backoff == r.settings.MaxDelay {
 		r.result.used.hasMaxBackoff = true
 	}
+	if r.now < r.settings.Outage {
+		r.noteOutageBackoff(key, backoff)
+	}
 	if r.bucket == nil {
 		return backoff
 	}
@@ -44,4 +50,15 @@ func (r *Run) limiterDelay(key int) time.Duration {
 		r.bucketEmptyUntil = r.now + min(wait, MaxDuration)
 	}
 	return max(backoff, wait)
+}
+
+// noteOutageBackoff records a backoff that starts during the outage.
+func (r *Run) noteOutageBackoff(key int, backoff time.Duration) {
+	used := &r.result.used
+	if key < r.settings.Objects {
+		used.outageBackoff = max(used.outageBackoff, backoff)
+	}
+	if r.objects[key].isApplying {
+		used.changeBackoff = max(used.changeBackoff, backoff)
+	}
 }

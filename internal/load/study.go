@@ -11,6 +11,10 @@ type Trial struct {
 	Settings Settings // the study's, with the fix
 	Result   *Result
 	Effect   Effect
+	// IsByChance is true if Effect leaves out a time that depends on retry timing.
+	IsByChance bool
+	// DropsBucket is true if the fix also removes a token bucket for which keys waited.
+	DropsBucket bool
 
 	raisesLimit bool
 	score       float64
@@ -59,6 +63,8 @@ func (s *Study) Advance(budget int) bool {
 		trial := s.planned[s.finished-1]
 		trial.Result = s.run.Result()
 		trial.Effect, trial.score = compare(s.Base, trial.Result)
+		trial.IsByChance = reliableGains(s.Base, trial.Result).isByChance
+		trial.DropsBucket = s.Base.used.hasEmptiedBucket && !trial.Settings.HasBucket()
 	}
 	s.run = nil
 	if s.finished < len(s.planned) {
@@ -145,12 +151,12 @@ func (s *Study) namesLimit(trial *Trial) bool {
 	return s.Limit == nil || trial.Name != WorkersAndQPS && trial.score > s.Limit.score
 }
 
-// HasTestedLimits reports whether each trial that raises a limit ran long enough to show its effect.
+// HasTestedLimits reports whether each trial that raises a limit has shown its effect.
 func (s *Study) HasTestedLimits() bool {
-	return !slices.ContainsFunc(s.Trials, func(t *Trial) bool { return t.raisesLimit && t.Effect == Unknown })
+	return !slices.ContainsFunc(s.Trials, func(t *Trial) bool { return t.raisesLimit && (t.Effect == Unknown || t.Effect == Chance) })
 }
 
-var effectOrder = map[Effect]int{Helps: 0, Mixed: 1, NoEffect: 2, Unknown: 3, Hurts: 4}
+var effectOrder = map[Effect]int{Helps: 0, Mixed: 1, NoEffect: 2, Chance: 3, Unknown: 4, Hurts: 5}
 
 func (s *Study) precedes(a, b *Trial) bool {
 	switch {

@@ -2,8 +2,6 @@
 package answer
 
 import (
-	"time"
-
 	"github.com/informerscope/informerscope/internal/load"
 )
 
@@ -29,15 +27,12 @@ func Of(t load.Text, study *load.Study) Answer {
 	}
 }
 
-// short is a time that users do not complain about.
-const short = 2 * time.Second
-
 func isWaitShort(r *load.Result) bool {
-	return r.Change.Wait <= short && !r.Finish.IsLowerBound && !isLate(r)
+	return r.Change.Wait <= load.Short && !r.Finish.IsLowerBound && !isLate(r)
 }
 
 // isLate reports whether the wait alone would hide how long the change takes.
-func isLate(r *load.Result) bool { return r.FinishesLate() && r.Finish.Time > short }
+func isLate(r *load.Result) bool { return r.FinishesLate() && r.Finish.Time > load.Short }
 
 // missedResync says that a run ended before its first resync, or returns "".
 func missedResync(t load.Text, r *load.Result) string {
@@ -175,7 +170,7 @@ func limit(t load.Text, study *load.Study) string {
 	}
 	r := study.Base
 	isComplete := CutOf(t, r) == ""
-	keepsUp := isComplete && !r.IsEndless && max(r.Finish.Time, r.LongestBacklog().Time) <= short
+	keepsUp := isComplete && r.KeepsUp()
 	switch {
 	case keepsUp && keepsUpWithPolls(r): // the sentence about the backlog says so
 		return ""

@@ -23,6 +23,9 @@ func TrialRow(t load.Text, trial *load.Trial) Row {
 	label := t("load.fix."+trial.Name,
 		"workers", load.Count(s.Workers), "qps", value(s, "qps"), "burst", value(s, "burst"), "rate", value(s, "bucket-qps"),
 		"calls", rounded(s.Calls), "delay", load.Span(t, s.MaxDelay), "poll", load.Span(t, s.Poll))
+	if trial.Name == load.UsePriority && trial.DropsBucket {
+		label = t("load.fix.priority.no-bucket")
+	}
 	r := row(t, label, trial.Result)
 	r.Effect = t("load.effect." + string(trial.Effect))
 	return r
@@ -33,7 +36,7 @@ func About(t load.Text, trial *load.Trial) string {
 	s := &trial.Settings
 	note := ""
 	switch {
-	case trial.Name == load.MoreWorkers && s.Poll > 0:
+	case trial.Name == load.MoreWorkers && s.Poll > 0 && s.PollWorkers() >= 0.5:
 		note = t("load.fix.workers.polls", "n", strconv.FormatFloat(s.PollWorkers(), 'f', 1, 64))
 	case trial.Name == load.UsePriority && s.Poll > 0 && s.PollPriority == load.KeptPriority:
 		note = t("load.fix.priority.polls")
@@ -50,7 +53,14 @@ func Caveat(t load.Text, study *load.Study, trial *load.Trial) string {
 			moved = Join(t, moved, missedResync(t, trial.Result))
 		}
 	}
-	return Join(t, moved, CutOf(t, trial.Result))
+	sentences := []string{moved}
+	if trial.DropsBucket {
+		sentences = append(sentences, t("load.fix.no-bucket"))
+	}
+	if trial.IsByChance {
+		sentences = append(sentences, t("load.fix.chance"))
+	}
+	return Join(t, append(sentences, CutOf(t, trial.Result))...)
 }
 
 func row(t load.Text, label string, result *load.Result) Row {
