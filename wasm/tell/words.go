@@ -9,6 +9,9 @@ import (
 // dot stands between parts of a line. Where the line breaks, it goes along with what follows.
 const dot = " ·\u00a0"
 
+// fewMilliseconds is the time below which a fraction of a millisecond matters.
+const fewMilliseconds = 20 * time.Millisecond
+
 // Wait prints a wait as people say it: 10ms, 9.6s, 2m, 16m40s.
 func Wait(d time.Duration) string {
 	switch {
@@ -16,8 +19,10 @@ func Wait(d time.Duration) string {
 		d = d.Round(time.Second)
 	case d >= time.Second:
 		d = d.Round(10 * time.Millisecond)
-	case d >= time.Millisecond:
+	case d >= fewMilliseconds:
 		d = d.Round(time.Millisecond)
+	case d >= time.Millisecond:
+		d = d.Round(10 * time.Microsecond)
 	}
 	text := d.String()
 	for _, empty := range []string{"m0s", "h0m"} {
@@ -35,7 +40,10 @@ func Tenths(ns int64) string {
 
 // Seconds prints a moment: 72.3 s.
 func Seconds(ns int64) string {
-	return strconv.FormatFloat(float64(ns/1e6)/1e3, 'f', -1, 64) + " s"
+	if time.Duration(ns) >= fewMilliseconds {
+		ns -= ns % 1e6
+	}
+	return strconv.FormatFloat(float64(ns)/1e9, 'f', -1, 64) + " s"
 }
 
 // Clock prints a moment as the stage does: 72.3 s, 21m51s.

@@ -6,7 +6,7 @@ import (
 )
 
 func TestTimesAreSaidAsPeopleDo(t *testing.T) {
-	for d, want := range map[time.Duration]string{0: "0s", 5 * time.Nanosecond: "5ns", 1500 * time.Microsecond: "2ms", 10 * time.Millisecond: "10ms", 9604 * time.Millisecond: "9.6s",
+	for d, want := range map[time.Duration]string{0: "0s", 5 * time.Nanosecond: "5ns", 1500 * time.Microsecond: "1.5ms", 10 * time.Millisecond: "10ms", 9604 * time.Millisecond: "9.6s",
 		2 * time.Minute: "2m", time.Hour: "1h", time.Hour + time.Second: "1h0m1s", 1000 * time.Second: "16m40s", 100*time.Second + 400*time.Millisecond: "1m40s", 99*time.Second + 996*time.Millisecond: "1m40s"} {
 		if got := Wait(d); got != want {
 			t.Errorf("Wait(%v) = %q, want %q", d, got, want)
@@ -17,7 +17,7 @@ func TestTimesAreSaidAsPeopleDo(t *testing.T) {
 			t.Errorf("Tenths(%d) = %q, want %q", ns, got, want)
 		}
 	}
-	for ns, want := range map[int64]string{0: "0 s", 5e6: "0.005 s", 72.3e9: "72.3 s", 99.9994e9: "99.999 s", 100e9: "1m40s", 1311.4e9: "21m51s"} {
+	for ns, want := range map[int64]string{0: "0 s", 2e5: "0.0002 s", 1.5e6: "0.0015 s", 5e6: "0.005 s", 72.3e9: "72.3 s", 99.9994e9: "99.999 s", 100e9: "1m40s", 1311.4e9: "21m51s"} {
 		if got := Clock(ns); got != want {
 			t.Errorf("Clock(%d) = %q, want %q", ns, got, want)
 		}

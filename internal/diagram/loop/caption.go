@@ -27,11 +27,16 @@ type fact struct {
 	shortest, longest int64 // of the delays, in ns
 }
 
+// statesCount reports whether the fact's own sentence has the number of its events.
+func (f fact) statesCount() bool {
+	return f.message == "reconciles" || f.message == "delayed.range" || f.message == "return.errors"
+}
+
 // Caption says what the current step did: the outcome of its reconciles, or else its first event and its most
 // important ones. The sentences are in order, with the most important in bold.
 // It returns "" if nothing is worth mentioning.
 func Caption(m Moment, lang string) string {
-	l, facts := language(lang), changesFirst(m.facts())
+	l, facts := language(lang), changesFirst(failuresFirst(m.facts()))
 	if len(facts) == 0 {
 		return ""
 	}
@@ -61,7 +66,7 @@ func (m *Moment) compose(l language, facts []fact, all bool) string {
 	var sentences []string
 	for _, f := range facts {
 		sentence, meaning, _ := strings.Cut(m.sentence(l, f), "|")
-		if f.count > 1 && f.message != "reconciles" && f.message != "delayed.range" {
+		if f.count > 1 && !f.statesCount() {
 			sentence += l.count("step.similar", f.count-1)
 		}
 		if sentence += l.say("step.stop"); f.Seq == heaviest.Seq {
@@ -176,7 +181,9 @@ func (m *Moment) classify(e *trace.Event) (message string, weight int) {
 			return "read.blocked", 86
 		}
 	case trace.ReconcileEnd:
-		return classifyResult(e)
+		if message, weight = classifyResult(e); message == "return" && m.followsFailure(e) {
+			return "return.retry", recoveryWeight
+		}
 	default:
 		if message, weight = classifyInformer(e); message == "" {
 			return classifyQueue(e, rec)
@@ -323,6 +330,8 @@ func (m *Moment) sentence(l language, f fact) string {
 		}
 	case trace.HeapAdd, trace.HeapEarlier:
 		wait -= f.At
+	case trace.ReconcileEnd:
+		n = int64(f.count)
 	case trace.QueueGet:
 		if n = int64(f.count); n == 1 {
 			n = int64(m.reconcileOf(component, f.Key).Number)

@@ -12,6 +12,8 @@ import (
 // The weights of a step's outcome, on the scale of classify.
 const (
 	mainOutcomeWeight = 95 // only the end of the simulation weighs more
+	failureWeight     = 91 // some of several reconciles fail
+	recoveryWeight    = 90 // a retry succeeds
 	existenceWeight   = 89 // a controller creates or deletes objects
 	triggerWeight     = 79 // someone else changes them
 	updateWeight      = 78
@@ -103,10 +105,13 @@ func (m *Moment) triggerStart() uint64 {
 func (m *Moment) outcomes() (all []*outcome) {
 	rec := m.System.Recorder()
 	byEdit := map[edit]*outcome{}
+	startsAt := rec.Event(max(m.From+1, rec.Oldest())).At
 	for seq := m.triggerStart(); seq <= min(m.To, rec.Len()); seq++ {
 		e := rec.Event(seq)
 		ed, ok := m.editOf(e)
-		if !ok || ed.author != 0 && seq <= m.From {
+		// A caption that starts with the time that has passed would misdate an earlier edit.
+		isTrigger := ed.author == 0 && e.At >= startsAt
+		if !ok || seq <= m.From && !isTrigger {
 			continue
 		}
 		o := byEdit[ed]
@@ -228,4 +233,43 @@ func changesFirst(facts []fact) []fact {
 	return slices.DeleteFunc(facts, func(f fact) bool {
 		return f.message == "write.noop" || f.message == "deleting" && deleted[f.Key]
 	})
+}
+
+// failuresFirst says that reconciles fail rather than that they start, unless a failed write says so already.
+func failuresFirst(facts []fact) []fact {
+	starts := slices.IndexFunc(facts, func(f fact) bool { return f.message == "reconciles" })
+	if starts < 0 || slices.ContainsFunc(facts, func(f fact) bool { return f.message == "write.failed" }) {
+		return facts
+	}
+	for i, f := range facts {
+		if !isFailure(f.Event) {
+			continue
+		}
+		facts[i].weight = failureWeight
+		facts[starts].weight = unchangedWeight
+		if f.message == "return.error" && f.count > 1 {
+			facts[i].message = "return.errors"
+		}
+	}
+	return facts
+}
+
+// isFailure reports whether an event ends a reconcile with an error or a panic.
+func isFailure(e trace.Event) bool {
+	return e.Op == trace.ReconcileEnd && e.After&(trace.ResultError|trace.ResultTerminal|trace.ResultPanic) != 0
+}
+
+// followsFailure reports whether the simulated reconcile that an event ends is the retry of a failed one.
+func (m *Moment) followsFailure(end *trace.Event) bool {
+	a := m.Analysis
+	if a.Recorded() {
+		return false
+	}
+	key := a.KeyOf(a.ControllerOf(a.Rec.ComponentOf(end.Part)), end.Key)
+	current := &a.Reconciles[a.ReconcileAt(key, analysis.Seq(end.Seq))]
+	if current.Number <= 1 {
+		return false
+	}
+	previous := &a.Reconciles[a.ReconcileAt(key, current.Start-1)]
+	return previous.Error != 0 && previous.RetryAt != 0
 }
