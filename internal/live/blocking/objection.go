@@ -58,6 +58,16 @@ func givesReason(f Fact) bool { return f.Reason != "" || explanation(f) != "" }
 
 func (s State) hasObjection() bool { return s.objection().Kind != "" }
 
+// objector returns a dependent that says why an object waits, if the object itself does not.
+func (n Node) objector() (dependent Node, ok bool) {
+	i := slices.IndexFunc(n.Others, func(other Node) bool { return other.Relation == owned && other.hasObjection() })
+	hasOwnReason := !n.isHeldBack() && n.ownStrength() >= conventions.Reason
+	if i < 0 || hasOwnReason {
+		return Node{}, false
+	}
+	return n.Others[i], true
+}
+
 // objections writes an object's objection, and then the reasons of the objects that it leads to.
 func (p *printer) objections(group []Node, indent int) {
 	n := group[0]

@@ -27,3 +27,14 @@ func TestADependentSaysWhyItsOwnerWaits(t *testing.T) {
 	says(t, "o is ready", object(t, widgets+" Widget o", "", ready), ticket, pool)
 	says(t, "does not say why", object(t, widgets+" Ticket t", managed, condition("Seated", "False")))
 }
+
+func TestTheOverviewQuotesADependent(t *testing.T) {
+	for _, owner := range []Object{
+		object(t, "batch/v1 Job o", "", `"spec":{"suspend":true},`+condition("Suspended", "True")),
+		object(t, widgets+" Widget o", "", condition("Ready", "False")),
+		object(t, "v1 Pod o", "", `"spec":{"schedulingGates":[{"name":"example.com/queue"}]},`+pending),
+	} {
+		ticket := object(t, widgets+" Ticket t "+owner.Ref.Kind+"/o", "", conditionSaying("Seated", "NoSeat", "the pool is shut"))
+		expectParts(t, textOf(snapshotOf(owner, ticket).Overview("", proceed).Lines("en", false)), "the pool is shut")
+	}
+}

@@ -66,6 +66,9 @@ func (v *Overview) printCause(p *printer, number int, cause Cause) {
 	p.link(0, n.Object, explain.Count(number)+". "+p.names(cause.Roots, 1))
 	p.line(1, p.cycle(cause.Cycle))
 	p.line(1, p.rootSummary(cause, n))
+	if dependent, ok := n.objector(); ok {
+		p.objections([]Node{dependent}, 1)
+	}
 	p.bestEvent(n, 1)
 	if len(cause.Waiting) > 0 {
 		waiting := slices.Clone(cause.Waiting)

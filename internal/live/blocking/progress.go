@@ -75,7 +75,7 @@ func (f *follower) isUnderway(n *Node, o Object) bool {
 		return age < f.deadline(n.State, o)
 	}
 	isNew := f.clock().Sub(n.created) < reactionTime || isIgnored && age < reactionTime
-	return isNew && !f.Now().IsZero()
+	return isNew && (!f.Now().IsZero() || n.hasFact(factNoNodeYet))
 }
 
 // lastProgress returns when an object or one of its dependents last advanced.

@@ -22,7 +22,7 @@ func (f *follower) checkScheduler(n *Node, o Object) {
 		return
 	}
 	isNew := f.clock().Sub(n.created) < reactionTime
-	if isNew && (f.brief || !f.Now().IsZero()) {
+	if isNew && !f.Now().IsZero() {
 		return
 	}
 	f.readEvents(n, o)

@@ -11,7 +11,8 @@ func TestAPodThatNoSchedulerHasSeen(t *testing.T) {
 	expectStage(t, after(time.Hour, plain), plain, "blocked/blocked", `No scheduler|"default-scheduler"`)
 	expectStage(t, after(time.Hour, custom), custom, "blocked/blocked", `No scheduler|"packer"`)
 	expectStage(t, after(time.Second, custom), custom, "unknown/starting", "!No scheduler")
-	says(t, "normal for a new Pod|!No scheduler", custom)
+	says(t, "normal for a new Pod|!No scheduler|!blocked", custom)
+	expectParts(t, textOf(snapshotOf(custom).Overview("", proceed).Lines("en", false)), "0 blocked|0 ready")
 	rejected := after(time.Hour, plain, warning(t, "p", "FailedScheduling", "no room", ""))
 	expectStage(t, rejected, plain, "blocked/blocked", "no room|!No scheduler")
 	for _, p := range []Object{
