@@ -35,6 +35,7 @@ type View struct {
 	Live     bool
 	Cut      bool   // the cluster is unreachable, although the watch is open
 	Followed string // a key that is ringed, while the others are pale
+	Marked   string // a key that is ringed, because a sentence is about it
 }
 
 // arrangement is one way to place the four boxes.
@@ -60,10 +61,18 @@ var (
 // lineH is the height of a line of small text, px.
 const lineH = 17
 
+// cast is what the boxes make room for.
+type cast struct {
+	columns int     // workers
+	pods    int     // in the API server's box
+	nameW   float64 // the width of the widest token, px
+}
+
 // places says where everything stands.
 type places struct {
 	arrangement
 	metrics
+	cast
 
 	server, informer, workqueue, reconcile rect
 	serverSlot, settingsSlot               rect
@@ -71,6 +80,7 @@ type places struct {
 	source     point // the start of the main track
 	serverArea rect  // for its objects
 	titleInset float64
+	transitW   float64 // of the widest token on the main track
 
 	informerPlaces
 	queuePlaces
@@ -79,12 +89,12 @@ type places struct {
 // Slots returns the room for the page's own controls in the API server's box and in the Reconcile box.
 // Both are empty unless the view is wide.
 func Slots(v View) (server, settings layout.Rect) {
-	p := place(v, 1)
+	p := place(v, cast{})
 	return p.serverSlot, p.settingsSlot
 }
 
-func place(v View, workers int) *places {
-	p := &places{}
+func place(v View, c cast) *places {
+	p := &places{cast: c}
 	switch {
 	case v.W < 600:
 		p.placeTall(v)
@@ -94,7 +104,7 @@ func place(v View, workers int) *places {
 		p.placeWide(v)
 	}
 	p.placeInformer(v.Live)
-	p.placeQueue(workers)
+	p.placeQueue()
 	if p.arrangement == wide {
 		p.placeSlots(v.Live)
 	}
@@ -116,7 +126,7 @@ func (p *places) placeWide(v View) {
 	p.metrics = roomy
 	serverW, share := 146.0, 0.465
 	if v.Live {
-		serverW, share = 220, 0.53
+		serverW, share = 220, 0.51
 	}
 	if v.W < 1150 {
 		p.token = 26
@@ -125,43 +135,53 @@ func (p *places) placeWide(v View) {
 	}
 	p.placeRow(v, serverW, gap, share, v.H-reconcileH-12)
 	p.reconcile = between(p.informer.X, v.H-reconcileH, v.W-1, v.H-1)
-	p.source = pt(24, trackY)
-	p.serverArea = between(16, trackY+42, serverW-15, p.informer.Bottom())
+	p.source = pt(73, trackY)
+	p.transitW = 108
+	p.serverArea = between(8, trackY+36, serverW-7, p.informer.Bottom())
 }
 
 func (p *places) placeSlots(isLive bool) {
 	s, r := p.server, p.reconcile
-	right := p.processing.X - p.pad
+	right := p.workersFrom - p.pad
 	if isLive {
 		p.serverSlot = between(s.X+8, p.source.Y+24, s.Right()-8, s.Bottom()-8)
-		p.settingsSlot = between(r.X+p.titleInset, r.Bottom()-36, right+40, r.Bottom()-8)
+		p.settingsSlot = between(r.X+p.titleInset, r.Bottom()-36, right, r.Bottom()-8)
 		return
 	}
-	const sliders = 520
+	const titleW, sliders = 112, 520
 	p.serverSlot = between(s.X+13, r.Y+13, s.Right()-13, r.Bottom()-11)
-	spare := max(0, right-r.X-130-sliders) / 2
-	p.settingsSlot = between(r.X+130+spare, r.Y+13, right-spare, r.Bottom()-11)
+	spare := max(0, right-r.X-titleW-sliders) / 2
+	p.settingsSlot = between(r.X+titleW+spare, r.Y+13, right-spare, r.Bottom()-11)
 }
 
 func (p *places) placeCompact(v View) {
-	const serverW, trackY = 84, 59
+	const trackY, podsInColumn = 59, 6
+	serverW := 84.0
+	if p.pods > podsInColumn || p.pods > 0 && p.nameW > serverW {
+		serverW = 124
+	}
 	p.arrangement = compact
 	p.metrics = tight
 	reconcileH := min(44, v.H/7)
 	p.placeRow(v, serverW, 10, 0.47, v.H-reconcileH-6)
 	p.informer.H = p.server.H
 	p.reconcile = between(p.workqueue.X, v.H-reconcileH, v.W-1, v.H-1)
-	p.source = pt(15, trackY)
-	p.serverArea = between(4, trackY+20, serverW-1, v.H-4)
+	p.source = pt(serverW/2, trackY)
+	p.transitW = 76
+	p.serverArea = between(4, trackY+22, serverW-3, v.H-6)
 }
 
 func (p *places) placeTall(v View) {
-	const trackX, gap, reconcileH = 22, 7, 36
+	const trackX, gap, reconcileH = 32, 7, 36
 	p.arrangement = tall
 	p.metrics = tight
-	p.titleInset = 2*trackX - 3
-	serverH, queueH := 70.0, 218+max(0, v.H-560)*0.4
-	p.source = pt(trackX, serverH-10)
+	p.titleInset = 2*trackX + 1
+	p.transitW = 2*trackX - 4
+	serverH, queueH := 80.0, 214+max(0, v.H-560)*0.4
+	if float64(p.pods)*(p.nameW+cellGap) > v.W-12 {
+		serverH += p.token // for a second row
+	}
+	p.source = pt(trackX, serverH-9)
 	if v.Live {
 		serverH = 30
 		p.source.Y = serverH / 2
@@ -170,5 +190,5 @@ func (p *places) placeTall(v View) {
 	p.reconcile = between(1, v.H-reconcileH, v.W-1, v.H-1)
 	p.workqueue = between(1, p.reconcile.Y-gap-queueH, v.W-1, p.reconcile.Y-gap)
 	p.informer = between(1, serverH+gap, v.W-1, p.workqueue.Y-gap)
-	p.serverArea = between(6, 24, v.W-6, 24+p.token+5)
+	p.serverArea = between(6, 26, v.W-6, serverH-24)
 }

@@ -14,11 +14,15 @@ import (
 
 const (
 	// The backoff is much longer than client-go's, so that keys stay in the delay heap long enough to be seen.
-	firstBackoff = 2500 * time.Millisecond
-	maxBackoff   = 10 * time.Second
+	firstBackoff = 4 * time.Second
+	maxBackoff   = 16 * time.Second
 
 	// minGap separates automatic changes, so that their tokens do not overlap.
 	minGap = 220 * time.Millisecond
+
+	// The warm-up ends with a lull, so that the first frame has one change to follow.
+	lull        = 5 * time.Second
+	firstChange = warmUp - 100*time.Millisecond
 
 	// keptEvents covers more than running.Lag at any settings.
 	keptEvents = 2048
@@ -66,7 +70,7 @@ func (w *world) start(pods []pod) {
 }
 
 // nodeOf spreads the Pods evenly, but not by ordinal, so that the index does not look like a copy of the cache.
-func nodeOf(pod int) int { return [MaxNames]int{1, 2, 3, 1, 1, 2, 3, 2, 1, 3, 3, 2}[pod] }
+func nodeOf(pod int) int { return [MaxNames]int{1, 2, 2, 3, 1, 3, 1, 2, 1, 3, 3, 2}[pod] }
 
 func (w *world) change(key string) {
 	w.do(write("update", key))
@@ -107,7 +111,11 @@ func (w *world) nextChange() time.Duration {
 		return never
 	}
 	gap := minGap + (time.Hour/perHour-minGap)*w.gapPercent/100
-	return max(w.now(), w.lastChange+gap.Round(tick))
+	at := max(w.now(), w.lastChange+gap.Round(tick))
+	if at > firstChange-lull && at < firstChange {
+		return firstChange
+	}
+	return at
 }
 
 func (w *world) advanceTo(t time.Duration) {
