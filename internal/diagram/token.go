@@ -186,15 +186,3 @@ func IsBody(s *draw.Shape) bool {
 	isColoured := s.Fill.IsToken() || s.Stroke.IsToken()
 	return s.Key != "" && s.Kind == draw.Rect && isColoured && s.Part != PulseMark
 }
-
-// SpellOut replaces the tag with a name of three letters, if a token of that size has room for it.
-func (t *Token) SpellOut(name string, size float64) {
-	if len(name) > len("web") {
-		return
-	}
-	em := draw.TextWidth(name, 1, true, false)
-	isNoTag := em*TagSize > SmallToken // so it cannot be another key's
-	if isNoTag && em*max(t.MinText, TagSize) <= size {
-		t.Tag = name
-	}
-}

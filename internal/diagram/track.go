@@ -153,11 +153,6 @@ func Length(way []layout.Point) (px float64) {
 
 // Clearance returns how far a token of some size can follow a way before it touches an obstacle, px.
 // That is the length of the way if it touches none.
-func Clearance(way []layout.Point, size float64, obstacles []layout.Rect) (px float64) {
-	return Token{}.Clearance(way, size, obstacles)
-}
-
-// Clearance is like the function Clearance, for a token that can be wider than high.
 func (t Token) Clearance(way []layout.Point, size float64, obstacles []layout.Rect) (px float64) {
 	for i := 1; i < len(way); i++ {
 		a, b := way[i-1], way[i]

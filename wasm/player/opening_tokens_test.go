@@ -16,13 +16,13 @@ import (
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
-// tokenLooks returns the colour and the tag of each key that has a tagged token. A large token spells out web.
+// tokenLooks returns the colour and the tag of each key that has a tagged token. In the loop, its box names its kind.
 func tokenLooks(shapes []draw.Shape) map[string]string {
 	looks := map[string]string{}
 	for i := 1; i < len(shapes); i++ {
 		body, tag := shapes[i-1], shapes[i]
 		if diagram.IsBody(&body) && body.Fill.IsToken() && tag.Kind == draw.Words && tag.Key == body.Key {
-			looks[body.Key] = fmt.Sprint(body.Fill, " ", strings.Replace(labelOf(tag), "web", "we", 1))
+			looks[body.Key] = fmt.Sprint(body.Fill, " ", strings.TrimPrefix(labelOf(tag), "Pod/"))
 		}
 	}
 	return looks

@@ -131,9 +131,9 @@ func (t *planner) laneCrossing(tr *trip, d *Diagram) (share float64, crosses boo
 		return 0, false
 	}
 	obstacle, length := []layout.Rect{d.lane()}, diagram.Length(tr.Way)
-	px := diagram.Clearance(tr.Way, 1, obstacle)
+	px := diagram.Token{}.Clearance(tr.Way, 1, obstacle)
 	if tr.From == QueuePart {
-		px = length - diagram.Clearance(diagram.Reversed(tr.Way), 1, obstacle)
+		px = length - diagram.Token{}.Clearance(diagram.Reversed(tr.Way), 1, obstacle)
 	}
 	return diagram.TimeAt(px / length), true
 }

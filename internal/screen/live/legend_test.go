@@ -23,11 +23,11 @@ func (s *session) exported(k follow.Look) (all []draw.Shape) {
 	return all
 }
 
-// looksOf returns the colours and tags that the tokens of a key have.
-func looksOf(shapes []draw.Shape, key string) (looks []diagram.Token) {
-	for i, s := range shapes {
+// looksOf returns the colours of a key's tokens. Their text depends on their room.
+func looksOf(shapes []draw.Shape, key string) (looks []draw.Ink) {
+	for _, s := range shapes {
 		if diagram.IsBody(&s) && s.Key == key && s.Fill.IsToken() && s.W >= diagram.SmallToken {
-			looks = append(looks, diagram.Token{Ink: s.Fill, Tag: shapes[i+1].Runs[0].Text})
+			looks = append(looks, s.Fill)
 		}
 	}
 	return slices.Compact(looks)
@@ -35,7 +35,7 @@ func looksOf(shapes []draw.Shape, key string) (looks []diagram.Token) {
 
 func TestAKeyKeepsItsLookInTheWatchItsReplayAndItsFile(t *testing.T) {
 	s := (&session{objects: replicas("web-old", 1)}).connect(t, Link{Namespace: "shop"})
-	s.shapes() // web-old-0 gets the first colour and the tag w0
+	s.shapes() // web-old-0 gets the first colour
 	pod := object{name: "web-new-0"}
 	s.event("ADDED", pod)
 	s.event("DELETED", object{name: "web-old-0"})
@@ -49,6 +49,9 @@ func TestAKeyKeepsItsLookInTheWatchItsReplayAndItsFile(t *testing.T) {
 	for name, shapes := range map[string][]draw.Shape{"later": later, "in the replay": s.shapes(), "in the file": s.exported(s.look())} {
 		if got := looksOf(shapes, "shop/web-new-0"); len(got) != 1 || !slices.Equal(got, want) {
 			t.Errorf("%s, the key looks like %v, want %v", name, got, want)
+		}
+		if !strings.Contains(draw.Lines(shapes), "fill=bg *web-new-0*") {
+			t.Errorf("%s, no token has the name", name)
 		}
 	}
 }
@@ -64,7 +67,7 @@ func TestAFollowedChangeTravelsToItsWorker(t *testing.T) {
 			}
 		}
 	}
-	if got, want := strings.Join(visited, " "), "reflector fifo store index handler queue processing"; got != want {
+	if got, want := strings.Join(visited, " "), "reflector fifo store index handler gate queue processing"; got != want {
 		t.Errorf("the change visits %q, want %q", got, want)
 	}
 }

@@ -221,7 +221,7 @@ func TestNewOldAndDeletedPodsLookDifferentInAReplay(t *testing.T) {
 	s.send(Follow{})
 	s.captions()
 	drawn := text.Plain(s.drawn())
-	for _, want := range []string{"web-old-0  being deleted", "web-old-1  Running", "web-new-0  new, Pending", "API server\nreal", "simulated"} {
+	for _, want := range []string{"web-old-0\nbeing deleted", "web-old-1\nRunning", "web-new-0\nnew, Pending", "API server\nreal", "simulated"} {
 		if !strings.Contains(drawn, want) {
 			t.Errorf("the diagram lacks %q:\n%s", want, drawn)
 		}
