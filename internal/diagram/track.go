@@ -214,6 +214,21 @@ func PointAt(way []layout.Point, px float64) layout.Point {
 	return way[len(way)-1]
 }
 
+// LastStretchOutside returns the last part of a way that is outside all areas, or nil.
+func LastStretchOutside(way []layout.Point, areas []layout.Rect) []layout.Point {
+	const step = 2 // px
+	back, length := Reversed(way), Length(way)
+	skipped := 0.0
+	for skipped < length && slices.ContainsFunc(areas, layout.Square(PointAt(back, skipped), 1).Overlaps) {
+		skipped += step
+	}
+	if skipped >= length {
+		return nil
+	}
+	back = Reversed(Until(way, length-skipped))
+	return Reversed(Until(back, Token{}.Clearance(back, 0.5, areas)))
+}
+
 // Reversed returns a way from its end to its beginning.
 func Reversed(way []layout.Point) []layout.Point {
 	way = slices.Clone(way)

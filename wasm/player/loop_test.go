@@ -223,8 +223,8 @@ func TestLinkToALoadedFileNeedsNoLessonID(t *testing.T) {
 }
 
 func TestQueueWithALockedKeyIsNotCalledEmpty(t *testing.T) {
-	for step, want := range map[string]string{"3": " dirty", "5": " empty"} {
-		if got := stageText(opened("#s=status-loop&step=" + step)); !strings.Contains(got, want) || strings.Contains(got, " dirty") == strings.Contains(got, " empty") {
+	for step, want := range map[string]string{"3": " holds it", "5": " empty"} {
+		if got := stageText(opened("#s=status-loop&step=" + step)); !strings.Contains(got, want) || strings.Contains(got, " holds it") == strings.Contains(got, " empty") {
 			t.Errorf("step %s: want only %q in\n%s", step, want, got)
 		}
 	}

@@ -47,7 +47,7 @@ func paintReadyQueue(s *sheet, r layout.Rect, addW float64) {
 
 // fillLane draws the queue's keys from the head, which is at the right, and returns how many fit.
 func (s *sheet) fillLane(lane layout.Rect) int {
-	const gap = 3
+	const gap = 7 // leaves room for a badge
 	keys := s.state.Queue[:min(len(s.state.Queue), int((lane.W-gap)/(TokenSize+gap)))]
 	tokens := make([]diagram.Token, len(keys))
 	for i, key := range keys {

@@ -23,20 +23,10 @@ func fitRow(tokens []diagram.Token, room float64) {
 	for i, t := range tokens {
 		widths[i] = widthOf(fit(t, diagram.MaxTokenW))
 	}
-	widest := fairShare(widths, room)
+	widest := layout.FairShare(widths, room)
 	for i, t := range tokens {
 		tokens[i] = fit(t, widest)
 	}
-}
-
-// fairShare returns the width to which the widest items have to shrink so that all fit in a room. It sorts widths.
-func fairShare(widths []float64, room float64) float64 {
-	slices.Sort(widths)
-	for len(widths) > 1 && widths[0] <= room/float64(len(widths)) {
-		room -= widths[0]
-		widths = widths[1:]
-	}
-	return room / float64(max(1, len(widths)))
 }
 
 // firstTokens returns the smallest tokens of a chapter's first keys.

@@ -25,7 +25,7 @@ func (s *sheet) label(at layout.Point, anchor draw.Anchor, room float64, runs ..
 		for i, run := range runs {
 			widths[i] = s.width(run)
 		}
-		widest := fairShare(widths, room)
+		widest := layout.FairShare(widths, room)
 		for i, run := range runs {
 			if s.width(run) > widest {
 				runs[i].Text = s.style.Names.Fit(run, size, widest)

@@ -3,7 +3,6 @@ package flow
 import (
 	"cmp"
 	"math"
-	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
@@ -64,12 +63,7 @@ func (l Lane) fitted(f *Flow, width float64) Lane {
 		for i := range wanted {
 			wanted[i] = fit.Cards[i].tokenW(f) - f.Style.Token
 		}
-		slices.Sort(wanted)
-		for len(wanted) > 1 && wanted[0]*float64(len(wanted)) <= spare {
-			spare -= wanted[0]
-			wanted = wanted[1:]
-		}
-		fit.List = l.within(f, f.Style.Token+spare/float64(len(wanted)))
+		fit.List = l.within(f, f.Style.Token+layout.FairShare(wanted, spare))
 	}
 	fit.noteCutNames(f)
 	return fit

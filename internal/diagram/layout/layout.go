@@ -39,6 +39,16 @@ func (w Widths) plus(other Widths) Widths {
 	return Widths{w.Floor + other.Floor, w.Whole + other.Whole, w.Want + other.Want}
 }
 
+// FairShare returns the width to which the widest items have to shrink so that all fit in a room. It sorts widths.
+func FairShare(widths []float64, room float64) float64 {
+	slices.Sort(widths)
+	for len(widths) > 1 && widths[0] <= room/float64(len(widths)) {
+		room -= widths[0]
+		widths = widths[1:]
+	}
+	return room / float64(max(1, len(widths)))
+}
+
 // Content is a part that can be measured.
 type Content interface {
 	Widths() Widths

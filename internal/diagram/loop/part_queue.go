@@ -93,6 +93,8 @@ func (f *frame) keyCount(n int) [][]draw.Run {
 		return [][]draw.Run{line(grey(f.say("empty")))}
 	case 1:
 		return nil
+	case 2, 3, 4: // the tokens show what is counted
+		return [][]draw.Run{line(grey(draw.Number(n)))}
 	}
 	return [][]draw.Run{line(grey(f.shared("keys", n))), line(grey(draw.Number(n)))}
 }

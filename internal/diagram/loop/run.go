@@ -111,6 +111,9 @@ func (r *Run) grow(room roomKey, f *frame) *sized {
 	}
 	before := s.demand
 	s.demand.include(f)
+	if r.Steps == nil && f.simulated { // any press can need the overlap, and it must not move the boxes
+		s.demand.workqueues[0].holdsDirty = true
+	}
 	if s.demand != before {
 		s.places = nil
 	}

@@ -1,7 +1,6 @@
 package loop
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -71,7 +70,7 @@ func (c *callPlanner) request(h *hop, q *queuePlaces, start float64) (stop point
 		sets = append(sets, q.heap.Inset(layout.Even(1-exit, 0)))
 	}
 	trip := diagram.Trip{From: h.from, To: goal.Place, Mark: p.route(source.Stop, goal)}
-	if trip.Way = lastStretchOutside(trip.Mark, sets); len(trip.Way) < 2 {
+	if trip.Way = diagram.LastStretchOutside(trip.Mark, sets); len(trip.Way) < 2 {
 		return goal.At, start
 	}
 	trip.Token = fitWay(token, trip.Way, c.before, p)
@@ -105,19 +104,4 @@ func (c *callPlanner) answer(h *hop, stop point, start float64) {
 	if end := c.Travel(trip, start); target.ID != "" {
 		c.arrived = append(c.arrived, timedItem{target, end})
 	}
-}
-
-// lastStretchOutside returns the last part of a way that is outside all areas, or nil.
-func lastStretchOutside(way []point, areas []rect) []point {
-	const step = 2 // px
-	back, length := diagram.Reversed(way), diagram.Length(way)
-	skipped := 0.0
-	for skipped < length && slices.ContainsFunc(areas, layout.Square(diagram.PointAt(back, skipped), 1).Overlaps) {
-		skipped += step
-	}
-	if skipped >= length {
-		return nil
-	}
-	back = diagram.Reversed(diagram.Until(way, length-skipped))
-	return diagram.Reversed(diagram.Until(back, diagram.Token{}.Clearance(back, 0.5, areas)))
 }

@@ -162,7 +162,7 @@ func (t *planner) plan(h hop, before, after *Diagram) trip {
 		source.Stop = before.stops[ProcessingPart]
 	}
 	way := route(before, after, source.Stop, target.Stop)
-	const jog = 4 // px
+	const jog = 4                                                             // px
 	if h.from == QueuePart && len(way) > 2 && diagram.Length(way[:2]) < jog { // the head stands almost on the track of Get
 		way = way[1:]
 	}

@@ -77,22 +77,14 @@ func (t *planner) keepOutOfSets(tr *diagram.Trip, h hop, d *Diagram) {
 
 // lastStretchOutside returns the last part of a way on which a token of some width is beside all areas, or nil.
 func lastStretchOutside(way []layout.Point, width float64, areas []layout.Rect) []layout.Point {
-	const step = 4 // px
-	isInside := func(px float64) bool {
-		return slices.ContainsFunc(areas, layout.Around(diagram.PointAt(way, px), width-2, 0).Overlaps)
+	widened := make([]layout.Rect, len(areas))
+	for i, area := range areas {
+		widened[i] = area.Inset(layout.Even(1-width/2, 0))
 	}
-	end := diagram.Length(way)
-	for end >= 0 && isInside(end) {
-		end -= step
+	if len(way) == 1 && !slices.ContainsFunc(widened, layout.Square(way[0], 1).Overlaps) { // it starts at the gate
+		return way
 	}
-	if end < 0 {
-		return nil
-	}
-	start := end
-	for start > 0 && !isInside(start-step) {
-		start -= step
-	}
-	return diagram.Reversed(diagram.Until(diagram.Reversed(diagram.Until(way, end)), end-start))
+	return diagram.LastStretchOutside(way, widened)
 }
 
 // recount shows the latest state from a time on with the counts that the next state has for a part. A count

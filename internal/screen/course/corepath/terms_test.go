@@ -35,6 +35,7 @@ var definitions = map[string]string{
 	"409":                    "409 Conflict: “the object has been modified”. A conflict means that the write was based on an old version",
 	"conflict":               "A conflict means that the write was based on an old version",
 	"RequeueAfter":           "RequeueAfter, which asks for another reconcile after a delay",
+	"delay heap":             "The delay heap holds keys that wait for such a time",
 	"stale":                  "the cache is stale: it is behind the API server",
 	"stale read":             "a stale read: the cache is behind the API server",
 	"generation":             "metadata.generation, a counter of changes to the spec",
