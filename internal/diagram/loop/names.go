@@ -84,6 +84,12 @@ func (p *painter) showsName(c *card) bool {
 	return drawn != nil && drawn.Rect.H == p.token && drawn.Tag == path.Base(c.Name)
 }
 
+// showsPartOfName reports whether the painted token of a card says more than its tag.
+func (p *painter) showsPartOfName(c *card) bool {
+	drawn := p.item(c.ID)
+	return drawn != nil && drawn.Rect.W > compactW
+}
+
 // fitWay returns a token with as much of its name as can follow a way between the labels of two states.
 func fitWay(t diagram.Token, way []point, before, after *painter) diagram.Token {
 	if t.IsWhole() {

@@ -213,7 +213,7 @@ func (p controllerPainter) labelKeys(s tokenList, words rect, per int) {
 	for i := first; i < end && free > 0; i++ {
 		c := s.card(i)
 		switch isNamed := p.showsName(&c); {
-		case isNamed && c.notes == nil:
+		case c.notes == nil && (isNamed || p.showsPartOfName(&c)): // a bare name would look like another key
 		case isNamed && s.total == 1:
 			add(c.ID, firstFitting(words.W, line(grey(c.notes[0])), line(grey(lastWords(c.notes[0])))))
 		default:
@@ -277,7 +277,10 @@ func (f *frame) heldTokens(c *controller) tokenList {
 	return f.keyTokens(c, heldPlace, keys, func(i int) card {
 		k, _ := c.Key(keys[i])
 		it := f.keyCard(c, k.ID, "")
-		it.Token.Count = k.Merged + 1
+		it.Token.Count = k.Merged // client-go's queue already counts the first Add as merged
+		if k.Bits&trace.Queued != 0 {
+			it.Token.Count++
+		}
 		return it
 	})
 }

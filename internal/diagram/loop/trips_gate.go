@@ -101,6 +101,9 @@ func (c *callPlanner) answer(h *hop, stop point, start float64) {
 		return
 	}
 	trip.Token = fitWay(token, trip.Way, c.before, p)
+	if w := target.Rect.W; w > 0 && w < trip.Token.Width(p.token) { // it must not cover its new neighbour
+		trip.Token = p.fitted(token, w)
+	}
 	if end := c.Travel(trip, start); target.ID != "" {
 		c.arrived = append(c.arrived, timedItem{target, end})
 	}

@@ -103,3 +103,17 @@ func TestEveryFrameIsTrue(t *testing.T) {
 		checkFrames(t, fmt.Sprint("seed ", seed), play(t, source))
 	}
 }
+
+func TestTheBadgeOfAHeldKeyCountsItsAdds(t *testing.T) {
+	for _, queue := range []string{"client-go", "priority"} {
+		source := "id: x\nqueue: " + queue + "\n\nkind App spec.n:int\nobject App web\ncontroller app {\nFor App\nReconcile {\nSleep 5s\n}\n}\nstart\nrun until idle\n"
+		for n, want := range []string{"", "×2"} {
+			source += fmt.Sprint("kubectl patch App web spec.n=", n+1, "\nrun until idle\n")
+			line := play(t, source)
+			shapes := draw.Lines(loop.Build(line.Loop(line.Last(), 0), rooms[0]).Shapes)
+			if !strings.Contains(shapes, want) || strings.Contains(shapes, "*×") != (want != "") {
+				t.Errorf("%s, %d Adds: want the badge %q in\n%s", queue, n+1, want, shapes)
+			}
+		}
+	}
+}

@@ -98,7 +98,7 @@ func (d queueParts) widenForNames(c *columns) {
 	switch {
 	case d.v.narrow() || d.startsAtQueue():
 	case d.v.Plan == All || d.showsCluster():
-		room *= 0.4
+		room *= 0.44
 	default:
 		room -= informerW
 	}

@@ -159,7 +159,7 @@ func (t *planner) plan(h hop, before, after *Diagram) trip {
 	source, _ := before.find(h.from, token.Key, h.source, strings.HasPrefix(h.from, "handler "))
 	target, _ := after.find(h.to, token.Key, h.target, true)
 	if h.isCall && source.Place == BothPart { // its worker's track starts in the processing set
-		source.Stop = before.stops[ProcessingPart]
+		source.At.Y = before.stops[ProcessingPart].At.Y
 	}
 	way := route(before, after, source.Stop, target.Stop)
 	const jog = 4                                                             // px

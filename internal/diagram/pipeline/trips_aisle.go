@@ -21,10 +21,19 @@ func (d *Diagram) neighbours(of flow.Item) (all []layout.Rect) {
 	return all
 }
 
+func holdsObjects(place string) bool { return place == ServerPart || place == StorePart }
+
 // keepToAisles keeps a token from sliding over others. If they stand in its way, it travels only between them, and
 // appears in its place. It carries as much of its name as its way has room for.
 func (t *planner) keepToAisles(tr *trip, before, after *Diagram) {
 	atStart, atEnd := before.neighbours(tr.source), after.neighbours(tr.target)
+	// A copy that crossed its own object would garble the name.
+	if from := tr.source; holdsObjects(from.Place) && from.Rect.W > t.Token {
+		atStart = append(atStart, from.Rect)
+	}
+	if old, existed := before.find(tr.To, tr.Token.Key, 0, true); existed && holdsObjects(tr.To) && old.Rect.W > t.Token {
+		atEnd = append(atEnd, old.Rect)
+	}
 	if tr.To == HeapPart {
 		atEnd = append(atEnd, diagram.Labels(after.Shapes, tr.target.ID)...)
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
@@ -22,6 +23,7 @@ func (m motion) truthFault() string {
 		return ""
 	}
 	lane := m.still.lane()
+	members := m.lastingMembers()
 	return m.FrameFault(func(frame []draw.Shape) string {
 		if fault := motiontest.SetFault(frame, m.step.State.Priorities()); fault != "" {
 			return fault
@@ -29,8 +31,36 @@ func (m motion) truthFault() string {
 		if key := motiontest.Twice(frame, lane); key != "" {
 			return key + " is twice in the lane"
 		}
+		for _, key := range members {
+			isMember := func(s draw.Shape) bool { return s.Key == key && strings.HasPrefix(s.ID, "key:") }
+			if !slices.ContainsFunc(frame, isMember) && !slices.Contains(motiontest.KeysIn(frame, m.sets()...), key) {
+				return key + " has vanished"
+			}
+		}
 		return laneCountFault(frame, lane)
 	})
+}
+
+// sets returns the area of the dirty and processing sets, without the delay heap.
+func (m motion) sets() []layout.Rect {
+	const gap = 6 // px between the sets of a priority queue
+	return []layout.Rect{motiontest.Zone(m.Still, "zone:dirty"), motiontest.Zone(m.Still, "zone:processing").Inset(layout.Insets{Top: -gap})}
+}
+
+// lastingMembers returns the keys that stay in the open sets throughout the step, if each has a token.
+func (m motion) lastingMembers() (keys []string) {
+	if _, isOpen := m.still.Parts[ProcessingPart]; !isOpen || len(m.step.State.Keys) > longQueue {
+		return nil
+	}
+	for _, k := range m.step.Prev.Keys {
+		canLeave := func(e trace.Event) bool {
+			return e.Op == trace.Restart || e.Op == trace.Crash || e.Key == k.ID && e.Op == trace.QueueDone
+		}
+		if k.Bits != 0 && !slices.ContainsFunc(m.events, canLeave) {
+			keys = append(keys, UniqueName(m.step.Prev, k.ID))
+		}
+	}
+	return keys
 }
 
 var queueLength = regexp.MustCompile(`^(?:queue|队列)?[ \x{a0}]*([\d,]+)(?:$|.keys?|.个)`)
@@ -71,6 +101,7 @@ func TestNoFrameOfAQueueShowsAKeyTwice(t *testing.T) {
 		"Add tea; W1 Get | Add tea; Add tea; W1 Done tea",
 		"Add tea | AddAfter tea 5s; AddAfter tea 2s; AddAfter tea 9s; +3s run until idle",
 		"Add tea; W1 Get; AddAfter tea 9s; Add tea | W1 fail",
+		"Add tea; W1 Get; Add tea | AddAfter tea 2s",
 		many + " | Add j; W1 Get; Add b; Add a; W1 Done a",
 	} {
 		for room := range rooms {
