@@ -166,7 +166,11 @@ func TestShareSavesTheFileThatRenderWrites(t *testing.T) {
 		p.Shot("share-post-" + strings.Fields(args)[0])
 		press(p, ".share [data-act$=html]")
 		name, got := file(p, 1)
-		if snippet := Eval[string](p, `document.querySelector("#share-post").value`); got != want || !strings.Contains(snippet, `src="`+name+`"`) {
+		src := name
+		if _, step, isLater := strings.Cut(hash, "&step="); isLater {
+			src += "#step=" + step
+		}
+		if snippet := Eval[string](p, `document.querySelector("#share-post").value`); got != want || !strings.Contains(snippet, `src="`+src+`"`) {
 			t.Errorf("%s: Share saves %d bytes as %s for %s; render writes %d bytes", hash, len(got), name, snippet, len(want))
 		}
 	}

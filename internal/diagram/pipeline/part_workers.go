@@ -104,8 +104,8 @@ func (d queueParts) workersWithCalls(f *flow.Flow) {
 		w, h := buttons.Size(f.Room.W - cardW - flow.ButtonGap)
 		r := f.Place(cardW+flow.ButtonGap+w, h+flow.ButtonGap)
 		if worker := d.s.Workers[i]; f.Canvas != nil {
-			d.workerCard(f, worker, layout.Rect{X: r.X, Y: r.Y, W: cardW, H: flow.ButtonH})
-			flow.PaintSlot(f.Canvas, WorkerSlot+worker.Name, layout.Rect{X: r.Right() - w, Y: r.Y, W: w, H: h})
+			d.workerCard(f, worker, layout.Rect{X: r.Right() - cardW, Y: r.Y, W: cardW, H: flow.ButtonH})
+			flow.PaintSlot(f.Canvas, WorkerSlot+worker.Name, layout.Rect{X: r.X, Y: r.Y, W: w, H: h})
 		}
 	}
 }

@@ -37,6 +37,10 @@ func (cv *Canvas) diagramOptions(v scene.View) (o pipeline.Options) {
 		if cv.Head() != nil {
 			o.H = cv.Head().Line.FullHeight(v)
 		}
+		if cv.Exporting && cv.Head() != nil && o.Sizer == cv.Head().sizer() {
+			v.Options = o
+			o.Crop = cv.Head().Line.ContentHeight(v)
+		}
 		return o
 	}
 	zoom := 1.0
