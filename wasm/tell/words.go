@@ -9,8 +9,8 @@ import (
 // dot stands between parts of a line. Where the line breaks, it goes along with what follows.
 const dot = " ·\u00a0"
 
-// fewMilliseconds is the time below which a fraction of a millisecond matters.
-const fewMilliseconds = 20 * time.Millisecond
+// preciseBelow is the time below which a fraction of a millisecond matters.
+const preciseBelow = 20 * time.Millisecond
 
 // Wait prints a wait as people say it: 10ms, 9.6s, 2m, 16m40s.
 func Wait(d time.Duration) string {
@@ -19,7 +19,7 @@ func Wait(d time.Duration) string {
 		d = d.Round(time.Second)
 	case d >= time.Second:
 		d = d.Round(10 * time.Millisecond)
-	case d >= fewMilliseconds:
+	case d >= preciseBelow:
 		d = d.Round(time.Millisecond)
 	case d >= time.Millisecond:
 		d = d.Round(10 * time.Microsecond)
@@ -40,7 +40,7 @@ func Tenths(ns int64) string {
 
 // Seconds prints a moment: 72.3 s.
 func Seconds(ns int64) string {
-	if time.Duration(ns) >= fewMilliseconds {
+	if time.Duration(ns) >= preciseBelow {
 		ns -= ns % 1e6
 	}
 	return strconv.FormatFloat(float64(ns)/1e9, 'f', -1, 64) + " s"
