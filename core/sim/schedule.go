@@ -215,10 +215,13 @@ func (w *World) Run(until string) error {
 		}
 		return w.waitUntil(int64(d))
 	}
-	if span, ok := strings.CutPrefix(until, "for "); ok && w.loop != nil {
+	if span, ok := strings.CutPrefix(until, "for "); ok {
 		d, err := duration(span)
 		if err != nil {
 			return fmt.Errorf("sim: run %s: expected %s", until, wantDuration("10s", span))
+		}
+		if w.loop == nil {
+			return fmt.Errorf("sim: run %s: only a scenario with controllers can run for a time: use run until t=%s", until, time.Duration(w.now)+d)
 		}
 		return w.Wait(d)
 	}

@@ -115,6 +115,7 @@ func TestARefusedCommandSaysWhyAndChangesNothing(t *testing.T) {
 		{queue, Command{Verb: "Get"}, `sim: Get: expected a worker before the verb: W1`},
 		{Config{Workers: []string{}}, Command{Verb: "Get", Actor: "W1"}, `sim: W1 Get: there are no workers: add the header line workers: W1, or run set workers 1 first`},
 		{queue, Command{Verb: "hold", Text: "delai"}, `sim: hold delai: there is no such actor (did you mean "delay"?)`},
+		{queue, Command{Verb: "run", Text: "for 6s"}, `sim: run for 6s: only a scenario with controllers can run for a time: use run until t=6s`},
 		{queue, Command{Verb: "run", Text: "foo"}, `sim: run until "foo": expected idle, call, list, watch, synced or t=10s`},
 		{full, Command{Verb: "create", Name: "p1", RV: "x"}, `sim: create p1@x: "x" is not a resourceVersion: expected a number`},
 		{full, Command{Verb: "bookmark", RV: "x"}, `sim: bookmark x: "x" is not a resourceVersion: expected a number, as in bookmark 12`},
