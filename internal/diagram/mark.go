@@ -18,14 +18,28 @@ func MarkLastTrip(still []draw.Shape, moves []Move) []draw.Shape {
 	}
 	chosen := max(0, slices.IndexFunc(all, isOutlined))
 	var trips []Move
-	for _, m := range all {
+	for i, m := range all {
 		repeats := slices.ContainsFunc(trips, func(later Move) bool { return later.To == m.To })
-		if m.Shapes[0].Key == all[chosen].Shapes[0].Key && !repeats {
+		if m.Shapes[0].Key == all[chosen].Shapes[0].Key && !repeats && !endsAtAnother(m, all[:i], still) {
 			m.Path, m.Mark = pieces(m.marked(), func(r layout.Rect) bool { return isOnTrack(r, still) }), nil
 			trips = append(trips, m)
 		}
 	}
 	return marked(still, trips)
+}
+
+// endsAtAnother reports whether a trip's way ends at the token of another key, which came later from another place.
+func endsAtAnother(trip Move, later []Move, still []draw.Shape) bool {
+	if len(trip.Path) == 0 {
+		return false
+	}
+	end := trip.Path[len(trip.Path)-1]
+	return slices.ContainsFunc(later, func(other Move) bool {
+		isAtEnd := func(s draw.Shape) bool {
+			return s.Key == other.Shapes[0].Key && Bounds(&s).Contains(layout.Point{X: end.X, Y: end.Y})
+		}
+		return other.To == trip.To && other.From != trip.From && slices.ContainsFunc(still, isAtEnd)
+	})
 }
 
 // marked returns a copy of shapes with the ways of some trips. They lie on the tracks, below all tokens.

@@ -125,3 +125,35 @@ func TestALongStepIsReadInBoundedMemory(t *testing.T) {
 		t.Errorf("want a true motion that says that it is shortened: %s", fault)
 	}
 }
+
+func TestNoTrackEndsInTheAir(t *testing.T) {
+	check := func(name string, line *model.Timeline) {
+		for _, layout := range layouts {
+			v := loop.View{Layout: layout, Closed: true}
+			for _, v.Crop = range []float64{0, loop.ContentHeight(line.Loop(1, 0), v)} {
+				for n := 1; n <= line.Last(); n++ {
+					if ends := motiontest.LooseEnds(loop.Build(line.Loop(n, 0), v).Shapes); ends != nil {
+						t.Errorf("%s@%d, layout %d, cropped to %v: tracks end at %v", name, n, layout, v.Crop, ends)
+					}
+				}
+			}
+		}
+	}
+	for _, names := range []string{"tea", "tea rice", "tea rice salt"} {
+		check(names, play(t, widgets(names, "Create Disk name=name", "run until idle")))
+	}
+	eachLoopLesson(t, func(l *scenarios.Lesson, line *model.Timeline) { check(l.ID, line) })
+}
+
+func TestNoMarkLeadsFromTheCacheToAnUncachedRead(t *testing.T) {
+	m := motionOf(loop.Build(lesson(t, "source-channel").Loop(3, 0), loop.View{}))
+	cached := m.Moves[slices.IndexFunc(m.Moves, func(trip diagram.Move) bool { return trip.To == "read" })]
+	if !strings.HasPrefix(cached.From, "cache") {
+		t.Fatalf("the first read comes from %s", cached.From)
+	}
+	for _, s := range diagram.MarkLastTrip(m.Still, m.Moves) {
+		if s.Stroke == cached.Shapes[0].Fill && slices.Contains(s.Segs, cached.Path[len(cached.Path)-1]) {
+			t.Errorf("the way from the cache is marked: %v", s)
+		}
+	}
+}

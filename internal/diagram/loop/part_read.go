@@ -79,7 +79,11 @@ func (p controllerPainter) paintRead() {
 	if hasCache {
 		top, end := pt(at.X, p.railY(p.informers)), at
 		if e.Op == trace.Annotation { // the token must not seem to come from a cache
-			end.Y = p.informers.Bottom() - p.pad
+			for i, r := range p.rows {
+				if p.drawsInformer(r) {
+					end.Y = p.lanes[i].informer.Bottom() - p.pad
+				}
+			}
 		}
 		p.tracks.LayOneWay(top, end)
 		s := diagram.PaintTrack(&p.rails, 2, top, end)

@@ -111,8 +111,8 @@ func (p sourcePainter) paintObjects(r *row, s tokenList, d listDemand, area rect
 	}
 	junction := p.junction(home)
 	way := func(at point) []point {
-		if at.Y < junction.Y+p.pad {
-			return []point{pt(junction.X, at.Y), pt(junction.X, junction.Y+2*p.pad)}
+		if joinY := junction.Y + 2*p.pad; at.Y < junction.Y+p.pad && joinY < p.workerY {
+			return []point{pt(junction.X, at.Y), pt(junction.X, joinY)}
 		}
 		if at.Y < p.workerY-p.token/2 {
 			return []point{pt(junction.X, at.Y), pt(junction.X, at.Y-p.pad)}

@@ -159,3 +159,24 @@ func overprinted(shapes []draw.Shape) (faults []string) {
 	}
 	return faults
 }
+
+// LooseEnds returns the ends of grey tracks that touch neither a box nor another track.
+func LooseEnds(shapes []draw.Shape) (ends []layout.Point) {
+	for i, track := range shapes {
+		if track.Part != diagram.TrackMark || track.Stroke.IsToken() || len(track.Segs) == 0 {
+			continue
+		}
+		others := slices.Concat(shapes[:i], shapes[i+1:])
+		for _, seg := range []draw.Seg{track.Segs[0], track.Segs[len(track.Segs)-1]} {
+			end := point(seg.X, seg.Y)
+			touches := func(s draw.Shape) bool {
+				isBox := s.Kind == draw.Rect && s.Stroke != draw.None
+				return isBox && diagram.Bounds(&s).Overlaps(layout.Square(end, track.StrokeWidth+2))
+			}
+			if !slices.ContainsFunc(others, touches) && !isOnTrack(end, others) {
+				ends = append(ends, end)
+			}
+		}
+	}
+	return ends
+}
