@@ -134,7 +134,7 @@ func (p *painter) paintShapeLegend(c *draw.Canvas, left float64, end point) (fit
 	return true
 }
 
-// paintKeyLegend explains the hollow token and the badges, to the left of the origin.
+// paintKeyLegend explains the badges, and as many states of a token as fit, to the left of the origin.
 func (p *painter) paintKeyLegend(c *draw.Canvas) {
 	x := 0.0
 	explain := func(badge string, ink draw.Ink, words string) {
@@ -152,10 +152,20 @@ func (p *painter) paintKeyLegend(c *draw.Canvas) {
 	} else {
 		explain("×2", draw.Text, c.Msg("running.merged.short"))
 	}
-	x -= smallWidth("Add") + swatchW
-	if -x <= p.noteRoom() {
-		c.Box(x, -10, 11, 11, 5.5, draw.Plate, draw.Neutral, 2)
-		paintSmall(c, pt(x+swatchW, 0), draw.Start, "Add")
+	sample := func(words string, paint func(at point)) {
+		if x -= smallWidth(words) + swatchW; -x <= p.noteRoom() {
+			paint(pt(x+5.5, -4.5))
+			paintSmall(c, pt(x+swatchW, 0), draw.Start, words)
+		}
+		x -= p.pad
+	}
+	dot := func(at point, r float64, fill, edge draw.Ink, edgeW float64) *draw.Shape {
+		return c.Box(at.X-r, at.Y-r, 2*r, 2*r, r, fill, edge, edgeW)
+	}
+	sample("Add", func(at point) { dot(at, 5.5, draw.Plate, draw.Neutral, 2) })
+	sample(c.Msg("diagram.done"), func(at point) { dot(at, 5.5, draw.Neutral, draw.None, 0).Alpha = paleAlpha })
+	if !p.view.Live { // the cache's legend explains that there
+		sample(c.Msg("running.updated"), func(at point) { dot(at, 4.5, draw.Neutral, draw.Neutral, 6).StrokeAlpha = paleAlpha })
 	}
 }
 

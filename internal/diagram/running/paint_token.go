@@ -92,9 +92,11 @@ func (p *painter) showMarked() {
 	p.pass(l, 0, p.servedAt(o), func(c *draw.Canvas) { p.tokenOf(l).PaintOutline(c, point{}, l.size, ringApart, draw.Text) })
 }
 
+// paleAlpha is the opacity of a token that is done, or that stands back for another.
+const paleAlpha = 0.28
+
 // paintToken draws an object or its key.
 func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
-	const pale = 0.28
 	t := p.tokenOf(l)
 	if l.style&asMarked != 0 || t.Key == p.view.Followed {
 		apart := ringApart
@@ -117,7 +119,7 @@ func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
 		return
 	}
 	body := c.Out[first]
-	c.Out[first].Alpha = pale
+	c.Out[first].Alpha = paleAlpha
 	if t.Tag != "" {
 		c.Out[first+1].Fill = draw.Text2
 		body.Fill = draw.Plate // so that no track shows through

@@ -279,3 +279,14 @@ func TestNoWorkerIsBelowTheSettings(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLegendExplainsEveryMarkOfAKey(t *testing.T) {
+	r := newRun(t, 1)
+	r.start()
+	got := wordsOf(r.Frame(view(1318, 440, "en", false)).Shapes...)
+	for _, mark := range []string{"updated", "done", "Adds merged", "failed"} {
+		if !strings.Contains(got, mark) {
+			t.Errorf("no %q in %s", mark, got)
+		}
+	}
+}

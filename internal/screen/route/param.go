@@ -65,7 +65,7 @@ func Params() []Param {
 		Param{"sliders", nil, "The home page's sliders: `none`, or a comma-separated list of `changes`, `workers`, `takes` and `fail`. By default, all are shown."},
 		Param{"changes", nil, "On the home page, the automatic changes per second, from 0 to 4."},
 		Param{"workers", nil, "On the home page, the number of workers, from 1 to 6."},
-		Param{"takes", nil, "On the home page, the duration of a reconcile, from `400ms` to `3s`."},
+		Param{"takes", nil, "On the home page, the duration of a reconcile, from `400ms` to `5s`."},
 		Param{"fail", nil, "On the home page, the percentage of reconciles that fail."},
 		Param{"lang", append([]string{"auto"}, nonEmpty(langs)...), "The language."},
 		Param{"theme", append([]string{"auto"}, nonEmpty(themes)...), "The color theme; `hc` is high contrast."})

@@ -17,7 +17,7 @@ type Settings struct {
 var (
 	Defaults = Settings{Changes: .6, Workers: 2, Takes: 3 * time.Second, Failing: .3}
 	Min      = Settings{Changes: 0, Workers: 1, Takes: 400 * time.Millisecond, Failing: 0}
-	Max      = Settings{Changes: 4, Workers: 6, Takes: 3 * time.Second, Failing: 1}
+	Max      = Settings{Changes: 4, Workers: 6, Takes: 5 * time.Second, Failing: 1}
 	Steps    = Settings{Changes: .1, Workers: 1, Takes: 50 * time.Millisecond, Failing: .01}
 )
 
