@@ -115,3 +115,14 @@ func hitInGraph(shapes []draw.Shape, x, y float64) string {
 	}
 	return ""
 }
+
+// clearUnconnectedLive empties the stage while Live has nothing to show. The last lesson's diagram would pass for
+// the cluster.
+func (p *Page) clearUnconnectedLive() {
+	if p.Live == nil || len(p.stage.shapes) == 0 || p.router.Canvas.Shown() != nil {
+		return
+	}
+	p.live.graph.leave()
+	p.stage.Show([]draw.Shape{}, p.Palette(), p.stage.w, p.stage.h, "")
+	p.later(p.overlay.placeTokens)
+}
