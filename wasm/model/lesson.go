@@ -33,6 +33,7 @@ func Played(run *scenarios.Run) *Timeline {
 }
 
 // storyOf returns the code, commands and captions of a control loop scenario, without its declarations.
+// A details header replaces the captions, so that rewording them does not change the diagram.
 func storyOf(l *scenarios.Lesson) string {
 	if l.Program() == nil {
 		return ""
@@ -43,8 +44,11 @@ func storyOf(l *scenarios.Lesson) string {
 			story.WriteString(line)
 		}
 	}
+	story.WriteString(strings.Join(l.Details, " ") + "\n")
 	for _, item := range l.Items {
-		story.WriteString(l.Text("en", item.Beat) + "\n")
+		if l.Details == nil {
+			story.WriteString(l.Text("en", item.Beat) + "\n")
+		}
 		for _, call := range item.Calls {
 			story.WriteString(call.Command.String() + "\n")
 		}
