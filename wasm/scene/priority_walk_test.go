@@ -81,7 +81,8 @@ func TestAKeyWithAPriorityGoesWhereItStands(t *testing.T) {
 	}
 	arrivals := map[string]int{}
 	priorityWalks(t, 16, func(_ *sim.World, m moment) {
-		trips := checkedTrips(t, m)
+		isRequest := func(trip Move) bool { return trip.To == "gate" } // the key's own trip starts there
+		trips := slices.DeleteFunc(checkedTrips(t, m), isRequest)
 		if len(trips) != 1 || trips[0].ID == "" { // a later trip can move the token again
 			return
 		}
