@@ -46,7 +46,8 @@ func endsAtAnother(trip Move, later []Move, still []draw.Shape) bool {
 func marked(shapes []draw.Shape, trips []Move) []draw.Shape {
 	above := 0
 	for i := range shapes {
-		if shapes[i].Part == TrackMark {
+		liesOnTracks := i == above && (shapes[i].ID == GateID || shapes[i].ID == HeapZone)
+		if shapes[i].Part == TrackMark || liesOnTracks {
 			above = i + 1
 		}
 	}

@@ -59,6 +59,8 @@ func (p *painter) paintColumn(s tokenList, d listDemand, r rect, x float64, way 
 		}
 		if extra > 0 && col.inwards > 0 {
 			extra += tokenGap
+		} else if c.alarmed && col.inwards > 0 { // the label starts after the token's outline
+			extra = max(0, x+c.Token.Width(p.token)/2+tokenGap-col.words.X)
 		}
 		corners := way(at)
 		if aisle := pt(x, at.Y); col.inwards > 0 && s.total > 1 {

@@ -58,7 +58,7 @@ func (p controllerPainter) paintHeap(c *controller, q *queuePlaces) {
 	}
 	heading := rect{X: room.X, Y: q.heap.Y + 1, W: room.W, H: p.lineH}
 	if p.vertical { // the track at its right is further away
-		heading.W += 5
+		heading.W += 4
 	}
 	p.paintHeading(heading, s.place, summary, p.partName(diagram.HeapTitle), p.partName("diagram.heap.short"))
 }
@@ -111,6 +111,7 @@ func (p controllerPainter) paintTimedKeys(s tokenList, room rect) bool {
 		at, width := slot(i)
 		if isTree && i > 0 {
 			parent, _ := slot((i - 1) / 2)
+			parent.Y += p.token/2 + flow.RingGap + p.lineH // below its time
 			diagram.PaintHeapEdge(&p.stations, at, parent)
 		}
 		p.dress(&c, width-2*flow.RingGap)

@@ -127,14 +127,17 @@ func (p controllerPainter) paintLane(s tokenList, q *queuePlaces) (per int) {
 		return p.paintDots(s, room, !p.vertical, toAisle)
 	}
 	columns := (s.total + rows - 1) / rows
-	for i := range s.total {
-		c, cell := s.card(i), (room.W+tokenGap)/float64(columns)
-		p.dress(&c, cell-tokenGap)
-		at := pt(room.Centre().X+(float64(columns-1)/2-float64(i%columns))*cell, q.headY-float64(i/columns)*pitch)
-		if columns == 1 {
-			p.put(&c, s.place, at)
-		} else {
-			p.put(&c, s.place, at, toAisle(at)...)
+	cell := (room.W + tokenGap) / float64(max(columns, 1))
+	for row := rows - 1; row >= 0; row-- { // from the top, because a count reaches into the row above it
+		for i := row * columns; i < min((row+1)*columns, s.total); i++ {
+			c := s.card(i)
+			p.dress(&c, cell-tokenGap)
+			at := pt(room.Centre().X+(float64(columns-1)/2-float64(i%columns))*cell, q.headY-float64(row)*pitch)
+			if columns == 1 {
+				p.put(&c, s.place, at)
+			} else {
+				p.put(&c, s.place, at, toAisle(at)...)
+			}
 		}
 	}
 	return 1

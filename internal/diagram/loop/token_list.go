@@ -58,7 +58,7 @@ func (p *painter) paintRow(s tokenList, d listDemand, r rect, way siding) {
 			p.dressWhole(&c, cell)
 		}
 		widest := c.Token.Width(p.token)
-		at := pt(math.Round(left+p.pad*0.8+widest/2), r.Y+p.token/2)
+		at := pt(math.Round(left+min(p.pad*0.8, cell-widest)+widest/2), r.Y+p.token/2)
 		words := between(left+p.pad*0.8, r.Y+p.gutter, left+cell-p.pad*0.2, r.Bottom())
 		lines := p.cardLines(&c, words.W, min(p.linesIn(words.H), maxCardLines))
 		for _, runs := range lines {

@@ -44,7 +44,7 @@ func (p *painter) processLoopInHeading() {
 	for _, runs := range [][]draw.Run{sentence, sentence[:1]} {
 		r := labels[title]
 		r.X, r.W = r.Right()+8, draw.Width(runs, p.style.Size)
-		if r.Right() < heading.Right() && !slices.ContainsFunc(labels, r.Overlaps) {
+		if r.Right() < heading.Right()-2 && !slices.ContainsFunc(labels, r.Overlaps) {
 			p.Words(r.X, heading.Centre().Y+p.titleSize()*0.36, p.style.Size, draw.Start, draw.Text, runs...).Part = BoxMark
 			return
 		}
