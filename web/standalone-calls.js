@@ -1,4 +1,5 @@
 // The buttons of a playable file. internal/ui/standalone/play.go has computed what each of them shows.
+/* global focusedIn -- from standalone-controls.js */
 /* exported callPanel */
 "use strict";
 
@@ -11,7 +12,6 @@ function callPanel(steps, { all, change }) {
   const [row] = all("#calls"), [offered, undo, leave] = all(":scope > *", row), [next] = all("#next"), words = row.dataset;
   /** @type {[number[], Call[][], [pieces: number[], state: number][], string[]]} */
   const [starts, states, results, pieces] = JSON.parse(all("#results")[0].textContent ?? "");
-  const stepLabel = next.textContent;
   /** @type {Call[]} */
   let presses = [];
   /** @type {HTMLElement | null} */
@@ -65,7 +65,6 @@ function callPanel(steps, { all, change }) {
         control(call).click();
       };
     }
-    if (undo.hidden !== !item) next.textContent = item ? words.continue ?? "" : stepLabel;
     undo.hidden = leave.hidden = !item;
     const log = presses.map(([label, commands], i) => `\n${i + 1}. ${label || commands}`).join("");
     for (const code of all(".code")) code.dataset.paused = log && words.source + log;
@@ -73,7 +72,7 @@ function callPanel(steps, { all, change }) {
 
   /** @param {Call[]} calls Shows their result, and keeps the focus in its place. */
   function go(calls) {
-    const focused = /** @type {HTMLElement} */ (document.activeElement), place = [...offered.children].indexOf(focused);
+    const focused = focusedIn(row) ?? next, place = [...offered.children].indexOf(focused);
     change(() => {
       presses = calls;
       draw();
@@ -94,7 +93,7 @@ function callPanel(steps, { all, change }) {
     move: (by) => (by < 0 ? undo : leave).click(),
     /** @param {number} index Offers the calls of this step. */
     enter(index) {
-      const hadFocus = row.contains(document.activeElement);
+      const hadFocus = row.contains(focusedIn(row));
       [current, presses] = [index, []];
       draw();
       if (hadFocus) next.focus({ preventScroll: true });

@@ -1,6 +1,6 @@
 // Draws the frames of a diagram in a file from internal/ui/standalone, and marks the key that the reader points
 // at. The attributes come from internal/ui/standalone/figure.go.
-/* exported framePainter */
+/* exported framePainter, keyMarker */
 "use strict";
 
 /**
@@ -53,26 +53,31 @@ function framePainter(svg) {
 }
 
 /**
- * Names the key of a token or of a word in a caption, and marks it everywhere. Any other target removes the marks.
- * @param {EventTarget | null} target
+ * Names the key of the token or word that the reader points at, and marks it everywhere in a figure.
+ * @param {HTMLElement} main
+ * @returns {() => void} A function that removes the marks.
  */
-function markKey(target) {
-  const token = target instanceof Element ? target.closest("[data-key]") : null;
-  const key = token?.getAttribute("data-key") ?? "", tip = /** @type {HTMLElement} */ (document.getElementById("tip"));
-  for (const other of document.querySelectorAll(".marked, .shown [data-key]")) other.classList.toggle("marked", other.getAttribute("data-key") === key);
-  tip.textContent = key;
-  if (!token) return;
-  const gap = 6, { left, width, top, bottom } = token.getBoundingClientRect(), above = top - gap - tip.offsetHeight;
-  tip.style.left = Math.max(0, Math.min(left + (width - tip.offsetWidth) / 2, innerWidth - tip.offsetWidth)) + "px";
-  tip.style.top = (above < 0 ? bottom + gap : above) + "px";
-}
+function keyMarker(main) {
+  const tip = /** @type {HTMLElement} */ (main.querySelector("#tip")), unmark = () => mark(null);
 
-document.addEventListener("pointerover", ({ target }) => markKey(target));
-document.documentElement.addEventListener("mouseleave", () => markKey(null));
-document.addEventListener("scroll", ({ target }) => {
-  const movesMark = target instanceof Node && target.contains(document.querySelector("svg .marked"));
-  if (movesMark) markKey(null);
-}, true);
-document.addEventListener("keydown", ({ key }) => {
-  if (key === "Escape") markKey(null);
-});
+  /** @param {EventTarget | null} target */
+  function mark(target) {
+    const token = target instanceof Element ? target.closest("[data-key]") : null;
+    const key = token?.getAttribute("data-key") ?? "";
+    for (const other of main.querySelectorAll(".marked, .shown [data-key]")) other.classList.toggle("marked", other.getAttribute("data-key") === key);
+    tip.textContent = key;
+    if (!token) return;
+    const gap = 6, box = main.getBoundingClientRect(), { left, width, top, bottom } = token.getBoundingClientRect();
+    const above = top - gap - tip.offsetHeight, centred = left - box.left + (width - tip.offsetWidth) / 2;
+    tip.style.left = Math.max(0, Math.min(centred, box.width - tip.offsetWidth)) + "px";
+    tip.style.top = (above < box.top ? bottom + gap : above) - box.top + main.scrollTop + "px";
+  }
+
+  main.addEventListener("pointerover", ({ target }) => mark(target));
+  main.addEventListener("mouseleave", unmark);
+  main.addEventListener("scroll", ({ target }) => {
+    const movesMark = target instanceof Node && target.contains(main.querySelector("svg .marked"));
+    if (movesMark) unmark();
+  }, true);
+  return unmark;
+}

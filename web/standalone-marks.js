@@ -13,7 +13,7 @@
  * @returns {(elapsed: number) => boolean}
  */
 function markPainter(svg, index, from, to) {
-  const table = /** @type {HTMLTemplateElement} */ (document.querySelector("[data-marks]"));
+  const table = /** @type {HTMLTemplateElement} */ (svg.closest("[data-theme]")?.querySelector("[data-marks]"));
   const marks = ("0|," + table.dataset.marks?.split(";")[index]).split(",").map((mark) => {
     const [times, picture] = mark.split("|"), [at, start, end, ...trips] = times.split(" ").map(Number);
     return { at, start, length: end - start, trips, picture };

@@ -10,7 +10,7 @@
  * @param {{all: (selector: string, within?: ParentNode) => HTMLElement[], open: () => void, move: (by: number) => void}} player
  */
 function sourcePanel(steps, { all, open, move }) {
-  const [panel] = all("#source"), [main] = all("main"), [said] = all("#said");
+  const [panel] = all("#source"), [main] = all(".main"), [said] = all("#said");
   const [previous, next, unfold, swap] = all("button", panel), [where, credit, older] = all("a", panel);
   const [title, lines, footer, omitted, remark] = all("h2, .lines, .footer, .omitted, .remark", panel);
   /** @type {{Funcs: Record<string, string[]>, Heads: string[][], Steps: Stop[][], Entries: number[][]}} */
@@ -104,7 +104,7 @@ function sourcePanel(steps, { all, open, move }) {
   /** @param {number} by */
   function moveLine(by) {
     const was = current, to = at ? at + by : data.Entries[current][by > 0 ? 0 : 1];
-    const asks = all(".asking").length > 0;
+    const asks = main.closest(".asking") !== null;
     if (!asks && !panel.offsetHeight) return go(at);
     if (!asks && to > 0 && to < positions[current].length) return go(to, at ? positions[current][at].mark : undefined);
     move(by);

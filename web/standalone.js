@@ -1,35 +1,63 @@
-// Plays the list of steps in a file from internal/ui/standalone. It makes no request, and runs a timer only
-// during a motion, during Play, or while the controller of "Start here" responds.
-/* global callPanel, framePainter, markKey, sourcePanel -- from the other standalone scripts */
-(() => {
-  "use strict";
+// Plays the list of steps of a figure from internal/ui/standalone. It runs a timer only during a motion, during
+// Play, or while the controller of "Start here" responds.
+/* global callPanel, focusedIn, framePainter, keyMarker, popupMenu, progressDots, sourcePanel -- from the other standalone scripts */
+/* exported figurePlayer */
+"use strict";
 
+/**
+ * @param {HTMLElement} root
+ * @param {object} host
+ * @param {(part: "calls" | "code") => Promise<void>} host.load Adds the data of a panel to the root.
+ * @param {(expanded: boolean) => void} [host.changed] Learns whether the reader has opened a panel or a question.
+ */
+function figurePlayer(root, host) {
   /** @type {(selector: string, within?: ParentNode) => HTMLElement[]} */
-  const all = (selector, within = document) => /** @type {HTMLElement[]} */ ([...within.querySelectorAll(selector)]);
-  const root = document.documentElement, steps = all("li[data-step]");
-  const [main] = all("main"), [back, next, play, code, position, said] = all("#back, #next, #play, #code, #position, #said");
-  const source = all("#source").length ? sourcePanel(steps, { all, open: openCode, move }) : null;
-  const calls = all("#calls").length ? callPanel(steps, { all, change }) : null, shown = () => calls?.shown() ?? steps[current];
-  const playLabel = play.textContent, hasCode = all(".lines").length > 0;
-  // The frames that have room for the code beside or below the diagram.
-  const roomy = matchMedia("(min-width: 1000px), (min-width: 520px) and (min-height: 520px)");
+  const all = (selector, within = root) => /** @type {HTMLElement[]} */ ([...within.querySelectorAll(selector)]);
+  const steps = all("li[data-step]"), [main] = all(".main"), [tryIt] = all("#try"), [swap] = all("#swap");
+  const [back, next, dots, position, more, menu, play, code, full, said] = all("#back, #next, #dots, #position, #more, #menu, #play, #code, #full, #said");
+  const fillDots = progressDots(dots, steps, show), closeMenu = popupMenu(more, menu), unmarkKey = keyMarker(main);
+  /** @type {ReturnType<typeof sourcePanel> | undefined} */
+  let source;
+  /** @type {ReturnType<typeof callPanel> | undefined} */
+  let calls;
+  const shown = () => calls?.shown() ?? steps[current];
+  const stepLabel = next.textContent, hasCode = all(".lines").length > 0, hasSource = all("#source").length > 0;
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
-  const opening = Number(main.dataset.opening);
-  let current = 0, playing = false, offersPause = false, asking = false, coding = opensCode(), timer = 0;
+  const opening = Number(main.dataset.opening), codeFirst = main.dataset.codeFirst === "true";
+  let current = 0, playing = false, asking = false, coding = codeFirst, trying = false, nextLabel = stepLabel, timer = 0;
   /** @type {{finish: () => void, backwards: boolean, stop?: number} | null} */
   let motion = null;
   /** @type {HTMLElement | null} The step whose comparisons "Next swap" has played. */
   let swapped = null;
 
-  /** The code is open at first if the steps follow it, and if it leaves the diagram the room that it needs. */
-  function opensCode() {
-    const showsSource = main.dataset.source === "true";
-    const captionAndControls = calls ? 166 : 130, shortestCode = showsSource ? 190 : 112, legibleScale = 0.93;
-    const tallest = Math.max(0, ...all(innerWidth < 520 ? "svg.narrow" : "svg.wide").map((svg) => Number(svg.getAttribute("height"))));
-    const fits = innerWidth >= 1000 || tallest * legibleScale + shortestCode + captionAndControls <= innerHeight;
-    const followsCode = main.dataset.coding === "true", codeFirst = main.dataset.codeFirst === "true";
-    if (showsSource) return fits;
-    return roomy.matches && (codeFirst || followsCode && fits);
+  /** Starts the panels whose data has arrived. */
+  function startPanels() {
+    if (!source && all("#listings").length) {
+      source = sourcePanel(steps, { all, open: openCode, move });
+      source.enter(current);
+    }
+    if (!calls && all("#results").length) {
+      calls = callPanel(steps, { all, change });
+      calls.enter(current);
+    }
+  }
+
+  /**
+   * Loads a panel, and then repeats the click that needs it.
+   * @param {"calls" | "code"} part
+   * @param {Element} clicked
+   */
+  async function loadPanel(part, clicked) {
+    const button = part === "calls" ? tryIt : more;
+    if (button.ariaBusy === "true") return;
+    button.ariaBusy = "true";
+    const hasLoaded = await host.load(part).then(() => true, () => false);
+    button.ariaBusy = "false";
+    said.classList.toggle("sr", hasLoaded);
+    said.textContent = hasLoaded ? "" : said.dataset.failed ?? "";
+    if (!hasLoaded) return;
+    startPanels();
+    clicked.dispatchEvent(new MouseEvent("click"));
   }
 
   /** Pauses, and shows the code in place of a question. */
@@ -121,22 +149,32 @@
 
   function arrange() {
     const step = shown(), isPressed = step !== steps[current];
-    root.className = "player" + (coding && hasCode ? " coding" : "") + (asking ? " asking" : "");
+    const classes = { player: true, coding: coding && hasCode, asking, trying };
+    for (const [name, isOn] of Object.entries(classes)) root.classList.toggle(name, isOn);
     for (const other of [...steps, step]) other.classList.toggle("shown", other === step);
+    said.classList.add("sr");
     position.textContent = step.dataset.position ?? "";
-    if (playing !== offersPause) play.textContent = playing ? play.dataset.pause ?? "" : playLabel;
-    offersPause = playing; // An unchanged label keeps its translation.
-    back.ariaDisabled = String(current === 0 && !isPressed); // A button with "disabled" would lose the focus.
+    fillDots(current);
+    const label = (playing && next.dataset.pause) || (isPressed && next.dataset.continue) || stepLabel;
+    if (label !== nextLabel) next.textContent = nextLabel = label; // An unchanged label keeps its translation.
+    back.ariaDisabled = String(current === 0 && !isPressed && !asking); // A button with "disabled" would lose the focus.
     next.ariaDisabled = String(current === steps.length - 1 && !isPressed);
+    tryIt?.setAttribute("aria-expanded", String(trying));
     code.ariaPressed = String(coding && !asking);
-    code.ariaDisabled = String(!source && !all(".code", step).length);
+    code.ariaDisabled = String(!hasSource && !all(".code", step).length);
     code.hidden = !hasCode;
+    const link = all(".full", step)[0]?.getAttribute("href");
+    full.hidden = !link;
+    full.setAttribute("href", link ?? "");
     const canAdvance = isPressed || steps.length > 1 || all(".ask", step).length > 0;
-    for (const control of [back, next, play, position]) control.hidden = !canAdvance;
+    for (const control of [back, next, dots, play, position]) control.hidden = !canAdvance;
+    more.hidden = !all(":scope > :not([hidden])", menu).length;
   }
 
-  /** Scrolls to the step's subject and to its current line. */
-  function scroll() {
+  /** Asks for room. If an iframe is still too small, scrolls to the step's subject and to its current line. */
+  function fit() {
+    const hasPanel = trying || (coding && !codeFirst) || swap?.parentElement === main;
+    host.changed?.(asking || hasPanel);
     const step = shown(), [figure] = all("figure", step);
     figure.tabIndex = figure.scrollHeight > figure.clientHeight + 1 ? 0 : -1;
     reveal(figure, "[data-id~=focus]");
@@ -147,15 +185,15 @@
 
   function render() {
     arrange();
-    scroll();
+    fit();
   }
 
   /** @param {number} to */
   function show(to) {
-    const from = current, hadFocus = shown().contains(document.activeElement);
+    const from = current, hadFocus = shown().contains(focusedIn(root));
     motion?.finish();
     clearTimeout(timer);
-    markKey(null);
+    unmarkKey();
     current = Math.max(0, Math.min(to, steps.length - 1));
     const step = steps[current];
     asking = false;
@@ -179,9 +217,10 @@
   function change(apply, moves) {
     pause();
     motion?.finish();
-    markKey(null);
+    unmarkKey();
     source?.enter(current);
     apply();
+    trying ||= moves;
     render();
     said.textContent = all(".caption", shown())[0].textContent;
     if (moves && !reducedMotion.matches) animate(shown(), false);
@@ -203,7 +242,7 @@
       source?.enter(current);
       render();
       said.textContent = all("h2", question)[0].textContent;
-      if (document.hasFocus()) all("summary", question)[0].focus({ preventScroll: true });
+      if (document.hasFocus() && focusedIn(root)) all("summary", question)[0].focus({ preventScroll: true });
     } else if (current < steps.length - 1) {
       show(current + 1);
     }
@@ -227,7 +266,7 @@
    * @param {number} n
    */
   function showCard(n) {
-    const [card] = all(".start", steps[current]), focused = document.activeElement?.getAttribute("data-do");
+    const [card] = all(".start", steps[current]), focused = focusedIn(root)?.getAttribute("data-do");
     if (!card) return;
     const templates = /** @type {HTMLTemplateElement[]} */ (all("template", card));
     const picture = document.importNode(templates[n].content, true), shapes = templates[templates.length - 1].content.children[0].children;
@@ -258,15 +297,28 @@
     call.focus({ preventScroll: true });
   }
 
-  for (const button of all("#swap")) button.onclick = nextSwap;
+  swap?.addEventListener("click", () => {
+    if (swap.parentElement === menu) menu.parentElement?.after(swap); // The reader will press it again.
+    swap.focus({ preventScroll: true });
+    render();
+    nextSwap();
+  });
+  tryIt?.addEventListener("click", () => {
+    if (!calls) return loadPanel("calls", tryIt);
+    pause();
+    if (calls.shown()) calls.move(1);
+    [trying, asking] = [asking || !trying, false];
+    render();
+  });
   back.onclick = () => move(-1);
   next.onclick = () => {
+    if (playing) return pause();
     if (!motion || motion.backwards) return move(1);
-    pause();
     motion.finish();
   };
   play.onclick = () => {
-    if (playing) return pause();
+    next.focus({ preventScroll: true }); // It becomes Pause.
+    if (playing) return;
     if (motion?.stop !== undefined) motion.finish();
     if (calls?.shown()) calls.move(1);
     playing = true;
@@ -275,11 +327,13 @@
     else advance();
   };
   code.onclick = () => {
+    if (hasSource && !source) return loadPanel("code", code);
     [coding, asking] = [asking || !coding, false];
     source?.enter(current);
     render();
   };
-  document.addEventListener("click", ({ target }) => {
+  root.addEventListener("click", ({ target }) => {
+    if (!calls && target instanceof SVGElement && target.dataset.call) return loadPanel("calls", target);
     const folded = target instanceof HTMLElement && target.closest(".lines button")?.closest("p");
     if (folded) return unfold(folded);
     const pictures = target instanceof HTMLElement && target.closest("[data-then]")?.getAttribute("data-then");
@@ -288,14 +342,18 @@
     clearTimeout(timer);
     respond(pictures.split(" "));
   });
-  document.addEventListener("toggle", ({ target }) => {
+  root.addEventListener("toggle", ({ target }) => {
     if (!(target instanceof HTMLDetailsElement) || !target.open) return;
     said.textContent = all("p", target)[0].textContent;
+    fit();
     reveal(target.parentElement ?? undefined, "[open]");
-    main.scrollTop = main.scrollHeight;
   }, true);
-  document.addEventListener("keydown", (event) => {
+  root.addEventListener("keydown", (event) => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
+    if (event.key === "Escape") {
+      closeMenu();
+      unmarkKey();
+    }
     const option = asking && all("summary", steps[current])[Number(event.key) - 1];
     if (option) {
       option.focus({ preventScroll: true });
@@ -305,31 +363,33 @@
     else if (source && !calls?.shown() && event.key.toLowerCase() === "n") source.moveLine(event.shiftKey ? -1 : 1);
     else return;
     event.preventDefault();
+    event.stopPropagation(); // A book would turn its page.
   });
-  document.addEventListener("visibilitychange", pause);
-  roomy.addEventListener("change", () => {
-    coding = opensCode();
-    if (!coding) source?.enter(current);
-    render();
-  });
-  // The observer also runs after the first layout, so loading the file forces none.
-  new ResizeObserver(scroll).observe(root);
-  document.fonts.addEventListener("loadingdone", scroll);
+  // The observer also runs after the first layout, so starting forces none.
+  new ResizeObserver(fit).observe(root);
 
-  const parameter = (/** @type {string} */ name) => new URLSearchParams(location.hash.slice(1)).get(name);
-
-  function linkedStep() {
-    const name = parameter("step");
-    const linked = name ? steps.findIndex(({ dataset }) => dataset.step === name || dataset.name === name) : source?.find(parameter("line")) ?? -1;
+  /** @param {URLSearchParams} link */
+  function linkedStep(link) {
+    const name = link.get("step");
+    const linked = name ? steps.findIndex(({ dataset }) => dataset.step === name || dataset.name === name) : source?.find(link.get("line")) ?? -1;
     return linked < 0 ? opening : linked;
   }
-  addEventListener("hashchange", () => {
-    show(linkedStep());
-    source?.follow(parameter("line"));
-  });
-  current = linkedStep();
-  calls?.enter(current);
-  source?.enter(current);
-  arrange();
-  source?.follow(parameter("line"));
-})();
+
+  return {
+    pause, fit,
+    /** @param {URLSearchParams} link Shows the first step, or the step and line that it names. */
+    start(link) {
+      startPanels();
+      current = linkedStep(link);
+      calls?.enter(current);
+      source?.enter(current);
+      arrange();
+      source?.follow(link.get("line"));
+    },
+    /** @param {URLSearchParams} link Goes to the step and line that it names. */
+    follow(link) {
+      show(linkedStep(link));
+      source?.follow(link.get("line"));
+    },
+  };
+}

@@ -171,7 +171,7 @@ const frozenTime = `let now = 0; performance.now = () => now; window.pass = (ms)
 func openFrozen(t *testing.T, id string, o Options) (*Page, *standalone.Doc) {
 	doc := export.Standalone(recordLesson(t, id), 1, 4, player.Hash{Lang: "en"}, "", nil, false)
 	for i := range doc.Steps {
-		doc.Steps[i].Question, doc.Steps[i].Tall, doc.Steps[i].Dwell = nil, standalone.Figure{}, 0
+		doc.Steps[i].Question, doc.Steps[i].Dwell = nil, 0
 	}
 	assets, err := standalone.ReadAssets(os.DirFS(filepath.Join(Root(t), "web")))
 	if err != nil {

@@ -118,6 +118,7 @@ func (f *flags) renderHTML(cmd *cobra.Command, name string, shown *film.Film, lo
 		playable = f.playable
 	}
 	doc := export.Standalone(shown, from, to, hash, f.app(), lib, playable)
+	doc.CodeFirst = f.code.On && (f.given("code") || f.given("func"))
 	isExpected := f.playable || playable && shown.Run.World != nil
 	if isExpected && doc.Play == nil {
 		fmt.Fprintln(cmd.ErrOrStderr(), "note: the file has no buttons for calls, because a trace or a very long scenario cannot be replayed")
@@ -140,7 +141,7 @@ func (f *flags) writeHTML(cmd *cobra.Command, id string, doc *standalone.Doc) er
 	d, name := &drawer{ctx: cmd.Context(), f: f, stderr: cmd.ErrOrStderr()}, f.path(id)
 	if err = d.finish(d.save(cmd.OutOrStdout(), name, []byte(doc.HTML(assets)))); err == nil && name != "-" {
 		fmt.Fprintln(d.stderr, text.In(f.lang, "standalone.note"))
-		fmt.Fprintln(cmd.OutOrStdout(), standalone.Snippet(url.PathEscape(filepath.Base(name)), doc.Title, doc.Tallest(), doc.Play != nil))
+		fmt.Fprintln(cmd.OutOrStdout(), standalone.Snippet(url.PathEscape(filepath.Base(name)), doc.Title, doc.Height()))
 	}
 	for _, notice := range doc.Notices() {
 		fmt.Fprintln(d.stderr, "note:", notice)

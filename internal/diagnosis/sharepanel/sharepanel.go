@@ -122,7 +122,7 @@ func (d Dialog) Show(in *dom.Node, s *Subject) {
 	button(inner.Add("h2", d.t(title)).Set("id", "share-title"), "×", "share-close").Set("class", "close").Set("aria-label", d.t("page.close"))
 	inner.Add("p.quiet", s.Title)
 	if s.Markdown != "" && d.CanReport {
-		post := d.field(inner.Add("div.post", ""), "share-post", "post", d.t("standalone.offer"), standalone.Snippet(PostName, s.Title, 0, false), d.t("standalone.note"))
+		post := d.field(inner.Add("div.post", ""), "share-post", "post", d.t("standalone.offer"), standalone.Snippet(PostName, s.Title, "600px"), d.t("standalone.note"))
 		button(post, d.t("standalone.save", "file", PostName), SavePost)
 	}
 	d.snippet(inner.Add("div", ""), s)

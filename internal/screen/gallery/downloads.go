@@ -73,7 +73,7 @@ func (g *Gallery) continueHTML(f *figure, file string, doc *standalone.Doc, asse
 		return
 	}
 	g.Save(file, "text/html", doc.HTML(assets))
-	f.snippet = standalone.Snippet(file, f.Title, doc.Tallest(), doc.Play != nil)
+	f.snippet = standalone.Snippet(file, f.Title, doc.Height())
 	f.status = strings.Join(append([]string{g.saved(file)}, doc.Notices()...), g.Say("play.between"))
 }
 

@@ -26,10 +26,6 @@ type Recorder struct {
 	New func(screen.Env) *Recorder
 }
 
-// The room of a diagram in a blog's column while the code is closed, and the height below which a diagram
-// gets a second layout that fills this room, in px.
-const tallFigureW, tallFigureH, shortFigureH = 632, 396, 320
-
 // captionsStepZero reports whether a scenario has a caption for its initial state, which is otherwise empty.
 func (rc *Recorder) captionsStepZero() bool {
 	return rc.Head().Lesson != nil && rc.Head().Lesson.Items[0].Beat != ""
@@ -52,6 +48,7 @@ func (rc *Recorder) recorder(step int, embed bool) *Recorder {
 	r.SetHead(&head)
 	*r.Hash = rc.standaloneHash()
 	*r.Playground.Practice = *rc.Playground.Practice
+	r.InFigure = true
 	r.Hash.Embed = embed
 	r.Hash.Code = route.OwnCode
 	r.Hash.Compare = ""
@@ -113,6 +110,22 @@ func (rc *Recorder) standaloneQuestion(gate *scenarios.Gate) *standalone.Questio
 	return q
 }
 
+// height returns the result of [standalone.Doc.Height] for a range of steps. It draws only the first step, because
+// the others have the same size.
+func (rc *Recorder) height(from, to int, playable bool) string {
+	wide, narrow := rc.recorder(from, true), rc.recorder(from, false)
+	wide.Exporting, narrow.Exporting = !playable, !playable
+	var doc standalone.Doc
+	step := standalone.Step{Wide: wide.figure(from), Narrow: narrow.figure(from)}
+	for n := from; n <= to; n++ {
+		wide.Head().Seek(n)
+		_, _, caption := wide.Mode().Headline()
+		step.Caption = append(standalone.Spans(caption), wide.subjectMetrics()...)
+		doc.Steps = append(doc.Steps, step)
+	}
+	return doc.Height()
+}
+
 // Record is like [Dialog.Standalone], but takes the listings, or nil for none. A playable file of a lesson also has
 // buttons for calls.
 func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, playable bool) *standalone.Doc {
@@ -121,24 +134,14 @@ func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, p
 	wide := rc.recorder(from, true)
 	narrow := rc.recorder(from, false)
 	link := rc.standaloneHash()
-	tall := rc.recorder(from, true)
-	tall.Window.BoxW, tall.Window.BoxH = tallFigureW, tallFigureH
-	for _, r := range []*Recorder{wide, narrow, tall} {
-		r.Exporting = !playable
-	}
+	wide.Exporting, narrow.Exporting = !playable, !playable
 	if wide.Lesson.Turns.IsPlayable() {
 		doc.Play = &standalone.Play{}
 	}
-	hasTall := doc.Play == nil || code == nil // a listing fills that room, and a third layout would cost presses
 	fitsLink := !rc.OwnFile() && !rc.Playground.Tools.Lost && max(len(link.Packed), len(link.Prose)) <= route.MaxValue
 	app, _, _ = strings.Cut(app, "?") // a query can hold a token
 	for n := from; n <= to; n++ {
 		step := standalone.Step{Number: n, Wide: wide.figure(n), Narrow: narrow.figure(n)}
-		if hasTall && step.Wide.H < shortFigureH {
-			step.Tall = tall.figure(n)
-		} else {
-			tall.GoTo(n)
-		}
 		_, _, caption := wide.Mode().Headline()
 		step.Caption = append(standalone.Spans(caption), wide.subjectMetrics()...)
 		step.Tone = wide.Canvas.Tone()
@@ -154,7 +157,7 @@ func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, p
 		}
 		doc.Steps = append(doc.Steps, step)
 		if doc.Play != nil {
-			doc.Play.Start(recorders{wide, narrow, tall}.state(&step))
+			doc.Play.Start(recorders{wide, narrow}.state(&step))
 		}
 		if code != nil {
 			source := code.Step(wide.Head().Line, n, wide.Plan(), doc.Lang)

@@ -9,13 +9,12 @@ import (
 )
 
 // recorders are the players of a file's layouts. The first one also gives the caption.
-type recorders struct{ wide, narrow, tall *Recorder }
+type recorders struct{ wide, narrow *Recorder }
 
 // state returns the calls at the recorders' playhead, where they drew a step. Each call takes the app's own way.
 func (r recorders) state(step *standalone.Step) *standalone.State {
 	p := r.wide
 	head, turn, link := *p.Head(), p.Detour, p.Hash.Turn
-	isTall := step.Tall.Shapes != nil
 	lesson := p.LessonHead()
 	s := &standalone.State{Key: fmt.Sprintf("%p", lesson.Line.Sizer(lesson.Step)) + p.Lesson.Turns.CallsFigure().Fingerprint()}
 	add := func(label, commands string) {
@@ -26,13 +25,13 @@ func (r recorders) state(step *standalone.Step) *standalone.State {
 			if !p.Lesson.Turns.PressCall(commands) {
 				return standalone.Result{}, false
 			}
-			return r.result(isTall), true
+			return r.result(), true
 		}})
 	}
 	for _, c := range p.Lesson.Turns.OfferedCalls() {
 		add(c.Label, c.Commands)
 	}
-	for _, v := range slices.Concat(step.Wide.Values, step.Narrow.Values, step.Tall.Values) {
+	for _, v := range slices.Concat(step.Wide.Values, step.Narrow.Values) {
 		if !slices.ContainsFunc(s.Calls, func(c standalone.Call) bool { return c.Commands == v.Commands }) {
 			add("", v.Commands)
 		}
@@ -41,7 +40,7 @@ func (r recorders) state(step *standalone.Step) *standalone.State {
 }
 
 // result draws the press that the wide recorder has made.
-func (r recorders) result(isTall bool) (result standalone.Result) {
+func (r recorders) result() (result standalone.Result) {
 	draw := func(p *Recorder) standalone.Figure {
 		p.SetHead(r.wide.Head())
 		p.Detour = r.wide.Detour
@@ -50,9 +49,6 @@ func (r recorders) result(isTall bool) (result standalone.Result) {
 		return p.recordedFigure()
 	}
 	result.Wide, result.Narrow = draw(r.wide), draw(r.narrow)
-	if isTall {
-		result.Tall = draw(r.tall)
-	}
 	result.Caption, result.Tone = standalone.Spans(r.wide.Lesson.Tale()), r.wide.Canvas.Tone()
 	result.Then, result.Events = r.state(&result.Step), int(r.wide.Head().Run.Recorder.Len())
 	return result

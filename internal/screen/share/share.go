@@ -109,6 +109,7 @@ type Share struct {
 
 	togglesCalls bool // see sharedCalls
 	saving       *savingFile
+	measured     measuredFile
 }
 
 // Frames are the sizes of an embed, in px. A zero size fills the column.

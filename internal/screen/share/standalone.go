@@ -8,13 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
-	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -42,14 +41,32 @@ func (dl *Dialog) StandaloneOffer() (file, snippet, note string) {
 		}
 	}
 	file += ".html"
-	tallest := 0.0
-	if !dl.Shows(dl.Start) && !dl.HasLoop() {
-		v := dl.Canvas.Scene(dl.Shown())
-		v.Layout = scene.Phone
-		v.Options = pipeline.Options{}
-		tallest = dl.Head().Line.FullHeight(v) + standalone.SourceRoom
+	return file, standalone.Snippet(url.PathEscape(file)+dl.stepFragment(), title, dl.fileHeight()), note
+}
+
+// measuredFile caches the result of fileHeight.
+type measuredFile struct {
+	of     fileKey
+	height string
+}
+
+type fileKey struct {
+	line     *model.Timeline
+	link     string
+	from, to int
+	playable bool
+}
+
+// fileHeight returns the height of the offered file as a CSS length.
+func (dl *Dialog) fileHeight() string {
+	if dl.Shows(dl.Start) {
+		return start.Outline(0, start.Steps()-1, dl.Lang()).Height()
 	}
-	return file, standalone.Snippet(url.PathEscape(file)+dl.stepFragment(), title, tallest, dl.sharesCalls()), note
+	key := fileKey{dl.Head().Line, dl.Recorder.standaloneHash().String(), dl.State.Film.From, dl.State.Film.To, dl.sharesCalls()}
+	if dl.State.measured.of != key {
+		dl.State.measured = measuredFile{key, dl.Recorder.height(key.from, key.to, key.playable)}
+	}
+	return dl.State.measured.height
 }
 
 // stepFragment returns the fragment that opens the HTML file at the current step. It returns "" for the file's first

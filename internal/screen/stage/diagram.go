@@ -34,14 +34,8 @@ func (cv *Canvas) diagramOptions(v scene.View) (o pipeline.Options) {
 	o.Lookups = cv.Mode().TakesLookups() && cv.DrawnPlan() == viewname.Index
 	boxW, boxH := cv.Window.BoxW, cv.Window.BoxH
 	if boxW <= 0 || boxH <= 0 {
-		if cv.Head() != nil {
-			o.H = cv.Head().Line.FullHeight(v)
-		}
-		if cv.Exporting && cv.Head() != nil && o.Sizer == cv.Head().sizer() {
-			v.Options = o
-			o.Crop = cv.Head().Line.ContentHeight(v)
-		}
-		return o
+		v.Options = o
+		return cv.naturalOptions(v)
 	}
 	zoom := 1.0
 	if v.Detail.Recent && cv.Layout() == "wide" { // a real cluster needs room more than large text
@@ -50,6 +44,27 @@ func (cv *Canvas) diagramOptions(v scene.View) (o pipeline.Options) {
 	o.W, o.H = roomOnStage(v, boxW, boxH, zoom)
 	o.Links = cv.Layout() != "embed"
 	return o
+}
+
+// naturalOptions returns the options of a view without a stage.
+func (cv *Canvas) naturalOptions(v scene.View) pipeline.Options {
+	if cv.Head() == nil {
+		return v.Options
+	}
+	if cv.InFigure && v.Layout == scene.Phone {
+		v.Options.W = minRoomW
+	}
+	v.Options.H = cv.Head().Line.FullHeight(v)
+	switch {
+	case v.Options.Sizer != cv.Head().sizer():
+	case cv.InFigure && cv.IsPressed(): // a call keeps the height of the steps, unless it needs more
+		if steps := cv.LessonHead().Line.ContentHeight(v); steps > 0 {
+			v.Options.Crop = max(steps, v.ContentHeight())
+		}
+	case cv.InFigure || cv.Exporting:
+		v.Options.Crop = cv.Head().Line.ContentHeight(v)
+	}
+	return v.Options
 }
 
 // roomOnStage returns the size at which a view fills a stage. A zoom below 1 gives more room and smaller text.

@@ -98,6 +98,20 @@ func (lp *Loop) loopView() loop.View {
 	if v.Why && lp.causeAt == lp.Head().Now.Seq {
 		v.Cause = lp.cause
 	}
+	if lp.InFigure {
+		v = lp.fitToFigure(v)
+	}
+	return v
+}
+
+// fitToFigure gives a view the width of a post's column, and the height of its contents.
+func (lp *Loop) fitToFigure(v loop.View) loop.View {
+	if v.Layout == scene.Phone {
+		_, v.H = loop.Size(v.Layout)
+		v.W = minRoomW
+	}
+	m := lp.Head().Line.Source().Loop(lp.Head().Step, 0)
+	v.Crop = loop.ContentHeight(m, lp.selection().Apply(m, v))
 	return v
 }
 

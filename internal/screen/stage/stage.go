@@ -47,6 +47,7 @@ type Stage struct {
 	Walked    Walk       // how the current message moved the playhead
 	Motion    motion
 	Exporting bool // the diagram is drawn for a file, which has no buttons
+	InFigure  bool // the diagram is drawn for the column of a post
 
 	head **Playhead
 }

@@ -18,17 +18,29 @@ const maxStates = 8
 // Standalone returns a range of steps, counted from 0, as the content of one HTML file. If app is the URL of
 // the web app, each step links to it.
 func Standalone(from, to int, lang, app string) *standalone.Doc {
-	env := Env{Lang: lang, Text: text.For(lang).Text}
-	doc := &standalone.Doc{Lang: lang, Title: env.Text("start.title"), Last: len(steps) - 1}
+	doc := Outline(from, to, lang)
+	for i := range doc.Steps {
+		step := &doc.Steps[i]
+		step.Card = recordCard(step.Number, Env{Lang: lang, Text: text.For(lang).Text})
+		if app != "" {
+			step.Link = app + "#p=" + PageName + "&step=" + strconv.Itoa(step.Number) + "&lang=" + lang
+		}
+	}
+	return doc
+}
+
+// The sizes of a card in a figure, with the button below its picture, px.
+var wideCard, narrowCard = standalone.Figure{W: 616, H: 294}, standalone.Figure{W: 324, H: 476}
+
+// Outline returns the captions and sizes of [Standalone], which cost much less than its pictures.
+func Outline(from, to int, lang string) *standalone.Doc {
+	say := text.For(lang).Text
+	doc := &standalone.Doc{Lang: lang, Title: say("start.title"), Last: len(steps) - 1}
 	for n := from; n <= to; n++ {
 		id := steps[n].id
-		lead, more := text.Plain(env.Text("start."+id)), env.Text("start."+id+".more")
+		lead, more := text.Plain(say("start."+id)), say("start."+id+".more")
 		caption := append([]text.Span{{Text: lead + "\n", Bold: true}}, standalone.Spans(more)...)
-		step := standalone.Step{Number: n, ID: id, Caption: caption, Dwell: scenarios.Reading(lead + more), Card: recordCard(n, env)}
-		if app != "" {
-			step.Link = app + "#p=" + PageName + "&step=" + strconv.Itoa(n) + "&lang=" + lang
-		}
-		doc.Steps = append(doc.Steps, step)
+		doc.Steps = append(doc.Steps, standalone.Step{Number: n, ID: id, Caption: caption, Dwell: scenarios.Reading(lead + more), Wide: wideCard, Narrow: narrowCard})
 	}
 	return doc
 }

@@ -28,9 +28,6 @@ type Figure struct {
 // FocusID is the ID of a shape to keep in view if the figure scrolls.
 const FocusID = "focus"
 
-// A figure scrolls rather than shrink below minScale, and never grows beyond maxScale.
-const minScale, maxScale = 0.8, 1.5
-
 func round(v float64) string { return strconv.Itoa(int(math.Round(v))) }
 
 // add adds the figure as SVG, and returns the shape of each element. The prefix keeps its ids apart from those of
@@ -41,7 +38,7 @@ func (f Figure) add(in *dom.Node, class, prefix string, p *paints) []*draw.Shape
 	p.compact(&tree)
 	addValues(&tree, f.Values)
 	svg := in.AddSVG(&tree).Set("class", class).Set("aria-label", f.Label)
-	svg.Set("style", "--min:"+round(f.H*minScale)+"px;--max:"+round(f.H*maxScale)+"px")
+	svg.Set("style", "--natural:"+round(f.H+2*scene.Margin)+"px")
 	if a.Ms() > 0 {
 		svg.Set("data-ms", strconv.Itoa(a.Ms()))
 	}

@@ -90,8 +90,8 @@ func (t *markTable) spare(look string, s *draw.Shape) int {
 	return index
 }
 
-func (t *markTable) write(in *dom.Node, p *paints) {
+func (t *markTable) template(p *paints) *dom.Node {
 	tree := still.Node{Name: "svg", Children: t.spares}
 	p.compact(&tree)
-	in.Add("template", "").Set("data-marks", strings.Join(t.figures, ";")).AddSVG(&tree)
+	return dom.New("template").Set("data-marks", strings.Join(t.figures, ";")).Append(dom.Drawing(&tree))
 }

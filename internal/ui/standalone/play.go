@@ -55,6 +55,7 @@ type Play struct {
 	pieces  []string // of markup, which all results share
 	pieceOf map[string]int
 	longest []text.Span // of the captions
+	room    room
 }
 
 // encoded is a Result as the file has it.
@@ -113,6 +114,7 @@ func (p *Play) encode(r *Result) (pieces []int) {
 	if captionWidth(r.Caption) > captionWidth(p.longest) {
 		p.longest = r.Caption
 	}
+	p.room = p.room.hold(r.Step)
 	cutter := strings.NewReplacer("<tspan", "<tspan", "</t", "</t", "<", "\x00<")
 	for piece := range strings.SplitSeq(cutter.Replace(r.markup(&p.paints))[1:], "\x00") {
 		i, isKnown := p.pieceOf[piece]

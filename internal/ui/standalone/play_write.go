@@ -9,9 +9,6 @@ import (
 	"github.com/informerscope/informerscope/wasm/still"
 )
 
-// callsRoom is the height of the buttons of a playable file, px.
-const callsRoom = 40
-
 // Value is an index value that a reader can select.
 type Value struct {
 	Commands       string
@@ -38,9 +35,6 @@ func (d *Doc) Notices() (notices []string) {
 	if n := d.Play.presses(); n < Presses {
 		notices = append(notices, d.t("calls.fewer", "n", strconv.Itoa(n), "of", strconv.Itoa(Presses)))
 	}
-	if d.Steps[0].Link == "" {
-		notices = append(notices, d.t("calls.unlinked"))
-	}
 	return notices
 }
 
@@ -65,7 +59,7 @@ func (p *Play) data() string {
 func (d *Doc) calls(main, list *dom.Node) {
 	addSpans(list.Add("li.spare", "").Add("p.caption", ""), d.Play.longest)
 	row := main.Add("div", "").Set("id", "calls").Set("role", "group").Set("aria-label", d.t("calls.label"))
-	for _, message := range strings.Fields("calls.end calls.app calls.source turn.title turn.continue") {
+	for _, message := range strings.Fields("calls.end calls.app calls.source turn.title") {
 		_, name, _ := strings.Cut(message, ".")
 		row.Set("data-"+name, d.t(message))
 	}

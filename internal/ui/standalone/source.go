@@ -10,17 +10,15 @@ import (
 // line can need two drawings, and a step with thousands of objects runs the same functions for each object.
 const MaxLines = 1000
 
-// SourceRoom is the height that a post gives the panel of a Source, px.
-const SourceRoom = 220
-
 // Source is the panel with the source of client-go or controller-runtime. Package sourcepane makes it, and
 // web/standalone-source.js fills it.
 type Source struct {
 	Data        string // JSON without the character <
 	Name, Other string // the labels of this panel and of the steps' own code
-	Opens       bool   // the file starts with this panel
+	Opens       bool   // the code opens with this panel
 	Notice      string // the copyright and the licence
 	Copyright   string // its short form
+	Listings    []Code // what each step shows first, for Doc.Height
 }
 
 func (d *Doc) source(main *dom.Node) {

@@ -16,8 +16,8 @@ import (
 
 // The sizes of the diagrams in files, px.
 const (
-	postW, postH           = 680, 450 // a blog's column
-	phoneW, phoneH         = 374, 560
+	postW, postH           = 624, 450 // a blog's column
+	phoneW, phoneH         = 340, 560
 	animationW, animationH = 1040, 540
 )
 

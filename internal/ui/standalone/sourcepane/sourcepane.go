@@ -4,6 +4,7 @@ package sourcepane
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
@@ -34,7 +35,21 @@ func Add(doc *standalone.Doc, lib *listing.Library, steps []Step) {
 	data, _ := json.Marshal(e.data) // it has only strings and numbers
 	doc.Source.Data = string(data)
 	for i, step := range steps {
+		doc.Source.Listings = append(doc.Source.Listings, textOf(step.Source.At(0, listing.Options{Lang: doc.Lang}), e.Heads[e.Steps[i][0].Head]))
 		newMarker(&doc.Steps[i].Wide, step.Wide).mark(e.moments[i])
 		newMarker(&doc.Steps[i].Narrow, step.Narrow).mark(e.moments[i])
 	}
+}
+
+// textOf returns the texts that the panel shows for a listing with some head.
+func textOf(l listing.Listing, head [4]string) standalone.Code {
+	code := standalone.Code{Title: head[0] + " " + head[1] + "\n" + l.Remark + "\n" + l.Credit + " " + codefigure.Copyright}
+	for _, row := range l.Rows {
+		indented := strings.Repeat("  ", row.Indent) + row.Text
+		code.Lines = append(code.Lines, standalone.Line{Spans: []text.Span{{Text: indented}}, Note: row.Note})
+		if row.Author != "" {
+			code.Lines = append(code.Lines, standalone.Line{Note: row.Author})
+		}
+	}
+	return code
 }

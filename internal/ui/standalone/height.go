@@ -1,0 +1,104 @@
+package standalone
+
+import (
+	"fmt"
+	"math"
+	"strings"
+
+	"github.com/informerscope/informerscope/wasm/scene"
+)
+
+// The measures of web/standalone.css, px.
+const (
+	narrowest = 260 // below this width, a figure can outgrow its reserved height
+	wideFrom  = 560 // the width from which a figure has the wide layout
+	widest    = 760
+
+	captionSize, captionLead = 16, 22
+	gapsAndControls          = 8 + 8 + 40
+)
+
+// maxScale limits how much a picture is enlarged.
+const maxScale = 1.2
+
+// size is the size of a picture with its margin, px.
+type size struct{ w, h float64 }
+
+// hold returns the size that also holds a figure when both have the same width.
+func (s size) hold(f *Figure) size {
+	w, h := f.W+2*scene.Margin, f.H+2*scene.Margin
+	if s.w == 0 {
+		return size{w, h}
+	}
+	return size{s.w, max(s.h, h*s.w/w)}
+}
+
+// height returns the picture's height as a CSS length.
+func (s size) height() string {
+	return fmt.Sprintf("min(%.2fcqw,%.0fpx)", 100*s.h/s.w, s.h*min(maxScale, widest/s.w))
+}
+
+// room is the size of the tallest picture in each layout.
+type room struct{ wide, narrow size }
+
+func (r room) hold(steps ...Step) room {
+	for i := range steps {
+		r = room{r.wide.hold(&steps[i].Wide), r.narrow.hold(&steps[i].Narrow)}
+	}
+	return r
+}
+
+// pictureSizes returns the CSS variables with the heights of the steps' pictures, and of the results of calls.
+func (d *Doc) pictureSizes() string {
+	r := room{}.hold(d.Steps...)
+	sizes := "--wide:" + r.wide.height() + ";--narrow:" + r.narrow.height()
+	if d.Play != nil {
+		r = d.Play.room.hold(d.Steps...)
+		sizes += ";--wide-calls:" + r.wide.height() + ";--narrow-calls:" + r.narrow.height()
+	}
+	return sizes
+}
+
+// container wraps an element whose height depends on the width of the post's column.
+func container(element string) string {
+	return `<div style="container-type:inline-size;width:100%;margin:1.5em 0">` + element + `</div>`
+}
+
+// Height returns the height of the figure's tallest step as a CSS length. It depends on the width of the container
+// that [Snippet] and [Element] write, so a page can reserve it before anything loads.
+func (d *Doc) Height() string {
+	const sampleEvery = 20 // px
+	r := room{}.hold(d.Steps...)
+	reserved := d.textHeight(widest)
+	terms := []string{round(gapsAndControls+reserved) + "px", below(wideFrom, r.narrow.height()), from(wideFrom, r.wide.height())}
+	for width := widest; width > narrowest; width -= sampleEvery {
+		if needed := d.textHeight(float64(width - sampleEvery)); needed > reserved {
+			terms = append(terms, below(width, round(needed-reserved)+"px"))
+			reserved = needed
+		}
+	}
+	return "calc(" + strings.Join(terms, " + ") + ")"
+}
+
+// below returns a length that counts only in a container narrower than width. A style attribute cannot have a
+// container query, so a steep slope acts as the switch. It divides, because Markdown reads * as emphasis.
+func below(width int, length string) string {
+	return fmt.Sprintf("clamp(0px,(%d.99px - 100cqw)/1e-6,%s)", width-1, length)
+}
+
+// from is the opposite of below.
+func from(width int, length string) string {
+	return fmt.Sprintf("clamp(0px,(100cqw - %d.99px)/1e-6,%s)", width-1, length)
+}
+
+// textHeight returns the height of the longest caption, and of the longest listing if the code starts open.
+func (d *Doc) textHeight(width float64) float64 {
+	var caption, code float64
+	for i := range d.Steps {
+		caption = max(caption, captionLead*countLines(d.Steps[i].Caption, width, captionSize))
+		if d.CodeFirst {
+			code = max(code, d.codeHeight(i, width))
+		}
+	}
+	return math.Ceil(caption + code)
+}

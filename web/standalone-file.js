@@ -1,0 +1,41 @@
+// Starts the figure of one HTML file. It follows the file's URL, and the iframe of standalone.Snippet.
+/* global figurePlayer, followColour -- from the other standalone scripts */
+(() => {
+  "use strict";
+
+  const root = document.body;
+  /** @type {MessagePort | undefined} */
+  let host;
+  let isExpanded = false;
+
+  /** Asks the host page for the room that the open panels need. The snippet has reserved the rest. */
+  function requestHeight() {
+    if (!host || !isExpanded) return host?.postMessage(0);
+    root.classList.remove("framed");
+    host.postMessage(Math.ceil(root.getBoundingClientRect().height));
+    root.classList.add("framed");
+  }
+
+  root.className = "framed";
+  root.toggleAttribute("data-alone", parent === window);
+  const player = figurePlayer(root, {
+    load: async () => {}, // the file has all parts
+    changed(expanded) {
+      isExpanded = expanded;
+      requestHeight();
+    },
+  });
+
+  const link = () => new URLSearchParams(location.hash.slice(1));
+  addEventListener("hashchange", () => player.follow(link()));
+  addEventListener("message", ({ source, data, ports }) => {
+    const isSnippet = source === parent && typeof data === "string" && ports.length === 1;
+    if (!isSnippet) return;
+    [host] = ports;
+    followColour(root, data);
+    requestHeight();
+  });
+  document.addEventListener("visibilitychange", player.pause);
+  document.fonts.addEventListener("loadingdone", player.fit);
+  player.start(link());
+})();
