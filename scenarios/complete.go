@@ -35,6 +35,8 @@ func Complete(lang string, at Place) (typed string, options []Option) {
 			header, holds = false, false
 		case l == "----":
 			holds = !header
+		case header && !startsScenario(l) && startsBody(l):
+			header = false
 		}
 	}
 	typed = at.Before[strings.LastIndexAny(at.Before, " =,")+1:]

@@ -21,7 +21,10 @@ func headerIn(lines []string, key string) []string {
 }
 
 func structureIn(lines []string) string {
-	return structureNamed(strings.Join(headerIn(lines, "structure"), ""))
+	if name := headerIn(lines, "structure"); name != nil {
+		return structureNamed(strings.Join(name, ""))
+	}
+	return impliedStructure(lines)
 }
 
 // inCall offers the methods of the scenario's structure, or the arguments of one.

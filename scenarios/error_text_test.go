@@ -14,7 +14,6 @@ import (
 func TestErrorsAreTranslated(t *testing.T) {
 	for source, want := range map[string]string{
 		"id: x\n\nupdat p1\n":                            `未知的命令 "updat"（是否想写 "update"？）`,
-		"workers: W1\n\nAdd a\n":                         "头部没有 id：请添加一行，例如 id: my-lesson",
 		"id: x\n\nstep a is b: use c {\n":                `分组 "a is b: use c" 没有结束：请添加一行 }`,
 		"id: x\n\ncontroller c {\nFor Pdo\n}\n\nstart\n": `未知的类型 "Pdo"（是否想写 "Pod"？）`,
 	} {

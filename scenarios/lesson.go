@@ -69,10 +69,12 @@ type Lesson struct {
 	File string
 	// Server is what happens at the API server before step 0.
 	Server []sim.Command
-	// Items are the script, as the queue is asked for it: item 0 is the state before the first step and has no calls.
+	// Items are the script, as the queue is asked for it: item 0 is the state before the first step.
+	// It has calls only if the informer's start is implied.
 	Items []Item
 
-	place     string // in the course
+	place     string            // in the course
+	titles    map[string]string // by language, for a scenario without an id or a title
 	config    sim.Config
 	program   *script.Program
 	warnings  []warning
@@ -166,6 +168,9 @@ func (l *Lesson) Text(lang, id string) string {
 	}
 	if t := l.texts[lang][id]; t != "" {
 		return Cited(lang, t)
+	}
+	if id == "title" && l.Title == "" {
+		return cmp.Or(l.titles[lang], l.titles["en"])
 	}
 	return Cited("en", l.texts["en"][id])
 }

@@ -189,6 +189,9 @@ func (p *parser) normalizeCommand(line string) string {
 		line = objectpath.Tidy(line)
 	}
 	words := strings.Fields(line)
+	if len(words) == 1 && strings.HasPrefix(line, "+") && isStep(line+" run until idle") { // a wait on its own
+		return line + " run until idle"
+	}
 	if strings.ContainsAny(line, "(（") && p.structure() == "" {
 		if m := callSyntax.FindStringSubmatch(strings.Join(words, " ")); m != nil && !isVerb(m[2]) && isVerb(m[3]) {
 			if p.namesQueue(m[2]) {

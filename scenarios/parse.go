@@ -19,7 +19,7 @@ type Rule struct {
 	Examples string // lines; those of all rules, in this order, are a file
 }
 
-// The grammar of an .iq file. First comes the header, then a blank line, then the rest in any order.
+// The grammar of an .iq file. First comes an optional header, then a blank line, then the rest in any order.
 // Commands are those of sim.Verbs; the keys of a header stand in header.go, values of expectations are
 // the notation of core/state.
 var grammar = []Rule{
@@ -115,6 +115,7 @@ func parse(name, text string, x *Exercise) (*Lesson, error) {
 			return nil, err
 		}
 	}
+	p.l.config.Structure = impliedStructure(lines)
 	header := true
 	for i, line := range lines {
 		p.line, p.text = i+1, strings.TrimRight(line, " \t\r")
@@ -127,10 +128,11 @@ func parse(name, text string, x *Exercise) (*Lesson, error) {
 		case err != nil:
 		case declared != nil && declared[i] != "":
 			header, p.expect = header && len(p.header) == 0, false
-		case header:
+		case header && !p.endsHeader(lines[i+1:]):
 			p.text = normalizeHeader(p.text)
 			header, err = p.headerLine()
 		default:
+			header = false
 			p.text = p.normalizeBody(p.text)
 			err = p.bodyLine()
 		}
@@ -139,6 +141,7 @@ func parse(name, text string, x *Exercise) (*Lesson, error) {
 		}
 	}
 	p.l.headers = p.header
+	p.inferIndexes()
 	if err := p.checkFields(); err != nil {
 		return nil, err
 	}
@@ -262,7 +265,7 @@ func (p *parser) step(text string) (err error) {
 			return err
 		}
 	}
-	line, err := sim.ParseLineFor(p.structure(), command)
+	line, err := sim.ParseLineFor(p.structure(), p.withWorker(command))
 	if p.l.program != nil {
 		if err := p.checkLoopCommand(command, line.Command); err != nil {
 			return err
@@ -498,6 +501,12 @@ func (p *parser) finish() error {
 	if p.header["view"] == 0 && l.Engines[0] != "workqueue" {
 		l.View = "all"
 	}
+	if err := p.infer(); err != nil {
+		return err
+	}
+	if p.isShort() {
+		l.ID, l.titles = idOfFile(p.file), l.defaultTitles()
+	}
 	l.applyKind()
 	l.showChannels()
 	if err := p.finishStructure(); err != nil {
@@ -510,12 +519,9 @@ func (p *parser) finish() error {
 	l.stand(l.Queues[0])
 	p.line = len(l.lines)
 	switch {
-	case len(p.header) == 0:
+	case len(p.header) == 0 && len(l.Items) == 1 && len(l.order) == 0 && l.program == nil:
 		p.line = 1
 		return p.fail("the file is empty: %s", begin)
-	case l.ID == "":
-		p.line = 1
-		return p.fail("the header has no id: add a line such as id: my-lesson")
 	case p.group:
 		return p.fail("the group %q is not closed: add a line with }", p.last().Label)
 	case p.x != nil && l.program != nil:

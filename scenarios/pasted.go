@@ -11,12 +11,30 @@ import (
 // line keeps its number.
 func unwrapped(typed []string) []string {
 	lines, isFenced := pasted.TrimStart(typed, startsScenario)
+	if headerIn(lines, "id") == nil {
+		lines, isFenced = trimShortStart(typed)
+	}
 	structure := structureIn(lines)
 	isCommand := func(text string) bool { return isStep(text) || isCall(structure, text) }
 	isOwn := func(text string) bool { return isScenarioLine(text) || isCall(structure, text) }
 	objectfields.MarkPasted(lines, structure != "", isCommand, isOwn)
 	pasted.TrimEnd(lines, isFenced, isOwn)
 	return lines
+}
+
+// trimShortStart is [pasted.TrimStart] for a scenario that may have no header. Prose above a fence can resemble a
+// step, so a mistyped step starts the scenario only if nothing else does.
+func trimShortStart(typed []string) (lines []string, isFenced bool) {
+	found := false
+	lines, isFenced = pasted.TrimStart(typed, func(text string) bool {
+		isIntroduction := strings.HasSuffix(ascii(trimSpace(text), nil), ":")
+		found = startsScenario(text) || startsBody(text) && !isIntroduction
+		return found
+	})
+	if !found {
+		return pasted.TrimStart(typed, resemblesStep)
+	}
+	return lines, isFenced
 }
 
 func startsScenario(text string) bool {
@@ -36,6 +54,5 @@ func isScenarioLine(text string) bool {
 	if strings.HasPrefix(word, "@") || strings.HasPrefix(word, "hint:") || startsScenario(text) {
 		return true
 	}
-	p := parser{nameChars: map[rune]bool{}}
-	return isStep(p.normalizeCommand(text))
+	return isStep(normalized(text))
 }

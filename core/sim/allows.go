@@ -55,11 +55,11 @@ func (w *World) allows(c Command, v *verb) error {
 // allowsKey sees that there is a key: the command's, or the one its worker holds.
 func (w *World) allowsKey(c Command, bad badly) error {
 	k := w.worker(c.Actor)
-	if c.Key == "" && (k == nil || !k.has) {
-		return bad("%s is not processing a key: specify one, as in %s a", c.Actor, c.Verb)
-	}
 	if c.Actor != "" && k == nil {
 		return w.noWorker(c, bad)
+	}
+	if c.Key == "" && (k == nil || !k.has) {
+		return bad("%s is not processing a key: specify one, as in %s a", c.Actor, c.Verb)
 	}
 	return nil
 }

@@ -101,7 +101,6 @@ func TestAProblemNamesItsLineAndTheNextStep(t *testing.T) {
 		"laod: polling\nobjects: 5":           `a.iq:1: Unknown setting "laod". Did you mean "load"?`,
 		"load: poling":                        `a.iq:1: Unknown question "poling". Did you mean "polling"?`,
 		"load:":                               `a.iq:1: Unknown question "". Use one of these: polling, restart,`,
-		"objects: 5":                          `a.iq: The load scenario names no question.`,
 		first + "MaxConcurrentReconciles: 2":  `a.iq:2: Unknown setting "maxconcurrentreconciles". Did you mean "workers"?`,
 		first + "cpu: 2":                      `a.iq:2: Unknown setting "cpu". Use one of these: load, id, title, objects,`,
 		first + "poll: 1m\npoll: 2m":          `a.iq:3: poll is already set on line 2.`,

@@ -57,12 +57,12 @@ func isSetting(line string) bool {
 }
 
 // Is reports whether a text is meant as a load scenario, even an invalid one. Such a text starts with settings that
-// include load or objects, which no other scenario has.
+// include load, objects or reconcile, which no other scenario has.
 func Is(text string) bool {
 	for _, line := range cleanLines(text[:min(len(text), headBytes)]) {
 		key, value := cutSetting(line)
 		switch {
-		case key == questionKey, key == "objects" && value != "":
+		case key == questionKey, (key == "objects" || key == "reconcile") && value != "":
 			return true
 		case line != "" && !isSetting(line):
 			return false
@@ -82,9 +82,6 @@ func Read(name, text string) (File, *Problem) {
 		if problem := r.read(line); problem != nil {
 			return File{}, problem
 		}
-	}
-	if r.file.Lines[questionKey] == 0 {
-		return File{}, &Problem{File: name, key: "loadfile.no-question"}
 	}
 	if refused := r.file.Settings.Check(); refused != nil {
 		return File{}, &Problem{File: name, Line: r.file.Lines[refused.Field], refused: refused}

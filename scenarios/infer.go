@@ -1,0 +1,164 @@
+package scenarios
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/lookup"
+	"github.com/informerscope/informerscope/internal/objectfields"
+)
+
+// This file fills in what the header leaves out. Workers are declared by use in every scenario. The other defaults
+// would change the meaning of stored scenarios, which all have an id, so they apply only without one.
+
+// isShort reports whether the scenario has no id, and so takes all defaults from its steps.
+func (p *parser) isShort() bool { return p.header["id"] == 0 }
+
+// commands returns the commands of all steps that have one of the verbs, or any verb if none is given.
+func (l *Lesson) commands(verbs ...string) (all []*sim.Command) {
+	for _, item := range l.Items {
+		for i := range item.Calls {
+			if c := &item.Calls[i].Command; verbs == nil || slices.Contains(verbs, c.Verb) {
+				all = append(all, c)
+			}
+		}
+	}
+	return all
+}
+
+// infer sets the defaults that depend on the steps.
+func (p *parser) infer() error {
+	l := p.l
+	if l.program != nil || p.structure() != "" {
+		return nil
+	}
+	if err := p.inferWorkers(); err != nil {
+		return err
+	}
+	if p.isShort() && p.x == nil && l.Engines[0] != "workqueue" {
+		p.inferInformer()
+	}
+	return nil
+}
+
+// withWorker gives W1 a call that needs a worker and names none, unless the header declares the workers.
+func (p *parser) withWorker(command string) string {
+	if p.header["workers"] != 0 || p.structure() != "" || p.l.program != nil {
+		return command
+	}
+	return bareWorkerCall.ReplaceAllString(command, "${1}W1 $2")
+}
+
+var bareWorkerCall = regexp.MustCompile(`^(\+\S+ )?(Get|GetWithPriority|Done|Forget|AddRateLimited)$`)
+
+var usualWorker = regexp.MustCompile(`^W[1-9]\d?$`)
+
+// inferWorkers declares each actor that takes keys or is named like W1. Any other name, and a name that differs from
+// a worker's only in letter case, is probably a typo, which the simulator explains.
+func (p *parser) inferWorkers() error {
+	l := p.l
+	setsWorkers := slices.ContainsFunc(l.commands("set"), func(c *sim.Command) bool { return c.Text == "workers" })
+	if p.header["workers"] != 0 || setsWorkers {
+		return nil
+	}
+	handlers := l.handlerNames()
+	for _, item := range l.Items {
+		for i := range item.Calls {
+			c := &item.Calls[i].Command
+			takesKeys := c.Verb == "Get" || c.Verb == "GetWithPriority" || c.Verb == "worker"
+			isKnown := slices.ContainsFunc(l.Workers, func(name string) bool { return strings.EqualFold(name, c.Actor) })
+			isFree := !isKnown && c.Actor != "" && sim.Reserved(c.Actor) == "" && !slices.Contains(handlers, c.Actor)
+			if isFree && (takesKeys || usualWorker.MatchString(c.Actor)) {
+				l.Workers = append(l.Workers, c.Actor)
+			}
+			if len(l.Workers) > sim.MaxWorkers {
+				p.line = item.Calls[i].Line
+				return p.names("workers", l.Workers, sim.MaxWorkers, nil)
+			}
+		}
+	}
+	l.config.Workers = append([]string{}, l.Workers...)
+	return nil
+}
+
+// handlerNames returns the names of the handlers that the header or a command registers.
+func (l *Lesson) handlerNames() []string {
+	names := slices.Clone(l.config.Handlers)
+	for _, c := range l.commands("add-handler") {
+		names = append(names, c.Text)
+	}
+	for i, spec := range names {
+		names[i], _, _ = strings.Cut(spec, "=")
+	}
+	return names
+}
+
+// inferIndexes declares the built-in indexes, such as nodeName, that the lookups name.
+func (p *parser) inferIndexes() {
+	l := p.l
+	if !p.isShort() || p.header["indexes"] != 0 || l.commands("add-index", "AddIndexers") != nil {
+		return
+	}
+	for _, c := range l.commands() {
+		name, _ := firstWord(c.Text)
+		spec := objectfields.ExpandIndex(name)
+		if lookup.IsVerb(c.Verb) && spec != name && !slices.Contains(l.config.Indexes, spec) {
+			l.config.Indexes = append(l.config.Indexes, spec)
+			_ = p.useIndex(spec) // a built-in index is valid
+		}
+	}
+}
+
+// inferInformer gives the informer a handler, starts it before step 0 and lets it finish each step. It leaves each
+// of these to a scenario that has commands for it.
+func (p *parser) inferInformer() {
+	l := p.l
+	if l.commands("InformerFor", "start-factory") != nil {
+		return
+	}
+	if p.header["handlers"] == 0 && l.commands("add-handler") == nil {
+		l.inferHandlers()
+	}
+	settle := sim.Command{Verb: "run", Text: "idle"}
+	if l.commands("start") == nil {
+		l.Items[0].Calls = []Call{{Command: sim.Command{Verb: "start"}}, {Command: settle}}
+	}
+	if slices.ContainsFunc(l.Items[1:], func(item Item) bool { return slices.ContainsFunc(item.Calls, runsActors) }) {
+		return
+	}
+	for _, name := range l.config.Handlers { // a handler that the steps run waits for them
+		name, _, _ = strings.Cut(name, "=")
+		if slices.ContainsFunc(l.commands("handle"), func(c *sim.Command) bool { return c.Actor == name }) {
+			l.Items[0].Calls = append(l.Items[0].Calls, Call{Command: sim.Command{Verb: "hold", Text: name}})
+		}
+	}
+	for i := 1; i < len(l.Items); i++ {
+		if item := &l.Items[i]; item.Calls != nil {
+			item.Calls = append(item.Calls, Call{Line: item.Calls[len(item.Calls)-1].Line, Command: settle})
+		}
+	}
+}
+
+// inferHandlers declares the actors that handle notifications. Without any, it declares h1, unless the scenario is
+// only about indexes.
+func (l *Lesson) inferHandlers() {
+	c := &l.config
+	for _, handle := range l.commands("handle") {
+		isFree := handle.Actor != "" && sim.Reserved(handle.Actor) == "" && !slices.Contains(l.Workers, handle.Actor)
+		if isFree && !slices.Contains(c.Handlers, handle.Actor) && len(c.Handlers) < MaxActs {
+			c.Handlers = append(c.Handlers, handle.Actor)
+		}
+	}
+	if c.Handlers == nil && (c.Indexes == nil || l.Workers != nil) {
+		c.Handlers = []string{"h1"}
+	}
+}
+
+// runsActors reports whether a call says when the informer's actors run. A wait does not.
+func runsActors(c Call) bool {
+	verb := c.Command.Verb
+	isRun := verb == "run" && c.Wait == 0
+	return isRun || verb == "step" || sim.Reserved(c.Command.Actor) != ""
+}
