@@ -52,6 +52,8 @@ function callPanel(steps, { all, change }) {
     const result = resultOf(presses.at(-1)), usable = possible().filter((call) => resultOf(call) || linkTo([]));
     item?.remove();
     item = result ? build(result[0]) : null;
+    // A result can need a taller picture than any step.
+    for (const layout of ["--wide", "--narrow"]) row.parentElement?.style.setProperty(layout + "-call", item?.style.getPropertyValue(layout) ?? "");
     offered.replaceChildren(...usable.filter(([label]) => label).map(control));
     if (item && !offered.firstChild) offered.textContent = words.end ?? "";
     for (const value of all("[data-call]", item ?? steps[current])) {

@@ -6,11 +6,11 @@
   const root = document.body;
   /** @type {MessagePort | undefined} */
   let host;
-  let isExpanded = false;
+  let isExpanded = false, hasInput = false;
 
-  /** Asks the host page for the room that the open panels need. The snippet has reserved the rest. */
+  /** Asks the host page for the room that the open panels need. The page must not move before the reader acts. */
   function requestHeight() {
-    if (!host || !isExpanded) return host?.postMessage(0);
+    if (!host || !isExpanded || !hasInput) return host?.postMessage(0);
     root.classList.remove("framed");
     host.postMessage(Math.ceil(root.getBoundingClientRect().height));
     root.classList.add("framed");
@@ -27,6 +27,7 @@
   });
 
   const link = () => new URLSearchParams(location.hash.slice(1));
+  for (const type of ["click", "keydown"]) addEventListener(type, () => hasInput = true, true);
   addEventListener("hashchange", () => player.follow(link()));
   addEventListener("message", ({ source, data, ports }) => {
     const isSnippet = source === parent && typeof data === "string" && ports.length === 1;

@@ -8,7 +8,7 @@
  * @param {HTMLElement} root
  * @param {object} host
  * @param {(part: "calls" | "code") => Promise<void>} host.load Adds the data of a panel to the root.
- * @param {(expanded: boolean) => void} [host.changed] Learns whether the reader has opened a panel or a question.
+ * @param {(expanded: boolean) => void} [host.changed] Learns whether a panel or a question is open.
  */
 function figurePlayer(root, host) {
   /** @type {(selector: string, within?: ParentNode) => HTMLElement[]} */
@@ -23,8 +23,8 @@ function figurePlayer(root, host) {
   const shown = () => calls?.shown() ?? steps[current];
   const stepLabel = next.textContent, hasCode = all(".lines").length > 0, hasSource = all("#source").length > 0;
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
-  const opening = Number(main.dataset.opening), codeFirst = main.dataset.codeFirst === "true";
-  let current = 0, playing = false, asking = false, coding = codeFirst, trying = false, nextLabel = stepLabel, timer = 0;
+  const opening = Number(main.dataset.opening);
+  let current = 0, playing = false, asking = false, coding = main.dataset.codeFirst === "true", trying = false, nextLabel = stepLabel, timer = 0;
   /** @type {{finish: () => void, backwards: boolean, stop?: number} | null} */
   let motion = null;
   /** @type {HTMLElement | null} The step whose comparisons "Next swap" has played. */
@@ -173,7 +173,7 @@ function figurePlayer(root, host) {
 
   /** Asks for room. If an iframe is still too small, scrolls to the step's subject and to its current line. */
   function fit() {
-    const hasPanel = trying || (coding && !codeFirst) || swap?.parentElement === main;
+    const hasPanel = trying || coding || swap?.parentElement === main;
     host.changed?.(asking || hasPanel);
     const step = shown(), [figure] = all("figure", step);
     figure.tabIndex = figure.scrollHeight > figure.clientHeight + 1 ? 0 : -1;
@@ -297,6 +297,13 @@ function figurePlayer(root, host) {
     call.focus({ preventScroll: true });
   }
 
+  for (const button of all(".unfold")) {
+    button.onclick = () => {
+      root.classList.add("unfolded");
+      all(".lines", shown())[0].focus({ preventScroll: true });
+      fit();
+    };
+  }
   swap?.addEventListener("click", () => {
     if (swap.parentElement === menu) menu.parentElement?.after(swap); // The reader will press it again.
     swap.focus({ preventScroll: true });

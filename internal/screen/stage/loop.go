@@ -106,9 +106,11 @@ func (lp *Loop) loopView() loop.View {
 
 // fitToFigure gives a view the width of a post's column, and the height of its contents.
 func (lp *Loop) fitToFigure(v loop.View) loop.View {
+	const wideH, narrowH = 380, 520 // px; the default heights suit a 16:9 iframe and a phone's screen
+	v.W, _ = loop.Size(v.Layout)
+	v.H = wideH
 	if v.Layout == scene.Phone {
-		_, v.H = loop.Size(v.Layout)
-		v.W = minRoomW
+		v.W, v.H = minRoomW, narrowH
 	}
 	m := lp.Head().Line.Source().Loop(lp.Head().Step, 0)
 	v.Crop = loop.ContentHeight(m, lp.selection().Apply(m, v))

@@ -3,7 +3,6 @@ package standalone
 import (
 	"fmt"
 	"math"
-	"strings"
 
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -41,23 +40,15 @@ func (s size) height() string {
 // room is the size of the tallest picture in each layout.
 type room struct{ wide, narrow size }
 
-func (r room) hold(steps ...Step) room {
+func roomFor(steps ...Step) (r room) {
 	for i := range steps {
 		r = room{r.wide.hold(&steps[i].Wide), r.narrow.hold(&steps[i].Narrow)}
 	}
 	return r
 }
 
-// pictureSizes returns the CSS variables with the heights of the steps' pictures, and of the results of calls.
-func (d *Doc) pictureSizes() string {
-	r := room{}.hold(d.Steps...)
-	sizes := "--wide:" + r.wide.height() + ";--narrow:" + r.narrow.height()
-	if d.Play != nil {
-		r = d.Play.room.hold(d.Steps...)
-		sizes += ";--wide-calls:" + r.wide.height() + ";--narrow-calls:" + r.narrow.height()
-	}
-	return sizes
-}
+// css returns the variables from which web/standalone.css takes the picture's height.
+func (r room) css() string { return "--wide:" + r.wide.height() + ";--narrow:" + r.narrow.height() }
 
 // container wraps an element whose height depends on the width of the post's column.
 func container(element string) string {
@@ -68,16 +59,20 @@ func container(element string) string {
 // that [Snippet] and [Element] write, so a page can reserve it before anything loads.
 func (d *Doc) Height() string {
 	const sampleEvery = 20 // px
-	r := room{}.hold(d.Steps...)
+	r := roomFor(d.Steps...)
 	reserved := d.textHeight(widest)
-	terms := []string{round(gapsAndControls+reserved) + "px", below(wideFrom, r.narrow.height()), from(wideFrom, r.wide.height())}
+	sum := round(gapsAndControls+reserved) + "px + " + below(wideFrom, r.narrow.height()) + " + " + from(wideFrom, r.wide.height())
 	for width := widest; width > narrowest; width -= sampleEvery {
-		if needed := d.textHeight(float64(width - sampleEvery)); needed > reserved {
-			terms = append(terms, below(width, round(needed-reserved)+"px"))
-			reserved = needed
+		// The code folds in the narrow layout, so the height can also fall.
+		needed := d.textHeight(float64(width - sampleEvery))
+		if needed > reserved {
+			sum += " + " + below(width, round(needed-reserved)+"px")
+		} else if needed < reserved {
+			sum += " - " + below(width, round(reserved-needed)+"px")
 		}
+		reserved = needed
 	}
-	return "calc(" + strings.Join(terms, " + ") + ")"
+	return "calc(" + sum + ")"
 }
 
 // below returns a length that counts only in a container narrower than width. A style attribute cannot have a

@@ -44,24 +44,31 @@ const (
 	hangingIndent      = 45
 	aroundCode         = 26
 	aroundSource       = 62
-	sourceBar          = 30
+	buttonRow          = 32
 	sourceBarFits      = 400 // the width at which the buttons fit in one row
 )
 
 // codeHeight estimates the height of the listing that step i opens with.
 func (d *Doc) codeHeight(i int, width float64) float64 {
 	code, height := d.Steps[i].Code, float64(aroundCode)
-	if d.Source != nil && d.Source.Opens {
+	folds := false
+	switch {
+	case d.Source != nil && d.Source.Opens:
 		code, height = d.Source.Listings[i], aroundSource
 		if width < sourceBarFits {
-			height += sourceBar
+			height += buttonRow
 		}
-	} else if len(code.Lines) == 0 {
+	case len(code.Lines) == 0:
 		return 0
+	case width < wideFrom:
+		folds = true
+		height += buttonRow
 	}
 	lines := countLines([]text.Span{{Text: code.Title}}, width-2*gutter, noteSize)
-	for _, line := range code.Lines {
-		lines += line.count(width - gutter)
+	for n, line := range code.Lines {
+		if !folds || !code.isFar(n) {
+			lines += line.count(width - gutter)
+		}
 	}
 	return height + codeLead*lines
 }

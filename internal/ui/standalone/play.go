@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Limits of a playable file.
@@ -54,8 +53,6 @@ type Play struct {
 	paints  paints
 	pieces  []string // of markup, which all results share
 	pieceOf map[string]int
-	longest []text.Span // of the captions
-	room    room
 }
 
 // encoded is a Result as the file has it.
@@ -111,10 +108,6 @@ func (p *Play) encode(r *Result) (pieces []int) {
 	if p.pieceOf == nil {
 		p.pieceOf = map[string]int{}
 	}
-	if captionWidth(r.Caption) > captionWidth(p.longest) {
-		p.longest = r.Caption
-	}
-	p.room = p.room.hold(r.Step)
 	cutter := strings.NewReplacer("<tspan", "<tspan", "</t", "</t", "<", "\x00<")
 	for piece := range strings.SplitSeq(cutter.Replace(r.markup(&p.paints))[1:], "\x00") {
 		i, isKnown := p.pieceOf[piece]
@@ -129,18 +122,11 @@ func (p *Play) encode(r *Result) (pieces []int) {
 }
 
 func (r *Result) markup(p *paints) string {
-	item := dom.New("li")
+	item := dom.New("li").Set("style", roomFor(r.Step).css())
 	all := &tables{keys: keysOf(r.Step), paints: *p}
 	r.picture(item, "p", all)
 	*p = all.paints
 	return item.HTML()
-}
-
-func captionWidth(spans []text.Span) (n int) {
-	for _, s := range spans {
-		n += len(s.Text)
-	}
-	return n
 }
 
 // presses returns how many presses work from every step.

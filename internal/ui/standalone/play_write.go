@@ -55,9 +55,8 @@ func (p *Play) data() string {
 	return string(data)
 }
 
-// calls adds the row of buttons, and an invisible caption that keeps room for the longest one.
-func (d *Doc) calls(main, list *dom.Node) {
-	addSpans(list.Add("li.spare", "").Add("p.caption", ""), d.Play.longest)
+// calls adds the row of buttons.
+func (d *Doc) calls(main *dom.Node) {
 	row := main.Add("div", "").Set("id", "calls").Set("role", "group").Set("aria-label", d.t("calls.label"))
 	for _, message := range strings.Fields("calls.end calls.app calls.source turn.title") {
 		_, name, _ := strings.Cut(message, ".")

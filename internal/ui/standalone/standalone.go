@@ -7,7 +7,6 @@ import (
 	"math"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -46,21 +45,6 @@ type Step struct {
 	Question     *Question // asked before the next step
 }
 
-// Code is the listing beside a step.
-type Code struct {
-	Title string
-	Lines []Line
-}
-
-// Line is a line of code.
-type Line struct {
-	Gutter string
-	Class  string // any of "current", "faulty", "added", "removed", and "focus" for the line to scroll to
-	Spans  []text.Span
-	Note   string
-	Check  []Line // the lines that replace a folded line when the reader opens it
-}
-
 // Question is a multiple-choice question. Its texts have the markup of captions.
 type Question struct {
 	Text    string
@@ -93,7 +77,7 @@ type content struct {
 // content returns the figure in an element with the given tag.
 func (d *Doc) content(tag string) (c content) {
 	d.Play.Compute(math.MaxInt)
-	c.main = dom.New(tag+".main").Set("tabindex", "-1").Set("style", d.pictureSizes())
+	c.main = dom.New(tag+".main").Set("tabindex", "-1").Set("style", roomFor(d.Steps...).css())
 	c.main.Set("data-opening", strconv.Itoa(d.Opening)).Flag("data-code-first", d.CodeFirst)
 	list := c.main.Add("ol", "").Set("start", strconv.Itoa(d.Steps[0].Number))
 	all := &tables{keys: keysOf(d.Steps...), marks: markTable{spareOf: map[string]int{}}}
@@ -105,7 +89,7 @@ func (d *Doc) content(tag string) (c content) {
 	}
 	d.controls(c.main)
 	if d.Play != nil {
-		d.calls(c.main, list)
+		d.calls(c.main)
 		c.calls = `<script type="application/json" id="results">` + d.Play.data() + "</script>"
 	}
 	if d.Source != nil {
@@ -166,35 +150,6 @@ func (s *Step) picture(item *dom.Node, number string, all *tables) {
 	} else {
 		all.marks.add(s.Wide.Marks, s.Wide.add(figure, "wide", "w"+number, &all.paints))
 		all.marks.add(s.Narrow.Marks, s.Narrow.add(figure, "narrow", "n"+number, &all.paints))
-	}
-}
-
-func (d *Doc) code(in *dom.Node, c *Code) {
-	box := in.Add("section.code", "").Set("role", "group").Set("aria-label", d.t("loop.tab.code"))
-	box.Add("h2", c.Title)
-	lines := box.Add("div.lines", "").Set("tabindex", "0").Set("role", "group").Set("aria-label", c.Title).Set("translate", "no")
-	d.lines(lines, c.Lines)
-}
-
-func (d *Doc) lines(in *dom.Node, lines []Line) {
-	for _, line := range lines {
-		row := in.Add("p", "")
-		if line.Class != "" {
-			row.Set("class", strings.TrimSpace(line.Class))
-		}
-		if strings.Contains(line.Class, "current") {
-			row.Set("aria-current", "step")
-		}
-		row.Add("i", line.Gutter)
-		code := row.Add("code", "")
-		addSpans(code, line.Spans)
-		if line.Check != nil {
-			code.Add("button", "…").Set("aria-label", d.t("loop.code.check.show"))
-			d.lines(row.Add("template", ""), line.Check)
-		}
-		if line.Note != "" {
-			row.Add("small", line.Note)
-		}
 	}
 }
 
