@@ -2,9 +2,11 @@ package check
 
 import (
 	"cmp"
+	"embed"
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"slices"
 	"strings"
 
@@ -14,9 +16,11 @@ import (
 	"github.com/informerscope/informerscope/core/versions"
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/cli/heartbeat"
+	"github.com/informerscope/informerscope/internal/cli/posts"
 	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/server/render"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -29,11 +33,15 @@ type flags struct {
 	quiet    bool
 	syntax   bool
 	clientGo []string
+	renderer posts.Renderer
 }
 
 // Command is check.
-func Command() *cobra.Command {
-	var f flags
+func Command() *cobra.Command { return CommandWith(embed.FS{}) }
+
+// CommandWith is Command with the web app's files, whose fonts and listings some figures of a post need.
+func CommandWith(web fs.FS) *cobra.Command {
+	f := flags{renderer: render.Blocks(web)}
 	cmd := &cobra.Command{
 		Use:   "check FILE…",
 		Short: "Run scenarios and check their assertions",
@@ -41,7 +49,9 @@ func Command() *cobra.Command {
 it prints the line, the actual and expected values, and a suggested fix. The exit status is
 1 if any scenario fails. A load scenario has no assertions, so check validates its settings.
 
-A directory is searched recursively for .iq files; - reads standard input. Translations
+In a Markdown post, check reads every informerscope code block and its options.
+
+A directory is searched recursively for .iq files and posts; - reads standard input. Translations
 next to a file (<name>.zh.md) are checked too: an unknown id is an error, and a missing
 translation is a warning.
 
@@ -49,6 +59,7 @@ translation is a warning.
 the result with the matching engine. This needs Go and access to the module proxy, because
 a small program is built the first time you use a release.`,
 		Example: `  informerscope check mine.iq
+  informerscope check post.md
   informerscope check --lint scenarios/
   informerscope check --update mine.iq
   informerscope check --client-go 0.33 mine.iq
@@ -162,7 +173,7 @@ func check(f flags, args []string, cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	names, err := gather(args)
+	subjects, err := f.gather(args, cmd.ErrOrStderr())
 	if err != nil {
 		return err
 	}
@@ -170,7 +181,7 @@ func check(f flags, args []string, cmd *cobra.Command) error {
 	defer there.close()
 	stdin, stdout := cmd.InOrStdin(), cmd.OutOrStdout()
 	out := stdout
-	if f.update && slices.Contains(names, "-") {
+	if f.update && slices.Contains(args, "-") {
 		out = cmd.ErrOrStderr() // standard output is the new text
 	}
 	progress := cmd.ErrOrStderr()
@@ -178,19 +189,14 @@ func check(f flags, args []string, cmd *cobra.Command) error {
 		progress = io.Discard
 	}
 	bad, untried, unread := 0, 0, false
-	for _, name := range names {
-		s, err := cli.Read(name, stdin)
-		if err == nil {
-			var good bool
-			if good, err = f.checkOne(s, out, stdout, progress); err == nil {
-				var holds bool
-				if holds, err = there.check(s, on, out); err == nil && good && holds {
-					continue
-				}
-				if err != nil && good {
-					untried++
-				}
-			}
+	c := checker{flags: f, oracles: there, releases: on, stdin: stdin, out: out, stdout: stdout, progress: progress}
+	for _, s := range subjects {
+		result, err := c.checkSubject(s)
+		if result == passed {
+			continue
+		}
+		if result == notOnClientGo {
+			untried++
 		}
 		bad++
 		if err != nil {
@@ -206,14 +212,61 @@ func check(f flags, args []string, cmd *cobra.Command) error {
 	switch {
 	case bad == 0:
 		return nil
-	case untried == bad && len(names) == 1:
+	case untried == bad && len(subjects) == 1:
 		return fmt.Errorf("the scenario passed in the simulator but could not be run on client-go")
 	case untried == bad:
-		return fmt.Errorf("all scenarios passed in the simulator, but %d of %d could not be run on client-go", bad, len(names))
-	case len(names) == 1:
+		return fmt.Errorf("all scenarios passed in the simulator, but %d of %d could not be run on client-go", bad, len(subjects))
+	case len(subjects) == 1:
 		return fmt.Errorf("the scenario failed")
 	}
-	return fmt.Errorf("%d of %d scenarios failed", bad, len(names))
+	return fmt.Errorf("%d of %d scenarios failed", bad, len(subjects))
+}
+
+// verdict is the result for one subject.
+type verdict int
+
+const (
+	passed verdict = iota
+	failed
+	notOnClientGo // it passed in the simulator, but could not be run on client-go
+)
+
+// checker holds what the checks of one command share.
+type checker struct {
+	flags
+	oracles               *oracles
+	releases              []versions.Version
+	stdin                 io.Reader
+	out, stdout, progress io.Writer
+}
+
+func (c checker) checkSubject(s subject) (verdict, error) {
+	switch {
+	case s.err != nil:
+		return failed, s.err
+	case s.block != nil:
+		return c.checkBlock(s.page, s.block)
+	}
+	script, err := cli.Read(s.name, c.stdin)
+	if err != nil {
+		return failed, err
+	}
+	return c.checkScript(script)
+}
+
+func (c checker) checkScript(s cli.Script) (verdict, error) {
+	good, err := c.checkOne(s, c.out, c.stdout, c.progress)
+	if err != nil {
+		return failed, err
+	}
+	holds, err := c.oracles.check(s, c.releases, c.out)
+	switch {
+	case good && err != nil:
+		return notOnClientGo, err
+	case good && holds:
+		return passed, nil
+	}
+	return failed, err
 }
 
 // checkOne reports whether the scenario holds; an error is why it cannot be told.

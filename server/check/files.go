@@ -3,13 +3,16 @@ package check
 import (
 	"context"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/cli/lessonpath"
+	"github.com/informerscope/informerscope/internal/cli/posts"
 	"github.com/informerscope/informerscope/internal/outfile"
+	"github.com/informerscope/informerscope/internal/post"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 )
@@ -17,28 +20,36 @@ import (
 // maxScripts bounds what one folder may hold.
 const maxScripts = 10_000
 
-// gather turns the arguments of a command into the names of files: a folder stands for the
-// scenarios in it and below it; - is standard input.
-func gather(args []string) ([]string, error) {
-	var names []string
+// subject is a file or a block of a post.
+type subject struct {
+	name  string
+	page  posts.Page
+	block *post.Block
+	err   error // of posts that cannot be read
+}
+
+// gather turns the arguments of a command into subjects: a folder stands for the
+// scenarios and posts in it and below it; - is standard input.
+func (f flags) gather(args []string, warnings io.Writer) ([]subject, error) {
+	var subjects []subject
 	for _, arg := range args {
 		info, err := os.Stat(lessonpath.Resolve(arg))
 		if arg == "-" || err == nil && !info.IsDir() || err != nil && scenarios.Find(arg) != nil {
-			names = append(names, arg)
+			subjects = append(subjects, f.subjectsOfFile(arg)...)
 			continue
 		}
 		if err != nil {
 			return nil, cli.NotThere(arg, err)
 		}
-		before := len(names)
+		before := len(subjects)
 		err = filepath.WalkDir(arg, func(name string, d fs.DirEntry, err error) error {
 			if err != nil {
 				return err
 			}
 			if !d.IsDir() && strings.HasSuffix(name, cli.Extension) {
-				names = append(names, name)
+				subjects = append(subjects, subject{name: name})
 			}
-			if len(names) > maxScripts {
+			if len(subjects) > maxScripts {
 				return fmt.Errorf("more than %d scenarios", maxScripts)
 			}
 			return nil
@@ -46,11 +57,12 @@ func gather(args []string) ([]string, error) {
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", arg, err)
 		}
-		if len(names) == before {
-			return nil, fmt.Errorf("%s: no scenarios in this directory: expected files that end in %s", arg, cli.Extension)
+		subjects = append(subjects, blocksIn(arg, warnings)...)
+		if len(subjects) == before {
+			return nil, fmt.Errorf("%s: no scenarios in this directory: expected files that end in %s, or posts with informerscope code blocks", arg, cli.Extension)
 		}
 	}
-	return names, nil
+	return subjects, nil
 }
 
 // replace writes a file aside and moves it into its place, so that it is never half there. A

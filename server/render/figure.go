@@ -16,7 +16,7 @@ import (
 // layout and first step as defaults.
 func (f *flags) openFigure(cmd *cobra.Command, name string) (string, error) {
 	figure, ok := figures.Find(name)
-	if !ok || isFile(name) || f.given("finding") {
+	if !ok || isFile(name) && f.block == nil || f.given("finding") {
 		return name, nil
 	}
 	source, err := figure.Source(f.lang)

@@ -131,12 +131,16 @@ func (f *flags) renderHTML(cmd *cobra.Command, name string, shown *film.Film, lo
 
 // writeHTML writes the file, and prints the snippet that shows it.
 func (f *flags) writeHTML(cmd *cobra.Command, id string, doc *standalone.Doc) error {
+	if f.given("theme") {
+		doc.Theme = f.theme
+	}
+	if f.block != nil {
+		f.block.Doc = doc
+		return nil
+	}
 	assets, err := standalone.ReadAssets(f.web)
 	if err != nil {
 		return err
-	}
-	if f.given("theme") {
-		doc.Theme = f.theme
 	}
 	d, name := &drawer{ctx: cmd.Context(), f: f, stderr: cmd.ErrOrStderr()}, f.path(id)
 	if err = d.finish(d.save(cmd.OutOrStdout(), name, []byte(doc.HTML(assets)))); err == nil && name != "-" {

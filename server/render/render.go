@@ -24,6 +24,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/cli/codeflags"
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
+	"github.com/informerscope/informerscope/internal/cli/posts"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
@@ -75,6 +76,7 @@ type flags struct {
 	base    string
 	loop    loop.Selection
 	finding findingFlags
+	post    postFlags
 	code    codeflags.Flags
 
 	anonymise bool
@@ -83,17 +85,24 @@ type flags struct {
 	figure string // the scenario, if the input is one of the gallery's figures
 	given  func(flag string) bool
 	web    fs.FS
+	block  *posts.Output // receives the figure, if the input is a block of a post
 }
 
 // Command is render; web is where the page's fonts are.
-func Command(web fs.FS) *cobra.Command {
-	f := flags{web: web}
+func Command(web fs.FS) *cobra.Command { return (&flags{web: web}).command() }
+
+// command returns the command that sets these flags.
+func (f *flags) command() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "render FILE|LESSON -o OUT",
 		Short: "Draw steps as images, an animation or one HTML file for a post",
 		Long: `render draws the web app's diagram for a built-in lesson, a scenario, a trace, or the JSON
 or YAML output of kubectl get. With --finding, it draws a finding of a recording.
 The name start is "Start here", and sample is the web app's sample recording.
+
+For a Markdown post or a folder of posts, render draws each informerscope code block, and
+writes a copy that shows the figures. They are interactive, unless --format is svg, png or gif.
+Other flags set the defaults of the blocks' options.
 
 For a load scenario, render draws the answer, and the run beside its best fix.
 
@@ -114,7 +123,9 @@ step that runs that function or line. An .html file has the source unless you se
 SVG output keeps text as text. Other formats use the built-in fonts, and fall back to system
 fonts for scripts such as Chinese. If no font has a character, render draws a box and prints
 a warning; use --font to add a font.`,
-		Example: `  informerscope render status-loop -o lesson.html
+		Example: `  informerscope render post.md -o out/post.md
+  informerscope render docs -o out --format svg --watch
+  informerscope render status-loop -o lesson.html
   informerscope render indexer -o indexer.gif
   informerscope render workqueue --animate -o workqueue.svg
   informerscope render dirty-and-processing --step 3 -o both.svg
@@ -124,11 +135,11 @@ a warning; use --font to add a font.`,
   informerscope render first-light --sheet --lang zh --theme dark -o first-light.png
   informerscope render rec --finding 1 -o finding.svg
   informerscope render mine.iq -o - | rsvg-convert > mine.png`,
-		Args:              cli.Args(cobra.ExactArgs(1)),
+		Args:              f.post.checkArgs,
 		ValidArgsFunction: cli.CompleteLessons,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			f.given = cmd.Flags().Changed
-			return f.render(cmd, args[0])
+			return f.run(cmd, args)
 		},
 	}
 	set := cmd.Flags()
@@ -161,6 +172,7 @@ a warning; use --font to add a font.`,
 	set.Float64Var(&f.scale, "scale", 2, "PNG scale factor, 0.25 to 8")
 	set.IntVar(&f.columns, "columns", 0, "panels per row of a contact sheet (default: depends on the layout)")
 	set.StringArrayVar(&f.fonts, "font", nil, "fallback font `file` for characters missing from the built-in fonts; can be repeated")
+	f.post.add(cmd)
 	f.finding.add(cmd)
 	reportflags.Anonymise(cmd, &f.anonymise)
 	cli.CompleteFlags(cmd)

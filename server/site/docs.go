@@ -1,6 +1,7 @@
 package site
 
 import (
+	"context"
 	"fmt"
 	"html/template"
 	"io/fs"
@@ -51,6 +52,7 @@ var docPages = []docPage{
 	{"commands", "reference/cli.md", "docs.group.reference"},
 	{"keys", "reference/shortcuts.md", ""},
 	{"links", "reference/url-parameters.md", ""},
+	{"code-blocks", "reference/code-blocks.md", ""},
 	{"embed-api", "reference/embed-api.md", ""},
 	{"scenarios", "reference/scenario-language.md", ""},
 	{"control-loop-language", "reference/control-loop-language.md", ""},
@@ -105,7 +107,7 @@ func (s *site) hasDoc(file string) bool {
 }
 
 // docs writes the manual in every language.
-func (s *site) docs() error {
+func (s *site) docs(ctx context.Context) error {
 	for _, lang := range scenarios.Languages {
 		sidebar, err := s.docSidebar(lang)
 		if err != nil {
@@ -117,7 +119,7 @@ func (s *site) docs() error {
 			}
 			p := doc{page: s.page(lang, d.url(lang)), List: slices.Clone(sidebar)}
 			p.List[i].Here = true
-			if err := s.writeDoc(d, p); err != nil {
+			if err := s.writeDoc(ctx, d, p); err != nil {
 				return fmt.Errorf("%s: %w", d.source(lang), err)
 			}
 		}
@@ -147,12 +149,15 @@ func (s *site) docSidebar(lang string) ([]docLink, error) {
 	return links, nil
 }
 
-func (s *site) writeDoc(d docPage, p doc) error {
+func (s *site) writeDoc(ctx context.Context, d docPage, p doc) error {
 	text, err := s.docText(d, p.Lang)
 	if err != nil {
 		return err
 	}
 	p.Nav, p.Title, p.Description = "docs", docTitle(text), docSummary(text)
+	if text, err = s.withFigures(ctx, d, p.page, text); err != nil {
+		return err
+	}
 	if p.Body, err = docHTML(p.page, d, text); err != nil {
 		return err
 	}

@@ -103,7 +103,7 @@ func Make(ctx context.Context, o Options) (*Tree, error) {
 	if s.EmbedOnly {
 		stages = append(stages, s.embedHome)
 	} else {
-		stages = append(stages, s.shelves, s.docs, s.docPictures, s.examples, s.siteMap, s.redirectOmitted, s.offline)
+		stages = append(stages, s.shelves, func() error { return s.docs(ctx) }, s.docPictures, s.examples, s.siteMap, s.redirectOmitted, s.offline)
 	}
 	if !s.NoPrecompress && !s.onlyGzip() {
 		stages = append(stages, func() error { return s.pack(ctx) })

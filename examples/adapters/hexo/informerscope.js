@@ -1,0 +1,14 @@
+const { execFileSync } = require("child_process"), { readFileSync } = require("fs");
+let files;
+hexo.extend.filter.register("before_generate", async () => { // bypass db.json for posts with figures
+  files = {};
+  for (const kind of ["Post", "Page"]) await hexo.model(kind).update({ raw: /informerscope/i }, { $unset: { content: true } });
+}, 1);
+hexo.extend.filter.register("before_post_render", (post) => {
+  if (!/informerscope/i.test(post.raw)) return;
+  const input = JSON.stringify({ path: post.source, markdown: post.content, root: hexo.config.root });
+  const out = JSON.parse(execFileSync("informerscope", ["render", hexo.source_dir, "--generator", "hexo"], { input, encoding: "utf8", maxBuffer: 1e8 }));
+  post.content = out.markdown;
+  files = { ...files, ...out.files };
+}, 1);
+hexo.extend.generator.register("informerscope", () => Object.keys(files).map((path) => ({ path, data: readFileSync(files[path]) })));

@@ -1,0 +1,155 @@
+package posts
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/post"
+	"github.com/informerscope/informerscope/server/cli"
+)
+
+// maxPosts limits the Markdown files of a folder.
+const maxPosts = 50_000
+
+// Folder is the only place from which a run reads. It remembers what was read, for Watch.
+type Folder struct {
+	name   string // for messages
+	dir    string
+	only   string            // the path of the post in dir, if the user named a file
+	skip   string            // a folder of outputs
+	listed []string          // the posts that Pages found
+	files  map[string]string // the stamp of each file, from just before it was read
+}
+
+// NewFolder returns a folder, or the folder of a single post.
+func NewFolder(name string) (*Folder, error) {
+	target, err := filepath.EvalSymlinks(name)
+	if err != nil {
+		return nil, cli.NotThere(name, err)
+	}
+	f := &Folder{name: name, dir: target, files: map[string]string{}}
+	if !isDir(target) {
+		f.dir, f.only = filepath.Dir(target), filepath.Base(target)
+	}
+	return f, nil
+}
+
+// Open implements fs.FS.
+func (f *Folder) Open(name string) (fs.File, error) {
+	f.files[name] = stamp(f.path(name))
+	return os.OpenInRoot(f.dir, filepath.FromSlash(name))
+}
+
+// Stat implements fs.StatFS. Unlike Open, it does not wait for a pipe.
+func (f *Folder) Stat(name string) (fs.FileInfo, error) { return os.Stat(f.path(name)) }
+
+func (f *Folder) path(name string) string { return filepath.Join(f.dir, filepath.FromSlash(name)) }
+
+// shown returns the name of a post in messages.
+func (f *Folder) shown(path string) string {
+	if f.only != "" {
+		return f.name
+	}
+	return filepath.Join(f.name, filepath.FromSlash(path))
+}
+
+// list returns the paths of the Markdown files, except those in hidden folders, dependencies and outputs.
+func (f *Folder) list() (paths []string, err error) {
+	if f.only != "" {
+		return []string{f.only}, nil
+	}
+	err = fs.WalkDir(os.DirFS(f.dir), ".", func(path string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return cli.NotThere(f.shown(path), err)
+		}
+		isIgnored := strings.HasPrefix(entry.Name(), ".") || entry.Name() == "node_modules"
+		switch {
+		case path == ".":
+		case entry.IsDir() && (isIgnored || isSameFile(f.path(path), f.skip)):
+			return fs.SkipDir
+		case len(paths) > maxPosts:
+			return fmt.Errorf("%s has more than %d Markdown files: name a folder inside it", f.name, maxPosts)
+		case !entry.IsDir() && !isIgnored && post.IsMarkdown(path):
+			paths = append(paths, path)
+		}
+		return nil
+	})
+	return paths, err
+}
+
+// Pages returns the posts that can be read, and the errors of the others. It skips a symbolic link that it cannot
+// follow, and passes the reason to warn.
+func (f *Folder) Pages(warn func(error)) (pages []Page, err error) {
+	paths, err := f.list()
+	if err != nil {
+		return nil, err
+	}
+	f.listed = paths
+	var problems []error
+	for _, path := range paths {
+		page, err := f.page(path)
+		if err == nil {
+			pages = append(pages, page)
+		} else if _, notLink := os.Readlink(f.path(path)); notLink == nil {
+			warn(fmt.Errorf("skipped %w", err))
+		} else {
+			problems = append(problems, err)
+		}
+	}
+	return pages, errors.Join(problems...)
+}
+
+func (f *Folder) page(path string) (Page, error) {
+	source, err := readFile(f, path, post.MaxBytes)
+	if err != nil {
+		return Page{}, fmt.Errorf("%s: %w", f.shown(path), err)
+	}
+	p, err := post.Read(f.shown(path), source)
+	return Page{p, f, path}, err
+}
+
+// ReadPost returns a Markdown file if it has blocks, and otherwise nil.
+func ReadPost(name string) *post.Post {
+	f, err := NewFolder(name)
+	if err != nil || f.only == "" || !post.IsMarkdown(name) {
+		return nil
+	}
+	if page, err := f.page(f.only); err == nil && len(page.Blocks) > 0 {
+		return page.Post
+	}
+	return nil
+}
+
+// stamp returns a text that changes when a file does, or "" if the file is missing.
+func stamp(name string) string {
+	info, err := os.Stat(name)
+	if err != nil {
+		return ""
+	}
+	return fmt.Sprint(info.Size(), info.ModTime().UnixNano())
+}
+
+func isDir(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.IsDir()
+}
+
+func isSameFile(a, b string) bool {
+	first, _ := os.Stat(a)
+	second, _ := os.Stat(b)
+	return os.SameFile(first, second) // false if one is missing
+}
+
+// relative returns the path from a folder to a file, with slashes. Across drives, it is absolute.
+func relative(folder, name string) string {
+	folder, _ = filepath.Abs(folder)
+	name, _ = filepath.Abs(name)
+	if path, err := filepath.Rel(folder, name); err == nil {
+		name = path
+	}
+	return filepath.ToSlash(name)
+}

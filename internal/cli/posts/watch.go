@@ -1,0 +1,59 @@
+package posts
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// pollInterval is the pause between two checks for changes. Polling also works in containers and on network drives.
+const pollInterval = 300 * time.Millisecond
+
+// Watch calls render now and after each change of a post or of a file that it reads, until ctx ends.
+// It prints the errors of render and continues, except after a mistake on the command line.
+func (r *Run) Watch(ctx context.Context, in *Folder, render func() error) error {
+	fmt.Fprintf(r.Log, "watching %s; press Ctrl+C to stop\n", text.Visible(in.name))
+	for ctx.Err() == nil {
+		clear(in.files)
+		err := render()
+		if errors.As(err, new(cli.UsageError)) {
+			return err
+		}
+		if err != nil && ctx.Err() == nil {
+			for line := range strings.SplitSeq(err.Error(), "\n") {
+				fmt.Fprintln(r.Log, text.Visible(line))
+			}
+		}
+		in.awaitChange(ctx)
+	}
+	return nil
+}
+
+func (f *Folder) awaitChange(ctx context.Context) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(pollInterval):
+		}
+		if f.hasChanged() {
+			return
+		}
+	}
+}
+
+func (f *Folder) hasChanged() bool {
+	for name, was := range f.files {
+		if stamp(f.path(name)) != was {
+			return true
+		}
+	}
+	paths, err := f.list()
+	return err == nil && !slices.Equal(paths, f.listed)
+}

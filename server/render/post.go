@@ -1,0 +1,149 @@
+package render
+
+import (
+	"cmp"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/informerscope/informerscope/internal/cli/posts"
+	"github.com/informerscope/informerscope/internal/cli/sample"
+	"github.com/informerscope/informerscope/internal/post"
+	"github.com/informerscope/informerscope/internal/suggest"
+	"github.com/informerscope/informerscope/internal/ui/figures"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/wasm/film"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// The values of --generator.
+const (
+	hexo   = "hexo"
+	hugo   = "hugo"
+	mdBook = "mdbook"
+	mkDocs = "mkdocs"
+)
+
+var generators = []string{hexo, hugo, mdBook, mkDocs}
+
+// postFlags apply only to Markdown posts.
+type postFlags struct {
+	watch                           bool
+	generator, assetsDir, assetsURL string
+}
+
+func (p *postFlags) add(cmd *cobra.Command) {
+	set := cmd.Flags()
+	set.BoolVar(&p.watch, "watch", false, "render posts again whenever a file changes")
+	set.Bool("plain", false, "give a post Markdown images, for platforms that allow no HTML")
+	set.StringVar(&p.assetsDir, "assets-dir", "", "`directory` that receives the folder "+posts.FiguresFolder+" (default: beside the output)")
+	set.StringVar(&p.assetsURL, "assets-url", "", "`URL` at which that directory is published (default: relative to each post)")
+	set.StringVar(&p.generator, "generator", "", "render posts for the adapter of this `generator`: "+strings.Join(generators, ", "))
+	_ = cmd.RegisterFlagCompletionFunc("generator", cobra.FixedCompletions(generators, cobra.ShellCompDirectiveNoFileComp))
+}
+
+// checkArgs accepts one input. mdBook passes none, or asks "supports RENDERER".
+func (p *postFlags) checkArgs(cmd *cobra.Command, args []string) error {
+	if p.generator != mdBook {
+		return cli.Args(cobra.ExactArgs(1))(cmd, args)
+	}
+	if isQuestion := len(args) == 2 && args[0] == "supports"; len(args) > 0 && !isQuestion {
+		return cli.Usagef("--generator mdbook takes no file: add the command to book.toml, and run mdbook build")
+	}
+	return nil
+}
+
+// run renders posts or a single figure.
+func (f *flags) run(cmd *cobra.Command, args []string) error {
+	if f.given("generator") || f.isPost(args[0]) {
+		return f.renderPosts(cmd, args)
+	}
+	const why = "applies only to posts, as in: informerscope render post.md -o out/post.md"
+	if err := f.reject(why, "watch", "plain", "assets-dir", "assets-url"); err != nil {
+		return err
+	}
+	return f.render(cmd, args[0])
+}
+
+// isPost reports whether the input and -o ask for posts. A Markdown file can also be a pasted scenario,
+// and a folder can be a recording or have the name of a lesson.
+func (f *flags) isPost(name string) bool {
+	isOneFigure := f.out == "-" || slices.Contains(formats, strings.ToLower(strings.TrimPrefix(filepath.Ext(f.out), ".")))
+	switch {
+	case post.IsMarkdown(name) && post.IsMarkdown(f.out):
+		return true
+	case isOneFigure, f.all, f.given("finding"):
+		return false
+	case isFile(name):
+		p := posts.ReadPost(name)
+		return p != nil && !p.IsPastedScenario()
+	}
+	_, isFigure := figures.Find(name)
+	return exists(name) && !isFigure && scenarios.Find(name) == nil && !sample.Is(name)
+}
+
+func (f *flags) checkPosts() error {
+	for _, row := range []struct {
+		flag, value string
+		list        []string
+	}{
+		{"generator", f.post.generator, generators}, {"format", f.format, posts.Formats},
+		{"lang", f.lang, text.Langs()}, {"theme", f.theme, themes}, {"layout", f.layout, film.Layouts},
+	} {
+		if f.given(row.flag) && !slices.Contains(row.list, row.value) {
+			return cli.Usagef("--%s %q: for a post, expected %s", row.flag, row.value, suggest.Either(row.list))
+		}
+	}
+	var err error
+	switch {
+	case f.post.generator == hugo:
+		err = f.reject("does not apply to Hugo: run the command in the site's folder", "output")
+	case f.post.generator != "":
+		err = f.reject("does not apply to "+f.post.generator+", which runs this command itself", "output", "watch")
+	case f.out == "":
+		err = cli.Usagef("-o is required: name a file for the copy of a post, such as out/post.md, or a folder")
+	}
+	return cmp.Or(err, f.reject("does not apply to posts", "all", "swaps", "finding", "process", "source"))
+}
+
+func (f *flags) renderPosts(cmd *cobra.Command, args []string) error {
+	if err := f.checkPosts(); err != nil {
+		return err
+	}
+	ctx := cmd.Context()
+	run := &posts.Run{
+		Renderer: Blocks(f.web, f.fonts...), Build: posts.BuildID(cmd.Root().Version, f.fonts), Defaults: map[string]string{},
+		AssetsDir: f.post.assetsDir, AssetsURL: f.post.assetsURL, Lightbox: f.post.generator == hexo, Log: cmd.ErrOrStderr(),
+	}
+	for _, name := range post.Flags {
+		if f.given(name) || name == "anonymise" && f.anonymise { // it has two spellings
+			run.Defaults[name] = cmd.Flag(name).Value.String()
+		}
+	}
+	if f.post.generator == mdBook {
+		if len(args) > 0 {
+			return nil // every renderer can show the images
+		}
+		return run.MdBook(ctx, cmd.InOrStdin(), cmd.OutOrStdout())
+	}
+	in, err := posts.NewFolder(args[0])
+	if err != nil {
+		return err
+	}
+	render := func() error {
+		switch f.post.generator {
+		case hexo, mkDocs:
+			return run.Filter(ctx, in, cmd.InOrStdin(), cmd.OutOrStdout())
+		case hugo:
+			return run.Hugo(ctx, in)
+		}
+		return run.Copy(ctx, in, f.out)
+	}
+	if f.post.watch {
+		return run.Watch(ctx, in, render)
+	}
+	return render()
+}

@@ -1,0 +1,67 @@
+package site
+
+import (
+	"context"
+	"errors"
+	"sync"
+
+	"github.com/informerscope/informerscope/internal/cli/posts"
+	"github.com/informerscope/informerscope/internal/post"
+	"github.com/informerscope/informerscope/server/render"
+)
+
+// docFiguresFolder holds the figures of the manual in all languages, so that they share one script.
+const docFiguresFolder = "docs/figures/"
+
+// docFigures maps an ID to its *posts.Drawing, for a process that makes several sites.
+var docFigures sync.Map
+
+// withFigures draws the informerscope blocks of a page, and returns the Markdown that shows them.
+func (s *site) withFigures(ctx context.Context, d docPage, p page, text string) (string, error) {
+	read, err := post.Read(d.source(p.Lang), []byte(text))
+	if err != nil || len(read.Blocks) == 0 {
+		return text, err
+	}
+	read.Lang = p.Lang
+	source, renderer := posts.Page{Post: read, Folder: s.Docs, Path: read.Name}, render.Blocks(s.Web)
+	var markup sync.Map
+	var work []func() error
+	for _, b := range read.Blocks {
+		work = append(work, func() error {
+			drawing, err := s.docFigure(ctx, renderer, source, b)
+			if err != nil {
+				return err
+			}
+			for _, f := range drawing.Files {
+				s.tree.Put(docFiguresFolder+f.Name, f.Data)
+			}
+			markup.Store(b, drawing.Markup(p.Root+docFiguresFolder))
+			return nil
+		})
+	}
+	s.Progress("drawing the figures of " + read.Name)
+	if err := each(ctx, work); err != nil {
+		return "", err
+	}
+	return string(read.Rewrite(func(b *post.Block) string {
+		line, _ := markup.Load(b)
+		return line.(string)
+	})), nil
+}
+
+func (s *site) docFigure(ctx context.Context, renderer posts.Renderer, source posts.Page, b *post.Block) (*posts.Drawing, error) {
+	job, err := source.Job(b, map[string]string{"base": s.Base})
+	if err != nil {
+		return nil, err
+	}
+	id := job.ID(s.app)
+	if drawn, ok := docFigures.Load(id); ok {
+		return drawn.(*posts.Drawing), nil
+	}
+	drawing, err := renderer.Draw(ctx, job, id)
+	if err != nil {
+		return nil, errors.New(b.Explain(err.Error()))
+	}
+	docFigures.Store(id, drawing)
+	return drawing, nil
+}
