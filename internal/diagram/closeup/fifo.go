@@ -19,6 +19,7 @@ type fifo struct {
 	orders            [][]string // of those rows after each step
 	cardW, deltaW     float64    // of the widest, px
 	mostDeltas        int        // in one row
+	stacked           int        // how many of them can stand above each other; 1 unless the view is narrow
 	longestVersion    string
 	hasList, hasKnown bool
 
@@ -36,6 +37,7 @@ const (
 	lowestFIFORow  = 36.0
 	usualFIFORow   = 54.0
 	highestFIFORow = 68.0
+	stackedDeltaH  = 35.0
 	fifoHeadingH   = 22.0
 	columnGap      = 40.0
 	positionW      = 32.0  // beside a queued key
@@ -72,11 +74,19 @@ func (f *fifo) measure(chapter []*sheet) (w, h float64) {
 	}
 	f.orderRows()
 	f.hasKnown = chapter[0].shows("knownObjects")
+	f.stacked = 1
+	if s := chapter[0]; s.isNarrow() && s.state.Engine().Trays {
+		const highestStack, mostLines = 3, 10
+		f.stacked = max(1, min(f.mostDeltas, highestStack, mostLines/max(1, len(f.shared.texts))))
+	}
 	f.setColumns(chapter[0])
-	h = chapter[0].room.H - f.queue.H + pad + float64(max(2, len(f.shared.texts)))*usualFIFORow
+	h = chapter[0].room.H - f.queue.H + pad + float64(max(2, len(f.shared.texts)))*max(usualFIFORow, f.stackH())
 	f.mostRows = 0 // the room can still change
 	return 2*(f.cardW+columnGap) + f.queueWidth() + 2*chapter[0].growth(), h
 }
+
+// stackH returns the height of a row whose deltas stand above each other.
+func (f *fifo) stackH() float64 { return float64(f.stacked)*stackedDeltaH + pad }
 
 // queueWidth returns the width that the FIFO needs with the smallest tokens. More than two deltas of a key do without their tokens.
 func (f *fifo) queueWidth() float64 {
@@ -113,7 +123,7 @@ func (f *fifo) setColumns(s *sheet) {
 		}
 	}
 	nameW := s.tokenRoom(s.room.W - columns*(f.cardW+TokenSize+4) - f.queueWidth() + TokenSize)
-	if !s.isNarrow() || f.mostDeltas == 1 {
+	if !s.isNarrow() || f.mostDeltas == 1 || f.stacked > 1 {
 		nameW = max(nameW, s.tokenRoom(shortName))
 	}
 	f.keyW = TokenSize // a RealFIFO has no keys, so its deltas have the names
@@ -127,7 +137,9 @@ func (f *fifo) setColumns(s *sheet) {
 	share := (s.room.W - queueW) / max(1, columns)
 	f.gap = max(TokenSize+4, min(columnGap, share-f.cardW))
 	if s.isNarrow() {
-		f.gap = 20
+		const oneDeltaW = 66
+		spare := s.room.W - columns*narrowestCard - positionW - nameW - oneDeltaW
+		f.gap = max(12, min(20, spare/max(1, columns)))
 	}
 	cardW := max(narrowestCard, min(max(f.cardW+s.growth()/2, usualCard), share-f.gap)) // a token passes beside its text
 	f.nameW = max(nameW, min(1, columns)*s.besideNote(cardW, cmp.Or(f.longestVersion, "@1")))
@@ -140,7 +152,7 @@ func (f *fifo) setColumns(s *sheet) {
 		}
 	}
 	rest := s.room.Inset(layout.Insets{Top: fifoHeadingH, Bottom: footerH + 2})
-	f.rowH = min(highestFIFORow, (rest.H-pad)/float64(max(1, min(f.mostRows, len(f.shared.texts)))))
+	f.rowH = min(max(highestFIFORow, f.stackH()), (rest.H-pad)/float64(max(1, min(f.mostRows, len(f.shared.texts)))))
 	take := func(column *layout.Rect, isShown bool) {
 		if isShown {
 			*column = layout.Rect{X: rest.X, Y: rest.Y, W: cardW, H: rest.H}

@@ -209,8 +209,13 @@ func (r fifoRow) paintDeltas() {
 		room = room.Inset(layout.Insets{Left: TokenSize - r.keyW})
 	}
 	r.paintPosition()
+	isCrowded := len(r.deltas) > 1 && float64(len(r.deltas))*narrowestDelta > room.W
+	if lines := min(r.stacked, int(r.rowH/stackedDeltaH)); isCrowded && lines > 1 {
+		r.paintStack(room, min(lines, len(r.deltas)))
+		return
+	}
 	first := 0
-	if float64(len(r.deltas))*narrowestDelta > room.W {
+	if isCrowded {
 		first = len(r.deltas) - max(1, int((room.W-countW)/narrowestDelta))
 		r.s.label(point(room.X, r.y), draw.Start, countW+pad, draw.Inked("+"+draw.Number(first), draw.Text2))
 		room = room.Inset(layout.Insets{Left: countW})
@@ -218,6 +223,20 @@ func (r fifoRow) paintDeltas() {
 	w := min(room.W/float64(len(r.deltas)-first), max(r.deltaW+r.s.growth()+between, room.W/float64(r.mostDeltas)))
 	for i := first; i < len(r.deltas); i++ {
 		r.paintDelta(i, layout.Rect{X: room.X + float64(i-first)*w, Y: room.Y, W: w - between, H: room.H})
+	}
+}
+
+// paintStack paints the newest deltas above each other, and counts the older ones beside the top one.
+func (r fifoRow) paintStack(room layout.Rect, lines int) {
+	const between = 2
+	first := len(r.deltas) - lines
+	room.Y, room.H = r.y-float64(lines)*stackedDeltaH/2+between/2, stackedDeltaH-between
+	if first > 0 {
+		r.s.label(point(room.X-pad/2, room.Y+lineH/2), draw.End, r.indent(), draw.Inked("+"+draw.Number(first), draw.Text2))
+	}
+	for i := first; i < len(r.deltas); i++ {
+		r.paintDelta(i, room)
+		room.Y += stackedDeltaH
 	}
 }
 
@@ -332,6 +351,7 @@ func (r fifoRow) paintDelta(i int, cell layout.Rect) {
 		if r.s.width(draw.Bold(title)) <= cell.W+2*fontSlack {
 			cell = cell.Inset(layout.Even(-fontSlack, 0))
 		}
+		r.y = cell.Centre().Y // it differs from the row's in a stack
 		r.remark(cell, draw.Bold(title), draw.Inked(note, draw.Text2))
 	})
 }

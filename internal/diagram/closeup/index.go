@@ -156,7 +156,7 @@ func (p *indexPainter) fitKey(t diagram.Token, w float64) diagram.Token {
 
 // setColumns shares the width. The arrows give way first, and then the values and the cards alike.
 func (x *indexer) setColumns(p *indexPainter, body layout.Rect) {
-	const shortestArrows = 72.0
+	const usualArrows, tightArrows, tightBody = 72.0, 48.0, 340.0
 	if !p.shows("indices") {
 		p.cards = body
 		return
@@ -180,7 +180,11 @@ func (x *indexer) setColumns(p *indexPainter, body layout.Rect) {
 	}
 	keysW := float64(columns) * p.keyPitch
 	cardW = min(cardW, max(body.W/2, body.W*0.8-keysW-x.valueW)) // a note can take two lines
-	arrowsW := max(shortestArrows, body.W/5, body.W-keysW-x.valueW-cardW)
+	shortestArrows := max(usualArrows, body.W/5)
+	if body.W < tightBody {
+		shortestArrows = tightArrows
+	}
+	arrowsW := max(shortestArrows, body.W-keysW-x.valueW-cardW)
 	shrink := (body.W - keysW - arrowsW) / (x.valueW + cardW)
 	p.values, p.keys, p.cards = body, body, body
 	p.values.W = x.valueW * shrink

@@ -16,7 +16,11 @@ func objectID(key string) string { return "obj:store:" + key }
 // items paints a card for each object.
 func (p *indexPainter) items() {
 	const highestRow, highestCard = 62.0, 38.0
-	p.title(point(p.cards.X, p.cards.Y+lineH/2), p.cards.W, "closeup.items", "kind", p.brief(p.state.Kind())).Zone = "store"
+	heading := "closeup.items"
+	if p.width(p.say(heading, "kind", "")...) > p.cards.W {
+		heading = "closeup.items.short"
+	}
+	p.title(point(p.cards.X, p.cards.Y+lineH/2), p.cards.W, heading, "kind", p.brief(p.state.Kind())).Zone = "store"
 	room := p.cards.Inset(layout.Insets{Top: lineH})
 	rowH := min(highestRow, room.H/float64(max(1, len(p.objects))))
 	top := room.Y + min(2*lineH, (room.H-rowH*float64(len(p.objects)))/2)
