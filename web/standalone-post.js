@@ -33,6 +33,7 @@ async function mountFigure(element, sheet) {
   shadow.adoptedStyleSheets = [sheet];
   shadow.innerHTML = markup + '<span class="sr" id="page-colour"></span><slot></slot>';
   const [root, pageColour] = /** @type {HTMLElement[]} */ ([...shadow.children]);
+  for (const image of element.querySelectorAll("img")) image.loading = "eager"; // It is now hidden, but print needs it.
   root.style.setProperty("--reserved", element.style.height);
 
   // The inherited colour has a transition, so each change of theme sends an event, however the page makes it.

@@ -13,6 +13,7 @@ func TestAPlayableFileTakesCallsAndThenLinksToTheApp(t *testing.T) {
 	path, _, _ := standaloneFile(t, "by-index", "--to", "2", "--base", "https://docs.example.org/")
 	p := Open(t, "file://"+path, Options{Width: 680, Height: 640, Before: axeSource(t)})
 	p.Wait(shownStep(1))
+	press(p, "#try")
 	press(p, "#calls button")
 	has(p, ".shown .caption", "indexed under image=redis:7.4")
 	Eval[bool](p, `(document.querySelectorAll('.shown [data-call$="redis:7.4"]').forEach((e) => e.focus()), true)`)

@@ -26,7 +26,7 @@ func TestProjectedCodeIsLargeAndItsFoldsOpen(t *testing.T) {
 
 func TestAFoldOpensInAStandaloneFile(t *testing.T) {
 	t.Parallel()
-	path, _, _ := standaloneFile(t, "duplicate-children", "--from", "1", "--to", "3")
+	path, _, _ := standaloneFile(t, "duplicate-children", "--from", "1", "--to", "3", "--code")
 	p := Open(t, "file://"+path, Options{Width: 1100, Height: 600})
 	const isOpen = `document.querySelector('.shown .lines').innerText.includes('IgnoreNotFound')`
 	p.Wait(shownStep(1) + ` && !` + isOpen)

@@ -19,8 +19,8 @@ func TestFirefoxPlaysAStandaloneFile(t *testing.T) {
 	blog := Serve(t)
 	blog.Page("/lesson.html", reporting(content))
 	w.open(blog.Page("/post", `<!doctype html><title>Post</title><script>`+hearsPosition+`</script><body style="margin:0">
-<iframe src="lesson.html" sandbox="allow-scripts" width="640" height="400"></iframe><p id="step" style="position:absolute;left:90px;top:360px;width:2px;height:2px;pointer-events:none">`))
-	w.wait(`window.position?.startsWith("step 0 ")`)
+<iframe src="lesson.html" sandbox="allow-scripts" width="640" height="400"></iframe><p id="step" style="position:absolute;left:90px;margin:0;width:2px;height:2px;pointer-events:none">`))
+	w.wait(`window.position?.startsWith("step 0 ") && (document.querySelector("#step").style.top = stepY + "px")`)
 	w.click("#step") // through it, on the iframe's button
 	w.wait(`window.position.startsWith("step 1 ")`)
 }

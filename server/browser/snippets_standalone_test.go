@@ -38,8 +38,7 @@ func TestSnippetOfAStandaloneFile(t *testing.T) {
 			use.at = "post/"
 			p := Open(t, use.make(t, added), Options{Before: hearsPosition})
 			p.Wait(`window.position?.startsWith("step 1 ")`)
-			frame := Eval[[2]float64](p, `(({ left, bottom }) => [left, bottom])(document.querySelector("iframe").getBoundingClientRect())`)
-			clickStepInFrame(p, frame[0]+90, frame[1]-28)
+			clickStepInFrame(p)
 			p.Wait(`window.position.startsWith("step 2 ")`)
 			p.Shot("snippet-standalone-" + name)
 		})

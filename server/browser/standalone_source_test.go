@@ -89,7 +89,7 @@ func TestAStandaloneFileHasTheListingAndTheDiagramOfEachLine(t *testing.T) {
 
 func TestAStandaloneFilesSourcePanel(t *testing.T) {
 	t.Parallel()
-	const isBelow = `(([d, s, c]) => d.bottom <= s.top && s.height > 150 && s.bottom <= c.top && c.bottom <= innerHeight && s.right <= innerWidth)(
+	const isBelow = `(([d, s, c]) => d.bottom <= c.top && c.bottom <= s.top && s.height > 150 && s.bottom <= innerHeight && s.right <= innerWidth)(
 		[".shown figure", "#source", ".controls"].map((s) => document.querySelector(s).getBoundingClientRect()))`
 	path, _, _ := standaloneFile(t, "dirty-and-processing")
 	p := Open(t, "file://"+path+"#step=3&line=Typed.Add:245", Options{Width: 390, Height: 820, Dark: true, Before: axeSource(t)})

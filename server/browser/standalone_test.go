@@ -30,24 +30,27 @@ func standaloneFile(t *testing.T, args ...string) (path, content, snippet string
 	return path, string(data), snippet
 }
 
-// reporting adds a script to a standalone file that posts its position to the host page, and whether the mouse is
-// on Step, because a test cannot look into a sandboxed iframe. hearsPosition is the host's end.
+// reporting adds a script to a standalone file that posts its position to the host page, where Step is and whether the
+// mouse is on it, because a test cannot look into a sandboxed iframe. hearsPosition is the host's end.
 func reporting(content string) string {
-	return content + `<script>{ const report = () => parent.postMessage({ position: document.querySelector("#position").textContent }, "*");
-	new MutationObserver(report).observe(document.querySelector("#position"), { childList: true }); report();
+	return content + `<script>{ const report = () => parent.postMessage({ position: document.querySelector("#position").textContent, stepY: document.querySelector("#next").getBoundingClientRect().y + 20 }, "*");
+	new MutationObserver(report).observe(document.querySelector("#position"), { childList: true }); new ResizeObserver(report).observe(document.querySelector("#next")); addEventListener("resize", report);
 	addEventListener("pointermove", (e) => parent.postMessage({ onStep: !!e.target.closest("#next") }, "*")); }</script>`
 }
 
-const hearsPosition = `addEventListener("message", ({ data }) => { window.position = data.position ?? window.position; window.onStep = data.onStep; });`
+const hearsPosition = `addEventListener("message", ({ data }) => { window.position = data.position ?? window.position; window.stepY = data.stepY ?? window.stepY; window.onStep = data.onStep; });`
 
 // clickStepInFrame clicks the Step button of a reporting file. A report of the position does not show that
 // the iframe takes input yet, so the mouse first moves until the file reports it on Step.
-func clickStepInFrame(p *Page, x, y float64) {
+func clickStepInFrame(p *Page) {
 	p.T.Helper()
+	var x, y float64
 	for end := time.Now().Add(patience); !Eval[bool](p, "window.onStep === true"); time.Sleep(pollInterval) {
 		if time.Now().After(end) {
 			p.T.Fatalf("after %v, the iframe has no Step button at %v, %v", patience, x, y)
 		}
+		at := Eval[[2]float64](p, `(({ left, top }) => [left + 90, top + stepY])(document.querySelector("iframe").getBoundingClientRect())`)
+		x, y = at[0], at[1]
 		p.Move(x, y)
 	}
 	p.ClickAt(x, y)
@@ -68,7 +71,8 @@ func TestAStandaloneFilePlaysFromDisk(t *testing.T) {
 	path, _, _ := standaloneFile(t, "dirty-and-processing")
 	const countMoves = `window.moves = 0; SVGPathElement.prototype.getPointAtLength = new Proxy(SVGPathElement.prototype.getPointAtLength, { apply: (...call) => (moves++, Reflect.apply(...call)) });`
 	p := Open(t, "file://"+path, Options{Width: 680, Height: 600, Before: countMoves + axeSource(t)})
-	p.Wait(shownStep(0))
+	p.Wait(shownStep(0) + ` && !document.querySelector("#source").checkVisibility()`)
+	press(p, "#code")
 	p.Key(kb.ArrowRight + kb.ArrowRight)
 	p.Wait(shownStep(2) + ` && moves > 0 && document.querySelector("#source .current").checkVisibility()`)
 	has(p, "#said", plainCaption("dirty-and-processing", 2, "en"))
@@ -115,6 +119,7 @@ func TestAFileOfOneStepHasNoPlaybackButtons(t *testing.T) {
 	for last, buttons := range map[string]string{"1": "0", "2": "3"} {
 		path, _, _ := standaloneFile(t, "indexer", "--from", "1", "--to", last)
 		p := Open(t, "file://"+path, Options{Width: 390, Height: 600})
+		press(p, "#more")
 		p.Wait(shownStep(1) + ` && [...document.querySelectorAll("#back, #next, #play")].filter((e) => e.checkVisibility()).length === ` + buttons)
 	}
 }
@@ -130,7 +135,7 @@ func TestAStandaloneFileGivesItsRoomToWhatMatters(t *testing.T) {
 	p := Open(t, "file://"+path+"#step=5", Options{Width: 700, Height: 600})
 	p.Wait(shownStep(5) + ` && !` + codeIsOpen + ` && ` + diagramFills)
 
-	path, _, _ = standaloneFile(t, "owns")
+	path, _, _ = standaloneFile(t, "owns", "--code")
 	p = Open(t, "file://"+path, Options{Width: 700, Height: 600})
 	p.Wait(shownStep(1))
 	p.Key(kb.ArrowRight + kb.ArrowRight + "1" + kb.ArrowRight)
@@ -149,7 +154,7 @@ func TestAStandaloneFileWorksInASandboxAndWithoutScripts(t *testing.T) {
 	p := Open(t, blog.Page("/post", `<!doctype html><title>Post</title><body style="margin:0"><iframe src="lesson.html" sandbox="allow-scripts" width="640" height="600"></iframe>
 <iframe src="lesson.html" sandbox="allow-same-origin"></iframe>`), Options{Before: hearsPosition, Allow: []string{"Blocked script execution"}})
 	p.Wait(`window.position?.startsWith("step 1 ")`)
-	clickStepInFrame(p, 90, 574)
+	clickStepInFrame(p)
 	p.Wait(`window.position.startsWith("step 2 ")`)
 	p.Wait(`[...frames[1].document.querySelectorAll("li .caption, li svg.narrow")].filter((e) => e.checkVisibility()).length === ` + strconv.Itoa(2*len(scenarios.Find("status-loop").Items)))
 }
@@ -158,17 +163,19 @@ func TestShareSavesTheFileThatRenderWrites(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
 	for hash, args := range map[string]string{"s=status-loop&step=3": "status-loop", "p=controller&rec=sample&finding=1": "sample --finding 1"} {
-		_, want, _ := standaloneFile(t, strings.Fields(args)...)
+		_, want, printed := standaloneFile(t, strings.Fields(args)...)
 		p := Open(t, site.URL+"/#"+hash, Options{Width: 1366, Height: 650, Before: taken})
 		p.Wait(`document.querySelector("[data-act=share]:not([hidden])")`)
 		press(p, "[data-act=share]:not([hidden])")
-		p.Wait(`document.querySelector("#share-post")?.value.startsWith("<iframe")`)
+		p.Wait(`document.querySelector("#share-post")?.value.includes("<iframe")`)
 		p.Shot("share-post-" + strings.Fields(args)[0])
 		press(p, ".share [data-act$=html]")
 		name, got := file(p, 1)
 		src := name
 		if _, step, isLater := strings.Cut(hash, "&step="); isLater {
 			src += "#step=" + step
+			_, height, _ := strings.Cut(strings.TrimSpace(printed), "height:")
+			p.Wait(`document.querySelector("#share-post").value.endsWith(` + strconv.Quote(height) + `)`)
 		}
 		if snippet := Eval[string](p, `document.querySelector("#share-post").value`); got != want || !strings.Contains(snippet, `src="`+src+`"`) {
 			t.Errorf("%s: Share saves %d bytes as %s for %s; render writes %d bytes", hash, len(got), name, snippet, len(want))

@@ -98,6 +98,7 @@ func TestAFileShowsWhatTheAppShowsAfterTheSamePresses(t *testing.T) {
 					}
 					link := paths[i].link + url.QueryEscape(call[1].(string))
 					app.Update(noon, player.Opened{Hash: "#embed&" + link})
+					routerOf(app).InFigure = true
 					routerOf(app).PlayTurn()
 					shown := standalone.Step{Caption: standalone.Spans(routerOf(app).Lesson.Tale()), Tone: app.Tone(), Wide: routerOf(app).Share.Recorder.RecordedFigure()}
 					want := (&standalone.Doc{Lang: "en", Steps: []standalone.Step{shown}}).HTML(standalone.Assets{})

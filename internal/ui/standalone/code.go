@@ -1,0 +1,68 @@
+package standalone
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Code is the listing beside a step.
+type Code struct {
+	Title string
+	Lines []Line
+}
+
+// Line is a line of code.
+type Line struct {
+	Gutter string
+	Class  string // any of "current", "faulty", "added", "removed", and "focus" for the line to scroll to
+	Spans  []text.Span
+	Note   string
+	Check  []Line // the lines that replace a folded line when the reader opens it
+}
+
+// isFar reports whether line i is far from the marked lines. The narrow layout folds such lines, so that the marked
+// ones fit on the screen with the picture. A listing without marks keeps its first lines.
+func (c *Code) isFar(i int) bool {
+	const context = 3
+	isMarked := func(l Line) bool { return l.Class != "" }
+	if !slices.ContainsFunc(c.Lines, isMarked) {
+		return i > context
+	}
+	return !slices.ContainsFunc(c.Lines[max(0, i-context):min(len(c.Lines), i+context+1)], isMarked)
+}
+
+func (d *Doc) code(in *dom.Node, c *Code) {
+	box := in.Add("section.code", "").Set("role", "group").Set("aria-label", d.t("loop.tab.code"))
+	box.Add("h2", c.Title)
+	lines := box.Add("div.lines", "").Set("tabindex", "0").Set("role", "group").Set("aria-label", c.Title).Set("translate", "no")
+	d.lines(lines, c.Lines)
+	for i, row := range lines.Children() {
+		row.Flag("data-far", c.isFar(i))
+	}
+	box.Add("footer", "").Add("button.unfold", d.t("listing.unfold"))
+}
+
+func (d *Doc) lines(in *dom.Node, lines []Line) {
+	for _, line := range lines {
+		row := in.Add("p", "")
+		if line.Class != "" {
+			row.Set("class", strings.TrimSpace(line.Class))
+		}
+		if strings.Contains(line.Class, "current") {
+			row.Set("aria-current", "step")
+		}
+		row.Add("i", line.Gutter)
+		code := row.Add("code", "")
+		addSpans(code, line.Spans)
+		if line.Check != nil {
+			code.Add("button", "…").Set("aria-label", d.t("loop.code.check.show"))
+			d.lines(row.Add("template", ""), line.Check)
+		}
+		if line.Note != "" {
+			row.Add("small", line.Note)
+		}
+	}
+}
