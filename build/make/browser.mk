@@ -8,7 +8,7 @@ SMOKE_TESTS = TestTheDemoOpensOnAMovingGraph TestKeysAndScrubberMoveThePlayhead 
 # The gate adds these tests of the main paths: home, a lesson, an embed, Live, a class and a recording.
 MAIN_PATH_TESTS = TestHomeWorksByKeyboardAndPointer \
                   TestEachDiagramShowsTheSameStateForwardsAndBack TestPreviewStepsAndTheAppTakesOver \
-                  TestAHostPageSpeaksWithItsFrame TestAStandaloneFilePlaysFromDisk \
+                  TestAHostPageSpeaksWithItsFrame TestAStandaloneFilePlaysFromDisk TestAFigureInAPost TestAPostReservesTheHeightOfItsFigures \
                   TestLiveNamesTheKeysOfAMovingGraph \
                   TestAClassFollowsVotesAndIsLost \
                   TestViewerOpensADroppedRecording
@@ -19,7 +19,7 @@ CLUSTER_SMOKE_TESTS = TestLiveModeFollowsARealAPIServer
 AREAS           = home playground embed live class recording site startup
 AREA_home       = home* preview_home start
 AREA_playground = edit fork form load lookup play queues scale settings
-AREA_embed      = animation calls element embed film gallery gif_* guest preview share standalone*
+AREA_embed      = animation calls element embed figure film gallery gif_* guest preview share standalone*
 AREA_live       = away live* proxy
 AREA_class      = class present teach turn
 AREA_recording  = changes input mermaid objects share_watch viewer

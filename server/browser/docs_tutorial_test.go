@@ -84,24 +84,22 @@ func (g tutorial) readTheSource() {
 	docsPicture(g.Page, g.lang, "source.webp")
 }
 
-// download returns the file from Share, and checks that the tutorial's iframe has the attributes of its snippet.
-func (g tutorial) download() (name, figure string) {
+// download returns the file from Share, and its snippet.
+func (g tutorial) download() (name, figure, snippet string) {
 	g.choose("share")
-	g.Wait(`document.querySelector("#share-post")?.value.startsWith("<iframe")`)
+	g.Wait(`document.querySelector("#share-post")?.value.includes("<iframe")`)
 	docsPicture(g.Page, g.lang, "share.webp", ".share h2", "#share-post", "#share-post + *")
-	snippet := Eval[string](g.Page, `document.querySelector("#share-post").value`)
-	if want := g.find(`(?s)(width="100%".*</iframe>)`); !strings.HasSuffix(snippet, strings.Join(strings.Fields(want), " ")) {
-		g.T.Errorf("Share offers %s, but Getting started has %s", snippet, want)
-	}
+	snippet = Eval[string](g.Page, `document.querySelector("#share-post").value`)
 	g.choose("file-html")
-	return file(g.Page, 1)
+	name, figure = file(g.Page, 1)
+	return name, figure, snippet
 }
 
-func (g tutorial) openThePost(name, figure string) {
+func (g tutorial) openThePost(name, figure, snippet string) {
 	dir := g.T.TempDir()
 	for name, content := range map[string]string{
 		name:        reporting(figure) + "<style>" + hideUpstreamCode + "</style>",
-		"post.html": g.find("(?s)```html\n(.*?)```"),
+		"post.html": g.find("(?s)```html\n(.*?)```") + snippet,
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o644); err != nil {
 			g.T.Fatal(err)
@@ -111,7 +109,6 @@ func (g tutorial) openThePost(name, figure string) {
 	post.Wait(`window.position?.includes(" 3 ")`)
 	docsPicture(post, g.lang, "post.webp")
 	// Step must be in the window without scrolling.
-	corner := Eval[[]float64](post, `{ const box = document.querySelector("iframe").getBoundingClientRect(); [box.left, box.bottom] }`)
-	clickStepInFrame(post, corner[0]+90, corner[1]-28)
+	clickStepInFrame(post)
 	post.Wait(`window.position.includes(" 4 ")`)
 }
