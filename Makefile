@@ -155,8 +155,8 @@ test-pinned-cluster: ## test against the pinned etcd and kube-apiserver (the fir
 	tools/test-tagged cluster '$(PINNED_CLUSTER_PACKAGES)' -vet=off -count=1 -timeout 45m
 	cd server/clients && $(GO_TEST) -tags cluster -count=1 ./...
 
-snippets: wasm ## test embed snippets and hosting recipes in Hugo, nginx and others (installs 700 MB)
-	@tools/need caddy chromium docusaurus ffmpeg hugo jekyll mkdocs nginx slidev
+snippets: wasm ## test adapters, snippets and hosting recipes in Hugo, nginx and others (installs 700 MB)
+	@tools/need caddy chromium docusaurus ffmpeg hexo hugo jekyll mdbook mkdocs nginx slidev
 	$(GO) test -tags 'browser snippets' -count=1 -v -timeout 20m -run 'Snippet|Ffmpeg' ./server/browser ./server/render ./server/site ./server/serve
 
 other-browsers: wasm ## test the web app and embeds in Firefox and WebKitGTK (installs them)

@@ -20,8 +20,6 @@ import (
 
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/renderer/html"
 
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/wasm/player"
@@ -65,10 +63,12 @@ var tools = map[string]tool{
 			plugins: [["@docusaurus/plugin-content-docs", { routeBasePath: "/" }]] };`,
 		"docs/index.md": "# x\n\n",
 	}, page: "docs/index.md", npm: "docusaurus", command: []string{"node", "node_modules/@docusaurus/core/bin/docusaurus.mjs", "build"}, out: "build"},
-	// mdBook itself is neither in Debian nor in npm. What stands here renders as it does: CommonMark, HTML and all.
-	"mdbook": {files: map[string]string{"x.md": "# x\n\n"}, page: "x.md", render: func(text string) string {
-		return rendered(text, goldmark.WithExtensions(extension.Table), goldmark.WithParserOptions(parser.WithAutoHeadingID()), goldmark.WithRendererOptions(html.WithUnsafe()))
-	}},
+	"mdbook": {files: map[string]string{
+		"book.toml":       "[book]\ntitle = \"x\"\n",
+		"theme/index.hbs": begins + "{{{ content }}}",
+		"src/SUMMARY.md":  "- [x](x.md)\n",
+		"src/x.md":        "# x\n\n",
+	}, page: "src/x.md", command: []string{mdBook(), "build"}, out: "book"},
 	"mkdocs": {files: map[string]string{
 		"mkdocs.yml":      "site_name: x\ntheme:\n  name: null\n  custom_dir: theme\nplugins: []\n",
 		"theme/main.html": begins + "{{ page.content }}",

@@ -3,6 +3,10 @@ package site
 import (
 	"context"
 	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
 	"sync"
 
 	"github.com/informerscope/informerscope/internal/cli/posts"
@@ -24,9 +28,9 @@ func (s *site) withFigures(ctx context.Context, d docPage, p page, text string) 
 	}
 	read.Lang = p.Lang
 	source, renderer := posts.Page{Post: read, Folder: s.Docs, Path: read.Name}, render.Blocks(s.Web)
-	var markup sync.Map
+	markup := make([]string, len(read.Blocks))
 	var work []func() error
-	for _, b := range read.Blocks {
+	for i, b := range read.Blocks {
 		work = append(work, func() error {
 			drawing, err := s.docFigure(ctx, renderer, source, b)
 			if err != nil {
@@ -35,7 +39,7 @@ func (s *site) withFigures(ctx context.Context, d docPage, p page, text string) 
 			for _, f := range drawing.Files {
 				s.tree.Put(docFiguresFolder+f.Name, f.Data)
 			}
-			markup.Store(b, drawing.Markup(p.Root+docFiguresFolder))
+			markup[i] = drawing.Markup(p.Root + docFiguresFolder)
 			return nil
 		})
 	}
@@ -43,10 +47,28 @@ func (s *site) withFigures(ctx context.Context, d docPage, p page, text string) 
 	if err := each(ctx, work); err != nil {
 		return "", err
 	}
-	return string(read.Rewrite(func(b *post.Block) string {
-		line, _ := markup.Load(b)
-		return line.(string)
-	})), nil
+	sheet := s.hashed(docFiguresFolder+"sizes.css", extractStyles(markup))
+	body := read.Rewrite(func(b *post.Block) string { return markup[slices.Index(read.Blocks, b)] })
+	return `<link rel="stylesheet" href="` + p.Root + sheet + "\">\n\n" + string(body), nil
+}
+
+var styleAttribute = regexp.MustCompile(` style="([^"]*)"`)
+
+// extractStyles moves the style attributes of figures into a style sheet, because the site's pages have none.
+func extractStyles(markup []string) (sheet []byte) {
+	n := 0
+	for i := range markup {
+		markup[i] = styleAttribute.ReplaceAllStringFunc(markup[i], func(attribute string) string {
+			n++
+			style := styleAttribute.FindStringSubmatch(attribute)[1]
+			if _, height, found := strings.Cut(style, ";height:"); found {
+				style += ";--reserved:" + height // the player would read it from the attribute
+			}
+			sheet = fmt.Appendf(sheet, "[data-size=\"%d\"]{%s}\n", n, style)
+			return fmt.Sprintf(` data-size="%d"`, n)
+		})
+	}
+	return sheet
 }
 
 func (s *site) docFigure(ctx context.Context, renderer posts.Renderer, source posts.Page, b *post.Block) (*posts.Drawing, error) {

@@ -14,6 +14,7 @@ import (
 
 // Copy writes the figures, and a copy of each post that refers to them. out is a folder, or a file for a single post.
 func (r *Run) Copy(ctx context.Context, in *Folder, out string) error {
+	out = filepath.Clean(out)
 	outDir := out
 	target := func(p Page) string { return filepath.Join(out, filepath.FromSlash(p.Path)) }
 	if post.IsMarkdown(out) && !isDir(out) {

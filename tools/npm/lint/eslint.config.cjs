@@ -6,4 +6,5 @@ module.exports = [
   { files: ["**/*.js"], languageOptions: { globals: globals.browser } },
   { files: ["web/standalone*.js"], languageOptions: { sourceType: "script" } },
   { files: ["**/*.mjs", "**/*.cjs"], languageOptions: { globals: globals.node } },
+  { files: ["examples/adapters/hexo/*.js"], languageOptions: { sourceType: "commonjs", globals: { hexo: "readonly" } } },
 ];
