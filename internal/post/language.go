@@ -39,7 +39,7 @@ func language(front, text string, blocks []*Block) string {
 		han += count(b.Text, unicode.Han)
 	}
 	// Chinese about code has many English words, and an English post may quote a few Chinese ones.
-	isMostlyHan := 2*han > len(strings.Fields(text))
+	isMostlyHan := 3*han > len(strings.Fields(text))
 	isJapanese := 4*count(text, unicode.Hiragana, unicode.Katakana) > han
 	if isMostlyHan && !isJapanese {
 		return "zh"

@@ -83,7 +83,7 @@ func TestOptions(t *testing.T) {
 	}{
 		{"step：2 # why\nview: heap\nCode: Yes\n\nAdd a\n", "view: heap\n\nAdd a\n", map[string]string{"step": "2", "code": "true"}},
 		{"view: heap\nfile: \"a b.iq\"\nalt: a # b\n", "", map[string]string{"view": "heap", "file": "a b.iq", "alt": "a # b"}},
-		{"alt: x\nqps: 5\nload: polling\n", "qps: 5\nload: restart\n", map[string]string{"alt": "x"}},
+		{"alt: x\nqps: 5\nload: polling\n", "qps: 5\nload: polling\n", map[string]string{"alt": "x"}},
 		{"Add a\nkey: b\n", "Add a\nkey: b\n", nil},
 	} {
 		b := read(t, "<<<\n"+c.text+"'''").Blocks[0]

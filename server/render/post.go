@@ -2,6 +2,7 @@ package render
 
 import (
 	"cmp"
+	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -65,7 +66,14 @@ func (f *flags) run(cmd *cobra.Command, args []string) error {
 	if err := f.reject(why, "watch", "plain", "assets-dir", "assets-url"); err != nil {
 		return err
 	}
-	return f.render(cmd, args[0])
+	err := f.render(cmd, args[0])
+	if err == nil {
+		return nil
+	}
+	if p := posts.ReadPost(args[0]); p != nil && !p.IsPastedScenario() {
+		return fmt.Errorf("%w\nTo draw every block of the post, name a Markdown file, as in: -o out/post.md", err)
+	}
+	return err
 }
 
 // isPost reports whether the input and -o ask for posts. A Markdown file can also be a pasted scenario,

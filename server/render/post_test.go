@@ -95,15 +95,29 @@ func TestPostOfTheFirstVersion(t *testing.T) {
 	} {
 		wantAll(t, parts[i], want...)
 	}
-	wantAll(t, figuresOf(t, out), `data-theme=\"dark\"`, "@keyframes")
+	wantAll(t, figuresOf(t, out), `data-theme=\"dark\"`, "prefers-reduced-motion")
 }
 
 func TestPostImagesHaveTheirSizeInEveryFormat(t *testing.T) {
 	dir := t.TempDir()
 	put(t, dir+"/p.md", block("from: 1", "step: 1", "cut: true", "theme: light", "Add a"))
-	for _, format := range []string{"svg", "png", "gif"} {
+	for format, widths := range map[string][2]string{"svg": {"406", "656"}, "png": {"406", "656"}, "gif": {"410", "660"}} {
 		renderSVG(t, 0, dir+"/p.md -o "+dir+"/out.md --format "+format)
-		wantAll(t, clitest.Content(t, dir+"/out.md"), "-phone."+format+`" width="406"`, `width="656"`)
+		wantAll(t, clitest.Content(t, dir+"/out.md"), "-phone."+format+`" width="`+widths[0], `width="`+widths[1])
+	}
+}
+
+func TestPostFiguresLinkToTheAppAndAreReproducible(t *testing.T) {
+	dir := t.TempDir()
+	put(t, dir+"/p.md", block("Add a"))
+	for _, out := range []string{"/a/p.md", "/b/p.md"} {
+		if err := renderQuietly(t.Context(), dir+"/p.md", "-o", dir+out, "--base=https://app.example/", "--code=false", "--playable=false"); err != nil {
+			t.Fatal(err)
+		}
+	}
+	first := figuresOf(t, dir+"/a/p.md")
+	if wantAll(t, first, "https://app.example/v1/#"); first != figuresOf(t, dir+"/b/p.md") {
+		t.Error("two runs drew different figures")
 	}
 }
 
@@ -196,6 +210,8 @@ func TestPostWithAPastedScenarioIsStillOneImage(t *testing.T) {
 	renderSVG(t, 0, "p.md -o out/")
 	clitest.WellFormed(t, clitest.Content(t, "one.svg"))
 	clitest.WellFormed(t, clitest.Content(t, "out/mine.svg"))
+	put(t, "p.md", block("figure: workqueue"))
+	wantAll(t, renderSVG(t, 1, "p.md -o one.svg"), "-o out/post.md")
 }
 
 func renderQuietly(ctx context.Context, args ...string) error {

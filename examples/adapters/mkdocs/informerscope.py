@@ -1,4 +1,4 @@
-import json, os, subprocess
+import json, os, subprocess, sys
 from mkdocs import exceptions, utils
 
 def on_page_markdown(markdown, page, config, files):
@@ -7,6 +7,8 @@ def on_page_markdown(markdown, page, config, files):
     request = {"path": page.file.src_uri, "markdown": markdown, "root": utils.get_relative_url(".", page.url)}
     run = subprocess.run(["informerscope", "render", config.docs_dir, "--generator", "mkdocs"],
                          input=json.dumps(request).encode(), stdout=subprocess.PIPE)
+    if run.returncode and "serve" in sys.argv:  # keep serving; the command has printed the error
+        return markdown
     if run.returncode:
         raise exceptions.PluginError("informerscope cannot draw the figures of " + page.file.src_uri)
     out = json.loads(run.stdout)

@@ -86,7 +86,8 @@ func (r Renderer) Try(ctx context.Context, job Job) error {
 func (d *drafter) draw() error {
 	d.argument, d.isLoad = cmp.Or(d.BuiltIn, "-"), loadfile.Is(string(d.Data))
 	d.drawing.Figure = post.Figure{Alt: d.Options["alt"], Plain: d.isOn("plain"), Sizes: map[string]int{}}
-	if d.file() != "" {
+	needsLink := d.Options["base"] != "" && d.BuiltIn == "" // render makes no link for standard input
+	if d.file() != "" || needsLink {
 		folder, err := os.MkdirTemp("", "informerscope-")
 		if err != nil {
 			return err
@@ -111,7 +112,7 @@ func (d *drafter) draw() error {
 
 // copyFiles gives render a copy of the job's files, so that it reads nothing else beside them.
 func (d *drafter) copyFiles(folder string) error {
-	d.argument = filepath.Join(folder, path.Base(d.file()))
+	d.argument = filepath.Join(folder, path.Base(cmp.Or(d.file(), post.ScenarioName)))
 	err := os.WriteFile(d.argument, d.Data, 0o600)
 	if err == nil && len(d.Translation) > 0 {
 		err = os.WriteFile(d.translationOf(d.argument), d.Translation, 0o600)
@@ -166,9 +167,8 @@ func (d *drafter) imageFlags(format string) map[string]string {
 // run runs render and keeps its warnings.
 func (d *drafter) run(flags map[string]string) (Output, error) {
 	names := strings.NewReplacer()
-	if d.file() != "" {
+	if copied, _ := filepath.Split(d.argument); copied != "" {
 		typed, _ := path.Split(d.file())
-		copied, _ := filepath.Split(d.argument)
 		names = strings.NewReplacer(copied, typed)
 	}
 	out, err := d.Run(d.ctx, d.argument, d.Data, flags)

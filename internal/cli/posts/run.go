@@ -7,7 +7,9 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -112,7 +114,7 @@ func (r *Run) plan(s *store, pages []Page, owner func(Page) string) (all result,
 			id := job.ID(r.Build)
 			switch f := stored[id]; {
 			case byID[id] != nil:
-			case f != nil && s.isComplete(f):
+			case f != nil && s.isComplete(f) && !slices.ContainsFunc(f.Warnings, isAboutMachine):
 				byID[id] = &task{id: id, drawing: &Drawing{Figure: *f}}
 			default:
 				byID[id] = &task{id: id, job: job}
@@ -124,6 +126,11 @@ func (r *Run) plan(s *store, pages []Page, owner func(Page) string) (all result,
 	all.drawn = len(missing)
 	return all, missing
 }
+
+var lineNumber = regexp.MustCompile(`^[^:]+:\d+: `)
+
+// isAboutMachine reports whether a warning, such as for a missing font, can go away without a change of the block.
+func isAboutMachine(warning string) bool { return !lineNumber.MatchString(warning) }
 
 // drawAll draws in parallel and shows its progress. It fails only if ctx ends.
 func (r *Run) drawAll(ctx context.Context, tasks []*task) error {
