@@ -124,7 +124,7 @@ SVG output keeps text as text. Other formats use the built-in fonts, and fall ba
 fonts for scripts such as Chinese. If no font has a character, render draws a box and prints
 a warning; use --font to add a font.`,
 		Example: `  informerscope render post.md -o out/post.md
-  informerscope render docs -o out --format svg --watch
+  informerscope render docs/ -o out/ --format svg --watch
   informerscope render status-loop -o lesson.html
   informerscope render indexer -o indexer.gif
   informerscope render workqueue --animate -o workqueue.svg

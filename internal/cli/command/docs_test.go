@@ -48,6 +48,10 @@ func TestCommandLinesInTheDocsAreTaken(t *testing.T) {
 			if _, isFigure := figures.Find(c.Flags().Arg(0)); isFigure && c.Name() == "render" || c.Flags().Arg(0) == "sample" {
 				continue
 			}
+			isPosts := path.Ext(c.Flags().Arg(0)) == ".md" || strings.HasSuffix(c.Flags().Arg(0), "/") || c.Flags().Changed("generator")
+			if isPosts && c.Name() == "render" {
+				continue
+			}
 			if args := c.Flags().Args(); (c.Name() == "play" || c.Name() == "render" && !c.Flags().Changed("finding")) && len(args) > 0 && !slices.Contains([]string{".iq", ".json", ".jsonl"}, path.Ext(args[0])) && scenarios.Find(args[0]) == nil {
 				t.Errorf("%s: %s: there is no lesson %q", name, line, args[0])
 			}
