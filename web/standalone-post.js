@@ -30,9 +30,13 @@ function loadMarkup(url) {
 async function mountFigure(element, sheet) {
   const url = new URL(element.getAttribute("src") ?? "", document.baseURI).href, markup = await loadMarkup(url);
   const shadow = element.attachShadow({ mode: "open" });
-  shadow.adoptedStyleSheets = [sheet];
   shadow.innerHTML = markup + '<span class="sr" id="page-colour"></span><slot></slot>';
   const [root, pageColour] = /** @type {HTMLElement[]} */ ([...shadow.children]);
+  if (element.isConnected && !root.querySelector("style")?.sheet) {
+    root.remove();
+    throw new Error("Informerscope shows only an image, because the page's Content-Security-Policy lacks style-src 'unsafe-inline'");
+  }
+  shadow.adoptedStyleSheets = [sheet];
   for (const image of element.querySelectorAll("img")) image.loading = "eager"; // It is now hidden, but print needs it.
   root.style.setProperty("--reserved", element.style.height);
 

@@ -161,3 +161,18 @@ func TestTheSnippetOfAFileFitsItsColumnAndGrows(t *testing.T) {
 	runScript(p, `frames[0].code.click()`)
 	p.Wait(`frames[0].innerHeight === closedHeight`)
 }
+
+func TestAPostWithAStrictPolicyKeepsItsImage(t *testing.T) {
+	t.Parallel()
+	page := figurePage(t, "playable: false\n\nAdd web")
+	content, err := os.ReadFile(page)
+	if err == nil {
+		const policy = `<meta http-equiv="Content-Security-Policy" content="style-src 'self'"><title>`
+		err = os.WriteFile(page, []byte(strings.Replace(string(content), "<title>", policy, 1)), 0o600)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := Open(t, "file://"+page, Options{Before: figureProbes, Allow: []string{"style-src"}})
+	p.Wait(`part(0, "slot") && !part(0, ".main") && document.images[0].checkVisibility()`)
+}

@@ -37,3 +37,23 @@ func TestFirefoxPlaysAnAnimatedSVG(t *testing.T) {
 		})
 	}
 }
+
+func TestOtherBrowsersPlayTheFiguresOfAPost(t *testing.T) {
+	page := figurePage(t, "Add web\nW1 Get\nAdd web", "figure: indexer\nlang: zh\nplayable: false")
+	for _, o := range others[1:] { // a figure needs no WebGL
+		t.Run(o.name, func(t *testing.T) {
+			w := &window{t, o.start(t), o.name}
+			do := func(statements string) { w.wait(`(() => { ` + statements + `; return true; })()`) }
+			w.open("file://" + page)
+			do(figureProbes)
+			w.wait(figuresPlay)
+			for _, width := range []string{"328", "680"} {
+				do(`document.querySelector("main").style.width = "` + width + `px"`)
+				w.wait(`figures().every((figure, n) => Math.abs(figure.offsetHeight - parseFloat(getComputedStyle(part(n, ".main")).minHeight)) < 1)`)
+			}
+			do(`document.body.style.cssText += "color: #ddd; background: #222"; part(0, "#next").click(); part(0, "#try").click(); part(1, "#code").click()`)
+			w.wait(`part(0, "[data-theme=dark].trying .shown")?.dataset.step === "2" && part(1, "#source .current")?.offsetHeight > 0`)
+			w.picture("post")
+		})
+	}
+}

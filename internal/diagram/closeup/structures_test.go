@@ -10,8 +10,10 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/closeup"
+	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func lastPicture(t *testing.T, source string, room scene.Layout) diagram.Picture {
@@ -190,6 +192,28 @@ func TestTheWholePipelineNamesProcessLoop(t *testing.T) {
 			}
 			if isOpen := strings.Contains(words, "FIFO|"); isOpen && !strings.Contains(words, "processLoop") {
 				t.Errorf("%s, layout %d: %s", f.Lesson.ID, room, words)
+			}
+		}
+	}
+}
+
+func TestAPhonesColumnShowsWholeDeltasAndHeadings(t *testing.T) {
+	for source, wanted := range map[string]string{
+		"structure: DeltaFIFO\n\nAdd pod-a":                                           "Added",
+		"structure: DeltaFIFO\n\nAdd cart\nAdd web\nUpdate cart\nDelete cart":         "Added Updated Deleted",
+		"structure: Indexer\nindexes: namespace\n\nAdd kube-system/dns\nAdd shop/web": "Indexer items kube-system",
+	} {
+		f := filmsOf(t, "x.iq", source)[0]
+		v := scene.View{Plan: f.Lesson.UsualView(), Layout: scene.Phone, Text: text.For("en").Text}
+		v.Options.W, v.Options.H = 340, 448
+		pic := stepview.At(f.Line, f.Last(), v, "en").Draw()
+		words := allText(pic.Shapes)
+		if fault := frameFault(pic.Shapes, pic.W, pic.H); fault != "" || strings.ContainsAny(words, "…+") {
+			t.Errorf("a label is cut, counted or covered: %s %s", fault, words)
+		}
+		for word := range strings.FieldsSeq(wanted) {
+			if !strings.Contains(words, word) {
+				t.Errorf("%s is not in %s", word, words)
 			}
 		}
 	}
