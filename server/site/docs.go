@@ -25,7 +25,8 @@ var docPages = []docPage{
 	{"faq", "faq.md", ""},
 	{"upgrading", "upgrading.md", ""},
 
-	{"diagram", "guides/diagram.md", "docs.group.learn"},
+	{"informer-and-workqueue", "guides/informer-and-workqueue.md", "docs.group.learn"},
+	{"diagram", "guides/diagram.md", ""},
 	{"source", "guides/source.md", ""},
 	{"close-ups", "guides/close-ups.md", ""},
 	{"control-loop", "guides/control-loop.md", ""},

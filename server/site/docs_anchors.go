@@ -13,7 +13,7 @@ var formerAnchors = map[string]map[string]string{
 	},
 	"authors": {
 		"use-an-iframe": "as-a-frame", "use-the-web-component": "as-an-element as-part-of-your-text", "embed-your-own-lesson": "a-lesson-of-your-own",
-		"use-an-image": "as-a-picture", "snippets-by-tool": "for-each-tool",
+		"put-a-figure-in-a-post": "embed-a-lesson", "use-an-image": "as-a-picture", "snippets-by-tool": "for-each-tool",
 	},
 	"embed-api": {"highlight-code": "a-listing-that-lights-up", "drive-a-lesson-from-slides": "a-deck-of-slides", "score-a-quiz": "a-quiz"},
 	"teachers": {
