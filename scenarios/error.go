@@ -76,10 +76,14 @@ func (p *parser) meant(line string) string {
 	switch {
 	case value && slices.Contains(state.Views, strings.TrimSuffix(view, "~")):
 		return "put assertions directly below a ---- line, with no blank line in between"
+	case header && len(p.header) == 0 && slices.Contains(headerKeys, key):
+		return "put header lines above the first step"
 	case header && slices.Contains(headerKeys, key):
 		return "put header lines above the first blank line"
 	case header && !strings.Contains(key, " ") && len(p.l.yamlLines) > 0:
 		return "indent this line as in the object's YAML, or start it with | and a space"
+	case p.l.program == nil && (strings.HasPrefix(line, "wait ") || strings.HasPrefix(line, "sleep ")):
+		return "to advance the clock, write a line such as +5s"
 	case strings.Contains(line, "list -"):
 		return "use List"
 	case strings.Contains(line, " #"):

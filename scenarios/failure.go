@@ -20,6 +20,7 @@ type Failure struct {
 	Item   string // the item as written
 	Got    string
 	want   Want
+	split  string // see Call
 	kind   failing
 }
 
@@ -87,6 +88,9 @@ func (f Failure) Advice() string {
 	case failedNothing:
 		return "replace nothing with the actual calls: " + shorten(f.Got)
 	case failedResult:
+		if f.split != "" {
+			return "to index each comma-separated value, write the index's path as " + f.split
+		}
 		_, got, _ := strings.Cut(f.Got, " => ")
 		if got == "" {
 			return "remove => and the value after it, because this command returns no result"

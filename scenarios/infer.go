@@ -16,6 +16,9 @@ import (
 // isShort reports whether the scenario has no id, and so takes all defaults from its steps.
 func (p *parser) isShort() bool { return p.header["id"] == 0 }
 
+// IsShort reports whether the scenario has no id header, and so takes its defaults from its steps. l can be nil.
+func (l *Lesson) IsShort() bool { return l != nil && l.titles != nil }
+
 // commands returns the commands of all steps that have one of the verbs, or any verb if none is given.
 func (l *Lesson) commands(verbs ...string) (all []*sim.Command) {
 	for _, item := range l.Items {
@@ -111,11 +114,18 @@ func (p *parser) inferIndexes() {
 	}
 }
 
-// inferInformer gives the informer a handler, starts it before step 0 and lets it finish each step. It leaves each
+// inferInformer chooses the informer's view, gives it a handler, starts it before step 0 and lets it finish each step. It leaves each
 // of these to a scenario that has commands for it.
 func (p *parser) inferInformer() {
 	l := p.l
-	if l.commands("InformerFor", "start-factory") != nil {
+	hasFactory := l.commands("InformerFor", "start-factory") != nil
+	if p.header["view"] == 0 && !l.usesQueue() {
+		l.View = "fifo"
+		if hasFactory {
+			l.View = "factory"
+		}
+	}
+	if hasFactory {
 		return
 	}
 	if p.header["handlers"] == 0 && l.commands("add-handler") == nil {
@@ -139,6 +149,16 @@ func (p *parser) inferInformer() {
 			item.Calls = append(item.Calls, Call{Line: item.Calls[len(item.Calls)-1].Line, Command: settle})
 		}
 	}
+}
+
+// usesQueue reports whether a worker, a command or a handler touches the workqueue.
+func (l *Lesson) usesQueue() bool {
+	enqueues := func(spec string) bool { return strings.Contains(spec, "=enqueue") }
+	touchesQueue := func(c *sim.Command) bool {
+		verb, _ := sim.VerbNamed(c.Verb)
+		return verb.At == sim.AtQueue || c.Verb == "set" || enqueues(c.Text)
+	}
+	return len(l.Workers) > 0 || slices.ContainsFunc(l.config.Handlers, enqueues) || slices.ContainsFunc(l.commands(), touchesQueue)
 }
 
 // inferHandlers declares the actors that handle notifications. Without any, it declares h1, unless the scenario is

@@ -39,7 +39,7 @@ const maxTitleNames = 4
 // defaultTitles returns a title in each language that names the subject and its calls: "Workqueue: Add, Get, Done".
 func (l *Lesson) defaultTitles() map[string]string {
 	var names []string
-	for _, c := range l.commands() {
+	for _, c := range l.commands()[len(l.Items[0].Calls):] { // without the implied start
 		if !slices.Contains([]string{"start", "run", "step"}, c.Verb) && !slices.Contains(names, c.Verb) {
 			names = append(names, c.Verb)
 		}

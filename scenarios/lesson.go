@@ -129,6 +129,7 @@ type Call struct {
 	Command sim.Command
 	Result  string           // what World.Result has to be; "" is not checked
 	Within  [2]time.Duration // how long a run may take; both 0 is not checked
+	split   string           // of a lookup, the path that would find its value in comma-separated lists, or ""
 	queue   string           // the only queue that runs the command; "" means every queue
 }
 

@@ -121,7 +121,8 @@ func normalizeHeader(line string) string {
 	for i, part := range strings.Split(value, ",") {
 		isInNumber := hasNumbers && strings.TrimRight(b.String(), digits) != b.String() && strings.IndexAny(part, digits) == 0
 		part = strings.TrimSpace(part)
-		option := key == "handlers" && strings.HasPrefix(part, "resync") || key == "indexes" && strings.HasPrefix(part, ".")
+		isPath := strings.HasPrefix(part, ".") || strings.HasPrefix(part, "split(")
+		option := key == "handlers" && strings.HasPrefix(part, "resync") || key == "indexes" && isPath
 		if i > 0 && option || isInNumber {
 			b.WriteString("," + part)
 		} else {

@@ -288,7 +288,7 @@ func (p *parser) step(text string) (err error) {
 	p.checkNode(command, line.Node)
 	c.Wait, c.Command = line.Wait, line.Command
 	if !p.group {
-		p.begin(c.Command.Called(c.Result))
+		p.begin(p.label(c))
 	}
 	keys, err := Spread(c.Command.Key)
 	if err != nil {
@@ -303,6 +303,14 @@ func (p *parser) step(text string) (err error) {
 		c.Wait = 0
 	}
 	return nil
+}
+
+// label names a step of one command. A wait on its own is named by its length.
+func (p *parser) label(c Call) string {
+	if c.Wait > 0 && c.Command.Verb == "run" && !strings.Contains(ascii(p.l.lines[c.Line-1], nil), "run") {
+		c.Command.Text = "for " + c.Wait.String()
+	}
+	return c.Command.Called(c.Result)
 }
 
 // idLines are examples of the lines that begin with an id.

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/objectfields"
@@ -25,6 +26,8 @@ func unwrapped(typed []string) []string {
 // trimShortStart is [pasted.TrimStart] for a scenario that may have no header. Prose above a fence can resemble a
 // step, so a mistyped step starts the scenario only if nothing else does.
 func trimShortStart(typed []string) (lines []string, isFenced bool) {
+	typed = slices.Clone(typed)
+	typed[0] = strings.TrimPrefix(typed[0], byteOrderMark)
 	found := false
 	lines, isFenced = pasted.TrimStart(typed, func(text string) bool {
 		isIntroduction := strings.HasSuffix(ascii(trimSpace(text), nil), ":")

@@ -195,7 +195,7 @@ func (r *Run) call(n int, c *Call, most uint64) error {
 		return failure(l.File, l.lineOf(err, c.Line), r.On(), err)
 	}
 	if c.Result != "" && w.Result() != c.Result && r.qualifiedRead() != c.Result {
-		r.fail(n, c.Line, Failure{kind: failedResult, Item: c.Command.String() + " => " + c.Result, Got: c.Command.String() + " => " + w.Result()})
+		r.fail(n, c.Line, Failure{kind: failedResult, split: c.split, Item: c.Command.String() + " => " + c.Result, Got: c.Command.String() + " => " + w.Result()})
 	}
 	if c.Within != [2]time.Duration{} {
 		var took int64

@@ -30,6 +30,7 @@ var warningTexts = map[string]string{
 	"field":      "{word} is not written as in a Pod: nest the fields and put a space after each colon, as in metadata: {labels: {app: web}}",
 	"misplaced":  "a Pod has no such field here, so check its name and indentation: did you mean {word}?",
 	"value":      "no object in this scenario has this value, only {word}: correct the value or the YAML, or add => 0 for an empty result",
+	"split":      "this value is only a part of a comma-separated list: to index each part, write the index's path as {word}",
 	"node":       "{word} is read as the name of a node: remove it, or write node={word} if you mean a node",
 	"namespace":  "{word} is read as name/node: to use a namespace, add a resourceVersion, as in shop/web@5",
 }
@@ -51,7 +52,7 @@ func (l *Lesson) describeWarnings(warnings []warning, lang string) []*Error {
 		switch w.kind {
 		case "yaml", unplacedNote:
 			word = ErrorText(lang, w.word)
-		case "path", "identity", "value", "func", "step-func": // a correction is useful only if it is whole
+		case "path", "split", "identity", "value", "func", "step-func": // a correction is useful only if it is whole
 			word = w.word
 		}
 		all = append(all, failure(l.File, w.line, "", errors.New(strings.ReplaceAll(text, "{word}", word))))

@@ -62,7 +62,7 @@ func (p *parser) checkPaths(objects []*cluster.Object) {
 }
 
 // checkLookups warns about each lookup of an index that is never declared, or of a value that no object ever has.
-// A lookup whose result is asserted gets no warning.
+// A lookup whose result is asserted gets no warning, unless it needs a split.
 func (p *parser) checkLookups(objects []*cluster.Object) {
 	values := map[string]*objectfields.KnownValues{}
 	for _, use := range p.l.fieldUses {
@@ -70,15 +70,20 @@ func (p *parser) checkLookups(objects []*cluster.Object) {
 		values[use.index].Add(use.Field, objects)
 	}
 	for _, item := range p.l.Items {
-		for _, call := range item.Calls {
+		for i := range item.Calls {
+			call := &item.Calls[i]
 			verb := call.Command.Verb
 			namesIndex := lookup.IsVerb(verb) && verb != "List" && verb != "GetIndexers"
-			if !namesIndex || call.Result != "" {
+			if !namesIndex {
 				continue
 			}
 			q, _ := lookup.Parse(verb, call.Command.Text) // the line was parsed before
 			p.line = call.Line
+			call.split = values[q.Index].SplitFor(q.Value)
 			switch known := values[q.Index]; {
+			case call.split != "" && call.Result != "0" && known.Exclude(q.Value):
+				p.warn("split", call.split)
+			case call.Result != "":
 			case known == nil:
 				p.warn("index", q.Index)
 			case verb == "ListIndexFuncValues" || verb == "Index":

@@ -71,7 +71,11 @@ func parseCall(structure, text string) (c Command, err error) {
 		}
 		return parseCommand(m.name + " " + rest)
 	case indexSpec:
-		c.Text = objectfields.ExpandIndex(strings.Trim(rest, " ()"))
+		spec := strings.Trim(rest, " ()")
+		if strings.Count(spec, "(") > strings.Count(spec, ")") && strings.Contains(spec, "split(") {
+			spec += ")" // it closes split, not the call
+		}
+		c.Text = objectfields.ExpandIndex(spec)
 		return c, CheckIndex(c.Text)
 	case objectList:
 		words := strings.Fields(callPunctuation.Replace(listVersion.ReplaceAllString(rest, "")))

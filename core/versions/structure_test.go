@@ -77,3 +77,18 @@ found={app node}
 		t.Errorf("compared %v", seen)
 	}
 }
+
+func TestSplitIndexMatchesClientGo(t *testing.T) {
+	sameOnClientGo(t, inProcess(t), `id: x
+structure: Indexer
+indexes: user=split(.metadata.annotations.users)
+
+Add a | metadata: {annotations: {users: "ann,bob"}}
+Add b | metadata: {annotations: {users: "bob, cy,,bob"}}
+ByIndex user bob => 2
+Update b | metadata: {annotations: {users: "ann"}}
+ByIndex user bob => 1
+Delete a
+ListIndexFuncValues user => 1
+`)
+}

@@ -28,6 +28,10 @@ const (
 	logKey = `"(msg|level|ts|log|severity)"\s*:`
 	// objectLine matches the start of an object or a watch event on a later line.
 	objectLine = `\n\{\s*("apiVersion"\s*:|"kind"\s*:\s*"\w+",\s*"apiVersion"|"type"\s*:\s*"(ADDED|MODIFIED|DELETED|BOOKMARK)")`
+	// firstStep matches the start of a scenario without an id: any header lines, comments and captions, and then a
+	// command. Prose is allowed only above a fence that names the language.
+	firstStep = `(^|\n\x60{3}(iq|informerscope)\s)(\s*([#@]|== |\x60{3}|~~~|[\w-]+[:：] *\S).*\n)*\s*` +
+		`((create|update|delete|Add\w*|Update|Replace|add-\w+|hold)[ (]\S*[^\s:.]( \S*[\d=]\S*)*( \| .*)?|start|step .*\{)[ \r]*(\n|$)`
 )
 
 // signatures are tried in order. Patterns with [^{]* match only the outermost JSON object, because an
@@ -46,6 +50,7 @@ var signatures = sync.OnceValue(func() []signature {
 		{apiObjects, re(`^\{\s*(apiVersion|kind|metadata|items|type|object):\s`)}, // KYAML without its first line
 		{apiObjects, re(`^(\[\s*)?\{`)},
 		{scenarioText, re(`(?m)^(id[:：]|# title\s*$)`)},
+		{scenarioText, re(firstStep)},
 		{apiObjects, re(`(?m)^((- )?(apiVersion|kind):\s|(items|metadata|object):\s*$)`)},
 		{apiObjects, re(`^((#|\x60{3}).*\n)*---\s*\n(#.*\n)*\{\s`)}, // KYAML
 		{apiObjects, re(objectLine)},                                // after other text, such as a warning

@@ -45,12 +45,15 @@ const (
 	structFields = `{` + identity + `,"spec":{"nodeName":""},"status":{"phase":""}}`
 )
 
-func parseField(text string) (Field, error) {
+func parseField(text string) (Field, error) { return readField(text, objectpath.Parse) }
+
+// readField is parseField with a choice of the path's syntax.
+func readField(text string, parse func(string) (objectpath.Path, error)) (Field, error) {
 	if f, ok := basicFields[text]; ok {
 		return f, nil
 	}
-	path, err := objectpath.Parse(text)
-	if f, ok := basicFields[path.String()]; ok {
+	path, err := parse(text)
+	if f, ok := basicFields[path.Indexed()]; ok {
 		return f, nil
 	}
 	return Field{Path: path, needsStruct: path.Matches([]byte(structFields))}, err

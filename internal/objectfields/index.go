@@ -15,7 +15,8 @@ type Index struct {
 	Fields []Field
 }
 
-// ParseIndex reads "name=PATH". Commas separate several paths, and ! follows a required one.
+// ParseIndex reads "name=PATH". Commas separate several paths, and ! follows a required one. A path can be
+// split(PATH).
 func ParseIndex(spec string) (Index, error) {
 	name, rest, more := strings.Cut(spec, "=")
 	if !more {
@@ -29,7 +30,7 @@ func ParseIndex(spec string) (Index, error) {
 		if required {
 			path = strings.TrimSuffix(path, "!")
 		}
-		f, err := parseField(path)
+		f, err := readField(path, objectpath.ParseIndexed)
 		if err != nil {
 			return Index{}, err
 		}
@@ -54,7 +55,7 @@ func ExpandIndex(spec string) string {
 	if named || !strings.Contains(spec, ".") {
 		return spec
 	}
-	path, _ := objectpath.Parse(spec) // ParseIndex reports the error
+	path, _ := objectpath.ParseIndexed(strings.TrimSuffix(spec, "!")) // ParseIndex reports the error
 	return path.Name() + "=" + spec
 }
 
@@ -62,7 +63,7 @@ func ExpandIndex(spec string) string {
 func (x Index) String() string {
 	paths := make([]string, len(x.Fields))
 	for i, f := range x.Fields {
-		paths[i] = f.String()
+		paths[i] = f.Indexed()
 		if f.Required {
 			paths[i] += "!"
 		}

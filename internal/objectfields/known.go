@@ -10,7 +10,8 @@ import (
 // KnownValues are the values that a scenario's YAML can give an index. The zero value has none.
 type KnownValues struct {
 	sorted     []string
-	incomplete bool // commands can give the index other values
+	splits     map[string]string // the results of SplitFor
+	incomplete bool              // commands can give the index other values
 }
 
 // Add adds the values that one of the index's paths has in the objects.
@@ -19,9 +20,18 @@ func (k *KnownValues) Add(f Field, objects []*cluster.Object) {
 		k.incomplete = true
 		return
 	}
+	if k.splits == nil {
+		k.splits = map[string]string{}
+	}
 	for _, o := range objects {
 		values, _ := f.Read(o) // a map gives no value
 		k.sorted = append(k.sorted, values...)
+		if slices.ContainsFunc(values, func(v string) bool { return strings.Contains(v, ",") }) {
+			parts, _ := f.Split().Values(content(o))
+			for _, part := range parts {
+				k.splits[part] = f.Split().Indexed()
+			}
+		}
 	}
 	slices.Sort(k.sorted)
 	k.sorted = slices.Compact(k.sorted)
@@ -31,6 +41,14 @@ func (k *KnownValues) Add(f Field, objects []*cluster.Object) {
 func (k *KnownValues) Exclude(value string) bool {
 	_, found := slices.BinarySearch(k.sorted, value)
 	return !found && !k.incomplete && len(k.sorted) > 0
+}
+
+// SplitFor returns the path that would find a value inside a comma-separated list, or "". k can be nil.
+func (k *KnownValues) SplitFor(value string) string {
+	if k == nil {
+		return ""
+	}
+	return k.splits[value]
 }
 
 // String lists the first few values.

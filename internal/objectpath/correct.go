@@ -16,13 +16,13 @@ func (p Path) Correction(object []byte) string {
 	}
 	for skipped := range max(len(p.steps)-1, 1) { // one name alone says too little, unless it is the whole path
 		for _, parent := range [][]step{nil, {{name: "metadata"}}, {{name: "spec"}}, {{name: "status"}}} {
-			if moved := (Path{slices.Concat(parent, p.steps[skipped:])}); moved.Matches(object) {
+			if moved := (Path{steps: slices.Concat(parent, p.steps[skipped:])}); moved.Matches(object) {
 				return moved.String()
 			}
 		}
 	}
 	repaired, _ := repair(object, p.steps)
-	return Path{repaired}.String()
+	return Path{steps: repaired}.String()
 }
 
 func repair(value []byte, steps []step) ([]step, bool) {

@@ -41,6 +41,6 @@ func (p Path) Remove(object []byte) []byte {
 		if !p.steps[0].selects(c) {
 			return c.value
 		}
-		return Path{p.steps[1:]}.Remove(c.value)
+		return Path{steps: p.steps[1:]}.Remove(c.value)
 	})
 }

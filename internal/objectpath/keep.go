@@ -108,7 +108,7 @@ func pathsBelow(paths []Path, c child) (below []Path) {
 		case p.isEmpty() && isItem:
 			below = append(below, p)
 		case !p.isEmpty() && p.steps[0].selects(c):
-			below = append(below, Path{p.steps[1:]})
+			below = append(below, Path{steps: p.steps[1:]})
 			if p.steps[0].kind == filter {
 				below = append(below, p.steps[0].operand)
 			}

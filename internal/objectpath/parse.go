@@ -19,7 +19,10 @@ import (
 const MaxLength = 400
 
 // Path selects values in an object. The zero Path selects the whole object.
-type Path struct{ steps []step }
+type Path struct {
+	steps  []step
+	splits bool // see ParseIndexed
+}
 
 type stepKind uint8
 

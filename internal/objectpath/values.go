@@ -93,7 +93,11 @@ func find(found [][]byte, value []byte, steps []step) [][]byte {
 // Values returns the values at the path as text, in the object's order. A list gives its items. A missing
 // field, null and an empty map give nothing, and any other map gives a *MapError.
 func (p Path) Values(object []byte) ([]string, error) {
-	return p.appendTexts(nil, find(nil, object, p.steps))
+	values, err := p.appendTexts(nil, find(nil, object, p.steps))
+	if p.splits {
+		values = splitValues(values)
+	}
+	return values, err
 }
 
 func (p Path) appendTexts(texts []string, values [][]byte) (_ []string, err error) {
@@ -103,7 +107,7 @@ func (p Path) appendTexts(texts []string, values [][]byte) (_ []string, err erro
 		case rawjson.StartsWith(value, '{'):
 			return nil, &MapError{Path: p.String(), Keys: keys(value)}
 		case rawjson.StartsWith(value, '['):
-			items := Path{append(slices.Clip(p.steps), step{kind: everyItem})}
+			items := Path{steps: append(slices.Clip(p.steps), step{kind: everyItem})}
 			if texts, err = items.appendTexts(texts, rawjson.Elements(value)); err != nil {
 				return nil, err
 			}

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,13 +13,20 @@ import (
 	"k8s.io/client-go/tools/cache"
 )
 
+// listItem matches what stands between commas, without the spaces around it.
+var listItem = regexp.MustCompile(`[^,\s]([^,]*[^,\s])?`)
+
 // indexOf reads the index of a lesson.
 func indexOf(spec string) (string, cache.IndexFunc) {
-	name, paths, _ := strings.Cut(spec, "=.")
+	name, paths, _ := strings.Cut(strings.ReplaceAll(spec, "split(", ""), "=.")
 	return name, func(o any) (all []string, err error) {
 		for _, path := range strings.Split(paths, ",.") {
 			path, required := strings.CutSuffix("."+path, "!")
+			path, splits := strings.CutSuffix(path, ")")
 			values := texts(find(fieldsOf(o), path))
+			if splits {
+				values = listItem.FindAllString(strings.Join(values, ","), -1)
+			}
 			if required && len(values) == 0 {
 				return nil, fmt.Errorf("no %s", path)
 			}

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -138,6 +139,8 @@ func (w *worker) list(s *script.Stmt, f *informer, v *variable) {
 	case f == nil:
 		v.items = w.e.server.List(s.Kind, nil)
 	case s.Indexed:
+		cache := w.e.variant.Cache(s.Kind)
+		match = func(o object) bool { return slices.Contains(cache.IndexValues(field(o, s.Path)), want) }
 		v.items = f.store.AppendUnder(nil, fieldIndex(s.Path), want)
 	case s.Owner == "":
 		v.items = f.store.List()

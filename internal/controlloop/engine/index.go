@@ -13,13 +13,17 @@ func fieldIndex(path string) string { return "field:" + path }
 
 // addFieldIndex adds the index that the variant registers with IndexField, if any.
 func (f *informer) addFieldIndex() {
-	path := f.e.variant.Cache(f.kind).Index
+	cache := f.e.variant.Cache(f.kind)
+	path, shown := cache.Index, kubectlPath(cache.Index)
 	if path == "" {
 		return
 	}
-	values := func(o object) ([]string, error) { return []string{field(o, path)}, nil }
+	values := func(o object) ([]string, error) { return cache.IndexValues(field(o, path)), nil }
+	if cache.Splits {
+		shown = "split(" + shown + ")"
+	}
 	_ = f.store.AddIndex(fieldIndex(path), values) // the store is new
-	f.storeTap.Note(trace.IndexDeclare, 0, fieldIndex(path)+"="+kubectlPath(path), 0, 0)
+	f.storeTap.Note(trace.IndexDeclare, 0, fieldIndex(path)+"="+shown, 0, 0)
 }
 
 // kubectlPath converts a script's path, such as labels.app, to .metadata.labels.app.

@@ -26,7 +26,11 @@ func (g *generator) beforeBuilder(v *script.Variant) {
 			g.source = c.Line
 			g.mark()
 			g.print("if err := mgr.GetFieldIndexer().IndexField(context.Background(), &%s{}, %q, func(o client.Object) []string {", g.typeOf(c.Kind), c.Index)
-			g.print("return []string{%s}\n})"+orReturn, get("o.(*"+g.typeOf(c.Kind)+")", c.Kind, c.Index))
+			values := "[]string{%s}"
+			if c.Splits {
+				values = `strings.Split(%s, ",")`
+			}
+			g.print("return "+values+"\n})"+orReturn, get("o.(*"+g.typeOf(c.Kind)+")", c.Kind, c.Index))
 		}
 	}
 	g.source = 0

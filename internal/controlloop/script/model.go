@@ -78,6 +78,7 @@ type Cache struct {
 	Label, Value string // the informer's label selector; no Label selects everything
 	Disabled     bool   // reads go to the API server, as with client.CacheOptions.DisableFor
 	Index        string // the path of a field index, or ""
+	Splits       bool   // the index has each comma-separated part of the field
 	Line         int
 	text         string
 }

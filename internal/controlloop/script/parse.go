@@ -198,6 +198,9 @@ func (p *parser) member(v *Variant, word string) {
 		case "disabled":
 			c.Disabled = true
 		case "index":
+			if inner, ok := strings.CutPrefix(strings.TrimSpace(p.rest), "split("); ok && strings.HasSuffix(inner, ")") {
+				p.rest, c.Splits = strings.TrimSuffix(inner, ")"), true
+			}
 			c.Index = p.indexedField(p.program.Kind(c.Kind))
 		}
 		p.once("cache " + c.Kind)

@@ -24,6 +24,14 @@ func (p *parser) indexedField(k *Kind) string {
 	return f.Path
 }
 
+// IndexValues returns the values under which the field index has an object, given the field's value.
+func (c Cache) IndexValues(field string) []string {
+	if c.Splits {
+		return strings.Split(field, ",")
+	}
+	return []string{field}
+}
+
 // Watcher returns the first controller that watches a kind, or nil. It registers the kind's index.
 func (v *Variant) Watcher(kind string) *Controller {
 	for _, c := range v.Controllers {

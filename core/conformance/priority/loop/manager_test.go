@@ -93,7 +93,7 @@ func newManager(p *script.Program, v *script.Variant, queue string, s *server, n
 	for _, c := range v.Caches {
 		if c.Index != "" {
 			check(m.GetFieldIndexer().IndexField(m.ctx, newObject(c.Kind), c.Index, func(o client.Object) []string {
-				return []string{value(o.(*object), c.Index)}
+				return c.IndexValues(value(o.(*object), c.Index))
 			}))
 		}
 	}

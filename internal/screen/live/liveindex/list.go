@@ -34,7 +34,7 @@ type Index struct {
 }
 
 // String returns name=path.
-func (x Index) String() string { return x.Name + "=" + x.Path.String() }
+func (x Index) String() string { return x.Name + "=" + x.Path.Indexed() }
 
 // The names of the default indexes.
 const (
@@ -115,7 +115,7 @@ func (l List) With(name, path string) (_ List, problem tell.Saying) {
 	if strings.TrimSpace(path) == "" {
 		return l, tell.Message("live.index.noPath")
 	}
-	parsed, err := objectpath.Parse(path)
+	parsed, err := objectpath.ParseIndexed(path)
 	if err == nil {
 		_, err = objectpath.Parse(parsed.String()) // the link's form can be longer than what was typed
 	}

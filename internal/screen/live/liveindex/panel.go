@@ -64,7 +64,7 @@ func (p Panel) Results() *dom.Node {
 		})
 		return dom.Div().Class("own-index").DataSet("index", x.Name).Body(
 			dom.Div().Class("tools").Body(dom.B().Text(x.Name), dom.Span().Text(count), remove),
-			dom.Code().Text(shown(x.Path.String())),
+			dom.Code().Text(shown(x.Path.Indexed())),
 			dom.Div().Aria("live", "polite").Body(p.diagnosis(x, p.hints[i], total)...),
 			p.valueList(x, listed))
 	})...)
