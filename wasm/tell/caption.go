@@ -36,6 +36,11 @@ func (t Teller) Caption(m Moment) string {
 	if m.State == nil {
 		return ""
 	}
+	if m.isFigure() {
+		if caption := t.outcomeCaption(m); caption != "" {
+			return caption
+		}
+	}
 	if m.Line.IsLoop() || m.Line.Source().IsLoop() && m.Part == 0 {
 		return t.loopCaption(m)
 	}

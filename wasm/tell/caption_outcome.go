@@ -1,0 +1,230 @@
+package tell
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+)
+
+// A short scenario is a figure in a post, whose reader may read only one sentence. Its captions start with the
+// step's outcome, and sum up the informer's routine work.
+
+// isFigure reports whether the moment is a whole step of a short scenario.
+func (m Moment) isFigure() bool {
+	return m.Run != nil && m.Run.Lesson.IsShort() && !m.Left && m.Part == 0 && m.Only == nil
+}
+
+// outcomeCaption returns a caption whose first sentence is bold.
+func (t Teller) outcomeCaption(m Moment) string {
+	if line := m.Line.Source(); line.IsLoop() {
+		return t.boldFirst(loop.Caption(line.Loop(m.Step, 0), t.Lang))
+	}
+	events := m.Line.Events(m.Step)
+	work := routineOf(m.State, events)
+	if found := t.found(m.State, events); found != "" {
+		return t.joined(append([]string{found}, t.cacheSentences(work)...))
+	}
+	if direct := t.directCaption(m); direct != "" {
+		return t.boldFirst(direct)
+	}
+	var others []trace.Op
+	for _, e := range events {
+		isTold := e.Op.Weight() >= leastTold && !m.vain(e) && !work.covers(m.State, e)
+		if isTold && !slices.Contains(others, e.Op) {
+			others = append(others, e.Op)
+		}
+	}
+	summary := t.routineSentences(m.State, work)
+	switch {
+	case others != nil:
+		m.Only = &others
+		return t.mainEventFirst(m, summary)
+	case summary != nil:
+		summary[0] = "**" + summary[0] + "**"
+	}
+	return t.joined(summary)
+}
+
+// mainEventFirst describes the most important event, then the later and the earlier ones, and then adds a summary.
+func (t Teller) mainEventFirst(m Moment, summary []string) string {
+	all, best := t.telling(m)
+	var said []string
+	for i, e := range all {
+		fact := t.Say("play.fact", "fact", t.fact(m, e.Event))
+		switch {
+		case i == best && (summary != nil || m.outlived(e.Event)):
+			said = append(said, "**"+fact+"**")
+		case i == best:
+			said = append(said, t.op(m, e.Event))
+		case i > best || !implied(all, i):
+			said = append(said, fact)
+		}
+		if e.alike > 0 {
+			said = append(said, t.Say("play.alike", "n", strconv.Itoa(e.alike)))
+		}
+	}
+	return t.joined(append([]string{t.boldFirst(t.joined(said))}, summary...))
+}
+
+func (t Teller) joined(sentences []string) string {
+	return strings.Join(sentences, t.Say("play.between"))
+}
+
+// boldFirst moves the sentences before a caption's bold one to its end.
+func (t Teller) boldFirst(caption string) string {
+	at := strings.Index(caption, "**")
+	if at <= 0 {
+		return caption
+	}
+	return t.joined([]string{caption[at:], t.Say("outcome.earlier", "facts", strings.TrimSpace(caption[:at]))})
+}
+
+// found describes the result of a step that ends with ByIndex, and returns "" for any other step.
+func (t Teller) found(s *state.State, events []trace.Event) string {
+	var keys []string
+	for _, e := range slices.Backward(events) {
+		switch {
+		case e.Op == trace.IndexResult:
+			for _, ref := range s.Recorder().Refs(&e) {
+				keys = append(keys, s.Name(ref.Key))
+			}
+		case e.Op == trace.IndexLookup && e.Case() == "" && keys != nil:
+			return t.Say("outcome.found", "keys", t.codeNames(keys), "entry", t.codeName(s.Text(e.Val)),
+				"n", strconv.FormatInt(e.Examined(), 10), "all", strconv.Itoa(len(s.Store.Items)))
+		case e.Op != trace.DirectReturn && e.Op.Weight() >= leastTold:
+			return ""
+		}
+	}
+	return ""
+}
+
+// routine is the work of a step that a caption sums up.
+type routine struct {
+	written          map[trace.ID]bool
+	stored, removed  []string // by the last write of each key
+	entries          []string // of indexes that gained a key
+	registered, due  []string
+	calls            int // of handlers
+	synced, notified bool
+	resynced         bool
+}
+
+func routineOf(s *state.State, events []trace.Event) routine {
+	r := routine{written: map[trace.ID]bool{}}
+	for _, e := range slices.Backward(events) {
+		switch e.Op {
+		case trace.StorePut, trace.StoreDel:
+			if isLast := !r.written[e.Key]; isLast && e.Op == trace.StorePut {
+				r.stored = append(r.stored, versioned(s, trace.Ref{Key: e.Key, Object: e.Val}))
+			} else if isLast {
+				r.removed = append(r.removed, s.Name(e.Key))
+			}
+			r.written[e.Key] = true
+		case trace.IndexAdd:
+			r.entries = append(r.entries, s.Text(e.Val))
+		case trace.HandlerAdd:
+			r.registered = append(r.registered, s.Recorder().Parts()[e.Part].Name)
+		case trace.HeapDue:
+			r.due = append(r.due, s.Name(e.Key))
+		case trace.NoteTake:
+			r.calls++
+		case trace.NotePush:
+			r.notified = true
+		case trace.FIFOMark, trace.FIFOPush:
+			r.resynced = r.resynced || e.Type() == trace.DeltaSyncAll || e.Type() == trace.DeltaSync
+		case trace.FIFOSynced:
+			r.synced = true
+		}
+	}
+	for _, names := range []*[]string{&r.stored, &r.removed, &r.entries, &r.registered, &r.due} {
+		slices.Sort(*names)
+		*names = slices.Compact(*names)
+	}
+	return r
+}
+
+// covers reports whether the summary makes a sentence about an event unnecessary.
+func (r routine) covers(s *state.State, e trace.Event) bool {
+	switch e.Op {
+	case trace.StorePut, trace.StoreDel, trace.IndexAdd, trace.IndexDel, trace.HandlerAdd, trace.HeapDue,
+		trace.NotePush, trace.NoteTake, trace.NoteSynced, trace.FIFOSynced:
+		return true
+	case trace.ServerPut, trace.ServerDel, trace.ReflEvent:
+		return r.written[e.Key]
+	case trace.FIFORefuse:
+		return false
+	}
+	hasArrived := len(r.written) > 0 || r.notified || r.synced
+	return e.Op.Group() == trace.GroupFIFO && hasArrived && !hasDeltas(s)
+}
+
+// about returns a sentence about some names, or nothing if there are none.
+func (t Teller) about(message string, names []string) []string {
+	if len(names) == 0 {
+		return nil
+	}
+	return []string{t.Say(message, "names", t.codeNames(names))}
+}
+
+func (t Teller) cacheSentences(r routine) []string {
+	return slices.Concat(t.about("outcome.stored", r.stored), t.about("outcome.removed", r.removed), t.about("outcome.indexed", r.entries))
+}
+
+// routineSentences sums up a step's routine work, the most important first.
+func (t Teller) routineSentences(s *state.State, r routine) (said []string) {
+	if r.synced {
+		said = []string{t.Say("outcome.synced")}
+	}
+	if r.resynced && r.notified {
+		said = append(said, t.Say("outcome.resync"))
+	}
+	calls := s.Calls[max(0, len(s.Calls)-r.calls):]
+	said = slices.Concat(said, t.about("outcome.registered", r.registered), t.cacheSentences(r), t.callSentences(s, calls, r.calls))
+	var backlogs []string
+	for _, l := range s.Listeners {
+		if len(l.Pending) > 0 && (r.notified || r.calls > 0) {
+			backlogs = append(backlogs, t.Say("outcome.backlog", "handler", t.codeName(l.Name), "n", strconv.Itoa(len(l.Pending))))
+		}
+	}
+	if backlogs != nil {
+		said = append(said, t.Say("outcome.pending", "backlogs", strings.Join(backlogs, t.Say("direct.comma"))))
+	}
+	return append(said, t.about("outcome.due", r.due)...)
+}
+
+// callSentences returns a sentence for each group of handlers that got the same calls, or only counts many calls.
+func (t Teller) callSentences(s *state.State, calls []state.Call, total int) (said []string) {
+	if total > 2*mostNamed {
+		return []string{t.Say("outcome.calls.many", "n", strconv.Itoa(total))}
+	}
+	var lists []string
+	handlers := map[string][]string{} // by their list of calls
+	for _, l := range s.Listeners {
+		var own []string
+		for _, c := range calls {
+			if c.Handler == l.Name {
+				own = append(own, pipeline.MethodName(c.Note)+"("+t.codeName(s.Name(c.Note.Key))+")")
+			}
+		}
+		list := strings.Join(own, t.Say("direct.comma"))
+		if own != nil && handlers[list] == nil {
+			lists = append(lists, list)
+		}
+		if !slices.Contains(handlers[list], l.Name) { // a removed handler's name can be used again
+			handlers[list] = append(handlers[list], l.Name)
+		}
+	}
+	for _, list := range lists {
+		message := "outcome.calls"
+		if len(handlers[list]) > 1 {
+			message = "outcome.calls.each"
+		}
+		said = append(said, t.Say(message, "calls", list, "names", t.codeNames(handlers[list])))
+	}
+	return said
+}
