@@ -139,3 +139,12 @@ func TestRepaintedFramesLookLikeWholeOnes(t *testing.T) {
 		}
 	}
 }
+
+func TestAnimationSkipsASilentStepZero(t *testing.T) {
+	const initial = "Initial state"
+	if strings.Contains(wantIn(t, "Add a\nGet", "--animate", 0, "Add(a)"), initial) {
+		t.Error("the animation starts at step 0")
+	}
+	wantIn(t, "Add a\nGet", "--animate --from 0", 0, initial)
+	wantIn(t, "@intro Empty.\nAdd a", "--animate", 0, initial, "Empty.")
+}

@@ -16,6 +16,9 @@ func (f *flags) checkCode(cmd *cobra.Command) error {
 	if err := f.code.Check(cmd); err != nil {
 		return err
 	}
+	if f.compares() {
+		return f.checkComparison()
+	}
 	isHTML := f.format == htmlFormat
 	if isHTML && !f.given("code") {
 		f.code.On = true
@@ -34,7 +37,7 @@ func (f *flags) checkCode(cmd *cobra.Command) error {
 // look returns how the steps are drawn.
 func (f *flags) look(cmd *cobra.Command, shown *film.Film) film.Look {
 	look := film.Look{Layout: f.layout, View: f.view, Lang: f.lang, Informer: f.loop.Informer, Controller: f.loop.Controller, Key: f.loop.Key}
-	if f.layout == "" && (f.sheet || f.code.On) {
+	if f.layout == "" && (f.sheet || f.code.On || f.compares()) {
 		look.Layout = export.FigureLayout
 	}
 	look.Code = f.code.Options(cmd, f.web, shown)

@@ -96,3 +96,21 @@ func TestListingFlagsExplainTheirErrors(t *testing.T) {
 		}
 	}
 }
+
+func TestControlLoopShowsItsOwnReconcile(t *testing.T) {
+	const scenario = `object ConfigMap a
+controller site {
+  For ConfigMap
+  Reconcile {
+    Create Pod name=name
+  }
+}
+start
+run until idle
+`
+	wantIn(t, scenario, "--code", 0, "SiteReconciler.Reconcile: r.Create(")
+	if strings.Contains(wantIn(t, scenario, "--code --animate", 0, "site_controller.go"), "The Kubernetes Authors") {
+		t.Error("the author's code has the library's copyright")
+	}
+	wantIn(t, scenario, "--func reconcileHandler", 0, "reconcileHandler", "The Kubernetes Authors")
+}

@@ -96,7 +96,7 @@ func (f *flags) renderHTML(cmd *cobra.Command, name string, shown *film.Film, lo
 	if err != nil {
 		return err
 	}
-	hash := player.Hash{Lang: f.lang, View: f.view, Engine: f.engine, Informer: f.loop.Informer, Controller: f.loop.Controller, Token: f.loop.Key}
+	hash := player.Hash{Lang: f.lang, View: f.view, Engine: listed(f.engine)[0], Informer: f.loop.Informer, Controller: f.loop.Controller, Token: f.loop.Key}
 	hash.Packed = lessonfiles.Pack(f.figure)
 	if f.queue != "" {
 		hash.Queue = shown.Lesson.Queue()
@@ -113,11 +113,14 @@ func (f *flags) renderHTML(cmd *cobra.Command, name string, shown *film.Film, lo
 	if look.Code != nil {
 		lib, hash.Func = look.Code.Library, look.Code.Func
 	}
-	playable := !shown.Lesson.Ours()
+	playable := !shown.Lesson.Ours() && !f.compares()
 	if f.given("playable") {
 		playable = f.playable
 	}
 	doc := export.Standalone(shown, from, to, hash, f.app(), lib, playable)
+	if f.compares() {
+		showComparison(doc, shown)
+	}
 	doc.CodeFirst = f.code.On && (f.given("code") || f.given("func"))
 	isExpected := f.playable || playable && shown.Run.World != nil
 	if isExpected && doc.Play == nil {

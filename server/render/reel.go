@@ -47,6 +47,9 @@ func (f *flags) reel(ctx context.Context, d *drawer, stdout io.Writer, shown *fi
 	if err != nil {
 		return err
 	}
+	if f.from == "" && to > 0 && shown.Run.World != nil && shown.Beat(0, f.lang) == "" { // step 0 has nothing to say
+		from = 1
+	}
 	reel := shown.Reel(from, to, look)
 	reel.Stay, reel.Cut = time.Duration(f.seconds*float64(time.Second)), f.cut
 	reel.Tick = animation.FrameTime

@@ -119,6 +119,10 @@ scripts, so it plays in a README. Under reduced motion, it shows the last step.
 --code adds the function of client-go that a step runs: below the diagram, or beside it with
 --layout wide. An animation then goes line by line. With --func or --line, an image shows a
 step that runs that function or line. An .html file has the source unless you set --code=false.
+An image of a control loop shows the scenario's own Reconcile, unless you set --func or --line.
+
+--engine classic,atomic or --queue client-go,priority draws a comparison.
+For readers on phones, add --layout phone.
 
 SVG output keeps text as text. Other formats use the built-in fonts, and fall back to system
 fonts for scripts such as Chinese. If no font has a character, render draws a box and prints
@@ -150,7 +154,7 @@ a warning; use --font to add a font.`,
 	set.BoolVar(&f.swaps, "swaps", false, "with --all, also draw each comparison of the delay heap in the view tree")
 	set.BoolVar(&f.sheet, "sheet", false, "draw a contact sheet of the key steps")
 	set.BoolVar(&f.animate, "animate", false, "write an SVG as an animation instead of a still image")
-	set.StringVar(&f.from, "from", "", "`number` or id of the first step of an animation or HTML file (default: 0)")
+	set.StringVar(&f.from, "from", "", "`number` or id of the first step of an animation or HTML file (default: 0; an animation skips it if it has no caption)")
 	set.StringVar(&f.to, "to", "", "`number` or id of the last step of an animation or HTML file (default: the last step)")
 	f.code.Add(cmd, "show the source of client-go that each step runs (default: only in HTML)")
 	set.StringVar(&f.code.Line, "line", "", "draw the diagram at this `line` of a function, such as Typed.Add:245; implies --code")
@@ -162,12 +166,12 @@ a warning; use --font to add a font.`,
 	set.StringVar(&f.format, "format", "", strings.Join(formats, ", ")+" (default: from the file extension, otherwise svg)")
 	set.StringVar(&f.theme, "theme", "light", "light, dark, hc (high contrast) or auto (SVG and HTML: follows the viewer's system theme)")
 	set.StringVar(&f.lang, "lang", "en", "`language`: "+strings.Join(text.Langs(), ", "))
-	set.StringVar(&f.layout, "layout", "", strings.Join(film.Layouts, ", ")+" (default: wide, or embed with --sheet or --code)")
+	set.StringVar(&f.layout, "layout", "", strings.Join(film.Layouts, ", ")+" (default: wide, or embed with --sheet, --code or a comparison)")
 	set.StringVar(&f.view, "view", "", strings.Join(film.Views, ", ")+" (default: the lesson's view)")
 	set.StringVar(&f.loop.Informer, "informer", "", "in a control loop, draw the pipeline of the informer for this `kind`")
 	set.StringVar(&f.loop.Controller, "controller", "", "in a control loop, the `name` of the controller to show (default: the active one)")
 	set.StringVar(&f.loop.Key, "key", "", "in a control loop, the `key` whose cause is numbered (default: the active one)")
-	set.StringVar(&f.engine, "engine", "", "`engine` to run on (default: the lesson's newest engine)")
+	set.StringVar(&f.engine, "engine", "", "`engine` to run on; several, as in classic,atomic, are drawn side by side (default: the lesson's newest engine)")
 	set.StringVar(&f.queue, "queue", "", cli.QueueHelp)
 	set.Float64Var(&f.scale, "scale", 2, "PNG scale factor, 0.25 to 8")
 	set.IntVar(&f.columns, "columns", 0, "panels per row of a contact sheet (default: depends on the layout)")
@@ -277,7 +281,7 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 		return f.renderStart(cmd)
 	}
 	name = sample.AsStdin(cmd, name)
-	shown, _, err := cli.Film(cmd, name, f.engine, f.queue, f.lang)
+	shown, err := f.film(cmd, name)
 	if script, isLoad := errors.AsType[*loadscript.NoStepsError](err); isLoad {
 		return f.renderLoad(cmd, script.Name, script.Text)
 	}
@@ -315,7 +319,17 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 	if err = d.finish(err); err == nil && f.all && !f.sheet {
 		fmt.Fprintf(d.stderr, "wrote %d images\n", d.written)
 	}
+	if err == nil && f.isTooWideForPhones() {
+		fmt.Fprintln(d.stderr, "note: this image's text is small on a phone; for phones, add --layout phone")
+	}
 	return err
+}
+
+// isTooWideForPhones reports whether the output is a file for a web page, in a layout that the user did not choose.
+func (f *flags) isTooWideForPhones() bool {
+	isForPage := f.format == "svg" || f.format == "gif"
+	isOneFile := !f.sheet && !f.all && f.out != "-" && f.block == nil
+	return isForPage && isOneFile && !f.given("layout")
 }
 
 // stillStep returns the step of a single image.

@@ -30,7 +30,7 @@ func TestRenderDrawsAStepAsSVG(t *testing.T) {
 	for args, want := range map[string]struct{ size, words string }{
 		"S02 --step 3":                                  {"912 528", "another reconcile"},
 		"S02 --step 3 --layout embed":                   {"656 283", "another reconcile"},
-		"S02 --step 3 --layout phone":                   {"406 386", "another reconcile"},
+		"S02 --step 3 --layout phone":                   {"380 360", "another reconcile"},
 		"S14 --view all":                                {"952 470", "in both"},
 		"S14 --lang zh --view all":                      {"952 470", "两者都在"},
 		"S17 --engine classic --step 4":                 {"912 459", "DeltaFIFO"},
@@ -190,7 +190,7 @@ func TestRenderWritesEveryStep(t *testing.T) {
 func TestRenderNamesTheFolderThatItMakes(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "some", "new")
 	for _, want := range []string{"informerscope: created directory " + folder + "\n", ""} {
-		code, _, stderr := command(t, "", "render", "S02", "-o", filepath.Join(folder, "x.svg"))
+		code, _, stderr := command(t, "", "render", "S02", "--layout", "wide", "-o", filepath.Join(folder, "x.svg"))
 		if code != 0 || stderr != want {
 			t.Errorf("render -o some/new/x.svg = %d %q, want 0 %q", code, stderr, want)
 		}
@@ -226,7 +226,7 @@ func TestRenderSaysWhatIsWrongWithItsFlags(t *testing.T) {
 		"nope -o -":                               "nope: no such file or lesson",
 		"S02 -o x.png --font absent.ttf":          "the font absent.ttf: no such file",
 		"S02 -o render.go/x.svg":                  "render.go/x.svg cannot be written: not a directory: choose another file with -o",
-		"../check/testdata/check/refused.iq -o -": `../check/testdata/check/refused.iq:4: on workqueue: W9 Get: there are no workers: add the header line workers: W1, or run set workers 1 first`,
+		"../check/testdata/check/refused.iq -o -": `../check/testdata/check/refused.iq:4: on workqueue: W9 Get: "W9" is not a worker: expected W1`,
 	} {
 		code, out, stderr := command(t, "", append([]string{"render"}, strings.Fields(args)...)...)
 		if code == 0 || out != "" || !strings.HasPrefix(stderr, "informerscope: "+want) {
@@ -260,5 +260,12 @@ func TestAFailedRenderLeavesTheOldImages(t *testing.T) {
 	left, _ := os.ReadDir(dir)
 	if data, _ := os.ReadFile(first); code != 1 || string(data) != "old" || len(left) != 2 || !strings.Contains(stderr, "step-1.svg cannot be written") {
 		t.Errorf("exit code %d, content %.20q, files %v: %s", code, data, left, stderr)
+	}
+}
+
+func TestRenderRecommendsThePhoneLayout(t *testing.T) {
+	_, _, stderr := command(t, "", "render", "S02", "-o", filepath.Join(t.TempDir(), "x.svg"))
+	if !strings.Contains(stderr, "add --layout phone") {
+		t.Errorf("a wide SVG gets the note %q", stderr)
 	}
 }

@@ -18,13 +18,17 @@ func (f *Film) Source(n int, k Look) *listing.Step {
 // withListing adds the listing to the panel of step n. At a line, it draws the diagram after that
 // line and the functions that it calls.
 func (f *Film) withListing(p Picture, n int, k Look) Picture {
+	place := codefigure.NewLayout(p.W, p.H, k.Code.Beside)
+	if own, ok := k.Code.Own(k.step(f.Line, n, f.view(n, k)), k.Lang); ok {
+		shapes := place.Draw(own, place.Fixed(own).Heights, 0)
+		return Picture{Shapes: slices.Concat(p.Shapes, shapes), W: place.W, H: place.H, Title: p.Title, Desc: p.Desc + codefigure.Describe(own)}
+	}
 	source := f.Source(n, k)
 	position := source.Find(k.Code.Line)
 	if position > 0 {
 		moment := source.Moment(codefigure.LastWithin(source, position))
 		p.Shapes = k.step(f.Line, n, f.view(n, k)).Span(moment, moment).Shapes
 	}
-	place := codefigure.NewLayout(p.W, p.H, k.Code.Beside)
 	shapes, desc := place.Still(source, position, k.Lang)
 	return Picture{Shapes: append(slices.Clip(p.Shapes), shapes...), W: place.W, H: place.H, Title: p.Title, Desc: p.Desc + desc}
 }
@@ -33,6 +37,10 @@ func (f *Film) withListing(p Picture, n int, k Look) Picture {
 func (r *Reel) planTours(last int) {
 	k := r.of.Look
 	for n := r.from; n <= last; n++ {
+		if own, ok := k.Code.Own(k.step(r.of.Line, n, r.of.View(n)), k.Lang); ok {
+			r.tours = append(r.tours, r.place.Fixed(own))
+			continue
+		}
 		source := k.Code.Step(r.of.Line.Open(n, k.selection()), n, r.of.View(n).Plan, k.Lang)
 		limit := min(codefigure.MaxStepLines, codefigure.MaxLines/(last-r.from+1))
 		if !k.Code.Shows(source) {
@@ -60,7 +68,7 @@ func (r *Reel) lineShots(n int, whole shot) (shots []shot) {
 			dwell := codefigure.Dwell(l)
 			s.still, s.stay = s.shapes, min(dwell, cmp.Or(r.Stay, dwell))
 		}
-		s.listing = r.place.Draw(l, tour.Heights, reelEdge+pad)
+		s.listing = r.place.Draw(l, tour.Heights, r.inset)
 		shots = append(shots, s)
 	}
 	return shots

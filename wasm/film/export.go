@@ -39,7 +39,7 @@ func (r *Reel) placed(of *shot) []scene.Move {
 		}
 		moves[i].Shapes = make([]draw.Shape, len(m.Shapes))
 		for j, s := range m.Shapes {
-			moves[i].Shapes[j] = s.Shifted(reelEdge+pad, reelEdge+pad)
+			moves[i].Shapes[j] = s.Shifted(r.inset, r.inset)
 		}
 	}
 	return moves

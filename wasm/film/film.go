@@ -1,6 +1,8 @@
 package film
 
 import (
+	"strings"
+
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
@@ -17,6 +19,7 @@ type Film struct {
 	Line   *model.Timeline
 	marks  []mark // of each step
 	cursor *state.State
+	sides  []*Film // of a comparison, or nil
 }
 
 // mark is how many calls there were before a step.
@@ -47,9 +50,11 @@ func (f *Film) Name(n int, lang string) string { return f.Lesson.Label(lang, f.R
 // the web app.
 func (f *Film) Beat(n int, lang string) string {
 	switch {
+	case f.sides != nil:
+		return strings.Join(f.comparedCaptions(n, lang), " ")
 	case n <= 0 || n > f.Last() || f.Run.Steps[n].Beat != "":
 		return f.Run.Beat(n, lang)
-	case f.Line.IsLoop():
+	case f.Line.IsLoop() && !f.Lesson.IsShort():
 		return loop.Caption(f.Line.Loop(n, 0), lang)
 	}
 	s := f.Line.At(n)

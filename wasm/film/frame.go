@@ -66,11 +66,18 @@ type Picture struct {
 // edge is the room around a picture that stands alone.
 const edge = 16.
 
+// phoneEdge leaves room only for outlines, because a margin makes the text smaller in a narrow column.
+const phoneEdge = 3.
+
 // Frame draws step n, with the ways that things came.
 func (f *Film) Frame(n int, k Look) Picture {
 	p := f.Panel(n, k)
 	if k.Code != nil {
 		p = f.withListing(p, n, k)
+	}
+	edge := edge
+	if k.Layout == "phone" {
+		edge = phoneEdge
 	}
 	for i, s := range p.Shapes {
 		p.Shapes[i] = s.Shifted(edge, edge)
@@ -81,6 +88,10 @@ func (f *Film) Frame(n int, k Look) Picture {
 
 // Panel draws step n without room around it.
 func (f *Film) Panel(n int, k Look) Picture {
+	if f.sides != nil {
+		p, _ := f.Comparison(n, k)
+		return p
+	}
 	pic := k.step(f.Line, n, f.view(n, k)).Draw()
 	if k.Swap > 0 {
 		pic = pic.Between(k.Swap, k.Swap)
@@ -96,6 +107,11 @@ func (f *Film) Swaps(n int, k Look) int {
 
 // view is how step n is drawn.
 func (f *Film) view(n int, k Look) scene.View {
+	if f.sides != nil {
+		v, w, h := f.comparedView(k)
+		v.Options = pipeline.Options{W: w, H: h}
+		return v
+	}
 	v := k.view(f.Lesson)
 	v.Plan = f.plan(k)
 	v.Now = f.Run.Steps[n].At

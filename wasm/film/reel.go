@@ -7,9 +7,11 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
+	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // MaxReel bounds the steps of a moving picture.
@@ -24,11 +26,13 @@ type Story struct {
 	Said  func(n int) string // with its marks
 	Dwell func(n int) time.Duration
 	Look  Look // selects the language and the components of a control loop
+
+	comparison *Film // draws the steps, if it is not nil
 }
 
 // Story is the film as it looks in a reel.
 func (f *Film) Story(k Look) Story {
-	return Story{
+	story := Story{
 		Title: f.title(k.Lang),
 		Line:  f.Line,
 		Look:  k,
@@ -37,6 +41,10 @@ func (f *Film) Story(k Look) Story {
 		Said:  func(n int) string { return f.Beat(n, k.Lang) },
 		Dwell: func(n int) time.Duration { return f.Dwell(n, k.Lang) },
 	}
+	if f.sides != nil {
+		story.comparison = f
+	}
+	return story
 }
 
 // Reel draws the steps of a story from one to another, as a sheet does but each for itself and all of one size: with
@@ -52,6 +60,7 @@ type Reel struct {
 
 	of      Story
 	w, h    float64 // of a step
+	inset   float64 // from the edge of a picture to its step
 	from    int
 	said    [][][]draw.Run // below each
 	descs   []string
@@ -81,7 +90,10 @@ func NewReel(of Story, from, to int) *Reel {
 	v := of.View(from)
 	w, h := v.Size()
 	h = cmp.Or(v.Options.Crop, h)
-	r := &Reel{of: of, w: w, h: h, from: from, next: from}
+	r := &Reel{of: of, w: w, h: h, from: from, next: from, inset: reelEdge + pad}
+	if of.Look.Layout == "phone" {
+		r.inset = phoneEdge // the box around the step is then outside the picture
+	}
 	code := of.Look.Code
 	r.place = codefigure.NewLayout(w, h, code != nil && code.Beside)
 	if code != nil {
@@ -93,11 +105,14 @@ func NewReel(of Story, from, to int) *Reel {
 		caption := of.Said(n)
 		r.descs = append(r.descs, Plain(caption))
 		said := wrapRuns(captionRuns(caption, keysAt(of.Line, n)), w, saidSize)
+		if of.comparison != nil {
+			said = of.comparison.wrapCompared(n, of.Look.Lang, w)
+		}
 		r.said = append(r.said, said)
 		lines = max(lines, len(said))
 	}
-	r.W = w + 2*pad + 2*reelEdge
-	r.H = h + 2*pad + 36 + float64(lines)*saidLead + 2*reelEdge
+	r.W = w + 2*r.inset
+	r.H = h + r.inset + pad + 36 + float64(lines)*saidLead + reelEdge
 	return r
 }
 
@@ -143,9 +158,15 @@ func (r *Reel) tick() time.Duration { return cmp.Or(r.Tick, Tick) }
 
 // shots returns the shots of step n.
 func (r *Reel) shots(n int) []shot {
-	pic := r.of.Look.step(r.of.Line, n, r.of.View(n)).Draw().Within(r.w, r.h)
-	whole := shot{n: n, shapes: pic.Shapes, moves: pic.Trips(), stay: cmp.Or(r.Stay, r.of.Dwell(n))}
-	whole.still = diagram.MarkLastTrip(pic.Shapes, whole.moves)
+	whole := shot{n: n, stay: cmp.Or(r.Stay, r.of.Dwell(n))}
+	if r.of.comparison != nil {
+		pic, moves := r.of.comparison.Comparison(n, r.of.Look)
+		whole.shapes, whole.moves = pic.Shapes, moves
+	} else {
+		pic := r.of.Look.step(r.of.Line, n, r.of.View(n)).Draw().Within(r.w, r.h)
+		whole.shapes, whole.moves = pic.Shapes, pic.Trips()
+	}
+	whole.still = diagram.MarkLastTrip(whole.shapes, whole.moves)
 	if r.Cut || n == r.from {
 		whole.moves = nil
 	}
@@ -159,13 +180,22 @@ func (r *Reel) shots(n int) []shot {
 func (r *Reel) picture(of *shot, frame []draw.Shape) Picture {
 	n := of.n
 	p := Picture{W: r.W, H: r.H, Title: r.of.Title, Desc: r.descs[n-r.from]}
-	p.told(Picture{W: r.place.W, H: r.place.H}, n, r.of.Name(n), reelEdge, reelEdge, r.H-2*reelEdge, "", r.said[n-r.from])
+	name, corner := r.of.Name(n), r.inset-pad
+	if n == 0 && name == "" {
+		name = text.In(r.of.Look.Lang, "outcome.initial")
+	}
+	p.told(Picture{W: r.place.W, H: r.place.H}, n, name, corner, corner, r.H-2*corner, "", r.said[n-r.from])
 	p.Shapes = append(slices.Grow(p.Shapes, len(of.listing)+len(frame)), of.listing...)
 	for _, s := range frame { // last, so that what moves is on top, as in an animated SVG
-		p.Shapes = append(p.Shapes, inside(s, r.w, r.h).Shifted(reelEdge+pad, reelEdge+pad))
+		p.Shapes = append(p.Shapes, inside(s, r.w, r.h).Shifted(r.inset, r.inset))
 	}
 	return p
 }
 
 // Dwell is how long step n stays where the lesson plays by itself.
-func (f *Film) Dwell(n int, lang string) time.Duration { return f.Run.Dwell(n, f.Beat(n, lang)) }
+func (f *Film) Dwell(n int, lang string) time.Duration {
+	if f.Lesson.IsShort() { // its generated captions are all that it says
+		return scenarios.Reading(f.Beat(n, lang))
+	}
+	return f.Run.Dwell(n, f.Beat(n, lang))
+}

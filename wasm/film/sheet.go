@@ -90,8 +90,8 @@ func (f *Film) Sheet(k Look, columns int) Picture {
 		var said [][][]draw.Run
 		for _, n := range panels[row:min(row+columns, len(panels))] {
 			text := ""
-			if id := f.Run.Steps[n].Beat; id != "" {
-				text = f.Lesson.Said(k.Lang, id, f.Run.Engine)
+			if f.Run.Steps[n].Beat != "" || f.Lesson.IsShort() {
+				text = f.Beat(n, k.Lang)
 			}
 			said = append(said, wrapRuns(captionRuns(text, keysAt(f.Line, n)), cell-2*pad, saidSize))
 			lines = max(lines, len(said[len(said)-1]))
@@ -150,6 +150,9 @@ func inside(s draw.Shape, w, h float64) draw.Shape {
 
 // source says where the sheet comes from.
 func (f *Film) source(lang string) string {
+	if f.sides != nil { // each side has its name
+		return "Informerscope"
+	}
 	out := "Informerscope · " + text.For(lang).Text("cli.engine", "engine", f.Run.Setting())
 	if proof, ok := f.Lesson.Verified(f.Run.Engine); ok {
 		out += " · " + text.For(lang).Text("page.verified", "version", proof.On())

@@ -10,10 +10,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/suggest"
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/upstream"
 	"github.com/informerscope/informerscope/internal/upstream/extract"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
 )
@@ -105,7 +107,11 @@ func (f *Flags) Options(cmd *cobra.Command, web fs.FS, shown *film.Film) *codefi
 	if !f.On {
 		return nil
 	}
-	return &codefigure.Options{Library: extract.Library(cmd.Context(), web, cmd.ErrOrStderr()), Author: shown.Run.Author, Func: f.Func, Line: f.Line}
+	options := &codefigure.Options{Library: extract.Library(cmd.Context(), web, cmd.ErrOrStderr()), Author: shown.Run.Author, Func: f.Func, Line: f.Line}
+	if program := shown.Lesson.Program(); program != nil {
+		options.Controller = func(at trace.Frame, lang string) (listing.Listing, bool) { return ownListing(program, at, lang) }
+	}
+	return options
 }
 
 // Step returns the step for an image of the function or the line: the last one with an author's note on the

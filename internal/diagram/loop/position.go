@@ -33,6 +33,26 @@ func (d *Diagram) Position() trace.Frame {
 	return trace.Frame{}
 }
 
+// MainPosition returns the line that best explains a whole step. If the author names no subject, that is the last
+// rejected write of the step, or else its last write. Otherwise it is Position.
+func (d *Diagram) MainPosition() trace.Frame {
+	f, at := d.frame, d.Position()
+	if f.Subject != "" && f.subjectSite() != 0 {
+		return at
+	}
+	file, wasRejected := at.File, false
+	for seq := f.From + 1; seq <= f.To; seq++ {
+		if f.rec.Event(seq).Op != trace.WriteSend {
+			continue
+		}
+		frames, isRejected := f.rec.Frames(f.rec.SiteOf(seq)), f.effect(f.writeAt(seq)) == analysis.Rejected
+		if len(frames) > 0 && frames[0].File == file && (isRejected || !wasRejected) {
+			at, wasRejected = frames[0], isRejected
+		}
+	}
+	return at
+}
+
 // Failed reports whether the step is about a reconcile that returned an error in it, or about its retry.
 func (d *Diagram) Failed() bool {
 	f := d.frame

@@ -36,6 +36,8 @@ type (
 	// MakeFilm starts an export as "svg", "gif" or "webm". StopFilm cancels it.
 	MakeFilm struct{ Kind string }
 	StopFilm struct{}
+	// filmForPhones switches between the layout on the screen and the phone layout.
+	filmForPhones struct{}
 	// FilmAt reports how many steps are drawn, and FilmMade that the export has ended. Why is "" on success, or else
 	// NoFilms, NoWebM or an error message. A negative N belongs to the Live view.
 	FilmAt   struct{ N, Done int }
@@ -66,6 +68,9 @@ func (dl *Dialog) filmed() (of film.Story, ok bool) {
 		if dl.State.source == codefigure.Below && v.Layout == scene.Wide {
 			v.Layout = scene.Embed // it fits a blog's column
 		}
+	}
+	if dl.State.forPhones {
+		v.Layout = scene.Phone
 	}
 	look := film.Look{Layout: film.Layouts[v.Layout], View: v.Plan, Lang: dl.Lang(), Code: code}
 	if dl.HasLoop() {
@@ -160,6 +165,8 @@ func (m FilmFrom) do(dl *Dialog) {
 		f.To = max(f.From, f.To)
 	}
 }
+
+func (filmForPhones) do(dl *Dialog) { dl.State.forPhones = !dl.State.forPhones }
 
 func (m FilmTo) do(dl *Dialog) {
 	if first, last, _, _, ok := dl.Films(); ok {
@@ -303,6 +310,8 @@ func (dl *Dialog) shareFilm() []*dom.Node {
 	} else if fits {
 		row = append(row, screen.Press("film-svg", dl.T("film.svg"), MakeFilm{Kind: "svg"}))
 		row = append(row, encodeButtons()...)
+		choice := dom.Input().Type("checkbox").DataSet("act", "film-phone").Attr("checked", dl.State.forPhones).OnChange(dom.Send(filmForPhones{}))
+		row = append(row, dom.Label().Body(choice, dom.Text(dl.T("film.phone"))))
 	}
 	return []*dom.Node{dom.Div().Class("tools film").Role("group").Body(row...).Attr("aria-label", dl.T("film.title")), dom.Small().Class("quiet").Text(says)}
 }

@@ -104,8 +104,9 @@ type Share struct {
 	File tell.Saying // shown as text where downloads are refused
 	Film Filming
 
-	source  codefigure.Place
-	pending screen.Msg // a download that waits for the listings
+	source    codefigure.Place
+	forPhones bool       // animations have the phone layout
+	pending   screen.Msg // a download that waits for the listings
 
 	togglesCalls bool // see sharedCalls
 	saving       *savingFile

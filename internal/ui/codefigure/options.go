@@ -3,6 +3,7 @@ package codefigure
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/internal/upstream"
 	"github.com/informerscope/informerscope/internal/upstream/listing"
@@ -26,6 +27,9 @@ type Options struct {
 	Func    string // the function to show in the steps that run it
 	Line    string // the line that an image shows, as listing.Step.Link names it
 	Beside  bool   // the listing is beside the diagram, not below it
+
+	// Controller returns the scenario's own code at a line. It can be nil.
+	Controller func(at trace.Frame, lang string) (listing.Listing, bool)
 }
 
 // Step returns the lines of step n of a timeline.

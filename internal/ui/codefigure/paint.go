@@ -45,7 +45,7 @@ func (p *painter) listing(l *listing.Listing, height float64) {
 		p.row(row)
 	}
 	link, copyright := l.RemarkURL, Copyright+" · "+upstream.LicenceURL
-	if l.Rows == nil {
+	if isOwn := l.URL == ""; isOwn || l.Rows == nil {
 		link, copyright = l.URL, ""
 	}
 	p.paragraph(draw.Inked(l.Remark, draw.Text2), pad, noteSize)
