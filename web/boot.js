@@ -145,7 +145,8 @@
   async function readLesson(link) {
     const s = link.get("s") || "three-adds-one-job";
     const id = number.test(s) ? (await read("first.json"))?.lessons[s.toUpperCase()] : safe(s);
-    return id && { id, data: await read(id + (embed ? "/embed." : "/page.") + language + ".json") };
+    const frame = matchMedia("(max-width: 559px) and (min-height: 440px)").matches ? "phone" : "embed";
+    return id && { id, data: await read(`${id}/${embed ? frame : "page"}.${language}.json`) };
   }
 
   // readPreview resolves to the pre-rendered content of a link's page, if it has any.
@@ -221,6 +222,7 @@
     const box = document.getElementById("boot-still");
     if (!box) return;
     watch.disconnect();
+    if (embed && parent !== window) window.informerscopeOfferToEnlarge(language);
     if (page === "home" && !single) followLinks(box.cloneNode());
     shown = still(box, hash, prerendered).catch(noPreview);
     look();

@@ -25,10 +25,11 @@ export interface Options {
   engine?: string;
   queue?: "client-go" | "priority";
   compare?: string;
-  controls?: "full" | "steps" | "mini" | "none";
+  controls?: "auto" | "full" | "steps" | "mini" | "none";
+  /** Without it, the component follows the host page. "auto" follows the reader's system. */
   theme?: "auto" | "light" | "dark" | "hc";
   lang?: string;
-  narrate?: "above" | "overlay" | "off";
+  narrate?: "auto" | "above" | "overlay" | "off";
   predict?: "0" | "1";
   code?: "0" | "1" | "own" | "client-go";
   /** The function of client-go to show, such as "DeltaFIFO.Replace". */

@@ -8,6 +8,7 @@ const MOST = 6; // WebGL contexts are limited
 const running = new Set();
 
 const plain = (name) => name.replace("data-", ""); // React reserves key
+const warn = (error) => console.warn("informer-scope: " + error.message);
 const chinese = (el) => /^zh/i.test(el.getAttribute("lang") || el.closest("[lang]")?.lang || navigator.language);
 export function address(options, host = PAGE) {
   const parts = ["embed"];
@@ -65,7 +66,29 @@ export class Client extends EventTarget {
     removeEventListener("message", this.#heard);
   }
 }
-export function create(el, options = {}) {
+
+// The heights of an embed, as in internal/ui/link. 100cqw is the width of the column.
+const HEIGHTS = {
+  usual: "max(max(360px,56.25cqw),min((560px - 100cqw)*9999,620px))",
+  home: "max(40cqw + 110px,min((600px - 100cqw)*9999,min(156cqw + 214px,887px)))",
+  code: "max(max(600px,min((900px - 100cqw)*9999,760px)),min((560px - 100cqw)*9999,960px))",
+  slide: "max(56.25cqw,min(360px,100vh))",
+};
+const hasListing = (options) => options.code === "client-go" || options.func || options.line;
+
+/** Returns the CSS height for a component whose author has set none. */
+function heightFor(options) {
+  const onPhones = (px) => `max(${HEIGHTS.usual},min((560px - 100cqw)*9999,${px}px))`;
+  if (options.p === "home") return HEIGHTS.home;
+  if (hasListing(options)) return HEIGHTS.code;
+  if (options.present != null && options.present !== "0") return HEIGHTS.slide;
+  if (options.code != null && options.code !== "0") return onPhones(960);
+  if (options.compare) return onPhones(180 + 280 * (options.compare === "all" ? 4 : options.compare.split(",").length)); // one below the other
+  return HEIGHTS.usual;
+}
+
+/** Appends an iframe with a style to an element, and returns its client. */
+function appendFrame(el, options, style) {
   const frame = document.createElement("iframe");
   frame.src = address(options, options.host);
   frame.title = options.title || "Informerscope" + (options.scenario ? ": " + options.scenario : "");
@@ -73,22 +96,43 @@ export function create(el, options = {}) {
   if (options.rec) frame.name = document.baseURI;
   frame.allow = "fullscreen; clipboard-write";
   frame.credentialless = self.crossOriginIsolated;
-  Object.assign(frame.style, { border: "0", width: "100%", aspectRatio: "16 / 9", minHeight: "min(360px, 100vh)", colorScheme: "normal" });
+  Object.assign(frame.style, { border: "0", width: "100%", colorScheme: "normal" }, style);
   el.append(frame);
   const client = new Client(frame);
   client.frame = frame;
-  const listing = options.code === "client-go" || options.func || options.line;
-  if (options.p === "home" || listing) client.addEventListener("resize", (e) => (frame.style.height = e.detail.height + "px"));
   return client;
 }
+export function create(el, options = {}) {
+  const client = appendFrame(el, options, { aspectRatio: "16 / 9", minHeight: "max(min(360px,100vh),min((560px - 100vw)*9999,620px))" });
+  if (options.p === "home" || hasListing(options)) client.addEventListener("resize", (e) => (client.frame.style.height = e.detail.height + "px"));
+  return client;
+}
+
+/** Returns the theme that suits the text around a component's spacer, or "" if the reader's system must decide. */
+function themeAt(el) {
+  const colour = getComputedStyle(el).outlineColor; // the text's colour in sRGB
+  if (!colour || matchMedia("(prefers-contrast: more), (forced-colors: active)").matches) return "";
+  const [r, g, b] = colour.match(/-?[\d.]+(e-?\d+)?/g);
+  const brightness = (0.3 * r + 0.59 * g + 0.11 * b) / (colour.startsWith("rgb") ? 255 : 1);
+  return brightness > 0.55 ? "dark" : "light";
+}
+
+// An iframe is opaque. These modes replace its white or nearly black background with the page's.
+const BLEND = { light: "multiply", dark: "lighten" };
 
 class InformerScope extends HTMLElement {
   static observedAttributes = ["scenario", ...PARAMETERS].flatMap((name) => [name, "data-" + name]);
   #button; #seen; #at;
+  #spacer; // keeps the height while there is no iframe, and senses the page's theme
+  #theme; // that the iframe was told last
+  #waits; // to start when it comes into view
   connectedCallback() {
     this.style.display ||= "block";
     this.style.position ||= "relative";
+    this.style.containerType = "inline-size";
+    this.style.containIntrinsicWidth = "300px"; // as an iframe's
     const how = this.getAttribute("loading") || "click";
+    const isEmpty = !this.children.length;
     if (!this.#button) {
       const b = (this.#button = document.createElement("button"));
       b.type = "button";
@@ -96,42 +140,84 @@ class InformerScope extends HTMLElement {
       Object.assign(b.style, { position: "absolute", right: "12px", top: "12px", font: "600 16px/1.2 system-ui, sans-serif", padding: "10px 16px", border: "0", borderRadius: "6px", background: "#17202d", color: "#fff", cursor: "pointer", boxShadow: "0 1px 6px #0006" });
       b.addEventListener("click", () => { this.start(); this.client.frame.focus(); });
       this.append(b);
+      this.#addSpacer();
       addEventListener("beforeprint", () => this.#show(false));
       addEventListener("afterprint", () => this.#show(!!this.client));
     }
+    if (how !== "click" || isEmpty) this.#reserve();
+    this.#waits = how === "visible";
+    this.#seen = new IntersectionObserver((all) => {
+      if (!all.at(-1).isIntersecting) return;
+      if (this.#waits) this.start();
+      this.#followTheme(); // a hidden element has no transitions
+    });
+    this.#seen.observe(this);
     if (how === "eager") this.start();
-    else if (how === "visible") {
-      this.#seen = new IntersectionObserver((all) => all.some((e) => e.isIntersecting) && this.start());
-      this.#seen.observe(this);
-    }
   }
-  disconnectedCallback() { this.stop(); }
+  disconnectedCallback() {
+    this.#seen.disconnect();
+    this.stop();
+  }
   attributeChangedCallback(name, before, now) {
     if (before === now) return;
     name = plain(name);
     if (name === "scenario" || name === "step" || name === "t") this.#at = undefined;
-    if (this.client) (name === "scenario" ? this.client.load(now) : this.client.set({ [name]: now ?? "" })).catch((e) => console.warn("informer-scope: " + e.message));
+    if (!this.client) return;
+    this.#reserve();
+    if (name === "theme") this.#followTheme();
+    else (name === "scenario" ? this.client.load(now) : this.client.set({ [name]: now ?? "" })).catch(warn);
+  }
+  #options() { return Object.fromEntries([...this.attributes].map((a) => [plain(a.name), a.value])); }
+  #addSpacer() {
+    if (this.#spacer) return;
+    this.#spacer = document.createElement("span");
+    // However the page switches its theme, the inherited colour changes, and the transition reports that.
+    this.#spacer.style.cssText = "float:left;width:0;margin:0;color:inherit;transition:color 1ms!important;outline-color:color-mix(in srgb,currentColor,currentColor)";
+    this.#spacer.addEventListener("transitionend", () => this.#followTheme());
+    this.prepend(this.#spacer);
+  }
+  /** Gives the element the height of its iframe, and keeps it after the iframe has gone. */
+  #reserve() {
+    const height = this.style.height && this.style.height !== "auto" ? "100%" : heightFor(this.#options());
+    this.#spacer.style.height = height;
+    if (this.client) this.client.frame.style.height = height;
+  }
+  #wantedTheme() { return this.#options().theme ?? themeAt(this.#spacer); }
+  #followTheme() {
+    if (!this.client) return;
+    const theme = this.#wantedTheme();
+    this.style.mixBlendMode = (theme === themeAt(this.#spacer) && BLEND[theme]) || "";
+    if (theme !== this.#theme) this.client.set({ theme }).catch(warn);
+    this.#theme = theme;
   }
   start() {
     if (this.client) return this.client;
-    this.#seen?.disconnect();
-    const options = { ...Object.fromEntries([...this.attributes].map((a) => [plain(a.name), a.value])), ...this.#at };
+    this.#addSpacer();
+    this.#waits = false;
+    this.#theme = this.#wantedTheme();
+    const options = { ...this.#options(), theme: this.#theme || null, ...this.#at };
     if (!this.hasAttribute("lang") && chinese(this)) options.lang = "zh";
-    const client = (this.client = create(this, options));
+    const client = (this.client = appendFrame(this, options, { verticalAlign: "top", maxHeight: "none", margin: "0" }));
+    this.#reserve();
     for (const type of ["ready", "step", "marker", "predict", "error"]) {
       client.addEventListener(type, (e) => {
-        if (type === "step") this.#at = { step: e.detail.index };
-        if (e.detail.status && this.children.length > 2) this.stop();
+        if (type === "step" && e.detail.index != null) this.#at = { step: e.detail.index };
+        if (e.detail.status && this.children.length > 3) this.stop();
         this.dispatchEvent(new CustomEvent(type, { detail: e.detail, bubbles: true }));
       });
     }
     this.#show(true);
     running.add(this);
-    for (const el of running) if (running.size > MOST && el !== this && !el.#inSight()) el.stop();
+    for (const el of running) {
+      if (running.size <= MOST || el === this || el.#inSight()) continue;
+      el.stop();
+      el.#waits = true;
+    }
     return client;
   }
   stop() {
     running.delete(this);
+    this.#waits = false;
     this.client?.close();
     this.client?.frame.remove();
     this.client = undefined;
@@ -142,7 +228,10 @@ class InformerScope extends HTMLElement {
     return box.bottom > 0 && box.top < innerHeight;
   }
   #show(frame) {
+    this.style.mixBlendMode = "";
+    if (frame) this.#followTheme();
     for (const el of this.children) {
+      if (el === this.#spacer) continue;
       if ((el === this.client?.frame) === frame) el.style.removeProperty("display");
       else el.style.setProperty("display", "none", "important");
     }

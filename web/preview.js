@@ -19,6 +19,7 @@
    * @property {string} engine
    * @property {string} queue
    * @property {Step[]} steps
+   * @property {number} captionWidth The room that the longest caption takes on one line, in px.
    * @property {Record<"back" | "next" | "position" | "question", string>} labels
    */
 
@@ -75,6 +76,24 @@
     dispatchEvent(new PopStateEvent("popstate")); // An app that has just started reads the URL on this event.
   }
 
+  // The sizes of a figure in px, as in internal/screen/stage.
+  const DOT_PITCH = 12, ROW_BUTTONS = 244, CAPTION_MARGINS = 8;
+
+  /** Returns the width of a figure before figure.css scales it. */
+  const figureWidth = () => innerWidth / Math.max(1, Math.min(innerWidth / 960, innerHeight / 540));
+
+  /**
+   * Returns a dot for each step, or the position as text if they do not fit.
+   * @param {number} current
+   * @param {number} last
+   */
+  function dots(current, last) {
+    const row = element("span", { className: "dots", ariaHidden: "true" });
+    if (last * DOT_PITCH > figureWidth() - ROW_BUTTONS) row.append(`${current} / ${last}`);
+    else row.append(...Array.from({ length: last }, (_, i) => element("i", { className: i < current ? "done" : "" })));
+    return row;
+  }
+
   /**
    * Shows the lesson with its caption and controls.
    * @param {object} options
@@ -90,10 +109,11 @@
     const asksQuestions = link.get("predict") !== "0" && (!embed || link.get("predict") === "1" || link.get("present") === "1");
     const image = element("img", { alt: "" });
     const caption = element("p", { id: "boot-said", ariaLive: "polite" });
-    const back = element("button", { id: "boot-back", type: "button", textContent: "←", ariaLabel: labels.back, title: labels.back });
-    const next = element("button", { id: "boot-next", type: "button", textContent: labels.next + " →", ariaLabel: labels.next });
+    const back = element("button", { id: "boot-back", type: "button", textContent: "‹", ariaLabel: labels.back, title: labels.back });
+    const next = element("button", { id: "boot-next", type: "button", textContent: labels.next + " ›", ariaLabel: labels.next });
     const position = element("span", { id: "boot-position" });
     const controls = element("div", { id: "boot-controls" });
+    const isFigure = embed && link.get("present") !== "1";
     let current = firstStep(steps, link);
 
     // Stepping past a question would give its answer away, so Next waits for the app there.
@@ -109,6 +129,8 @@
       caption.replaceChildren(...step.caption.map(styled));
       caption.classList.toggle("long", (caption.textContent ?? "").replace(/\p{Script=Han}/gu, "..").length > LONG_CAPTION);
       position.textContent = atQuestion() ? labels.question : box.ariaLabel;
+      if (isFigure && !atQuestion()) position.replaceChildren(dots(current, steps.length - 1));
+      caption.style.setProperty("--lines", String(Math.ceil(lesson.captionWidth / (figureWidth() - CAPTION_MARGINS))));
       back.ariaDisabled = String(!canMove(-1)); // A button with "disabled" would lose the focus.
       next.ariaDisabled = String(!canMove(1));
     }
@@ -130,6 +152,7 @@
     }
 
     function close() {
+      removeEventListener("resize", render);
       removeEventListener("keydown", onKey, true);
       if (!document.hasFocus() || !controls.contains(document.activeElement)) return;
       const successor = document.querySelector(`[data-act=${document.activeElement === back ? "back" : "step"}]`);
@@ -137,6 +160,8 @@
     }
 
     render();
+    addEventListener("resize", render);
+    if (isFigure) box.parentElement?.classList.add("figure", "narrate-" + encodeURIComponent(link.get("narrate") ?? "auto"));
     box.replaceChildren(image);
     if (!embed || link.get("narrate") !== "off") box.before(caption);
     if (matches(lesson, link)) {

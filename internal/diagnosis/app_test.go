@@ -229,7 +229,7 @@ func TestLinksMatchThePlayers(t *testing.T) {
 	}
 	here := link.Link{Source: "a b.rec", Key: "ends."}
 	h := player.Hash{Page: link.Page, Viewer: here, Lang: "en", Theme: "hc", Embed: true}
-	frame := player.Excerpt{Frame: b.page.Base + h.String(), Title: `<"{>`, W: 640, H: 360}.Fill(player.Ways[2].Text)
+	frame := player.Excerpt{Frame: b.page.Base + h.String(), Title: `<"{>`}.Fill(player.Ways[2].Text)
 	if got := b.app.place.To(link.Page, here).Snippets(b.page.Base, b.page.Web, `<"{>`).Frame; got != frame {
 		t.Errorf("the iframe is\n%s, want\n%s", got, frame)
 	}

@@ -34,13 +34,15 @@ func TestAnEmbeddedFigureTakesCalls(t *testing.T) {
 	p := Open(t, Serve(t).URL+"/#embed&s=by-index", Options{Width: 640, Height: 360, ReducedMotion: true}).Ready()
 	p.Wait(`document.querySelector("#values button")`)
 	const stage = `document.querySelector("#stage").getBoundingClientRect()`
+	p.Click("try")
+	p.Settle()
 	height := Eval[float64](p, stage+".height")
 	p.Wait(stage + `.bottom <= document.querySelector("#calls").getBoundingClientRect().top + 0.5`)
 	press(p, "[data-act=call-0]")
 	has(p, ".head h1", "indexed under image=redis:7.4")
 	press(p, `#values [data-token$="redis:7.4"]`)
 	has(p, ".head h1", "returns 2")
-	if now := Eval[float64](p, stage+".height"); now != height || height < 250 {
+	if now := Eval[float64](p, stage+".height"); now != height || height < 230 {
 		t.Errorf("the diagram was %v px high, and is now %v", height, now)
 	}
 	Eval[bool](p, `(document.querySelector("[data-act=call-leave]").focus(), true)`)

@@ -61,7 +61,10 @@ func TestAnEmbedOpensAWorkingTab(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			site := Serve(t)
 			withHeader(site, "/", string(informerscope.IndexHTML), "Cross-Origin-Opener-Policy", c.opener)
-			tab := openedTab(Open(t, host(site, "/#embed&"+fifthStep[1:], c.sandbox), Options{}))
+			p := Open(t, host(site, "/#embed&"+fifthStep[1:], c.sandbox), Options{})
+			waitForEmbed(p)
+			Eval[bool](p, inFrame(`(document.querySelector("#more").click(), true)`))
+			tab := openedTab(p)
 			focus := func(hash, selector string) {
 				Eval[string](tab, "location.hash = "+strconv.Quote(hash))
 				tab.Wait(`((el) => (el.focus(), document.activeElement === el))(document.querySelector(` + strconv.Quote(selector) + `))`)

@@ -53,6 +53,7 @@ func TestSwapsAreSteppedInAnEmbedAndInAFile(t *testing.T) {
 	t.Parallel()
 	frame := Options{Width: 640, Height: 360}
 	p := Open(t, Serve(t).URL+"/#embed&s=inside-the-heap&step=4", frame).Ready()
+	p.Click("more")
 	for _, parent := range []string{"a 5 s", "b 3 s"} {
 		p.Click("swap")
 		p.Wait(`document.querySelector("[data-act=swap]").textContent.endsWith("` + parent + `: swap")`)

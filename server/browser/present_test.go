@@ -67,9 +67,9 @@ func TestTheProjectorAsksItsQuestions(t *testing.T) {
 	}
 }
 
-func TestTheChromeOfALargeEmbedGrowsWithIt(t *testing.T) {
+func TestTheChromeOfAPresentedEmbedGrowsWithIt(t *testing.T) {
 	t.Parallel()
-	p := Open(t, Serve(t).URL+"/#embed&s=dirty-and-processing", Options{Width: 640, Height: 360, ReducedMotion: true}).Ready()
+	p := Open(t, Serve(t).URL+"/#embed&s=dirty-and-processing&present=1", Options{Width: 640, Height: 360, ReducedMotion: true}).Ready()
 	if got := Eval[float64](p, headlineSize); got != 17 {
 		t.Errorf("at 640×360 the headline is %v px, want 17", got)
 	}

@@ -32,7 +32,7 @@ func documentedSnippets(t *testing.T) []string {
 		t.Fatal(err)
 	}
 	fenced := regexp.MustCompile("(?ms)^```\\w*\n(.*?)^```")
-	embeds := regexp.MustCompile(`^(<iframe |(<div>)?<informer-scope scenario|\[!\[)`)
+	embeds := regexp.MustCompile(`^(<div[^>]*>)?(<iframe |<informer-scope scenario|\[!\[)`)
 	found := map[string]bool{}
 	for _, name := range append(names, filepath.Join(Root(t), "README.md")) {
 		text, err := os.ReadFile(name)

@@ -295,7 +295,8 @@ func TestInAFrameWithoutRightsTheTextsAreSelected(t *testing.T) {
 	t.Parallel()
 	p := Open(t, Serve(t).URL+"/#embed&s=dirty-and-processing&step=5", Options{Width: 640, Height: 360, ReducedMotion: true,
 		Before: taken + `window.origin = 'null'; Object.defineProperty(navigator, 'clipboard', {value: undefined}); document.execCommand = () => false;`}).Ready()
-	Eval[bool](p, `(document.querySelector('.only-embed [data-act=share]').click(), true)`)
+	p.Click("more")
+	p.Click("share")
 	p.Wait(`document.getElementById('share').open`)
 	p.Click("copy-snippet")
 	has(p, "#share [role=status]", "The text is selected.")

@@ -201,7 +201,8 @@ func TestSnippetsAreTakenByTheirTools(t *testing.T) {
 	link := text["link"]
 	frame := strings.Replace(link, "#", "#embed&", 1)
 	own := player.Excerpt{Link: link, Frame: frame, Present: frame + "&present=1", Picture: site + "zh/s/dirty-and-processing/3.svg", Alt: alt,
-		Parameters: [][2]string{{"scenario", "dirty-and-processing"}, {"step", "owed"}, {"key", "a"}}}
+		PhonePicture: site + "zh/s/dirty-and-processing/3-phone.svg",
+		Parameters:   [][2]string{{"scenario", "dirty-and-processing"}, {"step", "owed"}, {"key", "a"}}}
 	frame = site + "v1/#embed&s=dirty-and-processing&step=4"
 	awkward := player.Excerpt{Link: site + "v1/#s=dirty-and-processing&step=4", Frame: frame, Present: frame + "&present=1",
 		Picture: site + "zh/s/dirty-and-processing/4.svg", Element: site + "v1/embed.js",
@@ -229,7 +230,7 @@ func TestSnippetsAreTakenByTheirTools(t *testing.T) {
 				case w.Runs:
 					want, selector = met{Link: m.Link, Picture: m.Picture, Alt: m.Alt, Scenario: m.Parameters[0][1], Step: m.Parameters[1][1], Key: m.Parameters[2][1]}, "informer-scope"
 				case w.Name == "markdown":
-					want, selector = met{Link: m.Link, Picture: m.Picture, Alt: m.Alt}, "p > a"
+					want, selector = met{Link: m.Link, Picture: cmp.Or(m.PhonePicture, m.Picture), Alt: m.Alt}, "p > a"
 				case use.slide != nil:
 					want.Frame = m.Present
 					use.slide(p, i)

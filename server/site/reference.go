@@ -292,6 +292,7 @@ func (r reference) Snippets() (all []snippet) {
 	m := player.Excerpt{Link: page + hash, Frame: page + "embed&" + hash, Present: page + "embed&" + hash + "&present=1", Element: "https://HOST/v1/embed.js",
 		Picture: "https://HOST/" + langFolder(r.Lang) + "s/dirty-and-processing/3.svg", Title: "client-go workqueue: dirty and processing", Alt: "a is dirty and processing",
 		Parameters: [][2]string{{"scenario", "dirty-and-processing"}, {"step", "3"}}}
+	m.PhonePicture = strings.TrimSuffix(m.Picture, ".svg") + "-phone.svg"
 	for _, w := range player.Ways {
 		if w.File != "" { // it also needs a file on the author's site, which only the dialog shows
 			continue

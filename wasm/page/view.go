@@ -53,7 +53,7 @@ func (p *Page) aroundStage(v screen.View) *dom.Node {
 		v.Transport = p.router.Transport.View(stage.Bar{})
 	}
 	ov := &p.overlay
-	return dom.Main().Class("player").Hidden(!p.Hash.Stage()).Body(
+	return dom.Main().ID("player").Class("player").Hidden(!p.Hash.Stage()).Body(
 		cmp.Or(v.Head, dom.Div().Class("head")),
 		dom.Div().Class("over").Body(cmp.Or(v.Actions, dom.Div().Class("overlay")), ov.zoneButtons(), ov.tokens(), valueButtons(), v.Overlay),
 		dom.Div().ID(stage.ID).Class("stage").Style("--ratio", p.stageRatio()).Aria("hidden", true).
@@ -80,6 +80,9 @@ func (p *Page) classes(ofScreen string) string {
 	}
 	if p.transfers.behind() {
 		class += " behind"
+	}
+	if p.router.IsQuiet() {
+		class += " figure"
 	}
 	if p.Tidy() {
 		class += " tidy"

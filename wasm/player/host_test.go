@@ -114,7 +114,7 @@ func TestAFrameSaysHowHighItWouldLikeToBe(t *testing.T) {
 		u := max(1, min(w/640, h/360))
 		return Resized{W: w, H: h, BoxW: w - 16*u, BoxH: h - 108*u}
 	}
-	if got := said(room(640, 300), Opened{Hash: "#embed&s=dirty-and-processing&step=3"}, room(640, 360), Next{}, Arrived{}); !slices.Equal(got, []string{"size 640x365"}) {
+	if got := said(room(640, 300), Opened{Hash: "#embed&s=dirty-and-processing&step=3&present=1"}, room(640, 360), Next{}, Arrived{}); !slices.Equal(got, []string{"size 640x365"}) {
 		t.Errorf("at 640 px it says %q, want once 640x365", got)
 	}
 	if got := said(room(1280, 360), room(1280, 500), room(1280, 720), room(1280, 2000)); !slices.Equal(got, []string{"size 1280x730"}) {
@@ -127,11 +127,11 @@ func TestAFrameSaysHowHighItWouldLikeToBe(t *testing.T) {
 	if got := said(rounded(-2), rounded(0)); !slices.Equal(got, []string{"size 1280x732", "size 1280x730"}) {
 		t.Errorf("two pixels less for the picture have it say %q, want 1280x732 and then 1280x730", got)
 	}
-	if got := said(room(320, 900)); len(got) != 1 || got[0] != "size 320x234" {
-		t.Errorf("at 320 px it says %q, want 320x234", got)
+	if got := said(room(320, 900)); len(got) != 1 || got[0] != "size 320x620" {
+		t.Errorf("at 320 px it says %q, want 320x620", got)
 	}
 	ping := HostSays{Text: `{"protocol":"informerscope/1","type":"ping","id":0}`}
-	if got := said(ping, ping, room(640, 360)); len(got) != 3 || !strings.Contains(got[0], `"type":"resize","height":234}`) || got[1] != "size 640x365" || !strings.Contains(got[2], `"height":365}`) {
+	if got := said(ping, ping, room(640, 360)); len(got) != 3 || !strings.Contains(got[0], `"type":"resize","height":620}`) || got[1] != "size 640x365" || !strings.Contains(got[2], `"height":365}`) {
 		t.Errorf("to who asks it says %q", got)
 	}
 	p = newPlayer()

@@ -123,9 +123,6 @@ func TestAHitOfTheScrubberSeeks(t *testing.T) {
 		"#embed&s=dirty-and-processing&step=3&controls=steps",
 		"#embed&s=dirty-and-processing&step=3", "#p=play&z=Add+a;+W1+Get", "#p=play&z=Add+a;+Add+b;+W1+Get&if=1:Add+c", "#p=play&z=" + strings.Repeat("Add+a;", 300)} {
 		p, least := opened(link), 40.0
-		if p.app().Lesson.Turns.CallRow() != nil { // the buttons for calls take the blank strip below it
-			least = 32
-		}
 		if shapes, h := p.Scrubber(900); len(shapes) == 0 || h < least || h > p.ScrubHeight() {
 			t.Errorf("%.60s: %d shapes, %v px high", link, len(shapes), h)
 		}
@@ -232,7 +229,7 @@ func TestLinksLeadToTheMoment(t *testing.T) {
 	if got := snippet("markdown"); !strings.Contains(got, "](https://example.org/web/dist/stills/dirty-and-processing/4.svg)](https://example.org/#p=lesson&s=dirty") {
 		t.Errorf("the picture for Markdown is %q", got)
 	}
-	if got, want := snippet("element"), `<div><informer-scope scenario="dirty-and-processing" step="merge" lang="en">`; !strings.HasPrefix(got, want) || !strings.Contains(got, `src="https://example.org/web/embed.js"`) {
+	if got, want := snippet("element"), `<div style="container-type:inline-size"><informer-scope scenario="dirty-and-processing" step="merge" lang="en" style=`; !strings.HasPrefix(got, want) || !strings.Contains(got, `src="https://example.org/web/embed.js"`) {
 		t.Errorf("the element is %q, want it to begin %q", got, want)
 	}
 	if got := snippet("slidev"); !strings.Contains(got, `url: "https://example.org/#embed&p=lesson&s=dirty-and-processing&step=merge&lang=en&present=1"`) {

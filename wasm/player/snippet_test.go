@@ -12,7 +12,7 @@ import (
 var awkward = Excerpt{
 	Link: "https://example.org/#s=x&step=3", Frame: "https://example.org/#embed&s=x&step=3", Present: "https://example.org/#embed&s=x&step=3&present=1",
 	Picture: "https://example.org/3.svg", Element: "https://example.org/embed.js", Title: `“脏” & "<b>"`, Alt: `a [b] {{< c >}} "d" \ 键`,
-	Parameters: [][2]string{{"scenario", "x"}, {"key", `p"1\<`}},
+	Parameters: [][2]string{{"scenario", "x"}, {"key", `p"1\<`}}, Height: "9px",
 }
 
 func TestSnippetsEscapeWhatTheyQuote(t *testing.T) {
@@ -24,9 +24,9 @@ func TestSnippetsEscapeWhatTheyQuote(t *testing.T) {
 		"link":       {"https://example.org/#s=x&step=3"},
 		"markdown":   {md},
 		"embed":      {`src="https://example.org/#embed&amp;s=x&amp;step=3" title="“脏” &amp; &quot;&lt;b&gt;&quot;" width="640" height="360"`},
-		"element":    {`<informer-scope scenario="x" key="p&quot;1\&lt;">`, `href="https://example.org/#s=x&amp;step=3"`, `alt="` + html + `"`},
-		"hugo":       {`{{< informer-scope scenario="x" key="p\"1\\<" >}}` + "\n<a href", `alt="` + html + `" style="max-width:100%;height:auto"></a>` + "\n{{< /informer-scope >}}"},
-		"docusaurus": {`<InformerScope scenario="x" data-key="p&quot;1\&lt;">`, `alt="` + html + `" style={{ maxWidth: "100%", height: "auto" }} /></a>`},
+		"element":    {`<informer-scope scenario="x" key="p&quot;1\&lt;" style="display:block;height:9px">`, `href="https://example.org/#s=x&amp;step=3"`, `alt="` + html + `"`},
+		"hugo":       {`{{< informer-scope scenario="x" key="p\"1\\<" style="display:block;height:9px" >}}` + "\n<a href", `alt="` + html + `" style="width:100%;height:100%;margin:0;object-fit:contain"></picture></a>` + "\n{{< /informer-scope >}}"},
+		"docusaurus": {`<InformerScope scenario="x" data-key="p&quot;1\&lt;" style={{ display: "block", height: "9px" }}>`, `alt="` + html + `" style={{ width: "100%", height: "100%", objectFit: "contain" }} /></picture></a>`},
 		"mdbook":     {`alt="` + html + `"`},
 		"mkdocs":     {`alt="` + html + `"`},
 		"jekyll":     {`scenario="x" key="p\"1\\<" link="https://example.org/#s=x&step=3"`, `alt="a [b] {{< c >}} \"d\" \\ 键" %}`},

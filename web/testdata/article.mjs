@@ -40,6 +40,7 @@ class El extends EventTarget {
     if (this.constructor.observedAttributes?.includes(n)) this.attributeChangedCallback(n, before, v);
   }
   append(el) { el.parent = this; this.children.push(el); if (el.contentWindow) el.contentWindow.begin(); }
+  prepend(el) { el.parent = this; this.children.unshift(el); }
   remove() {
     this.parent.children = this.parent.children.filter((c) => c !== this);
     if (this.contentWindow) frames.delete(this);
@@ -92,6 +93,7 @@ Object.assign(globalThis, {
   HTMLElement: El,
   self: { crossOriginIsolated: false },
   innerHeight: 600,
+  getComputedStyle: () => ({}),
   document: { createElement(tag) { const el = new El(); if (tag === "iframe") el.contentWindow = new PageWindow(el); return el; } },
   customElements: { get: (n) => tags.get(n), define: (n, c) => tags.set(n, c) },
   addEventListener(type, f) { wins.set(type, [...(wins.get(type) ?? []), f]); },

@@ -3,9 +3,9 @@ package home
 import (
 	"fmt"
 	"math"
-	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
+	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
 // The room that web/home.css needs around the graph of an embed, in px.
@@ -36,11 +36,10 @@ func EmbedHeight(w float64) int {
 	return int(math.Ceil(width*size.H/size.W)) + aroundFlat
 }
 
-// FluidFrame fills the {style} of an iframe's template, so that the frame is high enough in a column of any width.
-func FluidFrame(iframe string) string {
+// FluidHeight is EmbedHeight for a column of any width.
+func FluidHeight() link.Height {
 	flat := demo.Compact
 	ifFlat := fmt.Sprintf("%.0fcqw + %dpx", 100*flat.H/flat.W, aroundFlat)
-	ifTall := fmt.Sprintf("min((%.0fpx - 100cqw)*9999,%.0fcqw + %dpx,%dpx)", flat.From, 100*demo.Tall.H/demo.Tall.W, aroundTall-embedMargins, EmbedHeight(flat.From-1))
-	style := "width:100%;border:0;height:max(" + ifFlat + "," + ifTall + ")"
-	return `<div style="container-type:inline-size">` + strings.Replace(iframe, "{style}", style, 1) + "</div>"
+	ifTall := fmt.Sprintf("min(%.0fcqw + %dpx,%dpx)", 100*demo.Tall.H/demo.Tall.W, aroundTall-embedMargins, EmbedHeight(flat.From-1))
+	return link.Height(ifFlat).Below(int(flat.From), link.Height(ifTall))
 }

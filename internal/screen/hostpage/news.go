@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -26,7 +27,7 @@ func (a *API) tell(n hostNews) {
 	a.Emit(Post{string(text)})
 }
 
-// preferredSize returns the iframe's preferred size at its current width. The controls around the diagram grow with the
+// preferredSize returns the iframe's preferred size at its current width. Except in a figure, the controls grow with the
 // width, like --u in access.css, at any height. The size is zero if the page has no diagram or sets its own height.
 func (a *API) preferredSize() Size {
 	w := *a.Window
@@ -39,6 +40,12 @@ func (a *API) preferredSize() Size {
 	}
 	if a.Source.ShowsSource() {
 		return Size{int(w.W), sourcepanel.EmbedHeight(w.W)}
+	}
+	if a.IsQuiet() {
+		return Size{int(w.W), a.Figure.HeightAt(w.W)}
+	}
+	if w.W < link.NarrowBelow {
+		return Size{int(w.W), link.NarrowHeight}
 	}
 	v := a.Canvas.Scene(a.Shown())
 	v.Options = pipeline.Options{} // the natural size must not depend on the frame's

@@ -34,7 +34,7 @@ type offerKey struct {
 func (tn *Turns) IsPlayable() bool {
 	f := tn.Hash.Frame
 	isLesson := tn.Has().Guided && tn.Head() != nil && tn.Comparison.Names() == nil
-	isAllowed := f.Controls == "" && !f.ReadOnly && !tn.Exporting
+	isAllowed := f.HasAllControls() && !f.ReadOnly && !tn.Exporting
 	return isLesson && isAllowed && calls.Playable(tn.LessonHead().Run)
 }
 

@@ -18,7 +18,7 @@ type Frame struct {
 	Markers  bool   // pause=markers: stops where the lesson does
 	SkipIdle bool   // skipidle=1: idle time is not animated
 	Controls string // "steps" has no calls; "mini" is back, play and step; "none" is none; "" all
-	Narrate  string // "overlay" lays the sentence over the picture, "off" leaves it to the host page; "" above
+	Narrate  string // the caption is "above" the picture, an "overlay" or "off"; "" is the layout's own place
 	Motion   string // "none" moves nothing
 	ReadOnly bool   // readonly=1: the host page cannot act, and the reader finds no what-if
 	At       string // t: the time to open at, such as "2m30s", unless the link has a step
@@ -88,9 +88,15 @@ var frameKeys = []frameKey{
 	{name: "autoplay", values: []string{"1"}, flag: func(f *Frame) *bool { return &f.Autoplay }},
 	{name: "pause", values: []string{"markers"}, flag: func(f *Frame) *bool { return &f.Markers }},
 	{name: "skipidle", values: []string{"1"}, flag: func(f *Frame) *bool { return &f.SkipIdle }},
-	{name: "controls", values: []string{"full", "steps", "mini", "none"}, text: func(f *Frame) *string { return &f.Controls }},
-	{name: "narrate", values: []string{"above", "overlay", "off"}, text: func(f *Frame) *string { return &f.Narrate }},
+	{name: "controls", values: []string{"auto", "full", "steps", "mini", "none"}, text: func(f *Frame) *string { return &f.Controls }},
+	{name: "narrate", values: []string{"auto", "above", "overlay", "off"}, text: func(f *Frame) *string { return &f.Narrate }},
 	{name: "motion", values: []string{"auto", "none"}, text: func(f *Frame) *string { return &f.Motion }},
 	{name: "readonly", values: []string{"1"}, flag: func(f *Frame) *bool { return &f.ReadOnly }},
 	{name: "t", text: func(f *Frame) *string { return &f.At }, isTime: true},
 }
+
+// HasAllControls reports whether the link removes none of an embed's controls.
+func (f Frame) HasAllControls() bool { return f.Controls == "" || f.OpensCalls() }
+
+// OpensCalls reports whether a figure starts with its buttons for calls open.
+func (f Frame) OpensCalls() bool { return f.Controls == "full" }

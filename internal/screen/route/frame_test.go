@@ -1,7 +1,6 @@
 package route
 
 import (
-	"slices"
 	"testing"
 )
 
@@ -22,7 +21,7 @@ func TestParametersOfAFrame(t *testing.T) {
 			if again, _ := Parse(h.String()); len(bad) > 0 || again != h {
 				t.Errorf("%s=%s: %v; %s reads as %+v, want %+v", k.name, v, bad, h.String(), again.Frame, h.Frame)
 			}
-			if said := k.say(h.Frame); v != "0" && !slices.Contains([]string{"full", "above", "auto"}, v) && said != v {
+			if said := k.say(h.Frame); v != "0" && v != "auto" && said != v {
 				t.Errorf("%s=%s is printed as %q", k.name, v, said)
 			}
 		}

@@ -156,6 +156,8 @@ type Escape struct{}
 func (Escape) do(r *Router) {
 	switch {
 	case r.Playground.Buttons.CloseMenu():
+	case r.Figure.MenuOpen:
+		r.Send(stage.ShowMenu{Refocus: true})
 	case *r.Term != "":
 		r.Send(stage.Term{})
 	case r.Hash.Zone != "":

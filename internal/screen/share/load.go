@@ -1,8 +1,6 @@
 package share
 
 import (
-	"strings"
-
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/loadfigure"
@@ -26,9 +24,4 @@ func (dl *Dialog) exportLoad(kind string) {
 	figure := dl.Load.Animation()
 	e := dl.beginFilm(kind, dl.fileName("."+kind), figure.W, figure.H)
 	dl.Emit(screen.WithFrames(e, dl.PictureTheme(), figure.Next, figure.Drawn))
-}
-
-// fluidLoadFrame keeps an iframe high enough in a narrow column.
-func fluidLoadFrame(iframe string) string {
-	return strings.Replace(iframe, "{style}", "{style};min-height:460px", 1)
 }

@@ -24,31 +24,34 @@ type Way struct {
 }
 
 // element is the element as HTML, in a block of its own, so that Markdown leaves it alone.
-const element = `<div><informer-scope{html.parameters}>
+const element = link.Column + `<informer-scope{html.parameters} style="{room}">
   ` + picture + `
 </informer-scope></div>
 <script type="module" src="{html.element}"></script>`
 
-// picture leads to the moment, and stays within its column, whatever a theme says of pictures. Not Markdown: Hugo leaves
-// escapes in an alt. pictureJSX is the same for JSX.
+// picture leads to the moment, and fits the room that the element reserves, whatever a theme says of pictures. Not
+// Markdown: Hugo leaves escapes in an alt. pictureJSX is the same for JSX.
 const (
-	pictureOf  = `<a href="{html.link}"><img src="{html.picture}" alt="{html.alt}" `
-	picture    = pictureOf + `style="max-width:100%;height:auto"></a>`
-	pictureJSX = pictureOf + `style={{ maxWidth: "100%", height: "auto" }} /></a>`
+	onPhones   = `<picture><source media="(max-width:599px)" `
+	fitted     = `style="width:100%;height:100%;margin:0;object-fit:contain"></picture></a>`
+	image      = `<img src="{html.picture}" alt="{html.alt}" `
+	picture    = `<a href="{html.link}">` + onPhones + `srcset="{html.phonepicture}">` + image + fitted
+	pictureJSX = `<a href="{html.link}">` + onPhones + `srcSet="{html.phonepicture}" />` + image +
+		`style={{ width: "100%", height: "100%", objectFit: "contain" }} /></picture></a>`
 )
 
 // Ways are all ways, in the order in which they are offered.
 var Ways = []Way{
 	{Name: "link", Text: `{link}`},
-	{Name: "markdown", Text: `[![{md.alt}]({picture})]({link})`},
-	{Name: "embed", Sized: true, Text: `<iframe src="{html.frame}" title="{html.title}" width="{w}" height="{h}" loading="lazy" ` + link.Sandbox + ` allow="fullscreen; clipboard-write" style="{style}"></iframe>`},
+	{Name: "markdown", Text: `[![{md.alt}]({phonepicture})]({link})`},
+	{Name: "embed", Sized: true, Text: link.Column + `<iframe src="{html.frame}" title="{html.title}" width="{w}" height="{h}" loading="lazy" ` + link.Sandbox + ` allow="fullscreen; clipboard-write" style="{style}"></iframe></div>`},
 	{Name: "element", Runs: true, Text: element},
-	{Name: "hugo", Runs: true, Text: "{{< informer-scope{q.parameters} >}}\n" + picture + "\n{{< /informer-scope >}}",
-		File: "layouts/shortcodes/informer-scope.html", Once: `<div><informer-scope{{ range $name, $value := .Params }} {{ printf ` + "`%s=\"%s\"`" + ` $name (htmlEscape $value) | safeHTMLAttr }}{{ end }}>
+	{Name: "hugo", Runs: true, Text: "{{< informer-scope{q.parameters} style=\"{room}\" >}}\n" + picture + "\n{{< /informer-scope >}}",
+		File: "layouts/shortcodes/informer-scope.html", Once: link.Column + `<informer-scope{{ range $name, $value := .Params }} {{ printf ` + "`%s=\"%s\"`" + ` $name (htmlEscape $value) | safeHTMLAttr }}{{ end }}>
 {{ .Inner | safeHTML }}
 </informer-scope></div>
 <script type="module" src="{html.element}"></script>`},
-	{Name: "docusaurus", Runs: true, Text: "<InformerScope{jsx.parameters}>\n  " + pictureJSX + "\n</InformerScope>",
+	{Name: "docusaurus", Runs: true, Text: `<InformerScope{jsx.parameters} style={{ display: "block", height: "{height}" }}>` + "\n  " + pictureJSX + "\n</InformerScope>",
 		File: "src/theme/MDXComponents.js", Once: `import React, { useEffect } from "react";
 import MDXComponents from "@theme-original/MDXComponents";
 
@@ -59,15 +62,15 @@ function InformerScope({ children, ...parameters }) {
     script.src = "{element}";
     document.head.append(script);
   }, []);
-  return <informer-scope {...parameters}>{children}</informer-scope>;
+  return <div style={{ containerType: "inline-size" }}><informer-scope {...parameters}>{children}</informer-scope></div>;
 }
 
 export default { ...MDXComponents, InformerScope };`},
 	{Name: "mdbook", Runs: true, Text: element},
 	{Name: "mkdocs", Runs: true, Text: element},
-	{Name: "jekyll", Runs: true, Text: `{% include informer-scope.html{q.parameters} link="{q.link}" picture="{q.picture}" alt="{q.alt}" %}`,
-		File: "_includes/informer-scope.html", Once: `<div><informer-scope{% for p in include %}{% if p[0] != "link" and p[0] != "picture" and p[0] != "alt" %} {{ p[0] }}="{{ p[1] | escape }}"{% endif %}{% endfor %}>
-  <a href="{{ include.link | escape }}"><img src="{{ include.picture | escape }}" alt="{{ include.alt | escape }}" style="max-width:100%;height:auto"></a>
+	{Name: "jekyll", Runs: true, Text: `{% include informer-scope.html{q.parameters} link="{q.link}" picture="{q.picture}" phone="{q.phonepicture}" style="{room}" alt="{q.alt}" %}`,
+		File: "_includes/informer-scope.html", Once: link.Column + `<informer-scope{% for p in include %}{% if p[0] != "link" and p[0] != "picture" and p[0] != "phone" and p[0] != "alt" %} {{ p[0] }}="{{ p[1] | escape }}"{% endif %}{% endfor %}>
+  <a href="{{ include.link | escape }}">` + onPhones + `srcset="{{ include.phone | default: include.picture | escape }}"><img src="{{ include.picture | escape }}" alt="{{ include.alt | escape }}" ` + fitted + `
 </informer-scope></div>
 <script type="module" src="{html.element}"></script>`},
 	{Name: "reveal", Text: `<section>
@@ -88,6 +91,9 @@ type Excerpt struct {
 	W, H    int    // of the frame, px; 0 fills the column
 	// Parameters are the attributes of the element: scenario, step, and so on.
 	Parameters [][2]string
+
+	PhonePicture string      // Picture in the layout of a phone, if there is one
+	Height       link.Height // that the embed needs; "" is the default
 }
 
 var (
@@ -99,12 +105,15 @@ var (
 // Fill fills a template: {title} is the title as it is, {html.title} as it stands in an attribute
 // of HTML, {md.title} in Markdown, {q.title} between quotes of a shortcode; {jsx.parameters} are attributes in JSX.
 func (m Excerpt) Fill(template string) string {
-	w, h, style := m.W, m.H, "border:0;max-width:100%"
-	if w == 0 {
-		w, h, style = 640, 360, "aspect-ratio:16/9;width:100%;height:auto;border:0"
+	height := cmp.Or(m.Height, link.DefaultHeight())
+	w, h, style := 640, 360, height.FrameStyle()
+	if m.W > 0 { // the chosen size applies wherever the column has room for it
+		w, h = m.W, m.H
+		style = link.Pixels(h).Below(min(w, link.NarrowBelow), height).FrameStyle() + ";max-width:" + strconv.Itoa(w) + "px"
 	}
-	pairs := []string{"{w}", strconv.Itoa(w), "{h}", strconv.Itoa(h), "{style}", style}
-	for _, f := range [][2]string{{"link", m.Link}, {"frame", m.Frame}, {"present", m.Present}, {"picture", m.Picture}, {"element", m.Element}, {"title", m.Title}, {"alt", m.Alt}} {
+	pairs := []string{"{w}", strconv.Itoa(w), "{h}", strconv.Itoa(h), "{style}", style, "{height}", string(height), "{room}", height.ElementStyle()}
+	for _, f := range [][2]string{{"link", m.Link}, {"frame", m.Frame}, {"present", m.Present}, {"picture", m.Picture},
+		{"phonepicture", cmp.Or(m.PhonePicture, m.Picture)}, {"element", m.Element}, {"title", m.Title}, {"alt", m.Alt}} {
 		pairs = append(pairs, "{"+f[0]+"}", f[1], "{html."+f[0]+"}", attribute.Replace(f[1]), "{md."+f[0]+"}", prose.Replace(f[1]), "{q."+f[0]+"}", quoted.Replace(f[1]))
 	}
 	html, jsx, quotes := "", "", ""
@@ -123,11 +132,8 @@ func (m Excerpt) Fill(template string) string {
 // Excerpt is what a snippet says of what is shown now.
 func (dl *Dialog) Excerpt() Excerpt {
 	size := Frames[dl.State.Size]
-	if dl.State.Size == 0 && dl.sharesSource() {
-		size = sourceFrame
-	}
 	m := Excerpt{Link: dl.shareURL(false), Frame: dl.shareURL(true), Picture: cmp.Or(dl.publishedImage(), dl.fileName(".svg")), Element: dl.appFolder() + "embed.js",
-		Title: dl.Title(), Alt: dl.about(), W: size[0], H: size[1]}
+		Title: dl.Title(), Alt: dl.about(), W: size[0], H: size[1], PhonePicture: dl.publishedPhoneImage(), Height: dl.embedHeight()}
 	m.Parameters = parameters(m.Frame)
 	if dl.Home.Model != nil {
 		m.Parameters = append([][2]string{{"p", home.PageName}}, m.Parameters...)
@@ -175,12 +181,6 @@ func (dl *Dialog) Way() Way {
 	w := Ways[dl.State.Way]
 	if !dl.Leads(w) {
 		return Ways[0]
-	}
-	switch fillsColumn := w.Sized && dl.State.Size == 0; {
-	case fillsColumn && dl.Home.Model != nil:
-		w.Text = home.FluidFrame(w.Text)
-	case fillsColumn && dl.Shows(dl.Load):
-		w.Text = fluidLoadFrame(w.Text)
 	}
 	return w
 }
@@ -231,6 +231,16 @@ func (dl *Dialog) publishedImage() string {
 		root += lang + "/"
 	}
 	return root + "s/" + image
+}
+
+// publishedPhoneImage is publishedImage for the layout of a phone.
+func (dl *Dialog) publishedPhoneImage() string {
+	stem, ok := strings.CutSuffix(dl.publishedImage(), ".svg")
+	if !ok {
+		return ""
+	}
+	// The app's own files have only the wide layout, but its server renders the images of a site.
+	return strings.Replace(stem, dl.Env.Web+"dist/stills/", "s/", 1) + "-phone.svg"
 }
 
 // ShareWarnings returns what the user must do before the selected snippet works for other people.

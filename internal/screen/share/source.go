@@ -12,9 +12,6 @@ import (
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
-// sourceFrame is the default size of an embed with a listing, for which 16:9 has no room, px.
-var sourceFrame = [2]int{700, 720}
-
 // sharedSource returns where images, animations and embeds show the listing, and whether the dialog offers that choice.
 func (dl *Dialog) sharedSource() (place codefigure.Place, isOffered bool) {
 	if !dl.State.Open || dl.Source.SourcePlaceOf().Line == nil {

@@ -122,6 +122,8 @@ func (cd *Code) sidePx() float64 {
 		return cd.Window.W - 32
 	case cd.Stacked():
 		return (cd.Window.W - 24 - 32) / 2
+	case cd.IsQuiet() && cd.Window.BoxW >= cd.Window.W: // the code is below the diagram
+		return cd.Window.W - captionMargins
 	case cd.Narrow():
 		return 288
 	}

@@ -42,6 +42,7 @@ func (cv *Canvas) diagramOptions(v scene.View) (o pipeline.Options) {
 		zoom = 0.8
 	}
 	o.W, o.H = roomOnStage(v, boxW, boxH, zoom)
+	o.H = cv.Figure.roomForListeners(v, o)
 	o.Links = cv.Layout() != "embed"
 	return o
 }
@@ -72,6 +73,7 @@ func roomOnStage(v scene.View, stageW, stageH, zoom float64) (w, h float64) {
 	w, h = v.Size()
 	scale := zoom * min(stageW/(w+2*scene.Margin), stageH/(h+2*scene.Margin))
 	scale = max(scale, (v.MinText()-1)/v.MinText())
+	scale = min(scale, stageH/(minRoomH+2*scene.Margin)) // a low stage still fills its width
 	w = max(math.Floor(stageW/scale-2*scene.Margin), minRoomW)
 	h = max(math.Floor(stageH/scale-2*scene.Margin), minRoomH)
 	return w, h

@@ -45,7 +45,7 @@ type Mode interface {
 	LoopCommands() []loopplay.Group
 	// TakesLookups reports whether the user can select an index value.
 	TakesLookups() bool
-	// HasCallRow reports whether buttons for calls stand beside the scrubber.
+	// HasCallRow reports whether the screen has buttons for calls.
 	HasCallRow() bool
 
 	Title() string

@@ -217,10 +217,6 @@ func (sb *Scrubber) Draw(width float64) (shapes []draw.Shape, height float64) {
 		defer sb.SetHead(branch)
 	}
 	b := sb.Biography(width)
-	if sb.mini() && sb.Mode().HasCallRow() {
-		const cropped = 32 // px, as in access.css; nothing is drawn below
-		return scrubber.Mini(b), cropped
-	}
 	if sb.mini() {
 		return scrubber.Mini(b), b.H
 	}

@@ -36,6 +36,7 @@ type Stage struct {
 	Inspector  *Inspector
 	Panels     *Panels
 	Explorer   *Explorer
+	Figure     *Figure
 
 	Stream    Stream // nil unless the Live view is open
 	Ask       *Ask
@@ -66,6 +67,7 @@ func New(st *Stage, head **Playhead, orders *interleavings.Model, scroll *float6
 	st.Inspector = &Inspector{Stage: st}
 	st.Panels = &Panels{Stage: st, Scroll: scroll}
 	st.Explorer = &Explorer{Stage: st, Orders: orders}
+	st.Figure = &Figure{Stage: st}
 	return st
 }
 
@@ -88,6 +90,8 @@ func (st *Stage) Handle(msg screen.Msg) bool {
 		m.do(st.Inspector)
 	case interface{ do(*Panels) }:
 		m.do(st.Panels)
+	case interface{ do(*Figure) }:
+		m.do(st.Figure)
 	case WhatIf:
 		m.do(st)
 	case screen.Fold:

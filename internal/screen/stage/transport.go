@@ -129,22 +129,40 @@ func (b Bar) around(buttons *dom.Node) *dom.Node {
 	return dom.Div().Class("bar").Body(b.Before...).Append(buttons).Append(b.After...)
 }
 
-// View returns the buttons and the scrubber.
-func (tr *Transport) View(bar Bar) []*dom.Node {
-	c, ok := tr.Controls()
-	if !ok {
-		return []*dom.Node{bar.around(dom.Div().Class("buttons")), tr.Scrubber.view(bar.HasActions)}
-	}
+// stepButtons returns the buttons that every layout has.
+func (tr *Transport) stepButtons(c Controls) (back, play, step *dom.Node) {
 	stepName := tr.T("page.step")
 	skip := ""
 	if c.Skip > 0 {
 		stepName = tr.T("page.step.skip", "time", tell.Wait(c.Skip))
 		skip = tr.T("page.skip", "time", tell.Wait(c.Skip))
 	}
-	step := tr.T("page.step")
+	label := tr.T("page.step")
 	if tr.InTurn() {
-		step = tr.T("turn.continue")
+		label = tr.T("turn.continue")
 		stepName = tr.T("turn.continue")
+	}
+	playIcon := "play"
+	if c.Playing {
+		playIcon = "pause"
+	}
+	back = dom.Button().Type("button").DataSet("act", "back").Disabled(c.First).Aria("label", tr.T("page.back")).Title(tr.T("page.back")).
+		Body(screen.Icon("back")).OnClick(dom.Send(Back{}))
+	play = dom.Button().Type("button").DataSet("act", "play").Aria("label", c.Play).Title(c.Play).
+		Body(screen.Icon(playIcon)).OnClick(dom.Send(Toggle{}))
+	step = dom.Button().Type("button").Class("main").ID(StepID).DataSet("act", "step").Disabled(c.Last).Aria("label", stepName).
+		Body(dom.Span().Body(dom.Text(label), dom.Small().Hidden(skip == "").Text(skip)), screen.Icon("step")).OnClick(dom.Send(Next{}))
+	return back, play, step
+}
+
+// View returns the buttons and the scrubber.
+func (tr *Transport) View(bar Bar) []*dom.Node {
+	c, ok := tr.Controls()
+	if !ok {
+		return []*dom.Node{bar.around(dom.Div().Class("buttons")), tr.Scrubber.view(bar.HasActions)}
+	}
+	if tr.IsQuiet() {
+		return tr.Figure.view(c, bar)
 	}
 	// A lesson has these in "About". The button for details comes back while the reader is inside a step.
 	details := tr.PartButton
@@ -165,18 +183,10 @@ func (tr *Transport) View(bar Bar) []*dom.Node {
 	if tr.OffersSwaps() {
 		details = tr.swapButton
 	}
-	playIcon := "play"
-	if c.Playing {
-		playIcon = "pause"
-	}
+	back, play, step := tr.stepButtons(c)
 	return []*dom.Node{
 		bar.around(dom.Div().Class("buttons").Role("group").Aria("label", tr.T("page.controls")).Body(
-			dom.Button().Type("button").DataSet("act", "back").Disabled(c.First).Aria("label", tr.T("page.back")).Title(tr.T("page.back")).
-				Body(screen.Icon("back")).OnClick(dom.Send(Back{})),
-			dom.Button().Type("button").DataSet("act", "play").Aria("label", c.Play).Title(c.Play).
-				Body(screen.Icon(playIcon)).OnClick(dom.Send(Toggle{})),
-			dom.Button().Type("button").Class("main").ID(StepID).DataSet("act", "step").Disabled(c.Last).Hidden(bar.HidesStep).Aria("label", stepName).
-				Body(dom.Span().Body(dom.Text(step), dom.Small().Hidden(skip == "").Text(skip)), screen.Icon("step")).OnClick(dom.Send(Next{})),
+			back, play, step.Hidden(bar.HidesStep),
 			bar.Next,
 			details("phone", "embed"),
 			dom.Div().Class(under).Body(

@@ -2,6 +2,7 @@ package stage
 
 import (
 	"cmp"
+	"strconv"
 
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/screen"
@@ -24,7 +25,11 @@ func (st *Stage) Titled() *dom.Node {
 // Heading returns the caption, with some rows above it.
 func (st *Stage) Heading(above ...*dom.Node) *dom.Node {
 	_, _, line := st.Mode().Headline()
-	return dom.Div().Class("head").Body(above...).Append(st.Inspector.Headline(line), st.Comparison.comparedTable(), st.Loop.navigation(false))
+	head := dom.Div().Class("head")
+	if st.IsQuiet() {
+		head.Style("--lines", strconv.Itoa(st.Figure.captionLines(st.Window.W/st.Unit())))
+	}
+	return head.Body(above...).Append(st.Inspector.Headline(line), st.Comparison.comparedTable(), st.Loop.navigation(false))
 }
 
 // foldButton returns the button in a panel's heading that expands or collapses the panel.
@@ -61,10 +66,13 @@ func (st *Stage) Narrow() bool {
 	return st.Layout() == "embed" || showsWholePipeline && !st.Code.WideCode()
 }
 
-// Unit is the factor by which the embed's chrome is scaled, as --u in access.css.
+// Unit is the factor by which the embed's chrome is scaled, as --u in access.css and figure.css.
 func (st *Stage) Unit() float64 {
 	if st.Layout() != "embed" || st.Source.ShowsSource() && !st.Hash.Present { // a listing needs the room
 		return 1
+	}
+	if st.IsQuiet() {
+		return max(1, min(st.Window.W/960, st.Window.H/540))
 	}
 	return max(1, min(st.Window.W/640, st.Window.H/360))
 }
@@ -85,6 +93,8 @@ const NarrowStage = 640
 // layoutFor returns the layout in which the stage draws a plan.
 func (st *Stage) layoutFor(plan string) scene.Layout {
 	switch {
+	case st.isUpright():
+		return scene.Phone
 	case st.Layout() == "embed", st.Sideways():
 		return scene.Embed
 	case st.Layout() == "phone":

@@ -32,7 +32,7 @@ func (p *Page) body() *dom.Node {
 	body := dom.Div().Class("load-screen").DataSet("state", p.state())
 	if p.app.Hash.Embed {
 		frame := p.app.Hash.Frame
-		controls := p.controls(problem).Hidden(frame.Controls != "" || frame.ReadOnly)
+		controls := p.controls(problem).Hidden(!frame.HasAllControls() || frame.ReadOnly)
 		return body.Body(p.headline(problem).Hidden(frame.Narrate == "off" && problem == nil), controls, p.picture(), p.foldedNotices())
 	}
 	side := dom.Div().Class("load-side").Body(p.notices(), p.fixes(), p.facts())

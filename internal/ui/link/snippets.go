@@ -38,13 +38,13 @@ func (p Place) Snippets(base, web, title string) Snippets {
 	if p.Page == ChangesPage && !IsURL(p.Source) { // otherwise rec=sample is the sample recording
 		attributes += ` p="` + ChangesPage + `"`
 	}
-	s.Element = "<div><informer-scope" + attributes + ` loading="visible">
+	s.Element = Column + "<informer-scope" + attributes + ` loading="visible" style="` + DefaultHeight().ElementStyle() + `">
   <a href="` + Attribute.Replace(s.Link) + `">` + title + `</a>
 </informer-scope></div>
 <script type="module" src="` + Attribute.Replace(folder) + `embed.js"></script>`
 	p.Embed = true
-	s.Frame = `<iframe src="` + Attribute.Replace(base+p.String()) + `" title="` + title + `" width="640" height="360" loading="lazy" ` +
-		Sandbox + ` allow="fullscreen; clipboard-write" style="border:0;max-width:100%"></iframe>`
+	s.Frame = Column + `<iframe src="` + Attribute.Replace(base+p.String()) + `" title="` + title + `" width="640" height="360" loading="lazy" ` +
+		Sandbox + ` allow="fullscreen; clipboard-write" style="` + DefaultHeight().FrameStyle() + `"></iframe></div>`
 	return s
 }
 

@@ -6,6 +6,9 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen/router"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -19,6 +22,8 @@ type preview struct {
 	Queue  string            `json:"queue"`
 	Steps  []previewStep     `json:"steps"`
 	Labels map[string]string `json:"labels"`
+
+	CaptionWidth float64 `json:"captionWidth"` // see stage.Figure.CaptionWidth
 }
 
 type previewStep struct {
@@ -28,13 +33,21 @@ type previewStep struct {
 	SVG     string      `json:"svg,omitempty"`
 }
 
-// embedPreview plays a lesson in a 640×360 embed and records what the app shows. The diagrams are
+// frame is the size of an embed, in px.
+type frame struct{ w, h float64 }
+
+// The frames for which previews are drawn.
+var (
+	laptopFrame = frame{stage.LaptopColumn, 360}
+	phoneFrame  = frame{stage.PhoneColumn, link.NarrowHeight}
+)
+
+// embedPreview plays a lesson in an embed and records what the app shows. The diagrams are
 // inline, so a step needs no request while the WebAssembly download fills the connection.
-func embedPreview(l *scenarios.Lesson, lang string) (preview, error) {
+func embedPreview(l *scenarios.Lesson, lang string, in frame) (preview, error) {
 	p := player.New(player.Env{Text: text.In})
 	for _, m := range []player.Msg{
 		player.Preferred{Prefs: player.Prefs{Lang: lang}},
-		player.Resized{W: 640, H: 360, BoxW: 632, BoxH: 260},
 		player.Opened{Hash: "#embed&motion=none&s=" + l.ID},
 	} {
 		p.Update(time.Time{}, m)
@@ -42,7 +55,10 @@ func embedPreview(l *scenarios.Lesson, lang string) (preview, error) {
 	if p.Head == nil {
 		return preview{}, fmt.Errorf("open lesson %s: %s", l.ID, p.Notice())
 	}
-	out := preview{Engine: p.Head.Engine, Queue: p.Head.Queue(), Labels: map[string]string{
+	figure := router.Of((*router.State)(p)).Figure
+	in.h = min(in.h, float64(figure.HeightAt(in.w))) // the snippet's frame must not shrink the text
+	p.Update(time.Time{}, player.Resized{W: in.w, H: in.h, BoxW: in.w, BoxH: in.h - figure.Around(in.w)})
+	out := preview{CaptionWidth: figure.CaptionWidth(), Engine: p.Head.Engine, Queue: p.Head.Queue(), Labels: map[string]string{
 		"back":     p.T("page.back"),
 		"next":     p.T("page.step"),
 		"position": p.T("bio.step", "n", "{n}", "m", strconv.Itoa(len(l.Items)-1)),
@@ -58,11 +74,18 @@ func embedPreview(l *scenarios.Lesson, lang string) (preview, error) {
 	return out, nil
 }
 
-// writePreviews writes embed.LANG.json and page.LANG.json for a lesson. The full page shows the
+// writePreviews writes phone.LANG.json, embed.LANG.json and page.LANG.json for a lesson. The full page shows the
 // STEP.svg files, so its preview has no diagrams.
 func writePreviews(folder string, l *scenarios.Lesson) error {
 	for _, lang := range scenarios.Languages {
-		v, err := embedPreview(l, lang)
+		v, err := embedPreview(l, lang, phoneFrame)
+		if err != nil {
+			return err
+		}
+		if err := save(filepath.Join(folder, "phone."+lang+".json"), v); err != nil {
+			return err
+		}
+		v, err = embedPreview(l, lang, laptopFrame)
 		if err != nil {
 			return err
 		}

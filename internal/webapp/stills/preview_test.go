@@ -15,7 +15,7 @@ func TestPreviewMatchesTheLesson(t *testing.T) {
 	}
 	for _, l := range scenarios.List() {
 		for _, lang := range scenarios.Languages {
-			v, err := embedPreview(l, lang)
+			v, err := embedPreview(l, lang, laptopFrame)
 			if err != nil || len(v.Steps) != len(l.Items) {
 				t.Fatalf("%s: %d steps, want %d: %v", l.ID, len(v.Steps), len(l.Items), err)
 			}

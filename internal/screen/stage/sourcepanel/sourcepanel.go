@@ -2,7 +2,10 @@
 // the line and the function that are shown, so the model holds only the text and the current step.
 package sourcepanel
 
-import "github.com/informerscope/informerscope/internal/upstream/listing"
+import (
+	snippet "github.com/informerscope/informerscope/internal/ui/link"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
+)
 
 // Tab is the value of a link's parameter code that selects the panel.
 const Tab = "client-go"
@@ -61,11 +64,24 @@ func (m *Model) Target(move Move) int {
 	return shown[len(shown)-1]
 }
 
-// EmbedHeight returns the height that an embed with the panel needs, px. source.css has the same width.
+// The heights of an embed with the panel, and the width from which it is beside the diagram, px. figure.css has the same width.
+const (
+	phoneHeight, stackedHeight, besideHeight = 960, 760, 600
+	narrowestBeside                          = 900
+)
+
+// FluidHeight is EmbedHeight for a column of any width.
+func FluidHeight() snippet.Height {
+	return snippet.Pixels(besideHeight).Below(narrowestBeside, snippet.Pixels(stackedHeight)).Below(snippet.NarrowBelow, snippet.Pixels(phoneHeight))
+}
+
+// EmbedHeight returns the height that an embed with the panel needs, px.
 func EmbedHeight(width float64) int {
-	const narrowestBeside = 900
-	if width < narrowestBeside {
-		return 760
+	switch {
+	case width < snippet.NarrowBelow:
+		return phoneHeight
+	case width < narrowestBeside:
+		return stackedHeight
 	}
-	return 600
+	return besideHeight
 }
