@@ -126,7 +126,7 @@ func TestAFigureHasOneRowAndAMenu(t *testing.T) {
 	}
 	p.Key(kb.Tab + kb.Escape)
 	shows(row)
-	p.Wait(`document.activeElement.id === "more"`)
+	p.Wait(`document.activeElement.id === "figure-more"`)
 	p.Click("more")
 	press(p, ".dots i:first-child")
 	shows(row)

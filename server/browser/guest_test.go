@@ -63,7 +63,7 @@ func TestAnEmbedOpensAWorkingTab(t *testing.T) {
 			withHeader(site, "/", string(informerscope.IndexHTML), "Cross-Origin-Opener-Policy", c.opener)
 			p := Open(t, host(site, "/#embed&"+fifthStep[1:], c.sandbox), Options{})
 			waitForEmbed(p)
-			Eval[bool](p, inFrame(`(document.querySelector("#more").click(), true)`))
+			Eval[bool](p, inFrame(`(document.querySelector("#figure-more").click(), true)`))
 			tab := openedTab(p)
 			focus := func(hash, selector string) {
 				Eval[string](tab, "location.hash = "+strconv.Quote(hash))

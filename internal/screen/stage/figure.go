@@ -19,7 +19,7 @@ type Figure struct {
 // The ids of the figure's menu, and of the button that opens it.
 const (
 	MenuID = "figure-menu"
-	MoreID = "more"
+	MoreID = "figure-more"
 )
 
 // IsQuiet reports whether the page is a [Figure]. A projector, a playground and the Live view have more controls.
