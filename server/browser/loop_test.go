@@ -79,7 +79,8 @@ func TestNothingCoversTheDiagramOrTheCaption(t *testing.T) {
 		check("step")
 		p.Click("step")
 		if c.w == 640 {
-			p.Click("loop-why")
+			p.Click("more")
+			p.Click("show-code")
 			p.Wait(`document.querySelector('.app.why-open')`)
 		} else {
 			p.Wait(`document.querySelector('.ask [data-answer]')`)

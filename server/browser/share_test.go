@@ -245,7 +245,7 @@ func TestTheShareDialogKeepsTheFocusAndSaysWhatItCopied(t *testing.T) {
 	into("Embed")
 	p.Click("copy-snippet")
 	has(p, "#share [role=status]", "Copied.")
-	if got := Eval[string](p, "copied"); !strings.HasPrefix(got, `<iframe src="http://127.0.0.1`) || !strings.Contains(got, `#embed&amp;p=lesson&amp;s=dirty-and-processing&amp;step=`+stepID) || !strings.Contains(got, `sandbox="allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox allow-downloads"`) {
+	if got := Eval[string](p, "copied"); !strings.HasPrefix(got, `<div style="container-type:inline-size"><iframe src="http://127.0.0.1`) || !strings.Contains(got, `#embed&amp;p=lesson&amp;s=dirty-and-processing&amp;step=`+stepID) || !strings.Contains(got, `sandbox="allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox allow-downloads"`) {
 		t.Errorf("the frame is %s", got)
 	}
 	into("Hugo")
@@ -255,7 +255,7 @@ func TestTheShareDialogKeepsTheFocusAndSaysWhatItCopied(t *testing.T) {
 	into("Markdown")
 	p.Click("copy-snippet")
 	p.Wait(`copied.startsWith('[![')`)
-	if got := Eval[string](p, "copied"); !strings.Contains(got, "/web/dist/stills/dirty-and-processing/5.svg)](http") {
+	if got := Eval[string](p, "copied"); !strings.Contains(got, "/s/dirty-and-processing/5-phone.svg)](http") {
 		t.Errorf("the Markdown is %s", got)
 	}
 	Eval[bool](p, "(deny = true)")

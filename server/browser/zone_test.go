@@ -158,7 +158,7 @@ func TestTheButtonsOverThePictureAreSeenInEveryLayout(t *testing.T) {
 		p.Follow(hash[1:])
 		p.Wait("document.querySelectorAll('.zones button').length > 2")
 		p.Wait(`(() => { const o = document.querySelector('.over').getBoundingClientRect(), s = document.getElementById('stage').getBoundingClientRect();
-			const margin = -parseFloat(getComputedStyle(document.getElementById('stage')).marginTop); // which grows with an embed
-			return margin >= 4 && o.left <= s.left && o.right >= s.right && Math.abs(o.top - s.top - margin) < 2 && [...document.querySelectorAll('.zones button')].every(b => { const r = b.getBoundingClientRect(); return r.left >= o.left && r.right <= o.right + 1 && r.top >= s.top - 1 }) })()`)
+			const margin = -parseFloat(getComputedStyle(document.getElementById('stage')).marginTop); // a figure has none
+			return (margin >= 4 || !!document.querySelector('.app.figure')) && o.left <= s.left && o.right >= s.right && Math.abs(o.top - s.top - margin) < 2 && [...document.querySelectorAll('.zones button')].every(b => { const r = b.getBoundingClientRect(); return r.left >= o.left && r.right <= o.right + 1 && r.top >= s.top - 1 }) })()`)
 	}
 }

@@ -215,7 +215,7 @@ func TestLinksLeadToTheMoment(t *testing.T) {
 		p.Update(noon, ShareWay{I: i})
 		return p.Excerpt().Fill(p.Way().Text)
 	}
-	if got := snippet("embed"); !strings.Contains(got, `src="https://example.org/#embed&amp;p=lesson&amp;s=dirty-and-processing&amp;step=merge&amp;lang=en"`) || !strings.Contains(got, "aspect-ratio:16/9") {
+	if got := snippet("embed"); !strings.Contains(got, `src="https://example.org/#embed&amp;p=lesson&amp;s=dirty-and-processing&amp;step=merge&amp;lang=en"`) || !strings.Contains(got, "100cqw") {
 		t.Errorf("the frame is %q", got)
 	}
 	p.Update(noon, ShareSize{I: 2})
@@ -226,7 +226,7 @@ func TestLinksLeadToTheMoment(t *testing.T) {
 	if got := snippet("embed"); !strings.Contains(got, `width="480" height="270"`) {
 		t.Errorf("the frame of 480 px is %q", got)
 	}
-	if got := snippet("markdown"); !strings.Contains(got, "](https://example.org/web/dist/stills/dirty-and-processing/4.svg)](https://example.org/#p=lesson&s=dirty") {
+	if got := snippet("markdown"); !strings.Contains(got, "](https://example.org/s/dirty-and-processing/4-phone.svg)](https://example.org/#p=lesson&s=dirty") {
 		t.Errorf("the picture for Markdown is %q", got)
 	}
 	if got, want := snippet("element"), `<div style="container-type:inline-size"><informer-scope scenario="dirty-and-processing" step="merge" lang="en" style=`; !strings.HasPrefix(got, want) || !strings.Contains(got, `src="https://example.org/web/embed.js"`) {

@@ -123,6 +123,7 @@ var messages = map[string]func(args string) Msg{
 	"unsettle":   func(string) Msg { return Unsettle{} },
 	"started":    func(string) Msg { return Started{} },
 	"left":       func(string) Msg { return LeftFullscreen{} },
+	"more":       func(string) Msg { return stage.ShowMenu{Open: true} },
 	"blank":      func(string) Msg { return Blank{} },
 	"spot":       func(string) Msg { return Spotlight{} },
 	"help":       func(string) Msg { return Help{} },

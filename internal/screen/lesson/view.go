@@ -35,6 +35,8 @@ func (p *Page) View() screen.View {
 
 func (p *Page) where() string {
 	switch {
+	case p.Hash.Embed: // it has no header, for which the next lesson would be parsed
+		return ""
 	case p.Hash.File:
 		return text.Visible(p.Files.File().Name)
 	case !p.Head().Lesson.Ours():
