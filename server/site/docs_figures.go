@@ -76,7 +76,14 @@ func (s *site) docFigure(ctx context.Context, renderer posts.Renderer, source po
 	if err != nil {
 		return nil, err
 	}
-	id := job.ID(s.app)
+	if s.omitCalls {
+		job.Options["playable"] = "false"
+	}
+	player, err := renderer.Player()
+	if err != nil {
+		return nil, err
+	}
+	id := job.ID(player.Name) // browsers revalidate these files, but must not pair them with another player
 	if drawn, ok := docFigures.Load(id); ok {
 		return drawn.(*posts.Drawing), nil
 	}

@@ -45,6 +45,8 @@ type Options struct {
 	NoPrecompress bool     // omit the .br and .gz copies, except the .gz copies of the WebAssembly binaries
 	EmbedOnly     bool     // write only the web app, the embed script and the step images
 	KeepWasm      bool     // with EmbedOnly, write the uncompressed, .br and .gz copies of every file
+
+	omitCalls bool // leave "Try it" out of the manual's figures; tests set it, because the calls take most of the time
 }
 
 // v1 is the folder of the program. Its name is a promise: what a link says below it stays understood.

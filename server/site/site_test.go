@@ -49,7 +49,7 @@ func built(t *testing.T) fs.FS {
 func options(t *testing.T) Options {
 	root := &cobra.Command{Use: "informerscope"}
 	root.AddCommand(Command(nil, nil, nil))
-	return Options{Index: informerscope.IndexHTML, Web: built(t), Docs: informerscope.Docs, Commands: root, Quality: 1, Scale: .3, NoPrecompress: true}
+	return Options{Index: informerscope.IndexHTML, Web: built(t), Docs: informerscope.Docs, Commands: root, Quality: 1, Scale: .3, NoPrecompress: true, omitCalls: true}
 }
 
 // whole makes the site of all lessons, for a look at all its links: go test ./server/site -run EveryWay -whole
