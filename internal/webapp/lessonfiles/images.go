@@ -48,7 +48,7 @@ func Images(f *film.Film, lang string) map[string]Renderer {
 		name, isKey := strconv.Itoa(n), slices.Contains(keySteps, n)
 		frame := func() film.Picture { return f.Frame(n, wide) }
 		images[name+".svg"] = asSVG(frame, "light")
-		images[name+"-phone.svg"] = asSVG(func() film.Picture { return onPhone(f, n, lang) }, "light")
+		images[name+"-phone.svg"] = asSVG(func() film.Picture { return f.Frame(n, film.Look{Lang: lang, Layout: "phone"}) }, "light")
 		if isKey || n == preview {
 			images[name+"-dark.svg"] = asSVG(frame, "dark")
 		}
@@ -58,18 +58,6 @@ func Images(f *film.Film, lang string) map[string]Renderer {
 		}
 	}
 	return images
-}
-
-// onPhone draws step n for a narrow column, which has no room for a frame's margin.
-func onPhone(f *film.Film, n int, lang string) film.Picture {
-	const margin = 2 // px, for the lines on the diagram's edge
-	pic := f.Panel(n, film.Look{Lang: lang, Layout: "phone"})
-	for i, shape := range pic.Shapes {
-		pic.Shapes[i] = shape.Shifted(margin, margin)
-	}
-	pic.W += 2 * margin
-	pic.H += 2 * margin
-	return pic
 }
 
 func asSVG(draw func() film.Picture, theme string) Renderer {
