@@ -73,6 +73,7 @@ func (t *deltaTable) Set(f *flow.Flow) {
 		h = max(h, float64(len(t.columns[0].deltas))*rowH+flow.LineH)
 	}
 	f.Figure(h, func(c *draw.Canvas, r layout.Rect) {
+		tokenW, columnW := t.widen(f, columnW, (r.W-namesW)/float64(len(t.columns)))
 		laneY := r.Y - f.Style.LaneH()/2
 		x, step, namesX := r.Right()-columnW, -columnW, r.X
 		if t.v.narrow() {
@@ -80,20 +81,38 @@ func (t *deltaTable) Set(f *flow.Flow) {
 		}
 		c.Words(namesX, r.Y+25, f.Style.Size, draw.Start, draw.Text2, flow.Rich(t.say("diagram.fifo.items"))...)
 		for _, column := range t.columns {
-			top := layout.Point{X: x + f.Style.Token/2, Y: laneY}
+			top := layout.Point{X: x + tokenW/2, Y: laneY}
 			bottom := r.Y + float64(len(column.deltas))*rowH
 			diagram.PaintTrack(c, 4, top, layout.Point{X: top.X, Y: bottom - rowH/2})
 			if column.key != nil {
-				column.key.Put(f, top, fifoKeysPlace)
+				key := column.key.Fit(f.Style.Token, tokenW)
+				key.Put(f, top, fifoKeysPlace)
 			} else {
-				c.Words(x+f.Style.Token+7, bottom+15, f.Style.Size, draw.Start, draw.Text, draw.Bold(t.say("stage.fifo.out")))
+				c.Words(x+tokenW+7, bottom+15, f.Style.Size, draw.Start, draw.Text, draw.Bold(t.say("stage.fifo.out")))
 			}
 			for i := range column.deltas {
-				column.deltas[i].PutWithLabel(f, layout.Point{X: x, Y: r.Y + 5 + float64(i)*rowH}, FIFOPart).Siding = []layout.Point{top}
+				delta := column.deltas[i].Fit(f.Style.Token, tokenW)
+				corner := layout.Point{X: top.X - delta.Token.Width(f.Style.Token)/2, Y: r.Y + 5 + float64(i)*rowH}
+				delta.PutWithLabel(f, corner, FIFOPart).Siding = []layout.Point{top}
 			}
 			x += step
 		}
 	})
+}
+
+// widen gives the names the room that the labels leave, in columns between two widths.
+func (t *deltaTable) widen(f *flow.Flow, least, most float64) (tokenW, columnW float64) {
+	const gaps = 12
+	labelW := 0.0
+	for _, column := range t.columns {
+		for i := range column.deltas {
+			delta := &column.deltas[i]
+			labelW = max(labelW, gaps+draw.TextWidth(delta.Verb, f.Style.Size, true, false), gaps+draw.TextWidth(delta.Version, f.Style.Size, false, false))
+			tokenW = max(tokenW, delta.Token.Fit(f.Style.Token, diagram.MaxTokenW).Width(f.Style.Token))
+		}
+	}
+	tokenW = max(f.Style.Token, min(tokenW, most-labelW))
+	return tokenW, max(least, min(most, tokenW+labelW))
 }
 
 // deduplicated says which of two deletions dedupDeltas last kept in this step.
