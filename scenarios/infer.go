@@ -19,6 +19,22 @@ func (p *parser) isShort() bool { return p.header["id"] == 0 }
 // IsShort reports whether the scenario has no id header, and so takes its defaults from its steps. l can be nil.
 func (l *Lesson) IsShort() bool { return l != nil && l.titles != nil }
 
+// OnAnySide returns a short scenario that runs on every engine and queue, unless its header lists some. It returns
+// any other lesson unchanged.
+func (l *Lesson) OnAnySide() *Lesson {
+	if !l.IsShort() || l.program != nil || l.Structure() != "" {
+		return l
+	}
+	open := *l
+	if headerIn(l.lines, "engines") == nil && l.Engines[0] != "workqueue" {
+		open.Engines = sim.AllEngines()
+	}
+	if headerIn(l.lines, "queue") == nil {
+		open.Queues = sim.Queues()
+	}
+	return &open
+}
+
 // commands returns the commands of all steps that have one of the verbs, or any verb if none is given.
 func (l *Lesson) commands(verbs ...string) (all []*sim.Command) {
 	for _, item := range l.Items {

@@ -119,13 +119,17 @@ func On(l *scenarios.Lesson, engine, queue string) (on *scenarios.Lesson, its st
 	if queue == "controller-runtime" {
 		queue = sim.PriorityQueue
 	}
+	usual := l.Engines[len(l.Engines)-1]
+	if engine != "" || queue != "" {
+		l = l.OnAnySide()
+	}
 	if queue != "" && !slices.Contains(l.Queues, queue) {
 		return nil, "", Usagef("--queue %q: this lesson runs on %s%s", queue, strings.Join(l.Queues, ", "), sim.Suggest(queue, l.Queues))
 	}
 	if engine != "" && !slices.Contains(l.Engines, engine) {
 		return nil, "", Usagef("--engine %q: this lesson runs on %s%s", engine, strings.Join(l.Engines, ", "), sim.Suggest(engine, l.Engines))
 	}
-	return l.On(queue), cmp.Or(engine, l.Engines[len(l.Engines)-1]), nil
+	return l.On(queue), cmp.Or(engine, usual), nil
 }
 
 // QueueHelp is what --queue is for.

@@ -31,6 +31,10 @@ func TestComparisonShowsEachSide(t *testing.T) {
 		wantIn(t, twoOfEach, "--engine classic,atomic "+format, 0, "DeltaFIFO", "RealFIFO", "One key.", "One item.")
 		wantIn(t, twoOfEach, "--queue client-go,priority "+format, 0, "util/workqueue", "controller-runtime")
 	}
+	if out := wantIn(t, "hold controller\ncreate order\ncreate stock", "--engine classic,atomic", 0, "DeltaFIFO", "RealFIFO"); strings.Contains(out, "…") {
+		t.Error("a name is cut although its column has room")
+	}
+	wantIn(t, "Add a\nW1 Get", "--queue client-go,priority", 0, "util/workqueue", "controller-runtime")
 	wantIn(t, twoOfEach, "--engine classic,ordered,atomic", 0, "classic", "ordered", "atomic")
 }
 
@@ -39,5 +43,5 @@ func TestComparisonExplainsWhatItCannotDraw(t *testing.T) {
 	wantIn(t, twoOfEach, "--engine classic,classic", 2, "listed twice")
 	wantIn(t, twoOfEach, "--engine classic,atomic --code", 2, "--code cannot")
 	wantIn(t, twoOfEach, "--engine classic,atomic --queue client-go,priority", 2, "either engines or queues")
-	wantIn(t, "create a", "--engine classic,atomic", 2, "engines: classic atomic")
+	wantIn(t, "id: a\n\ncreate a", "--engine classic,atomic", 2, "engines: classic atomic")
 }

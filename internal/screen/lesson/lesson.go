@@ -136,7 +136,7 @@ func (p *Page) Headline() (kick, rest, line string) {
 	rest = in.Text(p.Lang(), "question")
 	line = p.Tale()
 	if line == "" {
-		line = "**" + cmp.Or(rest, in.Title, in.ID) + "**"
+		line = "**" + cmp.Or(rest, in.Text(p.Lang(), "title"), in.ID) + "**"
 		rest = ""
 	}
 	if p.QuestionOpen() { // a title often states the answer
