@@ -26,6 +26,12 @@ import (
 
 func (f *flags) isAnimation() bool { return f.animate || slices.Contains(moving, f.format) }
 
+// playsInPost reports whether the output is an animation for a web page, whose size no flag implies.
+func (f *flags) playsInPost() bool {
+	isForPage := f.animate || f.format == "gif"
+	return isForPage && !f.given("width") && !f.code.On
+}
+
 // checkAnimate rejects the flags that do not go with an animated SVG.
 func (f *flags) checkAnimate() error {
 	switch {

@@ -29,6 +29,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/outfile"
+	"github.com/informerscope/informerscope/internal/screen/share/export"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/server/cli"
@@ -122,7 +123,7 @@ step that runs that function or line. An .html file has the source unless you se
 An image of a control loop shows the scenario's own Reconcile, unless you set --func or --line.
 
 --engine classic,atomic or --queue client-go,priority draws a comparison.
-For readers on phones, add --layout phone.
+A GIF or an animated SVG has the layout for phones, unless you set --layout, --width or --code.
 
 SVG output keeps text as text. Other formats use the built-in fonts, and fall back to system
 fonts for scripts such as Chinese. If no font has a character, render draws a box and prints
@@ -166,7 +167,7 @@ a warning; use --font to add a font.`,
 	set.StringVar(&f.format, "format", "", strings.Join(formats, ", ")+" (default: from the file extension, otherwise svg)")
 	set.StringVar(&f.theme, "theme", "light", "light, dark, hc (high contrast) or auto (SVG and HTML: follows the viewer's system theme)")
 	set.StringVar(&f.lang, "lang", "en", "`language`: "+strings.Join(text.Langs(), ", "))
-	set.StringVar(&f.layout, "layout", "", strings.Join(film.Layouts, ", ")+" (default: wide, or embed with --sheet, --code or a comparison)")
+	set.StringVar(&f.layout, "layout", "", strings.Join(film.Layouts, ", ")+" (default: phone for a GIF or an animated SVG; embed with --sheet, --code or a comparison; otherwise wide)")
 	set.StringVar(&f.view, "view", "", strings.Join(film.Views, ", ")+" (default: the lesson's view)")
 	set.StringVar(&f.loop.Informer, "informer", "", "in a control loop, draw the pipeline of the informer for this `kind`")
 	set.StringVar(&f.loop.Controller, "controller", "", "in a control loop, the `name` of the controller to show (default: the active one)")
@@ -270,6 +271,9 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 	if err := cmp.Or(f.check(), f.checkFinding(), f.checkCode(cmd)); err != nil {
 		return err
 	}
+	if f.playsInPost() {
+		f.layout = cmp.Or(f.layout, export.AnimationLayout)
+	}
 	name, err := f.openFigure(cmd, name)
 	if err != nil {
 		return err
@@ -329,7 +333,8 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 func (f *flags) isTooWideForPhones() bool {
 	isForPage := f.format == "svg" || f.format == "gif"
 	isOneFile := !f.sheet && !f.all && f.out != "-" && f.block == nil
-	return isForPage && isOneFile && !f.given("layout")
+	isWideByDefault := !f.given("layout") && !f.playsInPost()
+	return isForPage && isOneFile && isWideByDefault
 }
 
 // stillStep returns the step of a single image.

@@ -13,6 +13,9 @@ import (
 // FigureLayout is the layout of a figure's images, which must be legible in a blog's column.
 const FigureLayout = "embed"
 
+// AnimationLayout is the layout of a GIF or an animated SVG, whose text must also be legible on a phone.
+const AnimationLayout = "phone"
+
 // Figure is one of the gallery's figures in one language. The web app and the static site offer the same files.
 type Figure struct {
 	figures.Figure
@@ -50,7 +53,7 @@ func (f *Figure) Steps() int { return f.film.Last() - figures.FirstStep + 1 }
 
 // Animation returns the frames of all steps.
 func (f *Figure) Animation() *film.Reel {
-	reel := f.film.Reel(figures.FirstStep, f.film.Last(), f.look)
+	reel := f.film.Reel(figures.FirstStep, f.film.Last(), film.Look{Lang: f.look.Lang, Layout: AnimationLayout})
 	reel.Tick = animation.FrameTime
 	return reel
 }
