@@ -249,6 +249,7 @@ func TestPostReferenceShowsTheAdapters(t *testing.T) {
 		t.Fatalf("got the adapters %v", adapters)
 	}
 	for _, docs := range []string{"../../docs", "../../docs/zh"} {
+		wantAll(t, clitest.Content(t, docs+"/guides/embedding.md"), clitest.Content(t, "../../examples/adapters/hexo/informerscope.js"))
 		for _, adapter := range adapters {
 			wantAll(t, clitest.Content(t, docs+"/reference/code-blocks.md"), clitest.Content(t, adapter))
 		}

@@ -1,5 +1,5 @@
 const { execFileSync } = require("child_process"), { readFileSync } = require("fs");
-let files;
+let /** @type {Record<string, string>} */ files;
 hexo.extend.filter.register("before_generate", async () => { // bypass db.json for posts with figures
   files = {};
   for (const kind of ["Post", "Page"]) await hexo.model(kind).update({ raw: /informerscope/i }, { $unset: { content: true } });

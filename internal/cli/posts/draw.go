@@ -224,7 +224,11 @@ func (d *drafter) images(flags map[string]string) error {
 	isSingle := d.drawing.Plain || d.isTrial
 	hasPhone := !isSingle && !d.isLoad && flags["layout"] != "phone"
 	hasDark := !isSingle && flags["theme"] == ""
-	if !d.isLoad {
+	switch {
+	case d.isLoad:
+	case d.drawing.Plain: // the only image must be legible on a phone
+		flags["layout"] = cmp.Or(flags["layout"], "phone")
+	default:
 		flags["layout"] = cmp.Or(flags["layout"], "embed")
 	}
 	for _, variant := range []post.Image{{}, {Dark: true}, {Phone: true}, {Phone: true, Dark: true}} {
