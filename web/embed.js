@@ -117,8 +117,10 @@ function themeAt(el) {
   return brightness > 0.55 ? "dark" : "light";
 }
 
-// An iframe is opaque. These modes replace its white or nearly black background with the page's.
-const BLEND = { light: "multiply", dark: "lighten" };
+// An iframe is opaque. These styles replace a white or a black background with the page's. The filter makes
+// the dark theme's background black.
+const OPAQUE = { mixBlendMode: "", filter: "" };
+const BLEND = { light: { mixBlendMode: "multiply", filter: "" }, dark: { mixBlendMode: "screen", filter: "contrast(1.28)" } };
 
 class InformerScope extends HTMLElement {
   static observedAttributes = ["scenario", ...PARAMETERS].flatMap((name) => [name, "data-" + name]);
@@ -186,7 +188,7 @@ class InformerScope extends HTMLElement {
   #followTheme() {
     if (!this.client) return;
     const theme = this.#wantedTheme();
-    this.style.mixBlendMode = (theme === themeAt(this.#spacer) && BLEND[theme]) || "";
+    Object.assign(this.style, (theme === themeAt(this.#spacer) && BLEND[theme]) || OPAQUE);
     if (theme !== this.#theme) this.client.set({ theme }).catch(warn);
     this.#theme = theme;
   }
@@ -228,7 +230,7 @@ class InformerScope extends HTMLElement {
     return box.bottom > 0 && box.top < innerHeight;
   }
   #show(frame) {
-    this.style.mixBlendMode = "";
+    Object.assign(this.style, OPAQUE);
     if (frame) this.#followTheme();
     for (const el of this.children) {
       if (el === this.#spacer) continue;

@@ -235,6 +235,14 @@ func TestOtherBrowsersRunThePage(t *testing.T) {
 					quiet(w)
 				})
 			}
+			part("a narrow component keeps its height and follows the theme", func(w *window) {
+				w.open(site.Page("/narrow.html", `<!doctype html><title>Post</title><body style="width:328px">`+
+					`<informer-scope id="el" scenario="listeners" step="2" loading="eager"></informer-scope>`+componentScript))
+				w.wait(`el.client && frames[0].informerscope?.running > 0 && el.offsetHeight === 620`)
+				value[any](w, `document.body.style.cssText += ";color:oklch(.9 0 0);background:#1e2129"`)
+				w.wait(`frames[0].document.documentElement.dataset.theme === "dark"`)
+				w.painted("narrow", "iframe")
+			})
 			part("live mode follows a cluster", func(w *window) {
 				page, _, _ := strings.Cut(startServer(w.T, "--demo"), "#")
 				w.open("about:blank")
