@@ -28,6 +28,8 @@ import (
 const maxShown = 25
 
 type flags struct {
+	blockEngines string // the option engine of a code block
+
 	update   bool
 	lint     bool
 	quiet    bool
@@ -279,6 +281,7 @@ func (f flags) checkOne(s cli.Script, out, stdout, progress io.Writer) (good boo
 	if err != nil {
 		return false, err
 	}
+	l = onEngines(l, f.blockEngines)
 	stop := heartbeat.Start(progress, s.Name, "en")
 	runs, failures, err := play(l)
 	stop()

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/cli/posts"
@@ -68,7 +69,7 @@ func (c checker) checkBlock(page posts.Page, b *post.Block) (verdict, error) {
 	}
 	var report strings.Builder
 	inner := c
-	inner.out, inner.update = &report, false
+	inner.out, inner.update, inner.blockEngines = &report, false, b.Options["engine"]
 	result, err := inner.checkScript(cli.Script{Name: name, Text: source})
 	fmt.Fprint(c.out, b.InPost(report.String()))
 	if result == failed && c.update {
@@ -78,6 +79,16 @@ func (c checker) checkBlock(page posts.Page, b *post.Block) (verdict, error) {
 		err = errors.New(b.InPost(err.Error()))
 	}
 	return result, err
+}
+
+// onEngines returns a short scenario on the engines that its block draws. render has accepted the option.
+func onEngines(l *scenarios.Lesson, option string) *scenarios.Lesson {
+	if option == "" || !l.IsShort() {
+		return l
+	}
+	drawn := *l
+	drawn.Engines = slices.DeleteFunc(slices.Clone(l.OnAnySide().Engines), func(engine string) bool { return !strings.Contains(option, engine) })
+	return &drawn
 }
 
 // scenarioIn returns the text of a file, or "" if it is not a scenario.

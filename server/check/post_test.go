@@ -27,6 +27,10 @@ step: 99
 ~~~informerscope
 lesson: two-fifos
 ~~~
+~~~informerscope
+engine: classic
+create a
+~~~
 `
 	for name, content := range map[string]string{"p.md": source, "README.md": "Run informerscope."} {
 		if err := os.WriteFile(name, []byte(content), 0o644); err != nil {
@@ -35,7 +39,7 @@ lesson: two-fifos
 	}
 	for _, args := range []string{"check p.md", "check .", "check --update p.md"} {
 		code, stdout, stderr := clitest.Run(t, Command(), "", strings.Fields(args)...)
-		for _, want := range []string{"ok    p.md:2 ", "FAIL  p.md:5\n", "p.md:9: after step 1", "FAIL  p.md:13: step", "ok    p.md:15 ", "2 of 4"} {
+		for _, want := range []string{"ok    p.md:2 ", "FAIL  p.md:5\n", "p.md:9: after step 1", "FAIL  p.md:13: step", "ok    p.md:15 ", "1 step on classic\n", "2 of 5"} {
 			if code != 1 || !strings.Contains(stdout+stderr, want) {
 				t.Errorf("%s = %d, without %q:\n%s%s", args, code, want, stdout, stderr)
 			}
