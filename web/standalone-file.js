@@ -22,6 +22,7 @@
     load: async () => {}, // the file has all parts
     changed(expanded) {
       isExpanded = expanded;
+      root.querySelector("#enlarge")?.setAttribute("href", "#step=" + (root.querySelector(".shown")?.getAttribute("data-step") ?? ""));
       requestHeight();
     },
   });

@@ -75,6 +75,7 @@ func TestAPostReservesTheHeightOfItsFigures(t *testing.T) {
 			if (Math.abs(figure.offsetHeight - reserved) > 1) found.add("is " + figure.offsetHeight + " px high instead of " + reserved);
 			if (controls.offsetTop !== top) found.add("moves its controls");
 			if (all(".main, .controls, .lines").some((e) => e.scrollWidth > e.clientWidth || e.scrollHeight > e.clientHeight + 1)) found.add("overflows");
+			if (part(n, ".coding .shown .current") && !all(".lines .current").length) found.add("hides the current line");
 			const smallest = Math.min(...all(".shown svg text").map((e) => parseFloat(getComputedStyle(e).fontSize) * e.getScreenCTM().a));
 			if (figure.offsetWidth === 328 && smallest < 12) found.add("has text of " + smallest + " px");
 		}
@@ -160,6 +161,9 @@ func TestTheSnippetOfAFileFitsItsColumnAndGrows(t *testing.T) {
 	p.Wait(`frames[0].document.querySelector(".coding[data-theme=dark]") && frames[0].innerHeight > closedHeight + 150 && ` + fits)
 	runScript(p, `frames[0].code.click()`)
 	p.Wait(`frames[0].innerHeight === closedHeight`)
+
+	runScript(p, `document.querySelector("iframe").style.height = "185px"`)
+	p.Wait(`frames[0].enlarge.checkVisibility() && frames[0].enlarge.hash === "#step=1" && frames[0].document.querySelector(".shown .wide").clientWidth === 328 && ` + fits)
 }
 
 func TestAPostWithAStrictPolicyKeepsItsImage(t *testing.T) {

@@ -194,8 +194,12 @@ func (c *column) frames(r rect4, e Engine, keys []string) {
 		before = e.State
 	}
 	list := []frame{{s: before, name: c.Msg("compare.before")}}
+	withStore := c.Msg("compare.before.store")
 	if e.Before == nil {
-		list[0].name = c.Msg("compare.now")
+		list[0].name, withStore = c.Msg("compare.now"), c.Msg("compare.now.store")
+	}
+	if c.small && fitted(r.w()/float64(len(e.Pops)+1)-4, 13, draw.Bold(withStore)) { // a small table has no title
+		list[0].name = withStore
 	}
 	for i, p := range e.Pops {
 		list = append(list, frame{p.State, list[i].s, c.Msg("compare.pop", "n", draw.Number(i+1)), p.Notes, len(p.Notes) > 0 && pipeline.ListRemains(p.State), p.Open})

@@ -1,7 +1,6 @@
 const { execFileSync } = require("child_process"), { readFileSync } = require("fs");
-let /** @type {Record<string, string>} */ files;
+const files = new Map(); // keeps old figures for pages that are still open
 hexo.extend.filter.register("before_generate", async () => { // bypass db.json for posts with figures
-  files = {};
   for (const kind of ["Post", "Page"]) await hexo.model(kind).update({ raw: /informerscope/i }, { $unset: { content: true } });
 }, 1);
 hexo.extend.filter.register("before_post_render", (post) => {
@@ -9,6 +8,6 @@ hexo.extend.filter.register("before_post_render", (post) => {
   const input = JSON.stringify({ path: post.source, markdown: post.content, root: hexo.config.root });
   const out = JSON.parse(execFileSync("informerscope", ["render", hexo.source_dir, "--generator", "hexo"], { input, encoding: "utf8", maxBuffer: 1e8 }));
   post.content = out.markdown;
-  files = { ...files, ...out.files };
+  for (const path in out.files) files.set(path, { path, data: readFileSync(out.files[path]) });
 }, 1);
-hexo.extend.generator.register("informerscope", () => Object.keys(files).map((path) => ({ path, data: readFileSync(files[path]) })));
+hexo.extend.generator.register("informerscope", () => [...files.values()]);

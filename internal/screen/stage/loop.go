@@ -106,7 +106,7 @@ func (lp *Loop) loopView() loop.View {
 
 // fitToFigure gives a view the width of a post's column, and the height of its contents.
 func (lp *Loop) fitToFigure(v loop.View) loop.View {
-	const wideH, narrowH = 380, 520 // px; the default heights suit a 16:9 iframe and a phone's screen
+	const wideH, narrowH = 310, 520 // px; the default heights suit a 16:9 iframe and a phone's screen
 	v.W, _ = loop.Size(v.Layout)
 	v.H = wideH
 	if v.Layout == scene.Phone {

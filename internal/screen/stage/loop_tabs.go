@@ -57,6 +57,7 @@ func (lp *Loop) loopCodeOptions() loopplay.CodeOptions {
 		return loopplay.CodeOptions{}
 	}
 	o := loopplay.CodeOptions{Columns: lp.Code.codeColumns(), Unfolded: lp.unfolded, Opened: lp.Code.openedChecks(), Flipped: lp.flipped}
+	o.MainLine = lp.InFigure
 	if lp.QuestionOpen() { // the fix could give the answer away
 		o.Flipped = ""
 	}

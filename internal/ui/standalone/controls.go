@@ -11,8 +11,8 @@ func addButton(in *dom.Node, id, label string) *dom.Node {
 	return in.Add("button", label).Set("type", "button").Set("id", id)
 }
 
-// controls adds the row of controls, its menu, and the elements for messages.
-func (d *Doc) controls(in *dom.Node) {
+// controls adds the row of controls, its menu, and the elements for messages. It returns the row.
+func (d *Doc) controls(in *dom.Node) *dom.Node {
 	bar := in.Add("div.controls", "")
 	addButton(bar, "back", "‹").Set("aria-label", d.t("page.back"))
 	addButton(bar, "next", d.t("page.step")+" ›").Set("data-pause", d.t("page.pause")).Set("data-continue", d.t("turn.continue"))
@@ -33,4 +33,5 @@ func (d *Doc) controls(in *dom.Node) {
 
 	in.Add("p", "").Set("id", "tip").Set("translate", "no")
 	in.Add("p.sr", "").Set("id", "said").Set("role", "status").Set("data-failed", d.t("standalone.unloaded"))
+	return bar
 }

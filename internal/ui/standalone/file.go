@@ -13,6 +13,7 @@ const policy = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsaf
 func (d *Doc) HTML(a Assets) string {
 	c := d.content("main")
 	c.main.Add("h1.sr", d.Title)
+	c.controls.Add("a", d.t("standalone.enlarge")).Set("id", "enlarge").Set("href", "").Set("target", "_blank")
 	style, script := colours()+a[playerStyle], a[playerScript]
 	if d.Steps[0].Card != nil {
 		style += a[startStyle]

@@ -69,9 +69,9 @@ type tables struct {
 
 // content is the markup of a figure.
 type content struct {
-	main        *dom.Node
-	style       string // of its diagrams
-	calls, code string // the data of the panels, or ""
+	main, controls *dom.Node
+	style          string // of its diagrams
+	calls, code    string // the data of the panels, or ""
 }
 
 // content returns the figure in an element with the given tag.
@@ -87,7 +87,7 @@ func (d *Doc) content(tag string) (c content) {
 	for i := range d.Steps {
 		d.step(list, &d.Steps[i], all)
 	}
-	d.controls(c.main)
+	c.controls = d.controls(c.main)
 	if d.Play != nil {
 		d.calls(c.main)
 		c.calls = `<script type="application/json" id="results">` + d.Play.data() + "</script>"

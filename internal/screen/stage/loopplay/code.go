@@ -30,6 +30,7 @@ type Code struct {
 
 // CodeOptions says how to show the code.
 type CodeOptions struct {
+	MainLine bool // marks the line that explains the whole step, instead of its last line
 	Columns  int
 	Unfolded bool
 	Opened   Folds
@@ -51,6 +52,9 @@ type CodePane struct {
 // At returns the Go of the controller that a diagram explains.
 func (p *CodePane) At(program *script.Program, d *loop.Diagram, o CodeOptions) Code {
 	at := d.Position()
+	if o.MainLine {
+		at = d.MainPosition()
+	}
 	if program != p.program || at.File != p.folded.File || o != p.options {
 		running := gocode.Find(program, at.File)
 		if running == nil {
