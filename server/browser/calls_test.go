@@ -34,6 +34,7 @@ func TestAnEmbeddedFigureTakesCalls(t *testing.T) {
 	p := Open(t, Serve(t).URL+"/#embed&s=by-index", Options{Width: 640, Height: 360, ReducedMotion: true}).Ready()
 	p.Wait(`document.querySelector("#values button")`)
 	const stage = `document.querySelector("#stage").getBoundingClientRect()`
+	p.Wait(`document.querySelector("#stage").offsetHeight >= 250`)
 	p.Click("try")
 	p.Settle()
 	height := Eval[float64](p, stage+".height")
