@@ -40,17 +40,18 @@ async function mountFigure(element, sheet) {
   for (const image of element.querySelectorAll("img")) image.loading = "eager"; // It is now hidden, but print needs it.
   root.style.setProperty("--reserved", element.style.height);
 
-  // The inherited colour has a transition, so each change of theme sends an event, however the page makes it.
-  const followPage = () => followColour(root, getComputedStyle(element).color);
-  pageColour.ontransitionend = followPage;
-  new ResizeObserver(followPage).observe(pageColour); // a hidden element has no transitions
-  followPage();
-
+  // Start before reading any style. Until then every step is visible, and the browser would lay them all out.
   const player = figurePlayer(root, {
     load: async (part) => root.insertAdjacentHTML("beforeend", await loadMarkup(url.replace(/\.js(?=\?|$)/, `-${part}.js`))),
   });
   player.start(new URLSearchParams());
   new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting || player.pause()).observe(element);
+
+  // The inherited colour has a transition, so each change of theme sends an event, however the page makes it.
+  const followPage = () => followColour(root, getComputedStyle(element).color);
+  pageColour.ontransitionend = followPage;
+  new ResizeObserver(followPage).observe(pageColour); // a hidden element has no transitions
+  followPage();
   return player;
 }
 

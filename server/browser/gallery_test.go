@@ -22,7 +22,7 @@ func TestTheGalleryOffersEachFigureAsFiles(t *testing.T) {
 	if name, html := file(p, 1); name != "indexer.html" || !strings.Contains(html, "kube-system/pod-3") || !strings.Contains(html, "不会遍历") {
 		t.Errorf("%s is not the Chinese figure: %.120q", name, html)
 	}
-	p.Wait(`document.querySelector('[data-figure=indexer] textarea').value.startsWith('<iframe src="indexer.html"')`)
+	p.Wait(`document.querySelector('[data-figure=indexer] textarea').value.match(/^<div [^>]*><iframe src="indexer.html"/) !== null`)
 	click("png")
 	p.Wait(`files.length === 2 && createImageBitmap(files[1].blob).then(image => image.width === 2 * 656)`)
 	click("gif")
