@@ -43,7 +43,7 @@ func TestAnEmbeddedFigureTakesCalls(t *testing.T) {
 	has(p, ".head h1", "indexed under image=redis:7.4")
 	press(p, `#values [data-token$="redis:7.4"]`)
 	has(p, ".head h1", "returns 2")
-	if now := Eval[float64](p, stage+".height"); now != height || height < 230 {
+	if now := Eval[float64](p, stage+".height"); now != height || height < 250 {
 		t.Errorf("the diagram was %v px high, and is now %v", height, now)
 	}
 	Eval[bool](p, `(document.querySelector("[data-act=call-leave]").focus(), true)`)

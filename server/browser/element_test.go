@@ -148,13 +148,42 @@ WebGL2RenderingContext.prototype.getSyncParameter = function (...a) { const v = 
 	if pym := "xPYMxchild-1xPYMxheightxPYMx" + strconv.Itoa(high); !Eval[bool](p, `reports.includes("`+pym+`")`) {
 		t.Errorf("pym.js does not hear %s", pym)
 	}
-	// A host that makes room is not told again.
-	Eval[bool](p, `(reports.length = 0, f.height = 200, f.width = 800, true)`)
-	p.Wait(`reports.some((m) => m.type === "resize" && m.height > ` + strconv.Itoa(high) + `)`)
-	Eval[bool](p, `(f.height = reports.find((m) => m.type === "resize").height, true)`)
-	p.Wait(inFrame(`((b) => b.width === 800 && Math.abs(b.width / b.height - 640 / 268) < .25)(document.querySelector("#stage").getBoundingClientRect())`))
-	p.Settle()
-	if n := Eval[int](p, `reports.filter((m) => m.type === "resize").length`); n != 1 {
-		t.Errorf("the host is told %d times, want once", n)
+	// A quiet figure grows by a quarter at most. A host that makes room for it is not told again.
+	Eval[bool](p, `(f.height = `+strconv.Itoa(high)+`, true)`)
+	p.Wait(inFrame(`innerHeight === ` + strconv.Itoa(high)))
+	grown := strconv.Itoa(Eval[int](p, inFrame(`document.querySelector("#stage").offsetHeight`)) * 5 / 4)
+	for _, width := range []string{"800", "900", "1157"} {
+		Eval[bool](p, `(reports.length = 0, f.height = 200, f.width = `+width+`, true)`)
+		p.Wait(`reports.some((m) => m.type === "resize" && m.height > ` + strconv.Itoa(high) + `)`)
+		Eval[bool](p, `(f.height = reports.find((m) => m.type === "resize").height, true)`)
+		p.Wait(inFrame(`((b) => b.width === ` + width + ` && b.height >= ` + grown + `)(document.querySelector("#stage").getBoundingClientRect())`))
+		p.Wait(inFrame(`document.querySelector(".app").getBoundingClientRect().bottom <= 1 + innerHeight`))
+		p.Settle()
+		if n := Eval[int](p, `reports.filter((m) => m.type === "resize").length`); n != 1 {
+			t.Errorf("at %s px the host is told %d times, want once", width, n)
+		}
+		Eval[bool](p, `(f.width = 640, true)`)
+		p.Wait(`reports.some((m) => m.type === "resize" && m.height === ` + strconv.Itoa(high) + `)`)
+	}
+}
+
+func TestAPresentedFrameKeepsItsProportions(t *testing.T) {
+	t.Parallel()
+	p := Open(t, host(Serve(t), "/#embed&s=dirty-and-processing&step=2&present=1", ""), Options{})
+	p.Wait(`f.contentWindow.informerscope?.settled !== undefined`)
+	Eval[bool](p, `(f.contentWindow.postMessage({protocol: "informerscope/1", type: "ping", id: 0}, "*"), true)`)
+	p.Wait(`reports.some((m) => m.type === "resize")`)
+	high := Eval[int](p, `reports.find((m) => m.type === "resize").height`)
+	// A host that makes room finds the picture as wide as the frame, and is not told again: at 1157 px the two heights
+	// differ by a pixel of the browser's rounding.
+	for _, width := range []string{"900", "1157"} {
+		Eval[bool](p, `(reports.length = 0, f.height = 200, f.width = `+width+`, true)`)
+		p.Wait(`reports.some((m) => m.type === "resize" && m.height > ` + strconv.Itoa(high) + `)`)
+		Eval[bool](p, `(f.height = reports.find((m) => m.type === "resize").height, true)`)
+		p.Wait(`(() => { const d = f.contentDocument, b = d.querySelector("#stage").getBoundingClientRect(), c = d.querySelector(".app").getBoundingClientRect(); return b.width > 800 && Math.abs(b.width / b.height - 640 / 268) < .15 && c.bottom <= 1 + f.clientHeight; })()`)
+		p.Settle()
+		if n := Eval[int](p, `reports.filter((m) => m.type === "resize").length`); n != 1 {
+			t.Errorf("%s px wide it is told %d times, want once", width, n)
+		}
 	}
 }
