@@ -11,3 +11,7 @@ hexo.extend.filter.register("before_post_render", (post) => {
   for (const path in out.files) files.set(path, { path, data: readFileSync(out.files[path]) });
 }, 1);
 hexo.extend.generator.register("informerscope", () => [...files.values()]);
+hexo.extend.filter.register("server_middleware", (app) => app.use(async (_request, _response, next) => {
+  while (hexo._isGenerating) await new Promise((wake) => setTimeout(wake, 50)); // a reload waits for the edited figure
+  next();
+}), 1);
