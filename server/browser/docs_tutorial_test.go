@@ -105,7 +105,7 @@ func (g tutorial) openThePost(name, figure, snippet string) {
 			g.T.Fatal(err)
 		}
 	}
-	post := Open(g.T, "file://"+dir+"/post.html", Options{Width: 800, Height: docsWindow.Height, ReducedMotion: true, Before: hearsPosition})
+	post := Open(g.T, "file://"+dir+"/post.html", Options{Width: 800, Height: 580, ReducedMotion: true, Before: hearsPosition})
 	post.Wait(`window.position?.includes(" 3 ")`)
 	docsPicture(post, g.lang, "post.webp")
 	// Step must be in the window without scrolling.
