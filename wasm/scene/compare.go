@@ -198,7 +198,8 @@ func (c *column) frames(r rect4, e Engine, keys []string) {
 	if e.Before == nil {
 		list[0].name, withStore = c.Msg("compare.now"), c.Msg("compare.now.store")
 	}
-	if c.small && fitted(r.w()/float64(len(e.Pops)+1)-4, 13, draw.Bold(withStore)) { // a small table has no title
+	room := r.w()/float64(len(e.Pops)+1) - 4
+	if c.small && draw.TextWidth(withStore, 13, true, false) <= room { // a small table has no title
 		list[0].name = withStore
 	}
 	for i, p := range e.Pops {
