@@ -19,7 +19,8 @@ func normalized(command string) string {
 func startsBody(text string) bool {
 	word, rest := firstWord(text)
 	isMarked := slices.Contains([]string{"==", "?", "!", "step"}, word) || strings.HasPrefix(word, "@")
-	if isMarked && rest != "" || startsDeclaration(text) || isStep(normalized(text)) {
+	isDirective := isMarked && rest != ""
+	if isDirective || startsDeclaration(text) || isStep(normalized(text)) {
 		return true
 	}
 	return isCall(state.LoneFIFO, text) || isCall(state.LoneIndexer, text)
@@ -35,7 +36,8 @@ const maxCommandWords = 4
 func resemblesStep(text string) bool {
 	text, _, _ = strings.Cut(text, " #")
 	words := strings.Fields(strings.NewReplacer("(", " ", ";", " ").Replace(ascii(text, nil)))
-	if len(words) == 0 || len(words) > maxCommandWords || len(words[0]) > MaxName || strings.Contains(words[0], ":") {
+	hasCommandLength := len(words) > 0 && len(words) <= maxCommandWords
+	if !hasCommandLength || len(words[0]) > MaxName || strings.Contains(words[0], ":") {
 		return false
 	}
 	isNear := func(verb string) bool { return suggest.Distance(strings.ToLower(words[0]), verb) <= 1 }
@@ -46,7 +48,8 @@ func resemblesStep(text string) bool {
 // are the lines after it.
 func (p *parser) endsHeader(below []string) bool {
 	word, _ := firstWord(p.text)
-	if !p.isShort() || word == "" || word == "#" || strings.Contains(word, ":") || startsScenario(p.text) {
+	belongsInHeader := word == "" || word == "#" || strings.Contains(word, ":")
+	if !p.isShort() || belongsInHeader || startsScenario(p.text) {
 		return false
 	}
 	isAboveStep := len(below) > 0 && startsBody(trimSpace(below[0])) && sim.Suggest(word, headerKeys) == ""
@@ -57,7 +60,8 @@ func (p *parser) endsHeader(below []string) bool {
 // all of its calls as methods, or the Indexer if both do. It returns "" if a workqueue has them too.
 func impliedStructure(lines []string) string {
 	hasHeader := func(key string) bool { return headerIn(lines, key) != nil }
-	if hasHeader("id") || hasHeader("engines") || slices.ContainsFunc(pipelineHeaders, hasHeader) || slices.ContainsFunc(lines, startsDeclaration) {
+	describesPipeline := hasHeader("engines") || slices.ContainsFunc(pipelineHeaders, hasHeader)
+	if hasHeader("id") || describesPipeline || slices.ContainsFunc(lines, startsDeclaration) {
 		return ""
 	}
 	canBeFIFO, canBeIndexer := !hasHeader("indexes"), !hasHeader("emit-replaced")

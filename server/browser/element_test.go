@@ -162,6 +162,9 @@ WebGL2RenderingContext.prototype.getSyncParameter = function (...a) { const v = 
 		if n := Eval[int](p, `reports.filter((m) => m.type === "resize").length`); n != 1 {
 			t.Errorf("at %s px the host is told %d times, want once", width, n)
 		}
+		if got := Eval[int](p, `f.clientHeight`); got > high*5/4 {
+			t.Errorf("at %s px the figure is %d px high, want at most %d", width, got, high*5/4)
+		}
 		Eval[bool](p, `(f.width = 640, true)`)
 		p.Wait(`reports.some((m) => m.type === "resize" && m.height === ` + strconv.Itoa(high) + `)`)
 	}

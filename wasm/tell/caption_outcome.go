@@ -16,7 +16,8 @@ import (
 
 // isFigure reports whether the moment is a whole step of a short scenario.
 func (m Moment) isFigure() bool {
-	return m.Run != nil && m.Run.Lesson.IsShort() && !m.Left && m.Part == 0 && m.Only == nil
+	isWholeStep := !m.Left && m.Part == 0 && m.Only == nil
+	return m.Run != nil && m.Run.Lesson.IsShort() && isWholeStep
 }
 
 // outcomeCaption returns a caption whose first sentence is bold.
