@@ -21,12 +21,6 @@ type Narrator struct{}
 // Sentence returns the sentence for the moment that a player shows. It is cheap enough for every frame.
 func (n *Narrator) Sentence(p *Player, lang string) Sentence { return Sentence{} }
 
-// Footer returns the clock and its pace, such as "0:12.431 · slowed down 30 times".
-func Footer(p *Player, lang string) string { return "" }
-
-// SpeedName returns the name of a speed in a menu.
-func SpeedName(s Speed, lang string) string { return "" }
-
 // Opening returns the controller of the first warning, or else the busiest. It returns 0 if there is none.
 func Opening(a *analysis.Analysis, findings []analysis.Finding) analysis.ControllerID { return 1 }
 

@@ -1,0 +1,64 @@
+package replay
+
+import (
+	"fmt"
+	"math"
+	"strconv"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Footer returns the clock and its pace, such as "0:12.431 · slowed down 30 times".
+func Footer(p *Player, lang string) string {
+	if !p.IsPlaying() {
+		return ClockText(p.Now())
+	}
+	return explain.Join(ClockText(p.Now()), p.Pace().words(lang))
+}
+
+func (p Pace) words(lang string) string {
+	var speed, sampled, behind string
+	switch {
+	case p.Skipped > 0:
+		speed = text.In(lang, "replay.skipped", "t", explain.Duration(int64(p.Skipped)))
+	case p.Slowdown <= 0:
+	case p.Slowdown >= 1.5:
+		speed = text.In(lang, "replay.slowed", "factor", explain.Count(int(math.Round(p.Slowdown))))
+	case p.Slowdown <= 1/1.5:
+		speed = text.In(lang, "replay.faster", "factor", explain.Count(int(math.Round(1/p.Slowdown))))
+	default:
+		speed = text.In(lang, "replay.realTime")
+	}
+	if p.Sampled {
+		sampled = text.In(lang, "replay.sampled")
+	}
+	if p.Behind >= time.Second {
+		behind = text.In(lang, "replay.behind", "t", explain.Duration(int64(p.Behind.Round(time.Second))))
+	}
+	return explain.Join(speed, sampled, behind)
+}
+
+// ClockText formats a recorded time, as in "0:12.431" or "1:02:03.000".
+func ClockText(at time.Duration) string {
+	ms := max(0, at.Milliseconds())
+	s := ms / 1000
+	if at >= time.Hour {
+		return fmt.Sprintf("%d:%02d:%02d.%03d", s/3600, s/60%60, s%60, ms%1000)
+	}
+	return fmt.Sprintf("%d:%02d.%03d", s/60, s%60, ms%1000)
+}
+
+// SpeedName returns the name of a speed in a menu, such as "Speed: auto".
+func SpeedName(s Speed, lang string) string {
+	if s == Auto {
+		return text.In(lang, "replay.speed.auto")
+	}
+	return text.In(lang, "replay.speed.fixed", "factor", strconv.FormatFloat(float64(s), 'f', -1, 64))
+}
+
+// SelectionText returns the label of a selected stretch, such as "selected: 6 s".
+func SelectionText(length time.Duration, lang string) string {
+	return text.In(lang, "replay.selected", "t", explain.Duration(int64(length)))
+}
