@@ -130,6 +130,7 @@ func Ref(rec *trace.Recorder, o *Object) trace.ID {
 		return o.traced.id
 	}
 	id := rec.AddObject(o.Traced())
+	rec.SetOwner(id, trace.Owner{Kind: o.OwnerKind, Name: o.Owner})
 	o.traced.of, o.traced.rec, o.traced.id = o, rec, id
 	return id
 }

@@ -168,6 +168,7 @@ func (j *projector) object(id trace.ID) trace.ID {
 	copied, ok := j.objects[id]
 	if !ok && id != 0 {
 		copied = j.to.AddObject(j.from.Object(id))
+		j.to.SetOwner(copied, j.from.Owner(id))
 		j.objects[id] = copied
 	}
 	return copied

@@ -91,6 +91,7 @@ func (r *Recorder) Forget(seq uint64, live *Live) {
 	})
 	r.objects.sweep(live.objects, nil)
 	r.diffs.sweep(diffs, nil)
+	r.objectOwners.sweep(live.objects, nil)
 	if r.metas.len() > 0 {
 		r.metas.sweep(live.objects, nil)
 	}

@@ -49,6 +49,9 @@ type entry struct {
 	Node string     `json:"node,omitempty"`
 	Body string     `json:"body,omitempty"`
 
+	Owner     string `json:"owner,omitempty"` // of an object
+	OwnerKind string `json:"ownerKind,omitempty"`
+
 	Component int64    `json:"component,omitempty"`
 	Frames    []Frame  `json:"frames,omitempty"`
 	Excerpt   *Excerpt `json:"excerpt,omitempty"`

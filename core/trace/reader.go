@@ -176,7 +176,9 @@ func (d *reader) take(x entry) error {
 			d.texts.set(x.ID, d.r.Intern(x.Text))
 		}
 	case "object":
-		d.objects.set(x.ID, d.r.AddObject(Object{Key: x.Name, UID: x.UID, RV: x.RV, Node: x.Node, Body: d.body(x.Body)}))
+		object := d.r.AddObject(Object{Key: x.Name, UID: x.UID, RV: x.RV, Node: x.Node, Body: d.body(x.Body)})
+		d.r.SetOwner(object, Owner{x.OwnerKind, x.Owner})
+		d.objects.set(x.ID, object)
 	case "part":
 		if len(d.r.parts) > maxParts {
 			return fmt.Errorf("more than %d parts", maxParts)

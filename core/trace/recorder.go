@@ -32,6 +32,8 @@ type Recorder struct {
 	parts   []Part
 	actors  []string
 
+	objectOwners shelf[Owner] // by object
+
 	floor     uint64 // events before it were forgotten
 	arenaBase int64  // offset of arena[0]
 

@@ -91,6 +91,8 @@ func (w *rewriter) object(id ID) ID {
 	}
 	o := w.from.Object(id)
 	copied := w.to.AddObject(Object{w.str("key", o.Key), w.str("uid", o.UID), w.str("rv", o.RV), w.str("node", o.Node), w.str("body", o.Body)})
+	owner := w.from.Owner(id)
+	w.to.SetOwner(copied, Owner{w.str("kind", owner.Kind), w.str("owner", owner.Name)})
 	if m := w.from.Meta(id); m != (Meta{}) {
 		m.OwnerKind, m.OwnerName, m.OwnerUID = w.text("kind", m.OwnerKind), w.text("owner", m.OwnerName), w.text("uid", m.OwnerUID)
 		m.Finalizers, m.Status = w.text("finalizers", m.Finalizers), w.text("status", m.Status)

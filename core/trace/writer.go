@@ -156,7 +156,8 @@ func (w *Writer) object(id ID) {
 	}
 	o, m := w.r.Object(id), w.r.Meta(id)
 	if w.version == Version {
-		w.put(entry{Def: "object", ID: int64(id), Name: o.Key, UID: o.UID, RV: o.RV, Node: o.Node, Body: o.Body})
+		owner := w.r.Owner(id)
+		w.put(entry{Def: "object", ID: int64(id), Name: o.Key, UID: o.UID, RV: o.RV, Node: o.Node, Body: o.Body, Owner: owner.Name, OwnerKind: owner.Kind})
 		return
 	}
 	w.text(m.OwnerKind)

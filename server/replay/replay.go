@@ -19,6 +19,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/live/owners"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
 )
@@ -30,6 +31,9 @@ type Cluster struct {
 	length   time.Duration
 	loaded   time.Time
 	notices  []string
+
+	watched    chan struct{}
+	firstWatch sync.Once
 
 	mu      sync.Mutex
 	played  int           // changes that have happened
@@ -60,8 +64,8 @@ func Load(from io.Reader) (*Cluster, error) {
 	if len(rec.Components()) > 1 {
 		return nil, errors.New("the trace records a controller, not the objects of one resource: view it with informerscope open")
 	}
-	c := &Cluster{changed: make(chan struct{}), objects: map[string]*hub.Object{}, resource: gate.BuiltIn[0], loaded: time.Now().UTC()}
-	r := reader{c: c, rec: rec, now: map[string]*hub.Object{}}
+	c := &Cluster{watched: make(chan struct{}), changed: make(chan struct{}), objects: map[string]*hub.Object{}, resource: gate.BuiltIn[0], loaded: time.Now().UTC()}
+	r := reader{c: c, rec: rec, owners: owners.Of(rec), now: map[string]*hub.Object{}}
 	for _, e := range rec.Since(rec.Oldest()) {
 		if err := r.take(e); err != nil {
 			return nil, fmt.Errorf("event %d: %w", e.Seq, err)
@@ -93,7 +97,8 @@ type reader struct {
 	now map[string]*hub.Object
 	rv  uint64
 
-	typed bool // an object has stated its kind
+	owners map[string]trace.Owner // by key
+	typed  bool                   // an object has stated its kind
 }
 
 func (r *reader) take(e trace.Event) error {
@@ -182,7 +187,15 @@ func (r *reader) object(key string, id trace.ID) (*hub.Object, error) {
 		}
 		return hub.ParseObject([]byte(t.Body))
 	}
-	bare := map[string]any{"metadata": map[string]any{"name": name, "namespace": namespace, "uid": t.UID, "resourceVersion": t.RV}}
+	metadata := map[string]any{"name": name, "namespace": namespace, "uid": t.UID, "resourceVersion": t.RV}
+	owner := r.rec.Owner(id)
+	if indexed := r.owners[key]; indexed.Kind == "" { // an older trace has only its index
+		owner = indexed
+	}
+	if owner.Name != "" {
+		metadata["ownerReferences"] = []any{map[string]any{"kind": owner.Kind, "name": owner.Name}}
+	}
+	bare := map[string]any{"metadata": metadata}
 	if t.Node != "" {
 		bare["spec"] = map[string]any{"nodeName": t.Node}
 	}
@@ -240,6 +253,9 @@ func (c *Cluster) Advance(now time.Duration) {
 	c.changed = make(chan struct{})
 }
 
+// Watched returns a channel that is closed at the first watch.
+func (c *Cluster) Watched() <-chan struct{} { return c.watched }
+
 // Run plays the trace, so many times as fast as it was, until it is over or ctx ends.
 func (c *Cluster) Run(ctx context.Context, speed float64) {
 	began := time.Now()
@@ -296,6 +312,7 @@ func (c *Cluster) Watch(_ context.Context, of hub.Collection, rv string) (hub.Wa
 	if err != nil {
 		return nil, gate.ErrBadRequest
 	}
+	c.firstWatch.Do(func() { close(c.watched) })
 	next := sort.Search(len(c.changes), func(i int) bool { return c.changes[i].rv > from })
 	return &watch{c: c, namespace: of.Namespace, next: next}, nil
 }

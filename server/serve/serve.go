@@ -308,7 +308,15 @@ func (f flags) replayed(log *slog.Logger) (hub.Upstream, func(context.Context), 
 	for _, notice := range c.Notices() {
 		log.Warn(notice)
 	}
+	c.Advance(0)
+	log.Info("the replay waits for its first client: open the Live view to start it")
 	return c, func(ctx context.Context) {
+		select {
+		case <-c.Watched():
+		case <-ctx.Done():
+			return
+		}
+		log.Info("replay started")
 		c.Run(ctx, f.speed)
 		log.Info("replay finished; serving the final state", "length", c.Length().Round(time.Second))
 	}, nil

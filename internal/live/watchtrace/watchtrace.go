@@ -46,8 +46,11 @@ func Settle(w *sim.World) {
 // Object decodes an API object of any kind. Its Body is empty if raw is longer than MaxBody.
 func Object(raw []byte) (*cluster.Object, error) {
 	var o struct {
-		Metadata struct{ Name, Namespace, UID, ResourceVersion string }
-		Spec     struct{ NodeName string }
+		Metadata struct {
+			Name, Namespace, UID, ResourceVersion string
+			OwnerReferences                       []struct{ Kind, Name string }
+		}
+		Spec struct{ NodeName string }
 	}
 	// A custom resource can give spec and spec.nodeName any type. Unmarshal skips such fields.
 	if err := json.Unmarshal(raw, &o); err != nil && !errors.As(err, new(*json.UnmarshalTypeError)) {
@@ -60,5 +63,9 @@ func Object(raw []byte) (*cluster.Object, error) {
 	if len(raw) > MaxBody {
 		raw = nil
 	}
-	return &cluster.Object{Namespace: m.Namespace, Name: m.Name, UID: m.UID, RV: m.ResourceVersion, Node: o.Spec.NodeName, Body: string(raw)}, nil
+	decoded := &cluster.Object{Namespace: m.Namespace, Name: m.Name, UID: m.UID, RV: m.ResourceVersion, Node: o.Spec.NodeName, Body: string(raw)}
+	if owners := m.OwnerReferences; len(owners) > 0 {
+		decoded.OwnerKind, decoded.Owner = owners[0].Kind, owners[0].Name
+	}
+	return decoded, nil
 }
