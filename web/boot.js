@@ -301,6 +301,13 @@
 
   // So does what makes films, when one is asked for.
   times.film = async (job) => {
+    const type = { svg: "image/svg+xml", html: "text/html" }[job.kind];
+    while (type) { // The program writes these itself. Its last drawing is the file.
+      await new Promise((done) => setTimeout(done));
+      const drawing = !job.stopped && await job.next();
+      if (!drawing || job.stopped) return null;
+      if (drawing.svg) return new Blob([drawing.svg], { type });
+    }
     const { film } = await script("film.js").catch(() => { throw new Error("missing"); });
     return film(job);
   };

@@ -13,14 +13,27 @@ export async function film(job) {
   canvas.height = writer.height ?? Math.round(job.height);
   const ctx = canvas.getContext("2d", { willReadFrequently: true, alpha: false });
   try {
-    for (let drawing; !job.stopped && (drawing = job.next()); ) {
-      await draw(ctx, drawing.svg);
+    const style = "<style>" + await fonts();
+    for (let drawing; !job.stopped && (drawing = await job.next()); ) {
+      await draw(ctx, drawing.svg.replace("<style>", style));
       await writer.add(ctx, drawing.ms);
     }
     return job.stopped ? null : await writer.end();
   } finally {
     writer.close?.();
   }
+}
+
+/** Returns the page's fonts as CSS, because an image cannot load them. It omits a font that does not arrive. */
+async function fonts() {
+  const rule = async (/** @type {string} */ family, /** @type {number} */ weight) => {
+    const response = await fetch(new URL(`../fonts/${family.toLowerCase().replaceAll(" ", "-")}-latin-${weight}-normal.woff2`, import.meta.url));
+    if (!response.ok) return "";
+    const data = btoa(Array.from(new Uint8Array(await response.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(""));
+    return `@font-face{font-family:"${family}";font-weight:${weight};src:url(data:font/woff2;base64,${data})}`;
+  };
+  const rules = ["Source Sans 3", "Source Code Pro"].flatMap((family) => [400, 700].map((weight) => rule(family, weight).catch(() => "")));
+  return (await Promise.all(rules)).join("");
 }
 
 async function draw(ctx, svg) {

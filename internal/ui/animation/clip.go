@@ -21,6 +21,7 @@ const (
 // Clip is a stretch of a graph in continuous time. Unlike an Animation, it is made from frames, not from moves.
 type Clip struct {
 	Ms      int
+	StillMs int // the frame to show if nothing plays
 	Looks   []Look
 	Sprites []*Sprite // in painting order
 }
@@ -34,6 +35,26 @@ type Sprite struct {
 	Look      int
 	EndMs     int
 	Keyframes []Keyframe
+}
+
+// Numbers returns the sprite as web/clip.js reads it. Times count from its start, so that equal trips compress well.
+func (s *Sprite) Numbers() []float64 {
+	start := s.Keyframes[0].Ms
+	numbers := []float64{float64(s.Look), float64(start), float64(s.EndMs - start)}
+	for _, k := range s.Keyframes {
+		numbers = append(numbers, float64(k.Ms-start), k.X, k.Y, k.Extent)
+	}
+	return numbers
+}
+
+// at returns the values at a time at which the sprite is shown.
+func (s *Sprite) at(ms int) Keyframe {
+	for i, next := range s.Keyframes[1:] {
+		if ms < next.Ms {
+			return s.Keyframes[i].towards(next, ms)
+		}
+	}
+	return s.Keyframes[len(s.Keyframes)-1]
 }
 
 // Keyframe is the offset of a sprite at a time.
@@ -62,8 +83,7 @@ func (l Look) withoutExtent() (Look, float64) {
 
 // Sample returns a clip of some length. It calls frame with increasing times, from 0 to ms inclusive.
 func Sample(ms int, frame func(ms int) diagram.Frame) *Clip {
-	s := sampler{clip: &Clip{Ms: ms}, looks: map[string]int{}}
-	s.order.PushFront(nil)
+	s := NewSampler()
 	var previous diagram.Frame
 	var resting []draw.Shape
 	for at := 0; at <= ms; at += SampleMs {
@@ -74,20 +94,59 @@ func Sample(ms int, frame func(ms int) diagram.Frame) *Clip {
 		previous = f
 		s.add(at, append([]diagram.Passing{{Shapes: resting}}, f.Passing...))
 	}
+	return s.Clip(ms)
+}
+
+// Sampler joins the parts of consecutive frames into sprites. Sample makes one sprite of the whole resting layer,
+// which is the quickest to paint. Add keeps each resting shape once, which suits a layer that changes often.
+type Sampler struct {
+	clip  *Clip
+	looks map[string]int // by appendLook
+	order list.List      // an empty element, and then each *Sprite
+	last  []sampled      // the parts of the last frame
+
+	previous diagram.Frame
+	scenery  Animation
+	resting  []*layer // of the previous frame
+}
+
+// NewSampler returns a sampler without frames.
+func NewSampler() *Sampler {
+	s := &Sampler{clip: &Clip{}, looks: map[string]int{}}
+	s.order.PushFront(nil)
+	return s
+}
+
+// Add appends a frame. The times must be SampleMs apart, and start at 0.
+func (s *Sampler) Add(ms int, f diagram.Frame) {
+	if !f.RestsLike(s.previous) {
+		s.resting = s.scenery.resting.place(f.Resting(), nil)
+	}
+	s.previous = f
+	s.scenery.show(s.resting, ms, ms+SampleMs)
+	s.add(ms, f.Passing)
+}
+
+// Clip returns the frames as a clip of some length. Call it once.
+func (s *Sampler) Clip(ms int) *Clip {
+	s.clip.Ms = ms
+	for layers := s.scenery.resting.layers; len(layers) > 0; {
+		visible := layers[0].visible
+		var together Look
+		for ; len(layers) > 0 && slices.Equal(layers[0].visible, visible); layers = layers[1:] {
+			together = append(together, layers[0].shape)
+		}
+		look, extent := s.intern(together)
+		for interval := range slices.Chunk(visible, 2) {
+			s.clip.Sprites = append(s.clip.Sprites, &Sprite{look, interval[1], []Keyframe{{Ms: interval[0], Extent: extent}}})
+		}
+	}
 	for e := s.order.Front().Next(); e != nil; e = e.Next() {
 		sprite := e.Value.(*Sprite)
 		sprite.Keyframes = simplified(sprite.Keyframes)
 		s.clip.Sprites = append(s.clip.Sprites, sprite)
 	}
 	return s.clip
-}
-
-// sampler joins the parts of consecutive frames into sprites.
-type sampler struct {
-	clip  *Clip
-	looks map[string]int // by appendLook
-	order list.List      // an empty element, and then each *Sprite
-	last  []sampled      // the parts of the last frame
 }
 
 type sampled struct {
@@ -98,7 +157,7 @@ type sampled struct {
 }
 
 // add continues a sprite if it has the same ID, look and painting order as in the last frame, and has not jumped.
-func (s *sampler) add(ms int, parts []diagram.Passing) {
+func (s *Sampler) add(ms int, parts []diagram.Passing) {
 	const longestMove = 60 // px between two samples
 	below, above := s.order.Front(), s.last
 	s.last = make([]sampled, 0, len(parts))
@@ -129,7 +188,7 @@ func (s *sampler) add(ms int, parts []diagram.Passing) {
 
 func isSameSlice(a, b []draw.Shape) bool { return len(a) == len(b) && &a[0] == &b[0] }
 
-func (s *sampler) intern(look Look) (index int, extent float64) {
+func (s *Sampler) intern(look Look) (index int, extent float64) {
 	look, extent = look.withoutExtent()
 	var key []byte
 	for i := range look {

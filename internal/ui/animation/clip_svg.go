@@ -35,25 +35,24 @@ func (l Look) Elements(o still.Options) []still.Node {
 	return elements
 }
 
-// SVG returns a document that plays the clip in a loop without scripts, also as an image. It shows the first frame
+// SVG returns a document that plays the clip in a loop without scripts, also as an image. It shows the frame at StillMs
 // under reduced motion and in viewers without SMIL.
 func (c *Clip) SVG(o still.Options) string {
 	format := smil{clock: o.Prefix + "t"}
 	defs := still.Node{Name: "defs"}
 	for i, look := range c.Looks {
 		if name, _ := look.ExtentAttribute(); name == "" {
-			defs.Children = append(defs.Children, look.group(lookID(i, o), o.Theme))
+			defs.Children = append(defs.Children, look.Group(lookID(i, o), o.Theme))
 		}
 	}
 	playing, first := still.Node{Name: "g"}, still.Node{Name: "g"}
 	set(&playing, "class", "i-off")
 	for _, s := range c.Sprites {
-		element := c.element(s, o)
-		if s.Keyframes[0].Ms == 0 {
-			first.Children = append(first.Children, element)
+		if s.Keyframes[0].Ms <= c.StillMs && c.StillMs < s.EndMs {
+			first.Children = append(first.Children, c.element(s, s.at(c.StillMs), o))
 		}
 		if s.Keyframes[0].Ms < c.Ms {
-			playing.Children = append(playing.Children, c.animated(element, s, format))
+			playing.Children = append(playing.Children, c.animated(c.element(s, s.Keyframes[0], o), s, format))
 		}
 	}
 	format.Toggle(&first, true, []int{0, c.Ms})
@@ -64,8 +63,8 @@ func (c *Clip) SVG(o still.Options) string {
 
 func lookID(index int, o still.Options) string { return o.Prefix + "l" + strconv.Itoa(index) }
 
-// group returns the look as one element.
-func (l Look) group(id, theme string) still.Node {
+// Group returns the look as one element. Its texts keep their width in any font.
+func (l Look) Group(id, theme string) still.Node {
 	group := still.Node{Name: "g"}
 	set(&group, "id", id)
 	for i := range l {
@@ -81,9 +80,9 @@ func (l Look) group(id, theme string) still.Node {
 
 func (k Keyframe) offset() string { return number(k.X) + " " + number(k.Y) }
 
-// element returns a sprite at its first keyframe.
-func (c *Clip) element(s *Sprite, o still.Options) still.Node {
-	look, start := c.Looks[s.Look], s.Keyframes[0]
+// element returns a sprite at a keyframe.
+func (c *Clip) element(s *Sprite, start Keyframe, o still.Options) still.Node {
+	look := c.Looks[s.Look]
 	element := still.Node{Name: "use"}
 	if name, suffix := look.ExtentAttribute(); name == "" {
 		set(&element, "href", "#"+lookID(s.Look, o))

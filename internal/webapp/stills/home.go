@@ -117,7 +117,7 @@ func recordHome(env home.Env, motion running.Motion, ms int) homePreview {
 		v.Looks = append(v.Looks, encodeLook(look, "boot"+strconv.Itoa(i)))
 	}
 	for _, sprite := range clip.Sprites {
-		v.Sprites = append(v.Sprites, encodeSprite(sprite))
+		v.Sprites = append(v.Sprites, sprite.Numbers())
 	}
 	return v
 }
@@ -153,16 +153,6 @@ func encodeLook(look animation.Look, prefix string) homeLook {
 		encoded.Contrast = contrast
 	}
 	return encoded
-}
-
-// encodeSprite counts times from the sprite's start, so that equal trips compress well.
-func encodeSprite(s *animation.Sprite) []float64 {
-	start := s.Keyframes[0].Ms
-	numbers := []float64{float64(s.Look), float64(start), float64(s.EndMs - start)}
-	for _, k := range s.Keyframes {
-		numbers = append(numbers, float64(k.Ms-start), k.X, k.Y, k.Extent)
-	}
-	return numbers
 }
 
 // palettes returns the CSS variables of each theme.

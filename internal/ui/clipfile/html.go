@@ -1,0 +1,96 @@
+package clipfile
+
+import (
+	_ "embed"
+	"encoding/json"
+	"html"
+	"strconv"
+
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// The scripts are in the program, because an HTML report cannot fetch them. A package can embed only its own files.
+//
+//go:generate cp ../../../web/clip.js clip.js
+var (
+	//go:embed clip.js
+	spriteScript string
+	//go:embed player.js
+	playerScript string
+	//go:embed player.css
+	playerStyle string
+)
+
+// policy lets the file make no request.
+const policy = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'"
+
+type object = map[string]any
+
+// html returns the sampled takes as one file. player.js describes its data.
+func (j *Job) html(ms int) string {
+	var layouts, sentences []object
+	for _, t := range j.takes {
+		layouts = append(layouts, t.encode(ms))
+	}
+	for _, m := range j.takes[0].said {
+		sentences = append(sentences, object{"ms": m.ms, "text": m.says})
+	}
+	// These values always encode, and the result has no "<".
+	data, _ := json.Marshal(object{"ms": ms, "stillMs": j.takes[0].still.ms, "layouts": layouts, "sentences": sentences})
+	say := func(key string) string { return html.EscapeString(text.In(j.options.Lang, key)) }
+	title := html.EscapeString(j.title)
+	return `<!doctype html>
+<html lang="` + say("standalone.lang") + `">
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="` + policy + `">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="generator" content="Informerscope">
+<link rel="icon" href="data:,">
+<title>` + title + `</title>
+<style>` + colours(j.options.Theme) + "body{font-family:" + still.Sans + "}\n" + playerStyle + `</style>
+<main>
+<h1>` + title + `</h1>
+<noscript>` + say("clip.noscript") + `</noscript>
+<div id="stage" role="img" aria-label="` + title + `"></div>
+<div id="controls">
+<button id="play" data-play="` + say("clip.play") + `" data-pause="` + say("clip.pause") + `">` + say("clip.play") + `</button>
+<input id="position" type="range" step="any" max="` + strconv.Itoa(ms) + `" aria-label="` + say("clip.position") + `">
+</div>
+</main>
+<script id="data" type="application/json">` + string(data) + `</script>
+<script>
+` + playerScript + spriteScript + "</script>\n</html>\n"
+}
+
+// encode returns the take as a Clip of clip.js.
+func (t *take) encode(ms int) object {
+	clip := t.sampled(ms)
+	looks, sprites := make([]object, len(clip.Looks)), make([][]float64, len(clip.Sprites))
+	for i, look := range clip.Looks {
+		group := look.Group("l"+strconv.Itoa(i), t.Theme)
+		group.Attrs = nil // several sprites can show the look at once
+		looks[i] = object{"svg": json.RawMessage(dom.Drawing(&group).AppendJSON(nil))}
+		if name, suffix := look.ExtentAttribute(); name != "" {
+			looks[i]["extent"], looks[i]["suffix"] = name, suffix
+		}
+	}
+	for i, sprite := range clip.Sprites {
+		sprites[i] = sprite.Numbers()
+	}
+	w, h := t.extent()
+	return object{"width": w, "height": h, "looks": looks, "sprites": sprites}
+}
+
+func colours(theme string) string {
+	dark := ":root{color-scheme:dark;" + still.Vars(draw.Dark()) + "}"
+	switch theme {
+	case "dark":
+		return dark
+	case "auto":
+		return colours("light") + "@media (prefers-color-scheme:dark){" + dark + "}"
+	}
+	return ":root{" + still.Vars(still.Palette(theme)) + "}"
+}
