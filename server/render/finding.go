@@ -1,7 +1,7 @@
 package render
 
 import (
-	"slices"
+	"cmp"
 	"strconv"
 
 	"github.com/spf13/cobra"
@@ -20,31 +20,23 @@ type findingFlags struct {
 
 func (f *findingFlags) add(cmd *cobra.Command) {
 	cmd.Flags().IntVar(&f.number, "finding", 0, "draw the finding of a recording or a watch with this `number`, as analyze numbers them")
-	cmd.Flags().StringVar(&f.process, "process", "", "with --finding, use only the process with this folder `name`, program or pid")
+	cmd.Flags().StringVar(&f.process, "process", "", "with --finding or --clip, use only the process with this folder `name`, program or pid")
 	cmd.Flags().StringVar(&f.source, "source", "", "with --finding, read source lines from this `directory` (default: the current Go module, or none for HTML)")
 	analyze.CompleteSelector(cmd)
 }
 
 // checkFinding rejects the flags that do not go with --finding, or that need it.
 func (f *flags) checkFinding() error {
-	for _, name := range []string{"process", "source"} {
-		if f.given(name) && !f.given("finding") {
-			return cli.Usagef("--%s needs --finding", name)
-		}
-	}
 	if f.anonymise && f.given("source") {
 		return cli.Usagef("--source cannot be used with --anonymise, because source code cannot be anonymised")
 	}
 	if !f.given("finding") {
-		return nil
+		return cmp.Or(f.reject("needs --finding or --clip", "process"), f.reject("needs --finding", "source"))
 	}
-	for _, name := range []string{"step", "all", "sheet", "animate", "layout", "view", "informer", "controller", "key", "engine", "queue", "columns", "code", "func", "line"} {
+	for _, name := range []string{"step", "all", "sheet", "layout", "view", "informer", "controller", "key", "engine", "queue", "columns", "code", "func", "line"} {
 		if f.given(name) {
 			return cli.Usagef("--%s cannot be used with --finding", name)
 		}
-	}
-	if slices.Contains(moving, f.format) {
-		return cli.Usagef("--finding draws a still image: use -o with a .svg or .png file, or with an .html file to step through it")
 	}
 	return f.reject("cannot be used with --finding", "from", "to")
 }

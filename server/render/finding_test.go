@@ -24,7 +24,7 @@ func TestRenderDrawsAFinding(t *testing.T) {
 	if _, png, _ := render("--finding 2 --format png --scale 0.5"); !strings.HasPrefix(png, "\x89PNG") {
 		t.Errorf("got %.20q, want a PNG", png)
 	}
-	for args, want := range map[string]string{"--finding 99": "1. [", "--finding 0": "numbered from 1", "--finding 1 --sheet": "cannot be used", "--source .": "needs --finding", "--finding 1 --format gif": "still image"} {
+	for args, want := range map[string]string{"--finding 99": "1. [", "--finding 0": "numbered from 1", "--finding 1 --sheet": "cannot be used", "--source .": "needs --finding", "--finding 1 --animate --format png": "is an animation"} {
 		if code, _, stderr := render(args); code != 2 || !strings.Contains(stderr, want) {
 			t.Errorf("%s: got %d %s, want %q", args, code, stderr, want)
 		}

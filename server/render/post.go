@@ -83,7 +83,7 @@ func (f *flags) isPost(name string) bool {
 	switch {
 	case post.IsMarkdown(name) && post.IsMarkdown(f.out):
 		return true
-	case isOneFigure, f.all, f.given("finding"):
+	case isOneFigure, f.all, f.given("finding"), f.given("clip"):
 		return false
 	case isFile(name):
 		p := posts.ReadPost(name)
@@ -114,7 +114,7 @@ func (f *flags) checkPosts() error {
 	case f.out == "":
 		err = cli.Usagef("-o is required: name a file for the copy of a post, such as out/post.md, or a folder")
 	}
-	return cmp.Or(err, f.reject("does not apply to posts", "all", "swaps", "finding", "process", "source"))
+	return cmp.Or(err, f.reject("does not apply to posts", "all", "swaps", "finding", "process", "source", "clip", "speed", "narrate"))
 }
 
 func (f *flags) renderPosts(cmd *cobra.Command, args []string) error {

@@ -77,6 +77,7 @@ type flags struct {
 	base    string
 	loop    loop.Selection
 	finding findingFlags
+	clip    clipFlags
 	post    postFlags
 	code    codeflags.Flags
 
@@ -101,6 +102,11 @@ func (f *flags) command() *cobra.Command {
 or YAML output of kubectl get. With --finding, it draws a finding of a recording.
 The name start is "Start here", and sample is the web app's sample recording.
 
+--clip plays a stretch of a recording, a trace or kubectl output in the running graph, as a
+.gif, .svg, .webm or .html file of up to a minute. It shows the controller of the first warning,
+or else the busiest, in the wide layout. For a .gif or .webm file, or with --animate, --finding
+chooses the controller and the stretch.
+
 For a Markdown post or a folder of posts, render draws each informerscope code block, and
 writes a copy that shows the figures. They are interactive, unless --format is svg, png or gif.
 Other flags set the defaults of the blocks' options.
@@ -123,7 +129,7 @@ step that runs that function or line. An .html file has the source unless you se
 An image of a control loop shows the scenario's own Reconcile, unless you set --func or --line.
 
 --engine classic,atomic or --queue client-go,priority draws a comparison.
-A GIF or an animated SVG has the layout for phones, unless you set --layout, --width or --code.
+A GIF or an animated SVG of steps has the layout for phones, unless you set --layout, --width or --code.
 
 SVG output keeps text as text. Other formats use the built-in fonts, and fall back to system
 fonts for scripts such as Chinese. If no font has a character, render draws a box and prints
@@ -139,6 +145,8 @@ a warning; use --font to add a font.`,
   informerscope render dirty-and-processing --from 2 --to 6 -o dirty.gif
   informerscope render first-light --sheet --lang zh --theme dark -o first-light.png
   informerscope render rec --finding 1 -o finding.svg
+  informerscope render rec --clip 2s..8s -o loop.gif
+  informerscope render sample --finding 1 --animate -o loop.svg
   informerscope render mine.iq -o - | rsvg-convert > mine.png`,
 		Args:              f.post.checkArgs,
 		ValidArgsFunction: cli.CompleteLessons,
@@ -167,10 +175,10 @@ a warning; use --font to add a font.`,
 	set.StringVar(&f.format, "format", "", strings.Join(formats, ", ")+" (default: from the file extension, otherwise svg)")
 	set.StringVar(&f.theme, "theme", "light", "light, dark, hc (high contrast) or auto (SVG and HTML: follows the viewer's system theme)")
 	set.StringVar(&f.lang, "lang", "en", "`language`: "+strings.Join(text.Langs(), ", "))
-	set.StringVar(&f.layout, "layout", "", strings.Join(film.Layouts, ", ")+" (default: phone for a GIF or an animated SVG; embed with --sheet, --code or a comparison; otherwise wide)")
+	set.StringVar(&f.layout, "layout", "", strings.Join(film.Layouts, ", ")+" (default: phone for a GIF or an animated SVG of steps; embed with --sheet, --code or a comparison; otherwise wide)")
 	set.StringVar(&f.view, "view", "", strings.Join(film.Views, ", ")+" (default: the lesson's view)")
-	set.StringVar(&f.loop.Informer, "informer", "", "in a control loop, draw the pipeline of the informer for this `kind`")
-	set.StringVar(&f.loop.Controller, "controller", "", "in a control loop, the `name` of the controller to show (default: the active one)")
+	set.StringVar(&f.loop.Informer, "informer", "", "in a control loop or a clip, draw the pipeline of the informer for this `kind`")
+	set.StringVar(&f.loop.Controller, "controller", "", "in a control loop or a clip, the `name` of the controller to show (default: the active one)")
 	set.StringVar(&f.loop.Key, "key", "", "in a control loop, the `key` whose cause is numbered (default: the active one)")
 	set.StringVar(&f.engine, "engine", "", "`engine` to run on; several, as in classic,atomic, are drawn side by side (default: the lesson's newest engine)")
 	set.StringVar(&f.queue, "queue", "", cli.QueueHelp)
@@ -178,6 +186,7 @@ a warning; use --font to add a font.`,
 	set.IntVar(&f.columns, "columns", 0, "panels per row of a contact sheet (default: depends on the layout)")
 	set.StringArrayVar(&f.fonts, "font", nil, "fallback font `file` for characters missing from the built-in fonts; can be repeated")
 	f.post.add(cmd)
+	f.clip.add(cmd)
 	f.finding.add(cmd)
 	reportflags.Anonymise(cmd, &f.anonymise)
 	cli.CompleteFlags(cmd)
@@ -228,7 +237,10 @@ func (f *flags) check() error {
 			return cli.Usagef("--%s %q: expected %s%s", row.flag, row.value, strings.Join(row.list, ", "), sim.Suggest(row.value, row.list))
 		}
 	}
-	if err := cmp.Or(f.checkAnimate(), f.checkHTML()); err != nil || f.format == htmlFormat {
+	if f.isClip() {
+		return f.checkClip()
+	}
+	if err := cmp.Or(f.reject("applies only to a clip, as in --clip 2s..8s", "speed", "narrate"), f.checkAnimate(), f.checkHTML()); err != nil || f.format == htmlFormat {
 		return err
 	}
 	moves := f.isAnimation()
@@ -268,7 +280,13 @@ func (f *flags) folder() bool {
 }
 
 func (f *flags) render(cmd *cobra.Command, name string) error {
-	if err := cmp.Or(f.check(), f.checkFinding(), f.checkCode(cmd)); err != nil {
+	if err := f.check(); err != nil {
+		return err
+	}
+	if f.isClip() {
+		return f.renderClip(cmd, name)
+	}
+	if err := cmp.Or(f.checkFinding(), f.checkCode(cmd)); err != nil {
 		return err
 	}
 	if f.playsInPost() {
@@ -301,6 +319,7 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 	if flag, value, known := f.loop.Unknown(shown.Run.Recorder); flag != "" {
 		return cli.Usagef("--%s %q: expected %s%s", flag, value, cmp.Or(text.Visible(strings.Join(known, ", ")), "none"), sim.Suggest(value, known))
 	}
+	f.suggestClip(cmd, shown)
 	look := f.look(cmd, shown)
 	if f.format == htmlFormat {
 		return f.renderHTML(cmd, name, shown, look)

@@ -1,0 +1,163 @@
+package analyze
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/anonymise"
+	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/diagram/replay"
+	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/server/cli"
+)
+
+// Replay is a controller that is ready to play.
+type Replay struct {
+	*replay.Player
+	From, To    time.Duration // the stretch of the finding, if one was selected
+	IsSimulated bool          // the workers are not those of a real program
+}
+
+// choice is a controller of one process.
+type choice struct {
+	process    *report.Process
+	controller analysis.ControllerID
+	from, to   time.Duration
+}
+
+// Replay reads the input, and returns the player of the finding's controller, or else of the named one. The names are
+// the real ones, also with q.Anonymise, and can be empty.
+func (q Selector) Replay(cmd *cobra.Command, name, controller, informer string) (*Replay, error) {
+	if err := checkFinding(cmd, q.Number); err != nil {
+		return nil, err
+	}
+	in := source{process: q.Process, stuckAfter: time.Duration(analysis.DefaultStuckAfter)}
+	in.Lang = q.Lang
+	if q.Number > 0 {
+		in.simulate = input.SimulateNone
+	}
+	files, err := in.read(cmd, name)
+	if err != nil {
+		return nil, err
+	}
+	if in.watch != nil {
+		return nil, cli.Usagef("a finding of a watch has no workqueue to play: use -o with a .svg, .png or .html file, or use --clip without --finding")
+	}
+	r, err := in.analyze(cmd, name, files)
+	if err != nil {
+		return nil, err
+	}
+	chosen, err := q.choose(cmd, r, controller)
+	if err != nil {
+		return nil, cli.Usagef("%v", err)
+	}
+	// A notice does not say which process has lost its end, unless the cut is inside a line.
+	isCutOff := chosen.process.Truncated || in.isCutOff && !slices.ContainsFunc(r.Processes, func(p *report.Process) bool { return p.Truncated })
+	player := newPlayer(chosen.process.Analysis, chosen.controller, isCutOff)
+	opened, err := informerNamed(player, informer)
+	if err != nil {
+		return nil, err
+	}
+	index := slices.Index(r.Processes, chosen.process)
+	isSimulated := !chosen.process.Recorded() && (files[index].Source != trace.Source{} || len(player.Informers()) > 0)
+	if q.Anonymise {
+		anonymiseProcesses(anonymise.New(), files)
+		if r, err = in.analyze(cmd, anonymousRecording, files); err != nil {
+			return nil, err
+		}
+		player = newPlayer(r.Processes[index].Analysis, chosen.controller, isCutOff)
+	}
+	if opened != 0 {
+		player.Open(opened)
+	}
+	return &Replay{player, chosen.from, chosen.to, isSimulated}, nil
+}
+
+func newPlayer(a *analysis.Analysis, c analysis.ControllerID, isCutOff bool) *replay.Player {
+	src := replay.Source{Analysis: a, System: state.NewSystem(a.Rec), IsCutOff: isCutOff}
+	if !a.Recorded() {
+		src.Owner = replay.Owners(a.Rec)
+	}
+	return replay.New(src, c)
+}
+
+// choose returns the controller to play. It says which one that is, if the user could mean another.
+func (q Selector) choose(cmd *cobra.Command, r *report.Report, name string) (choice, error) {
+	if q.Number > 0 {
+		section, index, err := r.Document().Locate(q.Number)
+		if err != nil {
+			return choice{}, err
+		}
+		p := r.Processes[section]
+		c, from, to := replay.StretchOf(p.Analysis, p.Found[index])
+		return choice{p, c, from, to}, nil
+	}
+	if err := r.CheckController(name); err != nil {
+		return choice{}, err
+	}
+	var candidates []choice
+	for _, p := range r.Processes {
+		if name == "" {
+			candidates = append(candidates, choice{process: p, controller: replay.Opening(p.Analysis, p.Found)})
+			continue
+		}
+		for _, c := range p.ControllersNamed(name) {
+			candidates = append(candidates, choice{process: p, controller: c})
+		}
+	}
+	best := slices.MaxFunc(candidates, func(a, b choice) int { return cmp.Compare(a.reconciles(), b.reconciles()) })
+	if i := slices.IndexFunc(candidates, choice.hasWarning); i >= 0 {
+		best = candidates[i]
+	}
+	if len(r.Processes) > 1 {
+		note(cmd, fmt.Sprintf("the clip shows the process %s, one of %d; choose another with --process", best.process.Name, len(r.Processes)))
+	}
+	if n := len(r.ControllerNames()); n > 1 && name == "" {
+		note(cmd, fmt.Sprintf("the clip shows the controller %s, one of %d; choose another with --controller", best.process.Controllers[best.controller].Name, n))
+	}
+	return best, nil
+}
+
+func (c choice) reconciles() int { return len(c.process.Controllers[c.controller].Reconciles) }
+
+func (c choice) hasWarning() bool {
+	return slices.ContainsFunc(c.process.Found, func(f analysis.Finding) bool {
+		return f.Severity == analysis.Warning && f.Controller == c.controller
+	})
+}
+
+// informerNamed returns the player's busiest informer for a kind, or 0 if the kind is "".
+func informerNamed(p *replay.Player, kind string) (trace.ComponentID, error) {
+	if kind == "" {
+		return 0, nil
+	}
+	var kinds []string
+	for _, informer := range p.Informers() {
+		own := p.Source().Analysis.ObjectKind(informer)
+		if strings.EqualFold(own, kind) {
+			return informer, nil
+		}
+		kinds = append(kinds, own)
+	}
+	return 0, cli.Usagef("--informer %q: expected %s", kind, cmp.Or(listNames(kinds), "none"))
+}
+
+// saysCutOff reports whether a notice says that the end of a file is missing.
+func saysCutOff(m *input.Message) bool {
+	return m.Key == "input.truncated" || m.Key == "input.cut" || m.Key == "files.cut"
+}
+
+// Progress shows slow work in the same way as the reading of a recording.
+func Progress(w io.Writer, label string) (update func(done, total int64), finish func()) {
+	p := newProgress(w, label)
+	return p.update, p.finish
+}
