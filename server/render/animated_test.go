@@ -53,11 +53,11 @@ func TestAnAnimatedSVGFollowsItsFlags(t *testing.T) {
 		t.Error("no key in a caption has its token's colour")
 	}
 	for args, want := range map[string]string{
-		"S02 --format gif":   "applies only to SVG",
-		"S02 --step 2":       "cannot be used with --animate",
-		"S02 --width 500":    "scales to any size",
-		"sample --finding 1": "cannot be used with --finding",
-		"sample --from 5":    "the last step that fits is 204",
+		"S02 --format gif":            "applies only to SVG",
+		"S02 --step 2":                "cannot be used with --animate",
+		"S02 --width 500":             "scales to any size",
+		"sample --finding 1 --step 2": "a clip plays a stretch of time",
+		"sample --from 5":             "the last step that fits is 204",
 	} {
 		if code, _, stderr := command(t, "", strings.Fields("render --animate -o - "+args)...); code != 2 || !strings.Contains(stderr, want) {
 			t.Errorf("%s: got %d %s, want %q", args, code, stderr, want)
