@@ -69,19 +69,40 @@ func (r *Reel) Add(img *image.RGBA, stays time.Duration) error {
 
 // changedRuns returns an area of img. A pixel is transparent if it is the same in before, which can be nil.
 func changedRuns(before, img *image.RGBA, area image.Rectangle) (runs []run) {
+	add := func(c color.RGBA, n int) {
+		if len(runs) == 0 || runs[len(runs)-1].colour != c {
+			runs = append(runs, run{colour: c})
+		}
+		runs[len(runs)-1].n += int32(n)
+	}
 	for y := area.Min.Y; y < area.Max.Y; y++ {
-		for x := area.Min.X; x < area.Max.X; x++ {
-			c := at(img.Pix, img.PixOffset(x, y))
-			if before != nil && c == at(before.Pix, before.PixOffset(x, y)) {
-				c = color.RGBA{}
+		for i, end := img.PixOffset(area.Min.X, y), img.PixOffset(area.Max.X, y); i < end; {
+			same := 0
+			if before != nil {
+				same = equalPixels(before.Pix[i:end], img.Pix[i:end])
 			}
-			if len(runs) == 0 || runs[len(runs)-1].colour != c {
-				runs = append(runs, run{colour: c})
+			if same > 0 {
+				add(color.RGBA{}, same)
+			} else {
+				add(at(img.Pix, i), 1)
 			}
-			runs[len(runs)-1].n++
+			i += 4 * max(1, same)
 		}
 	}
 	return runs
+}
+
+// equalPixels returns how many pixels are the same at the start of two rows.
+func equalPixels(a, b []uint8) int {
+	const block = 128 // bytes; most of a frame is unchanged
+	i := 0
+	for i+block <= len(a) && bytes.Equal(a[i:i+block], b[i:i+block]) {
+		i += block
+	}
+	for i < len(a) && at(a, i) == at(b, i) {
+		i += 4
+	}
+	return i / 4
 }
 
 // at is the pixel at place i; a picture is opaque.
@@ -95,7 +116,8 @@ func difference(a, b *image.RGBA) (r image.Rectangle) {
 			continue
 		}
 		for x := b.Rect.Min.X; x < b.Rect.Max.X; x++ {
-			if i := b.PixOffset(x, y); at(a.Pix, i) != at(b.Pix, i) {
+			i := b.PixOffset(x, y)
+			if x += equalPixels(a.Pix[i:to], b.Pix[i:to]); x < b.Rect.Max.X {
 				r = r.Union(image.Rect(x, y, x+1, y+1))
 			}
 		}
