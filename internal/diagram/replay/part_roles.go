@@ -1,7 +1,6 @@
 package replay
 
 import (
-	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 )
 
@@ -21,9 +20,9 @@ type partRoles []partRole
 // rolesOfParts returns the roles for all instances of a controller. Without a controller, every handler counts.
 func rolesOfParts(a *analysis.Analysis, c analysis.ControllerID) partRoles {
 	roles := make(partRoles, len(a.Rec.Parts()))
-	informers := map[trace.ComponentID]bool{}
+	isInstance, informers := instanceMarks(a, c), make([]bool, len(a.Rec.Components()))
 	for _, edge := range a.Rec.Edges() {
-		if areInstances(a, c, a.ControllerOf(edge.To)) {
+		if isInstance[a.ControllerOf(edge.To)] {
 			roles[edge.Listener] = partOfHandler
 			informers[a.Rec.ComponentOf(edge.Listener)] = true
 		}
@@ -32,7 +31,7 @@ func rolesOfParts(a *analysis.Analysis, c analysis.ControllerID) partRoles {
 		switch component := a.Rec.ComponentOf(uint16(part)); {
 		case c == 0:
 			roles[part] = partOfHandler
-		case areInstances(a, c, a.ControllerOf(component)):
+		case isInstance[a.ControllerOf(component)]:
 			roles[part] = partOfQueue
 		case informers[component]:
 			roles[part] = max(roles[part], partOfInformer)
@@ -41,16 +40,14 @@ func rolesOfParts(a *analysis.Analysis, c analysis.ControllerID) partRoles {
 	return roles
 }
 
-// areInstances reports whether c and d are instances of one controller.
-func areInstances(a *analysis.Analysis, c, d analysis.ControllerID) bool {
-	if c == 0 || d == 0 {
-		return false
+// instanceMarks marks the instances of a controller, by ID.
+func instanceMarks(a *analysis.Analysis, c analysis.ControllerID) []bool {
+	marks := make([]bool, len(a.Controllers))
+	components, isSimulated := a.Rec.Components(), a.Rec.HasPart("world")
+	for id := 1; id < len(marks); id++ {
+		ours, other := &a.Controllers[c], &a.Controllers[id]
+		// A simulation repeats a name only after a restart.
+		marks[id] = ours.First == other.First || isSimulated && components[ours.Component].Name == components[other.Component].Name
 	}
-	first, second := &a.Controllers[c], &a.Controllers[d]
-	if a.Recorded() {
-		return first.First == second.First
-	}
-	// A simulation repeats a name only after a restart.
-	all := a.Rec.Components()
-	return all[first.Component].Name == all[second.Component].Name
+	return marks
 }

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"time"
@@ -156,8 +157,9 @@ func (c *timelinePainter) paintBars() {
 	}
 }
 
-// paintLabels names as many periods as fit, the most important first.
+// paintLabels names as many periods as fit, the most important and the longest first.
 func (c *timelinePainter) paintLabels(periods []timelinePeriod) {
+	slices.SortStableFunc(periods, func(p, q timelinePeriod) int { return cmp.Compare(q.to-q.from, p.to-p.from) })
 	var taken [][2]float64
 	for _, kind := range []periodKind{periodCutOff, periodGap, periodNoQueue, periodWatch, periodRestart, periodStopped, periodIdle} {
 		mayOverhang := kind != periodIdle && kind != periodStopped

@@ -111,7 +111,7 @@ func (l *activityLog) apply(e *trace.Event) {
 		}
 		return
 	}
-	if len(l.pending) > 0 {
+	if len(l.pending) > 0 && l.quiet != periodStopped {
 		for i := l.cellAt(before); i <= l.cellAt(l.now); i++ {
 			l.cells[i].isBusy = true
 		}
@@ -129,6 +129,9 @@ func (l *activityLog) apply(e *trace.Event) {
 			l.activeAt(l.now)
 			l.cells[l.cellAt(l.now)].count++
 		}
+	case role != partOfOther && reportsWatchError(l.a, e): // also before the first list, when it is no outage
+		l.activeAt(l.now)
+		l.add(timelinePeriod{periodWatch, l.now, l.now})
 	case role == partOfQueue:
 		l.applyToQueue(e)
 	}
@@ -149,6 +152,9 @@ func (l *activityLog) applyToQueue(e *trace.Event) {
 	}
 	a, cell := l.a, &l.cells[l.cellAt(l.now)]
 	c := a.ControllerOf(a.Rec.ComponentOf(e.Part))
+	if a.Controllers[c].Component != a.Rec.ComponentOf(e.Part) { // a lane in front of the queue
+		return
+	}
 	hasQueue := !a.Controllers[c].Direct
 	if hasQueue && l.instance != 0 && c > l.instance {
 		l.restart()

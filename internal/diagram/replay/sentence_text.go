@@ -1,0 +1,63 @@
+package replay
+
+import (
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// sentenceName shortens a user's name, and drops its namespace.
+func sentenceName(key string) string {
+	if _, name, _ := strings.Cut(key, "/"); name != "" && !analysis.IsStructKey(key) {
+		key = name
+	}
+	return sentenceExcerpt(key, sentenceNameColumns)
+}
+
+// sentenceExcerpt puts a user's text on one line of some columns. It keeps more of the end, where a wrapped error
+// has its cause and a generated name differs.
+func sentenceExcerpt(s string, columns int) string {
+	s = text.Visible(strings.Join(strings.Fields(s), " "))
+	if sentenceWidth(s) <= columns {
+		return s
+	}
+	runes := []rune(s)
+	head, tail, used := 0, len(runes), 1
+	for ; used < columns*2/5; head++ {
+		used += sentenceWidth(string(runes[head]))
+	}
+	for ; used+sentenceWidth(string(runes[tail-1])) <= columns; tail-- {
+		used += sentenceWidth(string(runes[tail-1]))
+	}
+	start, end := string(runes[:head]), string(runes[tail:])
+	// Cut between words, if that loses little.
+	const longestWord = 10
+	if i := strings.LastIndexByte(start, ' '); i > 0 && len(start)-i <= longestWord {
+		start = start[:i+1]
+	}
+	if i := strings.IndexByte(end, ' '); i > 0 && i <= longestWord {
+		end = end[i:]
+	}
+	return start + "…" + end
+}
+
+// sentenceWidth returns the columns of a text.
+func sentenceWidth(s string) (columns int) {
+	for _, r := range s {
+		columns++
+		if r >= '\u2e80' {
+			columns++
+		}
+	}
+	return columns
+}
+
+// ordinal returns an ordinal number, such as "57th".
+func (s *narration) ordinal(n int) string {
+	suffix := "th"
+	if n%10 <= 3 && n/10%10 != 1 {
+		suffix = [...]string{"th", "st", "nd", "rd"}[n%10]
+	}
+	return s.count("ordinal."+suffix, n)
+}
