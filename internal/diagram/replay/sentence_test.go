@@ -146,6 +146,7 @@ func TestSentenceSaysWhatHappened(t *testing.T) {
 			pods := s.Informer("Pod", "")
 			s.Widget.Watch("Owns", pods)
 			s.Emit(trace.Event{Op: trace.ReflWatchUp, Part: pods.Reflector, B: 422, Val: s.Rec.Intern("no streaming lists")}, 0, 0)
+			s.Emit(trace.Event{Op: trace.ReflError, Part: pods.Reflector, A: 422, Val: s.Rec.Intern("no streaming lists")}, 0, 0)
 			s.Sleep(time.Second)
 		},
 		"The queue is empty.": func(s shop) {

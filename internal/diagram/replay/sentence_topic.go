@@ -123,6 +123,9 @@ func (s *narration) lookBack(told analysis.Seq) (recent recentTopics) {
 func reportsWatchError(a *analysis.Analysis, e *trace.Event) bool {
 	switch e.Op {
 	case trace.ReflError:
+		if request := a.Event(analysis.Seq(e.Seq - 1)); request.Part == e.Part && request.Case() == trace.CaseFailed {
+			return false // it repeats that event
+		}
 	case trace.ReflListed, trace.ReflWatchUp, trace.ReflEvent, trace.ReflClosed:
 		if e.Case() != trace.CaseFailed {
 			return false
