@@ -139,6 +139,10 @@ func (y *System) seek(c trace.ComponentID, seq uint64) *replica {
 // still describe the whole trace: use System.Priorities and FIFO.Engine, or Project.
 func (y *System) At(c trace.ComponentID, seq uint64) *State { return y.seek(c, seq).state.Clone() }
 
+// Peek is like At, but returns no copy. The result is read only, and valid until the next call that concerns the
+// component. Use it to play a trace forwards.
+func (y *System) Peek(c trace.ComponentID, seq uint64) *State { return y.seek(c, seq).state }
+
 // Complete reports whether At is exact. After a gap it is false until snapshots have restated the
 // component's queue, delay heap and store.
 func (y *System) Complete(c trace.ComponentID, seq uint64) bool {

@@ -10,7 +10,10 @@
 //     (place*.go).
 //  4. Paint. Only what has changed is drawn again (paint*.go).
 //
-// The graph expects client-go's queue, and an informer that takes no time and has one handler.
+// A graph that follows a simulation expects client-go's queue, and an informer that takes no time and has one handler.
+//
+// The graph of a recording ([NewRecorded]) draws a whole controller: several informers, either queue, and the writes.
+// Its caller gives each event a playing time (cue*.go), and it can start from any state (recorded*.go).
 package running
 
 import (
@@ -54,6 +57,7 @@ type Graph struct {
 	queue    workqueue
 	stations stations
 	painter  *painter
+	recorded *recorded // nil for a simulation
 }
 
 // New returns a graph that has not read any event of rec.
@@ -91,7 +95,7 @@ func (g *Graph) SetMotion(m Motion) {
 
 // clock returns the time of a part that is drawn with a lag.
 func (g *Graph) clock(lag time.Duration) time.Duration {
-	if g.plan.motion == None {
+	if g.plan.motion == None || g.recorded != nil { // a cue's times include the lags
 		return g.now
 	}
 	return g.now - lag

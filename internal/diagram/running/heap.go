@@ -3,6 +3,7 @@ package running
 import (
 	"container/heap"
 	"slices"
+	"sort"
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -41,11 +42,36 @@ func (h *delayHeap) apply(b *beat) {
 	default:
 		heap.Remove(h, d.index)
 	}
-	for _, d := range (*h)[:min(len(*h), 1<<maxHeapDepth)] {
+	h.noteMoves(b.at)
+}
+
+// applySorted is apply for a priority queue, which keeps its waiting keys in the order of their ready times.
+func (h *delayHeap) applySorted(b *beat) {
+	d, first := b.object.delay, len(*h)
+	if d != nil {
+		first = d.index
+		*h = slices.Delete(*h, first, first+1)
+		b.object.delay = nil
+	}
+	if b.Op == trace.HeapAdd || b.Op == trace.HeapEarlier && d != nil {
+		due := time.Duration(b.Due())
+		at := sort.Search(len(*h), func(i int) bool { return (*h)[i].due > due })
+		b.object.delay = &delay{key: b.object, since: time.Duration(b.At), due: due, from: at, to: at}
+		*h = slices.Insert(*h, at, b.object.delay)
+		first = min(first, at)
+	}
+	for i := first; i < len(*h); i++ {
+		(*h)[i].index = i
+	}
+	h.noteMoves(b.at)
+}
+
+func (h delayHeap) noteMoves(at time.Duration) {
+	for _, d := range h[:min(len(h), 1<<maxHeapDepth)] {
 		if d.index != d.to {
 			d.from = d.to
 			d.to = d.index
-			d.movedAt = b.at
+			d.movedAt = at
 		}
 	}
 }

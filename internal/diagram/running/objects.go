@@ -35,6 +35,8 @@ type object struct {
 	nameW      float64       // see painter.nameWidth
 	arriving   *trip         // to its place in the queue or at a worker
 	delay      *delay
+	priority   int64
+	twin       *object        // see Graph.heldOf
 	fitted     *diagram.Token // its last named token,
 	fittedTo   float64        // and the room for that
 }

@@ -14,11 +14,17 @@ type owner struct {
 	namespace string // with its slash
 	name      string // "" for the namespace's objects without an owner
 	colour    int
-	existing  int // objects
-	known     int // objects, also deleted ones
+	isNeutral bool // its objects belong to no key of the controller
+	existing  int  // objects
+	known     int  // objects, also deleted ones
 }
 
-func (o *owner) ink() draw.Ink { return draw.TokenInk(o.colour) }
+func (o *owner) ink() draw.Ink {
+	if o.isNeutral {
+		return draw.Neutral
+	}
+	return draw.TokenInk(o.colour)
+}
 
 func (o *owner) label() string { return cmp.Or(o.name, o.namespace+"*") }
 

@@ -1,6 +1,7 @@
 package running
 
 import (
+	"slices"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -16,6 +17,8 @@ type painter struct {
 	legend *diagram.Legend
 
 	scenery, cacheLayer, indexLayer, backlog, ownerLayer layer
+	crowd                                                layer
+	rowLayers                                            [maxRows]rowLayer
 
 	serverGrid cells
 	cacheGrid  cells
@@ -27,6 +30,7 @@ type painter struct {
 
 	looks   map[look][]draw.Shape
 	passing []diagram.Passing
+	layers  [][]draw.Shape
 	stack   diagram.Stack
 }
 
@@ -38,28 +42,44 @@ type viewKey struct {
 	isLive, isCut          bool
 	cast                   cast
 	motion                 Motion
+	version                int // of a recording
 }
 
 // Frame returns the picture at the time of the last Advance. The next call overwrites it.
 func (g *Graph) Frame(v View) diagram.Frame {
 	p := g.painterFor(v)
-	p.view.Marked = v.Marked
+	p.view.Marked, p.view.Notice = v.Marked, v.Notice
 	p.passing = p.passing[:0]
-	p.update(&p.scenery, [3]int{g.server.version, g.queue.size, g.plan.workers}, p.paintScenery)
-	p.update(&p.indexLayer, [3]int{g.cache.indexVersion}, p.paintIndexes)
-	p.update(&p.ownerLayer, [3]int{g.cache.version}, p.paintLegend)
-	p.showCache()
+	p.update(&p.scenery, [4]int{g.server.version, g.queue.size, g.plan.workers}, p.paintScenery)
+	if p.hasRows {
+		p.showRows()
+	} else {
+		p.update(&p.indexLayer, [4]int{g.cache.indexVersion}, p.paintIndexes)
+		p.update(&p.ownerLayer, [4]int{g.cache.version}, p.paintLegend)
+		p.showCache()
+	}
 	p.showMarked()
-	p.showLitTracks()
-	p.placeLine()
-	p.showWorkers()
-	p.showQueue()
-	p.showHeap()
+	if p.hasQueue() {
+		p.showLitTracks()
+		p.placeLine()
+		p.showWorkers()
+		p.showQueue()
+		p.showHeap()
+	}
 	tripPainter{p}.showChanges()
-	tripPainter{p}.showTrips()
-	p.showQueueLabels()
-	return p.stack.Frame(p.passing, p.scenery.shapes, p.cacheLayer.shapes, p.indexLayer.shapes, p.ownerLayer.shapes, p.backlog.shapes)
+	if p.hasQueue() {
+		tripPainter{p}.showTrips()
+		p.showQueueLabels()
+	}
+	layers := append(p.layers[:0], p.scenery.shapes, p.cacheLayer.shapes, p.indexLayer.shapes, p.ownerLayer.shapes)
+	for i := range p.rows {
+		layers = append(layers, p.rowLayers[i].shapes)
+	}
+	p.layers = append(layers, p.backlog.shapes, p.crowd.shapes)
+	return p.stack.Frame(p.passing, p.layers...)
 }
+
+func (p *painter) hasQueue() bool { return !p.isRecorded || !p.g.recorded.HasNoQueue }
 
 func (g *Graph) painterFor(v View) *painter {
 	key := viewKey{
@@ -70,6 +90,10 @@ func (g *Graph) painterFor(v View) *painter {
 		g.painter = &painter{legend: g.Legend()}
 	}
 	key.cast = g.castOf(v)
+	if r := g.recorded; r != nil {
+		key.version = r.version
+		key.isCut = r.IsOpened && slices.Contains(r.cut, r.Opened)
+	}
 	if old := g.painter; old.key != key {
 		g.painter = &painter{
 			places: place(v, key.cast), g: g, view: v, key: key,
@@ -90,16 +114,26 @@ func (g *Graph) castOf(v View) cast {
 		pods := g.server.objects.sorted()
 		c.pods, c.nameW = len(pods), g.painter.widest(pods)
 	}
+	c.hasSlots = v.Live
+	if r := g.recorded; r != nil {
+		c.controllerCast = controllerCast{
+			isRecorded: true, hasSlots: v.HasSlots, hasWrites: !r.IsSimulated, hasRows: !r.IsOpened,
+			hasPriorities: r.Priorities, informers: len(r.Informers),
+		}
+		if most := mostColumns(v); c.columns > most && !r.IsSimulated {
+			c.columns, c.hasCrowd = most, true
+		}
+	}
 	return c
 }
 
 // layer is resting shapes, with the version of what they show.
 type layer struct {
 	shapes  []draw.Shape
-	version [3]int
+	version [4]int
 }
 
-func (p *painter) update(l *layer, version [3]int, paint func(*draw.Canvas)) {
+func (p *painter) update(l *layer, version [4]int, paint func(*draw.Canvas)) {
 	if l.shapes == nil || l.version != version {
 		*l = layer{p.paint(len(l.shapes)+8, paint), version}
 	}
@@ -133,6 +167,9 @@ const (
 	roleSent
 	roleWritten
 	roleFocus
+	roleWrite
+	roleVerdict
+	roleCard
 	roles
 )
 
@@ -144,6 +181,7 @@ type look struct {
 	size   float64 // the height of a token
 	width  float64 // the most that it may grow to
 	style  style
+	text   string
 }
 
 // maxLooks limits painter.looks.

@@ -30,7 +30,7 @@ func (p *painter) headingH() float64 { return p.label + p.pad - 1 }
 func (p *painter) showCache() {
 	store := &p.g.cache
 	isQuiet := p.g.cacheClock() >= store.changedAt+markTime
-	version := [3]int{store.version}
+	version := [4]int{store.version}
 	if isQuiet {
 		version[1] = 1
 	}

@@ -13,6 +13,9 @@ func (p *painter) heapLabel() point { return pt(p.heapArea.X+p.pad/2+2, p.heapAr
 
 // heapName returns the message that names the heap, and leaves room for its count.
 func (p *painter) heapName() string {
+	if p.hasPriorities {
+		return "running.waiting"
+	}
 	if p.heapArea.W < 7*p.label {
 		return "diagram.heap.short"
 	}
@@ -55,7 +58,7 @@ func (p *painter) carryEntries() (outside, hidden int) {
 func (p *painter) showHeap() {
 	all := p.g.queue.heap
 	shown := all[:min(len(all), p.heapSlots())]
-	for i := 1; i < len(shown); i++ {
+	for i := 1; i < len(shown) && !p.hasPriorities; i++ {
 		p.pass(look{role: roleEdge, n: i}, i, point{}, func(c *draw.Canvas) { p.paintEdge(c, i) })
 	}
 	outside, hidden := p.carryEntries()
@@ -64,7 +67,7 @@ func (p *painter) showHeap() {
 			continue
 		}
 		slot, at := p.heapSlot(d.index), p.delayedAt(d)
-		if hidden > 0 && d.index == 0 { // their number stands beside the root
+		if hidden > 0 && d.index == 0 && !p.hasPriorities { // their number stands beside the root
 			slot.W = max(slot.W-64, 36)
 		}
 		l := p.fitted(roleDelayed, d.key, slot.H, slot.W)
@@ -73,14 +76,25 @@ func (p *painter) showHeap() {
 		if l.size >= diagram.SmallToken {
 			p.showDelay(d, l, at)
 		}
+		if p.hasWrites && d.key.failures > 0 {
+			l.style |= asFailed
+		}
 		p.passToken(l, d.key.serial, at)
 	}
 	p.passLabel(heapCount, len(all)-outside, p.heapLabel(), func(c *draw.Canvas) {
 		x := diagram.TextWidth(p.label, c.Say(draw.Text, p.label, p.heapName())[0]) + 6
-		p.paintCount(c, pt(x, 0), p.heapArea.W-x-p.pad, pipeline.HeapPart, "running.heap", len(all)-outside)
+		message := "running.heap"
+		if p.hasWrites { // not every delay is a retry
+			message = "diagram.keys"
+		}
+		p.paintCount(c, pt(x, 0), p.heapArea.W-x-p.pad, pipeline.HeapPart, message, len(all)-outside)
 	})
 	if hidden > 0 {
-		p.passLabel(hiddenCount, hidden, pt(p.heapArea.Right()-3, p.heapLabel().Y+lineH-3), func(c *draw.Canvas) {
+		at := pt(p.heapArea.Right()-3, p.heapLabel().Y+lineH-3)
+		if p.hasPriorities {
+			at.Y = p.heapArea.Bottom() - 2
+		}
+		p.passLabel(hiddenCount, hidden, at, func(c *draw.Canvas) {
 			paintSmall(c, point{}, draw.End, "+"+draw.Number(hidden))
 		})
 	}
@@ -93,11 +107,35 @@ func (p *painter) showDelay(d *delay, l look, at point) {
 	l.role = roleRing
 	l.n = min(steps-1, int(math.Ceil(steps*share(left, d.due-d.since))))
 	p.pass(l, d.key.serial, at, func(c *draw.Canvas) { p.tokenOf(l).PaintDelay(c, point{}, l.size, float64(l.n)/steps) })
+	if p.hasWrites {
+		p.showTimeLeft(d, l, at)
+		return
+	}
 	if p.heapSlot(d.index).W < l.width+2*labelW || len(p.g.queue.heap) > p.heapSlots() {
 		return
 	}
 	seconds := max(0, int(math.Ceil(left.Seconds())))
 	p.pass(look{role: roleDue, n: seconds}, d.key.serial, pt(at.X+l.width/2+ringRoom+1, at.Y+5), func(c *draw.Canvas) {
 		paintSmall(c, point{}, draw.Start, strconv.Itoa(seconds)+" s")
+	})
+}
+
+// showTimeLeft writes what is left of a real delay beside its token, or below a leaf.
+func (p *painter) showTimeLeft(d *delay, token look, at point) {
+	slot, entries := p.heapSlot(d.index), len(p.g.queue.heap)
+	fitsBeside := slot.W >= token.width+2*dueW && entries <= p.heapSlots()
+	below := at.Y + token.size/2 + lineH + 1
+	anchor := draw.Start
+	switch {
+	case p.hasPriorities || fitsBeside:
+		at = pt(at.X+token.width/2+ringRoom, at.Y+5)
+	case 2*d.index+1 >= entries && below < p.heapArea.Bottom():
+		at.Y, anchor = below, draw.Middle
+	default:
+		return
+	}
+	left := twoDigits(d.due - p.g.eventTime())
+	p.pass(look{role: roleDue, size: float64(left), n: int(anchor)}, d.key.serial, at, func(c *draw.Canvas) {
+		paintSmall(c, point{}, anchor, brief(left))
 	})
 }

@@ -33,7 +33,7 @@ func (p *painter) paintLegend(c *draw.Canvas) {
 		}
 		break
 	}
-	if p.arrangement != tall && p.view.Live {
+	if p.arrangement != tall && p.view.Live && !p.hasWrites {
 		title := p.titleLine(p.informer)
 		end := pt(p.informer.Right()-p.titleInset, title.Y)
 		left := 140.0

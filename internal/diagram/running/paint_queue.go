@@ -2,7 +2,9 @@ package running
 
 import (
 	"math"
+	"sort"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -29,6 +31,8 @@ func (p *painter) keyLook(r role, o *object, size, room float64) look {
 		l.n = o.adds
 	} else if o.failures > 0 {
 		l.style |= asFailed
+	} else if p.hasPriorities && r == roleQueued && o.is(trace.Processing) {
+		l.style |= asLocked
 	}
 	return l
 }
@@ -145,10 +149,27 @@ func (p *painter) showQueueLabels() {
 		}
 	})
 	corner := pt(p.workqueue.Right()-p.pad-2, p.titleLine(p.workqueue).Y)
-	if p.g.Counts().Sampled {
+	switch {
+	case p.view.Notice != "":
+		p.showNotice(corner)
+	case p.g.Counts().Sampled:
 		p.passLabel(titleNote, 0, corner, p.paintSampleNote)
-	} else {
+	default:
 		p.passLabel(titleNote, 1, corner, p.paintKeyLegend)
+	}
+	if p.hasPriorities {
+		p.showLowPriority()
+	}
+}
+
+// showLowPriority counts the keys at the end of a priority queue that others overtake.
+func (p *painter) showLowPriority() {
+	keys := p.g.queue.keys
+	low := len(keys) - sort.Search(len(keys), func(i int) bool { return keys[i].priority < 0 })
+	if low = min(low, p.line.drawn); low > 0 {
+		p.passLabel(priorityNote, low, pt(p.setLabelEnd(), p.lane.Bottom()+lineH-3), func(c *draw.Canvas) {
+			paintSmall(c, point{}, draw.End, c.Msg("running.low", "n", draw.Number(low)))
+		})
 	}
 }
 
@@ -163,10 +184,11 @@ func (p *painter) showBacklog(keys []*object) (scale int) {
 	turned := rect{W: p.lane.H - 4, H: right - left} // its rows are the lane's columns
 	cells := diagram.FitGrid(turned, len(keys), math.Floor(turned.W/2), p.dotPitch())
 	scale = cells.ScaleFor(len(keys))
-	skipped := (scale - keys[0].ticket%scale) % scale // a dot keeps its key while the queue moves up
+	ticket := p.g.queue.served + p.line.named
+	skipped := (scale - ticket%scale) % scale // a dot keeps its key while the queue moves up
 	dots := (len(keys) - skipped + scale - 1) / scale
 	top := math.Round(p.laneY - float64(cells.Columns)*cells.Pitch/2)
-	p.update(&p.backlog, [3]int{keys[0].ticket + skipped, dots, scale}, func(c *draw.Canvas) {
+	p.update(&p.backlog, [4]int{ticket + skipped, dots, scale, p.g.queue.reorders}, func(c *draw.Canvas) {
 		for i := range dots {
 			at := cells.At(i)
 			p.paintToken(c, look{object: keys[skipped+i*scale], size: cells.TokenSize(p.token), style: asKey}, pt(right-at.Y, top+at.X))

@@ -18,17 +18,31 @@ func (p *painter) paintScenery(c *draw.Canvas) {
 		informer = flow.Box{Fill: draw.Err, Edge: draw.Err}
 	}
 	informer.Paint(c, p.informer)
-	flow.QueueBox.Paint(c, p.workqueue)
-	flow.ReconcileBox.Paint(c, p.reconcile).FillAlpha = 0.6
-	diagram.PaintSets(c, p.dirty, p.processing)
-	p.paintWatch(c)
-	p.paintTracks(c)
-	p.paintSigns(c)
+	if p.hasQueue() {
+		flow.QueueBox.Paint(c, p.workqueue)
+		flow.ReconcileBox.Paint(c, p.reconcile).FillAlpha = 0.6
+		diagram.PaintSets(c, p.dirty, p.processing)
+	}
+	if p.hasRows {
+		p.paintRows(c)
+	} else {
+		p.paintWatch(c)
+	}
+	if p.hasQueue() {
+		p.paintTracks(c)
+		p.paintSigns(c)
+	}
 	p.paintServer(c)
-	p.paintInformer(c)
+	if !p.hasRows {
+		p.paintInformer(c)
+	}
+	if !p.hasQueue() {
+		p.paintNoQueue(c)
+		return
+	}
 	p.paintQueueLabels(c)
 	p.paintWorkers(c)
-	if p.view.Live && p.arrangement == wide {
+	if p.hasSlots && p.arrangement == wide {
 		flow.PaintSlot(c, pipeline.ChangesSlot, p.serverSlot)
 		flow.PaintSlot(c, pipeline.SettingsSlot, p.settingsSlot)
 	}
@@ -48,6 +62,9 @@ func (p *painter) paintServer(c *draw.Canvas) {
 	if p.arrangement == tall && !p.view.Live {
 		at.X = p.serverArea.X + 3
 	}
+	if p.arrangement == tall && p.hasWrites {
+		at.X += gutter
+	}
 	p.inZone(c, pipeline.ServerPart)
 	beside := p.paintTitle(c, at, "loop.server")
 	source := pt(at.X, at.Y+p.title+1)
@@ -65,7 +82,7 @@ func (p *painter) paintServer(c *draw.Canvas) {
 	for i, line := range lines {
 		paintSmall(c, pt(source.X, source.Y+float64(i)*lineH), draw.Start, shorten(&flow.Names{}, line, room))
 	}
-	if p.arrangement == tall {
+	if p.arrangement == tall && !p.hasWrites {
 		p.paintShapeLegend(c, source.X+smallWidth(p.view.Source), pt(p.server.Right()-p.pad, at.Y))
 	}
 	if p.pods > 0 {
@@ -94,7 +111,12 @@ func (p *painter) servedLook(o *object) look {
 func (p *painter) servedAt(o *object) point { return p.serverGrid.At(p.g.server.objects.position(o)) }
 
 func (p *painter) paintInformer(c *draw.Canvas) {
-	beside := p.paintTitle(c, p.titleLine(p.informer), "diagram.informer")
+	var beside point
+	if p.hasWrites {
+		beside = p.paintOpened(c)
+	} else {
+		beside = p.paintTitle(c, p.titleLine(p.informer), "diagram.informer")
+	}
 	if p.arrangement == tall {
 		beside = pt(p.titleLine(p.informer).X, p.reflector.Bottom()+6)
 	}
@@ -137,6 +159,12 @@ func (p *painter) paintQueueLabels(c *draw.Canvas) {
 	diagram.PaintGate(c, pt(p.dirty.X, p.laneY), draw.Right, p.token)
 	diagram.PaintHeapBox(c, p.heapArea)
 	left := p.dirty.X + p.pad + 2
+	if p.hasPriorities {
+		p.heading(c, pt(left, p.laneLabelY()), p.queueLabelX()+3*p.label-left, "", c.Msg("running.ready"))
+		p.heading(c, pt(p.processing.X+p.pad/2+2, p.heapLabel().Y), p.setLabelEnd()-p.processing.X-p.token/2, "", c.Msg("running.locked"))
+		p.heading(c, p.heapLabel(), 0, "", c.Msg(p.heapName()))
+		return
+	}
 	p.heading(c, pt(left, p.laneLabelY()), p.queueLabelX()-left-10, "dirty", c.Msg(diagram.DirtyTitle))
 	p.heading(c, pt(p.queueLabelX(), p.laneLabelY()), 0, pipeline.QueuePart, c.Msg(diagram.LaneTitle))
 	paintSmall(c, pt(p.setLabelEnd(), p.processing.Y+diagram.TagSize), draw.End, c.Msg(diagram.BothTitle))

@@ -25,7 +25,7 @@ func (p *painter) heading(c *draw.Canvas, at point, room float64, zone, message 
 
 // inZone makes the next words the title of a zone, which the Live view explains on a click.
 func (p *painter) inZone(c *draw.Canvas, zone string) {
-	if p.view.Live {
+	if p.hasSlots {
 		c.Zone = zone
 	}
 }
@@ -39,7 +39,7 @@ func smallWidth(words string) float64 { return diagram.TextWidth(diagram.TagSize
 // paintCount writes a number of items, in a message if that fits. In the Live view, it opens the list of a zone.
 func (p *painter) paintCount(c *draw.Canvas, at point, room float64, zone, key string, n int) {
 	link, id := "", ""
-	if p.view.Live && n > 0 {
+	if p.hasSlots && n > 0 {
 		link, id = " ›", flow.MorePrefix+zone
 	}
 	words := draw.Number(n)
@@ -69,9 +69,19 @@ const (
 	listMark
 	fifoCount
 	handlerCount
+	othersNote
+	writeLabel
+	priorityNote
 )
 
 // passLabel adds one of those, whose look depends only on n.
 func (p *painter) passLabel(label, n int, at point, paint func(*draw.Canvas)) {
 	p.pass(look{role: roleLabel, size: float64(label), n: n}, label, at, paint)
+}
+
+// passText adds a label that is only some words.
+func (p *painter) passText(label int, words string, at point, anchor draw.Anchor, ink draw.Ink) {
+	p.pass(look{role: roleLabel, size: float64(label), text: words}, label, at, func(c *draw.Canvas) {
+		c.Words(0, 0, diagram.TagSize, anchor, ink, draw.Bold(words))
+	})
 }

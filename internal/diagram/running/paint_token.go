@@ -19,6 +19,7 @@ const (
 	asPale
 	asRequest
 	asMarked
+	asLocked
 )
 
 // pulseTime is how long a token glows after a write or a merged Add.
@@ -61,7 +62,7 @@ func (p *painter) tokenOf(l look) diagram.Token {
 	}
 	t.Ink, t.Count = l.object.owner.ink(), l.n
 	t.IsKey, t.Request, t.Failed = has(asKey), has(asRequest), has(asFailed)
-	t.Crossed, t.Hollow = has(asDeletion|asGone), has(asGone)
+	t.Crossed, t.Hollow, t.Busy = has(asDeletion|asGone), has(asGone), has(asLocked)
 	return t
 }
 

@@ -46,24 +46,37 @@ func (p *painter) paintWatch(c *draw.Canvas) {
 
 func (p *painter) paintTracks(c *draw.Canvas) {
 	entry, rootY := pt(p.lane.X+p.rail, p.laneY), p.levels[0].y
-	diagram.PaintTrack(c, p.rail, p.reflector.Centre(), pt(p.retryX, p.laneY), entry)
-	diagram.PaintTrack(c, p.rail, p.branch, p.door)
+	if p.hasRows {
+		diagram.PaintTrack(c, p.rail, pt(p.retryX, p.laneY), entry)
+	} else {
+		diagram.PaintTrack(c, p.rail, p.reflector.Centre(), pt(p.retryX, p.laneY), entry)
+		diagram.PaintTrack(c, p.rail, p.branch, p.door)
+	}
+	if p.hasWrites {
+		p.paintWriteTrack(c)
+	}
 	diagram.PaintTrack(c, p.rail, pt(p.heapArea.X, rootY), pt(p.retryX, rootY), pt(p.retryX, p.laneY), entry)
-	diagram.PaintTrack(c, p.rail, p.toBoth(p.columns-1)...)
+	if !p.hasPriorities {
+		diagram.PaintTrack(c, p.rail, p.toBoth(p.columns-1)...)
+	}
 	diagram.PaintTrack(c, p.rail, pt(p.column(0)+p.token/2, p.getY), pt(p.heapArea.Right(), p.getY))
 	for i := range p.columns {
 		diagram.PaintTrack(c, p.rail, p.toWorker(i)...)
 	}
 	for i := range p.columns {
 		x, top := p.column(i), p.bothY
-		if x > p.setLabelEnd()-p.setLabelW() { // the line would cross the name of the set
+		if p.hasPriorities || x > p.setLabelEnd()-p.setLabelW() { // the line would cross the name of the set
 			top = p.getY
 		}
 		c.Line(x, top, x, p.workerCard(i).Y, draw.Soft, 1.2)
-		paintSeat(c, pt(x, p.bothY), p.heldSize())
+		if !p.hasPriorities {
+			paintSeat(c, pt(x, p.bothY), p.heldSize())
+		}
 		paintSeat(c, pt(x, p.heldY), p.heldSize())
 	}
-	if p.pods == 0 {
+	if p.hasWrites {
+		paintSeat(c, p.desk, p.token)
+	} else if p.pods == 0 {
 		paintSeat(c, p.source, p.token)
 	}
 }
@@ -82,25 +95,42 @@ func paintChevron(c *draw.Canvas, at point, direction float64) {
 func (p *painter) paintSigns(c *draw.Canvas) {
 	aside := p.token/2 + 3 // from the middle of a track
 	done := pt((p.doneX+p.processing.X)/2, p.bothY)
-	paintChevron(c, done, draw.Left)
+	if !p.hasPriorities {
+		paintChevron(c, done, draw.Left)
+	}
 	paintChevron(c, p.heapDoor(), draw.Left)
 	paintChevron(c, pt(p.getX, p.dirty.Bottom()+p.pad+4), draw.Down)
 	paintChevron(c, pt(p.retryX, p.bothY), draw.Up)
-	if p.arrangement == tall {
+	switch {
+	case p.hasRows:
+	case p.arrangement == tall:
 		paintChevron(c, mix(p.branch, p.door, 0.6), draw.Right)
-		paintChevron(c, pt(p.retryX, p.workqueue.Y+16), draw.Down)
-	} else {
+	default:
 		paintChevron(c, mix(p.branch, p.door, 0.6), draw.Down)
 	}
-	paintSmall(c, pt(done.X, done.Y+p.rail/2+11), draw.Middle, "Done")
+	if p.arrangement == tall {
+		paintChevron(c, pt(p.retryX, p.workqueue.Y+16), draw.Down)
+	}
+	if !p.hasPriorities {
+		paintSmall(c, pt(done.X, done.Y+p.rail/2+11), draw.Middle, "Done")
+	}
 	if p.arrangement != wide {
 		return
 	}
-	paintSmall(c, pt(p.processing.X+3, p.getY-p.rail), draw.Start, c.Msg("running.error"))
-	paintSmall(c, pt(p.getX+1, p.getY+aside+9), draw.Middle, "Get")
+	if !p.hasWrites { // a real worker also delays keys without an error
+		paintSmall(c, pt(p.processing.X+3, p.getY-p.rail), draw.Start, c.Msg("running.error"))
+	}
+	if !p.hasCrowd {
+		paintSmall(c, pt(p.getX+1, p.getY+aside+9), draw.Middle, "Get")
+	}
 	add := pt((p.workqueue.X+p.dirty.X)/2, p.laneY)
-	paintChevron(c, pt((p.informer.Right()+p.workqueue.X)/2, p.laneY), draw.Right)
+	if !p.hasRows {
+		paintChevron(c, pt((p.informer.Right()+p.workqueue.X)/2, p.laneY), draw.Right)
+	}
 	paintSmall(c, pt(add.X, add.Y-aside-6), draw.Middle, "Add")
+	if len(p.rows) > 0 {
+		add.Y = p.rows[0].y + 4
+	}
 	paintSmall(c, pt(p.watchGap().X, add.Y-aside-6), draw.Middle, "watch")
 	if x := p.reconcile.X + 40; !p.view.Live {
 		c.Line(x, p.indexer.Bottom(), x, p.reconcile.Y+20, draw.Neutral, 1.2).Dash = [2]float64{3, 3}

@@ -48,11 +48,21 @@ func (p tripPainter) changeLook(r role, c *change) look {
 
 // showChanges draws the objects on their way from the API server to the cache and the handler.
 func (p tripPainter) showChanges() {
+	if p.hasRows {
+		p.showRowChanges()
+		return
+	}
 	atBranch := min(p.reaches(p.branch), cacheLag-slideTime)
 	for _, c := range p.g.plan.changes {
-		age := p.g.now - c.leaves
-		if age < 0 {
-			break
+		age := c.age(p.g.now)
+		if age < 0 || p.isRecorded && c.informer != p.g.recorded.Opened {
+			continue
+		}
+		if age >= handlerLag {
+			if c.verdict != "" {
+				p.showVerdict(c, p.handler.Centre(), draw.Middle)
+			}
+			continue
 		}
 		if age >= atBranch && age < cacheLag {
 			// It stops outside the Indexer, where the object then glows, so that it crosses no other object.
@@ -135,13 +145,20 @@ func (p tripPainter) showTrips() {
 	for _, t := range p.g.plan.trips {
 		if p.isShown(t) {
 			l, at := p.tokenOn(t)
-			p.passToken(l, t.serial, at)
+			if p.hasRows {
+				p.passOnTrack(l, t.serial, at)
+			} else {
+				p.passToken(l, t.serial, at)
+			}
 		}
 	}
 }
 
 // tokenOn returns the look and the place of a trip's own token.
 func (p tripPainter) tokenOn(t *trip) (look, point) {
+	if p.isRecorded && (t.from == atHandler || t.from == outside) {
+		return p.requestOn(t)
+	}
 	done := t.covered(p.g.clock(Lag))
 	if t.to == atGate {
 		room := p.transitW
@@ -154,6 +171,9 @@ func (p tripPainter) tokenOn(t *trip) (look, point) {
 	}
 	l, x := p.heldLook(roleTrip, t.object), p.column(t.worker)
 	l.n, l.style = 0, asKey|asFailed
+	if t.hasSucceeded {
+		l.style = asKey
+	}
 	way := []point{pt(x, p.heldY), pt(x, p.getY), p.heapDoor()}
 	if t.to == gone {
 		l.style = asKey | asPale

@@ -38,16 +38,32 @@ func (p *painter) showHeld(o *object, worker int) {
 	}
 }
 
+// isOnItsWay reports whether the token of a key has not reached its worker yet.
+func (p *painter) isOnItsWay(o *object) bool {
+	t := p.legOf(o)
+	return t != nil && t.to != inBoth
+}
+
 func (p *painter) showWorkers() {
+	if p.hasWrites {
+		p.showCards()
+		p.showWrites()
+	}
 	for i, w := range p.g.queue.workers {
-		if w.key == nil {
+		if w.key == nil || i >= p.ownColumns() {
 			continue
 		}
 		p.showHeld(w.key, i)
-		if t := p.legOf(w.key); t != nil && t.to != inBoth {
+		if p.isOnItsWay(w.key) {
 			continue // the bar starts when the token arrives
 		}
 		bar, owner := p.workerCard(i).Bar(), w.key.owner
+		if p.isRecorded && w.takes < 0 {
+			p.pass(look{role: roleProgress, n: owner.colour, size: diagram.UnknownProgress}, i, pt(bar.X, bar.Y), func(c *draw.Canvas) {
+				diagram.PaintProgress(c, rect{W: bar.W, H: bar.H}, owner.ink(), diagram.UnknownProgress)
+			})
+			continue
+		}
 		width := math.Round(bar.W * share(p.g.eventTime()-w.since, w.takes))
 		p.pass(look{role: roleProgress, n: owner.colour, size: width}, i, pt(bar.X, bar.Y), func(c *draw.Canvas) {
 			diagram.PaintProgress(c, rect{W: width, H: bar.H}, owner.ink(), 1)
@@ -71,6 +87,13 @@ func (p *painter) showLitTracks() {
 }
 
 func (p *painter) paintWorkers(c *draw.Canvas) {
+	if p.hasWrites { // showCards names the workers
+		p.paintTitle(c, pt(p.reconcile.X+p.pad+2, p.titleLine(p.reconcile).Y), "diagram.reconcile")
+		for i := range p.columns {
+			p.workerCard(i).Paint(c)
+		}
+		return
+	}
 	at := pt(p.reconcile.X+p.pad+2, p.reconcile.Centre().Y+p.title/3)
 	if p.arrangement == wide && p.view.Live {
 		at = p.titleLine(p.reconcile)

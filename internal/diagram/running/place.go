@@ -36,6 +36,10 @@ type View struct {
 	Cut      bool   // the cluster is unreachable, although the watch is open
 	Followed string // a key that is ringed, while the others are pale
 	Marked   string // a key that is ringed, because a sentence is about it
+
+	// These are for a recording.
+	Notice   string // says that events are missing, for example
+	HasSlots bool   // it is shown in the Live view
 }
 
 // arrangement is one way to place the four boxes.
@@ -66,6 +70,7 @@ type cast struct {
 	columns int     // workers
 	pods    int     // in the API server's box
 	nameW   float64 // the width of the widest token, px
+	controllerCast
 }
 
 // places says where everything stands.
@@ -84,12 +89,13 @@ type places struct {
 
 	informerPlaces
 	queuePlaces
+	controllerPlaces
 }
 
 // Slots returns the room for the page's own controls in the API server's box and in the Reconcile box.
 // Both are empty unless the view is wide.
 func Slots(v View) (server, settings layout.Rect) {
-	p := place(v, cast{})
+	p := place(v, cast{controllerCast: controllerCast{hasSlots: v.Live}})
 	return p.serverSlot, p.settingsSlot
 }
 
@@ -102,6 +108,9 @@ func place(v View, c cast) *places {
 		p.placeCompact(v)
 	default:
 		p.placeWide(v)
+	}
+	if p.hasWrites {
+		p.placeController(v)
 	}
 	p.placeInformer(v.Live)
 	p.placeQueue()
@@ -125,7 +134,7 @@ func (p *places) placeWide(v View) {
 	p.arrangement = wide
 	p.metrics = roomy
 	serverW, share := 146.0, 0.465
-	if v.Live {
+	if p.hasSlots {
 		serverW, share = 220, 0.51
 	}
 	if v.W < 1150 {

@@ -53,7 +53,7 @@ func (p *places) placeInformer(isLive bool) {
 const fewPods = 5
 
 func (p *places) placeInformerDownwards(isLive bool) {
-	const labelsW = 126
+	const labelsW = 125
 	box, x := p.informer, p.source.X
 	side := p.token + 6
 	legendH := float64(lineH)
@@ -65,7 +65,7 @@ func (p *places) placeInformerDownwards(isLive bool) {
 	p.branch = pt(x, p.handler.Y-16)
 	p.fifo = between(p.reflector.X, p.reflector.Bottom()+8, p.reflector.Right(), p.branch.Y-14)
 	p.legendArea = between(box.X+p.titleInset, box.Bottom()-legendH-3, box.Right()-p.pad, box.Bottom()-3)
-	p.indexer = between(labelsW, box.Y+p.pad, box.Right()-p.pad, p.legendArea.Y-1)
+	p.indexer = between(box.X+labelsW, box.Y+p.pad, box.Right()-p.pad, p.legendArea.Y-1)
 	p.door = pt(p.indexer.X, p.branch.Y)
 
 	inner := p.indexer.Inset(layout.Even(p.pad, 2))

@@ -40,6 +40,11 @@ func (p *places) placeQueue() {
 	top := p.lane.Bottom() + math.Ceil(p.pad*0.6)
 	p.bothY = top + lineH + half
 	p.dirty = between(gateX, p.lane.Y-p.label-p.pad-1, box.Right()-p.pad, p.bothY+half+p.pad/2+2)
+	if p.hasPriorities { // its sets do not overlap
+		p.dirty.H = p.lane.Bottom() + lineH + 2 - p.dirty.Y
+		top = p.dirty.Bottom() + p.pad/2 + 2
+		p.bothY = p.dirty.Bottom()
+	}
 	bottom := box.Bottom() - p.pad/2 - 1
 	p.getY = p.dirty.Bottom() + math.Round(min(lineH+half+2*p.pad, (bottom-p.dirty.Bottom())*0.42))
 	p.heldY = math.Round(min(p.getY+p.token+2*p.pad, bottom-half-2))
@@ -72,6 +77,12 @@ const ringRoom = 8
 func (p *places) placeHeap() {
 	const dot, smallest = 12, 6
 	y := p.heapArea.Y + lineH + p.pad + 2
+	if p.hasPriorities {
+		for ; len(p.levels) == 0 || y+p.token+ringRoom/2 < p.heapArea.Bottom(); y += p.token + ringRoom + 3 {
+			p.levels = append(p.levels, heapLevel{math.Round(y + p.token/2), p.token})
+		}
+		return
+	}
 	for depth := range maxHeapDepth {
 		w, h := p.heapArea.W/float64(int(1)<<depth), p.heapArea.Bottom()-y-ringRoom/2
 		size := p.token
@@ -93,11 +104,23 @@ func (p *places) column(worker int) float64 {
 
 func (p *places) heldSize() float64 { return max(4, min(p.token, p.columnPitch)) }
 
-func (p *places) heapSlots() int { return 1<<len(p.levels) - 1 }
+func (p *places) heapSlots() int {
+	if p.hasPriorities { // a list
+		return len(p.levels)
+	}
+	return 1<<len(p.levels) - 1
+}
+
+// dueW is the room for the time that is left of a recorded delay, px.
+const dueW = 46
 
 // heapSlot returns the place of an entry, and the room for its token. Entries below the last level have the last place.
 func (p *places) heapSlot(index int) rect {
 	index = min(index, p.heapSlots()-1)
+	if p.hasPriorities {
+		w := min(liveNameW, p.heapArea.W-dueW-2*ringRoom)
+		return layout.Around(pt(p.heapArea.X+ringRoom+w/2, p.levels[index].y), w, p.token)
+	}
 	level := p.levels[diagram.HeapLevel(index)]
 	at, room := diagram.HeapSlot(pt(p.heapArea.Centre().X, level.y), p.heapArea.W, 0, index)
 	return layout.Around(at, min(math.Floor(room)-ringRoom, p.heapArea.W-2*ringRoom), level.size)
@@ -114,6 +137,13 @@ func (p *places) beforeGate(width float64) point {
 func (p *places) workerCard(worker int) diagram.WorkerCard {
 	w := min(80, p.columnPitch-math.Ceil(p.columnPitch/10))
 	box := around(pt(p.column(worker), p.reconcile.Centre().Y), w, max(26, min(44, p.reconcile.H-2*p.pad+2)))
+	if p.hasWrites { // it has a status beside its name, and stands on the track of the writes
+		box = around(box.Centre(), min(96, p.columnPitch-3), min(box.H, p.token+14))
+		box.Y = p.writeY + p.token/2 - box.H
+	}
+	if p.hasCrowd && worker >= p.columns-1 {
+		box.W = p.reconcile.Right() - p.pad - box.X
+	}
 	return diagram.WorkerCard{Rect: box, TextSize: p.label}
 }
 

@@ -16,8 +16,10 @@ type beat struct {
 	text   string  // of Event.Val, which the recorder can forget
 	change *change // that caused it, if any
 	trip   *trip
-	worker int           // from 0; of setWorkers, their number
-	takes  time.Duration // of a Get
+
+	informer trace.ComponentID // in a recording
+	worker   int               // from 0; of setWorkers, their number
+	takes    time.Duration     // of a Get
 }
 
 func (b *beat) shownAt() time.Duration { return b.at - b.early }
@@ -53,6 +55,7 @@ type change struct {
 	cause   int64         // the time of its events
 	leaves  time.Duration // the API server
 	room    time.Duration // to the nearest token before or behind it; 0 if it has no token
+	recordedChange
 }
 
 // plan gives events their times and their trips. It runs ahead of every part.

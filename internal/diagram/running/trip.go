@@ -1,6 +1,10 @@
 package running
 
-import "time"
+import (
+	"time"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
 
 // port is an end of a trip.
 type port int
@@ -14,6 +18,8 @@ const (
 	beforeHeap // between the processing set and the heap
 	inHeap
 	gone
+	outside    // any code but a handler
+	behindHeap // where a handler's AddAfter enters it
 )
 
 // trip is the way of a token, on the workqueue's clock. A trip to the gate ends at the time of its Add. The others
@@ -29,6 +35,9 @@ type trip struct {
 	cause      time.Duration // the earliest start
 	start, end time.Duration
 	waitsFor   *trip // an earlier trip of the key that delays it
+
+	informer     trace.ComponentID // of an Add of a recorded handler
+	hasSucceeded bool              // it goes to the heap without an error
 }
 
 // The lengths of trips, if there is time for them.

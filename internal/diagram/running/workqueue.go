@@ -19,11 +19,16 @@ type workqueue struct {
 	size    int // the number of workers that take keys
 
 	lastAt, lastCause time.Duration // of the last beat and its event
+
+	version  int // of a recording's keys
+	reorders int // how often a key has entered or left in the middle
 }
 
 type worker struct {
 	key          *object
 	since, takes time.Duration
+	result       Result        // of its last reconcile,
+	endedAt      time.Duration // and the playing time of that
 }
 
 func (q *workqueue) busy() (n int) {
@@ -45,12 +50,16 @@ func (q *workqueue) hand(n int, w worker) {
 	for len(q.workers) <= n {
 		q.workers = append(q.workers, worker{})
 	}
+	w.result, w.endedAt = q.workers[n].result, q.workers[n].endedAt
 	q.workers[n] = w
 	w.key.worker = n
 }
 
 // eventTime returns the time of the trace that the workqueue shows. It is the inverse of plan.queueTime.
 func (g *Graph) eventTime() time.Duration {
+	if g.recorded != nil {
+		return g.recorded.time
+	}
 	q, now := &g.queue, g.clock(Lag)
 	t := min(now, q.lastCause+max(now-q.lastAt, (now-q.lastAt)*(catchUp+1)/catchUp))
 	if next := g.plan.toQueue.waiting; len(next) > 0 {

@@ -1,0 +1,151 @@
+package running
+
+import (
+	"slices"
+	"time"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// row is an informer of a recording. Its objects are read from the state when they are painted.
+type row struct {
+	version int // changes when an object comes or goes
+}
+
+func (r *recorded) row(informer trace.ComponentID) *row {
+	if r.rows[informer] == nil {
+		r.rows[informer] = &row{}
+	}
+	return r.rows[informer]
+}
+
+// recordedChange is what a change has only in a recording.
+type recordedChange struct {
+	informer trace.ComponentID
+	takes    time.Duration // to the handler
+	isEcho   bool          // it starts where a write has arrived
+	isUsed   bool          // a handler has enqueued a key for it
+	verdict  Verdict
+}
+
+// age returns how long ago a change left, as if it took handlerLag to the handler.
+func (c *change) age(now time.Duration) time.Duration {
+	if c.takes == 0 {
+		return now - c.leaves
+	}
+	return time.Duration(float64(now-c.leaves) * float64(handlerLag) / float64(c.takes))
+}
+
+func (c *change) arrives() time.Duration { return c.leaves + c.takes }
+
+func (c *change) ends() time.Duration { return c.arrives() + NoteTime }
+
+// repeatGap is the least time between two tokens of one key on a track.
+const repeatGap = 200 * time.Millisecond
+
+// planChange plans an event of a cache, and the token that brings it.
+func (g *Graph) planChange(c *Cue, b beat) {
+	p, r := &g.plan, g.recorded
+	if p.motion != None {
+		b.at -= c.Scaled(AddTime + handlerLag - cacheLag)
+	}
+	if r.IsOpened {
+		g.movesUntil(b.at + markTime + cacheTick)
+	}
+	if !c.IsQuiet {
+		p.serial++
+		b.change = &change{serial: p.serial, object: b.object, listed: int(c.B), deletes: c.Op == trace.StoreDel}
+		b.change.leaves = c.Shown - c.Scaled(WatchTime)
+		b.change.recordedChange = recordedChange{informer: c.Informer, takes: c.Scaled(WatchTime - AddTime), isEcho: c.Write != 0}
+		g.launchChange(b.change)
+		g.echo(c.Write, b.change.leaves)
+	}
+	p.toCache.push(b)
+}
+
+// launchChange gives a change a token, unless its track is too full.
+func (g *Graph) launchChange(c *change) {
+	p := &g.plan
+	if p.motion == None {
+		return
+	}
+	c.room = ampleRoom
+	var ahead *change
+	for _, other := range slices.Backward(p.changes) {
+		apart := c.leaves - other.leaves
+		if apart >= ampleRoom {
+			break
+		}
+		if other.informer != c.informer {
+			continue
+		}
+		if apart < p.gap(maxLate) || other.object == c.object && apart < repeatGap {
+			g.sampled(c.arrives())
+			return
+		}
+		if ahead == nil {
+			ahead = other
+		}
+	}
+	if ahead != nil {
+		c.room = c.leaves - ahead.leaves
+		ahead.room = min(ahead.room, c.room)
+	}
+	p.changes = append(p.changes, c)
+}
+
+// sampled notes that an event of a recording has no token.
+func (g *Graph) sampled(at time.Duration) {
+	g.plan.toQueue.push(beat{Event: trace.Event{Op: markSampled}, at: at})
+}
+
+// planVerdict says at the handler that a change led to no key.
+func (g *Graph) planVerdict(c *Cue, o *object) {
+	for _, token := range slices.Backward(g.plan.changes) {
+		if token.object != o || token.informer != c.Informer {
+			continue
+		}
+		token.isUsed = token.isUsed || c.Verdict == ""
+		token.verdict = c.Verdict
+		if token.isUsed { // by another handler of the controller
+			token.verdict = ""
+		}
+		return
+	}
+}
+
+func (g *Graph) applyToInformer(b *beat) {
+	r := g.recorded
+	r.cacheSeq = b.Seq
+	switch {
+	case b.Op == trace.Snapshot || r.isCacheStale:
+		r.isCacheStale = true
+	case r.IsOpened && b.informer == r.Opened:
+		restsAt := g.restsAt // planChange has allowed for the mark
+		g.applyToCache(b)
+		g.restsAt = restsAt
+	case b.Op == trace.StoreDel, b.Op == trace.StorePut && (b.Old() == 0 || b.change == nil):
+		r.row(b.informer).version++
+	}
+}
+
+func (g *Graph) loadCaches() {
+	r := g.recorded
+	r.isCacheStale = false
+	r.version++
+	for _, o := range g.cache.objects.sorted() {
+		o.cached = false
+	}
+	before := g.cache
+	g.cache = newCache()
+	g.cache.version = before.version + 1
+	if !r.IsOpened {
+		return
+	}
+	s := r.State(r.Opened, r.cacheSeq)
+	g.cache.load(s, func(key trace.ID) *object {
+		item, _ := s.Store.Get(key)
+		return g.meet(r.Object(r.Opened, key, item.Object))
+	})
+	g.cache.nameLike(&before)
+}

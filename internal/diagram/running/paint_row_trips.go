@@ -1,0 +1,123 @@
+package running
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// showRowChanges draws the objects on their way from the API server to the handlers of the rows.
+func (p tripPainter) showRowChanges() {
+	var isTaken [maxRows + 1]bool // a later token needs the place before the handler
+	namesOthers := false
+	for _, c := range slices.Backward(p.g.plan.changes) {
+		row, index := p.rowOf(c.informer)
+		if p.g.now < c.leaves || row.y == 0 {
+			continue
+		}
+		if index < 0 && !namesOthers {
+			namesOthers = true
+			kind := draw.Ellipsis(draw.Plain(p.informerOf(c.informer).Kind), row.cache.W*0.4, diagram.TagSize, true, false)
+			p.passText(othersNote, kind, pt(row.handler.Right(), row.name.Y), draw.End, draw.Text)
+		}
+		if index >= 0 {
+			p.showStored(c, &p.rowLayers[index])
+		}
+		done := share(p.g.now-c.leaves, c.takes)
+		if done < 1 || c.verdict != "" && !isTaken[index+1] {
+			p.showRowChange(c, row, done)
+		}
+		isTaken[index+1] = isTaken[index+1] || done > 0.6
+	}
+}
+
+// showStored makes the object of a change glow in its cache.
+func (p tripPainter) showStored(c *change, l *rowLayer) {
+	cell, isDrawn := l.cells[c.object]
+	if isDrawn && c.age(p.g.now) >= cacheLag && p.g.now < c.arrives()+pulseTime {
+		p.passPulse(roleWritten, p.fitted(roleMark, c.object, l.grid.TokenSize(p.token), l.grid.room()), c.serial, l.grid.At(cell))
+	}
+}
+
+func (p tripPainter) showRowChange(c *change, row rowPlaces, done float64) {
+	way := p.toRow(row)
+	if !c.isEcho && p.arrangement != tall {
+		way = way[len(way)-1:]
+	}
+	if c.object == nil {
+		p.showChange(roleEvent, c, along(append(way, pt(row.branchX, row.y)), done))
+		return
+	}
+	l := p.inTrain(roleEvent, c.object, row.handler.X-p.watchX, c.takes, c.room)
+	at := along(append(way, pt(row.handler.X-l.width/2-3, row.y)), done)
+	if c.deletes {
+		l.style = asDeletion
+	}
+	if done == 1 {
+		p.showVerdict(c, pt(at.X-l.width/2-4, row.y), draw.End)
+		l.style |= asPale
+	}
+	p.passOnTrack(l, c.serial, at)
+}
+
+// showVerdict says on a plate that a handler has enqueued nothing.
+func (p *painter) showVerdict(c *change, at point, anchor draw.Anchor) {
+	p.pass(look{role: roleVerdict, text: string(c.verdict)}, c.serial, at, func(canvas *draw.Canvas) {
+		paintPlate(canvas, point{}, anchor, canvas.Msg("running.verdict."+string(c.verdict)), draw.Text2)
+	})
+}
+
+// inTrain returns the largest token that keeps clear of its neighbours, which are some time away on a track.
+func (p *painter) inTrain(r role, o *object, trackPx float64, takes, apart time.Duration) look {
+	const smallest, step = 6, 6 // px
+	room := step * math.Floor(trackPx*share(apart, takes)/step)
+	if apart >= ampleRoom || room >= min(p.nameWidth(o), shortestNameW) {
+		return p.fitted(r, o, p.token, max(shortestNameW, min(room, max(p.transitW, shortNameW))))
+	}
+	return p.fitted(r, o, max(smallest, min(room, largestDot)), 0)
+}
+
+// passOnTrack draws a token in transit. It is a dot on the narrow tracks at the sides of a tall graph.
+func (p *painter) passOnTrack(l look, serial int, at point) {
+	if at.X < l.width/2 || at.X > p.view.W-l.width/2 {
+		l.size = min(l.size, gutter-2)
+		l.width = l.size
+	}
+	p.passToken(l, serial, at)
+}
+
+// fromOutside returns the way of a call up to the junction before the gate.
+func (p tripPainter) fromOutside(t *trip) []point {
+	row, _ := p.rowOf(t.informer)
+	isOpened := !p.hasRows && t.informer == p.g.recorded.Opened
+	switch junction := pt(p.retryX, p.laneY); {
+	case t.from == atHandler && isOpened:
+		return []point{p.handler.Centre(), junction}
+	case t.from == atHandler && row.y > 0:
+		return p.fromRow(row)
+	default:
+		return []point{junction}
+	}
+}
+
+// requestOn returns the look and the place of a call that comes from outside the workqueue of a recording.
+func (p tripPainter) requestOn(t *trip) (look, point) {
+	l := p.fitted(roleTrip, t.object, p.token, p.transitW)
+	l.style = asKey | asRequest
+	way := p.fromOutside(t)
+	if t.to == behindHeap {
+		way = append(way, pt(p.retryX, p.levels[0].y))
+	} else {
+		stop := p.beforeGate(l.width)
+		for i := range way { // a wide token stops before the junction
+			if way[i].Y == stop.Y {
+				way[i].X = min(way[i].X, stop.X)
+			}
+		}
+		way = append(way, stop)
+	}
+	return l, along(way, t.covered(p.g.now))
+}

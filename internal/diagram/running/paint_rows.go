@@ -1,0 +1,158 @@
+package running
+
+import (
+	"math"
+	"slices"
+	"strconv"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// The IDs of what a user can select in the graph of a recording.
+const (
+	InformerID = "zone:informer:" // a trace.ComponentID follows
+	OthersID   = "zone:informers"
+	CloseID    = "zone:close"
+)
+
+// rowLayer is the painted cache of a row.
+type rowLayer struct {
+	layer
+	grid  cells
+	cells map[*object]int
+}
+
+// rowOf returns the places of an informer, and its index, which is -1 if it has no row of its own.
+func (p *painter) rowOf(informer trace.ComponentID) (rowPlaces, int) {
+	for i, r := range p.rows {
+		if p.g.recorded.Informers[i].ID == informer {
+			return r, i
+		}
+	}
+	return p.others, -1
+}
+
+func (p *painter) informerOf(id trace.ComponentID) Informer {
+	all := p.g.recorded.Informers
+	if i := slices.IndexFunc(all, func(inf Informer) bool { return inf.ID == id }); i >= 0 {
+		return all[i]
+	}
+	return Informer{}
+}
+
+// paintRows draws the track, the handler and the empty cache of each informer.
+func (p *painter) paintRows(c *draw.Canvas) {
+	r := p.g.recorded
+	title := pt(p.informer.X+p.pad+2, p.titleLine(p.informer).Y-1)
+	beside := p.paintTitle(c, title, "running.informers")
+	if len(p.rows) == 0 {
+		paintSmall(c, p.informer.Centre(), draw.Middle, c.Msg("running.informers.none"))
+		return
+	}
+	p.paintShapeLegend(c, beside.X, pt(p.informer.Right()-p.pad, title.Y))
+	isCut := func(inf Informer) bool { return slices.Contains(r.cut, inf.ID) }
+	for i, row := range p.rows {
+		inf := r.Informers[i]
+		diagram.PaintTrack(c, p.rail, pt(row.branchX, row.y), pt(row.branchX, row.cache.Y))
+		name := draw.Ellipsis(draw.Plain(inf.Kind), row.cache.W*0.6, p.label, true, false)
+		p.paintRow(c, row, draw.Bold(name), inf.Handler, isCut(inf))
+		paintRect(c, row.cache, 8, draw.Plate, draw.Line)
+		p.paintTarget(c, row, InformerID+strconv.Itoa(int(inf.ID)))
+	}
+	if others := r.Informers[len(p.rows):]; len(others) > 0 {
+		handler := ""
+		if slices.ContainsFunc(others, func(inf Informer) bool { return inf.Handler != "" }) {
+			handler = "…"
+		}
+		count := draw.Run{Text: c.Msg("running.informers.more", "n", draw.Number(len(others))), Ink: draw.Text2, Size: p.note}
+		p.paintRow(c, p.others, count, handler, slices.ContainsFunc(others, isCut))
+		p.paintTarget(c, p.others, OthersID)
+	}
+}
+
+func (p *painter) paintTarget(c *draw.Canvas, row rowPlaces, id string) {
+	paintRect(c, between(row.name.X, row.name.Y-p.label, row.handler.Right(), row.cache.Bottom()), 0, draw.None, draw.None).ID = id
+}
+
+func (p *painter) paintRow(c *draw.Canvas, row rowPlaces, name draw.Run, handler string, isCut bool) {
+	diagram.PaintTrack(c, p.rail, append(p.toRow(row), row.handler.Centre())...)
+	runs := []draw.Run{name, draw.Inked(" ›", draw.Text2)}
+	sign := pt(p.informer.X+p.pad+6, row.y)
+	if isCut {
+		paintCross(c, sign, p.token/3)
+		runs[1] = draw.Run{Text: " " + c.Msg("running.watch.cut"), Ink: draw.Err, Bold: true}
+	} else {
+		paintChevron(c, sign, draw.Right)
+	}
+	c.Words(row.name.X, row.name.Y, p.label, draw.Start, draw.Text, runs...)
+	if handler != "" && !p.g.recorded.HasNoQueue {
+		diagram.PaintTrack(c, p.rail, p.fromRow(row)...)
+	}
+	box, ink := paintRect(c, row.handler, 8, draw.Plate, draw.Line), draw.Text
+	if handler == "" {
+		box.Dash = [2]float64{3, 3}
+		handler, ink = c.Msg("running.handler.none"), draw.Text2
+	}
+	label := draw.Ellipsis(draw.Plain(handler), row.handler.W-2, diagram.TagSize, false, false)
+	c.Words(row.handler.Centre().X, row.y+4.5, diagram.TagSize, draw.Middle, ink, draw.Regular(label))
+}
+
+func (p *painter) showRows() {
+	r := p.g.recorded
+	for i := range p.rows {
+		p.update(&p.rowLayers[i].layer, [4]int{r.row(r.Informers[i].ID).version}, func(c *draw.Canvas) { p.paintRowCache(c, i) })
+	}
+}
+
+// paintRowCache draws the objects of a row in the order of their arrival, with their names if there is room.
+func (p *painter) paintRowCache(c *draw.Canvas, index int) {
+	const mostDots = 400
+	r, l, box := p.g.recorded, &p.rowLayers[index], p.rows[index].cache
+	informer := r.Informers[index].ID
+	items := r.State(informer, r.cacheSeq).Store.Items
+	objectAt := func(i int) *object { return p.g.meet(r.Object(informer, items[i].Key, items[i].Object)) }
+	count := draw.Number(len(items))
+	if p.arrangement == wide || len(items) == 0 {
+		count = c.Msg("running.cached", "n", count)
+	}
+	margin := min(p.pad/2, max(0, box.H-diagram.SmallToken-4)/2)
+	area := box.Inset(layout.Insets{Left: p.pad / 2, Right: math.Ceil(smallWidth(count)) + p.pad + 2, Top: margin, Bottom: margin})
+	l.grid, l.cells = cells{}, map[*object]int{}
+	if len(items) <= maxNamed {
+		nameW := diagram.SmallToken
+		for i := range items {
+			nameW = max(nameW, p.nameWidth(objectAt(i)))
+		}
+		l.grid = namedCells(area, len(items), p.token+4, nameW, shortestNameW)
+	}
+	if l.grid.Cells == 0 {
+		l.grid = squareCells(diagram.FitGrid(area, min(len(items), mostDots), largestDot, p.dotPitch()))
+	}
+	scale := l.grid.ScaleFor(len(items))
+	if scale > 1 {
+		paintSmall(c, pt(box.Right(), p.rows[index].name.Y), draw.End, c.Msg("diagram.scale", "n", draw.Number(scale)))
+	}
+	paintSmall(c, pt(box.Right()-p.pad/2-2, box.Centre().Y+4.5), draw.End, count)
+	for i := 0; i < len(items); i += scale {
+		o := objectAt(i)
+		l.cells[o] = i / scale
+		p.paintToken(c, p.fitted(roleResting, o, l.grid.TokenSize(p.token), l.grid.room()), l.grid.At(i/scale))
+	}
+}
+
+// paintOpened names an opened informer, and offers the way back to the rows. It returns where the name ends.
+func (p *painter) paintOpened(c *draw.Canvas) point {
+	at, room := p.titleLine(p.informer), p.informer.W*0.5
+	if p.arrangement == tall {
+		at, room = pt(p.server.Centre().X, p.titleLine(p.server).Y), p.server.W/2-24
+	}
+	name := draw.Bold("‹ " + shorten(&flow.Names{}, p.informerOf(p.g.recorded.Opened).Kind, room*0.9*diagram.TagSize/p.title))
+	c.Words(at.X, at.Y, p.title, draw.Start, draw.Text, name)
+	w := diagram.TextWidth(p.title, name)
+	paintRect(c, rect{X: at.X - 4, Y: at.Y - p.title - 2, W: w + 8, H: p.title + 10}, 0, draw.None, draw.None).ID = CloseID
+	return pt(at.X+w+10, at.Y)
+}

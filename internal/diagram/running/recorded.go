@@ -1,0 +1,178 @@
+package running
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// Recording answers the questions that a graph has about a recorded controller.
+type Recording interface {
+	// State returns a component's state after an event. It is valid until the next call.
+	State(c trace.ComponentID, seq uint64) *state.State
+	// Key names a key of the workqueue, and Object a version of an object in a cache.
+	Key(key trace.ID) Identity
+	Object(informer trace.ComponentID, key, version trace.ID) Identity
+	// Work describes the last reconcile of a key that had started by an event.
+	Work(key trace.ID, seq uint64) Work
+}
+
+// Identity is the name and the colour of a token.
+type Identity struct {
+	Name, Owner string
+	Ink         draw.Ink // a token's ink, draw.Neutral if it belongs to no key, or draw.None to let the graph choose
+}
+
+// Work is a reconcile.
+type Work struct {
+	Takes   time.Duration // negative if its end is unknown
+	Result  Result
+	Failing bool // the last reconcile that had returned by then has failed
+}
+
+// Result is how a reconcile ended. It is the end of the name of a message.
+type Result string
+
+// The results. The zero Result is unknown.
+const (
+	ResultOK      Result = "ok"
+	ResultError   Result = "error"
+	ResultPanic   Result = "panic"
+	ResultRequeue Result = "requeue"
+)
+
+// Controller is the parts of a recorded controller.
+type Controller struct {
+	Queue, Delays trace.ComponentID // they differ if a library builds its queue from several
+	Priorities    bool              // it has controller-runtime's priority queue
+	HasNoQueue    bool
+	Workers       int
+	Informers     []Informer // the first ones get a row
+	// IsOpened draws the Reflector, FIFO and indices of the informer Opened, in place of the rows.
+	IsOpened bool
+	Opened   trace.ComponentID
+	// IsSimulated marks the workers as simulated. They write nothing.
+	IsSimulated bool
+}
+
+// Informer is an informer that feeds a controller, or that the controller reads.
+type Informer struct {
+	ID      trace.ComponentID
+	Kind    string
+	Handler string // "" if the controller only reads the cache
+}
+
+// recorded is what only the graph of a recording has.
+type recorded struct {
+	Recording
+	Controller
+	version int           // changes if everything must be painted again
+	time    time.Duration // of the recording, at the workqueue
+	cut     []trace.ComponentID
+
+	queueSeq, cacheSeq uint64 // the last events that are drawn
+	// After a gap, a part follows no events until it has been loaded again.
+	isQueueStale, isCacheStale bool
+
+	rows   map[trace.ComponentID]*row
+	writes []*write
+}
+
+// NewRecorded returns the graph of a recorded controller. Call Load first, and then Cue and Show in place of Advance.
+func NewRecorded(r Recording) *Graph {
+	g := New(nil)
+	g.recorded = &recorded{Recording: r}
+	return g
+}
+
+// Workers returns the number of workers.
+func (g *Graph) Workers() int { return g.plan.workers }
+
+// Load drops all cues, and shows the state of a controller after an event.
+func (g *Graph) Load(c Controller, seq uint64) {
+	r := g.recorded
+	*r = recorded{Recording: r.Recording, version: r.version, queueSeq: seq, cacheSeq: seq, rows: map[trace.ComponentID]*row{}}
+	g.plan = plan{objects: g.objects, motion: g.plan.motion, serial: g.plan.serial}
+	g.restsAt = 0
+	for _, o := range g.objects.byKey {
+		o.planned, o.twin = plannedKey{}, nil
+	}
+	g.Describe(c)
+	g.loadCaches()
+	g.loadQueue()
+	for _, w := range g.queue.workers {
+		if w.key != nil {
+			w.key.planned.bits = w.key.bits
+		}
+	}
+}
+
+// Describe updates the workers and the informers of a controller whose recording grows.
+func (g *Graph) Describe(c Controller) {
+	g.recorded.Controller = c
+	g.recorded.version++
+	g.plan.workers, g.queue.size = c.Workers, c.Workers
+}
+
+// SetCut names the informers whose watches are failing.
+func (g *Graph) SetCut(informers []trace.ComponentID) {
+	if r := g.recorded; !slices.Equal(r.cut, informers) {
+		r.cut = informers
+		r.version++
+	}
+}
+
+// Show moves to a playing time, at which the workqueue has reached a time of the recording.
+func (g *Graph) Show(played, recorded time.Duration) {
+	r := g.recorded
+	g.now, r.time = played, recorded
+	g.plan.toCache.until(g.cacheClock(), g.applyToInformer)
+	g.plan.toQueue.until(g.now, g.applyCue)
+	if r.isCacheStale {
+		g.loadCaches()
+	}
+	if r.isQueueStale {
+		g.loadQueue()
+	}
+	g.cache.expire(g.cacheClock())
+	g.plan.changes = slices.DeleteFunc(g.plan.changes, func(c *change) bool { return c.ends() <= g.now })
+	g.plan.trips = slices.DeleteFunc(g.plan.trips, func(t *trip) bool { return t.end <= g.now })
+	r.writes = slices.DeleteFunc(r.writes, func(w *write) bool { return w.ends <= g.now })
+	g.objects.sweep(g.now)
+}
+
+// RestsAt returns the playing time at which the cues so far have been shown in full.
+func (g *Graph) RestsAt() time.Duration { return g.restsAt }
+
+// meet returns the object of an identity.
+func (g *Graph) meet(id Identity) *object {
+	o := g.objects.byKey[id.Name]
+	switch {
+	case o == nil:
+		g.ownerOf(id)
+		o = g.objects.meet(id.Name, id.Owner)
+	case o.owner.isNeutral && id.Ink.IsToken() && !g.recorded.IsOpened: // an opened cache is sorted by owner
+		g.objects.setExists(o, false)
+		o.owner.known--
+		o.owner = g.ownerOf(id)
+		o.owner.known++
+		g.recorded.version++
+	}
+	o.used = g.now
+	return o
+}
+
+func (g *Graph) ownerOf(id Identity) *owner {
+	o := g.objects.owners.meet(id.Name[:strings.IndexByte(id.Name, '/')+1], id.Owner)
+	if o.known == 0 || o.isNeutral && !g.recorded.IsOpened {
+		o.isNeutral = id.Ink == draw.Neutral
+		if id.Ink.IsToken() {
+			o.colour = int(id.Ink - draw.TokenInk(0))
+		}
+	}
+	return o
+}
