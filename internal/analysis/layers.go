@@ -112,6 +112,9 @@ func (a *Analysis) decideLayer(id trace.ComponentID, from Seq) {
 	}
 }
 
+// DelayComponent returns the component that holds the controller's delay heap.
+func (c *Controller) DelayComponent() trace.ComponentID { return cmp.Or(c.namedBy, c.Component) }
+
 // isHousekeeping reports whether client-go or k8s.io/apiserver uses the named queue to reload certificates.
 func isHousekeeping(name string) bool {
 	return slices.ContainsFunc([]string{"DynamicClientCertificate", "DynamicCABundle", "DynamicServingCertificate"},

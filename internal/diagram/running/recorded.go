@@ -148,6 +148,9 @@ func (g *Graph) Show(played, recorded time.Duration) {
 // RestsAt returns the playing time at which the cues so far have been shown in full.
 func (g *Graph) RestsAt() time.Duration { return g.restsAt }
 
+// Expect gives a key its colour in the Legend before it is drawn.
+func (g *Graph) Expect(id Identity) { g.meet(id) }
+
 // meet returns the object of an identity.
 func (g *Graph) meet(id Identity) *object {
 	o := g.objects.byKey[id.Name]

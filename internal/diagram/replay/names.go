@@ -1,0 +1,122 @@
+package replay
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// names gives keys and objects their labels and colours.
+type names struct {
+	colours *diagram.Legend
+	// labels has the keys whose text is not their label, such as structs.
+	labels map[trace.ID]string
+}
+
+// Key implements running.Recording.
+func (s *cast) Key(key trace.ID) running.Identity {
+	if s.isTrace() {
+		return s.traced(s.labelOf(key))
+	}
+	label := s.labelOf(key)
+	object, _, _ := strings.Cut(label, "#")
+	return s.ownedBy(label, object)
+}
+
+// labelOf returns a text that differs for each key. For a struct, it starts with the object that the struct names.
+func (s *cast) labelOf(id trace.ID) string {
+	a, name := s.a, s.a.Rec.Text(id)
+	interned := id
+	if a.Rec.Alike() {
+		interned, _ = a.Rec.Lookup(name)
+	}
+	if name != "" && interned == id && !analysis.IsStructKey(name) {
+		return name
+	}
+	if s.labels[id] == "" {
+		key := a.KeyOf(s.controller, id)
+		label, _ := a.KeyObject(key)
+		if n := slices.Index(a.KeysOfObject(s.controller, label), key); n > 0 {
+			label += "#" + strconv.Itoa(n+1)
+		}
+		if s.labels == nil {
+			s.labels = map[trace.ID]string{}
+		}
+		s.labels[id] = cmp.Or(label, `""`)
+	}
+	return s.labels[id]
+}
+
+// keyOf returns the key with a label, or 0.
+func (s *cast) keyOf(label string) analysis.KeyID {
+	for id, other := range s.labels {
+		if other == label {
+			return s.a.KeyOf(s.controller, id)
+		}
+	}
+	if keys := s.a.KeysOfObject(s.controller, label); len(keys) > 0 {
+		return keys[0]
+	}
+	return 0
+}
+
+// Object implements running.Recording. An object has the colour of the key with its name, or else of its owner's key.
+func (s *cast) Object(informer trace.ComponentID, key, version trace.ID) running.Identity {
+	name := s.a.Rec.Text(key)
+	if s.isTrace() {
+		return s.traced(cmp.Or(name, `""`))
+	}
+	if name == "" && informer != 0 {
+		name = `""`
+	}
+	isKey := func(object string) bool { return len(s.a.KeysOfObject(s.controller, object)) > 0 }
+	namespace, owner := name[:strings.IndexByte(name, '/')+1], s.a.Rec.Text(s.a.Rec.Meta(version).OwnerName)
+	switch inf := s.informer(informer); {
+	case inf != nil && inf.isPrimary, isKey(name):
+		return s.ownedBy(name, name)
+	case owner != "" && isKey(namespace+owner):
+		return s.ownedBy(name, namespace+owner)
+	case owner != "" && isKey(owner):
+		return s.ownedBy(name, owner)
+	}
+	return running.Identity{Name: name, Owner: owner, Ink: draw.Neutral}
+}
+
+func (s *cast) ownedBy(name, key string) running.Identity {
+	return running.Identity{Name: name, Owner: key[strings.IndexByte(key, '/')+1:], Ink: s.inkOf(key)}
+}
+
+// inkOf returns the colour of a key. It does not depend on where the player has been: the first keys of the controller
+// differ from each other, and the others have the usual colours of their names.
+func (s *cast) inkOf(key string) draw.Ink {
+	if s.colours == nil {
+		s.colours = diagram.NewLegend(nil)
+	}
+	first := s.a.Controllers[s.a.Controllers[s.controller].First].Keys
+	for _, id := range first[:min(len(first), draw.TokenColours)] {
+		object := s.a.KeyName(id)
+		if ink := s.colours.Ink(object); object == key {
+			return ink
+		}
+	}
+	return draw.TokenInk(diagram.UsualColour(key))
+}
+
+// traced returns the identity of an object of a trace, which has the colour of its owner.
+func (s *cast) traced(name string) running.Identity {
+	id := running.Identity{Name: name}
+	if s.src.Owner != nil {
+		id.Owner = s.src.Owner(name)
+	}
+	if s.src.Like != nil {
+		_, id.Ink = s.src.Like.Legend().Owner(name)
+	}
+	return id
+}
