@@ -3,9 +3,11 @@ package replay
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -15,12 +17,24 @@ func Footer(p *Player, lang string) string {
 	if !p.IsPlaying() {
 		return ClockText(p.Now())
 	}
-	return explain.Join(ClockText(p.Now()), p.Pace().words(lang))
+	pace := p.Pace()
+	return explain.Join(ClockText(p.Now()), pace.words(pace.Skipped > 0 && skipsIdleTime(p, pace.Skipped), lang))
 }
 
-func (p Pace) words(lang string) string {
+// skipsIdleTime reports whether a time without events is known to be a time without work.
+func skipsIdleTime(p *Player, skipped time.Duration) bool {
+	a, counts := p.Source().Analysis, p.Counts()
+	isRecent := func(o analysis.WatchOutage) bool {
+		return o.From <= p.Seq() && time.Duration(a.Until(o.To)) > p.Now()-skipped
+	}
+	return p.Condition() == Exact && counts.Queued+counts.Processing == 0 && !slices.ContainsFunc(a.WatchOutages, isRecent)
+}
+
+func (p Pace) words(isIdle bool, lang string) string {
 	var speed, sampled, behind string
 	switch {
+	case p.Skipped > 0 && !isIdle:
+		speed = text.In(lang, "replay.skipped.notIdle", "t", explain.Duration(int64(p.Skipped)))
 	case p.Skipped > 0:
 		speed = text.In(lang, "replay.skipped", "t", explain.Duration(int64(p.Skipped)))
 	case p.Slowdown <= 0:

@@ -49,7 +49,10 @@ func (s *narration) wordEvent(id analysis.CauseID) (lead, rest string) {
 	if edge.Kind == "Owns" {
 		object = s.say("child", "object", object)
 	}
-	// A trace of one informer has no writers.
+	// A trace of one informer has no writers and no kinds.
+	if informer == 0 && call.Object == a.Keys[key].Name {
+		return s.say("own." + s.verbOf(call, 0)), ""
+	}
 	if trigger.Source == analysis.UnknownSource || s.awaitsResponse(link) || informer == 0 {
 		return s.say("event."+s.verbOf(call, 0), "object", object), ""
 	}

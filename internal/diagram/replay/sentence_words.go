@@ -18,6 +18,9 @@ const (
 	sentenceNameColumns = 28
 )
 
+// conflictAdvice ends the API server's message for a conflict, and would leave no room for the reason before it.
+const conflictAdvice = "; please apply your changes to the latest version and try again"
+
 var conditionSentences = [...]string{Gap: "gap", CutOff: "cut", Restarted: "restarted", Stopped: "stopped", NoQueue: "noQueue", Direct: "direct"}
 
 // word returns the sentence of a topic.
@@ -57,6 +60,7 @@ func (s *narration) word(t topic) Sentence {
 		rest = ""
 	}
 	if quoted != "" {
+		quoted = strings.ReplaceAll(quoted, conflictAdvice, "")
 		rest = strings.TrimSpace(note + " " + sentenceExcerpt(quoted, max(room, 12)))
 	} else {
 		rest = strings.TrimSpace(s.say("both", "first", rest, "second", note))

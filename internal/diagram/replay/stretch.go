@@ -26,6 +26,11 @@ func StretchOf(a *analysis.Analysis, f analysis.Finding) (c analysis.ControllerI
 	s := findingStretch{a: a, player: New(Source{Analysis: a, System: state.NewSystem(a.Rec)}, c)}
 	start, end := s.player.Span()
 	at := time.Duration(a.Until(cmp.Or(f.Seq, r.Start)))
+	// The shutdown would replace the sentence about the example.
+	if shut := time.Duration(a.At(a.Controllers[c].ShutDown())); shut > at {
+		end = shut - 1
+	}
+	s.start, s.end = start, end
 	s.from = max(start, min(at, end)-time.Microsecond)
 	s.to = max(s.from+1, min(at+time.Microsecond, end))
 
@@ -50,16 +55,16 @@ func StretchOf(a *analysis.Analysis, f analysis.Finding) (c analysis.ControllerI
 }
 
 type findingStretch struct {
-	a        *analysis.Analysis
-	player   *Player
-	from, to time.Duration
-	length   time.Duration // playing time
+	a          *analysis.Analysis
+	player     *Player
+	start, end time.Duration // the limits of from and to
+	from, to   time.Duration
+	length     time.Duration // playing time
 }
 
 // addTime extends the stretch to just beyond a time, and reports whether that fits.
 func (s *findingStretch) addTime(at time.Duration) bool {
-	start, end := s.player.Span()
-	from, to := min(s.from, max(start, at-time.Microsecond)), max(s.to, min(end, at+time.Microsecond))
+	from, to := min(s.from, max(s.start, at-time.Microsecond)), max(s.to, min(s.end, at+time.Microsecond))
 	if from == s.from && to == s.to {
 		return true
 	}

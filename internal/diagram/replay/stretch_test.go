@@ -1,0 +1,89 @@
+package replay
+
+import (
+	"testing"
+	"time"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/rules"
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+// stretchClip returns the clip of a finding, and checks that it has the example.
+func stretchClip(t *testing.T, a *analysis.Analysis, f analysis.Finding) *Clip {
+	t.Helper()
+	c, from, to := StretchOf(a, f)
+	clip, err := New(Source{Analysis: a, System: state.NewSystem(a.Rec)}, c).Clip(from, to)
+	if err != nil || from >= to {
+		t.Fatalf("%s: %v..%v: %v", f.Kind, from, to, err)
+	}
+	if at := time.Duration(a.At(f.Seq)); f.Seq != 0 && (at < from || at > to) {
+		t.Errorf("%s: %v..%v lacks the example at %v", f.Kind, from, to, at)
+	}
+	return clip
+}
+
+func TestStretchOfAHotLoopHasAFewCycles(t *testing.T) {
+	s := synthetic.NewShop()
+	s.Create(narratedKey)
+	for range 300 {
+		narratedLoop(s, 1)
+		s.Sleep(20 * time.Millisecond)
+	}
+	a := analysis.Of(s.Rec)
+	f := rules.Find(a)[0]
+	clip := stretchClip(t, a, f)
+	cycles := a.Histogram(1, int64(clip.From), int64(clip.To), 1)[0]
+	if cycles < 3 || clip.Length < 10*time.Second || clip.Length > stretchLongest {
+		t.Errorf("%d cycles play for %v", cycles, clip.Length)
+	}
+	if cause := a.Causes[a.FirstCause(f.Reconcile)]; a.At(cause.Seq) <= int64(clip.From) {
+		t.Errorf("the stretch starts at %v, after the cause", clip.From)
+	}
+}
+
+func TestStretchOfEveryFindingOfTheLessonsFits(t *testing.T) {
+	kinds := map[analysis.Kind]bool{}
+	for _, l := range scenarios.List() {
+		run, err := l.Run(l.Engines[len(l.Engines)-1])
+		if err != nil {
+			t.Fatal(err)
+		}
+		a := analysis.Of(run.Recorder)
+		for _, f := range rules.Find(a) {
+			stretchClip(t, a, f)
+			kinds[f.Kind] = true
+		}
+	}
+	if len(kinds) < 10 {
+		t.Errorf("only these kinds were checked: %v", kinds)
+	}
+	stretchClip(t, analysis.Of(trace.New(0)), analysis.Finding{})
+}
+
+func TestOpeningPrefersAWarningToTheBusiest(t *testing.T) {
+	s := synthetic.NewShop()
+	busy := s.Controller("busy")
+	busy.Add(narratedKey)
+	busy.Start(narratedKey).Succeed()
+	a := analysis.Of(s.Rec)
+	for i, c := range []struct {
+		finding analysis.Finding
+		want    string
+	}{
+		{analysis.Finding{Severity: analysis.Note, Controller: 1}, "busy"},
+		{analysis.Finding{Severity: analysis.Warning}, "busy"},
+		{analysis.Finding{Severity: analysis.Warning, Controller: 1}, "widget"},
+		{analysis.Finding{Severity: analysis.Warning, Informer: s.Rec.ComponentOf(s.Widgets.Reflector)}, "widget"},
+	} {
+		if got := a.Controllers[Opening(a, []analysis.Finding{c.finding})].Name; got != c.want {
+			t.Errorf("case %d opens %q, want %q", i, got, c.want)
+		}
+	}
+	if c := Opening(analysis.Of(trace.New(0)), nil); c != 0 {
+		t.Errorf("an empty trace opens controller %d", c)
+	}
+}
