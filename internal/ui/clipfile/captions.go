@@ -43,7 +43,7 @@ func (t *take) words() string {
 }
 
 func (t *take) plainSentence() string {
-	return strings.TrimSpace(text.Visible(t.sentence.Name) + " " + t.words())
+	return strings.TrimSpace(t.sentence.Name + " " + t.words())
 }
 
 // paintSentence draws the key's token, and beside it the sentence in the largest size that fits.
@@ -51,8 +51,8 @@ func (t *take) paintSentence() []draw.Shape {
 	var c draw.Canvas
 	room := t.top - gap
 	left, middle := 0.0, room/2-t.top
-	if name := t.sentence.Name; name != "" {
-		token := t.player.Legend().Token(name).Fit(tokenSize, t.Size.W/4)
+	if t.label != "" {
+		token := t.player.Legend().Token(t.label).Fit(tokenSize, t.Size.W/4)
 		token.IsKey = true
 		token.Paint(&c, layout.Point{X: token.Width(tokenSize) / 2, Y: middle}, tokenSize)
 		left = token.Width(tokenSize) + gap

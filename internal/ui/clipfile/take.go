@@ -31,6 +31,7 @@ type take struct {
 	played   time.Duration
 	narrator replay.Narrator
 	sentence replay.Sentence
+	label    string // the graph's name for the sentence's key
 
 	above, footer, note []draw.Shape
 	last                diagram.Frame // its slices are reused
@@ -67,10 +68,13 @@ func (t *take) frame(at time.Duration) diagram.Frame {
 	view := replay.View{W: t.Size.W, H: t.Size.H, Lang: t.Lang}
 	if !t.NoSentence {
 		if s := t.narrator.Sentence(t.player, t.Lang); s != t.sentence {
-			t.sentence = s
+			t.sentence, t.label = s, ""
+			if s.Key != 0 {
+				t.label = t.player.Label(s.Key)
+			}
 			t.above = t.paintSentence()
 		}
-		view.Marked = t.sentence.Name
+		view.Marked = t.label
 	}
 	if at%footerEvery == 0 || at == t.length {
 		t.footer = t.paintFooter()
