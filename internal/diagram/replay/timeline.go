@@ -198,7 +198,7 @@ func (c *timelinePainter) paintLabels(periods []timelinePeriod) {
 func (c *timelinePainter) labels(p timelinePeriod) []string {
 	length := explain.Duration(int64(min(p.to, c.to) - max(p.from, c.from)))
 	label := text.In(c.lang, "replay.timeline."+string(p.kind), "t", length)
-	if p.kind == periodIdle && c.skipsIdle {
+	if p.kind == periodIdle && c.skipsIdle && p.to-p.from > longestWait {
 		return []string{text.In(c.lang, "replay.skipped", "t", length), label}
 	}
 	return []string{label}
