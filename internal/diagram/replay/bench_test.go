@@ -128,13 +128,15 @@ func BenchmarkSeekBesideStepView(b *testing.B) {
 	}
 }
 
-// BenchmarkFollowingMemory compares the heap of a player after 2 and after 20 minutes.
+// BenchmarkFollowingMemory compares the heap of a player after 2, 10 and 20 minutes.
 func BenchmarkFollowingMemory(b *testing.B) {
 	benchFollow(time.Second) // loads the messages
 	for b.Loop() {
 		early, _ := benchFollow(2 * time.Minute)
+		middle, _ := benchFollow(10 * time.Minute)
 		late, recording := benchFollow(20 * time.Minute)
 		b.ReportMetric(early/1e3, "kB/2min")
+		b.ReportMetric(middle/1e3, "kB/10min")
 		b.ReportMetric(late/1e3, "kB/20min")
 		b.ReportMetric(late/early, "ratio")
 		b.ReportMetric(recording/1e6, "MB/recording")
