@@ -82,6 +82,20 @@ func (y *System) Project(informer, controller trace.ComponentID, seq uint64, rad
 	return p
 }
 
+// Onward returns an unbounded copy of the events after s, in a trace without components. Its first events rebuild s,
+// and all have the time of s. The recorder may have dropped the events up to s, but no later ones.
+func (s *State) Onward() *Projection {
+	j := newProjector(s.rec, []trace.ComponentID{0}, 0, 0)
+	j.earliest = s.At
+	j.restate(&replica{state: s}, 0)
+	p := &Projection{Recorder: j.to, Start: j.to.Len(), From: s.Seq + 1, To: s.rec.Len()}
+	for e := range s.rec.Range(p.From, p.To) {
+		j.put(e)
+		p.sources = append(p.sources, e.Seq)
+	}
+	return p
+}
+
 // betweenRepairs narrows the range after base up to last, so that no snapshot in it changes c.
 func (y *System) betweenRepairs(c trace.ComponentID, events []uint64, seq, base, last uint64) (uint64, uint64) {
 	r := replica{restated: maps.Clone(y.seek(c, base).restated)}
@@ -114,6 +128,7 @@ type projector struct {
 	actors         map[uint16]uint16
 	texts, objects map[trace.ID]trace.ID
 	world          uint16
+	earliest       int64 // if not 0, earlier events get this time
 }
 
 func newProjector(from *trace.Recorder, components []trace.ComponentID, informer, controller trace.ComponentID) *projector {
@@ -209,6 +224,9 @@ func (j *projector) record(e trace.Event) {
 	e.Key, e.Part, e.Actor = j.text(e.Key), j.parts[e.Part], j.actor(e.Actor)
 	if e.Part == 0 || e.Op.Group() == trace.GroupWorker {
 		e.Part = j.world
+	}
+	if j.earliest != 0 {
+		e.At = max(e.At, j.earliest)
 	}
 	j.to.Append(e)
 }

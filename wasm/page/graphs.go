@@ -25,6 +25,7 @@ func (p *Page) syncGraphs() {
 	}
 	p.homeHost.Offer(p.router.Home, &page)
 	p.router.Load.Offer(&page, p.dispatch)
+	p.router.Trace.Offer(&page, p.dispatch)
 	p.live.graph.offer(&page)
 	p.graphs.Sync(page)
 }

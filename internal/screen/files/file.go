@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -191,4 +192,9 @@ func TraceOf(f *File) (*trace.Recorder, trace.Source) {
 		return nil, trace.Source{}
 	}
 	return f.rec, f.loaded.Source
+}
+
+// IsCutOff reports whether only the start of a trace could be read.
+func IsCutOff(f *File) bool {
+	return slices.ContainsFunc(f.loaded.Notices, func(m *input.Message) bool { return m.Key == "input.truncated" || m.Key == "input.cut" })
 }

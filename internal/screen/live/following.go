@@ -216,9 +216,13 @@ func (l *Live) TransportFor(plan string) Transport {
 			position = "live.following.delayed"
 		}
 		return Transport{First: l.AtFirst(), Last: true, Playing: true, Play: l.t("page.live.freeze"), Position: l.t(position)}
+	case l.hasPlayback() && l.playback.player.IsPlaying():
+		return Transport{Playing: true, Play: l.t("page.pause")}
+	case l.hasPlayback():
+		return Transport{Play: l.t("page.play.start")}
 	case f.replay == nil:
 		behind := tell.Wait(time.Duration(l.clock() - l.Moment()))
-		return Transport{First: l.AtFirst(), Play: l.t("page.live.follow"), Position: l.t("live.frozen", "ago", behind)}
+		return Transport{First: l.AtFirst(), Play: l.t("page.play.start"), Position: l.t("live.frozen", "ago", behind)}
 	}
 	position, play := "live.follow.position", "page.play.start"
 	if !f.replay.Ended() {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/feed"
@@ -30,6 +31,7 @@ func (m Animate) apply(l *Live) {
 		l.advance()
 		l.advanceGraph()
 	}
+	l.tickPlayback()
 }
 
 // advanceGraph brings the graph to the simulation's time.
@@ -86,13 +88,27 @@ func (c *canvas) shownGraph() *running.Graph {
 }
 
 // graphMoves reports whether the graph changes with time.
-func (c *canvas) graphMoves() bool { return c.graph != nil && !c.isStopped() && c.graph.Moving() }
+func (c *canvas) graphMoves() bool {
+	if c.hasPlayback() {
+		return c.playbackMoves()
+	}
+	return c.graph != nil && !c.isStopped() && c.graph.Moving()
+}
 
 // NeedsFrames reports whether the host must draw the graph between the ticks.
-func (c *canvas) NeedsFrames() bool { return c.graphMoves() && !c.awaitsWatch && !c.env.Still() }
+func (c *canvas) NeedsFrames() bool {
+	onlyWaits := c.awaitsWatch && !c.hasPlayback()
+	return c.graphMoves() && !onlyWaits && !c.env.Still()
+}
 
 // Frame returns the graph at a size. The next call overwrites the result. The informer must have started.
-func (c *canvas) Frame(w, h float64) diagram.Frame { return c.shownGraph().Frame(c.graphView(w, h)) }
+func (c *canvas) Frame(w, h float64) diagram.Frame {
+	v := c.graphView(w, h)
+	if c.hasPlayback() {
+		return c.playback.player.Frame(replay.View{W: w, H: h, Lang: v.Lang, Marked: v.Followed})
+	}
+	return c.shownGraph().Frame(v)
+}
 
 // Snapshot draws the state that is shown, with no tokens in transit. It visits every object.
 func (c *canvas) Snapshot(w, h float64) []draw.Shape {
@@ -112,16 +128,20 @@ func (c *canvas) graphView(w, h float64) running.View {
 
 // GraphKey changes if the graph can have changed without a new event.
 type GraphKey struct {
-	at      int64
-	workers int
-	cut     bool
+	at        int64
+	workers   int
+	cut       bool
+	player    *replay.Player
+	isPlaying bool
 }
 
 // GraphKey returns the current key, which is never the zero value.
 func (c *canvas) GraphKey() GraphKey {
 	k := GraphKey{at: -1, workers: c.live.Workers}
 	_, _, k.cut = c.live.Spoke()
-	if c.graphMoves() {
+	if p := c.playback.player; p != nil {
+		k.at, k.player, k.isPlaying = int64(p.Played()), p, p.IsPlaying()
+	} else if c.graphMoves() {
 		k.at = c.Moment()
 	}
 	return k
@@ -140,6 +160,9 @@ func (c *canvas) Tooltips(ids []string) []string {
 
 // tooltip names a key and says where the graph shows it, which can be seconds behind the tables.
 func (c *canvas) tooltip(key string) string {
+	if c.playbackMoves() {
+		return text.Visible(key)
+	}
 	place := c.shownGraph().Where(key)
 	facts := []string{text.Visible(key)}
 	worker := "W" + strconv.Itoa(place.Worker)

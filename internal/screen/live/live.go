@@ -26,13 +26,14 @@ import (
 
 // Bounds of live mode.
 const (
-	liveEvents = 200_000                // events kept at most
-	liveSpan   = 5 * time.Minute        // and for how long
-	tickMoving = 150 * time.Millisecond // how often what came, and what moves, is shown
-	tickAtRest = time.Second            // how often time is shown
-	sampleMax  = 300                    // queue lengths kept, one a second
-	retryEvery = 2 * time.Second        // asks the server again while it does not answer
-	infoEvery  = 5 * time.Second        // asks it whether the cluster answers
+	liveEvents   = 200_000                // events kept at most
+	liveSpan     = 5 * time.Minute        // and for how long
+	playbackSpan = 30 * time.Minute       // for how long while the history plays
+	tickMoving   = 150 * time.Millisecond // how often what came, and what moves, is shown
+	tickAtRest   = time.Second            // how often time is shown
+	sampleMax    = 300                    // queue lengths kept, one a second
+	retryEvery   = 2 * time.Second        // asks the server again while it does not answer
+	infoEvery    = 5 * time.Second        // asks it whether the cluster answers
 )
 
 // The backoff of the simulated workers. With controller-runtime's 5 ms, a key would leave the delay heap within a frame.

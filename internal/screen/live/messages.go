@@ -65,7 +65,7 @@ type (
 	Seek struct{ Step int }
 	// SeekAt is a click at X on a scrubber of a width, in px.
 	SeekAt struct{ X, Width float64 }
-	// Toggle pauses the view, or returns to the present. During a replay, it plays or pauses the replay.
+	// Toggle pauses the view, or plays on from there. During a replay, it plays or pauses the replay.
 	Toggle struct{}
 	// Resume returns to the present.
 	Resume struct{}

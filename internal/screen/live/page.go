@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/live/liveindex"
+	"github.com/informerscope/informerscope/internal/screen/replayer"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/effect"
@@ -17,6 +18,8 @@ import (
 type Page struct {
 	stage.Idle
 	Model *Live // nil on other pages
+
+	controls *replayer.Controls // nil unless the history is in a player
 }
 
 func (p *Page) Title() string { return p.T("page.live") }
@@ -63,6 +66,7 @@ func (p *Page) Apply(m any) (quiet bool) {
 		p.carry(e)
 	}
 	p.placeHead()
+	p.syncControls()
 	p.animateStep(before)
 	return quiet
 }
@@ -135,7 +139,7 @@ func (p *Page) Update(m screen.Msg) bool {
 	case liveindex.Change:
 		p.Apply(SetIndexes(m))
 	default:
-		return false
+		return p.updatePlayback(m)
 	}
 	return true
 }
@@ -158,6 +162,7 @@ func (p *Page) modelEnv() Env {
 func (p *Page) SetModel(l *Live) {
 	p.Model = l
 	p.Stream = nil
+	p.syncControls()
 	if l == nil {
 		return
 	}
@@ -194,7 +199,12 @@ func (p *Page) Detail(v *scene.View) { p.Model.Detail(v) }
 
 func (p *Page) Headline() (kick, rest, line string) { return p.Model.Headline() }
 
-func (p *Page) Heard() string { return p.Model.Heard() }
+func (p *Page) Heard() string {
+	if p.controls != nil {
+		return p.controls.Heard()
+	}
+	return p.Model.Heard()
+}
 
 func (p *Page) DefaultPlan() string {
 	if p.Layout() != "wide" && p.Model.Following() {

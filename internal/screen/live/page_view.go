@@ -14,6 +14,9 @@ func (p *Page) View() screen.View {
 	if !p.Model.DetailsOpen() && p.Source.SourcePanel() == nil {
 		v.Class = " no-details"
 	}
+	if p.controls != nil {
+		v.Transport = p.controls.Transport()
+	}
 	return v
 }
 
@@ -40,12 +43,18 @@ func (p *Page) heading() *dom.Node {
 		_, _, line := p.Mode().Headline()
 		return p.Inspector.Headline(line).TabIndex(0) // it has a fixed height, and scrolls
 	})
+	if p.controls != nil {
+		headline = p.controls.Sentence()
+	}
 	bar := dom.Div().Class("kick").Body(scope, p.changesTab())
 	if p.Layout() == "wide" {
 		bar.Body(p.Model.Filters(), scope, p.Model.DetailsButton(), p.changesTab())
 	}
-	source := sourcepanel.ToggleButton(p.Lang(), p.Source.SourcePanel() != nil)
-	return dom.Div().Class("head live-head").Body(p.Model.Insecure(), bar, headline, p.Model.actionsWith(p.HasLiveSlots(), source), p.Model.Acted())
+	whilePaused := p.clipButton()
+	if p.Model.Following() {
+		whilePaused = sourcepanel.ToggleButton(p.Lang(), p.Source.SourcePanel() != nil)
+	}
+	return dom.Div().Class("head live-head").Body(p.Model.Insecure(), bar, headline, p.Model.actionsWith(p.HasLiveSlots(), whilePaused), p.Model.Acted())
 }
 
 // HasLiveSlots reports whether the list of changes and the settings are inside the diagram.

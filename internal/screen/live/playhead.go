@@ -44,6 +44,7 @@ type playhead struct {
 	now, before *state.State // at that step and the one before it
 	list        changeList
 	following   following
+	playback    playback
 	saving      saving
 }
 
@@ -186,7 +187,7 @@ func (Toggle) apply(l *Live) {
 	case l.Following():
 		l.togglePlay()
 	case l.Frozen():
-		Resume{}.apply(l)
+		l.togglePlayback()
 	default:
 		l.seek(l.line.Last())
 	}
@@ -207,12 +208,17 @@ func (l *Live) seek(n int) {
 	if l.line == nil {
 		return
 	}
+	l.stopFollowing()
+	l.showHistory(n)
+}
+
+// showHistory pauses the view at a step.
+func (l *Live) showHistory(n int) {
 	l.frozen = min(max(n, l.line.First()), l.line.Last())
 	l.now = l.line.At(l.frozen)
 	l.paused = nil
 	l.before = l.line.At(l.frozen - 1)
 	l.frozenAt = l.line.Step(l.frozen).At
-	l.stopFollowing()
 	l.news, l.list = news{}, changeList{}
 	l.updateNews()
 	l.updateList()

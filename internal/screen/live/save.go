@@ -115,8 +115,9 @@ func (m Encoded) apply(l *Live) {
 	}
 }
 
-// stopFollowing ends the replay. A GIF needs the replay's states, so it ends too.
+// stopFollowing ends the replay of a change, or the playback of the history. A GIF needs the replay's states, so it ends too.
 func (l *Live) stopFollowing() {
 	StopSaving{}.apply(l)
 	l.following, l.saving.result = following{}, nil
+	l.playback = playback{}
 }

@@ -40,12 +40,13 @@ func (l *Live) ticked() {
 	l.unended()
 	l.show()
 	l.playOn()
+	l.continuePlayback()
 	l.fetchObject()
 	for _, key := range l.indexes.Samples(l.State()) {
 		l.getObject(sampleWhat, key)
 	}
 	d := tickAtRest
-	if l.TooMany > 0 {
+	if l.TooMany > 0 && !l.playbackMoves() {
 		return
 	}
 	if l.graphMoves() || l.Moving() && !l.Frozen() {
@@ -90,7 +91,11 @@ func (l *Live) forget() {
 	if s := l.line.Head(); !l.catchingUp() && s.Seq-l.swept >= uint64(sweepRatio*len(s.Store.Items)) {
 		l.swept = s.Seq
 		oldest := s.Recorder().Oldest()
-		l.line.Forget(liveEvents, liveSpan, append(l.following.states(), l.now, l.before)...)
+		span := liveSpan
+		if l.hasPlayback() { // the tables need what the player can show
+			span = playbackSpan
+		}
+		l.line.Forget(liveEvents, span, append(l.following.states(), l.now, l.before)...)
 		if s.Recorder().Oldest() != oldest {
 			l.log.Sweep()
 		}

@@ -43,17 +43,15 @@ func (l *Live) Insecure() *dom.Node {
 }
 
 // actionsWith returns the buttons beside the headline: those of the demo cluster, or those of a paused view. If
-// hasList is false, the list of changes is out of sight, and a button follows the latest change instead. A replay
-// also shows the host's buttons.
-func (l *Live) actionsWith(hasList bool, inReplay ...*dom.Node) *dom.Node {
+// hasList is false, the list of changes is out of sight, and a button follows the latest change instead. A paused
+// view also shows the host's buttons.
+func (l *Live) actionsWith(hasList bool, whilePaused ...*dom.Node) *dom.Node {
 	box, buttons := dom.Div().Class("live-actions"), dom.Div().Class("tools")
 	if !hasList && !l.Following() {
 		buttons.Append(button("follow-latest", l.t("live.follow.latest"), Follow{}))
 	}
-	if l.Following() {
-		buttons.Append(inReplay...)
-	}
 	if l.Frozen() {
+		buttons.Append(whilePaused...)
 		return box.Body(buttons.Append(l.saveMenu(), button("resume", l.t("page.live.follow"), Resume{}).Class("main")))
 	}
 	if len(l.scope.Actions) == 0 {

@@ -16,29 +16,56 @@ import (
 type Page struct {
 	stage.Story
 	Files *files.Loader
+
+	graph      *graph // nil in the step view
+	handedOver uint64 // the event at which the other view opens, or 0
 }
 
 // Update implements [screen.Screen].
 func (p *Page) Update(msg screen.Msg) bool {
 	switch m := msg.(type) {
 	case screen.Stay:
-		return p.Stay(m.Was)
+		return p.Hash.Stage() && p.Stay(m.Was)
 	case screen.Open:
 		p.open()
-		return true
+	case screen.Leave:
+		p.closeGraph()
+	case switchView:
+		p.switchView()
+	case mark:
+		if p.graph != nil {
+			p.graph.marked = m.key
+		}
+	default:
+		return p.graph != nil && p.graph.Update(msg)
 	}
-	return false
+	return true
+}
+
+func (p *Page) closeGraph() {
+	if p.graph != nil {
+		p.graph.Close()
+		p.graph = nil
+	}
 }
 
 // View implements [screen.Screen].
 func (p *Page) View() screen.View {
 	f := p.Files.File()
-	if f == nil || p.Head() == nil {
+	if f == nil || p.Head() == nil && p.graph == nil {
 		return screen.View{} // the notice says why
 	}
-	row := dom.Div().Class("kick").Body(p.Titled())
+	var changes *dom.Node
 	if f.IsWatch() {
-		row.Append(p.ChangesTab(route.Hash{Viewer: link.Link{Source: link.File}}, f.Warnings()))
+		changes = p.ChangesTab(route.Hash{Viewer: link.Link{Source: link.File}}, f.Warnings())
+	}
+	if p.graph != nil {
+		steps := screen.Press("trace-steps", p.T("replayer.steps"), switchView{})
+		return screen.View{Title: f.Name, Where: text.Visible(f.Name), Body: p.graph.body(changes, steps), BodyClass: "trace"}
+	}
+	row := dom.Div().Class("kick").Body(p.Titled(), changes)
+	if p.canPlay() && p.Layout() != "embed" {
+		row.Append(screen.Press("trace-graph", p.T("replayer.graph"), switchView{}))
 	}
 	return screen.View{Title: f.Name, Where: text.Visible(f.Name), Head: p.Heading(row), Side: p.side()}
 }
@@ -56,6 +83,7 @@ func (p *Page) Title() string { return p.T("page.trace") }
 // open shows the trace of the current file.
 func (p *Page) open() {
 	p.SetHead(nil)
+	p.closeGraph()
 	if p.Files.Missing() {
 		p.Files.Bring()
 		return
@@ -69,8 +97,13 @@ func (p *Page) open() {
 		p.Files.NoFile()
 		return
 	}
-	p.SetHead(stage.NewTrace(rec))
-	p.Head().Seek(p.Hash.Step)
+	p.chooseView()
+	if p.Hash.Stage() {
+		p.openSteps(rec)
+	} else {
+		p.openGraph()
+	}
+	p.handedOver = 0
 }
 
 func (p *Page) Next() {

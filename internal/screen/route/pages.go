@@ -41,11 +41,18 @@ var pages = []Page{
 	{Name: "play", Stage: true, Presentable: true, Flat: true, of: classPlans},
 	{Name: "edit", Stage: true, Presentable: true, PlayedAs: "lesson"},
 	{Name: link.LivePage, Stage: true, Presentable: true, Flat: true},
-	{Name: "trace", Stage: true, Presentable: true, Private: true},
+	{Name: "trace", Stage: true, Presentable: true, Private: true, Params: []string{TraceShow}},
 	{Name: link.Page},
 	{Name: "start", Presentable: true, HandsOn: true, StartsAtTop: true, of: classPlans},
 	{Name: link.ChangesPage},
 }
+
+// TraceShow is the parameter that chooses the view of a trace. The others are its values.
+const (
+	TraceShow  = "show"
+	TraceGraph = "graph"
+	TraceSteps = "steps"
+)
 
 // Add adds a page, and returns its name. A screen calls it to initialise a package variable.
 func Add(page Page) string {
@@ -97,7 +104,10 @@ func quizzes() (ids []string) {
 }
 
 // Stage reports whether the page shows the diagram and its controls.
-func (h Hash) Stage() bool { return PageOf(h.Page).Stage }
+func (h Hash) Stage() bool {
+	playsTrace := h.Page == "trace" && Own(h, TraceShow) == TraceGraph
+	return PageOf(h.Page).Stage && !playsTrace
+}
 
 // Presentable reports whether the link works on a projector, which has no room for the buttons of an exercise.
 func (h Hash) Presentable() bool {

@@ -17,6 +17,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/recorded"
 	"github.com/informerscope/informerscope/internal/screen/search"
 	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/screen/stage"
@@ -39,6 +40,7 @@ type Router struct {
 	Load       *underload.Page
 	Editor     *editor.Page
 	Live       *live.Page
+	Trace      *recorded.Page
 	Quiz       *quiz.Page
 
 	// The parts that work on every page.

@@ -64,6 +64,7 @@ func (r *Router) addScreens() {
 	r.Playground.LoadLink = r.Load.Href
 	r.Editor = &editor.Page{Page: r.Lesson, Model: (*editor.Model)(&s.Edit)}
 	r.Live = &live.Page{Idle: idle}
+	r.Trace = &recorded.Page{Story: story, Files: r.Files}
 	r.Quiz = &quiz.Page{Context: &r.Context, Model: &s.Quiz, Course: r.Course, LessonTitle: r.LessonTitle}
 
 	r.Screens = map[string]screen.Screen{
@@ -75,7 +76,7 @@ func (r *Router) addScreens() {
 		"edit":         r.Editor,
 		"language":     screen.Static(r.Editor.LanguageView),
 		"live":         r.Live,
-		"trace":        &recorded.Page{Story: story, Files: r.Files},
+		"trace":        r.Trace,
 		"quiz":         r.Quiz,
 		"controller":   r.diagnosis("viewer.title"),
 		"changes":      r.diagnosis("changes.view.title"),

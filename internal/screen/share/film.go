@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/screen/replayer"
 	"github.com/informerscope/informerscope/internal/ui/animation"
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -39,7 +40,7 @@ type (
 	// filmForPhones switches between the layout on the screen and the phone layout.
 	filmForPhones struct{}
 	// FilmAt reports how many steps are drawn, and FilmMade that the export has ended. Why is "" on success, or else
-	// NoFilms, NoWebM or an error message. A negative N belongs to the Live view.
+	// NoFilms, NoWebM or an error message. A negative N belongs to the Live view or to a clip.
 	FilmAt   struct{ N, Done int }
 	FilmMade struct {
 		N   int
@@ -262,6 +263,7 @@ func (m FilmMade) do(dl *Dialog) {
 	f := &dl.State.Film
 	switch {
 	case m.N < 0:
+		dl.Send(replayer.Saved{N: m.N, Why: m.Why})
 		dl.Live.Apply(live.Encoded{Job: -m.N, Problem: m.problem()})
 	case f.File == "" || m.N != f.n:
 		dl.Quiet = true

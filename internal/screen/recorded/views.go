@@ -1,0 +1,112 @@
+package recorded
+
+import (
+	"sort"
+	"time"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagram/replay"
+	"github.com/informerscope/informerscope/internal/quantity"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/files"
+	"github.com/informerscope/informerscope/internal/screen/replayer"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+)
+
+// switchView goes from the graph to the steps or back, and keeps the moment.
+type switchView struct{}
+
+// canPlay reports whether the file is a trace of a cluster. A lesson's trace can have parts that the graph lacks.
+func (p *Page) canPlay() bool {
+	rec, source := files.TraceOf(p.Files.File())
+	return rec != nil && source != trace.Source{} && !p.Files.File().HasComponents()
+}
+
+// chooseView writes the view into the link. By default, a link that has any option of the steps opens them.
+func (p *Page) chooseView() {
+	h := *p.Hash
+	plain := route.Hash{Page: h.Page, File: h.File, Src: h.Src, Packed: h.Packed, Lang: h.Lang, Theme: h.Theme}
+	plain.Frame.Motion = h.Frame.Motion
+	switch shown := route.Own(h, route.TraceShow); {
+	case !p.canPlay():
+		route.SetOwn(p.Hash, route.TraceShow, "")
+	case h.Present:
+		route.SetOwn(p.Hash, route.TraceShow, route.TraceSteps)
+	case h == plain || shown == route.TraceGraph:
+		route.SetOwn(p.Hash, route.TraceShow, route.TraceGraph)
+	}
+}
+
+func (p *Page) openGraph() {
+	f := p.Files.File()
+	rec, source := files.TraceOf(f)
+	player := replayer.NewPlayer(rec, replay.Source{Label: p.T("live.source.replay"), IsCutOff: files.IsCutOff(f)})
+	p.graph = &graph{Controls: replayer.New(&p.Context, player, source.Kind), app: &p.Context}
+	at, err := quantity.Duration(p.Hash.Frame.At)
+	switch {
+	case p.handedOver > 0:
+		player.SeekEvent(analysis.Seq(p.handedOver))
+	case err == nil:
+		player.Seek(at)
+	case p.IsStill(): // the start is an empty graph
+		player.SeekEvent(firstReconcile(rec))
+	}
+	startsItself := p.Hash.Frame.Autoplay || err != nil && !p.Hash.Embed
+	if startsItself && !p.IsStill() {
+		player.Play()
+	}
+}
+
+func firstReconcile(rec *trace.Recorder) analysis.Seq {
+	for e := range rec.Range(1, rec.Len()) {
+		if e.Op == trace.QueueGet {
+			return analysis.Seq(e.Seq)
+		}
+	}
+	return 0
+}
+
+func (p *Page) openSteps(rec *trace.Recorder) {
+	p.SetHead(stage.NewTrace(rec))
+	step, line := p.Hash.Step, p.Head().Line
+	if p.handedOver > 0 {
+		step = sort.Search(line.Last(), func(n int) bool { return line.Step(n).End >= p.handedOver })
+	}
+	p.Head().Seek(step)
+}
+
+func (p *Page) switchView() {
+	h := p.Hash.Elsewhere()
+	h.Page, h.File, h.Src, h.Packed = p.Hash.Page, p.Hash.File, p.Hash.Src, p.Hash.Packed
+	if p.graph != nil {
+		p.handedOver = uint64(p.graph.Player.Seq())
+		route.SetOwn(&h, route.TraceShow, route.TraceSteps)
+	} else {
+		p.handedOver = p.Head().Now.Seq
+		route.SetOwn(&h, route.TraceShow, route.TraceGraph)
+	}
+	p.Opening = true // the address bar already has the new link
+	p.Visit(h)
+}
+
+// Link implements [screen.Screen]. A paused graph writes its time.
+func (p *Page) Link(h *route.Hash) {
+	if p.graph == nil {
+		p.Story.Link(h)
+		return
+	}
+	h.Frame.At = ""
+	if player := p.graph.Player; !player.IsPlaying() {
+		h.Frame.At = (player.Now() + time.Microsecond - 1).Truncate(time.Microsecond).String()
+	}
+}
+
+// Key implements [screen.Keyed].
+func (p *Page) Key(name string) screen.Msg {
+	if p.graph == nil {
+		return nil
+	}
+	return p.graph.Key(name)
+}

@@ -1,0 +1,65 @@
+package replayer
+
+import (
+	"fmt"
+
+	"github.com/informerscope/informerscope/internal/diagram/replay"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+func (c *Controls) sentence() replay.Sentence { return c.narrator.Sentence(c.Player, c.app.Lang()) }
+
+// Sentence returns the heading that says what is happening.
+func (c *Controls) Sentence() *dom.Node {
+	return c.part("sentence", func() any { return c.sentence() }, func() *dom.Node {
+		s := c.sentence()
+		heading := dom.H1().Class("replayer-sentence").DataSet("role", "headline").TabIndex(0) // it has a fixed height, and scrolls
+		if s.Key != 0 {
+			a := c.Player.Source().Analysis
+			key := a.Rec.Text(a.Keys[s.Key].Name)
+			ink := c.app.Palette().Color(c.Player.Legend().Ink(key))
+			token := dom.Span().DataSet("mention", key).Style("--ink", fmt.Sprintf("#%02x%02x%02x", ink.R, ink.G, ink.B))
+			heading.Append(token.Text(text.Visible(s.Name)), dom.Text(" "))
+		}
+		return heading.Append(dom.B().Text(s.Lead), dom.Text(c.app.T("play.between")+s.Rest))
+	})
+}
+
+// Heard returns what a screen reader announces. It is silent while the player plays.
+func (c *Controls) Heard() string {
+	if c.Player.IsPlaying() {
+		return ""
+	}
+	s := c.sentence()
+	return replay.ClockText(c.Player.Now()) + " " + text.Visible(s.Name) + " " + s.Lead + " " + s.Rest
+}
+
+// Transport returns the buttons, the timeline and the clip's form. The buttons are the same elements as those of
+// the stage, so that they keep the focus when they take over.
+func (c *Controls) Transport() []*dom.Node {
+	t := c.app.T
+	icon := "play"
+	if c.Player.IsPlaying() {
+		icon = "pause"
+	}
+	button := func(act, label string, m screen.Msg) *dom.Node {
+		return screen.Press(act, label, m).Aria("label", label).Title(label)
+	}
+	buttons := dom.Div().Class("buttons").Role("group").Aria("label", t("page.controls")).Body(
+		button("back", t("replay.back"), stage.Back{}).Body(screen.Icon("back")),
+		button("play", t("replay."+icon), stage.Toggle{}).Body(screen.Icon(icon)),
+		button("step", t("replay.step"), stage.Next{}).Class("main").ID(stage.StepID).Body(dom.Span().Text(t("replay.step")), screen.Icon("step")),
+		dom.Div().Class("under").Body(c.speedMenu()))
+	return []*dom.Node{dom.Div().Class("bar").Body(buttons), c.track(), c.clipView()}
+}
+
+func (c *Controls) speedMenu() *dom.Node {
+	menu := dom.Select().DataSet("act", "replay-speed").Aria("label", c.app.T("replay.speed")).Value(float64(c.Player.Speed()))
+	for _, speed := range replay.Speeds {
+		menu.Append(dom.Option().Value(float64(speed)).Text(replay.SpeedName(speed, c.app.Lang())))
+	}
+	return menu.OnChange(screen.Number(func(factor float64) screen.Msg { return setSpeed{replay.Speed(factor)} }))
+}
