@@ -3,9 +3,11 @@ package replay
 import (
 	"bytes"
 	"os"
+	"strconv"
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/hub"
 )
@@ -75,5 +77,31 @@ func TestControllerRecordingIsRefused(t *testing.T) {
 	}
 	if _, err := Load(bytes.NewReader(data)); err == nil || !strings.Contains(err.Error(), "informerscope open") {
 		t.Errorf("error %v does not suggest the open command", err)
+	}
+}
+
+func TestOwnersAreServedWithoutBodies(t *testing.T) {
+	rec := trace.New(0)
+	fifo, store := rec.AddPart("fifo", "fifo atomic"), rec.AddPart("store", "store")
+	for i, owner := range []trace.Owner{{Kind: "Job", Name: "web"}, {}} { // the second is from an older release
+		key := rec.Intern("pod-" + strconv.Itoa(i))
+		object := rec.AddObject(trace.Object{Key: rec.Text(key), RV: "1"})
+		rec.SetOwner(object, owner)
+		fifo.Emit(trace.FIFOPush, key).Val = object
+		store.Emit(trace.StorePut, key).Val = object
+		store.Note(trace.IndexAdd, key, "byOwner=web", 0, 0)
+	}
+	var file bytes.Buffer
+	if err := rec.WriteJSON(&file); err != nil {
+		t.Fatal(err)
+	}
+	c, err := Load(&file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, kind := range []string{"Job", ""} {
+		if got := string(c.changes[i].o.JSON); !strings.Contains(got, `"ownerReferences":[{"kind":"`+kind+`","name":"web"}]`) {
+			t.Errorf("served %s", got)
+		}
 	}
 }

@@ -294,6 +294,9 @@ func (f flags) upstream(ctx context.Context, log *slog.Logger, stderr io.Writer)
 	return c, func(context.Context) {}, nil
 }
 
+// replayLeadIn lets the first client get the initial list, and draw it, before anything changes.
+const replayLeadIn = 3 * time.Second
+
 // replayed is the cluster of a trace.
 func (f flags) replayed(log *slog.Logger) (hub.Upstream, func(context.Context), error) {
 	file, err := os.Open(f.replay)
@@ -317,6 +320,11 @@ func (f flags) replayed(log *slog.Logger) (hub.Upstream, func(context.Context), 
 			return
 		}
 		log.Info("replay started")
+		select {
+		case <-time.After(replayLeadIn):
+		case <-ctx.Done():
+			return
+		}
 		c.Run(ctx, f.speed)
 		log.Info("replay finished; serving the final state", "length", c.Length().Round(time.Second))
 	}, nil
