@@ -100,7 +100,7 @@ func TestOwnersAreServedWithoutBodies(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i, kind := range []string{"Job", ""} {
-		if got := string(c.changes[i].o.JSON); !strings.Contains(got, `"ownerReferences":[{"kind":"`+kind+`","name":"web"}]`) {
+		if got := c.changes[i].o.JSON(); !strings.Contains(got, `"ownerReferences":[{"kind":"`+kind+`","name":"web"}]`) {
 			t.Errorf("served %s", got)
 		}
 	}

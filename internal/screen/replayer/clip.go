@@ -167,7 +167,7 @@ func (c *Controls) save(format string) {
 }
 
 func (c *Controls) clipOptions(format string) clipfile.Options {
-	o := clipfile.Options{Format: format, Lang: c.app.Lang(), Theme: c.app.PictureTheme(), NoSentence: c.clip.noSentence, Note: c.app.T("replayer.simulated")}
+	o := clipfile.Options{Format: format, Lang: c.app.Lang(), Theme: c.app.PictureTheme(), NoSentence: c.clip.noSentence, Note: c.app.T("clip.simulated")}
 	if format == clipfile.HTML {
 		o.Theme = screen.OrAuto(c.app.Hash.Theme)
 	} else if c.app.Layout() == "phone" && !c.app.Sideways() {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
@@ -96,7 +95,7 @@ func TestABadStretchIsRefusedAtOnce(t *testing.T) {
 	c := open(t, 100)
 	c.Update(setSpeed{1})
 	c.Update(ToggleClip{})
-	for to, want := range map[string]string{"soon": "Enter a time", "-1": "Enter a time", "0": "empty", "1m30s": "too long"} {
+	for to, want := range map[string]string{"soon": "Enter a time", "-1": "Enter a time", "0": "Nothing was recorded", "1m30s": "more than a minute"} {
 		c.Update(typeEdge{1, to})
 		if c.saved("gif") != "" || !strings.Contains(c.clipStatus(), want) {
 			t.Errorf("a clip to %q says %q, want %q", to, c.clipStatus(), want)

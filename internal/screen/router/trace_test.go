@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/domtest"
 )
 
@@ -28,8 +29,16 @@ func TestALinkChoosesTheViewOfATrace(t *testing.T) {
 	}
 }
 
+// plainShell renders every part at once.
+type plainShell struct{ screen.Shell }
+
+func (plainShell) Part(_ string, _ func() any, render func() *dom.Node) *dom.Node { return render() }
+func (plainShell) Later(func())                                                   {}
+func (plainShell) Mounted() bool                                                  { return false }
+
 func TestTheViewsOfATraceKeepTheMoment(t *testing.T) {
 	s := openWithFile("#p=trace&src=pods.json&motion=none&step=9", podWatch)
+	s.Shell = plainShell{}
 	s.do(domtest.Click(t, "data-act", "trace-graph", s.Trace.View().Head))
 	s.do(domtest.Click(t, "data-act", "trace-steps", s.Trace.View().Body...))
 	if s.Head().Step != 9 {
