@@ -16,6 +16,8 @@ import (
 type Page struct {
 	stage.Story
 	Files *files.Loader
+	// IsFramed is true in an iframe. The embed protocol counts steps, so they are the default there.
+	IsFramed bool
 
 	graph      *graph // nil in the step view
 	handedOver uint64 // the event at which the other view opens, or 0

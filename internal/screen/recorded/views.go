@@ -32,9 +32,10 @@ func (p *Page) chooseView() {
 	switch shown := route.Own(h, route.TraceShow); {
 	case !p.canPlay():
 		route.SetOwn(p.Hash, route.TraceShow, "")
+	case shown == "" && (h.Embed || p.IsFramed):
 	case h == plain || shown == route.TraceGraph && !h.Present:
 		route.SetOwn(p.Hash, route.TraceShow, route.TraceGraph)
-	case !h.Embed || shown != "": // so that a reload at step 0 stays in the steps
+	default: // so that a reload at step 0 stays in the steps
 		route.SetOwn(p.Hash, route.TraceShow, route.TraceSteps)
 	}
 }

@@ -18,8 +18,7 @@ func (c *Controls) Sentence() *dom.Node {
 		s := c.sentence()
 		heading := dom.H1().Class("replayer-sentence").DataSet("role", "headline").TabIndex(0) // it has a fixed height, and scrolls
 		if s.Key != 0 {
-			a := c.Player.Source().Analysis
-			key := a.Rec.Text(a.Keys[s.Key].Name)
+			key := c.Player.Label(s.Key)
 			ink := c.app.Palette().Color(c.Player.Legend().Ink(key))
 			token := dom.Span().DataSet("mention", key).Style("--ink", fmt.Sprintf("#%02x%02x%02x", ink.R, ink.G, ink.B))
 			heading.Append(token.Text(text.Visible(s.Name)), dom.Text(" "))
