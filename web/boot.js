@@ -283,8 +283,10 @@
     return btoa(s).replace(/\+/g, "-").replace(/\//g, "_").replace(/=+$/, "");
   };
 
-  // A script that not every reader needs. It is not there where it was not built, or the page is one file.
+  // A script that not every reader needs. It can be missing from the build, or from a page that is one file.
   const script = async (name) => {
+    const inline = document.querySelector(`script[data-module="${name}"]`);
+    if (inline) return import("data:text/javascript;base64," + inline.textContent);
     if (single) throw new Error(name);
     return import(new URL(WEB + "dist/" + name, document.baseURI));
   };

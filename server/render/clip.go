@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/ui/animation"
 	"github.com/informerscope/informerscope/internal/ui/clipfile"
+	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -48,6 +49,9 @@ func (f *flags) planClip(cmd *cobra.Command, name string) (*clipfile.Job, error)
 	if err != nil {
 		return nil, err
 	}
+	if _, isFigure := figures.Find(name); isFigure && !exists(name) {
+		return nil, cli.Usagef("%s is a figure, and a clip needs a recording or a trace: select its steps with --from and --to", name)
+	}
 	selector := analyze.Selector{Number: f.finding.number, Process: f.finding.process, Lang: f.lang, Anonymise: f.anonymise}
 	shown, err := selector.Replay(cmd, name, f.loop.Controller, f.loop.Informer)
 	if err != nil {
@@ -55,6 +59,9 @@ func (f *flags) planClip(cmd *cobra.Command, name string) (*clipfile.Job, error)
 	}
 	shown.SetSpeed(speed)
 	start, end := shown.Span()
+	if start == end {
+		return nil, cli.Usagef("no time passes in %s, so it has no clip: to draw its steps, use --from and --to instead", text.Visible(name))
+	}
 	if !f.given("clip") {
 		from, to = shown.From, shown.To
 	} else if to == openEnd {
@@ -62,9 +69,8 @@ func (f *flags) planClip(cmd *cobra.Command, name string) (*clipfile.Job, error)
 	}
 	job, err := clipfile.New(shown.Player, from, to, f.clipOptions(shown))
 	if long, ok := errors.AsType[*replay.TooLongError](err); ok {
-		from = max(from, start)
 		return nil, cli.Usagef("the clip would play for more than a minute; choose a higher --speed, or the %s that fits: --clip %v..%s",
-			clipfile.Seconds(long.Fits), from, clipfile.Seconds(from+long.Fits))
+			clipfile.Seconds(long.Fits), from, clipfile.Seconds(max(from, start)+long.Fits))
 	}
 	if err != nil {
 		return nil, cli.Usagef("nothing was recorded in the clip's time: %v", err)
@@ -77,7 +83,9 @@ func (f *flags) clipOptions(shown *analyze.Replay) clipfile.Options {
 	if f.format == htmlFormat && !f.given("theme") {
 		o.Theme = "auto"
 	}
-	if shown.IsSimulated {
+	if shown.IsImported {
+		o.Note = text.In(f.lang, "clip.imported")
+	} else if shown.IsSimulated {
 		o.Note = text.In(f.lang, "clip.simulated")
 	}
 	return o

@@ -174,7 +174,7 @@ func TestAClipSaysWhatIsNotReal(t *testing.T) {
 		{"cut watch", watch + `{"type":"ADDED","obj`, true, true},
 	} {
 		svg, _ := clipOf(t, c.input, "- --clip .. --narrate off")
-		if strings.Contains(svg, "simulated") != c.isSimulated || strings.Contains(svg, "cut off") != c.isCutOff {
+		if strings.Contains(svg, "simulated controller and clock") != c.isSimulated || strings.Contains(svg, "cut off") != c.isCutOff {
 			t.Errorf("%s: %.900s", c.name, clitest.WellFormed(t, svg))
 		}
 	}

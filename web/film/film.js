@@ -26,6 +26,9 @@ export async function film(job) {
 
 /** Returns the page's fonts as CSS, because an image cannot load them. It omits a font that does not arrive. */
 async function fonts() {
+  if (import.meta.url.startsWith("data:")) { // The page is one file, whose styles contain the fonts.
+    return [...document.querySelectorAll("style")].flatMap((style) => style.textContent.match(/@font-face[^}]*}/g) ?? []).join("");
+  }
   const rule = async (/** @type {string} */ family, /** @type {number} */ weight) => {
     const response = await fetch(new URL(`../fonts/${family.toLowerCase().replaceAll(" ", "-")}-latin-${weight}-normal.woff2`, import.meta.url));
     if (!response.ok) return "";

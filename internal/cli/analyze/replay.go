@@ -18,6 +18,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Replay is a controller that is ready to play.
@@ -25,6 +26,7 @@ type Replay struct {
 	*replay.Player
 	From, To    time.Duration // the stretch of the finding, if one was selected
 	IsSimulated bool          // the workers are not those of a real program
+	IsImported  bool          // from kubectl output or a watch, whose changes play one second apart
 }
 
 // choice is a controller of one process.
@@ -60,8 +62,13 @@ func (q Selector) Replay(cmd *cobra.Command, name, controller, informer string) 
 	if err != nil {
 		return nil, cli.Usagef("%v", err)
 	}
-	// A notice does not say which process has lost its end, unless the cut is inside a line.
-	isCutOff := chosen.process.Truncated || in.isCutOff && !slices.ContainsFunc(r.Processes, func(p *report.Process) bool { return p.Truncated })
+	// A notice does not say which process has lost its end, so it counts only if no process ends inside a line.
+	isCutOff := chosen.process.Truncated
+	if isCutOff {
+		note(cmd, text.In(q.Lang, "viewer.truncated"))
+	} else if !slices.ContainsFunc(r.Processes, func(p *report.Process) bool { return p.Truncated }) {
+		isCutOff = in.hasNotice("input.truncated", "input.cut", "files.cut")
+	}
 	player := newPlayer(chosen.process.Analysis, chosen.controller, isCutOff)
 	opened, err := informerNamed(player, informer)
 	if err != nil {
@@ -79,7 +86,7 @@ func (q Selector) Replay(cmd *cobra.Command, name, controller, informer string) 
 	if opened != 0 {
 		player.Open(opened)
 	}
-	return &Replay{player, chosen.from, chosen.to, isSimulated}, nil
+	return &Replay{player, chosen.from, chosen.to, isSimulated, in.hasNotice("input.imported")}, nil
 }
 
 func newPlayer(a *analysis.Analysis, c analysis.ControllerID, isCutOff bool) *replay.Player {
@@ -151,9 +158,8 @@ func informerNamed(p *replay.Player, kind string) (trace.ComponentID, error) {
 	return 0, cli.Usagef("--informer %q: expected %s", kind, cmp.Or(listNames(kinds), "none"))
 }
 
-// saysCutOff reports whether a notice says that the end of a file is missing.
-func saysCutOff(m *input.Message) bool {
-	return m.Key == "input.truncated" || m.Key == "input.cut" || m.Key == "files.cut"
+func (s *source) hasNotice(keys ...string) bool {
+	return slices.ContainsFunc(s.notices, func(m *input.Message) bool { return slices.Contains(keys, m.Key) })
 }
 
 // Progress shows slow work in the same way as the reading of a recording.

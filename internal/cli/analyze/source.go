@@ -45,7 +45,7 @@ type source struct {
 	simulate  input.Simulation
 	forOthers bool             // the report does not show the user's folders
 	watch     *changes.Tracker // the result, if the report is about a watch
-	isCutOff  bool             // the result: the end of some file is missing
+	notices   []*input.Message // the result: what the reader skipped or assumed
 
 	wantsObjects bool               // keep every object of a list, a dump or a watch
 	objects      *blocking.Snapshot // the result
@@ -247,7 +247,7 @@ func (s *source) decode(cmd *cobra.Command, name string, in *load.Input, p *prog
 		s.watch, rec.Notices = rec.Changes, slices.DeleteFunc(rec.Notices, aboutSimulation)
 	}
 	s.notify(cmd, rec.Notices)
-	s.isCutOff = slices.ContainsFunc(rec.Notices, saysCutOff)
+	s.notices = rec.Notices
 	if s.process == "" {
 		return rec.Processes, nil
 	}

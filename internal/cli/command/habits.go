@@ -88,6 +88,9 @@ var inputKinds = []inputKind{
 
 func hintFor(cmd *cobra.Command, args []string) string {
 	name := cmd.Name()
+	if name == "render" && (cmd.Flags().Changed("clip") || cmd.Flags().Changed("finding")) {
+		name = "analyze" // it then reads the same inputs
+	}
 	if dash := cmd.ArgsLenAtDash(); dash >= 0 && dash < len(args) && name != "run" && name != "build" {
 		return "To record a controller while a command runs, run: " + evidence.Command(append([]string{"run", "--"}, args[dash:]...)...)
 	}

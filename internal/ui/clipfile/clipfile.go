@@ -32,6 +32,7 @@ type Size struct{ W, H float64 }
 var (
 	Wide  = Size{940, 420}
 	Embed = Size{720, 400}
+	low   = Size{628, 230} // for a phone on its side
 	Phone = Size{360, 580}
 )
 
@@ -40,7 +41,7 @@ type Options struct {
 	Format     string
 	Lang       string
 	Theme      string // of still.Options
-	Size       Size   // the default is Wide; an HTML file then has Phone too
+	Size       Size   // the default is Wide; an HTML file then has the sizes for phones too
 	NoSentence bool
 	Note       string // at the end of the footer, such as "simulated"; the default is the controller's name
 }
@@ -79,7 +80,7 @@ func New(p *replay.Player, from, to time.Duration, o Options) (*Job, error) {
 	j.title = text.In(o.Lang, "clip.title", "name", cmp.Or(o.Note, "Informerscope"), "from", Seconds(clip.From), "to", Seconds(clip.To))
 	j.takes = []*take{newTake(clip, cmp.Or(o.Size, Wide), o)}
 	if o.Format == HTML && o.Size == (Size{}) {
-		j.takes = append(j.takes, newTake(clip, Phone, o))
+		j.takes = append(j.takes, newTake(clip, low, o), newTake(clip, Phone, o))
 	}
 	j.W, j.H = j.takes[0].extent()
 	return j, nil

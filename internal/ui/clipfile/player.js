@@ -6,7 +6,7 @@
    * @typedef {object} Data
    * @property {number} ms The length.
    * @property {number} stillMs The frame to open on under reduced motion.
-   * @property {{ width: number, height: number }[]} layouts Each is a Clip of clip.js. The last is for narrow windows.
+   * @property {{ width: number, height: number }[]} layouts Each is a Clip of clip.js. There is one, or a wide, a low and a narrow one.
    * @property {{ ms: number, text: string }[]} sentences
    */
 
@@ -15,7 +15,8 @@
   const [stage, button, slider, source] = ["stage", "play", "position", "data"].map((id) => /** @type {HTMLInputElement} */ (document.getElementById(id)));
   /** @type {Data} */
   const data = JSON.parse(source.textContent ?? "");
-  const narrow = matchMedia("(max-width: 699px)"), calm = matchMedia("(prefers-reduced-motion: reduce)");
+  const narrow = matchMedia("(max-width: 599px)"), small = matchMedia("(max-width: 879px), (max-height: 499px)");
+  const calm = matchMedia("(prefers-reduced-motion: reduce)");
   let now = calm.matches ? data.stillMs : 0, request = 0;
   /** @type {(ms: number) => void} */
   let draw;
@@ -63,7 +64,7 @@
   }
 
   function mount() {
-    const layout = data.layouts[narrow.matches ? data.layouts.length - 1 : 0];
+    const layout = data.layouts[narrow.matches ? 2 : Number(small.matches)] ?? data.layouts[0];
     document.body.style.cssText = `--w:${layout.width};--h:${layout.height}`;
     stage.replaceChildren();
     draw = scope.informerscopeClip(stage, layout, false);
@@ -77,6 +78,7 @@
       show(slider.valueAsNumber);
     });
     narrow.addEventListener("change", mount);
+    small.addEventListener("change", mount);
     calm.addEventListener("change", pause);
     mount();
     if (!calm.matches) play();

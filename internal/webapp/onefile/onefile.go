@@ -87,6 +87,9 @@ func Page(index []byte, web fs.FS, files []File) (string, error) {
 	}
 	var b strings.Builder
 	b.WriteString(before)
+	if film, err := fs.ReadFile(web, "dist/film.js"); err == nil { // boot.js imports it to encode a GIF or a WebM
+		fmt.Fprintf(&b, "<script type=\"text/plain\" data-module=\"film.js\">%s</script>\n", base64.StdEncoding.EncodeToString(film))
+	}
 	for _, f := range files {
 		fmt.Fprintf(&b, "<script type=\"text/plain\" data-file=\"web/%s\">%s</script>\n", f.Name, base64.StdEncoding.EncodeToString(f.Gzip))
 	}
