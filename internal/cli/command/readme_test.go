@@ -20,12 +20,15 @@ import (
 // firstCommands says how to check each command of the READMEs and Getting started. root is the repository.
 func firstCommands(root string) map[string]func(t *testing.T, args []string) {
 	const animate = "render indexer --animate --theme auto"
+	const clip = "render sample --finding 1 --animate --theme auto"
 	return map[string]func(*testing.T, []string){
 		"serve --demo":                        servesTheDemo,
 		"analyze sample":                      isQuotedIn(root + "/README.md"),
 		"analyze sample --lang zh":            isQuotedIn(root + "/README.zh.md"),
 		animate + " -o indexer.svg":           draws(root + "/docs/pictures/indexer.svg"),
 		animate + " --lang zh -o indexer.svg": draws(root + "/docs/zh/pictures/indexer.svg"),
+		clip + " -o hot-loop.svg":             draws(root + "/docs/pictures/hot-loop.svg"),
+		clip + " --lang zh -o hot-loop.svg":   draws(root + "/docs/zh/pictures/hot-loop.svg"),
 	}
 }
 
