@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // cast is the parts of one instance of a controller. It implements running.Recording.
@@ -37,14 +38,14 @@ type informer struct {
 }
 
 func newCast(src Source, f *facts, controller analysis.ControllerID) *cast {
-	s := &cast{src: src, a: src.Analysis, facts: f}
+	s := &cast{src: src, a: src.Analysis, facts: f, names: names{inks: map[string]draw.Ink{}}}
 	s.become(controller)
 	return s
 }
 
 // become selects an instance. Keys keep their colours.
 func (s *cast) become(controller analysis.ControllerID) {
-	*s = cast{src: s.src, a: s.a, facts: s.facts, names: names{colours: s.colours}, controller: controller}
+	*s = cast{src: s.src, a: s.a, facts: s.facts, names: names{inks: s.inks}, controller: controller}
 	for id, begins := range s.instances {
 		if id == controller {
 			s.begins = begins
@@ -80,6 +81,7 @@ func (s *cast) update() bool {
 	if s.src.Like != nil {
 		s.workers = max(s.workers, s.src.Like.Workers())
 	}
+	s.chooseInks()
 	s.findInformers()
 	s.rankInformers()
 	now := s.describe(0)
@@ -98,6 +100,9 @@ func (s *cast) findInformers() {
 		}
 		inf := s.byComponent[id]
 		inf.ID, inf.Kind = id, s.a.ObjectKind(id)
+		if rec.Components()[id].MetadataOnly {
+			inf.Kind += " (metadata)"
+		}
 		return inf
 	}
 	edges := slices.DeleteFunc(slices.Clone(rec.Edges()), func(e trace.Edge) bool { return s.a.ControllerOf(e.To) != s.controller })
@@ -203,6 +208,12 @@ func (s *cast) Work(name trace.ID, seq uint64) running.Work {
 	key := a.KeyOf(s.controller, name)
 	r := &a.Reconciles[a.ReconcileAt(key, analysis.Seq(seq))]
 	work := running.Work{Takes: -1, Result: results[r.Outcome]}
+	if len(a.Gaps) == 0 && !a.Rec.Process.Cut { // otherwise some are missing
+		work.Number = int(r.Number)
+	}
+	if r.Outcome == analysis.Succeeded && !r.Reported {
+		work.Result = running.ResultDone
+	}
 	if r.End != 0 && r.Outcome != analysis.Lost {
 		work.Takes = time.Duration(a.At(r.End) - a.At(r.Start))
 	}

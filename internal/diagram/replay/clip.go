@@ -1,10 +1,12 @@
 package replay
 
 import (
+	"maps"
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 const (
@@ -23,6 +25,7 @@ type Clip struct {
 	src         Source
 	controller  analysis.ControllerID
 	opened      trace.ComponentID
+	inks        map[string]draw.Ink
 	speed       Speed
 	allowance   time.Duration // see clock
 	after, last analysis.Seq
@@ -44,6 +47,7 @@ var allowances = []time.Duration{unlimited, 24 * time.Second, 20 * time.Second, 
 func (p *Player) Clip(from, to time.Duration) (*Clip, error) {
 	start, end := p.Span()
 	c := &Clip{EndsEarly: to > end, src: p.src, controller: p.cast.controller, opened: p.opened, speed: p.speed}
+	c.inks = maps.Clone(p.cast.inks)
 	c.From = max(start, min(from, end))
 	c.To = max(c.From, min(to, end))
 	c.after, c.last = p.seqAt(c.From), p.seqAt(c.To)
@@ -55,7 +59,7 @@ func (p *Player) Clip(from, to time.Duration) (*Clip, error) {
 		}
 	}
 	if c.Length > MaxClip {
-		return nil, &TooLongError{Fits: roundedDown(fits - c.From)}
+		return nil, &TooLongError{Fits: (c.From - from).Truncate(time.Millisecond) + roundedDown(fits-c.From)}
 	}
 	return c, nil
 }
@@ -109,6 +113,7 @@ func roundedDown(d time.Duration) time.Duration {
 func (c *Clip) Start() *Player {
 	p := newPlayer(c.src, c.controller)
 	p.clip, p.opened, p.speed, p.mode = c, c.opened, c.speed, playing
+	p.cast.inks = maps.Clone(c.inks)
 	p.load(c.after, c.From)
 	return p
 }

@@ -43,7 +43,7 @@ func (f *facts) update(a *analysis.Analysis) {
 		switch e.Op {
 		case trace.Gap, trace.Crash, trace.Restart, trace.QueueShut:
 			f.breaks = append(f.breaks, f.last)
-		case trace.ReflError, trace.FIFOSynced, trace.FIFOReplace, trace.Snapshot:
+		case trace.ReflError, trace.ReflListed, trace.ReflWatchUp, trace.FIFOSynced, trace.FIFOReplace, trace.Snapshot:
 			f.noteList(a, &e)
 		}
 	}
@@ -59,11 +59,11 @@ func (f *facts) noteList(a *analysis.Analysis, e *trace.Event) {
 	switch {
 	case e.Op == trace.Snapshot: // the first list may be in an earlier segment
 		f.isSynced[id] = true
-	case e.Op != trace.ReflError:
+	case e.Op.Group() == trace.GroupFIFO:
 		if f.isSynced[id] = true; open >= 0 {
 			f.unlisted[open].To = f.last
 		}
-	case open < 0 && !f.isSynced[id] && !analysis.IsCanceled(a.Rec.Text(e.Val)):
+	case open < 0 && !f.isSynced[id] && reportsWatchError(a, e):
 		f.unlisted = append(f.unlisted, analysis.WatchOutage{Informer: id, From: f.last})
 	}
 }

@@ -205,16 +205,17 @@ func (s *cast) describeWrite(c *cue) bool {
 		return true
 	}
 	c.move, c.Holder = writeMove, a.Keys[a.KeyOfWrite(id)].Name
-	kind := a.ObjectKind(w.Resource)
 	c.Identity = s.Object(0, w.Object, a.Event(w.Answered).Val)
 	if !c.Identity.Ink.IsToken() {
 		holder := s.Key(c.Holder)
 		c.Identity.Owner, c.Identity.Ink = holder.Owner, holder.Ink
 	}
 	if c.Identity.Name == "" || strings.HasSuffix(c.Identity.Name, "/") {
-		c.Identity.Name += cmp.Or(kind, w.Method())
+		c.Identity.Name += cmp.Or(a.ObjectKind(w.Resource), w.Method())
 	}
-	c.Text = explain.Join(strings.TrimSpace(w.Method()+" "+kind+" "+a.Rec.Text(w.Subresource)), a.Site(w.Site))
+	c.Label = func() string {
+		return explain.Join(strings.TrimSpace(w.Method()+" "+a.ObjectKind(w.Resource)+" "+a.Rec.Text(w.Subresource)), a.Site(w.Site))
+	}
 	return true
 }
 

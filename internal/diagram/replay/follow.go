@@ -66,12 +66,19 @@ func (p *Player) Grow(isLive, isCutOff bool) {
 		return
 	}
 	_, end := p.Span()
-	if len(p.marks) == 0 {
-		p.passed = mark{played: p.played, at: p.now}
+	wasWaiting := len(p.marks) == 0
+	if wasWaiting {
 		p.clock.resume(p.played)
 	}
 	p.clock.follow(p.played, end)
 	p.plan(p.played)
+	if wasWaiting && len(p.marks) > 0 { // the user has sat through the time before the first event
+		p.passed = mark{played: p.played, at: max(p.now, p.marks[0].at)}
+		p.windows = nil
+	}
+	if p.played >= p.paceUntil {
+		p.measurePace(p.passed)
+	}
 	isLost := len(p.marks) > 0 && end-p.marks[0].at > lostTrack
 	if isLost || p.motion == running.None {
 		p.catchUp(p.now)

@@ -2,6 +2,7 @@ package replay
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/informerscope/informerscope/internal/analysis"
 )
@@ -26,12 +27,13 @@ func (s *cast) instances(yield func(analysis.ControllerID, analysis.Seq) bool) {
 		yield(s.controller, 0)
 		return
 	}
-	first := all[s.controller].First
+	isInstance := instanceMarks(s.a, s.controller)
+	first := analysis.ControllerID(slices.Index(isInstance, true))
 	previous, begins := first, analysis.Seq(0)
 	for id := first; int(id) < len(all); id++ {
 		if id != first {
 			event := firstEvent(s.a, id)
-			if all[id].First != first || event == 0 {
+			if !isInstance[id] || event == 0 {
 				continue
 			}
 			previous, begins = id, max(begins+1, all[previous].ShutDown(), event-1)

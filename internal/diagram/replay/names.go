@@ -2,6 +2,7 @@ package replay
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,7 +16,7 @@ import (
 
 // names gives keys and objects their labels and colours.
 type names struct {
-	colours *diagram.Legend
+	inks map[string]draw.Ink // of the busiest keys
 	// labels has the keys whose text is not their label, such as structs.
 	labels map[trace.ID]string
 }
@@ -27,7 +28,9 @@ func (s *cast) Key(key trace.ID) running.Identity {
 	}
 	label := s.labelOf(key)
 	object, _, _ := strings.Cut(label, "#")
-	return s.ownedBy(label, object)
+	id := s.ownedBy(label, object)
+	id.IsChild = false
+	return id
 }
 
 // labelOf returns a text that differs for each key. For a struct, it starts with the object that the struct names.
@@ -86,25 +89,38 @@ func (s *cast) Object(informer trace.ComponentID, key, version trace.ID) running
 	case owner != "" && isKey(owner):
 		return s.ownedBy(name, owner)
 	}
-	return running.Identity{Name: name, Owner: owner, Ink: draw.Neutral}
+	return running.Identity{Name: name, Owner: owner, Ink: draw.Neutral, IsChild: true}
 }
 
 func (s *cast) ownedBy(name, key string) running.Identity {
-	return running.Identity{Name: name, Owner: key[strings.IndexByte(key, '/')+1:], Ink: s.inkOf(key)}
+	return running.Identity{Name: name, Owner: key[strings.IndexByte(key, '/')+1:], Ink: s.inkOf(key), IsChild: name != key}
 }
 
-// inkOf returns the colour of a key. It does not depend on where the player has been: the first keys of the controller
-// differ from each other, and the others have the usual colours of their names.
-func (s *cast) inkOf(key string) draw.Ink {
-	if s.colours == nil {
-		s.colours = diagram.NewLegend(nil)
+// chooseInks gives the busiest keys different colours, and the busiest its usual one. A key keeps its colour while the
+// recording grows.
+func (s *cast) chooseInks() {
+	if len(s.inks) == draw.TokenColours || s.controller == 0 {
+		return
 	}
-	first := s.a.Controllers[s.a.Controllers[s.controller].First].Keys
-	for _, id := range first[:min(len(first), draw.TokenColours)] {
-		object := s.a.KeyName(id)
-		if ink := s.colours.Ink(object); object == key {
-			return ink
+	busiest, taken := s.a.Busiest(s.controller), slices.Collect(maps.Values(s.inks))
+	for _, key := range busiest[:min(len(busiest), draw.TokenColours)] {
+		object, _ := s.a.KeyObject(key)
+		if s.inks[object] != draw.None || len(taken) == draw.TokenColours {
+			continue
 		}
+		colour := diagram.UsualColour(object)
+		for slices.Contains(taken, draw.TokenInk(colour)) {
+			colour++
+		}
+		s.inks[object] = draw.TokenInk(colour)
+		taken = append(taken, s.inks[object])
+	}
+}
+
+// inkOf returns the colour of a key, which does not depend on where the player has been.
+func (s *cast) inkOf(key string) draw.Ink {
+	if ink := s.inks[key]; ink != draw.None {
+		return ink
 	}
 	return draw.TokenInk(diagram.UsualColour(key))
 }

@@ -1,7 +1,6 @@
 package replay
 
 import (
-	"cmp"
 	"math"
 	"time"
 
@@ -34,7 +33,8 @@ type schedule struct {
 	marks     []mark       // that have not been reached
 	passed    mark         // the last one that has
 
-	paceFrom     mark // where the slowdown is measured from
+	paceUntil    time.Duration // the playing time up to which the slowdown holds
+	windows      []mark        // where the last measurements of it started
 	slowdown     float64
 	hurriedUntil time.Duration
 	notice       Condition // a gap or a restart that has just passed
@@ -50,7 +50,7 @@ const (
 
 func (p *Player) startSchedule() {
 	start := mark{played: p.played, at: p.now}
-	p.schedule = schedule{next: p.seq + 1, handOver: p.cast.handOver(), passed: start, paceFrom: start}
+	p.schedule = schedule{next: p.seq + 1, handOver: p.cast.handOver(), passed: start}
 	p.clock = newClock(p.speed, unlimited, p.played, p.now)
 	switch _, end := p.Span(); {
 	case p.clip != nil:
@@ -138,12 +138,11 @@ func (p *Player) reachEnd() {
 }
 
 func (p *Player) pass(m mark) {
-	const paceWindow = 2 * time.Second
-	switch played := m.played - p.paceFrom.played; {
-	case m.at-p.passed.at > longestWait:
-		p.paceFrom, p.slowdown = m, 0
-	case played >= paceWindow:
-		p.paceFrom, p.slowdown = m, slowdownOf(p.paceFrom, m)
+	if m.at-p.passed.at > longestWait {
+		p.windows = nil
+	}
+	if m.played >= p.paceUntil {
+		p.measurePace(m)
 	}
 	if c := p.conditionAfter(m.seq); c == Gap || c == Restarted {
 		p.notice, p.noticeUntil = c, m.played+noticeTime
@@ -152,6 +151,20 @@ func (p *Player) pass(m mark) {
 		p.hurriedUntil = m.played + running.NoteTime
 	}
 	p.passed, p.seq = m, m.seq
+}
+
+// measurePace finds the slowdown of the last few seconds and the next two. It leaves out long waits.
+func (p *Player) measurePace(from mark) {
+	const window, pastWindows = 2 * time.Second, 3
+	to := from
+	for _, m := range p.marks {
+		if to.played-from.played >= window || m.at-to.at > longestWait {
+			break
+		}
+		to = m
+	}
+	p.windows = append(p.windows[max(0, len(p.windows)-pastWindows):], from)
+	p.paceUntil, p.slowdown = to.played, slowdownOf(p.windows[0], to)
 }
 
 // slowdownOf returns the slowdown between two marks, to one significant digit. It is 0 if no recorded time passes.
@@ -195,7 +208,7 @@ func (p *Player) Pace() (pace Pace) {
 	case wait > longestWait:
 		pace.Slowdown = slowdownOf(p.passed, next)
 	default:
-		pace.Slowdown = cmp.Or(p.slowdown, slowdownOf(p.paceFrom, next))
+		pace.Slowdown = p.slowdown
 	}
 	return pace
 }

@@ -26,6 +26,7 @@ func (p *Player) load(seq analysis.Seq, now time.Duration) {
 	p.startSchedule()
 	if p.IsPlaying() {
 		p.plan(p.played)
+		p.measurePace(p.passed)
 	}
 	p.graph.Show(p.played, now)
 }

@@ -7,18 +7,6 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 )
 
-// row is an informer of a recording. Its objects are read from the state when they are painted.
-type row struct {
-	version int // changes when an object comes or goes
-}
-
-func (r *recorded) row(informer trace.ComponentID) *row {
-	if r.rows[informer] == nil {
-		r.rows[informer] = &row{}
-	}
-	return r.rows[informer]
-}
-
 // recordedChange is what a change has only in a recording.
 type recordedChange struct {
 	informer trace.ComponentID
@@ -96,7 +84,10 @@ func (g *Graph) launchChange(c *change) {
 
 // sampled notes that an event of a recording has no token.
 func (g *Graph) sampled(at time.Duration) {
-	g.plan.toQueue.push(beat{Event: trace.Event{Op: markSampled}, at: at})
+	if r := g.recorded; at >= r.sampledAt+NoteTime/4 || r.sampledAt == 0 {
+		r.sampledAt = at
+		g.plan.toQueue.push(beat{Event: trace.Event{Op: markSampled}, at: at})
+	}
 }
 
 // planVerdict says at the handler that a change led to no key.
@@ -125,7 +116,7 @@ func (g *Graph) applyToInformer(b *beat) {
 		g.applyToCache(b)
 		g.restsAt = restsAt
 	case b.Op == trace.StoreDel, b.Op == trace.StorePut && (b.Old() == 0 || b.change == nil):
-		r.row(b.informer).version++
+		r.rowVersions[b.informer]++
 	}
 }
 
@@ -143,9 +134,11 @@ func (g *Graph) loadCaches() {
 		return
 	}
 	s := r.State(r.Opened, r.cacheSeq)
-	g.cache.load(s, func(key trace.ID) *object {
+	objectOf := func(key trace.ID) *object {
 		item, _ := s.Store.Get(key)
 		return g.meet(r.Object(r.Opened, key, item.Object))
-	})
+	}
+	g.cache.load(s, objectOf)
+	g.stations = stationsOf(s, objectOf)
 	g.cache.nameLike(&before)
 }

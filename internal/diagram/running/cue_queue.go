@@ -15,7 +15,7 @@ func (g *Graph) heldOf(o *object) *object {
 	}
 	if o.twin == nil {
 		g.objects.serial++
-		o.twin = &object{key: o.key, owner: o.owner, serial: g.objects.serial}
+		o.twin = &object{key: o.key, owner: o.owner, names: o.names, serial: g.objects.serial}
 	}
 	return o.twin
 }
@@ -38,7 +38,11 @@ func (g *Graph) planQueueCue(c *Cue, b beat) {
 			b.trip = g.planEntry(c, &b)
 		}
 	case trace.QueueGet:
-		held.last = k.last
+		k.toHeap.hurry(b.at)
+		if held != k {
+			held.last.hurry(b.at)
+			held.last = k.last
+		}
 		b.trip = p.move(&inHand, inQueue, inProcessing, c.Scaled(GetTime))
 	case trace.QueueDone:
 		held.last.hurry(b.at)

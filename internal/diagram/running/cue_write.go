@@ -32,7 +32,7 @@ func (g *Graph) planWrite(c *Cue, o *object) {
 	r := g.recorded
 	g.plan.serial++
 	w := &write{
-		serial: g.plan.serial, seq: c.Seq, object: o, holder: g.heldOf(g.meet(r.Key(c.Holder))), label: c.Text,
+		serial: g.plan.serial, seq: c.Seq, object: o, holder: g.heldOf(g.meet(r.Key(c.Holder))),
 		leaves: c.Shown, arrives: c.Shown, room: ampleRoom, answered: never, echoed: never, ends: never,
 	}
 	if g.plan.motion != None {
@@ -47,6 +47,7 @@ func (g *Graph) planWrite(c *Cue, o *object) {
 		}
 		ahead.room = min(ahead.room, w.room)
 	}
+	w.label = c.Label()
 	r.writes = append(r.writes[max(0, len(r.writes)-maxWrites):], w)
 }
 

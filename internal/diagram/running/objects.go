@@ -14,6 +14,7 @@ import (
 type object struct {
 	key    string
 	owner  *owner
+	names  *diagram.Legend // shortens its name
 	serial int
 	used   time.Duration // the time of its last event
 
@@ -90,16 +91,22 @@ func newObjects() *objects {
 
 // meet returns the object of a key. A known key keeps its first owner, so that its colour never changes.
 func (all *objects) meet(key, ownerName string) *object {
-	o := all.byKey[key]
-	if o == nil {
-		namespace := key[:strings.IndexByte(key, '/')+1]
-		all.serial++
-		o = &object{key: key, owner: all.owners.meet(namespace, ownerName), serial: all.serial}
-		o.owner.known++
-		all.legend.Expect(key)
-		all.byKey[key] = o
-		all.setExists(o, true)
+	if o := all.byKey[key]; o != nil {
+		return o
 	}
+	return all.add(key, all.owners.meet(namespaceOf(key), ownerName), &all.legend)
+}
+
+// namespaceOf returns the namespace of a key with its slash, or "".
+func namespaceOf(key string) string { return key[:strings.IndexByte(key, '/')+1] }
+
+func (all *objects) add(key string, owner *owner, names *diagram.Legend) *object {
+	all.serial++
+	o := &object{key: key, owner: owner, serial: all.serial, names: names}
+	owner.known++
+	names.Expect(key)
+	all.byKey[key] = o
+	all.setExists(o, true)
 	return o
 }
 

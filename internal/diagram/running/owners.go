@@ -14,9 +14,10 @@ type owner struct {
 	namespace string // with its slash
 	name      string // "" for the namespace's objects without an owner
 	colour    int
-	isNeutral bool // its objects belong to no key of the controller
-	existing  int  // objects
-	known     int  // objects, also deleted ones
+	isNeutral bool            // its objects belong to no key of the controller
+	existing  int             // objects
+	known     int             // objects, also deleted ones
+	children  *diagram.Legend // see Identity.IsChild
 }
 
 func (o *owner) ink() draw.Ink {

@@ -11,13 +11,13 @@ import (
 // painter keeps what was drawn for one view.
 type painter struct {
 	*places
-	g      *Graph
-	view   View
-	key    viewKey
-	legend *diagram.Legend
+	g    *Graph
+	view View
+	key  viewKey
 
 	scenery, cacheLayer, indexLayer, backlog, ownerLayer layer
 	crowd                                                layer
+	loner                                                *object // the key of the crowd, if it has only one
 	rowLayers                                            [maxRows]rowLayer
 
 	serverGrid cells
@@ -87,7 +87,7 @@ func (g *Graph) painterFor(v View) *painter {
 		isLive: v.Live, isCut: v.Cut || g.server.isCut(g.now), motion: g.plan.motion,
 	}
 	if g.painter == nil {
-		g.painter = &painter{legend: g.Legend()}
+		g.painter = &painter{}
 	}
 	key.cast = g.castOf(v)
 	if r := g.recorded; r != nil {
@@ -97,7 +97,7 @@ func (g *Graph) painterFor(v View) *painter {
 	if old := g.painter; old.key != key {
 		g.painter = &painter{
 			places: place(v, key.cast), g: g, view: v, key: key,
-			legend: old.legend, cacheGrid: old.cacheGrid, seats: old.seats,
+			cacheGrid: old.cacheGrid, seats: old.seats,
 		}
 	}
 	return g.painter
@@ -170,6 +170,7 @@ const (
 	roleWrite
 	roleVerdict
 	roleCard
+	roleNumber
 	roles
 )
 

@@ -34,10 +34,34 @@ func (p *painter) showCards() {
 			l.text, l.size = "", float64(twoDigits(p.g.eventTime()-w.since))
 		}
 		p.pass(l, i, point{}, func(c *draw.Canvas) { p.paintStatus(c, l) })
+		if hasArrived {
+			p.showNumber(i, w.number)
+		}
 	}
 	if p.hasCrowd {
 		p.update(&p.crowd, [4]int{p.g.queue.version}, p.paintCrowd)
+		if p.loner != nil {
+			p.showHeld(p.loner, p.ownColumns())
+		}
 	}
+}
+
+// showNumber says how often a worker's key has been reconciled. It tells a loop from a slowed-down single change.
+func (p *painter) showNumber(column, n int) {
+	at := pt(p.column(column), p.heldY+p.token/2+lineH/2+3)
+	if n < 2 || at.Y+lineH/2 > p.reconcile.Y+p.pad {
+		return
+	}
+	p.pass(look{role: roleNumber, n: n}, column, at, func(c *draw.Canvas) {
+		words := "#" + draw.Number(n)
+		for _, message := range [...]string{"running.number.short", "running.number"} {
+			if longer := c.Msg(message, "n", draw.Number(n)); smallWidth(longer) <= p.columnPitch {
+				words = longer
+			}
+		}
+		paintRect(c, around(point{}, smallWidth(words)+4, lineH-2), 4, draw.Plate, draw.None)
+		paintSmall(c, pt(0, 4.5), draw.Middle, words)
+	})
 }
 
 func (p *painter) paintStatus(c *draw.Canvas, l look) {
@@ -69,7 +93,7 @@ func paintOnCard(c *draw.Canvas, card diagram.WorkerCard, runs ...draw.Run) {
 	c.Words(card.Centre().X, bar.Y-(bar.X-card.X), diagram.TagSize, draw.Middle, draw.Text, runs...)
 }
 
-// paintCrowd draws the keys of the workers that share the last column as dots, and counts the busy ones.
+// paintCrowd draws the keys of the workers that share the last column, and counts the busy ones.
 func (p *painter) paintCrowd(c *draw.Canvas) {
 	first, all := p.ownColumns(), p.g.queue.workers
 	var held, both []*object
@@ -81,24 +105,34 @@ func (p *painter) paintCrowd(c *draw.Canvas) {
 		}
 	}
 	left, right := p.column(first)-p.columnPitch/2+1, p.processing.Right()-3
-	p.paintDots(c, both, between(left, p.bothY-p.token/2, p.getX-p.rail, p.bothY+p.token/2))
-	p.paintDots(c, held, between(left, p.getY+p.rail, right, p.processing.Bottom()-2))
-
 	card, busy, workers := p.workerCard(first), len(held)+len(both), max(len(all), p.g.queue.size)-first
-	label := draw.Number(busy) + "/" + draw.Number(workers)
-	if longer := c.Msg("running.busy", "count", label); smallWidth(longer) < card.W-2 {
-		label = longer
+	p.loner = nil
+	if busy == 1 {
+		p.loner = append(held, both...)[0]
+	} else {
+		p.paintCrowdKeys(c, both, between(left, p.bothY-p.token/2, p.getX-p.rail, p.bothY+p.token/2))
+		p.paintCrowdKeys(c, held, between(left, p.getY+p.rail, right, p.processing.Bottom()-2))
 	}
-	paintOnCard(c, card, draw.Regular(label))
+	label := draw.Number(busy) + "/" + draw.Number(workers)
+	names := "*W" + strconv.Itoa(first+1) + "–" + strconv.Itoa(first+workers) + "* "
+	for _, longer := range [...]string{c.Msg("running.busy", "count", label), names + c.Msg("running.busy", "count", draw.Number(busy))} {
+		if smallWidth(longer) < card.W {
+			label = longer
+		}
+	}
+	paintOnCard(c, card, draw.Rich(label, draw.Text2, diagram.TagSize)...)
 	if busy > 0 {
 		diagram.PaintProgress(c, card.Bar(), draw.Proc, float64(busy)/float64(workers))
 	}
 }
 
-func (p *painter) paintDots(c *draw.Canvas, keys []*object, area rect) {
-	grid := diagram.FitGrid(area, len(keys), largestDot, smallestPitch)
+func (p *painter) paintCrowdKeys(c *draw.Canvas, keys []*object, area rect) {
+	grid := namedCells(area, len(keys), p.token+2, p.widest(keys), shortestNameW)
+	if grid.Cells == 0 {
+		grid = squareCells(diagram.FitGrid(area, len(keys), largestDot, smallestPitch))
+	}
 	for i, scale := 0, grid.ScaleFor(len(keys)); i < len(keys); i += scale {
-		p.paintToken(c, look{object: keys[i], size: grid.TokenSize(p.token), style: asKey}, grid.At(i/scale))
+		p.paintToken(c, p.keyLook(roleResting, keys[i], grid.TokenSize(p.token), grid.room()), grid.At(i/scale))
 	}
 }
 

@@ -26,6 +26,7 @@ func (p *painter) showNotice(corner point) {
 
 // paintNoQueue draws an empty frame in place of a workqueue and workers that the recording does not hold.
 func (p *painter) paintNoQueue(c *draw.Canvas) {
+	paintSeat(c, p.desk, p.token)
 	box := p.workqueue
 	box.H = p.reconcile.Bottom() - box.Y
 	paintRect(c, box, 10, draw.Panel, draw.Neutral).Dash = [2]float64{7, 5}

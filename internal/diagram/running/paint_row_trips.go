@@ -38,7 +38,7 @@ func (p tripPainter) showRowChanges() {
 func (p tripPainter) showStored(c *change, l *rowLayer) {
 	cell, isDrawn := l.cells[c.object]
 	if isDrawn && c.age(p.g.now) >= cacheLag && p.g.now < c.arrives()+pulseTime {
-		p.passPulse(roleWritten, p.fitted(roleMark, c.object, l.grid.TokenSize(p.token), l.grid.room()), c.serial, l.grid.At(cell))
+		p.passPulse(roleWritten, cell.look, c.serial, cell.at)
 	}
 }
 
@@ -75,10 +75,13 @@ func (p *painter) inTrain(r role, o *object, trackPx float64, takes, apart time.
 	const smallest, step = 6, 6 // px
 	room := step * math.Floor(trackPx*share(apart, takes)/step)
 	if apart >= ampleRoom || room >= min(p.nameWidth(o), shortestNameW) {
-		return p.fitted(r, o, p.token, max(shortestNameW, min(room, max(p.transitW, shortNameW))))
+		return p.fitted(r, o, p.token, max(shortestNameW, min(room, p.widestInTransit())))
 	}
 	return p.fitted(r, o, max(smallest, min(room, largestDot)), 0)
 }
+
+// widestInTransit returns the room for an object on the long tracks, which must also fit in the API server's box.
+func (p *painter) widestInTransit() float64 { return 2*p.desk.X - 2*p.pad }
 
 // passOnTrack draws a token in transit. It is a dot on the narrow tracks at the sides of a tall graph.
 func (p *painter) passOnTrack(l look, serial int, at point) {

@@ -1,14 +1,12 @@
 package running
 
 import (
-	"math"
 	"slices"
 	"strconv"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
-	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -18,13 +16,6 @@ const (
 	OthersID   = "zone:informers"
 	CloseID    = "zone:close"
 )
-
-// rowLayer is the painted cache of a row.
-type rowLayer struct {
-	layer
-	grid  cells
-	cells map[*object]int
-}
 
 // rowOf returns the places of an informer, and its index, which is -1 if it has no row of its own.
 func (p *painter) rowOf(informer trace.ComponentID) (rowPlaces, int) {
@@ -99,49 +90,6 @@ func (p *painter) paintRow(c *draw.Canvas, row rowPlaces, name draw.Run, handler
 	}
 	label := draw.Ellipsis(draw.Plain(handler), row.handler.W-2, diagram.TagSize, false, false)
 	c.Words(row.handler.Centre().X, row.y+4.5, diagram.TagSize, draw.Middle, ink, draw.Regular(label))
-}
-
-func (p *painter) showRows() {
-	r := p.g.recorded
-	for i := range p.rows {
-		p.update(&p.rowLayers[i].layer, [4]int{r.row(r.Informers[i].ID).version}, func(c *draw.Canvas) { p.paintRowCache(c, i) })
-	}
-}
-
-// paintRowCache draws the objects of a row in the order of their arrival, with their names if there is room.
-func (p *painter) paintRowCache(c *draw.Canvas, index int) {
-	const mostDots = 400
-	r, l, box := p.g.recorded, &p.rowLayers[index], p.rows[index].cache
-	informer := r.Informers[index].ID
-	items := r.State(informer, r.cacheSeq).Store.Items
-	objectAt := func(i int) *object { return p.g.meet(r.Object(informer, items[i].Key, items[i].Object)) }
-	count := draw.Number(len(items))
-	if p.arrangement == wide || len(items) == 0 {
-		count = c.Msg("running.cached", "n", count)
-	}
-	margin := min(p.pad/2, max(0, box.H-diagram.SmallToken-4)/2)
-	area := box.Inset(layout.Insets{Left: p.pad / 2, Right: math.Ceil(smallWidth(count)) + p.pad + 2, Top: margin, Bottom: margin})
-	l.grid, l.cells = cells{}, map[*object]int{}
-	if len(items) <= maxNamed {
-		nameW := diagram.SmallToken
-		for i := range items {
-			nameW = max(nameW, p.nameWidth(objectAt(i)))
-		}
-		l.grid = namedCells(area, len(items), p.token+4, nameW, shortestNameW)
-	}
-	if l.grid.Cells == 0 {
-		l.grid = squareCells(diagram.FitGrid(area, min(len(items), mostDots), largestDot, p.dotPitch()))
-	}
-	scale := l.grid.ScaleFor(len(items))
-	if scale > 1 {
-		paintSmall(c, pt(box.Right(), p.rows[index].name.Y), draw.End, c.Msg("diagram.scale", "n", draw.Number(scale)))
-	}
-	paintSmall(c, pt(box.Right()-p.pad/2-2, box.Centre().Y+4.5), draw.End, count)
-	for i := 0; i < len(items); i += scale {
-		o := objectAt(i)
-		l.cells[o] = i / scale
-		p.paintToken(c, p.fitted(roleResting, o, l.grid.TokenSize(p.token), l.grid.room()), l.grid.At(i/scale))
-	}
 }
 
 // paintOpened names an opened informer, and offers the way back to the rows. It returns where the name ends.

@@ -31,6 +31,9 @@ func (p *painter) paintScenery(c *draw.Canvas) {
 	if p.hasQueue() {
 		p.paintTracks(c)
 		p.paintSigns(c)
+	} else if !p.hasRows {
+		diagram.PaintTrack(c, p.rail, p.reflector.Centre(), p.handler.Centre())
+		diagram.PaintTrack(c, p.rail, p.branch, p.door)
 	}
 	p.paintServer(c)
 	if !p.hasRows {

@@ -32,7 +32,7 @@ func (p *painter) showWrites() {
 			p.showWriteLabel(w)
 		}
 		if now < w.arrives {
-			way := p.toServer(p.workerCard(w.holder.worker).X - p.transitW/2)
+			way := p.toServer(p.workerCard(w.holder.worker).X - min(p.nameWidth(w.object), p.widestInTransit())/2)
 			l := p.inTrain(roleWrite, w.object, diagram.Length(way), w.arrives-w.leaves, w.room)
 			p.passOnTrack(l, w.serial, along(way, share(now-w.leaves, w.arrives-w.leaves)))
 			continue
@@ -45,7 +45,7 @@ func (p *painter) showWrites() {
 }
 
 func (p *painter) showArrived(w *write) {
-	l := p.fitted(roleWrite, w.object, p.token, p.transitW)
+	l := p.fitted(roleWrite, w.object, p.token, p.widestInTransit())
 	if p.g.now >= w.answered && w.verdict != "" {
 		l.style = asPale
 		ink := draw.Text2
@@ -73,7 +73,7 @@ func (p *painter) showWriteLabel(w *write) {
 	}
 	p.pass(look{role: roleLabel, size: writeLabel, text: w.label}, writeLabel, at, func(c *draw.Canvas) {
 		label := draw.Plain(w.label)
-		for strings.Contains(label, separator) && diagram.TextWidth(p.note, draw.Regular(label)) > room {
+		for strings.Contains(label, separator) && draw.TextWidth(label, p.note, false, false) > room {
 			label = label[:strings.LastIndex(label, separator)]
 		}
 		c.Words(0, 0, p.note, draw.Start, draw.Text, draw.Regular(draw.Ellipsis(label, room, p.note, false, false)))

@@ -15,12 +15,12 @@ func (g *Graph) Paused(s *state.State, at time.Duration) *Graph {
 	paused.now = at
 	paused.plan.motion = None
 	paused.plan.workers = g.plan.workers
-	paused.painter = &painter{legend: g.Legend()}
+	paused.painter = &painter{}
 	copyOf := func(id trace.ID) *object {
 		key := s.Text(id)
 		if paused.objects.byKey[key] == nil {
 			known := g.objects.meet(key, "")
-			paused.objects.byKey[key] = &object{key: key, owner: known.owner, serial: known.serial}
+			paused.objects.byKey[key] = &object{key: key, owner: known.owner, serial: known.serial, names: known.names}
 		}
 		return paused.objects.byKey[key]
 	}

@@ -81,13 +81,16 @@ func (p *places) placeRows() {
 	area := p.informer.Inset(layout.Insets{Left: p.pad + 2, Right: p.pad, Top: p.title + p.pad - 2, Bottom: 3})
 	trackH := p.label + 2 + p.token // a name, and the track below it
 	leastH := trackH + 3 + tight.token + 6
+	if p.arrangement != tall { // the first row leads straight to the gate
+		area = area.Inset(layout.Insets{Top: p.source.Y + p.token/2 - trackH - area.Y})
+	}
 	n := min(p.informers, maxRows, max(1, int(area.H/leastH)))
 	if n < p.informers {
 		area.H -= trackH + 2
 		n = min(n, max(1, int(area.H/leastH)))
 		p.others = p.rowAt(between(area.X, area.Bottom(), area.Right(), area.Bottom()+trackH), trackH)
 	}
-	rowH := math.Floor(min(area.H/float64(max(1, n)), 3*leastH))
+	rowH := math.Floor(area.H / float64(max(1, n)))
 	for i := range n {
 		p.rows = append(p.rows, p.rowAt(rect{X: area.X, Y: area.Y + float64(i)*rowH, W: area.W, H: rowH}, trackH))
 	}

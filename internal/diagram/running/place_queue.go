@@ -47,7 +47,13 @@ func (p *places) placeQueue() {
 	}
 	bottom := box.Bottom() - p.pad/2 - 1
 	p.getY = p.dirty.Bottom() + math.Round(min(lineH+half+2*p.pad, (bottom-p.dirty.Bottom())*0.42))
+	if p.hasPriorities { // a token clears the name of the set
+		p.getY = min(p.getY+2*p.pad, math.Round((top+bottom)/2))
+	}
 	p.heldY = math.Round(min(p.getY+p.token+2*p.pad, bottom-half-2))
+	if p.hasWrites { // near the worker's card
+		p.heldY = max(p.heldY, bottom-half-lineH-2*p.pad)
+	}
 
 	heapX, gap := p.retryX+p.pad+7, p.pad+4
 	left := p.placeColumns(heapX + gap)

@@ -2,11 +2,11 @@ package running
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -25,11 +25,14 @@ type Recording interface {
 type Identity struct {
 	Name, Owner string
 	Ink         draw.Ink // a token's ink, draw.Neutral if it belongs to no key, or draw.None to let the graph choose
+	// IsChild says that it is no key. Its colour names its owner, so its short name need only differ from its siblings'.
+	IsChild bool
 }
 
 // Work is a reconcile.
 type Work struct {
 	Takes   time.Duration // negative if its end is unknown
+	Number  int           // among those of its key, from 1
 	Result  Result
 	Failing bool // the last reconcile that had returned by then has failed
 }
@@ -40,6 +43,7 @@ type Result string
 // The results. The zero Result is unknown.
 const (
 	ResultOK      Result = "ok"
+	ResultDone    Result = "done" // without a retry, but the recording does not have the result
 	ResultError   Result = "error"
 	ResultPanic   Result = "panic"
 	ResultRequeue Result = "requeue"
@@ -78,8 +82,9 @@ type recorded struct {
 	// After a gap, a part follows no events until it has been loaded again.
 	isQueueStale, isCacheStale bool
 
-	rows   map[trace.ComponentID]*row
-	writes []*write
+	rowVersions map[trace.ComponentID]int // they change when an object comes or goes
+	writes      []*write
+	sampledAt   time.Duration // of the last markSampled
 }
 
 // NewRecorded returns the graph of a recorded controller. Call Load first, and then Cue and Show in place of Advance.
@@ -95,7 +100,7 @@ func (g *Graph) Workers() int { return g.plan.workers }
 // Load drops all cues, and shows the state of a controller after an event.
 func (g *Graph) Load(c Controller, seq uint64) {
 	r := g.recorded
-	*r = recorded{Recording: r.Recording, version: r.version, queueSeq: seq, cacheSeq: seq, rows: map[trace.ComponentID]*row{}}
+	*r = recorded{Recording: r.Recording, version: r.version, queueSeq: seq, cacheSeq: seq, rowVersions: map[trace.ComponentID]int{}}
 	g.plan = plan{objects: g.objects, motion: g.plan.motion, serial: g.plan.serial}
 	g.restsAt = 0
 	for _, o := range g.objects.byKey {
@@ -129,6 +134,9 @@ func (g *Graph) SetCut(informers []trace.ComponentID) {
 // Show moves to a playing time, at which the workqueue has reached a time of the recording.
 func (g *Graph) Show(played, recorded time.Duration) {
 	r := g.recorded
+	if played != g.now { // tokens take over
+		g.stations = stations{}
+	}
 	g.now, r.time = played, recorded
 	g.plan.toCache.until(g.cacheClock(), g.applyToInformer)
 	g.plan.toQueue.until(g.now, g.applyCue)
@@ -155,9 +163,14 @@ func (g *Graph) Expect(id Identity) { g.meet(id) }
 func (g *Graph) meet(id Identity) *object {
 	o := g.objects.byKey[id.Name]
 	switch {
+	case o == nil && id.IsChild:
+		owner := g.ownerOf(id)
+		if owner.children == nil {
+			owner.children = &diagram.Legend{}
+		}
+		o = g.objects.add(id.Name, owner, owner.children)
 	case o == nil:
-		g.ownerOf(id)
-		o = g.objects.meet(id.Name, id.Owner)
+		o = g.objects.add(id.Name, g.ownerOf(id), g.Legend())
 	case o.owner.isNeutral && id.Ink.IsToken() && !g.recorded.IsOpened: // an opened cache is sorted by owner
 		g.objects.setExists(o, false)
 		o.owner.known--
@@ -165,12 +178,16 @@ func (g *Graph) meet(id Identity) *object {
 		o.owner.known++
 		g.recorded.version++
 	}
+	if !id.IsChild && o.names != g.Legend() { // a growing recording has made it a key
+		g.Legend().Expect(o.key)
+		o.names, o.nameW, o.fitted = g.Legend(), 0, nil
+	}
 	o.used = g.now
 	return o
 }
 
 func (g *Graph) ownerOf(id Identity) *owner {
-	o := g.objects.owners.meet(id.Name[:strings.IndexByte(id.Name, '/')+1], id.Owner)
+	o := g.objects.owners.meet(namespaceOf(id.Name), id.Owner)
 	if o.known == 0 || o.isNeutral && !g.recorded.IsOpened {
 		o.isNeutral = id.Ink == draw.Neutral
 		if id.Ink.IsToken() {

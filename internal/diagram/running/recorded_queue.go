@@ -78,7 +78,7 @@ func (g *Graph) applyMembership(b *beat, s *state.State, work Work) {
 		}
 		q.served++
 		q.release(held, worker{})
-		q.hand(q.freeWorker(s, b.Actor), worker{key: held, since: time.Duration(b.At), takes: work.Takes})
+		q.hand(q.freeWorker(s, b.Actor), worker{key: held, since: time.Duration(b.At), takes: work.Takes, number: work.Number})
 		o.adds, o.arriving = 0, nil
 		held.arriving = b.trip
 	case trace.QueueDone, trace.QueueStray:
@@ -155,8 +155,8 @@ func (g *Graph) loadQueue() {
 	s := r.State(r.Queue, r.queueSeq)
 	for i := range s.Keys {
 		if k := &s.Keys[i]; k.Bits&trace.Processing != 0 {
-			held, takes := g.heldOf(g.loadKey(*k)), r.Work(k.ID, r.queueSeq).Takes
-			q.hand(q.freeWorker(s, k.Actor), worker{key: held, since: heldSince(s, k), takes: takes})
+			held, work := g.heldOf(g.loadKey(*k)), r.Work(k.ID, r.queueSeq)
+			q.hand(q.freeWorker(s, k.Actor), worker{key: held, since: heldSince(s, k), takes: work.Takes, number: work.Number})
 		}
 	}
 	for _, id := range s.Queue {

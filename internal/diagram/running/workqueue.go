@@ -27,6 +27,7 @@ type workqueue struct {
 type worker struct {
 	key          *object
 	since, takes time.Duration
+	number       int           // see Work
 	result       Result        // of its last reconcile,
 	endedAt      time.Duration // and the playing time of that
 }

@@ -1,0 +1,295 @@
+package replay
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/motiontest"
+	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+const tickTime = 20 * time.Millisecond
+
+// operator is a controller with one informer.
+type operator struct {
+	*synthetic.Process
+	sites *synthetic.Informer
+	c     *synthetic.Controller
+}
+
+func newOperator() *operator {
+	o := &operator{Process: synthetic.New()}
+	o.sites, o.c = o.Informer("Website", ""), o.Controller("website")
+	o.c.Watch("For", o.sites)
+	o.Emit(trace.Event{Op: trace.Heartbeat}, 0, 0)
+	return o
+}
+
+// apply changes an object. The reconciles write it some times, and the last one writes nothing.
+func (o *operator) apply(key string, writes int) {
+	o.sites.Deliver(o.sites.Put(key, synthetic.Field("spec.image")))
+	for range writes {
+		o.loop(key)
+	}
+	o.c.Start(key).Succeed()
+}
+
+func (o *operator) loop(key string) {
+	r := o.c.Start(key)
+	o.Sleep(10 * time.Millisecond)
+	v := r.Update(o.sites, key, synthetic.Field("status.seen"))
+	r.Succeed()
+	o.sites.Deliver(v)
+}
+
+func paintedWords(p *Player, v View) (all string) {
+	for _, s := range p.Frame(v).Shapes {
+		for _, run := range s.Runs {
+			all += run.Text
+		}
+		all += "|"
+	}
+	return all
+}
+
+// placeOfToken names the parts that have a token in the upper layer.
+func placeOfToken(p *Player) (places []string) {
+	f := p.Frame(views[0])
+	moving := f.Shapes[len(f.Resting()):]
+	for _, zone := range []string{"zone:server", fmt.Sprint(running.InformerID, p.Informers()[0]), "zone:queue", diagram.ProcessingZone} {
+		if len(motiontest.KeysIn(moving, motiontest.Zone(f.Shapes, zone))) > 0 {
+			places = append(places, strings.Split(zone, ":")[1])
+		}
+	}
+	return places
+}
+
+func TestAWriteComesBackAsAnEvent(t *testing.T) {
+	o := newOperator()
+	o.apply("shop/web", 1)
+	p := New(sourceOf(o.Rec), 1)
+	var entered, before []string
+	for p.Play(); p.NeedsFrames(); p.Tick(tickTime) {
+		now := placeOfToken(p)
+		for _, place := range now {
+			if !slices.Contains(before, place) {
+				entered = append(entered, place)
+			}
+		}
+		before = now
+	}
+	if got, want := strings.Join(entered, " "), "server informer queue processing server informer queue processing"; got != want {
+		t.Errorf("the token entered %s, want %s", got, want)
+	}
+}
+
+func TestOnlyIdleTimeIsCalledIdle(t *testing.T) {
+	for name, wait := range map[string]func(*operator){
+		"idle": func(o *operator) { o.Sleep(time.Hour) },
+		"busy": func(o *operator) {
+			o.c.Add("shop/slow")
+			r := o.c.Start("shop/slow")
+			o.Sleep(time.Hour)
+			r.Succeed()
+		},
+		"gap": func(o *operator) {
+			o.Rec.Append(trace.Event{Op: trace.Gap, A: 7, At: o.Rec.Event(o.Rec.Len()).At + int64(time.Hour)})
+			o.Sleep(time.Hour)
+		},
+	} {
+		o := newOperator()
+		o.apply("shop/web", 0)
+		wait(o)
+		o.apply("shop/blog", 0)
+		p := New(sourceOf(o.Rec), 1)
+		var played, skipped time.Duration
+		for p.Play(); p.NeedsFrames(); played += tickTime {
+			p.Tick(tickTime)
+			skipped = max(skipped, p.Pace().Skipped)
+		}
+		if played > 20*time.Second || (skipped >= time.Hour) != (name == "idle") {
+			t.Errorf("%s: it played for %v, and called %v idle", name, played, skipped)
+		}
+		p.Seek(30 * time.Minute)
+		if says := strings.Contains(paintedWords(p, views[0]), "events are missing"); says != (name == "gap") {
+			t.Errorf("%s: the frame says that events are missing: %v", name, says)
+		}
+	}
+}
+
+func TestTheFrameNamesWhatIsMissing(t *testing.T) {
+	o := newOperator()
+	o.apply("shop/web", 0)
+	o.Emit(trace.Event{Op: trace.QueueShut, Part: o.c.Queue}, 0, 0)
+	o.Sleep(time.Second)
+	o.sites, o.c = o.Informer("Website", ""), o.Controller("website")
+	o.c.Watch("For", o.sites)
+	o.apply("shop/blog", 1)
+	src := sourceOf(o.Rec)
+	src.IsCutOff = true
+	p := New(src, 1)
+	var seen []string
+	for p.Play(); p.NeedsFrames(); p.Tick(5 * tickTime) {
+		for _, notice := range []string{"stopped", "restarted", "the file is cut off here"} {
+			if strings.Contains(paintedWords(p, views[2]), notice) {
+				seen = slices.Compact(append(seen, notice))
+			}
+		}
+	}
+	if got := strings.Join(seen, ", "); got != "stopped, restarted, the file is cut off here" || p.Controller() != 2 {
+		t.Errorf("the frames said %q, and ended with controller %d", got, p.Controller())
+	}
+	if words := paintedWords(New(src, 0), views[0]); !strings.Contains(words, "No workqueue was recorded") || strings.Contains(words, "idle") {
+		t.Errorf("without a queue, the frame says %s", words)
+	}
+}
+
+func TestStepsGoBothWays(t *testing.T) {
+	p := New(sampleSource(t), 1)
+	p.Seek(5 * time.Second)
+	var forwards []analysis.Seq
+	for range 30 {
+		p.Step(1)
+		forwards = append(forwards, p.Seq())
+	}
+	if len(slices.Compact(slices.Clone(forwards))) != 30 || !slices.IsSorted(forwards) {
+		t.Fatalf("the steps are %v", forwards)
+	}
+	for _, want := range slices.Backward(forwards[:29]) {
+		if p.Step(-1); p.Seq() != want || p.NeedsFrames() {
+			t.Fatalf("a step back is at event %d, want %d at rest", p.Seq(), want)
+		}
+	}
+}
+
+func TestFollowing(t *testing.T) {
+	const poll = 200 * time.Millisecond
+	o := newOperator()
+	src := sourceOf(o.Rec)
+	p := New(src, 1)
+	p.Follow()
+	grow := func() {
+		src.Analysis.Update()
+		p.Grow(true, false)
+	}
+	o.Sleep(time.Minute)
+	if grow(); p.NeedsFrames() || p.Pace().Behind != 0 {
+		t.Fatalf("a quiet controller needs frames, or is %v behind", p.Pace().Behind)
+	}
+	o.Sleep(time.Minute)
+	o.sites.Deliver(o.sites.Put("shop/web"))
+	grow()
+	if p.Tick(tickTime); len(placeOfToken(p)) == 0 {
+		t.Error("a new event is not on its way in the next frame")
+	}
+	for range 30 * time.Second / poll {
+		for until := src.Analysis.End() + int64(poll); src.Analysis.End() < until; src.Analysis.Update() {
+			o.loop("shop/web")
+		}
+		grow()
+		if p.Tick(poll); p.Pace().Behind > 10*time.Second {
+			t.Fatalf("it is %v behind", p.Pace().Behind)
+		}
+	}
+	if !p.Pace().Sampled {
+		t.Error("it does not say that it samples a hot loop")
+	}
+	o.c.Start("shop/web").Succeed()
+	grow()
+	if p.Tick(12 * time.Second); p.NeedsFrames() || !p.IsFollowing() || uint64(p.Seq()) != o.Rec.Len() {
+		t.Errorf("after the loop, it has not come to rest at the end: event %d of %d", p.Seq(), o.Rec.Len())
+	}
+}
+
+func TestAClipPlaysForItsLength(t *testing.T) {
+	src := sampleSource(t)
+	p := New(src, Opening(src.Analysis, nil))
+	for _, speed := range []Speed{Auto, 0.01, 0.1, 10} {
+		p.SetSpeed(speed)
+		clip, err := p.Clip(2*time.Second, time.Hour)
+		tooLong, isRefused := errors.AsType[*TooLongError](err)
+		if isRefused {
+			clip, err = p.Clip(2*time.Second, 2*time.Second+tooLong.Fits)
+		}
+		if err != nil || isRefused != (speed > 0 && speed < 1) || clip.EndsEarly == isRefused {
+			t.Fatalf("speed %v: refused %v, then %v", speed, isRefused, err)
+		}
+		if isRefused && clip.Length < MaxClip*9/10 {
+			t.Errorf("speed %v: the length that fits plays for only %v", speed, clip.Length)
+		}
+		playing, played := clip.Start(), time.Duration(0)
+		for ; playing.NeedsFrames(); played += tickTime {
+			playing.Tick(tickTime)
+		}
+		if (played-clip.Length).Abs() > tickTime || playing.Now() != clip.To {
+			t.Errorf("speed %v: it played to %v in %v, want %v in %v", speed, playing.Now(), played, clip.To, clip.Length)
+		}
+	}
+}
+
+func TestALargeControllerStaysLegible(t *testing.T) {
+	o := newOperator()
+	for i := range 12 {
+		o.c.Watch("Owns", o.Informer(fmt.Sprint("ValidatingWebhookConfiguration", i), ""))
+	}
+	for i := range 900 {
+		key := fmt.Sprint("payments/invoice-renderer-", i)
+		if o.sites.Deliver(o.sites.Put(key)); i < 40 {
+			o.c.Start(key).Fail("timeout")
+		} else if i < 240 {
+			o.c.Start(key)
+		}
+	}
+	p := New(sourceOf(o.Rec), 1)
+	p.Seek(time.Hour)
+	for _, v := range append(views, View{W: 960, H: 400, Lang: "zh"}, View{W: 1872, H: 800, Lang: "en"}) {
+		shapes := p.Frame(v).Shapes
+		labels := diagram.Labels(shapes)
+		for i, label := range labels {
+			isOutside := label.X < 0 || label.Right() > v.W || label.Bottom() > v.H
+			if isOutside || slices.ContainsFunc(labels[:i], label.Inset(layout.Even(1, 2)).Overlaps) {
+				t.Errorf("%v: the label at %v is outside or covers another", v, label)
+			}
+		}
+		if slices.ContainsFunc(shapes, func(s draw.Shape) bool { return s.Kind == draw.Words && s.Size < diagram.TagSize }) {
+			t.Errorf("%v: some text is too small", v)
+		}
+		if ends := motiontest.LooseEnds(shapes); len(ends) > 0 {
+			t.Errorf("%v: tracks end at %v", v, ends)
+		}
+	}
+	for _, count := range []string{"10 more informers", "900 cached", "660 keys", "40 keys", "197"} {
+		if !strings.Contains(paintedWords(p, views[0]), count) {
+			t.Errorf("the frame lacks %q", count)
+		}
+	}
+}
+
+func TestClicks(t *testing.T) {
+	o := newOperator()
+	o.c.Add("shop/web")
+	p := New(sourceOf(o.Rec), 1)
+	p.Seek(time.Hour)
+	click := func(is func(draw.Shape) bool) Target {
+		shapes := p.Frame(views[0]).Shapes
+		at := diagram.Bounds(&shapes[slices.IndexFunc(shapes, is)]).Centre()
+		return p.TargetAt(at.X, at.Y)
+	}
+	if got := click(func(s draw.Shape) bool { return s.Key == "shop/web" }); got != (Target{Key: 1}) {
+		t.Errorf("a key is %+v", got)
+	}
+	p.Open(click(func(s draw.Shape) bool { return strings.HasPrefix(s.ID, running.InformerID) }).Informer)
+	if !strings.Contains(paintedWords(p, views[0]), "Reflector") || !click(func(s draw.Shape) bool { return s.ID == running.CloseID }).Closes {
+		t.Error("an informer does not open and close")
+	}
+}
