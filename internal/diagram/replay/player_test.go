@@ -293,3 +293,57 @@ func TestClicks(t *testing.T) {
 		t.Error("an informer does not open and close")
 	}
 }
+
+func TestASnapshotRepairsAGap(t *testing.T) {
+	o := newOperator()
+	o.c.Add("shop/lost")
+	o.Emit(trace.Event{Op: trace.Gap}, 0, 0)
+	o.Sleep(time.Second)
+	for part := range o.Rec.Parts()[1:] {
+		o.Emit(trace.Event{Op: trace.Snapshot, Part: uint16(part + 1)}, 0, 0)
+	}
+	o.Emit(trace.Event{Op: trace.QueueAdd, Flag: trace.Restated, Part: o.c.Queue, Key: o.Rec.Intern("shop/found"), After: trace.Queued | trace.Dirty}, 0, 0)
+	o.c.Add("shop/web")
+	src := sourceOf(o.Rec)
+	playThrough(t, src, 1, Auto, 1)
+	p := New(src, 1)
+	if p.Seek(time.Second / 2); p.Condition() != Gap {
+		t.Errorf("before the snapshot, the condition is %d", p.Condition())
+	}
+	if p.Seek(time.Hour); p.Condition() != Exact || fmt.Sprint(p.Contents().Queued) != "[shop/found shop/web]" {
+		t.Errorf("after it, the condition is %d and the queue %v", p.Condition(), p.Contents().Queued)
+	}
+}
+
+func TestTheFrameShowsResults(t *testing.T) {
+	reflector := func(o *operator) uint16 {
+		return uint16(slices.IndexFunc(o.Rec.Parts(), func(p trace.Part) bool { return p.Kind == "reflector" }))
+	}
+	cases := map[string]func(*operator, *synthetic.Reconcile){
+		"W1 ok":      func(_ *operator, r *synthetic.Reconcile) { r.Succeed() },
+		"W1 done":    func(_ *operator, r *synthetic.Reconcile) { r.Done() },
+		"W1 error":   func(_ *operator, r *synthetic.Reconcile) { r.Fail("timeout") },
+		"W1 requeue": func(_ *operator, r *synthetic.Reconcile) { r.RequeueAfter(time.Minute) },
+		"no change":  func(o *operator, r *synthetic.Reconcile) { r.Update(o.sites, "shop/web") },
+		"error 409": func(o *operator, r *synthetic.Reconcile) {
+			r.Reject(o.sites, synthetic.Request{Verb: trace.VerbUpdate, Key: "shop/web"}, 409, "conflict")
+		},
+		"Website cut off": func(o *operator, _ *synthetic.Reconcile) {
+			o.Emit(trace.Event{Op: trace.ReflError, Part: reflector(o), A: 403, Val: o.Rec.Intern("forbidden")}, 0, 0)
+		},
+	}
+	for want, reconcile := range cases {
+		o := newOperator()
+		o.sites.Deliver(o.sites.Put("shop/web"))
+		reconcile(o, o.c.Start("shop/web"))
+		p, painted := New(sourceOf(o.Rec), 1), ""
+		for p.Play(); p.NeedsFrames(); p.Tick(10 * tickTime) {
+			painted += paintedWords(p, views[0])
+		}
+		for words := range cases {
+			if says := strings.Contains(painted, words); says != (words == want) {
+				t.Errorf("%s: the frames say %q: %v", want, words, says)
+			}
+		}
+	}
+}

@@ -1,9 +1,13 @@
 package replay
 
 import (
+	"bytes"
+	"compress/gzip"
 	"flag"
 	"fmt"
+	"io"
 	"math/rand/v2"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -190,13 +194,13 @@ func TestRandomCallsHoldTheState(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		calls := []string{"Add KEY", "Add KEY", "AddAfter KEY TIME", "AddRateLimited KEY", "tick TIME", "tick TIME"}
+		calls := []string{"Add KEY", "Add KEY", "AddAfter KEY TIME", "AddRateLimited KEY", "run until t=NOW", "run until t=NOW"}
 		if queue == "priority" {
 			calls = append(calls, "Add KEY prio=5", "Add KEY prio=-100")
 		}
 		lines := []string{"auto on", "set duration 700ms", "set failure 0.3"}
-		for range 150 {
-			values := strings.NewReplacer("KEY", fmt.Sprint("web-", random.IntN(9)), "TIME", fmt.Sprint(100*(1+random.IntN(5)), "ms"))
+		for i := range 150 {
+			values := strings.NewReplacer("NOW", fmt.Sprint(100*(i+1), "ms"), "KEY", fmt.Sprint("web-", random.IntN(9)), "TIME", fmt.Sprint(100*(1+random.IntN(5)), "ms"))
 			lines = append(lines, values.Replace(calls[random.IntN(len(calls))]))
 		}
 		for _, line := range lines {
@@ -209,5 +213,51 @@ func TestRandomCallsHoldTheState(t *testing.T) {
 			}
 		}
 		playEveryController(t, world.Recorder(), seed)
+	}
+}
+
+// A followed recording arrives in pieces that end anywhere. Here some lines are also damaged, which leaves gaps.
+func TestAGrowingRecordingHoldsTheState(t *testing.T) {
+	packed, err := os.ReadFile("../../../web/samples/operator.rec")
+	if err != nil {
+		t.Fatal(err)
+	}
+	unpacked, err := gzip.NewReader(bytes.NewReader(packed))
+	if err != nil {
+		t.Fatal(err)
+	}
+	file, err := io.ReadAll(unpacked)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for seed := range uint64(6) {
+		random, d := rand.New(rand.NewPCG(seed, 2)), trace.NewDecoder()
+		d.Repair = true
+		src, oracle := sourceOf(d.File().Recorder), state.NewSystem(d.File().Recorder)
+		var p *Player
+		for line := range bytes.Lines(file) {
+			if isEvent := line[0] == '[' && line[1] != '"'; isEvent && seed > 1 && random.IntN(300) == 0 {
+				line = []byte("[damaged\n")
+			}
+			if _, err := d.Write(line); err != nil {
+				t.Fatal(err)
+			}
+			if src.Analysis.Update(); random.IntN(40) > 0 || len(src.Analysis.Controllers) < 3 {
+				continue
+			}
+			if p == nil {
+				p = New(src, analysis.ControllerID(1+seed%2))
+				p.Follow()
+			}
+			p.Grow(true, false)
+			p.Tick(time.Duration(random.Int64N(int64(time.Second))))
+			if fault := contentsFault(p, oracle) + motiontest.SetFault(p.Frame(views[0]).Shapes, true); fault != "" && p.Condition() != Gap {
+				t.Fatalf("seed %d, event %d: %s", seed, p.Seq(), fault)
+			}
+		}
+		p.Grow(false, false)
+		if p.Tick(time.Hour); p.IsPlaying() || (p.Condition() == Gap) != (seed > 1) {
+			t.Errorf("seed %d: at the end, it is playing: %v, in condition %d", seed, p.IsPlaying(), p.Condition())
+		}
 	}
 }

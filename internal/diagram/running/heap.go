@@ -66,6 +66,12 @@ func (h *delayHeap) applySorted(b *beat) {
 	h.noteMoves(b.at)
 }
 
+// isTied reports whether an entry of a sorted heap is due at the same time as another.
+func (h delayHeap) isTied(d *delay) bool {
+	ties := func(i int) bool { return i >= 0 && i < len(h) && h[i].due == d.due }
+	return d != nil && (ties(d.index-1) || ties(d.index+1))
+}
+
 func (h delayHeap) noteMoves(at time.Duration) {
 	for _, d := range h[:min(len(h), 1<<maxHeapDepth)] {
 		if d.index != d.to {

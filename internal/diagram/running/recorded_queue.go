@@ -31,6 +31,9 @@ func (g *Graph) applyCue(b *beat) {
 		g.applyMembership(b, s, work)
 		r.isQueueStale = r.isQueueStale || len(q.keys) != len(s.Queue) // the trace contradicts itself
 	}
+	if r.Priorities && q.heap.isTied(o.delay) { // only the state knows which key was added first
+		r.isQueueStale = true
+	}
 	if b.trip != nil {
 		b.trip.worker = g.heldOf(o).worker
 		b.trip.hasSucceeded = !work.Failing
