@@ -52,7 +52,10 @@ type topic struct {
 
 // isOverAt reports whether the topic's sentence has become false. The other sentences are in the past tense.
 func (t topic) isOverAt(m narratedMoment) bool {
-	return t.kind == topicState && t != m.countsAs(topicState) || t.kind == topicBacklog && m.counts.Queued == 0
+	if t.kind == topicState {
+		return t != m.countsAs(topicState)
+	}
+	return t.kind == topicBacklog && m.counts.Queued == 0
 }
 
 func (m narratedMoment) countsAs(kind topicKind) topic {
@@ -85,7 +88,8 @@ func (s *narration) lookBack(told analysis.Seq) (recent recentTopics) {
 	for seq := s.seq; seq > 0 && s.seq-seq < sentenceLookBack; seq-- {
 		e := s.a.Event(seq)
 		isOurs := s.parts[e.Part] != partOfOther
-		if isBreak := e.Op == trace.Gap || e.Op == trace.Restart; isBreak && (isOurs || e.Part == 0) {
+		isBreak := e.Op == trace.Gap || e.Op == trace.Restart
+		if isBreak && (isOurs || e.Part == 0) {
 			break
 		}
 		switch {
