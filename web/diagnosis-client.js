@@ -21,6 +21,7 @@
   /** @type {any} */
   const scope = window;
   const SCRIPT = "dist/diagnosis-worker.js";
+  const LATEST_WINS = ["hover", "brush", "slider", "resize", "progress", "view", "graph-seek", "graph-from", "graph-to", "graph-brush", "graph-point"];
   /** @type {{ createScriptURL: (url: string) => string } | undefined} */
   let policy;
   let imports = 0;
@@ -68,7 +69,7 @@
    */
   function merge(last, next) {
     if (last.action !== next.action || last.stream !== next.stream) return false;
-    if (["hover", "brush", "slider", "resize", "progress", "view"].includes(next.action)) Object.assign(last, { value: "" }, next);
+    if (LATEST_WINS.includes(next.action)) Object.assign(last, { value: "" }, next);
     else if (next.action === "pan") last.y = (last.y ?? 0) + (next.y ?? 0) - (next.x ?? 0);
     else if (next.action === "zoom") Object.assign(last, { x: next.x, y: (last.y ?? 1) * (next.y ?? 1) });
     else return false;

@@ -29,7 +29,7 @@
   const LINK_DELAY = 350;
   // How long a browser may need a file that it saves, in ms.
   const SAVE_DELAY = 10000;
-  const MEDIA = { phone: "(max-width: 759.98px)", dark: "(prefers-color-scheme: dark)", contrast: "(prefers-contrast: more)", forced: "(forced-colors: active)" };
+  const MEDIA = { phone: "(max-width: 759.98px)", dark: "(prefers-color-scheme: dark)", contrast: "(prefers-contrast: more)", forced: "(forced-colors: active)", reducedMotion: "(prefers-reduced-motion: reduce)" };
 
   const parameters = () => new URLSearchParams(address.hash().slice(1));
 
@@ -42,7 +42,7 @@
 
   /** Applies the link's theme, and returns the fields of Page in internal/diagnosis that come from the system. */
   function dress() {
-    const [phone, dark, contrast, forced] = Object.values(MEDIA).map((query) => matchMedia(query).matches);
+    const [phone, dark, contrast, forced, reducedMotion] = Object.values(MEDIA).map((query) => matchMedia(query).matches);
     const chosen = parameters().get("theme") ?? "", theme = ["light", "dark", "hc"].includes(chosen) ? chosen : contrast && "hc";
     if (theme) document.documentElement.dataset.theme = theme;
     else delete document.documentElement.dataset.theme;
@@ -51,7 +51,7 @@
       const [r, g, b] = (colour.match(/\d+/g) ?? []).map(Number);
       return { r, g, b, a: 255 };
     });
-    return { phone, dark, contrast, fg, bg };
+    return { phone, dark, contrast, reducedMotion, fg, bg };
   }
 
   /** @param {Page} page */
@@ -101,6 +101,7 @@
       stopStream();
       clearTimeout(askTimer);
       view.reset();
+      syncGraph();
     }
 
     /** @param {any} error */
@@ -156,6 +157,11 @@
       open: page.open,
     });
 
+    const syncGraph = scope.informerscopeGraphTab(root, {
+      ask: async (/** @type {Request} */ message) => session && request(message).catch(() => null),
+      send: (/** @type {string} */ action, /** @type {string} */ value) => tell({ action, value, draw: true }),
+    });
+
     /** @param {string} tree */
     function show(tree) {
       if (!root.isConnected) {
@@ -164,6 +170,7 @@
         scrollTo(0, 0);
       }
       view.show(tree);
+      syncGraph();
       const { title = "", lang } = /** @type {HTMLElement} */ (root.firstElementChild).dataset;
       if (document.title !== title) document.title = title;
       if (lang && document.documentElement.lang !== lang) document.documentElement.lang = lang;

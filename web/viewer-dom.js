@@ -99,14 +99,21 @@
   const patchText = (old, text) => (old?.tree === text ? old : showing(new Text(text), text));
 
   /**
+   * Tells apart elements that must not be reused for each other. A drawing plays its motion when it enters the page,
+   * and another script adds to an element with data-own.
+   * @param {Record<string, string>} attributes
+   */
+  const identity = (attributes) => attributes["data-motion"] ?? attributes["data-own"];
+
+  /**
    * @param {Shown | undefined} old
    * @param {Tree} tree
    * @param {string | null} namespace
    */
   function patchElement(old, tree, namespace) {
     const [name, attributes, children] = tree;
-    // A drawing plays its motion when it enters the page, so each motion needs a new element.
-    const reusable = typeof old?.tree === "object" && old.tree[0] === name && old.tree[1]["data-motion"] === attributes["data-motion"];
+    if (old?.tree === tree) return Object.assign(old, { reworded: false });
+    const reusable = typeof old?.tree === "object" && old.tree[0] === name && identity(old.tree[1]) === identity(attributes);
     const shown = reusable ? old : showing(document.createElementNS(name === "svg" ? SVG : namespace, name), [name, {}, []]);
     const el = /** @type {Element} */ (shown.node), [, before] = /** @type {Tree} */ (shown.tree);
     shown.tree = tree;
@@ -218,9 +225,11 @@
     root.addEventListener("close", (event) => host.send(closest(event, "dialog")?.dataset.close ?? ""), true);
     document.addEventListener("keydown", (event) => {
       if (!root.isConnected || event.ctrlKey || event.metaKey || event.altKey || event.isComposing || closest(event, "select") || document.querySelector("dialog[open]")) return;
-      const key = (event.shiftKey && event.key.length > 1 ? "Shift+" : "") + event.key;
+      const key = (event.shiftKey && event.key.length > 1 ? "Shift+" : "") + event.key.replace(" ", "Space");
+      if (key === "Space" && closest(event, "button, summary")) return; // It presses that control.
       const search = /** @type {HTMLInputElement | null} */ (root.querySelector("[type=search]"));
-      if (closest(event, "input, textarea")) {
+      const passesSlider = closest(event, ".g-timeline") && !key.includes("Arrow");
+      if (closest(event, "input, textarea") && !passesSlider) {
         if (event.key === "Enter" && event.target === search) host.send("next-match", event.shiftKey ? "-1" : "1");
       } else if (key === "/" && search) {
         event.preventDefault();
@@ -281,6 +290,14 @@
 
   Object.assign(window, {
     /**
+     * Returns a function that sets the content of an element that the view leaves empty.
+     * @param {Element} el
+     */
+    informerscopeSlot(el) {
+      const slot = showing(el, [el.localName, {}, []]);
+      return (/** @type {(string | Tree)[]} */ trees) => patch(slot, trees);
+    },
+    /**
      * Listens to the input in root, and returns the functions that change its content.
      * @param {HTMLElement} root
      * @param {Host} host
@@ -315,7 +332,7 @@
           }
           selected = [...root.querySelectorAll("[aria-current=true]")];
           measure();
-          if (focused && !root.contains(document.activeElement)) /** @type {HTMLElement | null} */ (root.querySelector("[data-keys]"))?.focus({ preventScroll: true });
+          if (focused && !root.contains(document.activeElement)) /** @type {HTMLElement | null} */ (root.querySelector("[data-keys], .g-stage"))?.focus({ preventScroll: true });
           requestSources(root, host, sent);
         },
         /** Forgets what a program that has ended was told. */

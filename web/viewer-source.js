@@ -27,6 +27,8 @@
   const CHUNK = 256 << 10;
   // The shortest time between live updates, in ms.
   const LIVE_INTERVAL = 500;
+  // How long a recording must rest before the viewer does the work that it has postponed, in ms.
+  const QUIET_DELAY = 5000;
   // How long the timeline has for its first paint before the diagrams are prepared, in ms.
   const REPLAY_DELAY = 400;
   // Listing a dropped folder stops just beyond the limits of internal/input/segments.
@@ -182,7 +184,7 @@
    */
   async function server(sink) {
     const known = { caughtUp: false, transient: false };
-    let cursor = new URLSearchParams({ process: sink.process, tail: String(sink.tail) }), loaded = 0;
+    let cursor = new URLSearchParams({ process: sink.process, tail: String(sink.tail) }), loaded = 0, quietTimer = 0;
     for (;;) {
       const response = await nextChunk(sink, cursor, known);
       const state = new URLSearchParams(response.headers.get("Informerscope-Recording") ?? "");
@@ -197,7 +199,9 @@
         await sleep(LIVE_INTERVAL);
         continue;
       }
+      clearTimeout(quietTimer);
       Object.assign(known, { caughtUp: remaining === 0, transient: state.has("transient") });
+      if (known.transient) sink.send("command");
       if (state.has("skipped")) sink.send("skipped");
       if (cursor.get("segment") && cursor.get("segment") !== next.get("segment")) sink.send("segment");
       sink.send("processes", [next.get("process"), ...state.getAll("process")].join("/"));
@@ -213,7 +217,10 @@
       } else {
         const start = performance.now();
         await sink.send("current");
-        await sleep(Math.max(LIVE_INTERVAL, 4 * (performance.now() - start))); // Updates take at most a fifth of the time.
+        quietTimer = setTimeout(() => sink.send("quiet"), QUIET_DELAY);
+        // Updates take at most a fifth of the time. The Graph tab must not lag, so it makes fewer costly ones instead.
+        const rest = document.querySelector(".g-player") ? 0 : 4 * (performance.now() - start);
+        await sleep(Math.max(LIVE_INTERVAL, rest));
         await replay(sink);
       }
     }

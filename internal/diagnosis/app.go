@@ -7,6 +7,7 @@
 //   - open: the URL or a preference changed.
 //   - A control's action, press or resize: the user's input. Waiting pointer and scroll requests are merged.
 //   - read, write and answer: files, bytes of a live recording, and a summary from the server.
+//   - graph-frame: the next frame of the Graph tab. The reply has only what moved, and no view.
 //   - identify: report whether a file is for diagnosis.
 //   - convert: turn a watch into a trace for the player.
 //   - host: a call of the embed API.
@@ -110,6 +111,7 @@ type Page struct {
 	// Untranslated says why the translations could not be downloaded.
 	Untranslated          string
 	Phone, Dark, Contrast bool
+	ReducedMotion         bool
 	Fg, Bg                color.RGBA // the system's forced colours, or zero
 }
 
@@ -183,7 +185,7 @@ func (a *App) update(m Msg) {
 			a.redraw()
 		}
 		a.runViewer(a.viewer.Update(viewer.Msg{Action: m.Action, X: m.X, Y: m.Y}))
-	case a.page.Hidden, a.updateHeader(m), a.updateSharing(m):
+	case a.page.Hidden, a.serveGraph(m), a.updateHeader(m), a.updateSharing(m):
 	case m.Action == changeview.OpenDiagram:
 		a.emit(Effect{Type: diagramEffect})
 	case a.shownObjects() != nil:
@@ -206,6 +208,7 @@ func (a *App) open(value string) {
 	was, wasHidden, newFiles := a.place, a.page.Hidden, a.takeFiles(page.Files)
 	a.page, a.place, a.viewer.Base = page, link.ParsePlace(page.Hash), page.Base
 	a.place.Watched = link.ParseWatched(page.Live)
+	a.viewer.InEmbed, a.viewer.IsStill = a.place.Embed, page.ReducedMotion || a.place.IsStill()
 	if page.Report && a.place.Source == "" {
 		a.place.Source = link.Report
 	}

@@ -14,6 +14,7 @@ type keyGroup struct {
 
 var (
 	recordingKeys = []keyGroup{
+		{"graph", []string{"play Space", "step ← →", "start 0", "select [ ]", "follow F", "why W"}},
 		{"evidence", []string{"occurrence ← →", "finding ↑ ↓", "why W", "answer 1…4"}},
 		{"timeline", []string{"reconcile ← →", "key ↑ ↓", "cause W", "zoom + - 0", "pan Shift+← Shift+→"}},
 		pageKeys,

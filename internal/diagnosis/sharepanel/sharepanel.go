@@ -89,6 +89,7 @@ type Subject struct {
 	Link, InCut link.Link
 	Arguments   string // of export and render, which select the subject
 	Live        bool   // the commands need a file that does not exist yet
+	IsGraph     bool   // it is the Graph tab, rather than a finding or a reconcile
 	CanRender   bool   // render takes Arguments
 	CanCut      bool   // the browser can make the cut
 	HasSource   bool   // the browser has source lines for the cut
@@ -116,7 +117,9 @@ func (d Dialog) Show(in *dom.Node, s *Subject) {
 		return
 	}
 	inner, title := dialog.Add("div.inner", ""), "viewer.share.finding"
-	if s.Markdown == "" {
+	if s.IsGraph {
+		title = "viewer.share.graph"
+	} else if s.Markdown == "" {
 		title = "viewer.share.reconcile"
 	}
 	button(inner.Add("h2", d.t(title)).Set("id", "share-title"), "×", "share-close").Set("class", "close").Set("aria-label", d.t("page.close"))

@@ -102,6 +102,12 @@ func (nav *navigator) selectOccurrenceNear(at int64) {
 
 // openTab shows a tab. The evidence needs a finding.
 func (m *Model) openTab(tab string) {
+	if m.tab == graphTab {
+		m.examine()
+		m.adoptController()
+	} else if tab == graphTab {
+		m.enterGraph()
+	}
 	if m.tab == storyTab && tab != evidenceTab {
 		m.automatic = false
 		m.followStory()

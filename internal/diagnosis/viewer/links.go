@@ -31,6 +31,9 @@ func (m *Model) Link() link.Link {
 	if current, all := m.processes(); len(all) > 1 || m.source == link.Server {
 		l.Process = current
 	}
+	if m.tab == graphTab {
+		return m.graphLink(l)
+	}
 	if m.tab == storyTab {
 		if m.addStory(&l); m.requested == link.AllProcesses {
 			return m.joinedLink()
@@ -80,14 +83,17 @@ func (m *Model) apply(l link.Link) {
 	}
 	m.informer, _ = strconv.Atoi(l.Informer)
 	m.applyFinding(l)
-	start, end, _ := strings.Cut(l.Range, "-")
-	from, fromOK := parseSeconds(start)
-	if to, ok := parseSeconds(end); ok && fromOK && to > from {
-		m.setRange(from, to-from)
+	if s := parseStretch(l.Range); s.Length() > 0 {
+		m.setRange(int64(s.From), int64(s.Length()))
 	}
 	m.applyTab(l)
 	if m.automatic {
 		m.selectDefaultStory()
+		if m.wasOnGraph = m.prefersGraph(); m.wasOnGraph {
+			m.tab = graphTab
+		}
+	} else if m.tab == graphTab {
+		m.applyGraph(l)
 	} else if !m.asking() && (m.tab == storyTab || l.Tab == "" && (l.Test != "" || l.Object != "")) {
 		m.applyStory(l)
 	}

@@ -51,6 +51,9 @@ type loader struct {
 	problem   string // a message key
 	detail    string
 	skips     []*input.Message // about files that were not read
+
+	hasCommand bool // the server runs the recorded program
+	wasOnGraph bool // the graph has opened by itself, so a warning does not replace it
 }
 
 // inStream returns the processes that the stream has delivered, newest first, and their names.
@@ -101,7 +104,8 @@ func (m *Model) Write(chunk []byte) Effect {
 	}
 	if m.bytes >= m.maxBytes || events >= m.maxEvents {
 		// A new stream starts at a later segment. Do not take away what the user is looking at.
-		if m.caughtUp && (m.automatic || m.following) {
+		isAtEnd := m.automatic || m.following || m.followsGraph()
+		if m.caughtUp && isAtEnd {
 			return m.reload()
 		}
 		return m.stop("full", "")
@@ -117,6 +121,9 @@ func (m *Model) Write(chunk []byte) Effect {
 }
 
 func (m *Model) reload() Effect {
+	if m.Graph() != nil {
+		return m.restartOnGraph(m.folder)
+	}
 	m.wanted = m.Link()
 	m.wanted.Process = m.folder
 	following := m.following
@@ -146,12 +153,23 @@ func (m *Model) updateLoader(msg Msg) (Effect, bool) {
 	switch msg.Action {
 	case "processes": // the current process and then all of them, newest first, separated by slashes
 		names := strings.Split(msg.Value, "/")
-		if m.automatic && m.wanted.Process == "" && len(names)-1 > len(m.folders) && names[1] != names[0] {
-			return m.restart(), true // the controller was restarted
+		isRestarted := len(names)-1 > len(m.folders) && names[1] != names[0]
+		isUntouched := m.automatic && m.wanted.Process == ""
+		followsNewest := m.followsGraph() && slices.Index(m.folders, m.folder) == 0
+		switch {
+		case !isRestarted:
+		case followsNewest, isUntouched && m.Graph() != nil:
+			return m.restartOnGraph(""), true
+		case isUntouched:
+			return m.restart(), true
 		}
 		m.folder, m.folders = names[0], names[1:]
 	case "process":
-		return m.Navigate(link.Link{Source: m.source, Process: msg.Value}) | PushLink, true
+		to := link.Link{Source: m.source, Process: msg.Value}
+		if m.Graph() != nil && !m.automatic {
+			to.Tab = graphTab
+		}
+		return m.Navigate(to) | PushLink, true
 	case "join":
 		if m.shown() {
 			return m.Navigate(m.joinedLink()) | PushLink, true
@@ -174,6 +192,8 @@ func (m *Model) updateLoader(msg Msg) (Effect, bool) {
 		if err := m.decoder.EndSegment(); err != nil {
 			m.stop("failed", err.Error())
 		}
+	case "command":
+		m.hasCommand = true
 	case "paused":
 		m.paused = true
 	case "current":
@@ -181,9 +201,17 @@ func (m *Model) updateLoader(msg Msg) (Effect, bool) {
 		if m.phase != stopped {
 			m.phase, m.caughtUp = live, true
 		}
-		if !m.Hidden || m.process == nil {
+		if m.postponesFindings() {
+			m.a.Update()
+			m.graph.Grow(m.playable())
+		} else if !m.Hidden || m.process == nil {
 			m.refresh()
 		}
+	case "quiet": // no data has come for a while
+		if m.Graph() == nil || m.examined == m.a.Rec.Len() {
+			return 0, true
+		}
+		m.refresh()
 	case "loaded":
 		if err := m.decoder.Close(); err != nil && m.bytes > 0 {
 			m.problem, m.detail = "failed", err.Error()
@@ -228,8 +256,12 @@ func (m *Model) refresh() {
 	if m.asking() {
 		m.findings = nil
 	}
+	if m.graph != nil {
+		m.graph.Grow(m.playable())
+	}
 	// The example of a finding stays, so that the user can read it while the recording grows.
-	if !m.applied || m.automatic && (len(m.findings) == 0 || m.currentFinding() != &m.findings[0]) {
+	keepsExample := m.tab != graphTab && len(m.findings) > 0 && m.currentFinding() == &m.findings[0]
+	if !m.applied || m.automatic && !keepsExample {
 		m.apply(m.wanted)
 	}
 	m.listRows()

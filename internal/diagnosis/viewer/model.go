@@ -32,15 +32,16 @@ const (
 
 // The tabs, as links name them.
 const (
+	graphTab    = "graph"
 	storyTab    = "story"
 	evidenceTab = "evidence"
 	timelineTab = ""
-	loopTab     = "loop"
+	loopTab     = "loop"     // the step view, which the Graph tab leads to
 	pipelineTab = "pipeline" // one informer of the control loop, opened; it has no button of its own
 	overviewTab = "overview"
 )
 
-var tabs = []string{evidenceTab, storyTab, timelineTab, loopTab, pipelineTab, overviewTab}
+var tabs = []string{graphTab, evidenceTab, storyTab, timelineTab, loopTab, pipelineTab, overviewTab}
 
 // Model is the state of the viewer. Use New.
 type Model struct {
@@ -50,6 +51,10 @@ type Model struct {
 	Base string
 	// HasFiles says that the host can stream the files that the user chose.
 	HasFiles bool
+	// InEmbed says that the graph opens only if the link names it.
+	InEmbed bool
+	// IsStill says that the user prefers reduced motion.
+	IsStill bool
 
 	wanted link.Link // from the URL; applied as soon as there is data
 	loader
@@ -133,7 +138,10 @@ func (m *Model) Update(msg Msg) Effect {
 		msg = m.shortcut(msg.Value)
 	}
 	m.stepped = false
-	effect := m.act(msg)
+	effect := m.updateGraph(msg)
+	if effect == 0 {
+		effect = m.act(msg)
+	}
 	if effect == 0 {
 		return 0
 	}
@@ -151,6 +159,9 @@ func (m *Model) act(msg Msg) Effect {
 	case "finding":
 		m.selectFinding(n)
 		m.tab = evidenceTab
+		return PushLink
+	case "play-finding":
+		m.playFinding()
 		return PushLink
 	case "next-finding":
 		m.selectFinding(m.findingIndex() + n)
@@ -221,7 +232,7 @@ func (m *Model) act(msg Msg) Effect {
 
 // Shortcuts returns the keys that do something now, as the message "press" names them.
 func (m *Model) Shortcuts() []string {
-	keys := strings.Fields("ArrowLeft ArrowRight ArrowUp ArrowDown Shift+ArrowLeft Shift+ArrowRight + = - 0 w W 1 2 3 4")
+	keys := strings.Fields("ArrowLeft ArrowRight ArrowUp ArrowDown Shift+ArrowLeft Shift+ArrowRight + = - 0 w W 1 2 3 4 Space [ ] f F")
 	return slices.DeleteFunc(keys, func(key string) bool { return !m.shown() || m.shortcut(key) == Msg{} })
 }
 
@@ -232,6 +243,9 @@ func (m *Model) shortcut(key string) Msg {
 	}
 	across, down := "next-event", "next-key"
 	switch m.tab {
+	case graphTab:
+		action, value := m.graphModel().Shortcut(key)
+		return Msg{Action: action, Value: value}
 	case overviewTab:
 		return Msg{}
 	case evidenceTab:

@@ -4,6 +4,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/graphtab"
 	"github.com/informerscope/informerscope/internal/diagnosis/viewer/timeline"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 )
@@ -17,6 +18,9 @@ type process struct {
 	findings []analysis.Finding
 	examined uint64 // the events that findings cover
 	replayed uint64 // the events that system has checkpoints for
+
+	graph       *graphtab.Model       // nil until the Graph tab is opened
+	leftGraphAt analysis.ControllerID // what the other tabs took over from it
 
 	// Results that take a pass over the recording, and the selection that each belongs to.
 	ignoredCalls []analysis.CallID

@@ -32,19 +32,23 @@ func (nav *navigator) sharedFinding() *analysis.Finding {
 
 // CanShare reports whether there is a Subject.
 func (m *Model) CanShare() bool {
-	return m.shown() && !m.asking() && (m.sharedFinding() != nil || m.key != 0)
+	hasSubject := m.shown() && (m.sharedFinding() != nil || m.key != 0 || m.tab == graphTab)
+	return !m.asking() && hasSubject
 }
 
 func (m *Model) viewIn(lang string) *view {
 	return &view{Model: m, Env: Env{Lang: lang}, x: explain.New(m.a, lang)}
 }
 
-// Subject returns the selected finding, or else the selected reconcile, or nil.
+// Subject returns the graph, the selected finding, or else the selected reconcile, or nil.
 func (m *Model) Subject(lang string) *sharepanel.Subject {
 	if !m.CanShare() {
 		return nil
 	}
 	v := m.viewIn(lang)
+	if m.tab == graphTab {
+		return m.graphSubject(lang)
+	}
 	here, f := v.Link(), v.sharedFinding()
 	l, selector := link.Link{Source: here.Source, Process: here.Process}, ""
 	s := &sharepanel.Subject{Markdown: v.markdown(f), CanRender: f != nil, CanCut: true, HasSource: len(m.excerpts()) > 0}
@@ -66,6 +70,17 @@ func (m *Model) Subject(lang string) *sharepanel.Subject {
 		selector += " --process " + strconv.Itoa(v.a.Rec.Process.PID)
 	}
 	s.Link, s.Arguments = l, "RECORDING"+selector+" --source ."
+	return s
+}
+
+// graphSubject offers the graph. It plays the whole recording, so there is no cut.
+func (m *Model) graphSubject(lang string) *sharepanel.Subject {
+	l := m.graphLink(link.Link{Source: m.source, Process: m.Link().Process, Tab: graphTab})
+	s := &sharepanel.Subject{Title: explain.Join(name(l.Controller), m.Status(lang)), IsGraph: true, Link: l, InCut: l, Arguments: "RECORDING"}
+	s.InCut.Process = ""
+	if _, all := m.processes(); len(all) > 1 {
+		s.Arguments += " --process " + strconv.Itoa(m.a.Rec.Process.PID)
+	}
 	return s
 }
 

@@ -79,7 +79,7 @@ func (m *Model) Status(lang string) string {
 		return v.t("title")
 	}
 	kind, dropped := "status.recording", v.t("status.complete")
-	if m.phase == live && m.grew {
+	if m.isRunning() {
 		kind = "status.live"
 	}
 	if len(m.a.Gaps) > 0 {
@@ -104,11 +104,15 @@ func (m *Model) View(env Env) *dom.Node {
 		return root
 	}
 	v.x = explain.New(m.a, env.Lang)
+	if m.tab == graphTab {
+		return v.graphPage()
+	}
 	if env.Embed && m.caseIndex() < 0 {
 		root = dom.New("div.v-root v-embed")
 		v.embedded(root)
 		return root
 	}
+	v.tabBar(root)
 	layout := frame.New(root, env.Lang, m.tab)
 	v.left(layout)
 	announcement := v.main(layout)
@@ -120,7 +124,7 @@ func (m *Model) View(env Env) *dom.Node {
 	return root
 }
 
-// main shows the headline, the tabs and the current tab. It returns their gist for screen readers.
+// main shows the headline and the current tab. It returns their gist for screen readers.
 func (v *view) main(in *frame.Frame) (announcement string) {
 	f, panes := v.currentFinding(), in.Panes
 	if v.asking() {
@@ -133,10 +137,8 @@ func (v *view) main(in *frame.Frame) (announcement string) {
 		v.verdict(in.Above)
 	}
 	v.notices(in.Notices)
-	for _, tab := range tabs {
-		if tab != pipelineTab && (tab != evidenceTab || len(v.findings) > 0) && (tab != storyTab || !v.asking()) {
-			in.Tab(v.t("tab."+cmp.Or(tab, "timeline")), tab, tab == v.tab || tab == loopTab && v.tab == pipelineTab)
-		}
+	if v.canPlay(f) {
+		button(in.Tabs, "v-button v-play", "▸ "+v.t("play"), "play-finding", 0)
 	}
 	if f != nil {
 		announcement = explain.Join(in.Headline.Children()[0].TextContent(), v.occurrences(in.Steps, f))

@@ -29,5 +29,8 @@ func (v *view) embedded(root *dom.Node) {
 		side.Add("p.v-small", text.In(v.Lang, "analysis.report.cut"))
 	}
 	bar.Add("span.v-grow", "")
+	if v.graph != nil {
+		v.backToGraph(bar)
+	}
 	bar.Add("a", v.t("full")).Set("href", v.Share(v.Link(), "").Link).Set("target", "_blank").Set("rel", "noopener")
 }

@@ -135,6 +135,7 @@ func (v *view) diagram(in *dom.Node) {
 	bar.Add("span.v-small v-clock", clock(v.now()))
 	informer := v.pipelineInformer()
 	if v.tab == loopTab {
+		v.backToGraph(bar)
 		bar.Add("button.v-link", v.t("pipeline.open")).Set("data-act", "tab").Set("data-value", pipelineTab)
 	} else {
 		bar.Add("button.v-link", v.t("pipeline.close")).Set("data-act", "tab").Set("data-value", loopTab)

@@ -91,6 +91,9 @@ func (p *Place) Set(name, value string) bool {
 	return true
 }
 
+// IsStill reports whether the link turns animations off.
+func (p Place) IsStill() bool { return slices.Contains(p.settings, [2]string{"motion", "none"}) }
+
 // showsCluster reports whether the page shows the server's cluster, rather than a file or a lesson.
 func (p Place) showsCluster() bool {
 	return p.Page == LivePage || p.Page == ChangesPage && p.Source == ""

@@ -29,8 +29,10 @@ var (
 
 // diagnosisLinks are the files that programs.js otherwise loads with the diagnosis program.
 const diagnosisLinks = `<link rel="stylesheet" href="web/viewer.css">
+<link rel="stylesheet" href="web/viewer-graph.css">
 <link rel="stylesheet" href="web/changes.css">
 <script src="web/viewer-dom.js"></script>
+<script src="web/viewer-graph.js"></script>
 <script src="web/viewer-source.js"></script>
 <script src="web/diagnosis-client.js"></script>
 <script src="web/diagnosis.js"></script>

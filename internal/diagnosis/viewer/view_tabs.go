@@ -1,0 +1,59 @@
+package viewer
+
+import (
+	"cmp"
+
+	"github.com/informerscope/informerscope/internal/diagnosis/graphtab"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// tabBar adds the tabs. They are above the columns, so that they stay in place when the graph takes the full width.
+func (v *view) tabBar(root *dom.Node) *dom.Node {
+	bar := root.Add("div.v-bar v-top", "")
+	list := bar.Add("div.v-top-tabs", "")
+	add := func(tab string) *dom.Node {
+		isCurrent := tab == v.tab || tab == graphTab && v.showsSteps()
+		label := v.t("tab." + cmp.Or(tab, "timeline"))
+		if tab == evidenceTab {
+			label = v.t("findings")
+		}
+		return list.Add("button.v-tab", label).Set("data-act", "tab").Set("data-value", tab).Flag("aria-pressed", isCurrent)
+	}
+	add(graphTab)
+	if len(v.findings) > 0 {
+		add(evidenceTab).Add("span.v-count", " "+draw.Number(len(v.findings))).Flag("data-bad", v.hasWarning())
+	}
+	if !v.asking() {
+		story := add(storyTab)
+		if failed := len(v.teller().Failures()); failed > 0 {
+			story.Add("span.v-count", " "+draw.Number(failed)).Flag("data-bad", true)
+		}
+	}
+	add(timelineTab)
+	add(overviewTab)
+	return bar
+}
+
+// graphPage returns the page of the Graph tab.
+func (v *view) graphPage() *dom.Node {
+	root := dom.New("div.v-root g-root")
+	env := graphtab.Env{Lang: v.Lang, Palette: v.Palette}
+	if v.Embed && v.caseIndex() < 0 {
+		env.Full = v.Share(v.Link(), "").Link
+	} else {
+		menus := v.tabBar(root).Add("div.g-menus", "")
+		v.processPicker(menus.Add("div", ""))
+		v.graphModel().Menus(menus, v.Lang)
+	}
+	notices := root.Add("div.g-notices", "")
+	if v.notices(notices); notices.TextContent() != "" {
+		notices.Set("tabindex", "0") // it can scroll
+	}
+	v.graphModel().View(root, env)
+	return root
+}
+
+func (v *view) backToGraph(in *dom.Node) {
+	in.Add("button.v-link v-back", v.t("graph.back")).Set("data-act", "tab").Set("data-value", graphTab)
+}
