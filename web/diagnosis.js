@@ -40,6 +40,16 @@
     return response;
   }
 
+  /**
+   * @param {string} download The file's name.
+   * @param {Blob} blob
+   */
+  function saveFile(download, blob) {
+    const href = URL.createObjectURL(blob);
+    Object.assign(document.createElement("a"), { href, download }).click();
+    setTimeout(() => URL.revokeObjectURL(href), SAVE_DELAY);
+  }
+
   /** Applies the link's theme, and returns the fields of Page in internal/diagnosis that come from the system. */
   function dress() {
     const [phone, dark, contrast, forced, reducedMotion] = Object.values(MEDIA).map((query) => matchMedia(query).matches);
@@ -279,10 +289,22 @@
         const answer = await get(url).then(async (response) => ({ files: [{ path: url, file: await response.blob() }] })).catch((error) => ({ value: error.message }));
         tell({ action, stream, ...answer }, "call");
       },
-      save({ value: download, how: type }, data) {
-        const href = URL.createObjectURL(new Blob([data], { type }));
-        Object.assign(document.createElement("a"), { href, download }).click();
-        setTimeout(() => URL.revokeObjectURL(href), SAVE_DELAY);
+      save: ({ value, how: type }, data) => saveFile(value, new Blob([data], { type })),
+      async clip({ value: size, how: kind, n: x }) {
+        let name = "", why = "";
+        const next = async () => {
+          const reply = session && await request({ action: "clip-next", x, draw: true });
+          job.stopped = !reply?.used;
+          if (job.stopped) return null;
+          const { ms, done, file } = JSON.parse(reply.value);
+          name = file;
+          return done ? null : { svg: new TextDecoder().decode(reply.data), ms };
+        };
+        const job = { ...JSON.parse(size), kind, next };
+        const blob = await scope.informerscope.film(job).catch((/** @type {Error} */ error) => void (why = error.message));
+        if (job.stopped) return;
+        if (blob) saveFile(name, blob);
+        tell({ action: "clip-end", value: why, x, draw: true });
       },
       async report() {
         const gzip = (/** @type {Blob} */ blob) => new Response(blob.stream().pipeThrough(new CompressionStream("gzip"))).blob();

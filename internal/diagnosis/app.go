@@ -88,6 +88,9 @@ const (
 	fetchEffect = "fetch"
 	// saveEffect downloads the reply's Data as the file Value, with the media type How.
 	saveEffect = "save"
+	// clipEffect encodes clip number N in the format How, with the size in Value. It asks for each drawing with
+	// "clip-next", and answers with "clip-end".
+	clipEffect = "clip"
 	// reportEffect answers with "report", which has the three files of reportpage.App.
 	reportEffect = "report"
 	// langEffect stores Value as the user's language.
@@ -127,6 +130,7 @@ type App struct {
 
 	viewer     *viewer.Model
 	stream     int // the number of the viewer's stream
+	clip       int // the number of the latest clip
 	readsWatch bool
 	changes    changeScreen
 	watch      *watch // the latest one that was read, or nil
@@ -227,6 +231,9 @@ func (a *App) open(value string) {
 // navigate shows the current place. Arrived says that another page was shown before.
 func (a *App) navigate(arrived bool) {
 	a.share.Open, a.share.Copied = false, ""
+	if g := a.viewer.Graph(); g != nil {
+		g.CloseDialog()
+	}
 	if a.place.Page == link.Page && a.place.Source != link.Sample && a.watchOf(a.place.Source) != nil {
 		a.setLink(link.ChangesPage, a.place.Link, "replace")
 	}

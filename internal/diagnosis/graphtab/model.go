@@ -28,6 +28,7 @@ type Model struct {
 	player   *replay.Player
 	narrator replay.Narrator
 	screen   screen
+	clip     clipDialog
 
 	chosen    string // the name of the controller that the user or a link chose, or ""
 	isTouched bool   // the user or a link has chosen a time
@@ -171,7 +172,7 @@ func (m *Model) Update(action, value string) bool {
 	case "graph-informer":
 		m.Open(n)
 	default:
-		return m.updateSelection(action, value)
+		return m.updateSelection(action, value) || m.updateClip(action, value)
 	}
 	return true
 }

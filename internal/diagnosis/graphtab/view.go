@@ -76,6 +76,7 @@ func (m *Model) View(in *dom.Node, env Env) {
 		foot.Add("a", v.t("viewer.full")).Set("href", env.Full).Set("target", "_blank").Set("rel", "noopener")
 		return
 	}
+	button(bar, "v-button", v.t("clip.save"), "clip-open").Set("aria-haspopup", "dialog")
 	v.selection(foot.Add("div.g-selection", ""))
 	button(foot, "v-link", v.t("graphtab.steps"), StepView).Set("title", v.t("graphtab.steps.about"))
 }
@@ -88,12 +89,16 @@ func (v view) buttons(in *dom.Node) {
 	button(in, "v-button g-play", label, "graph-play").Set("aria-keyshortcuts", "Space")
 	button(in, "v-button", "‹", "graph-step").Set("data-value", "-1").Set("aria-label", v.t("replay.back")).Set("title", v.t("replay.back"))
 	button(in, "v-button", v.t("replay.step"), "graph-step").Set("data-value", "1")
+	v.speedMenu(in)
+	if v.rec.IsLive {
+		button(in, "v-button", v.t("graphtab.follow"), "graph-follow").Flag("aria-pressed", v.player.IsFollowing()).Set("title", v.t("viewer.follow"))
+	}
+}
+
+func (v view) speedMenu(in *dom.Node) {
 	speeds := menu(in, v.t("replay.speed"), "graph-speed", slices.Index(replay.Speeds, v.player.Speed()))
 	for i, speed := range replay.Speeds {
 		option(speeds, replay.SpeedName(speed, v.Lang), i)
-	}
-	if v.rec.IsLive {
-		button(in, "v-button", v.t("graphtab.follow"), "graph-follow").Flag("aria-pressed", v.player.IsFollowing()).Set("title", v.t("viewer.follow"))
 	}
 }
 

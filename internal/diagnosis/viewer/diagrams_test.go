@@ -12,7 +12,7 @@ func TestStaleReadOpensInBothDiagrams(t *testing.T) {
 	read := a.Reads[u.m.finding.Read]
 	u.click("Timeline")
 	u.click("List Pod")
-	for _, tab := range []string{"Control loop", "Open the informer and queue"} {
+	for _, tab := range []string{"Open the informer and queue", "Whole control loop"} {
 		u.click(tab)
 		u.sees("from the Pod cache", "earlier write yet: Create Pod "+a.Rec.Text(a.Writes[read.Missed].Object))
 	}

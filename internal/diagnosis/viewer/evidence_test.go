@@ -53,7 +53,7 @@ func TestStepsThroughOccurrences(t *testing.T) {
 	u := visit(t, "rec=sample&finding=stale-read.duplicate&occurrence=1").stream(sample(t), "loaded")
 	f, other := u.m.currentFinding(), open(t, sample(t))
 	for i, o := range f.Occurrences {
-		u.sees("Evidence", " "+strconv.Itoa(i+1)+" of "+strconv.Itoa(len(f.Occurrences)), u.m.a.Rec.Text(u.m.a.Writes[o.Write].Object))
+		u.sees("How to fix it", " "+strconv.Itoa(i+1)+" of "+strconv.Itoa(len(f.Occurrences)), u.m.a.Rec.Text(u.m.a.Writes[o.Write].Object))
 		other.m.Navigate(u.m.Link())
 		if u.m.reconcile != o.Reconcile || other.m.occurrence.Write != o.Write {
 			t.Fatalf("occurrence %d is not selected, or %v does not restore it", i+1, u.m.Link())
@@ -62,7 +62,7 @@ func TestStepsThroughOccurrences(t *testing.T) {
 	}
 	u.click("Why did reconcile")
 	u.sees("What it did")
-	for _, tab := range []string{"Control loop", "Open the informer and queue", "Overview", "Evidence"} {
+	for _, tab := range []string{"List Pod", "Open the informer and queue", "Overview", "Findings"} {
 		u.click(tab)
 		if len(u.nodes(".v-finding")) == 0 || u.m.currentFinding() != f {
 			t.Errorf("the tab %s loses the findings", tab)
@@ -185,10 +185,10 @@ func TestARecordingOnAnotherSiteNeedsConsent(t *testing.T) {
 func TestSharesAFindingOrAReconcile(t *testing.T) {
 	u := visit(t, "rec=sample&finding=stale-read.duplicate&occurrence=2").stream(sample(t), "loaded")
 	pod := u.m.a.Rec.Text(u.m.a.Writes[u.m.occurrence.Write].Object)
-	if markdown := attr(u.nodes(".v-button")[0], "data-copy"); !strings.Contains(markdown, "sequenceDiagram") || !strings.Contains(markdown, pod) {
+	if markdown := attr(u.nodes(".v-sharing")[0].Children()[0], "data-copy"); !strings.Contains(markdown, "sequenceDiagram") || !strings.Contains(markdown, pod) {
 		t.Errorf("the Markdown lacks the selected occurrence:\n%s", markdown)
 	}
-	for _, tab := range []string{"Evidence", "Timeline"} {
+	for _, tab := range []string{"Findings", "Timeline"} {
 		u.click(tab)
 		subject := u.m.Subject("en")
 		embed := visit(t, subject.Link.String()).stream(sample(t), "loaded")
@@ -212,12 +212,12 @@ func TestSharesAFindingOrAReconcile(t *testing.T) {
 	}
 }
 
-func TestThePipelineOpensInsideTheControlLoopTab(t *testing.T) {
+func TestThePipelineOpensInsideTheStepView(t *testing.T) {
 	u := visit(t, "rec=sample&ctrl=website&item=shop/web&tab=pipeline&cache=2").stream(sample(t), "loaded")
-	for _, step := range [][2]string{{"pipeline", "‹ Whole control loop"}, {"loop", "Open the informer and queue"}, {"pipeline", "Evidence"}} {
+	for _, step := range [][2]string{{"pipeline", "‹ Whole control loop"}, {"loop", "Open the informer and queue"}, {"pipeline", "Findings"}} {
 		tabs := u.nodes(".v-tab")
-		if got := u.m.Link().Tab; got != step[0] || len(tabs) != 5 || words(tabs[3]) != "Control loop" || attr(tabs[3], "aria-pressed") != "true" {
-			t.Fatalf("the link has tab=%s, want %s under the tab Control loop", got, step[0])
+		if got := u.m.Link().Tab; got != step[0] || len(tabs) != 5 || words(tabs[0]) != "Graph" || attr(tabs[0], "aria-pressed") != "true" {
+			t.Fatalf("the link has tab=%s, want %s under the tab Graph", got, step[0])
 		}
 		u.click(step[1])
 	}
@@ -231,7 +231,7 @@ func TestACaseHidesItsFindingUntilItIsAnswered(t *testing.T) {
 			for _, tab := range []string{"Timeline", "Overview"} {
 				u.click(tab)
 				u.sees("diagnose this controller")
-				u.lacks("How to fix it", "// BUG", "warning", "Evidence")
+				u.lacks("How to fix it", "// BUG", "warning", "Findings")
 			}
 			u.send("press", strconv.Itoa(choice+1))
 			if f := u.m.currentFinding(); f == nil || string(f.Kind) != c.kind || f.Severity != analysis.Warning {
@@ -248,7 +248,7 @@ func TestACaseHidesItsFindingUntilItIsAnswered(t *testing.T) {
 			if kind != c.kind {
 				u.click("Try again")
 				u.sees("diagnose this controller")
-				u.lacks("How to fix it", "Evidence")
+				u.lacks("How to fix it", "Findings")
 			}
 		}
 	}

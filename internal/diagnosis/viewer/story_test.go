@@ -26,6 +26,7 @@ func TestAnUnfinishedObjectLeadsToTheLineThatReturned(t *testing.T) {
 	s.ReuseName()
 	data := encode(t, s.Rec)
 	u := visit(t, "rec=server").stream(data, "loaded")
+	u.click("Story")
 	u.sees("Not finished", "Widget shop/web: No phase", "It has a new UID", "The lines that reconcile #4 ran", "widget_controller.go:5 · returned here")
 
 	frame := trace.Frame{Func: "(*Reconciler).Reconcile", File: "/src/widget_controller.go", Line: 3}

@@ -182,6 +182,7 @@ func TestOpensAtTheFirstFinding(t *testing.T) {
 
 func TestFollowsACauseAcrossControllersAndBack(t *testing.T) {
 	u := open(t, encode(t, twoControllers("shop/web").Rec))
+	u.click("Timeline")
 	u.click("replicaset")
 	u.sees("No rule matched", "Not checked", "quota <b>exceeded</b>")
 	before := u.m.Link()
@@ -199,10 +200,9 @@ func TestFollowsACauseAcrossControllersAndBack(t *testing.T) {
 }
 
 func TestDiagramsStepThroughTheSameMomentsInBothDirections(t *testing.T) {
-	for _, tab := range []string{"Control loop", "Open the informer and queue"} {
+	for _, tab := range []string{loopTab, pipelineTab} {
 		u := open(t, sample(t))
-		u.click("Control loop")
-		u.click(tab)
+		u.send("tab", tab)
 		var captions []string
 		for range 12 {
 			u.click("Previous event")
@@ -222,7 +222,7 @@ func TestDiagramsStepThroughTheSameMomentsInBothDirections(t *testing.T) {
 
 func TestPipelineClaimsOnlyWhatWasRecorded(t *testing.T) {
 	u := open(t, encode(t, synthetic.Workload(6000)))
-	u.click("Control loop")
+	u.send("tab", loopTab)
 	u.click("Open the informer and queue")
 	u.sees("not recorded", "Handler")
 	if claim := regexp.MustCompile(`no writes yet|handled \d`).FindString(words(u.view())); claim != "" {
@@ -334,9 +334,11 @@ func TestAnExportOpensAtTheNewestRun(t *testing.T) {
 	older.Emit(trace.Event{Op: trace.Heartbeat}, 0, 0)
 	newer.Rec.Process.Start = "2026-01-02T03:04:05.5Z"
 	u := open(t, append(encode(t, newer.Rec), encode(t, older.Rec)...))
+	u.click("Timeline")
 	u.sees("shop/new", "manager-7-2")
 	u.send("process", "manager-7")
 	u.send("notices", `[{"Key":"files.stray","Args":["file","logs/1.jsonl"]}]`)
+	u.click("Timeline")
 	u.sees("shop/old", "Skipped logs/1.jsonl")
 }
 
@@ -348,6 +350,7 @@ func TestALinkWaitsForItsFile(t *testing.T) {
 	u.m.OpenFiles()
 	u.stream(append(encode(t, first), encode(t, second)...), "loaded").sees("What triggered replicaset", "shop/api", "2 recorded")
 	u.send("process", "manager-7")
+	u.click("Timeline")
 	u.sees("shop/web")
 }
 
@@ -384,7 +387,15 @@ func TestRandomUse(t *testing.T) {
 			u.m.Update(msg)
 			u.m.Update(Msg{Action: "resize", X: 1000 * random.Float64(), Y: 800})
 			other.m.Navigate(link.ParsePlace(u.m.Link().String()).Link)
-			if a, b := u.m, other.m; b.missing || a.key != b.key || a.reconcile != b.reconcile || a.now() != b.now() || a.from != b.from || a.to != b.to || a.tab != b.tab {
+			if u.m.tab == graphTab { // it has its own selection
+				want, got := u.m.Link(), other.m.Link()
+				if want.Time == "" {
+					got.Time = "" // such a link leaves a paused graph paused
+				}
+				if got != want || other.m.missing {
+					t.Fatalf("seed %d after %+v: %v opens as %v", seed, msg, want, got)
+				}
+			} else if a, b := u.m, other.m; b.missing || a.key != b.key || a.reconcile != b.reconcile || a.now() != b.now() || a.from != b.from || a.to != b.to || a.tab != b.tab {
 				t.Fatalf("seed %d after %+v: %v opens as %v", seed, msg, a.Link(), b.Link())
 			}
 		}
