@@ -54,7 +54,8 @@ func (p *process) hasWarning() bool {
 
 // prefersGraph reports whether the graph is the right tab while the user has chosen nothing.
 func (m *Model) prefersGraph() bool {
-	if m.InEmbed || m.caseIndex() >= 0 || graphtab.IsOnlyDirect(m.a) {
+	isAboutFinding := m.caseIndex() >= 0 || m.a.Rec.Process.Cut && len(m.findings) > 0
+	if m.InEmbed || isAboutFinding || graphtab.IsOnlyDirect(m.a) {
 		return false
 	}
 	if m.wasOnGraph && m.isRunning() {

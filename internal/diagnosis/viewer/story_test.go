@@ -48,6 +48,7 @@ func TestAnUnfinishedObjectLeadsToTheLineThatReturned(t *testing.T) {
 	u.sees("The lines that reconcile #3 ran")
 
 	u = open(t, data)
+	u.click("Story")
 	u.click("Reconcile #2")
 	u.reopens(data)
 }
