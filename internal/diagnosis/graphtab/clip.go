@@ -36,10 +36,12 @@ func (d *clipDialog) typed() (s Stretch, ok bool) {
 }
 
 func (d *clipDialog) fill(s Stretch) {
-	inSeconds := func(at time.Duration) string {
-		return strconv.FormatFloat(float64(at.Milliseconds())/1000, 'f', -1, 64)
+	unit := time.Millisecond
+	if s.Length() < 100*unit { // a fast controller reconciles many times in one millisecond
+		unit = time.Microsecond
 	}
-	d.from, d.to = inSeconds(s.From), inSeconds(max(s.To, s.From+shortestStretch))
+	inSeconds := func(at time.Duration) string { return strconv.FormatFloat(float64(at.Truncate(unit))/1e9, 'f', -1, 64) }
+	d.from, d.to = inSeconds(s.From), inSeconds(s.To)
 }
 
 func (m *Model) updateClip(action, value string) bool {

@@ -113,7 +113,7 @@ func (m *Model) sentenceView(s replay.Sentence, lang string) *dom.Node {
 	line := dom.New("span")
 	words := line.Add("span.g-words", "")
 	if s.Name != "" {
-		ink := m.player.Legend().Ink(m.rec.Analysis.KeyName(s.Key))
+		ink := m.player.Legend().Ink(m.player.Label(s.Key))
 		words.Add("span.g-key", name(s.Name)).Set("style", "background:"+still.Var(ink)).Set("translate", "no")
 		words.Add("", " ")
 	}

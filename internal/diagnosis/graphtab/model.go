@@ -107,7 +107,7 @@ func (m *Model) PlayFinding(f analysis.Finding) {
 	m.player.Open(0)
 	m.Select(Stretch{from, to})
 	m.PlaySelected()
-	m.marked = m.rec.Analysis.KeyName(f.Key)
+	m.marked = m.player.Label(f.Key)
 }
 
 // Open shows the inside of one of the controller's informers. Any other number shows all informers.

@@ -30,7 +30,7 @@ func (s Stretch) share(at time.Duration) string {
 }
 
 const (
-	shortestStretch = time.Millisecond
+	shortestStretch = 10 * time.Microsecond
 	offeredStretch  = 6 * time.Second
 )
 

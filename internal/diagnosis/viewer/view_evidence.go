@@ -34,7 +34,7 @@ func (v *view) occurrences(in *dom.Node, f *analysis.Finding) string {
 	return label.TextContent()
 }
 
-// evidence fills the two panes of the Evidence tab.
+// evidence fills the two panes of the Findings tab.
 func (v *view) evidence(middle, side *dom.Node, f *analysis.Finding) {
 	shown := v.findingView(f)
 	lines := side.Add("div.v-lines", "")

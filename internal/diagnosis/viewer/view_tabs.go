@@ -16,7 +16,7 @@ func (v *view) tabBar(root *dom.Node) *dom.Node {
 		isCurrent := tab == v.tab || tab == graphTab && v.showsSteps()
 		label := v.t("tab." + cmp.Or(tab, "timeline"))
 		if tab == evidenceTab {
-			label = v.t("findings")
+			label = v.t("tab.findings")
 		}
 		return list.Add("button.v-tab", label).Set("data-act", "tab").Set("data-value", tab).Flag("aria-pressed", isCurrent)
 	}
