@@ -129,7 +129,7 @@ step that runs that function or line. An .html file has the source unless you se
 An image of a control loop shows the scenario's own Reconcile, unless you set --func or --line.
 
 --engine classic,atomic or --queue client-go,priority draws a comparison.
-A GIF or an animated SVG of steps has the layout for phones, unless you set --layout, --width or --code.
+A GIF or an animated SVG of steps has the phone layout, unless you set --layout, --width or --code.
 
 SVG output keeps text as text. Other formats use the built-in fonts, and fall back to system
 fonts for scripts such as Chinese. If no font has a character, render draws a box and prints
@@ -145,7 +145,7 @@ a warning; use --font to add a font.`,
   informerscope render dirty-and-processing --from 2 --to 6 -o dirty.gif
   informerscope render first-light --sheet --lang zh --theme dark -o first-light.png
   informerscope render rec --finding 1 -o finding.svg
-  informerscope render rec --clip 2s..8s -o loop.gif
+  informerscope render sample --clip 2s..8s -o loop.gif
   informerscope render sample --finding 1 --animate -o loop.svg
   informerscope render mine.iq -o - | rsvg-convert > mine.png`,
 		Args:              f.post.checkArgs,

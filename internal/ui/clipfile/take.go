@@ -67,7 +67,9 @@ func (t *take) frame(at time.Duration) diagram.Frame {
 	t.played = at
 	view := replay.View{W: t.Size.W, H: t.Size.H, Lang: t.Lang}
 	if !t.NoSentence {
-		if s := t.narrator.Sentence(t.player, t.Lang); s != t.sentence {
+		// A sentence about the very last event would not stay long enough to be read.
+		hasEnded := !t.player.IsPlaying() && t.player.Condition() == replay.Exact
+		if s := t.narrator.Sentence(t.player, t.Lang); s != t.sentence && !hasEnded {
 			t.sentence, t.label = s, ""
 			if s.Key != 0 {
 				t.label = t.player.Label(s.Key)
