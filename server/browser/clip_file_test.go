@@ -33,3 +33,20 @@ func TestAClipFilePlaysFromDisk(t *testing.T) {
 	p.Emulate(Options{Width: 640, Height: 360, ReducedMotion: true})
 	p.Wait(stage + `.clientWidth === 640 && document.documentElement.scrollHeight <= innerHeight`)
 }
+
+func TestAReportEncodesAGIFWithItsOwnFonts(t *testing.T) {
+	t.Parallel()
+	p := Open(t, exportReport(t), Options{Width: 800, Height: 600})
+	p.Wait(`window.informerscope?.running > 0`)
+	got := Eval[string](p, `(async () => {
+		const frames = [{ svg: '<svg xmlns="http://www.w3.org/2000/svg" width="40" height="20"><style></style><text y="15">web</text></svg>', ms: 50 }];
+		const create = URL.createObjectURL;
+		let drawn;
+		URL.createObjectURL = (blob) => create(drawn = blob);
+		const file = await informerscope.film({ kind: "gif", width: 40, height: 20, next: async () => frames.pop() });
+		return await file.slice(0, 6).text() + " " + (await drawn.text()).includes("data:font/woff2");
+	})()`)
+	if got != "GIF89a true" {
+		t.Errorf("got %q, want a GIF that was drawn with the fonts", got)
+	}
+}

@@ -75,7 +75,7 @@ func (q Selector) Replay(cmd *cobra.Command, name, controller, informer string) 
 		return nil, err
 	}
 	index := slices.Index(r.Processes, chosen.process)
-	isSimulated := !chosen.process.Recorded() && (files[index].Source != trace.Source{} || len(player.Informers()) > 0)
+	isSimulated := chosen.process.Rec.HasPart("world")
 	if q.Anonymise {
 		anonymiseProcesses(anonymise.New(), files)
 		if r, err = in.analyze(cmd, anonymousRecording, files); err != nil {
