@@ -213,6 +213,8 @@ func (s *cast) Work(name trace.ID, seq uint64) running.Work {
 	}
 	if r.Outcome == analysis.Succeeded && !r.Reported {
 		work.Result = running.ResultDone
+	} else if r.Outcome == analysis.Failed && !r.Reported {
+		work.Result = running.ResultRetry
 	}
 	if r.End != 0 && r.Outcome != analysis.Lost {
 		work.Takes = time.Duration(a.At(r.End) - a.At(r.Start))
@@ -220,6 +222,6 @@ func (s *cast) Work(name trace.ID, seq uint64) running.Work {
 	if returned := cmp.Or(r.Returned, r.End); r.Start != 0 && (returned == 0 || uint64(returned) > seq) {
 		r = &a.Reconciles[a.ReconcileAt(key, r.Start-1)]
 	}
-	work.Failing = results[r.Outcome] == running.ResultError || r.Outcome == analysis.Panicked
+	work.Failing = endedInFailure(r)
 	return work
 }

@@ -70,7 +70,7 @@ func (p *painter) paintStatus(c *draw.Canvas, l look) {
 		status = draw.Inked(c.Msg("running.result."+l.text), draw.Text2)
 	}
 	switch Result(l.text) {
-	case ResultError, ResultPanic:
+	case ResultError, ResultPanic, ResultRetry:
 		status.Ink, status.Bold = draw.Err, true
 		paintRect(c, card.Rect, 7, draw.None, draw.Err).StrokeWidth = 2
 	case ResultOK:

@@ -43,7 +43,8 @@ type Result string
 // The results. The zero Result is unknown.
 const (
 	ResultOK      Result = "ok"
-	ResultDone    Result = "done" // without a retry, but the recording does not have the result
+	ResultDone    Result = "done"  // without a retry, but the recording does not have the result
+	ResultRetry   Result = "retry" // with AddRateLimited, likewise
 	ResultError   Result = "error"
 	ResultPanic   Result = "panic"
 	ResultRequeue Result = "requeue"
