@@ -32,7 +32,7 @@ type Target struct {
 func (p *Player) Frame(v View) diagram.Frame {
 	view := running.View{
 		W: v.W, H: v.H, Lang: v.Lang, Text: text.For(v.Lang).Text, Marked: v.Marked,
-		Live: true, Source: p.src.Label, HasSlots: p.src.Like != nil && p.clip == nil,
+		Live: true, Source: p.src.Label, HasSlots: p.src.Like != nil && p.clip == nil, IsClip: p.clip != nil,
 	}
 	if c := p.Condition(); c != Exact {
 		view.Notice = view.Text("running.notice." + notices[c])

@@ -100,8 +100,10 @@ func pausedFault(p *Player, oracle *state.System) string {
 	case len(want.Delayed) <= few && !same(in(diagram.HeapZone), want.Delayed):
 		return fmt.Sprintf("the heap shows %v, want %v", in(diagram.HeapZone), want.Delayed)
 	}
+	total := 0
 	for _, id := range p.Informers() {
 		cached := len(oracle.At(id, uint64(p.Seq())).Store.Items)
+		total += cached
 		if id == p.Opened() && p.Counts().Cached != cached {
 			return fmt.Sprintf("the cache has %d objects, want %d", p.Counts().Cached, cached)
 		}
@@ -112,6 +114,9 @@ func pausedFault(p *Player, oracle *state.System) string {
 		if row.W > 0 && !slices.ContainsFunc(shapes, counts) {
 			return fmt.Sprintf("informer %d does not show %d objects", id, cached)
 		}
+	}
+	if p.Opened() == 0 && p.Counts().Cached != total {
+		return fmt.Sprintf("the caches have %d objects, want %d", p.Counts().Cached, total)
 	}
 	return ""
 }

@@ -117,12 +117,13 @@ func (g *Graph) applyToInformer(b *beat) {
 		g.restsAt = restsAt
 	case b.Op == trace.StoreDel, b.Op == trace.StorePut && (b.Old() == 0 || b.change == nil):
 		r.rowVersions[b.informer]++
+		r.isCounted = false
 	}
 }
 
 func (g *Graph) loadCaches() {
 	r := g.recorded
-	r.isCacheStale = false
+	r.isCacheStale, r.isCounted = false, false
 	r.version++
 	for _, o := range g.cache.objects.sorted() {
 		o.cached = false
@@ -141,4 +142,19 @@ func (g *Graph) loadCaches() {
 	g.cache.load(s, objectOf)
 	g.stations = stationsOf(s, objectOf)
 	g.cache.nameLike(&before)
+}
+
+// cached returns the number of objects in the one cache that is drawn, or else in those of all rows.
+func (g *Graph) cached() int {
+	r := g.recorded
+	if r == nil || r.IsOpened {
+		return g.cache.count
+	}
+	if !r.isCounted {
+		r.cached, r.isCounted = 0, true
+		for _, inf := range r.Informers {
+			r.cached += len(r.State(inf.ID, r.cacheSeq).Store.Items)
+		}
+	}
+	return r.cached
 }

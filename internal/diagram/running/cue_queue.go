@@ -96,7 +96,7 @@ func (g *Graph) planRequest(c *Cue, b *beat, to port) {
 		from, length = outside, length/2
 	}
 	// In a train, the tokens are faster, so that they do not cover each other.
-	length = min(length, 2*(b.at-p.lastAdd))
+	length = min(length, b.at-p.lastAdd)
 	if t := p.launch(p.newTrip(b, from, to, max(b.at-length, k.restsFrom), b.at)); t != nil {
 		t.informer = c.Informer
 		p.lastAdd, k.restsFrom = b.at, b.at

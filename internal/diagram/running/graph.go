@@ -140,7 +140,7 @@ type Counts struct {
 func (g *Graph) Counts() Counts {
 	q := &g.queue
 	return Counts{
-		Cached: g.cache.count, Queued: len(q.keys), Processing: q.busy(), Delayed: len(q.heap),
+		Cached: g.cached(), Queued: len(q.keys), Processing: q.busy(), Delayed: len(q.heap),
 		Changes: g.server.changes, Reconciles: q.served, Retries: q.retries, Sampled: g.now < g.plan.sampledUntil,
 	}
 }

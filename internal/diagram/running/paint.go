@@ -120,8 +120,8 @@ func (g *Graph) castOf(v View) cast {
 			isRecorded: true, hasSlots: v.HasSlots, hasWrites: !r.IsSimulated, hasRows: !r.IsOpened,
 			hasPriorities: r.Priorities, informers: len(r.Informers),
 		}
-		if most := mostColumns(v); c.columns > most && !r.IsSimulated {
-			c.columns, c.hasCrowd = most, true
+		if c.columns > max(fewWorkers, int(v.W/pxPerColumn)) && !r.IsSimulated {
+			c.columns, c.hasCrowd = max(2, int(v.W/pxPerColumn)), true
 		}
 	}
 	return c

@@ -71,13 +71,16 @@ func (p *painter) paintTarget(c *draw.Canvas, row rowPlaces, id string) {
 
 func (p *painter) paintRow(c *draw.Canvas, row rowPlaces, name draw.Run, handler string, isCut bool) {
 	diagram.PaintTrack(c, p.rail, append(p.toRow(row), row.handler.Centre())...)
-	runs := []draw.Run{name, draw.Inked(" ›", draw.Text2)}
+	runs := []draw.Run{name}
 	sign := pt(p.informer.X+p.pad+6, row.y)
 	if isCut {
 		paintCross(c, sign, p.token/3)
-		runs[1] = draw.Run{Text: " " + c.Msg("running.watch.cut"), Ink: draw.Err, Bold: true}
+		runs = append(runs, draw.Run{Text: " " + c.Msg("running.watch.cut"), Ink: draw.Err, Bold: true})
 	} else {
 		paintChevron(c, sign, draw.Right)
+	}
+	if !p.view.IsClip {
+		runs = append(runs, draw.Inked(" ›", draw.Text2))
 	}
 	c.Words(row.name.X, row.name.Y, p.label, draw.Start, draw.Text, runs...)
 	if handler != "" && !p.g.recorded.HasNoQueue {
@@ -98,7 +101,10 @@ func (p *painter) paintOpened(c *draw.Canvas) point {
 	if p.arrangement == tall {
 		at, room = pt(p.server.Centre().X, p.titleLine(p.server).Y), p.server.W/2-24
 	}
-	name := draw.Bold("‹ " + shorten(&flow.Names{}, p.informerOf(p.g.recorded.Opened).Kind, room*0.9*diagram.TagSize/p.title))
+	name := draw.Bold(shorten(&flow.Names{}, p.informerOf(p.g.recorded.Opened).Kind, room*0.9*diagram.TagSize/p.title))
+	if !p.view.IsClip {
+		name.Text = "‹ " + name.Text
+	}
 	c.Words(at.X, at.Y, p.title, draw.Start, draw.Text, name)
 	w := diagram.TextWidth(p.title, name)
 	paintRect(c, rect{X: at.X - 4, Y: at.Y - p.title - 2, W: w + 8, H: p.title + 10}, 0, draw.None, draw.None).ID = CloseID

@@ -40,6 +40,7 @@ type View struct {
 	// These are for a recording.
 	Notice   string // says that events are missing, for example
 	HasSlots bool   // it is shown in the Live view
+	IsClip   bool   // nothing can be clicked
 }
 
 // arrangement is one way to place the four boxes.

@@ -36,11 +36,8 @@ type rowPlaces struct {
 // maxRows is the most informers that get a row.
 const maxRows = 4
 
-// mostColumns returns how many cards of real workers are legible.
-func mostColumns(v View) int {
-	const narrow, pxPerColumn = 3, 320
-	return max(narrow, int(v.W/pxPerColumn))
-}
+// A few real workers always have a card each. For more, each card needs some width of the whole graph.
+const fewWorkers, pxPerColumn = 3, 310
 
 // gutter is the room for the track of the writes beside a tall graph, px.
 const gutter = 14
@@ -101,7 +98,7 @@ func (p *places) rowAt(r rect, trackH float64) rowPlaces {
 	spare := min(p.pad/2, max(0, r.H-trackH-tight.token-9)/3)
 	return rowPlaces{
 		name: pt(r.X, r.Y+p.label-1), y: y, branchX: math.Round(r.X + r.W*0.3),
-		handler: between(r.Right()-min(140, r.W*0.3), y-p.token/2, r.Right(), y+p.token/2),
+		handler: between(r.Right()-min(140, r.W*0.37), y-p.token/2, r.Right(), y+p.token/2),
 		cache:   between(r.X, r.Y+trackH+3+spare, r.Right(), r.Bottom()-1-spare),
 	}
 }

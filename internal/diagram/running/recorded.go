@@ -84,6 +84,8 @@ type recorded struct {
 	isQueueStale, isCacheStale bool
 
 	rowVersions map[trace.ComponentID]int // they change when an object comes or goes
+	cached      int                       // in all rows, if isCounted
+	isCounted   bool
 	writes      []*write
 	sampledAt   time.Duration // of the last markSampled
 }
@@ -119,7 +121,7 @@ func (g *Graph) Load(c Controller, seq uint64) {
 
 // Describe updates the workers and the informers of a controller whose recording grows.
 func (g *Graph) Describe(c Controller) {
-	g.recorded.Controller = c
+	g.recorded.Controller, g.recorded.isCounted = c, false
 	g.recorded.version++
 	g.plan.workers, g.queue.size = c.Workers, c.Workers
 }
