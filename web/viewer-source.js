@@ -217,7 +217,7 @@
       } else {
         const start = performance.now();
         await sink.send("current");
-        quietTimer = setTimeout(() => sink.send("quiet"), QUIET_DELAY);
+        if (await sink.send("postponed")) quietTimer = setTimeout(() => sink.send("quiet"), QUIET_DELAY);
         // Updates take at most a fifth of the time. The Graph tab must not lag, so it makes fewer costly ones instead.
         const rest = document.querySelector(".g-player") ? 0 : 4 * (performance.now() - start);
         await sleep(Math.max(LIVE_INTERVAL, rest));

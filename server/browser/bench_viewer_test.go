@@ -95,7 +95,7 @@ func TestBenchViewer(t *testing.T) {
 			t.Logf("longest task on the page's thread while it opens: %.0f ms (target 100; 0 is less than 50)", opened[2])
 			Eval[float64](p, workerIdle) // it prepares the diagrams
 			const timeline = `.v-tab[data-value=""]`
-			for _, view := range [][2]string{{"timeline", timeline}, {"control loop", ".v-tab[data-value=loop]"}, {"pipeline", "[data-value=pipeline]"}, {"timeline, all events", timeline}} {
+			for _, view := range [][2]string{{"timeline", timeline}, {"control loop", "[data-act=moment]"}, {"pipeline", "[data-value=pipeline]"}, {"timeline, all events", timeline}} {
 				if view[0] == "timeline, all events" {
 					p.Click("fit")
 					Eval[float64](p, workerIdle)

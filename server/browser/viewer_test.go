@@ -73,7 +73,7 @@ func TestViewerOpensADroppedRecording(t *testing.T) {
 		t.Error("a step reuses the drawing, so its motion does not start")
 	}
 	p.Click("lang")
-	p.waitForText(".v-tab[aria-pressed=true]", "控制循环")
+	p.waitForText(".v-tab[aria-pressed=true]", "运行图")
 }
 
 func TestViewerChangesItsLanguageWhileItFollowsALink(t *testing.T) {
@@ -182,6 +182,11 @@ func TestEachFindingOfTheSampleShowsItsLineWithOneClick(t *testing.T) {
 	const tabs = `JSON.stringify([...document.querySelectorAll('.v-tab, .v-finding')].map(e => e.getBoundingClientRect()))`
 	places := strconv.Quote(Eval[string](p, tabs))
 	for i := range 5 {
+		if i == 0 { // the graph has no left column
+			p.clickNth(".v-tab", 0)
+			p.Wait(`document.querySelector('.g-stage') && ` + places + `.startsWith(` + tabs + `.slice(0, -1))`)
+			continue
+		}
 		p.clickNth(".v-tab", i)
 		p.Wait(fmt.Sprintf(`document.querySelectorAll('.v-tab')[%d].ariaPressed === 'true' && %s === %s`, i, tabs, places))
 	}
@@ -264,7 +269,8 @@ func TestAReportOpensFromDiskWithoutANetwork(t *testing.T) {
 	url := exportReport(t)
 	p := Open(t, url, Options{Width: 1366, Height: 768, Before: countWorkers})
 	p.Wait(`workers === 1 && document.querySelector('.v-columns') && !document.querySelector('.v-report') && ` + bugInSight)
-	p.clickNth(".v-tab", 3)
+	p.clickNth(".v-tab", 0)
+	p.Click("graph-steps")
 	p.Wait(`document.querySelector('.v-diagram svg text')`)
 	if requests := Eval[[]string](p, `performance.getEntriesByType('resource').map(e => e.name).filter(n => !/^(data|blob):/.test(n))`); len(requests) > 0 {
 		t.Errorf("the file requests %q", requests)
@@ -334,7 +340,7 @@ func TestTheBrowserSavesAReportThatOpensFromDisk(t *testing.T) {
 	}
 	p.Do(chromedp.Navigate("file://" + name))
 	p.Wait(`!document.querySelector('.v-report') && document.querySelectorAll('.v-finding.warning').length === 1 && ` + bugInSight)
-	p.waitForText(".v-tab[aria-pressed=true]", "证据")
+	p.waitForText(".v-tab[aria-pressed=true]", "问题")
 }
 
 func TestACaseTakesNumberKeysAndCanBeTriedAgain(t *testing.T) {

@@ -59,7 +59,7 @@ func (m *Model) named(name string) analysis.ControllerID {
 	return 0
 }
 
-// switchTo shows another controller at the same time and speed.
+// switchTo shows another controller at the same speed, and at the same time if it ran then.
 func (m *Model) switchTo(id analysis.ControllerID) {
 	old := m.player
 	if id == old.Controller() {
@@ -67,11 +67,16 @@ func (m *Model) switchTo(id analysis.ControllerID) {
 	}
 	m.setPlayer(id)
 	m.player.SetSpeed(old.Speed())
+	start := m.player.Seq()
 	if old.IsFollowing() {
 		m.player.Follow()
-		return
+	} else {
+		m.player.Seek(old.Now())
 	}
-	m.player.Seek(m.span().clamp(old.Now()))
+	isOtherInstance := m.player.Controller() != id
+	if isOtherInstance && m.chosen == m.rec.Analysis.Controllers[id].Name {
+		m.player.SeekEvent(start)
+	}
 	if old.IsPlaying() {
 		m.player.Play()
 	}

@@ -39,6 +39,7 @@ type screen struct {
 	footer   string
 	counts   [4]int
 
+	isLost    bool // the page has shown another picture since
 	opensMenu bool // the next frame opens the menu of informers
 }
 
@@ -59,9 +60,9 @@ func (m *Model) Frame(r Request) (encoded []byte, changesView bool) {
 	m.tick(min(time.Duration(r.Elapsed*float64(time.Millisecond)), maxTick))
 
 	s := &m.screen
-	isNew := r.IsBlank || r.Sheet != s.Sheet
+	isNew := r.IsBlank || s.isLost || r.Sheet != s.Sheet
 	if isNew {
-		s.Sheet, s.layers = r.Sheet, layers{}
+		s.Sheet, s.layers, s.isLost = r.Sheet, layers{}, false
 	}
 	picture := m.player.Frame(replay.View{W: s.W, H: s.H, Lang: s.Lang, Marked: m.marked})
 	b := strconv.AppendBool(append(make([]byte, 0, 2048), `{"more":`...), m.player.NeedsFrames())
@@ -74,6 +75,9 @@ func (m *Model) Frame(r Request) (encoded []byte, changesView bool) {
 	b = m.appendSlots(b, isNew)
 	return append(b, '}'), m.controls() != before
 }
+
+// Repaint makes the next frame a complete one.
+func (m *Model) Repaint() { m.screen.isLost = true }
 
 func (m *Model) tick(elapsed time.Duration) {
 	if elapsed > 0 {

@@ -107,7 +107,9 @@ func (m *Model) PlayFinding(f analysis.Finding) {
 	m.player.Open(0)
 	m.Select(Stretch{from, to})
 	m.PlaySelected()
-	m.marked = m.player.Label(f.Key)
+	if f.Key != 0 {
+		m.marked = m.player.Label(f.Key)
+	}
 }
 
 // Open shows the inside of one of the controller's informers. Any other number shows all informers.

@@ -207,10 +207,12 @@ func (m *Model) updateLoader(msg Msg) (Effect, bool) {
 		} else if !m.Hidden || m.process == nil {
 			m.refresh()
 		}
-	case "quiet": // no data has come for a while
+	case "postponed": // asks whether to send "quiet" if no more data comes
 		if m.Graph() == nil || m.examined == m.a.Rec.Len() {
 			return 0, true
 		}
+		return Repeat, true
+	case "quiet":
 		m.refresh()
 	case "loaded":
 		if err := m.decoder.Close(); err != nil && m.bytes > 0 {
@@ -321,6 +323,9 @@ func (m *Model) chooseProcess() {
 	}
 	if file.Recorder.Len() > 0 {
 		m.process = m.processOf(file)
+		if m.graph != nil {
+			m.graph.Repaint()
+		}
 	}
 }
 
