@@ -34,7 +34,7 @@ func TestATracePlaysAndRests(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
 	site.File("/pods.json", 200, "application/json", ownedWatch())
-	p := Open(t, site.URL+"/#p=trace&src=pods.json", Options{Width: 1366, Height: 768, Before: taken}).Ready()
+	p := Open(t, site.URL+"/#p=trace&src=pods.json", Options{Width: 1366, Height: 768, Before: taken})
 	p.Wait(`document.querySelector('#trace-stage')?.textContent.includes('checkout') && document.querySelector('#replayer-timeline svg')`)
 	p.Key(kb.Home)
 	wantPlayerAtRest(p, "paused")

@@ -105,6 +105,7 @@ func (c *canvas) NeedsFrames() bool {
 func (c *canvas) Frame(w, h float64) diagram.Frame {
 	v := c.graphView(w, h)
 	if c.hasPlayback() {
+		c.playback.player.SetLabel(v.Source)
 		return c.playback.player.Frame(replay.View{W: w, H: h, Lang: v.Lang, Marked: v.Followed})
 	}
 	return c.shownGraph().Frame(v)

@@ -230,3 +230,13 @@ func TestNewOldAndDeletedPodsLookDifferentInAReplay(t *testing.T) {
 		t.Errorf("the diagram has a version without a word:\n%s", drawn)
 	}
 }
+
+func TestAnOwnerWithoutAKindKeepsTheHeadlinesMarkup(t *testing.T) {
+	s := (&session{}).connect(t, Link{Namespace: "shop"})
+	s.event("ADDED", object{name: "a", owner: "/web"})
+	s.event("ADDED", object{name: "b", owner: "/web"})
+	s.elapse(2 * time.Second)
+	if _, _, line := s.Headline(); !strings.HasPrefix(line, "**`web` gained") {
+		t.Errorf("the headline is %q", line)
+	}
+}

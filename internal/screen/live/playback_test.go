@@ -123,3 +123,19 @@ func TestTheCopyOfAShortenedHistoryHasItsStates(t *testing.T) {
 		}
 	}
 }
+
+// BenchmarkPlayingAFullHistory measures the wait between Play and the first frame.
+func BenchmarkPlayingAFullHistory(b *testing.B) {
+	s := (&session{objects: replicas("web", 1000)}).connect(b, Link{Namespace: "shop"})
+	for i := 0; s.world.Recorder().Len() < liveEvents; i++ {
+		s.event("MODIFIED", s.objects[0])
+		if i%50 == 0 {
+			s.elapse(tickMoving)
+		}
+	}
+	for b.Loop() {
+		s.send(Seek{s.line.Last() / 2})
+		s.send(Toggle{})
+		s.Frame(usualW, usualH)
+	}
+}

@@ -50,6 +50,7 @@ func (p *Page) Offer(page *graphhost.Page, dispatch func(func() (render bool))) 
 		g.motion = motion
 		g.Player.SetMotion(motion)
 	}
+	g.Player.SetLabel(p.T("live.source.replay"))
 	g.dispatch = dispatch
 	page.Graph, page.StageID = g, stageID
 }

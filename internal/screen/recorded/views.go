@@ -43,7 +43,7 @@ func (p *Page) chooseView() {
 func (p *Page) openGraph() {
 	f := p.Files.File()
 	rec, source := files.TraceOf(f)
-	player := replayer.NewPlayer(rec, replay.Source{Label: p.T("live.source.replay"), IsCutOff: files.IsCutOff(f)})
+	player := replayer.NewPlayer(rec, replay.Source{IsCutOff: files.IsCutOff(f)})
 	p.graph = &graph{Controls: replayer.New(&p.Context, player, source.Kind), app: &p.Context}
 	at, err := quantity.Duration(p.Hash.Frame.At)
 	switch {
@@ -74,6 +74,7 @@ func (p *Page) openSteps(rec *trace.Recorder) {
 	step, line := p.Hash.Step, p.Head().Line
 	if p.handedOver > 0 {
 		step = sort.Search(line.Last(), func(n int) bool { return line.Step(n).End >= p.handedOver })
+		p.Opening = false // so that the address bar gets the step
 	}
 	p.Head().Seek(step)
 }

@@ -17,10 +17,11 @@ const firstLength = 10 * time.Second
 
 // clipForm is the form that saves a stretch.
 type clipForm struct {
-	isOpen     bool
-	from, to   time.Duration
-	typed      [2]string // from and to, as their fields have them
-	noSentence bool
+	isOpen      bool
+	wasRendered bool // since it was opened
+	from, to    time.Duration
+	typed       [2]string // from and to, as their fields have them
+	noSentence  bool
 
 	job    *clipfile.Job // nil unless a file is being made
 	number int           // of the job's effect.Shoot
@@ -87,7 +88,7 @@ func (c *Controls) openClip() {
 	c.Player.Pause()
 	start, end := c.Player.Span()
 	from := max(start, min(c.Player.Now(), end-firstLength))
-	c.clip.isOpen = true
+	c.clip.isOpen, c.clip.wasRendered = true, false
 	c.clip.choose(from, min(from+firstLength, end))
 }
 

@@ -3,6 +3,7 @@ package replayer
 import (
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/clipfile"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
@@ -28,6 +29,10 @@ func (c *Controls) clipView() *dom.Node {
 	box := func(act, label string, on bool, m screen.Msg) *dom.Node {
 		input := dom.Input().Type("checkbox").DataSet("act", act).Attr("checked", on).Disabled(isBusy).OnChange(dom.Send(m))
 		return dom.Label().Body(input, dom.Text(t(label)))
+	}
+	if !f.wasRendered { // on a phone, the form is below the fold
+		f.wasRendered = true
+		c.app.Shell.Later(func() { browser.Element(formID).Call("scrollIntoView", map[string]any{"block": "nearest"}) })
 	}
 	return dom.Div().ID(formID).TabIndex(-1).Role("group").Aria("label", t("replay.save")).Body(
 		field(0, "from"), field(1, "to"),

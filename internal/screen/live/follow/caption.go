@@ -101,7 +101,7 @@ func (r *Replay) describeEvent(k Look) string {
 		return k.sentences(sent, k.say("fields", "list", k.Fields(fields, mostFields)))
 	}
 	if c.OwnerName != "" {
-		owner := draw.Plain(c.OwnerKind) + " " + history.Code(k.Names.name(ownerRole, c.OwnerName))
+		owner := strings.TrimSpace(draw.Plain(c.OwnerKind) + " " + history.Code(k.Names.name(ownerRole, c.OwnerName)))
 		return k.sentences(sent, k.say("owner", "owner", owner))
 	}
 	return sent

@@ -162,7 +162,7 @@ func (w Words) objects(n int, name string) string {
 
 func (w Words) owner(t Tally, repeatsKind bool) string {
 	name := Code(t.Name)
-	if !repeatsKind {
+	if !repeatsKind && t.Kind != "" { // the replay of an older trace has no kinds
 		name = draw.Plain(t.Kind) + " " + name
 	}
 	switch {

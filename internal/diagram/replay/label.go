@@ -1,0 +1,4 @@
+package replay
+
+// SetLabel replaces Source.Label, for example because the language has changed.
+func (p *Player) SetLabel(label string) { p.src.Label = label }
