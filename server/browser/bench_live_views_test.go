@@ -7,6 +7,8 @@ import (
 	"os"
 	"testing"
 	"time"
+
+	"github.com/chromedp/chromedp/kb"
 )
 
 // waitLong is Wait for work that can take minutes on a busy machine.
@@ -117,6 +119,9 @@ func TestLargeKubectlListOpens(t *testing.T) {
 			waitLong(p, fmt.Sprintf(`document.body.innerText.includes(%q)`, c.want))
 			t.Logf("%d bytes took %v of CPU time on the main thread", size, p.Busy()-busy)
 			if c.pods <= 50_000 {
+				p.Click("trace-steps")
+				waitLong(p, `location.hash.includes('step=')`)
+				p.Key(kb.Home)
 				busy = p.Busy()
 				for step := 1; step <= 14; step++ { // until the list is in the store
 					p.Click("step")

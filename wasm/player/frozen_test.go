@@ -6,8 +6,11 @@ import (
 	"testing"
 	"time"
 
+	livescreen "github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
+
+var backToLive = Forward{Msg: livescreen.Resume{}}
 
 // What a server, the time and the reader's knobs can bring while the page looks at one moment.
 var whileFrozen = map[string][]Msg{
@@ -70,7 +73,7 @@ func TestAFrozenMomentStandsInWordsAndNumbers(t *testing.T) {
 				t.Fatalf("%s, frozen for %d s: %s\nwas\n%s", name, s+1, firstDifference(was, got), was)
 			}
 		}
-		p.Update(now, Toggle{})
+		p.Update(now, backToLive)
 		_, _, away := p.Live.Spoke()
 		apart := away || !p.Shown().Refl.Open // which is told once it has lasted
 		if heard, is := p.Heard(), p.Tell((tell.Live{State: p.Shown(), Name: "pods"}).Summary()); !apart && heard != is {

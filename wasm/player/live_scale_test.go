@@ -149,7 +149,7 @@ func TestLiveHoldsAFullStoreThroughASkipAndARelist(t *testing.T) {
 	}
 	s.deliver(Back{})
 	s.wantHeadline("49999 objects")
-	s.deliver(Toggle{})
+	s.deliver(backToLive)
 	s.event("ADDED", 60000)
 	s.event("ADDED", 60001)
 	s.elapse(time.Second)

@@ -32,6 +32,7 @@ var messages = map[string]func(args string) Msg{
 	"open":       func(a string) Msg { return Opened{Hash: a} },
 	"next":       func(string) Msg { return Next{} },
 	"back":       func(string) Msg { return Back{} },
+	"resume":     func(string) Msg { return backToLive },
 	"toggle":     func(string) Msg { return Toggle{} },
 	"arrived":    func(string) Msg { return Arrived{} },
 	"rang":       func(a string) Msg { return Rang{Name: a} },
@@ -293,9 +294,9 @@ func TestEachMessageHasItsEffects(t *testing.T) {
 var unscripted = []string{
 	"files.FileChosen", "files.FileLost", "files.FileReading", "screen.Forward", "screen.Nothing",
 	// The router and the screens send these to each other.
-	"screen.Stay", "screen.Leave", "screen.Open", "screen.Changed", "files.Close", "stage.OpenDetour", "stage.Rerun", "lesson.Answered",
+	"screen.Stay", "screen.Leave", "screen.Open", "screen.Changed", "files.Close", "stage.OpenDetour", "stage.Rerun", "lesson.Answered", "replayer.Saved",
 	// Only views send these.
-	"editor.Save", "calls.Call", "calls.Undo", "calls.Leave", "calls.Toggle", "codefigure.Place",
+	"editor.Save", "calls.Call", "calls.Undo", "calls.Leave", "calls.Toggle", "codefigure.Place", "replayer.ToggleClip",
 }
 
 // Each message of the screens has a word, so that a script can give it.

@@ -16,8 +16,8 @@ import (
 type Page struct {
 	stage.Story
 	Files *files.Loader
-	// IsFramed is true in an iframe. The embed protocol counts steps, so they are the default there.
-	IsFramed bool
+	// PrefersGraph makes the graph the default. It is false in an iframe and for package player, whose APIs count steps.
+	PrefersGraph bool
 
 	graph      *graph // nil in the step view
 	handedOver uint64 // the event at which the other view opens, or 0

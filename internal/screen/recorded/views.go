@@ -32,7 +32,7 @@ func (p *Page) chooseView() {
 	switch shown := route.Own(h, route.TraceShow); {
 	case !p.canPlay():
 		route.SetOwn(p.Hash, route.TraceShow, "")
-	case shown == "" && (h.Embed || p.IsFramed):
+	case shown == "" && (h.Embed || !p.PrefersGraph):
 	case h == plain || shown == route.TraceGraph && !h.Present:
 		route.SetOwn(p.Hash, route.TraceShow, route.TraceGraph)
 	default: // so that a reload at step 0 stays in the steps

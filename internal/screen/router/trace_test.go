@@ -12,13 +12,20 @@ import (
 const podWatch = `{"apiVersion":"v1","kind":"Pod","metadata":{"name":"web","resourceVersion":"1"}}
 {"apiVersion":"v1","kind":"Pod","metadata":{"name":"web","resourceVersion":"2"}}`
 
+func openTrace(options string) *fileShell {
+	s := openWithFile("#p=course", podWatch)
+	s.Trace.PrefersGraph = true
+	s.do(screen.Opened{Hash: "#p=trace&src=pods.json" + options})
+	return s
+}
+
 func TestALinkChoosesTheViewOfATrace(t *testing.T) {
 	for options, want := range map[string]string{
 		"": "Pause", "&lang=en&theme=dark": "Pause", "&embed&trace.show=graph&autoplay=1": "Pause",
 		"&motion=none": "Play", "&trace.show=graph&t=1s": "Play", "&embed&trace.show=graph": "Play",
 		"&step=3": "steps", "&embed": "steps", "&view=fifo": "steps", "&present=1&trace.show=graph": "steps", "&trace.show=steps": "steps",
 	} {
-		s := openWithFile("#p=trace&src=pods.json"+options, podWatch)
+		s := openTrace(options)
 		got := "steps"
 		if !s.Playing() {
 			got = domtest.Find("data-act", "play", s.Trace.View().Body...).Get("aria-label")
@@ -37,7 +44,7 @@ func (plainShell) Later(func())                                                 
 func (plainShell) Mounted() bool                                                  { return false }
 
 func TestTheViewsOfATraceKeepTheMoment(t *testing.T) {
-	s := openWithFile("#p=trace&src=pods.json&motion=none&step=9", podWatch)
+	s := openTrace("&motion=none&step=9")
 	s.Shell = plainShell{}
 	s.do(domtest.Click(t, "data-act", "trace-graph", s.Trace.View().Head))
 	s.do(domtest.Click(t, "data-act", "trace-steps", s.Trace.View().Body...))
