@@ -96,6 +96,9 @@ func (k *clock) time(c *cue) (isHurried bool) {
 	k.reach(time.Duration(c.At))
 	if k.speed != Auto {
 		c.Shown, c.Scale = k.played, 1
+		if c.move == writeMove || c.move == watchMove {
+			k.note(c)
+		}
 		return false
 	}
 	spare := float64(k.deadline()-k.played) / float64(max(1, k.allowance))
@@ -143,6 +146,8 @@ func (k *clock) note(c *cue) {
 	switch c.move {
 	case watchMove:
 		k.changes.join(c.Shown)
+		arrival, isKnown := k.arrivals[c.Write]
+		c.OvertakesWrite = isKnown && c.Shown-c.Scaled(running.WatchTime) < arrival
 		return
 	case addMove:
 		k.adds.join(c.Shown)

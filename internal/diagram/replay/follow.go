@@ -20,7 +20,7 @@ const (
 func (p *Player) Follow() {
 	p.isLive = true
 	p.startFollowing()
-	p.seeks++
+	p.seeks, p.news = p.seeks+1, 0
 	p.catchUp(0)
 }
 
@@ -79,6 +79,7 @@ func (p *Player) Grow(isLive, isCutOff bool) {
 	if p.played >= p.paceUntil {
 		p.measurePace(p.passed)
 	}
+	p.skipToNews(before)
 	isLost := len(p.marks) > 0 && end-p.marks[0].at > lostTrack
 	if isLost || p.motion == running.None {
 		p.catchUp(p.now)

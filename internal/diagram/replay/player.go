@@ -46,6 +46,7 @@ type Player struct {
 	seeks  int
 	now    time.Duration
 	seq    analysis.Seq
+	news   analysis.CauseID // see news.go
 	schedule
 }
 

@@ -204,6 +204,14 @@ func TestFollowing(t *testing.T) {
 	if !p.Pace().Sampled {
 		t.Error("it does not say that it samples a hot loop")
 	}
+	o.apply("shop/mine", 0)
+	grow()
+	if p.Tick(newsWait); !strings.Contains(paintedWords(p, views[0]), "mine") {
+		t.Error("a change from outside waits behind the loop")
+	}
+	if p.Tick(running.WatchTime); new(Narrator).Sentence(p, "en").Name != "mine" {
+		t.Error("the sentence is not about that change")
+	}
 	o.c.Start("shop/web").Succeed()
 	grow()
 	if p.Tick(12 * time.Second); p.NeedsFrames() || !p.IsFollowing() || uint64(p.Seq()) != o.Rec.Len() {
@@ -343,6 +351,29 @@ func TestTheFrameShowsResults(t *testing.T) {
 		for words := range cases {
 			if says := strings.Contains(painted, words); says != (words == want) {
 				t.Errorf("%s: the frames say %q: %v", want, words, says)
+			}
+		}
+	}
+}
+
+func TestNoEventIsSeenBeforeItsWrite(t *testing.T) {
+	o := newOperator()
+	pods := o.Informer("Pod", "")
+	o.c.Watch("Owns", pods)
+	o.Sleep(30 * time.Second)
+	o.c.Add("shop/web")
+	r := o.c.Start("shop/web")
+	pods.Deliver(r.Create(pods, "shop/web-"))
+	r.Succeed()
+	src := sourceOf(o.Rec)
+	write := src.Analysis.Writes[1]
+	isPod := func(s draw.Shape) bool { return s.Key == o.Rec.Text(write.Object) }
+	for _, speed := range []Speed{Auto, 1, 10} {
+		p := New(src, 1)
+		p.SetSpeed(speed)
+		for p.Play(); p.NeedsFrames(); p.Tick(tickTime) {
+			if isDrawn := slices.ContainsFunc(p.Frame(views[0]).Shapes, isPod); isDrawn != (p.Seq() >= write.Sent) {
+				t.Fatalf("speed %v, event %d: the Pod of event %d is drawn: %v", speed, p.Seq(), write.Sent, isDrawn)
 			}
 		}
 	}

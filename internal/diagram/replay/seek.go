@@ -51,7 +51,7 @@ func (p *Player) SeekEvent(seq analysis.Seq) {
 }
 
 func (p *Player) jump(seq analysis.Seq, now time.Duration) {
-	p.seeks++
+	p.seeks, p.news = p.seeks+1, 0
 	p.mode = min(p.mode, playing)
 	p.load(seq, now)
 }

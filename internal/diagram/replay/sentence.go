@@ -32,6 +32,7 @@ type Narrator struct {
 	since    time.Duration // when the sentence appeared
 	polled   time.Duration
 	streaks  streakCache
+	news     analysis.CauseID // the last one that was told
 }
 
 // narratedMoment is what a player shows.
@@ -54,7 +55,20 @@ type narratedSetting struct {
 // Sentence returns the sentence for the moment that a player shows. It is cheap enough for every frame.
 func (n *Narrator) Sentence(p *Player, lang string) Sentence {
 	setting := narratedSetting{p.Source().Analysis, p.Controller(), p.Condition(), p.IsPlaying(), lang}
-	return n.sentenceAt(narratedMoment{setting, p.Seq(), p.Now(), p.Played(), p.Counts()})
+	n.sentenceAt(narratedMoment{setting, p.Seq(), p.Now(), p.Played(), p.Counts()})
+	if news := p.shownNews(); news != 0 && news != n.news && setting.condition == Exact {
+		n.tellNews(news)
+	}
+	return n.sentence
+}
+
+// tellNews interrupts the current sentence.
+func (n *Narrator) tellNews(id analysis.CauseID) {
+	m := n.last
+	s, cause := narration{narratedMoment: m, streaks: n.streaks}, &m.a.Causes[id]
+	n.topic = topic{kind: topicEnqueued, seq: cause.Ready, key: cause.Key, cause: id, reconcile: cause.Reconcile}
+	n.sentence, n.since = s.word(n.topic), m.played
+	n.news, n.told = id, m.seq
 }
 
 func (n *Narrator) sentenceAt(m narratedMoment) Sentence {

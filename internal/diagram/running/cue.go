@@ -25,6 +25,8 @@ type Cue struct {
 	Text     string        // an index entry
 	Label    func() string // of a write; it is called only if the write gets a token
 	Verdict  Verdict
+	// OvertakesWrite says that a watch event's token would have to leave before that of its write has arrived.
+	OvertakesWrite bool
 }
 
 // Origin says what added a key.

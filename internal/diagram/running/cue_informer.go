@@ -34,19 +34,28 @@ const repeatGap = 200 * time.Millisecond
 // planChange plans an event of a cache, and the token that brings it.
 func (g *Graph) planChange(c *Cue, b beat) {
 	p, r := &g.plan, g.recorded
-	if p.motion != None {
+	if p.motion != None && !c.OvertakesWrite {
 		b.at -= c.Scaled(AddTime + handlerLag - cacheLag)
 	}
 	if r.IsOpened {
 		g.movesUntil(b.at + markTime + cacheTick)
+	}
+	if c.Op.Group() != trace.GroupIndex {
+		delete(r.isSkipped, c.Informer)
 	}
 	if !c.IsQuiet {
 		p.serial++
 		b.change = &change{serial: p.serial, object: b.object, listed: int(c.B), deletes: c.Op == trace.StoreDel}
 		b.change.leaves = c.Shown - c.Scaled(WatchTime)
 		b.change.recordedChange = recordedChange{informer: c.Informer, takes: c.Scaled(WatchTime - AddTime), isEcho: c.Write != 0}
-		g.launchChange(b.change)
-		g.echo(c.Write, b.change.leaves)
+		// An effect must not be seen before its cause. In a fast loop, an earlier write of the object stands for it.
+		r.isSkipped[c.Informer] = c.OvertakesWrite && !r.hasJustArrived(b.object, b.change.leaves)
+		if r.isSkipped[c.Informer] {
+			g.sampled(c.Shown)
+		} else {
+			g.launchChange(b.change)
+			g.echo(c.Write, b.change.leaves)
+		}
 	}
 	p.toCache.push(b)
 }
@@ -92,6 +101,9 @@ func (g *Graph) sampled(at time.Duration) {
 
 // planVerdict says at the handler that a change led to no key.
 func (g *Graph) planVerdict(c *Cue, o *object) {
+	if g.recorded.isSkipped[c.Informer] {
+		return
+	}
 	for _, token := range slices.Backward(g.plan.changes) {
 		if token.object != o || token.informer != c.Informer {
 			continue

@@ -87,7 +87,8 @@ func (g *Graph) planRequest(c *Cue, b *beat, to port) {
 	if c.Origin == FromDelay || p.motion == None {
 		return
 	}
-	if b.at-p.lastAdd < minTrip || b.at-k.restsFrom < repeatGap/2 {
+	isSkipped := c.Origin == FromHandler && g.recorded.isSkipped[c.Informer]
+	if isSkipped || b.at-p.lastAdd < minTrip || b.at-k.restsFrom < repeatGap/2 {
 		g.sampled(b.at)
 		return
 	}

@@ -76,6 +76,11 @@ func (g *Graph) echo(seq uint64, at time.Duration) {
 	}
 }
 
+// hasJustArrived reports whether the token of a write of an object has reached the API server just before a time.
+func (r *recorded) hasJustArrived(o *object, at time.Duration) bool {
+	return slices.ContainsFunc(r.writes, func(w *write) bool { return w.object == o && w.arrives <= at && at < w.arrives+repeatGap })
+}
+
 // endWrites drops the writes whose responses may be missing.
 func (g *Graph) endWrites(at time.Duration) {
 	for _, w := range g.recorded.writes {

@@ -137,7 +137,8 @@ func (p tripPainter) isShown(t *trip) bool {
 	}
 	isStillMember := t.from == inProcessing && t.object.bits != 0
 	lacksEntry := (t.from == inHeap || t.to == inHeap) && t.object.delay == nil
-	return !isStillMember && !lacksEntry
+	coversCrowd := p.hasCrowd && t.to == gone && t.worker >= p.ownColumns()
+	return !isStillMember && !lacksEntry && !coversCrowd
 }
 
 // showTrips draws the Adds on their way to the gate, and the keys that leave their workers.

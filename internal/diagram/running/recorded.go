@@ -86,6 +86,7 @@ type recorded struct {
 	rowVersions map[trace.ComponentID]int // they change when an object comes or goes
 	cached      int                       // in all rows, if isCounted
 	isCounted   bool
+	isSkipped   map[trace.ComponentID]bool // the informer's last change has no token, so neither have its Adds
 	writes      []*write
 	sampledAt   time.Duration // of the last markSampled
 }
@@ -103,7 +104,8 @@ func (g *Graph) Workers() int { return g.plan.workers }
 // Load drops all cues, and shows the state of a controller after an event.
 func (g *Graph) Load(c Controller, seq uint64) {
 	r := g.recorded
-	*r = recorded{Recording: r.Recording, version: r.version, queueSeq: seq, cacheSeq: seq, rowVersions: map[trace.ComponentID]int{}}
+	*r = recorded{Recording: r.Recording, version: r.version, queueSeq: seq, cacheSeq: seq}
+	r.rowVersions, r.isSkipped = map[trace.ComponentID]int{}, map[trace.ComponentID]bool{}
 	g.plan = plan{objects: g.objects, motion: g.plan.motion, serial: g.plan.serial}
 	g.restsAt = 0
 	for _, o := range g.objects.byKey {
