@@ -30,7 +30,7 @@ type Size struct{ W, H float64 }
 
 // The usual sizes.
 var (
-	Wide  = Size{940, 420}
+	Wide  = Size{940, 490}
 	Embed = Size{720, 400}
 	low   = Size{628, 230} // for a phone on its side
 	Phone = Size{360, 580}
