@@ -101,3 +101,6 @@ func (p *Player) TargetAt(x, y float64) Target {
 	}
 	return Target{}
 }
+
+// SetLabel replaces Source.Label, for example because the language has changed.
+func (p *Player) SetLabel(label string) { p.src.Label = label }
