@@ -51,7 +51,7 @@ func (a *App) View() *dom.Node {
 	a.helpDialog(root)
 	sharepanel.Dialog{State: &a.share, Lang: a.lang(), CanReport: !a.page.Report, Snippets: a.snippets}.Show(root, a.subject())
 	if g := a.viewer.Graph(); g != nil && !a.viewer.Hidden {
-		g.Dialog(root, a.lang(), !a.page.Report)
+		g.Dialog(root, a.lang())
 	}
 	return root
 }

@@ -56,13 +56,13 @@ func TestGraphTabPlaysPausesAndSeeks(t *testing.T) {
 	p.Key(" ")
 	p.waitForText(".g-play", "Play")
 	p.clickNth(".g-timeline", 0)
-	p.Wait(graphClock + `.startsWith('0:11.') && location.hash.includes('time=11.')`)
+	p.Wait(graphClock + `.startsWith('0:12.') && location.hash.includes('time=12.')`)
 	rests(p, "a paused graph")
 	clock := strconv.Quote(Eval[string](p, graphClock))
-	p.Reload()
+	p = Open(t, Eval[string](p, `location.href`), Options{Before: axeSource(t)})
 	p.Wait(graphClock + ` === ` + clock)
 	p.Key("[" + strings.Repeat(kb.ArrowRight, 12) + "]")
-	p.Wait(graphClock + ` !== ` + clock + ` && /range=11\.\d+-1\d\./.test(location.hash)`)
+	p.Wait(graphClock + ` !== ` + clock + ` && /range=12\.\d+-1\d\./.test(location.hash)`)
 
 	for _, o := range []Options{{Width: 1366, Height: 768}, {Width: 640, Height: 360}, {Width: 390, Height: 844, Dark: true}} {
 		p.Emulate(o)

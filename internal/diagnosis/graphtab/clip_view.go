@@ -10,9 +10,8 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
-// Dialog adds "Save as a clip", with the styles of the Share dialog. canEncode says that the page can load the
-// encoder of GIF and WebM.
-func (m *Model) Dialog(in *dom.Node, lang string, canEncode bool) {
+// Dialog adds "Save as a clip", with the styles of the Share dialog.
+func (m *Model) Dialog(in *dom.Node, lang string) {
 	v, d := view{m, Env{Lang: lang}}, &m.clip
 	dialog := in.Add("dialog.share g-clip", "").Set("aria-labelledby", "clip-title").Set("data-close", "clip-close").Flag("data-open", d.isOpen)
 	if !d.isOpen {
@@ -35,18 +34,13 @@ func (m *Model) Dialog(in *dom.Node, lang string, canEncode bool) {
 
 	formats := inner.Add("div.tools film", "")
 	for _, format := range clipfile.Formats {
-		if canEncode || format == clipfile.SVG || format == clipfile.HTML {
-			button(formats, "g-format", clipfile.FormatName(format, lang), SaveClip).Set("data-value", format).Flag("aria-disabled", plan == nil || d.job != nil)
-		}
+		button(formats, "g-format", clipfile.FormatName(format, lang), SaveClip).Set("data-value", format).Flag("aria-disabled", plan == nil || d.job != nil)
 	}
 	progress := ""
 	if d.job != nil {
 		progress = v.t("film.making", "file", d.job.File)
 		formats.Add("progress", "").Set("max", "100").Set("value", strconv.Itoa(d.job.Percent())).Set("aria-label", progress)
 		button(formats, "g-format", v.t("film.stop"), "clip-stop")
-	}
-	if !canEncode {
-		inner.Add("small", v.t("graphtab.clip.report"))
 	}
 	dialog.Add("p.said", cmp.Or(progress, d.said)).Set("role", "status")
 }
