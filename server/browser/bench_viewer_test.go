@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"testing"
+	"time"
 )
 
 // viewerProbe collects the long tasks of the page's thread. painted resolves after the next frame, and drawn after
@@ -109,5 +110,16 @@ func TestBenchViewer(t *testing.T) {
 			parse := Eval[float64](p, viewerBaseline)
 			t.Logf("open %.0f MB: %.0f ms with %.0f progress updates; JSON.parse %.0f ms; ratio %.1f (target 2)", float64(len(data))/1e6, opened[0], opened[1], parse, opened[0]/parse)
 		})
+	}
+}
+
+// TestBenchViewerDelay reports how long an event of a quiet controller takes from the recording's file to the graph.
+func TestBenchViewerDelay(t *testing.T) {
+	p, apply := watchProgram(t)
+	for _, name := range []string{"web", "blog", "docs", "help", "cart"} {
+		start := time.Now()
+		apply(name)
+		t.Logf("%s is on its way after %d ms (target 2000)", name, time.Since(start).Milliseconds())
+		p.Wait(workerIsQuiet)
 	}
 }

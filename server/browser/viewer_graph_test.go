@@ -98,25 +98,25 @@ func TestGraphTabInAnEmbedWaitsWithReducedMotion(t *testing.T) {
 		document.querySelector('.g-foot').getBoundingClientRect().bottom <= innerHeight`))
 }
 
-func TestGraphTabFollowsARunningProgramAndRests(t *testing.T) {
-	t.Parallel()
+// watchProgram opens the viewer of a running program. apply makes it reconcile a new object, and waits for its token.
+func watchProgram(t *testing.T) (p *Page, apply func(name string)) {
 	dir, program := t.TempDir(), synthetic.New()
 	segment, err := os.Create(filepath.Join(dir, "000001.jsonl"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer segment.Close()
+	t.Cleanup(func() { segment.Close() })
 	server, err := viewserver.Start(viewserver.Config{Path: dir, Transient: true, Index: informerscope.IndexHTML, Web: os.DirFS(filepath.Join(Root(t), "web"))})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer server.Close()
-	p := Open(t, server.URL, Options{Width: 1366, Height: 768, Before: countReplies})
+	t.Cleanup(func() { server.Close() })
+	p = Open(t, server.URL, Options{Width: 1366, Height: 768, Before: countReplies})
 	p.waitForText(".v-root h1", "Waiting for your controller")
 
 	w, widgets, c := trace.NewWriter(segment, program.Rec, trace.Source{}), program.Informer("Widget", ""), program.Controller("widget")
 	c.Watch("For", widgets)
-	for _, name := range []string{"web", "blog"} {
+	return p, func(name string) {
 		program.Sleep(time.Minute)
 		widgets.Deliver(widgets.Put("shop/" + name))
 		c.Start("shop/" + name).Succeed()
@@ -124,8 +124,19 @@ func TestGraphTabFollowsARunningProgramAndRests(t *testing.T) {
 			t.Fatal(err)
 		}
 		p.waitForText("[data-slot=passing]", name)
+	}
+}
+
+// workerIsQuiet is true when the worker has not replied for a while.
+const workerIsQuiet = `(replies.seen === replies.all || Object.assign(replies, {seen: replies.all, at: Date.now()})) && Date.now() - replies.at > 1500`
+
+func TestGraphTabFollowsARunningProgramAndRests(t *testing.T) {
+	t.Parallel()
+	p, apply := watchProgram(t)
+	for _, name := range []string{"web", "blog"} {
+		apply(name)
 		p.Wait(`document.querySelector('[data-act=graph-follow]').ariaPressed === 'true'`)
-		p.Wait(`(replies.seen === replies.all || Object.assign(replies, {seen: replies.all, at: Date.now()})) && Date.now() - replies.at > 1500`)
+		p.Wait(workerIsQuiet)
 		rests(p, "the graph of a quiet controller")
 	}
 }

@@ -92,8 +92,10 @@ func (m *Model) reconsiderController() {
 		return
 	}
 	best := replay.Opening(m.rec.Analysis, m.rec.Findings)
-	// The margin keeps two similar controllers from taking turns.
-	isFarBusier := len(all[best].Reconciles) > 2*len(all[shown].Reconciles)
+	// The margin grows as the user watches a controller work, so that a similar one does not replace it.
+	seen := len(all[shown].Reconciles)
+	margin := max(2, min(seen, 10))
+	isFarBusier := len(all[best].Reconciles) > margin*seen
 	isBetter := isFarBusier && all[best].First != all[shown].First
 	if !HasQueue(m.rec.Analysis, shown) || isBetter && !m.isTouched {
 		m.switchTo(best)

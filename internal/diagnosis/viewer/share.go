@@ -32,8 +32,10 @@ func (nav *navigator) sharedFinding() *analysis.Finding {
 
 // CanShare reports whether there is a Subject.
 func (m *Model) CanShare() bool {
-	hasSubject := m.shown() && (m.sharedFinding() != nil || m.key != 0 || m.tab == graphTab)
-	return !m.asking() && hasSubject
+	if !m.shown() || m.asking() {
+		return false
+	}
+	return m.sharedFinding() != nil || m.key != 0 || m.tab == graphTab
 }
 
 func (m *Model) viewIn(lang string) *view {
