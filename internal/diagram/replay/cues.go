@@ -162,7 +162,7 @@ func (s *cast) describeChange(c *cue, inf *informer) {
 		return
 	}
 	if w, confidence := a.Writer(id); confidence != analysis.Unknown && s.sends(w) {
-		c.Write = uint64(a.Writes[w].Sent)
+		c.Write, c.IsProbable = uint64(a.Writes[w].Sent), confidence != analysis.Exact
 	}
 	// What other clients do to a cache that the controller only reads is not worth any playing time.
 	if c.IsQuiet = inf.Handler == "" && c.Write == 0; !c.IsQuiet {

@@ -3,6 +3,7 @@ package replay
 import (
 	"time"
 
+	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 )
 
@@ -12,6 +13,8 @@ const (
 	followDelay = 8 * time.Second
 	// lostTrack is how far behind a player jumps ahead, for example after its tab was hidden.
 	lostTrack = followDelay + 2*time.Second
+	// longestHurry is how long a player samples in real time. It then skips ahead, and has time for whole trips again.
+	longestHurry = 3 * time.Second
 	// recent is how much of the past a player shows when it starts to follow.
 	recent = 2 * time.Second
 )
@@ -40,6 +43,12 @@ func (p *Player) catchUp(earliest time.Duration) {
 	}
 	p.load(p.seqAt(at), at)
 	p.playUntil(p.played)
+}
+
+// skipTo continues with an event, and says that the graph shows only a sample.
+func (p *Player) skipTo(seq analysis.Seq) {
+	p.load(seq-1, p.timeOf(seq))
+	p.hurriedUntil = p.played + noticeTime
 }
 
 // IsFollowing reports whether the player keeps up with a growing recording.
@@ -80,6 +89,11 @@ func (p *Player) Grow(isLive, isCutOff bool) {
 		p.measurePace(p.passed)
 	}
 	p.skipToNews(before)
+	if end-p.now < followDelay/2 {
+		p.hurriedSince = 0
+	} else if p.hurriedSince != 0 && p.played-p.hurriedSince > longestHurry {
+		p.skipTo(before + 1)
+	}
 	isLost := len(p.marks) > 0 && end-p.marks[0].at > lostTrack
 	if isLost || p.motion == running.None {
 		p.catchUp(p.now)

@@ -122,6 +122,10 @@ func (s *cast) inkOf(key string) draw.Ink {
 	if ink := s.inks[key]; ink != draw.None {
 		return ink
 	}
+	if keys := s.a.KeysOfObject(s.controller, key); len(keys) > 0 { // neighbours in the queue differ
+		n, _ := slices.BinarySearch(s.a.Controllers[s.controller].Keys, keys[0])
+		return draw.TokenInk(n)
+	}
 	return draw.TokenInk(diagram.UsualColour(key))
 }
 

@@ -78,8 +78,7 @@ func (p *Player) skipToNews(after analysis.Seq) {
 	planned := slices.IndexFunc(p.marks, func(m mark) bool { return m.seq == change })
 	isInTime := planned >= 0 && p.marks[planned].played <= p.played+running.WatchTime+newsWait
 	if change > p.seq && !isInTime {
-		p.load(change-1, p.timeOf(change))
-		p.hurriedUntil = p.played + running.NoteTime
+		p.skipTo(change)
 	}
 }
 

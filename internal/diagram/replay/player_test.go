@@ -192,6 +192,7 @@ func TestFollowing(t *testing.T) {
 	if p.Tick(tickTime); len(placeOfToken(p)) == 0 {
 		t.Error("a new event is not on its way in the next frame")
 	}
+	var sampled []bool
 	for range 30 * time.Second / poll {
 		for until := src.Analysis.End() + int64(poll); src.Analysis.End() < until; src.Analysis.Update() {
 			o.loop("shop/web")
@@ -200,9 +201,10 @@ func TestFollowing(t *testing.T) {
 		if p.Tick(poll); p.Pace().Behind > 10*time.Second {
 			t.Fatalf("it is %v behind", p.Pace().Behind)
 		}
+		sampled = slices.Compact(append(sampled, p.Pace().Sampled))
 	}
-	if !p.Pace().Sampled {
-		t.Error("it does not say that it samples a hot loop")
+	if len(sampled) < 4 {
+		t.Errorf("in a hot loop, slow motion and sampling do not take turns: %v", sampled)
 	}
 	o.apply("shop/mine", 0)
 	grow()
@@ -332,7 +334,10 @@ func TestTheFrameShowsResults(t *testing.T) {
 		"W1 done":    func(_ *operator, r *synthetic.Reconcile) { r.Done() },
 		"W1 error":   func(_ *operator, r *synthetic.Reconcile) { r.Fail("timeout") },
 		"W1 requeue": func(_ *operator, r *synthetic.Reconcile) { r.RequeueAfter(time.Minute) },
-		"no change":  func(o *operator, r *synthetic.Reconcile) { r.Update(o.sites, "shop/web") },
+		"own write": func(o *operator, r *synthetic.Reconcile) {
+			o.sites.Deliver(r.Update(o.sites, "shop/web", synthetic.Field("status.seen")))
+		},
+		"no change": func(o *operator, r *synthetic.Reconcile) { r.Update(o.sites, "shop/web") },
 		"error 409": func(o *operator, r *synthetic.Reconcile) {
 			r.Reject(o.sites, synthetic.Request{Verb: trace.VerbUpdate, Key: "shop/web"}, 409, "conflict")
 		},

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"cmp"
 	"math"
 	"time"
 
@@ -36,6 +37,7 @@ type schedule struct {
 	paceUntil    time.Duration // the playing time up to which the slowdown holds
 	windows      []mark        // where the last measurements of it started
 	slowdown     float64
+	hurriedSince time.Duration // 0 if every cue has had its time
 	hurriedUntil time.Duration
 	notice       Condition // a gap or a restart that has just passed
 	noticeUntil  time.Duration
@@ -148,6 +150,7 @@ func (p *Player) pass(m mark) {
 		p.notice, p.noticeUntil = c, m.played+noticeTime
 	}
 	if m.isHurried {
+		p.hurriedSince = cmp.Or(p.hurriedSince, m.played)
 		p.hurriedUntil = m.played + running.NoteTime
 	}
 	p.passed, p.seq = m, m.seq

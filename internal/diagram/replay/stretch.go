@@ -5,7 +5,9 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagram/running"
 )
 
 // The playing time of a finding's stretch.
@@ -51,7 +53,30 @@ func StretchOf(a *analysis.Analysis, f analysis.Finding) (c analysis.ControllerI
 	}
 	s.pad(&s.to, end)
 	s.pad(&s.from, start)
+	s.keepDelays(a.Keys[r.Key].Name)
 	return c, s.from, s.to
+}
+
+// keepDelays moves an end at which a key is on its way to or from the delay heap. The key is then in no set, so a
+// failing controller would look idle in the first or the last frame.
+func (s *findingStretch) keepDelays(key trace.ID) {
+	const searched = 64 // events
+	next := func(seq analysis.Seq, direction int) (nearest cue) {
+		for n := 0; n < searched && seq > 0; n, seq = n+1, seq+analysis.Seq(direction) {
+			c, ok := s.player.cast.cueOf(seq)
+			isOfQueue := c.Op.Bits() || c.Op.Group() == trace.GroupHeap
+			if ok && isOfQueue && c.Key == key {
+				return c
+			}
+		}
+		return nearest
+	}
+	if c := next(s.player.seqAt(s.from), -1); c.Op == trace.HeapDue {
+		s.from = max(s.start, time.Duration(c.At)-time.Microsecond)
+	}
+	if c := next(s.player.seqAt(s.to)+1, 1); c.move == delayMove || c.Origin == running.FromDelay {
+		s.to = min(s.end, time.Duration(c.At)+time.Microsecond)
+	}
 }
 
 type findingStretch struct {

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -85,5 +86,27 @@ func TestOpeningPrefersAWarningToTheBusiest(t *testing.T) {
 	}
 	if c := Opening(analysis.Of(trace.New(0)), nil); c != 0 {
 		t.Errorf("an empty trace opens controller %d", c)
+	}
+}
+
+func TestAFailingKeyIsInTheFirstAndTheLastFrame(t *testing.T) {
+	const key = "shop/web"
+	o := newOperator()
+	heap := uint16(slices.IndexFunc(o.Rec.Parts(), func(p trace.Part) bool { return p.Kind == "heap" }))
+	o.c.Add(key)
+	for range 20 { // as in a real queue, the delay is recorded after Done
+		r := o.c.Start(key)
+		call := r.Emit(trace.Event{Op: trace.Enqueue, Before: trace.CallAddRateLimited}, 0)
+		r.Done()
+		o.Emit(trace.Event{Op: trace.HeapAdd, Part: heap, Key: o.Rec.Intern(key), A: o.Rec.Event(call).At + 1e9}, call, 0)
+		o.Sleep(time.Second)
+		o.c.Fire(key)
+	}
+	for _, example := range []analysis.ReconcileID{5, 19} {
+		p := stretchClip(t, analysis.Of(o.Rec), analysis.Finding{Controller: 1, Key: 1, Reconcile: example}).Start()
+		first := p.Counts().Delayed
+		if p.Tick(MaxClip); first != 1 || p.Counts().Delayed != 1 {
+			t.Errorf("reconcile %d: the heap has %d keys at first, and %d at last", example, first, p.Counts().Delayed)
+		}
 	}
 }

@@ -19,12 +19,13 @@ type Cue struct {
 	IsQuiet  bool              // it has no token of its own, like an object of a list
 	Reloads  bool              // events are missing or restated, so the graph must read the state again
 
-	Identity Identity      // of Event.Key
-	Holder   trace.ID      // of a write: the key whose reconcile sends it
-	Write    uint64        // the WriteSend that a response or a watch event belongs to
-	Text     string        // an index entry
-	Label    func() string // of a write; it is called only if the write gets a token
-	Verdict  Verdict
+	Identity   Identity      // of Event.Key
+	Holder     trace.ID      // of a write: the key whose reconcile sends it
+	Write      uint64        // the WriteSend that a response or a watch event belongs to
+	Text       string        // an index entry
+	Label      func() string // of a write; it is called only if the write gets a token
+	Verdict    Verdict
+	IsProbable bool // the link from a watch event to its Write
 	// OvertakesWrite says that a watch event's token would have to leave before that of its write has arrived.
 	OvertakesWrite bool
 }

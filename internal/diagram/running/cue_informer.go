@@ -9,11 +9,12 @@ import (
 
 // recordedChange is what a change has only in a recording.
 type recordedChange struct {
-	informer trace.ComponentID
-	takes    time.Duration // to the handler
-	isEcho   bool          // it starts where a write has arrived
-	isUsed   bool          // a handler has enqueued a key for it
-	verdict  Verdict
+	informer   trace.ComponentID
+	takes      time.Duration // to the handler
+	isEcho     bool          // it starts where a write has arrived
+	isProbable bool          // that link
+	isUsed     bool          // a handler has enqueued a key for it
+	verdict    Verdict
 }
 
 // age returns how long ago a change left, as if it took handlerLag to the handler.
@@ -47,7 +48,7 @@ func (g *Graph) planChange(c *Cue, b beat) {
 		p.serial++
 		b.change = &change{serial: p.serial, object: b.object, listed: int(c.B), deletes: c.Op == trace.StoreDel}
 		b.change.leaves = c.Shown - c.Scaled(WatchTime)
-		b.change.recordedChange = recordedChange{informer: c.Informer, takes: c.Scaled(WatchTime - AddTime), isEcho: c.Write != 0}
+		b.change.recordedChange = recordedChange{informer: c.Informer, takes: c.Scaled(WatchTime - AddTime), isEcho: c.Write != 0, isProbable: c.IsProbable}
 		// An effect must not be seen before its cause. In a fast loop, an earlier write of the object stands for it.
 		r.isSkipped[c.Informer] = c.OvertakesWrite && !r.hasJustArrived(b.object, b.change.leaves)
 		if r.isSkipped[c.Informer] {

@@ -60,7 +60,7 @@ func (p *painter) showNumber(column, n int) {
 			}
 		}
 		paintRect(c, around(point{}, smallWidth(words)+4, lineH-2), 4, draw.Plate, draw.None)
-		paintSmall(c, pt(0, 4.5), draw.Middle, words)
+		c.Words(0, 4.5, diagram.TagSize, draw.Middle, draw.Text, draw.Regular(words))
 	})
 }
 
@@ -114,7 +114,7 @@ func (p *painter) paintCrowd(c *draw.Canvas) {
 		p.paintCrowdKeys(c, held, between(left, p.getY+p.rail, right, p.processing.Bottom()-2))
 	}
 	label := draw.Number(busy) + "/" + draw.Number(workers)
-	names := "*W" + strconv.Itoa(first+1) + "–" + strconv.Itoa(first+workers) + "* "
+	names := "*W" + strconv.Itoa(first+1) + "–" + strconv.Itoa(first+workers) + ":* "
 	for _, longer := range [...]string{c.Msg("running.busy", "count", label), names + c.Msg("running.busy", "count", draw.Number(busy))} {
 		if smallWidth(longer) < card.W {
 			label = longer

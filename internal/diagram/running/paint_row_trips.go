@@ -59,8 +59,24 @@ func (p tripPainter) showRowChange(c *change, row rowPlaces, done float64) {
 	if done == 1 {
 		p.showVerdict(c, pt(at.X-l.width/2-4, row.y), draw.End)
 		l.style |= asPale
+	} else if c.isEcho && c.room >= ampleRoom && at.Y == row.y {
+		p.showEcho(c, pt(at.X-l.width/2-4, row.y))
 	}
 	p.passOnTrack(l, c.serial, at)
+}
+
+// showEcho says behind a token that the controller's own write has caused it.
+func (p *painter) showEcho(c *change, at point) {
+	const room = 76 // px
+	message := "running.echo"
+	if c.isProbable {
+		message = "running.echo.probable"
+	}
+	if at.X >= room {
+		p.pass(look{role: roleVerdict, text: message}, c.serial, at, func(canvas *draw.Canvas) {
+			paintPlate(canvas, point{}, draw.End, canvas.Msg(message), draw.Text2)
+		})
+	}
 }
 
 // showVerdict says on a plate that a handler has enqueued nothing.

@@ -168,6 +168,9 @@ func (p tripPainter) tokenOn(t *trip) (look, point) {
 		}
 		l := p.fitted(roleTrip, t.object, p.token, room)
 		l.style = asKey | asRequest
+		if p.hasWrites && t.object.failures > 0 {
+			l.style |= asFailed
+		}
 		return l, along(p.toGate(t, p.beforeGate(l.width)), done)
 	}
 	l, x := p.heldLook(roleTrip, t.object), p.column(t.worker)

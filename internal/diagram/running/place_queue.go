@@ -83,6 +83,9 @@ const ringRoom = 8
 func (p *places) placeHeap() {
 	const dot, smallest = 12, 6
 	y := p.heapArea.Y + lineH + p.pad + 2
+	if p.hasWrites && p.arrangement == wide {
+		y += diagram.BadgeReach
+	}
 	if p.hasPriorities {
 		for ; len(p.levels) == 0 || y+p.token+ringRoom/2 < p.heapArea.Bottom(); y += p.token + ringRoom + 3 {
 			p.levels = append(p.levels, heapLevel{math.Round(y + p.token/2), p.token})
