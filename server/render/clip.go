@@ -69,8 +69,8 @@ func (f *flags) planClip(cmd *cobra.Command, name string) (*clipfile.Job, error)
 	}
 	job, err := clipfile.New(shown.Player, from, to, f.clipOptions(shown))
 	if long, ok := errors.AsType[*replay.TooLongError](err); ok {
-		return nil, cli.Usagef("the clip would play for more than a minute; choose a higher --speed, or the %s that fits: --clip %v..%s",
-			clipfile.Seconds(long.Fits), from, clipfile.Seconds(max(from, start)+long.Fits))
+		return nil, cli.Usagef("the clip would play for more than a minute; choose a higher --speed, or the %s that fits: --clip %s..%s",
+			clipfile.Seconds(long.Fits), max(from, start.Truncate(time.Millisecond)), clipfile.Seconds(max(from, start)+long.Fits))
 	}
 	if err != nil {
 		return nil, cli.Usagef("nothing was recorded in the clip's time: %v", err)

@@ -148,6 +148,8 @@ func (f flags) fragment(token, lead string) string {
 	}
 	if f.namespace != "" {
 		parts = append(parts, "p=live", "ns="+f.namespace)
+	} else if f.replay != "" && token != "" { // without a token, scripts use the URL as the server's
+		parts = append(parts, "p=live")
 	}
 	if token != "" {
 		parts = append(parts, "token="+token)

@@ -90,11 +90,7 @@ func (q Selector) Replay(cmd *cobra.Command, name, controller, informer string) 
 }
 
 func newPlayer(a *analysis.Analysis, c analysis.ControllerID, isCutOff bool) *replay.Player {
-	src := replay.Source{Analysis: a, System: state.NewSystem(a.Rec), IsCutOff: isCutOff}
-	if !a.Recorded() {
-		src.Owner = replay.Owners(a.Rec)
-	}
-	return replay.New(src, c)
+	return replay.New(replay.Source{Analysis: a, System: state.NewSystem(a.Rec), IsCutOff: isCutOff}, c)
 }
 
 // choose returns the controller to play. It says which one that is, if the user could mean another.

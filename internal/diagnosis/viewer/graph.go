@@ -32,10 +32,16 @@ func (m *Model) graphModel() *graphtab.Model {
 	return m.graph
 }
 
-func (m *Model) playable() graphtab.Recording {
+func (m *Model) isCutOff() bool {
 	endsEarly := func(notice *input.Message) bool { return notice.Key == segments.CutOff("").Key }
-	isCutOff := m.problem != "" || m.file.TruncatedAt > 0 || slices.ContainsFunc(m.skips, endsEarly)
-	source := replay.Source{Analysis: m.a, System: m.system, IsCutOff: isCutOff && !m.isRunning()}
+	return m.problem != "" || m.file.TruncatedAt > 0 || slices.ContainsFunc(m.skips, endsEarly)
+}
+
+// isTrace reports whether the file has the watch of a real cluster, with simulated workers.
+func (p *process) isTrace() bool { return p.file.Source.Resource != "" && !p.a.Recorded() }
+
+func (m *Model) playable() graphtab.Recording {
+	source := replay.Source{Analysis: m.a, System: m.system, IsCutOff: m.isCutOff() && !m.isRunning()}
 	return graphtab.Recording{Source: source, Findings: m.findings, IsLive: m.isRunning()}
 }
 
@@ -58,7 +64,7 @@ func (m *Model) prefersGraph() bool {
 	if m.InEmbed || isAboutFinding || graphtab.IsOnlyDirect(m.a) {
 		return false
 	}
-	if m.wasOnGraph && m.isRunning() {
+	if m.wasOnGraph && m.isRunning() || m.isTrace() {
 		return true
 	}
 	return len(m.teller().Failures()) == 0 && (m.wasOnGraph || !m.hasWarning())

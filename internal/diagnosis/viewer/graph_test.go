@@ -230,3 +230,17 @@ func TestALargeRecordingPlaysNewEventsBeforeItIsExamined(t *testing.T) {
 		t.Error("the last events are never examined")
 	}
 }
+
+func TestTheGraphLeadsToTheProgramsOtherProcesses(t *testing.T) {
+	var data []byte
+	for pid, program := range []string{"manager", "manager-helper", "manager"} {
+		rec := twoControllers("shop/web").Rec
+		rec.Process.Program, rec.Process.PID = program, pid+1
+		rec.Process.Start = "2026-01-02T03:04:0" + strconv.Itoa(pid) + "Z"
+		data = append(data, encode(t, rec)...)
+	}
+	u := open(t, data)
+	u.sees("started 2 times", "This is process 2")
+	u.click("Previous process")
+	u.sees("This is process 1", "Next process")
+}

@@ -166,7 +166,7 @@ func (m *Model) updateLoader(msg Msg) (Effect, bool) {
 		m.folder, m.folders = names[0], names[1:]
 	case "process":
 		to := link.Link{Source: m.source, Process: msg.Value}
-		if m.Graph() != nil && !m.automatic {
+		if m.Graph() != nil {
 			to.Tab = graphTab
 		}
 		return m.Navigate(to) | PushLink, true

@@ -84,7 +84,7 @@ func (m *Model) Status(lang string) string {
 	}
 	if len(m.a.Gaps) > 0 {
 		dropped = v.count("status.gaps", m.a.Outages())
-	} else if m.problem != "" {
+	} else if m.isCutOff() {
 		dropped = v.t("status.partial")
 	}
 	from, to := m.whole()
@@ -243,6 +243,9 @@ func (v *view) notices(in *dom.Node) {
 		if !v.Embed || notice != text.In(v.Lang, "analysis.report.cut") { // an embed says that below the fix
 			alerts.Add("p.v-notice", notice)
 		}
+	}
+	if v.isTrace() && v.tab == evidenceTab {
+		alerts.Add("p.v-notice", v.t("simulated"))
 	}
 	if v.skipped {
 		alerts.Add("p.v-notice", v.t("skipped"))

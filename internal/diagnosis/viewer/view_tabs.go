@@ -2,6 +2,8 @@ package viewer
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/graphtab"
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -47,11 +49,38 @@ func (v *view) graphPage() *dom.Node {
 		v.graphModel().Menus(menus, v.Lang)
 	}
 	notices := root.Add("div.g-notices", "")
+	if env.Full == "" {
+		v.restartNotice(notices)
+	}
 	if v.notices(notices); notices.TextContent() != "" {
 		notices.Set("tabindex", "0") // it can scroll
 	}
 	v.graphModel().View(root, env)
 	return root
+}
+
+// restartNotice says that the program has other processes, because the graph of one looks like a clean run.
+func (v *view) restartNotice(in *dom.Node) {
+	program := v.a.Rec.Process.Program
+	current, all := v.processes()
+	all = slices.DeleteFunc(slices.Clone(all), func(process string) bool {
+		pid, isSame := strings.CutPrefix(process, program+"-")
+		return !isSame || strings.IndexAny(pid, "0123456789") != 0
+	})
+	slices.Reverse(all)
+	i := slices.Index(all, current)
+	if i < 0 || len(all) < 2 {
+		return
+	}
+	notice := in.Add("p.v-notice", v.t("graph.starts", "program", name(program), "total", draw.Number(len(all)), "i", draw.Number(i+1)))
+	offer := func(message string, other int) {
+		if other >= 0 && other < len(all) {
+			notice.Add("", " ")
+			notice.Add("button.v-link", v.t(message)).Set("data-act", "process").Set("data-value", all[other])
+		}
+	}
+	offer("graph.earlier", i-1)
+	offer("graph.later", i+1)
 }
 
 func (v *view) backToGraph(in *dom.Node) {

@@ -20,10 +20,11 @@ const (
 	Stopped             // the queue is shut down, or the process has crashed
 	NoQueue             // no workqueue was recorded
 	Direct              // a test calls Reconcile without a queue
+	Ended               // the last event of a process whose queue was not shut down
 )
 
 // notices has the messages that the frame shows.
-var notices = [...]string{Gap: "gap", CutOff: "cut-off", Restarted: "restarted", Stopped: "stopped", NoQueue: "no-queue", Direct: "direct"}
+var notices = [...]string{Gap: "gap", CutOff: "cut-off", Restarted: "restarted", Stopped: "stopped", NoQueue: "no-queue", Direct: "direct", Ended: "ended"}
 
 // facts is what a player needs to know of a recording, and the analysis does not keep.
 type facts struct {
@@ -108,6 +109,10 @@ func (p *Player) Condition() Condition {
 		case c == Restarted:
 			return Exact
 		}
+	}
+	isWholeProcess := a.Recorded() && !a.Rec.Process.Cut
+	if isWholeProcess && !p.isLive && p.seq >= p.facts.last {
+		return Ended
 	}
 	return Exact
 }

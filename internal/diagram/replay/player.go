@@ -22,7 +22,7 @@ type Source struct {
 	IsCutOff bool // the file ends early, or only its start was read
 
 	// These are for a trace of one informer, and optional.
-	Owner func(key string) string // the name of an object's owner, which decides its colour
+	Owner func(key string) string // the name of an object's owner, which decides its colour; the default is Owners
 	Like  *running.Graph          // whose colours and number of workers to use
 	Label string                  // below the API server's title
 }
@@ -71,6 +71,9 @@ func New(src Source, controller analysis.ControllerID) *Player {
 }
 
 func newPlayer(src Source, controller analysis.ControllerID) *Player {
+	if src.Owner == nil && len(src.Analysis.Rec.Components()) == 1 {
+		src.Owner = Owners(src.Analysis.Rec)
+	}
 	f := &facts{}
 	f.update(src.Analysis)
 	p := &Player{src: src, facts: f, cast: newCast(src, f, controller)}

@@ -314,6 +314,7 @@ func TestASnapshotRepairsAGap(t *testing.T) {
 	}
 	o.Emit(trace.Event{Op: trace.QueueAdd, Flag: trace.Restated, Part: o.c.Queue, Key: o.Rec.Intern("shop/found"), After: trace.Queued | trace.Dirty}, 0, 0)
 	o.c.Add("shop/web")
+	o.Sleep(2 * time.Hour)
 	src := sourceOf(o.Rec)
 	playThrough(t, src, 1, Auto, 1)
 	p := New(src, 1)
@@ -381,5 +382,18 @@ func TestNoEventIsSeenBeforeItsWrite(t *testing.T) {
 				t.Fatalf("speed %v, event %d: the Pod of event %d is drawn: %v", speed, p.Seq(), write.Sent, isDrawn)
 			}
 		}
+	}
+}
+
+func TestAProcessThatJustEndsIsNotCalm(t *testing.T) {
+	o := newOperator()
+	o.apply("shop/web", 0)
+	p := New(sourceOf(o.Rec), 1)
+	p.Seek(time.Hour)
+	if lead := new(Narrator).Sentence(p, "en").Lead; !strings.Contains(lead, "without a shutdown") || !strings.Contains(paintedWords(p, views[0]), "without a shutdown") {
+		t.Errorf("the sentence is %q, in condition %d", lead, p.Condition())
+	}
+	if p.Grow(true, false); p.Condition() != Exact {
+		t.Errorf("a running program has the condition %d", p.Condition())
 	}
 }

@@ -55,7 +55,9 @@ func (t topic) isOverAt(m narratedMoment) bool {
 	if t.kind == topicState {
 		return t != m.countsAs(topicState)
 	}
-	return t.kind == topicBacklog && m.counts.Queued == 0
+	// A count that is far from the picture's would read as false.
+	isFar := m.counts.Queued < t.queued*2/3 || m.counts.Queued > t.queued*3/2
+	return t.kind == topicBacklog && isFar
 }
 
 func (m narratedMoment) countsAs(kind topicKind) topic {

@@ -21,7 +21,7 @@ const (
 // conflictAdvice ends the API server's message for a conflict, and would leave no room for the reason before it.
 const conflictAdvice = "; please apply your changes to the latest version and try again"
 
-var conditionSentences = [...]string{Gap: "gap", CutOff: "cut", Restarted: "restarted", Stopped: "stopped", NoQueue: "noQueue", Direct: "direct"}
+var conditionSentences = [...]string{Gap: "gap", CutOff: "cut", Restarted: "restarted", Stopped: "stopped", NoQueue: "noQueue", Direct: "direct", Ended: "ended"}
 
 // word returns the sentence of a topic.
 func (s *narration) word(t topic) Sentence {

@@ -29,6 +29,9 @@ func (p *painter) paintWatch(c *draw.Canvas) {
 	if p.pods > 0 { // it starts below the panel of the Pods
 		way = slices.Insert(way, 0, pt(way[0].X, p.serverArea.Y+p.rail))
 	}
+	if p.hasWrites {
+		way = slices.Insert(way, 0, p.desk)
+	}
 	track, at := diagram.PaintTrack(c, p.rail, way...), p.watchGap()
 	if !p.key.isCut {
 		direction := draw.Right

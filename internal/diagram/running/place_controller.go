@@ -62,6 +62,9 @@ func (p *places) placeController(v View) {
 		p.writeY -= lineH + 2 // for the label
 	}
 	p.desk = p.source
+	if p.arrangement != tall {
+		p.desk.Y = p.writeY
+	}
 	if p.hasRows {
 		p.placeRows()
 	}
@@ -72,8 +75,6 @@ func (p *places) placeRows() {
 	if p.arrangement == tall {
 		p.watchX, p.handlersX = 2*gutter-7, p.informer.Right()-5
 		p.informer = p.informer.Inset(layout.Insets{Left: gutter, Right: gutter - 2})
-	} else {
-		p.desk.Y = p.writeY
 	}
 	area := p.informer.Inset(layout.Insets{Left: p.pad + 2, Right: p.pad, Top: p.title + p.pad - 2, Bottom: 3})
 	trackH := p.label + 2 + p.token // a name, and the track below it

@@ -21,9 +21,6 @@ const LongestTick = 250 * time.Millisecond
 // NewPlayer returns a paused player for a trace of one informer. look has the optional fields of its source.
 func NewPlayer(rec *trace.Recorder, look replay.Source) *replay.Player {
 	look.Analysis, look.System = analysis.Of(rec), state.NewSystem(rec)
-	if look.Owner == nil {
-		look.Owner = replay.Owners(rec)
-	}
 	return replay.New(look, replay.Opening(look.Analysis, nil))
 }
 

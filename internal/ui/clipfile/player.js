@@ -15,7 +15,7 @@
   const [stage, button, slider, source] = ["stage", "play", "position", "data"].map((id) => /** @type {HTMLInputElement} */ (document.getElementById(id)));
   /** @type {Data} */
   const data = JSON.parse(source.textContent ?? "");
-  const narrow = matchMedia("(max-width: 599px)"), small = matchMedia("(max-width: 879px), (max-height: 499px)");
+  const narrow = matchMedia("(max-width: 599px)"), small = matchMedia("(max-width: 879px), (max-height: 579px)");
   const calm = matchMedia("(prefers-reduced-motion: reduce)");
   let now = calm.matches ? data.stillMs : 0, request = 0;
   /** @type {(ms: number) => void} */
