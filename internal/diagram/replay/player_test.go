@@ -397,3 +397,18 @@ func TestAProcessThatJustEndsIsNotCalm(t *testing.T) {
 		t.Errorf("a running program has the condition %d", p.Condition())
 	}
 }
+
+func TestAKeyOutlastsALongWaitForItsCue(t *testing.T) {
+	o := newOperator()
+	o.Sleep(10 * time.Second)
+	o.c.Add("shop/web")
+	o.Sleep(time.Second)
+	o.c.Start("shop/web")
+	p := New(sourceOf(o.Rec), 1)
+	p.SetSpeed(0.01)
+	for p.Play(); p.NeedsFrames(); p.Tick(time.Second) {
+		if queued := p.Contents().Queued; len(queued) > 0 && !p.graph.Where(queued[0]).Dirty {
+			t.Fatalf("at %v, the graph has forgotten %s", p.Now(), queued[0])
+		}
+	}
+}

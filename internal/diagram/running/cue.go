@@ -74,6 +74,7 @@ func (g *Graph) Cue(c *Cue) {
 	b := beat{Event: c.Event, at: c.Shown, text: c.Text, informer: c.Informer}
 	if c.Identity.Name != "" {
 		b.object = g.meet(c.Identity)
+		b.object.used = c.Shown // at a low speed, that is minutes away
 	}
 	g.movesUntil(c.Shown + NoteTime)
 	switch group := c.Op.Group(); {

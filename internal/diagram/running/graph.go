@@ -111,7 +111,7 @@ func (g *Graph) Advance(now time.Duration) {
 	g.plan.toQueue.until(g.clock(Lag), g.applyToQueue)
 	g.cache.expire(g.cacheClock())
 	g.plan.expire(g.now)
-	g.objects.sweep(g.now)
+	g.objects.sweep(g.now, keepDeleted)
 	g.notify()
 }
 

@@ -125,14 +125,14 @@ func (all *objects) setExists(o *object, exists bool) {
 const keepDeleted = 6 * time.Minute
 
 // sweep forgets deleted objects, once a minute.
-func (all *objects) sweep(now time.Duration) {
+func (all *objects) sweep(now, keep time.Duration) {
 	if now-all.sweptAt < time.Minute {
 		return
 	}
 	all.sweptAt = now
 	for key, o := range all.byKey {
 		isDrawn := o.cached || o.bits != 0 || o.delay != nil
-		if !isDrawn && now-o.used > keepDeleted {
+		if !isDrawn && now-o.used > keep {
 			all.setExists(o, false)
 			o.owner.known--
 			delete(all.byKey, key)

@@ -18,6 +18,7 @@ type owner struct {
 	existing  int             // objects
 	known     int             // objects, also deleted ones
 	children  *diagram.Legend // see Identity.IsChild
+	born      int             // children so far
 }
 
 func (o *owner) ink() draw.Ink {
@@ -25,6 +26,15 @@ func (o *owner) ink() draw.Ink {
 		return draw.Neutral
 	}
 	return draw.TokenInk(o.colour)
+}
+
+// namesForChild returns the legend for a new child. It starts a new one now and then, to free the names of old children.
+func (o *owner) namesForChild() *diagram.Legend {
+	if o.born%maxNamed == 0 {
+		o.children = &diagram.Legend{}
+	}
+	o.born++
+	return o.children
 }
 
 func (o *owner) label() string { return cmp.Or(o.name, o.namespace+"*") }

@@ -11,7 +11,7 @@ import (
 // rowLayer is the painted cache of a row.
 type rowLayer struct {
 	layer
-	cells map[*object]rowCell
+	cells map[string]rowCell
 }
 
 type rowCell struct {
@@ -56,9 +56,9 @@ func (p *painter) paintRowCache(c *draw.Canvas, index int) {
 		at.Y += math.Floor(math.Mod(area.H, dots.Pitch) / 2)
 		cells = append(cells, rowCell{p.fitted(roleResting, shown[i], dots.TokenSize(p.token), 0), at})
 	}
-	p.rowLayers[index].cells = make(map[*object]rowCell, len(cells))
+	p.rowLayers[index].cells = make(map[string]rowCell, len(cells))
 	for _, cell := range cells {
-		p.rowLayers[index].cells[cell.object] = cell
+		p.rowLayers[index].cells[cell.object.key] = cell
 		p.paintToken(c, cell.look, cell.at)
 	}
 }

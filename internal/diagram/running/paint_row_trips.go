@@ -23,7 +23,7 @@ func (p tripPainter) showRowChanges() {
 			kind := draw.Ellipsis(draw.Plain(p.informerOf(c.informer).Kind), row.cache.W*0.4, diagram.TagSize, true, false)
 			p.passText(othersNote, kind, pt(row.handler.Right(), row.name.Y), draw.End, draw.Text)
 		}
-		if index >= 0 {
+		if index >= 0 && c.object != nil {
 			p.showStored(c, &p.rowLayers[index])
 		}
 		done := share(p.g.now-c.leaves, c.takes)
@@ -36,7 +36,7 @@ func (p tripPainter) showRowChanges() {
 
 // showStored makes the object of a change glow in its cache.
 func (p tripPainter) showStored(c *change, l *rowLayer) {
-	cell, isDrawn := l.cells[c.object]
+	cell, isDrawn := l.cells[c.object.key]
 	if isDrawn && c.age(p.g.now) >= cacheLag && p.g.now < c.arrives()+pulseTime {
 		p.passPulse(roleWritten, cell.look, c.serial, cell.at)
 	}

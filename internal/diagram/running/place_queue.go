@@ -121,7 +121,7 @@ func (p *places) heapSlots() int {
 }
 
 // dueW is the room for the time that is left of a recorded delay, px.
-const dueW = 46
+const dueW = 40
 
 // heapSlot returns the place of an entry, and the room for its token. Entries below the last level have the last place.
 func (p *places) heapSlot(index int) rect {

@@ -6,7 +6,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -155,7 +154,11 @@ func (g *Graph) Show(played, recorded time.Duration) {
 	g.plan.changes = slices.DeleteFunc(g.plan.changes, func(c *change) bool { return c.ends() <= g.now })
 	g.plan.trips = slices.DeleteFunc(g.plan.trips, func(t *trip) bool { return t.end <= g.now })
 	r.writes = slices.DeleteFunc(r.writes, func(w *write) bool { return w.ends <= g.now })
-	g.objects.sweep(g.now)
+	keep := keepDeleted
+	if !r.IsSimulated { // the recording knows the colours
+		keep = 10 * markTime
+	}
+	g.objects.sweep(g.now, keep)
 }
 
 // RestsAt returns the playing time at which the cues so far have been shown in full.
@@ -170,10 +173,7 @@ func (g *Graph) meet(id Identity) *object {
 	switch {
 	case o == nil && id.IsChild:
 		owner := g.ownerOf(id)
-		if owner.children == nil {
-			owner.children = &diagram.Legend{}
-		}
-		o = g.objects.add(id.Name, owner, owner.children)
+		o = g.objects.add(id.Name, owner, owner.namesForChild())
 	case o == nil:
 		o = g.objects.add(id.Name, g.ownerOf(id), g.Legend())
 	case o.owner.isNeutral && id.Ink.IsToken() && !g.recorded.IsOpened: // an opened cache is sorted by owner
@@ -187,7 +187,7 @@ func (g *Graph) meet(id Identity) *object {
 		g.Legend().Expect(o.key)
 		o.names, o.nameW, o.fitted = g.Legend(), 0, nil
 	}
-	o.used = g.now
+	o.used = max(o.used, g.now)
 	return o
 }
 

@@ -184,7 +184,7 @@ func (g *Graph) loadKey(k state.Key) *object {
 	o := g.meet(r.Key(k.ID))
 	g.setBits(o, k)
 	g.setFailing(o, r.Work(k.ID, r.queueSeq).Failing)
-	o.adds = k.Merged
+	o.adds, o.mergedAt = k.Merged, -pulseTime
 	if o.is(trace.Queued) {
 		o.adds++
 	}
