@@ -124,7 +124,7 @@ func (s *cast) inkOf(key string) draw.Ink {
 	}
 	if keys := s.a.KeysOfObject(s.controller, key); len(keys) > 0 { // neighbours in the queue differ
 		n, _ := slices.BinarySearch(s.a.Controllers[s.controller].Keys, keys[0])
-		return draw.TokenInk(n)
+		return draw.TokenInk(n + n/draw.TokenColours) // a sample of every second key has all colours too
 	}
 	return draw.TokenInk(diagram.UsualColour(key))
 }
