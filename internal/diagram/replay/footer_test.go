@@ -48,3 +48,36 @@ func TestFooterCallsOnlyIdleTimeIdle(t *testing.T) {
 		}
 	}
 }
+
+func TestSlowdownLeavesOutLulls(t *testing.T) {
+	const tick = 50 * time.Millisecond
+	for _, lull := range []time.Duration{700 * time.Millisecond, 1900 * time.Millisecond} {
+		s := synthetic.NewShop()
+		for range 4 {
+			s.Sleep(lull)
+			s.Create(narratedKey)
+			s.Widget.Start(narratedKey).Succeed()
+		}
+		p, slowTicks, lullTicks := timelinePlayer(s.Rec, false), 0, 0
+		for p.Play(); p.IsPlaying(); {
+			before, said := p.Now(), p.Pace().Slowdown
+			p.Tick(tick)
+			if said == 0 || said != p.Pace().Slowdown {
+				continue
+			}
+			switch passed := p.Now() - before; {
+			case passed < tick/100:
+				if slowTicks++; said < 20 {
+					t.Fatalf("lull %v: %v passed in %v, and the slowdown is %v", lull, passed, tick, said)
+				}
+			case passed > tick*9/10:
+				if lullTicks++; said > 3 {
+					t.Fatalf("lull %v: real time has a slowdown of %v", lull, said)
+				}
+			}
+		}
+		if slowTicks == 0 || lullTicks == 0 {
+			t.Errorf("lull %v: checked %d slow ticks and %d in a lull", lull, slowTicks, lullTicks)
+		}
+	}
+}

@@ -139,8 +139,16 @@ func (p *Player) reachEnd() {
 	}
 }
 
+// isLull reports whether the time between two marks has its own pace. An average that included it would call a burst
+// "real time" while it plays hundreds of times slower.
+func isLull(from, to mark) bool {
+	const shortest = time.Second / 2
+	wait := to.at - from.at
+	return wait > longestWait || min(wait, to.played-from.played) >= shortest
+}
+
 func (p *Player) pass(m mark) {
-	if m.at-p.passed.at > longestWait {
+	if isLull(p.passed, m) {
 		p.windows = nil
 	}
 	if m.played >= p.paceUntil {
@@ -156,12 +164,12 @@ func (p *Player) pass(m mark) {
 	p.passed, p.seq = m, m.seq
 }
 
-// measurePace finds the slowdown of the last few seconds and the next two. It leaves out long waits.
+// measurePace finds the slowdown of the last few seconds and the next two. It leaves out lulls.
 func (p *Player) measurePace(from mark) {
-	const window, pastWindows = 2 * time.Second, 3
+	const window, pastWindows = 2 * time.Second, 1
 	to := from
 	for _, m := range p.marks {
-		if to.played-from.played >= window || m.at-to.at > longestWait {
+		if to.played-from.played >= window || isLull(to, m) {
 			break
 		}
 		to = m
@@ -208,7 +216,7 @@ func (p *Player) Pace() (pace Pace) {
 	switch wait := next.at - p.passed.at; {
 	case wait > longestWait && isIdle:
 		pace.Skipped = wait
-	case wait > longestWait:
+	case isLull(p.passed, next):
 		pace.Slowdown = slowdownOf(p.passed, next)
 	default:
 		pace.Slowdown = p.slowdown
