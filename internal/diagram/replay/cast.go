@@ -155,7 +155,7 @@ func handlerName(e trace.Edge, listener string) string {
 // rankInformers puts the controller's own kind first, and then the busiest. In a growing recording, an informer moves
 // up only if it is twice as busy, so that the rows rarely change places.
 func (s *cast) rankInformers() {
-	const perEvent, perEnqueuingEvent = 2, 8
+	const listed, enqueuingListed, perEvent, perEnqueuingEvent = 1, 2, 4, 16
 	lead := 2
 	if s.counted == 0 {
 		lead = 1
@@ -164,8 +164,10 @@ func (s *cast) rankInformers() {
 		call := &s.a.Calls[s.counted]
 		switch inf := s.informer(s.a.Rec.ComponentOf(call.Listener)); {
 		case inf == nil || !slices.Contains(inf.listeners, call.Listener):
-		case call.Kind != analysis.ByEvent:
-			inf.activity = max(inf.activity, min(1, int(call.Enqueued)))
+		case call.Kind != analysis.ByEvent && call.Enqueued > 0:
+			inf.activity = max(inf.activity, enqueuingListed)
+		case call.Kind != analysis.ByEvent: // a cache with objects still comes before an empty one
+			inf.activity = max(inf.activity, listed)
 		case call.Enqueued > 0:
 			inf.activity += perEnqueuingEvent
 		default:

@@ -182,7 +182,7 @@ func (c *timelinePainter) paintLabels(periods []timelinePeriod) {
 				if collides || !fits && !mayOverhang {
 					continue
 				}
-				if kind != periodIdle && kind != periodStopped {
+				if kind != periodIdle { // workers can finish, and so have bars, after the queue has stopped
 					c.Box(x, y-9, w, 18, 4, draw.Panel, draw.None, 0)
 				}
 				c.Words(x+w/2, y+4.5, diagram.TagSize, draw.Middle, draw.Text2, draw.Regular(label))
