@@ -45,6 +45,11 @@ func TestATracePlaysAndRests(t *testing.T) {
 	p.Click("play")
 	p.Wait(`document.querySelector('[data-act=replay-seek]').value == 200 && document.querySelector('[data-act=play]').title == 'Play'`)
 	wantPlayerAtRest(p, "finished")
+	for _, o := range []Options{{Width: 640, Height: 360}, {Width: 1366, Height: 768}} {
+		p.Emulate(o)
+		p.Wait(`(scrollTo(0, 0), document.documentElement.scrollWidth <= innerWidth) &&
+			['#trace-stage', '#replayer-timeline', '[data-act=play]'].every(s => document.querySelector(s).getBoundingClientRect().bottom <= innerHeight)`)
+	}
 
 	p.Click("clip")
 	p.Click("clip-svg")

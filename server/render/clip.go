@@ -30,8 +30,6 @@ func (f *flags) renderClip(cmd *cobra.Command, name string) error {
 	d := &drawer{ctx: cmd.Context(), f: f, stderr: cmd.ErrOrStderr()}
 	if notice := job.Notice(); notice != "" {
 		fmt.Fprintln(d.stderr, "note:", notice)
-	} else if !f.given("clip") {
-		fmt.Fprintf(d.stderr, "note: the finding's stretch is --clip %s..%s\n", clipfile.Seconds(job.Clip.From), clipfile.Seconds(job.Clip.To))
 	}
 	data, err := f.encodeClip(d, job)
 	if err == nil {
@@ -74,6 +72,10 @@ func (f *flags) planClip(cmd *cobra.Command, name string) (*clipfile.Job, error)
 	}
 	if err != nil {
 		return nil, cli.Usagef("nothing was recorded in the clip's time: %v", err)
+	}
+	if !f.given("clip") {
+		fmt.Fprintf(cmd.ErrOrStderr(), "note: the finding's stretch is --clip %s..%s%s\n",
+			clipfile.Seconds(job.Clip.From), clipfile.Seconds(job.Clip.To), text.Visible(shown.Flags))
 	}
 	return job, nil
 }

@@ -29,12 +29,14 @@ func (c *clipFlags) add(cmd *cobra.Command) {
 
 func (f *flags) isClip() bool { return f.given("clip") || f.given("finding") && f.isAnimation() }
 
+var errClipFormat = cli.Usagef("a clip is an animation: use -o with a .gif, .svg, .webm or .html file")
+
 // checkClip rejects the flags that do not go with a clip.
 func (f *flags) checkClip() error {
 	isVector := f.format == "svg" || f.format == htmlFormat
 	switch {
 	case f.format == "png":
-		return cli.Usagef("a clip is an animation: use -o with a .gif, .svg, .webm or .html file")
+		return errClipFormat
 	case f.clip.narrate != "auto" && f.clip.narrate != "off":
 		return cli.Usagef("--narrate %q: expected auto or off", f.clip.narrate)
 	case f.given("finding") && f.given("controller"):

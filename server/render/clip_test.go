@@ -162,6 +162,15 @@ func TestAFindingPicksTheStretch(t *testing.T) {
 	}
 }
 
+func TestTheNoteOfAFindingSelectsItsController(t *testing.T) {
+	_, notes := clipOf(t, "", "sample --finding 2 --animate")
+	_, flags, _ := strings.Cut(notes, "stretch is ")
+	svg, _ := clipOf(t, "", "sample "+strings.TrimSpace(flags))
+	if !strings.Contains(svg, "pool, from ") {
+		t.Errorf("%q gives %.300s", flags, svg)
+	}
+}
+
 func TestAClipSaysWhatIsNotReal(t *testing.T) {
 	recording, watch := failingKey(t), synthetic.PagedWatch("json", 3)
 	for _, c := range []struct {

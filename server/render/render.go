@@ -231,6 +231,9 @@ func (f *flags) check() error {
 	} {
 		optional := row.flag == "layout" || row.flag == "view"
 		if !slices.Contains(row.list, row.value) && !(optional && row.value == "") {
+			if row.flag == "format" && f.given("clip") {
+				return errClipFormat
+			}
 			if row.flag == "format" && !f.given("format") {
 				return cli.Usagef("-o %s: use a name that ends in .svg, .png, .gif, .webm or .html, or set --format", f.out)
 			}

@@ -36,6 +36,9 @@ func (t Teller) Where(l Live) string {
 	if !l.Ready {
 		return t.Say("page.live")
 	}
+	if l.Version == "" { // a replay has none
+		return t.Say("live.where.name", "name", text.Visible(l.Context))
+	}
 	return t.Say("live.where", "name", text.Visible(l.Context), "version", l.Version)
 }
 

@@ -6,9 +6,6 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis"
 )
 
-// exitLag is how long other goroutines can record events while a panic ends the process.
-const exitLag = second
-
 // Crash reports a panic that ends the process, in a reconcile or in an event handler, predicate or map
 // function. A reconcile that is retried after its panic is left to KeepsFailing.
 var Crash = &Rule{
@@ -29,9 +26,7 @@ func findCrashes(p *Pass) {
 		return // a simulation shows its panics itself, and goes on after them
 	}
 	for id := range analysis.ReconcileID(len(p.Reconciles)) {
-		r := &p.Reconciles[id]
-		retried := r.RetryAt != 0
-		if r.Outcome == analysis.Panicked && !retried && p.End()-p.At(r.Returned) < exitLag {
+		if r := &p.Reconciles[id]; p.IsFatal(id) {
 			p.Report(analysis.Finding{Variant: "reconcile", Severity: analysis.Warning, Count: 1, Reconcile: id, Error: r.Error, Stack: r.Stack, Site: r.Stack})
 		}
 	}

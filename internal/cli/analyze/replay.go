@@ -14,6 +14,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/anonymise"
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/report"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/input"
@@ -25,15 +26,15 @@ import (
 type Replay struct {
 	*replay.Player
 	From, To    time.Duration // the stretch of the finding, if one was selected
+	Flags       string        // that select its controller without the finding; each follows a space
 	IsSimulated bool          // the workers are not those of a real program
 	IsImported  bool          // from kubectl output or a watch, whose changes play one second apart
 }
 
 // choice is a controller of one process.
 type choice struct {
-	process    *report.Process
-	controller analysis.ControllerID
-	from, to   time.Duration
+	process        *report.Process
+	replay.Example // without a finding, it has only the controller
 }
 
 // Replay reads the input, and returns the player of the finding's controller, or else of the named one. The names are
@@ -69,28 +70,33 @@ func (q Selector) Replay(cmd *cobra.Command, name, controller, informer string) 
 	} else if !slices.ContainsFunc(r.Processes, func(p *report.Process) bool { return p.Truncated }) {
 		isCutOff = in.hasNotice("input.truncated", "input.cut", "files.cut")
 	}
-	player := newPlayer(chosen.process.Analysis, chosen.controller, isCutOff)
+	a := chosen.process.Analysis
+	player := replay.New(replay.Source{Analysis: a, System: state.NewSystem(a.Rec), IsCutOff: isCutOff}, chosen.Controller)
 	opened, err := informerNamed(player, informer)
 	if err != nil {
 		return nil, err
 	}
-	index := slices.Index(r.Processes, chosen.process)
-	isSimulated := chosen.process.Rec.HasPart("world")
+	player.Open(opened)
+	player.Focus(chosen.Example)
 	if q.Anonymise {
-		anonymiseProcesses(anonymise.New(), files)
-		if r, err = in.analyze(cmd, anonymousRecording, files); err != nil {
-			return nil, err
-		}
-		player = newPlayer(r.Processes[index].Analysis, chosen.controller, isCutOff)
+		names := anonymise.New()
+		player = player.Renamed(names.Copy(&trace.File{Recorder: a.Rec}).Recorder, names.Text)
 	}
-	if opened != 0 {
-		player.Open(opened)
-	}
-	return &Replay{player, chosen.from, chosen.to, isSimulated, in.hasNotice("input.imported")}, nil
+	return &Replay{
+		Player: player, From: chosen.From, To: chosen.To, Flags: chosen.flags(r),
+		IsSimulated: a.Rec.HasPart("world"), IsImported: in.hasNotice("input.imported"),
+	}, nil
 }
 
-func newPlayer(a *analysis.Analysis, c analysis.ControllerID, isCutOff bool) *replay.Player {
-	return replay.New(replay.Source{Analysis: a, System: state.NewSystem(a.Rec), IsCutOff: isCutOff}, c)
+// flags returns the flags that select the controller, if the recording has others.
+func (c choice) flags(r *report.Report) (flags string) {
+	if len(r.Processes) > 1 {
+		flags += " --process " + evidence.Quote(c.process.Name)
+	}
+	if len(r.ControllerNames()) > 1 && c.Controller != 0 {
+		flags += " --controller " + evidence.Quote(c.process.Controllers[c.Controller].Name)
+	}
+	return flags
 }
 
 // choose returns the controller to play. It says which one that is, if the user could mean another.
@@ -101,8 +107,7 @@ func (q Selector) choose(cmd *cobra.Command, r *report.Report, name string) (cho
 			return choice{}, err
 		}
 		p := r.Processes[section]
-		c, from, to := replay.StretchOf(p.Analysis, p.Found[index])
-		return choice{p, c, from, to}, nil
+		return choice{p, replay.ExampleOf(p.Analysis, p.Found[index])}, nil
 	}
 	if err := r.CheckController(name); err != nil {
 		return choice{}, err
@@ -110,11 +115,11 @@ func (q Selector) choose(cmd *cobra.Command, r *report.Report, name string) (cho
 	var candidates []choice
 	for _, p := range r.Processes {
 		if name == "" {
-			candidates = append(candidates, choice{process: p, controller: replay.Opening(p.Analysis, p.Found)})
+			candidates = append(candidates, choice{p, replay.Example{Controller: replay.Opening(p.Analysis, p.Found)}})
 			continue
 		}
 		for _, c := range p.ControllersNamed(name) {
-			candidates = append(candidates, choice{process: p, controller: c})
+			candidates = append(candidates, choice{p, replay.Example{Controller: c}})
 		}
 	}
 	best := slices.MaxFunc(candidates, func(a, b choice) int { return cmp.Compare(a.reconciles(), b.reconciles()) })
@@ -125,16 +130,16 @@ func (q Selector) choose(cmd *cobra.Command, r *report.Report, name string) (cho
 		note(cmd, fmt.Sprintf("the clip shows the process %s, one of %d; choose another with --process", best.process.Name, len(r.Processes)))
 	}
 	if n := len(r.ControllerNames()); n > 1 && name == "" {
-		note(cmd, fmt.Sprintf("the clip shows the controller %s, one of %d; choose another with --controller", best.process.Controllers[best.controller].Name, n))
+		note(cmd, fmt.Sprintf("the clip shows the controller %s, one of %d; choose another with --controller", best.process.Controllers[best.Controller].Name, n))
 	}
 	return best, nil
 }
 
-func (c choice) reconciles() int { return len(c.process.Controllers[c.controller].Reconciles) }
+func (c choice) reconciles() int { return len(c.process.Controllers[c.Controller].Reconciles) }
 
 func (c choice) hasWarning() bool {
 	return slices.ContainsFunc(c.process.Found, func(f analysis.Finding) bool {
-		return f.Severity == analysis.Warning && f.Controller == c.controller
+		return f.Severity == analysis.Warning && f.Controller == c.Controller
 	})
 }
 

@@ -5,9 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/ui/clipfile"
@@ -111,15 +109,8 @@ func (m *Model) StartClip(o clipfile.Options) *clipfile.Job {
 
 // anonymised returns a player like p for a copy of its recording that has pseudonyms.
 func anonymised(p *replay.Player) *replay.Player {
-	src := p.Source()
-	queue := src.Analysis.Controllers[p.Controller()].Component
-	rec := anonymise.New().Copy(&trace.File{Recorder: src.Analysis.Rec}).Recorder
-	src.Analysis, src.System = analysis.Of(rec), state.NewSystem(rec)
-	id := slices.IndexFunc(src.Analysis.Controllers, func(c analysis.Controller) bool { return c.Component == queue })
-	other := replay.New(src, analysis.ControllerID(max(0, id)))
-	other.SetSpeed(p.Speed())
-	other.Open(p.Opened())
-	return other
+	names := anonymise.New()
+	return p.Renamed(names.Copy(&trace.File{Recorder: p.Source().Analysis.Rec}).Recorder, names.Text)
 }
 
 // ClipJob returns the job that draws the clip, or nil if the user has cancelled it.

@@ -102,10 +102,11 @@ func (m *Model) ShowTime(at time.Duration) {
 
 // PlayFinding selects and plays the stretch that shows a finding.
 func (m *Model) PlayFinding(f analysis.Finding) {
-	id, from, to := replay.StretchOf(m.rec.Analysis, f)
-	m.Choose(id)
+	example := replay.ExampleOf(m.rec.Analysis, f)
+	m.Choose(example.Controller)
 	m.player.Open(0)
-	m.Select(Stretch{from, to})
+	m.Select(Stretch{example.From, example.To})
+	m.player.Focus(example)
 	m.PlaySelected()
 	if f.Key != 0 {
 		m.marked = m.player.Label(f.Key)

@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/diagram/replay"
 )
 
 // Stretch is a part of a recording. The zero Stretch is no selection.
@@ -47,6 +49,7 @@ func (m *Model) Select(s Stretch) {
 	m.selected, m.stopsAt = Stretch{m.span().clamp(s.From), m.span().clamp(s.To)}, 0
 	if m.selected.Length() <= 0 {
 		m.selected, m.marked = Stretch{}, ""
+		m.player.Focus(replay.Example{})
 	}
 }
 

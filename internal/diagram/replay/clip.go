@@ -26,6 +26,7 @@ type Clip struct {
 	controller  analysis.ControllerID
 	opened      trace.ComponentID
 	inks        map[string]draw.Ink
+	focus       Example
 	speed       Speed
 	allowance   time.Duration // see clock
 	after, last analysis.Seq
@@ -46,7 +47,7 @@ var allowances = []time.Duration{unlimited, 24 * time.Second, 20 * time.Second, 
 // The stretch must start before the end. The only error is a *TooLongError.
 func (p *Player) Clip(from, to time.Duration) (*Clip, error) {
 	start, end := p.Span()
-	c := &Clip{EndsEarly: to > end, src: p.src, controller: p.cast.controller, opened: p.opened, speed: p.speed}
+	c := &Clip{EndsEarly: to > end, src: p.src, controller: p.cast.controller, opened: p.opened, focus: p.focus, speed: p.speed}
 	c.inks = maps.Clone(p.cast.inks)
 	c.From = max(start, min(from, end))
 	c.To = max(c.From, min(to, end))
@@ -113,7 +114,7 @@ func roundedDown(d time.Duration) time.Duration {
 func (c *Clip) Start() *Player {
 	p := newPlayer(c.src, c.controller)
 	p.clip, p.opened, p.speed, p.mode = c, c.opened, c.speed, playing
-	p.cast.inks = maps.Clone(c.inks)
+	p.focus, p.cast.inks = c.focus, maps.Clone(c.inks)
 	p.load(c.after, c.From)
 	return p
 }

@@ -21,10 +21,13 @@ const (
 	NoQueue             // no workqueue was recorded
 	Direct              // a test calls Reconcile without a queue
 	Ended               // the last event of a process whose queue was not shut down
+	Panicked            // like Ended, just after a panic
 )
 
 // notices has the messages that the frame shows.
-var notices = [...]string{Gap: "gap", CutOff: "cut-off", Restarted: "restarted", Stopped: "stopped", NoQueue: "no-queue", Direct: "direct", Ended: "ended"}
+var notices = [...]string{
+	Gap: "gap", CutOff: "cut-off", Restarted: "restarted", Stopped: "stopped", NoQueue: "no-queue", Direct: "direct", Ended: "ended", Panicked: "panicked",
+}
 
 // facts is what a player needs to know of a recording, and the analysis does not keep.
 type facts struct {
@@ -33,6 +36,20 @@ type facts struct {
 	unlisted     []analysis.WatchOutage // of informers that have never synced
 	isSynced     map[trace.ComponentID]bool
 	isOutageEdge map[analysis.Seq]bool
+
+	ending   Condition    // Ended or Panicked
+	endingOf analysis.Seq // the last event when ending was found
+}
+
+// endingIn returns how a process ends that was not shut down. It searches the recording only once.
+func (f *facts) endingIn(a *analysis.Analysis) Condition {
+	if f.ending == Exact || f.endingOf != f.last {
+		f.ending, f.endingOf = Ended, f.last
+		if reconcile, call := a.FinalPanic(); reconcile != 0 || call != 0 {
+			f.ending = Panicked
+		}
+	}
+	return f.ending
 }
 
 func (f *facts) update(a *analysis.Analysis) {
@@ -112,7 +129,7 @@ func (p *Player) Condition() Condition {
 	}
 	isWholeProcess := a.Recorded() && !a.Rec.Process.Cut
 	if isWholeProcess && !p.isLive && p.seq >= p.facts.last {
-		return Ended
+		return p.facts.endingIn(a)
 	}
 	return Exact
 }

@@ -31,10 +31,15 @@ func TestOwnersSurviveAFile(t *testing.T) {
 		if got := Owners(read)(key); got != c.want {
 			t.Errorf("%s: the owner is %q, want %q", name, got, c.want)
 		}
+		names := anonymise.New()
+		renamed := New(sourceOf(read), 0).Renamed(names.Copy(&trace.File{Recorder: read}).Recorder, names.Text)
+		prefix := strings.TrimSuffix(c.want, "*")
+		if got, want := renamed.Source().Owner(names.Text("key", key)), names.Text("owner", prefix)+c.want[len(prefix):]; got != want {
+			t.Errorf("%s: the owner in an anonymised clip is %q, want %q", name, got, want)
+		}
 		if c.owner.Name == "" {
 			continue
 		}
-		names := anonymise.New()
 		masked, file := throughFormat1(t, names.Copy(&trace.File{Recorder: read}).Recorder)
 		if got := Owners(masked)(names.Text("key", key)); got != names.Text("owner", "web") || strings.Contains(file, "web") {
 			t.Errorf("the anonymised owner is %q in\n%s", got, file)

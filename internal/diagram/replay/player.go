@@ -41,6 +41,7 @@ type Player struct {
 	opened trace.ComponentID
 	isLive bool
 	clip   *Clip // that limits what it plays
+	focus  Example
 
 	played time.Duration
 	seeks  int

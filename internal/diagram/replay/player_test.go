@@ -398,6 +398,38 @@ func TestAProcessThatJustEndsIsNotCalm(t *testing.T) {
 	}
 }
 
+func TestAFinalPanicIsNamed(t *testing.T) {
+	const key = "shop/web"
+	inReconcile := func(o *operator) {
+		r := o.c.Start(key)
+		r.Emit(trace.Event{Op: trace.ReconcileEnd, After: trace.ResultError | trace.ResultPanic, Val: o.Rec.Intern("nil map")}, 0)
+		r.Done()
+	}
+	for want, end := range map[string]func(*operator){
+		"The events end with a panic in the reconcile of web. nil map": inReconcile,
+		"The events end with a panic in a handler, on an event of Website web.": func(o *operator) {
+			handler, web := o.Rec.Edges()[0].Listener, o.Rec.Intern(key)
+			o.sites.Store(o.sites.Put(key), 0)
+			o.Emit(trace.Event{Op: trace.NoteTake, Part: handler, Key: web}, 0, 0)
+			o.Emit(trace.Event{Op: trace.NoteDone, Part: handler, Key: web, After: 1}, 0, 0)
+		},
+		"The events end here, without a shutdown.": func(o *operator) { // it has survived
+			inReconcile(o)
+			o.Sleep(time.Minute)
+		},
+	} {
+		o := newOperator()
+		o.sites.Deliver(o.sites.Put(key))
+		end(o)
+		p := New(sourceOf(o.Rec), 1)
+		p.Seek(time.Hour)
+		said, isDrawn := narratedText(new(Narrator).Sentence(p, "en")), strings.Contains(paintedWords(p, views[0]), "ends with a panic")
+		if !strings.HasPrefix(said, want) || isDrawn != strings.Contains(want, "panic") {
+			t.Errorf("the sentence is %q, want %q; the frame shows a panic: %v", said, want, isDrawn)
+		}
+	}
+}
+
 func TestAKeyOutlastsALongWaitForItsCue(t *testing.T) {
 	o := newOperator()
 	o.Sleep(10 * time.Second)

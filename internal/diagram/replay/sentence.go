@@ -48,13 +48,14 @@ type narratedSetting struct {
 	a          *analysis.Analysis
 	controller analysis.ControllerID
 	condition  Condition
+	focus      analysis.KeyID // see Player.Focus
 	isPlaying  bool
 	lang       string
 }
 
 // Sentence returns the sentence for the moment that a player shows. It is cheap enough for every frame.
 func (n *Narrator) Sentence(p *Player, lang string) Sentence {
-	setting := narratedSetting{p.Source().Analysis, p.Controller(), p.Condition(), p.IsPlaying(), lang}
+	setting := narratedSetting{p.Source().Analysis, p.Controller(), p.Condition(), p.focusedKey(), p.IsPlaying(), lang}
 	n.sentenceAt(narratedMoment{setting, p.Seq(), p.Now(), p.Played(), p.Counts()})
 	if news := p.shownNews(); news != 0 && news != n.news && setting.condition == Exact {
 		n.tellNews(news)
@@ -109,6 +110,10 @@ func (n *Narrator) sentenceAt(m narratedMoment) Sentence {
 func (n *Narrator) choose(s *narration) topic {
 	if s.condition == Direct {
 		return s.lastDirectCall()
+	}
+	if s.condition == Panicked {
+		reconcile, call := s.a.FinalPanic()
+		return topic{kind: topicPanic, reconcile: reconcile, call: call}
 	}
 	if s.condition != Exact {
 		return topic{kind: topicCondition}

@@ -35,6 +35,7 @@ const (
 	topicFailure
 	topicWatch
 	topicCondition
+	topicPanic // that the recording ends with
 )
 
 // topic is the subject of a sentence. Fields that do not apply are zero.
@@ -72,6 +73,10 @@ type narration struct {
 }
 
 func (s *narration) isPast(seq analysis.Seq) bool { return seq != 0 && seq <= s.seq }
+
+func (s *narration) isOutOfFocus(key analysis.KeyID) bool {
+	return s.focus != 0 && key != 0 && key != s.focus
+}
 
 func (s *narration) age(seq analysis.Seq) time.Duration { return s.now - time.Duration(s.a.At(seq)) }
 
@@ -111,7 +116,7 @@ func (s *narration) lookBack(told analysis.Seq) (recent recentTopics) {
 			continue
 		}
 		t := s.topicOf(&e)
-		if t.kind == topicNone {
+		if t.kind == topicNone || s.isOutOfFocus(t.key) {
 			continue
 		}
 		t.seq = seq
@@ -311,7 +316,7 @@ func (s *narration) atRest() topic {
 		r := &s.a.Reconciles[id]
 		hasFailed := s.isPast(r.End) && endedInFailure(r)
 		isBackingOff := s.counts.Delayed > 0 && time.Duration(r.RetryAt) > s.now
-		if hasFailed && isBackingOff && s.a.ReconcileAt(r.Key, s.seq) == id {
+		if hasFailed && isBackingOff && !s.isOutOfFocus(r.Key) && s.a.ReconcileAt(r.Key, s.seq) == id {
 			return s.topicOfResult(id)
 		}
 	}

@@ -30,6 +30,8 @@ func (s *narration) word(t topic) Sentence {
 	switch t.kind {
 	case topicCondition:
 		lead, rest = s.say(conditionSentences[s.condition]), s.say(conditionSentences[s.condition]+".rest")
+	case topicPanic:
+		lead, quoted = s.wordPanic(t), s.a.Rec.Text(r.Error)
 	case topicWatch:
 		lead, quoted = s.say("watch", "informer", s.informerName(e.Part)), s.a.Rec.Text(e.Val)
 	case topicFailure, topicResult:
@@ -81,6 +83,14 @@ func (s *narration) noteOn(t topic) string {
 		return s.say("simulated.failures")
 	}
 	return s.say("simulated")
+}
+
+// wordPanic names the key without its token, because it can belong to another controller of the process.
+func (s *narration) wordPanic(t topic) string {
+	if call := &s.a.Calls[t.call]; t.call != 0 {
+		return s.say("panicked.handler", "object", s.objectName(s.a.Rec.ComponentOf(call.Listener), call.Object))
+	}
+	return s.say("panicked", "key", sentenceName(s.a.KeyLabel(s.a.Reconciles[t.reconcile].Key)))
 }
 
 func (s *narration) wordState(t topic) (lead, rest string) {

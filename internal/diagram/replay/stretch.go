@@ -19,19 +19,34 @@ const (
 // stretchCycles is the most reconciles that are added on each side of the example.
 const stretchCycles = 5
 
-// StretchOf returns a controller and a short stretch that shows the example of a finding. It fits in a clip at the
-// speed Auto.
-func StretchOf(a *analysis.Analysis, f analysis.Finding) (c analysis.ControllerID, from, to time.Duration) {
-	c = cmp.Or(controllerOfFinding(a, &f), Opening(a, nil))
+// Example is a short stretch that shows a finding. It fits in a clip at the speed Auto.
+type Example struct {
+	Controller analysis.ControllerID
+	Key        analysis.KeyID // that the finding is about, or 0
+	From, To   time.Duration
+}
+
+// Focus keeps the sentences to an example's key while its stretch plays, also in a clip. The zero Example ends that.
+func (p *Player) Focus(e Example) { p.focus = e }
+
+// focusedKey returns the only key that a sentence may be about, or 0. A paused player describes every key.
+func (p *Player) focusedKey() analysis.KeyID {
+	isInStretch := p.focus.From <= p.now && p.now <= p.focus.To
+	if p.mode == playing && isInStretch && p.focus.Controller == p.Controller() {
+		return p.focus.Key
+	}
+	return 0
+}
+
+// ExampleOf returns the stretch around the example of a finding.
+func ExampleOf(a *analysis.Analysis, f analysis.Finding) Example {
+	c := cmp.Or(controllerOfFinding(a, &f), Opening(a, nil))
 	example := cmp.Or(f.Reconcile, a.ReconcileAt(f.Key, cmp.Or(f.Seq, analysis.Latest)))
 	r := &a.Reconciles[example]
 	s := findingStretch{a: a, player: New(Source{Analysis: a, System: state.NewSystem(a.Rec)}, c)}
 	start, end := s.player.Span()
 	at := time.Duration(a.Until(cmp.Or(f.Seq, r.Start)))
-	// The shutdown would replace the sentence about the example.
-	if shut := time.Duration(a.At(a.Controllers[c].ShutDown())); shut > at {
-		end = shut - 1
-	}
+	end = min(end, beforeShutdown(a, c, at))
 	s.start, s.end = start, end
 	s.from = max(start, min(at, end)-time.Microsecond)
 	s.to = max(s.from+1, min(at+time.Microsecond, end))
@@ -54,7 +69,23 @@ func StretchOf(a *analysis.Analysis, f analysis.Finding) (c analysis.ControllerI
 	s.pad(&s.to, end)
 	s.pad(&s.from, start)
 	s.keepDelays(a.Keys[r.Key].Name)
-	return c, s.from, s.to
+	return Example{c, f.Key, s.from, s.to}
+}
+
+// beforeShutdown returns the last time after at that a controller's shutdown has not affected. The errors that a
+// shutdown causes would read as the result of the example.
+func beforeShutdown(a *analysis.Analysis, c analysis.ControllerID, at time.Duration) time.Duration {
+	end := time.Duration(a.At(a.Controllers[c].ShutDown()))
+	if end <= at {
+		return unlimited
+	}
+	for _, id := range a.Controllers[c].Reconciles {
+		r := &a.Reconciles[id]
+		if start := time.Duration(a.At(r.Start)); start > at && endedInFailure(r) && a.Inconclusive(id) {
+			end = min(end, start)
+		}
+	}
+	return end - 1
 }
 
 // keepDelays moves an end at which a key is on its way to or from the delay heap. The key is then in no set, so a

@@ -2,6 +2,7 @@ package replay
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -16,7 +17,8 @@ import (
 // stretchClip returns the clip of a finding, and checks that it has the example.
 func stretchClip(t *testing.T, a *analysis.Analysis, f analysis.Finding) *Clip {
 	t.Helper()
-	c, from, to := StretchOf(a, f)
+	e := ExampleOf(a, f)
+	c, from, to := e.Controller, e.From, e.To
 	clip, err := New(Source{Analysis: a, System: state.NewSystem(a.Rec)}, c).Clip(from, to)
 	if err != nil || from >= to {
 		t.Fatalf("%s: %v..%v: %v", f.Kind, from, to, err)
@@ -27,7 +29,7 @@ func stretchClip(t *testing.T, a *analysis.Analysis, f analysis.Finding) *Clip {
 	return clip
 }
 
-func TestStretchOfAHotLoopHasAFewCycles(t *testing.T) {
+func TestExampleOfAHotLoopHasAFewCycles(t *testing.T) {
 	s := synthetic.NewShop()
 	s.Create(narratedKey)
 	for range 300 {
@@ -46,7 +48,7 @@ func TestStretchOfAHotLoopHasAFewCycles(t *testing.T) {
 	}
 }
 
-func TestStretchOfEveryFindingOfTheLessonsFits(t *testing.T) {
+func TestExampleOfEveryFindingOfTheLessonsFits(t *testing.T) {
 	kinds := map[analysis.Kind]bool{}
 	for _, l := range scenarios.List() {
 		run, err := l.Run(l.Engines[len(l.Engines)-1])
@@ -107,6 +109,31 @@ func TestAFailingKeyIsInTheFirstAndTheLastFrame(t *testing.T) {
 		first := p.Counts().Delayed
 		if p.Tick(MaxClip); first != 1 || p.Counts().Delayed != 1 {
 			t.Errorf("reconcile %d: the heap has %d keys at first, and %d at last", example, first, p.Counts().Delayed)
+		}
+	}
+}
+
+func TestAnExampleIsToldWithoutOtherKeysOrTheShutdown(t *testing.T) {
+	src := sampleSource(t)
+	for _, f := range rules.Find(src.Analysis) {
+		e := ExampleOf(src.Analysis, f)
+		viewer := New(src, e.Controller)
+		viewer.Focus(e)
+		clip, err := viewer.Clip(e.From, e.To)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var narrator Narrator
+		namesKey := false
+		for p := clip.Start(); p.IsPlaying(); p.Tick(100 * time.Millisecond) {
+			s := narrator.Sentence(p, "en")
+			if s.Key != 0 && s.Key != f.Key || strings.Contains(s.Rest, "context canceled") {
+				t.Fatalf("%s of %s: the sentence is %q", f.Kind, src.Analysis.KeyLabel(f.Key), narratedText(s))
+			}
+			namesKey = namesKey || s.Key == f.Key
+		}
+		if !namesKey {
+			t.Errorf("%s: no sentence is about its key", f.Kind)
 		}
 	}
 }
