@@ -45,6 +45,7 @@ func TestATracePlaysAndRests(t *testing.T) {
 	p.Click("play")
 	p.Wait(`document.querySelector('[data-act=replay-seek]').value == 200 && document.querySelector('[data-act=play]').title == 'Play'`)
 	wantPlayerAtRest(p, "finished")
+	press(p, ".notice > :last-child") // closes the notice that the file has no deletions
 	for _, o := range []Options{{Width: 640, Height: 360}, {Width: 1366, Height: 768}} {
 		p.Emulate(o)
 		p.Wait(`(scrollTo(0, 0), document.documentElement.scrollWidth <= innerWidth) &&
