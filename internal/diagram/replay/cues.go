@@ -44,7 +44,9 @@ func (c *cue) enters() bool {
 // isStep reports whether Step stops at an event. The end of a delay is one step with its Add.
 func (s *cast) isStep(seq analysis.Seq) bool {
 	c, ok := s.cueOf(seq)
-	return ok && (c.move != noMove && c.move != dueMove || c.Origin == running.FromDelay || c.Verdict != "")
+	hasTrip := c.move != noMove && c.move != dueMove
+	changesPicture := hasTrip || c.Origin == running.FromDelay || c.Verdict != ""
+	return ok && changesPicture
 }
 
 // cueOf returns the cue of an event, if the event concerns the controller.
@@ -117,7 +119,8 @@ func (s *cast) requestAt(key analysis.KeyID, seq analysis.Seq, isDelay bool) *an
 	end := sort.Search(len(all), func(i int) bool { return a.Causes[all[i]].Seq > seq })
 	for _, id := range slices.Backward(all[max(0, end-searched):end]) {
 		cause := &a.Causes[id]
-		if cause.Ready == seq || isDelay && (cause.Seq == call || cause.Seq == seq) {
+		isItsCall := cause.Seq == call || cause.Seq == seq
+		if cause.Ready == seq || isDelay && isItsCall {
 			return cause
 		}
 	}

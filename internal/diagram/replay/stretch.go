@@ -29,7 +29,8 @@ type Example struct {
 // Focus keeps the sentences to an example's key while its stretch plays, also in a clip. The zero Example ends that.
 func (p *Player) Focus(e Example) { p.focus = e }
 
-// focusedKey returns the only key that a sentence may be about, or 0. A paused player describes every key.
+// focusedKey returns the key whose events the sentences describe, or 0 for all keys. A paused player describes every
+// key. A long reconcile of another key is still told, because it can be the cause.
 func (p *Player) focusedKey() analysis.KeyID {
 	isInStretch := p.focus.From <= p.now && p.now <= p.focus.To
 	if p.mode == playing && isInStretch && p.focus.Controller == p.Controller() {
