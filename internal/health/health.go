@@ -1,0 +1,52 @@
+// Package health is the state of an API object in a few words, as kubectl get reports it.
+//
+// The server derives a Status with package conventions, and sends it in a summary. The web app only displays it.
+package health
+
+// State says how an object is drawn.
+type State string
+
+// The states. If several apply, Deleting comes first, and then Failing.
+const (
+	Unknown  State = ""         // the object does not say, so nothing is claimed
+	Ready    State = "ready"    // it has reached its desired state
+	NotReady State = "notReady" // it has not, and reports no failure
+	Failing  State = "failing"  // it reports a failure
+	Finished State = "finished" // a Pod or a Job has succeeded
+	Deleting State = "deleting" // it has a deletionTimestamp
+)
+
+// Status is comparable. Its zero value claims nothing.
+type Status struct {
+	State State `json:"state,omitempty"`
+	// Reason is the word that kubectl prints, such as CrashLoopBackOff, if it says more than State does.
+	Reason string `json:"reason,omitempty"`
+	// Ended is true for a Pod or a Job that has succeeded or failed, and so will not become ready.
+	Ended bool `json:"ended,omitempty"`
+
+	// Counts says what the next three fields count. They are 0 if it is empty.
+	Counts  Counts `json:"counts,omitempty"`
+	Wanted  int    `json:"wanted,omitempty"`
+	Have    int    `json:"have,omitempty"`
+	Updated int    `json:"updated,omitempty"` // Pods of the latest revision
+
+	// Revision is equal for an owner and those of its children that have its latest Pod template.
+	Revision string `json:"revision,omitempty"`
+	Rolling  bool   `json:"rolling,omitempty"`  // a workload's rollout has not finished
+	Reused   bool   `json:"reused,omitempty"`   // a ReplicaSet has had an earlier revision, as after a rollback
+	Evicted  bool   `json:"evicted,omitempty"`  // a Pod was evicted from its Node
+	Cordoned bool   `json:"cordoned,omitempty"` // a Node is unschedulable
+}
+
+// Counts is the meaning of Status.Have.
+type Counts string
+
+// The meanings.
+const (
+	Replicas    Counts = "replicas"    // ready Pods
+	Completions Counts = "completions" // succeeded Pods of a Job
+	Active      Counts = "active"      // running Jobs of a CronJob; Wanted is 0
+)
+
+// NeedsRetry reports whether an object is not ready, and can still become so.
+func (s Status) NeedsRetry() bool { return !s.Ended && (s.State == NotReady || s.State == Failing) }
