@@ -165,3 +165,15 @@ func TestSkipMovesTheClockByItsArgument(t *testing.T) {
 		t.Errorf("after two minutes the pods are %v, want %v", got, want)
 	}
 }
+
+func TestRenderedObjectsNameTheirKind(t *testing.T) {
+	d := New(1)
+	for _, r := range resources {
+		objects, _, _ := d.store.c.List(r.Resource, "")
+		var got metav1.TypeMeta
+		decode(t, d.render(objects[0]), &got)
+		if got.Kind != r.Kind || got.APIVersion != r.APIVersion() {
+			t.Errorf("%s: got %+v", r.Resource, got)
+		}
+	}
+}

@@ -11,13 +11,15 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/informerscope/informerscope/core/cluster"
 )
 
-// render is o as Kubernetes JSON, as it stands in a list: without its kind.
+// render returns o as Kubernetes JSON. It includes the kind, from which the hub derives the object's state.
 func (d *Demo) render(o *cluster.Object) []byte {
 	r := renderer{o, d.start}
 	var v any
@@ -42,11 +44,22 @@ func (d *Demo) render(o *cluster.Object) []byte {
 	default:
 		panic(fmt.Sprintf("demo: the workload makes no %s", o.Kind))
 	}
+	v.(runtime.Object).GetObjectKind().SetGroupVersionKind(schema.FromAPIVersionAndKind(apiVersionOf(o.Kind), o.Kind))
 	body, err := json.Marshal(v)
 	if err != nil {
 		panic(fmt.Sprintf("demo: a %s always encodes: %v", o.Kind, err))
 	}
 	return body
+}
+
+func apiVersionOf(kind string) string {
+	switch kind {
+	case "Deployment", "ReplicaSet", "StatefulSet", "DaemonSet":
+		return "apps/v1"
+	case "Job", "CronJob":
+		return "batch/v1"
+	}
+	return "v1"
 }
 
 // renderer reads one object's Fields; start is their time 0.
@@ -61,11 +74,8 @@ func (r renderer) meta() metav1.ObjectMeta {
 		Labels: r.Labels, Annotations: r.Annotations, Generation: r.number64("generation"),
 	}
 	if r.Owner != "" {
-		yes, apiVersion := true, "apps/v1"
-		if r.OwnerKind == "Job" {
-			apiVersion = "batch/v1"
-		}
-		m.OwnerReferences = []metav1.OwnerReference{{APIVersion: apiVersion, Kind: r.OwnerKind, Name: r.Owner,
+		yes := true
+		m.OwnerReferences = []metav1.OwnerReference{{APIVersion: apiVersionOf(r.OwnerKind), Kind: r.OwnerKind, Name: r.Owner,
 			UID: types.UID(uid(r.OwnerKind, r.Namespace, r.Owner)), Controller: &yes, BlockOwnerDeletion: &yes}}
 	}
 	if at, ok := r.stamp("deleting"); ok {
