@@ -10,12 +10,22 @@ import (
 	"github.com/informerscope/informerscope/server/gate"
 )
 
-// The actions that a user can perform on a Deployment.
+// The actions that a user can perform.
 const (
-	actionScale   = "scale"
-	actionRollout = "rollout"
-	actionDelete  = "delete"
+	actionScale              = "scale"
+	actionRollout            = "rollout"
+	actionDelete             = "delete"
+	actionBadImage           = "bad-image"
+	actionUndo               = "undo"
+	actionDrain              = "drain"
+	actionJob                = "job"
+	actionRolloutStatefulSet = "rollout-statefulset"
+	actionScaleStatefulSet   = "scale-statefulset"
+	actionRolloutDaemonSet   = "rollout-daemonset"
 )
+
+// pauseAfterAction is how long no automatic rollout starts after a user's action.
+const pauseAfterAction = minute
 
 // scaleStep is the number of replicas that the scale action adds, and removes the next time.
 const scaleStep = 2
@@ -25,38 +35,64 @@ const shopNamespace = "shop"
 
 var errBusy = &gate.Problem{
 	ID: "DemoBusy", Code: http.StatusConflict, Reason: metav1.StatusReasonConflict,
-	Text: "every Deployment is rolling out or waiting for a Pod to become ready",
-	Next: "retry in a few seconds",
+	Text: "an earlier change to the simulated cluster has not finished",
+	Next: "retry when the Pods are ready and no node is cordoned; if an image cannot be pulled, undo its rollout",
 }
 
 // Actions returns the names that Act accepts.
-func (d *Demo) Actions() []string { return []string{actionScale, actionRollout, actionDelete} }
-
-// Act performs an action on a Deployment at once, and returns the equivalent kubectl command. It prefers a
-// Deployment in namespace, which can be empty. The error is a *gate.Problem: code 409 if no Deployment is
-// stable, or gate.ErrNotServed for an unknown action.
-func (d *Demo) Act(action, namespace string) (command string, err error) {
-	var perform func(*app) string
-	switch action {
-	case actionScale:
-		perform = d.town.toggleScale
-	case actionRollout:
-		perform = d.town.setImage
-	case actionDelete:
-		perform = d.town.deletePod
-	default:
-		return "", gate.ErrNotServed
+func (d *Demo) Actions() []string {
+	return []string{
+		actionScale, actionRollout, actionDelete, actionBadImage, actionUndo, actionDrain, actionJob,
+		actionRolloutStatefulSet, actionScaleStatefulSet, actionRolloutDaemonSet,
 	}
+}
+
+// Act performs an action at once, and returns the equivalent kubectl command. If the action has a choice of
+// Deployments or nodes, it prefers those of namespace, which can be empty. The error is a *gate.Problem: code 409
+// if an earlier change has to finish first, or gate.ErrNotServed for an unknown action.
+func (d *Demo) Act(action, namespace string) (command string, err error) {
 	d.atPresent(func() {
-		target := d.town.stableApp(namespace)
-		if target == nil {
-			err = errBusy
-			return
+		command, err = d.town.act(action, namespace)
+		if err == nil {
+			d.town.pausedUntil = d.town.now + pauseAfterAction
 		}
-		command = "kubectl -n " + target.namespace + " " + perform(target)
 	})
 	d.wakeRun()
 	return command, err
+}
+
+func (w *workload) act(action, namespace string) (command string, err error) {
+	switch action {
+	case actionScale:
+		return actOn(w.stableApp(namespace), w.toggleScale)
+	case actionRollout:
+		return actOn(w.stableApp(namespace), w.setImage)
+	case actionDelete:
+		return actOn(w.stableApp(namespace), w.deletePod)
+	case actionBadImage:
+		return actOn(w.appToBreak(namespace), w.setBadImage)
+	case actionUndo:
+		return actOn(w.appToUndo(), func(a *app) string { return w.undo(a, kubectl) })
+	case actionDrain:
+		return w.drain(namespace)
+	case actionJob:
+		return w.createManualJob()
+	case actionRolloutStatefulSet:
+		return w.rolloutStatefulSet()
+	case actionScaleStatefulSet:
+		return w.scaleStatefulSet()
+	case actionRolloutDaemonSet:
+		return w.rolloutDaemonSet()
+	}
+	return "", gate.ErrNotServed
+}
+
+// actOn performs an action on a Deployment. It returns errBusy if a is nil.
+func actOn(a *app, perform func(*app) string) (command string, err error) {
+	if a == nil {
+		return "", errBusy
+	}
+	return "kubectl -n " + a.namespace + " " + perform(a), nil
 }
 
 // stableApp returns the first app in the namespace that is not rolling and whose Pods are all ready, or nil.
@@ -94,10 +130,7 @@ func (w *workload) setImage(a *app) string {
 
 // deletePod deletes the oldest Pod, and lets the ReplicaSet replace it. It returns kubectl's arguments.
 func (w *workload) deletePod(a *app) string {
-	set := a.current
-	pod := w.pods[set][0]
-	w.forget(set, pod)
-	w.stopPod(pod, func() { w.observe(a, set) })
-	w.addPod(a, func() {})
+	pod := w.pods[a.current][0]
+	w.replacePod(a, a.current, pod)
 	return "delete pod " + pod[len(a.namespace+"/"):]
 }

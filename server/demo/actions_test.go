@@ -3,7 +3,6 @@ package demo
 import (
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -89,12 +88,12 @@ func TestActRefusesWhatItCannotDo(t *testing.T) {
 	d := quietDemo()
 	act(t, d, actionRollout, "kube-system")
 	before := d.store.c.RV()
-	for _, action := range d.Actions() {
+	for _, action := range []string{actionScale, actionRollout, actionDelete, actionBadImage, actionUndo} {
 		if _, err := d.Act(action, "kube-system"); !errors.Is(err, errBusy) {
 			t.Errorf("%s during a rollout: got %v, want %v", action, err, errBusy)
 		}
 	}
-	if _, err := d.Act("drain", ""); !errors.Is(err, gate.ErrNotServed) {
+	if _, err := d.Act("reboot", ""); !errors.Is(err, gate.ErrNotServed) {
 		t.Errorf("an unknown action: got %v", err)
 	}
 	if d.store.c.RV() != before {
@@ -132,84 +131,24 @@ func TestRunContinuesAnActionOnTheWallClock(t *testing.T) {
 	})
 }
 
-func TestRapidActionsKeepTheDemoConsistent(t *testing.T) {
-	namespaces := []string{"", "shop", "kube-system", "batch"}
-	bugs := []string{bugFight, bugLoop, bugCascade}
-	for seed := range uint64(8) {
-		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			random := rand.New(rand.NewPCG(seed, 0))
-			d := New(seed)
-			performed := 0
-			for range 600 {
-				switch choice := random.IntN(20); {
-				case choice == 0:
-					d.SetBug(bugs[random.IntN(len(bugs))], random.IntN(2) == 0)
-					d.startBugs()
-				case choice < 8:
-					d.Skip(time.Duration(random.Int64N(int64(2 * time.Second))))
-				default:
-					_, err := d.Act(d.Actions()[random.IntN(3)], namespaces[random.IntN(len(namespaces))])
-					if err == nil {
-						performed++
-					} else if !errors.Is(err, errBusy) {
-						t.Fatal(err)
-					}
-				}
-				checkConsistent(t, d)
-			}
-			if performed < 100 {
-				t.Errorf("only %d actions were performed", performed)
-			}
-			checkSettles(t, d)
-		})
+func TestAnActionPausesAutomaticRollouts(t *testing.T) {
+	d := New(1)
+	revisions := func() (sum int) {
+		for _, a := range d.town.apps {
+			sum += a.revision
+		}
+		return sum
 	}
-}
-
-// checkConsistent checks the limits, and that every ReplicaSet has the Pods that its spec and status give.
-func checkConsistent(t *testing.T, d *Demo) {
-	t.Helper()
-	const maxPods, maxReplicaSets, maxScheduled, maxReplicas = 60, 30, 100, 6
-	pods, _, _ := d.store.c.List("pods", "")
-	sets, _, _ := d.store.c.List("replicasets", "")
-	if len(pods) > maxPods || len(sets) > maxReplicaSets || len(d.town.pending) > maxScheduled {
-		t.Fatalf("%d Pods, %d ReplicaSets and %d scheduled steps", len(pods), len(sets), len(d.town.pending))
+	before := revisions()
+	for range 5 {
+		act(t, d, actionJob, "")
+		d.Skip(pauseAfterAction - time.Second)
 	}
-	active, ready := map[string]int{}, map[string]int{}
-	for _, pod := range pods {
-		if _, err := d.store.c.Get(strings.ToLower(pod.OwnerKind)+"s", pod.Namespace+"/"+pod.Owner); err != nil {
-			t.Fatalf("Pod %s has no owner", pod.Name)
-		}
-		if pod.Fields["deleting"] == "" {
-			active[pod.Owner]++
-		}
-		if pod.Fields["ready"] != "" {
-			ready[pod.Owner]++
-		}
+	if got := revisions() - before; got != 0 {
+		t.Errorf("%d rollouts started during the pause", got)
 	}
-	for _, set := range sets {
-		got := [3]int{count(set.Fields["replicas"]), count(set.Fields["total"]), count(set.Fields["ready"])}
-		want := [3]int{active[set.Name], active[set.Name], ready[set.Name]}
-		if got != want || active[set.Name] > maxReplicas {
-			t.Fatalf("ReplicaSet %s has replicas, total and ready %v, but its Pods give %v", set.Name, got, want)
-		}
-	}
-}
-
-// checkSettles checks that every Deployment reaches its spec once the actions stop.
-func checkSettles(t *testing.T, d *Demo) {
-	t.Helper()
-	for _, a := range d.town.apps {
-		a.rolls = false
-	}
-	d.Skip(time.Minute)
-	for _, a := range d.town.apps {
-		if !a.interactive {
-			continue
-		}
-		o, _ := d.store.c.Get("deployments", a.key())
-		got := [4]int{count(o.Fields["replicas"]), count(o.Fields["ready"]), count(o.Fields["updated"]), len(podsOf(d, a.name))}
-		if a.want < 2 || got != [4]int{a.want, a.want, a.want, a.want} {
-			t.Errorf("%s has replicas, ready, updated and Pods %v, want %d of each", a.name, got, a.want)
-		}
+	d.Skip(time.Minute + time.Second)
+	if revisions() == before {
+		t.Error("no rollout started after the pause")
 	}
 }

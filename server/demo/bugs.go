@@ -84,18 +84,10 @@ func (w *workload) fight(a *app) {
 func (w *workload) resize(a *app, replicas int, manager string) {
 	w.store.edit("deployments", a.key(), func(o *cluster.Object) {
 		o.Fields["replicas"], o.Fields["scaler"] = strconv.Itoa(replicas), manager
-		o.Fields["generation"] = strconv.Itoa(count(o.Fields["generation"]) + 1)
+		nextGeneration(o)
 	})
-	for ; a.want < replicas; a.want++ {
-		w.addReplica(a, func() {})
-	}
-	for set := a.current; a.want > replicas; a.want-- {
-		pod := w.pods[set][len(w.pods[set])-1]
-		w.scale(set, -1)
-		w.forget(set, pod)
-		w.observe(a, set)
-		w.stopPod(pod, func() { w.observe(a, set) })
-	}
+	a.want = replicas
+	w.syncApp(a)
 }
 
 // loop lets an operator write the current time in every reconcile.
@@ -114,7 +106,7 @@ func (w *workload) cascade(a *app) {
 		w.store.edit("secrets", a.namespace+"/"+a.secret, func(o *cluster.Object) { o.Fields["written"] = w.stamp() })
 		w.after(reloadAfter, func() {
 			a.secretHash = w.hash()
-			w.replacePods(a)
+			w.replacePods(a, a.imageOf(a.tag))
 		})
 	}
 	w.after(cascadeEvery, func() { w.cascade(a) })

@@ -58,7 +58,9 @@ func TestClientGoInformersFollowTheDemo(t *testing.T) {
 	following := map[string]cache.SharedIndexInformer{
 		"pods": factory.Core().V1().Pods().Informer(), "nodes": factory.Core().V1().Nodes().Informer(),
 		"deployments": factory.Apps().V1().Deployments().Informer(), "replicasets": factory.Apps().V1().ReplicaSets().Informer(),
-		"jobs": factory.Batch().V1().Jobs().Informer(), "services": factory.Core().V1().Services().Informer(), "namespaces": factory.Core().V1().Namespaces().Informer(),
+		"statefulsets": factory.Apps().V1().StatefulSets().Informer(), "daemonsets": factory.Apps().V1().DaemonSets().Informer(),
+		"cronjobs": factory.Batch().V1().CronJobs().Informer(),
+		"jobs":     factory.Batch().V1().Jobs().Informer(), "services": factory.Core().V1().Services().Informer(), "namespaces": factory.Core().V1().Namespaces().Informer(),
 	}
 	added, updated, deleted := 0, 0, 0
 	_, err := following["pods"].AddEventHandler(cache.ResourceEventHandlerFuncs{

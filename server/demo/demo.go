@@ -17,7 +17,7 @@ const kubernetesVersion = "v1.37.2"
 const warmUp = 10 * time.Minute
 
 // resources are what the demo has.
-var resources = builtIn("pods", "nodes", "namespaces", "services", "deployments", "replicasets", "jobs")
+var resources = builtIn("pods", "nodes", "namespaces", "services", "deployments", "replicasets", "statefulsets", "daemonsets", "jobs", "cronjobs")
 
 func builtIn(names ...string) []gate.Resource {
 	var found []gate.Resource

@@ -70,7 +70,7 @@ func TestTheTownIsBelievable(t *testing.T) {
 	for s := range 600 {
 		d.Advance(warmUp + time.Duration(s)*time.Second)
 		uids := map[string]bool{}
-		for _, name := range []string{"deployments", "replicasets", "jobs"} {
+		for _, name := range []string{"deployments", "replicasets", "statefulsets", "daemonsets", "jobs"} {
 			objects, _, _ := d.store.c.List(name, "")
 			for _, o := range objects {
 				uids[o.UID] = true

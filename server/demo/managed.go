@@ -15,6 +15,8 @@ const (
 	controllers = "kube-controller-manager"
 	kubectl     = "kubectl"
 	kubectlSet  = "kubectl-set"
+
+	kubectlCreate = "kubectl-create"
 )
 
 // managedFields returns who owns the parts of an object. A new object has only its creator. Clients never
@@ -28,8 +30,12 @@ func (d *Demo) managedFields(o *cluster.Object, created bool) string {
 	case "Secret": // its content is hidden, so only the time shows who wrote it
 		written, _ := renderer{o, d.start}.stamp("written")
 		return fmt.Sprintf(`[{"manager":"secret-sync","operation":"Update","time":%q,"fieldsV1":{"f:data":{"f:API_TOKEN":{}}}}]`, written.Format(time.RFC3339))
-	case "Deployment":
+	case "Deployment", "StatefulSet", "DaemonSet", "CronJob":
 		creator = gitops
+	case "Job":
+		if o.Annotations[instantiateAnnotation] != "" {
+			creator = kubectlCreate
+		}
 	case "Service":
 		if creator = gitops; o.Annotations[lastSync] != "" {
 			creator = "cache-operator"
@@ -40,11 +46,19 @@ func (d *Demo) managedFields(o *cluster.Object, created bool) string {
 		status, owned = "kubelet", `{"f:spec":{"f:containers":{}}}`
 	}
 	all := entry(creator, "", owned)
-	if !created {
-		all += "," + entry(status, "status", `{"f:status":{}}`)
+	statusFields := `{"f:status":{}}`
+	if o.Kind == "Deployment" { // the controller writes the revision through the status subresource
+		statusFields = `{"f:metadata":{"f:annotations":{"f:` + revisionAnnotation + `":{}}},"f:status":{}}`
 	}
-	if !created && o.Kind == "Deployment" {
+	if !created {
+		all += "," + entry(status, "status", statusFields)
+	}
+	hasReplicas := o.Kind == "Deployment" || o.Kind == "StatefulSet"
+	if !created && hasReplicas {
 		all += "," + entry(cmp.Or(o.Fields["scaler"], gitops), "", `{"f:spec":{"f:replicas":{}}}`)
+	}
+	if o.Fields["cordoned"] != "" {
+		all += "," + entry(kubectl, "", `{"f:spec":{"f:unschedulable":{}}}`)
 	}
 	if setter := o.Fields["imageSetter"]; setter != "" {
 		container := `"k:{\"name\":\"` + o.Name + `\"}"`

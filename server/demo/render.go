@@ -8,7 +8,6 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
-	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -39,8 +38,14 @@ func (d *Demo) render(o *cluster.Object) []byte {
 		v = r.deployment()
 	case "ReplicaSet":
 		v = r.replicaSet()
+	case "StatefulSet":
+		v = r.statefulSet()
+	case "DaemonSet":
+		v = r.daemonSet()
 	case "Job":
 		v = r.job()
+	case "CronJob":
+		v = r.cronJob()
 	default:
 		panic(fmt.Sprintf("demo: the workload makes no %s", o.Kind))
 	}
@@ -85,7 +90,7 @@ func (r renderer) meta() metav1.ObjectMeta {
 	return m
 }
 
-// uid is the UID of the object of that kind and name; the workload uses no name twice.
+// uid is the UID of the object of that kind and name. An object whose name is used twice brings its own UID.
 func uid(kind, namespace, name string) string {
 	b := sha256.Sum256([]byte(kind + "/" + namespace + "/" + name))
 	b[6], b[8] = b[6]&0x0f|0x40, b[8]&0x3f|0x80 // version 4, variant 1
@@ -102,6 +107,14 @@ func (r renderer) stamp(field string) (metav1.Time, bool) {
 		return metav1.Time{}, false
 	}
 	return r.time(ns), true
+}
+
+// optionalStamp returns the time in a field, or nil if the field is not set.
+func (r renderer) optionalStamp(field string) *metav1.Time {
+	if at, ok := r.stamp(field); ok {
+		return &at
+	}
+	return nil
 }
 
 func (r renderer) number(field string) int32   { return int32(count(r.Fields[field])) }
@@ -129,7 +142,8 @@ func (r renderer) deployment() any {
 		ObjectMeta: r.meta(),
 		Spec: appsv1.DeploymentSpec{
 			Replicas: &replicas, Selector: &metav1.LabelSelector{MatchLabels: labels},
-			Template: r.template(labels, r.Name, corev1.RestartPolicyAlways),
+			Template:             r.template(labels, r.Name, corev1.RestartPolicyAlways),
+			RevisionHistoryLimit: new(int32(historyLimit)),
 			Strategy: appsv1.DeploymentStrategy{Type: appsv1.RollingUpdateDeploymentStrategyType,
 				RollingUpdate: &appsv1.RollingUpdateDeployment{MaxSurge: &one, MaxUnavailable: &zero}},
 		},
@@ -138,11 +152,17 @@ func (r renderer) deployment() any {
 			ReadyReplicas: r.number("ready"), AvailableReplicas: r.number("ready"), UnavailableReplicas: max(0, replicas-r.number("ready")),
 		},
 	}
-	available := corev1.ConditionFalse
+	available, reason := corev1.ConditionFalse, "MinimumReplicasUnavailable"
 	if d.Status.AvailableReplicas >= replicas {
-		available = corev1.ConditionTrue
+		available, reason = corev1.ConditionTrue, "MinimumReplicasAvailable"
 	}
-	d.Status.Conditions = []appsv1.DeploymentCondition{{Type: appsv1.DeploymentAvailable, Status: available, LastUpdateTime: r.time(r.Created), LastTransitionTime: r.time(r.Created)}}
+	created := r.time(r.Created)
+	d.Status.Conditions = []appsv1.DeploymentCondition{{Type: appsv1.DeploymentAvailable, Status: available, Reason: reason, LastUpdateTime: created, LastTransitionTime: created}}
+	if at, ok := r.stamp("progressed"); ok {
+		d.Status.Conditions = append(d.Status.Conditions, appsv1.DeploymentCondition{
+			Type: appsv1.DeploymentProgressing, Status: corev1.ConditionTrue, Reason: r.Fields["progress"], LastUpdateTime: at, LastTransitionTime: created,
+		})
+	}
 	return d
 }
 
@@ -157,24 +177,6 @@ func (r renderer) replicaSet() any {
 		Status: appsv1.ReplicaSetStatus{ObservedGeneration: r.number64("observed"), Replicas: r.number("total"),
 			FullyLabeledReplicas: r.number("total"), ReadyReplicas: r.number("ready"), AvailableReplicas: r.number("ready")},
 	}
-}
-
-func (r renderer) job() any {
-	one := int32(1)
-	ttl := int32(60)
-	started, _ := r.stamp("start")
-	j := &batchv1.Job{
-		ObjectMeta: r.meta(),
-		Spec: batchv1.JobSpec{Parallelism: &one, Completions: &one, TTLSecondsAfterFinished: &ttl,
-			Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"job-name": r.Name}},
-			Template: r.template(r.Labels, "report", corev1.RestartPolicyNever)},
-		Status: batchv1.JobStatus{StartTime: &started, Active: r.number("active"), Succeeded: r.number("succeeded")},
-	}
-	if at, ok := r.stamp("finished"); ok {
-		j.Status.CompletionTime = &at
-		j.Status.Conditions = []batchv1.JobCondition{{Type: batchv1.JobComplete, Status: corev1.ConditionTrue, LastProbeTime: at, LastTransitionTime: at}}
-	}
-	return j
 }
 
 func (r renderer) service() any {

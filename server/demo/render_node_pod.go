@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"fmt"
 	"maps"
 
 	corev1 "k8s.io/api/core/v1"
@@ -17,8 +18,14 @@ func (r renderer) node() any {
 	if !ok {
 		beat = r.time(r.Created)
 	}
+	var spec corev1.NodeSpec
+	if at, ok := r.stamp("cordoned"); ok {
+		spec.Unschedulable = true
+		spec.Taints = []corev1.Taint{{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule, TimeAdded: &at}}
+	}
 	return &corev1.Node{
 		ObjectMeta: r.meta(),
+		Spec:       spec,
 		Status: corev1.NodeStatus{
 			Capacity: capacity, Allocatable: capacity,
 			Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue, Reason: "KubeletReady",
@@ -43,6 +50,9 @@ func (r renderer) pod() any {
 		},
 		Status: corev1.PodStatus{Phase: corev1.PodPhase(r.Phase), PodIP: r.Fields["ip"], QOSClass: corev1.PodQOSBurstable},
 	}
+	if node := r.Fields["requiredNode"]; node != "" {
+		p.Spec.Affinity = affinityTo(node)
+	}
 	p.Labels = map[string]string{"app.kubernetes.io/name": r.Labels["app"], "app.kubernetes.io/instance": r.Namespace}
 	maps.Copy(p.Labels, r.Labels)
 	if p.Status.PodIP != "" {
@@ -55,6 +65,13 @@ func (r renderer) pod() any {
 		p.Status.ContainerStatuses = []corev1.ContainerStatus{r.container()}
 	}
 	return p
+}
+
+// affinityTo returns the affinity that the DaemonSet controller gives the Pod for a node.
+func affinityTo(node string) *corev1.Affinity {
+	byName := corev1.NodeSelectorRequirement{Key: "metadata.name", Operator: corev1.NodeSelectorOpIn, Values: []string{node}}
+	required := &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{MatchFields: []corev1.NodeSelectorRequirement{byName}}}}
+	return &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{RequiredDuringSchedulingIgnoredDuringExecution: required}}
 }
 
 func (r renderer) podConditions() []corev1.PodCondition {
@@ -71,7 +88,13 @@ func (r renderer) podConditions() []corev1.PodCondition {
 	} else if ready.Status == corev1.ConditionFalse && r.Node != "" {
 		ready.Reason = "ContainersNotReady"
 	}
-	return []corev1.PodCondition{scheduled, ready}
+	conditions := []corev1.PodCondition{scheduled, ready}
+	if at, ok := r.stamp("evicted"); ok {
+		conditions = append(conditions, corev1.PodCondition{
+			Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue, Reason: "EvictionByEvictionAPI", Message: "Eviction API: evicting", LastTransitionTime: at,
+		})
+	}
+	return conditions
 }
 
 func (r renderer) container() corev1.ContainerStatus {
@@ -85,7 +108,7 @@ func (r renderer) container() corev1.ContainerStatus {
 	}
 	switch waiting := r.Fields["waiting"]; {
 	case waiting != "":
-		status.State.Waiting = &corev1.ContainerStateWaiting{Reason: waiting}
+		status.State.Waiting = &corev1.ContainerStateWaiting{Reason: waiting, Message: waitingMessage(waiting, status.Image)}
 		if over {
 			status.LastTerminationState.Terminated = ended
 		}
@@ -95,4 +118,15 @@ func (r renderer) container() corev1.ContainerStatus {
 		status.State.Running = &corev1.ContainerStateRunning{StartedAt: started}
 	}
 	return status
+}
+
+// waitingMessage returns the kubelet's message for a waiting container, or "".
+func waitingMessage(reason, image string) string {
+	switch reason {
+	case reasonPullFailed:
+		return fmt.Sprintf("failed to pull and unpack image %q: not found", image)
+	case reasonPullBackOff:
+		return fmt.Sprintf("Back-off pulling image %q", image)
+	}
+	return ""
 }

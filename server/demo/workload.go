@@ -4,6 +4,7 @@ import (
 	"container/heap"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"time"
 
@@ -23,6 +24,16 @@ type workload struct {
 	apps    []*app
 	jobs    int
 	bugs    map[string]bool // whether each is on
+
+	database  statefulSet
+	logAgent  daemonSet
+	rolledOut []*app // the interactive apps, in the order of their latest rollouts
+	broken    *app   // the app whose image does not exist, or nil
+	undoTimer int    // the timer that rolls the broken app back
+	cordoned  string // the name of the unschedulable node, or ""
+
+	manualJobs  int           // how many Jobs the user has started
+	pausedUntil time.Duration // no automatic rollout starts before this time
 }
 
 const second, minute = time.Second, time.Minute
@@ -56,8 +67,10 @@ func newWorkload(s *store, seed uint64) *workload {
 			w.apps = append(w.apps, a)
 			w.deploy(a)
 		}
+		w.createStatefulSet()
+		w.createDaemonSet()
+		w.createCronJob()
 		w.after(20*second, w.rolloutSomething)
-		w.after(5*second, w.startJob)
 	})
 	return w
 }
@@ -76,7 +89,7 @@ func (w *workload) rolloutSomething() {
 			ready = append(ready, a)
 		}
 	}
-	if len(ready) > 0 {
+	if len(ready) > 0 && w.now >= w.pausedUntil {
 		w.rollout(ready[w.rng.IntN(len(ready))], "")
 	}
 	w.after(w.between(30*second, 60*second), w.rolloutSomething)
@@ -107,9 +120,18 @@ type action struct {
 	do  func()
 }
 
-func (w *workload) after(d time.Duration, do func()) {
+// after schedules do, and returns an ID for cancel.
+func (w *workload) after(d time.Duration, do func()) int {
 	w.seq++
 	heap.Push(&w.pending, action{w.now + d, w.seq, do})
+	return w.seq
+}
+
+// cancel removes the scheduled action with that ID, if it is still pending.
+func (w *workload) cancel(id int) {
+	if i := slices.IndexFunc(w.pending, func(a action) bool { return a.seq == id }); i >= 0 {
+		heap.Remove(&w.pending, i)
+	}
 }
 
 // next is when the next action is due.

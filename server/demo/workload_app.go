@@ -14,7 +14,7 @@ const historyLimit = 2
 type app struct {
 	namespace, name string
 	image           string
-	tag             int // of the image that is wanted
+	tag             int // of the newest image; a rollback does not lower it
 	want            int // replicas
 	rolls           bool
 	crashes         bool
@@ -33,6 +33,14 @@ type app struct {
 func (a *app) key() string          { return a.namespace + "/" + a.name }
 func (a *app) imageOf(t int) string { return fmt.Sprintf("%s:1.%d.0", a.image, t) }
 
+// previous returns the key of the previous revision's ReplicaSet, or "". No other old ReplicaSet has replicas.
+func (a *app) previous() string {
+	if len(a.old) == 0 {
+		return ""
+	}
+	return a.old[len(a.old)-1]
+}
+
 // deploy makes the deployment, its service and its first replica set, all at once.
 func (w *workload) deploy(a *app) {
 	labels := map[string]string{"app": a.name}
@@ -41,41 +49,74 @@ func (w *workload) deploy(a *app) {
 		Fields: map[string]string{"app": a.name, "ip": fmt.Sprintf("10.96.0.%d", 10+len(w.apps)), "port": "8080"},
 	})
 	w.store.create("deployments", cluster.Object{
-		Kind: "Deployment", Namespace: a.namespace, Name: a.name, Labels: labels,
+		Kind: "Deployment", Namespace: a.namespace, Name: a.name, Labels: labels, Annotations: map[string]string{},
 		Fields: map[string]string{"app": a.name, "image": a.imageOf(a.tag), "replicas": strconv.Itoa(a.want), "generation": "1", "secret": a.secret, "secretHash": a.secretHash},
 	})
-	w.newReplicaSet(a)
-	for range a.want {
-		w.addReplica(a, func() {})
-	}
+	// The crashing app stands for a Deployment that was rolled out, and began to crash later.
+	a.rolling = !a.crashes
+	w.newReplicaSet(a, a.imageOf(a.tag))
+	w.syncApp(a)
 }
 
-// newReplicaSet makes the replica set for the deployment's present image.
-func (w *workload) newReplicaSet(a *app) {
+// newReplicaSet creates the ReplicaSet of the Deployment's next revision.
+func (w *workload) newReplicaSet(a *app, image string) {
 	a.revision++
 	hash := w.suffix(10)
 	rs := w.store.create("replicasets", cluster.Object{
 		Kind: "ReplicaSet", Namespace: a.namespace, Name: a.name + "-" + hash, Owner: a.name, OwnerKind: "Deployment",
 		Labels:      map[string]string{"app": a.name, "pod-template-hash": hash},
-		Annotations: map[string]string{"deployment.kubernetes.io/revision": strconv.Itoa(a.revision)},
-		Fields:      map[string]string{"app": a.name, "hash": hash, "image": a.imageOf(a.tag), "replicas": "0", "generation": "1", "secret": a.secret, "secretHash": a.secretHash},
+		Annotations: map[string]string{revisionAnnotation: strconv.Itoa(a.revision)},
+		Fields:      map[string]string{"app": a.name, "hash": hash, "image": image, "replicas": "0", "generation": "1", "secret": a.secret, "secretHash": a.secretHash},
 	})
 	a.current = rs.Key()
+	w.announceRevision(a, reasonCreated)
 }
 
-// addReplica scales the wanted replica set up by one; ready is called when the pod is.
-func (w *workload) addReplica(a *app, ready func()) {
-	w.scale(a.current, +1)
-	w.addPod(a, ready)
-}
-
-// addPod creates a Pod of the current ReplicaSet, and calls ready when the Pod is ready.
-func (w *workload) addPod(a *app, ready func()) {
-	set := a.current
-	o, err := w.store.c.Get("replicasets", set)
-	if err != nil {
-		panic("demo: a deployment's current replica set exists: " + err.Error())
+// syncApp simulates the Deployment controller, with maxSurge 1 and maxUnavailable 0. It reads only the current
+// state, so a Pod can be evicted at any point of a rollout.
+func (w *workload) syncApp(a *app) {
+	const maxSurge = 1
+	previous := a.previous()
+	for len(w.pods[previous]) > 0 {
+		_, newReady := w.tally(a.current)
+		if newReady+len(w.pods[previous]) <= a.want {
+			break
+		}
+		w.scale(previous, -1)
+		w.dropPod(a, previous, w.nextToRetire(previous))
 	}
+
+	target := min(a.want, a.want+maxSurge-len(w.pods[previous]))
+	if change := target - len(w.pods[a.current]); change != 0 {
+		w.scale(a.current, change)
+	}
+	for len(w.pods[a.current]) < target {
+		w.addPod(a, a.current)
+	}
+	for pods := w.pods[a.current]; len(pods) > target; pods = w.pods[a.current] {
+		w.dropPod(a, a.current, pods[len(pods)-1])
+	}
+
+	_, ready := w.tally(a.current)
+	if a.rolling && ready == a.want {
+		w.finishRollout(a)
+	}
+	w.observe(a, a.current)
+}
+
+// nextToRetire returns the Pod that an old ReplicaSet deletes next: a Pod that is not ready, or else the oldest.
+func (w *workload) nextToRetire(set string) string {
+	for _, key := range w.pods[set] {
+		if !isReady(w.store.get("pods", key)) {
+			return key
+		}
+	}
+	return w.pods[set][0]
+}
+
+// addPod creates a Pod of a ReplicaSet.
+func (w *workload) addPod(a *app, set string) {
+	o := w.store.get("replicasets", set)
 	plan := podPlan{
 		namespace: a.namespace, name: o.Name + "-" + w.suffix(5), owner: o.Name, ownerKind: "ReplicaSet",
 		labels: o.Labels, container: a.name, image: o.Fields["image"],
@@ -85,59 +126,31 @@ func (w *workload) addPod(a *app, ready func()) {
 	} else {
 		plan.ready = func(string) {
 			w.observe(a, set)
-			ready()
+			w.syncApp(a)
 		}
 	}
 	w.pods[set] = append(w.pods[set], w.startPod(plan))
 	w.observe(a, set)
 }
 
-// rollout gives a a new image. manager is the field manager that sets it, or "" for the creator.
-func (w *workload) rollout(a *app, manager string) {
-	a.imageSetter = manager
-	a.tag++
-	w.replacePods(a)
+// dropPod deletes a Pod of a ReplicaSet, which stops counting the Pod at once.
+func (w *workload) dropPod(a *app, set, pod string) {
+	w.forget(set, pod)
+	w.stopPod(pod, func() {})
+	w.observe(a, set)
 }
 
-// replacePods writes the app's Pod template. It then adds a Pod, removes an old one when the new one is ready,
-// and repeats that until all are new.
-func (w *workload) replacePods(a *app) {
-	a.rolling = true
-	a.old = append(a.old, a.current)
-	w.store.edit("deployments", a.key(), func(o *cluster.Object) {
-		o.Fields["image"], o.Fields["secretHash"] = a.imageOf(a.tag), a.secretHash
-		o.Fields["imageSetter"] = a.imageSetter
-		o.Fields["generation"] = strconv.Itoa(count(o.Fields["generation"]) + 1)
-	})
-	w.newReplicaSet(a)
-	w.surge(a, a.old[len(a.old)-1], a.want)
-}
-
-func (w *workload) surge(a *app, from string, left int) {
-	w.addReplica(a, func() {
-		w.scale(from, -1)
-		pod := w.pods[from][0]
-		w.forget(from, pod)
-		w.observe(a, from)
-		w.stopPod(pod, func() { w.observe(a, from) })
-		if left > 1 {
-			w.surge(a, from, left-1)
-			return
-		}
-		a.rolling = false
-		if len(a.old) > historyLimit {
-			delete(w.pods, a.old[0])
-			w.store.remove("replicasets", a.old[0])
-			a.old = a.old[1:]
-		}
-	})
+// replacePod deletes a Pod of a ReplicaSet, and creates another.
+func (w *workload) replacePod(a *app, set, pod string) {
+	w.dropPod(a, set, pod)
+	w.addPod(a, set)
 }
 
 // scale changes what a replica set wants.
 func (w *workload) scale(set string, by int) {
 	w.store.edit("replicasets", set, func(o *cluster.Object) {
 		o.Fields["replicas"] = strconv.Itoa(count(o.Fields["replicas"]) + by)
-		o.Fields["generation"] = strconv.Itoa(count(o.Fields["generation"]) + 1)
+		nextGeneration(o)
 	})
 }
 
@@ -155,6 +168,11 @@ func (w *workload) observe(a *app, set string) {
 	w.store.edit("deployments", a.key(), func(o *cluster.Object) {
 		setStatus(o, total, ready)
 		o.Fields["updated"] = strconv.Itoa(updated)
+		if a.rolling {
+			w.setProgress(o, reasonUpdated)
+		} else {
+			w.setProgress(o, reasonAvailable)
+		}
 	})
 }
 
@@ -169,6 +187,10 @@ func (w *workload) tally(set string) (total, ready int) {
 		}
 	}
 	return total, ready
+}
+
+func nextGeneration(o *cluster.Object) {
+	o.Fields["generation"] = strconv.Itoa(count(o.Fields["generation"]) + 1)
 }
 
 func setStatus(o *cluster.Object, total, ready int) {

@@ -1,9 +1,11 @@
 package demo
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/core/cluster"
@@ -15,43 +17,86 @@ type podPlan struct {
 	owner, ownerKind string
 	labels           map[string]string
 	container, image string
+	uid              string           // set if the name is used more than once
+	node             string           // the only node that can run the Pod, or ""
 	running          func(key string) // the container runs
 	ready            func(key string) // and it passes its probe; nil if it has none
 }
 
+// The reasons why a container waits for its image.
+const (
+	reasonPullFailed  = "ErrImagePull"
+	reasonPullBackOff = "ImagePullBackOff"
+)
+
+// missingSuffix ends the tag of an image that cannot be pulled.
+const missingSuffix = "-missing"
+
+func isMissing(image string) bool { return strings.HasSuffix(image, missingSuffix) }
+
+func isReady(pod *cluster.Object) bool { return pod.Fields["ready"] != "" }
+
+func isTerminating(pod *cluster.Object) bool { return pod.Fields["deleting"] != "" }
+
+// podsOwnedBy returns the Pods of an owner, with those that are terminating. Owners' names are unique in the demo.
+func (w *workload) podsOwnedBy(owner string) []*cluster.Object {
+	return w.store.list("pods", func(pod *cluster.Object) bool { return pod.Owner == owner })
+}
+
 // startPod plays scheduler and kubelet: Pending, then a node, then a container that runs, then ready.
 func (w *workload) startPod(p podPlan) string {
-	o := w.store.create("pods", cluster.Object{
-		Kind: "Pod", Namespace: p.namespace, Name: p.name, Labels: p.labels, Owner: p.owner, OwnerKind: p.ownerKind, Phase: "Pending",
-		Fields: map[string]string{"container": p.container, "image": p.image, "restarts": "0"},
-	})
-	key := o.Key()
-	w.after(w.between(80*time.Millisecond, 400*time.Millisecond), func() {
+	key := w.store.create("pods", cluster.Object{
+		Kind: "Pod", Namespace: p.namespace, Name: p.name, UID: p.uid, Labels: p.labels, Owner: p.owner, OwnerKind: p.ownerKind, Phase: "Pending",
+		Fields: map[string]string{"container": p.container, "image": p.image, "restarts": "0", "requiredNode": p.node},
+	}).Key()
+	w.unlessDeleted(key, w.between(80*time.Millisecond, 400*time.Millisecond), func() {
 		w.store.edit("pods", key, func(o *cluster.Object) {
-			o.Node = nodeNames[w.rng.IntN(len(nodeNames))]
+			o.Node = cmp.Or(p.node, w.schedulableNode())
 			o.Fields["waiting"], o.Fields["scheduled"] = "ContainerCreating", w.stamp()
 		})
 	})
-	w.after(w.between(700*time.Millisecond, 1500*time.Millisecond), func() {
-		there := w.store.edit("pods", key, func(o *cluster.Object) {
+	pullTime := w.between(700*time.Millisecond, 1500*time.Millisecond)
+	if isMissing(p.image) {
+		w.setWaitingAfter(key, pullTime, reasonPullFailed)
+		w.setWaitingAfter(key, pullTime+1200*time.Millisecond, reasonPullBackOff)
+		return key
+	}
+	w.unlessDeleted(key, pullTime, func() {
+		w.store.edit("pods", key, func(o *cluster.Object) {
 			w.nextIP++
 			o.Fields["ip"] = fmt.Sprintf("10.244.%d.%d", w.nextIP/250%250, w.nextIP%250+2)
 			w.setRunning(o)
 		})
-		if there && p.running != nil {
+		if p.running != nil {
 			p.running(key)
 		}
 	})
 	if p.ready != nil {
-		w.after(w.between(2*second, 4*second), func() {
-			if o, err := w.store.c.Get("pods", key); err != nil || o.Fields["deleting"] != "" {
-				return // a deleted Pod never becomes ready
-			}
+		w.unlessDeleted(key, w.between(2*second, 4*second), func() {
 			w.store.edit("pods", key, func(o *cluster.Object) { o.Fields["ready"] = w.stamp() })
 			p.ready(key)
 		})
 	}
 	return key
+}
+
+// unlessDeleted calls do after a delay, unless the Pod has been deleted by then. It compares UIDs, because a
+// StatefulSet uses a name again.
+func (w *workload) unlessDeleted(key string, delay time.Duration, do func()) {
+	id := w.store.get("pods", key).UID
+	w.after(delay, func() {
+		pod := w.store.get("pods", key)
+		if pod != nil && pod.UID == id && !isTerminating(pod) {
+			do()
+		}
+	})
+}
+
+// setWaitingAfter sets the reason why the Pod's container is waiting, after a delay.
+func (w *workload) setWaitingAfter(key string, delay time.Duration, reason string) {
+	w.unlessDeleted(key, delay, func() {
+		w.store.edit("pods", key, func(o *cluster.Object) { o.Fields["waiting"] = reason })
+	})
 }
 
 // setRunning makes the container of o a running one.
@@ -101,36 +146,6 @@ func (w *workload) crash(key string) {
 			}
 		})
 	})
-}
-
-// startJob runs a job that takes some seconds and is cleaned up a minute later, and comes again.
-func (w *workload) startJob() {
-	w.jobs++
-	name := "report-" + strconv.Itoa(29000000+w.jobs)
-	labels := map[string]string{"job-name": name, "app": "report"}
-	job := w.store.create("jobs", cluster.Object{
-		Kind: "Job", Namespace: "batch", Name: name, Labels: labels,
-		Fields: map[string]string{"image": "registry.example/batch/report:5", "active": "1", "succeeded": "0", "start": w.stamp()},
-	}).Key()
-	w.startPod(podPlan{
-		namespace: "batch", name: name + "-" + w.suffix(5), owner: name, ownerKind: "Job", labels: labels, container: "report",
-		image: "registry.example/batch/report:5",
-		running: func(pod string) {
-			w.after(w.between(5*second, 12*second), func() {
-				w.store.edit("pods", pod, func(o *cluster.Object) {
-					o.Phase, o.Fields["finished"], o.Fields["exit"] = "Succeeded", w.stamp(), "0"
-				})
-				w.store.edit("jobs", job, func(o *cluster.Object) {
-					o.Fields["active"], o.Fields["succeeded"], o.Fields["finished"] = "0", "1", w.stamp()
-				})
-				w.after(minute, func() {
-					w.store.remove("pods", pod)
-					w.store.remove("jobs", job)
-				})
-			})
-		},
-	})
-	w.after(w.between(25*second, 35*second), w.startJob)
 }
 
 // forget takes key out of the living pods of a replica set.

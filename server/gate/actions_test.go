@@ -37,7 +37,7 @@ func clientOf(t *testing.T, c gate.Config, from string) func(path string, header
 func TestDemoActions(t *testing.T) {
 	d := stillDemo()
 	get := clientOf(t, gate.Config{Source: followed(t, d), Bugs: d}, loopback)
-	if _, info := get("/informerscope/v1/info"); !strings.Contains(info, `"actions":["scale","rollout","delete"]`) {
+	if _, info := get("/informerscope/v1/info"); !strings.Contains(info, `"actions":["scale","rollout","delete","bad-image","undo","drain","job","rollout-statefulset","scale-statefulset","rollout-daemonset"]`) {
 		t.Errorf("info lists no actions: %s", info)
 	}
 	for _, c := range []struct {
@@ -49,7 +49,8 @@ func TestDemoActions(t *testing.T) {
 		{"delete:do?namespace=kube-system", 409, `"reason":"DemoBusy"`},
 		{"rollout:do", 200, `"kubectl -n shop set image deployment/`},
 		{"delete:do?namespace=", 200, `"kubectl -n shop delete pod `},
-		{"drain:do", 403, "NotServed"},
+		{"drain:do", 200, `"kubectl drain node-`},
+		{"reboot:do", 403, "NotServed"},
 		{"fight:do", 403, "NotServed"},
 		{"scale:on", 403, "NotServed"},
 		{"scale:do?namespace=Not/Valid", 400, "ParameterInvalid"},

@@ -152,7 +152,7 @@ func TestMistakesOnTheCommandLine(t *testing.T) {
 		"pods,nodes -o x":                     "more than one resource",
 		"frob --demo -o x":                    "frob",
 		"secrets --demo -o x":                 "--metadata-only",
-		"statefulsets.apps --demo -o x":       "--demo has no statefulsets.apps",
+		"configmaps --demo -o x":              "--demo has no configmaps",
 		"pods --demo -o .":                    "is a directory",
 		"pods --demo --for -1s -o x":          "such as 10m",
 		"pods --kubeconfig /nowhere/at -o x":  "does not exist",
