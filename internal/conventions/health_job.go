@@ -1,0 +1,34 @@
+package conventions
+
+import (
+	"cmp"
+
+	"github.com/informerscope/informerscope/internal/health"
+)
+
+func (o object) jobHealth(deleting bool) health.Status {
+	s := health.Status{State: health.NotReady, Reason: "Running",
+		Counts: health.Completions, Wanted: countOrOne(o.spec, "completions"), Have: countAt(o.status, "succeeded")}
+	failed, aboutToFail := conditionOf(o.status, "Failed"), conditionOf(o.status, "FailureTarget")
+	switch {
+	case holds(conditionOf(o.status, "Complete")):
+		s.State, s.Reason, s.Ended = health.Finished, "Complete", true
+	case holds(failed):
+		s.State, s.Reason, s.Ended = health.Failing, cmp.Or(oneWord(stringAt(failed, "reason")), "Failed"), true
+	case deleting:
+		s.Reason = "Terminating"
+	case holds(conditionOf(o.status, "Suspended")):
+		s.Reason = "Suspended"
+	case holds(aboutToFail): // the Job has failed, and its last Pods are stopping
+		s.State, s.Reason = health.Failing, cmp.Or(oneWord(stringAt(aboutToFail, "reason")), "FailureTarget")
+	case holds(conditionOf(o.status, "SuccessCriteriaMet")):
+		s.Reason = "SuccessCriteriaMet"
+	}
+	return s
+}
+
+func (o object) cronJobHealth() health.Status {
+	s := o.generalHealth("batch", "CronJob")
+	s.Counts, s.Have = health.Active, len(list(o.status, "active"))
+	return s
+}
