@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/server/gate"
 )
 
 // lastApplied is where kubectl apply keeps the object as it was given, secrets and all.
@@ -35,14 +36,14 @@ func (o *Object) DeepCopyObject() runtime.Object { return o }
 
 // ParseObject takes an object's JSON. It removes managedFields, the last applied configuration and, if the
 // object's kind is Secret, all annotations. It fails if the object has no metadata, or if its resourceVersion
-// is not a number.
+// is not a number. The summary has the object's health only if the JSON names its kind.
 func ParseObject(raw []byte) (*Object, error) {
-	o, _, err := parseObject(raw, false)
+	o, _, err := parseObject(raw, gate.Resource{})
 	return o, err
 }
 
-// parseObject also returns the managedFields. isSecret is for a Secret that does not name its kind.
-func parseObject(raw []byte, isSecret bool) (*Object, []byte, error) {
+// parseObject also returns the managedFields. of is the resource of an object that does not name its kind.
+func parseObject(raw []byte, of gate.Resource) (*Object, []byte, error) {
 	var compact bytes.Buffer
 	if err := json.Compact(&compact, raw); err != nil {
 		return nil, nil, err
@@ -56,8 +57,12 @@ func parseObject(raw []byte, isSecret bool) (*Object, []byte, error) {
 	if annotations != nil && !rawjson.StartsWith(annotations, '{') {
 		return nil, nil, errors.New("annotations is not an object")
 	}
-	if annotations != nil && !isSecret {
-		isSecret = rawjson.Text(whole, "kind") == "Secret" && rawjson.Text(whole, "apiVersion") == "v1"
+	group, kind := of.Group, of.Kind
+	isSecret := of.String() == "secrets"
+	if named := rawjson.Text(whole, "kind"); named != "" {
+		apiVersion := rawjson.Text(whole, "apiVersion")
+		group, kind = schema.FromAPIVersionAndKind(apiVersion, named).Group, named
+		isSecret = isSecret || kind == "Secret" && apiVersion == "v1"
 	}
 	annotations = rawjson.Rewrite(annotations, map[string][]byte{lastApplied: nil})
 	if isSecret || string(annotations) == "{}" { // tools such as kapp copy a Secret's data into an annotation
@@ -86,7 +91,7 @@ func parseObject(raw []byte, isSecret bool) (*Object, []byte, error) {
 		o.Namespace, o.Name = o.key[:len(o.Namespace)], o.key[len(o.Namespace)+1:]
 	}
 	o.body = rawjson.Rewrite(whole, map[string][]byte{"kind": nil, "apiVersion": nil, "metadata": meta})
-	o.summary = summarize(o.body)
+	o.summary = summarize(group, kind, o.body)
 	return o, managed, nil
 }
 
@@ -125,7 +130,7 @@ func (o *Object) At(rv string) *Object {
 	meta := rawjson.Rewrite(rawjson.Lookup(o.body, "metadata"), map[string][]byte{"resourceVersion": encode(rv)})
 	moved := *o
 	moved.ResourceVersion, moved.body = rv, rawjson.Rewrite(o.body, map[string][]byte{"metadata": meta})
-	moved.summary = summarize(moved.body)
+	moved.summary = withIdentity(o.summary, meta)
 	return &moved
 }
 

@@ -3,34 +3,79 @@ package hub
 import (
 	"bytes"
 	"fmt"
+	"slices"
 
+	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/health"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
-// summarize returns the fields of an object that the web app draws.
-func summarize(body []byte) []byte {
-	meta := rawjson.Lookup(body, "metadata")
-	b := append(make([]byte, 0, 512), `{"metadata":{`...)
-	for _, name := range []string{"namespace", "name", "uid"} {
-		if value := rawjson.Lookup(meta, name); isNonEmptyString(value) {
-			b = fmt.Appendf(b, `"%s":%s,`, name, value)
+// summarize returns the fields of an object that the web app draws. kind is empty if it is not known.
+func summarize(group, kind string, body []byte) []byte {
+	var meta, spec, status []byte
+	for m := range rawjson.Members(body) {
+		switch string(m.Name()) {
+		case "metadata":
+			meta = m.Value
+		case "spec":
+			spec = m.Value
+		case "status":
+			status = m.Value
 		}
 	}
-	b = fmt.Appendf(b, `"resourceVersion":%s}`, rawjson.Lookup(meta, "resourceVersion"))
-	if node := rawjson.Lookup(body, "spec", "nodeName"); isNonEmptyString(node) {
+	b := appendIdentity(make([]byte, 0, 512), meta)
+	if node := rawjson.Lookup(spec, "nodeName"); isNonEmptyString(node) {
 		b = fmt.Appendf(b, `,"spec":{"nodeName":%s}`, node)
 	}
-	if owners := rawjson.Elements(rawjson.Lookup(meta, "ownerReferences")); len(owners) > 0 {
-		b = append(b, `,"owner":`...)
-		b = append(b, encode(rawjson.Text(owners[0], "kind")+"/"+rawjson.Text(owners[0], "name"))...)
-	}
-	if phase := rawjson.Lookup(body, "status", "phase"); isNonEmptyString(phase) && len(phase) <= maxValueBytes {
+	b = appendOwners(b, meta)
+	if phase := rawjson.Lookup(status, "phase"); isNonEmptyString(phase) && len(phase) <= maxValueBytes {
 		b = fmt.Appendf(b, `,"phase":%s`, phase)
 	}
 	if isNonEmptyString(rawjson.Lookup(meta, "deletionTimestamp")) {
 		b = append(b, `,"deleting":true`...)
 	}
+	if state := conventions.Health(group, kind, body); state != (health.Status{}) {
+		b = append(append(b, `,"health":`...), encode(state)...)
+	}
 	return bytes.Clone(append(b, '}'))
+}
+
+// summaryStart is how every summary starts.
+const summaryStart = `{"metadata":`
+
+// appendIdentity appends the start of a summary, up to the end of its metadata.
+func appendIdentity(b, meta []byte) []byte {
+	b = append(b, summaryStart+"{"...)
+	for _, name := range []string{"namespace", "name", "uid"} {
+		if value := rawjson.Lookup(meta, name); isNonEmptyString(value) {
+			b = fmt.Appendf(b, `"%s":%s,`, name, value)
+		}
+	}
+	return fmt.Appendf(b, `"resourceVersion":%s}`, rawjson.Lookup(meta, "resourceVersion"))
+}
+
+// withIdentity returns a copy of a summary that has the name and the resourceVersion in meta.
+func withIdentity(summary, meta []byte) []byte {
+	_, rest := rawjson.Next(summary[len(summaryStart):])
+	return slices.Concat(appendIdentity(nil, meta), rest)
+}
+
+// appendOwners appends the member "owner", and the member "controller" if that differs.
+func appendOwners(b, meta []byte) []byte {
+	owners := rawjson.Elements(rawjson.Lookup(meta, "ownerReferences"))
+	if len(owners) == 0 {
+		return b
+	}
+	first := rawjson.Text(owners[0], "kind") + "/" + rawjson.Text(owners[0], "name")
+	b = append(append(b, `,"owner":`...), encode(first)...)
+	ref := conventions.ControllerOf(meta)
+	if conventions.IsCustom(ref.Group) {
+		ref.Kind += "." + ref.Group
+	}
+	if controller := ref.Kind + "/" + ref.Name; controller != first {
+		b = append(append(b, `,"controller":`...), encode(controller)...)
+	}
+	return b
 }
 
 func isNonEmptyString(value []byte) bool {

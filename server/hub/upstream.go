@@ -91,6 +91,6 @@ func ParseEvent(eventType string, raw []byte) (Event, error) {
 
 // ParseEvent parses an object of the collection, which need not name its kind.
 func (c Collection) ParseEvent(eventType string, raw []byte) (Event, error) {
-	o, managed, err := parseObject(raw, c.Resource.String() == "secrets")
+	o, managed, err := parseObject(raw, c.Resource)
 	return Event{eventType, o, string(managed)}, err
 }

@@ -36,8 +36,10 @@ func TestSummaryAndCountViews(t *testing.T) {
 			s.write(object{resource: "pods", namespace: "e", name: "c", uid: "u", more: `,"labels":{"app":"` + app + `"}`,
 				body: `,"spec":{"nodeName":"n1"},"status":{"phase":"` + phase + `"}`})
 		}
+		health := map[string]string{"Pending": `{"state":"notReady","reason":"Pending"}`, "Running": `{"state":"notReady"}`}
 		item := func(rv, phase string) string {
-			return `{"metadata":{"namespace":"e","name":"c","uid":"u","resourceVersion":"` + rv + `"},"spec":{"nodeName":"n1"},"phase":"` + phase + `"}`
+			return `{"metadata":{"namespace":"e","name":"c","uid":"u","resourceVersion":"` + rv + `"},"spec":{"nodeName":"n1"},"phase":"` + phase +
+				`","health":` + health[phase] + `}`
 		}
 		const web, watch = "/api/v1/pods?labelSelector=app%3Dweb", "&watch=1&timeoutSeconds=1"
 		write("web", "Pending")

@@ -66,6 +66,10 @@ func Load(from io.Reader) (*Cluster, error) {
 	}
 	c := &Cluster{watched: make(chan struct{}), changed: make(chan struct{}), objects: map[string]*hub.Object{}, resource: gate.BuiltIn[0], loaded: time.Now().UTC()}
 	r := reader{c: c, rec: rec, owners: owners.Of(rec), now: map[string]*hub.Object{}}
+	if s := t.Source; s.Kind != "" {
+		r.source = resourceOf(s.Kind, strings.TrimPrefix(s.Group+"/"+s.Version, "/"), s.Namespaced)
+		r.source.Resource = cmp.Or(s.Resource, r.source.Resource)
+	}
 	for _, e := range rec.Since(rec.Oldest()) {
 		if err := r.take(e); err != nil {
 			return nil, fmt.Errorf("event %d: %w", e.Seq, err)
@@ -75,9 +79,8 @@ func Load(from io.Reader) (*Cluster, error) {
 	if len(c.changes) == 0 {
 		return nil, errors.New("the trace contains no API objects: create one with informerscope record, or save one in Live")
 	}
-	if s := t.Source; s.Kind != "" {
-		c.resource = resourceOf(s.Kind, strings.TrimPrefix(s.Group+"/"+s.Version, "/"), s.Namespaced)
-		c.resource.Resource = cmp.Or(s.Resource, c.resource.Resource)
+	if r.source.Kind != "" {
+		c.resource = r.source
 	} else if !r.typed {
 		c.notices = append(c.notices, "The trace does not name its resource, so its objects are served as pods.")
 	}
@@ -97,6 +100,7 @@ type reader struct {
 	now map[string]*hub.Object
 	rv  uint64
 
+	source gate.Resource          // the resource that the trace names, if any
 	owners map[string]trace.Owner // by key
 	typed  bool                   // an object has stated its kind
 }
@@ -185,7 +189,12 @@ func (r *reader) object(key string, id trace.ID) (*hub.Object, error) {
 			r.typed = true
 			r.c.resource = resourceOf(head.Kind, head.APIVersion, namespace != "")
 		}
-		return hub.ParseObject([]byte(t.Body))
+		of := hub.Collection{Resource: r.source}
+		if r.source.Kind == "" && r.typed {
+			of.Resource = r.c.resource
+		}
+		event, err := of.ParseEvent("", []byte(t.Body))
+		return event.Object, err
 	}
 	metadata := map[string]any{"name": name, "namespace": namespace, "uid": t.UID, "resourceVersion": t.RV}
 	owner := r.rec.Owner(id)

@@ -21,6 +21,7 @@ func (c *Cluster) List(ctx context.Context, of hub.Collection, from hub.ListFrom
 	if err != nil {
 		return hub.Page{}, err
 	}
+	of.Resource = resource // with its kind, which the items of a list can lack
 	if api, ok := c.Describe(resource); ok && api.Verbs != nil && !slices.Contains(api.Verbs, "watch") {
 		return hub.Page{}, gate.ErrNotWatchable
 	}
