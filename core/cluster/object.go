@@ -34,6 +34,11 @@ type Object struct {
 	// empty, they read a JSON Body. Namespace, Name, UID, RV, Node and Phase take precedence over both.
 	Content string `json:",omitempty"`
 
+	// Health and Controller are those members of a summary from the Informerscope server: the JSON of the object's
+	// state, and "Kind/name" of its controlling owner if that is not OwnerKind and Owner.
+	Health     string `json:",omitempty"`
+	Controller string `json:",omitempty"`
+
 	traced struct { // its place in a recorder's object table; a copy of an object has none
 		of  *Object
 		rec *trace.Recorder

@@ -125,6 +125,10 @@ func (w *World) SetWorkers(n int) error {
 	return w.Do(Command{Verb: "set", Text: "workers", Value: float64(n)})
 }
 
+// FailIf makes the action ok|fail also fail if fails returns true for the worker's key. Nil removes the condition.
+// The log does not hold the results, so a replay of it can differ.
+func (w *World) FailIf(fails func(key string) bool) { w.failsIf = fails }
+
 // MaxWorkers bounds SetWorkers.
 const MaxWorkers = 100
 
@@ -167,7 +171,8 @@ func (w *World) runOp(k *worker) {
 	case verb == "read":
 		w.read(k, k.key)
 	case verb == "ok|fail":
-		w.end(k, w.rand.Below(1<<20) >= int64(w.fails*(1<<20)))
+		isLucky := w.rand.Below(1<<20) >= int64(w.fails*(1<<20))
+		w.end(k, isLucky && (w.failsIf == nil || !w.failsIf(k.key)))
 	case verb == "ok" || verb == "fail":
 		w.end(k, verb == "ok")
 	case verb == "done":

@@ -133,6 +133,7 @@ type World struct {
 	auto    bool
 	takes   time.Duration // how long a pass of the default script takes
 	fails   float64       // how often it fails
+	failsIf func(key string) bool
 
 	inf any // see informerOf; nil in a workqueue world
 

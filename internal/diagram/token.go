@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/health"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -24,6 +25,7 @@ type Token struct {
 	Busy    bool // it is being processed
 	Failed  bool // its reconcile called AddRateLimited
 	Count   int  // merged Adds; a count above 1 is drawn as a badge
+	Real
 
 	names *taggedKey // nil if the tag is all that it has
 	width float64    // set by Fit; 0 is a square or a circle
@@ -110,7 +112,8 @@ func (t Token) PaintDelay(c *draw.Canvas, at layout.Point, size, remaining float
 // Paint draws the token around a point. size is its height. Its first shape is its body.
 func (t Token) Paint(c *draw.Canvas, at layout.Point, size float64) {
 	first := len(c.Out)
-	isOutline := t.Request || t.Hollow || t.Crossed || t.Done
+	isMarked := t.Hollow || t.Crossed || t.Done
+	isOutline := t.Request || isMarked || t.isUnready()
 	if isOutline && size >= SmallToken && t.width == 0 { // the outline must not touch a wide tag
 		t.width = draw.TextWidth(t.Tag, max(TagSize, t.MinText), true, false) + 3
 	}
@@ -127,12 +130,15 @@ func (t Token) Paint(c *draw.Canvas, at layout.Point, size float64) {
 		body.StrokeWidth = min(2, size/6)
 		tagInk = t.Ink
 	}
+	t.outline(body, size)
 	if t.Hollow {
 		body.Dash = [2]float64{4, 3}
 	}
 	if size >= SmallToken {
 		t.paintTag(c, at, size, tagInk)
 		t.paintBadge(c, layout.Point{X: r.Right(), Y: r.Y})
+	} else if t.is(health.Failing) {
+		PaintFailure(c, at, max(size/2+1, 5.5))
 	}
 	for i := first; i < len(c.Out); i++ {
 		c.Out[i].Key = t.Key
@@ -150,24 +156,24 @@ func (t Token) paintTag(c *draw.Canvas, at layout.Point, size float64, ink draw.
 
 // paintBadge draws the token's state or its count on the top right corner.
 func (t Token) paintBadge(c *draw.Canvas, corner layout.Point) {
-	const height, arm = 14, 2.5
+	const height = 14
+	at := layout.Point{X: corner.X - 1, Y: corner.Y}
 	switch {
+	case t.Crossed && t.IsReal:
+		PaintDeletion(c, at, draw.Text)
+	case t.paintState(c, corner):
+	case t.Failed && t.IsReal:
+		PaintRetry(c, at)
 	case t.Failed:
-		x, y := corner.X-1, corner.Y
-		c.Disc(x, y, BadgeReach, draw.Err, draw.None, 0)
-		c.Path(draw.From(x, y-4.5).V(y+1).Move(x, y+2.5).V(y+4.5), draw.Bg, 2)
+		PaintFailure(c, at, BadgeReach)
 	case t.Busy:
 		x, y := corner.X-1, corner.Y
 		c.Disc(x, y, BadgeReach, draw.Text, draw.None, 0)
 		c.Path(draw.From(x-2, y-3.5).To(x+4, y).To(x-2, y+3.5).Close(), draw.None, 0).Fill = draw.Bg
 	case t.Crossed:
-		x, y := corner.X-1, corner.Y
-		c.Disc(x, y, 6, draw.Err, draw.None, 0)
-		c.Path(draw.From(x-arm, y-arm).To(x+arm, y+arm).Move(x-arm, y+arm).To(x+arm, y-arm), draw.Bg, 1.6)
+		PaintDeletion(c, at, draw.Err)
 	case t.Done:
-		x, y := corner.X-1, corner.Y
-		c.Disc(x, y, 6, draw.Neutral, draw.None, 0)
-		c.Path(draw.From(x-3, y).To(x-1, y+arm).To(x+3, y-arm), draw.Bg, 1.6)
+		PaintCheck(c, at)
 	case t.Count > 1:
 		label := "×" + strconv.Itoa(t.Count)
 		size := max(TagSize, t.MinText)
@@ -183,6 +189,6 @@ func (t Token) paintBadge(c *draw.Canvas, corner layout.Point) {
 
 // IsBody reports whether a shape is the body of a token or a dot.
 func IsBody(s *draw.Shape) bool {
-	isColoured := s.Fill.IsToken() || s.Stroke.IsToken()
+	isColoured := s.Fill.IsToken() || s.Stroke.IsToken() || s.Part == UnownedMark
 	return s.Key != "" && s.Kind == draw.Rect && isColoured && s.Part != PulseMark
 }

@@ -122,6 +122,9 @@ type object struct {
 	Owner    string `json:"owner"` // "Kind/name"
 	Phase    string `json:"phase"`
 	Deleting bool   `json:"deleting"`
+
+	Controller string  `json:"controller"`
+	Health     rawText `json:"health"`
 	// Fields is what the query parameter "fields" adds to a summary.
 	Fields rawText `json:"fields"`
 	// a Status, when the object is an error
@@ -155,6 +158,7 @@ func (o *object) decode(raw []byte) error {
 func (o *object) stored(raw json.RawMessage) *cluster.Object {
 	if o.Kind != "" { // a whole custom resource can have a member with the same name
 		o.Fields, o.Owner, o.Phase, o.Deleting = "", "", "", false
+		o.Controller, o.Health = "", ""
 	}
 	body := string(raw)
 	if len(body) > maxBody {
@@ -162,6 +166,7 @@ func (o *object) stored(raw json.RawMessage) *cluster.Object {
 	}
 	stored := &cluster.Object{Namespace: o.Metadata.Namespace, Name: o.Metadata.Name, UID: o.Metadata.UID,
 		RV: o.Metadata.ResourceVersion, Node: o.Spec.NodeName, Body: body, Content: string(o.Fields), Phase: o.Phase}
+	stored.Controller, stored.Health = o.Controller, string(o.Health)
 	stored.OwnerKind, stored.Owner, _ = strings.Cut(o.Owner, "/")
 	if o.Deleting {
 		stored.Fields = map[string]string{"metadata.deletionTimestamp": "set"}

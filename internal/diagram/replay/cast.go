@@ -83,7 +83,9 @@ func (s *cast) update() bool {
 	}
 	s.chooseInks()
 	s.findInformers()
-	s.rankInformers()
+	if !s.src.IsChain {
+		s.rankInformers()
+	}
 	now := s.describe(0)
 	return now.Workers != before.Workers || now.Delays != before.Delays || !slices.Equal(now.Informers, before.Informers)
 }
@@ -188,6 +190,9 @@ func (s *cast) describe(opened trace.ComponentID) running.Controller {
 		Workers: s.workers, Opened: opened, IsSimulated: s.isTrace() && s.a.Rec.HasPart("world"),
 	}
 	c.IsOpened = c.IsSimulated || s.informer(opened) != nil
+	if s.src.IsChain {
+		c.IsChain, c.IsSimulated, c.IsOpened = true, true, false
+	}
 	for _, inf := range s.informers {
 		c.Informers = append(c.Informers, inf.Informer)
 	}

@@ -73,8 +73,14 @@ func (s *cast) keyOf(label string) analysis.KeyID {
 // Object implements running.Recording. An object has the colour of the key with its name, or else of its owner's key.
 func (s *cast) Object(informer trace.ComponentID, key, version trace.ID) running.Identity {
 	name := s.a.Rec.Text(key)
-	if s.isTrace() {
-		return s.traced(cmp.Or(name, `""`))
+	if s.src.IsChain && informer > 1 {
+		prefix := s.a.Rec.Components()[informer].Resource + "/"
+		return running.Identity{Name: prefix + name, Row: int(informer - 1), IsChild: true, Facts: s.src.Facts[version]}
+	}
+	if s.isTrace() || s.src.IsChain {
+		id := s.traced(cmp.Or(name, `""`))
+		id.Facts = s.src.Facts[version]
+		return id
 	}
 	if name == "" && informer != 0 {
 		name = `""`

@@ -25,6 +25,10 @@ type Source struct {
 	Owner func(key string) string // the name of an object's owner, which decides its colour; the default is Owners
 	Like  *running.Graph          // whose colours and number of workers to use
 	Label string                  // below the API server's title
+
+	// These are for the history of the Live view.
+	Facts   map[trace.ID]*running.Facts // by object
+	IsChain bool                        // the informers are the first components, and own each other in that order
 }
 
 // Player plays one controller. It does no I/O, and is not safe for concurrent use.
@@ -78,7 +82,7 @@ func newPlayer(src Source, controller analysis.ControllerID) *Player {
 	f := &facts{}
 	f.update(src.Analysis)
 	p := &Player{src: src, facts: f, cast: newCast(src, f, controller)}
-	p.graph = running.NewRecorded(p.cast)
+	p.graph = running.NewRecorded(p.cast, src.Like)
 	return p
 }
 

@@ -18,6 +18,7 @@ type cache struct {
 	ownerNames map[string]int // how many owners have each name
 	deleted    []mark
 	marks      []mark
+	states     states
 
 	indexes      []*index
 	indexVersion int
@@ -55,13 +56,25 @@ const (
 )
 
 func (g *Graph) cacheClock() time.Duration {
-	if g.cache.count > largeCache && g.plan.motion != None {
+	if g.drawnCount() > largeCache && g.plan.motion != None {
 		return g.clock(cacheLag).Truncate(cacheTick)
 	}
 	return g.clock(cacheLag)
 }
 
+func (g *Graph) drawnCount() int {
+	if g.chain != nil {
+		return g.chain.count
+	}
+	return g.cache.count
+}
+
 func (g *Graph) applyToCache(b *beat) {
+	if g.chain != nil {
+		g.applyToChain(b)
+		g.movesUntil(b.at + cacheLag + markTime + cacheTick)
+		return
+	}
 	c := &g.cache
 	changedAt := b.at
 	if c.lists == 1 && c.listedAt == b.at { // the first list is not a change
@@ -73,6 +86,7 @@ func (g *Graph) applyToCache(b *beat) {
 		c.listedAt = b.at
 	case trace.StorePut, trace.StoreDel:
 		c.mark(b)
+		g.describe(b.object, b.facts)
 		c.store(b.object, b.Op == trace.StorePut, changedAt)
 		if b.Op == trace.StorePut {
 			g.tell(Cached, b, cacheLag, 0)
@@ -123,6 +137,7 @@ func (c *cache) store(o *object, cached bool, at time.Duration) {
 	}
 	o.cached = cached
 	c.count += by
+	c.states.count(o, by)
 	c.changedAt = at
 	c.version++
 	owned := c.owners[o.owner]

@@ -71,7 +71,7 @@ func (c *Cue) Scaled(d time.Duration) time.Duration { return time.Duration(float
 
 // Cue plans an event. Call it in the order of the events, and at least WatchTime before the cue is shown.
 func (g *Graph) Cue(c *Cue) {
-	b := beat{Event: c.Event, at: c.Shown, text: c.Text, informer: c.Informer}
+	b := beat{Event: c.Event, at: c.Shown, text: c.Text, informer: c.Informer, facts: c.Identity.Facts}
 	if c.Identity.Name != "" {
 		b.object = g.meet(c.Identity)
 		b.object.used = c.Shown // at a low speed, that is minutes away

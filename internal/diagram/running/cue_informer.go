@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 )
 
@@ -38,7 +39,7 @@ func (g *Graph) planChange(c *Cue, b beat) {
 	if p.motion != None && !c.OvertakesWrite {
 		b.at -= c.Scaled(AddTime + handlerLag - cacheLag)
 	}
-	if r.IsOpened {
+	if r.IsOpened || r.IsChain {
 		g.movesUntil(b.at + markTime + cacheTick)
 	}
 	if c.Op.Group() != trace.GroupIndex {
@@ -49,6 +50,10 @@ func (g *Graph) planChange(c *Cue, b beat) {
 		b.change = &change{serial: p.serial, object: b.object, listed: int(c.B), deletes: c.Op == trace.StoreDel}
 		b.change.leaves = c.Shown - c.Scaled(WatchTime)
 		b.change.recordedChange = recordedChange{informer: c.Informer, takes: c.Scaled(WatchTime - AddTime), isEcho: c.Write != 0, isProbable: c.IsProbable}
+		if b.facts != nil && b.facts.Revision != "" && !r.IsChain {
+			g.revisionOf(b.object.key, b.facts) // a new revision gets the live graph's colour
+		}
+		p.colour(b.change, b.facts)
 		// An effect must not be seen before its cause. In a fast loop, an earlier write of the object stands for it.
 		r.isSkipped[c.Informer] = c.OvertakesWrite && !r.hasJustArrived(b.object, b.change.leaves)
 		if r.isSkipped[c.Informer] {
@@ -124,7 +129,7 @@ func (g *Graph) applyToInformer(b *beat) {
 	switch {
 	case b.Op == trace.Snapshot || r.isCacheStale:
 		r.isCacheStale = true
-	case r.IsOpened && b.informer == r.Opened:
+	case r.IsChain, r.IsOpened && b.informer == r.Opened:
 		restsAt := g.restsAt // planChange has allowed for the mark
 		g.applyToCache(b)
 		g.restsAt = restsAt
@@ -144,24 +149,40 @@ func (g *Graph) loadCaches() {
 	before := g.cache
 	g.cache = newCache()
 	g.cache.version = before.version + 1
+	if r.IsChain {
+		g.loadChain()
+	}
 	if !r.IsOpened {
 		return
 	}
 	s := r.State(r.Opened, r.cacheSeq)
 	objectOf := func(key trace.ID) *object {
 		item, _ := s.Store.Get(key)
-		return g.meet(r.Object(r.Opened, key, item.Object))
+		id := r.Object(r.Opened, key, item.Object)
+		o := g.meet(id)
+		g.describe(o, id.Facts)
+		return o
 	}
 	g.cache.load(s, objectOf)
 	g.stations = stationsOf(s, objectOf)
 	g.cache.nameLike(&before)
 }
 
+func (g *Graph) loadChain() {
+	r := g.recorded
+	for row, inf := range r.Informers {
+		g.chain.load(row, r.State(inf.ID, r.cacheSeq), func(item state.Item) (*object, *Facts) {
+			id := r.Object(inf.ID, item.Key, item.Object)
+			return g.meet(id), id.Facts
+		})
+	}
+}
+
 // cached returns the number of objects in the one cache that is drawn, or else in those of all rows.
 func (g *Graph) cached() int {
 	r := g.recorded
-	if r == nil || r.IsOpened {
-		return g.cache.count
+	if r == nil || r.IsOpened || r.IsChain {
+		return g.drawnCount()
 	}
 	if !r.isCounted {
 		r.cached, r.isCounted = 0, true

@@ -15,7 +15,7 @@ func (g *Graph) heldOf(o *object) *object {
 	}
 	if o.twin == nil {
 		g.objects.serial++
-		o.twin = &object{key: o.key, owner: o.owner, names: o.names, serial: g.objects.serial}
+		o.twin = &object{key: o.key, owner: o.owner, names: o.names, serial: g.objects.serial, facts: noFacts}
 	}
 	return o.twin
 }

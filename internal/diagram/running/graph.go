@@ -12,6 +12,9 @@
 //
 // A graph that follows a simulation expects client-go's queue, and an informer that takes no time and has one handler.
 //
+// The graph of real objects ([NewLive]) also shows their states (facts.go, paint_state.go). With several informers,
+// it draws a chain of owners, one row for each kind (chain.go, palette.go, *_chain*.go).
+//
 // The graph of a recording ([NewRecorded]) draws a whole controller: several informers, either queue, and the writes.
 // Its caller gives each event a playing time (cue*.go), and it can start from any state (recorded*.go).
 package running
@@ -58,18 +61,24 @@ type Graph struct {
 	stations stations
 	painter  *painter
 	recorded *recorded // nil for a simulation
+	chain    *chain    // nil unless the informers are drawn as a chain of owners
+	like     *Graph    // whose colours it uses, or nil
 }
 
 // New returns a graph that has not read any event of rec.
 func New(rec *trace.Recorder) *Graph {
 	g := &Graph{objects: newObjects(), cache: newCache()}
-	g.plan = plan{rec: rec, objects: g.objects}
+	g.plan = plan{feeds: []*feed{{Feed: Feed{Rec: rec}}}, objects: g.objects}
 	return g
 }
 
 // Own names the owner of a key, which decides its colour. Call it before the key's first event.
 // Keys without an owner share the colour of their namespace.
-func (g *Graph) Own(key, owner string) { g.objects.meet(key, owner).used = g.now }
+func (g *Graph) Own(key, owner string) {
+	if g.chain == nil {
+		g.objects.meet(key, owner).used = g.now
+	}
+}
 
 // Legend returns the colours and the tags of the keys.
 func (g *Graph) Legend() *diagram.Legend { return &g.objects.legend }
@@ -110,6 +119,10 @@ func (g *Graph) Advance(now time.Duration) {
 	g.plan.toCache.until(g.cacheClock(), g.applyToCache)
 	g.plan.toQueue.until(g.clock(Lag), g.applyToQueue)
 	g.cache.expire(g.cacheClock())
+	if g.chain != nil {
+		g.chain.expire(g.cacheClock())
+		g.chain.palette.sweep(g.now)
+	}
 	g.plan.expire(g.now)
 	g.objects.sweep(g.now, keepDeleted)
 	g.notify()
@@ -150,15 +163,16 @@ type Place struct {
 	Cached, Dirty, Delayed bool
 	Position, Worker       int // from 1; 0 is none
 	Failures               int
+	Facts                  *Facts // never nil
 }
 
 // Where returns the place of a key.
 func (g *Graph) Where(key string) Place {
 	o := g.objects.byKey[key]
 	if o == nil {
-		return Place{}
+		return Place{Facts: noFacts}
 	}
-	p := Place{Cached: o.cached, Dirty: o.is(trace.Dirty), Delayed: o.delay != nil, Failures: o.failures}
+	p := Place{Cached: o.cached, Dirty: o.is(trace.Dirty), Delayed: o.delay != nil, Failures: o.failures, Facts: o.facts}
 	if o.is(trace.Queued) {
 		p.Position = o.ticket - g.queue.served + 1
 	}

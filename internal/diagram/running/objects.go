@@ -22,6 +22,7 @@ type object struct {
 	exists  bool       // likewise
 
 	// The other fields are as drawn.
+	facts      *Facts // never nil
 	cached     bool
 	position   int // in the cache,
 	positionOf int // at this version of it
@@ -40,6 +41,7 @@ type object struct {
 	twin       *object        // see Graph.heldOf
 	fitted     *diagram.Token // its last named token,
 	fittedTo   float64        // and the room for that
+	member
 }
 
 func (o *object) is(bit uint8) bool { return o.bits&bit != 0 }
@@ -76,6 +78,7 @@ type objects struct {
 	legend  diagram.Legend
 	serial  int
 	sweptAt time.Duration
+	isChain bool // a palette has the colours, in place of owners
 }
 
 func newObjects() *objects {
@@ -102,7 +105,7 @@ func namespaceOf(key string) string { return key[:strings.IndexByte(key, '/')+1]
 
 func (all *objects) add(key string, owner *owner, names *diagram.Legend) *object {
 	all.serial++
-	o := &object{key: key, owner: owner, serial: all.serial, names: names}
+	o := &object{key: key, owner: owner, serial: all.serial, names: names, facts: noFacts}
 	owner.known++
 	names.Expect(key)
 	all.byKey[key] = o
@@ -112,7 +115,7 @@ func (all *objects) add(key string, owner *owner, names *diagram.Legend) *object
 
 func (all *objects) setExists(o *object, exists bool) {
 	switch {
-	case exists == o.exists:
+	case exists == o.exists, all.isChain:
 	case exists:
 		all.owners.grow(o.owner, 1)
 	default:
@@ -131,7 +134,7 @@ func (all *objects) sweep(now, keep time.Duration) {
 	}
 	all.sweptAt = now
 	for key, o := range all.byKey {
-		isDrawn := o.cached || o.bits != 0 || o.delay != nil
+		isDrawn := o.cached || o.isListed || o.bits != 0 || o.delay != nil
 		if !isDrawn && now-o.used > keep {
 			all.setExists(o, false)
 			o.owner.known--

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/health"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -21,8 +22,10 @@ type painter struct {
 	rowLayers                                            [maxRows]rowLayer
 
 	serverGrid cells
+	sourceEnd  float64 // the x behind the name of the API server
 	cacheGrid  cells
 	cacheScale int
+	noteW      float64  // of each cell, beside its token
 	named      []*group // the owners in the legend
 	seats      seats
 
@@ -43,6 +46,7 @@ type viewKey struct {
 	cast                   cast
 	motion                 Motion
 	version                int // of a recording
+	troubles               [MaxChain]string
 }
 
 // Frame returns the picture at the time of the last Advance. The next call overwrites it.
@@ -51,7 +55,9 @@ func (g *Graph) Frame(v View) diagram.Frame {
 	p.view.Marked, p.view.Notice = v.Marked, v.Notice
 	p.passing = p.passing[:0]
 	p.update(&p.scenery, [4]int{g.server.version, g.queue.size, g.plan.workers}, p.paintScenery)
-	if p.hasRows {
+	if p.isChain {
+		p.showChain()
+	} else if p.hasRows {
 		p.showRows()
 	} else {
 		p.update(&p.indexLayer, [4]int{g.cache.indexVersion}, p.paintIndexes)
@@ -94,13 +100,25 @@ func (g *Graph) painterFor(v View) *painter {
 		key.version = r.version
 		key.isCut = r.IsOpened && slices.Contains(r.cut, r.Opened)
 	}
+	if g.chain != nil {
+		key.isCut, key.troubles = false, g.troublesOf(v)
+	}
 	if old := g.painter; old.key != key {
 		g.painter = &painter{
 			places: place(v, key.cast), g: g, view: v, key: key,
-			cacheGrid: old.cacheGrid, seats: old.seats,
+			cacheGrid: old.cacheGrid, noteW: old.noteW, seats: old.seats,
 		}
 	}
 	return g.painter
+}
+
+func (g *Graph) troublesOf(v View) [MaxChain]string {
+	for i, row := range g.chain.rows {
+		if g.recorded != nil && slices.Contains(g.recorded.cut, row.ID) {
+			v.Troubles[i] = v.Text("running.watch.cut")
+		}
+	}
+	return v.Troubles
 }
 
 func (g *Graph) castOf(v View) cast {
@@ -123,6 +141,9 @@ func (g *Graph) castOf(v View) cast {
 		if c.columns > max(fewWorkers, int(v.W/pxPerColumn)) && !r.IsSimulated {
 			c.columns, c.hasCrowd = max(2, int(v.W/pxPerColumn)), true
 		}
+	}
+	if g.chain != nil {
+		c.isChain, c.hasRows, c.informers = true, true, len(g.chain.rows)
 	}
 	return c
 }
@@ -183,6 +204,10 @@ type look struct {
 	width  float64 // the most that it may grow to
 	style  style
 	text   string
+
+	owner    *owner // its colour; nil is the object's
+	hasState bool
+	state    health.State
 }
 
 // maxLooks limits painter.looks.

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/health"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -35,19 +36,19 @@ func (p *painter) showCache() {
 		version[1] = 1
 	}
 	p.update(&p.cacheLayer, version, func(c *draw.Canvas) {
-		p.placeCache(isQuiet)
+		p.placeCache(c, isQuiet)
 		p.paintCache(c)
 	})
 	for _, m := range store.marks {
-		l := p.fitted(roleMark, m.object, p.cachedSize(), p.cacheGrid.room())
+		l := p.fitted(roleMark, m.object, p.cachedSize(), p.cachedRoom())
 		// A glow would be lost among the small dots of a cluster. Elsewhere, a ring means View.Marked.
 		glows := l.size >= diagram.SmallToken || !p.view.Live
 		if m.kind == trace.DeltaUpdated && glows {
 			p.passPulse(roleWritten, l, m.serial, p.cell(m.object))
 			continue
 		}
-		l.object, l.n = nil, int(m.kind)
-		p.pass(l, m.serial, p.cell(m.object), func(c *draw.Canvas) { paintMark(c, m.kind, l.size, l.width) })
+		l.object, l.owner, l.n = nil, nil, int(m.kind)
+		p.pass(l, m.serial, p.cell(m.object), func(c *draw.Canvas) { p.paintMark(c, m.kind, l.size, l.width) })
 	}
 	if store.lists > 0 && p.g.cacheClock() < store.listedAt+markTime {
 		p.passLabel(listMark, 0, point{}, func(c *draw.Canvas) { paintRect(c, p.indexer, 8, draw.None, draw.Text).StrokeWidth = 3 })
@@ -56,17 +57,22 @@ func (p *painter) showCache() {
 
 // placeCache chooses the size of the cells. It keeps the size while it can, because a new one moves every object.
 // For the same reason, a small cache is sorted by owner only when it is quiet.
-func (p *painter) placeCache(isQuiet bool) {
+func (p *painter) placeCache(c *draw.Canvas, isQuiet bool) {
 	all := p.g.cache.objects.sorted()
 	area := p.cacheArea.Inset(layout.Insets{Top: p.headingH() + 1})
 	if len(all) > diagram.GridOf(area, p.dotPitch()).Cells {
 		area.H -= lineH // for the scale
 	}
 	old, withRoom := p.cacheGrid, p.namedCache(area, all)
-	isTooFine := isQuiet
+	oldNoteW := p.noteW
+	p.noteW = 0
+	if annotated, noteW := p.annotatedCache(c, area, all); annotated.Cells > 0 {
+		withRoom, p.noteW = annotated, noteW
+	}
+	isTooFine := isQuiet || p.noteW != oldNoteW
 	if withRoom.Cells == 0 {
 		withRoom = squareCells(diagram.FitGrid(area, len(all)*3/2, largestDot+cellGap, p.dotPitch()))
-		isTooFine = isQuiet && diagram.FitGrid(area, len(all)*2, largestDot+cellGap, p.dotPitch()).Pitch > old.Pitch
+		isTooFine = oldNoteW > 0 || isQuiet && diagram.FitGrid(area, len(all)*2, largestDot+cellGap, p.dotPitch()).Pitch > old.Pitch
 	}
 	isTooNarrow := old.Pitch > diagram.SmallToken && old.room() < min(shortestNameW, p.widest(all))
 	if old.Area != area || old.Cells < len(all) || isTooFine || isTooNarrow {
@@ -95,8 +101,31 @@ func (p *painter) namedCache(area rect, all []*object) cells {
 	return cmp.Or(namedCells(area, len(all)*4/3, pitch, nameW, shortNameW), namedCells(area, len(all), pitch, nameW, shortNameW))
 }
 
+// annotatedCache returns cells with room for the counts of owners or the note of a Node, and the width of that room.
+// It returns the zero value if the objects have none, or their names would not fit.
+func (p *painter) annotatedCache(c *draw.Canvas, area rect, all []*object) (grid cells, noteW float64) {
+	const step = 16 // px; with steps, the cells rarely change
+	for _, o := range all[:min(len(all), maxNamed)] {
+		if o.facts.Counts != "" || o.facts.Cordoned {
+			noteW = max(noteW, diagram.TextWidth(diagram.TagSize, p.noteOf(c, o, true)...)+noteGap(o))
+		}
+	}
+	if noteW == 0 || len(all) > maxNamed {
+		return cells{}, 0
+	}
+	noteW = step * math.Ceil(noteW/step)
+	return namedCells(area, len(all), p.token+math.Floor(p.pad*0.7), p.widest(all)+noteW, shortNameW+noteW), noteW
+}
+
+func (p *painter) cachedRoom() float64 { return p.cacheGrid.room() - p.noteW }
+
 // cell returns where an object is drawn in the cache, or where it will be.
 func (p *painter) cell(o *object) point {
+	at := p.seatOf(o)
+	return pt(at.X-p.noteW/2, at.Y)
+}
+
+func (p *painter) seatOf(o *object) point {
 	if p.seats.of == nil {
 		if o.positionOf != p.g.cache.version { // a search in every frame would cost as much as the rest of it
 			o.position = p.g.cache.objects.position(o)
@@ -137,14 +166,18 @@ func (p *painter) cachedSample() (sample []*object) {
 			sample[cell] = all[first]
 		}
 	}
+	for _, o := range p.g.cache.states.failing {
+		sample[min(p.g.cache.objects.position(o)/p.cacheScale, len(sample)-1)] = o
+	}
 	return sample
 }
 
 func (p *painter) cachedLook(o *object) look {
-	l := p.fitted(roleResting, o, p.cachedSize(), p.cacheGrid.room())
+	l := p.fitted(roleResting, o, p.cachedSize(), p.cachedRoom())
+	p.addState(&l, o.facts)
 	if !o.cached {
 		l.style = asGone
-	} else if p.recedes(o.owner) {
+	} else if o.facts.State != health.Failing && p.recedes(o.owner) {
 		l.style = asPale
 	}
 	return l
@@ -165,9 +198,12 @@ func (p *painter) paintCache(c *draw.Canvas) {
 			at = p.cell(o)
 		}
 		c.ID = "obj:" + pipeline.StorePart + ":" + o.key
-		p.paintToken(c, p.cachedLook(o), at)
+		l := p.cachedLook(o)
+		p.paintToken(c, l, at)
+		if c.ID = ""; p.noteW > 0 {
+			p.paintCellNote(c, o, pt(at.X+l.width/2+noteGap(o), at.Y+4.5))
+		}
 	}
-	c.ID = ""
 	if p.cacheScale > 1 {
 		paintSmall(c, pt(at.X, area.Bottom()-4), draw.Start, c.Msg("diagram.scale", "n", draw.Number(p.cacheScale)))
 		if o := p.g.objects.byKey[p.view.Followed]; o != nil && o.cached {
@@ -176,8 +212,14 @@ func (p *painter) paintCache(c *draw.Canvas) {
 	}
 }
 
+func (p *painter) paintCellNote(c *draw.Canvas, o *object, at point) {
+	if runs := p.noteOf(c, o, true); len(runs) > 0 && diagram.TextWidth(diagram.TagSize, runs...) <= p.noteW {
+		c.Words(at.X, at.Y, diagram.TagSize, draw.Start, draw.Text2, runs...)
+	}
+}
+
 // paintMark draws a ring for an updated dot, a plus for a new object and a cross for a deleted one.
-func paintMark(c *draw.Canvas, kind int64, size, width float64) {
+func (p *painter) paintMark(c *draw.Canvas, kind int64, size, width float64) {
 	radius := max(4.5, min(6, size/4))
 	switch {
 	case kind == trace.DeltaUpdated:
@@ -185,7 +227,7 @@ func paintMark(c *draw.Canvas, kind int64, size, width float64) {
 	case kind == trace.DeltaAdded:
 		paintPlus(c, pt(width/2-1, -size/2), radius)
 	case size < diagram.SmallToken: // a larger token has its own cross
-		paintCross(c, point{}, radius+0.5)
+		p.paintGone(c, point{}, radius+0.5)
 	}
 }
 
@@ -193,6 +235,15 @@ func paintPlus(c *draw.Canvas, at point, radius float64) {
 	r := layout.Square(at, radius)
 	c.Disc(at.X, at.Y, radius, draw.Text, draw.Bg, 1)
 	c.Path(draw.From(r.X, at.Y).H(r.Right()).Move(at.X, r.Y).V(r.Bottom()), draw.Bg, 1.4)
+}
+
+// paintGone marks a deleted object. On a real cluster, red is kept for failures.
+func (p *painter) paintGone(c *draw.Canvas, at point, radius float64) {
+	first := len(c.Out)
+	paintCross(c, at, radius)
+	if p.isReal() {
+		c.Out[first].Fill = draw.Text
+	}
 }
 
 func paintCross(c *draw.Canvas, at point, radius float64) {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/health"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -33,27 +34,41 @@ func (p *painter) paintLegend(c *draw.Canvas) {
 		}
 		break
 	}
-	if p.arrangement != tall && p.view.Live && !p.hasWrites {
-		title := p.titleLine(p.informer)
-		end := pt(p.informer.Right()-p.titleInset, title.Y)
-		left := 140.0
-		if !p.key.isCut { // that notice needs the room
-			left = 4 * p.title
-			end.X = p.paintMarkLegend(c, end)
-		}
-		p.paintShapeLegend(c, title.X+left, end)
+	if p.isReal() {
+		p.paintLiveLegend(c)
 	}
 }
 
+// paintLiveLegend explains the states of the objects, and then the marks and the shapes, as far as they fit.
+func (p *painter) paintLiveLegend(c *draw.Canvas) {
+	title := p.titleLine(p.informer)
+	left, end := title.X+4*p.title, pt(p.informer.Right()-p.titleInset, title.Y)
+	if p.arrangement == tall {
+		left, end = p.sourceEnd, pt(p.server.Right()-p.pad, p.titleLine(p.server).Y)
+	} else if p.key.isCut { // that notice needs the room
+		left = title.X + 140
+	}
+	end.X = p.paintStateLegend(c, &p.g.cache.states, left, end)
+	if p.arrangement != tall && !p.key.isCut {
+		end.X = p.paintMarkLegend(c, left, end)
+	}
+	p.paintShapeLegend(c, left, end)
+}
+
 // paintMarkLegend explains the marks of the cache up to the end of a line, and returns the x that is still free.
-func (p *painter) paintMarkLegend(c *draw.Canvas, end point) float64 {
+func (p *painter) paintMarkLegend(c *draw.Canvas, left float64, end point) float64 {
 	explain := func(paint func(*draw.Canvas, point, float64), words string) {
+		if end.X-smallWidth(words)-swatchW < left {
+			return
+		}
 		paintSmall(c, end, draw.End, words)
 		end.X -= smallWidth(words) + swatchW
 		paint(c, pt(end.X+6, end.Y-4.5), 6)
 		end.X -= legendGap
 	}
-	explain(paintCross, c.Msg("running.deleted"))
+	if p.g.cache.states.counts[health.Deleting] == 0 { // that state has the same badge
+		explain(p.paintGone, c.Msg("running.deleted"))
+	}
 	explain(paintPlus, c.Msg("running.added"))
 	if p.arrangement == wide {
 		explain(func(c *draw.Canvas, at point, r float64) { diagram.Token{}.PaintOutline(c, at, r, 2, draw.Text) }, c.Msg("running.updated"))
@@ -146,7 +161,18 @@ func (p *painter) paintKeyLegend(c *draw.Canvas) {
 		c.Words(x+w/2, 0.3, diagram.TagSize, draw.Middle, draw.Bg, draw.Bold(badge))
 		x -= p.pad
 	}
-	explain("!", draw.Err, c.Msg("diagram.failed"))
+	if p.isReal() {
+		words := c.Msg("running.retry")
+		if p.arrangement == wide {
+			words = c.Msg("running.retry.long")
+		}
+		x -= smallWidth(words)
+		paintSmall(c, pt(x, 0), draw.Start, words)
+		diagram.PaintRetry(c, pt(x-11, -4.5))
+		x -= 18 + p.pad
+	} else {
+		explain("!", draw.Err, c.Msg("diagram.failed"))
+	}
 	if p.arrangement == wide {
 		explain("×2", draw.Text, c.Msg("running.merged"))
 	} else {

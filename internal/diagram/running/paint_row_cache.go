@@ -11,7 +11,8 @@ import (
 // rowLayer is the painted cache of a row.
 type rowLayer struct {
 	layer
-	cells map[string]rowCell
+	cells  map[string]rowCell
+	detail int // in a chain, its index in rowDetails
 }
 
 type rowCell struct {

@@ -52,10 +52,13 @@ func (p tripPainter) showRowChange(c *change, row rowPlaces, done float64) {
 		return
 	}
 	l := p.inTrain(roleEvent, c.object, row.handler.X-p.watchX, c.takes, c.room)
-	at := along(append(way, pt(row.handler.X-l.width/2-3, row.y)), done)
-	if c.deletes {
-		l.style = asDeletion
+	if p.isChain && p.arrangement != wide {
+		l = p.fitted(roleEvent, c.object, min(l.size, thinTrack-2), 0)
+	} else if p.isChain { // the page's list covers the API server's box
+		way[0].X += l.width/2 - p.pad/2
 	}
+	l = p.versionLook(l, c)
+	at := along(append(way, pt(row.handler.X-l.width/2-3, row.y)), done)
 	if done == 1 {
 		p.showVerdict(c, pt(at.X-l.width/2-4, row.y), draw.End)
 		l.style |= asPale
@@ -138,5 +141,5 @@ func (p tripPainter) requestOn(t *trip) (look, point) {
 		}
 		way = append(way, stop)
 	}
-	return l, along(way, t.covered(p.g.now))
+	return l, along(way, t.covered(p.g.clock(Lag)))
 }

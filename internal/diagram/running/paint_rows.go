@@ -19,6 +19,10 @@ const (
 
 // rowOf returns the places of an informer, and its index, which is -1 if it has no row of its own.
 func (p *painter) rowOf(informer trace.ComponentID) (rowPlaces, int) {
+	if p.isChain {
+		i := max(0, p.g.chain.rowOf(informer))
+		return p.rows[i], i
+	}
 	for i, r := range p.rows {
 		if p.g.recorded.Informers[i].ID == informer {
 			return r, i

@@ -23,7 +23,9 @@ func (p *painter) paintScenery(c *draw.Canvas) {
 		flow.ReconcileBox.Paint(c, p.reconcile).FillAlpha = 0.6
 		diagram.PaintSets(c, p.dirty, p.processing)
 	}
-	if p.hasRows {
+	if p.isChain {
+		p.paintChain(c)
+	} else if p.hasRows {
 		p.paintRows(c)
 	} else {
 		p.paintWatch(c)
@@ -85,8 +87,9 @@ func (p *painter) paintServer(c *draw.Canvas) {
 	for i, line := range lines {
 		paintSmall(c, pt(source.X, source.Y+float64(i)*lineH), draw.Start, shorten(&flow.Names{}, line, room))
 	}
-	if p.arrangement == tall && !p.hasWrites {
-		p.paintShapeLegend(c, source.X+smallWidth(p.view.Source), pt(p.server.Right()-p.pad, at.Y))
+	p.sourceEnd = source.X + smallWidth(p.view.Source)
+	if p.arrangement == tall && (!p.view.Live || p.isChain) {
+		p.paintShapeLegend(c, p.sourceEnd, pt(p.server.Right()-p.pad, at.Y))
 	}
 	if p.pods > 0 {
 		p.paintPods(c)

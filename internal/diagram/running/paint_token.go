@@ -1,6 +1,7 @@
 package running
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -43,7 +44,7 @@ func (p *painter) widest(all []*object) float64 {
 
 // fitted returns the look of a token that grows to its name, within some room.
 func (p *painter) fitted(r role, o *object, size, room float64) look {
-	l := look{role: r, object: o, size: size, width: size}
+	l := look{role: r, object: o, size: size, width: size, owner: o.owner}
 	if size >= diagram.SmallToken {
 		l.width = max(size, min(p.nameWidth(o), room))
 	}
@@ -60,10 +61,24 @@ func (p *painter) tokenOf(l look) diagram.Token {
 		}
 		t = *l.object.fitted
 	}
-	t.Ink, t.Count = l.object.owner.ink(), l.n
+	t.Ink, t.Count = cmp.Or(l.owner, l.object.owner).ink(), l.n
+	t.Real = diagram.Real{IsReal: p.isReal(), HasState: l.hasState && !has(asDeletion|asGone), State: l.state}
 	t.IsKey, t.Request, t.Failed = has(asKey), has(asRequest), has(asFailed)
 	t.Crossed, t.Hollow, t.Busy = has(asDeletion|asGone), has(asGone), has(asLocked)
 	return t
+}
+
+// isReal reports whether the objects are those of a cluster, and the workers are simulated.
+func (p *painter) isReal() bool { return p.view.Live && !p.hasWrites }
+
+// versionLook gives the token of a change the state and the colour of its version.
+func (p *painter) versionLook(l look, c *change) look {
+	if c.deletes {
+		l.style = asDeletion
+	}
+	l.owner = cmp.Or(c.owner, l.owner)
+	p.addState(&l, c.facts)
+	return l
 }
 
 func (p *painter) passToken(l look, serial int, at point) {
@@ -82,15 +97,24 @@ func (p *painter) passPulse(r role, l look, serial int, at point) {
 // ringApart is the distance of the ring around a marked or followed token, px.
 const ringApart = 2.5
 
-// showMarked rings the marked Pod in the API server, so that it has a ring even while nothing else shows its key.
+// showMarked rings the marked object in the API server or in a chain, so that it has a ring even while nothing else shows its key.
 func (p *painter) showMarked() {
 	o := p.g.objects.byKey[p.view.Marked]
-	if o == nil || p.pods == 0 {
+	var l look
+	var at point
+	switch {
+	case o == nil:
+	case p.isChain:
+		cell := p.rowLayers[o.row].cells[o.key]
+		l, at = cell.look, cell.at
+	case p.pods > 0:
+		l, at = p.servedLook(o), p.servedAt(o)
+	}
+	if l.object == nil {
 		return
 	}
-	l := p.servedLook(o)
 	l.role = roleFocus
-	p.pass(l, 0, p.servedAt(o), func(c *draw.Canvas) { p.tokenOf(l).PaintOutline(c, point{}, l.size, ringApart, draw.Text) })
+	p.pass(l, 0, at, func(c *draw.Canvas) { p.tokenOf(l).PaintOutline(c, point{}, l.size, ringApart, draw.Text) })
 }
 
 // paleAlpha is the opacity of a token that is done, or that stands back for another.
@@ -112,7 +136,7 @@ func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
 	if !isResting && t.Tag != "" && c.Out[first].Stroke == draw.None {
 		setApart(&c.Out[first])
 	}
-	if badge := first + 2; badge < len(c.Out) {
+	if badge := first + 2; badge < len(c.Out) && c.Out[badge].Stroke == draw.None {
 		setApart(&c.Out[badge])
 	}
 	isUnfollowed := p.view.Followed != "" && t.Key != p.view.Followed

@@ -79,7 +79,7 @@ func (p *painter) paintTracks(c *draw.Canvas) {
 	}
 	if p.hasWrites {
 		paintSeat(c, p.desk, p.token)
-	} else if p.pods == 0 {
+	} else if p.pods == 0 && !p.isChain {
 		paintSeat(c, p.source, p.token)
 	}
 }
@@ -131,6 +131,9 @@ func (p *painter) paintSigns(c *draw.Canvas) {
 		paintChevron(c, pt((p.informer.Right()+p.workqueue.X)/2, p.laneY), draw.Right)
 	}
 	paintSmall(c, pt(add.X, add.Y-aside-6), draw.Middle, "Add")
+	if p.isChain { // the gap has no room for a word
+		return
+	}
 	if len(p.rows) > 0 {
 		add.Y = p.rows[0].y + 4
 	}

@@ -104,11 +104,7 @@ func (p tripPainter) showChange(r role, c *change, at point) {
 		p.pass(look{role: r, n: c.listed}, c.serial, at, func(canvas *draw.Canvas) { paintStack(canvas, c.listed) })
 		return
 	}
-	l := p.changeLook(r, c)
-	if c.deletes {
-		l.style = asDeletion
-	}
-	p.passToken(l, c.serial, at)
+	p.passToken(p.versionLook(p.changeLook(r, c), c), c.serial, at)
 }
 
 // showStation draws the objects that wait in a part of a paused informer.
@@ -157,7 +153,7 @@ func (p tripPainter) showTrips() {
 
 // tokenOn returns the look and the place of a trip's own token.
 func (p tripPainter) tokenOn(t *trip) (look, point) {
-	if p.isRecorded && (t.from == atHandler || t.from == outside) {
+	if (p.isRecorded || p.isChain) && (t.from == atHandler || t.from == outside) {
 		return p.requestOn(t)
 	}
 	done := t.covered(p.g.clock(Lag))

@@ -1,6 +1,7 @@
 package running
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -9,26 +10,24 @@ import (
 )
 
 // Paused returns a graph in which every part shows one state, with the colours and the layout of g.
-// It has no events, so do not advance it.
-func (g *Graph) Paused(s *state.State, at time.Duration) *Graph {
+// It has no events, so do not advance it. children has the states of the other informers of a chain.
+func (g *Graph) Paused(s *state.State, at time.Duration, children ...*state.State) *Graph {
 	paused := New(nil)
+	paused.like = g
 	paused.now = at
 	paused.plan.motion = None
 	paused.plan.workers = g.plan.workers
 	paused.painter = &painter{}
-	copyOf := func(id trace.ID) *object {
-		key := s.Text(id)
-		if paused.objects.byKey[key] == nil {
-			known := g.objects.meet(key, "")
-			paused.objects.byKey[key] = &object{key: key, owner: known.owner, serial: known.serial, names: known.names}
-		}
-		return paused.objects.byKey[key]
+	copyOf := func(id trace.ID) *object { return paused.copyOf(0, s, id) }
+	paused.queue.load(s, copyOf, g.plan.takes)
+	paused.queue.size = g.plan.workers
+	if g.chain != nil {
+		paused.loadChainLike(append([]*state.State{s}, children...))
+		return paused
 	}
 	paused.server.load(s, copyOf)
 	paused.cache.load(s, copyOf)
 	paused.cache.nameLike(&g.cache)
-	paused.queue.load(s, copyOf, g.plan.takes)
-	paused.queue.size = g.plan.workers
 	paused.stations = stationsOf(s, copyOf)
 	if g.painter != nil {
 		paused.seatLike(g)
@@ -36,10 +35,44 @@ func (g *Graph) Paused(s *state.State, at time.Duration) *Graph {
 	return paused
 }
 
+// copyOf returns a paused graph's object for a key of a state, with the facts of the version in that state's store.
+func (g *Graph) copyOf(row int, s *state.State, id trace.ID) *object {
+	like := g.like
+	feed := like.plan.feeds[row]
+	key := feed.Prefix + s.Text(id)
+	if o := g.objects.byKey[key]; o != nil {
+		return o
+	}
+	var facts *Facts
+	if item, isStored := s.Store.Get(id); isStored && feed.Facts != nil {
+		facts = feed.Facts(item.Object)
+	}
+	var known *object
+	if like.chain != nil {
+		known = like.chain.meet(like.objects, row, key, nil)
+	} else {
+		known = like.objects.meet(key, "")
+	}
+	o := &object{key: key, owner: known.owner, serial: known.serial, names: known.names, facts: cmp.Or(facts, noFacts)}
+	o.row, o.changedAt = row, known.changedAt
+	if like.chain == nil && o.facts.Revision != "" {
+		o.owner = like.revisionOf(key, o.facts)
+	}
+	g.objects.byKey[key] = o
+	return o
+}
+
+func (g *Graph) loadChainLike(states []*state.State) {
+	g.chain = newChain(g.like.informers(), g.like.chain.palette)
+	for row, s := range states {
+		g.chain.load(row, s, func(item state.Item) (*object, *Facts) { return g.copyOf(row, s, item.Key), nil })
+	}
+}
+
 // seatLike leaves the cached objects in the cells that they have in another graph.
 func (g *Graph) seatLike(other *Graph) {
 	g.cache.changedAt = other.cache.changedAt + g.now - other.cacheClock()
-	g.painter.cacheGrid = other.painter.cacheGrid
+	g.painter.cacheGrid, g.painter.noteW = other.painter.cacheGrid, other.painter.noteW
 	g.painter.seats.of = map[*object]int{}
 	for o, seat := range other.painter.seats.of {
 		g.painter.seats.of[g.objects.byKey[o.key]] = seat

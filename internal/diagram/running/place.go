@@ -36,6 +36,8 @@ type View struct {
 	Cut      bool   // the cluster is unreachable, although the watch is open
 	Followed string // a key that is ringed, while the others are pale
 	Marked   string // a key that is ringed, because a sentence is about it
+	// Troubles says in a few words why each informer of a chain gets no events.
+	Troubles [MaxChain]string
 
 	// These are for a recording.
 	Notice   string // says that events are missing, for example
@@ -112,6 +114,8 @@ func place(v View, c cast) *places {
 	}
 	if p.hasWrites {
 		p.placeController(v)
+	} else if p.isChain {
+		p.placeChain(v)
 	}
 	p.placeInformer(v.Live)
 	p.placeQueue()
@@ -155,6 +159,9 @@ func (p *places) placeSlots(isLive bool) {
 	right := p.workersFrom - p.pad
 	if isLive {
 		p.serverSlot = between(s.X+8, p.source.Y+24, s.Right()-8, s.Bottom()-8)
+		if p.isChain { // no track starts inside the box
+			p.serverSlot = between(s.X+8, s.Y+3*p.title, s.Right()-8, s.Bottom()-8)
+		}
 		p.settingsSlot = between(r.X+p.titleInset, r.Bottom()-36, right, r.Bottom()-8)
 		return
 	}

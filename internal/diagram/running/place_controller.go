@@ -12,6 +12,7 @@ type controllerCast struct {
 	hasSlots      bool // the page puts its own controls into the graph
 	hasWrites     bool
 	hasRows       bool
+	isChain       bool
 	hasPriorities bool
 	hasCrowd      bool // the last column stands for several workers
 	informers     int
@@ -106,6 +107,9 @@ func (p *places) rowAt(r rect, trackH float64) rowPlaces {
 
 // toRow returns the track from the place where writes arrive to the start of a row.
 func (p *places) toRow(r rowPlaces) []point {
+	if p.isChain && p.arrangement != tall {
+		return []point{pt(p.watchX, r.y)}
+	}
 	return []point{p.desk, pt(p.watchX, p.desk.Y), pt(p.watchX, r.y)}
 }
 

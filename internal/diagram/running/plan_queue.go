@@ -61,10 +61,7 @@ func (p *plan) planKey(b beat) {
 	k := &b.object.planned
 	at := p.queueTime(b.at)
 	if b.Op == trace.QueueAdd && !k.isDue {
-		b.change = claim(&p.unadded, &b)
-		if b.change == nil {
-			b.change = p.pace(&b)
-		}
+		b.change = p.causeOf(&b)
 		at = max(at, b.change.leaves)
 		if p.motion != None { // the key needs time to cross the lane before an idle worker gets it
 			b.early = min(maxEarly, (at-p.lastShown)*3/4)
@@ -86,7 +83,7 @@ func (p *plan) tripOf(b *beat, k *plannedKey) *trip {
 	case trace.QueueAdd:
 		return p.planAdd(b, k)
 	case trace.QueueGet:
-		k.worker = workerIndex(p.rec.ActorName(b.Actor))
+		k.worker = workerIndex(p.feeds[0].Rec.ActorName(b.Actor))
 		p.move(b, inQueue, inProcessing, hopTime).hurry(b.at + p.takes*2/3)
 		return k.last
 	case trace.LimitForget:
@@ -190,10 +187,14 @@ func (p *plan) newTrip(b *beat, from, to port, start, end time.Duration) *trip {
 		return nil
 	}
 	p.serial++
-	return &trip{
+	t := &trip{
 		serial: p.serial, object: b.object, from: from, to: to, worker: b.object.planned.worker,
 		change: b.change, cause: start, start: start, end: end,
 	}
+	if b.change != nil {
+		t.informer = b.change.informer
+	}
+	return t
 }
 
 // launch gives a trip a token of its own. It returns nil if too many are in transit.

@@ -26,6 +26,8 @@ type Identity struct {
 	Ink         draw.Ink // a token's ink, draw.Neutral if it belongs to no key, or draw.None to let the graph choose
 	// IsChild says that it is no key. Its colour names its owner, so its short name need only differ from its siblings'.
 	IsChild bool
+	Facts   *Facts // of a real object, if they are known
+	Row     int    // in a chain
 }
 
 // Work is a reconcile.
@@ -61,6 +63,8 @@ type Controller struct {
 	Opened   trace.ComponentID
 	// IsSimulated marks the workers as simulated. They write nothing.
 	IsSimulated bool
+	// IsChain draws the informers as a chain of owners, as NewLive does.
+	IsChain bool
 }
 
 // Informer is an informer that feeds a controller, or that the controller reads.
@@ -91,8 +95,10 @@ type recorded struct {
 }
 
 // NewRecorded returns the graph of a recorded controller. Call Load first, and then Cue and Show in place of Advance.
-func NewRecorded(r Recording) *Graph {
+// It uses the colours of like, which can be nil.
+func NewRecorded(r Recording, like *Graph) *Graph {
 	g := New(nil)
+	g.like = like
 	g.recorded = &recorded{Recording: r}
 	return g
 }
@@ -105,7 +111,13 @@ func (g *Graph) Load(c Controller, seq uint64) {
 	r := g.recorded
 	*r = recorded{Recording: r.Recording, version: r.version, queueSeq: seq, cacheSeq: seq}
 	r.rowVersions, r.isSkipped = map[trace.ComponentID]int{}, map[trace.ComponentID]bool{}
-	g.plan = plan{objects: g.objects, motion: g.plan.motion, serial: g.plan.serial}
+	if c.IsChain && g.chain == nil {
+		g.chain, g.objects.isChain = newChain(c.Informers, newPalette()), true
+		if g.like != nil {
+			g.chain.palette = g.like.chain.palette
+		}
+	}
+	g.plan = plan{objects: g.objects, chain: g.chain, motion: g.plan.motion, serial: g.plan.serial}
 	g.restsAt = 0
 	for _, o := range g.objects.byKey {
 		o.planned, o.twin = plannedKey{}, nil
@@ -151,6 +163,9 @@ func (g *Graph) Show(played, recorded time.Duration) {
 		g.loadQueue()
 	}
 	g.cache.expire(g.cacheClock())
+	if g.chain != nil {
+		g.chain.expire(g.cacheClock())
+	}
 	g.plan.changes = slices.DeleteFunc(g.plan.changes, func(c *change) bool { return c.ends() <= g.now })
 	g.plan.trips = slices.DeleteFunc(g.plan.trips, func(t *trip) bool { return t.end <= g.now })
 	r.writes = slices.DeleteFunc(r.writes, func(w *write) bool { return w.ends <= g.now })
@@ -171,6 +186,8 @@ func (g *Graph) Expect(id Identity) { g.meet(id) }
 func (g *Graph) meet(id Identity) *object {
 	o := g.objects.byKey[id.Name]
 	switch {
+	case g.chain != nil:
+		o = g.chain.meet(g.objects, id.Row, id.Name, id.Facts)
 	case o == nil && id.IsChild:
 		owner := g.ownerOf(id)
 		o = g.objects.add(id.Name, owner, owner.namesForChild())
@@ -192,6 +209,9 @@ func (g *Graph) meet(id Identity) *object {
 }
 
 func (g *Graph) ownerOf(id Identity) *owner {
+	if id.Facts != nil && id.Facts.Revision != "" {
+		return g.revisionOf(id.Name, id.Facts)
+	}
 	o := g.objects.owners.meet(namespaceOf(id.Name), id.Owner)
 	if o.known == 0 || o.isNeutral && !g.recorded.IsOpened {
 		o.isNeutral = id.Ink == draw.Neutral

@@ -15,38 +15,61 @@ const (
 	minBacklog = 20
 )
 
-// advance runs the simulation up to the present. If that takes more than maxActions, the rest
+// advance runs the simulations up to the present. If that takes more than maxActions, the rest
 // waits for the next tick.
 func (l *Live) advance() {
-	w, now := l.world, l.clock()
-	defer l.pump()
-	if now <= w.Now() || l.TooMany > 0 {
+	now := l.clock()
+	for _, c := range l.clients {
+		defer c.pump()
+	}
+	if now <= l.world.Now() || l.TooMany > 0 {
 		return
 	}
-	for range maxActions {
-		if next, ok := w.Next(); !ok || next > now {
-			w.AdvanceTo(now)
-			l.isBehind = false
+	budget := maxActions
+	for _, child := range l.clients[1:] {
+		if l.isBehind = !l.runUntil(&child.informer, now, &budget); l.isBehind {
 			return
 		}
+	}
+	if l.isChain() { // the handlers of the children add their keys before the workqueue's time passes
+		l.log.Scan()
+	}
+	l.isBehind = !l.runUntil(&l.clients[0].informer, now, &budget)
+}
+
+// runUntil spends a budget of actions on a simulation, and reports whether it has reached a time.
+func (l *Live) runUntil(n *informer, now int64, budget *int) bool {
+	w := n.world
+	for ; *budget > 0; *budget-- {
+		if next, ok := w.Next(); !ok || next > now {
+			w.AdvanceTo(now)
+			return true
+		}
 		w.StepActor("")
-		if w.Recorder().Len()-l.line.Head().Seq > maxUnapplied {
+		if w.Recorder().Len()-n.line.Head().Seq > maxUnapplied {
 			l.apply()
 		}
 	}
-	l.isBehind = true
+	return false
 }
 
-// apply brings the timeline up to date and enforces the object limit.
+// apply brings the timelines up to date and enforces the object limit.
 func (l *Live) apply() {
-	line := l.line
-	line.CutSteps()
-	l.readEvents()
-	s := line.Head()
-	if n := len(s.Store.Items); n > l.scope.limit() && l.TooMany == 0 {
-		l.stopAt(n)
+	l.log.Scan()
+	for _, c := range l.clients {
+		c.line.CutSteps()
+		// A child without a top owner adds no key, and a pause must still be able to show its change.
+		if at := c.line.Step(c.line.Last()).At; at > l.line.Step(l.line.Last()).At {
+			l.line.Cut("", at)
+		}
 	}
-	if l.skipping && backlog(s) == 0 {
+	l.readEvents()
+	for _, c := range l.clients {
+		if n := len(c.line.Head().Store.Items); n > l.scope.limit() && l.TooMany == 0 {
+			c.stopAt(n)
+		}
+	}
+	if l.skipping && backlog(l.line.Head()) == 0 {
 		l.setSkipping(false)
 	}
 }

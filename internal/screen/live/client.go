@@ -1,11 +1,9 @@
 package live
 
 import (
-	"cmp"
-	"encoding/json"
-	"maps"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -15,20 +13,46 @@ import (
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
-// client sends the reflector's LIST and WATCH requests, and gives it the responses.
+// client sends the LIST and WATCH requests of one reflector, and gives it the responses.
 type client struct {
 	shared
-	afterCount  Effect    // the request that waits for a count
-	loading     int       // the result of the last count
-	seen        int       // objects that the watch began with
-	initial     bool      // it begins with all there are
-	streaming   time.Time // when the list that streams brought something last; zero is none under way
-	watched     string    // the address of the watch that was opened last
-	chunked     bool      // WebSockets do not get through
-	passed      bool      // a watch has opened, or the way for it is settled
-	listing     bool      // a list that streams has no end here: a plain LIST is asked for
-	recheckedAt time.Time // see recheck
+	informer
+	plan       listPlan
+	afterCount Effect    // the request that waits for a count
+	seen       int       // objects that the watch began with
+	initial    bool      // it begins with all there are
+	streaming  time.Time // when the list that streams brought something last; zero is none under way
+	watched    string    // the address of the watch that was opened last
+	wasChunked bool      // it was not a WebSocket
+	rv         string    // of that watch's last event
+	isResuming bool      // see resume
+
+	refused     tell.Saying // why the server has refused the last request
+	refusedAs   string      // its name for that
+	refusedAt   time.Time
+	away        tell.Saying // why the cluster does not answer, though the server does
+	awayAt      time.Time   // when that was noticed
+	spoke       time.Time   // when the cluster last spoke of the kind; zero is never
+	recheckedAt time.Time   // see recheck
 }
+
+// transport is what has been found out about the way to the server.
+type transport struct {
+	chunked bool // WebSockets do not get through
+	passed  bool // a watch has opened, or the way for it is settled
+	listing bool // a list that streams has no end here: a plain LIST is asked for
+}
+
+// clientOf returns the client that has sent a request, or nil if the response is no longer wanted.
+func (l *Live) clientOf(run int) *client {
+	at := slices.IndexFunc(l.clients, func(c *client) bool { return c.run == run })
+	if at < 0 || l.TooMany > 0 {
+		return nil
+	}
+	return l.clients[at]
+}
+
+func (c *client) isFirst() bool { return c.notes.Index == 0 }
 
 // pump carries the World's questions out.
 func (c *client) pump() {
@@ -40,10 +64,10 @@ func (c *client) pump() {
 		case "cancel":
 			c.emit(effect.Cancel{Run: c.run, Gen: e.Gen})
 		case "list":
-			c.load(e.Gen, effect.Get{Run: c.run, Gen: e.Gen, What: "list", URL: c.scoped(c.live.Res.ListURL(e.RV), "summary")})
+			c.load(e.Gen, effect.Get{Run: c.run, Gen: e.Gen, What: "list", URL: c.scoped(c.res.ListURL(e.RV), "summary")})
 		case "watch":
-			c.seen, c.initial = 0, e.Initial
-			if watch := c.watch(e.Gen, c.scoped(c.live.Res.WatchURL(e.RV, e.Initial), "summary")); e.Initial {
+			c.seen, c.initial, c.rv, c.isResuming = 0, e.Initial, e.RV, false
+			if watch := c.watch(e.Gen, c.scoped(c.res.WatchURL(e.RV, e.Initial), "summary")); e.Initial {
 				c.load(e.Gen, watch)
 			} else {
 				c.emit(watch)
@@ -54,8 +78,24 @@ func (c *client) pump() {
 
 // watch returns the request for a watch, over the transport that works.
 func (c *client) watch(gen uint32, url string) effect.Watch {
-	c.watched = url
-	return effect.Watch{Run: c.run, Gen: gen, URL: url, Initial: c.initial, Chunked: c.chunked}
+	c.watched, c.wasChunked = url, c.live.chunked
+	if c.takesTurns() {
+		url += "&timeoutSeconds=" + strconv.Itoa(turnSeconds)
+	}
+	return effect.Watch{Run: c.run, Gen: gen, URL: url, Initial: c.initial, Chunked: c.live.chunked}
+}
+
+// turnSeconds is how long a watch that takes turns stays open.
+const turnSeconds = 2
+
+// takesTurns reports whether the watch must free its connection now and then. Without WebSockets, a browser has only
+// six connections to the server for all of its tabs, and two chains would use them up.
+func (c *client) takesTurns() bool { return c.live.chunked && c.live.isChain() }
+
+// resume continues a watch whose turn has ended. To the reflector, it is the same watch.
+func (c *client) resume(gen uint32) {
+	c.initial, c.isResuming = false, true
+	c.emit(c.watch(gen, c.scoped(c.res.WatchURL(c.rv, false), "summary")))
 }
 
 // patience is how long a list that streams may bring no object before its end.
@@ -64,24 +104,26 @@ const patience = 10 * time.Second
 // unended gives up a list that streams and says no end, which some servers and what stands before
 // them never send: the reader is told, and a plain LIST is asked for.
 func (c *client) unended() {
-	if c.streaming.IsZero() || c.env.Now().Sub(c.streaming) < patience {
+	if c.streaming.IsZero() || c.env.Now().Sub(c.streaming) < patience || c.live.listing {
 		return
 	}
-	c.streaming, c.listing = time.Time{}, true
-	c.say(tell.Message("live.noEnd", "res", c.live.Res.String()), false)
+	c.streaming, c.live.listing = time.Time{}, true
+	c.say(tell.Message("live.noEnd", "res", c.res.String()), false)
 	c.live.begin()
 }
 
 // answer brings something from the server into the World at the moment it came. A thousand
 // events a second are shown together, at the next tick.
 func (c *client) answer(a feed.Answer) {
-	if !c.live.indexes.Observe(a) {
+	if c.isFirst() && !c.live.indexes.Observe(a) {
 		c.live.dropIndex()
 		return
 	}
 	c.live.advance()
-	c.live.indexOwners(a)
-	c.noteOwners(a)
+	if !c.live.isChain() {
+		c.live.indexOwners(a)
+		c.noteOwners(a)
+	}
 	c.recheck(a)
 	c.live.awaitsWatch = false
 	if err := c.world.Answer(a); err != nil {
@@ -97,18 +139,22 @@ func (c *client) answer(a feed.Answer) {
 
 func (m WatchOpened) apply(l *Live) {
 	l.quiet = true
-	if m.Run == l.run && l.TooMany == 0 {
-		l.down, l.passed = nil, true
-		if l.initial {
-			l.streaming = l.env.Now()
-		}
-		l.answer(feed.Opened(m.Gen))
+	c := l.clientOf(m.Run)
+	if c == nil || c.isResuming {
+		return
 	}
+	l.quiet = c.refused == nil
+	l.down, c.refused, l.passed = nil, nil, true
+	if c.initial {
+		c.streaming = l.env.Now()
+	}
+	c.answer(feed.Opened(m.Gen))
 }
 
 func (m WatchFrame) apply(l *Live) {
 	l.quiet = true
-	if m.Run != l.run || l.TooMany > 0 {
+	c := l.clientOf(m.Run)
+	if c == nil {
 		return
 	}
 	a, changed, ok, err := feed.DecodeChange(m.Frame)
@@ -119,53 +165,80 @@ func (m WatchFrame) apply(l *Live) {
 	if !ok || err != nil {
 		return
 	}
-	a.Gen = m.Gen
+	a.Gen, c.rv = m.Gen, a.RV
 	if a.End {
-		l.streaming = time.Time{}
+		c.streaming = time.Time{}
 	}
 	if a.Obj != nil && l.scope.hasViews() {
 		a.Obj.Body = "" // a summary is not the object; see fetchObject
 	}
 	switch {
 	case a.Type == trace.WatchBookmark: // the server also sends these while the cluster is unreachable
-		l.bookmarks = append(l.bookmarks[max(len(l.bookmarks)+1-maxBookmarks, 0):], bookmark{l.clock(), a.RV})
+		if c.isFirst() {
+			l.bookmarks = append(l.bookmarks[max(len(l.bookmarks)+1-maxBookmarks, 0):], bookmark{l.clock(), a.RV})
+		}
 	case a.Type == trace.WatchError:
-	case l.streaming.IsZero():
-		l.changes.Add(time.Duration(l.clock()), a.Obj.Key(), changed)
-		l.log.Add(time.Duration(l.clock()), a.Type, a.Obj, changed, m.Frame)
+		c.rv = ""
+	case c.streaming.IsZero():
+		l.changes.Add(time.Duration(l.clock()), c.notes.Prefix()+a.Obj.Key(), changed)
+		c.notes.Add(time.Duration(l.clock()), a.Type, a.Obj, changed, m.Frame)
 	case a.Type == trace.WatchDeleted:
-		l.seen--
+		c.seen--
 	case a.Type == trace.WatchAdded:
-		l.log.Listed(a.Obj)
-		l.streaming = l.env.Now()
-		if l.seen++; l.seen > l.scope.limit() {
-			l.stopAt(l.seen)
+		c.notes.Listed(a.Obj)
+		c.streaming = l.env.Now()
+		if c.seen++; c.seen > l.scope.limit() {
+			c.stopAt(c.seen)
 			return
 		}
 	}
-	l.answer(a)
+	c.answer(a)
 }
 
 func (m WatchClosed) apply(l *Live) {
 	l.quiet = true
-	if m.Run != l.run || l.TooMany > 0 {
+	c := l.clientOf(m.Run)
+	if c == nil {
 		return
 	}
-	// A browser does not tell a refusal from silence, so the list is asked for: its answer has the
-	// reason.
-	if m.Reason == "refused" {
-		l.emit(effect.Get{Run: l.run, Gen: m.Gen, What: "probe", URL: l.scoped(l.Res.ProbeURL(), "count")})
+	canResume := c.takesTurns() && c.streaming.IsZero() && c.rv != ""
+	switch {
+	case m.Reason == "closed" && canResume:
+		c.resume(m.Gen)
 		return
-	}
-	l.streaming = time.Time{}
-	if m.Reason != "closed" {
+	case m.Reason == "refused" && !c.isResuming:
+		// A browser does not tell a refusal from silence, so the list is asked for: its answer has the reason.
+		l.emit(effect.Get{Run: c.run, Gen: m.Gen, What: "probe", URL: c.scoped(c.res.ProbeURL(), "count")})
+		return
+	case m.Reason != "closed":
 		l.lost("broken")
 	}
+	c.streaming = time.Time{}
 	l.advance()
 	l.advanceGraph()
 	wasIdle := !l.graph.Moving()
-	l.answer(feed.Closed(m.Gen))
+	c.answer(feed.Closed(m.Gen))
 	l.awaitsWatch = wasIdle
+}
+
+// got takes the response to one of the reflector's requests.
+func (c *client) got(m effect.Got) {
+	l := c.live
+	// A watch that opened before means that the server was away. The kinds of a chain find out one after another.
+	needsChunks := !l.passed || l.chunked && !c.wasChunked
+	switch {
+	case m.What == "count":
+		c.counted(m)
+	case m.What == "list":
+		c.answer(c.listed(m))
+	case m.What == "probe" && m.Code == 200 && needsChunks:
+		l.chunked, l.passed = true, true
+		l.say(tell.Message("live.noSocket"), false)
+		l.quiet = false
+		l.emit(c.watch(m.Gen, c.watched))
+	case m.What == "probe":
+		c.answer(c.probed(m))
+	}
 }
 
 // probed answers a watch that did not open.
@@ -175,7 +248,7 @@ func (c *client) probed(m effect.Got) feed.Answer {
 	case m.Code == 0:
 		c.live.lost(m.Reason)
 	case m.Code != 200:
-		c.live.fail(c.live.explain(feed.Cause(m.Body), a.Fault.Text))
+		c.refuse(feed.Cause(m.Body), a.Fault.Text)
 	default:
 		c.live.lost("refused")
 	}
@@ -193,7 +266,7 @@ func (c *client) listed(m effect.Got) (a feed.Answer) {
 	case m.Code == 0:
 		c.live.lost(m.Reason)
 	case m.Code != 200:
-		c.live.fail(c.live.explain(feed.Cause(m.Body), a.Fault.Text))
+		c.refuse(feed.Cause(m.Body), a.Fault.Text)
 	case err != nil:
 		if many, ok := err.(feed.TooMany); ok {
 			c.stopAt(many.Count)
@@ -202,83 +275,10 @@ func (c *client) listed(m effect.Got) (a feed.Answer) {
 	case len(a.List) > c.live.scope.limit():
 		c.stopAt(len(a.List))
 	default:
-		c.live.down = nil
-		c.log.Listed(a.List...)
+		c.live.down, c.refused = nil, nil
+		c.notes.Listed(a.List...)
 	}
 	return a
-}
-
-// stopAt ends a run that has more objects than the page takes.
-func (c *client) stopAt(n int) {
-	c.live.TooMany, c.streaming = n, time.Time{}
-	c.end()
-	c.quiet = false
-}
-
-// maxStreamed is the largest list that is streamed. A larger one is fetched with a single LIST,
-// which is much cheaper in a browser than one message per object.
-const maxStreamed = 500
-
-// load sends a request that returns every object, once a count has shown that they fit.
-func (c *client) load(gen uint32, request Effect) {
-	c.live.indexes.Relist()
-	if c.line.Head().FIFO.Synced {
-		c.log.Relisted(time.Duration(c.clock()))
-	}
-	if !c.live.scope.hasViews() {
-		c.emit(request)
-		return
-	}
-	c.afterCount = request
-	c.emit(effect.Get{Run: c.run, Gen: gen, What: "count", URL: c.scoped(c.live.Res.Path(), "count")})
-}
-
-func (c *client) counted(m effect.Got) {
-	request := c.afterCount
-	if request == nil {
-		return
-	}
-	c.afterCount = nil
-	_, streams := request.(effect.Watch)
-	if m.Code != 200 {
-		c.countFailed(m, streams)
-		return
-	}
-	var count struct {
-		Count      int            `json:"count"`
-		Namespaces map[string]int `json:"namespaces"`
-	}
-	_ = json.Unmarshal(m.Body, &count) // if this is no count, the request itself reports the error
-	c.live.offer(slices.Collect(maps.Keys(count.Namespaces))...)
-	c.loading = count.Count
-	switch {
-	case count.Count > c.live.scope.limit():
-		c.stopAt(count.Count)
-	case count.Count > maxStreamed && streams, c.live.ring(count.Count) > c.world.Config().MaxEvents:
-		c.live.start("list", count.Count)
-		c.quiet = false
-	default:
-		c.emit(request)
-		c.hello() // a list can come from a stale cache, and only the info says so
-	}
-}
-
-// countFailed passes the error to the reflector, which retries. If all namespaces are forbidden,
-// it tries the one that the server suggests instead.
-func (c *client) countFailed(m effect.Got, streams bool) {
-	cause := feed.Cause(m.Body)
-	fallback := cmp.Or(c.live.scope.Start.Namespace, cmp.Or(c.live.scope.Namespaces...))
-	switch {
-	case (cause == "UpstreamForbidden" || cause == "NamespaceNotAllowed") && c.live.defaultNamespace(fallback):
-		c.say(tell.Message("live.narrowed", "res", c.live.Res.Name, "ns", fallback), false)
-		c.quiet = false
-		c.live.begin()
-		c.live.heed()
-	case streams:
-		c.answer(c.probed(m))
-	default:
-		c.answer(c.listed(m))
-	}
 }
 
 // scoped adds the label selector, the view and the indexes' fields to the URL of a list or a watch.
@@ -290,7 +290,7 @@ func (c *client) scoped(request, view string) string {
 	if c.live.scope.hasViews() {
 		query.Set("view", view)
 	}
-	if fields := c.live.indexes.Fields(); fields != "" && query.Get("view") == "summary" {
+	if fields := c.live.indexes.Fields(); fields != "" && query.Get("view") == "summary" && c.isFirst() {
 		query.Set("fields", fields)
 	}
 	switch {
@@ -306,7 +306,7 @@ func (c *client) scoped(request, view string) string {
 // along a watch that is drawn as cut.
 func (c *client) recheck(a feed.Answer) {
 	hasObjects := a.Obj != nil || len(a.List) > 0
-	if hasObjects && c.live.away != nil && c.env.Now().Sub(c.recheckedAt) > retryEvery {
+	if hasObjects && c.away != nil && c.env.Now().Sub(c.recheckedAt) > retryEvery {
 		c.recheckedAt = c.env.Now()
 		c.hello()
 	}

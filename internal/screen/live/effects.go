@@ -75,10 +75,3 @@ func (o *outbox) askAgain(d time.Duration) {
 		o.timer(RetryTimer, d)
 	}
 }
-
-// end cancels what is under way in the World.
-func (o *outbox) end() {
-	if o.run != 0 {
-		o.emit(effect.Cancel{Run: o.run})
-	}
-}

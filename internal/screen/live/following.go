@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -72,18 +71,14 @@ func (p *playhead) keepReplayColours() {
 		if !isKept {
 			o.name, o.ink = current(key)
 		}
+		if o.ink == draw.None && p.Following() { // the states of a child's informer have keys without its prefix
+			o.name, o.ink = current(p.following.replay.Change.Informer.Prefix() + key)
+		}
 		if p.Following() {
 			p.following.owners[key] = o
 		}
 		return o.name, o.ink
 	}
-}
-
-func (f following) states() []*state.State {
-	if f.replay == nil {
-		return nil
-	}
-	return f.replay.States()
 }
 
 type (
@@ -122,7 +117,7 @@ func (m Follow) apply(l *Live) {
 	change := l.list.rows[at]
 	l.advance()
 	l.apply()
-	replay := follow.Start(l.line, l.log, change)
+	replay := follow.Start(l.clients[change.Informer.Index].line, l.line, l.log, change)
 	if replay == nil {
 		l.say(tell.Message("live.follow.gone", "minutes", draw.Number(int(liveSpan.Minutes()))), false)
 		return
@@ -132,7 +127,7 @@ func (m Follow) apply(l *Live) {
 		l.holdList()
 	}
 	l.stopFollowing()
-	l.following = following{replay: replay, pseudonyms: follow.NewPseudonyms(l.Source().Kind), owners: map[string]owner{}}
+	l.following = following{replay: replay, pseudonyms: follow.NewPseudonyms(l.soleKind()), owners: map[string]owner{}}
 	l.frozen = l.line.Last()
 	l.showStep(0)
 }
@@ -142,7 +137,7 @@ func (l *Live) showStep(n int) {
 	f := &l.following
 	f.step = min(max(n, 0), len(f.replay.Steps)-1)
 	step := f.replay.Steps[f.step]
-	l.now, l.before, l.frozenAt = step.State, step.Prev, step.State.At
+	l.now, l.before, l.frozenAt, l.frozenStates = step.State, step.Prev, step.State.At, nil
 	f.due = l.env.Now().Add(follow.Dwell(f.replay.Caption(f.step, l.look())))
 }
 
@@ -172,7 +167,7 @@ func (l *Live) playOn() {
 }
 
 func (l *Live) look() follow.Look {
-	return follow.Look{Words: l.words(), Source: l.Info.Source, Legend: l.Legend()}
+	return follow.Look{Words: l.words(), Source: l.Info.Source, Legend: l.Legend(), RetriesUnready: l.retries}
 }
 
 // Following reports whether the view replays one change.

@@ -1,6 +1,7 @@
 package live
 
 import (
+	"cmp"
 	"math"
 	"strconv"
 	"strings"
@@ -51,12 +52,12 @@ func (p *playhead) advanceGraph() {
 }
 
 // noteOwners gives the graph the owners of some objects, before the informer gets them.
-func (p *playhead) noteOwners(a feed.Answer) {
+func (c *client) noteOwners(a feed.Answer) {
 	if a.Obj != nil {
-		p.graph.Own(a.Obj.Key(), a.Obj.Owner)
+		c.graph.Own(a.Obj.Key(), c.notes.Group(a.Obj))
 	}
 	for _, o := range a.List {
-		p.graph.Own(o.Key(), o.Owner)
+		c.graph.Own(o.Key(), c.notes.Group(o))
 	}
 }
 
@@ -82,9 +83,14 @@ func (c *canvas) shownGraph() *running.Graph {
 		return c.graph
 	}
 	if c.paused == nil {
-		c.paused = c.graph.Paused(c.State(), time.Duration(c.Moment()))
+		c.paused = c.pausedGraph()
 	}
 	return c.paused
+}
+
+func (c *canvas) pausedGraph() *running.Graph {
+	states := c.states()
+	return c.graph.Paused(states[0], time.Duration(c.Moment()), states[1:]...)
 }
 
 // graphMoves reports whether the graph changes with time.
@@ -106,14 +112,14 @@ func (c *canvas) Frame(w, h float64) diagram.Frame {
 	v := c.graphView(w, h)
 	if c.hasPlayback() {
 		c.playback.player.SetLabel(v.Source)
-		return c.playback.player.Frame(replay.View{W: w, H: h, Lang: v.Lang, Marked: v.Followed})
+		return c.playback.player.Frame(replay.View{W: w, H: h, Lang: v.Lang, Marked: cmp.Or(v.Marked, v.Followed)})
 	}
 	return c.shownGraph().Frame(v)
 }
 
 // Snapshot draws the state that is shown, with no tokens in transit. It visits every object.
 func (c *canvas) Snapshot(w, h float64) []draw.Shape {
-	return c.graph.Paused(c.State(), time.Duration(c.Moment())).Frame(c.graphView(w, h)).Shapes
+	return c.pausedGraph().Frame(c.graphView(w, h)).Shapes
 }
 
 func (c *canvas) graphView(w, h float64) running.View {
@@ -121,8 +127,13 @@ func (c *canvas) graphView(w, h float64) running.View {
 	v := running.View{W: w, H: h, Lang: t.Lang, Text: t.Say, Live: true}
 	v.Source = t.Say("live.source." + c.live.Info.Source)
 	_, _, v.Cut = c.live.Spoke()
-	if id, found := c.State().Find(c.live.Link.Token); found {
-		v.Followed = c.State().Text(id)
+	v.Troubles = c.live.rowTroubles()
+	of, key := c.log.Find(c.live.Link.Token)
+	s := c.states()[of.Index]
+	if id, found := s.Find(key); found && c.live.isChain() { // its owners and its children must not turn pale
+		v.Marked = of.Prefix() + s.Text(id)
+	} else if found {
+		v.Followed = s.Text(id)
 	}
 	return v
 }
@@ -132,13 +143,14 @@ type GraphKey struct {
 	at        int64
 	workers   int
 	cut       bool
+	troubles  [running.MaxChain]string
 	player    *replay.Player
 	isPlaying bool
 }
 
 // GraphKey returns the current key, which is never the zero value.
 func (c *canvas) GraphKey() GraphKey {
-	k := GraphKey{at: -1, workers: c.live.Workers}
+	k := GraphKey{at: -1, workers: c.live.Workers, troubles: c.live.rowTroubles()}
 	_, _, k.cut = c.live.Spoke()
 	if p := c.playback.player; p != nil {
 		k.at, k.player, k.isPlaying = int64(p.Played()), p, p.IsPlaying()
@@ -166,6 +178,9 @@ func (c *canvas) tooltip(key string) string {
 	}
 	place := c.shownGraph().Where(key)
 	facts := []string{text.Visible(key)}
+	if state := c.live.words().State(place.Facts); state != "" && place.Cached {
+		facts = append(facts, text.Visible(state))
+	}
 	worker := "W" + strconv.Itoa(place.Worker)
 	if place.Cached {
 		facts = append(facts, c.t("live.card.cached"))
@@ -182,7 +197,7 @@ func (c *canvas) tooltip(key string) string {
 		facts = append(facts, c.t("live.card.delayed"))
 	}
 	if place.Failures > 0 {
-		facts = append(facts, c.t("card.failures", "n", strconv.Itoa(place.Failures)))
+		facts = append(facts, c.t("live.card.retries", "n", strconv.Itoa(place.Failures)))
 	}
 	return strings.Join(facts, " · ")
 }

@@ -63,7 +63,7 @@ func TestATooltipFollowsAFailingKeyAsItIsDrawn(t *testing.T) {
 		t.Errorf("%d keys are delayed, and the tooltip is %q", len(s.State().Heap), got)
 	}
 	s.elapse(running.Lag)
-	if got := s.tooltip("shop/a"); !strings.HasSuffix(got, "in the delay heap · failed once") {
+	if got := s.tooltip("shop/a"); !strings.HasSuffix(got, "in the delay heap · 1 simulated retry") {
 		t.Errorf("after the lag, the tooltip is %q", got)
 	}
 }

@@ -1,5 +1,5 @@
 // Package live is the Live view: an informer and a workqueue that run on the events of a real API server,
-// with simulated workers.
+// with simulated workers. For a chain of kinds, each kind has its own informer, whose handler enqueues the top owner.
 //
 // The package does no I/O. [Page] passes messages to [Live.Update], carries out the effects, and displays
 // the nodes that the view methods return.
@@ -7,12 +7,10 @@ package live
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/live/activity"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
@@ -60,7 +58,6 @@ type Link struct {
 // The playhead holds the simulation and the moment that is shown. Each of the other parts adds one subject to it.
 type Live struct {
 	playhead
-	client
 	picker
 	canvas
 	narrator
@@ -78,18 +75,19 @@ type Live struct {
 	Find    string
 	TooMany int
 
-	down   tell.Saying // why the server does not answer
-	downAt time.Time
-	away   tell.Saying // why the cluster does not, though the server does
-	awayAt time.Time   // when that was noticed
-	spoke  time.Time   // when the cluster last spoke of what is shown; zero is never
+	children []feed.Resource // the kinds below Res in a chain
+	retries  bool            // a reconcile fails while its object is not ready
+
+	down             tell.Saying // why the server does not answer
+	downAt           time.Time
+	missingNamespace string
+	transport
 
 	scope    serverScope
 	indexes  liveindex.Tracker
 	acted    tell.Saying // the result of the last demo action
 	skipping bool        // see Skip
 	isBehind bool        // the last advance stopped at maxActions
-	swept    uint64      // the last event before history was dropped
 }
 
 // shared is what every part of [Live] can use.
@@ -113,29 +111,33 @@ type sample struct {
 
 // New returns the model for a link. Send it [Open] to start.
 func New(env Env, link Link) *Live {
-	l := &Live{Link: link, Workers: 2, Seconds: 0.5, Failing: 0.1}
+	l := &Live{Link: link, Workers: 2, Seconds: 0.5}
 	l.playhead = playhead{outbox: outbox{env: env, life: env.NextRun()}, frozen: -1}
 	l.connectParts()
 	return l
 }
 
 func (l *Live) connectParts() {
-	for _, part := range []*shared{&l.client.shared, &l.picker.shared, &l.canvas.shared, &l.narrator.shared, &l.sidePanel.shared} {
+	for _, part := range []*shared{&l.picker.shared, &l.canvas.shared, &l.narrator.shared, &l.sidePanel.shared} {
 		*part = shared{&l.playhead, l}
+	}
+	for _, c := range l.clients {
+		c.shared = shared{&l.playhead, l}
 	}
 }
 
 func (m Open) apply(l *Live) {
-	r, err := feed.ParseResource(cmp.Or(l.Link.Resource, "pods"))
-	if err != nil {
-		l.say(refusal(err), true)
-		r = feed.Resource{Version: "v1", Name: "pods"}
+	kinds, problem := l.parseKinds(cmp.Or(l.Link.Resource, "pods"))
+	if problem != nil {
+		l.say(problem, true)
+		kinds = []feed.Resource{{Version: "v1", Name: "pods"}}
 	}
-	if r.Namespace = l.Link.Namespace; r.Namespace != "" && !feed.IsName(r.Namespace) {
-		l.say(tell.Message("live.badNamespace", "ns", text.Visible(r.Namespace)), true)
-		r.Namespace, l.Link.Namespace = "", ""
+	if namespace := l.Link.Namespace; namespace != "" && !feed.IsName(namespace) {
+		l.say(tell.Message("live.badNamespace", "ns", text.Visible(namespace)), true)
+		l.Link.Namespace = ""
 	}
-	l.Res = r
+	l.Res.Namespace = l.Link.Namespace
+	l.setKinds(kinds)
 	l.setIndexes(l.Link.Index)
 	l.details = m.Details || l.Link.Index != ""
 	l.hello()
@@ -148,58 +150,70 @@ func (Close) apply(l *Live) {
 	l.untimer(RetryTimer)
 }
 
-// begin starts the World's informer on the chosen resource.
-func (l *Live) begin() {
-	if l.listing {
-		l.start("list", 0)
-	} else {
-		l.start("stream", 0)
-	}
+// listPlan is how an informer gets its initial list.
+type listPlan struct {
+	lists bool // with a LIST, not as a stream
+	count int  // the number of objects, if it is known
 }
 
-// start is begin with a given way to get the initial list: "list" or "stream". count is the number of objects, if known.
-func (l *Live) start(how string, count int) {
+// begin starts the informers of the chosen kinds.
+func (l *Live) begin() {
+	plans := make([]listPlan, 1+len(l.children))
+	for i := range plans {
+		plans[i].lists = l.listing
+	}
+	l.start(plans)
+}
+
+// start is begin with a plan for each kind.
+func (l *Live) start(plans []listPlan) {
 	l.end()
-	l.run = l.env.NextRun()
-	l.loading = count
 	l.indexes = liveindex.Tracker{List: l.indexes.List}
-	l.afterCount, l.skipping, l.object, l.down = nil, false, inspected{}, nil
-	w, err := sim.New(sim.Config{Engine: sim.Newest(), Start: how, Workers: names(l.Workers), Handlers: []string{history.Handler + "=enqueue"},
-		Base: firstBackoff, Max: longestBackoff,
-		Indexes: l.indexes.Specs(l.Res, !l.ClusterWide(l.Res), l.scope.MetadataOnly), Seed: uint64(l.env.Now().UnixNano()), MaxEvents: l.ring(count)})
-	if err == nil {
-		for _, c := range []sim.Command{{Verb: "auto", Text: "on"}, l.knob("duration"), l.knob("failure")} {
-			if err == nil {
-				err = w.Do(c)
-			}
+	l.skipping, l.object, l.down, l.missingNamespace = false, inspected{}, nil, ""
+	kinds, worlds := l.kinds(), make([]*sim.World, len(plans))
+	for i, r := range kinds {
+		var err error
+		if worlds[i], err = l.newWorld(i, r, plans[i]); err != nil {
+			l.say(refusal(err), true)
+			return
 		}
 	}
-	if err != nil {
-		l.say(refusal(err), true)
-		return
+	l.stopFollowing()
+	l.log, l.clients = history.NewLog(), nil
+	l.log.Enqueue = l.enqueue
+	var feeds []running.Feed
+	for i, r := range kinds {
+		c := &client{shared: shared{&l.playhead, l}, informer: l.newInformer(r, worlds[i]), plan: plans[i]}
+		l.clients, feeds = append(l.clients, c), append(feeds, c.feed())
 	}
-	l.world, l.began, l.frozen, l.TooMany = w, l.env.Now(), -1, 0
-	l.samples, l.sampled, l.swept, l.meter = nil, 0, 0, model.Meter{}
-	l.changes, l.bookmarks, l.streaming = activity.Log{}, nil, time.Time{}
-	l.now, l.before = nil, nil
-	l.graph, l.paused, l.motion = running.New(w.Recorder()), nil, running.Full
+	first := l.clients[0]
+	l.run, l.world, l.line = first.run, first.world, first.line
+	l.world.FailIf(l.isUnready)
+	l.began, l.frozen, l.TooMany = l.env.Now(), -1, 0
+	l.samples, l.sampled, l.meter = nil, 0, model.Meter{}
+	l.changes, l.bookmarks = activity.Log{}, nil
+	l.now, l.before, l.frozenStates = nil, nil, nil
+	l.graph, l.paused, l.motion = running.NewLive(feeds...), nil, running.Full
 	l.keepReplayColours()
 	l.noteWorkers()
-	l.log, l.news, l.list = history.NewLog(w.Recorder()), news{}, changeList{}
-	l.stopFollowing()
-	// What was set before the start is no stop of the history.
-	l.line = model.New(w.Recorder(), w.Recorder().Len(), func(s *state.State) {
-		for _, n := range names(l.Workers) {
-			s.AddWorker(n)
+	l.news, l.list = news{}, changeList{}
+	for _, c := range l.clients {
+		if err := c.world.Do(sim.Command{Verb: "start"}); err != nil {
+			l.say(refusal(err), true)
 		}
-	})
-	l.line.World = w
-	l.do(sim.Command{Verb: "start"})
-	l.pump()
+		c.pump()
+	}
 	l.tickIn(tickMoving)
-	listed := slices.ContainsFunc(l.Info.Resources, func(r Resource) bool { return r.Group == "" && r.Resource == "namespaces" })
-	if listed && len(l.scope.Namespaces) == 0 && (l.Res.Namespace == "" || len(l.Namespaces) <= 1) { // else the server refuses it
+	if l.mayReadNamespaces() && (l.Res.Namespace == "" || len(l.Namespaces) <= 1) {
 		l.emit(effect.Get{Run: l.run, What: "namespaces", URL: "api/v1/namespaces"})
+	}
+	l.checkNamespace()
+}
+
+// end cancels the requests of the informers.
+func (p *playhead) end() {
+	for _, c := range p.clients {
+		p.emit(effect.Cancel{Run: c.run})
 	}
 }
 
@@ -224,6 +238,9 @@ func (l *Live) knob(name string) sim.Command {
 	return sim.Command{Verb: "set", Text: "workers", Value: float64(l.Workers)}
 }
 
+// whileUnready is the value of the Knob "failure" with which a reconcile fails while its object is not ready.
+const whileUnready = -1
+
 func (m Knob) apply(l *Live) {
 	switch m.Name {
 	case "workers":
@@ -231,7 +248,7 @@ func (m Knob) apply(l *Live) {
 	case "duration":
 		l.Seconds = m.V
 	case "failure":
-		l.Failing = m.V
+		l.Failing, l.retries = max(m.V, 0), m.V == whileUnready
 	}
 	if l.world != nil {
 		l.advance()
@@ -244,9 +261,9 @@ func (m Knob) apply(l *Live) {
 func (m Find) apply(l *Live) { l.Find = m.Text }
 
 func (m Choose) apply(l *Live) {
-	r, err := feed.ParseResource(m.Resource)
-	if err != nil {
-		l.say(refusal(err), true)
+	kinds, problem := l.parseKinds(m.Resource)
+	if problem != nil {
+		l.say(problem, true)
 		return
 	}
 	if m.Namespace != "" && !feed.IsName(m.Namespace) {
@@ -254,16 +271,16 @@ func (m Choose) apply(l *Live) {
 		return
 	}
 	l.say(nil, false)
-	r.Namespace = m.Namespace
-	if r.String() != l.Res.String() && l.Find != "" { // what was looked for is not among these
+	if listOf(kinds) != l.resources() && l.Find != "" { // what was looked for is not among these
 		l.Find = ""
 		l.emit(effect.Clear{Act: "find"})
 	}
-	if r.String() != l.Res.String() { // an index belongs to the informer of one resource
+	if kinds[0].String() != l.Res.String() { // an index belongs to the informer of one resource
 		l.setIndexes("")
 	}
-	l.Res = r
-	l.Link.Resource, l.Link.Namespace, l.Link.Token = r.String(), m.Namespace, ""
+	l.Res.Namespace = m.Namespace
+	l.setKinds(kinds)
+	l.Link.Resource, l.Link.Namespace, l.Link.Token = l.resources(), m.Namespace, ""
 	if !l.Ready { // greeted starts the informer
 		return
 	}

@@ -46,8 +46,8 @@ type (
 		Gen    uint32
 		Reason string // "closed", "refused" or another
 	}
-	// Choose takes another resource or namespace; Knob sets "workers", "duration" (s) or
-	// "failure" (a share); Find is what the table is searched for.
+	// Choose takes other resources or a namespace; Knob sets "workers", "duration" (s) or
+	// "failure" (a share, or -1 to fail while the object is not ready); Find is what the table is searched for.
 	Choose struct{ Resource, Namespace string }
 	Knob   struct {
 		Name string

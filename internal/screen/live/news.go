@@ -2,8 +2,11 @@ package live
 
 import (
 	"strconv"
+	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/health"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -15,9 +18,10 @@ const newsEvery = time.Second
 
 // news is what the headline says about the cluster.
 type news struct {
-	burst   history.Burst
-	at      time.Duration // when burst was found; 0 if it was not
-	command string        // to suggest, if the cluster is quiet
+	burst    history.Burst
+	at       time.Duration // when burst was found; 0 if it was not
+	failures []history.Failure
+	command  string // to suggest, if the cluster is quiet
 }
 
 func (n *news) isQuiet() bool {
@@ -38,6 +42,11 @@ func (n *narrator) updateNews() {
 		return
 	}
 	n.news = news{burst: n.log.Burst(now), at: now}
+	top := ""
+	if story := n.news.burst.Story; story.Plot != history.NoPlot && !n.news.isQuiet() {
+		top = story.Subject.Top
+	}
+	n.news.failures = n.log.Failures(n.states(), top)
 	if n.news.isQuiet() {
 		n.news.command = n.suggestedCommand()
 	}
@@ -58,27 +67,99 @@ func (l *Live) words() history.Words {
 // newsLine returns the headline of a healthy informer.
 func (n *narrator) newsLine() string {
 	w, b, space := n.live.words(), n.news.burst, n.t("play.between")
-	switch {
+	switch missing := n.live.missingNamespaceLine(); {
+	case missing != "":
+		return missing
 	case b.Dropped:
 		return n.t("live.news.dropped")
+	case n.failureLeads():
+		return n.failureLine("live.news.sentence")
+	}
+	lead, rest := "", n.invitation()
+	switch {
 	case b.Relisted > 0:
-		return n.t("live.news.relisted", "kinds", w.Plural(), "time", n.timeOfDay(b.Relisted))
+		lead, rest = n.t("live.news.relisted", "kinds", w.Of(b.Of).Plural(), "time", n.timeOfDay(b.Relisted)), ""
 	case b.Events == 0:
-		return n.t("live.quiet.first", "what", w.Count(len(n.State().Store.Items))) + space + n.invitation()
+		lead = n.cachedLine()
 	case n.news.isQuiet():
-		return n.t("live.quiet", "time", n.timeOfDay(b.Last)) + space + n.invitation()
+		lead = n.t("live.quiet", "time", n.timeOfDay(b.Last))
+	default:
+		lead, rest = w.News(b), n.eventsLine()
 	}
+	if len(n.news.failures) > 0 && n.isFailureNews() {
+		rest = n.failureLine("live.failing.sentence")
+	}
+	return strings.TrimSuffix(lead+space+rest, space)
+}
+
+// isFailureNews reports whether the first failure matters more than the count of events, or the invitation.
+func (n *narrator) isFailureNews() bool {
+	f, story := n.news.failures[0], n.news.burst.Story
+	if story.Plot == history.NoPlot || n.news.isQuiet() {
+		return !f.Facts.Ended
+	}
+	return !n.live.isChain() && !f.Facts.Ended || n.log.TopOwner(f.Facts) == story.Subject.Top
+}
+
+// failureLeads reports whether nothing newer than a failure has happened.
+func (n *narrator) failureLeads() bool {
+	b := n.news.burst
+	switch {
+	case len(n.news.failures) == 0:
+		return false
+	case n.news.isQuiet():
+		return b.Relisted == 0 && !n.news.failures[0].Facts.Ended
+	case b.Story.Plot != history.NoPlot:
+		return false
+	}
+	isChurn := len(b.Owners) == 0 && b.Unowned.Added+b.Unowned.Deleted+b.Deleting == 0
+	hasJustFailed := b.Latest.Facts.State == health.Failing && b.Latest.Type != trace.WatchDeleted
+	return hasJustFailed && (isChurn || b.Latest.Was == nil || b.Latest.Was.State != health.Failing)
+}
+
+// failureLine names the first failing object with its reason, counts the others, and offers the command why.
+func (n *narrator) failureLine(sentence string) string {
+	first := n.news.failures[0]
+	parts := []string{n.t(sentence, "news", n.live.words().Failure(first))}
+	if others := len(n.news.failures) - 1; others > 0 {
+		parts = append(parts, n.t("live.failing.others", "n", draw.Number(others)))
+	}
+	if why := n.live.whyLine(first.Informer, first.Key); why != "" {
+		parts = append(parts, why)
+	}
+	return strings.Join(parts, n.t("play.between"))
+}
+
+func (n *narrator) cachedLine() string {
+	var counts []string
+	for i, s := range n.states() {
+		if n.clients[i].problem() == nil {
+			counts = append(counts, n.live.words().Of(n.log.Informers[i]).Count(len(s.Store.Items)))
+		}
+	}
+	message := "live.quiet.first"
+	if len(counts) > 1 {
+		message = "live.quiet.chain"
+	}
+	return n.t(message, "what", strings.Join(counts, n.t("join.list")))
+}
+
+func (n *narrator) eventsLine() string {
+	b := n.news.burst
 	events := n.t("live.news.events", "n", draw.Number(b.Events), "time", n.timeOfDay(b.First))
-	if b.Reconciles == 0 {
-		return w.News(b) + space + n.t("live.news.merged", "events", events)
+	switch {
+	case b.Reconciles > 0:
+		return n.t("live.news.needed", "events", events, "n", strconv.Itoa(b.Reconciles))
+	case b.Latest.Handled != 0 && b.Latest.Top == "":
+		return n.t("live.news.unowned", "kind", n.live.words().Singular())
 	}
-	return w.News(b) + space + n.t("live.news.needed", "events", events, "n", strconv.Itoa(b.Reconciles))
+	return n.t("live.news.merged", "events", events)
 }
 
 // invitation says how to cause a change.
 func (n *narrator) invitation() string {
 	switch {
-	case len(n.live.scope.Actions) > 0:
+	case len(n.live.actions()) > 0:
 		return n.t("live.try.buttons")
 	case n.news.command != "":
 		return n.t("live.try", "command", "`"+n.news.command+"`")
@@ -90,11 +171,16 @@ func (n *narrator) invitation() string {
 func (n *narrator) Headline() (kick, rest, line string) {
 	facts := n.live.facts()
 	kick, rest, line = n.env.Teller().LiveHeadline(facts)
+	if n.live.isChain() && rest != "" && n.world != nil {
+		rest = n.t("live.chain.count", "ns", n.env.Teller().Namespace(facts), "n", strconv.Itoa(n.cachedCount()))
+	}
 	if f := n.following; f.replay != nil {
 		line = f.replay.Caption(f.step, n.live.look())
 		rest = n.t("live.follow.at", "rest", rest, "time", n.timeOfDay(time.Duration(n.Moment())))
 	} else if isHealthy(facts) {
 		line = n.newsLine()
+	} else if next := n.live.nextTry(facts.State); next != "" {
+		line += n.t("play.between") + next
 	}
 	if selector := n.live.Link.Selector; selector != "" && rest != "" {
 		rest = n.t("live.selected", "rest", rest, "selector", tell.Middle(text.Visible(selector), 40))

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -29,41 +30,50 @@ type inspected struct {
 	problem  tell.Saying
 }
 
-// selected returns the inspected key and its resource version in the store that is shown.
-func (l *Live) selected() (key, rv string, ok bool) {
-	s := l.State()
-	if s == nil || !l.scope.hasViews() {
-		return "", "", false
+// selection is the inspected object in the store that is shown.
+type selection struct {
+	of      *client
+	key, rv string
+	version trace.ID
+}
+
+func (s selection) token() string { return s.of.notes.Prefix() + s.key }
+
+func (l *Live) selected() (_ selection, ok bool) {
+	if l.world == nil || l.Link.Token == "" || !l.scope.hasViews() {
+		return selection{}, false
 	}
-	id, found := s.Find(l.Link.Token)
+	of, key := l.log.Find(l.Link.Token)
+	s := l.states()[of.Index]
+	id, found := s.Find(key)
 	item, stored := s.Store.Get(id)
 	if !found || !stored {
-		return "", "", false
+		return selection{}, false
 	}
-	return s.Text(id), s.Recorder().Object(item.Object).RV, true
+	return selection{l.clients[of.Index], s.Text(id), s.Recorder().Object(item.Object).RV, item.Object}, true
 }
 
 func (Inspect) apply(l *Live) { l.fetchObject() }
 
 // fetchObject requests the inspected object if the selection or the object has changed.
 func (p *sidePanel) fetchObject() {
-	key, rv, ok := p.live.selected()
+	s, ok := p.live.selected()
 	o := &p.object
 	switch {
 	case !ok:
 		*o = inspected{}
 		return
-	case key != o.key:
-		*o = inspected{key: key}
-	case o.pending || rv == o.wanted || p.env.Now().Sub(o.askedAt) < refetchEvery:
+	case s.token() != o.key:
+		*o = inspected{key: s.token()}
+	case o.pending || s.rv == o.wanted || p.env.Now().Sub(o.askedAt) < refetchEvery:
 		return
 	}
-	o.wanted, o.askedAt, o.pending = rv, p.env.Now(), true
-	p.getObject(objectWhat+key, key)
+	o.wanted, o.askedAt, o.pending = s.rv, p.env.Now(), true
+	p.getObject(objectWhat+o.key, s.of.res, s.key)
 }
 
-func (p *sidePanel) getObject(what, key string) {
-	resource, name := p.live.Res, key
+func (p *sidePanel) getObject(what string, resource feed.Resource, key string) {
+	name := key
 	if namespace, rest, ok := strings.Cut(key, "/"); ok {
 		resource.Namespace, name = url.PathEscape(namespace), rest
 	}
@@ -92,10 +102,12 @@ func (o *inspected) fetched(m effect.Got) {
 // Object returns the inspected object as indented JSON, with a note that says which version it is
 // or why it is missing. Both are empty if there is nothing to fetch.
 func (l *Live) Object() (body, note string) {
-	key, rv, ok := l.selected()
-	switch o := &l.object; {
-	case !ok:
+	s, ok := l.selected()
+	if !ok {
 		return "", ""
+	}
+	key, rv := s.token(), s.rv
+	switch o := &l.object; {
 	case key == o.key && o.problem != nil:
 		return "", l.env.Teller().Tell(o.problem)
 	case key != o.key || o.body == "":

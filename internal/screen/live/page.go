@@ -81,7 +81,7 @@ func (p *Page) animateStep(before FollowedStep) {
 	if step.Change != before.Change {
 		p.Hash.View = "" // a replay chooses the parts that it needs, and returns to the graph
 	}
-	keepsPlan := step.Plan == before.Plan || p.Layout() == "wide"
+	keepsPlan := step.Plan == before.Plan || p.DefaultPlan() == scene.All
 	goesOn := step.Change == before.Change && step.Number == before.Number+1 && keepsPlan
 	starts := step.Change != before.Change && len(step.Events) > 0
 	if starts || goesOn {
@@ -207,7 +207,7 @@ func (p *Page) Heard() string {
 }
 
 func (p *Page) DefaultPlan() string {
-	if p.Layout() != "wide" && p.Model.Following() {
+	if p.Model.Following() && (p.Layout() != "wide" || p.Model.following.replay.IsOfChild()) {
 		return p.Model.FollowedStep().Plan
 	}
 	return scene.All

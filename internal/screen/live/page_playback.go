@@ -18,7 +18,7 @@ func (p *Page) syncControls() {
 	case p.controls != nil:
 		p.controls.Refresh()
 	case l != nil && l.hasPlayback():
-		p.controls = replayer.New(&p.Context, l.playback.player, l.Source().Kind)
+		p.controls = replayer.New(&p.Context, l.playback.player, l.soleKind())
 		p.controls.Anonymise = l.saving.anonymise
 	}
 }

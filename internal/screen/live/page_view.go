@@ -54,7 +54,7 @@ func (p *Page) heading() *dom.Node {
 	if p.Model.Following() {
 		whilePaused = sourcepanel.ToggleButton(p.Lang(), p.Source.SourcePanel() != nil)
 	}
-	return dom.Div().Class("head live-head").Body(p.Model.Insecure(), bar, headline, p.Model.actionsWith(p.HasLiveSlots(), whilePaused), p.Model.Acted())
+	return dom.Div().Class("head live-head").Body(p.Model.Insecure(), p.Model.troubleNotice(), bar, headline, p.Model.actionsWith(p.HasLiveSlots(), whilePaused), p.Model.Acted())
 }
 
 // HasLiveSlots reports whether the list of changes and the settings are inside the diagram.

@@ -4,10 +4,10 @@ import (
 	"sort"
 	"time"
 
-	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/internal/screen/replayer"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -19,7 +19,7 @@ const nearPresent = 10 * time.Second
 // playback plays a copy of the history, because the watch's own recorder drops events. The zero value is none.
 type playback struct {
 	player     *replay.Player
-	copied     *state.Projection
+	copied     *history.Copy
 	motion     running.Motion
 	ticked     time.Time // when the player last got a tick
 	tracked    time.Time // when the rest of the view last moved to the player's moment
@@ -49,8 +49,12 @@ func (openPlayback) apply(l *Live) {
 func (l *Live) copyHistory(seq uint64) {
 	l.advance()
 	l.apply()
-	copied := l.line.At(l.line.First()).Onward()
-	player := replayer.NewPlayer(copied.Recorder, replay.Source{Like: l.graph, Label: l.t("live.source." + l.Info.Source)})
+	first := l.firstStep()
+	states := l.statesAt(l.line.Step(first).At - 1)
+	states[0] = l.line.At(first)
+	copied := l.log.Copy(states)
+	source := replay.Source{Like: l.graph, Label: l.t("live.source." + l.Info.Source), Facts: copied.Facts, IsChain: l.isChain()}
+	player := replayer.NewPlayer(copied.Recorder, source)
 	player.SetMotion(l.motion)
 	player.SeekEvent(analysis.Seq(copied.Local(seq)))
 	l.playback = playback{player: player, copied: copied, motion: l.motion, ticked: l.env.Now()}

@@ -24,13 +24,14 @@ import (
 type playhead struct {
 	outbox
 
-	world  *sim.World
-	line   *model.Timeline
-	began  time.Time
-	graph  *running.Graph // nil until the informer starts
-	motion running.Motion // of graph
-	sparse bool           // see Animate
-	sizer  pipeline.Sizer
+	clients []*client
+	world   *sim.World      // of the first client
+	line    *model.Timeline // likewise
+	began   time.Time
+	graph   *running.Graph // nil until the informer starts
+	motion  running.Motion // of graph
+	sparse  bool           // see Animate
+	sizer   pipeline.Sizer
 
 	log       *history.Log
 	changes   activity.Log
@@ -39,13 +40,14 @@ type playhead struct {
 	samples   []sample
 	sampled   int // seconds noted
 
-	frozen      int          // the step at which the view is paused, or -1
-	frozenAt    int64        // the time of that step, which stays known after the history has dropped it
-	now, before *state.State // at that step and the one before it
-	list        changeList
-	following   following
-	playback    playback
-	saving      saving
+	frozen       int            // the step at which the view is paused, or -1
+	frozenAt     int64          // the time of that step, which stays known after the history has dropped it
+	now, before  *state.State   // at that step and the one before it
+	frozenStates []*state.State // see states
+	list         changeList
+	following    following
+	playback     playback
+	saving       saving
 }
 
 // World returns the simulation, and Line its history. Both are nil until the informer starts.
@@ -98,7 +100,7 @@ func (l *Live) Detail(v *scene.View) {
 	}
 	v.Now = max(v.Now, l.Moment())
 	v.Detail.Recent = true
-	v.Options.Live = follow.Additions(l.log, l.list.latest(), l.look())
+	v.Options.Live = follow.Additions(l.log.Informers[0], l.list.latest(), l.look())
 	v.Options.Live.HasSlots = hasSlots
 	v.Prev = l.Before()
 	if all := l.noted(); len(all) > 5 {
@@ -159,7 +161,7 @@ func (p *playhead) Span() (first, last, at int) {
 	if f := p.following; f.replay != nil {
 		return 1, len(f.replay.Steps), f.step + 1
 	}
-	return p.line.First(), p.line.Last(), p.Step()
+	return p.firstStep(), p.line.Last(), p.Step()
 }
 
 func (Next) apply(l *Live) {
@@ -198,7 +200,7 @@ func (Resume) apply(l *Live) {
 		return
 	}
 	l.frozen, l.now, l.before = -1, nil, nil
-	l.paused = nil
+	l.paused, l.frozenStates = nil, nil
 	l.stopFollowing()
 	l.news, l.list = news{}, changeList{}
 	l.ticked()
@@ -214,9 +216,9 @@ func (l *Live) seek(n int) {
 
 // showHistory pauses the view at a step.
 func (l *Live) showHistory(n int) {
-	l.frozen = min(max(n, l.line.First()), l.line.Last())
+	l.frozen = min(max(n, l.firstStep()), l.line.Last())
 	l.now = l.line.At(l.frozen)
-	l.paused = nil
+	l.paused, l.frozenStates = nil, nil
 	l.before = l.line.At(l.frozen - 1)
 	l.frozenAt = l.line.Step(l.frozen).At
 	l.news, l.list = news{}, changeList{}
@@ -273,19 +275,41 @@ func (l *Live) Filter(s *state.State, all []trace.ID) []trace.ID {
 // Spoke returns the last known contact with the cluster (zero if there was none), its age at the
 // instant that is shown, and whether the data is stale.
 func (l *Live) Spoke() (at time.Time, ago time.Duration, away bool) {
+	return l.leadClient().lastContact()
+}
+
+// leadClient returns the client whose connection the headline describes. Until the informers start, it has no kind.
+func (l *Live) leadClient() *client {
+	if len(l.clients) == 0 {
+		return &client{shared: shared{&l.playhead, l}}
+	}
+	return l.clients[l.lead()]
+}
+
+func (c *client) lastContact() (at time.Time, ago time.Duration, away bool) {
+	l := c.live
 	now := l.env.Now()
 	if l.Frozen() {
 		now = l.began.Add(time.Duration(l.Moment()))
 	}
-	if !l.spoke.After(now) {
-		at = l.spoke
+	if !c.spoke.After(now) {
+		at = c.spoke
 	}
-	away = l.away != nil && !l.awayAt.After(now) || l.down != nil && !l.downAt.After(now)
+	down, downAt := c.failure()
+	away = c.away != nil && !c.awayAt.After(now) || down != nil && !downAt.After(now)
 	// The server's info is polled, so an event may be more recent.
-	if event, ok := l.changes.Last(time.Duration(l.Moment())); ok && l.began.Add(event).After(at) && (l.away == nil || !away) {
+	if event, ok := l.changes.Last(time.Duration(l.Moment())); ok && l.began.Add(event).After(at) && (c.away == nil || !away) {
 		at = l.began.Add(event)
 	}
 	return at, now.Sub(at), away
+}
+
+// failure returns why the server does not answer the client, and since when.
+func (c *client) failure() (tell.Saying, time.Time) {
+	if c.live.down != nil {
+		return c.live.down, c.live.downAt
+	}
+	return c.refused, c.refusedAt
 }
 
 // Fresh returns the ages of the last event and the last bookmark at the instant that is shown.
@@ -311,22 +335,28 @@ func (p *playhead) Busiest() (ranking []activity.Object, period time.Duration) {
 
 // facts are what is told of the session; frozen, nothing that came later.
 func (l *Live) facts() tell.Live {
-	down, noticed, known := l.down, l.downAt, l.downAt
-	if l.away != nil { // losing the server as well does not make the data any newer
-		noticed, known = l.awayAt, l.spoke
+	c := l.leadClient()
+	down, noticed := c.failure()
+	known := noticed
+	if c.away != nil { // losing the server as well does not make the data any newer
+		noticed, known = c.awayAt, c.spoke
 		if known.IsZero() {
 			known = noticed
 		}
 		if down == nil {
-			down = l.away
+			down = c.away
 		}
+	}
+	shown, resource := l.State(), l.Res
+	if c.notes != nil && !c.isFirst() {
+		shown, resource = l.states()[c.notes.Index], c.res
 	}
 	if l.Frozen() && int64(noticed.Sub(l.began)) > l.Moment() {
 		down = nil
 	}
-	return tell.Live{State: l.State(), Now: l.Moment(), Ready: l.Ready, Down: down, DownAt: known, Context: l.Info.Context, Version: l.Info.Version,
-		Resource: l.Res.String(), Name: l.Res.Name, Namespace: l.Res.Namespace, Wide: l.ClusterWide(l.Res), TooMany: l.TooMany, Most: l.scope.limit(),
-		Loading: l.loading, Workers: l.Workers}
+	return tell.Live{State: shown, Now: l.Moment(), Ready: l.Ready, Down: down, DownAt: known, Context: l.Info.Context, Version: l.Info.Version,
+		Resource: resource.String(), Name: resource.Name, Namespace: l.Res.Namespace, Wide: l.hasNoNamespace(), TooMany: l.TooMany, Most: l.scope.limit(),
+		Loading: c.plan.count, Workers: l.Workers}
 }
 
 // Where is what the header says of the server.

@@ -45,6 +45,8 @@ type picker struct {
 
 // applyDefaults uses the server's starting point if the link names no resource.
 func (p *picker) applyDefaults() {
+	kinds, _ := p.live.parseKinds(p.live.resources()) // the server's info can complete the names of a link
+	p.live.setKinds(kinds)
 	start, err := feed.ParseResource(p.live.scope.Start.Resource)
 	if err != nil || p.live.Link.Resource != "" {
 		return
@@ -56,7 +58,7 @@ func (p *picker) applyDefaults() {
 
 // defaultNamespace narrows all namespaces to ns, and reports whether it did.
 func (p *picker) defaultNamespace(ns string) bool {
-	if p.live.Res.Namespace != "" || !feed.IsName(ns) || p.live.ClusterWide(p.live.Res) {
+	if p.live.Res.Namespace != "" || !feed.IsName(ns) || p.live.hasNoNamespace() {
 		return false
 	}
 	p.live.Res.Namespace, p.live.Link.Namespace = ns, ns
@@ -75,7 +77,7 @@ func (p *picker) offer(namespaces ...string) {
 
 func (m Select) apply(l *Live) {
 	l.Link.Selector = strings.TrimSpace(m.Selector)
-	Choose{l.Res.String(), l.Res.Namespace}.apply(l)
+	Choose{l.resources(), l.Res.Namespace}.apply(l)
 }
 
 // Source describes the watched resource. Summaries have no object bodies.
@@ -121,7 +123,7 @@ func (p *picker) spaces(m effect.Got) {
 func (p *picker) unspace() {
 	ns := p.live.Res.Namespace
 	p.droppedNamespace = ""
-	if ns == "" || !p.live.ClusterWide(p.live.Res) {
+	if ns == "" || !p.live.hasNoNamespace() {
 		return
 	}
 	p.say(tell.Message("live.noNamespace", "res", p.live.Res.Name, "ns", ns), false)
@@ -132,12 +134,12 @@ func (p *picker) unspace() {
 // Filters returns the fields that choose the objects.
 func (p *picker) Filters() *dom.Node {
 	everywhere := "live.allNamespaces"
-	if p.live.ClusterWide(p.live.Res) {
+	if p.live.hasNoNamespace() {
 		everywhere = "live.cluster"
 	}
 	namespace := dom.Input().Type("text").DataSet("act", "namespace").Value(p.live.Res.Namespace).Placeholder(p.t(everywhere)).
-		Disabled(p.live.ClusterWide(p.live.Res)).List("namespaces").Attr("autocomplete", "off").Attr("autocapitalize", "off").
-		OnChange(dom.Typed(func(v string) dom.Msg { return Choose{p.live.Res.String(), strings.TrimSpace(v)} }))
+		Disabled(p.live.hasNoNamespace()).List("namespaces").Attr("autocomplete", "off").Attr("autocapitalize", "off").
+		OnChange(dom.Typed(func(v string) dom.Msg { return Choose{p.live.resources(), strings.TrimSpace(v)} }))
 	namespaces := dom.Each(p.live.Namespaces, func(i int) *dom.Node { return dom.Option().Value(p.live.Namespaces[i]).Text(p.live.Namespaces[i]) })
 	selector := dom.Input().Type("text").DataSet("act", "selector").Value(p.live.Link.Selector).Placeholder(p.t("live.selector.example")).
 		Attr("autocomplete", "off").Attr("autocapitalize", "off").Spellcheck(false).
@@ -153,17 +155,25 @@ func (p *picker) Filters() *dom.Node {
 
 // choice returns the message that selects a resource in the namespace that was chosen last.
 func (p *picker) choice(resource string) Choose {
-	if p.live.ClusterWide(p.live.Res) {
+	if p.live.hasNoNamespace() {
 		return Choose{resource, p.droppedNamespace}
 	}
 	return Choose{resource, p.live.Res.Namespace}
 }
 
 func (p *picker) resourceMenu() *dom.Node {
-	chosen := p.live.Res.String()
-	menu := dom.Select().DataSet("act", "resource").OnChange(dom.Typed(func(v string) dom.Msg { return p.choice(v) }))
-	if !slices.ContainsFunc(p.live.Info.Resources, func(r Resource) bool { return r.String() == chosen }) {
-		menu.Append(dom.Option().Value(chosen).Selected(true).Text(chosen))
+	chosen := p.live.resources()
+	menu := dom.Select().DataSet("act", "resource").DataSet("chain", p.live.isChain()).OnChange(dom.Typed(func(v string) dom.Msg { return p.choice(v) }))
+	isOffered := !p.live.isChain() && p.live.isServed(p.live.Res)
+	for _, chain := range chains {
+		kinds, _ := p.live.parseKinds(chain.resources)
+		if p.live.isServed(kinds[0]) && p.live.Info.Source != "replay" { // a trace has one kind
+			menu.Append(dom.Option().Value(chain.resources).Selected(chain.resources == chosen).Text(p.t(chain.message)))
+			isOffered = isOffered || chain.resources == chosen
+		}
+	}
+	if !isOffered {
+		menu.Append(dom.Option().Value(chosen).Selected(true).Text(p.live.choiceName()))
 	}
 	for _, r := range p.live.Info.Resources {
 		option := dom.Option().Value(r.String()).Selected(r.String() == chosen).Text(r.String())

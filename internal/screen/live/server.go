@@ -1,7 +1,6 @@
 package live
 
 import (
-	"cmp"
 	"encoding/json"
 	"time"
 
@@ -67,20 +66,15 @@ func (l *Live) got(m effect.Got) {
 	case m.What == assetsWhat && m.Run == l.life:
 		l.quiet = false
 		l.saveHTML(m)
-	case m.Run != l.run || l.TooMany > 0:
+	case m.What == namespaceWhat+l.Res.Namespace && m.Run == l.run:
+		l.countedNamespace(m)
+	case l.clientOf(m.Run) == nil:
 	case m.What == sampleWhat && m.Code == 200:
 		l.indexes.Correct(m.Body)
-	case m.What == "count":
-		l.counted(m)
-	case m.What == "list":
-		l.answer(l.listed(m))
-	case m.What == "probe" && m.Code == 200 && !l.passed: // one that opened before means that the server was away
-		l.chunked, l.passed = true, true
-		l.say(tell.Message("live.noSocket"), false)
-		l.quiet = false
-		l.emit(l.watch(m.Gen, l.watched))
-	case m.What == "probe":
-		l.answer(l.probed(m))
+	default:
+		troubled := len(l.troubledKinds())
+		l.clientOf(m.Run).got(m)
+		l.quiet = l.quiet && len(l.troubledKinds()) == troubled
 	}
 }
 
@@ -97,6 +91,11 @@ func (l *Live) greeted(m effect.Got) {
 			l.applyDefaults()
 			l.unspace()
 			l.begin()
+		} else {
+			l.checkNamespace()
+		}
+		for _, c := range l.clients {
+			c.forgetRefusal()
 		}
 		l.heed()
 		l.askAgain(infoEvery)
@@ -131,39 +130,6 @@ func (i *Info) feed(r feed.Resource) (of Feed) {
 // Trouble is the name of the reason for which the server does not follow a resource, "" where it does or has not
 // tried.
 func (l *Live) Trouble(r feed.Resource) string { return l.Info.feed(r).Trouble }
-
-// explain describes a problem with the selected resource, given the server's ID and English text.
-func (l *Live) explain(id, english string) tell.Saying {
-	if id == "UpstreamGroupUnavailable" {
-		return tell.Message("live.groupUnavailable", "group", l.Res.Group+"/"+l.Res.Version)
-	}
-	return tell.Trouble(id, english)
-}
-
-// heed takes what the server says of the cluster: whether it answers, and when it last spoke of what is shown.
-// Times are told by the reader's clock.
-func (l *Live) heed() {
-	f, was := l.Info.feed(l.Res), l.away
-	l.away, l.spoke = nil, time.Time{}
-	if !f.Heard.IsZero() {
-		l.spoke = l.env.Now().Add(-max(l.Info.Time.Sub(f.Heard), 0))
-	}
-	why := f.Trouble
-	if !l.scope.hasViews() { // an older server reports some errors only for the whole cluster
-		why = cmp.Or(why, l.Info.Upstream.Reason)
-	}
-	synced := l.world != nil && l.line.Head().FIFO.Synced
-	switch {
-	case f.State == "current":
-	case why != "":
-		l.away = l.explain(why, f.Message)
-	case f.State == "stale" || f.State != "" && synced:
-		l.away = tell.Message("live.reloading")
-	}
-	if was == nil && l.away != nil {
-		l.awayAt = l.env.Now()
-	}
-}
 
 // fail says what is in the way, and since when: the first time it was noticed.
 func (l *Live) fail(why tell.Saying) {

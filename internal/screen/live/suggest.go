@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -27,11 +28,11 @@ func (n *narrator) suggestedCommand() string {
 	if n.live.Info.Source != "cluster" {
 		return ""
 	}
-	s := n.State()
+	s := n.states()[0]
 	var keys []string // "" for an object that is being deleted
 	for _, item := range s.Store.Items[:min(len(s.Store.Items), maxSearched)] {
 		key := s.Text(item.Key)
-		if n.log.Status(item.Object, 0).Deleting {
+		if n.log.Informers[0].Status(item.Object, 0).Deleting {
 			key = ""
 		}
 		keys = append(keys, key)
@@ -39,7 +40,7 @@ func (n *narrator) suggestedCommand() string {
 	if sample, ok := samples[n.live.Res.String()]; ok && n.live.Link.Selector == "" {
 		return n.sampleCommand(sample, keys)
 	}
-	at := slices.IndexFunc(keys, func(key string) bool { return key != "" && isShellSafe(key) && !isSystemObject(key) })
+	at := slices.IndexFunc(keys, func(key string) bool { return key != "" && history.IsShellSafe(key) && !isSystemObject(key) })
 	if at < 0 {
 		return ""
 	}
@@ -50,7 +51,7 @@ func (n *narrator) suggestedCommand() string {
 	}
 	// Writing the same value again would change nothing.
 	version := s.Recorder().Object(s.Store.Items[at].Object).RV
-	if !isShellSafe(version) {
+	if !history.IsShellSafe(version) {
 		return ""
 	}
 	return kubectl(namespace) + " annotate " + resource + " " + name + " " + sampleName + "=" + version + " --overwrite"
@@ -88,10 +89,16 @@ func (n *narrator) sampleCommand(sample sampleObject, keys []string) string {
 	switch {
 	case found == 0:
 		return kubectl(namespace) + " create " + sample.create
-	case n.live.Res.Name == "pods" && found < manyReplicas:
+	case n.live.Res.Name == "pods" && found < manyReplicas, n.live.isChain() && n.isSmall(prefix, manyReplicas):
 		return kubectl(namespace) + " scale deployment " + sampleName + " --replicas=" + strconv.Itoa(manyReplicas)
 	}
 	return kubectl(namespace) + " delete " + sample.kind + " " + sampleName
+}
+
+// isSmall reports whether the top owner with a key wants fewer replicas than some number.
+func (n *narrator) isSmall(key string, replicas int) bool {
+	f := n.log.Informers[0].Stored(key)
+	return f != nil && f.Wanted < replicas
 }
 
 // isSystemObject reports whether Kubernetes itself manages the object with a key.
@@ -106,14 +113,29 @@ func kubectl(namespace string) string {
 	return "kubectl -n " + namespace
 }
 
-// isShellSafe reports whether a key needs no quotes in any shell, and cannot be taken for a flag.
-func isShellSafe(key string) bool {
-	const safe = "abcdefghijklmnopqrstuvwxyz0123456789./-"
-	return strings.Trim(key, safe) == "" && !strings.HasPrefix(key, "-") && !strings.Contains(key, "/-")
-}
-
-// Act performs one of the actions that the demo cluster offers: "scale", "rollout" or "delete".
+// Act performs one of the actions that the demo cluster offers, such as "scale".
 type Act struct{ Name string }
+
+// The demo's actions whose effects each resource shows. Other resources get those of Deployments.
+var (
+	deploymentActions = []string{"scale", "rollout", "bad-image", "undo", "delete", "drain"}
+	actionsByResource = map[string][]string{
+		"apps/v1/statefulsets": {"scale-statefulset", "rollout-statefulset", "drain"},
+		"apps/v1/daemonsets":   {"rollout-daemonset"},
+		"batch/v1/cronjobs":    {"job"},
+		"batch/v1/jobs":        {"job"},
+		"nodes":                {"drain"},
+	}
+)
+
+// actions returns those that get a button.
+func (l *Live) actions() []string {
+	suitable, isSpecial := actionsByResource[l.Res.String()]
+	if !isSpecial {
+		suitable = deploymentActions
+	}
+	return slices.DeleteFunc(slices.Clone(suitable), func(name string) bool { return !slices.Contains(l.scope.Actions, name) })
+}
 
 // actionWhat identifies the request of an [Act].
 const actionWhat = "action"

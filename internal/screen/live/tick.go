@@ -37,13 +37,15 @@ func (l *Live) ticked() {
 		return
 	}
 	l.advance()
-	l.unended()
+	for _, c := range l.clients {
+		c.unended()
+	}
 	l.show()
 	l.playOn()
 	l.continuePlayback()
 	l.fetchObject()
-	for _, key := range l.indexes.Samples(l.State()) {
-		l.getObject(sampleWhat, key)
+	for _, key := range l.indexes.Samples(l.line.Head()) {
+		l.getObject(sampleWhat, l.clients[0].res, key)
 	}
 	d := tickAtRest
 	if l.TooMany > 0 && !l.playbackMoves() {
@@ -51,8 +53,11 @@ func (l *Live) ticked() {
 	}
 	if l.graphMoves() || l.Moving() && !l.Frozen() {
 		d = tickMoving
-	} else if next, ok := l.world.Next(); ok {
-		d = min(d, max(time.Duration(next-l.clock()), tickMoving))
+	}
+	for _, c := range l.clients {
+		if next, ok := c.world.Next(); ok {
+			d = min(d, max(time.Duration(next-l.clock()), tickMoving))
+		}
 	}
 	l.tickIn(d)
 }
@@ -88,16 +93,20 @@ const sweepRatio = 10
 func (l *Live) forget() {
 	l.readEvents()
 	l.meter.Second(l.line, l.world.Now(), sampleMax)
-	if s := l.line.Head(); !l.catchingUp() && s.Seq-l.swept >= uint64(sweepRatio*len(s.Store.Items)) {
-		l.swept = s.Seq
-		oldest := s.Recorder().Oldest()
-		span := liveSpan
-		if l.hasPlayback() { // the tables need what the player can show
-			span = playbackSpan
+	span := liveSpan
+	if l.hasPlayback() { // the tables need what the player can show
+		span = playbackSpan
+	}
+	for _, c := range l.clients {
+		s := c.line.Head()
+		if l.catchingUp() || s.Seq-c.swept < uint64(sweepRatio*len(s.Store.Items)) {
+			continue
 		}
-		l.line.Forget(liveEvents, span, append(l.following.states(), l.now, l.before)...)
+		c.swept = s.Seq
+		oldest := s.Recorder().Oldest()
+		c.line.Forget(liveEvents, span, l.heldStates(&c.informer)...)
 		if s.Recorder().Oldest() != oldest {
-			l.log.Sweep()
+			c.notes.Sweep()
 		}
 	}
 }

@@ -24,7 +24,7 @@ func (l *Live) InfoKey() string {
 	for _, r := range l.Info.Resources {
 		barred = append(barred, l.barred(r))
 	}
-	return fmt.Sprint(l.Ready, l.Info.Resources, l.Info.Insecure, l.Namespaces, l.Warnings(), l.scope.Actions, barred)
+	return fmt.Sprint(l.Ready, l.Info.Resources, l.Info.Insecure, l.Namespaces, l.Warnings(), l.scope.Actions, barred, l.troubleTexts())
 }
 
 func (ToggleDetails) apply(l *Live) {
@@ -54,10 +54,10 @@ func (l *Live) actionsWith(hasList bool, whilePaused ...*dom.Node) *dom.Node {
 		buttons.Append(whilePaused...)
 		return box.Body(buttons.Append(l.saveMenu(), button("resume", l.t("page.live.follow"), Resume{}).Class("main")))
 	}
-	if len(l.scope.Actions) == 0 {
+	if len(l.actions()) == 0 {
 		return box.Hidden(hasList).Body(buttons)
 	}
-	for _, name := range l.scope.Actions {
+	for _, name := range l.actions() {
 		buttons.Append(button("demo-"+name, l.t("live.act."+name), Act{name}).Title(l.t("live.act")))
 	}
 	return box.Body(buttons)
@@ -96,7 +96,7 @@ func (p *playhead) saveMenu() *dom.Node {
 var (
 	workerChoices   = []float64{1, 2, 3, 4, 5, 6, 8, 10}
 	durationChoices = []float64{0, 0.1, 0.5, 1, 2, 5, 10} // seconds
-	failureChoices  = []float64{0, 0.1, 0.25, 0.5, 1}
+	failureChoices  = []float64{whileUnready, 0, 0.1, 0.25, 0.5, 1}
 )
 
 // SettingsID is the id of the element that Settings returns.
@@ -106,13 +106,25 @@ const SettingsID = "live-settings"
 func (l *Live) Settings() *dom.Node {
 	workers := func(v float64) string { return l.t("live.setting.workers", "n", strconv.Itoa(int(v))) }
 	duration := func(v float64) string { return l.t("live.setting.duration", "t", tell.Wait(time.Duration(v*1e9))) }
-	failure := func(v float64) string { return l.t("live.setting.failure", "percent", strconv.Itoa(int(v*100+0.5))) }
+	failure := func(v float64) string {
+		switch v {
+		case whileUnready:
+			return l.t("live.setting.unready")
+		case 0:
+			return l.t("live.setting.noFailure")
+		}
+		return l.t("live.setting.failure", "percent", strconv.Itoa(int(v*100+0.5)))
+	}
+	failing := l.Failing
+	if l.retries {
+		failing = whileUnready
+	}
 	return dom.Div().ID(SettingsID).Role("group").Aria("label", l.t("live.settings")).Body(
 		dom.Span().Class("lab").Text(l.t("live.settings")),
 		button("skip", l.t("live.skip"), Skip{}).Title(l.t("live.skip.help")).Hidden(!l.CanSkip()),
 		l.setting("workers", float64(l.Workers), workerChoices, workers),
 		l.setting("duration", l.Seconds, durationChoices, duration),
-		l.setting("failure", l.Failing, failureChoices, failure))
+		l.setting("failure", failing, failureChoices, failure))
 }
 
 func (l *Live) setting(name string, value float64, choices []float64, label func(float64) string) *dom.Node {

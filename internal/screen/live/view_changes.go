@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/health"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -52,6 +53,9 @@ func (l *Live) changeRows() *dom.Node {
 
 func (p *playhead) changeRow(c *history.Change, w history.Words) *dom.Node {
 	var facts []string
+	if state := w.State(c.Facts); c.ChangesState() && state != "" {
+		facts = append(facts, text.Visible(state))
+	}
 	for _, f := range c.Fields() {
 		facts = append(facts, text.Visible(w.Field(f)))
 	}
@@ -73,6 +77,13 @@ func (p *playhead) changeRow(c *history.Change, w history.Words) *dom.Node {
 		tag = p.t("live.changes.merged")
 		class += " merged"
 	}
+	name := text.Visible(c.Name())
+	if len(p.clients) > 1 {
+		name = w.Of(c.Informer).Singular() + " " + name
+	}
+	if c.Facts.State == health.Failing && c.Type != trace.WatchDeleted {
+		class += " failing"
+	}
 	follows := func(e dom.Event) dom.Msg {
 		// On a phone, the list is below the diagram.
 		e.Source.Call("closest", ".player").Call("querySelector", ".head").Call("scrollIntoView", map[string]any{"block": "nearest"})
@@ -80,5 +91,5 @@ func (p *playhead) changeRow(c *history.Change, w history.Words) *dom.Node {
 	}
 	return dom.Button().Type("button").Class(class).DataSet("act", "follow").Aria("current", isFollowed).
 		Title(text.Visible(c.Key)+"\n"+strings.Join(facts, "\n")).OnClick(follows).
-		Body(dom.Em().Text(w.Type(c)), dom.Small().Text(tag), dom.B().Text(text.Visible(c.Name())), dom.Span().Text(detail))
+		Body(dom.Em().Text(w.Type(c)), dom.Small().Text(tag), dom.B().Text(name), dom.Span().Text(detail))
 }

@@ -3,7 +3,9 @@ package replayer
 import (
 	"time"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
+	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/quantity"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
@@ -180,8 +182,15 @@ func (c *Controls) clipOptions(format string) clipfile.Options {
 // anonymised returns a player of a copy that has pseudonyms. It has no Source.Like, which knows the real owners.
 func (c *Controls) anonymised() *replay.Player {
 	src := c.Player.Source()
-	rec, owner := follow.NewPseudonyms(c.kind).Trace(src.Analysis.Rec, src.Owner)
-	player := NewPlayer(rec, replay.Source{Owner: owner, Label: src.Label, IsCutOff: src.IsCutOff})
+	names := follow.NewPseudonyms(c.kind)
+	rec, owner := names.Trace(src.Analysis.Rec, src.Owner)
+	facts := map[trace.ID]*running.Facts{}
+	for e := range rec.Range(1, rec.Len()) { // the copy has the same events
+		if e.Op == trace.StorePut {
+			facts[e.Val] = names.Facts(src.Facts[src.Analysis.Rec.Event(e.Seq).Val])
+		}
+	}
+	player := NewPlayer(rec, replay.Source{Owner: owner, Label: src.Label, IsCutOff: src.IsCutOff, Facts: facts, IsChain: src.IsChain})
 	player.SetSpeed(c.Player.Speed())
 	return player
 }

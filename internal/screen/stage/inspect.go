@@ -221,7 +221,16 @@ func (p *Panels) Inspected() *dom.Node {
 	if name == "" || s == nil {
 		return dom.Section().Hidden(true)
 	}
+	var status, object *dom.Node
+	isObject := false
+	if p.IsStreaming() {
+		status, isObject = p.Stream.InspectedState()
+		object = p.Stream.Inspected()
+	}
 	id, ok := p.KeyCalled(name)
+	if !ok && isObject { // it is in the cache of another informer, and is no key
+		return dom.Section().Class("inspect").Body(dom.H2().Body(dom.Text(text.Visible(name)), p.closeInspector()), status, object)
+	}
 	if !ok {
 		return dom.Section().Class("inspect").Body(
 			dom.H2().Body(dom.Text(text.Visible(name)), p.closeInspector()),
@@ -243,16 +252,13 @@ func (p *Panels) Inspected() *dom.Node {
 	for _, st := range p.Teller().Story(p.Here(), r.ID) {
 		story = append(story, dom.Li().Body(dom.Span().Text(st.When), dom.Text(st.What)))
 	}
-	var object *dom.Node
-	if p.IsStreaming() {
-		object = p.Stream.Inspected()
-	}
 	title := text.Visible(s.Text(r.ID))
 	if p.isCompared() { // the facts are those of one column
 		title = p.T("join.of", "a", title, "b", p.Comparison.Column(p.Head()))
 	}
 	return dom.Section().Class("inspect").Body(
 		dom.H2().Body(dom.Text(title), p.closeInspector()),
+		status,
 		p.life(r.ID),
 		dom.Dl().Body(facts...),
 		dom.Ol().Aria("label", p.T("inspect.story")).Body(story...),

@@ -88,6 +88,7 @@ type Stream interface {
 	Filter(s *state.State, all []trace.ID) []trace.ID
 	Inspect()
 	Inspected() *dom.Node
+	InspectedState() (node *dom.Node, isObject bool)
 }
 
 // Mode returns the open screen, or an idle mode if it has nothing to play.

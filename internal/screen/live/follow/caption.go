@@ -20,6 +20,8 @@ type Look struct {
 	Source string          // what the API server is: "cluster", "demo" or "replay"
 	Names  *Pseudonyms     // nil shows the real names
 	Legend *diagram.Legend // of the real names; pseudonyms never use it
+	// RetriesUnready says that a reconcile fails if its object is not ready, and never by chance.
+	RetriesUnready bool
 }
 
 func (k Look) say(key string, args ...string) string { return k.Say("live.follow."+key, args...) }
@@ -30,8 +32,12 @@ func (k Look) sentences(all ...string) string {
 }
 
 func (k Look) object(c *history.Change) string {
-	key := k.Names.key(c.Key)
-	return k.Singular() + " " + history.Code(key[strings.IndexByte(key, '/')+1:])
+	return k.named(c.Informer, c.Key)
+}
+
+func (k Look) named(n *history.Informer, key string) string {
+	key = k.Names.key(key)
+	return k.Of(n).Singular() + " " + history.Code(key[strings.IndexByte(key, '/')+1:])
 }
 
 // Title says which change the replay follows, with markup.
@@ -40,11 +46,12 @@ func (r *Replay) Title(k Look) string { return k.say("title", "what", k.object(r
 // Caption describes a step, with markup.
 func (r *Replay) Caption(n int, k Look) string {
 	step := &r.Steps[n]
+	k.Words = k.Of(r.Change.Informer)
 	caption := r.describe(step, k)
 	isLast := n == len(r.Steps)-1
 	isReconciling := step.Stage == Worker && !r.ended
 	switch {
-	case !isLast || step.Stage == Done || isReconciling:
+	case !isLast, step.Stage == Done, isReconciling, r.Change.Handled != 0 && r.Change.Top == "":
 		return caption
 	case r.ended:
 		return k.sentences(caption, k.say("cut"))
@@ -56,14 +63,14 @@ func (r *Replay) describe(step *Step, k Look) string {
 	c, worker := r.Change, r.rec.ActorName(step.event.Actor)
 	switch step.Stage {
 	case Watch:
-		if key, _ := step.State.Key(r.key); key.Bits&trace.Queued != 0 {
+		if key, _ := step.State.Key(step.key); key.Bits&trace.Queued != 0 {
 			return k.sentences(r.describeEvent(k), k.say("dirty"))
 		}
 		return r.describeEvent(k)
 	case FIFO:
 		return k.say("fifo", "delta", trace.DeltaNames[step.event.B])
 	case Store:
-		_, existed := step.Prev.Store.Get(r.key)
+		_, existed := step.Prev.Store.Get(step.key)
 		switch {
 		case c.Type == trace.WatchDeleted:
 			return k.say("store.delete", "kind", k.Singular())
@@ -74,7 +81,7 @@ func (r *Replay) describe(step *Step, k Look) string {
 	case Index:
 		return r.describeIndex(step, k)
 	case Handler:
-		return k.say("handler", "method", pipeline.MethodName(state.Note{Kind: step.event.Before}), "kind", k.Singular())
+		return r.describeHandler(step, k)
 	case Queue:
 		return r.describeAdd(step, k)
 	case Later:
@@ -84,6 +91,9 @@ func (r *Replay) describe(step *Step, k Look) string {
 	case Worker:
 		return r.describeWorker(step, k)
 	}
+	if step.backoff > 0 && k.RetriesUnready {
+		return k.say("unready", "worker", worker, "t", tell.Wait(time.Duration(step.backoff)))
+	}
 	if step.backoff > 0 {
 		return k.say("failed", "worker", worker, "t", tell.Wait(time.Duration(step.backoff)))
 	}
@@ -91,6 +101,17 @@ func (r *Replay) describe(step *Step, k Look) string {
 		return k.say("again", "worker", worker)
 	}
 	return k.say("done", "worker", worker)
+}
+
+func (r *Replay) describeHandler(step *Step, k Look) string {
+	method, first := pipeline.MethodName(state.Note{Kind: step.event.Before}), r.log.Informers[0]
+	switch {
+	case !r.IsOfChild():
+		return k.say("handler", "method", method, "kind", k.Singular())
+	case r.Change.Top == "":
+		return k.say("handler.none", "method", method, "kind", k.Singular(), "top", k.Of(first).Singular())
+	}
+	return k.say("handler.owner", "method", method, "kind", k.Singular(), "top", k.named(first, r.Change.Top))
 }
 
 func (r *Replay) describeEvent(k Look) string {
@@ -110,6 +131,9 @@ func (r *Replay) describeEvent(k Look) string {
 // event names another change of the same object.
 func (k Look) event(c *history.Change) string {
 	name := "`" + trace.WatchNames[c.Type] + "`"
+	if c.Key != c.Top {
+		return k.say("event", "type", name, "field", k.object(c))
+	}
 	if fields := k.Names.fields(c.Fields()); len(fields) > 0 {
 		return k.say("event", "type", name, "field", k.Fields(fields[:1], 1))
 	}
@@ -160,8 +184,11 @@ func (r *Replay) describeAdd(step *Step, k Look) string {
 
 func (r *Replay) describeWorker(step *Step, k Look) string {
 	read := "read.newer"
+	k.Words = k.Of(r.log.Informers[0])
 	if step.event.Val == 0 {
 		read = "read.none"
+	} else if r.IsOfChild() {
+		read = "read.owner"
 	} else if step.event.Val == r.Change.Object {
 		read = "read.same"
 	}

@@ -15,7 +15,7 @@ import (
 type diagrams struct{ sizer *pipeline.Sizer }
 
 // Additions returns what a diagram of the Live view shows beyond its state. change can be nil.
-func Additions(log *history.Log, change *history.Change, k Look) *pipeline.Live {
+func Additions(log *history.Informer, change *history.Change, k Look) *pipeline.Live {
 	live := &pipeline.Live{Source: k.Say("live.source." + k.Source), Legend: k.Legend}
 	live.Status = func(object trace.ID, now int64) (string, draw.Ink) {
 		return k.status(log.Status(object, time.Duration(now)))
@@ -37,7 +37,9 @@ func (k Look) status(s history.Status) (string, draw.Ink) {
 	phase := k.Names.word(s.Phase)
 	switch {
 	case s.Deleting:
-		return k.Say("live.deleting"), draw.Err
+		return k.Say("live.deleting"), draw.None
+	case s.Failure != "":
+		return k.Names.word(s.Failure), draw.Err
 	case s.New && phase != "":
 		return k.Say("live.new.phase", "phase", phase), draw.OK
 	case s.New:
@@ -78,8 +80,12 @@ func (r *Replay) Detail(v *scene.View, n int, k Look) {
 	step := r.Steps[n]
 	v.Prev, v.Now, v.Subject = step.Prev, step.State.At, step.Subject
 	v.Detail.Recent = true
-	v.Options.Live = Additions(r.log, r.Change, k)
-	v.Options.Live.Followed = r.key
+	informer := r.Change.Informer
+	if step.State.Recorder() == r.queueLine.Head().Recorder() {
+		informer = r.log.Informers[0]
+	}
+	v.Options.Live = Additions(informer, r.Change, k)
+	v.Options.Live.Followed = step.key
 	v.Options.Live.Events = r.eventsBetween
 }
 
@@ -87,6 +93,9 @@ func (r *Replay) Detail(v *scene.View, n int, k Look) {
 func (r *Replay) figure(n int, v scene.View, k Look) (emphasis.Diagram, []scene.Move) {
 	step := r.Steps[n]
 	v.Text = k.Say
+	if r.IsOfChild() {
+		v.Plan = r.Plan(n)
+	}
 	r.Detail(&v, n, k)
 	marked := emphasis.Step{State: step.State, Subject: step.Subject}
 	marked.W, marked.H = v.Size()

@@ -42,6 +42,7 @@ type Step struct {
 	Events      []trace.Event
 	Subject     string // what the diagram emphasises, as a scenario names it
 
+	key     trace.ID        // that it is about, in the recorder of State
 	event   trace.Event     // that the caption describes
 	index   string          // the name of the index
 	other   *history.Change // that the change was merged with, if it is known
@@ -54,8 +55,11 @@ type Replay struct {
 	Change *history.Change
 	Steps  []Step
 
+	queueLine *model.Timeline // that has the workqueue
+	log       *history.Log
+
+	// These belong to the change's informer at first, and to the workqueue after the handler.
 	line   *model.Timeline
-	log    *history.Log
 	rec    *trace.Recorder
 	key    trace.ID
 	cursor uint64 // the last event that was read
@@ -67,14 +71,15 @@ type Replay struct {
 	diagrams diagrams
 }
 
-// Start returns the replay of a change, or nil if the timeline no longer has the change.
-func Start(line *model.Timeline, log *history.Log, c *history.Change) *Replay {
+// Start returns the replay of a change, or nil if the timeline no longer has the change. line is the timeline of
+// the change's informer, and queueLine that of the workqueue. They differ for a child in a chain.
+func Start(line, queueLine *model.Timeline, log *history.Log, c *history.Change) *Replay {
 	rec := line.Head().Recorder()
 	if c.Pushed <= line.Step(line.First()).End || c.Pushed < rec.Oldest() {
 		return nil
 	}
 	pushed := rec.Event(c.Pushed)
-	r := &Replay{Change: c, line: line, log: log, rec: rec, key: pushed.Key, cursor: c.Pushed}
+	r := &Replay{Change: c, line: line, queueLine: queueLine, log: log, rec: rec, key: pushed.Key, cursor: c.Pushed}
 	r.Steps = []Step{r.watchStep()}
 	r.add(Step{Stage: FIFO, Subject: "fifo " + c.Key, event: pushed}, c.Pushed, c.Pushed)
 	r.Extend()
@@ -85,7 +90,7 @@ func Start(line *model.Timeline, log *history.Log, c *history.Change) *Replay {
 func (r *Replay) watchStep() Step {
 	const reflectorEvents = 2 // the watch event and the new resourceVersion
 	last := r.Change.Pushed - 1
-	step := Step{Stage: Watch, State: r.line.Seek(last), Subject: "reflector"}
+	step := Step{Stage: Watch, State: r.line.Seek(last), Subject: "reflector", key: r.key}
 	oldest := max(r.line.Step(r.line.First()).End+1, r.rec.Oldest())
 	for seq := last; seq >= oldest && seq+reflectorEvents > last; seq-- {
 		if e := r.rec.Event(seq); e.Op == trace.ReflEvent && e.Key == r.key {
@@ -101,10 +106,16 @@ func (r *Replay) watchStep() Step {
 // Ended reports whether the replay has all its steps.
 func (r *Replay) Ended() bool { return r.ended }
 
-// States returns the states that the timeline must keep readable.
-func (r *Replay) States() (states []*state.State) {
+// IsOfChild reports whether the change belongs to another informer than the workqueue's. No state then has both, so
+// each step needs its Plan.
+func (r *Replay) IsOfChild() bool { return r.Change.Informer.Index > 0 }
+
+// States returns the states that the timeline of a recorder must keep readable.
+func (r *Replay) States(rec *trace.Recorder) (states []*state.State) {
 	for _, step := range r.Steps {
-		states = append(states, step.actions.before, step.Prev, step.State)
+		if step.State.Recorder() == rec {
+			states = append(states, step.actions.before, step.Prev, step.State)
+		}
 	}
 	return slices.Compact(states)
 }
@@ -117,8 +128,8 @@ func (r *Replay) has(stage Stage) bool {
 
 // add appends a step that shows the events from first to last.
 func (r *Replay) add(step Step, first, last uint64) {
-	step.Prev = r.last().State
-	if last-step.Prev.Seq > maxStepEvents {
+	step.Prev, step.key = r.last().State, r.key
+	if step.Prev.Recorder() != r.rec || last-step.Prev.Seq > maxStepEvents {
 		step.Prev = r.line.Seek(first - 1)
 	}
 	step.State = step.Prev
@@ -137,12 +148,16 @@ func (r *Replay) Extend() {
 	if r.cursor < r.line.Step(r.line.First()).End { // a relist has overwritten the events
 		r.ended = true
 	}
-	if r.ended || r.Change.Added == 0 {
+	c := r.Change
+	hasNoKey := c.Handled != 0 && c.Top == ""
+	if r.ended || c.Added == 0 && !hasNoKey {
 		return
 	}
 	if !r.has(Queue) {
 		r.addInformerSteps()
-		r.cursor = r.Change.Added
+		if r.ended = hasNoKey || !r.addQueueStep(); r.ended {
+			return
+		}
 	}
 	for e := range r.rec.Range(r.cursor+1, r.rec.Len()) {
 		if e.Key == r.key && !r.ended {
@@ -162,7 +177,7 @@ func (r *Replay) before(seq uint64, matches func(trace.Event) bool) (trace.Event
 	return trace.Event{}, false
 }
 
-// addInformerSteps adds the steps from the store to the handler's Add.
+// addInformerSteps adds the steps from the store to the handler.
 func (r *Replay) addInformerSteps() {
 	c := r.Change
 	stored, found := r.before(c.Notified, func(e trace.Event) bool {
@@ -175,16 +190,25 @@ func (r *Replay) addInformerSteps() {
 		r.add(Step{Stage: Store, Subject: "store " + c.Key, event: stored}, stored.Seq, stored.Seq)
 		r.addIndexSteps(stored.Seq)
 	}
-	if call, found := r.before(c.Added, func(e trace.Event) bool { return e.Op == trace.NoteTake }); found {
-		r.add(Step{Stage: Handler, Subject: "handler " + history.Handler, event: r.rec.Event(c.Notified)}, call.Seq, call.Seq)
+	r.add(Step{Stage: Handler, Subject: "handler " + history.Handler, event: r.rec.Event(c.Notified)}, c.Handled, c.Handled)
+}
+
+// addQueueStep adds the handler's Add, and reports whether the timeline still has it.
+func (r *Replay) addQueueStep() bool {
+	c := r.Change
+	r.line, r.rec = r.queueLine, r.queueLine.Head().Recorder()
+	if c.Added <= r.line.Step(r.line.First()).End {
+		return false
 	}
-	step := Step{Stage: Queue, Subject: "key " + c.Key, event: r.rec.Event(c.Added)}
+	step := Step{Stage: Queue, Subject: "key " + c.Top, event: r.rec.Event(c.Added)}
+	r.key, r.cursor = step.event.Key, c.Added
 	for _, other := range r.log.MergedWith(c) {
 		if other.Number < c.Number {
 			step.other = other
 		}
 	}
 	r.add(step, c.Added, c.Added)
+	return true
 }
 
 // addIndexSteps adds a step for each index, whether or not it has changed. Their events follow that of the store.
@@ -215,7 +239,7 @@ func (r *Replay) addIndexSteps(stored uint64) {
 // values returns the values under which an index lists the key.
 func (r *Replay) values(s *state.State, index string) (values []string) {
 	for _, entry := range s.Index {
-		if value, ok := strings.CutPrefix(entry.Name, index+"="); ok && slices.Contains(entry.Keys, r.key) {
+		if value, ok := strings.CutPrefix(entry.Name, index+"="); ok && slices.Contains(entry.Keys, r.Steps[0].key) {
 			values = append(values, value)
 		}
 	}
@@ -239,7 +263,7 @@ func (r *Replay) read(e trace.Event) {
 		if r.ending != 0 {
 			first = r.ending
 		}
-		r.add(Step{Stage: Done, Subject: "key " + r.Change.Key, event: e, backoff: r.delay}, first, e.Seq)
+		r.add(Step{Stage: Done, Subject: "key " + r.Change.Top, event: e, backoff: r.delay}, first, e.Seq)
 		r.ended = true
 	}
 }
@@ -247,15 +271,15 @@ func (r *Replay) read(e trace.Event) {
 func (r *Replay) readWhileWaiting(e trace.Event) {
 	switch e.Op {
 	case trace.QueueAdd:
-		if r.has(Later) || r.rec.ActorName(e.Actor) != history.Handler {
+		if r.has(Later) {
 			return
 		}
 		others := r.log.MergedWith(r.Change)
 		if at := slices.IndexFunc(others, func(other *history.Change) bool { return other.Added == e.Seq }); at >= 0 {
-			r.add(Step{Stage: Later, Subject: "key " + r.Change.Key, event: e, other: others[at]}, e.Seq, e.Seq)
+			r.add(Step{Stage: Later, Subject: "key " + r.Change.Top, event: e, other: others[at]}, e.Seq, e.Seq)
 		}
 	case trace.QueueDone:
-		r.add(Step{Stage: Requeue, Subject: "key " + r.Change.Key, event: e}, e.Seq, e.Seq)
+		r.add(Step{Stage: Requeue, Subject: "key " + r.Change.Top, event: e}, e.Seq, e.Seq)
 	case trace.QueueGet:
 		r.taken = e.Seq
 	}

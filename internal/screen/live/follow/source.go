@@ -64,7 +64,7 @@ func (s Source) Stretch() (before *state.State, events []trace.Event) {
 func (s Source) Listings(lib *listing.Library, function string) *listing.Step {
 	step := s.Replay.Steps[s.Index]
 	before, events := s.Stretch()
-	part := listing.Part{After: cmp.Or(step.Prev, step.State).Seq, Last: step.State.Seq, Key: step.State.Name(s.Replay.key)}
+	part := listing.Part{After: cmp.Or(step.Prev, step.State).Seq, Last: step.State.Seq, Key: step.State.Name(step.key)}
 	switch step.Stage {
 	case Index: // it has no events if the index does not change
 		part.Func, part.Value = upstream.Named("storeIndex.updateSingleIndex"), step.index

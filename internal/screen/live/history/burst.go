@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"time"
@@ -22,6 +23,12 @@ type Burst struct {
 	Events      int
 	Reconciles  int // the events that were not merged
 	First, Last time.Duration
+
+	Story  Story
+	Latest *Change
+	// Of is the informer that the fields below are about. In a chain, it is the one that has added or deleted an
+	// object last.
+	Of *Informer
 
 	Deleting int // objects whose deletion has begun, and that still exist
 
@@ -66,10 +73,12 @@ func (l *Log) Burst(now time.Duration) (b Burst) {
 	lastNumber := 0
 	if n := len(changes); n > 0 {
 		lastNumber = changes[n-1].Number
-		b.summarise(latestBurst(changes))
+		burst := latestBurst(changes)
+		b.summarise(burst)
+		b.Story = l.storyOf(burst)
 	}
 	if l.relistedAt <= now && lastNumber == l.relistedAfter {
-		b.Relisted = l.relistedAt
+		b.Relisted, b.Of = l.relistedAt, cmp.Or(l.relisted, b.Of)
 	}
 	return b
 }
@@ -89,14 +98,22 @@ func latestBurst(changes []*Change) []*Change {
 
 func (b *Burst) summarise(changes []*Change) {
 	b.Events, b.First, b.Last = len(changes), changes[0].At, changes[len(changes)-1].At
+	b.Latest = changes[len(changes)-1]
+	b.Of = b.Latest.Informer
+	for _, c := range changes {
+		if isMapped := c.Handled == 0 || c.Top != ""; isMapped && !c.Merged {
+			b.Reconciles++
+		}
+		if c.Type != trace.WatchModified || c.beginsDeletion() {
+			b.Of = c.Informer
+		}
+	}
+	changes = slices.DeleteFunc(slices.Clone(changes), func(c *Change) bool { return c.Informer != b.Of })
 	owners := map[Tally]int{}     // positions in b.Owners, by identity
 	counted := map[string]bool{}  // keys
 	deleting := map[string]bool{} // keys
 	var latest Tally              // the identity of the last owner
 	for _, c := range changes {
-		if !c.Merged {
-			b.Reconciles++
-		}
 		if c.Type == trace.WatchModified {
 			if c.beginsDeletion() {
 				deleting[c.Key] = true

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/health"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
@@ -20,10 +22,15 @@ type Change struct {
 	Key    string
 	Object trace.ID
 
+	Informer   *Informer
+	Facts, Was *running.Facts // of this version, and of the one that it has replaced in the store, or nil
+	Top        string         // the key that the handler has enqueued; empty if it has found none
+
 	OwnerKind, OwnerName string // of the object's first owner; empty if it has none
 
-	// The trace events in which the change reached the FIFO, the listener and the queue; 0 until it has.
-	Pushed, Notified, Added uint64
+	// The trace events in which the change reached the FIFO, the listener, the handler and the queue; 0 until it has.
+	// Added is an event of the first informer's recorder.
+	Pushed, Notified, Handled, Added uint64
 	// Merged is true if the key was already dirty when the handler added it.
 	Merged bool
 	// Group is shared by all changes that one reconcile covers. It is nil until the handler has added the key.
@@ -31,10 +38,9 @@ type Change struct {
 
 	paths  []string // of the fields that changed
 	values []byte   // a JSON object with the new value of some paths
-	note   int      // the position of its notification among all notifications, from 1
 }
 
-// Group is the changes of one object that one reconcile covers.
+// Group is the changes that one reconcile covers.
 type Group struct {
 	First int // the Number of the first change
 	Size  int
@@ -120,6 +126,17 @@ func (c *Change) Fields() (fields []Field) {
 	}
 	sort.SliceStable(fields, func(i, j int) bool { return fields[i].rank() < fields[j].rank() })
 	return fields
+}
+
+// ChangesState reports whether the state of the object says more than the fields that have changed.
+func (c *Change) ChangesState() bool {
+	if c.Type != trace.WatchModified || c.Was == nil {
+		return false
+	}
+	now, was := c.Facts, c.Was
+	hasNewReason := now.Reason != was.Reason && now.Reason != "" && now.State != health.Deleting
+	hasNewMark := now.Evicted != was.Evicted || now.Cordoned && !was.Cordoned
+	return now.State == health.Failing || hasNewReason || hasNewMark
 }
 
 func (c *Change) beginsDeletion() bool { return slices.Contains(c.paths, DeletingPath) }

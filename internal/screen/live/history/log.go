@@ -1,153 +1,86 @@
 package history
 
 import (
-	"bytes"
-	"maps"
 	"slices"
 	"sort"
 	"time"
 
-	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/diagram/running"
 )
 
 // MaxChanges is the number of changes that a Log keeps.
 const MaxChanges = 20_000
 
-// Handler is the name of the informer's only event handler.
+// Handler is the name of each informer's only event handler.
 const Handler = "h1"
 
 // Log holds the latest changes, and notes how far each has come. The zero value is not ready; use [NewLog].
 type Log struct {
-	rec      *trace.Recorder
-	changes  []*Change
-	byObject map[trace.ID]*Change
-	count    int
+	// Informers has those that Watch has added. The first has the workqueue, and owns the objects of the others.
+	Informers []*Informer
+	// Enqueue adds a key to that workqueue, and returns the event. A log of one informer never calls it.
+	Enqueue func(key string) (add uint64)
 
-	scanned       uint64              // the last trace event that Scan has read
-	notes, adds   int                 // how often the handler was notified, and has called Add
-	awaitingAdd   []*Change           // in the order of their notifications
-	groups        map[trace.ID]*Group // the Group of each dirty key that a change has added
-	versions      map[trace.ID]version
-	createdAt     map[string]time.Duration // by key, for objects that an event has added
-	relistedAfter int                      // the number of changes before the last relist
-	relistedAt    time.Duration            // 0 if there was none
+	changes []*Change
+	count   int
+	facts   map[factsKey]*running.Facts
+	mapped  map[uint64]*Change  // the changes of children, by an Add that has not been read
+	groups  map[trace.ID]*Group // the Group of each dirty key that a change has added
+
+	relisted      *Informer
+	relistedAfter int           // the number of changes before the last relist
+	relistedAt    time.Duration // 0 if there was none
 }
 
-// version is what a card says about one version of an object.
-type version struct {
-	phase     string
-	deleting  bool
-	createdAt time.Duration // 0 if the object came in a list
+// NewLog returns a log without an informer.
+func NewLog() *Log {
+	return &Log{facts: map[factsKey]*running.Facts{}, mapped: map[uint64]*Change{}, groups: map[trace.ID]*Group{}}
 }
 
-// NewLog returns the log of the informer that records into rec.
-func NewLog(rec *trace.Recorder) *Log {
-	return &Log{
-		rec: rec, byObject: map[trace.ID]*Change{}, groups: map[trace.ID]*Group{},
-		versions: map[trace.ID]version{}, createdAt: map[string]time.Duration{},
+// Watch adds the informer that records into rec. Add all informers before the first object.
+func (l *Log) Watch(rec *trace.Recorder, kind Kind) *Informer {
+	n := &Informer{
+		Kind: kind, Index: len(l.Informers), log: l, rec: rec, byObject: map[trace.ID]*Change{}, versions: map[trace.ID]version{},
+		failing: map[trace.ID]bool{}, createdAt: map[string]time.Duration{}, stored: map[string]*running.Facts{},
 	}
+	l.Informers = append(l.Informers, n)
+	return n
 }
 
-// Listed notes the objects of a list, before the informer gets them.
-func (l *Log) Listed(objects ...*cluster.Object) {
-	for _, o := range objects {
-		l.noteVersion(o, 0)
-	}
-}
-
-// Relisted notes that the informer has lost its place in the watch, and lists all objects again.
-func (l *Log) Relisted(at time.Duration) {
-	l.relistedAt, l.relistedAfter = at, l.count
-	clear(l.createdAt)
-}
-
-func (l *Log) noteVersion(o *cluster.Object, createdAt time.Duration) trace.ID {
-	id := cluster.Ref(l.rec, o)
-	v := version{o.Phase, o.Fields[DeletingPath] != "", createdAt}
-	if v != (version{}) {
-		l.versions[id] = v
-	}
-	return id
-}
-
-// Add notes a watch event, before the informer gets it. frame is the line that the server sent, and paths are
-// the fields that it lists as changed. Times must not decrease.
-func (l *Log) Add(at time.Duration, kind int64, o *cluster.Object, paths []string, frame []byte) {
-	key := o.Key()
-	if kind == trace.WatchAdded {
-		l.createdAt[key] = at
-	}
+func (l *Log) append(c *Change) {
 	l.count++
-	c := &Change{Number: l.count, At: at, Type: kind, Key: key, OwnerKind: o.OwnerKind, OwnerName: o.Owner, paths: paths}
-	c.Object = l.noteVersion(o, l.createdAt[key])
-	if frame = bytes.TrimSpace(frame); kind == trace.WatchModified && rawjson.IsCompact(frame) {
-		c.values = slices.Clone(rawjson.Lookup(frame, "values"))
-	}
-	if kind == trace.WatchDeleted {
-		delete(l.createdAt, key)
-	}
+	c.Number = l.count
 	if len(l.changes) == MaxChanges {
-		delete(l.byObject, l.changes[0].Object)
+		oldest := l.changes[0]
+		delete(oldest.Informer.byObject, oldest.Object)
 		l.changes[0] = nil
 		l.changes = l.changes[1:]
 	}
 	l.changes = append(l.changes, c)
-	l.byObject[c.Object] = c
 }
 
-// Scan reads the new trace events. Call it before the recorder drops any of them.
+// Scan reads the new trace events, and runs the handlers of the children. Call it before a recorder drops any events.
 func (l *Log) Scan() {
-	handler := l.rec.ActorID(Handler)
-	for e := range l.rec.Range(l.scanned+1, l.rec.Len()) {
-		switch e.Op {
-		case trace.FIFOPush:
-			if c := l.byObject[e.Val]; c != nil && c.Pushed == 0 {
-				c.Pushed = e.Seq
-			}
-		case trace.NotePush:
-			l.notified(e)
-		case trace.QueueAdd:
-			if e.Actor == handler { // the delay heap also calls Add
-				l.added(e)
-			}
-		case trace.QueueGet:
-			delete(l.groups, e.Key)
-		}
+	for _, child := range l.Informers[1:] {
+		child.scan()
 	}
-	l.scanned = l.rec.Len()
+	l.Informers[0].scan()
 }
 
-func (l *Log) notified(e trace.Event) {
-	l.notes++
-	// A relist can send the same version again, as the last known state of a deleted object.
-	if c := l.byObject[e.Val]; c != nil && c.Notified == 0 {
-		c.Notified, c.note = e.Seq, l.notes
-		l.awaitingAdd = append(l.awaitingAdd, c)
-	}
-}
-
-// added relies on the handler calling Add once for each notification, in order.
-func (l *Log) added(e trace.Event) {
-	l.adds++
-	if len(l.awaitingAdd) == 0 || l.awaitingAdd[0].note != l.adds {
+// added notes the Add of a change, which can be nil.
+func (l *Log) added(c *Change, e trace.Event) {
+	if c == nil {
 		return
 	}
-	c := l.awaitingAdd[0]
-	l.awaitingAdd = l.awaitingAdd[1:]
 	c.Added = e.Seq
 	c.Merged = e.Case() == trace.CaseMerged
 	if l.groups[e.Key] == nil {
 		l.groups[e.Key] = &Group{First: c.Number}
 	}
 	c.Group = l.groups[e.Key]
+	c.Group.First = min(c.Group.First, c.Number)
 	c.Group.Size++
-}
-
-// Sweep drops what it knows of the objects that the recorder has dropped.
-func (l *Log) Sweep() {
-	maps.DeleteFunc(l.versions, func(id trace.ID, _ version) bool { return !l.rec.Knows(id) })
 }
 
 // upTo returns the changes that had arrived at a time, oldest first.
@@ -180,17 +113,4 @@ func (l *Log) MergedWith(c *Change) (others []*Change) {
 		}
 	}
 	return others
-}
-
-// Status is what a card says about an object.
-type Status struct {
-	Phase    string
-	Deleting bool
-	New      bool // an event added the object in the last minute
-}
-
-// Status returns the status of a version of an object at a time.
-func (l *Log) Status(object trace.ID, now time.Duration) Status {
-	v := l.versions[object]
-	return Status{v.phase, v.deleting, v.createdAt != 0 && now-v.createdAt < maxBurst}
 }

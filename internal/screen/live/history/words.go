@@ -88,7 +88,11 @@ func (w Words) Fields(fields []Field, most int) string {
 
 // News says what a burst did to the cluster.
 func (w Words) News(b Burst) string {
+	if b.Story.Plot != NoPlot {
+		return w.Tell(b.Story)
+	}
 	const mostClauses = 2
+	w = w.Of(b.Of)
 	var clauses []string
 	others := len(b.Modified) // objects that no clause mentions
 	for i, owner := range b.Owners {

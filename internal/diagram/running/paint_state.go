@@ -1,0 +1,140 @@
+package running
+
+import (
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// legendStates are the states that a legend explains, the most important first.
+var legendStates = [...]health.State{health.Failing, health.NotReady, health.Deleting, health.Finished, health.Ready, health.Unknown}
+
+// present returns a bit for each of legendStates that an object has. It is 0 if no object reports a state.
+func (s *states) present() (bits int) {
+	for i, state := range legendStates {
+		if s.counts[state] > 0 {
+			bits |= 1 << i
+		}
+	}
+	if !s.areReported() {
+		return 0
+	}
+	return bits
+}
+
+// areReported is false for kinds such as ConfigMaps. Their tokens are plain, and claim nothing.
+func (s *states) areReported() bool {
+	return s.counts[health.Ready]+s.counts[health.NotReady]+s.counts[health.Failing]+s.counts[health.Finished] > 0
+}
+
+func (g *Graph) states() *states {
+	if g.chain != nil {
+		return &g.chain.states
+	}
+	return &g.cache.states
+}
+
+// addState makes a token show the state of a version. f can be nil.
+func (p *painter) addState(l *look, f *Facts) {
+	if f != nil && (f.State != health.Unknown || p.g.states().areReported()) {
+		l.hasState, l.state = true, f.State
+	}
+}
+
+// paintStateLegend explains the states that objects have, as far as they fit between left and the end of a line.
+// It returns the x that is still free.
+func (p *painter) paintStateLegend(c *draw.Canvas, s *states, left float64, end point) float64 {
+	const sampleW, gap = 17, 10
+	for i, state := range legendStates {
+		if s.present()&(1<<i) == 0 {
+			continue
+		}
+		words := c.Msg("running.state." + StateName(state))
+		x := end.X - smallWidth(words) - sampleW
+		if x < left+gap {
+			break
+		}
+		at := pt(x+6.5, end.Y-4.5)
+		switch state {
+		case health.Failing:
+			diagram.PaintFailure(c, at, diagram.BadgeReach)
+		case health.Deleting:
+			diagram.PaintDeletion(c, at, draw.Text)
+		case health.Finished:
+			diagram.PaintCheck(c, at)
+		default:
+			diagram.Token{Ink: draw.Neutral, Real: diagram.Real{HasState: true, State: state}}.Paint(c, at, 12)
+		}
+		paintSmall(c, pt(x+sampleW, end.Y), draw.Start, words)
+		end.X = x - gap
+	}
+	return end.X
+}
+
+// StateName returns the end of the name of a state's message.
+func StateName(state health.State) string {
+	if state == health.Unknown {
+		return "unknown"
+	}
+	return string(state)
+}
+
+// saysTheSame reports whether two neighbours can share the note of the second.
+func saysTheSame(a, b *object) bool {
+	x, y := a.facts, b.facts
+	hasSameReason := x.State == y.State && x.Reason == y.Reason && x.Evicted == y.Evicted
+	hasSameNode := !x.Evicted || x.Node == y.Node
+	return x.Counts == "" && hasSameReason && hasSameNode
+}
+
+// noteOf returns the words beside an object's token: its counts, or why it is not ready.
+func (p *painter) noteOf(c *draw.Canvas, o *object, isBrief bool) []draw.Run {
+	const reasonW = 170
+	f := o.facts
+	say := func(key string) string {
+		if isBrief {
+			key += ".short"
+		}
+		return c.Msg("running.note."+key, "have", draw.Number(f.Have), "wanted", draw.Number(f.Wanted), "node", shortNode(f.Node))
+	}
+	strong := func(words string) draw.Run { return draw.Run{Text: words, Ink: draw.Text, Bold: true} }
+	var runs []draw.Run
+	switch {
+	case f.State == health.Failing && f.Reason != "" && o.cached:
+		return []draw.Run{{Text: draw.Ellipsis(draw.Plain(f.Reason), reasonW, diagram.TagSize, true, false), Ink: draw.Err, Bold: true}}
+	case f.Evicted && f.Node != "":
+		return []draw.Run{strong(say("evicted"))}
+	case !o.cached:
+		return nil
+	case f.Cordoned:
+		return []draw.Run{strong(c.Msg("running.note.cordoned"))}
+	case f.Reason == "Unschedulable":
+		return []draw.Run{strong(f.Reason)}
+	case f.Counts == "", f.Counts == health.Active && f.Have == 0:
+		return nil
+	case p.hasNews(o) && o.wanted != f.Wanted:
+		return []draw.Run{draw.Regular(draw.Number(o.wanted) + " → "), strong(draw.Number(f.Wanted))}
+	case f.Rolling || p.hasNews(o):
+		message := "running.note.rollout"
+		if p.isRollingBack(o) {
+			message = "running.note.rollback"
+		}
+		if !f.Rolling {
+			message += ".done"
+		}
+		runs = append(runs, strong(c.Msg(message)+" "))
+	}
+	return append(runs, draw.Regular(say(string(f.Counts))))
+}
+
+func shortNode(name string) string {
+	return draw.Ellipsis(draw.Plain(name), 90, diagram.TagSize, true, false)
+}
+
+func (p *painter) isRollingBack(o *object) bool {
+	if p.g.chain == nil || p.g.chain.byKey[o.key] == nil {
+		return false
+	}
+	newest := p.g.chain.byKey[o.key].newest
+	return newest != nil && newest.facts.Reused
+}

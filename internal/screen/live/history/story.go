@@ -1,0 +1,155 @@
+package history
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/health"
+)
+
+// Plot is an operation for which kubectl has a word.
+type Plot int
+
+// The plots.
+const (
+	NoPlot Plot = iota
+	Rollout
+	Scale
+	Run // of a Job, or of a Pod that has finished
+	Eviction
+	Cordon
+)
+
+// Story is the last operation of a burst.
+type Story struct {
+	Plot
+	Subject    *Change // the latest change of the object that it is about
+	From       int     // the replicas before a Scale
+	Evicted    int     // Pods
+	IsRollback bool
+}
+
+// settleTime is how long the Pods of a finished operation can still come and go.
+const settleTime = 3 * time.Second
+
+// plotOf returns the operation that a change starts or ends.
+func plotOf(c *Change) Plot {
+	now, was := c.Facts, cmp.Or(c.Was, noFacts)
+	isWatched := c.Informer.Index == 0
+	isWorkload := isWatched && now.Counts == health.Replicas
+	switch {
+	case c.Type == trace.WatchDeleted, c.Type == trace.WatchModified && c.Was == nil:
+	case now.Evicted && !was.Evicted:
+		return Eviction
+	case now.State == health.Deleting:
+	case now.Cordoned != was.Cordoned:
+		return Cordon
+	case isWorkload && (now.Rolling != was.Rolling || now.Rolling && now.Revision != was.Revision):
+		return Rollout
+	case isWorkload && c.Was != nil && now.Wanted != was.Wanted:
+		return Scale
+	case now.Counts == health.Completions && now.Status != was.Status, isWatched && now.State == health.Finished && !was.Ended:
+		return Run
+	}
+	return NoPlot
+}
+
+// take continues the story with a change, or starts another.
+func (s *Story) take(c *Change) {
+	plot := plotOf(c)
+	isSubject := s.Plot != NoPlot && c.Informer == s.Subject.Informer && c.Key == s.Subject.Key
+	switch {
+	case plot == Eviction && s.Plot == Eviction && c.Facts.Node == s.Subject.Facts.Node:
+		s.Subject = c
+		s.Evicted++
+	case plot == Scale:
+		*s = Story{Plot: plot, Subject: c, From: c.Was.Wanted}
+	case plot != NoPlot:
+		*s = Story{Plot: plot, Subject: c, Evicted: 1}
+	case s.Plot == NoPlot:
+		if c.Informer.Index == 0 && c.Facts.Rolling && c.Type == trace.WatchModified { // it began before the burst
+			*s = Story{Plot: Rollout, Subject: c}
+		}
+	case isSubject && s.Plot == Eviction:
+	case isSubject && (c.Type == trace.WatchDeleted || c.beginsDeletion()):
+		*s = Story{}
+	case isSubject:
+		s.Subject = c
+	case (c.Type == trace.WatchAdded || c.beginsDeletion()) && !s.explains(c):
+		*s = Story{}
+	}
+}
+
+// explains reports whether the operation has probably added or deleted an object.
+func (s *Story) explains(c *Change) bool {
+	subject := s.Subject
+	isRecent := c.At-subject.At < settleTime
+	if s.Plot == Eviction || s.Plot == Cordon {
+		return isRecent || c.Facts.Evicted
+	}
+	isUnderway := subject.Facts.Rolling || subject.Facts.State == health.NotReady
+	isUnrelated := c.Top == "" // it has no place in the chain, so it cannot take the headline from what has
+	return isUnrelated || c.Top == subject.Top && (isRecent || isUnderway)
+}
+
+func (l *Log) storyOf(changes []*Change) (s Story) {
+	for _, c := range changes {
+		if c.Handled != 0 {
+			s.take(c)
+		}
+	}
+	if s.Plot != Rollout || len(l.Informers) == 1 {
+		return s
+	}
+	for _, f := range l.Informers[1].stored {
+		isCurrent := f.Parent == s.Subject.Key && f.Revision == s.Subject.Facts.Revision
+		s.IsRollback = s.IsRollback || isCurrent && f.Reused
+	}
+	return s
+}
+
+// Failure is an object that reports one.
+type Failure struct {
+	Informer *Informer
+	Key      string
+	Facts    *running.Facts
+}
+
+// Failures returns the failing objects in one state of each informer. The first is the one to look at: it belongs to
+// the key top if any does, it has not ended, and it is the lowest in the chain, where a cause usually is.
+func (l *Log) Failures(states []*state.State, top string) (all []Failure) {
+	ranks := map[*running.Facts]int{}
+	for i, n := range l.Informers {
+		for version := range n.failing {
+			key := n.rec.Object(version).Key
+			id, _ := n.rec.Lookup(key)
+			if item, isStored := states[i].Store.Get(id); !isStored || item.Object != version {
+				continue
+			}
+			f := Failure{n, key, n.Facts(version)}
+			all, ranks[f.Facts] = append(all, f), l.rankOf(f, top)
+		}
+	}
+	slices.SortFunc(all, func(a, b Failure) int {
+		return cmp.Or(ranks[a.Facts]-ranks[b.Facts], b.Informer.Index-a.Informer.Index, cmp.Compare(a.Key, b.Key))
+	})
+	return all
+}
+
+func (l *Log) rankOf(f Failure, top string) (rank int) {
+	owner := l.TopOwner(f.Facts)
+	if top == "" || owner != top {
+		rank += 4
+	}
+	if f.Facts.Ended {
+		rank += 2
+	}
+	if owner == "" && f.Informer.Index > 0 {
+		rank++
+	}
+	return rank
+}

@@ -1,0 +1,120 @@
+package history
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// Of returns the words for the objects of an informer.
+func (w Words) Of(n *Informer) Words {
+	w.Kind, w.Resource = n.Kind.Name, n.Kind.Plural
+	return w
+}
+
+// Tell describes an operation as kubectl does, in bold.
+func (w Words) Tell(s Story) string {
+	c, f := s.Subject, s.Subject.Facts
+	w = w.Of(c.Informer)
+	key := "scale"
+	switch s.Plot {
+	case Rollout:
+		key = "rollout"
+		if s.IsRollback {
+			key = "rollback"
+		}
+		if !f.Rolling {
+			key += ".done"
+		}
+	case Run:
+		key = runKey(f)
+	case Eviction:
+		key = "evicted"
+	case Cordon:
+		key = "uncordoned"
+		if f.Cordoned {
+			key = "cordoned"
+		}
+	}
+	n := max(1, s.Evicted)
+	return w.Say("live.story."+key, "what", w.objects(n, c.Name()), "n", strconv.Itoa(n), "node", Code(f.Node), "reason", Code(f.Reason),
+		"from", draw.Number(s.From), "wanted", draw.Number(f.Wanted), "have", draw.Number(f.Have), "updated", draw.Number(f.Updated))
+}
+
+func runKey(f *running.Facts) string {
+	switch {
+	case f.State == health.Failing:
+		return "run.failed"
+	case f.State == health.Finished:
+		return "run.done"
+	case f.Reason == "Suspended":
+		return "run.suspended"
+	}
+	return "run"
+}
+
+// Failure names a failing object and its reason, without a full stop.
+func (w Words) Failure(f Failure) string {
+	what, reason := w.Of(f.Informer).objects(1, f.Key[strings.IndexByte(f.Key, '/')+1:]), f.Facts.Reason
+	key := "live.failing.reason"
+	switch {
+	case reason == "":
+		key = "live.failing.plain"
+	case strings.HasSuffix(reason, "BackOff"):
+		key = "live.failing.in"
+	}
+	return w.Say(key, "what", what, "reason", Code(reason))
+}
+
+// State describes a version without markup, with the reason first. It is empty if the object reports nothing.
+func (w Words) State(f *running.Facts) string {
+	var parts []string
+	switch {
+	case f.Evicted && f.Node != "":
+		parts = append(parts, w.Say("running.note.evicted", "node", f.Node))
+	case f.Cordoned && f.State != health.Failing:
+		parts = append(parts, w.Say("running.note.cordoned"))
+	case f.Reason != "":
+		parts = append(parts, f.Reason)
+	case f.Rolling:
+		parts = append(parts, w.Say("running.note.rollout"))
+	}
+	if f.Counts != "" {
+		parts = append(parts, w.Say("running.note."+string(f.Counts), "have", draw.Number(f.Have), "wanted", draw.Number(f.Wanted)))
+	}
+	isObvious := f.Counts == health.Replicas && (f.State == health.Ready || f.State == health.NotReady)
+	if f.State != health.Unknown && !isObvious {
+		parts = append(parts, w.Say("running.state."+running.StateName(f.State)))
+	}
+	return strings.Join(parts, " · ")
+}
+
+// Why returns the command that explains an object, or "" if its name is not safe in a shell.
+func Why(n *Informer, key string) string {
+	namespace, name, isNamespaced := strings.Cut(key, "/")
+	if !isNamespaced {
+		namespace, name = "", key
+	}
+	kind := n.Kind.Resource()
+	if !strings.Contains(n.Kind.Group, ".") {
+		kind = cmp.Or(strings.ToLower(n.Kind.Name), kind)
+	}
+	if !IsShellSafe(kind + "/" + key) {
+		return ""
+	}
+	command := "informerscope why " + kind + "/" + name
+	if namespace != "" {
+		command += " -n " + namespace
+	}
+	return command
+}
+
+// IsShellSafe reports whether a key needs no quotes in any shell, and cannot be taken for a flag.
+func IsShellSafe(key string) bool {
+	const safe = "abcdefghijklmnopqrstuvwxyz0123456789./-"
+	return strings.Trim(key, safe) == "" && !strings.HasPrefix(key, "-") && !strings.Contains(key, "/-")
+}
