@@ -79,6 +79,15 @@ func (t Token) FitKey(size, width float64) Token {
 	return t.Fit(size, width)
 }
 
+// WithLabel returns a small token with a text of the caller's choice.
+func (t Token) WithLabel(label string) Token {
+	t.Tag, t.width = label, 0
+	if labelWidth(label) > SmallToken {
+		t.width = widthFor(label, TagSize)
+	}
+	return t
+}
+
 // IsWhole reports whether the token shows its whole name.
 func (t Token) IsWhole() bool { return t.names == nil || t.Tag == t.names.name || t.Tag == t.Key }
 

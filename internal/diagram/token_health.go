@@ -28,9 +28,10 @@ func (r Real) outline(body *draw.Shape, size float64) {
 	switch {
 	case !r.isUnready():
 	case r.State == health.NotReady || r.State == health.Failing:
-		body.StrokeWidth = min(2.5, size/5)
-		if size >= smallestDashed {
-			body.Dash = [2]float64{size / 6, size / 10}
+		body.StrokeWidth = min(2, size/5)
+		isCovered := r.State == health.Failing && size < SmallToken // by its mark
+		if size >= smallestDashed && !isCovered {
+			body.Dash = [2]float64{size / 6, size / 7}
 		}
 	default:
 		body.StrokeWidth = 1

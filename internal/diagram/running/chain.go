@@ -41,7 +41,8 @@ type family struct {
 	key       string // "" for the objects without a top owner
 	members   [MaxChain][]*object
 	changedAt time.Duration // when an event last did more than report a status
-	newest    *object       // the child with the latest revision, such as a Deployment's current ReplicaSet
+	isFailing bool
+	newest    *object // the child with the latest revision, such as a Deployment's current ReplicaSet
 }
 
 // member is what an object has only in a chain.
@@ -207,7 +208,7 @@ func (c *chain) relink(all *objects, now time.Duration) {
 		for i := range f.members {
 			f.members[i] = f.members[i][:0]
 		}
-		f.newest = nil
+		f.newest, f.isFailing = nil, false
 	}
 	c.palette.startCount()
 	for i := len(c.rows) - 1; i >= 0; i-- { // a top owner has the colour of its newest child
@@ -252,6 +253,7 @@ func (c *chain) relinkRow(all *objects, index int, now time.Duration) {
 		}
 		f.members[index] = append(f.members[index], o)
 		f.changedAt = max(f.changedAt, o.changedAt)
+		f.isFailing = f.isFailing || o.facts.State == health.Failing
 		isRevision := o.cached && o.facts.IsParentKey && o.facts.Counts != "" && o.facts.Revision != ""
 		if isRevision && !colour.isNeutral && (f.newest == nil || compareNames(o.facts.Revision, f.newest.facts.Revision) > 0) {
 			f.newest = o

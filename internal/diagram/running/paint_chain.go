@@ -13,7 +13,9 @@ import (
 
 // paintChain draws the track, the handler and the empty cache of each kind.
 func (p *painter) paintChain(c *draw.Canvas) {
-	p.paintTitle(c, p.chainTitle(), "running.informers")
+	if p.arrangement != tall {
+		p.paintTitle(c, p.chainTitle(), "running.informers")
+	}
 	for i, row := range p.rows {
 		diagram.PaintTrack(c, p.rail, append(p.toRow(row), row.handler.Centre())...)
 		diagram.PaintTrack(c, p.rail, pt(row.branchX, row.y), pt(row.branchX, row.cache.Y))
@@ -60,6 +62,10 @@ func (p *painter) showChain() {
 		})
 	}
 	p.update(&p.ownerLayer, [4]int{ch.states.present()}, func(c *draw.Canvas) {
+		if p.arrangement == tall {
+			p.paintStateLegend(c, &ch.states, p.sourceEnd, pt(p.server.Right()-p.pad, p.titleLine(p.server).Y))
+			return
+		}
 		title := p.chainTitle()
 		left := title.X + diagram.TextWidth(p.title, draw.Bold(c.Msg("running.informers")))
 		p.paintStateLegend(c, &ch.states, left, pt(p.informer.Right()-p.pad, title.Y))
@@ -69,14 +75,16 @@ func (p *painter) showChain() {
 // mostInFocus is the number of families that keep their names in a crowd.
 const mostInFocus = 4
 
-// focusOf returns the families that have changed last, or else the first.
+// focusOf returns the families that have changed last, then those that fail, and then the first.
 func focusOf(all []*family) (best []*family) {
 	for _, f := range all {
-		at := slices.IndexFunc(best, func(other *family) bool { return other.changedAt < f.changedAt })
+		at := slices.IndexFunc(best, func(other *family) bool {
+			return other.changedAt < f.changedAt || other.changedAt == f.changedAt && f.isFailing && !other.isFailing
+		})
 		if at < 0 {
 			at = len(best)
 		}
-		if at < mostInFocus {
+		if at < mostInFocus && (f.key != "" || len(all) == 1) {
 			best = slices.Insert(best[:min(len(best), mostInFocus-1)], at, f)
 		}
 	}
@@ -111,7 +119,7 @@ func (p *painter) paintChainRow(c *draw.Canvas, index int, focus []*family, isQu
 	}
 
 	kind := draw.Bold(draw.Ellipsis(draw.Plain(cached.Kind), row.cache.W*0.5, p.label, true, false))
-	beside := draw.Run{Text: "  " + draw.Number(cached.count), Ink: draw.Text2, Size: p.note}
+	beside := draw.Run{Text: "  " + p.rowSummary(c, cached, placed.scale > 1), Ink: draw.Text2, Size: p.note}
 	if trouble := p.key.troubles[index]; trouble != "" {
 		beside = draw.Run{Text: "  " + trouble, Ink: draw.Err, Size: p.note, Bold: true}
 	}
@@ -119,6 +127,24 @@ func (p *painter) paintChainRow(c *draw.Canvas, index int, focus []*family, isQu
 	if placed.scale > 1 {
 		paintSmall(c, pt(row.cache.Right(), row.name.Y-1), draw.End, c.Msg("diagram.scale", "n", draw.Number(placed.scale)))
 	}
+}
+
+// rowSummary counts the objects of a row. It is brief if the scale of the dots needs the room.
+func (p *painter) rowSummary(c *draw.Canvas, row *chainRow, hasScale bool) string {
+	idle := 0
+	for _, o := range row.objects {
+		if o.cached && p.isIdle(o) {
+			idle++
+		}
+	}
+	count := draw.Number(row.count)
+	switch {
+	case idle > 0 && (p.arrangement == wide || !hasScale):
+		return c.Msg("running.row.idle", "count", count, "idle", draw.Number(idle))
+	case p.arrangement == tall:
+		return c.Msg("running.row.informer", "count", count)
+	}
+	return count
 }
 
 // chainLook returns the look of a cached object.

@@ -37,6 +37,7 @@ func (p tripPainter) showRowChanges() {
 // showStored makes the object of a change glow in its cache.
 func (p tripPainter) showStored(c *change, l *rowLayer) {
 	cell, isDrawn := l.cells[c.object.key]
+	isDrawn = isDrawn && (!p.isChain || cell.size >= diagram.SmallToken) // a glow would hide the outline of a dot
 	if isDrawn && c.age(p.g.now) >= cacheLag && p.g.now < c.arrives()+pulseTime {
 		p.passPulse(roleWritten, cell.look, c.serial, cell.at)
 	}
@@ -52,13 +53,17 @@ func (p tripPainter) showRowChange(c *change, row rowPlaces, done float64) {
 		return
 	}
 	l := p.inTrain(roleEvent, c.object, row.handler.X-p.watchX, c.takes, c.room)
-	if p.isChain && p.arrangement != wide {
-		l = p.fitted(roleEvent, c.object, min(l.size, thinTrack-2), 0)
-	} else if p.isChain { // the page's list covers the API server's box
-		way[0].X += l.width/2 - p.pad/2
+	reach := l.width / 2
+	if p.isChain {
+		l, reach = p.inChainTrain(c, row), chainTransitW/2
+		if p.arrangement == wide { // the page's list covers the API server's box
+			way[0].X += reach - p.pad
+		} else {
+			reach = l.width / 2
+		}
 	}
 	l = p.versionLook(l, c)
-	at := along(append(way, pt(row.handler.X-l.width/2-3, row.y)), done)
+	at := along(append(way, pt(row.handler.X-reach-3, row.y)), done)
 	if done == 1 {
 		p.showVerdict(c, pt(at.X-l.width/2-4, row.y), draw.End)
 		l.style |= asPale
@@ -97,6 +102,26 @@ func (p *painter) inTrain(r role, o *object, trackPx float64, takes, apart time.
 		return p.fitted(r, o, p.token, max(shortestNameW, min(room, p.widestInTransit())))
 	}
 	return p.fitted(r, o, max(smallest, min(room, largestDot)), 0)
+}
+
+// chainTransitW is the width of the widest token on a track of a chain, px.
+const chainTransitW = 92
+
+// inChainTrain is inTrain for a chain, whose tokens all have the same speed.
+func (p *painter) inChainTrain(c *change, row rowPlaces) look {
+	const smallest, step = 6, 4 // px
+	room := step * math.Floor((row.handler.X-p.watchX-chainTransitW)*share(c.room, c.takes)/step)
+	switch {
+	case p.arrangement != wide:
+		return p.fitted(roleEvent, c.object, max(smallest, min(room+step, thinTrack-2)), 0)
+	case room <= diagram.SmallToken:
+		return p.fitted(roleEvent, c.object, max(smallest, min(room, largestDot)), 0)
+	}
+	l := p.fitted(roleEvent, c.object, diagram.SmallToken, p.tokenIn(c.object, min(room-2, chainTransitW)).Width(diagram.SmallToken))
+	if c.object.row == 0 && l.width < min(p.nameWidth(c.object), shortestNameW) {
+		return p.fitted(roleEvent, c.object, largestDot, 0)
+	}
+	return l
 }
 
 // widestInTransit returns the room for an object on the long tracks, which must also fit in the API server's box.

@@ -64,7 +64,7 @@ func (p *painter) paintTitle(c *draw.Canvas, at point, key string) point {
 
 func (p *painter) paintServer(c *draw.Canvas) {
 	at := p.titleLine(p.server)
-	if p.arrangement == tall && !p.view.Live {
+	if p.arrangement == tall && (!p.view.Live || p.isChain) {
 		at.X = p.serverArea.X + 3
 	}
 	if p.arrangement == tall && p.hasWrites {
@@ -88,7 +88,7 @@ func (p *painter) paintServer(c *draw.Canvas) {
 		paintSmall(c, pt(source.X, source.Y+float64(i)*lineH), draw.Start, shorten(&flow.Names{}, line, room))
 	}
 	p.sourceEnd = source.X + smallWidth(p.view.Source)
-	if p.arrangement == tall && (!p.view.Live || p.isChain) {
+	if p.arrangement == tall && !p.view.Live {
 		p.paintShapeLegend(c, p.sourceEnd, pt(p.server.Right()-p.pad, at.Y))
 	}
 	if p.pods > 0 {

@@ -95,7 +95,7 @@ func (p *painter) noteOf(c *draw.Canvas, o *object, isBrief bool) []draw.Run {
 		if isBrief {
 			key += ".short"
 		}
-		return c.Msg("running.note."+key, "have", draw.Number(f.Have), "wanted", draw.Number(f.Wanted), "node", shortNode(f.Node))
+		return c.Msg("running.note."+key, "have", draw.Number(f.Have), "wanted", draw.Number(f.Wanted))
 	}
 	strong := func(words string) draw.Run { return draw.Run{Text: words, Ink: draw.Text, Bold: true} }
 	var runs []draw.Run
@@ -103,7 +103,7 @@ func (p *painter) noteOf(c *draw.Canvas, o *object, isBrief bool) []draw.Run {
 	case f.State == health.Failing && f.Reason != "" && o.cached:
 		return []draw.Run{{Text: draw.Ellipsis(draw.Plain(f.Reason), reasonW, diagram.TagSize, true, false), Ink: draw.Err, Bold: true}}
 	case f.Evicted && f.Node != "":
-		return []draw.Run{strong(say("evicted"))}
+		return []draw.Run{strong(c.Msg("running.note.evicted", "node", shortNode(f.Node)))}
 	case !o.cached:
 		return nil
 	case f.Cordoned:

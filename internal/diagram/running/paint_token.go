@@ -29,7 +29,7 @@ const pulseTime = 700 * time.Millisecond
 // nameWidth returns the width of a small token that has all the room it needs.
 func (p *painter) nameWidth(o *object) float64 {
 	if o.nameW == 0 {
-		o.nameW = o.names.Token(o.key).Fit(diagram.SmallToken, diagram.MaxTokenW).Width(diagram.SmallToken)
+		o.nameW = p.tokenIn(o, diagram.MaxTokenW).Width(diagram.SmallToken)
 	}
 	return o.nameW
 }
@@ -57,7 +57,7 @@ func (p *painter) tokenOf(l look) diagram.Token {
 	t := diagram.Token{Key: l.object.key}
 	if l.size >= diagram.SmallToken {
 		if o := l.object; o.fitted == nil || o.fittedTo != l.width {
-			o.fitted, o.fittedTo = new(o.names.Token(o.key).Fit(diagram.SmallToken, l.width)), l.width
+			o.fitted, o.fittedTo = new(p.tokenIn(o, l.width)), l.width
 		}
 		t = *l.object.fitted
 	}

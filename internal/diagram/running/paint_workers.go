@@ -78,7 +78,7 @@ func (p *painter) showLitTracks() {
 			continue
 		}
 		if t := p.legOf(w.key); t != nil && t.to == inBoth {
-			p.pass(look{role: roleLit, object: w.key, n: i}, i, point{}, func(c *draw.Canvas) {
+			p.pass(look{role: roleLit, object: w.key, owner: w.key.owner, n: i}, i, point{}, func(c *draw.Canvas) {
 				way := append([]point{pt(p.dirty.X, p.laneY)}, p.toBoth(i)...)
 				diagram.PaintTrack(c, p.token/10, way...).Stroke = w.key.owner.ink()
 			})

@@ -3,6 +3,7 @@ package running
 import (
 	"math"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
@@ -16,18 +17,13 @@ func (p *places) placeChain(v View) {
 	case wide:
 		p.placeRow(v, p.server.Right(), 30, 0.57, p.informer.Bottom())
 		p.workqueue = between(p.informer.Right()+40, 1, v.W-1, p.informer.Bottom())
-		p.reconcile = between(p.workqueue.X, p.reconcile.Y, v.W-1, v.H-1)
-		if p.hasSlots {
-			p.reconcile = between(p.informer.X, p.reconcile.Y, v.W-1, v.H-1)
-		} else {
-			p.informer.H = p.server.H
-		}
+		p.reconcile = between(p.informer.X, p.reconcile.Y, v.W-1, v.H-1)
 	case compact:
 		p.placeRow(v, 78, 12, 0.5, p.workqueue.Bottom())
 		p.informer.H = p.server.H
 		p.reconcile = between(p.workqueue.X, p.reconcile.Y, v.W-1, v.H-1)
 	case tall:
-		const gap, queueH = 14, 196
+		const gap, queueH = 12, 188
 		p.workqueue = between(1, p.workqueue.Bottom()-queueH-max(0, v.H-600)*0.3, v.W-1, p.workqueue.Bottom())
 		p.informer = between(gutter, p.informer.Y, v.W-gutter, p.workqueue.Y-gap)
 	}
@@ -40,7 +36,10 @@ func (p *places) placeChain(v View) {
 	area := p.informer.Inset(layout.Insets{Left: p.pad, Right: p.pad, Top: p.title + p.pad, Bottom: p.pad - 1})
 	trackH := float64(thinTrack)
 	if p.arrangement == wide {
-		trackH = p.token
+		trackH = diagram.SmallToken + 4
+	}
+	if p.arrangement == tall { // the rows name the informers, and the API server's box has the legend
+		area = area.Inset(layout.Insets{Top: 2 - p.title - p.pad})
 	}
 	rowH := math.Floor(area.H / float64(p.informers))
 	for i := range p.informers {

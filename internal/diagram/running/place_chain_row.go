@@ -12,30 +12,38 @@ import (
 
 // rowDetail is one way to fill the cache of a row.
 type rowDetail struct {
-	families int     // that have names; the others are dots
-	room     float64 // for a name
-	isBrief  bool    // the notes are short
-	failing  int     // objects of the other families that also have a name
+	families int // that have names; the others are dots
+	form     nameForm
+	isBrief  bool // the notes are short
+	failing  int  // objects of the other families that also have a name
 }
 
-const allFamilies = math.MaxInt
+// The values of rowDetail.families that are no count.
+const (
+	allFamilies   = math.MaxInt
+	ownedFamilies = math.MaxInt - 1 // all but the objects without a top owner
+)
 
 // rowDetails are tried in turn, until the objects fit.
 var rowDetails = []rowDetail{
-	{allFamilies, 164, false, 0},
-	{allFamilies, 164, true, 0},
-	{allFamilies, 92, true, 0},
-	{allFamilies, shortNameW, true, 0},
-	{allFamilies, diagram.SmallToken, true, 0},
-	{mostInFocus, liveNameW, true, 2},
-	{2, liveNameW, true, 2},
-	{1, 164, false, 1},
-	{1, 92, true, 1},
-	{1, 92, true, 0},
-	{1, shortNameW, true, 0},
-	{1, diagram.SmallToken, true, 0},
-	{0, shortNameW, true, 1},
-	{0, 0, true, 0},
+	{allFamilies, wholeName, false, 0},
+	{allFamilies, ownerAndSuffix, false, 0},
+	{allFamilies, ownerAndSuffix, true, 0},
+	{allFamilies, onlySuffix, true, 0},
+	{allFamilies, onlyTag, true, 0},
+	{ownedFamilies, onlyTag, true, 1},
+	{mostInFocus, ownerAndSuffix, true, 2},
+	{mostInFocus, onlyTag, true, 2},
+	{2, ownerAndSuffix, true, 2},
+	{2, onlySuffix, true, 1},
+	{1, ownerAndSuffix, false, 1},
+	{1, onlySuffix, true, 1},
+	{1, onlyTag, true, 1},
+	{1, onlySuffix, true, 0},
+	{1, onlyTag, true, 0},
+	{0, onlySuffix, true, 1},
+	{0, onlyTag, true, 1},
+	{0, onlyTag, true, 0},
 }
 
 // rowLayout is the places of a row's objects.
@@ -52,7 +60,7 @@ type rowNote struct {
 
 // The measures of a row, px.
 const (
-	linePitch = diagram.SmallToken + 5
+	linePitch = diagram.SmallToken + 3
 	tokenGap  = 5
 	familyGap = 14
 	idleDot   = 10
@@ -75,7 +83,7 @@ func (p *painter) layOutRow(c *draw.Canvas, index int, focus []*family, d rowDet
 	if len(named) > 0 {
 		area = area.Inset(layout.Insets{Left: right + familyGap - area.X})
 	}
-	p.placeDots(&placed, index, dots, area)
+	p.placeDots(&placed, index, dots, d, area)
 	return placed, true
 }
 
@@ -83,8 +91,9 @@ func (p *painter) layOutRow(c *draw.Canvas, index int, focus []*family, d rowDet
 func (p *painter) splitRow(index int, focus []*family, d rowDetail) (named [][]*object, dots int, fits bool) {
 	count, failing := 0, d.failing
 	for _, f := range p.g.chain.families {
-		members := f.members[index]
-		isNamed := d.families == allFamilies || slices.Contains(focus[:min(len(focus), d.families)], f)
+		members := p.drawnOf(f.members[index], d)
+		isOwned := d.families == ownedFamilies && f.key != ""
+		isNamed := d.families == allFamilies || isOwned || slices.Contains(focus[:min(len(focus), d.families)], f)
 		if isNamed && len(members) > 0 {
 			if count += len(members); count > maxNamed {
 				return nil, 0, false
@@ -104,22 +113,34 @@ func (p *painter) splitRow(index int, focus []*family, d rowDetail) (named [][]*
 	return named, dots, true
 }
 
+// drawnOf leaves out the earlier revisions without Pods if the row is crowded. Its heading counts them.
+func (p *painter) drawnOf(members []*object, d rowDetail) []*object {
+	if d == rowDetails[0] || !slices.ContainsFunc(members, p.isIdle) {
+		return members
+	}
+	return slices.DeleteFunc(slices.Clone(members), p.isIdle)
+}
+
 // flow places tokens and their notes like words, and returns the right end of the longest line.
 func (p *painter) flow(c *draw.Canvas, placed *rowLayout, families [][]*object, d rowDetail, area rect) (right float64, fits bool) {
-	lines := max(1, math.Floor((area.H-2)/linePitch))
-	pitch := min(math.Floor((area.H-2)/lines), linePitch+9)
+	lines := max(1, math.Floor((area.H+1)/linePitch))
+	pitch := min(math.Floor(area.H/lines), linePitch+11)
 	x, line := area.X, 0.0
+	var drained []string
 	for _, members := range families {
 		for i, o := range members {
-			l := p.chainLook(o, diagram.SmallToken, p.roomFor(o, d.room))
+			l := p.chainLook(o, diagram.SmallToken, p.widthOf(o, d.form))
 			var runs []draw.Run
 			if p.isIdle(o) {
 				l.size, l.width = idleDot, idleDot
 			} else if isLast := i+1 == len(members); isLast || !saysTheSame(o, members[i+1]) {
 				runs = p.noteOf(c, o, d.isBrief)
 			}
-			if o.row == 0 && l.width < min(p.nameWidth(o), shortestNameW) { // a top owner's name is worth more than the other owners
-				return 0, false
+			if node := o.facts.Node; o.facts.Evicted && len(runs) > 0 { // a drain evicts Pods of many owners
+				if slices.Contains(drained, node) {
+					runs = nil
+				}
+				drained = append(drained, node)
 			}
 			w := l.width
 			if len(runs) > 0 {
@@ -131,7 +152,7 @@ func (p *painter) flow(c *draw.Canvas, placed *rowLayout, families [][]*object, 
 			if line == lines || w > area.W {
 				return 0, false
 			}
-			y := math.Round(area.Centre().Y + 1 + (line+0.5-lines/2)*pitch)
+			y := math.Round(area.Centre().Y + (line+0.5-lines/2)*pitch)
 			placed.cells = append(placed.cells, rowCell{l, pt(x+l.width/2, y)})
 			if len(runs) > 0 {
 				placed.notes = append(placed.notes, rowNote{runs, pt(x+l.width+noteGap(o), y)})
@@ -144,24 +165,16 @@ func (p *painter) flow(c *draw.Canvas, placed *rowLayout, families [][]*object, 
 	return right, true
 }
 
-// roomFor limits a Pod to the end of its name, because the row above has the rest.
-func (p *painter) roomFor(o *object, room float64) float64 {
-	if o.row > 0 && o.facts.Counts == "" && p.nameWidth(o) > 92 {
-		room = min(room, shortNameW)
-	}
-	return o.names.Token(o.key).Fit(diagram.SmallToken, room).Width(diagram.SmallToken)
-}
-
 // noteGap returns the space between a token and its note, which leaves room for a badge.
 func noteGap(o *object) float64 {
 	if state := o.facts.State; o.cached && (state == health.Ready || state == health.NotReady) {
-		return 4
+		return 6
 	}
-	return 8
+	return 9
 }
 
 // placeDots places the objects without a name. If each dot stands for several, one that is not ready stands for them.
-func (p *painter) placeDots(placed *rowLayout, index, dots int, area rect) {
+func (p *painter) placeDots(placed *rowLayout, index, dots int, d rowDetail, area rect) {
 	const mostDots = 240
 	if dots == 0 {
 		return
@@ -174,7 +187,7 @@ func (p *painter) placeDots(placed *rowLayout, index, dots int, area rect) {
 	placed.scale = max(grid.ScaleFor(dots), (dots+mostDots-1)/mostDots)
 	sample, seen := make([]*object, 0, dots/placed.scale+1), 0
 	for _, f := range p.g.chain.families {
-		members := f.members[index]
+		members := p.drawnOf(f.members[index], d)
 		if !slices.ContainsFunc(members, func(o *object) bool { return !isNamed[o] }) {
 			continue
 		}

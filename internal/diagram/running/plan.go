@@ -236,6 +236,7 @@ func claim(changes *[]*change, b *beat) *change {
 // The spacing of a burst. Its tokens leave one after another, and close up if the last one is late.
 const (
 	trainGap  = 220 * time.Millisecond
+	chainGap  = 360 * time.Millisecond // it leaves room for the name of a Deployment
 	closeGap  = time.Second / 30
 	closeLate = time.Second
 	maxLate   = 2 * time.Second // a change that would be later has no token
@@ -258,7 +259,7 @@ func (p *plan) pace(f *feed, b *beat) *change {
 	}
 	c.room = ampleRoom
 	if p.chain != nil { // each row has its own train, and a cause leaves before its effect
-		c.leaves = max(p.queueTime(b.at), p.lastLeaves+p.gap(maxLate))
+		c.leaves = max(p.queueTime(b.at), p.lastLeaves+closeGap)
 	}
 	if before := f.previous; before != nil {
 		c.leaves = max(c.leaves, p.queueTime(b.at), before.leaves+p.gap(late))
@@ -272,6 +273,9 @@ func (p *plan) pace(f *feed, b *beat) *change {
 func (p *plan) gap(late time.Duration) time.Duration {
 	if late > closeLate && p.motion != Sparse {
 		return closeGap
+	}
+	if p.chain != nil {
+		return chainGap
 	}
 	return trainGap
 }

@@ -73,7 +73,7 @@ func (n *narrator) newsLine() string {
 	case b.Dropped:
 		return n.t("live.news.dropped")
 	case n.failureLeads():
-		return n.failureLine("live.news.sentence")
+		return n.failureLine(true)
 	}
 	lead, rest := "", n.invitation()
 	switch {
@@ -87,7 +87,7 @@ func (n *narrator) newsLine() string {
 		lead, rest = w.News(b), n.eventsLine()
 	}
 	if len(n.news.failures) > 0 && n.isFailureNews() {
-		rest = n.failureLine("live.failing.sentence")
+		rest = n.failureLine(false)
 	}
 	return strings.TrimSuffix(lead+space+rest, space)
 }
@@ -117,14 +117,19 @@ func (n *narrator) failureLeads() bool {
 	return hasJustFailed && (isChurn || b.Latest.Was == nil || b.Latest.Was.State != health.Failing)
 }
 
-// failureLine names the first failing object with its reason, counts the others, and offers the command why.
-func (n *narrator) failureLine(sentence string) string {
-	first := n.news.failures[0]
-	parts := []string{n.t(sentence, "news", n.live.words().Failure(first))}
+// failureLine gives the reason of the first failing object, and the command that explains it. After other news, only
+// the command names the object.
+func (n *narrator) failureLine(isLead bool) string {
+	first, message := n.news.failures[0], "live.failing.sentence"
+	why := n.live.whyLine(first.Informer, first.Key)
+	if isLead {
+		message = "live.news.sentence"
+	}
+	parts := []string{n.t(message, "news", n.live.words().Failure(first, isLead || why == ""))}
 	if others := len(n.news.failures) - 1; others > 0 {
 		parts = append(parts, n.t("live.failing.others", "n", draw.Number(others)))
 	}
-	if why := n.live.whyLine(first.Informer, first.Key); why != "" {
+	if why != "" {
 		parts = append(parts, why)
 	}
 	return strings.Join(parts, n.t("play.between"))

@@ -57,10 +57,28 @@ func (l *Live) actionsWith(hasList bool, whilePaused ...*dom.Node) *dom.Node {
 	if len(l.actions()) == 0 {
 		return box.Hidden(hasList).Body(buttons)
 	}
-	for _, name := range l.actions() {
-		buttons.Append(button("demo-"+name, l.t("live.act."+name), Act{name}).Title(l.t("live.act")))
+	return box.Body(buttons.Class("demo").Append(l.demoButtons(hasList)...))
+}
+
+// demoButtons returns the demo cluster's actions. If the page has no room for many, a menu holds the later ones.
+func (l *Live) demoButtons(hasRoom bool) (buttons []*dom.Node) {
+	const few = 3
+	actions := l.actions()
+	for _, name := range actions {
+		act := func(e dom.Event) dom.Msg {
+			if menu := e.Source.Call("closest", "details"); menu.Truthy() {
+				menu.Set("open", false)
+				menu.Call("querySelector", "summary").Call("focus")
+			}
+			return Act{name}
+		}
+		buttons = append(buttons, dom.Button().Type("button").DataSet("act", "demo-"+name).Text(l.t("live.act."+name)).Title(l.t("live.act")).OnClick(act))
 	}
-	return box.Body(buttons)
+	if hasRoom || len(actions) <= few {
+		return buttons
+	}
+	menu := dom.Details().Class("live-more").Body(dom.Summary().DataSet("act", "demo-more").Text(l.t("live.act.more")), dom.Div().Body(buttons[few-1:]...))
+	return append(buttons[:few-1:few-1], menu)
 }
 
 // Acted returns the line that shows the result of the last demo action. It is empty while the view is paused.

@@ -57,9 +57,14 @@ func runKey(f *running.Facts) string {
 	return "run"
 }
 
-// Failure names a failing object and its reason, without a full stop.
-func (w Words) Failure(f Failure) string {
-	what, reason := w.Of(f.Informer).objects(1, f.Key[strings.IndexByte(f.Key, '/')+1:]), f.Facts.Reason
+// Failure gives the reason of a failing object, without a full stop. If isNamed is false, it only says "1 Pod".
+func (w Words) Failure(f Failure, isNamed bool) string {
+	w = w.Of(f.Informer)
+	w.Selected = false
+	what, reason := w.Count(1), f.Facts.Reason
+	if isNamed {
+		what = w.objects(1, f.Key[strings.IndexByte(f.Key, '/')+1:])
+	}
 	key := "live.failing.reason"
 	switch {
 	case reason == "":
