@@ -55,7 +55,7 @@ func (o object) nodeHealth() health.Status {
 	case ready != nil && !holds(ready): // also Unknown, when the kubelet has stopped reporting
 		s.State, s.Reason = health.Failing, "NotReady"
 	case s.Cordoned:
-		s.State, s.Reason = health.NotReady, "SchedulingDisabled"
+		s.State, s.Reason = health.Cordoned, "SchedulingDisabled"
 	case ready != nil:
 		s.State = health.Ready
 	}

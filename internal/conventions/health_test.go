@@ -203,7 +203,7 @@ func TestNodeHealth(t *testing.T) {
 		{"ready", withCondition("Ready", "True", ""), "state: ready"},
 		{"new", "status: {}", ""},
 		{"silent", withCondition("Ready", "Unknown", ""), "state: failing, reason: NotReady"},
-		{"cordoned", cordoned + withCondition("Ready", "True", ""), "state: notReady, reason: SchedulingDisabled, cordoned: true"},
+		{"cordoned", cordoned + withCondition("Ready", "True", ""), "state: cordoned, reason: SchedulingDisabled, cordoned: true"},
 		{"cordoned and down", cordoned + withCondition("Ready", "False", ""), "state: failing, reason: NotReady, cordoned: true"},
 	})
 }

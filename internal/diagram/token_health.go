@@ -48,6 +48,8 @@ func (r Real) paintState(c *draw.Canvas, corner layout.Point) bool {
 		PaintDeletion(c, at, draw.Text)
 	case r.is(health.Finished):
 		PaintCheck(c, at)
+	case r.is(health.Cordoned):
+		PaintCordon(c, at)
 	default:
 		return false
 	}
@@ -74,6 +76,12 @@ func PaintCheck(c *draw.Canvas, at layout.Point) {
 	x, y := at.X, at.Y
 	c.Disc(x, y, 6, draw.Neutral, draw.None, 0)
 	c.Path(draw.From(x-3, y).To(x-1, y+2.5).To(x+3, y-2.5), draw.Bg, 1.6)
+}
+
+// PaintCordon draws a bar, as on a no-entry sign.
+func PaintCordon(c *draw.Canvas, at layout.Point) {
+	c.Disc(at.X, at.Y, 6, draw.Text, draw.None, 0)
+	c.Path(draw.From(at.X-3.5, at.Y).H(at.X+3.5), draw.Bg, 2)
 }
 
 // PaintRetry draws a clock in the colour of the delay heap.

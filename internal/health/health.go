@@ -13,6 +13,7 @@ const (
 	NotReady State = "notReady" // it has not, and reports no failure
 	Failing  State = "failing"  // it reports a failure
 	Finished State = "finished" // a Pod or a Job has succeeded
+	Cordoned State = "cordoned" // a Node is ready, but takes no new Pods
 	Deleting State = "deleting" // it has a deletionTimestamp
 )
 

@@ -182,7 +182,7 @@ func cellsOf(kind string, s health.Status) map[string]any {
 	case "Node":
 		words := map[health.Status]string{
 			{State: health.Ready}: "Ready",
-			{State: health.NotReady, Reason: "SchedulingDisabled", Cordoned: true}: "Ready,SchedulingDisabled",
+			{State: health.Cordoned, Reason: "SchedulingDisabled", Cordoned: true}: "Ready,SchedulingDisabled",
 		}
 		return map[string]any{"Status": words[s]}
 	case "Deployment":
@@ -260,7 +260,7 @@ func TestSummariesMatchKubectlOnARealControlPlane(t *testing.T) {
 	live := slices.IndexFunc(pods.Items, func(pod corev1.Pod) bool { return pod.DeletionTimestamp == nil })
 	victim := pods.Items[live]
 	o.step("drain --ignore-daemonsets --timeout=1m " + victim.Spec.NodeName)
-	o.expect("nodes/"+victim.Spec.NodeName, health.Status{State: health.NotReady, Reason: "SchedulingDisabled", Cordoned: true})
+	o.expect("nodes/"+victim.Spec.NodeName, health.Status{State: health.Cordoned, Reason: "SchedulingDisabled", Cordoned: true})
 	o.expect("pods/"+victim.Name, health.Status{State: health.Deleting, Reason: "Terminating", Evicted: true})
 	o.finishRollout(web, false)
 	o.finishRollout(db, false)

@@ -18,6 +18,8 @@ type Live struct {
 	HasSlots bool
 	Event    WatchEvent // drawn in the API server if there is no slot
 	Followed trace.ID   // a key that is drawn and lit everywhere, or 0
+	// LacksQueue says that the state is of one informer among several, so the workqueue's box must claim nothing.
+	LacksQueue bool
 
 	// Status returns the note and the colour of a version of an object at a time.
 	Status func(object trace.ID, now int64) (note string, edge draw.Ink)

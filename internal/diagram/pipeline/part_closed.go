@@ -94,6 +94,10 @@ func (d *description) hasLegendBeside() bool {
 func (d closedParts) closedQueue() {
 	p := d.part(closedQueue)
 	d.unused[closedQueue] = len(d.s.Workers) == 0 && !d.s.Walked(trace.QueueAdd) && !d.v.Controls.hasQueueSlots()
+	if d.v.Live != nil && d.v.Live.LacksQueue {
+		p.Add(d.boxTitle("", "loop.part.queue"), flow.Func(d.onMainTrack), space(flow.HeadingH))
+		return
+	}
 	keys := queueParts(d).queued()
 	if lane := (flow.Lane{List: keys, Round: true}); d.v.narrow() {
 		p.Add(d.titled(d.boxName("", "loop.part.queue"), keys, lane))

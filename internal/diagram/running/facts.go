@@ -37,7 +37,7 @@ type Feed struct {
 // NewLive returns the graph of real objects. The first feed also has the workqueue. Several feeds are drawn as a chain.
 func NewLive(feeds ...Feed) *Graph {
 	g := New(feeds[0].Rec)
-	g.plan.feeds = nil
+	g.plan.feeds, g.objects.owners.avoidsRed = nil, true
 	var informers []Informer
 	for i, f := range feeds {
 		f.ID = trace.ComponentID(i)

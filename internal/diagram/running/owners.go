@@ -51,8 +51,9 @@ func (o *owner) isSiblingOf(other *owner) bool {
 
 // owners gives each owner its colour.
 type owners struct {
-	sorted []*owner
-	users  [draw.TokenColours]int // the owners of each colour that have objects
+	sorted    []*owner
+	users     [draw.TokenColours]int // the owners of each colour that have objects
+	avoidsRed bool                   // because that is the colour of a real failure
 }
 
 func (all *owners) meet(namespace, name string) *owner {
@@ -77,7 +78,8 @@ func (all *owners) grow(o *owner, by int) {
 
 // The reasons against a colour, weakest first. Each outweighs all before it.
 const (
-	usedByFormerSibling = 1 << iota
+	looksLikeFailure = 1 << iota
+	usedByFormerSibling
 	usedByNeighbour
 	resemblesSibling
 	usedAtAll
@@ -93,6 +95,9 @@ func (all *owners) colourFor(o *owner, at int) int {
 	for colour, users := range all.users {
 		if users > 0 && areDistinct {
 			against[colour] |= usedAtAll
+		}
+		if all.avoidsRed && isReddish(colour) {
+			against[colour] |= looksLikeFailure
 		}
 	}
 	for i := max(0, at-searched); i < min(at+searched, len(all.sorted)); i++ {
@@ -116,6 +121,11 @@ func (all *owners) colourFor(o *owner, at int) int {
 		colour = (colour + 1) % draw.TokenColours
 	}
 	return colour
+}
+
+func isReddish(colour int) bool {
+	const orange, wine = 1, 7
+	return colour == orange || colour == wine
 }
 
 // resembles reports whether two colours are hard to tell apart as dots. The second half of the palette has the

@@ -29,7 +29,8 @@ type painter struct {
 	named      []*group // the owners in the legend
 	seats      seats
 
-	line line
+	line    line
+	glowing []*object // in the caches of the rows, in this frame
 
 	looks   map[look][]draw.Shape
 	passing []diagram.Passing

@@ -54,6 +54,9 @@ func (p *painter) showChain() {
 		if isQuiet {
 			version[3] = 1
 		}
+		if ch.states.areReported() {
+			version[3] += 2
+		}
 		p.update(&p.rowLayers[i].layer, version, func(c *draw.Canvas) {
 			if focus == nil {
 				focus = focusOf(ch.families)

@@ -13,6 +13,7 @@ import (
 func (p tripPainter) showRowChanges() {
 	var isTaken [maxRows + 1]bool // a later token needs the place before the handler
 	namesOthers := false
+	p.glowing = p.glowing[:0]
 	for _, c := range slices.Backward(p.g.plan.changes) {
 		row, index := p.rowOf(c.informer)
 		if p.g.now < c.leaves || row.y == 0 {
@@ -37,8 +38,12 @@ func (p tripPainter) showRowChanges() {
 // showStored makes the object of a change glow in its cache.
 func (p tripPainter) showStored(c *change, l *rowLayer) {
 	cell, isDrawn := l.cells[c.object.key]
-	isDrawn = isDrawn && (!p.isChain || cell.size >= diagram.SmallToken) // a glow would hide the outline of a dot
-	if isDrawn && c.age(p.g.now) >= cacheLag && p.g.now < c.arrives()+pulseTime {
+	if !isDrawn || c.age(p.g.now) < cacheLag || p.g.now >= c.arrives()+pulseTime {
+		return
+	}
+	// In a chain, the glow of a dot, or several glows together, would hide the outline that gives the state.
+	if !p.isChain || cell.size >= diagram.SmallToken && !slices.Contains(p.glowing, c.object) {
+		p.glowing = append(p.glowing, c.object)
 		p.passPulse(roleWritten, cell.look, c.serial, cell.at)
 	}
 }
@@ -114,7 +119,7 @@ func (p *painter) inChainTrain(c *change, row rowPlaces) look {
 	switch {
 	case p.arrangement != wide:
 		return p.fitted(roleEvent, c.object, max(smallest, min(room+step, thinTrack-2)), 0)
-	case room <= diagram.SmallToken:
+	case room <= diagram.SmallToken+step:
 		return p.fitted(roleEvent, c.object, max(smallest, min(room, largestDot)), 0)
 	}
 	l := p.fitted(roleEvent, c.object, diagram.SmallToken, p.tokenIn(c.object, min(room-2, chainTransitW)).Width(diagram.SmallToken))

@@ -1,13 +1,15 @@
 package running
 
 import (
+	"slices"
+
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/health"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // legendStates are the states that a legend explains, the most important first.
-var legendStates = [...]health.State{health.Failing, health.NotReady, health.Deleting, health.Finished, health.Ready, health.Unknown}
+var legendStates = [...]health.State{health.Failing, health.NotReady, health.Cordoned, health.Deleting, health.Finished, health.Ready, health.Unknown}
 
 // present returns a bit for each of legendStates that an object has. It is 0 if no object reports a state.
 func (s *states) present() (bits int) {
@@ -24,7 +26,9 @@ func (s *states) present() (bits int) {
 
 // areReported is false for kinds such as ConfigMaps. Their tokens are plain, and claim nothing.
 func (s *states) areReported() bool {
-	return s.counts[health.Ready]+s.counts[health.NotReady]+s.counts[health.Failing]+s.counts[health.Finished] > 0
+	return slices.ContainsFunc(legendStates[:], func(state health.State) bool {
+		return s.counts[state] > 0 && state != health.Unknown && state != health.Deleting
+	})
 }
 
 func (g *Graph) states() *states {
@@ -62,6 +66,8 @@ func (p *painter) paintStateLegend(c *draw.Canvas, s *states, left float64, end 
 			diagram.PaintDeletion(c, at, draw.Text)
 		case health.Finished:
 			diagram.PaintCheck(c, at)
+		case health.Cordoned:
+			diagram.PaintCordon(c, at)
 		default:
 			diagram.Token{Ink: draw.Neutral, Real: diagram.Real{HasState: true, State: state}}.Paint(c, at, 12)
 		}
@@ -107,7 +113,7 @@ func (p *painter) noteOf(c *draw.Canvas, o *object, isBrief bool) []draw.Run {
 	case !o.cached:
 		return nil
 	case f.Cordoned:
-		return []draw.Run{strong(c.Msg("running.note.cordoned"))}
+		return []draw.Run{strong(c.Msg("running.state.cordoned"))}
 	case f.Reason == "Unschedulable":
 		return []draw.Run{strong(f.Reason)}
 	case f.Counts == "", f.Counts == health.Active && f.Have == 0:

@@ -22,11 +22,13 @@ type palette struct {
 
 type revision struct {
 	owner
-	alias string // the child that has taken over its owner's colour
+	alias string // its first name, if a child has taken over the colour of its owner
 	isTop bool   // a top owner has asked for it first
 	round int    // in which it was last drawn
 	used  time.Duration
 }
+
+func (r *revision) isUnclaimed() bool { return r.isTop && r.alias == "" && r.name != "" }
 
 // chainColours leaves out the last colour, which is too close to the red of a failure.
 const chainColours = draw.TokenColours - 1
@@ -58,8 +60,8 @@ func (p *palette) colourOf(top string, f *Facts, isTop bool) *owner {
 		return &siblings[at].owner
 	case isOwnRevision && f.isScaledToZero():
 		return p.neutral
-	case isOwnRevision && len(siblings) == 1 && siblings[0].alias == "" && siblings[0].isTop:
-		siblings[0].alias = name // a Deployment can arrive before its ReplicaSet, and must keep its colour
+	case isOwnRevision && len(siblings) == 1 && siblings[0].isUnclaimed():
+		siblings[0].alias, siblings[0].name = siblings[0].name, name // a Deployment can arrive before its ReplicaSet, and must keep its colour
 		return &siblings[0].owner
 	}
 	r := &revision{isTop: isTop, round: p.round, used: p.sweptAt}
@@ -72,15 +74,19 @@ func (p *palette) colourOf(top string, f *Facts, isTop bool) *owner {
 // freeColour returns the least used colour that differs from those of the owner's other revisions.
 func (p *palette) freeColour(top string, siblings []*revision) int {
 	const (
-		earlier   = 1
-		perUser   = 2
-		resembled = 3
+		reddish   = 1
+		earlier   = 2
+		perUser   = 4
+		resembled = 6
 		drawn     = 1 << 20
 	)
 	var against [chainColours]int
 	least := slices.Min(p.users[:chainColours])
 	for colour := range against {
 		against[colour] = perUser * min(2, p.users[colour]-least)
+		if isReddish(colour) {
+			against[colour] += reddish
+		}
 		for _, other := range siblings {
 			switch isDrawn := other.round == p.round; {
 			case colour == other.colour && isDrawn:

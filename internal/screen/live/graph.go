@@ -250,7 +250,7 @@ func (c *canvas) queueLength(plan string) int {
 	case c.ShowsGraph(plan):
 		return c.shownGraph().Counts().Queued
 	}
-	return len(c.State().Queue)
+	return len(c.states()[0].Queue)
 }
 
 // ScrubKey changes whenever the result of Scrubber does.

@@ -125,8 +125,14 @@ func (n *narrator) failureLine(isLead bool) string {
 	if isLead {
 		message = "live.news.sentence"
 	}
-	parts := []string{n.t(message, "news", n.live.words().Failure(first, isLead || why == ""))}
-	if others := len(n.news.failures) - 1; others > 0 {
+	alike := 0
+	for _, f := range n.news.failures {
+		if f.Informer == first.Informer && f.Facts.Reason == first.Facts.Reason {
+			alike++
+		}
+	}
+	parts := []string{n.t(message, "news", n.live.words().Failure(first, alike, isLead || why == ""))}
+	if others := len(n.news.failures) - alike; others > 0 {
 		parts = append(parts, n.t("live.failing.others", "n", draw.Number(others)))
 	}
 	if why != "" {

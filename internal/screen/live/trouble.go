@@ -29,7 +29,14 @@ func (l *Live) explain(r feed.Resource, id, english string) tell.Saying {
 	case "UpstreamGroupUnavailable":
 		return tell.Message("live.groupUnavailable", "group", r.Group+"/"+r.Version)
 	case notServed:
-		return tell.Message("live.notServed", "flag", "`--resources "+l.resourcesFlag()+"`")
+		message, flag := "live.notServed", "--resources "+l.resourcesFlag()
+		if l.Info.Source != "cluster" {
+			message = "live.notServed.fixed"
+		}
+		if r.String() == "secrets" {
+			flag += " --metadata-only"
+		}
+		return tell.Message(message, "flag", "`"+flag+"`")
 	}
 	return tell.Trouble(id, english)
 }
@@ -136,7 +143,8 @@ func (l *Live) troubleNotice() *dom.Node {
 	if len(texts) == 0 {
 		return nil
 	}
-	return dom.P().Class("notice bad").DataSet("role", "kinds").Role("status").Body(dom.Markup(strings.Join(texts, l.t("play.between")))...)
+	words := dom.Span().Body(dom.Markup(strings.Join(texts, l.t("play.between")))...)
+	return dom.P().Class("notice bad").DataSet("role", "kinds").Role("status").Body(words)
 }
 
 // rowTroubles returns the words beside the name of each kind in the graph.

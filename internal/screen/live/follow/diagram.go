@@ -85,7 +85,7 @@ func (r *Replay) Detail(v *scene.View, n int, k Look) {
 		informer = r.log.Informers[0]
 	}
 	v.Options.Live = Additions(informer, r.Change, k)
-	v.Options.Live.Followed = step.key
+	v.Options.Live.Followed, v.Options.Live.LacksQueue = step.key, informer.Index > 0
 	v.Options.Live.Events = r.eventsBetween
 }
 

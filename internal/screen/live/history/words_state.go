@@ -57,12 +57,12 @@ func runKey(f *running.Facts) string {
 	return "run"
 }
 
-// Failure gives the reason of a failing object, without a full stop. If isNamed is false, it only says "1 Pod".
-func (w Words) Failure(f Failure, isNamed bool) string {
+// Failure gives the reason of n failing objects like f, without a full stop. It names one object if isNamed is true.
+func (w Words) Failure(f Failure, n int, isNamed bool) string {
 	w = w.Of(f.Informer)
 	w.Selected = false
-	what, reason := w.Count(1), f.Facts.Reason
-	if isNamed {
+	what, reason := w.Count(n), f.Facts.Reason
+	if isNamed && n == 1 {
 		what = w.objects(1, f.Key[strings.IndexByte(f.Key, '/')+1:])
 	}
 	key := "live.failing.reason"
@@ -72,7 +72,7 @@ func (w Words) Failure(f Failure, isNamed bool) string {
 	case strings.HasSuffix(reason, "BackOff"):
 		key = "live.failing.in"
 	}
-	return w.Say(key, "what", what, "reason", Code(reason))
+	return w.Say(key, "n", strconv.Itoa(n), "what", what, "reason", Code(reason))
 }
 
 // State describes a version without markup, with the reason first. It is empty if the object reports nothing.
@@ -81,8 +81,6 @@ func (w Words) State(f *running.Facts) string {
 	switch {
 	case f.Evicted && f.Node != "":
 		parts = append(parts, w.Say("running.note.evicted", "node", f.Node))
-	case f.Cordoned && f.State != health.Failing:
-		parts = append(parts, w.Say("running.note.cordoned"))
 	case f.Reason != "":
 		parts = append(parts, f.Reason)
 	case f.Rolling:
