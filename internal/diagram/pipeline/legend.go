@@ -89,7 +89,7 @@ func (d *description) tokenAs(key trace.ID, inLegend string) diagram.Token {
 		return diagram.Token{Ink: draw.Neutral}
 	}
 	token := d.legend.Token(inLegend)
-	token.MinText = d.style.Size
+	token.MinText, token.IsReal = d.style.Size, d.v.Live != nil
 	return token
 }
 

@@ -57,6 +57,8 @@ func (s *cast) become(controller analysis.ControllerID) {
 // isTrace reports whether the source is one informer with simulated workers.
 func (s *cast) isTrace() bool { return len(s.a.Rec.Components()) == 1 }
 
+func (s *cast) isSimulated() bool { return s.src.IsChain || s.isTrace() && s.a.Rec.HasPart("world") }
+
 func (s *cast) hasQueue() bool { return s.controller != 0 && !s.a.Controllers[s.controller].Direct }
 
 func (s *cast) informer(id trace.ComponentID) *informer {
@@ -187,12 +189,9 @@ func (s *cast) rankInformers() {
 func (s *cast) describe(opened trace.ComponentID) running.Controller {
 	c := running.Controller{
 		Queue: s.queue, Delays: s.delays, Priorities: s.src.System.Priorities(s.queue), HasNoQueue: !s.hasQueue(),
-		Workers: s.workers, Opened: opened, IsSimulated: s.isTrace() && s.a.Rec.HasPart("world"),
+		Workers: s.workers, Opened: opened, IsSimulated: s.isSimulated(), IsChain: s.src.IsChain,
 	}
-	c.IsOpened = c.IsSimulated || s.informer(opened) != nil
-	if s.src.IsChain {
-		c.IsChain, c.IsSimulated, c.IsOpened = true, true, false
-	}
+	c.IsOpened = !c.IsChain && (c.IsSimulated || s.informer(opened) != nil)
 	for _, inf := range s.informers {
 		c.Informers = append(c.Informers, inf.Informer)
 	}

@@ -141,6 +141,10 @@ func (c *timelinePainter) paintBars() {
 		most = max(most, bar.count)
 	}
 	pitch, base := c.w/float64(len(bars)), c.h-timelinePad
+	failure := draw.Err
+	if c.player.cast.isSimulated() { // red is kept for real failures
+		failure = draw.Wait
+	}
 	for i, bar := range bars {
 		// The square root keeps small bars visible beside the initial list.
 		h := lowest + (base-timelinePad-lowest)*math.Sqrt(float64(bar.count)/float64(most))
@@ -148,8 +152,8 @@ func (c *timelinePainter) paintBars() {
 		switch {
 		case bar.hasFailure:
 			h = max(h, lowestFailure)
-			c.Box(x, base-h, width, h-width-2, 1, draw.Err, draw.None, 0).ID = "timeline:failure"
-			c.Disc(x+width/2, base-width/2, width/2, draw.Err, draw.None, 0).ID = "timeline:failure"
+			c.Box(x, base-h, width, h-width-2, 1, failure, draw.None, 0).ID = "timeline:failure"
+			c.Disc(x+width/2, base-width/2, width/2, failure, draw.None, 0).ID = "timeline:failure"
 		case bar.count > 0 || bar.isBusy:
 			box := c.Box(x, base-h, width, h, 1, draw.Neutral, draw.None, 0)
 			box.ID, box.FillAlpha = "timeline:bar", 0.8

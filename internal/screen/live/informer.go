@@ -84,6 +84,17 @@ func (l *Live) isUnready(key string) bool {
 	return f != nil && f.NeedsRetry()
 }
 
+// enqueueUnready starts the retries. A Pod in a long backoff would otherwise send no event for minutes.
+func (l *Live) enqueueUnready() {
+	l.apply()
+	s := l.line.Head()
+	for _, item := range s.Store.Items {
+		if l.log.Informers[0].Facts(item.Object).NeedsRetry() {
+			l.enqueue(s.Text(item.Key))
+		}
+	}
+}
+
 // stepAt returns the last step of a timeline up to a time.
 func stepAt(line *model.Timeline, at int64) int {
 	first := line.First()

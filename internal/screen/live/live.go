@@ -256,6 +256,9 @@ func (m Knob) apply(l *Live) {
 		l.noteWorkers()
 		l.tickIn(tickMoving)
 	}
+	if l.world != nil && m == (Knob{"failure", whileUnready}) {
+		l.enqueueUnready()
+	}
 }
 
 func (m Find) apply(l *Live) { l.Find = m.Text }

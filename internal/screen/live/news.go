@@ -86,7 +86,10 @@ func (n *narrator) newsLine() string {
 	default:
 		lead, rest = w.News(b), n.eventsLine()
 	}
-	if len(n.news.failures) > 0 && n.isFailureNews() {
+	switch subject := b.Story.Subject; {
+	case b.Story.Plot == history.Run && subject.Facts.State == health.Failing && !n.news.isQuiet():
+		rest = n.live.whyLine(subject.Informer, subject.Key)
+	case len(n.news.failures) > 0 && n.isFailureNews():
 		rest = n.failureLine(false)
 	}
 	return strings.TrimSuffix(lead+space+rest, space)

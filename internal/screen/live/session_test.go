@@ -46,6 +46,7 @@ type session struct {
 	requests    []string
 	notice      tell.Saying
 	others      []Effect
+	server      func(Effect) (isHandled bool) // answers before the session does
 }
 
 func (s *session) teller() tell.Teller {
@@ -83,6 +84,9 @@ func (s *session) send(m any) {
 	}
 	effects, _ := s.Update(m)
 	for _, e := range effects {
+		if s.server != nil && s.server(e) {
+			continue
+		}
 		switch e := e.(type) {
 		case effect.Get:
 			s.requests = append(s.requests, e.URL)

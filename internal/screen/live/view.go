@@ -64,21 +64,26 @@ func (l *Live) actionsWith(hasList bool, whilePaused ...*dom.Node) *dom.Node {
 func (l *Live) demoButtons(hasRoom bool) (buttons []*dom.Node) {
 	const few = 3
 	actions := l.actions()
-	for _, name := range actions {
-		act := func(e dom.Event) dom.Msg {
-			if menu := e.Source.Call("closest", "details"); menu.Truthy() {
-				menu.Set("open", false)
-				menu.Call("querySelector", "summary").Call("focus")
-			}
-			return Act{name}
-		}
-		buttons = append(buttons, dom.Button().Type("button").DataSet("act", "demo-"+name).Text(l.t("live.act."+name)).Title(l.t("live.act")).OnClick(act))
+	shown := len(actions)
+	if !hasRoom && shown > few {
+		shown = few - 1
 	}
-	if hasRoom || len(actions) <= few {
+	for _, name := range actions[:shown] {
+		buttons = append(buttons, button("demo-"+name, l.t("live.act."+name), Act{name}).Title(l.t("live.act")))
+	}
+	if shown == len(actions) {
 		return buttons
 	}
-	menu := dom.Details().Class("live-more").Body(dom.Summary().DataSet("act", "demo-more").Text(l.t("live.act.more")), dom.Div().Body(buttons[few-1:]...))
-	return append(buttons[:few-1:few-1], menu)
+	list := dom.Div()
+	for _, name := range actions[shown:] {
+		list.Append(dom.Button().Type("button").DataSet("act", "demo-"+name).Text(l.t("live.act." + name)).OnClick(func(e dom.Event) dom.Msg {
+			menu := e.Source.Call("closest", "details")
+			menu.Set("open", false)
+			menu.Call("querySelector", "summary").Call("focus")
+			return Act{name}
+		}))
+	}
+	return append(buttons, dom.Details().Class("live-more").Body(dom.Summary().DataSet("act", "demo-more").Text(l.t("live.act.more")), list))
 }
 
 // Acted returns the line that shows the result of the last demo action. It is empty while the view is paused.

@@ -62,7 +62,10 @@ func plotOf(c *Change) Plot {
 func (s *Story) take(c *Change) {
 	plot := plotOf(c)
 	isSubject := s.Plot != NoPlot && c.Informer == s.Subject.Informer && c.Key == s.Subject.Key
+	hasEnded := plot == Rollout && !c.Facts.Rolling || plot == Run && c.Facts.Ended
+	isRolling := s.Plot == Rollout && s.Subject.Facts.Rolling
 	switch {
+	case isRolling && !isSubject && (plot == NoPlot || hasEnded): // only the start of another operation replaces it
 	case plot == Eviction && s.Plot == Eviction && c.Facts.Node == s.Subject.Facts.Node:
 		s.Subject = c
 		s.Evicted++
