@@ -262,7 +262,8 @@ func TestAnotherResourceIsNotSearchedForTheOldName(t *testing.T) {
 func TestAnotherResourceBeginsAsIfItWereTheFirst(t *testing.T) {
 	const info = `{"resources":[{"version":"v1","resource":"pods","namespaced":true},{"group":"apps","version":"v1","resource":"deployments","namespaced":true}]}`
 	kept := []string{"log", "env", "effects", "quiet", "Link", "world", "line", "graph", "life", "run", "Workers", "Seconds", "Failing", "voice", "downAt",
-		"passed", "chunked", "listing"} // how watches get through here
+		"passed", "chunked", "listing", // how watches get through here
+		"clients", "live", "notes"} // pointers; the client is compared by its fields
 	begun := func(link string, then ...Msg) any {
 		p, now := newPlayer(), start
 		for i, m := range slices.Concat([]Msg{Opened{Hash: link}, Got{Run: 1, What: "info", Code: 200, Body: []byte(info)}}, then) {
@@ -283,15 +284,19 @@ func TestAnotherResourceBeginsAsIfItWereTheFirst(t *testing.T) {
 		Rang{Name: "live.tick"}, LiveKnob{Name: "workers", V: 3}, LiveFind{Text: "p1"}, Toggle{}, Got{Run: 1, What: "info", Reason: "refused"}, Got{Run: 1, What: "info", Code: 200, Body: []byte(info)},
 		LiveChoose{Resource: "apps/v1/deployments"}))
 	want := reflect.ValueOf(begun("#p=live&res=apps/v1/deployments"))
-	for _, field := range reflect.VisibleFields(got.Type()) {
-		name := field.Name
-		if field.Anonymous || slices.Contains(kept, name) { // the fields of an embedded part follow it
-			continue
-		}
-		if a, b := fmt.Sprintf("%+v", got.FieldByName(name)), fmt.Sprintf("%+v", want.FieldByName(name)); a != b {
-			t.Errorf("after another resource %s is %s, want %s", name, a, b)
+	compare := func(got, want reflect.Value) {
+		for _, field := range reflect.VisibleFields(got.Type()) {
+			name := field.Name
+			if field.Anonymous || slices.Contains(kept, name) { // the fields of an embedded part follow it
+				continue
+			}
+			if a, b := fmt.Sprintf("%+v", got.FieldByName(name)), fmt.Sprintf("%+v", want.FieldByName(name)); a != b {
+				t.Errorf("after another resource %s is %s, want %s", name, a, b)
+			}
 		}
 	}
+	compare(got, want)
+	compare(got.FieldByName("clients").Index(0).Elem(), want.FieldByName("clients").Index(0).Elem())
 }
 
 // A cluster that is away while its server answers is told with the moment that is known, by the reader's clock, and why;

@@ -176,13 +176,20 @@ func (c *chain) touch(o *object) {
 
 // expire frees the places of deleted objects, and ends notes.
 func (c *chain) expire(now time.Duration) {
+	var hasGaps [MaxChain]bool
 	c.expiring = slices.DeleteFunc(c.expiring, func(m mark) bool {
 		if o := m.object; m.until <= now {
-			o.isListed = o.cached || o.deletedAt+markTime > now
+			o.isListed = o.cached || o.isListed && o.deletedAt+markTime > now
+			hasGaps[o.row] = hasGaps[o.row] || !o.isListed
 			c.touch(o)
 		}
 		return m.until <= now
 	})
+	for i := range c.rows {
+		if row := &c.rows[i]; hasGaps[i] {
+			row.objects = slices.DeleteFunc(row.objects, func(o *object) bool { return !o.isListed })
+		}
+	}
 }
 
 // load replaces the cache of a row.
@@ -232,7 +239,6 @@ func (c *chain) relink(all *objects, now time.Duration) {
 
 func (c *chain) relinkRow(all *objects, index int, now time.Duration) {
 	row := &c.rows[index]
-	row.objects = slices.DeleteFunc(row.objects, func(o *object) bool { return !o.isListed })
 	var f *family
 	var colour *owner
 	previous := noFacts

@@ -51,6 +51,14 @@ func NewLive(feeds ...Feed) *Graph {
 	return g
 }
 
+// FactsOf returns the facts with which a cached object is drawn. They are empty for any other token.
+func (g *Graph) FactsOf(token string) *Facts {
+	if o := g.objects.byKey[token]; o != nil && o.cached {
+		return o.facts
+	}
+	return noFacts
+}
+
 // scaleNoteTime is how long an owner says that it was scaled, or has finished a rollout.
 const scaleNoteTime = 8 * time.Second
 

@@ -163,16 +163,15 @@ type Place struct {
 	Cached, Dirty, Delayed bool
 	Position, Worker       int // from 1; 0 is none
 	Failures               int
-	Facts                  *Facts // never nil
 }
 
 // Where returns the place of a key.
 func (g *Graph) Where(key string) Place {
 	o := g.objects.byKey[key]
 	if o == nil {
-		return Place{Facts: noFacts}
+		return Place{}
 	}
-	p := Place{Cached: o.cached, Dirty: o.is(trace.Dirty), Delayed: o.delay != nil, Failures: o.failures, Facts: o.facts}
+	p := Place{Cached: o.cached, Dirty: o.is(trace.Dirty), Delayed: o.delay != nil, Failures: o.failures}
 	if o.is(trace.Queued) {
 		p.Position = o.ticket - g.queue.served + 1
 	}

@@ -19,9 +19,7 @@ const (
 // waits for the next tick.
 func (l *Live) advance() {
 	now := l.clock()
-	for _, c := range l.clients {
-		defer c.pump()
-	}
+	defer l.pump()
 	if now <= l.world.Now() || l.TooMany > 0 {
 		return
 	}
@@ -35,6 +33,12 @@ func (l *Live) advance() {
 		l.log.Scan()
 	}
 	l.isBehind = !l.runUntil(&l.clients[0].informer, now, &budget)
+}
+
+func (l *Live) pump() {
+	for _, c := range l.clients {
+		c.pump()
+	}
 }
 
 // runUntil spends a budget of actions on a simulation, and reports whether it has reached a time.

@@ -475,3 +475,24 @@ func TestOneFailingPodAmongThousandsIsDrawn(t *testing.T) {
 		}
 	}
 }
+
+func TestAPodThatReturnsWhileTheViewIsPausedIsDrawnOnce(t *testing.T) {
+	s, p := (&shop{items: workload("web", 1)}).connect(t, Link{}), pod("web-66d47686b4-b0000", ready)
+	s.send(Toggle{})
+	s.tell("DELETED", p)
+	s.elapse(settleTime)
+	s.put(p)
+	s.elapse(settleTime)
+	s.send(Resume{})
+	if n := len(looksOf(s.shapes(), s.token(p))); n != 1 {
+		t.Errorf("the Pod is drawn %d times", n)
+	}
+}
+
+func TestARolloutPastItsDeadlineIsAFailure(t *testing.T) {
+	s, stuck := (&shop{items: workload("web", 2)}).connect(t, Link{}), rolling(2, 1, "2")
+	stuck.State, stuck.Reason = health.Failing, "ProgressDeadlineExceeded"
+	s.put(deployment("web", stuck))
+	s.settle()
+	s.wantHeadline("1 Deployment is failing: ProgressDeadlineExceeded. To see why, run informerscope why deployment/web -n shop")
+}

@@ -178,7 +178,7 @@ func (c *canvas) tooltip(key string) string {
 	}
 	place := c.shownGraph().Where(key)
 	facts := []string{text.Visible(key)}
-	if state := c.live.words().State(place.Facts); state != "" && place.Cached {
+	if state := c.live.words().State(c.shownGraph().FactsOf(key)); state != "" {
 		facts = append(facts, text.Visible(state))
 	}
 	worker := "W" + strconv.Itoa(place.Worker)

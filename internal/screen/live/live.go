@@ -7,6 +7,7 @@ package live
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"time"
 
@@ -121,8 +122,10 @@ func (l *Live) connectParts() {
 	for _, part := range []*shared{&l.picker.shared, &l.canvas.shared, &l.narrator.shared, &l.sidePanel.shared} {
 		*part = shared{&l.playhead, l}
 	}
-	for _, c := range l.clients {
-		c.shared = shared{&l.playhead, l}
+	l.clients = slices.Clone(l.clients) // l can be a copy
+	for i, c := range l.clients {
+		l.clients[i] = new(*c)
+		l.clients[i].shared = shared{&l.playhead, l}
 	}
 }
 

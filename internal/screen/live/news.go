@@ -21,6 +21,8 @@ type news struct {
 	burst    history.Burst
 	at       time.Duration // when burst was found; 0 if it was not
 	failures []history.Failure
+	cached   int    // objects
+	versions string // the last resourceVersion of each informer
 	command  string // to suggest, if the cluster is quiet
 }
 
@@ -46,7 +48,12 @@ func (n *narrator) updateNews() {
 	if story := n.news.burst.Story; story.Plot != history.NoPlot && !n.news.isQuiet() {
 		top = story.Subject.Top
 	}
-	n.news.failures = n.log.Failures(n.states(), top)
+	states := n.states()
+	n.news.failures = n.log.Failures(states, top)
+	for _, s := range states {
+		n.news.versions += s.Refl.RV + " "
+		n.news.cached += len(s.Store.Items)
+	}
 	if n.news.isQuiet() {
 		n.news.command = n.suggestedCommand()
 	}
@@ -101,7 +108,7 @@ func (n *narrator) isFailureNews() bool {
 	if story.Plot == history.NoPlot || n.news.isQuiet() {
 		return !f.Facts.Ended
 	}
-	return !n.live.isChain() && !f.Facts.Ended || n.log.TopOwner(f.Facts) == story.Subject.Top
+	return !n.live.isChain() && !f.Facts.Ended || f.Top == story.Subject.Top
 }
 
 // failureLeads reports whether nothing newer than a failure has happened.

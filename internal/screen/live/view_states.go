@@ -2,8 +2,8 @@ package live
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
+	"strconv"
 
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/health"
@@ -91,12 +91,8 @@ func (p *sidePanel) stateRows() (rows []stateRow, total int) {
 
 // stateList gives the states of the graph's tokens as text.
 func (p *sidePanel) stateList(part Parts) *dom.Node {
-	key := func() any { // it changes once a second at most, because the list visits every object
-		if p.world == nil {
-			return nil
-		}
-		return fmt.Sprint(p.live.news.at, p.frozen)
-	}
+	// The list visits every object, so it changes only with the headline.
+	key := func() any { return p.live.news.versions + strconv.Itoa(p.live.news.cached) }
 	return part("states", key, func() *dom.Node {
 		if p.world == nil {
 			return dom.Section().Hidden(true)

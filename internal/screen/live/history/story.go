@@ -119,13 +119,13 @@ func (l *Log) storyOf(changes []*Change) (s Story) {
 type Failure struct {
 	Informer *Informer
 	Key      string
+	Top      string // the key of its top owner, or ""
 	Facts    *running.Facts
 }
 
 // Failures returns the failing objects in one state of each informer. The first is the one to look at: it belongs to
 // the key top if any does, it has not ended, and it is the lowest in the chain, where a cause usually is.
 func (l *Log) Failures(states []*state.State, top string) (all []Failure) {
-	ranks := map[*running.Facts]int{}
 	for i, n := range l.Informers {
 		for version := range n.failing {
 			key := n.rec.Object(version).Key
@@ -133,25 +133,27 @@ func (l *Log) Failures(states []*state.State, top string) (all []Failure) {
 			if item, isStored := states[i].Store.Get(id); !isStored || item.Object != version {
 				continue
 			}
-			f := Failure{n, key, n.Facts(version)}
-			all, ranks[f.Facts] = append(all, f), l.rankOf(f, top)
+			f := Failure{Informer: n, Key: key, Top: key, Facts: n.Facts(version)}
+			if i > 0 {
+				f.Top = l.TopOwner(f.Facts)
+			}
+			all = append(all, f)
 		}
 	}
 	slices.SortFunc(all, func(a, b Failure) int {
-		return cmp.Or(ranks[a.Facts]-ranks[b.Facts], b.Informer.Index-a.Informer.Index, cmp.Compare(a.Key, b.Key))
+		return cmp.Or(a.rank(top)-b.rank(top), b.Informer.Index-a.Informer.Index, cmp.Compare(a.Key, b.Key))
 	})
 	return all
 }
 
-func (l *Log) rankOf(f Failure, top string) (rank int) {
-	owner := l.TopOwner(f.Facts)
-	if top == "" || owner != top {
+func (f Failure) rank(top string) (rank int) {
+	if top == "" || f.Top != top {
 		rank += 4
 	}
 	if f.Facts.Ended {
 		rank += 2
 	}
-	if owner == "" && f.Informer.Index > 0 {
+	if f.Top == "" {
 		rank++
 	}
 	return rank
