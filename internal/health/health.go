@@ -49,5 +49,8 @@ const (
 	Active      Counts = "active"      // running Jobs of a CronJob; Wanted is 0
 )
 
+// IsComplete reports whether all replicas of a workload are ready and have its latest revision.
+func (s Status) IsComplete() bool { return s.State == Ready && s.Updated >= s.Wanted }
+
 // NeedsRetry reports whether an object is not ready, and can still become so.
 func (s Status) NeedsRetry() bool { return !s.Ended && (s.State == NotReady || s.State == Failing) }

@@ -103,9 +103,13 @@ func (c *chain) link(all *objects, o *object, f *Facts) (top string, colour *own
 		}
 		return o.key, c.palette.colourOf(o.key, f, true)
 	}
+	revision := f            // the nearest one
 	for range 2 * MaxChain { // owners can form a cycle
+		if !revision.namesRevision() {
+			revision = f
+		}
 		if f.IsParentKey {
-			return f.Parent, c.palette.colourOf(f.Parent, f, false)
+			return f.Parent, c.palette.colourOf(f.Parent, revision, false)
 		}
 		parent := all.byKey[f.Parent]
 		if parent == nil {
@@ -133,8 +137,9 @@ func (g *Graph) applyToChain(b *beat) {
 		return
 	}
 	c.store(o, b.facts, b.Op == trace.StorePut)
-	isScaled := wasCached && at > 0 && before.Counts == health.Replicas && before.Wanted != o.facts.Wanted
-	hasRolled := wasCached && at > 0 && before.Rolling && !o.facts.Rolling
+	isUpdate := wasCached && at > 0
+	isScaled := isUpdate && before.Counts == health.Replicas && before.Wanted != o.facts.Wanted
+	hasRolled := isUpdate && before.Rolling && !o.facts.Rolling
 	switch {
 	case !o.cached:
 		o.deletedAt = b.at
@@ -249,7 +254,7 @@ func (c *chain) relinkRow(all *objects, index int, now time.Duration) {
 			var top string
 			top, colour = c.link(all, o, o.facts)
 			f, previous = c.familyOf(top), o.facts
-			if !o.facts.IsParentKey || !o.facts.isScaledToZero() {
+			if index == 0 || !o.facts.isScaledToZero() {
 				c.palette.count(colour, now)
 			}
 		}
@@ -260,10 +265,16 @@ func (c *chain) relinkRow(all *objects, index int, now time.Duration) {
 		f.members[index] = append(f.members[index], o)
 		f.changedAt = max(f.changedAt, o.changedAt)
 		f.isFailing = f.isFailing || o.facts.State == health.Failing
-		isRevision := o.cached && o.facts.IsParentKey && o.facts.Counts != "" && o.facts.Revision != ""
-		if isRevision && !colour.isNeutral && (f.newest == nil || compareNames(o.facts.Revision, f.newest.facts.Revision) > 0) {
-			f.newest = o
+		isRevision := o.facts.IsParentKey && o.facts.Counts != "" && o.facts.namesRevision()
+		if isRevision && o.cached && !colour.isNeutral {
+			f.offerNewest(o)
 		}
+	}
+}
+
+func (f *family) offerNewest(o *object) {
+	if f.newest == nil || compareNames(o.facts.Revision, f.newest.facts.Revision) > 0 {
+		f.newest = o
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 // Facts are what one version of a real object says about itself. The graph never changes them.
 type Facts struct {
 	health.Status
-	// Group names the objects that share its colour: its owner, or the revision that it belongs to.
+	// Group names the objects that share its colour: its owner, or with a Revision, that revision.
 	Group string
 	Node  string
 
@@ -19,6 +19,8 @@ type Facts struct {
 	Parent      string // the token of its owner, if that kind has a row
 	IsParentKey bool   // the owner is in the first row
 }
+
+func (f *Facts) namesRevision() bool { return f.Revision != "" && f.Group != "" }
 
 // noFacts are those of an object that has not said anything.
 var noFacts = &Facts{}

@@ -20,6 +20,9 @@ func (p *painter) paintChain(c *draw.Canvas) {
 		diagram.PaintTrack(c, p.rail, append(p.toRow(row), row.handler.Centre())...)
 		diagram.PaintTrack(c, p.rail, pt(row.branchX, row.y), pt(row.branchX, row.cache.Y))
 		diagram.PaintTrack(c, p.rail, p.fromRow(row)...)
+		if p.watchX == p.source.X {
+			paintSeat(c, pt(p.watchX, row.y), p.token)
+		}
 		sign := pt(p.informer.X+p.pad+4, row.y)
 		if p.key.troubles[i] != "" {
 			paintCross(c, sign, 7)

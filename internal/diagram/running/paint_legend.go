@@ -161,9 +161,11 @@ func (p *painter) paintKeyLegend(c *draw.Canvas) {
 		c.Words(x+w/2, 0.3, diagram.TagSize, draw.Middle, draw.Bg, draw.Bold(badge))
 		x -= p.pad
 	}
+	const longWordsW = 240 // px
+	isRoomy := p.arrangement == wide && (!p.isReal() || p.noteRoom() >= longWordsW)
 	if p.isReal() {
 		words := c.Msg("running.retry")
-		if p.arrangement == wide {
+		if isRoomy {
 			words = c.Msg("running.retry.long")
 		}
 		x -= smallWidth(words)
@@ -173,7 +175,7 @@ func (p *painter) paintKeyLegend(c *draw.Canvas) {
 	} else {
 		explain("!", draw.Err, c.Msg("diagram.failed"))
 	}
-	if p.arrangement == wide {
+	if isRoomy {
 		explain("×2", draw.Text, c.Msg("running.merged"))
 	} else {
 		explain("×2", draw.Text, c.Msg("running.merged.short"))

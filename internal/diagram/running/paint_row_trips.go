@@ -61,10 +61,10 @@ func (p tripPainter) showRowChange(c *change, row rowPlaces, done float64) {
 	reach := l.width / 2
 	if p.isChain {
 		l, reach = p.inChainTrain(c, row), chainTransitW/2
-		if p.arrangement == wide { // the page's list covers the API server's box
-			way[0].X += reach - p.pad
-		} else {
+		if p.arrangement != wide {
 			reach = l.width / 2
+		} else if p.hasSlots { // the page's list covers the API server's box
+			way[0].X += reach - p.pad
 		}
 	}
 	l = p.versionLook(l, c)

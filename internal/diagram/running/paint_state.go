@@ -120,7 +120,7 @@ func (p *painter) noteOf(c *draw.Canvas, o *object, isBrief bool) []draw.Run {
 		return nil
 	case p.hasNews(o) && o.wanted != f.Wanted:
 		return []draw.Run{draw.Regular(draw.Number(o.wanted) + " → "), strong(draw.Number(f.Wanted))}
-	case f.Rolling || p.hasNews(o):
+	case f.Rolling || p.hasNews(o) && f.IsComplete():
 		message := "running.note.rollout"
 		if p.isRollingBack(o) {
 			message = "running.note.rollback"
@@ -128,7 +128,7 @@ func (p *painter) noteOf(c *draw.Canvas, o *object, isBrief bool) []draw.Run {
 		if !f.Rolling {
 			message += ".done"
 		}
-		runs = append(runs, strong(c.Msg(message)+" "))
+		runs = append(runs, strong(c.Msg(message)), draw.Regular(" · "))
 	}
 	return append(runs, draw.Regular(say(string(f.Counts))))
 }

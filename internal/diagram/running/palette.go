@@ -50,7 +50,7 @@ func (p *palette) groupOf(name string) *owner {
 // colourOf returns the colour of a top owner, or of one of its own children. A revision without Pods gets no new colour.
 func (p *palette) colourOf(top string, f *Facts, isTop bool) *owner {
 	name, siblings := "", p.byTop[top]
-	if f.Revision != "" {
+	if f.namesRevision() {
 		name = f.Group
 	}
 	isOwnRevision := !isTop && name != "" && f.Counts != "" // such as a ReplicaSet

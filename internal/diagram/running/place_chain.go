@@ -28,6 +28,9 @@ func (p *places) placeChain(v View) {
 		p.informer = between(gutter, p.informer.Y, v.W-gutter, p.workqueue.Y-gap)
 	}
 	p.watchX, p.handlersX = p.server.Right(), math.Round((p.informer.Right()+p.workqueue.X)/2)
+	if p.arrangement == wide && !p.hasSlots { // no list covers the API server's box
+		p.watchX = p.source.X
+	}
 	if p.arrangement == tall {
 		p.watchX, p.handlersX = gutter/2, v.W-gutter/2
 		p.desk = pt(p.watchX, p.server.Bottom())

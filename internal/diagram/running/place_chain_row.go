@@ -53,6 +53,12 @@ type rowLayout struct {
 	scale int // objects per dot
 }
 
+// namedRun is the objects of one family that have a name.
+type namedRun struct {
+	members  []*object
+	isOthers bool // they have no top owner, and follow objects that have one
+}
+
 type rowNote struct {
 	runs []draw.Run
 	at   point
@@ -88,7 +94,7 @@ func (p *painter) layOutRow(c *draw.Canvas, index int, focus []*family, d rowDet
 }
 
 // splitRow returns the objects that get a name, by family, and the number of the others.
-func (p *painter) splitRow(index int, focus []*family, d rowDetail) (named [][]*object, dots int, fits bool) {
+func (p *painter) splitRow(index int, focus []*family, d rowDetail) (named []namedRun, dots int, fits bool) {
 	count, failing := 0, d.failing
 	for _, f := range p.g.chain.families {
 		members := p.drawnOf(f.members[index], d)
@@ -98,13 +104,13 @@ func (p *painter) splitRow(index int, focus []*family, d rowDetail) (named [][]*
 			if count += len(members); count > maxNamed {
 				return nil, 0, false
 			}
-			named = append(named, byRevision(members))
+			named = append(named, namedRun{byRevision(members), f.key == "" && len(named) > 0})
 			continue
 		}
 		dots += len(members)
 		for i := 0; i < len(members) && failing > 0; i++ {
 			if o := members[i]; o.cached && o.facts.State == health.Failing {
-				named = append(named, members[i:i+1])
+				named = append(named, namedRun{members: members[i : i+1]})
 				failing--
 				dots--
 			}
@@ -122,12 +128,22 @@ func (p *painter) drawnOf(members []*object, d rowDetail) []*object {
 }
 
 // flow places tokens and their notes like words, and returns the right end of the longest line.
-func (p *painter) flow(c *draw.Canvas, placed *rowLayout, families [][]*object, d rowDetail, area rect) (right float64, fits bool) {
+func (p *painter) flow(c *draw.Canvas, placed *rowLayout, families []namedRun, d rowDetail, area rect) (right float64, fits bool) {
 	lines := max(1, math.Floor((area.H+1)/linePitch))
 	pitch := min(math.Floor(area.H/lines), linePitch+11)
 	x, line := area.X, 0.0
+	middleOf := func(line float64) float64 { return math.Round(area.Centre().Y + (line+0.5-lines/2)*pitch) }
 	var drained []string
-	for _, members := range families {
+	for _, run := range families {
+		members := run.members
+		if others := draw.Regular(c.Msg("running.row.others")); run.isOthers { // their grey must not be the only sign
+			w := diagram.TextWidth(diagram.TagSize, others) + tokenGap
+			if x+w+diagram.SmallToken > area.Right() {
+				x, line = area.X, line+1
+			}
+			placed.notes = append(placed.notes, rowNote{[]draw.Run{others}, pt(x, middleOf(line))})
+			x += w
+		}
 		for i, o := range members {
 			l := p.chainLook(o, diagram.SmallToken, p.widthOf(o, d.form))
 			var runs []draw.Run
@@ -149,10 +165,10 @@ func (p *painter) flow(c *draw.Canvas, placed *rowLayout, families [][]*object, 
 			if x+w > area.Right() {
 				x, line = area.X, line+1
 			}
-			if line == lines || w > area.W {
+			if line >= lines || w > area.W {
 				return 0, false
 			}
-			y := math.Round(area.Centre().Y + (line+0.5-lines/2)*pitch)
+			y := middleOf(line)
 			placed.cells = append(placed.cells, rowCell{l, pt(x+l.width/2, y)})
 			if len(runs) > 0 {
 				placed.notes = append(placed.notes, rowNote{runs, pt(x+l.width+noteGap(o), y)})

@@ -98,6 +98,8 @@ func (n *narrator) newsLine() string {
 		rest = n.live.whyLine(subject.Informer, subject.Key)
 	case len(n.news.failures) > 0 && n.isFailureNews():
 		rest = n.failureLine(false)
+	case len(n.news.failures) > 0 && !n.news.isQuiet():
+		rest += space + n.t("live.failing.all", "n", draw.Number(len(n.news.failures)))
 	}
 	return strings.TrimSuffix(lead+space+rest, space)
 }
@@ -137,13 +139,14 @@ func (n *narrator) failureLine(isLead bool) string {
 	}
 	alike := 0
 	for _, f := range n.news.failures {
-		if f.Informer == first.Informer && f.Facts.Reason == first.Facts.Reason {
+		isOfTheStory := isLead || !n.live.isChain() || f.Top == first.Top
+		if isOfTheStory && f.Informer == first.Informer && f.Facts.Reason == first.Facts.Reason {
 			alike++
 		}
 	}
 	parts := []string{n.t(message, "news", n.live.words().Failure(first, alike, isLead || why == ""))}
-	if others := len(n.news.failures) - alike; others > 0 {
-		parts = append(parts, n.t("live.failing.others", "n", draw.Number(others)))
+	if len(n.news.failures) > alike {
+		parts = append(parts, n.t("live.failing.all", "n", draw.Number(len(n.news.failures))))
 	}
 	if why != "" {
 		parts = append(parts, why)
@@ -171,7 +174,7 @@ func (n *narrator) eventsLine() string {
 	switch {
 	case b.Reconciles > 0:
 		return n.t("live.news.needed", "events", events, "n", strconv.Itoa(b.Reconciles))
-	case b.Latest.Handled != 0 && b.Latest.Top == "":
+	case b.Latest.HasNoKey():
 		return n.t("live.news.unowned", "kind", n.live.words().Singular())
 	}
 	return n.t("live.news.merged", "events", events)

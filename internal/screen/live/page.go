@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/replayer"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -36,6 +37,8 @@ type stream struct {
 func (s stream) GraphKey() any               { return s.Live.GraphKey() }
 func (s stream) ScrubKeyFor(plan string) any { return s.Live.ScrubKeyFor(plan) }
 func (s stream) Inspect()                    { s.page.Apply(Inspect{}) }
+
+func (s stream) InspectedState() (*dom.Node, bool) { return s.inspectedState() }
 
 func (s stream) Controls(plan string) stage.Controls {
 	t := s.TransportFor(plan)

@@ -13,9 +13,9 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// InspectedState returns the start of the inspector: the state of the selected object, and the command that explains
+// inspectedState returns the start of the inspector: the state of the selected object, and the command that explains
 // it. isObject is false if no cache has the selected token.
-func (l *Live) InspectedState() (node *dom.Node, isObject bool) {
+func (l *Live) inspectedState() (node *dom.Node, isObject bool) {
 	s, ok := l.selected()
 	if !ok {
 		return nil, false

@@ -51,7 +51,7 @@ func (r *Replay) Caption(n int, k Look) string {
 	isLast := n == len(r.Steps)-1
 	isReconciling := step.Stage == Worker && !r.ended
 	switch {
-	case !isLast, step.Stage == Done, isReconciling, r.Change.Handled != 0 && r.Change.Top == "":
+	case !isLast, step.Stage == Done, isReconciling, r.Change.HasNoKey():
 		return caption
 	case r.ended:
 		return k.sentences(caption, k.say("cut"))

@@ -149,7 +149,7 @@ func (r *Replay) Extend() {
 		r.ended = true
 	}
 	c := r.Change
-	hasNoKey := c.Handled != 0 && c.Top == ""
+	hasNoKey := c.HasNoKey()
 	if r.ended || c.Added == 0 && !hasNoKey {
 		return
 	}

@@ -98,10 +98,13 @@ func latestBurst(changes []*Change) []*Change {
 
 func (b *Burst) summarise(changes []*Change) {
 	b.Events, b.First, b.Last = len(changes), changes[0].At, changes[len(changes)-1].At
+	if slices.ContainsFunc(changes, func(c *Change) bool { return !c.HasNoKey() }) { // the chain comes first
+		changes = slices.DeleteFunc(slices.Clone(changes), (*Change).HasNoKey)
+	}
 	b.Latest = changes[len(changes)-1]
 	b.Of = b.Latest.Informer
 	for _, c := range changes {
-		if isMapped := c.Handled == 0 || c.Top != ""; isMapped && !c.Merged {
+		if !c.HasNoKey() && !c.Merged {
 			b.Reconciles++
 		}
 		if c.Type != trace.WatchModified || c.beginsDeletion() {

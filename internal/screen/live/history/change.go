@@ -128,6 +128,9 @@ func (c *Change) Fields() (fields []Field) {
 	return fields
 }
 
+// HasNoKey reports whether the handler has found no top owner to enqueue.
+func (c *Change) HasNoKey() bool { return c.Handled != 0 && c.Top == "" }
+
 // ChangesState reports whether the state of the object says more than the fields that have changed.
 func (c *Change) ChangesState() bool {
 	if c.Type != trace.WatchModified || c.Was == nil {

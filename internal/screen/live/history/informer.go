@@ -29,6 +29,9 @@ func (k Kind) Resource() string {
 	return k.Plural + "." + k.Group
 }
 
+// isRevision reports whether each object of the kind is one revision of its owner.
+func (k Kind) isRevision() bool { return k.Name == "ReplicaSet" }
+
 // Informer is the part of a [Log] that concerns one informer.
 type Informer struct {
 	Kind  Kind

@@ -22,6 +22,7 @@ const (
 	Run // of a Job, or of a Pod that has finished
 	Eviction
 	Cordon
+	Removal // of a top owner in a chain
 )
 
 // Story is the last operation of a burst.
@@ -40,8 +41,10 @@ const settleTime = 3 * time.Second
 func plotOf(c *Change) Plot {
 	now, was := c.Facts, cmp.Or(c.Was, noFacts)
 	isWatched := c.Informer.Index == 0
-	isWorkload := isWatched && now.Counts == health.Replicas
+	isWorkload := now.Counts == health.Replicas && (isWatched || !c.Informer.Kind.isRevision())
 	switch {
+	case c.Type == trace.WatchDeleted && isWatched && len(c.Informer.log.Informers) > 1:
+		return Removal
 	case c.Type == trace.WatchDeleted, c.Type == trace.WatchModified && c.Was == nil:
 	case now.Evicted && !was.Evicted:
 		return Eviction
@@ -74,10 +77,12 @@ func (s *Story) take(c *Change) {
 	case plot != NoPlot:
 		*s = Story{Plot: plot, Subject: c, Evicted: 1}
 	case s.Plot == NoPlot:
-		if c.Informer.Index == 0 && c.Facts.Rolling && c.Type == trace.WatchModified { // it began before the burst
+		if c.Facts.Rolling && c.Type == trace.WatchModified { // it began before the burst
 			*s = Story{Plot: Rollout, Subject: c}
 		}
 	case isSubject && s.Plot == Eviction:
+	case isSubject && s.Plot == Removal: // it has been created again
+		*s = Story{}
 	case isSubject && (c.Type == trace.WatchDeleted || c.beginsDeletion()):
 		*s = Story{}
 	case isSubject:
@@ -105,11 +110,13 @@ func (l *Log) storyOf(changes []*Change) (s Story) {
 			s.take(c)
 		}
 	}
-	if s.Plot != Rollout || len(l.Informers) == 1 {
+	if s.Plot != Rollout || s.Subject.Informer.Index == len(l.Informers)-1 {
 		return s
 	}
-	for _, f := range l.Informers[1].stored {
-		isCurrent := f.Parent == s.Subject.Key && f.Revision == s.Subject.Facts.Revision
+	of := s.Subject.Informer
+	token := of.Prefix() + s.Subject.Key
+	for _, f := range l.Informers[of.Index+1].stored {
+		isCurrent := f.Parent == token && f.Revision == s.Subject.Facts.Revision
 		s.IsRollback = s.IsRollback || isCurrent && f.Reused
 	}
 	return s

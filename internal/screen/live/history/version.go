@@ -79,8 +79,11 @@ func (n *Informer) factsOf(o *cluster.Object) *running.Facts {
 		f.Group, isOwn = revisionName(o.Name, f.Revision), true
 	case o.Owner == "":
 		f.Revision = "" // it has the colour of its namespace
-	case f.Counts != "": // a ReplicaSet is a revision, and its Pods name it as their owner
+	case n.Kind.isRevision(): // its Pods name it as their owner
 		f.Group, isOwn = o.Name, true
+	case f.Counts != "" && n.Index > 0: // a workload below a custom resource has the colour of that
+		f.Group = ""
+	case f.Counts != "":
 	default:
 		f.Group = revisionName(o.Owner, f.Revision)
 	}

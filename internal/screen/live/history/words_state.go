@@ -27,11 +27,16 @@ func (w Words) Tell(s Story) string {
 		if s.IsRollback {
 			key = "rollback"
 		}
-		if !f.Rolling {
+		// The status of a StatefulSet or a DaemonSet can stop showing a rollout before it has succeeded.
+		if !f.Rolling && f.IsComplete() {
 			key += ".done"
+		} else if !f.Rolling {
+			key = "updated"
 		}
 	case Run:
 		key = runKey(f)
+	case Removal:
+		return w.Say("live.news.sentence", "news", w.Say(w.deletedKey(), "n", "1", "what", w.objects(1, c.Name())))
 	case Eviction:
 		key = "evicted"
 	case Cordon:
