@@ -42,7 +42,8 @@ func (o object) statefulSetHealth() health.Status {
 	s.Revision = stringAt(o.status, "updateRevision")
 	// The counts alone cannot tell a rollout from scaling down, because updatedReplicas omits terminating Pods.
 	current := stringAt(o.status, "currentRevision")
-	s.Rolling = current != "" && s.Revision != "" && current != s.Revision && o.replacesPods()
+	hasTwoRevisions := current != "" && s.Revision != "" && current != s.Revision
+	s.Rolling = hasTwoRevisions && o.replacesPods()
 	// With a partition, the revisions still differ after the rollout.
 	if partition := countAt(o.spec, "updateStrategy", "rollingUpdate", "partition"); partition > 0 {
 		existing := min(countAt(o.status, "replicas"), s.Wanted)

@@ -35,7 +35,7 @@ func TestLiveSaysWhatANamespaceIsFor(t *testing.T) {
 	choose(p, "resource", "nodes")
 	told()
 	Eval[bool](p, `(location.hash = '#p=live&res=secrets', true)`)
-	has(p, headline, "Could not list secrets yet. Server error: ")
+	has(p, headline, "Could not list secrets yet. This server has no such resource. To watch it, serve a real cluster with --resources secrets")
 	has(p, headline, "The reflector keeps retrying. You can also choose another resource or namespace.")
 	has(p, ".sr[role=status]", "Could not list secrets yet.")
 }

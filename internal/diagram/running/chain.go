@@ -133,7 +133,8 @@ func (g *Graph) applyToChain(b *beat) {
 		at = 0
 	}
 	before, wasCached := o.facts, o.cached
-	if wasCached && b.Op == trace.StorePut && (b.facts == nil || *b.facts == *before) {
+	looksTheSame := b.facts == nil || *b.facts == *before
+	if wasCached && b.Op == trace.StorePut && looksTheSame {
 		return
 	}
 	c.store(o, b.facts, b.Op == trace.StorePut)

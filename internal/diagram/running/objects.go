@@ -134,7 +134,8 @@ func (all *objects) sweep(now, keep time.Duration) {
 	}
 	all.sweptAt = now
 	for key, o := range all.byKey {
-		isDrawn := o.cached || o.isListed || o.bits != 0 || o.delay != nil
+		isInWorkqueue := o.bits != 0 || o.delay != nil
+		isDrawn := o.cached || o.isListed || isInWorkqueue
 		if !isDrawn && now-o.used > keep {
 			all.setExists(o, false)
 			o.owner.known--

@@ -85,7 +85,8 @@ const mostInFocus = 4
 func focusOf(all []*family) (best []*family) {
 	for _, f := range all {
 		at := slices.IndexFunc(best, func(other *family) bool {
-			return other.changedAt < f.changedAt || other.changedAt == f.changedAt && f.isFailing && !other.isFailing
+			isWorse := f.isFailing && !other.isFailing
+			return other.changedAt < f.changedAt || other.changedAt == f.changedAt && isWorse
 		})
 		if at < 0 {
 			at = len(best)
@@ -168,7 +169,8 @@ func (p *painter) chainLook(o *object, size, room float64) look {
 
 // isIdle reports whether an object is an earlier revision without Pods, which an owner keeps for a rollback.
 func (p *painter) isIdle(o *object) bool {
-	return o.row > 0 && o.facts.isScaledToZero() && o.facts.State == health.Ready && !p.hasNews(o)
+	isEmpty := o.facts.isScaledToZero() && o.facts.State == health.Ready
+	return o.row > 0 && isEmpty && !p.hasNews(o)
 }
 
 // hasNews reports whether an owner has just been scaled, or has just finished a rollout.

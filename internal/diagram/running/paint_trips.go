@@ -153,7 +153,8 @@ func (p tripPainter) showTrips() {
 
 // tokenOn returns the look and the place of a trip's own token.
 func (p tripPainter) tokenOn(t *trip) (look, point) {
-	if (p.isRecorded || p.isChain) && (t.from == atHandler || t.from == outside) {
+	isFromOutside := t.from == atHandler || t.from == outside
+	if isFromOutside && (p.isRecorded || p.isChain) {
 		return p.requestOn(t)
 	}
 	done := t.covered(p.g.clock(Lag))

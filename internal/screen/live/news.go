@@ -126,7 +126,8 @@ func (n *narrator) failureLeads() bool {
 	}
 	isChurn := len(b.Owners) == 0 && b.Unowned.Added+b.Unowned.Deleted+b.Deleting == 0
 	hasJustFailed := b.Latest.Facts.State == health.Failing && b.Latest.Type != trace.WatchDeleted
-	return hasJustFailed && (isChurn || b.Latest.Was == nil || b.Latest.Was.State != health.Failing)
+	wasFailing := b.Latest.Was != nil && b.Latest.Was.State == health.Failing
+	return hasJustFailed && (isChurn || !wasFailing)
 }
 
 // failureLine gives the reason of the first failing object, and the command that explains it. After other news, only

@@ -107,6 +107,6 @@ func (p *sidePanel) stateList(part Parts) *dom.Node {
 		})
 		count := p.t("live.states.count", "shown", draw.Number(len(rows)), "total", draw.Number(total))
 		return dom.Section().DataSet("role", "states").Hidden(total == 0).Body(
-			dom.H2().Body(dom.Text(p.t("live.states")), dom.Span().Text(count)), dom.Ol().Class("busiest").Body(items...))
+			dom.H2().Body(dom.Text(p.t("live.states")), dom.Span().Text(count)), dom.Ol().Class("states").Body(items...))
 	})
 }

@@ -139,16 +139,19 @@ func (c *Change) ChangesState() bool {
 	now, was := c.Facts, c.Was
 	hasNewReason := now.Reason != was.Reason && now.Reason != "" && now.State != health.Deleting
 	hasNewMark := now.Evicted != was.Evicted || now.Cordoned && !was.Cordoned
-	return now.State == health.Failing || hasNewReason || hasNewMark
+	isReasonNews := hasNewReason && c.rank() == statusRank // a new Node or image says more than ContainerCreating
+	return now.State == health.Failing || isReasonNews || hasNewMark
 }
 
 func (c *Change) beginsDeletion() bool { return slices.Contains(c.paths, DeletingPath) }
 
+// statusRank is the rank of a change that leaves the intent of its object as it is.
+const statusRank = 2
+
 // rank is that of the most telling field. Only a change of the object's intent ranks before a newer change,
 // because an older status would be out of date.
 func (c *Change) rank() int {
-	const status = 2
-	best := status
+	best := statusRank
 	for _, path := range c.paths {
 		best = min(best, Field{Path: path}.rank())
 	}

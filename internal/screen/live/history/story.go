@@ -42,6 +42,9 @@ func plotOf(c *Change) Plot {
 	now, was := c.Facts, cmp.Or(c.Was, noFacts)
 	isWatched := c.Informer.Index == 0
 	isWorkload := now.Counts == health.Replicas && (isWatched || !c.Informer.Kind.isRevision())
+	changesTarget := now.Rolling && now.Revision != was.Revision
+	isJobNews := now.Counts == health.Completions && now.Status != was.Status
+	hasFinished := now.State == health.Finished && !was.Ended
 	switch {
 	case c.Type == trace.WatchDeleted && isWatched && len(c.Informer.log.Informers) > 1:
 		return Removal
@@ -51,11 +54,11 @@ func plotOf(c *Change) Plot {
 	case now.State == health.Deleting:
 	case now.Cordoned != was.Cordoned:
 		return Cordon
-	case isWorkload && (now.Rolling != was.Rolling || now.Rolling && now.Revision != was.Revision):
+	case isWorkload && (now.Rolling != was.Rolling || changesTarget):
 		return Rollout
 	case isWorkload && c.Was != nil && now.Wanted != was.Wanted:
 		return Scale
-	case now.Counts == health.Completions && now.Status != was.Status, isWatched && now.State == health.Finished && !was.Ended:
+	case isJobNews, isWatched && hasFinished:
 		return Run
 	}
 	return NoPlot
@@ -65,10 +68,11 @@ func plotOf(c *Change) Plot {
 func (s *Story) take(c *Change) {
 	plot := plotOf(c)
 	isSubject := s.Plot != NoPlot && c.Informer == s.Subject.Informer && c.Key == s.Subject.Key
-	hasEnded := plot == Rollout && !c.Facts.Rolling || plot == Run && c.Facts.Ended
+	endsRollout, endsRun := plot == Rollout && !c.Facts.Rolling, plot == Run && c.Facts.Ended
+	startsNothing := plot == NoPlot || endsRollout || endsRun
 	isRolling := s.Plot == Rollout && s.Subject.Facts.Rolling
 	switch {
-	case isRolling && !isSubject && (plot == NoPlot || hasEnded): // only the start of another operation replaces it
+	case isRolling && !isSubject && startsNothing: // only the start of another operation replaces it
 	case plot == Eviction && s.Plot == Eviction && c.Facts.Node == s.Subject.Facts.Node:
 		s.Subject = c
 		s.Evicted++
@@ -101,7 +105,8 @@ func (s *Story) explains(c *Change) bool {
 	}
 	isUnderway := subject.Facts.Rolling || subject.Facts.State == health.NotReady
 	isUnrelated := c.Top == "" // it has no place in the chain, so it cannot take the headline from what has
-	return isUnrelated || c.Top == subject.Top && (isRecent || isUnderway)
+	isItsEffect := c.Top == subject.Top && (isRecent || isUnderway)
+	return isUnrelated || isItsEffect
 }
 
 func (l *Log) storyOf(changes []*Change) (s Story) {
