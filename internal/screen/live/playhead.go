@@ -296,9 +296,13 @@ func (c *client) lastContact() (at time.Time, ago time.Duration, away bool) {
 		at = c.spoke
 	}
 	down, downAt := c.failure()
-	away = c.away != nil && !c.awayAt.After(now) || down != nil && !downAt.After(now)
+	isClusterAway := c.away != nil && !c.awayAt.After(now)
+	isServerAway := down != nil && !downAt.After(now)
+	away = isClusterAway || isServerAway
 	// The server's info is polled, so an event may be more recent.
-	if event, ok := l.changes.Last(time.Duration(l.Moment())); ok && l.began.Add(event).After(at) && (c.away == nil || !away) {
+	event, hasEvent := l.changes.Last(time.Duration(l.Moment()))
+	eventsProveContact := c.away == nil || !away
+	if hasEvent && eventsProveContact && l.began.Add(event).After(at) {
 		at = l.began.Add(event)
 	}
 	return at, now.Sub(at), away
