@@ -1,6 +1,7 @@
 package model
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -60,7 +61,10 @@ func storyOf(l *scenarios.Lesson) string {
 func detailOf(run *scenarios.Run) loop.Detail {
 	l := run.Lesson
 	if l.Details != nil {
-		return loop.NamedDetail(l.Details)
+		detail := loop.NamedDetail(l.Details)
+		index := scenarios.Index()
+		detail.NoLowPriority = slices.Contains(index.CorePath, index.Find(l.ID)) // only branches explain priorities
+		return detail
 	}
 	var subjects, captions strings.Builder
 	for _, item := range l.Items {

@@ -89,7 +89,7 @@ func (f frameTables) keyState(c *controller, k *state.Key) string {
 	} else if i := slices.Index(c.Queue, k.ID); i >= 0 {
 		parts = append(parts, f.count("key.queued", i+1))
 	}
-	if k.Priority != 0 {
+	if f.Detail.showsPriority(k.Priority) {
 		parts = append(parts, f.say("key.priority", "n", draw.Int(k.Priority)))
 	}
 	if wait, ok := c.Waiting(k.ID); ok {

@@ -7,11 +7,22 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 )
 
+// lowPriority is handler.LowPriority of controller-runtime.
+const lowPriority = -100
+
 // Detail adapts the diagram to a lesson. The zero value suits a recording or the playground.
 type Detail struct {
 	NoHandlers   bool // a handler has no description, unless it is the step's subject
 	NoGeneration bool // objects do not show metadata.generation
 	FieldOwners  bool // objects on the API server show who owns each field
+	// NoLowPriority hides the priority that controller-runtime gives to the keys of a list or a resync.
+	NoLowPriority bool
+}
+
+// showsPriority reports whether a key's priority is named. The default, 0, never is.
+func (d Detail) showsPriority(priority int64) bool {
+	isHidden := d.NoLowPriority && priority == lowPriority
+	return priority != 0 && !isHidden
 }
 
 // NamedDetail returns the detail for the words of a scenario's details header.

@@ -253,7 +253,7 @@ func (p controllerPainter) readyTokens(c *controller) tokenList {
 		k, _ := c.Key(c.Queue[i])
 		it := p.keyCard(c, k.ID, "")
 		it.Token.Count = k.Merged + 1
-		if k.Priority != 0 && p.view.Intro.Kind == "" {
+		if p.Detail.showsPriority(k.Priority) && p.view.Intro.Kind == "" {
 			it.notes = []string{p.say("key.priority", "n", draw.Int(k.Priority))}
 		}
 		return it
