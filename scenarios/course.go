@@ -20,7 +20,7 @@ type Part struct {
 var partIDs = []string{"queue", "informer", "controller", "queue-more", "informer-more", "priority", "loop", "practice"}
 
 // stageIDs are the same for the core path.
-var stageIDs = []string{"loop", "faults", "inside"}
+var stageIDs = []string{"loop", "inside", "faults"}
 
 // Place is where the lesson stands in the course, its part and its place in it: "2.3". It can
 // change, so a link or a file names the id or the Number, and a text cites the title.

@@ -55,8 +55,8 @@ var classes = []struct {
 	{"loop", 45, wholeStart, []string{"control-loop", "owns", "conflict"}},
 	{"queue", 45, reminder, []string{"three-adds-one-job", "dirty-and-processing", "owed-while-held", "forget-and-done", "backoff-ladder"}},
 	{"informer", 45, reminder, []string{"first-light", "gone-relist", "resync-is-not-relist", "nothing-new", "pipeline-under-load"}},
-	{"controller", 90, wholeStart, []string{"control-loop", "owns", "conflict", "status-loop",
-		"results-and-retries", "duplicate-children", "finalizers", "two-libraries", "three-adds-one-job"}},
+	{"controller", 90, wholeStart, []string{"control-loop", "three-adds-one-job", "two-libraries", "owns",
+		"conflict", "status-loop", "results-and-retries", "duplicate-children", "finalizers"}},
 }
 
 // Paths are the classes that the course can be taught in.

@@ -11,7 +11,7 @@ import (
 func TestTheReaderActsAndGoesOnAlongTheCorePath(t *testing.T) {
 	t.Parallel()
 	p := Open(t, Serve(t).URL+"/#s=control-loop&step=2", Options{Width: 1366, Height: 650, ReducedMotion: true}).Ready()
-	has(p, ".top .where", "Core path · 2 of 16 · Next: Owns")
+	has(p, ".top .where", "Core path · 3 of 16 · Next: Three adds")
 	p.Click("turn-delay")
 	has(p, headline, "the cache stays empty")
 	p.Wait(`document.querySelector('#loop-tab-source').checkVisibility()`)
@@ -19,7 +19,7 @@ func TestTheReaderActsAndGoesOnAlongTheCorePath(t *testing.T) {
 	at(p, 2, 13, "en")
 	p.Key(kb.End)
 	p.Click("next")
-	has(p, ".top .where", "Core path · 3 of 16")
+	has(p, ".top .where", "Core path · 4 of 16")
 }
 
 // The order in which the slider gets its maximum and its value is random, so this test repeats.

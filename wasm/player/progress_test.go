@@ -233,6 +233,7 @@ func TestLessonCountsOnEitherQueue(t *testing.T) {
 	for _, queue := range l.Queues {
 		p := newPlayer()
 		p.Progress().Start = true // After the core path, a branch leads to the next branch.
+		p.Progress().Tour = true
 		p.Progress().Recap = true
 		for _, core := range corepath.Lessons() {
 			p.Progress().Finish(core.ID, Score{})

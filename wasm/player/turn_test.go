@@ -48,10 +48,11 @@ func TestContinueUsesProgressFromEarlierReleases(t *testing.T) {
 	for stored, want := range map[string]string{
 		"":                                "#p=start",
 		"bookmark:0/0":                    "#p=start",
-		"s.start":                         "#p=lesson&s=control-loop",
-		"control-loop:3/3":                "#p=lesson&s=owns",
+		"s.start":                         "#p=tour",
+		"control-loop:3/3":                "#p=lesson&s=three-adds-one-job",
+		"s.start s.tour":                  "#p=lesson&s=control-loop",
 		"three-adds-one-job:1/1":          "#p=lesson&s=dirty-and-processing",
-		"pipeline-under-load:0/0 s.start": "#p=lesson&s=control-loop",
+		"pipeline-under-load:0/0 s.start": "#p=tour",
 	} {
 		p := playerIn(func(name string) string { return map[string]string{progressKey: stored}[name] })
 		if link, _ := p.Continue(); link != want || p.Progress().String() != stored {

@@ -52,7 +52,7 @@ func (co *Course) CoreRows(row func(link *dom.Node, s corepath.Stop) *dom.Node) 
 	for i, stage := range corepath.Stages() {
 		var rows []*dom.Node
 		if i == 0 {
-			rows = append(rows, page(corepath.Start))
+			rows = append(rows, page(corepath.Start), page(corepath.Tour))
 		}
 		for _, l := range stage.Lessons {
 			link := dom.A().DataSet("lesson", l.ID).Href(co.Href(route.Hash{Page: "lesson", Lesson: l.ID}))

@@ -52,6 +52,8 @@ func (p *Pages) stopDuration(s corepath.Stop) string {
 	switch s {
 	case corepath.Start:
 		return p.Count("teach.minutes", corepath.StartMinutes)
+	case corepath.Tour:
+		return p.Count("teach.minutes", corepath.TourMinutes)
 	case corepath.Recap:
 		return p.Count("teach.minutes", corepath.RecapMinutes)
 	case corepath.Lab:

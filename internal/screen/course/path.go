@@ -50,17 +50,21 @@ func (co *Course) lessonLink(l *scenarios.Lesson) (link, title string) {
 	return co.Href(route.Hash{Page: "lesson", Lesson: l.ID}), co.LessonTitle(l)
 }
 
-// afterStart returns what follows "Start here": the first stop of the class plan, or of the core path.
+// afterStart returns what follows "Start here": the first stop of the class plan, or else the tour.
 func (co *Course) afterStart() (link, title string) {
-	to := route.Hash{Page: "lesson", Lesson: start.Onward}
-	if plan := scenarios.PathNamed(co.Hash.Of); plan != nil {
-		to = route.StopHash(plan.Stops[0], plan.ID)
+	plan := scenarios.PathNamed(co.Hash.Of)
+	if plan == nil {
+		return co.stopLink(corepath.Tour)
 	}
+	to := route.StopHash(plan.Stops[0], plan.ID)
 	if to.Lesson == start.Onward {
 		to.Step = start.OnwardStep
 	}
 	return co.Href(to), co.LessonTitle(scenarios.Find(to.Lesson))
 }
+
+// AfterTour returns the stop of the core path that follows the tour.
+func (co *Course) AfterTour() (link, title string) { return co.afterStop(corepath.Tour.Position()) }
 
 // afterLesson returns what follows a lesson outside a class plan. A branch leads back to the core path.
 // If at most the lab remains, or in a classroom, which has no progress, it leads to the next branch.

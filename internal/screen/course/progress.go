@@ -110,6 +110,8 @@ func (co *Course) Completed(s corepath.Stop) bool {
 	switch s {
 	case corepath.Start:
 		return co.Progress().Start
+	case corepath.Tour:
+		return co.Progress().Tour
 	case corepath.Recap:
 		return co.Progress().Recap
 	case corepath.Lab:
@@ -120,7 +122,7 @@ func (co *Course) Completed(s corepath.Stop) bool {
 
 // coreDone returns whether each stop of the core path is completed, starting with "Start here".
 func (co *Course) coreDone() (done []bool) {
-	done = append(done, co.Completed(corepath.Start))
+	done = append(done, co.Completed(corepath.Start), co.Completed(corepath.Tour))
 	for _, l := range scenarios.Index().CorePath {
 		done = append(done, co.Progress().Has(l.ID))
 	}
@@ -144,6 +146,14 @@ func (ToggleLabDone) do(co *Course) {
 func (co *Course) CompleteStart() {
 	if !co.InRoom() && !co.Progress().Start {
 		co.Progress().Start = true
+		co.KeepProgress()
+	}
+}
+
+// CompleteTour marks the tour as completed.
+func (co *Course) CompleteTour() {
+	if !co.InRoom() && !co.Progress().Tour {
+		co.Progress().Tour = true
 		co.KeepProgress()
 	}
 }

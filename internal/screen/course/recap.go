@@ -4,7 +4,7 @@ import "github.com/informerscope/informerscope/internal/ui/dom"
 
 // rules are the conclusions of the core path. A rule's messages start with recap.ID.
 var rules = []struct{ id, lesson string }{
-	{"state", "pipeline-under-load"},
+	{"state", "three-adds-one-job"},
 	{"repeat", "control-loop"},
 	{"own", "owns"},
 	{"status", "status-loop"},

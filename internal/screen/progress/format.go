@@ -14,6 +14,7 @@ import (
 // The stored text is a list of words. A word without a prefix is a lesson, whose id never has a dot.
 const (
 	startWord      = "s.start"
+	tourWord       = "s.tour"
 	recapWord      = "s.recap"
 	labWord        = "s.lab"
 	exercisePrefix = "ex." // ex.ID
@@ -27,6 +28,8 @@ func Parse(text string) *Record {
 	for word := range strings.FieldsSeq(text) {
 		if word == startWord {
 			r.Start = true
+		} else if word == tourWord {
+			r.Tour = true
 		} else if word == recapWord {
 			r.Recap = true
 		} else if word == labWord {
@@ -114,6 +117,9 @@ func (r *Record) String() string {
 	var words []string
 	if r.Start {
 		words = append(words, startWord)
+	}
+	if r.Tour {
+		words = append(words, tourWord)
 	}
 	if r.Recap {
 		words = append(words, recapWord)

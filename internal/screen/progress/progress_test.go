@@ -14,6 +14,7 @@ func TestProgressIsKeptAsText(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                       "",
 		"bookmark:1/2":           "bookmark:1/2",
+		"s.tour s.start":         "s.start s.tour",
 		"bookmark:9/2":           "bookmark:0/0",
 		"bookmark:-1/2":          "bookmark:0/0",
 		"bookmark":               "bookmark:0/0",

@@ -15,6 +15,7 @@ type Record struct {
 	Exercises map[string]bool  // solved without the solution
 	Quizzes   map[string]Attempts
 	Start     bool // "Start here" is completed
+	Tour      bool // the last stop of the tour was reached
 	Recap     bool // the recap was opened
 	Lab       bool // the user marked the lab as completed
 	Marks     Marks
@@ -49,7 +50,7 @@ func (r *Record) Finish(id string, s Score) bool {
 
 // Any reports whether anything was done.
 func (r *Record) Any() bool {
-	anyPage := r.Start || r.Recap || r.Lab
+	anyPage := r.Start || r.Tour || r.Recap || r.Lab
 	return anyPage || len(r.Lessons)+len(r.Exercises)+len(r.Quizzes)+len(r.Marks) > 0
 }
 

@@ -24,7 +24,7 @@ import (
 // PageName is the value of the URL parameter p that opens the lessons.
 const PageName = "start"
 
-// The last step opens the lesson with the full diagram, at the step that introduces its parts.
+// In a class plan, the last step opens the lesson with the full diagram, at the step that introduces its parts.
 const (
 	Onward     = "control-loop"
 	OnwardStep = 1

@@ -3,8 +3,8 @@ package stills
 import (
 	"encoding/json"
 	"path/filepath"
-	"strconv"
 
+	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -23,7 +23,7 @@ func writeStart(dir string) error {
 		say := text.For(lang).Text
 		v := startPreview{Title: say("start.title"), Palettes: palettes()}
 		for n := range start.Steps() {
-			card := start.Open(n).View(start.Env{Lang: lang, Text: say, Onward: "#s=" + start.Onward + "&step=" + strconv.Itoa(start.OnwardStep)})
+			card := start.Open(n).View(start.Env{Lang: lang, Text: say, Onward: "#p=" + corepath.TourPage})
 			v.Steps = append(v.Steps, card.AppendJSON(nil))
 		}
 		if err := save(filepath.Join(dir, "start."+lang+".json"), v); err != nil {

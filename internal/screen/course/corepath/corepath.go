@@ -1,6 +1,6 @@
-// Package corepath defines the one reading order of the course. The path begins with "Start here",
-// goes around the control loop, looks inside the workqueue and the informer, and ends with a recap and the
-// lab. Every other lesson is a branch, and its after: header says where it leaves the path.
+// Package corepath defines the one reading order of the course. The path begins with "Start here" and the
+// tour, goes around the control loop, looks inside the workqueue and the informer, shows common bugs, and ends with
+// a recap and the lab. Every other lesson is a branch, and its after: header says where it leaves the path.
 package corepath
 
 import (
@@ -13,10 +13,10 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// Stages returns the groups of lessons between "Start here" and the recap. A title is the message core.ID.
+// Stages returns the groups of lessons between the tour and the recap. A title is the message core.ID.
 func Stages() []scenarios.Part { return scenarios.CorePath() }
 
-// Lessons returns the lessons of the path in order, without "Start here".
+// Lessons returns the lessons of the path in order, without the stops that are pages.
 func Lessons() (all []*scenarios.Lesson) {
 	for _, s := range Stages() {
 		all = append(all, s.Lessons...)
@@ -30,8 +30,9 @@ type Stop struct {
 	Page   string
 }
 
-// The values of the URL parameter p for the last two stops.
+// The values of the URL parameter p for the tour and the last two stops.
 const (
+	TourPage  = "tour"
 	RecapPage = "recap"
 	LabPage   = "lab"
 )
@@ -39,13 +40,17 @@ const (
 // The stops that are not lessons.
 var (
 	Start = Stop{Page: start.PageName}
+	Tour  = Stop{Page: TourPage}
 	Recap = Stop{Page: RecapPage}
 	Lab   = Stop{Page: LabPage}
 )
 
+// firstLesson is the position of the lesson that follows Start and Tour.
+const firstLesson = 3
+
 // Stops returns the whole path in order.
 func Stops() []Stop {
-	all := []Stop{Start}
+	all := []Stop{Start, Tour}
 	for _, l := range Lessons() {
 		all = append(all, Stop{Lesson: l})
 	}
@@ -54,12 +59,12 @@ func Stops() []Stop {
 
 // StopAt returns the stop with a position from 1 to Length. Unlike Stops, it parses at most one lesson.
 func StopAt(position int) Stop {
-	for _, page := range []Stop{Start, Recap, Lab} {
+	for _, page := range []Stop{Start, Tour, Recap, Lab} {
 		if page.Position() == position {
 			return page
 		}
 	}
-	return Stop{Lesson: scenarios.Find(scenarios.Index().CorePath[position-2].ID)}
+	return Stop{Lesson: scenarios.Find(scenarios.Index().CorePath[position-firstLesson].ID)}
 }
 
 // Position returns the stop's number, where Start is 1. It returns 0 if the stop is not on the path.
@@ -70,6 +75,8 @@ func (s Stop) Position() int {
 	switch s {
 	case Start:
 		return 1
+	case Tour:
+		return 2
 	case Recap:
 		return Length() - 1
 	case Lab:
@@ -78,8 +85,8 @@ func (s Stop) Position() int {
 	return 0
 }
 
-// Length returns the number of stops: the lessons, Start, Recap and Lab.
-func Length() int { return len(scenarios.Index().CorePath) + 3 }
+// Length returns the number of stops: the lessons, Start, Tour, Recap and Lab.
+func Length() int { return len(scenarios.Index().CorePath) + 4 }
 
 // Position returns a lesson's number on the path, where "Start here" is 1. It returns 0 for a
 // branch, for a user's own scenario and for nil.
@@ -92,7 +99,7 @@ func Position(l *scenarios.Lesson) int {
 	if i < 0 || !l.Ours() {
 		return 0
 	}
-	return i + 2
+	return i + firstLesson
 }
 
 // OwnNumber returns the number that stands before a lesson's title. Only a user's own lesson has one,
@@ -130,9 +137,10 @@ const (
 	perDecision    = 20 * time.Second // to choose an answer, or to try an action
 )
 
-// The results of Estimate for "Start here" and the recap.
+// The results of Estimate for "Start here", the tour and the recap.
 const (
 	StartMinutes = 9
+	TourMinutes  = 5
 	RecapMinutes = 2
 )
 
@@ -163,7 +171,7 @@ func Minutes(l *scenarios.Lesson) int {
 
 // TotalMinutes returns the Estimate for the path up to the lab.
 func TotalMinutes() int {
-	total := StartMinutes + RecapMinutes
+	total := StartMinutes + TourMinutes + RecapMinutes
 	for _, l := range Lessons() {
 		total += Minutes(l)
 	}

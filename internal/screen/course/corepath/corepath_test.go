@@ -13,7 +13,7 @@ import (
 
 func TestThePathNeedsNoBranchAndEveryBranchLeavesThePath(t *testing.T) {
 	if first := Lessons()[0]; first.ID != start.Onward {
-		t.Errorf(`"Start here" leads to %s, but the path begins with %s`, start.Onward, first.ID)
+		t.Errorf(`in a class, "Start here" leads to %s, but the path begins with %s`, start.Onward, first.ID)
 	}
 	var leavesPath func(l *scenarios.Lesson) bool
 	leavesPath = func(l *scenarios.Lesson) bool { return Position(l) > 0 || slices.ContainsFunc(l.Before(), leavesPath) }
@@ -33,7 +33,7 @@ func TestThePathNeedsNoBranchAndEveryBranchLeavesThePath(t *testing.T) {
 	}
 }
 
-func TestThePathTakesAtMost90Minutes(t *testing.T) {
+func TestThePathTakesAtMost16StopsAnd83Minutes(t *testing.T) {
 	if got := Estimate([]string{strings.Repeat("word ", 300)}, 12, 3); got != 4 {
 		t.Errorf("300 words, 12 steps and 3 decisions take %d minutes, want 2 + 1 + 1", got)
 	}
@@ -49,14 +49,21 @@ func TestThePathTakesAtMost90Minutes(t *testing.T) {
 		t.Errorf(`"Start here" takes %d minutes, but StartMinutes is %d`, got, StartMinutes)
 	}
 	total := TotalMinutes()
-	if t.Logf("%d lessons take %d minutes", Length(), total); total > 90 {
-		t.Errorf("the path takes %d minutes, want at most 90", total)
+	if Length() > 16 || total > 83 {
+		t.Errorf("the path has %d stops and takes %d minutes, want at most 16 and 83", Length(), total)
+	}
+	for _, l := range Lessons() {
+		total -= Minutes(l)
+	}
+	if want := StartMinutes + TourMinutes + RecapMinutes; total != want {
+		t.Errorf("the stops that are not lessons count for %d minutes, want %d", total, want)
 	}
 }
 
+// Without a caption, step 0 would show only the question of its lesson.
 func TestEveryStepOfThePathHasAWrittenCaption(t *testing.T) {
 	for _, l := range Lessons() {
-		for n := 1; n < len(l.Items); n++ {
+		for n := range l.Items {
 			for _, lang := range scenarios.Languages {
 				for _, engine := range l.Engines {
 					if l.Said(lang, l.Items[n].Beat, engine) == "" {
