@@ -14,8 +14,7 @@ func (g *Graph) heldOf(o *object) *object {
 		return o
 	}
 	if o.twin == nil {
-		g.objects.serial++
-		o.twin = &object{key: o.key, owner: o.owner, names: o.names, serial: g.objects.serial, facts: noFacts}
+		o.twin = g.objects.copyOf(o)
 	}
 	return o.twin
 }

@@ -17,6 +17,8 @@
 //
 // The graph of a recording ([NewRecorded]) draws a whole controller: several informers, either queue, and the writes.
 // Its caller gives each event a playing time (cue*.go), and it can start from any state (recorded*.go).
+//
+// The graph of the tour ([NewTour]) has only some of the parts, and one of them can be off (*tour*.go).
 package running
 
 import (
@@ -62,6 +64,7 @@ type Graph struct {
 	painter  *painter
 	recorded *recorded // nil for a simulation
 	chain    *chain    // nil unless the informers are drawn as a chain of owners
+	tour     *tour     // nil unless it is a stop of the tour
 	like     *Graph    // whose colours it uses, or nil
 }
 

@@ -113,6 +113,12 @@ func (all *objects) add(key string, owner *owner, names *diagram.Legend) *object
 	return o
 }
 
+// copyOf returns an object for another token of the same key.
+func (all *objects) copyOf(o *object) *object {
+	all.serial++
+	return &object{key: o.key, owner: o.owner, names: o.names, serial: all.serial, facts: noFacts}
+}
+
 func (all *objects) setExists(o *object, exists bool) {
 	switch {
 	case exists == o.exists, all.isChain:

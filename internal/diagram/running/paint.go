@@ -29,6 +29,10 @@ type painter struct {
 	named      []*group // the owners in the legend
 	seats      seats
 
+	valueRows map[string]rect // of the index values, in the tour
+	said      remark
+	saidWords string
+
 	line    line
 	glowing []*object // in the caches of the rows, in this frame
 
@@ -55,6 +59,9 @@ func (g *Graph) Frame(v View) diagram.Frame {
 	p := g.painterFor(v)
 	p.view.Marked, p.view.Notice = v.Marked, v.Notice
 	p.passing = p.passing[:0]
+	if g.tour != nil {
+		return p.tourFrame()
+	}
 	p.update(&p.scenery, [4]int{g.server.version, g.queue.size, g.plan.workers}, p.paintScenery)
 	if p.isChain {
 		p.showChain()
@@ -134,6 +141,9 @@ func (g *Graph) castOf(v View) cast {
 		c.pods, c.nameW = len(pods), g.painter.widest(pods)
 	}
 	c.hasSlots = v.Live
+	if t := g.tour; t != nil {
+		c.tourCast = tourCast{part: t.Part, isOff: t.IsOff, hasOverlap: t.hasOverlap && t.Part == QueuePart}
+	}
 	if r := g.recorded; r != nil {
 		c.controllerCast = controllerCast{
 			isRecorded: true, hasSlots: v.HasSlots, hasWrites: !r.IsSimulated, hasRows: !r.IsOpened,
@@ -193,6 +203,7 @@ const (
 	roleVerdict
 	roleCard
 	roleNumber
+	roleVisited
 	roles
 )
 

@@ -95,6 +95,9 @@ func (p *painter) namedCache(area rect, all []*object) cells {
 		return cells{}
 	}
 	pitch, nameW := p.token+math.Floor(p.pad*0.7), p.widest(all)
+	if p.part == IndexPart { // each object needs room for the mark of a visit
+		pitch += p.pad
+	}
 	if !p.view.Live {
 		return namedCells(area, len(all), pitch, nameW, shortestNameW)
 	}

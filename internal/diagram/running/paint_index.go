@@ -78,6 +78,12 @@ func (p *painter) paintIndex(c *draw.Canvas, x *index, rows int, row rect) {
 	}
 	keys := row.Inset(layout.Insets{Left: math.Ceil(labelW + p.pad/2)})
 	room := p.roomForNames(named, longest, keys)
+	if p.part == IndexPart {
+		p.valueRows = map[string]rect{}
+		for i, value := range named {
+			p.valueRows[value.name] = rect{X: row.X, Y: row.Y + float64(i)*row.H, W: row.W, H: row.H}
+		}
+	}
 	for _, value := range named {
 		if room > 0 {
 			p.paintNames(c, value, room, keys)

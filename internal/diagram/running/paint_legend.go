@@ -172,12 +172,14 @@ func (p *painter) paintKeyLegend(c *draw.Canvas) {
 		paintSmall(c, pt(x, 0), draw.Start, words)
 		diagram.PaintRetry(c, pt(x-11, -4.5))
 		x -= 18 + p.pad
-	} else {
+	} else if p.part == 0 || p.part >= HeapPart {
 		explain("!", draw.Err, c.Msg("diagram.failed"))
 	}
-	if isRoomy {
+	switch {
+	case !p.has(DirtyPart) && !p.hasOverlap: // the tour has shown no merged Add yet
+	case isRoomy:
 		explain("×2", draw.Text, c.Msg("running.merged"))
-	} else {
+	default:
 		explain("×2", draw.Text, c.Msg("running.merged.short"))
 	}
 	sample := func(words string, paint func(at point)) {

@@ -18,6 +18,8 @@ type line struct {
 	named int     // keys with a token; in a long queue, the others are dots
 	scale int     // keys per dot
 	drawn int     // keys whose token or dot is in the lane
+
+	leaving int // of those, the keys on their way to a worker; only the tour counts them
 }
 
 // laneGap is the distance between two tokens in the lane, px.
@@ -135,6 +137,9 @@ func (p *painter) entering(t *trip, l look, to point) point {
 		from := p.beforeGate(min(l.width, p.transitW))
 		return mix(pt(max(from.X, l.width/2), from.Y), to, done)
 	}
+	if t.from == inProcessing {
+		return along(append(p.pastHeap(t.worker), to), done)
+	}
 	return along(append(diagram.Reversed(p.toBoth(t.worker)), to), done)
 }
 
@@ -143,10 +148,7 @@ func (p *painter) showQueueLabels() {
 	l := look{role: roleLabel, size: queueCount, n: p.line.drawn, width: float64(p.line.scale)}
 	p.pass(l, queueCount, at, func(c *draw.Canvas) {
 		p.paintCount(c, point{}, p.lane.Right()-at.X, pipeline.QueuePart, "diagram.keys", l.n)
-		if p.line.scale > 1 {
-			below := pt(p.lane.X-at.X, p.lane.Bottom()+lineH-2-at.Y)
-			paintSmall(c, below, draw.Start, c.Msg("diagram.scale", "n", draw.Number(p.line.scale)))
-		}
+		p.paintLaneScale(c, at)
 	})
 	corner := pt(p.workqueue.Right()-p.pad-2, p.titleLine(p.workqueue).Y)
 	switch {
@@ -159,6 +161,14 @@ func (p *painter) showQueueLabels() {
 	}
 	if p.hasPriorities {
 		p.showLowPriority()
+	}
+}
+
+// paintLaneScale says how many keys a dot stands for, in a label whose origin is at a point.
+func (p *painter) paintLaneScale(c *draw.Canvas, at point) {
+	if p.line.scale > 1 {
+		below := pt(p.lane.X-at.X, p.lane.Bottom()+lineH-2-at.Y)
+		paintSmall(c, below, draw.Start, c.Msg("diagram.scale", "n", draw.Number(p.line.scale)))
 	}
 }
 

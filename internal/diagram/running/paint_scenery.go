@@ -173,8 +173,12 @@ func (p *painter) paintQueueLabels(c *draw.Canvas) {
 	}
 	p.heading(c, pt(left, p.laneLabelY()), p.queueLabelX()-left-10, "dirty", c.Msg(diagram.DirtyTitle))
 	p.heading(c, pt(p.queueLabelX(), p.laneLabelY()), 0, pipeline.QueuePart, c.Msg(diagram.LaneTitle))
+	p.paintProcessingLabels(c)
+	p.heading(c, p.heapLabel(), 0, pipeline.HeapPart, c.Msg(p.heapName()))
+}
+
+func (p *painter) paintProcessingLabels(c *draw.Canvas) {
 	paintSmall(c, pt(p.setLabelEnd(), p.processing.Y+diagram.TagSize), draw.End, c.Msg(diagram.BothTitle))
 	name := pt(p.setLabelEnd()-p.setLabelW()+3, p.dirty.Bottom()+p.label+p.pad/4)
 	p.heading(c, name, 0, pipeline.ProcessingPart, c.Msg(diagram.ProcessingTitle))
-	p.heading(c, p.heapLabel(), 0, pipeline.HeapPart, c.Msg(p.heapName()))
 }

@@ -72,6 +72,9 @@ const (
 	othersNote
 	writeLabel
 	priorityNote
+	tourRemark
+	resultsRow
+	indexRow
 )
 
 // passLabel adds one of those, whose look depends only on n.

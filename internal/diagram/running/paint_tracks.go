@@ -48,7 +48,7 @@ func (p *painter) paintWatch(c *draw.Canvas) {
 }
 
 func (p *painter) paintTracks(c *draw.Canvas) {
-	entry, rootY := pt(p.lane.X+p.rail, p.laneY), p.levels[0].y
+	entry := pt(p.lane.X+p.rail, p.laneY)
 	if p.hasRows {
 		diagram.PaintTrack(c, p.rail, pt(p.retryX, p.laneY), entry)
 	} else {
@@ -58,30 +58,44 @@ func (p *painter) paintTracks(c *draw.Canvas) {
 	if p.hasWrites {
 		p.paintWriteTrack(c)
 	}
-	diagram.PaintTrack(c, p.rail, pt(p.heapArea.X, rootY), pt(p.retryX, rootY), pt(p.retryX, p.laneY), entry)
+	p.paintTrackFromHeap(c)
 	if !p.hasPriorities {
 		diagram.PaintTrack(c, p.rail, p.toBoth(p.columns-1)...)
 	}
-	diagram.PaintTrack(c, p.rail, pt(p.column(0)+p.token/2, p.getY), pt(p.heapArea.Right(), p.getY))
+	p.paintTrackToHeap(c)
 	for i := range p.columns {
 		diagram.PaintTrack(c, p.rail, p.toWorker(i)...)
 	}
 	for i := range p.columns {
-		x, top := p.column(i), p.bothY
-		if p.hasPriorities || x > p.setLabelEnd()-p.setLabelW() { // the line would cross the name of the set
-			top = p.getY
-		}
-		c.Line(x, top, x, p.workerCard(i).Y, draw.Soft, 1.2)
-		if !p.hasPriorities {
-			paintSeat(c, pt(x, p.bothY), p.heldSize())
-		}
-		paintSeat(c, pt(x, p.heldY), p.heldSize())
+		p.paintColumn(c, i, !p.hasPriorities)
 	}
 	if p.hasWrites {
 		paintSeat(c, p.desk, p.token)
 	} else if p.pods == 0 && !p.isChain {
 		paintSeat(c, p.source, p.token)
 	}
+}
+
+func (p *painter) paintTrackFromHeap(c *draw.Canvas) {
+	rootY := p.levels[0].y
+	diagram.PaintTrack(c, p.rail, pt(p.heapArea.X, rootY), pt(p.retryX, rootY), pt(p.retryX, p.laneY), pt(p.lane.X+p.rail, p.laneY))
+}
+
+func (p *painter) paintTrackToHeap(c *draw.Canvas) {
+	diagram.PaintTrack(c, p.rail, pt(p.column(0)+p.token/2, p.getY), pt(p.heapArea.Right(), p.getY))
+}
+
+// paintColumn joins a worker's card to the seats of its key.
+func (p *painter) paintColumn(c *draw.Canvas, worker int, hasOverlap bool) {
+	x, top := p.column(worker), p.bothY
+	if !hasOverlap || x > p.setLabelEnd()-p.setLabelW() { // the line would cross the name of the set
+		top = p.getY
+	}
+	c.Line(x, top, x, p.workerCard(worker).Y, draw.Soft, 1.2)
+	if hasOverlap {
+		paintSeat(c, pt(x, p.bothY), p.heldSize())
+	}
+	paintSeat(c, pt(x, p.heldY), p.heldSize())
 }
 
 // paintSeat ends a track with the place of a token.

@@ -93,7 +93,7 @@ func (p tripPainter) onMainTrack(c *change, age time.Duration) point {
 		from, to, start, end = fifo, p.handler.Centre(), end, handlerLag
 	}
 	t := share(age-start, end-start)
-	if c.room >= ampleRoom {
+	if c.room >= ampleRoom && p.part == 0 { // the tour has no Reflector or FIFO to stop in
 		t = ease(t)
 	}
 	return mix(from, to, t)

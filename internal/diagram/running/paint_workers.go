@@ -117,6 +117,7 @@ func (p *painter) paintWorkers(c *draw.Canvas) {
 				card.Name = name
 			}
 		}
+		card.Name = p.tourCardName(card.Name)
 		first := len(c.Out)
 		card.Paint(c)
 		frame := &c.Out[first]

@@ -74,6 +74,7 @@ type cast struct {
 	pods    int     // in the API server's box
 	nameW   float64 // the width of the widest token, px
 	controllerCast
+	tourCast
 }
 
 // places says where everything stands.
@@ -93,6 +94,7 @@ type places struct {
 	informerPlaces
 	queuePlaces
 	controllerPlaces
+	tourPlaces
 }
 
 // Slots returns the room for the page's own controls in the API server's box and in the Reconcile box.
@@ -111,6 +113,13 @@ func place(v View, c cast) *places {
 		p.placeCompact(v)
 	default:
 		p.placeWide(v)
+	}
+	if p.part != 0 {
+		p.placeTour(v)
+		p.placeTourInformer()
+		p.placeQueue()
+		p.placeTourWords()
+		return p
 	}
 	if p.hasWrites {
 		p.placeController(v)

@@ -69,6 +69,9 @@ func (p *places) placeColumns(heapX float64) (left float64) {
 	p.workersFrom = heapX + max(narrowestHeap, (right-heapX)*0.3)
 	most := min((right-heapX)*(0.43+0.05*columns), right-p.workersFrom)
 	wanted := max(p.nameW+p.pad+2, 2*p.token+p.pad)
+	if p.part != 0 {
+		wanted = max(wanted, tourPitch)
+	}
 	p.columnPitch = max(1, math.Floor(min(wanted, (most-2)/columns)))
 	return right - min(most, columns*p.columnPitch+p.setLabelW())
 }

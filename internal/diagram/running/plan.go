@@ -21,6 +21,7 @@ type beat struct {
 	informer trace.ComponentID // in a recording
 	worker   int               // from 0; of setWorkers, their number
 	takes    time.Duration     // of a Get
+	task     *Task             // of a Get in the tour
 }
 
 func (b *beat) shownAt() time.Duration { return b.at - b.early }
@@ -82,6 +83,7 @@ func (f *feed) next() (e trace.Event, ok bool) {
 type plan struct {
 	feeds   []*feed // the first has the workqueue
 	chain   *chain
+	tour    *tour
 	mapped  map[uint64]*change // the changes of the other feeds, by the Add that each leads to
 	objects *objects
 	motion  Motion

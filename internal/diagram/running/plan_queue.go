@@ -14,6 +14,8 @@ type plannedKey struct {
 	isDue        bool          // its next Add comes from the heap
 	restsFrom    time.Duration // no trip to the gate starts earlier
 	last, toHeap *trip
+
+	retriesAtOnce bool // its next Done takes it past the heap
 }
 
 // queuePlan is the part of a plan that concerns the workqueue.
@@ -68,6 +70,14 @@ func (p *plan) planKey(b beat) {
 		}
 	}
 	b.at = at
+	if p.tour != nil {
+		b.object = p.tour.entryOf(&b, p.objects)
+		k = &b.object.planned
+		if b.Op == trace.QueueGet {
+			b.task = p.tour.Task(b.Seq)
+			p.takes = b.task.Takes
+		}
+	}
 	if b.Op.Bits() {
 		k.bits = b.After
 	}
@@ -79,6 +89,11 @@ func (p *plan) planKey(b beat) {
 
 // tripOf plans the trips that show a beat, and returns the one that follows it, or nil.
 func (p *plan) tripOf(b *beat, k *plannedKey) *trip {
+	if p.tour.lacks(HeapPart) {
+		if t, ok := p.planRetryAtOnce(b, k); ok {
+			return t
+		}
+	}
 	switch b.Op {
 	case trace.QueueAdd:
 		return p.planAdd(b, k)

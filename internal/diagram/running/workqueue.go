@@ -30,6 +30,7 @@ type worker struct {
 	number       int           // see Work
 	result       Result        // of its last reconcile,
 	endedAt      time.Duration // and the playing time of that
+	task         *Task         // in the tour
 }
 
 func (q *workqueue) busy() (n int) {
@@ -106,6 +107,9 @@ func (g *Graph) applyToQueue(b *beat) {
 		q.retries++
 		g.tell(Retried, b, Lag, o.failures)
 	}
+	if g.tour != nil {
+		g.tour.observe(b, q)
+	}
 }
 
 func (g *Graph) add(b *beat) {
@@ -137,7 +141,7 @@ func (g *Graph) get(b *beat) {
 		travel := b.trip.end - b.at
 		since, takes = since+travel, takes-travel
 	}
-	q.hand(b.worker, worker{key: o, since: since, takes: takes})
+	q.hand(b.worker, worker{key: o, since: since, takes: takes, task: b.task})
 	o.bits = b.After
 	o.arriving = b.trip
 	g.tell(Started, b, Lag, o.adds)
