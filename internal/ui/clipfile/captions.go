@@ -31,6 +31,9 @@ func (t *take) sentenceHeight() float64 {
 }
 
 func (t *take) footerHeight() float64 {
+	if t.camera != nil {
+		return float64(len(t.footerLines)*t.footerRows())*footerLine + gap/2
+	}
 	if t.isNarrow() {
 		return 2*footerLine + gap/2
 	}
@@ -39,6 +42,9 @@ func (t *take) footerHeight() float64 {
 
 // words returns the sentence without its key.
 func (t *take) words() string {
+	if t.sentence.Lead == "" {
+		return t.sentence.Rest
+	}
 	return strings.TrimRight(t.sentence.Lead+text.In(t.Lang, "play.between")+t.sentence.Rest, " ")
 }
 

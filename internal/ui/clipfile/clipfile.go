@@ -51,12 +51,13 @@ const hold = time.Second
 
 // Job draws one file, a little at a time. Do not call it while the recording is being read.
 type Job struct {
-	Clip *replay.Clip
-	File string  // a name for the file
-	W, H float64 // of a frame
+	Clip *replay.Clip // nil for a Film
+	File string       // a name for the file
+	W, H float64      // of a frame
 
 	options Options
 	title   string
+	length  time.Duration
 	takes   []*take
 	at      time.Duration // the playing time of the next frame
 	isDone  bool
@@ -76,7 +77,7 @@ func New(p *replay.Player, from, to time.Duration, o Options) (*Job, error) {
 	}
 	name := text.Visible(p.Source().Analysis.Controllers[p.Controller()].Name)
 	o.Note = cmp.Or(o.Note, name)
-	j := &Job{Clip: clip, File: fileName(name, o.Format), options: o}
+	j := &Job{Clip: clip, File: fileName(name, o.Format), options: o, length: clip.Length}
 	j.title = text.In(o.Lang, "clip.title", "name", cmp.Or(o.Note, "Informerscope"), "from", Seconds(clip.From), "to", Seconds(clip.To))
 	j.takes = []*take{newTake(clip, cmp.Or(o.Size, Wide), o)}
 	if o.Format == HTML && o.Size == (Size{}) {
@@ -97,7 +98,7 @@ func (j *Job) Percent() int {
 	if j.isDone {
 		return 100
 	}
-	return int(min(99, 100*j.at/max(1, j.Clip.Length)))
+	return int(min(99, 100*j.at/max(1, j.length)))
 }
 
 // Next does a little work, and has the form of effect.Shoot.Next. For a GIF or a WebM, it returns each frame as SVG.
@@ -122,12 +123,8 @@ func (j *Job) Frame() (shapes []draw.Shape, stays time.Duration, ok bool) {
 		return nil, 0, false
 	}
 	t := j.takes[0]
-	frame := t.frame(j.at)
-	shapes = make([]draw.Shape, len(frame.Shapes))
-	for i := range shapes {
-		shapes[i] = frame.Shapes[i].Shifted(margin, margin+t.top)
-	}
-	j.isDone = j.at >= j.Clip.Length
+	shapes = t.placed(t.frame(j.at))
+	j.isDone = j.at >= j.length
 	j.at += animation.FrameTime
 	if j.isDone {
 		return shapes, hold, true
@@ -143,7 +140,7 @@ func (j *Job) sample() string {
 		for _, t := range j.takes {
 			t.sample(ms)
 		}
-		j.isDone = j.at >= j.Clip.Length+hold
+		j.isDone = j.at >= j.length+hold
 		switch {
 		case j.isDone && j.options.Format == HTML:
 			return j.html(ms)

@@ -24,8 +24,12 @@ const (
 // take plays a clip in one size. The graph starts at the origin, so the sentence has negative coordinates.
 type take struct {
 	Options
-	top    float64 // the height of the sentence
-	length time.Duration
+	top     float64 // the height of the sentence
+	length  time.Duration
+	stillAt time.Duration
+
+	camera      Camera // of a Film; it has no player
+	footerLines [2]string
 
 	player   *replay.Player
 	played   time.Duration
@@ -48,7 +52,8 @@ type moment struct {
 
 func newTake(clip *replay.Clip, size Size, o Options) *take {
 	o.Size = size
-	t := &take{Options: o, length: clip.Length, player: clip.Start(), sampler: animation.NewSampler()}
+	// The queue is often empty at both ends, so the still is the middle.
+	t := &take{Options: o, length: clip.Length, stillAt: clip.Length / 2, player: clip.Start(), sampler: animation.NewSampler()}
 	if !o.NoSentence {
 		t.top = t.sentenceHeight()
 	}
@@ -63,6 +68,24 @@ func (t *take) extent() (w, h float64) {
 // frame returns the picture at a playing time, which must not decrease. The next call overwrites it.
 func (t *take) frame(at time.Duration) diagram.Frame {
 	at = min(at, t.length)
+	var f diagram.Frame
+	if t.camera != nil {
+		f = t.shoot(at)
+	} else {
+		f = t.play(at)
+	}
+	f.Shapes = append(t.last.Shapes[:0], f.Shapes...)
+	f.Passing = append(t.last.Passing[:0], f.Passing...)
+	for _, part := range []diagram.Passing{{ID: sentenceID, Shapes: t.above}, {ID: noteID, Shapes: t.note}, {ID: footerID, Shapes: t.footer}} {
+		f.Shapes = append(f.Shapes, part.Shapes...)
+		f.Passing = append(f.Passing, part)
+	}
+	t.last = f
+	return f
+}
+
+// play returns the graph of a recording, and updates the words around it.
+func (t *take) play(at time.Duration) diagram.Frame {
 	t.player.Tick(at - t.played)
 	t.played = at
 	view := replay.View{W: t.Size.W, H: t.Size.H, Lang: t.Lang}
@@ -81,15 +104,16 @@ func (t *take) frame(at time.Duration) diagram.Frame {
 	if at%footerEvery == 0 || at == t.length {
 		t.footer = t.paintFooter()
 	}
-	f := t.player.Frame(view)
-	f.Shapes = append(t.last.Shapes[:0], f.Shapes...)
-	f.Passing = append(t.last.Passing[:0], f.Passing...)
-	for _, part := range []diagram.Passing{{ID: sentenceID, Shapes: t.above}, {ID: noteID, Shapes: t.note}, {ID: footerID, Shapes: t.footer}} {
-		f.Shapes = append(f.Shapes, part.Shapes...)
-		f.Passing = append(f.Passing, part)
+	return t.player.Frame(view)
+}
+
+// placed returns a copy of a frame's shapes, moved below the sentence.
+func (t *take) placed(f diagram.Frame) []draw.Shape {
+	shapes := make([]draw.Shape, len(f.Shapes))
+	for i := range shapes {
+		shapes[i] = f.Shapes[i].Shifted(margin, margin+t.top)
 	}
-	t.last = f
-	return f
+	return shapes
 }
 
 // sample adds the frame at a time to the sampler.
@@ -100,7 +124,7 @@ func (t *take) sample(ms int) {
 	if len(t.said) == 0 || t.said[len(t.said)-1].says != now.says {
 		t.said = append(t.said, now)
 	}
-	if at <= t.length/2 { // the queue is often empty at both ends
+	if at <= t.stillAt {
 		t.still = now
 	}
 }
