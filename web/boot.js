@@ -199,6 +199,7 @@
       case "diagnosis": return box.remove();
       case "course": return course(box);
       case "play": return paint(box, "play.svg");
+      case "tour": return paint(box, `tour/${safe(link.get("step") || "queue")}.${innerWidth < 600 ? "tall" : "medium"}.${language}.svg`);
     }
     const data = await content;
     if (data && box.isConnected) return { lesson, home, start: startHere }[name](box, link, data);

@@ -51,7 +51,7 @@ export interface Options {
   reconcile?: number | string;
   /** Playground commands, such as "Add a; W1 Get". */
   z?: string;
-  /** The page. "home" is the running graph, which takes the next six options. Its iframe adjusts its own height. */
+  /** The page. "home" is the running graph, which takes the next six options. "tour" takes a stop in `step`. Both adjust their iframe's height. */
   p?: string;
   /** Up to 12 workloads or Pods, such as "web,shop/db-0". */
   names?: string;
@@ -77,7 +77,7 @@ export interface Options {
 export interface Ready {
   type: "ready";
   clientGo: string;
-  page: "lesson" | "play" | "trace" | "home" | "course" | "gallery" | "language" | "teach" | "quiz" | "result" | "live";
+  page: "lesson" | "play" | "trace" | "home" | "tour" | "course" | "gallery" | "language" | "teach" | "quiz" | "result" | "live";
   scenario?: string;
   title?: string;
   engine?: string;

@@ -71,15 +71,17 @@ export class Client extends EventTarget {
 const HEIGHTS = {
   usual: "max(max(360px,56.25cqw),min((560px - 100cqw)*9999,620px))",
   home: "max(40cqw + 110px,min((600px - 100cqw)*9999,min(156cqw + 214px,887px)))",
+  tour: "max(40cqw + 212px,min((600px - 100cqw)*9999,960px))",
   code: "max(max(600px,min((900px - 100cqw)*9999,760px)),min((560px - 100cqw)*9999,960px))",
   slide: "max(56.25cqw,min(360px,100vh))",
 };
+const isRunning = (options) => options.p === "home" || options.p === "tour";
 const hasListing = (options) => options.code === "client-go" || options.func || options.line;
 
 /** Returns the CSS height for a component whose author has set none. */
 function heightFor(options) {
   const onPhones = (px) => `max(${HEIGHTS.usual},min((560px - 100cqw)*9999,${px}px))`;
-  if (options.p === "home") return HEIGHTS.home;
+  if (isRunning(options)) return HEIGHTS[options.p];
   if (hasListing(options)) return HEIGHTS.code;
   if (options.present != null && options.present !== "0") return HEIGHTS.slide;
   if (options.code != null && options.code !== "0") return onPhones(960);
@@ -104,7 +106,7 @@ function appendFrame(el, options, style) {
 }
 export function create(el, options = {}) {
   const client = appendFrame(el, options, { aspectRatio: "16 / 9", minHeight: "max(min(360px,100vh),min((560px - 100vw)*9999,620px))" });
-  if (options.p === "home" || hasListing(options)) client.addEventListener("resize", (e) => (client.frame.style.height = e.detail.height + "px"));
+  if (isRunning(options) || hasListing(options)) client.addEventListener("resize", (e) => (client.frame.style.height = e.detail.height + "px"));
   return client;
 }
 

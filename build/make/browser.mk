@@ -6,7 +6,7 @@ BROWSERS ?= 3
 # The tests of make test.
 SMOKE_TESTS = TestTheDemoOpensOnAMovingGraph TestKeysAndScrubberMoveThePlayhead TestAPlaygroundSessionFollowsTheCommands TestLiveControlsFollowALink
 # The gate adds these tests of the main paths: home, a lesson, an embed, Live, a class and a recording.
-MAIN_PATH_TESTS = TestHomeWorksByKeyboardAndPointer \
+MAIN_PATH_TESTS = TestHomeWorksByKeyboardAndPointer TestTheTourWorksByKeyboard \
                   TestEachDiagramShowsTheSameStateForwardsAndBack TestPreviewStepsAndTheAppTakesOver \
                   TestAHostPageSpeaksWithItsFrame TestAStandaloneFilePlaysFromDisk TestAFigureInAPost TestAPostReservesTheHeightOfItsFigures \
                   TestLiveNamesTheKeysOfAMovingGraph \
@@ -17,7 +17,7 @@ CLUSTER_SMOKE_TESTS = TestLiveModeFollowsARealAPIServer
 
 # An area lists its files without "_test.go". The area "lesson" has all other files.
 AREAS           = home playground embed live class recording site startup
-AREA_home       = home* preview_home start
+AREA_home       = home* preview_home start tour
 AREA_playground = edit fork form load lookup play queues scale settings
 AREA_embed      = animation calls element embed figure film gallery gif_* guest preview share standalone*
 AREA_live       = away live* proxy

@@ -23,6 +23,7 @@ const onStage = `document.querySelector('[data-act=step]') && document.querySele
 // screens are all of them.
 var screens = []screen{
 	{name: "home", hash: "p=home", ready: `document.querySelector('main:not([hidden]) h1')`},
+	{name: "tour", hash: "p=tour&step=dirty", ready: `document.querySelector('[role=switch]')`},
 	{name: "course", hash: "p=course", ready: `document.querySelector('main:not([hidden]) h1, main:not([hidden]) h2')`},
 	{name: "gallery", hash: "p=gallery", ready: `document.querySelector('main:not([hidden]) h1')`},
 	{name: "teach", hash: "p=teach", ready: `document.querySelector('.notes')`},

@@ -124,6 +124,8 @@ func TestHomePreviewWithoutTheApp(t *testing.T) {
 	Eval[bool](p, "history.back(), true")
 	p.Wait(`informerscope.home && !document.getElementById("boot-next")`)
 	clickInPreview(p, "[data-act=continue]")
+	p.Wait(`document.querySelector("#boot-still[data-page=tour] > img")?.naturalWidth > 0`)
+	Eval[bool](p, `location.hash = "p=start", true`)
 	has(p, ".start h2", "there are two")
 
 	Eval[bool](p, `location.hash = "names=web", true`) // the recording is of another run

@@ -1,6 +1,8 @@
 package page
 
 import (
+	"cmp"
+
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/graphhost"
 )
@@ -23,7 +25,8 @@ func (p *Page) syncGraphs() {
 			p.stage.repaint()
 		},
 	}
-	p.homeHost.Offer(p.router.Home, &page)
+	p.homeHost.Offer(p.router.Home, cmp.Or(p.router.Home.Model, p.router.Tour.Whole()), &page)
+	p.router.Tour.Offer(&page, p.dispatch)
 	p.router.Load.Offer(&page, p.dispatch)
 	p.router.Trace.Offer(&page, p.dispatch)
 	p.live.graph.offer(&page)

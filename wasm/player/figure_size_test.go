@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -19,7 +20,7 @@ func TestTheComponentReservesTheHeightsOfTheSnippets(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, height := range []link.Height{link.DefaultHeight(), home.FluidHeight(), sourcepanel.FluidHeight()} {
+	for _, height := range []link.Height{link.DefaultHeight(), home.FluidHeight(), tour.FluidHeight(), sourcepanel.FluidHeight()} {
 		if !strings.Contains(string(script), `"`+string(height)+`"`) {
 			t.Errorf("embed.js lacks the height %s", height)
 		}

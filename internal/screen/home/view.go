@@ -22,7 +22,7 @@ type Env struct {
 	NoSentence, NoButtons bool
 	// Href returns the link to a page, or to a lesson if page is "lesson".
 	Href func(page, lesson string) string
-	// Onward and OnwardLabel replace "Start the course" for a user who has started.
+	// Onward and OnwardLabel replace the link to the tour for a user who has started the course.
 	Onward, OnwardLabel string
 	// Share is the page's message that opens the Share dialog.
 	Share dom.Msg
@@ -44,7 +44,7 @@ func (env Env) send(msg dom.Msg) dom.Handler { return env.on(dom.Send(msg)) }
 func Screen(env Env, figure *dom.Node) *dom.Node {
 	t := env.Text
 	label := dom.Span().Body(dom.Markup(cmp.Or(env.OnwardLabel, t("front.start")))...)
-	onward := dom.A().DataSet("act", "continue").Href(cmp.Or(env.Onward, env.Href("start", ""))).Body(label, chevron())
+	onward := dom.A().DataSet("act", "continue").Href(cmp.Or(env.Onward, env.Href("tour", ""))).Body(label, chevron())
 	post := button("post", t("front.post")).Aria("haspopup", "dialog").OnClick(dom.Send(env.Share))
 	screen := dom.Div().Class("front-screen")
 	if env.Embed {

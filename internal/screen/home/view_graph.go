@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/keymark"
+	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // StageID is the id of the element that holds the canvas or the SVG.
@@ -55,8 +56,7 @@ func (m *Model) graph(env Env) *dom.Node {
 	stage.On("pointerleave", env.send(Point{}))
 	stage.OnClick(env.on(func(e dom.Event) dom.Msg { return Follow{m.under(e, env).Key} }))
 
-	resume := button("resume", "").Class("front-resume").Hidden(!m.timedOut()).OnClick(env.send(Play{On: true}))
-	resume.Body(dom.B().Text(t("front.resume")), dom.Span().Text(t("front.idle")))
+	resume := ResumeButton(t).Hidden(!m.timedOut()).OnClick(env.send(Play{On: true}))
 	return dom.Div().Class("front-graph").Body(stage, m.pods(env), m.nameTag(env), resume)
 }
 
@@ -69,26 +69,41 @@ func (m *Model) under(e dom.Event, env Env) Point {
 	return Point{keymark.At(m.demo.Graph().Frame(m.view(env)).Shapes, x, y, ""), layout.Point{X: x, Y: y}}
 }
 
-// pods returns a button over each object in the API server.
 func (m *Model) pods(env Env) *dom.Node {
-	bodies := map[string]layout.Rect{}
 	shapes := m.demo.Graph().Frame(m.view(env)).Shapes
-	for i := range shapes {
-		if s := &shapes[i]; diagram.IsBody(s) && s.ID == podID+s.Key {
-			bodies[s.Key] = layout.Rect{X: s.X, Y: s.Y, W: s.W, H: s.H}
-		}
-	}
-	group := dom.Div().Class("front-pods").Role("group").Aria("label", env.Text("front.pods.about"))
-	for _, key := range m.demo.Keys() {
-		body := bodies[key]
-		centre := body.Centre()
-		point, leave := env.send(Point{key, centre}), env.send(Point{})
-		pod := dom.Button().Type("button").DataSet("key", key).Aria("label", env.Text("front.change", "key", key))
+	return PodButtons(shapes, m.demo.Keys(), env.Size, env.Text, func(pod *dom.Node, key string) {
+		point, leave := env.send(Point{key, podIn(shapes, key).Centre()}), env.send(Point{})
 		pod.OnClick(env.send(Change{key})).On("pointerenter", point).On("pointerleave", leave).On("focus", point).On("blur", leave)
+	})
+}
+
+// PodButtons returns a button over each object in the API server of a frame. listen adds the handlers.
+func PodButtons(frame []draw.Shape, keys []string, size demo.Size, t Text, listen func(pod *dom.Node, key string)) *dom.Node {
+	group := dom.Div().Class("front-pods").Role("group").Aria("label", t("front.pods.about"))
+	for _, key := range keys {
+		pod := dom.Button().Type("button").DataSet("key", key).Aria("label", t("front.change", "key", key))
+		listen(pod, key)
+		body := podIn(frame, key)
+		centre := body.Centre()
 		body.X, body.Y = centre.X, centre.Y // CSS centres the button, so that it can be larger than the token
-		group.Append(place(pod, body, env.Size))
+		group.Append(place(pod, body, size))
 	}
 	return group
+}
+
+func podIn(frame []draw.Shape, key string) layout.Rect {
+	id := podID + key
+	for i := range frame {
+		if s := &frame[i]; s.ID == id && diagram.IsBody(s) {
+			return layout.Rect{X: s.X, Y: s.Y, W: s.W, H: s.H}
+		}
+	}
+	return layout.Rect{}
+}
+
+// ResumeButton returns the button that covers a graph which has stopped for lack of input.
+func ResumeButton(t Text) *dom.Node {
+	return button("resume", "").Class("front-resume").Body(dom.B().Text(t("front.resume")), dom.Span().Text(t("front.idle")))
 }
 
 // nameTag names the key that the user points at. It extends towards the middle of the graph.

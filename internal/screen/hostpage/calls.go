@@ -20,6 +20,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/internal/screen/underload"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -29,6 +30,7 @@ type API struct {
 	*stage.Stage
 	Files      *files.Loader
 	Home       *home.Page
+	Tour       *tour.Page
 	Load       *underload.Page
 	Playground *playground.Page
 	// SharedURL returns the link that the Share dialog offers.
@@ -105,7 +107,7 @@ func (a *API) dispatch(c hostCall) error {
 	case a.IsStreaming():
 		return errHostLive
 	}
-	if a.Home.Model != nil {
+	if a.Home.Model != nil || a.Shows(a.Tour) {
 		if handled, err := a.answerHome(c); handled {
 			return err
 		}
@@ -260,11 +262,11 @@ func (a *API) findStep(l *scenarios.Lesson, value json.RawMessage) (int, error) 
 // maxHomeSteps limits the steps of one call.
 const maxHomeSteps = 100
 
-// answerHome handles the calls that differ from those of a lesson.
+// answerHome handles the calls that differ from those of a lesson, on the home page and in the tour.
 func (a *API) answerHome(c hostCall) (handled bool, err error) {
 	switch c.Type {
 	case "play", "pause":
-		a.Home.Model.Update(home.Play{On: c.Type == "play"})
+		a.drive(home.Play{On: c.Type == "play"}, tour.Play{On: c.Type == "play"})
 		a.Quiet = false
 	case "step":
 		err = a.takeSteps(c.N)
@@ -287,16 +289,32 @@ func (a *API) takeSteps(count *int) error {
 		return fmt.Errorf("step: n is %d; the running graph takes 1 to %d steps forward", n, maxHomeSteps)
 	}
 	for range n {
-		a.Home.Model.Update(home.Step{AtOnce: true})
+		a.drive(home.Step{AtOnce: true}, tour.Step{})
 	}
 	a.Quiet = false
 	a.tellSentence(nil)
 	return nil
 }
 
+// drive sends one of two messages to the running graph that is open.
+func (a *API) drive(onHome, inTour screen.Msg) {
+	if a.Home.Model != nil {
+		a.Home.Model.Update(onHome)
+	} else {
+		a.Tour.Update(inTour)
+	}
+}
+
 func (a *API) tellSentence(id json.RawMessage) {
-	ms := float64(a.Home.Model.Now()) / float64(time.Millisecond)
-	a.tell(hostNews{Type: "step", ID: id, T: &ms, Narration: a.Home.Model.Narration(a.T)})
+	var now time.Duration
+	var narration string
+	if m := a.Home.Model; m != nil {
+		now, narration = m.Now(), m.Narration(a.T)
+	} else {
+		now, narration = a.Tour.Now(), a.Tour.Narration()
+	}
+	ms := float64(now) / float64(time.Millisecond)
+	a.tell(hostNews{Type: "step", ID: id, T: &ms, Narration: narration})
 }
 
 // answerLoad is like answerHome, for the screen "Under load".

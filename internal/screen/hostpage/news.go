@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -33,6 +34,9 @@ func (a *API) preferredSize() Size {
 	w := *a.Window
 	if a.Hash.Embed && a.Home.Model != nil && w.W > 0 {
 		return Size{int(w.W), home.EmbedHeight(w.W)}
+	}
+	if a.Hash.Embed && a.Shows(a.Tour) && w.W > 0 {
+		return Size{int(w.W), tour.EmbedHeight(w.W)}
 	}
 	isMeasured := w.BoxW > 0 && w.BoxH > 0
 	if !a.Hash.Embed || a.Recording() == nil || !isMeasured {

@@ -24,6 +24,8 @@ type Page struct {
 	PlayedAs string
 	// Params are the link parameters that only this page has. A link writes each as PAGE.NAME. See [Own].
 	Params []string
+	// Steps are the ids of the page's steps, if it has a fixed list of them.
+	Steps []string
 
 	of func() []string // the values of the parameter of
 }

@@ -184,6 +184,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	case h.IsFigure():
 		h.Step = figures.FirstStep
 	}
+	problems = append(problems, h.resolvePageStep()...)
 	if !h.File && h.StepID+h.FromID+h.ToID != "" {
 		problems = append(problems, h.ResolveStepIDs(BuiltIn(h.Lesson))...)
 	}

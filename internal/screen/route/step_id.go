@@ -2,6 +2,7 @@ package route
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -115,6 +116,20 @@ func (h *Hash) takeStepIDs(values map[string]string) {
 	if _, ok := values["step"]; !ok && h.isLesson() {
 		h.StepID = h.FromID
 	}
+}
+
+// resolvePageStep replaces an id of [Page.Steps] with its number.
+func (h *Hash) resolvePageStep() []tell.Problem {
+	ids, id := PageOf(h.Page).Steps, h.StepID
+	if ids == nil || id == "" {
+		return nil
+	}
+	h.StepID = ""
+	if h.Step = slices.Index(ids, id); h.Step >= 0 {
+		return nil
+	}
+	h.Step = 0
+	return []tell.Problem{{Key: "link.stepID", Name: "step", Value: Short(id), Want: strings.Join(ids, ", ")}}
 }
 
 // ResolveStepIDs replaces the step ids with their numbers in a lesson.

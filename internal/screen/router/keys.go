@@ -175,6 +175,8 @@ func (Escape) do(r *Router) {
 		r.Live.Apply(live.Resume{})
 	case r.Home.Model != nil && r.Home.Model.Followed() != "":
 		r.Home.Model.Update(home.Follow{})
+	case r.Tour.Whole() != nil && r.Tour.Whole().Followed() != "":
+		r.Tour.Whole().Update(home.Follow{})
 	case r.Hash.Present:
 		TogglePresent{}.do(r)
 	default:

@@ -23,6 +23,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/internal/screen/underload"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
@@ -34,6 +35,7 @@ type Router struct {
 
 	// The screens that other code needs by name.
 	Home       *home.Page
+	Tour       *tour.Page
 	Start      *start.Page
 	Lesson     *lesson.Page
 	Playground *playground.Page

@@ -21,6 +21,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/internal/screen/underload"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -58,6 +59,7 @@ func (r *Router) addScreens() {
 	story := stage.Story{Idle: idle}
 	r.Home = &home.Page{Context: &r.Context, Files: r.Files, Course: r.Course, Search: r.Search}
 	r.Start = &start.Page{Context: &r.Context, Course: r.Course}
+	r.Tour = &tour.Page{Context: &r.Context, Home: r.Home, Course: r.Course}
 	r.Lesson = &lesson.Page{Story: story, Files: r.Files, Course: r.Course, Turns: &lesson.Turns{Stage: r.Stage}}
 	r.Playground = playground.NewPage(&playground.Page{Story: story, Files: r.Files, Course: r.Course, Tools: &s.Tools, Practice: &s.Practice})
 	r.Load = underload.New(&r.Context, r.Playground.Modes)
@@ -70,6 +72,7 @@ func (r *Router) addScreens() {
 	r.Screens = map[string]screen.Screen{
 		"home":         r.Home,
 		"start":        r.Start,
+		tour.PageName:  r.Tour,
 		"lesson":       r.Lesson,
 		"play":         r.Playground,
 		route.LoadPage: r.Load,
@@ -97,9 +100,9 @@ func (r *Router) addParts() {
 	recorder.New = func(env screen.Env) *share.Recorder { return New(&State{}, env).Share.Recorder }
 	r.Share = &share.Dialog{
 		Stage: r.Stage, State: &r.state.Share, Recorder: recorder, Files: r.Files, Course: r.Course,
-		Home: r.Home, Start: r.Start, Editor: r.Editor, Playground: r.Playground, Live: r.Live, Load: r.Load,
+		Home: r.Home, Start: r.Start, Tour: r.Tour, Editor: r.Editor, Playground: r.Playground, Live: r.Live, Load: r.Load,
 	}
-	r.Host = &hostpage.API{Stage: r.Stage, Files: r.Files, Home: r.Home, Load: r.Load, Playground: r.Playground, SharedURL: r.Share.Address}
+	r.Host = &hostpage.API{Stage: r.Stage, Files: r.Files, Home: r.Home, Tour: r.Tour, Load: r.Load, Playground: r.Playground, SharedURL: r.Share.Address}
 	r.Class = &class.Member{Stage: r.Stage, Files: r.Files, Lesson: r.Lesson}
 	r.Lesson.Ballot = r.Class.Ballot
 	r.Files.Editor = r.Editor

@@ -80,6 +80,9 @@ func (dl *Dialog) fileName(end string) string {
 	if l := dl.LessonShown(); l != nil {
 		name = "informerscope-" + l.ID
 	}
+	if dl.Shows(dl.Tour) {
+		name += "-" + dl.Tour.Name()
+	}
 	if dl.Recording() != nil {
 		name += "-" + strconv.Itoa(dl.Head().Step)
 	}
@@ -89,6 +92,9 @@ func (dl *Dialog) fileName(end string) string {
 func (dl *Dialog) sharedPicture() (svg string, w, h float64) {
 	if dl.Home.Model != nil {
 		return dl.Home.Model.SharedPicture(dl.Lang(), dl.T, dl.PictureTheme())
+	}
+	if dl.Shows(dl.Tour) {
+		return dl.Tour.Picture(dl.PictureTheme())
 	}
 	if dl.Load.IsReady() {
 		return dl.Load.Picture(dl.PictureTheme())

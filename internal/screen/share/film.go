@@ -182,6 +182,8 @@ func (m MakeFilm) do(dl *Dialog) {
 	f := &dl.State.Film
 	switch {
 	case f.File != "":
+	case dl.Shows(dl.Tour):
+		dl.exportTour(m.Kind)
 	case dl.Load.IsReady():
 		dl.exportLoad(m.Kind)
 	case !ok:
@@ -312,10 +314,14 @@ func (dl *Dialog) shareFilm() []*dom.Node {
 	} else if fits {
 		row = append(row, screen.Press("film-svg", dl.T("film.svg"), MakeFilm{Kind: "svg"}))
 		row = append(row, encodeButtons()...)
-		choice := dom.Input().Type("checkbox").DataSet("act", "film-phone").Attr("checked", dl.State.forPhones).OnChange(dom.Send(filmForPhones{}))
-		row = append(row, dom.Label().Body(choice, dom.Text(dl.T("film.phone"))))
+		row = append(row, dl.phoneChoice())
 	}
 	return []*dom.Node{dom.Div().Class("tools film").Role("group").Body(row...).Attr("aria-label", dl.T("film.title")), dom.Small().Class("quiet").Text(says)}
+}
+
+func (dl *Dialog) phoneChoice() *dom.Node {
+	choice := dom.Input().Type("checkbox").DataSet("act", "film-phone").Attr("checked", dl.State.forPhones).OnChange(dom.Send(filmForPhones{}))
+	return dom.Label().Body(choice, dom.Text(dl.T("film.phone")))
 }
 
 func (dl *Dialog) filmProgress(steps int) []*dom.Node {

@@ -6,6 +6,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
@@ -15,6 +16,8 @@ func (dl *Dialog) embedHeight() link.Height {
 	switch {
 	case dl.Home.Model != nil:
 		return home.FluidHeight()
+	case dl.Shows(dl.Tour):
+		return tour.FluidHeight()
 	case dl.Shows(dl.Load):
 		return "max(" + link.Pixels(lowestLoad) + "," + link.DefaultHeight() + ")"
 	case !dl.Detailed():

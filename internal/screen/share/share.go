@@ -16,6 +16,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/internal/screen/underload"
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/ui/effect"
@@ -31,6 +32,7 @@ type Dialog struct {
 	Files      *files.Loader
 	Course     *course.Course
 	Home       *home.Page
+	Tour       *tour.Page
 	Start      *start.Page
 	Editor     *editor.Page
 	Playground *playground.Page
@@ -67,7 +69,9 @@ func (dl *Dialog) IsOffered() bool {
 	return dl.Shown() != nil || dl.isRunningGraph() || dl.Shows(dl.Start)
 }
 
-func (dl *Dialog) isRunningGraph() bool { return dl.Home.Model != nil || dl.Shows(dl.Load) }
+func (dl *Dialog) isRunningGraph() bool {
+	return dl.Home.Model != nil || dl.Shows(dl.Load) || dl.Shows(dl.Tour)
+}
 
 // Title returns the name of what is shared.
 func (dl *Dialog) Title() string {
@@ -77,11 +81,19 @@ func (dl *Dialog) Title() string {
 	if dl.Shows(dl.Load) {
 		return dl.Load.Title()
 	}
+	if dl.Shows(dl.Tour) {
+		return dl.Tour.Title()
+	}
 	return dl.Mode().Title()
 }
 
 // about describes what is shared.
-func (dl *Dialog) about() string { return cmp.Or(dl.Load.Headline(), dl.Mode().About()) }
+func (dl *Dialog) about() string {
+	if dl.Shows(dl.Tour) {
+		return dl.Tour.About()
+	}
+	return cmp.Or(dl.Load.Headline(), dl.Mode().About())
+}
 
 // Address returns the URL of what is shared.
 func (dl *Dialog) Address(embed bool) string { return dl.Env.Base + dl.ShownHash(embed).String() }

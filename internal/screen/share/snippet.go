@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen"
-	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -135,8 +134,8 @@ func (dl *Dialog) Excerpt() Excerpt {
 	m := Excerpt{Link: dl.shareURL(false), Frame: dl.shareURL(true), Picture: cmp.Or(dl.publishedImage(), dl.fileName(".svg")), Element: dl.appFolder() + "embed.js",
 		Title: dl.Title(), Alt: dl.about(), W: size[0], H: size[1], PhonePicture: dl.publishedPhoneImage(), Height: dl.embedHeight()}
 	m.Parameters = parameters(m.Frame)
-	if dl.Home.Model != nil {
-		m.Parameters = append([][2]string{{"p", home.PageName}}, m.Parameters...)
+	if dl.Home.Model != nil || dl.Shows(dl.Tour) {
+		m.Parameters = append([][2]string{{"p", dl.Hash.Page}}, m.Parameters...)
 	}
 	if m.Present = m.Frame; !dl.Hash.Present {
 		m.Present += "&present=1"
@@ -168,12 +167,12 @@ func parameters(address string) (all [][2]string) {
 	return all
 }
 
-// Leads reports whether a way leads to what is shown: the element has the home page and lessons, of ours or fetched from where a link says.
+// Leads reports whether a way leads to what is shown: the element has the home page, the tour and lessons, of ours or fetched from where a link says.
 func (dl *Dialog) Leads(w Way) bool {
 	isLesson := dl.Has().Guided && dl.LessonShown() != nil
 	hasURL := !dl.Hash.File || dl.Hash.Src != ""
 	fitsElement := isLesson && hasURL || dl.Home.Model != nil
-	return !w.Runs || fitsElement
+	return !w.Runs || fitsElement || dl.Shows(dl.Tour)
 }
 
 // Way is the one that is chosen.

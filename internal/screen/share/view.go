@@ -79,6 +79,9 @@ func (dl *Dialog) shareWays(note string) []*dom.Node {
 	if dl.Home.Model != nil {
 		svg, w, h = dl.Home.Model.SharedPicture(dl.Lang(), dl.T, screen.OrAuto(dl.Hash.Theme))
 	}
+	if dl.Shows(dl.Tour) {
+		svg, w, h = dl.Tour.Picture(screen.OrAuto(dl.Hash.Theme))
+	}
 	if w > 0 && h > 0 {
 		body = append(body, dom.Img().Class("preview").Attr("alt", m.Alt).Attr("src", "data:image/svg+xml,"+url.PathEscape(svg)))
 	}
@@ -190,6 +193,9 @@ func (dl *Dialog) View() *dom.Node {
 		if dl.Load.IsReady() {
 			body.Append(dl.loadFiles()...)
 		}
+	case dl.Shows(dl.Tour):
+		body.Append(dl.shareWays("")...)
+		body.Append(dl.tourFiles()...)
 	case own: // a link cannot carry the file, so the downloads come first
 		body.Append(dom.P().DataSet("role", "share-here").Text(dl.T("share.send")), dl.sourceChoice())
 		body.Append(dl.shareFiles()...)

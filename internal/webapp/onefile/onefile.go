@@ -23,7 +23,7 @@ var (
 	sheetLink  = regexp.MustCompile(`<link rel="stylesheet" href="web/([^"]+)">`)
 	scriptLink = regexp.MustCompile(`<script src="web/([^"]+)"( defer)?></script>`)
 	otherLink  = regexp.MustCompile(`<link rel="(?:preload|icon)"[^>]*>\n?`)
-	lessonLink = regexp.MustCompile(`<[^>]*"web/((preview|clip|home-preview)\.js|(start|home)\.css|dist/wasm_exec\.js)".*\n`)
+	lessonLink = regexp.MustCompile(`<[^>]*"web/((preview|clip|home-preview)\.js|(start|home|tour)\.css|dist/wasm_exec\.js)".*\n`)
 	fontURL    = regexp.MustCompile(`url\((fonts/[^)]+)\)`)
 )
 

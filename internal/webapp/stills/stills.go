@@ -47,7 +47,7 @@ func Write(dir string) (n int, err error) {
 			return n, err
 		}
 	}
-	if err := errors.Join(writeStart(dir), writeHome(dir), writeHero(dir)); err != nil {
+	if err := errors.Join(writeStart(dir), writeHome(dir), writeHero(dir), writeTour(dir)); err != nil {
 		return n, err
 	}
 	return n, first(dir)

@@ -39,9 +39,9 @@ func (h *Host) Figure(m *home.Model, env home.Env) *dom.Node {
 	})
 }
 
-// Offer puts the home page's graph into p if that page is open. Call it after each render.
-func (h *Host) Offer(page *home.Page, p *graphhost.Page) {
-	h.model = page.Model
+// Offer puts the graph of a model into p, unless the model is nil. Call it after each render.
+func (h *Host) Offer(page *home.Page, model *home.Model, p *graphhost.Page) {
+	h.model = model
 	if h.model == nil {
 		closePreview()
 		return

@@ -1,0 +1,69 @@
+package running
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/motiontest"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+var CheckLabels = checkLabels
+
+// TourFault is FrameFault for the last frame of a tour. Only a stand-in for a set may show a key twice.
+func TourFault(g *Graph, frame []draw.Shape) string {
+	p := g.painter
+	zones := map[Part]string{DirtyPart: diagram.DirtyZone, ProcessingPart: diagram.ProcessingZone, HeapPart: diagram.HeapZone}
+	for part, zone := range zones {
+		if isDrawn := motiontest.Zone(frame, zone).W > 0; isDrawn != p.has(part) {
+			return fmt.Sprintf("%s is drawn: %t", zone, isDrawn)
+		}
+	}
+	faults := []string{
+		countFault(frame, "lane", p.lane, p.lane.Inset(layout.Even(-1, -lineH))),
+		gridFault(frame, "zone:server"), gridFault(frame, "zone:store"), nameFault(frame), remarkFault(p, frame),
+	}
+	if p.has(HeapPart) {
+		faults = append(faults, countFault(frame, "heap", p.heapArea, p.heapArea))
+	}
+	if key := motiontest.Twice(frame, p.dirty, p.processing); key != "" && p.has(min(p.part, ProcessingPart)) {
+		faults = append(faults, key+" is in the sets twice")
+	}
+	return cmp.Or(faults...)
+}
+
+// remarkFault compares the remark with the tokens.
+func remarkFault(p *painter, frame []draw.Shape) string {
+	r, inLane := p.said, bodies(frame, p.lane)
+	drawn, stated := 0, r.n
+	switch r.id {
+	case "slow.handler":
+		drawn = len(inLane)
+		if p.line.scale > 1 { // countFault compares this count with the dots
+			drawn = p.line.drawn
+		}
+	case "ahead":
+		var first draw.Shape
+		for _, body := range inLane {
+			if body.Key == r.key && body.X > first.X {
+				first = body
+			}
+		}
+		if first.H < diagram.SmallToken { // dots stand in columns
+			return ""
+		}
+		drawn = len(slices.DeleteFunc(inLane, func(s draw.Shape) bool { return s.X <= first.X }))
+	case "twice":
+		stated = 2
+		drawn = len(slices.DeleteFunc(bodies(frame, p.processing.Inset(layout.Insets{Top: p.heldY - p.processing.Y - 1})), func(s draw.Shape) bool { return s.Key != r.key }))
+	default:
+		return ""
+	}
+	if drawn != stated {
+		return fmt.Sprintf("the remark is %q, but %d are drawn", p.saidWords, drawn)
+	}
+	return ""
+}

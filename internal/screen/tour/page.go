@@ -1,0 +1,204 @@
+package tour
+
+import (
+	"time"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/home/demo"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/ui/graphhost"
+)
+
+// Page is the screen of the tour.
+type Page struct {
+	*screen.Context
+	Home   *home.Page // it draws the last stop
+	Course Course
+
+	// While the page is open, it has one of these.
+	model *model
+	whole *home.Model
+
+	hasAnswer bool // to the reader's last action, for screen readers
+	noWebGL   bool
+	render    func()
+}
+
+// Course is what the tour needs from the course, which keeps the user's progress.
+type Course interface {
+	CompleteTour()
+	AfterTour() (link, title string)
+}
+
+// The messages of the tour.
+type (
+	// Play resumes or pauses.
+	Play struct{ On bool }
+	// Step pauses, and moves the time on a little.
+	Step struct{}
+	// Flip switches the part on or off.
+	Flip    struct{}
+	change  struct{ key string }
+	restart struct{}
+	move    struct{ by int }
+)
+
+func (p *Page) stop() *stop { return &stops[p.position()] }
+
+func (p *Page) position() int { return min(max(p.Hash.Step, 0), len(stops)-1) }
+
+func (p *Page) isOpen() bool { return p.model != nil || p.whole != nil }
+
+// Whole returns the home page's graph while the last stop is open, or nil.
+func (p *Page) Whole() *home.Model { return p.whole }
+
+// Update implements [screen.Screen].
+func (p *Page) Update(msg screen.Msg) bool {
+	switch msg := msg.(type) {
+	case screen.Stay: // a link that changes only the language or the theme keeps the run
+		return p.isOpen() && msg.Was.Step == p.Hash.Step
+	case screen.Open:
+		p.open()
+	case screen.Leave:
+		p.model, p.whole = nil, nil
+	case move:
+		if to := p.position() + msg.by; to >= 0 && to < len(stops) {
+			p.Hash.Step = to
+			p.open()
+		}
+	default:
+		if p.whole != nil {
+			return p.updateWhole(msg)
+		}
+		return p.model != nil && p.updateModel(msg)
+	}
+	return true
+}
+
+func (p *Page) open() {
+	p.Hash.Step = p.position()
+	p.model, p.whole, p.hasAnswer = nil, nil, false
+	if s := p.stop(); s.part != 0 {
+		p.model = newModel(s, p.motion())
+		return
+	}
+	p.whole = home.New(demo.Link{})
+	if !p.Hash.Embed {
+		p.Course.CompleteTour()
+	}
+}
+
+func (p *Page) updateWhole(msg screen.Msg) bool {
+	switch msg := msg.(type) {
+	case Play:
+		p.whole.Update(home.Play(msg))
+	case Step:
+		p.whole.Update(home.Step{AtOnce: true})
+	default:
+		return false
+	}
+	return true
+}
+
+func (p *Page) updateModel(msg screen.Msg) bool {
+	m := p.model
+	switch msg := msg.(type) {
+	case Play:
+		m.idle, m.paused = 0, !msg.On
+		return true
+	case Step:
+		m.step()
+	case Flip:
+		m.idle = 0
+		m.flip()
+	case change:
+		m.click(msg.key)
+	case restart:
+		m.paused = false
+		m.restart()
+	default:
+		return false
+	}
+	m.idle, p.hasAnswer = 0, true
+	return true
+}
+
+// Link implements [screen.Screen]. The link already has the stop, and a stop always opens with its part off.
+func (*Page) Link(*route.Hash) {}
+
+// Key implements [screen.Keyed].
+func (p *Page) Key(name string) screen.Msg {
+	switch name {
+	case "ArrowLeft":
+		return move{-1}
+	case "ArrowRight":
+		return move{1}
+	case "k":
+		return Play{On: !p.isPlaying()}
+	}
+	return nil
+}
+
+func (p *Page) isPlaying() bool {
+	return p.whole != nil && p.whole.Playing() || p.model != nil && p.model.isPlaying()
+}
+
+// Now returns the time since the start of the run.
+func (p *Page) Now() time.Duration {
+	if p.whole != nil {
+		return p.whole.Now()
+	}
+	return p.model.run.Now()
+}
+
+func (p *Page) motion() running.Motion {
+	switch {
+	case p.Home.ViewEnv().Still:
+		return running.None
+	case p.noWebGL:
+		return running.Sparse
+	}
+	return running.Full
+}
+
+func (p *Page) size() demo.Size {
+	return GraphSize(p.stop().part, home.SizeFor(p.Window.W, p.Window.H))
+}
+
+// Offer puts the graph of a stop with a switch into page. Call it after each render.
+func (p *Page) Offer(page *graphhost.Page, dispatch func(func() (render bool))) {
+	if p.model == nil {
+		return
+	}
+	p.noWebGL = page.Painter == nil
+	p.render = func() { dispatch(func() bool { return true }) }
+	page.Graph = p
+	page.StageID = stageID
+	page.OnInput = func() {
+		if p.model != nil {
+			p.model.keepAwake()
+		}
+	}
+}
+
+// Frame implements [graphhost.Graph].
+func (p *Page) Frame(graphhost.Size) (diagram.Frame, graphhost.Size) {
+	size := p.size()
+	if p.model == nil { // a frame was due when the reader left
+		return diagram.Frame{}, graphhost.Size{W: size.W, H: size.H}
+	}
+	return frameOf(p.model.run, size, p.Lang(), p.T), graphhost.Size{W: size.W, H: size.H}
+}
+
+// NeedsFrames implements [graphhost.Graph].
+func (p *Page) NeedsFrames() bool { return p.model != nil && p.model.isPlaying() }
+
+// Tick implements [graphhost.Graph]. The elements change only when the graph stops for lack of input.
+func (p *Page) Tick(elapsed time.Duration) {
+	if p.model.tick(elapsed); p.model.timedOut() {
+		p.render()
+	}
+}

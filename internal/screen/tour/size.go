@@ -1,0 +1,55 @@
+package tour
+
+import (
+	"fmt"
+	"math"
+
+	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/screen/home/demo"
+	"github.com/informerscope/informerscope/internal/ui/link"
+)
+
+// The heights of the graph, px. The widths are the home page's.
+const (
+	flatH    = 380
+	compactH = 226
+)
+
+var tallH = map[running.Part]float64{
+	running.QueuePart: 400, running.DirtyPart: 400, running.ProcessingPart: 440, running.HeapPart: 440, running.IndexPart: 556,
+}
+
+// GraphSize returns the size of a part's graph where the home page has another. Part 0 is the home page's graph.
+func GraphSize(part running.Part, size demo.Size) demo.Size {
+	switch {
+	case part == 0:
+	case size == demo.Tall:
+		size.H = tallH[part]
+	case size == demo.Compact:
+		size.H = compactH
+	default:
+		size.H = flatH
+	}
+	return size
+}
+
+// The room that an embed needs, px. It is the same for all stops, so that the host page does not move.
+const (
+	aroundFlat = 212 // the graph of the last stop, whose height is flatShare of the width
+	flatShare  = 0.4
+	tallEmbed  = 960
+)
+
+// EmbedHeight returns the height at which an embed of a width shows everything.
+func EmbedHeight(w float64) int {
+	if demo.SizeFor(w) == demo.Tall {
+		return tallEmbed
+	}
+	return int(math.Ceil(w*flatShare)) + aroundFlat
+}
+
+// FluidHeight is EmbedHeight for a column of any width.
+func FluidHeight() link.Height {
+	ifFlat := link.Height(fmt.Sprintf("%.0fcqw + %dpx", 100*flatShare, aroundFlat))
+	return ifFlat.Below(int(demo.Compact.From), link.Pixels(tallEmbed))
+}

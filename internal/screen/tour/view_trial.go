@@ -1,0 +1,147 @@
+package tour
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/home/demo"
+	"github.com/informerscope/informerscope/internal/screen/tour/trial"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/still"
+)
+
+// stageID is the id of the element that holds the canvas or the SVG.
+const stageID = "tour-stage"
+
+func frameOf(run *trial.Showing, size demo.Size, lang string, t Text) diagram.Frame {
+	return run.Graph.Frame(running.View{W: size.W, H: size.H, Lang: lang, Text: t, Source: counted(t, "front.pods", len(run.Pods()))})
+}
+
+// trialFigure returns the graph of a stop, its switch, its numbers and its buttons.
+func (p *Page) trialFigure() *dom.Node {
+	m, size := p.model, p.size()
+	m.setMotion(p.motion())
+	graph := p.graph(size) // the narration needs the frame
+	status := ""
+	if p.hasAnswer {
+		status = p.Narration()
+	}
+	figure := dom.Section().Class("tour-figure")
+	figure.Attr("style", still.Vars(p.Palette())+"--ratio:"+strconv.FormatFloat(size.W/size.H, 'f', 4, 64))
+	return figure.Body(p.partSwitch(), graph, p.numbers(), p.buttons(), dom.P().Class("sr").Role("status").Text(status))
+}
+
+func (p *Page) graph(size demo.Size) *dom.Node {
+	m := p.model
+	shapes := frameOf(m.run, size, p.Lang(), p.T).Shapes
+	pods := home.PodButtons(shapes, m.script.Pods, size, p.T, func(pod *dom.Node, key string) {
+		pod.Aria("disabled", m.script.IsFull()).OnClick(dom.Send(change{key}))
+	})
+	stage := dom.Div().ID(stageID).Class("stage").Role("img").Aria("label", p.alternative())
+	resume := home.ResumeButton(p.T).Hidden(!m.timedOut()).OnClick(dom.Send(Play{On: true}))
+	return dom.Div().Class("front-graph").Body(stage, pods, resume)
+}
+
+// alternative describes the graph. It has the details only while the time stands still, because they would be outdated.
+func (p *Page) alternative() string {
+	m := p.model
+	parts := []string{m.sentence(p.PlainT, m.isOn)}
+	if m.isPlaying() {
+		parts = append(parts, p.T("tour.alt.pause"))
+	} else {
+		parts = append(parts, p.moment())
+	}
+	return strings.Join(parts, p.T("play.between"))
+}
+
+// moment says what the last frame shows.
+func (p *Page) moment() string {
+	graph := p.model.run.Graph
+	c := graph.Counts()
+	words := p.T("tour.moment", "waiting", strconv.Itoa(c.Queued), "running", strconv.Itoa(c.Processing), "delayed", strconv.Itoa(c.Delayed))
+	if remark := graph.Remark(); remark != "" {
+		words += p.T("play.between") + p.T("tour.remark", "words", remark)
+	}
+	return words
+}
+
+// Narration says what the current run has measured, and what a paused graph shows.
+func (p *Page) Narration() string {
+	if p.whole != nil {
+		return p.whole.Narration(p.T)
+	}
+	m := p.model
+	words := m.result(p.T, m.isOn)
+	if !m.isPlaying() {
+		frameOf(m.run, p.size(), p.Lang(), p.T)
+		words += p.T("play.between") + p.moment()
+	}
+	return words
+}
+
+// result returns the two numbers of a run as a sentence.
+func (m *model) result(t Text, isOn bool) string {
+	a, b, totals := m.measures[0], m.measures[1], m.totals(isOn)
+	return t("tour.result", "run", runName(t, isOn), "a", a.name(t), "x", a.value(t, totals), "b", b.name(t), "y", b.value(t, totals))
+}
+
+func runName(t Text, isOn bool) string {
+	if isOn {
+		return t("tour.with")
+	}
+	return t("tour.without")
+}
+
+func (p *Page) partSwitch() *dom.Node {
+	m := p.model
+	button := dom.Button().Type("button").Role("switch").DataSet("act", "switch").Aria("checked", m.isOn).Aria("describedby", "tour-notice")
+	button.OnClick(dom.Send(Flip{})).Body(
+		dom.Span().Class("tour-knob").Aria("hidden", true),
+		dom.B().Text(m.say(p.T, "switch")),
+		dom.Span().Class("tour-state").Aria("hidden", true).Text(p.T("tour.state."+strconv.FormatBool(m.isOn))),
+	)
+	return dom.Div().Class("tour-switch").Body(button, dom.P().ID("tour-notice").Text(m.notice(p.T, m.isOn)))
+}
+
+// numbers compares the two runs. The second row is open until the reader has switched the part on.
+func (p *Page) numbers() *dom.Node {
+	m := p.model
+	head := dom.Elem("tr").Body(dom.Elem("td").Text(counted(p.T, "tour.changes", len(m.script.Changes))))
+	for _, measure := range m.measures {
+		head.Append(dom.Elem("th").Attr("scope", "col").Text(measure.name(p.T)))
+	}
+	row := func(isOn bool) *dom.Node {
+		tr := dom.Elem("tr").DataSet("current", isOn == m.isOn).Body(dom.Elem("th").Attr("scope", "row").Text(runName(p.T, isOn)))
+		for _, measure := range m.measures {
+			value := "?"
+			if !isOn || m.hasBeenOn {
+				value = measure.value(p.T, m.totals(isOn))
+			}
+			tr.Append(dom.Elem("td").Text(value))
+		}
+		return tr
+	}
+	return dom.Elem("table").Class("tour-numbers").Body(dom.Elem("thead").Body(head), dom.Elem("tbody").Body(row(false), row(true)))
+}
+
+func (p *Page) buttons() *dom.Node {
+	m := p.model
+	pause := screen.Press("pause", p.T("front.pause"), Play{})
+	if !m.isPlaying() {
+		pause = screen.Press("pause", p.T("front.resume"), Play{On: true}).Class("stopped")
+	}
+	hint := p.T("front.hint")
+	if m.script.IsFull() {
+		hint = counted(p.T, "tour.full", trial.MaxClicks)
+	}
+	return dom.Div().Class("front-bar").Hidden(p.Hash.Frame.Controls == "none").Body(
+		pause.Hidden(m.motion == running.None),
+		screen.Press("step", p.T("front.step"), Step{}),
+		screen.Press("restart", p.T("tour.restart"), restart{}),
+		dom.P().DataSet("full", m.script.IsFull()).Role("status").Text(hint),
+	)
+}
