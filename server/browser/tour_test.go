@@ -6,6 +6,8 @@ import (
 	"bytes"
 	"fmt"
 	"image/gif"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -70,8 +72,12 @@ func TestTheTourRunsOnlyWhileSomebodyWatches(t *testing.T) {
 	if n := Eval[int](p, "informerscope.settled()") - messages; n != 0 {
 		t.Errorf("frames sent %d messages to the page", n)
 	}
+	p.Click("share")
+	rests(p, "behind a dialog")
+	p.Key(kb.Escape)
+	runs(p)
 	show := p.Hide()
-	rests(p, "hidden")
+	p.Skip(2 * time.Minute)
 	show()
 	runs(p)
 	p.Skip(time.Minute)
@@ -79,7 +85,7 @@ func TestTheTourRunsOnlyWhileSomebodyWatches(t *testing.T) {
 	p.Click("resume")
 	runs(p)
 
-	p.Follow("p=tour&step=all")
+	Eval[bool](p, `location.hash = "p=tour&step=all", true`) // Follow would wait until the graph stops
 	p.Wait(`document.querySelector("#front-stage > canvas:only-child")`)
 	homeRuns(p)
 	p.Click("back")
@@ -110,9 +116,11 @@ func TestEveryStopOfTheTourFits(t *testing.T) {
 		{"embed&", ".tour:not([data-stop=all])", 640, 360},
 		{"embed&", ".tour", 374, tour.EmbedHeight(374)},
 		{"embed&", ".tour", 599, tour.EmbedHeight(599)},
+		{"embed&", ".tour", 600, tour.EmbedHeight(600)},
 		{"embed&", ".tour", 640, tour.EmbedHeight(640)},
 		{"embed&", ".tour", 939, tour.EmbedHeight(939)},
-		{"embed&", ".tour", 960, tour.EmbedHeight(960)},
+		{"embed&", ".tour", 940, tour.EmbedHeight(940)},
+		{"embed&", ".tour", 1279, tour.EmbedHeight(1279)},
 		{"embed&", ".tour", 1340, tour.EmbedHeight(1340)},
 	} {
 		p.Emulate(Options{Width: int64(c.width), Height: int64(c.height), ReducedMotion: true})
@@ -148,11 +156,21 @@ func TestAStopOfTheTourIsSavedAsAClip(t *testing.T) {
 	p.Click("share")
 	p.Click("film-svg")
 	name, svg := bytesOf(p, 1)
-	if name != "informerscope-tour-queue-clip.svg" || !bytes.Contains(svg, []byte("@keyframes")) || !bytes.Contains(svg, []byte("A stand-in")) {
+	if name != "informerscope-tour-queue-clip.svg" || !bytes.Contains(svg, []byte("<animateTransform")) || !bytes.Contains(svg, []byte("A stand-in")) {
 		t.Errorf("%s has %d bytes", name, len(svg))
 	}
+	p.Click("film-html")
+	_, html := bytesOf(p, 2)
+	path := filepath.Join(t.TempDir(), "clip.html")
+	if err := os.WriteFile(path, html, 0o644); err != nil {
+		t.Fatal(err)
+	}
+	phone := Open(t, "file://"+path, Options{Width: 390, Height: 844, ReducedMotion: true})
+	has(phone, "#stage", "6 notifications")
+	phone.Wait(`stage.clientWidth < stage.clientHeight`)
+
 	p.Click("film-gif")
-	_, data := bytesOf(p, 2)
+	_, data := bytesOf(p, 3)
 	if film, err := gif.DecodeAll(bytes.NewReader(data)); err != nil || len(film.Image) < 100 {
 		t.Errorf("the GIF has %d bytes: %v", len(data), err)
 	}

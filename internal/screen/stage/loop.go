@@ -92,7 +92,7 @@ func (lp *Loop) loopView() loop.View {
 		v.W, v.H = roomOnStage(scene.View{Layout: v.Layout}, w, h, 1)
 	}
 	v.Controls = lp.Mode().LoopControls(v.Layout)
-	v.Closed = corepath.Position(lp.Head().Lesson) > 0 // the path opens the boxes after its control loop lessons
+	v.Closed = corepath.Position(lp.Head().Lesson) > 0 // the path has other lessons for the inside of the boxes
 	v.NoBadges = lp.Ask.Open && lp.Gate() != nil       // a question hides the panel that explains them
 	v.Why = lp.loopTab() == loopplay.WhyTab && lp.showsTabs()
 	if v.Why && lp.causeAt == lp.Head().Now.Seq {

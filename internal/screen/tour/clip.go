@@ -51,7 +51,10 @@ func (s *stop) picture(isOn bool, size demo.Size, lang, theme string) (svg strin
 
 // film leaves out the reader's own changes, so that its length has a limit.
 func (s *stop) film(lang string) clipfile.Film {
-	film := clipfile.Film{Title: s.say(plainText(lang), "question"), Wide: s.clipSize(demo.Medium), Phone: s.clipSize(demo.Tall)}
+	film := clipfile.Film{
+		Title: s.say(plainText(lang), "question"),
+		Wide:  s.clipSize(demo.Medium), Low: s.clipSize(demo.Compact), Phone: s.clipSize(demo.Tall),
+	}
 	if s.part == 0 {
 		film.Length = wholeClip
 		film.Start = func(size clipfile.Size) clipfile.Camera { return filmWhole(size, lang) }

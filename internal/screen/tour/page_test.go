@@ -79,7 +79,7 @@ func TestEachStopOpensWithItsPartOffAndSaysSo(t *testing.T) {
 func TestNoSentenceHasANumberOfItsOwn(t *testing.T) {
 	for _, lang := range text.Langs() {
 		for _, id := range append(withSwitch, "all") {
-			if a := open("#p=tour&step=" + id + "&lang=" + lang); regexp.MustCompile(`\d`).MatchString(a.Tour.Title() + a.Tour.About()) {
+			if a := open("#p=tour&step=" + id + "&lang=" + lang); regexp.MustCompile("[0-9`]").MatchString(a.Tour.Title() + a.Tour.About()) {
 				t.Errorf("%s says %s", id, a.Tour.About())
 			}
 		}
@@ -157,7 +157,7 @@ func TestNoWordsOfAClipAreCut(t *testing.T) {
 	for _, lang := range text.Langs() {
 		for _, id := range withSwitch {
 			film := open("#p=tour&step=" + id + "&lang=" + lang).Tour.Clip()
-			for _, size := range []clipfile.Size{film.Wide, film.Phone} {
+			for _, size := range []clipfile.Size{film.Wide, film.Low, film.Phone} {
 				camera := film.Start(size)
 				for _, at := range []time.Duration{0, film.Length} {
 					if svg, _, _ := clipfile.Picture(camera(at), "", clipfile.Options{Lang: lang, Size: size}); strings.Contains(svg, "…") {

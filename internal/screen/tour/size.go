@@ -35,8 +35,9 @@ func GraphSize(part running.Part, size demo.Size) demo.Size {
 
 // The room that an embed needs, px. It is the same for all stops, so that the host page does not move.
 const (
-	aroundFlat = 212 // the graph of the last stop, whose height is flatShare of the width
-	flatShare  = 0.4
+	flatShare  = 0.55 // of the width,
+	aroundFlat = 120  // and this much more,
+	flatEmbed  = 650  // up to this
 	tallEmbed  = 960
 )
 
@@ -45,11 +46,11 @@ func EmbedHeight(w float64) int {
 	if demo.SizeFor(w) == demo.Tall {
 		return tallEmbed
 	}
-	return int(math.Ceil(w*flatShare)) + aroundFlat
+	return min(int(math.Ceil(w*flatShare))+aroundFlat, flatEmbed)
 }
 
 // FluidHeight is EmbedHeight for a column of any width.
 func FluidHeight() link.Height {
-	ifFlat := link.Height(fmt.Sprintf("%.0fcqw + %dpx", 100*flatShare, aroundFlat))
+	ifFlat := link.Height(fmt.Sprintf("min(%.0fcqw + %dpx,%dpx)", 100*flatShare, aroundFlat, flatEmbed))
 	return ifFlat.Below(int(demo.Compact.From), link.Pixels(tallEmbed))
 }

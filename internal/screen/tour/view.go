@@ -19,7 +19,7 @@ func (p *Page) View() screen.View {
 		root.Class("embedded")
 	}
 	root.Body(p.stepper(), dom.H1().Text(p.Title()), p.sentences(), p.figure(), p.onward())
-	return screen.View{Title: p.Title(), Where: p.T("tour.title"), BodyClass: "front", Body: []*dom.Node{root}}
+	return screen.View{Title: p.T("tour.title") + p.T("join.colon") + p.Title(), BodyClass: "front", Body: []*dom.Node{root}}
 }
 
 // Title returns the question of the stop.
@@ -27,7 +27,8 @@ func (p *Page) Title() string { return p.stop().say(p.T, "question") }
 
 // About returns the two sentences of the stop.
 func (p *Page) About() string {
-	return p.stop().sentence(p.PlainT, false) + p.T("play.between") + p.stop().sentence(p.PlainT, true)
+	s, t := p.stop(), plainText(p.Lang())
+	return s.sentence(t, false) + t("play.between") + s.sentence(t, true)
 }
 
 // sentences makes the sentence about the current run the darker one.

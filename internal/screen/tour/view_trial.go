@@ -49,7 +49,7 @@ func (p *Page) graph(size demo.Size) *dom.Node {
 // alternative describes the graph. It has the details only while the time stands still, because they would be outdated.
 func (p *Page) alternative() string {
 	m := p.model
-	parts := []string{m.sentence(p.PlainT, m.isOn)}
+	parts := []string{m.sentence(plainText(p.Lang()), m.isOn)}
 	if m.isPlaying() {
 		parts = append(parts, p.T("tour.alt.pause"))
 	} else {

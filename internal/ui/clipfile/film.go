@@ -12,10 +12,11 @@ import (
 
 // Film is a clip whose frames and words come from the caller, and not from a recording.
 type Film struct {
-	Title       string
-	Length      time.Duration
-	Still       time.Duration // the moment for readers who want no motion
-	Wide, Phone Size
+	Title  string
+	Length time.Duration
+	Still  time.Duration // the moment for readers who want no motion
+	// Low is for a phone on its side.
+	Wide, Low, Phone Size
 	// Start returns a camera at the start of the film.
 	Start func(Size) Camera
 }
@@ -30,12 +31,12 @@ type Shot struct {
 	Footer     [2]string
 }
 
-// NewFilm plans the file of a film. It draws nothing. Without a size, it uses Wide, and an HTML file also has Phone.
+// NewFilm plans the file of a film. It draws nothing. Without a size, it uses Wide, and an HTML file has all three.
 func NewFilm(f Film, file string, o Options) *Job {
 	j := &Job{File: file, options: o, title: f.Title, length: f.Length}
 	sizes := []Size{o.Size}
 	if o.Size == (Size{}) {
-		sizes = []Size{f.Wide, f.Phone}
+		sizes = []Size{f.Wide, f.Low, f.Phone} // in the order that player.js expects
 	}
 	if o.Format != HTML {
 		sizes = sizes[:1]
@@ -76,6 +77,14 @@ func (t *take) shoot(at time.Duration) diagram.Frame {
 	return shot.Frame
 }
 
+// textWidth returns the room for a line. The sentences of a film fill their lines, and an image can get a wider font.
+func (t *take) textWidth() float64 {
+	if t.camera != nil {
+		return 0.9 * t.Size.W
+	}
+	return t.Size.W
+}
+
 // footerRows returns how many rows each line of a film's footer can wrap into.
 func (t *take) footerRows() int {
 	if t.isNarrow() {
@@ -88,7 +97,7 @@ func (t *take) paintFooterLines() []draw.Shape {
 	var c draw.Canvas
 	y, bold := t.Size.H, len(t.footerLines[0])
 	for _, line := range t.footerLines {
-		rows, _ := wrap(line, bold, t.Size.W, smallestText, t.footerRows())
+		rows, _ := wrap(line, bold, t.textWidth(), smallestText, t.footerRows())
 		for _, row := range rows {
 			y += footerLine
 			c.Words(0, y, smallestText, draw.Start, draw.Text, row...)
