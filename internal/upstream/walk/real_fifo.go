@@ -57,7 +57,7 @@ func (w fifoWalk) realBookmark(rv string) {
 func (w fifoWalk) realReplace() bool {
 	failed := w.comes(trace.FIFORefuse)
 	isAtomic := w.s.Engine().Atomic
-	w.enter("RealFIFO.Replace", 0).Leads = !failed
+	w.enter("RealFIFO.Replace", 0).Leads = !failed && !isAtomic // if atomic, it only passes the list on
 	w.run("605 606 608", "count", strconv.Itoa(w.s.Refl.InHand))
 	if w.either(isAtomic, "609+ 610", "609- 612") {
 		w.addReplacedAll(w.peek(0))
@@ -108,9 +108,10 @@ func (w fifoWalk) queueReplacement(failed bool) {
 }
 
 func (w fifoWalk) realResync() {
-	w.enter("RealFIFO.Resync", 0).Leads = true
+	isAtomic := w.s.Engine().Atomic
+	w.enter("RealFIFO.Resync", 0).Leads = !isAtomic
 	defer w.leave()
-	if w.either(w.s.Engine().Atomic, "741 742 744+ 745", "741 742 744- 748- 752") {
+	if w.either(isAtomic, "741 742 744+ 745", "741 742 744- 748- 752") {
 		w.whole("RealFIFO.addResyncToItemsLocked", 0, "325! 329 330 332")
 		return
 	}
