@@ -30,8 +30,8 @@ func (lp *Loop) loopTabs() []string {
 	return tabs
 }
 
-// loopTab returns the tab that the user chose, or "Why?" if a key is selected, or "State" in a
-// lesson with code=0, or else the first.
+// loopTab returns the tab that the user chose, or "Why?" if a key is selected, or "State" in a lesson with code=0,
+// or "Worker" if the lesson names a function of that tab for the step, or else the first.
 func (lp *Loop) loopTab() string {
 	tab := lp.Tab
 	switch {
@@ -41,6 +41,8 @@ func (lp *Loop) loopTab() string {
 	case lp.Hash.Code == "0" && lp.Tidy():
 		tab = loopplay.StateTab
 	case lp.Hash.Code == sourcepanel.Tab && lp.Hash.Embed:
+		tab = loopplay.SourceTab
+	case lp.Tidy() && lp.Source.AuthorOf(lp.Head().Step).Func != "":
 		tab = loopplay.SourceTab
 	}
 	if tabs := lp.loopTabs(); !slices.Contains(tabs, tab) {
@@ -57,7 +59,8 @@ func (lp *Loop) loopCodeOptions() loopplay.CodeOptions {
 		return loopplay.CodeOptions{}
 	}
 	o := loopplay.CodeOptions{Columns: lp.Code.codeColumns(), Unfolded: lp.unfolded, Opened: lp.Code.openedChecks(), Flipped: lp.flipped}
-	o.MainLine = lp.InFigure
+	showsWholeAction := lp.InTurn() && lp.Head().Part == 0 // it runs to the end, but its caption is about the write
+	o.MainLine = lp.InFigure || showsWholeAction
 	if lp.QuestionOpen() { // the fix could give the answer away
 		o.Flipped = ""
 	}

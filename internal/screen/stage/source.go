@@ -242,6 +242,9 @@ func (sr *Source) moveLine(move sourcepanel.Move) {
 		sr.openSource()
 		return
 	}
+	if sr.ShowsLoop() {
+		sr.Loop.Tab = loopplay.SourceTab // the next step may open on another tab
+	}
 	if position := s.Target(move); position > 0 {
 		sr.goLine(position)
 		return
