@@ -32,7 +32,9 @@ func (st *Stage) EndTurn() bool {
 	was := st.InTurn()
 	if was {
 		st.Stop()
-		st.Detour.Lesson.Speed = st.Head().Speed
+		if h := st.Head(); h != nil { // a file that could not be opened leaves none
+			st.Detour.Lesson.Speed = h.Speed
+		}
 		st.SetHead(st.Detour.Lesson)
 	}
 	st.Hash.Turn = ""
