@@ -55,7 +55,8 @@ var screens = []screen{
 	{name: "start", hash: "p=start&step=7", ready: `document.querySelector('.guided .start')`},
 	{name: "search", hash: "p=home", ready: `document.querySelector('[data-act=search]')`, js: `document.querySelector('[data-act=search]').click()`, done: `document.querySelector('#lookup').open`},
 	{name: "help", hash: "s=dirty-and-processing&step=3", ready: onStage, js: `document.querySelector('#help').showModal()`, done: `document.querySelector('#help').open`},
-	{name: "orders", hash: "s=done-without-get", ready: onStage, js: `document.querySelector('[data-act=about]').click(), actions.rendered().then(() => document.querySelector('[data-act=orders-below]').click())`, done: `document.querySelector('#orders[open] [data-fault]')`},
+	{name: "lesson-menu", hash: "s=done-without-get", ready: onStage, js: `document.querySelector('[data-act=lesson-menu]').click()`, done: `document.querySelector('[data-act=menu-orders]').checkVisibility()`},
+	{name: "orders", hash: "s=done-without-get", ready: onStage, js: `document.querySelector('[data-act=lesson-menu]').click(), actions.rendered().then(() => document.querySelector('[data-act=menu-orders]').click())`, done: `document.querySelector('#orders[open] [data-fault]')`},
 	{name: "embed", hash: "embed&s=dirty-and-processing&step=5", ready: onStage},
 	{name: "projector", hash: "present=1&s=dirty-and-processing&step=5", ready: onStage},
 }

@@ -10,8 +10,8 @@ func TestTheOrdersOfALessonAreExplored(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
 	p := Open(t, site.URL+"/#s=done-without-get&predict=0", Options{}).Ready()
-	p.Click("about")
-	p.Click("orders-below")
+	p.Click("lesson-menu")
+	p.Click("menu-orders")
 	p.Wait(`document.querySelector('#orders[open] [data-fault]')`)
 	p.Wait(`document.querySelector('[data-role=orders-known]').innerText.includes('All interleavings')`)
 	if known := Eval[string](p, `document.querySelector('[data-role=orders-known]').innerText`); known != "56 states, 84 steps. All interleavings were explored. Some interleavings cause the problems listed below." {

@@ -18,7 +18,8 @@ func TestSkipLinkEscapeScrollAndLanguage(t *testing.T) {
 	p.Wait(`document.activeElement.matches('main.player')`)
 
 	p.Click("about")
-	p.Click("orders-below")
+	p.Click("lesson-menu")
+	p.Click("menu-orders")
 	p.Wait(`document.querySelector('.orders').open`)
 	p.Key(kb.Escape)
 	p.Wait(`!document.querySelector('.orders').open`)

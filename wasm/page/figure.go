@@ -5,7 +5,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
-// closeMenuOnClick closes a figure's menu after a click in the frame or in the host page. The buttons that step
+// closeMenuOnClick closes the menu of a figure or a lesson after a click, also in a host page. The buttons that step
 // through details keep it open, because readers press them repeatedly.
 func (p *Page) closeMenuOnClick() {
 	p.listen("click", func(e dom.Event) {

@@ -86,7 +86,7 @@ func TestTheCodeCanBeReachedFromEveryTab(t *testing.T) {
 
 func TestAQuestionDoesNotOpenTheStateTab(t *testing.T) {
 	p := opened("#s=backoff-ladder&step=19", Resized{W: 1366, H: 768}, Next{})
-	if !p.QuestionOpen() || p.SideTab() != "" {
+	if !p.QuestionOpen() || p.SideTab() != loopplay.CodeTab {
 		t.Errorf("the question is open: %v, beside the tab %q", p.QuestionOpen(), p.SideTab())
 	}
 	if p.Update(start, ShowSide{Tab: loopplay.StateTab}); p.SideTab() != loopplay.StateTab {

@@ -35,7 +35,7 @@ func (p *Page) stepTools() []*dom.Node {
 	if loop := p.Loop.Panel(); loop != nil && loop.Code.Rows != nil && !p.QuestionOpen() {
 		out = append(out, p.Loop.Views().CodeTools())
 	}
-	return append(out, p.Explorer.OrdersBelow())
+	return out
 }
 
 // about is the tab "About": further controls, where the lesson comes from, and where it leads.

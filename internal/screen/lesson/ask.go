@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Answered says that the user has answered a question. Option 0 is the right one.
@@ -120,29 +121,50 @@ func (p *Page) Key(k string) screen.Msg {
 	return screen.Nothing{}
 }
 
+// openQuestion returns the question before the next step.
+func (p *Page) openQuestion() quiz.Question {
+	return quiz.Question{Lesson: p.Head().Lesson, Gate: p.Gate()}
+}
+
+// asksInCaption reports whether the open question replaces the caption. Below its diagram, a phone has room only
+// for the answers.
+func (p *Page) asksInCaption() bool {
+	isOnPhone := p.Tidy() && p.Layout() == "phone"
+	return isOnPhone && p.QuestionOpen() && p.Ballot(p.openQuestion()) == nil
+}
+
 // question returns the open question, or the result of the last answer.
 func (p *Page) question() *dom.Node {
-	g := p.Gate()
-	if p.Ask.Open && g != nil {
-		q := quiz.Question{Lesson: p.Head().Lesson, Gate: g}
-		if ballot := p.Ballot(q); ballot != nil {
-			return ballot
-		}
-		order := g.Order()
-		texts := p.Head().Lesson.Options(p.Lang(), g.ID)
-		return dom.Div().Class("ask").Role("group").Aria("label", p.T("ask.title")).Body(
-			dom.P().Body(dom.B().Body(q.Heading(p.Lang())...)),
-			dom.Div().Class("tools").Body(dom.Each(order, func(i int) *dom.Node {
-				return quiz.OptionButton(i, texts[order[i]]).OnClick(dom.Send(quiz.Answer{Option: order[i]}))
-			})...),
-			dom.P().Class("quiet").Text(p.T("ask.skip")),
-		)
+	if p.QuestionOpen() {
+		return p.choices(p.openQuestion())
 	}
 	gate, picked := p.Verdict()
 	if gate == nil {
 		return dom.Div().Class("ask").Hidden(true)
 	}
-	return dom.Div().Class("ask done").Class(quiz.OutcomeClass(picked)).Role("status").Body(p.verdict(gate, picked)...)
+	card := dom.Div().Class("ask done").Class(quiz.OutcomeClass(picked)).Role("status").Body(p.verdict(gate, picked)...)
+	if p.AskPlace() == "transport" { // a long explanation scrolls there
+		card.TabIndex(0)
+	}
+	return card
+}
+
+// choices returns a question with a button for each answer.
+func (p *Page) choices(q quiz.Question) *dom.Node {
+	if ballot := p.Ballot(q); ballot != nil {
+		return ballot
+	}
+	order := q.Gate.Order()
+	texts := q.Lesson.Options(p.Lang(), q.Gate.ID)
+	answers := dom.Div().Class("tools").Body(dom.Each(order, func(i int) *dom.Node {
+		return quiz.OptionButton(i, texts[order[i]]).OnClick(dom.Send(quiz.Answer{Option: order[i]}))
+	})...)
+	card := dom.Div().Class("ask").Role("group")
+	if p.asksInCaption() {
+		return card.Class("answers").Aria("label", text.Plain(q.Text(p.Lang()))).Body(answers)
+	}
+	heading := dom.P().Body(dom.B().Body(q.Heading(p.Lang())...))
+	return card.Aria("label", p.T("ask.title")).Body(heading, answers, dom.P().Class("quiet").Text(p.T("ask.skip")))
 }
 
 // verdict returns the result of an answer, with its explanation and the score.

@@ -148,11 +148,11 @@ func (tn *Turns) replayCalls(step, presses string) bool {
 	return true
 }
 
-// View returns the buttons of a figure. If the render removes the one with the focus, Step gets the focus.
+// View returns the buttons of a figure. If the render removes the call, answer or action with the focus, Step gets it.
 func (tn *Turns) View() *dom.Node {
 	row := tn.CallRow()
 	if tn.Shell.Mounted() {
-		focused := browser.Window().Get("document").Call("querySelector", "#"+calls.RowID+" :focus")
+		focused := browser.Window().Get("document").Call("querySelector", ":is(#"+calls.RowID+", .ask, .turn) :focus")
 		tn.Shell.Later(func() {
 			if focused.Truthy() && !focused.Get("offsetParent").Truthy() {
 				browser.FocusOn(browser.Element(stage.StepID))

@@ -143,6 +143,9 @@ func (p *Page) Headline() (kick, rest, line string) {
 		kick = stage.Numbered(corepath.OwnNumber(in), p.T("lesson.question"))
 		rest = ""
 	}
+	if p.asksInCaption() {
+		line = "**◆ " + p.openQuestion().Text(p.Lang()) + "**"
+	}
 	return kick, rest, line
 }
 

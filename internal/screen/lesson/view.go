@@ -18,7 +18,7 @@ func (p *Page) View() screen.View {
 	}
 	bar := stage.Bar{
 		Before:    []*dom.Node{p.Turns.View()},
-		After:     []*dom.Node{p.QuestionOn("transport"), p.endOn("transport"), p.turnOn("transport")},
+		After:     []*dom.Node{p.QuestionOn("transport"), p.endOn("transport"), p.yourTurn()},
 		Next:      p.nextLink(),
 		HidesStep: p.leadsOn(),
 		Position:  p.Course.Position(),
@@ -28,7 +28,7 @@ func (p *Page) View() screen.View {
 		Where:     p.where(),
 		Head:      p.head(),
 		Question:  p.QuestionOn("embed"),
-		Side:      append(p.side(), p.loadLinkBelowSide()...),
+		Side:      p.side(),
 		Transport: p.Transport.View(bar),
 	}
 }
@@ -53,17 +53,26 @@ func (p *Page) head() *dom.Node {
 	if !p.enginesInAbout() {
 		row.Append(p.Comparison.EngineChoice())
 	}
-	return p.Heading(row.Append(p.Comparison.QueueChoice()))
+	row.Append(p.Comparison.QueueChoice())
+	if p.Tidy() {
+		row.Append(p.menu())
+	}
+	return p.Heading(row)
 }
 
+// side returns the side column. A question comes last, so that the tabs and the code keep their places.
 func (p *Page) side() []*dom.Node {
+	var panels []*dom.Node
 	switch {
 	case p.HasLoop():
-		return p.loopSide()
+		panels = p.loopSide()
 	case p.Tidy():
-		return p.lessonSide()
+		panels = p.lessonSide()
+	default:
+		panels = []*dom.Node{p.Code.CodeOn("wide", "embed"), dom.Div().Class("rest").Body(p.details()...)}
 	}
-	return []*dom.Node{p.QuestionOn("wide"), p.endOn("wide"), p.Code.CodeOn("wide", "embed"), dom.Div().Class("rest").Body(p.details()...)}
+	panels = append(panels, p.loadLinkBelowSide()...)
+	return append(panels, p.QuestionOn("wide"), p.endOn("wide"))
 }
 
 func (p *Page) loopSide() []*dom.Node {
@@ -79,7 +88,7 @@ func (p *Page) loopSide() []*dom.Node {
 	if showsPipeline {
 		rest.Append(panels.About)
 	}
-	return []*dom.Node{p.QuestionOn("wide"), p.endOn("wide"), rest, p.turnOn("wide")}
+	return []*dom.Node{rest}
 }
 
 // details returns the state table with the panels around it. Without tabs, it includes the other tabs' contents.
@@ -125,11 +134,9 @@ func (p *Page) lessonSide() []*dom.Node {
 		rest.Body(p.details()...)
 	case loopplay.AboutTab:
 		rest.Body(p.Panels.Inspected(), p.about())
-	default:
-		rest.Body(p.Panels.Inspected())
 	}
 	bar := dom.Div().Class("tabbar").Body(dom.Div().Role("group").Aria("label", p.T("loop.tabs")).Body(tabs...))
-	return []*dom.Node{p.QuestionOn("wide"), p.endOn("wide"), bar, code, rest, p.turnOn("wide")}
+	return []*dom.Node{bar, code, rest}
 }
 
 // locator says which boxes of the control loop the diagram opens.
@@ -147,23 +154,19 @@ func (p *Page) whatIfButton() *dom.Node {
 		Text(p.T("fork.whatif")).OnClick(dom.Send(stage.WhatIf{}))
 }
 
-// turnOn returns "Your turn" if the layout has its questions in that place. Between two turns, the side
-// column says when the next one comes.
-func (p *Page) turnOn(place string) *dom.Node {
+// yourTurn returns "Your turn", which is hidden until the reader can act. It returns nil if the page never offers
+// an action, because page.css keeps room beside Step for the element.
+func (p *Page) yourTurn() *dom.Node {
+	isPlainEmbed := p.Layout() == "embed" && !p.Hash.Present
+	if isPlainEmbed || p.Hash.Frame.ReadOnly || p.Turns.actions() == nil {
+		return nil
+	}
 	box := dom.Section().Class("turn").Aria("label", p.T("turn.title"))
-	actions, later := p.Turns.Turn()
-	verdict, _ := p.Verdict()
-	title := dom.B().Text(p.T("turn.title") + " ")
-	at := p.AskPlace()
-	if p.Hash.Present { // a projector has no side column
-		at = "transport"
-	}
-	switch {
-	case at != place || p.QuestionOpen() || p.Hash.Frame.ReadOnly:
+	actions, _ := p.Turns.Turn()
+	if actions == nil || p.QuestionOpen() {
 		return box.Hidden(true)
-	case actions == nil:
-		return box.Hidden(later == 0 || place != "wide" || verdict != nil).Body(dom.P().Body(title, dom.Text(p.Count("turn.later", later))))
 	}
+	title := dom.B().Text(p.T("turn.title") + " ")
 	var buttons []*dom.Node
 	for _, a := range actions {
 		buttons = append(buttons, screen.Press("turn-"+a.ID, a.LabelIn(p.Lang()), TakeTurn{ID: a.ID}).Aria("pressed", a.ID == p.Hash.Turn))

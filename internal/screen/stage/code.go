@@ -71,12 +71,6 @@ const codeRoom = 960
 
 // CodeOpen reports whether the pane is expanded. The link decides, or else the available room.
 func (cd *Code) CodeOpen() bool {
-	questionNeedsRoom := cd.Ask.Open && !cd.Stacked() && cd.Window.H < codeRoom
-	return (cd.Hash.Code != "" || !questionNeedsRoom) && cd.codeWanted()
-}
-
-// codeWanted reports whether the code is unfolded when no question is open.
-func (cd *Code) codeWanted() bool {
 	isBelow := cd.Layout() == "phone" || cd.Stacked()
 	switch {
 	case cd.Hash.Code != "":
@@ -92,12 +86,11 @@ func (cd *Code) codeWanted() bool {
 	return cd.Window.H >= codeRoom || cd.Has().Guided && fitsBeside
 }
 
-// WideCode reports whether a pipeline's side column is widened for the code. A question does not
-// change that, so that the diagram keeps its size.
+// WideCode reports whether a pipeline's side column is widened for the code.
 func (cd *Code) WideCode() bool {
 	isWide := cd.Layout() == "wide" && cd.Window.W >= wideCodeWindow
 	hasPipelineCode := cd.HasCode() && !cd.HasLoop() && !cd.isCompared()
-	return isWide && hasPipelineCode && cd.codeWanted()
+	return isWide && hasPipelineCode && cd.CodeOpen()
 }
 
 // codeColumns returns how many characters fit in a row of the code pane.
@@ -208,7 +201,7 @@ func (cd *Code) GotSource(m effect.Got) {
 	}
 }
 
-// Machine opens the simulator's function for a zone.
+// Machine opens the simulator's function for a zone, or for the step if Func is empty.
 type Machine struct{ Func string }
 
 func (m Machine) do(cd *Code) {

@@ -89,6 +89,15 @@ func (m ChooseCode) do(cd *Code) {
 // CodeTabs lists the tabs: the sample controller, the simulator and client-go.
 var CodeTabs = []string{route.OwnCode, "1", sourcepanel.Tab}
 
+// shownTabs returns the tabs above the code. A lesson has the simulator's source in its menu, so that tab is there
+// only while it is selected.
+func (cd *Code) shownTabs() []string {
+	if cd.Tidy() && cd.CodeTab() != "1" {
+		return []string{sourcepanel.Tab, route.OwnCode}
+	}
+	return sourcepanel.Tabs
+}
+
 // TabKey returns the message for a key that moves between tabs, or nil.
 func (cd *Code) TabKey(k screen.Key) screen.Msg {
 	switch current := cd.CodeTab(); {
@@ -98,7 +107,7 @@ func (cd *Code) TabKey(k screen.Key) screen.Msg {
 			return LoopAction{loopplay.ShowTab, tab}
 		}
 	case cd.HasCode() && cd.CodeOpen():
-		if tab, ok := tabAfterKey(sourcepanel.Tabs, current, k.Name); ok {
+		if tab, ok := tabAfterKey(cd.shownTabs(), current, k.Name); ok {
 			return ChooseCode{tab}
 		}
 	}
@@ -141,15 +150,12 @@ func (cd *Code) Own() (model.Own, []model.Row) {
 }
 
 // SideTab returns the tab that a lesson about a single pipeline shows: code, state or about.
-// It returns "" while a question has taken the code's room, because the state could mislead or give the answer away.
 func (cd *Code) SideTab() string {
 	switch {
 	case cd.Tidy() && cd.aboutOf == cd.Hash.Lesson:
 		return loopplay.AboutTab
 	case cd.CodeOpen():
 		return loopplay.CodeTab
-	case cd.codeWanted():
-		return ""
 	}
 	return loopplay.StateTab
 }
@@ -161,8 +167,6 @@ func (m ShowSide) do(cd *Code) {
 	cd.aboutOf = ""
 	if m.Tab == loopplay.AboutTab {
 		cd.aboutOf = cd.Hash.Lesson
-	} else if m.Tab == loopplay.StateTab && cd.SideTab() == "" {
-		cd.Hash.Code = "0"
 	} else if m.Tab != cd.SideTab() {
 		cd.foldCode()
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/stage/looppanel"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
-	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -63,8 +62,9 @@ func (cd *Code) CodeOn(layouts ...string) *dom.Node {
 }
 
 func (cd *Code) codeTabs() *dom.Node {
-	return dom.Div().Class("tabs").Role("tablist").Aria("label", cd.T("code.tabs")).Body(dom.Each(sourcepanel.Tabs, func(i int) *dom.Node {
-		tab := sourcepanel.Tabs[i]
+	tabs := cd.shownTabs()
+	return dom.Div().Class("tabs").Role("tablist").Aria("label", cd.T("code.tabs")).Body(dom.Each(tabs, func(i int) *dom.Node {
+		tab := tabs[i]
 		chosen := tab == cd.CodeTab()
 		return dom.Button().Type("button").ID(CodeTabID+tab).Role("tab").DataSet("act", "code-tab").Aria("selected", chosen).Aria("controls", CodeID).
 			TabIndex(map[bool]int{true: 0, false: -1}[chosen]).Text(cd.T("code.tab." + tab)).OnClick(dom.Send(ChooseCode{Tab: tab}))

@@ -16,7 +16,7 @@ type Figure struct {
 	callsToggled bool // the reader has reversed what the link asks for
 }
 
-// The ids of the figure's menu, and of the button that opens it.
+// The ids of the menu of a figure or a lesson, and of the button that opens it.
 const (
 	MenuID = "figure-menu"
 	MoreID = "figure-more"
@@ -29,7 +29,7 @@ func (st *Stage) IsQuiet() bool {
 }
 
 type (
-	// ShowMenu opens or closes the figure's menu. Refocus moves the focus to the menu's button.
+	// ShowMenu opens or closes the menu of a figure or a lesson. Refocus moves the focus to the menu's button.
 	ShowMenu struct{ Open, Refocus bool }
 	// toggleCalls opens or closes the buttons for calls.
 	toggleCalls struct{}
@@ -92,10 +92,15 @@ func (fg *Figure) view(c Controls, bar Bar) []*dom.Node {
 	hasCalls := fg.Mode().HasCallRow()
 	row.Append(middle, position,
 		screen.Press("try", fg.T("figure.try"), toggleCalls{}).Class("text").Hidden(!hasCalls).Aria("expanded", fg.callsOpen()),
-		screen.Press("more", "···", ShowMenu{Open: !fg.MenuOpen}).Class("text").ID(MoreID).Aria("label", fg.T("figure.more")).Aria("expanded", fg.MenuOpen),
+		fg.MenuButton("more", fg.T("figure.more")).Class("text"),
 		fg.menu(c),
 	)
 	return []*dom.Node{row, dom.Div().Class("tried").Hidden(!hasCalls || !fg.callsOpen()).Body(bar.Before...)}
+}
+
+// MenuButton returns the button that opens and closes the menu.
+func (fg *Figure) MenuButton(act, label string) *dom.Node {
+	return screen.Press(act, "···", ShowMenu{Open: !fg.MenuOpen}).ID(MoreID).Aria("label", label).Aria("expanded", fg.MenuOpen)
 }
 
 // menu returns the controls that a reader seldom needs.

@@ -2,6 +2,7 @@ package looppanel
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -16,6 +17,9 @@ import (
 func (p Panels) Tabbed() *dom.Node {
 	var tabs []*dom.Node
 	for _, tab := range p.Tabs {
+		if tab == loopplay.StateTab && !slices.Contains(p.Tabs, loopplay.WhyTab) { // the other tabs keep their places
+			tabs = append(tabs, el("span", "tab-gap", "").DataSet("label", p.say("tab."+loopplay.WhyTab)))
+		}
 		button := p.button("", p.say("tab."+tab), loopplay.ShowTab, tab).Attr("id", loopplay.TabID+tab).Attr("role", "tab").Attr("tabindex", "-1")
 		if tab == p.Tab {
 			button.Attr("tabindex", "0")
