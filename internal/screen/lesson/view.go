@@ -124,7 +124,10 @@ func (p *Page) lessonSide() []*dom.Node {
 	rest := dom.Div().Class("rest")
 	switch selected {
 	case loopplay.CodeTab:
-		code = p.Code.CodeOn("wide", "phone")
+		mayShowAnswer := p.QuestionOpen() && p.Code.OwnCode() && p.Hash.Code == "" // a question can be about the sample's code
+		if !mayShowAnswer {
+			code = p.Code.CodeOn("wide", "phone")
+		}
 		broken := dom.Section().Hidden(true)
 		if len(p.Shown().Broken) > 0 {
 			broken = p.Panels.Promises()
