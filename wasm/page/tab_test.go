@@ -128,7 +128,7 @@ func (b *tab) render() {
 	b.root = b.page.view()
 	b.mount(b.root)
 	var offer graphhost.Page
-	b.page.homeHost.Offer(b.page.router.Home, &offer)
+	b.page.homeHost.Offer(b.page.router.Home, b.page.router.Home.Model, &offer)
 	b.page.router.Load.Offer(&offer, b.Dispatch)
 	b.graph = offer.Graph
 	b.page.graphs.Sync(offer)

@@ -19,6 +19,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
+	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/internal/screen/underload"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -76,6 +77,9 @@ var messages = map[string]func(args string) Msg{
 		return HostSays{Text: strings.Replace(a, "{", `{"protocol":"informerscope/1",`, 1)}
 	},
 	"hint":       func(string) Msg { return Hint{} },
+	"play-tour":  func(a string) Msg { return tour.Play{On: a == "on"} },
+	"step-tour":  func(string) Msg { return tour.Step{} },
+	"flip":       func(string) Msg { return tour.Flip{} },
 	"play-load":  func(a string) Msg { return underload.Play{On: a == "on"} },
 	"check":      func(a string) Msg { return ToggleCheck{Line: number(a)} },
 	"retry":      func(string) Msg { return Retry{} },

@@ -50,10 +50,13 @@ func (co *Course) lessonLink(l *scenarios.Lesson) (link, title string) {
 	return co.Href(route.Hash{Page: "lesson", Lesson: l.ID}), co.LessonTitle(l)
 }
 
-// afterStart returns what follows "Start here": the first stop of the class plan, or else the tour.
+// afterStart returns what follows "Start here": the first stop of the class plan, or else the tour if it is not completed.
 func (co *Course) afterStart() (link, title string) {
 	plan := scenarios.PathNamed(co.Hash.Of)
-	if plan == nil {
+	switch {
+	case plan == nil && co.Completed(corepath.Tour):
+		return co.afterStop(corepath.Tour.Position())
+	case plan == nil:
 		return co.stopLink(corepath.Tour)
 	}
 	to := route.StopHash(plan.Stops[0], plan.ID)
@@ -62,9 +65,6 @@ func (co *Course) afterStart() (link, title string) {
 	}
 	return co.Href(to), co.LessonTitle(scenarios.Find(to.Lesson))
 }
-
-// AfterTour returns the stop of the core path that follows the tour.
-func (co *Course) AfterTour() (link, title string) { return co.afterStop(corepath.Tour.Position()) }
 
 // afterLesson returns what follows a lesson outside a class plan. A branch leads back to the core path.
 // If at most the lab remains, or in a classroom, which has no progress, it leads to the next branch.
@@ -116,6 +116,9 @@ func (co *Course) Teaching() bool {
 func (co *Course) Onward() (link, title string) {
 	if co.corePosition() == corepath.Start.Position() {
 		return co.afterStart()
+	}
+	if co.Hash.Page == corepath.TourPage && !co.Completed(corepath.Start) { // the home page leads straight to the tour
+		return co.stopLink(corepath.Start)
 	}
 	if n := (corepath.Stop{Page: co.Hash.Page}).Position(); n > 0 {
 		return co.afterStop(n)

@@ -30,7 +30,7 @@ type Page struct {
 // Course is what the tour needs from the course, which keeps the user's progress.
 type Course interface {
 	CompleteTour()
-	AfterTour() (link, title string)
+	Onward() (link, title string)
 }
 
 // The messages of the tour.

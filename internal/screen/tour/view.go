@@ -69,7 +69,7 @@ func (p *Page) onward() *dom.Node {
 	back := dom.A().DataSet("act", "back").Href(p.stopLink(max(0, at-1))).Hidden(at == 0).Aria("label", p.T("tour.back")).Text("‹")
 	next := dom.A().DataSet("act", "next").Href(p.stopLink(at + 1)).Text(p.T("tour.next") + "\u00a0›")
 	if at == len(stops)-1 {
-		link, title := p.Course.AfterTour()
+		link, title := p.Course.Onward()
 		next = dom.A().DataSet("act", "next").Href(link).Title(title).Hidden(p.Hash.Embed).Text(p.T("tour.lessons") + "\u00a0›")
 	}
 	return dom.Div().Class("tour-onward").Hidden(p.Hash.Frame.Controls == "none").Body(
