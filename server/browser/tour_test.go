@@ -156,7 +156,7 @@ func TestAStopOfTheTourIsSavedAsAClip(t *testing.T) {
 	p.Click("share")
 	p.Click("film-svg")
 	name, svg := bytesOf(p, 1)
-	if name != "informerscope-tour-queue-clip.svg" || !bytes.Contains(svg, []byte("<animateTransform")) || !bytes.Contains(svg, []byte("A stand-in")) {
+	if name != "informerscope-tour-queue-clip.svg" || !bytes.Contains(svg, []byte("<animateTransform")) || !bytes.Contains(svg, []byte("For comparison only")) {
 		t.Errorf("%s has %d bytes", name, len(svg))
 	}
 	p.Click("film-html")

@@ -64,7 +64,7 @@ func (p tripPainter) showChanges() {
 			}
 			continue
 		}
-		if age >= atBranch && age < cacheLag {
+		if age >= atBranch && age < cacheLag && !p.hasShortInformer() {
 			// It stops outside the Indexer, where the object then glows, so that it crosses no other object.
 			to := pt(p.door.X, p.door.Y-p.token/2+p.pad/2)
 			if p.arrangement == tall {

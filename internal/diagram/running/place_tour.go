@@ -32,6 +32,11 @@ type tourPlaces struct {
 // tourPitch is the least width of a worker's column in the tour, px. Its card says more than its name.
 const tourPitch = 68
 
+// hasShortInformer reports whether a token on its way to the cache would cover the next one. The cache only glows then.
+func (p *places) hasShortInformer() bool {
+	return p.part != 0 && p.part < IndexPart && p.arrangement != wide
+}
+
 // placeTour makes the informer small until the tour reaches the index, and gives the room to the workqueue.
 func (p *places) placeTour(v View) {
 	if p.arrangement == tall {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
@@ -119,6 +120,25 @@ func TestTheWorkerIsShownAsBusyAsItWas(t *testing.T) {
 			says := func(s draw.Shape) bool { return s.Kind == draw.Words && s.Runs[0].Text == want }
 			if !slices.ContainsFunc(run.Graph.Frame(tourView(running.HeapPart, demo.Wide, "en")).Shapes, says) {
 				t.Errorf("motion %d, on %t: the last frame does not say %q", motion, isOn, want)
+			}
+		}
+	}
+}
+
+func TestTheChangesOfTheTourDoNotCoverEachOther(t *testing.T) {
+	for _, size := range []demo.Size{demo.Compact, demo.Tall} {
+		run, v := trial.Show(trial.NewScript(running.DirtyPart, tour.Seed), false, running.Full), tourView(running.DirtyPart, size, "en")
+		for range 200 {
+			run.AdvanceTo(run.Now() + 50*time.Millisecond)
+			var objects []layout.Rect
+			for _, p := range run.Graph.Frame(v).Passing {
+				if body := &p.Shapes[0]; diagram.IsBody(body) && body.R < body.H/2 {
+					at := layout.Rect{X: body.X + p.DX, Y: body.Y + p.DY, W: body.W, H: body.H}.Inset(layout.Even(2, 2))
+					if slices.ContainsFunc(objects, at.Overlaps) {
+						t.Fatalf("%s at %v: two objects are at %v", size.Name, run.Now(), at)
+					}
+					objects = append(objects, at)
+				}
 			}
 		}
 	}

@@ -111,13 +111,18 @@ func (co *Course) Teaching() bool {
 	return co.InRoom() || plan != nil && !co.Hash.Embed
 }
 
+// isAheadOfStart reports whether the reader is in the tour, to which the home page leads, without "Start here".
+func (co *Course) isAheadOfStart() bool {
+	return co.Hash.Page == corepath.TourPage && !co.Completed(corepath.Start)
+}
+
 // Onward returns what follows the current screen: in a class plan, the next stop or the final quiz, and otherwise the
 // next stop of the core path. The link is "" if nothing follows.
 func (co *Course) Onward() (link, title string) {
 	if co.corePosition() == corepath.Start.Position() {
 		return co.afterStart()
 	}
-	if co.Hash.Page == corepath.TourPage && !co.Completed(corepath.Start) { // the home page leads straight to the tour
+	if co.isAheadOfStart() {
 		return co.stopLink(corepath.Start)
 	}
 	if n := (corepath.Stop{Page: co.Hash.Page}).Position(); n > 0 {
@@ -171,6 +176,9 @@ func (co *Course) Position() string {
 
 // OnPath says where the reader is and what comes next. A branch names its part of the course instead.
 func (co *Course) OnPath() string {
+	if co.isAheadOfStart() { // the next stop would have a lower number
+		return co.T("tour.title")
+	}
 	where := co.Position()
 	if plan, _ := co.PlanStop(); plan != nil {
 		where = co.T("path."+plan.ID) + " · " + where

@@ -87,6 +87,18 @@ func TestClicksStopAtTheLimit(t *testing.T) {
 	}
 }
 
+func TestBothLookupsFindTheSamePodsWhateverTheReaderClicks(t *testing.T) {
+	m, words := newModel(&stops[4], running.Full), text.For("en").Text
+	for range 12 {
+		m.click("web")
+		play(m, time.Second)
+		got := [...]string{visited.value(words, m.without), visited.value(words, m.with), found.value(words, m.without), found.value(words, m.with)}
+		if got != [...]string{"8", "2", "2", "2"} {
+			t.Fatalf("the table has %v", got)
+		}
+	}
+}
+
 func TestTheSlidersDoWhatTheLastStopSays(t *testing.T) {
 	watch := func(names []string, changes, failing float64) (merged, delayed int) {
 		s := demo.Defaults

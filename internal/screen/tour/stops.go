@@ -85,8 +85,10 @@ var (
 	staleResults = count("stale", func(t trial.Totals) int { return t.StaleResults })
 	failures     = count("failures", func(t trial.Totals) int { return t.Failures })
 	busy         = seconds("busy", func(t trial.Totals) time.Duration { return t.Busy })
-	visited      = count("visited", func(t trial.Totals) int { return t.Visited })
-	found        = count("found", func(t trial.Totals) int { return t.Found })
+
+	// These are per lookup, because the faster run can merge fewer changes, and then has more lookups.
+	visited = count("visited", func(t trial.Totals) int { return t.Visited / t.Reconciles })
+	found   = count("found", func(t trial.Totals) int { return t.Found / t.Reconciles })
 )
 
 func (m measure) name(t Text) string { return t("tour.measure." + m.id) }

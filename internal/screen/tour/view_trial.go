@@ -135,8 +135,11 @@ func (p *Page) buttons() *dom.Node {
 		pause = screen.Press("pause", p.T("front.resume"), Play{On: true}).Class("stopped")
 	}
 	hint := p.T("front.hint")
-	if m.script.IsFull() {
+	switch {
+	case m.script.IsFull():
 		hint = counted(p.T, "tour.full", trial.MaxClicks)
+	case m.part == running.HeapPart && m.isOn:
+		hint = p.T("tour.heap.hint")
 	}
 	return dom.Div().Class("front-bar").Hidden(p.Hash.Frame.Controls == "none").Body(
 		pause.Hidden(m.motion == running.None),

@@ -263,3 +263,14 @@ func TestAQueueWithoutItsDirtySetHasALimit(t *testing.T) {
 		t.Errorf("%d clicks were taken, and the queue held %d keys", taken, longest)
 	}
 }
+
+func TestAChangeSkipsTheBackoff(t *testing.T) {
+	for seed := range uint64(seeds) {
+		s := NewScript(running.HeapPart, seed)
+		duringBackoff := historyOf(s, true).spans[0].to + firstBackoff/4
+		s.Click(Change{duringBackoff, s.Subject})
+		if second := historyOf(s, true).spans[1]; second.key != s.Subject || second.from != duringBackoff {
+			t.Errorf("seed %d: after a change at %v comes %+v", seed, duringBackoff, second)
+		}
+	}
+}
