@@ -112,7 +112,7 @@ func (p *painter) remarkOnWorkers() remark {
 			return remark{id: "twice", key: key, n: first, m: i + 1, isTrouble: true}
 		}
 		if w.key.is(trace.Dirty) {
-			return remark{id: "waits", key: key, n: i + 1}
+			return remark{id: "waits", key: key, m: i + 1}
 		}
 		holders[key] = i + 1
 	}

@@ -89,7 +89,7 @@ func TestTheTellingMomentShowsWhatEachPartPrevents(t *testing.T) {
 	want := map[running.Part][2]string{
 		running.QueuePart:      {`^6 notifications wait behind the slow db$`, `^db is slow, but W2 has finished 5 others$`},
 		running.DirtyPart:      {`^cart has [56] keys ahead$`, `^\d Adds of web share one reconcile$`},
-		running.ProcessingPart: {`^W1 and W2 both have web$`, `^web changed, but waits until W1 calls Done$`},
+		running.ProcessingPart: {`^W1 and W2 both have web$`, `^web changed, but waits for W1 to finish$`},
 		running.HeapPart:       {`^db: 8 failures$`, `^db: 3 failures$`},
 		running.IndexPart:      {`^Pods on node-\d: visited 8, found 2$`, `^Pods on node-\d: visited 2, found 2$`},
 	}
