@@ -71,7 +71,7 @@ export class Client extends EventTarget {
 const HEIGHTS = {
   usual: "max(max(360px,56.25cqw),min((560px - 100cqw)*9999,620px))",
   home: "max(40cqw + 110px,min((600px - 100cqw)*9999,min(156cqw + 214px,887px)))",
-  tour: "max(min(55cqw + 120px,650px),min((600px - 100cqw)*9999,960px))",
+  tour: "max(min(55cqw + 132px,650px),min((600px - 100cqw)*9999,960px))",
   code: "max(max(600px,min((900px - 100cqw)*9999,760px)),min((560px - 100cqw)*9999,960px))",
   slide: "max(56.25cqw,min(360px,100vh))",
 };

@@ -37,9 +37,9 @@ func TestSnippetOfAStandaloneFile(t *testing.T) {
 			maps.Copy(added, use.files)
 			use.at = "post/"
 			p := Open(t, use.make(t, added), Options{Before: hearsPosition})
-			p.Wait(`window.position?.startsWith("step 1 ")`)
+			p.Wait(`window.position?.startsWith("step 0 ")`)
 			clickStepInFrame(p)
-			p.Wait(`window.position.startsWith("step 2 ")`)
+			p.Wait(`window.position.startsWith("step 1 ")`)
 			p.Shot("snippet-standalone-" + name)
 		})
 	}

@@ -137,8 +137,8 @@ func TestAStandaloneFileGivesItsRoomToWhatMatters(t *testing.T) {
 
 	path, _, _ = standaloneFile(t, "owns", "--code")
 	p = Open(t, "file://"+path, Options{Width: 700, Height: 600})
-	p.Wait(shownStep(1))
-	p.Key(kb.ArrowRight + kb.ArrowRight + "1" + kb.ArrowRight)
+	p.Wait(shownStep(0))
+	p.Key(kb.ArrowRight + kb.ArrowRight + kb.ArrowRight + "1" + kb.ArrowRight)
 	p.Wait(shownStep(3) + ` && ` + faultInView + ` && ` + diagramFills)
 	press(p, "#code")
 	p.Wait(`!` + codeIsOpen + ` && ` + diagramFills)
@@ -153,9 +153,9 @@ func TestAStandaloneFileWorksInASandboxAndWithoutScripts(t *testing.T) {
 	blog.Page("/lesson.html", reporting(content))
 	p := Open(t, blog.Page("/post", `<!doctype html><title>Post</title><body style="margin:0"><iframe src="lesson.html" sandbox="allow-scripts" width="640" height="600"></iframe>
 <iframe src="lesson.html" sandbox="allow-same-origin"></iframe>`), Options{Before: hearsPosition, Allow: []string{"Blocked script execution"}})
-	p.Wait(`window.position?.startsWith("step 1 ")`)
+	p.Wait(`window.position?.startsWith("step 0 ")`)
 	clickStepInFrame(p)
-	p.Wait(`window.position.startsWith("step 2 ")`)
+	p.Wait(`window.position.startsWith("step 1 ")`)
 	p.Wait(`[...frames[1].document.querySelectorAll("li .caption, li svg.narrow")].filter((e) => e.checkVisibility()).length === ` + strconv.Itoa(2*len(scenarios.Find("status-loop").Items)))
 }
 

@@ -36,7 +36,7 @@ func GraphSize(part running.Part, size demo.Size) demo.Size {
 // The room that an embed needs, px. It is the same for all stops, so that the host page does not move.
 const (
 	flatShare  = 0.55 // of the width,
-	aroundFlat = 120  // and this much more,
+	aroundFlat = 132  // and this much more,
 	flatEmbed  = 650  // up to this
 	tallEmbed  = 960
 )
