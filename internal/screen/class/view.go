@@ -1,11 +1,6 @@
 package class
 
-import (
-	"strconv"
-
-	"github.com/informerscope/informerscope/internal/screen/quiz"
-	"github.com/informerscope/informerscope/internal/ui/dom"
-)
+import "github.com/informerscope/informerscope/internal/ui/dom"
 
 // CodeID is the id of the dialog with the code.
 const CodeID = "class-code"
@@ -56,59 +51,6 @@ func button(act, label, key string, m dom.Msg) *dom.Node {
 		b.Title(label + " (" + key + ")")
 	}
 	return b
-}
-
-// Ballot returns the open question with its votes.
-func (s Screen) Ballot(q quiz.Question, lang string) *dom.Node {
-	say, voting := s.Env.Say, s.Voting(s.Env)
-	votes, total := s.Votes(s.Env)
-	if s.Projected && !s.View.Revealed {
-		votes = nil // a running tally would sway those who have not voted yet
-	}
-	texts := q.Lesson.Options(lang, q.Gate.ID)
-	options := dom.Div().Class("tools")
-	for position, option := range q.Gate.Order() {
-		b := quiz.OptionButton(position, texts[option]).OnClick(dom.Send(quiz.Answer{Option: option}))
-		if votes != nil {
-			b.Append(dom.Span().Class("votes").Text(say("class.votes", "n", strconv.Itoa(votes[option]))))
-			b.Style("--part", strconv.Itoa(100*votes[option]/max(total, 1))+"%")
-		}
-		if voting {
-			b.Aria("pressed", s.Vote == option)
-		}
-		options.Append(b)
-	}
-	ballot := dom.Div().Class("ask voting").Role("group").Aria("label", say("ask.title"))
-	if voting {
-		ballot.Class("votes-here")
-	}
-	return ballot.Body(
-		dom.P().Body(dom.B().Body(q.Heading(lang)...)),
-		options,
-		dom.Div().Class("foot").Body(
-			dom.P().Class("hint").Text(s.ballotHint(total)),
-			button("class-reveal", say("class.reveal"), "V", Reveal{}).Hidden(!s.CanReveal(s.Env)),
-		),
-	)
-}
-
-func (s Screen) ballotHint(votes int) string {
-	say := s.Env.Say
-	shown, skip := "class.shown", "ask.skip"
-	if s.Projected { // the question takes the place of the Step button
-		shown, skip = "class.shown.key", "ask.skip.key"
-	}
-	switch {
-	case s.Leads && s.View.Revealed:
-		return say(shown)
-	case s.Leads:
-		return say("class.voted", "n", strconv.Itoa(votes), "of", strconv.Itoa(s.View.Followers))
-	case !s.Voting(s.Env):
-		return say(skip)
-	case s.View.Revealed:
-		return say("class.onward")
-	}
-	return say("class.vote")
 }
 
 // CodeDialog shows the room how to join. Without a model it returns a hidden placeholder.
