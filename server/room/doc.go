@@ -1,7 +1,7 @@
 // Package room is a class: one who presents, and those who follow.
 //
 //	presenter → show (a link, and how many options the open question has), reveal
-//	followers → vote, lost
+//	followers → vote, lost, browse, solved
 //	Room      → each its view: the moment shown, the question, counts
 //
 // Room is pure: a message and the time go in, a view comes out. Class is the shell: a WebSocket each, one

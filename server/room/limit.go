@@ -21,7 +21,7 @@ const (
 
 	joinPatience  = 20 * time.Second       // until the first message: a phone that has just loaded the page is busy
 	writePatience = 15 * time.Second       // how long a page may take nothing
-	followerRest  = 40 * time.Millisecond  // between two views of a follower
+	followerRest  = 125 * time.Millisecond // between two views of a follower: a slider that is dragged must not flood a phone
 	presenterRest = 100 * time.Millisecond // between two views of the presenter: votes come by the hundred
 )
 

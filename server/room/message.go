@@ -36,6 +36,7 @@ var fields = map[string][]string{
 	"vote":   {"question", "option"}, // may be changed until then
 	"lost":   {"at", "on"},           // at the step with that number
 	"browse": {"on"},                 // the attendee has stopped following, or follows again
+	"solved": {"at"},                 // the exercise that was shown at the step with that number
 }
 
 // parse reads a message, or says that it is none.
@@ -71,10 +72,11 @@ var Shown = []string{"p", "s", "step", "part", "view", "engine", "queue", "compa
 	"informer", "controller", "program", "turn", "seed", "md",
 	"rec", "process", "ctrl", "item", "reconcile", "finding", "tab", "cache", "time", "range", "occurrence", "test", "object",
 	"names", "sliders", "changes", "workers", "takes", "fail",
+	"state",                  // the settings and switches of a running graph, or the questions of a quiz
 	"unseen", "func", "line"} // the presenter has left for a screen that cannot be shared
 
 // within are those that lead the eye within a step.
-var within = []string{"part", "func", "line", "view", "key", "zone", "informer", "controller", "tab", "cache", "time", "range", "unseen"}
+var within = []string{"part", "func", "line", "view", "key", "zone", "informer", "controller", "tab", "cache", "time", "range", "state", "unseen"}
 
 func goodLink(link string) bool {
 	if len(link) > MaxLink || !linkForm.MatchString(link) {
@@ -102,6 +104,17 @@ func place(link string) string {
 	return strings.Join(kept, "&")
 }
 
+// exercise returns the parameters of a link that can name an exercise.
+func exercise(link string) string {
+	var kept []string
+	for part := range strings.SplitSeq(link, "&") {
+		if name, _, _ := strings.Cut(part, "="); slices.Contains([]string{"ex", "s", "src", "iq"}, name) {
+			kept = append(kept, part)
+		}
+	}
+	return strings.Join(kept, "&")
+}
+
 // View is what a page is told: everything, each time.
 type View struct {
 	V        int    `json:"v"`
@@ -119,6 +132,7 @@ type View struct {
 	Lost      int `json:"lost,omitempty"`     // at this step
 	Before    int `json:"before,omitempty"`   // at the step before
 	Browsing  int `json:"browsing,omitempty"` // the Followers who browse on their own
+	Solved    int `json:"solved,omitempty"`   // the Followers who have solved the exercise that is shown
 }
 
 func (v View) frame() []byte {

@@ -55,6 +55,7 @@ type person struct {
 	pace bucket
 
 	browsing    bool   // and so does not follow the presenter
+	solvedAt    int    // the number of the step at which the attendee solved an exercise, or 0
 	seat        string // empty if the client did not ask for one
 	connections int
 }
@@ -72,6 +73,7 @@ type Room struct {
 	wrong        bucket
 
 	at, question, asked int // numbers: of the step, of the open question (0 none), of the last that was
+	exerciseFrom        int // the number of the first step of the exercise that is shown
 	link                string
 	options             int
 	frozen              []int // the votes as they were revealed; nil before
@@ -187,6 +189,12 @@ func (r *Room) Take(id ID, frame []byte, now time.Time) error {
 	case m.Type == "browse":
 		p.browsing = *m.On
 		r.forPresenter++
+	case m.Type == "solved":
+		if *m.At > r.at {
+			return Malformed
+		}
+		p.solvedAt = *m.At
+		r.forPresenter++
 	case m.Type == "lost":
 		switch {
 		case *m.At > r.at:
@@ -212,6 +220,9 @@ func (r *Room) show(link string, options int) {
 	if moved {
 		r.at++
 	}
+	if exercise(link) != exercise(r.link) {
+		r.exerciseFrom = r.at
+	}
 	if moved || options != r.options {
 		r.question, r.frozen = 0, nil
 		if options > 0 {
@@ -227,6 +238,8 @@ func (r *Room) show(link string, options int) {
 }
 
 func (r *Room) changed() { r.news++; r.forPresenter++ }
+
+func (r *Room) hasSolved(p *person) bool { return r.exerciseFrom > 0 && p.solvedAt >= r.exerciseFrom }
 
 func (r *Room) votes() []int {
 	if r.frozen != nil || r.options == 0 {
@@ -253,6 +266,9 @@ func (r *Room) View(id ID) View {
 			v.Followers++
 			if p.browsing {
 				v.Browsing++
+			}
+			if r.hasSolved(p) {
+				v.Solved++
 			}
 		}
 		switch {

@@ -37,7 +37,8 @@ func (r *Room) attendee(seat *string) *person {
 
 // participating reports whether p is connected or has responded at the current step.
 func (r *Room) participating(p *person) bool {
-	return p.connections > 0 || p.vote >= 0 || p.lost > 0 && p.lost == r.at
+	isLost := p.lost > 0 && p.lost == r.at
+	return p.connections > 0 || isLost || p.vote >= 0 || r.hasSolved(p)
 }
 
 // attendees yields every attendee once, connected or not.
