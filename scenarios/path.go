@@ -49,11 +49,11 @@ type Reply struct {
 var classes = []struct {
 	id      string
 	minutes int
-	opening int // minutes for "Start here"
+	opening int // minutes for "Start here" or the tour
 	stops   []string
 }{
 	{"loop", 45, wholeStart, []string{"control-loop", "owns", "conflict"}},
-	{"queue", 45, reminder, []string{"three-adds-one-job", "dirty-and-processing", "owed-while-held", "forget-and-done", "backoff-ladder"}},
+	{"queue", 50, tour, []string{"three-adds-one-job", "dirty-and-processing", "owed-while-held", "forget-and-done", "backoff-ladder"}},
 	{"informer", 45, reminder, []string{"first-light", "gone-relist", "resync-is-not-relist", "nothing-new", "pipeline-under-load"}},
 	{"controller", 90, wholeStart, []string{"control-loop", "three-adds-one-job", "two-libraries", "owns",
 		"conflict", "status-loop", "results-and-retries", "duplicate-children", "finalizers"}},
@@ -103,8 +103,8 @@ func (p Path) Lessons() (all []*Lesson) {
 	return all
 }
 
-// The minutes for all of "Start here", for its last lesson as a reminder, and after the quiz.
-const wholeStart, reminder, ending = 9, 3, 2
+// The minutes for all of "Start here", for its last lesson as a reminder, for the tour, and after the quiz.
+const wholeStart, reminder, tour, ending = 9, 3, 5, 2
 
 // How long things take in a class: what was counted, not timed, so that a lesson that grows takes longer.
 const (

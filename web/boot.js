@@ -62,6 +62,7 @@
     const secret = ["token", "class", "lead"].filter((name) => given.has(name));
     if (!secret.length) return false;
     if (given.has("class")) storage.tab.set("informerscope.lead", ""); // of another class
+    if (given.has("lead")) storage.tab.set("informerscope.token", ""); // of the server before it restarted
     for (const name of secret) storage.tab.set("informerscope." + name, given.get(name));
     address.replace(address.hash().slice(1).split("&").filter((p) => !/^(token|class|lead)(=|$)/.test(p)).join("&"));
     return true;

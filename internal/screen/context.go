@@ -216,5 +216,7 @@ func (c *Context) ChangesLink(source string) string {
 func (c *Context) CurrentLink() string {
 	c.Hash.Part = 0
 	c.Current().Link(c.Hash)
-	return c.Hash.String()
+	h := *c.Hash
+	h.Present = c.InRoom() // so that a presented exercise is presented again after a reload
+	return h.String()
 }

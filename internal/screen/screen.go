@@ -3,6 +3,8 @@
 package screen
 
 import (
+	"net/url"
+
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/keyboard"
@@ -24,6 +26,14 @@ type Screen interface {
 type Keyed interface {
 	// Key returns the message for a KeyboardEvent.key, or nil.
 	Key(name string) Msg
+}
+
+// Shared is a Screen with state that a class follows, but that its link does not have.
+type Shared interface {
+	// SharedState returns what attendees need besides the link.
+	SharedState() url.Values
+	// SetSharedState shows the result of another tab's SharedState. It ignores values that are not valid.
+	SetSharedState(url.Values)
 }
 
 // The router sends these messages only to the screen of the page.

@@ -3,6 +3,7 @@ package page
 import (
 	"cmp"
 
+	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/graphhost"
 )
@@ -31,6 +32,13 @@ func (p *Page) syncGraphs() {
 	p.router.Trace.Offer(&page, p.dispatch)
 	p.live.graph.offer(&page)
 	p.graphs.Sync(page)
+}
+
+// tellClass shares a change that a graph has handled by itself.
+func (p *Page) tellClass() {
+	if p.router.Class.IsPresenter() {
+		p.say(class.StateChanged{})
+	}
 }
 
 // dispatch runs a function on the page's loop.

@@ -16,7 +16,7 @@ func newClass(t *testing.T) (c *classroom, presenter, attendee *inRoom) {
 }
 
 func TestAttendeesFollowEveryScreenOfEveryPlan(t *testing.T) {
-	var screens []string
+	screens := []string{"#p=home", "#p=tour&step=heap&of=queue", "#p=tour&step=all", "#p=load&load.workers=7"}
 	for _, plan := range scenarios.Paths() {
 		screens = append(screens, "#p=start&step=4&of="+plan.ID, "#p=quiz&of="+ClassQuiz+plan.ID)
 		for _, stop := range plan.Stops {
@@ -34,7 +34,7 @@ func TestAttendeesFollowEveryScreenOfEveryPlan(t *testing.T) {
 		if at := presenter.app().Class.SharedLink(); at == "" || attendee.app().Class.SharedLink() != at || presenter.Unshared() || attendee.Notice() != "" {
 			t.Errorf("%s: the presenter shares %q, and the attendee is at %q; notice %q", screen, at, attendee.app().Class.SharedLink(), attendee.Notice())
 		}
-		if line := attendee.ClassLine(); !strings.HasPrefix(line, "You are following") {
+		if line := attendee.ClassLine(); !strings.HasPrefix(line, "You are following") && !attendee.Voting() {
 			t.Errorf("%s: the attendee reads %q", screen, line)
 		}
 	}
@@ -75,15 +75,9 @@ func TestAnAttendeeWhoActsOnASharedScreenStillFollows(t *testing.T) {
 func TestPageDownLeadsThroughEveryPlan(t *testing.T) {
 	for _, plan := range scenarios.Paths() {
 		for _, mode := range []string{"", "&present=1"} {
-			p, reached := opened("#motion=none&p=start&of="+plan.ID+mode), 1
+			p, reached := opened("#motion=none&p="+corepath.Opening(&plan).Page+"&of="+plan.ID+mode), 1
 			finished := func() bool { _, asks := p.Asked(); return p.Hash.Page == "quiz" && !asks }
 			for presses := 0; presses < 400 && !finished(); presses++ {
-				if p.Hash.Exercise != "" && !p.Practice.Reached { // an exercise waits for its solution
-					p.Update(start, Solve{})
-					for n := 0; n < 50 && p.Head.Playing; n++ {
-						p.Update(start, Rang{Name: "play"})
-					}
-				}
 				for _, e := range p.Update(start, Key{Name: "PageDown"}) {
 					if visit, ok := e.(Visit); ok {
 						p.Update(start, Opened(visit))

@@ -17,6 +17,7 @@ import (
 	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/screen/tour"
@@ -223,14 +224,15 @@ var messages = map[string]func(args string) Msg{
 		run, why, _ := strings.Cut(a, " ")
 		return ClassClosed{Run: number(run), Reason: why}
 	},
-	"around":      func(string) Msg { return Around{} },
-	"return":      func(string) Msg { return Return{} },
-	"lost":        func(string) Msg { return Lost{} },
-	"reveal":      func(string) Msg { return Reveal{} },
-	"code-large":  func(string) Msg { return ClassCode{} },
-	"code-closed": func(string) Msg { return CodeClosed{} },
-	"rejoin":      func(string) Msg { return Rejoin{} },
-	"leave-class": func(string) Msg { return LeaveClass{} },
+	"around":        func(string) Msg { return Around{} },
+	"return":        func(string) Msg { return Return{} },
+	"lost":          func(string) Msg { return Lost{} },
+	"reveal":        func(string) Msg { return Reveal{} },
+	"code-large":    func(string) Msg { return ClassCode{} },
+	"state-changed": func(string) Msg { return class.StateChanged{} },
+	"code-closed":   func(string) Msg { return CodeClosed{} },
+	"rejoin":        func(string) Msg { return Rejoin{} },
+	"leave-class":   func(string) Msg { return LeaveClass{} },
 	"got": func(a string) Msg {
 		what, a, _ := strings.Cut(a, " ")
 		run, gen, a := ofWatch(a)

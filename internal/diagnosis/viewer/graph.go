@@ -203,6 +203,18 @@ func (m *Model) applyGraph(l link.Link) {
 	g.Open(informer)
 }
 
+// resumeGraph plays a paused graph if a link differs from its own only by the time, as a presenter's does after Play.
+func (m *Model) resumeGraph(to link.Link) {
+	g := m.Graph()
+	if g == nil || m.IsStill || to.Time != "" || g.Player().IsPlaying() {
+		return
+	}
+	paused := m.Link()
+	if paused.Time = ""; paused == to {
+		g.Player().Play()
+	}
+}
+
 // parseStretch reads a link's range. It returns the zero Stretch for an invalid one.
 func parseStretch(s string) graphtab.Stretch {
 	start, end, _ := strings.Cut(s, "-")

@@ -76,6 +76,7 @@ func New() *Model {
 
 // Navigate shows what a link names.
 func (m *Model) Navigate(to link.Link) Effect {
+	m.resumeGraph(to)
 	m.wanted = to
 	m.stepped = false
 	switch {

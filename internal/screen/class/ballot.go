@@ -9,6 +9,11 @@ import (
 
 // Ballot returns the open question with its votes.
 func (s Screen) Ballot(q quiz.Question, lang string) *dom.Node {
+	return s.ballot(q, lang, q.Gate.Order(), dom.P().Body(dom.B().Body(q.Heading(lang)...)))
+}
+
+// ballot lists the options in an order, below a heading that can be nil.
+func (s Screen) ballot(q quiz.Question, lang string, order []int, heading *dom.Node) *dom.Node {
 	say, voting := s.Env.Say, s.Voting(s.Env)
 	votes, total := s.Votes(s.Env)
 	if s.Projected && !s.View.Revealed {
@@ -16,7 +21,7 @@ func (s Screen) Ballot(q quiz.Question, lang string) *dom.Node {
 	}
 	texts := q.Lesson.Options(lang, q.Gate.ID)
 	options := dom.Div().Class("tools")
-	for position, option := range q.Gate.Order() {
+	for position, option := range order {
 		b := quiz.OptionButton(position, texts[option]).OnClick(dom.Send(quiz.Answer{Option: option}))
 		if votes != nil {
 			b.Append(dom.Span().Class("votes").Text(say("class.votes", "n", strconv.Itoa(votes[option]))))
@@ -32,7 +37,7 @@ func (s Screen) Ballot(q quiz.Question, lang string) *dom.Node {
 		ballot.Class("votes-here")
 	}
 	return ballot.Body(
-		dom.P().Body(dom.B().Body(q.Heading(lang)...)),
+		heading,
 		options,
 		dom.Div().Class("foot").Body(
 			dom.P().Class("hint").Text(s.ballotHint(total)),

@@ -198,8 +198,14 @@ func TestReconnectsBackOffUpToALimit(t *testing.T) {
 	attendee.wantLine("class.away")
 }
 
+func TestAnAttendeeWithAWrongCodeIsToldToAsk(t *testing.T) {
+	_, attendee := newClassroom(t)
+	attendee.Update(attendee.Env, Disconnected{Reason: "WrongCode"})
+	attendee.wantLine("class.ended")
+}
+
 func TestAClassThatIsOverIsNotRetried(t *testing.T) {
-	for msg, line := range map[any]string{Disconnected{Reason: "WrongCode"}: "class.ended", Disconnected{Reason: "Taken"}: takenOver, Probed{Status: 404}: "class.none"} {
+	for msg, line := range map[any]string{Disconnected{Reason: "WrongCode"}: "class.restarted", Disconnected{Reason: "Taken"}: takenOver, Probed{Status: 404}: "class.none"} {
 		presenter, _ := newClassroom(t)
 		if got := presenter.Update(presenter.Env, msg); !slices.Equal(got, []effect.Effect{effect.StopTimer(Timer)}) {
 			t.Errorf("%#v has the effects %v", msg, got)

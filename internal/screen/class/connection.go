@@ -114,15 +114,19 @@ func (m *Model) receive(env Env, frame []byte) (effects []effect.Effect) {
 	if room.Question != before.View.Question {
 		m.Vote = NoVote
 	}
+	m.hasBegun = m.hasBegun || room.Link != ""
 	isNewConnection := before.State != Here
 	if isNewConnection {
-		m.link, m.options, m.sentBrowsing = "", 0, false
+		m.link, m.options, m.sentBrowsing, m.sentSolved = "", 0, false, false
 		effects = m.restoreSeat(frame, isFirst)
 	}
 	if m.Leads {
 		m.announce(env)
 		if isFirst {
 			effects = append(effects, Resume{room.Link})
+		}
+		if m.hasTallied && room.Question != before.View.Question { // the presenter was faster than the server
+			effects = append(effects, m.reveal(env)...)
 		}
 		return effects
 	}
@@ -155,6 +159,9 @@ func (m *Model) disconnected(env Env, reason string) (effects []effect.Effect) {
 	m.Why = "class.away"
 	switch reason {
 	case "WrongCode":
+		if m.Leads { // each start of the server has a new secret
+			return m.end("class.restarted")
+		}
 		return m.end("class.ended")
 	case "Taken":
 		return m.end(takenOver)

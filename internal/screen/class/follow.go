@@ -2,7 +2,9 @@ package class
 
 import (
 	"cmp"
+	"net/url"
 	"strings"
+	"time"
 
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
@@ -16,24 +18,54 @@ const MaxLink = 3500 - len(unsharedSuffix)
 // CanShare reports whether the link of a screen can be sent to the class. An empty link cannot.
 func CanShare(link string) bool { return link != "" && len(link) <= MaxLink }
 
+// stateParam precedes the [screen.Shared] state at the end of a link.
+const stateParam = "&state="
+
+// splitState separates a link from its screen's state.
+func splitState(link string) (place string, state url.Values) {
+	place, written, _ := strings.Cut(link, stateParam)
+	query, _ := url.QueryUnescape(written) // a damaged state is an empty one
+	state, _ = url.ParseQuery(query)
+	return place, state
+}
+
+const (
+	// showTimer is the name of the timer whose message is [StateChanged].
+	showTimer = "class-show"
+	// stateRest is the least time between two states of a screen. A slider changes faster than the server allows.
+	stateRest = 100 * time.Millisecond
+)
+
 // Present tells the class what the presenter shows, if that has changed. link is "" for a screen that has no link.
 func (m *Model) Present(env Env, link string) []effect.Effect {
 	options := 0
-	switch hasBegun := m.View.Link != "" || m.link != ""; {
-	case CanShare(link):
-		if env.Asking {
-			options = env.Options
-		}
-	case hasBegun:
-		link = cmp.Or(strings.TrimSuffix(m.link, unsharedSuffix), m.View.Link) + unsharedSuffix
-	default:
-		return nil
+	if !CanShare(link) {
+		link = cmp.Or(strings.TrimSuffix(m.link, unsharedSuffix), m.View.Link, "p=home") + unsharedSuffix
+	} else if env.Asking {
+		options = env.Options
 	}
 	if link == m.link && options == m.options {
 		return nil
 	}
-	m.link, m.options = link, options
+	place, _, _ := strings.Cut(link, stateParam)
+	before, _, _ := strings.Cut(m.link, stateParam)
+	isSameScreen := place == before && options == m.options
+	if wait := stateRest - env.Now.Sub(m.sentAt); isSameScreen && wait > 0 {
+		return []effect.Effect{effect.Timer{Name: showTimer, After: min(wait, stateRest)}}
+	}
+	m.link, m.options, m.sentAt = link, options, env.Now
+	m.hasTallied = m.hasTallied && options > 0
 	return m.send(map[string]any{"type": "show", "link": link, "options": options})
+}
+
+// ReportSolved tells the server once that an attendee has solved the presenter's exercise.
+func (m *Model) ReportSolved(hasSolved bool) []effect.Effect {
+	isNews := hasSolved && !m.sentSolved
+	m.sentSolved = hasSolved
+	if !isNews {
+		return nil
+	}
+	return m.send(map[string]any{"type": "solved", "at": m.View.At})
 }
 
 // Observe takes the place that an attendee sees after a message. An attendee who has gone to another
@@ -55,10 +87,10 @@ func (m *Model) Observe(place string, byUser bool) []effect.Effect {
 // follow returns the effect that takes an attendee to the presenter. Unless force is true, the attendee's
 // screen stays if the presenter's has stayed.
 func (m *Model) follow(before Model, force bool) []effect.Effect {
-	if !m.Follows || m.View.Link == "" {
+	if !m.Follows {
 		return nil
 	}
-	if !force && m.View.Link == before.View.Link {
+	if m.View.Link == "" || !force && m.View.Link == before.View.Link {
 		return []effect.Effect{Follow{}}
 	}
 	voteEnded := before.View.Question > 0 && m.View.Question != before.View.Question

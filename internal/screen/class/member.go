@@ -1,10 +1,13 @@
 package class
 
 import (
+	"strings"
+
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/screen/lesson"
+	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -14,10 +17,13 @@ import (
 // Member is this app's part in a class. It presents or follows any screen.
 type Member struct {
 	*stage.Stage
-	Files  *files.Loader
-	Lesson *lesson.Page
-	Model  *Model // nil outside a class
-	packed packedFile
+	Files      *files.Loader
+	Lesson     *lesson.Page
+	Playground *playground.Page
+	Quiz       *quiz.Page
+	Model      *Model // nil outside a class
+	packed     packedFile
+	kept       place // what the presenter stored last
 }
 
 // packedFile is the presenter's own scenario, as a link carries it.
@@ -35,6 +41,11 @@ func (mb *Member) Ballot(q quiz.Question) *dom.Node {
 	return mb.ClassScreen().Ballot(q, mb.Lang())
 }
 
+// QuizBallot implements [quiz.Class].
+func (mb *Member) QuizBallot(q quiz.Question, order []int) *dom.Node {
+	return mb.ClassScreen().ballot(q, mb.Lang(), order, nil)
+}
+
 // EnterClass joins the class that the link named. An embedded page is in no class.
 func (mb *Member) EnterClass() {
 	if m, effects := Join(mb.Kept); m != nil && !mb.Hash.Embed {
@@ -48,6 +59,8 @@ func (mb *Member) ClassEnv() Env {
 	env := Env{Now: mb.Now, Say: mb.T, Asking: mb.Ask.Open}
 	if g := mb.Gate(); g != nil {
 		env.Options = len(g.Options)
+	} else if q, ok := mb.Quiz.OpenQuestion(); ok {
+		env.Options, env.Asking = len(q.Gate.Options), true
 	}
 	return env
 }
@@ -61,6 +74,12 @@ func (mb *Member) Update(msg screen.Msg) bool {
 			mb.Apply(m)
 		}
 		return isVote
+	case stage.Next, quiz.Next:
+		return mb.takeStep(msg)
+	case StateChanged:
+		mb.Sync()
+		mb.Quiet = true
+		return true
 	case editor.Compressed:
 		if m.N == mb.packed.n {
 			mb.packed.text = m.Text
@@ -74,11 +93,27 @@ func (mb *Member) Update(msg screen.Msg) bool {
 	return false
 }
 
+// takeStep reports whether the class takes a step at an open question, which would show the answer.
+func (mb *Member) takeStep(step screen.Msg) bool {
+	if mb.Model == nil {
+		return false
+	}
+	if _, isQuiz := step.(quiz.Next); isQuiz && mb.FollowsState() {
+		return true // the presenter moves the quiz on
+	}
+	effects, ok := mb.Model.tally(mb.ClassEnv())
+	mb.carry(effects)
+	return ok
+}
+
 // Apply passes a message to the model, if there is a class.
 func (mb *Member) Apply(msg any) {
 	if mb.Model == nil {
 		mb.Quiet = true
 		return
+	}
+	if lost, ok := msg.(Disconnected); ok && mb.Model.Leads && !mb.Model.isStale(lost) {
+		mb.kept = place{} // so that it is stored again with the current time
 	}
 	mb.carry(mb.Model.Update(mb.ClassEnv(), msg))
 }
@@ -105,8 +140,16 @@ func (mb *Member) carry(effects []effect.Effect) {
 		case Left:
 			mb.Model = nil
 		default:
-			mb.Carry(e, func(string) { mb.Apply(Reconnect{}) })
+			mb.Carry(e, mb.timerFired)
 		}
+	}
+}
+
+func (mb *Member) timerFired(name string) {
+	if name == showTimer {
+		mb.Update(StateChanged{})
+	} else {
+		mb.Apply(Reconnect{})
 	}
 }
 
@@ -115,8 +158,10 @@ func (mb *Member) ClassScreen() Screen {
 	if mb.Model == nil {
 		return Screen{}
 	}
+	isLedQuiz := mb.Shows(mb.Quiz) && mb.FollowsState()
 	return Screen{Model: mb.Model, Env: mb.ClassEnv(), Site: mb.Env.Base,
-		Unshared: mb.Unshared(), HandsOn: mb.handsOn(), Projected: mb.Hash.Present}
+		Unshared: mb.Unshared(), HandsOn: mb.handsOn() && !isLedQuiz, Projected: mb.Hash.Present,
+		inExercise: mb.Playground.InExercise(), needsToken: mb.needsToken()}
 }
 
 // Voting reports whether an option that is picked is a vote.
@@ -127,6 +172,14 @@ func (mb *Member) Revealable() bool { return mb.Model != nil && mb.Model.CanReve
 
 // IsActive reports whether the app is in a class that has not ended.
 func (mb *Member) IsActive() bool { return mb.Model != nil && mb.Model.State != Over }
+
+// IsPresenter reports whether the app presents to a class, or did until the class ended.
+func (mb *Member) IsPresenter() bool { return mb.Model != nil && mb.Model.Leads }
+
+// FollowsState implements [quiz.Class]. The web app of an earlier release presents without a state.
+func (mb *Member) FollowsState() bool {
+	return mb.IsAttendee() && mb.Model.Follows && strings.Contains(mb.Model.View.Link, stateParam)
+}
 
 func (mb *Member) IsAttendee() bool { return mb.IsActive() && !mb.Model.Leads }
 

@@ -1,25 +1,14 @@
 package class
 
 import (
-	"cmp"
-	"strings"
-
 	"github.com/informerscope/informerscope/internal/screen"
-	"github.com/informerscope/informerscope/internal/screen/editor"
-	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/link"
+	"github.com/informerscope/informerscope/scenarios"
 )
 
-// resume takes a presenter who has reloaded the page to the screen of the class.
-func (mb *Member) resume(link string) {
-	if mb.Hash.Page == "home" && link != "" {
-		mb.openShared(link)
-	}
-	mb.Ask.Open = mb.SharedLink() == link && mb.roomAsks()
-}
-
-func (mb *Member) roomAsks() bool { return mb.Model.RoomAsks(mb.ClassEnv()) }
+// roomAsks reports whether the class votes on the lesson's next question.
+func (mb *Member) roomAsks() bool { return mb.Gate() != nil && mb.Model.RoomAsks(mb.ClassEnv()) }
 
 // follow shows the presenter's screen. If that is the step after a vote, it says whether the vote was right.
 func (mb *Member) follow(to Follow) {
@@ -29,12 +18,16 @@ func (mb *Member) follow(to Follow) {
 	if to.VoteEnded && mb.QuestionOpen() {
 		answerStep = head.Step + 1
 	}
+	question, isQuiz := mb.Quiz.OpenQuestion()
 	if to.Link != "" {
 		shown := mb.Hash.Turn
-		mb.openShared(to.Link)
+		mb.openShared(to.Link, mb.display())
 		if mb.InTurn() && mb.Hash.Turn != shown && mb.Head().Part == 0 {
 			mb.PlayTurn()
 		}
+	}
+	if isQuiz && to.VoteEnded && to.Vote >= 0 && mb.Shows(mb.Quiz) {
+		mb.Quiz.TakeVote(question, to.Vote)
 	}
 	if mb.Model.View.Question > 0 { // a vote ends the attendee's own action
 		mb.EndTurn()
@@ -49,11 +42,20 @@ func (mb *Member) follow(to Follow) {
 	mb.Ask.Open = mb.roomAsks()
 }
 
-// openShared opens the presenter's link with this user's display settings.
-func (mb *Member) openShared(fragment string) {
+// openShared opens the presenter's link with the display settings of another link.
+func (mb *Member) openShared(fragment string, display route.Hash) {
+	fragment, state := splitState(fragment)
 	h, _ := route.Parse(fragment)
-	route.SetDisplay(&h, mb.Hash.Elsewhere())
-	mb.Send(screen.Opened{Hash: h.String()})
+	if x := scenarios.ExerciseNamed(h.Exercise); x != nil && !mb.Model.Leads && mb.Playground.HasDraft(x) {
+		h = withoutWork(h) // the exercise then opens the attendee's draft
+	}
+	if !mb.staysFor(h) || display != mb.display() {
+		route.SetDisplay(&h, display)
+		mb.Send(screen.Opened{Hash: h.String()})
+	}
+	if shared, ok := mb.Current().(screen.Shared); ok && len(state) > 0 {
+		shared.SetSharedState(state)
+	}
 	mb.Quiet = false
 	mb.Opening = false // so that the address bar is updated
 	mb.ByItself = true
@@ -62,9 +64,33 @@ func (mb *Member) openShared(fragment string) {
 	}
 }
 
-// place returns the link without the selection within a step, which an attendee can change and still follow.
+// staysFor reports whether opening a link would only restart a running graph, or replace an attendee's work.
+func (mb *Member) staysFor(to route.Hash) bool {
+	if mb.Playground.InExercise() {
+		return mb.showsExerciseOf(to) && !mb.Model.Leads && mb.Playground.HasDraft(mb.Head().Exercise)
+	}
+	_, hasState := mb.Current().(screen.Shared)
+	return hasState && !mb.Hash.Stage() && mb.sharedHash() == to
+}
+
+func (mb *Member) showsExerciseOf(h route.Hash) bool {
+	isSame := h.Page == mb.Hash.Page && h.Exercise == mb.Hash.Exercise && h.Source() == mb.Hash.Source()
+	return mb.Playground.InExercise() && isSame
+}
+
+// withoutWork returns the link to the start of an exercise.
+func withoutWork(h route.Hash) route.Hash {
+	h.Program, h.Inline, h.If = "", "", ""
+	h.Step = 0
+	return h
+}
+
+// place returns the link without what an attendee can change and still follow, such as the selection within a step.
 func (mb *Member) place() string {
-	h, _ := route.Parse(mb.SharedLink())
+	h := mb.sharedHash()
+	if mb.Playground.InExercise() || mb.Shows(mb.Quiz) {
+		h = withoutWork(h)
+	}
 	h.Part = 0
 	h.View = ""
 	h.Token = ""
@@ -78,72 +104,31 @@ func (mb *Member) place() string {
 	return h.String()
 }
 
-// handsOn reports whether the screen is one that a class shares, but in which each attendee acts alone.
-func (mb *Member) handsOn() bool {
-	h := *mb.Hash
-	if link.IsDiagnosis(h.Page) {
-		return link.IsPublished(h.Viewer.Source)
-	}
-	return route.PageOf(h.Page).HandsOn && h.Of != quiz.Missed
-}
-
-// packOwn compresses the presenter's local scenario once, so that a link can carry it if it is short.
-func (mb *Member) packOwn() {
-	f := mb.Files.File()
-	isScenario := f != nil && f.Lesson != nil
-	if isScenario && f != mb.packed.file && mb.OwnFile() {
-		mb.Runs++
-		mb.packed = packedFile{file: f, n: -mb.Runs} // the editor uses positive numbers
-		mb.Emit(editor.Compress{N: mb.packed.n, Text: f.Text})
-	}
-}
-
-// Unshared reports whether a presenter looks at what the class cannot see. Before the class has begun,
-// the pages for reading do not count.
-func (mb *Member) Unshared() bool {
-	c := mb.Model
-	if c == nil || !c.Leads {
-		return false
-	}
-	showing := mb.Hash.Stage() && mb.Head() != nil || link.IsDiagnosis(mb.Hash.Page)
-	if !showing && c.View.Link == "" {
-		return false
-	}
-	return !CanShare(mb.SharedLink())
-}
-
 // Sync compares what is shown with what the class has, after each message.
 func (mb *Member) Sync() {
 	c := mb.Model
-	if c == nil || c.State != Here {
+	if c == nil {
 		return
 	}
 	if c.Leads {
+		mb.keepPlace()
+	}
+	switch {
+	case c.State != Here:
+	case c.Leads:
 		mb.packOwn()
 		mb.carry(c.Present(mb.ClassEnv(), mb.SharedLink()))
-	} else {
+	default:
 		mb.carry(c.Observe(mb.place(), !mb.ByItself))
+		mb.carry(c.ReportSolved(mb.hasSolved()))
 	}
 }
 
-// SharedLink returns the current link without display settings, or "" if a class cannot share the screen.
-func (mb *Member) SharedLink() string {
-	staged := mb.Playing() && !route.PageOf(mb.Hash.Page).Private
-	if !staged && !mb.handsOn() {
-		return ""
+// hasSolved reports whether an attendee has solved the presenter's exercise.
+func (mb *Member) hasSolved() bool {
+	if !mb.Playground.HasSolved() {
+		return false
 	}
-	h := *mb.Hash
-	h.Part = 0
-	mb.Current().Link(&h)
-	route.SetDisplay(&h, route.Hash{})
-	h.Own = "" // the server passes on only the parameters that it knows
-	h.Page = cmp.Or(route.PageOf(h.Page).PlayedAs, h.Page)
-	if h.File && h.Src == "" && h.Packed == "" {
-		if mb.packed.file != mb.Files.File() || mb.packed.text == "" {
-			return ""
-		}
-		h.Lesson = ""
-		h.Packed = mb.packed.text
-	}
-	return strings.TrimPrefix(h.String(), "#")
+	h, _ := route.Parse(mb.Model.View.Link)
+	return mb.showsExerciseOf(h)
 }

@@ -14,11 +14,12 @@ import (
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
-// The keys in the tab's storage. boot.js writes the first two.
+// The keys in the tab's storage. boot.js writes all but SeatKey.
 const (
 	CodeKey   = "informerscope.class"
 	SecretKey = "informerscope.lead"
 	SeatKey   = "informerscope.seat"
+	tokenKey  = "informerscope.token"
 )
 
 // The states of the connection.
@@ -46,6 +47,7 @@ type Room struct {
 	Lost      int    `json:"lost"`
 	Before    int    `json:"before"`
 	Browsing  int    `json:"browsing"`
+	Solved    int    `json:"solved"`
 }
 
 // Model is the state of this tab in a class.
@@ -72,7 +74,13 @@ type Model struct {
 	link              string // that the presenter sent last, or the place that an attendee was taken to
 	options           int    // that the presenter sent with link
 	sentBrowsing      bool   // the server knows that this attendee does not follow
+	sentSolved        bool   // the server knows that this attendee has solved the presenter's exercise
 	presenterUnshared bool   // the presenter is on a screen that cannot be shared
+	hasBegun          bool   // the class has had a link, possibly before the server restarted
+	hasNewCode        bool   // the presenter continues a class that had another code
+
+	sentAt     time.Time // of link
+	hasTallied bool      // the presenter has asked for the votes of the open question
 
 	announced   string // to the presenter's screen reader
 	announcedAt time.Time
@@ -98,6 +106,8 @@ type (
 	Lost struct{}
 	// Reveal shows the votes to the attendees.
 	Reveal struct{}
+	// StateChanged says that a screen's shared state has changed without a message.
+	StateChanged struct{}
 	// ToggleCode opens or closes the dialog with the code.
 	ToggleCode struct{}
 	// CodeClosed says that the browser has closed that dialog.
@@ -110,7 +120,7 @@ type (
 
 // The effects on the host's screen.
 type (
-	// Resume takes a presenter who has reloaded the page to the screen of the class.
+	// Resume takes a presenter who has just opened the page to the screen of the class. Link is "" if it has none.
 	Resume struct{ Link string }
 	// Follow shows the presenter's screen, and opens its question if [Model.RoomAsks].
 	Follow struct {
@@ -181,6 +191,9 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 
 func (m *Model) leave(env Env) []effect.Effect {
 	effects := []effect.Effect{effect.StopTimer(Timer), Disconnect{}, effect.Keep{Tab: true, Name: CodeKey}, effect.Keep{Tab: true, Name: SecretKey}}
+	if m.Leads {
+		effects = append(effects, effect.Keep{Name: PlaceKey})
+	}
 	if m.Large {
 		effects = append(effects, effect.Dialog{ID: CodeID})
 	}

@@ -24,6 +24,9 @@ type Screen struct {
 	HandsOn bool
 	// Projected is true on a projector.
 	Projected bool
+
+	inExercise bool
+	needsToken bool // only attendees who have the server's token can follow the screen
 }
 
 // Counts says how many attendees follow, browse on their own, and are lost.
@@ -41,6 +44,10 @@ func (m *Model) Counts(say tell.Say) string {
 	return strings.Join(counts, " · ")
 }
 
+func (m *Model) solved(say tell.Say) string {
+	return say("class.solved", "n", strconv.Itoa(m.View.Solved), "of", strconv.Itoa(m.View.Followers))
+}
+
 // Announcement returns the counts as the presenter's screen reader last read them.
 func (m *Model) Announcement() string { return m.announced }
 
@@ -48,7 +55,11 @@ func (m *Model) announce(env Env) {
 	if env.Now.Sub(m.announcedAt) < announceEvery {
 		return
 	}
-	if counts := m.Counts(env.Say); counts != m.announced {
+	counts := m.Counts(env.Say)
+	if m.View.Solved > 0 {
+		counts = m.solved(env.Say) + " · " + counts
+	}
+	if counts != m.announced {
 		m.announced, m.announcedAt = counts, env.Now
 	}
 }
@@ -63,11 +74,17 @@ func (s Screen) Line() string {
 		return say("class.joining")
 	case s.Leads && s.Unshared:
 		return say("class.unshared")
+	case s.Leads && s.hasNewCode && s.View.Followers == 0:
+		return say("class.newCode")
+	case s.needsToken && s.Follows:
+		return say("class.token")
+	case s.Leads && s.inExercise:
+		return s.solved(say) + " · " + s.Counts(say)
 	case s.Leads:
 		return s.Counts(say)
-	case s.View.Link == "":
+	case !s.hasBegun:
 		return say("class.waiting")
-	case !s.View.Led:
+	case !s.View.Led || s.View.Link == "":
 		return say("class.unled")
 	case !s.Follows && s.View.Question > 0 && !s.View.Revealed:
 		return say("class.around.vote")
@@ -75,10 +92,10 @@ func (s Screen) Line() string {
 		return say("class.around")
 	case s.presenterUnshared:
 		return say("class.unseen")
-	case s.HandsOn:
-		return say("class.handsOn")
 	case s.Voting(s.Env) && !s.View.Revealed && s.Vote == NoVote:
 		return say("class.asked")
+	case s.HandsOn:
+		return say("class.handsOn")
 	}
 	return say("class.following")
 }

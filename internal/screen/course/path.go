@@ -87,14 +87,14 @@ func (co *Course) afterLesson(l *scenarios.Lesson) (link, title string) {
 }
 
 // PlanStop returns the class plan that the screen is part of, or nil, and the screen's number in it.
-// "Start here" is 1, the stops follow, and the quiz is last.
+// "Start here" or the tour is 1, the stops follow, and the quiz is last.
 func (co *Course) PlanStop() (plan *scenarios.Path, n int) {
 	plan = quiz.Plan(co.Hash.Of)
 	if plan != nil {
 		return plan, len(plan.Stops) + 2
 	}
 	plan = scenarios.PathNamed(co.Hash.Of)
-	if plan != nil && co.corePosition() == corepath.Start.Position() {
+	if plan != nil && (co.Hash.Page == corepath.Start.Page || co.Hash.Page == corepath.Tour.Page) {
 		return plan, 1
 	}
 	if h := co.Head(); plan != nil && h != nil && co.Hash.Stage() {
@@ -113,7 +113,7 @@ func (co *Course) Teaching() bool {
 
 // isAheadOfStart reports whether the reader is in the tour, to which the home page leads, without "Start here".
 func (co *Course) isAheadOfStart() bool {
-	return co.Hash.Page == corepath.TourPage && !co.Completed(corepath.Start)
+	return co.Hash.Page == corepath.TourPage && !co.Teaching() && !co.Completed(corepath.Start)
 }
 
 // Onward returns what follows the current screen: in a class plan, the next stop or the final quiz, and otherwise the
@@ -125,10 +125,11 @@ func (co *Course) Onward() (link, title string) {
 	if co.isAheadOfStart() {
 		return co.stopLink(corepath.Start)
 	}
-	if n := (corepath.Stop{Page: co.Hash.Page}).Position(); n > 0 {
-		return co.afterStop(n)
+	plan, n := co.PlanStop()
+	if onPath := (corepath.Stop{Page: co.Hash.Page}).Position(); onPath > 0 && plan == nil {
+		return co.afterStop(onPath)
 	}
-	if plan, n := co.PlanStop(); plan != nil && n <= len(plan.Stops) {
+	if plan != nil && n <= len(plan.Stops) {
 		next := plan.Stops[n-1]
 		return co.Href(route.StopHash(next, plan.ID)), co.StopTitle(next)
 	} else if plan != nil && co.Hash.Stage() {

@@ -68,13 +68,13 @@ func (p *Pages) minutes(path scenarios.Path) *dom.Node {
 	return dom.Ol().Class("stops").Body(rows...)
 }
 
-// openingLink opens "Start here" as part of a class plan: all of it if there is time, or else its last lesson.
+// openingLink opens a class plan with the tour or with "Start here": all of it if there is time, or else its last lesson.
 func (p *Pages) openingLink(path scenarios.Path) *dom.Node {
-	to := route.Hash{Page: start.PageName, Of: path.ID}
-	if lessons := start.Lessons(); path.Opening.Minutes < corepath.StartMinutes {
+	to := route.Hash{Page: corepath.Opening(&path).Page, Of: path.ID}
+	if lessons := start.Lessons(); to.Page == start.PageName && path.Opening.Minutes < corepath.StartMinutes {
 		to.Step = lessons[len(lessons)-1]
 	}
-	return dom.A().DataSet("opening", path.ID).Href(p.Href(to)).Text(p.T("start.opening"))
+	return dom.A().DataSet("opening", path.ID).Href(p.Href(to)).Text(p.T(to.Page + ".opening"))
 }
 
 func (p *Pages) pathTitle(path scenarios.Path) string {

@@ -29,6 +29,7 @@ type Model struct {
 	demo   *demo.Demo
 	motion running.Motion
 	draft  draft
+	acts   acts
 
 	paused    bool
 	stepLeft  time.Duration // of the motion of a step
@@ -99,8 +100,11 @@ func (m *Model) Update(msg dom.Msg) {
 		m.paused = !msg.On
 		m.stepLeft = 0
 	case Step:
+		m.acts.steps++
 		m.step(msg.AtOnce)
 	case Change:
+		m.acts.clicks++
+		m.acts.clicked = msg.Key
 		m.demo.Change(msg.Key)
 		m.announce()
 	case Follow:

@@ -119,7 +119,7 @@ func (p *Page) keepDraft() {
 	if d == p.draft || lacksCommands {
 		return
 	}
-	p.draft = d
+	p.draft, p.hasChanged = d, true
 	if stored := d.String(); len(stored) <= maxDraft {
 		p.Emit(effect.Keep{Name: key, Text: stored, Tab: p.Hash.File})
 	}
@@ -141,8 +141,7 @@ func (p *Page) loadDraft(x *scenarios.Exercise) {
 	}
 	stored := parseDraft(p.Kept(p.draftKey(x)))
 	namesOnlyExercise := x != nil && linkedWork(*h, x) == applied{} && h.Step == 0
-	followsPresenter := p.ByItself && !h.File
-	if namesOnlyExercise && !followsPresenter && stored.applied != (applied{}) {
+	if namesOnlyExercise && stored.applied != (applied{}) {
 		h.Program, h.Inline, h.If = stored.program, stored.commands, stored.branches
 		h.Step = route.Newest
 	}

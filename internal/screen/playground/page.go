@@ -32,6 +32,8 @@ type Page struct {
 	actions *Controls // of the last render, or nil
 	parked  parkedModes
 	draft   draft // as it was opened or last stored
+	// hasChanged is true once the user has changed the draft. The browser stores it after the message.
+	hasChanged bool
 }
 
 // NewPage completes a page with its parts.

@@ -53,6 +53,11 @@ func restore(id, stored string) (m Model, ok bool) {
 	if json.Unmarshal([]byte(stored), &a) != nil {
 		return Model{}, false
 	}
+	return a.model(id)
+}
+
+// model returns the attempt at the quiz with an id. ok is false if the attempt is not valid.
+func (a attempt) model(id string) (m Model, ok bool) {
 	isAtLastAnswer := a.At >= 0 && (a.At == len(a.Picked) || a.At == len(a.Picked)-1)
 	if !isAtLastAnswer || len(a.Questions) == 0 || len(a.Picked) > len(a.Questions) {
 		return Model{}, false

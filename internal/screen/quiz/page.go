@@ -15,6 +15,9 @@ type Page struct {
 	Model       *Model
 	Course      Course
 	LessonTitle func(*scenarios.Lesson) string
+	Class       Class
+
+	unfolded int // how many of the closing questions show their answers
 }
 
 // Course is what a quiz needs from the course, which keeps the user's progress.
@@ -31,6 +34,10 @@ type Course interface {
 // Update implements [screen.Screen].
 func (p *Page) Update(msg screen.Msg) bool {
 	switch msg.(type) {
+	case back:
+		p.back()
+	case unfold:
+		p.unfolded++
 	case screen.Open:
 		p.open()
 	case screen.Changed:
@@ -49,13 +56,19 @@ func (p *Page) Update(msg screen.Msg) bool {
 func (p *Page) Link(h *route.Hash) { h.Seed = p.Model.Seed }
 
 // Key implements [screen.Keyed].
-func (p *Page) Key(name string) screen.Msg { return p.Model.Key(p.QuizEnv(), name) }
+func (p *Page) Key(name string) screen.Msg {
+	if m := p.remoteKey(name); m != nil {
+		return m
+	}
+	return p.Model.Key(p.QuizEnv(), name)
+}
 
 func (p *Page) QuizEnv() Env {
-	return Env{Missed: p.Course.Missed, InRoom: p.InRoom(), Teaching: p.Course.Teaching()}
+	return Env{Missed: p.Course.Missed, InRoom: p.isForRoom(), Teaching: p.Course.Teaching() || p.Class.IsPresenter()}
 }
 
 func (p *Page) updateModel(msg any) {
+	p.unfolded = 0
 	for _, e := range p.Model.Update(p.QuizEnv(), msg) {
 		if answer, ok := e.(Record); ok {
 			p.Course.RecordQuiz(*p.Model, answer)
@@ -70,14 +83,14 @@ func (p *Page) updateModel(msg any) {
 
 // attemptKey names the attempt in the browser's storage. A projector's attempt is not the teacher's own.
 func (p *Page) attemptKey() string {
-	if p.InRoom() {
+	if p.isForRoom() {
 		return attemptPrefix + p.Hash.Of + ".room"
 	}
 	return attemptPrefix + p.Hash.Of
 }
 
 func (p *Page) keepAttempt() {
-	p.Emit(effect.Keep{Name: p.attemptKey(), Text: p.Model.stored(), Tab: p.InRoom()})
+	p.Emit(effect.Keep{Name: p.attemptKey(), Text: p.Model.stored(), Tab: p.isForRoom()})
 	// Without its seed, the address of a finished quiz would start the next one.
 	if _, asked := p.Model.Current(); !asked && p.URL != p.CurrentLink() {
 		p.URL = p.CurrentLink()
@@ -88,6 +101,10 @@ func (p *Page) keepAttempt() {
 // QuizScreen returns the quiz for display.
 func (p *Page) QuizScreen() Screen {
 	s := Screen{Model: *p.Model, Env: p.QuizEnv(), Teller: p.Teller(), LessonTitle: p.LessonTitle, Today: p.Today()}
+	s.isLed, s.unfolded = p.Class.FollowsState(), p.unfolded
+	if s.isLed || p.Class.IsPresenter() {
+		s.ballot = p.Class.QuizBallot
+	}
 	s.Link = func(to Place) string {
 		return p.Href(route.Hash{Page: to.Page, Lesson: to.Lesson, Of: to.Of, Step: to.Step})
 	}
@@ -102,9 +119,11 @@ func (p *Page) QuizScreen() Screen {
 func (p *Page) open() {
 	h := p.Hash
 	h.Of = cmp.Or(h.Of, scenarios.Course()[0].ID)
+	h.Step = 0 // a class numbers the moments of its quiz
 	if h.Seed != 0 && h.Seed == p.Model.Seed && h.Of == p.Model.Of {
 		return
 	}
+	p.unfolded = 0
 	if last, ok := restore(h.Of, p.Kept(p.attemptKey())); ok {
 		_, isUnfinished := last.Current()
 		if h.Seed == last.Seed || h.Seed == 0 && isUnfinished {

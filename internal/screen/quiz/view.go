@@ -37,6 +37,9 @@ type Screen struct {
 	Today       string            // for a printed result
 	Closing     []scenarios.Reply // the closing questions of the class plan, if its notes are loaded
 
+	unfolded int                                     // how many of them show their answers
+	isLed    bool                                    // a presenter moves the quiz on
+	ballot   func(q Question, order []int) *dom.Node // nil outside a class
 }
 
 // View returns the current question, or the result.
@@ -45,7 +48,7 @@ func (s Screen) View() []*dom.Node {
 	q, asked := s.Current()
 	switch {
 	case asked:
-		return append(out, s.question(q), dom.Div().Class("bar").Hidden(s.At == 0 && !s.Repeat).Body(s.startOverButton()))
+		return append(out, s.question(q), dom.Div().Class("bar").Hidden(s.isLed || s.At == 0 && !s.Repeat).Body(s.startOverButton()))
 	case len(s.Questions) == 0:
 		out = append(out, dom.P().Class("lead").Text(s.Teller.Say("quiz.none")))
 	case s.Presented(s.Env):
@@ -53,7 +56,7 @@ func (s Screen) View() []*dom.Node {
 	default:
 		out = append(out, s.result()...)
 	}
-	return append(out, s.links())
+	return append(out, s.links().Hidden(s.isLed))
 }
 
 func (s Screen) question(q Question) *dom.Node {
@@ -65,7 +68,9 @@ func (s Screen) question(q Question) *dom.Node {
 		lesson := dom.A().Href(s.Link(Place{Page: "lesson", Lesson: q.Lesson.ID})).Text(s.LessonTitle(q.Lesson))
 		verdict.Class(OutcomeClass(picked)).Body(q.Verdict(s.Teller, picked, "")...)
 		verdict.Append(dom.P().Class("quiet").Body(dom.Text(s.Teller.Say("quiz.from")+" "), lesson))
-		buttons.Body(screen.Press("quiz-next", s.Teller.Say(s.nextLabel()), Next{}).Class("main").ID(NextID))
+		buttons.Body(screen.Press("quiz-next", s.Teller.Say(s.nextLabel()), Next{}).Class("main").ID(NextID)).Hidden(s.isLed)
+	} else if s.ballot != nil {
+		buttons = s.ballot(q, s.Order(q))
 	} else {
 		options := q.Lesson.Options(lang, q.Gate.ID)
 		for position, option := range s.Order(q) {
@@ -134,13 +139,28 @@ func (s Screen) Review(title string, questions []Question) []*dom.Node {
 // wrapUp ends a presented quiz with the plan's closing questions. Their answers stay folded until the class has tried.
 func (s Screen) wrapUp() []*dom.Node {
 	out := []*dom.Node{dom.H2().TabIndex(-1).ID(QuestionID).Text(s.Teller.Say("quiz.over"))}
-	for _, reply := range s.Closing {
-		out = append(out, dom.Details().Class("lead").Body(
+	if s.isLed {
+		out = append(out, s.votes())
+	}
+	for i, reply := range s.Closing {
+		out = append(out, dom.Details().Class("lead").Attr("open", i < s.unfolded).Body(
 			dom.Summary().Body(dom.Markup(reply.Text)...),
 			dom.P().Body(dom.Markup(reply.Answer)...),
 		))
 	}
 	return out
+}
+
+// votes says how many of an attendee's votes were right.
+func (s Screen) votes() *dom.Node {
+	voted := 0
+	for _, picked := range s.Picked {
+		if picked != Skipped {
+			voted++
+		}
+	}
+	score := s.Teller.Say("ask.score", "n", strconv.Itoa(s.Right()), "of", strconv.Itoa(voted))
+	return dom.P().Class("lead").DataSet("role", "quiz-score").Hidden(voted == 0).Text(score)
 }
 
 // links offers what can follow a quiz.

@@ -24,6 +24,8 @@ type Page struct {
 	PlayedAs string
 	// Params are the link parameters that only this page has. A link writes each as PAGE.NAME. See [Own].
 	Params []string
+	// InPlans is true if a class plan can open the page. The parameter of then names the plan.
+	InPlans bool
 	// Steps are the ids of the page's steps, if it has a fixed list of them.
 	Steps []string
 
@@ -32,7 +34,7 @@ type Page struct {
 
 // pages lists the pages that links and other packages refer to by name, and then those of [Add].
 var pages = []Page{
-	{Name: "home"},
+	{Name: "home", HandsOn: true},
 	{Name: "course"},
 	{Name: "gallery"},
 	{Name: "language"},
@@ -58,6 +60,9 @@ const (
 
 // Add adds a page, and returns its name. A screen calls it to initialise a package variable.
 func Add(page Page) string {
+	if page.InPlans {
+		page.of = classPlans
+	}
 	pages = append(pages, page)
 	return page.Name
 }

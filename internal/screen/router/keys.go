@@ -101,9 +101,13 @@ func (r *Router) meaning(k screen.Key) screen.Msg {
 		alt = false
 	}
 	followsFunctionMenu := k.On.Tag == "select" && strings.EqualFold(name, "n") && r.Source.ShowsSource()
-	isTyped := k.Composing || keyboard.Target(k.On).Wants(name) && !followsFunctionMenu
+	isRemote := strings.HasPrefix(name, "Page") && r.Course.Teaching() && k.On.Tag != "textarea" // a slider can have the focus
+	isTyped := k.Composing || keyboard.Target(k.On).Wants(name) && !followsFunctionMenu && !isRemote
 	isCombination := k.Ctrl || alt || k.Meta
 	isForHelp := k.Dialog == HelpID && name != "?"
+	if k.Dialog == class.CodeID && name == "PageDown" {
+		return class.ToggleCode{}
+	}
 	isForClassCode := k.Dialog == class.CodeID && name != "c"
 	isForDialog := isForHelp || isForClassCode
 	if isCombination || isTyped || isForDialog {

@@ -103,12 +103,13 @@ func (r *Router) addParts() {
 		Home: r.Home, Start: r.Start, Tour: r.Tour, Editor: r.Editor, Playground: r.Playground, Live: r.Live, Load: r.Load,
 	}
 	r.Host = &hostpage.API{Stage: r.Stage, Files: r.Files, Home: r.Home, Tour: r.Tour, Load: r.Load, Playground: r.Playground, SharedURL: r.Share.Address}
-	r.Class = &class.Member{Stage: r.Stage, Files: r.Files, Lesson: r.Lesson}
+	r.Class = &class.Member{Stage: r.Stage, Files: r.Files, Lesson: r.Lesson, Playground: r.Playground, Quiz: r.Quiz}
 	r.Lesson.Ballot = r.Class.Ballot
+	r.Quiz.Class = r.Class
 	r.Files.Editor = r.Editor
 
 	r.handlers = []func(screen.Msg) bool{
-		r.Class.Update, // it takes an answer as a vote
+		r.Class.Update, // it takes an answer as a vote, and a step as the wish to show the votes
 		func(msg screen.Msg) bool { return r.Current().Update(msg) },
 		r.sendReleased,
 		r.handle,

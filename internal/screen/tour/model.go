@@ -25,6 +25,7 @@ const (
 type model struct {
 	*stop
 	script *trial.Script
+	clicks []trial.Change // that the script has taken, in the order in which they were made
 	run    *trial.Showing
 	motion running.Motion
 
@@ -44,7 +45,7 @@ func newModel(s *stop, motion running.Motion) *model {
 
 // restart drops the reader's changes.
 func (m *model) restart() {
-	m.script = trial.NewScript(m.part, Seed)
+	m.script, m.clicks = trial.NewScript(m.part, Seed), nil
 	m.measure()
 	m.replay(m.opening())
 }
@@ -81,7 +82,8 @@ func (m *model) flip() {
 
 // click changes a Pod now, in this run and in every replay.
 func (m *model) click(key string) {
-	if m.script.Click(trial.Change{At: m.run.Now(), Key: key}) {
+	if click := (trial.Change{At: m.run.Now(), Key: key}); m.script.Click(click) {
+		m.clicks = append(m.clicks, click)
 		m.run.AdvanceTo(m.run.Now())
 		m.measure()
 		m.rested = 0

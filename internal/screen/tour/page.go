@@ -31,6 +31,7 @@ type Page struct {
 type Course interface {
 	CompleteTour()
 	Onward() (link, title string)
+	Teaching() bool
 }
 
 // The messages of the tour.
@@ -44,6 +45,8 @@ type (
 	change  struct{ key string }
 	restart struct{}
 	move    struct{ by int }
+	// advance is a key of a presenter's remote. It shows each stop without and then with its part.
+	advance struct{ by int }
 )
 
 func (p *Page) stop() *stop { return &stops[p.position()] }
@@ -65,10 +68,9 @@ func (p *Page) Update(msg screen.Msg) bool {
 	case screen.Leave:
 		p.model, p.whole = nil, nil
 	case move:
-		if to := p.position() + msg.by; to >= 0 && to < len(stops) {
-			p.Hash.Step = to
-			p.open()
-		}
+		p.move(msg.by)
+	case advance:
+		p.advance(msg.by)
 	default:
 		if p.whole != nil {
 			return p.updateWhole(msg)
@@ -76,6 +78,30 @@ func (p *Page) Update(msg screen.Msg) bool {
 		return p.model != nil && p.updateModel(msg)
 	}
 	return true
+}
+
+func (p *Page) move(by int) {
+	if to := p.position() + by; to >= 0 && to < len(stops) {
+		p.Hash.Step = to
+		p.open()
+	}
+}
+
+func (p *Page) advance(by int) {
+	isForward := by > 0
+	switch {
+	case p.model != nil && p.model.isOn != isForward:
+		p.model.paused = false
+		p.updateModel(Flip{})
+	case isForward && p.whole != nil:
+		link, _ := p.Course.Onward()
+		p.Follow(link)
+	case isForward:
+		p.move(by)
+	case p.position() > 0:
+		p.move(by)
+		p.updateModel(Flip{})
+	}
 }
 
 func (p *Page) open() {
@@ -131,6 +157,14 @@ func (*Page) Link(*route.Hash) {}
 
 // Key implements [screen.Keyed].
 func (p *Page) Key(name string) screen.Msg {
+	if p.Course.Teaching() { // some remotes send the arrow keys
+		switch name {
+		case "PageUp", "ArrowLeft":
+			return advance{-1}
+		case "PageDown", "ArrowRight":
+			return advance{1}
+		}
+	}
 	switch name {
 	case "ArrowLeft":
 		return move{-1}

@@ -48,7 +48,7 @@ func (p *Page) figure() *dom.Node {
 }
 
 func (p *Page) stopLink(position int) string {
-	return p.Href(route.Hash{Page: PageName, Step: position})
+	return p.Href(route.Hash{Page: PageName, Step: position, Of: p.Hash.Of})
 }
 
 func (p *Page) stepper() *dom.Node {

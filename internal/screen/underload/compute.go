@@ -19,15 +19,18 @@ const (
 )
 
 // startStudy cancels the running study, unless it has the form's settings.
-func (p *Page) startStudy() {
+func (p *Page) startStudy() { p.startStudyWith(smallRun) }
+
+// startStudyWith is startStudy that runs up to a number of steps at once.
+func (p *Page) startStudyWith(steps int) {
 	switch {
 	case p.form.problem() != nil:
 		p.study = nil
 	case p.study == nil || p.study.Settings != p.form.settings:
 		p.study = load.NewStudy(p.form.settings)
 		p.percent = 0
-		if p.form.settings.Objects <= smallRun {
-			p.study.Advance(smallRun) // most answers are ready at once, so the sentence does not flicker
+		if p.form.settings.Objects <= steps {
+			p.study.Advance(steps) // most answers are ready at once, so the sentence does not flicker
 		}
 	}
 	p.showRuns()

@@ -42,6 +42,8 @@ type player struct {
 	isPlaying bool          // false at the end of a run
 	speed     int           // 0 suits the run
 	startAt   time.Duration // where the user or the link put the playhead, or load.Auto
+	plays     int           // counts how often the user has pressed Play
+	playsFrom time.Duration // the playhead at the last of them
 
 	dispatch  func(func() (render bool)) // nil outside a browser
 	hasWebGL  bool
@@ -156,6 +158,8 @@ func (pl *player) play(on bool) {
 	if pl.playback.Target() == pl.playback.End() {
 		pl.playback.SeekTo(0)
 	}
+	pl.plays++
+	pl.playsFrom = pl.playback.Target()
 }
 
 // NeedsFrames reports whether the graph plays or seeks.

@@ -45,6 +45,14 @@ var (
 	Lab   = Stop{Page: LabPage}
 )
 
+// Opening returns the first screen of a class plan. The tour explains the parts of the workqueue.
+func Opening(plan *scenarios.Path) Stop {
+	if plan.ID == "queue" {
+		return Tour
+	}
+	return Start
+}
+
 // firstLesson is the position of the lesson that follows Start and Tour.
 const firstLesson = 3
 

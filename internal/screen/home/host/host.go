@@ -16,6 +16,8 @@ type Host struct {
 	Graphs *graphhost.Host
 	// Dispatch runs a function on the page's loop.
 	Dispatch func(func() (render bool))
+	// OnChange is called after a message that went to the model, and not to the page.
+	OnChange func()
 
 	model   *home.Model // nil on other pages
 	env     home.Env
@@ -81,6 +83,7 @@ func (h *Host) send(msg dom.Msg) {
 		h.model.Update(msg)
 		h.refresh()
 		h.Graphs.Show()
+		h.OnChange()
 	}
 }
 

@@ -1,0 +1,79 @@
+package class
+
+import (
+	"cmp"
+	"encoding/json"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/internal/ui/link"
+)
+
+// PlaceKey names the presenter's place in the browser's storage, where another tab finds it after a server restart.
+const PlaceKey = "informerscope.class.place"
+
+// maxBreak is how long a class can be interrupted. After that, the presenter is starting another class.
+const maxBreak = 30 * time.Minute
+
+// place is where a presenter is. It has no secret.
+type place struct {
+	Address string `json:"address"` // with the display settings
+	Shared  string `json:"shared"`  // "" if attendees cannot follow the screen
+	Asking  bool   `json:"asking"`
+	Code    string `json:"code"`
+	Time    int64  `json:"time"` // in Unix seconds
+}
+
+// keepPlace stores the presenter's place if it has changed.
+func (mb *Member) keepPlace() {
+	c := mb.Model
+	isAboutToResume := !c.hasJoined && (c.State != Over || mb.Hash.Page == "home") // an outdated link opens the home page
+	if isAboutToResume || c.Why == takenOver {
+		return
+	}
+	now := place{Address: mb.CurrentLink(), Shared: mb.SharedLink(), Asking: mb.QuestionOpen(), Code: c.Code}
+	if now == mb.kept {
+		return
+	}
+	mb.kept = now
+	now.Time = mb.Now.Unix()
+	text, _ := json.Marshal(now) // of strings and numbers
+	mb.Emit(effect.Keep{Name: PlaceKey, Text: string(text)})
+}
+
+// resume takes a presenter who has just opened the page to the class's link. If there is none, because the server has
+// restarted, it returns to the stored place. A link to another screen than the server's first one stays.
+func (mb *Member) resume(shared string) {
+	isFirstScreen := mb.Hash.Page == "home" || mb.Hash.Page == link.LivePage && shared == ""
+	if shared == "" {
+		if isFirstScreen {
+			mb.resumeStored()
+		}
+		return
+	}
+	fragment, _ := splitState(shared)
+	h, _ := route.Parse(fragment)
+	isReloaded := h.Page == mb.Hash.Page && h.Of == mb.Hash.Of && (mb.Shows(mb.Quiz) || mb.sharedHash() == h)
+	if isFirstScreen || isReloaded && fragment != shared {
+		mb.openShared(shared, mb.display())
+	}
+	mb.Ask.Open = mb.SharedLink() == shared && mb.roomAsks()
+}
+
+func (mb *Member) display() route.Hash {
+	display := mb.Hash.Elsewhere()
+	display.Present = mb.InRoom()
+	return display
+}
+
+func (mb *Member) resumeStored() {
+	var last place
+	if json.Unmarshal([]byte(mb.Kept(PlaceKey)), &last) != nil || mb.Now.Sub(time.Unix(last.Time, 0)) > maxBreak {
+		return
+	}
+	address, _ := route.Parse(last.Address)
+	mb.openShared(cmp.Or(last.Shared, last.Address), address.Elsewhere())
+	mb.Ask.Open = last.Asking && mb.Gate() != nil
+	mb.Model.hasNewCode = last.Code != mb.Model.Code
+}

@@ -1,0 +1,117 @@
+package quiz
+
+import (
+	"encoding/json"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+)
+
+// Class is what a quiz needs from the class that the user may be in.
+type Class interface {
+	IsPresenter() bool
+	// FollowsState reports whether the user follows a presenter who has sent the screen's state.
+	FollowsState() bool
+	// QuizBallot returns the options of the open question, in an order, as a vote.
+	QuizBallot(q Question, order []int) *dom.Node
+}
+
+// isForRoom reports whether the attempt is a class's, and not the user's own.
+func (p *Page) isForRoom() bool { return p.InRoom() || p.Class.IsPresenter() || p.Class.FollowsState() }
+
+// OpenQuestion returns the question that waits for its answer, if the screen is open and has one.
+func (p *Page) OpenQuestion() (q Question, ok bool) {
+	if _, answered := p.Model.Answered(); answered || !p.Shows(p) {
+		return Question{}, false
+	}
+	return p.Model.Current()
+}
+
+// Moment numbers the questions and their answers, from 0.
+func (p *Page) Moment() int { return p.Model.At + len(p.Model.Picked) }
+
+// SharedState implements [screen.Shared]. It names the questions, because the seed alone does not choose them.
+func (p *Page) SharedState() url.Values {
+	m := p.Model
+	state := url.Values{}
+	for _, q := range m.Questions {
+		state.Add("q", q.id())
+	}
+	state.Set("at", strconv.Itoa(m.At))
+	state.Set("answered", strconv.Itoa(len(m.Picked)))
+	state.Set("reorder", strconv.FormatBool(m.Reorder))
+	state.Set("unfolded", strconv.Itoa(p.unfolded))
+	return state
+}
+
+// SetSharedState implements [screen.Shared]. The user keeps their own answers to the questions that are over.
+func (p *Page) SetSharedState(state url.Values) {
+	at, _ := strconv.Atoi(state.Get("at"))
+	answered, _ := strconv.Atoi(state.Get("answered"))
+	if answered < 0 || answered > MaxQuestions {
+		return
+	}
+	shared := attempt{Seed: p.Hash.Seed, Questions: state["q"], At: at, Reorder: state.Get("reorder") == "true"}
+	var own attempt
+	if json.Unmarshal([]byte(p.Kept(p.attemptKey())), &own) != nil || !slices.Equal(own.Questions, shared.Questions) {
+		own = attempt{}
+	}
+	shared.Picked = slices.Repeat([]int{Skipped}, answered)
+	copy(shared.Picked, own.Picked)
+	if m, ok := shared.model(p.Hash.Of); ok {
+		*p.Model = m
+		p.unfolded, _ = strconv.Atoi(state.Get("unfolded"))
+		p.keepAttempt()
+	}
+}
+
+// TakeVote makes an attendee's vote the answer to a question, if the class has finished that question.
+func (p *Page) TakeVote(q Question, option int) {
+	i := slices.Index(p.Model.Questions, q)
+	if i < 0 || i >= len(p.Model.Picked) {
+		return
+	}
+	p.Model.Picked[i] = option
+	p.Course.RecordQuiz(*p.Model, Record{Question: q, Right: option == 0})
+	p.keepAttempt()
+}
+
+// The messages of a presenter's remote, besides Next.
+type (
+	// back asks the answered question again, or returns to the answer before it.
+	back struct{}
+	// unfold shows the answer to the next closing question.
+	unfold struct{}
+)
+
+func (p *Page) remoteKey(name string) screen.Msg {
+	if !p.isForRoom() || p.Class.FollowsState() {
+		return nil
+	}
+	_, isAsked := p.Model.Current()
+	switch name {
+	case "PageUp", "ArrowLeft":
+		return back{}
+	case "PageDown", "ArrowRight":
+		if !isAsked && p.unfolded < len(p.QuizScreen().Closing) {
+			return unfold{}
+		}
+	}
+	return nil
+}
+
+func (p *Page) back() {
+	m := p.Model
+	switch _, answered := m.Answered(); {
+	case p.unfolded > 0:
+		p.unfolded--
+	case answered:
+		m.Picked = m.Picked[:m.At]
+	case m.At > 0:
+		m.At--
+	}
+	p.keepAttempt()
+}
