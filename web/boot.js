@@ -68,7 +68,17 @@
     return true;
   }
   pocket(hash);
-  addEventListener("hashchange", () => { if (pocket(new URLSearchParams(address.hash().slice(1)))) location.reload(); }, true);
+  // The running app must not open such a link: a presenter would lose their place, and take the class along.
+  let reloads = false;
+  for (const name of ["popstate", "hashchange"]) {
+    addEventListener(name, (event) => {
+      if (pocket(new URLSearchParams(address.hash().slice(1)))) {
+        reloads = true;
+        location.reload();
+      }
+      if (reloads) event.stopImmediatePropagation();
+    }, true);
+  }
 
   const root = document.documentElement;
   const theme = hash.get("theme");

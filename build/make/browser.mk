@@ -10,7 +10,7 @@ MAIN_PATH_TESTS = TestHomeWorksByKeyboardAndPointer TestTheTourWorksByKeyboard \
                   TestEachDiagramShowsTheSameStateForwardsAndBack TestPreviewStepsAndTheAppTakesOver \
                   TestAHostPageSpeaksWithItsFrame TestAStandaloneFilePlaysFromDisk TestAFigureInAPost TestAPostReservesTheHeightOfItsFigures \
                   TestLiveNamesTheKeysOfAMovingGraph \
-                  TestAClassFollowsVotesAndIsLost \
+                  TestAClassFollowsVotesAndIsLost TestARemoteRunsAClassAcrossARestart \
                   TestViewerOpensADroppedRecording
 # The gate's test on a real kube-apiserver.
 CLUSTER_SMOKE_TESTS = TestLiveModeFollowsARealAPIServer
@@ -21,7 +21,7 @@ AREA_home       = home* preview_home start tour
 AREA_playground = edit fork form load lookup play queues scale settings
 AREA_embed      = animation calls element embed figure film gallery gif_* guest preview share standalone*
 AREA_live       = away live* proxy
-AREA_class      = class present teach turn
+AREA_class      = class* present teach turn
 AREA_recording  = changes input mermaid objects share_watch viewer
 AREA_site       = docs_* offline* publish site split
 AREA_startup    = boot* layer profile programs refusals rest translat*
