@@ -51,3 +51,27 @@ func TestResponsesOutliveTheConnection(t *testing.T) {
 	must(t, r, p, show, "s=a&step=2", 2)
 	check("next question", 0, 0, 0, 0)
 }
+
+func TestSolutionsCountWhileTheirExerciseIsShown(t *testing.T) {
+	const solved = `{"v":1,"type":"solved","at":%d}`
+	r, p, _ := class(t, 0)
+	id, _ := takeSeat(t, r, "", noon)
+	check := func(when string, want int) {
+		t.Helper()
+		if got := r.View(p).Solved; got != want || r.View(id).Solved != 0 {
+			t.Errorf("%s: the presenter sees %d solutions, want %d; an attendee sees %d", when, got, want, r.View(id).Solved)
+		}
+	}
+	must(t, r, p, show, "p=play&ex=first", 0)
+	must(t, r, id, solved, 1)
+	must(t, r, id, solved, 1)
+	check("sent twice", 1)
+	must(t, r, p, show, "p=play&step=1&ex=first&z=Add+a", 0)
+	check("at the presenter's next call", 1)
+	must(t, r, p, show, "p=play&ex=second", 0)
+	must(t, r, id, solved, 2)
+	check("sent late", 0)
+	if err := r.Take(id, fmt.Appendf(nil, solved, 4), noon); err != Malformed {
+		t.Errorf("a solution at a future step gives %v", err)
+	}
+}

@@ -297,6 +297,23 @@ func TestAnExerciseCountsSolutionsAndKeepsDrafts(t *testing.T) {
 	}
 }
 
+func TestAttendeesWhoLeaveDuringAnExerciseReturnAfterIt(t *testing.T) {
+	c, presenter, early := newClass(t)
+	ahead, alone := c.enter(false, "#"), c.enter(false, "#")
+	c.do(early, Around{})
+	c.do(presenter, Opened{Hash: "#p=play&ex=owed-while-held&of=queue&present=1"})
+	c.do(ahead, Opened{Hash: "#s=forget-and-done&step=4"})
+	c.do(alone, Around{})
+	if c.do(presenter, pageDown); ahead.Class.Follows || alone.Class.Follows {
+		t.Error("a hint has brought an attendee back")
+	}
+	c.do(presenter, Opened{Hash: "#s=forget-and-done&of=queue&present=1"})
+	c.wantInStep("after the exercise", presenter, ahead, alone)
+	if c.tell(); early.Class.Follows || presenter.Class.View.Browsing != 1 {
+		t.Errorf("an attendee who left earlier follows: %v; the presenter sees %+v", early.Class.Follows, presenter.Class.View)
+	}
+}
+
 // restart replaces the room, and returns a new tab of the presenter's browser with the new link.
 func (c *classroom) restart(code string, presenter *inRoom, pause time.Duration) *inRoom {
 	c.t.Helper()

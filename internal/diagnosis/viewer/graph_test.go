@@ -244,3 +244,18 @@ func TestTheGraphLeadsToTheProgramsOtherProcesses(t *testing.T) {
 	u.click("Previous process")
 	u.sees("This is process 1", "Next process")
 }
+
+func TestAGraphPausesAndPlaysWithAPresentersLinks(t *testing.T) {
+	data := encode(t, twoControllers("shop/web").Rec)
+	presenter, attendee := open(t, data), open(t, data)
+	presenter.frame(200)
+	for _, isPlaying := range []bool{false, true, false} {
+		presenter.m.Update(Msg{Action: "graph-play"})
+		attendee.m.Navigate(presenter.m.Link())
+		got, want := attendee.m.Graph().Player(), presenter.m.Graph().Player()
+		if got.IsPlaying() != isPlaying || got.Now() != want.Now() {
+			t.Fatalf("%s: the attendee is at %v, want %v; playing: %t", presenter.m.Link(), got.Now(), want.Now(), got.IsPlaying())
+		}
+		presenter.frame(0)
+	}
+}

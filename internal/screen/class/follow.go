@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
@@ -54,7 +55,7 @@ func (m *Model) Present(env Env, link string) []effect.Effect {
 		return []effect.Effect{effect.Timer{Name: showTimer, After: min(wait, stateRest)}}
 	}
 	m.link, m.options, m.sentAt = link, options, env.Now
-	m.hasTallied = m.hasTallied && options > 0
+	m.hasTallied = m.hasTallied && isSameScreen
 	return m.send(map[string]any{"type": "show", "link": link, "options": options})
 }
 
@@ -80,16 +81,23 @@ func (m *Model) Observe(place string, byUser bool) []effect.Effect {
 	if browsing == m.sentBrowsing {
 		return nil
 	}
-	m.sentBrowsing = browsing
+	m.sentBrowsing, m.leftDuring = browsing, exerciseOf(m.View.Link)
 	return m.send(map[string]any{"type": "browse", "on": browsing})
 }
 
+func exerciseOf(link string) string {
+	h, _ := route.Parse(link)
+	return h.Exercise
+}
+
 // follow returns the effect that takes an attendee to the presenter. Unless force is true, the attendee's
-// screen stays if the presenter's has stayed.
+// screen stays if the presenter's has stayed. An attendee who left during an exercise returns when it is over.
 func (m *Model) follow(before Model, force bool) []effect.Effect {
-	if !m.Follows {
+	exerciseIsOver := m.leftDuring != "" && m.View.Link != "" && m.leftDuring != exerciseOf(m.View.Link)
+	if !m.Follows && !exerciseIsOver {
 		return nil
 	}
+	m.Follows = true
 	if m.View.Link == "" || !force && m.View.Link == before.View.Link {
 		return []effect.Effect{Follow{}}
 	}

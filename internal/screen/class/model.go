@@ -74,6 +74,7 @@ type Model struct {
 	link              string // that the presenter sent last, or the place that an attendee was taken to
 	options           int    // that the presenter sent with link
 	sentBrowsing      bool   // the server knows that this attendee does not follow
+	leftDuring        string // the exercise that the presenter showed when this attendee stopped following, or ""
 	sentSolved        bool   // the server knows that this attendee has solved the presenter's exercise
 	presenterUnshared bool   // the presenter is on a screen that cannot be shared
 	hasBegun          bool   // the class has had a link, possibly before the server restarted
