@@ -316,6 +316,12 @@
         ]).then((files) => ({ files }), (error) => ({ value: error.message }));
         tell({ action: "report", draw: true, ...answer }, "call");
       },
+      fullscreen({ value }) {
+        /** @type {HTMLElement | null} */ (root.querySelector("[popover]:popover-open"))?.hidePopover();
+        // Where the browser refuses, the slide fills the window.
+        if (value === "true") document.documentElement.requestFullscreen?.().catch(() => {});
+        else if (document.fullscreenElement) document.exitFullscreen().catch(() => {});
+      },
       lang: ({ value }) => storage.local.set("informerscope.lang", value),
       lookup: ({ value }) => page.lessons().then((lessons) => lessons.lookup(value)),
       diagram: () => page.lessons().then((lessons) => lessons.open(files[0], "diagram")),
@@ -323,6 +329,10 @@
     };
 
     for (const query of Object.values(MEDIA)) matchMedia(query).addEventListener("change", () => root.isConnected && sync());
+
+    document.addEventListener("fullscreenchange", () => {
+      if (!document.fullscreenElement && root.isConnected && root.querySelector(".slide")) tell({ action: "leave", draw: true });
+    });
 
     // Until the lessons program runs, the diagnosis program answers the page around the iframe.
     let heard = Promise.resolve();

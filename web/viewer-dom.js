@@ -17,6 +17,8 @@
   const SOURCE_ENDPOINT = "informerscope/v1/source";
   // How far a pointer moves before a click becomes a drag, in pixels.
   const DRAG_THRESHOLD = 4;
+  // The shortcut that stands for every key.
+  const ANY_KEY = "*";
   /** @type {Map<Element, Promise<boolean>>} The latest input of each field, until the program has answered it. */
   const typing = new Map();
 
@@ -163,6 +165,11 @@
       hovering = Boolean(el);
     };
     root.addEventListener("pointerleave", hover);
+    root.addEventListener("pointermove", ({ clientX, clientY }) => {
+      const spotlight = document.getElementById("spotlight");
+      spotlight?.style.setProperty("--x", clientX + "px");
+      spotlight?.style.setProperty("--y", clientY + "px");
+    });
     root.addEventListener("click", (event) => {
       const el = closest(event, "[data-act]"), focus = closest(event, "[data-focus]")?.dataset.focus;
       if (focus) /** @type {HTMLElement | null} */ (root.querySelector(focus))?.focus();
@@ -206,6 +213,12 @@
   }
 
   /**
+   * Reports whether a slide takes a key from the control that has the focus, like keyboard.Target.WantsOnSlide.
+   * @param {KeyboardEvent} event
+   */
+  const isForPresenter = (event) => /^(Page|Escape)/.test(event.key) || /^\S$/.test(event.key) && Boolean(closest(event, "select, [type=range]"));
+
+  /**
    * Sends keys and the values of form fields.
    * @param {HTMLElement} root
    * @param {Host} host
@@ -224,8 +237,14 @@
     });
     root.addEventListener("close", (event) => host.send(closest(event, "dialog")?.dataset.close ?? ""), true);
     document.addEventListener("keydown", (event) => {
-      if (!root.isConnected || event.ctrlKey || event.metaKey || event.altKey || event.isComposing || closest(event, "select") || document.querySelector("dialog[open]")) return;
+      if (!root.isConnected || event.ctrlKey || event.metaKey || event.altKey || event.isComposing || document.querySelector("dialog[open]")) return;
       const key = (event.shiftKey && event.key.length > 1 ? "Shift+" : "") + event.key.replace(" ", "Space");
+      const shortcuts = root.firstElementChild?.getAttribute("data-shortcuts")?.split(" ") ?? [];
+      if (shortcuts.includes(ANY_KEY) || isForPresenter(event) && root.querySelector(".slide") && shortcuts.includes(key)) {
+        event.preventDefault();
+        return void host.send("press", key);
+      }
+      if (closest(event, "select")) return;
       if (key === "Space" && closest(event, "button, summary")) return; // It presses that control.
       const search = /** @type {HTMLInputElement | null} */ (root.querySelector("[type=search]"));
       const passesSlider = closest(event, ".g-timeline") && !key.includes("Arrow");
@@ -235,7 +254,7 @@
         event.preventDefault();
         search.focus();
         search.select();
-      } else if (root.firstElementChild?.getAttribute("data-shortcuts")?.split(" ").includes(key)) {
+      } else if (shortcuts.includes(key)) {
         if (/Arrow(Up|Down)/.test(key) && closest(event, "[tabindex='0']:not([data-keys])")) return; // That pane scrolls.
         event.preventDefault();
         host.send("press", key);
@@ -284,7 +303,8 @@
   function reveal(item) {
     const list = item.closest(".v-findings, .c-scroll"), inner = item.getBoundingClientRect(), outer = list?.getBoundingClientRect();
     if (!list || !outer) return;
-    const beyond = (/** @type {number} */ before, /** @type {number} */ after) => Math.min(before, Math.max(0, after));
+    const zoom = Math.max(1, outer.width / /** @type {HTMLElement} */ (list).offsetWidth || 1);
+    const beyond = (/** @type {number} */ before, /** @type {number} */ after) => Math.min(before, Math.max(0, after)) / zoom;
     list.scrollBy(beyond(inner.left - outer.left, inner.right - outer.right), beyond(inner.top - outer.top, inner.bottom - outer.bottom));
   }
 
@@ -312,10 +332,11 @@
       /** @type {WeakMap<Element, boolean>} */
       const dialogs = new WeakMap();
       const measure = () => {
-        const width = root.querySelector("[data-keys]")?.clientWidth, now = width + "x" + innerHeight;
+        const width = root.querySelector("[data-keys]")?.clientWidth, height = root.querySelector(".slide > main")?.clientHeight ?? innerHeight;
+        const now = width + "x" + height;
         if (!width || now === size) return;
         size = now;
-        host.send("resize", "", width, innerHeight);
+        host.send("resize", "", width, height);
       };
       new ResizeObserver(measure).observe(root);
       listenToPointer(root, host);

@@ -111,7 +111,10 @@
    */
   function listenToBrush(timeline, host) {
     let start = 0;
-    const share = (/** @type {PointerEvent} */ event) => (event.clientX - timeline.getBoundingClientRect().left) / timeline.clientWidth;
+    const share = (/** @type {PointerEvent} */ event) => {
+      const box = timeline.getBoundingClientRect();
+      return (event.clientX - box.left) / box.width;
+    };
     timeline.addEventListener("pointerdown", (event) => {
       if (!event.shiftKey) return;
       event.preventDefault();

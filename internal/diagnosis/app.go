@@ -97,6 +97,8 @@ const (
 	langEffect = "lang"
 	// lookupEffect opens the lessons' dialog Value, and diagramEffect the user's watch in their diagram.
 	lookupEffect, diagramEffect = "lookup", "diagram"
+	// fullscreenEffect enters full screen if Value is "true", and otherwise leaves it.
+	fullscreenEffect = "fullscreen"
 	// postEffect sends the JSON in Value to the page around the iframe.
 	postEffect = "post"
 )
@@ -121,12 +123,13 @@ type Page struct {
 // App is the state of the diagnosis program. Use New.
 type App struct {
 	// turn lets other messages in during long work.
-	turn  func()
-	page  Page
-	place link.Place
-	reply *Reply // to the message that is being handled
-	help  bool
-	share sharepanel.State
+	turn    func()
+	page    Page
+	place   link.Place
+	reply   *Reply // to the message that is being handled
+	help    bool
+	share   sharepanel.State
+	present presentation
 
 	viewer     *viewer.Model
 	stream     int // the number of the viewer's stream
@@ -189,7 +192,7 @@ func (a *App) update(m Msg) {
 			a.redraw()
 		}
 		a.runViewer(a.viewer.Update(viewer.Msg{Action: m.Action, X: m.X, Y: m.Y}))
-	case a.page.Hidden, a.serveGraph(m), a.updateHeader(m), a.updateSharing(m):
+	case a.page.Hidden, a.serveGraph(m), a.updatePresentation(&m), a.updateHeader(m), a.updateSharing(m):
 	case m.Action == changeview.OpenDiagram:
 		a.emit(Effect{Type: diagramEffect})
 	case a.shownObjects() != nil:
@@ -213,6 +216,9 @@ func (a *App) open(value string) {
 	a.page, a.place, a.viewer.Base = page, link.ParsePlace(page.Hash), page.Base
 	a.place.Watched = link.ParseWatched(page.Live)
 	a.viewer.InEmbed, a.viewer.IsStill = a.place.Embed, page.ReducedMotion || a.place.IsStill()
+	if page.Hidden || !a.isSlide() {
+		a.present = presentation{}
+	}
 	if page.Report && a.place.Source == "" {
 		a.place.Source = link.Report
 	}

@@ -20,7 +20,7 @@ var (
 		pageKeys,
 	}
 	watchKeys = []keyGroup{{"watch", []string{"change ← →", "item ↑ ↓"}}, pageKeys}
-	pageKeys  = keyGroup{"page", []string{"search /", "match Enter Shift+Enter", "theme T"}}
+	pageKeys  = keyGroup{"page", []string{"search /", "match Enter Shift+Enter", "theme T", "present P"}}
 )
 
 // helpDialog adds the list of keys.

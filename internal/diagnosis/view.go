@@ -25,6 +25,8 @@ func (a *App) View() *dom.Node {
 		layout = "embed"
 	} else if a.page.Phone {
 		layout = "phone"
+	} else if a.isSlide() {
+		layout = "wide slide"
 	}
 	var screen *dom.Node
 	title, keys := a.t("viewer.title"), []string{"t", "T", "?"}
@@ -41,6 +43,7 @@ func (a *App) View() *dom.Node {
 	if !a.place.Embed {
 		keys = append(keys, "/")
 	}
+	keys = append(keys, a.presentKeys()...)
 	root := dom.New("div.app "+layout).Set("data-page", a.place.Page).Set("data-title", title+" – Informerscope").Set("data-shortcuts", strings.Join(keys, " "))
 	a.header(root.Set("data-lang", map[string]string{"en": "en", "zh": "zh-Hans"}[a.lang()]))
 	if notice := root.Add("div", "").Set("role", "alert"); a.lang() != a.chosenLang() {
@@ -52,6 +55,9 @@ func (a *App) View() *dom.Node {
 	sharepanel.Dialog{State: &a.share, Lang: a.lang(), CanReport: !a.page.Report, Snippets: a.snippets}.Show(root, a.subject())
 	if g := a.viewer.Graph(); g != nil && !a.viewer.Hidden {
 		g.Dialog(root, a.lang())
+	}
+	if a.isSlide() {
+		root.Append(a.overlays())
 	}
 	return root
 }
@@ -141,6 +147,7 @@ func (a *App) header(root *dom.Node) {
 	button(more, a.t("lesson.more"), "more").Set("popovertarget", "more")
 	menu := more.Add("div", "").Set("popover", "auto").Set("id", "more")
 	button(menu, a.t("page.theme"), "theme").Set("title", a.t("page.theme."+cmp.Or(a.place.Theme, "auto")))
+	button(menu, a.t("page.present"), "present").Set("title", a.t("present.title")).Hidden(!a.canPresent())
 	button(menu, a.t("page.help"), "help").Set("title", a.t("keys.title")+" (?)").Set("aria-haspopup", "dialog")
 }
 

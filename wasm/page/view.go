@@ -39,7 +39,7 @@ func (p *Page) view() *dom.Node {
 		r.Inspector.Explanation(),
 		r.Inspector.Meaning(),
 		p.inFront(r.HelpDialog),
-		r.Projector(),
+		p.inFront(r.Projector),
 		r.Search.LookupDialog(),
 		p.inFront(r.Share.View),
 		r.Explorer.OrdersDialog(),
@@ -114,6 +114,8 @@ func (p *Page) classes(ofScreen string) string {
 	switch {
 	case p.Hash.Present && playing:
 		class += " present"
+	case p.router.IsSlide():
+		class += " slide"
 	case p.InRoom():
 		class += " room"
 	}

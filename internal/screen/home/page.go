@@ -106,7 +106,7 @@ func (p *Page) ViewEnv() Env {
 		Lang:       p.Lang(),
 		Text:       p.T,
 		Palette:    p.Palette(),
-		Size:       SizeFor(p.Window.W, p.Window.H),
+		Size:       p.GraphSize(),
 		Embed:      p.Hash.Embed,
 		Still:      p.Window.Reduced || p.Hash.Frame.Motion == "none",
 		NoSentence: p.Hash.Frame.Narrate == "off",

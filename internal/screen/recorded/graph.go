@@ -27,7 +27,7 @@ type graph struct {
 	dispatch func(func() (render bool))
 
 	shapes []draw.Shape // of the last frame
-	scale  float64      // from the frame to the stage
+	width  float64      // of the last frame
 	marked string       // the key that is ringed
 }
 
@@ -76,17 +76,18 @@ func (g *graph) Frame(stage graphhost.Size) (diagram.Frame, graphhost.Size) {
 	if stage.W == 0 {
 		return diagram.Frame{}, stage
 	}
-	g.scale = max(1, min(stage.W/usualW, stage.H/usualH))
-	size := graphhost.Size{W: stage.W / g.scale, H: stage.H / g.scale}
+	scale := max(1, min(stage.W/usualW, stage.H/usualH))
+	size := graphhost.Size{W: stage.W / scale, H: stage.H / scale}
 	f := g.Player.Frame(replay.View{W: size.W, H: size.H, Lang: g.app.Lang(), Marked: g.marked})
-	g.shapes = f.Shapes
+	g.shapes, g.width = f.Shapes, size.W
 	return f, size
 }
 
 func (g *graph) keyAt(e dom.Event) string {
 	box := browser.Element(stageID).Call("getBoundingClientRect")
 	x, y := e.Get("clientX").Float()-box.Get("left").Float(), e.Get("clientY").Float()-box.Get("top").Float()
-	return keymark.At(g.shapes, x/g.scale, y/g.scale, "")
+	scale := box.Get("width").Float() / g.width
+	return keymark.At(g.shapes, x/scale, y/scale, "")
 }
 
 // body returns the page, with some links above the sentence.

@@ -29,11 +29,13 @@ func (p *Page) chooseView() {
 	h := *p.Hash
 	plain := route.Hash{Page: h.Page, File: h.File, Src: h.Src, Packed: h.Packed, Lang: h.Lang, Theme: h.Theme}
 	plain.Frame.Motion = h.Frame.Motion
+	plain.Present = h.Present
+	isSmallSlide := h.Present && h.Embed // only the steps are scaled to a frame
 	switch shown := route.Own(h, route.TraceShow); {
 	case !p.canPlay():
 		route.SetOwn(p.Hash, route.TraceShow, "")
 	case shown == "" && (h.Embed || !p.PrefersGraph):
-	case h == plain || shown == route.TraceGraph && !h.Present:
+	case h == plain || shown == route.TraceGraph && !isSmallSlide:
 		route.SetOwn(p.Hash, route.TraceShow, route.TraceGraph)
 	default: // so that a reload at step 0 stays in the steps
 		route.SetOwn(p.Hash, route.TraceShow, route.TraceSteps)
@@ -111,4 +113,9 @@ func (p *Page) Key(name string) screen.Msg {
 		return nil
 	}
 	return p.graph.Key(name)
+}
+
+// SlideKey implements [screen.Slide].
+func (*Page) SlideKey(name string) screen.Msg {
+	return map[string]screen.Msg{"PageDown": stage.Next{}, "PageUp": stage.Back{}}[name]
 }

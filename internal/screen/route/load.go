@@ -10,7 +10,7 @@ const (
 )
 
 // LoadPage is the page "Under load".
-var LoadPage = Add(Page{Name: "load", HandsOn: true, StartsAtTop: true, Params: loadParams()})
+var LoadPage = Add(Page{Name: "load", Slide: true, HandsOn: true, StartsAtTop: true, Params: loadParams()})
 
 func loadParams() []string {
 	params := []string{LoadQuestion}

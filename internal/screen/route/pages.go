@@ -14,6 +14,8 @@ type Page struct {
 	Flat bool
 	// Presentable is true if the page works on a projector.
 	Presentable bool
+	// Slide is true if the page has a graph without a stage, which presentation mode scales to the screen.
+	Slide bool
 	// HandsOn is true if a class opens the page together, and each attendee then acts alone.
 	HandsOn bool
 	// Private is true if a class cannot open the page.
@@ -34,7 +36,7 @@ type Page struct {
 
 // pages lists the pages that links and other packages refer to by name, and then those of [Add].
 var pages = []Page{
-	{Name: "home", HandsOn: true},
+	{Name: "home", Slide: true, HandsOn: true},
 	{Name: "course"},
 	{Name: "gallery"},
 	{Name: "language"},
@@ -45,10 +47,10 @@ var pages = []Page{
 	{Name: "play", Stage: true, Presentable: true, Flat: true, of: classPlans},
 	{Name: "edit", Stage: true, Presentable: true, PlayedAs: "lesson"},
 	{Name: link.LivePage, Stage: true, Presentable: true, Flat: true},
-	{Name: "trace", Stage: true, Presentable: true, Private: true, Params: []string{TraceShow}},
-	{Name: link.Page},
+	{Name: "trace", Stage: true, Presentable: true, Slide: true, Private: true, Params: []string{TraceShow}},
+	{Name: link.Page, Slide: true},
 	{Name: "start", Presentable: true, HandsOn: true, StartsAtTop: true, of: classPlans},
-	{Name: link.ChangesPage},
+	{Name: link.ChangesPage, Slide: true},
 }
 
 // TraceShow is the parameter that chooses the view of a trace. The others are its values.
@@ -119,8 +121,11 @@ func (h Hash) Stage() bool {
 // Presentable reports whether the link works on a projector, which has no room for the buttons of an exercise.
 func (h Hash) Presentable() bool {
 	isExercise := h.Stage() && h.Exercise != ""
-	return PageOf(h.Page).Presentable && !isExercise
+	return PageOf(h.Page).Presentable && !isExercise || h.HasSlide()
 }
+
+// HasSlide reports whether presentation mode shows the link as a slide. An embed already fits its frame.
+func (h Hash) HasSlide() bool { return PageOf(h.Page).Slide && !h.Stage() && !h.Embed }
 
 func (h Hash) isLesson() bool     { return h.Page == "lesson" }
 func (h Hash) isPlayground() bool { return h.Page == "play" }

@@ -102,7 +102,7 @@ func (r *Router) meaning(k screen.Key) screen.Msg {
 	}
 	followsFunctionMenu := k.On.Tag == "select" && strings.EqualFold(name, "n") && r.Source.ShowsSource()
 	isRemote := strings.HasPrefix(name, "Page") && r.Course.Teaching() && k.On.Tag != "textarea" // a slider can have the focus
-	isTyped := k.Composing || keyboard.Target(k.On).Wants(name) && !followsFunctionMenu && !isRemote
+	isTyped := k.Composing || r.isTaken(k.On, name) && !followsFunctionMenu && !isRemote
 	isCombination := k.Ctrl || alt || k.Meta
 	isForHelp := k.Dialog == HelpID && name != "?"
 	if k.Dialog == class.CodeID && name == "PageDown" {
@@ -119,8 +119,8 @@ func (r *Router) meaning(k screen.Key) screen.Msg {
 	if m := r.Code.TabKey(k); m != nil {
 		return m
 	}
-	if keyed, ok := r.Current().(screen.Keyed); ok && keyed.Key(name) != nil {
-		return keyed.Key(name)
+	if m := r.screenKey(name); m != nil {
+		return m
 	}
 	if m := r.Inspector.ZoneKey(name); m != nil {
 		return m

@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
 	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -65,6 +66,9 @@ func (r *Router) open(m screen.Opened) {
 		*r.Present = screen.Present{}
 	}
 	r.Present.Room = room
+	if hash.Present && link.IsDiagnosis(was.Page) && !hash.Embed { // the diagnosis program can have asked for it
+		r.isFullscreen = true
+	}
 	r.Say(func(t tell.Teller) string { return t.Problems(problems) }, true)
 	if hash.File && !r.Has().Editor && !r.Files.Missing() {
 		if f := r.Files.KeptFile(); f != nil {

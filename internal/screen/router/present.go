@@ -6,6 +6,8 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/internal/ui/link"
+	"github.com/informerscope/informerscope/internal/ui/projector"
 )
 
 type (
@@ -36,7 +38,8 @@ func (TogglePresent) do(r *Router) {
 }
 
 func (LeftFullscreen) do(r *Router) {
-	if r.isFullscreen && r.Hash.Present {
+	isInFront := !link.IsDiagnosis(r.Hash.Page) // the diagnosis program leaves the mode itself
+	if r.isFullscreen && r.Hash.Present && isInFront {
 		TogglePresent{}.do(r)
 	}
 }
@@ -54,23 +57,24 @@ func (r *Router) hud(k string, s Shortcut) {
 		return
 	}
 	r.Present.Key = k
-	r.Present.Does = "keys." + s.Group + "." + s.Name
+	r.Present.Does = ""
+	if s.Name != "" {
+		r.Present.Does = "keys." + s.Group + "." + s.Name
+	}
 	r.StartTimer("hud", hudFor, func() { r.Present.Key = "" })
 }
 
-// SpotID is the id of the spotlight.
-const SpotID = "spotlight"
-
-// Projector returns the overlays of presentation mode: the spotlight, the pressed key and the blank screen. That mode
-// scales the embed's layout to the screen: three times at 1080p, where the smallest text is 39 px and a key's letter
-// 63.
+// Projector returns the overlays of presentation mode, on a stage or a slide.
 func (r *Router) Projector() *dom.Node {
-	on := r.Hash.Present && r.Hash.Stage()
-	return dom.Div().Class("projector").Hidden(!on).Body(
-		dom.Div().ID(SpotID).Class(SpotID).Aria("hidden", true).Hidden(!r.Present.Spot),
-		dom.Div().Class("hud").Aria("hidden", true).Hidden(r.Present.Key == "").Body(dom.Kbd().Text(r.KeyLabel(r.Present.Key)), dom.Span().Text(r.T(r.Present.Does))),
-		screen.Press("leave", "×", TogglePresent{}).Aria("label", r.T("present.leave")).Title(r.T("present.leave")+" (Esc)"),
-		dom.Button().Type("button").Class("blank").DataSet("act", "blank").Hidden(!r.Present.Blank).Aria("label", r.T("present.back")).
-			OnClick(dom.Send(Blank{})),
-	)
+	p := r.Present
+	overlays := projector.Overlays{IsBlank: p.Blank, HasSpot: p.Spot, Key: r.KeyLabel(p.Key)}
+	if p.Does != "" {
+		overlays.Does = r.T(p.Does)
+	}
+	messages := map[string]screen.Msg{projector.Leave: TogglePresent{}, projector.Blank: Blank{}}
+	view := overlays.View(r.T, func(action string) *dom.Node {
+		return dom.Button().Type("button").DataSet("act", action).OnClick(dom.Send(messages[action]))
+	})
+	isShown := r.Hash.Present && r.Hash.Stage() || r.IsSlide()
+	return view.Hidden(!isShown)
 }

@@ -23,7 +23,8 @@ func TestALinkChoosesTheViewOfATrace(t *testing.T) {
 	for options, want := range map[string]string{
 		"": "Pause", "&lang=en&theme=dark": "Pause", "&embed&trace.show=graph&autoplay=1": "Pause",
 		"&motion=none": "Play", "&trace.show=graph&t=1s": "Play", "&embed&trace.show=graph": "Play",
-		"&step=3": "steps", "&embed": "steps", "&view=fifo": "steps", "&present=1&trace.show=graph": "steps", "&trace.show=steps": "steps",
+		"&step=3": "steps", "&embed": "steps", "&view=fifo": "steps", "&embed&present=1&trace.show=graph": "steps", "&trace.show=steps": "steps",
+		"&present=1": "Pause", "&present=1&trace.show=graph": "Pause", "&present=1&step=3": "steps",
 	} {
 		s := openTrace(options)
 		got := "steps"

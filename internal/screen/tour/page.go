@@ -199,7 +199,7 @@ func (p *Page) motion() running.Motion {
 }
 
 func (p *Page) size() demo.Size {
-	return GraphSize(p.stop().part, home.SizeFor(p.Window.W, p.Window.H))
+	return GraphSize(p.stop().part, p.Home.GraphSize())
 }
 
 // Offer puts the graph of a stop with a switch into page. Call it after each render.
@@ -232,6 +232,7 @@ func (p *Page) NeedsFrames() bool { return p.model != nil && p.model.isPlaying()
 
 // Tick implements [graphhost.Graph]. The elements change only when the graph stops for lack of input.
 func (p *Page) Tick(elapsed time.Duration) {
+	p.wakeIfPresented()
 	if p.model.tick(elapsed); p.model.timedOut() {
 		p.render()
 	}

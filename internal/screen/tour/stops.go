@@ -12,7 +12,7 @@ import (
 )
 
 // PageName is the value of the link parameter p.
-var PageName = route.Add(route.Page{Name: "tour", HandsOn: true, InPlans: true, StartsAtTop: true, Steps: stopIDs()})
+var PageName = route.Add(route.Page{Name: "tour", Slide: true, HandsOn: true, InPlans: true, StartsAtTop: true, Steps: stopIDs()})
 
 // Text looks up a message in the user's language.
 type Text = func(id string, args ...string) string

@@ -25,6 +25,7 @@ func frameOf(run *trial.Showing, size demo.Size, lang string, t Text) diagram.Fr
 func (p *Page) trialFigure() *dom.Node {
 	m, size := p.model, p.size()
 	m.setMotion(p.motion())
+	p.wakeIfPresented()
 	graph := p.graph(size) // the narration needs the frame
 	status := ""
 	if p.hasAnswer {

@@ -129,6 +129,11 @@ func (pl *player) update(msg screen.Msg) bool {
 		pl.play(!pl.isPlaying)
 	case Play:
 		pl.play(m.On)
+	case stage.End:
+		if pl.isReady() {
+			pl.playback.SeekTo(0)
+			pl.play(pl.isPlaying)
+		}
 	case setSpeed:
 		pl.speed = m.factor
 	case seek:

@@ -68,7 +68,7 @@ func (p *Page) details() *dom.Node {
 	)
 }
 
-// fixMenu takes the place of the table in an embed.
+// fixMenu takes the place of the table in an embed and on a slide.
 func (p *Page) fixMenu() *dom.Node {
 	menu := dom.Select().DataSet("act", "fix").Aria("label", p.t("load.fixes")).Value(p.fix)
 	menu.Append(dom.Option().Value("").Text(p.t("load.fixes")))

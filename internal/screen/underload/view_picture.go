@@ -73,6 +73,8 @@ func (p *Page) transport() *dom.Node {
 	if h := p.app.Hash; h.Embed {
 		whole := route.Hash{Page: h.Page, Own: h.Own, Lang: h.Lang}
 		bar.Append(p.fixMenu().Hidden(!h.Frame.HasAllControls()), screen.ExternalLink(whole.String(), p.t("load.open")))
+	} else if p.app.IsSlide() {
+		bar.Append(p.fixMenu())
 	}
 	charts := dom.Part{Name: "charts", Key: chartsKey{pl.playback, p.rerun, pl.width, p.app.Lang(), p.app.Palette()}, Render: p.charts}
 	return dom.Div().Style("--played", screen.Decimal(played)).Body(dom.P().Class("sr").Text(p.Describe()), bar, dom.Lazy(charts))

@@ -73,7 +73,8 @@ type Host struct {
 	page Page
 
 	stage    app.Value // nil on a page without a graph
-	size     Size      // of the stage
+	size     Size      // of the stage, as it is laid out
+	zoom     float64   // by which a slide enlarges the stage, or 1
 	inView   bool
 	cleanups []func() // end the observers of the stage
 	svg      layeredSVG
@@ -183,7 +184,7 @@ func (h *Host) paint() {
 	}
 	f, size := p.Graph.Frame(h.size)
 	if p.Painter != nil && h.size.W > 0 {
-		p.Painter.ShowFrame(f, p.Palette, h.size.W/size.W, 0, 0)
+		p.Painter.ShowFrame(f, p.Palette, h.zoom*h.size.W/size.W, 0, 0)
 	}
 	// The painter's first frame takes a while, because it compiles shaders.
 	isBlank := !h.painted && (p.Preview == nil || !p.Preview.IsShown())

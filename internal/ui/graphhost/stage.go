@@ -1,6 +1,8 @@
 package graphhost
 
 import (
+	"math"
+
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/ui/app"
 )
@@ -12,12 +14,16 @@ var inputEvents = []string{"pointermove", "pointerdown", "keydown", "scroll"}
 func (h *Host) attach() {
 	stage := app.Window().Get("document").Call("getElementById", h.page.StageID)
 	h.stage = stage
-	h.size = sizeOf(stage.Call("getBoundingClientRect"))
+	h.measureZoom()
+	shown := sizeOf(stage.Call("getBoundingClientRect"))
+	h.size = Size{shown.W / h.zoom, shown.H / h.zoom}
 	h.inView = true
 	h.observe("ResizeObserver", func(entry app.Value) {
 		h.size = sizeOf(entry.Get("contentRect"))
+		h.measureZoom()
 		h.paint()
 	})
+	h.listen("resize", h.measureZoom) // a slide keeps its layout in a larger window, and the render that follows paints
 	h.observe("IntersectionObserver", func(entry app.Value) {
 		h.inView = entry.Get("isIntersecting").Bool()
 		h.repaintGuest()
@@ -48,6 +54,18 @@ func (h *Host) attach() {
 	}
 	h.page.Borrow(h.page.StageID)
 	h.page.Painter.Painted(takeOver)
+}
+
+// measureZoom compares the stage on the screen with its layout, whose width is rounded.
+func (h *Host) measureZoom() {
+	h.zoom = 1
+	laidOut := h.stage.Get("offsetWidth")
+	if !laidOut.Truthy() {
+		return
+	}
+	if shown := sizeOf(h.stage.Call("getBoundingClientRect")); math.Abs(shown.W-laidOut.Float()) > 1 {
+		h.zoom = shown.W / laidOut.Float()
+	}
 }
 
 func sizeOf(rect app.Value) Size { return Size{rect.Get("width").Float(), rect.Get("height").Float()} }

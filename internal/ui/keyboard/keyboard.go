@@ -37,6 +37,13 @@ func (t Target) Wants(key string) bool {
 	return false
 }
 
+// WantsOnSlide is Wants for a presented screen. The presenter's keys keep working there after a slider or a menu was used.
+func (t Target) WantsOnSlide(key string) bool {
+	isForPresenter := strings.HasPrefix(key, "Page") || key == "Escape"
+	isLetterInMenu := t.Tag == "select" && len(key) == 1 && key != " "
+	return t.Wants(key) && !isForPresenter && !isLetterInMenu
+}
+
 // Name returns a key as the keyboard map has it: a letter in lower case, and "Shift+" only before a key
 // that prints nothing.
 func Name(key string, shift bool) string {

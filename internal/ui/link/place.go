@@ -94,6 +94,20 @@ func (p *Place) Set(name, value string) bool {
 // IsStill reports whether the link turns animations off.
 func (p Place) IsStill() bool { return slices.Contains(p.settings, [2]string{"motion", "none"}) }
 
+var presented = [2]string{"present", "1"}
+
+// IsPresented reports whether the link is in presentation mode.
+func (p Place) IsPresented() bool { return slices.Contains(p.settings, presented) }
+
+// Presented returns the same place with or without presentation mode.
+func (p Place) Presented(on bool) Place {
+	p.settings = slices.DeleteFunc(slices.Clone(p.settings), func(setting [2]string) bool { return setting[0] == presented[0] })
+	if on {
+		p.settings = append(p.settings, presented)
+	}
+	return p
+}
+
 // showsCluster reports whether the page shows the server's cluster, rather than a file or a lesson.
 func (p Place) showsCluster() bool {
 	return p.Page == LivePage || p.Page == ChangesPage && p.Source == ""

@@ -19,11 +19,12 @@ type Host struct {
 	// OnChange is called after a message that went to the model, and not to the page.
 	OnChange func()
 
-	model   *home.Model // nil on other pages
-	env     home.Env
-	figure  dom.Mounted
-	renders int
-	summary home.Summary // of the rendered figure
+	model       *home.Model // nil on other pages
+	env         home.Env
+	isPresented bool // the graph keeps running while the presenter talks
+	figure      dom.Mounted
+	renders     int
+	summary     home.Summary // of the rendered figure
 }
 
 // Figure returns the model's figure as a part that the host can render alone.
@@ -49,6 +50,8 @@ func (h *Host) Offer(page *home.Page, model *home.Model, p *graphhost.Page) {
 		return
 	}
 	h.env = page.ViewEnv()
+	h.isPresented = page.Hash.Present
+	h.wakeIfPresented()
 	switch {
 	case h.env.Still:
 		h.model.SetMotion(running.None)
@@ -74,8 +77,15 @@ func (h *Host) NeedsFrames() bool { return h.model.NeedsFrames() }
 
 // Tick advances the model.
 func (h *Host) Tick(elapsed time.Duration) {
+	h.wakeIfPresented()
 	h.model.Tick(elapsed)
 	h.refreshIfChanged()
+}
+
+func (h *Host) wakeIfPresented() {
+	if h.isPresented {
+		h.model.Wake()
+	}
 }
 
 func (h *Host) send(msg dom.Msg) {
