@@ -180,3 +180,12 @@ func TestTheCourseStatesHowLongTheTourTakes(t *testing.T) {
 		t.Errorf("the tour takes %d minutes, but TourMinutes is %d", got, corepath.TourMinutes)
 	}
 }
+
+func TestLinksOfAPresentedTourStayPresented(t *testing.T) {
+	a := open("#p=tour&present=1")
+	for _, act := range []string{"next", "lesson", "source"} {
+		if !strings.Contains(a.href(act), "present=1") {
+			t.Errorf("%s leads to %s", act, a.href(act))
+		}
+	}
+}

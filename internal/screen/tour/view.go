@@ -93,7 +93,7 @@ func (p *Page) linkOut(act, label string, to route.Hash) *dom.Node {
 	if p.Hash.Embed {
 		return a.Href(to.String()).Target("_blank").Rel("noopener")
 	}
-	to.Theme = p.Hash.Theme
+	to.Theme, to.Present = p.Hash.Theme, p.InRoom()
 	return a.Href(to.String())
 }
 
