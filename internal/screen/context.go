@@ -29,6 +29,8 @@ type Context struct {
 	Send func(Msg) bool
 	// OnStage returns the state that the diagram shows, or nil.
 	OnStage func() *state.State
+	// WithClass reports whether the user is an attendee on the presenter's screen. It can be nil.
+	WithClass func() bool
 
 	IsOpen   bool       // the first link has been opened
 	URL      string     // the fragment that was last read or written

@@ -67,6 +67,10 @@ type View struct {
 	Class     string      // of the whole app, each with a space before it
 	// OnlyActions leaves the diagram's titles out of the tab order.
 	OnlyActions bool
+
+	// An attendee's phone has one row of controls. See [Context.AttendsOnPhone].
+	ClassRow  *dom.Node   // the controls that the screen needs in that row
+	ClassMenu []*dom.Node // the buttons that it adds to the row's menu
 }
 
 // Static is a screen without state or messages of its own.

@@ -46,10 +46,27 @@ func (c *Context) Layout() string {
 	switch {
 	case c.Hash.Embed, c.Hash.Present && c.Hash.Stage():
 		return "embed"
-	case c.Window.W < 760, c.Sideways():
+	case c.Window.W < phoneBelow, c.Sideways(), c.AttendsOnPhone():
 		return "phone"
 	}
 	return "wide"
+}
+
+// phoneBelow is the window width, in px, below which a page has the phone's layout.
+const phoneBelow = 760
+
+// OnPhone reports whether the window has the size of a phone, upright or on its side.
+func (c *Context) OnPhone() bool {
+	w := *c.Window
+	isLow := w.W < StackedBelow && w.H > 0 && w.H < sidewaysH
+	return w.W > 0 && (w.W < phoneBelow || isLow)
+}
+
+// AttendsOnPhone reports whether an attendee follows a class on a phone. The page then has only the graph, the
+// sentence, the vote and one row of controls.
+func (c *Context) AttendsOnPhone() bool {
+	isFramed := c.Hash.Embed || c.Hash.Present
+	return c.OnPhone() && !isFramed && c.WithClass != nil && c.WithClass()
 }
 
 // A phone on its side is at least sidewaysW wide and less than sidewaysH high, in px.
@@ -64,7 +81,7 @@ func (c *Context) Sideways() bool {
 	hasWidth := w.W >= sidewaysW && w.W < StackedBelow
 	isLow := hasWidth && w.H > 0 && w.H < sidewaysH
 	isFramed := h.Embed || h.Present
-	return hasFlatLayout && isLow && !isFramed
+	return hasFlatLayout && isLow && !isFramed && !c.AttendsOnPhone()
 }
 
 // StackedBelow is the window width, in px, below which the side column moves under the diagram. Otherwise the diagram's

@@ -40,6 +40,19 @@ func (p *Page) leaveRoom() {
 	doc.Get("documentElement").Get("style").Call("setProperty", "--above", browser.Px(height))
 }
 
+// attendeeClasses returns the classes of an attendee's phone (class.css), each after a space. The Live view and an
+// exercise with an editor keep their own layouts.
+func (p *Page) attendeeClasses() string {
+	if !p.router.AttendsOnPhone() {
+		return ""
+	}
+	isScripted := p.Hash.Stage() && p.Head != nil && !p.router.IsStreaming()
+	if isScripted && !p.Head.Fixing() {
+		return " attendee graph-first"
+	}
+	return " attendee"
+}
+
 // stageRatio returns the ratio of height to width that the Indexer or a close-up needs on a phone to show all its
 // items, or "0" if the usual stage is enough. The page scrolls, so long names need not push out anything.
 func (p *Page) stageRatio() string {

@@ -31,7 +31,7 @@ func (p *Page) view() *dom.Node {
 		p.inFront(r.SkipLink),
 		p.inFront(func() *dom.Node { return r.Header(v.Where) }),
 		r.NoticeBar(),
-		r.Class.ClassScreen().Bar(),
+		r.ClassBar(v),
 		dom.Main().Class(strings.TrimSpace("home "+v.BodyClass)).Hidden(p.Hash.Stage() || p.transfers.behind()).Body(v.Body...),
 		p.aroundStage(v),
 		dom.Div().ID(cardID).Class("card"),
@@ -78,6 +78,7 @@ func (p *Page) classes(ofScreen string) string {
 	if p.Sideways() {
 		class += " sideways"
 	}
+	class += p.attendeeClasses()
 	if p.transfers.behind() {
 		class += " behind"
 	}

@@ -9,26 +9,20 @@ const codeTitleID = "class-code-title"
 
 // Bar returns the status line and its buttons. Without a model it returns a hidden placeholder.
 func (s Screen) Bar() *dom.Node {
-	bar := dom.Div().Class("classbar")
 	if s.Model == nil {
-		return bar.Hidden(true)
+		return dom.Div().Class("classbar").Hidden(true)
 	}
-	say, line := s.Env.Say, s.Line()
+	bar := s.statusBar(s.Line())
+	say := s.Env.Say
 	here, over := s.State == Here, s.State == Over
-	bar.Class(s.State).Role("region").Aria("label", say("class.title"))
 	if here && !s.Leads && !s.Follows {
 		bar.Class("around")
 	}
-	announced := line
-	if here && s.Leads { // the counts change too often to be read out each time
-		announced = s.announced
-	}
-	bar.Body(dom.Span().Class("line").Aria("hidden", true).Text(line), dom.Span().Class("sr").Role("status").Text(announced))
 	if s.Leads {
 		bar.Append(button("class-code", say("class.code", "code", s.Code), "C", ToggleCode{}).Hidden(over))
 	} else {
 		bar.Append(
-			button("class-lost", say("class.iam"), "L", Lost{}).Hidden(!here || s.View.At == 0).Aria("pressed", s.IsLost()),
+			s.lostButton(),
 			button("class-around", say("class.look"), "", Around{}).Hidden(!here || !s.Follows || s.View.Link == ""),
 			button("class-return", say("class.return"), "R", Return{}).Hidden(over || s.Follows),
 		)
@@ -42,6 +36,22 @@ func (s Screen) Bar() *dom.Node {
 		button("class-again", say(rejoin), "", Rejoin{}).Hidden(!canRejoin),
 		button("class-leave", say("class.leave"), "", Leave{}),
 	)
+}
+
+// statusBar returns a bar without buttons that shows a line. A screen reader reads the status when it changes.
+func (s Screen) statusBar(line string) *dom.Node {
+	announced := s.Line()
+	if s.State == Here && s.Leads { // the counts change too often to be read out each time
+		announced = s.announced
+	}
+	return dom.Div().Class("classbar").Class(s.State).Role("region").Aria("label", s.Env.Say("class.title")).Body(
+		dom.Span().Class("line").Aria("hidden", true).Text(line),
+		dom.Span().Class("sr").Role("status").Text(announced),
+	)
+}
+
+func (s Screen) lostButton() *dom.Node {
+	return button("class-lost", s.Env.Say("class.iam"), "L", Lost{}).Hidden(s.State != Here || s.View.At == 0).Aria("pressed", s.IsLost())
 }
 
 // button returns a button. key is its keyboard shortcut, or "".

@@ -154,5 +154,5 @@ func Asking(l *scenarios.Lesson) int {
 
 // DrawQuestion draws the step before a question into an element.
 func (co *Course) DrawQuestion(elementID string, q quiz.Question) {
-	co.Canvas.DrawStill(elementID, q.Lesson, q.Step-1, co.Palette())
+	co.Canvas.DrawLegibleStill(elementID, q.Lesson, q.Step-1, co.Palette())
 }

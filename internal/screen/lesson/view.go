@@ -30,6 +30,7 @@ func (p *Page) View() screen.View {
 		Question:  p.QuestionOn("embed"),
 		Side:      p.side(),
 		Transport: p.Transport.View(bar),
+		ClassMenu: p.turnsInClassMenu(),
 	}
 }
 
@@ -161,7 +162,7 @@ func (p *Page) whatIfButton() *dom.Node {
 // an action, because page.css keeps room beside Step for the element.
 func (p *Page) yourTurn() *dom.Node {
 	isPlainEmbed := p.Layout() == "embed" && !p.Hash.Present
-	if isPlainEmbed || p.Hash.Frame.ReadOnly || p.Turns.actions() == nil {
+	if isPlainEmbed || p.Hash.Frame.ReadOnly || p.AttendsOnPhone() || p.Turns.actions() == nil {
 		return nil
 	}
 	box := dom.Section().Class("turn").Aria("label", p.T("turn.title"))
@@ -170,13 +171,26 @@ func (p *Page) yourTurn() *dom.Node {
 		return box.Hidden(true)
 	}
 	title := dom.B().Text(p.T("turn.title") + " ")
-	var buttons []*dom.Node
-	for _, a := range actions {
-		buttons = append(buttons, screen.Press("turn-"+a.ID, a.LabelIn(p.Lang()), TakeTurn{ID: a.ID}).Aria("pressed", a.ID == p.Hash.Turn))
-	}
 	hint := p.T("turn.offer")
 	if p.InTurn() {
 		hint = p.T("turn.taken")
 	}
-	return box.Class("open").Body(dom.P().Body(title, dom.Span().Text(hint)), dom.Div().Class("tools").Body(buttons...))
+	return box.Class("open").Body(dom.P().Body(title, dom.Span().Text(hint)), dom.Div().Class("tools").Body(p.turnButtons()...))
+}
+
+// turnButtons returns a button for each action of "Your turn".
+func (p *Page) turnButtons() (buttons []*dom.Node) {
+	actions, _ := p.Turns.Turn()
+	for _, a := range actions {
+		buttons = append(buttons, screen.Press("turn-"+a.ID, a.LabelIn(p.Lang()), TakeTurn{ID: a.ID}).Aria("pressed", a.ID == p.Hash.Turn))
+	}
+	return buttons
+}
+
+// turnsInClassMenu returns the actions of "Your turn" on an attendee's phone, and otherwise nil.
+func (p *Page) turnsInClassMenu() []*dom.Node {
+	if !p.AttendsOnPhone() || p.QuestionOpen() {
+		return nil
+	}
+	return p.turnButtons()
 }

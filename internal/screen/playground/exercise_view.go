@@ -43,9 +43,9 @@ func (ex *Exercise) neededLessons(x *scenarios.Exercise) *dom.Node {
 }
 
 // goalIsInBar reports whether an exercise's goal is above a phone's commands, instead of in the banner.
-// An exercise with an editor has no commands.
+// An exercise with an editor has no commands, and an attendee has them in the row of the class.
 func (ex *Exercise) goalIsInBar() bool {
-	return ex.Head().Exercise != nil && ex.Layout() == "phone" && ex.Head().Exercise.Program() == nil
+	return ex.Head().Exercise != nil && ex.Layout() == "phone" && ex.Head().Exercise.Program() == nil && !ex.AttendsOnPhone()
 }
 
 // goal returns the goal above a phone's buttons, where it stays visible. A tap expands it from one line.
@@ -73,7 +73,6 @@ func (ex *Exercise) panel() *dom.Node {
 	for n := range is.Hints {
 		hints = append(hints, dom.Li().Body(dom.Markup(x.Text(ex.Lang(), "hint"+strconv.Itoa(n+1)))...))
 	}
-	more := ex.CountOf("ex.hint", min(is.Hints+1, x.Hints), x.Hints)
 	next := dom.A().Class("button").DataSet("act", "next-exercise").Href(ex.Href(route.Hash{Page: "course"})).Text(ex.T("ex.course"))
 	if link, title := ex.Course.Onward(); link != "" {
 		next.Href(link).Text(ex.T("ex.next", "title", title))
@@ -94,12 +93,17 @@ func (ex *Exercise) panel() *dom.Node {
 		onward,
 		progress,
 		dom.Div().Aria("live", "polite").Body(dom.Ol().Hidden(len(hints) == 0).Body(hints...)),
-		dom.Div().Class("tools").Role("group").Aria("label", ex.T("ex.kick")).Body(
-			screen.Press("hint", more, Hint{}).Disabled(is.Hints == x.Hints),
-			screen.Press("solve", ex.T("ex.solve"), Solve{}),
-			screen.Press("anew", ex.T("ex.anew"), Anew{}).Disabled(ex.Head().Session.Branch().Last() == 0),
-			next,
-		),
+		dom.Div().Class("tools").Role("group").Aria("label", ex.T("ex.kick")).Body(ex.helpButtons()...).Append(next),
 		ex.neededLessons(x),
 	)
+}
+
+// helpButtons returns the buttons for a hint, for the solution and for starting over.
+func (ex *Exercise) helpButtons() []*dom.Node {
+	given, all := ex.Practice.Hints, ex.Head().Exercise.Hints
+	return []*dom.Node{
+		screen.Press("hint", ex.CountOf("ex.hint", min(given+1, all), all), Hint{}).Disabled(given == all),
+		screen.Press("solve", ex.T("ex.solve"), Solve{}),
+		screen.Press("anew", ex.T("ex.anew"), Anew{}).Disabled(ex.Head().Session.Branch().Last() == 0),
+	}
 }

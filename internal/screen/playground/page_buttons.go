@@ -32,7 +32,7 @@ func (bt *Buttons) hasSlots() bool {
 
 // listsByPart reports whether a tap on the diagram chooses the actions below it.
 func (bt *Buttons) listsByPart() bool {
-	return bt.HasActions() && bt.Layout() != "wide" && !bt.Exporting
+	return bt.HasActions() && bt.Layout() != "wide" && !bt.Exporting && !bt.AttendsOnPhone()
 }
 
 // isUntouched reports whether a playground without a lesson or a goal has no steps yet.

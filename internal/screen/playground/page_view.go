@@ -28,7 +28,12 @@ func (p *Page) View() screen.View {
 	}
 	v.Head = p.Heading(p.toolbar(p.Titled()), p.Exercise.taskOn("wide", "phone"))
 	v.Actions = p.actions.Overlay()
-	v.Transport = p.Transport.View(stage.Bar{Before: []*dom.Node{p.Exercise.goal(), p.actions.List()}, HasActions: p.actions != nil})
+	calls := p.actions.List()
+	if p.AttendsOnPhone() && p.actions != nil && h.Exercise != nil {
+		v.ClassRow, calls = calls, nil
+		v.ClassMenu = append(p.Exercise.helpButtons(), screen.Press("undo", p.T("fork.undo"), Undo{}).Disabled(!p.actions.CanUndo))
+	}
+	v.Transport = p.Transport.View(stage.Bar{Before: []*dom.Node{p.Exercise.goal(), calls}, HasActions: p.actions != nil})
 	switch {
 	case p.sideIsClosed():
 		v.OnlyActions = true

@@ -32,16 +32,35 @@ func (r *Router) NoticeBar() *dom.Node {
 	)
 }
 
+func (r *Router) languageButton() *dom.Node {
+	next, other := "zh", "中文"
+	if r.Lang() == "zh" {
+		next, other = "en", "English"
+	}
+	return screen.Press("lang", other, Language{To: next}).Lang(next)
+}
+
+func (r *Router) themeButton() *dom.Node {
+	return screen.Press("theme", r.T("page.theme"), NextTheme{}).Title(r.T("page.theme." + screen.OrAuto(r.Hash.Theme)))
+}
+
+// ClassBar returns the bar of a class. On an attendee's phone it also stands in for the header.
+func (r *Router) ClassBar(v screen.View) *dom.Node {
+	if !r.AttendsOnPhone() {
+		return r.Class.ClassScreen().Bar()
+	}
+	return r.Class.ClassScreen().PhoneBar(v, r.languageButton(), r.themeButton())
+}
+
 // MenuID is the id of the header's menu.
 const MenuID = "more"
 
 // moreMenu holds the header's rarely used controls. The browser opens and closes it.
 func (r *Router) moreMenu() *dom.Node {
-	theme := screen.Press("theme", r.T("page.theme"), NextTheme{}).Title(r.T("page.theme." + screen.OrAuto(r.Hash.Theme)))
 	present := screen.Press("present", r.T("page.present"), TogglePresent{}).Hidden(!r.Hash.Presentable()).Title(r.T("present.title"))
 	help := screen.Press("help", r.T("page.help"), Help{}).Title(r.T("keys.title")+" (?)").Aria("haspopup", "dialog")
 	return dom.Span().Body(dom.Button().Type("button").DataSet("act", "more").Attr("popovertarget", MenuID).Text(r.T("lesson.more")),
-		dom.Div().Attr("popover", "auto").ID(MenuID).Body(theme, present, help))
+		dom.Div().Attr("popover", "auto").ID(MenuID).Body(r.themeButton(), present, help))
 }
 
 // SkipLink lets a keyboard user skip the header. It is a button, because the fragment holds the app's state.
@@ -57,6 +76,9 @@ func (r *Router) SkipLink() *dom.Node {
 
 // Header returns the top of the page. where is the screen's own line, which a place on a path replaces.
 func (r *Router) Header(where string) *dom.Node {
+	if r.AttendsOnPhone() {
+		return dom.Header().Class("top").Hidden(true)
+	}
 	plan, _ := r.Course.PlanStop()
 	isPathPage := corepath.Stop{Page: r.Hash.Page}.Position() > 0
 	if plan != nil || isPathPage {
@@ -70,10 +92,6 @@ func (r *Router) Header(where string) *dom.Node {
 		}
 		return dom.Span().Class("far").Body(a)
 	}
-	next, other := "zh", "中文"
-	if r.Lang() == "zh" {
-		next, other = "en", "English"
-	}
 	return dom.Header().Class("top").Body(
 		dom.A().Class("brand").Href(r.Href(route.Hash{Page: "home"})).Text("informerscope"),
 		dom.Span().Class("where").Text(where),
@@ -85,7 +103,7 @@ func (r *Router) Header(where string) *dom.Node {
 			nav("live", r.T("page.live")),
 			nav("controller", r.T("viewer.title")),
 			r.ShareButton().Hidden(!r.Share.IsOffered()),
-			screen.Press("lang", other, Language{To: next}).Lang(next),
+			r.languageButton(),
 			r.moreMenu(),
 		),
 	)

@@ -106,6 +106,7 @@ func (r *Router) addParts() {
 	r.Class = &class.Member{Stage: r.Stage, Files: r.Files, Lesson: r.Lesson, Playground: r.Playground, Quiz: r.Quiz}
 	r.Lesson.Ballot = r.Class.Ballot
 	r.Quiz.Class = r.Class
+	r.WithClass = r.Class.IsWithPresenter
 	r.Files.Editor = r.Editor
 
 	r.handlers = []func(screen.Msg) bool{

@@ -41,7 +41,7 @@ func (cv *Canvas) diagramOptions(v scene.View) (o pipeline.Options) {
 	if v.Detail.Recent && cv.Layout() == "wide" { // a real cluster needs room more than large text
 		zoom = 0.8
 	}
-	o.W, o.H = roomOnStage(v, boxW, boxH, zoom)
+	o.W, o.H = cv.roomOnStage(v, zoom)
 	o.H = cv.Figure.roomForListeners(v, o)
 	o.Links = cv.Layout() != "embed"
 	return o
@@ -68,11 +68,15 @@ func (cv *Canvas) naturalOptions(v scene.View) pipeline.Options {
 	return v.Options
 }
 
-// roomOnStage returns the size at which a view fills a stage. A zoom below 1 gives more room and smaller text.
-func roomOnStage(v scene.View, stageW, stageH, zoom float64) (w, h float64) {
+// roomOnStage returns the size at which a view fills the stage. A zoom below 1 gives more room and smaller text.
+func (st *Stage) roomOnStage(v scene.View, zoom float64) (w, h float64) {
+	stageW, stageH := st.Window.BoxW, st.Window.BoxH
 	w, h = v.Size()
 	scale := zoom * min(stageW/(w+2*scene.Margin), stageH/(h+2*scene.Margin))
 	scale = max(scale, (v.MinText()-1)/v.MinText())
+	if st.AttendsOnPhone() { // the text keeps its full size
+		scale = max(scale, 1)
+	}
 	scale = min(scale, stageH/(minRoomH+2*scene.Margin)) // a low stage still fills its width
 	w = max(math.Floor(stageW/scale-2*scene.Margin), minRoomW)
 	h = max(math.Floor(stageH/scale-2*scene.Margin), minRoomH)

@@ -89,7 +89,7 @@ func (lp *Loop) loopView() loop.View {
 	case v.Layout == scene.Wide:
 		v.W, v.H = loop.Room(w, h)
 	default:
-		v.W, v.H = roomOnStage(scene.View{Layout: v.Layout}, w, h, 1)
+		v.W, v.H = lp.roomOnStage(scene.View{Layout: v.Layout}, 1)
 	}
 	v.Controls = lp.Mode().LoopControls(v.Layout)
 	v.Closed = corepath.Position(lp.Head().Lesson) > 0 // the path has other lessons for the inside of the boxes

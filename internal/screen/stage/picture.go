@@ -2,7 +2,6 @@ package stage
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -11,14 +10,11 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
-	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/keyboard"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
 )
 
 // Canvas builds the diagram and its motion.
@@ -209,21 +205,6 @@ func (cv *Canvas) DrawnPlan() string { return cv.Head().sizer().Drawn(cv.Plan())
 
 func (cv *Canvas) ShownStep() stepview.Step { return cv.stepView(cv.Shown(), cv.subject()) }
 
-// Still draws a step of a lesson in the wide layout. ok is false if the lesson fails to run.
-func (cv *Canvas) Still(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
-	h, err := NewLesson(l, "", step)
-	if err != nil {
-		return Picture{}, false
-	}
-	v := scene.View{Plan: l.UsualView(), Text: cv.PlainT}
-	v.Detail.Base, v.Detail.Cap = h.World.Ladder()
-	v.Detail.Asked = h.Run.Asks(h.Step)
-	shown := stepview.At(h.Line, h.Step, v, cv.Lang())
-	shown.View.Options.Sizer = nil // one step does not need the layout of its chapter
-	d := shown.Draw()
-	return Picture{Shapes: d.Shapes, W: d.W, H: d.H}, true
-}
-
 // Plan selects the part of the diagram to show.
 type Plan struct{ Of string }
 
@@ -258,19 +239,6 @@ func (cv *Canvas) Legend() *diagram.Legend {
 		return cv.Stream.Legend()
 	default:
 		return cv.Head().sizer().Legend(s.Recorder())
-	}
-}
-
-// DrawStill draws a step of a lesson into an element, unless it is there already.
-func (cv *Canvas) DrawStill(id string, l *scenarios.Lesson, step int, pal draw.Palette) {
-	el := browser.Element(id)
-	look := l.ID + "/" + strconv.Itoa(step) + cv.Lang() + still.Vars(pal)
-	if !el.Truthy() || el.Get("dataset").Get("drawn").String() == look {
-		return
-	}
-	el.Get("dataset").Set("drawn", look)
-	if pic, ok := cv.Still(l, step); ok {
-		el.Call("replaceChildren", browser.SVG(pic.Shapes, pic.W, pic.H, pal, id))
 	}
 }
 

@@ -1,0 +1,68 @@
+package class
+
+import (
+	"cmp"
+
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/link"
+)
+
+const menuID = "class-menu"
+
+// IsWithPresenter reports whether an attendee follows the presenter, or works on the presenter's exercise. It is
+// false in the diagnosis program, which has its own header and controls.
+func (mb *Member) IsWithPresenter() bool {
+	if !mb.IsAttendee() || mb.Model.View.Link == "" || link.IsDiagnosis(mb.Hash.Page) {
+		return false
+	}
+	if mb.Model.Follows || mb.Hash.Exercise == "" {
+		return mb.Model.Follows
+	}
+	presented, _ := route.Parse(mb.Model.View.Link)
+	return presented.Exercise == mb.Hash.Exercise
+}
+
+// PhoneBar returns the only row of controls on an attendee's phone. If the screen has controls for the row, they take
+// the place of the usual status and of the language button.
+func (s Screen) PhoneBar(v screen.View, language, theme *dom.Node) *dom.Node {
+	say := s.Env.Say
+	line, isUsual := s.phoneLine()
+	bar := s.statusBar(line)
+	if !isUsual {
+		bar.Class("unusual")
+	}
+	items := append([]*dom.Node{}, v.ClassMenu...)
+	if v.ClassRow != nil {
+		items = append(items, language)
+	}
+	items = append(items,
+		button("class-around", say("class.look"), "", Around{}).Hidden(!s.Follows),
+		button("class-return", say("class.return"), "R", Return{}).Hidden(s.Follows),
+		button("class-leave", say("class.leave"), "", Leave{}),
+	)
+	for _, item := range items {
+		item.Attr("popovertarget", menuID).Attr("popovertargetaction", "hide")
+	}
+	more := dom.Button().Type("button").DataSet("act", "class-more").Attr("popovertarget", menuID).Aria("label", say("lesson.more")).Text("⋯")
+	return bar.Append(
+		cmp.Or(v.ClassRow, language),
+		button("class-again", say("class.again"), "", Rejoin{}).Hidden(s.State != Away),
+		s.lostButton(),
+		more,
+		dom.Div().Attr("popover", "auto").ID(menuID).Body(theme).Append(items...),
+	)
+}
+
+// phoneLine returns the status. A usual one is short enough to stand beside the buttons.
+func (s Screen) phoneLine() (line string, isUsual bool) {
+	say := s.Env.Say
+	switch line = s.Line(); line {
+	case say("class.following"), say("class.asked"):
+		return line, true
+	case say("class.handsOn"), say("class.around"):
+		return say("attendee.own"), true
+	}
+	return line, false
+}

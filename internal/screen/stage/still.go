@@ -1,0 +1,89 @@
+package stage
+
+import (
+	"fmt"
+	"math"
+
+	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/ui/browser"
+	"github.com/informerscope/informerscope/internal/ui/stepview"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/still"
+)
+
+// Still draws a step of a lesson in the wide layout. ok is false if the lesson fails to run.
+func (cv *Canvas) Still(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
+	h, err := NewLesson(l, "", step)
+	if err != nil {
+		return Picture{}, false
+	}
+	shown := cv.stillStep(h, scene.Wide)
+	shown.View.Options.Sizer = nil // one step does not need the layout of its chapter
+	d := shown.Draw()
+	return Picture{Shapes: d.Shapes, W: d.W, H: d.H}, true
+}
+
+func (cv *Canvas) stillStep(h *Playhead, layout scene.Layout) stepview.Step {
+	v := scene.View{Plan: h.Lesson.UsualView(), Layout: layout, Text: cv.PlainT}
+	v.Detail.Base, v.Detail.Cap = h.World.Ladder()
+	v.Detail.Asked = h.Run.Asks(h.Step)
+	return stepview.At(h.Line, h.Step, v, cv.Lang())
+}
+
+// PhoneStill is like Still, in the phone's layout. The picture fits the window's width at its natural size, and is as
+// high as its contents need.
+func (cv *Canvas) PhoneStill(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
+	const lowest, highest = 300, 440 // px
+	h, err := NewLesson(l, "", step)
+	if err != nil {
+		return Picture{}, false
+	}
+	shown := cv.stillStep(h, scene.Phone)
+	w, height := cv.phoneStillW(), float64(lowest)
+	shown.Loop.W, shown.Loop.H = w, highest
+	shown.View.Options.W, shown.View.Options.H = w, lowest
+	if h.Line.IsLoop() {
+		height = loop.ContentHeight(h.Line.Source().Loop(h.Step, 0), shown.Loop)
+	} else {
+		height = min(shown.View.FullHeight(), highest)
+	}
+	shown.Loop.Crop = height
+	shown.View.Options.H = height
+	d := shown.Draw()
+	return Picture{Shapes: d.Shapes, W: d.W, H: d.H}, true
+}
+
+// phoneStillW returns the width of a picture of PhoneStill, in px. The quiz's rules in page.css leave it that much.
+func (cv *Canvas) phoneStillW() float64 {
+	const widest = 382
+	return math.Floor(min(max(cv.Window.W-2*scene.Margin, minRoomW), widest))
+}
+
+// DrawStill draws a step of a lesson into an element, unless it is there already.
+func (cv *Canvas) DrawStill(id string, l *scenarios.Lesson, step int, pal draw.Palette) {
+	cv.drawInto(id, fmt.Sprint(l.ID, "/", step), pal, func() (Picture, bool) { return cv.Still(l, step) })
+}
+
+// DrawLegibleStill is like DrawStill, but uses the phone's layout on a phone.
+func (cv *Canvas) DrawLegibleStill(id string, l *scenarios.Lesson, step int, pal draw.Palette) {
+	if !cv.OnPhone() {
+		cv.DrawStill(id, l, step, pal)
+		return
+	}
+	cv.drawInto(id, fmt.Sprint(l.ID, "/", step, "/", cv.phoneStillW()), pal, func() (Picture, bool) { return cv.PhoneStill(l, step) })
+}
+
+// drawInto builds the picture with a name only if the element shows another.
+func (cv *Canvas) drawInto(id, name string, pal draw.Palette, build func() (Picture, bool)) {
+	el := browser.Element(id)
+	look := name + cv.Lang() + still.Vars(pal)
+	if !el.Truthy() || el.Get("dataset").Get("drawn").String() == look {
+		return
+	}
+	el.Get("dataset").Set("drawn", look)
+	if pic, ok := build(); ok {
+		el.Call("replaceChildren", browser.SVG(pic.Shapes, pic.W, pic.H, pal, id))
+	}
+}
