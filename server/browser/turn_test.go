@@ -17,6 +17,7 @@ func TestAClassTakesTurnsOnAProjector(t *testing.T) {
 	presenter.Wait(`[...document.querySelectorAll('.turn button, [data-act=step]')].map(e => e.getBoundingClientRect())
 		.every(r => r.width > 0 && r.right <= innerWidth && r.bottom <= innerHeight)`)
 
+	attendee.Click("class-more")
 	attendee.Click("turn-fewer")
 	attendee.Wait(`location.hash.includes('turn=fewer')`)
 	presenter.Click("step")

@@ -33,9 +33,9 @@ type packedFile struct {
 	text string // "" until the answer arrives
 }
 
-// Ballot returns a lesson's question as a vote, or nil outside a class.
+// Ballot returns a lesson's question as a vote, or nil outside a class and for an attendee who browses alone.
 func (mb *Member) Ballot(q quiz.Question) *dom.Node {
-	if mb.Model == nil {
+	if mb.Model == nil || mb.HasWandered() {
 		return nil
 	}
 	return mb.ClassScreen().Ballot(q, mb.Lang())

@@ -4,24 +4,16 @@ import (
 	"cmp"
 
 	"github.com/informerscope/informerscope/internal/screen"
-	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
 const menuID = "class-menu"
 
-// IsWithPresenter reports whether an attendee follows the presenter, or works on the presenter's exercise. It is
-// false in the diagnosis program, which has its own header and controls.
+// IsWithPresenter reports whether an attendee follows a class that has begun. It is false in the diagnosis program,
+// which has its own header and controls.
 func (mb *Member) IsWithPresenter() bool {
-	if !mb.IsAttendee() || mb.Model.View.Link == "" || link.IsDiagnosis(mb.Hash.Page) {
-		return false
-	}
-	if mb.Model.Follows || mb.Hash.Exercise == "" {
-		return mb.Model.Follows
-	}
-	presented, _ := route.Parse(mb.Model.View.Link)
-	return presented.Exercise == mb.Hash.Exercise
+	return mb.IsAttendee() && mb.Model.Follows && mb.Model.hasBegun && !link.IsDiagnosis(mb.Hash.Page)
 }
 
 // PhoneBar returns the only row of controls on an attendee's phone. If the screen has controls for the row, they take
@@ -38,8 +30,7 @@ func (s Screen) PhoneBar(v screen.View, language, theme *dom.Node) *dom.Node {
 		items = append(items, language)
 	}
 	items = append(items,
-		button("class-around", say("class.look"), "", Around{}).Hidden(!s.Follows),
-		button("class-return", say("class.return"), "R", Return{}).Hidden(s.Follows),
+		button("class-around", say("class.look"), "", Around{}),
 		button("class-leave", say("class.leave"), "", Leave{}),
 	)
 	for _, item := range items {
@@ -60,8 +51,14 @@ func (s Screen) phoneLine() (line string, isUsual bool) {
 	say := s.Env.Say
 	switch line = s.Line(); line {
 	case say("class.following"), say("class.asked"):
+		if s.Voting(s.Env) && s.View.Revealed {
+			return say("attendee.tally"), true
+		}
+		if s.Voting(s.Env) && s.Vote != NoVote {
+			return say("attendee.voted"), true
+		}
 		return line, true
-	case say("class.handsOn"), say("class.around"):
+	case say("class.handsOn"):
 		return say("attendee.own"), true
 	}
 	return line, false

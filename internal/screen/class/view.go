@@ -40,7 +40,7 @@ func (s Screen) Bar() *dom.Node {
 
 // statusBar returns a bar without buttons that shows a line. A screen reader reads the status when it changes.
 func (s Screen) statusBar(line string) *dom.Node {
-	announced := s.Line()
+	announced := line
 	if s.State == Here && s.Leads { // the counts change too often to be read out each time
 		announced = s.announced
 	}

@@ -35,13 +35,14 @@ func (cv *Canvas) stillStep(h *Playhead, layout scene.Layout) stepview.Step {
 // PhoneStill is like Still, in the phone's layout. The picture fits the window's width at its natural size, and is as
 // high as its contents need.
 func (cv *Canvas) PhoneStill(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
-	const lowest, highest = 300, 440 // px
+	const lowest = 300 // px
 	h, err := NewLesson(l, "", step)
 	if err != nil {
 		return Picture{}, false
 	}
 	shown := cv.stillStep(h, scene.Phone)
-	w, height := cv.phoneStillW(), float64(lowest)
+	w, highest := cv.phoneStillRoom()
+	var height float64
 	shown.Loop.W, shown.Loop.H = w, highest
 	shown.View.Options.W, shown.View.Options.H = w, lowest
 	if h.Line.IsLoop() {
@@ -55,10 +56,15 @@ func (cv *Canvas) PhoneStill(l *scenarios.Lesson, step int) (pic Picture, ok boo
 	return Picture{Shapes: d.Shapes, W: d.W, H: d.H}, true
 }
 
-// phoneStillW returns the width of a picture of PhoneStill, in px. The quiz's rules in page.css leave it that much.
-func (cv *Canvas) phoneStillW() float64 {
-	const widest = 382
-	return math.Floor(min(max(cv.Window.W-2*scene.Margin, minRoomW), widest))
+// phoneStillRoom returns the room for a picture of PhoneStill, in px. The quiz's rules in page.css leave it that width.
+func (cv *Canvas) phoneStillRoom() (w, h float64) {
+	const widest, leastH, voteH = 382, 340, 360
+	w = math.Floor(min(max(cv.Window.W-2*scene.Margin, minRoomW), widest))
+	_, h = scene.View{Layout: scene.Phone}.Size()
+	if cv.AttendsOnPhone() { // the vote must be in view too
+		h = min(h, max(cv.Window.H-voteH, leastH))
+	}
+	return w, h
 }
 
 // DrawStill draws a step of a lesson into an element, unless it is there already.
@@ -72,7 +78,8 @@ func (cv *Canvas) DrawLegibleStill(id string, l *scenarios.Lesson, step int, pal
 		cv.DrawStill(id, l, step, pal)
 		return
 	}
-	cv.drawInto(id, fmt.Sprint(l.ID, "/", step, "/", cv.phoneStillW()), pal, func() (Picture, bool) { return cv.PhoneStill(l, step) })
+	w, h := cv.phoneStillRoom()
+	cv.drawInto(id, fmt.Sprint(l.ID, "/", step, "/", w, h), pal, func() (Picture, bool) { return cv.PhoneStill(l, step) })
 }
 
 // drawInto builds the picture with a name only if the element shows another.

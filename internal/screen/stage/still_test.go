@@ -17,9 +17,14 @@ func TestTheDiagramOfEveryQuestionIsLegibleOnAPhone(t *testing.T) {
 		t.Fatalf("found only %d questions", len(questions))
 	}
 	for _, lang := range []string{"en", "zh"} {
-		for _, width := range []float64{360, 390} {
+		for _, phone := range []struct {
+			width, height float64
+			attends       bool
+		}{{360, 740, false}, {390, 844, false}, {360, 640, true}} {
+			width := phone.width
 			p := player.New(player.Env{Text: func(lang, key string, args ...string) string { return text.For(lang).Text(key, args...) }})
-			p.Update(noon, player.Resized{W: width, H: 740})
+			p.Update(noon, player.Resized{W: width, H: phone.height})
+			routerOf(p).WithClass = func() bool { return phone.attends }
 			p.Update(noon, player.Opened{Hash: "#p=quiz&lang=" + lang})
 			for _, q := range questions {
 				pic, ok := routerOf(p).Canvas.PhoneStill(q.Lesson, q.Step-1)

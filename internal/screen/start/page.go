@@ -32,7 +32,12 @@ func (p *Page) Update(msg screen.Msg) bool {
 // View implements [screen.Screen].
 func (p *Page) View() screen.View {
 	title := p.T("start.title")
-	return screen.View{Title: title, BodyClass: "guided", Body: []*dom.Node{dom.H1().Text(title), p.card()}}
+	env := p.viewEnv()
+	v := screen.View{Title: title, BodyClass: "guided", Body: []*dom.Node{dom.H1().Text(title), p.StartStep().View(env)}}
+	if toggles := (view{p.StartStep(), env}).toggles(); env.NoControls && toggles != nil {
+		v.ClassRow = dom.Div().Class("class-row").Body(toggles...)
+	}
+	return v
 }
 
 // Link implements [screen.Screen]. The link already has the step.
@@ -106,13 +111,13 @@ func (p *Page) Key(name string) screen.Msg {
 	return nil
 }
 
-// card shows the current step of "Start here".
-func (p *Page) card() *dom.Node {
+func (p *Page) viewEnv() Env {
 	onward, _ := p.Course.Onward()
 	message := func(action string) dom.Msg { return StartAction{Action: action} }
 	env := Env{Lang: p.Lang(), Text: p.T, Onward: onward, Message: message, Palette: p.Palette(), Still: p.Hash.Frame.Motion == "none"}
 	env.Mount = func(name string, drawings *dom.Node) *dom.Node {
 		return dom.Lazy(dom.Part{Name: name, Key: drawings, Render: func() *dom.Node { return drawings }})
 	}
-	return p.StartStep().View(env)
+	env.NoControls = p.AttendsOnPhone()
+	return env
 }

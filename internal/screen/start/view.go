@@ -26,6 +26,8 @@ type Env struct {
 	Palette draw.Palette
 	// Still turns the motion off.
 	Still bool
+	// NoControls omits the row of buttons.
+	NoControls bool
 }
 
 // node returns an element. web/start.css has the styles.
@@ -58,7 +60,11 @@ type view struct {
 // View returns the step as a card with a caption, a picture and controls.
 func (m *Model) View(env Env) *dom.Node {
 	v := view{m, env}
-	return node("section", "start about-"+m.subject, "", v.caption(), v.picture(), v.controls()).Set("aria-label", env.Text("start.title"))
+	card := node("section", "start about-"+m.subject, "", v.caption(), v.picture()).Set("aria-label", env.Text("start.title"))
+	if env.NoControls {
+		return card
+	}
+	return card.Append(v.controls())
 }
 
 func (v view) count(key string, n int) string { return v.Text(key, "n", strconv.Itoa(n)) }
@@ -83,16 +89,21 @@ func (v view) controls() *dom.Node {
 	}
 	position := v.Text("start.position", "n", strconv.Itoa(v.N+1), "of", strconv.Itoa(len(steps)))
 	row := node("div", "start-controls", "", v.button(Back, "", "‹", v.N > 0).Set("aria-label", v.Text("page.back")), next, node("span", "", position))
+	return row.Append(v.toggles()...)
+}
+
+// toggles returns the step's buttons that stop the controller or cut its connection.
+func (v view) toggles() (buttons []*dom.Node) {
 	toggle := func(action string, on bool, turnOff, turnOn string) {
 		label := turnOn
 		if on {
 			label = turnOff
 		}
 		if v.offers(action) {
-			row.Append(v.button(action, "start-toggle", v.Text(label), true))
+			buttons = append(buttons, v.button(action, "start-toggle", v.Text(label), true))
 		}
 	}
 	toggle(Power, v.engine().Running(), "start.stop", "start.start")
 	toggle(Connection, !v.held[podWatch], "start.cut", "start.restore")
-	return row
+	return buttons
 }
