@@ -2,6 +2,7 @@ package class
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -25,15 +26,13 @@ func (s Screen) PhoneBar(v screen.View, language, theme *dom.Node) *dom.Node {
 	if !isUsual {
 		bar.Class("unusual")
 	}
-	items := append([]*dom.Node{}, v.ClassMenu...)
+	items := slices.Clone(v.ClassMenu)
 	if v.ClassRow != nil {
 		items = append(items, language)
 	}
-	items = append(items,
-		button("class-around", say("class.look"), "", Around{}),
-		button("class-leave", say("class.leave"), "", Leave{}),
-	)
-	for _, item := range items {
+	items = append(items, button("class-around", say("class.look"), "", Around{}))
+	leave := button("class-leave", say("class.leave"), "", Leave{})
+	for _, item := range items { // the menu stays open while the user cycles through the themes
 		item.Attr("popovertarget", menuID).Attr("popovertargetaction", "hide")
 	}
 	more := dom.Button().Type("button").DataSet("act", "class-more").Attr("popovertarget", menuID).Aria("label", say("lesson.more")).Text("⋯")
@@ -42,24 +41,24 @@ func (s Screen) PhoneBar(v screen.View, language, theme *dom.Node) *dom.Node {
 		button("class-again", say("class.again"), "", Rejoin{}).Hidden(s.State != Away),
 		s.lostButton(),
 		more,
-		dom.Div().Attr("popover", "auto").ID(menuID).Body(theme).Append(items...),
+		dom.Div().Attr("popover", "auto").ID(menuID).Body(items...).Append(theme, leave),
 	)
 }
 
 // phoneLine returns the status. A usual one is short enough to stand beside the buttons.
 func (s Screen) phoneLine() (line string, isUsual bool) {
 	say := s.Env.Say
-	switch line = s.Line(); line {
-	case say("class.following"), say("class.asked"):
-		if s.Voting(s.Env) && s.View.Revealed {
-			return say("attendee.tally"), true
-		}
-		if s.Voting(s.Env) && s.Vote != NoVote {
-			return say("attendee.voted"), true
-		}
-		return line, true
-	case say("class.handsOn"):
-		return say("attendee.own"), true
+	line = s.Line()
+	isUsual = line == say("class.following") || line == say("class.handsOn") || line == say("class.asked")
+	switch {
+	case !isUsual:
+		return line, false
+	case !s.Voting(s.Env):
+		return say("class.following"), true
+	case s.View.Revealed:
+		return say("attendee.tally"), true
+	case s.Vote != NoVote:
+		return say("attendee.voted"), true
 	}
-	return line, false
+	return say("class.asked"), true
 }

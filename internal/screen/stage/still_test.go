@@ -1,17 +1,48 @@
 package stage_test
 
 import (
+	"math"
+	"strconv"
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
+const smallestText, margins = 13, 8 // px
+
+// smallestLabel counts the labels of a picture, and returns the size of the smallest one at a scale.
+func smallestLabel(pic stage.Picture, scale float64) (labels int, size float64) {
+	size = math.Inf(1)
+	for _, shape := range pic.Shapes {
+		if len(shape.Runs) > 0 {
+			labels++
+			size = min(size, shape.Size*scale)
+		}
+	}
+	return labels, size
+}
+
+// The stage has the size that class.css gives it in a window of 360 by 740 px.
+func TestEveryLessonIsLegibleOnAnAttendeesPhone(t *testing.T) {
+	phone := player.Resized{W: 360, H: 740, BoxW: 360, BoxH: 388}
+	for _, l := range scenarios.InOrder() {
+		p := opened("#s="+l.ID+"&step="+strconv.Itoa(len(l.Items)/2), phone)
+		routerOf(p).WithClass = func() bool { return true }
+		p.Update(noon, phone)
+		pic, _ := p.Picture()
+		labels, smallest := smallestLabel(pic, min(phone.BoxW/(pic.W+margins), phone.BoxH/(pic.H+margins)))
+		if labels == 0 || smallest < smallestText {
+			t.Errorf("%s: the smallest of %d labels has %.2f px", l.ID, labels, smallest)
+		}
+	}
+}
+
 // Every quiz takes its questions from these lessons.
 func TestTheDiagramOfEveryQuestionIsLegibleOnAPhone(t *testing.T) {
-	const smallestText, margins = 13, 8 // px
 	questions := quiz.Questions(scenarios.InOrder()...)
 	if len(questions) < 100 {
 		t.Fatalf("found only %d questions", len(questions))
@@ -28,13 +59,7 @@ func TestTheDiagramOfEveryQuestionIsLegibleOnAPhone(t *testing.T) {
 			p.Update(noon, player.Opened{Hash: "#p=quiz&lang=" + lang})
 			for _, q := range questions {
 				pic, ok := routerOf(p).Canvas.PhoneStill(q.Lesson, q.Step-1)
-				labels, smallest := 0, 100.0
-				for _, shape := range pic.Shapes {
-					if len(shape.Runs) > 0 {
-						labels++
-						smallest = min(smallest, shape.Size*min(1, (width-margins)/pic.W))
-					}
-				}
+				labels, smallest := smallestLabel(pic, min(1, (width-margins)/pic.W))
 				if !ok || labels == 0 || smallest < smallestText {
 					t.Errorf("%s, step %d, %s, %.0f px: the smallest of %d labels has %.2f px", q.Lesson.ID, q.Step, lang, width, labels, smallest)
 				}
