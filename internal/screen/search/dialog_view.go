@@ -90,7 +90,8 @@ func (d *Dialog) SearchResults(query string) *dom.Node {
 	for _, s := range r.Steps[:min(len(r.Steps), maxResults)] {
 		steps = append(steps, d.stepResult(s, marked))
 	}
-	for _, t := range r.Related {
+	closest, others := r.Closest()
+	for _, t := range others {
 		questions = append(questions, d.relatedQuestion(t, marked))
 	}
 	for _, x := range r.Exercises {
@@ -100,13 +101,15 @@ func (d *Dialog) SearchResults(query string) *dom.Node {
 	}
 	heading := d.T("search.related")
 	asked := tell.Middle(text.Visible(query), screen.MaxAsked)
-	found := len(r.Topics) + len(questions) + len(steps) + len(exercises) + len(r.Terms)
+	found := len(r.Topics) + len(r.Related) + len(steps) + len(exercises) + len(r.Terms)
 	onlyFunctions := found == 0 && len(functions) > 0
 	switch {
 	case named.Leads && !r.Covered(), onlyFunctions:
 		status = append(status, dom.P().Class("sr").Text(d.Count("search.count", len(functions))))
 	case found == 0 && strings.TrimSpace(query) != "":
 		status = append(status, dom.P().Class("gap").Body(dom.B().Text(d.T("search.nothing", "q", asked)), dom.Text(d.T("search.advice"))))
+	case r.Unsure && closest != nil: // the answer has a visible warning
+		status = append(status, dom.P().Class("sr").Text(d.T("search.unsure")))
 	case r.Unsure && found > 0:
 		status = append(status, dom.P().Class("unsure").Body(dom.B().Text(d.T("search.unsure"))))
 	case r.Covered():
@@ -127,13 +130,16 @@ func (d *Dialog) SearchResults(query string) *dom.Node {
 		body = append(body, d.Inspector.Entries(terms[:1]))
 		terms = terms[1:]
 	}
+	if closest != nil {
+		body = append(body, d.closestAnswer(closest, marked))
+	}
 	first := screen.List("h2", heading, "hits", steps)
 	second := screen.List("h2", d.T("search.questions"), "hits", questions)
 	if r.Unsure { // a question is quicker to judge than a step
 		first, second = second, first
 	}
 	lists := slices.Concat(first, second)
-	if r.Unsure && !named.Leads && len(steps)+len(questions) > 0 {
+	if r.Unsure && !named.Leads && closest == nil && len(steps) > 0 {
 		lists[0].Class("sr") // "Closest matches" replaces the first heading
 	}
 	body = slices.Concat(body, lists, sources)
@@ -214,16 +220,28 @@ func (d *Dialog) topicResult(t TopicMatch, marked func(string) []*dom.Node) *dom
 	return dom.P().Class(class).DataSet("topic", t.ID).Body(body...)
 }
 
-// relatedQuestion shows a topic's question. Its answer is folded, because the user may have asked something else.
+// closestAnswer shows the answer of a topic that only resembles the query, under a warning and the topic's own question.
+func (d *Dialog) closestAnswer(t *Topic, marked func(string) []*dom.Node) *dom.Node {
+	head := []*dom.Node{dom.P().Class("caveat").Text(d.T("search.closest")), dom.H2().Text(t.Title(d.Lang()))}
+	return dom.Section().Class("closest").DataSet("topic", t.ID).Body(append(head, d.answerBody(t, marked)...)...)
+}
+
+// relatedQuestion shows a topic's question. Its answer is folded, because another answer matches better.
 func (d *Dialog) relatedQuestion(t *Topic, marked func(string) []*dom.Node) *dom.Node {
-	body := []*dom.Node{dom.Summary().Text(t.Title(d.Lang())), dom.P().Class("quote").Text(t.Note(d.Lang()))}
+	body := append([]*dom.Node{dom.Summary().Text(t.Title(d.Lang()))}, d.answerBody(t, marked)...)
+	return dom.Li().Class("topic").DataSet("topic", t.ID).Body(dom.Details().Body(body...))
+}
+
+// answerBody returns a topic's short answer, and the links to the load and the step that show it.
+func (d *Dialog) answerBody(t *Topic, marked func(string) []*dom.Node) []*dom.Node {
+	body := []*dom.Node{dom.P().Class("quote").Text(t.Note(d.Lang()))}
 	if t.Load != nil {
 		body = append(body, t.Load.Anchor(&d.Context))
 	}
 	if t.Coverage != Told {
 		body = append(body, dom.Ul().Class("hits").Body(d.stepResult(t.Steps[0], marked)))
 	}
-	return dom.Li().Class("topic").DataSet("topic", t.ID).Body(dom.Details().Body(body...))
+	return body
 }
 
 // highlighted returns a function that renders markup and marks the words that match query.

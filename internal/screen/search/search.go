@@ -65,6 +65,16 @@ func (r Results) Covered() bool {
 	return len(r.Steps)+len(r.Exercises) > 0 && !r.Unsure
 }
 
+// Closest returns the related question whose answer is shown unfolded, and the other related questions.
+// closest is nil if there is none, or if the query's own topic has a short answer.
+func (r Results) Closest() (closest *Topic, others []*Topic) {
+	isAnswered := len(r.Topics) > 0 && r.Topics[0].Note("en") != ""
+	if isAnswered || len(r.Related) == 0 {
+		return nil, r.Related
+	}
+	return r.Related[0], r.Related[1:]
+}
+
 func (t *Topic) shown() bool {
 	return t.Screen == "" && (t.Coverage == Covered || t.Coverage == PartlyCovered)
 }
