@@ -54,8 +54,10 @@ const (
 	codePadPx        = 58   // the line numbers, the padding and a scrollbar
 	codeSidePx       = 492  // the side column, with 60 columns of code
 	narrowCodeSidePx = 400  // of a control loop in a narrower window
-	projectedSidePx  = 360  // in presentation mode, before page.css zooms it
-	projectedWindow  = 800  // the narrowest window that has room for projectedSidePx
+	presentedSidePx  = 360  // in presentation mode in a small window
+	presentedWindow  = 800  // the narrowest window that has room for presentedSidePx
+	projectedSidePx  = 450  // in presentation mode, before page.css zooms it
+	projectedWindow  = 1000 // the narrowest window that has room for projectedSidePx
 	wideCodeWindow   = 1280 // the narrowest window that has room for codeSidePx
 )
 
@@ -99,6 +101,8 @@ func (cd *Code) codeColumns() int {
 	switch {
 	case cd.Hash.Present && cd.Window.W >= projectedWindow:
 		width = projectedSidePx
+	case cd.Hash.Present && cd.Window.W >= presentedWindow:
+		width = presentedSidePx
 	case cd.Layout() != "wide" || cd.Stacked():
 	case cd.Window.W >= wideCodeWindow && !cd.Has().Editor:
 		width = codeSidePx

@@ -99,6 +99,8 @@ func (st *Stage) layoutFor(plan string) scene.Layout {
 		return scene.Embed
 	case st.Layout() == "phone":
 		return scene.Phone
+	case st.Present.Room: // an audience needs the larger text
+		return scene.Embed
 	case plan == loop.Plan && st.Window.BoxW > 0 && st.Window.BoxW < loop.MinWideW:
 		return scene.Embed
 	case plan == loop.Plan, st.IsStreaming(), st.Window.BoxW == 0:
