@@ -25,6 +25,21 @@ func (cv *Canvas) Still(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
 	return Picture{Shapes: d.Shapes, W: d.W, H: d.H}, true
 }
 
+// roomStill is like Still, in the layout of a presented lesson, whose text is larger.
+func (cv *Canvas) roomStill(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
+	const width, height = 624, 352 // px, before page.css enlarges the quiz
+	h, err := NewLesson(l, "", step)
+	if err != nil {
+		return Picture{}, false
+	}
+	shown := cv.stillStep(h, scene.Embed)
+	shown.Loop.W, shown.Loop.H = width, height
+	shown.View.Options.W, shown.View.Options.H = width, height
+	shown.View.Options.Sizer = nil
+	d := shown.Draw()
+	return Picture{Shapes: d.Shapes, W: d.W, H: d.H}, true
+}
+
 func (cv *Canvas) stillStep(h *Playhead, layout scene.Layout) stepview.Step {
 	v := scene.View{Plan: h.Lesson.UsualView(), Layout: layout, Text: cv.PlainT}
 	v.Detail.Base, v.Detail.Cap = h.World.Ladder()
@@ -72,14 +87,17 @@ func (cv *Canvas) DrawStill(id string, l *scenarios.Lesson, step int, pal draw.P
 	cv.drawInto(id, fmt.Sprint(l.ID, "/", step), pal, func() (Picture, bool) { return cv.Still(l, step) })
 }
 
-// DrawLegibleStill is like DrawStill, but uses the phone's layout on a phone.
+// DrawLegibleStill is like DrawStill, but uses the layout for a phone or a projector on those.
 func (cv *Canvas) DrawLegibleStill(id string, l *scenarios.Lesson, step int, pal draw.Palette) {
-	if !cv.OnPhone() {
+	switch {
+	case cv.OnPhone():
+		w, h := cv.phoneStillRoom()
+		cv.drawInto(id, fmt.Sprint(l.ID, "/", step, "/", w, h), pal, func() (Picture, bool) { return cv.PhoneStill(l, step) })
+	case cv.InRoom():
+		cv.drawInto(id, fmt.Sprint(l.ID, "/", step, "/room"), pal, func() (Picture, bool) { return cv.roomStill(l, step) })
+	default:
 		cv.DrawStill(id, l, step, pal)
-		return
 	}
-	w, h := cv.phoneStillRoom()
-	cv.drawInto(id, fmt.Sprint(l.ID, "/", step, "/", w, h), pal, func() (Picture, bool) { return cv.PhoneStill(l, step) })
 }
 
 // drawInto builds the picture with a name only if the element shows another.
