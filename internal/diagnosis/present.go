@@ -23,7 +23,7 @@ var remoteKeys = map[string]string{"PageDown": "ArrowRight", "PageUp": "ArrowLef
 
 // keyMessages describe the pressed keys that have the same meaning on every tab.
 var keyMessages = map[string]string{
-	"PageDown": "keys.remote.step", "ArrowRight": "keys.remote.step", "PageUp": "keys.remote.back", "ArrowLeft": "keys.remote.back",
+	"ArrowRight": "keys.remote.step", "ArrowLeft": "keys.remote.back",
 	"Space": "keys.time.play", "s": "keys.remote.spot", "b": "keys.remote.blank", ".": "keys.remote.blank", "t": "keys.page.theme",
 }
 
@@ -70,7 +70,9 @@ func (a *App) updatePresentation(m *Msg) bool {
 	case key == "b", key == ".":
 		p.isBlank = true
 	default:
-		p.key, p.presses = key, p.presses+1
+		if projector.ShowsKey(key) {
+			p.key, p.presses = key, p.presses+1
+		}
 		p.hasSpot = p.hasSpot != (key == "s")
 		if arrow := remoteKeys[key]; arrow != "" {
 			m.Value = arrow

@@ -179,7 +179,7 @@ func (c *Context) Href(h route.Hash) string {
 	h.Code = cmp.Or(h.Code, shared.Code)
 	h.Side = shared.Side
 	h.Frame = shared.Frame
-	h.Present = c.InRoom() && h.Exercise == ""
+	h.Present = c.InRoom()
 	return h.String()
 }
 

@@ -30,7 +30,13 @@ func TestTheProjectorIsTheEmbedScaledToTheScreen(t *testing.T) {
 		t.Error("the page scrolls on the projector")
 	}
 	p.Key(kb.PageDown)
-	p.Wait(`document.querySelector('.hud').innerText.includes('PgDn')`)
+	p.Wait(`location.hash.includes('step=5')`)
+	if Eval[bool](p, `document.querySelector('.hud').checkVisibility()`) {
+		t.Error("the name of the remote's key covers the graph")
+	}
+	p.Key(kb.ArrowLeft)
+	p.Wait(`document.querySelector('.hud').innerText.includes('←') && location.hash.includes('step=4')`)
+	p.Key(kb.PageDown)
 	p.Wait(`location.hash.includes('step=5')`)
 	p.Shot("projector")
 	p.Key("b")

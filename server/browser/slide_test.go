@@ -99,16 +99,19 @@ func TestSlidesHaveThePresentersKeys(t *testing.T) {
 			present()
 			Eval[bool](p, fmt.Sprintf(`(document.querySelector(%q).focus(), true)`, s.slider))
 			p.Key(kb.PageDown)
-			p.waitForText(".hud", "PgDn")
 			p.waitForText(s.play, s.paused)
-			p.Wait(`!document.querySelector('.hud').checkVisibility({visibilityProperty: true})`)
+			const showsKey = `document.querySelector('.hud').checkVisibility({visibilityProperty: true})`
+			if Eval[bool](p, showsKey) {
+				t.Error("the name of the remote's key covers the graph")
+			}
 
 			p.Key("b")
 			p.Wait(`document.querySelector('.blank').offsetWidth === innerWidth`)
 			p.Key("x")
 			p.Wait(`document.querySelector('.blank').hidden`)
 			p.Key("s")
-			p.Wait(`!spotlight.hidden`)
+			p.Wait(`!spotlight.hidden && ` + showsKey)
+			p.Wait(`!` + showsKey)
 			p.Move(300, 200)
 			p.Wait(`parseFloat(spotlight.style.getPropertyValue('--x')) === 300`)
 			p.Key(kb.Escape)

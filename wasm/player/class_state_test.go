@@ -188,6 +188,9 @@ func TestPageDownRunsAPlanWithItsVotes(t *testing.T) {
 			}
 		}
 		c.do(presenter, pageDown)
+		if presenter.visited != "" && !strings.Contains(presenter.visited, "present=1") {
+			t.Fatalf("a reload of %q would end the presentation", presenter.visited)
+		}
 		for _, p := range []*inRoom{right, wrong} {
 			if p.shared() != presenter.shared() || !p.Class.Follows {
 				t.Fatalf("the presenter is at %s, and an attendee at %s", presenter.shared(), p.shared())

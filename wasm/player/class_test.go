@@ -20,6 +20,7 @@ type inRoom struct {
 	seen    int // the version of its view
 	pack    func(Pack) Msg
 	storage map[string]string
+	visited string // the last link that the app put into the address bar by itself
 }
 
 // classroom is a room with a presenter, the first, and followers, all without a network between them.
@@ -63,6 +64,7 @@ func (c *classroom) says(p *inRoom, m Msg) {
 	for _, e := range p.Update(c.now, m) {
 		switch e := e.(type) {
 		case Visit: // as the shell does
+			p.visited = e.Hash
 			c.says(p, Opened(e))
 		case Keep:
 			p.storage[e.Name] = e.Text

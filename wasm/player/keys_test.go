@@ -57,7 +57,8 @@ func TestThePageTakesOnlyItsOwnKeys(t *testing.T) {
 		{play, Key{Name: "z", Ctrl: true, Alt: true}, false},
 		{home, Key{Name: "ArrowRight"}, true}, // steps through "Start here"
 		{home, Key{Name: "PageDown"}, false},
-		{home, Key{Name: "p"}, false},
+		{home, Key{Name: "p"}, true},
+		{"#p=course", Key{Name: "p"}, false}, // it has no graph
 		{home, Key{Name: "t"}, true},
 	} {
 		if got := opened(c.link).Took(c.key); got != c.want {

@@ -53,7 +53,7 @@ func (Spotlight) do(r *Router) {
 
 // hud shows a pressed key in presentation mode.
 func (r *Router) hud(k string, s Shortcut) {
-	if !r.Hash.Present {
+	if !r.Hash.Present || !projector.ShowsKey(k) {
 		return
 	}
 	r.Present.Key = k

@@ -70,7 +70,11 @@ func (p *Page) onward() *dom.Node {
 	next := dom.A().DataSet("act", "next").Href(p.stopLink(at + 1)).Text(p.T("tour.next") + "\u00a0›")
 	if at == len(stops)-1 {
 		link, title := p.Course.Onward()
-		next = dom.A().DataSet("act", "next").Href(link).Title(title).Hidden(p.Hash.Embed).Text(p.T("tour.lessons") + "\u00a0›")
+		label := p.T("tour.lessons")
+		if isInPlan := p.Hash.Of != ""; isInPlan {
+			label = p.T("tour.next")
+		}
+		next = dom.A().DataSet("act", "next").Href(link).Title(title).Hidden(p.Hash.Embed).Text(label + "\u00a0›")
 	}
 	return dom.Div().Class("tour-onward").Hidden(p.Hash.Frame.Controls == "none").Body(
 		dom.Div().Class("tour-turn").Body(back, next),

@@ -13,6 +13,10 @@ const (
 	Blank = "blank"
 )
 
+// ShowsKey reports whether a press of a KeyboardEvent.key appears on the screen. The buttons of a remote do not, because
+// their label would cover the graph at every step.
+func ShowsKey(key string) bool { return key != "PageDown" && key != "PageUp" }
+
 // Overlays is what lies over a presented screen.
 type Overlays struct {
 	IsBlank, HasSpot bool
