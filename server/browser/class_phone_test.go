@@ -98,6 +98,9 @@ func TestAnAttendeesPhoneHasOneRowOfControls(t *testing.T) {
 	phone.Click("hint")
 	has(phone, ".exercise li", "The processing set")
 
+	Eval[bool](presenter, `(location.hash = '#p=controller&rec=sample&tab=graph', true)`)
+	check("recording", ".g-sentence", ".g-stage", ".g-stage text")
+
 	Eval[bool](presenter, `(location.hash = '#p=quiz&of=class-queue&seed=1', true)`)
 	check("quiz", "#quiz-still svg", "#quiz-so", "#quiz-question", ".quiz [data-answer]")
 	phone.Click("lang")

@@ -6,15 +6,13 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
 const menuID = "class-menu"
 
-// IsWithPresenter reports whether an attendee follows a class that has begun. It is false in the diagnosis program,
-// which has its own header and controls.
+// IsWithPresenter reports whether an attendee follows a class that has begun.
 func (mb *Member) IsWithPresenter() bool {
-	return mb.IsAttendee() && mb.Model.Follows && mb.Model.hasBegun && !link.IsDiagnosis(mb.Hash.Page)
+	return mb.IsAttendee() && mb.Model.Follows && mb.Model.hasBegun
 }
 
 // PhoneBar returns the only row of controls on an attendee's phone. If the screen has controls for the row, they take
