@@ -84,6 +84,9 @@ func TestQuestionsAboutRequeuesAreAnswered(t *testing.T) {
 		"Does RequeueAfter reset the failure count": "requeue-resets",
 		"Why does an unchanged object reconcile":    "unchanged-reconcile",
 		"How do I tell a retry from an event":       "retry-or-event",
+		// These two differ only in the order of their words.
+		"Why does reconcile run when nothing changed": "unchanged-reconcile",
+		"My change does not reconcile":                "not-triggered",
 	} {
 		if r := Find(query); len(r.Topics) == 0 || r.Topics[0].ID != want {
 			t.Errorf("%q finds %v, want the topic %s", query, answers(r), want)
