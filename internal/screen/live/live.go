@@ -45,6 +45,7 @@ type Env struct {
 	Teller  func() tell.Teller
 	Web     string      // the folder of the page's files
 	Still   func() bool // nothing is to move
+	IsTerse func() bool // the sentence is on a projector or an attendee's phone, which has no room for a command
 	NextRun func() int  // returns a number that no earlier request has used
 }
 

@@ -149,11 +149,12 @@ func (p *Page) Update(m screen.Msg) bool {
 
 func (p *Page) modelEnv() Env {
 	return Env{
-		Now:    func() time.Time { return p.Now },
-		Hidden: func() bool { return p.Window.Hidden },
-		Teller: p.Teller,
-		Web:    p.Env.Web,
-		Still:  p.IsStill,
+		Now:     func() time.Time { return p.Now },
+		Hidden:  func() bool { return p.Window.Hidden },
+		Teller:  p.Teller,
+		Web:     p.Env.Web,
+		Still:   p.IsStill,
+		IsTerse: func() bool { return p.Hash.Present || p.AttendsOnPhone() },
 		NextRun: func() int {
 			p.Runs++
 			return p.Runs

@@ -36,6 +36,7 @@ type session struct {
 	at          time.Time
 	lang        string
 	hidden      bool
+	isTerse     bool
 	holdsList   bool              // a streaming list opens, but sends nothing
 	clockStands bool              // a browser's clock is coarse, so several events can have one time
 	info        string            // overrides members of the info response
@@ -68,6 +69,7 @@ func (s *session) connect(tb testing.TB, link Link) *session {
 		Hidden:  func() bool { return s.hidden },
 		Teller:  s.teller,
 		Still:   func() bool { return false },
+		IsTerse: func() bool { return s.isTerse },
 		NextRun: func() int { s.runs++; return s.runs },
 	}, link)
 	s.send(Open{})

@@ -149,6 +149,12 @@ func TestARolloutPastItsDeadlineIsAFailure(t *testing.T) {
 	s.put(deployment("web", stuck))
 	s.settle()
 	s.wantHeadline("1 Deployment is failing: ProgressDeadlineExceeded. To see why, run informerscope why deployment/web -n shop")
+
+	s.isTerse = true
+	s.wantHeadline("Deployment web is failing: ProgressDeadlineExceeded.")
+	if _, rest, line := s.Headline(); strings.Contains(rest+line, "informerscope why") {
+		t.Errorf("a projector has no room for the command in %q %q", rest, line)
+	}
 }
 
 func TestARolloutThatEndsWithAnOldPodIsNotCalledDone(t *testing.T) {

@@ -35,7 +35,7 @@ func (l *Live) inspectedState() (node *dom.Node, isObject bool) {
 // whyLine offers the command that explains an object, or returns "".
 func (l *Live) whyLine(of *history.Informer, key string) string {
 	command := history.Why(of, key)
-	if command == "" {
+	if command == "" || l.env.IsTerse() {
 		return ""
 	}
 	message := "live.why"
