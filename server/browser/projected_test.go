@@ -47,19 +47,20 @@ const codeFault = `actions.settle().then(() => {
 // Each question gets a wrong answer, because that has the longest explanation.
 func TestAProjectedLessonShowsEnoughCode(t *testing.T) {
 	t.Parallel()
-	p := openProjector(t)
-	seen := map[string]bool{}
-	for _, plan := range scenarios.Paths() {
-		for _, l := range plan.Lessons() {
-			if seen[l.ID] {
-				continue
+	for _, tab := range []string{"own", "client-go"} {
+		t.Run(tab, func(t *testing.T) {
+			p := openProjector(t) // a page asks each question once
+			seen := map[string]bool{}
+			for _, plan := range scenarios.Paths() {
+				for _, l := range plan.Lessons() {
+					hasTab := tab == "own" || l.Program() == nil // a control loop opens its own code for either value
+					if hasTab && !seen[l.ID] {
+						seen[l.ID] = true
+						p.walkWithCode(l, tab)
+					}
+				}
 			}
-			seen[l.ID] = true
-			p.walkWithCode(l, "own")
-			if l.Program() == nil { // a control loop opens its own code for either value
-				p.walkWithCode(l, "client-go")
-			}
-		}
+		})
 	}
 }
 

@@ -15,13 +15,13 @@ import (
 // slides lists the presented screens that are not lessons. Each has a selector for its graph, its sentence, and the
 // controls that a teacher uses.
 var slides = []struct{ link, graph, sentence, controls string }{
-	{"p=home", "#front-stage", ".front-sentence", "[name=workers], [data-act=pause]"},
+	{"p=home", "#front-stage", ".front-sentence", "[name=workers], .front-bar"},
 	{"p=tour&step=heap", "#tour-stage", ".tour-sentences", ".tour-stops, .tour > h1, [role=switch], .tour-numbers, [data-act=next]"},
 	{"p=tour&step=all", "#front-stage", ".front-sentence", ".tour-stops, [name=workers], [data-act=next]"},
 	{"p=load", "#load-stage", "#load-answer", ".load-controls, [data-act=fix], [data-act=load-play]"},
 	{"p=trace&src=pods.json", "#trace-stage", ".replayer-sentence", "[data-act=play], #replayer-timeline"},
 	{"p=controller&rec=sample&tab=graph", ".g-stage", ".g-sentence", ".g-controls, [data-act=tab][data-value=evidence]"},
-	{"p=controller&rec=sample", ".v-sequence", ".v-main > h1", ".v-finding, [data-act=play-finding]"},
+	{"p=controller&rec=sample", ".v-sequence", ".v-main > h1", ".v-found .v-finding, [data-act=play-finding]"},
 	{"p=controller&rec=case-1", ".v-middle", ".v-main > h1", ".v-choices"},
 	{"p=changes&rec=sample", ".c-scroll", ".v-main > h1", ".v-finding"},
 	{"p=live", "#stage", "h1[data-role=headline]", "[data-act=step]"},
@@ -60,6 +60,7 @@ func TestEveryPresentedScreenFitsAndIsLegible(t *testing.T) {
 	for _, s := range slides {
 		Eval[bool](p, fmt.Sprintf(`(location.hash = %q) !== ''`, s.link+"&present=1"))
 		p.Wait(fmt.Sprintf(`document.querySelector('.slide, .present') && document.querySelector(%q)?.textContent && document.querySelector(%q)?.textContent`, s.graph, s.sentence))
+		p.Wait(fmt.Sprintf(`document.querySelector(%q)`, s.controls)) // the previous screen can have the same graph
 		for _, window := range [][2]int64{{1024, 768}, {1280, 720}, {1366, 768}, {1920, 1080}} {
 			p.Emulate(Options{Width: window[0], Height: window[1], DPR: 1, ReducedMotion: true})
 			p.Wait(fmt.Sprintf(`innerWidth === %d`, window[0]))
@@ -142,7 +143,10 @@ func TestAPresentedGraphRunsWithoutInputUnlessItIsHidden(t *testing.T) {
 				t.Error("the graph has stopped")
 			}
 			defer p.Hide()()
-			rests(p, "in a hidden tab")
+			// The browser holds back the frame that the graph has asked for.
+			if from, to := meterWhileSkipping(p, time.Minute); to.Frames != from.Frames || to.Timers != from.Timers {
+				t.Errorf("a hidden tab has had %d frames and %d timers", to.Frames-from.Frames, to.Timers-from.Timers)
+			}
 		})
 	}
 }
@@ -155,6 +159,7 @@ func TestASlidePaintsEveryPixelAndFollowsThePointer(t *testing.T) {
 	p.Wait(`(canvas => canvas.width > 1700 && Math.abs(canvas.width - canvas.getBoundingClientRect().width) < 2)(document.querySelector('#front-stage > canvas'))`)
 	p.Settle()
 	box := Eval[[]int](p, `(r => [r.right - 200, r.top, r.right, r.bottom].map(Math.round))(document.querySelector('#front-stage').getBoundingClientRect())`)
+	p.Picture()
 	if n := Colours(p.Shot("slide"), image.Rect(box[0], box[1], box[2], box[3])); n < 3 {
 		t.Errorf("the right end of the stage has %d colours, so the graph does not fill it", n)
 	}

@@ -232,8 +232,9 @@ func (p *Page) NeedsFrames() bool { return p.model != nil && p.model.isPlaying()
 
 // Tick implements [graphhost.Graph]. The elements change only when the graph stops for lack of input.
 func (p *Page) Tick(elapsed time.Duration) {
+	p.model.tick(elapsed)
 	p.wakeIfPresented()
-	if p.model.tick(elapsed); p.model.timedOut() {
+	if p.model.timedOut() {
 		p.render()
 	}
 }

@@ -23,7 +23,12 @@ func (h *Host) attach() {
 		h.measureZoom()
 		h.paint()
 	})
-	h.listen("resize", h.measureZoom) // a slide keeps its layout in a larger window, and the render that follows paints
+	h.listen("resize", func() { // a slide keeps its layout in a larger window
+		before := h.zoom
+		if h.measureZoom(); h.zoom != before {
+			h.paint()
+		}
+	})
 	h.observe("IntersectionObserver", func(entry app.Value) {
 		h.inView = entry.Get("isIntersecting").Bool()
 		h.repaintGuest()

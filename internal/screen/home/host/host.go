@@ -77,8 +77,8 @@ func (h *Host) NeedsFrames() bool { return h.model.NeedsFrames() }
 
 // Tick advances the model.
 func (h *Host) Tick(elapsed time.Duration) {
-	h.wakeIfPresented()
 	h.model.Tick(elapsed)
+	h.wakeIfPresented()
 	h.refreshIfChanged()
 }
 
