@@ -21,9 +21,10 @@ func attendeeFaults(parts ...string) string {
 		const bar = document.querySelector('.classbar').getBoundingClientRect();
 		for (const part of [` + list + `]) {
 			if (shown(part).length === 0) faults.push(part + ' is missing');
-			for (const r of shown(part).map(e => e.getBoundingClientRect())) {
+			for (const e of shown(part)) {
+				const r = e.getBoundingClientRect();
 				const isInside = r.top >= 0 && r.left >= 0 && r.right <= innerWidth + 1 && r.bottom <= innerHeight + 1;
-				const isCovered = r.bottom > bar.top + 1 && r.right > bar.left + 1;
+				const isCovered = !e.closest('.classbar') && r.bottom > bar.top + 1 && r.right > bar.left + 1;
 				if (!isInside || isCovered) faults.push(part + ' is not in view');
 			}
 		}
@@ -49,7 +50,7 @@ func TestAnAttendeesPhoneHasOneRowOfControls(t *testing.T) {
 	presenter := Open(t, url+"/#class=ABC234&lead=the-secret-of-the-presenter&s=dirty-and-processing&step=2&lang=en", o).Ready()
 	o.Width, o.Height = 360, 740
 	phone := Open(t, url+"/#class=ABC234&lang=en", o)
-	resize := func(width, height int) {
+	resize := func(width, height int64) {
 		o.Width, o.Height = width, height
 		phone.Emulate(o)
 		phone.Settle()
@@ -57,7 +58,7 @@ func TestAnAttendeesPhoneHasOneRowOfControls(t *testing.T) {
 	check := func(screen string, parts ...string) {
 		t.Helper()
 		phone.Wait(fmt.Sprintf("document.querySelector(%q)", parts[len(parts)-1]))
-		for _, size := range [][2]int{{844, 390}, {390, 844}, {360, 740}} {
+		for _, size := range [][2]int64{{844, 390}, {390, 844}, {360, 740}} {
 			resize(size[0], size[1])
 			if faults := Eval[[]string](phone, attendeeFaults(parts...)); len(faults) > 0 {
 				t.Errorf("%s at %v: %q", screen, size, faults)

@@ -88,6 +88,9 @@ func TestARemoteRunsAClassAcrossARestart(t *testing.T) {
 
 	start("second")
 	has(p, ".classbar .line", "The server has restarted")
+	if !Eval[bool](p, `(bar => bar.offsetHeight >= bar.querySelector('.line').offsetHeight)(document.querySelector('.classbar'))`) {
+		t.Error("the notice overflows the class bar")
+	}
 	Eval[bool](p, `(location.hash = '#class=ABC234&lead=second', true)`)
 	p.Wait(question + `.innerText === ` + asked + ` && location.hash.includes('present=1')`)
 	has(p, ".classbar .line", "attendees following: 1")

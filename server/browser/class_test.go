@@ -308,7 +308,7 @@ func TestAnAttendeeFollowsStartHereAndACase(t *testing.T) {
 	f.Shot("attendee-in-a-case")
 
 	Eval[bool](p, `(location.hash = '#p=teach', true)`)
-	has(f, ".classbar .line", "Attendees cannot follow the screen")
+	has(f, ".classbar .line", "The class cannot follow")
 	Eval[bool](p, `(location.hash = '#s=owns&step=3&informer=Pod', true)`)
 	has(f, ".kick", "Owns")
 	f.Wait(`!document.querySelector('#diagnosis')`)

@@ -50,7 +50,7 @@ func TestAttendeesAreToldOfAScreenThatTheyCannotFollow(t *testing.T) {
 		}
 		c.says(presenter, Opened{Hash: screen})
 		c.tell()
-		if attendee.ClassLine() != words("en", "class.unseen") || presenter.ClassLine() != words("en", "class.unshared") || attendee.app().Class.SharedLink() != "p=lesson&s=owns&step=2" {
+		if attendee.ClassLine() != words("en", "class.unshared") || presenter.ClassLine() != words("en", "class.unshared") || attendee.app().Class.SharedLink() != "p=lesson&s=owns&step=2" {
 			t.Errorf("%s: the attendee reads %q at %s, and the presenter %q", screen, attendee.ClassLine(), attendee.app().Class.SharedLink(), presenter.ClassLine())
 		}
 	}

@@ -148,7 +148,7 @@ func TestADamagedStateOpensTheScreen(t *testing.T) {
 func TestBothSidesAreToldOfAScreenThatCannotBeFollowedAtTheStart(t *testing.T) {
 	c := &classroom{t: t, room: room.New("ABC234", "the-secret"), now: start}
 	presenter, attendee := c.enter(true, "#p=teach&of=queue"), c.enter(false, "#")
-	if attendee.ClassLine() != words("en", "class.unseen") || presenter.ClassLine() != words("en", "class.unshared") {
+	if attendee.ClassLine() != words("en", "class.unshared") || presenter.ClassLine() != words("en", "class.unshared") {
 		t.Errorf("the attendee reads %q, and the presenter %q", attendee.ClassLine(), presenter.ClassLine())
 	}
 }

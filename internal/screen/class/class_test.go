@@ -140,7 +140,7 @@ func TestAttendeesStayWhileThePresentersScreenCannotBeShared(t *testing.T) {
 		presenter, attendee := newClassroom(t)
 		presenter.present(firstStep, false)
 		presenter.present(link, false)
-		attendee.wantLine("class.unseen")
+		attendee.wantLine("class.unshared")
 		if attendee.link != firstStep {
 			t.Errorf("the attendee is at %.60s, want %s", attendee.link, firstStep)
 		}

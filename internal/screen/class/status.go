@@ -91,7 +91,7 @@ func (s Screen) Line() string {
 	case !s.Follows:
 		return say("class.around")
 	case s.presenterUnshared:
-		return say("class.unseen")
+		return say("class.unshared")
 	case s.Voting(s.Env) && !s.View.Revealed && s.Vote == NoVote:
 		return say("class.asked")
 	case s.HandsOn:

@@ -44,7 +44,11 @@ func (s Screen) statusBar(line string) *dom.Node {
 	if s.State == Here && s.Leads { // the counts change too often to be read out each time
 		announced = s.announced
 	}
-	return dom.Div().Class("classbar").Class(s.State).Role("region").Aria("label", s.Env.Say("class.title")).Body(
+	state := s.State
+	if state == Over { // "over" is also the class of a diagram's overlay
+		state = "ended"
+	}
+	return dom.Div().Class("classbar").Class(state).Role("region").Aria("label", s.Env.Say("class.title")).Body(
 		dom.Span().Class("line").Aria("hidden", true).Text(line),
 		dom.Span().Class("sr").Role("status").Text(announced),
 	)
