@@ -213,7 +213,7 @@
   }
 
   /**
-   * Reports whether a slide takes a key from the control that has the focus, like keyboard.Target.WantsOnSlide.
+   * Reports whether a slide takes a key from the control that has the focus, like keyboard.WantsOnSlide.
    * @param {KeyboardEvent} event
    */
   const isForPresenter = (event) => /^(Page|Escape)/.test(event.key) || /^\S$/.test(event.key) && Boolean(closest(event, "select, [type=range]"));

@@ -59,8 +59,8 @@ func (m *Model) Present(env Env, link string) []effect.Effect {
 	return m.send(map[string]any{"type": "show", "link": link, "options": options})
 }
 
-// ReportSolved tells the server once that an attendee has solved the presenter's exercise.
-func (m *Model) ReportSolved(hasSolved bool) []effect.Effect {
+// reportSolved tells the server once that an attendee has solved the presenter's exercise.
+func (m *Model) reportSolved(hasSolved bool) []effect.Effect {
 	isNews := hasSolved && !m.sentSolved
 	m.sentSolved = hasSolved
 	if !isNews {

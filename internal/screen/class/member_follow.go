@@ -120,7 +120,7 @@ func (mb *Member) Sync() {
 		mb.carry(c.Present(mb.ClassEnv(), mb.SharedLink()))
 	default:
 		mb.carry(c.Observe(mb.place(), !mb.ByItself))
-		mb.carry(c.ReportSolved(mb.hasSolved()))
+		mb.carry(c.reportSolved(mb.hasSolved()))
 	}
 }
 

@@ -121,11 +121,11 @@ func (h Hash) Stage() bool {
 // Presentable reports whether the link works on a projector, which has no room for the buttons of an exercise.
 func (h Hash) Presentable() bool {
 	isExercise := h.Stage() && h.Exercise != ""
-	return PageOf(h.Page).Presentable && !isExercise || h.HasSlide()
+	return PageOf(h.Page).Presentable && !isExercise || HasSlide(h)
 }
 
 // HasSlide reports whether presentation mode shows the link as a slide. An embed already fits its frame.
-func (h Hash) HasSlide() bool { return PageOf(h.Page).Slide && !h.Stage() && !h.Embed }
+func HasSlide(h Hash) bool { return PageOf(h.Page).Slide && !h.Stage() && !h.Embed }
 
 func (h Hash) isLesson() bool     { return h.Page == "lesson" }
 func (h Hash) isPlayground() bool { return h.Page == "play" }

@@ -11,7 +11,7 @@ import (
 // isTaken reports whether a key belongs to the element that has the focus.
 func (r *Router) isTaken(on screen.Target, name string) bool {
 	if r.IsSlide() {
-		return keyboard.Target(on).WantsOnSlide(name)
+		return keyboard.WantsOnSlide(keyboard.Target(on), name)
 	}
 	return keyboard.Target(on).Wants(name)
 }

@@ -37,8 +37,8 @@ func (t Target) Wants(key string) bool {
 	return false
 }
 
-// WantsOnSlide is Wants for a presented screen. The presenter's keys keep working there after a slider or a menu was used.
-func (t Target) WantsOnSlide(key string) bool {
+// WantsOnSlide is Target.Wants for a presented screen. The presenter's keys keep working there after a slider or a menu was used.
+func WantsOnSlide(t Target, key string) bool {
 	isForPresenter := strings.HasPrefix(key, "Page") || key == "Escape"
 	isLetterInMenu := t.Tag == "select" && len(key) == 1 && key != " "
 	return t.Wants(key) && !isForPresenter && !isLetterInMenu
