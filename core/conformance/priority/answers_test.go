@@ -21,7 +21,8 @@ import (
 var (
 	failure      = outcome{err: errors.New("failed")}
 	requeueAfter = outcome{Result: reconcile.Result{RequeueAfter: time.Minute}}
-	requeueTrue  = outcome{Result: reconcile.Result{Requeue: true}} //nolint:staticcheck // the answers mention it
+	//lint:ignore SA1019 the answers mention the deprecated Result.Requeue
+	requeueTrue = outcome{Result: reconcile.Result{Requeue: true}}
 )
 
 // Topic requeue-resets. The default rate limiter's delay shows the failure count.
