@@ -85,15 +85,11 @@ func (p *Page) asks() bool {
 // Verdict returns the question before the current step, and the chosen option or quiz.Skipped. The question is nil if
 // there is no result to show.
 func (p *Page) Verdict() (g *scenarios.Gate, picked int) {
+	if !p.HasVerdict() {
+		return nil, 0
+	}
 	h := p.Head()
-	if h == nil || h.Run == nil || !p.Has().Guided {
-		return nil, 0
-	}
-	picked = p.Ask.Answered[h.Step] - 1
-	if picked == quiz.Skipped && p.Ask.Told != h.Step {
-		return nil, 0
-	}
-	return h.Run.Steps[h.Step].Gate, picked
+	return h.Run.Steps[h.Step].Gate, p.Ask.Answered[h.Step] - 1
 }
 
 // AskPlace returns the place for questions and for the end of a lesson, so that they never cover the diagram. A wide

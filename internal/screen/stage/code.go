@@ -54,10 +54,10 @@ const (
 	codePadPx        = 58   // the line numbers, the padding and a scrollbar
 	codeSidePx       = 492  // the side column, with 60 columns of code
 	narrowCodeSidePx = 400  // of a control loop in a narrower window
-	presentedSidePx  = 360  // in presentation mode in a small window
-	presentedWindow  = 800  // the narrowest window that has room for presentedSidePx
-	projectedSidePx  = 450  // in presentation mode, before page.css zooms it
-	projectedWindow  = 1000 // the narrowest window that has room for projectedSidePx
+	projectedSidePx  = 360  // in presentation mode, before page.css zooms it
+	projectedWindow  = 800  // the narrowest window that has room for projectedSidePx
+	askingSidePx     = 450  // the same column with less zoom, above a question or its answer
+	askingWindow     = 1000 // the narrowest window that has room for askingSidePx
 	wideCodeWindow   = 1280 // the narrowest window that has room for codeSidePx
 )
 
@@ -98,11 +98,12 @@ func (cd *Code) WideCode() bool {
 // codeColumns returns how many characters fit in a row of the code pane.
 func (cd *Code) codeColumns() int {
 	width := cd.sidePx()
+	isAsking := cd.QuestionOpen() || cd.HasVerdict()
 	switch {
+	case cd.Hash.Present && isAsking && cd.Window.W >= askingWindow:
+		width = askingSidePx
 	case cd.Hash.Present && cd.Window.W >= projectedWindow:
 		width = projectedSidePx
-	case cd.Hash.Present && cd.Window.W >= presentedWindow:
-		width = presentedSidePx
 	case cd.Layout() != "wide" || cd.Stacked():
 	case cd.Window.W >= wideCodeWindow && !cd.Has().Editor:
 		width = codeSidePx

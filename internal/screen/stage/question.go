@@ -25,5 +25,15 @@ func (st *Stage) Gate() *scenarios.Gate {
 // QuestionOpen reports whether a lesson's question waits for its answer.
 func (st *Stage) QuestionOpen() bool { return st.Ask.Open && st.Gate() != nil }
 
+// HasVerdict reports whether the question before this step was answered, or was skipped just now.
+func (st *Stage) HasVerdict() bool {
+	h := st.Head()
+	if h == nil || h.Run == nil || !st.Has().Guided {
+		return false
+	}
+	isSettled := st.Ask.Answered[h.Step] != 0 || st.Ask.Told == h.Step
+	return isSettled && h.Run.Steps[h.Step].Gate != nil
+}
+
 // AsksInFrame reports whether the embed's layout asks questions, which cover a part of the diagram.
 func (st *Stage) AsksInFrame() bool { return st.Hash.Present || st.Hash.Predict == "1" }
