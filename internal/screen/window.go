@@ -66,7 +66,8 @@ func (c *Context) OnPhone() bool {
 // sentence, the vote and one row of controls.
 func (c *Context) AttendsOnPhone() bool {
 	isFramed := c.Hash.Embed || c.Hash.Present
-	return c.OnPhone() && !isFramed && c.WithClass != nil && c.WithClass()
+	isAttending := c.WithClass != nil && c.WithClass()
+	return c.OnPhone() && !isFramed && isAttending
 }
 
 // A phone on its side is at least sidewaysW wide and less than sidewaysH high, in px.
@@ -80,8 +81,8 @@ func (c *Context) Sideways() bool {
 	hasFlatLayout := route.PageOf(h.Page).Flat && h.Exercise == "" && h.Compare == ""
 	hasWidth := w.W >= sidewaysW && w.W < StackedBelow
 	isLow := hasWidth && w.H > 0 && w.H < sidewaysH
-	isFramed := h.Embed || h.Present
-	return hasFlatLayout && isLow && !isFramed && !c.AttendsOnPhone()
+	hasOwnLayout := h.Embed || h.Present || c.AttendsOnPhone()
+	return hasFlatLayout && isLow && !hasOwnLayout
 }
 
 // StackedBelow is the window width, in px, below which the side column moves under the diagram. Otherwise the diagram's

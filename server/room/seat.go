@@ -38,7 +38,8 @@ func (r *Room) attendee(seat *string) *person {
 // participating reports whether p is connected or has responded at the current step.
 func (r *Room) participating(p *person) bool {
 	isLost := p.lost > 0 && p.lost == r.at
-	return p.connections > 0 || isLost || p.vote >= 0 || r.hasSolved(p)
+	hasResponded := isLost || p.vote >= 0 || r.hasSolved(p)
+	return p.connections > 0 || hasResponded
 }
 
 // attendees yields every attendee once, connected or not.

@@ -206,7 +206,8 @@ func (m *Model) applyGraph(l link.Link) {
 // resumeGraph plays a paused graph if a link differs from its own only by the time, as a presenter's does after Play.
 func (m *Model) resumeGraph(to link.Link) {
 	g := m.Graph()
-	if g == nil || m.IsStill || to.Time != "" || g.Player().IsPlaying() {
+	isPaused := g != nil && !g.Player().IsPlaying()
+	if !isPaused || m.IsStill || to.Time != "" {
 		return
 	}
 	paused := m.Link()

@@ -26,7 +26,8 @@ func (mb *Member) follow(to Follow) {
 			mb.PlayTurn()
 		}
 	}
-	if isQuiz && to.VoteEnded && to.Vote >= 0 && mb.Shows(mb.Quiz) {
+	hasFinalVote := to.VoteEnded && to.Vote >= 0
+	if isQuiz && hasFinalVote && mb.Shows(mb.Quiz) {
 		mb.Quiz.TakeVote(question, to.Vote)
 	}
 	if mb.Model.View.Question > 0 { // a vote ends the attendee's own action

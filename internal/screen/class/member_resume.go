@@ -54,7 +54,8 @@ func (mb *Member) resume(shared string) {
 	}
 	fragment, _ := splitState(shared)
 	h, _ := route.Parse(fragment)
-	isReloaded := h.Page == mb.Hash.Page && h.Of == mb.Hash.Of && (mb.Shows(mb.Quiz) || mb.sharedHash() == h)
+	isSamePage := h.Page == mb.Hash.Page && h.Of == mb.Hash.Of
+	isReloaded := isSamePage && (mb.Shows(mb.Quiz) || mb.sharedHash() == h)
 	if isFirstScreen || isReloaded && fragment != shared {
 		mb.openShared(shared, mb.display())
 	}

@@ -45,7 +45,8 @@ func (ex *Exercise) neededLessons(x *scenarios.Exercise) *dom.Node {
 // goalIsInBar reports whether an exercise's goal is above a phone's commands, instead of in the banner.
 // An exercise with an editor has no commands, and an attendee has them in the row of the class.
 func (ex *Exercise) goalIsInBar() bool {
-	return ex.Head().Exercise != nil && ex.Layout() == "phone" && ex.Head().Exercise.Program() == nil && !ex.AttendsOnPhone()
+	hasCommands := ex.Head().Exercise != nil && ex.Head().Exercise.Program() == nil
+	return hasCommands && ex.Layout() == "phone" && !ex.AttendsOnPhone()
 }
 
 // goal returns the goal above a phone's buttons, where it stays visible. A tap expands it from one line.
