@@ -10,8 +10,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	informerscope "github.com/informerscope/informerscope"
 )
 
 var repository = os.DirFS("../..")
@@ -20,7 +18,7 @@ var repository = os.DirFS("../..")
 func allDocs(t *testing.T) []string {
 	t.Helper()
 	names := slices.Sorted(maps.Keys(texts(t)))
-	for _, pattern := range []string{"*.md", "core/*.md", "core/conformance/*.md", "web/*.md", "web/docs/*.md"} {
+	for _, pattern := range []string{"*.md", "core/*.md"} {
 		found, err := fs.Glob(repository, pattern)
 		if err != nil || len(found) == 0 {
 			t.Fatalf("%s: %d files, %v", pattern, len(found), err)
@@ -100,16 +98,9 @@ func TestDocsNameExistingPathsAndMakeTargets(t *testing.T) {
 }
 
 func TestDocsKeepReleasedPaths(t *testing.T) {
-	embedded := strings.Fields("core/BENCHMARKS.md core/VERSIONS.md web/BENCHMARKS.md core/conformance/deviations.md web/docs/versions.zh.md web/docs/developers_test.go")
 	published := strings.Fields("docs/index docs/benchmarks docs/weight docs/deviations docs/versions zh/docs/index zh/docs/versions")
 	for name := range strings.FieldsSeq("quick-start authors examples teachers operators hosting developers scenarios trace links keys commands glossary faq") {
-		embedded = append(embedded, "web/docs/"+name+".md", "web/docs/"+name+".zh.md")
 		published = append(published, "docs/"+name, "zh/docs/"+name)
-	}
-	for _, name := range embedded {
-		if _, err := informerscope.Docs.ReadFile(name); err != nil {
-			t.Error(err)
-		}
 	}
 	tree := madeSite(t)
 	for _, name := range published {

@@ -1,47 +1,47 @@
 package site
 
 import (
-	"errors"
-	"fmt"
 	"io/fs"
-	"regexp"
+	"slices"
 
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// movedPages lists the released pages whose text is now elsewhere. Each Markdown file holds one line
-// of links to the new place, for readers of the repository, and the site redirects to the first link.
-var movedPages = []docPage{
-	{name: "examples", file: "guides/embed-examples.md"},
-	{name: "drop-in", file: "guides/drop-in.md"},
-	{name: "recording", file: "guides/recording.md"},
-	{name: "troubleshooting", file: "guides/troubleshooting.md"},
-	{name: "trace-2", file: "reference/trace-format-2.md"},
-	{name: "weight", file: "web-performance.md"},
+// movedPage is a released page of the manual whose text is now part of another page.
+type movedPage struct {
+	name     string            // was published as docs/<name>.html
+	to       string            // name of the page in docPages that has the text
+	sections map[string]string // by language, the id of the section that has the text; none if it is the whole page
 }
 
-// movedLink captures the text and the target of a Markdown link.
-var movedLink = regexp.MustCompile(`\[([^\]]+)\]\(([^)]+)\)`)
+var movedPages = []movedPage{
+	{"examples", "embed-api", map[string]string{"en": "embed-examples", "zh": "嵌入示例"}},
+	{"drop-in", "developers", map[string]string{"en": "drop-in-replacement", "zh": "直接替换"}},
+	{"recording", "traces", nil},
+	{"troubleshooting", "faq", map[string]string{"en": "troubleshooting", "zh": "故障排查"}},
+	{"trace-2", "trace", nil},
+	{"weight", "benchmarks", map[string]string{"en": "web-app-performance"}},
+}
 
-// redirectMovedDocs writes a redirect at the URL of each moved page.
+// redirectMovedDocs writes a redirect at the URL of each moved page, in each language that its target has.
 func (s *site) redirectMovedDocs() error {
 	for _, lang := range scenarios.Languages {
-		for _, d := range movedPages {
-			text, err := fs.ReadFile(s.Docs, d.source(lang))
-			if errors.Is(err, fs.ErrNotExist) { // the page had no translation
+		for _, moved := range movedPages {
+			target := docPages[slices.IndexFunc(docPages, func(d docPage) bool { return d.name == moved.to })]
+			if !s.hasDoc(target.url(lang)) {
 				continue
 			}
+			text, err := fs.ReadFile(s.Docs, target.source(lang))
 			if err != nil {
 				return err
 			}
-			m := movedLink.FindStringSubmatch(string(text))
-			if m == nil {
-				return fmt.Errorf("%s: no link to the page that replaces it", d.source(lang))
+			p := s.page(lang, docPage{name: moved.name}.url(lang))
+			p.Title = docTitle(string(text))
+			href := p.Root + target.url(lang)
+			if section := moved.sections[lang]; section != "" {
+				href += "#" + section
 			}
-			p := s.page(lang, d.url(lang))
-			p.Title = m[1]
-			moved := redirectPage{page: p, Target: siteHref(p, d, m[2]), Moved: true}
-			if err := s.render(p.Name, "redirect.html", moved); err != nil {
+			if err := s.render(p.Name, "redirect.html", redirectPage{page: p, Target: href, Moved: true}); err != nil {
 				return err
 			}
 		}

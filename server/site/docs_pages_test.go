@@ -31,7 +31,10 @@ func TestMovedPagesRedirectAndKeepTheirSections(t *testing.T) {
 		}
 		to, err := (&url.URL{Path: "/" + c.old}).Parse(script["data-default"])
 		if err != nil || to.Path != "/"+c.target {
-			t.Errorf("%s redirects to %v (%v), want %s", c.old, to, err, c.target)
+			t.Fatalf("%s redirects to %v (%v), want %s", c.old, to, err, c.target)
+		}
+		if to.Fragment != "" && !strings.Contains(string(tree.Get(c.target)), ` id="`+to.Fragment+`"`) {
+			t.Errorf("%s redirects to the section %q, which %s lacks", c.old, to.Fragment, c.target)
 		}
 		if _, ok := script["data-keep-section"]; !ok {
 			t.Errorf("%s drops the section of a link", c.old)
@@ -43,18 +46,15 @@ func TestMovedPagesRedirectAndKeepTheirSections(t *testing.T) {
 }
 
 func TestMovedSectionsKeepTheirAnchors(t *testing.T) {
-	for _, c := range []struct{ oldFile, newPage, anchors string }{
-		{"docs/reference/trace-format-2.md", "docs/trace.html", "header events definitions ops what-a-recording-must-contain segments read-a-trace-in-go"},
-		{"docs/zh/reference/trace-format-2.md", "zh/docs/trace.html", "文件头 事件 定义 操作 录制必须包含的内容 分段 在-go-中读取-trace"},
-		{"docs/guides/troubleshooting.md", "docs/faq.html", "web-app-and-server recorder"},
-		{"docs/zh/guides/troubleshooting.md", "zh/docs/faq.html", "web-应用和服务器 排查录制问题"},
+	for name, anchors := range map[string]string{
+		"docs/trace.html":    "header events definitions ops what-a-recording-must-contain segments read-a-trace-in-go",
+		"zh/docs/trace.html": "文件头 事件 定义 操作 录制必须包含的内容 分段 在-go-中读取-trace",
+		"docs/faq.html":      "web-app-and-server recorder",
+		"zh/docs/faq.html":   "web-应用和服务器 排查录制问题",
 	} {
-		bodies := map[string]string{c.oldFile: renderedFile(t, c.oldFile), c.newPage: string(madeSite(t).Get(c.newPage))}
-		for name, body := range bodies {
-			for id := range strings.FieldsSeq(c.anchors) {
-				if n := strings.Count(body, ` id="`+id+`"`); n != 1 {
-					t.Errorf("%s has %d anchors %q, want 1", name, n, id)
-				}
+		for id := range strings.FieldsSeq(anchors) {
+			if n := strings.Count(string(madeSite(t).Get(name)), ` id="`+id+`"`); n != 1 {
+				t.Errorf("%s has %d anchors %q, want 1", name, n, id)
 			}
 		}
 	}

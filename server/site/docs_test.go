@@ -51,15 +51,6 @@ func TestEveryTextIsAPage(t *testing.T) {
 		if file == "README.md" {
 			continue
 		}
-		if slices.ContainsFunc(movedPages, func(d docPage) bool { return d.file == file }) {
-			if strings.Count(text, "\n") != 1 {
-				t.Errorf("%s is published as a redirect, so it must hold only a link", name)
-			}
-			continue
-		}
-		if path.Dir(file) == "development" && strings.HasPrefix(text, "This page has moved") {
-			continue // it was never published, so it needs no redirect
-		}
 		if index := strings.TrimSuffix(name, file) + "README.md"; !strings.Contains(all[index], "("+file+")") {
 			t.Errorf("%s does not link to %s", index, name)
 		}
