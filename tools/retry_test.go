@@ -1,6 +1,6 @@
 //go:build linux
 
-package informerscope_test
+package tools_test
 
 import (
 	"os"
@@ -36,7 +36,7 @@ func TestOnlyACrashOfTheRaceDetectorIsRetried(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			tally := filepath.Join(t.TempDir(), "runs")
 			program := `printf x >>"$0"; if [ "$(cat "$0")" = x ]; then ` + c.first + "; else " + c.second + "; fi"
-			cmd := exec.Command("tools/retry-detector-crash", "sh", "-c", program, tally)
+			cmd := exec.Command(script("tools/retry-detector-crash"), "sh", "-c", program, tally)
 			out, _ := cmd.CombinedOutput()
 			runs, err := os.ReadFile(tally)
 			if status := cmd.ProcessState.ExitCode(); err != nil || len(runs) != c.runs || status != c.status {

@@ -1,4 +1,4 @@
-package informerscope_test
+package tools_test
 
 import (
 	"os"
@@ -9,12 +9,14 @@ import (
 	"testing"
 )
 
+const module = "github.com/informerscope/informerscope"
+
 // Kubernetes' typed clients and its field manager both import this package.
 const openAPI = "github.com/google/gnostic-models/openapiv2"
 
 // One new import can add two minutes to the first make test.
 func TestMakeTestLeavesOutExactlyTheHeavyPackages(t *testing.T) {
-	makefile, err := os.ReadFile("Makefile")
+	makefile, err := os.ReadFile("../Makefile")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -27,7 +29,7 @@ func TestMakeTestLeavesOutExactlyTheHeavyPackages(t *testing.T) {
 	// Go's test cache does not see what go list reads, so this test reads the source too.
 	packages(t)
 	format := `{{range .Deps}}{{if and (eq . "` + openAPI + `") (not $.ForTest)}}{{$.ImportPath}}{{end}}{{end}}`
-	out, err := exec.Command("go", "list", "-test", "-f", format, "./...").CombinedOutput()
+	out, err := exec.Command("go", "list", "-C", "..", "-test", "-f", format, "./...").CombinedOutput()
 	if err != nil {
 		t.Fatalf("go list: %v\n%s", err, out)
 	}

@@ -1,6 +1,6 @@
 //go:build linux
 
-package informerscope_test
+package tools_test
 
 import (
 	"go/ast"
@@ -17,7 +17,7 @@ import (
 
 // The race stage chooses packages by their imports, but a go statement needs none.
 func TestEveryTestedPackageWithAGoroutineIsRaced(t *testing.T) {
-	out, err := exec.Command("tools/race-packages").Output()
+	out, err := exec.Command(script("tools/race-packages")).Output()
 	if err != nil {
 		t.Fatalf("tools/race-packages: %v", err)
 	}
@@ -33,10 +33,13 @@ func TestEveryTestedPackageWithAGoroutineIsRaced(t *testing.T) {
 	others := otherModules(t)
 	for dir, files := range packages(t) {
 		files = slices.DeleteFunc(slices.Clone(files), func(f file) bool {
-			isBuilt, _ := native.MatchFile(dir, path.Base(f.name))
+			isBuilt, err := native.MatchFile(filepath.Join("..", dir), path.Base(f.name))
+			if err != nil {
+				t.Fatal(err)
+			}
 			return !isBuilt
 		})
-		inOtherModule := slices.ContainsFunc(others, func(root string) bool { return within(dir, root) })
+		inOtherModule := slices.ContainsFunc(others, func(root string) bool { return strings.HasPrefix(dir+"/", root+"/") })
 		hasTests := slices.ContainsFunc(files, func(f file) bool { return f.test })
 		if inOtherModule || !hasTests || slices.Contains(raced, "./"+dir) {
 			continue
@@ -53,7 +56,7 @@ func TestEveryTestedPackageWithAGoroutineIsRaced(t *testing.T) {
 
 // go test passes if its pattern matches no test, so a renamed test would silently leave the race stage.
 func TestTheRaceStageNamesTestsThatExist(t *testing.T) {
-	makefile, err := os.ReadFile("Makefile")
+	makefile, err := os.ReadFile("../Makefile")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -93,7 +96,7 @@ func testNames(files []file) (names []string) {
 
 // otherModules returns the folder of each module except the main one.
 func otherModules(t *testing.T) (dirs []string) {
-	for _, name := range tracked(t) {
+	for _, name := range sourceFiles(t) {
 		if dir, ok := strings.CutSuffix(name, "/go.mod"); ok {
 			dirs = append(dirs, dir)
 		}
@@ -105,7 +108,7 @@ var requirement = regexp.MustCompile(`(?m)^\t(\S+) (v\S+)`)
 
 // requirements returns the version of each module that dir's go.mod requires.
 func requirements(t *testing.T, dir string) map[string]string {
-	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
+	text, err := os.ReadFile(filepath.Join("..", dir, "go.mod"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -147,7 +150,7 @@ func TestFindClusterPrefersInstalledBinaries(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var stderr strings.Builder
-			cmd := exec.Command("tools/find-cluster")
+			cmd := exec.Command(script("tools/find-cluster"))
 			cmd.Env = []string{"HOME=" + t.TempDir(), "PATH=" + c.path, "KUBEBUILDER_ASSETS=" + c.assets}
 			cmd.Stderr = &stderr
 			stdout, err := cmd.Output()

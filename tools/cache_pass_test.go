@@ -1,6 +1,6 @@
 //go:build linux
 
-package informerscope_test
+package tools_test
 
 import (
 	"os"
@@ -10,10 +10,6 @@ import (
 )
 
 func TestAPassIsCachedUntilSomethingChanges(t *testing.T) {
-	script, err := filepath.Abs("tools/cache-test-pass")
-	if err != nil {
-		t.Fatal(err)
-	}
 	// The runner counts its runs, logs what a test binary would, and fails if the file "fail" exists.
 	const runner = `#!/bin/sh
 printf x >>runs
@@ -46,7 +42,7 @@ case $last in -test.testlogfile=*) printf 'open input\nopen folder\nstat absent\
 		{"echo 2 >input; touch fail; " + run, true, true},
 		{run, true, true},
 	} {
-		cmd := exec.Command("sh", "-c", step.command, script)
+		cmd := exec.Command("sh", "-c", step.command, script("tools/cache-test-pass"))
 		cmd.Dir, cmd.Env = dir, append(os.Environ(), "GOCACHE="+cache)
 		out, err := cmd.CombinedOutput()
 		tally, _ := os.ReadFile(filepath.Join(dir, "runs"))

@@ -1,6 +1,6 @@
 //go:build linux
 
-package informerscope_test
+package tools_test
 
 import (
 	"os"
@@ -25,7 +25,7 @@ func TestNeedUsesAnInstalledBrowserOrInstallsOne(t *testing.T) {
 		"neither":      {want: "install these packages: nodejs chromium", fails: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			cmd := exec.Command("tools/need", "node", "chromium")
+			cmd := exec.Command(script("tools/need"), "node", "chromium")
 			cmd.Env = []string{"HOME=" + t.TempDir(), "PATH=" + pathWith(t, c.installed), "CHROME=" + c.chrome}
 			out, err := cmd.CombinedOutput()
 			if (err != nil) != c.fails {
