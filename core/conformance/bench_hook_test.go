@@ -18,14 +18,14 @@ import (
 // costOfAnEvent is what a Trace adds to Add, Get and Done of a hot key, for each of the three
 // events, in ns of CPU time.
 func costOfAnEvent() float64 {
-	var silent, traced cost
-	for i := range 200 {
-		silent = better(silent, measure(func() (func(), int) { return hotKeys(ours.NewTyped[string]()) }), i == 0)
-		traced = better(traced, measure(func() (func(), int) {
+	var silent, traced []cost
+	for range 200 {
+		silent = append(silent, measure(func() (func(), int) { return hotKeys(ours.NewTyped[string]()) }))
+		traced = append(traced, measure(func() (func(), int) {
 			return hotKeys(ours.NewTypedWithConfig(ours.TypedQueueConfig[string]{Trace: ours.NewTrace(1 << 12)}))
-		}), i == 0)
+		}))
 	}
-	return (traced.cpu - silent.cpu) / 3
+	return (lowestCost(traced).cpu - lowestCost(silent).cpu) / 3
 }
 
 // costOfTheHook is the time of hot keys with the hooks and no observer, divided by the time

@@ -13,6 +13,8 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 )
 
+const contendedQueue = "queue, 4 producers of 2M distinct keys and 4 workers (median)"
+
 func init() {
 	benchRows = append(benchRows,
 		benchRow{work: "queue Add/Get/Done, 100 hot keys", bar: 2.3, noAllocs: true, runs: 60,
@@ -22,6 +24,11 @@ func init() {
 			theirs: func() (func(), int) { return longLine(theirs.NewTyped[string]()) },
 			ours:   func() (func(), int) { return longLine(ours.NewTyped[string]()) }},
 		workersRow(2), workersRow(4), workersRow(8),
+		// This row has no target. Its runs are long and the median counts, because the best of many
+		// short runs can be a run in which the goroutines rarely competed for the lock.
+		benchRow{work: contendedQueue, median: true, runs: 9,
+			theirs: func() (func(), int) { return manyHands(theirs.NewTyped[string](), 4, 2_000_000) },
+			ours:   func() (func(), int) { return manyHands(ours.NewTyped[string](), 4, 2_000_000) }},
 		benchRow{work: "AddAfter, 1000 waiting: add, fire, get", bar: 1.8, runs: 10,
 			theirs: func() (func(), int) { return someWaiting(theirs.NewTypedDelayingQueue[string]()) },
 			ours:   func() (func(), int) { return someWaiting(ours.NewTypedDelayingQueue[string]()) }},
@@ -86,14 +93,13 @@ func longLine(q ours.TypedInterface[string]) (func(), int) {
 
 func workersRow(goroutines int) benchRow {
 	return benchRow{work: fmt.Sprintf("queue Add/Get/Done, %d goroutines", goroutines), bar: 1.5, runs: 15,
-		theirs: func() (func(), int) { return manyHands(theirs.NewTyped[string](), goroutines/2) },
-		ours:   func() (func(), int) { return manyHands(ours.NewTyped[string](), goroutines/2) }}
+		theirs: func() (func(), int) { return manyHands(theirs.NewTyped[string](), goroutines/2, 200_000) },
+		ours:   func() (func(), int) { return manyHands(ours.NewTyped[string](), goroutines/2, 200_000) }}
 }
 
 // manyHands is as many producers as workers on one queue. Each key comes once, so that both
 // sides have the same to do whoever is faster.
-func manyHands(q ours.TypedInterface[string], pairs int) (func(), int) {
-	const n = 200_000
+func manyHands(q ours.TypedInterface[string], pairs, n int) (func(), int) {
 	all := keys(n)
 	return func() {
 		var producing, working sync.WaitGroup

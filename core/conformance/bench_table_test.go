@@ -33,6 +33,7 @@ type benchRow struct {
 	runs         int     // of each side; 0 is 5. More for short work, which others on the machine disturb
 	limit        bool    // ours is the least any side can do behind this API: no bar
 	wall         bool    // compare the time that passes, not CPU time: what is waited for counts
+	median       bool    // compare the median runs instead of the best ones
 	theirs, ours func() (run func(), n int)
 }
 
@@ -41,8 +42,23 @@ var benchRows []benchRow
 
 var rowsFlag = flag.String("rows", "", "only rows whose work matches this regular expression; nothing is written then")
 
+var publishedFlag = flag.Bool("published", false, "only the rows that docs/benchmarks.md shows")
+
 // cost is what one piece of work took.
 type cost struct{ cpu, wall, allocs, bytes float64 } // ns, ns, number, bytes
+
+// compare runs both sides in turn, and returns the cost that counts for each.
+func (row benchRow) compare() (theirs, ours cost) {
+	var theirRuns, ourRuns []cost
+	for range cmp.Or(row.runs, 5) {
+		theirRuns = append(theirRuns, measure(row.theirs))
+		ourRuns = append(ourRuns, measure(row.ours))
+	}
+	if row.median {
+		return medianCost(theirRuns), medianCost(ourRuns)
+	}
+	return lowestCost(theirRuns), lowestCost(ourRuns)
+}
 
 // checkSpeedup fails the benchmark if got is too far below target to be measurement noise.
 func checkSpeedup(t *testing.T, what string, got, target float64) {
@@ -57,17 +73,16 @@ func checkSpeedup(t *testing.T, what string, got, target float64) {
 // writes the rows in publishedRows to docs/benchmarks.md.
 func TestBenchTable(t *testing.T) {
 	only := regexp.MustCompile(*rowsFlag)
+	selected := func(name string) bool {
+		return only.MatchString(name) && (!*publishedFlag || slices.Contains(publishedRows, name))
+	}
 	var out bytes.Buffer
 	out.WriteString("| Operation | client-go | Informerscope | Speedup | client-go allocations | Informerscope allocations |\n|---|---|---|---|---|---|\n")
 	for _, row := range benchRows {
-		if !only.MatchString(row.work) {
+		if !selected(row.work) {
 			continue
 		}
-		var theirs, ours cost
-		for i := range cmp.Or(row.runs, 5) {
-			theirs = better(theirs, measure(row.theirs), i == 0)
-			ours = better(ours, measure(row.ours), i == 0)
-		}
+		theirs, ours := row.compare()
 		a, b := theirs.cpu, ours.cpu
 		if row.wall {
 			a, b = theirs.wall, ours.wall
@@ -82,7 +97,7 @@ func TestBenchTable(t *testing.T) {
 	}
 	out.WriteString("\n| Bytes | client-go | Informerscope | Ratio |\n|---|---|---|---|\n")
 	for _, row := range memoryRows {
-		if !only.MatchString(row.what) {
+		if !selected(row.what) {
 			continue
 		}
 		a, b := row.theirs(), row.ours()
@@ -114,6 +129,7 @@ var publishedRows = []string{
 	"queue Add/Get/Done, 100 hot keys",
 	"queue Get/Done/Add, 100k keys waiting",
 	"queue Add/Get/Done, 8 goroutines",
+	contendedQueue,
 	"AddRateLimited/Get/Done, 10k keys",
 	"Get, 100k objects",
 	"lister: select 60 of 6000 full pods by label",
@@ -189,11 +205,19 @@ func nanos(ns float64) string {
 	return fmt.Sprintf("%.0f ms", ns/1e6)
 }
 
-func better(a, b cost, first bool) cost {
-	if first {
-		return b
+// lowestCost returns the lowest value of each measure.
+func lowestCost(runs []cost) cost {
+	best := runs[0]
+	for _, run := range runs[1:] {
+		best = cost{min(best.cpu, run.cpu), min(best.wall, run.wall), min(best.allocs, run.allocs), min(best.bytes, run.bytes)}
 	}
-	return cost{min(a.cpu, b.cpu), min(a.wall, b.wall), min(a.allocs, b.allocs), min(a.bytes, b.bytes)}
+	return best
+}
+
+// medianCost returns the run with the median CPU time. It sorts runs.
+func medianCost(runs []cost) cost {
+	slices.SortFunc(runs, func(a, b cost) int { return cmp.Compare(a.cpu, b.cpu) })
+	return runs[len(runs)/2]
 }
 
 func measure(side func() (func(), int)) cost {
