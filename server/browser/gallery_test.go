@@ -46,6 +46,34 @@ func TestTheGalleryOffersEachFigureAsFiles(t *testing.T) {
 	has(p, ".marks .warning", "node9")
 }
 
+func TestTheGalleryOpensOnPicturesAndCopiesACodeBlock(t *testing.T) {
+	t.Parallel()
+	const clipboard = `Object.defineProperty(navigator, 'clipboard', {value: {writeText: async text => {
+		if (window.refuses) throw new Error('not allowed');
+		window.copied = text;
+	}}}); document.execCommand = () => false;`
+	for _, size := range [][2]int64{{1366, 768}, {390, 844}} {
+		p := Open(t, Serve(t).URL+"/#p=gallery&lang=en", Options{Before: clipboard, Width: size[0], Height: size[1]})
+		p.Wait(`document.querySelector('.figures a.still svg')?.getBoundingClientRect().bottom < innerHeight`)
+
+		p.Click("figure-copy")
+		has(p, "[data-figure=indexer] [role=status]", "Copied.")
+		if got, want := Eval[string](p, `copied`), "```informerscope\nfigure: indexer\n```"; got != want {
+			t.Errorf("copied %q, want %q", got, want)
+		}
+
+		Eval[bool](p, `(window.refuses = true, document.querySelector('[data-figure=max-of] [data-act=figure-copy]').click() ?? true)`)
+		has(p, "[data-figure=max-of] [role=status]", "The text is selected.")
+		selected := Eval[string](p, `(field => field.value.slice(field.selectionStart, field.selectionEnd))(document.activeElement)`)
+		if want := "```informerscope\nfigure: max-of\n```"; selected != want {
+			t.Errorf("without a clipboard, %q is selected, want %q", selected, want)
+		}
+
+		Eval[bool](p, `document.querySelectorAll('[data-act=figure-jump]')[1].click() ?? true`)
+		p.Wait(`document.activeElement.nextElementSibling.querySelector('article')?.dataset.figure === 'deltafifo'`)
+	}
+}
+
 func TestACountOpensTheWholeList(t *testing.T) {
 	t.Parallel()
 	p := Open(t, Serve(t).URL+"/#s=everyone-waits&view=heap&step=4&lang=en", Options{ReducedMotion: true}).Ready()

@@ -1,12 +1,15 @@
 package render
 
 import (
+	"html"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/share/export"
 	"github.com/informerscope/informerscope/internal/ui/figures"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func TestRenderTakesAFiguresName(t *testing.T) {
@@ -20,6 +23,38 @@ func TestRenderTakesAFiguresName(t *testing.T) {
 	}
 	if code, svg, stderr := command(t, "", "render", "indexer", "-o", "-"); code != 0 || !strings.Contains(svg, "ByIndex finds") {
 		t.Errorf("want an image of the lookup; got exit code %d, %s", code, stderr)
+	}
+}
+
+func TestTheCodeBlockOfEachFigureDrawsTheGallerysStep(t *testing.T) {
+	folder := t.TempDir()
+	var post strings.Builder
+	for _, f := range figures.All {
+		post.WriteString(f.CodeBlock() + "\n\n")
+	}
+	source, out := filepath.Join(folder, "post.md"), filepath.Join(folder, "out", "post.md")
+	if err := os.WriteFile(source, []byte(post.String()), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if code, _, stderr := command(t, "", "render", source, "-o", out, "--format", "svg", "--plain"); code != 0 {
+		t.Fatalf("exit code %d: %s", code, stderr)
+	}
+	written, err := os.ReadFile(out)
+	if err != nil {
+		t.Fatal(err)
+	}
+	images := strings.Split(strings.TrimSpace(string(written)), "\n\n")
+	if len(images) != len(figures.All) {
+		t.Fatalf("%d images, want %d", len(images), len(figures.All))
+	}
+	for i, f := range figures.All {
+		shown, err := export.RunFigure(f, "en")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if alt := html.UnescapeString(images[i]); !strings.Contains(alt, text.Plain(shown.Caption)) {
+			t.Errorf("%s: the post has %s, want the caption %q", f.ID, images[i], shown.Caption)
+		}
 	}
 }
 

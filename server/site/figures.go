@@ -12,10 +12,17 @@ import (
 // figure is an illustration in the gallery. Its URLs are relative to the gallery's page.
 type figure struct {
 	ID, Title, Caption string
+	CodeBlock          string
 	Pic                panel
 	Downloads          []download
 	Play, Edit         string
 	Lesson             link
+}
+
+// figureGroup is the figures of one structure.
+type figureGroup struct {
+	ID, Title string
+	Figures   []figure
 }
 
 type download struct{ Format, Href, SaveAs string }
@@ -25,16 +32,22 @@ func (s *site) figures(gallery *shelf) error {
 	if s.omitsLanguageOf(gallery.Name) {
 		return nil
 	}
-	for _, f := range figures.All {
-		if !hasLesson(s.lessons, f.Lesson) {
-			continue
+	for _, of := range figures.Groups {
+		group := figureGroup{ID: "figures-" + of.ID, Title: gallery.T(of.TitleKey())}
+		for _, f := range of.Figures {
+			if !hasLesson(s.lessons, f.Lesson) {
+				continue
+			}
+			written, err := s.figure(f, gallery.page)
+			if err != nil {
+				return fmt.Errorf("figure %s: %w", f.ID, err)
+			}
+			group.Figures = append(group.Figures, written)
+			s.Progress(fmt.Sprintf("rendered figure %s (%s)", f.ID, gallery.Lang))
 		}
-		written, err := s.figure(f, gallery.page)
-		if err != nil {
-			return fmt.Errorf("figure %s: %w", f.ID, err)
+		if len(group.Figures) > 0 {
+			gallery.Groups = append(gallery.Groups, group)
 		}
-		gallery.Figures = append(gallery.Figures, written)
-		s.Progress(fmt.Sprintf("rendered figure %s (%s)", f.ID, gallery.Lang))
 	}
 	return nil
 }
@@ -61,7 +74,7 @@ func (s *site) figure(of figures.Figure, p page) (figure, error) {
 
 	pic, stem, html := f.Still(), f.ID+"/"+f.ID, f.ID+"/"+standaloneName
 	return figure{
-		ID: f.ID, Title: f.Title, Caption: f.Caption,
+		ID: f.ID, Title: f.Title, Caption: f.Caption, CodeBlock: f.CodeBlock(),
 		Pic: panel{SVG: stem + ".svg", Dark: stem + "-dark.svg", W: int(pic.W), H: int(pic.H), Alt: p.T("figures.play", "title", f.Title)},
 		Downloads: []download{
 			{"HTML", html, f.ID + ".html"},

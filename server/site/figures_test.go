@@ -28,6 +28,9 @@ func TestTheGalleryOffersAFigureToDownloadAndEdit(t *testing.T) {
 				downloads[at.value] = tree.Get(folder + href)
 			}
 		}
+		if !bytes.Contains(tree.Get(folder+"index.html"), []byte("<pre>```informerscope\nfigure: workqueue\n```</pre>")) {
+			t.Errorf("%s: the figure has no code block", folder)
+		}
 		if animation, err := gif.DecodeAll(bytes.NewReader(downloads["workqueue.gif"])); err != nil || len(animation.Image) < 5 {
 			t.Errorf("%s: want a GIF with five steps: %v", folder, err)
 		}

@@ -20,7 +20,7 @@ type card struct {
 type shelf struct {
 	page
 	Cards   []card
-	Figures []figure
+	Groups  []figureGroup
 	Parts   []part
 	Start   string // link to the first lesson
 	Hero    string

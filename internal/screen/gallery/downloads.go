@@ -74,6 +74,7 @@ func (g *Gallery) continueHTML(f *figure, file string, doc *standalone.Doc, asse
 	}
 	g.Save(file, "text/html", doc.HTML(assets))
 	f.snippet = standalone.Snippet(file, f.Title, doc.Height())
+	f.about = "standalone.offer"
 	f.status = strings.Join(append([]string{g.saved(file)}, doc.Notices()...), g.Say("play.between"))
 }
 

@@ -27,6 +27,7 @@ type Host struct {
 	Soon        func(f func())     // calls f after the browser has had time to paint
 	JumpTo      func(id string)
 	Pack        func(text string, done func(packed string))
+	Copy        func(fieldID string, done func(copied bool)) // after the next render; otherwise the text stays selected
 
 	CanSave bool   // false in a sandboxed iframe
 	AppURL  string // to which an HTML file links; "" if the app is not public
@@ -41,29 +42,30 @@ type Gallery struct {
 	Host
 	Lang string
 
-	figures  []*figure
-	encoding *figure // whose GIF is being made, or nil
+	figures  map[string]*figure // by id
+	encoding *figure            // whose GIF is being made, or nil
 }
 
 // figure is a figure with the state of its downloads.
 type figure struct {
 	*export.Figure
 	packed  string // its scenario for links; "" until the browser has compressed it
-	status  string // of the last download
-	snippet string // shows its HTML file in a post; "" until that is downloaded
+	status  string // of the last download or copy
+	snippet string // what to paste into a post: the code block, or the iframe of the downloaded HTML file
+	about   string // the message key of the snippet's label
 	done    int    // the steps of its GIF that are drawn
 }
 
 // New runs the scenarios of all figures.
 func New(host Host, lang string) *Gallery {
-	g := &Gallery{Host: host, Lang: lang}
+	g := &Gallery{Host: host, Lang: lang, figures: map[string]*figure{}}
 	for _, of := range figures.All {
 		exported, err := export.RunFigure(of, lang)
 		if err != nil {
 			panic("gallery: the built-in figure " + of.ID + ": " + err.Error())
 		}
-		f := &figure{Figure: exported}
-		g.figures = append(g.figures, f)
+		f := &figure{Figure: exported, about: "figures.block"}
+		g.figures[f.ID] = f
 		g.Pack(f.Source, func(packed string) { g.Change(func() { f.packed = packed }) })
 	}
 	return g
@@ -71,30 +73,45 @@ func New(host Host, lang string) *Gallery {
 
 // Stills yields the id of each element that View leaves empty, and a function that returns its picture.
 func (g *Gallery) Stills(yield func(id string, picture func() film.Picture) bool) {
-	for _, f := range g.figures {
+	for _, of := range figures.All {
+		f := g.figures[of.ID]
 		if !yield(f.stillID(), f.Still) {
 			return
 		}
 	}
 }
 
-func (f *figure) titleID() string { return "figure-" + f.ID }
-func (f *figure) stillID() string { return "figure-still-" + f.ID }
+func (f *figure) titleID() string   { return "figure-" + f.ID }
+func (f *figure) stillID() string   { return "figure-still-" + f.ID }
+func (f *figure) snippetID() string { return "figure-snippet-" + f.ID }
 
-// View returns a table of contents and a card for each figure.
+func groupID(group figures.Group) string { return "figures-" + group.ID }
+
+// Contents returns a button for each group of figures, and one for the lessons.
+func (g *Gallery) Contents() *dom.Node {
+	var buttons []*dom.Node
+	for _, group := range figures.Groups {
+		buttons = append(buttons, g.jump(groupID(group), g.Say(group.TitleKey())))
+	}
+	buttons = append(buttons, g.jump(LessonsID, g.Say("figures.group.lessons")))
+	return dom.Div().Class("contents").Body(buttons...)
+}
+
+// View returns a card for each figure, grouped by structure.
 func (g *Gallery) View() *dom.Node {
 	guide := strings.Replace(guideURL, "LANG/", strings.TrimPrefix(g.Lang+"/", "en/"), 1)
-	var contents, cards []*dom.Node
-	for _, f := range g.figures {
-		contents = append(contents, g.jump(f.titleID(), f.Title))
-		cards = append(cards, g.card(f))
+	guideLink := dom.A().Href(guide).Target("_blank").Rel("noopener").Text(g.Say("figures.guide"))
+	body := []*dom.Node{dom.P().Body(dom.Text(g.Say("figures.lead")+" "), guideLink)}
+	for _, group := range figures.Groups {
+		var cards []*dom.Node
+		for _, of := range group.Figures {
+			cards = append(cards, g.card(g.figures[of.ID]))
+		}
+		body = append(body,
+			dom.H2().ID(groupID(group)).TabIndex(-1).Text(g.Say(group.TitleKey())),
+			dom.Div().Class("figures").Body(cards...))
 	}
-	contents = append(contents, g.jump(LessonsID, g.Say("home.gallery")))
-	return dom.Section().Body(
-		dom.H2().Text(g.Say("figures.title")),
-		dom.P().Body(dom.Text(g.Say("figures.lead")+" "), dom.A().Href(guide).Target("_blank").Rel("noopener").Text(g.Say("figures.guide"))),
-		dom.Div().Class("contents").Body(contents...),
-		dom.Div().Class("figures").Body(cards...))
+	return dom.Section().Body(body...)
 }
 
 // jump is a button that scrolls to a heading. A link cannot, because the fragment holds the app's state.
@@ -105,9 +122,23 @@ func (g *Gallery) jump(id, label string) *dom.Node {
 	})
 }
 
+// copyCodeBlock shows a figure's code block, and copies it to the clipboard.
+func (g *Gallery) copyCodeBlock(f *figure) {
+	f.snippet = f.CodeBlock()
+	f.about = "figures.block"
+	f.status = ""
+	g.Copy(f.snippetID(), func(copied bool) {
+		status := g.Say("share.selected")
+		if copied {
+			status = g.Say("figures.copied")
+		}
+		g.Change(func() { f.status = status })
+	})
+}
+
 func (g *Gallery) card(f *figure) *dom.Node {
 	picture := dom.A().Class("still").ID(f.stillID())
-	edit := dom.A().Class("go").DataSet("act", "figure-edit").Text(g.Say("figures.edit"))
+	edit := dom.A().DataSet("act", "figure-edit").Text(g.Say("figures.edit"))
 	picture.Href(g.Link(route.Hash{Page: "lesson", Lesson: f.ID, Step: figures.FirstStep}))
 	picture.Aria("label", g.Say("figures.play", "title", f.Title))
 	if f.packed != "" {
@@ -120,20 +151,25 @@ func (g *Gallery) card(f *figure) *dom.Node {
 				return dom.Redraw{}
 			})
 	}
+	copyBlock := dom.Button().Type("button").Class("go").DataSet("act", "figure-copy").Text(g.Say("figures.copy")).Aria("describedby", f.titleID()).
+		OnClick(func(dom.Event) dom.Msg {
+			g.copyCodeBlock(f)
+			return dom.Redraw{}
+		})
 	progress := dom.Elem("progress").Attr("max", f.Steps()).Attr("value", f.done).Aria("label", f.Title).Hidden(g.encoding != f)
 	lesson := scenarios.Find(f.Lesson)
 	return dom.Elem("article").DataSet("figure", f.ID).Body(
 		dom.H3().ID(f.titleID()).TabIndex(-1).Text(f.Title),
 		picture,
 		dom.P().Body(dom.Markup(f.Caption)...),
-		dom.Div().Class("actions").Body(edit, dom.Span().Hidden(!g.CanSave).Body(
+		dom.Div().Class("actions").Body(copyBlock, dom.Span().Hidden(!g.CanSave).Body(
 			dom.Text(g.Say("figures.download")),
 			download("html", "HTML", g.saveHTML),
 			download("gif", "GIF", g.saveGIF),
 			download("png", "PNG", g.savePNG),
 			download("iq", g.Say("figures.scenario"), g.saveScenario))),
 		dom.P().Role("status").Body(progress, dom.Text(f.status)),
-		dom.Textarea().ReadOnly(true).Rows(3).Hidden(f.snippet == "").Aria("label", g.Say("standalone.offer")).Text(f.snippet),
-		dom.P().Class("quiet").Body(dom.Text(g.Say("figures.lesson")+" "),
+		dom.Textarea().ID(f.snippetID()).ReadOnly(true).Rows(3).Hidden(f.snippet == "").Aria("label", g.Say(f.about)).Text(f.snippet),
+		dom.P().Class("quiet").Body(edit, dom.Text(" · "+g.Say("figures.lesson")+" "),
 			dom.A().Href(g.Link(route.Hash{Page: "lesson", Lesson: lesson.ID})).Text(g.LessonTitle(lesson))))
 }

@@ -39,7 +39,7 @@ func (p *Page) gallery() []*dom.Node {
 			dom.Span().Body(dom.Text(p.LessonTitle(l)), p.Tick(l))))
 	}
 	return []*dom.Node{
-		dom.H1().Text(p.T("gallery.title")),
+		dom.Div().Class("heading").Body(dom.H1().Text(p.T("gallery.title")), p.figures.Contents()),
 		p.figures.View(),
 		dom.H2().ID(LessonsID).TabIndex(-1).Text(p.T("home.gallery")),
 		dom.P().Text(p.T("gallery.lead")),

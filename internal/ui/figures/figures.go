@@ -20,8 +20,22 @@ type Figure struct {
 	Lesson string // the id of the lesson that explains more
 }
 
+// Group is the figures of one structure of client-go.
+type Group struct {
+	ID      string
+	Figures []Figure
+}
+
+// TitleKey returns the key of the message that names the group.
+func (g Group) TitleKey() string { return "figures.group." + g.ID }
+
+// Groups lists the figures by structure.
+var Groups = []Group{{"store", storeFigures}, {"fifo", fifoFigures}, {"informer", informerFigures}, {"workqueue", workqueueFigures}}
+
 // All lists the figures in the order of a walk-through.
-var All = []Figure{
+var All = slices.Concat(storeFigures, fifoFigures, informerFigures, workqueueFigures)
+
+var storeFigures = []Figure{
 	{"indexer", "late-index"},
 	{"indexers", "late-index"},
 	{"index-func", "late-index"},
@@ -30,6 +44,9 @@ var All = []Figure{
 	{"store-get", "late-index"},
 	{"lister", "own-write"},
 	{"list-all", "late-index"},
+}
+
+var fifoFigures = []Figure{
 	{"deltafifo", "two-fifos"},
 	{"key-of", "two-fifos"},
 	{"delete-unknown", "two-fifos"},
@@ -43,12 +60,18 @@ var All = []Figure{
 	{"err-requeue", "two-fifos"},
 	{"has-synced", "synced-twice"},
 	{"close", "late-index"},
+}
+
+var informerFigures = []Figure{
 	{"list-watch", "watch-ends"},
 	{"reflector", "watch-ends"},
 	{"listeners", "slow-handler"},
 	{"processor-listener", "slow-handler"},
 	{"factory", "late-handler"},
 	{"custom-resync", "resync-periods"},
+}
+
+var workqueueFigures = []Figure{
 	{"workqueue", "dirty-and-processing"},
 	{"delaying-queue", "inside-the-heap"},
 	{"waiting-loop", "inside-the-heap"},
@@ -69,6 +92,9 @@ func Find(id string) (Figure, bool) {
 	}
 	return Figure{}, false
 }
+
+// CodeBlock returns the Markdown that shows the figure in a post.
+func (f Figure) CodeBlock() string { return "```informerscope\nfigure: " + f.ID + "\n```" }
 
 // Cover returns the step of a figure's scenario that a still image shows.
 func Cover(l *scenarios.Lesson) int {

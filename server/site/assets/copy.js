@@ -1,10 +1,10 @@
-// Adds a Copy button to each code block of the docs.
+// Adds a Copy button to each code block of the docs and the gallery.
 (() => {
   "use strict";
   const { copy = "", copied = "", selected = "" } = /** @type {HTMLScriptElement} */ (document.currentScript).dataset;
   const FEEDBACK_MS = 2000;
 
-  for (const pre of document.querySelectorAll(".doc pre:not(td pre)")) {
+  for (const pre of document.querySelectorAll(".doc pre:not(td pre), .figures pre")) {
     const box = document.createElement("div");
     const button = document.createElement("button");
     box.className = "copyable";
