@@ -137,7 +137,7 @@ docs: ## update the generated tables in docs/, the READMEs' animations and outpu
 	$(GO) test ./internal/diagnosis -run TitlesAreCurrent -update
 	$(GO) test ./internal/screen/search/funcsearch -run PlacesAreCurrent -update
 	$(GO) test ./server/site ./internal/cli/analyze ./internal/webapp/stills -run TestDocsAreCurrent -update
-	$(GO) test ./internal/cli/command -run TestTheFirstCommandsWork -update
+	$(GO) test ./internal/cli/command -run 'TestTheFirstCommandsWork|TestThePostGuideShows' -update
 
 pictures: wasm docs ## redraw every picture of the READMEs and the manual
 	@tools/need chromium

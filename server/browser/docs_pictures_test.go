@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/page"
 
@@ -69,5 +70,32 @@ func TestDocsPicturesOfALessonAndAClass(t *testing.T) {
 		p.Click("step")
 		has(p, ".ask", "client-go")
 		docsPicture(p, lang, "class.webp")
+	}
+}
+
+func TestDocsPictureOfTheTour(t *testing.T) {
+	t.Parallel()
+	for _, lang := range scenarios.Languages {
+		p := openTour(t, "p=tour&step=dirty&lang="+lang, docsWindow)
+		p.Wait(tourSwitch + `.ariaChecked === "false"`)
+		has(p, "#tour-notice", "dirty")
+		docsPicture(p, lang, "tour.webp")
+	}
+}
+
+func TestDocsPictureOfARollout(t *testing.T) {
+	t.Parallel()
+	for _, lang := range scenarios.Languages {
+		url, cluster := serveDemo(t, nil)
+		window := docsWindow
+		window.Allow = []string{"WebSocket", "Failed to load resource"}
+		p := Open(t, url+"/#p=live&ns=shop&res="+deploymentChain+"&lang="+lang, window)
+		p.Wait(stageSays("ReplicaSet"))
+		p.Click("demo-bad-image")
+		has(p, "[data-role=acted]", "set image")
+		cluster.Skip(5 * time.Second)
+		has(p, "h1", "ImagePullBackOff")
+		p.Wait(stageSays("ImagePullBackOff"))
+		docsPicture(p, lang, "rollout.webp")
 	}
 }

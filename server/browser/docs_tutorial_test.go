@@ -3,6 +3,7 @@
 package browser
 
 import (
+	"bytes"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -10,7 +11,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/renderer/html"
+
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/server/cli/clitest"
+	"github.com/informerscope/informerscope/server/render"
 )
 
 // tutorial is Getting started in one language, and the tab in which a test follows it.
@@ -29,13 +35,18 @@ func (g tutorial) find(pattern string) string {
 	return m[1]
 }
 
+// mustName checks that the tutorial names a button by its label, without the label's arrow.
+func (g tutorial) mustName(label string) {
+	g.T.Helper()
+	g.find(`(\*\*|“)` + regexp.QuoteMeta(strings.Trim(label, " \u00a0\n↓›")) + `(\*\*|”)`)
+}
+
 // choose clicks a button, which the tutorial must name by its label.
 func (g tutorial) choose(act string) {
 	g.T.Helper()
 	button := fmt.Sprintf(`document.querySelector("[data-act=%s]")`, act)
 	g.Wait(button)
-	label := strings.Trim(Eval[string](g.Page, button+".innerText"), " \u00a0\n↓")
-	g.find(`(\*\*|“)` + regexp.QuoteMeta(label) + `(\*\*|”)`)
+	g.mustName(Eval[string](g.Page, button+".innerText"))
 	g.Click(act)
 	g.Settle()
 }
@@ -48,13 +59,11 @@ func TestDocsTutorialEndsWithAWorkingFigure(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			window := docsWindow
-			window.Before = taken
-			g := tutorial{openHome(t, Serve(t).URL+"/#p=home&lang="+lang, window), lang, string(text)}
+			g := tutorial{openHome(t, Serve(t).URL+"/#p=home&lang="+lang, docsWindow), lang, string(text)}
 			docsPicture(g.Page, lang, "home.png", ".top", ".front-screen")
 			g.followThePod()
 			g.readTheSource()
-			g.openThePost(g.download())
+			g.writeThePost(t)
 		})
 	}
 }
@@ -84,31 +93,44 @@ func (g tutorial) readTheSource() {
 	docsPicture(g.Page, g.lang, "source.webp")
 }
 
-// download returns the file from Share, and its snippet.
-func (g tutorial) download() (name, figure, snippet string) {
-	g.choose("share")
-	g.Wait(`document.querySelector("#share-post")?.value.includes("<iframe")`)
-	docsPicture(g.Page, g.lang, "share.webp", ".share h2", "#share-post", "#share-post + *")
-	snippet = Eval[string](g.Page, `document.querySelector("#share-post").value`)
-	g.choose("file-html")
-	name, figure = file(g.Page, 1)
-	return name, figure, snippet
-}
-
-func (g tutorial) openThePost(name, figure, snippet string) {
-	dir := g.T.TempDir()
-	for name, content := range map[string]string{
-		name:        reporting(figure) + "<style>" + hideUpstreamCode + "</style>",
-		"post.html": g.find("(?s)```html\n(.*?)```") + snippet,
-	} {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o644); err != nil {
-			g.T.Fatal(err)
+// writeThePost runs the tutorial's commands on its post, and plays the preview and the published figure.
+func (g tutorial) writeThePost(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "post.md"), []byte(g.find("(?s)````markdown\n(.*?)````")), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	for _, output := range []string{"figure.html", "out/post.md"} {
+		args := strings.Fields(g.find(`(?m)^informerscope (render post.md .*-o ` + output + `)$`))
+		args[1] = filepath.Join(dir, args[1])
+		args[len(args)-1] = filepath.Join(dir, output)
+		if code, _, stderr := clitest.Run(t, render.Command(os.DirFS(filepath.Join(Root(t), "web"))), "", args...); code != 0 {
+			t.Fatal(stderr)
 		}
 	}
-	post := Open(g.T, "file://"+dir+"/post.html", Options{Width: 800, Height: 580, ReducedMotion: true, Before: hearsPosition})
-	post.Wait(`window.position?.includes(" 3 ")`)
+
+	preview := Open(t, "file://"+dir+"/figure.html", Options{ReducedMotion: true})
+	preview.Wait(shownStep(1))
+	g.mustName(Eval[string](preview, `document.querySelector("#next").innerText`))
+	for _, word := range []string{"W1", "dirty", "Done"} {
+		press(preview, "#next")
+		has(preview, ".shown .caption", word)
+	}
+
+	published, err := os.ReadFile(filepath.Join(dir, "out", "post.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	page := bytes.NewBufferString(`<!doctype html><meta charset="utf-8"><title>Post</title><link rel="icon" href="data:,">
+<body style="max-width:680px;margin:auto;font-family:sans-serif">`)
+	if err := goldmark.New(goldmark.WithRendererOptions(html.WithUnsafe())).Convert(published, page); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "out", "post.html"), page.Bytes(), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	post := Open(t, "file://"+dir+"/out/post.html", Options{Width: 740, Height: 460, ReducedMotion: true, Before: figureProbes})
+	post.Wait(figuresPlay)
+	runScript(post, `part(0, "#next").click(); part(0, "#next").click()`)
+	post.Wait(`part(0, ".shown").dataset.step === "3"`)
 	docsPicture(post, g.lang, "post.webp")
-	// Step must be in the window without scrolling.
-	clickStepInFrame(post)
-	post.Wait(`window.position.includes(" 4 ")`)
 }

@@ -19,27 +19,33 @@ import (
 
 // firstCommands says how to check each command of the READMEs and Getting started. root is the repository.
 func firstCommands(root string) map[string]func(t *testing.T, args []string) {
-	const animate = "render indexer --animate --theme auto"
 	const clip = "render sample --finding 1 --animate --theme auto"
+	english, chinese := root+"/README.md", root+"/README.zh.md"
 	return map[string]func(*testing.T, []string){
-		"serve --demo":                        servesTheDemo,
-		"analyze sample":                      isQuotedIn(root + "/README.md"),
-		"analyze sample --lang zh":            isQuotedIn(root + "/README.zh.md"),
-		animate + " -o indexer.svg":           draws(root + "/docs/pictures/indexer.svg"),
-		animate + " --lang zh -o indexer.svg": draws(root + "/docs/zh/pictures/indexer.svg"),
-		clip + " -o hot-loop.svg":             draws(root + "/docs/pictures/hot-loop.svg"),
-		clip + " --lang zh -o hot-loop.svg":   draws(root + "/docs/zh/pictures/hot-loop.svg"),
+		"serve --demo":                                      servesTheDemo,
+		"render post.md -o figure.html":                     showsTheBlockOf(root+"/docs/getting-started.md", "Done requeues p1"),
+		"render post.md --lang zh -o figure.html":           showsTheBlockOf(root+"/docs/zh/getting-started.md", "重新入队"),
+		"render post.md -o out/post.md":                     showsTheBlockOf(english, "Done requeues tea"),
+		"render post.md --lang zh -o out/post.md":           showsTheBlockOf(chinese, "重新入队"),
+		"render post.md --animate -o out/post.md":           animatesTheBlockOf(english, root+"/docs/pictures/block.svg"),
+		"render post.md --animate --lang zh -o out/post.md": animatesTheBlockOf(chinese, root+"/docs/zh/pictures/block.svg"),
+		"analyze sample":                                    isQuotedIn(english),
+		"analyze sample --lang zh":                          isQuotedIn(chinese),
+		clip + " -o hot-loop.svg":                           draws(root + "/docs/pictures/hot-loop.svg"),
+		clip + " --lang zh -o hot-loop.svg":                 draws(root + "/docs/zh/pictures/hot-loop.svg"),
 	}
 }
 
 // notRun gives the reason for each of their other commands.
 var notRun = map[string]string{
-	"go install github.com/informerscope/informerscope/cmd/informerscope@main": "needs the network; see make install-check",
-	"serve --demo --class --listen 0.0.0.0:8350 --public":                      "listens beyond loopback; the browser tests run a class",
-	"make run":     "builds the app; TestTheDemoOpensOnAMovingGraph opens what it serves",
-	"make test":    "the gate starts with it",
-	"make install": "builds the app; see make install-check",
-	"serve":        "needs a cluster; see make test-cluster",
+	"serve --demo --class --listen 0.0.0.0:8350 --public": "listens beyond loopback; the browser tests run a class",
+	"run -o rec -- go test ./...":                         "rebuilds a controller; see make recorder",
+	"analyze rec":                                         "needs that recording",
+	"analyze rec --lang zh":                               "needs that recording",
+	"make run":                                            "builds the app; TestTheDemoOpensOnAMovingGraph opens what it serves",
+	"make test":                                           "the gate starts with it",
+	"make install":                                        "builds the app; see make install-check",
+	"serve":                                               "needs a cluster; see make test-cluster",
 }
 
 // shellLines returns the distinct commands in the pages' sh blocks, without comments or our name.
@@ -86,6 +92,18 @@ func TestTheFirstCommandsWork(t *testing.T) {
 	}
 }
 
+func TestThePostGuideShowsWhatItsCommandDraws(t *testing.T) {
+	root, err := filepath.Abs("../../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(t.TempDir())
+	for _, folder := range []string{"/docs/", "/docs/zh/"} {
+		line := regexp.MustCompile(`render indexer .*--animate.*`).FindString(readText(t, root+folder+"guides/embedding.md"))
+		draws(root+folder+"pictures/indexer.svg")(t, strings.Fields(line))
+	}
+}
+
 func outputOf(t *testing.T, args []string) string {
 	t.Helper()
 	code, stdout, stderr := command(t, "", args...)
@@ -114,6 +132,40 @@ func draws(picture string) func(*testing.T, []string) {
 	return func(t *testing.T, args []string) {
 		outputOf(t, args)
 		keepCurrent(t, picture, readText(t, args[len(args)-1]))
+	}
+}
+
+// renderPost saves a page's Markdown example as post.md, runs a command, and returns the file that it wrote.
+func renderPost(t *testing.T, page string, args []string) string {
+	t.Helper()
+	post := regexp.MustCompile("(?s)````markdown\n(.*?)````").FindStringSubmatch(readText(t, page))
+	if post == nil {
+		t.Fatalf("%s has no Markdown example", page)
+	}
+	if err := os.WriteFile("post.md", []byte(post[1]), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	outputOf(t, args)
+	return readText(t, args[len(args)-1])
+}
+
+// showsTheBlockOf returns a check that the command draws a page's code block, with a caption.
+func showsTheBlockOf(page, caption string) func(*testing.T, []string) {
+	return func(t *testing.T, args []string) {
+		if written := renderPost(t, page, args); !strings.Contains(written, caption) {
+			t.Errorf("the output lacks %q: %.300s", caption, written)
+		}
+	}
+}
+
+// animatesTheBlockOf returns a check that a picture is the image that replaces a page's code block.
+func animatesTheBlockOf(page, picture string) func(*testing.T, []string) {
+	return func(t *testing.T, args []string) {
+		image := regexp.MustCompile(`<img src="(.*?)"`).FindStringSubmatch(renderPost(t, page, args))
+		if image == nil {
+			t.Fatal("the post has no image")
+		}
+		keepCurrent(t, picture, readText(t, filepath.Join("out", image[1])))
 	}
 }
 
