@@ -29,6 +29,15 @@
     const real = window[name];
     window[name] = (f, ...rest) => real.call(window, (...args) => { m.timers++; f(...args); }, ...rest);
   }
+  // Go's runtime sleeps for one second after its scavenger first releases memory, which can follow any
+  // garbage collection. goWakesAt is when a timeout of that length, set by the runtime, is due.
+  m.goWakesAt = 0;
+  const countedTimeout = window.setTimeout;
+  window.setTimeout = (f, delay, ...rest) => {
+    const isAboutASecond = delay > 700 && delay <= 1100;
+    if (isAboutASecond && new Error().stack.includes("scheduleTimeoutEvent")) m.goWakesAt = performance.now() + delay;
+    return countedTimeout(f, delay, ...rest);
+  };
   const gl = window.WebGL2RenderingContext?.prototype;
   if (!gl) return;
   const { bindFramebuffer, drawElements } = gl;

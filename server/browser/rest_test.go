@@ -14,7 +14,9 @@ func windDown(p *Page) {
 	const maxRounds = 20
 	p.Settle()
 	for range maxRounds {
-		was, now := meterWhileSkipping(p, 700*time.Millisecond)
+		// A round includes the one wake-up of Go's scavenger. If the wake-up repeats, no round is quiet.
+		untilGoWakes := time.Duration(Eval[int](p, `Math.ceil(meter.goWakesAt - performance.now()) + 1`)) * time.Millisecond
+		was, now := meterWhileSkipping(p, max(700*time.Millisecond, untilGoWakes))
 		if now.Frames == was.Frames && now.Timers == was.Timers {
 			return
 		}
