@@ -119,6 +119,27 @@ func TestDocsKeepReleasedPaths(t *testing.T) {
 	}
 }
 
+// If you remove or rename a heading, keep its id with <a id="..."></a>.
+func TestLinksToReleasedSectionsWork(t *testing.T) {
+	released, err := os.ReadFile("testdata/released-sections.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(released)) {
+		if strings.HasPrefix(line, "#") {
+			continue
+		}
+		fields := strings.Fields(line)
+		name, ids := fields[0], fields[1:]
+		body := string(madeSite(t).Get(name))
+		for _, id := range ids {
+			if !strings.Contains(body, ` id="`+id+`"`) {
+				t.Errorf("%s has lost the section %q", name, id)
+			}
+		}
+	}
+}
+
 func TestDocsTableCellsKeepTheirText(t *testing.T) {
 	for _, c := range []struct{ markdown, want string }{
 		{markdownProse("<name> a|b [x](y) &amp;"), "&lt;name&gt; a|b [x](y) &amp;amp;"},
