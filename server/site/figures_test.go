@@ -7,11 +7,15 @@ import (
 	"image/gif"
 	"image/png"
 	"io"
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/wasm/player"
 )
+
+// figureBlock matches a figure's code block, which is the only Markdown that the gallery shows as text.
+var figureBlock = regexp.MustCompile("<pre>```informerscope\nfigure: [a-z-]+\n```</pre>")
 
 func TestTheGalleryOffersAFigureToDownloadAndEdit(t *testing.T) {
 	tree := madeSite(t)

@@ -115,6 +115,7 @@ func TestPagesHoldNoScriptAndNoStyle(t *testing.T) {
 		if strings.Contains(page, "<style") || strings.Contains(page, "<script>") {
 			t.Errorf("%s has a script or a style in it", name)
 		}
+		page = figureBlock.ReplaceAllString(page, "")
 		for _, mark := range []string{"**", "`", "{{", "ZgotmplZ", "<no value>"} {
 			if strings.Contains(page, mark) && !strings.Contains(name, "docs/") {
 				t.Errorf("%s shows %q", name, mark)
