@@ -5,12 +5,13 @@ BROWSERS ?= 3
 
 # The tests of make test.
 SMOKE_TESTS = TestTheDemoOpensOnAMovingGraph TestKeysAndScrubberMoveThePlayhead TestAPlaygroundSessionFollowsTheCommands TestLiveControlsFollowALink
-# The gate adds these tests of the main paths: home, a lesson, an embed, Live, a class and a recording.
+# The gate adds these tests of the main paths: home, a lesson, an embed, Live, a class, the gallery, the tutorial and a recording.
 MAIN_PATH_TESTS = TestHomeWorksByKeyboardAndPointer TestTheTourWorksByKeyboard \
                   TestEachDiagramShowsTheSameStateForwardsAndBack TestPreviewStepsAndTheAppTakesOver \
                   TestAHostPageSpeaksWithItsFrame TestAStandaloneFilePlaysFromDisk TestAFigureInAPost TestAPostReservesTheHeightOfItsFigures \
                   TestLiveNamesTheKeysOfAMovingGraph \
-                  TestAClassFollowsVotesAndIsLost TestARemoteRunsAClassAcrossARestart \
+                  TestAClassFollowsVotesAndIsLost TestARemoteRunsAClassAcrossARestart TestProjectedCodeIsLargeAndItsFoldsOpen \
+                  TestTheGalleryOpensOnPicturesAndCopiesACodeBlock TestDocsTutorialEndsWithAWorkingFigure \
                   TestViewerOpensADroppedRecording
 # The gate's test on a real kube-apiserver.
 CLUSTER_SMOKE_TESTS = TestLiveModeFollowsARealAPIServer

@@ -23,9 +23,6 @@ var sizes = []scene.Layout{scene.Wide, scene.Embed, scene.Phone}
 //
 // testdata/pictures has each lesson's labels: for each step, the zones that changed and the things that moved.
 func TestEveryStepIsSeen(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes seconds; make unit-slow runs it")
-	}
 	idle := 0
 	pictures, comparisons := map[string]string{}, map[string]string{}
 	for _, l := range scenarios.List() {
