@@ -55,6 +55,11 @@ func TestTheGalleryOpensOnPicturesAndCopiesACodeBlock(t *testing.T) {
 	for _, size := range [][2]int64{{1366, 768}, {390, 844}} {
 		p := Open(t, Serve(t).URL+"/#p=gallery&lang=en", Options{Before: clipboard, Width: size[0], Height: size[1]})
 		p.Wait(`document.querySelector('.figures a.still svg')?.getBoundingClientRect().bottom < innerHeight`)
+		const smallestText = `Math.min(...[...document.querySelector('.figures a.still svg').querySelectorAll('text')]
+			.map(e => parseFloat(getComputedStyle(e).fontSize) * e.getScreenCTM().a))`
+		if px := Eval[float64](p, smallestText); px < 11 {
+			t.Errorf("at %v, the first figure has text of %.1f px", size, px)
+		}
 
 		p.Click("figure-copy")
 		has(p, "[data-figure=indexer] [role=status]", "Copied.")

@@ -13,7 +13,7 @@ import (
 type figure struct {
 	ID, Title, Caption string
 	CodeBlock          string
-	Pic                panel
+	Pic, PhonePic      panel
 	Downloads          []download
 	Play, Edit         string
 	Lesson             link
@@ -73,9 +73,11 @@ func (s *site) figure(of figures.Figure, p page) (figure, error) {
 	s.standalone(folder, doc)
 
 	pic, stem, html := f.Still(), f.ID+"/"+f.ID, f.ID+"/"+standaloneName
+	phone := f.PhoneStill()
 	return figure{
 		ID: f.ID, Title: f.Title, Caption: f.Caption, CodeBlock: f.CodeBlock(),
-		Pic: panel{SVG: stem + ".svg", Dark: stem + "-dark.svg", W: int(pic.W), H: int(pic.H), Alt: p.T("figures.play", "title", f.Title)},
+		Pic:      panel{SVG: stem + ".svg", Dark: stem + "-dark.svg", W: int(pic.W), H: int(pic.H), Alt: p.T("figures.play", "title", f.Title)},
+		PhonePic: panel{SVG: stem + "-phone.svg", Dark: stem + "-phone-dark.svg", W: int(phone.W), H: int(phone.H)},
 		Downloads: []download{
 			{"HTML", html, f.ID + ".html"},
 			{"GIF", stem + ".gif", f.ID + ".gif"},

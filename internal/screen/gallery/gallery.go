@@ -10,7 +10,6 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/film"
 )
 
 const guideURL = "https://github.com/informerscope/informerscope/blob/main/docs/LANG/guides/embedding.md"
@@ -69,16 +68,6 @@ func New(host Host, lang string) *Gallery {
 		g.Pack(f.Source, func(packed string) { g.Change(func() { f.packed = packed }) })
 	}
 	return g
-}
-
-// Stills yields the id of each element that View leaves empty, and a function that returns its picture.
-func (g *Gallery) Stills(yield func(id string, picture func() film.Picture) bool) {
-	for _, of := range figures.All {
-		f := g.figures[of.ID]
-		if !yield(f.stillID(), f.Still) {
-			return
-		}
-	}
 }
 
 func (f *figure) titleID() string   { return "figure-" + f.ID }

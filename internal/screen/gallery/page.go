@@ -4,11 +4,16 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course"
 	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/share/export"
 	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/still"
 )
+
+// maxPhoneWidth is the widest window, in CSS pixels, in which the figures have the phone layout.
+const maxPhoneWidth = 480
 
 // Page is the screen of the gallery. The shell adds it to the router, because its downloads need the browser.
 type Page struct {
@@ -47,17 +52,22 @@ func (p *Page) gallery() []*dom.Node {
 	}
 }
 
-// drawGallery draws the next pictures that are missing or in another language or theme.
+// drawGallery draws the next pictures that are missing or in another language, theme or layout.
 func (p *Page) drawGallery(from int) {
 	if !p.Shows(p) {
 		return
 	}
 	look := p.Lang() + still.Vars(p.Palette())
-	for id, picture := range p.figures.Stills {
-		if el := browser.Element(id); el.Truthy() && el.Get("dataset").Get("look").String() != look {
-			el.Get("dataset").Set("look", look)
-			pic := picture()
-			el.Call("replaceChildren", browser.SVG(pic.Shapes, pic.W, pic.H, p.Palette(), id))
+	figureLook, picture := look, (*export.Figure).Still
+	if p.Window.W <= maxPhoneWidth {
+		figureLook, picture = look+"phone", (*export.Figure).PhoneStill
+	}
+	for _, of := range figures.All {
+		f := p.figures.figures[of.ID]
+		if el := browser.Element(f.stillID()); el.Truthy() && el.Get("dataset").Get("look").String() != figureLook {
+			el.Get("dataset").Set("look", figureLook)
+			pic := picture(f.Figure)
+			el.Call("replaceChildren", browser.SVG(pic.Shapes, pic.W, pic.H, p.Palette(), f.stillID()))
 			browser.Soon(func() { p.drawGallery(from) }, 0)
 			return
 		}

@@ -12,10 +12,12 @@ import (
 // FigureImages returns the images of a figure by file name: ID.svg, ID-dark.svg, ID.png and ID.gif.
 func FigureImages(f *export.Figure) map[string]Renderer {
 	return map[string]Renderer{
-		f.ID + ".svg":      asSVG(f.Still, "light"),
-		f.ID + "-dark.svg": asSVG(f.Still, "dark"),
-		f.ID + ".png":      asPNG(f.Still, 1),
-		f.ID + ".gif":      asGIF(f.Animation),
+		f.ID + ".svg":            asSVG(f.Still, "light"),
+		f.ID + "-dark.svg":       asSVG(f.Still, "dark"),
+		f.ID + "-phone.svg":      asSVG(f.PhoneStill, "light"),
+		f.ID + "-phone-dark.svg": asSVG(f.PhoneStill, "dark"),
+		f.ID + ".png":            asPNG(f.Still, 1),
+		f.ID + ".gif":            asGIF(f.Animation),
 	}
 }
 

@@ -48,6 +48,11 @@ func RunFigure(of figures.Figure, lang string) (*Figure, error) {
 // Still returns the picture of the cover step.
 func (f *Figure) Still() film.Picture { return f.film.Frame(f.Cover, f.look) }
 
+// PhoneStill returns the picture of the cover step in the phone layout.
+func (f *Figure) PhoneStill() film.Picture {
+	return f.film.Frame(f.Cover, film.Look{Lang: f.look.Lang, Layout: "phone"})
+}
+
 // Steps returns the number of steps in the animation.
 func (f *Figure) Steps() int { return f.film.Last() - figures.FirstStep + 1 }
 
