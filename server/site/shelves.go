@@ -19,13 +19,13 @@ type card struct {
 // shelf is a page that lists lessons.
 type shelf struct {
 	page
-	Cards   []card
-	Groups  []figureGroup
-	Parts   []part
-	Start   string // link to the first lesson
-	Hero    string
-	Ways    []way
-	Doors   []door
+	Cards  []card
+	Groups []figureGroup
+	Parts  []part
+	Start  string // link to the first lesson
+	Hero   string
+	Ways   []way
+	Doors  []door
 }
 
 type part struct {
