@@ -121,16 +121,35 @@ func (w *world) line(stacks []byte) string {
 }
 
 // blockedLine returns the line at which the controller is stuck. The compiler attributes the jump of an
-// empty loop to line 1, so a dump that catches the jump is taken again.
-func (w *world) blockedLine(dumpStacks func() []byte) string {
-	const maxDumps = 100
-	for range maxDumps {
-		if line := w.line(dumpStacks()); !strings.HasSuffix(line, ":1") {
-			return line
+// empty loop to line 1, so in that case the loop's line is looked up by its address.
+func (w *world) blockedLine() string {
+	line := w.line(allStacks())
+	file, isAtJump := strings.CutSuffix(line, ":1")
+	if !isAtJump {
+		return line
+	}
+	const newGoroutines = 100 // room for those that start meanwhile
+	stacks := make([]runtime.StackRecord, runtime.NumGoroutine()+newGoroutines)
+	runtime.GoroutineProfile(stacks) // an unused record has no frames
+	for _, stack := range stacks {
+		frames := runtime.CallersFrames(stack.Stack())
+		for frame, more := frames.Next(); more; frame, more = frames.Next() {
+			if frame.File == file {
+				return fmt.Sprintf("%s:%d", file, lineAtOrBefore(frame.PC, frame.Entry))
+			}
 		}
-		time.Sleep(time.Millisecond) // lets the loop run on
 	}
 	return w.line(nil)
+}
+
+// lineAtOrBefore returns the line of the instruction at pc. If that is line 1, it returns the line of the
+// nearest earlier instruction of the function that starts at entry.
+func lineAtOrBefore(pc, entry uintptr) int {
+	for ; ; pc-- {
+		if _, line := runtime.FuncForPC(pc).FileLine(pc); line != 1 || pc <= entry {
+			return line
+		}
+	}
 }
 
 func allStacks() []byte {

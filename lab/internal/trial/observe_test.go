@@ -3,28 +3,25 @@ package trial
 import (
 	"fmt"
 	"testing"
+	"time"
 )
 
-func TestBlockedLineSkipsTheJumpOfAnEmptyLoop(t *testing.T) {
-	for _, test := range []struct {
-		name  string
-		lines []int // of the dumps in turn; the last one repeats
-		want  string
-	}{
-		{"in the body", []int{41}, "/c.go:41"},
-		{"at the jump first", []int{1, 1, 41}, "/c.go:41"},
-		{"always at the jump", []int{1}, "/c.go:40"},
-	} {
-		w := &world{}
-		w.source.Store(&source{file: "/c.go", line: 40})
-		dumps := 0
-		got := w.blockedLine(func() []byte {
-			line := test.lines[min(dumps, len(test.lines)-1)]
-			dumps++
-			return fmt.Appendf(nil, "controller.Reconcile()\n\t/c.go:%d +0x3\n", line)
-		})
-		if got != test.want {
-			t.Errorf("%s: got %s, want %s", test.name, got, test.want)
+// An empty loop has two instructions, and a stack dump can catch either of them.
+func TestBlockedLineFindsAnEmptyLoopAtEveryMoment(t *testing.T) {
+	position := make(chan source)
+	go spin(position)
+	loop := <-position
+	w := &world{}
+	w.source.Store(&source{file: loop.file, line: 2})
+	want := fmt.Sprintf("%s:%d", loop.file, loop.line)
+	beforeTheLoop := fmt.Sprintf("%s:%d", loop.file, loop.line-2)
+	for w.blockedLine() == beforeTheLoop {
+		time.Sleep(time.Millisecond)
+	}
+	for range 50 {
+		if got := w.blockedLine(); got != want {
+			t.Fatalf("got %s, want %s", got, want)
 		}
+		time.Sleep(time.Millisecond) // lets the loop run on
 	}
 }

@@ -114,7 +114,7 @@ func (tr trial) run(t *testing.T, faultAt int, factory Factory) (_ *Failure, inj
 			return w.failure.Load(), tr.fault != noFault && faultAt > 0 && w.writes >= faultAt
 		case <-time.After(watchdogTick):
 			if w.stalledTicks.Add(1) >= watchdogTicks {
-				w.record("blocked", w.blockedLine(allStacks), Text("stalled"))
+				w.record("blocked", w.blockedLine(), Text("stalled"))
 				return w.failure.Load(), false
 			}
 		}
