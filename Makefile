@@ -224,7 +224,7 @@ release-check: ## test the output of make release: reproducibility, krew, contai
 	$(GO) build -modfile=tools/pinned/release.mod -o .bin/ sigs.k8s.io/krew/cmd/krew sigs.k8s.io/krew/cmd/validate-krew-manifest
 	VERSION="$(VERSION)" $(GO) test -tags release -count=1 -timeout 60m -v -run Release ./tools/release
 
-install-check: ## install HEAD from a clone, by commit, by tag and from an archive, and try each in Chromium
+install-check: wasm ## install HEAD from a clone, by commit, by tag and from an archive, and try each in Chromium
 	@tools/need chromium
 	$(GO) test -tags 'browser cluster install' -count=1 -v -timeout 60m -run TestInstall ./server/browser
 
