@@ -1,4 +1,4 @@
-// The buttons of a playable file. internal/ui/standalone/play.go has computed what each of them shows.
+// The buttons of a playable file. internal/figure/standalone/play.go has computed what each of them shows.
 /* global focusedIn -- from standalone-controls.js */
 /* exported callPanel */
 "use strict";

@@ -1,4 +1,4 @@
-// The dots and the menu of a figure, and how it reads its host page. See internal/ui/standalone/controls.go.
+// The dots and the menu of a figure, and how it reads its host page. See internal/figure/standalone/controls.go.
 /* exported focusedIn, followColour, popupMenu, progressDots */
 "use strict";
 

@@ -1,5 +1,5 @@
-// Draws the frames of a diagram in a file from internal/ui/standalone, and marks the key that the reader points
-// at. The attributes come from internal/ui/standalone/figure.go.
+// Draws the frames of a diagram in a file from internal/figure/standalone, and marks the key that the reader points
+// at. The attributes come from internal/figure/standalone/figure.go.
 /* exported framePainter, keyMarker */
 "use strict";
 

@@ -1,4 +1,4 @@
-// Draws a diagram at the lines of its step. The marks come from internal/ui/standalone/marks.go.
+// Draws a diagram at the lines of its step. The marks come from internal/figure/standalone/marks.go.
 /* global framePainter, mover, toggler -- from standalone-diagram.js */
 /* exported markPainter */
 "use strict";

@@ -1,4 +1,4 @@
-// <informerscope-figure> plays a figure in a post. See internal/ui/standalone/post.go. A page can hold posts that
+// <informerscope-figure> plays a figure in a post. See internal/figure/standalone/post.go. A page can hold posts that
 // different releases rendered, and the first player serves them all. If the markup of a figure changes
 // incompatibly, the element needs a new name.
 /* global figurePlayer, followColour -- from the other standalone scripts */

@@ -1,4 +1,4 @@
-// The panel with the source of client-go. internal/ui/standalone/sourcepane describes its data.
+// The panel with the source of client-go. internal/figure/standalone/sourcepane describes its data.
 /* global markPainter -- from standalone-marks.js */
 /* exported sourcePanel */
 "use strict";

@@ -1,4 +1,4 @@
-// Plays the list of steps of a figure from internal/ui/standalone. It runs a timer only during a motion, during
+// Plays the list of steps of a figure from internal/figure/standalone. It runs a timer only during a motion, during
 // Play, or while the controller of "Start here" responds.
 /* global callPanel, focusedIn, framePainter, keyMarker, popupMenu, progressDots, sourcePanel -- from the other standalone scripts */
 /* exported figurePlayer */

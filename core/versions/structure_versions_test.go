@@ -5,7 +5,7 @@ package versions
 import (
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/ui/figures"
+	"github.com/informerscope/informerscope/internal/figure/figures"
 )
 
 func TestDirectCallsMatchOtherVersions(t *testing.T) {

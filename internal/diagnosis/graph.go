@@ -6,7 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagnosis/graphtab"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
-	"github.com/informerscope/informerscope/internal/ui/clipfile"
+	"github.com/informerscope/informerscope/internal/figure/clipfile"
 )
 
 // serveGraph answers the requests of web/viewer-graph.js, and those that save a clip. It returns false for other messages.

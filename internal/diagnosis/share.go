@@ -11,11 +11,11 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/findingview"
 	"github.com/informerscope/informerscope/internal/diagnosis/reportpage"
 	"github.com/informerscope/informerscope/internal/diagnosis/sharepanel"
+	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/live/watchcut"
 	"github.com/informerscope/informerscope/internal/live/watchfile"
 	"github.com/informerscope/informerscope/internal/ui/link"
-	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

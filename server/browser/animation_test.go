@@ -15,9 +15,9 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/screen/share/export"
-	"github.com/informerscope/informerscope/internal/ui/animation"
-	"github.com/informerscope/informerscope/internal/ui/standalone"
+	"github.com/informerscope/informerscope/internal/figure/animation"
+	"github.com/informerscope/informerscope/internal/figure/export"
+	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/film"

@@ -22,7 +22,7 @@ import (
 	"time"
 
 	informerscope "github.com/informerscope/informerscope"
-	"github.com/informerscope/informerscope/internal/ui/animation"
+	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/raster"

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/ui/figures"
+	"github.com/informerscope/informerscope/internal/figure/figures"
 )
 
 func TestTheGalleryOffersEachFigureAsFiles(t *testing.T) {

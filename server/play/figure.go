@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/internal/ui/figures"
+	"github.com/informerscope/informerscope/internal/figure/figures"
 )
 
 // figureAsStdin lets the name of one of the gallery's figures stand for standard input, unless a file has that name.

@@ -11,9 +11,9 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/analyze"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
-	"github.com/informerscope/informerscope/internal/ui/animation"
-	"github.com/informerscope/informerscope/internal/ui/clipfile"
-	"github.com/informerscope/informerscope/internal/ui/figures"
+	"github.com/informerscope/informerscope/internal/figure/animation"
+	"github.com/informerscope/informerscope/internal/figure/clipfile"
+	"github.com/informerscope/informerscope/internal/figure/figures"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/text"

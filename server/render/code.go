@@ -3,7 +3,7 @@ package render
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/internal/screen/share/export"
+	"github.com/informerscope/informerscope/internal/figure/export"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
 )

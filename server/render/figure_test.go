@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/screen/share/export"
-	"github.com/informerscope/informerscope/internal/ui/figures"
+	"github.com/informerscope/informerscope/internal/figure/export"
+	"github.com/informerscope/informerscope/internal/figure/figures"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

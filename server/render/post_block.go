@@ -11,7 +11,7 @@ import (
 	"sync"
 
 	"github.com/informerscope/informerscope/internal/cli/posts"
-	"github.com/informerscope/informerscope/internal/ui/standalone"
+	"github.com/informerscope/informerscope/internal/figure/standalone"
 )
 
 // Blocks returns the renderer of a post's code blocks, for the commands check and site. web is as for Command,

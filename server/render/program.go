@@ -5,8 +5,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/internal/program"
-	"github.com/informerscope/informerscope/internal/program/figure"
+	"github.com/informerscope/informerscope/internal/figure/program"
+	"github.com/informerscope/informerscope/internal/figure/program/figure"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

@@ -17,7 +17,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/ui/animation"
+	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/raster"

@@ -10,7 +10,7 @@ import (
 	"sync"
 
 	"github.com/informerscope/informerscope/internal/cli/posts"
-	"github.com/informerscope/informerscope/internal/post"
+	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/server/render"
 )
 

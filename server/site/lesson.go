@@ -11,10 +11,10 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/versions"
+	"github.com/informerscope/informerscope/internal/figure/export"
+	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
-	"github.com/informerscope/informerscope/internal/screen/share/export"
-	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"

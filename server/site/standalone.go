@@ -3,8 +3,8 @@ package site
 import (
 	"io/fs"
 
+	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/screen/start"
-	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/internal/upstream/listing"
 )
 

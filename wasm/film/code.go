@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/ui/codefigure"
+	"github.com/informerscope/informerscope/internal/figure/codefigure"
 	"github.com/informerscope/informerscope/internal/upstream/listing"
 )
 

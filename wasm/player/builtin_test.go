@@ -3,7 +3,7 @@ package player
 import (
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/ui/figures"
+	"github.com/informerscope/informerscope/internal/figure/figures"
 )
 
 const ownExercise = "id: poke\ntitle: Poke\ngoal: Make a dirty.\nafter: S01\nworkers: W1\nallow: Add Get\n\nAdd a\n----\nd={a}  p={a:W1}\n\nhint: Get.\nsolution:\nW1 Get\nAdd a\n"

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope"
-	"github.com/informerscope/informerscope/internal/ui/figures"
+	"github.com/informerscope/informerscope/internal/figure/figures"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/serve"
 	"github.com/spf13/cobra"

@@ -19,10 +19,10 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/figure/post"
+	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/load/loadfile"
-	"github.com/informerscope/informerscope/internal/post"
 	"github.com/informerscope/informerscope/internal/suggest"
-	"github.com/informerscope/informerscope/internal/ui/standalone"
 )
 
 // Formats are the formats of a figure in a post.

@@ -8,7 +8,7 @@ import (
 	"io"
 	"path/filepath"
 
-	"github.com/informerscope/informerscope/internal/post"
+	"github.com/informerscope/informerscope/internal/figure/post"
 )
 
 // cacheFolder keeps the figures of Hexo and MkDocs between builds, where their servers do not watch.

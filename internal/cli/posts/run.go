@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/post"
+	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/text"
 )

@@ -13,8 +13,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/internal/outfile"
-	"github.com/informerscope/informerscope/internal/post"
 )
 
 // FiguresFolder is the name of the folder that holds the figures.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/internal/program"
+	"github.com/informerscope/informerscope/internal/figure/program"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

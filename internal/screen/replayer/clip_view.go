@@ -2,9 +2,9 @@ package replayer
 
 import (
 	"github.com/informerscope/informerscope/internal/diagram/replay"
+	"github.com/informerscope/informerscope/internal/figure/clipfile"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/ui/browser"
-	"github.com/informerscope/informerscope/internal/ui/clipfile"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 

@@ -1,8 +1,8 @@
 package share
 
 import (
+	"github.com/informerscope/informerscope/internal/figure/clipfile"
 	"github.com/informerscope/informerscope/internal/screen"
-	"github.com/informerscope/informerscope/internal/ui/clipfile"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 

@@ -3,7 +3,7 @@ package lessonfiles
 import (
 	"bytes"
 
-	"github.com/informerscope/informerscope/internal/screen/share/export"
+	"github.com/informerscope/informerscope/internal/figure/export"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/raster"
 	"github.com/informerscope/informerscope/wasm/still"

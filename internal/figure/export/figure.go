@@ -1,0 +1,69 @@
+package export
+
+import (
+	"github.com/informerscope/informerscope/internal/figure/animation"
+	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/standalone"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/film"
+)
+
+// FigureLayout is the layout of a figure's images, which must be legible in a blog's column.
+const FigureLayout = "embed"
+
+// AnimationLayout is the layout of a GIF or an animated SVG, whose text must also be legible on a phone.
+const AnimationLayout = "phone"
+
+// Figure is one of the gallery's figures in one language. The web app and the static site offer the same files.
+type Figure struct {
+	figures.Figure
+	Source         string // the scenario for an author to edit
+	Title, Caption string
+	Cover          int // the step that a still image shows
+
+	film *film.Film
+	look film.Look
+}
+
+// RunFigure runs the scenario of a figure.
+func RunFigure(of figures.Figure, lang string) (*Figure, error) {
+	source, err := of.Source(lang)
+	if err != nil {
+		return nil, err
+	}
+	l, err := scenarios.Parse(of.ID+".iq", source)
+	if err != nil {
+		return nil, err
+	}
+	f := &Figure{Figure: of, Source: source, Title: l.Title, Cover: figures.Cover(l), look: film.Look{Lang: lang, Layout: FigureLayout}}
+	if f.film, err = film.Record(l, l.Engines[len(l.Engines)-1]); err != nil {
+		return nil, err
+	}
+	f.Caption = f.film.Beat(f.Cover, lang)
+	return f, nil
+}
+
+// Still returns the picture of the cover step.
+func (f *Figure) Still() film.Picture { return f.film.Frame(f.Cover, f.look) }
+
+// PhoneStill returns the picture of the cover step in the phone layout.
+func (f *Figure) PhoneStill() film.Picture {
+	return f.film.Frame(f.Cover, film.Look{Lang: f.look.Lang, Layout: "phone"})
+}
+
+// Steps returns the number of steps in the animation.
+func (f *Figure) Steps() int { return f.film.Last() - figures.FirstStep + 1 }
+
+// Animation returns the frames of all steps.
+func (f *Figure) Animation() *film.Reel {
+	reel := f.film.Reel(figures.FirstStep, f.film.Last(), film.Look{Lang: f.look.Lang, Layout: AnimationLayout})
+	reel.Tick = animation.FrameTime
+	return reel
+}
+
+// Standalone returns the content of the figure's HTML file. packed is Source as the URL parameter iq has it.
+func (f *Figure) Standalone(packed, app string, lib *listing.Library) *standalone.Doc {
+	return Standalone(f.film, figures.FirstStep, f.film.Last(), route.Hash{Lang: f.look.Lang, Packed: packed}, app, lib, true)
+}

@@ -1,0 +1,82 @@
+package post
+
+import (
+	"fmt"
+	"strings"
+	"unicode"
+
+	"github.com/informerscope/informerscope/internal/figure/standalone"
+)
+
+// Figure describes the files that were drawn for a block.
+type Figure struct {
+	Alt    string
+	Images []Image // the browser shows the first that matches; the last always matches
+	Plain  bool    // a Markdown image instead of HTML
+	// Lightbox marks the picture as ready for Hexo's default theme. Otherwise the theme wraps the image in a link,
+	// which disables its other layouts, and inserts the alternative text as HTML.
+	Lightbox bool `json:"-"`
+
+	Script, Player, Height string // of an interactive figure
+
+	Sizes    map[string]int // of all its files, by name
+	Warnings []string       // as render printed them
+}
+
+// Image is one layout and theme of a figure.
+type Image struct {
+	Name        string
+	Phone, Dark bool
+	W, H        int // CSS pixels
+}
+
+func (i Image) media() string {
+	var conditions []string
+	if i.Phone {
+		conditions = append(conditions, "(max-width: 560px)")
+	}
+	if i.Dark {
+		conditions = append(conditions, "(prefers-color-scheme: dark)")
+	}
+	return strings.Join(conditions, " and ")
+}
+
+// Markup returns the line that shows the figure. folder is the URL of its files, and ends in a slash.
+func (f *Figure) Markup(folder string) string {
+	folder = escape(folder, ` "'<>()&{}\,`+"`", "%%%02X")
+	alt := escape(strings.Join(strings.Fields(f.Alt), " "), `"'<>&{}%[]\*_~$|^`+"`", "&#%d;")
+	last := len(f.Images) - 1
+	usual := f.Images[last]
+	if f.Plain {
+		return "![" + alt + "](" + folder + usual.Name + ")"
+	}
+	var picture strings.Builder
+	if f.Lightbox {
+		fmt.Fprintf(&picture, `<picture class="fancybox" data-src="%s">`, folder+usual.Name)
+	} else {
+		picture.WriteString("<picture>")
+	}
+	for _, i := range f.Images[:last] {
+		fmt.Fprintf(&picture, `<source media="%s" srcset="%s" width="%d" height="%d">`, i.media(), folder+i.Name, i.W, i.H)
+	}
+	fmt.Fprintf(&picture, `<img src="%s" alt="%s" width="%d" height="%d" loading="lazy" style="max-width:100%%;height:auto"></picture>`,
+		folder+usual.Name, alt, usual.W, usual.H)
+	if f.Script == "" {
+		return "<p>" + picture.String() + "</p>"
+	}
+	return standalone.Element(folder+f.Script, folder+f.Player, f.Height, picture.String())
+}
+
+// escape encodes the characters that HTML, Markdown or a generator's templates would interpret.
+func escape(text, special, format string) string {
+	var out strings.Builder
+	for _, r := range text {
+		switch {
+		case strings.ContainsRune(special, r):
+			fmt.Fprintf(&out, format, r)
+		case !unicode.IsControl(r):
+			out.WriteRune(r)
+		}
+	}
+	return out.String()
+}

@@ -1,0 +1,106 @@
+package figure
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/figure/program/steps"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// mostNames limits the names in a caption or a result.
+const mostNames = 4
+
+// toldLine returns the timeline that the captions of a scene read. Its step 2n is step n. The steps in between have
+// what an informer did right after a call, which a reader would take for an effect of that call.
+func (f *Figure) toldLine(s *steps.Scene) *model.Timeline {
+	run := &scenarios.Run{Lesson: &scenarios.Lesson{Workers: s.Workers}, Recorder: s.Trace, Steps: []scenarios.Step{{To: s.Ends[0]}}}
+	for n, step := range f.program.Steps[1:] {
+		end := s.Ends[n+1]
+		if step.Scene == s && step.Method != "" {
+			end = step.OwnEnd
+		}
+		run.Steps = append(run.Steps, scenarios.Step{To: s.Ends[n], At: step.At}, scenarios.Step{Label: step.Label, To: end, At: step.At})
+	}
+	return model.Played(run)
+}
+
+// Caption implements film.Director. Only its first sentence is bold.
+func (f *Figure) Caption(n int, lang string) string {
+	step := f.program.Steps[n]
+	line, told := f.told[step.Scene], 2*n
+	teller := tell.Teller{Say: scene.Wording(line.At(told), reworded(step.Scene, text.For(lang).Text)), Lang: lang}
+	inCode := func(name string) string { return "`" + teller.KeyName(name) + "`" }
+	var sentences []string
+	for _, m := range step.Before {
+		sentences = append(sentences, phrase(m, lang, inCode, teller.KeyName))
+	}
+	if !step.OwnCaption {
+		wakesPop := line.At(told).Structure.Waker.Seq != 0 // that comes first
+		usual := teller.Caption(tell.Moment{Line: line, Step: told, State: line.At(told), Figure: !wakesPop})
+		if sentences != nil {
+			usual = strings.ReplaceAll(usual, "**", "")
+		}
+		sentences = append(sentences, usual)
+	}
+	for _, m := range step.After {
+		sentences = append(sentences, strings.ReplaceAll(phrase(m, lang, inCode, plainSentence), "**", ""))
+	}
+	if step.Repeats > 0 {
+		sentences = append(sentences, text.In(lang, "program.repeats", "n", strconv.Itoa(step.Repeats+1)))
+	}
+	if n == f.last && f.isCut() {
+		sentences = append(sentences, f.cutNotice(lang))
+	}
+	return strings.Join(sentences, text.In(lang, "play.between"))
+}
+
+var unmarked = strings.NewReplacer("*", "∗", "`", "'")
+
+// plainSentence keeps a longer text of the user's from being read as markup.
+func plainSentence(s string) string {
+	const longest = 160
+	return unmarked.Replace(tell.Middle(text.Visible(s), longest))
+}
+
+func (f *Figure) cutNotice(lang string) string {
+	return text.In(lang, "program.cut", "n", strconv.Itoa(f.last))
+}
+
+// phrase returns a message in a language. name and value prepare the user's texts.
+func phrase(m steps.Message, lang string, name, value func(string) string) string {
+	if m.ID == "" {
+		return ""
+	}
+	var names []string
+	for _, each := range m.Names[:min(len(m.Names), mostNames)] {
+		names = append(names, name(each))
+	}
+	list := strings.Join(names, text.In(lang, "direct.comma"))
+	if more := len(m.Names) - mostNames; more > 0 {
+		list = text.In(lang, "direct.more", "names", list, "n", strconv.Itoa(more))
+	} else if len(names) == 0 {
+		list = text.In(lang, "direct.none")
+	}
+	values := slices.Clone(m.Values)
+	for i := 1; i < len(values); i += 2 {
+		values[i] = value(values[i])
+	}
+	return text.In(lang, m.ID, append(values, "names", list)...)
+}
+
+// resultText returns what stands beside a line of the program.
+func resultText(m steps.Message, worker, lang string) string {
+	const longestName = 28
+	short := func(name string) string { return tell.Middle(text.Visible(name), longestName) }
+	result := phrase(m, lang, short, text.Visible)
+	if worker == "" || result == "" {
+		return result
+	}
+	return worker + text.In(lang, "join.colon") + result
+}

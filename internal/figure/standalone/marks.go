@@ -1,0 +1,97 @@
+package standalone
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/figure/animation"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/still"
+)
+
+// Mark is what a figure shows at a line of source. Its times refer to the figure's motion, ms.
+type Mark struct {
+	At     float64
+	Shapes []draw.Shape // the picture, if it is not the frame of At
+
+	From, To float64 // the stretch that leads here from the previous mark
+	// If Trips is set, the stretch shows only the tokens that set out at these times, above the previous picture.
+	Trips []float64
+}
+
+// markTable collects the marks of all figures, and the shapes that only their pictures have.
+type markTable struct {
+	figures []string
+	spares  []still.Node
+	spareOf map[string]int // by animation.LookOf
+}
+
+// add appends the marks of a figure whose elements draw some shapes. A mark is At, From, To and Trips, and then a
+// bar and its picture.
+func (t *markTable) add(marks []Mark, drawn []*draw.Shape) {
+	own := map[string]int{}
+	for i := 0; marks != nil && i < len(drawn); i++ {
+		if drawn[i].Hatch == draw.None { // a hatch takes a second element
+			own[animation.LookOf(drawn[i])] = i
+		}
+	}
+	var encoded []string
+	for _, mark := range marks {
+		var times []int
+		for _, ms := range append([]float64{mark.At, mark.From, mark.To}, mark.Trips...) {
+			times = append(times, animation.Round(ms))
+		}
+		encoded = append(encoded, joinTimes(times)+"|"+t.picture(withoutLinks(mark.Shapes), own))
+	}
+	t.figures = append(t.figures, strings.Join(encoded, ","))
+}
+
+// picture lists the elements of some shapes. "f" is the figure's next element, and "s" is the next spare one. A
+// number before the letter skips so many.
+func (t *markTable) picture(shapes []draw.Shape, own map[string]int) string {
+	var b strings.Builder
+	next := map[byte]int{}
+	for i := range shapes {
+		look, list := animation.LookOf(&shapes[i]), byte('f')
+		index, isOwn := own[look]
+		if !isOwn {
+			index, list = t.spare(look, &shapes[i]), 's'
+		}
+		if index < 0 {
+			continue
+		}
+		if index != next[list] {
+			b.WriteString(strconv.Itoa(index - next[list]))
+		}
+		b.WriteByte(list)
+		next[list] = index + 1
+	}
+	return b.String()
+}
+
+// spare returns the index of a shape's spare element, or -1 if the shape is invisible.
+func (t *markTable) spare(look string, s *draw.Shape) int {
+	if index, isKnown := t.spareOf[look]; isKnown {
+		return index
+	}
+	index := len(t.spares)
+	elements := still.Tree([]draw.Shape{*s}, still.Options{Inherit: true, Prefix: "s" + strconv.Itoa(index)}).Children
+	if len(elements) == 0 {
+		return -1
+	}
+	element := still.Node{Name: "g", Children: elements}
+	if len(elements) == 1 {
+		element = elements[0]
+	}
+	setKey(&element, s)
+	t.spares = append(t.spares, element)
+	t.spareOf[look] = index
+	return index
+}
+
+func (t *markTable) template(p *paints) *dom.Node {
+	tree := still.Node{Name: "svg", Children: t.spares}
+	p.compact(&tree)
+	return dom.New("template").Set("data-marks", strings.Join(t.figures, ";")).Append(dom.Drawing(&tree))
+}
