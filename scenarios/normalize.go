@@ -10,50 +10,20 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/objectpath"
+	"github.com/informerscope/informerscope/internal/pasted"
 )
 
 // Input methods, word processors and chat programs change punctuation and spaces. This file converts
 // the syntax of a line back to ASCII before the parser reads it. Captions, questions, titles, labels
 // and object bodies stay as typed.
 
-// lookalikes maps characters outside the full-width ASCII block to the syntax that they stand for.
-var lookalikes = map[rune]string{
-	'【': "[", '】': "]", '〔': "[", '〕': "]", '《': "<", '》': ">", '、': ",", '。': ".", '…': "...",
-	'“': `"`, '”': `"`, '„': `"`, '‘': "'", '’': "'",
-	'‐': "-", '‑': "-", '–': "-", '−': "-", '—': "--", '⇒': "=>", '×': "x",
-}
-
-func invisible(r rune) bool {
-	return r == '\u200b' || r == '\u200e' || r == '\u200f' || r == '\u2060' || r == '\ufeff' || r == '\u00ad'
-}
+func invisible(r rune) bool { return pasted.IsInvisible(r) }
 
 func isSpace(r rune) bool { return unicode.IsSpace(r) || invisible(r) }
 
-func trimSpace(s string) string { return strings.TrimFunc(s, isSpace) }
+func trimSpace(s string) string { return pasted.TrimSpace(s) }
 
-// ascii replaces lookalike characters, except those in keep.
-func ascii(s string, keep map[rune]bool) string {
-	if !strings.ContainsFunc(s, func(r rune) bool { return r > unicode.MaxASCII || r == '\t' }) {
-		return s
-	}
-	var b strings.Builder
-	for _, r := range s {
-		switch {
-		case keep[r]:
-			b.WriteRune(r)
-		case invisible(r):
-		case unicode.IsSpace(r):
-			b.WriteByte(' ')
-		case r >= '！' && r <= '～':
-			b.WriteRune(r - '！' + '!')
-		case lookalikes[r] != "":
-			b.WriteString(lookalikes[r])
-		default:
-			b.WriteRune(r)
-		}
-	}
-	return b.String()
-}
+func ascii(s string, keep map[rune]bool) string { return pasted.ASCII(s, keep) }
 
 // firstWord returns the first word converted to ASCII, and the rest of s as typed.
 func firstWord(s string) (word, rest string) {

@@ -178,6 +178,16 @@ func (s *Study) Trial(name string) *Trial {
 	return nil
 }
 
+// Best returns the first fix of a finished study that improves anything, or nil.
+func (s *Study) Best() *Trial {
+	for _, trial := range s.Trials {
+		if trial.Effect == Helps || trial.Effect == Mixed {
+			return trial
+		}
+	}
+	return nil
+}
+
 // Rerun returns a trial's run again, as long as the base run, for charts and playback. It returns nil if the
 // trial has that duration already, or if the run would be too large.
 func (s *Study) Rerun(trial *Trial) *Run {

@@ -8,6 +8,9 @@ import (
 // Comment replaces a line that was removed from a scenario or from YAML.
 const Comment = "#"
 
+// DocumentMarker starts a YAML document. People also put it above and below the settings of our files.
+const DocumentMarker = "---"
+
 // TrimStart returns the lines of a document without colours and quote marks, and without the text up to the fence
 // or the prompt before it. isFirst reports whether a line's text can start the document. The result has a line for
 // each of the given lines.
@@ -19,7 +22,7 @@ func TrimStart(lines []string, isFirst func(text string) bool) (clean []string, 
 			clean[i] = line // the parser refuses it
 		}
 	}
-	start, isIntroduced := 0, true
+	start, isIntroduced, hasMarker := 0, true, false
 	for i, line := range clean {
 		margin, text := CutMargin(strings.TrimPrefix(line, "\ufeff"))
 		switch {
@@ -27,7 +30,12 @@ func TrimStart(lines []string, isFirst func(text string) bool) (clean []string, 
 		case isIntroduced && isFirst(text):
 			copy(clean, slices.Repeat([]string{Comment}, start))
 			Unquote(clean[start:], margin)
+			if hasMarker {
+				removeClosingMarker(clean[i:])
+			}
 			return clean, isFenced
+		case isIntroduced && TrimSpace(text) == DocumentMarker:
+			start, hasMarker = i+1, true
 		case IsFence(text):
 			start, isIntroduced, isFenced = i+1, true, !isFenced
 		case IsPrompt(text):
@@ -37,6 +45,14 @@ func TrimStart(lines []string, isFirst func(text string) bool) (clean []string, 
 		}
 	}
 	return clean, false
+}
+
+// removeClosingMarker empties the first line that ends a YAML document.
+func removeClosingMarker(lines []string) {
+	isMarker := func(line string) bool { return TrimSpace(line) == DocumentMarker || line == "..." }
+	if i := slices.IndexFunc(lines, isMarker); i >= 0 {
+		lines[i] = ""
+	}
 }
 
 // Unquote removes a margin with Markdown's quote marks from the lines that have it.

@@ -9,6 +9,14 @@ import (
 
 // Near returns a suffix such as ` (did you mean "update"?)`, or "" if no word is similar.
 func Near(word string, words []string) string {
+	if best := Similar(word, words); best != "" {
+		return fmt.Sprintf(" (did you mean %q?)", best)
+	}
+	return ""
+}
+
+// Similar returns the word that is most like a mistyped one, or "" if none is similar.
+func Similar(word string, words []string) string {
 	best, least := "", 3
 	for _, w := range words {
 		if len(word) > len(w)+least {
@@ -18,10 +26,7 @@ func Near(word string, words []string) string {
 			best, least = w, d
 		}
 	}
-	if best == "" {
-		return ""
-	}
-	return fmt.Sprintf(" (did you mean %q?)", best)
+	return best
 }
 
 // Instead is like Near, but lists all the words if none is similar.

@@ -16,11 +16,11 @@ import (
 	"github.com/informerscope/informerscope/core/versions"
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/cli/heartbeat"
-	"github.com/informerscope/informerscope/internal/cli/posts"
+	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/figure/host"
 	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/server/render"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -35,7 +35,7 @@ type flags struct {
 	quiet    bool
 	syntax   bool
 	clientGo []string
-	renderer posts.Renderer
+	host     figure.Host
 }
 
 // Command is check.
@@ -43,7 +43,7 @@ func Command() *cobra.Command { return CommandWith(embed.FS{}) }
 
 // CommandWith is Command with the web app's files, whose fonts and listings some figures of a post need.
 func CommandWith(web fs.FS) *cobra.Command {
-	f := flags{renderer: render.Blocks(web)}
+	var f flags
 	cmd := &cobra.Command{
 		Use:   "check FILE…",
 		Short: "Run scenarios and check their assertions",
@@ -51,7 +51,8 @@ func CommandWith(web fs.FS) *cobra.Command {
 it prints the line, the actual and expected values, and a suggested fix. The exit status is
 1 if any scenario fails. A load scenario has no assertions, so check validates its settings.
 
-In a Markdown post, check reads every informerscope code block and its options.
+In a Markdown post, check reads every informerscope code block and its options. It warns of a
+line that looks like the start of a block but is not one.
 
 A directory is searched recursively for .iq files and posts; - reads standard input. Translations
 next to a file (<name>.zh.md) are checked too: an unknown id is an error, and a missing
@@ -77,6 +78,7 @@ a small program is built the first time you use a release.`,
 				_, err := io.WriteString(cmd.OutOrStdout(), syntax())
 				return err
 			}
+			f.host = host.New(cmd.Context(), web)
 			return check(f, args, cmd)
 		},
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {

@@ -35,7 +35,7 @@ func (f flags) gather(args []string, warnings io.Writer) ([]subject, error) {
 	for _, arg := range args {
 		info, err := os.Stat(lessonpath.Resolve(arg))
 		if arg == "-" || err == nil && !info.IsDir() || err != nil && scenarios.Find(arg) != nil {
-			subjects = append(subjects, f.subjectsOfFile(arg)...)
+			subjects = append(subjects, f.subjectsOfFile(arg, warnings)...)
 			continue
 		}
 		if err != nil {

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/cli/posts"
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/scenarios"
@@ -19,13 +20,24 @@ import (
 
 // blocksIn returns the code blocks of a post, or of the posts in a folder.
 func blocksIn(name string, warnings io.Writer) (blocks []subject) {
-	folder, err := posts.NewFolder(name)
+	folder, err := posts.NewFolder(name, post.Any)
 	if err != nil {
 		return []subject{{err: err}}
 	}
-	pages, err := folder.Pages(func(problem error) { fmt.Fprintln(warnings, "warning:", text.Visible(problem.Error())) })
+	warn := func(warning string) { fmt.Fprintln(warnings, "warning:", text.Visible(warning)) }
+	pages, err := folder.Pages(warn)
 	for _, page := range pages {
-		for _, b := range page.Blocks {
+		for _, warning := range page.Warnings() {
+			warn(warning)
+		}
+		all := slices.Clone(page.Blocks)
+		for _, skipped := range page.Skipped {
+			if skipped.Block != nil { // some generators draw it
+				all = append(all, skipped.Block)
+			}
+		}
+		slices.SortFunc(all, func(a, b *post.Block) int { return a.Line - b.Line })
+		for _, b := range all {
 			blocks = append(blocks, subject{page: page, block: b})
 		}
 	}
@@ -36,9 +48,9 @@ func blocksIn(name string, warnings io.Writer) (blocks []subject) {
 }
 
 // subjectsOfFile returns the blocks of a post. Any other file is one scenario, which may be pasted with its fence.
-func (f flags) subjectsOfFile(name string) []subject {
+func (f flags) subjectsOfFile(name string, warnings io.Writer) []subject {
 	if post.IsMarkdown(name) {
-		blocks := blocksIn(name, io.Discard)
+		blocks := blocksIn(name, warnings)
 		updatesPaste := f.update && len(blocks) == 1 && blocks[0].err == nil && blocks[0].page.IsPastedScenario()
 		if len(blocks) > 0 && !updatesPaste {
 			return blocks
@@ -49,27 +61,35 @@ func (f flags) subjectsOfFile(name string) []subject {
 
 // checkBlock checks that a block can be drawn, and then checks its scenario like a file.
 func (c checker) checkBlock(page posts.Page, b *post.Block) (verdict, error) {
-	job, err := page.Job(b, nil)
+	job, err := page.Job(b, figure.Options{})
 	if err != nil {
 		return failed, err
 	}
-	if err := c.renderer.Try(c.oracles.ctx, job); err != nil {
-		return failed, errors.New(b.Explain(err.Error()))
+	job.Purpose = figure.Trial
+	drawing, err := figure.Draw(c.oracles.ctx, job, c.host)
+	if err != nil {
+		return failed, job.Explain(err)
 	}
-	source := scenarioIn(job.Data)
+	source := scenarioIn(job.Source.Data)
+	for _, warning := range drawing.Warnings {
+		// The check of a scenario prints that scenario's warnings itself.
+		if isOfScenario := source != "" && strings.HasPrefix(warning, job.Source.Name+":"); !isOfScenario {
+			fmt.Fprintln(c.out, "warning:", text.Visible(b.Locate(warning)))
+		}
+	}
 	if source == "" {
 		if !c.quiet {
-			fmt.Fprintf(c.out, "ok    %s:%d  %s\n", text.Visible(page.Name), b.Line, text.Visible(cmp.Or(job.BuiltIn, b.Options["file"], "a trace")))
+			fmt.Fprintf(c.out, "ok    %s:%d  %s\n", text.Visible(page.Name), b.Line, text.Visible(cmp.Or(job.Source.BuiltIn, b.Settings["file"], "a trace")))
 		}
 		return passed, nil
 	}
-	name := post.ScenarioName
-	if file := b.Options["file"]; file != "" {
-		name = b.Errorf("%s", file).Error()
+	name := figure.ScenarioName
+	if file := b.Settings["file"]; file != "" {
+		name = b.Place() + ": " + file
 	}
 	var report strings.Builder
 	inner := c
-	inner.out, inner.update, inner.blockEngines = &report, false, b.Options["engine"]
+	inner.out, inner.update, inner.blockEngines = &report, false, strings.ToLower(b.Settings["engine"])
 	result, err := inner.checkScript(cli.Script{Name: name, Text: source})
 	fmt.Fprint(c.out, b.InPost(report.String()))
 	if result == failed && c.update {

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -19,10 +18,8 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/heartbeat"
 	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
-	loopengine "github.com/informerscope/informerscope/internal/controlloop/engine"
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/memory"
-	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -76,20 +73,11 @@ func Film(cmd *cobra.Command, name, engine, queue, lang string) (f *film.Film, s
 		return film.FromTrace(filepath.Base(name), t.Recorder), t.Source, nil
 	}
 	Warn(cmd.ErrOrStderr(), l, lang)
-	if l, engine, err = On(l, engine, queue); err == nil {
-		stop := heartbeat.Start(cmd.ErrOrStderr(), name, lang)
-		f, err = film.Record(l, engine)
-		stop()
-	}
-	if f != nil && l.Program() != nil && memory.Lacks(int64(f.Run.Recorder.Len())*analysisBytesPerEvent) {
-		tooLarge := &scenarios.Error{File: l.File, Text: "the run needs more memory than is available: " + loopengine.LoadAdvice}
-		f, err = nil, cmp.Or[error](err, tooLarge)
-	}
-	return f, source, translated(err, lang)
+	stop := heartbeat.Start(cmd.ErrOrStderr(), name, lang)
+	f, err = figure.Run(l, engine, queue)
+	stop()
+	return f, source, translated(AsUsage(err), lang)
 }
-
-// analysisBytesPerEvent estimates the memory for showing a control loop. Showing any step analyses the whole run.
-const analysisBytesPerEvent = 64
 
 // translated returns a scenario's error in a language, and any other error unchanged.
 func translated(err error, lang string) error {
@@ -116,20 +104,8 @@ func lessonIDs() []string {
 // On is what a lesson is played on: the queue and the engine that were asked for, or those that the page
 // would take.
 func On(l *scenarios.Lesson, engine, queue string) (on *scenarios.Lesson, its string, err error) {
-	if queue == "controller-runtime" {
-		queue = sim.PriorityQueue
-	}
-	usual := l.Engines[len(l.Engines)-1]
-	if engine != "" || queue != "" {
-		l = l.OnAnySide()
-	}
-	if queue != "" && !slices.Contains(l.Queues, queue) {
-		return nil, "", Usagef("--queue %q: this lesson runs on %s%s", queue, strings.Join(l.Queues, ", "), sim.Suggest(queue, l.Queues))
-	}
-	if engine != "" && !slices.Contains(l.Engines, engine) {
-		return nil, "", Usagef("--engine %q: this lesson runs on %s%s", engine, strings.Join(l.Engines, ", "), sim.Suggest(engine, l.Engines))
-	}
-	return l.On(queue), cmp.Or(engine, usual), nil
+	on, its, err = figure.Choose(l, engine, queue)
+	return on, its, AsUsage(err)
 }
 
 // QueueHelp is what --queue is for.
@@ -170,7 +146,7 @@ func Lang(lang string) (string, error) {
 
 // Warn prints the scenario's warnings.
 func Warn(w io.Writer, l *scenarios.Lesson, lang string) {
-	for _, warning := range slices.Concat(l.Warnings(lang), l.SubjectWarnings(lang), l.FuncWarnings(lang, stepview.Called)) {
+	for _, warning := range figure.Warnings(l, lang) {
 		fmt.Fprintln(w, "warning:", text.Visible(warning.Error()))
 	}
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/internal/memory"
@@ -95,15 +96,7 @@ func (s Script) Parse() (l *scenarios.Lesson, err error) {
 	if loadfile.Is(s.Text) {
 		return nil, &loadscript.NoStepsError{Name: s.Name, Text: s.Text, Lang: "en"}
 	}
-	if scenarios.IsExercise(s.Text) {
-		var x *scenarios.Exercise
-		if x, err = scenarios.ParseExercise(s.Name, s.Text); err == nil {
-			l = x.Lesson
-		}
-	} else {
-		l, err = scenarios.Parse(s.Name, s.Text)
-	}
-	if err != nil {
+	if l, err = figure.Parse(s.Name, s.Text); err != nil {
 		return nil, err
 	}
 	if l.Program() != nil {

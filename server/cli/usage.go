@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/figure"
 )
 
 // UsageError is a mistake on the command line: exit 2. Every other error is exit 1. It says
@@ -20,6 +21,14 @@ func (e UsageError) Unwrap() error { return e.Err }
 
 // Usagef is a UsageError of these words.
 func Usagef(format string, args ...any) error { return UsageError{fmt.Errorf(format, args...)} }
+
+// AsUsage returns a UsageError for a mistake in a figure's options, and any other error unchanged.
+func AsUsage(err error) error {
+	if problem, ok := errors.AsType[*figure.Problem](err); ok && problem.Option != "" {
+		return UsageError{err}
+	}
+	return err
+}
 
 // Args makes the mistakes that check finds usage errors.
 func Args(check cobra.PositionalArgs) cobra.PositionalArgs {

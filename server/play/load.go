@@ -12,11 +12,11 @@ func (f flags) playLoad(cmd *cobra.Command, p *teller, name, source string) erro
 	if flag := f.flagForSteps(); flag != "" {
 		return cli.Usagef("%s", p.say("loadplay.flag", "flag", flag, "file", name))
 	}
-	file, study, err := loadstudy.Run(cmd, name, source, f.queue, p.lang)
+	finished, err := loadstudy.Run(cmd, name, source, f.queue, p.lang)
 	if err != nil {
 		return err
 	}
-	p.loadAnswer(file, study)
+	p.loadAnswer(finished.File, finished.Study)
 	return p.err
 }
 

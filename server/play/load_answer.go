@@ -4,7 +4,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/cli/loadstudy"
 	"github.com/informerscope/informerscope/internal/load"
 	"github.com/informerscope/informerscope/internal/load/answer"
 	"github.com/informerscope/informerscope/internal/load/loadfile"
@@ -25,7 +24,7 @@ func (p *teller) loadAnswer(file loadfile.File, study *load.Study) {
 	p.columns(p.exactResults(study.Base))
 	p.columns(p.fixRows(study))
 	p.caveats(study)
-	if best := loadstudy.Best(study); best != nil {
+	if best := study.Best(); best != nil {
 		p.fix(study, best)
 	}
 	p.paragraph("", quiet, answer.LeftOut(p.say))

@@ -11,6 +11,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/analyze"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
 	"github.com/informerscope/informerscope/internal/figure/figures"
@@ -27,15 +28,27 @@ func (f *flags) renderClip(cmd *cobra.Command, name string) error {
 	if err != nil {
 		return err
 	}
-	d := &drawer{ctx: cmd.Context(), f: f, stderr: cmd.ErrOrStderr()}
+	stderr := cmd.ErrOrStderr()
 	if notice := job.Notice(); notice != "" {
-		fmt.Fprintln(d.stderr, "note:", notice)
+		fmt.Fprintln(stderr, "note:", notice)
 	}
-	data, err := f.encodeClip(d, job)
-	if err == nil {
-		err = d.save(cmd.OutOrStdout(), f.path(strings.TrimSuffix(job.File, "."+f.format)), data)
+	drawing, err := f.drawClip(cmd, job)
+	if err != nil {
+		return err
 	}
-	return d.finish(err)
+	drawing.Name = strings.TrimSuffix(job.File, "."+f.Format)
+	if drawing.Frames > figure.MaxUploadFrames {
+		drawing.Warnings = append(drawing.Warnings, f.adviseShorterClip(job.Clip, drawing.Frames))
+	}
+	return f.save(cmd, drawing)
+}
+
+// adviseShorterClip says that a GIF is too long for WeChat, and at which speed it is short enough.
+func (f *flags) adviseShorterClip(clip *replay.Clip, frames int) string {
+	const closing = 3 * time.Second // is more than a clip plays after its last event
+	room := figure.MaxUploadFrames*animation.FrameTime - closing
+	speed := math.Ceil(10*float64(clip.To-clip.From)/float64(room)) / 10
+	return figure.NewProblem("frames.clip", "size", frames, "limit", figure.MaxUploadFrames, "speed", speed).In(f.Lang)
 }
 
 func (f *flags) planClip(cmd *cobra.Command, name string) (*clipfile.Job, error) {
@@ -50,8 +63,8 @@ func (f *flags) planClip(cmd *cobra.Command, name string) (*clipfile.Job, error)
 	if _, isFigure := figures.Find(name); isFigure && !exists(name) {
 		return nil, cli.Usagef("%s is a figure, and a clip needs a recording or a trace: select its steps with --from and --to", name)
 	}
-	selector := analyze.Selector{Number: f.finding.number, Process: f.finding.process, Lang: f.lang, Anonymise: f.anonymise}
-	shown, err := selector.Replay(cmd, name, f.loop.Controller, f.loop.Informer)
+	selector := analyze.Selector{Number: f.finding.number, Process: f.finding.process, Lang: f.Lang, Anonymise: f.Anonymise}
+	shown, err := selector.Replay(cmd, name, f.Controller, f.Informer)
 	if err != nil {
 		return nil, err
 	}
@@ -81,36 +94,36 @@ func (f *flags) planClip(cmd *cobra.Command, name string) (*clipfile.Job, error)
 }
 
 func (f *flags) clipOptions(shown *analyze.Replay) clipfile.Options {
-	o := clipfile.Options{Format: f.format, Lang: f.lang, Theme: f.theme, Size: clipSizes[f.layout], NoSentence: f.clip.narrate == "off"}
-	if f.format == htmlFormat && !f.given("theme") {
+	o := clipfile.Options{Format: f.Format, Lang: f.Lang, Theme: f.Theme, Size: clipSizes[f.Layout], NoSentence: f.clip.narrate == "off"}
+	if f.Format == figure.HTML && !f.given("theme") {
 		o.Theme = "auto"
 	}
 	if shown.IsImported {
-		o.Note = text.In(f.lang, "clip.imported")
+		o.Note = text.In(f.Lang, "clip.imported")
 	} else if shown.IsSimulated {
-		o.Note = text.In(f.lang, "clip.simulated")
+		o.Note = text.In(f.Lang, "clip.simulated")
 	}
 	return o
 }
 
-func (f *flags) encodeClip(d *drawer, job *clipfile.Job) ([]byte, error) {
-	update, finish := analyze.Progress(d.stderr, "Drawing")
+func (f *flags) drawClip(cmd *cobra.Command, job *clipfile.Job) (*figure.Drawing, error) {
+	update, finish := analyze.Progress(cmd.ErrOrStderr(), "Drawing")
 	defer finish()
-	if f.format == clipfile.GIF || f.format == clipfile.WebM {
+	if f.Format == figure.GIF || f.Format == figure.WebM {
 		frames := float64(job.Clip.Length/animation.FrameTime + 1)
-		if widest := int(math.Sqrt(animation.MaxPixels / frames * job.W / job.H)); f.width > widest {
+		if widest := int(math.Sqrt(animation.MaxPixels / frames * job.W / job.H)); f.Width > widest {
 			return nil, cli.Usagef("the clip has too many pixels; choose a shorter stretch, or the width that fits: --width %d", widest)
 		}
-		return f.encodeFrames(d.ctx, d, clipFrames{job, update})
+		return f.draw(cmd, figure.Source{Clip: &figure.Clip{Frames: clipFrames{job, update}, W: job.W, H: job.H}})
 	}
-	for d.ctx.Err() == nil {
+	for cmd.Context().Err() == nil {
 		file, _, percent, _ := job.Next()
 		if file != "" {
-			return []byte(file), nil
+			return &figure.Drawing{Files: []figure.File{{Data: []byte(file)}}}, nil
 		}
 		update(int64(percent), 100)
 	}
-	return nil, d.ctx.Err()
+	return nil, cmd.Context().Err()
 }
 
 type clipFrames struct {
@@ -126,8 +139,8 @@ func (c clipFrames) Next() (film.Picture, time.Duration, bool) {
 
 // suggestClip names --clip if the user animates a whole trace, whose steps take far longer than the recorded time.
 func (f *flags) suggestClip(cmd *cobra.Command, shown *film.Film) {
-	plays := f.isAnimation() || f.format == htmlFormat
-	wantsSteps := f.given("from") || f.given("to") || f.block != nil || f.program != nil
+	plays := f.IsAnimation() || f.Format == figure.HTML
+	wantsSteps := f.given("from") || f.given("to")
 	if plays && !wantsSteps && shown.Run.World == nil {
 		fmt.Fprintf(cmd.ErrOrStderr(), "note: without --clip, render shows the %s one by one. To play the recorded time in the running graph, add --clip 0s..\n",
 			cli.Count(shown.Last()+1, "step"))

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/internal/diagram/replay"
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/quantity"
 	"github.com/informerscope/informerscope/server/cli"
 )
@@ -27,15 +28,17 @@ func (c *clipFlags) add(cmd *cobra.Command) {
 	}
 }
 
-func (f *flags) isClip() bool { return f.given("clip") || f.given("finding") && f.isAnimation() }
+func (f *flags) isClip() bool {
+	return f.given("clip") || f.given("finding") && (f.Animate || f.IsAnimation())
+}
 
 var errClipFormat = cli.Usagef("a clip is an animation: use -o with a .gif, .svg, .webm or .html file")
 
 // checkClip rejects the flags that do not go with a clip.
 func (f *flags) checkClip() error {
-	isVector := f.format == "svg" || f.format == htmlFormat
+	isVector := f.Format == "svg" || f.Format == figure.HTML
 	switch {
-	case f.format == "png":
+	case f.Format == "png":
 		return errClipFormat
 	case f.clip.narrate != "auto" && f.clip.narrate != "off":
 		return cli.Usagef("--narrate %q: expected auto or off", f.clip.narrate)
@@ -43,12 +46,11 @@ func (f *flags) checkClip() error {
 		return cli.Usagef("--controller cannot be used with --finding")
 	case isVector && (f.given("width") || f.given("font")):
 		return f.reject("applies only to a GIF or a WebM; an SVG or HTML clip is drawn by the browser, at any size", "width", "font")
-	case !isVector && f.theme == "auto":
-		return cli.Usagef("--theme auto: a %s cannot switch themes: use light, dark or hc", names[f.format])
-	case f.given("width") && (f.width < 160 || f.width > 3840):
-		return cli.Usagef("--width %d: expected 160 to 3840", f.width)
+	case !isVector && f.Theme == "auto":
+		return cli.Usagef("--theme auto: a %s cannot switch themes: use light, dark or hc", f.formatLabel())
 	}
 	return cmp.Or(
+		f.checkGiven("width"),
 		f.reject("selects steps, but a clip plays a stretch of time, as in --clip 2s..8s", "step", "all", "sheet", "from", "to"),
 		f.reject("does not apply to a clip: use --speed", "seconds"),
 		f.reject("does not apply to a clip: use --width for a GIF or a WebM", "scale"),

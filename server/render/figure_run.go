@@ -3,13 +3,13 @@ package render
 import (
 	"context"
 	"io/fs"
-	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/figure/host"
 	"github.com/informerscope/informerscope/server/cli"
 )
 
@@ -27,10 +27,10 @@ func (r Figures) parse(arguments []string) (*flags, *cobra.Command, error) {
 		return nil, nil, err
 	}
 	format := strings.ToLower(strings.TrimPrefix(filepath.Ext(f.out), "."))
-	if !slices.Contains(formats, format) || f.folder() {
+	if figure.FormatNamed(format).Name == "" || f.folder() {
 		return nil, nil, cli.Usagef("--figure %s: name a file that ends in .html, .svg, .png, .gif or .webm", cli.Value(f.out))
 	}
-	f.animate = format == "svg"
+	f.Animate = format == "svg"
 	return f, cmd, f.check()
 }
 
@@ -40,8 +40,9 @@ func (r Figures) Check(arguments []string) error {
 	if err != nil {
 		return err
 	}
-	if _, err := exec.LookPath("ffmpeg"); err != nil && f.format == "webm" {
-		return errNoFFmpeg
+	if f.Format == figure.WebM {
+		_, err := host.FindFFmpeg()
+		return err
 	}
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/analyze"
 	"github.com/informerscope/informerscope/internal/diagnosis/findingview"
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
 )
@@ -27,7 +28,7 @@ func (f *findingFlags) add(cmd *cobra.Command) {
 
 // checkFinding rejects the flags that do not go with --finding, or that need it.
 func (f *flags) checkFinding() error {
-	if f.anonymise && f.given("source") {
+	if f.Anonymise && f.given("source") {
 		return cli.Usagef("--source cannot be used with --anonymise, because source code cannot be anonymised")
 	}
 	if !f.given("finding") {
@@ -42,19 +43,23 @@ func (f *flags) checkFinding() error {
 }
 
 func (f *flags) renderFinding(cmd *cobra.Command, name string) error {
-	found, code, err := analyze.Selector{Number: f.finding.number, Process: f.finding.process, Source: f.finding.source, Lang: f.lang, Anonymise: f.anonymise}.Finding(cmd, name)
+	found, code, err := analyze.Selector{Number: f.finding.number, Process: f.finding.process, Source: f.finding.source, Lang: f.Lang, Anonymise: f.Anonymise}.Finding(cmd, name)
 	if err != nil {
 		return err
 	}
-	view := &findingview.View{Finding: found, Steps: found.Steps(), Lang: f.lang, Source: code}
-	if f.format == htmlFormat {
+	view := &findingview.View{Finding: found, Steps: found.Steps(), Lang: f.Lang, Source: code}
+	if f.Format == figure.HTML {
 		if f.finding.source == "" { // the file is for publishing
 			view.Source = nil
 		}
-		return f.writeHTML(cmd, "finding-"+strconv.Itoa(f.finding.number), view.Standalone(f.app()))
+		return f.writeHTML(cmd, "finding-"+strconv.Itoa(f.finding.number), view.Standalone(f.App()))
 	}
-	picture, d := view.Picture(), &drawer{ctx: cmd.Context(), f: f, stderr: cmd.ErrOrStderr()}
-	err = d.write(cmd.OutOrStdout(), f.path("finding-"+strconv.Itoa(f.finding.number)),
-		film.Picture{Shapes: picture.Shapes, W: picture.W, H: picture.H, Title: view.Finding.Headline, Desc: view.Finding.Detail})
-	return d.finish(err)
+	picture := view.Picture()
+	shown := film.Picture{Shapes: picture.Shapes, W: picture.W, H: picture.H, Title: view.Finding.Headline, Desc: view.Finding.Detail}
+	drawing, err := f.draw(cmd, figure.Source{Picture: &shown})
+	if err != nil {
+		return err
+	}
+	drawing.Name = "finding-" + strconv.Itoa(f.finding.number)
+	return f.save(cmd, drawing)
 }

@@ -3,7 +3,6 @@ package render
 import (
 	"cmp"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -11,7 +10,9 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/posts"
 	"github.com/informerscope/informerscope/internal/cli/sample"
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/host"
 	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/internal/suggest"
 	"github.com/informerscope/informerscope/scenarios"
@@ -30,16 +31,19 @@ const (
 
 var generators = []string{hexo, hugo, mdBook, mkDocs}
 
+// dialects says how each generator finds code blocks.
+var dialects = map[string]post.Dialect{"": post.Any, hexo: post.Hexo, hugo: post.Hugo, mdBook: post.MdBook, mkDocs: post.MkDocs}
+
 // postFlags apply only to Markdown posts.
 type postFlags struct {
-	watch                           bool
+	watch, prune                    bool
 	generator, assetsDir, assetsURL string
 }
 
 func (p *postFlags) add(cmd *cobra.Command) {
 	set := cmd.Flags()
 	set.BoolVar(&p.watch, "watch", false, "render posts again whenever a file changes")
-	set.Bool("plain", false, "give a post Markdown images, for platforms that allow no HTML")
+	set.BoolVar(&p.prune, "prune", false, "also delete the figures of posts that no longer exist, unless a file in the output links to them")
 	set.StringVar(&p.assetsDir, "assets-dir", "", "`directory` that receives the folder "+posts.FiguresFolder+" (default: beside the output)")
 	set.StringVar(&p.assetsURL, "assets-url", "", "`URL` at which that directory is published (default: relative to each post)")
 	set.StringVar(&p.generator, "generator", "", "render posts for the adapter of this `generator`: "+strings.Join(generators, ", "))
@@ -63,14 +67,15 @@ func (f *flags) run(cmd *cobra.Command, args []string) error {
 		return f.renderPosts(cmd, args)
 	}
 	const why = "applies only to posts, as in: informerscope render post.md -o out/post.md"
-	if err := f.reject(why, "watch", "plain", "assets-dir", "assets-url"); err != nil {
+	if err := f.reject(why, "watch", "prune", "plain", "assets-dir", "assets-url"); err != nil {
 		return err
 	}
 	err := f.render(cmd, args[0])
 	if err == nil {
 		return nil
 	}
-	if p := posts.ReadPost(args[0]); p != nil && !p.IsPastedScenario() {
+	// The error for several blocks has this advice already.
+	if p := posts.ReadPost(args[0]); p != nil && len(p.Blocks) == 1 && !p.IsPastedScenario() {
 		return fmt.Errorf("%w\nTo draw every block of the post, name a Markdown file, as in: -o out/post.md", err)
 	}
 	return err
@@ -79,15 +84,14 @@ func (f *flags) run(cmd *cobra.Command, args []string) error {
 // isPost reports whether the input and -o ask for posts. A Markdown file can also be a pasted scenario,
 // and a folder can be a recording or have the name of a lesson.
 func (f *flags) isPost(name string) bool {
-	isOneFigure := f.out == "-" || slices.Contains(formats, strings.ToLower(strings.TrimPrefix(filepath.Ext(f.out), ".")))
+	isOneFigure := f.out == "-" || figure.FormatNamed(f.extension()).Name != ""
 	switch {
 	case post.IsMarkdown(name) && post.IsMarkdown(f.out):
 		return true
 	case isOneFigure, f.all, f.given("finding"), f.given("clip"):
 		return false
 	case isFile(name):
-		p := posts.ReadPost(name)
-		return p != nil && !p.IsPastedScenario()
+		return posts.IsPost(name)
 	}
 	_, isFigure := figures.Find(name)
 	return exists(name) && !isFigure && scenarios.Find(name) == nil && !sample.Is(name)
@@ -98,8 +102,8 @@ func (f *flags) checkPosts() error {
 		flag, value string
 		list        []string
 	}{
-		{"generator", f.post.generator, generators}, {"format", f.format, posts.Formats},
-		{"lang", f.lang, text.Langs()}, {"theme", f.theme, themes}, {"layout", f.layout, film.Layouts},
+		{"generator", f.post.generator, generators}, {"format", f.Format, figure.FormatNames(true)},
+		{"lang", f.Lang, text.Langs()}, {"theme", f.Theme, figure.Themes}, {"layout", f.Layout, film.Layouts},
 	} {
 		if f.given(row.flag) && !slices.Contains(row.list, row.value) {
 			return cli.Usagef("--%s %q: for a post, expected %s", row.flag, row.value, suggest.Either(row.list))
@@ -123,13 +127,8 @@ func (f *flags) renderPosts(cmd *cobra.Command, args []string) error {
 	}
 	ctx := cmd.Context()
 	run := &posts.Run{
-		Renderer: Blocks(f.web, f.fonts...), Build: posts.BuildID(cmd.Root().Version, f.fonts), Defaults: map[string]string{},
-		AssetsDir: f.post.assetsDir, AssetsURL: f.post.assetsURL, Lightbox: f.post.generator == hexo, Log: cmd.ErrOrStderr(),
-	}
-	for _, name := range post.Flags {
-		if f.given(name) || name == "anonymise" && f.anonymise { // it has two spellings
-			run.Defaults[name] = cmd.Flag(name).Value.String()
-		}
+		Host: host.New(ctx, f.web, f.fonts...), Build: posts.BuildID(cmd.Root().Version, f.fonts), Defaults: f.options(cmd),
+		AssetsDir: f.post.assetsDir, AssetsURL: f.post.assetsURL, Lightbox: f.post.generator == hexo, Prune: f.post.prune, Log: cmd.ErrOrStderr(),
 	}
 	if f.post.generator == mdBook {
 		if len(args) > 0 {
@@ -137,7 +136,7 @@ func (f *flags) renderPosts(cmd *cobra.Command, args []string) error {
 		}
 		return run.MdBook(ctx, cmd.InOrStdin(), cmd.OutOrStdout())
 	}
-	in, err := posts.NewFolder(args[0])
+	in, err := posts.NewFolder(args[0], dialects[f.post.generator])
 	if err != nil {
 		return err
 	}

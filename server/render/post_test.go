@@ -84,7 +84,7 @@ func TestPostOfTheFirstVersion(t *testing.T) {
 	parts := strings.Split(clitest.Content(t, out), "\n\n")
 	for i, want := range [][]string{
 		{"title: Blocks"},
-		{"<informerscope-figure", "-phone-dark.svg"},
+		{"<informerscope-figure", "-phone.svg", "-dark.svg"},
 		{"<informerscope-figure", `alt="An index by node"`},
 		{"> <div"},
 		{"- ![", ".png)"},
@@ -129,7 +129,7 @@ func TestPostsReuseFiguresAndDeleteOnlyTheirOwn(t *testing.T) {
 	put(t, "out/informerscope-figures/0123456789abcdef.svg", "not ours")
 	render := func(drawn, images int) {
 		t.Helper()
-		wantAll(t, renderSVG(t, 0, ". -o out --plain"), fmt.Sprintf("(%d drawn", drawn))
+		wantAll(t, renderSVG(t, 0, ". -o out --layout phone --theme light"), fmt.Sprintf("(%d drawn", drawn))
 		if found, _ := filepath.Glob("out/*/*.svg"); len(found) != images+1 {
 			t.Errorf("got %v, want %d images and the user's", found, images)
 		}

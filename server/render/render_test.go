@@ -239,14 +239,10 @@ func TestRenderSaysWhatIsWrongWithItsFlags(t *testing.T) {
 }
 
 func TestMissingFontsAreNamed(t *testing.T) {
-	var b strings.Builder
-	warn(&b, "")
-	if b.Len() > 0 {
-		t.Errorf("nothing is missing, but it says %q", b.String())
-	}
-	warn(&b, "中文字体")
-	if want := "informerscope: no installed font covers 4 characters in the diagram, such as 中文字体, so boxes are drawn instead; install a font such as fonts-noto-cjk, or use --font\n"; b.String() != want {
-		t.Errorf("warn says %q, want %q", b.String(), want)
+	const unassigned = "\U000F0001\U000F0002" // private use, so no font has them
+	code, _, stderr := command(t, "Add a\n@said "+unassigned+"\n", "render", "-", "--sheet", "--format", "png", "-o", "-")
+	if code != 0 || !strings.HasPrefix(stderr, "warning: no installed font covers 2 characters") || !strings.Contains(stderr, "--font") {
+		t.Errorf("got %d %q", code, stderr)
 	}
 }
 

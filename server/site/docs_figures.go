@@ -2,7 +2,6 @@ package site
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -10,24 +9,25 @@ import (
 	"sync"
 
 	"github.com/informerscope/informerscope/internal/cli/posts"
+	postfigure "github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/figure/host"
 	"github.com/informerscope/informerscope/internal/figure/post"
-	"github.com/informerscope/informerscope/server/render"
 )
 
 // docFiguresFolder holds the figures of the manual in all languages, so that they share one script.
 const docFiguresFolder = "docs/figures/"
 
-// docFigures maps an ID to its *posts.Drawing, for a process that makes several sites.
+// docFigures maps an ID to its *postfigure.Drawing, for a process that makes several sites.
 var docFigures sync.Map
 
 // withFigures draws the informerscope blocks of a page, and returns the Markdown that shows them.
 func (s *site) withFigures(ctx context.Context, d docPage, p page, text string) (string, error) {
-	read, err := post.Read(d.source(p.Lang), []byte(text))
+	read, err := post.Read(d.source(p.Lang), []byte(text), post.Any)
 	if err != nil || len(read.Blocks) == 0 {
 		return text, err
 	}
 	read.Lang = p.Lang
-	source, renderer := posts.Page{Post: read, Folder: s.Docs, Path: read.Name}, render.Blocks(s.Web)
+	source, renderer := posts.Page{Post: read, Folder: s.Docs, Path: read.Name}, host.New(ctx, s.Web)
 	markup := make([]string, len(read.Blocks))
 	var work []func() error
 	for i, b := range read.Blocks {
@@ -71,26 +71,26 @@ func extractStyles(markup []string) (sheet []byte) {
 	return sheet
 }
 
-func (s *site) docFigure(ctx context.Context, renderer posts.Renderer, source posts.Page, b *post.Block) (*posts.Drawing, error) {
-	job, err := source.Job(b, map[string]string{"base": s.Base})
+func (s *site) docFigure(ctx context.Context, renderer postfigure.Host, source posts.Page, b *post.Block) (*postfigure.Drawing, error) {
+	job, err := source.Job(b, postfigure.Options{Base: s.Base})
 	if err != nil {
 		return nil, err
 	}
 	if s.omitCalls {
-		job.Options["playable"] = "false"
+		job.Options.Playable = postfigure.Off
 	}
 	player, err := renderer.Player()
 	if err != nil {
 		return nil, err
 	}
-	id := job.ID(player.Name) // browsers revalidate these files, but must not pair them with another player
-	if drawn, ok := docFigures.Load(id); ok {
-		return drawn.(*posts.Drawing), nil
+	job.Name = job.Hash(player.Name) // browsers revalidate these files, but must not pair them with another player
+	if drawn, ok := docFigures.Load(job.Name); ok {
+		return drawn.(*postfigure.Drawing), nil
 	}
-	drawing, err := renderer.Draw(ctx, job, id)
+	drawing, err := postfigure.Draw(ctx, job, renderer)
 	if err != nil {
-		return nil, errors.New(b.Explain(err.Error()))
+		return nil, job.Explain(err)
 	}
-	docFigures.Store(id, drawing)
+	docFigures.Store(job.Name, drawing)
 	return drawing, nil
 }

@@ -57,7 +57,7 @@ func (s *site) figure(of figures.Figure, p page) (figure, error) {
 	if err != nil {
 		return figure{}, err
 	}
-	folder, packed := langFolder(p.Lang)+"gallery/"+f.ID+"/", lessonfiles.Pack(f.Source)
+	folder, packed := langFolder(p.Lang)+"gallery/"+f.ID+"/", export.Pack(f.Source)
 	fonts := <-s.fonts
 	defer func() { s.fonts <- fonts }()
 	for name, render := range lessonfiles.FigureImages(f) {

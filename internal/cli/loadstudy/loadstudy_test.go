@@ -6,21 +6,18 @@ import (
 	"io"
 	"strings"
 	"testing"
-
-	"github.com/informerscope/informerscope/internal/load"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func TestALoadShowsProgressAndCanBeInterrupted(t *testing.T) {
-	say := text.For("en").Text
+	const source = "load: polling"
 	var terminal strings.Builder
-	err := finish(t.Context(), load.NewStudy(load.Defaults()), &progress{out: &terminal, canRedraw: true}, say)
+	_, err := finish(t.Context(), "x.iq", source, "", "en", &progress{out: &terminal, canRedraw: true})
 	if err != nil || !strings.HasSuffix(terminal.String(), "%\r\x1b[K") {
 		t.Errorf("the terminal shows %q, and the error is %v", terminal.String(), err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if err := finish(ctx, load.NewStudy(load.Defaults()), &progress{out: io.Discard}, say); !errors.Is(err, context.Canceled) {
+	if _, err := finish(ctx, "x.iq", source, "", "en", &progress{out: io.Discard}); !errors.Is(err, context.Canceled) {
 		t.Errorf("after an interrupt, the error is %v", err)
 	}
 }

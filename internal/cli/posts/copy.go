@@ -6,78 +6,157 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
+	"strings"
 
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
+// maxRefusals limits the files that one error lists.
+const maxRefusals = 20
+
+// copier writes the copies of one command.
+type copier struct {
+	*Run
+	in     *Folder
+	out    string
+	isFile bool // out names the copy of a single post
+	store  store
+	pages  []Page
+
+	warnings []string // of the last call of outputs
+}
+
 // Copy writes the figures, and a copy of each post that refers to them. out is a folder, or a file for a single post.
 func (r *Run) Copy(ctx context.Context, in *Folder, out string) error {
-	out = filepath.Clean(out)
-	outDir := out
-	target := func(p Page) string { return filepath.Join(out, filepath.FromSlash(p.Path)) }
-	if post.IsMarkdown(out) && !isDir(out) {
+	c := &copier{Run: r, in: in, out: filepath.Clean(out)}
+	outDir := c.out
+	if c.isFile = post.IsMarkdown(c.out) && !isDir(c.out); c.isFile {
 		if in.only == "" {
-			return cli.Usagef("-o %s: %s is a folder, so name a folder for the output", out, in.name)
+			return cli.Usagef("-o %s: %s is a folder, so name a folder for the output", c.out, in.name)
 		}
-		outDir = filepath.Dir(out)
-		target = func(Page) string { return out }
+		outDir = filepath.Dir(c.out)
 	}
-	in.skip = outDir
+	in.skip, c.store = outDir, newStore(cmp.Or(r.AssetsDir, outDir))
 	pages, unread := in.Pages(r.warn)
-	if len(pages) == 0 {
-		return cmp.Or(unread, fmt.Errorf("%s is a directory without Markdown files: specify a post, a scenario or a trace", in.name))
+	if c.pages = slices.DeleteFunc(pages, c.isOutput); len(c.pages) == 0 {
+		return cmp.Or(unread, fmt.Errorf("%s is a directory without Markdown files, apart from any that render wrote: specify a post, a scenario or a trace", in.name))
 	}
-	s := newStore(cmp.Or(r.AssetsDir, outDir))
-	for _, page := range pages {
-		if err := in.checkTarget(s, page, target(page)); err != nil {
-			return err
-		}
-	}
-	all, err := r.figures(ctx, s, pages, target)
-	if err = errors.Join(unread, err); err != nil {
+	if err := c.checkSources(); err != nil {
 		return err
 	}
-	for _, page := range pages {
-		name := target(page)
-		if len(page.Blocks) == 0 && in.contains(name) {
-			s.setRecord(name, nil) // marks the copy as ours
+	u := update{store: c.store, pages: c.pages, owner: c.target, searched: siteFolders(outDir, filepath.Dir(c.store.dir))}
+	u.outputs = func(all *result) ([]output, error) {
+		if unread != nil {
+			return nil, unread
 		}
-		s.add(name, all.rewrite(page, r.url(s, name)))
+		return c.outputs(all)
 	}
-	if err := s.commit(ctx); err != nil {
-		return err
+	all, err := r.publish(ctx, u)
+	if err != nil {
+		return withUnread(unread, err)
 	}
-	if len(all.tasks) == 0 {
-		r.warn(fmt.Errorf("%s has no figures: start a code block with ```%s", in.name, post.Language))
+	for _, warning := range c.warnings {
+		r.warn(warning)
 	}
-	fmt.Fprintf(r.Log, "wrote %s with %v\n", text.Visible(out), all)
+	hasSkipped := slices.ContainsFunc(c.pages, func(p Page) bool { return len(p.Skipped) > 0 }) // that warning is more exact
+	if len(all.tasks) == 0 && !hasSkipped {
+		r.warn(fmt.Sprintf("%s has no figures: start a code block with ```%s", in.name, figure.Language))
+	}
+	fmt.Fprintf(r.Log, "wrote %s with %v\n", text.Visible(c.out), all)
 	return nil
 }
 
-// checkTarget returns an error if the copy of a page would replace something that an author wrote.
-func (f *Folder) checkTarget(s *store, page Page, name string) error {
-	if stamp(name) == "" {
-		return nil
+// withUnread adds the error of the posts that cannot be read, unless err is that error.
+func withUnread(unread, err error) error {
+	if errors.Is(err, unread) {
+		return err
 	}
-	isOtherInput := f.contains(name) && stamp(s.recordFile(name)) == ""
-	if isOtherInput || isSameFile(name, f.path(page.Path)) || ReadPost(name) != nil {
-		return cli.Usagef("the output would overwrite the post %s: choose another place with -o", name)
+	return errors.Join(unread, err)
+}
+
+func (c *copier) target(p Page) string {
+	if c.isFile {
+		return c.out
+	}
+	return filepath.Join(c.out, filepath.FromSlash(p.Path))
+}
+
+// isOutput reports whether a page is the copy that an earlier command wrote inside the input.
+func (c *copier) isOutput(p Page) bool {
+	if len(p.Blocks) > 0 || c.in.only != "" {
+		return false
+	}
+	hasRecord := func(s store) bool { return s.isCopy(c.in.source(p)) }
+	if hasRecord(c.store) || slices.ContainsFunc(c.in.stores, hasRecord) {
+		return true
+	}
+	if !hasFigures(p.Source()) {
+		return false
+	}
+	c.warn(fmt.Sprintf("skipped %s: it already has drawn figures, and its copy could not find them", p.Name))
+	return true
+}
+
+// checkSources returns an error if a copy would replace a post with blocks, or its own source.
+func (c *copier) checkSources() error {
+	for _, page := range c.pages {
+		if name := c.target(page); isSameFile(name, c.in.source(page)) || ReadPost(name) != nil {
+			return cli.Usagef("the output would overwrite the post %s: choose another place with -o", name)
+		}
 	}
 	return nil
 }
 
-// contains reports whether the user named a folder, and a file is inside it.
-func (f *Folder) contains(name string) bool {
-	if target, err := filepath.EvalSymlinks(name); err == nil {
-		name = target
+// outputs returns the copies, or an error if one of them would replace an author's file.
+func (c *copier) outputs(all *result) (copies []output, err error) {
+	c.warnings = nil
+	var refusals []string
+	authors := newAuthorship(c.store)
+	for _, page := range c.pages {
+		name := c.target(page)
+		o := output{name: name, data: all.rewrite(page, c.url(c.store, name)), isCopy: true}
+		switch by := authors.of(name, o.data); {
+		case by == us:
+		case c.isFile: // the user has named this very file, as for any command
+			c.warnings = append(c.warnings, fmt.Sprintf("replaced %s, which was not an unchanged copy from render", name))
+		case by == unknown && len(page.Blocks) == 0:
+			o.isKept = true
+			c.warnings = append(c.warnings, fmt.Sprintf("%s was not updated, because render has no record of writing it: if it is an old copy of %s, delete it and render again", name, page.Name))
+		case by == editor:
+			refusals = append(refusals, fmt.Sprintf("%s, which was edited after render wrote it", name))
+		default:
+			refusals = append(refusals, fmt.Sprintf("%s, which is not render's copy of %s", name, page.Name))
+		}
+		copies = append(copies, o)
 	}
-	name, _ = filepath.Abs(name)
-	for ; f.only == "" && name != filepath.Dir(name); name = filepath.Dir(name) {
-		if isSameFile(name, f.dir) {
-			return true
+	if len(refusals) > maxRefusals {
+		refusals = append(refusals[:maxRefusals], fmt.Sprintf("and %d more", len(refusals)-maxRefusals))
+	}
+	if refusals != nil {
+		return nil, &overwriteError{cli.Usagef("nothing was written, because the output would overwrite\n  %s\nMove or delete each of these files, or choose another place with -o", strings.Join(refusals, "\n  "))}
+	}
+	return copies, nil
+}
+
+// overwriteError is a usage error that the user can correct without changing the command line.
+type overwriteError struct{ error }
+
+func (e *overwriteError) Unwrap() error { return e.error }
+
+// siteFolders returns the folders whose files can link to the figures. With --assets-dir, the posts and the figures are
+// parts of one site, whose other folders can have posts too.
+func siteFolders(posts, assets string) []string {
+	folders := []string{posts, assets}
+	for _, pair := range [][2]string{{posts, assets}, {assets, posts}} {
+		parent := filepath.Join(pair[0], "..")
+		isApart := !filepath.IsLocal(relative(posts, assets)) && !filepath.IsLocal(relative(assets, posts))
+		if isApart && filepath.IsLocal(relative(parent, pair[1])) {
+			folders = append(folders, parent)
 		}
 	}
-	return false
+	return folders
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -29,8 +30,12 @@ func readRequest(stdin io.Reader, request any) error {
 // passed returns a page whose Markdown comes from a generator. The file has its front matter and its real lines.
 func (f *Folder) passed(path, markdown string) (Page, error) {
 	path = filepath.ToSlash(path)
-	p, err := post.Read(f.shown(path), []byte(markdown))
-	if file, unread := f.page(path); err == nil && unread == nil {
+	p, err := post.Read(f.shown(path), []byte(markdown), f.dialect)
+	file, unread := f.page(path)
+	if errors.As(unread, new(*post.EncodingError)) { // the generator has passed garbled text
+		return Page{}, unread
+	}
+	if err == nil && unread == nil {
 		p.Align(file.Post)
 	}
 	return Page{p, f, path}, err
@@ -53,7 +58,14 @@ func (r *Run) Filter(ctx context.Context, in *Folder, stdin io.Reader, stdout io
 		return err
 	}
 	s := newStore(parent)
-	all, err := r.figures(ctx, s, []Page{page}, in.source)
+	u := update{store: s, pages: []Page{page}, owner: in.source, searched: []string{in.dir}}
+	u.outputs = func(*result) ([]output, error) {
+		if r.AssetsDir != "" || len(page.Blocks) == 0 {
+			return nil, nil
+		}
+		return []output{{name: filepath.Join(parent, ".gitignore"), data: []byte("*\n")}}, nil
+	}
+	all, err := r.publish(ctx, u)
 	if err != nil {
 		return err
 	}
@@ -63,12 +75,6 @@ func (r *Run) Filter(ctx context.Context, in *Folder, stdin io.Reader, stdout io
 		for name := range all.figure(b).Sizes {
 			files[FiguresFolder+"/"+name] = filepath.Join(s.dir, name)
 		}
-	}
-	if r.AssetsDir == "" && len(files) > 0 {
-		s.add(filepath.Join(parent, ".gitignore"), []byte("*\n"))
-	}
-	if err := s.commit(ctx); err != nil {
-		return err
 	}
 	markdown := all.rewrite(page, figuresURL(cmp.Or(r.AssetsURL, request.Root, ".")))
 	return json.NewEncoder(stdout).Encode(map[string]any{"markdown": string(markdown), "files": files})

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/server/cli"
 )
@@ -17,21 +18,24 @@ const maxPosts = 50_000
 
 // Folder is the only place from which a run reads. It remembers what was read, for Watch.
 type Folder struct {
-	name   string // for messages
-	dir    string
-	only   string            // the path of the post in dir, if the user named a file
-	skip   string            // a folder of outputs
-	listed []string          // the posts that Pages found
-	files  map[string]string // the stamp of each file, from just before it was read
+	name    string // for messages
+	dir     string
+	dialect post.Dialect
+	only    string            // the path of the post in dir, if the user named a file
+	skip    string            // a folder of outputs
+	listed  []string          // the posts that Pages found
+	links   []string          // the symbolic links that list found, other than posts
+	stores  []store           // the folders of figures that list found
+	files   map[string]string // the stamp of each file, from just before it was read
 }
 
 // NewFolder returns a folder, or the folder of a single post.
-func NewFolder(name string) (*Folder, error) {
+func NewFolder(name string, dialect post.Dialect) (*Folder, error) {
 	target, err := filepath.EvalSymlinks(name)
 	if err != nil {
 		return nil, cli.NotThere(name, err)
 	}
-	f := &Folder{name: name, dir: target, files: map[string]string{}}
+	f := &Folder{name: name, dir: target, dialect: dialect, files: map[string]string{}}
 	if !isDir(target) {
 		f.dir, f.only = filepath.Dir(target), filepath.Base(target)
 	}
@@ -62,6 +66,7 @@ func (f *Folder) list() (paths []string, err error) {
 	if f.only != "" {
 		return []string{f.only}, nil
 	}
+	f.links, f.stores = nil, nil
 	err = fs.WalkDir(os.DirFS(f.dir), ".", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return cli.NotThere(f.shown(path), err)
@@ -71,10 +76,15 @@ func (f *Folder) list() (paths []string, err error) {
 		case path == ".":
 		case entry.IsDir() && (isIgnored || isSameFile(f.path(path), f.skip)):
 			return fs.SkipDir
+		case entry.IsDir() && entry.Name() == FiguresFolder:
+			f.stores = append(f.stores, store{f.path(path)})
+			return fs.SkipDir
 		case len(paths) > maxPosts:
 			return fmt.Errorf("%s has more than %d Markdown files: name a folder inside it", f.name, maxPosts)
 		case !entry.IsDir() && !isIgnored && post.IsMarkdown(path):
 			paths = append(paths, path)
+		case entry.Type() == fs.ModeSymlink && !isIgnored:
+			f.links = append(f.links, path)
 		}
 		return nil
 	})
@@ -83,19 +93,24 @@ func (f *Folder) list() (paths []string, err error) {
 
 // Pages returns the posts that can be read, and the errors of the others. It skips a symbolic link that it cannot
 // follow, and passes the reason to warn.
-func (f *Folder) Pages(warn func(error)) (pages []Page, err error) {
+func (f *Folder) Pages(warn func(string)) (pages []Page, err error) {
 	paths, err := f.list()
 	if err != nil {
 		return nil, err
 	}
 	f.listed = paths
+	for _, link := range f.links {
+		if !isSameFile(f.path(link), f.skip) && hasPosts(f.path(link)) {
+			warn(fmt.Sprintf("skipped %s: it is a symbolic link to a folder; name that folder in a separate command", f.shown(link)))
+		}
+	}
 	var problems []error
 	for _, path := range paths {
 		page, err := f.page(path)
 		if err == nil {
 			pages = append(pages, page)
 		} else if _, notLink := os.Readlink(f.path(path)); notLink == nil {
-			warn(fmt.Errorf("skipped %w", err))
+			warn("skipped " + err.Error())
 		} else {
 			problems = append(problems, err)
 		}
@@ -103,18 +118,32 @@ func (f *Folder) Pages(warn func(error)) (pages []Page, err error) {
 	return pages, errors.Join(problems...)
 }
 
+// hasPosts reports whether a name leads to a folder with a Markdown file.
+func hasPosts(name string) (found bool) {
+	seen := 0
+	_ = fs.WalkDir(os.DirFS(name), ".", func(path string, _ fs.DirEntry, _ error) error { // it skips what it cannot read
+		// A very large folder may have posts further on.
+		if seen++; post.IsMarkdown(path) || seen > maxPosts {
+			found = true
+			return fs.SkipAll
+		}
+		return nil
+	})
+	return found
+}
+
 func (f *Folder) page(path string) (Page, error) {
-	source, err := readFile(f, path, post.MaxBytes)
+	source, err := figure.ReadFile(f, path, post.MaxBytes)
 	if err != nil {
 		return Page{}, fmt.Errorf("%s: %w", f.shown(path), err)
 	}
-	p, err := post.Read(f.shown(path), source)
+	p, err := post.Read(f.shown(path), source, f.dialect)
 	return Page{p, f, path}, err
 }
 
 // ReadPost returns a Markdown file if it has blocks, and otherwise nil.
 func ReadPost(name string) *post.Post {
-	f, err := NewFolder(name)
+	f, err := NewFolder(name, post.Any)
 	if err != nil || f.only == "" || !post.IsMarkdown(name) {
 		return nil
 	}
@@ -122,6 +151,16 @@ func ReadPost(name string) *post.Post {
 		return page.Post
 	}
 	return nil
+}
+
+// IsPost reports whether a file is meant as a post, even a broken one, and not as a scenario that was pasted with its fence.
+func IsPost(name string) bool {
+	f, err := NewFolder(name, post.Any)
+	if err != nil || !post.IsMarkdown(name) {
+		return false
+	}
+	page, err := f.page(f.only)
+	return err != nil || len(page.Blocks)+len(page.Skipped) > 0 && !page.IsPastedScenario()
 }
 
 // stamp returns a text that changes when a file does, or "" if the file is missing.

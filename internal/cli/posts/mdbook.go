@@ -8,6 +8,8 @@ import (
 	"io"
 	"path/filepath"
 	"strings"
+
+	"github.com/informerscope/informerscope/internal/figure/post"
 )
 
 // MdBook runs as a preprocessor of mdBook. The figures go into the book's source folder, because mdBook empties
@@ -32,7 +34,7 @@ func (r *Run) MdBook(ctx context.Context, stdin io.Reader, stdout io.Writer) err
 	if !filepath.IsAbs(source) {
 		source = filepath.Join(setup.Root, source)
 	}
-	in, err := NewFolder(source)
+	in, err := NewFolder(source, post.MdBook)
 	if err != nil {
 		return err
 	}
@@ -42,7 +44,8 @@ func (r *Run) MdBook(ctx context.Context, stdin io.Reader, stdout io.Writer) err
 		return err
 	}
 	s := newStore(cmp.Or(r.AssetsDir, in.dir))
-	all, err := r.figures(ctx, s, pages, in.source)
+	noFiles := func(*result) ([]output, error) { return nil, nil } // mdBook writes the chapters
+	all, err := r.publish(ctx, update{store: s, pages: pages, owner: in.source, outputs: noFiles, searched: []string{in.dir}})
 	if err != nil {
 		return err
 	}
@@ -53,9 +56,6 @@ func (r *Run) MdBook(ctx context.Context, stdin io.Reader, stdout io.Writer) err
 			url = figuresURL(site)
 		}
 		chapters[i]["content"] = string(all.rewrite(page, url))
-	}
-	if err := s.commit(ctx); err != nil {
-		return err
 	}
 	return json.NewEncoder(stdout).Encode(book)
 }

@@ -2,35 +2,25 @@ package posts
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
-	"regexp"
-	"runtime"
-	"slices"
 	"strings"
-	"time"
 
-	"github.com/informerscope/informerscope/internal/figure/post"
-	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/wasm/text"
-)
-
-const (
-	progressInterval = 2 * time.Second
-	maxWorkers       = 8
 )
 
 // Run holds the settings of one command.
 type Run struct {
-	Renderer  Renderer
-	Build     string            // the result of BuildID
-	Defaults  map[string]string // options of every block
-	AssetsDir string            // receives FiguresFolder; optional
-	AssetsURL string            // of AssetsDir; without it, URLs are relative
-	Lightbox  bool              // see post.Figure
+	Host      figure.Host
+	Build     string         // the result of BuildID
+	Defaults  figure.Options // of every block
+	AssetsDir string         // receives FiguresFolder; optional
+	AssetsURL string         // of AssetsDir; without it, URLs are relative
+	Lightbox  bool           // see figure.Figure
+	Prune     bool           // also delete the figures of posts that no longer exist
 	Log       io.Writer
 }
 
@@ -48,143 +38,74 @@ func BuildID(version string, fonts []string) string {
 	return hash(parts)
 }
 
-// task is one figure. Equal blocks share it.
-type task struct {
-	job     Job
-	id      string
-	drawing *Drawing // without Files if the store has them
-	err     error
+// update describes what one command publishes.
+type update struct {
+	store store
+	pages []Page
+	// owner returns the file that needs the figures of a page: its copy, or else its source.
+	owner func(Page) string
+	// outputs returns the files that link to the figures. No other command changes the folder while it runs.
+	outputs func(*result) ([]output, error)
+	// searched are the folders in which other files may link to the figures.
+	searched []string
 }
 
-// result has the figures of some pages.
-type result struct {
-	tasks map[*post.Block]*task
-	drawn int
+// output is a file that links to figures.
+type output struct {
+	name   string
+	data   []byte
+	isCopy bool // of a post
+	isKept bool // the file that is there stays; see authorship
 }
 
-func (r result) figure(b *post.Block) *post.Figure { return &r.tasks[b].drawing.Figure }
-
-func (r result) rewrite(page Page, url string) []byte {
-	return page.Rewrite(func(b *post.Block) string { return r.figure(b).Markup(url) })
-}
-
-func (r result) String() string {
-	return fmt.Sprintf("%s (%d drawn, %d reused)", cli.Count(len(r.tasks), "figure"), r.drawn, len(r.tasks)-r.drawn)
-}
-
-// figures draws what the store lacks, and adds it. owner returns the file that needs the figures of a page.
-// The error lists every broken block.
-func (r *Run) figures(ctx context.Context, s *store, pages []Page, owner func(Page) string) (result, error) {
-	all, missing := r.plan(s, pages, owner)
-	if err := r.drawAll(ctx, missing); err != nil {
-		return all, err
-	}
-	if err := r.report(pages, all); err != nil {
-		return all, err
-	}
-	for _, t := range missing {
-		for _, f := range t.drawing.Files {
-			s.add(filepath.Join(s.dir, f.Name), f.Data)
+// publish draws the figures that the store lacks, and writes them with the outputs. If a block is broken, it writes
+// nothing, and the error lists every such block.
+func (r *Run) publish(ctx context.Context, u update) (*result, error) {
+	for _, page := range u.pages {
+		for _, warning := range page.Warnings() {
+			r.warn(warning)
 		}
 	}
-	for _, page := range pages {
-		used := map[string]*post.Figure{}
-		for _, b := range page.Blocks {
-			used[all.tasks[b].id] = all.figure(b)
+	staged := &staging{}
+	defer staged.remove()
+	all, err := r.drawMissing(ctx, u, staged)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.report(u.pages, all); err != nil {
+		return nil, err
+	}
+	// A refusal must leave no folder behind, and the lock needs one.
+	outputs, err := u.outputs(all)
+	if err != nil {
+		return nil, err
+	}
+	if hasNothing := len(outputs)+len(all.tasks) == 0 && !isDir(u.store.dir); hasNothing {
+		return all, nil
+	}
+	unlock, err := u.store.lock(ctx, r.Log)
+	if err != nil {
+		return nil, err
+	}
+	defer unlock()
+	if !all.isAvailable(u.store) { // another command has deleted a figure that we meant to reuse
+		if all, err = r.drawMissing(ctx, u, staged); err == nil {
+			err = r.report(u.pages, all)
 		}
-		if len(used) > 0 || stamp(s.recordFile(owner(page))) != "" {
-			s.setRecord(owner(page), used)
+		if err != nil {
+			return nil, err
 		}
 	}
-	return all, nil
+	if outputs, err = u.outputs(all); err != nil {
+		return nil, err
+	}
+	return all, r.commit(ctx, u, all, staged, outputs)
 }
 
-// plan returns a task for each block, and those that must be drawn.
-func (r *Run) plan(s *store, pages []Page, owner func(Page) string) (all result, missing []*task) {
-	all.tasks = map[*post.Block]*task{}
-	byID := map[string]*task{}
-	for _, page := range pages {
-		stored := readRecord(s.recordFile(owner(page))).Figures
-		for _, b := range page.Blocks {
-			job, err := page.Job(b, r.Defaults)
-			if err != nil {
-				all.tasks[b] = &task{err: err}
-				continue
-			}
-			id := job.ID(r.Build)
-			switch f := stored[id]; {
-			case byID[id] != nil:
-			case f != nil && s.isComplete(f) && !slices.ContainsFunc(f.Warnings, isAboutMachine):
-				byID[id] = &task{id: id, drawing: &Drawing{Figure: *f}}
-			default:
-				byID[id] = &task{id: id, job: job}
-				missing = append(missing, byID[id])
-			}
-			all.tasks[b] = byID[id]
-		}
-	}
-	all.drawn = len(missing)
-	return all, missing
-}
-
-var lineNumber = regexp.MustCompile(`^[^:]+:\d+: `)
-
-// isAboutMachine reports whether a warning, such as for a missing font, can go away without a change of the block.
-func isAboutMachine(warning string) bool { return !lineNumber.MatchString(warning) }
-
-// drawAll draws in parallel and shows its progress. It fails only if ctx ends.
-func (r *Run) drawAll(ctx context.Context, tasks []*task) error {
-	finished := make(chan struct{})
-	slots := make(chan struct{}, min(runtime.GOMAXPROCS(0), maxWorkers))
-	for _, t := range tasks {
-		go func() {
-			slots <- struct{}{}
-			if ctx.Err() == nil {
-				t.drawing, t.err = r.Renderer.Draw(ctx, t.job, t.id)
-			}
-			<-slots
-			finished <- struct{}{}
-		}()
-	}
-	ticks := time.Tick(progressInterval)
-	for done := 0; done < len(tasks); {
-		select {
-		case <-finished:
-			done++
-		case <-ticks:
-			fmt.Fprintf(r.Log, "drawing figure %d of %d\n", done+1, len(tasks))
-		}
-	}
-	return ctx.Err()
-}
-
-// report prints the warnings of all blocks, and returns their errors.
-func (r *Run) report(pages []Page, all result) error {
-	var problems []error
-	for _, page := range pages {
-		for _, b := range page.Blocks {
-			switch t := all.tasks[b]; {
-			case t.drawing == nil: // the error has its place already
-				problems = append(problems, t.err)
-			case t.err != nil:
-				problems = append(problems, errors.New(b.Explain(t.err.Error())))
-			default:
-				for _, warning := range t.drawing.Warnings {
-					r.warn(errors.New(b.Explain(warning)))
-				}
-			}
-		}
-	}
-	if problems == nil {
-		return nil
-	}
-	return fmt.Errorf("%s cannot be drawn, so nothing was written:\n%w", cli.Count(len(problems), "block"), errors.Join(problems...))
-}
-
-func (r *Run) warn(problem error) { fmt.Fprintln(r.Log, "warning:", text.Visible(problem.Error())) }
+func (r *Run) warn(warning string) { fmt.Fprintln(r.Log, "warning:", text.Visible(warning)) }
 
 // url returns the URL of the figures in a file.
-func (r *Run) url(s *store, file string) string {
+func (r *Run) url(s store, file string) string {
 	if r.AssetsURL != "" {
 		return figuresURL(r.AssetsURL)
 	}

@@ -6,50 +6,64 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
-	"github.com/informerscope/informerscope/internal/figure/post"
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/outfile"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // FiguresFolder is the name of the folder that holds the figures.
 const FiguresFolder = "informerscope-figures"
 
-// recordsFolder is inside FiguresFolder. It has a file for each post, so that several commands can run at once.
+// recordsFolder is inside FiguresFolder. It has a file for each post.
 const recordsFolder = ".posts"
 
-// record lists the figures of a post. They are reused, and they are the only files that are ever deleted.
+// recordVersion is the format that we write. Version 0 has only Post and Figures, and no record for a copy without
+// figures, unless that copy is inside the input.
+const recordVersion = 1
+
+// record lists what we wrote for a post. Only these files are ever replaced or deleted.
 type record struct {
-	Post    string                  // relative to the figures; the record ends with this file; "" if a plugin made the post
-	Figures map[string]*post.Figure `json:",omitempty"` // by ID
+	Version int                       `json:",omitempty"`
+	Post    string                    // the owner, relative to the figures; "" if a plugin made the post
+	Figures map[string]*figure.Figure `json:",omitempty"` // by name
+	// Replaced are the files of the post's earlier figures. They stay while another file names them.
+	Replaced []string `json:",omitempty"`
+	// Sums identify the content of the post's copy. There are two while the copy is being replaced.
+	Sums []string `json:",omitempty"`
+	// IsKept marks a file that may or may not be a copy from version 0.
+	IsKept bool `json:",omitempty"`
+
+	exists bool
 }
 
-// store is a folder of figures. Nothing changes before commit.
-type store struct {
-	dir     string
-	pending []pendingFile
-	isAdded map[string]bool
-	records map[string]map[string]*post.Figure // the new figures of each post
-	former  []record                           // those that commit replaces
+// files returns the names of the files of the post's current figures.
+func (r record) files() (names []string) {
+	for _, f := range r.Figures {
+		names = slices.AppendSeq(names, maps.Keys(f.Sizes))
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
-type pendingFile struct {
-	name string
-	data []byte
-}
+// store is a folder of figures.
+type store struct{ dir string }
 
-func newStore(parent string) *store {
-	return &store{dir: filepath.Join(parent, FiguresFolder), isAdded: map[string]bool{}, records: map[string]map[string]*post.Figure{}}
-}
+func newStore(parent string) store { return store{filepath.Join(parent, FiguresFolder)} }
 
-func (s *store) recordFile(owner string) string {
+func (s store) recordFile(owner string) string {
 	return filepath.Join(s.dir, recordsFolder, hash(relative(s.dir, owner))+".json")
 }
+
+func (s store) read(owner string) record { return readRecord(s.recordFile(owner)) }
 
 // readRecord returns an empty record if the file is missing or damaged.
 func readRecord(name string) (r record) {
@@ -57,12 +71,43 @@ func readRecord(name string) (r record) {
 	if err != nil || json.Unmarshal(data, &r) != nil {
 		return record{}
 	}
-	maps.DeleteFunc(r.Figures, func(_ string, f *post.Figure) bool { return f == nil || len(f.Images) == 0 })
+	maps.DeleteFunc(r.Figures, func(_ string, f *figure.Figure) bool { return f == nil || len(f.Images) == 0 })
+	r.exists = true
 	return r
 }
 
+// records returns every record, by the name of its file.
+func (s store) records() map[string]record {
+	all := map[string]record{}
+	entries, _ := os.ReadDir(filepath.Join(s.dir, recordsFolder)) // a new store has none
+	for _, entry := range entries {
+		name := filepath.Join(s.dir, recordsFolder, entry.Name())
+		if r := readRecord(name); r.exists && strings.HasSuffix(name, ".json") {
+			all[name] = r
+		}
+	}
+	return all
+}
+
+func writeRecord(name string, r record) error {
+	data, _ := json.Marshal(r) // it is plain data
+	return write(name, data)
+}
+
+// ownerOf returns the file that needs the figures of a record, or "" if it no longer exists.
+func (s store) ownerOf(r record) string {
+	owner := filepath.FromSlash(r.Post)
+	if !filepath.IsAbs(owner) {
+		owner = filepath.Join(s.dir, owner)
+	}
+	if _, err := os.Stat(owner); r.Post == "" || errors.Is(err, fs.ErrNotExist) {
+		return ""
+	}
+	return owner
+}
+
 // isComplete reports whether all files of a figure are in the folder.
-func (s *store) isComplete(f *post.Figure) bool {
+func (s store) isComplete(f *figure.Figure) bool {
 	for name, size := range f.Sizes {
 		if info, err := os.Stat(filepath.Join(s.dir, name)); err != nil || info.Size() != int64(size) {
 			return false
@@ -71,94 +116,33 @@ func (s *store) isComplete(f *post.Figure) bool {
 	return true
 }
 
-// add schedules a file, unless it is unchanged: a write would make a development server build again.
-func (s *store) add(name string, data []byte) {
-	if s.isAdded[name] {
-		return
+// lock waits until no other command changes the folder. The system releases the lock if the command dies.
+func (s store) lock(ctx context.Context, log io.Writer) (unlock func(), err error) {
+	const pause, triesUntilNotice = 20 * time.Millisecond, 50
+	if err := os.MkdirAll(s.dir, 0o755); err != nil {
+		return nil, fmt.Errorf("%w: choose another folder for the output", err)
 	}
-	s.isAdded[name] = true
-	if info, err := os.Stat(name); err == nil && info.Mode().IsRegular() {
+	for tries := 1; ctx.Err() == nil; tries++ {
+		if unlock, isTaken := tryLock(s.dir); !isTaken {
+			return unlock, nil
+		}
+		if tries == triesUntilNotice {
+			fmt.Fprintf(log, "waiting for another command that writes to %s\n", text.Visible(s.dir))
+		}
+		time.Sleep(pause)
+	}
+	return nil, ctx.Err()
+}
+
+// write replaces a file in one step, unless it is unchanged: a write would make a development server build again.
+func write(name string, data []byte) error {
+	if info, err := os.Stat(name); err == nil && info.Mode().IsRegular() && info.Size() == int64(len(data)) {
 		if old, err := os.ReadFile(name); err == nil && bytes.Equal(old, data) {
-			return
+			return nil
 		}
 	}
-	s.pending = append(s.pending, pendingFile{name, data})
-}
-
-// setRecord schedules the record of a post.
-func (s *store) setRecord(owner string, figures map[string]*post.Figure) {
-	s.records[owner] = figures
-}
-
-func (s *store) addRecords() {
-	for owner, figures := range s.records {
-		r := record{Figures: figures}
-		if s.isAdded[owner] || stamp(owner) != "" {
-			r.Post = relative(s.dir, owner)
-		}
-		data, _ := json.Marshal(r) // it is plain data
-		s.former = append(s.former, readRecord(s.recordFile(owner)))
-		s.add(s.recordFile(owner), data)
+	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
+		return fmt.Errorf("%w: choose another folder for the output", err)
 	}
-}
-
-// commit writes the files in the order in which they were added, and deletes the figures that no post uses.
-func (s *store) commit(ctx context.Context) error {
-	s.addRecords()
-	var batch outfile.Batch
-	defer batch.Discard()
-	for _, f := range s.pending {
-		if err := os.MkdirAll(filepath.Dir(f.name), 0o755); err != nil {
-			return fmt.Errorf("%w: choose another folder for the output", err)
-		}
-		if err := batch.WriteFile(f.name, outfile.Public, f.data); err != nil {
-			return err
-		}
-	}
-	if err := batch.Commit(ctx); err != nil {
-		return err
-	}
-	s.sweep()
-	return nil
-}
-
-// sweep ignores errors, because a file that stays does no harm.
-func (s *store) sweep() {
-	isUsed := map[string]bool{}
-	entries, _ := os.ReadDir(filepath.Join(s.dir, recordsFolder))
-	for _, entry := range entries {
-		name := filepath.Join(s.dir, recordsFolder, entry.Name())
-		r := readRecord(name)
-		isBeingWritten := strings.HasPrefix(entry.Name(), ".")
-		if !isBeingWritten && s.isGone(r.Post) {
-			s.former = append(s.former, r)
-			os.Remove(name)
-			continue
-		}
-		for _, file := range r.files() {
-			isUsed[file] = true
-		}
-	}
-	for _, r := range s.former {
-		for _, file := range r.files() {
-			if !isUsed[file] && filepath.Base(file) == file {
-				os.Remove(filepath.Join(s.dir, file))
-			}
-		}
-	}
-}
-
-func (s *store) isGone(owner string) bool {
-	if !filepath.IsAbs(owner) {
-		owner = filepath.Join(s.dir, owner)
-	}
-	_, err := os.Stat(owner)
-	return errors.Is(err, fs.ErrNotExist)
-}
-
-func (r record) files() (names []string) {
-	for _, f := range r.Figures {
-		names = slices.AppendSeq(names, maps.Keys(f.Sizes))
-	}
-	return names
+	return outfile.WriteFile(context.Background(), name, outfile.Public, data)
 }

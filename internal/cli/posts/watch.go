@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"time"
@@ -22,7 +23,7 @@ func (r *Run) Watch(ctx context.Context, in *Folder, render func() error) error 
 	for ctx.Err() == nil {
 		clear(in.files)
 		err := render()
-		if errors.As(err, new(cli.UsageError)) {
+		if errors.As(err, new(cli.UsageError)) && !errors.As(err, new(*overwriteError)) {
 			return err
 		}
 		if err != nil && ctx.Err() == nil {
@@ -30,6 +31,7 @@ func (r *Run) Watch(ctx context.Context, in *Folder, render func() error) error 
 				fmt.Fprintln(r.Log, text.Visible(line))
 			}
 		}
+		debug.FreeOSMemory() // the command may now wait for hours
 		in.awaitChange(ctx)
 	}
 	return nil

@@ -1,6 +1,7 @@
 package export
 
 import (
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/figure/figures"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
@@ -9,12 +10,6 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 )
-
-// FigureLayout is the layout of a figure's images, which must be legible in a blog's column.
-const FigureLayout = "embed"
-
-// AnimationLayout is the layout of a GIF or an animated SVG, whose text must also be legible on a phone.
-const AnimationLayout = "phone"
 
 // Figure is one of the gallery's figures in one language. The web app and the static site offer the same files.
 type Figure struct {
@@ -37,7 +32,7 @@ func RunFigure(of figures.Figure, lang string) (*Figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &Figure{Figure: of, Source: source, Title: l.Title, Cover: figures.Cover(l), look: film.Look{Lang: lang, Layout: FigureLayout}}
+	f := &Figure{Figure: of, Source: source, Title: l.Title, Cover: figures.Cover(l), look: film.Look{Lang: lang, Layout: figure.EmbedLayout}}
 	if f.film, err = film.Record(l, l.Engines[len(l.Engines)-1]); err != nil {
 		return nil, err
 	}
@@ -58,7 +53,7 @@ func (f *Figure) Steps() int { return f.film.Last() - figures.FirstStep + 1 }
 
 // Animation returns the frames of all steps.
 func (f *Figure) Animation() *film.Reel {
-	reel := f.film.Reel(figures.FirstStep, f.film.Last(), film.Look{Lang: f.look.Lang, Layout: AnimationLayout})
+	reel := f.film.Reel(figures.FirstStep, f.film.Last(), film.Look{Lang: f.look.Lang, Layout: figure.PhoneLayout})
 	reel.Tick = animation.FrameTime
 	return reel
 }

@@ -2,6 +2,7 @@
 package export
 
 import (
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/codefigure"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/screen"
@@ -12,6 +13,16 @@ import (
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/text"
 )
+
+// Record implements figure.Host.Record.
+func Record(t figure.Take) *standalone.Doc {
+	o := t.Options
+	hash := route.Hash{
+		Lang: o.Lang, View: o.View, Engine: o.Engine, Queue: o.Queue, Informer: o.Informer, Controller: o.Controller, Token: o.Key,
+		Func: o.Func, Packed: Pack(t.Scenario), Prose: Pack(t.Translation),
+	}
+	return Standalone(t.Film, t.From, t.To, hash, o.App(), t.Listings, t.Playable)
+}
 
 // Standalone returns a range of a film's steps as the content of the HTML file that Share saves. The hash
 // has the language and the view, and says where the web app finds a scenario that is not built in. If app

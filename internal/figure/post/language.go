@@ -8,10 +8,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 )
 
-var (
-	declaredLanguage = regexp.MustCompile(`(?mi)^(?:lang|language|locale)[ \t]*[:=][ \t]*["']?(en|zh)(?:\b|_)`)
-	title            = regexp.MustCompile(`(?m)^title[ \t]*[:=](.*)`)
-)
+var declaredLanguage = regexp.MustCompile(`(?i)^(en|zh)(?:\b|_)`)
 
 // prose returns the paragraphs and headings of a document.
 func prose(document ast.Node, body []byte) string {
@@ -28,12 +25,10 @@ func prose(document ast.Node, body []byte) string {
 
 // language returns "zh" for a Chinese post, and "en" for any other.
 func language(front, text string, blocks []*Block) string {
-	if m := declaredLanguage.FindStringSubmatch(front); m != nil {
+	if m := declaredLanguage.FindStringSubmatch(frontMatterValue(front, "lang", "language", "locale", "languagecode")); m != nil {
 		return strings.ToLower(m[1])
 	}
-	if m := title.FindStringSubmatch(front); m != nil {
-		text += m[1]
-	}
+	text += frontMatterValue(front, "title")
 	han := count(text, unicode.Han)
 	for _, b := range blocks {
 		han += count(b.Text, unicode.Han)

@@ -3,20 +3,19 @@ package post
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
 	"path"
 	"regexp"
 	"slices"
+	"sort"
+	"strconv"
 	"strings"
 	"unicode"
 
 	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
-)
 
-// Language marks a code block as a figure.
-const Language = "informerscope"
+	"github.com/informerscope/informerscope/internal/figure"
+)
 
 // The limits of one post.
 const (
@@ -24,126 +23,137 @@ const (
 	MaxBlocks = 500
 )
 
-const byteOrderMark = "\ufeff"
-
 // Post is a Markdown file.
 type Post struct {
-	Name   string // for messages
-	Lang   string // from the front matter, otherwise from the text
-	Blocks []*Block
+	Name    string // for messages
+	Lang    string // from the front matter, otherwise from the text
+	Blocks  []*Block
+	Skipped []Skipped
 
-	source []byte
+	source   []byte
+	encoding charset
+}
+
+// Block is a code block that becomes a figure.
+type Block struct {
+	*figure.Block
+	// InShortcode is set for the dialect Hugo, whose hook then does not know the block's page.
+	InShortcode bool
+	// IsOptional marks a skipped block that Hugo may see after all. Its errors are only warnings.
+	IsOptional bool
+
+	place place
 }
 
 // IsMarkdown reports whether a file has the extension of a post.
 func IsMarkdown(name string) bool {
-	return slices.Contains([]string{".md", ".markdown", ".mdx"}, strings.ToLower(path.Ext(name)))
+	return slices.Contains([]string{".md", ".markdown", ".mdx", ".mdown", ".mkd", ".mkdn"}, strings.ToLower(path.Ext(name)))
 }
 
-// Read finds the blocks of a post. A broken block is not an error here: its Err is set.
-func Read(name string, source []byte) (*Post, error) {
-	p := &Post{Name: name, source: source}
-	withoutZeros := bytes.ReplaceAll(source, []byte{0}, nil)
-	switch {
-	case len(source) > MaxBytes:
+// EncodingError is the error for a post that is not in UTF-8.
+type EncodingError struct{ message string }
+
+func (e *EncodingError) Error() string { return e.message }
+
+// reader holds what Read knows about one post.
+type reader struct {
+	post       *Post
+	dialect    Dialect
+	body       []byte // see withoutFrontMatter
+	front      string
+	document   ast.Node
+	fences     []*fence
+	lineEnds   []int
+	shortcodes [][2]int // see isInShortcode
+}
+
+// Read finds the blocks of a post as a generator does. A broken block is not an error here, but in its Job.
+func Read(name string, source []byte, dialect Dialect) (*Post, error) {
+	p := &Post{Name: name, Lang: "en", source: source}
+	if len(source) > MaxBytes {
 		return nil, fmt.Errorf("%s: a post is limited to %d MiB: split it", name, MaxBytes>>20)
-	case !mentionsLanguage(withoutZeros):
+	}
+	if hidesFence(source) {
+		return nil, &EncodingError{name + ": " + figure.NewProblem("post.utf16").Error()}
+	}
+	lines := withUnixBreaks(source)
+	lookalikes := findLookalikes(lines)
+	if len(lookalikes) == 0 && !bytes.Contains(bytes.ToLower(source), []byte(figure.Language)) {
 		return p, nil
-	case !mentionsLanguage(source):
-		return nil, fmt.Errorf("%s: the file is in UTF-16: save it as UTF-8", name)
 	}
-	body, front := withoutFrontMatter(source)
-	fences := newFenceParser()
-	document := fences.markdown().Parse(text.NewReader(body))
-	line, counted := 1, 0
-	if bytes.HasPrefix(source, []byte(byteOrderMark)) {
-		counted = len(byteOrderMark)
+	r := &reader{post: p, dialect: dialect.of(name), lineEnds: lineEnds(source, lines)}
+	r.body, r.front = withoutFrontMatter(source)
+	r.document, r.fences = r.dialect.parse(r.body)
+	var invalid int
+	p.encoding, invalid = encodingOf(source)
+	if err := r.findBlocks(); err != nil {
+		return nil, err
 	}
-	for _, f := range fences.found {
-		extra, isFigure := cutLanguage(f.node, body)
-		if !isFigure {
-			continue
-		}
-		line += bytes.Count(body[counted:f.start], []byte("\n"))
-		counted = f.start
-		p.Blocks = append(p.Blocks, p.newBlock(f, body, line, extra))
+	r.findSkipped(lookalikes)
+	slices.SortStableFunc(p.Skipped, func(a, b Skipped) int { return a.Line - b.Line })
+	if p.encoding == unreadable && len(p.Blocks)+len(p.Skipped) > 0 {
+		return nil, &EncodingError{fmt.Sprintf("%s:%d: %v", name, r.lineAt(invalid), figure.NewProblem("post.encoding"))}
 	}
-	if len(p.Blocks) > MaxBlocks {
-		return nil, p.Blocks[MaxBlocks].Errorf("a post is limited to %d figures: split it", MaxBlocks)
-	}
-	p.Lang = language(front, prose(document, body), p.Blocks)
+	p.Lang = language(r.front, prose(r.document, r.body), p.Blocks)
 	return p, nil
 }
 
-func mentionsLanguage(source []byte) bool {
-	return bytes.Contains(bytes.ToLower(source), []byte(Language))
-}
-
-// cutLanguage reports whether a fence opens a figure, and returns the rest of its line.
-func cutLanguage(node *ast.FencedCodeBlock, body []byte) (extra string, isFigure bool) {
-	if node.Info == nil {
-		return "", false
+// lineEnds returns the offset of each line break. lines is source with Unix line breaks.
+func lineEnds(source, lines []byte) (ends []int) {
+	for i, c := range lines {
+		if c == '\n' && (source[i] == '\n' || source[i] == '\r') { // and not a part of a byte order mark
+			ends = append(ends, i)
+		}
 	}
-	info := strings.TrimSpace(strings.ToLower(string(node.Info.Segment.Value(body))))
-	extra, found := strings.CutPrefix(info, Language)
-	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("{,:", r) }
-	return strings.TrimSpace(extra), found && (extra == "" || strings.IndexFunc(extra, isSeparator) == 0)
+	return ends
 }
 
-func (p *Post) newBlock(f *fence, body []byte, line int, extra string) *Block {
-	content := strings.ReplaceAll(string(f.node.Lines().Value(body)), "\r\n", "\n")
-	b := &Block{Post: p, Line: line, Text: content, place: f.place(body)}
+func (r *reader) lineAt(offset int) int { return sort.SearchInts(r.lineEnds, offset) + 1 }
+
+func (r *reader) findBlocks() error {
+	p := r.post
+	for _, f := range r.fences {
+		if _, isFigure := f.cutLanguage(r.body); !isFigure {
+			continue
+		}
+		if len(p.Blocks) == MaxBlocks {
+			return fmt.Errorf("%s:%d: a post is limited to %d figures: split it", p.Name, r.lineAt(f.start), MaxBlocks)
+		}
+		b := r.newBlock(f)
+		p.Blocks = append(p.Blocks, b)
+		if r.dialect.isHugo && !strings.HasPrefix(f.info(r.body), figure.Language) {
+			p.Skipped = append(p.Skipped, Skipped{Line: b.Line, Why: figure.NewProblem("skipped.hugo", "word", f.info(r.body))})
+		}
+	}
+	return nil
+}
+
+func (r *reader) newBlock(f *fence) *Block {
+	content := strings.ReplaceAll(string(f.node.Lines().Value(r.body)), "\r\n", "\n")
+	b := &Block{Block: figure.ReadBlock(content), InShortcode: r.dialect.isHugo && r.isInShortcode(f.start)}
+	b.File, b.Line = r.post.Name, r.lineAt(f.start)
+	extra, _ := f.cutLanguage(r.body)
+	// In another encoding, bytes that happen to be valid UTF-8 stand for other characters.
+	isMisread := r.post.encoding != utf8Text && strings.ContainsFunc(content, func(r rune) bool { return r > unicode.MaxASCII })
 	switch {
 	case f.end == 0:
-		b.problem = errors.New("the block has no closing fence: end it as it starts, with the same indentation")
+		b.Refuse(figure.NewProblem("block.unclosed"))
+		return b
 	case extra != "":
-		b.problem = fmt.Errorf("unexpected %q after %s: write options inside the block, such as \"step: 3\"", extra, Language)
-	default:
-		b.readOptions()
+		b.Refuse(figure.NewProblem("block.extra", "text", strconv.Quote(extra)))
+	case isMisread:
+		b.Refuse(figure.NewProblem("post.encoding"))
 	}
+	b.place = f.place(r.post.source, r.body, r.dialect)
 	return b
 }
 
-// frontMatter matches YAML or TOML at the start of a file. Its first key tells it from a horizontal rule.
-var frontMatter = regexp.MustCompile(`(?ms)\A\s*(?:---\s*\n(?:#[^\n]*\s+)*[^\s:]+ *:.*?^(?:---|\.\.\.)|\+\+\+\s*\n.*?^\+\+\+)[ \t\r]*$`)
-
-// withoutFrontMatter returns what the Markdown parser reads, with the same offsets as source.
-func withoutFrontMatter(source []byte) (body []byte, front string) {
-	body = bytes.Clone(source)
-	if bytes.HasPrefix(body, []byte(byteOrderMark)) {
-		copy(body, "\n\n\n")
+// Warnings returns a line for each block that is skipped.
+func (p *Post) Warnings() (warnings []string) {
+	for _, s := range p.Skipped {
+		warnings = append(warnings, fmt.Sprintf("%s:%d: %s", p.Name, s.Line, s.Why.In(p.Lang)))
 	}
-	for i, c := range body {
-		if c == '\r' && !bytes.HasPrefix(body[i:], []byte("\r\n")) {
-			body[i] = '\n'
-		}
-	}
-	front = string(frontMatter.Find(body))
-	for i := range len(front) {
-		if body[i] != '\n' {
-			body[i] = ' '
-		}
-	}
-	return body, front
-}
-
-// Rewrite returns the post with one line of HTML or Markdown in the place of each block. No block may be broken.
-func (p *Post) Rewrite(figure func(*Block) string) []byte {
-	var out bytes.Buffer
-	done := 0
-	for _, b := range p.Blocks {
-		out.Write(p.source[done:b.place.start])
-		if b.place.touchesPrevious {
-			out.WriteString(b.place.newLine)
-		}
-		out.WriteString(figure(b))
-		if b.place.touchesNext { // HTML would swallow the text up to the next blank line
-			out.WriteString(strings.TrimRight(b.place.newLine, " \t"))
-		}
-		done = b.place.end
-	}
-	out.Write(p.source[done:])
-	return out.Bytes()
+	return warnings
 }
 
 // Align takes the language and the line numbers from the file of which a generator passed only the body.
@@ -156,11 +166,18 @@ func (p *Post) Align(file *Post) {
 			rest = rest[i+1:]
 		}
 	}
+	// The file can have more, in its front matter. It has fewer if the generator has included other files.
+	if len(file.Skipped) >= len(p.Skipped) && len(file.Skipped) > 0 {
+		p.Skipped, p.Lang = file.Skipped, file.Lang
+	}
 }
 
 // IsPastedScenario reports whether the file can also be read as one complete scenario that was pasted with its fence.
 func (p *Post) IsPastedScenario() bool {
-	return len(p.Blocks) == 1 && len(p.Blocks[0].Options) == 0 && firstKey.MatchString(p.Blocks[0].Text)
+	return len(p.Blocks) == 1 && len(p.Blocks[0].Settings) == 0 && firstKey.MatchString(p.Blocks[0].Text)
 }
 
 var firstKey = regexp.MustCompile(`(?m)^(id|load):`)
+
+// Source returns the bytes of the post.
+func (p *Post) Source() []byte { return p.source }

@@ -2,11 +2,11 @@ package post
 
 import (
 	"fmt"
-	"html"
-	"maps"
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/figure"
 )
 
 // spelled writes out the fences of a test: <<< opens a figure, and ”' is three backticks.
@@ -14,11 +14,17 @@ var spelled = strings.NewReplacer("<<<", "```informerscope", "'''", "```").Repla
 
 func read(t *testing.T, source string) *Post {
 	t.Helper()
-	p, err := Read("p.md", []byte(spelled(source)))
+	p, err := Read("p.md", []byte(spelled(source)), Any)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return p
+}
+
+// errOf returns what is wrong with a block's fences or options.
+func errOf(b *Block) error {
+	_, err := b.Job(figure.Options{}, "en", nil, ".")
+	return err
 }
 
 func TestRewriteChangesOnlyTheBlocks(t *testing.T) {
@@ -32,8 +38,8 @@ func TestRewriteChangesOnlyTheBlocks(t *testing.T) {
 		"+++\nx = \"\"\"\n<<<\n'''\n\"\"\"\n+++\n":       same,
 		"---\n\n<<<\nAdd a\n'''\n\n---\n":                "---\n\nF3\n\n---\n",
 		"1. <<<\n   Add a\n   '''\n2. b\n":               "1. F1\n2. b\n",
-		"- a\n\n\t<<<\n\tAdd a\n\t'''\n\tb\n":            "- a\n\n\tF3\n\n\tb\n",
-		"> - a\n>   <<<\n>   Add a\n>   '''\n>   b\n":    "> - a\n>   \n>   F2\n>\n>   b\n",
+		"- a\n\n\t<<<\n\tAdd a\n\t'''\n\tb\n":            "- a\n\n\tF3\n\tb\n",
+		"> - a\n>   <<<\n>   Add a\n>   '''\n>   b\n":    "> - a\n>   F2\n>   b\n",
 		"!!! note\n\n    <<<\n    Add a\n    '''\n\nb\n": "!!! note\n\n    F3\n\nb\n",
 		"<details>\n\n<<<\nAdd a\n'''\n</details>\n":     "<details>\n\nF3\n\n</details>\n",
 		"````md\n<<<\nAdd a\n'''\n````\n":                same,
@@ -46,8 +52,8 @@ func TestRewriteChangesOnlyTheBlocks(t *testing.T) {
 		}
 		for _, lineBreak := range []string{"\n", "\r\n"} {
 			got := read(t, strings.ReplaceAll(source, "\n", lineBreak)).Rewrite(func(b *Block) string {
-				if b.Err() != nil || strings.TrimSpace(b.Scenario) != "Add a" {
-					t.Errorf("%q has the scenario %q and the error %v", source, b.Scenario, b.Err())
+				if errOf(b) != nil || strings.TrimSpace(b.Scenario) != "Add a" {
+					t.Errorf("%q has the scenario %q and the error %v", source, b.Scenario, errOf(b))
 				}
 				return fmt.Sprint("F", b.Line)
 			})
@@ -68,27 +74,10 @@ func TestEveryBlockOfARandomPostStartsAtItsLine(t *testing.T) {
 		}
 		p := read(t, strings.Join(lines, "\n"))
 		for _, b := range p.Blocks {
-			endsAtFence := b.Err() != nil || strings.HasSuffix(string(p.source[b.place.start:b.place.end]), "```")
+			endsAtFence := errOf(b) != nil || strings.HasSuffix(string(p.source[b.place.start:b.place.end]), "```")
 			if !strings.HasSuffix(lines[b.Line-1], "<<<") || !endsAtFence {
 				t.Fatalf("seed %d: wrong block at line %d of %q", seed, b.Line, lines)
 			}
-		}
-	}
-}
-
-func TestOptions(t *testing.T) {
-	for _, c := range []struct {
-		text, scenario string
-		options        map[string]string
-	}{
-		{"step：2 # why\nview: heap\nCode: Yes\n\nAdd a\n", "view: heap\n\nAdd a\n", map[string]string{"step": "2", "code": "true"}},
-		{"view: heap\nfile: \"a b.iq\"\nalt: a # b\n", "", map[string]string{"view": "heap", "file": "a b.iq", "alt": "a # b"}},
-		{"alt: x\nqps: 5\nload: polling\n", "qps: 5\nload: polling\n", map[string]string{"alt": "x"}},
-		{"Add a\nkey: b\n", "Add a\nkey: b\n", nil},
-	} {
-		b := read(t, "<<<\n"+c.text+"'''").Blocks[0]
-		if b.Err() != nil || b.Scenario != c.scenario || !maps.Equal(b.Options, c.options) {
-			t.Errorf("%q: got %q, %v and %v", c.text, b.Scenario, b.Options, b.Err())
 		}
 	}
 }
@@ -102,12 +91,12 @@ func TestBrokenBlocks(t *testing.T) {
 		"<<<\nstpe: 1\nAdd a\n'''":       `p.md:2: unknown option "stpe" (did you mean "step"?)`,
 		"<<<\nto: 1\nto: 2\n'''":         "p.md:3: to is set twice",
 		"<<<\nfile:\n'''":                "p.md:2: file has no value",
-		"<<<\ncode: maybe\n'''":          "p.md:2: code:",
+		"<<<\ncode: maybe\nAdd a\n'''":   "p.md:2: code:",
 		"<<<\nfile: a\nfigure: b\n'''":   "p.md:3: a block shows one",
 		"<<<\nfigure: a\n\nAdd a\n'''":   "p.md:4: a block that names",
-		"<<<\nalt: \xc4\xe3\nAdd a\n'''": "p.md:2: the line is not in UTF-8",
+		"<<<\nalt: \xc4\xe3\nAdd a\n'''": "p.md:1: the post is not in UTF-8",
 	} {
-		if err := read(t, source).Blocks[0].Err(); err == nil || !strings.HasPrefix(err.Error(), want) {
+		if err := errOf(read(t, source).Blocks[0]); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%q: got %v, want %s", source, err, want)
 		}
 	}
@@ -117,7 +106,7 @@ func TestBrokenBlocks(t *testing.T) {
 		"500 figures": strings.Repeat(block, MaxBlocks+1),
 		"8 MiB":       block + strings.Repeat("x", MaxBytes),
 	} {
-		if _, err := Read("p.md", []byte(source)); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := Read("p.md", []byte(source), Any); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %s", err, want)
 		}
 	}
@@ -126,25 +115,25 @@ func TestBrokenBlocks(t *testing.T) {
 func TestLanguage(t *testing.T) {
 	for source, want := range map[string]string{
 		"": "en",
-		"client-go 的 SharedInformer 和 workqueue":               "zh",
-		"In Chinese, the word for a reconcile is 调谐.":          "en",
-		"同じキーは一度だけ処理されます。":                                     "en",
-		"---\ntitle: 队列\ntags: a b c d e f\n---":               "zh",
-		"---\nlang: zh_CN\n---\nText":                          "zh",
-		"+++\nlanguage = \"en-GB\"\n+++\n工作队列":                 "en",
-		"队列\n'''go\n" + strings.Repeat("x := 1\n", 50) + "'''": "zh",
+		"client-go 的 SharedInformer 和 workqueue":                  "zh",
+		"In Chinese, the word for a reconcile is 调谐.":             "en",
+		"同じキーは一度だけ処理されます。":                                        "en",
+		"---\ntitle: 队列\ntags: a b c d e f\n---":                  "zh",
+		"title: t\ntags:\n- a\nlang: en\n---\n工作队列":               "en",
+		"{\n  \"title\": \"t\",\n  \"language\": \"en\"\n}\n工作队列": "en",
+		"{\"params\": {\"Lang\": \"zh-Hans\"}}\nText":             "zh",
+		"\"title\": \"t\",\n\"lang\": \"en\"\n;;;\n工作队列":          "en",
+		";;;\n\"lang\": \"zh\"\n;;;\nText":                        "zh",
+		"\ufeff---\r\n\"lang\": 'en'\r\n---\r\n工作队列":              "en",
+		"---\nparams:\n  lang: en\n---\n工作队列":                     "en",
+		"---\ntranslations:\n  lang: en\n---\n工作队列":               "zh",
+		"lang: en\n\n工作队列":                                        "zh",
+		"---\nlang: zh_CN\n---\nText":                             "zh",
+		"+++\nlanguage = \"en-GB\"\n+++\n工作队列":                    "en",
+		"队列\n'''go\n" + strings.Repeat("x := 1\n", 50) + "'''":    "zh",
 	} {
 		if got := read(t, source+"\n<<<\nAdd a\n'''").Lang; got != want {
 			t.Errorf("%q: got %s, want %s", source, got, want)
 		}
-	}
-}
-
-func TestAlternativeTextStaysText(t *testing.T) {
-	const alt = "{{ a }} {% b %} {# c #} <b>\"d\" &amp; *e* [f](g) `h` $i$ \\"
-	f := Figure{Alt: alt, Plain: true, Images: []Image{{Name: "a.svg"}}}
-	got, found := strings.CutSuffix(strings.TrimPrefix(f.Markup("my (1)/"), "!["), "](my%20%281%29/a.svg)")
-	if !found || html.UnescapeString(got) != alt || strings.ContainsAny(got, "{}<\"*[]`$\\") {
-		t.Errorf("got %s", got)
 	}
 }

@@ -1,12 +1,14 @@
 package share
 
 import (
+	"context"
 	"errors"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/figure/codefigure"
 	"github.com/informerscope/informerscope/internal/screen"
@@ -28,6 +30,7 @@ type Filming struct {
 	File     string // the file being encoded, or ""
 	Done     int    // steps drawn so far
 	n        int    // counts the exports
+	frames   int    // of the GIF so far
 }
 
 type (
@@ -200,45 +203,51 @@ func (dl *Dialog) exportAnimation(kind string) {
 	f := &dl.State.Film
 	file := strings.TrimSuffix(dl.fileName(""), "-"+strconv.Itoa(dl.Head().Step)) + "-" + strconv.Itoa(f.From) + "-" + strconv.Itoa(f.To) + "." + kind
 	of, _ := dl.filmed()
-	reel := film.NewReel(of, f.From, f.To)
-	var svg string
-	var err error
-	if kind == "svg" { // it follows the motion preference of each reader, not that of its author
-		svg, err = reel.SVG(dl.PictureTheme())
-	} else {
-		reel.Cut = dl.IsStill()
-		reel.Tick = animation.FrameTime
-		err = reel.CheckFrames(1)
-	}
+	options := figure.Options{Format: kind, Theme: dl.PictureTheme(), Animate: true}
+	options.Cut = kind != figure.SVG && dl.IsStill() // an SVG follows the motion preference of each reader, not that of its author
+	drawing, err := dl.draw(of, options, figure.Host{})
 	var large animation.TooLarge
 	switch {
 	case errors.As(err, &large):
 		dl.State.Said = tell.Message("film.large", "last", strconv.Itoa(large.LastStep))
-	case kind == "svg":
-		dl.take(file, "image/svg+xml", tell.Verbatim(svg), err)
+	case err != nil:
+		dl.State.Said = screen.Refusal(err)
+	case kind == figure.SVG:
+		dl.take(file, "image/svg+xml", tell.Verbatim(string(drawing.Files[0].Data)), nil)
 	default:
-		dl.Emit(dl.shoot(kind, file, reel))
+		dl.Emit(dl.shoot(kind, file, drawing))
 	}
+}
+
+// draw draws the chosen steps of a run as one file.
+func (dl *Dialog) draw(of film.Story, o figure.Options, host figure.Host) (*figure.Drawing, error) {
+	o.Lang, o.From, o.To = dl.Lang(), strconv.Itoa(dl.State.Film.From), strconv.Itoa(dl.State.Film.To)
+	return figure.Draw(context.Background(), figure.Job{Source: figure.Source{Story: &of}, Options: o, Purpose: figure.OneFile}, host)
 }
 
 // beginFilm notes the start of an export, and returns its effect without the frames.
 func (dl *Dialog) beginFilm(kind, file string, w, h float64) effect.Shoot {
 	f := &dl.State.Film
 	f.n++
-	f.Done = 0
+	f.Done, f.frames = 0, 0
 	f.File = file
 	dl.State.Said = tell.Message("film.making", "file", file)
 	return effect.Shoot{N: f.n, Kind: kind, File: file, W: w, H: h}
 }
 
-// shoot returns the effect that encodes a reel.
-func (dl *Dialog) shoot(kind, file string, reel *film.Reel) effect.Shoot {
+// shoot returns the effect with which the browser encodes a reel.
+func (dl *Dialog) shoot(kind, file string, drawing *figure.Drawing) effect.Shoot {
+	reel := drawing.Reel
 	next := func() ([]draw.Shape, time.Duration, bool) {
 		pic, stays, ok := reel.Next()
+		if ok && kind == figure.GIF {
+			dl.State.Film.frames++
+		}
 		return pic.Shapes, stays, ok
 	}
-	e := dl.beginFilm(kind, file, reel.W, reel.H)
-	return screen.WithFrames(e, dl.PictureTheme(), next, reel.Drawn)
+	e := screen.WithFrames(dl.beginFilm(kind, file, reel.W, reel.H), dl.PictureTheme(), next, reel.Drawn)
+	e.W, e.H = e.W*drawing.Scale, e.H*drawing.Scale
+	return e
 }
 
 func (StopFilm) do(dl *Dialog) {
@@ -269,6 +278,9 @@ func (m FilmMade) do(dl *Dialog) {
 		dl.Live.Apply(live.Encoded{Job: -m.N, Problem: m.problem()})
 	case f.File == "" || m.N != f.n:
 		dl.Quiet = true
+	case m.Why == "" && f.frames > figure.MaxUploadFrames:
+		dl.State.Said = tell.Message("film.frames", "file", f.File, "size", strconv.Itoa(f.frames), "limit", strconv.Itoa(figure.MaxUploadFrames))
+		f.File = ""
 	case m.Why == "":
 		dl.State.Said = tell.Message("share.saved", "file", f.File)
 		f.File = ""

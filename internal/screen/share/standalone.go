@@ -8,7 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/internal/ui/effect"
@@ -103,11 +105,25 @@ func (dl *Dialog) SaveStandalone(m effect.Got) {
 	var doc *standalone.Doc
 	if dl.Shows(dl.Start) {
 		doc = start.Standalone(0, start.Steps()-1, dl.Lang(), app)
-	} else {
-		doc = dl.Recorder.Record(dl.State.Film.From, dl.State.Film.To, app, dl.exportedSource(), dl.sharesCalls())
+	} else if doc, err = dl.drawSteps(app); err != nil {
+		dl.State.Said = screen.Refusal(err)
+		return
 	}
 	dl.State.saving = &savingFile{file, doc, assets}
 	dl.continueStandalone()
+}
+
+// drawSteps returns the chosen steps as an interactive figure.
+func (dl *Dialog) drawSteps(app string) (*standalone.Doc, error) {
+	of, _ := dl.filmed()
+	record := func(t figure.Take) *standalone.Doc {
+		return dl.Recorder.Record(t.From, t.To, app, dl.exportedSource(), t.Playable)
+	}
+	drawing, err := dl.draw(of, figure.Options{Format: figure.HTML, Playable: figure.SwitchOf(dl.sharesCalls())}, figure.Host{Record: record})
+	if err != nil {
+		return nil, err
+	}
+	return drawing.Doc, nil
 }
 
 // savingFile is a file whose calls are being computed.

@@ -74,6 +74,9 @@ func (f *Figure) sceneFilm(s *steps.Scene, title string) *film.Film {
 	return &film.Film{Lesson: lesson, Run: run, Line: model.Played(run)}
 }
 
+// Steps returns Film.
+func (f *Figure) Steps() *film.Film { return f.Film }
+
 // Scene implements film.Director.
 func (f *Figure) Scene(n int) *film.Film { return f.scenes[f.program.Steps[n].Scene] }
 

@@ -1,4 +1,4 @@
-package codeflags
+package figure
 
 import (
 	"strings"

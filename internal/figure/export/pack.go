@@ -1,4 +1,4 @@
-package lessonfiles
+package export
 
 import (
 	"bytes"

@@ -1,4 +1,4 @@
-package post
+package figure
 
 import (
 	"fmt"
@@ -8,37 +8,12 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 )
 
-// Figure describes the files that were drawn for a block.
-type Figure struct {
-	Alt    string
-	Images []Image // the browser shows the first that matches; the last always matches
-	Plain  bool    // a Markdown image instead of HTML
-	// Lightbox marks the picture as ready for Hexo's default theme. Otherwise the theme wraps the image in a link,
-	// which disables its other layouts, and inserts the alternative text as HTML.
-	Lightbox bool `json:"-"`
-
-	Script, Player, Height string // of an interactive figure
-
-	Sizes    map[string]int // of all its files, by name
-	Warnings []string       // as render printed them
-}
-
-// Image is one layout and theme of a figure.
-type Image struct {
-	Name        string
-	Phone, Dark bool
-	W, H        int // CSS pixels
-}
-
+// media returns the condition under which a browser shows the image. See addImages for why it has only one term.
 func (i Image) media() string {
-	var conditions []string
 	if i.Phone {
-		conditions = append(conditions, "(max-width: 560px)")
+		return "(max-width: 560px)"
 	}
-	if i.Dark {
-		conditions = append(conditions, "(prefers-color-scheme: dark)")
-	}
-	return strings.Join(conditions, " and ")
+	return "(prefers-color-scheme: dark)"
 }
 
 // Markup returns the line that shows the figure. folder is the URL of its files, and ends in a slash.

@@ -1,0 +1,154 @@
+package posts
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/figure"
+)
+
+// author says who wrote the file that is in the place of a post's copy.
+type author uint8
+
+const (
+	us      author = iota // or the file does not exist
+	someone               // it is not our copy
+	editor                // it is our copy, with changes
+	unknown               // a release that did not record such copies may have written it
+)
+
+// maxCopyBytes is more than the copy of the largest post.
+const maxCopyBytes = 16 << 20
+
+func readCopy(name string) ([]byte, error) {
+	target, err := filepath.EvalSymlinks(name)
+	if err != nil {
+		return nil, err
+	}
+	return figure.ReadFile(os.DirFS(filepath.Dir(target)), filepath.Base(target), maxCopyBytes)
+}
+
+// sumOf ignores the kind of line breaks, which Git can change.
+func sumOf(content []byte) string {
+	return fmt.Sprintf("%.16x", sha256.Sum256(bytes.ReplaceAll(content, []byte("\r\n"), []byte("\n"))))
+}
+
+// authorship tells our copies from an author's files.
+type authorship struct {
+	store   store
+	records func() map[string]record
+}
+
+func newAuthorship(s store) authorship { return authorship{s, sync.OnceValue(s.records)} }
+
+// of returns the author of the file that a new copy would replace.
+func (a authorship) of(name string, fresh []byte) author {
+	if stamp(name) == "" {
+		return us
+	}
+	old, err := readCopy(name)
+	if err != nil {
+		return someone
+	}
+	rec, sum := a.store.read(name), sumOf(old)
+	switch {
+	// Nothing can be lost if we wrote this content, or would write it now.
+	case sum == sumOf(fresh), slices.Contains(rec.Sums, sum):
+		return us
+	case len(rec.Sums) > 0:
+		return editor
+	// Version 0 has no sums, but its copy names the record's figures.
+	case rec.exists && rec.Version == 0 && namesAll(old, rec):
+		return us
+	// The user has deleted the figures with their records, or now keeps them in another folder.
+	case hasFigures(old) && bytes.Equal(proseOf(old), proseOf(fresh)) && !a.isRenamedCopy(old):
+		return us
+	case hasFigures(old):
+		return someone
+	case rec.IsKept:
+		return unknown
+	}
+	return a.ofUnrecorded(name)
+}
+
+func namesAll(content []byte, rec record) bool {
+	for name := range rec.Figures {
+		if !bytes.Contains(content, []byte(name)) {
+			return false
+		}
+	}
+	return true
+}
+
+// figureLink matches a link to one of our files.
+var figureLink = regexp.MustCompile(FiguresFolder + `/[^\s"'()]*[0-9a-f]{16}`)
+
+func hasFigures(content []byte) bool { return figureLink.Match(content) }
+
+// proseOf returns the lines of a copy that are neither empty nor a figure.
+func proseOf(content []byte) (prose []byte) {
+	for line := range bytes.Lines(content) {
+		if line = bytes.TrimRight(line, "> \t\r\n"); len(line) > 0 && !hasFigures(line) {
+			prose = append(append(prose, line...), '\n')
+		}
+	}
+	return prose
+}
+
+// isRenamedCopy reports whether a file shows a figure of another post. The author has then published it.
+func (a authorship) isRenamedCopy(content []byte) bool {
+	for _, rec := range a.records() {
+		for _, file := range slices.Concat(rec.files(), rec.Replaced) {
+			if id := idOf(file); len(id) == figureIDLength && bytes.Contains(content, []byte(id)) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// ofUnrecorded returns the author of a file that has neither figures nor a record. Version 0 wrote such copies after
+// the figures and before the records of the same run, so a time between the two proves that the file is ours.
+func (a authorship) ofUnrecorded(name string) author {
+	written, result := modified(name), someone
+	for file, rec := range a.records() {
+		if rec.Version > 0 {
+			continue
+		}
+		result = unknown
+		var drawn time.Time
+		for _, name := range rec.files() {
+			if at := modified(filepath.Join(a.store.dir, name)); at.After(drawn) {
+				drawn = at
+			}
+		}
+		// An archive keeps only whole seconds, and often gives every file the same time.
+		isExact := written.Nanosecond() != 0 && !drawn.IsZero()
+		if isExact && !written.Before(drawn) && !written.After(modified(file)) {
+			return us
+		}
+	}
+	return result
+}
+
+// modified returns the zero time for a missing file.
+func modified(name string) time.Time {
+	info, err := os.Stat(name)
+	if err != nil {
+		return time.Time{}
+	}
+	return info.ModTime()
+}
+
+// isCopy reports whether a file of the input is a copy that we wrote into the store's output.
+func (s store) isCopy(name string) bool {
+	rec := s.read(name)
+	return len(rec.Sums) > 0 || rec.exists && rec.Version == 0
+}

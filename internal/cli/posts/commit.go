@@ -1,0 +1,121 @@
+package posts
+
+import (
+	"context"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/figure"
+)
+
+// commit writes an update to its locked store. If it stops at any point, every post still has its figures, and the
+// records still cover every file that we wrote. It therefore writes the records first, then the figures, then the
+// files that link to them, and only then deletes anything.
+func (r *Run) commit(ctx context.Context, u update, all *result, staged *staging, outputs []output) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	records := u.newRecords(all, outputs)
+	for name, rec := range records {
+		if err := writeRecord(name, rec); err != nil {
+			return err
+		}
+	}
+	if err := u.store.addFigures(ctx, all, staged); err != nil {
+		return err
+	}
+	for _, o := range outputs {
+		if o.isKept {
+			continue
+		}
+		if err := write(o.name, o.data); err != nil {
+			return err
+		}
+	}
+	r.deleteUnused(u, records)
+	for name, rec := range records {
+		rec.Sums = rec.Sums[:min(1, len(rec.Sums))]
+		if err := writeRecord(name, rec); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// newRecords returns the records of an update's pages, by the name of their files.
+func (u update) newRecords(all *result, outputs []output) map[string]record {
+	copies := map[string]output{}
+	for _, o := range outputs {
+		if o.isCopy {
+			copies[o.name] = o
+		}
+	}
+	records := map[string]record{}
+	for _, page := range u.pages {
+		owner := u.owner(page)
+		former := u.store.read(owner)
+		written, isCopy := copies[owner]
+		if !isCopy && !former.exists && len(page.Blocks) == 0 {
+			continue
+		}
+		rec := record{Version: recordVersion, Figures: map[string]*figure.Figure{}, IsKept: written.isKept}
+		if isCopy || stamp(owner) != "" {
+			rec.Post = relative(u.store.dir, owner)
+		}
+		// mdBook can list one file as several chapters.
+		maps.Copy(rec.Figures, records[u.store.recordFile(owner)].Figures)
+		for _, b := range page.Blocks {
+			if t := all.tasks[b]; t.figure != nil {
+				rec.Figures[t.name] = t.figure
+			}
+		}
+		rec.Replaced = without(slices.Concat(former.files(), former.Replaced), rec.files())
+		if isCopy && !written.isKept {
+			rec.Sums = []string{sumOf(written.data)}
+			if old, err := readCopy(owner); err == nil {
+				rec.Sums = slices.Compact(append(rec.Sums, sumOf(old)))
+			}
+		}
+		records[u.store.recordFile(owner)] = rec
+	}
+	return records
+}
+
+// without returns the sorted names that are not in a sorted list.
+func without(names, sorted []string) []string {
+	names = slices.DeleteFunc(slices.Sorted(slices.Values(names)), func(name string) bool {
+		_, found := slices.BinarySearch(sorted, name)
+		return found
+	})
+	return slices.Compact(names)
+}
+
+// addFigures moves the staged files into the store.
+func (s store) addFigures(ctx context.Context, all *result, staged *staging) error {
+	isAdded := map[string]bool{}
+	for _, t := range all.tasks {
+		if !t.isDrawn || t.figure == nil {
+			continue
+		}
+		for name := range t.figure.Sizes {
+			if isAdded[name] {
+				continue
+			}
+			isAdded[name] = true
+			data, err := staged.read(name)
+			if err == nil {
+				err = write(filepath.Join(s.dir, name), data)
+			}
+			if err != nil {
+				return err
+			}
+			os.Remove(filepath.Join(staged.dir, name)) // the disk need not have room for two copies
+		}
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+	}
+	return nil
+}

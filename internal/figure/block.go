@@ -1,0 +1,121 @@
+package figure
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/informerscope/informerscope/internal/load/loadfile"
+	"github.com/informerscope/informerscope/internal/pasted"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+// Language marks a code block as a figure.
+const Language = "informerscope"
+
+// sources are the options that take the place of a scenario in the block.
+var sources = []string{"figure", "lesson", "file"}
+
+// Block is the content of a code block.
+type Block struct {
+	// File and Line are the place of the opening fence, for messages.
+	File string
+	Line int
+
+	Text     string            // between the fences
+	Settings map[string]string // the options, as typed
+	Scenario string            // Text without the options; "" if the block names a figure, a lesson or a file
+
+	problem *Problem
+	// These count lines from the opening fence.
+	problemLine   int
+	settingLines  map[string]int
+	scenarioLines []int
+}
+
+// ReadBlock separates the options at the start of a block from its scenario. Job reports what is wrong with them.
+func ReadBlock(text string) *Block {
+	b := &Block{Text: text, Settings: map[string]string{}, settingLines: map[string]int{}}
+	lines := slices.Collect(strings.Lines(text))
+	head, hasSource := readHead(lines)
+	isLoad := !hasSource && slices.ContainsFunc(lines[:head], loadfile.Is) // it has its own keys
+	known := slices.Concat(sources, optionNames())
+	var scenario strings.Builder
+	for i, line := range lines {
+		key, value := cutSetting(line)
+		_, isHeader := scenarios.HeaderNamed(key)
+		isOurs := i < head && key != "" && (hasSource || !isHeader)
+		switch {
+		case !utf8.ValidString(line):
+			b.problem = NewProblem("block.encoding")
+		case i < head && isMarker(line):
+		case isOurs && slices.Contains(known, key):
+			b.problem = b.set(key, value, i+1)
+		case isOurs && !isLoad:
+			b.problem = unknownOption(key, known, hasSource)
+		case hasSource && isContent(line):
+			b.problem = NewProblem("block.only-options")
+		case !hasSource:
+			scenario.WriteString(line)
+			b.scenarioLines = append(b.scenarioLines, i+1)
+		}
+		if b.problem != nil {
+			b.problemLine = i + 1
+			return b
+		}
+	}
+	b.Scenario = scenario.String()
+	if !hasSource && !slices.ContainsFunc(strings.Split(b.Scenario, "\n"), isContent) {
+		b.problem = NewProblem("block.empty")
+	}
+	return b
+}
+
+// Refuse marks a block as broken, for a fault of its fences.
+func (b *Block) Refuse(problem *Problem) { b.problem, b.problemLine = problem, 0 }
+
+func isContent(line string) bool {
+	line = strings.TrimSpace(pasted.ASCII(line, nil))
+	return line != "" && line[0] != '#'
+}
+
+// isMarker reports whether a line is one of those that surround the options of a Mermaid block, or a YAML document.
+func isMarker(line string) bool { return pasted.TrimSpace(line) == pasted.DocumentMarker }
+
+// readHead returns the number of lines before the first step, and whether one of them names a source.
+func readHead(lines []string) (n int, hasSource bool) {
+	for i, line := range lines {
+		key, _ := cutSetting(line)
+		if key == "" && isContent(line) && !isMarker(line) {
+			return i, hasSource
+		}
+		hasSource = hasSource || slices.Contains(sources, key)
+	}
+	return len(lines), hasSource
+}
+
+func unknownOption(key string, options []string, hasSource bool) *Problem {
+	similar := slices.Clone(options)
+	if !hasSource {
+		for _, header := range scenarios.Headers() {
+			similar = append(similar, header.Key)
+		}
+	}
+	return NewProblem("block.unknown", "key", strconv.Quote(key), "instead", cmp.Or(near(key, similar), NewProblem("expected", "values", options)))
+}
+
+func (b *Block) set(key, value string, line int) *Problem {
+	isSet := func(key string) bool { return b.Settings[key] != "" }
+	switch {
+	case isSet(key):
+		return badOption(key, "block.twice")
+	case slices.Contains(sources, key) && slices.ContainsFunc(sources, isSet):
+		return NewProblem("block.two-sources")
+	case value == "":
+		return badOption(key, "block.no-value")
+	}
+	b.Settings[key], b.settingLines[key] = value, line
+	return nil
+}

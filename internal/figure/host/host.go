@@ -1,0 +1,43 @@
+// Package host has the parts of figure.Host that the web app does not link: the painter of pixels, the readers of
+// traces and listings, and the rules for pseudonyms.
+package host
+
+import (
+	"context"
+	"io/fs"
+	"sync"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis/anonymise"
+	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/figure/export"
+	"github.com/informerscope/informerscope/internal/figure/standalone"
+	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/upstream/extract"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
+	"github.com/informerscope/informerscope/wasm/raster"
+)
+
+// New returns a host for every job, which is safe for concurrent use until ctx ends. web has the web app's files.
+// fonts are files with characters that its fonts lack.
+func New(ctx context.Context, web fs.FS, fonts ...string) figure.Host {
+	return figure.Host{
+		Record: export.Record,
+		Player: sync.OnceValues(func() (figure.File, error) {
+			assets, err := standalone.ReadAssets(web)
+			return assets.Player(), err
+		}),
+		Listings: sync.OnceValues(func() (*listing.Library, []string) { return extract.Listings(ctx, web) }),
+		NewPainter: func() (figure.Painter, error) {
+			loaded, err := raster.LoadFonts(web, fonts, nil)
+			if err != nil {
+				return nil, err
+			}
+			return painter{ctx, loaded}, nil
+		},
+		ReadTrace: (*input.File).Trace,
+		Anonymise: func(rec *trace.Recorder) *trace.Recorder {
+			return anonymise.New().Copy(&trace.File{Recorder: rec}).Recorder
+		},
+	}
+}

@@ -1,0 +1,132 @@
+package figure
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+
+	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/wasm/film"
+	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+const (
+	// DefaultScale is the number of pixels for each unit of a picture that must be sharp on a phone.
+	DefaultScale = 2
+	// maxImages limits the steps of EveryStep.
+	maxImages = 1000
+)
+
+// encoded is the content of an image.
+type encoded struct {
+	data []byte
+	w, h float64 // CSS pixels
+	desc string  // "" for an animation
+}
+
+// image draws a still image, a contact sheet or an animation.
+func (d *drafter) image(o Options) (encoded, error) {
+	switch {
+	case d.load != nil:
+		return d.loadImage(o)
+	case o.IsAnimation():
+		return d.animation(o)
+	}
+	picture, err := d.picture(o)
+	if err != nil {
+		return encoded{}, err
+	}
+	return d.encodePicture(picture, o)
+}
+
+func (d *drafter) picture(o Options) (film.Picture, error) {
+	look, code := d.look(o)
+	if o.Sheet {
+		return d.film.Sheet(look, o.Columns), nil
+	}
+	n, err := d.stillStep(o, look, code)
+	if err != nil {
+		return film.Picture{}, err
+	}
+	return d.film.Frame(n, look), nil
+}
+
+// stillStep returns the step of a single image.
+func (d *drafter) stillStep(o Options, look film.Look, code Code) (int, error) {
+	if o.Step != "" {
+		n, err := Step(d.film.Run, "step", o.Step)
+		return n, cmp.Or(err, code.CheckSteps(d.film, look, n, n))
+	}
+	usual := d.film.Last()
+	if d.isGallery {
+		usual = figures.Cover(d.film.Lesson)
+	} else if d.Source.Program != nil {
+		usual = d.Source.Program.Cover()
+	}
+	return code.step(d.film, look, usual)
+}
+
+func (d *drafter) encodePicture(p film.Picture, o Options) (e encoded, err error) {
+	e = encoded{w: p.W, h: p.H, desc: cmp.Or(p.Desc, p.Title)}
+	theme := cmp.Or(o.Theme, light)
+	if o.Format == SVG {
+		e.data = []byte(still.SVG(p.Shapes, still.Options{W: p.W, H: p.H, Title: p.Title, Desc: p.Desc, Theme: theme, Fixed: true, Bg: true}))
+		return e, nil
+	}
+	if err = d.preparePainter(); err == nil {
+		e.data, err = d.painter.PNG(p, theme, cmp.Or(o.Scale, DefaultScale))
+	}
+	return e, err
+}
+
+// preparePainter loads the fonts once. It returns an error if the job was cancelled.
+func (d *drafter) preparePainter() error {
+	err := d.ctx.Err()
+	if err == nil && d.painter == nil {
+		d.painter, err = d.host.NewPainter()
+	}
+	return err
+}
+
+// warnOfFonts says which characters were drawn as boxes.
+func (d *drafter) warnOfFonts() {
+	if d.painter == nil {
+		return
+	}
+	const examples = 8
+	if missing := []rune(d.painter.Missing()); len(missing) > 0 {
+		some := text.Visible(string(missing[:min(len(missing), examples)]))
+		d.warn(NewProblem("fonts", "n", len(missing), "examples", some).In(d.Options.Lang))
+		d.out.IsProvisional = true
+	}
+}
+
+func (d *drafter) everyStep() error {
+	last := d.film.Last()
+	if last+1 > maxImages {
+		return NewProblem("range.images", "size", last+1, "limit", maxImages)
+	}
+	look, code := d.look(d.Options)
+	if err := code.CheckSteps(d.film, look, 0, last); err != nil {
+		return err
+	}
+	for n := range last + 1 {
+		swaps := 0
+		if look.Swap = 0; d.Purpose == EverySwap {
+			swaps = d.film.Swaps(n, look)
+		}
+		for swap := range swaps + 1 {
+			name := fmt.Sprintf("%0*d", len(strconv.Itoa(last)), n)
+			if look.Swap = swap; swap > 0 {
+				name += fmt.Sprintf("-%02d", swap)
+			}
+			e, err := d.encodePicture(d.film.Frame(n, look), d.Options)
+			if err != nil {
+				return err
+			}
+			d.add(File{Name: name + "." + d.Options.Format, Data: e.data})
+		}
+	}
+	return nil
+}

@@ -1,0 +1,195 @@
+package figure
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"io"
+	"io/fs"
+	"maps"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/figure/codefigure"
+	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/standalone"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/film"
+)
+
+// MaxFileBytes limits a file that a block names.
+const MaxFileBytes = 64 << 20
+
+// Job is everything that a figure depends on, apart from this program.
+type Job struct {
+	Source  Source
+	Options Options
+	Purpose Purpose
+	// Name starts the names of the files of a figure in a post.
+	Name string
+
+	block    *Block
+	defaults Options
+	// unreadable has the options whose text is not of their type. They are errors only if the format takes them.
+	unreadable map[string]error
+}
+
+// Purpose says which files Draw makes.
+type Purpose uint8
+
+// The purposes.
+const (
+	// InPost makes an image for each layout and theme, and the scripts of an interactive figure.
+	InPost Purpose = iota
+	// Trial returns the error that InPost would, but omits the further images and the results of calls.
+	Trial
+	// OneFile makes a file in Options.Format.
+	OneFile
+	// EveryStep makes an image of each step, with names such as 04.svg.
+	EveryStep
+	// EverySwap also makes an image of each comparison in the delay heap, such as 04-01.svg.
+	EverySwap
+)
+
+// Source is what a figure shows. Set BuiltIn or Data, or one of the fields below them.
+type Source struct {
+	BuiltIn     string // the id of a figure or a lesson
+	Name        string // of Data, for messages
+	Data        []byte // a scenario, a load scenario, a trace or kubectl output
+	Translation []byte // of the scenario, in the figure's language
+
+	// A caller that has already run its input sets one of these. With Film, Data is only for links to the web app.
+	Film    *film.Film  `json:"-"`
+	Load    *Load       `json:"-"`
+	Program Program     `json:"-"`
+	Story   *film.Story `json:"-"` // what the web app shows; From and To are numbers
+	// These are drawn already, and only need encoding.
+	Picture *film.Picture `json:"-"`
+	Clip    *Clip         `json:"-"`
+}
+
+// Program is a recorded Go program.
+type Program interface {
+	codefigure.Program
+	// Steps returns the steps of all its scenes.
+	Steps() *film.Film
+	// Cover returns the step for a single image.
+	Cover() int
+	// EndAt makes an earlier step the last one.
+	EndAt(step int)
+	Doc(from, to int, look film.Look) *standalone.Doc
+}
+
+// Job reads what the block needs. Its options override the defaults, and lang is the language if neither sets one.
+// A file that it names is relative to dir, and must be in files. The error has its place in the post.
+func (b *Block) Job(defaults Options, lang string, files fs.FS, dir string) (Job, error) {
+	job := Job{Options: defaults, block: b, defaults: defaults, unreadable: map[string]error{}}
+	job.Options.Lang = cmp.Or(defaults.Lang, lang)
+	job.Source = Source{BuiltIn: cmp.Or(b.Settings["figure"], b.Settings["lesson"]), Name: ScenarioName, Data: []byte(b.Scenario)}
+	err := job.applySettings()
+	switch {
+	case b.problem != nil:
+		return job, errors.New(b.at(b.problemLine) + ": " + b.problem.In(job.Options.Lang))
+	case err != nil:
+	case job.Source.BuiltIn != "":
+		err = checkBuiltIn(job.Source.BuiltIn)
+	case b.Settings["file"] != "":
+		job.Source.Name = strings.ReplaceAll(b.Settings["file"], `\`, "/")
+		err = job.readFiles(files, dir)
+	}
+	if err != nil {
+		return job, job.Explain(err)
+	}
+	return job, nil
+}
+
+func (j *Job) applySettings() (first error) {
+	for _, name := range slices.Sorted(maps.Keys(j.block.Settings)) {
+		row, before := j.Options.named(name), j.Options
+		if row.field == nil { // it names the source
+			continue
+		}
+		err := cmp.Or(j.Options.Set(name, j.block.Settings[name]), j.Options.Check(name))
+		if err == nil {
+			continue
+		}
+		j.Options, j.unreadable[name] = before, err
+		if row.isSwitch() { // it can choose the format
+			first = cmp.Or(first, err)
+		}
+	}
+	return first
+}
+
+func checkBuiltIn(name string) error {
+	if _, isFigure := figures.Find(name); isFigure || scenarios.Find(name) != nil {
+		return nil
+	}
+	var known []string
+	for _, f := range figures.All {
+		known = append(known, f.ID)
+	}
+	advice := NewProblem("source.figures", "ids", strings.Join(known, ", "))
+	for _, l := range scenarios.List() {
+		known = append(known, l.ID)
+	}
+	return NewProblem("source.unknown", "name", strconv.Quote(name), "advice", cmp.Or(near(name, known), advice))
+}
+
+// translationOf returns the name of a scenario's translation.
+func translationOf(name, lang string) string {
+	return strings.TrimSuffix(name, ".iq") + "." + lang + ".md"
+}
+
+func (j *Job) readFiles(files fs.FS, dir string) (err error) {
+	s := &j.Source
+	name := path.Join(dir, s.Name)
+	hasDrive := len(s.Name) > 2 && s.Name[1:3] == ":/"
+	if path.IsAbs(s.Name) || hasDrive || !fs.ValidPath(name) {
+		return NewProblem("file.outside", "file", s.Name)
+	}
+	if s.Data, err = ReadFile(files, name, MaxFileBytes); err != nil {
+		return NewProblem("file.unread", "file", s.Name, "why", err)
+	}
+	if len(s.Data) > MaxFileBytes {
+		return NewProblem("file.large", "file", s.Name, "size", MaxFileBytes>>20)
+	}
+	translation, err := ReadFile(files, translationOf(name, j.Options.Lang), scenarios.MaxBytes)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return NewProblem("file.unread", "file", translationOf(s.Name, j.Options.Lang), "why", err)
+	}
+	// Beside queue.iq, queue.zh.md can be the Chinese post itself.
+	if len(openingFences(string(translation))) == 0 {
+		s.Translation = translation
+	}
+	return nil
+}
+
+// ReadFile returns at most one byte more than limit. Its errors do not name the file.
+func ReadFile(files fs.FS, name string, limit int64) ([]byte, error) {
+	if info, err := fs.Stat(files, name); err == nil && !info.Mode().IsRegular() {
+		return nil, NewProblem("file.irregular")
+	}
+	f, err := files.Open(name)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil, &Problem{key: "file.missing", cause: err}
+	case err != nil && strings.HasSuffix(err.Error(), "path escapes from parent"): // os does not export this error
+		return nil, NewProblem("file.link")
+	case err != nil:
+		return nil, cmp.Or(errors.Unwrap(err), err)
+	}
+	defer f.Close()
+	return io.ReadAll(io.LimitReader(f, limit+1))
+}
+
+// Hash returns 16 hexadecimal digits that change with the job and with salt, which should identify this program.
+func (j Job) Hash(salt string) string {
+	sum := sha256.New()
+	_ = json.NewEncoder(sum).Encode([]any{salt, j.Source, j.Options, slices.Sorted(maps.Keys(j.unreadable))}) // it is plain data, and a hash accepts every write
+	return hex.EncodeToString(sum.Sum(nil)[:8])
+}

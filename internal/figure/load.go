@@ -1,0 +1,95 @@
+package figure
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"path"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/internal/load/answer"
+	"github.com/informerscope/informerscope/internal/load/loadfile"
+	"github.com/informerscope/informerscope/internal/ui/loadfigure"
+	"github.com/informerscope/informerscope/wasm/film"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// loadBatch is the number of steps between two checks for an interrupt.
+const loadBatch = 100_000
+
+// Load is a load scenario with its finished study.
+type Load struct {
+	File  loadfile.File
+	Study *load.Study
+}
+
+// RunLoad reads and simulates a load scenario. queue overrides its own, unless it is "". progress receives the
+// share that is done, from 0 to 1. The errors are in the language lang.
+func RunLoad(ctx context.Context, name, source, queue, lang string, progress func(share float64)) (*Load, error) {
+	say := text.For(lang).Text
+	file, problem := loadfile.Read(name, source)
+	if problem != nil {
+		return nil, errors.New(problem.Say(say))
+	}
+	if refused := load.FieldOf("queue").Set(&file.Settings, cmp.Or(queue, file.Settings.Queue)); refused != nil {
+		return nil, badOption("queue", "as-is", "why", func(dashes string) string { return refused.Say(say, dashes+"queue") })
+	}
+	if refused := file.Settings.Check(); refused != nil {
+		return nil, badOption("queue", "as-is", "why", refused.Say(say, refused.Field))
+	}
+	file.Typed["queue"] = cmp.Or(queue, file.Typed["queue"])
+	study := load.NewStudy(file.Settings)
+	for !study.Advance(loadBatch) {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		progress(study.Progress())
+	}
+	return &Load{file, study}, nil
+}
+
+func (d *drafter) runLoad() (err error) {
+	d.out.Name = strings.TrimSuffix(path.Base(d.Source.Name), ".iq")
+	if d.load = d.Source.Load; d.load == nil {
+		d.load, err = RunLoad(d.ctx, d.Source.Name, d.scenario, d.Options.Queue, d.Options.Lang, func(float64) {})
+	}
+	return err
+}
+
+// loadImage draws a load scenario beside its best fix.
+func (d *drafter) loadImage(o Options) (encoded, error) {
+	study, say := d.load.Study, text.For(o.Lang).Text
+	runs := []*load.Result{study.Base}
+	best := study.Best()
+	if best != nil {
+		runs = append(runs, comparableRun(study, best))
+	}
+	if o.IsAnimation() {
+		f := loadfigure.New(say, o.Lang, study, best, loadfigure.NewPlayback(runs, 0))
+		return d.encodeClip(&Clip{loadFrames{f}, f.W, f.H}, o)
+	}
+	f := loadfigure.New(say, o.Lang, study, best, loadfigure.NewPlayback(runs, loadfigure.Highlight(study.Base)))
+	title := cmp.Or(text.Visible(d.load.File.Title), say("load.title"))
+	return d.encodePicture(film.Picture{Shapes: f.Shapes(), W: f.W, H: f.H, Title: title, Desc: answer.Of(say, study).Headline(say)}, o)
+}
+
+// comparableRun returns a trial's run, as long as the base run if that is possible.
+func comparableRun(study *load.Study, trial *load.Trial) *load.Result {
+	run := study.Rerun(trial)
+	if run == nil {
+		return trial.Result
+	}
+	for done := false; !done; {
+		done = run.Advance(load.Forever, load.MaxSteps)
+	}
+	return run.Result()
+}
+
+type loadFrames struct{ figure *loadfigure.Figure }
+
+func (l loadFrames) Next() (film.Picture, time.Duration, bool) {
+	shapes, stays, ok := l.figure.Next()
+	return film.Picture{Shapes: shapes, W: l.figure.W, H: l.figure.H}, stays, ok
+}

@@ -1,0 +1,182 @@
+package figure
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"path"
+	"strconv"
+
+	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/load/loadfile"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/film"
+)
+
+// unreadableError is the error for a file that is neither a scenario nor a trace.
+type unreadableError struct {
+	name  string
+	cause error
+}
+
+func (e *unreadableError) Error() string { return e.name + ": " + e.cause.Error() }
+
+// read finds out what the source is. It sets d.scenario for text, and d.trace for a trace.
+func (d *drafter) read() (err error) {
+	s := d.Source
+	if gallery, isFigure := figures.Find(s.BuiltIn); isFigure {
+		d.isGallery, d.Source.Name = true, ScenarioName
+		d.scenario, err = gallery.Source(d.Options.Lang)
+		return err
+	}
+	if s.Film != nil {
+		d.scenario = string(s.Data)
+	}
+	isText := s.BuiltIn == "" && s.Film == nil && s.Load == nil && s.Program == nil
+	if !isText {
+		return nil
+	}
+	file, err := input.Open(bytes.NewReader(s.Data), input.MaxCLI)
+	switch {
+	case err != nil:
+	case file.IsText():
+		d.scenario, err = file.Text(scenarios.MaxBytes + 1)
+	default:
+		d.trace, err = d.host.ReadTrace(file)
+	}
+	if err != nil {
+		return &unreadableError{s.Name, err}
+	}
+	if len(d.scenario) > scenarios.MaxBytes {
+		return NewProblem("source.large", "file", s.Name, "size", scenarios.MaxBytes)
+	}
+	return nil
+}
+
+func (d *drafter) isLoad() bool { return d.Source.Load != nil || loadfile.Is(d.scenario) }
+
+// run sets d.film to the steps that the options select.
+func (d *drafter) run() (err error) {
+	o := d.Options
+	if d.film, err = d.usualFilm(); err != nil {
+		return err
+	}
+	isTrace := d.film.Run.World == nil
+	if o.Compares() {
+		if d.film, err = o.compared(d.film); err != nil {
+			return err
+		}
+	}
+	if o.Anonymise && !isTrace {
+		return badOption("anonymise", "run.anonymise")
+	}
+	if o.Anonymise {
+		d.film = film.FromTrace("trace", d.host.Anonymise(d.film.Run.Recorder))
+	}
+	if isTrace && d.Source.Program == nil && d.film.Last() == 0 {
+		d.warn(NewProblem("source.no-events", "file", d.film.Lesson.ID).In(o.Lang))
+	}
+	return d.checkSelection()
+}
+
+// usualFilm runs the source on one engine and one queue.
+func (d *drafter) usualFilm() (*film.Film, error) {
+	o, s := d.Options, d.Source
+	switch {
+	case s.Film != nil:
+		return s.Film, nil
+	case s.Program != nil:
+		return s.Program.Steps(), nil
+	case d.trace != nil && o.Engine+o.Queue != "":
+		return nil, badOption(firstSet(o, "engine", "queue"), "run.trace-side")
+	case d.trace != nil:
+		for _, notice := range d.trace.Notices {
+			d.warn(s.Name + ": " + notice.In(o.Lang))
+		}
+		return film.FromTrace(path.Base(s.Name), d.trace.Recorder), nil
+	}
+	l, err := d.lesson()
+	if err != nil {
+		return nil, err
+	}
+	for _, warning := range Warnings(l, o.Lang) {
+		d.warn(warning.Error())
+	}
+	if o.Compares() {
+		return Run(l, "", "")
+	}
+	return Run(l, o.Engine, o.Queue)
+}
+
+func (d *drafter) lesson() (*scenarios.Lesson, error) {
+	s := d.Source
+	if s.BuiltIn != "" && !d.isGallery {
+		if err := checkBuiltIn(s.BuiltIn); err != nil {
+			return nil, err
+		}
+		return scenarios.Find(s.BuiltIn), nil
+	}
+	l, err := Parse(s.Name, d.scenario)
+	if err != nil || len(s.Translation) == 0 {
+		return l, err
+	}
+	name := translationOf(s.Name, d.Options.Lang)
+	var translation string
+	file, err := input.Open(bytes.NewReader(s.Translation), input.MaxCLI)
+	if err == nil {
+		translation, err = file.Text(scenarios.MaxBytes + 1)
+	}
+	if err != nil {
+		return nil, &unreadableError{name, err}
+	}
+	return l, l.Translate(name, d.Options.Lang, translation)
+}
+
+// checkSelection checks the options that select a part of a control loop.
+func (d *drafter) checkSelection() error {
+	o := d.Options
+	if option := firstSet(o, "informer", "controller", "key"); option != "" && !d.film.Line.IsLoop() {
+		return badOption(option, "run.no-controllers")
+	}
+	option, value, known := o.selection().Unknown(d.film.Run.Recorder)
+	switch {
+	case option == "":
+		return nil
+	case len(known) == 0:
+		return badOption(option, "run.none", "value", strconv.Quote(value))
+	}
+	return notOneOf(option, value, known)
+}
+
+// firstSet returns the first of some options that is set, or "".
+func firstSet(o Options, names ...string) string {
+	for _, name := range names {
+		if o.has(name) {
+			return name
+		}
+	}
+	return ""
+}
+
+// checkOptions checks the options that the format takes, and drops the others.
+func (d *drafter) checkOptions() error {
+	taken := d.Options.taken(d.isLoad())
+	d.Options = d.Options.only(taken)
+	for _, name := range taken {
+		err := d.unreadable[name]
+		if d.Options.has(name) {
+			err = cmp.Or(err, d.Options.Check(name))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	for _, name := range optionNames() {
+		if problem, ok := errors.AsType[*Problem](d.unreadable[name]); ok {
+			d.warn(problem.In(d.Options.Lang))
+		}
+	}
+	_, err := d.Options.code()
+	return cmp.Or(err, d.Options.checkComparison())
+}
