@@ -153,6 +153,11 @@ func TestCommand(t *testing.T) {
 		{"evidence", "evidence.zip", cli.evidence},
 		{"details", "details.zip", cli.details},
 		{"authored", "authored.zip", cli.authored},
+		{"posts", "posts.zip", cli.posts},
+		{"adapters", "posts.zip", cli.adapters},
+		{"outputs", "posts.zip", cli.outputs},
+		{"programs", "programs.zip", cli.programs},
+		{"clips", "clips.zip", cli.clips},
 	} {
 		t.Run(check.name, func(t *testing.T) {
 			compare(t, check.name+".txt", func(release string) (string, error) {

@@ -26,12 +26,20 @@
 //	details.txt     each of their events, their exit codes, and the fields of "why --json"
 //	authored.zip    load scenarios, scenarios with source notes or direct calls, and links to them
 //	authored.txt    their settings, computed times, states and exit codes, and the line of each note
+//	posts.zip       Markdown posts, the requests of the generators' adapters, and folders that render wrote
+//	posts.txt       the kind of figure that each option and format of a code block gives, and exit codes
+//	adapters.txt    the fields and figures of each reply, as the released adapters read them
+//	outputs.txt     the state of those folders after render has written the same and edited posts into them
+//	programs.zip    recordings of "run --figure"
+//	programs.txt    their steps, events and exit codes
+//	clips.zip       a recording, a trace and kubectl's output
+//	clips.txt       the formats of their clips, the flags that change a clip, and exit codes
 //	names.txt.gz    the exported names of wasm/ and server/; testdata/new-names.txt lists later ones
 //	accepted.txt    changes that are allowed; this file is not generated
 //
 // With -data-only, the generated files from app.txt on are left out. Use it for a release whose links
 // and commands a later release supersedes. Records hold identifiers and events, never wording. They
-// hold a finding only for a file that was made to show it.
+// hold a finding only for a file that was made to show it, and no names, hashes or sizes of figures.
 package main
 
 import (
@@ -103,6 +111,14 @@ func record(dir, out string, dataOnly bool) error {
 			file{"details.txt", func() (string, error) { return command.observe(out, "details.zip", cli.details) }},
 			file{"authored.zip", command.storeAuthored},
 			file{"authored.txt", func() (string, error) { return command.observe(out, "authored.zip", cli.authored) }},
+			file{"posts.zip", command.storePosts},
+			file{"posts.txt", func() (string, error) { return command.observe(out, "posts.zip", cli.posts) }},
+			file{"adapters.txt", func() (string, error) { return command.observe(out, "posts.zip", cli.adapters) }},
+			file{"outputs.txt", func() (string, error) { return command.observe(out, "posts.zip", cli.outputs) }},
+			file{"programs.zip", command.storePrograms},
+			file{"programs.txt", func() (string, error) { return command.observe(out, "programs.zip", cli.programs) }},
+			file{"clips.zip", command.storeClips},
+			file{"clips.txt", func() (string, error) { return command.observe(out, "clips.zip", cli.clips) }},
 			file{"names.txt.gz", c.exportedNames})
 	}
 	for _, f := range files {

@@ -171,3 +171,42 @@ func TestCatchesMisreadAuthoredFiles(t *testing.T) {
 	wantChange(t, changes, "notes.iq in zh, step 3: listing: changed")
 	wantChange(t, changes, "figure-emit-replaced.iq: changed") // its assertions fail
 }
+
+// Each edit breaks one use of figures. The edits are independent, so they share one build.
+func TestCatchesBrokenFigures(t *testing.T) {
+	slow(t)
+	const release = "testdata/releases/2f4f3834"
+	program, err := workingTree.find(programPackages...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	c := mutate(t, "internal/cli/posts/draw.go", `seconds cut`, "cut")
+	maps.Copy(c.overlay, mutate(t, "internal/cli/posts/filter.go", `"files":`, `"Files":`).overlay)
+	maps.Copy(c.overlay, mutate(t, "internal/cli/posts/hugo.go", `Trim\(b\.Text, "\\n"\)`, `Trim(b.Text, "")`).overlay)
+	maps.Copy(c.overlay, mutate(t, "internal/cli/posts/store.go", `isUsed\[file\] = true`, "isUsed[file] = false").overlay)
+	maps.Copy(c.overlay, mutate(t, program+"/program.go", `json:"ending,omitzero"`, `json:"end,omitzero"`).overlay)
+	maps.Copy(c.overlay, mutate(t, "server/render/clip.go", `narrate == "off"`, `narrate == "none"`).overlay)
+	command, err := c.newCLI()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, tc := range []struct {
+		file, archive string
+		list          func(cli) (string, error)
+		want          []string
+	}{
+		{"posts.txt", "posts.zip", cli.posts, []string{"options: gif.md, seconds 1: changed"}},
+		{"adapters.txt", "posts.zip", cli.adapters, []string{"mkdocs-text: .files is an object: changed", "hugo: part/page.md, file: changed"}},
+		{"outputs.txt", "posts.zip", cli.outputs, []string{"one edited post: posts that link to a missing file: changed"}},
+		{"programs.txt", "programs.zip", cli.programSteps, []string{"panic, step 3: removed"}},
+		{"clips.txt", "clips.zip", cli.clips, []string{"render $F/trace.jsonl --clip 1s..2s --format svg --narrate off: changed"}},
+	} {
+		current, err := command.observe(release, tc.archive, tc.list)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, want := range tc.want {
+			wantChange(t, broken(fixture(t, release, tc.file), current), want)
+		}
+	}
+}
