@@ -117,17 +117,23 @@ func (p project) shell(line string) *exec.Cmd {
 	return cmd
 }
 
+// newProject writes a site with its adapter, but without posts.
+func newProject(t *testing.T, name string, site adapterSite) project {
+	p := project{site, t, t.TempDir()}
+	for file, text := range p.files {
+		p.write(file, text)
+	}
+	p.write(p.adapter, p.files[p.adapter]+clitest.Content(t, filepath.Join(Root(t), "examples/adapters", name, filepath.Base(p.adapter))))
+	if name == "hexo" {
+		p.must(os.Symlink(installed("hexo/node_modules"), filepath.Join(p.dir, "node_modules")))
+	}
+	return p
+}
+
 func TestSnippetAdapters(t *testing.T) {
 	for name, site := range adapterSites {
 		t.Run(name, func(t *testing.T) {
-			p := project{site, t, t.TempDir()}
-			for file, text := range p.files {
-				p.write(file, text)
-			}
-			p.write(p.adapter, p.files[p.adapter]+clitest.Content(t, filepath.Join(Root(t), "examples/adapters", name, filepath.Base(p.adapter))))
-			if name == "hexo" {
-				p.must(os.Symlink(installed("hexo/node_modules"), filepath.Join(p.dir, "node_modules")))
-			}
+			p := newProject(t, name, site)
 			p.write(p.post, adapterPost("Ad web"))
 			if said, err := p.shell(p.builds[0]).CombinedOutput(); err == nil || !strings.Contains(string(said), "post.md:9: ") {
 				t.Errorf("a broken block gives %v:\n%s", err, said)

@@ -17,7 +17,11 @@ func (c cli) storeAuthored() (string, error) {
 	if err := os.CopyFS(c.files, os.DirFS("testdata/authored")); err != nil {
 		return "", err
 	}
-	gallery := os.DirFS(filepath.Join(c.dir, "internal/ui/figures/scenarios"))
+	folder, err := c.find(galleryFolders...)
+	if err != nil {
+		return "", err
+	}
+	gallery := os.DirFS(filepath.Join(c.dir, folder))
 	figures, _ := fs.Glob(gallery, "*.iq") // the pattern is valid
 	for _, name := range figures {
 		text, err := fs.ReadFile(gallery, name)

@@ -30,8 +30,12 @@ func (c cli) storeDetails() (string, error) {
 		"$F/direct -o $F/anonymised.jsonl --anonymise",
 		"$F/direct -o $F/one-test.jsonl --test TestPhase",
 	}
+	folder, err := c.find(galleryFolders...)
+	if err != nil {
+		return "", err
+	}
 	for _, name := range detailScenarios {
-		text, err := os.ReadFile(filepath.Join(c.dir, "internal/ui/figures/scenarios", name+".iq"))
+		text, err := os.ReadFile(filepath.Join(c.dir, folder, name+".iq"))
 		if err != nil {
 			return "", err
 		}

@@ -30,6 +30,10 @@ var movedPackages = map[string]string{
 	"internal/ui/viewer/link":   "internal/ui/link",
 	"internal/loopplay":         "internal/screen/stage/loopplay",
 	"internal/viewer/link":      "internal/ui/link",
+
+	"internal/post":          "internal/figure", // callers can reach only Figure and Image
+	"internal/ui/codefigure": "internal/figure/codefigure",
+	"internal/ui/standalone": "internal/figure/standalone",
 }
 
 // followMoves adds a package of aliases to both APIs for each moved package. The aliases give the reachable types

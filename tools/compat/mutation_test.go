@@ -180,10 +180,10 @@ func TestCatchesBrokenFigures(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := mutate(t, "internal/cli/posts/draw.go", `seconds cut`, "cut")
+	c := mutate(t, "internal/figure/formats.go", `seconds cut`, "cut")
 	maps.Copy(c.overlay, mutate(t, "internal/cli/posts/filter.go", `"files":`, `"Files":`).overlay)
 	maps.Copy(c.overlay, mutate(t, "internal/cli/posts/hugo.go", `Trim\(b\.Text, "\\n"\)`, `Trim(b.Text, "")`).overlay)
-	maps.Copy(c.overlay, mutate(t, "internal/cli/posts/store.go", `isUsed\[file\] = true`, "isUsed[file] = false").overlay)
+	maps.Copy(c.overlay, mutate(t, "internal/cli/posts/cleanup.go", `(?s)isUsed\[file\] = true(.*)user != ""`, `isUsed[file] = false${1}user == "-"`).overlay)
 	maps.Copy(c.overlay, mutate(t, program+"/program.go", `json:"ending,omitzero"`, `json:"end,omitzero"`).overlay)
 	maps.Copy(c.overlay, mutate(t, "server/render/clip.go", `narrate == "off"`, `narrate == "none"`).overlay)
 	command, err := c.newCLI()

@@ -40,9 +40,12 @@ func (c cli) storePosts() (string, error) {
 	return archiveOf(c.files)
 }
 
+// galleryFolders are where the releases keep the gallery's scenarios.
+var galleryFolders = []string{"internal/figure/figures/scenarios", "internal/ui/figures/scenarios"}
+
 // galleryPost returns a post that names each figure of the gallery.
 func (c cli) galleryPost() (string, error) {
-	dir, err := c.find("internal/figure/figures/scenarios", "internal/ui/figures/scenarios")
+	dir, err := c.find(galleryFolders...)
 	if err != nil {
 		return "", err
 	}

@@ -72,10 +72,32 @@ func (a authorship) of(name string, fresh []byte) author {
 		return us
 	case hasFigures(old):
 		return someone
-	case rec.IsKept:
-		return unknown
 	}
-	return a.ofUnrecorded(name)
+	by := a.ofUnrecorded(name)
+	if by == someone && rec.IsKept {
+		by = unknown
+	}
+	if by == unknown && isEarlierVersion(old, fresh) {
+		return us
+	}
+	return by
+}
+
+// isEarlierVersion reports whether a post still has nearly all lines of a file.
+func isEarlierVersion(file, post []byte) bool {
+	isInPost := map[string]bool{}
+	for line := range bytes.Lines(proseOf(post)) {
+		isInPost[string(line)] = true
+	}
+	kept, lost := 0, 0
+	for line := range bytes.Lines(proseOf(file)) {
+		if isInPost[string(line)] {
+			kept++
+		} else {
+			lost++
+		}
+	}
+	return kept > 0 && kept >= 4*lost
 }
 
 func namesAll(content []byte, rec record) bool {

@@ -1,15 +1,20 @@
 package posts
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/post"
+	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/load/loadfile"
+	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 )
 
@@ -160,7 +165,26 @@ func IsPost(name string) bool {
 		return false
 	}
 	page, err := f.page(f.only)
-	return err != nil || len(page.Blocks)+len(page.Skipped) > 0 && !page.IsPastedScenario()
+	switch {
+	case err != nil:
+		return true
+	case len(page.Blocks)+len(page.Skipped) > 0:
+		return !page.IsPastedScenario()
+	}
+	return isOnlyText(page.Source())
+}
+
+var scenarioHeader = regexp.MustCompile("(?m)^((id|load):|```iq\\b)")
+
+// isOnlyText reports whether a Markdown file holds neither a scenario, even a broken one, nor kubectl output.
+func isOnlyText(content []byte) bool {
+	file, err := input.Open(bytes.NewReader(content), input.MaxCLI)
+	if err != nil || !file.IsText() {
+		return false
+	}
+	text, _ := file.Text(scenarios.MaxBytes) // it is in memory
+	_, notScenario := scenarios.Parse("", text)
+	return notScenario != nil && !loadfile.Is(text) && !scenarioHeader.MatchString(text)
 }
 
 // stamp returns a text that changes when a file does, or "" if the file is missing.
