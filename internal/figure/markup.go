@@ -42,6 +42,14 @@ func (f *Figure) Markup(folder string) string {
 	return standalone.Element(folder+f.Script, folder+f.Player, f.Height, picture.String())
 }
 
+// InlineMarkup is like Markup, but has no block elements. In a tight list, some generators read a figure as a part of
+// the item's text, where they escape such elements.
+func (f *Figure) InlineMarkup(folder string) string {
+	const block = `<span style="display:block`
+	// The alternative text and the URLs have no angle brackets.
+	return strings.NewReplacer(`<div style="`, block+";", "<p>", block+`;margin:1em 0">`, "</div>", "</span>", "</p>", "</span>").Replace(f.Markup(folder))
+}
+
 // escape encodes the characters that HTML, Markdown or a generator's templates would interpret.
 func escape(text, special, format string) string {
 	var out strings.Builder

@@ -88,6 +88,23 @@ func TestSnippetDialects(t *testing.T) {
 	}
 }
 
+func TestSnippetListsInJekyll(t *testing.T) {
+	p := project{adapterSite{out: "_site"}, t, t.TempDir()}
+	for _, post := range []string{"list", "list-text"} {
+		p.write("drafts/"+post+".md", "---\ntitle: T\n---\n\n"+spellFences(dialectPosts[post].text))
+	}
+	for _, format := range []string{"html", "svg"} {
+		if said, err := p.shell("informerscope render drafts -o site/notes --format " + format + " && jekyll build -s site").CombinedOutput(); err != nil {
+			t.Fatalf("%v\n%s", err, said)
+		}
+		for _, post := range []string{"list", "list-text"} {
+			if html := p.built(post); !tightItems.MatchString(html) || !strings.Contains(html, "<picture>") || strings.Contains(html, "&lt;") {
+				t.Errorf("%s as %s:\n%s", post, format, html)
+			}
+		}
+	}
+}
+
 // built returns the page of a post in the folder notes.
 func (p project) built(post string) string {
 	name := filepath.Join(p.dir, p.out, "notes", post)

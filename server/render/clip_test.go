@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -194,5 +195,27 @@ func TestTheStepsOfAWholeTracePointToClips(t *testing.T) {
 		if _, notes := clipOf(t, synthetic.PagedWatch("json", 2), args); strings.Contains(notes, "--clip") != want {
 			t.Errorf("%s: got the notes %q", args, notes)
 		}
+	}
+}
+
+func TestTheAdviceForALongClipWorks(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds; make unit-slow runs it")
+	}
+	draw := func(more ...string) (frames int, stderr string) {
+		code, out, stderr := command(t, "", append(strings.Fields("render sample --clip 2s..8s --width 160 --format gif -o -"), more...)...)
+		g, err := gif.DecodeAll(strings.NewReader(out))
+		if code != 0 || err != nil {
+			t.Fatal(code, stderr, err)
+		}
+		return len(g.Image), stderr
+	}
+	frames, warning := draw()
+	advice := regexp.MustCompile(`has (\d+) frames.*add (--speed [\d.]+),`).FindStringSubmatch(warning)
+	if advice == nil || advice[1] != strconv.Itoa(frames) {
+		t.Fatalf("%d frames give the warning %q", frames, warning)
+	}
+	if frames, stderr := draw(strings.Fields(advice[2])...); frames > 300 || strings.Contains(stderr, "WeChat") {
+		t.Errorf("with %s, it has %d frames: %s", advice[2], frames, stderr)
 	}
 }

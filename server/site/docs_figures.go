@@ -39,7 +39,7 @@ func (s *site) withFigures(ctx context.Context, d docPage, p page, text string) 
 			for _, f := range drawing.Files {
 				s.tree.Put(docFiguresFolder+f.Name, f.Data)
 			}
-			markup[i] = drawing.Markup(p.Root + docFiguresFolder)
+			markup[i] = b.Markup(&drawing.Figure, p.Root+docFiguresFolder)
 			return nil
 		})
 	}

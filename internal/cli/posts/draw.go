@@ -49,7 +49,7 @@ type result struct {
 func (r *result) figure(b *post.Block) *figure.Figure { return r.tasks[b].figure }
 
 func (r *result) rewrite(page Page, url string) []byte {
-	return page.Rewrite(func(b *post.Block) string { return r.figure(b).Markup(url) })
+	return page.Rewrite(func(b *post.Block) string { return b.Markup(r.figure(b), url) })
 }
 
 func (r *result) String() string {

@@ -19,7 +19,7 @@ type Dialect struct {
 	belowHTML   bool // a fence needs no blank line after a line of HTML
 	anyIndent   bool // an indented fence is still a fence, also a closing one
 
-	// Python-Markdown takes an HTML block out of its list, so a figure there must start as inline HTML.
+	// Python-Markdown takes a comment or an HTML block out of its list, so a figure there is only inline HTML.
 	inlineInLists bool
 	// Hugo finds its own blocks, and looks each one up. A block that it may not see is therefore drawn too.
 	isHugo bool

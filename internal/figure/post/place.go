@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
+
+	"github.com/informerscope/informerscope/internal/figure"
 )
 
 // place is the part of a post that a figure replaces.
@@ -13,6 +15,7 @@ type place struct {
 	start, end int
 	newLine    string // a line break that stays in the block's list or quote
 
+	isInList    bool
 	html, image spacing
 }
 
@@ -22,12 +25,9 @@ type spacing struct {
 	lead                    string // goes before the figure, on its line
 }
 
-// In a list, a blank line would make every item a paragraph. These leads do without one.
-const (
-	// CommonMark ends an HTML block that starts with a comment at the end of that line, as it ends a fenced block.
-	commentLead = "<!--figure-->"
-	inlineLead  = "<span></span>"
-)
+// commentLead starts a figure in a list, where a blank line would make every item a paragraph. CommonMark ends an HTML
+// block that starts with a comment at the end of that line, as it ends a fenced block.
+const commentLead = "<!--figure-->"
 
 var listMarker = regexp.MustCompile(`[^>\t]`)
 
@@ -46,7 +46,7 @@ func (f *fence) place(source, body []byte, d Dialect) place {
 	previous := f.node.PreviousSibling()
 	touchesPrevious := previous != nil && hasText(before[bytes.LastIndexByte(before, '\n')+1:])
 	touchesNext := hasText(next)
-	if !isInList(f.node) {
+	if p.isInList = isInList(f.node); !p.isInList {
 		// HTML would swallow the text up to the next blank line.
 		p.html = spacing{blankBefore: touchesPrevious, blankAfter: touchesNext}
 		p.image = p.html
@@ -63,7 +63,6 @@ func (f *fence) place(source, body []byte, d Dialect) place {
 		followsBlank := previous != nil && !touchesPrevious
 		p.image.blankAfter = touchesNext && (followsBlank || !isInList(following))
 		p.html = p.image
-		p.html.lead = inlineLead
 	}
 	return p
 }
@@ -111,9 +110,9 @@ func isText(node ast.Node) bool {
 	return node.Kind() == ast.KindParagraph || node.Kind() == ast.KindTextBlock
 }
 
-// startsAfterParagraph reports whether a block stays where it is if a paragraph takes the place of figure.
-func startsAfterParagraph(next, figure ast.Node) bool {
-	isSibling := next == figure.NextSibling()
+// startsAfterParagraph reports whether a block stays where it is if a paragraph takes the place of a fence.
+func startsAfterParagraph(next, fence ast.Node) bool {
+	isSibling := next == fence.NextSibling()
 	switch n := next.(type) {
 	case nil, *ast.ListItem, *ast.FencedCodeBlock, *ast.Blockquote:
 		return true
@@ -125,12 +124,20 @@ func startsAfterParagraph(next, figure ast.Node) bool {
 	return isSibling && isText(next) // it joins the image's paragraph
 }
 
+// Markup returns the line that shows the block's figure, for Rewrite. folder is the URL of its files.
+func (b *Block) Markup(f *figure.Figure, folder string) string {
+	if b.place.isInList {
+		return f.InlineMarkup(folder)
+	}
+	return f.Markup(folder)
+}
+
 // Rewrite returns the post with one line of HTML or Markdown in the place of each block. No block may be broken.
-func (p *Post) Rewrite(figure func(*Block) string) []byte {
+func (p *Post) Rewrite(markup func(*Block) string) []byte {
 	var out bytes.Buffer
 	done := 0
 	for _, b := range p.Blocks {
-		line, around := figure(b), b.place.image
+		line, around := markup(b), b.place.image
 		if strings.HasPrefix(line, "<") {
 			around = b.place.html
 		}
