@@ -54,8 +54,8 @@ func (o Options) checkComparison() error {
 }
 
 // compared returns the film of a scenario with a side for each engine or queue.
-func (o Options) compared(usual *film.Film) (*film.Film, error) {
-	l := usual.Lesson
+func (d *drafter) compared(usual *film.Film) (*film.Film, error) {
+	o, l := d.Options, usual.Lesson
 	if usual.Run.World == nil || usual.Line.IsLoop() || l.Structure() != "" {
 		return nil, badOption(o.comparedOption(), "compare.source")
 	}
@@ -64,7 +64,7 @@ func (o Options) compared(usual *film.Film) (*film.Film, error) {
 		for _, queue := range listed(o.Queue) {
 			on, its, err := Choose(l, engine, queue)
 			if err != nil {
-				return nil, o.withHeaderAdvice(err, l, engine, queue)
+				return nil, d.withHeaderAdvice(err, l, engine, queue)
 			}
 			side, err := film.Record(on, its)
 			if err != nil {
@@ -80,9 +80,9 @@ func (o Options) compared(usual *film.Film) (*film.Film, error) {
 }
 
 // withHeaderAdvice adds the header line that lets a user's scenario run on an engine and a queue.
-func (o Options) withHeaderAdvice(err error, l *scenarios.Lesson, engine, queue string) error {
-	switch {
-	case l.Ours():
+func (d *drafter) withHeaderAdvice(err error, l *scenarios.Lesson, engine, queue string) error {
+	switch o := d.Options; {
+	case l.Ours(), d.isGallery:
 	case slices.Contains(sim.Queues(), queue) && !slices.Contains(l.Queues, queue):
 		return badOption("queue", "compare.header", "why", err, "header", "queue: "+strings.Join(listed(o.Queue), " "))
 	case slices.Contains(sim.AllEngines(), engine) && !slices.Contains(l.Engines, engine):

@@ -35,6 +35,7 @@ type drafter struct {
 
 	scenario  string // the text of the source, if it has one
 	isGallery bool   // the scenario is one of the gallery's figures
+	stepIsEnd bool   // Options.Step comes from the option "to"
 	trace     *input.Trace
 	film      *film.Film // nil for a load
 	load      *Load
@@ -79,6 +80,7 @@ func (d *drafter) open() (err error) {
 		}
 		o.Format = o.formatInPost(d.isLoad())
 		if o.Func+o.Line == "" && o.Format != HTML { // an image of a range shows its end
+			d.stepIsEnd = o.Step == ""
 			o.Step = cmp.Or(o.Step, o.To)
 		}
 	}

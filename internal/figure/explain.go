@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"errors"
 	"regexp"
+	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/lazy"
@@ -56,6 +58,10 @@ func (b *Block) Locate(message string) string {
 	if b.Scenario != "" && scenarioPlace.Get().MatchString(message) {
 		return b.InPost(message)
 	}
+	option, _, _ := strings.Cut(message, " ") // a warning about an option starts with its name
+	if line, isSet := b.settingLines[option]; isSet {
+		return b.at(line) + ": " + message
+	}
 	return b.Place() + ": " + message
 }
 
@@ -63,6 +69,9 @@ func (b *Block) Locate(message string) string {
 // come from Block.Job.
 func (j Job) Explain(err error) error {
 	b, lang := j.block, j.Options.Lang
+	if option, line := b.lateOption(err); option != "" {
+		return errors.New(b.at(line) + ": " + badOption(option, "block.late").In(lang))
+	}
 	problem, isProblem := errors.AsType[*Problem](err)
 	if !isProblem {
 		return errors.New(b.Locate(inLanguage(err, lang)))
@@ -75,6 +84,21 @@ func (j Job) Explain(err error) error {
 		dashes = "--"
 	}
 	return errors.New(b.Place() + ": " + problem.say(lang, dashes))
+}
+
+// lateOption returns the option and its line if err is about an option below the steps. Only the scenario's parser can
+// tell such a line from a field of an object.
+func (b *Block) lateOption(err error) (option string, line int) {
+	e, ok := errors.AsType[*scenarios.Error](err)
+	if !ok || e.File != ScenarioName || e.Line < 1 || e.Line > len(b.scenarioLines) {
+		return "", 0
+	}
+	typed := strings.Split(b.Scenario, "\n")[e.Line-1]
+	key, _ := cutSetting(typed)
+	if _, isHeader := scenarios.HeaderNamed(key); isHeader || !slices.Contains(optionNames(), key) {
+		return "", 0
+	}
+	return key, b.scenarioLines[e.Line-1]
 }
 
 func inLanguage(err error, lang string) string {

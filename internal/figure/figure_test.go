@@ -111,7 +111,8 @@ func TestErrorsHaveTheLanguageAndTheLineOfTheirPost(t *testing.T) {
 		"format: png\n!scale: big\nAdd a", "format: gif\n!width: 20\nAdd a", "!engine: zz\nAdd a", "!queue: zz\nAdd a", "!queue: zz\nfile: empty.jsonl",
 		"!func: Nope\nfigure: workqueue", "!func: DeltaFIFO.Pop\nfigure: workqueue", "!line: Typed.Add:1\nfigure: workqueue",
 		"engine: classic,atomic\n!code: true\ncreate a", "!engine: classic,classic\ncreate a", "!anonymise: true\nAdd a", "!key: b\nAdd a",
-		"Add a\n!Ad b", "workers: W1\n\nAdd a\n!W9 Get", "load: polling\n!objects: plenty",
+		"Add a\n!Ad b", "Add a\n!step: 1", "format: svg\nfigure: indexer\n!to: 99", "figure: deltafifo\n!engine: classic,atomic",
+		"!W1 Done", "Add a\n!Add b c", "Add a\n!AddAfter b", "workers: W1\n\nAdd a\n!W9 Get", "load: polling\n!objects: plenty",
 	} {
 		before, after, _ := strings.Cut(text, "!")
 		place := fmt.Sprintf("p.md:%d: ", 11+strings.Count(before, "\n"))

@@ -33,29 +33,29 @@ func (d *drafter) image(o Options) (encoded, error) {
 	case o.IsAnimation():
 		return d.animation(o)
 	}
-	picture, err := d.picture(o)
-	if err != nil {
-		return encoded{}, err
-	}
-	return d.encodePicture(picture, o)
-}
-
-func (d *drafter) picture(o Options) (film.Picture, error) {
 	look, code := d.look(o)
 	if o.Sheet {
-		return d.film.Sheet(look, o.Columns), nil
+		return d.encodePicture(d.film.Sheet(look, o.Columns), o)
 	}
 	n, err := d.stillStep(o, look, code)
 	if err != nil {
-		return film.Picture{}, err
+		return encoded{}, err
 	}
-	return d.film.Frame(n, look), nil
+	e, err := d.encodePicture(d.film.Frame(n, look), o)
+	if code.On { // the picture's own description ends with the listing's URL and licence
+		e.desc = cmp.Or(d.film.Panel(n, look).Desc, e.desc)
+	}
+	return e, err
 }
 
 // stillStep returns the step of a single image.
 func (d *drafter) stillStep(o Options, look film.Look, code Code) (int, error) {
 	if o.Step != "" {
-		n, err := Step(d.film.Run, "step", o.Step)
+		option := "step"
+		if d.stepIsEnd {
+			option = "to"
+		}
+		n, err := Step(d.film.Run, option, o.Step)
 		return n, cmp.Or(err, code.CheckSteps(d.film, look, n, n))
 	}
 	usual := d.film.Last()

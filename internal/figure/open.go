@@ -64,7 +64,7 @@ func (d *drafter) run() (err error) {
 	}
 	isTrace := d.film.Run.World == nil
 	if o.Compares() {
-		if d.film, err = o.compared(d.film); err != nil {
+		if d.film, err = d.compared(d.film); err != nil {
 			return err
 		}
 	}

@@ -55,6 +55,9 @@ func (f flags) subjectsOfFile(name string, warnings io.Writer) []subject {
 		if len(blocks) > 0 && !updatesPaste {
 			return blocks
 		}
+		if len(blocks) == 0 && posts.IsPost(name) {
+			return []subject{{err: fmt.Errorf("%s has no figures: start a code block with ```%s", name, figure.Language)}}
+		}
 	}
 	return []subject{{name: name}}
 }

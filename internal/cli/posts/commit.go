@@ -48,7 +48,7 @@ func (r *Run) commit(ctx context.Context, u update, all *result, staged *staging
 func (u update) newRecords(all *result, outputs []output) map[string]record {
 	copies := map[string]output{}
 	for _, o := range outputs {
-		if o.isCopy {
+		if o.source != "" {
 			copies[o.name] = o
 		}
 	}
@@ -59,6 +59,11 @@ func (u update) newRecords(all *result, outputs []output) map[string]record {
 		written, isCopy := copies[owner]
 		if !isCopy && !former.exists && len(page.Blocks) == 0 {
 			continue
+		}
+		if isCopy && len(former.Figures) > 0 && u.store.otherSource(former, written.source) != "" {
+			// The other post has not replaced its figures, so they stay in a record of their own until Prune.
+			records[filepath.Join(u.store.dir, recordsFolder, hash(former)+".json")] = record{Version: recordVersion, Figures: former.Figures}
+			former.Figures = nil
 		}
 		rec := record{Version: recordVersion, Figures: map[string]*figure.Figure{}, IsKept: written.isKept}
 		if isCopy || stamp(owner) != "" {
@@ -73,7 +78,7 @@ func (u update) newRecords(all *result, outputs []output) map[string]record {
 		}
 		rec.Replaced = without(slices.Concat(former.files(), former.Replaced), rec.files())
 		if isCopy && !written.isKept {
-			rec.Sums = []string{sumOf(written.data)}
+			rec.Source, rec.Sums = relative(u.store.dir, written.source), []string{sumOf(written.data)}
 			if old, err := readCopy(owner); err == nil {
 				rec.Sums = slices.Compact(append(rec.Sums, sumOf(old)))
 			}

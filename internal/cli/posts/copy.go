@@ -118,9 +118,12 @@ func (c *copier) outputs(all *result) (copies []output, err error) {
 	authors := newAuthorship(c.store)
 	for _, page := range c.pages {
 		name := c.target(page)
-		o := output{name: name, data: all.rewrite(page, c.url(c.store, name)), isCopy: true}
+		o := output{name: name, data: all.rewrite(page, c.url(c.store, name)), source: c.in.source(page)}
 		switch by := authors.of(name, o.data); {
 		case by == us:
+			if other := c.store.otherSource(c.store.read(name), o.source); other != "" && stamp(name) != "" {
+				c.warnings = append(c.warnings, fmt.Sprintf("%s was the copy of %s, and is now the copy of %s: to keep both, choose another place with -o", name, other, page.Name))
+			}
 		case c.isFile: // the user has named this very file, as for any command
 			c.warnings = append(c.warnings, fmt.Sprintf("replaced %s, which was not an unchanged copy from render", name))
 		case by == unknown && len(page.Blocks) == 0:

@@ -87,6 +87,17 @@ func TestAFigureIsDeletedOnlyWhenNothingNamesIt(t *testing.T) {
 	wantFiles(t, "out/informerscope-figures/.posts/*", 1)
 }
 
+func TestANamesakeDoesNotDeleteAPostsFigures(t *testing.T) {
+	t.Chdir(t.TempDir())
+	put(t, "go/index.md", block("Add a"))
+	put(t, "k8s/index.md", block("Add b"))
+	renderSVG(t, 0, "go -o out --plain")
+	renderSVG(t, 0, "k8s -o out --plain", "out/index.md was the copy of go/index.md")
+	renderSVG(t, 0, "k8s -o out --plain")
+	wantFiles(t, "out/*/go-01-*", 1)
+	renderSVG(t, 0, "k8s -o out --plain --prune", "deleted 1 file")
+}
+
 func TestAPostElsewhereInTheSiteKeepsItsFigures(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const args = "drafts -o site/_posts --assets-dir site/assets --assets-url /assets --plain"
@@ -95,6 +106,9 @@ func TestAPostElsewhereInTheSiteKeepsItsFigures(t *testing.T) {
 	must(t, os.Rename("site/_posts/a.md", "site/about.md"))
 	put(t, "drafts/a.md", block("Add b"))
 	renderSVG(t, 0, args, "which site/about.md links to")
+	put(t, "site/.jekyll-cache/entry", clitest.Content(t, "site/about.md"))
+	must(t, os.Remove("site/about.md"))
+	renderSVG(t, 0, args, "deleted 1 file")
 }
 
 func TestOutputsDoNotBecomeInputs(t *testing.T) {

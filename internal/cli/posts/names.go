@@ -100,7 +100,9 @@ func (s *search) visitFolder(name string) error {
 	s.isVisited[target] = true
 	entries, err := os.ReadDir(name)
 	for _, entry := range entries {
-		hasNoPosts := slices.Contains([]string{FiguresFolder, cacheFolder, ".git", "node_modules"}, entry.Name())
+		// A generator's cache names old figures for ever.
+		isCache := strings.HasPrefix(entry.Name(), ".") && strings.Contains(entry.Name(), "cache")
+		hasNoPosts := isCache || slices.Contains([]string{FiguresFolder, ".git", "node_modules"}, entry.Name())
 		if err == nil && !hasNoPosts {
 			err = s.visit(filepath.Join(name, entry.Name()))
 		}

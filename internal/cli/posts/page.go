@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"unicode"
@@ -45,8 +46,9 @@ func (p Page) figureName(job figure.Job, place int, build string) string {
 func (p Page) slug() string {
 	const most = 40 // characters
 	stem := strings.TrimSuffix(path.Base(p.Path), path.Ext(p.Path))
-	if folder := path.Base(path.Dir(p.Path)); folder != "." && strings.TrimPrefix(stem, "_") == "index" {
-		stem = folder
+	if strings.TrimPrefix(stem, "_") == "index" {
+		name, _ := filepath.Abs(p.Name) // without it, the folder is "."
+		stem = filepath.Base(filepath.Dir(name))
 	}
 	isSeparator := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '_' }
 	slug := []rune(strings.Join(strings.FieldsFunc(stem, isSeparator), "-"))

@@ -54,8 +54,8 @@ type update struct {
 type output struct {
 	name   string
 	data   []byte
-	isCopy bool // of a post
-	isKept bool // the file that is there stays; see authorship
+	source string // the post, if the file is its copy
+	isKept bool   // the file that is there stays; see authorship
 }
 
 // publish draws the figures that the store lacks, and writes them with the outputs. If a block is broken, it writes

@@ -35,6 +35,8 @@ type record struct {
 	Version int                       `json:",omitempty"`
 	Post    string                    // the owner, relative to the figures; "" if a plugin made the post
 	Figures map[string]*figure.Figure `json:",omitempty"` // by name
+	// Source is the post that was copied, relative to the figures.
+	Source string `json:",omitempty"`
 	// Replaced are the files of the post's earlier figures. They stay while another file names them.
 	Replaced []string `json:",omitempty"`
 	// Sums identify the content of the post's copy. There are two while the copy is being replaced.
@@ -104,6 +106,15 @@ func (s store) ownerOf(r record) string {
 		return ""
 	}
 	return owner
+}
+
+// otherSource returns the post whose copy a record describes, if that still exists and is not source. Otherwise it returns "".
+func (s store) otherSource(r record, source string) string {
+	other := s.ownerOf(record{Post: r.Source})
+	if other == "" || isSameFile(other, source) {
+		return ""
+	}
+	return other
 }
 
 // isComplete reports whether all files of a figure are in the folder.

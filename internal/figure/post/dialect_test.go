@@ -45,6 +45,8 @@ func TestEveryBlockIsDrawnOrNamed(t *testing.T) {
 		{"``informerscope\nAdd a\n``\n", "", ":1: this block is not drawn, because it starts with ``"},
 		{"\u3000<<<\nAdd a\n'''\n", "", ":1: this block is not drawn, because its fence is a part of the text"},
 		{"See: <<<\nAdd a\n'''\n", "", ":1: this block is not drawn, because its fence is a part of the text"},
+		{"{% codeblock lang:md %}\n<<<\nAdd a\n'''\n{% endcodeblock %}\n", "", ":2: this block is not drawn, because the tag on line 1"},
+		{"{{< highlight md >}}\n<<<\nAdd a\n'''\n{{< /highlight >}}\n", "", ":2: this block is not drawn, because the tag on line 1"},
 		// These only mention a block.
 		{"````md\n<<<\nAdd a\n'''\n````\n", "", ""},
 		{"~~~\n<<<\nAdd a\n'''\n~~~\n", "", ""},
@@ -62,7 +64,7 @@ func TestEveryBlockIsDrawnOrNamed(t *testing.T) {
 			switch wantsFigure := strings.Contains(c.drawnBy, name); {
 			case wantsFigure != isDrawn:
 				t.Errorf("%s, %q: got the blocks %v, want a figure: %t", name, c.source, p.Blocks, wantsFigure)
-			case name == "hugo" && strings.Contains(c.source, "{"):
+			case name == "hugo" && isDrawn && strings.Contains(c.source, "{"):
 				if !strings.Contains(warnings, "p.md:1: Hugo may show this block as a listing") {
 					t.Errorf("Hugo has no hook for %q, but got %q", c.source, warnings)
 				}
@@ -171,6 +173,16 @@ func TestAnImageKeepsAListTight(t *testing.T) {
 		if got := read(t, source).Rewrite(func(*Block) string { return "![]()" }); string(got) != want {
 			t.Errorf("%q: got %q, want %q", source, got, want)
 		}
+	}
+}
+
+func TestMkDocsKeepsAFigureInAnItemThatIsIndentedTooLittle(t *testing.T) {
+	p, err := Read("p.md", []byte(spelled("1. a\n  <<<\n  Add a\n  '''\n2. b\n\nText\n<<<\nAdd a\n'''\n")), MkDocs)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := p.Rewrite(func(*Block) string { return "<i>" }); string(got) != "1. a\n  <i>\n2. b\n\nText\n\n<i>\n" {
+		t.Errorf("got %q", got)
 	}
 }
 

@@ -12,7 +12,7 @@ const byteOrderMark = "\ufeff"
 // The forms of front matter at the start of a file.
 var frontMatters = []*regexp.Regexp{
 	// The first key tells YAML from a horizontal rule.
-	regexp.MustCompile(`(?ms)\A\s*---\s*\n(?:#[^\n]*\s+)*[^\s:]+ *:.*?^(?:---|\.\.\.)[ \t\r]*$`),
+	regexp.MustCompile(`(?ms)\A\s*---\s*\n(?:#[^\n]*\s+)*[^\s:：]+ *[:：].*?^(?:---|\.\.\.)[ \t\r]*$`),
 	regexp.MustCompile(`(?ms)\A\s*\+\+\+\s*\n.*?^\+\+\+[ \t\r]*$`),
 	// Hexo needs no opening line, neither for YAML nor for JSON.
 	regexp.MustCompile(`(?m)\A\s*[\w-]+ *:.*\n(?:(?:[\w-]+ *:.*|[ \t#].*|- .*|\r?)\n)*?---+[ \t\r]*$`),

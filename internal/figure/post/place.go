@@ -46,7 +46,13 @@ func (f *fence) place(source, body []byte, d Dialect) place {
 	previous := f.node.PreviousSibling()
 	touchesPrevious := previous != nil && hasText(before[bytes.LastIndexByte(before, '\n')+1:])
 	touchesNext := hasText(next)
-	if p.isInList = isInList(f.node); !p.isInList {
+	p.isInList = isInList(f.node)
+	// For Python-Markdown, an item goes on up to the next blank line, however its lines are indented.
+	if !p.isInList && d.inlineInLists && touchesPrevious && followsList(f.node) {
+		p.isInList = true
+		return p
+	}
+	if !p.isInList {
 		// HTML would swallow the text up to the next blank line.
 		p.html = spacing{blankBefore: touchesPrevious, blankAfter: touchesNext}
 		p.image = p.html
@@ -81,6 +87,16 @@ func lineBreakAt(text []byte) string {
 func isInList(node ast.Node) bool {
 	for ; node != nil; node = node.Parent() {
 		if node.Kind() == ast.KindListItem {
+			return true
+		}
+	}
+	return false
+}
+
+// followsList reports whether no blank line separates a block from a list above it.
+func followsList(node ast.Node) bool {
+	for ; !node.HasBlankPreviousLines() && node.PreviousSibling() != nil; node = node.PreviousSibling() {
+		if node.PreviousSibling().Kind() == ast.KindList {
 			return true
 		}
 	}

@@ -51,20 +51,26 @@ func IsMarkdown(name string) bool {
 }
 
 // EncodingError is the error for a post that is not in UTF-8.
-type EncodingError struct{ message string }
+type EncodingError struct {
+	place string
+	why   *figure.Problem
+}
 
-func (e *EncodingError) Error() string { return e.message }
+// Error returns the message in both languages, because the post's own cannot be read.
+func (e *EncodingError) Error() string {
+	return e.place + ": " + e.why.In("en") + "\n" + e.place + ": " + e.why.In("zh")
+}
 
 // reader holds what Read knows about one post.
 type reader struct {
-	post       *Post
-	dialect    Dialect
-	body       []byte // see withoutFrontMatter
-	front      string
-	document   ast.Node
-	fences     []*fence
-	lineEnds   []int
-	shortcodes [][2]int // see isInShortcode
+	post                 *Post
+	dialect              Dialect
+	body                 []byte // see withoutFrontMatter
+	front                string
+	document             ast.Node
+	fences               []*fence
+	lineEnds             []int
+	listings, shortcodes []span
 }
 
 // Read finds the blocks of a post as a generator does. A broken block is not an error here, but in its Job.
@@ -74,7 +80,7 @@ func Read(name string, source []byte, dialect Dialect) (*Post, error) {
 		return nil, fmt.Errorf("%s: a post is limited to %d MiB: split it", name, MaxBytes>>20)
 	}
 	if hidesFence(source) {
-		return nil, &EncodingError{name + ": " + figure.NewProblem("post.utf16").Error()}
+		return nil, &EncodingError{name, figure.NewProblem("post.utf16")}
 	}
 	lines := withUnixBreaks(source)
 	lookalikes := findLookalikes(lines)
@@ -84,6 +90,10 @@ func Read(name string, source []byte, dialect Dialect) (*Post, error) {
 	r := &reader{post: p, dialect: dialect.of(name), lineEnds: lineEnds(source, lines)}
 	r.body, r.front = withoutFrontMatter(source)
 	r.document, r.fences = r.dialect.parse(r.body)
+	r.listings = r.spansOf(listingTag)
+	if r.dialect.isHugo {
+		r.shortcodes = r.spansOf(shortcodeTag)
+	}
 	var invalid int
 	p.encoding, invalid = encodingOf(source)
 	if err := r.findBlocks(); err != nil {
@@ -92,7 +102,7 @@ func Read(name string, source []byte, dialect Dialect) (*Post, error) {
 	r.findSkipped(lookalikes)
 	slices.SortStableFunc(p.Skipped, func(a, b Skipped) int { return a.Line - b.Line })
 	if p.encoding == unreadable && len(p.Blocks)+len(p.Skipped) > 0 {
-		return nil, &EncodingError{fmt.Sprintf("%s:%d: %v", name, r.lineAt(invalid), figure.NewProblem("post.encoding"))}
+		return nil, &EncodingError{name + ":" + strconv.Itoa(r.lineAt(invalid)), figure.NewProblem("post.encoding")}
 	}
 	p.Lang = language(r.front, prose(r.document, r.body), p.Blocks)
 	return p, nil
@@ -113,7 +123,7 @@ func (r *reader) lineAt(offset int) int { return sort.SearchInts(r.lineEnds, off
 func (r *reader) findBlocks() error {
 	p := r.post
 	for _, f := range r.fences {
-		if _, isFigure := f.cutLanguage(r.body); !isFigure {
+		if _, isFigure := f.cutLanguage(r.body); !isFigure || spanAround(r.listings, f.start) != nil {
 			continue
 		}
 		if len(p.Blocks) == MaxBlocks {
@@ -130,7 +140,7 @@ func (r *reader) findBlocks() error {
 
 func (r *reader) newBlock(f *fence) *Block {
 	content := strings.ReplaceAll(string(f.node.Lines().Value(r.body)), "\r\n", "\n")
-	b := &Block{Block: figure.ReadBlock(content), InShortcode: r.dialect.isHugo && r.isInShortcode(f.start)}
+	b := &Block{Block: figure.ReadBlock(content), InShortcode: spanAround(r.shortcodes, f.start) != nil}
 	b.File, b.Line = r.post.Name, r.lineAt(f.start)
 	extra, _ := f.cutLanguage(r.body)
 	// In another encoding, bytes that happen to be valid UTF-8 stand for other characters.

@@ -76,7 +76,15 @@ func (r *reader) findSkipped(lookalikes []lookalike) {
 	raw := rawBlocks(r.document)
 	for _, l := range lookalikes {
 		around, elsewhere := fenceAround(r.fences, l.offset), fenceAround(widestFences, l.offset)
-		if r.opensFigure(around, l) || around.quotes(l) || elsewhere.quotes(l) {
+		if around.quotes(l) || elsewhere.quotes(l) {
+			continue
+		}
+		if listing := spanAround(r.listings, l.offset); listing != nil {
+			why := figure.NewProblem("skipped.listing", "line", r.lineAt(listing.start))
+			r.post.Skipped = append(r.post.Skipped, Skipped{Line: r.lineAt(l.offset), Why: why})
+			continue
+		}
+		if r.opensFigure(around, l) {
 			continue
 		}
 		why, isExample := r.whySkipped(l, around, raw)
@@ -142,23 +150,3 @@ func rawBlocks(document ast.Node) (raw []ast.Node) {
 }
 
 func linesEnd(node ast.Node) int { return node.Lines().At(node.Lines().Len() - 1).Stop }
-
-var shortcodeTag = regexp.MustCompile(`\{\{[<%]\s*(/?)\s*([\w/.-]+)`)
-
-// isInShortcode reports whether an offset is between the tags of one of Hugo's shortcodes.
-func (r *reader) isInShortcode(offset int) bool {
-	if r.shortcodes == nil {
-		r.shortcodes = [][2]int{}
-		opened := map[string][]int{}
-		for _, m := range shortcodeTag.FindAllSubmatchIndex(r.body, -1) {
-			name, isClosing := string(r.body[m[4]:m[5]]), m[3] > m[2]
-			if starts := opened[name]; !isClosing {
-				opened[name] = append(starts, m[0])
-			} else if len(starts) > 0 {
-				r.shortcodes = append(r.shortcodes, [2]int{starts[len(starts)-1], m[0]})
-				opened[name] = starts[:len(starts)-1]
-			}
-		}
-	}
-	return slices.ContainsFunc(r.shortcodes, func(s [2]int) bool { return s[0] < offset && offset < s[1] })
-}
