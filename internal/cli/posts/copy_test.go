@@ -177,6 +177,15 @@ func TestAPlainImageIsNamedAfterItsPostAndPlace(t *testing.T) {
 	}
 }
 
+func TestAPostInMDXGetsPlainImages(t *testing.T) {
+	t.Chdir(t.TempDir())
+	put(t, "p.mdx", "<Note>\n"+strings.TrimSpace(block("Add a"))+"\n</Note>\n")
+	renderSVG(t, 0, "p.mdx -o out/")
+	if got := clitest.Content(t, "out/p.mdx"); !strings.HasPrefix(got, "<Note>\n\n![") {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestSeveralBlocksAreNotOneScenario(t *testing.T) {
 	t.Chdir(t.TempDir())
 	put(t, "p.md", block("Add a")+block("Add b"))

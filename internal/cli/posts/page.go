@@ -28,6 +28,7 @@ type Page struct {
 
 // Job reads what a block needs. The block's options override the defaults.
 func (p Page) Job(b *post.Block, defaults figure.Options) (figure.Job, error) {
+	defaults.Plain = defaults.Plain || post.IsMDX(p.Path)
 	return b.Job(defaults, p.Lang, p.Folder, path.Dir(p.Path))
 }
 

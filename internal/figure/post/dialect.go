@@ -39,9 +39,12 @@ var (
 	widest = Dialect{admonitions: true, footnotes: true, belowHTML: true, anyIndent: true}
 )
 
+// IsMDX reports whether a post is in MDX, which does not accept the HTML of a figure.
+func IsMDX(name string) bool { return strings.EqualFold(path.Ext(name), ".mdx") }
+
 // of returns the dialect for a file.
 func (d Dialect) of(name string) Dialect {
-	if d == Any && strings.EqualFold(path.Ext(name), ".mdx") {
+	if d == Any && IsMDX(name) {
 		return mdx
 	}
 	return d

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	postfigure "github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/ui/effect"
@@ -95,7 +96,7 @@ func (g *Gallery) saveGIF(f *figure, file string) {
 		return forPost(pic), stays, frames.Drawn(), ok
 	}
 	progress := func(steps int) { g.Change(func() { f.done = steps }) }
-	g.Encode(effect.Shoot{Kind: "gif", File: file, W: frames.W, H: frames.H, Next: next}, progress, func(saved bool, why string) {
+	g.Encode(effect.Shoot{Kind: "gif", File: file, W: frames.W * postfigure.DefaultScale, H: frames.H * postfigure.DefaultScale, Next: next}, progress, func(saved bool, why string) {
 		status := g.Say("film.stopped")
 		switch {
 		case saved:

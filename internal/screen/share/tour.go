@@ -1,6 +1,7 @@
 package share
 
 import (
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -34,6 +35,9 @@ func (dl *Dialog) exportTour(format string) {
 	}
 	job := clipfile.NewFilm(film, dl.fileName("-clip."+format), o)
 	e := dl.beginFilm(format, job.File, job.W, job.H)
+	if format == figure.GIF && dl.State.forPhones {
+		e.W, e.H = e.W*figure.DefaultScale, e.H*figure.DefaultScale
+	}
 	e.Next = job.Next
 	dl.Emit(e)
 }
