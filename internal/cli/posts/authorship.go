@@ -9,7 +9,6 @@ import (
 	"regexp"
 	"slices"
 	"sync"
-	"time"
 
 	"github.com/informerscope/informerscope/internal/figure"
 )
@@ -21,7 +20,9 @@ const (
 	us      author = iota // or the file does not exist
 	someone               // it is not our copy
 	editor                // it is our copy, with changes
-	unknown               // a release that did not record such copies may have written it
+	// Version 0 did not record its copies of posts without figures.
+	probablyUs
+	unknown
 )
 
 // maxCopyBytes is more than the copy of the largest post.
@@ -44,9 +45,13 @@ func sumOf(content []byte) string {
 type authorship struct {
 	store   store
 	records func() map[string]record
+	// isShared means that the output folder also holds the input, so it is sure to have other files.
+	isShared bool
 }
 
-func newAuthorship(s store) authorship { return authorship{s, sync.OnceValue(s.records)} }
+func newAuthorship(s store, isShared bool) authorship {
+	return authorship{s, sync.OnceValue(s.records), isShared}
+}
 
 // of returns the author of the file that a new copy would replace.
 func (a authorship) of(name string, fresh []byte) author {
@@ -73,31 +78,13 @@ func (a authorship) of(name string, fresh []byte) author {
 	case hasFigures(old):
 		return someone
 	}
-	by := a.ofUnrecorded(name)
-	if by == someone && rec.IsKept {
-		by = unknown
+	switch {
+	case !rec.IsKept && !a.hasVersion0():
+		return someone
+	case isEarlierVersion(old, fresh), !rec.IsKept && a.isFromVersion0(name):
+		return probablyUs
 	}
-	if by == unknown && isEarlierVersion(old, fresh) {
-		return us
-	}
-	return by
-}
-
-// isEarlierVersion reports whether a post still has nearly all lines of a file.
-func isEarlierVersion(file, post []byte) bool {
-	isInPost := map[string]bool{}
-	for line := range bytes.Lines(proseOf(post)) {
-		isInPost[string(line)] = true
-	}
-	kept, lost := 0, 0
-	for line := range bytes.Lines(proseOf(file)) {
-		if isInPost[string(line)] {
-			kept++
-		} else {
-			lost++
-		}
-	}
-	return kept > 0 && kept >= 4*lost
+	return unknown
 }
 
 func namesAll(content []byte, rec record) bool {
@@ -134,39 +121,6 @@ func (a authorship) isRenamedCopy(content []byte) bool {
 		}
 	}
 	return false
-}
-
-// ofUnrecorded returns the author of a file that has neither figures nor a record. Version 0 wrote such copies after
-// the figures and before the records of the same run, so a time between the two proves that the file is ours.
-func (a authorship) ofUnrecorded(name string) author {
-	written, result := modified(name), someone
-	for file, rec := range a.records() {
-		if rec.Version > 0 {
-			continue
-		}
-		result = unknown
-		var drawn time.Time
-		for _, name := range rec.files() {
-			if at := modified(filepath.Join(a.store.dir, name)); at.After(drawn) {
-				drawn = at
-			}
-		}
-		// An archive keeps only whole seconds, and often gives every file the same time.
-		isExact := written.Nanosecond() != 0 && !drawn.IsZero()
-		if isExact && !written.Before(drawn) && !written.After(modified(file)) {
-			return us
-		}
-	}
-	return result
-}
-
-// modified returns the zero time for a missing file.
-func modified(name string) time.Time {
-	info, err := os.Stat(name)
-	if err != nil {
-		return time.Time{}
-	}
-	return info.ModTime()
 }
 
 // isCopy reports whether a file of the input is a copy that we wrote into the store's output.

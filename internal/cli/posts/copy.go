@@ -115,7 +115,7 @@ func (c *copier) checkSources() error {
 func (c *copier) outputs(all *result) (copies []output, err error) {
 	c.warnings = nil
 	var refusals []string
-	authors := newAuthorship(c.store)
+	authors := newAuthorship(c.store, filepath.IsLocal(relative(c.out, c.in.dir)))
 	for _, page := range c.pages {
 		name := c.target(page)
 		o := output{name: name, data: all.rewrite(page, c.url(c.store, name)), source: c.in.source(page)}
@@ -124,6 +124,14 @@ func (c *copier) outputs(all *result) (copies []output, err error) {
 			if other := c.store.otherSource(c.store.read(name), o.source); other != "" && stamp(name) != "" {
 				c.warnings = append(c.warnings, fmt.Sprintf("%s was the copy of %s, and is now the copy of %s: to keep both, choose another place with -o", name, other, page.Name))
 			}
+		case by == probablyUs:
+			old, err := readCopy(name)
+			if err != nil {
+				return nil, err
+			}
+			saved := strings.TrimSuffix(c.store.recordFile(name), ".json") + ".old"
+			copies = append(copies, output{name: saved, data: old})
+			c.warnings = append(c.warnings, fmt.Sprintf("replaced %s, which seems to be a copy from an earlier release; its old content is in %s", name, saved))
 		case c.isFile: // the user has named this very file, as for any command
 			c.warnings = append(c.warnings, fmt.Sprintf("replaced %s, which was not an unchanged copy from render", name))
 		case by == unknown && len(page.Blocks) == 0:
