@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -124,16 +125,13 @@ func (c *copier) outputs(all *result) (copies []output, err error) {
 			if other := c.store.otherSource(c.store.read(name), o.source); other != "" && stamp(name) != "" {
 				c.warnings = append(c.warnings, fmt.Sprintf("%s was the copy of %s, and is now the copy of %s: to keep both, choose another place with -o", name, other, page.Name))
 			}
-		case by == probablyUs:
-			old, err := readCopy(name)
+		// A file that -o names is replaced, as by any command.
+		case by == probablyUs, c.isFile:
+			backup, err := c.backUp(name)
 			if err != nil {
 				return nil, err
 			}
-			saved := strings.TrimSuffix(c.store.recordFile(name), ".json") + ".old"
-			copies = append(copies, output{name: saved, data: old})
-			c.warnings = append(c.warnings, fmt.Sprintf("replaced %s, which seems to be a copy from an earlier release; its old content is in %s", name, saved))
-		case c.isFile: // the user has named this very file, as for any command
-			c.warnings = append(c.warnings, fmt.Sprintf("replaced %s, which was not an unchanged copy from render", name))
+			copies = append(copies, backup...)
 		case by == unknown && len(page.Blocks) == 0:
 			o.isKept = true
 			c.warnings = append(c.warnings, fmt.Sprintf("%s was not updated, because render has no record of writing it: if it is an old copy of %s, delete it and render again", name, page.Name))
@@ -151,6 +149,20 @@ func (c *copier) outputs(all *result) (copies []output, err error) {
 		return nil, &overwriteError{cli.Usagef("nothing was written, because the output would overwrite\n  %s\nMove or delete each of these files, or choose another place with -o", strings.Join(refusals, "\n  "))}
 	}
 	return copies, nil
+}
+
+// backUp returns the output that saves a file which may not be ours. An empty file or a device needs none.
+func (c *copier) backUp(name string) ([]output, error) {
+	if info, err := os.Stat(name); err == nil && info.Size() == 0 {
+		return nil, nil
+	}
+	old, err := readCopy(name)
+	if err != nil || len(old) > maxCopyBytes {
+		return nil, cli.Usagef("the output would overwrite %s, which cannot be saved first: choose another place with -o", name)
+	}
+	saved := filepath.Join(c.store.dir, recordsFolder, sumOf(old)+".old")
+	c.warnings = append(c.warnings, fmt.Sprintf("replaced %s, which render has no record of writing; its old content is in %s", name, saved))
+	return []output{{name: saved, data: old}}, nil
 }
 
 // overwriteError is a usage error that the user can correct without changing the command line.

@@ -62,6 +62,8 @@ func TestAnAuthorsFileIsNotReplaced(t *testing.T) {
 	put(t, "out/README.md", "New manual, corrected")
 	renderSVG(t, 2, "docs -o out", "out/README.md, which was edited")
 	renderSVG(t, 0, "docs/README.md -o out/README.md", "warning: replaced out/README.md")
+	saved, _ := filepath.Glob("out/informerscope-figures/.posts/*.old")
+	wantContent(t, strings.Join(saved, " "), "New manual, corrected")
 }
 
 func TestAFigureIsDeletedOnlyWhenNothingNamesIt(t *testing.T) {
