@@ -4,10 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
-	"runtime"
-	"runtime/debug"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/figure"
@@ -18,20 +17,12 @@ import (
 
 const progressInterval = 2 * time.Second
 
-// maxWorkers limits the figures that are in memory at once. An interactive figure needs about 40 MB while it is drawn.
-const maxWorkers = 2
-
-// parallelGCPercent makes the garbage collector run earlier while several figures are in memory. With Go's default of
-// 100, the second figure would double the peak.
-const parallelGCPercent = 50
-
 // task is one figure. Equal blocks share it.
 type task struct {
-	name       string
-	figure     *figure.Figure // nil after an error
-	isDrawn    bool           // its files are staged; otherwise the store has them
-	isOptional bool           // see post.Block
-	err        error
+	name    string
+	figure  *figure.Figure // nil after an error
+	isDrawn bool           // its files are staged; otherwise the store has them
+	err     error
 }
 
 // use is a block with its figure.
@@ -66,100 +57,81 @@ func (r *result) isAvailable(s store) bool {
 	return true
 }
 
-// pool draws a few figures at a time, and stages their files at once, so that memory does not grow with their number.
-type pool struct {
-	*Run
-	ctx    context.Context
-	staged *staging
-
-	finished   chan drawn
-	running    int
-	ticks      <-chan time.Time
-	at, blocks int   // for the progress
-	hasFailed  bool  // nothing will be written, so only errors matter
-	err        error // of staging
-}
-
-type drawn struct {
-	task    *task
-	drawing *figure.Drawing
-	err     error
-}
-
 // drawMissing returns the figures of all blocks, and stages those that the store lacks. A broken block has its error
-// in the result.
+// in the result. An interactive figure needs about 40 MB while it is drawn, so only one is in memory at a time.
 func (r *Run) drawMissing(ctx context.Context, u update, staged *staging) (*result, error) {
 	memory.Watch()
-	p := &pool{Run: r, ctx: ctx, staged: staged, finished: make(chan drawn), ticks: time.Tick(progressInterval)}
+	progress := &progress{log: r.Log, ticks: time.Tick(progressInterval)}
 	for _, page := range u.pages {
-		p.blocks += len(page.Blocks)
-	}
-	if p.blocks > 1 && os.Getenv("GOGC") == "" {
-		defer debug.SetGCPercent(debug.SetGCPercent(parallelGCPercent))
+		progress.blocks += len(page.Blocks)
 	}
 	all, byName := &result{tasks: map[*post.Block]use{}}, map[string]*task{}
+	purpose := figure.InPost
 	for _, page := range u.pages {
-		if len(page.Blocks) == 0 {
-			continue
-		}
 		stored := u.store.read(u.owner(page)).Figures
 		for place, b := range page.Blocks {
-			if p.at++; ctx.Err() != nil || p.err != nil {
-				break
-			}
+			progress.at++
 			job, err := page.Job(b, r.Defaults)
-			if err != nil { // it has its place already
-				all.tasks[b] = use{&task{err: err}, func(err error) error { return err }}
-				p.hasFailed = p.hasFailed || !b.IsOptional
-				continue
-			}
-			job.Name = page.figureName(job, place, r.Build)
+			job.Name, job.Purpose = page.figureName(job, place, r.Build), purpose
+			withoutData := job // a block's file can be large
+			withoutData.Source = figure.Source{}
+			t, explain := byName[job.Name], withoutData.Explain
 			switch f := stored[job.Name]; {
-			case byName[job.Name] != nil:
+			case err != nil: // it has its place already
+				t, explain = &task{err: err}, func(err error) error { return err }
+			case t != nil: // an equal block came before
 			case f != nil && !f.IsProvisional && u.store.isComplete(f):
-				byName[job.Name] = &task{name: job.Name, figure: f}
+				t = &task{name: job.Name, figure: f}
+				byName[job.Name] = t
 			default:
-				byName[job.Name] = &task{name: job.Name, isDrawn: true, isOptional: b.IsOptional}
-				p.start(byName[job.Name], job)
+				if t, err = r.drawOne(ctx, job, staged, progress); err != nil {
+					return nil, err
+				}
+				byName[job.Name] = t
 				all.drawn++
 			}
-			job.Source = figure.Source{} // a block's file can be large
-			all.tasks[b] = use{byName[job.Name], job.Explain}
+			if t.err != nil && !b.IsOptional { // nothing will be written, so only errors matter from here on
+				purpose = figure.Trial
+			}
+			all.tasks[b] = use{t, explain}
 		}
 	}
-	p.waitUntil(0)
-	return all, errors.Join(ctx.Err(), p.err)
+	return all, ctx.Err()
 }
 
-func (p *pool) start(t *task, job figure.Job) {
-	p.waitUntil(min(runtime.GOMAXPROCS(0), maxWorkers) - 1)
-	if p.hasFailed {
-		job.Purpose = figure.Trial
+// drawOne draws a figure and stages its files. It fails only if the command must stop.
+func (r *Run) drawOne(ctx context.Context, job figure.Job, staged *staging, p *progress) (*task, error) {
+	t := &task{name: job.Name, isDrawn: true}
+	var drawing *figure.Drawing
+	p.during(func() { drawing, t.err = figure.Draw(ctx, job, r.Host) })
+	if t.err != nil || ctx.Err() != nil {
+		return t, ctx.Err()
 	}
-	p.running++
-	go func() {
-		drawing, err := figure.Draw(p.ctx, job, p.Host)
-		p.finished <- drawn{t, drawing, err}
-	}()
+	kept := drawing.Figure // without the content of its files
+	t.figure = &kept
+	return t, staged.add(drawing.Files)
 }
 
-// waitUntil collects figures and shows the progress, until at most so many are running.
-func (p *pool) waitUntil(running int) {
-	for p.running > running {
+// progress says which block is being drawn.
+type progress struct {
+	log        io.Writer
+	ticks      <-chan time.Time
+	at, blocks int
+}
+
+// during runs work, and prints a line at each tick in the meantime.
+func (p *progress) during(work func()) {
+	done := make(chan struct{})
+	go func() {
+		work()
+		close(done)
+	}()
+	for {
 		select {
+		case <-done:
+			return
 		case <-p.ticks:
-			fmt.Fprintf(p.Log, "drawing figure %d of %d\n", p.at, p.blocks)
-		case d := <-p.finished:
-			p.running--
-			if d.task.err = d.err; d.err != nil {
-				p.hasFailed = p.hasFailed || !d.task.isOptional
-				continue
-			}
-			kept := d.drawing.Figure // without the content of its files
-			d.task.figure = &kept
-			if !p.hasFailed && p.err == nil {
-				p.err = p.staged.add(d.drawing.Files)
-			}
+			fmt.Fprintf(p.log, "drawing figure %d of %d\n", p.at, p.blocks)
 		}
 	}
 }
