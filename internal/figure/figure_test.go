@@ -8,6 +8,7 @@ import (
 	"image/gif"
 	_ "image/png"
 	"maps"
+	"math"
 	"os"
 	"regexp"
 	"strings"
@@ -171,6 +172,17 @@ func TestTheAdviceForALongGIFWorks(t *testing.T) {
 	for _, option := range advice {
 		if short := mustDraw(t, option[1]+"\n"+block); frames(short) > figure.MaxUploadFrames || short.Warnings != nil {
 			t.Errorf("with %s, it has %d frames and the warnings %q", option[1], frames(short), short.Warnings)
+		}
+	}
+}
+
+func TestDifferentBlocksHaveDifferentHashes(t *testing.T) {
+	for _, scale := range []float64{0, math.NaN()} {
+		hashOf := func(text string) string {
+			return figure.Job{Source: figure.Source{Data: []byte(text)}, Options: figure.Options{Scale: scale}}.Hash("")
+		}
+		if hashOf("Add a") == hashOf("Add b") {
+			t.Errorf("with the scale %v, two blocks have one hash", scale)
 		}
 	}
 }

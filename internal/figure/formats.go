@@ -66,7 +66,9 @@ func FormatNames(forPosts bool) (names []string) {
 // IsAnimation reports whether the options ask for a GIF, a WebM or an animated SVG.
 func (o Options) IsAnimation() bool {
 	f := FormatNamed(o.Format)
-	return f.Name != HTML && f.moving != "" && (f.still == "" || o.Animate)
+	canMove := f.Name != HTML && f.moving != ""
+	alwaysMoves := f.still == ""
+	return canMove && (alwaysMoves || o.Animate)
 }
 
 // taken returns the names of the options that apply to o.Format.
@@ -86,7 +88,9 @@ func (o Options) taken(isLoad bool) []string {
 // formatInPost returns the format of a block. Some options need an image.
 func (o Options) formatInPost(isLoad bool) string {
 	format := cmp.Or(o.Format, HTML)
-	needsImage := isLoad || o.Plain || o.Animate || o.Sheet || o.Line != ""
+	asksForImage := o.Plain || o.Animate || o.Sheet
+	hasNoPlayer := isLoad || o.Line != ""
+	needsImage := asksForImage || hasNoPlayer
 	switch {
 	case format == HTML && needsImage:
 		return SVG

@@ -33,8 +33,8 @@ func (d *drafter) read() (err error) {
 	if s.Film != nil {
 		d.scenario = string(s.Data)
 	}
-	isText := s.BuiltIn == "" && s.Film == nil && s.Load == nil && s.Program == nil
-	if !isText {
+	hasRun := s.Film != nil || s.Load != nil || s.Program != nil
+	if hasRun || s.BuiltIn != "" {
 		return nil
 	}
 	file, err := input.Open(bytes.NewReader(s.Data), input.MaxCLI)

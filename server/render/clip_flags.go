@@ -29,7 +29,8 @@ func (c *clipFlags) add(cmd *cobra.Command) {
 }
 
 func (f *flags) isClip() bool {
-	return f.given("clip") || f.given("finding") && (f.Animate || f.IsAnimation())
+	moves := f.Animate || f.IsAnimation()
+	return f.given("clip") || f.given("finding") && moves
 }
 
 var errClipFormat = cli.Usagef("a clip is an animation: use -o with a .gif, .svg, .webm or .html file")

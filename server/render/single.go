@@ -105,10 +105,16 @@ func (f *flags) draw(cmd *cobra.Command, source figure.Source) (*figure.Drawing,
 // isTooWideForPhones reports whether the output is a file for a web page, in a wide layout that the user did not choose.
 func (f *flags) isTooWideForPhones(source figure.Source) bool {
 	isForPage := f.Format == figure.SVG || f.Format == figure.GIF
-	isOneFile := !f.Sheet && !f.all && f.out != "-" && !f.isForRun
-	hasCode := f.code.On || f.code.Func != "" || source.Program != nil && !f.given("code")
+	hasSeveralSteps := f.Sheet || f.all
+	isNamedFile := f.out != "-" && !f.isForRun // "run --figure" has no --layout to recommend
+	if !isForPage || hasSeveralSteps || !isNamedFile {
+		return false
+	}
+	// An animation gets the phone layout by itself, unless it has a width or a listing.
+	showsProgram := source.Program != nil && !f.given("code")
+	hasCode := f.code.On || f.code.Func != "" || showsProgram
 	isNarrowByDefault := f.IsAnimation() && f.Width == 0 && !hasCode
-	return isForPage && isOneFile && !f.given("layout") && !isNarrowByDefault
+	return !f.given("layout") && !isNarrowByDefault
 }
 
 // exists reports whether the user has a file or a folder, which takes precedence over a built-in name.

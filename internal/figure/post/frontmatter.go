@@ -109,7 +109,9 @@ func lineFields(front string) map[string]string {
 		if !isNested {
 			parent = key
 		}
-		isOwn := !isNested || parent == "params" || parent == "" || strings.Contains(front, "[params]")
+		isInParams := parent == "params" || strings.Contains(front, "[params]") // YAML and TOML
+		isAllIndented := parent == ""
+		isOwn := !isNested || isInParams || isAllIndented
 		if isOwn && fields[key] == "" {
 			fields[key] = strings.Trim(m[3], " \t\r\"'“”‘’[]")
 		}

@@ -48,7 +48,8 @@ func (f *fence) place(source, body []byte, d Dialect) place {
 	touchesNext := hasText(next)
 	p.isInList = isInList(f.node)
 	// For Python-Markdown, an item goes on up to the next blank line, however its lines are indented.
-	if !p.isInList && d.inlineInLists && touchesPrevious && followsList(f.node) {
+	continuesItem := d.inlineInLists && touchesPrevious && followsList(f.node)
+	if !p.isInList && continuesItem {
 		p.isInList = true
 		return p
 	}
