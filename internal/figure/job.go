@@ -191,7 +191,7 @@ func ReadFile(files fs.FS, name string, limit int64) ([]byte, error) {
 // Hash returns 16 hexadecimal digits that change with the job and with salt, which should identify this program.
 func (j Job) Hash(salt string) string {
 	sum := sha256.New()
-	options := fmt.Sprintf("%#v", j.Options) // JSON has no NaN, which a flag can be
+	options := fmt.Sprintf("%#v", j.Options)                                                                // JSON has no NaN, which a flag can be
 	_ = json.NewEncoder(sum).Encode([]any{salt, j.Source, options, slices.Sorted(maps.Keys(j.unreadable))}) // it is plain data, and a hash accepts every write
 	return hex.EncodeToString(sum.Sum(nil)[:8])
 }
