@@ -104,12 +104,19 @@ func (f *Fonts) glyph(s style, r rune) (*sfnt.Font, sfnt.GlyphIndex) {
 
 // SystemFolders are where this system keeps its fonts.
 func SystemFolders() []string {
+	if runtime.GOOS == "js" { // Node runs on each of them
+		return slices.Concat(foldersOn("linux"), foldersOn("darwin"), foldersOn("windows"))
+	}
+	return foldersOn(runtime.GOOS)
+}
+
+func foldersOn(system string) []string {
 	home, _ := os.UserHomeDir()
-	switch runtime.GOOS {
+	switch system {
 	case "darwin":
 		return []string{"/System/Library/Fonts", "/Library/Fonts", filepath.Join(home, "Library/Fonts")}
 	case "windows":
-		return []string{filepath.Join(os.Getenv("WINDIR"), "Fonts"), filepath.Join(os.Getenv("LOCALAPPDATA"), `Microsoft\Windows\Fonts`)}
+		return []string{filepath.Join(os.Getenv("WINDIR"), "Fonts"), filepath.Join(os.Getenv("LOCALAPPDATA"), "Microsoft", "Windows", "Fonts")}
 	}
 	return []string{filepath.Join(home, ".local/share/fonts"), filepath.Join(home, ".fonts"), "/usr/local/share/fonts", "/usr/share/fonts"}
 }

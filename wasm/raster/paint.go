@@ -111,29 +111,6 @@ func (p *painter) fill(lines []contour, ink draw.Ink, alpha float64, more cover)
 	imagedraw.DrawMask(p.img, at, image.NewUniform(n), image.Point{}, mask, at.Min, imagedraw.Over)
 }
 
-// mask is how much of each pixel in at lies inside contours.
-func (p *painter) mask(lines []contour, at image.Rectangle) *image.Alpha {
-	mask := image.NewAlpha(at)
-	if at.Empty() {
-		return mask
-	}
-	p.ras.Reset(at.Dx(), at.Dy())
-	x0, y0 := float64(at.Min.X), float64(at.Min.Y)
-	for _, line := range lines {
-		for i, q := range line {
-			x, y := float32(q.X-x0), float32(q.Y-y0)
-			if i == 0 {
-				p.ras.MoveTo(x, y)
-			} else {
-				p.ras.LineTo(x, y)
-			}
-		}
-		p.ras.ClosePath()
-	}
-	p.ras.Draw(mask, at, image.Opaque, image.Point{})
-	return mask
-}
-
 // through narrows a mask to the clip and to a cover.
 func (p *painter) through(mask *image.Alpha, at image.Rectangle, more cover) {
 	if p.now == nil && more == nil {
