@@ -88,7 +88,7 @@ RACE_TEST = tools/retry-detector-crash $(GO_TEST) -race
 .PHONY: help help-all vet-platforms run command install test test-all test-slow test-cluster test-pinned-cluster dependencies check compat compat-all docs pictures snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
         wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-quick unit-rest unit-modules unit-slow oracles race race-core node npm weight vendored other-browsers clean
 
-MAIN_TARGETS = run|install|wasm|test|test-all|check|compat|docs|pictures|lessons|site|cluster|help-all
+MAIN_TARGETS = run|install|wasm|test|test-all|check|compat|docs|pictures|lessons|site|npm-package|cluster|help-all
 # $(call list-targets,PATTERN) describes the targets whose names match.
 list-targets = awk -F':.*[\#] ' '/^($(1)):.*[\#][\#] / { printf "  make %-19s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
@@ -156,9 +156,9 @@ test-pinned-cluster: ## test against the pinned etcd and kube-apiserver (the fir
 	tools/test-tagged cluster '$(PINNED_CLUSTER_PACKAGES)' -vet=off -count=1 -timeout 45m
 	cd server/clients && $(GO_TEST) -tags cluster -count=1 ./...
 
-snippets: wasm ## test adapters, snippets and hosting recipes in Hugo, nginx and others (installs 700 MB)
-	@tools/need caddy chromium docusaurus ffmpeg hexo hugo jekyll mdbook mkdocs nginx slidev
-	$(GO) test -tags 'browser snippets' -count=1 -v -timeout 20m -run 'Snippet|Ffmpeg' ./server/browser ./server/render ./server/site ./server/serve
+snippets: npm-package ## test adapters, snippets and hosting recipes in Hugo, nginx and others (installs 1 GB)
+	@tools/need astro caddy chromium docsify docusaurus ffmpeg hexo hugo jekyll mdbook mkdocs nginx slidev vitepress
+	$(GO) test -tags 'browser snippets' -count=1 -v -timeout 40m -run 'Snippet|Ffmpeg' ./server/browser ./server/render ./server/site ./server/serve
 
 other-browsers: wasm ## test the web app and embeds in Firefox and WebKitGTK (installs them)
 	@tools/need firefox webkit
@@ -244,7 +244,7 @@ lint: $(STATICCHECK)
 
 # Every build tag, the web app, the other modules and the workflows.
 lint-all: $(STATICCHECK) $(ACTIONLINT)
-	$(ACTIONLINT) .github/workflows/*.yml
+	$(ACTIONLINT) .github/workflows/*.yml examples/blog/pages.yml
 	$(GO) vet -tags '$(TAGS)' ./...
 	$(STATICCHECK) -tags '$(TAGS)' ./...
 	$(GO) vet -tags browser ./web ./server/browser
@@ -275,7 +275,7 @@ dependencies:
 dependencies: THIRD_PARTY = {{if and .Module (not .Module.Main) (not .Module.Replace) (not .ForTest)}}{{.ImportPath}}{{end}}
 
 lint-js:
-	@tools/need node lint
+	@tools/need node lint package
 	tools/lint-js
 
 $(STATICCHECK): tools/pinned/go.mod

@@ -28,11 +28,32 @@
   boot.onFailure = (/** @type {string} */ cause) => setTimeout(() => report({ failed: isBlocked ? "policy" : cause }));
   boot.up.then(() => report({ ready: true }));
 
+  /** @type {Promise<void> | undefined} */
+  let textsLoaded;
+
+  /** @param {string} request Draws a code block, which can need any of the app's texts. It returns nothing if it fails. */
+  async function draw(request) {
+    const read = async (/** @type {string} */ file) => {
+      const response = await fetch(boot.web + file);
+      if (!response.ok) throw new Error(`${file}: ${response.status}`);
+      return response.text();
+    };
+    try {
+      await (textsLoaded ??= Promise.all([read("dist/translations.txt"), read("dist/listings.txt")]).then((texts) => boot.loadTexts(...texts)));
+      return boot.drawBlock(request);
+    } catch (error) {
+      return console.error(error);
+    }
+  }
+
   addEventListener("message", ({ source, data, ports }) => {
     if (source !== parent || data !== "informerscope-figure/1" || ports.length !== 1) return;
     [figure] = ports;
     document.documentElement.dataset.inPost = "";
-    figure.onmessage = ({ data: { id, request } }) => figure?.postMessage({ id, response: boot.continueFigure?.(String(request)) });
+    figure.onmessage = async ({ data: { id, kind, request } }) => {
+      const response = kind === "draw" ? await draw(String(request)) : boot.continueFigure?.(String(request));
+      figure?.postMessage({ id, response });
+    };
     report(state);
   });
 })();

@@ -1,6 +1,6 @@
 // Runs the web app for the figures of a post, in iframes. A hidden one computes the calls of "Try it" for all figures,
 // and each running screen has its own. web/post-frame.js is the other side.
-/* exported figureApp */
+/* exported figureApp, hiddenFrame */
 "use strict";
 
 const ANSWER_TIMEOUT = 5000; // ms from the load event of an iframe to its first message
@@ -84,10 +84,13 @@ class AppFrame {
     this.#waiting.delete(answered);
   }
 
-  /** @param {object} request See internal/figure/export/continue.go. */
-  async ask(request) {
+  /**
+   * @param {object} request See continue.go and block.go in internal/figure/export.
+   * @param {"continue" | "draw"} kind
+   */
+  async ask(request, kind = "continue") {
     const id = ++this.#lastID, response = this.#wait(id);
-    this.#channel.port1.postMessage({ id, request: JSON.stringify(request) });
+    this.#channel.port1.postMessage({ id, kind, request: JSON.stringify(request) });
     return JSON.parse(await response);
   }
 
@@ -108,6 +111,24 @@ class AppFrame {
 function isInSight(element) {
   const { top, bottom } = element.getBoundingClientRect();
   return bottom > 0 && top < innerHeight;
+}
+
+/**
+ * Returns the hidden iframe for a language, and adds it if there is none.
+ * @param {string} url of the app's page
+ * @param {string} lang
+ * @param {Element} user
+ */
+function hiddenFrame(url, lang, user) {
+  const wanted = `${url}#embed&p=calls&lang=${lang}`;
+  let frame = [...appFrames].find((other) => other.url === wanted && other.element.isConnected);
+  if (!frame) {
+    frame = new AppFrame(wanted, user);
+    frame.element.style.setProperty("display", "none", "important");
+    document.documentElement.append(frame.element); // client-side navigation replaces what is in the body
+  }
+  frame.user = user;
+  return frame;
 }
 
 /**
@@ -163,18 +184,7 @@ function figureApp(element, root, url) {
     return cause;
   }
 
-  /** Returns the hidden iframe for the figure's language, and adds it if there is none. */
-  function callsFrame() {
-    const wanted = `${url}#embed&p=calls&lang=${root.lang.slice(0, 2)}`;
-    let frame = [...appFrames].find((other) => other.url === wanted && other.element.isConnected);
-    if (!frame) {
-      frame = new AppFrame(wanted, element);
-      frame.element.style.setProperty("display", "none", "important");
-      document.documentElement.append(frame.element); // client-side navigation replaces what is in the body
-    }
-    frame.user = element;
-    return frame;
-  }
+  const callsFrame = () => hiddenFrame(url, root.lang.slice(0, 2), element);
 
   return {
     say, fail,

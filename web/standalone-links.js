@@ -10,7 +10,7 @@
 function linkedFigure(hash) {
   let id;
   try {
-    id = decodeURIComponent(hash.slice(1));
+    id = decodeURIComponent(hash.slice(1).replace(/^\/[^?#]*(\?id=|#)/, "")); // docsify and Slidev put their route first
   } catch {
     return null;
   }

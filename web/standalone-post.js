@@ -51,7 +51,8 @@ async function mountFigure(element, sheet) {
     changed: () => screen?.update(),
     played: () => autoplay.changed(element),
     painter: (svg) => (svg.hasAttribute("data-clip") ? clipPainter(root, svg) : framePainter(svg)),
-    load: async (part) => root.insertAdjacentHTML("beforeend", await loadMarkup(url.replace(/\.js(?=\?|$)/, `-${part}.js`))),
+    // A figure that was drawn in the page names each of its parts.
+    load: async (part) => root.insertAdjacentHTML("beforeend", await loadMarkup(element.dataset[part] ?? url.replace(/\.js(?=\?|$)/, `-${part}.js`))),
   });
   player.start(new URLSearchParams({ step: stepLinkedIn(element) }));
   if (app && root.querySelector("#inputs")) screen = screenPanel(root, app, player);

@@ -41,6 +41,7 @@ func main() {
 	vendor := flag.Bool("vendor", false, "only update "+vendored+" from package-lock.json; needs npm")
 	program := flag.String("program", "", "only build the `package` of a benchmark into "+built)
 	rewrite := flag.String("rewrite", "", "only rewrite the WebAssembly `file` in place, like the app's programs")
+	npm := flag.Bool("npm", false, "only write the files of the npm package to "+npmFolder+"; needs the built app")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
@@ -57,6 +58,9 @@ func main() {
 	}
 	if *program != "" {
 		stages = []stage{{"compiling " + *program, func() error { return link(ctx, *unpatched, *program) }}}
+	}
+	if *npm {
+		stages = []stage{{"compiling the npm package", func() error { return writeNpmFolder(ctx, *unpatched) }}}
 	}
 	if *rewrite != "" {
 		stages = []stage{{"rewriting " + filepath.Base(*rewrite), func() error { return rewriteFile(ctx, *unpatched, *rewrite) }}}

@@ -3,6 +3,7 @@ package figure
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strconv"
 
@@ -24,6 +25,16 @@ func Draw(ctx context.Context, job Job, host Host) (*Drawing, error) {
 	d.warnOfFonts()
 	out := d.out // a pointer into d would keep the whole simulation alive
 	return &out, nil
+}
+
+// DrawGuarded is like Draw, but returns a panic as a *Problem, so that one block cannot end the work on the others.
+func DrawGuarded(ctx context.Context, job Job, host Host) (drawing *Drawing, err error) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			drawing, err = nil, NewProblem("block.crashed", "why", fmt.Sprint(cause))
+		}
+	}()
+	return Draw(ctx, job, host)
 }
 
 // drafter draws one figure.

@@ -19,7 +19,7 @@ func (i Image) media() string {
 // Markup returns the line that shows the figure. folder is the URL of its files, and ends in a slash.
 func (f *Figure) Markup(folder string) string {
 	folder = escape(folder, ` "'<>()&{}\,`+"`", "%%%02X")
-	alt := escape(strings.Join(strings.Fields(f.Alt), " "), `"'<>&{}%[]\*_~$|^`+"`", "&#%d;")
+	alt := escapeText(strings.Join(strings.Fields(f.Alt), " "))
 	last := len(f.Images) - 1
 	usual := f.Images[last]
 	if f.Plain {
@@ -39,7 +39,10 @@ func (f *Figure) Markup(folder string) string {
 	if f.Script == "" {
 		return "<p>" + f.anchors() + picture.String() + "</p>"
 	}
-	element := standalone.Element{Script: folder + f.Script, Player: folder + f.Player, App: f.App, Height: f.Height}
+	element := standalone.Element{Script: folder + f.Script, App: f.App, Height: f.Height}
+	if f.Player != "" {
+		element.Player = folder + f.Player
+	}
 	element.Anchors, element.Fallback = f.anchors(), picture.String()
 	return element.HTML()
 }
@@ -51,6 +54,26 @@ func (f *Figure) InlineMarkup(folder string) string {
 	// The alternative text and the URLs have no angle brackets.
 	return strings.NewReplacer(`<div style="`, block+";", "<p>", block+`;margin:1em 0">`, "</div>", "</span>", "</p>", "</span>").Replace(f.Markup(folder))
 }
+
+// BareMarkup is like Markup, for a host that takes only HTML and runs no script in it. The host loads Player itself.
+func (f Figure) BareMarkup(folder string) string {
+	f.Plain, f.Player = false, ""
+	return f.Markup(folder)
+}
+
+// ErrorMarkup returns the line that shows a message in the place of a figure. It has no block elements.
+func ErrorMarkup(message string) string {
+	const style = "display:block;margin:1em 0;padding:12px;border:2px solid #d1242f;border-radius:6px;" +
+		"font:14px/1.5 monospace;text-align:left;white-space:pre-wrap;overflow-wrap:anywhere"
+	var lines []string
+	for line := range strings.SplitSeq(message, "\n") {
+		// Markdown replaces runs of dots and dashes, and makes links of URLs.
+		lines = append(lines, strings.NewReplacer(".", "&#46;", "-", "&#45;", ":", "&#58;").Replace(escapeText(line)))
+	}
+	return `<span class="informerscope-error" role="alert" style="` + style + `">` + strings.Join(lines, "<br>") + "</span>"
+}
+
+func escapeText(text string) string { return escape(text, `"'<>&{}%[]\*_~$|^`+"`", "&#%d;") }
 
 // escape encodes the characters that HTML, Markdown or a generator's templates would interpret.
 func escape(text, special, format string) string {

@@ -2,6 +2,7 @@ package figure
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -66,6 +67,19 @@ func unquoted(value string) string {
 		}
 	}
 	return value
+}
+
+// ReadDefaults returns the options that a site gives every block. It returns a *Problem for the first mistake.
+func ReadDefaults(settings map[string]string) (o Options, err error) {
+	for _, name := range slices.Sorted(maps.Keys(settings)) {
+		if !slices.Contains(optionNames(), name) {
+			return Options{}, unknownOption(name, optionNames(), true)
+		}
+		if err := cmp.Or(o.Set(name, settings[name]), o.Check(name)); err != nil {
+			return Options{}, err
+		}
+	}
+	return o, nil
 }
 
 // Set sets an option from its text in a block. It returns a *Problem if the text is not of the option's type.

@@ -69,7 +69,7 @@ func (c checker) checkBlock(page posts.Page, b *post.Block) (verdict, error) {
 		return failed, err
 	}
 	job.Purpose = figure.Trial
-	drawing, err := figure.Draw(c.oracles.ctx, job, c.host)
+	drawing, err := figure.DrawGuarded(c.oracles.ctx, job, c.host)
 	if err != nil {
 		return failed, job.Explain(err)
 	}

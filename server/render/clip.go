@@ -1,3 +1,5 @@
+//go:build !js
+
 package render
 
 import (
@@ -135,14 +137,4 @@ func (c clipFrames) Next() (film.Picture, time.Duration, bool) {
 	c.progress(int64(c.job.Percent()), 100)
 	shapes, stays, ok := c.job.Frame()
 	return film.Picture{Shapes: shapes, W: c.job.W, H: c.job.H}, stays, ok
-}
-
-// suggestClip names --clip if the user animates a whole trace, whose steps take far longer than the recorded time.
-func (f *flags) suggestClip(cmd *cobra.Command, shown *film.Film) {
-	plays := f.IsAnimation() || f.Format == figure.HTML
-	wantsSteps := f.given("from") || f.given("to")
-	if plays && !wantsSteps && shown.Run.World == nil {
-		fmt.Fprintf(cmd.ErrOrStderr(), "note: without --clip, render shows the %s one by one. To play the recorded time in the running graph, add --clip 0s..\n",
-			cli.Count(shown.Last()+1, "step"))
-	}
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/program"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/wasm/film"
 )
 
 // render draws the one figure that an argument names.
@@ -126,4 +127,14 @@ func exists(name string) bool {
 func isFile(name string) bool {
 	info, err := os.Stat(name)
 	return err == nil && !info.IsDir()
+}
+
+// suggestClip names --clip if the user animates a whole trace, whose steps take far longer than the recorded time.
+func (f *flags) suggestClip(cmd *cobra.Command, shown *film.Film) {
+	plays := f.IsAnimation() || f.Format == figure.HTML
+	wantsSteps := f.given("from") || f.given("to")
+	if plays && !wantsSteps && shown.Run.World == nil {
+		fmt.Fprintf(cmd.ErrOrStderr(), "note: without --clip, render shows the %s one by one. To play the recorded time in the running graph, add --clip 0s..\n",
+			cli.Count(shown.Last()+1, "step"))
+	}
 }

@@ -99,8 +99,8 @@ func TestReleaseSumsHold(t *testing.T) {
 		}
 	}
 	files, err := os.ReadDir(made)
-	if err != nil || len(files) != len(platforms)+4 {
-		t.Errorf("a release of %d files (%v), want %d archives and 4 files", len(files), err, len(platforms))
+	if err != nil || len(files) != len(platforms)+5 {
+		t.Errorf("a release of %d files (%v), want %d archives and 5 files", len(files), err, len(platforms))
 	}
 	for _, f := range files {
 		if !listed[f.Name()] {

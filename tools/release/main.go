@@ -67,14 +67,19 @@ func main() {
 	flag.StringVar(&unix, "time", "", "its time, in seconds since 1970")
 	flag.StringVar(&r.out, "o", "", "an empty folder to write to")
 	flag.StringVar(&only, "only", "", "one platform alone, such as linux/amd64, and nothing beside its archive")
+	npm := flag.Bool("npm", false, "write only the npm package, and replace an old one")
 	flag.Usage = func() {
 		fmt.Fprintln(flag.CommandLine.Output(), "usage: release -version V -commit C -time T -o DIR BILL.json…, with what cyclonedx-gomod found")
 		flag.PrintDefaults()
 	}
 	flag.Parse()
 	seconds, err := strconv.ParseInt(unix, 10, 64)
-	if err == nil {
-		r.time = time.Unix(seconds, 0).UTC()
+	r.time = time.Unix(seconds, 0).UTC()
+	switch {
+	case err != nil:
+	case *npm:
+		err = r.writeNpmPackage()
+	default:
 		err = r.write(flag.Args(), only)
 	}
 	if err != nil {
@@ -141,7 +146,12 @@ func (r release) write(bills []string, only string) error {
 	if err != nil {
 		return err
 	}
+	tarball, err := r.npmPackage()
+	if err != nil {
+		return err
+	}
 	for name, text := range map[string][]byte{
+		npmTarball: tarball,
 		"informerscope_" + r.version + ".cdx.json": list,
 		"informerscope.yaml":                       manifest,
 		"Containerfile":                            []byte(strings.ReplaceAll(string(container), "VERSION", r.version)),

@@ -104,7 +104,7 @@ func (r *Run) drawMissing(ctx context.Context, u update, staged *staging) (*resu
 func (r *Run) drawOne(ctx context.Context, job figure.Job, staged *staging, p *progress) (*task, error) {
 	t := &task{name: job.Name, isDrawn: true}
 	var drawing *figure.Drawing
-	p.during(func() { drawing, t.err = figure.Draw(ctx, job, r.Host) })
+	p.during(func() { drawing, t.err = figure.DrawGuarded(ctx, job, r.Host) })
 	if t.err != nil || ctx.Err() != nil {
 		return t, ctx.Err()
 	}

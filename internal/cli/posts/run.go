@@ -28,8 +28,9 @@ type Run struct {
 func BuildID(version string, fonts []string) string {
 	version, _, _ = strings.Cut(version, ";") // the platform does not change a figure
 	parts := []string{version}
-	isRelease := version != "" && !strings.Contains(version, " dev") && !strings.Contains(version, "modified")
-	if program, err := os.Executable(); !isRelease && err == nil {
+	// If the version names the source, every build of it gives a figure the same name, and so does the npm package.
+	isUnnamed := version == "" || strings.HasSuffix(version, " dev") || strings.Contains(version, "modified")
+	if program, err := os.Executable(); isUnnamed && err == nil {
 		parts = append(parts, stamp(program))
 	}
 	for _, font := range fonts {

@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	informerscope "github.com/informerscope/informerscope"
 	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
@@ -21,7 +20,7 @@ func Open(name string) (recording io.Reader, ok bool) {
 	if _, err := os.Lstat(name); err == nil || file == "" {
 		return nil, false
 	}
-	data, err := fs.ReadFile(informerscope.Web, file)
+	data, err := fs.ReadFile(Web, file)
 	return bytes.NewReader(data), err == nil
 }
 

@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strconv"
 	"strings"
 	"time"
@@ -24,6 +25,9 @@ const rate = float64(time.Second) / float64(animation.FrameTime)
 
 // FindFFmpeg returns the program that encodes WebM, or an error that says how to get it.
 func FindFFmpeg() (string, error) {
+	if runtime.GOOS == "js" {
+		return "", errors.New("WebM output runs ffmpeg, which the npm package cannot do: write a .gif, or use the full informerscope command")
+	}
 	program, err := exec.LookPath("ffmpeg")
 	if err != nil {
 		return "", errors.New("WebM output requires ffmpeg, which is not on the PATH: install it (for example, apt install ffmpeg) or write a .gif")

@@ -3,9 +3,10 @@ package post
 import (
 	"regexp"
 	"strings"
-	"unicode"
 
 	"github.com/yuin/goldmark/ast"
+
+	"github.com/informerscope/informerscope/internal/figure"
 )
 
 var declaredLanguage = regexp.MustCompile(`(?i)^(en|zh)(?:\b|_)`)
@@ -28,25 +29,9 @@ func language(front, text string, blocks []*Block) string {
 	if m := declaredLanguage.FindStringSubmatch(frontMatterValue(front, "lang", "language", "locale", "languagecode")); m != nil {
 		return strings.ToLower(m[1])
 	}
-	text += frontMatterValue(front, "title")
-	han := count(text, unicode.Han)
+	var texts []string
 	for _, b := range blocks {
-		han += count(b.Text, unicode.Han)
+		texts = append(texts, b.Text)
 	}
-	// Chinese about code has many English words, and an English post may quote a few Chinese ones.
-	isMostlyHan := 3*han > len(strings.Fields(text))
-	isJapanese := 4*count(text, unicode.Hiragana, unicode.Katakana) > han
-	if isMostlyHan && !isJapanese {
-		return "zh"
-	}
-	return "en"
-}
-
-func count(text string, scripts ...*unicode.RangeTable) (n int) {
-	for _, r := range text {
-		if r > unicode.MaxASCII && unicode.In(r, scripts...) {
-			n++
-		}
-	}
-	return n
+	return figure.LanguageOf(text+frontMatterValue(front, "title"), texts)
 }

@@ -149,7 +149,7 @@ func (b *Block) Markup(f *figure.Figure, folder string) string {
 	return f.Markup(folder)
 }
 
-// Rewrite returns the post with one line of HTML or Markdown in the place of each block. No block may be broken.
+// Rewrite returns the post with one line of HTML or Markdown in the place of each block.
 func (p *Post) Rewrite(markup func(*Block) string) []byte {
 	var out bytes.Buffer
 	done := 0

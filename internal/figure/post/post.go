@@ -156,6 +156,8 @@ func (r *reader) newBlock(f *fence) *Block {
 	switch {
 	case f.end == 0:
 		b.Refuse(figure.NewProblem("block.unclosed"))
+		// Its end is unknown, so its error goes above it.
+		b.place = place{start: f.start - f.margin, end: f.start - f.margin, newLine: "\n", html: spacing{blankBefore: true, blankAfter: true}}
 		return b
 	case extra != "":
 		b.Refuse(figure.NewProblem("block.extra", "text", strconv.Quote(extra)))

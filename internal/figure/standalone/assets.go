@@ -96,3 +96,6 @@ func colours() string {
 		rule("[data-theme=dark]", "dark", draw.Dark()) +
 		"@media (prefers-color-scheme:dark){" + rule("[data-theme=auto]", "dark", draw.Dark()) + "}"
 }
+
+// AssetFiles returns the files that ReadAssets reads.
+func AssetFiles() []string { return strings.Fields(strings.Join(assetFiles[:], " ")) }

@@ -26,12 +26,17 @@ type File struct {
 
 // Player returns the script that all figures share, with their styles and fonts. Its name has its hash.
 func (a Assets) Player() File {
-	style := colours() + a[playerStyle] + a[startStyle] + a[sourceStyle] + a[callsStyle]
-	script := a[playerScript] + a[sourceScript] + a[callsScript] + a[postScript]
-	data := fmt.Appendf(nil, "%s(() => {\n%s%s\ndefineFigure(%s, { 400: %q, 700: %q });\n})();\n",
-		byteOrderMark, script, fontCredit, jsString(style), a[regularFont], a[boldFont])
+	data := a.PlayerWith("")
 	hash := sha256.Sum256(data)
 	return File{fmt.Sprintf("player-%x.js", hash[:6]), data}
+}
+
+// PlayerWith returns the content of Player, with more code at its end that can use its functions.
+func (a Assets) PlayerWith(more string) []byte {
+	style := colours() + a[playerStyle] + a[startStyle] + a[sourceStyle] + a[callsStyle]
+	script := a[playerScript] + a[sourceScript] + a[callsScript] + a[postScript]
+	return fmt.Appendf(nil, "%s(() => {\n%s%s\ndefineFigure(%s, { 400: %q, 700: %q });\n%s})();\n",
+		byteOrderMark, script, fontCredit, jsString(style), a[regularFont], a[boldFont], more)
 }
 
 // Files returns the scripts of a figure, which belong in one folder. The first is name.js. The others load when the
@@ -70,7 +75,7 @@ func jsString(s string) string {
 
 // Element describes the HTML that shows a figure in a post.
 type Element struct {
-	Script, Player string // URLs
+	Script, Player string // URLs; without Player, the page must load the player itself
 	App            string // the URL of the web app, relative to Script; optional
 	Height         string // the result of [Doc.Height]
 	Anchors        string // HTML of the targets of links, which stand before the figure
@@ -79,10 +84,13 @@ type Element struct {
 
 // HTML returns one line. The attribute data-player is the oldest player that knows all of the figure's markup.
 func (e Element) HTML() string {
-	escape, app := link.Attribute.Replace, ""
+	escape, app, player := link.Attribute.Replace, "", ""
+	if e.Player != "" {
+		player = `<script async src="` + escape(e.Player) + `"></script>`
+	}
 	if e.App != "" {
 		app = ` data-app="` + escape(e.App) + `"`
 	}
 	return container(e.Anchors + `<informerscope-figure src="` + escape(e.Script) + `" data-player="2"` + app + ` style="display:block;overflow:auto;height:` + e.Height + `">` +
-		e.Fallback + `</informerscope-figure><script async src="` + escape(e.Player) + `"></script>`)
+		e.Fallback + `</informerscope-figure>` + player)
 }

@@ -21,6 +21,9 @@ var fetched = []string{
 	assets.Wasm, ondemand.Translations.File, ondemand.Source.File, listing.File, "dist/stills/notes.en.json", "dist/stills/notes.zh.json",
 }
 
+// Made is a folder in which the npm package has the result of Read, instead of the built app.
+const Made = "browser"
+
 // prefix starts the name of each file, and stands for "app-" and the hash of them all until that is known.
 const prefix = "app-HASH"
 
@@ -40,6 +43,9 @@ type builder struct {
 
 // Read returns the app's files. web is the folder web, with the built app.
 func Read(web fs.FS) (figure.App, error) {
+	if made, _ := fs.Glob(web, Made+"/app-*"); len(made) > 0 {
+		return readMade(web, made)
+	}
 	b := &builder{web: web}
 	page := unneeded.ReplaceAllString(string(b.read(assets.Page)), "")
 	script, style := b.read("post-files.js"), []byte{}
@@ -69,6 +75,17 @@ func Read(web fs.FS) (figure.App, error) {
 		return figure.App{}, b.err
 	}
 	return b.named(), nil
+}
+
+func readMade(web fs.FS, names []string) (app figure.App, err error) {
+	b := &builder{web: web}
+	for _, name := range names {
+		app.Files = append(app.Files, figure.File{Name: path.Base(name), Data: b.read(name)})
+		if path.Ext(name) == ".html" {
+			app.URL = path.Base(name)
+		}
+	}
+	return app, b.err
 }
 
 func (b *builder) read(name string) (data []byte) {

@@ -1,0 +1,68 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+
+	"github.com/informerscope/informerscope/internal/figure/standalone"
+	"github.com/informerscope/informerscope/internal/ondemand"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
+	"github.com/informerscope/informerscope/internal/webapp/postapp"
+)
+
+// npmFolder receives the files of the npm package. tools/release adds the version and the licences, and packs them.
+const npmFolder = ".bin/npm"
+
+const npmProgram = "internal/cli/npmpackage/program"
+
+// writeNpmFolder writes the package. Its root is laid out like the folder web, which the program reads from there.
+func writeNpmFolder(ctx context.Context, unpatched bool) error {
+	t, err := findToolchain(ctx)
+	if err == nil {
+		err = errors.Join(link(ctx, unpatched, npmProgram), os.RemoveAll(npmFolder))
+	}
+	if err != nil {
+		return err
+	}
+	wasm, err := os.ReadFile(built + path.Base(npmProgram))
+	if err != nil {
+		return err
+	}
+	web := os.DirFS("web")
+	app, err := postapp.Read(web)
+	if err != nil {
+		return err
+	}
+	script, err := postapp.Script(web, app)
+	if err != nil {
+		return err
+	}
+	problems := []error{os.CopyFS(npmFolder, os.DirFS("web/npm")), write(npmFolder+"/dist/program.wasm", t.rewriter(unpatched)(wasm))}
+	for _, f := range append(app.Files, script) {
+		problems = append(problems, write(filepath.Join(npmFolder, postapp.Made, f.Name), f.Data))
+	}
+	for _, name := range filesForNode(web) {
+		data, err := fs.ReadFile(web, name)
+		problems = append(problems, err, write(filepath.Join(npmFolder, name), data))
+	}
+	// These only check the package's own source.
+	problems = append(problems, os.Remove(npmFolder+"/hosts.d.ts"), os.Remove(npmFolder+"/protocol.d.cts"))
+	return errors.Join(problems...)
+}
+
+// filesForNode returns the files of the folder web that the program reads.
+func filesForNode(web fs.FS) []string {
+	names := append(standalone.AssetFiles(), "dist/wasm_exec.js", listing.File)
+	for _, b := range ondemand.All {
+		names = append(names, b.File)
+	}
+	for _, pattern := range []string{"fonts/*.woff2", "samples/*.rec"} {
+		found, _ := fs.Glob(web, pattern) // the pattern is valid
+		names = append(names, found...)
+	}
+	return names
+}

@@ -1,0 +1,130 @@
+// Runs in a project that has installed the package. make snippets tests the plugins in their real hosts.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import fs from "node:fs";
+import { createRequire } from "node:module";
+import test from "node:test";
+import { compile } from "@mdx-js/mdx";
+import plugin from "informerscope/markdown-it";
+import remark from "informerscope/remark";
+import MarkdownIt from "markdown-it";
+
+const block = (...lines) => "```informerscope\n" + lines.join("\n") + "\n```\n\n";
+const count = (text, part) => text.split(part).length - 1;
+const scriptsIn = (html) => [...html.matchAll(/<informerscope-figure src="[^"]*\/([^"/]+)"/g)].map((match) => match[1]);
+
+function render(path, source, options) {
+  fs.writeFileSync(path, source);
+  return new MarkdownIt().use(plugin, options).render(source.replace(/^---\n[^]*?---\n/, ""), { path });
+}
+
+function inDevelopment(t) {
+  process.env.NODE_ENV = "development";
+  t.mock.method(console, "warn", () => {});
+  t.after(() => delete process.env.NODE_ENV);
+}
+
+/** Renders a post in a new process, as a later build does. */
+function build(path) {
+  const code = `const md = require("markdown-it")().use(require("informerscope/markdown-it"), { assetsDir: "built" });
+    WebAssembly.Module = new Proxy(WebAssembly.Module, { construct: (M, args) => (console.log("started"), new M(...args)) });
+    console.log(md.render(fs.readFileSync("${path}", "utf8"), { path: "${path}" }))`;
+  return execFileSync(process.execPath, ["-e", code], { encoding: "utf8" });
+}
+
+test("a plugin's figure is the command's", () => {
+  const html = render("same.md", block("Add tea", "W1 Get"), { assetsURL: "/blog" });
+  execFileSync("node_modules/.bin/informerscope", ["render", "same.md", "-o", "same/", "--assets-url", "/blog"], { stdio: "pipe" });
+  assert.equal(html.replace("</div>", "").trim(), fs.readFileSync("same/same.md", "utf8").replace("</div>", "").trim());
+  for (const name of fs.readdirSync("same/informerscope-figures").filter((name) => name !== ".posts")) {
+    assert.ok(fs.readFileSync(`public/informerscope-figures/${name}`).equals(fs.readFileSync(`same/informerscope-figures/${name}`)), name);
+  }
+  assert.equal(globalThis.Go, undefined);
+});
+
+test("a build fails with the lines of the file", () => {
+  const post = "---\nlang: zh\n---\n" + block("Add a") + block("Ad b") + "```informerscope title=x\nAdd c\n```\n";
+  assert.throws(() => render("lines.md", post), { message: /^lines\.md:9: 未知.*\nlines\.md:12: .*title=x/ });
+  assert.throws(() => render("option.md", block("Add a"), { fromat: "svg" }), { message: /plugin: unknown option "fromat".*"format"/ });
+  assert.throws(() => render("many.md", block("Add a").repeat(501)), { message: /limited to 500 figures/ });
+});
+
+test("a block reads only the site's folder", () => {
+  fs.mkdirSync("site");
+  fs.writeFileSync("secret.iq", "Add secret\n");
+  fs.symlinkSync("../secret.iq", "site/link.iq");
+  assert.throws(() => render("site/a.md", block("file: ../secret.iq"), { root: "site" }), { message: /outside/ });
+  assert.throws(() => render("site/a.md", block("file: link.iq"), { root: "site" }), { message: /link/ });
+  assert.equal(scriptsIn(render("site/a.md", block("file: ..\\secret.iq"))).length, 1);
+});
+
+test("in development, an error takes the place of its figure alone", (t) => {
+  inDevelopment(t);
+  const html = render("broken.md", block("Add a") + block("<b>{{x}}") + block("Add c"));
+  assert.equal(scriptsIn(html).length, 2);
+  assert.match(html, /informerscope-figure.*informerscope-error.*broken&#46;md&#58;6.*informerscope-figure/s);
+  assert.doesNotMatch(html, /<b>|{{/);
+});
+
+test("a block that ends the program does not affect the others", (t) => {
+  inDevelopment(t);
+  fs.writeFileSync("fatal.iq", "Add b\n");
+  const open = fs.openSync;
+  t.mock.method(fs, "openSync", (name, flags, ...rest) => (String(name).endsWith("fatal.iq") && flags === 0 ? "no number" : open(name, flags, ...rest)));
+  const post = block("Add before") + block("file: fatal.iq") + block("Add after");
+  const html = render("fatal.md", post);
+  assert.equal(scriptsIn(html).length, 2);
+  assert.match(html, /fatal&#46;md&#58;6&#58; Informerscope failed on this block \(panic/);
+  t.mock.restoreAll();
+  assert.equal(scriptsIn(render("fatal.md", post)).length, 3);
+});
+
+test("an unchanged post does not start the program, and old figures go", () => {
+  fs.writeFileSync("kept.md", block("file: kept.iq") + block("Add same"));
+  fs.writeFileSync("kept.iq", "Add a\n");
+  const first = build("kept.md");
+  assert.match(first, /^started/);
+  fs.rmSync("built", { recursive: true });
+  assert.equal(build("kept.md"), first.replace("started\n", ""));
+
+  fs.writeFileSync("built/informerscope-figures/mine.txt", "");
+  fs.writeFileSync("kept.iq", "Add b\n");
+  const [old, same] = scriptsIn(first), [changed, stillSame] = scriptsIn(build("kept.md"));
+  assert.equal(stillSame, same);
+  assert.deepEqual([old, changed, same, "mine.txt"].map((name) => fs.existsSync(`built/informerscope-figures/${name}`)), [false, true, true, true]);
+
+  const results = "node_modules/.cache/informerscope/results";
+  for (const name of fs.readdirSync(results)) fs.writeFileSync(`${results}/${name}`, "{");
+  assert.deepEqual(scriptsIn(build("kept.md")), [changed, same]);
+});
+
+test("MDX gets an interactive figure", async () => {
+  const code = String(await compile({ path: "made.mdx", value: "<Tabs>\n" + block("alt: {x} <Y/>", "Add a") + "</Tabs>\n" }, { remarkPlugins: [remark] }));
+  assert.equal(count(code, "<informerscope-figure src="), 1);
+  assert.match(code, /dangerouslySetInnerHTML.*player-/s);
+});
+
+test("Astro's base is read, or else asked for", async () => {
+  const urlWith = async (config) => {
+    fs.writeFileSync("astro.config.mjs", config);
+    const tree = { type: "root", children: [{ type: "code", lang: "informerscope", value: "Add a" }] };
+    remark()(tree, { path: "a.md", data: { astro: {} } });
+    return /src=\\"([^"]*)informerscope-figures/.exec(tree.children[0].value)[1];
+  };
+  process.env.NODE_ENV = "development"; // a failed build would set the exit code
+  assert.equal(await urlWith(`export default { site: "https://a.example", /* base: "/x", */ database: 1 }`), "/");
+  assert.equal(await urlWith(`export default {\n  site: 'https://a.example', // base: 'x',\n  base: 'my blog/',\n}`), "/my%20blog/");
+  for (const computed of ["{ base }", "{ base: `/${name}` }", '{ base: "/a" + b }']) await assert.rejects(urlWith(computed), /assetsURL/);
+  delete process.env.NODE_ENV;
+  fs.rmSync("astro.config.mjs");
+});
+
+test("Go sees the paths of Windows with slashes", () => {
+  const { toGo, fromGo } = createRequire(import.meta.url)("./node_modules/informerscope/system.cjs").pathsWith("\\");
+  for (const [typed, seen] of [["C:\\我的 blog\\a.md", "/C:/我的 blog/a.md"], ["..\\a.md", "../a.md"], ["\\\\host\\share\\a.md", "/UNC:/host/share/a.md"]]) {
+    assert.equal(toGo(typed), seen);
+    assert.equal(fromGo(seen), typed.replaceAll("\\", "/"));
+  }
+  assert.deepEqual(["--output=d:\\out", "-oD:/out", "https://a.example/"].map(toGo), ["--output=/d:/out", "-o/D:/out", "https://a.example/"]);
+  assert.equal(fromGo("/C:"), "C:/");
+});
