@@ -17,20 +17,15 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/testing/npmtest"
 	"github.com/informerscope/informerscope/server/cli/clitest"
 )
-
-// installed returns a path in the folder that tools/need fills.
-func installed(path string) string {
-	cache, _ := os.UserCacheDir() // without it, the program is reported as missing
-	return filepath.Join(cache, "informerscope", path)
-}
 
 func mdBook() string {
 	if path, err := exec.LookPath("mdbook"); err == nil {
 		return path
 	}
-	return installed("mdbook/bin/mdbook")
+	return npmtest.Installed("mdbook/bin/mdbook")
 }
 
 // adapterSite is a site under /blog/ with one post.
@@ -125,7 +120,7 @@ func newProject(t *testing.T, name string, site adapterSite) project {
 	}
 	p.write(p.adapter, p.files[p.adapter]+clitest.Content(t, filepath.Join(Root(t), "examples/adapters", name, filepath.Base(p.adapter))))
 	if name == "hexo" {
-		p.must(os.Symlink(installed("hexo/node_modules"), filepath.Join(p.dir, "node_modules")))
+		p.must(os.Symlink(npmtest.Installed("hexo/node_modules"), filepath.Join(p.dir, "node_modules")))
 	}
 	return p
 }

@@ -249,9 +249,13 @@ func TestPostReferenceShowsTheAdapters(t *testing.T) {
 		t.Fatalf("got the adapters %v", adapters)
 	}
 	for _, docs := range []string{"../../docs", "../../docs/zh"} {
-		wantAll(t, clitest.Content(t, docs+"/guides/embedding.md"), clitest.Content(t, "../../examples/adapters/hexo/informerscope.js"))
+		wantAll(t, clitest.Content(t, docs+"/guides/posts.md"), clitest.Content(t, "../../examples/blog/pages.yml"))
 		for _, adapter := range adapters {
-			wantAll(t, clitest.Content(t, docs+"/reference/code-blocks.md"), clitest.Content(t, adapter))
+			want := clitest.Content(t, adapter)
+			if strings.Contains(adapter, hexo) { // the reference shows the plugin, and links to the adapter
+				want = strings.TrimPrefix(adapter, "../..")
+			}
+			wantAll(t, clitest.Content(t, docs+"/reference/generators.md"), want)
 		}
 	}
 }

@@ -35,7 +35,8 @@ var docPages = []docPage{
 	{"answers", "answers.md", ""},
 	{"glossary", "glossary.md", ""},
 
-	{"authors", "guides/embedding.md", "docs.group.teach"},
+	{"posts", "guides/posts.md", "docs.group.teach"},
+	{"authors", "guides/embedding.md", ""},
 	{"go-program", "guides/go-program.md", ""},
 	{"teachers", "guides/teaching.md", ""},
 	{"writing-scenarios", "guides/writing-scenarios.md", ""},
@@ -55,6 +56,7 @@ var docPages = []docPage{
 	{"keys", "reference/shortcuts.md", ""},
 	{"links", "reference/url-parameters.md", ""},
 	{"code-blocks", "reference/code-blocks.md", ""},
+	{"generators", "reference/generators.md", ""},
 	{"embed-api", "reference/embed-api.md", ""},
 	{"scenarios", "reference/scenario-language.md", ""},
 	{"control-loop-language", "reference/control-loop-language.md", ""},

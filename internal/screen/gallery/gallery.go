@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-const guideURL = "https://github.com/informerscope/informerscope/blob/main/docs/LANG/guides/embedding.md"
+const guideURL = "https://github.com/informerscope/informerscope/blob/main/docs/LANG/guides/posts.md"
 
 // LessonsID is the id of the heading that follows the figures.
 const LessonsID = "lesson-cards"
