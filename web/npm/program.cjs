@@ -10,6 +10,8 @@ const { system, toGo } = require("./system.cjs");
 /** Names the source of this package, as --version does. */
 const build = fs.readFileSync(path.join(__dirname, "build.txt"), "utf8");
 
+const PROGRESS_INTERVAL = 3000; // ms
+
 /** @type {WebAssembly.Module | undefined} */
 let compiled;
 
@@ -20,7 +22,7 @@ let compiled;
  * @param {(code: number) => void} how.onExit
  * @param {(bytes: Uint8Array) => void} how.onRuntimeOutput
  * @param {(error: unknown) => void} how.onFailure The program has stopped without an exit code.
- * @returns {{answer: (request: string, starting: (block: number) => void) => string | undefined, interrupt: () => void}}
+ * @returns {{answer: (request: string, starting: (block: number, blocks: number) => void) => string | undefined, interrupt: () => void}}
  */
 function start({ args, onExit, onRuntimeOutput, onFailure }) {
   const env = Object.entries({ ...process.env, TMPDIR: os.tmpdir(), HOME: os.homedir() }).map(([name, value]) => [name, toGo(value ?? "")]);
@@ -51,8 +53,17 @@ let lastWords = "";
 function answer(request) {
   /** @type {Record<number, string>} */
   const crashed = {};
+  let block = -1, quietSince = Date.now();
+  /** @type {(started: number, blocks: number) => void} */
+  const starting = (started, blocks) => {
+    block = started;
+    if (Date.now() - quietSince < PROGRESS_INTERVAL) return;
+    console.warn(`informerscope: ${request.name}: drawing figure ${block + 1} of ${blocks}`);
+    quietSince = Date.now();
+  };
   for (;;) {
-    let block = -1, response;
+    let response;
+    block = -1;
     lastWords = "";
     try {
       running ??= start({
@@ -61,7 +72,7 @@ function answer(request) {
         onRuntimeOutput: (bytes) => void (lastWords += Buffer.from(bytes)),
       });
       const forGo = { ...request, root: toGo(request.root), cache: toGo(request.cache), crashed };
-      response = running.answer(JSON.stringify(forGo), (started) => void (block = started));
+      response = running.answer(JSON.stringify(forGo), starting);
     } catch (error) {
       lastWords ||= String(error);
     }

@@ -61,10 +61,10 @@ also serves the web app, watches a cluster and records a controller.`,
 }
 
 // Plugins returns the function that answers a posts.Request in JSON. See [posts.Run.Answer] for starting.
-func Plugins(web fs.FS, version string) func(request string, starting func(block int)) (response string) {
+func Plugins(web fs.FS, version string) func(request string, starting func(block, blocks int)) (response string) {
 	ctx := context.Background()
 	run := &posts.Run{Host: host.New(ctx, web), Build: posts.BuildID(version, nil)}
-	return func(request string, starting func(int)) string {
+	return func(request string, starting func(int, int)) string {
 		var q posts.Request
 		if err := json.Unmarshal([]byte(request), &q); err != nil {
 			panic(err) // web/npm has written it

@@ -63,12 +63,25 @@ func (r *Run) Copy(ctx context.Context, in *Folder, out string) error {
 	for _, warning := range c.warnings {
 		r.warn(warning)
 	}
+	if all.hasScripts() && isInVitePress(outDir) {
+		r.warn(fmt.Sprintf("%s is in a VitePress site, which refuses the scripts of interactive figures: keep the blocks in the post and use the plugin informerscope/markdown-it", c.out))
+	}
 	hasSkipped := slices.ContainsFunc(c.pages, func(p Page) bool { return len(p.Skipped) > 0 }) // that warning is more exact
 	if len(all.tasks) == 0 && !hasSkipped {
 		r.warn(fmt.Sprintf("%s has no figures: start a code block with ```%s", in.name, figure.Language))
 	}
 	fmt.Fprintf(r.Log, "wrote %s with %v\n", text.Visible(c.out), all)
 	return nil
+}
+
+// isInVitePress reports whether VitePress compiles the posts of a folder.
+func isInVitePress(folder string) bool {
+	for dir, _ := filepath.Abs(folder); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if isDir(filepath.Join(dir, ".vitepress")) {
+			return true
+		}
+	}
+	return false
 }
 
 // withUnread adds the error of the posts that cannot be read, unless err is that error.

@@ -198,3 +198,15 @@ func TestSeveralBlocksAreNotOneScenario(t *testing.T) {
 	put(t, "p.md", block("Add a")+block("Add b"))
 	renderSVG(t, 1, "p.md -o one.svg", "several figures, at lines 1 and 5", "-o out/post.md")
 }
+
+func TestACopyInVitePressNamesThePlugin(t *testing.T) {
+	t.Chdir(t.TempDir())
+	put(t, "post.md", block("Add a"))
+	put(t, "docs/.vitepress/config.mjs", "")
+	for args, wantsWarning := range map[string]bool{"-o docs/notes/": true, "-o docs/images/ --format svg": false, "-o out/": false} {
+		_, _, stderr := clitest.Run(t, render.Command(os.DirFS(web)), "", strings.Fields("render post.md --app=false "+args)...)
+		if strings.Contains(stderr, "informerscope/markdown-it") != wantsWarning {
+			t.Errorf("render %s says %s", args, stderr)
+		}
+	}
+}

@@ -48,6 +48,15 @@ func (r *result) String() string {
 	return fmt.Sprintf("%s (%d drawn, %d reused)", cli.Count(len(r.tasks), "figure"), r.drawn, len(r.tasks)-r.drawn)
 }
 
+func (r *result) hasScripts() bool {
+	for _, t := range r.tasks {
+		if t.figure != nil && t.figure.Script != "" {
+			return true
+		}
+	}
+	return false
+}
+
 // isAvailable reports whether the store still has every figure that was not drawn.
 func (r *result) isAvailable(s store) bool {
 	for _, t := range r.tasks {

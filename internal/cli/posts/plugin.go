@@ -18,7 +18,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// Request is what a plugin of the npm package asks for one post. web/npm/types.d.ts has the same fields.
+// Request is what a plugin of the npm package asks for one post. web/npm/protocol.d.cts has the same fields.
 type Request struct {
 	Root string // the only folder that blocks can read
 	Path string // of the post in Root; the file need not exist
@@ -53,8 +53,8 @@ type Shown struct {
 }
 
 // Answer draws the blocks of one post for a plugin. A broken block does not affect the others. Answer calls starting
-// before it works on a block, so that the plugin knows which one has ended the program.
-func (r *Run) Answer(ctx context.Context, q Request, starting func(block int)) *Response {
+// before it works on a block, so that the plugin can show the progress, and knows which one has ended the program.
+func (r *Run) Answer(ctx context.Context, q Request, starting func(block, blocks int)) *Response {
 	a := &answerer{Run: r, Request: q, store: store{q.Cache}}
 	a.out = Response{Blocks: []Shown{}, Files: []string{}, Records: []string{}, Read: []string{}, Warnings: []string{}, Errors: []string{}, IsFinal: true}
 	if err := a.answer(ctx, starting); err != nil {
@@ -75,7 +75,7 @@ type answerer struct {
 	out   Response
 }
 
-func (a *answerer) answer(ctx context.Context, starting func(block int)) (err error) {
+func (a *answerer) answer(ctx context.Context, starting func(block, blocks int)) (err error) {
 	defaults, err := figure.ReadDefaults(a.Options)
 	if problem, ok := errors.AsType[*figure.Problem](err); ok {
 		return fmt.Errorf("the options of the informerscope plugin: %s", problem.In("en"))
@@ -87,7 +87,7 @@ func (a *answerer) answer(ctx context.Context, starting func(block int)) (err er
 	a.out.Warnings = append(a.out.Warnings, page.Warnings()...)
 	url, lines := figuresURL(a.URL), map[*post.Block]string{}
 	for place, b := range page.Blocks {
-		starting(place)
+		starting(place, len(page.Blocks))
 		f, err := a.figure(ctx, page, place, defaults)
 		if err != nil {
 			lines[b] = a.fail(err)

@@ -25,7 +25,7 @@ func answer(t *testing.T, source string, q posts.Request) *posts.Response {
 		}
 		return record(take)
 	}
-	return run.Answer(t.Context(), q, func(int) {})
+	return run.Answer(t.Context(), q, func(int, int) {})
 }
 
 func TestAPanicInOneBlockLeavesTheOthers(t *testing.T) {

@@ -45,7 +45,7 @@ func main() {
 func servePlugins(settings js.Value, web fs.FS, version string) {
 	answer := npmpackage.Plugins(web, version)
 	settings.Set("answer", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		return answer(args[0].String(), func(block int) { args[1].Invoke(block) })
+		return answer(args[0].String(), func(block, blocks int) { args[1].Invoke(block, blocks) })
 	}))
 	select {}
 }
