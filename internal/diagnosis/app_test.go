@@ -221,7 +221,7 @@ func TestLinksMatchThePlayers(t *testing.T) {
 			}
 		}
 	}
-	if want := []string{"home", "course", "gallery", "play", "live", "controller", "lesson"}; !slices.Equal(pages, want) {
+	if want := []string{"home", "course", "gallery", "play", "edit", "live", "controller", "lesson"}; !slices.Equal(pages, want) {
 		t.Errorf("the links lead to %q, want %q", pages, want)
 	}
 	if protocol != player.Protocol {

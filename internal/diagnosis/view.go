@@ -124,7 +124,7 @@ func (a *App) header(root *dom.Node) {
 		for _, panel := range []string{"search", "glossary"} {
 			button(lookups, a.t("lookup."+panel), panel+"-lessons").Set("aria-haspopup", "dialog")
 		}
-		for _, to := range [][2]string{{"course", "page.lessons"}, {"gallery", "gallery.title"}, {"play", "page.playground"}, {"live", "page.live"}, {link.Page, "viewer.title"}} {
+		for _, to := range [][2]string{{"course", "page.lessons"}, {"gallery", "gallery.title"}, {"play", "page.playground"}, {"edit", "page.edit"}, {"live", "page.live"}, {link.Page, "viewer.title"}} {
 			href := a.href(to[0], link.Link{})
 			if to[0] == "play" {
 				href += newPlayground

@@ -100,6 +100,7 @@ func (r *Router) Header(where string) *dom.Node {
 			nav("course", r.T("page.lessons")),
 			nav("gallery", r.T("gallery.title")),
 			nav("play", r.T("page.playground")),
+			nav("edit", r.T("page.edit")),
 			nav("live", r.T("page.live")),
 			nav("controller", r.T("viewer.title")),
 			r.ShareButton().Hidden(!r.Share.IsOffered()),
