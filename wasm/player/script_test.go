@@ -18,6 +18,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/class"
+	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/screen/tour"
@@ -160,23 +161,24 @@ var messages = map[string]func(args string) Msg{
 		n, done, _ := strings.Cut(a, " ")
 		return FilmAt{N: number(n), Done: number(cmp.Or(done, "1"))}
 	},
-	"film-made": func(a string) Msg { n, why, _ := strings.Cut(a, " "); return FilmMade{N: number(n), Why: why} },
-	"copy":      func(a string) Msg { return CopyField{ID: a} },
-	"copied":    func(a string) Msg { return Copied{OK: a == "well"} },
-	"painted":   func(a string) Msg { return Painted{OK: a == "well"} },
-	"find":      func(a string) Msg { return LiveFind{Text: a} },
-	"index":     func(a string) Msg { return LiveIndex{Indexes: a} },
-	"selector":  func(a string) Msg { return LiveSelect{Selector: a} },
-	"backlog":   func(string) Msg { return LiveSkip{} },
-	"form":      func(a string) Msg { return OpenForm{Verb: a} },
-	"header":    func(a string) Msg { return OpenHeader{Key: a} },
-	"fill":      func(a string) Msg { f, v, _ := strings.Cut(a, " "); return FillIn{Field: f, Value: v} },
-	"write":     func(a string) Msg { return Write{Text: a} },
-	"give":      func(string) Msg { return Give{} },
-	"set":       func(string) Msg { return SetHeader{} },
-	"without":   func(a string) Msg { key, word, _ := strings.Cut(a, " "); return LeaveOut{Key: key, Word: word} },
-	"find-verb": func(a string) Msg { return FindVerb{Text: a} },
-	"scrolled":  func(a string) Msg { return Scrolled{Y: float64(number(a))} },
+	"film-made":    func(a string) Msg { n, why, _ := strings.Cut(a, " "); return FilmMade{N: number(n), Why: why} },
+	"copy":         func(a string) Msg { return CopyField{ID: a} },
+	"copied-block": func(a string) Msg { return editor.BlockCopied{OK: a == "well"} },
+	"copied":       func(a string) Msg { return Copied{OK: a == "well"} },
+	"painted":      func(a string) Msg { return Painted{OK: a == "well"} },
+	"find":         func(a string) Msg { return LiveFind{Text: a} },
+	"index":        func(a string) Msg { return LiveIndex{Indexes: a} },
+	"selector":     func(a string) Msg { return LiveSelect{Selector: a} },
+	"backlog":      func(string) Msg { return LiveSkip{} },
+	"form":         func(a string) Msg { return OpenForm{Verb: a} },
+	"header":       func(a string) Msg { return OpenHeader{Key: a} },
+	"fill":         func(a string) Msg { f, v, _ := strings.Cut(a, " "); return FillIn{Field: f, Value: v} },
+	"write":        func(a string) Msg { return Write{Text: a} },
+	"give":         func(string) Msg { return Give{} },
+	"set":          func(string) Msg { return SetHeader{} },
+	"without":      func(a string) Msg { key, word, _ := strings.Cut(a, " "); return LeaveOut{Key: key, Word: word} },
+	"find-verb":    func(a string) Msg { return FindVerb{Text: a} },
+	"scrolled":     func(a string) Msg { return Scrolled{Y: float64(number(a))} },
 	"key": func(a string) Msg {
 		if d, k, ok := strings.Cut(a, " over "); ok {
 			return Key{Name: d, Dialog: k}

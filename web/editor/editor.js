@@ -8,6 +8,7 @@ import { HighlightStyle, StreamLanguage, syntaxHighlighting } from "@codemirror/
 import { autocompletion, completionKeymap } from "@codemirror/autocomplete";
 import { lintGutter, setDiagnostics } from "@codemirror/lint";
 import { tags } from "@lezer/highlight";
+import { previewFigures } from "./preview.js";
 
 const scope = window.informerscope;
 
@@ -15,7 +16,11 @@ const scope = window.informerscope;
 function lines(verbs) {
   const rest = (stream, kind) => { stream.skipToEnd(); return kind; };
   function begin(stream, state) {
-    if (state.header) {
+    if (stream.match(/^\s*(`{3,}|~{3,}).*/)) { // a block's options follow its fence
+      state.header = true;
+      state.holds = false;
+      return "meta";
+    } else if (state.header) {
       if (stream.match(/^[A-Za-z-]+:/)) { state.in = "value"; return "propertyName"; }
     } else if (state.holds) {
       state.in = "holds";
@@ -190,6 +195,7 @@ function attach(area, host) {
   });
   area.addEventListener("marked", (e) => { told = e.detail; mark(); });
   if (area.dataset.marked) { told = area.dataset.marked; mark(); }
+  previewFigures(area);
   area.hidden = true;
   host.hidden = false;
   return view;

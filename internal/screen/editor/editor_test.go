@@ -90,15 +90,15 @@ func (h *host) wantText(want string) {
 	}
 }
 
-func TestAnEmptyEditorRunsAnExampleInTheUsersLanguage(t *testing.T) {
+func TestAnEmptyEditorRunsAFourLineBlock(t *testing.T) {
 	h := newHost(t, map[string]string{})
 	if _, _, carried := h.Carried(); h.run == nil || len(h.Marks) > 0 || carried {
 		t.Fatalf("the example has %d problems, and the link carries it: %v", len(h.Marks), carried)
 	}
-	h.env.Say = text.For("zh").Text
-	if h.send(LanguageChanged{}); !strings.Contains(h.area, h.env.Say("edit.draft.title")) {
-		t.Errorf("the example is not in Chinese:\n%s", h.area)
+	if h.area != "Add tea\nW1 Get\nAdd tea\nW1 Done\n" {
+		t.Errorf("the editor opens on:\n%s", h.area)
 	}
+	h.env.Say = text.For("zh").Text
 	h.write(twoSteps)
 	if h.send(LanguageChanged{}); h.Text != twoSteps {
 		t.Errorf("a change of language replaced the user's text with:\n%s", h.Text)

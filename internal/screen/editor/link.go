@@ -32,9 +32,10 @@ func (e Compress) String() string {
 }
 
 // Carried returns the compressed text and translation, each "" until it is ready or if it does not fit. ok is
-// false if the link needs neither, because it names the text's source or the text is the example.
+// false if the link needs neither, because it names the text's source or the text is empty or the example.
 func (m *Model) Carried() (text, translation string, ok bool) {
-	return m.link.text, m.link.translation, m.Origin == "" && m.Text != m.example
+	isOwn := m.Text != "" && m.Text != example
+	return m.link.text, m.link.translation, m.Origin == "" && isOwn
 }
 
 func (m *Model) shareLater() {

@@ -27,12 +27,15 @@ func (p *Page) loadLink(text string) string {
 	return p.Href(route.LoadHash(file.Settings))
 }
 
-// typed opens a load scenario that replaces another kind of text at once. A user who types or corrects a load
-// scenario stays in the editor.
+// typed opens a load scenario that replaces another kind of text at once, because the diagram cannot show it. A user
+// who types or corrects a load scenario, or who sees the figure of a post, stays in the editor.
 func (p *Page) typed(msg Typed) {
 	before := p.Model.Text
 	p.Apply(msg)
-	if link := p.loadLink(msg.Text); link != "" && !loadfile.Is(before) {
+	if p.Model.InPost() || loadfile.Is(before) {
+		return
+	}
+	if link := p.loadLink(msg.Text); link != "" {
 		p.Follow(link)
 	}
 }
@@ -43,5 +46,5 @@ func (s Screen) statusOrLoad() *dom.Node {
 		return statusLine(s.status())
 	}
 	link := dom.A().DataSet("act", "load").Href(s.LoadLink).Text(s.Teller.Say("loadfile.open"))
-	return dom.P().Class("said").Role("status").Body(link)
+	return dom.P().Class("said").Role("status").Body(link, dom.Text(" "+s.status()))
 }

@@ -1,5 +1,5 @@
-// Package editor edits a scenario and its translation, and runs the scenario when the user stops typing.
-// A text that cannot be parsed or run leaves the diagram of the last text that could.
+// Package editor edits a post's code block, or a scenario and its translation, and runs the text when the user stops
+// typing. A text that cannot be parsed or run leaves the picture of the last text that could.
 //
 // The package does no I/O. [Page] passes messages to [Model.Update], carries out the
 // effects, and displays a [Screen]. The browser owns the content of the text areas: the model writes it
@@ -7,6 +7,7 @@
 package editor
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 	"time"
@@ -25,12 +26,16 @@ const (
 // How long the user must stop typing before the text is run, and before it is put into the link.
 const (
 	runDelay   = 50 * time.Millisecond
+	drawDelay  = 300 * time.Millisecond // replaces runDelay for the figure of a post, which takes longer
 	shareDelay = time.Second
 )
 
 // Env is what the editor needs to know about its host.
 type Env struct {
-	Say tell.Say
+	Say  tell.Say
+	Lang string
+	// Figures is nil if the host cannot show the figure of a post.
+	Figures *Figures
 	// Stored returns the text that [effect.Keep] has saved, or "".
 	Stored func(key string) string
 	// Engine and Queue are the user's choice. They apply if the scenario lists them.
@@ -45,7 +50,7 @@ type Model struct {
 	Line   int               // of the cursor, from 1; 0 before the user has placed it
 	Origin string            // what the link named as the text's source; "" once the text has changed
 	File   *scenarios.Lesson // the parsed text, or nil if it is invalid
-	Shown  bool              // the host's diagram belongs to Text
+	Shown  bool              // the last complete run belongs to Text
 	Marks  []Problem
 	Ran    []Result    // of [RunAll]
 	Said   tell.Saying // the outcome of the last button
@@ -70,9 +75,11 @@ type Model struct {
 	translation translationState
 	link        link
 	lesson      string // the id of the built-in lesson that was opened
-	example     string // the text that an empty editor started with
 	earlier     string // the draft that another text replaced
-	shownText   string // the text of the host's diagram
+	shownText   string // the text of the last complete run
+	shownRun    *scenarios.Run
+	copying     string // the code block that the browser has not copied yet
+	post        post
 	runner      runner
 	subjects    subjectWarnings
 	effects     []effect.Effect // of the current Update
@@ -106,10 +113,11 @@ type (
 		Text, Translation string
 		Origin            string // see [Model.Origin]
 		Lesson            string // the id of a built-in lesson, or ""
+		Preview           string // the link's value of [route.EditShow]
 	}
 	// Clear empties the editor while the host loads a text.
 	Clear struct{}
-	// LanguageChanged translates the example, unless the user has changed it.
+	// LanguageChanged draws the figure of a post in the new language.
 	LanguageChanged struct{}
 	// Run runs the text, or continues a long run.
 	Run struct{}
@@ -151,7 +159,22 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 	case Clear:
 		*m = Model{link: link{requests: m.link.requests, stale: m.link.stale}}
 	case LanguageChanged:
-		m.translateExample(env)
+		if m.InPost() && m.post.lang != env.Lang {
+			m.parseAndRun(env)
+		}
+	case Downloaded:
+		if m.post.isDue {
+			m.parseAndRun(env)
+		}
+	case choosePreview:
+		m.post.isChosen = msg.isPost
+		m.parseAndRun(env)
+	case drawSlowly:
+		m.draw(env, true)
+	case copyBlock:
+		m.copyBlock()
+	case BlockCopied:
+		m.blockCopied(msg.OK)
 	case Typed:
 		m.typed(msg)
 	case Cursor:
@@ -199,12 +222,11 @@ func (m *Model) open(env Env, msg Open) {
 		m.translation = before.translation
 	}
 	m.setDraftAside(env)
-	if m.Text == "" || msg.Origin == "" && m.Text == before.example {
-		m.example = example(env.Say)
-		m.Text = m.example
-	} else if m.Origin == "" {
+	m.Text = cmp.Or(m.Text, example)
+	if m.Origin == "" && m.Text != example {
 		m.changed()
 	}
+	m.post = post{isChosen: m.opensInPost(msg, &before), isShown: before.InPost()}
 	m.emit(SetText{m.Text})
 	m.parseAndRun(env)
 	if before.Beside {
@@ -215,37 +237,23 @@ func (m *Model) open(env Env, msg Open) {
 	}
 }
 
-func example(say tell.Say) string {
-	return "id: my-lesson\n" +
-		"title: " + say("edit.draft.title") + "\n" +
-		"question: " + say("edit.draft.question") + "\n" +
-		"workers: W1 W2\n\n" +
-		"@start " + say("edit.draft.start") + "\n\n" +
-		"Add a\n----\nq=[a]  d={a}  p={}\n\n" +
-		"W1 Get => a\n----\nq=[]  d={}  p={a:W1}\n\n" +
-		"@taken! " + say("edit.draft.taken") + "\n"
-}
-
-func (m *Model) translateExample(env Env) {
-	if m.example == "" || m.Text != m.example {
-		return
-	}
-	m.example = example(env.Say)
-	m.Text = m.example
-	m.emit(SetText{m.Text})
-	m.parseAndRun(env)
-}
-
 // changed stores the text for a reload, and forgets what belonged to the earlier text or translation.
 func (m *Model) changed() {
 	m.Origin, m.Said, m.Ran = "", nil, nil
+	m.copying = ""
 	m.link.text, m.link.translation = "", ""
 	m.emit(Changed{})
 	m.store(TextKey, "", m.Text)
 	m.shareLater()
 }
 
-func (m *Model) runLater() { m.emit(effect.Timer{Name: RunTimer, After: runDelay}) }
+func (m *Model) runLater() {
+	delay := runDelay
+	if m.InPost() {
+		delay = drawDelay
+	}
+	m.emit(effect.Timer{Name: RunTimer, After: delay})
+}
 
 func (m *Model) typed(msg Typed) {
 	m.emit(effect.SkipRender{})
@@ -268,7 +276,7 @@ func (m *Model) cursorMoved(line int) {
 }
 
 func (m *Model) showCursor() {
-	if m.Line != 0 && m.Shown {
+	if m.Line != 0 && m.Shown && !m.InPost() {
 		m.emit(ShowLine{m.Line})
 	}
 }

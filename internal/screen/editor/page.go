@@ -1,6 +1,7 @@
 package editor
 
 import (
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/screen/lesson"
@@ -11,18 +12,31 @@ import (
 	"github.com/informerscope/informerscope/wasm/model"
 )
 
-// Page is the screen of the editor. It plays the text's last run as a lesson.
+// Page is the screen of the editor. It shows the figure of a post, or plays the text's last run as a lesson.
 type Page struct {
 	*lesson.Page
-	Model       *Model
+	Model *Model
+	// Figures draws the figures of posts. Without it, the editor shows only the steps.
+	Figures *figure.Host
+
+	downloads   downloads
 	annotations string // after the previous message
 }
 
 // View implements [screen.Screen].
 func (p *Page) View() screen.View {
-	row := dom.Div().Class("kick").Body(p.Titled(), p.Explorer.OrdersButton(), p.Comparison.EngineChoice(), p.Comparison.QueueChoice())
-	side := []*dom.Node{p.editor(), p.belowEditor()}
-	return screen.View{Title: p.T("page.edit"), Where: p.T("page.edit"), Head: p.Heading(row), Side: side}
+	v := screen.View{Title: p.T("page.edit"), Where: p.T("page.edit"), Side: []*dom.Node{p.editor()}}
+	s := p.EditorScreen()
+	choice := s.previewChoice().Hidden(p.Figures == nil)
+	if p.Model.InPost() {
+		figure := s.postPreview(p.Window.W <= phoneWidth, p.PictureTheme() == "dark")
+		v.Head = dom.Div().Class("head").Body(dom.H1().Class("sr").Text(v.Title), dom.Div().Class("kick").Body(choice), figure)
+		v.Class = " in-post"
+		return v
+	}
+	v.Head = p.Heading(dom.Div().Class("kick").Body(choice, p.Titled(), p.Explorer.OrdersButton(), p.Comparison.EngineChoice(), p.Comparison.QueueChoice()))
+	v.Side = append(v.Side, p.belowEditor())
+	return v
 }
 
 func (p *Page) belowEditor() *dom.Node {
@@ -35,6 +49,9 @@ func (p *Page) belowEditor() *dom.Node {
 // Link implements [screen.Screen]. The link carries the text.
 func (p *Page) Link(h *route.Hash) {
 	p.Story.Link(h)
+	if p.Model.Text != "" { // or else the link's text is still loading
+		route.SetOwn(h, route.EditShow, p.Model.linkedPreview())
+	}
 	if text, translation, ok := p.Model.Carried(); ok {
 		h.Packed = text
 		h.Prose = translation
@@ -56,7 +73,7 @@ func (p *Page) Sync() {
 func (p *Page) TakeScenario(f *files.File, isLinked bool) {
 	open := Open{Text: f.Text, Translation: f.Prose, Lesson: p.Hash.Lesson}
 	if isLinked {
-		open.Origin = p.Hash.Source()
+		open.Origin, open.Preview = p.Hash.Source(), route.Own(*p.Hash, route.EditShow)
 	} else {
 		p.SetHead(nil)
 	}
@@ -76,7 +93,11 @@ func (p *Page) TakeTranslation(m files.Translation) bool {
 }
 
 func (p *Page) editorEnv() Env {
-	return Env{Say: p.T, Stored: p.Kept, Engine: p.Hash.Engine, Queue: p.Hash.Queue, MaxLoopEvents: editLoopEvents}
+	env := Env{Say: p.T, Lang: p.Lang(), Stored: p.Kept, Engine: p.Hash.Engine, Queue: p.Hash.Queue, MaxLoopEvents: editLoopEvents}
+	if p.Figures != nil {
+		env.Figures = &Figures{Host: *p.Figures, Listings: p.listings}
+	}
+	return env
 }
 
 // EditorScreen returns the editor for display.
@@ -94,6 +115,8 @@ func (p *Page) Update(msg screen.Msg) bool {
 	case Typed:
 		p.typed(m)
 	case Cursor, ToLine, Fill, RunAll, Stop, Translate, TypedTranslation, Compressed, startOver, restoreDraft:
+		p.Apply(msg)
+	case choosePreview, drawSlowly, copyBlock, BlockCopied:
 		p.Apply(msg)
 	case Save:
 		p.Send(screen.Take(m))
@@ -131,6 +154,10 @@ func (p *Page) Apply(msg any) {
 			p.Hash.File = false
 		case Show:
 			p.showRun(e.Run)
+		case LeaveDiagram:
+			p.Stop()
+			p.SetHead(nil)
+			p.Hash.Step = 0
 		case ShowLine:
 			p.showLine(e.Line)
 		default:
@@ -202,7 +229,7 @@ func (p *Page) open() {
 		p.Hash.Lesson = ""
 		open.Text = p.Model.Draft(p.editorEnv())
 	}
-	open.Lesson = p.Hash.Lesson
+	open.Lesson, open.Preview = p.Hash.Lesson, route.Own(*p.Hash, route.EditShow)
 	p.Apply(open)
 }
 
@@ -216,7 +243,7 @@ func (p *Page) editor() *dom.Node {
 	s.Tutorial = p.Tutorial()
 	s.ReferenceLink = p.LanguageLink()
 	if p.Model.File == nil {
-		s.LoadLink = p.loadLink(p.Model.Text)
+		s.LoadLink = p.loadLink(p.Model.scenario())
 	}
 	return s.View()
 }

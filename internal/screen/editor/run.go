@@ -52,6 +52,10 @@ func (m *Model) run(env Env) {
 func (m *Model) parseAndRun(env Env) {
 	m.runner.current, m.runner.pending = nil, nil
 	m.File, m.Shown, m.Marks, m.Ran = nil, false, nil, nil
+	if m.selectPreview(env); m.InPost() {
+		m.runBlock(env)
+		return
+	}
 	if loadfile.Is(m.Text) {
 		m.checkLoad()
 		return
@@ -61,16 +65,20 @@ func (m *Model) parseAndRun(env Env) {
 		m.addError(err)
 		return
 	}
-	m.File = file
-	if m.Prose == "" && !m.Beside {
-		m.Prose = m.KnownTranslation(env, file.ID)
-	}
-	m.checkTranslation()
+	m.setFile(env, file)
 	engine := env.Engine
 	if !slices.Contains(file.Engines, engine) {
 		engine = newestEngine(file)
 	}
 	m.start(env, scenarios.Side{Engine: engine, Queue: file.On(env.Queue).Queue()})
+}
+
+func (m *Model) setFile(env Env, file *scenarios.Lesson) {
+	m.File = file
+	if m.Prose == "" && !m.Beside {
+		m.Prose = m.KnownTranslation(env, file.ID)
+	}
+	m.checkTranslation()
 }
 
 func newestEngine(l *scenarios.Lesson) string { return l.Engines[len(l.Engines)-1] }
@@ -99,11 +107,15 @@ func (m *Model) start(env Env, side scenarios.Side) {
 	if l.Queue() != side.Queue {
 		l = m.File.Elsewhere()
 	}
+	m.begin(env, l, side.Engine)
+}
+
+func (m *Model) begin(env Env, l *scenarios.Lesson, engine string) {
 	limit := uint64(MaxEvents)
 	if l.Program() != nil {
 		limit = env.MaxLoopEvents
 	}
-	run, err := l.Begin(side.Engine, limit)
+	run, err := l.Begin(engine, limit)
 	if err != nil {
 		m.finish(env, err)
 		return
@@ -140,10 +152,14 @@ func (m *Model) finish(env Env, err error) {
 	if run != nil {
 		failures = run.Failures
 	}
+	if len(m.runner.pending) == 0 && m.InPost() {
+		m.finishBlock(env, run, err)
+		return
+	}
 	if len(m.runner.pending) == 0 {
 		m.addProblems(failures, err)
 		if err == nil {
-			m.Shown, m.shownText = true, m.Text
+			m.Shown, m.shownText, m.shownRun = true, m.Text, run.Run
 			m.emit(Show{run.Run})
 			m.showCursor()
 		}
@@ -200,6 +216,9 @@ func (m *Model) fill(env Env) {
 		return
 	}
 	text, err := m.File.Filled(MaxEvents)
+	if err == nil && m.InPost() {
+		text = m.post.block.withScenario(m.Text, text)
+	}
 	switch {
 	case err != nil:
 		m.Said = describe(err)

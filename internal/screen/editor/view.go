@@ -3,6 +3,7 @@ package editor
 import (
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/screen/editor/preview"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -15,6 +16,9 @@ const (
 	// RichID is the element in which web/editor replaces the text area, if it was built. It keeps the
 	// area's text and cursor equal to its own.
 	RichID = "edit-rich"
+	// BlockID is the field from which the browser copies the code block.
+	BlockID = "edit-block"
+	copyID  = "edit-copy"
 )
 
 // maxListed limits the listed problems, and the listed warnings.
@@ -31,20 +35,24 @@ type Screen struct {
 
 // View returns the editor. It has its own tag, so that the patcher never reuses another page's text area.
 func (s Screen) View() *dom.Node {
-	say := s.Teller.Say
+	say, hint := s.Teller.Say, "edit.hint"
+	if s.InPost() {
+		hint = "edit.hint.post"
+	}
 	return dom.Elem("edit-panel").Class("editor").Body(
 		dom.Label().Class("sr").For(TextID).Text(say("edit.text")),
 		textArea(TextID).Attr("autocapitalize", "off").Attr("wrap", "off").Rows(20).
 			OnInput(typed).On("keyup", cursorMoved).OnClick(cursorMoved),
 		dom.Div().Class("rich").ID(RichID).Hidden(true),
 		s.translation(),
-		statusLine(s.Teller.Tell(s.Lacks)),
+		statusLine(s.Teller.Tell(s.Lacks)).Hidden(s.InPost()),
 		s.tools(),
+		textArea(BlockID).ReadOnly(true).Rows(3).Hidden(s.copying == "").Aria("label", say("figures.block")).Text(s.copying),
 		s.statusOrLoad(),
 		s.results(),
 		s.problems(),
 		dom.Details().Body(dom.Summary().Text(say("tutorial.title")), s.Tutorial),
-		dom.P().Class("quiet").Body(dom.Text(say("edit.hint")+" "), s.ReferenceLink),
+		dom.P().Class("quiet").Body(dom.Text(say(hint)+" "), s.ReferenceLink),
 	)
 }
 
@@ -57,7 +65,7 @@ func cursorMoved(e dom.Event) dom.Msg { return Cursor{typed(e).(Typed).Line} }
 
 func (s Screen) translation() *dom.Node {
 	say := s.Teller.Say
-	return dom.Div().Class("prose").Hidden(!s.Beside).Body(
+	return dom.Div().Class("prose").Hidden(!s.Beside || s.InPost()).Body(
 		dom.Div().Class("tools").Body(
 			dom.Label().For(TranslationID).Text(say("edit.prose")),
 			button("file-md", say("edit.save.prose"), Save{"md"}),
@@ -69,13 +77,15 @@ func (s Screen) translation() *dom.Node {
 
 func (s Screen) tools() *dom.Node {
 	say := s.Teller.Say
+	hasNoSteps := s.InPost() && !s.post.block.hasSteps()
 	return dom.Div().Class("tools").Body(
-		button("fill", say("edit.fill"), Fill{}),
-		button("run-all", say("edit.all"), RunAll{}),
+		button("copy-block", say("figures.copy"), copyBlock{}).ID(copyID).Class("main"),
+		button("fill", say("edit.fill"), Fill{}).Hidden(hasNoSteps),
+		button("run-all", say("edit.all"), RunAll{}).Hidden(s.InPost()),
 		s.FileChooser,
 		button("file-iq", say("edit.save"), Save{"iq"}),
-		button("beside", say("edit.beside"), Translate{}).Aria("pressed", s.Beside),
-		button("edit-start-over", say("ex.anew"), startOver{}).Hidden(s.Text == s.example || s.Text == ""),
+		button("beside", say("edit.beside"), Translate{}).Aria("pressed", s.Beside).Hidden(s.InPost()),
+		button("edit-start-over", say("ex.anew"), startOver{}).Hidden(s.Text == example || s.Text == ""),
 		button("edit-restore", say("edit.restore"), restoreDraft{}).Hidden(s.earlier == "" || s.earlier == s.Text),
 		dom.Span().Class("busy").Hidden(s.runner.current == nil).Body(button("edit-stop", say("edit.stop"), Stop{})),
 	)
@@ -116,12 +126,23 @@ func (s Screen) problems() *dom.Node {
 			dom.Button().Type("button").DataSet("line", p.Line).Text(s.Teller.Tell(p.Says)).OnClick(dom.Send(ToLine{p.Line})),
 		))
 	}
-	warnings := s.Warnings(s.Teller.Lang)
+	warnings := s.listedWarnings()
 	for _, w := range warnings[:min(len(warnings), maxListed)] {
-		label := s.Teller.Say("editor.warning", "n", strconv.Itoa(w.Line), "text", text.Visible(w.Text))
+		label := s.Teller.Say("editor.warning", "n", strconv.Itoa(max(w.Line, 1)), "text", text.Visible(w.Text))
 		list.Append(dom.Li().Class("warning").Body(button("warning", label, ToLine{w.Line})))
 	}
 	return list
+}
+
+// listedWarnings returns the warnings of the preview that is shown.
+func (s Screen) listedWarnings() (all []preview.Message) {
+	if s.InPost() {
+		return s.post.warnings
+	}
+	for _, w := range s.Warnings(s.Teller.Lang) {
+		all = append(all, preview.Message{Line: w.Line, Text: w.Text})
+	}
+	return all
 }
 
 func textArea(id string) *dom.Node {

@@ -45,7 +45,7 @@ var pages = []Page{
 	{Name: "result"},
 	{Name: "lesson", Stage: true, Presentable: true, Flat: true, of: classPlans},
 	{Name: "play", Stage: true, Presentable: true, Flat: true, of: classPlans},
-	{Name: "edit", Stage: true, Presentable: true, PlayedAs: "lesson"},
+	{Name: "edit", Stage: true, Presentable: true, PlayedAs: "lesson", Params: []string{EditShow}},
 	{Name: link.LivePage, Stage: true, Presentable: true, Flat: true},
 	{Name: "trace", Stage: true, Presentable: true, Slide: true, Private: true, Params: []string{TraceShow}},
 	{Name: link.Page, Slide: true},
@@ -58,6 +58,13 @@ const (
 	TraceShow  = "show"
 	TraceGraph = "graph"
 	TraceSteps = "steps"
+)
+
+// EditShow is the parameter that chooses the editor's preview. The others are its values.
+const (
+	EditShow  = "show"
+	EditPost  = "post"
+	EditSteps = "steps"
 )
 
 // Add adds a page, and returns its name. A screen calls it to initialise a package variable.

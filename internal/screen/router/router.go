@@ -160,6 +160,9 @@ func (r *Router) got(m effect.Got) {
 	case stage.ListingsWhat:
 		r.Source.Panel.Load(string(m.Body))
 		r.Share.ResumeShare()
+		r.Editor.Notify(editor.Downloaded{})
+	case editor.PlayerWhat:
+		r.Editor.GotPlayer(m)
 	case stage.SourceWhat:
 		r.Code.GotSource(m)
 	case share.StandaloneWhat:
@@ -178,6 +181,9 @@ func (r *Router) Complete(line int, before string) (typed string, options []scen
 		h = &stage.Playhead{}
 	}
 	at := r.Editor.Model.Place(line, before, h.Run, h.Line)
+	if r.Shows(r.Editor) && r.Editor.Figures != nil {
+		return r.Editor.Model.Complete(r.Lang(), at)
+	}
 	if r.Shows(r.Playground) && r.HasLoop() { // the editor holds only declarations
 		head := "id: mine\n\n"
 		if h.Fixing() {

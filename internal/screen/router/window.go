@@ -117,6 +117,7 @@ func (r *Router) gotTranslations(m effect.Got) {
 	r.Editor.Notify(editor.LanguageChanged{})
 	r.Files.BesideIt()
 	r.Editor.Notify(editor.TranslationsLoaded{})
+	r.Editor.Notify(editor.Downloaded{})
 }
 
 // CloseNotice dismisses the notice.

@@ -1,0 +1,222 @@
+package editor
+
+import (
+	"encoding/json"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/screen/editor/preview"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// The editor has two previews. "Steps" reads the text as a scenario file, and plays it on the host's diagram. "Post"
+// reads it as a code block, and shows the figure that a post gets. This file has the second.
+
+// maxDrawWork is the work of a run above which its figure is drawn only on request, because drawing cannot yield.
+const maxDrawWork = 2 * batchWork
+
+// Figures is what the preview of a post needs from the host.
+type Figures struct {
+	Host figure.Host
+	// Listings returns client-go's source for a figure in a language. It returns nil, and starts the downloads, if the
+	// host still lacks the source or the language. The host then sends [Downloaded].
+	Listings func(lang string) *listing.Library
+}
+
+// post is the state of the preview of a post.
+type post struct {
+	isChosen bool
+	isShown  bool // it is chosen, or the text has options that the diagram would ignore
+	block    block
+	lang     string // of the app when the block was read
+	isDue    bool   // the figure waits for downloads
+	isSlow   bool   // the run was long, or has reached the editor's limit
+
+	drawing  *figure.Drawing // of the last block that could be drawn
+	isStale  bool            // that is not the current block
+	limit    preview.Limit
+	warnings []preview.Message
+}
+
+type (
+	// choosePreview selects the figure of a post, or else the steps.
+	choosePreview struct{ isPost bool }
+	// drawSlowly draws a figure that the editor has skipped.
+	drawSlowly struct{}
+	// Downloaded says that the host has received a file that [Figures.Listings] waited for.
+	Downloaded struct{}
+
+	// ShowFigure is the effect that replaces the interactive figure. nil removes it.
+	ShowFigure struct{ Figure *preview.Interactive }
+	// LeaveDiagram is the effect that removes the host's diagram.
+	LeaveDiagram struct{}
+)
+
+func (ShowFigure) String() string { return "show figure" }
+
+// JSON returns the figure for web/editor/preview.js, with its player and the messages that the script shows.
+func (e ShowFigure) JSON(player *preview.Player, say tell.Say) string {
+	encoded, _ := json.Marshal(map[string]any{ // it has only strings
+		"figure": e.Figure, "player": player, "title": say("edit.post.title"), "noScreen": say("edit.post.screen"),
+	})
+	return string(encoded)
+}
+
+// InPost reports whether the editor shows the figure of a post.
+func (m *Model) InPost() bool { return m.post.isShown }
+
+// OffersSteps reports whether the host's diagram can play the text.
+func (m *Model) OffersSteps() bool { return m.post.block.Block == nil || !m.post.block.hasOptions() }
+
+// linkedPreview returns the value of [route.EditShow], or "" if the link would open that preview anyway.
+func (m *Model) linkedPreview() string {
+	switch isExample := m.Text == example; {
+	case isExample && !m.post.isChosen:
+		return route.EditSteps
+	case !isExample && m.post.isChosen && m.InPost():
+		return route.EditPost
+	}
+	return ""
+}
+
+// scenario returns the part of the text that the preview runs.
+func (m *Model) scenario() string {
+	if m.InPost() {
+		return m.post.block.Scenario
+	}
+	return m.Text
+}
+
+// opensInPost chooses the preview for a text that has just been opened.
+func (m *Model) opensInPost(msg Open, before *Model) bool {
+	b := readBlock(m.Text)
+	switch {
+	case msg.Preview != "":
+		return msg.Preview == route.EditPost
+	case msg.Origin != "": // a lesson, or a link that may name a step
+		return false
+	case m.Text == example:
+		return true
+	case m.Text == before.Text: // the user is back from another page
+		return before.post.isChosen
+	}
+	// A draft or a file with an id is a scenario, unless only a post can read it.
+	if b.Line > 0 || b.Settings["id"] == "" {
+		return !scenarios.IsExercise(m.Text)
+	}
+	_, errAsFile := figure.Parse("", m.Text)
+	_, errAsBlock := figure.Parse("", b.Scenario)
+	return errAsFile != nil && errAsBlock == nil
+}
+
+// selectPreview reads the text as a block, and decides which preview shows it.
+func (m *Model) selectPreview(env Env) {
+	p := &m.post
+	wasShown := p.isShown
+	p.block, p.lang = readBlock(m.Text), env.Lang
+	p.isShown = env.Figures != nil && (p.isChosen || p.block.hasOptions())
+	p.isDue, p.isSlow, p.warnings = false, false, nil
+	if p.isShown == wasShown {
+		return
+	}
+	p.drawing, p.limit = nil, ""
+	if p.isShown {
+		m.emit(LeaveDiagram{})
+	} else {
+		m.emit(effect.Fit{}) // the diagram had no size while it was hidden
+	}
+}
+
+// runBlock runs the block's own scenario before it is drawn. Unlike drawing, a run yields to the page, has a limit
+// and tests the assertions. Its errors are left to the drawing, which has the post's messages.
+func (m *Model) runBlock(env Env) {
+	b := m.post.block
+	if !b.hasSteps() {
+		m.draw(env, false)
+		return
+	}
+	file, err := figure.Parse("", b.numberedScenario())
+	if err != nil {
+		m.draw(env, false)
+		return
+	}
+	m.setFile(env, file)
+	var options figure.Options
+	_ = options.Set("engine", b.Settings["engine"]) // it takes any text
+	if options.Compares() {
+		options.Engine = ""
+	}
+	l, engine, err := figure.Choose(file, options.Engine, "")
+	if err != nil {
+		m.draw(env, false)
+		return
+	}
+	m.begin(env, l, engine)
+}
+
+// finishBlock draws the block after its run, which is nil if it could not start.
+func (m *Model) finishBlock(env Env, run *scenarios.Playing, err error) {
+	if run != nil {
+		m.addProblems(run.Failures, nil)
+		m.post.isSlow = max(m.runner.work, int(run.Recorder.Len())) > maxDrawWork // work omits a step that failed
+	}
+	if err == nil {
+		m.Shown, m.shownText, m.shownRun = true, m.Text, run.Run
+	}
+	m.draw(env, false)
+}
+
+// draw replaces the figure. After an error the last figure stays, and is marked as such.
+func (m *Model) draw(env Env, isPatient bool) {
+	p := &m.post
+	if p.block.second != 0 {
+		p.isStale, p.limit = true, ""
+		m.addMessage(p.block.second, tell.Message("edit.post.second"))
+		return
+	}
+	listings := env.Figures.Listings(p.block.lang(env.Lang))
+	if p.isDue = listings == nil; p.isDue {
+		p.isStale = true
+		return
+	}
+	result := preview.Result{Limit: preview.Slow}
+	if isPatient || !p.isSlow {
+		result = preview.Draw(preview.Request{Text: m.Text, Lang: env.Lang, Host: env.Figures.Host, Listings: listings, IsPatient: isPatient})
+	}
+	p.limit, p.warnings, p.isStale = result.Limit, result.Warnings, result.Error != nil
+	if result.Error != nil {
+		m.addMessage(result.Error.Line, tell.Verbatim(visibleLines(result.Error.Text)))
+		return
+	}
+	p.drawing = result.Drawing
+	m.emit(ShowFigure{preview.InteractiveOf(p.drawing)})
+}
+
+// lang returns the language of the block's figure.
+func (b block) lang(usual string) string {
+	var options figure.Options
+	if options.Set("lang", b.Settings["lang"]) != nil || options.Check("lang") != nil {
+		return usual
+	}
+	return options.Lang
+}
+
+// addMessage adds a problem whose text does not name its line.
+func (m *Model) addMessage(line int, why tell.Saying) {
+	says := why
+	if line > 0 {
+		says = tell.Message("loadfile.line", "line", strconv.Itoa(line), "why", why)
+	}
+	m.Marks = append(m.Marks, Problem{line, says})
+}
+
+// visibleLines joins the lines of a message, and escapes characters that hide or reorder text.
+func visibleLines(message string) string {
+	return text.Visible(strings.ReplaceAll(message, "\n", " "))
+}

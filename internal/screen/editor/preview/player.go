@@ -1,0 +1,90 @@
+package preview
+
+import (
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"path"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/figure/standalone"
+)
+
+// This file takes apart the scripts of a post for web/editor/preview.js. The app's Content-Security-Policy lets only
+// its own files run, so the preview loads the player's sources, and gets the rest as data.
+
+// Player is what starts the player of posts.
+type Player struct {
+	Scripts []string          `json:"scripts"` // URLs, in order
+	Style   string            `json:"style"`
+	Fonts   map[string]string `json:"fonts"` // in base64, by weight
+}
+
+// fileScript starts the figure of one HTML file, which a post does not have.
+const fileScript = "standalone-file.js"
+
+// ReadPlayer returns the player in standalone.AssetsFile. web is the URL of the folder web.
+func ReadPlayer(assetsFile, web string) (*Player, error) {
+	assets, err := standalone.ParseAssets(assetsFile)
+	if err != nil {
+		return nil, err
+	}
+	p := &Player{}
+	// The script ends with: defineFigure("style", { 400: "font", 700: "font" });
+	const call = "\ndefineFigure("
+	script := string(assets.Player().Data)
+	start := strings.LastIndex(script, call)
+	if start < 0 {
+		return nil, errors.New("the player has no call of defineFigure")
+	}
+	quoteWeights := strings.NewReplacer(` 400: "`, ` "400": "`, ` 700: "`, ` "700": "`)
+	arguments, _, _ := strings.Cut(script[start+len(call):], ");\n")
+	if err := json.Unmarshal([]byte("["+quoteWeights.Replace(arguments)+"]"), &[]any{&p.Style, &p.Fonts}); err != nil {
+		return nil, err
+	}
+	var sources nameList
+	if _, err := standalone.ReadAssets(&sources); err != nil {
+		return nil, err
+	}
+	for _, name := range sources {
+		if path.Ext(name) == ".js" && name != fileScript {
+			p.Scripts = append(p.Scripts, web+name)
+		}
+	}
+	return p, nil
+}
+
+// nameList is a folder of empty files that records which of them are read.
+type nameList []string
+
+func (l *nameList) Open(string) (fs.File, error) { return nil, errors.ErrUnsupported }
+
+func (l *nameList) ReadFile(name string) ([]byte, error) {
+	*l = append(*l, name)
+	return nil, nil
+}
+
+// Interactive is a figure for the player.
+type Interactive struct {
+	Element string            `json:"element"` // HTML
+	Markup  map[string]string `json:"markup"`  // by the name of the script that has it in a post
+}
+
+// InteractiveOf returns the interactive figure of a drawing, or nil if it is an image.
+func InteractiveOf(d *figure.Drawing) *Interactive {
+	if d == nil || d.Script == "" {
+		return nil
+	}
+	element := standalone.Element{Script: d.Script, Player: d.Player, App: d.App, Height: d.Height}
+	out := &Interactive{Element: element.HTML(), Markup: map[string]string{}}
+	for _, f := range d.Files {
+		// Such a script assigns one string.
+		_, quoted, _ := strings.Cut(string(f.Data), " = ")
+		var markup string
+		if path.Ext(f.Name) == ".js" && json.Unmarshal([]byte(quoted), &markup) == nil {
+			out.Markup[f.Name] = markup
+		}
+	}
+	return out
+}
