@@ -66,8 +66,12 @@ func (dl *Dialog) Update(msg screen.Msg) bool {
 
 // IsOffered reports whether the open screen has something to share.
 func (dl *Dialog) IsOffered() bool {
-	return dl.Shown() != nil || dl.isRunningGraph() || dl.Shows(dl.Start)
+	hasOwnPicture := dl.isRunningGraph() || dl.Shows(dl.Start) || dl.showsPost()
+	return dl.Shown() != nil || hasOwnPicture
 }
+
+// showsPost reports whether the editor shows the figure of a post.
+func (dl *Dialog) showsPost() bool { return dl.Has().Editor && dl.Editor.Model.InPost() }
 
 func (dl *Dialog) isRunningGraph() bool {
 	return dl.Home.Model != nil || dl.Shows(dl.Load) || dl.Shows(dl.Tour)

@@ -177,6 +177,8 @@ func (dl *Dialog) View() *dom.Node {
 	title := dl.T("share.title")
 	if dl.isRunningGraph() {
 		title = dl.T("front.share.title")
+	} else if dl.showsPost() {
+		title = dl.T("share.block.title")
 	}
 	body := dom.Div().Class("inner").Body(
 		dom.H2().ID("share-title").Body(dom.Text(title), dom.Button().Type("button").Class("close").DataSet("act", "share-close").Aria("label", dl.T("page.close")).Text("×").
@@ -196,14 +198,17 @@ func (dl *Dialog) View() *dom.Node {
 	case dl.Shows(dl.Tour):
 		body.Append(dl.shareWays("")...)
 		body.Append(dl.tourFiles()...)
+	case dl.showsPost(): // no run is on the stage, and images would ignore the block's options
+		body.Append(dl.blockField(), link)
+		body.Append(dom.P().Class("quiet").Hidden(!dl.Editor.Model.OffersSteps()).Text(dl.T("share.block.steps")))
 	case own: // a link cannot carry the file, so the downloads come first
 		body.Append(dom.P().DataSet("role", "share-here").Text(dl.T("share.send")), dl.sourceChoice())
 		body.Append(dl.shareFiles()...)
-		body.Append(dl.sharePost(), link)
+		body.Append(dl.blockField(), dl.sharePost(), link)
 	case dl.Shows(dl.Start):
 		body.Append(dl.sharePost(), link)
 	default:
-		body.Append(dl.sharePost(), dl.sourceChoice())
+		body.Append(dl.blockField(), dl.sharePost(), dl.sourceChoice())
 		body.Append(dl.shareWays(note)...)
 		body.Append(dl.shareFiles()...)
 	}

@@ -1,0 +1,194 @@
+package share
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/standalone"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+// This file offers what is shown as a code block for a post.
+
+// blockField returns the code block with its button, or nil if there is none.
+func (dl *Dialog) blockField() *dom.Node {
+	const id = "share-block"
+	block := dl.CodeBlock()
+	if block == "" {
+		return nil
+	}
+	return dom.Div().Class("copy").Body(
+		dom.Label().For(id).Text(dl.T("figures.block")),
+		dom.Textarea().ID(id).ReadOnly(true).Rows(3).Spellcheck(false).Text(block),
+		screen.Press("copy-code-block", dl.T("figures.copy"), screen.CopyField{ID: id}))
+}
+
+// CodeBlock returns the block that shows the lesson, the session or the editor's text in a post, or "".
+func (dl *Dialog) CodeBlock() string {
+	if dl.Has().Editor {
+		return dl.Editor.Model.CodeBlock()
+	}
+	h := dl.Recording()
+	if h == nil || h.Line.Last() == 0 {
+		return ""
+	}
+	if h.Lesson != nil && !dl.Hash.File {
+		source := "lesson: "
+		if _, isFigure := figures.Find(h.Lesson.ID); isFigure {
+			source = "figure: "
+		}
+		return figure.Fenced(source + h.Lesson.ID + "\n" + strings.Join(dl.shownOptions(h.Lesson), ""))
+	}
+	script, err := dl.Script()
+	if err != nil || script == "" {
+		return ""
+	}
+	if h.Lesson == nil {
+		script = withoutAssertions(script)
+	}
+	return dl.scenarioBlock(script)
+}
+
+// scenarioBlock returns a scenario below the options for what is shown. It returns "" if the scenario has no steps.
+func (dl *Dialog) scenarioBlock(script string) string {
+	b, _ := figure.ReadAlone(script)
+	content := b.Text
+	l, err := figure.Parse("", figure.ReadBlock(content).Scenario)
+	if err != nil || len(l.Items) < 2 {
+		return ""
+	}
+	var options string
+	for _, line := range dl.shownOptions(l) {
+		name, _, _ := strings.Cut(line, ":")
+		if _, isHeader := scenarios.HeaderNamed(name); !isHeader {
+			options += line
+			continue
+		}
+		// A scenario has this setting as a header line. Its assertions may rule the new value out.
+		changed := withHeader(content, name, line)
+		if _, err := figure.Parse("", figure.ReadBlock(changed).Scenario); err == nil {
+			content = changed
+		}
+	}
+	return figure.Fenced(options + content)
+}
+
+// withHeader replaces the header line with a name, or adds it.
+func withHeader(scenario, name, line string) string {
+	lines := slices.Collect(strings.Lines(scenario))
+	for i, old := range lines {
+		if strings.TrimSpace(old) == "" {
+			break
+		}
+		if strings.HasPrefix(old, name+":") {
+			lines[i] = line
+			return strings.Join(lines, "")
+		}
+	}
+	return line + scenario
+}
+
+// withoutAssertions leaves only the calls of a saved session.
+func withoutAssertions(script string) string {
+	var out strings.Builder
+	inAssertions := false
+	for line := range strings.Lines(script) {
+		inAssertions = line == "----\n" || inAssertions && line != "\n"
+		if !inAssertions {
+			out.WriteString(line)
+		}
+	}
+	return out.String()
+}
+
+// shownOptions returns a line for each choice of the user that a figure of l would not make by itself.
+func (dl *Dialog) shownOptions(l *scenarios.Lesson) (lines []string) {
+	add := func(name, value string) {
+		if value != "" {
+			lines = append(lines, name+": "+value+"\n")
+		}
+	}
+	step, from, to := dl.shownSteps(l)
+	add("step", step)
+	add("from", from)
+	add("to", to)
+	h, isSession := dl.Hash, dl.Head().Lesson == nil
+
+	// A comparison takes no view and no code. A session's scenario has only the engine and the queue that it ran on.
+	if engines, queues := dl.comparedSides(); len(engines)+len(queues) > 0 && !isSession {
+		add("engine", strings.Join(engines, ","))
+		add("queue", strings.Join(queues, ","))
+		return lines
+	}
+	if !isSession && dl.Head().Engine != l.Engines[len(l.Engines)-1] {
+		add("engine", dl.Head().Engine)
+	}
+	if !isSession && h.Queue != "" {
+		add("queue", dl.Head().Lesson.Queue())
+	}
+	view := h.View
+	if isSession && !dl.HasLoop() { // a saved session names the whole diagram, whichever part the playground shows
+		view = dl.Plan()
+	}
+	if slices.Contains(figure.Choices("view"), view) {
+		add("view", view)
+	}
+	if dl.HasLoop() {
+		add("informer", h.Informer)
+		add("controller", h.Controller)
+	}
+	if dl.sharesSource() || h.Code == sourcepanel.Tab {
+		add("code", "true")
+	}
+	return lines
+}
+
+// comparedSides returns the engines or the queues that are side by side.
+func (dl *Dialog) comparedSides() (engines, queues []string) {
+	rivals := dl.Comparison.Rivals()
+	if len(rivals) < 2 || dl.Head().Lesson == nil {
+		return nil, nil
+	}
+	for _, rival := range rivals {
+		if dl.Comparison.TwoQueues() {
+			queues = append(queues, rival.Lesson.Queue())
+		} else {
+			engines = append(engines, rival.Engine)
+		}
+	}
+	return engines, queues
+}
+
+// shownSteps returns the options step, from and to, each "" if the figure needs none.
+func (dl *Dialog) shownSteps(l *scenarios.Lesson) (step, from, to string) {
+	h, first, last := dl.Head(), 0, len(l.Items)-1
+	// Without a step, a figure plays by itself. That suits a lesson at its start, and a session at its last call.
+	unchosen := 0
+	if dl.Hash.IsFigure() {
+		unchosen = figures.FirstStep
+	} else if h.Lesson == nil {
+		first = max(last-h.Line.Last(), 0) // a saved session begins with the steps that set it up
+		unchosen = last
+	}
+	n := first + h.Step
+	if n != unchosen {
+		step = cmp.Or(route.StepID(l, n), strconv.Itoa(n))
+	}
+	// A figure has a limit of steps, so a long run keeps those that lead to the user's.
+	if last-first >= standalone.MaxSteps {
+		first = max(first, n-standalone.MaxSteps+1)
+		to = strconv.Itoa(first + standalone.MaxSteps - 1)
+	}
+	if first > 0 {
+		from = strconv.Itoa(first)
+	}
+	return step, from, to
+}

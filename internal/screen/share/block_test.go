@@ -1,0 +1,120 @@
+package share_test
+
+import (
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/figure/export"
+	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/player"
+)
+
+// copiedBlock returns the content of the block that Share offers, after it has checked that a post draws it.
+func copiedBlock(t *testing.T, p *player.Player) string {
+	t.Helper()
+	p.Update(noon, player.OpenShare{})
+	copied := routerOf(p).Share.CodeBlock()
+	b, second := figure.ReadAlone(copied)
+	if b.Line != 1 || second != 0 {
+		t.Fatalf("%s: not one fenced block: %q", p.Hash, copied)
+	}
+	job, err := figure.ReadBlock(b.Text).Job(figure.Options{}, "en", fstest.MapFS{}, ".")
+	if err == nil {
+		job.Purpose = figure.Trial
+		_, err = figure.Draw(t.Context(), job, figure.Host{
+			Record:   export.Record,
+			Listings: func() (*listing.Library, []string) { return &listing.Library{}, nil },
+		})
+	}
+	if err != nil {
+		t.Errorf("%s: %v in:\n%.600s", p.Hash, err, copied)
+	}
+	return b.Text
+}
+
+// withFile returns the app after it has opened the user's own scenario.
+func withFile(t *testing.T, source string, messages ...player.Msg) *player.Player {
+	t.Helper()
+	p := opened("#p=course")
+	if err := routerOf(p).Files.Load("mine.iq", source, nil); err != nil {
+		t.Fatal(err)
+	}
+	for _, m := range append([]player.Msg{player.Opened{Hash: "#p=lesson&src=file"}}, messages...) {
+		p.Update(noon, m)
+	}
+	return p
+}
+
+func TestTheBlockOfEveryLessonRenders(t *testing.T) {
+	for _, l := range scenarios.List() {
+		t.Run(l.ID, func(t *testing.T) {
+			t.Parallel()
+			link := "#s=" + l.ID + "&step=2&engine=" + l.Engines[0] + "&queue=" + l.Queues[len(l.Queues)-1]
+			if got := copiedBlock(t, opened(link)); !strings.HasPrefix(got, "lesson: "+l.ID+"\nstep: ") {
+				t.Errorf("the block is:\n%s", got)
+			}
+			if testing.Short() {
+				return
+			}
+			copiedBlock(t, opened("#s="+l.ID+"&step=1&compare=all"))
+			source, _ := route.BuiltInSource(l, "en")
+			if got := copiedBlock(t, withFile(t, source)); strings.TrimSpace(got) != strings.TrimSpace(source) {
+				t.Errorf("as the user's own file, the block is:\n%.300s", got)
+			}
+		})
+	}
+}
+
+func TestTheBlockHasWhatTheUserSees(t *testing.T) {
+	for link, want := range map[string]string{
+		"#s=two-fifos":                                 "lesson: two-fifos\n",
+		"#s=first-light&step=1":                        "lesson: first-light\nstep: listed\n",
+		"#s=two-fifos&engine=classic&view=all":         "lesson: two-fifos\nengine: classic\nview: all\n",
+		"#s=two-fifos&compare=classic,atomic&view=all": "lesson: two-fifos\nengine: classic,atomic\n",
+		"#s=two-fifos&code=client-go":                  "lesson: two-fifos\ncode: true\n",
+		"#s=" + figures.All[0].ID:                      "figure: " + figures.All[0].ID + "\n",
+	} {
+		if got := copiedBlock(t, opened(link)); got != want {
+			t.Errorf("%s has the block %q, want %q", link, got, want)
+		}
+	}
+}
+
+func TestTheBlockOfAnOwnLessonIsItsText(t *testing.T) {
+	for _, source := range []string{"Add a\nW1 Get\n", "```iq\nAdd a\nW1 Get\n```\n", "id: x\nview: heap\nworkers: W1\n\nAdd a\n\nW1 Get\n"} {
+		got := copiedBlock(t, withFile(t, source, player.Opened{Hash: "#p=lesson&src=file&step=1&view=workqueue"}))
+		hasOptions := strings.HasPrefix(got, "step: 1\n") && strings.Count(got, "view: ") == 1 && strings.Contains(got, "view: workqueue\n")
+		if !hasOptions || !strings.HasSuffix(got, "W1 Get\n") {
+			t.Errorf("%q has the block:\n%s", source, got)
+		}
+	}
+}
+
+func TestTheBlockOfASessionHasItsCalls(t *testing.T) {
+	for link, want := range map[string]string{
+		"#p=play&z=Add+a;+W1+Get;+AddAfter+c+5s":                 "AddAfter c 5s",
+		"#p=play&z=Add+a;+W1+Get;+Add+b&step=1":                  "step: 4\nfrom: 3\n", // after three steps of setup
+		"#p=play&z=Add+a&set=workers:3,limiter:bucket&view=heap": "view: heap\n",
+		"#p=play&z=Add+a&queue=priority":                         "queue: priority\n",
+		"#p=play&z=create+p1;+run+idle&engine=classic&view=all":  "create p1",
+		"#p=play&s=dirty-and-processing&step=3&if=2:Add+mine":    "Add mine",
+		"#program=sample&z=run+write":                            "run write",
+		"#p=play&z=" + strings.Repeat("Add+a;", 205) + "Add+b":   "from: 10\nto: 209\n",
+	} {
+		got := copiedBlock(t, opened(link))
+		if !strings.Contains(got, want) || strings.Contains(got, "----") {
+			t.Errorf("%.80s lacks %q, or has assertions:\n%.600s", link, want, got)
+		}
+	}
+}
+
+func TestAnEmptySessionHasNoBlock(t *testing.T) {
+	if got := routerOf(opened("#p=play", player.OpenShare{})).Share.CodeBlock(); got != "" {
+		t.Errorf("the block is:\n%s", got)
+	}
+}
