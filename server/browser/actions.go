@@ -58,7 +58,7 @@ func (p *Page) subject(js string) string {
 // Ready waits until the app runs and has painted its first diagram.
 func (p *Page) Ready() *Page {
 	p.T.Helper()
-	painted := "document.querySelector('#stage > svg, #trace-stage > svg')"
+	painted := "document.querySelector('#stage > svg, #trace-stage > svg, edit-post > img')"
 	if p.webGL {
 		painted = "meter.triangles > 0"
 	}

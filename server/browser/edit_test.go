@@ -35,7 +35,8 @@ func typesInto(p *Page, text string) {
 // written, and the address brings all of it again.
 func TestAScenarioIsPlayedAsItIsTyped(t *testing.T) {
 	p := editor(t, "", Options{})
-	has(p, headline, "The queue is empty")
+	p.Click("preview-steps")
+	at(p, 0, 4, "en")
 	const head = "id: x\nengines: classic atomic\nworkers: W1\nserver: p1@5\n\n"
 	typesInto(p, head+"start\n\nrun until list\n----\nF=[p1:Added@5]")
 	at(p, 2, 2, "en")
@@ -95,7 +96,7 @@ const inRich = `document.querySelector('.cm-content')`
 // says, and the line of the step that is shown is lit.
 func TestTheRicherEditorOffersAndMarks(t *testing.T) {
 	t.Parallel()
-	p := editor(t, "", Options{})
+	p := editor(t, "&edit.show=steps", Options{})
 	p.Wait(inRich)
 	typesInto(p, "id: x\nworkers: W1\n\nAdd a\n----\nq=[b]\n\nAdd b\n----\n")
 	p.Wait(`document.querySelector('.cm-lintRange-error')?.innerText === 'q=[b]'`)
@@ -139,6 +140,7 @@ func TestATextAreaServesWithoutTheRicherEditor(t *testing.T) {
 	Eval[bool](p, `(document.querySelector('#edit-text').focus(), true)`)
 	p.Key("id: x\n\nAd")
 	has(p, ".marks", "Line 3")
+	p.Wait(`document.querySelector('edit-post > img')?.checkVisibility()`) // the player is missing too
 	if Eval[bool](p, inRich+` !== null || !document.querySelector('#edit-rich').hidden`) {
 		t.Error("there is a richer editor that was not built")
 	}
@@ -162,5 +164,104 @@ func TestTheEditorHasRoom(t *testing.T) {
 		typesInto(p, "id: x\nworkers: W1\n\nAdd a\n----\nq=[b]")
 		has(p, ".marks", "第 6 行")
 		p.Shot(name + "-zh-dark")
+	}
+}
+
+// inPreview is the figure in the editor's preview of a post.
+const inPreview = `document.querySelector('#edit-figure[data-ready] > iframe')?.contentDocument.querySelector('informerscope-figure')?.shadowRoot`
+
+// previewShows waits until the caption of the preview's current step has a text.
+func previewShows(p *Page, text string) {
+	p.T.Helper()
+	p.Wait(inPreview + `?.querySelector('.shown .caption')?.textContent.includes(` + strconv.Quote(text) + `)`)
+}
+
+// recordsCopies puts what the page copies into window.copied. With window.deny, the browser refuses.
+const recordsCopies = `navigator.clipboard.writeText = async text => { if (window.deny) throw new Error('denied'); window.copied = text };
+	document.execCommand = () => false;`
+
+func TestTheEditorShowsABlockAsAPostDoes(t *testing.T) {
+	t.Parallel()
+	p := editor(t, "&lang=en", Options{Before: recordsCopies})
+	previewShows(p, "Done requeues tea")
+	p.Click("copy-block")
+	p.Wait(`window.copied === ` + strconv.Quote("```informerscope\nAdd tea\nW1 Get\nAdd tea\nW1 Done\n```"))
+	p.Wait(`document.activeElement.dataset.act === 'copy-block'`)
+
+	// The page itself computes the calls that the figure has not stored.
+	Eval[bool](p, `(`+inPreview+`.querySelector('#try').click(), true)`)
+	p.Wait(inPreview + `.querySelector('#calls input')?.checkVisibility()`)
+	Eval[bool](p, `(form => (form.querySelector('input').value = 'mine', form.requestSubmit(), true))(`+inPreview+`.querySelector('#calls form'))`)
+	previewShows(p, "mine")
+
+	const block = "~~~informerscope\nfigure: deltafifo\ncode: true\ntheme: dark\nlang: zh\n~~~"
+	typesInto(p, "\n"+block+"\n\n")
+	p.Wait(inPreview + `?.querySelector('[lang^=zh][data-theme=dark].coding')`)
+	p.Wait(`location.hash.includes('iq=')`)
+	Eval[bool](p, "(window.before = true, sessionStorage.clear(), location.reload(), true)")
+	p.Wait(`!window.before && ` + inPreview + `?.querySelector('[lang^=zh].coding')`)
+
+	typesInto(p, "```informerscope\nlesson: two-fifos\nengine: classic,atomc\n```")
+	has(p, ".marks", `Line 3: engine "atomc"`)
+	has(p, "edit-post .limit", "the last figure that could be drawn")
+	p.Wait(`document.querySelector('.cm-lintRange-error')?.innerText === 'engine: classic,atomc'`)
+
+	typesInto(p, "file: mine.iq")
+	has(p, "edit-post .limit", "The editor has no folder")
+	p.Wait(`!` + inPreview)
+	Eval[bool](p, `window.deny = true`)
+	p.Click("copy-block")
+	p.Wait(`(f => f.id === 'edit-block' && f.value.slice(f.selectionStart, f.selectionEnd).includes('\nfile: mine.iq\n'))(document.activeElement)`)
+
+	typesInto(p, "Add again")
+	previewShows(p, "again")
+	p.Click("preview-steps")
+	at(p, 1, 1, "en")
+	p.Click("preview-post")
+	previewShows(p, "again")
+	if bad := p.Errors(); len(bad) > 0 {
+		t.Error(bad)
+	}
+}
+
+func TestTheEditorCompletesOptions(t *testing.T) {
+	t.Parallel()
+	p := editor(t, "&lang=en", Options{})
+	p.Wait(inRich)
+	typesInto(p, "lesson: two-fifos\n")
+	Eval[bool](p, `(`+inRich+`.focus(), true)`)
+	p.Key("eng")
+	has(p, ".cm-tooltip-autocomplete", "engine:")
+	p.Key("ine: cl")
+	has(p, ".cm-tooltip-autocomplete", "classic")
+}
+
+func TestTheHeaderLeadsToTheEditor(t *testing.T) {
+	t.Parallel()
+	const link = `[...document.querySelectorAll('.top nav a[href*="p=edit"]')].find(a => a.checkVisibility())`
+	const isOnTop = `(a => a && (r => document.elementFromPoint(r.x + r.width / 2, r.y + r.height / 2) === a)(a.getBoundingClientRect()))(` + link + `)`
+	for _, size := range [][2]int64{{1366, 768}, {640, 360}, {390, 844}, {320, 640}} {
+		p := Open(t, Serve(t).URL+"/#s=first-light", Options{Width: size[0], Height: size[1], ReducedMotion: true}).Ready()
+		for _, hash := range []string{"p=home&lang=en", "s=first-light&lang=en", "p=controller&lang=en", "p=play&lang=zh", "p=course&lang=zh"} {
+			Eval[string](p, `location.hash = `+strconv.Quote(hash))
+			Eval[bool](p, `new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => done(true))))`)
+			p.Wait(isOnTop + ` && document.documentElement.scrollWidth <= innerWidth`)
+		}
+		Eval[bool](p, `(`+link+`.click(), true)`)
+		previewShows(p, "tea")
+	}
+}
+
+func TestShareCopiesACodeBlock(t *testing.T) {
+	t.Parallel()
+	for hash, want := range map[string]string{
+		"s=first-light&step=1": "```informerscope\nlesson: first-light\nstep: listed\n```",
+		"p=play&z=Add+mine":    "\nAdd mine\n```",
+		"p=edit":               "\nW1 Done\n```",
+	} {
+		p := Open(t, Serve(t).URL+"/#lang=en&"+hash, Options{Width: 1280, Height: 800, Before: recordsCopies}).Ready()
+		p.Click("share")
+		p.Click("copy-code-block")
+		p.Wait(`window.copied?.endsWith(` + strconv.Quote(want) + `)`)
 	}
 }
