@@ -49,7 +49,7 @@ var screens = []screen{
 	{name: "object menu", hash: "program=sample&z=kubectl+create+Widget+db", ready: `document.querySelector('.picker')`},
 	{name: "load", hash: "p=load&load.question=restart&load.try=priority&t=1m", ready: loadIsReady},
 	{name: "language", hash: "p=language", ready: `document.querySelector('main:not([hidden]) .whole')`},
-	{name: "edit-post", hash: "p=edit", ready: `document.querySelector('#edit-figure[data-ready]')`},
+	{name: "edit-post", hash: "p=edit&edit.show=post", ready: `document.querySelector('#edit-figure[data-ready]')`},
 	{name: "edit", hash: "p=edit&s=first-light", ready: `document.querySelector('#edit-text')?.value`},
 	{name: "live", hash: "p=live", ready: `document.querySelector('h1[data-role=headline]').innerText !== ''`},
 	{name: "mistake", hash: "s=no-such-lesson", ready: `!document.querySelector('.notice').hidden`},

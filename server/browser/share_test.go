@@ -191,7 +191,7 @@ func TestAnOpenedScenarioSaysWhatDoesNotHold(t *testing.T) {
 	p.Wait(`document.getElementById('share').open`)
 	has(p, "#share-link ~ small", "only in this tab")
 	has(p, "#share [data-role=share-here]", "Send the file")
-	if got := Eval[string](p, `[...document.querySelectorAll('#share button, #share textarea')].map(e => e.dataset.act || e.id).join(' ')`); got != "share-close file-iq file-trace file-chrome file-svg file-png film-svg film-gif film-webm share-post copy-post file-html share-link copy-link" {
+	if got := Eval[string](p, `[...document.querySelectorAll('#share button, #share textarea')].map(e => e.dataset.act || e.id).join(' ')`); got != "share-close file-iq file-trace file-chrome file-svg file-png film-svg film-gif film-webm share-block copy-code-block share-post copy-post file-html share-link copy-link" {
 		t.Errorf("the dialog offers %s", got)
 	}
 	p.Shot("share-file")

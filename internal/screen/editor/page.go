@@ -30,7 +30,8 @@ func (p *Page) View() screen.View {
 	choice := s.previewChoice().Hidden(p.Figures == nil)
 	if p.Model.InPost() {
 		figure := s.postPreview(p.Window.W <= phoneWidth, p.PictureTheme() == "dark")
-		v.Head = dom.Div().Class("head").Body(dom.H1().Class("sr").Text(v.Title), dom.Div().Class("kick").Body(choice), figure)
+		heading := dom.P().Class("sr").Role("heading").Aria("level", 1).Text(v.Title) // an h1 here has the size of a caption
+		v.Head = dom.Div().Class("head").Body(heading, dom.Div().Class("kick").Body(choice), figure)
 		v.Class = " in-post"
 		return v
 	}

@@ -118,8 +118,13 @@ func (m *Model) opensInPost(msg Open, before *Model) bool {
 // selectPreview reads the text as a block, and decides which preview shows it.
 func (m *Model) selectPreview(env Env) {
 	p := &m.post
-	wasShown := p.isShown
+	wasShown, before := p.isShown, p.block
 	p.block, p.lang = readBlock(m.Text), env.Lang
+	hadNoFence := before.Block != nil && before.Line == 0
+	hasFence := p.block.Line > 0 && strings.Contains(strings.ToLower(m.Text), figure.Language)
+	if hadNoFence && hasFence { // the user has pasted a block from a post
+		p.isChosen = true
+	}
 	p.isShown = env.Figures != nil && (p.isChosen || p.block.hasOptions())
 	p.isDue, p.isSlow, p.warnings = false, false, nil
 	if p.isShown == wasShown {

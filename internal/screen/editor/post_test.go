@@ -216,6 +216,7 @@ func TestThePreviewSaysWhatABrowserCannotDo(t *testing.T) {
 	for content, want := range map[string]preview.Limit{
 		"file: mine.iq":      preview.NoFolder,
 		"format: png\nAdd a": preview.PNGAsSVG,
+		"load: restart\nobjects: 200000\nworkers: 1000\npoll: 1s\nduration: 20m": preview.Slow,
 		"format: gif\nAdd a": preview.GIFAsSVG,
 		`{"apiVersion":"v1","kind":"Pod","metadata":{"name":"a"}}`: preview.NoTraces,
 		strings.Repeat("Add k{1..900}\n", 20) + "W1 Get":           preview.Slow,
@@ -278,6 +279,13 @@ func TestOptionsLeaveTheDiagramThatWouldIgnoreThem(t *testing.T) {
 	b.do(domtest.Click(t, "data-act", "preview-post", domtest.Find("class", "kick", b.Editor.View().Head)))
 	if h, _ := route.Parse(b.CurrentLink()); route.Own(h, route.EditShow) != route.EditPost {
 		t.Errorf("the link %s does not name the preview", b.CurrentLink())
+	}
+}
+
+func TestAPastedFenceSelectsThePost(t *testing.T) {
+	b := openTab(t, "#p=edit&s=first-light", nil)
+	if b.write(figure.Fenced("id: retry\n\nAdd a\nW1 Get")); b.figure == nil || b.problems() != nil {
+		t.Errorf("there is no figure, or the problems %q", b.problems())
 	}
 }
 
