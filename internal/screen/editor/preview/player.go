@@ -3,7 +3,6 @@ package preview
 import (
 	"encoding/json"
 	"errors"
-	"io/fs"
 	"path"
 	"strings"
 
@@ -43,26 +42,12 @@ func ReadPlayer(assetsFile, web string) (*Player, error) {
 	if err := json.Unmarshal([]byte("["+quoteWeights.Replace(arguments)+"]"), &[]any{&p.Style, &p.Fonts}); err != nil {
 		return nil, err
 	}
-	var sources nameList
-	if _, err := standalone.ReadAssets(&sources); err != nil {
-		return nil, err
-	}
-	for _, name := range sources {
+	for _, name := range standalone.AssetFiles() {
 		if path.Ext(name) == ".js" && name != fileScript {
 			p.Scripts = append(p.Scripts, web+name)
 		}
 	}
 	return p, nil
-}
-
-// nameList is a folder of empty files that records which of them are read.
-type nameList []string
-
-func (l *nameList) Open(string) (fs.File, error) { return nil, errors.ErrUnsupported }
-
-func (l *nameList) ReadFile(name string) ([]byte, error) {
-	*l = append(*l, name)
-	return nil, nil
 }
 
 // Interactive is a figure for the player.
@@ -76,7 +61,7 @@ func InteractiveOf(d *figure.Drawing) *Interactive {
 	if d == nil || d.Script == "" {
 		return nil
 	}
-	element := standalone.Element{Script: d.Script, Player: d.Player, App: d.App, Height: d.Height}
+	element := standalone.Element{Script: d.Script, App: d.App, Height: d.Height}
 	out := &Interactive{Element: element.HTML(), Markup: map[string]string{}}
 	for _, f := range d.Files {
 		// Such a script assigns one string.
