@@ -33,10 +33,16 @@ func (a Assets) Player() File {
 
 // PlayerWith returns the content of Player, with more code at its end that can use its functions.
 func (a Assets) PlayerWith(more string) []byte {
-	style := colours() + a[playerStyle] + a[startStyle] + a[sourceStyle] + a[callsStyle]
+	style, fonts := a.PlayerLook()
 	script := a[playerScript] + a[sourceScript] + a[callsScript] + a[postScript]
 	return fmt.Appendf(nil, "%s(() => {\n%s%s\ndefineFigure(%s, { 400: %q, 700: %q });\n%s})();\n",
-		byteOrderMark, script, fontCredit, jsString(style), a[regularFont], a[boldFont], more)
+		byteOrderMark, script, fontCredit, jsString(style), fonts["400"], fonts["700"], more)
+}
+
+// PlayerLook returns the player's style sheet, and its fonts in base64 by weight.
+func (a Assets) PlayerLook() (style string, fonts map[string]string) {
+	style = colours() + a[playerStyle] + a[startStyle] + a[sourceStyle] + a[callsStyle]
+	return style, map[string]string{"400": a[regularFont], "700": a[boldFont]}
 }
 
 // Files returns the scripts of a figure, which belong in one folder. The first is name.js. The others load when the

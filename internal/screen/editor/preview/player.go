@@ -2,7 +2,6 @@ package preview
 
 import (
 	"encoding/json"
-	"errors"
 	"path"
 	"strings"
 
@@ -30,18 +29,7 @@ func ReadPlayer(assetsFile, web string) (*Player, error) {
 		return nil, err
 	}
 	p := &Player{}
-	// The script ends with: defineFigure("style", { 400: "font", 700: "font" });
-	const call = "\ndefineFigure("
-	script := string(assets.Player().Data)
-	start := strings.LastIndex(script, call)
-	if start < 0 {
-		return nil, errors.New("the player has no call of defineFigure")
-	}
-	quoteWeights := strings.NewReplacer(` 400: "`, ` "400": "`, ` 700: "`, ` "700": "`)
-	arguments, _, _ := strings.Cut(script[start+len(call):], ");\n")
-	if err := json.Unmarshal([]byte("["+quoteWeights.Replace(arguments)+"]"), &[]any{&p.Style, &p.Fonts}); err != nil {
-		return nil, err
-	}
+	p.Style, p.Fonts = assets.PlayerLook()
 	for _, name := range standalone.AssetFiles() {
 		if path.Ext(name) == ".js" && name != fileScript {
 			p.Scripts = append(p.Scripts, web+name)
