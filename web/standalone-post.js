@@ -1,7 +1,7 @@
 // <informerscope-figure> plays a figure in a post. See internal/figure/standalone/post.go. A page can hold posts that
 // different releases rendered, and the first player serves all that it knows. A later player gives its own figures
 // another element. Raise VERSION, and data-player in post.go, if a figure needs something that older players lack.
-/* global autoplay, clipPainter, figureApp, figurePlayer, followColour, followLinks, framePainter, screenPanel, stepLinkedIn -- from the other standalone scripts */
+/* global autoplay, clipPainter, figureApp, figurePlayer, followColour, followLinks, framePainter, releaseFocusAfterClicks, screenPanel, stepLinkedIn -- from the other standalone scripts */
 /* exported defineFigure */
 "use strict";
 
@@ -56,6 +56,8 @@ async function mountFigure(element, sheet) {
   });
   player.start(new URLSearchParams({ step: stepLinkedIn(element) }));
   if (app && root.querySelector("#inputs")) screen = screenPanel(root, app, player);
+
+  if (element.closest(".informerscope-slide")) releaseFocusAfterClicks(shadow); // web/npm/markdown-it.cjs
 
   // The inherited colour has a transition, so each change of theme sends an event, however the page makes it.
   const followPage = () => {

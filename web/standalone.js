@@ -324,6 +324,8 @@ function figurePlayer(root, host) {
     if (calls.shown()) calls.move(1);
     [trying, asking] = [asking || !trying, false];
     render();
+    // In a post, the calls can open below the window. In an iframe, this would scroll another page.
+    if (trying && hasRest) all("#calls")[0]?.scrollIntoView({ block: "nearest" });
   });
   back.onclick = () => move(-1);
   next.onclick = () => {

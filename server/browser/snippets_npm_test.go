@@ -16,6 +16,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"github.com/informerscope/informerscope/internal/testing/npmtest"
 	"github.com/informerscope/informerscope/server/cli/clitest"
 )
@@ -28,6 +30,7 @@ type pluginSite struct {
 	post     string
 	build    string
 	server   string
+	preview  string // serves the output
 	out      string
 	assets   string // what the plugin writes outside the output
 	enter    string // goes from the first page to the post
@@ -105,7 +108,8 @@ export default { title: "x", url: "https://blog.example", baseUrl: "/blog/", onB
   }]] };`,
 		},
 		build: "npx docusaurus build", server: "node_modules/.bin/docusaurus start --no-open --host 127.0.0.1 --port $PORT",
-		out: "build", assets: "static", page: "post/", isSPA: true,
+		preview: "node_modules/.bin/docusaurus serve --no-open --host 127.0.0.1 --port $PORT",
+		out:     "build", assets: "static", page: "post/", isSPA: true,
 		enter:  `document.documentElement.dataset.hasHydrated === "true" && ` + followLink,
 		darken: `document.documentElement.dataset.theme = "dark"`,
 	},
@@ -145,17 +149,17 @@ func wantInReference(t *testing.T, heading, file string) {
 	_, section, _ := strings.Cut(clitest.Content(t, filepath.Join(Root(t), "docs/reference/generators.md")), "\n## "+heading+"\n")
 	_, code, _ := strings.Cut(section, "```js\n")
 	code, _, _ = strings.Cut(code, "```")
-	lines := 0
+	lines := map[string]bool{}
 	for line := range strings.Lines(code) {
 		if strings.Contains(line, "informerscope") {
-			lines++
+			lines[line] = true
 			if !strings.Contains(file, strings.TrimSpace(line)) {
 				t.Errorf("the reference for %s has the untested line %q", heading, line)
 			}
 		}
 	}
-	if lines < 1 || lines > 2 {
-		t.Errorf("%s takes %d lines to set up", heading, lines)
+	if len(lines) < 1 || len(lines) > 2 {
+		t.Errorf("%s takes %d lines to set up", heading, len(lines))
 	}
 }
 
@@ -224,6 +228,14 @@ func TestSnippetPlugins(t *testing.T) {
 			page.Wait(`figures().length > 0 && !!window.isFirstPage === ` + fmt.Sprint(site.isSPA) + ` && location.href.includes("` + strings.TrimSuffix(site.page, "/") + `") || void (` + site.enter + `)`)
 			checkFigures(page, site.darken)
 
+			if site.preview != "" {
+				preview, _ := startInProject(t, p, site.preview)
+				checkFigures(Open(t, preview+site.page, blogPage), site.darken)
+			}
+			if name == "slidev" {
+				checkClicker(Open(t, blog+site.page, blogPage))
+			}
+
 			// A build service starts from a new checkout, with the old node_modules.
 			p.Remove(site.out, filepath.Join(site.assets, "informerscope-figures"), "db.json")
 			p.WithoutProgram(func() { p.Run(site.build) })
@@ -239,6 +251,16 @@ func TestSnippetPlugins(t *testing.T) {
 			checkDevelopmentServer(t, p, site, scenario)
 		})
 	}
+}
+
+// checkClicker clicks on a figure, and then goes to the slide before with a key.
+func checkClicker(page *Page) {
+	page.Wait(shownKeys("web", "db"))
+	at := Eval[[]float64](page, `(({ x, y }) => [x + 10, y + 10])(part(0, "#back").getBoundingClientRect())`)
+	page.ClickAt(at[0], at[1])
+	page.Wait(`!part(0, "#play.playing") && !state().startsWith("3 ") && !figures()[0].shadowRoot.activeElement`)
+	page.Key(kb.PageUp)
+	page.Wait(`location.hash === "#/1"`)
 }
 
 // startInProject runs a server until the test ends, and returns its URL and a function that returns its output.

@@ -25,7 +25,8 @@ module.exports = function informerscope(hexo, options = {}) {
   hexo.extend.filter.register("before_post_render", (/** @type {{source?: string, content: string}} */ post) => {
     if (!MENTION.test(post.content)) return;
     const file = post.source && path.join(hexo.source_dir, post.source);
-    const host = { root: hexo.source_dir, assetsDir: "", assetsURL: hexo.config.root, isDevelopment: isDevelopment(hexo) };
+    const [lang] = [hexo.config.language].flat();
+    const host = { root: hexo.source_dir, assetsDir: "", assetsURL: hexo.config.root, lang, isDevelopment: isDevelopment(hexo) };
     const { markdown, files, cache } = drawPost({ file, markdown: post.content }, host, options);
     post.content = markdown;
     for (const name of files) routes.set(`${FOLDER}/${name}`, path.join(cache, name));

@@ -15,10 +15,13 @@ const { blockOf, drawPost, isDevelopmentServer } = require("./site.cjs");
  * @property {string} root
  * @property {string} assetsDir
  * @property {string} assetsURL
+ * @property {string} [lang]
  * @property {(shown: import("./protocol.cjs").Shown, isFirst: boolean) => string} write
  */
 
 const SLIDE = /__slidev_\d+\.md$/; // ends the name that Slidev gives a slide
+// A figure's height grows with its width. At this width, the running graph fits below a heading.
+const SLIDE_BOX = '<div class="informerscope-slide" style="max-width:680px;margin:auto">';
 const SLIDEV_WRAPPER = /^\s*<\/?CodeBlockWrapper\b[^>]*>\s*$/;
 
 /**
@@ -31,7 +34,11 @@ module.exports = function informerscope(md, options = {}) {
       const block = token.type === "fence" && blockOf(token.info, token.content, (token.map?.[0] ?? 0) + 1);
       return block ? [{ token, index, block }] : [];
     });
-    if (found.length === 0 || isForSearchIndex(env ?? {})) return;
+    if (found.length === 0) return;
+    if (isForSearchIndex(env ?? {})) {
+      for (const { token } of found) token.info = "txt"; // the highlighter warns of a language that it lacks
+      return;
+    }
     const host = slidev(env ?? {}, options) ?? vitePress(env ?? {}) ?? plainHTML(env ?? {});
     const post = { file: host.file, markdown: src, blocks: found.map(({ block }) => block) };
     const { blocks, inputs } = drawPost(post, { ...host, isDevelopment: isDevelopmentServer() }, options);
@@ -65,6 +72,7 @@ function vitePress(env) {
   const isPage = Array.isArray(env.includes);
   return {
     file, root: config.srcDir, assetsURL: config.site.base,
+    lang: config.site.locales?.[env.localeIndex]?.lang ?? config.site.lang,
     assetsDir: path.resolve(config.srcDir, config.vite?.publicDir || "public"),
     write: isPage ? (shown) => asVue(shown, "", isDevelopmentServer()) : asHTML,
   };
@@ -83,7 +91,7 @@ function slidev(env, options) {
   const setup = base && `<script setup>\nconst ${base} = import.meta.env.BASE_URL\n</script>\n`;
   return {
     file: env.id.replace(SLIDE, ""), root, assetsDir: path.join(root, "public"), assetsURL: "/",
-    write: (shown, isFirst) => (isFirst ? setup : "") + asVue(shown, base, isDevelopmentServer()),
+    write: (shown, isFirst) => (isFirst ? setup : "") + SLIDE_BOX + asVue(shown, base, isDevelopmentServer()) + "</div>",
   };
 }
 

@@ -10,6 +10,7 @@ export interface Request {
   blocks?: Found[];
   options: Record<string, string>;
   url: string;
+  siteLang: string;
   cache: string;
 }
 

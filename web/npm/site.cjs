@@ -68,6 +68,7 @@ const printed = new Map();
  * @param {string} host.root
  * @param {string} host.assetsDir "" if the host reads the files from the cache.
  * @param {string} host.assetsURL
+ * @param {string} [host.lang] of the site
  * @param {boolean} host.isDevelopment
  * @param {Readonly<Options>} options
  */
@@ -79,7 +80,7 @@ function drawPost({ file, markdown, blocks }, host, options) {
   const settings = Object.entries(defaults).filter(([, value]) => value !== undefined).map(([name, value]) => [name, String(value)]);
   const { cache } = openCache(site, host.isDevelopment), name = path.relative(".", post);
   const response = cache.draw({
-    root, name, markdown, blocks, url: assetsURL,
+    root, name, markdown, blocks, url: assetsURL, siteLang: String(host.lang ?? ""),
     path: path.relative(root, post).split(path.sep).join("/"),
     options: Object.fromEntries(settings),
   }, host.assetsDir && path.resolve(assetsDir, FOLDER));

@@ -28,6 +28,7 @@ type Request struct {
 	Blocks   []post.Found
 	Options  map[string]string // the defaults of every block
 	URL      string            // of the folder that has FiguresFolder
+	SiteLang string            // such as zh-CN; optional
 	Cache    string            // the folder that receives the files
 	// Crashed has the reason for each block, counted from 0, that has ended an earlier run of the program.
 	Crashed map[int]string
@@ -83,6 +84,10 @@ func (a *answerer) answer(ctx context.Context, starting func(block, blocks int))
 	page, in, err := a.page()
 	if err != nil {
 		return err
+	}
+	// A site's "en" is often only its generator's default, so it does not overrule a few Chinese words.
+	if page.IsLangUnsure && strings.HasPrefix(strings.ToLower(a.SiteLang), "zh") {
+		page.Lang = "zh"
 	}
 	a.out.Warnings = append(a.out.Warnings, page.Warnings()...)
 	url, lines := figuresURL(a.URL), map[*post.Block]string{}

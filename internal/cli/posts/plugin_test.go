@@ -53,3 +53,19 @@ func TestAHostsParserChoosesTheBlocks(t *testing.T) {
 		t.Errorf("got %+v", first)
 	}
 }
+
+func TestADraftTakesTheLanguageOfAChineseSite(t *testing.T) {
+	for start, isChinese := range map[string]bool{
+		"---\ntitle: workqueue\n---\n\n":                                     true,
+		"---\nlang: en\n---\n\n":                                             false,
+		"This post is in English, although the rest of its site is not.\n\n": false,
+	} {
+		source := start + block("Ad a")
+		for _, q := range []posts.Request{{Markdown: source}, {Blocks: []post.Found{{Text: "Ad a"}}}} {
+			q.SiteLang = "zh-CN"
+			if got := answer(t, source, q).Errors[0]; strings.Contains(got, "未知") != isChinese {
+				t.Errorf("after %q, got %s", start, got)
+			}
+		}
+	}
+}

@@ -25,13 +25,14 @@ func prose(document ast.Node, body []byte) string {
 }
 
 // language returns "zh" for a Chinese post, and "en" for any other.
-func language(front, text string, blocks []*Block) string {
+func language(front, text string, blocks []*Block) (lang string, isUnsure bool) {
+	const fewWords = 10
 	if m := declaredLanguage.FindStringSubmatch(frontMatterValue(front, "lang", "language", "locale", "languagecode")); m != nil {
-		return strings.ToLower(m[1])
+		return strings.ToLower(m[1]), false
 	}
 	var texts []string
 	for _, b := range blocks {
 		texts = append(texts, b.Text)
 	}
-	return figure.LanguageOf(text+frontMatterValue(front, "title"), texts)
+	return figure.LanguageOf(text+frontMatterValue(front, "title"), texts), len(strings.Fields(text)) < fewWords
 }

@@ -25,10 +25,12 @@ const (
 
 // Post is a Markdown file.
 type Post struct {
-	Name    string // for messages
-	Lang    string // from the front matter, otherwise from the text
-	Blocks  []*Block
-	Skipped []Skipped
+	Name string // for messages
+	Lang string // from the front matter, otherwise from the text
+	// IsLangUnsure means that the post names no language, and has too little text to tell.
+	IsLangUnsure bool
+	Blocks       []*Block
+	Skipped      []Skipped
 
 	source   []byte
 	encoding charset
@@ -109,7 +111,7 @@ func Read(name string, source []byte, dialect Dialect) (*Post, error) {
 	if p.encoding == unreadable && len(p.Blocks)+len(p.Skipped) > 0 {
 		return nil, &EncodingError{name + ":" + strconv.Itoa(r.lineAt(invalid)), figure.NewProblem("post.encoding")}
 	}
-	p.Lang = language(r.front, prose(r.document, r.body), p.Blocks)
+	p.Lang, p.IsLangUnsure = language(r.front, prose(r.document, r.body), p.Blocks)
 	return p, nil
 }
 
@@ -182,7 +184,8 @@ func (p *Post) Align(file *Post) {
 	for _, b := range p.Blocks {
 		i := slices.IndexFunc(rest, func(in *Block) bool { return strings.TrimSpace(in.Text) == strings.TrimSpace(b.Text) })
 		if i >= 0 {
-			b.Line, b.links, p.Lang = rest[i].Line, rest[i].links, file.Lang
+			b.Line, b.links = rest[i].Line, rest[i].links
+			p.Lang, p.IsLangUnsure = file.Lang, file.IsLangUnsure
 			rest = rest[i+1:]
 		}
 	}

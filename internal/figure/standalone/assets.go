@@ -37,7 +37,7 @@ var assetFiles = [assetCount]string{
 	playerScript: "standalone-diagram.js standalone-controls.js standalone-motion.js standalone-play.js standalone.js",
 	fileStyle:    "standalone-file.css",
 	fileScript:   "standalone-file.js",
-	postScript:   "clip.js standalone-app.js standalone-screen.js standalone-autoplay.js standalone-links.js standalone-post.js",
+	postScript:   "clip.js standalone-app.js standalone-screen.js standalone-autoplay.js standalone-links.js standalone-slide.js standalone-post.js",
 	startStyle:   "start.css",
 	sourceStyle:  "standalone-source.css",
 	sourceScript: "standalone-marks.js standalone-source.js",

@@ -24,6 +24,10 @@ var fetched = []string{
 // Made is a folder in which the npm package has the result of Read, instead of the built app.
 const Made = "browser"
 
+// pageExtension is not .html, because hosts with clean URLs redirect such a page. "docusaurus serve" loses the site's
+// base path when it does.
+const pageExtension = ".htm"
+
 // prefix starts the name of each file, and stands for "app-" and the hash of them all until that is known.
 const prefix = "app-HASH"
 
@@ -70,7 +74,7 @@ func Read(web fs.FS) (figure.App, error) {
 	page = sheetLink.ReplaceAllString(scriptLink.ReplaceAllString(page, ""), "")
 	b.add(".js", script)
 	b.add(".css", fontURL.ReplaceAll(style, []byte("url("+prefix+"-$1)")))
-	b.add(".html", []byte(strings.Replace(page, "</head>", links, 1)))
+	b.add(pageExtension, []byte(strings.Replace(page, "</head>", links, 1)))
 	if b.err != nil {
 		return figure.App{}, b.err
 	}
@@ -81,7 +85,7 @@ func readMade(web fs.FS, names []string) (app figure.App, err error) {
 	b := &builder{web: web}
 	for _, name := range names {
 		app.Files = append(app.Files, figure.File{Name: path.Base(name), Data: b.read(name)})
-		if path.Ext(name) == ".html" {
+		if path.Ext(name) == pageExtension {
 			app.URL = path.Base(name)
 		}
 	}
@@ -119,9 +123,9 @@ func (b *builder) named() figure.App {
 	name := fmt.Sprintf("app-%x", sum.Sum(nil)[:6])
 	for i, f := range b.files {
 		b.files[i].Name = strings.Replace(f.Name, prefix, name, 1)
-		if ext := path.Ext(f.Name); ext == ".html" || ext == ".css" {
+		if ext := path.Ext(f.Name); ext == pageExtension || ext == ".css" {
 			b.files[i].Data = []byte(strings.ReplaceAll(string(f.Data), prefix, name))
 		}
 	}
-	return figure.App{URL: name + ".html", Files: b.files}
+	return figure.App{URL: name + pageExtension, Files: b.files}
 }
