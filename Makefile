@@ -32,6 +32,8 @@ DURATION   ?= 10m
 
 MODULE      = github.com/informerscope/informerscope
 COMMAND     = .bin/informerscope$(shell $(GO) env GOEXE)
+# The commit that is checked out, or nothing if a file differs from it.
+COMMIT      = $(shell [ -n "$$(git status --porcelain 2>&1)" ] || git rev-parse HEAD 2>/dev/null)
 BUILD_TOOL  = .bin/build-webapp
 # Built as a binary, because go tool would compile it for js when it checks the web app.
 STATICCHECK = .bin/staticcheck
@@ -104,7 +106,7 @@ install: command ## put the informerscope command, with its web app, in your PAT
 	@tools/install $(COMMAND)
 
 command: wasm
-	@tools/progress "Compiling the informerscope command" $(LESS_GC) $(GO) build -ldflags='-s -w' -o $(COMMAND) ./cmd/informerscope
+	@tools/progress "Compiling the informerscope command" $(LESS_GC) $(GO) build -ldflags='-s -w -X $(MODULE)/internal/cli/command.commit=$(COMMIT)' -o $(COMMAND) ./cmd/informerscope
 
 wasm: ## build the web app into web/dist
 	@echo "Building the web app. The first build takes a few minutes."

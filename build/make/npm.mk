@@ -4,8 +4,7 @@ TAGS += npm
 
 npm-package: wasm ## write the npm package to .bin/informerscope.tgz
 	@$(LESS_GC) $(BUILD_TOOL) -npm
-	@$(GO) run ./tools/release -npm -o .bin -version "$(VERSION)" -time "$$(git show -s --format=%ct HEAD 2>/dev/null || echo 0)" \
-		-commit "$$([ -n "$$(git status --porcelain 2>&1)" ] || git rev-parse HEAD)"
+	@$(GO) run ./tools/release -npm -o .bin -version "$(VERSION)" -commit "$(COMMIT)" -time "$$(git show -s --format=%ct HEAD 2>/dev/null || echo 0)"
 
 test-npm: npm-package ## install the npm package, and compare it with the command
 	@tools/need node npm lint package

@@ -45,6 +45,9 @@ func thisBuild() build {
 	if version != "" {
 		b.version, b.commit, b.modified = version, commit, false
 	}
+	if b.commit == "" { // the Makefile names it also where Go does not, as with -buildvcs=false
+		b.commit = commit
+	}
 	return b
 }
 

@@ -69,3 +69,16 @@ func TestADraftTakesTheLanguageOfAChineseSite(t *testing.T) {
 		}
 	}
 }
+
+func TestBuildsOfOneCommitNameFiguresAlike(t *testing.T) {
+	want := posts.BuildID("informerscope dev, commit 43528d5db6dc; the npm package", nil)
+	for version, isAlike := range map[string]bool{
+		"informerscope v0.1.0, commit 43528d5db6dc; go1.26.8 linux/amd64":        true,
+		"informerscope dev, commit 43528d5db6dc, modified; go1.26.8 linux/amd64": false,
+		"informerscope dev, commit 0123456789ab; go1.26.8 linux/amd64":           false,
+	} {
+		if got := posts.BuildID(version, nil); (got == want) != isAlike {
+			t.Errorf("%s has the id %s, and the package has %s", version, got, want)
+		}
+	}
+}

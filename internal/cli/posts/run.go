@@ -27,6 +27,9 @@ type Run struct {
 // BuildID identifies this program and the user's fonts. version is the text of --version.
 func BuildID(version string, fonts []string) string {
 	version, _, _ = strings.Cut(version, ";") // the platform does not change a figure
+	if _, commit, hasCommit := strings.Cut(version, ", commit "); hasCommit {
+		version = commit // only some builds know its tag
+	}
 	parts := []string{version}
 	// If the version names the source, every build of it gives a figure the same name, and so does the npm package.
 	isUnnamed := version == "" || strings.HasSuffix(version, " dev") || strings.Contains(version, "modified")
