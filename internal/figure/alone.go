@@ -66,7 +66,8 @@ func openingLine(text string, lines []string) int {
 		return 0
 	}
 	margin, marker, info := cutFence(lines[first])
-	isListing := len(marker) >= shortestFence && strings.TrimSpace(margin) == "" && (info == "" || info == "iq")
+	isFence := len(marker) >= shortestFence && strings.TrimSpace(margin) == ""
+	isListing := isFence && (info == "" || info == "iq")
 	rest := strings.Split(strings.TrimSpace(strings.Join(lines[first+1:], "")), "\n")
 	if isListing && slices.IndexFunc(rest, func(line string) bool { return closes(line, marker) }) == len(rest)-1 {
 		return first + 1

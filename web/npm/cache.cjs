@@ -95,7 +95,8 @@ class Cache {
   #isCurrent({ build, inputs, response }) {
     const hasSameInputs = () => Object.entries(inputs).every(([file, was]) => hashOf(file) === was);
     const hasFiles = () => response.files.every((name) => fs.existsSync(path.join(this.figures, name)));
-    return build === program.build && response.isFinal && hasSameInputs() && hasFiles();
+    const isReusable = build === program.build && response.isFinal;
+    return isReusable && hasSameInputs() && hasFiles();
   }
 
   /** @param {Result} result */
@@ -104,7 +105,8 @@ class Cache {
       const from = path.join(this.figures, name), to = path.join(folder, name);
       const isThere = fs.statSync(to, { throwIfNoEntry: false })?.size === fs.statSync(from).size;
       // A provisional figure gets better under the same name.
-      if (!isThere || !response.isFinal && hashOf(from) !== hashOf(to)) replace(to, (temporary) => fs.copyFileSync(from, temporary));
+      const hasImproved = !response.isFinal && hashOf(from) !== hashOf(to);
+      if (!isThere || hasImproved) replace(to, (temporary) => fs.copyFileSync(from, temporary));
     }
   }
 
@@ -123,12 +125,10 @@ class Cache {
       if (!result) continue;
       // The figures of a result that is deleted below stay for one more run, in which its post can reuse them.
       for (const name of [...result.response.files, ...result.response.records]) named.add(name);
-      if (result.isDevelopment !== this.isDevelopment) {
-        wanted.set(result.folder, wanted.get(result.folder) ?? new Set());
-        continue;
-      }
       const names = wanted.get(result.folder) ?? new Set();
       wanted.set(result.folder, names);
+      // A build must not publish the figures of a development server, such as those of drafts.
+      if (result.isDevelopment !== this.isDevelopment) continue;
       if (hashOf(result.post) !== result.inputs[result.post]) {
         // The host sees this change too.
         if (this.isDevelopment || isOlderThan(file, KEEP_OUTDATED_RESULTS)) fs.rmSync(file, { force: true });
@@ -137,6 +137,7 @@ class Cache {
         for (const name of result.response.files) names.add(name);
         fs.utimesSync(file, new Date(), new Date());
       } else {
+        // The post is the same, so the host would keep a figure that is outdated.
         isHostCurrent = false;
         fs.rmSync(file, { force: true });
       }

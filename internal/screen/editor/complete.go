@@ -98,7 +98,8 @@ func withWorkerOf(before string, actors []string) []string {
 	first, _, isComplete := strings.Cut(before, " ")
 	number, hasPrefix := strings.CutPrefix(first, "W")
 	_, err := strconv.Atoi(number)
-	if isWorker := isComplete && hasPrefix && err == nil; isWorker && !slices.Contains(actors, first) {
+	isWorker := isComplete && hasPrefix && err == nil
+	if isWorker && !slices.Contains(actors, first) {
 		return append(actors, first)
 	}
 	return actors

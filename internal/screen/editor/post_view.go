@@ -55,7 +55,10 @@ func image(d *figure.Drawing, isPhone, isDark bool) *dom.Node {
 	if d == nil {
 		return nil
 	}
-	shown := d.Images[slices.IndexFunc(d.Images, func(i figure.Image) bool { return (isPhone || !i.Phone) && (isDark || !i.Dark) })]
+	shown := d.Images[slices.IndexFunc(d.Images, func(i figure.Image) bool {
+		fitsWidth, fitsTheme := isPhone || !i.Phone, isDark || !i.Dark
+		return fitsWidth && fitsTheme
+	})]
 	svg := d.Files[slices.IndexFunc(d.Files, func(f figure.File) bool { return f.Name == shown.Name })].Data
 	return dom.Img().Attr("alt", d.Alt).Attr("width", shown.W).Attr("height", shown.H).Attr("src", "data:image/svg+xml,"+url.PathEscape(string(svg)))
 }
