@@ -115,7 +115,7 @@ func TestSlidesHaveThePresentersKeys(t *testing.T) {
 			p.Wait(`!` + showsKey)
 			p.Move(300, 200)
 			p.Wait(`parseFloat(spotlight.style.getPropertyValue('--x')) === 300`)
-			p.Key(kb.Escape)
+			p.Key("s")
 			p.Wait(`spotlight.hidden`)
 			p.Key(kb.Escape)
 			p.Wait(isOff)
@@ -123,6 +123,16 @@ func TestSlidesHaveThePresentersKeys(t *testing.T) {
 
 			present()
 			Eval[bool](p, `document.exitFullscreen().then(() => true)`)
+			p.Wait(isOff)
+
+			// In full screen the browser keeps Escape for itself. A link presents without full screen.
+			Eval[bool](p, `(location.hash += '&present=1') !== ''`)
+			p.Wait(`document.querySelector('.slide')`)
+			p.Key("s")
+			p.Wait(`!spotlight.hidden`)
+			p.Key(kb.Escape)
+			p.Wait(`spotlight.hidden && document.querySelector('.slide')`)
+			p.Key(kb.Escape)
 			p.Wait(isOff)
 		})
 	}
