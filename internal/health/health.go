@@ -3,6 +3,8 @@
 // The server derives a Status with package conventions, and sends it in a summary. The web app only displays it.
 package health
 
+import "time"
+
 // State says how an object is drawn.
 type State string
 
@@ -37,6 +39,27 @@ type Status struct {
 	Reused   bool   `json:"reused,omitempty"`   // a ReplicaSet has had an earlier revision, as after a rollback
 	Evicted  bool   `json:"evicted,omitempty"`  // a Pod was evicted from its Node
 	Cordoned bool   `json:"cordoned,omitempty"` // a Node is unschedulable
+
+	// Since is when an object began to fail, or last made progress towards being ready or deleted, in Unix seconds.
+	// It is 0 if the object waits for nothing, or does not say.
+	Since int64 `json:"since,omitempty"`
+}
+
+// stuckAfter is how long an object can make no progress before it is stuck.
+const stuckAfter = 2 * time.Minute
+
+// Age returns the time from Since to now. It is 0 if either is unknown.
+func (s Status) Age(now time.Time) time.Duration {
+	if s.Since == 0 || now.IsZero() {
+		return 0
+	}
+	return max(0, now.Sub(time.Unix(s.Since, 0)))
+}
+
+// IsStuck reports whether an object has made no progress for too long, although it reports no failure.
+func (s Status) IsStuck(now time.Time) bool {
+	isWaiting := s.State == NotReady || s.State == Deleting
+	return isWaiting && s.Age(now) >= stuckAfter
 }
 
 // Counts is the meaning of Status.Have.

@@ -127,7 +127,7 @@ func (c *canvas) graphView(w, h float64) running.View {
 	v := running.View{W: w, H: h, Lang: t.Lang, Text: t.Say, Live: true}
 	v.Source = t.Say("live.source." + c.live.Info.Source)
 	_, _, v.Cut = c.live.Spoke()
-	v.Troubles = c.live.rowTroubles()
+	v.Troubles, v.Now = c.live.rowTroubles(), c.clusterTime()
 	of, key := c.log.Find(c.live.Link.Token)
 	s := c.states()[of.Index]
 	if id, found := s.Find(key); found && c.live.isChain() { // its owners and its children must not turn pale
