@@ -139,7 +139,10 @@ func TestLiveAndASavedFileShowTheSameCascade(t *testing.T) {
 			return lines
 		}
 		want := []string{"", "secret-sync → Secret search-env", "reloader → Deployment search", "Deployment controller → "}
-		if got := chain(live.Findings); !slices.Equal(got, chain(saved)) || !slices.EqualFunc(got, want, strings.HasPrefix) {
+		got := chain(live.Findings)
+		// The seed decides whether the recommender crashes often enough in this time to be reported.
+		cascade := slices.DeleteFunc(slices.Clone(got), func(line string) bool { return strings.Contains(line, "Pod shop/recommender-") })
+		if !slices.Equal(got, chain(saved)) || !slices.EqualFunc(cascade, want, strings.HasPrefix) {
 			t.Errorf("Live shows\n%q\nand the file\n%q", got, chain(saved))
 		}
 		isSecret := func(r gate.Resource) bool { return r.Kind == "Secret" }

@@ -114,11 +114,11 @@ func TestTheTownIsBelievable(t *testing.T) {
 			rollouts[o.Name+o.Fields["image"]] = true
 		}
 	}
-	if len(rollouts) < 12 || !crashed || !terminating || len(jobs) < 15 {
-		t.Errorf("in ten minutes: %d images, crash loop %v, graceful deletion %v, %d jobs; want at least 12, both, 15", len(rollouts), crashed, terminating, len(jobs))
+	if len(rollouts) < 18 || !crashed || !terminating || len(jobs) < 15 {
+		t.Errorf("in ten minutes: %d images, crash loop %v, graceful deletion %v, %d jobs; want at least 18, both, 15", len(rollouts), crashed, terminating, len(jobs))
 	}
-	if n := d.store.c.Len("pods"); n < 12 || n > 30 {
-		t.Errorf("there are %d pods, want a town of 12 to 30", n)
+	if n := d.store.c.Len("pods"); n < 60 || n > 80 {
+		t.Errorf("there are %d pods, want a town of 60 to 80", n)
 	}
 }
 

@@ -103,7 +103,7 @@ func checkCounts(t *testing.T, owner *cluster.Object, want map[string]int) {
 // checkConsistent checks the limits, and that every owner has the Pods that its spec and status give.
 func checkConsistent(t *testing.T, d *Demo) {
 	t.Helper()
-	const maxPods, maxReplicaSets, maxScheduled = 60, 30, 100
+	const maxPods, maxReplicaSets, maxScheduled = 105, 48, 100
 	const maxJobs = maxActiveJobs + 1 + jobHistoryLimit // the schedule can add one
 	pods, sets, jobs := objectsOf(d, "pods"), objectsOf(d, "replicasets"), objectsOf(d, "jobs")
 	// The StatefulSet and the DaemonSet have their own limits.

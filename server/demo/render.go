@@ -85,7 +85,8 @@ func (r renderer) meta() metav1.ObjectMeta {
 	}
 	if at, ok := r.stamp("deleting"); ok {
 		grace := int64(30)
-		m.DeletionTimestamp, m.DeletionGracePeriodSeconds = &at, &grace
+		deadline := metav1.NewTime(at.Add(time.Duration(grace) * time.Second)) // the API server adds the grace period
+		m.DeletionTimestamp, m.DeletionGracePeriodSeconds = &deadline, &grace
 	}
 	return m
 }
@@ -153,11 +154,13 @@ func (r renderer) deployment() any {
 		},
 	}
 	available, reason := corev1.ConditionFalse, "MinimumReplicasUnavailable"
-	if d.Status.AvailableReplicas >= replicas {
+	if r.Fields["available"] == "true" {
 		available, reason = corev1.ConditionTrue, "MinimumReplicasAvailable"
 	}
 	created := r.time(r.Created)
-	d.Status.Conditions = []appsv1.DeploymentCondition{{Type: appsv1.DeploymentAvailable, Status: available, Reason: reason, LastUpdateTime: created, LastTransitionTime: created}}
+	if at, ok := r.stamp("availableSince"); ok {
+		d.Status.Conditions = []appsv1.DeploymentCondition{{Type: appsv1.DeploymentAvailable, Status: available, Reason: reason, LastUpdateTime: at, LastTransitionTime: at}}
+	}
 	if at, ok := r.stamp("progressed"); ok {
 		d.Status.Conditions = append(d.Status.Conditions, appsv1.DeploymentCondition{
 			Type: appsv1.DeploymentProgressing, Status: corev1.ConditionTrue, Reason: r.Fields["progress"], LastUpdateTime: at, LastTransitionTime: created,

@@ -83,6 +83,9 @@ func (r renderer) podConditions() []corev1.PodCondition {
 	if at, ok := r.stamp("ready"); ok {
 		ready.Status, ready.LastTransitionTime = corev1.ConditionTrue, at
 	}
+	if at, ok := r.stamp("unready"); ok {
+		ready.LastTransitionTime = at
+	}
 	if r.Phase == "Succeeded" {
 		ready.Reason = "PodCompleted"
 	} else if ready.Status == corev1.ConditionFalse && r.Node != "" {

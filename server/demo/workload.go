@@ -63,6 +63,12 @@ func newWorkload(s *store, seed uint64) *workload {
 			{namespace: "shop", name: "checkout", image: "registry.example/shop/checkout", tag: 9, want: 2, rolls: true, interactive: true},
 			{namespace: "shop", name: "payments", image: "registry.example/shop/payments", tag: 23, want: 2, rolls: true, interactive: true},
 			{namespace: "shop", name: "recommender", image: "registry.example/shop/recommender", tag: 3, want: 1, crashes: true},
+			{namespace: "shop", name: "catalog-search", image: "registry.example/shop/catalog-search", tag: 31, want: 6, rolls: true},
+			{namespace: "shop", name: "inventory-sync", image: "registry.example/shop/inventory-sync", tag: 8, want: 5, rolls: true},
+			{namespace: "shop", name: "notification-dispatcher", image: "registry.example/shop/notification-dispatcher", tag: 14, want: 7, rolls: true},
+			{namespace: "shop", name: "order-fulfillment-worker", image: "registry.example/shop/order-fulfillment-worker", tag: 52, want: 10},
+			{namespace: "shop", name: "storefront-gateway", image: "registry.example/shop/storefront-gateway", tag: 41, want: 8, rolls: true},
+			{namespace: "shop", name: "user-profile-api", image: "registry.example/shop/user-profile-api", tag: 26, want: 9},
 		} {
 			w.apps = append(w.apps, a)
 			w.deploy(a)

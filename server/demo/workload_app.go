@@ -166,12 +166,18 @@ func (w *workload) observe(a *app, set string) {
 		}
 	}
 	w.store.edit("deployments", a.key(), func(o *cluster.Object) {
+		// As for the Deployment controller, a rollout progresses when a new Pod is created or becomes ready.
+		hasProgressed := updated > count(o.Fields["updated"]) || ready > count(o.Fields["ready"])
 		setStatus(o, total, ready)
 		o.Fields["updated"] = strconv.Itoa(updated)
+		w.setAvailable(o, ready >= count(o.Fields["replicas"]))
 		if a.rolling {
 			w.setProgress(o, reasonUpdated)
 		} else {
 			w.setProgress(o, reasonAvailable)
+		}
+		if a.rolling && hasProgressed {
+			o.Fields["progressed"] = w.stamp()
 		}
 	})
 }

@@ -111,6 +111,9 @@ func (w *workload) setRunning(o *cluster.Object) {
 func (w *workload) stopPod(key string, gone func()) {
 	w.store.edit("pods", key, func(o *cluster.Object) {
 		o.Fields["deleting"] = w.stamp()
+		if isReady(o) {
+			o.Fields["unready"] = w.stamp()
+		}
 		delete(o.Fields, "ready")
 	})
 	w.after(w.between(1*second, 2*second), func() {

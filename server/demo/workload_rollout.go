@@ -85,6 +85,13 @@ func (w *workload) setProgress(deployment *cluster.Object, reason string) {
 	}
 }
 
+// setAvailable sets the status of a Deployment's Available condition.
+func (w *workload) setAvailable(deployment *cluster.Object, isAvailable bool) {
+	if status := strconv.FormatBool(isAvailable); deployment.Fields["available"] != status {
+		deployment.Fields["available"], deployment.Fields["availableSince"] = status, w.stamp()
+	}
+}
+
 // finishRollout ends a rollout, and deletes the ReplicaSets beyond historyLimit.
 func (w *workload) finishRollout(a *app) {
 	a.rolling = false

@@ -246,3 +246,42 @@ func TestADaemonSetIsUpdatedOneNodeAtATime(t *testing.T) {
 	slices.Sort(pods)
 	checkLines(t, pods, "node-1 2", "node-2 2", "node-3 2", "node-4 2")
 }
+
+func TestTheDemoHasTheSizeOfARealNamespace(t *testing.T) {
+	deployments, pods, longest := objectsOf(New(1), "deployments"), 0, 0
+	for _, o := range deployments {
+		pods += count(o.Fields["replicas"])
+		longest = max(longest, len(o.Name))
+	}
+	if got, want := [3]int{len(deployments), pods, longest}, [3]int{12, 59, 24}; got != want {
+		t.Errorf("got Deployments, Pods and the longest name %v, want %v", got, want)
+	}
+}
+
+func TestConditionsHaveTheTimeOfTheirLastChange(t *testing.T) {
+	d := quietDemo()
+	ageOf := func(conditionType appsv1.DeploymentConditionType) time.Duration {
+		conditions := rendered[appsv1.Deployment](t, d, "deployments", corednsKey).Status.Conditions
+		i := slices.IndexFunc(conditions, func(c appsv1.DeploymentCondition) bool { return c.Type == conditionType })
+		return d.start.Add(d.now).Sub(conditions[i].LastUpdateTime.Time).Truncate(time.Second)
+	}
+	act(t, d, actionScale, "kube-system")
+	if age := ageOf(appsv1.DeploymentAvailable); age != 0 {
+		t.Errorf("the Deployment has just lost its minimum availability, and the condition is %v old", age)
+	}
+	d.Skip(10 * time.Second)
+
+	// A Pod takes at most 4 s to become ready, and the rollout replaces four, one after another.
+	act(t, d, actionRollout, "kube-system")
+	d.Skip(7 * time.Second)
+	if age := ageOf(appsv1.DeploymentProgressing); age > 4*time.Second {
+		t.Errorf("a healthy rollout last progressed %v ago", age)
+	}
+	d.Skip(20 * time.Second)
+
+	act(t, d, actionBadImage, "kube-system")
+	d.Skip(time.Minute)
+	if age := ageOf(appsv1.DeploymentProgressing); age != time.Minute {
+		t.Errorf("a rollout that has been stuck for a minute last progressed %v ago", age)
+	}
+}
