@@ -103,7 +103,7 @@ func checkCounts(t *testing.T, owner *cluster.Object, want map[string]int) {
 // checkConsistent checks the limits, and that every owner has the Pods that its spec and status give.
 func checkConsistent(t *testing.T, d *Demo) {
 	t.Helper()
-	const maxPods, maxReplicaSets, maxScheduled = 105, 48, 100
+	const maxPods, maxReplicaSets, maxScheduled = 150, 48, 300 // a drain replaces many Pods at once
 	const maxJobs = maxActiveJobs + 1 + jobHistoryLimit // the schedule can add one
 	pods, sets, jobs := objectsOf(d, "pods"), objectsOf(d, "replicasets"), objectsOf(d, "jobs")
 	// The StatefulSet and the DaemonSet have their own limits.
@@ -129,13 +129,19 @@ func checkDeployments(t *testing.T, d *Demo, owned map[string][]*cluster.Object)
 	t.Helper()
 	const maxReplicas = 6
 	broken := 0
+	unscaled := map[string]int{} // the replicas of the larger Deployments, which nothing scales
+	for _, a := range d.town.apps {
+		if !a.interactive && a.name != "web" {
+			unscaled[a.name] = a.want
+		}
+	}
 	for _, deployment := range objectsOf(d, "deployments") {
 		want, revisions := map[string]int{}, map[string]bool{}
 		for _, set := range d.store.list("replicasets", func(set *cluster.Object) bool { return set.Owner == deployment.Name }) {
 			active, ready := countIf(owned[set.Name], isActive), countIf(owned[set.Name], isReady)
 			checkCounts(t, set, map[string]int{"replicas": active, "total": active, "ready": ready})
 			revision := set.Annotations[revisionAnnotation]
-			if active > maxReplicas || revisions[revision] {
+			if active > max(maxReplicas, unscaled[deployment.Name]) || revisions[revision] {
 				t.Fatalf("ReplicaSet %s has %d Pods, and revision %s after %v", set.Name, active, revision, revisions)
 			}
 			revisions[revision] = true

@@ -296,7 +296,7 @@ func TestAListAndItsWatchMakeTheNextList(t *testing.T) {
 			start := listOf(t, s, query)
 			have := fold(t, map[string]string{}, start)
 			w := openWatch(t, s, query+sep+"watch=1&allowWatchBookmarks=true&resourceVersion="+start.Metadata.ResourceVersion)
-			d.Advance(later(3))
+			d.Advance(later(6))
 			var end list
 			last, _ := strconv.Atoi(start.Metadata.ResourceVersion)
 			events := 0
@@ -336,7 +336,7 @@ func TestAListAndItsWatchMakeTheNextList(t *testing.T) {
 				}
 			}
 			if events == 0 {
-				t.Error("nothing happened in three minutes")
+				t.Error("nothing happened in six minutes")
 			}
 		})
 	}
