@@ -283,7 +283,7 @@ func TestAListAndItsWatchMakeTheNextList(t *testing.T) {
 		"/api/v1/pods?fieldSelector=" + url.QueryEscape("spec.nodeName=node-2"),
 		"/api/v1/pods?fieldSelector=" + url.QueryEscape("status.phase!=Running"),
 		"/apis/batch/v1/jobs?fieldSelector=" + url.QueryEscape("status.successful=1"),
-		"/apis/apps/v1/namespaces/shop/deployments?fieldSelector=" + url.QueryEscape("metadata.name=cart"),
+		"/apis/apps/v1/namespaces/shop/deployments?fieldSelector=" + url.QueryEscape("metadata.name=frontend"),
 	} {
 		t.Run(query, func(t *testing.T) {
 			t.Parallel()
@@ -296,7 +296,8 @@ func TestAListAndItsWatchMakeTheNextList(t *testing.T) {
 			start := listOf(t, s, query)
 			have := fold(t, map[string]string{}, start)
 			w := openWatch(t, s, query+sep+"watch=1&allowWatchBookmarks=true&resourceVersion="+start.Metadata.ResourceVersion)
-			d.Advance(later(6))
+			_, _ = d.Act("scale", "shop") // the first Deployment changes, unless a rollout is changing it already
+			d.Advance(later(3))
 			var end list
 			last, _ := strconv.Atoi(start.Metadata.ResourceVersion)
 			events := 0
@@ -336,7 +337,7 @@ func TestAListAndItsWatchMakeTheNextList(t *testing.T) {
 				}
 			}
 			if events == 0 {
-				t.Error("nothing happened in six minutes")
+				t.Error("nothing happened in three minutes")
 			}
 		})
 	}
