@@ -104,7 +104,7 @@ func checkCounts(t *testing.T, owner *cluster.Object, want map[string]int) {
 func checkConsistent(t *testing.T, d *Demo) {
 	t.Helper()
 	const maxPods, maxReplicaSets, maxScheduled = 150, 48, 300 // a drain replaces many Pods at once
-	const maxJobs = maxActiveJobs + 1 + jobHistoryLimit // the schedule can add one
+	const maxJobs = maxActiveJobs + 1 + jobHistoryLimit        // the schedule can add one
 	pods, sets, jobs := objectsOf(d, "pods"), objectsOf(d, "replicasets"), objectsOf(d, "jobs")
 	// The StatefulSet and the DaemonSet have their own limits.
 	podCount := countIf(pods, func(pod *cluster.Object) bool { return pod.OwnerKind == "ReplicaSet" || pod.OwnerKind == "Job" })

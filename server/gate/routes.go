@@ -30,6 +30,8 @@ var routes = []route{
 	{"/readyz", true, noQuery, (*Gate).serveReady},
 	{"/informerscope/v1/info", false, noQuery, (*Gate).serveInfo},
 	{"/informerscope/v1/changes/{name}", false, noQuery, (*Gate).serveChanges},
+	{"/informerscope/v1/owners", false, noQuery, (*Gate).serveOwners},
+	{"/informerscope/v1/owners/{name}", false, noQuery, (*Gate).serveOwners},
 	{"/informerscope/v1/demo/{name}", false, demoQuery, (*Gate).serveDemo},
 	{"/informerscope/v1/class", true, noQuery, (*Gate).serveClass},
 	{"/informerscope/v1/class/{name}", true, noQuery, (*Gate).serveQR},

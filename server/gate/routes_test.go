@@ -31,7 +31,9 @@ var routeRows = []struct {
 	{"/healthz", "/healthz", 200},
 	{"/readyz", "/readyz", 200},
 	{"/informerscope/v1/info", "/informerscope/v1/info", 200},
-	{"/informerscope/v1/changes/{name}", "/informerscope/v1/changes/0", 403},  // this source has no diagnosis
+	{"/informerscope/v1/changes/{name}", "/informerscope/v1/changes/0", 403}, // this source has no diagnosis
+	{"/informerscope/v1/owners", "/informerscope/v1/owners", 403},            // nor does it know owners
+	{"/informerscope/v1/owners/{name}", "/informerscope/v1/owners/shop", 403},
 	{"/informerscope/v1/demo/{name}", "/informerscope/v1/demo/fight:on", 403}, // and is no demo
 	{"/informerscope/v1/class", "/informerscope/v1/class", 404},               // there is none
 	{"/informerscope/v1/class/{name}", "/informerscope/v1/class/68747470", 404},

@@ -11,7 +11,7 @@ import (
 
 // Asked is a request to the cluster, and how it was answered.
 type Asked struct {
-	Verb     string // list, watch, or look: at the newest version, or at which cluster it is
+	Verb     string // list, watch, or look: at the newest version, at which cluster it is, or at owners
 	Resource string
 	Outcome  string // "ok", or the ID of a gate.Problem
 }

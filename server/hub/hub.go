@@ -33,6 +33,7 @@ type Hub struct {
 
 	counts  counts
 	tracked atomic.Pointer[changefeed.Feed] // see diagnosis
+	samples ownerSamples
 
 	knowing  sync.Mutex
 	identity string

@@ -78,5 +78,5 @@ func (h *Hub) start(namespace string) gate.Start {
 	if !r.Namespaced {
 		namespace = ""
 	}
-	return gate.Start{Resource: strings.TrimPrefix(r.APIVersion()+"/"+r.Resource, "v1/"), Namespace: namespace}
+	return gate.Start{Resource: linkName(r), Namespace: namespace}
 }
