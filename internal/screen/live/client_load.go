@@ -74,13 +74,13 @@ func (c *client) counted(m effect.Got) {
 	}
 }
 
-// countFailed passes the error to the reflector, which retries. If all namespaces are forbidden,
+// countFailed passes the error to the reflector, which retries. If the server does not serve all namespaces,
 // it tries the one that the server suggests instead.
 func (c *client) countFailed(m effect.Got, streams bool) {
 	cause := feed.Cause(m.Body)
 	fallback := cmp.Or(c.live.scope.Start.Namespace, cmp.Or(c.live.scope.Namespaces...))
 	switch {
-	case (cause == "UpstreamForbidden" || cause == "NamespaceNotAllowed") && c.live.defaultNamespace(fallback):
+	case cause == "NamespaceNotAllowed" && c.live.defaultNamespace(fallback):
 		c.say(tell.Message("live.narrowed", "res", c.res.Name, "ns", fallback), false)
 		c.quiet = false
 		c.live.begin()

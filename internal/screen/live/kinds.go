@@ -60,6 +60,10 @@ func (l *Live) isServed(r feed.Resource) bool {
 	return slices.ContainsFunc(l.Info.Resources, func(known Resource) bool { return known.String() == r.String() })
 }
 
+func (l *Live) servesAll(kinds []feed.Resource) bool {
+	return !slices.ContainsFunc(kinds, func(r feed.Resource) bool { return !l.isServed(r) })
+}
+
 // setKinds chooses the resources, and keeps the namespace.
 func (l *Live) setKinds(kinds []feed.Resource) {
 	namespace := l.Res.Namespace

@@ -85,7 +85,10 @@ type Live struct {
 	missingNamespace string
 	transport
 
-	scope    serverScope
+	scope       serverScope
+	access      access
+	foundChains []string // of custom resources, as a link writes them
+
 	indexes  liveindex.Tracker
 	acted    tell.Saying // the result of the last demo action
 	skipping bool        // see Skip
@@ -190,6 +193,7 @@ func (l *Live) start(plans []listPlan) {
 		c := &client{shared: shared{&l.playhead, l}, informer: l.newInformer(r, worlds[i]), plan: plans[i]}
 		l.clients, feeds = append(l.clients, c), append(feeds, c.feed())
 	}
+	l.awaitCounts()
 	first := l.clients[0]
 	l.run, l.world, l.line = first.run, first.world, first.line
 	l.world.FailIf(l.isUnready)
@@ -285,6 +289,7 @@ func (m Choose) apply(l *Live) {
 	if kinds[0].String() != l.Res.String() { // an index belongs to the informer of one resource
 		l.setIndexes("")
 	}
+	l.access = access{}
 	l.Res.Namespace = m.Namespace
 	l.setKinds(kinds)
 	l.Link.Resource, l.Link.Namespace, l.Link.Token = l.resources(), m.Namespace, ""

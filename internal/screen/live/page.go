@@ -58,8 +58,9 @@ func (p *Page) Apply(m any) (quiet bool) {
 		return true
 	}
 	l.Link = Link{Resource: h.Resource, Namespace: h.Namespace, Selector: h.Selector, Index: h.Index, Token: h.Token}
-	before := l.FollowedStep()
+	before, wasAsking := l.FollowedStep(), l.isAsking()
 	effects, quiet := l.Update(m)
+	l.nameDefault()
 	h.Resource = l.Link.Resource
 	h.Namespace = l.Link.Namespace
 	h.Selector = l.Link.Selector
@@ -67,6 +68,9 @@ func (p *Page) Apply(m any) (quiet bool) {
 	h.Token = l.Link.Token
 	for _, e := range effects {
 		p.carry(e)
+	}
+	if l.isAsking() && !wasAsking && !h.Embed { // an iframe must not take the host page's focus
+		p.Emit(effect.Focus{ID: answerID, Stay: true})
 	}
 	p.placeHead()
 	p.syncControls()
@@ -125,7 +129,12 @@ func (p *Page) carry(e Effect) {
 func (p *Page) Update(m screen.Msg) bool {
 	switch m := m.(type) {
 	case screen.Stay:
-		return p.Model != nil && m.Was.Watched() == p.Hash.Watched()
+		if p.Model == nil || m.Was.Watched() != p.Hash.Watched() {
+			return false
+		}
+		// A key without a resource is a Pod's, which the default chain cannot inspect.
+		isKeyOfPod := p.Hash.Resource == "" && p.Hash.Token != ""
+		return !isKeyOfPod || !p.Model.isChain()
 	case screen.Leave:
 		p.Apply(Close{})
 		p.SetModel(nil)

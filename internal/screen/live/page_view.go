@@ -5,6 +5,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
@@ -13,6 +14,9 @@ func (p *Page) View() screen.View {
 	v := screen.View{Title: p.Title(), Where: p.Model.Where(), Head: p.heading(), Overlay: p.overlay(), Side: p.side()}
 	if !p.Model.DetailsOpen() && p.Source.SourcePanel() == nil {
 		v.Class = " no-details"
+	}
+	if p.Model.isAsking() {
+		v.Class += " asking"
 	}
 	if p.controls != nil {
 		v.Transport = p.controls.Transport()
@@ -29,12 +33,9 @@ func (p *Page) changesTab() *dom.Node {
 
 // heading returns the filters, the headline and the buttons beside it. A phone has its filters below the diagram.
 func (p *Page) heading() *dom.Node {
-	scope := p.Shell.Part("scope", func() any {
-		_, rest, _ := p.Mode().Headline()
-		return rest
-	}, func() *dom.Node {
-		kick, rest, _ := p.Mode().Headline()
-		return dom.Div().Class("titled").Body(dom.B().Text(kick), dom.Text(" "), dom.Span().Body(dom.Markup(rest)...))
+	scope := p.Shell.Part("scope", func() any { return p.scopeLine() }, func() *dom.Node {
+		kick, _, _ := p.Mode().Headline()
+		return dom.Div().Class("titled").Body(dom.B().Text(kick), dom.Text(" "), dom.Span().Body(dom.Markup(p.scopeLine())...))
 	})
 	headline := p.Shell.Part("headline", func() any {
 		_, _, line := p.Mode().Headline()
@@ -46,6 +47,9 @@ func (p *Page) heading() *dom.Node {
 	if p.controls != nil {
 		headline = p.controls.Sentence()
 	}
+	if question := p.Model.namespaceQuestion(); question != nil {
+		headline = question
+	}
 	bar := dom.Div().Class("kick").Body(scope, p.changesTab())
 	if p.Layout() == "wide" {
 		bar.Body(p.Model.Filters(), scope, p.Model.DetailsButton(), p.changesTab())
@@ -55,6 +59,27 @@ func (p *Page) heading() *dom.Node {
 		whilePaused = sourcepanel.ToggleButton(p.Lang(), p.Source.SourcePanel() != nil)
 	}
 	return dom.Div().Class("head live-head").Body(p.Model.Insecure(), p.Model.troubleNotice(), bar, headline, p.Model.actionsWith(p.HasLiveSlots(), whilePaused), p.Model.Acted())
+}
+
+// The line beside the menus has this font size, and the window's width less that of the controls, in px.
+const scopeLineSize, besideScopeLine = 15, 1000
+
+// scopeLine returns the text beside the menus. It counts each kind of a chain if there is room.
+func (p *Page) scopeLine() string {
+	l := p.Model
+	if l.isAsking() { // nothing has been counted
+		return ""
+	}
+	_, rest, _ := p.Mode().Headline()
+	// The total also names the namespace and the selector, which only the wide layout has in fields beside it.
+	if p.Layout() != "wide" || l.Following() {
+		return rest
+	}
+	counts := l.countsByKind()
+	if counts == "" || draw.TextWidth(counts, scopeLineSize, false, false) > p.Window.W-besideScopeLine {
+		return rest
+	}
+	return counts
 }
 
 // HasLiveSlots reports whether the list of changes and the settings are inside the diagram.

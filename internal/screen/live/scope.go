@@ -43,7 +43,7 @@ type picker struct {
 	droppedNamespace string // that was chosen before a cluster-wide resource
 }
 
-// applyDefaults uses the server's starting point if the link names no resource.
+// applyDefaults chooses the first view if the link names no resource.
 func (p *picker) applyDefaults() {
 	kinds, _ := p.live.parseKinds(p.live.resources()) // the server's info can complete the names of a link
 	p.live.setKinds(kinds)
@@ -51,9 +51,9 @@ func (p *picker) applyDefaults() {
 	if err != nil || p.live.Link.Resource != "" {
 		return
 	}
-	start.Namespace = p.live.Res.Namespace
-	p.live.Res = start
-	p.defaultNamespace(p.live.scope.Start.Namespace)
+	p.live.setKinds(p.live.defaultKinds(start))
+	p.live.access.isDefault = !p.live.Link.refersToPods()
+	p.live.access.isGuess = p.defaultNamespace(p.live.scope.Start.Namespace)
 }
 
 // defaultNamespace narrows all namespaces to ns, and reports whether it did.
@@ -99,11 +99,14 @@ var lastingTroubles = []string{"UpstreamForbidden", "NotFound", "UpstreamNotWatc
 
 // barred returns why the server cannot follow a resource, or "".
 func (p *picker) barred(r Resource) string {
-	why := p.live.Trouble(feed.Resource{Group: r.Group, Version: r.Version, Name: r.Resource, Namespace: p.live.Res.Namespace})
-	if !slices.Contains(lastingTroubles, why) {
+	namespace := p.live.Res.Namespace
+	f := p.live.Info.feed(feed.Resource{Group: r.Group, Version: r.Version, Name: r.Resource, Namespace: namespace})
+	// A resource that is forbidden in all namespaces may be allowed in the chosen one.
+	isUntried := f.Trouble == "UpstreamForbidden" && r.Namespaced && f.Namespace != namespace
+	if isUntried || !slices.Contains(lastingTroubles, f.Trouble) {
 		return ""
 	}
-	return p.t("live.barred." + why)
+	return p.t("live.barred." + f.Trouble)
 }
 
 // spaces fills the picker; an account that may not list them types one instead.
@@ -165,12 +168,10 @@ func (p *picker) resourceMenu() *dom.Node {
 	chosen := p.live.resources()
 	menu := dom.Select().DataSet("act", "resource").DataSet("chain", p.live.isChain()).OnChange(dom.Typed(func(v string) dom.Msg { return p.choice(v) }))
 	isOffered := !p.live.isChain() && p.live.isServed(p.live.Res)
-	for _, chain := range chains {
-		kinds, _ := p.live.parseKinds(chain.resources)
-		if p.live.isServed(kinds[0]) && p.live.Info.Source != "replay" { // a trace has one kind
-			menu.Append(dom.Option().Value(chain.resources).Selected(chain.resources == chosen).Text(p.t(chain.message)))
-			isOffered = isOffered || chain.resources == chosen
-		}
+	menu.On("focus", dom.Send(findOwners{}))
+	for _, chain := range p.live.menuChains() {
+		menu.Append(dom.Option().Value(chain.resources).Selected(chain.resources == chosen).Text(chain.name))
+		isOffered = isOffered || chain.resources == chosen
 	}
 	if !isOffered {
 		menu.Append(dom.Option().Value(chosen).Selected(true).Text(p.live.choiceName()))

@@ -68,14 +68,23 @@ func (l *Live) got(m effect.Got) {
 		l.saveHTML(m)
 	case m.What == namespaceWhat+l.Res.Namespace && m.Run == l.run:
 		l.countedNamespace(m)
+	case m.What == ownersWhat && m.Run == l.life:
+		l.gotOwners(m)
 	case l.clientOf(m.Run) == nil:
+	case m.What == "count":
+		l.gotCount(l.clientOf(m.Run), m)
 	case m.What == sampleWhat && m.Code == 200:
 		l.indexes.Correct(m.Body)
 	default:
-		troubled := len(l.troubledKinds())
-		l.clientOf(m.Run).got(m)
-		l.quiet = l.quiet && len(l.troubledKinds()) == troubled
+		l.passOn(l.clientOf(m.Run), m)
 	}
+}
+
+// passOn gives an informer the response to its request.
+func (l *Live) passOn(c *client, m effect.Got) {
+	troubled := len(l.troubledKinds())
+	c.got(m)
+	l.quiet = l.quiet && len(l.troubledKinds()) == troubled
 }
 
 // greeted takes what the server says of itself, or that it does not.

@@ -64,6 +64,9 @@ func (c *client) refuse(id, english string) {
 // heed takes what the server says of the cluster: whether it answers, and when it last spoke of what is shown.
 // Times are told by the reader's clock.
 func (l *Live) heed() {
+	if !l.access.isSettled() { // another view may replace the one that has the error
+		return
+	}
 	for _, c := range l.clients {
 		c.heed()
 	}

@@ -24,7 +24,8 @@ func (l *Live) InfoKey() string {
 	for _, r := range l.Info.Resources {
 		barred = append(barred, l.barred(r))
 	}
-	return fmt.Sprint(l.Ready, l.Info.Resources, l.Info.Insecure, l.Namespaces, l.Warnings(), l.scope.Actions, barred, l.troubleTexts())
+	return fmt.Sprint(l.Ready, l.Info.Resources, l.Info.Insecure, l.Namespaces, l.Warnings(), l.scope.Actions, barred, l.troubleTexts(),
+		l.resources(), l.Res.Namespace, l.foundChains, l.env.Teller().Tell(l.access.question))
 }
 
 func (ToggleDetails) apply(l *Live) {
