@@ -12,15 +12,17 @@ const maxWordBytes = 64
 
 // Health returns the state of an object as kubectl get reports it. raw need not have kind and apiVersion.
 // If the object has no status, or kind is empty, the result says only whether the object is being deleted.
+// Without managedFields, fewer states have a Since.
 func Health(group, kind string, raw []byte) health.Status {
 	o := split(raw)
+	o.group = group
 	deleting := stringAt(o.meta, "deletionTimestamp") != ""
 	var s health.Status
 	if o.status != nil && kind != "" {
 		s = o.health(group, kind, deleting)
 	}
 	if deleting {
-		s.State = health.Deleting
+		s = o.withDeletion(s, group == "" && kind == "Pod")
 	}
 	s.Reason, s.Revision = oneWord(s.Reason), oneWord(s.Revision)
 	return s
@@ -53,7 +55,7 @@ func (o object) nodeHealth() health.Status {
 	ready := conditionOf(o.status, "Ready")
 	switch {
 	case ready != nil && !holds(ready): // also Unknown, when the kubelet has stopped reporting
-		s.State, s.Reason = health.Failing, "NotReady"
+		s.State, s.Reason, s.Since = health.Failing, "NotReady", unix(changedAt(ready))
 	case s.Cordoned:
 		s.State, s.Reason = health.Cordoned, "SchedulingDisabled"
 	case ready != nil:

@@ -13,6 +13,7 @@ func (o object) generalHealth(group, kind string) (s health.Status) {
 		s.State = health.Ready
 	case Blocked:
 		s.State, s.Reason = blockedHealth(r.Facts)
+		s = o.withGeneralWait(s, r.Facts)
 	}
 	_, hasWanted := number(o.spec, "replicas")
 	_, hasReady := number(o.status, "readyReplicas")

@@ -105,6 +105,12 @@ func (o object) podHealth(deleting bool) health.Status {
 	if s.Reason == "Running" {
 		s.Reason = ""
 	}
+	switch s.State {
+	case health.Failing:
+		s.Since = unix(p.failingSince(Time(o.status, "startTime")))
+	case health.NotReady:
+		s = o.withPodWait(s, p)
+	}
 	return s
 }
 

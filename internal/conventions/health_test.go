@@ -26,7 +26,12 @@ func checkHealth(t *testing.T, group, kind string, cases []healthCase) {
 		if err := yaml.UnmarshalStrict([]byte("{"+c.want+"}"), &want); err != nil {
 			t.Fatalf("%s: %v", c.name, err)
 		}
-		if got := Health(group, kind, raw); got != want {
+		got := Health(group, kind, raw)
+		// TestStuck and TestFailingSince check the times of these states. Any other state must have none.
+		if got.State == health.NotReady || got.State == health.Failing || got.State == health.Deleting {
+			got.Since, got.Allowance = 0, 0
+		}
+		if got != want {
 			t.Errorf("%s, %s:\n got %+v\nwant %+v", kind, c.name, got, want)
 		}
 	}
@@ -124,17 +129,22 @@ func TestWorkloadHealth(t *testing.T) {
 	checkHealth(t, "apps", "Deployment", []healthCase{
 		{"ready", `metadata: {annotations: {deployment.kubernetes.io/revision: "2"}}, ` + deployment("replicas: 3", 3, 3, 3, done),
 			three + `state: ready, have: 3, updated: 3, revision: "2"`},
-		{"new", "spec: {replicas: 3}, status: {}", three + "state: notReady"},
+		{"new", "spec: {replicas: 3}, status: {}", three + "state: notReady, reason: NoPods"},
 		{"scaling up", deployment("replicas: 3", 2, 2, 1, done), three + "state: notReady, have: 1, updated: 2"},
 		{"scaling down", deployment("replicas: 3", 5, 5, 5, done), three + "state: ready, have: 5, updated: 5"},
-		{"not observed", "metadata: {generation: 2}, spec: {replicas: 3}, status: {observedGeneration: 1, readyReplicas: 3}", three + "state: notReady, have: 3"},
+		{"not observed", "metadata: {generation: 2}, spec: {replicas: 3}, status: {observedGeneration: 1, readyReplicas: 3}", three + "state: notReady, have: 3, outdated: true"},
+		{"new template after the deadline", `metadata: {generation: 3}, spec: {replicas: 3},
+			status: {observedGeneration: 2, conditions: [{type: Progressing, reason: ProgressDeadlineExceeded}]}`, three + "state: notReady, rolling: true, outdated: true"},
+		{"ready, but not for long enough", deployment("replicas: 3, minReadySeconds: 60", 3, 3, 3, done), three + "state: notReady, reason: NotAvailable, have: 3, updated: 3"},
+		{"available", "spec: {replicas: 3, minReadySeconds: 60}, status: {replicas: 3, updatedReplicas: 3, readyReplicas: 3, availableReplicas: 3}",
+			three + "state: ready, have: 3, updated: 3"},
 		{"new ReplicaSet", deployment("replicas: 3", 3, 3, 3, "NewReplicaSetCreated"), three + "state: notReady, have: 3, updated: 3, rolling: true"},
 		{"old replicas", deployment("replicas: 3", 4, 1, 3, done), three + "state: notReady, have: 3, updated: 1, rolling: true"},
 		{"last replica", deployment("replicas: 3", 3, 3, 2, "ReplicaSetUpdated"), three + "state: notReady, have: 2, updated: 3, rolling: true"},
 		{"no deadline", deployment("replicas: 3", 3, 3, 3, ""), three + "state: ready, have: 3, updated: 3"},
 		{"paused", deployment("replicas: 3, paused: true", 3, 3, 3, "DeploymentPaused"), three + "state: ready, have: 3, updated: 3"},
 		{"resumed", deployment("replicas: 3", 3, 3, 3, "DeploymentResumed"), three + "state: ready, have: 3, updated: 3"},
-		{"paused halfway", deployment("replicas: 3, paused: true", 4, 1, 3, "DeploymentPaused"), three + "state: notReady, have: 3, updated: 1, rolling: true"},
+		{"paused halfway", deployment("replicas: 3, paused: true", 4, 1, 3, "DeploymentPaused"), three + "state: notReady, reason: Paused, have: 3, updated: 1, rolling: true"},
 		{"stuck", deployment("replicas: 3", 4, 1, 3, "ProgressDeadlineExceeded"), three + "state: failing, reason: ProgressDeadlineExceeded, have: 3, updated: 1, rolling: true"},
 		{"over quota", "spec: {replicas: 3}, " + overQuota, three + "state: failing, reason: ReplicaFailure"},
 		{"metadata only", `metadata: {annotations: {deployment.kubernetes.io/revision: "2"}}`, ""},
@@ -156,9 +166,12 @@ func TestWorkloadHealth(t *testing.T) {
 		{"scaling down", set("", 4, 3, 4, "a"), three + "state: ready, have: 4, updated: 3, revision: a"},
 		{"updating", set("", 3, 0, 3, "b"), three + "state: notReady, have: 3, revision: b, rolling: true"},
 		{"last replica", set("", 3, 3, 2, "b"), three + "state: notReady, have: 2, updated: 3, revision: b, rolling: true"},
-		{"on delete", set("type: OnDelete", 3, 0, 3, "b"), three + "state: ready, have: 3, revision: b"},
+		{"on delete", set("type: OnDelete", 3, 0, 3, "b"), three + "state: ready, reason: OnDelete, have: 3, revision: b"},
+		{"on delete, all replaced", set("type: OnDelete", 3, 3, 3, "b"), three + "state: ready, have: 3, updated: 3, revision: b"},
+		{"on delete, one not ready", set("type: OnDelete", 3, 1, 2, "b"), three + "state: notReady, have: 2, updated: 1, revision: b"},
+		{"rolled back halfway", set("", 3, 2, 3, "a"), three + "state: notReady, have: 3, updated: 2, revision: a"},
 		{"above the partition", set(partition, 3, 1, 3, "b"), three + "state: notReady, have: 3, updated: 1, revision: b, rolling: true"},
-		{"at the partition", set(partition, 3, 2, 3, "b"), three + "state: ready, have: 3, updated: 2, revision: b"},
+		{"at the partition", set(partition, 3, 2, 3, "b"), three + "state: ready, reason: Partitioned, have: 3, updated: 2, revision: b"},
 		{"scaling with a partition", set(partition, 2, 1, 2, "b"), three + "state: notReady, have: 2, updated: 1, revision: b"},
 	})
 	daemons := func(current, updated, ready int) string {
@@ -170,7 +183,8 @@ func TestWorkloadHealth(t *testing.T) {
 		{"no Node matches", "status: {desiredNumberScheduled: 0, observedGeneration: 1}", "counts: replicas, state: ready"},
 		{"a Node has joined", daemons(2, 2, 2), three + "state: notReady, have: 2, updated: 2"},
 		{"updating", daemons(3, 1, 3), three + "state: notReady, have: 3, updated: 1, rolling: true"},
-		{"on delete", "spec: {updateStrategy: {type: OnDelete}}, " + daemons(3, 1, 3), three + "state: ready, have: 3, updated: 1"},
+		{"on delete", "spec: {updateStrategy: {type: OnDelete}}, " + daemons(3, 1, 3), three + "state: ready, reason: OnDelete, have: 3, updated: 1"},
+		{"not available", "spec: {minReadySeconds: 60}, " + daemons(3, 3, 3), three + "state: notReady, reason: NotAvailable, have: 3, updated: 3"},
 	})
 }
 
@@ -182,6 +196,8 @@ func TestJobHealth(t *testing.T) {
 	const one = "counts: completions, wanted: 1, "
 	checkHealth(t, "batch", "Job", []healthCase{
 		{"running", "spec: {completions: 5}, status: {succeeded: 2, failed: 1}", "counts: completions, wanted: 5, have: 2, state: notReady, reason: Running"},
+		{"a work queue", "spec: {parallelism: 3}, status: {succeeded: 1, active: 2}", "counts: completions, wanted: 3, have: 1, state: notReady, reason: Running"},
+		{"a work queue that was scaled down", "spec: {parallelism: 1}, status: {succeeded: 3}", "counts: completions, wanted: 3, have: 3, state: notReady, reason: Running"},
 		{"complete", withCondition("Complete", "True", ""), one + "state: finished, reason: Complete, ended: true"},
 		{"failed", withCondition("Failed", "True", "BackoffLimitExceeded"), one + "state: failing, reason: BackoffLimitExceeded, ended: true"},
 		{"failed without a reason", withCondition("Failed", "True", ""), one + "state: failing, reason: Failed, ended: true"},
@@ -246,7 +262,7 @@ func FuzzHealth(f *testing.F) {
 			for kind := range strings.FieldsSeq(kinds) {
 				s := Health(group, kind, raw)
 				isWord := len(s.Reason) <= maxWordBytes && json.Valid([]byte(`"`+s.Reason+`"`)) && !strings.Contains(s.Reason, " ")
-				if !isWord || min(s.Wanted, s.Have, s.Updated) < 0 {
+				if !isWord || min(s.Wanted, s.Have, s.Updated) < 0 || min(s.Since, s.Allowance) < 0 {
 					t.Errorf("%s: got %+v", kind, s)
 				}
 			}

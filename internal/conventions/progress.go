@@ -17,9 +17,11 @@ func seconds(value []byte, path ...string) time.Duration {
 }
 
 // ProgressDeadline returns the deadline that an object sets for itself and its dependents, or 0.
-func ProgressDeadline(raw []byte) time.Duration {
+func ProgressDeadline(raw []byte) time.Duration { return progressDeadline(rawjson.Lookup(raw, "spec")) }
+
+func progressDeadline(spec []byte) time.Duration {
 	const unlimited = math.MaxInt32 * time.Second
-	if deadline := seconds(raw, "spec", "progressDeadlineSeconds"); deadline != unlimited {
+	if deadline := seconds(spec, "progressDeadlineSeconds"); deadline != unlimited {
 		return deadline
 	}
 	return 0
@@ -28,8 +30,11 @@ func ProgressDeadline(raw []byte) time.Duration {
 // StartupAllowance returns how long a Pod or a workload may be unavailable by design, and how many failures of a
 // probe it takes to count as one failure of a container.
 func StartupAllowance(raw []byte) (delay time.Duration, failures int64) {
+	return startupAllowance(rawjson.Lookup(raw, "spec"))
+}
+
+func startupAllowance(spec []byte) (delay time.Duration, failures int64) {
 	const defaultThreshold, defaultPeriod = 3, 10 * time.Second
-	spec := rawjson.Lookup(raw, "spec")
 	delay = seconds(spec, "minReadySeconds")
 	for _, container := range append(list(spec, "initContainers"), list(spec, "containers")...) {
 		for _, name := range []string{"startupProbe", "readinessProbe"} {
@@ -56,8 +61,9 @@ func Later(a, b time.Time) time.Time {
 }
 
 // LastProgress returns when an object was created, its spec was written or a condition changed, whichever is last.
-func LastProgress(raw []byte) time.Time {
-	o := split(raw)
+func LastProgress(raw []byte) time.Time { return split(raw).lastProgress() }
+
+func (o object) lastProgress() time.Time {
 	last := Time(o.meta, "creationTimestamp")
 	for _, entry := range list(o.meta, "managedFields") {
 		if rawjson.Lookup(entry, "fieldsV1", "f:spec") != nil {

@@ -23,6 +23,7 @@ const (
 type Status struct {
 	State State `json:"state,omitempty"`
 	// Reason is the word that kubectl prints, such as CrashLoopBackOff, if it says more than State does.
+	// kubectl prints none for a workload, which can have one of the reasons below.
 	Reason string `json:"reason,omitempty"`
 	// Ended is true for a Pod or a Job that has succeeded or failed, and so will not become ready.
 	Ended bool `json:"ended,omitempty"`
@@ -36,6 +37,7 @@ type Status struct {
 	// Revision is equal for an owner and those of its children that have its latest Pod template.
 	Revision string `json:"revision,omitempty"`
 	Rolling  bool   `json:"rolling,omitempty"`  // a workload's rollout has not finished
+	Outdated bool   `json:"outdated,omitempty"` // the counts describe an earlier generation of the spec
 	Reused   bool   `json:"reused,omitempty"`   // a ReplicaSet has had an earlier revision, as after a rollback
 	Evicted  bool   `json:"evicted,omitempty"`  // a Pod was evicted from its Node
 	Cordoned bool   `json:"cordoned,omitempty"` // a Node is unschedulable
@@ -43,9 +45,20 @@ type Status struct {
 	// Since is when an object began to fail, or last made progress towards being ready or deleted, in Unix seconds.
 	// It is 0 if the object waits for nothing, or does not say.
 	Since int64 `json:"since,omitempty"`
+	// Allowance is the seconds that the next step may take by design, such as a Pod's grace period.
+	Allowance int64 `json:"allowance,omitempty"`
 }
 
-// stuckAfter is how long an object can make no progress before it is stuck.
+// The reasons of a workload.
+const (
+	NoPods       = "NoPods"       // it wants Pods, and has none
+	NotAvailable = "NotAvailable" // its Pods are ready, but not yet for minReadySeconds
+	Paused       = "Paused"       // a Deployment keeps old Pods until it is resumed
+	OnDelete     = "OnDelete"     // old Pods stay until somebody deletes them
+	Partitioned  = "Partitioned"  // a StatefulSet keeps old Pods below its partition
+)
+
+// stuckAfter is how long an object can make no progress before it is stuck, beyond its Allowance.
 const stuckAfter = 2 * time.Minute
 
 // Age returns the time from Since to now. It is 0 if either is unknown.
@@ -59,7 +72,12 @@ func (s Status) Age(now time.Time) time.Duration {
 // IsStuck reports whether an object has made no progress for too long, although it reports no failure.
 func (s Status) IsStuck(now time.Time) bool {
 	isWaiting := s.State == NotReady || s.State == Deleting
-	return isWaiting && s.Age(now) >= stuckAfter
+	return isWaiting && s.Age(now)-stuckAfter >= time.Duration(s.Allowance)*time.Second
+}
+
+// IsHeld reports whether a workload keeps Pods of an earlier revision because its spec says so.
+func (s Status) IsHeld() bool {
+	return s.Counts == Replicas && (s.Reason == Paused || s.Reason == OnDelete || s.Reason == Partitioned)
 }
 
 // Counts is the meaning of Status.Have.

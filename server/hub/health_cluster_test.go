@@ -104,7 +104,17 @@ func (o *observer) saw(prefix string, matches func(health.Status) bool) bool {
 
 func (o *observer) expect(prefix string, want health.Status) {
 	o.t.Helper()
-	o.await(fmt.Sprintf("%s as %+v", prefix, want), func() bool { return o.saw(prefix, func(s health.Status) bool { return s == want }) })
+	isDated := want.State == health.NotReady || want.State == health.Failing || want.State == health.Deleting
+	matches := func(s health.Status) bool {
+		if isDated && (s.Since == 0 || s.IsStuck(time.Now())) {
+			return false
+		}
+		if isDated {
+			s.Since, s.Allowance = 0, 0
+		}
+		return s == want
+	}
+	o.await(fmt.Sprintf("%s as %+v", prefix, want), func() bool { return o.saw(prefix, matches) })
 }
 
 // finishRollout waits for kubectl rollout status, and checks whether the workload was rolling before that.

@@ -91,7 +91,7 @@ func parseObject(raw []byte, of gate.Resource) (*Object, []byte, error) {
 		o.Namespace, o.Name = o.key[:len(o.Namespace)], o.key[len(o.Namespace)+1:]
 	}
 	o.body = rawjson.Rewrite(whole, map[string][]byte{"kind": nil, "apiVersion": nil, "metadata": meta})
-	o.summary = summarize(group, kind, o.body)
+	o.summary = summarize(group, kind, whole) // the managedFields date its state
 	return o, managed, nil
 }
 
