@@ -29,6 +29,12 @@ func (g *Gate) serveInfo(w http.ResponseWriter, r *http.Request, _ match) {
 	if source, ok := g.source.(interface{ Warnings() int }); ok {
 		info.Warnings = source.Warnings()
 	}
+	if source, ok := g.source.(interface{ NamespaceWarnings() map[string]int }); ok {
+		info.NamespaceWarnings = source.NamespaceWarnings()
+	}
+	if g.isOwner(r) {
+		info.Flags = slices.Concat(info.Flags, info.LocalFlags)
+	}
 	if cluster, ok := g.actorFor(r); ok {
 		info.Actions = cluster.Actions()
 	}

@@ -134,6 +134,14 @@ type Info struct {
 	Namespaces   []string   `json:"namespaces,omitempty"` // if set, only these are served
 	// Warnings counts the current warnings of the "Who changes what" screen; filled in by the gate.
 	Warnings int `json:"warnings,omitempty"`
+	// NamespaceWarnings counts them for each namespace that has any; filled in by the gate.
+	NamespaceWarnings map[string]int `json:"namespaceWarnings,omitempty"`
+	// ClusterTime is the time by the API server's clock, or zero if that is not known.
+	ClusterTime time.Time `json:"clusterTime,omitzero"`
+	// Flags make kubectl and informerscope read the same cluster, such as "--context", "kind-kind".
+	Flags []string `json:"flags,omitempty"`
+	// LocalFlags can have paths of this machine. The gate adds them to Flags only for the user who started it.
+	LocalFlags []string `json:"-"`
 	// Actions are what this client can do to a simulated cluster, such as "scale"; filled in by the gate.
 	Actions []string `json:"actions,omitempty"`
 }

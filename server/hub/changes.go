@@ -3,11 +3,11 @@ package hub
 import (
 	"bytes"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/live/changefeed"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
@@ -38,13 +38,13 @@ func (h *Hub) diagnosis() *changefeed.Feed {
 }
 
 // Warnings returns the number of current warnings about the resources that are being followed.
-func (h *Hub) Warnings() (n int) {
-	for _, f := range h.diagnosis().Summary(0).Findings {
-		if f.Severity == evidence.Warning && !f.Ended {
-			n++
-		}
-	}
-	return n
+func (h *Hub) Warnings() (n int) { return h.diagnosis().WarningCounts()[""] }
+
+// NamespaceWarnings returns the number of current warnings that ChangesIn lists, for each namespace that has any.
+func (h *Hub) NamespaceWarnings() map[string]int {
+	counts := maps.Clone(h.diagnosis().WarningCounts())
+	delete(counts, "")
+	return counts
 }
 
 // Changes returns who changes what in all served resources, with the history of one object. It starts to

@@ -28,23 +28,25 @@ const (
 
 // Cluster is a hub.Upstream. Its methods may be called concurrently.
 type Cluster struct {
-	client       *http.Client
-	base         *url.URL
-	context      string
-	namespace    string
-	insecure     bool
-	metadataOnly bool
-	resources    []gate.Resource
-	log          *slog.Logger
-	listTime     time.Duration
-	headersTime  time.Duration
-	limiter      *rate.Limiter      // nil if there is no limit
-	plugin       *execplugin.Plugin // nil if there is none
+	client            *http.Client
+	base              *url.URL
+	context           string
+	namespace         string
+	flags, localFlags []string // see gate.Info
+	insecure          bool
+	metadataOnly      bool
+	resources         []gate.Resource
+	log               *slog.Logger
+	listTime          time.Duration
+	headersTime       time.Duration
+	limiter           *rate.Limiter      // nil if there is no limit
+	plugin            *execplugin.Plugin // nil if there is none
 
 	mu         sync.Mutex
 	state      gate.State
 	warned     string    // the plugin's failure that was logged since the last response
 	heard      time.Time // when the state was last confirmed
+	clock      clusterClock
 	version    string
 	discovered catalog // only resources that are served
 	// unconfirmed is set if the state is "down" because of a failure that may affect only one resource.
@@ -76,7 +78,7 @@ func (c *Cluster) Info(ctx context.Context) gate.Info {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return gate.Info{Source: "cluster", Context: c.context, Version: c.version, MetadataOnly: c.metadataOnly, Insecure: c.insecure, Upstream: c.state,
-		Start: gate.Start{Namespace: c.namespace}}
+		Start: gate.Start{Namespace: c.namespace}, ClusterTime: c.clock.now().UTC(), Flags: c.flags, LocalFlags: c.localFlags}
 }
 
 func (c *Cluster) probe(ctx context.Context) {
@@ -160,5 +162,8 @@ func (c *Cluster) get(ctx context.Context, p, query, accept string) (*http.Respo
 		return nil, c.failedAt(ctx, p, problem, detail)
 	}
 	c.heardFrom(nil)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.clock.set(resp.Header)
 	return resp, nil
 }

@@ -108,6 +108,7 @@ func Load(o Options) (*Cluster, error) {
 		return nil, configErrorf("kubeconfig %s, context %q: %v: check it with kubectl --context %s version", where, name, oneLine(err), name)
 	}
 	c.context, c.namespace, c.insecure = name, raw.Contexts[name].Namespace, cfg.Insecure
+	c.flags, c.localFlags = []string{"--context", name}, localFlags(o)
 	c.log.Info("using cluster", "context", name, "server", cfg.Host, "auth", auth, "insecure", cfg.Insecure)
 	if c.plugin != nil && o.SignIn != nil {
 		if err := o.SignIn(c.plugin.Command(), c.plugin.SignIn); err != nil {

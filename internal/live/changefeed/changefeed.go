@@ -16,12 +16,13 @@ const (
 
 // Feed is a Tracker that is safe for concurrent use.
 type Feed struct {
-	mu      sync.Mutex
-	tracker *changes.Tracker
-	live    bool
-	keep    time.Duration
-	cached  map[selection]*changes.Summary
-	since   time.Time
+	mu       sync.Mutex
+	tracker  *changes.Tracker
+	live     bool
+	keep     time.Duration
+	cached   map[selection]*changes.Summary
+	warnings map[string]int // cached likewise; nil until it is asked for
+	since    time.Time
 }
 
 // selection holds the arguments of SummaryIn.
@@ -55,19 +56,37 @@ func (f *Feed) Summary(id int) changes.Summary { return f.SummaryIn("", id) }
 func (f *Feed) SummaryIn(namespace string, id int) changes.Summary {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if now := time.Now(); now.Sub(f.since) > maxAge || len(f.cached) >= maxCached {
-		f.cached, f.since = map[selection]*changes.Summary{}, now
-		if f.live {
-			f.tracker.Advance(now)
-		}
-		if f.keep > 0 {
-			f.tracker.Expire(now.Add(-f.keep))
-		}
-	}
+	f.refresh()
 	key := selection{namespace, id}
 	if f.cached[key] == nil {
 		f.cached[key] = f.tracker.SummaryIn(namespace, id)
 		f.cached[key].Origin.Live = f.live
 	}
 	return *f.cached[key]
+}
+
+// WarningCounts returns a recent result of Tracker.WarningCounts. It is shared and read-only.
+func (f *Feed) WarningCounts() map[string]int {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.refresh()
+	if f.warnings == nil {
+		f.warnings = f.tracker.WarningCounts()
+	}
+	return f.warnings
+}
+
+// refresh drops the results that are too old or too many. The caller holds f.mu.
+func (f *Feed) refresh() {
+	now := time.Now()
+	if now.Sub(f.since) <= maxAge && len(f.cached) < maxCached {
+		return
+	}
+	f.cached, f.warnings, f.since = map[selection]*changes.Summary{}, nil, now
+	if f.live {
+		f.tracker.Advance(now)
+	}
+	if f.keep > 0 {
+		f.tracker.Expire(now.Add(-f.keep))
+	}
 }
