@@ -79,7 +79,7 @@ func TestARolloutToABadImageAndItsRollback(t *testing.T) {
 		t.Errorf("the tooltip is %q", got)
 	}
 	s.elapse(time.Minute)
-	s.wantHeadline("Pod web-d448759d4-66bpz is in ImagePullBackOff. To see why")
+	s.wantHeadline("Deployment web is failing: ImagePullBackOff (1 Pod). To see why")
 
 	reused := replicated(2, 2, "3")
 	reused.Reused = true

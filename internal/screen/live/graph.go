@@ -146,11 +146,12 @@ type GraphKey struct {
 	troubles  [running.MaxChain]string
 	player    *replay.Player
 	isPlaying bool
+	ages      int64
 }
 
 // GraphKey returns the current key, which is never the zero value.
 func (c *canvas) GraphKey() GraphKey {
-	k := GraphKey{at: -1, workers: c.live.Workers, troubles: c.live.rowTroubles()}
+	k := GraphKey{at: -1, workers: c.live.Workers, troubles: c.live.rowTroubles(), ages: c.live.news.Ages}
 	_, _, k.cut = c.live.Spoke()
 	if p := c.playback.player; p != nil {
 		k.at, k.player, k.isPlaying = int64(p.Played()), p, p.IsPlaying()

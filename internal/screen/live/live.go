@@ -38,7 +38,7 @@ const (
 // The backoff of the simulated workers. With controller-runtime's 5 ms, a key would leave the delay heap within a frame.
 const firstBackoff, longestBackoff = time.Second, time.Minute
 
-// Env is what the model asks of its host. Every field is needed.
+// Env is what the model asks of its host. Every field but the last is needed.
 type Env struct {
 	Now     func() time.Time // of the message that is being handled
 	Hidden  func() bool      // nobody sees the page
@@ -47,6 +47,9 @@ type Env struct {
 	Still   func() bool // nothing is to move
 	IsTerse func() bool // the sentence is on a projector or an attendee's phone, which has no room for a command
 	NextRun func() int  // returns a number that no earlier request has used
+
+	// HeadlineRoom returns the width of all lines of the headline together, in em. If it is nil, there is no limit.
+	HeadlineRoom func() float64
 }
 
 // Link is the part of the URL that belongs to the view. Messages can change it.

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/health"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -18,12 +17,12 @@ const newsEvery = time.Second
 
 // news is what the headline says about the cluster.
 type news struct {
+	history.Pending
 	burst    history.Burst
 	at       time.Duration // when burst was found; 0 if it was not
-	failures []history.Failure
-	cached   int    // objects
-	versions string // the last resourceVersion of each informer
-	command  string // to suggest, if the cluster is quiet
+	cached   int           // objects
+	versions string        // the last resourceVersion of each informer
+	command  string        // to suggest, if the cluster is quiet
 }
 
 func (n *news) isQuiet() bool {
@@ -49,7 +48,7 @@ func (n *narrator) updateNews() {
 		top = story.Subject.Top
 	}
 	states := n.states()
-	n.news.failures = n.log.Failures(states, top)
+	n.news.Pending = n.log.Pending(states, n.clusterTime(), top)
 	for _, s := range states {
 		n.news.versions += s.Refl.RV + " "
 		n.news.cached += len(s.Store.Items)
@@ -73,86 +72,47 @@ func (l *Live) words() history.Words {
 
 // newsLine returns the headline of a healthy informer.
 func (n *narrator) newsLine() string {
-	w, b, space := n.live.words(), n.news.burst, n.t("play.between")
-	switch missing := n.live.missingNamespaceLine(); {
-	case missing != "":
+	if missing := n.live.missingNamespaceLine(); missing != "" {
 		return missing
-	case b.Dropped:
-		return n.t("live.news.dropped")
-	case n.failureLeads():
-		return n.failureLine(true)
 	}
-	lead, rest := "", n.invitation()
+	if n.news.burst.Dropped {
+		return n.t("live.news.dropped")
+	}
+	change, story := n.changeLine()
+	if problem, ok := n.problemToName(story); ok {
+		return n.problemLine(problem, change, story)
+	}
+	w, b := n.live.words(), n.news.burst
 	switch {
 	case b.Relisted > 0:
-		lead, rest = n.t("live.news.relisted", "kinds", w.Of(b.Of).Plural(), "time", n.timeOfDay(b.Relisted)), ""
-	case b.Events == 0:
-		lead = n.cachedLine()
-	case n.news.isQuiet():
-		lead = n.t("live.quiet", "time", n.timeOfDay(b.Last))
-	default:
-		lead, rest = w.News(b), n.eventsLine()
+		return n.t("live.news.relisted", "kinds", w.Of(b.Of).Plural(), "time", n.timeOfDay(b.Relisted))
+	case story.Plot == history.Run && story.Subject.Facts.State == health.Failing:
+		return n.fit(change, n.live.whyLine(story.Subject.Informer, story.Subject.Key))
+	case !n.news.isQuiet():
+		return n.fit(change, n.eventsLine(), n.endedLine())
+	case change != "":
+		return n.fit(change, n.endedLine())
 	}
-	switch subject := b.Story.Subject; {
-	case b.Story.Plot == history.Run && subject.Facts.State == health.Failing && !n.news.isQuiet():
-		rest = n.live.whyLine(subject.Informer, subject.Key)
-	case len(n.news.failures) > 0 && n.isFailureNews():
-		rest = n.failureLine(false)
-	case len(n.news.failures) > 0 && !n.news.isQuiet():
-		rest += space + n.t("live.failing.all", "n", draw.Number(len(n.news.failures)))
+	line := n.cachedLine()
+	if b.Events > 0 {
+		line = n.t("live.quiet", "time", n.timeOfDay(b.Last))
 	}
-	return strings.TrimSuffix(lead+space+rest, space)
+	line = n.fit(line, n.endedLine())
+	return n.fit(line, n.invitation(line))
 }
 
-// isFailureNews reports whether the first failure matters more than the count of events, or the invitation.
-func (n *narrator) isFailureNews() bool {
-	f, story := n.news.failures[0], n.news.burst.Story
-	if story.Plot == history.NoPlot || n.news.isQuiet() {
-		return !f.Facts.Ended
-	}
-	return !n.live.isChain() && !f.Facts.Ended || f.Top == story.Subject.Top
-}
-
-// failureLeads reports whether nothing newer than a failure has happened.
-func (n *narrator) failureLeads() bool {
-	b := n.news.burst
+// changeLine says in bold what is changing, or returns "". The story has no plot if kubectl has no word for it.
+func (n *narrator) changeLine() (string, history.Story) {
+	w, b, rollout := n.live.words(), n.news.burst, n.news.Rollout
+	// A rollout is news for as long as it lasts, also if it sends no events or began before the page opened.
+	isRolling := rollout.Plot != history.NoPlot
 	switch {
-	case len(n.news.failures) == 0:
-		return false
-	case n.news.isQuiet():
-		return b.Relisted == 0 && !n.news.failures[0].Facts.Ended
-	case b.Story.Plot != history.NoPlot:
-		return false
+	case n.news.isQuiet() && !isRolling:
+		return "", history.Story{}
+	case n.news.isQuiet(), isRolling && b.Story.Plot == history.NoPlot && b.Latest.Top == rollout.Subject.Top:
+		return w.Tell(rollout), rollout
 	}
-	isChurn := len(b.Owners) == 0 && b.Unowned.Added+b.Unowned.Deleted+b.Deleting == 0
-	hasJustFailed := b.Latest.Facts.State == health.Failing && b.Latest.Type != trace.WatchDeleted
-	wasFailing := b.Latest.Was != nil && b.Latest.Was.State == health.Failing
-	return hasJustFailed && (isChurn || !wasFailing)
-}
-
-// failureLine gives the reason of the first failing object, and the command that explains it. After other news, only
-// the command names the object.
-func (n *narrator) failureLine(isLead bool) string {
-	first, message := n.news.failures[0], "live.failing.sentence"
-	why := n.live.whyLine(first.Informer, first.Key)
-	if isLead {
-		message = "live.news.sentence"
-	}
-	alike := 0
-	for _, f := range n.news.failures {
-		isOfTheStory := isLead || !n.live.isChain() || f.Top == first.Top
-		if isOfTheStory && f.Informer == first.Informer && f.Facts.Reason == first.Facts.Reason {
-			alike++
-		}
-	}
-	parts := []string{n.t(message, "news", n.live.words().Failure(first, alike, isLead || why == ""))}
-	if len(n.news.failures) > alike {
-		parts = append(parts, n.t("live.failing.all", "n", draw.Number(len(n.news.failures))))
-	}
-	if why != "" {
-		parts = append(parts, why)
-	}
-	return strings.Join(parts, n.t("play.between"))
+	return w.News(b), b.Story
 }
 
 func (n *narrator) cachedLine() string {
@@ -181,13 +141,14 @@ func (n *narrator) eventsLine() string {
 	return n.t("live.news.merged", "events", events)
 }
 
-// invitation says how to cause a change.
-func (n *narrator) invitation() string {
-	switch {
-	case len(n.live.actions()) > 0:
+// invitation says how to cause a change, after a line.
+func (n *narrator) invitation(line string) string {
+	if len(n.live.actions()) > 0 {
 		return n.t("live.try.buttons")
-	case n.news.command != "":
-		return n.t("live.try", "command", "`"+n.news.command+"`")
+	}
+	command := n.live.commandSpan(n.news.command)
+	if try := n.t("live.try", "command", command); command != "" && n.fits(n.join(line, try)) {
+		return try
 	}
 	return n.t("live.try.wait")
 }

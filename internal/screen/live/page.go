@@ -159,6 +159,7 @@ func (p *Page) modelEnv() Env {
 			p.Runs++
 			return p.Runs
 		},
+		HeadlineRoom: p.headlineRoom,
 	}
 }
 

@@ -33,6 +33,8 @@ type playhead struct {
 	sparse  bool           // see Animate
 	sizer   pipeline.Sizer
 
+	clusterClock clusterClock
+
 	log       *history.Log
 	changes   activity.Log
 	bookmarks []bookmark

@@ -91,8 +91,13 @@ func (l *Live) Source() trace.Source {
 	return trace.Source{}
 }
 
-// Warnings returns the number of warnings that the server has found in the resources that it follows.
-func (l *Live) Warnings() int { return l.scope.Warnings }
+// Warnings returns the number of warnings that the server has found in the chosen namespace.
+func (l *Live) Warnings() int {
+	if l.Res.Namespace != "" {
+		return l.Info.NamespaceWarnings[l.Res.Namespace]
+	}
+	return l.scope.Warnings
+}
 
 // lastingTroubles stay until somebody grants or installs something. A resource that has one is greyed.
 var lastingTroubles = []string{"UpstreamForbidden", "NotFound", "UpstreamNotWatchable"}

@@ -24,6 +24,10 @@ type Info struct {
 	} `json:"upstream"`
 	Feeds []Feed    `json:"feeds"`
 	Time  time.Time `json:"time"` // by the server's clock, as all of its times
+
+	ClusterTime       time.Time      `json:"clusterTime"`       // by the API server's clock; zero if it is not known
+	Flags             []string       `json:"flags"`             // that make a command use this cluster
+	NamespaceWarnings map[string]int `json:"namespaceWarnings"` // see Live.Warnings
 }
 
 // Feed is how the server follows a resource in the cluster.
@@ -85,6 +89,7 @@ func (l *Live) greeted(m effect.Got) {
 	switch {
 	case m.Code == 200 && json.Unmarshal(m.Body, &info) == nil && json.Unmarshal(m.Body, &scope) == nil:
 		l.Info, l.scope, l.down = info, scope, nil
+		l.clusterClock.set(info, l.env.Now())
 		if !l.Ready {
 			l.Ready = true
 			l.offer(l.scope.Start.Namespace)

@@ -171,7 +171,7 @@ func TestARolloutThatEndsWithAnOldPodIsNotCalledDone(t *testing.T) {
 	}
 }
 
-func TestTheHeadlineIsAboutTheChainAndCountsOtherFailures(t *testing.T) {
+func TestTheHeadlineIsAboutTheChainAndNamesOtherFailures(t *testing.T) {
 	solo := workload("solo", 1)
 	s := (&shop{items: slices.Concat(solo, workload("web", 1))}).connect(t, Link{})
 	s.put(pod("web-66d47686b4-b0000", crashing))
@@ -180,7 +180,7 @@ func TestTheHeadlineIsAboutTheChainAndCountsOtherFailures(t *testing.T) {
 	}
 	s.settle()
 	s.wantHeadline("Deployment solo was deleted.")
-	s.wantHeadline("In this view, 1 object is failing.")
+	s.wantHeadline("Deployment web is failing: CrashLoopBackOff (1 Pod).")
 	s.elapse(time.Minute)
 	s.put(pod("web-66d47686b4-x2k4p", pending), item{resource: "pods", name: "db-0", owner: "StatefulSet/db", Status: ready})
 	s.settle()

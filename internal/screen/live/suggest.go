@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/health"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/feed"
@@ -29,13 +30,22 @@ func (n *narrator) suggestedCommand() string {
 		return ""
 	}
 	s := n.states()[0]
-	var keys []string // "" for an object that is being deleted
+	var keys []string // "" for an object that is not to be changed
+	hasUnreadySample := false
 	for _, item := range s.Store.Items[:min(len(s.Store.Items), maxSearched)] {
 		key := s.Text(item.Key)
-		if n.log.Informers[0].Status(item.Object, 0).Deleting {
+		state := n.log.Informers[0].Facts(item.Object).State
+		switch {
+		case n.log.Informers[0].Status(item.Object, 0).Deleting:
+			key = ""
+		case state != health.Ready && state != health.Unknown:
+			hasUnreadySample = hasUnreadySample || strings.Contains(key, sampleName)
 			key = ""
 		}
 		keys = append(keys, key)
+	}
+	if hasUnreadySample {
+		return ""
 	}
 	if sample, ok := samples[n.live.Res.String()]; ok && n.live.Link.Selector == "" {
 		return n.sampleCommand(sample, keys)

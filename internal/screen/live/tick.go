@@ -77,6 +77,7 @@ func (l *Live) show() {
 	l.line.Head().Retire(names(l.Workers))
 	l.sample()
 	l.forget()
+	l.stopClockIfStale()
 	if l.Frozen() {
 		return
 	}

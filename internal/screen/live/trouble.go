@@ -26,6 +26,8 @@ const notServed = "ResourceNotAllowed"
 // explain describes a problem with a resource, given the server's ID and English text.
 func (l *Live) explain(r feed.Resource, id, english string) tell.Saying {
 	switch id {
+	case "Expired": // the cluster is back, and the server lists the resource again
+		return tell.Message("live.reloading")
 	case "UpstreamGroupUnavailable":
 		return tell.Message("live.groupUnavailable", "group", r.Group+"/"+r.Version)
 	case notServed:
@@ -107,12 +109,27 @@ func (c *client) problem() tell.Saying {
 	return c.away
 }
 
-// lead returns the index of the informer whose connection the headline describes: the first that works, if any does.
+// isRetrying reports whether the kind gets no events for a reason that can end by itself.
+func (c *client) isRetrying() bool {
+	id := cmp.Or(c.live.Trouble(c.res), c.refusedAs)
+	return c.problem() != nil && id != notServed && !slices.Contains(lastingTroubles, id)
+}
+
+// lead returns the index of the informer whose connection the headline describes: one whose cache is not current,
+// or else the first that works, if any does.
 func (l *Live) lead() int {
+	// The kinds of a chain come back from an outage one after another. The view is stale until the last one has.
+	if stale := slices.IndexFunc(l.clients, func(c *client) bool { return c.isRetrying() && c.line.Head().FIFO.Synced }); stale >= 0 {
+		return stale
+	}
 	works := func(c *client) bool { return c.problem() == nil }
 	// Until every kind that works has its list, the headline says which one is loading.
 	if loading := slices.IndexFunc(l.clients, func(c *client) bool { return works(c) && !c.line.Head().FIFO.Synced }); loading >= 0 {
 		return loading
+	}
+	isRelisting := func(c *client) bool { return works(c) && c.line.Head().Refl.State != "Watching" }
+	if relisting := slices.IndexFunc(l.clients, isRelisting); relisting >= 0 {
+		return relisting
 	}
 	return max(0, slices.IndexFunc(l.clients, works))
 }

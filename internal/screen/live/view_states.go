@@ -34,15 +34,15 @@ func (l *Live) inspectedState() (node *dom.Node, isObject bool) {
 
 // whyLine offers the command that explains an object, or returns "".
 func (l *Live) whyLine(of *history.Informer, key string) string {
-	command := history.Why(of, key)
-	if command == "" || l.env.IsTerse() {
+	command := l.commandSpan(history.Why(of, key))
+	if command == "" {
 		return ""
 	}
 	message := "live.why"
 	if l.Info.Source != "cluster" { // the command reads the current context
 		message = "live.why.elsewhere"
 	}
-	return l.t(message, "command", "`"+command+"`")
+	return l.t(message, "command", command)
 }
 
 // mostStateRows is the number of objects that the list of states has.

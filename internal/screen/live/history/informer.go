@@ -37,17 +37,17 @@ type Informer struct {
 	Kind  Kind
 	Index int // in Log.Informers
 
-	log       *Log
-	rec       *trace.Recorder
-	scanned   uint64 // the last trace event that has been read
-	byObject  map[trace.ID]*Change
-	versions  map[trace.ID]version
-	failing   map[trace.ID]bool         // the versions that report a failure
-	createdAt map[string]time.Duration  // by key, for objects that an event has added
-	stored    map[string]*running.Facts // by key, as the store has them now
-	pending   []notification            // that the handler has not taken
-	handling  *Change                   // of the notification that it took last, or nil
-	links     []link
+	log        *Log
+	rec        *trace.Recorder
+	scanned    uint64 // the last trace event that has been read
+	byObject   map[trace.ID]*Change
+	versions   map[trace.ID]version
+	unfinished map[trace.ID]bool         // the versions that fail, wait or roll out
+	createdAt  map[string]time.Duration  // by key, for objects that an event has added
+	stored     map[string]*running.Facts // by key, as the store has them now
+	pending    []notification            // that the handler has not taken
+	handling   *Change                   // of the notification that it took last, or nil
+	links      []link
 }
 
 type notification struct {
@@ -189,7 +189,7 @@ func (n *Informer) Sweep() {
 	for id := range n.versions {
 		if !n.rec.Knows(id) {
 			delete(n.versions, id)
-			delete(n.failing, id)
+			delete(n.unfinished, id)
 		}
 	}
 	kept := sort.Search(len(n.links), func(i int) bool { return n.links[i].note >= n.rec.Oldest() })

@@ -42,7 +42,7 @@ func NewLog() *Log {
 func (l *Log) Watch(rec *trace.Recorder, kind Kind) *Informer {
 	n := &Informer{
 		Kind: kind, Index: len(l.Informers), log: l, rec: rec, byObject: map[trace.ID]*Change{}, versions: map[trace.ID]version{},
-		failing: map[trace.ID]bool{}, createdAt: map[string]time.Duration{}, stored: map[string]*running.Facts{},
+		unfinished: map[trace.ID]bool{}, createdAt: map[string]time.Duration{}, stored: map[string]*running.Facts{},
 	}
 	l.Informers = append(l.Informers, n)
 	return n

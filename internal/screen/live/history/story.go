@@ -2,12 +2,9 @@ package history
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
-	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/health"
 )
 
@@ -43,6 +40,7 @@ func plotOf(c *Change) Plot {
 	isWatched := c.Informer.Index == 0
 	isWorkload := now.Counts == health.Replicas && (isWatched || !c.Informer.Kind.isRevision())
 	changesTarget := now.Rolling && now.Revision != was.Revision
+	isHeldNews := now.IsHeld() && (!was.IsHeld() || now.Updated != was.Updated)
 	isJobNews := now.Counts == health.Completions && now.Status != was.Status
 	hasFinished := now.State == health.Finished && !was.Ended
 	switch {
@@ -54,7 +52,7 @@ func plotOf(c *Change) Plot {
 	case now.State == health.Deleting:
 	case now.Cordoned != was.Cordoned:
 		return Cordon
-	case isWorkload && (now.Rolling != was.Rolling || changesTarget):
+	case isWorkload && (now.Rolling != was.Rolling || changesTarget || isHeldNews):
 		return Rollout
 	case isWorkload && c.Was != nil && now.Wanted != was.Wanted:
 		return Scale
@@ -115,58 +113,21 @@ func (l *Log) storyOf(changes []*Change) (s Story) {
 			s.take(c)
 		}
 	}
-	if s.Plot != Rollout || s.Subject.Informer.Index == len(l.Informers)-1 {
-		return s
-	}
-	of := s.Subject.Informer
-	token := of.Prefix() + s.Subject.Key
-	for _, f := range l.Informers[of.Index+1].stored {
-		isCurrent := f.Parent == token && f.Revision == s.Subject.Facts.Revision
-		s.IsRollback = s.IsRollback || isCurrent && f.Reused
-	}
+	s.IsRollback = s.Plot == Rollout && l.isRollback(s.Subject)
 	return s
 }
 
-// Failure is an object that reports one.
-type Failure struct {
-	Informer *Informer
-	Key      string
-	Top      string // the key of its top owner, or ""
-	Facts    *running.Facts
-}
-
-// Failures returns the failing objects in one state of each informer. The first is the one to look at: it belongs to
-// the key top if any does, it has not ended, and it is the lowest in the chain, where a cause usually is.
-func (l *Log) Failures(states []*state.State, top string) (all []Failure) {
-	for i, n := range l.Informers {
-		for version := range n.failing {
-			key := n.rec.Object(version).Key
-			id, _ := n.rec.Lookup(key)
-			if item, isStored := states[i].Store.Get(id); !isStored || item.Object != version {
-				continue
-			}
-			f := Failure{Informer: n, Key: key, Top: key, Facts: n.Facts(version)}
-			if i > 0 {
-				f.Top = l.TopOwner(f.Facts)
-			}
-			all = append(all, f)
+// isRollback reports whether a workload's current revision is one that it has had before.
+func (l *Log) isRollback(workload *Change) bool {
+	of := workload.Informer
+	if of.Index == len(l.Informers)-1 {
+		return false
+	}
+	token := of.Prefix() + workload.Key
+	for _, f := range l.Informers[of.Index+1].stored {
+		if f.Reused && f.Parent == token && f.Revision == workload.Facts.Revision {
+			return true
 		}
 	}
-	slices.SortFunc(all, func(a, b Failure) int {
-		return cmp.Or(a.rank(top)-b.rank(top), b.Informer.Index-a.Informer.Index, cmp.Compare(a.Key, b.Key))
-	})
-	return all
-}
-
-func (f Failure) rank(top string) (rank int) {
-	if top == "" || f.Top != top {
-		rank += 4
-	}
-	if f.Facts.Ended {
-		rank += 2
-	}
-	if f.Top == "" {
-		rank++
-	}
-	return rank
+	return false
 }

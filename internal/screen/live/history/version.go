@@ -35,8 +35,8 @@ func (n *Informer) noteVersion(o *cluster.Object, createdAt time.Duration) trace
 	id := cluster.Ref(n.rec, o)
 	v := version{o.Phase, o.Fields[DeletingPath] != "", createdAt, n.factsOf(o)}
 	n.versions[id] = v
-	if v.facts.State == health.Failing {
-		n.failing[id] = true
+	if isUnfinished(v.facts) {
+		n.unfinished[id] = true
 	}
 	return id
 }
@@ -171,7 +171,7 @@ type Status struct {
 func (n *Informer) Status(object trace.ID, now time.Duration) Status {
 	v := n.versions[object]
 	s := Status{Phase: v.phase, Deleting: v.deleting, New: v.createdAt != 0 && now-v.createdAt < maxBurst}
-	if n.failing[object] {
+	if n.Facts(object).State == health.Failing {
 		s.Failure = v.facts.Reason
 	}
 	return s

@@ -27,10 +27,17 @@ func (w Words) Tell(s Story) string {
 		if s.IsRollback {
 			key = "rollback"
 		}
-		// The status of a StatefulSet or a DaemonSet can stop showing a rollout before it has succeeded.
-		if !f.Rolling && f.IsComplete() {
+		switch {
+		// Until the controller has counted again, the Pods of the previous template pass for new ones.
+		case f.Outdated:
+			key += ".outdated"
+		case f.IsHeld():
+			key = "held." + f.Reason
+		case f.Rolling:
+		case f.IsComplete():
 			key += ".done"
-		} else if !f.Rolling {
+		// The status of a StatefulSet or a DaemonSet can stop showing a rollout before it has succeeded.
+		default:
 			key = "updated"
 		}
 	case Run:
@@ -47,7 +54,7 @@ func (w Words) Tell(s Story) string {
 	}
 	n := max(1, s.Evicted)
 	return w.Say("live.story."+key, "what", w.objects(n, c.Name()), "n", strconv.Itoa(n), "node", Code(f.Node), "reason", Code(f.Reason),
-		"from", draw.Number(s.From), "wanted", draw.Number(f.Wanted), "have", draw.Number(f.Have), "updated", draw.Number(f.Updated))
+		"from", draw.Number(s.From), "wanted", draw.Number(f.Wanted), "have", draw.Number(f.Have), "updated", draw.Number(min(f.Updated, f.Wanted)))
 }
 
 func runKey(f *running.Facts) string {
@@ -60,24 +67,6 @@ func runKey(f *running.Facts) string {
 		return "run.suspended"
 	}
 	return "run"
-}
-
-// Failure gives the reason of n failing objects like f, without a full stop. It names one object if isNamed is true.
-func (w Words) Failure(f Failure, n int, isNamed bool) string {
-	w = w.Of(f.Informer)
-	w.Selected = false
-	what, reason := w.Count(n), f.Facts.Reason
-	if isNamed && n == 1 {
-		what = w.objects(1, f.Key[strings.IndexByte(f.Key, '/')+1:])
-	}
-	key := "live.failing.reason"
-	switch {
-	case reason == "":
-		key = "live.failing.plain"
-	case strings.HasSuffix(reason, "BackOff"):
-		key = "live.failing.in"
-	}
-	return w.Say(key, "n", strconv.Itoa(n), "what", what, "reason", Code(reason))
 }
 
 // State describes a version without markup, with the reason first. It is empty if the object reports nothing.
@@ -93,6 +82,9 @@ func (w Words) State(f *running.Facts) string {
 	}
 	if f.Counts != "" {
 		parts = append(parts, w.Say("running.note."+string(f.Counts), "have", draw.Number(f.Have), "wanted", draw.Number(f.Wanted)))
+	}
+	if f.IsHeld() {
+		parts = append(parts, w.Say("live.stuck.updated", "updated", draw.Number(f.Updated), "wanted", draw.Number(f.Wanted)))
 	}
 	isObvious := f.Counts == health.Replicas && (f.State == health.Ready || f.State == health.NotReady)
 	if f.State != health.Unknown && !isObvious {

@@ -1,0 +1,184 @@
+package history
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/health"
+)
+
+// Problem is a workload that is failing or stuck. Outside a workload, it is all objects that have the same reason.
+type Problem struct {
+	// Informer, Key and Facts are those of the object to look at. It is the lowest in the chain, where a cause usually is.
+	Informer *Informer
+	Key      string
+	Facts    *running.Facts
+
+	Top       string        // the key of the workload in the first informer's cache, or ""
+	Alike     int           // the objects with the same kind and reason, including that one
+	IsFailing bool          // otherwise it is stuck
+	Age       time.Duration // 0 if it is not known
+}
+
+// Count returns the number of workloads or other objects that have the problem.
+func (p Problem) Count() int {
+	if p.Top != "" {
+		return 1
+	}
+	return p.Alike
+}
+
+// Pending is what is unfinished at one moment.
+type Pending struct {
+	// Problems has the one to look at first.
+	Problems []Problem
+	// Rollout is one of a workload that has no problem. It has NoPlot if there is none.
+	Rollout Story
+	// Ages changes whenever an object gets stuck, or the age of one that is failing or stuck reads differently.
+	Ages int64
+}
+
+// isUnfinished reports whether a version can be part of a Pending.
+func isUnfinished(f *running.Facts) bool {
+	return f.State == health.Failing || f.Since != 0 || f.Rolling
+}
+
+// Pending looks at one state of each informer. now is the cluster's time. Among problems that are equally
+// serious, that of the workload with the key top comes first.
+func (l *Log) Pending(states []*state.State, now time.Time, top string) (p Pending) {
+	var objects []Problem
+	var rolling []*Change
+	for i, n := range l.Informers {
+		for version := range n.unfinished {
+			f := n.Facts(version)
+			hasProblem := f.State == health.Failing || f.IsStuck(now)
+			isRolling := f.Rolling && f.State == health.NotReady && !f.IsHeld()
+			if !hasProblem && !isRolling {
+				continue
+			}
+			key := n.rec.Object(version).Key
+			if stored, _ := n.versionIn(states[i], key); stored != version {
+				continue
+			}
+			if hasProblem {
+				objects = append(objects, Problem{n, key, f, l.workloadOf(states[0], n, key, f), 1, f.State == health.Failing, f.Age(now)})
+				p.Ages += 1 + ageSteps(f.Age(now))
+			} else {
+				rolling = append(rolling, &Change{Informer: n, Key: key, Facts: f, Top: l.workloadOf(states[0], n, key, f)})
+			}
+		}
+	}
+	p.Problems = joinProblems(objects)
+	slices.SortStableFunc(p.Problems, func(a, b Problem) int {
+		// The latest problem is the news. Since does not move, so the order is stable.
+		return cmp.Or(a.rank(top)-b.rank(top), cmp.Compare(b.Facts.Since, a.Facts.Since))
+	})
+	p.Rollout = l.chooseRollout(rolling, p.Problems)
+	return p
+}
+
+// ageSteps counts the seconds of the first minute, and then minutes, as running.AgeWords does at its finest.
+func ageSteps(age time.Duration) int64 {
+	return int64(min(age, time.Minute)/time.Second + age/time.Minute)
+}
+
+func (n *Informer) versionIn(s *state.State, key string) (version trace.ID, isStored bool) {
+	id, isKnown := n.rec.Lookup(key)
+	item, isStored := s.Store.Get(id)
+	return item.Object, isKnown && isStored
+}
+
+// workloadOf returns the key of an object's top owner if the view is a chain and the state first has that owner.
+func (l *Log) workloadOf(first *state.State, n *Informer, key string, f *running.Facts) string {
+	if len(l.Informers) == 1 {
+		return ""
+	}
+	if n.Index > 0 {
+		key = l.TopOwner(f)
+	}
+	if _, isStored := l.Informers[0].versionIn(first, key); !isStored {
+		return ""
+	}
+	return key
+}
+
+// joinProblems turns the problems of single objects into those of workloads and of groups.
+func joinProblems(objects []Problem) (all []Problem) {
+	slices.SortFunc(objects, func(a, b Problem) int {
+		return cmp.Or(a.rank("")-b.rank(""), b.Informer.Index-a.Informer.Index, cmp.Compare(b.Age, a.Age), cmp.Compare(a.Key, b.Key))
+	})
+	type identity struct {
+		top  string
+		sort problemSort
+	}
+	places := map[identity]int{}
+	for _, o := range objects {
+		id := identity{top: o.Top}
+		if o.Top == "" {
+			id.sort = o.sort()
+		}
+		at, isKnown := places[id]
+		if !isKnown {
+			places[id], all = len(all), append(all, o)
+			continue
+		}
+		switch p := &all[at]; {
+		case o.Top == "": // the age must be true of all that are counted
+			p.Alike, p.Age = p.Alike+1, min(p.Age, o.Age)
+		case o.sort() == p.sort():
+			p.Alike++
+		case p.Facts.Reason == "ProgressDeadlineExceeded" && o.Informer.Index > p.Informer.Index && !o.Facts.Ended:
+			p.Informer, p.Key, p.Facts = o.Informer, o.Key, o.Facts // the deadline is only a result of it
+		}
+	}
+	return all
+}
+
+// problemSort is what the objects have in common that a sentence counts together.
+type problemSort struct {
+	informer *Informer
+	state    health.State
+	reason   string
+	hasEnded bool
+}
+
+func (p Problem) sort() problemSort {
+	return problemSort{p.Informer, p.Facts.State, p.Facts.Reason, p.HasEnded()}
+}
+
+// HasEnded reports whether the problem is a Pod or a Job that has failed for good. It can stay for days.
+func (p Problem) HasEnded() bool { return p.IsFailing && p.Facts.Ended }
+
+// rank is lowest for the problem to look at first.
+func (p Problem) rank(top string) (rank int) {
+	isOutside := p.Top == "" && p.Informer.Index > 0
+	for _, later := range []bool{p.HasEnded(), isOutside, !p.IsFailing, top == "" || p.Top != top} {
+		rank *= 2
+		if later {
+			rank++
+		}
+	}
+	return rank
+}
+
+// chooseRollout returns the first rollout by name of a workload that has no current problem.
+func (l *Log) chooseRollout(rolling []*Change, problems []Problem) Story {
+	troubled := map[string]bool{}
+	for _, p := range problems {
+		if p.Top != "" && !p.HasEnded() {
+			troubled[p.Top] = true
+		}
+	}
+	rolling = slices.DeleteFunc(rolling, func(c *Change) bool { return troubled[c.Top] })
+	if len(rolling) == 0 {
+		return Story{}
+	}
+	first := slices.MinFunc(rolling, func(a, b *Change) int {
+		return cmp.Or(a.Informer.Index-b.Informer.Index, cmp.Compare(a.Key, b.Key))
+	})
+	return Story{Plot: Rollout, Subject: first, IsRollback: l.isRollback(first)}
+}

@@ -1,0 +1,109 @@
+package live
+
+import (
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/screen/live/history"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// This file puts what is failing or stuck into the headline.
+
+// isPartOf reports whether a problem belongs to the workload that a story is about.
+func isPartOf(p history.Problem, story history.Story) bool {
+	if story.Plot == history.NoPlot {
+		return false
+	}
+	isSubject := p.Informer == story.Subject.Informer && p.Key == story.Subject.Key
+	return isSubject || p.Top != "" && p.Top == story.Subject.Top
+}
+
+// problemToName returns the problem that the headline names beside a story, if there is one.
+func (n *narrator) problemToName(story history.Story) (_ history.Problem, ok bool) {
+	if len(n.news.Problems) == 0 {
+		return history.Problem{}, false
+	}
+	first := n.news.Problems[0]
+	// A failed Pod or Job stays for days, so it is news only when it happens. The story of a Job says so itself.
+	isTold := story.Plot == history.Run && story.Subject.Facts.State == health.Failing
+	isRecent := !n.news.isQuiet() && (isPartOf(first, story) || n.isOnlyFailureNews())
+	return first, !first.HasEnded() || isRecent && !isTold
+}
+
+// isOnlyFailureNews reports whether the latest events say no more than that an object is failing.
+func (n *narrator) isOnlyFailureNews() bool {
+	b := n.news.burst
+	if n.news.isQuiet() || b.Story.Plot != history.NoPlot {
+		return false
+	}
+	isChurn := len(b.Owners) == 0 && b.Unowned.Added+b.Unowned.Deleted+b.Deleting == 0
+	hasJustFailed := b.Latest.Facts.State == health.Failing && b.Latest.Type != trace.WatchDeleted
+	wasFailing := b.Latest.Was != nil && b.Latest.Was.State == health.Failing
+	return hasJustFailed && (isChurn || !wasFailing)
+}
+
+// problemLine names a problem, and the change beside it, which can be empty. It counts the other problems, and gives
+// the command that explains this one, as far as there is room.
+func (n *narrator) problemLine(p history.Problem, change string, story history.Story) string {
+	w, why := n.live.words(), n.live.whyLine(p.Informer, p.Key)
+	isOwn := isPartOf(p, story)
+	isNew := p.Age > 0 && p.Age < history.QuietAfter
+	if n.isOnlyFailureNews() { // those events are the problem's own
+		change = ""
+		if rollout := n.news.Rollout; rollout.Plot != history.NoPlot {
+			change = w.Tell(rollout)
+		}
+	}
+	// The problem leads, unless it is older than the events that are on the screen.
+	if n.news.isQuiet() || n.isOnlyFailureNews() || isNew && !isOwn {
+		lead := n.t("live.news.sentence", "news", w.Problem(p, history.ByWorkload))
+		return n.fit(n.join(lead, strings.ReplaceAll(change, "**", "")), n.othersLine(), why)
+	}
+	after := func(naming history.Naming) string {
+		return n.join(change, n.t("live.failing.sentence", "news", w.Problem(p, naming)))
+	}
+	if !isOwn {
+		return n.fit(after(history.ByWorkload), n.othersLine(), why)
+	}
+	// The change has named the workload, and the command names the object.
+	if line := n.join(after(history.ByCount), n.othersLine(), why); why != "" && n.fits(line) {
+		return line
+	}
+	if line := after(history.ByObject); n.fits(line) {
+		return n.fit(line, n.othersLine())
+	}
+	return n.fit(after(history.ByCount), n.othersLine())
+}
+
+// othersLine counts the current problems after the first one.
+func (n *narrator) othersLine() string {
+	failing, stuck := 0, 0
+	for _, p := range n.news.Problems[1:] {
+		switch {
+		case p.HasEnded():
+		case p.IsFailing:
+			failing += p.Count()
+		default:
+			stuck += p.Count()
+		}
+	}
+	return n.join(n.countLine("live.failing.more", failing), n.countLine("live.stuck.more", stuck))
+}
+
+// endedLine counts the problems of a view that has no current one.
+func (n *narrator) endedLine() string {
+	objects := 0
+	for _, p := range n.news.Problems {
+		objects += p.Alike
+	}
+	return n.countLine("live.failing.all", objects)
+}
+
+func (n *narrator) countLine(message string, count int) string {
+	if count == 0 {
+		return ""
+	}
+	return n.t(message, "n", draw.Number(count))
+}
