@@ -168,6 +168,7 @@ func (p *Page) modelEnv() Env {
 			p.Runs++
 			return p.Runs
 		},
+		HeadlineRoom: p.headlineRoom,
 	}
 }
 
