@@ -5,7 +5,7 @@ import (
 	"strconv"
 )
 
-// AreaPlot is the scrubber of live mode: a length over the last minutes, now at the right.
+// AreaPlot is a length over the last minutes, now at the right.
 type AreaPlot struct {
 	W, H   float64
 	Left   float64 // room for the label and the number

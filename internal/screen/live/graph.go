@@ -13,7 +13,6 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/scrubber"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -226,45 +225,4 @@ func GraphSize(stageW, stageH, unit float64) (w, h float64) {
 func HasSlots(w, h float64) bool {
 	changes, _ := running.Slots(running.View{W: w, H: h, Live: true})
 	return changes.W > 0
-}
-
-// ScrubberFor is the scrubber of live mode: the length of the queue over the last minutes.
-func (c *canvas) ScrubberFor(plan string, width, h float64) []draw.Shape {
-	var data []int
-	for _, s := range c.samples {
-		data = append(data, s.queue)
-	}
-	length := c.queueLength(plan)
-	ago := 0.0
-	if c.Frozen() {
-		ago = float64(c.clock()-c.Moment()) / 1e9
-	}
-	return scrubber.Area(scrubber.AreaPlot{W: width, H: h, Left: areaLeft, Values: data, Now: length, Label: c.t("live.backlog"), Ago: ago, Text: c.t})
-}
-
-// queueLength returns the length of the queue as a plan draws it.
-func (c *canvas) queueLength(plan string) int {
-	switch {
-	case c.world == nil:
-		return 0
-	case c.ShowsGraph(plan):
-		return c.shownGraph().Counts().Queued
-	}
-	return len(c.states()[0].Queue)
-}
-
-// ScrubKey changes whenever the result of Scrubber does.
-type ScrubKey struct {
-	samples, length, frozen int
-	second                  int64
-}
-
-// ScrubKeyFor returns the current key.
-func (c *canvas) ScrubKeyFor(plan string) (k ScrubKey) {
-	k.samples, k.frozen = c.sampled, c.frozen
-	k.length = c.queueLength(plan)
-	if c.Frozen() {
-		k.second = c.clock() / 1e9
-	}
-	return k
 }

@@ -16,7 +16,6 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/scrubber"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -224,24 +223,6 @@ func (l *Live) showHistory(n int) {
 	l.news, l.list = news{}, changeList{}
 	l.updateNews()
 	l.updateList()
-}
-
-// areaLeft is where the curve of the scrubber begins, px.
-const areaLeft = 116
-
-func (m SeekAt) apply(l *Live) {
-	x, width := m.X, m.Width
-	if l.line == nil || width <= areaLeft {
-		return
-	}
-	span := float64(scrubber.Span(len(l.samples))) * 1e9
-	at := l.clock() - int64((1-(x-areaLeft)/(width-scrubber.AreaRight-areaLeft))*span)
-	line := l.line
-	n := line.Last()
-	for n > line.First() && line.Step(n).At > at {
-		n--
-	}
-	l.seek(n)
 }
 
 // Readings are the metrics of the last minutes, one a second, and where the playhead is.

@@ -24,6 +24,7 @@ type Log struct {
 
 	changes []*Change
 	count   int
+	rate    rate
 	facts   map[factsKey]*running.Facts
 	mapped  map[uint64]*Change  // the changes of children, by an Add that has not been read
 	groups  map[trace.ID]*Group // the Group of each dirty key that a change has added
@@ -51,6 +52,7 @@ func (l *Log) Watch(rec *trace.Recorder, kind Kind) *Informer {
 func (l *Log) append(c *Change) {
 	l.count++
 	c.Number = l.count
+	l.rate.count(c)
 	if len(l.changes) == MaxChanges {
 		oldest := l.changes[0]
 		delete(oldest.Informer.byObject, oldest.Object)
