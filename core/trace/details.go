@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"encoding/json"
 	"math"
 	"strconv"
 	"strings"
@@ -88,12 +89,13 @@ type link struct {
 
 // details holds the side tables of format 2. Tables that were never used take no memory.
 type details struct {
-	links    [][]link // pages, by Recorder.position
-	metas    shelf[Meta]
-	diffs    shelf[Diff]
-	sites    [][]Frame
-	code     map[ID]*Code // by site
-	detailed bool         // some table of format 2 is in use
+	links       [][]link // pages, by Recorder.position
+	metas       shelf[Meta]
+	diffs       shelf[Diff]
+	sites       [][]Frame
+	code        map[ID]*Code      // by site
+	attachments []json.RawMessage // in either format
+	detailed    bool              // some table of format 2 is in use
 }
 
 // SetMeta sets the metadata of an object that AddObject returned.

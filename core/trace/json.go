@@ -2,6 +2,7 @@ package trace
 
 import (
 	"bufio"
+	"encoding/json"
 	"fmt"
 	"io"
 )
@@ -57,6 +58,8 @@ type entry struct {
 	Excerpt   *Excerpt `json:"excerpt,omitempty"`
 	Code      *Code    `json:"code,omitempty"`
 	Diff
+
+	Attachment json.RawMessage `json:"attachment,omitempty"` // of a list
 
 	Seq    uint64 `json:"seq,omitempty"`
 	At     int64  `json:"at,omitempty"`

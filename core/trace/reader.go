@@ -190,6 +190,10 @@ func (d *reader) take(x entry) error {
 		}
 		d.actors.set(x.ID, ID(d.r.ActorID(x.Name)))
 	case "list":
+		if x.Attachment != nil {
+			d.r.attachments = append(d.r.attachments, x.Attachment)
+			break
+		}
 		refs := make([]Ref, 0, len(x.Refs))
 		for _, ref := range x.Refs {
 			key, ok := d.texts.get(ref[0])

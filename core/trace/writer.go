@@ -35,7 +35,7 @@ type Writer struct {
 	row     []byte
 
 	// What has been defined so far.
-	parts, revision                      int
+	parts, revision, attached            int
 	texts, objects, actors, sites, diffs map[ID]bool
 }
 
@@ -68,6 +68,7 @@ func (w *Writer) Flush() error {
 	for ; w.next <= r.Len() && w.err == nil; w.next++ {
 		w.event(r.event(w.next))
 	}
+	w.attach()
 	return w.err
 }
 
