@@ -72,6 +72,11 @@ func (q Selector) Replay(cmd *cobra.Command, name, controller, informer string) 
 	}
 	a := chosen.process.Analysis
 	player := replay.New(replay.Source{Analysis: a, System: state.NewSystem(a.Rec), IsCutOff: isCutOff}, chosen.Controller)
+	if saved, err := replay.Saved(a.Rec); err != nil {
+		note(cmd, text.In(q.Lang, "history.damaged", "why", text.Visible(err.Error())))
+	} else if saved != nil && q.Number == 0 { // a finding refers to the trace's own events
+		player = replay.New(*saved, replay.Opening(saved.Analysis, nil))
+	}
 	opened, err := informerNamed(player, informer)
 	if err != nil {
 		return nil, err
@@ -80,7 +85,7 @@ func (q Selector) Replay(cmd *cobra.Command, name, controller, informer string) 
 	player.Focus(chosen.Example)
 	if q.Anonymise {
 		names := anonymise.New()
-		player = player.Renamed(names.Copy(&trace.File{Recorder: a.Rec}).Recorder, names.Text)
+		player = player.Renamed(names.Copy(&trace.File{Recorder: player.Source().Analysis.Rec}).Recorder, names.Text)
 	}
 	return &Replay{
 		Player: player, From: chosen.From, To: chosen.To, Flags: chosen.flags(r),

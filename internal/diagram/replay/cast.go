@@ -79,10 +79,7 @@ func (s *cast) update() bool {
 	before := s.describe(0)
 	c := &s.a.Controllers[s.controller]
 	s.queue, s.delays = c.Component, c.DelayComponent()
-	s.workers = max(1, c.Workers, s.a.Rec.Components()[c.Component].Workers)
-	if s.src.Like != nil {
-		s.workers = max(s.workers, s.src.Like.Workers())
-	}
+	s.workers = max(1, c.Workers, s.a.Rec.Components()[c.Component].Workers, s.src.Workers)
 	s.chooseInks()
 	s.findInformers()
 	if !s.src.IsChain {

@@ -16,6 +16,9 @@ func (p *Player) Renamed(copied *trace.Recorder, rename func(role, text string) 
 	if p.src.Owner != nil {
 		src.Owner = renamedOwners(p.src, rename)
 	}
+	if p.src.IsFromLive() {
+		addRenamedLive(&src, p.src, rename)
+	}
 	queue := p.src.Analysis.Controllers[p.Controller()].Component
 	id := 0
 	if p.Controller() != 0 {

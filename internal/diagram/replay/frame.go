@@ -33,6 +33,10 @@ func (p *Player) Frame(v View) diagram.Frame {
 	view := running.View{
 		W: v.W, H: v.H, Lang: v.Lang, Text: text.For(v.Lang).Text, Marked: v.Marked,
 		Live: true, Source: p.src.Label, HasSlots: p.src.Like != nil && p.clip == nil, IsClip: p.clip != nil,
+		Selected: p.src.Selected,
+	}
+	if !p.src.Start.IsZero() {
+		view.Now = p.src.Start.Add(p.now)
 	}
 	if c := p.Condition(); c != Exact {
 		view.Notice = view.Text("running.notice." + notices[c])
@@ -104,3 +108,6 @@ func (p *Player) TargetAt(x, y float64) Target {
 
 // SetLabel replaces Source.Label, for example because the language has changed.
 func (p *Player) SetLabel(label string) { p.src.Label = label }
+
+// Select replaces Source.Selected, for the next frames and clips.
+func (p *Player) Select(key string) { p.src.Selected = key }

@@ -23,13 +23,22 @@ type Source struct {
 
 	// These are for a trace of one informer, and optional.
 	Owner func(key string) string // the name of an object's owner, which decides its colour; the default is Owners
-	Like  *running.Graph          // whose colours and number of workers to use
+	Like  *running.Graph          // whose colours to use
 	Label string                  // below the API server's title
 
 	// These are for the history of the Live view.
-	Facts   map[trace.ID]*running.Facts // by object
-	IsChain bool                        // the informers are the first components, and own each other in that order
+	Facts    map[trace.ID]*running.Facts // by object
+	IsChain  bool                        // the informers are the first components, and own each other in that order
+	Start    time.Time                   // the cluster's time at the recorded time 0
+	Workers  int
+	Selected string         // the key of the only workload that is shown, or ""
+	Colours  map[string]int // see running.Graph.Colours
+	// Headline returns the Live view's headline at a recorded time, with markup, or "" if it is not known.
+	Headline func(at time.Duration, lang string) string
 }
+
+// IsFromLive reports whether the source is the history of the Live view, or a trace that was saved from it.
+func (s Source) IsFromLive() bool { return s.Headline != nil }
 
 // Player plays one controller. It does no I/O, and is not safe for concurrent use.
 type Player struct {
@@ -83,6 +92,7 @@ func newPlayer(src Source, controller analysis.ControllerID) *Player {
 	f.update(src.Analysis)
 	p := &Player{src: src, facts: f, cast: newCast(src, f, controller)}
 	p.graph = running.NewRecorded(p.cast, src.Like)
+	p.graph.UseColours(src.Colours)
 	return p
 }
 

@@ -14,6 +14,7 @@ type Sentence struct {
 	Lead      string               // in bold
 	Rest      string               // can be empty
 	Reconcile analysis.ReconcileID // that "Why?" explains, or 0
+	Markup    string               // of the whole sentence, if it is the Live view's headline
 }
 
 // These are playing times.
@@ -33,6 +34,7 @@ type Narrator struct {
 	polled   time.Duration
 	streaks  streakCache
 	news     analysis.CauseID // the last one that was told
+	headline headlineCache
 }
 
 // narratedMoment is what a player shows.
@@ -56,7 +58,11 @@ type narratedSetting struct {
 // Sentence returns the sentence for the moment that a player shows. It is cheap enough for every frame.
 func (n *Narrator) Sentence(p *Player, lang string) Sentence {
 	setting := narratedSetting{p.Source().Analysis, p.Controller(), p.Condition(), p.focusedKey(), p.IsPlaying(), lang}
-	n.sentenceAt(narratedMoment{setting, p.Seq(), p.Now(), p.Played(), p.Counts()})
+	moment := narratedMoment{setting, p.Seq(), p.Now(), p.Played(), p.Counts()}
+	if headline := n.headline.at(p, moment); headline != (Sentence{}) {
+		return headline
+	}
+	n.sentenceAt(moment)
 	if news := p.shownNews(); news != 0 && news != n.news && setting.condition == Exact {
 		n.tellNews(news)
 	}

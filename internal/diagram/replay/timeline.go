@@ -45,7 +45,11 @@ func (t *Timeline) Shapes(p *Player, w, h float64, lang string) []draw.Shape {
 	c.Box(0, 0, w, h, 6, draw.Panel, draw.None, 0)
 	periods := c.periods()
 	c.paintPeriods(periods)
-	c.paintBars()
+	if p.src.IsFromLive() {
+		c.paintEvents()
+	} else {
+		c.paintBars()
+	}
 	c.paintLabels(periods)
 	t.drawn, t.last = inputs, c.Out
 	return t.last

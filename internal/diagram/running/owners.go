@@ -54,6 +54,7 @@ type owners struct {
 	sorted    []*owner
 	users     [draw.TokenColours]int // the owners of each colour that have objects
 	avoidsRed bool                   // because that is the colour of a real failure
+	saved     map[string]int         // see Graph.UseColours
 }
 
 func (all *owners) meet(namespace, name string) *owner {
@@ -90,6 +91,9 @@ const (
 // is that a rollout's new ReplicaSet differs from the old one.
 func (all *owners) colourFor(o *owner, at int) int {
 	const searched = 16 // owners on each side
+	if colour, isSaved := all.savedColour(o); isSaved {
+		return colour
+	}
 	var against [draw.TokenColours]int
 	areDistinct := slices.Max(all.users[:]) <= 1
 	for colour, users := range all.users {

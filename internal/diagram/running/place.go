@@ -37,6 +37,7 @@ type View struct {
 	Cut      bool   // the cluster is unreachable, although the watch is open
 	Followed string // a key that is ringed, while the others are pale
 	Marked   string // a key that is ringed, because a sentence is about it
+	Selected string // the key of the one workload whose row is shown alone
 	// Now is the cluster's time at the moment that is drawn. If it is zero, no object is stuck or has an age.
 	Now time.Time
 	// Troubles says in a few words why each informer of a chain gets no events.

@@ -200,11 +200,17 @@ func TestAChainsHistoryPlaysWithItsStatesAndCauses(t *testing.T) {
 	}
 	s.send(Toggle{})
 	var narrator replay.Narrator
+	plain := s.playback.player.Source()
+	plain.Headline = nil // as at a moment that has left the history
+	follower := replay.New(plain, s.playback.player.Controller())
+	follower.SeekEvent(s.playback.player.Seq())
+	follower.Play()
 	var last []draw.Shape
 	var sentences string
 	for s.hasPlayback() {
 		last = slices.Clone(s.shapes())
-		sentences += narrator.Sentence(s.playback.player, "en").Lead + "\n"
+		sentences += narrator.Sentence(follower, "en").Lead + "\n"
+		follower.Tick(tickMoving)
 		s.elapse(tickMoving)
 	}
 	s.wantStates("at the end of the playback", last)

@@ -111,6 +111,7 @@ func (c *canvas) Frame(w, h float64) diagram.Frame {
 	v := c.graphView(w, h)
 	if c.hasPlayback() {
 		c.playback.player.SetLabel(v.Source)
+		c.playback.player.Select(v.Selected)
 		return c.playback.player.Frame(replay.View{W: w, H: h, Lang: v.Lang, Marked: cmp.Or(v.Marked, v.Followed)})
 	}
 	return c.shownGraph().Frame(v)

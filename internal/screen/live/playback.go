@@ -45,16 +45,24 @@ func (openPlayback) apply(l *Live) {
 	}
 }
 
-// copyHistory starts a paused playback at an event.
-func (l *Live) copyHistory(seq uint64) {
+// copyAll returns a copy of the history, and the optional fields of its player's source.
+func (l *Live) copyAll() (*history.Copy, replay.Source) {
 	l.advance()
 	l.apply()
 	first := l.firstStep()
 	states := l.statesAt(l.line.Step(first).At - 1)
 	states[0] = l.line.At(first)
 	copied := l.log.Copy(states)
-	source := replay.Source{Like: l.graph, Label: l.t("live.source." + l.Info.Source), Facts: copied.Facts, IsChain: l.isChain()}
-	player := replayer.NewPlayer(copied.Recorder, source)
+	return copied, replay.Source{
+		Like: l.graph, Label: l.t("live.source." + l.Info.Source), Facts: copied.Facts, IsChain: l.isChain(),
+		Start: l.clusterTime().Add(-time.Duration(l.Moment())), Workers: l.graph.Workers(), Headline: l.headlineAt,
+	}
+}
+
+// copyHistory starts a paused playback at an event.
+func (l *Live) copyHistory(seq uint64) {
+	copied, look := l.copyAll()
+	player := replayer.NewPlayer(copied.Recorder, look)
 	player.SetMotion(l.motion)
 	player.SeekEvent(analysis.Seq(copied.Local(seq)))
 	l.playback = playback{player: player, copied: copied, motion: l.motion, ticked: l.env.Now()}

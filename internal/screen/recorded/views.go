@@ -13,6 +13,8 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/replayer"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // switchView goes from the graph to the steps or back, and keeps the moment.
@@ -45,21 +47,45 @@ func (p *Page) chooseView() {
 func (p *Page) openGraph() {
 	f := p.Files.File()
 	rec, source := files.TraceOf(f)
-	player := replayer.NewPlayer(rec, replay.Source{IsCutOff: files.IsCutOff(f)})
+	player := p.newPlayer(rec, files.IsCutOff(f))
 	p.graph = &graph{Controls: replayer.New(&p.Context, player, source.Kind), app: &p.Context}
 	at, err := quantity.Duration(p.Hash.Frame.At)
 	switch {
+	case p.handedOver > 0 && player.Source().IsChain: // it plays other events than the steps have
+		player.Seek(time.Duration(rec.Event(p.handedOver).At))
 	case p.handedOver > 0:
 		player.SeekEvent(analysis.Seq(p.handedOver))
 	case err == nil:
 		player.Seek(at)
 	case p.IsStill(): // the start is an empty graph
-		player.SeekEvent(firstReconcile(rec))
+		player.SeekEvent(firstReconcile(player.Source().Analysis.Rec))
 	}
 	startsItself := p.Hash.Frame.Autoplay || err != nil && !p.Hash.Embed
 	if startsItself && !p.IsStill() {
 		player.Play()
 	}
+}
+
+// newPlayer returns the player of a trace, with whatever the Live view has saved in it.
+func (p *Page) newPlayer(rec *trace.Recorder, isCutOff bool) *replay.Player {
+	saved, err := replay.Saved(rec)
+	if saved != nil {
+		return replay.New(*saved, replay.Opening(saved.Analysis, nil))
+	}
+	if err != nil {
+		p.Say(tell.Message("history.damaged", "why", text.Visible(err.Error())), false)
+	}
+	return replayer.NewPlayer(rec, replay.Source{IsCutOff: isCutOff})
+}
+
+// shownEvent returns the last event of the file's own trace that the graph shows.
+func (p *Page) shownEvent() uint64 {
+	player := p.graph.Player
+	if !player.Source().IsChain {
+		return uint64(player.Seq())
+	}
+	rec, _ := files.TraceOf(p.Files.File())
+	return uint64(sort.Search(int(rec.Len()), func(i int) bool { return time.Duration(rec.Event(uint64(i+1)).At) > player.Now() }))
 }
 
 func firstReconcile(rec *trace.Recorder) analysis.Seq {
@@ -85,7 +111,7 @@ func (p *Page) switchView() {
 	h := p.Hash.Elsewhere()
 	h.Page, h.File, h.Src, h.Packed = p.Hash.Page, p.Hash.File, p.Hash.Src, p.Hash.Packed
 	if p.graph != nil {
-		p.handedOver = uint64(p.graph.Player.Seq())
+		p.handedOver = p.shownEvent()
 		route.SetOwn(&h, route.TraceShow, route.TraceSteps)
 	} else {
 		p.handedOver = p.Head().Now.Seq

@@ -3,9 +3,7 @@ package replayer
 import (
 	"time"
 
-	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
-	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
 	"github.com/informerscope/informerscope/internal/quantity"
 	"github.com/informerscope/informerscope/internal/screen"
@@ -85,13 +83,20 @@ func (c *Controls) updateClip(msg screen.Msg) bool {
 	return true
 }
 
-// openClip selects a stretch from the playhead. Near the end, it selects the last stretch.
+// openClip selects the last burst of the Live view's events. In other traces, it selects a stretch from the playhead,
+// or near the end, the last stretch.
 func (c *Controls) openClip() {
 	c.Player.Pause()
 	start, end := c.Player.Span()
 	from := max(start, min(c.Player.Now(), end-firstLength))
 	c.clip.isOpen, c.clip.wasRendered = true, false
 	c.clip.choose(from, min(from+firstLength, end))
+	if !c.Player.Source().IsFromLive() {
+		return
+	}
+	if from, to, found := c.Player.Burst(); found {
+		c.clip.choose(from, to)
+	}
 }
 
 // Close closes the form, and cancels the file that is being made.
@@ -181,16 +186,6 @@ func (c *Controls) clipOptions(format string) clipfile.Options {
 
 // anonymised returns a player of a copy that has pseudonyms. It has no Source.Like, which knows the real owners.
 func (c *Controls) anonymised() *replay.Player {
-	src := c.Player.Source()
 	names := follow.NewPseudonyms(c.kind)
-	rec, owner := names.Trace(src.Analysis.Rec, src.Owner)
-	facts := map[trace.ID]*running.Facts{}
-	for e := range rec.Range(1, rec.Len()) { // the copy has the same events
-		if e.Op == trace.StorePut {
-			facts[e.Val] = names.Facts(src.Facts[src.Analysis.Rec.Event(e.Seq).Val])
-		}
-	}
-	player := NewPlayer(rec, replay.Source{Owner: owner, Label: src.Label, IsCutOff: src.IsCutOff, Facts: facts, IsChain: src.IsChain})
-	player.SetSpeed(c.Player.Speed())
-	return player
+	return c.Player.Renamed(c.Player.Source().Analysis.Rec.Rewrite(names.Text), names.Text)
 }

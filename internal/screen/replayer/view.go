@@ -17,6 +17,9 @@ func (c *Controls) Sentence() *dom.Node {
 	return c.part("sentence", func() any { return c.sentence() }, func() *dom.Node {
 		s := c.sentence()
 		heading := dom.H1().Class("replayer-sentence").DataSet("role", "headline").TabIndex(0) // it has a fixed height, and scrolls
+		if s.Markup != "" {
+			return heading.Body(dom.Markup(s.Markup)...)
+		}
 		if s.Key != 0 {
 			key := c.Player.Label(s.Key)
 			ink := c.app.Palette().Color(c.Player.Legend().Ink(key))

@@ -37,7 +37,7 @@ func (dl *Dialog) takeFile(m screen.Take) {
 		dl.State.Said = tell.Message("standalone.preparing")
 		dl.Emit(effect.Get{What: StandaloneWhat, URL: dl.Env.Web + standalone.AssetsFile})
 	case "trace":
-		lines, err := dl.traceIn(dl.writeTrace)
+		lines, err := dl.traceFile()
 		dl.take(dl.fileName(".jsonl"), traceMime, tell.Verbatim(lines), err)
 	case "chrome":
 		text, err := dl.traceIn(func(w io.Writer, rec *trace.Recorder) error { return chrome.Write(w, rec, dl.Title()) })
@@ -142,11 +142,22 @@ func (dl *Dialog) Script() (string, error) {
 	return scenarios.Save("my-session", dl.T("save.title"), world)
 }
 
-// errCut is why a long live session has no trace file.
+// errCut is why a long live session has no file for Perfetto.
 var errCut = errors.New("player: cannot export the trace because its first events were dropped")
 
 // traceMime is the type of JSON lines.
 const traceMime = "application/x-ndjson"
+
+// traceFile returns the run in the trace format.
+func (dl *Dialog) traceFile() (string, error) {
+	l := dl.Live.Model
+	if l == nil || l.World() == nil {
+		return dl.traceIn(dl.writeTrace)
+	}
+	var b bytes.Buffer
+	err := l.WriteTrace(&b)
+	return b.String(), err
+}
 
 // traceIn returns the whole run, encoded by write.
 func (dl *Dialog) traceIn(write func(io.Writer, *trace.Recorder) error) (string, error) {
@@ -167,8 +178,6 @@ func (dl *Dialog) writeTrace(w io.Writer, rec *trace.Recorder) error {
 	var source trace.Source
 	if opened, from := files.TraceOf(dl.Files.File()); opened == rec {
 		source = from
-	} else if l := dl.Live.Model; l != nil && l.World() != nil && l.World().Recorder() == rec {
-		source = l.Source()
 	}
 	return trace.NewWriter(w, rec, source).Flush()
 }

@@ -34,7 +34,8 @@ var indexRoles = map[string]string{liveindex.ByNamespace: namespaceRole, liveind
 var commonWords = strings.Fields(`Pending Running Succeeded Failed Unknown Active Terminating Available Bound Released Lost True False true false
 	Ready ContainersReady Initialized PodScheduled PodReadyToStartContainers DisruptionTarget Progressing ReplicaFailure Complete Suspended
 	MemoryPressure DiskPressure PIDPressure NetworkUnavailable
-	CrashLoopBackOff ImagePullBackOff ErrImagePull Error OOMKilled Evicted Unschedulable NotReady ProgressDeadlineExceeded BackoffLimitExceeded`)
+	CrashLoopBackOff ImagePullBackOff ErrImagePull Error OOMKilled Evicted Unschedulable NotReady ProgressDeadlineExceeded BackoffLimitExceeded
+	ContainerCreating PodInitializing CreateContainerConfigError Completed`)
 
 // NewPseudonyms returns the pseudonyms for objects of a kind, which can be empty.
 func NewPseudonyms(kind string) *Pseudonyms {

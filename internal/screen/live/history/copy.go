@@ -43,6 +43,9 @@ func (l *Log) Copy(states []*state.State) *Copy {
 	return c
 }
 
+// First returns the events of the first informer and the workqueue, as a trace without components.
+func (c *Copy) First() *trace.Recorder { return c.first.Recorder }
+
 // Local returns the copy's event for one of the first informer's recorder.
 func (c *Copy) Local(seq uint64) uint64 {
 	seq = c.first.Local(seq)
