@@ -68,7 +68,7 @@ var linkForm = regexp.MustCompile(`^[A-Za-z0-9._~%&=+-]*$`)
 
 // Shown are the parameters of a link that a class shares: what is shown, not how its reader wants to see it.
 // No token is among them, and no secret.
-var Shown = []string{"p", "s", "step", "part", "view", "engine", "queue", "compare", "res", "ns", "ex", "of", "set", "z", "if", "src", "iq", "key", "zone", "selector", "index",
+var Shown = []string{"p", "s", "step", "part", "view", "engine", "queue", "compare", "res", "ns", "ex", "of", "set", "z", "if", "src", "iq", "key", "zone", "selector", "index", "workload",
 	"informer", "controller", "program", "turn", "seed", "md",
 	"rec", "process", "ctrl", "item", "reconcile", "finding", "tab", "cache", "time", "range", "occurrence", "test", "object",
 	"names", "sliders", "changes", "workers", "takes", "fail",

@@ -101,7 +101,8 @@ func isSameToken(a, b diagram.Passing) bool {
 	return a.DX == b.DX && a.DY == b.DY && &a.Shapes[0] == &b.Shapes[0]
 }
 
-// hitInGraph is like draw.Hit, but every token and dot stands for its key, and the delay heap opens its list.
+// hitInGraph is like draw.Hit, but every token and dot stands for its key, a row selects its workload, and the
+// delay heap opens its list.
 func hitInGraph(shapes []draw.Shape, x, y float64) string {
 	id := draw.Hit(shapes, x, y)
 	if strings.HasPrefix(id, flow.MorePrefix) {
@@ -110,11 +111,16 @@ func hitInGraph(shapes []draw.Shape, x, y float64) string {
 	if key := keymark.At(shapes, x, y, ""); key != "" {
 		return "key:" + key
 	}
+	if isRowLink(id) {
+		return id
+	}
 	if id == "zone:"+pipeline.HeapPart {
 		return flow.MorePrefix + pipeline.HeapPart
 	}
 	return ""
 }
+
+func isRowLink(id string) bool { return strings.HasPrefix(id, flow.RowPrefix) || id == flow.FoldID }
 
 // clearUnconnectedLive empties the stage while Live has nothing to show. The last lesson's diagram would pass for
 // the cluster.

@@ -12,6 +12,16 @@ import (
 // MorePrefix starts the ID of a label that counts items. The name of a zone follows it.
 const MorePrefix = "open:list:"
 
+// The IDs in a table with one row for each workload.
+const (
+	// RowPrefix starts the ID of a row. The key that a click selects follows it, or nothing to show all rows again.
+	RowPrefix = "zone:row:"
+	// SelectedRowPrefix starts the ID of the only row that is shown. Its key follows it.
+	SelectedRowPrefix = "zone:selected:"
+	// FoldID is the ID of the line that counts the rows without room.
+	FoldID = "zone:fold"
+)
+
 // maxIndent is the share of the width that a label may take beside a list.
 const maxIndent = 0.45
 

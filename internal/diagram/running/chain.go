@@ -3,12 +3,10 @@ package running
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/health"
 )
 
@@ -18,44 +16,39 @@ const MaxChain = maxRows
 // chain is the caches of several kinds that own each other, as drawn. The objects of the first row are the keys.
 type chain struct {
 	rows    []chainRow
-	palette *palette
 	states  states
 	count   int
+	version int // changes if the rows must be painted again
 
-	families  []*family // sorted by key; the objects without a top owner come last
-	byKey     map[string]*family
-	isLinked  bool
-	changedAt time.Duration // when an object last came or went
-	expiring  []mark        // deleted objects, and notes of a scale or a rollout
+	rowsVersion int       // changes with families
+	families    []*family // sorted by name, without that of Unowned
+	byKey       map[string]*family
+	colours     map[string]*colouring // by the key of the top owner
+	hasOlder    bool                  // an object that is drawn belongs to an older revision
+	isLinked    bool
+	judgedAt    [2]int64 // see judge
+	expiring    []mark   // deleted objects, and notes of a scale or a rollout
 }
 
 type chainRow struct {
 	Informer
 	objects []*object // by serial, with those that were just deleted
 	count   int
-	version int
-}
-
-// family is a top owner and everything below it.
-type family struct {
-	key       string // "" for the objects without a top owner
-	members   [MaxChain][]*object
-	changedAt time.Duration // when an event last did more than report a status
-	isFailing bool
-	newest    *object // the child with the latest revision, such as a Deployment's current ReplicaSet
 }
 
 // member is what an object has only in a chain.
 type member struct {
-	row       int
-	isListed  bool // in its row
-	changedAt time.Duration
-	notedAt   time.Duration // when it was last scaled, or finished a rollout
-	wanted    int           // the replicas before that
+	row         int
+	isListed    bool // in its row
+	changedAt   time.Duration
+	notedAt     time.Duration // when it was last scaled, or finished a rollout
+	wanted      int           // the replicas before that
+	newest      *object       // its child with the latest revision, such as a Deployment's current ReplicaSet
+	hasNamesake bool          // a top owner in another namespace has the same name
 }
 
-func newChain(informers []Informer, p *palette) *chain {
-	c := &chain{palette: p, byKey: map[string]*family{}}
+func newChain(informers []Informer) *chain {
+	c := &chain{byKey: map[string]*family{}, colours: map[string]*colouring{}}
 	for _, inf := range informers {
 		c.rows = append(c.rows, chainRow{Informer: inf})
 	}
@@ -76,48 +69,19 @@ func (c *chain) rowOf(informer trace.ComponentID) int {
 // meet returns the object of a token. f can be nil.
 func (c *chain) meet(all *objects, row int, key string, f *Facts) *object {
 	o := all.byKey[key]
-	if o == nil {
-		o = all.add(key, c.palette.neutral, c.namesFor(all, row, f))
+	switch {
+	case o != nil:
+	case row == 0:
+		o = all.add(key, c.colourOf(key, false), &all.legend)
+	default:
+		o = all.add(key, c.colourOf(Unowned, false), nil)
 		o.row = row
 	}
 	if f != nil && !o.isListed { // its children can need its owner before the cache has it
 		o.facts = f
-		_, o.owner = c.link(all, o, f)
+		o.owner = c.link(all, o, f)
 	}
 	return o
-}
-
-// namesFor returns the legend of a new object. A child's short name need only differ from those of its siblings.
-func (c *chain) namesFor(all *objects, row int, f *Facts) *diagram.Legend {
-	if row == 0 {
-		return &all.legend
-	}
-	return c.palette.groupOf(c.rows[row].Kind + "/" + cmp.Or(f, noFacts).Parent).namesForChild()
-}
-
-// link returns the key of an object's top owner, or "", and the colour of a version of the object.
-func (c *chain) link(all *objects, o *object, f *Facts) (top string, colour *owner) {
-	if o.row == 0 {
-		if own := c.byKey[o.key]; own != nil && own.newest != nil {
-			return o.key, c.palette.colourOf(o.key, own.newest.facts, false)
-		}
-		return o.key, c.palette.colourOf(o.key, f, true)
-	}
-	revision := f            // the nearest one
-	for range 2 * MaxChain { // owners can form a cycle
-		if !revision.namesRevision() {
-			revision = f
-		}
-		if f.IsParentKey {
-			return f.Parent, c.palette.colourOf(f.Parent, revision, false)
-		}
-		parent := all.byKey[f.Parent]
-		if parent == nil {
-			break
-		}
-		f = parent.facts
-	}
-	return "", c.palette.neutral
 }
 
 func (f *Facts) isScaledToZero() bool { return f.Counts == health.Replicas && f.Wanted+f.Have == 0 }
@@ -151,7 +115,7 @@ func (g *Graph) applyToChain(b *beat) {
 		g.movesUntil(b.at + cacheLag + scaleNoteTime + cacheTick)
 	}
 	if isScaled || hasRolled || wasCached != o.cached {
-		o.changedAt, c.changedAt = at, max(c.changedAt, at)
+		o.changedAt = at
 	}
 }
 
@@ -172,11 +136,6 @@ func (c *chain) store(o *object, f *Facts, cached bool) {
 		at, _ := slices.BinarySearchFunc(row.objects, o, func(a, b *object) int { return a.serial - b.serial })
 		row.objects, o.isListed = slices.Insert(row.objects, at, o), true
 	}
-	c.touch(o)
-}
-
-func (c *chain) touch(o *object) {
-	c.rows[o.row].version++
 	c.isLinked = false
 }
 
@@ -187,7 +146,7 @@ func (c *chain) expire(now time.Duration) {
 		if o := m.object; m.until <= now {
 			o.isListed = o.cached || o.isListed && o.deletedAt+markTime > now
 			hasGaps[o.row] = hasGaps[o.row] || !o.isListed
-			c.touch(o)
+			c.isLinked = false
 		}
 		return m.until <= now
 	})
@@ -204,84 +163,9 @@ func (c *chain) load(row int, s *state.State, objectOf func(state.Item) (*object
 		c.store(o, nil, false)
 		o.isListed, o.notedAt = false, 0
 	}
-	c.rows[row].objects, c.expiring = nil, nil
+	c.rows[row].objects, c.expiring, c.isLinked = nil, nil, false
 	for _, item := range s.Store.Items {
 		o, f := objectOf(item)
 		c.store(o, f, true)
 	}
-}
-
-// relink sorts the objects into families, and gives them their colours. An owner can arrive after its children.
-func (c *chain) relink(all *objects, now time.Duration) {
-	if c.isLinked {
-		return
-	}
-	c.isLinked = true
-	for _, f := range c.families {
-		for i := range f.members {
-			f.members[i] = f.members[i][:0]
-		}
-		f.newest, f.isFailing = nil, false
-	}
-	c.palette.startCount()
-	for i := len(c.rows) - 1; i >= 0; i-- { // a top owner has the colour of its newest child
-		c.relinkRow(all, i, now)
-	}
-	c.families = c.families[:0]
-	for key, f := range c.byKey {
-		if slices.ContainsFunc(f.members[:], func(row []*object) bool { return len(row) > 0 }) {
-			c.families = append(c.families, f)
-		} else {
-			delete(c.byKey, key)
-		}
-	}
-	slices.SortFunc(c.families, func(a, b *family) int {
-		if a.key == "" || b.key == "" {
-			return len(b.key) - len(a.key)
-		}
-		return strings.Compare(a.key, b.key)
-	})
-}
-
-func (c *chain) relinkRow(all *objects, index int, now time.Duration) {
-	row := &c.rows[index]
-	var f *family
-	var colour *owner
-	previous := noFacts
-	for _, o := range row.objects {
-		// Siblings are usually neighbours, and a search for each of them would cost more than a frame.
-		isSibling := o.facts.Parent == previous.Parent && o.facts.Group == previous.Group
-		if f == nil || index == 0 || !isSibling {
-			var top string
-			top, colour = c.link(all, o, o.facts)
-			f, previous = c.familyOf(top), o.facts
-			if index == 0 || !o.facts.isScaledToZero() {
-				c.palette.count(colour, now)
-			}
-		}
-		if o.owner != colour {
-			o.owner = colour
-			row.version++
-		}
-		f.members[index] = append(f.members[index], o)
-		f.changedAt = max(f.changedAt, o.changedAt)
-		f.isFailing = f.isFailing || o.facts.State == health.Failing
-		isRevision := o.facts.IsParentKey && o.facts.Counts != "" && o.facts.namesRevision()
-		if isRevision && o.cached && !colour.isNeutral {
-			f.offerNewest(o)
-		}
-	}
-}
-
-func (f *family) offerNewest(o *object) {
-	if f.newest == nil || compareNames(o.facts.Revision, f.newest.facts.Revision) > 0 {
-		f.newest = o
-	}
-}
-
-func (c *chain) familyOf(top string) *family {
-	if c.byKey[top] == nil {
-		c.byKey[top] = &family{key: top}
-	}
-	return c.byKey[top]
 }

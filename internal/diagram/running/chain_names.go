@@ -2,65 +2,67 @@ package running
 
 import (
 	"strings"
+	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// nameForm is how much of its name a token of a chain shows. All tokens of a row have the same form.
-type nameForm int
-
-const (
-	wholeName nameForm = iota
-	ownerAndSuffix
-	onlySuffix
-	onlyTag
-)
-
 // tokenIn returns an object's token with as much of its name as fits in some room.
 func (p *painter) tokenIn(o *object, room float64) diagram.Token {
-	t := o.names.Token(o.key)
-	if o.row == 0 { // it is a key, or not in a chain
-		return t.Fit(diagram.SmallToken, room)
+	switch {
+	case o.hasNamesake:
+		return o.names.Token(o.key).FitKey(diagram.SmallToken, room)
+	case o.row == 0: // it is a key, or not in a chain
+		return o.names.Token(o.key).Fit(diagram.SmallToken, room)
 	}
-	for _, label := range childLabels(o) {
-		if named := t.WithLabel(label); named.Width(diagram.SmallToken) <= room {
-			return named
+	plain := diagram.Token{Key: o.key}
+	if named := plain.WithLabel(shortLabel(o)); named.Width(diagram.SmallToken) <= room {
+		return named
+	}
+	return plain
+}
+
+// shortLabel returns what tells a child from its siblings. Its row already has the name of its owner.
+func shortLabel(o *object) string {
+	const generated, shortName = 5, 8 // characters
+	name := draw.Plain(nameOf(o.key))
+	added, isDerived := strings.CutPrefix(name, nameOf(o.facts.Parent)+"-")
+	last := name[strings.LastIndexByte(name, '-')+1:]
+	switch {
+	case len(name) <= shortName || !utf8.ValidString(name[len(name)-generated:]):
+		return name
+	case isDerived && o.isRevision() && len(added) > generated: // the hash of a template
+		return string([]rune(added)[:min(generated, utf8.RuneCountInString(added))])
+	case isDerived && len(added) < generated: // an ordinal
+		return "…-" + added
+	case isDerived:
+		return added
+	case o.facts.Parent != "" && o.facts.Counts == "" && len(last) >= generated:
+		// The API server cuts a long name before it adds the suffix, and so can drop the last dash.
+		return name[len(name)-generated:]
+	}
+	return name
+}
+
+// wrapName breaks a name into lines of some width, after a dash, a dot or a slash if it can.
+func wrapName(name string, room, size float64, isBold bool) (lines []string) {
+	fits := func(text string) bool { return diagram.TextWidth(size, draw.Run{Text: text, Bold: isBold}) <= room }
+	for !fits(name) {
+		end := 0
+		for next := range name {
+			if end > 0 && !fits(name[:next]) {
+				break
+			}
+			end = next
 		}
+		if end == 0 { // one letter is wider than the room
+			break
+		}
+		if joint := strings.LastIndexAny(name[:end], "-./"); joint >= end/2 {
+			end = joint + 1
+		}
+		lines, name = append(lines, name[:end]), name[end:]
 	}
-	return t
-}
-
-// widthOf returns the width of a token of a chain with a form of its name.
-func (p *painter) widthOf(o *object, form nameForm) float64 {
-	rooms := [...]float64{wholeName: 164, ownerAndSuffix: liveNameW, onlySuffix: 92, onlyTag: 92}
-	switch {
-	case o.row == 0: // the other rows rely on its name
-		return p.tokenIn(o, rooms[form]).Width(diagram.SmallToken)
-	case form == onlyTag:
-		return diagram.SmallToken
-	}
-	named := diagram.Token{}.WithLabel(childLabels(o)[form])
-	return p.tokenIn(o, min(named.Width(diagram.SmallToken), rooms[wholeName])).Width(diagram.SmallToken)
-}
-
-// childLabels returns the forms of a child's name. The row above has the owner's name, so the short ones keep only
-// what the owner has added to it.
-func childLabels(o *object) [onlyTag]string {
-	const kept, shortName = 5, 8 // characters; the first is all of a generated suffix
-	name := draw.Plain(o.key[strings.LastIndexByte(o.key, '/')+1:])
-	dash := strings.LastIndexByte(name, '-')
-	suffix := []rune(name[dash+1:])
-	switch {
-	case dash < 0 || len(name) <= shortName:
-		return [...]string{name, name, name}
-	case len(suffix) < kept: // an ordinal
-		return [...]string{name, name, "…" + name[dash:]}
-	case len(suffix) == kept: // a Pod
-		return [...]string{name, "…" + string(suffix), "…" + string(suffix)}
-	case withoutNumber(string(suffix)) == "": // the Jobs of a CronJob differ in their last digits
-		end := "…" + string(suffix[len(suffix)-4:])
-		return [...]string{name, name[:dash+1] + end, end}
-	}
-	return [...]string{name, name[:dash+1] + string(suffix[:3]) + "…", string(suffix[:kept]) + "…"}
+	return append(lines, name)
 }

@@ -47,7 +47,7 @@ func NewLive(feeds ...Feed) *Graph {
 		informers = append(informers, f.Informer)
 	}
 	if len(feeds) > 1 {
-		g.chain = newChain(informers, newPalette())
+		g.chain = newChain(informers)
 		g.plan.chain, g.plan.mapped, g.objects.isChain = g.chain, map[uint64]*change{}, true
 	}
 	return g

@@ -13,7 +13,7 @@
 // A graph that follows a simulation expects client-go's queue, and an informer that takes no time and has one handler.
 //
 // The graph of real objects ([NewLive]) also shows their states (facts.go, paint_state.go). With several informers,
-// it draws a chain of owners, one row for each kind (chain.go, palette.go, *_chain*.go).
+// it draws a chain of owners, with one column for each kind and one row for each top owner (chain*.go, *_chain*.go).
 //
 // The graph of a recording ([NewRecorded]) draws a whole controller: several informers, either queue, and the writes.
 // Its caller gives each event a playing time (cue*.go), and it can start from any state (recorded*.go).
@@ -52,20 +52,21 @@ type Graph struct {
 	// Notify, if set, is called by Advance when the graph shows something, in the order of Happening.At.
 	Notify func(Happening)
 
-	now      time.Duration
-	restsAt  time.Duration // the end of the last trip or mark
-	happened []Happening
-	objects  *objects
-	plan     plan
-	server   server
-	cache    cache
-	queue    workqueue
-	stations stations
-	painter  *painter
-	recorded *recorded // nil for a simulation
-	chain    *chain    // nil unless the informers are drawn as a chain of owners
-	tour     *tour     // nil unless it is a stop of the tour
-	like     *Graph    // whose colours it uses, or nil
+	now        time.Duration
+	restsAt    time.Duration // the end of the last trip or mark
+	happened   []Happening
+	objects    *objects
+	plan       plan
+	server     server
+	cache      cache
+	queue      workqueue
+	stations   stations
+	painter    *painter
+	recorded   *recorded // nil for a simulation
+	chain      *chain    // nil unless the informers are drawn as a chain of owners
+	tour       *tour     // nil unless it is a stop of the tour
+	like       *Graph    // whose colours it uses, or nil
+	neverFails bool      // see SetFailures
 }
 
 // New returns a graph that has not read any event of rec.
@@ -94,6 +95,9 @@ func (g *Graph) SetWorkers(at time.Duration, n int, takes time.Duration) {
 	}
 	g.plan.setWorkers(at, n, takes)
 }
+
+// SetFailures says whether a simulated reconcile can fail. If none can, the delay heap of real objects is small.
+func (g *Graph) SetFailures(canFail bool) { g.neverFails = !canFail }
 
 // SetMotion sets the amount of motion.
 func (g *Graph) SetMotion(m Motion) {
@@ -124,7 +128,6 @@ func (g *Graph) Advance(now time.Duration) {
 	g.cache.expire(g.cacheClock())
 	if g.chain != nil {
 		g.chain.expire(g.cacheClock())
-		g.chain.palette.sweep(g.now)
 	}
 	g.plan.expire(g.now)
 	g.objects.sweep(g.now, keepDeleted)

@@ -14,7 +14,7 @@ import (
 type object struct {
 	key    string
 	owner  *owner
-	names  *diagram.Legend // shortens its name
+	names  *diagram.Legend // shortens its name; nil for a child in a chain
 	serial int
 	used   time.Duration // the time of its last event
 
@@ -78,7 +78,7 @@ type objects struct {
 	legend  diagram.Legend
 	serial  int
 	sweptAt time.Duration
-	isChain bool // a palette has the colours, in place of owners
+	isChain bool // the chain has the colours, in place of owners
 }
 
 func newObjects() *objects {
@@ -107,7 +107,9 @@ func (all *objects) add(key string, owner *owner, names *diagram.Legend) *object
 	all.serial++
 	o := &object{key: key, owner: owner, serial: all.serial, names: names, facts: noFacts}
 	owner.known++
-	names.Expect(key)
+	if names != nil {
+		names.Expect(key)
+	}
 	all.byKey[key] = o
 	all.setExists(o, true)
 	return o

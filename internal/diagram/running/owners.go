@@ -14,7 +14,8 @@ type owner struct {
 	namespace string // with its slash
 	name      string // "" for the namespace's objects without an owner
 	colour    int
-	isNeutral bool            // its objects belong to no key of the controller
+	isNeutral bool            // its objects belong to no key of the controller, or to an older revision
+	top       string          // in a chain, the key of its row
 	existing  int             // objects
 	known     int             // objects, also deleted ones
 	children  *diagram.Legend // see Identity.IsChild

@@ -20,6 +20,8 @@ type painter struct {
 	crowd                                                layer
 	loner                                                *object // the key of the crowd, if it has only one
 	rowLayers                                            [maxRows]rowLayer
+	table                                                table
+	labels                                               []rect // that no token of a real cluster may cover
 
 	serverGrid cells
 	sourceEnd  float64 // the x behind the name of the API server
@@ -34,7 +36,7 @@ type painter struct {
 	saidWords string
 
 	line    line
-	glowing []*object // in the caches of the rows, in this frame
+	glowing []*object // in the table, in this frame
 
 	looks   map[look][]draw.Shape
 	passing []diagram.Passing
@@ -46,6 +48,7 @@ type painter struct {
 type viewKey struct {
 	w, h                   float64
 	lang, source, followed string
+	selected               string
 	sample                 string // a translation can arrive late
 	isLive, isCut          bool
 	cast                   cast
@@ -57,7 +60,7 @@ type viewKey struct {
 // Frame returns the picture at the time of the last Advance. The next call overwrites it.
 func (g *Graph) Frame(v View) diagram.Frame {
 	p := g.painterFor(v)
-	p.view.Marked, p.view.Notice = v.Marked, v.Notice
+	p.view.Marked, p.view.Notice, p.view.Now = v.Marked, v.Notice, v.Now
 	p.passing = p.passing[:0]
 	if g.tour != nil {
 		return p.tourFrame()
@@ -85,7 +88,7 @@ func (g *Graph) Frame(v View) diagram.Frame {
 		tripPainter{p}.showTrips()
 		p.showQueueLabels()
 	}
-	layers := append(p.layers[:0], p.scenery.shapes, p.cacheLayer.shapes, p.indexLayer.shapes, p.ownerLayer.shapes)
+	layers := append(p.layers[:0], p.scenery.shapes, p.cacheLayer.shapes, p.indexLayer.shapes, p.ownerLayer.shapes, p.table.shapes)
 	for i := range p.rows {
 		layers = append(layers, p.rowLayers[i].shapes)
 	}
@@ -97,7 +100,7 @@ func (p *painter) hasQueue() bool { return !p.isRecorded || !p.g.recorded.HasNoQ
 
 func (g *Graph) painterFor(v View) *painter {
 	key := viewKey{
-		w: v.W, h: v.H, lang: v.Lang, source: v.Source, followed: v.Followed, sample: v.Text("diagram.both"),
+		w: v.W, h: v.H, lang: v.Lang, source: v.Source, followed: v.Followed, selected: v.Selected, sample: v.Text("diagram.both"),
 		isLive: v.Live, isCut: v.Cut || g.server.isCut(g.now), motion: g.plan.motion,
 	}
 	if g.painter == nil {
@@ -114,7 +117,7 @@ func (g *Graph) painterFor(v View) *painter {
 	if old := g.painter; old.key != key {
 		g.painter = &painter{
 			places: place(v, key.cast), g: g, view: v, key: key,
-			cacheGrid: old.cacheGrid, noteW: old.noteW, seats: old.seats,
+			cacheGrid: old.cacheGrid, noteW: old.noteW, seats: old.seats, table: table{rows: old.table.rows},
 		}
 	}
 	return g.painter
@@ -155,6 +158,9 @@ func (g *Graph) castOf(v View) cast {
 	}
 	if g.chain != nil {
 		c.isChain, c.hasRows, c.informers = true, true, len(g.chain.rows)
+	}
+	if v.Live && !c.hasWrites {
+		c.liveCast = liveCast{isLive: true, hasSmallHeap: g.neverFails && len(g.queue.heap) == 0, indexCount: len(g.cache.indexes)}
 	}
 	return c
 }

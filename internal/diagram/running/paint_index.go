@@ -14,7 +14,20 @@ import (
 
 // paintIndexes draws each index as rows of keys. The values that have no row of their own share the last one.
 func (p *painter) paintIndexes(c *draw.Canvas) {
-	area, all := p.indexes, p.g.cache.indexes
+	const narrowestColumn, gap = 190, 14 // px
+	all, columns := p.g.cache.indexes, 1
+	if p.isLive {
+		columns = max(1, min(len(all), int(p.indexes.W/narrowestColumn)))
+	}
+	area := p.indexes
+	area.W = math.Floor((area.W+gap)/float64(columns)) - gap
+	for i := range columns {
+		p.paintIndexColumn(c, all[len(all)*i/columns:len(all)*(i+1)/columns], area)
+		area.X += area.W + gap
+	}
+}
+
+func (p *painter) paintIndexColumn(c *draw.Canvas, all []*index, area rect) {
 	lines := int(area.H / lineH)
 	if shown := indexesIn(lines, len(all)); shown < len(all) {
 		p.paintCount(c, pt(area.X, area.Bottom()-4), area.W, pipeline.IndexPart, "running.indexes.more", len(all)-shown)

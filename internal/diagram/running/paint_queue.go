@@ -50,6 +50,9 @@ func (p *painter) legOf(o *object) *trip {
 // showMember draws the one token that a key has in the dirty and processing sets.
 func (p *painter) showMember(l look, at point) {
 	o := l.object
+	if p.isLive {
+		l, at = p.insideSets(l, at)
+	}
 	if o.adds > 1 && p.g.plan.motion != None && p.g.clock(Lag) < o.mergedAt+pulseTime {
 		p.passPulse(rolePulse, l, o.serial, at)
 	}
@@ -68,7 +71,12 @@ func (p *painter) laneEnd() float64 { return p.getX + p.token/2 }
 func (p *painter) laneLength() float64 { return p.laneEnd() - p.lane.X }
 
 // namedLength returns the part of the lane that has tokens if the queue is long.
-func (p *painter) namedLength() float64 { return math.Round(p.laneLength() * 0.62) }
+func (p *painter) namedLength() float64 {
+	if p.isChain {
+		return math.Round(p.laneLength() * 0.75)
+	}
+	return math.Round(p.laneLength() * 0.62)
+}
 
 func (p *painter) pitchOf(o *object) float64 {
 	return p.fitted(roleQueued, o, p.token, p.line.room).width + laneGap
@@ -82,6 +90,12 @@ func (p *painter) placeLine() {
 		for ; p.line.named < len(keys) && p.pitchOf(keys[p.line.named]) <= p.line.free; p.line.named++ {
 			p.line.free -= p.pitchOf(keys[p.line.named])
 		}
+	}
+	if p.isChain { // a workload's key has its whole name, or none
+		if fill(diagram.MaxTokenW, p.laneLength()); p.line.named < len(keys) {
+			fill(p.namedLength()-laneGap, p.namedLength())
+		}
+		return
 	}
 	for _, room := range [...]float64{164, liveNameW, 92, shortNameW} {
 		if fill(room, p.laneLength()); p.line.named == len(keys) {

@@ -11,8 +11,7 @@ import (
 // rowLayer is the painted cache of a row.
 type rowLayer struct {
 	layer
-	cells  map[string]rowCell
-	detail int // in a chain, its index in rowDetails
+	cells map[string]rowCell
 }
 
 type rowCell struct {

@@ -13,7 +13,6 @@ import (
 func (p tripPainter) showRowChanges() {
 	var isTaken [maxRows + 1]bool // a later token needs the place before the handler
 	namesOthers := false
-	p.glowing = p.glowing[:0]
 	for _, c := range slices.Backward(p.g.plan.changes) {
 		row, index := p.rowOf(c.informer)
 		if p.g.now < c.leaves || row.y == 0 {
@@ -38,14 +37,13 @@ func (p tripPainter) showRowChanges() {
 // showStored makes the object of a change glow in its cache.
 func (p tripPainter) showStored(c *change, l *rowLayer) {
 	cell, isDrawn := l.cells[c.object.key]
-	if !isDrawn || c.age(p.g.now) < cacheLag || p.g.now >= c.arrives()+pulseTime {
-		return
-	}
-	// In a chain, the glow of a dot, or several glows together, would hide the outline that gives the state.
-	if !p.isChain || cell.size >= diagram.SmallToken && !slices.Contains(p.glowing, c.object) {
-		p.glowing = append(p.glowing, c.object)
+	if isDrawn && c.isJustStored(p.g.now) {
 		p.passPulse(roleWritten, cell.look, c.serial, cell.at)
 	}
+}
+
+func (c *change) isJustStored(now time.Duration) bool {
+	return c.age(now) >= cacheLag && now < c.arrives()+pulseTime
 }
 
 func (p tripPainter) showRowChange(c *change, row rowPlaces, done float64) {
@@ -59,14 +57,6 @@ func (p tripPainter) showRowChange(c *change, row rowPlaces, done float64) {
 	}
 	l := p.inTrain(roleEvent, c.object, row.handler.X-p.watchX, c.takes, c.room)
 	reach := l.width / 2
-	if p.isChain {
-		l, reach = p.inChainTrain(c, row), chainTransitW/2
-		if p.arrangement != wide {
-			reach = l.width / 2
-		} else if p.hasSlots { // the page's list covers the API server's box
-			way[0].X += reach - p.pad
-		}
-	}
 	l = p.versionLook(l, c)
 	at := along(append(way, pt(row.handler.X-reach-3, row.y)), done)
 	if done == 1 {
@@ -109,26 +99,6 @@ func (p *painter) inTrain(r role, o *object, trackPx float64, takes, apart time.
 	return p.fitted(r, o, max(smallest, min(room, largestDot)), 0)
 }
 
-// chainTransitW is the width of the widest token on a track of a chain, px.
-const chainTransitW = 92
-
-// inChainTrain is inTrain for a chain, whose tokens all have the same speed.
-func (p *painter) inChainTrain(c *change, row rowPlaces) look {
-	const smallest, step = 6, 4 // px
-	room := step * math.Floor((row.handler.X-p.watchX-chainTransitW)*share(c.room, c.takes)/step)
-	switch {
-	case p.arrangement != wide:
-		return p.fitted(roleEvent, c.object, max(smallest, min(room+step, thinTrack-2)), 0)
-	case room <= diagram.SmallToken+step:
-		return p.fitted(roleEvent, c.object, max(smallest, min(room, largestDot)), 0)
-	}
-	l := p.fitted(roleEvent, c.object, diagram.SmallToken, p.tokenIn(c.object, min(room-2, chainTransitW)).Width(diagram.SmallToken))
-	if c.object.row == 0 && l.width < min(p.nameWidth(c.object), shortestNameW) {
-		return p.fitted(roleEvent, c.object, largestDot, 0)
-	}
-	return l
-}
-
 // widestInTransit returns the room for an object on the long tracks, which must also fit in the API server's box.
 func (p *painter) widestInTransit() float64 { return 2*p.desk.X - 2*p.pad }
 
@@ -157,9 +127,12 @@ func (p tripPainter) fromOutside(t *trip) []point {
 
 // requestOn returns the look and the place of a call that comes from outside the workqueue of a recording.
 func (p tripPainter) requestOn(t *trip) (look, point) {
-	l := p.fitted(roleTrip, t.object, p.token, p.transitW)
+	l := p.fitted(roleTrip, t.object, p.token, max(p.transitW, p.addW))
 	l.style = asKey | asRequest
 	way := p.fromOutside(t)
+	if p.isChain && t.from == atHandler { // it starts behind the handler, whose label stays readable
+		way[0].X += p.rows[0].handler.W/2 + passingDot/2
+	}
 	if t.to == behindHeap {
 		way = append(way, pt(p.retryX, p.levels[0].y))
 	} else {

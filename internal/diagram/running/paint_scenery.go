@@ -12,6 +12,9 @@ import (
 
 // paintScenery draws the boxes, the tracks and the labels that no key changes.
 func (p *painter) paintScenery(c *draw.Canvas) {
+	if p.isLive {
+		defer p.noteLabels(c)
+	}
 	flow.ServerBox.Paint(c, p.server).ID = "zone:" + pipeline.ServerPart
 	informer := flow.InformerBox
 	if p.key.isCut {
@@ -178,6 +181,10 @@ func (p *painter) paintQueueLabels(c *draw.Canvas) {
 }
 
 func (p *painter) paintProcessingLabels(c *draw.Canvas) {
+	if p.isStacked() {
+		p.paintStackedLabels(c)
+		return
+	}
 	paintSmall(c, pt(p.setLabelEnd(), p.processing.Y+diagram.TagSize), draw.End, c.Msg(diagram.BothTitle))
 	name := pt(p.setLabelEnd()-p.setLabelW()+3, p.dirty.Bottom()+p.label+p.pad/4)
 	p.heading(c, name, 0, pipeline.ProcessingPart, c.Msg(diagram.ProcessingTitle))

@@ -2,6 +2,7 @@ package running
 
 import (
 	"slices"
+	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/health"
@@ -85,14 +86,6 @@ func StateName(state health.State) string {
 	return string(state)
 }
 
-// saysTheSame reports whether two neighbours can share the note of the second.
-func saysTheSame(a, b *object) bool {
-	x, y := a.facts, b.facts
-	hasSameReason := x.State == y.State && x.Reason == y.Reason && x.Evicted == y.Evicted
-	hasSameNode := !x.Evicted || x.Node == y.Node
-	return x.Counts == "" && hasSameReason && hasSameNode
-}
-
 // noteOf returns the words beside an object's token: its counts, or why it is not ready.
 func (p *painter) noteOf(c *draw.Canvas, o *object, isBrief bool) []draw.Run {
 	const reasonW = 170
@@ -121,14 +114,7 @@ func (p *painter) noteOf(c *draw.Canvas, o *object, isBrief bool) []draw.Run {
 	case p.hasNews(o) && o.wanted != f.Wanted:
 		return []draw.Run{draw.Regular(draw.Number(o.wanted) + " → "), strong(draw.Number(f.Wanted))}
 	case f.Rolling || p.hasNews(o) && f.IsComplete():
-		message := "running.note.rollout"
-		if p.isRollingBack(o) {
-			message = "running.note.rollback"
-		}
-		if !f.Rolling {
-			message += ".done"
-		}
-		runs = append(runs, strong(c.Msg(message)), draw.Regular(" · "))
+		runs = append(runs, strong(c.Msg(rolloutMessage(o))), draw.Regular(" · "))
 	}
 	return append(runs, draw.Regular(say(string(f.Counts))))
 }
@@ -137,10 +123,29 @@ func shortNode(name string) string {
 	return draw.Ellipsis(draw.Plain(name), 90, diagram.TagSize, true, false)
 }
 
-func (p *painter) isRollingBack(o *object) bool {
-	if p.g.chain == nil || p.g.chain.byKey[o.key] == nil {
-		return false
+// rolloutMessage returns the message of a workload whose rollout is under way, or has just finished.
+func rolloutMessage(o *object) string {
+	message := "running.note.rollout"
+	if o.newest != nil && o.newest.facts.Reused {
+		message = "running.note.rollback"
 	}
-	newest := p.g.chain.byKey[o.key].newest
-	return newest != nil && newest.facts.Reused
+	if !o.facts.Rolling {
+		message += ".done"
+	}
+	return message
+}
+
+// hasNews reports whether an owner has just been scaled, or has just finished a rollout.
+func (p *painter) hasNews(o *object) bool { return o.hasNews(p.g.cacheClock()) }
+
+func (o *object) hasNews(now time.Duration) bool {
+	return o.notedAt > 0 && now < o.notedAt+scaleNoteTime
+}
+
+// noteGap returns the space between a token and its note, which leaves room for a badge.
+func noteGap(o *object) float64 {
+	if state := o.facts.State; o.cached && (state == health.Ready || state == health.NotReady) {
+		return 6
+	}
+	return 9
 }

@@ -85,6 +85,7 @@ func (p *painter) versionLook(l look, c *change) look {
 }
 
 func (p *painter) passToken(l look, serial int, at point) {
+	l = p.clearOfLabels(l, at)
 	if l.object.key == p.view.Marked {
 		l.style |= asMarked
 	}
@@ -108,7 +109,7 @@ func (p *painter) showMarked() {
 	switch {
 	case o == nil:
 	case p.isChain:
-		cell := p.rowLayers[o.row].cells[o.key]
+		cell := p.table.cells[o.key]
 		l, at = cell.look, cell.at
 	case p.pods > 0:
 		l, at = p.servedLook(o), p.servedAt(o)
@@ -135,6 +136,9 @@ func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
 	}
 	first := len(c.Out)
 	t.Paint(c, at, l.size)
+	if p.isChain && t.Ink == draw.Neutral {
+		c.Out[first].Part = diagram.UnownedMark
+	}
 	isResting := l.role == roleResting
 	if !isResting && t.Tag != "" && c.Out[first].Stroke == draw.None {
 		setApart(&c.Out[first])

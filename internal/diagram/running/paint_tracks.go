@@ -82,6 +82,12 @@ func (p *painter) paintTrackFromHeap(c *draw.Canvas) {
 }
 
 func (p *painter) paintTrackToHeap(c *draw.Canvas) {
+	if p.isStacked() {
+		for i := range p.columns {
+			diagram.PaintTrack(c, p.rail, append(p.toHeap(i), pt(p.heapDoor().X, p.heapArea.Y))...)
+		}
+		return
+	}
 	diagram.PaintTrack(c, p.rail, pt(p.column(0)+p.token/2, p.getY), pt(p.heapArea.Right(), p.getY))
 }
 
@@ -91,7 +97,11 @@ func (p *painter) paintColumn(c *draw.Canvas, worker int, hasOverlap bool) {
 	if !hasOverlap || x > p.setLabelEnd()-p.setLabelW() { // the line would cross the name of the set
 		top = p.getY
 	}
-	c.Line(x, top, x, p.workerCard(worker).Y, draw.Soft, 1.2)
+	if p.isStacked() {
+		c.Path(diagram.Rounded(p.toCard(worker)...), draw.Soft, 1.2)
+	} else {
+		c.Line(x, top, x, p.workerCard(worker).Y, draw.Soft, 1.2)
+	}
 	if hasOverlap {
 		paintSeat(c, pt(x, p.bothY), p.heldSize())
 	}
@@ -110,6 +120,10 @@ func paintChevron(c *draw.Canvas, at point, direction float64) {
 
 // paintSigns shows the directions of the tracks, and names them where there is room.
 func (p *painter) paintSigns(c *draw.Canvas) {
+	if p.isStacked() {
+		p.paintStackedSigns(c)
+		return
+	}
 	aside := p.token/2 + 3 // from the middle of a track
 	done := pt((p.doneX+p.processing.X)/2, p.bothY)
 	if !p.hasPriorities {
@@ -128,7 +142,7 @@ func (p *painter) paintSigns(c *draw.Canvas) {
 	if p.arrangement == tall {
 		paintChevron(c, pt(p.retryX, p.workqueue.Y+16), draw.Down)
 	}
-	if !p.hasPriorities {
+	if !p.hasPriorities && p.processing.X-p.doneX > smallWidth("Done")+p.rail {
 		paintSmall(c, pt(done.X, done.Y+p.rail/2+11), draw.Middle, "Done")
 	}
 	if p.arrangement != wide {
@@ -145,7 +159,7 @@ func (p *painter) paintSigns(c *draw.Canvas) {
 		paintChevron(c, pt((p.informer.Right()+p.workqueue.X)/2, p.laneY), draw.Right)
 	}
 	paintSmall(c, pt(add.X, add.Y-aside-6), draw.Middle, "Add")
-	if p.isChain { // the gap has no room for a word
+	if p.isLive { // the gap has no room for a word
 		return
 	}
 	if len(p.rows) > 0 {

@@ -48,6 +48,10 @@ func (p tripPainter) changeLook(r role, c *change) look {
 
 // showChanges draws the objects on their way from the API server to the cache and the handler.
 func (p tripPainter) showChanges() {
+	if p.isChain {
+		p.showChainChanges()
+		return
+	}
 	if p.hasRows {
 		p.showRowChanges()
 		return
@@ -161,7 +165,7 @@ func (p tripPainter) tokenOn(t *trip) (look, point) {
 	if t.to == atGate {
 		room := p.transitW
 		if t.from == inHeap && p.arrangement != tall { // it passes between the Indexer and the dirty set
-			room = min(shortNameW, p.dirty.X-diagram.GateGap-p.cacheArea.Right())
+			room = min(shortNameW, p.dirty.X-diagram.GateGap-max(p.cacheArea.Right(), p.tableArea.Right()))
 		}
 		l := p.fitted(roleTrip, t.object, p.token, room)
 		l.style = asKey | asRequest
@@ -170,19 +174,19 @@ func (p tripPainter) tokenOn(t *trip) (look, point) {
 		}
 		return l, along(p.toGate(t, p.beforeGate(l.width)), done)
 	}
-	l, x := p.heldLook(roleTrip, t.object), p.column(t.worker)
+	l := p.heldLook(roleTrip, t.object)
 	l.n, l.style = 0, asKey|asFailed
 	if t.hasSucceeded {
 		l.style = asKey
 	}
-	way := []point{pt(x, p.heldY), pt(x, p.getY), p.heapDoor()}
+	way := p.toHeap(t.worker)
 	if t.to == gone {
 		l.style = asKey | asPale
 		return l, way[0]
 	}
 	if t.from == beforeHeap {
 		l.style |= asRequest
-		way = way[2:]
+		way = way[len(way)-1:]
 	}
 	if t.to == inHeap { // a new leaf is the last of its level, so that row is free
 		slot := p.delayedAt(t.object.delay)

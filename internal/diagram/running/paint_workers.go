@@ -33,7 +33,9 @@ func (p *painter) showHeld(o *object, worker int) {
 			return
 		}
 		at := along(append([]point{head}, p.toWorker(worker)...), t.covered(now))
-		at.X = min(at.X, p.dirty.Right()-l.width/2)
+		if !p.isLive { // showMember does that if the token keeps its name
+			at.X = min(at.X, p.dirty.Right()-l.width/2)
+		}
 		p.showMember(l, at)
 	}
 }
@@ -95,7 +97,7 @@ func (p *painter) paintWorkers(c *draw.Canvas) {
 		return
 	}
 	at := pt(p.reconcile.X+p.pad+2, p.reconcile.Centre().Y+p.title/3)
-	if p.arrangement == wide && p.view.Live {
+	if p.arrangement == wide && p.view.Live && !p.hasLowReconcile() {
 		at = p.titleLine(p.reconcile)
 	}
 	const titleAndNoteW = 140
@@ -108,7 +110,11 @@ func (p *painter) paintWorkers(c *draw.Canvas) {
 		beside = pt(at.X, at.Y+p.label)
 	}
 	if p.view.Live {
-		p.heading(c, beside, p.workerCard(0).X-beside.X, "", c.Msg("live.simulated"))
+		end := p.workerCard(0).X
+		if p.hasLowReconcile() && p.hasSlots {
+			end = p.settingsSlot.X
+		}
+		p.heading(c, beside, end-beside.X, "", c.Msg("live.simulated"))
 	}
 	for i := range p.columns {
 		card, number := p.workerCard(i), strconv.Itoa(i+1)

@@ -18,11 +18,15 @@ func (g *Graph) Paused(s *state.State, at time.Duration, children ...*state.Stat
 	paused.plan.motion = None
 	paused.plan.workers = g.plan.workers
 	paused.painter = &painter{}
+	paused.neverFails = g.neverFails
 	copyOf := func(id trace.ID) *object { return paused.copyOf(0, s, id) }
 	paused.queue.load(s, copyOf, g.plan.takes)
 	paused.queue.size = g.plan.workers
 	if g.chain != nil {
 		paused.loadChainLike(append([]*state.State{s}, children...))
+		if g.painter != nil {
+			paused.painter.table.rows = g.painter.table.rows // the same rows stay unfolded
+		}
 		return paused
 	}
 	paused.server.load(s, copyOf)
@@ -63,7 +67,7 @@ func (g *Graph) copyOf(row int, s *state.State, id trace.ID) *object {
 }
 
 func (g *Graph) loadChainLike(states []*state.State) {
-	g.chain = newChain(g.like.informers(), g.like.chain.palette)
+	g.chain = newChain(g.like.informers())
 	for row, s := range states {
 		g.chain.load(row, s, func(item state.Item) (*object, *Facts) { return g.copyOf(row, s, item.Key), nil })
 	}

@@ -37,7 +37,8 @@ type View struct {
 	Cut      bool   // the cluster is unreachable, although the watch is open
 	Followed string // a key that is ringed, while the others are pale
 	Marked   string // a key that is ringed, because a sentence is about it
-	Selected string // the key of the one workload whose row is shown alone
+	// Selected is the key of the only top owner of a chain that is shown, or Unowned. If it is "", all have a row.
+	Selected string
 	// Now is the cluster's time at the moment that is drawn. If it is zero, no object is stuck or has an age.
 	Now time.Time
 	// Troubles says in a few words why each informer of a chain gets no events.
@@ -79,6 +80,7 @@ type cast struct {
 	nameW   float64 // the width of the widest token, px
 	controllerCast
 	tourCast
+	liveCast
 }
 
 // places says where everything stands.
@@ -99,6 +101,7 @@ type places struct {
 	queuePlaces
 	controllerPlaces
 	tourPlaces
+	chainPlaces
 }
 
 // Slots returns the room for the page's own controls in the API server's box and in the Reconcile box.
@@ -127,10 +130,14 @@ func place(v View, c cast) *places {
 	}
 	if p.hasWrites {
 		p.placeController(v)
-	} else if p.isChain {
-		p.placeChain(v)
+	} else if p.isLive {
+		p.placeLive(v)
 	}
-	p.placeInformer(v.Live)
+	if p.isChain {
+		p.placeChain(v)
+	} else {
+		p.placeInformer(v.Live)
+	}
 	p.placeQueue()
 	if p.arrangement == wide {
 		p.placeSlots(v.Live)
@@ -172,10 +179,13 @@ func (p *places) placeSlots(isLive bool) {
 	right := p.workersFrom - p.pad
 	if isLive {
 		p.serverSlot = between(s.X+8, p.source.Y+24, s.Right()-8, s.Bottom()-8)
-		if p.isChain { // no track starts inside the box
-			p.serverSlot = between(s.X+8, s.Y+3*p.title, s.Right()-8, s.Bottom()-8)
+		if p.isChain { // the names of the tracks are above it
+			p.serverSlot = between(s.X+8, p.rows[len(p.rows)-1].y+18, s.Right()-8, s.Bottom()-8)
 		}
 		p.settingsSlot = between(r.X+p.titleInset, r.Bottom()-36, right, r.Bottom()-8)
+		if p.hasLowReconcile() {
+			p.settingsSlot = between(right-settingsW, r.Centre().Y-14, right, r.Centre().Y+14)
+		}
 		return
 	}
 	const titleW, sliders = 112, 520

@@ -7,52 +7,85 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
-// thinTrack is the height of the tokens on the tracks of a chain that is not wide, px. The caches need the room.
-const thinTrack = 16
+// chainPlaces is the table of a chain. Each of places.rows is the track of one kind, and its cache is a column.
+type chainPlaces struct {
+	tableArea  rect    // for the rows, below the names of the columns
+	aisle      float64 // at the left of each column, for the objects on their way to a row
+	trackPitch float64
+	addW       float64 // the widest Add between the handlers and the gate
+}
 
-// placeChain gives each kind a row. The caches are larger than a recording's, because they are what a rollout changes.
+// placeChain puts the tracks above the caches, which stand side by side.
 func (p *places) placeChain(v View) {
-	p.desk = p.source
+	p.desk, p.watchX = p.source, p.server.Right()
+	p.aisle, p.trackPitch = 9, 9
+	firstY, inset := p.informer.Y+p.title+p.pad+10, 3.0
 	switch p.arrangement {
 	case wide:
-		p.placeRow(v, p.server.Right(), 30, 0.57, p.informer.Bottom())
-		p.workqueue = between(p.informer.Right()+40, 1, v.W-1, p.informer.Bottom())
-		p.reconcile = between(p.informer.X, p.reconcile.Y, v.W-1, v.H-1)
-	case compact:
-		p.placeRow(v, 78, 12, 0.5, p.workqueue.Bottom())
-		p.informer.H = p.server.H
-		p.reconcile = between(p.workqueue.X, p.reconcile.Y, v.W-1, v.H-1)
-	case tall:
-		const gap, queueH = 12, 188
-		p.workqueue = between(1, p.workqueue.Bottom()-queueH-max(0, v.H-600)*0.3, v.W-1, p.workqueue.Bottom())
-		p.informer = between(gutter, p.informer.Y, v.W-gutter, p.workqueue.Y-gap)
-	}
-	p.watchX, p.handlersX = p.server.Right(), math.Round((p.informer.Right()+p.workqueue.X)/2)
-	if p.arrangement == wide && !p.hasSlots { // no list covers the API server's box
-		p.watchX = p.source.X
-	}
-	if p.arrangement == tall {
-		p.watchX, p.handlersX = gutter/2, v.W-gutter/2
+		p.aisle, p.trackPitch = 13, diagram.SmallToken+2
+		firstY, inset = p.source.Y-p.trackPitch, 8
+	case tall: // the API server's box has the legend
+		p.informer = between(gutter, p.informer.Y, v.W-gutter, p.informer.Bottom())
+		p.watchX = gutter / 2
 		p.desk = pt(p.watchX, p.server.Bottom())
+		firstY = p.informer.Y + p.title + p.pad + 10
 	}
-
-	area := p.informer.Inset(layout.Insets{Left: p.pad, Right: p.pad, Top: p.title + p.pad, Bottom: p.pad - 1})
-	trackH := float64(thinTrack)
-	if p.arrangement == wide {
-		trackH = diagram.SmallToken + 4
-	}
-	if p.arrangement == tall { // the rows name the informers, and the API server's box has the legend
-		area = area.Inset(layout.Insets{Top: 2 - p.title - p.pad})
-	}
-	rowH := math.Floor(area.H / float64(p.informers))
-	for i := range p.informers {
-		top := area.Y + float64(i)*rowH
-		y := math.Round(top + p.label - 1 + trackH/2)
-		handlerH := min(trackH+2, 26)
-		handler := between(area.Right()-100, y-handlerH/2, area.Right(), y+handlerH/2)
+	lastY := firstY + float64(p.informers-1)*p.trackPitch
+	table := between(p.informer.X+inset, lastY+p.trackPitch/2+5, p.informer.Right()-inset, p.informer.Bottom()-inset)
+	p.tableArea = table.Inset(layout.Insets{Top: p.label + 6, Bottom: 2})
+	for i, column := range columnsOf(table, p.informers, v.Selected != "") {
 		p.rows = append(p.rows, rowPlaces{
-			name: pt(area.X+2, top+p.label-2), y: y, branchX: handler.X - 3*p.rail, handler: handler,
-			cache: between(area.X, y+trackH/2+2, area.Right(), top+rowH-1),
+			name: pt(column.X+p.aisle, column.Y+p.label+1), y: firstY + float64(i)*p.trackPitch,
+			branchX: column.X + math.Ceil(p.aisle/2), cache: column,
 		})
+	}
+	p.placeChainHandlers(v)
+}
+
+// columnsOf shares the width of a table. The names of the top owners come first, and then the last kind, which
+// usually has the most objects. A selected family needs a name in every column.
+func columnsOf(table rect, n int, isSelected bool) (columns []rect) {
+	const gap, widestNames, narrowestNames, narrowest = 2, 320, 178, 42
+	others, middles := float64(n-1), float64(n-2)
+	first := min(max(table.W*(0.56-0.1*others), narrowestNames), widestNames, table.W*0.56)
+	middle := min(max(narrowest, (table.W-440)*0.66/max(1, middles)), (table.W-first)/others)
+	if isSelected {
+		first = table.W / (float64(n) + 0.4)
+		middle = first
+	}
+	x := table.X
+	for i := range n {
+		right := x + middle
+		if i == 0 {
+			right = x + first
+		} else if i == n-1 {
+			right = table.Right()
+		}
+		columns = append(columns, between(x, table.Y, right, table.Bottom()))
+		x = right + gap
+	}
+	return columns
+}
+
+// placeChainHandlers puts the handlers behind the last branch. Tracks that are close together share one box.
+func (p *places) placeChainHandlers(v View) {
+	const handlerW, narrowW, addRoom = 100, 80, 110
+	first, last := p.rows[0], p.rows[len(p.rows)-1]
+	right := p.tableArea.Right()
+	p.handlersX = math.Round((p.informer.Right() + p.workqueue.X) / 2)
+	if p.arrangement == tall {
+		p.handlersX = v.W - gutter/2
+	}
+	if p.arrangement == wide { // an Add needs room for its name before the gate
+		right = min(right-p.pad, max(right-addRoom, last.branchX+handlerW+50))
+		p.handlersX = right + p.pad + 4
+		p.addW = p.workqueue.X - right + p.pad
+	}
+	for i := range p.rows {
+		row := &p.rows[i]
+		row.handler = between(right-handlerW, row.y-11, right, row.y+11)
+		if p.arrangement != wide {
+			row.handler = between(max(right-narrowW, last.branchX+p.rail), first.y-6, right, last.y+6)
+		}
 	}
 }

@@ -47,6 +47,22 @@ func (p *places) placeInformer(isLive bool) {
 	p.indexes = between(inner.X, inner.Y, split-p.pad+2, p.legendArea.Y)
 	p.cacheArea = between(split, inner.Y, inner.Right(), p.legendArea.Y)
 	p.door = pt(p.branch.X, p.indexer.Y)
+	if p.isLive && p.arrangement == wide {
+		p.placeIndexesBelow(inner)
+	}
+}
+
+// placeIndexesBelow gives the store and the indices the whole width of the Indexer, so that several indices can stand
+// side by side.
+func (p *places) placeIndexesBelow(inner rect) {
+	share := 0.4
+	if p.indexCount <= 1 { // the store has owners or Nodes, which need room for their names and counts
+		share = 0.62
+	}
+	split := inner.Y + (inner.H-p.legendArea.H)*share
+	p.cacheArea = between(inner.X, inner.Y, inner.Right(), split)
+	p.legendArea = between(inner.X, split, inner.Right(), split+p.legendArea.H)
+	p.indexes = between(inner.X, p.legendArea.Bottom()+p.pad/2, inner.Right(), inner.Bottom())
 }
 
 // fewPods is the number of Pods whose owners fit in one line of the legend.

@@ -17,6 +17,7 @@ type queuePlaces struct {
 	workersFrom float64 // no number of workers reaches further left
 	columnPitch float64
 	levels      []heapLevel
+	stackedPlaces
 }
 
 // heapLevel is a row of the tree. size is the height of its tokens.
@@ -27,6 +28,10 @@ func (p *places) placeQueue() {
 	p.laneY = p.source.Y
 	p.retryX = box.X + 2*p.pad
 	gateX := p.retryX + 2*p.pad + 15
+	if p.isLive { // the keys need the width for their names
+		p.retryX = box.X + p.pad + 6
+		gateX = p.retryX + p.pad + 9
+	}
 	if p.arrangement == tall {
 		p.laneY = box.Y + 57
 		p.retryX = p.source.X
@@ -55,6 +60,10 @@ func (p *places) placeQueue() {
 		p.heldY = max(p.heldY, bottom-half-lineH-2*p.pad)
 	}
 
+	if p.canStack() {
+		p.placeStacked(top)
+		return
+	}
 	heapX, gap := p.retryX+p.pad+7, p.pad+4
 	left := p.placeColumns(heapX + gap)
 	p.processing = between(left, top, p.dirty.Right()-3, bottom)
@@ -69,6 +78,10 @@ func (p *places) placeColumns(heapX float64) (left float64) {
 	p.workersFrom = heapX + max(narrowestHeap, (right-heapX)*0.3)
 	most := min((right-heapX)*(0.43+0.05*columns), right-p.workersFrom)
 	wanted := max(p.nameW+p.pad+2, 2*p.token+p.pad)
+	if p.hasSmallHeap {
+		p.workersFrom = heapX + smallHeapW
+		most, wanted = right-p.workersFrom, diagram.MaxTokenW
+	}
 	if p.part != 0 {
 		wanted = max(wanted, tourPitch)
 	}
@@ -139,7 +152,21 @@ func (p *places) heapSlot(index int) rect {
 }
 
 // heapDoor returns the point between the processing set and the heap.
-func (p *places) heapDoor() point { return pt((p.heapArea.Right()+p.processing.X)/2, p.getY) }
+func (p *places) heapDoor() point {
+	if p.isStacked() {
+		return pt(p.doorX, p.heapArea.Y-8)
+	}
+	return pt((p.heapArea.Right()+p.processing.X)/2, p.getY)
+}
+
+// toHeap returns the way of a key from its worker to the door of the heap.
+func (p *places) toHeap(worker int) []point {
+	x, door := p.column(worker), p.heapDoor()
+	if p.isStacked() {
+		return []point{pt(x, p.heldY), pt(x, p.errorY), pt(door.X, p.errorY), door}
+	}
+	return []point{pt(x, p.heldY), pt(x, p.getY), door}
+}
 
 // beforeGate returns where an Add of some width stops.
 func (p *places) beforeGate(width float64) point {
@@ -149,6 +176,9 @@ func (p *places) beforeGate(width float64) point {
 func (p *places) workerCard(worker int) diagram.WorkerCard {
 	w := min(80, p.columnPitch-math.Ceil(p.columnPitch/10))
 	box := around(pt(p.column(worker), p.reconcile.Centre().Y), w, max(26, min(44, p.reconcile.H-2*p.pad+2)))
+	if p.isStacked() { // the heap is below the first column
+		box = around(pt(p.workersFrom+(float64(worker)+0.5)*cardPitch, box.Centre().Y), cardPitch-8, max(box.H, 36))
+	}
 	if p.hasWrites { // it has a status beside its name, and stands on the track of the writes
 		box = around(box.Centre(), min(96, p.columnPitch-3), min(box.H, p.token+14))
 		box.Y = p.writeY + p.token/2 - box.H

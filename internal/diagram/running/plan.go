@@ -194,7 +194,7 @@ func (p *plan) colour(c *change, f *Facts) {
 	switch c.facts = f; {
 	case f == nil:
 	case p.chain != nil:
-		_, c.owner = p.chain.link(p.objects, c.object, f)
+		c.owner = p.chain.link(p.objects, c.object, f)
 	case f.Revision != "":
 		c.owner = p.objects.owners.meet(namespaceOf(c.object.key), f.Group)
 	}

@@ -99,6 +99,7 @@ type recorded struct {
 func NewRecorded(r Recording, like *Graph) *Graph {
 	g := New(nil)
 	g.like = like
+	g.neverFails = like != nil && like.neverFails
 	g.recorded = &recorded{Recording: r}
 	return g
 }
@@ -112,10 +113,7 @@ func (g *Graph) Load(c Controller, seq uint64) {
 	*r = recorded{Recording: r.Recording, version: r.version, queueSeq: seq, cacheSeq: seq}
 	r.rowVersions, r.isSkipped = map[trace.ComponentID]int{}, map[trace.ComponentID]bool{}
 	if c.IsChain && g.chain == nil {
-		g.chain, g.objects.isChain = newChain(c.Informers, newPalette()), true
-		if g.like != nil {
-			g.chain.palette = g.like.chain.palette
-		}
+		g.chain, g.objects.isChain = newChain(c.Informers), true
 	}
 	g.plan = plan{objects: g.objects, chain: g.chain, motion: g.plan.motion, serial: g.plan.serial}
 	g.restsAt = 0

@@ -33,6 +33,7 @@ const chainInfo = `{"source":"cluster","start":{"resource":"pods"},"resources":[
 // item is an object of any kind, in the namespace shop unless its kind has none.
 type item struct {
 	resource, name, owner, controller, node string
+	namespace                               string // "" is shop
 	health.Status
 	rv int
 }
@@ -40,7 +41,7 @@ type item struct {
 func (o item) isClusterWide() bool { return o.resource == "nodes" || o.resource == "fleets" }
 
 func (o item) summary() string {
-	namespace := "shop"
+	namespace := cmp.Or(o.namespace, "shop")
 	if o.isClusterWide() {
 		namespace = ""
 	}

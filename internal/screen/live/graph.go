@@ -63,7 +63,10 @@ func (c *client) noteOwners(a feed.Answer) {
 // noteWorkers gives the graph the settings of the workers.
 func (l *Live) noteWorkers() {
 	l.graph.SetWorkers(time.Duration(l.world.Now()), l.Workers, l.knob("duration").After)
+	l.graph.SetFailures(l.canFail())
 }
+
+func (l *Live) canFail() bool { return l.Failing > 0 || l.retries }
 
 // canvas draws the running graph and the scrubber.
 type canvas struct {
@@ -128,6 +131,7 @@ func (c *canvas) graphView(w, h float64) running.View {
 	v.Source = t.Say("live.source." + c.live.Info.Source)
 	_, _, v.Cut = c.live.Spoke()
 	v.Troubles, v.Now = c.live.rowTroubles(), c.clusterTime()
+	v.Selected = c.live.selectedRow()
 	of, key := c.log.Find(c.live.Link.Token)
 	s := c.states()[of.Index]
 	if id, found := s.Find(key); found && c.live.isChain() { // its owners and its children must not turn pale
@@ -146,17 +150,22 @@ type GraphKey struct {
 	troubles  [running.MaxChain]string
 	player    *replay.Player
 	isPlaying bool
-	ages      int64
+	selected  string
+	canFail   bool
+	rows      int
 }
 
 // GraphKey returns the current key, which is never the zero value.
 func (c *canvas) GraphKey() GraphKey {
-	k := GraphKey{at: -1, workers: c.live.Workers, troubles: c.live.rowTroubles(), ages: c.live.news.Ages}
+	k := GraphKey{at: -1, workers: c.live.Workers, troubles: c.live.rowTroubles()}
 	_, _, k.cut = c.live.Spoke()
+	k.selected, k.canFail = c.live.selectedRow(), c.live.canFail()
 	if p := c.playback.player; p != nil {
 		k.at, k.player, k.isPlaying = int64(p.Played()), p, p.IsPlaying()
 	} else if c.graphMoves() {
 		k.at = c.Moment()
+	} else if c.graph != nil && !c.isStopped() { // a row gets stuck, or stops being news
+		k.rows = c.graph.Stamp(c.clusterTime())
 	}
 	return k
 }

@@ -56,6 +56,7 @@ type Env struct {
 type Link struct {
 	Resource, Namespace, Selector, Index string
 	Token                                string // the key in the inspector
+	Workload                             string // the key of the only row of a chain that is shown
 }
 
 // Live is the model. It drives a simulation's reflector with real LIST and WATCH requests.
@@ -296,6 +297,7 @@ func (m Choose) apply(l *Live) {
 	l.Res.Namespace = m.Namespace
 	l.setKinds(kinds)
 	l.Link.Resource, l.Link.Namespace, l.Link.Token = l.resources(), m.Namespace, ""
+	l.Link.Workload = ""
 	if !l.Ready { // greeted starts the informer
 		return
 	}

@@ -38,6 +38,13 @@ func (s stream) GraphKey() any               { return s.Live.GraphKey() }
 func (s stream) ScrubKeyFor(plan string) any { return s.Live.ScrubKeyFor(plan) }
 func (s stream) Inspect()                    { s.page.Apply(Inspect{}) }
 
+func (s stream) SelectRow(key string) { s.page.Apply(selectRow{key}) }
+
+func (s stream) ListRows() {
+	s.page.Apply(listRows{})
+	s.page.Emit(effect.Focus{ID: workloadMenuID, Stay: true})
+}
+
 func (s stream) InspectedState() (*dom.Node, bool) { return s.inspectedState() }
 
 func (s stream) Controls(plan string) stage.Controls {
@@ -57,7 +64,7 @@ func (p *Page) Apply(m any) (quiet bool) {
 	if l == nil {
 		return true
 	}
-	l.Link = Link{Resource: h.Resource, Namespace: h.Namespace, Selector: h.Selector, Index: h.Index, Token: h.Token}
+	l.Link = Link{Resource: h.Resource, Namespace: h.Namespace, Selector: h.Selector, Index: h.Index, Token: h.Token, Workload: h.Workload}
 	before, wasAsking := l.FollowedStep(), l.isAsking()
 	effects, quiet := l.Update(m)
 	l.nameDefault()
@@ -66,6 +73,7 @@ func (p *Page) Apply(m any) (quiet bool) {
 	h.Selector = l.Link.Selector
 	h.Index = l.Link.Index
 	h.Token = l.Link.Token
+	h.Workload = l.Link.Workload
 	for _, e := range effects {
 		p.carry(e)
 	}

@@ -30,6 +30,7 @@ func (p *sidePanel) Details(part Parts) []*dom.Node {
 	// What the user types in this field is never written back.
 	find := dom.Input().Type("search").DataSet("act", "find").OnInput(dom.Typed(func(v string) dom.Msg { return Find{v} }))
 	return []*dom.Node{
+		p.workloadMenu(part),
 		p.stateList(part),
 		p.IndexPanel().View(results),
 		p.busiest(part),

@@ -29,6 +29,7 @@ type Hash struct {
 	Namespace string // ns
 	Selector  string // selector: the label selector in live mode
 	Index     string // index: the user's indexes in live mode; see LiveIndex
+	Workload  string // workload: the only row that live mode shows, such as "shop/web"
 	Inline    string // z: commands of a playground, "Add a; W1 Get"
 	File      bool   // the lesson or trace is a file: src=file is the reader's own, which a link cannot carry
 	Src       string // src: the file's URL, such as "../mine.iq"
@@ -132,6 +133,7 @@ func (h Hash) String() string {
 	put("ns", h.Namespace)
 	put("selector", h.Selector)
 	put("index", h.Index)
+	put("workload", h.Workload)
 	put("ex", h.Exercise)
 	put("of", h.Of)
 	if h.Seed > 0 {

@@ -36,6 +36,7 @@ func Params() []Param {
 		{"ns", nil, "The namespace to watch in the Live view. With `p=changes` and no `rec`, the namespace whose changes are shown."},
 		{"selector", nil, "A label selector for the Live view, such as `app=web,tier!=cache`."},
 		{"index", nil, "Your indexes in the Live view, such as `byImage=.spec.containers[*].image,byApp=.metadata.labels.app`."},
+		{"workload", nil, "The only workload that the Live view shows, such as `shop/cart`. With `ns`, the name is enough. `*` shows the objects that no workload owns."},
 		{"ex", nil, "The id of an exercise."},
 		{"of", nil, "On the teaching page or in a lesson, the class plan: " + strings.Join(nonEmpty(PageOf("teach").choices()), ", ") + ". In a quiz, the question set: " + strings.Join(nonEmpty(PageOf("quiz").choices()), ", ") + "."},
 		{"seed", nil, "A positive number that fixes the order of a quiz. Questions that you missed earlier still come first. By default, it is the number of times that you have taken the quiz, plus 1."},

@@ -89,6 +89,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	h.Exercise = values["ex"]
 	h.Selector = values["selector"]
 	h.Index = values["index"]
+	h.Workload = values["workload"]
 	for line := range strings.SplitSeq(h.If, "\n") {
 		if _, ok := ParseFuture(line); !ok {
 			h.If = "" // later branches can depend on this one

@@ -177,6 +177,8 @@ func (Escape) do(r *Router) {
 		r.Send(stage.LoopAction{Action: loopplay.Close})
 	case r.Live.Model != nil && r.Live.Model.Following():
 		r.Live.Apply(live.Resume{})
+	case r.IsStreaming() && r.Hash.Workload != "":
+		r.Stream.SelectRow("")
 	case r.Home.Model != nil && r.Home.Model.Followed() != "":
 		r.Home.Model.Update(home.Follow{})
 	case r.Tour.Whole() != nil && r.Tour.Whole().Followed() != "":

@@ -90,6 +90,14 @@ func (cv *Canvas) followLink(id string) bool {
 		Plan{Of: plan}.do(cv)
 		return true
 	}
+	if key, ok := strings.CutPrefix(id, flow.RowPrefix); ok && cv.IsStreaming() {
+		cv.Stream.SelectRow(key)
+		return true
+	}
+	if id == flow.FoldID && cv.IsStreaming() {
+		cv.Stream.ListRows()
+		return true
+	}
 	zone, ok := strings.CutPrefix(id, flow.MorePrefix)
 	if ok {
 		cv.Inspector.Explain(zone)

@@ -86,6 +86,8 @@ type Stream interface {
 	Tooltips(ids []string) []string
 
 	Filter(s *state.State, all []trace.ID) []trace.ID
+	SelectRow(key string)
+	ListRows()
 	Inspect()
 	Inspected() *dom.Node
 	InspectedState() (node *dom.Node, isObject bool)

@@ -1,0 +1,103 @@
+package running
+
+import (
+	"slices"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/health"
+)
+
+// condition is how much attention a family needs. If not all rows fit, those with the highest stay.
+type condition int
+
+const (
+	quiet condition = iota
+	changing
+	stuck
+	failing
+)
+
+// judgement is what a row says about its family.
+type judgement struct {
+	condition
+	cause *object       // the member that gives the reason; nil if there is none
+	age   time.Duration // of the cause's state, in whole minutes
+}
+
+// Stamp returns a number that changes if the passing time has changed what the rows of a chain say. now is [View.Now].
+func (g *Graph) Stamp(now time.Time) int {
+	if g.chain == nil {
+		return 0
+	}
+	g.chain.relink(g.objects)
+	g.chain.judge(g.objects, now, g.cacheClock())
+	return g.chain.version
+}
+
+// judge gives each family its judgement, at most once for each second of the cluster's time and of the cache's clock.
+func (c *chain) judge(all *objects, now time.Time, clock time.Duration) {
+	at := [2]int64{now.Unix(), int64(clock / time.Second)}
+	if at == c.judgedAt {
+		return
+	}
+	c.judgedAt = at
+	for _, f := range c.families {
+		if j := f.judge(all, now, clock); j != f.judgement {
+			f.judgement = j
+			c.version++
+		}
+	}
+}
+
+func (f *family) judge(all *objects, now time.Time, clock time.Duration) (j judgement) {
+	// A cause is usually at the end of the chain: a Deployment is stuck because its Pod cannot be scheduled.
+	for _, o := range slices.Backward(f.notable) {
+		found := quiet
+		switch state := o.facts.State; {
+		case state == health.Failing && f.hasRecovered(all, o):
+		case state == health.Failing:
+			found = failing
+		case o.facts.IsStuck(now):
+			found = stuck
+		case state == health.NotReady, state == health.Deleting, o.hasNews(clock):
+			found = changing
+		}
+		givesReason := found == j.condition && j.cause != nil && j.cause.facts.Reason == "" && o.facts.Reason != ""
+		if found > j.condition || givesReason {
+			j = judgement{condition: found, cause: o}
+		}
+	}
+	hasJustChanged := f.changedAt > 0 && f.changedAt <= clock && clock < f.changedAt+scaleNoteTime
+	switch {
+	case j.condition >= stuck:
+		j.age = j.cause.facts.Age(now).Truncate(time.Minute)
+	case hasJustChanged:
+		j.condition = changing
+	}
+	return j
+}
+
+// hasRecovered reports whether a failed Pod or Job is only a record of the past. Kubernetes keeps such objects after
+// their owner has replaced them.
+func (f *family) hasRecovered(all *objects, o *object) bool {
+	if !o.facts.Ended {
+		return false
+	}
+	for range MaxChain {
+		parent := all.byKey[o.facts.Parent]
+		if parent == nil {
+			return false
+		}
+		hasAllReplicas := parent.facts.Counts == health.Replicas && parent.facts.State == health.Ready
+		if hasAllReplicas || parent.facts.State == health.Finished {
+			return true
+		}
+		if parent.facts.Counts == health.Active { // the name of a CronJob's Job ends with its time
+			return slices.ContainsFunc(f.members[o.row], func(later *object) bool {
+				return later.facts.State == health.Finished && compareNames(later.key, o.key) > 0
+			})
+		}
+		o = parent
+	}
+	return false
+}

@@ -1,0 +1,70 @@
+package running
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// paintStackedLabels names the processing set and the overlap, where the fewest keys pass.
+func (p *painter) paintStackedLabels(c *draw.Canvas) {
+	paintSmall(c, pt(p.dirty.Centre().X, p.processing.Y+diagram.TagSize), draw.Middle, c.Msg(diagram.BothTitle))
+	name := pt(p.processing.X+p.pad/2+1, p.processing.Bottom()-p.pad+2)
+	p.heading(c, name, 0, pipeline.ProcessingPart, c.Msg(diagram.ProcessingTitle))
+}
+
+// paintStackedSigns is paintSigns for a heap below the processing set.
+func (p *painter) paintStackedSigns(c *draw.Canvas) {
+	paintChevron(c, pt(p.processing.X+p.pad+4, p.bothY), draw.Left)
+	paintChevron(c, pt(p.getX, p.dirty.Bottom()+p.pad), draw.Down)
+	paintChevron(c, p.heapDoor(), draw.Down)
+	paintChevron(c, pt(p.retryX, p.getY), draw.Up)
+	paintSmall(c, pt((p.workqueue.X+p.dirty.X)/2, p.laneY-p.token/2-9), draw.Middle, "Add")
+	if !p.hasRows {
+		paintChevron(c, mix(p.branch, p.door, 0.6), draw.Down)
+		paintChevron(c, pt((p.informer.Right()+p.workqueue.X)/2, p.laneY), draw.Right)
+	}
+}
+
+// noteLabels keeps the places of the scenery's labels, and of those that change with the keys.
+func (p *painter) noteLabels(c *draw.Canvas) {
+	p.labels = diagram.Labels(c.Out)
+	heapCount := p.heapLabel()
+	p.labels = append(p.labels, between(heapCount.X, heapCount.Y-p.label+3, p.heapArea.Right()-p.pad, heapCount.Y+2))
+	for _, row := range p.rows {
+		p.labels = append(p.labels, row.handler.Inset(layout.Even(1, 1)))
+	}
+}
+
+// passingDot is the size of a token while it passes a label, px.
+const passingDot = 14
+
+func (p *painter) coversLabel(l look, at point) bool {
+	return slices.ContainsFunc(p.labels, layout.Around(at, l.width, l.size).Overlaps)
+}
+
+// clearOfLabels returns a token as a dot if it would cover a label at a point.
+func (p *painter) clearOfLabels(l look, at point) look {
+	for _, size := range [...]float64{passingDot, smallestPitch} {
+		if l.size > size && p.coversLabel(l, at) {
+			l.size, l.width, l.n = size, size, 0
+		}
+	}
+	return l
+}
+
+// insideSets moves a key on a track at the side of the sets inwards, so that its name stays in the workqueue.
+func (p *painter) insideSets(l look, at point) (look, point) {
+	inside := pt(min(at.X, p.dirty.Right()-l.width/2), at.Y)
+	if at.Y > p.laneY { // an Add enters the lane from outside
+		inside.X = max(inside.X, p.dirty.X+l.width/2)
+	}
+	if p.coversLabel(l, inside) {
+		l.size, l.width = min(l.size, passingDot), min(l.size, passingDot)
+		return l, at
+	}
+	return l, inside
+}

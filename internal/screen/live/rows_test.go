@@ -1,0 +1,255 @@
+package live
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/motiontest"
+	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+var usualSize = sizes[0]
+
+// troubledShop has a rollout, a crash loop and a Pod that cannot be scheduled.
+func troubledShop(tb testing.TB, items []item) *shop {
+	s := (&shop{items: items}).connect(tb, Link{})
+	ago := func(status health.Status, age time.Duration) health.Status {
+		status.Since = s.clusterTime().Add(-age).Unix()
+		return status
+	}
+	s.put(pod("payments-api-66d47686b4-b0001", ago(crashing, 12*time.Minute)),
+		pod("inventory-sync-66d47686b4-b0001", ago(health.Status{State: health.NotReady, Reason: "Unschedulable"}, 15*time.Minute)),
+		replicaSet("storefront-gateway-d448759d4", replicated(1, 2, "2")), deployment("storefront-gateway", rolling(2, 1, "2")),
+		pod("storefront-gateway-d448759d4-x7btq", ready), pod("storefront-gateway-d448759d4-9swgc", pending))
+	s.settle()
+	return s
+}
+
+func (p picture) wantInRow(t *testing.T, key string, texts ...string) {
+	t.Helper()
+	got := p.wordsIn(p.row(key))
+	for _, want := range texts {
+		if !strings.Contains(got, want) {
+			t.Errorf("the row of %s says %q, want %q", key, got, want)
+		}
+	}
+}
+
+func (p picture) foldWords() string { return p.wordsIn(motiontest.Zone(p.resting, flow.FoldID)) }
+
+func TestTwelveWorkloadsAreNamedDuringARolloutBesideACrashLoop(t *testing.T) {
+	s := troubledShop(t, twelveWorkloads())
+	p := s.picture(usualSize)
+	for _, name := range twelveNames {
+		p.wantInRow(t, "shop/"+name, name)
+	}
+	if markers := p.wantInRows(t); markers != len(s.items) {
+		t.Errorf("%d of %d objects are drawn", markers, len(s.items))
+	}
+	for _, size := range rowSizes {
+		p := s.picture(size)
+		p.wantInRow(t, "shop/payments-api", "payments-api", "CrashLoopBackOff · 12 min")
+		p.wantInRow(t, "shop/inventory-sync", "inventory-sync", "stuck 15 min: Unschedulable")
+		p.wantInRow(t, "shop/storefront-gateway", "storefront-gateway", "rolling out")
+		if folded := len(twelveNames) - len(p.rows()); folded > 1 && !strings.HasPrefix(p.foldWords(), fmt.Sprint(folded, " more, all ready")) {
+			t.Errorf("at %v, %d rows are folded into %q", size, folded, p.foldWords())
+		}
+	}
+}
+
+func TestAnObjectGetsStuckWithoutAnEvent(t *testing.T) {
+	s := (&shop{items: workload("web", 2)}).connect(t, Link{})
+	s.put(pod("web-66d47686b4-b0001", health.Status{State: health.NotReady, Reason: "Unschedulable", Since: s.clusterTime().Unix()}))
+	s.elapse(30 * time.Second)
+	if got := s.picture(usualSize).wordsIn(s.picture(usualSize).row("shop/web")); strings.Contains(got, "stuck") {
+		t.Errorf("after 30 s, the row says %q", got)
+	}
+	key := s.GraphKey()
+	if s.elapse(30 * time.Second); s.GraphKey() != key || s.NeedsFrames() {
+		t.Error("the graph is drawn again, although nothing has changed")
+	}
+	if s.elapse(70 * time.Second); s.GraphKey() == key {
+		t.Error("the graph is not drawn again")
+	}
+	s.picture(usualSize).wantInRow(t, "shop/web", "stuck 2 min: Unschedulable")
+}
+
+func TestAColourDependsOnlyOnTheKey(t *testing.T) {
+	all := twelveWorkloads()
+	first := (&shop{items: slices.Clone(all)}).connect(t, Link{})
+	slices.Reverse(all)
+	reloaded := troubledShop(t, append(workload("another", 1), all...))
+	for _, name := range twelveNames {
+		if top := deployment(name, ready); first.look(top).ink != reloaded.look(top).ink {
+			t.Errorf("%s has changed its colour", name)
+		}
+	}
+}
+
+func TestAKeyHasItsWholeNameAndItsRowsColour(t *testing.T) {
+	for _, failure := range []float64{0, 1} {
+		s := (&shop{items: twelveWorkloads()}).connect(t, Link{})
+		s.send(Knob{"duration", 10})
+		s.send(Knob{"failure", failure})
+		waiting := []string{"notification-dispatcher", "recommendation-engine", "order-fulfillment-worker"}
+		for _, name := range waiting {
+			s.put(pod(name+"-66d47686b4-b0001", pending))
+		}
+		s.settle()
+		p := s.picture(usualSize)
+		for _, name := range waiting {
+			at := slices.IndexFunc(p.passing, func(shape draw.Shape) bool { return shape.Key == "shop/"+name && diagram.IsBody(&shape) })
+			if got := wordsOf(p.passing[at+1 : at+2]); strings.TrimSpace(got) != name || p.passing[at].Fill != p.marker("shop/"+name).Fill {
+				t.Errorf("the key of %s says %q, in the colour %v", name, got, p.passing[at].Fill)
+			}
+		}
+	}
+}
+
+func TestRowsThatDoNotFitAreFoldedAndNoneJumps(t *testing.T) {
+	items := twelveWorkloads()
+	for i := range 38 {
+		items = append(items, workload(fmt.Sprint("batch-worker-", i), 1)...)
+	}
+	s := troubledShop(t, items)
+	before := s.picture(usualSize).rows()
+	if got, want := s.picture(usualSize).foldWords(), fmt.Sprint(50-len(before), " more, all ready"); !strings.HasPrefix(got, want) {
+		t.Errorf("the fold says %q, want %q", got, want)
+	}
+	s.put(deployment("storefront-gateway", replicated(2, 2, "2")), replicaSet("storefront-gateway-d448759d4", replicated(2, 2, "2")),
+		pod("storefront-gateway-d448759d4-9swgc", ready))
+	s.elapse(time.Minute)
+	if after := s.picture(usualSize).rows(); !slices.Equal(after, before) {
+		t.Errorf("after the rollout, the rows are %q, want %q", after, before)
+	}
+	for i := range 38 {
+		s.put(pod(fmt.Sprintf("batch-worker-%d-66d47686b4-b0000", i), crashing))
+	}
+	s.elapse(time.Minute)
+	p := s.picture(usualSize)
+	if want := fmt.Sprintf("%d more: %d failing, 1 stuck", 50-len(p.rows()), 39-len(p.rows())); !strings.HasPrefix(p.foldWords(), want) {
+		t.Errorf("the fold says %q, want %q", p.foldWords(), want)
+	}
+}
+
+func TestASelectedRowNamesEveryObject(t *testing.T) {
+	s := troubledShop(t, twelveWorkloads())
+	s.send(selectRow{"shop/storefront-gateway"})
+	for _, size := range rowSizes {
+		p := s.picture(size)
+		if fault := p.fault(size); fault != "" || len(p.rows()) > 0 {
+			t.Errorf("at %v, the rows are %q, and %s", size, p.rows(), fault)
+		}
+		p.wantInRows(t)
+		p.wantInRow(t, "shop/storefront-gateway", "storefront-gateway", "x7btq", "9swgc", "b0000", "d4487", "66d47")
+	}
+	s.picture(usualSize).wantInRow(t, "shop/storefront-gateway", "storefront-gateway-d448759d4-x7btq", "ContainerCreating")
+	s.send(Toggle{})
+	s.picture(usualSize).wantInRow(t, "shop/storefront-gateway", "x7btq")
+	s.send(Choose{Resource: deploymentChain, Namespace: "shop"})
+	if s.Link.Workload != "" {
+		t.Error("another view keeps the selection")
+	}
+
+	s = (&shop{items: twelveWorkloads()}).connect(t, Link{Namespace: "shop", Workload: "catalog-api"})
+	s.picture(usualSize).wantInRow(t, "shop/catalog-api", "catalog-api-66d47686b4-b0000")
+	s.send(selectRow{"shop/gone"})
+	s.wantWords("shop/gone is not in the cache")
+}
+
+func TestUnusualWorkloadsStayDistinctAndInsideTheirRows(t *testing.T) {
+	long := strings.Repeat("observability-", 4) + "agent-"
+	namesake := workload("web", 1)
+	for i := range namesake {
+		namesake[i].namespace = "staging"
+	}
+	revisions := workload("canary", 1)
+	for i := range 9 {
+		set := fmt.Sprintf("canary-%d6d47686b5", i)
+		revisions = append(revisions, replicaSet(set, replicated(1, 1, fmt.Sprint(i+2))), pod(set+"-b0000", ready))
+	}
+	cases := map[string]struct {
+		items []item
+		want  map[string]string // a text, by row
+	}{
+		"63 characters":  {slices.Concat(workload(long+"a", 2), workload(long+"b", 2)), map[string]string{"shop/" + long + "a": long + "a", "shop/" + long + "b": long + "b"}},
+		"two namespaces": {slices.Concat(workload("web", 1), namesake), map[string]string{"shop/web": "shop/web", "staging/web": "staging/web"}},
+		"300 Pods":       {workload("web", 300), map[string]string{"shop/web": "300"}},
+		"ten revisions":  {revisions, map[string]string{"shop/canary": "canary"}},
+		"orphans":        {slices.Concat(workload("web", 1), workload("lost", 64)[2:]), map[string]string{"shop/web": "web", running.Unowned: "64"}},
+	}
+	for name, c := range cases {
+		s := (&shop{items: c.items}).connect(t, Link{})
+		for _, size := range rowSizes {
+			t.Run(fmt.Sprint(name, size), func(t *testing.T) {
+				for key, want := range c.want {
+					for _, selected := range []string{"", key} {
+						s.send(selectRow{selected})
+						p := s.picture(size)
+						if fault := p.fault(size); fault != "" {
+							t.Errorf("with %q selected, %s", selected, fault)
+						}
+						if selected == "" {
+							p.wantInRow(t, key, want)
+						}
+					}
+				}
+			})
+		}
+	}
+}
+
+func TestAPodThatItsWorkloadHasReplacedDoesNotMarkTheRow(t *testing.T) {
+	evicted := pod("web-66d47686b4-x2k4p", health.Status{State: health.Failing, Reason: "Evicted", Ended: true})
+	s := (&shop{items: append(workload("web", 2), evicted)}).connect(t, Link{})
+	if p := s.picture(usualSize); strings.Contains(p.wordsIn(p.row("shop/web")), "Evicted") || !s.look(evicted).isRed {
+		t.Errorf("the row says %q, and the Pod is drawn as %+v", p.wordsIn(p.row("shop/web")), s.look(evicted))
+	}
+	s.put(replicaSet("web-66d47686b4", replicated(1, 2, "1")), deployment("web", replicated(1, 2, "1")))
+	s.settle()
+	s.picture(usualSize).wantInRow(t, "shop/web", "Evicted")
+}
+
+func TestAnEventTravelsToItsPlaceInTheRow(t *testing.T) {
+	s := (&shop{items: twelveWorkloads()}).connect(t, Link{})
+	changed := pod("payments-api-66d47686b4-b0003", pending)
+	s.put(changed)
+	nearest := float64(usualW)
+	for range 100 {
+		s.at = s.at.Add(20 * time.Millisecond)
+		s.send(Animate{})
+		p := s.picture(usualSize)
+		to := diagram.Bounds(p.marker(s.token(changed))).Centre()
+		for i := range p.passing {
+			if token := &p.passing[i]; token.Key == s.token(changed) && diagram.IsBody(token) {
+				nearest = min(nearest, diagram.Length([]layout.Point{diagram.Bounds(token).Centre(), to}))
+			}
+		}
+	}
+	if nearest > 4 {
+		t.Errorf("the event stays %.0f px away from its Pod", nearest)
+	}
+}
+
+func TestTheIndicesOfPodsHaveTheRoomOfAnIdleHeap(t *testing.T) {
+	s := (&shop{items: twelveWorkloads()}).connect(t, Link{Resource: "pods"})
+	area := func(id string) float64 {
+		zone := motiontest.Zone(s.shapes(), id)
+		return zone.W * zone.H
+	}
+	idle := area(diagram.HeapZone)
+	if indices := area("zone:index"); indices < 10*idle {
+		t.Errorf("the indices have %.0f px², and the heap %.0f", indices, idle)
+	}
+	if s.send(Knob{"failure", 0.5}); area(diagram.HeapZone) < 3*idle {
+		t.Error("the heap stays small, although reconciles can fail")
+	}
+}
