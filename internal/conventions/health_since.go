@@ -159,12 +159,16 @@ func (o object) withJobWait(s health.Status) health.Status {
 	return waiting(s, o.lastChange(), longestBackoff)
 }
 
+// heldWords say that somebody has stopped an object on purpose.
+var heldWords = wordsOf("paused suspended stopped hibernated hibernating")
+
 // withGeneralWait dates a blocked object of a kind that has no direct rules.
 func (o object) withGeneralWait(s health.Status, facts []Fact) health.Status {
-	isDated, isExcused := false, false
+	replicas, isScalable := number(o.spec, "replicas")
+	isDated, isExcused := false, isScalable && replicas == 0
 	for _, f := range facts {
 		isStale := f.Signal == Bad && (f.OldGeneration > 0 || f.Kind == FactGeneration)
-		isHeld := f.Name == "spec.paused" || f.Name == "spec.suspend"
+		isHeld := f.Name == "spec.paused" || f.Name == "spec.suspend" || heldWords.hasAny(words(f.word()))
 		isRunning := f.Reason == "Running" || f.Kind == FactPhase && f.Value == "Running" // as a pipeline is, for hours
 		isExcused = isExcused || isStale || isHeld || isRunning
 		if f.Signal != Bad || f.OldGeneration > 0 {

@@ -107,6 +107,8 @@ func TestStuck(t *testing.T) {
 		{"reporting progress", widget, written("1m") + blocked("Provisioning", "1h"), ""},
 		{"running", widget, blocked("Running", "1h"), ""},
 		{"suspended", widget, "spec: {suspend: true}, " + blocked("Waiting", "1h"), ""},
+		{"paused by an annotation", widget, blocked("ReconcilePaused", "1h"), ""},
+		{"scaled to zero", widget, "spec: {replicas: 0}, " + blocked("Waiting", "1h"), ""},
 		{"just edited", widget, written("5h") + `status: {observedGeneration: 1, conditions: [{type: Ready, status: "True", lastTransitionTime: <5h>}]}`, ""},
 		{"a phase", widget, written("1h") + "status: {phase: Pending}", "1h0m0s Pending"},
 		{"a finalizer", widget, "metadata: {deletionTimestamp: <1h>}", "1h0m0s"},

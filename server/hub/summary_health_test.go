@@ -21,7 +21,10 @@ func TestSummaryHasHealthIfTheKindIsKnown(t *testing.T) {
 		"no kind":                {raw: `{` + job},
 		"another group":          {raw: `{"kind":"Job","apiVersion":"example.com/v1",` + job},
 		"metadata only":          {of: jobs, raw: `{"metadata":{"name":"a","resourceVersion":"1"}}`},
-		"ready Pod":              {raw: readyPod, want: `{"state":"ready"}`},
+		"dated by its managedFields": {raw: `{"kind":"StatefulSet","apiVersion":"apps/v1","metadata":{"name":"a","resourceVersion":"1",
+			"managedFields":[{"time":"1970-01-01T00:01:40Z","fieldsV1":{"f:status":{}}}]},"status":{"replicas":0}}`,
+			want: `{"state":"notReady","reason":"NoPods","counts":"replicas","wanted":1,"since":100}`},
+		"ready Pod": {raw: readyPod, want: `{"state":"ready"}`},
 	} {
 		e, err := Collection{Resource: c.of}.ParseEvent(added, []byte(c.raw))
 		if err != nil {
