@@ -45,8 +45,8 @@ func (n *narrator) fits(line string) bool {
 // headlineRoom implements [Env.HeadlineRoom] for the sizes in live.css.
 func (p *Page) headlineRoom() float64 {
 	const (
-		margins, demoButtons, followButton = 48, 560, 200 // px
-		wrapLoss                           = 4            // em that a line break leaves empty
+		margins, demoButtons, followButton = 48, 560, 90 // px
+		wrapLoss                           = 4           // em that a line break leaves empty
 	)
 	width, size, lines := p.Window.W-margins, 18.0, 2.0
 	switch layout := p.Layout(); {

@@ -65,7 +65,7 @@ func (n *narrator) problemLine(p history.Problem, change string, story history.S
 		return n.join(change, n.t("live.failing.sentence", "news", w.Problem(p, naming)))
 	}
 	if !isOwn {
-		return n.fit(after(history.ByWorkload), n.othersLine(), why)
+		return n.fit(after(history.ByName), n.othersLine(), why)
 	}
 	// The change has named the workload, and the command names the object.
 	if line := n.join(after(history.ByCount), n.othersLine(), why); why != "" && n.fits(line) {
@@ -82,7 +82,8 @@ func (n *narrator) othersLine() string {
 	failing, stuck := 0, 0
 	for _, p := range n.news.Problems[1:] {
 		switch {
-		case p.HasEnded():
+		// Other Pods would be taken for more workloads.
+		case p.HasEnded(), p.IsOutside() != n.news.Problems[0].IsOutside():
 		case p.IsFailing:
 			failing += p.Count()
 		default:

@@ -70,6 +70,7 @@ func TestWhatWasWrongBeforeThePageOpenedIsNews(t *testing.T) {
 		{"", []item{deployment("cart", rolling(2, 1, "2")), pod(webPod, stuck)},
 			"Deployment web has been stuck for 15 min: Unschedulable (1 Pod). Deployment cart is rolling out: 1 of 2 Pods are new.", "cart 正在滚动更新"},
 		{"", []item{deployment("web", since(time.Minute, rolling(2, 1, "2")))}, "Deployment web is rolling out: 1 of 2 Pods are new.", "正在滚动更新"},
+		{"", []item{pod(webPod, stuck), {resource: "pods", name: "debug", Status: crashed}}, "Deployment web has been stuck for 15 min: Unschedulable (1 Pod). To see", "已卡住"},
 		{"", []item{deployment("web", paused)}, "The informers have cached", "已缓存"},
 		{"", []item{pod(webPod, since(time.Hour, health.Status{State: health.Failing, Ended: true}))}, "The informers have cached 2 Deployments, 2 ReplicaSets, 4 Pods. In this view, 1 object has failed.", "已失败"},
 		{"pods", []item{pod(webPod, stuck)}, "Pod " + webPod + " has been stuck for 15 min: Unschedulable.", "已卡住"},
@@ -105,7 +106,7 @@ func TestAChangeAndAFailureAreBothNamed(t *testing.T) {
 	s := twoWorkloads(pod(cartPod, since(12*time.Minute, crashing))).connect(t, Link{})
 	s.put(deployment("web", rolling(2, 1, "2")))
 	s.settle()
-	s.wantLead("Deployment web is rolling out: 1 of 2 Pods are new. Deployment cart has been failing for 12 min: CrashLoopBackOff (1 Pod). To see why")
+	s.wantLead("Deployment web is rolling out: 1 of 2 Pods are new. cart has been failing for 12 min: CrashLoopBackOff. To see why")
 
 	s = twoWorkloads().connect(t, Link{})
 	s.put(deployment("web", rolling(2, 1, "2")), pod(cartPod, since(-10*time.Second, crashing)))

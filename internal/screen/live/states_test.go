@@ -180,7 +180,7 @@ func TestTheHeadlineIsAboutTheChainAndNamesOtherFailures(t *testing.T) {
 	}
 	s.settle()
 	s.wantHeadline("Deployment solo was deleted.")
-	s.wantHeadline("Deployment web is failing: CrashLoopBackOff (1 Pod).")
+	s.wantHeadline("deleted. web is failing: CrashLoopBackOff.")
 	s.elapse(time.Minute)
 	s.put(pod("web-66d47686b4-x2k4p", pending), item{resource: "pods", name: "db-0", owner: "StatefulSet/db", Status: ready})
 	s.settle()

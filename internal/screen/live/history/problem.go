@@ -131,12 +131,20 @@ func joinProblems(objects []Problem) (all []Problem) {
 			p.Alike, p.Age = p.Alike+1, min(p.Age, o.Age)
 		case o.sort() == p.sort():
 			p.Alike++
-		case p.Facts.Reason == "ProgressDeadlineExceeded" && o.Informer.Index > p.Informer.Index && !o.Facts.Ended:
-			p.Informer, p.Key, p.Facts = o.Informer, o.Key, o.Facts // the deadline is only a result of it
+		case p.Facts.Reason == "ProgressDeadlineExceeded" && o.canCause(*p): // the deadline is only a result
+			p.Informer, p.Key, p.Facts = o.Informer, o.Key, o.Facts
 		}
 	}
 	return all
 }
+
+// canCause reports whether a problem of one object gives a current reason from further down the chain than another.
+func (p Problem) canCause(other Problem) bool {
+	return p.Informer.Index > other.Informer.Index && p.Facts.Reason != "" && !p.HasEnded()
+}
+
+// IsOutside reports whether the problem is in a chain, but in none of its workloads.
+func (p Problem) IsOutside() bool { return p.Top == "" && p.Informer.Index > 0 }
 
 // problemSort is what the objects have in common that a sentence counts together.
 type problemSort struct {
@@ -155,8 +163,7 @@ func (p Problem) HasEnded() bool { return p.IsFailing && p.Facts.Ended }
 
 // rank is lowest for the problem to look at first.
 func (p Problem) rank(top string) (rank int) {
-	isOutside := p.Top == "" && p.Informer.Index > 0
-	for _, later := range []bool{p.HasEnded(), isOutside, !p.IsFailing, top == "" || p.Top != top} {
+	for _, later := range []bool{p.HasEnded(), p.IsOutside(), !p.IsFailing, top == "" || p.Top != top} {
 		rank *= 2
 		if later {
 			rank++

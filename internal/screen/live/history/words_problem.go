@@ -16,6 +16,7 @@ type Naming int
 // The namings.
 const (
 	ByWorkload Naming = iota // or by its object, if it belongs to no workload
+	ByName                   // likewise, but shorter, for a sentence after another
 	ByObject
 	ByCount // another sentence names the object
 )
@@ -25,8 +26,12 @@ func (w Words) Problem(p Problem, naming Naming) string {
 	w = w.Of(p.Informer)
 	w.Selected = false
 	n, what, reason := p.Alike, w.Count(p.Alike), w.reason(p)
-	switch isBelowWorkload := p.Top != "" && p.Informer.Index > 0; {
-	case naming == ByWorkload && isBelowWorkload:
+	isOfWorkload := p.Top != "" && (naming == ByWorkload || naming == ByName)
+	switch {
+	// The reason of a stuck Pod, such as Terminating, could be taken for the workload's.
+	case isOfWorkload && naming == ByName && p.Facts.State == health.Failing:
+		n, what = 1, Code(nameOf(p.Top))
+	case isOfWorkload && p.Informer.Index > 0:
 		if reason != "" {
 			reason = w.Say("live.stuck.part", "reason", reason, "what", what)
 		}
@@ -46,7 +51,7 @@ func (w Words) Problem(p Problem, naming Naming) string {
 		key = "live.failing.for.reason"
 	case reason == "":
 		key = "live.failing.plain"
-	case strings.HasSuffix(reason, "BackOff`"):
+	case strings.HasSuffix(reason, "BackOff`") && !isOfWorkload:
 		key = "live.failing.in"
 	}
 	return w.Say(key, "n", strconv.Itoa(n), "what", what, "reason", reason, "age", running.AgeWords(w.Say, p.Age))
