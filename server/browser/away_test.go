@@ -110,7 +110,7 @@ func TestThePageSaysHowOldItIsAndWhy(t *testing.T) {
 	t.Parallel()
 	a := newShop(t)
 	url, stop := a.serve(t)
-	p := Open(t, url+"/#p=live&lang=en", Options{Width: 1280, Height: 800, ReducedMotion: true, Allow: []string{"WebSocket", "Failed to load resource"}}).Ready()
+	p := Open(t, url+"/#p=live&res=pods&lang=en", Options{Width: 1280, Height: 800, ReducedMotion: true, Allow: []string{"WebSocket", "Failed to load resource"}}).Ready()
 	has(p, ".kick", "2 objects")
 	openDetails(p)
 	spoke := `document.querySelector('.fresh .heard').innerText`

@@ -130,7 +130,7 @@ func TestLiveChainCostsLittleMoreThanOneKind(t *testing.T) {
 		return t.Run(name, func(t *testing.T) {
 			url, c := serveChain(t)
 			p := Open(t, url+"#p=live&res="+resources, Options{Width: 1366, Height: 768}).Ready()
-			has(p, ".kick", fmt.Sprint(objects, " objects"))
+			hasObjects(p, objects)
 			go c.churn(t)
 			time.Sleep(warmUp)
 			draws, busy := p.Meter().Draws, p.Busy()
@@ -159,7 +159,7 @@ func TestLiveChainCostsLittleMoreThanOneKind(t *testing.T) {
 func TestLiveChainInManyTabsListsAndWatchesOnce(t *testing.T) {
 	url, c := serveChain(t)
 	for range 3 {
-		has(Open(t, url+"#p=live&res="+deploymentChain, Options{ReducedMotion: true}).Ready(), ".kick", "5500 objects")
+		hasObjects(Open(t, url+"#p=live&res="+deploymentChain, Options{ReducedMotion: true}).Ready(), 5500)
 	}
 	for resource := range c.events {
 		if lists, watches := c.count("LIST "+resource).Load(), c.count("WATCH "+resource).Load(); lists != 1 || watches != 1 {

@@ -51,7 +51,7 @@ func TestChangesOpensTheSampleAndADroppedWatch(t *testing.T) {
 
 // changesFromLive opens the screen after the server has watched only the Pods for a while.
 func changesFromLive(t *testing.T) {
-	p, cluster := liveDemo(t, "&ns=shop", Options{Before: axeSource(t)})
+	p, cluster := liveDemo(t, "&res=pods&ns=shop", Options{Before: axeSource(t)})
 	if _, err := cluster.Act("rollout", "shop"); err != nil {
 		t.Fatal(err)
 	}

@@ -4,10 +4,12 @@ package browser
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -57,8 +59,33 @@ func openLiveURL(t *testing.T, url string, o Options) *Page {
 	t.Helper()
 	o.ReducedMotion, o.Allow = true, []string{"WebSocket", "Failed to load resource"}
 	p := Open(t, url, o)
-	p.Wait(`/: \d+ object/.test(document.querySelector('.kick').innerText)`)
+	p.Wait(liveCounts + `.length > 0`)
 	return p
+}
+
+// liveCounts is the numbers beside the Live view's menus: one for each kind, or their sum if there is no room.
+const liveCounts = `[...(document.querySelector('.kick .titled')?.innerText ?? '').matchAll(/(\d[\d,]*) (object|[A-Z])/g)].map(m => +m[1].replaceAll(',', ''))`
+
+// hasObjects waits until the Live view has cached a number of objects, of all kinds together.
+func hasObjects(p *Page, n int) {
+	p.T.Helper()
+	p.Wait(fmt.Sprintf(`%s.reduce((a, b) => a + b, 0) === %d`, liveCounts, n))
+}
+
+// countIn returns the number of objects that some resources have in a namespace of the demo.
+func countIn(t *testing.T, cluster *demo.Demo, namespace string, resources ...string) (n int) {
+	t.Helper()
+	for _, r := range cluster.Resources() {
+		if !slices.Contains(resources, r.Resource) {
+			continue
+		}
+		page, err := cluster.List(t.Context(), hub.Collection{Resource: r, Namespace: namespace}, hub.ListFrom{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		n += len(page.Items)
+	}
+	return n
 }
 
 // openDetails opens the side panel of the Live view.

@@ -99,7 +99,7 @@ func useInstalled(t *testing.T, dir string, env ...string) {
 	}
 	t.Cleanup(func() { cluster.Stop() })
 	url := serveInstalled(t, dir, env, "--kubeconfig", cluster.ReadOnlyKubeconfig)
-	p := Open(t, url+"&p=live", Options{ReducedMotion: true}).Ready()
+	p := Open(t, url+"&p=live&res=pods", Options{ReducedMotion: true}).Ready()
 	if _, err := dynamic.NewForConfigOrDie(cluster.AdminConfig()).Resource(pods).Namespace("default").Create(t.Context(), pod("installed"), metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}

@@ -20,7 +20,7 @@ func TestLiveShowsABadImageInAChain(t *testing.T) {
 			o.ReducedMotion = true
 			p, cluster := liveDemo(t, "&ns=shop&res="+deploymentChain, o)
 			p.Wait(stageSays("ReplicaSet"))
-			has(p, ".kick", "37 objects") // a rollout inside the initial lists would be no news
+			hasObjects(p, countIn(t, cluster, "shop", "deployments", "replicasets", "pods")) // a rollout inside the initial lists would be no news
 			if name == "phone" {
 				p.Click("demo-more")
 			}

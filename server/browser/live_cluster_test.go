@@ -56,7 +56,7 @@ func TestLiveModeFollowsARealAPIServer(t *testing.T) {
 
 	url := startServer(t, "--kubeconfig", cluster.ReadOnlyKubeconfig)
 	page, token, _ := strings.Cut(url, "#")
-	p := Open(t, page+"#"+token+"&p=live", Options{Width: 1280, Height: 800, ReducedMotion: true, Allow: []string{"WebSocket", "Failed to load resource"}}).Ready()
+	p := Open(t, page+"#"+token+"&p=live&res=pods", Options{Width: 1280, Height: 800, ReducedMotion: true, Allow: []string{"WebSocket", "Failed to load resource"}}).Ready()
 	openDetails(p)
 	cell := func(name, col string) string {
 		return fmt.Sprintf(`(document.querySelector('table.state [data-row=%s] [data-col=%s]')||{innerText:''}).innerText`, strconv.Quote(name), col)
@@ -129,7 +129,7 @@ func TestARolloutMovesPodsBetweenIndexEntriesOnARealAPIServer(t *testing.T) {
 	create("web-old-b", "nginx:1.27")
 
 	page, token, _ := strings.Cut(startServer(t, "--kubeconfig", cluster.ReadOnlyKubeconfig), "#")
-	p := openLiveURL(t, page+"#"+token+"&p=live&view=store", Options{Width: 1366, Height: 768})
+	p := openLiveURL(t, page+"#"+token+"&p=live&res=pods&view=store", Options{Width: 1366, Height: 768})
 	typeIndex(p, ".spec.containers[*].image", "byImage")
 	wantIndex(p, "byImage", "envoy:1.31 2", "nginx:1.27 2")
 	replace("web-old-a", "web-new-a")
@@ -164,7 +164,7 @@ func TestAPodsBindingIsFollowedToTheIndexAndAWorkerOnARealAPIServer(t *testing.T
 		}
 	}
 	page, token, _ := strings.Cut(startServer(t, "--kubeconfig", cluster.ReadOnlyKubeconfig), "#")
-	p := openLiveURL(t, page+"#"+token+"&p=live&ns=default", Options{Width: 1366, Height: 768})
+	p := openLiveURL(t, page+"#"+token+"&p=live&res=pods&ns=default", Options{Width: 1366, Height: 768})
 	has(p, headline, "Try kubectl -n default create deployment")
 
 	const name = "web-8475ffffd-5kl7x"
@@ -236,7 +236,7 @@ func TestTheGraphsCountsMatchARealAPIServer(t *testing.T) {
 	}
 	create("old", 30)
 	page, token, _ := strings.Cut(startServer(t, "--kubeconfig", cluster.ReadOnlyKubeconfig), "#")
-	p := Open(t, page+"#"+token+"&p=live&ns=default", Options{Width: 1366, Height: 768}).Ready()
+	p := Open(t, page+"#"+token+"&p=live&res=pods&ns=default", Options{Width: 1366, Height: 768}).Ready()
 	wantCounts := func() {
 		t.Helper()
 		list, err := api.List(ctx, metav1.ListOptions{})

@@ -41,7 +41,7 @@ func stepTo(p *Page, caption string) {
 func TestLiveFollowsAndSavesAChangeOfTheDemoCluster(t *testing.T) {
 	t.Parallel()
 	url, cluster := serveDemo(t, nil)
-	p := openLiveURL(t, url+"/#p=live&ns=shop", Options{Width: 1366, Height: 768})
+	p := openLiveURL(t, url+"/#p=live&res=pods&ns=shop", Options{Width: 1366, Height: 768})
 	knob(p, "duration", "0")
 	p.Click("demo-scale")
 	has(p, "[data-role=acted]", "kubectl -n shop scale deployment/")
@@ -77,7 +77,7 @@ func TestLiveFollowsAndSavesAChangeOfTheDemoCluster(t *testing.T) {
 
 func TestLiveFollowsAChangeOnAPhoneByKeyboard(t *testing.T) {
 	t.Parallel()
-	p, cluster := liveDemo(t, "&ns=shop", Options{Width: 390, Height: 844})
+	p, cluster := liveDemo(t, "&res=pods&ns=shop", Options{Width: 390, Height: 844})
 	knob(p, "duration", "0")
 	churn(p, cluster)
 	p.Wait(`document.querySelector('#live-changes button')`)

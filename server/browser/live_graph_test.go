@@ -87,7 +87,7 @@ const liveLayoutFaults = `(() => {
 
 func TestLiveGraphFitsAndNoTextMovesIt(t *testing.T) {
 	t.Parallel()
-	p, _ := liveDemo(t, "", Options{})
+	p, _ := liveDemo(t, "&res=pods", Options{})
 	check := func(name string, sizes ...[2]int64) {
 		for _, size := range sizes {
 			p.Emulate(Options{Width: size[0], Height: size[1], DPR: 1, ReducedMotion: true})
@@ -104,6 +104,6 @@ func TestLiveGraphFitsAndNoTextMovesIt(t *testing.T) {
 	check("the page", low, tall, [2]int64{900, 768}, [2]int64{1366, 768})
 	openDetails(p)
 	check("with details", low, tall, [2]int64{1120, 700})
-	p.Follow("p=live&embed=1")
+	p.Follow("p=live&res=pods&embed=1")
 	check("an embed", low, tall)
 }

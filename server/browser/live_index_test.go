@@ -34,7 +34,7 @@ func wantIndex(p *Page, name string, rows ...string) {
 func TestLiveAddsCorrectsAndRemovesAnIndex(t *testing.T) {
 	t.Parallel()
 	const image = "registry.k8s.io/coredns/coredns:1.12.0 2"
-	p, _ := liveDemo(t, "&ns=kube-system", Options{})
+	p, _ := liveDemo(t, "&res=pods&ns=kube-system", Options{})
 	typeIndex(p, ".spec.containers[].image", "")
 	has(p, "#index-problem", `did you mean ".spec.containers[*].image"?`)
 	typeIndex(p, ".spec.containers.image", "images")

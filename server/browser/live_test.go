@@ -42,7 +42,7 @@ func TestLiveSaysWhatANamespaceIsFor(t *testing.T) {
 
 func TestLiveInspectsAnObjectAndFiltersByLabel(t *testing.T) {
 	t.Parallel()
-	p, cluster := liveDemo(t, "", Options{})
+	p, cluster := liveDemo(t, "&res=pods", Options{})
 	openDetails(p)
 	churn(p, cluster)
 	p.Wait(`document.querySelector('.busiest small')?.innerText.includes('×')`)
@@ -65,7 +65,7 @@ func TestLiveInspectsAnObjectAndFiltersByLabel(t *testing.T) {
 func TestLiveControlsFollowALink(t *testing.T) {
 	t.Parallel()
 	page, _, _ := strings.Cut(startServer(t, "--demo"), "#") // the command, as users start it
-	p := openLiveURL(t, page+"#p=live", Options{WebGL: true, Width: 1280, Height: 800, DPR: .5})
+	p := openLiveURL(t, page+"#p=live&res=pods", Options{WebGL: true, Width: 1280, Height: 800, DPR: .5})
 	Eval[bool](p, `(location.hash = '#p=live&res=nodes', true)`)
 	has(p, ".kick", "nodes in the whole cluster: 4 objects")
 	before := p.Picture()
@@ -78,7 +78,7 @@ func TestLiveControlsFollowALink(t *testing.T) {
 // gone to, and nothing by itself.
 func TestLiveSpeaksSparingly(t *testing.T) {
 	t.Parallel()
-	p, cluster := liveDemo(t, "", Options{})
+	p, cluster := liveDemo(t, "&res=pods", Options{})
 	heard := `document.querySelector('.sr[role=status]').innerText`
 	p.Wait(`/^pods: \d+ objects. Keys: \d+ queued, \d+ processing, \d+ delayed.$/.test(` + heard + `)`)
 	Eval[bool](p, `(() => { const r = document.querySelector('.sr[role=status]'); window.heard = []; new MutationObserver(() => heard.push(r.innerText)).observe(r, {characterData: true, childList: true, subtree: true}); return true })()`)
@@ -104,7 +104,7 @@ func TestLiveSpeaksSparingly(t *testing.T) {
 // The state table has its five columns in sight, with keys in the heap, too.
 func TestLiveShowsTheWholeStateTable(t *testing.T) {
 	t.Parallel()
-	p, cluster := liveDemo(t, "", Options{})
+	p, cluster := liveDemo(t, "&res=pods", Options{})
 	openDetails(p)
 	knob(p, "failure", "1")
 	knob(p, "duration", "0")

@@ -40,11 +40,11 @@ func TestThirtyPagesAreLiveAtOnce(t *testing.T) {
 	if g, err = gate.New(gate.Config{Source: source, Index: index, Web: os.DirFS(filepath.Join(root, "web")), Hosts: []string{strings.TrimPrefix(url, "http://")}}); err != nil {
 		t.Fatal(err)
 	}
-	first := Open(t, url+"/#p=live&lang=en", Options{Width: 640, Height: 400, ReducedMotion: true}).Ready()
+	first := Open(t, url+"/#p=live&res=pods&lang=en", Options{Width: 640, Height: 400, ReducedMotion: true}).Ready()
 	opened := time.Now()
 	Eval[bool](first, `(window.all = [window], true)`)
 	for n := 1; n < pages; n++ { // one after the other: who opens them is no crowd
-		Eval[bool](first, `(all.push(open(location.pathname + '#p=live&lang=en', 'page'+all.length, 'width=640,height=400')), all.at(-1) !== null)`)
+		Eval[bool](first, `(all.push(open(location.pathname + '#p=live&res=pods&lang=en', 'page'+all.length, 'width=640,height=400')), all.at(-1) !== null)`)
 		wait(t, first, fmt.Sprintf(`(w => w.document.querySelector('.kick') && /\d+ objects/.test(w.document.querySelector('.kick').innerText))(all[%d])`, n))
 	}
 	t.Logf("%d pages after %v", pages, time.Since(opened).Round(time.Second))

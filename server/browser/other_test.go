@@ -246,7 +246,7 @@ func TestOtherBrowsersRunThePage(t *testing.T) {
 			part("live mode follows a cluster", func(w *window) {
 				page, _, _ := strings.Cut(startServer(w.T, "--demo"), "#")
 				w.open("about:blank")
-				w.open(page + "#p=live")
+				w.open(page + "#p=live&res=pods")
 				w.wait("/: \\d+ object/.test(document.querySelector('.kick').innerText)")
 				w.painted("live", "#stage")
 				w.click("[data-act=details]")

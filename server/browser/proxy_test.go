@@ -32,7 +32,7 @@ func TestLiveFollowsBehindAProxyThatStopsWebSockets(t *testing.T) {
 		}
 		return false
 	})
-	p := Open(t, url+"/#p=live&lang=en", Options{ReducedMotion: true, Allow: []string{"WebSocket connection", "Failed to load resource"}}).Ready()
+	p := Open(t, url+"/#p=live&res=pods&lang=en", Options{ReducedMotion: true, Allow: []string{"WebSocket connection", "Failed to load resource"}}).Ready()
 	has(p, ".notice", "proxy_http_version 1.1")
 	p.Wait(`/\d+ objects/.test(document.querySelector('.kick').innerText)`)
 	step := Eval[string](p, `document.querySelector('.kick').innerText + document.querySelector('#live-changes').innerText`)

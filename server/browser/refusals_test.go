@@ -226,7 +226,7 @@ func TestAnEmbedIgnoresMessagesThatHaveNoJSON(t *testing.T) {
 func TestLiveStreamsItsWatchIfTheBrowserRefusesAWebSocket(t *testing.T) {
 	t.Parallel()
 	page, _, _ := strings.Cut(startServer(t, "--demo"), "#")
-	p := Open(t, page+"#p=live", Options{Before: `window.WebSocket = function () { throw new DOMException("insecure", "SecurityError"); };
+	p := Open(t, page+"#p=live&res=pods", Options{Before: `window.WebSocket = function () { throw new DOMException("insecure", "SecurityError"); };
 		window.watches = [];
 		const real = fetch;
 		window.fetch = (url, how) => { if (/watch=/.test(url)) watches.push(how.signal); return real(url, how); };`}).Ready()

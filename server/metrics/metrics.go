@@ -61,7 +61,7 @@ var (
 	events    = desc("events_sent_total", "Events sent to clients, bookmarks included.")
 	refused   = desc("refused_total", "Requests that were refused or failed, by reason.", "reason")
 	ended     = desc("streams_ended_total", "Client watches that ended, by cause: left (client disconnected), slow (client stalled), told (ERROR event), time (timeoutSeconds), stopping (shutdown), over (other).", "why")
-	asked     = desc("upstream_requests_total", "Requests to the API server, by verb: list, watch, or look (a check of the latest resourceVersion or cluster identity).", "verb", "resource", "outcome")
+	asked     = desc("upstream_requests_total", "Requests to the API server, by verb: list, watch, or look (a check of the latest resourceVersion, cluster identity or owner references).", "verb", "resource", "outcome")
 	lists     = desc("lists_total", "List responses: made (newly built) or kept (reused).", "how")
 	objects   = desc("feed_objects", "Number of objects in the watch cache.", "resource", "namespace")
 	clients   = desc("feed_clients", "Number of requests currently using the watch cache.", "resource", "namespace")

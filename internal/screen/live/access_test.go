@@ -145,7 +145,9 @@ func TestTheFirstViewIsOneThatTheUserMayRead(t *testing.T) {
 }
 
 func TestTheQuestionIsAskedUntilANamespaceIsReadable(t *testing.T) {
-	a := (&account{grants: allInShop}).open(t, Link{})
+	a := &account{grants: allInShop}
+	a.info = `,"feeds":[{"resource":"deployments.apps","state":"failed","trouble":"UpstreamForbidden"}]` // in all namespaces
+	a.open(t, Link{})
 	before := len(a.requests)
 	a.elapse(settleTime)
 	a.send(answerNamespace{" "})
@@ -166,7 +168,7 @@ func TestTheQuestionIsAskedUntilANamespaceIsReadable(t *testing.T) {
 		t.Errorf("got %q in %q, want %q in shop", got, a.Link.Namespace, want)
 	}
 	a.lang = "zh"
-	if got, want := a.countsByKind(), "1 个 Deployment，1 个 ReplicaSet，2 个 Pod"; got != want {
+	if got, want := a.countsByKind(), "1 个 Deployment、1 个 ReplicaSet、2 个 Pod"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -193,8 +195,9 @@ func TestALinkNamesTheDefaultChainBeforeItCouldMeanPods(t *testing.T) {
 
 func TestAResourceIsNotGreyedForAnotherNamespace(t *testing.T) {
 	a := &account{grants: allInShop}
-	a.info = `,"feeds":[{"resource":"jobs.batch","trouble":"UpstreamForbidden"},{"resource":"nodes","trouble":"UpstreamForbidden"},
-		{"resource":"configmaps","namespace":"shop","trouble":"UpstreamForbidden"}]`
+	a.info = `,"feeds":[{"resource":"jobs.batch","state":"failed","trouble":"UpstreamForbidden"},
+		{"resource":"nodes","state":"failed","trouble":"UpstreamForbidden"},
+		{"resource":"configmaps","namespace":"shop","state":"failed","trouble":"UpstreamForbidden"}]`
 	a.open(t, Link{Namespace: "shop"})
 	var greyed []string
 	for _, r := range a.Info.Resources {

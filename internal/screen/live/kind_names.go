@@ -1,30 +1,23 @@
 package live
 
 import (
-	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/wasm/feed"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // This file names kinds, and counts their objects, for the resource menu and the line beside it.
 
-// pluralName returns a name such as "NetworkPolicies". It takes the capitals from the kind and the ending from the
-// resource, because a CRD chooses its own plural. Chinese has no plural.
+// pluralName returns a name such as "Deployments", or the resource's name if its kind is not known.
 func (l *Live) pluralName(r feed.Resource) string {
-	kind := l.kindOf(r).Name
-	if l.env.Teller().Lang == "zh" {
-		return text.Visible(cmp.Or(kind, r.Name))
+	w := l.words()
+	w.Kind, w.Resource = l.kindOf(r).Name, r.Name
+	if w.Kind == "" {
+		return r.Name
 	}
-	shared := 0
-	for shared < min(len(kind), len(r.Name)) && strings.EqualFold(kind[shared:shared+1], r.Name[shared:shared+1]) {
-		shared++
-	}
-	return text.Visible(kind[:shared] + r.Name[shared:])
+	return w.Plural()
 }
 
 // distinctName returns the plural name, with the API group if another served resource has the same kind.
@@ -43,14 +36,13 @@ func (l *Live) countsByKind() string {
 	if !l.isChain() || l.world == nil {
 		return ""
 	}
+	w := l.words()
+	w.Selected = false // the selector's field is beside the text
 	var counts []string
 	for i, s := range l.states() {
-		if !s.FIFO.Synced {
-			continue
+		if s.FIFO.Synced {
+			counts = append(counts, w.Of(l.log.Informers[i]).Count(len(s.Store.Items)))
 		}
-		r := l.clients[i].res
-		singular := text.Visible(cmp.Or(l.kindOf(r).Name, r.Name))
-		counts = append(counts, l.t("menu.count", "n", strconv.Itoa(len(s.Store.Items)), "kind", singular, "kinds", l.pluralName(r)))
 	}
-	return strings.Join(counts, l.t("menu.count.between"))
+	return strings.Join(counts, l.t("join.list"))
 }

@@ -104,14 +104,15 @@ var lastingTroubles = []string{"UpstreamForbidden", "NotFound", "UpstreamNotWatc
 
 // barred returns why the server cannot follow a resource, or "".
 func (p *picker) barred(r Resource) string {
-	namespace := p.live.Res.Namespace
-	f := p.live.Info.feed(feed.Resource{Group: r.Group, Version: r.Version, Name: r.Resource, Namespace: namespace})
-	// A resource that is forbidden in all namespaces may be allowed in the chosen one.
-	isUntried := f.Trouble == "UpstreamForbidden" && r.Namespaced && f.Namespace != namespace
-	if isUntried || !slices.Contains(lastingTroubles, f.Trouble) {
+	watched := feed.Resource{Group: r.Group, Version: r.Version, Name: r.Resource}
+	if r.Namespaced {
+		watched.Namespace = p.live.Res.Namespace
+	}
+	why := p.live.Trouble(watched)
+	if !slices.Contains(lastingTroubles, why) {
 		return ""
 	}
-	return p.t("live.barred." + f.Trouble)
+	return p.t("live.barred." + why)
 }
 
 // spaces fills the picker; an account that may not list them types one instead.

@@ -134,7 +134,10 @@ func (i *Info) feed(r feed.Resource) (of Feed) {
 		name += "." + r.Group
 	}
 	for _, f := range i.Feeds {
-		if f.Resource == name && (f.Namespace == r.Namespace || f.Namespace == "" && of.Resource == "") {
+		// A resource that is forbidden in all namespaces may be allowed in one.
+		isForbidden := f.State == "failed" && f.Trouble == "UpstreamForbidden"
+		standsIn := f.Namespace == "" && of.Resource == "" && !isForbidden
+		if f.Resource == name && (f.Namespace == r.Namespace || standsIn) {
 			of = f
 		}
 	}

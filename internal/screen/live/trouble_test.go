@@ -17,7 +17,7 @@ func TestAKindThatCannotBeWatchedIsNamedAndTheOthersWork(t *testing.T) {
 	} {
 		s := &shop{items: workload("web", 1), refused: map[string]string{c.resource: c.cause}}
 		if c.cause != notServed {
-			s.info = fmt.Sprintf(`,"feeds":[{"resource":"%s.apps","state":"failed","trouble":%q}]`, c.resource, c.cause)
+			s.info = fmt.Sprintf(`,"feeds":[{"resource":"%s.apps","namespace":"shop","state":"failed","trouble":%q}]`, c.resource, c.cause)
 		}
 		s.connect(t, Link{Resource: c.link, Namespace: "shop"})
 		s.send(effect.Rang{Name: RetryTimer})

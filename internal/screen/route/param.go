@@ -32,7 +32,7 @@ func Params() []Param {
 		{"engine", nonEmpty(engines), "The range of client-go versions to simulate, in the playground and in lessons that support several."},
 		{"queue", nonEmpty(queues), "The workqueue, in the playground and in lessons that support both. An exercise keeps its own queue."},
 		{"compare", append([]string{"all"}, sim.Engines()...), "Shows engines side by side: `all`, or a comma-separated list of two or more. `client-go,priority` compares the two queues, as `all` does in the playground. A lesson must support what you compare. Control loops and exercises have no comparison."},
-		{"res", nil, "The resource to watch in the Live view, such as `pods` or `apps/v1/deployments`. To add what it owns, list up to four resources, top owner first: `deployments,replicasets,pods`."},
+		{"res", nil, "The resource to watch in the Live view, such as `pods` or `apps/v1/deployments`. To add what it owns, list up to four resources, top owner first: `deployments,replicasets,pods`. By default, the view shows those three, or `pods` if the link has `key`, `index` or `selector`."},
 		{"ns", nil, "The namespace to watch in the Live view. With `p=changes` and no `rec`, the namespace whose changes are shown."},
 		{"selector", nil, "A label selector for the Live view, such as `app=web,tier!=cache`."},
 		{"index", nil, "Your indexes in the Live view, such as `byImage=.spec.containers[*].image,byApp=.metadata.labels.app`."},
