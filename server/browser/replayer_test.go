@@ -87,6 +87,28 @@ func TestLivePlaysAndSavesItsHistory(t *testing.T) {
 	p.Wait(`!document.querySelector('[data-act=resume]') && document.querySelector('#scrub svg')`)
 }
 
+func TestATraceFromLivePlaysAsLiveLooked(t *testing.T) {
+	t.Parallel()
+	url := startServer(t, "--demo")
+	p := Open(t, url+"&p=live&res=deployments,replicasets,pods", Options{Width: 1366, Height: 768, Before: taken}).Ready()
+	p.Wait(`document.querySelector('#stage').textContent.includes('ReplicaSet') && document.querySelector('[data-act=demo-rollout]')`)
+	p.Click("demo-rollout")
+	p.Wait(`/events a second: at most [1-9]/.test(document.querySelector('#scrub').textContent)`)
+	has(p, "[data-role=headline]", "is rolling out")
+	p.Emulate(Options{Width: 640, Height: 360})
+	p.Wait(`document.querySelector('#scrub svg').getBoundingClientRect().width > 600`)
+	p.Emulate(Options{Width: 1366, Height: 768})
+	p.Click("share")
+	Eval[bool](p, `(document.querySelector('[data-act=file-trace]').click(), true)`)
+	_, saved := file(p, 1)
+
+	site := Serve(t)
+	site.File("/live.jsonl", 200, "application/x-ndjson", saved)
+	p = Open(t, site.URL+"/#p=trace&src=live.jsonl&trace.show=graph&t=1h", Options{Width: 1366, Height: 768})
+	p.Wait(`['Deployment', 'ReplicaSet', 'Pod'].every(kind => document.querySelector('#trace-stage')?.textContent.includes(kind))`)
+	has(p, "[data-role=headline]", "is rolling out")
+}
+
 func TestAReplayWaitsForTheLiveView(t *testing.T) {
 	t.Parallel()
 	name := filepath.Join(t.TempDir(), "pods.json")

@@ -23,6 +23,7 @@ func TestTheBurstIsTheLastOneBeforeThePlayhead(t *testing.T) {
 		"the first, before both": {[]int{10, 10, 11, 50, 51, 52}, 0, 10, 11},
 		"Pods that start slowly": {[]int{10, 10, 10, 20, 20, 20, 30, 30, 30}, 15, 10, 30},
 		"noise around it":        {[]int{5, 10, 10, 11, 20, 30, 90}, 200, 10, 11},
+		"a small last step":      {[]int{10, 10, 11, 20, 20, 30, 30}, 200, 10, 20},
 		"only noise":             {[]int{10, 90}, 200, 90, 90},
 		"no rest":                {endless, 200, 129, 189},
 		"no rest, rewound":       {endless, 40, 40, 100},
@@ -30,6 +31,7 @@ func TestTheBurstIsTheLastOneBeforeThePlayhead(t *testing.T) {
 	} {
 		rec := trace.New(0)
 		fifo := rec.AddPart("fifo", "fifo ordered").Part()
+		rec.AddPart("store", "store")
 		push := func(second int, delta int64) {
 			rec.Append(trace.Event{Op: trace.FIFOPush, At: int64(second) * 1e9, Part: fifo, Key: rec.Intern("a"), B: delta, Flag: trace.First})
 		}

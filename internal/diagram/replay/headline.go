@@ -4,31 +4,40 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// headlineHold is the playing time between two headlines. Source.Headline can be as slow as a seek.
-const headlineHold = time.Second
+// headlineHold is the least playing time of a headline.
+const headlineHold = time.Second / 2
 
-// headlineCache is the headline that a Narrator has asked for last.
+// headlineCache is the headline that a Narrator has asked for last. Source.Headline can be as slow as a seek.
 type headlineCache struct {
 	of       *Player
-	moment   narratedMoment
+	setting  narratedSetting
+	at       time.Duration // recorded time
+	due      time.Duration // the playing time at which to ask again
 	sentence Sentence
 }
 
-// at returns the Live view's headline for a moment. It is zero if there is none, or if the picture needs a warning.
-func (h *headlineCache) at(p *Player, m narratedMoment) Sentence {
-	if p.src.Headline == nil || m.condition != Exact {
+// update returns the Live view's headline for a moment. It is zero if there is none, or if the picture needs a warning.
+func (h *headlineCache) update(p *Player, m narratedMoment) Sentence {
+	if !p.src.IsFromLive() || m.condition != Exact {
 		return Sentence{}
 	}
-	last := h.moment
-	isSame := p == h.of && m.narratedSetting == last.narratedSetting
-	isHeld := m.isPlaying && m.played-last.played < headlineHold
-	if !isSame || m.now != last.now && !isHeld {
-		*h = headlineCache{p, m, sentenceOf(p.src.Headline(m.now, m.lang))}
+	// A headline is about the caches, which are drawn ahead of the workqueue.
+	at := max(m.now, p.timeOf(analysis.Seq(p.graph.CacheSeq())))
+	isSame := p == h.of && m.narratedSetting == h.setting
+	isHeld := m.isPlaying && m.played < h.due
+	if isSame && (at == h.at || isHeld) {
+		return h.sentence
 	}
-	return h.sentence
+	sentence, wait := sentenceOf(p.src.Headline(at, m.lang)), sentencePoll
+	if sentence.Lead != h.sentence.Lead {
+		wait = headlineHold
+	}
+	*h = headlineCache{p, m.narratedSetting, at, m.played + wait, sentence}
+	return sentence
 }
 
 // sentenceOf splits a headline after its bold start.

@@ -6,6 +6,7 @@ import (
 	"os"
 	"reflect"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis/anonymise"
+	"github.com/informerscope/informerscope/internal/diagram/eventchart"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/health"
 )
@@ -156,5 +158,20 @@ func TestAnAnonymisedHeadlineKeepsOnlyKnownWords(t *testing.T) {
 	got := r.headline("**Zzqfleet `web` is rolling out.** 3 Policies and 2 DaemonSets of zzq-shop changed `image: zzq/app`, and 2 Pods are in `CrashLoopBackOff`.")
 	if want := "**a0001 `a9` is rolling out.** 3 a0002 and 2 DaemonSets of a0003 changed `a0004`, and 2 Pods are in `CrashLoopBackOff`."; got != want {
 		t.Errorf("the headline is\n%s, want\n%s", got, want)
+	}
+}
+
+func TestTheTimelineOfLiveHasBarsOnlyForWatchEvents(t *testing.T) {
+	p := playSaved(t, liveFile(t))
+	const width = 600
+	_, end := p.Span()
+	var seconds []int
+	for _, s := range new(Timeline).Shapes(p, width, 56, "en") {
+		if s.ID == eventchart.EventsID || s.ID == eventchart.FailingID {
+			seconds = append(seconds, int((s.X+s.W/2)/width*end.Seconds()))
+		}
+	}
+	if want := []int{15, 17, 19, 21, 41}; !slices.Equal(seconds, want) {
+		t.Errorf("the bars are at the seconds %v, want %v", seconds, want)
 	}
 }

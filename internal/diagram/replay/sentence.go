@@ -59,7 +59,7 @@ type narratedSetting struct {
 func (n *Narrator) Sentence(p *Player, lang string) Sentence {
 	setting := narratedSetting{p.Source().Analysis, p.Controller(), p.Condition(), p.focusedKey(), p.IsPlaying(), lang}
 	moment := narratedMoment{setting, p.Seq(), p.Now(), p.Played(), p.Counts()}
-	if headline := n.headline.at(p, moment); headline != (Sentence{}) {
+	if headline := n.headline.update(p, moment); headline != (Sentence{}) {
 		return headline
 	}
 	n.sentenceAt(moment)

@@ -9,9 +9,12 @@ import (
 	"github.com/informerscope/informerscope/internal/health"
 )
 
-// paintEvents draws the Live view's chart: the cluster's watch events, and the queue at the end of each bar.
+// paintEvents draws the Live view's chart: the cluster's watch events, and the queue at the end of each bar. A bar is
+// about a second if there is room.
 func (c *timelinePainter) paintEvents() {
-	src, bars := c.player.src, make([]eventchart.Bar, max(1, int(c.w/timelinePitch)))
+	const leastBars = 30 // so that a short history still has a shape
+	seconds := int((c.to - c.from) / time.Second)
+	src, bars := c.player.src, make([]eventchart.Bar, max(1, min(int(c.w/timelinePitch), max(seconds, leastBars))))
 	rec := src.Analysis.Rec
 	queued, reached := 0, 0
 	for e := range rec.Range(1, rec.Len()) {

@@ -176,6 +176,9 @@ func (g *Graph) Show(played, recorded time.Duration) {
 	g.objects.sweep(g.now, keep)
 }
 
+// CacheSeq returns the last event that the caches have drawn.
+func (g *Graph) CacheSeq() uint64 { return g.recorded.cacheSeq }
+
 // RestsAt returns the playing time at which the cues so far have been shown in full.
 func (g *Graph) RestsAt() time.Duration { return g.restsAt }
 

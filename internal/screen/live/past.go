@@ -82,24 +82,24 @@ func (l *Live) headlines() (all []replay.Headline) {
 // newsMoments returns the times at which the headline can change: after steps of the simulation, and each second,
 // because ages grow.
 func (l *Live) newsMoments() (moments []time.Duration) {
-	// A playback slows a burst down, so it needs finer steps than the view does. They cost a copy of the caches each.
-	const finest, maxCopiedObjects = 50 * time.Millisecond, 2_000_000
+	// A playback slows a burst down, so it needs every step. Each costs a copy of the caches, which limits their number.
+	const maxSteps, maxCopiedObjects = 2000, 2_000_000
+	allowed := min(maxSteps, maxCopiedObjects/max(l.cachedCount(), 1)+1)
 	first, last := l.firstStep(), l.line.Last()
 	timeOf := func(step int) time.Duration { return time.Duration(l.line.Step(step).At) }
-	copies := time.Duration(maxCopiedObjects / max(l.cachedCount(), 1))
-	for apart := finest; ; apart *= 2 {
+	for apart := time.Duration(0); ; apart = max(2*apart, time.Millisecond) {
 		moments = moments[:0]
-		busy := time.Duration(0)
+		steps := 0
 		for at := timeOf(first); at <= timeOf(last); {
 			moments = append(moments, at)
 			next := at + max(newsEvery, apart)
 			if step := stepAt(l.line, int64(at)); step < last && timeOf(step+1) <= next {
-				next = max(timeOf(step+1), min(at+apart, timeOf(last)))
-				busy++
+				next = timeOf(max(step+1, stepAt(l.line, int64(at+apart))))
+				steps++
 			}
 			at = next
 		}
-		if busy <= max(copies, 1) {
+		if steps <= allowed {
 			return moments
 		}
 	}

@@ -38,7 +38,10 @@ func rolledOut(tb testing.TB, name string, link Link) (s *shop, from, to time.Du
 	s.put(replicaSet(name+"-d448759d4", replicated(3, 3, "2")), deployment(name, replicated(3, 3, "2")))
 	to = time.Duration(s.clock())
 	s.elapse(20 * time.Second)
-	s.put(broken) // one event is no burst
+	s.put(broken) // neither this nor the Pods of a Job are a burst
+	for i := range 9 {
+		s.put(item{resource: "pods", name: fmt.Sprint("report-", i), owner: "Job/report", Status: ready})
+	}
 	s.elapse(10 * time.Second)
 	return s, from, to
 }
@@ -108,6 +111,30 @@ func TestAClipOpensOnTheLastBurstAndKeepsTheHeadline(t *testing.T) {
 		}
 		if strings.Contains(clip, "was enqueued") {
 			t.Errorf("the clip of %s has the sentences of a recording", name)
+		}
+	}
+}
+
+func TestTheHeadlineOfAPlaybackKeepsUpWithItsCaches(t *testing.T) {
+	s, _, _ := rolledOut(t, "web", Link{})
+	const tick, mostLag = 50 * time.Millisecond, 600 * time.Millisecond
+	for name, p := range s.players() {
+		from, _, _ := p.Burst()
+		p.Seek(from)
+		p.Play()
+		var narrator replay.Narrator
+		var lag time.Duration
+		hasRolled := false
+		for ; p.IsPlaying(); p.Tick(tick) {
+			says := strings.Contains(narrator.Sentence(p, "en").Lead, "web is rolling out")
+			web, _ := drawnAs(p.Frame(replay.View{W: usualW, H: usualH, Lang: "en"}).Shapes, "shop/web")
+			hasRolled = hasRolled || web.isDashed
+			if says != web.isDashed {
+				lag += tick
+			}
+		}
+		if !hasRolled || lag > 2*mostLag {
+			t.Errorf("%s draws the rollout (%t), and its headline disagrees for %v", name, hasRolled, lag)
 		}
 	}
 }
