@@ -145,6 +145,8 @@ func TestFailingSince(t *testing.T) {
 		{"restarts that can be old", "Pod", crashing("99h", "1m", 12), time.Minute},
 		{"the first crash", "Pod", crashing("8m", "1m", 0), time.Minute},
 		{"past its deadline", "Deployment.apps", condition("Progressing", "False", "ProgressDeadlineExceeded"), 7 * time.Minute},
+		{"without progress since before its deadline", "Deployment.apps",
+			"spec: {progressDeadlineSeconds: 600}, " + condition("Progressing", "False", "ProgressDeadlineExceeded"), 17 * time.Minute},
 		{"over quota", "ReplicaSet.apps", condition("ReplicaFailure", "True", "FailedCreate"), 7 * time.Minute},
 		{"failed", "Job.batch", condition("Failed", "True", "BackoffLimitExceeded"), 7 * time.Minute},
 		{"silent", "Node", condition("Ready", "Unknown", "NodeStatusUnknown"), 7 * time.Minute},

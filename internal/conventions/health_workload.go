@@ -28,9 +28,9 @@ func (o object) deploymentHealth() health.Status {
 		s.Reason = health.Paused
 	}
 	s = o.withWorkloadState(s, o.replicaStatus())
-	if progress == "ProgressDeadlineExceeded" && !s.Outdated { // a new template gets a new deadline
+	if progress == health.DeadlineExceeded && !s.Outdated { // a new template gets a new deadline
 		s.State, s.Reason = health.Failing, progress
-		s.Since, s.Allowance = unix(changedAt(progressing)), 0
+		s = waiting(s, changedAt(progressing).Add(-progressDeadline(o.spec)), 0)
 	}
 	return s
 }

@@ -56,6 +56,9 @@ const (
 	Paused       = "Paused"       // a Deployment keeps old Pods until it is resumed
 	OnDelete     = "OnDelete"     // old Pods stay until somebody deletes them
 	Partitioned  = "Partitioned"  // a StatefulSet keeps old Pods below its partition
+
+	// DeadlineExceeded is a Deployment whose rollout has made no progress for progressDeadlineSeconds.
+	DeadlineExceeded = "ProgressDeadlineExceeded"
 )
 
 // stuckAfter is how long an object can make no progress before it is stuck, beyond its Allowance.
@@ -69,8 +72,11 @@ func (s Status) Age(now time.Time) time.Duration {
 	return max(0, now.Sub(time.Unix(s.Since, 0)))
 }
 
-// IsStuck reports whether an object has made no progress for too long, although it reports no failure.
+// IsStuck reports whether an object has made no progress for too long, although nothing has failed.
 func (s Status) IsStuck(now time.Time) bool {
+	if s.State == Failing { // a missed deadline only says that there was no progress
+		return s.Reason == DeadlineExceeded && s.Age(now) >= time.Minute
+	}
 	isWaiting := s.State == NotReady || s.State == Deleting
 	return isWaiting && s.Age(now)-stuckAfter >= time.Duration(s.Allowance)*time.Second
 }

@@ -54,11 +54,11 @@ func (f *family) judge(all *objects, now time.Time, clock time.Duration) (j judg
 	for _, o := range slices.Backward(f.notable) {
 		found := quiet
 		switch state := o.facts.State; {
+		case o.facts.IsStuck(now):
+			found = stuck
 		case state == health.Failing && f.hasRecovered(all, o):
 		case state == health.Failing:
 			found = failing
-		case o.facts.IsStuck(now):
-			found = stuck
 		case state == health.NotReady, state == health.Deleting, o.hasNews(clock):
 			found = changing
 		}

@@ -8,6 +8,12 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
+// isNameless reports whether a token of a chain has room for so few letters that they would name no workload.
+func (p *painter) isNameless(l look) bool {
+	const shortestCutName = 100 // px
+	return p.isChain && l.width < min(p.nameWidth(l.object), shortestCutName)
+}
+
 // tokenIn returns an object's token with as much of its name as fits in some room.
 func (p *painter) tokenIn(o *object, room float64) diagram.Token {
 	switch {

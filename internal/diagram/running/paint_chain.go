@@ -48,7 +48,7 @@ func (p *painter) paintChainHandler(c *draw.Canvas, index int) {
 	paintRect(c, box, 8, draw.Plate, draw.Line)
 	label := c.Msg(message)
 	if smallWidth(label) > box.W-2 {
-		label = c.Msg("diagram.legend.key")
+		label = c.Msg("running.handler.short")
 	}
 	c.Words(box.Centre().X, box.Centre().Y+4.5, diagram.TagSize, draw.Middle, draw.Text, draw.Regular(label))
 }
@@ -133,7 +133,8 @@ func (p *painter) paintColumnName(c *draw.Canvas, index int) {
 		[]draw.Run{draw.Bold(kind)},
 		[]draw.Run{draw.Bold(initials), grey(count)},
 		[]draw.Run{draw.Bold(draw.Ellipsis(initials, room, p.note, true, false))})
-	c.Words(row.name.X, row.name.Y, p.note, draw.Start, draw.Text, runs...)
+	name := c.Words(row.name.X, row.name.Y, p.note, draw.Start, draw.Text, runs...)
+	p.table.texts = append(p.table.texts, diagram.Bounds(name))
 }
 
 // longestIn returns the first form of a text that fits in some room, or else the last.

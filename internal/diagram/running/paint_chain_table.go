@@ -47,7 +47,7 @@ func (p *painter) paintLink(c *draw.Canvas, line rect, words, before, after, id 
 	p.paintAcross(c, pt(p.rows[0].name.X, line.Centre().Y), fitRuns([]draw.Run{draw.Inked(words, draw.Text2)}, line.W-p.aisle-2))
 }
 
-// paintAcross writes a text that can cross the columns, from its left middle.
+// paintAcross writes a text that objects pass behind on their way to a row, from its left middle.
 func (p *painter) paintAcross(c *draw.Canvas, at point, runs []draw.Run) {
 	words := c.Words(at.X, at.Y+4.5, diagram.TagSize, draw.Start, draw.Text, runs...)
 	p.table.texts = append(p.table.texts, diagram.Bounds(words))
@@ -66,10 +66,12 @@ func (p *painter) paintFamily(c *draw.Canvas, row *familyRow) {
 		row.ends[column] = p.paintCells(c, row.members[column], p.rowStyles(column, row.key), area)
 		if hasWords {
 			x := min(row.ends[column].X, area.Right()) + wordsInset
-			if len(row.members[column]) == 0 {
+			if hasTwoLines := row.ends[column].Y > y+1; hasTwoLines {
+				x = area.Right() + wordsInset
+			} else if len(row.members[column]) == 0 {
 				x = area.X
 			}
-			c.Words(x, y+4.5, diagram.TagSize, draw.Start, draw.Text, row.words...)
+			p.paintAcross(c, pt(x, y), row.words)
 		}
 	}
 	if row.hasWordsBelow {
@@ -119,12 +121,18 @@ func (p *painter) paintSelected(c *draw.Canvas) {
 	}
 	p.paintLink(c, line, back, "‹ ", "", flow.RowPrefix)
 
-	line.Y += line.H
-	marked, words := p.selectedWords(c, f, area.W-p.aisle-4)
-	if len(words) > 0 {
+	room := area.W - p.aisle - 4
+	if marked, words := p.selectedWords(c, f, room); len(words) > 0 {
+		start, wordsW := p.rows[0].name.X, diagram.TextWidth(diagram.TagSize, words...)
+		if fitsBeside := smallWidth(back)+wordsW+3*legendGap <= room; fitsBeside {
+			start = area.Right() - wordsW - 6
+			line.X, line.W = start-6, wordsW+12
+		} else {
+			line.Y += line.H
+		}
 		paintRect(c, line.Inset(layout.Even(1, 0)), 5, draw.Plate, draw.None)
 		p.paintBand(c, line, marked)
-		p.paintAcross(c, pt(p.rows[0].name.X, line.Centre().Y), words)
+		p.paintAcross(c, pt(start, line.Centre().Y), words)
 	}
 	if f == nil {
 		return

@@ -117,5 +117,9 @@ func (p *painter) foldWords(c *draw.Canvas) string {
 }
 
 func (p *painter) unownedWords(c *draw.Canvas) string {
+	// Without an owner's cache, nothing says whose the objects are.
+	if slices.ContainsFunc(p.key.troubles[:len(p.rows)-1], func(trouble string) bool { return trouble != "" }) {
+		return c.Msg("running.row.others")
+	}
 	return c.Msg("running.row.unowned", "kind", draw.Plain(p.g.chain.rows[0].Kind))
 }

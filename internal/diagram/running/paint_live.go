@@ -12,7 +12,7 @@ import (
 // paintStackedLabels names the processing set and the overlap, where the fewest keys pass.
 func (p *painter) paintStackedLabels(c *draw.Canvas) {
 	paintSmall(c, pt(p.dirty.Centre().X, p.processing.Y+diagram.TagSize), draw.Middle, c.Msg(diagram.BothTitle))
-	name := pt(p.processing.X+p.pad/2+1, p.processing.Bottom()-p.pad+2)
+	name := pt(p.betweenColumns(p.processing.X+p.pad/2+1), p.processing.Bottom()-p.pad+2)
 	p.heading(c, name, 0, pipeline.ProcessingPart, c.Msg(diagram.ProcessingTitle))
 }
 
@@ -32,8 +32,12 @@ func (p *painter) paintStackedSigns(c *draw.Canvas) {
 // noteLabels keeps the places of the scenery's labels, and of those that change with the keys.
 func (p *painter) noteLabels(c *draw.Canvas) {
 	p.labels = diagram.Labels(c.Out)
-	heapCount := p.heapLabel()
-	p.labels = append(p.labels, between(heapCount.X, heapCount.Y-p.label+3, p.heapArea.Right()-p.pad, heapCount.Y+2))
+	for i := range p.labels { // a token must not touch the letters either
+		p.labels[i] = p.labels[i].Inset(layout.Even(-1, 0))
+	}
+	heap := p.heapLabel()
+	countEnd := heap.X + diagram.TextWidth(p.label, c.Say(draw.Text, p.label, p.heapName())[0]) + smallWidth(c.Msg("running.heap", "n", "9999"))
+	p.labels = append(p.labels, between(heap.X, heap.Y-p.label+3, min(countEnd, p.heapArea.Right()-p.pad), heap.Y+2))
 	for _, row := range p.rows {
 		p.labels = append(p.labels, row.handler.Inset(layout.Even(1, 1)))
 	}
@@ -46,14 +50,48 @@ func (p *painter) coversLabel(l look, at point) bool {
 	return slices.ContainsFunc(p.labels, layout.Around(at, l.width, l.size).Overlaps)
 }
 
-// clearOfLabels returns a token as a dot if it would cover a label at a point.
-func (p *painter) clearOfLabels(l look, at point) look {
+// clearOfLabels returns a token as a dot if it would cover a label. If the dot still does, it steps above or below.
+func (p *painter) clearOfLabels(l look, at point) (look, point) {
 	for _, size := range [...]float64{passingDot, smallestPitch} {
-		if l.size > size && p.coversLabel(l, at) {
+		if !p.coversLabel(l, at) {
+			return l, at
+		}
+		if l.size > size {
 			l.size, l.width, l.n = size, size, 0
 		}
 	}
-	return l
+	for aside := 0.0; aside <= p.token; aside++ {
+		for _, to := range [...]point{pt(at.X, at.Y+aside), pt(at.X, at.Y-aside)} {
+			if !p.coversLabel(l, to) {
+				return l, to
+			}
+		}
+	}
+	return l, at
+}
+
+// heldRoom returns the width for the name of a worker's key. A workload's key can use every column if it is alone.
+func (p *painter) heldRoom(r role) float64 {
+	held := 0
+	for _, w := range p.g.queue.workers {
+		if w.key != nil {
+			held++
+		}
+	}
+	if isAlone := r == roleHeld && held == 1; isAlone && p.isChain && !p.hasCrowd {
+		return p.processing.W - 4
+	}
+	return p.columnPitch - 2
+}
+
+// betweenColumns moves a label that starts at some x between the last two workers, if one of them would cross it.
+func (p *painter) betweenColumns(x float64) float64 {
+	w, last := p.setLabelW(), p.columns-1
+	isCrossed := p.column(0) < x+w+passingDot && p.column(last) > x
+	if !p.isLive || !isCrossed || last == 0 || p.columnPitch < w+p.rail {
+		return x
+	}
+	return p.column(last) - (p.columnPitch+w)/2 + 3
 }
 
 // insideSets moves a key on a track at the side of the sets inwards, so that its name stays in the workqueue.
@@ -61,6 +99,9 @@ func (p *painter) insideSets(l look, at point) (look, point) {
 	inside := pt(min(at.X, p.dirty.Right()-l.width/2), at.Y)
 	if at.Y > p.laneY { // an Add enters the lane from outside
 		inside.X = max(inside.X, p.dirty.X+l.width/2)
+	}
+	if isSeated := at.Y >= p.bothY && l.role == roleHeld; isSeated && p.isChain {
+		inside.X = max(inside.X, p.processing.X+l.width/2)
 	}
 	if p.coversLabel(l, inside) {
 		l.size, l.width = min(l.size, passingDot), min(l.size, passingDot)

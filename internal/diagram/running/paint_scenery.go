@@ -162,6 +162,10 @@ func (p *painter) queueLabelX() float64 {
 // setLabelEnd returns where the names of the processing set and of the overlap end.
 func (p *painter) setLabelEnd() float64 { return p.getX - p.pad - 3 }
 
+func (p *painter) processingLabelX() float64 {
+	return p.betweenColumns(p.setLabelEnd() - p.setLabelW() + 3)
+}
+
 func (p *painter) paintQueueLabels(c *draw.Canvas) {
 	p.paintTitle(c, p.titleLine(p.workqueue), diagram.WorkqueueTitle)
 	diagram.PaintLane(c, p.lane).ID = "zone:" + pipeline.QueuePart
@@ -186,6 +190,6 @@ func (p *painter) paintProcessingLabels(c *draw.Canvas) {
 		return
 	}
 	paintSmall(c, pt(p.setLabelEnd(), p.processing.Y+diagram.TagSize), draw.End, c.Msg(diagram.BothTitle))
-	name := pt(p.setLabelEnd()-p.setLabelW()+3, p.dirty.Bottom()+p.label+p.pad/4)
+	name := pt(p.processingLabelX(), p.dirty.Bottom()+p.label+p.pad/4)
 	p.heading(c, name, 0, pipeline.ProcessingPart, c.Msg(diagram.ProcessingTitle))
 }

@@ -45,8 +45,12 @@ func (p *painter) widest(all []*object) float64 {
 // fitted returns the look of a token that grows to its name, within some room.
 func (p *painter) fitted(r role, o *object, size, room float64) look {
 	l := look{role: r, object: o, size: size, width: size, owner: o.owner}
-	if size >= diagram.SmallToken {
-		l.width = max(size, min(p.nameWidth(o), room))
+	if size < diagram.SmallToken {
+		return l
+	}
+	l.width = max(size, min(p.nameWidth(o), room))
+	if p.isNameless(l) {
+		l.width = size
 	}
 	return l
 }
@@ -55,7 +59,7 @@ func (p *painter) fitted(r role, o *object, size, room float64) look {
 func (p *painter) tokenOf(l look) diagram.Token {
 	has := func(s style) bool { return l.style&s != 0 }
 	t := diagram.Token{Key: l.object.key}
-	if l.size >= diagram.SmallToken {
+	if l.size >= diagram.SmallToken && !p.isNameless(l) {
 		if o := l.object; o.fitted == nil || o.fittedTo != l.width {
 			o.fitted, o.fittedTo = new(p.tokenIn(o, l.width)), l.width
 		}
@@ -85,7 +89,7 @@ func (p *painter) versionLook(l look, c *change) look {
 }
 
 func (p *painter) passToken(l look, serial int, at point) {
-	l = p.clearOfLabels(l, at)
+	l, at = p.clearOfLabels(l, at)
 	if l.object.key == p.view.Marked {
 		l.style |= asMarked
 	}

@@ -94,7 +94,9 @@ func (p *painter) paintTrackToHeap(c *draw.Canvas) {
 // paintColumn joins a worker's card to the seats of its key.
 func (p *painter) paintColumn(c *draw.Canvas, worker int, hasOverlap bool) {
 	x, top := p.column(worker), p.bothY
-	if !hasOverlap || x > p.setLabelEnd()-p.setLabelW() { // the line would cross the name of the set
+	isBetween := p.isLive && p.columnPitch >= p.setLabelW()+p.rail
+	crossesName := x > p.setLabelEnd()-p.setLabelW() && !isBetween // that of the set
+	if !hasOverlap || crossesName {
 		top = p.getY
 	}
 	if p.isStacked() {

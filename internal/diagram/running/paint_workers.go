@@ -11,7 +11,7 @@ import (
 
 // heldLook returns the look of a key in a worker's column.
 func (p *painter) heldLook(r role, o *object) look {
-	return p.keyLook(r, o, p.heldSize(), p.columnPitch-2)
+	return p.keyLook(r, o, p.heldSize(), p.heldRoom(r))
 }
 
 // showHeld draws the key of a worker, which can still be on its way through the lane.

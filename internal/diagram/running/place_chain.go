@@ -52,6 +52,9 @@ func columnsOf(table rect, n int, isSelected bool) (columns []rect) {
 	if isSelected {
 		first = table.W / (float64(n) + 0.4)
 		middle = first
+		if first < narrowestNames { // only hashes fit anyway
+			middle = first * 0.8
+		}
 	}
 	x := table.X
 	for i := range n {

@@ -13,7 +13,7 @@ type table struct {
 	layer
 	rows  map[string]*familyRow // those that are not folded, by the key of the top owner
 	cells map[string]rowCell    // by the name of the token
-	texts []rect                // that cross an aisle
+	texts []rect                // that lie in the way to a row
 	foldY float64               // the middle of the line that stands for the other rows
 	pitch float64               // the height of a row with one line
 }

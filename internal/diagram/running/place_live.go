@@ -11,7 +11,7 @@ type liveCast struct {
 
 // The sizes of the Live view's graph, px.
 const (
-	smallHeapW = 56  // beside the processing set, with the gap
+	smallHeapW = 68  // beside the processing set, with the gap
 	settingsW  = 470 // of the page's controls in the Reconcile box
 	cardPitch  = 72  // of the workers, if the heap is below them
 	lowestW    = 1150
@@ -40,7 +40,7 @@ func (p *places) placeLive(v View) {
 	case compact:
 		share := 0.54
 		if p.hasSmallHeap {
-			share = 0.6
+			share = 0.58
 		}
 		p.placeRow(v, 78, 10, share, p.workqueue.Bottom())
 		p.informer.H = p.server.H

@@ -3,10 +3,14 @@ package live
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
+	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 var sizes = [][2]float64{{usualW, usualH}, {compactW, compactH}, {366, 560}}
@@ -31,6 +35,18 @@ func (s *shop) change(r *rand.Rand) {
 	}
 }
 
+// withEachRowSelected returns the shapes of all rows, and then of each row alone. A small graph folds rows, and draws
+// many objects as a bar.
+func (s *shop) withEachRowSelected(paint func() []draw.Shape) []draw.Shape {
+	shapes := slices.Clone(paint())
+	for _, key := range append(s.graph.Rows(), running.Unowned) {
+		s.send(selectRow{key})
+		shapes = append(shapes, paint()...)
+	}
+	s.send(selectRow{})
+	return shapes
+}
+
 func TestEveryFrameOfARandomChainIsTrue(t *testing.T) {
 	for seed := range uint64(6) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
@@ -50,8 +66,8 @@ func TestEveryFrameOfARandomChainIsTrue(t *testing.T) {
 					}
 				}
 				s.elapse(settleTime)
-				s.wantStates("live", s.Frame(size[0], size[1]).Shapes)
-				s.wantStates("paused", s.Snapshot(size[0], size[1]))
+				s.wantStates("live", s.withEachRowSelected(func() []draw.Shape { return s.Frame(size[0], size[1]).Shapes }))
+				s.wantStates("paused", s.withEachRowSelected(func() []draw.Shape { return s.Snapshot(size[0], size[1]) }))
 				if got := s.graph.Counts().Cached; got != len(s.items) {
 					t.Fatalf("%d objects are counted, want %d", got, len(s.items))
 				}
@@ -90,7 +106,10 @@ func TestAPodThatReturnsWhileTheViewIsPausedIsDrawnOnce(t *testing.T) {
 	s.put(p)
 	s.elapse(settleTime)
 	s.send(Resume{})
-	if n := len(looksOf(s.shapes(), s.token(p))); n != 1 {
+	isOther := func(shape draw.Shape) bool {
+		return shape.Key != s.token(p) || !diagram.IsBody(&shape) || !shape.Fill.IsToken()
+	}
+	if n := len(slices.DeleteFunc(s.picture(usualSize).resting, isOther)); n != 1 {
 		t.Errorf("the Pod is drawn %d times", n)
 	}
 }

@@ -39,10 +39,10 @@ func TestEachHandlerEnqueuesTheTopOwner(t *testing.T) {
 	}
 	s.wantHeadline("Deployment web was scaled from 2 to 3, with 2 ready. 3 events since 12:00:15 needed 2 simulated reconciles.")
 	s.wantWords("web\n")
-	s.wantWords("2 → 3\n")
+	s.wantWords("scaled 2 → 3\n")
 	s.wantStates("after a scale", s.shapes())
 	s.elapse(10 * time.Second)
-	s.wantWords("2 of 3 ready")
+	s.wantWords("web\n2/3\n")
 	if s.NeedsFrames() {
 		t.Error("a quiet chain needs frames")
 	}
@@ -64,16 +64,16 @@ func TestARolloutToABadImageAndItsRollback(t *testing.T) {
 	web, cart := workload("web", 2), workload("cart", 1)
 	s := (&shop{items: slices.Concat(web, cart)}).connect(t, Link{})
 	old := s.look(web[2]).ink
-	if s.look(web[0]).ink != old || s.look(web[1]).ink != old || s.look(cart[0]).ink == old {
+	if s.look(web[0]).ink != old || s.look(web[1]).ink != old || s.look(cart[2]).ink != s.look(cart[0]).ink {
 		t.Error("the colours do not say whose object it is")
 	}
 	broken := s.badImage()
 	s.wantHeadline("Deployment web is rolling out: 1 of 2 Pods are new. 1 Pod is in ImagePullBackOff. To see why, run informerscope why pod/web-d448759d4-66bpz -n shop")
 	s.wantStates("during the rollout", s.shapes())
-	s.wantWords("rolling out · 2 of 2 ready")
+	s.wantWords("web\n2/2\n")
 	s.wantWords("ImagePullBackOff")
-	if now := s.look(broken).ink; now == old || now == s.look(cart[0]).ink || s.look(web[0]).ink != now || s.look(web[2]).ink != old {
-		t.Error("the new revision has no colour of its own")
+	if s.look(broken).ink != old || s.look(web[0]).ink != old || s.look(web[2]).ink != draw.Neutral {
+		t.Error("the new revision must have the workload's colour, and the older one must be grey")
 	}
 	if got := s.tooltip(s.token(broken)); !strings.Contains(got, "66bpz · ImagePullBackOff · failing") {
 		t.Errorf("the tooltip is %q", got)
@@ -88,8 +88,8 @@ func TestARolloutToABadImageAndItsRollback(t *testing.T) {
 	s.settle()
 	s.wantHeadline("Deployment web has rolled back: 2 of 2 Pods are ready.")
 	s.wantWords("rolled back")
-	if s.look(web[0]).ink != old {
-		t.Error("the Deployment has not returned to the colour of its earlier revision")
+	if s.look(web[2]).ink != old {
+		t.Error("the revision that the Deployment has returned to is still grey")
 	}
 }
 

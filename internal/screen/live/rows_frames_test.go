@@ -157,7 +157,7 @@ func (s *shop) churn(r *rand.Rand) {
 }
 
 func TestEveryPodIsInItsOwnersRowInEveryFrame(t *testing.T) {
-	for seed := range uint64(2 * len(rowSizes)) {
+	for seed := range uint64(6 * len(rowSizes)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r, size := rand.New(rand.NewPCG(seed, 1)), rowSizes[int(seed)%len(rowSizes)]
 			s := (&shop{items: twelveWorkloads()}).connect(t, Link{})

@@ -65,7 +65,7 @@ func TestTwelveWorkloadsAreNamedDuringARolloutBesideACrashLoop(t *testing.T) {
 	}
 }
 
-func TestAnObjectGetsStuckWithoutAnEvent(t *testing.T) {
+func TestARowGetsStuckWithoutAnEvent(t *testing.T) {
 	s := (&shop{items: workload("web", 2)}).connect(t, Link{})
 	s.put(pod("web-66d47686b4-b0001", health.Status{State: health.NotReady, Reason: "Unschedulable", Since: s.clusterTime().Unix()}))
 	s.elapse(30 * time.Second)

@@ -41,8 +41,8 @@ func TestHeadlinesUseTheWordsOfKubectl(t *testing.T) {
 		{"nodes", "Node node-2 is cordoned.", "node-2\ncordoned", []item{cordoned}},
 		{"nodes", "Node node-2 is uncordoned.", "ready", []item{cordoned, node}},
 		{"apps/v1/deployments", "Deployment web was scaled from 2 to 5", "web\n2/5", []item{deployment("web", replicated(2, 5, "1"))}},
-		{"batch/v1/jobs,pods", "Job report is running: 0 of 2 completions.", "0 of 2 done", []item{job}},
-		{"batch/v1/jobs,pods", "Job report has completed.", "2 of 2 done", []item{job, done}},
+		{"batch/v1/jobs,pods", "Job report is running: 0 of 2 completions.", "report\n0/2\nRunning", []item{job}},
+		{"batch/v1/jobs,pods", "Job report has completed.", "report\n2/2\nComplete", []item{job, done}},
 		{"batch/v1/jobs,pods", "Job report has failed: BackoffLimitExceeded. To see why, run informerscope why job/report -n shop", "BackoffLimitExceeded", []item{job, failed}},
 	} {
 		for _, lang := range []string{"en", "zh"} {
@@ -185,5 +185,5 @@ func TestTheHeadlineIsAboutTheChainAndNamesOtherFailures(t *testing.T) {
 	s.put(pod("web-66d47686b4-x2k4p", pending), item{resource: "pods", name: "db-0", owner: "StatefulSet/db", Status: ready})
 	s.settle()
 	s.wantHeadline("ReplicaSet web-66d47686b4 gained 1 Pod.")
-	s.wantWords("others:")
+	s.wantWords("not owned by")
 }

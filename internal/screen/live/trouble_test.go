@@ -11,9 +11,9 @@ import (
 
 func TestAKindThatCannotBeWatchedIsNamedAndTheOthersWork(t *testing.T) {
 	for _, c := range []struct{ link, resource, cause, remedy, row string }{
-		{deploymentChain, "replicasets", "UpstreamForbidden", "needs the get, list and watch permissions", "ReplicaSet  forbidden"},
-		{deploymentChain, "deployments", "UpstreamForbidden", "needs the get, list and watch permissions", "Deployment  forbidden"},
-		{"apps/v1/deployments,example.com/v1/widgets,pods", "widgets", notServed, "--resources deployments,widgets.v1.example.com,pods", "widgets  not served"},
+		{deploymentChain, "replicasets", "UpstreamForbidden", "needs the get, list and watch permissions", "ReplicaSet: forbidden"},
+		{deploymentChain, "deployments", "UpstreamForbidden", "needs the get, list and watch permissions", "Deployment: forbidden"},
+		{"apps/v1/deployments,example.com/v1/widgets,pods", "widgets", notServed, "--resources deployments,widgets.v1.example.com,pods", "widgets: not served"},
 	} {
 		s := &shop{items: workload("web", 1), refused: map[string]string{c.resource: c.cause}}
 		if c.cause != notServed {
@@ -29,6 +29,9 @@ func TestAKindThatCannotBeWatchedIsNamedAndTheOthersWork(t *testing.T) {
 		s.wantHeadline("Pod web-66d47686b4-b0000 is in CrashLoopBackOff.")
 		s.wantStates(c.resource, s.shapes())
 		s.wantWords(c.row)
+		if words := wordsOf(s.shapes()); strings.Contains(words, "not owned") {
+			t.Errorf("the graph cannot know the owners, but says %q", words)
+		}
 	}
 }
 

@@ -38,8 +38,6 @@ type Pending struct {
 	Problems []Problem
 	// Rollout is one of a workload that has no problem. It has NoPlot if there is none.
 	Rollout Story
-	// Ages changes whenever an object gets stuck, or the age of one that is failing or stuck reads differently.
-	Ages int64
 }
 
 // isUnfinished reports whether a version can be part of a Pending.
@@ -65,8 +63,7 @@ func (l *Log) Pending(states []*state.State, now time.Time, top string) (p Pendi
 				continue
 			}
 			if hasProblem {
-				objects = append(objects, Problem{n, key, f, l.workloadOf(states[0], n, key, f), 1, f.State == health.Failing, f.Age(now)})
-				p.Ages += 1 + ageSteps(f.Age(now))
+				objects = append(objects, Problem{n, key, f, l.workloadOf(states[0], n, key, f), 1, !f.IsStuck(now), f.Age(now)})
 			} else {
 				rolling = append(rolling, &Change{Informer: n, Key: key, Facts: f, Top: l.workloadOf(states[0], n, key, f)})
 			}
@@ -79,11 +76,6 @@ func (l *Log) Pending(states []*state.State, now time.Time, top string) (p Pendi
 	})
 	p.Rollout = l.chooseRollout(rolling, p.Problems)
 	return p
-}
-
-// ageSteps counts the seconds of the first minute, and then minutes, as running.AgeWords does at its finest.
-func ageSteps(age time.Duration) int64 {
-	return int64(min(age, time.Minute)/time.Second + age/time.Minute)
 }
 
 func (n *Informer) versionIn(s *state.State, key string) (version trace.ID, isStored bool) {
@@ -131,16 +123,9 @@ func joinProblems(objects []Problem) (all []Problem) {
 			p.Alike, p.Age = p.Alike+1, min(p.Age, o.Age)
 		case o.sort() == p.sort():
 			p.Alike++
-		case p.Facts.Reason == "ProgressDeadlineExceeded" && o.canCause(*p): // the deadline is only a result
-			p.Informer, p.Key, p.Facts = o.Informer, o.Key, o.Facts
 		}
 	}
 	return all
-}
-
-// canCause reports whether a problem of one object gives a current reason from further down the chain than another.
-func (p Problem) canCause(other Problem) bool {
-	return p.Informer.Index > other.Informer.Index && p.Facts.Reason != "" && !p.HasEnded()
 }
 
 // IsOutside reports whether the problem is in a chain, but in none of its workloads.
