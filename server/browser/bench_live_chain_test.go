@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"os/exec"
 	"path"
 	"path/filepath"
 	"strings"
@@ -16,7 +17,7 @@ import (
 	"time"
 )
 
-const chainPods, podsPerDeployment = 5_000, 20
+const chainPods, podsPerDeployment = 5_000, 10
 
 // chainCluster is an API server with Deployments, their ReplicaSets and their Pods.
 type chainCluster struct {
@@ -85,8 +86,8 @@ func (c *chainCluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// serveChain returns the URL of a server for a new cluster.
-func serveChain(t *testing.T) (string, *chainCluster) {
+// serveChain returns the URL of a command that serves a new cluster.
+func serveChain(t *testing.T, command string) (string, *chainCluster) {
 	c := &chainCluster{events: map[string]chan string{}}
 	for _, resource := range []string{"deployments", "replicasets", "pods"} {
 		c.events[resource] = make(chan string, 1000)
@@ -98,7 +99,8 @@ func serveChain(t *testing.T) (string, *chainCluster) {
 	if err := os.WriteFile(config, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	url, _, _ := strings.Cut(startServer(t, "--kubeconfig", config, "--public", "--resources", "pods,deployments,replicasets"), "#")
+	serve := exec.Command(command, "serve", "--listen", "127.0.0.1:0", "--kubeconfig", config, "--public", "--resources", "pods,deployments,replicasets")
+	url, _, _ := strings.Cut(startCommand(t, serve), "#")
 	return url, c
 }
 
@@ -121,16 +123,37 @@ func (c *chainCluster) churn(t *testing.T) {
 	}
 }
 
-// A frame's cost is as in TestLiveFrameCostsLittleMoreOnALargeCluster.
+// chainView is a view of a chainCluster in one build.
+type chainView struct {
+	name, command, resources string
+	objects                  int
+}
+
+const chainObjects = chainPods + 2*chainPods/podsPerDeployment
+
 func TestLiveChainCostsLittleMoreThanOneKind(t *testing.T) {
-	const rounds, target = 3, 1.5
+	compareFrames(t, 1.5, chainView{"three", binary(t), deploymentChain, chainObjects}, chainView{"one", binary(t), "pods", chainPods})
+}
+
+// INFORMERSCOPE_BASELINE names the command of release 2f4f3834.
+func TestLiveRowsCostLittleMoreThanTheBaseline(t *testing.T) {
+	baseline := os.Getenv("INFORMERSCOPE_BASELINE")
+	if baseline == "" {
+		t.Skip("set INFORMERSCOPE_BASELINE")
+	}
+	compareFrames(t, 1.2, chainView{"rows", binary(t), deploymentChain, chainObjects}, chainView{"baseline", baseline, deploymentChain, chainObjects})
+}
+
+// compareFrames measures two views in turn. A frame's cost is as in TestLiveFrameCostsLittleMoreOnALargeCluster.
+func compareFrames(t *testing.T, target float64, measured, reference chainView) {
+	const rounds = 3
 	const warmUp, period = 6 * time.Second, 8 * time.Second
 	costs := loadCosts{}
-	measure := func(name, resources string, objects int) bool {
-		return t.Run(name, func(t *testing.T) {
-			url, c := serveChain(t)
-			p := Open(t, url+"#p=live&res="+resources, Options{Width: 1366, Height: 768}).Ready()
-			hasObjects(p, objects)
+	measure := func(v chainView) bool {
+		return t.Run(v.name, func(t *testing.T) {
+			url, c := serveChain(t, v.command)
+			p := Open(t, url+"#p=live&res="+v.resources, Options{Width: 1366, Height: 768}).Ready()
+			hasObjects(p, v.objects)
 			go c.churn(t)
 			time.Sleep(warmUp)
 			draws, busy := p.Meter().Draws, p.Busy()
@@ -140,26 +163,26 @@ func TestLiveChainCostsLittleMoreThanOneKind(t *testing.T) {
 				t.Fatal("no frame was painted")
 			}
 			t.Logf("%d frames took %v", draws, busy)
-			costs[name] = append(costs[name], busy.Seconds()*1e3/float64(draws))
-			p.Shot("live-bench-" + name)
+			costs[v.name] = append(costs[v.name], busy.Seconds()*1e3/float64(draws))
+			p.Shot("live-bench-" + v.name)
 		})
 	}
 	for range rounds {
-		if !measure("one", "pods", chainPods) || !measure("three", deploymentChain, chainPods+2*chainPods/podsPerDeployment) {
+		if !measure(reference) || !measure(measured) {
 			return
 		}
 	}
-	ratio := costs.median("three") / costs.median("one")
-	t.Logf("a frame: %.2f times, target %.1f (three kinds %.2f ms, one kind %.2f ms)", ratio, target, costs["three"], costs["one"])
+	ratio := costs.median(measured.name) / costs.median(reference.name)
+	t.Logf("a frame: %.2f times, target %.1f (%.2f ms against %.2f ms)", ratio, target, costs[measured.name], costs[reference.name])
 	if ratio > target {
 		t.Error("a frame misses its target")
 	}
 }
 
 func TestLiveChainInManyTabsListsAndWatchesOnce(t *testing.T) {
-	url, c := serveChain(t)
+	url, c := serveChain(t, binary(t))
 	for range 3 {
-		hasObjects(Open(t, url+"#p=live&res="+deploymentChain, Options{ReducedMotion: true}).Ready(), 5500)
+		hasObjects(Open(t, url+"#p=live&res="+deploymentChain, Options{ReducedMotion: true}).Ready(), chainObjects)
 	}
 	for resource := range c.events {
 		if lists, watches := c.count("LIST "+resource).Load(), c.count("WATCH "+resource).Load(); lists != 1 || watches != 1 {

@@ -24,6 +24,7 @@ func (p *painter) paintTable(c *draw.Canvas) {
 	}
 	if len(rows) < len(p.g.chain.byKey) {
 		line := around(pt(p.tableArea.Centre().X, p.table.foldY), p.tableArea.W, p.table.pitch)
+		line.H = max(line.H, p.tableArea.Bottom()+1-line.Y) // no column ends in a stub below it
 		p.paintLink(c, line, p.foldWords(c), "", " ›", flow.FoldID)
 	}
 }
@@ -44,7 +45,7 @@ func (p *painter) paintLink(c *draw.Canvas, line rect, words, before, after, id 
 	}
 	paintRect(c, line.Inset(layout.Even(1, 0)), 5, draw.Plate, draw.None)
 	p.paintBand(c, line, quiet).ID = id
-	p.paintAcross(c, pt(p.rows[0].name.X, line.Centre().Y), fitRuns([]draw.Run{draw.Inked(words, draw.Text2)}, line.W-p.aisle-2))
+	p.paintAcross(c, pt(p.rows[0].name.X, line.Y+p.table.pitch/2), fitRuns([]draw.Run{draw.Inked(words, draw.Text2)}, line.W-p.aisle-2))
 }
 
 // paintAcross writes a text that objects pass behind on their way to a row, from its left middle.

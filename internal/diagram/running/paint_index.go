@@ -14,7 +14,7 @@ import (
 
 // paintIndexes draws each index as rows of keys. The values that have no row of their own share the last one.
 func (p *painter) paintIndexes(c *draw.Canvas) {
-	const narrowestColumn, gap = 190, 14 // px
+	const narrowestColumn, gap = 280, 14 // px
 	all, columns := p.g.cache.indexes, 1
 	if p.isLive {
 		columns = max(1, min(len(all), int(p.indexes.W/narrowestColumn)))
@@ -22,7 +22,10 @@ func (p *painter) paintIndexes(c *draw.Canvas) {
 	area := p.indexes
 	area.W = math.Floor((area.W+gap)/float64(columns)) - gap
 	for i := range columns {
-		p.paintIndexColumn(c, all[len(all)*i/columns:len(all)*(i+1)/columns], area)
+		// The last index, by default that of the owners, has the most values, and so gets a column first.
+		share := (len(all) + columns - i - 1) / (columns - i)
+		p.paintIndexColumn(c, all[:share], area)
+		all = all[share:]
 		area.X += area.W + gap
 	}
 }

@@ -106,6 +106,10 @@ func (p *painter) paintOwners(c *draw.Canvas, named []*group) (end point, fits b
 	if len(named) < len(all) {
 		more = "+" + draw.Number(len(all)-len(named))
 	}
+	// A reader must not take another owner's Pod for one of those that are named.
+	if more != "" && p.isLive && len(all) > draw.TokenColours {
+		more = c.Msg("running.owners.sharing", "count", draw.Number(len(all)-len(named)))
+	}
 	var names flow.Names
 	for _, owned := range named {
 		count := draw.Bold("")
@@ -113,7 +117,7 @@ func (p *painter) paintOwners(c *draw.Canvas, named []*group) (end point, fits b
 			count.Text = ": " + draw.Number(owned.count)
 		}
 		// The two ReplicaSets of a rollout always fit.
-		room := (area.W-smallWidth(more)-4)/2 - swatchW - legendGap - diagram.TextWidth(diagram.TagSize, count)
+		room := (area.W-min(smallWidth(more), shortNameW)-4)/2 - swatchW - legendGap - diagram.TextWidth(diagram.TagSize, count)
 		name := draw.Inked(shorten(&names, p.ownerName(c, owned.owner), room), draw.Text2)
 		at := advance(swatchW + diagram.TextWidth(diagram.TagSize, name, count))
 		c.Box(at.X, at.Y-10, 11, 11, 3, owned.owner.ink(), draw.None, 0)

@@ -47,7 +47,11 @@ func (p *painter) noteLabels(c *draw.Canvas) {
 const passingDot = 14
 
 func (p *painter) coversLabel(l look, at point) bool {
-	return slices.ContainsFunc(p.labels, layout.Around(at, l.width, l.size).Overlaps)
+	const scaleW = 90 // px; see paintLaneScale
+	body := layout.Around(at, l.width, l.size)
+	hasBacklog := p.isLive && p.line.named < len(p.g.queue.keys)
+	coversScale := hasBacklog && body.Overlaps(rect{X: p.lane.X, Y: p.lane.Bottom() + 3, W: scaleW, H: lineH - 5})
+	return coversScale || slices.ContainsFunc(p.labels, body.Overlaps)
 }
 
 // clearOfLabels returns a token as a dot if it would cover a label. If the dot still does, it steps above or below.
@@ -82,6 +86,15 @@ func (p *painter) heldRoom(r role) float64 {
 		return p.processing.W - 4
 	}
 	return p.columnPitch - 2
+}
+
+func (p *painter) keysOnTheirWay() (n int) {
+	for _, w := range p.g.queue.workers {
+		if w.key != nil && p.isOnItsWay(w.key) {
+			n++
+		}
+	}
+	return n
 }
 
 // betweenColumns moves a label that starts at some x between the last two workers, if one of them would cross it.

@@ -149,6 +149,9 @@ func (p *painter) entering(t *trip, l look, to point) point {
 	done := t.covered(p.g.clock(Lag))
 	if t.from == atGate {
 		from := p.beforeGate(min(l.width, p.transitW))
+		if p.isLive && p.arrangement != tall { // the gate is close to the informer
+			from.X = max(from.X, p.informer.Right())
+		}
 		return mix(pt(max(from.X, l.width/2), from.Y), to, done)
 	}
 	if t.from == inProcessing {

@@ -32,6 +32,9 @@ func (p *painter) showHeld(o *object, worker int) {
 			p.showMember(queued, p.entering(t, queued, head))
 			return
 		}
+		if p.isLive && p.keysOnTheirWay() > 1 { // they share one track, and long names would cover each other
+			l = p.keyLook(roleHeld, o, p.heldSize(), min(l.width, shortNameW))
+		}
 		at := along(append([]point{head}, p.toWorker(worker)...), t.covered(now))
 		if !p.isLive { // showMember does that if the token keeps its name
 			at.X = min(at.X, p.dirty.Right()-l.width/2)

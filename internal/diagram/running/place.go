@@ -184,7 +184,7 @@ func (p *places) placeSlots(isLive bool) {
 		}
 		p.settingsSlot = between(r.X+p.titleInset, r.Bottom()-36, right, r.Bottom()-8)
 		if p.hasLowReconcile() {
-			p.settingsSlot = between(right-settingsW, r.Centre().Y-14, right, r.Centre().Y+14)
+			p.settingsSlot = between(max(right-settingsW, r.X+reconcileTitleW), r.Centre().Y-14, right, r.Centre().Y+14)
 		}
 		return
 	}

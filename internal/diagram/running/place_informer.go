@@ -55,11 +55,12 @@ func (p *places) placeInformer(isLive bool) {
 // placeIndexesBelow gives the store and the indices the whole width of the Indexer, so that several indices can stand
 // side by side.
 func (p *places) placeIndexesBelow(inner rect) {
-	share := 0.4
+	const lowestStore = 60 // px: its title, some dots and their scale
+	share := 0.34
 	if p.indexCount <= 1 { // the store has owners or Nodes, which need room for their names and counts
 		share = 0.62
 	}
-	split := inner.Y + (inner.H-p.legendArea.H)*share
+	split := inner.Y + max(lowestStore, (inner.H-p.legendArea.H)*share)
 	p.cacheArea = between(inner.X, inner.Y, inner.Right(), split)
 	p.legendArea = between(inner.X, split, inner.Right(), split+p.legendArea.H)
 	p.indexes = between(inner.X, p.legendArea.Bottom()+p.pad/2, inner.Right(), inner.Bottom())

@@ -11,10 +11,12 @@ type liveCast struct {
 
 // The sizes of the Live view's graph, px.
 const (
-	smallHeapW = 68  // beside the processing set, with the gap
-	settingsW  = 470 // of the page's controls in the Reconcile box
-	cardPitch  = 72  // of the workers, if the heap is below them
-	lowestW    = 1150
+	smallHeapW = 68   // beside the processing set, with the gap
+	settingsW  = 590  // of the page's controls in the Reconcile box
+	cardPitch  = 72   // of the workers, if the heap is below them
+	lowestW    = 1150 // of a graph whose settings are beside the title of the Reconcile box
+
+	reconcileTitleW = 180 // with the word "simulated"
 )
 
 // placeLive gives the informers all the room that the API server and the workqueue can spare.

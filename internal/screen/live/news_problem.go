@@ -1,6 +1,7 @@
 package live
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -18,6 +19,11 @@ func isPartOf(p history.Problem, story history.Story) bool {
 	}
 	isSubject := p.Informer == story.Subject.Informer && p.Key == story.Subject.Key
 	return isSubject || p.Top != "" && p.Top == story.Subject.Top
+}
+
+// hasProblem reports whether the workload of a story is failing or stuck.
+func (n *narrator) hasProblem(story history.Story) bool {
+	return slices.ContainsFunc(n.news.Problems, func(p history.Problem) bool { return !p.HasEnded() && isPartOf(p, story) })
 }
 
 // problemToName returns the problem that the headline names beside a story, if there is one.
@@ -56,8 +62,14 @@ func (n *narrator) problemLine(p history.Problem, change string, story history.S
 			change = w.Tell(rollout)
 		}
 	}
+	// othersLine counts a rollout that is failing or stuck, so it must not also read as a healthy one.
+	isHalted := story.Plot == history.Rollout && !isOwn && n.hasProblem(story)
+	if isHalted {
+		change = ""
+	}
 	// The problem leads, unless it is older than the events that are on the screen.
-	if n.news.isQuiet() || n.isOnlyFailureNews() || isNew && !isOwn {
+	isLatest := n.news.isQuiet() || n.isOnlyFailureNews() || isNew && !isOwn
+	if isLatest || isHalted {
 		lead := n.t("live.news.sentence", "news", w.Problem(p, history.ByWorkload))
 		return n.fit(n.join(lead, strings.ReplaceAll(change, "**", "")), n.othersLine(), why)
 	}

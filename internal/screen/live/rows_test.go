@@ -253,3 +253,17 @@ func TestTheIndicesOfPodsHaveTheRoomOfAnIdleHeap(t *testing.T) {
 		t.Error("the heap stays small, although reconciles can fail")
 	}
 }
+
+func TestAStuckRolloutIsNotToldAsAHealthyOne(t *testing.T) {
+	s := troubledShop(t, twelveWorkloads())
+	s.elapse(time.Minute)
+	s.put(deployment("inventory-sync", rolling(2, 1, "2")))
+	s.settle()
+	if _, _, line := s.Headline(); strings.Contains(line, "inventory-sync") || !strings.Contains(line, "1 more is stuck") {
+		t.Errorf("the headline is %q", line)
+	}
+}
+
+func TestTheLegendOfPodsSaysThatColoursRepeat(t *testing.T) {
+	(&shop{items: twelveWorkloads()}).connect(t, Link{Resource: "pods"}).wantWords("in the same colours")
+}
