@@ -132,7 +132,7 @@ type chainView struct {
 const chainObjects = chainPods + 2*chainPods/podsPerDeployment
 
 func TestLiveChainCostsLittleMoreThanOneKind(t *testing.T) {
-	compareFrames(t, 1.5, chainView{"three", binary(t), deploymentChain, chainObjects}, chainView{"one", binary(t), "pods", chainPods})
+	compareFrameCosts(t, 1.5, chainView{"three", binary(t), deploymentChain, chainObjects}, chainView{"one", binary(t), "pods", chainPods})
 }
 
 // INFORMERSCOPE_BASELINE names the command of release 2f4f3834.
@@ -141,11 +141,11 @@ func TestLiveRowsCostLittleMoreThanTheBaseline(t *testing.T) {
 	if baseline == "" {
 		t.Skip("set INFORMERSCOPE_BASELINE")
 	}
-	compareFrames(t, 1.2, chainView{"rows", binary(t), deploymentChain, chainObjects}, chainView{"baseline", baseline, deploymentChain, chainObjects})
+	compareFrameCosts(t, 1.2, chainView{"rows", binary(t), deploymentChain, chainObjects}, chainView{"baseline", baseline, deploymentChain, chainObjects})
 }
 
-// compareFrames measures two views in turn. A frame's cost is as in TestLiveFrameCostsLittleMoreOnALargeCluster.
-func compareFrames(t *testing.T, target float64, measured, reference chainView) {
+// compareFrameCosts measures two views in turn. A frame's cost is as in TestLiveFrameCostsLittleMoreOnALargeCluster.
+func compareFrameCosts(t *testing.T, target float64, measured, reference chainView) {
 	const rounds = 3
 	const warmUp, period = 6 * time.Second, 8 * time.Second
 	costs := loadCosts{}
