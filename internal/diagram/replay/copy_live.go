@@ -24,7 +24,10 @@ type renamer struct {
 func addRenamedLive(copied *Source, src Source, rename func(role, text string) string) {
 	r := &renamer{rename: rename, names: map[string]string{}}
 	copied.IsChain, copied.Start, copied.Workers = src.IsChain, src.Start, src.Workers
-	copied.Selected = r.text("key", src.Selected)
+	copied.Selected = src.Selected
+	if src.Selected != running.Unowned {
+		copied.Selected = r.text("key", src.Selected)
+	}
 	copied.Facts = map[trace.ID]*running.Facts{}
 	rec := src.Analysis.Rec
 	for e := range rec.Range(1, rec.Len()) {
