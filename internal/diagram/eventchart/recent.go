@@ -87,6 +87,10 @@ func (r Recent) legends() [][]legendEntry {
 	queue := entry(draw.Dirty, "history.queue", "keys", draw.Number(r.Queued))
 	full := []legendEntry{events, entry(draw.Dirty, "history.queue.peak", "keys", draw.Number(r.Queued), "peak", draw.Number(peak.Queued))}
 	short := []legendEntry{entry(draw.Proc, "history.events.short", "peak", draw.Number(peak.Events)), queue}
+	if peak.Events == 0 {
+		events = entry(draw.Proc, "history.events.none")
+		full[0], short[0] = events, events
+	}
 	if peak.Failing == 0 {
 		return [][]legendEntry{full, {events, queue}, short}
 	}

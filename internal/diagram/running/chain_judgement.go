@@ -62,8 +62,8 @@ func (f *family) judge(all *objects, now time.Time, clock time.Duration) (j judg
 		case state == health.NotReady, state == health.Deleting, o.hasNews(clock):
 			found = changing
 		}
-		givesReason := found == j.condition && j.cause != nil && j.cause.facts.Reason == "" && o.facts.Reason != ""
-		if found > j.condition || givesReason {
+		isAlike := found == j.condition && j.cause != nil
+		if found > j.condition || isAlike && o.explainsMoreThan(j.cause, now) {
 			j = judgement{condition: found, cause: o}
 		}
 	}
@@ -75,6 +75,15 @@ func (f *family) judge(all *objects, now time.Time, clock time.Duration) (j judg
 		j.condition = changing
 	}
 	return j
+}
+
+// explainsMoreThan reports whether an object is a better cause than another of its family that has the same condition.
+func (o *object) explainsMoreThan(other *object, now time.Time) bool {
+	if (o.facts.Reason == "") != (other.facts.Reason == "") {
+		return o.facts.Reason != ""
+	}
+	// The problem is as old as its first object, as in the headline.
+	return o.row == other.row && o.facts.Age(now) > other.facts.Age(now)
 }
 
 // hasRecovered reports whether a failed Pod or Job is only a record of the past. Kubernetes keeps such objects after

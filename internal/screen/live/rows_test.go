@@ -267,3 +267,24 @@ func TestAStuckRolloutIsNotToldAsAHealthyOne(t *testing.T) {
 func TestTheLegendOfPodsSaysThatColoursRepeat(t *testing.T) {
 	(&shop{items: twelveWorkloads()}).connect(t, Link{Resource: "pods"}).wantWords("in the same colours")
 }
+
+func TestARowAndTheHeadlineGiveTheSameAge(t *testing.T) {
+	s := troubledShop(t, twelveWorkloads())
+	later := crashing
+	later.Since = s.clusterTime().Add(-3 * time.Minute).Unix()
+	s.put(pod("payments-api-66d47686b4-b0002", later))
+	s.elapse(40 * time.Second)
+	s.picture(usualSize).wantInRow(t, "shop/payments-api", "CrashLoopBackOff · 12 min")
+	s.wantHeadline("failing for 12 min")
+}
+
+func TestARolloutStaysTheNewsWhileItsLastOldPodStops(t *testing.T) {
+	s := (&shop{items: workload("web", 2)}).connect(t, Link{})
+	old := pod("web-66d47686b4-b0000", health.Status{State: health.Deleting})
+	s.put(deployment("web", rolling(2, 1, "2")), old, deployment("web", replicated(2, 2, "2")))
+	s.elapse(4 * time.Second)
+	s.put(old) // the kubelet ends the grace period
+	s.tell("DELETED", old)
+	s.settle()
+	s.wantHeadline("Deployment web has rolled out")
+}

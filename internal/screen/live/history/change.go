@@ -143,7 +143,11 @@ func (c *Change) ChangesState() bool {
 	return now.State == health.Failing || isReasonNews || hasNewMark
 }
 
-func (c *Change) beginsDeletion() bool { return slices.Contains(c.paths, DeletingPath) }
+// beginsDeletion is false if the deletion only got an earlier deadline, as when the kubelet has stopped a Pod.
+func (c *Change) beginsDeletion() bool {
+	wasDeleting := c.Was != nil && c.Was.State == health.Deleting
+	return c.Type == trace.WatchModified && !wasDeleting && slices.Contains(c.paths, DeletingPath)
+}
 
 // statusRank is the rank of a change that leaves the intent of its object as it is.
 const statusRank = 2
