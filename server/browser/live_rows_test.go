@@ -37,7 +37,7 @@ func TestLiveSelectsARowAndItsLinkKeepsIt(t *testing.T) {
 	p.Wait(`document.querySelector('.app.phone')`)
 	p.Settle()
 	click(flow.FoldID)
-	knob(p, "workload", "shop/frontend")
+	knob(p, "workload", "'shop/frontend'")
 	showsOnly("frontend")
 	p.Wait(`location.hash === '#p=live&workload=shop%2Ffrontend'`)
 }

@@ -21,7 +21,7 @@ const (
 type judgement struct {
 	condition
 	cause *object       // the member that gives the reason; nil if there is none
-	age   time.Duration // of the cause's state, in whole minutes
+	age   time.Duration // of the cause's state, in whole minutes; 0 for a change at its usual pace
 }
 
 // Stamp returns a number that changes if the passing time has changed what the rows of a chain say. now is [View.Now].
@@ -67,6 +67,9 @@ func (f *family) judge(all *objects, now time.Time, clock time.Duration) (j judg
 			j = judgement{condition: found, cause: o}
 		}
 	}
+	if j.condition == changing {
+		j.cause, j.age = f.slowest(now, j.cause)
+	}
 	hasJustChanged := f.changedAt > 0 && f.changedAt <= clock && clock < f.changedAt+scaleNoteTime
 	switch {
 	case j.condition >= stuck:
@@ -75,6 +78,20 @@ func (f *family) judge(all *objects, now time.Time, clock time.Duration) (j judg
 		j.condition = changing
 	}
 	return j
+}
+
+// slowest returns the member that has waited longest to become ready, and for how long, if that is worth a mention.
+// It may be pulling a large image, so it is not stuck yet. Otherwise slowest returns the usual cause.
+func (f *family) slowest(now time.Time, usual *object) (slowest *object, age time.Duration) {
+	const worthAMention = 2 * time.Minute
+	slowest = usual
+	for _, o := range f.notable {
+		isWaiting := o.facts.State == health.NotReady && o.facts.Counts == ""
+		if waited := o.facts.Age(now).Truncate(time.Minute); isWaiting && waited >= worthAMention && waited > age {
+			slowest, age = o, waited
+		}
+	}
+	return slowest, age
 }
 
 // explainsMoreThan reports whether an object is a better cause than another of its family that has the same condition.

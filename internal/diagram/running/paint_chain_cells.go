@@ -211,6 +211,9 @@ func (p *painter) paintCell(c *draw.Canvas, o *object, size float64, at point) {
 	const smallestWithSign = 13 // px
 	l := p.fitted(roleResting, o, size, 0)
 	p.addState(&l, o.facts)
+	if l.state == health.Failing && o.facts.IsStuck(p.view.Now) { // it has only missed its deadline
+		l.state = health.NotReady
+	}
 	if !o.cached {
 		l.style = asGone
 	}

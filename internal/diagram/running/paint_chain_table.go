@@ -19,6 +19,9 @@ func (p *painter) paintTable(c *draw.Canvas) {
 	}
 	rows := p.placeFamilies(c)
 	for _, row := range rows {
+		if row.hasWordsBelow { // no edge of a column may cross them
+			paintRect(c, between(row.box.X+1, row.box.Bottom()-textLineH-1, row.box.Right()-1, row.box.Bottom()), 0, draw.Plate, draw.None)
+		}
 		p.paintBand(c, row.box, row.condition).ID = flow.RowPrefix + row.key
 		p.paintFamily(c, row)
 	}
@@ -35,6 +38,9 @@ func (p *painter) paintBand(c *draw.Canvas, box rect, marked condition) *draw.Sh
 	ink := [...]draw.Ink{changing: draw.Proc, stuck: draw.Dirty, failing: draw.Err}[marked]
 	band := paintRect(c, box, 5, ink, draw.None)
 	band.FillAlpha = [...]float64{changing: 0.08, stuck: 0.2, failing: 0.13}[marked]
+	if marked == failing { // without colour, a dark theme's red is fainter than the other bands
+		band.Stroke, band.StrokeWidth = ink, 1
+	}
 	return band
 }
 

@@ -11,6 +11,11 @@ import (
 
 // reasonsOf returns the ways to say why a row is marked, the longest first. The last has all that must be said.
 func (p *painter) reasonsOf(c *draw.Canvas, f *family) [][]draw.Run {
+	if f.condition == changing && f.age > 0 {
+		reason := cmp.Or(draw.Plain(f.cause.facts.Reason), c.Msg("running.state.notReady"))
+		waiting := c.Msg("running.row.waiting", "age", AgeWords(p.view.Text, f.age))
+		return [][]draw.Run{{{Text: waiting, Ink: draw.Proc, Bold: true}, draw.Inked(reason, draw.Proc)}}
+	}
 	if f.condition < stuck {
 		if words := p.changeOf(c, f); words != "" {
 			return [][]draw.Run{{{Text: words, Ink: draw.Proc, Bold: f.condition == changing}}}

@@ -109,10 +109,15 @@ func (n *narrator) changeLine() (string, history.Story) {
 	switch {
 	case n.news.isQuiet() && !isRolling:
 		return "", history.Story{}
-	case n.news.isQuiet(), isRolling && b.Story.Plot == history.NoPlot && b.Latest.Top == rollout.Subject.Top:
+	case n.news.isQuiet(), isRolling && b.Story.Plot == history.NoPlot && isMostlyAbout(b, rollout.Subject.Top):
 		return w.Tell(rollout), rollout
 	}
 	return w.News(b), b.Story
+}
+
+// isMostlyAbout reports whether the latest event of a burst, or its busiest owner, belongs to a workload.
+func isMostlyAbout(b history.Burst, top string) bool {
+	return b.Latest.Top == top || len(b.Owners) > 0 && b.Owners[0].Top == top
 }
 
 func (n *narrator) cachedLine() string {

@@ -62,7 +62,7 @@ func (n *narrator) problemLine(p history.Problem, change string, story history.S
 			change = w.Tell(rollout)
 		}
 	}
-	// othersLine counts a rollout that is failing or stuck, so it must not also read as a healthy one.
+	// withOthers mentions a rollout that is failing or stuck, so it must not also read as a healthy one.
 	isHalted := story.Plot == history.Rollout && !isOwn && n.hasProblem(story)
 	if isHalted {
 		change = ""
@@ -71,28 +71,42 @@ func (n *narrator) problemLine(p history.Problem, change string, story history.S
 	isLatest := n.news.isQuiet() || n.isOnlyFailureNews() || isNew && !isOwn
 	if isLatest || isHalted {
 		lead := n.t("live.news.sentence", "news", w.Problem(p, history.ByWorkload))
-		return n.fit(n.join(lead, strings.ReplaceAll(change, "**", "")), n.othersLine(), why)
+		return n.withOthers(n.join(lead, strings.ReplaceAll(change, "**", "")), why)
 	}
 	after := func(naming history.Naming) string {
 		return n.join(change, n.t("live.failing.sentence", "news", w.Problem(p, naming)))
 	}
 	if !isOwn {
-		return n.fit(after(history.ByName), n.othersLine(), why)
+		return n.withOthers(after(history.ByName), why)
 	}
 	// The change has named the workload, and the command names the object.
-	if line := n.join(after(history.ByCount), n.othersLine(), why); why != "" && n.fits(line) {
+	if line := n.join(after(history.ByCount), n.othersLine(n.news.Problems[1:]), why); why != "" && n.fits(line) {
 		return line
 	}
 	if line := after(history.ByObject); n.fits(line) {
-		return n.fit(line, n.othersLine())
+		return n.withOthers(line, "")
 	}
-	return n.fit(after(history.ByCount), n.othersLine())
+	return n.withOthers(after(history.ByCount), "")
 }
 
-// othersLine counts the current problems after the first one.
-func (n *narrator) othersLine() string {
+// withOthers appends the problems after the first one to a line, and then a command, as far as there is room.
+// A failure must not hide that another workload is stuck, so that one is named too.
+func (n *narrator) withOthers(line, command string) string {
+	first, others := n.news.Problems[0], n.news.Problems[1:]
+	at := slices.IndexFunc(others, func(p history.Problem) bool { return !p.IsFailing && !p.IsOutside() })
+	if first.IsFailing && at >= 0 {
+		named := n.join(line, n.t("live.failing.sentence", "news", n.live.words().Problem(others[at], history.ByName)))
+		if named = n.join(named, n.othersLine(slices.Concat(others[:at], others[at+1:]))); n.fits(named) {
+			return n.fit(named, command)
+		}
+	}
+	return n.fit(line, n.othersLine(others), command)
+}
+
+// othersLine counts those of some problems that are current.
+func (n *narrator) othersLine(others []history.Problem) string {
 	failing, stuck := 0, 0
-	for _, p := range n.news.Problems[1:] {
+	for _, p := range others {
 		switch {
 		// Other Pods would be taken for more workloads.
 		case p.HasEnded(), p.IsOutside() != n.news.Problems[0].IsOutside():

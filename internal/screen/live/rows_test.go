@@ -259,7 +259,7 @@ func TestAStuckRolloutIsNotToldAsAHealthyOne(t *testing.T) {
 	s.elapse(time.Minute)
 	s.put(deployment("inventory-sync", rolling(2, 1, "2")))
 	s.settle()
-	if _, _, line := s.Headline(); strings.Contains(line, "inventory-sync") || !strings.Contains(line, "1 more is stuck") {
+	if _, _, line := s.Headline(); strings.Contains(line, "rolling out") || !strings.Contains(line, "`inventory-sync` has been stuck for 16 min") {
 		t.Errorf("the headline is %q", line)
 	}
 }
@@ -287,4 +287,33 @@ func TestARolloutStaysTheNewsWhileItsLastOldPodStops(t *testing.T) {
 	s.tell("DELETED", old)
 	s.settle()
 	s.wantHeadline("Deployment web has rolled out")
+}
+
+func TestARolloutThatWaitsForAPodDoesNotLookLikeAHealthyOne(t *testing.T) {
+	s, slow := (&shop{items: workload("web", 2)}).connect(t, Link{}), pending
+	slow.Since, slow.Allowance = s.clusterTime().Unix(), 600
+	s.put(deployment("web", rolling(2, 1, "2")), pod("web-66d47686b4-x2k4p", slow))
+	for _, want := range []string{"rolling out", "waiting 2 min: ContainerCreating"} {
+		s.elapse(70 * time.Second)
+		s.picture(usualSize).wantInRow(t, "shop/web", want)
+	}
+}
+
+func TestADeploymentPastItsDeadlineIsDrawnAsStuck(t *testing.T) {
+	s, late := (&shop{items: workload("web", 2)}).connect(t, Link{}), rolling(2, 1, "2")
+	late.State, late.Reason, late.Since = health.Failing, health.DeadlineExceeded, s.clusterTime().Add(-11*time.Minute).Unix()
+	s.put(deployment("web", late))
+	s.settle()
+	s.picture(usualSize).wantInRow(t, "shop/web", "stuck 11 min: ProgressDeadlineExceeded")
+	if look := s.look(deployment("web", late)); look.isRed || !look.isDashed {
+		t.Errorf("the Deployment is drawn as %+v", look)
+	}
+}
+
+func TestARolloutStaysTheNewsBesideAnotherWorkloadsEvent(t *testing.T) {
+	s := (&shop{items: slices.Concat(workload("web", 2), workload("cart", 1))}).connect(t, Link{})
+	s.put(replicaSet("web-d448759d4", replicated(0, 1, "2")), deployment("web", rolling(2, 1, "2")), deployment("cart", replicated(1, 2, "1")),
+		pod("web-d448759d4-x2k4p", pending), pod("cart-66d47686b4-b0000", pending))
+	s.settle()
+	s.wantHeadline("Deployment web is rolling out")
 }

@@ -48,6 +48,7 @@ type Tally struct {
 	Added, Deleted int
 	AddedName      string // of one of those objects
 	DeletedName    string
+	Top            string // the key that those objects have enqueued
 
 	namespace string
 }
@@ -55,6 +56,7 @@ type Tally struct {
 func (t *Tally) total() int { return t.Added + t.Deleted }
 
 func (t *Tally) count(c *Change) {
+	t.Top = c.Top
 	if c.Type == trace.WatchAdded {
 		t.Added++
 		t.AddedName = c.Name()
