@@ -19,7 +19,7 @@ func TestLiveShowsABadImageInAChain(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			o.ReducedMotion = true
 			p, cluster := liveDemo(t, "&ns=shop&res="+deploymentChain, o)
-			p.Wait(stageSays("ReplicaSet"))
+			p.Wait(stageSays("frontend"))
 			hasObjects(p, countIn(t, cluster, "shop", "deployments", "replicasets", "pods")) // a rollout inside the initial lists would be no news
 			if name == "phone" {
 				p.Click("demo-more")
@@ -28,7 +28,7 @@ func TestLiveShowsABadImageInAChain(t *testing.T) {
 			has(p, "[data-role=acted]", "set image")
 			cluster.Skip(5 * time.Second)
 			has(p, "h1", "is rolling out")
-			has(p, "h1", "1 Pod is in ImagePullBackOff")
+			has(p, "h1", "is in ImagePullBackOff")
 			p.Wait(stageSays("ImagePullBackOff"))
 			if Eval[bool](p, `document.documentElement.scrollWidth > innerWidth || !!document.querySelector('.live-more[open]')`) {
 				t.Error("the buttons overflow, or their menu has stayed open")

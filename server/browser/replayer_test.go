@@ -89,8 +89,8 @@ func TestLivePlaysAndSavesItsHistory(t *testing.T) {
 
 func TestATraceFromLivePlaysAsLiveLooked(t *testing.T) {
 	t.Parallel()
-	url := startServer(t, "--demo")
-	p := Open(t, url+"&p=live&res=deployments,replicasets,pods", Options{Width: 1366, Height: 768, Before: taken}).Ready()
+	url, _, _ := strings.Cut(startServer(t, "--demo"), "#")
+	p := Open(t, url+"#p=live&res=deployments,replicasets,pods", Options{Width: 1366, Height: 768, Before: taken}).Ready()
 	p.Wait(`document.querySelector('#stage').textContent.includes('ReplicaSet') && document.querySelector('[data-act=demo-rollout]')`)
 	p.Click("demo-rollout")
 	p.Wait(`/events a second: at most [1-9]/.test(document.querySelector('#scrub').textContent)`)

@@ -67,7 +67,9 @@ func (p *Page) Apply(m any) (quiet bool) {
 	l.Link = Link{Resource: h.Resource, Namespace: h.Namespace, Selector: h.Selector, Index: h.Index, Token: h.Token, Workload: h.Workload}
 	before, wasAsking := l.FollowedStep(), l.isAsking()
 	effects, quiet := l.Update(m)
-	l.nameDefault()
+	if _, isLeaving := m.(Close); !isLeaving { // the link is then that of the next view
+		l.nameDefault()
+	}
 	h.Resource = l.Link.Resource
 	h.Namespace = l.Link.Namespace
 	h.Selector = l.Link.Selector
