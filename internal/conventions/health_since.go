@@ -170,14 +170,17 @@ func (o object) withGeneralWait(s health.Status, facts []Fact) health.Status {
 		isStale := f.Signal == Bad && (f.OldGeneration > 0 || f.Kind == FactGeneration)
 		isHeld := f.Name == "spec.paused" || f.Name == "spec.suspend" || heldWords.hasAny(words(f.word()))
 		isRunning := f.Reason == "Running" || f.Kind == FactPhase && f.Value == "Running" // as a pipeline is, for hours
-		isExcused = isExcused || isStale || isHeld || isRunning
+		if isStale || isHeld || isRunning {
+			isExcused = true
+		}
 		if f.Signal != Bad || f.OldGeneration > 0 {
 			continue
 		}
 		if f.Strength == Failure && s.Since == 0 {
 			s.Since = unix(f.Since)
 		}
-		isDated = isDated || !f.Since.IsZero() || f.Kind == FactPhase && !o.statusWrittenAt().IsZero()
+		isDatedPhase := f.Kind == FactPhase && !o.statusWrittenAt().IsZero()
+		isDated = isDated || !f.Since.IsZero() || isDatedPhase
 	}
 	if s.State == health.Failing || isExcused || !isDated {
 		return s

@@ -83,7 +83,8 @@ func (s Status) IsStuck(now time.Time) bool {
 
 // IsHeld reports whether a workload keeps Pods of an earlier revision because its spec says so.
 func (s Status) IsHeld() bool {
-	return s.Counts == Replicas && (s.Reason == Paused || s.Reason == OnDelete || s.Reason == Partitioned)
+	keepsOldPods := s.Reason == Paused || s.Reason == OnDelete || s.Reason == Partitioned
+	return s.Counts == Replicas && keepsOldPods
 }
 
 // Counts is the meaning of Status.Have.

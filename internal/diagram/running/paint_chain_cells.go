@@ -149,14 +149,10 @@ func (p *painter) labelOf(c *draw.Canvas, o *object, style cellStyle, room float
 		return nil
 	}
 	names := []string{shortLabel(o)}
-	if o.row == 0 {
-		names[0] = draw.Plain(o.key)
-	}
-	if style.label == wholeName && !o.hasNamesake || o.row == 0 && !o.hasNamesake {
-		names[0] = draw.Plain(nameOf(o.key))
-	}
-	if style.label == wholeName || o.row == 0 {
-		names = wrapName(names[0], room, diagram.TagSize, false)
+	if o.hasNamesake {
+		names = wrapName(draw.Plain(o.key), room, diagram.TagSize, false)
+	} else if style.label == wholeName || o.row == 0 {
+		names = wrapName(draw.Plain(nameOf(o.key)), room, diagram.TagSize, false)
 	}
 	for _, name := range names {
 		lines = append(lines, []draw.Run{draw.Regular(name)})

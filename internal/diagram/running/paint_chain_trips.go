@@ -56,7 +56,9 @@ func (p tripPainter) showOnTrack(c *change, row rowPlaces, leg []point, takes, e
 		return
 	}
 	l := p.fitted(roleEvent, c.object, max(smallest, min(room, largestDot, p.trackPitch-1)), 0)
-	if nameW := p.nameWidth(c.object); p.arrangement == wide && (nameW < room || c.room >= ampleRoom && nameW <= shortNameW) {
+	nameW := p.nameWidth(c.object)
+	hasRoomForName := nameW < room || c.room >= ampleRoom && nameW <= shortNameW
+	if p.arrangement == wide && hasRoomForName {
 		l = p.fitted(roleEvent, c.object, diagram.SmallToken, nameW)
 	}
 	l = p.versionLook(l, c)

@@ -82,7 +82,8 @@ func (p *painter) heldRoom(r role) float64 {
 			held++
 		}
 	}
-	if isAlone := r == roleHeld && held == 1; isAlone && p.isChain && !p.hasCrowd {
+	isAlone := held == 1 && !p.hasCrowd
+	if p.isChain && r == roleHeld && isAlone {
 		return p.processing.W - 4
 	}
 	return p.columnPitch - 2
@@ -97,11 +98,16 @@ func (p *painter) keysOnTheirWay() (n int) {
 	return n
 }
 
+// hasLabelGap reports whether the name of the processing set can stand between two workers.
+func (p *painter) hasLabelGap() bool {
+	return p.isLive && p.columns > 1 && p.columnPitch >= p.setLabelW()+p.rail
+}
+
 // betweenColumns moves a label that starts at some x between the last two workers, if one of them would cross it.
 func (p *painter) betweenColumns(x float64) float64 {
 	w, last := p.setLabelW(), p.columns-1
 	isCrossed := p.column(0) < x+w+passingDot && p.column(last) > x
-	if !p.isLive || !isCrossed || last == 0 || p.columnPitch < w+p.rail {
+	if !isCrossed || !p.hasLabelGap() {
 		return x
 	}
 	return p.column(last) - (p.columnPitch+w)/2 + 3

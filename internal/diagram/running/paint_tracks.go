@@ -94,8 +94,7 @@ func (p *painter) paintTrackToHeap(c *draw.Canvas) {
 // paintColumn joins a worker's card to the seats of its key.
 func (p *painter) paintColumn(c *draw.Canvas, worker int, hasOverlap bool) {
 	x, top := p.column(worker), p.bothY
-	isBetween := p.isLive && p.columnPitch >= p.setLabelW()+p.rail
-	crossesName := x > p.setLabelEnd()-p.setLabelW() && !isBetween // that of the set
+	crossesName := x > p.setLabelEnd()-p.setLabelW() && !p.hasLabelGap() // that of the set
 	if !hasOverlap || crossesName {
 		top = p.getY
 	}

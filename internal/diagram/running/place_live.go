@@ -74,7 +74,8 @@ func (p *places) isStacked() bool { return p.errorY > 0 }
 func (p *places) canStack() bool {
 	const mostWorkers, lowest, lowestWithHeap = 2, 330, 385
 	isHighEnough := p.workqueue.H >= lowestWithHeap || p.hasSmallHeap && p.workqueue.H >= lowest
-	return p.isLive && p.arrangement == wide && p.columns <= mostWorkers && isHighEnough
+	hasRoom := p.arrangement == wide && p.columns <= mostWorkers && isHighEnough
+	return p.isLive && hasRoom
 }
 
 // placeStacked places the processing set from its top, and the heap below it.

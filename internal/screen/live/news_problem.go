@@ -55,7 +55,7 @@ func (n *narrator) isOnlyFailureNews() bool {
 func (n *narrator) problemLine(p history.Problem, change string, story history.Story) string {
 	w, why := n.live.words(), n.live.whyLine(p.Informer, p.Key)
 	isOwn := isPartOf(p, story)
-	isNew := p.Age > 0 && p.Age < history.QuietAfter
+	isNewElsewhere := !isOwn && p.Age > 0 && p.Age < history.QuietAfter
 	if n.isOnlyFailureNews() { // those events are the problem's own
 		change = ""
 		if rollout := n.news.Rollout; rollout.Plot != history.NoPlot {
@@ -68,7 +68,7 @@ func (n *narrator) problemLine(p history.Problem, change string, story history.S
 		change = ""
 	}
 	// The problem leads, unless it is older than the events that are on the screen.
-	isLatest := n.news.isQuiet() || n.isOnlyFailureNews() || isNew && !isOwn
+	isLatest := n.news.isQuiet() || n.isOnlyFailureNews() || isNewElsewhere
 	if isLatest || isHalted {
 		lead := n.t("live.news.sentence", "news", w.Problem(p, history.ByWorkload))
 		return n.withOthers(n.join(lead, strings.ReplaceAll(change, "**", "")), why)

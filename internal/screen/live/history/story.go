@@ -41,6 +41,7 @@ func plotOf(c *Change) Plot {
 	isWorkload := now.Counts == health.Replicas && (isWatched || !c.Informer.Kind.isRevision())
 	changesTarget := now.Rolling && now.Revision != was.Revision
 	isHeldNews := now.IsHeld() && (!was.IsHeld() || now.Updated != was.Updated)
+	isRolloutNews := now.Rolling != was.Rolling || changesTarget || isHeldNews
 	isJobNews := now.Counts == health.Completions && now.Status != was.Status
 	hasFinished := now.State == health.Finished && !was.Ended
 	switch {
@@ -52,7 +53,7 @@ func plotOf(c *Change) Plot {
 	case now.State == health.Deleting:
 	case now.Cordoned != was.Cordoned:
 		return Cordon
-	case isWorkload && (now.Rolling != was.Rolling || changesTarget || isHeldNews):
+	case isWorkload && isRolloutNews:
 		return Rollout
 	case isWorkload && c.Was != nil && now.Wanted != was.Wanted:
 		return Scale
