@@ -21,7 +21,8 @@ func (o object) deploymentHealth() health.Status {
 	s.Revision = stringAt(o.meta, "annotations", revisionAnnotation)
 	progressing := conditionOf(o.status, "Progressing")
 	progress := stringAt(progressing, "reason")
-	hasOldReplicas := countAt(o.status, "replicas") > s.Updated
+	s.Old = max(0, countAt(o.status, "replicas")-s.Updated)
+	hasOldReplicas := s.Old > 0
 	isProgressing := progress != "" && !settledReasons.has(progress) && !flag(o.spec, "paused")
 	s.Rolling = hasOldReplicas || isProgressing
 	if hasOldReplicas && flag(o.spec, "paused") {

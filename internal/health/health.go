@@ -28,11 +28,12 @@ type Status struct {
 	// Ended is true for a Pod or a Job that has succeeded or failed, and so will not become ready.
 	Ended bool `json:"ended,omitempty"`
 
-	// Counts says what the next three fields count. They are 0 if it is empty.
+	// Counts says what the next four fields count. They are 0 if it is empty.
 	Counts  Counts `json:"counts,omitempty"`
 	Wanted  int    `json:"wanted,omitempty"`
 	Have    int    `json:"have,omitempty"`
 	Updated int    `json:"updated,omitempty"` // Pods of the latest revision
+	Old     int    `json:"old,omitempty"`     // a Deployment's Pods of earlier revisions
 
 	// Revision is equal for an owner and those of its children that have its latest Pod template.
 	Revision string `json:"revision,omitempty"`
@@ -79,6 +80,15 @@ func (s Status) IsStuck(now time.Time) bool {
 	}
 	isWaiting := s.State == NotReady || s.State == Deleting
 	return isWaiting && s.Age(now)-stuckAfter >= time.Duration(s.Allowance)*time.Second
+}
+
+// AllPods returns the Pods of all revisions, including those that the workload has yet to create. During a rollout,
+// that can be more than it wants.
+func (s Status) AllPods() int {
+	if s.Old == 0 {
+		return s.Wanted
+	}
+	return max(s.Wanted, s.Updated+s.Old)
 }
 
 // IsHeld reports whether a workload keeps Pods of an earlier revision because its spec says so.

@@ -37,7 +37,10 @@ func TestLiveSelectsARowAndItsLinkKeepsIt(t *testing.T) {
 	p.Wait(`document.querySelector('.app.phone')`)
 	p.Settle()
 	click(flow.FoldID)
+	p.Wait(`(menu => menu === document.activeElement && menu.getBoundingClientRect().bottom <= innerHeight)(document.querySelector('#live-workload'))`)
 	knob(p, "workload", "'shop/frontend'")
 	showsOnly("frontend")
 	p.Wait(`location.hash === '#p=live&workload=shop%2Ffrontend'`)
+	p.Key(kb.Escape)
+	p.Wait(`location.hash === '#p=live'`)
 }

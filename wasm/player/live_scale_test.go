@@ -196,7 +196,7 @@ func TestLiveStartsWhereTheServerSuggests(t *testing.T) {
 		{"&res=pods", shop, "", "pods in all namespaces: 2"},
 		{"&res=pods", shop, "UpstreamForbidden", "pods in shop: 2"},
 		{"", `,"namespaces":["a","b"]`, "NamespaceNotAllowed", "pods in a: 2"},
-		{"", "", "UpstreamForbidden", "cannot read this resource"},
+		{"&res=nodes", "", "UpstreamForbidden", "cannot read this resource"}, // for Pods, the view asks for a namespace
 		{"", `,"start":{"resource":"apps/v1/deployments"}`, "", "deployments in all namespaces: 2"},
 		{"", `,"start":{"resource":"nodes","namespace":"shop"}`, "", "nodes in the whole cluster: 2"},
 	} {

@@ -41,6 +41,9 @@ func (v *Voice) Said() Saying { return v.said }
 // Hear takes in how things stand at a moment, and what there is to be said of it, if anything.
 func (v *Voice) Hear(l Live, now time.Time) {
 	key, news := l.News()
+	if key == "live.loading" { // a summary would count the objects of an empty cache
+		key = "live.syncing"
+	}
 	wrong, was := slices.Contains(apart, key), slices.Contains(apart, v.sort)
 	sort := key
 	if key == "live.busy" || key == "live.waiting" || key == "live.idle" {

@@ -80,6 +80,7 @@ type legendEntry struct {
 // legends returns the wordings of the legend, longest first.
 func (r Recent) legends() [][]legendEntry {
 	peak := Peak(r.Seconds)
+	peak.Queued = max(peak.Queued, r.Queued) // the queue is sampled only once a second
 	entry := func(ink draw.Ink, key string, args ...string) legendEntry {
 		return legendEntry{ink, []draw.Run{draw.Regular(r.Text(key, args...))}}
 	}

@@ -141,7 +141,7 @@ func readHeadlines(lines []savedLine) func(at time.Duration, lang string) string
 func knownStatus(s health.Status) health.Status {
 	states := []health.State{health.Unknown, health.Ready, health.NotReady, health.Failing, health.Finished, health.Cordoned, health.Deleting}
 	counts := []health.Counts{"", health.Replicas, health.Completions, health.Active}
-	if !slices.Contains(states, s.State) || !slices.Contains(counts, s.Counts) || min(s.Wanted, s.Have, s.Updated) < 0 {
+	if !slices.Contains(states, s.State) || !slices.Contains(counts, s.Counts) || min(s.Wanted, s.Have, s.Updated, s.Old) < 0 {
 		return health.Status{}
 	}
 	return s

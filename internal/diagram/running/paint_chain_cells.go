@@ -219,7 +219,7 @@ func (p *painter) paintCell(c *draw.Canvas, o *object, size float64, at point) {
 	switch body := &c.Out[first]; {
 	case !o.cached:
 		body.Alpha = olderAlpha
-	case body.Fill == draw.Neutral:
+	case body.Fill == draw.Neutral && o.isOlder():
 		body.FillAlpha = olderAlpha
 	case size < smallestWithSign:
 	case o.facts.State == health.Deleting:

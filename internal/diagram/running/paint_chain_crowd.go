@@ -40,7 +40,7 @@ func crowdOf(members []*object) crowd {
 			}
 		case state == health.NotReady || state == health.Deleting:
 			part = unreadyPart
-		case o.owner.isNeutral:
+		case o.isOlder():
 			part = olderPart
 		}
 		counted.parts[part]++

@@ -11,7 +11,8 @@ import (
 
 // reasonsOf returns the ways to say why a row is marked, the longest first. The last has all that must be said.
 func (p *painter) reasonsOf(c *draw.Canvas, f *family) [][]draw.Run {
-	if f.condition == changing && f.age > 0 {
+	isHeld := f.top() != nil && f.top().facts.IsHeld() // which explains the wait
+	if f.condition == changing && f.age > 0 && !isHeld {
 		reason := cmp.Or(draw.Plain(f.cause.facts.Reason), c.Msg("running.state.notReady"))
 		waiting := c.Msg("running.row.waiting", "age", AgeWords(p.view.Text, f.age))
 		return [][]draw.Run{{{Text: waiting, Ink: draw.Proc, Bold: true}, draw.Inked(reason, draw.Proc)}}
@@ -56,6 +57,8 @@ func (p *painter) changeOf(c *draw.Canvas, f *family) string {
 		return c.Msg("running.deleted")
 	case top.facts.State == health.Deleting:
 		return c.Msg("running.state.deleting")
+	case f.cause != nil && f.cause.facts.Reason == "Unschedulable": // only a new Node can let the change go on
+		return f.cause.facts.Reason
 	}
 	// The highest workload that is changing explains what happens to the objects below it.
 	for _, o := range f.notable {
@@ -77,7 +80,7 @@ func (p *painter) changeOf(c *draw.Canvas, f *family) string {
 		return draw.Plain(top.facts.Reason)
 	case f.condition == quiet:
 		return ""
-	case f.cause == nil || f.cause.facts.State == health.Ready:
+	case f.cause == nil, f.cause.facts.State == health.Ready, f.cause.facts.Outdated:
 		return c.Msg("running.row.changed")
 	}
 	return cmp.Or(draw.Plain(f.cause.facts.Reason), c.Msg("running.state."+StateName(f.cause.facts.State)))
@@ -101,6 +104,9 @@ func (p *painter) foldWords(c *draw.Canvas) string {
 			counts[f.condition]++
 			areReady = areReady && f.top() != nil && f.top().facts.State == health.Ready
 		}
+	}
+	if others := p.g.chain.byKey[Unowned]; others != nil && p.table.rows[Unowned] == nil {
+		areReady = areReady && len(others.notable) == 0
 	}
 	var parts []string
 	for level := failing; level > quiet; level-- {

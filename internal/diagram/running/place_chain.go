@@ -45,10 +45,11 @@ func (p *places) placeChain(v View) {
 // columnsOf shares the width of a table. The names of the top owners come first, and then the last kind, which
 // usually has the most objects. A selected family needs a name in every column.
 func columnsOf(table rect, n int, isSelected bool) (columns []rect) {
-	const gap, widestNames, narrowestNames, narrowest = 2, 320, 178, 42
+	const gap, widestNames, narrowestNames, narrowest, widestMiddle = 2, 320, 178, 42, 260
 	others, middles := float64(n-1), float64(n-2)
 	first := min(max(table.W*(0.56-0.1*others), narrowestNames), widestNames, table.W*0.56)
-	middle := min(max(narrowest, (table.W-440)*0.66/max(1, middles)), (table.W-first)/others)
+	spare := (table.W - 440) * (0.22 + 0.44*middles) // for all columns in the middle
+	middle := min(max(narrowest, spare/max(1, middles)), widestMiddle, (table.W-first)/others)
 	if isSelected {
 		first = table.W / (float64(n) + 0.4)
 		middle = first

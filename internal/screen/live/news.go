@@ -49,6 +49,7 @@ func (n *narrator) updateNews() {
 	}
 	states := n.states()
 	n.news.Pending = n.log.Pending(states, n.clusterTime(), top)
+	n.news.Problems = n.problemsOfTheView(n.news.Problems)
 	for _, s := range states {
 		n.news.versions += s.Refl.RV + " "
 		n.news.cached += len(s.Store.Items)

@@ -21,6 +21,22 @@ func isPartOf(p history.Problem, story history.Story) bool {
 	return isSubject || p.Top != "" && p.Top == story.Subject.Top
 }
 
+// problemsOfTheView drops the problems of workloads that have no row, such as a StatefulSet's Pod among Deployments.
+// It moves that of the selected workload to the front.
+func (n *narrator) problemsOfTheView(all []history.Problem) []history.Problem {
+	if len(n.live.troubledKinds()) == 0 { // otherwise the objects may be all that the view can show
+		all = slices.DeleteFunc(all, history.Problem.HasForeignOwner)
+	}
+	if at := slices.IndexFunc(all, n.isSelected); at > 0 {
+		return slices.Concat(all[at:at+1], all[:at], all[at+1:])
+	}
+	return all
+}
+
+func (n *narrator) isSelected(p history.Problem) bool {
+	return p.Top != "" && p.Top == n.live.selectedRow()
+}
+
 // hasProblem reports whether the workload of a story is failing or stuck.
 func (n *narrator) hasProblem(story history.Story) bool {
 	return slices.ContainsFunc(n.news.Problems, func(p history.Problem) bool { return !p.HasEnded() && isPartOf(p, story) })
@@ -50,6 +66,12 @@ func (n *narrator) isOnlyFailureNews() bool {
 	return hasJustFailed && (isChurn || !wasFailing)
 }
 
+// isUnrelatedNews reports whether the latest events are about an object that belongs to none of the workloads.
+func (n *narrator) isUnrelatedNews() bool {
+	b := n.news.burst
+	return !n.news.isQuiet() && b.Story.Plot == history.NoPlot && b.Latest.HasNoKey()
+}
+
 // problemLine names a problem, and the change beside it, which can be empty. It counts the other problems, and gives
 // the command that explains this one, as far as there is room.
 func (n *narrator) problemLine(p history.Problem, change string, story history.Story) string {
@@ -69,8 +91,11 @@ func (n *narrator) problemLine(p history.Problem, change string, story history.S
 	}
 	// The problem leads, unless it is older than the events that are on the screen.
 	isLatest := n.news.isQuiet() || n.isOnlyFailureNews() || isNewElsewhere
-	if isLatest || isHalted {
+	if isLatest || isHalted || n.isUnrelatedNews() {
 		lead := n.t("live.news.sentence", "news", w.Problem(p, history.ByWorkload))
+		if n.isUnrelatedNews() && story.Plot == history.NoPlot { // it must not take the room of the other problems
+			change = ""
+		}
 		return n.withOthers(n.join(lead, strings.ReplaceAll(change, "**", "")), why)
 	}
 	after := func(naming history.Naming) string {
@@ -93,6 +118,9 @@ func (n *narrator) problemLine(p history.Problem, change string, story history.S
 // A failure must not hide that another workload is stuck, so that one is named too.
 func (n *narrator) withOthers(line, command string) string {
 	first, others := n.news.Problems[0], n.news.Problems[1:]
+	if n.isSelected(first) {
+		return n.fit(line, command, n.othersLine(others))
+	}
 	at := slices.IndexFunc(others, func(p history.Problem) bool { return !p.IsFailing && !p.IsOutside() })
 	if first.IsFailing && at >= 0 {
 		named := n.join(line, n.t("live.failing.sentence", "news", n.live.words().Problem(others[at], history.ByName)))

@@ -42,7 +42,7 @@ func (s stream) SelectRow(key string) { s.page.Apply(selectRow{key}) }
 
 func (s stream) ListRows() {
 	s.page.Apply(listRows{})
-	s.page.Emit(effect.Focus{ID: workloadMenuID, Stay: true})
+	s.page.Emit(effect.Focus{ID: workloadMenuID, Stay: true, Reveal: true})
 }
 
 func (s stream) InspectedState() (*dom.Node, bool) { return s.inspectedState() }

@@ -16,7 +16,13 @@ type (
 	listRows struct{}
 )
 
-func (m selectRow) apply(l *Live) { l.Link.Workload = m.key }
+func (m selectRow) apply(l *Live) {
+	l.Link.Workload = m.key
+	if l.world != nil {
+		l.news.at = 0 // the headline leads with the selected workload
+		l.updateNews()
+	}
+}
 
 func (listRows) apply(l *Live) { l.details = true }
 
@@ -59,6 +65,12 @@ func (p *sidePanel) workloadMenu(part Parts) *dom.Node {
 		}
 		selected := p.live.selectedRow()
 		menu := dom.Select().ID(workloadMenuID).DataSet("act", "workload").OnChange(dom.Typed(func(key string) dom.Msg { return selectRow{key} }))
+		menu.OnKeyDown(func(e dom.Event) dom.Msg { // the page's shortcuts leave a menu's keys alone
+			if e.Get("key").String() != "Escape" {
+				return nil
+			}
+			return selectRow{}
+		})
 		for _, key := range p.workloadChoices(selected) {
 			menu.Append(dom.Option().Value(key).Selected(key == selected).Text(p.workloadLabel(key)))
 		}

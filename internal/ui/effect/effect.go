@@ -71,6 +71,8 @@ type (
 	Focus struct {
 		ID   string
 		Stay bool
+		// Reveal also scrolls to the element.
+		Reveal bool
 	}
 	// Blur returns the keyboard to the host page.
 	Blur struct{}

@@ -131,16 +131,22 @@ func joinProblems(objects []Problem) (all []Problem) {
 // IsOutside reports whether the problem is in a chain, but in none of its workloads.
 func (p Problem) IsOutside() bool { return p.Top == "" && p.Informer.Index > 0 }
 
+// HasForeignOwner reports whether the object is in a chain, but belongs to a kind that is not.
+func (p Problem) HasForeignOwner() bool {
+	return p.IsOutside() && p.Facts.Parent == "" && p.Facts.Group != ""
+}
+
 // problemSort is what the objects have in common that a sentence counts together.
 type problemSort struct {
-	informer *Informer
-	state    health.State
-	reason   string
-	hasEnded bool
+	informer  *Informer
+	state     health.State
+	reason    string
+	hasEnded  bool
+	isForeign bool
 }
 
 func (p Problem) sort() problemSort {
-	return problemSort{p.Informer, p.Facts.State, p.Facts.Reason, p.HasEnded()}
+	return problemSort{p.Informer, p.Facts.State, p.Facts.Reason, p.HasEnded(), p.HasForeignOwner()}
 }
 
 // HasEnded reports whether the problem is a Pod or a Job that has failed for good. It can stay for days.

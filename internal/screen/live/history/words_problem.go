@@ -68,8 +68,8 @@ func (w Words) reason(p Problem) string {
 		return ""
 	case f.Counts != health.Replicas || p.Alike > 1:
 		return w.Say("running.state.notReady")
-	case f.Rolling && f.Updated < f.Wanted:
-		return w.Say("live.stuck.updated", "updated", draw.Number(f.Updated), "wanted", draw.Number(f.Wanted))
+	case f.Rolling && f.Updated < f.AllPods():
+		return w.Say("live.stuck.updated", "updated", draw.Number(f.Updated), "all", draw.Number(f.AllPods()))
 	case f.Have < f.Wanted:
 		return w.Say("running.note.replicas", "have", draw.Number(f.Have), "wanted", draw.Number(f.Wanted))
 	}

@@ -33,6 +33,8 @@ func (w Words) Tell(s Story) string {
 			key += ".outdated"
 		case f.IsHeld():
 			key = "held." + f.Reason
+		case f.Rolling && f.Updated >= f.AllPods() && f.Have < f.Wanted: // "all are new" would sound like the end
+			key += ".starting"
 		case f.Rolling:
 		case f.IsComplete():
 			key += ".done"
@@ -54,7 +56,8 @@ func (w Words) Tell(s Story) string {
 	}
 	n := max(1, s.Evicted)
 	return w.Say("live.story."+key, "what", w.objects(n, c.Name()), "n", strconv.Itoa(n), "node", Code(f.Node), "reason", Code(f.Reason),
-		"from", draw.Number(s.From), "wanted", draw.Number(f.Wanted), "have", draw.Number(f.Have), "updated", draw.Number(min(f.Updated, f.Wanted)))
+		"from", draw.Number(s.From), "wanted", draw.Number(f.Wanted), "have", draw.Number(f.Have), "updated", draw.Number(min(f.Updated, f.AllPods())),
+		"all", draw.Number(f.AllPods()))
 }
 
 func runKey(f *running.Facts) string {
@@ -84,7 +87,7 @@ func (w Words) State(f *running.Facts) string {
 		parts = append(parts, w.Say("running.note."+string(f.Counts), "have", draw.Number(f.Have), "wanted", draw.Number(f.Wanted)))
 	}
 	if f.IsHeld() {
-		parts = append(parts, w.Say("live.stuck.updated", "updated", draw.Number(f.Updated), "wanted", draw.Number(f.Wanted)))
+		parts = append(parts, w.Say("live.stuck.updated", "updated", draw.Number(f.Updated), "all", draw.Number(f.AllPods())))
 	}
 	isObvious := f.Counts == health.Replicas && (f.State == health.Ready || f.State == health.NotReady)
 	if f.State != health.Unknown && !isObvious {
