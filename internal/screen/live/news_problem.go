@@ -118,8 +118,11 @@ func (n *narrator) problemLine(p history.Problem, change string, story history.S
 // A failure must not hide that another workload is stuck, so that one is named too.
 func (n *narrator) withOthers(line, command string) string {
 	first, others := n.news.Problems[0], n.news.Problems[1:]
-	if n.isSelected(first) {
-		return n.fit(line, command, n.othersLine(others))
+	if n.isSelected(first) { // its command matters more than the count
+		if whole := n.join(line, n.othersLine(others), command); n.fits(whole) {
+			return whole
+		}
+		return n.fit(line, command)
 	}
 	at := slices.IndexFunc(others, func(p history.Problem) bool { return !p.IsFailing && !p.IsOutside() })
 	if first.IsFailing && at >= 0 {
