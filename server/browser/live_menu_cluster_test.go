@@ -3,6 +3,7 @@
 package browser
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -13,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/yaml"
 
 	"github.com/informerscope/informerscope/server/testcluster"
@@ -67,7 +69,13 @@ func TestAUserOfOneNamespaceFindsACustomResourceOnARealAPIServer(t *testing.T) {
 		}
 	}
 
-	url := startServer(t, "--kubeconfig", cluster.AdminKubeconfig, "--as", "jane", "--resources", "po,deploy,rs,cm,widgets.v1.example.com")
+	// If the kubeconfig named the namespace, the view would not have to ask.
+	config, kubeconfig := clientcmd.GetConfigFromFileOrDie(cluster.AdminKubeconfig), filepath.Join(t.TempDir(), "kubeconfig")
+	config.Contexts[config.CurrentContext].Namespace = ""
+	if err := clientcmd.WriteToFile(*config, kubeconfig); err != nil {
+		t.Fatal(err)
+	}
+	url := startServer(t, "--kubeconfig", kubeconfig, "--as", "jane", "--resources", "po,deploy,rs,cm,widgets.v1.example.com")
 	p := Open(t, url+"&p=live", Options{Width: 1366, Height: 768, ReducedMotion: true, Before: noteErrors + axeSource(t), Allow: []string{"Failed to load resource"}}).Ready()
 	answer := func(namespace string) {
 		t.Helper()

@@ -251,7 +251,7 @@ func TestSummariesMatchKubectlOnARealControlPlane(t *testing.T) {
 		bad, restored := fmt.Sprint(3+2*i), fmt.Sprint(4+2*i)
 		o.step("set image " + web + " app=" + c.image)
 		o.expect("pods/web-", health.Status{State: health.Failing, Reason: c.reason})
-		o.expect(web, health.Status{State: health.NotReady, Counts: health.Replicas, Wanted: 3, Have: 3, Updated: 1, Revision: bad, Rolling: true})
+		o.expect(web, health.Status{State: health.NotReady, Counts: health.Replicas, Wanted: 3, Have: 3, Updated: 1, Old: 3, Revision: bad, Rolling: true})
 		o.compareWithTables()
 		o.step("rollout undo " + web)
 		o.expect("replicasets/web-", health.Status{State: health.Ready, Counts: health.Replicas, Wanted: 3, Have: 3, Revision: restored, Reused: true})
