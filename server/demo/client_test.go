@@ -86,6 +86,14 @@ func TestClientGoInformersFollowTheDemo(t *testing.T) {
 	for m := 1; m <= 30; m++ {
 		d.Advance(warmUp + time.Duration(m)*time.Minute)
 		time.Sleep(5 * time.Millisecond) // lets them; how far they get does not matter
+		if m > 15 {
+			continue
+		}
+		// An informer that falls behind lists again and misses updates, so that of the Pods keeps up at first.
+		pods := listed(t, d, "pods", "", "")
+		for end := time.Now().Add(patience); !same(following["pods"].GetStore(), pods) && time.Now().Before(end); {
+			time.Sleep(10 * time.Millisecond)
+		}
 	}
 	want := map[string][]runtimeObject{}
 	for name := range following {
