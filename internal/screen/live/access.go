@@ -53,11 +53,22 @@ func (link Link) refersToPods() bool {
 	return link.Resource == "" && link.Token+link.Index+link.Selector != ""
 }
 
-// nameDefault writes the default chain into a link that would otherwise refer to Pods.
-func (l *Live) nameDefault() {
-	if l.isChain() && l.Link.refersToPods() {
+// nameDefault writes the resources into a link that would otherwise open another view after a change.
+func (l *Live) nameDefault(before Link) {
+	if l.Link.Resource != "" {
+		return
+	}
+	wouldOpenPods := l.isChain() && l.Link.refersToPods()
+	if wouldOpenPods || l.wouldOpenChain(before, l.Link) {
 		l.Link.Resource = l.resources()
 	}
+}
+
+// wouldOpenChain reports whether a link without a resource has lost the only parameter that made it one of Pods.
+func (l *Live) wouldOpenChain(before, after Link) bool {
+	deployments, _ := l.parseKinds(chains[0].resources)
+	hasLostParameter := before.refersToPods() && !after.refersToPods()
+	return hasLostParameter && !l.isChain() && l.servesAll(deployments)
 }
 
 // awaitCounts notes that the informers have started.

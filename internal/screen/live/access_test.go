@@ -184,11 +184,11 @@ func TestTheSearchGoesOnWhenTheClusterIsBack(t *testing.T) {
 
 func TestALinkNamesTheDefaultChainBeforeItCouldMeanPods(t *testing.T) {
 	a := (&account{grants: allOfTheChain}).open(t, Link{})
-	if a.nameDefault(); a.Link != (Link{}) {
+	if a.nameDefault(Link{}); a.Link != (Link{}) {
 		t.Errorf("the link has become %+v", a.Link)
 	}
 	a.Link.Token = "shop/web"
-	if a.nameDefault(); a.Link.Resource != deploymentChain {
+	if a.nameDefault(Link{}); a.Link.Resource != deploymentChain {
 		t.Errorf("a link with a Deployment's key names the resource %q", a.Link.Resource)
 	}
 }
@@ -207,5 +207,14 @@ func TestAResourceIsNotGreyedForAnotherNamespace(t *testing.T) {
 	}
 	if want := []string{"nodes", "configmaps"}; !slices.Equal(greyed, want) {
 		t.Errorf("got %q, want %q", greyed, want)
+	}
+}
+
+func TestAViewOfPodsNamesThemWhenItsLinkLosesTheKey(t *testing.T) {
+	before := Link{Token: "shop/web-66d47686b4-b0000"}
+	s := (&shop{items: workload("web", 1)}).connect(t, Link{Resource: "pods"})
+	s.Link = Link{}
+	if s.nameDefault(before); s.Link.Resource != "pods" {
+		t.Errorf("the link has the resource %q, so a reload opens another view", s.Link.Resource)
 	}
 }

@@ -64,11 +64,12 @@ func (p *Page) Apply(m any) (quiet bool) {
 	if l == nil {
 		return true
 	}
-	l.Link = Link{Resource: h.Resource, Namespace: h.Namespace, Selector: h.Selector, Index: h.Index, Token: h.Token, Workload: h.Workload}
+	link := linkOf(*h)
+	l.Link = link
 	before, wasAsking := l.FollowedStep(), l.isAsking()
 	effects, quiet := l.Update(m)
 	if _, isLeaving := m.(Close); !isLeaving { // the link is then that of the next view
-		l.nameDefault()
+		l.nameDefault(link)
 	}
 	h.Resource = l.Link.Resource
 	h.Namespace = l.Link.Namespace
@@ -86,6 +87,10 @@ func (p *Page) Apply(m any) (quiet bool) {
 	p.syncControls()
 	p.animateStep(before)
 	return quiet
+}
+
+func linkOf(h route.Hash) Link {
+	return Link{Resource: h.Resource, Namespace: h.Namespace, Selector: h.Selector, Index: h.Index, Token: h.Token, Workload: h.Workload}
 }
 
 // animateStep animates a replay from one step to the next.
@@ -143,8 +148,11 @@ func (p *Page) Update(m screen.Msg) bool {
 			return false
 		}
 		// A key without a resource is a Pod's, which the default chain cannot inspect.
-		isKeyOfPod := p.Hash.Resource == "" && p.Hash.Token != ""
-		return !isKeyOfPod || !p.Model.isChain()
+		link := linkOf(*p.Hash)
+		if p.Model.isChain() {
+			return !link.refersToPods()
+		}
+		return !p.Model.wouldOpenChain(linkOf(m.Was), link)
 	case screen.Leave:
 		p.Apply(Close{})
 		p.SetModel(nil)
