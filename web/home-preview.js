@@ -11,7 +11,9 @@
    * @property {unknown[]} page The encoded first screen.
    * @property {unknown[]} embed The same for an embed.
    * @property {Record<string, string>} palettes CSS variables.
-   * @property {Record<"pause" | "resume" | "kept", string>} labels
+   * @property {Record<"kept", string>} labels
+   * @property {unknown[]} play The button of a paused graph.
+   * @property {unknown[]} pause The button of a playing graph.
    * @property {Timed[]} sentences
    * @property {Timed[]} counters
    * @property {number} ms The length.
@@ -218,14 +220,15 @@
     /** @param {boolean} paused */
     setPaused(paused) {
       const button = this.find("[data-act=pause]");
-      button.textContent = this.recording.labels[paused ? "resume" : "pause"];
-      button.classList.toggle("stopped", paused);
+      const next = decode(paused ? this.recording.play : this.recording.pause);
+      for (const name of ["title", "aria-label"]) button.setAttribute(name, next.getAttribute(name) ?? "");
+      button.replaceChildren(...next.childNodes);
       this.isPaused = paused;
       if (!paused) this.inputs = this.inputs.filter(({ name }) => name !== "step");
       this.resume();
     }
 
-    /** @param {HTMLElement} target Can be an element that a translator has put in a control. */
+    /** @param {HTMLElement} target Can be an icon, or an element that a translator has put in a control. */
     click(target) {
       const control = /** @type {HTMLElement} */ (target.closest("[data-key], [data-act]") ?? target);
       const { key, act } = control.dataset;

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/browser"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -32,17 +33,8 @@ func List(level, title, class string, rows []*dom.Node) []*dom.Node {
 	return []*dom.Node{dom.Elem(level).Text(title), dom.Ul().Class(class).Body(rows...)}
 }
 
-func Icon(name string) *dom.Node {
-	d := map[string]string{
-		"back": "M15 5L8 12L15 19", "step": "M9 5L16 12L9 19", "play": "M8 5L19 12L8 19Z", "pause": "M8 5V19M16 5V19",
-	}[name]
-	fill := "none"
-	if name == "play" {
-		fill = "currentColor"
-	}
-	return dom.SVG("svg").Attr("class", "icon").Attr("viewBox", "0 0 24 24").Attr("aria-hidden", "true").Body(
-		dom.SVG("path").Attr("d", d).Attr("fill", fill))
-}
+// Icon is [control.Icon].
+func Icon(name string) *dom.Node { return control.Icon(name) }
 
 // ExternalLink returns a link that opens in a new tab, with no referrer or opener.
 func ExternalLink(url, words string) *dom.Node {

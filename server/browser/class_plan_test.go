@@ -60,7 +60,7 @@ func TestARemoteRunsAClassAcrossARestart(t *testing.T) {
 	phone := Open(t, url+"/#class=ABC234&lang=zh", Options{Width: 390, Height: 844, ReducedMotion: true, Allow: quiet})
 	has(p, ".classbar .line", "attendees following: 1")
 
-	const workers = `document.querySelector('.front-slider input[name=workers]')`
+	const workers = `document.querySelector('.slider input[name=workers]')`
 	phone.Wait(workers)
 	Eval[bool](p, `(`+workers+`.focus(), true)`)
 	p.Key(kb.End)

@@ -77,7 +77,7 @@ func TestHomeWorksByKeyboardAndPointer(t *testing.T) {
 	p := openHome(t, Serve(t).URL+"/#p=home&workers=99", Options{Width: 1366, Height: 768, Before: axeSource(t)})
 	has(p, ".notice", "nearest valid value is 6")
 	p.Key("k")
-	has(p, "[data-act=pause]", "Resume")
+	p.Wait(`document.querySelector("[data-act=pause]").title === "Play"`)
 	focusHomeControl(p, "[data-act=why]")
 	p.Key(kb.Tab + kb.Tab + kb.Enter)
 	has(p, ".front-name", "cart")
@@ -184,7 +184,7 @@ func TestHomeSnippetsShowTheAuthorsGraph(t *testing.T) {
 		}
 		if name == "element" {
 			Eval[any](post, `document.querySelector("informer-scope").client.step()`)
-			post.Wait(`find("[data-act=pause]").textContent === "Resume"`)
+			post.Wait(`find("[data-act=pause]").title === "Play"`)
 		}
 	}
 }

@@ -42,7 +42,7 @@ func TestLiveFollowsAndSavesAChangeOfTheDemoCluster(t *testing.T) {
 	t.Parallel()
 	url, cluster := serveDemo(t, nil)
 	p := openLiveURL(t, url+"/#p=live&res=pods&ns=shop", Options{Width: 1366, Height: 768})
-	knob(p, "duration", "0")
+	knob(p, "duration", "0 ms")
 	p.Click("demo-scale")
 	has(p, "[data-role=acted]", "kubectl -n shop scale deployment/")
 	cluster.Skip(3 * time.Second)
@@ -78,7 +78,7 @@ func TestLiveFollowsAndSavesAChangeOfTheDemoCluster(t *testing.T) {
 func TestLiveFollowsAChangeOnAPhoneByKeyboard(t *testing.T) {
 	t.Parallel()
 	p, cluster := liveDemo(t, "&res=pods&ns=shop", Options{Width: 390, Height: 844})
-	knob(p, "duration", "0")
+	knob(p, "duration", "0 ms")
 	churn(p, cluster)
 	p.Wait(`document.querySelector('#live-changes button')`)
 	Eval[bool](p, `(document.querySelector('#live-changes button').focus(), true)`)

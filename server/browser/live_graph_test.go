@@ -25,7 +25,7 @@ func TestLiveRequestsFramesOnlyWhileAVisibleGraphMoves(t *testing.T) {
 	wantFrames := func() { p.Wait(fmt.Sprint("meter.draws > ", p.Meter().Draws+3)) }
 	wantNoFrames("on a quiet cluster", "quiet.bookmark(), quiet.end()")
 
-	knob(p, "failure", "1") // the key never rests
+	knob(p, "failure", "100%") // the key never rests
 	Eval[bool](p, `(quiet.tell('MODIFIED', 1), true)`)
 	wantFrames()
 	Eval[bool](p, `(document.querySelector('.side').style.height = '200vh', scrollTo(0, innerHeight), true)`)
@@ -39,7 +39,7 @@ func TestLiveRequestsFramesOnlyWhileAVisibleGraphMoves(t *testing.T) {
 func TestLiveNamesTheKeysOfAMovingGraph(t *testing.T) {
 	t.Parallel()
 	p := quiet(t, 5, Options{})
-	knob(p, "failure", "1")
+	knob(p, "failure", "100%")
 	Eval[bool](p, `(quiet.tell('MODIFIED', 1), true)`)
 	p.Skip(4 * time.Second)
 	at := Eval[[]float64](p, `((box, [x, y]) => [box.x + x, box.y + y])(stage.getBoundingClientRect(), informerscope.where('obj:store:ns-1/pod-0001'))`)

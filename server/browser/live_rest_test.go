@@ -20,8 +20,8 @@ func quiet(t *testing.T, n int, o Options) *Page {
 	t.Helper()
 	o.Before = quietScript + fmt.Sprintf("quiet.pods = %d;", n)
 	p := Open(t, Serve(t).URL+"/#p=live", o).Ready()
-	knob(p, "duration", "0")
-	knob(p, "failure", "0")
+	knob(p, "duration", "0 ms")
+	knob(p, "failure", "0%")
 	has(p, ".kick", fmt.Sprintf("%d objects", n))
 	has(p, headline, "waits for a change")
 	p.Wait(`document.querySelector('#live-settings [data-act=skip]').hidden`)
@@ -29,12 +29,26 @@ func quiet(t *testing.T, n int, o Options) *Page {
 	return p
 }
 
-// knob chooses a setting of live mode.
-func knob(p *Page, act, value string) {
+// knob drags a slider until it shows a value, and lets go.
+func knob(p *Page, act, shown string) {
 	p.T.Helper()
 	p.Wait(`document.querySelector('[data-act=` + act + `]')`)
-	Eval[bool](p, `(() => { const s = document.querySelector('[data-act=`+act+`]'); s.value = `+value+`; `+
-		`return ['input', 'change'].every((type) => s.dispatchEvent(new Event(type, {bubbles: true}))) })()`)
+	found := Eval[bool](p, `(() => { const s = document.querySelector('[data-act=`+act+`]');
+		for (let i = 0; i <= s.max; i++) {
+			s.value = i;
+			s.dispatchEvent(new Event('input', {bubbles: true}));
+			if (s.previousElementSibling.textContent === "`+shown+`") return s.dispatchEvent(new Event('change', {bubbles: true}));
+		}
+		return false })()`)
+	if !found {
+		p.T.Fatalf("the slider %s does not offer %s", act, shown)
+	}
+}
+
+// knobShows waits until a slider has a value.
+func knobShows(p *Page, act, shown string) {
+	p.T.Helper()
+	p.Wait(`document.querySelector('[data-act=` + act + `]').ariaValueText === "` + shown + `"`)
 }
 
 // Each stop of the history is something that happened.

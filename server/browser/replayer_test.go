@@ -69,7 +69,7 @@ func TestLivePlaysAndSavesItsHistory(t *testing.T) {
 	t.Parallel()
 	p := quiet(t, 2, Options{Width: 1366, Height: 768})
 	Eval[bool](p, "(() => {"+taken+"; return true })()")
-	knob(p, "failure", "0")
+	knob(p, "failure", "0%")
 	p.Click("play")
 	Eval[bool](p, `(quiet.tell('MODIFIED', 1), true)`)
 	p.Skip(20 * time.Second)

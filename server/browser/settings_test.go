@@ -30,7 +30,7 @@ func TestSettingsBeginAnewAndGiveTheCommandsAgain(t *testing.T) {
 	has(p, headline, "a is marked dirty again.")
 	p.Click("show-settings")
 	p.Click("settings")
-	choose(p, "set-workers", "3")
+	knob(p, "set-workers", "3")
 	p.Wait(`document.querySelector('[data-act=get-W3]') !== null`)
 	at(p, 3, 3, "en")
 	has(p, headline, "a is marked dirty again.")
@@ -40,13 +40,13 @@ func TestSettingsBeginAnewAndGiveTheCommandsAgain(t *testing.T) {
 	has(p, "[data-role=waits]", "from 1s up to 60s")
 
 	// One worker: what W2 did makes no sense any more, and the page says so.
-	choose(p, "set-workers", "1")
+	knob(p, "set-workers", "1")
 	p.Wait(`document.querySelector('[data-act=get-W2]') === null`)
 	has(p, ".notice", "W2 Get")
 	has(p, headline, "Add(a) is deduplicated.")
 	p.Click("unsettle")
 	has(p, headline, "a is marked dirty again.")
-	chosen(p, "set-workers", "3")
+	knobShows(p, "set-workers", "3")
 	chosen(p, "set-limiter", "slow")
 
 	// A reload has the same world.
@@ -62,19 +62,19 @@ func TestWorkersActByThemselvesAsTheSettingsSay(t *testing.T) {
 	p.Click("settings")
 	choose(p, "set-auto", "on")
 	at(p, 1, 1, "en")
-	choose(p, "set-failure", "1")
+	knob(p, "set-failure", "100%")
 	at(p, 2, 2, "en")
 	p.Click("add")
 	at(p, 3, 3, "en")
 	p.Click("step")
 	has(p, headline, "takes a.")
-	chosen(p, "set-failure", "1")
+	knobShows(p, "set-failure", "100%")
 	if hash := Eval[string](p, "location.hash"); !strings.Contains(hash, "auto+on%3B+set+failure+1") {
 		t.Errorf("the link is %q, want the knobs in it", hash)
 	}
 	for range 3 {
 		p.Click("undo")
 	}
-	chosen(p, "set-failure", "0")
+	knobShows(p, "set-failure", "0%")
 	chosen(p, "set-auto", "on")
 }

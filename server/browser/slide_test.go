@@ -83,10 +83,10 @@ func TestEveryPresentedScreenFitsAndIsLegible(t *testing.T) {
 // The lessons program and the diagnosis program each have the keys.
 func TestSlidesHaveThePresentersKeys(t *testing.T) {
 	t.Parallel()
-	for _, s := range []struct{ link, slider, play, paused string }{
-		{"p=home", "[name=workers]", "[data-act=pause]", "Resume"},
-		{"p=load", "[name=workers]", "[data-act=load-play]", "Play"},
-		{"p=controller&rec=sample&tab=graph", ".g-playhead", ".g-play", "Play"},
+	for _, s := range []struct{ link, slider, play string }{
+		{"p=home", "[name=workers]", "[data-act=pause]"},
+		{"p=load", "[name=workers]", "[data-act=load-play]"},
+		{"p=controller&rec=sample&tab=graph", ".g-playhead", "[data-act=graph-play]"},
 	} {
 		t.Run(s.link, func(t *testing.T) {
 			p := Open(t, Serve(t).URL+"/#"+s.link, Options{Width: 1280, Height: 720})
@@ -96,11 +96,11 @@ func TestSlidesHaveThePresentersKeys(t *testing.T) {
 				p.Wait(`location.hash.includes('present=1') && document.querySelector('.slide') && document.fullscreenElement`)
 			}
 			p.Wait(`!document.querySelector('#boot-still')`)
-			p.waitForText(s.play, "Pause")
+			p.Wait(`document.querySelector("` + s.play + `")?.title === "Pause"`)
 			present()
 			Eval[bool](p, fmt.Sprintf(`(document.querySelector(%q).focus(), true)`, s.slider))
 			p.Key(kb.PageDown)
-			p.waitForText(s.play, s.paused)
+			p.Wait(`document.querySelector("` + s.play + `").title === "Play"`)
 			const showsKey = `document.querySelector('.hud').checkVisibility({visibilityProperty: true})`
 			if Eval[bool](p, showsKey) {
 				t.Error("the name of the remote's key covers the graph")
@@ -119,7 +119,7 @@ func TestSlidesHaveThePresentersKeys(t *testing.T) {
 			p.Wait(`spotlight.hidden`)
 			p.Key(kb.Escape)
 			p.Wait(isOff)
-			p.waitForText(s.play, s.paused) // a restart would play
+			p.Wait(`document.querySelector("` + s.play + `").title === "Play"`) // a restart would play
 
 			present()
 			Eval[bool](p, `document.exitFullscreen().then(() => true)`)

@@ -54,7 +54,7 @@ func TestGraphTabPlaysPausesAndSeeks(t *testing.T) {
 	p.waitForGraphToMove()
 
 	p.Key(" ")
-	p.waitForText(".g-play", "Play")
+	p.Wait(`document.querySelector("[data-act=graph-play]")?.title === "Play"`)
 	p.clickNth(".g-timeline", 0)
 	p.Wait(graphClock + `.startsWith('0:12.') && location.hash.includes('time=12.')`)
 	rests(p, "a paused graph")
@@ -94,7 +94,7 @@ func TestGraphTabPlaysAFindingAndSaysWhy(t *testing.T) {
 func TestGraphTabInAnEmbedWaitsWithReducedMotion(t *testing.T) {
 	t.Parallel()
 	p := Open(t, embedPage(t, `tab="graph" finding="1"`), Options{ReducedMotion: true})
-	p.Wait(inFrame(`document.querySelector('.g-stage text') && document.querySelector('.g-play').textContent === 'Play' &&
+	p.Wait(inFrame(`document.querySelector('.g-stage text') && document.querySelector('[data-act=graph-play]').title === 'Play' &&
 		document.querySelector('.g-foot').getBoundingClientRect().bottom <= innerHeight`))
 }
 
@@ -144,7 +144,7 @@ func TestGraphTabFollowsARunningProgramAndRests(t *testing.T) {
 func TestGraphTabSavesClips(t *testing.T) {
 	t.Parallel()
 	p := Open(t, Serve(t).URL+"/#p=controller&rec=sample&tab=graph&range=5-20&time=5", Options{Before: taken + axeSource(t)})
-	p.typeInto("graph-speed", "2")
+	p.typeInto("graph-speed", "0.1")
 	p.Click("clip-open")
 	p.waitForText(".g-plan", "of the recording fits")
 	if found := p.violations(); len(found) > 0 {

@@ -51,7 +51,7 @@ func (v view) clipFields(in *dom.Node) {
 		label.Add("input", "").Set("type", "number").Set("min", "0").Set("step", "any").Set("data-input", "clip-"+field[0]).Set("data-shows", field[1])
 		label.Add("", v.t("graphtab.clip.unit"))
 	}
-	v.speedMenu(in)
+	in.Append(v.speedMenu())
 }
 
 func checkbox(in *dom.Node, label, action string, isChecked bool) {

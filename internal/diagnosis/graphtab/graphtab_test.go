@@ -193,7 +193,7 @@ func TestTheDialogJudgesAClipBeforeItIsDrawn(t *testing.T) {
 		{"", "1", "Enter two times", false},
 	} {
 		m, root := clipDialogFor(payroll(100), c.from, c.to), dom.New("div")
-		m.Update("graph-speed", strconv.Itoa(slices.Index(replay.Speeds, 1)))
+		m.Update("graph-speed", "1")
 		m.Dialog(root, "en")
 		if starts := m.StartClip(svgClip) != nil; starts != c.starts || !strings.Contains(root.TextContent(), c.want) {
 			t.Errorf("%+v: starts is %t, and the dialog says %q", c, starts, root.TextContent())

@@ -169,7 +169,9 @@ func (m *Model) Update(action, value string) bool {
 	case "graph-seek":
 		m.seek(m.span().at(value))
 	case "graph-speed":
-		m.player.SetSpeed(replay.Speeds[max(0, min(n, len(replay.Speeds)-1))])
+		if factor, _ := strconv.ParseFloat(value, 64); slices.Contains(replay.Speeds, replay.Speed(factor)) {
+			m.player.SetSpeed(replay.Speed(factor))
+		}
 	case "graph-controller":
 		m.Choose(analysis.ControllerID(n))
 	case "graph-informer":

@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/still"
@@ -82,24 +83,21 @@ func (m *Model) View(in *dom.Node, env Env) {
 }
 
 func (v view) buttons(in *dom.Node) {
-	label := v.t("replay.play")
-	if v.player.IsPlaying() {
-		label = v.t("replay.pause")
-	}
-	button(in, "v-button g-play", label, "graph-play").Set("aria-keyshortcuts", "Space")
-	button(in, "v-button", "‹", "graph-step").Set("data-value", "-1").Set("aria-label", v.t("replay.back")).Set("title", v.t("replay.back"))
-	button(in, "v-button", v.t("replay.step"), "graph-step").Set("data-value", "1")
-	v.speedMenu(in)
+	in.Append(
+		control.Back(v.t).Set("data-act", "graph-step").Set("data-value", "-1"),
+		control.Play(v.t, v.player.IsPlaying()).Set("data-act", "graph-play").Set("aria-keyshortcuts", "Space"),
+		control.Step(v.t).Set("data-act", "graph-step").Set("data-value", "1"),
+		v.speedMenu(),
+	)
 	if v.rec.IsLive {
 		button(in, "v-button", v.t("graphtab.follow"), "graph-follow").Flag("aria-pressed", v.player.IsFollowing()).Set("title", v.t("viewer.follow"))
 	}
 }
 
-func (v view) speedMenu(in *dom.Node) {
-	speeds := menu(in, v.t("replay.speed"), "graph-speed", slices.Index(replay.Speeds, v.player.Speed()))
-	for i, speed := range replay.Speeds {
-		option(speeds, replay.SpeedName(speed, v.Lang), i)
-	}
+func (v view) speedMenu() *dom.Node {
+	speed := v.player.Speed()
+	shown := strconv.FormatFloat(float64(speed), 'f', -1, 64)
+	return control.Speed(v.t, replay.Speeds, speed).Set("data-input", "graph-speed").Set("data-shows", shown)
 }
 
 func (v view) timeline(in *dom.Node) {

@@ -70,7 +70,7 @@ func benchBeside(b *testing.B, batch int, ours, base func(i int)) {
 func BenchmarkFrameBesideHome(b *testing.B) {
 	for i, name := range benchControllers {
 		for _, speed := range []replay.Speed{replay.Auto, 1} {
-			b.Run(name+"/"+replay.SpeedName(speed, "en"), func(b *testing.B) {
+			b.Run(fmt.Sprintf("%s/speed=%g", name, speed), func(b *testing.B) {
 				home, err := demo.New(nil, demo.Defaults)
 				if err != nil {
 					b.Fatal(err)

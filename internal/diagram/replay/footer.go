@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis"
@@ -62,14 +61,6 @@ func ClockText(at time.Duration) string {
 		return fmt.Sprintf("%d:%02d:%02d.%03d", s/3600, s/60%60, s%60, ms%1000)
 	}
 	return fmt.Sprintf("%d:%02d.%03d", s/60, s%60, ms%1000)
-}
-
-// SpeedName returns the name of a speed in a menu, such as "Speed: auto".
-func SpeedName(s Speed, lang string) string {
-	if s == Auto {
-		return text.In(lang, "replay.speed.auto")
-	}
-	return text.In(lang, "replay.speed.fixed", "factor", strconv.FormatFloat(float64(s), 'f', -1, 64))
 }
 
 // SelectionText returns the label of a selected stretch, such as "selected: 6 s".

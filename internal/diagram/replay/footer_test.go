@@ -17,7 +17,6 @@ func TestFooterWords(t *testing.T) {
 		"slowed down 30 times": Pace{Slowdown: 30}.words(true, "en"),
 		"加快 60 倍":              Pace{Slowdown: 1.0 / 60}.words(true, "zh"),
 		"8 s idle, skipped":    Pace{Slowdown: 30, Skipped: 8 * time.Second}.words(true, "en"),
-		"Speed: 0.01×":         SpeedName(0.01, "en"),
 
 		"real time · a sample of events · 9 s behind": Pace{Slowdown: 1, Sampled: true, Behind: 9200 * time.Millisecond}.words(true, "en"),
 	} {

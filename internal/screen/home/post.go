@@ -49,11 +49,10 @@ func Preview(link demo.Link, lang string) *standalone.Doc {
 }
 
 func previewSlider(s demo.Slider, current demo.Settings, t Text) standalone.Slider {
-	id := "front.slider." + s.Name
-	slider := standalone.Slider{Parameter: s.Name, Label: t(id)}
+	slider := standalone.Slider{Parameter: s.Name, Label: sliderLabel(s, t)}
 	for i, stop := range s.Stops(current) {
 		slider.Values = append(slider.Values, s.Number(stop))
-		slider.Texts = append(slider.Texts, t(id+".value", "value", s.Number(stop)))
+		slider.Texts = append(slider.Texts, sliderValue(s, stop, t))
 		if s.Number(stop) == s.Number(current) {
 			slider.At = i
 		}

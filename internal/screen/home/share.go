@@ -68,7 +68,7 @@ func (m *Model) ShareFields(t Text) *dom.Node {
 func (d *draft) sliderField(i int, t Text) *dom.Node {
 	s := demo.Sliders[i]
 	shown := dom.Input().Type("checkbox").DataSet("act", "show-"+s.Name).Attr("checked", !d.link.Hidden[i])
-	shown.Aria("label", t("front.share.show", "name", t("front.slider."+s.Name)))
+	shown.Aria("label", t("front.share.show", "name", sliderLabel(s, t)))
 	shown.OnChange(func(dom.Event) dom.Msg {
 		d.link.Hidden[i] = !d.link.Hidden[i]
 		return dom.Redraw{}

@@ -3,6 +3,7 @@ package home
 import (
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
@@ -24,26 +25,42 @@ func (m *Model) sliderRow(env Env) *dom.Node {
 }
 
 func sliderInput(s demo.Slider, settings demo.Settings, t Text, onInput dom.Handler) *dom.Node {
-	id := "front.slider." + s.Name
-	value := t(id+".value", "value", s.Number(settings))
-	input := dom.Input().Type("range").Name(s.Name).Min(s.Number(demo.Min)).Max(s.Number(demo.Max)).Step(s.Number(demo.Steps))
-	input.Value(s.Number(settings)).Aria("valuetext", value).Title(t(id + ".about")).OnInput(onInput)
-	return dom.Label().Class("front-slider").Body(dom.Span().Text(t(id)), dom.B().Aria("hidden", true).Text(value), input)
+	input := control.Range(s.Number(demo.Min), s.Number(demo.Max), s.Number(demo.Steps), s.Number(settings))
+	input.Name(s.Name).Title(t("front.slider." + s.Name + ".about")).OnInput(onInput)
+	return control.Slider(sliderLabel(s, t), sliderValue(s, settings, t), input)
+}
+
+var sliderLabels = map[string]string{
+	"changes": "front.slider.changes",
+	"workers": control.Workers,
+	"takes":   control.ReconcileTime,
+	"fail":    control.FailureRate,
+}
+
+func sliderLabel(s demo.Slider, t Text) string { return t(sliderLabels[s.Name]) }
+
+func sliderValue(s demo.Slider, settings demo.Settings, t Text) string {
+	switch s.Name {
+	case "changes":
+		return t("front.slider.changes.value", "value", s.Number(settings))
+	case "takes":
+		return control.Duration(settings.Takes)
+	case "fail":
+		return control.Percent(settings.Failing)
+	}
+	return s.Number(settings)
 }
 
 func (m *Model) bar(env Env) *dom.Node {
 	t, graph := env.Text, m.demo.Graph()
-	pause := button("pause", t("front.pause"))
-	if !m.Playing() {
-		pause.Class("stopped").Text(t("front.resume"))
-	}
+	pause := control.Play(t, m.Playing()).DataSet("act", "pause")
 	counter := totals(graph.Counts(), t)
 	if key := m.Followed(); key != "" {
 		counter = whereabouts(key, graph.Where(key), t)
 	}
 	return dom.Div().Class("front-bar").Hidden(env.NoButtons).Body(
 		pause.Hidden(m.motion == running.None).OnClick(env.send(Play{On: !m.Playing()})),
-		button("step", t("front.step")).OnClick(env.send(Step{})),
+		control.Step(t).DataSet("act", "step").OnClick(env.send(Step{})),
 		m.followMenu(env),
 		dom.P().Body(
 			dom.B().Class("front-hint").Hidden(m.Followed() != "").Text(t("front.hint")),

@@ -2,12 +2,11 @@ package live
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // Parts wraps an element that ticks change, so that the host can render it without the rest of the page. The key
@@ -128,16 +127,13 @@ const SettingsID = "live-settings"
 
 // Settings returns the settings of the simulated workers.
 func (l *Live) Settings() *dom.Node {
-	workers := func(v float64) string { return l.t("live.setting.workers", "n", strconv.Itoa(int(v))) }
-	duration := func(v float64) string { return l.t("live.setting.duration", "t", tell.Wait(time.Duration(v*1e9))) }
+	workers := func(v float64) string { return strconv.Itoa(int(v)) }
+	duration := func(v float64) string { return control.Duration(time.Duration(v * 1e9)) }
 	failure := func(v float64) string {
-		switch v {
-		case whileUnready:
+		if v == whileUnready {
 			return l.t("live.setting.unready")
-		case 0:
-			return l.t("live.setting.noFailure")
 		}
-		return l.t("live.setting.failure", "percent", strconv.Itoa(int(v*100+0.5)))
+		return control.Percent(v)
 	}
 	failing := l.Failing
 	if l.retries {
@@ -146,20 +142,12 @@ func (l *Live) Settings() *dom.Node {
 	return dom.Div().ID(SettingsID).Role("group").Aria("label", l.t("live.settings")).Body(
 		dom.Span().Class("lab").Text(l.t("live.settings")),
 		button("skip", l.t("live.skip"), Skip{}).Title(l.t("live.skip.help")).Hidden(!l.CanSkip()),
-		l.setting("workers", float64(l.Workers), workerChoices, workers),
-		l.setting("duration", l.Seconds, durationChoices, duration),
-		l.setting("failure", failing, failureChoices, failure))
+		l.setting("workers", control.Workers, float64(l.Workers), workerChoices, workers),
+		l.setting("duration", control.ReconcileTime, l.Seconds, durationChoices, duration),
+		l.setting("failure", control.FailureRate, failing, failureChoices, failure))
 }
 
-func (l *Live) setting(name string, value float64, choices []float64, label func(float64) string) *dom.Node {
-	if at, offered := slices.BinarySearch(choices, value); !offered {
-		choices = slices.Insert(slices.Clone(choices), at, value)
-	}
-	options := dom.Each(choices, func(i int) *dom.Node {
-		return dom.Option().Value(choices[i]).Selected(choices[i] == value).Text(label(choices[i]))
-	})
-	return dom.Select().DataSet("act", name).Aria("label", l.t("live."+name)).Body(options...).OnChange(dom.Typed(func(typed string) dom.Msg {
-		v, err := strconv.ParseFloat(typed, 64)
-		return dom.When(err == nil, Knob{name, v})
-	}))
+func (l *Live) setting(name, label string, value float64, choices []float64, format func(float64) string) *dom.Node {
+	choose := func(v float64) dom.Msg { return Knob{name, v} }
+	return control.Setting[float64]{Act: name, Label: l.t(label), Values: choices, Current: value, Format: format, Choose: choose}.View()
 }

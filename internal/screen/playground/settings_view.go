@@ -1,7 +1,7 @@
 package playground
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -34,16 +35,8 @@ func (fm *Forms) settingsPanel() *dom.Node {
 	body := []*dom.Node{head,
 		fm.setting("auto", fm.T("set.auto"), []string{"off", "on"}, onOff(k.Auto), fm.optionLabel("set.auto."),
 			func(v string) screen.Msg { return RunCommand{Command: sim.Command{Verb: "auto", Text: v}} }),
-		fm.setting("duration", fm.T("live.duration"), withValue([]string{"0s", "100ms", "500ms", "1s", "3s", "10s"}, k.Takes.String()), k.Takes.String(), same,
-			func(v string) screen.Msg {
-				d, _ := time.ParseDuration(v)
-				return RunCommand{Command: sim.Command{Verb: "set", Text: "duration", After: d}}
-			}),
-		fm.setting("failure", fm.T("live.failure"), withValue([]string{"0", "0.1", "0.25", "0.5", "1"}, screen.Decimal(k.Fails)), screen.Decimal(k.Fails), percent,
-			func(v string) screen.Msg {
-				f, _ := strconv.ParseFloat(v, 64)
-				return RunCommand{Command: sim.Command{Verb: "set", Text: "failure", Value: f}}
-			}),
+		fm.durationSetting(k.Takes),
+		fm.failureSetting(k.Fails),
 		dom.P().Text(fm.T("set.knobs")),
 	}
 	if h.Base != nil {
@@ -60,8 +53,7 @@ func (fm *Forms) settingsPanel() *dom.Node {
 		return func(v string) screen.Msg { return Settle{Engine: fm.Head().Engine, Settings: set(fm.Settings(), v)} }
 	}
 	body = append(body,
-		fm.setting("workers", fm.T("live.workers"), withValue([]string{"1", "2", "3", "4"}, workerCount(s)), workerCount(s), same,
-			change(settings.Settings.Workers)),
+		fm.workersSetting(s.Count()),
 		fm.setting("engine", fm.T("page.engine"), sim.AllEngines(), h.Engine, same,
 			func(v string) screen.Msg { return Settle{Engine: v, Settings: fm.Settings()} }),
 		fm.queueSetting(fm.Comparison.Turns()),
@@ -83,6 +75,38 @@ func (fm *Forms) settingsPanel() *dom.Node {
 			screen.Press("unsettle", fm.T("set.back"), Unsettle{})),
 	)
 	return dom.Section().Class("settings").Body(body...)
+}
+
+func (fm *Forms) durationSetting(current time.Duration) *dom.Node {
+	const ms = time.Millisecond
+	return control.Setting[time.Duration]{
+		Act: "set-duration", Label: fm.T(control.ReconcileTime), Format: control.Duration,
+		Values: []time.Duration{0, 100 * ms, 500 * ms, 1000 * ms, 3000 * ms, 10000 * ms}, Current: current,
+		Choose: func(d time.Duration) dom.Msg {
+			return RunCommand{Command: sim.Command{Verb: "set", Text: "duration", After: d}}
+		},
+	}.View()
+}
+
+func (fm *Forms) failureSetting(current float64) *dom.Node {
+	return control.Setting[float64]{
+		Act: "set-failure", Label: fm.T(control.FailureRate), Format: control.Percent,
+		Values: []float64{0, 0.1, 0.25, 0.5, 1}, Current: current,
+		Choose: func(share float64) dom.Msg {
+			return RunCommand{Command: sim.Command{Verb: "set", Text: "failure", Value: share}}
+		},
+	}.View()
+}
+
+// workersSetting returns the slider of the workers. current is 0 if they have custom names.
+func (fm *Forms) workersSetting(current int) *dom.Node {
+	return control.Setting[int]{
+		Act: "set-workers", Label: fm.T(control.Workers), Values: []int{1, 2, 3, 4}, Current: current,
+		Format: func(n int) string { return cmp.Or(workerCount(n), "–") },
+		Choose: func(n int) dom.Msg {
+			return Settle{Engine: fm.Head().Engine, Settings: fm.Settings().Workers(workerCount(n))}
+		},
+	}.View()
 }
 
 // queueSetting returns the menu of queues.
@@ -111,9 +135,9 @@ func beginChoice(s settings.Settings) string {
 	return "listed"
 }
 
-// workerCount returns the number of workers, or "" if they have custom names.
-func workerCount(s settings.Settings) string {
-	if n := s.Count(); n > 0 {
+// workerCount returns a number of workers as a setting, or "" for 0.
+func workerCount(n int) string {
+	if n > 0 {
 		return strconv.Itoa(n)
 	}
 	return ""
@@ -172,9 +196,4 @@ func withValue(list []string, value string) []string {
 		return list
 	}
 	return append(list, value)
-}
-
-func percent(v string) string {
-	f, _ := strconv.ParseFloat(v, 64)
-	return fmt.Sprintf("%g %%", f*100)
 }

@@ -85,7 +85,7 @@ func (c *Controls) group(g Group, title *dom.Node) *dom.Node {
 			toggle = ShowMenu{}
 		}
 		label := c.Say("playground.more", "name", name)
-		group.Append(control(screen.Press(morePrefix+g.Slot, "…", toggle), g).Style("--w", number(moreW)).
+		group.Append(inGroup(screen.Press(morePrefix+g.Slot, "…", toggle), g).Style("--w", number(moreW)).
 			Aria("expanded", c.Menu == g.Slot).Aria("label", label).Title(label))
 	}
 	return group
@@ -114,7 +114,7 @@ func (c *Controls) picker(g Group, w float64) *dom.Node {
 	}
 	menu.OnChange(dom.Typed(func(object string) dom.Msg { return ChooseObject{kind, object} }))
 	shown := dom.Span().Aria("hidden", true).Text(shorten(name, w-arrowW))
-	return dom.Span().Class("name picker").Body(shown, control(menu, g))
+	return dom.Span().Class("name picker").Body(shown, inGroup(menu, g))
 }
 
 // shorten keeps the end of a name that is wider than w px, because generated names differ there.
@@ -128,15 +128,15 @@ func shorten(name string, w float64) string {
 	}
 }
 
-// control gives an element what Refocus needs to know.
-func control(e *dom.Node, g Group) *dom.Node {
+// inGroup gives an element what Refocus needs to know.
+func inGroup(e *dom.Node, g Group) *dom.Node {
 	act, _ := e.Lookup("data-act")
 	return e.ID(idPrefix+act).DataSet("slot", g.Slot)
 }
 
 func (c *Controls) action(g Group, a Action) *dom.Node {
 	command := text.Visible(a.Command.String())
-	b := control(screen.Press(a.ID, text.Visible(a.Label), Do{a.Command}), g).Title(command)
+	b := inGroup(screen.Press(a.ID, text.Visible(a.Label), Do{a.Command}), g).Title(command)
 	if a.Suggested {
 		b.Class("suggested").Aria("description", c.Say("playground.suggested"))
 	}
@@ -149,7 +149,7 @@ func (c *Controls) choice(g Group) *dom.Node {
 	for _, value := range choice.Values {
 		menu.Append(dom.Option().Value(value).Selected(value == choice.Chosen).Text(text.Visible(strings.TrimPrefix(value, "default/"))))
 	}
-	return control(menu, g).OnChange(dom.Typed(func(value string) dom.Msg { return Choose{choice.What, value} }))
+	return inGroup(menu, g).OnChange(dom.Typed(func(value string) dom.Msg { return Choose{choice.What, value} }))
 }
 
 // menu returns a group's rare actions if they are shown, after a backdrop that closes them.
@@ -164,7 +164,7 @@ func (c *Controls) menu(g Group) []*dom.Node {
 		}
 	}
 	if c.HasForm {
-		menu.Append(control(screen.Press(allCommands, c.Say("playground.all"), AllCommands{}), g).Class("quiet"))
+		menu.Append(inGroup(screen.Press(allCommands, c.Say("playground.all"), AllCommands{}), g).Class("quiet"))
 	}
 	return []*dom.Node{dom.Div().Class("backdrop").OnClick(dom.Send(ShowMenu{})), menu}
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -43,25 +44,15 @@ func (c *Controls) Heard() string {
 // the stage, so that they keep the focus when they take over.
 func (c *Controls) Transport() []*dom.Node {
 	t := c.app.T
-	icon := "play"
-	if c.Player.IsPlaying() {
-		icon = "pause"
-	}
-	button := func(act, label string, m screen.Msg) *dom.Node {
-		return screen.Press(act, label, m).Aria("label", label).Title(label)
-	}
 	buttons := dom.Div().Class("buttons").Role("group").Aria("label", t("page.controls")).Body(
-		button("back", t("replay.back"), stage.Back{}).Body(screen.Icon("back")),
-		button("play", t("replay."+icon), stage.Toggle{}).Body(screen.Icon(icon)),
-		button("step", t("replay.step"), stage.Next{}).Class("main").ID(stage.StepID).Body(dom.Span().Text(t("replay.step")), screen.Icon("step")),
+		control.Back(t).DataSet("act", "back").OnClick(dom.Send(stage.Back{})),
+		control.Play(t, c.Player.IsPlaying()).DataSet("act", "play").OnClick(dom.Send(stage.Toggle{})),
+		control.Step(t).DataSet("act", "step").Class("main").ID(stage.StepID).OnClick(dom.Send(stage.Next{})),
 		dom.Div().Class("under").Body(c.speedMenu()))
 	return []*dom.Node{dom.Div().Class("bar").Body(buttons), c.track(), c.clipView()}
 }
 
 func (c *Controls) speedMenu() *dom.Node {
-	menu := dom.Select().DataSet("act", "replay-speed").Aria("label", c.app.T("replay.speed")).Value(float64(c.Player.Speed()))
-	for _, speed := range replay.Speeds {
-		menu.Append(dom.Option().Value(float64(speed)).Text(replay.SpeedName(speed, c.app.Lang())))
-	}
+	menu := control.Speed(c.app.T, replay.Speeds, c.Player.Speed()).DataSet("act", "replay-speed")
 	return menu.OnChange(screen.Number(func(factor float64) screen.Msg { return setSpeed{replay.Speed(factor)} }))
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
@@ -78,7 +79,7 @@ func (fg *Figure) view(c Controls, bar Bar) []*dom.Node {
 	isMini := fg.Hash.Frame.Controls == "mini"
 	back, play, step := fg.Transport.stepButtons(c)
 	if c.Playing && !isMini {
-		step = screen.Press("pause", c.Play, Toggle{}).Class("main").ID(StepID)
+		step = control.Play(fg.T, true).DataSet("act", "pause").Class("main").ID(StepID).OnClick(dom.Send(Toggle{}))
 	}
 	row := dom.Div().Class("buttons").Role("group").Aria("label", fg.T("page.controls")).Body(back, step)
 	position := dom.Span().Class("sr").DataSet("role", "position").Text(c.Under)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -35,7 +36,7 @@ func (tr *Transport) Controls() (c Controls, ok bool) {
 	}
 	h := tr.Head()
 	n, of := strconv.Itoa(h.Step), strconv.Itoa(h.Line.Last())
-	c = Controls{Playing: h.Playing, First: h.First(), Last: (h.Session == nil || h.Fixing()) && h.Last(), Skip: tr.Mode().Ahead(), Play: tr.T("page.play.start"), Under: tr.T("page.stepOf", "n", n, "of", of)}
+	c = Controls{Playing: h.Playing, First: h.First(), Last: (h.Session == nil || h.Fixing()) && h.Last(), Skip: tr.Mode().Ahead(), Play: control.PlayName(tr.T, h.Playing), Under: tr.T("page.stepOf", "n", n, "of", of)}
 	if h.Line.Last() >= manySteps {
 		c.Long = c.Under
 		c.Under = n + " / " + of
@@ -47,9 +48,6 @@ func (tr *Transport) Controls() (c Controls, ok bool) {
 	if tr.Source.momentOf().isInside { // Step finishes this step first
 		c.Last = false
 		c.Skip = 0
-	}
-	if h.Playing {
-		c.Play = tr.T("page.pause")
 	}
 	return c, true
 }
@@ -81,13 +79,8 @@ func (tr *Transport) SpeedControl() *dom.Node {
 	if tr.IsStreaming() || tr.Head() == nil {
 		return dom.Span()
 	}
-	return dom.Label().Body(
-		dom.Text(tr.T("page.speed")+" "),
-		dom.Select().DataSet("act", "speed").Body(dom.Each(Speeds, func(i int) *dom.Node {
-			v := screen.Decimal(Speeds[i])
-			return dom.Option().Value(v).Selected(Speeds[i] == tr.Head().Speed).Text(v + "×")
-		})...).OnChange(screen.Number(func(v float64) screen.Msg { return Speed{V: v} })),
-	)
+	menu := control.Speed(tr.T, Speeds, tr.Head().Speed).DataSet("act", "speed")
+	return menu.OnChange(screen.Number(func(v float64) screen.Msg { return Speed{V: v} }))
 }
 
 // PartButton returns the button that steps through parts, which is hidden outside the given layouts. On a phone, it
@@ -142,16 +135,10 @@ func (tr *Transport) stepButtons(c Controls) (back, play, step *dom.Node) {
 		label = tr.T("turn.continue")
 		stepName = tr.T("turn.continue")
 	}
-	playIcon := "play"
-	if c.Playing {
-		playIcon = "pause"
-	}
-	back = dom.Button().Type("button").DataSet("act", "back").Disabled(c.First).Aria("label", tr.T("page.back")).Title(tr.T("page.back")).
-		Body(screen.Icon("back")).OnClick(dom.Send(Back{}))
-	play = dom.Button().Type("button").DataSet("act", "play").Aria("label", c.Play).Title(c.Play).
-		Body(screen.Icon(playIcon)).OnClick(dom.Send(Toggle{}))
-	step = dom.Button().Type("button").Class("main").ID(StepID).DataSet("act", "step").Disabled(c.Last).Aria("label", stepName).
-		Body(dom.Span().Body(dom.Text(label), dom.Small().Hidden(skip == "").Text(skip)), screen.Icon("step")).OnClick(dom.Send(Next{}))
+	back = control.Back(tr.T).DataSet("act", "back").Disabled(c.First).OnClick(dom.Send(Back{}))
+	play = control.Play(tr.T, c.Playing).DataSet("act", "play").OnClick(dom.Send(Toggle{}))
+	step = control.StepWith(dom.Text(label), dom.Small().Hidden(skip == "").Text(skip))
+	step.Class("main").ID(StepID).DataSet("act", "step").Disabled(c.Last).Aria("label", stepName).OnClick(dom.Send(Next{}))
 	return back, play, step
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/load"
 	"github.com/informerscope/informerscope/internal/load/answer"
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
@@ -21,6 +22,7 @@ var stops = map[string]string{
 	"objects":        "10 20 50 100 200 300 400 500 750 1000 1500 2000 3000 4000 5000 6000 8000 10000 15000 20000 30000 50000 100000",
 	"workers":        countStops,
 	"reconcile":      "1ms 2ms 5ms 10ms 20ms 30ms 50ms 75ms 100ms 150ms 200ms 250ms 350ms 500ms 750ms 1s 1.5s 2s 3s 5s 10s 30s",
+	"failures":       "0 1 2 5 10 25 50 90",
 	"poll":           "off " + periodStops,
 	"resync":         "off " + periodStops + " 2h 10h",
 	"calls":          "0 1 2 3 4 5 6 8 10 15 20 30 50",
@@ -40,7 +42,7 @@ func (p *Page) controls(problem *load.Problem) *dom.Node {
 	row := dom.Div().Class("load-controls")
 	for _, name := range names {
 		field := load.FieldOf(name)
-		row.Append(p.field(field, problem).Title(p.t("load.field." + name + ".about")).Append(p.slider(field)))
+		row.Append(p.field(field, problem).Title(p.t("load.field." + name + ".about")))
 	}
 	toggle := screen.Press("show-settings", p.t("set.title"), toggleSettings{}).Aria("expanded", p.showsSettings)
 	return row.Append(dom.P().Body(toggle, dom.Span().Text(answer.Inputs(p.t, &p.form.settings, names...))))
@@ -84,16 +86,17 @@ func (p *Page) field(field *load.Field, problem *load.Problem) *dom.Node {
 	if problem != nil && problem.Field == field.Name {
 		input.Aria("invalid", true).Aria("describedby", answerID)
 	}
-	return dom.Div().Class("load-field").Body(dom.Label().For(id).Text(p.t("load.field."+field.Name)), input)
+	// The value is a text field, because a load can have any value between the slider's stops.
+	return dom.Div().Class("load-field slider").Body(dom.Label().For(id).Text(p.t("load.field."+field.Name)), input, p.slider(field))
 }
 
-// slider returns nil for a choice.
+// slider returns nil for a field without stops.
 func (p *Page) slider(field *load.Field) *dom.Node {
 	values := strings.Fields(stops[field.Name])
 	if len(values) == 0 {
 		return nil
 	}
-	slider := dom.Input().Type("range").Name(field.Name).Min(0).Max(len(values) - 1).Value(nearest(field, values, p.form.settings))
+	slider := control.Range(0, len(values)-1, 1, nearest(field, values, p.form.settings)).Name(field.Name)
 	slider.Aria("label", p.t("load.field."+field.Name)).Aria("valuetext", field.Get(&p.form.settings))
 	return slider.OnInput(screen.Number(func(i float64) screen.Msg {
 		return setField{field, values[min(max(int(i), 0), len(values)-1)]}

@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/load/answer"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/loadfigure"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -61,10 +62,7 @@ func (p *Page) transport() *dom.Node {
 	if pl.isReady() && pl.playback.IsSeeking() {
 		clock = p.t("load.seeking")
 	}
-	play := screen.Press("load-play", p.t("load.play"), Play{On: !pl.isPlaying})
-	if pl.isPlaying {
-		play.Text(p.t("front.pause"))
-	}
+	play := control.Play(p.t, pl.isPlaying).DataSet("act", "load-play").OnClick(dom.Send(Play{On: !pl.isPlaying}))
 	scrubber := dom.Input().Type("range").DataSet("act", "load-seek").Min(0).Max(scrubSteps).Value(int(played*scrubSteps + 0.5))
 	scrubber.Aria("label", p.t("load.time")).Aria("valuetext", clock)
 	scrubber.OnInput(screen.Number(func(step float64) screen.Msg { return seek{end * time.Duration(step) / scrubSteps} }))
@@ -96,14 +94,11 @@ func (p *Page) Describe() string {
 
 func (p *Page) speedMenu() *dom.Node {
 	factor := p.player.factor()
-	menu := dom.Select().DataSet("act", "load-speed").Aria("label", p.t("load.speed")).Value(factor)
-	option := func(speed int) { menu.Append(dom.Option().Value(speed).Text(load.Count(speed) + "×")) }
-	for _, speed := range speeds {
-		option(speed)
-	}
+	offered := speeds
 	if !slices.Contains(speeds, factor) { // from a link
-		option(factor)
+		offered = append(slices.Clone(speeds), factor)
 	}
+	menu := control.Speed(p.t, offered, factor).DataSet("act", "load-speed")
 	return menu.OnChange(screen.Number(func(speed float64) screen.Msg { return setSpeed{int(speed)} }))
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -32,6 +33,8 @@ type homePreview struct {
 	Embed     json.RawMessage   `json:"embed"`
 	Palettes  map[string]string `json:"palettes"`
 	Labels    map[string]string `json:"labels"`
+	Play      json.RawMessage   `json:"play"`
+	Pause     json.RawMessage   `json:"pause"`
 	Sentences []timedNode       `json:"sentences"`
 	Counters  []timedNode       `json:"counters"`
 	Width     float64           `json:"width"`
@@ -99,7 +102,9 @@ func recordHome(env home.Env, motion running.Motion, ms int) homePreview {
 		Page:     home.Screen(env, m.Figure(env)).AppendJSON(nil),
 		Embed:    home.Screen(embed, m.Figure(embed)).AppendJSON(nil),
 		Palettes: palettes(),
-		Labels:   map[string]string{"pause": env.Text("front.pause"), "resume": env.Text("front.resume"), "kept": env.Text("narration.kept")},
+		Labels:   map[string]string{"kept": env.Text("narration.kept")},
+		Play:     control.Play(env.Text, false).AppendJSON(nil),
+		Pause:    control.Play(env.Text, true).AppendJSON(nil),
 		Width:    env.Size.W, Height: env.Size.H, Ms: ms,
 	}
 	var shown home.Summary
