@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
@@ -127,8 +126,8 @@ func Biography(b Bio) []draw.Shape {
 	}
 	if b.Now > 0 && b.Rows != RowsBars {
 		h := b.H - 2
-		if b.W >= 500 && g.spoken() > cell-4 {
-			h = line + 12 // the name of the step stands under it, in full
+		if b.W >= 500 {
+			h = line + frameDrop // the step's name stands below the frame, and can be wider
 		}
 		c.Box(g.x(b.Now-1), 1, cell, h, 3, draw.None, draw.Text, 2)
 	}
@@ -388,6 +387,9 @@ func barLabel(ns int64) string {
 	return draw.Short(ns)
 }
 
+// How far the frame of the current step, and the baseline of the labels, are below the markers' line, in px.
+const frameDrop, labelDrop = 10, 26
+
 func (g bioGrid) markers(c *draw.Canvas, labels bool) {
 	b := g.b
 	c.Line(g.mid(1), g.line, g.mid(b.Last), g.line, draw.Line, 2)
@@ -405,7 +407,7 @@ func (g bioGrid) markers(c *draw.Canvas, labels bool) {
 	if b.Now > 0 {
 		half = g.spoken() / 2
 		now = max(half, min(g.mid(b.Now), b.W-half))
-		c.Words(now, g.line+24, 13, draw.Middle, draw.Text, draw.Run{Text: g.name(b.Now), Bold: true})
+		c.Words(now, g.line+labelDrop, 13, draw.Middle, draw.Text, draw.Run{Text: g.name(b.Now), Bold: true})
 	}
 	for i := 1; i <= b.Last; i++ {
 		label := g.label(c, i)
@@ -415,7 +417,7 @@ func (g bioGrid) markers(c *draw.Canvas, labels bool) {
 		if math.Abs(g.mid(i)-now) < half+draw.TextWidth(label, 13, false, false)/2+6 {
 			continue // the name of the step that is shown needs the room
 		}
-		c.Words(g.mid(i), g.line+24, 13, draw.Middle, draw.Text2, draw.Regular(label))
+		c.Words(g.mid(i), g.line+labelDrop, 13, draw.Middle, draw.Text2, draw.Regular(label))
 	}
 }
 
@@ -430,16 +432,26 @@ func (g bioGrid) name(i int) string {
 // spoken is the width of the name of the step that is shown.
 func (g bioGrid) spoken() float64 { return draw.TextWidth(g.name(g.b.Now), 13, true, false) }
 
-// leastName is how many characters of a name say nothing: so many steps begin with "W1…".
-const leastName = 4
+// shortNames returns the ways to name a step, the longest first: "W1 calls Done(a)", "Done(a)" and "Done". None is
+// cut, because the first words of different steps are often the same.
+func shortNames(name string) []string {
+	head, _, hasArguments := strings.Cut(name, "(")
+	endsWithCall := hasArguments && strings.HasSuffix(name, ")") && strings.Count(name, "(") == 1
+	start := strings.LastIndexByte(head, ' ') + 1
+	if !endsWithCall || start == len(head) { // after a space, the brackets hold a remark
+		return []string{name}
+	}
+	return []string{name, name[start:], head[start:]}
+}
 
-// label is what stands under another step: the name of one that was played if its first
-// words fit, else the number.
+// label is what stands under another step: the name of one that was played if it fits, else the number.
 func (g bioGrid) label(c *draw.Canvas, i int) string {
 	number := strconv.Itoa(i)
 	if i <= g.b.Now {
-		if words := draw.Leading(g.name(i), g.cell-4, 13); words != "" && (!strings.HasSuffix(words, "…") || utf8.RuneCountInString(words) > leastName) {
-			return words
+		for _, name := range shortNames(g.name(i)) {
+			if draw.TextWidth(name, 13, false, false) <= g.cell-4 {
+				return name
+			}
 		}
 	}
 	if i == g.b.Now+1 && g.gate(i) {

@@ -138,14 +138,14 @@ func (g bioGrid) numbers(c *draw.Canvas) {
 	if b.Now > 0 {
 		half = g.spoken() / 2
 		now = max(half, min(g.x(b.Now), b.W-half))
-		c.Words(now, g.line+24, 13, draw.Middle, draw.Text, draw.Bold(g.name(b.Now)))
+		c.Words(now, g.line+labelDrop, 13, draw.Middle, draw.Text, draw.Bold(g.name(b.Now)))
 	}
 	every := roundAbove(64 / g.cell)
 	for i := every; i <= b.Total; i += every {
 		label := draw.Number(i)
 		w := draw.TextWidth(label, 13, false, false) / 2
 		if x := g.x(i); x+w < b.W && math.Abs(x-now) >= half+w+8 {
-			c.Words(x, g.line+24, 13, draw.Middle, draw.Text2, draw.Regular(label))
+			c.Words(x, g.line+labelDrop, 13, draw.Middle, draw.Text2, draw.Regular(label))
 		}
 	}
 }

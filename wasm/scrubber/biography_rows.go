@@ -3,6 +3,7 @@ package scrubber
 import (
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -139,6 +140,12 @@ func (g bioGrid) posting(c *draw.Canvas, y float64, name string) {
 			room := w - pad - 4
 			if frame := g.x(b.Now - 1); i < b.Now && j >= b.Now && x+pad+draw.TextWidth(text, 13, true, false) > frame-2 {
 				pad, room = 2, frame-2-x-2 // it ends before the frame, which would cross it
+			}
+			count := strconv.Itoa(len(keys))
+			for _, shorter := range []string{c.Msg("diagram.keys", "n", count), "×" + count} { // cut names would look alike
+				if draw.TextWidth(text, 13, true, false) > room {
+					text = shorter
+				}
 			}
 			b.colourNames(c, c.Fitted(x+pad, y+14, 13, room, draw.Start, draw.Text, draw.Bold(text)), keys)
 		}
