@@ -83,7 +83,7 @@ func (g tutorial) readTheSource() {
 	for _, item := range []struct {
 		number, presses int
 		note            string
-	}{{2, 4, "dirty = {p1}"}, {3, 2, "queue = [p1]"}} {
+	}{{2, 4, "dirty = {p1}"}, {3, 2, "q.queue.Push(item)"}} {
 		for range item.presses {
 			g.choose("next-line")
 		}

@@ -1,6 +1,8 @@
 package tell
 
 import (
+	"strings"
+
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -22,9 +24,17 @@ func (t Teller) Changes(before, now *state.State) (all []Change) {
 		return nil
 	}
 	for _, v := range aspects {
-		if a, b := before.View(v[0], 0, 0), now.View(v[0], 0, 0); a != b {
-			all = append(all, Change{t.Say("table." + v[1]), Middle(text.Visible(a), changedRoom), Middle(text.Visible(b), changedRoom)})
+		was, is := before.View(v[0], 0, 0), now.View(v[0], 0, 0)
+		if was == is {
+			continue
 		}
+		name := t.Say("table." + v[1])
+		isLane := v[1] == "queue" || v[1] == "fifo"
+		hasSeveral := strings.Contains(was+is, " ")
+		if isLane && hasSeveral { // the diagram has the front on the right
+			name = t.Say("code.frontFirst", "name", name)
+		}
+		all = append(all, Change{name, Middle(text.Visible(was), changedRoom), Middle(text.Visible(is), changedRoom)})
 	}
 	return all
 }

@@ -280,7 +280,7 @@ func TestEachZoneLeadsToLinesOfClientGo(t *testing.T) {
 
 func TestManyKeysHaveNoChanges(t *testing.T) {
 	line := played(t, "atomic", "Add a; Add b")
-	if got := to("en").Changes(line.At(1), line.At(2)); len(got) != 2 || got[0] != (Change{"queue", "[a]", "[a b]"}) {
+	if got := to("en").Changes(line.At(1), line.At(2)); len(got) != 2 || got[0] != (Change{"queue, front first", "[a]", "[a b]"}) {
 		t.Errorf("Changes = %+v", got)
 	}
 	var adds []string

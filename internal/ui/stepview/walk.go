@@ -13,6 +13,9 @@ func Walk(line *model.Timeline, n int) *walk.Walk {
 		before := line.At(n - 1)
 		w := walk.Of(before, walk.InSourceOrder(before, line.Events(n)), Backoffs(line.World)...)
 		w.Subject = line.Step(n).Subject
+		if n == 0 && w.Reason == "unchanged" {
+			w.Reason = "not-started"
+		}
 		return w
 	}
 	if source.World == nil {

@@ -82,7 +82,7 @@ func (w queueWalk) queueAdd() {
 			w.run("233- 242 244! 245+*/abandoned 246")
 		}
 	default:
-		w.run("233- 242 244> 245- 249!* 250")
+		w.either(len(w.s.Queue) == 0, "233- 242 244> 245- 249!*/front 250", "233- 242 244> 245- 249!* 250")
 	}
 }
 
@@ -119,7 +119,7 @@ func (w queueWalk) queueDone(e trace.Event) {
 	w.run("290 291 293")
 	switch e.Before &^ trace.Queued {
 	case trace.Dirty | trace.Processing:
-		w.run("295> 296+ 297!* 298")
+		w.either(len(w.s.Queue) == 0, "295> 296+ 297!*/front 298", "295> 296+ 297!* 298")
 		return
 	case trace.Dirty:
 		w.run("295/stray 296+/stray 297!* 298")
@@ -207,17 +207,14 @@ func (w queueWalk) workerName(e trace.Event) string {
 // maxKeysInNote limits the keys that a note lists.
 const maxKeysInNote = 4
 
-// describeQueue sets the two sets as they are after e, and the queue as it is after a push of e's key.
+// describeQueue sets the two sets as they are after e, and the queue's length and last key as they are before it.
+// A note does not list the queue, because a list would read in the opposite direction to the diagram's lane.
 func (w queueWalk) describeQueue(e trace.Event) {
-	var queue []string
-	for _, key := range w.s.Queue[:min(len(w.s.Queue), maxKeysInNote)] {
-		queue = append(queue, w.s.Name(key))
+	length := len(w.s.Queue)
+	w.set("length", strconv.Itoa(length))
+	if length > 0 {
+		w.set("ahead", w.s.Name(w.s.Queue[length-1]))
 	}
-	if len(queue) == maxKeysInNote {
-		queue[maxKeysInNote-1] = "…"
-	}
-	queue = append(queue, w.s.Name(e.Key))
-	w.set("queue", "["+strings.Join(queue, " ")+"]", "length", strconv.Itoa(len(w.s.Queue)))
 	w.set("dirty", w.members(trace.Dirty, e), "processing", w.members(trace.Processing, e))
 }
 
