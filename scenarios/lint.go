@@ -13,7 +13,7 @@ import (
 const MaxCaption = 200
 
 // maxCaptions is the number of captioned steps that Lint accepts in one lesson.
-const maxCaptions = 16
+const maxCaptions = 24
 
 // Limits for a short lesson. Lint accepts every lesson that stays within them.
 //

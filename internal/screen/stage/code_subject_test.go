@@ -33,14 +33,22 @@ func openListing(p *player.Player) listing.Listing {
 
 func TestAStepOpensOnTheLineThatItsCaptionIsAbout(t *testing.T) {
 	for _, c := range []struct{ lesson, caption, function, line string }{
-		{"first-light", "watch", "RealFIFO.addReplaceToItemsLocked", "ReplacedAll"},
+		{"forget-and-done", "limited", "rateLimitingType.AddRateLimited", "AddAfter"},
+		{"forget-and-done", "due", "Typed.Add", "processing.Has"},
+		{"forget-and-done", "counted", "TypedItemExponentialFailureRateLimiter.When", "+ 1"},
+		{"first-light", "listed", "Reflector.ListAndWatchWithContext", "r.list("},
+		{"first-light", "watch", "Reflector.ListAndWatchWithContext", "r.watch"},
 		{"first-light", "synced", "processorListener.run", "OnAdd"},
 		{"first-light", "end", "cache.Add", "keyFunc"},
 		{"pipeline-under-load", "arrived", "RealFIFO.addReplaceToItemsLocked", "ReplacedAll"},
-		{"two-indexes", "intro", "storeIndex.updateIndices", "i.indexers"},
+		{"two-indexes", "intro", "storeIndex.updateIndices", "updateSingleIndex"},
+		{"two-indexes", "end", "threadSafeMap.DeleteWithObject", "deleteLocked"},
 		{"two-libraries", "get", "Controller.processNextWorkItem", "Get"},
 		{"two-libraries", "done", "Controller.reconcileHandler", "Forget"},
 		{"resync-is-not-relist", "resync", "processorListener.run", "OnUpdate"},
+		{"resync-is-not-relist", "relist", "Reflector.ListAndWatchWithContext", "r.list("},
+		{"resync-is-not-relist", "held", "RealFIFO.Update", "Updated"},
+		{"resync-is-not-relist", "skip", "Reflector.startResync", "Resync()"},
 	} {
 		shown := openListing(opened(atCaption(t, c.lesson, c.caption), laptop, listingsResponse(t)))
 		if shown.Func == nil {
