@@ -237,10 +237,23 @@ function figurePlayer(root, host) {
     if (moves && !reducedMotion.matches) animate(shown(), false);
   }
 
-  /** Asks the step's question, or takes the next step if it has been asked. */
+  /**
+   * Reads a question with its options to a screen reader.
+   * @param {HTMLElement} question
+   */
+  function announce(question) {
+    const options = all("summary", question).map((option, i) => `${i + 1}: ${option.textContent}`);
+    said.textContent = all("h2", question)[0].textContent + " " + options.join("; ");
+  }
+
+  /** Asks the step's question, or takes the next step if it has been answered. */
   function advance() {
     const [question] = all(".ask", steps[current]);
-    if (question && !asking) {
+    if (question && asking && !all("[open]", question).length) {
+      playback.stop();
+      announce(question);
+      question.focus({ preventScroll: true }); // On an option, a repeated Enter would choose it.
+    } else if (question && !asking) {
       const isUnasked = playback.isAutomatic();
       asking = true;
       playback.stop();
@@ -248,8 +261,8 @@ function figurePlayer(root, host) {
       source?.enter(current);
       render();
       if (isUnasked) return;
-      said.textContent = all("h2", question)[0].textContent;
-      if (document.hasFocus() && focusedIn(root)) all("summary", question)[0].focus({ preventScroll: true });
+      announce(question);
+      if (document.hasFocus() && focusedIn(root)) question.focus({ preventScroll: true });
     } else if (current < steps.length - 1) {
       show(current + 1);
     }
@@ -327,6 +340,7 @@ function figurePlayer(root, host) {
     // In a post, the calls can open below the window. In an iframe, this would scroll another page.
     if (trying && hasRest) all("#calls")[0]?.scrollIntoView({ block: "nearest" });
   });
+  for (const button of all(".ask button")) button.onclick = () => show(current + 1);
   back.onclick = () => move(-1);
   next.onclick = () => {
     if (playback.isPlaying()) return pause();
@@ -384,7 +398,8 @@ function figurePlayer(root, host) {
     if (option) {
       option.focus({ preventScroll: true });
       option.click();
-    } else if (event.key === "ArrowRight" || event.key === "ArrowLeft") move(event.key === "ArrowRight" ? 1 : -1);
+    } else if (asking && event.key === "0") show(current + 1);
+    else if (event.key === "ArrowRight" || event.key === "ArrowLeft") move(event.key === "ArrowRight" ? 1 : -1);
     else if (event.key === "Home" || event.key === "End") show(event.key === "End" ? steps.length - 1 : 0);
     else if (source && !calls?.shown() && event.key.toLowerCase() === "n") source.moveLine(event.shiftKey ? -1 : 1);
     else return;

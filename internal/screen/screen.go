@@ -111,6 +111,7 @@ type Key struct {
 	Name                   string // as KeyboardEvent.key has it
 	Shift, Alt, Ctrl, Meta bool
 	Composing              bool   // an input method is composing a character
+	Repeat                 bool   // the key is being held down
 	On                     Target // the element that has the focus
 	Dialog                 string // the dialog that is open over the page: "share", "help"
 }

@@ -68,7 +68,7 @@ func TestDocsPicturesOfALessonAndAClass(t *testing.T) {
 
 		p.Follow("s=dirty-and-processing&step=2&present=1&lang=" + lang)
 		p.Click("step")
-		has(p, ".ask", "client-go")
+		has(p, ".head.asking", "client-go")
 		docsPicture(p, lang, "class.webp")
 	}
 }

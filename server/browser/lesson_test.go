@@ -270,6 +270,6 @@ func TestAQuestionIsAskedAnsweredAndCanBePassedOver(t *testing.T) {
 	at(q, 2, 10, "en")
 	q.Click("step")
 	q.Wait(`document.querySelector('.ask [data-answer]') !== null`)
-	q.Click("step")
+	q.Click("skip-question")
 	at(q, 3, 10, "en")
 }

@@ -63,7 +63,7 @@ func TestTheProjectorAsksItsQuestions(t *testing.T) {
 		t.Errorf("%d answers are small or off the screen", n)
 	}
 	// Neither the question nor what came of its answer lies over the picture that it is about.
-	const apart = `(box => box('.ask:not([hidden])').top >= box('#stage').bottom - 6 && box('#stage').height > innerHeight / 3)(s => document.querySelector(s).getBoundingClientRect())`
+	const apart = `(([q, d]) => (q.top >= d.bottom - 6 || q.bottom <= d.top + 6) && d.height > innerHeight / 3)(['.ask:not([hidden])', '#stage'].map(s => document.querySelector(s).getBoundingClientRect()))`
 	p.Wait(apart)
 	p.Key("1")
 	p.Wait(`document.querySelector('.ask.done:not([hidden])') !== null && location.hash.includes('step=3') && ` + apart)

@@ -52,14 +52,14 @@ func TestANarrowWindowStacksItsColumn(t *testing.T) {
 	}
 }
 
-// A question stands over the controls there, and covers nothing of the picture it asks about.
+// A question takes the place of the caption there too, and covers nothing of the picture it asks about.
 func TestAQuestionOfANarrowWindowCoversNothing(t *testing.T) {
 	t.Parallel()
 	p := Open(t, Serve(t).URL+"/#s=dirty-and-processing&step=2", Options{Width: 1000, Height: 800, ReducedMotion: true}).Ready()
 	p.Click("step")
-	p.Wait(`document.querySelector('.transport .ask [data-answer]')`)
+	p.Wait(`document.querySelector('.head .ask [data-answer]')`)
 	b := Eval[map[string]rect](p, boxes)
-	if ask, stage := b["ask"], b["stage"]; ask.Y0 < stage.Y1-8 || ask.Y1 > 800 {
-		t.Errorf("the question stands at %+v, the picture at %+v: want it beneath, and in the window", ask, stage)
+	if ask, stage := b["ask"], b["stage"]; ask.Y1 > stage.Y0+8 || ask.Y0 < 0 {
+		t.Errorf("the question stands at %+v, the picture at %+v: want it above, and in the window", ask, stage)
 	}
 }

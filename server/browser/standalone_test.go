@@ -78,6 +78,12 @@ func TestAStandaloneFilePlaysFromDisk(t *testing.T) {
 	has(p, "#said", plainCaption("dirty-and-processing", 2, "en"))
 	p.Key(kb.ArrowRight)
 	p.Wait(shownStep(2) + ` && document.activeElement.closest(".ask")`)
+	has(p, "#said", "4: ")
+	p.Key(kb.ArrowRight + kb.Enter) // neither skips nor answers
+	p.Wait(shownStep(2) + ` && !document.querySelector(".ask [open]") && document.querySelector(".shown .ask > button").checkVisibility()`)
+	p.Key("0")
+	p.Wait(shownStep(3))
+	p.Key(kb.ArrowLeft + kb.ArrowRight)
 	p.Key("1")
 	p.Wait(`/^(Correct|Incorrect)\./.test(document.querySelector("#said").textContent)`)
 	if found := p.violations(); len(found) > 0 {

@@ -55,7 +55,7 @@ func (p *Page) aroundStage(v screen.View) *dom.Node {
 	ov := &p.overlay
 	return dom.Main().ID("player").Class("player").Hidden(!p.Hash.Stage()).Body(
 		cmp.Or(v.Head, dom.Div().Class("head")),
-		dom.Div().Class("over").Body(cmp.Or(v.Actions, dom.Div().Class("overlay")), ov.zoneButtons(), ov.tokens(), valueButtons(), v.Overlay),
+		dom.Div().Class("over").Body(cmp.Or(v.Actions, dom.Div().Class("overlay")), ov.zoneButtons(), ov.tokens(), valueButtons(), p.router.Canvas.TextAlternative(), v.Overlay),
 		dom.Div().ID(stage.ID).Class("stage").Style("--ratio", p.stageRatio()).Aria("hidden", true).
 			On("pointermove", ov.hover).On("pointerleave", ov.unhover).OnClick(ov.click).
 			On("pointerdown", ov.touchDown).On("pointerup", ov.touchUp).On("pointercancel", ov.touchCancel).On("contextmenu", ov.noMenu),

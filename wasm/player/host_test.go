@@ -154,3 +154,17 @@ func TestReadyHasTheLinkOfTheShareDialog(t *testing.T) {
 		t.Errorf("told %q, want the link %s", told, want)
 	}
 }
+
+// The visitor's own Step and Play wait at a question, but the host page has no other way past it.
+func TestTheHostStepsAndPlaysPastAQuestion(t *testing.T) {
+	for call, plays := range map[string]bool{"step": false, "play": true} {
+		p := newPlayer()
+		says := HostSays{Text: `{"protocol":"informerscope/1","type":"` + call + `"}`}
+		if posts(p, Opened{Hash: "#embed&s=dirty-and-processing&step=2&predict=1"}, says); !p.QuestionOpen() {
+			t.Fatalf("%s asks no question", call)
+		}
+		if posts(p, says); p.Head.Step != 3 || p.Head.Playing != plays {
+			t.Errorf("a second %s leads to step %d, playing: %v", call, p.Head.Step, p.Head.Playing)
+		}
+	}
+}

@@ -325,7 +325,7 @@ type (
 	LoopAction  = stage.LoopAction
 	Machine     = stage.Machine
 	Marker      = stage.Marker
-	Next        = stage.Next
+	Next        = stage.Proceed
 	OnPart      = stage.OnPart
 	Pick        = stage.Pick
 	PickToken   = stage.PickToken
@@ -362,7 +362,6 @@ func ReadFile(name, text string, slow func(text string) io.Reader) (*File, error
 }
 func Closed(f sim.Field) bool                             { return playground.Closed(f) }
 func Parse(hash string) (h Hash, problems []tell.Problem) { return route.Parse(hash) }
-func Swiped(dx, dy float64, took time.Duration) Msg       { return stage.Swiped(dx, dy, took) }
 func ZoneKey(i int) string                                { return stage.ZoneKey(i) }
 func Params() []Param                                     { return route.Params() }
 func NewLesson(l *scenarios.Lesson, engine string, step int) (*Playhead, error) {
@@ -378,3 +377,12 @@ func Cover(l *scenarios.Lesson) int             { return course.Cover(l) }
 func Asking(l *scenarios.Lesson) int            { return course.Asking(l) }
 func StopHash(s scenarios.Stop, of string) Hash { return route.StopHash(s, of) }
 func Spots(shapes []draw.Shape) []Spot          { return keymark.Spots(shapes) }
+
+// Swiped returns Next or Back for a swipe of dx by dy CSS pixels, or nil for any other movement.
+func Swiped(dx, dy float64, took time.Duration) Msg {
+	m := stage.Swiped(dx, dy, took)
+	if m == (stage.Next{}) {
+		return Next{}
+	}
+	return m
+}

@@ -34,6 +34,7 @@ import (
 var messages = map[string]func(args string) Msg{
 	"open":       func(a string) Msg { return Opened{Hash: a} },
 	"next":       func(string) Msg { return Next{} },
+	"step":       func(string) Msg { return stage.Next{} },
 	"back":       func(string) Msg { return Back{} },
 	"resume":     func(string) Msg { return backToLive },
 	"toggle":     func(string) Msg { return Toggle{} },

@@ -24,6 +24,8 @@ func TestNextSwapPausesAtEachComparison(t *testing.T) {
 		{stage.NextSwap{}, 5, ""},
 		{stage.NextSwap{}, 6, ""},
 		{stage.NextSwap{}, 6, ""}, // a question opens
+		{stage.NextSwap{}, 6, ""}, // and waits
+		{Next{}, 7, ""},
 		{stage.NextSwap{}, 7, "a 500 ms  <  e 2 s: swap"},
 		{Seek{N: 7}, 7, ""},
 	} {

@@ -34,7 +34,7 @@ func (d *Doc) AutoplayTakes() (takes time.Duration) {
 func (d *Doc) questionHeight(width float64) float64 {
 	// The measures of web/standalone.css, px.
 	const (
-		aroundQuestion, questionMargins = 26, 18
+		aroundQuestion, questionMargins = 46, 18 // with the button Skip
 		aroundOption, optionMargins     = 16, 56
 		optionSize, optionLead          = 15, 19
 	)

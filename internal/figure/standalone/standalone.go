@@ -171,7 +171,7 @@ func (s *Step) picture(item *dom.Node, number string, all *tables) {
 
 // question adds a question whose options open to show the verdict, which works without scripts.
 func (d *Doc) question(in *dom.Node, q *Question, step string) {
-	box := in.Add("section.ask", "").Set("role", "group").Set("aria-label", d.t("ask.title"))
+	box := in.Add("section.ask", "").Set("role", "group").Set("aria-label", d.t("ask.title")).Set("tabindex", "-1")
 	addSpans(box.Add("h2", ""), Spans(q.Text))
 	for _, o := range q.Options {
 		spec, verdict := "details.wrong", "lesson.wrong"
@@ -184,4 +184,5 @@ func (d *Doc) question(in *dom.Node, q *Question, step string) {
 		why.Add("b", d.t(verdict)+d.t("play.between"))
 		addSpans(why, Spans(o.Why))
 	}
+	box.Add("button", d.t("ask.skip.button")).Set("type", "button")
 }

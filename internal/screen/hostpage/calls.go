@@ -126,7 +126,7 @@ func (a *API) control(m screen.Msg) error {
 		return errors.New("this page has no diagram; load a lesson first")
 	}
 	a.Quiet = false
-	a.Send(m)
+	a.Transport.SendPastQuestion(m) // a host page has no call that answers or skips
 	return nil
 }
 

@@ -6,9 +6,9 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
-	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Answered says that the user has answered a question. Option 0 is the right one.
@@ -82,6 +82,20 @@ func (p *Page) asks() bool {
 	return true
 }
 
+// maySkip reports whether the current step forward may skip the open question. A presenter's remote has no key but
+// "next", so it skips. Play never does.
+func (p *Page) maySkip() bool {
+	isPresenter := p.Course.Teaching() || p.Class.IsPresenter()
+	return isPresenter && !p.Head().Playing || p.Transport.MaySkip()
+}
+
+// pointAtQuestion responds to a step that must wait. The focus outlines the options, and a screen reader repeats the
+// question. No option gets the focus, because a repeated Enter or Space would choose it.
+func (p *Page) pointAtQuestion() {
+	p.Head().Playing = false
+	p.Emit(effect.Focus{ID: questionID, Stay: true, Reveal: true})
+}
+
 // Verdict returns the question before the current step, and the chosen option or quiz.Skipped. The question is nil if
 // there is no result to show.
 func (p *Page) Verdict() (g *scenarios.Gate, picked int) {
@@ -92,8 +106,9 @@ func (p *Page) Verdict() (g *scenarios.Gate, picked int) {
 	return h.Run.Steps[h.Step].Gate, p.Ask.Answered[h.Step] - 1
 }
 
-// AskPlace returns the place for questions and for the end of a lesson, so that they never cover the diagram. A wide
-// page uses the side column. They go above Step on a phone, in a comparison, and if that column is below the diagram.
+// AskPlace returns the place for an answer's result and for the end of a lesson, so that they never cover the diagram.
+// A wide page uses the side column. They go above Step on a phone, in a comparison, and if that column is below the
+// diagram.
 func (p *Page) AskPlace() string {
 	at := p.Layout()
 	lacksColumn := at == "wide" && (p.Comparison.Names() != nil || p.Stacked())
@@ -103,8 +118,15 @@ func (p *Page) AskPlace() string {
 	return at
 }
 
-// Key returns the answer that a key from 1 to 4 chooses, or nil if no question is open.
+// SkipKey skips the open question.
+const SkipKey = "0"
+
+// Key returns the answer that a key from 1 to 4 chooses, or the message for SkipKey. It returns nil if no question is
+// open.
 func (p *Page) Key(k string) screen.Msg {
+	if k == SkipKey && p.QuestionOpen() {
+		return stage.Proceed{}
+	}
 	g := p.Gate()
 	isOption := len(k) == 1 && strings.Contains("1234", k)
 	if !p.Ask.Open || g == nil || !isOption {
@@ -120,87 +142,6 @@ func (p *Page) Key(k string) screen.Msg {
 // openQuestion returns the question before the next step.
 func (p *Page) openQuestion() quiz.Question {
 	return quiz.Question{Lesson: p.Head().Lesson, Gate: p.Gate()}
-}
-
-// asksInCaption reports whether the open question replaces the caption. Below its diagram, a phone has room only
-// for the answers.
-func (p *Page) asksInCaption() bool {
-	isOnPhone := p.Tidy() && p.Layout() == "phone"
-	return isOnPhone && p.QuestionOpen() && p.Ballot(p.openQuestion()) == nil
-}
-
-// question returns the open question, or the result of the last answer.
-func (p *Page) question() *dom.Node {
-	if p.QuestionOpen() {
-		return p.choices(p.openQuestion())
-	}
-	gate, picked := p.Verdict()
-	if gate == nil {
-		return dom.Div().Class("ask").Hidden(true)
-	}
-	card := dom.Div().Class("ask done").Class(quiz.OutcomeClass(picked)).Role("status").Body(p.verdict(gate, picked)...)
-	if p.AskPlace() == "transport" { // a long explanation scrolls there
-		card.TabIndex(0)
-	}
-	return card
-}
-
-// choices returns a question with a button for each answer.
-func (p *Page) choices(q quiz.Question) *dom.Node {
-	if ballot := p.Ballot(q); ballot != nil {
-		return ballot
-	}
-	order := q.Gate.Order()
-	texts := q.Lesson.Options(p.Lang(), q.Gate.ID)
-	answers := dom.Div().Class("tools").Body(dom.Each(order, func(i int) *dom.Node {
-		return quiz.OptionButton(i, texts[order[i]]).OnClick(dom.Send(quiz.Answer{Option: order[i]}))
-	})...)
-	card := dom.Div().Class("ask").Role("group")
-	if p.asksInCaption() {
-		return card.Class("answers").Aria("label", text.Plain(q.Text(p.Lang()))).Body(answers)
-	}
-	heading := dom.P().Body(dom.B().Body(q.Heading(p.Lang())...))
-	return card.Aria("label", p.T("ask.title")).Body(heading, answers, dom.P().Class("quiet").Text(p.T("ask.skip")))
-}
-
-// verdict returns the result of an answer, with its explanation and the score.
-func (p *Page) verdict(g *scenarios.Gate, picked int) []*dom.Node {
-	score := ""
-	if of := len(p.Ask.Answered); of > 0 {
-		score = p.CountOf("ask.first", p.Ask.Right, of)
-	}
-	label := p.T("ask.again")
-	left := len(p.Wrong())
-	if picked <= 0 {
-		label = p.Count("ask.others", left)
-	}
-	q := quiz.Question{Lesson: p.Head().Lesson, Gate: g}
-	return append(q.Verdict(p.Teller(), picked, score), p.retry(label, left == 0 || picked <= 0 && !p.Ask.Repeats))
-}
-
-// retry returns the button that sends Retry.
-func (p *Page) retry(label string, off bool) *dom.Node {
-	return dom.Button().Type("button").Class("retry").DataSet("act", "retry").Hidden(off).Text(label).OnClick(dom.Send(Retry{}))
-}
-
-// QuestionOn returns the question if place is the AskPlace, and otherwise a hidden element.
-func (p *Page) QuestionOn(place string) *dom.Node {
-	if at := p.AskPlace(); at != place || at == "embed" && !p.AsksInFrame() {
-		return dom.Div().Class("ask").Hidden(true)
-	}
-	return p.question()
-}
-
-// unaskedQuestion shows the next step's question as plain text if the link turns questions off.
-func (p *Page) unaskedQuestion() *dom.Node {
-	g := p.Gate()
-	if g == nil || p.Hash.Predict != "0" {
-		return dom.Div().Hidden(true)
-	}
-	return dom.Section().Body(
-		dom.H2().Text("◆ "+p.T("page.think")),
-		dom.P().Body(dom.Markup(p.Head().Lesson.Text(p.Lang(), g.ID))...),
-	)
 }
 
 // answer records the answer to the open question, and shows the step with the result.

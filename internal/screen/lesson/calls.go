@@ -153,7 +153,7 @@ func (tn *Turns) replayCalls(step, presses string) bool {
 func (tn *Turns) View() *dom.Node {
 	row := tn.CallRow()
 	if tn.Shell.Mounted() {
-		focused := browser.Window().Get("document").Call("querySelector", ":is(#"+calls.RowID+", .ask, .turn) :focus")
+		focused := browser.Window().Get("document").Call("querySelector", ":is(#"+calls.RowID+", .ask, .turn) :focus, :is(.ask, .skip-question):focus")
 		tn.Shell.Later(func() {
 			if focused.Truthy() && !focused.Get("offsetParent").Truthy() {
 				browser.FocusOn(browser.Element(stage.StepID))

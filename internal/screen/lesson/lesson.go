@@ -27,8 +27,16 @@ type Page struct {
 	Files  *files.Loader
 	Course *course.Course
 	Turns  *Turns
+	Class  Class
+}
+
+// Class is what a lesson's questions need from a class.
+type Class interface {
 	// Ballot returns a question as a vote of the class, or nil outside a class.
-	Ballot func(quiz.Question) *dom.Node
+	Ballot(quiz.Question) *dom.Node
+	IsPresenter() bool
+	// Voting reports whether the user is an attendee who votes on the open question.
+	Voting() bool
 }
 
 // Update implements [screen.Screen].
@@ -116,7 +124,11 @@ func (p *Page) Next() {
 	if p.asks() {
 		return
 	}
-	skipsQuestion := p.Ask.Open
+	skipsQuestion := p.QuestionOpen()
+	if skipsQuestion && !p.maySkip() {
+		p.pointAtQuestion()
+		return
+	}
 	p.Story.Next()
 	if skipsQuestion {
 		p.Ask.Told = p.Head().Step
@@ -142,6 +154,9 @@ func (p *Page) Headline() (kick, rest, line string) {
 	if p.QuestionOpen() { // a title often states the answer
 		kick = stage.Numbered(corepath.OwnNumber(in), p.T("lesson.question"))
 		rest = ""
+	}
+	if g, picked := p.Verdict(); g != nil && picked >= 0 && p.AskPlace() == "wide" && !p.QuestionOpen() {
+		rest = p.outcome(picked) // the explanation is in the side column, far from where the reader answered
 	}
 	if p.asksInCaption() {
 		line = "**◆ " + p.openQuestion().Text(p.Lang()) + "**"

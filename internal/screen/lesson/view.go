@@ -58,10 +58,17 @@ func (p *Page) head() *dom.Node {
 	if p.Tidy() {
 		row.Append(p.menu())
 	}
-	return p.Heading(row)
+	if p.skipsFromTitle() {
+		row.Append(p.skipButton())
+	}
+	head := p.Heading(row)
+	if p.QuestionOpen() && p.optionsPlace() == "head" {
+		head.Class("asking").Append(p.QuestionOn("head"))
+	}
+	return head
 }
 
-// side returns the side column. A question comes last, so that the tabs and the code keep their places.
+// side returns the side column. An answer's result comes last, so that the tabs and the code keep their places.
 func (p *Page) side() []*dom.Node {
 	var panels []*dom.Node
 	switch {

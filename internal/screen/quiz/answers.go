@@ -2,9 +2,11 @@ package quiz
 
 import (
 	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Lessons and classes ask the same questions, and share the elements in this file.
@@ -32,25 +34,42 @@ func OutcomeClass(picked int) string {
 	return ""
 }
 
-// Verdict says whether the picked option is right, and why. score appears beside the first sentence.
-func (q Question) Verdict(t tell.Teller, picked int, score string) []*dom.Node {
+// verdict returns the parts of a result as markup: whether the picked option is right, the words that reject a wrong
+// one with their reason, and the reason for the right one. Only the first is never empty.
+func (q Question) verdict(t tell.Teller, picked int) (outcome, rejected, whyNot, why string) {
 	options := q.Lesson.Options(t.Lang, q.Gate.ID)
 	space := t.Say("play.between")
-	outcome := t.Say("ask.right")
+	outcome = t.Say("ask.right")
 	if picked < 0 {
 		outcome = t.Say("ask.told", "answer", options[0])
 	} else if picked > 0 {
 		outcome = t.Say("lesson.wrong") + space + t.Say("ask.wrong", "answer", options[0])
+		whyNot = q.Lesson.Why(t.Lang, q.Gate.ID, picked)
 	}
-	out := []*dom.Node{dom.P().Body(dom.B().Body(dom.Markup(outcome+space)...), dom.Span().Class("quiet").Text(score))}
-	if picked > 0 {
-		if why := q.Lesson.Why(t.Lang, q.Gate.ID, picked); why != "" {
-			rejected := dom.Em().Body(dom.Markup(t.Say("ask.not", "answer", options[picked]) + space)...)
-			out = append(out, dom.P().Class("why").Body(rejected).Append(dom.Markup(why)...))
-		}
+	if whyNot != "" {
+		rejected = t.Say("ask.not", "answer", options[picked]) + space
 	}
-	if why := q.Lesson.Why(t.Lang, q.Gate.ID, 0); why != "" {
+	return outcome + space, rejected, whyNot, q.Lesson.Why(t.Lang, q.Gate.ID, 0)
+}
+
+// Verdict says whether the picked option is right, and why. score appears beside the first sentence.
+func (q Question) Verdict(t tell.Teller, picked int, score string) []*dom.Node {
+	outcome, rejected, whyNot, why := q.verdict(t, picked)
+	out := []*dom.Node{dom.P().Body(dom.B().Body(dom.Markup(outcome)...), dom.Span().Class("quiet").Text(score))}
+	if whyNot != "" {
+		out = append(out, dom.P().Class("why").Body(dom.Em().Body(dom.Markup(rejected)...)).Append(dom.Markup(whyNot)...))
+	}
+	if why != "" {
 		out = append(out, dom.P().Class("why").Body(dom.Markup(why)...))
 	}
 	return out
+}
+
+// VerdictText is Verdict as plain text, without a score.
+func (q Question) VerdictText(t tell.Teller, picked int) string {
+	outcome, rejected, whyNot, why := q.verdict(t, picked)
+	if whyNot != "" {
+		whyNot += t.Say("play.between")
+	}
+	return strings.TrimSpace(text.Plain(outcome) + text.Plain(rejected) + text.Plain(whyNot) + text.Plain(why))
 }

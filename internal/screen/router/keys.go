@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/lesson"
 	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/search"
 	"github.com/informerscope/informerscope/internal/screen/share"
@@ -44,6 +45,7 @@ var Keyboard = []Shortcut{
 	{"time", "slower", []string{"["}, hasStory, stage.Faster{}},
 	{"time", "faster", []string{"]"}, hasStory, stage.Faster{Up: true}},
 	{"time", "answer", []string{"1…4"}, nil, nil},
+	{"time", "skip", []string{lesson.SkipKey}, nil, nil},
 	{"time", "whatif", []string{"f"}, hasStory, stage.WhatIf{}},
 	{"time", "undo", []string{"Ctrl+Z", "Ctrl+Y"}, nil, nil},
 
@@ -128,9 +130,13 @@ func (r *Router) meaning(k screen.Key) screen.Msg {
 	fullName := keyboard.Name(name, k.Shift)
 	for _, s := range Keyboard {
 		matches := s.does != nil && slices.Contains(s.Keys, fullName)
-		if matches && (s.when == nil || s.when(r)) {
-			return pressed{name, s}
+		if !matches || s.when != nil && !s.when(r) {
+			continue
 		}
+		if k.Repeat && s.does == (stage.Next{}) && r.QuestionOpen() { // even a presenter must press again
+			return screen.Nothing{}
+		}
+		return pressed{name, s}
 	}
 	return nil
 }

@@ -104,7 +104,7 @@ func (r *Router) addParts() {
 	}
 	r.Host = &hostpage.API{Stage: r.Stage, Files: r.Files, Home: r.Home, Tour: r.Tour, Load: r.Load, Playground: r.Playground, SharedURL: r.Share.Address}
 	r.Class = &class.Member{Stage: r.Stage, Files: r.Files, Lesson: r.Lesson, Playground: r.Playground, Quiz: r.Quiz}
-	r.Lesson.Ballot = r.Class.Ballot
+	r.Lesson.Class = r.Class
 	r.Quiz.Class = r.Class
 	r.WithClass = r.Class.IsWithPresenter
 	r.Files.Editor = r.Editor

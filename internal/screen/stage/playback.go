@@ -14,10 +14,12 @@ type Transport struct {
 	*Stage
 	playedFrom int // the step at which the user pressed Play
 	swap       swapState
+	maySkip    bool
 }
 
 type (
-	// Next goes one step forward. At a playground's newest step, it runs the next actor.
+	// Next goes one step forward. At a playground's newest step, it runs the next actor. It waits at an open
+	// question, except for a presenter.
 	Next struct{}
 	// Back goes one step back.
 	Back struct{}

@@ -1,8 +1,11 @@
 package stage
 
-import "github.com/informerscope/informerscope/scenarios"
+import (
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/scenarios"
+)
 
-// Ask is the state of a lesson's questions. Answering is optional: pressing Step again reveals the answer, and the
+// Ask is the state of a lesson's questions. Answering is optional: skipping a question reveals the answer, and the
 // score counts only the answers that were given.
 type Ask struct {
 	Open     bool
@@ -11,6 +14,21 @@ type Ask struct {
 	Repeats  bool        // missed questions are asked once more
 	Told     int         // the step whose question was skipped, so its answer is shown
 }
+
+// Proceed is Next that also skips an open question. The button Skip sends it, and so does a program that steps.
+type Proceed struct{}
+
+func (Proceed) do(tr *Transport) { tr.SendPastQuestion(Next{}) }
+
+// SendPastQuestion sends a message that steps or plays, and lets it skip an open question.
+func (tr *Transport) SendPastQuestion(m screen.Msg) {
+	tr.maySkip = true
+	tr.Send(m)
+	tr.maySkip = false
+}
+
+// MaySkip reports whether the current message came through SendPastQuestion.
+func (tr *Transport) MaySkip() bool { return tr.maySkip }
 
 // Gate returns the question before the next step, or nil.
 func (st *Stage) Gate() *scenarios.Gate {
