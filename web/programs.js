@@ -203,6 +203,10 @@
       });
     }
     addEventListener("hashchange", route);
+    // The browser leaves the header's menu open after a click on one of its links.
+    addEventListener("click", ({ target }) => {
+      if (target instanceof Element) /** @type {HTMLElement | undefined} */ (target.closest("#more a")?.closest("#more"))?.hidePopover();
+    });
 
     return {
       onDiagnosis, route, offer, show, convert,

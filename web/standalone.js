@@ -158,6 +158,7 @@ function figurePlayer(root, host) {
       play.classList.toggle("playing", playing);
       play.textContent = play.title = playing ? next.dataset.pause ?? "" : playLabel;
     }
+    next.classList.toggle("playing", playing && !hasRest);
     const label = (playing && !hasRest && next.dataset.pause) || (isPressed && next.dataset.continue) || stepLabel;
     if (label !== nextLabel) next.textContent = nextLabel = label; // An unchanged label keeps its translation.
     back.ariaDisabled = String(current === 0 && !isPressed && !asking); // A button with "disabled" would lose the focus.

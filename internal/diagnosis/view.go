@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/frame"
 	"github.com/informerscope/informerscope/internal/diagnosis/sharepanel"
 	"github.com/informerscope/informerscope/internal/diagnosis/viewer"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -119,21 +120,20 @@ func (a *App) header(root *dom.Node) {
 	brand := top.Add("a.brand", "informerscope")
 	top.Add("span.where", a.status())
 	lookups, nav := top.Add("div.lookups", ""), top.Add("nav", "").Set("aria-label", a.t("page.nav"))
+	var pages *dom.Node
 	if !a.page.Report {
 		brand.Set("href", a.href("home", link.Link{}))
 		for _, panel := range []string{"search", "glossary"} {
 			button(lookups, a.t("lookup."+panel), panel+"-lessons").Set("aria-haspopup", "dialog")
 		}
-		for _, to := range [][2]string{{"course", "page.lessons"}, {"gallery", "gallery.title"}, {"play", "page.playground"}, {"edit", "page.edit"}, {"live", "page.live"}, {link.Page, "viewer.title"}} {
-			href := a.href(to[0], link.Link{})
-			if to[0] == "play" {
-				href += newPlayground
+		var row []*dom.Node
+		row, pages = control.PageLinks(a.t, a.section(), func(page string) string {
+			if page == "play" {
+				return a.href(page, link.Link{}) + newPlayground
 			}
-			item := nav.Add("span.far", "").Add("a", a.t(to[1])).Set("href", href)
-			if to[0] == a.section() {
-				item.Set("aria-current", "page")
-			}
-		}
+			return a.href(page, link.Link{})
+		})
+		nav.Append(row...)
 	}
 	if share := button(nav, a.t("share.open"), "share").Set("aria-haspopup", "dialog"); !a.canShare() {
 		share.Set("hidden", "")
@@ -145,7 +145,7 @@ func (a *App) header(root *dom.Node) {
 	}
 	more := nav.Add("span", "")
 	button(more, a.t("lesson.more"), "more").Set("popovertarget", "more")
-	menu := more.Add("div", "").Set("popover", "auto").Set("id", "more")
+	menu := more.Add("div", "").Set("popover", "auto").Set("id", "more").Append(pages)
 	button(menu, a.t("page.theme"), "theme").Set("title", a.t("page.theme."+cmp.Or(a.place.Theme, "auto")))
 	button(menu, a.t("page.present"), "present").Set("title", a.t("present.title")).Hidden(!a.canPresent())
 	button(menu, a.t("page.help"), "help").Set("title", a.t("keys.title")+" (?)").Set("aria-haspopup", "dialog")

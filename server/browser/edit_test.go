@@ -245,10 +245,12 @@ func TestTheHeaderLeadsToTheEditor(t *testing.T) {
 		for _, hash := range []string{"p=home&lang=en", "s=first-light&lang=en", "p=controller&lang=en", "p=play&lang=zh", "p=course&lang=zh"} {
 			Eval[string](p, `location.hash = `+strconv.Quote(hash))
 			Eval[bool](p, `new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => done(true))))`)
-			p.Wait(isOnTop + ` && document.documentElement.scrollWidth <= innerWidth`)
+			p.Wait(`document.querySelector('.top [data-act=more]')?.checkVisibility() && document.documentElement.scrollWidth <= innerWidth`)
+			p.Wait(`(` + link + ` || document.querySelector('.top [data-act=more]').click(), ` + isOnTop + `)`)
 		}
 		Eval[bool](p, `(`+link+`.click(), true)`)
 		previewShows(p, "tea")
+		p.Wait(`!document.querySelector("#more:popover-open")`)
 	}
 }
 

@@ -36,9 +36,9 @@ func TestStartHereWorksBeforeAndAfterTheAppArrives(t *testing.T) {
 			if after := Eval[[]float64](p, startNext); !slices.EqualFunc(next, after, func(a, b float64) bool { return max(a-b, b-a) < 8 }) {
 				t.Errorf("Next moves from %v to %v when the app takes over", next, after)
 			}
-			p.Click("start-delete-0")
+			p.Click("start-delete")
 			has(p, ".start-facts", "wants 3, found 3")
-			p.Wait(`!document.querySelector(".start-pod").ariaDisabled && document.activeElement.dataset.act === "start-delete-0"`)
+			p.Wait(`!document.querySelector(".start-pod[aria-disabled]") && document.activeElement.dataset.act === "start-delete"`)
 			p.Shot(fmt.Sprint("start-after-", o.Width))
 			for range starthere.Steps() {
 				p.Key(kb.ArrowRight)
@@ -56,7 +56,7 @@ func TestStartHereFitsAtEverySize(t *testing.T) {
 	for _, c := range []struct {
 		link          string
 		width, height int64
-	}{{"lang=en", 1366, 650}, {"lang=en", 390, 844}, {"lang=zh&theme=dark", 390, 844}, {"lang=en&embed", 640, 360}} {
+	}{{"lang=en", 1366, 650}, {"lang=en", 390, 844}, {"lang=zh&theme=dark", 390, 844}, {"lang=en", 640, 360}, {"lang=en&embed", 640, 360}} {
 		p.Emulate(Options{Width: c.width, Height: c.height, DPR: 2, ReducedMotion: true})
 		for n := range starthere.Steps() {
 			name := fmt.Sprintf("start-%d-%s-%d", c.width, c.link[5:7], n)

@@ -34,14 +34,16 @@
   function pause() {
     cancelAnimationFrame(request);
     request = 0;
-    button.textContent = button.dataset.play ?? "";
+    button.textContent = button.title = button.dataset.play ?? "";
+    button.className = "";
   }
 
   function play() {
     const LONGEST_FRAME = 200; // ms; a hidden tab gets no frames, and continues where it was
     let last = 0;
     if (now === data.ms) now = 0;
-    button.textContent = button.dataset.pause ?? "";
+    button.textContent = button.title = button.dataset.pause ?? "";
+    button.className = "playing";
     request = requestAnimationFrame(function tick(time) {
       show(now + Math.min(time - (last || time), LONGEST_FRAME));
       last = time;

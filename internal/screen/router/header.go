@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/search"
 	"github.com/informerscope/informerscope/internal/ui/browser"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
@@ -55,12 +56,13 @@ func (r *Router) ClassBar(v screen.View) *dom.Node {
 // MenuID is the id of the header's menu.
 const MenuID = "more"
 
-// moreMenu holds the header's rarely used controls. The browser opens and closes it.
-func (r *Router) moreMenu() *dom.Node {
+// moreMenu holds the header's rarely used controls, and the links that a narrow row has no room for.
+// The browser opens and closes it.
+func (r *Router) moreMenu(pages *dom.Node) *dom.Node {
 	present := screen.Press("present", r.T("page.present"), TogglePresent{}).Hidden(!r.Hash.Presentable()).Title(r.T("present.title"))
 	help := screen.Press("help", r.T("page.help"), Help{}).Title(r.T("keys.title")+" (?)").Aria("haspopup", "dialog")
 	return dom.Span().Body(dom.Button().Type("button").DataSet("act", "more").Attr("popovertarget", MenuID).Text(r.T("lesson.more")),
-		dom.Div().Attr("popover", "auto").ID(MenuID).Body(r.themeButton(), present, help))
+		dom.Div().Attr("popover", "auto").ID(MenuID).Body(pages, r.themeButton(), present, help))
 }
 
 // SkipLink lets a keyboard user skip the header. It is a button, because the fragment holds the app's state.
@@ -85,27 +87,19 @@ func (r *Router) Header(where string) *dom.Node {
 		where = r.Course.OnPath()
 	}
 	where = cmp.Or(where, r.T("page.tagline"))
-	nav := func(page, label string) *dom.Node {
-		a := dom.A().Href(r.PageLink(page)).Text(label)
-		if r.Hash.Page == page || page == "play" && r.Shows(r.Load) {
-			a = a.Aria("current", "page")
-		}
-		return dom.Span().Class("far").Body(a)
+	current := r.Hash.Page
+	if r.Shows(r.Load) {
+		current = "play"
 	}
+	row, menu := control.PageLinks(r.T, current, r.PageLink)
 	return dom.Header().Class("top").Body(
 		dom.A().Class("brand").Href(r.Href(route.Hash{Page: "home"})).Text("informerscope"),
 		dom.Span().Class("where").Text(where),
 		dom.Div().Class("lookups").Body(r.Search.LookupButton(search.SearchPanel), r.Search.LookupButton(search.GlossaryPanel)),
-		dom.Nav().Aria("label", r.T("page.nav")).Body(
-			nav("course", r.T("page.lessons")),
-			nav("gallery", r.T("gallery.title")),
-			nav("play", r.T("page.playground")),
-			nav("edit", r.T("page.edit")),
-			nav("live", r.T("page.live")),
-			nav("controller", r.T("viewer.title")),
+		dom.Nav().Aria("label", r.T("page.nav")).Body(row...).Append(
 			r.ShareButton().Hidden(!r.Share.IsOffered()),
 			r.languageButton(),
-			r.moreMenu(),
+			r.moreMenu(menu),
 		),
 	)
 }

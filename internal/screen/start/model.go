@@ -37,7 +37,8 @@ const Pace = 800 * time.Millisecond
 const (
 	Back       = "back"
 	Next       = "next"
-	Delete     = "delete" // followed by a space and the Pod's position
+	Change     = "change" // followed by a space and the Pod's position; every step that offers Delete offers it
+	Delete     = "delete" // the last Pod, unless a space and a position follow
 	Fewer      = "fewer"
 	More       = "more"
 	Power      = "power"      // stops or starts the controller
@@ -59,6 +60,7 @@ type Model struct {
 	world *sim.World
 	err   error // of the first command that failed
 	acted bool
+	edits int             // the reader's changes of Pods
 	held  map[string]bool // by actor
 
 	moment loop.Moment // From is the start of the latest action
@@ -109,6 +111,9 @@ func (m *Model) Do(action string) {
 	m.acted = true
 	m.beginAction()
 	switch verb, slot, _ := strings.Cut(action, " "); {
+	case verb == Change:
+		m.edits++
+		m.run("kubectl patch " + podKind + " " + m.podAt(slot) + " spec.edits=" + strconv.Itoa(m.edits))
 	case verb == Delete:
 		m.run("kubectl delete " + podKind + " " + m.podAt(slot))
 	case verb == Fewer:
@@ -132,6 +137,8 @@ func (m *Model) Do(action string) {
 func (m *Model) offers(action string) bool {
 	verb, slot, _ := strings.Cut(action, " ")
 	switch {
+	case verb == Change:
+		return slices.Contains(m.actions, Delete) && m.podAt(slot) != ""
 	case !slices.Contains(m.actions, verb):
 		return false
 	case verb == Delete:
@@ -165,7 +172,11 @@ func (m *Model) shows(part string) bool { return slices.Contains(m.parts, part) 
 
 func (m *Model) polls() bool { return m.engine().Variant().Name == "polling" }
 
-func (m *Model) awaitsPoll() bool { return m.polls() && len(m.pods()) != m.wants() }
+// awaitsPoll reports whether a polling controller has yet to see what the reader did.
+func (m *Model) awaitsPoll() bool {
+	isUnseen := m.acted && !m.compared
+	return m.polls() && (isUnseen || len(m.pods()) != m.wants())
+}
 
 // due reports whether an actor can act without waiting.
 func (m *Model) due() bool {
@@ -201,8 +212,11 @@ func (m *Model) slots() (names []string) {
 	return names
 }
 
-// podAt returns the Pod in a position, or "" if it is missing.
+// podAt returns the Pod in a position, or "" if it is missing. The position "" means the last Pod.
 func (m *Model) podAt(slot string) string {
+	if pods := m.pods(); slot == "" && len(pods) > 0 {
+		return slices.Max(pods)
+	}
 	i, err := strconv.Atoi(slot)
 	if err != nil || !slices.Contains(m.pods(), podName(i)) {
 		return ""

@@ -103,7 +103,7 @@ func (v view) drawing(d *loop.Diagram, trips []diagram.Move) *dom.Node {
 	return dom.Drawing(&tree)
 }
 
-// podButtons returns the buttons that change the wanted number of Pods, or else one for each Pod.
+// podButtons returns the buttons that change the wanted number of Pods, or else one that changes each Pod.
 func (v view) podButtons() (buttons []*dom.Node) {
 	if slices.Contains(v.actions, More) {
 		return []*dom.Node{node("div", "start-wants", "",
@@ -111,7 +111,7 @@ func (v view) podButtons() (buttons []*dom.Node) {
 			v.button(More, "", "+", v.offers(More)).Set("aria-label", v.Text("start.more")))}
 	}
 	for i := 0; slices.Contains(v.actions, Delete) && i < len(v.slots()); i++ {
-		action, label := Delete+" "+strconv.Itoa(i), v.count("start.delete", i+1)
+		action, label := Change+" "+strconv.Itoa(i), v.count("start.change", i+1)
 		if !v.offers(action) {
 			label = v.Text("start.missing")
 		}

@@ -1,6 +1,7 @@
 package start
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -73,6 +74,7 @@ func TestPicturesShowWhatTheCaptionsSay(t *testing.T) {
 		{"gap", "wants 3 Pods|Pod|Pod|missing", "", nil, "missing"},
 		{"controller", "Pod|Pod|Pod|reads|Controller|wants 3, found 2|creates a Pod", "delete 0", []string{"missing|Pod|Pod", "found 2", "creates a Pod"}, "found 3"},
 		{"reconcile", "Pod|Pod|Pod|reads|Reconcile|wants 3, found 3", Fewer, []string{"wants 2, found 3", "deletes a Pod"}, "wants 2, found 2"},
+		{"controller", "creates a Pod", Delete, []string{"Pod|Pod|missing", "found 2", "creates a Pod"}, "found 3"},
 		{"reconcile", "wants 3 Pods", More, []string{"Pod|Pod|Pod|missing", "wants 4, found 3"}, "wants 4, found 4"},
 		{"stopped", "missing|reads|Reconcile|stopped", "delete 0", nil, "missing|Pod|missing"},
 		{"stopped", "stopped", Power, []string{"found 2"}, "found 3"},
@@ -100,6 +102,34 @@ func TestPicturesShowWhatTheCaptionsSay(t *testing.T) {
 		}
 		if !strings.Contains(picture(m), c.ends) {
 			t.Errorf("%s, %s: want it to end with %s:\n%s", c.id, c.action, c.ends, seen)
+		}
+	}
+}
+
+// A click on a Pod changes it, as on the home page. Only the button that says so deletes one.
+func TestAClickChangesAPodAndNeverDeletesIt(t *testing.T) {
+	for n, s := range steps {
+		if !slices.Contains(s.actions, Delete) {
+			continue
+		}
+		m := Open(n)
+		m.run("run until idle")
+		pods := m.pods()
+		number := func() string {
+			value, _ := m.engine().Server().Get(podKind, "p1").Field("spec.edits")
+			return fmt.Sprint(value)
+		}
+		before := number()
+		m.Do(viewOf(m, "en").podButtons()[0].Get(ActionAttr))
+		if number() == before || !slices.Equal(m.pods(), pods) {
+			t.Errorf("%s: after a click, p1 has %s edits, and the Pods %v are now %v", s.id, number(), pods, m.pods())
+		}
+		notices := m.engine().Running() && !m.held[podWatch] && !m.held[worker]
+		if seen := settle(t, m); notices && (!strings.Contains(picture(m), "wants 3, found 3") || strings.Contains(seen, "creates")) {
+			t.Errorf("%s: want a reconcile that finds nothing to do:\n%s", s.id, seen)
+		}
+		if buttons := viewOf(m, "en").toggles(); buttons[0].TextContent() != "Delete a Pod" {
+			t.Errorf("%s has no button that deletes a Pod", s.id)
 		}
 	}
 }

@@ -1,9 +1,11 @@
 package start
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -39,9 +41,13 @@ func node(tag, class, content string, children ...*dom.Node) *dom.Node {
 	return n.Append(children...)
 }
 
-// button returns a button. One that has the attribute "disabled" would lose the focus.
 func (v view) button(action, class, label string, enabled bool) *dom.Node {
-	n := node("button", class, label).Set("type", "button").Set("data-act", "start-"+strings.ReplaceAll(action, " ", "-"))
+	return v.sending(node("button", class, label).Set("type", "button"), action, enabled)
+}
+
+// sending gives a button its action. One that has the attribute "disabled" would lose the focus.
+func (v view) sending(n *dom.Node, action string, enabled bool) *dom.Node {
+	n.Set("data-act", "start-"+strings.ReplaceAll(action, " ", "-"))
 	n.Set(ActionAttr, action)
 	if !enabled {
 		n.Set("aria-disabled", "true")
@@ -88,11 +94,11 @@ func (v view) controls() *dom.Node {
 		next = node("a", "start-next", v.Text("start.onward")).Set("href", v.Onward).Set("data-act", "start-onward")
 	}
 	position := v.Text("start.position", "n", strconv.Itoa(v.N+1), "of", strconv.Itoa(len(steps)))
-	row := node("div", "start-controls", "", v.button(Back, "", "‹", v.N > 0).Set("aria-label", v.Text("page.back")), next, node("span", "", position))
+	row := node("div", "start-controls", "", v.sending(control.Back(v.Text), Back, v.N > 0), next, node("span", "", position))
 	return row.Append(v.toggles()...)
 }
 
-// toggles returns the step's buttons that stop the controller or cut its connection.
+// toggles returns the step's buttons that delete a Pod, stop the controller or cut its connection.
 func (v view) toggles() (buttons []*dom.Node) {
 	toggle := func(action string, on bool, turnOff, turnOn string) {
 		label := turnOn
@@ -102,6 +108,9 @@ func (v view) toggles() (buttons []*dom.Node) {
 		if v.offers(action) {
 			buttons = append(buttons, v.button(action, "start-toggle", v.Text(label), true))
 		}
+	}
+	if slices.Contains(v.actions, Delete) {
+		buttons = append(buttons, v.button(Delete, "start-toggle", v.Text("start.delete.last"), v.offers(Delete)))
 	}
 	toggle(Power, v.engine().Running(), "start.stop", "start.start")
 	toggle(Connection, !v.held[podWatch], "start.cut", "start.restore")
