@@ -50,7 +50,7 @@ var headers = []Header{
 		Fields: []sim.Field{{Name: "worker", Usual: "W3", Must: true}}},
 	{Key: "handlers", Help: "event handlers registered before the informer starts, as name or name=action; the action is enqueue, observe, assert, unwrap or a duration", Example: "h1 slow=3s h3=observe,resync=30s", Many: true,
 		Fields: sim.HandlerFields},
-	{Key: "indexes", Help: "store indexes, each as name=PATH, as name=split(PATH) for comma-separated values, or as one of namespace, name, nodeName and phase", Example: "image=.spec.containers[*].image", Many: true,
+	{Key: "indexes", Help: "the cache's indexes, each as name=PATH, as name=split(PATH) for comma-separated values, or as one of namespace, name, nodeName and phase", Example: "image=.spec.containers[*].image", Many: true,
 		Fields: sim.IndexFields},
 	{Key: "transform", Help: "transform applied to each object before it enters the FIFO: keep, drop=PATH or fail=PATH=VALUE", Example: "drop=.status.phase",
 		Fields: sim.TransformFields},

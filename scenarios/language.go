@@ -51,7 +51,7 @@ var held = []View{
 	{"array", "[a@5s]", "delayed keys in the order of the heap's array"},
 	{"rq", "{a:2}", "failure count per key in the rate limiter"},
 	{"F", "[p1:Added@5]", "FIFO contents; on classic, write p1:[Added@5]"},
-	{"S", "{p1@5}", "objects in the store"},
+	{"S", "{p1@5}", "objects in the cache"},
 	{"I", "{n1:[p1]}", "index entries; to name the index, write byNode=n1:[p1]"},
 	{"pend", "{h1:4}", "pending notifications per handler"},
 	{"heard", "{h1}", "handlers that have synced"},

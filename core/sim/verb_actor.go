@@ -18,7 +18,7 @@ var actorVerbs = []verb{
 	{name: "closed", at: AtReflector, form: formNone, who: anyActor, own: true, informer: true, help: "reflector: detect that the watch has ended", named: "the reflector sees that the watch has ended"},
 	{name: "timer", at: AtReflector, form: formNone, who: anyActor, own: true, informer: true, help: "reflector: finish the backoff", named: "the reflector's backoff ends"},
 	{name: "pop", at: AtInformer, form: formNone, who: anyActor, own: true, informer: true, help: "controller: pop the next item from the FIFO", named: "the controller pops the FIFO"},
-	{name: "store", at: AtInformer, form: formNone, who: anyActor, own: true, informer: true, help: "controller: apply the next change to the store and notify the handlers", named: "the store is updated"},
+	{name: "store", at: AtInformer, form: formNone, who: anyActor, own: true, informer: true, help: "controller: apply the next change to the cache and notify the handlers", named: "the store is updated"},
 	{name: "end", at: AtInformer, form: formNone, who: anyActor, own: true, informer: true, help: "controller: return from Pop", named: "Pop returns"},
 	{name: "handle", at: AtHandlers, form: formNone, who: anyActor, own: true, informer: true, help: "handler: process the next notification", named: "{who} is called"},
 	{name: "return", at: AtHandlers, form: formNone, who: anyActor, own: true, help: "return from a slow handler, or (main) from ShutDownWithDrain", named: "{who} returns"},
@@ -59,7 +59,7 @@ var actorVerbs = []verb{
 		allow: func(w *World, c Command, bad badly) error {
 			script, err := parseScript(c.Text)
 			if err == nil && w.inf == nil && slices.ContainsFunc(script, func(o op) bool { return o.verb == "read" }) {
-				return bad("the workqueue engine has no store: remove read")
+				return bad("the workqueue engine has no cache: remove read")
 			}
 			return err
 		},

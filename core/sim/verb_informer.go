@@ -25,7 +25,7 @@ var informerVerbs = []verb{
 		named: "{who} mutates the cached {object}",
 		allow: func(w *World, c Command, bad badly) error {
 			if _, ok := informerOf(w).index.Get(c.Object().Key()); !ok {
-				return bad("%s is not in the store: start the informer and run until the object is cached", c.Object().Key())
+				return bad("%s is not in the cache: start the informer and run until the object is cached", c.Object().Key())
 			}
 			if c.Node == "" {
 				return bad("expected the new node name, as in mutate %s n9", c.Name)
@@ -59,7 +59,7 @@ var informerVerbs = []verb{
 	{
 		name: "add-index", form: formText("an index, as in add-index byNode=.spec.nodeName", IndexFields...), informer: true,
 		called: steplabel.Index,
-		help:   "add an index to the store: byNode=.spec.nodeName",
+		help:   "add an index to the cache: byNode=.spec.nodeName",
 		allow:  allowsIndex,
 		do:     func(w *World, c Command) error { informerOf(w).addIndex(c.Text); return nil },
 	},

@@ -45,7 +45,7 @@ func TestStartHereWorksBeforeAndAfterTheAppArrives(t *testing.T) {
 			}
 			has(p, ".start h2", "level-triggered")
 			p.Click("start-onward")
-			p.Wait(`document.title.startsWith("How it works")`)
+			p.Wait(`document.title.startsWith("Tour")`)
 		})
 	}
 }

@@ -71,7 +71,7 @@ A later run removes its own outdated files, and keeps the files that you added.`
 	set.StringVarP(&dir, "output", "o", "", "output `folder`, created if it does not exist")
 	set.StringVar(&o.Base, "base", "", "`URL` where you will publish the folder")
 	set.StringVar(&o.Scenarios, "scenarios", "", "`folder` of your own .iq lessons to add to the site")
-	set.StringSliceVar(&o.Only, "lessons", nil, "comma-separated `list` of lesson ids or course numbers to write (default: all)")
+	set.StringSliceVar(&o.Only, "lessons", nil, "comma-separated `list` of lesson ids or numbers to write (default: all)")
 	set.StringSliceVar(&o.Languages, "lang", nil, "comma-separated `list` of languages to write: en, zh (default: both)")
 	set.BoolVar(&o.EmbedOnly, "embed-only", false, "write only the web app, the embed script, and the lessons' images")
 	set.BoolVar(&o.KeepWasm, "keep-wasm", false, "with --embed-only, keep the uncompressed WebAssembly binaries and the other copies of each file")

@@ -30,7 +30,7 @@ func (s *site) selectContent(own []*scenarios.Lesson) error {
 			id = l.ID
 		}
 		if !hasLesson(all, id) {
-			return cli.Usagef("--lessons: unknown lesson %q; use an id such as dirty-and-processing, or a course number such as 1.2", id)
+			return cli.Usagef("--lessons: unknown lesson %q; use an id such as dirty-and-processing, or a lesson number such as 1.2", id)
 		}
 		wanted[id] = true
 	}

@@ -303,7 +303,7 @@ func TestOwnLessonsBecomePages(t *testing.T) {
 	if !strings.Contains(page, "v1/#src=..%2Fzh%2Fs%2Fmine%2Fmine.iq&amp;step=") || !strings.Contains(page, "没有在 client-go 上运行过") {
 		t.Error("the page of an own lesson does not lead to its file, or claims that client-go was asked")
 	}
-	if !strings.Contains(page, "这一课本身没有在 client-go 上运行过") || strings.Contains(string(tree.Get("s/mine/index.html")), "Every lesson in the course is tested") {
+	if !strings.Contains(page, "这一课本身没有在 client-go 上运行过") || strings.Contains(string(tree.Get("s/mine/index.html")), "Every built-in lesson is tested") {
 		t.Error("the page of an own lesson says at its bottom what holds of the course")
 	}
 	if got := string(tree.Get("s/mine/oembed-640.json")); !strings.Contains(got, "#embed\\u0026amp;src=..%2Fs%2Fmine%2Fmine.iq\\u0026amp;step=") {
