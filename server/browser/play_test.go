@@ -34,7 +34,7 @@ func TestStepSaysSoBeforeItSkipsMinutes(t *testing.T) {
 	has(p, "[data-act=step] small", "skip 7m38s")
 	p.Key(kb.ArrowRight)
 	at(p, 2, 2, "en")
-	has(p, headline, "After 7m38s: The watch has ended. The store keeps its cached objects.")
+	has(p, headline, "After 7m38s: The watch has ended. The cache keeps its objects.")
 	p.Click("undo")
 	p.Click("add-after") // an appointment is waited for unasked
 	p.Wait(skip + `.innerText === 'skip 5s'`)

@@ -106,7 +106,8 @@ func TestLinksToLiveReturnToItsObjects(t *testing.T) {
 	}
 	reloaded := newPage(Host{}, player.New(player.Env{Text: words, Kept: func(name string) string { return stored[name] }}))
 	for _, p := range []*Page{p, reloaded} {
-		for other, want := range map[string]int{"#p=course": 1, "#p=play": 1, "#p=home": 2} {
+		// The header has the link in its row and in its menu.
+		for other, want := range map[string]int{"#p=course": 2, "#p=play": 2, "#p=home": 3} {
 			p.Update(time.Time{}, player.Opened{Hash: other})
 			if got := len(shownWith(p, "href", link)); got != want {
 				t.Errorf("%s has %d links to the watched objects, want %d", other, got, want)

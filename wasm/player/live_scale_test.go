@@ -239,7 +239,7 @@ func TestLiveFetchesTheInspectedObject(t *testing.T) {
 	want(1, "Running")
 	s.event("MODIFIED", 0)
 	s.elapse(tickMoving)
-	want(1, "resourceVersion 1, but the store has 2")
+	want(1, "resourceVersion 1, but the cache has 2")
 	s.elapse(5 * time.Second)
 	want(2, "at resource version 2")
 	s.deliver(Got{Run: s.watch.Run, What: "object:team-0/other", Code: 404})

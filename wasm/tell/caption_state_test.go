@@ -42,7 +42,7 @@ var claims = map[string]func(e evidence) bool{
 	`still processes the deltas`:            func(e evidence) bool { return len(e.FIFO.Trays) > 0 },
 	`running Pop finishes`:                  func(e evidence) bool { return e.FIFO.Busy },
 	`A handler is removed`:                  func(e evidence) bool { return e.verb != "stop" },
-	`(\S+) is in the store. Listers`:        func(e evidence) bool { return e.has("S") },
+	`(\S+) is in the cache. Listers`:        func(e evidence) bool { return e.has("S") },
 	`stores (\S+). The informer has not`:    func(e evidence) bool { return !e.has("S") },
 	`(\S+) goes to the back.*key is dirty,`: func(e evidence) bool { return e.has("d") },
 	`takes (\S+). The key moves`:            func(e evidence) bool { return e.has("p") },

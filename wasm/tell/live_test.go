@@ -131,7 +131,7 @@ func TestTheNewsIsWhatIsMostInTheWay(t *testing.T) {
 		{Live{Ready: true, State: syncing, Resource: "pods", Down: Verbatim("Its group is down.")}, "live.noList", "**Could not list pods yet.** Its group is down. The reflector keeps retrying. You can also choose another resource or namespace."},
 		{Live{Ready: true, State: quiet, Down: Verbatim("It is away."), DownAt: at}, "live.stale", "**Showing stale data from 10:00:00.** It is away."},
 		{Live{Ready: true, State: syncing}, "live.syncing", "**Loading the initial list.** The reflector is watching."},
-		{Live{Ready: true, State: closed}, "live.closed", "**The watch is closed.** The reflector is backing off. The store keeps its cached objects."},
+		{Live{Ready: true, State: closed}, "live.closed", "**The watch is closed.** The reflector is backing off. The cache keeps its objects."},
 		{Live{Ready: true, State: long, Workers: 2, Growing: true}, "live.behind", "**The queue has 7 keys.** Keys arrive faster than the simulated workers (2) can reconcile them."},
 		{Live{Ready: true, State: long, Workers: 2}, "live.draining", "**The queue has 7 keys** and is shrinking as the simulated workers (2) reconcile the keys."},
 		{Live{Ready: true, State: long, Workers: 3}, "live.queued", "**7 keys are in the queue.** No worker has taken any of them yet."},
