@@ -23,7 +23,7 @@ var retiredNames = []struct {
 		allowed: []string{"docs/development/"}, // the package, and the section of a lesson's file
 	},
 	{
-		name: regexp.MustCompile(`\b([Tt]he|its|[Aa]n?|informer's|whole|same|empty) store\b|^\*?store\*?$|^Store and|\p{Han} store|store \p{Han}`),
+		name: regexp.MustCompile(`\b([Tt]he|its|[Aa]n?|informer's|whole|same|empty) store\b|^\*?store\*?$|^Store and index|\p{Han} store|(^|[^.、])store \p{Han}`),
 		use:  "the cache (缓存), or client-go's type Store or Indexer",
 		allowed: []string{
 			"docs/development/", "docs/zh/reference/trace-format.md", // a component's role in a trace
