@@ -149,7 +149,7 @@ func (t *timeline) paintRestarts() {
 				continue
 			}
 			runs, size := t.Fit([]draw.Run{draw.Bold(cmp.Or(name, t.say("timeline.restart")))}, minText, t.area.Right()+8)
-			w := draw.Width(runs, size) * .92 // the table of advances allows for wider fonts
+			w := draw.Width(runs, size)
 			left, top := min(x-2, t.area.Right()+8-w), t.area.Y
 			if !slices.ContainsFunc(taken, func(l [2]float64) bool { return l[0] < left+w+6 && left < l[1]+6 }) {
 				taken = append(taken, [2]float64{left, left + w})

@@ -31,17 +31,22 @@ func wordsOf(shape draw.Shape) (words string) {
 	return words
 }
 
-// crosses reports whether an edge of a frame runs through a label.
-func crosses(frame, label draw.Shape) bool {
+func edgesOf(label draw.Shape) (left, right float64) {
 	width := draw.Width(label.Runs, label.Size)
-	left := label.X
+	left = label.X
 	switch label.Anchor {
 	case draw.Middle:
 		left -= width / 2
 	case draw.End:
 		left -= width
 	}
-	right, top, bottom := left+width, label.Y-label.Size, label.Y
+	return left, left + width
+}
+
+// crosses reports whether an edge of a frame runs through a label.
+func crosses(frame, label draw.Shape) bool {
+	left, right := edgesOf(label)
+	top, bottom := label.Y-label.Size, label.Y
 	overlaps := left < frame.X+frame.W && right > frame.X && top < frame.Y+frame.H && bottom > frame.Y
 	isInside := left >= frame.X && right <= frame.X+frame.W && bottom <= frame.Y+frame.H
 	return overlaps && !isInside
@@ -65,7 +70,9 @@ func TestNoTextOfATimelineIsCutOrCrossed(t *testing.T) {
 					}
 					for _, shape := range shapes {
 						words := wordsOf(shape)
-						if strings.Contains(words, "…") {
+						left, right := edgesOf(shape)
+						sticksOut := words != "" && (left < -1 || right > width+1)
+						if sticksOut || strings.Contains(words, "…") {
 							t.Errorf("%s: %q is cut", where, words)
 						}
 						if words != "" && frame >= 0 && crosses(shapes[frame], shape) {
