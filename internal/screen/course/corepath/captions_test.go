@@ -2,6 +2,7 @@ package corepath_test
 
 import (
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
@@ -44,6 +45,16 @@ func TestTheCacheIsNotCalledTheStore(t *testing.T) {
 					t.Errorf(`%s (%s) says "store": %s`, l.ID, lang, said)
 				}
 			}
+		}
+	}
+}
+
+// The picture of the API server names a second cache, which is easy to mistake for the informer's.
+func TestACaptionSaysWhoseTheWatchCacheIs(t *testing.T) {
+	l := scenarios.Find("first-light")
+	for lang, want := range map[string]string{"en": "API server has its own watch cache", "zh": "API server 另有自己的 watch 缓存"} {
+		if caption := l.Text(lang, l.Items[0].Beat); !strings.Contains(caption, want) {
+			t.Errorf("the first caption is %q, want %q in it", caption, want)
 		}
 	}
 }
