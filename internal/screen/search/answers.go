@@ -5,10 +5,14 @@ package search
 func Answers() []*Topic {
 	var answers []*Topic
 	for _, t := range topics() {
-		isPointer := t.Screen != "" || t.Coverage == NotCovered
-		if t.Note("en") != "" && !isPointer {
+		if t.hasAnswer() {
 			answers = append(answers, t)
 		}
 	}
 	return answers
+}
+
+func (t *Topic) hasAnswer() bool {
+	isPointer := t.Screen != "" || t.Coverage == NotCovered
+	return t.Note("en") != "" && !isPointer
 }

@@ -78,7 +78,8 @@ func (d *Dialog) SearchForm(id, initial string, changed func(string) screen.Msg)
 	return dom.Div().Class("search").Body(field)
 }
 
-// SearchResults says how sure the search is. Then it lists the answer, steps, related questions, exercises and glossary entries.
+// SearchResults says how sure the search is. Then it lists the answer, steps, related questions, exercises and
+// glossary entries. An answer that matches no better than the lessons follows the steps.
 func (d *Dialog) SearchResults(query string) *dom.Node {
 	r := Find(query)
 	named := funcsearch.Find(query)
@@ -91,6 +92,7 @@ func (d *Dialog) SearchResults(query string) *dom.Node {
 		steps = append(steps, d.stepResult(s, marked))
 	}
 	closest, others := r.Closest()
+	answerLeads := closest != nil && !r.LessonsLead
 	for _, t := range others {
 		questions = append(questions, d.relatedQuestion(t, marked))
 	}
@@ -108,7 +110,7 @@ func (d *Dialog) SearchResults(query string) *dom.Node {
 		status = append(status, dom.P().Class("sr").Text(d.Count("search.count", len(functions))))
 	case found == 0 && strings.TrimSpace(query) != "":
 		status = append(status, dom.P().Class("gap").Body(dom.B().Text(d.T("search.nothing", "q", asked)), dom.Text(d.T("search.advice"))))
-	case r.Unsure && closest != nil: // the answer has a visible warning
+	case r.Unsure && answerLeads: // the answer has a visible warning
 		status = append(status, dom.P().Class("sr").Text(d.T("search.unsure")))
 	case r.Unsure && found > 0:
 		status = append(status, dom.P().Class("unsure").Body(dom.B().Text(d.T("search.unsure"))))
@@ -130,16 +132,19 @@ func (d *Dialog) SearchResults(query string) *dom.Node {
 		body = append(body, d.Inspector.Entries(terms[:1]))
 		terms = terms[1:]
 	}
+	var answer []*dom.Node
 	if closest != nil {
-		body = append(body, d.closestAnswer(closest, marked))
+		answer = append(answer, d.closestAnswer(closest, marked))
 	}
-	first := screen.List("h2", heading, "hits", steps)
-	second := screen.List("h2", d.T("search.questions"), "hits", questions)
-	if r.Unsure { // a question is quicker to judge than a step
-		first, second = second, first
+	lessons := screen.List("h2", heading, "hits", steps)
+	related := screen.List("h2", d.T("search.questions"), "hits", questions)
+	lists := slices.Concat(answer, lessons, related)
+	if r.LessonsLead {
+		lists = slices.Concat(lessons, answer, related)
+	} else if r.Unsure { // a question is quicker to judge than a step
+		lists = slices.Concat(answer, related, lessons)
 	}
-	lists := slices.Concat(first, second)
-	if r.Unsure && !named.Leads && closest == nil && len(steps) > 0 {
+	if r.Unsure && !named.Leads && !answerLeads && len(steps) > 0 {
 		lists[0].Class("sr") // "Closest matches" replaces the first heading
 	}
 	body = slices.Concat(body, lists, sources)

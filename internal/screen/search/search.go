@@ -46,6 +46,8 @@ type Results struct {
 
 	// Unsure is set if no result is clearly the answer.
 	Unsure bool
+	// LessonsLead is set if no short answer matches better than the lessons, so that the steps come first.
+	LessonsLead bool
 	// Defines is set if the query is a name of the first of Terms.
 	Defines bool
 }
@@ -106,6 +108,7 @@ func Find(query string) Results {
 	if r.Unsure {
 		preferTopics(matches)
 	}
+	r.LessonsLead = yieldToLessons(matches)
 	r.collect(matches, bestStep)
 	defines := func(t *scenarios.Term) bool {
 		return slices.ContainsFunc(matches, func(m match) bool { return m.term == t && m.whole && m.fit > minTopicShare })
@@ -154,7 +157,8 @@ func (r *Results) collect(matches []match, bestStep map[string]Step) {
 	for i, m := range matches {
 		switch {
 		case m.topic != nil:
-			if i == 0 && !r.Unsure {
+			yields := r.LessonsLead && m.hasAnswer()
+			if i == 0 && !r.Unsure && !yields {
 				r.Topics = []TopicMatch{{m.topic, m.name}}
 				r.Terms = slices.Clone(m.topic.Terms)
 			} else if r.Unsure || m.score >= minRelatedShare*matches[0].score {
@@ -220,7 +224,7 @@ func byScore(a, b match) int { return cmp.Compare(b.score, a.score) }
 // relate lists a topic among the related questions, if it has a short answer and there is room.
 func (r *Results) relate(t *Topic) {
 	listed := slices.Contains(r.Related, t) || len(r.Topics) > 0 && r.Topics[0].Topic == t
-	if !listed && len(r.Related) < maxRelated && t.Note("en") != "" && t.Screen == "" && t.Coverage != NotCovered {
+	if !listed && len(r.Related) < maxRelated && t.hasAnswer() {
 		r.Related = append(r.Related, t)
 	}
 }

@@ -69,7 +69,7 @@ func TestPrint(t *testing.T) {
 	}
 	for query := range strings.Lines(string(data)) {
 		r := Find(query)
-		fmt.Printf("%s\n  covered=%t unsure=%t\n", strings.TrimSpace(query), r.Covered(), r.Unsure)
+		fmt.Printf("%s\n  covered=%t unsure=%t lessonsLead=%t\n", strings.TrimSpace(query), r.Covered(), r.Unsure, r.LessonsLead)
 		for _, topic := range r.Topics {
 			fmt.Printf("  topic %s (%s): %s | %s\n", topic.ID, topic.Coverage, topic.Title("en"), topic.Note("en"))
 		}
