@@ -210,7 +210,7 @@
       case "diagnosis": return box.remove();
       case "course": return course(box);
       case "play": return single || paint(box, "play.svg");
-      case "tour": return single || paint(box, `tour/${safe(link.get("step") || "queue")}.${innerWidth < 600 ? "tall" : "medium"}.${language}.svg`);
+      case "tour": return single || paint(box, `tour/${safe(link.get("step") || (link.has("embed") ? "queue" : "informer"))}.${innerWidth < 600 ? "tall" : "medium"}.${language}.svg`);
     }
     const data = await content;
     if (data && box.isConnected) return { lesson, home, start: startHere }[name](box, link, data);

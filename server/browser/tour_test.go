@@ -22,7 +22,7 @@ const (
 	tourPicture = `document.querySelector("#tour-stage").textContent`
 )
 
-var tourStops = []string{"queue", "dirty", "processing", "heap", "index", "all"}
+var tourStops = []string{"informer", "queue", "dirty", "processing", "heap", "index", "all"}
 
 func openTour(t *testing.T, link string, o Options) *Page {
 	t.Helper()
@@ -35,8 +35,14 @@ func TestTheTourWorksByKeyboard(t *testing.T) {
 	t.Parallel()
 	p := openHome(t, Serve(t).URL+"/#p=home", Options{Width: 1366, Height: 768, ReducedMotion: true, Before: axeSource(t)})
 	p.Click("continue")
-	has(p, ".tour h1", "need a queue")
-	p.Key(kb.ArrowRight)
+	has(p, ".tour h1", "Why not poll")
+	has(p, "#tour-stage", "does not know yet")
+	focusHomeControl(p, "[data-act=next]")
+	p.Key(kb.Enter)
+	has(p, "#tour-stage", "The watch sent")
+	p.Key(kb.Enter)
+	has(p, ".tour > [role=status]", "need a queue")
+	p.Key(kb.ArrowRight + kb.ArrowRight)
 	has(p, "#tour-stage", "keys ahead")
 	has(p, "#tour-notice", "client-go's workqueue always has a dirty set")
 	rests(p, "a still")
@@ -47,7 +53,7 @@ func TestTheTourWorksByKeyboard(t *testing.T) {
 	has(p, "#tour-stage", "share one reconcile")
 	has(p, ".tour-figure > [role=status]", "Measured with it: reconciles")
 	p.Key(kb.Tab + kb.Enter)
-	has(p, ".tour-numbers", "The same 14 changes")
+	has(p, ".tour-numbers", "The same 10 changes")
 	if found := p.violations(); len(found) > 0 {
 		t.Error(strings.Join(found, "\n"))
 	}
@@ -56,10 +62,10 @@ func TestTheTourWorksByKeyboard(t *testing.T) {
 	has(p, ".source", "q.dirty.Has(item)")
 	Eval[bool](p, "history.back(), true")
 	p.Wait(tourSwitch + `?.ariaChecked === "false" && location.hash.includes("step=dirty")`)
-	p.Key(strings.Repeat(kb.ArrowRight, 4))
+	p.Key(strings.Repeat(kb.ArrowRight, 8))
 	p.Wait(`document.querySelector(".tour #front-stage > *") && document.querySelector(".tour [name=workers]")`)
 	p.Key(kb.ArrowLeft)
-	has(p, "#tour-stage", "visited 8, found 2")
+	has(p, "#tour-stage", "visited 2, found 2")
 }
 
 func TestTheTourRunsOnlyWhileSomebodyWatches(t *testing.T) {
@@ -111,8 +117,8 @@ func TestEveryStopOfTheTourFits(t *testing.T) {
 		width, height int
 	}{
 		{"", ".tour", 1366, 768},
-		{"", ".tour-switch, .tour-figure > .front-graph", 390, 844},
-		{"", ".tour-switch, .tour-numbers", 640, 360},
+		{"", ".tour-turn, .tour-switch, .tour-figure > .front-graph", 390, 844},
+		{"", ".tour-turn, .tour-switch, .tour-numbers", 640, 360},
 		{"embed&", ".tour:not([data-stop=all])", 640, 360},
 		{"embed&", ".tour", 374, tour.EmbedHeight(374)},
 		{"embed&", ".tour", 599, tour.EmbedHeight(599)},
@@ -166,7 +172,7 @@ func TestAStopOfTheTourIsSavedAsAClip(t *testing.T) {
 		t.Fatal(err)
 	}
 	phone := Open(t, "file://"+path, Options{Width: 390, Height: 844, ReducedMotion: true})
-	has(phone, "#stage", "6 notifications")
+	has(phone, "#stage", "3 notifications")
 	phone.Wait(`stage.clientWidth < stage.clientHeight`)
 
 	p.Click("film-gif")

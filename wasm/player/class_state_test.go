@@ -81,7 +81,7 @@ func TestAClassFollowsTheTour(t *testing.T) {
 			t.Errorf("after %#v, the attendee has %q, and the presenter %q", m, got, want)
 		}
 	}
-	if state := attendee.state(); attendee.Hash.Step != 1 || state.Get("on") != "true" {
+	if state := attendee.state(); attendee.app().Tour.Name() != "dirty" || state.Get("on") != "true" {
 		t.Errorf("PageUp leads to stop %d with %v, want the dirty set switched on", attendee.Hash.Step, state)
 	}
 }

@@ -145,7 +145,7 @@ func (g *Graph) castOf(v View) cast {
 	}
 	c.hasSlots = v.Live
 	if t := g.tour; t != nil {
-		c.tourCast = tourCast{part: t.Part, isOff: t.IsOff, hasOverlap: t.hasOverlap && t.Part == QueuePart}
+		c.tourCast = tourCast{part: t.Part, isOff: t.IsOff, hasOverlap: t.hasOverlap && t.Part < ProcessingPart}
 	}
 	if r := g.recorded; r != nil {
 		c.controllerCast = controllerCast{

@@ -68,7 +68,7 @@ func (p *painter) tokenOf(l look) diagram.Token {
 	t.Ink, t.Count = cmp.Or(l.owner, l.object.owner).ink(), l.n
 	t.Real = diagram.Real{IsReal: p.isReal(), HasState: l.hasState && !has(asDeletion|asGone), State: l.state}
 	t.IsKey, t.Request, t.Failed = has(asKey), has(asRequest), has(asFailed)
-	if p.lacks(QueuePart) { // a notification carries the whole object
+	if !p.has(QueuePart) { // a notification carries the whole object
 		t.IsKey, t.Request = false, false
 	}
 	t.Crossed, t.Hollow, t.Busy = has(asDeletion|asGone), has(asGone), has(asLocked)

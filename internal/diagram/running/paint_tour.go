@@ -15,7 +15,9 @@ func (p *painter) tourFrame() diagram.Frame {
 	if p.has(IndexPart) {
 		p.update(&p.indexLayer, [4]int{p.g.cache.indexVersion}, p.paintIndexes)
 	}
-	p.showCache()
+	if p.has(InformerPart) {
+		p.showCache()
+	}
 	p.showLitTracks()
 	p.placeLine()
 	p.showWorkers()
@@ -37,33 +39,57 @@ func (p *painter) paintTourScenery(c *draw.Canvas) {
 	p.paintTourTracks(c)
 	p.paintWatch(c)
 	p.paintServer(c)
-	p.paintTitle(c, p.titleLine(p.informer), "diagram.informer")
-	paintRect(c, p.indexer, 8, draw.Plate, draw.Line).ID = "zone:" + pipeline.StorePart
+	p.paintTourInformer(c)
 	diagram.PaintLane(c, p.lane).ID = "zone:" + pipeline.QueuePart
 	p.paintWorkers(c)
-	if p.lacks(QueuePart) {
-		p.heading(c, pt(p.lane.X+p.pad, p.laneLabelY()), 0, "", c.Msg("running.tour.pending"))
-		p.paintOff(c, pt(p.workqueue.Right()-p.pad-2, p.titleLine(p.workqueue).Y), draw.End, diagram.WorkqueueTitle)
+	if !p.has(QueuePart) {
+		p.paintPendingLabels(c)
 		return
 	}
-	p.paintStation(c, p.handler, pipeline.HandlersPart, "Handler")
 	p.paintTitle(c, p.titleLine(p.workqueue), diagram.WorkqueueTitle)
 	p.heading(c, pt(p.queueLabelX(), p.laneLabelY()), 0, pipeline.QueuePart, c.Msg(diagram.LaneTitle))
 	p.paintTourParts(c)
 }
 
+// paintPendingLabels names the lane of a controller without a workqueue, and the part that is off.
+func (p *painter) paintPendingLabels(c *draw.Canvas) {
+	p.heading(c, pt(p.lane.X+p.pad, p.laneLabelY()), 0, "", c.Msg(p.pendingTitle()))
+	corner := pt(p.workqueue.Right()-p.pad-2, p.titleLine(p.workqueue).Y)
+	switch {
+	case p.lacks(InformerPart):
+		p.paintOff(c, pt(corner.X, p.titleLine(p.informer).Y), draw.End, "diagram.informer")
+	case p.lacks(QueuePart):
+		p.paintOff(c, corner, draw.End, diagram.WorkqueueTitle)
+	}
+}
+
+func (p *painter) pendingTitle() string {
+	if p.lacks(InformerPart) {
+		return "running.tour.changed"
+	}
+	return "running.tour.pending"
+}
+
+// informerWithLane returns the informer's box without a workqueue, when the notifications wait inside it.
+func (p *places) informerWithLane() rect {
+	return between(p.informer.X, p.informer.Y, p.workqueue.Right(), p.workqueue.Bottom())
+}
+
 func (p *painter) paintTourBoxes(c *draw.Canvas) {
 	flow.ServerBox.Paint(c, p.server).ID = "zone:" + pipeline.ServerPart
-	if p.lacks(QueuePart) { // the notifications wait inside the informer
-		flow.InformerBox.Paint(c, between(p.informer.X, p.informer.Y, p.workqueue.Right(), p.workqueue.Bottom()))
-	} else {
+	switch {
+	case p.lacks(InformerPart):
+		paintGhost(c, p.informerWithLane(), flow.InformerBox.Edge)
+	case !p.has(QueuePart):
+		flow.InformerBox.Paint(c, p.informerWithLane())
+	default:
 		flow.InformerBox.Paint(c, p.informer)
 		flow.QueueBox.Paint(c, p.workqueue)
 	}
 	flow.ReconcileBox.Paint(c, p.reconcileBox).FillAlpha = 0.6
 	var dirty, processing rect
 	if p.has(DirtyPart) {
-		dirty = p.dirty
+		dirty = p.drawnDirty()
 	}
 	if p.has(ProcessingPart) {
 		processing = p.processing
@@ -72,15 +98,23 @@ func (p *painter) paintTourBoxes(c *draw.Canvas) {
 }
 
 // showsOverlap reports whether the way of a key that changes during its reconcile is drawn. The real queue has it
-// before the tour explains it, so the first stop draws it as soon as a key takes it.
-func (p *painter) showsOverlap() bool {
-	return p.hasOverlap || p.has(DirtyPart) && !p.lacks(ProcessingPart)
+// before the tour explains it, so an earlier stop draws it if the reader's click sends a key that way.
+func (p *places) showsOverlap() bool { return p.hasOverlap || p.has(ProcessingPart) }
+
+// drawnDirty returns the dirty set, which is only as tall as the lane until it needs the overlap.
+func (p *places) drawnDirty() rect {
+	if p.showsOverlap() || p.part >= ProcessingPart {
+		return p.dirty
+	}
+	return between(p.dirty.X, p.dirty.Y, p.dirty.Right(), p.lane.Bottom()+p.pad)
 }
 
 func (p *painter) paintTourTracks(c *draw.Canvas) {
 	entry := pt(p.lane.X+p.rail, p.laneY)
 	diagram.PaintTrack(c, p.rail, p.reflector.Centre(), pt(p.retryX, p.laneY), entry)
-	diagram.PaintTrack(c, p.rail, p.branch, p.door)
+	if p.has(InformerPart) {
+		diagram.PaintTrack(c, p.rail, p.branch, p.door)
+	}
 	if p.showsOverlap() {
 		diagram.PaintTrack(c, p.rail, p.toBoth(p.columns-1)...)
 	}
@@ -105,7 +139,9 @@ func (p *painter) paintTourSigns(c *draw.Canvas) {
 		toCache = draw.Right
 		paintChevron(c, pt(p.retryX, p.workqueue.Y+16), draw.Down)
 	}
-	paintChevron(c, mix(p.branch, p.door, 0.6), toCache)
+	if p.has(InformerPart) {
+		paintChevron(c, mix(p.branch, p.door, 0.6), toCache)
+	}
 	paintChevron(c, pt(p.getX, p.dirty.Bottom()+p.pad+4), draw.Down)
 	if p.showsOverlap() {
 		done := pt((p.doneX+p.processing.X)/2, p.bothY)
@@ -120,7 +156,11 @@ func (p *painter) paintTourSigns(c *draw.Canvas) {
 		return
 	}
 	above := p.laneY - p.token/2 - 9
-	paintSmall(c, pt(p.watchGap().X, above), draw.Middle, "watch")
+	request := "watch"
+	if p.lacks(InformerPart) {
+		request = "LIST"
+	}
+	paintSmall(c, pt(p.watchGap().X, above), draw.Middle, request)
 	if p.has(QueuePart) {
 		paintSmall(c, pt((p.workqueue.X+p.dirty.X)/2, above), draw.Middle, "Add")
 		paintSmall(c, pt(p.getX+1, p.getY+p.token/2+12), draw.Middle, "Get")
@@ -151,7 +191,7 @@ func (p *painter) paintTourParts(c *draw.Canvas) {
 	}
 	switch {
 	case p.lacks(DirtyPart):
-		paintGhost(c, p.dirty, draw.Dirty)
+		paintGhost(c, p.drawnDirty(), draw.Dirty)
 		p.paintOff(c, dirtyName, draw.Start, diagram.DirtyTitle)
 	case p.lacks(ProcessingPart):
 		paintGhost(c, p.processing, draw.Proc)
@@ -179,7 +219,9 @@ func (p *painter) paintOff(c *draw.Canvas, at point, anchor draw.Anchor, title s
 // tourCardName returns what the scenery writes on a worker's card.
 func (p *painter) tourCardName(name string) string {
 	switch {
-	case p.lacks(QueuePart):
+	case p.lacks(InformerPart):
+		return p.view.Text("running.tour.loop.short")
+	case !p.has(QueuePart):
 		return "Handler"
 	case p.namesTasks():
 		return ""
@@ -187,5 +229,5 @@ func (p *painter) tourCardName(name string) string {
 	return name
 }
 
-// namesTasks reports whether a card says what its worker has, because the token can be in the dirty set instead.
-func (p *painter) namesTasks() bool { return p.part == DirtyPart || p.part == ProcessingPart }
+// namesTasks reports whether a card says what its worker has, because the token can be elsewhere.
+func (p *painter) namesTasks() bool { return p.part >= DirtyPart && p.part <= HeapPart }

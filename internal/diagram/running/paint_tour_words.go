@@ -1,6 +1,7 @@
 package running
 
 import (
+	"math"
 	"slices"
 	"strconv"
 	"time"
@@ -12,7 +13,7 @@ import (
 
 // showTour draws what changes in the tour besides the tokens: the counts, the remark, the results and the lookup.
 func (p *painter) showTour() {
-	if p.lacks(QueuePart) {
+	if !p.has(QueuePart) {
 		p.showPendingCount()
 	} else {
 		p.showQueueLabels()
@@ -24,6 +25,8 @@ func (p *painter) showTour() {
 		p.showCardNames()
 	}
 	switch p.part {
+	case InformerPart:
+		p.showRequests()
 	case ProcessingPart:
 		p.passLabel(resultsRow, len(p.g.tour.results), point{}, p.paintResults)
 	case HeapPart:
@@ -38,7 +41,7 @@ func (p *painter) showTour() {
 func (p *painter) showPendingCount() {
 	at := pt(p.lane.X+p.pad, p.laneLabelY())
 	p.pass(look{role: roleLabel, size: queueCount, n: p.line.drawn, width: float64(p.line.scale)}, queueCount, at, func(c *draw.Canvas) {
-		x := diagram.TextWidth(p.label, c.Say(draw.Text, p.label, "running.tour.pending")...) + 8
+		x := diagram.TextWidth(p.label, c.Say(draw.Text, p.label, p.pendingTitle())...) + 8
 		paintSmall(c, pt(x, 0), draw.Start, draw.Number(p.line.drawn))
 		p.paintLaneScale(c, at)
 	})
@@ -57,7 +60,7 @@ func (p *painter) paintRemark(c *draw.Canvas) {
 	}
 	const leading = 1.25
 	area, size := p.remarkArea, p.title
-	if p.arrangement == wide && p.part < IndexPart {
+	if p.arrangement == wide && !p.showsWholeInformer() {
 		size += 4
 	}
 	lines := draw.Wrap(p.saidWords, area.W, area.W, size, true, max(1, int(area.H/(leading*size))))
@@ -72,7 +75,9 @@ func (p *painter) showCardNames() {
 	workers := p.g.queue.workers
 	for i := range p.columns {
 		name := "W" + strconv.Itoa(i+1)
-		switch isBusy := i < len(workers) && workers[i].key != nil && !p.isOnItsWay(workers[i].key); {
+		hasKey := i < len(workers) && workers[i].key != nil
+		isBusy := hasKey && (p.lacks(HeapPart) || !p.isOnItsWay(workers[i].key)) // as for its bar
+		switch {
 		case isBusy && p.part == ProcessingPart:
 			name += ": " + versionName(workers[i].task.Version)
 		case isBusy:
@@ -88,30 +93,51 @@ func (p *painter) showCardNames() {
 
 func versionName(n int) string { return "v" + strconv.Itoa(n) }
 
-// paintResults lists the versions whose results were written, oldest first. It keeps the latest that fit.
+// paintResults lists the versions whose results were written, oldest first.
 func (p *painter) paintResults(c *draw.Canvas) {
-	const pitch, ellipsisW = 30, 14
-	t, area := p.g.tour, p.resultsArea
+	t := p.g.tour
+	chips := make([]chip, len(t.results))
+	for i, a := range t.results {
+		chips[i] = chip{versionName(a.version), a.staleFor > 0}
+	}
+	p.paintChips(c, c.Msg("running.tour.results", "key", t.Subject), chips)
+}
+
+// chip is an item in the row of results.
+type chip struct {
+	words     string
+	isTrouble bool
+}
+
+func (c chip) width() float64 {
+	return math.Ceil(diagram.TextWidth(diagram.TagSize, draw.Bold(c.words))) + 10
+}
+
+// paintChips writes a label and the latest chips that fit behind it.
+func (p *painter) paintChips(c *draw.Canvas, name string, chips []chip) {
+	const gap, ellipsisW = 4, 14
+	area, label := p.resultsArea, draw.Inked(name, draw.Text2)
 	y := area.Centre().Y
-	label := draw.Inked(c.Msg("running.tour.results", "key", t.Subject), draw.Text2)
 	c.Words(area.X, y+p.label/3, p.label, draw.Start, draw.Text2, label)
 	x := area.X + diagram.TextWidth(p.label, label) + p.pad
-	shown := t.results
-	if room := area.Right() - x; float64(len(shown))*pitch > room {
-		fit := max(1, int((room-ellipsisW)/pitch))
-		shown = shown[len(shown)-fit:]
+	first, room := len(chips), area.Right()-x-ellipsisW
+	for first > 0 && chips[first-1].width() <= room {
+		first--
+		room -= chips[first].width() + gap
+	}
+	if first > 0 {
 		paintSmall(c, pt(x, y+4), draw.Start, "…")
 		x += ellipsisW
 	}
-	for _, a := range shown {
-		chip := rect{X: x, Y: y - 11, W: pitch - 4, H: 22}
+	for _, item := range chips[first:] {
+		box := rect{X: x, Y: y - 11, W: item.width(), H: 22}
 		ink, fill, edge := draw.Text, draw.Plate, draw.Neutral
-		if a.staleFor > 0 {
+		if item.isTrouble {
 			ink, fill, edge = draw.Bg, draw.Err, draw.Err
 		}
-		paintRect(c, chip, 4, fill, edge)
-		c.Words(chip.Centre().X, y+4.5, diagram.TagSize, draw.Middle, ink, draw.Bold(versionName(a.version)))
-		x += pitch
+		paintRect(c, box, 4, fill, edge)
+		c.Words(box.Centre().X, y+4.5, diagram.TagSize, draw.Middle, ink, draw.Bold(item.words))
+		x += box.W + gap
 	}
 }
 

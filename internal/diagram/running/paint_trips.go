@@ -68,7 +68,7 @@ func (p tripPainter) showChanges() {
 			}
 			continue
 		}
-		if age >= atBranch && age < cacheLag && !p.hasShortInformer() {
+		if age >= atBranch && age < cacheLag && p.showsStoring() {
 			// It stops outside the Indexer, where the object then glows, so that it crosses no other object.
 			to := pt(p.door.X, p.door.Y-p.token/2+p.pad/2)
 			if p.arrangement == tall {
@@ -97,7 +97,7 @@ func (p tripPainter) onMainTrack(c *change, age time.Duration) point {
 		from, to, start, end = fifo, p.handler.Centre(), end, handlerLag
 	}
 	t := share(age-start, end-start)
-	if c.room >= ampleRoom && p.part == 0 { // the tour has no Reflector or FIFO to stop in
+	if c.room >= ampleRoom && p.hasStations() {
 		t = ease(t)
 	}
 	return mix(from, to, t)

@@ -59,7 +59,9 @@ func (p *painter) showWorkers() {
 			continue
 		}
 		p.showHeld(w.key, i)
-		if p.isOnItsWay(w.key) {
+		if p.lacks(HeapPart) { // a retry is on its way for so long that the busy worker would look idle
+			w.since, w.takes = w.gotAt(), w.task.Takes
+		} else if p.isOnItsWay(w.key) {
 			continue // the bar starts when the token arrives
 		}
 		bar, owner := p.workerCard(i).Bar(), w.key.owner

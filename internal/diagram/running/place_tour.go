@@ -21,7 +21,9 @@ func (c tourCast) has(part Part) bool {
 // lacks reports whether a part is switched off.
 func (c tourCast) lacks(part Part) bool { return c.isOff && c.part == part }
 
-func (c tourCast) showsResults() bool { return c.part == ProcessingPart || c.part == HeapPart }
+func (c tourCast) showsResults() bool {
+	return c.part == InformerPart || c.part == ProcessingPart || c.part == HeapPart
+}
 
 type tourPlaces struct {
 	reconcileBox rect // on a phone, it has a second row for the results
@@ -32,22 +34,34 @@ type tourPlaces struct {
 // tourPitch is the least width of a worker's column in the tour, px. Its card says more than its name.
 const tourPitch = 68
 
-// hasShortInformer reports whether a token on its way to the cache would cover the next one. The cache only glows then.
-func (p *places) hasShortInformer() bool {
-	return p.part != 0 && p.part < IndexPart && p.arrangement != wide
+// showsWholeInformer reports whether the informer has its full size. The stops about the workqueue need the room.
+func (c tourCast) showsWholeInformer() bool {
+	return c.part == 0 || c.part == InformerPart || c.part == IndexPart
 }
 
-// placeTour makes the informer small until the tour reaches the index, and gives the room to the workqueue.
+// hasStations reports whether the Reflector and the FIFO are drawn. Otherwise, they are points on the track.
+func (c tourCast) hasStations() bool { return c.showsWholeInformer() && c.has(InformerPart) }
+
+// showsStoring reports whether a change has a second token for its way to the cache. In a short informer, that
+// would cover the next change, so the cache only glows.
+func (p *places) showsStoring() bool {
+	return p.has(InformerPart) && (p.showsWholeInformer() || p.arrangement == wide)
+}
+
+// placeTour shares the room between the informer and the workqueue.
 func (p *places) placeTour(v View) {
 	if p.arrangement == tall {
 		p.placeTourDownwards(v)
 		return
 	}
 	if p.part < IndexPart {
-		width, gap := 128.0, 8.0
+		width, wholeWidth, gap := 128.0, 244.0, 8.0
 		if p.arrangement == wide {
-			width, gap = 232, 32
+			width, wholeWidth, gap = 232, 440, 32
 			p.token = 36
+		}
+		if p.showsWholeInformer() {
+			width = wholeWidth
 		}
 		p.informer = between(p.informer.X, 1, p.informer.X+width, p.workqueue.Bottom())
 		p.workqueue = between(p.informer.Right()+gap, 1, v.W-1, p.workqueue.Bottom())
@@ -74,7 +88,10 @@ func (p *places) narrowServer(width float64) {
 func (p *places) placeTourDownwards(v View) {
 	const gap, reconcileH, resultsH = 7, 36, 32
 	informerH, bottom := 88.0, v.H-1
-	if p.part == IndexPart {
+	switch p.part {
+	case InformerPart:
+		informerH = 150
+	case IndexPart:
 		informerH = 236
 	}
 	if p.showsResults() {
@@ -86,7 +103,7 @@ func (p *places) placeTourDownwards(v View) {
 	p.workqueue = between(1, p.informer.Bottom()+gap, v.W-1, p.reconcile.Y-gap)
 }
 
-// placeTourInformer places only the handler and the Indexer. The Reflector and the FIFO are points on the track.
+// placeTourInformer places the handler and the Indexer, and the Reflector and the FIFO if they are drawn.
 func (p *places) placeTourInformer() {
 	box := p.informer.Inset(layout.Even(p.pad, p.pad))
 	if p.arrangement == tall {
@@ -106,10 +123,27 @@ func (p *places) placeTourInformer() {
 		p.door = pt(p.branch.X, p.indexer.Y)
 	}
 	p.fifo = around(mix(p.reflector.Centre(), p.handler.Centre(), 0.5), 0, 0)
+	if p.hasStations() {
+		p.placeTourStations(box)
+	}
 	p.cacheArea = p.indexer.Inset(layout.Even(p.pad-1, p.pad/2))
 	if p.part == IndexPart {
 		p.placeTourIndexer(p.cacheArea)
 	}
+}
+
+// placeTourStations puts the Reflector and the FIFO on the track, before the branch to the cache.
+func (p *places) placeTourStations(box rect) {
+	h := p.handler
+	if p.arrangement == tall {
+		p.reflector = around(pt(p.source.X, p.informer.Y+42), h.W, h.H)
+		p.fifo = between(h.X, p.reflector.Bottom()+8, h.Right(), p.branch.Y-14)
+		return
+	}
+	p.branch.X = math.Round(box.X + box.W*0.66)
+	p.door.X = p.branch.X
+	p.reflector = between(box.X+2, h.Y, box.X+2+max(h.W, 58), h.Bottom())
+	p.fifo = between(p.reflector.Right()+2*p.pad, h.Y, p.branch.X-2.5*p.pad, h.Bottom())
 }
 
 func (p *places) placeTourIndexer(inner rect) {
@@ -137,7 +171,10 @@ func (p *places) placeTourWords() {
 	if p.arrangement == tall {
 		p.resultsArea = between(r.X+p.pad+2, r.Bottom(), r.Right()-p.pad, p.reconcileBox.Bottom())
 	}
-	if p.part < HeapPart {
+	switch {
+	case p.part == InformerPart: // no key can take the overlap, and the informer leaves little width
+		p.remarkArea = between(p.lane.X, p.lane.Bottom()+p.pad/2, p.getX-p.token, p.getY-p.token/2)
+	case p.part < HeapPart:
 		p.remarkArea = between(p.workqueue.X+2*p.pad+2, p.heapArea.Y, p.heapArea.Right(), p.heapArea.Bottom())
 	}
 }

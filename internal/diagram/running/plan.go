@@ -118,6 +118,9 @@ func (p *plan) read() {
 }
 
 func (p *plan) take(f *feed, e trace.Event) {
+	if p.tour != nil && p.tour.Part == InformerPart {
+		p.takeRequest(f, e)
+	}
 	switch e.Op {
 	case trace.ServerPut, trace.ServerDel, trace.ReflWatch, trace.ReflWatchUp, trace.ReflClosed, trace.ReflListed:
 		if p.chain == nil { // the view says which watches of a chain are cut

@@ -13,7 +13,8 @@ type Part int
 
 // The parts, in the order of the tour.
 const (
-	QueuePart Part = iota + 1
+	InformerPart Part = iota + 1
+	QueuePart
 	DirtyPart
 	ProcessingPart
 	HeapPart
@@ -58,6 +59,7 @@ type tour struct {
 	held   map[uint16]*object // by actor
 
 	// The other fields are as drawn.
+	requests   requests
 	finished   []attempt // of all keys
 	results    []attempt // of the subject
 	lookup     worker    // the latest reconcile
@@ -77,7 +79,8 @@ func (t *tour) lacks(part Part) bool { return t != nil && t.IsOff && t.Part == p
 
 // entryOf returns the object whose token an event of the workqueue moves.
 func (t *tour) entryOf(b *beat, all *objects) *object {
-	holdsKeysOnce := !t.IsOff || t.Part > ProcessingPart
+	hasWorkqueue := t.Part >= QueuePart
+	holdsKeysOnce := hasWorkqueue && (!t.IsOff || t.Part > ProcessingPart)
 	switch {
 	case holdsKeysOnce:
 		return b.object
@@ -147,11 +150,14 @@ func (g *Graph) busyPercent() int {
 	for _, a := range all {
 		busy += a.to - a.from
 	}
-	if w := g.queue.workers[0]; w.key != nil { // its bar starts late, but ends on time
-		busy += max(0, now-(w.since+w.takes-w.task.Takes))
+	if w := g.queue.workers[0]; w.key != nil {
+		busy += max(0, now-w.gotAt())
 	}
 	return int(math.Round(100 * share(busy, now-all[0].from)))
 }
+
+// gotAt returns the time of a worker's Get in the tour. Its bar can start later, but ends on time.
+func (w worker) gotAt() time.Duration { return w.since + w.takes - w.task.Takes }
 
 // visited returns the keys that the latest lookup has visited by now.
 func (g *Graph) visited() []string {

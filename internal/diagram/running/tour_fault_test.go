@@ -29,7 +29,7 @@ func TourFault(g *Graph, frame []draw.Shape) string {
 	if p.has(HeapPart) {
 		faults = append(faults, countFault(frame, "heap", p.heapArea, p.heapArea))
 	}
-	if key := motiontest.Twice(frame, p.dirty, p.processing); key != "" && p.has(min(p.part, ProcessingPart)) {
+	if key := motiontest.Twice(frame, p.dirty, p.processing); key != "" && p.has(min(max(p.part, QueuePart), ProcessingPart)) {
 		faults = append(faults, key+" is in the sets twice")
 	}
 	return cmp.Or(faults...)

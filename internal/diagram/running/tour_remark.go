@@ -32,6 +32,8 @@ func (g *Graph) Remark() string {
 // remark must be called after the lane has been drawn, so that its numbers agree with the tokens.
 func (p *painter) remark() remark {
 	switch p.part {
+	case InformerPart:
+		return p.remarkOnRequests()
 	case QueuePart:
 		return p.remarkOnSlowKey()
 	case DirtyPart:
@@ -46,11 +48,11 @@ func (p *painter) remark() remark {
 
 func (p *painter) remarkOnSlowKey() remark {
 	key := p.g.tour.Subject
-	for i, w := range p.g.queue.workers {
+	for _, w := range p.g.queue.workers {
 		switch {
 		case w.key == nil || w.key.key != key || p.isOnItsWay(w.key):
 		case !p.isOff:
-			return p.remarkOnOtherWorker(w, i)
+			return remark{id: "slow.worker", key: key}
 		case p.line.drawn == 0:
 			return remark{id: "slow", key: key}
 		default:
@@ -58,20 +60,6 @@ func (p *painter) remarkOnSlowKey() remark {
 		}
 	}
 	return remark{}
-}
-
-// remarkOnOtherWorker counts the reconciles that have ended while one of the two workers has had the slow key.
-func (p *painter) remarkOnOtherWorker(w worker, index int) remark {
-	n := 0
-	for _, a := range p.g.tour.finished {
-		if a.to > w.since {
-			n++
-		}
-	}
-	if n == 0 {
-		return remark{id: "slow", key: w.key.key}
-	}
-	return remark{id: "slow.others", key: w.key.key, n: n, m: 2 - index}
 }
 
 func (p *painter) remarkOnLane() remark {

@@ -21,7 +21,7 @@ import (
 )
 
 func eachTour(t *testing.T, check func(t *testing.T, part running.Part, isOn bool)) {
-	for part := running.QueuePart; part <= running.IndexPart; part++ {
+	for part := running.InformerPart; part <= running.IndexPart; part++ {
 		for _, isOn := range []bool{false, true} {
 			t.Run(fmt.Sprintf("part %d on %t", part, isOn), func(t *testing.T) { check(t, part, isOn) })
 		}
@@ -87,8 +87,9 @@ func TestTheTourIsLegibleAtEverySize(t *testing.T) {
 
 func TestTheTellingMomentShowsWhatEachPartPrevents(t *testing.T) {
 	want := map[running.Part][2]string{
-		running.QueuePart:      {`^6 notifications wait behind the slow db$`, `^db is slow, but W2 has finished 5 others$`},
-		running.DirtyPart:      {`^cart has [56] keys ahead$`, `^\d Adds of web share one reconcile$`},
+		running.InformerPart:   {`^\w+ has changed, but the controller does not know yet$`, `^The watch sent \w+ as soon as it changed$`},
+		running.QueuePart:      {`^3 notifications wait behind the slow db$`, `^db is slow, but the handler is free$`},
+		running.DirtyPart:      {`^cart has 7 keys ahead$`, `^\d Adds of web share one reconcile$`},
 		running.ProcessingPart: {`^W1 and W2 both have web$`, `^web changed, but waits for W1 to finish$`},
 		running.HeapPart:       {`^db: 8 failures$`, `^db: 3 failures$`},
 		running.IndexPart:      {`^Pods on node-\d: visited 8, found 2$`, `^Pods on node-\d: visited 2, found 2$`},
@@ -120,6 +121,58 @@ func TestTheWorkerIsShownAsBusyAsItWas(t *testing.T) {
 			says := func(s draw.Shape) bool { return s.Kind == draw.Words && s.Runs[0].Text == want }
 			if !slices.ContainsFunc(run.Graph.Frame(tourView(running.HeapPart, demo.Wide, "en")).Shapes, says) {
 				t.Errorf("motion %d, on %t: the last frame does not say %q", motion, isOn, want)
+			}
+		}
+	}
+}
+
+func TestAWorkerWithoutTheHeapIsNeverDrawnIdle(t *testing.T) {
+	for seed := range uint64(4) {
+		script := trial.NewScript(running.HeapPart, seed)
+		run, v := trial.Show(script, false, running.Full), tourView(running.HeapPart, demo.Wide, "en")
+		from, to := script.Changes[0].At+running.Lag, trial.Measure(script, false).Length+running.Lag
+		for at := from; at < to; at += 50 * time.Millisecond {
+			run.AdvanceTo(at)
+			if len(wordsIn(run.Graph.Frame(v), "W1: ")) != 1 {
+				t.Fatalf("seed %d: at %v, the card has no key", seed, at)
+			}
+		}
+	}
+}
+
+func wordsIn(f diagram.Frame, prefix string) []draw.Shape {
+	return slices.DeleteFunc(slices.Clone(f.Shapes), func(s draw.Shape) bool {
+		return s.Kind != draw.Words || !strings.HasPrefix(s.Runs[0].Text, prefix)
+	})
+}
+
+func TestTheDoneTrackFirstAppearsWithTheProcessingSet(t *testing.T) {
+	eachTour(t, func(t *testing.T, part running.Part, isOn bool) {
+		run := trial.Show(trial.NewScript(part, tour.Seed), isOn, running.None)
+		run.AdvanceTo(time.Minute)
+		isDrawn := len(wordsIn(run.Graph.Frame(tourView(part, demo.Wide, "en")), "Done")) > 0
+		if want := part > running.ProcessingPart || part == running.ProcessingPart && isOn; isDrawn != want {
+			t.Errorf("the track is drawn: %t", isDrawn)
+		}
+	})
+}
+
+func TestTheFirstStopDrawsEachRequestAndEachChangeThatIsNotSeen(t *testing.T) {
+	for seed := range uint64(4) {
+		for _, isOn := range []bool{false, true} {
+			script := trial.NewScript(running.InformerPart, seed)
+			run, v := trial.Show(script, isOn, running.Full), tourView(running.InformerPart, demo.Compact, "en")
+			for _, c := range script.Changes {
+				run.AdvanceTo(c.At + time.Second)
+				run.Graph.Frame(v)
+				if got := run.Graph.Remark(); !strings.Contains(got, c.Key) || strings.Contains(got, "does not know") == isOn {
+					t.Errorf("seed %d, on %t: after %+v, the remark is %q", seed, isOn, c, got)
+				}
+			}
+			run.AdvanceTo(time.Minute)
+			f := run.Graph.Frame(v)
+			if got, want := len(wordsIn(f, "LIST"))+len(wordsIn(f, "WATCH")), trial.Measure(script, isOn).Requests; got != want {
+				t.Errorf("seed %d, on %t: %d requests are drawn, but the table has %d", seed, isOn, got, want)
 			}
 		}
 	}

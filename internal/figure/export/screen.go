@@ -25,7 +25,7 @@ func Screen(s figure.Screen, o figure.Options) (figure.Shown, error) {
 
 func tourStop(o figure.Options) (figure.Shown, error) {
 	ids := tour.StopIDs()
-	id := cmp.Or(o.Step, ids[0])
+	id := cmp.Or(o.Step, tour.DefaultStop)
 	if id == "last" {
 		id = ids[len(ids)-1]
 	}

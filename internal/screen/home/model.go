@@ -35,6 +35,7 @@ type Model struct {
 	stepLeft  time.Duration // of the motion of a step
 	idle      time.Duration // since the last input
 	pointed   Point
+	explained string         // the part whose explanation is open
 	held      *demo.Sentence // stays while the user is about to follow its link
 	announced *demo.Sentence // the answer to the user's last action, for screen readers
 }
@@ -65,6 +66,7 @@ func New(l demo.Link) *Model { return &Model{link: l, demo: l.Simulate(), motion
 // Enter forgets where the pointer was, and how long it was idle, when the user left the page.
 func (m *Model) Enter() {
 	m.pointed = Point{}
+	m.explained = ""
 	m.held = nil
 	m.announced = nil
 	m.idle = 0
@@ -109,6 +111,8 @@ func (m *Model) Update(msg dom.Msg) {
 		m.announce()
 	case Follow:
 		m.demo.Follow(msg.Key)
+	case Explain:
+		m.explained = msg.Toggled(m.explained)
 	case Slide:
 		m.slide(msg)
 	}
@@ -200,6 +204,19 @@ func (m *Model) Playing() bool { return !m.paused && !m.timedOut() && m.motion !
 
 // NeedsFrames reports whether the picture can change without input.
 func (m *Model) NeedsFrames() bool { return m.stepLeft > 0 || m.Playing() && m.demo.Moving() }
+
+// Dismiss closes an explanation, or else stops following a key. It reports whether there was either.
+func (m *Model) Dismiss() bool {
+	switch {
+	case m.explained != "":
+		m.Update(Explain{})
+	case m.Followed() != "":
+		m.Update(Follow{})
+	default:
+		return false
+	}
+	return true
+}
 
 // Followed returns the highlighted key, or "".
 func (m *Model) Followed() string { return m.demo.Followed() }

@@ -47,22 +47,34 @@ func (m *Model) Frame(env Env) diagram.Frame {
 func (m *Model) graph(env Env) *dom.Node {
 	t := env.Text
 	stage := dom.Div().ID(StageID).Class("stage").Role("img").Aria("label", m.alternative(t))
-	stage.On("pointermove", func(e dom.Event) dom.Msg {
+	parts := Parts{Areas: m.demo.Graph().Areas(m.view(env)), Open: m.explained}
+	parts.OnClick = func(explain Explain) dom.Handler {
+		return env.on(func(e dom.Event) dom.Msg {
+			// The parts lie over the tokens, so a click on a token arrives here too.
+			if isPointer := explain.Part != "" && e.Get("detail").Truthy(); isPointer {
+				if key := m.under(e, env).Key; key != "" {
+					return Follow{key}
+				}
+			}
+			return explain
+		})
+	}
+	buttons := parts.Buttons(env)
+	buttons.On("pointermove", func(e dom.Event) dom.Msg {
 		if to := m.under(e, env); to.Key != m.pointed.Key {
 			env.Send(to)
 		}
 		return nil
 	})
-	stage.On("pointerleave", env.send(Point{}))
-	stage.OnClick(env.on(func(e dom.Event) dom.Msg { return Follow{m.under(e, env).Key} }))
+	buttons.On("pointerleave", env.send(Point{}))
 
 	resume := ResumeButton(t).Hidden(!m.timedOut()).OnClick(env.send(Play{On: true}))
-	return dom.Div().Class("front-graph").Body(stage, m.pods(env), m.nameTag(env), resume)
+	return dom.Div().Class("front-graph").Body(stage, m.pods(env), buttons, parts.Panel(env), m.nameTag(env), resume)
 }
 
 // under returns the token under the pointer.
 func (m *Model) under(e dom.Event, env Env) Point {
-	box := e.Source.Call("getBoundingClientRect")
+	box := e.Source.Call("closest", ".front-graph").Call("getBoundingClientRect")
 	scale := env.Size.W / box.Get("width").Float()
 	x := (e.Get("clientX").Float() - box.Get("left").Float()) * scale
 	y := (e.Get("clientY").Float() - box.Get("top").Float()) * scale

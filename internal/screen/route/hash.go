@@ -115,7 +115,7 @@ func (h Hash) String() string {
 	needsZero := h.Replays() || startsLater
 	if h.StepID != "" {
 		put("step", h.StepID)
-	} else if ids := PageOf(h.Page).Steps; h.Step > 0 && h.Step < len(ids) {
+	} else if ids := PageOf(h.Page).Steps; (h.Step > 0 || h.Step == 0 && h.Embed) && h.Step < len(ids) {
 		put("step", ids[h.Step])
 	} else if h.Step > 0 || h.Step == 0 && needsZero {
 		put("step", strconv.Itoa(h.Step))

@@ -30,6 +30,9 @@ type Page struct {
 	InPlans bool
 	// Steps are the ids of the page's steps, if it has a fixed list of them.
 	Steps []string
+	// StepZero is the position in Steps from which links count. A step can then be added in front without changing what
+	// a number means. An embed without a step shows this one too, because published snippets name it that way.
+	StepZero int
 
 	of func() []string // the values of the parameter of
 }

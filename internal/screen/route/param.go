@@ -24,7 +24,7 @@ func Params() []Param {
 		{"embed", nil, "Uses the compact layout for an iframe. It needs no value; 0 or `false` turns it off."},
 		{"p", pageNames(), "The page to open. By default, the first rule that matches applies: `rec` opens a recording; `s`, `src` or `iq` opens a lesson, or the playground if the link has `if`; `z`, `ex` or `program` opens the playground; any other link opens the home page."},
 		{"s", nil, "The id of a lesson or a gallery figure, or a lesson's position on the Lessons page, such as 2.3, which can change. The playground and the editor start from this lesson."},
-		{"step", nil, "The step's id or number, where 0 is the initial state. A number past the end opens the last step. By default, a lesson opens at its start, a gallery figure at step 1, and a playground with `z` or `if` at its last step. The stops of the tour are `queue`, `dirty`, `processing`, `heap`, `index` and `all`."},
+		{"step", nil, "The step's id or number, where 0 is the initial state. A number past the end opens the last step. By default, a lesson opens at its start, a gallery figure at step 1, and a playground with `z` or `if` at its last step. The stops of the tour are `informer`, `queue`, `dirty`, `processing`, `heap`, `index` and `all`. Their numbers count from `queue`, which is also the default of an embed."},
 		{"part", nil, "The transition within the step, from 1. By default, the whole step is shown."},
 		{"view", nonEmpty(views), "The part of the diagram to show. In a control loop, any value opens a single pipeline."},
 		{"informer", nil, "In a control loop, opens the pipeline of the informer for this kind, such as `Pod`."},

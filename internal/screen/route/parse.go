@@ -185,14 +185,15 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	case h.IsFigure():
 		h.Step = figures.FirstStep
 	}
-	problems = append(problems, h.resolvePageStep()...)
+	if v, ok := values["embed"]; ok && v != "0" && v != "false" {
+		h.Embed = true
+	}
+	_, hasStep := values["step"]
+	problems = append(problems, h.resolvePageStep(hasStep)...)
 	if !h.File && h.StepID+h.FromID+h.ToID != "" {
 		problems = append(problems, h.ResolveStepIDs(BuiltIn(h.Lesson))...)
 	}
 	h.Present = values["present"] == "1"
-	if v, ok := values["embed"]; ok && v != "0" && v != "false" {
-		h.Embed = true
-	}
 	return h, problems
 }
 

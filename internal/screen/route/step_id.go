@@ -118,9 +118,13 @@ func (h *Hash) takeStepIDs(values map[string]string) {
 	}
 }
 
-// resolvePageStep replaces an id of [Page.Steps] with its number.
-func (h *Hash) resolvePageStep() []tell.Problem {
-	ids, id := PageOf(h.Page).Steps, h.StepID
+// resolvePageStep replaces an id of [Page.Steps] with its position.
+func (h *Hash) resolvePageStep(hasStep bool) []tell.Problem {
+	page := PageOf(h.Page)
+	ids, id := page.Steps, h.StepID
+	if countsFromZero := id == "" && (hasStep || h.Embed); countsFromZero && ids != nil {
+		h.Step = min(h.Step, len(ids)) + page.StepZero
+	}
 	if ids == nil || id == "" {
 		return nil
 	}

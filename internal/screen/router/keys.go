@@ -6,7 +6,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/class"
-	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/screen/lesson"
 	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/search"
@@ -185,10 +184,8 @@ func (Escape) do(r *Router) {
 		r.Live.Apply(live.Resume{})
 	case r.IsStreaming() && r.Hash.Workload != "":
 		r.Stream.SelectRow("")
-	case r.Home.Model != nil && r.Home.Model.Followed() != "":
-		r.Home.Model.Update(home.Follow{})
-	case r.Tour.Whole() != nil && r.Tour.Whole().Followed() != "":
-		r.Tour.Whole().Update(home.Follow{})
+	case r.Home.Model != nil && r.Home.Model.Dismiss():
+	case r.Tour.Dismiss():
 	case r.Hash.Present:
 		TogglePresent{}.do(r)
 	default:

@@ -212,6 +212,9 @@ func (dl *Dialog) open() {
 
 // withStepIDs returns the link to the current view with ids for the steps that have one.
 func (dl *Dialog) withStepIDs(h route.Hash) route.Hash {
+	if dl.Shows(dl.Tour) { // even the first stop, so that the link keeps it
+		h.StepID = dl.Tour.Name()
+	}
 	l := dl.LessonShown()
 	if l == nil || dl.Has().Editor { // The editor's text can be ahead of the lesson that is shown.
 		return h

@@ -20,7 +20,7 @@ func play(m *model, d time.Duration) {
 }
 
 func TestTheSwitchReplaysTheReadersClicks(t *testing.T) {
-	m := newModel(&stops[1], running.Full)
+	m := newModel(&stops[2], running.Full)
 	before := m.without
 	play(m, 2*time.Second)
 	m.click("db")
@@ -76,7 +76,7 @@ func TestStillsCompareTheSameMoment(t *testing.T) {
 }
 
 func TestClicksStopAtTheLimit(t *testing.T) {
-	m := newModel(&stops[1], running.Full)
+	m := newModel(&stops[2], running.Full)
 	want := len(m.script.Changes) + trial.MaxClicks
 	for range 1000 {
 		m.click("web")
@@ -88,7 +88,7 @@ func TestClicksStopAtTheLimit(t *testing.T) {
 }
 
 func TestBothLookupsFindTheSamePodsWhateverTheReaderClicks(t *testing.T) {
-	m, words := newModel(&stops[4], running.Full), text.For("en").Text
+	m, words := newModel(&stops[5], running.Full), text.For("en").Text
 	for range 12 {
 		m.click("web")
 		play(m, time.Second)
@@ -99,7 +99,7 @@ func TestBothLookupsFindTheSamePodsWhateverTheReaderClicks(t *testing.T) {
 	}
 }
 
-func TestTheSlidersDoWhatTheLastStopSays(t *testing.T) {
+func TestTheSlidersChangeWhatTheLastStopShows(t *testing.T) {
 	watch := func(names []string, changes, failing float64) (merged, delayed int) {
 		s := demo.Defaults
 		s.Changes, s.Failing = changes, failing

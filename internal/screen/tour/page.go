@@ -22,7 +22,9 @@ type Page struct {
 	model *model
 	whole *home.Model
 
-	hasAnswer bool // to the reader's last action, for screen readers
+	explained string // the part whose explanation is open
+	hasAnswer bool   // to the reader's last action, for screen readers
+	hasMoved  bool   // to this stop from another, which screen readers must hear too
 	noWebGL   bool
 	render    func()
 }
@@ -44,8 +46,7 @@ type (
 	Flip    struct{}
 	change  struct{ key string }
 	restart struct{}
-	move    struct{ by int }
-	// advance is a key of a presenter's remote. It shows each stop without and then with its part.
+	// advance is Next or Back. It shows each stop without and then with its part.
 	advance struct{ by int }
 )
 
@@ -54,6 +55,16 @@ func (p *Page) stop() *stop { return &stops[p.position()] }
 func (p *Page) position() int { return min(max(p.Hash.Step, 0), len(stops)-1) }
 
 func (p *Page) isOpen() bool { return p.model != nil || p.whole != nil }
+
+// Dismiss closes an explanation, or else stops following a key. It reports whether there was either.
+func (p *Page) Dismiss() bool {
+	if p.whole != nil {
+		return p.whole.Dismiss()
+	}
+	wasOpen := p.model != nil && p.explained != ""
+	p.explained = ""
+	return wasOpen
+}
 
 // Whole returns the home page's graph while the last stop is open, or nil.
 func (p *Page) Whole() *home.Model { return p.whole }
@@ -71,8 +82,6 @@ func (p *Page) Update(msg screen.Msg) bool {
 		p.open()
 	case screen.Leave:
 		p.model, p.whole = nil, nil
-	case move:
-		p.move(msg.by)
 	case advance:
 		p.advance(msg.by)
 	default:
@@ -88,6 +97,7 @@ func (p *Page) move(by int) {
 	if to := p.position() + by; to >= 0 && to < len(stops) {
 		p.Hash.Step, p.Hash.Own = to, ""
 		p.open()
+		p.hasMoved = true
 	}
 }
 
@@ -98,8 +108,9 @@ func (p *Page) advance(by int) {
 		p.model.paused = false
 		p.updateModel(Flip{})
 	case isForward && p.whole != nil:
-		link, _ := p.Course.Onward()
-		p.Follow(link)
+		if link, _ := p.Course.Onward(); !p.Hash.Embed {
+			p.Follow(link)
+		}
 	case isForward:
 		p.move(by)
 	case p.position() > 0:
@@ -109,8 +120,8 @@ func (p *Page) advance(by int) {
 }
 
 func (p *Page) open() {
-	p.Hash.Step = p.position()
-	p.model, p.whole, p.hasAnswer = nil, nil, false
+	p.Hash.Step, p.hasMoved = p.position(), false
+	p.model, p.whole, p.explained, p.hasAnswer = nil, nil, "", false
 	if s := p.stop(); s.part != 0 {
 		p.model = newModel(s, p.motion())
 		p.followSwitch()
@@ -147,6 +158,9 @@ func (p *Page) updateModel(msg screen.Msg) bool {
 	case Play:
 		m.idle, m.paused = 0, !msg.On
 		return true
+	case home.Explain:
+		p.explained = msg.Toggled(p.explained)
+		return true
 	case Step:
 		m.step()
 	case Flip:
@@ -169,19 +183,19 @@ func (*Page) Link(*route.Hash) {}
 
 // Key implements [screen.Keyed].
 func (p *Page) Key(name string) screen.Msg {
-	if p.Course.Teaching() { // some remotes send the arrow keys
+	if p.Course.Teaching() { // otherwise, these keys scroll the page
 		switch name {
-		case "PageUp", "ArrowLeft":
+		case "PageUp":
 			return advance{-1}
-		case "PageDown", "ArrowRight":
+		case "PageDown":
 			return advance{1}
 		}
 	}
 	switch name {
 	case "ArrowLeft":
-		return move{-1}
+		return advance{-1}
 	case "ArrowRight":
-		return move{1}
+		return advance{1}
 	case "k":
 		return Play{On: !p.isPlaying()}
 	}

@@ -4,6 +4,7 @@ import (
 	"io"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -12,10 +13,12 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/tour"
+	"github.com/informerscope/informerscope/internal/screen/tour/trial"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/domtest"
 	"github.com/informerscope/informerscope/internal/ui/effect"
@@ -23,7 +26,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-var withSwitch = []string{"queue", "dirty", "processing", "heap", "index"}
+var withSwitch = []string{"informer", "queue", "dirty", "processing", "heap", "index"}
 
 type app struct{ *router.Router }
 
@@ -48,7 +51,7 @@ func (a app) find(attribute, value string) *dom.Node {
 
 func (a app) href(act string) string { return a.find("data-act", act).Get("href") }
 
-func TestEachStopOpensWithItsPartOffAndSaysSo(t *testing.T) {
+func TestNextShowsEachStopWithoutAndThenWithItsPart(t *testing.T) {
 	for _, lang := range text.Langs() {
 		a := open("#p=tour&lang=" + lang)
 		for _, id := range withSwitch {
@@ -63,12 +66,15 @@ func TestEachStopOpensWithItsPartOffAndSaysSo(t *testing.T) {
 			if !strings.Contains(notice, "client-go") {
 				t.Errorf("%s does not say how client-go works: %q", id, notice)
 			}
-			a.send(domtest.Click(t, "role", "switch", a.body()...))
+			a.send(domtest.Click(t, "data-act", "next", a.body()...))
+			if a.Course.Completed(corepath.Tour) {
+				t.Errorf("the tour is completed at %s", id)
+			}
 			notice, numbers = domtest.Text(a.find("id", "tour-notice")), domtest.Text(a.find("class", "tour-numbers"))
 			if a.find("role", "switch").Get("aria-checked") != "true" || notice == say("standin") || strings.Contains(numbers, "?") {
 				t.Errorf("%s is switched on with %q and %q", id, notice, numbers)
 			}
-			a.send(screen.Opened{Hash: a.href("next")})
+			a.send(domtest.Click(t, "data-act", "next", a.body()...))
 		}
 		if a.find("name", "workers") == nil || !a.Course.Completed(corepath.Tour) {
 			t.Error("the last stop has no sliders, or does not complete the tour")
@@ -88,7 +94,10 @@ func TestNoSentenceHasANumberOfItsOwn(t *testing.T) {
 
 func TestTheLinkNamesTheStop(t *testing.T) {
 	for link, want := range map[string]string{
-		"#p=tour&step=queue": "#p=tour", "#p=tour&step=heap": "#p=tour&step=heap", "#p=tour&step=1": "#p=tour&step=dirty",
+		"#p=tour&step=informer": "#p=tour", "#p=tour&step=queue": "#p=tour&step=queue", "#p=tour&step=heap": "#p=tour&step=heap",
+		// These keep the stops that they have in the releases.
+		"#p=tour&step=0": "#p=tour&step=queue", "#p=tour&step=1": "#p=tour&step=dirty", "#p=tour&step=5": "#p=tour&step=all",
+		"#embed&p=tour": "#embed&p=tour&step=queue", "#embed&p=tour&step=informer": "#embed&p=tour&step=informer",
 		"#p=tour&step=99": "#p=tour&step=all", "#p=tour&step=hep": "#p=tour",
 	} {
 		a := open(link)
@@ -112,7 +121,7 @@ func TestEachStopLeadsToItsLessonAndItsLinesInClientGo(t *testing.T) {
 	}
 	listings := effect.Got{What: stage.ListingsWhat, Code: 200, Body: []byte(extract.File(t.Context(), nil, io.Discard))}
 	for id, line := range map[string]string{
-		"queue": "p.handler.OnUpdate", "dirty": "q.dirty.Has(item)", "processing": "q.processing.Has(item)",
+		"informer": "r.watchWithResync(", "queue": "p.handler.OnUpdate", "dirty": "q.dirty.Has(item)", "processing": "q.processing.Has(item)",
 		"heap": "waitingForAddCh", "index": "getKeysByIndex", "all": "",
 	} {
 		a := open("#p=tour&step=" + id)
@@ -128,7 +137,7 @@ func TestEachStopLeadsToItsLessonAndItsLinesInClientGo(t *testing.T) {
 }
 
 func TestEachStopIsAnEmbedAndAClip(t *testing.T) {
-	for _, id := range append(withSwitch[1:], "all") {
+	for _, id := range append(withSwitch, "all") {
 		a := open("#p=tour&step=" + id)
 		a.send(screen.OpenShare{})
 		for _, way := range share.Ways {
@@ -147,7 +156,7 @@ func TestEachStopIsAnEmbedAndAClip(t *testing.T) {
 		if first[1] != standIn || last[1] == standIn || first[0] == last[0] || film.Length > time.Minute {
 			t.Errorf("%s goes from %q to %q in %v", id, first, last, film.Length)
 		}
-		if svg, _, _ := a.Tour.Picture("light"); !strings.Contains(svg, "For comparison only.") {
+		if svg, _, _ := a.Tour.Picture("light"); !strings.Contains(svg, standIn[:20]) {
 			t.Errorf("the picture of %s does not say that it shows a stand-in", id)
 		}
 	}
@@ -183,9 +192,67 @@ func TestTheCourseStatesHowLongTheTourTakes(t *testing.T) {
 
 func TestLinksOfAPresentedTourStayPresented(t *testing.T) {
 	a := open("#p=tour&present=1")
-	for _, act := range []string{"next", "lesson", "source"} {
+	for _, act := range []string{"lesson", "source"} {
 		if !strings.Contains(a.href(act), "present=1") {
 			t.Errorf("%s leads to %s", act, a.href(act))
+		}
+	}
+	for range 2*len(withSwitch) + 1 {
+		if a.send(domtest.Click(t, "data-act", "next", a.body()...)); !strings.Contains(a.CurrentLink(), "present=1") {
+			t.Fatalf("Next leads to %s", a.CurrentLink())
+		}
+	}
+}
+
+func TestBackRetracesNext(t *testing.T) {
+	a := open("#p=tour")
+	place := func() string { return a.Tour.Title() + a.find("role", "switch").Get("aria-checked") }
+	var places []string
+	for range 2 * len(withSwitch) {
+		places = append(places, place())
+		a.send(screen.Key{Name: "ArrowRight"})
+	}
+	for _, want := range slices.Backward(places) {
+		if a.send(domtest.Click(t, "data-act", "back", a.body()...)); place() != want {
+			t.Fatalf("Back leads to %q, want %q", place(), want)
+		}
+	}
+}
+
+func TestTheIndexStopShowsItsRegistrationAndLeadsToTheError(t *testing.T) {
+	a := open("#p=tour&step=index&tour.on=1")
+	if notice := domtest.Text(a.find("id", "tour-notice")); notice != trial.RegisterIndex {
+		t.Errorf("the notice is %q", notice)
+	}
+	if a.send(screen.Opened{Hash: a.href("missing")}); !strings.Contains(a.LessonShown().Said("en", route.StepID(a.LessonShown(), a.Hash.Step), ""), "field:spec.nodeName does not exist") {
+		t.Errorf("%s does not show the error: %s", a.CurrentLink(), a.Notice())
+	}
+}
+
+func TestEveryPartOfTheLastStopIsInAnEarlierOneAndExplainsItself(t *testing.T) {
+	partsOf := func(a app) (parts []string) {
+		for _, button := range a.find("class", "front-parts").Children() {
+			parts = append(parts, button.Get("data-part"))
+		}
+		return parts
+	}
+	var introduced []string
+	for _, id := range withSwitch {
+		a := open("#p=tour&tour.on=1&step=" + id)
+		for _, part := range partsOf(a) {
+			a.send(domtest.Click(t, "data-part", part, a.body()...))
+			if a.find("class", "front-explained") == nil {
+				t.Errorf("%s at %s has no explanation", part, id)
+			}
+			if a.send(screen.Key{Name: "Escape"}); a.find("class", "front-explained") != nil {
+				t.Errorf("Escape does not close %s", part)
+			}
+			introduced = append(introduced, part)
+		}
+	}
+	for _, part := range partsOf(open("#p=tour&step=all")) {
+		if !slices.Contains(introduced, part) {
+			t.Errorf("%s first appears at the last stop", part)
 		}
 	}
 }

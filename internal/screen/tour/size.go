@@ -16,7 +16,7 @@ const (
 )
 
 var tallH = map[running.Part]float64{
-	running.QueuePart: 400, running.DirtyPart: 400, running.ProcessingPart: 440, running.HeapPart: 440, running.IndexPart: 556,
+	running.InformerPart: 470, running.QueuePart: 400, running.DirtyPart: 400, running.ProcessingPart: 440, running.HeapPart: 440, running.IndexPart: 556,
 }
 
 // GraphSize returns the size of a part's graph where the home page has another. Part 0 is the home page's graph.

@@ -3,6 +3,7 @@
 package tour
 
 import (
+	"slices"
 	"strconv"
 	"time"
 
@@ -12,7 +13,13 @@ import (
 )
 
 // PageName is the value of the link parameter p.
-var PageName = route.Add(route.Page{Name: "tour", Slide: true, HandsOn: true, InPlans: true, StartsAtTop: true, Steps: StopIDs(), Params: []string{switchParameter}})
+var PageName = route.Add(route.Page{
+	Name: "tour", Slide: true, HandsOn: true, InPlans: true, StartsAtTop: true, Params: []string{switchParameter},
+	Steps: StopIDs(), StepZero: slices.Index(StopIDs(), DefaultStop),
+})
+
+// DefaultStop is the stop of an embed or a block that names none.
+const DefaultStop = "queue"
 
 // switchParameter is "1" in a link that opens a stop with its part on.
 const switchParameter = "on"
@@ -31,8 +38,9 @@ type stop struct {
 }
 
 var stops = []stop{
-	{"queue", running.QueuePart, [2]measure{mostWaiting, longestWait}, "slow-handler", "late", "processorListener.run"},
-	{"dirty", running.DirtyPart, [2]measure{reconciles, longestWait}, "three-adds-one-job", "merged", "Typed.Add"},
+	{"informer", running.InformerPart, [2]measure{requests, longestWait}, "first-light", "watch", "Reflector.ListAndWatchWithContext"},
+	{"queue", running.QueuePart, [2]measure{handlerBusy, mostPending}, "slow-handler", "late", "processorListener.run"},
+	{"dirty", running.DirtyPart, [2]measure{reconciles, subjectWait}, "three-adds-one-job", "merged", "Typed.Add"},
 	{"processing", running.ProcessingPart, [2]measure{overlaps, staleResults}, "dirty-and-processing", "owed", "Typed.Add"},
 	{"heap", running.HeapPart, [2]measure{failures, busy}, "backoff-ladder", "rung1", "delayingType.AddAfter"},
 	{"index", running.IndexPart, [2]measure{visited, found}, "two-indexes", "lookup", "threadSafeMap.ByIndex"},
@@ -59,10 +67,15 @@ func (s *stop) sentence(t Text, isOn bool) string {
 
 // notice says whether the run is client-go's behaviour.
 func (s *stop) notice(t Text, isOn bool) string {
-	if isOn {
-		return t("tour.real")
+	switch {
+	case !isOn:
+		return s.say(t, "standin")
+	case s.part == running.InformerPart:
+		return s.say(t, "real")
+	case s.part == running.IndexPart: // no informer has this index by default
+		return "`" + trial.RegisterIndex + "`"
 	}
-	return s.say(t, "standin")
+	return t("tour.real")
 }
 
 // measure is a number that compares two runs. Its name is the message "tour.measure." and its id.
@@ -82,7 +95,10 @@ func seconds(id string, of func(trial.Totals) time.Duration) measure {
 }
 
 var (
-	mostWaiting  = count("waiting", func(t trial.Totals) int { return t.MostWaiting })
+	requests     = count("requests", func(t trial.Totals) int { return t.Requests })
+	handlerBusy  = seconds("blocked", func(t trial.Totals) time.Duration { return t.HandlerBusy })
+	mostPending  = count("pending", func(t trial.Totals) int { return t.MostPending })
+	subjectWait  = seconds("cart", func(t trial.Totals) time.Duration { return t.SubjectWait })
 	longestWait  = seconds("wait", func(t trial.Totals) time.Duration { return t.LongestWait })
 	reconciles   = count("reconciles", func(t trial.Totals) int { return t.Reconciles })
 	overlaps     = count("overlaps", func(t trial.Totals) int { return t.Overlaps })

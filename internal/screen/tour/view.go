@@ -3,8 +3,10 @@ package tour
 import (
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
@@ -18,7 +20,7 @@ func (p *Page) View() screen.View {
 	if p.Hash.Embed {
 		root.Class("embedded")
 	}
-	root.Body(p.stepper(), dom.H1().Text(p.Title()), p.sentences(), p.figure(), p.onward())
+	root.Body(p.stepper(), dom.H1().Text(p.Title()), p.sentences(), p.turn(), p.figure(), p.links(), p.announcement())
 	return screen.View{Title: p.T("tour.title") + p.T("join.colon") + p.Title(), BodyClass: "front", Body: []*dom.Node{root}}
 }
 
@@ -63,25 +65,42 @@ func (p *Page) stepper() *dom.Node {
 	return dom.Nav().Class("tour-stops").Aria("label", p.T("tour.stops")).Body(list)
 }
 
-// onward returns the links to the other stops, to the lesson and to the lines of client-go.
-func (p *Page) onward() *dom.Node {
-	s, at := p.stop(), p.position()
-	back := dom.A().DataSet("act", "back").Href(p.stopLink(max(0, at-1))).Hidden(at == 0).Aria("label", p.T("tour.back")).Text("‹")
-	next := dom.A().DataSet("act", "next").Href(p.stopLink(at + 1)).Text(p.T("tour.next") + "\u00a0›")
-	if at == len(stops)-1 {
-		link, title := p.Course.Onward()
-		label := p.T("tour.lessons")
-		if isInPlan := p.Hash.Of != ""; isInPlan {
-			label = p.T("tour.next")
-		}
-		next = dom.A().DataSet("act", "next").Href(link).Title(title).Hidden(p.Hash.Embed).Text(label + "\u00a0›")
+// announcement tells screen readers where Next or Back has led, because the focus stays on the button.
+func (p *Page) announcement() *dom.Node {
+	words := ""
+	switch t := plainText(p.Lang()); {
+	case p.model != nil && p.model.isOn && p.hasAnswer:
+		words = p.stop().sentence(t, true)
+	case p.hasMoved && p.model != nil:
+		words = p.Title() + t("play.between") + p.stop().sentence(t, false)
+	case p.hasMoved:
+		words = p.Title() + t("play.between") + p.About()
 	}
-	return dom.Div().Class("tour-onward").Hidden(p.Hash.Frame.Controls == "none").Body(
-		dom.Div().Class("tour-turn").Body(back, next),
-		dom.Div().Class("tour-links").Body(
-			p.linkOut("source", p.T("tour.source"), s.sourceLink()),
-			p.linkOut("lesson", p.T("tour.lesson"), route.Hash{Page: "lesson", Lesson: s.lesson}),
-		),
+	return dom.P().Class("sr").Role("status").Text(words)
+}
+
+// turn returns Back and Next. They stay in one place from stop to stop.
+func (p *Page) turn() *dom.Node {
+	isAtStart := p.position() == 0 && !p.model.isOn
+	back := control.Back(p.T).DataSet("act", "back").OnClick(dom.Send(advance{-1})).Aria("disabled", isAtStart)
+	label, isAtEnd := p.T("tour.next"), p.whole != nil
+	if isInPlan := p.Hash.Of != ""; isAtEnd && !isInPlan && !p.Hash.Embed {
+		label = p.T("tour.lessons")
+	}
+	next := control.StepWith(dom.Text(label)).DataSet("act", "next").OnClick(dom.Send(advance{1})).Aria("disabled", isAtEnd && p.Hash.Embed)
+	return dom.Div().Class("tour-turn").Hidden(p.Hash.Frame.Controls == "none").Body(back, next)
+}
+
+// links returns the links to the lesson and to the lines of client-go.
+func (p *Page) links() *dom.Node {
+	s := p.stop()
+	links := dom.Div().Class("tour-links").Hidden(p.Hash.Frame.Controls == "none")
+	if s.part == running.IndexPart {
+		links.Append(p.linkOut("missing", p.T("tour.index.missing"), route.Hash{Page: "lesson", Lesson: "missing-index", StepID: "missing", Predict: "0"}))
+	}
+	return links.Append(
+		p.linkOut("source", p.T("tour.source"), s.sourceLink()),
+		p.linkOut("lesson", p.T("tour.lesson"), route.Hash{Page: "lesson", Lesson: s.lesson}),
 	)
 }
 

@@ -6,10 +6,10 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/running"
-	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
 	"github.com/informerscope/informerscope/internal/screen/tour/trial"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/still"
 )
@@ -17,8 +17,12 @@ import (
 // stageID is the id of the element that holds the canvas or the SVG.
 const stageID = "tour-stage"
 
+func viewOf(run *trial.Showing, size demo.Size, lang string, t Text) running.View {
+	return running.View{W: size.W, H: size.H, Lang: lang, Text: t, Source: counted(t, "front.pods", len(run.Pods()))}
+}
+
 func frameOf(run *trial.Showing, size demo.Size, lang string, t Text) diagram.Frame {
-	return run.Graph.Frame(running.View{W: size.W, H: size.H, Lang: lang, Text: t, Source: counted(t, "front.pods", len(run.Pods()))})
+	return run.Graph.Frame(viewOf(run, size, lang, t))
 }
 
 // trialFigure returns the graph of a stop, its switch, its numbers and its buttons.
@@ -33,7 +37,7 @@ func (p *Page) trialFigure() *dom.Node {
 	}
 	figure := dom.Section().Class("tour-figure")
 	figure.Attr("style", still.Vars(p.Palette())+"--ratio:"+strconv.FormatFloat(size.W/size.H, 'f', 4, 64))
-	return figure.Body(p.partSwitch(), graph, p.numbers(), p.buttons(), dom.P().Class("sr").Role("status").Text(status))
+	return figure.Body(p.partSwitch(), p.numbers(), graph, p.buttons(), dom.P().Class("sr").Role("status").Text(status))
 }
 
 func (p *Page) graph(size demo.Size) *dom.Node {
@@ -44,7 +48,13 @@ func (p *Page) graph(size demo.Size) *dom.Node {
 	})
 	stage := dom.Div().ID(stageID).Class("stage").Role("img").Aria("label", p.alternative())
 	resume := home.ResumeButton(p.T).Hidden(!m.timedOut()).OnClick(dom.Send(Play{On: true}))
-	return dom.Div().Class("front-graph").Body(stage, pods, resume)
+	env := p.Home.ViewEnv()
+	env.Size = size
+	parts := home.Parts{
+		Areas: m.run.Graph.Areas(viewOf(m.run, size, p.Lang(), p.T)), Open: p.explained,
+		OnClick: func(explain home.Explain) dom.Handler { return dom.Send(explain) },
+	}
+	return dom.Div().Class("front-graph").Body(stage, pods, parts.Buttons(env), parts.Panel(env), resume)
 }
 
 // alternative describes the graph. It has the details only while the time stands still, because they would be outdated.
@@ -105,7 +115,7 @@ func (p *Page) partSwitch() *dom.Node {
 		dom.B().Text(m.say(p.T, "switch")),
 		dom.Span().Class("tour-state").Aria("hidden", true).Text(p.T("tour.state."+strconv.FormatBool(m.isOn))),
 	)
-	return dom.Div().Class("tour-switch").Body(button, dom.P().ID("tour-notice").Text(m.notice(p.T, m.isOn)))
+	return dom.Div().Class("tour-switch").Body(button, dom.P().ID("tour-notice").Body(dom.Markup(m.notice(p.T, m.isOn))...))
 }
 
 // numbers compares the two runs. The second row is open until the reader has switched the part on.
@@ -131,10 +141,7 @@ func (p *Page) numbers() *dom.Node {
 
 func (p *Page) buttons() *dom.Node {
 	m := p.model
-	pause := screen.Press("pause", p.T("front.pause"), Play{})
-	if !m.isPlaying() {
-		pause = screen.Press("pause", p.T("front.resume"), Play{On: true}).Class("stopped")
-	}
+	pause := control.Play(p.T, m.isPlaying()).DataSet("act", "pause").OnClick(dom.Send(Play{On: !m.isPlaying()}))
 	hint := p.T("front.hint")
 	switch {
 	case m.script.IsFull():
@@ -144,8 +151,8 @@ func (p *Page) buttons() *dom.Node {
 	}
 	return dom.Div().Class("front-bar").Hidden(p.Hash.Frame.Controls == "none").Body(
 		pause.Hidden(m.motion == running.None),
-		screen.Press("step", p.T("front.step"), Step{}),
-		screen.Press("restart", p.T("tour.restart"), restart{}),
+		control.Step(p.T).DataSet("act", "step").OnClick(dom.Send(Step{})),
+		control.Restart(p.T).DataSet("act", "restart").OnClick(dom.Send(restart{})),
 		dom.P().DataSet("full", m.script.IsFull()).Role("status").Text(hint),
 	)
 }

@@ -2,8 +2,10 @@ package trial
 
 import (
 	"context"
+	_ "embed"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -16,6 +18,7 @@ import (
 	"k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/util/workqueue"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 )
 
@@ -29,21 +32,46 @@ func pod(key string, version int) *corev1.Pod {
 	return &corev1.Pod{ObjectMeta: meta, Spec: corev1.PodSpec{NodeName: nodeOf(key)}}
 }
 
-// inClientGo runs a script on client-go's informer and workqueue, and lists its reconciles. With inHandler, the event
-// handler reconciles. Call it in a bubble.
-func inClientGo(t *testing.T, s *Script, inHandler bool, backoff time.Duration) (log []string) {
+func podNode(o any) ([]string, error) { return []string{o.(*corev1.Pod).Spec.NodeName}, nil }
+
+// listRV is the resourceVersion of the simulated API server after it has created n Pods.
+func listRV(n int) string { return fmt.Sprint(n + 1) }
+
+// observed is what client-go has done with a script.
+type observed struct {
+	reconciles, requests []string
+	inHandler            time.Duration
+}
+
+// inClientGo runs a script on client-go's informer and workqueue. With inHandler, the event handler reconciles. Call it
+// in a bubble.
+func inClientGo(t *testing.T, s *Script, inHandler bool, backoff time.Duration) (seen observed) {
 	events, list, versions := watch.NewFake(), &corev1.PodList{}, map[string]int{}
+	list.ResourceVersion = listRV(len(s.Pods))
+	var mu sync.Mutex
+	request := func(verb string, o metav1.ListOptions) {
+		mu.Lock()
+		defer mu.Unlock()
+		seen.requests = append(seen.requests, verb+" "+o.ResourceVersion)
+	}
 	for _, key := range s.Pods {
 		list.Items, versions[key] = append(list.Items, *pod(key, 1)), 1
 	}
-	byNode := func(o any) ([]string, error) { return []string{o.(*corev1.Pod).Spec.NodeName}, nil }
 	informer := cache.NewSharedIndexInformer(pods{&cache.ListWatch{
-		ListWithContextFunc:  func(context.Context, metav1.ListOptions) (runtime.Object, error) { return list, nil },
-		WatchFuncWithContext: func(context.Context, metav1.ListOptions) (watch.Interface, error) { return events, nil },
-	}}, &corev1.Pod{}, 0, cache.Indexers{"byNode": byNode})
+		ListWithContextFunc: func(_ context.Context, o metav1.ListOptions) (runtime.Object, error) {
+			request("LIST", o)
+			return list, nil
+		},
+		WatchFuncWithContext: func(_ context.Context, o metav1.ListOptions) (watch.Interface, error) {
+			request("WATCH", o)
+			return events, nil
+		},
+	}}, &corev1.Pod{}, 0, cache.Indexers{})
+	if err := informer.AddIndexers(cache.Indexers{"byNode": podNode}); err != nil {
+		t.Fatal(err)
+	}
 	queue := workqueue.NewTypedRateLimitingQueue(workqueue.NewTypedItemExponentialFailureRateLimiter[string](backoff, maxBackoff))
 
-	var mu sync.Mutex
 	start := time.Now()
 	reconcile := func(p *corev1.Pod) (ok bool) {
 		var found []string
@@ -56,17 +84,25 @@ func inClientGo(t *testing.T, s *Script, inHandler bool, backoff time.Duration) 
 		failed := p.Name == s.Subject && time.Since(start) < s.outage
 		mu.Lock()
 		defer mu.Unlock()
-		log = append(log, fmt.Sprint(p.Name, p.Generation, from, time.Since(start), failed, found))
+		seen.reconciles = append(seen.reconciles, fmt.Sprint(p.Name, p.Generation, from, time.Since(start), failed, found))
 		return !failed
 	}
-	onUpdate := func(_, o any) {
+	handle := func(o any) {
+		called := time.Now()
 		if p := o.(*corev1.Pod); inHandler {
 			reconcile(p)
 		} else {
 			queue.Add(p.Name)
 		}
+		mu.Lock()
+		defer mu.Unlock()
+		seen.inHandler += time.Since(called)
 	}
-	if _, err := informer.AddEventHandler(cache.ResourceEventHandlerFuncs{UpdateFunc: onUpdate}); err != nil {
+	handlers := cache.ResourceEventHandlerFuncs{UpdateFunc: func(_, o any) { handle(o) }}
+	if s.Part == running.InformerPart { // the other runs start after the first list
+		handlers.AddFunc = handle
+	}
+	if _, err := informer.AddEventHandler(handlers); err != nil {
 		t.Fatal(err)
 	}
 	go informer.RunWithContext(t.Context())
@@ -92,8 +128,20 @@ func inClientGo(t *testing.T, s *Script, inHandler bool, backoff time.Duration) 
 	queue.ShutDown()
 	mu.Lock()
 	defer mu.Unlock()
-	slices.Sort(log)
-	return log
+	slices.Sort(seen.reconciles)
+	return seen
+}
+
+func requestsOf(s *Script, isOn bool) (all []string) {
+	r := NewRun(s, isOn)
+	finish(r)
+	rec := r.world.Recorder()
+	for e := range rec.Range(1, rec.Len()) {
+		if verb := map[trace.Op]string{trace.ReflList: "LIST", trace.ReflWatch: "WATCH"}[e.Op]; verb != "" {
+			all = append(all, verb+" "+rec.Text(e.Val))
+		}
+	}
+	return all
 }
 
 func TestTheRunsAgreeWithClientGo(t *testing.T) {
@@ -116,10 +164,47 @@ func TestTheRunsAgreeWithClientGo(t *testing.T) {
 			slices.Sort(got)
 			synctest.Test(t, func(t *testing.T) {
 				run := NewRun(s, v.isOn)
-				if want := inClientGo(t, s, run.isHandler, run.backoff); !slices.Equal(got, want) {
-					t.Errorf("%+v, seed %d:\n%q, but client-go has\n%q", v, seed, got, want)
+				want, totals := inClientGo(t, s, run.isDirect, run.backoff), Measure(s, v.isOn)
+				if !slices.Equal(got, want.reconciles) {
+					t.Errorf("%+v, seed %d:\n%q, but client-go has\n%q", v, seed, got, want.reconciles)
+				}
+				if sent := requestsOf(s, v.isOn); !slices.Equal(sent, want.requests) || totals.Requests != len(want.requests) {
+					t.Errorf("%+v, seed %d: %d requests, %q, but client-go sends %q", v, seed, totals.Requests, sent, want.requests)
+				}
+				if totals.HandlerBusy != want.inHandler {
+					t.Errorf("%+v, seed %d: the handler takes %v, but %v in client-go", v, seed, totals.HandlerBusy, want.inHandler)
 				}
 			})
 		}
 	}
+}
+
+//go:embed oracle_test.go
+var oracleSource string
+
+func TestTheOracleRegistersItsIndexWithTheLineThatTheTourShows(t *testing.T) {
+	if !strings.Contains(oracleSource, "err := "+RegisterIndex) {
+		t.Errorf("no test compiles and runs %s", RegisterIndex)
+	}
+}
+
+// The first stop's notice says so.
+func TestClientGoCanGetTheListOnItsWatch(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		asksForList := make(chan bool, 1)
+		informer := cache.NewSharedIndexInformer(&cache.ListWatch{
+			ListWithContextFunc: func(context.Context, metav1.ListOptions) (runtime.Object, error) {
+				t.Error("client-go sends a LIST")
+				return &corev1.PodList{}, nil
+			},
+			WatchFuncWithContext: func(_ context.Context, o metav1.ListOptions) (watch.Interface, error) {
+				asksForList <- o.SendInitialEvents != nil && *o.SendInitialEvents
+				return watch.NewFake(), nil
+			},
+		}, &corev1.Pod{}, 0, nil)
+		go informer.RunWithContext(t.Context())
+		if !<-asksForList {
+			t.Error("the watch does not ask for the list")
+		}
+	})
 }

@@ -13,10 +13,14 @@ import (
 )
 
 const (
-	// warmUp is how long before the run the informer has listed the Pods, so that the graph starts at rest.
+	// warmUp is how long before the run the Pods are created. An informer lists them then, so that the graph starts at
+	// rest, unless the run is about that list.
 	warmUp = 10 * time.Second
 	never  = time.Duration(math.MaxInt64)
 )
+
+// RegisterIndex is the line of Go that gives an informer the index of the runs.
+const RegisterIndex = `informer.AddIndexers(cache.Indexers{"byNode": podNode})`
 
 // Run is a controller that reconciles the changes of a script. It depends only on the script and on whether the
 // part is on. The script can get more changes, at the present time or later.
@@ -26,11 +30,14 @@ type Run struct {
 	world   *sim.World
 	heap    *machine.Delay[string]
 	limiter *machine.Exponential[string]
+	poller  *poller // nil if there is an informer
 
 	sent  int                      // changes of the script
 	busy  []*reconcile             // by worker; nil is idle
 	tasks map[uint64]*running.Task // by the event of its Get
 	meter meter
+
+	pending []int // the versions of the objects that wait for a controller without a workqueue
 }
 
 type reconcile struct {
@@ -55,13 +62,31 @@ func NewRun(s *Script, isOn bool) *Run {
 	r.parts = partsOf(s, isOn, rec.AddPart("tour queue", "queue"))
 	r.heap = machine.NewDelay(rec.AddPart("tour heap", "heap"), keyer)
 	r.limiter = machine.NewExponential(int64(r.backoff), int64(maxBackoff), rec.AddPart("tour limiter", "limiter"), keyer)
-	r.busy = make([]*reconcile, r.workers)
+	r.busy = make([]*reconcile, s.workers)
 	for _, key := range s.Pods {
 		r.do(sim.Command{Verb: "create", Name: key, Node: nodeOf(key)})
+	}
+	if s.Part == running.InformerPart {
+		world.AdvanceTo(int64(warmUp))
+		r.startController(isOn)
+		return r
 	}
 	r.do(sim.Command{Verb: "start"})
 	world.AdvanceTo(int64(warmUp))
 	return r
+}
+
+// startController starts with an informer, whose handler gets every listed Pod, or with a polling loop.
+func (r *Run) startController(hasInformer bool) {
+	if !hasInformer {
+		r.poller = &poller{tap: r.world.Recorder().AddPart("tour poller", "reflector"), seen: map[string]string{}}
+		return
+	}
+	r.do(sim.Command{Verb: "start"})
+	for _, key := range r.script.Pods {
+		r.notify(key)
+	}
+	r.start()
 }
 
 // do runs a command, and everything that follows from it without delay.
@@ -83,9 +108,9 @@ func (r *Run) Now() time.Duration { return time.Duration(r.world.Now()) - warmUp
 
 // Next returns the time of the next event. ok is false at the end of the run.
 func (r *Run) Next() (at time.Duration, ok bool) {
-	at = never
+	at = r.pollDue()
 	if r.sent < len(r.script.Changes) {
-		at = r.script.Changes[r.sent].At
+		at = min(at, r.script.Changes[r.sent].At)
 	}
 	if due, isWaiting := r.heap.Next(); isWaiting {
 		at = min(at, time.Duration(due)-warmUp)
@@ -106,21 +131,36 @@ func (r *Run) AdvanceTo(t time.Duration) {
 		r.world.Recorder().At = r.world.Now() // the World sets it only for its own events
 		r.finishDue()
 		r.retryDue()
+		if r.pollDue() <= at {
+			r.poll()
+		}
 		r.start()
 		if changes := r.script.Changes[r.sent:]; len(changes) > 0 && changes[0].At <= at {
 			r.change(changes[0].Key)
 			r.start()
 		}
-		r.meter.settled()
+		r.meter.settled(len(r.pending))
 	}
 	r.world.AdvanceTo(int64(warmUp + t))
 }
 
-// change updates a Pod, and does what the event handler does.
+// change updates a Pod. An informer tells the controller at once.
 func (r *Run) change(key string) {
 	r.sent++
 	r.do(sim.Command{Verb: "update", Name: key})
 	r.meter.changed(key, r.Now())
+	if r.poller != nil {
+		r.poller.isQuiet = false
+		return
+	}
+	r.notify(key)
+}
+
+// notify passes a new or changed Pod on for a reconcile.
+func (r *Run) notify(key string) {
+	if r.isDirect {
+		r.pending = append(r.pending, r.meter.version(key))
+	}
 	r.queue.Add(key)
 }
 
@@ -141,7 +181,10 @@ func (r *Run) start() {
 		if got != machine.GotKey {
 			return
 		}
-		task := &running.Task{Version: r.meter.version(key, r.isHandler)}
+		task := &running.Task{Version: r.meter.version(key)}
+		if r.isDirect { // it has the object that it was given, not the one in the cache
+			task.Version, r.pending = r.pending[0], r.pending[1:]
+		}
 		task.Takes = r.script.takes(key, task.Version)
 		r.tasks[r.world.Recorder().Len()] = task
 		if r.script.Part == running.IndexPart {

@@ -1,7 +1,7 @@
 // Package trial runs the same changes with one part of a controller switched off or on, and measures both runs.
 //
-// The API server and the informer are always those of core/sim. With the part on, the workqueue is that of
-// core/machine. standin.go has what takes the place of a part that is off.
+// The API server and the informer are those of core/sim, and the workqueue is that of core/machine. standin.go and
+// poll.go have what takes the place of a part that is off.
 package trial
 
 import (
@@ -76,6 +76,8 @@ func nodeOf(key string) string {
 func NewScript(part running.Part, seed uint64) *Script {
 	w := writer{Script: &Script{Part: part, Pods: fewPods, workers: 1}, rand: machine.Rand(seed), at: firstChange}
 	switch part {
+	case running.InformerPart:
+		w.rareChanges()
 	case running.QueuePart:
 		w.slowObject()
 	case running.DirtyPart:
@@ -113,33 +115,48 @@ func (w *writer) others() []string {
 	return keys
 }
 
+// rareChanges changes Pods soon after every other poll. The first is one that has left the lane after the first list.
+func (w *writer) rareChanges() {
+	const takes, afterPoll = 700 * time.Millisecond, 200 * time.Millisecond
+	w.Subject, w.at = w.Pods[0], pollPeriod+afterPoll
+	w.takes = func(string, int) time.Duration { return takes }
+	w.change(w.Subject, 2*pollPeriod)
+	w.Telling = w.at + takes/2
+	w.change(w.others()[0], 0)
+}
+
 func (w *writer) slowObject() {
-	const slow, quick = 12 * time.Second, 1600 * time.Millisecond
-	w.Subject, w.workers = "db", 2
-	w.takes = func(key string, _ int) time.Duration {
-		if key == "db" {
+	const slow, quick = 8 * time.Second, 1600 * time.Millisecond
+	w.Subject = "db"
+	w.takes = slowFor("db", slow, quick)
+	w.change("db", time.Second)
+	for _, key := range w.others() {
+		w.change(key, quick)
+	}
+	w.Telling = w.at
+}
+
+// busyKey changes web many times while the worker has db. A change of the worker's own key belongs to the next stop.
+func (w *writer) busyKey() {
+	const slow, quick = 7 * time.Second, 2 * time.Second
+	w.Subject = "cart" // its colour is far from that of web
+	w.takes = slowFor("db", slow, quick)
+	w.change("db", changeGap)
+	for range 7 {
+		w.change("web", changeGap)
+	}
+	w.change("cart", changeGap)
+	w.Telling = w.at
+}
+
+// slowFor returns the durations of reconciles if only one Pod is slow.
+func slowFor(slowKey string, slow, quick time.Duration) func(string, int) time.Duration {
+	return func(key string, _ int) time.Duration {
+		if key == slowKey {
 			return slow
 		}
 		return quick
 	}
-	w.change("db", time.Second)
-	for _, key := range slices.Repeat(w.others(), 2) {
-		w.Telling = w.at + quick*2/3
-		w.change(key, quick+100*time.Millisecond)
-	}
-}
-
-func (w *writer) busyKey() {
-	const takes = 2 * time.Second
-	w.Subject = "cart" // its colour is far from that of web
-	w.takes = func(string, int) time.Duration { return takes }
-	for range 10 {
-		w.change("web", changeGap)
-	}
-	w.change("cart", changeGap)
-	w.change("web", changeGap)
-	w.Telling = w.at + changeGap/6
-	w.change("web", changeGap)
 }
 
 // changeDuringReconcile changes the subject twice in a row. The reconcile of the first change is the slower one.

@@ -24,7 +24,7 @@ func Show(s *Script, isOn bool, motion running.Motion) *Showing {
 	for _, key := range slices.Concat(fewPods, s.Pods) { // these keep their colours at every stop
 		graph.Own(key, key)
 	}
-	graph.SetWorkers(0, r.workers, 0)
+	graph.SetWorkers(0, s.workers, 0)
 	shown := &Showing{r, graph}
 	shown.AdvanceTo(0)
 	return shown

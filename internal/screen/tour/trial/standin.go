@@ -25,26 +25,25 @@ const (
 // parts is the controller of one run.
 type parts struct {
 	queue   queue
-	workers int
 	backoff time.Duration // after the first failure
-	// isHandler is true if the only worker is the event handler, which reads the object of its notification.
-	isHandler bool
+	// isDirect is true if there is no workqueue. The only worker is then the event handler, or the polling loop.
+	isDirect bool
 }
 
-// partsOf returns client-go's parts, or a stand-in for the one that is off. Run.lookUp has that of the index.
+// partsOf returns client-go's parts, or a stand-in for the one that is off. Run.lookUp has that of the index, and
+// poll.go that of the informer.
 func partsOf(s *Script, isOn bool, tap trace.Tap) parts {
-	p := parts{queue: machine.NewQueue(tap, machine.KeyDefault[string]()), workers: s.workers, backoff: firstBackoff}
-	if isOn {
-		return p
-	}
-	switch s.Part {
-	case running.QueuePart: // an informer keeps every notification, and calls a handler for one at a time
-		p.queue, p.workers, p.isHandler = &list{tap: tap}, 1, true
-	case running.DirtyPart: // with one worker, a processing set would make no difference
+	p := parts{queue: machine.NewQueue(tap, machine.KeyDefault[string]()), backoff: firstBackoff}
+	switch {
+	case s.Part == running.InformerPart, s.Part == running.QueuePart && !isOn:
+		// An informer keeps every notification, and calls a handler for one at a time.
+		p.queue, p.isDirect = &list{tap: tap}, true
+	case isOn:
+	case s.Part == running.DirtyPart: // with one worker, a processing set would make no difference
 		p.queue = &list{tap: tap}
-	case running.ProcessingPart:
+	case s.Part == running.ProcessingPart:
 		p.queue = &list{tap: tap, hasDirtySet: true}
-	case running.HeapPart:
+	case s.Part == running.HeapPart:
 		p.backoff = 0
 	}
 	return p

@@ -14,7 +14,7 @@ import (
 
 const seeds = 12
 
-var allParts = []running.Part{running.QueuePart, running.DirtyPart, running.ProcessingPart, running.HeapPart, running.IndexPart}
+var allParts = []running.Part{running.InformerPart, running.QueuePart, running.DirtyPart, running.ProcessingPart, running.HeapPart, running.IndexPart}
 
 // span is a reconcile, as the events of a run tell it.
 type span struct {
@@ -120,22 +120,77 @@ func eachSeed(t *testing.T, part running.Part, check func(t *testing.T, s *Scrip
 	}
 }
 
-func TestWithoutAQueueNotificationsPileUpBehindTheSlowObject(t *testing.T) {
+func TestWithoutAnInformerTheControllerListsAgainAndSeesChangesLate(t *testing.T) {
+	eachSeed(t, running.InformerPart, func(t *testing.T, s *Script, without, with history) {
+		listed, latest := len(s.Pods), time.Duration(0)
+		if len(without.spans) != listed+len(s.Changes) || len(with.spans) != len(without.spans) {
+			t.Fatalf("%d and %d reconciles, want one for each Pod and each change", len(without.spans), len(with.spans))
+		}
+		for i, c := range s.Changes {
+			polled, watched := without.spans[listed+i], with.spans[listed+i]
+			if nextPoll := c.At.Truncate(pollPeriod) + pollPeriod; polled.key != c.Key || polled.from != nextPoll {
+				t.Errorf("%+v is seen as %+v, want it at the poll at %v", c, polled, nextPoll)
+			}
+			if watched.key != c.Key || watched.from != c.At {
+				t.Errorf("with an informer, %+v is seen as %+v", c, watched)
+			}
+			latest = max(latest, polled.from-c.At)
+		}
+		off, on := Measure(s, false), Measure(s, true)
+		if polls := int(off.Length/pollPeriod) + 1; off.Requests != polls || polls < 5 || off.LongestWait != latest || latest < pollPeriod*3/4 {
+			t.Errorf("the totals of %d polls and a wait of %v are %+v", polls, latest, off)
+		}
+		if got := requestsOf(s, true); len(got) != 2 || on.Requests != 2 || on.LongestWait != 0 {
+			t.Errorf("with an informer, the requests are %q and the totals %+v", got, on)
+		}
+	})
+}
+
+func TestAPollSeesOnlyTheNewestVersion(t *testing.T) {
+	s := NewScript(running.InformerPart, 1)
+	first := s.Changes[0]
+	s.Click(Change{first.At + time.Second, first.Key})
+	if without, with := historyOf(s, false).results(first.Key), historyOf(s, true).results(first.Key); !slices.Equal(without, []int{1, 3}) || !slices.Equal(with, []int{1, 2, 3}) {
+		t.Errorf("the poll reconciles the versions %v, and the handler %v", without, with)
+	}
+}
+
+func TestBothRunsHaveTheSameWorkers(t *testing.T) {
+	for _, part := range allParts {
+		eachSeed(t, part, func(t *testing.T, s *Script, _, _ history) {
+			if off, on := len(NewRun(s, false).busy), len(NewRun(s, true).busy); off != on {
+				t.Errorf("part %d has %d workers, and then %d", part, off, on)
+			}
+		})
+	}
+}
+
+func TestWithoutAQueueTheSlowObjectBlocksTheHandler(t *testing.T) {
 	eachSeed(t, running.QueuePart, func(t *testing.T, s *Script, without, with history) {
 		slow := without.spans[0]
 		if slow.key != "db" || without.longest != len(s.Changes)-1 || without.spans[1].from != slow.to {
 			t.Errorf("%d of %d notifications wait behind %s", without.longest, len(s.Changes)-1, slow.key)
 		}
-		for i, other := range with.spans[1:] {
-			if other.worker != "W2" || other.from != s.Changes[i+1].At || other.to > with.spans[0].to {
-				t.Errorf("with a queue, %+v is not at once, on W2 and during db", other)
-			}
+		if with.adds != len(s.Changes) || len(with.spans) != len(s.Changes) {
+			t.Errorf("%d Adds and %d reconciles, but merging belongs to the next stop", with.adds, len(with.spans))
 		}
 		off, on := Measure(s, false), Measure(s, true)
-		if off.MostWaiting != without.longest || off.LongestWait != slow.to-s.Changes[1].At || on.MostWaiting+int(on.LongestWait) != 0 {
+		if off.MostPending != without.longest || off.HandlerBusy != off.Length-slow.from || on.MostPending != 0 || on.HandlerBusy != 0 {
 			t.Errorf("the totals are %+v and %+v", off, on)
 		}
 	})
+}
+
+func TestNoKeyChangesDuringItsReconcileBeforeTheProcessingSet(t *testing.T) {
+	for _, part := range []running.Part{running.QueuePart, running.DirtyPart} {
+		eachSeed(t, part, func(t *testing.T, s *Script, _, with history) {
+			for _, r := range with.spans {
+				if slices.ContainsFunc(with.changeTimes[r.key], func(at time.Duration) bool { return at > r.from && at <= r.to }) {
+					t.Errorf("part %d: %s changes during %+v", part, r.key, r)
+				}
+			}
+		})
+	}
 }
 
 func TestWithoutADirtySetABusyKeyFillsTheQueue(t *testing.T) {
@@ -148,10 +203,10 @@ func TestWithoutADirtySetABusyKeyFillsTheQueue(t *testing.T) {
 			t.Errorf("with the set, %d Adds put a key in the queue %d times at once", with.adds, with.mostOfOne)
 		}
 		off, on := Measure(s, false), Measure(s, true)
-		if off.Reconciles != len(without.spans) || on.Reconciles != len(with.spans) || off.LongestWait != without.spans[at].from-s.Changes[at].At {
+		if off.Reconciles != len(without.spans) || on.Reconciles != len(with.spans) || off.SubjectWait != without.spans[at].from-s.Changes[at].At {
 			t.Errorf("the totals are %+v and %+v", off, on)
 		}
-		if 2*on.Reconciles > off.Reconciles || 3*on.LongestWait > off.LongestWait {
+		if 2*on.Reconciles > off.Reconciles || 3*on.SubjectWait > off.SubjectWait {
 			t.Errorf("the set makes little difference: %+v and %+v", off, on)
 		}
 	})
@@ -243,6 +298,9 @@ func TestAReplayHasTheReadersClicks(t *testing.T) {
 			got, want := read(replayed.world.Recorder(), warmUp), read(live.world.Recorder(), warmUp)
 			if !reflect.DeepEqual(got, want) || live.meter.Totals != replayed.meter.Totals {
 				t.Errorf("part %d, seed %d: the replay has %+v, want %+v", part, seed, replayed.meter.Totals, live.meter.Totals)
+			}
+			if part == running.InformerPart { // it has no workqueue yet
+				continue
 			}
 			if with := historyOf(s, true); with.overlaps() > 0 || with.mostOfOne > 1 || Measure(s, true).StaleResults > 0 {
 				t.Errorf("part %d, seed %d: the real queue has a key twice", part, seed)
