@@ -70,7 +70,8 @@ func TestDocsTutorialEndsWithAWorkingFigure(t *testing.T) {
 
 func (g tutorial) followThePod() {
 	g.Follow(g.find(`\(http://127.0.0.1:8350/#(.*?)\)`))
-	for _, part := range []string{"FIFO", "store", "key p1"} {
+	cache := map[string]string{"en": "cache", "zh": "缓存"}[g.lang]
+	for _, part := range []string{"FIFO", cache, "key p1"} {
 		g.choose("step")
 		has(g.Page, "[data-role=headline]", part)
 	}

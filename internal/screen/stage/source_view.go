@@ -61,7 +61,7 @@ func (sr *Source) showSourceLine(panel *sourcepanel.Model) {
 	}
 	top, rowHeight := row.Get("offsetTop").Float(), row.Get("offsetHeight").Float()
 	if above := top - lines.Get("scrollTop").Float(); above < marginPx || above+rowHeight > height-marginPx {
-		lines.Set("scrollTop", top-(height-rowHeight)/2)
+		lines.Set("scrollTop", top-max(0, height-rowHeight)/2) // a row that is taller than the pane shows its start
 	}
 	isAskedFor := was.model.Step == nil && (sr.Hash.Func != "" || sr.IsStreaming())
 	if panel.Position > 0 || isAskedFor {
