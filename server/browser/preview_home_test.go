@@ -129,6 +129,6 @@ func TestHomePreviewWithoutTheApp(t *testing.T) {
 	has(p, ".start h2", "there are two")
 
 	Eval[bool](p, `location.hash = "names=web", true`) // the recording is of another run
-	p.Wait(`informerscope.home?.time() === 0 && !document.querySelector("#boot svg") && meter.pending === 0`)
+	p.Wait(`informerscope.home?.time() === 0 && !document.querySelector("#boot svg:not(.icon)") && meter.pending === 0`)
 	p.Shot("takeover-other-names")
 }
