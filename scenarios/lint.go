@@ -12,7 +12,8 @@ import (
 // or hint that Lint accepts. Formatting marks are not counted.
 const MaxCaption = 200
 
-// maxCaptions is the number of captioned steps that Lint accepts in one lesson.
+// maxCaptions is the number of captioned steps that Lint accepts in one lesson. backoff-ladder has one for each of
+// its twenty failures.
 const maxCaptions = 24
 
 // Limits for a short lesson. Lint accepts every lesson that stays within them.

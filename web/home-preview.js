@@ -57,7 +57,7 @@
    * @param {Element | null} control
    */
   function selectorOf(control) {
-    const name = ["data-act", "data-key", "name"].find((name) => control?.hasAttribute(name));
+    const name = ["data-act", "data-key", "data-part", "name"].find((name) => control?.hasAttribute(name));
     return name ? `.front-screen [${name}="${control?.getAttribute(name)}"]` : "";
   }
 
