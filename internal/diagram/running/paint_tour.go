@@ -201,7 +201,9 @@ func (p *painter) paintTourParts(c *draw.Canvas) {
 		p.paintOff(c, p.heapLabel(), draw.Start, diagram.HeapTitle)
 	case p.lacks(IndexPart):
 		paintGhost(c, p.indexes, draw.Neutral)
-		p.paintOff(c, pt(p.indexes.X+p.pad-2, p.indexes.Y+p.label+2), draw.Start, "running.tour.index")
+		name := pt(p.indexes.X+p.pad-2, p.indexes.Y+p.label+2) // on two lines, because the box can be narrow
+		p.heading(c, name, 0, "", c.Msg("running.tour.index"))
+		c.Words(name.X, name.Y+p.label+4, p.label, draw.Start, draw.Text2, draw.Regular(c.Msg("running.tour.off")))
 	}
 }
 

@@ -60,7 +60,7 @@ func (p *painter) paintRemark(c *draw.Canvas) {
 	}
 	const leading = 1.25
 	area, size := p.remarkArea, p.title
-	if p.arrangement == wide && !p.showsWholeInformer() {
+	if p.arrangement == wide && p.hasShortInformer {
 		size += 4
 	}
 	lines := draw.Wrap(p.saidWords, area.W, area.W, size, true, max(1, int(area.H/(leading*size))))

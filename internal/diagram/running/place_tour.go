@@ -29,27 +29,27 @@ type tourPlaces struct {
 	reconcileBox rect // on a phone, it has a second row for the results
 	resultsArea  rect
 	remarkArea   rect
+
+	hasShortInformer bool // in a narrow view, the stops about the workqueue need the room
 }
 
 // tourPitch is the least width of a worker's column in the tour, px. Its card says more than its name.
 const tourPitch = 68
 
-// showsWholeInformer reports whether the informer has its full size. The stops about the workqueue need the room.
-func (c tourCast) showsWholeInformer() bool {
-	return c.part == 0 || c.part == InformerPart || c.part == IndexPart
-}
-
 // hasStations reports whether the Reflector and the FIFO are drawn. Otherwise, they are points on the track.
-func (c tourCast) hasStations() bool { return c.showsWholeInformer() && c.has(InformerPart) }
+func (p *places) hasStations() bool { return !p.hasShortInformer && p.has(InformerPart) }
 
 // showsStoring reports whether a change has a second token for its way to the cache. In a short informer, that
 // would cover the next change, so the cache only glows.
 func (p *places) showsStoring() bool {
-	return p.has(InformerPart) && (p.showsWholeInformer() || p.arrangement == wide)
+	return p.has(InformerPart) && (!p.hasShortInformer || p.arrangement == wide)
 }
 
 // placeTour shares the room between the informer and the workqueue.
 func (p *places) placeTour(v View) {
+	const roomForAll = 1150 // px
+	isAboutQueue := p.part > InformerPart && p.part < IndexPart
+	p.hasShortInformer = isAboutQueue && v.W < roomForAll
 	if p.arrangement == tall {
 		p.placeTourDownwards(v)
 		return
@@ -60,7 +60,7 @@ func (p *places) placeTour(v View) {
 			width, wholeWidth, gap = 232, 440, 32
 			p.token = 36
 		}
-		if p.showsWholeInformer() {
+		if !p.hasShortInformer {
 			width = wholeWidth
 		}
 		p.informer = between(p.informer.X, 1, p.informer.X+width, p.workqueue.Bottom())

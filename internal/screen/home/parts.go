@@ -92,6 +92,7 @@ func (p Parts) Panel(env Env) *dom.Node {
 	area := p.Areas[i]
 	panel := dom.Div().Class("front-explained").DataSet("side", freeSide(area, env.Size))
 	panel.Style("--above", percent(area.Y, env.Size.H)).Style("--below", percent(area.Bottom(), env.Size.H))
+	panel.Style("--before", percent(area.X, env.Size.W)).Style("--after", percent(area.Right(), env.Size.W))
 	return status.Body(panel.Body(
 		dom.B().Text(t("running.part."+p.Open)),
 		closeButton,

@@ -56,7 +56,7 @@ func Screen(env Env, figure *dom.Node) *dom.Node {
 	}
 	head := dom.Div().Class("front-head").Body(
 		dom.H1().Text(t("front.title")),
-		dom.P().Text(t(lead)+t("play.between")+t("front.hint")),
+		dom.P().Text(t(lead)+t("play.between")+t("front.hint.parts")),
 		dom.Div().Class("front-actions").Body(onward, post),
 	)
 	return screen.Body(head, figure)

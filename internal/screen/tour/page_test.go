@@ -1,6 +1,7 @@
 package tour_test
 
 import (
+	"html"
 	"io"
 	"regexp"
 	"runtime"
@@ -156,7 +157,7 @@ func TestEachStopIsAnEmbedAndAClip(t *testing.T) {
 		if first[1] != standIn || last[1] == standIn || first[0] == last[0] || film.Length > time.Minute {
 			t.Errorf("%s goes from %q to %q in %v", id, first, last, film.Length)
 		}
-		if svg, _, _ := a.Tour.Picture("light"); !strings.Contains(svg, standIn[:20]) {
+		if svg, _, _ := a.Tour.Picture("light"); !strings.Contains(html.UnescapeString(svg), standIn[:20]) {
 			t.Errorf("the picture of %s does not say that it shows a stand-in", id)
 		}
 	}

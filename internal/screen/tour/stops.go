@@ -70,12 +70,10 @@ func (s *stop) notice(t Text, isOn bool) string {
 	switch {
 	case !isOn:
 		return s.say(t, "standin")
-	case s.part == running.InformerPart:
-		return s.say(t, "real")
 	case s.part == running.IndexPart: // no informer has this index by default
 		return "`" + trial.RegisterIndex + "`"
 	}
-	return t("tour.real")
+	return s.say(t, "real")
 }
 
 // measure is a number that compares two runs. Its name is the message "tour.measure." and its id.
