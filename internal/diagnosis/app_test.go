@@ -221,7 +221,8 @@ func TestLinksMatchThePlayers(t *testing.T) {
 			}
 		}
 	}
-	if want := []string{"home", "course", "gallery", "play", "edit", "live", "controller", "lesson"}; !slices.Equal(pages, want) {
+	inHeader := []string{"course", "gallery", "play", "edit", "live", "controller"} // in its row, and again in its menu
+	if want := slices.Concat([]string{"home"}, inHeader, inHeader, []string{"lesson"}); !slices.Equal(pages, want) {
 		t.Errorf("the links lead to %q, want %q", pages, want)
 	}
 	if protocol != player.Protocol {

@@ -36,7 +36,7 @@ func TestChangesKeepsTheNamespace(t *testing.T) {
 			withNamespace = append(withNamespace, href)
 		}
 	}
-	if want := []string{"#p=live&ns=shop", "#p=live&ns=shop"}; !slices.Equal(withNamespace, want) { // the header and the tab
+	if want := slices.Repeat([]string{"#p=live&ns=shop"}, 3); !slices.Equal(withNamespace, want) { // the header, its menu and the tab
 		t.Errorf("the links with a namespace are %q, want %q", withNamespace, want)
 	}
 	if got, want := b.app.diagramLink(changes.Ref{Kind: "Pod", Namespace: "bank", Name: "web"}), "#p=live&ns=bank&res=pods&key=bank%2Fweb"; got != want {

@@ -126,7 +126,7 @@ func TestScreensTakeTheParametersOfTheirLinks(t *testing.T) {
 	}
 	for text, want := range map[string]string{
 		"screen: hom":                 `p.md:11: screen "hom": expected home, tour (did you mean "home"?)`,
-		"screen: tour\nstep: drity":   `p.md:12: step "drity": expected queue, dirty`,
+		"screen: tour\nstep: drity":   `p.md:12: step "drity": expected informer, queue, dirty`,
 		"screen: tour\nnames: web":    `p.md:12: names applies only to "screen: home"`,
 		"screen: home\nstep: 2":       `p.md:12: step applies only to "screen: tour"`,
 		"screen: home\nworkers: 60":   "p.md:12: workers 60: the nearest valid value is 6",

@@ -73,7 +73,7 @@ func TestWhichTabOpensFirst(t *testing.T) {
 func TestAFindingPlaysAndItsLinkRestoresTheMoment(t *testing.T) {
 	u := visit(t, "rec=sample&finding=stale-read.duplicate&occurrence=2").stream(sample(t), "loaded")
 	at := u.m.a.At(u.m.occurrence.Seq)
-	u.click("Play it")
+	u.click("Play")
 	u.watches("pool")
 	s, p := u.m.graph.Selected(), u.m.graph.Player()
 	if at < int64(s.From) || at > int64(s.To) || !p.IsPlaying() {

@@ -97,7 +97,7 @@ func (p *Page) Heard() string {
 		return p.Story.Heard()
 	}
 	q := quiz.Question{Lesson: p.Head().Lesson, Gate: gate}
-	return q.VerdictText(p.Teller(), picked) + p.T("play.between") + p.Story.Heard()
+	return quiz.VerdictText(q, p.Teller(), picked) + p.T("play.between") + p.Story.Heard()
 }
 
 func (p *Page) questionHeard(q quiz.Question) string {

@@ -65,8 +65,8 @@ func (q Question) Verdict(t tell.Teller, picked int, score string) []*dom.Node {
 	return out
 }
 
-// VerdictText is Verdict as plain text, without a score.
-func (q Question) VerdictText(t tell.Teller, picked int) string {
+// VerdictText is [Question.Verdict] as plain text, without a score.
+func VerdictText(q Question, t tell.Teller, picked int) string {
 	outcome, rejected, whyNot, why := q.verdict(t, picked)
 	if whyNot != "" {
 		whyNot += t.Say("play.between")
