@@ -155,7 +155,9 @@ func (p *Page) Headline() (kick, rest, line string) {
 		kick = stage.Numbered(corepath.OwnNumber(in), p.T("lesson.question"))
 		rest = ""
 	}
-	if g, picked := p.Verdict(); g != nil && picked >= 0 && p.AskPlace() == "wide" && !p.QuestionOpen() {
+	gate, picked := p.Verdict()
+	wasJustAnswered := gate != nil && picked >= 0 && !p.QuestionOpen()
+	if wasJustAnswered && p.AskPlace() == "wide" {
 		rest = p.outcome(picked) // the explanation is in the side column, far from where the reader answered
 	}
 	if p.asksInCaption() {

@@ -113,9 +113,10 @@ func (h Hash) String() string {
 	put("s", h.Lesson)
 	startsLater := h.Frame.From > 0 || h.FromID != "" || h.IsFigure()
 	needsZero := h.Replays() || startsLater
+	namesStep := h.Step > 0 || h.Step == 0 && h.Embed // an embed without one opens Page.StepZero
 	if h.StepID != "" {
 		put("step", h.StepID)
-	} else if ids := PageOf(h.Page).Steps; (h.Step > 0 || h.Step == 0 && h.Embed) && h.Step < len(ids) {
+	} else if ids := PageOf(h.Page).Steps; namesStep && h.Step < len(ids) {
 		put("step", ids[h.Step])
 	} else if h.Step > 0 || h.Step == 0 && needsZero {
 		put("step", strconv.Itoa(h.Step))

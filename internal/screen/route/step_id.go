@@ -122,7 +122,8 @@ func (h *Hash) takeStepIDs(values map[string]string) {
 func (h *Hash) resolvePageStep(hasStep bool) []tell.Problem {
 	page := PageOf(h.Page)
 	ids, id := page.Steps, h.StepID
-	if countsFromZero := id == "" && (hasStep || h.Embed); countsFromZero && ids != nil {
+	isNumbered := id == "" && (hasStep || h.Embed)
+	if isNumbered && ids != nil {
 		h.Step = min(h.Step, len(ids)) + page.StepZero
 	}
 	if ids == nil || id == "" {

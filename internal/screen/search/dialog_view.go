@@ -144,7 +144,8 @@ func (d *Dialog) SearchResults(query string) *dom.Node {
 	} else if r.Unsure { // a question is quicker to judge than a step
 		lists = slices.Concat(answer, related, lessons)
 	}
-	if r.Unsure && !named.Leads && !answerLeads && len(steps) > 0 {
+	stepsLead := !named.Leads && !answerLeads && len(steps) > 0
+	if r.Unsure && stepsLead {
 		lists[0].Class("sr") // "Closest matches" replaces the first heading
 	}
 	body = slices.Concat(body, lists, sources)
