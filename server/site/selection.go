@@ -68,7 +68,9 @@ func (s *site) omitsWebFile(name string) bool {
 	}
 	rest, isStill := strings.CutPrefix(name, "dist/stills/")
 	id, _, _ := strings.Cut(rest, "/")
-	return s.EmbedOnly && isStill && scenarios.Find(id) != nil && !hasLesson(s.lessons, id)
+	isOtherLesson := scenarios.Find(id) != nil && !hasLesson(s.lessons, id)
+	isUnselectedTour := id == "tour" && s.Only != nil // like such a lesson, it then has no image while it loads
+	return s.EmbedOnly && isStill && (isOtherLesson || isUnselectedTour)
 }
 
 // lessonLang returns lang if lessons are written in it, or else a language in which they are.
