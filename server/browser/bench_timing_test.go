@@ -110,7 +110,7 @@ func TestTimingOfTenThousandKeys(t *testing.T) {
 	}
 	report("a step back", stepBar, func(int) { p.Key(kb.ArrowLeft) })
 	report("a step forward", stepBar, func(int) { p.Key(kb.ArrowRight) })
-	report("a seek", stepBar, func(i int) { knob(p, "scrub", fmt.Sprintf("s.max * %d / %d", i*4%runs, runs)) })
+	report("a seek", stepBar, func(i int) { scrub(p, fmt.Sprintf("s.max * %d / %d", i*4%runs, runs)) })
 	p.Key(kb.End)
 	report("a move of the mouse over the diagram", hoverBar, func(i int) { p.Move(560+float64(i)*20, 520+float64(i%2)*30) })
 }

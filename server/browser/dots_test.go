@@ -101,7 +101,7 @@ func TestTheCardFollowsAFocusedDot(t *testing.T) {
 func TestTheFocusStaysOnALiveKeyThatLeavesTheWorkqueue(t *testing.T) {
 	t.Parallel()
 	p := quiet(t, 3, Options{Width: 1366, Height: 768, ReducedMotion: true})
-	knob(p, "duration", `s.options[s.options.length - 1].value`)
+	knob(p, "duration", "10 s")
 	openDetails(p)
 	Eval[bool](p, `(document.querySelector("[data-view=workqueue]").click(), true)`) // only a close-up gives each key a button
 	// The page takes the focus itself, because the reconcile could end before a slow test sees the button.

@@ -99,7 +99,7 @@ func TestAScreenReaderHearsAQuestionThatOnlySkipPasses(t *testing.T) {
 func TestAScreenReaderFindsWhatAnInformerHolds(t *testing.T) {
 	t.Parallel()
 	p := Open(t, Serve(t).URL+"/#s=gone-relist&step=3&lang=en", Options{Width: 1366, Height: 768, ReducedMotion: true}).Ready()
-	p.wantExposed("list", "Contents of the diagram", "API server: p1@5, p3@51, p4@53", "FIFO: empty", "store: p1@5, p2@7, p4@8")
+	p.wantExposed("list", "Contents of the diagram", "API server: p1@5, p3@51, p4@53", "FIFO: empty", "cache: p1@5, p2@7, p4@8")
 	p.Follow("s=gone-relist&step=6&lang=en")
-	p.wantExposed("list", "Contents of the diagram", "store: p1@5, p4@53, p3@51")
+	p.wantExposed("list", "Contents of the diagram", "cache: p1@5, p4@53, p3@51")
 }

@@ -45,6 +45,14 @@ func knob(p *Page, act, shown string) {
 	}
 }
 
+// scrub drags the scrubber to a value, which is JavaScript in terms of the input s, and lets go.
+func scrub(p *Page, value string) {
+	p.T.Helper()
+	p.Wait(`document.querySelector('[data-act=scrub]')`)
+	Eval[bool](p, `(() => { const s = document.querySelector('[data-act=scrub]'); s.value = `+value+`; `+
+		`return ['input', 'change'].every((type) => s.dispatchEvent(new Event(type, {bubbles: true}))) })()`)
+}
+
 // knobShows waits until a slider has a value.
 func knobShows(p *Page, act, shown string) {
 	p.T.Helper()

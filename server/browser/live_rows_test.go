@@ -38,7 +38,7 @@ func TestLiveSelectsARowAndItsLinkKeepsIt(t *testing.T) {
 	p.Settle()
 	click(flow.FoldID)
 	p.Wait(`(menu => menu === document.activeElement && menu.getBoundingClientRect().bottom <= innerHeight)(document.querySelector('#live-workload'))`)
-	knob(p, "workload", "'shop/frontend'")
+	choose(p, "workload", "shop/frontend")
 	showsOnly("frontend")
 	p.Wait(`location.hash === '#p=live&workload=shop%2Ffrontend'`)
 	p.Key(kb.Escape)

@@ -158,7 +158,7 @@ func TestHomePageForwardsAppLinksAndDocsCopyCode(t *testing.T) {
 	p.Do(chromedp.Navigate(url + "zh/?utm_source=feed#content"))
 	p.Wait(`document.querySelector(".hero h1").innerText.includes("Kubernetes")`)
 	const graph = `document.querySelector(".hero iframe")?.contentWindow`
-	p.Wait(graph + `.informerscope?.running > 0 && ` + graph + `.document.querySelector(".app [data-act=pause]")?.innerText === "暂停"`)
+	p.Wait(graph + `.informerscope?.running > 0 && ` + graph + `.document.querySelector(".app [data-act=pause]")?.ariaLabel === "暂停"`)
 	p.Shot("site-home")
 	visit(p, "#s=S02&step=4")
 	p.Wait(`location.pathname.endsWith("/iq/v1/") && location.hash.includes("step=") && location.hash.includes("lang=zh")`)

@@ -102,6 +102,6 @@ func TestTenThousandKeysStayUsable(t *testing.T) {
 		t.Errorf("scrolled, the table has %d rows", n)
 	}
 	p.Move(560, 520)
-	knob(p, "scrub", "s.max / 2")
+	scrub(p, "s.max / 2")
 	p.Wait(`+document.querySelector('table.state').getAttribute('aria-rowcount') < 6000`)
 }

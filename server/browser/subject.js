@@ -1,12 +1,16 @@
+/** The colour of the last caption. It still applies while a question has taken the caption's place. */
+let captionColour = "";
+
 /**
  * Lists why the outlines of the step's subject cannot be seen. The diagram must be drawn as SVG.
  * @returns {string[]}
  */
 function subjectFaults() {
+  const caption = document.querySelector(".head:not(.asking) h1 > b");
+  if (!document.querySelector(".head.asking")) captionColour = caption ? getComputedStyle(caption).color : "";
   const outlines = [...document.querySelectorAll("#stage svg rect")].filter((rect) => {
     const style = getComputedStyle(rect);
-    const caption = document.querySelector(".head h1 > b");
-    return caption && parseFloat(style.strokeWidth) >= 2.5 && style.stroke === getComputedStyle(caption).color;
+    return parseFloat(style.strokeWidth) >= 2.5 && style.stroke === captionColour;
   });
   if (outlines.length === 0) return ["nothing is outlined in the caption's colour"];
   /** @type {Set<string>} */
