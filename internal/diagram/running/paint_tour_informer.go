@@ -23,7 +23,7 @@ func (p *painter) paintTourInformer(c *draw.Canvas) {
 	p.paintStation(c, p.reflector, pipeline.ReflectorPart, "Reflector")
 	p.paintStation(c, p.fifo, pipeline.FIFOPart, "FIFO")
 	if p.part == InformerPart && p.arrangement == wide {
-		y := p.reflector.Bottom() + lineH
+		y := p.reflector.Bottom() + p.label
 		paintSmall(c, pt(p.reflector.X, y), draw.Start, c.Msg("running.tour.reflector"))
 		paintSmall(c, pt(p.fifo.Centre().X, y), draw.Middle, c.Msg("running.tour.fifo"))
 	}
