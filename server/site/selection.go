@@ -70,7 +70,8 @@ func (s *site) omitsWebFile(name string) bool {
 	id, _, _ := strings.Cut(rest, "/")
 	isOtherLesson := scenarios.Find(id) != nil && !hasLesson(s.lessons, id)
 	isUnselectedTour := id == "tour" && s.Only != nil // like such a lesson, it then has no image while it loads
-	return s.EmbedOnly && isStill && (isOtherLesson || isUnselectedTour)
+	isUnusedStill := isStill && (isOtherLesson || isUnselectedTour)
+	return s.EmbedOnly && isUnusedStill
 }
 
 // lessonLang returns lang if lessons are written in it, or else a language in which they are.
