@@ -35,9 +35,10 @@ func (d *drafter) read() (err error) {
 	}
 	hasRun := s.Film != nil || s.Load != nil || s.Program != nil
 	isOurs := s.BuiltIn != "" || s.Screen != nil
-	if hasRun || isOurs {
+	if hasRun || isOurs { // there is no file to identify
 		return nil
 	}
+	// A program's figure is JSON, like a trace or kubectl's output, so it must be recognized before those.
 	if d.host.ReadProgram != nil {
 		if d.Source.Program, err = d.host.ReadProgram(s.Name, s.Data); err != nil || d.Source.Program != nil {
 			return err
@@ -47,7 +48,7 @@ func (d *drafter) read() (err error) {
 	switch {
 	case err != nil:
 	case file.IsText():
-		d.scenario, err = file.Text(scenarios.MaxBytes + 1)
+		d.scenario, err = file.Text(scenarios.MaxBytes + 1) // the extra byte shows that a file is too large
 	default:
 		d.trace, err = d.host.ReadTrace(file)
 	}
