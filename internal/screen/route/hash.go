@@ -37,6 +37,7 @@ type Hash struct {
 	Prose     string // md: the compressed translation of that text
 	Exercise  string // ex: the goal of a playground
 	Of        string // of: the class plan, or a quiz's question set
+	Stop      int    // stop: the number of a plan's stop, from 1; without Of, of the teacher's own plan
 	Seed      int    // seed: the order of a quiz; 0 is random
 	Set       string // settings of a playground, "workers:3,limiter:bucket"
 	If        string // if: one branch per line, such as "5:W2 Get; Add b"; see Future
@@ -137,6 +138,9 @@ func (h Hash) String() string {
 	put("workload", h.Workload)
 	put("ex", h.Exercise)
 	put("of", h.Of)
+	if h.Stop > 0 {
+		put("stop", strconv.Itoa(h.Stop))
+	}
 	if h.Seed > 0 {
 		put("seed", strconv.Itoa(h.Seed))
 	}

@@ -1,6 +1,9 @@
 package route
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -110,7 +113,17 @@ func (p Page) choices() []string {
 	return append([]string{""}, p.of()...)
 }
 
-func classPlans() []string { return scenarios.Index().Plans }
+// OwnPlan is the value of the parameter of for the teacher's own plan, which the browser has stored.
+const OwnPlan = "own"
+
+func classPlans() []string { return append(slices.Clone(scenarios.Index().Plans), OwnPlan) }
+
+// listsStops reports whether a value of the parameter of is a plan that lists lessons and exercises, such as "a,b".
+func (p Page) listsStops(of string) bool {
+	isUnknown := func(id string) bool { return scenarios.Index().Find(id) == nil && scenarios.ExerciseNamed(id) == nil }
+	takesPlans := strings.Contains(of, ",") && slices.Contains(p.choices(), OwnPlan)
+	return takesPlans && !slices.ContainsFunc(strings.Split(of, ","), isUnknown)
+}
 
 func quizzes() (ids []string) {
 	for _, part := range scenarios.Index().Parts {

@@ -126,7 +126,11 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	if h.isHome() {
 		h.Home = demo.ParseLink(values, bad)
 	}
-	one("of", PageOf(h.Page).choices(), &h.Of)
+	if PageOf(h.Page).listsStops(values["of"]) {
+		h.Of = values["of"]
+	} else {
+		one("of", PageOf(h.Page).choices(), &h.Of)
+	}
 	one("view", views, &h.View)
 	one("engine", engines, &h.Engine)
 	one("queue", queues, &h.Queue)
@@ -167,6 +171,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	h.takeStepIDs(values)
 	number("step", 0, "0", &h.Step)
 	number("part", 0, "1", &h.Part)
+	number("stop", 1, "1", &h.Stop)
 	number("seed", 1, "1", &h.Seed)
 	for _, k := range frameKeys {
 		if v, ok := values[k.name]; ok {
