@@ -16,7 +16,7 @@ import (
 const Language = "informerscope"
 
 // sources are the options that take the place of a scenario in the block.
-var sources = []string{"figure", "lesson", "file", "screen"}
+var sources = []string{"figure", "lesson", "exercise", "file", "screen"}
 
 // Block is the content of a code block.
 type Block struct {
@@ -48,7 +48,7 @@ func readBlock(text string, isLinked bool) *Block {
 	isLoad := !hasSource && slices.ContainsFunc(lines[:head], loadfile.Is) // it has its own keys
 	known := slices.Concat(sources, optionNames())
 	if hasSetting(lines[:head], "screen") {
-		known = append(known, homeParameters...)
+		known = slices.Concat(known, homeParameters, liveParameters)
 	}
 	keepsID := !hasSource && (isLoad || hasOwnID(lines, head, isLinked))
 	var scenario strings.Builder
@@ -127,8 +127,8 @@ func readHead(lines []string) (n int, hasSource bool) {
 }
 
 func unknownOption(key string, options []string, hasSource bool) *Problem {
-	if slices.Contains(homeParameters, key) {
-		return badOption(key, "screen.only", "screen", Home)
+	if owner := screenWith(key); owner != "" {
+		return badOption(key, "screen.only", "screen", owner)
 	}
 	similar := slices.Clone(options)
 	if !hasSource {

@@ -22,9 +22,8 @@ func OptionsBelow(lines []string) (names []string, takesSteps bool) {
 	if !hasSource {
 		names = slices.Concat(sources, names)
 	}
-	if strings.EqualFold(ReadBlock(strings.Join(lines, "\n")).Settings["screen"], Home) {
-		names = append(names, homeParameters...)
-	}
+	screen := ReadBlock(strings.Join(lines, "\n")).Settings["screen"]
+	names = append(names, parametersOf(strings.ToLower(screen))...)
 	return slices.DeleteFunc(names, func(name string) bool { return hasSetting(lines, name) }), !hasSource
 }
 
@@ -41,8 +40,13 @@ func Choices(name string) (values []string) {
 			values = append(values, l.ID)
 		}
 		return values
+	case "exercise":
+		for _, x := range scenarios.Exercises() {
+			values = append(values, x.ID)
+		}
+		return values
 	case "screen":
-		return []string{Home, Tour}
+		return slices.Clone(screens)
 	case "format":
 		return FormatNames(true)
 	case "engine":

@@ -28,7 +28,7 @@ func (b *Block) at(line int) string { return b.File + ":" + strconv.Itoa(b.Line+
 
 // Place returns the line that names the block's source, or else its opening fence, as in "post.md:12".
 func (b *Block) Place() string {
-	return b.at(cmp.Or(b.settingLines["file"], b.settingLines["figure"], b.settingLines["lesson"], b.settingLines["screen"]))
+	return b.at(cmp.Or(b.settingLines["file"], b.settingLines["figure"], b.settingLines["lesson"], b.settingLines["exercise"], b.settingLines["screen"]))
 }
 
 // InPost converts the places in a message about the block's scenario into places in the post.

@@ -59,7 +59,7 @@ const (
 
 // Source is what a figure shows. Set BuiltIn, Data or Screen, or one of the fields below them.
 type Source struct {
-	BuiltIn     string  // the id of a figure or a lesson
+	BuiltIn     string  // the id of a figure, a lesson or an exercise
 	Name        string  // of Data, for messages
 	Data        []byte  // a scenario, a load scenario, a trace, kubectl output or a saved figure of a program
 	Translation []byte  // of the scenario, in the figure's language
@@ -94,7 +94,7 @@ type Program interface {
 func (b *Block) Job(defaults Options, lang string, files fs.FS, dir string) (Job, error) {
 	job := Job{Options: defaults, block: b, defaults: defaults, unreadable: map[string]error{}}
 	job.Options.Lang = cmp.Or(defaults.Lang, lang)
-	job.Source = Source{BuiltIn: cmp.Or(b.Settings["figure"], b.Settings["lesson"]), Name: ScenarioName, Data: []byte(b.Scenario)}
+	job.Source = Source{BuiltIn: cmp.Or(b.Settings["figure"], b.Settings["lesson"], b.Settings["exercise"]), Name: ScenarioName, Data: []byte(b.Scenario)}
 	err := job.applySettings()
 	switch {
 	case b.problem != nil:
@@ -102,6 +102,8 @@ func (b *Block) Job(defaults Options, lang string, files fs.FS, dir string) (Job
 	case err != nil:
 	case b.Settings["screen"] != "":
 		job.Source.Screen, err = b.screen()
+	case b.Settings["exercise"] != "":
+		err = checkExercise(job.Source.BuiltIn)
 	case job.Source.BuiltIn != "":
 		err = checkBuiltIn(job.Source.BuiltIn)
 	case b.Settings["file"] != "":
@@ -136,6 +138,9 @@ func checkBuiltIn(name string) error {
 	if _, isFigure := figures.Find(name); isFigure || scenarios.Find(name) != nil {
 		return nil
 	}
+	if scenarios.ExerciseNamed(name) != nil {
+		return NewProblem("source.is-exercise", "name", name)
+	}
 	var known []string
 	for _, f := range figures.All {
 		known = append(known, f.ID)
@@ -145,6 +150,19 @@ func checkBuiltIn(name string) error {
 		known = append(known, l.ID)
 	}
 	return NewProblem("source.unknown", "name", strconv.Quote(name), "advice", cmp.Or(near(name, known), advice))
+}
+
+func checkExercise(name string) error {
+	_, isFigure := figures.Find(name)
+	switch {
+	case scenarios.ExerciseNamed(name) != nil:
+		return nil
+	case scenarios.Find(name) != nil:
+		return NewProblem("source.is-lesson", "name", name)
+	case isFigure:
+		return NewProblem("source.is-figure", "name", name)
+	}
+	return NewProblem("source.no-exercise", "name", strconv.Quote(shortened(name)), "instead", instead(name, Choices("exercise")))
 }
 
 // translationOf returns the name of a scenario's translation.

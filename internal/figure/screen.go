@@ -3,6 +3,7 @@ package figure
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -16,15 +17,48 @@ import (
 const (
 	Home = "home"
 	Tour = "tour"
+
+	// These happen in class. A post shows a card in their place.
+	Start = "start"
+	Live  = "live"
+	Quiz  = "quiz"
 )
 
-// homeParameters are the link parameters of the home page, which its block takes as options.
-var homeParameters = []string{"names", "sliders", "changes", "workers", "takes", "fail"}
+var screens = []string{Home, Tour, Start, Live, Quiz}
+
+// The link parameters that the block of a screen takes as options.
+var (
+	homeParameters = []string{"names", "sliders", "changes", "workers", "takes", "fail"}
+	liveParameters = []string{"res", "ns", "selector"}
+)
+
+// lastStartStep is the last step of "Start here", as a link numbers it. A test compares it with the screen.
+const lastStartStep = 12
+
+func parametersOf(screen string) []string {
+	switch screen {
+	case Home:
+		return homeParameters
+	case Live:
+		return liveParameters
+	}
+	return nil
+}
+
+// screenWith returns the screen that has a link parameter, or "".
+func screenWith(parameter string) string {
+	for _, screen := range screens {
+		if slices.Contains(parametersOf(screen), parameter) {
+			return screen
+		}
+	}
+	return ""
+}
 
 // Screen names a screen of the web app.
 type Screen struct {
 	Name       string
-	Parameters map[string]string // of its link
+	Parameters map[string]string // of its link; Start has "from", which is the link's step
 }
 
 // Shown is a screen that its options have selected.
@@ -45,20 +79,37 @@ func NotOneOf(option, value string, known []string) *Problem { return notOneOf(o
 
 func (b *Block) screen() (*Screen, error) {
 	s := &Screen{Name: strings.ToLower(b.Settings["screen"]), Parameters: map[string]string{}}
-	if screens := []string{Home, Tour}; !slices.Contains(screens, s.Name) {
+	if !slices.Contains(screens, s.Name) {
 		return nil, notOneOf("screen", b.Settings["screen"], screens)
 	}
-	for _, name := range homeParameters {
-		value := b.Settings[name]
-		if value != "" && s.Name != Home {
-			return nil, badOption(name, "screen.only", "screen", Home)
+	for _, name := range slices.Concat(homeParameters, liveParameters) {
+		if owner := screenWith(name); owner == s.Name {
+			s.Parameters[name] = b.Settings[name]
+		} else if b.Settings[name] != "" {
+			return nil, badOption(name, "screen.only", "screen", owner)
 		}
-		s.Parameters[name] = value
 	}
-	if s.Name == Home && b.Settings["step"] != "" {
+	step, from := b.Settings["step"], b.Settings["from"]
+	switch {
+	case step != "" && s.Name == Start:
+		return nil, badOption("step", "screen.start-step")
+	case step != "" && s.Name != Tour:
 		return nil, badOption("step", "screen.only", "screen", Tour)
+	case from != "" && s.Name == Start:
+		n, err := strconv.Atoi(from)
+		if err != nil || n < 0 || n > lastStartStep {
+			return nil, badOption("from", "option.range", "value", shortened(from), "least", 0, "most", lastStartStep)
+		}
+		s.Parameters["from"] = strconv.Itoa(n)
+	case from != "" && s.isInClass():
+		return nil, badOption("from", "screen.only", "screen", Start)
 	}
 	return s, nil
+}
+
+// isInClass reports whether the screen has no figure. s can be nil.
+func (s *Screen) isInClass() bool {
+	return s != nil && slices.Contains([]string{Start, Live, Quiz}, s.Name)
 }
 
 func (d *drafter) openScreen() error {
