@@ -78,6 +78,7 @@ type Model struct {
 	earlier     string // the draft that another text replaced
 	shownText   string // the text of the last complete run
 	shownRun    *scenarios.Run
+	staged      staged
 	copying     string // the code block that the browser has not copied yet
 	post        post
 	runner      runner

@@ -160,6 +160,7 @@ func (m *Model) finish(env Env, err error) {
 		m.addProblems(failures, err)
 		if err == nil {
 			m.Shown, m.shownText, m.shownRun = true, m.Text, run.Run
+			m.staged = staged{m.Text, m.translation.applied}
 			m.emit(Show{run.Run})
 			m.showCursor()
 		}

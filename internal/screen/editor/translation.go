@@ -16,6 +16,7 @@ var Language = scenarios.Languages[1]
 type translationState struct {
 	template   string // the English that a new translation started with
 	source     string // the scenario beside which the host looks for a translation
+	applied    string // the user's translation that [Model.File] has accepted, or ""
 	fetchError tell.Saying
 }
 
@@ -111,7 +112,7 @@ func (m *Model) KnownTranslation(env Env, id string) string {
 
 // checkTranslation applies the translation to the scenario. An invalid translation leaves the English.
 func (m *Model) checkTranslation() {
-	m.Lacks = m.translation.fetchError
+	m.Lacks, m.translation.applied = m.translation.fetchError, ""
 	if m.Asks {
 		m.Lacks = tell.Message("edit.asks")
 		return
@@ -121,7 +122,15 @@ func (m *Model) checkTranslation() {
 	}
 	if err := m.File.Translate("", Language, m.Prose); err != nil {
 		m.Lacks = tell.Message("edit.prose.bad", "why", describe(err))
-	} else if ids := m.File.Missing(Language); len(ids) > 0 {
+		return
+	}
+	if m.Prose != m.translation.template {
+		m.translation.applied = m.Prose
+	}
+	if m.Shown { // the run on the stage has the same texts
+		m.staged.prose = m.translation.applied
+	}
+	if ids := m.File.Missing(Language); len(ids) > 0 {
 		m.Lacks = tell.Message("edit.lacks", "ids", strings.Join(ids, ", "))
 	}
 }
