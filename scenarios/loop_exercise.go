@@ -63,8 +63,27 @@ func (x *Exercise) Attempt(text string) (*Run, error) {
 	if x.program == nil {
 		return nil, failure(x.File, 0, "", errors.New("this exercise has no controller to edit"))
 	}
-	if err := sized(x.File, text); err != nil {
+	l, err := x.withControllers(text)
+	if err != nil {
 		return nil, err
+	}
+	p, err := l.Begin(l.Engines[len(l.Engines)-1], attemptEvents)
+	for err == nil && p.More() {
+		err = p.Next()
+	}
+	if at := (*Error)(nil); errors.As(err, &at) {
+		at.Line = 0 // a line of the test, which the learner does not edit
+	}
+	if p == nil {
+		return nil, err
+	}
+	return p.Run, err
+}
+
+// withControllers returns the exercise's lesson with the learner's version of Starter.
+func (x *Exercise) withControllers(text string) (Lesson, error) {
+	if err := sized(x.File, text); err != nil {
+		return Lesson{}, err
 	}
 	given := func(line string) bool {
 		word, rest := firstWord(trimSpace(line))
@@ -79,7 +98,7 @@ func (x *Exercise) Attempt(text string) (*Run, error) {
 	offset := len(lines)
 	for i, line := range strings.Split(unixLines(text), "\n") {
 		if given(line) {
-			return nil, failure(x.File, i+1, "", errors.New("the exercise provides the kinds and objects: remove this line"))
+			return Lesson{}, failure(x.File, i+1, "", errors.New("the exercise provides the kinds and objects: remove this line"))
 		}
 		lines = append(lines, ascii(line, nil))
 	}
@@ -89,19 +108,9 @@ func (x *Exercise) Attempt(text string) (*Run, error) {
 	if l.program, err = script.Parse(l.config.Program); err != nil {
 		at := scriptFailure(x.File, err)
 		at.Line = max(at.Line-offset, 1)
-		return nil, at
+		return Lesson{}, at
 	}
-	p, err := l.Begin(l.Engines[len(l.Engines)-1], attemptEvents)
-	for err == nil && p.More() {
-		err = p.Next()
-	}
-	if at := (*Error)(nil); errors.As(err, &at) {
-		at.Line = 0 // a line of the test, which the learner does not edit
-	}
-	if p == nil {
-		return nil, err
-	}
-	return p.Run, err
+	return l, nil
 }
 
 func (x *Exercise) unfairLoop() (bad []string) {

@@ -2,13 +2,18 @@ package figure_test
 
 import (
 	"fmt"
+	"html"
 	"maps"
+	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func TestBlocksNameTheScreensOfAClass(t *testing.T) {
@@ -56,5 +61,105 @@ func TestMistakesInTheBlocksOfAClassNameTheirLine(t *testing.T) {
 		if message := fmt.Sprint(err); !strings.HasPrefix(message, place) || englishProse.MatchString(message) {
 			t.Errorf("%q in Chinese: got %v", text, err)
 		}
+	}
+}
+
+var (
+	svgText = regexp.MustCompile(`(?s)<text.*?</text>`)
+	tag     = regexp.MustCompile(`<[^>]*>`)
+)
+
+// letters returns the text of some markup without its spaces, so that line breaks do not matter.
+func letters(markup string) string {
+	words := html.UnescapeString(tag.ReplaceAllString(markup, ""))
+	return strings.Join(strings.FieldsFunc(words, func(r rune) bool { return r == ' ' || r == '\u00a0' || '\u2000' <= r && r <= '\u206f' }), "")
+}
+
+func drawnLetters(svg []byte) string {
+	return letters(strings.Join(svgText.FindAllString(string(svg), -1), ""))
+}
+
+func TestAnExerciseRestsOnItsStartAndStatesItsGoal(t *testing.T) {
+	for i, x := range scenarios.Exercises() {
+		lang := text.Langs()[i%2]
+		d, err := draw(t, "code: false\nplayable: false\nexercise: "+x.ID, lang)
+		if err != nil || d.Warnings != nil {
+			t.Fatalf("%s: %v, %+v", x.ID, err, d)
+		}
+		goal := letters(html.EscapeString(text.Plain(x.Text(lang, "goal"))))
+		markup := markupOf(t, d, "f.js")
+		if attribute(markup, "data-autoplay") == "true" || attribute(markup, "data-opening") != attribute(markup, "data-rest") {
+			t.Errorf("%s does not rest: %.300s", x.ID, markup)
+		}
+		if !strings.Contains(letters(markup), goal) || !strings.HasPrefix(letters(html.EscapeString(d.Alt)), goal) {
+			t.Errorf("%s: the figure or its alternative text %q lacks the goal", x.ID, d.Alt)
+		}
+		for _, f := range d.Files {
+			if strings.HasSuffix(f.Name, ".svg") && !strings.Contains(drawnLetters(f.Data), goal) {
+				t.Errorf("%s: %s lacks the goal", x.ID, f.Name)
+			}
+		}
+	}
+}
+
+func TestTheFigureOfAnExerciseHasNoSolution(t *testing.T) {
+	for _, x := range scenarios.Exercises() {
+		// A published figure runs its source again with this job.
+		take, err := figure.Resume(`{"BuiltIn":"` + x.ID + `"}`)
+		if err != nil {
+			t.Fatalf("%s: %v", x.ID, err)
+		}
+		run := take.Film.Run
+		want, err := x.Begin(run.Engine)
+		if x.Starter() != "" {
+			var attempt *scenarios.Run
+			attempt, err = x.Attempt(x.Starter())
+			want = attempt.World
+		}
+		if err != nil || run.Recorder.Len() != want.Recorder().Len() {
+			t.Errorf("%s: the figure has %d events, want the %d of a learner (%v)", x.ID, run.Recorder.Len(), want.Recorder().Len(), err)
+		}
+		if x.Starter() != "" && strings.Contains(run.Lesson.Config(run.Engine).Program, "variant solution") {
+			t.Errorf("%s: the figure's program has the solution", x.ID)
+		}
+	}
+}
+
+func TestAnExerciseCanBeDrawnInEveryFormat(t *testing.T) {
+	for _, id := range []string{"two-hold-a", "appointment-and-turn", "watch-the-config"} {
+		for _, options := range []string{"", "format: png", "format: gif\ncut: true\nwidth: 160", "animate: true", "sheet: true"} {
+			if d := mustDraw(t, options+"\nexercise: "+id); len(d.Images) == 0 || d.Alt == "" {
+				t.Errorf("%s with %q: got %+v", id, options, d.Figure)
+			}
+		}
+	}
+}
+
+func TestAScreenOfAClassIsAStillCard(t *testing.T) {
+	formats := map[string]string{"": ".svg", "format: svg": ".svg", "animate: true": ".svg", "sheet: true": ".svg", "format: png": ".png", "format: gif\nplain: true": ".png"}
+	for _, screen := range []string{figure.Start, figure.Live, figure.Quiz} {
+		for options, extension := range formats {
+			for _, lang := range text.Langs() {
+				d, err := draw(t, options+"\nid: x\nscreen: "+screen, lang)
+				if err != nil {
+					t.Fatalf("%s with %q: %v", screen, options, err)
+				}
+				about := text.In(lang, "figure.card."+screen+".about")
+				isOther := func(f figure.File) bool {
+					return !strings.HasSuffix(f.Name, extension) || extension == ".svg" && !strings.Contains(drawnLetters(f.Data), letters(about))
+				}
+				if d.Script != "" || !strings.HasSuffix(d.Alt, about) || slices.ContainsFunc(d.Files, isOther) || d.Images[0].W > 360 {
+					t.Errorf("%s with %q in %s: got %+v", screen, options, lang, d.Figure)
+				}
+			}
+		}
+	}
+}
+
+func TestTheOptionsOnACardStayText(t *testing.T) {
+	long := strings.Repeat("x", 200)
+	svg := mustDraw(t, "plain: true\nscreen: live\nns: <b>&{name}\nselector: app="+long).Files[0].Data
+	if !strings.Contains(drawnLetters(svg), "ns:<b>&{name}selector:app="+long) {
+		t.Errorf("the card says %s", drawnLetters(svg))
 	}
 }

@@ -52,6 +52,9 @@ type drafter struct {
 	load      *Load
 	screen    *Shown
 	painter   Painter
+
+	isExercise    bool
+	exerciseStart int // the step at which a learner starts
 }
 
 func (d *drafter) draw() error {
@@ -91,6 +94,9 @@ func (d *drafter) open() (err error) {
 			return err
 		}
 		o.Format = o.formatInPost()
+		if d.Source.Screen.isInClass() {
+			o.Format = stillFormat(o.Format)
+		}
 		if o.Func+o.Line == "" && o.Format != HTML && d.Source.Screen == nil { // an image of a range shows its end
 			if d.stepIsEnd = o.Step == "" || o.Step == lastStep && o.To != ""; d.stepIsEnd {
 				o.Step = o.To

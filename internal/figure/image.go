@@ -30,6 +30,8 @@ func (d *drafter) image(o Options) (encoded, error) {
 	switch {
 	case d.load != nil:
 		return d.loadImage(o)
+	case d.Source.Screen.isInClass():
+		return d.encodePicture(d.Source.Screen.card(o), o)
 	case d.screen != nil:
 		return d.screenImage(o)
 	case o.IsAnimation():
@@ -43,11 +45,19 @@ func (d *drafter) image(o Options) (encoded, error) {
 	if err != nil {
 		return encoded{}, err
 	}
-	e, err := d.encodePicture(d.film.Frame(n, look), o)
+	e, err := d.encodePicture(d.frame(n, look), o)
 	if code.On { // the picture's own description ends with the listing's URL and licence
 		e.desc = cmp.Or(d.film.Panel(n, look).Desc, e.desc)
 	}
 	return e, err
+}
+
+// frame draws a single image. Other images leave their captions to the post, but an exercise needs its goal.
+func (d *drafter) frame(n int, look film.Look) film.Picture {
+	if !d.isExercise {
+		return d.film.Frame(n, look)
+	}
+	return d.film.FrameAbove(text.In(look.Lang, "figure.goal", "goal", d.film.Beat(d.exerciseStart, look.Lang)), n, look)
 }
 
 // stillStep returns the step of a single image.
@@ -63,6 +73,8 @@ func (d *drafter) stillStep(o Options, look film.Look, code Code) (int, error) {
 	usual := d.film.Last()
 	if d.isGallery {
 		usual = figures.Cover(d.film.Lesson)
+	} else if d.isExercise {
+		usual = d.exerciseStart
 	} else if d.Source.Program != nil {
 		usual = d.Source.Program.Cover()
 	}

@@ -134,6 +134,11 @@ func (d *drafter) checkProgram() error {
 func (d *drafter) lesson() (*scenarios.Lesson, error) {
 	s := d.Source
 	if s.BuiltIn != "" && !d.isGallery {
+		if x := scenarios.ExerciseNamed(s.BuiltIn); x != nil {
+			l, start, err := x.Opening()
+			d.isExercise, d.exerciseStart = true, start
+			return l, err
+		}
 		if err := checkBuiltIn(s.BuiltIn); err != nil {
 			return nil, err
 		}

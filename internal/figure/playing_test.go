@@ -125,7 +125,7 @@ func TestScreensTakeTheParametersOfTheirLinks(t *testing.T) {
 		t.Error("the preview lacks the author's Pods or sliders")
 	}
 	for text, want := range map[string]string{
-		"screen: hom":                 `p.md:11: screen "hom": expected home, tour (did you mean "home"?)`,
+		"screen: hom":                 `p.md:11: screen "hom": expected home, tour, start, live, quiz (did you mean "home"?)`,
 		"screen: tour\nstep: drity":   `p.md:12: step "drity": expected informer, queue, dirty`,
 		"screen: tour\nnames: web":    `p.md:12: names applies only to "screen: home"`,
 		"screen: home\nstep: 2":       `p.md:12: step applies only to "screen: tour"`,

@@ -113,6 +113,9 @@ func (s *Screen) isInClass() bool {
 }
 
 func (d *drafter) openScreen() error {
+	if d.Source.Screen.isInClass() { // its card needs nothing from the host
+		return nil
+	}
 	shown, err := d.host.Screen(*d.Source.Screen, d.Options)
 	d.screen, d.out.Alt = &shown, cmp.Or(d.out.Alt, shown.Alt)
 	return err

@@ -57,9 +57,12 @@ func (d *drafter) docForPost() (*standalone.Doc, error) {
 	}
 	if o.Autoplay == On { // it plays up to the author's step
 		doc.Opening = min(usualOpening, doc.Post.Rest)
+	} else if d.isExercise {
+		doc.Opening = doc.Post.Rest
 	}
 	takes := doc.AutoplayTakes()
-	doc.Post.Autoplay = takes > 0 && o.Autoplay.or(o.Step == "" && takes <= standalone.MaxAutoplay)
+	isUsual := o.Step == "" && takes <= standalone.MaxAutoplay && !d.isExercise
+	doc.Post.Autoplay = takes > 0 && o.Autoplay.or(isUsual)
 	return doc, nil
 }
 

@@ -33,6 +33,17 @@ func captionRuns(caption string, keys keycolour.Keys) (runs []draw.Run) {
 	return runs
 }
 
+// FrameAbove is like Frame, with a caption of the caller's below the diagram. The caption can have markup.
+func (f *Film) FrameAbove(caption string, n int, k Look) Picture {
+	p := f.Frame(n, k)
+	for _, line := range wrapRuns(captionRuns(caption, keysAt(f.Line, n)), p.W-2*edge, saidSize) {
+		p.H += saidLead
+		p.words(edge, p.H-saidLead+saidSize, saidSize, 0, line...)
+	}
+	p.H += edge / 2
+	return p
+}
+
 func runsText(runs []draw.Run) string {
 	var b strings.Builder
 	for _, r := range runs {
