@@ -40,6 +40,8 @@ type Env struct {
 	Stored func(key string) string
 	// Engine and Queue are the user's choice. They apply if the scenario lists them.
 	Engine, Queue string
+	// HasAudience is true in presentation mode, and for the presenter of a class.
+	HasAudience bool
 	// MaxLoopEvents replaces [MaxEvents] for a control loop.
 	MaxLoopEvents uint64
 }
@@ -160,16 +162,19 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 	case Clear:
 		*m = Model{link: link{requests: m.link.requests, stale: m.link.stale}}
 	case LanguageChanged:
-		if m.InPost() && m.post.lang != env.Lang {
+		if m.post.readsBlock && m.post.lang != env.Lang {
 			m.parseAndRun(env)
 		}
 	case Downloaded:
-		if m.post.isDue {
+		lacksTranslation := !m.InPost() && m.staged.isBuiltIn && m.staged.prose == ""
+		if m.post.isDue || lacksTranslation {
 			m.parseAndRun(env)
 		}
 	case choosePreview:
 		m.post.isChosen = msg.isPost
 		m.parseAndRun(env)
+	case audienceChanged:
+		m.audienceChanged(env)
 	case drawSlowly:
 		m.draw(env, true)
 	case copyBlock:
@@ -214,7 +219,7 @@ func (m *Model) emit(e effect.Effect) { m.effects = append(m.effects, e) }
 
 func (m *Model) open(env Env, msg Open) {
 	before := *m
-	*m = Model{Text: msg.Text, Origin: msg.Origin, lesson: msg.Lesson, link: link{requests: before.link.requests}}
+	*m = Model{Text: msg.Text, Origin: msg.Origin, lesson: msg.Lesson, staged: before.staged, link: link{requests: before.link.requests}}
 	m.emit(effect.StopTimer(RunTimer))
 	m.emit(effect.StopTimer(ShareTimer))
 	if userIsBack := msg.Text == before.Text; userIsBack {

@@ -1,10 +1,13 @@
 package editor
 
 import (
+	"cmp"
+
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/screen/lesson"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -21,13 +24,14 @@ type Page struct {
 
 	downloads   downloads
 	annotations string // after the previous message
+	asked       string // the scenario that the stage's answers belong to
 }
 
 // View implements [screen.Screen].
 func (p *Page) View() screen.View {
 	v := screen.View{Title: p.T("page.edit"), Where: p.T("page.edit"), Side: []*dom.Node{p.editor()}}
 	s := p.EditorScreen()
-	choice := s.previewChoice().Hidden(p.Figures == nil)
+	choice := s.previewChoice().Hidden(p.Figures == nil || p.hasAudience())
 	if p.Model.InPost() {
 		figure := s.postPreview(p.Window.W <= phoneWidth, p.PictureTheme() == "dark")
 		heading := dom.P().Class("sr").Role("heading").Aria("level", 1).Text(v.Title) // an h1 here has the size of a caption
@@ -35,8 +39,16 @@ func (p *Page) View() screen.View {
 		v.Class = " in-post"
 		return v
 	}
-	v.Head = p.Heading(dom.Div().Class("kick").Body(choice, p.Titled(), p.Explorer.OrdersButton(), p.Comparison.EngineChoice(), p.Comparison.QueueChoice()))
+	v.Head = p.HeadWith(dom.Div().Class("kick").Body(choice, p.Titled(), p.Explorer.OrdersButton(), p.Comparison.EngineChoice(), p.Comparison.QueueChoice()))
 	v.Side = append(v.Side, p.belowEditor())
+	if p.hasAudience() && p.Head() != nil {
+		v.Question = p.QuestionOn("embed")
+		v.Side = append(v.Side, p.QuestionOn("wide"))
+		v.Transport = p.Transport.View(stage.Bar{After: []*dom.Node{p.QuestionOn("transport")}})
+	}
+	if isBlank := p.Hash.Present && p.Head() == nil; isBlank && p.Model.Marks != nil { // the list of problems is hidden
+		v.Head = dom.Div().Class("head").Body(dom.H1().Class("long").Text(p.Tell(p.Model.Marks[0].Says)))
+	}
 	return v
 }
 
@@ -50,6 +62,10 @@ func (p *Page) belowEditor() *dom.Node {
 // Link implements [screen.Screen]. The link carries the text.
 func (p *Page) Link(h *route.Hash) {
 	p.Story.Link(h)
+	if p.Head() != nil { // attendees must run a presented block as its options say
+		h.Engine = cmp.Or(h.Engine, p.Model.staged.engine)
+		h.Queue = cmp.Or(h.Queue, p.Model.staged.queue)
+	}
 	if p.Model.Text != "" { // or else the link's text is still loading
 		route.SetOwn(h, route.EditShow, p.Model.linkedPreview())
 	}
@@ -60,7 +76,9 @@ func (p *Page) Link(h *route.Hash) {
 	}
 }
 
-func (*Page) Features() stage.Features { return stage.Features{Editor: true} }
+func (p *Page) Features() stage.Features {
+	return stage.Features{Editor: true, Questions: p.hasAudience()}
+}
 
 // Sync marks the current line and the problems in the text, if they have changed.
 func (p *Page) Sync() {
@@ -95,6 +113,7 @@ func (p *Page) TakeTranslation(m files.Translation) bool {
 
 func (p *Page) editorEnv() Env {
 	env := Env{Say: p.T, Lang: p.Lang(), Stored: p.Kept, Engine: p.Hash.Engine, Queue: p.Hash.Queue, MaxLoopEvents: editLoopEvents}
+	env.HasAudience = p.hasAudience()
 	if p.Figures != nil {
 		env.Figures = &Figures{Host: *p.Figures, Listings: p.listings}
 	}
@@ -119,6 +138,8 @@ func (p *Page) Update(msg screen.Msg) bool {
 		p.Apply(msg)
 	case choosePreview, drawSlowly, copyBlock, BlockCopied:
 		p.Apply(msg)
+	case quiz.Answer, lesson.Retry:
+		return p.Page.Update(msg)
 	case Save:
 		p.Send(screen.Take(m))
 	default:
@@ -172,6 +193,9 @@ func (p *Page) showRun(run *scenarios.Run) {
 	p.Stop()
 	h := &stage.Playhead{Lesson: run.Lesson, Run: run, Engine: run.Engine, World: run.World, Speed: 1, Line: model.Played(run)}
 	p.ResolveStepIDs(run.Lesson)
+	if text := p.Model.staged.text; p.Head() == nil || text != p.asked { // an edit can change or move any question
+		*p.Ask, p.asked = stage.Ask{}, text
+	}
 	if was := p.Head(); was != nil {
 		h.Speed = was.Speed
 		h.Seek(was.Step)

@@ -32,11 +32,14 @@ type Figures struct {
 // post is the state of the preview of a post.
 type post struct {
 	isChosen bool
-	isShown  bool // it is chosen, or the text has options that the diagram would ignore
-	block    block
-	lang     string // of the app when the block was read
-	isDue    bool   // the figure waits for downloads
-	isSlow   bool   // the run was long, or has reached the editor's limit
+	// readsBlock is true if this preview is chosen, or if the text has options that a scenario file cannot have.
+	readsBlock  bool
+	hasAudience bool
+	isShown     bool // it reads a block, and no audience sees the block's steps instead
+	block       block
+	lang        string // of the app when the block was read
+	isDue       bool   // the figure waits for downloads
+	isSlow      bool   // the run was long, or has reached the editor's limit
 
 	drawing  *figure.Drawing // of the last block that could be drawn
 	isStale  bool            // that is not the current block
@@ -79,7 +82,7 @@ func (m *Model) linkedPreview() string {
 	switch isExample := m.Text == example; {
 	case isExample && !m.post.isChosen:
 		return route.EditSteps
-	case !isExample && m.post.isChosen && m.InPost():
+	case !isExample && m.post.isChosen && m.post.readsBlock:
 		return route.EditPost
 	}
 	return ""
@@ -87,7 +90,7 @@ func (m *Model) linkedPreview() string {
 
 // scenario returns the part of the text that the preview runs.
 func (m *Model) scenario() string {
-	if m.InPost() {
+	if m.post.readsBlock {
 		return m.post.block.Scenario
 	}
 	return m.Text
@@ -125,7 +128,10 @@ func (m *Model) selectPreview(env Env) {
 	if hadNoFence && hasFence { // the user has pasted a block from a post
 		p.isChosen = true
 	}
-	p.isShown = env.Figures != nil && (p.isChosen || p.block.hasOptions())
+	p.hasAudience = env.HasAudience
+	p.readsBlock = (env.Figures != nil || p.hasAudience) && (p.isChosen || p.block.hasOptions())
+	playsSteps := p.readsBlock && p.hasAudience && !p.block.hasNoSteps()
+	p.isShown = env.Figures != nil && p.readsBlock && !playsSteps
 	p.isDue, p.isSlow, p.warnings = false, false, nil
 	if p.isShown == wasShown {
 		return

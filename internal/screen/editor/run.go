@@ -1,6 +1,7 @@
 package editor
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -37,6 +38,7 @@ type Result struct {
 // runner runs a scenario in batches.
 type runner struct {
 	current *scenarios.Playing
+	source  staged           // of a run for the host's diagram
 	work    int              // of the current or the last run
 	pending []scenarios.Side // of RunAll, starting with the current run
 }
@@ -56,6 +58,10 @@ func (m *Model) parseAndRun(env Env) {
 		m.runBlock(env)
 		return
 	}
+	if m.post.readsBlock && m.post.hasAudience {
+		m.presentBlock(env)
+		return
+	}
 	if loadfile.Is(m.Text) {
 		m.checkLoad()
 		return
@@ -66,11 +72,17 @@ func (m *Model) parseAndRun(env Env) {
 		return
 	}
 	m.setFile(env, file)
-	engine := env.Engine
-	if !slices.Contains(file.Engines, engine) {
-		engine = newestEngine(file)
+	m.startOn(env, staged{text: m.Text})
+}
+
+// startOn starts a run of File for the host's diagram. The user's engine and queue come before those of a block.
+func (m *Model) startOn(env Env, source staged) {
+	m.runner.source = source
+	engine := cmp.Or(env.Engine, source.engine)
+	if !slices.Contains(m.File.Engines, engine) {
+		engine = newestEngine(m.File)
 	}
-	m.start(env, scenarios.Side{Engine: engine, Queue: file.On(env.Queue).Queue()})
+	m.start(env, scenarios.Side{Engine: engine, Queue: m.File.On(cmp.Or(env.Queue, source.queue)).Queue()})
 }
 
 func (m *Model) setFile(env Env, file *scenarios.Lesson) {
@@ -159,10 +171,7 @@ func (m *Model) finish(env Env, err error) {
 	if len(m.runner.pending) == 0 {
 		m.addProblems(failures, err)
 		if err == nil {
-			m.Shown, m.shownText, m.shownRun = true, m.Text, run.Run
-			m.staged = staged{m.Text, m.translation.applied}
-			m.emit(Show{run.Run})
-			m.showCursor()
+			m.stage(run.Run)
 		}
 		return
 	}
@@ -171,6 +180,19 @@ func (m *Model) finish(env Env, err error) {
 	if len(m.runner.pending) > 0 {
 		m.start(env, m.runner.pending[0])
 	}
+}
+
+// stage shows a complete run on the host's diagram.
+func (m *Model) stage(run *scenarios.Run) {
+	m.staged = m.runner.source
+	if m.staged.isBuiltIn { // its lines and its translation are not the user's
+		m.File = nil
+	} else {
+		m.Shown, m.shownText, m.shownRun = true, m.Text, run
+		m.staged.prose = m.translation.applied
+	}
+	m.emit(Show{run})
+	m.showCursor()
 }
 
 // addResult records a run of RunAll. A failure on a queue that the text does not list is no problem.
@@ -217,7 +239,7 @@ func (m *Model) fill(env Env) {
 		return
 	}
 	text, err := m.File.Filled(MaxEvents)
-	if err == nil && m.InPost() {
+	if err == nil && m.post.readsBlock {
 		text = m.post.block.withScenario(m.Text, text)
 	}
 	switch {

@@ -58,6 +58,11 @@ func (p *Page) head() *dom.Node {
 	if p.Tidy() {
 		row.Append(p.menu())
 	}
+	return p.HeadWith(row)
+}
+
+// HeadWith returns the caption below a row, with the options of the open question if they belong there.
+func (p *Page) HeadWith(row *dom.Node) *dom.Node {
 	if p.skipsFromTitle() {
 		row.Append(p.skipButton())
 	}

@@ -62,6 +62,7 @@ type Mode interface {
 // Features are the optional parts of the stage that a screen uses.
 type Features struct {
 	Guided     bool // a script's questions and actions, and tabs in the side column
+	Questions  bool // only the questions of Guided
 	Commands   bool // room for the user's commands
 	Editor     bool // an editor takes the side column, and opens files
 	Code       bool // the code pane

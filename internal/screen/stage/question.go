@@ -30,11 +30,13 @@ func (tr *Transport) SendPastQuestion(m screen.Msg) {
 // MaySkip reports whether the current message came through SendPastQuestion.
 func (tr *Transport) MaySkip() bool { return tr.maySkip }
 
+func (st *Stage) asksQuestions() bool { return st.Has().Guided || st.Has().Questions }
+
 // Gate returns the question before the next step, or nil.
 func (st *Stage) Gate() *scenarios.Gate {
 	h := st.Head()
 	hasScript := h != nil && h.Run != nil
-	if !hasScript || !st.Has().Guided || h.Last() {
+	if !hasScript || !st.asksQuestions() || h.Last() {
 		return nil
 	}
 	return h.Run.Steps[h.Step+1].Gate
@@ -46,7 +48,7 @@ func (st *Stage) QuestionOpen() bool { return st.Ask.Open && st.Gate() != nil }
 // HasVerdict reports whether the question before this step was answered, or was skipped just now.
 func (st *Stage) HasVerdict() bool {
 	h := st.Head()
-	if h == nil || h.Run == nil || !st.Has().Guided {
+	if h == nil || h.Run == nil || !st.asksQuestions() {
 		return false
 	}
 	isSettled := st.Ask.Answered[h.Step] != 0 || st.Ask.Told == h.Step

@@ -74,6 +74,17 @@ func Draw(r Request) Result {
 	return result
 }
 
+// Check returns the mistake in a block's options, or nil. It does not read the scenario or a file.
+func Check(b *figure.Block, lang string) *Message {
+	b.File = name
+	c := &conditions{}
+	if _, err := b.Job(figure.Options{}, lang, c, "."); err != nil && c.stoppedBy == "" {
+		message := locate(err.Error())
+		return &message
+	}
+	return nil
+}
+
 // draw also returns the language of the figure.
 func (r Request) draw(b *figure.Block) (result Result, lang string) {
 	b.File = name
