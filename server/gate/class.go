@@ -54,6 +54,21 @@ func (g *Gate) serveClass(w http.ResponseWriter, r *http.Request, _ match) {
 	keep.close(conn, code, reason)
 }
 
+// serveClassFile returns a scenario that the presenter has shown. It reads no file: the presenter's browser has sent it.
+func (g *Gate) serveClassFile(w http.ResponseWriter, r *http.Request, m match) {
+	if g.class == nil {
+		g.refuse(w, r, ErrNoClass)
+		return
+	}
+	data := g.class.File(m.name)
+	if data == nil {
+		g.refuse(w, r, ErrPath)
+		return
+	}
+	w.Header().Set("Content-Type", "application/json")
+	_, _ = w.Write(data) // a client that has gone is no news
+}
+
 // caller is the address of whom asks, which limits count by; what is none counts as one. Behind a proxy it is the last of
 // X-Forwarded-For, which the proxy itself has seen: what stands before it is what anybody may say.
 func (g *Gate) caller(r *http.Request) netip.Addr {

@@ -30,6 +30,7 @@ func Limits() []Limit {
 		{"attendees per class", n(room.MaxFollowers)},
 		{"class message size", kib(room.MaxFrame)},
 		{"messages per second (attendee, presenter)", n(room.FollowerPace) + ", " + n(room.PresenterPace)},
+		{"a presenter's message with a scenario", strconv.Itoa(room.MaxUpload>>20) + " MiB"},
 		{"class joins per minute per IP address", n(room.JoinsPerMinute)},
 		{"wrong class codes per minute (per IP address, total)", n(room.WrongPerMinute) + ", " + n(room.WrongInAll)},
 	}

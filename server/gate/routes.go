@@ -35,6 +35,7 @@ var routes = []route{
 	{"/informerscope/v1/demo/{name}", false, demoQuery, (*Gate).serveDemo},
 	{"/informerscope/v1/class", true, noQuery, (*Gate).serveClass},
 	{"/informerscope/v1/class/{name}", true, noQuery, (*Gate).serveQR},
+	{"/informerscope/v1/class/files/{name}", true, noQuery, (*Gate).serveClassFile},
 	{"/version", false, apiQuery, (*Gate).serveVersion},
 	{"/api", false, apiQuery, (*Gate).serveVersions},
 	{"/apis", false, apiQuery, (*Gate).serveGroups},

@@ -76,6 +76,9 @@ func (c *Class) join(ctx context.Context, ws *websocket.Conn, from netip.Addr) (
 	if old := c.people[over]; old != nil {
 		old.end(Taken)
 	}
+	if id == c.room.presenter {
+		ws.SetReadLimit(MaxUpload)
+	}
 	me := &conn{wake: make(chan struct{}, 1)}
 	me.wake <- struct{}{} // the view as it is
 	ctx, me.end = context.WithCancelCause(ctx)
@@ -143,6 +146,9 @@ func (c *Class) tell(news, forPresenter int) {
 	if p := c.people[c.room.presenter]; p != nil && c.room.forPresenter != forPresenter {
 		p.woken()
 	}
+	for id := range c.room.speakers.paces { // they are few, and write skips a view that is not new
+		c.people[id].woken()
+	}
 }
 
 func (p *conn) woken() {
@@ -168,7 +174,7 @@ func (c *Class) write(ctx, alive context.Context, ws *websocket.Conn, id ID, me 
 		c.mu.Lock()
 		frame, version := c.room.Frame(id)
 		rest := followerRest
-		if id == c.room.presenter {
+		if id == c.room.presenter || c.room.isSpeaker(id) {
 			rest = presenterRest
 		}
 		c.mu.Unlock()

@@ -2,6 +2,7 @@
 //
 //	presenter → show (a link, and how many options the open question has), reveal
 //	followers → vote, lost, browse, solved
+//	speaker   → press; it gets the presenter's cue (see speaker.go)
 //	Room      → each its view: the moment shown, the question, counts
 //
 // Room is pure: a message and the time go in, a view comes out. Class is the shell: a WebSocket each, one
@@ -10,5 +11,5 @@
 // Promises. Nothing that a follower sends reaches another page but as a number that was counted here.
 // A view is all there is to know, so whoever lags gets the newest one and no queue grows; whoever comes late or
 // comes back needs nothing else. Votes and flags belong to a seat, which outlives its connection
-// (see seat.go). Nothing is stored, and everything has a bound: see Limits.
+// (see seat.go). Nothing is written to disk, and everything has a bound: see limit.go and material.go.
 package room

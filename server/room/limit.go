@@ -8,7 +8,7 @@ import (
 // Limits that nobody in a class can move.
 const (
 	MaxFollowers   = 500
-	MaxFrame       = 4 << 10 // bytes of a message, either way
+	MaxFrame       = 4 << 10 // bytes of a message; see MaxUpload for the presenter's own material
 	MaxLink        = 3500    // bytes of what is shown
 	MaxOptions     = 8       // of a question
 	MaxJoining     = 512     // connections that have not said yet who they are

@@ -25,6 +25,9 @@ type message struct {
 	Option   *int    `json:"option"`
 	At       *int    `json:"at"`
 	On       *bool   `json:"on"`
+	Digest   *string `json:"digest"`
+
+	Data json.RawMessage `json:"data"` // only the web app reads it
 }
 
 // fields are those of each type.
@@ -36,6 +39,10 @@ var fields = map[string][]string{
 	"vote":   {"question", "option"}, // may be changed until then
 	"lost":   {"at", "on"},           // at the step with that number
 	"browse": {"on"},                 // the attendee has stopped following, or follows again
+	"speak":  {"code", "lead"},       // a speaker view
+	"press":  {"data"},               // a button of a speaker view
+	"cue":    {"data"},               // what the speaker views show
+	"file":   {"digest", "data"},     // a scenario that the next link names
 	"solved": {"at"},                 // the exercise that was shown at the step with that number
 }
 
@@ -43,7 +50,10 @@ var fields = map[string][]string{
 func parse(frame []byte) (m message, ok bool) {
 	d := json.NewDecoder(bytes.NewReader(frame))
 	d.DisallowUnknownFields()
-	if len(frame) > MaxFrame || d.Decode(&m) != nil || m.V != Version {
+	if len(frame) > MaxUpload || d.Decode(&m) != nil || m.V != Version {
+		return message{}, false
+	}
+	if len(frame) > MaxFrame && !m.isUpload() {
 		return message{}, false
 	}
 	if _, err := d.Token(); err != io.EOF {
@@ -54,6 +64,7 @@ func parse(frame []byte) (m message, ok bool) {
 	for name, has := range map[string]bool{
 		"code": m.Code != nil, "lead": m.Lead != nil, "link": m.Link != nil, "options": m.Options != nil,
 		"question": m.Question != nil, "option": m.Option != nil, "at": m.At != nil, "on": m.On != nil,
+		"digest": m.Digest != nil, "data": m.Data != nil,
 	} {
 		ok = ok && has == slices.Contains(want, name)
 	}
@@ -61,8 +72,10 @@ func parse(frame []byte) (m message, ok bool) {
 		ok = ok && (n == nil || *n >= 0)
 	}
 	ok = ok && (m.Options == nil || *m.Options <= MaxOptions) && (m.Link == nil || goodLink(*m.Link))
-	return m, ok
+	return m, ok && (m.Digest == nil || digestForm.MatchString(*m.Digest))
 }
+
+func (m message) isUpload() bool { return m.Type == "cue" || m.Type == "file" }
 
 var linkForm = regexp.MustCompile(`^[A-Za-z0-9._~%&=+-]*$`)
 
@@ -72,11 +85,13 @@ var Shown = []string{"p", "s", "step", "part", "view", "engine", "queue", "compa
 	"informer", "controller", "program", "turn", "seed", "md",
 	"rec", "process", "ctrl", "item", "reconcile", "finding", "tab", "cache", "time", "range", "occurrence", "test", "object",
 	"names", "sliders", "changes", "workers", "takes", "fail",
+	"stop", "files", // the place in a plan, and the digests of the presenter's own scenarios
 	"state",                  // the settings and switches of a running graph, or the questions of a quiz
 	"unseen", "func", "line"} // the presenter has left for a screen that cannot be shared
 
 // within are those that lead the eye within a step.
-var within = []string{"part", "func", "line", "view", "key", "zone", "informer", "controller", "tab", "cache", "time", "range", "state", "unseen"}
+var within = []string{"part", "func", "line", "view", "key", "zone", "informer", "controller", "tab", "cache", "time", "range", "state", "unseen",
+	"stop"} // a saved plan can renumber its stops during a vote
 
 func goodLink(link string) bool {
 	if len(link) > MaxLink || !linkForm.MatchString(link) {
@@ -108,7 +123,7 @@ func place(link string) string {
 func exercise(link string) string {
 	var kept []string
 	for part := range strings.SplitSeq(link, "&") {
-		if name, _, _ := strings.Cut(part, "="); slices.Contains([]string{"ex", "s", "src", "iq"}, name) {
+		if name, _, _ := strings.Cut(part, "="); slices.Contains([]string{"ex", "s", "src", "iq", "files"}, name) {
 			kept = append(kept, part)
 		}
 	}
@@ -133,12 +148,16 @@ type View struct {
 	Before    int `json:"before,omitempty"`   // at the step before
 	Browsing  int `json:"browsing,omitempty"` // the Followers who browse on their own
 	Solved    int `json:"solved,omitempty"`   // the Followers who have solved the exercise that is shown
+
+	Speaker     ID      `json:"speaker,omitempty"` // the speaker view that joined last; 0 if none is connected
+	Presses     []Press `json:"presses,omitempty"` // the latest of the speaker views
+	PlanProblem string  `json:"planProblem,omitempty"`
 }
 
 func (v View) frame() []byte {
 	text, err := json.Marshal(v)
 	if err != nil {
-		panic("room: a view always encodes: " + err.Error()) // numbers, and a link of plain characters
+		panic("room: a view always encodes: " + err.Error()) // numbers, strings, and JSON that was parsed
 	}
 	return text
 }

@@ -71,6 +71,8 @@ type Room struct {
 	seats        []*person // oldest first
 	callers      callers
 	wrong        bucket
+	speakers     speakers
+	material     material
 
 	at, question, asked int // numbers: of the step, of the open question (0 none), of the last that was
 	exerciseFrom        int // the number of the first step of the exercise that is shown
@@ -108,16 +110,20 @@ func (r *Room) Join(frame []byte, from netip.Addr, now time.Time) (id, over ID, 
 	r.joining--
 	caller := r.callers.of(from, now)
 	m, ok := parse(frame)
-	presents := ok && m.Type == "lead" && same(*m.Lead, r.secret) // and is locked out by nobody
+	claimsSecret := ok && m.Lead != nil
+	presents := claimsSecret && same(*m.Lead, r.secret) // and is locked out by nobody
 	switch {
+	case presents && m.Type == "speak":
+		id, err = r.joinSpeaker()
+		return id, 0, err
 	case presents:
 	case caller.wrong.left(now, WrongPerMinute/60., WrongPerMinute) < 1, r.wrong.left(now, WrongInAll/60., WrongInAll) < 1:
 		return 0, 0, TooManyTries
 	case frame == nil:
 		return 0, 0, Silent
-	case !ok || m.Type != "join" && m.Type != "lead":
+	case !ok || m.Type != "join" && !claimsSecret:
 		return 0, 0, Malformed
-	case m.Type == "lead" || !same(strings.ToUpper(*m.Code), r.code):
+	case claimsSecret || !same(strings.ToUpper(*m.Code), r.code):
 		caller.wrong.take(now, WrongPerMinute/60., WrongPerMinute)
 		r.wrong.take(now, WrongInAll/60., WrongInAll)
 		return 0, 0, WrongCode
@@ -134,6 +140,8 @@ func (r *Room) Join(frame []byte, from netip.Addr, now time.Time) (id, over ID, 
 		return r.next, 0, nil
 	}
 	over, r.presenter, r.presents = r.presenter, r.next, bucket{}
+	r.material.planIsDue = true
+	r.speakers.version++
 	r.changed()
 	return r.next, over, nil
 }
@@ -145,7 +153,10 @@ func (r *Room) Leave(id ID) {
 	switch {
 	case id == r.presenter:
 		r.presenter = 0
+		r.speakers.version++
 		r.changed()
+	case r.isSpeaker(id):
+		r.leaveSpeaker(id)
 	case r.followers[id] != nil:
 		r.followers[id].connections--
 		delete(r.followers, id)
@@ -157,6 +168,8 @@ func (r *Room) Leave(id ID) {
 func (r *Room) Take(id ID, frame []byte, now time.Time) error {
 	p := r.followers[id]
 	switch {
+	case r.isSpeaker(id):
+		return r.takePress(id, frame, now)
 	case p == nil && id != r.presenter:
 		return Taken
 	case p == nil && !r.presents.take(now, PresenterPace, 2*PresenterPace), p != nil && !p.pace.take(now, FollowerPace, 3*FollowerPace):
@@ -166,8 +179,13 @@ func (r *Room) Take(id ID, frame []byte, now time.Time) error {
 	switch {
 	case !ok:
 		return Malformed
-	case (m.Type == "show" || m.Type == "reveal") && p != nil:
+	case (m.Type == "show" || m.Type == "reveal" || m.isUpload()) && p != nil:
 		return NotPresenter
+	case m.Type == "file":
+		r.material.add(*m.Digest, m.Data)
+	case m.Type == "cue":
+		r.speakers.cue = m.Data
+		r.speakers.version++
 	case m.Type == "show":
 		r.show(*m.Link, *m.Options)
 	case m.Type == "reveal":
@@ -261,6 +279,7 @@ func (r *Room) View(id ID) View {
 		return v
 	}
 	v.Type, v.Votes = "presenter", r.votes()
+	v.Speaker, v.Presses, v.PlanProblem = r.speakers.newest, r.speakers.presses, r.material.planProblem
 	for p := range r.attendees() {
 		if r.participating(p) {
 			v.Followers++
@@ -284,12 +303,18 @@ func (r *Room) View(id ID) View {
 
 // Frame is View as it is sent, made once for all followers, and its version: another one is another view.
 func (r *Room) Frame(id ID) (frame []byte, version int) {
+	if r.isSpeaker(id) {
+		return r.speakerFrame()
+	}
 	i, of := 0, r.news
 	if id == r.presenter {
 		i, of = 1, r.forPresenter
 	}
 	if f := &r.frames[i]; f.of != of {
 		f.of, f.text = of, r.View(id).frame()
+	}
+	if id == r.presenter {
+		return r.material.withPlan(r.frames[i].text), of
 	}
 	if p := r.followers[id]; p != nil && p.seat != "" {
 		return p.withSeat(r.frames[i].text), of

@@ -76,6 +76,10 @@ func (f flags) check() (address, error) {
 	switch {
 	case f.given("class-code") && !f.class:
 		return address{}, cli.Usagef("--class-code requires --class")
+	case f.given("plan") && !f.class:
+		return address{}, cli.Usagef("--plan requires --class")
+	case f.given("plan") && f.plan == "":
+		return address{}, cli.Usagef("--plan is empty: specify a Markdown file, or omit the flag")
 	case f.given("class-code") && !classCodeForm.MatchString(f.classCode):
 		return address{}, cli.Usagef("--class-code %q: expected six letters or digits, such as K8S101", f.classCode)
 	case f.public && f.given("token"):

@@ -36,6 +36,7 @@ type flags struct {
 	public          bool
 	class           bool
 	classCode       string
+	plan            string
 	proxied         bool
 	resources       string
 	metadataOnly    bool
@@ -66,12 +67,15 @@ By default, serve connects to the current kubeconfig context. It is read-only: i
 gets, lists and watches the selected resources. Use --demo if you have no cluster.
 
 With --class, serve prints a private link for the presenter and a link for
-attendees. Attendees need no account, and nothing is stored on disk.`,
+attendees. Attendees need no account, and the server stores nothing on disk.
+With --plan, the class runs the blocks of a Markdown file in order, and serve also
+prints a private link to the speaker view.`,
 		Example: `  informerscope serve --demo
   informerscope serve --context kind-kind --resources pods,deployments.apps
   informerscope serve --only-namespaces shop --write-kubeconfig scope.yaml
   informerscope serve --demo --listen 0.0.0.0:8350 --token blue-whale-42
-  informerscope serve --demo --class --listen 0.0.0.0:8350 --public`,
+  informerscope serve --demo --class --listen 0.0.0.0:8350 --public
+  informerscope serve --demo --class --plan week3.md`,
 		Args: cli.Args(cobra.NoArgs),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			f.given = cmd.Flags().Changed
@@ -97,6 +101,7 @@ attendees. Attendees need no account, and nothing is stored on disk.`,
 	set.BoolVar(&f.public, "public", false, "allow anyone who can connect to read without a token")
 	set.BoolVar(&f.class, "class", false, "host a class: attendees follow your screen, vote and report when they are lost")
 	set.StringVar(&f.classCode, "class-code", "", "fixed `code` of six letters or digits for --class, so the attendee link survives a restart (default: random)")
+	set.StringVar(&f.plan, "plan", "", "Markdown `file` with the plan for --class; it is read again when you save it")
 	set.BoolVar(&f.proxied, "behind-proxy", false, "rate-limit by the last X-Forwarded-For address; use only if all traffic comes through a reverse proxy")
 	set.StringVar(&f.resources, "resources", "", "comma-separated `list` of resources to serve, named as in kubectl, such as po,deploy,widgets.example.com")
 	set.BoolVar(&f.metadataOnly, "metadata-only", false, "fetch only object metadata, without spec, status or data")
@@ -126,6 +131,12 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 	if _, err := fs.Stat(files.Web, "dist/app.wasm"); err != nil {
 		return errors.New("this binary was built without the web app: install a release binary, or see the installation guide to build from source")
 	}
+	running, stop := context.WithCancel(ctx)
+	defer stop()
+	class, invited := f.openClass()
+	if err := f.teach(running, class, log); err != nil {
+		return err
+	}
 	up, start, err := f.upstream(ctx, log, stderr)
 	if err != nil {
 		return err
@@ -143,8 +154,6 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 	}
 	defer listener.Close()
 	port := portOf(listener)
-	running, stop := context.WithCancel(ctx)
-	defer stop()
 	source := hub.New(running, up, log).RestrictTo(f.onlyNamespaces...)
 	hosts, listeners := append(where.hosts(port), f.hosts...), []net.Listener{bounded{listener}}
 	if f.given("write-kubeconfig") {
@@ -156,7 +165,6 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 		defer os.Remove(f.writeKubeconfig)
 		hosts, listeners = append(hosts, secure.Addr().String()), append(listeners, secure)
 	}
-	class, invited := f.openClass()
 	bugs, _ := up.(gate.Bugs) // only the demo has any
 	g, err := gate.New(gate.Config{
 		Source: source, Index: files.Index, Web: files.Web, Hosts: hosts, Token: token, Class: class, Bugs: bugs, Proxied: f.proxied, Log: log,
@@ -175,6 +183,9 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 	said := origin + page
 	if class != nil {
 		said = "present  " + said + "\nfollow   " + origin + "/#" + invited.follow
+	}
+	if f.plan != "" { // without a plan, scripts expect two lines
+		said += "\nspeaker  " + origin + "/#" + invited.lead + "&p=speaker"
 	}
 	if _, err := fmt.Fprintln(stdout, said); err != nil {
 		return fmt.Errorf("print the URL: %w", err)
