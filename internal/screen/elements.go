@@ -62,6 +62,12 @@ func (c *Context) LanguageLink() *dom.Node {
 	return dom.A().DataSet("act", "language").Href(c.Href(route.Hash{Page: "language"})).Target("_blank").Rel("noopener").Text(c.T("lang.open"))
 }
 
+// SpeakerLink opens the speaker view in a new tab, so that this one goes on presenting.
+func (c *Context) SpeakerLink() *dom.Node {
+	h := route.Hash{Page: route.SpeakerPage, Lang: c.Hash.Lang, Theme: c.Hash.Theme}
+	return dom.A().DataSet("act", "speaker").Href(h.String()).Target("_blank").Rel("noopener").Text(c.T("speaker.title"))
+}
+
 // DrawInto shows the shapes in el, and changes only what differs from the last drawing with this prefix.
 // The prefix keeps the drawing's ids apart from those of other drawings.
 func (c *Context) DrawInto(el app.Value, shapes []draw.Shape, w, h float64, prefix string) {

@@ -78,7 +78,7 @@ func encode(message map[string]any) Send {
 	message["v"] = protocolVersion
 	text, err := json.Marshal(message)
 	if err != nil {
-		panic("class: cannot encode a message as JSON: " + err.Error()) // it has only strings, numbers and booleans
+		panic("class: cannot encode a message as JSON: " + err.Error()) // it has only plain data
 	}
 	return Send{string(text)}
 }
@@ -97,20 +97,30 @@ func (m *Model) introduce() []effect.Effect {
 	if m.Leads {
 		message = map[string]any{"type": "lead", "code": m.Code, "lead": m.secret}
 	}
+	if m.Speaks {
+		message = map[string]any{"type": "speak", "code": m.Code, "lead": m.secret}
+	}
 	return append(skipRender(), encode(message))
 }
 
 func (m *Model) receive(env Env, frame []byte) (effects []effect.Effect) {
-	var room Room
+	var received struct {
+		Room
+		private
+	}
 	isRepeated := m.State == Here && string(frame) == m.lastFrame
-	if isRepeated || json.Unmarshal(frame, &room) != nil || room.V != protocolVersion {
+	if isRepeated || json.Unmarshal(frame, &received) != nil || received.V != protocolVersion {
 		return skipRender()
 	}
+	room := received.Room
 	room.Link, m.presenterUnshared = strings.CutSuffix(room.Link, unsharedSuffix)
 	before := *m
 	isFirst := !m.hasJoined
 	m.View, m.State, m.Why = room, Here, ""
 	m.lastFrame, m.failures, m.hasJoined = string(frame), 0, true
+	if m.Speaks {
+		return []effect.Effect{Cued{received.Cue}}
+	}
 	if room.Question != before.View.Question {
 		m.Vote = NoVote
 	}
@@ -122,13 +132,16 @@ func (m *Model) receive(env Env, frame []byte) (effects []effect.Effect) {
 	}
 	if m.Leads {
 		m.announce(env)
+		if received.Plan != nil {
+			effects = append(effects, planSent{string(received.Plan)})
+		}
 		if isFirst {
 			effects = append(effects, Resume{room.Link})
 		}
 		if m.hasTallied && room.Question != before.View.Question { // the presenter was faster than the server
 			effects = append(effects, m.reveal(env)...)
 		}
-		return effects
+		return append(effects, m.newPresses(isNewConnection)...)
 	}
 	if isNewConnection {
 		effects = append(effects, m.resend()...)
@@ -161,6 +174,9 @@ func (m *Model) disconnected(env Env, reason string) (effects []effect.Effect) {
 	case "WrongCode":
 		if m.Leads { // each start of the server has a new secret
 			return m.end("class.restarted")
+		}
+		if m.Speaks {
+			return m.end("speaker.restarted")
 		}
 		return m.end("class.ended")
 	case "Taken":

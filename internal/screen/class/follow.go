@@ -87,6 +87,9 @@ func (m *Model) Observe(place string, byUser bool) []effect.Effect {
 
 func exerciseOf(link string) string {
 	h, _ := route.Parse(link)
+	if h.Page == "play" && h.File { // the presenter's own exercise
+		return strings.Join(digestsIn(link), "")
+	}
 	return h.Exercise
 }
 

@@ -4,12 +4,15 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/course"
 	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/screen/lesson"
 	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/screen/votes"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
@@ -21,16 +24,16 @@ type Member struct {
 	Lesson     *lesson.Page
 	Playground *playground.Page
 	Quiz       *quiz.Page
+	Editor     *editor.Page
+	Course     *course.Course
+	Results    *votes.Log
 	Model      *Model // nil outside a class
-	packed     packedFile
-	kept       place // what the presenter stored last
-}
 
-// packedFile is the presenter's own scenario, as a link carries it.
-type packedFile struct {
-	file *files.File
-	n    int    // of the request
-	text string // "" until the answer arrives
+	kept        place // what the presenter stored last
+	shelf       shelf
+	poll        poll
+	hasSentPlan bool   // the server has a plan
+	planProblem string // as the server said it last
 }
 
 // Ballot returns a lesson's question as a vote, or nil outside a class and for an attendee who browses alone.
@@ -50,6 +53,9 @@ func (mb *Member) QuizBallot(q quiz.Question, order []int) *dom.Node {
 func (mb *Member) EnterClass() {
 	if m, effects := Join(mb.Kept); m != nil && !mb.Hash.Embed {
 		mb.Model = m
+		if m.Leads && mb.Hash.Page == route.SpeakerPage {
+			m.Leads, m.Speaks = false, true
+		}
 		mb.carry(effects)
 	}
 }
@@ -80,11 +86,6 @@ func (mb *Member) Update(msg screen.Msg) bool {
 		mb.Sync()
 		mb.Quiet = true
 		return true
-	case editor.Compressed:
-		if m.N == mb.packed.n {
-			mb.packed.text = m.Text
-		}
-		return m.N < 0
 	case Connected, Frame, Disconnected, Rejoin, Leave,
 		Around, Return, Lost, Reveal, ToggleCode, CodeClosed:
 		mb.Apply(msg)
@@ -113,7 +114,8 @@ func (mb *Member) Apply(msg any) {
 		return
 	}
 	if lost, ok := msg.(Disconnected); ok && mb.Model.Leads && !mb.Model.isStale(lost) {
-		mb.kept = place{} // so that it is stored again with the current time
+		mb.kept = place{}   // so that it is stored again with the current time
+		mb.shelf.sent = nil // the server may restart
 	}
 	mb.carry(mb.Model.Update(mb.ClassEnv(), msg))
 }
@@ -135,6 +137,10 @@ func (mb *Member) carry(effects []effect.Effect) {
 			mb.resume(e.Link)
 		case Follow:
 			mb.follow(e)
+		case planSent:
+			mb.takePlan(e.json)
+		case Pressed, Cued:
+			mb.Send(e)
 		case CloseQuestion:
 			mb.Ask.Open = false
 		case Left:
@@ -155,13 +161,13 @@ func (mb *Member) timerFired(name string) {
 
 // ClassScreen returns the class for display. Its model is nil outside a class.
 func (mb *Member) ClassScreen() Screen {
-	if mb.Model == nil {
+	if mb.Model == nil || mb.Model.Speaks {
 		return Screen{}
 	}
 	isLedQuiz := mb.Shows(mb.Quiz) && mb.FollowsState()
 	return Screen{Model: mb.Model, Env: mb.ClassEnv(), Site: mb.Env.Base,
 		Unshared: mb.Unshared(), HandsOn: mb.handsOn() && !isLedQuiz, Projected: mb.Hash.Present,
-		inExercise: mb.Playground.InExercise(), needsToken: mb.needsToken()}
+		inExercise: mb.Playground.InExercise(), needsToken: mb.needsToken(), speakerLink: mb.SpeakerLink}
 }
 
 // Voting reports whether an option that is picked is a vote.
@@ -169,6 +175,9 @@ func (mb *Member) Voting() bool { return mb.Model != nil && mb.Model.Voting(mb.C
 
 // Revealable reports whether there are votes that only the presenter sees.
 func (mb *Member) Revealable() bool { return mb.Model != nil && mb.Model.CanReveal(mb.ClassEnv()) }
+
+// ShowsVotesNext reports whether the presenter's next step shows the votes, and not yet the answer.
+func (mb *Member) ShowsVotesNext() bool { return mb.Model != nil && mb.Model.mustTally(mb.ClassEnv()) }
 
 // IsActive reports whether the app is in a class that has not ended.
 func (mb *Member) IsActive() bool { return mb.Model != nil && mb.Model.State != Over }
@@ -181,7 +190,7 @@ func (mb *Member) FollowsState() bool {
 	return mb.IsAttendee() && mb.Model.Follows && strings.Contains(mb.Model.View.Link, stateParam)
 }
 
-func (mb *Member) IsAttendee() bool { return mb.IsActive() && !mb.Model.Leads }
+func (mb *Member) IsAttendee() bool { return mb.IsActive() && !mb.Model.Leads && !mb.Model.Speaks }
 
 // HasWandered reports whether an attendee has stopped following the presenter.
 func (mb *Member) HasWandered() bool { return mb.IsAttendee() && !mb.Model.Follows }

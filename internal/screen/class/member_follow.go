@@ -1,6 +1,8 @@
 package class
 
 import (
+	"slices"
+
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/link"
@@ -12,6 +14,10 @@ func (mb *Member) roomAsks() bool { return mb.Gate() != nil && mb.Model.RoomAsks
 
 // follow shows the presenter's screen. If that is the step after a vote, it says whether the vote was right.
 func (mb *Member) follow(to Follow) {
+	if to.Link != "" && mb.awaitFiles(to) {
+		mb.Ask.Open = false // the class's question is no longer this one
+		return
+	}
 	head := mb.Head()
 	gate := mb.Gate()
 	answerStep := -1
@@ -45,8 +51,12 @@ func (mb *Member) follow(to Follow) {
 
 // openShared opens the presenter's link with the display settings of another link.
 func (mb *Member) openShared(fragment string, display route.Hash) {
+	digests := digestsIn(fragment)
 	fragment, state := splitState(fragment)
 	h, _ := route.Parse(fragment)
+	if len(digests) == 1 && h.File {
+		mb.hold(digests[0], &h)
+	}
 	if x := scenarios.ExerciseNamed(h.Exercise); x != nil && !mb.Model.Leads && mb.Playground.HasDraft(x) {
 		h = withoutWork(h) // the exercise then opens the attendee's draft
 	}
@@ -62,6 +72,16 @@ func (mb *Member) openShared(fragment string, display route.Hash) {
 	mb.ByItself = true
 	if mb.Head() != nil {
 		mb.Head().Playing = false
+	}
+}
+
+// hold makes a scenario of the presenter the file that a link opens.
+func (mb *Member) hold(digest string, h *route.Hash) {
+	if f := mb.shelf.find(digest); f != nil {
+		mb.Files.Hold(f.File)
+	}
+	if _, ok := mb.Files.Held(); ok {
+		h.Lesson = mb.Files.File().Lesson.ID
 	}
 }
 
@@ -100,6 +120,7 @@ func (mb *Member) place() string {
 	h.Controller = ""
 	h.Line = ""
 	h.Func = ""
+	h.Stop = 0
 	h.Turn = "" // an action returns to its step
 	h.Viewer = link.Link{Source: h.Viewer.Source}
 	return h.String()
@@ -108,17 +129,20 @@ func (mb *Member) place() string {
 // Sync compares what is shown with what the class has, after each message.
 func (mb *Member) Sync() {
 	c := mb.Model
-	if c == nil {
+	if c == nil || c.Speaks {
 		return
 	}
 	if c.Leads {
 		mb.keepPlace()
+		mb.tellPlanProblem()
 	}
 	switch {
 	case c.State != Here:
 	case c.Leads:
-		mb.packOwn()
-		mb.carry(c.Present(mb.ClassEnv(), mb.SharedLink()))
+		link := mb.SharedLink()
+		mb.sendFiles(link)
+		mb.carry(c.Present(mb.ClassEnv(), link))
+		mb.recordVotes()
 	default:
 		mb.carry(c.Observe(mb.place(), !mb.ByItself))
 		mb.carry(c.reportSolved(mb.hasSolved()))
@@ -131,5 +155,5 @@ func (mb *Member) hasSolved() bool {
 		return false
 	}
 	h, _ := route.Parse(mb.Model.View.Link)
-	return mb.showsExerciseOf(h)
+	return mb.showsExerciseOf(h) && slices.Equal(digestsIn(mb.Model.View.Link), mb.sharedDigests())
 }

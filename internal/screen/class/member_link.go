@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen"
-	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/link"
@@ -38,17 +37,6 @@ func (mb *Member) needsToken() bool {
 // lockedState tells attendees that the presenter's screen needs the server's token.
 const lockedState = "locked"
 
-// packOwn compresses the presenter's local scenario once, so that a link can carry it if it is short.
-func (mb *Member) packOwn() {
-	f := mb.Files.File()
-	isScenario := f != nil && f.Lesson != nil
-	if isScenario && f != mb.packed.file && mb.OwnFile() {
-		mb.Runs++
-		mb.packed = packedFile{file: f, n: -mb.Runs} // the editor uses positive numbers
-		mb.Emit(editor.Compress{N: mb.packed.n, Text: f.Text})
-	}
-}
-
 // Unshared reports whether a presenter looks at what the class cannot see.
 func (mb *Member) Unshared() bool { return mb.IsPresenter() && !CanShare(mb.SharedLink()) }
 
@@ -66,6 +54,9 @@ func (mb *Member) SharedLink() string {
 		h.Token = "" // it is the name of an object in the cluster
 	}
 	fragment := strings.Trim(h.String(), "#&")
+	if digests := mb.sharedDigests(); len(digests) > 0 {
+		fragment += filesParam + strings.Join(digests, ".")
+	}
 	if len(state) > 0 {
 		fragment += stateParam + url.QueryEscape(state.Encode())
 	}
@@ -87,12 +78,12 @@ func (mb *Member) sharedHash() route.Hash {
 	if mb.Shows(mb.Quiz) {
 		h.Step = mb.Quiz.Moment() // so that the server starts a new vote for each question
 	}
-	if h.File && h.Src == "" && h.Packed == "" {
-		if mb.packed.file != mb.Files.File() || mb.packed.text == "" {
-			return route.Hash{}
-		}
-		h.Lesson = ""
-		h.Packed = mb.packed.text
+	_, isOwn := mb.ownScenario()
+	switch {
+	case isOwn: // attendees download it as their own file
+		h.Lesson, h.File, h.Packed, h.Prose = "", true, "", ""
+	case h.File && h.Src == "":
+		return route.Hash{}
 	}
 	return h
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/link"
@@ -22,7 +23,8 @@ type place struct {
 	Shared  string `json:"shared"`  // "" if attendees cannot follow the screen
 	Asking  bool   `json:"asking"`
 	Code    string `json:"code"`
-	Time    int64  `json:"time"` // in Unix seconds
+	Plan    string `json:"plan,omitempty"` // the file of the server's plan
+	Time    int64  `json:"time"`           // in Unix seconds
 }
 
 // keepPlace stores the presenter's place if it has changed.
@@ -32,7 +34,7 @@ func (mb *Member) keepPlace() {
 	if isAboutToResume || c.Why == takenOver {
 		return
 	}
-	now := place{Address: mb.CurrentLink(), Shared: mb.SharedLink(), Asking: mb.QuestionOpen(), Code: c.Code}
+	now := place{Address: mb.CurrentLink(), Shared: mb.SharedLink(), Asking: mb.QuestionOpen(), Code: c.Code, Plan: mb.serverPlan()}
 	if now == mb.kept {
 		return
 	}
@@ -45,10 +47,11 @@ func (mb *Member) keepPlace() {
 // resume takes a presenter who has just opened the page to the class's link. If there is none, because the server has
 // restarted, it returns to the stored place. A link to another screen than the server's first one stays.
 func (mb *Member) resume(shared string) {
-	isFirstScreen := mb.Hash.Page == "home" || mb.Hash.Page == link.LivePage && shared == ""
+	isFirstPage := mb.Hash.Page == "home" || mb.Hash.Page == link.LivePage && shared == ""
+	isFirstScreen := isFirstPage && mb.Hash.Stop == 0 // or else a stop of the plan was reloaded
 	if shared == "" {
-		if isFirstScreen {
-			mb.resumeStored()
+		if isFirstScreen && !mb.resumeStored() {
+			mb.beginPlan()
 		}
 		return
 	}
@@ -57,6 +60,10 @@ func (mb *Member) resume(shared string) {
 	isSamePage := h.Page == mb.Hash.Page && h.Of == mb.Hash.Of
 	isReloaded := isSamePage && (mb.Shows(mb.Quiz) || mb.sharedHash() == h)
 	if isFirstScreen || isReloaded && fragment != shared {
+		mb.restoreFile()
+		if isFirstScreen && mb.awaitFiles(Follow{Link: shared}) { // the presenter has moved to another browser
+			return
+		}
 		mb.openShared(shared, mb.display())
 	}
 	mb.Ask.Open = mb.SharedLink() == shared && mb.roomAsks()
@@ -68,13 +75,39 @@ func (mb *Member) display() route.Hash {
 	return display
 }
 
-func (mb *Member) resumeStored() {
+// resumeStored reports whether the presenter has a recent place, in the same plan if the server has one.
+func (mb *Member) resumeStored() bool {
 	var last place
 	if json.Unmarshal([]byte(mb.Kept(PlaceKey)), &last) != nil || mb.Now.Sub(time.Unix(last.Time, 0)) > maxBreak {
-		return
+		return false
 	}
+	if mb.hasSentPlan && last.Plan != mb.serverPlan() {
+		return false
+	}
+	mb.restoreFile()
 	address, _ := route.Parse(last.Address)
 	mb.openShared(cmp.Or(last.Shared, last.Address), address.Elsewhere())
 	mb.Ask.Open = last.Asking && mb.Gate() != nil
 	mb.Model.hasNewCode = last.Code != mb.Model.Code
+	return true
+}
+
+// fileKey names the presenter's last own scenario in the browser's storage. A restarted server no longer has it.
+const fileKey = "informerscope.class.file"
+
+// maxKeptFile limits that scenario, in bytes, so that it leaves room for the plan and the results.
+const maxKeptFile = 256 << 10
+
+func (mb *Member) keepFile(f plan.File) {
+	if text, _ := json.Marshal(f); len(text) <= maxKeptFile { // of strings
+		mb.Emit(effect.Keep{Name: fileKey, Text: string(text)})
+	}
+}
+
+// restoreFile puts that scenario on the shelf.
+func (mb *Member) restoreFile() {
+	var f plan.File
+	if json.Unmarshal([]byte(mb.Kept(fileKey)), &f) == nil {
+		mb.shelf.put(f)
+	}
 }

@@ -1,5 +1,5 @@
 // Package class is one browser tab's part in a class. A presenter shows screens, and attendees follow,
-// vote on questions and say when they are lost. Only a link and some numbers pass through server/room.
+// vote on questions and say when they are lost. Attendees get only a link, some numbers and the scenarios that are shown.
 //
 // The package does no I/O. [Model] knows nothing about the screens: [Member] passes messages to it, carries out its
 // effects and reports what the app shows.
@@ -48,12 +48,17 @@ type Room struct {
 	Before    int    `json:"before"`
 	Browsing  int    `json:"browsing"`
 	Solved    int    `json:"solved"`
+
+	Speaker     int     `json:"speaker"`
+	Presses     []Press `json:"presses"`
+	PlanProblem string  `json:"planProblem"`
 }
 
 // Model is the state of this tab in a class.
 type Model struct {
 	Code    string
 	Leads   bool   // this tab presents
+	Speaks  bool   // this tab is a speaker view, which neither presents nor attends
 	State   string // of the connection
 	Why     string // the message that explains Away or Over
 	Follows bool   // false while an attendee looks around
@@ -70,6 +75,7 @@ type Model struct {
 	failures  int    // since the last frame
 	hasJoined bool
 	lastFrame string
+	lastPress int // the number of the last press of a speaker view
 
 	link              string // that the presenter sent last, or the place that an attendee was taken to
 	options           int    // that the presenter sent with link

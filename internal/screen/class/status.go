@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -27,6 +28,8 @@ type Screen struct {
 
 	inExercise bool
 	needsToken bool // only attendees who have the server's token can follow the screen
+
+	speakerLink func() *dom.Node
 }
 
 // Counts says how many attendees follow, browse on their own, and are lost.
@@ -105,11 +108,14 @@ func (s Screen) JoinLink() string { return s.Site + "#class=" + s.Code }
 
 // QRCode returns the URL of an image of [Screen.JoinLink], or "" if that link works only on this machine.
 func (s Screen) QRCode() string {
-	_, host, _ := strings.Cut(s.Site, "://")
-	for _, loopback := range []string{"localhost", "127.", "[::1]"} {
-		if strings.HasPrefix(host, loopback) {
-			return ""
-		}
+	if IsLoopback(s.Site) {
+		return ""
 	}
 	return URL + "/" + hex.EncodeToString([]byte(s.JoinLink()))
+}
+
+// IsLoopback reports whether a link works only on this machine.
+func IsLoopback(link string) bool {
+	_, host, _ := strings.Cut(link, "://")
+	return strings.HasPrefix(host, "localhost") || strings.HasPrefix(host, "127.") || strings.HasPrefix(host, "[::1]")
 }

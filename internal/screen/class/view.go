@@ -20,6 +20,9 @@ func (s Screen) Bar() *dom.Node {
 	}
 	if s.Leads {
 		bar.Append(button("class-code", say("class.code", "code", s.Code), "C", ToggleCode{}).Hidden(over))
+		if s.speakerLink != nil {
+			bar.Append(s.speakerLink().Hidden(s.Projected))
+		}
 	} else {
 		bar.Append(
 			s.lostButton(),

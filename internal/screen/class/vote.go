@@ -58,14 +58,18 @@ func (m *Model) reveal(env Env) []effect.Effect {
 // tally takes the presenter's step at an open question, and shows the votes. It returns false if the step should go
 // on to the answer. That is always so the second time, so that a lost connection cannot stop the presenter.
 func (m *Model) tally(env Env) (effects []effect.Effect, ok bool) {
-	isPresenting := m.Leads && m.State == Here
-	isVoting := isPresenting && m.options > 0 && env.Asking
-	isRevealed := m.hasTallied || m.View.Revealed
-	if !isVoting || isRevealed || m.View.Followers == 0 {
+	if !m.mustTally(env) {
 		return nil, false
 	}
 	m.hasTallied = true
 	return m.reveal(env), true
+}
+
+func (m *Model) mustTally(env Env) bool {
+	isPresenting := m.Leads && m.State == Here
+	isVoting := isPresenting && m.options > 0 && env.Asking
+	isRevealed := m.hasTallied || m.View.Revealed
+	return isVoting && !isRevealed && m.View.Followers > 0
 }
 
 func (m *Model) toggleLost() []effect.Effect {

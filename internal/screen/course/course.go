@@ -22,6 +22,10 @@ type Course struct {
 	erased     *progress.Record // by the last reset, until it is undone
 	erasedWork []effect.Keep    // restores the quizzes and exercises of erased
 	notes      teacherNotes
+	plans      plans
+
+	// IsAttendee reports whether the user follows another's class.
+	IsAttendee func() bool
 }
 
 // Update handles a message of this package, and reports whether msg is one.
@@ -43,6 +47,8 @@ type Pages struct {
 	*Course
 	Search *search.Dialog
 	Quiz   *quiz.Page
+	// Chooser returns the button that opens a file.
+	Chooser func() *dom.Node
 	// Saved returns the status of the last download, and its text if the browser refused it.
 	Saved func() (status, text tell.Saying)
 }
@@ -55,7 +61,7 @@ func (p *Pages) Screens() map[string]screen.Screen {
 	return map[string]screen.Screen{
 		"course":  page("course", "course", p.list),
 		"result":  page("result", "result", p.result),
-		"teach":   watching{page("teach", "teach", p.teach), p.wantTaughtNotes},
+		teachPage: watching{page("teach", "teach", p.teach), p.wantTaughtNotes},
 		recapPage: watching{page(recapPage, "lab", p.recap), p.completeRecap},
 		labPage:   page(labPage, "lab", p.lab),
 	}

@@ -3,8 +3,10 @@ package course
 import (
 	"encoding/json"
 
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // NoteWhat is the prefix of a request for teacher notes. The language follows it.
@@ -16,14 +18,36 @@ type LoadNotes struct{}
 func (LoadNotes) do(co *Course) { co.notes.retry(co.Lang()) }
 
 // Noted handles the response to a request for a language's notes.
-func (co *Course) Noted(lang string, m effect.Got) { co.notes.receive(lang, m.Code, m.Body) }
-
-// Taught returns the stops that the page for teachers shows: those of a class plan, or a single lesson.
-func (co *Course) Taught() []scenarios.Stop {
-	if co.Hash.Page != "teach" {
-		return nil
+func (co *Course) Noted(lang string, m effect.Got) {
+	co.notes.receive(lang, m.Code, m.Body)
+	if id := co.notes.awaitedBy; id != "" && lang == co.Lang() {
+		co.notes.awaitedBy = ""
+		co.savePlan(id)
 	}
-	return stopsOf(co.Hash.Of, co.Hash.Lesson)
+}
+
+// downloadPlan saves a built-in plan as a Markdown file, once its notes are there.
+type downloadPlan struct{ id string }
+
+func (m downloadPlan) do(co *Course) {
+	_, isLoaded, hasFailed := co.Note(m.id)
+	if isLoaded {
+		co.savePlan(m.id)
+		return
+	}
+	if hasFailed {
+		co.notes.retry(co.Lang())
+	}
+	co.notes.awaitedBy = m.id
+	co.WantNotes()
+}
+
+func (co *Course) savePlan(id string) {
+	source := co.builtIn(id)
+	if source.Notes == nil {
+		co.Say(tell.Message("teach.lost"), true)
+	}
+	co.Emit(effect.Download{File: source.FileName(), Mime: "text/markdown", Text: source.Markdown()})
 }
 
 // Note returns the teacher note of a lesson or a class plan, and the state of the download.
@@ -39,7 +63,7 @@ func (co *Course) WantNotes() {
 }
 
 func (co *Course) wantTaughtNotes() {
-	if len(co.Taught()) > 0 {
+	if co.Hash.Of != route.OwnPlan && co.NamedPlan() != nil {
 		co.WantNotes()
 	}
 }
@@ -48,7 +72,10 @@ func (co *Course) wantTaughtNotes() {
 func notesFile(lang string) string { return "dist/stills/notes." + lang + ".json" }
 
 // teacherNotes are downloaded once for each language. The zero value has requested none.
-type teacherNotes struct{ downloads map[string]*download }
+type teacherNotes struct {
+	downloads map[string]*download
+	awaitedBy string // the plan that the user wants to download, or ""
+}
 
 type download struct {
 	byID   map[string]scenarios.Note // nil until the notes have arrived
@@ -81,6 +108,14 @@ func (n *teacherNotes) receive(lang string, status int, body []byte) {
 	if !d.failed {
 		d.byID = byID
 	}
+}
+
+// all returns a language's notes, or nil until they have arrived.
+func (n *teacherNotes) all(lang string) map[string]scenarios.Note {
+	if d := n.downloads[lang]; d != nil {
+		return d.byID
+	}
+	return nil
 }
 
 // Note returns the note of a lesson or a class plan, and the state of its language's download.

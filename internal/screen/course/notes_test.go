@@ -2,8 +2,6 @@ package course
 
 import (
 	"testing"
-
-	"github.com/informerscope/informerscope/scenarios"
 )
 
 func TestNotesAreRequestedOnceForEachLanguageUntilARetry(t *testing.T) {
@@ -27,27 +25,5 @@ func TestNotesAreRequestedOnceForEachLanguageUntilARetry(t *testing.T) {
 	}
 	if _, loaded, _ := notes.Note("zh", "x"); loaded {
 		t.Error("the Chinese notes are loaded without a response")
-	}
-}
-
-func TestEveryStopIsFoundOnEveryQueue(t *testing.T) {
-	for _, plan := range scenarios.Paths() {
-		for want, stop := range stopsOf(plan.ID, "") {
-			lessons := []*scenarios.Lesson{nil}
-			if stop.Exercise == nil {
-				lessons = nil
-				for _, queue := range stop.Lesson.Queues {
-					lessons = append(lessons, stop.Lesson.On(queue))
-				}
-			}
-			for _, l := range lessons {
-				if got := stopIndex(&plan, l, stop.Exercise); got != want {
-					t.Errorf("stop %d of %s is found at %d", want, plan.ID, got)
-				}
-			}
-		}
-		if got := stopIndex(&plan, nil, nil); got != -1 {
-			t.Errorf("a playground is stop %d of %s", got, plan.ID)
-		}
 	}
 }

@@ -4,9 +4,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
-	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -50,20 +48,23 @@ func (co *Course) lessonLink(l *scenarios.Lesson) (link, title string) {
 	return co.Href(route.Hash{Page: "lesson", Lesson: l.ID}), co.LessonTitle(l)
 }
 
-// afterStart returns what follows "Start here": the first stop of the class plan, or else the tour if it is not completed.
+// afterStart returns what follows "Start here" on the core path: the tour, unless it is completed.
 func (co *Course) afterStart() (link, title string) {
-	plan := scenarios.PathNamed(co.Hash.Of)
-	switch {
-	case plan == nil && co.Completed(corepath.Tour):
+	if co.Completed(corepath.Tour) {
 		return co.afterStop(corepath.Tour.Position())
-	case plan == nil:
-		return co.stopLink(corepath.Tour)
 	}
-	to := route.StopHash(plan.Stops[0], plan.ID)
-	if to.Lesson == start.Onward {
-		to.Step = start.OnwardStep
+	return co.stopLink(corepath.Tour)
+}
+
+// afterPlace returns the next stop of a plan. A plan ends with its quiz, or else with the results of its votes.
+func (co *Course) afterPlace(at Place) (link, title string) {
+	if next, ok := at.By(1); ok {
+		return co.Href(next.Hash()), next.Stop().Name
 	}
-	return co.Href(to), co.LessonTitle(scenarios.Find(to.Lesson))
+	if at.Stop().IsQuiz() {
+		return "", ""
+	}
+	return co.Href(route.Hash{Page: route.VotesPage}), co.T("votes.title")
 }
 
 // afterLesson returns what follows a lesson outside a class plan. A branch leads back to the core path.
@@ -86,29 +87,9 @@ func (co *Course) afterLesson(l *scenarios.Lesson) (link, title string) {
 	return "", ""
 }
 
-// PlanStop returns the class plan that the screen is part of, or nil, and the screen's number in it.
-// "Start here" or the tour is 1, the stops follow, and the quiz is last.
-func (co *Course) PlanStop() (plan *scenarios.Path, n int) {
-	plan = quiz.Plan(co.Hash.Of)
-	if plan != nil {
-		return plan, len(plan.Stops) + 2
-	}
-	plan = scenarios.PathNamed(co.Hash.Of)
-	if plan != nil && (co.Hash.Page == corepath.Start.Page || co.Hash.Page == corepath.Tour.Page) {
-		return plan, 1
-	}
-	if h := co.Head(); plan != nil && h != nil && co.Hash.Stage() {
-		if i := stopIndex(plan, h.Lesson, h.Exercise); i >= 0 {
-			return plan, i + 2
-		}
-	}
-	return nil, 0
-}
-
 // Teaching reports whether a step past the end of a screen goes on to the next: on a projector, or in a class plan.
 func (co *Course) Teaching() bool {
-	plan, _ := co.PlanStop()
-	return co.InRoom() || plan != nil && !co.Hash.Embed
+	return co.InRoom() || co.PlanPlace().Plan != nil && !co.Hash.Embed
 }
 
 // isAheadOfStart reports whether the reader is in the tour, to which the home page leads, without "Start here".
@@ -116,24 +97,20 @@ func (co *Course) isAheadOfStart() bool {
 	return co.Hash.Page == corepath.TourPage && !co.Teaching() && !co.Completed(corepath.Start)
 }
 
-// Onward returns what follows the current screen: in a class plan, the next stop or the final quiz, and otherwise the
+// Onward returns what follows the current screen: in a class plan, the next stop, and otherwise the
 // next stop of the core path. The link is "" if nothing follows.
 func (co *Course) Onward() (link, title string) {
+	if at := co.PlanPlace(); at.Plan != nil {
+		return co.afterPlace(at)
+	}
 	if co.corePosition() == corepath.Start.Position() {
 		return co.afterStart()
 	}
 	if co.isAheadOfStart() {
 		return co.stopLink(corepath.Start)
 	}
-	plan, n := co.PlanStop()
-	if onPath := (corepath.Stop{Page: co.Hash.Page}).Position(); onPath > 0 && plan == nil {
+	if onPath := (corepath.Stop{Page: co.Hash.Page}).Position(); onPath > 0 {
 		return co.afterStop(onPath)
-	}
-	if plan != nil && n <= len(plan.Stops) {
-		next := plan.Stops[n-1]
-		return co.Href(route.StopHash(next, plan.ID)), co.StopTitle(next)
-	} else if plan != nil && co.Hash.Stage() {
-		return co.Href(route.Hash{Page: "quiz", Of: quiz.ClassPrefix + plan.ID}), quiz.Title(co.T, quiz.ClassPrefix+plan.ID)
 	}
 	h := co.Head()
 	switch {
@@ -165,8 +142,8 @@ func (co *Course) corePosition() int {
 
 // Position says where the screen is: in a class plan, on the core path, or on a branch.
 func (co *Course) Position() string {
-	if plan, n := co.PlanStop(); plan != nil {
-		return co.CountOf("path.position", n, len(plan.Stops)+2)
+	if at := co.PlanPlace(); at.Plan != nil {
+		return co.CountOf("path.position", at.N, len(at.Plan.Stops))
 	}
 	n := co.corePosition()
 	if n == 0 {
@@ -181,8 +158,8 @@ func (co *Course) OnPath() string {
 		return co.T("tour.title")
 	}
 	where := co.Position()
-	if plan, _ := co.PlanStop(); plan != nil {
-		where = co.T("path."+plan.ID) + " · " + where
+	if at := co.PlanPlace(); at.Plan != nil {
+		where = at.Plan.Title + " · " + where
 	} else if co.corePosition() == 0 {
 		return where + " · " + co.PartName(co.Head().Lesson)
 	}
@@ -190,26 +167,4 @@ func (co *Course) OnPath() string {
 		return where + " · " + co.T("core.next", "title", text.Plain(next))
 	}
 	return where
-}
-
-// stopsOf returns the stops of the plan with that id. Without such a plan, it returns the lesson as the only stop,
-// or nil if there is no such lesson either.
-func stopsOf(planID, lessonID string) []scenarios.Stop {
-	if plan := scenarios.PathNamed(planID); plan != nil {
-		return plan.Stops
-	}
-	if l := scenarios.Find(lessonID); l != nil {
-		return []scenarios.Stop{{Lesson: l, Span: scenarios.Span{Minutes: l.Minutes()}}}
-	}
-	return nil
-}
-
-// stopIndex returns the position in a plan of an exercise, or else of a lesson on any of its queues, or -1.
-func stopIndex(plan *scenarios.Path, l *scenarios.Lesson, x *scenarios.Exercise) int {
-	return slices.IndexFunc(plan.Stops, func(s scenarios.Stop) bool {
-		if x != nil || s.Exercise != nil {
-			return s.Exercise == x
-		}
-		return l != nil && s.Lesson == l.On(l.Queues[0])
-	})
 }

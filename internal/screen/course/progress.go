@@ -15,7 +15,9 @@ const progressKey = "informerscope.done"
 // RecordQuiz records an answer of the current quiz, and with the last answer its score.
 func (co *Course) RecordQuiz(q quiz.Model, answer quiz.Record) {
 	done := co.Progress()
-	changed := done.Marks.Answer(answer.Question, answer.Right)
+	// A teacher's own questions and quizzes are not part of the course.
+	changed := answer.Question.Lesson.Ours() && done.Marks.Answer(answer.Question, answer.Right)
+	answer.Final = answer.Final && quiz.IsScored(q.Of)
 	if answer.Final {
 		score := progress.Score{Right: q.Right(), Asked: len(q.Questions)}
 		done.Quizzes[q.Of] = done.Quizzes[q.Of].With(score)

@@ -17,6 +17,7 @@ import (
 	"github.com/informerscope/informerscope/internal/load"
 	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -33,6 +34,13 @@ const (
 // compressed or UTF-16. If slow is not nil, it wraps them in a reader that yields to the browser. A
 // scenario that does not parse is returned together with its error, so that it can be edited.
 func ReadFile(name, text string, slow func(text string) io.Reader) (*File, error) {
+	// A plan's front matter looks like kubectl's YAML, and one of its blocks can look like a load scenario.
+	if blocks, hasHeading := plan.CountBlocks(name, text); blocks > 1 || blocks == 1 && hasHeading {
+		f := &File{Name: name, Text: text}
+		var err error
+		f.Lesson, err = Parse(name, text)
+		return f, err
+	}
 	var r io.Reader = strings.NewReader(text)
 	if slow != nil {
 		r = slow(text)

@@ -153,6 +153,10 @@ func (m FileRead) do(ld *Loader) {
 			return
 		}
 	}
+	if m.File != nil && m.N != ld.loads && ld.isPlan(m.File, m.Err) {
+		ld.Send(PlanChosen{Name: m.File.Name, Text: m.File.Text})
+		return
+	}
 	isLinked := ld.Hash.FromLink() && m.N == ld.brings
 	isForEditing := isLinked && ld.Has().Editor
 	if m.File != nil && m.File.load != nil && !isForEditing {

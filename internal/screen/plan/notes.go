@@ -59,3 +59,8 @@ func appendItem(out *dom.Node, lists []*dom.Node, item *dom.Node, line string) [
 	}
 	return []*dom.Node{list.Append(item), item}
 }
+
+// ProblemView shows the mistakes of a plan, one on each line, below a sentence.
+func ProblemView(sentence, problem string) *dom.Node {
+	return dom.Div().Class("plan-problem").Role("alert").Body(dom.B().Text(sentence), dom.Elem("pre").Text(problem))
+}

@@ -39,7 +39,8 @@ type Stop struct {
 	// File is the teacher's own scenario, or nil.
 	File *File `json:"file,omitempty"`
 
-	own *scenarios.Lesson // parsed from File
+	own  *scenarios.Lesson // parsed from File
+	hash route.Hash        // parsed from Link
 }
 
 // File is a scenario with its translation, which can be "".
@@ -85,8 +86,18 @@ func Decode(text string) *Plan {
 
 // Hash returns the stop's link.
 func (s *Stop) Hash() route.Hash {
-	h, _ := route.Parse(s.Link) // Read has checked it
-	return h
+	if s.hash.Page == "" {
+		s.hash, _ = route.Parse(s.Link) // Read has checked it
+	}
+	return s.hash
+}
+
+// ShowsSameAs reports whether two stops put the same on the projector.
+func (s *Stop) ShowsSameAs(other *Stop) bool {
+	if s.File == nil || other.File == nil {
+		return s.Link == other.Link
+	}
+	return s.Link == other.Link && *s.File == *other.File
 }
 
 // Lesson returns the stop's scenario, which is built in or the teacher's own, or nil if the stop is another screen.

@@ -36,10 +36,15 @@ type Source struct {
 	isBuiltIn bool // its scenarios are tested, so reading need not run them
 }
 
+// IsMarkdown reports whether a file has the extension of a plan.
+func IsMarkdown(name string) bool {
+	return slices.Contains([]string{".md", ".markdown", ".mdx"}, strings.ToLower(path.Ext(name)))
+}
+
 // CountBlocks returns the number of blocks in a Markdown file, and whether it has a heading. It returns 0 for a file
 // with another extension.
 func CountBlocks(name, source string) (n int, hasHeading bool) {
-	if !slices.Contains([]string{".md", ".markdown", ".mdx"}, strings.ToLower(path.Ext(name))) {
+	if !IsMarkdown(name) {
 		return 0, false
 	}
 	// A file in UTF-16 counts too, so that Read can name the cause.

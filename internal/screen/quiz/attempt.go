@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -16,8 +17,8 @@ func AttemptKeys() []string {
 	for _, part := range scenarios.Course() {
 		keys = append(keys, attemptPrefix+part.ID)
 	}
-	for _, plan := range scenarios.Index().Plans {
-		keys = append(keys, attemptPrefix+ClassPrefix+plan)
+	for _, id := range scenarios.Index().Plans {
+		keys = append(keys, attemptPrefix+ClassPrefix+id)
 	}
 	return keys
 }
@@ -32,7 +33,7 @@ type attempt struct {
 	Reorder   bool     `json:"reorder,omitempty"`
 }
 
-func (q Question) id() string { return q.Lesson.ID + "/" + q.Gate.ID }
+func (q Question) id() string { return plan.Question(q).ID() }
 
 // stored returns the attempt for the browser's storage, or "" if the seed alone describes it.
 func (m Model) stored() string {
@@ -48,22 +49,21 @@ func (m Model) stored() string {
 }
 
 // restore is the reverse of stored. ok is false if the text is damaged, or if the course no longer has its questions.
-func restore(id, stored string) (m Model, ok bool) {
+func restore(env Env, id, stored string) (m Model, ok bool) {
 	var a attempt
 	if json.Unmarshal([]byte(stored), &a) != nil {
 		return Model{}, false
 	}
-	return a.model(id)
+	return a.model(id, questionsOf(env, id))
 }
 
-// model returns the attempt at the quiz with an id. ok is false if the attempt is not valid.
-func (a attempt) model(id string) (m Model, ok bool) {
+// model returns the attempt at the quiz with an id, which has some known questions. ok is false if the attempt is not valid.
+func (a attempt) model(id string, known []Question) (m Model, ok bool) {
 	isAtLastAnswer := a.At >= 0 && (a.At == len(a.Picked) || a.At == len(a.Picked)-1)
 	if !isAtLastAnswer || len(a.Questions) == 0 || len(a.Picked) > len(a.Questions) {
 		return Model{}, false
 	}
 	m = Model{Of: id, Seed: a.Seed, Picked: a.Picked, At: a.At, Repeat: a.Repeat, Reorder: a.Reorder}
-	known := Questions(lessonsOf(id)...)
 	for _, name := range a.Questions {
 		i := slices.IndexFunc(known, func(q Question) bool { return q.id() == name })
 		if i < 0 {

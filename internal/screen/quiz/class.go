@@ -5,9 +5,12 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/scenarios"
 )
 
 // Class is what a quiz needs from the class that the user may be in.
@@ -17,6 +20,10 @@ type Class interface {
 	FollowsState() bool
 	// QuizBallot returns the options of the open question, in an order, as a vote.
 	QuizBallot(q Question, order []int) *dom.Node
+	// QuizResults returns the class's votes on some questions, or nil if the user does not present.
+	QuizResults([]Question) *dom.Node
+	// SharedLessons returns the presenter's own scenarios that the screen needs.
+	SharedLessons() []*scenarios.Lesson
 }
 
 // isForRoom reports whether the attempt is a class's, and not the user's own.
@@ -61,11 +68,28 @@ func (p *Page) SetSharedState(state url.Values) {
 	}
 	shared.Picked = slices.Repeat([]int{Skipped}, answered)
 	copy(shared.Picked, own.Picked)
-	if m, ok := shared.model(p.Hash.Of); ok {
+	if m, ok := shared.model(p.Hash.Of, p.sharedQuestions(shared.Questions)); ok {
 		*p.Model = m
 		p.unfolded, _ = strconv.Atoi(state.Get("unfolded"))
 		p.keepAttempt()
 	}
+}
+
+// sharedQuestions returns the questions among which the presenter has chosen those with some ids. An attendee has no plan
+// to take them from.
+func (p *Page) sharedQuestions(ids []string) []Question {
+	known := questionsOf(p.QuizEnv(), p.Hash.Of)
+	if p.Hash.Of != ownQuiz {
+		return known
+	}
+	lessons := p.Class.SharedLessons()
+	for _, id := range ids[:min(len(ids), MaxQuestions)] {
+		lessonID, _, _ := strings.Cut(id, "/")
+		if l := route.BuiltIn(lessonID); l != nil {
+			lessons = append(lessons, l)
+		}
+	}
+	return append(known, Questions(lessons...)...)
 }
 
 // TakeVote makes an attendee's vote the answer to a question, if the class has finished that question.

@@ -22,6 +22,8 @@ type Env struct {
 	InRoom bool
 	// Teaching lets Next reveal the answer of an open question.
 	Teaching bool
+
+	own func() []Question // those of the quiz of a teacher's own plan
 }
 
 // Model is the state of one attempt at a quiz.
@@ -152,14 +154,6 @@ func (m Model) Answered() (picked int, ok bool) {
 		return 0, false
 	}
 	return m.Picked[m.At], true
-}
-
-// Order returns the options of a question in the order in which they are shown.
-func (m Model) Order(q Question) []int {
-	if m.Reorder {
-		return q.Gate.OrderOf(-m.Seed)
-	}
-	return q.Gate.OrderOf(m.Seed)
 }
 
 // Presented reports whether the quiz is on a projector or had an answer revealed. It then has no score.

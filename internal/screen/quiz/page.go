@@ -2,6 +2,7 @@ package quiz
 
 import (
 	"cmp"
+	"strconv"
 
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
@@ -27,6 +28,7 @@ type Course interface {
 	RecordQuiz(Model, Record)
 	Teaching() bool
 	WantNotes()
+	OwnQuestions() []Question
 	Note(id string) (n scenarios.Note, loaded, failed bool)
 	DrawQuestion(elementID string, q Question)
 }
@@ -64,7 +66,7 @@ func (p *Page) Key(name string) screen.Msg {
 }
 
 func (p *Page) QuizEnv() Env {
-	return Env{Missed: p.Course.Missed, InRoom: p.isForRoom(), Teaching: p.Course.Teaching() || p.Class.IsPresenter()}
+	return Env{Missed: p.Course.Missed, InRoom: p.isForRoom(), Teaching: p.Course.Teaching() || p.Class.IsPresenter(), own: p.Course.OwnQuestions}
 }
 
 func (p *Page) updateModel(msg any) {
@@ -83,10 +85,14 @@ func (p *Page) updateModel(msg any) {
 
 // attemptKey names the attempt in the browser's storage. A projector's attempt is not the teacher's own.
 func (p *Page) attemptKey() string {
-	if p.isForRoom() {
-		return attemptPrefix + p.Hash.Of + ".room"
+	key := attemptPrefix + p.Hash.Of
+	if p.Hash.Of == ownQuiz { // a plan can have several
+		key += "." + strconv.Itoa(p.Hash.Stop)
 	}
-	return attemptPrefix + p.Hash.Of
+	if p.isForRoom() {
+		key += ".room"
+	}
+	return key
 }
 
 func (p *Page) keepAttempt() {
@@ -105,6 +111,9 @@ func (p *Page) QuizScreen() Screen {
 	if s.isLed || p.Class.IsPresenter() {
 		s.ballot = p.Class.QuizBallot
 	}
+	if _, isAsked := s.Current(); !isAsked {
+		s.results = p.Class.QuizResults(s.Questions)
+	}
 	s.Link = func(to Place) string {
 		return p.Href(route.Hash{Page: to.Page, Lesson: to.Lesson, Of: to.Of, Step: to.Step})
 	}
@@ -120,11 +129,11 @@ func (p *Page) open() {
 	h := p.Hash
 	h.Of = cmp.Or(h.Of, scenarios.Course()[0].ID)
 	h.Step = 0 // a class numbers the moments of its quiz
-	if h.Seed != 0 && h.Seed == p.Model.Seed && h.Of == p.Model.Of {
+	if h.Seed != 0 && h.Seed == p.Model.Seed && h.Of == p.Model.Of && h.Of != ownQuiz {
 		return
 	}
 	p.unfolded = 0
-	if last, ok := restore(h.Of, p.Kept(p.attemptKey())); ok {
+	if last, ok := restore(p.QuizEnv(), h.Of, p.Kept(p.attemptKey())); ok {
 		_, isUnfinished := last.Current()
 		if h.Seed == last.Seed || h.Seed == 0 && isUnfinished {
 			h.Seed = last.Seed

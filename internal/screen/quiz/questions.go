@@ -19,6 +19,8 @@ const (
 	Missed = route.MissedQuiz
 	// ClassPrefix is needed because parts and class plans share ids.
 	ClassPrefix = route.ClassQuiz
+	// ownQuiz is a quiz of the teacher's own plan.
+	ownQuiz = ClassPrefix + route.OwnPlan
 )
 
 // Question is the question that a lesson asks before a step. Option 0 is the right answer.
@@ -67,10 +69,21 @@ func Title(say tell.Say, id string) string {
 	if plan := Plan(id); plan != nil {
 		return say("quiz.class", "class", say("path."+plan.ID))
 	}
+	if id == ownQuiz {
+		return say("plan.screen.quiz")
+	}
 	if partIndex(id) >= 0 {
 		return say("quiz.title", "part", say("course."+id))
 	}
 	return say("quiz.missed")
+}
+
+// questionsOf returns the questions that a quiz chooses from.
+func questionsOf(env Env, id string) []Question {
+	if id == ownQuiz && env.own != nil {
+		return env.own()
+	}
+	return Questions(lessonsOf(id)...)
 }
 
 // lessonsOf returns the lessons that a quiz takes its questions from.
@@ -87,7 +100,7 @@ func lessonsOf(id string) []*scenarios.Lesson {
 // choose returns the questions that the user missed, followed by others in the order of the seed.
 func choose(env Env, id string, seed int) []Question {
 	var missed, others []Question
-	for _, q := range Questions(lessonsOf(id)...) {
+	for _, q := range questionsOf(env, id) {
 		if !env.InRoom && env.Missed(q) {
 			missed = append(missed, q)
 		} else if id != Missed {

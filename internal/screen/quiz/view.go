@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -40,6 +41,7 @@ type Screen struct {
 	unfolded int                                     // how many of them show their answers
 	isLed    bool                                    // a presenter moves the quiz on
 	ballot   func(q Question, order []int) *dom.Node // nil outside a class
+	results  *dom.Node                               // the votes of the presenter's class, or nil
 }
 
 // View returns the current question, or the result.
@@ -67,7 +69,7 @@ func (s Screen) question(q Question) *dom.Node {
 	if picked, answered := s.Answered(); answered {
 		lesson := dom.A().Href(s.Link(Place{Page: "lesson", Lesson: q.Lesson.ID})).Text(s.LessonTitle(q.Lesson))
 		verdict.Class(OutcomeClass(picked)).Body(q.Verdict(s.Teller, picked, "")...)
-		verdict.Append(dom.P().Class("quiet").Body(dom.Text(s.Teller.Say("quiz.from")+" "), lesson))
+		verdict.Append(dom.P().Class("quiet").Hidden(route.BuiltIn(q.Lesson.ID) == nil).Body(dom.Text(s.Teller.Say("quiz.from")+" "), lesson))
 		buttons.Body(screen.Press("quiz-next", s.Teller.Say(s.nextLabel()), Next{}).Class("main").ID(NextID)).Hidden(s.isLed)
 	} else if s.ballot != nil {
 		buttons = s.ballot(q, s.Order(q))
@@ -128,8 +130,12 @@ func (s Screen) Review(title string, questions []Question) []*dom.Node {
 	list := dom.Ul().Class("links")
 	for _, q := range questions {
 		link := s.Link(Place{Page: "lesson", Lesson: q.Lesson.ID, Step: q.Step})
+		lesson := dom.A().DataSet("lesson", q.Lesson.ID).Href(link).Text(s.LessonTitle(q.Lesson))
+		if route.BuiltIn(q.Lesson.ID) == nil { // a teacher's own scenario has no such link
+			lesson = dom.Span().Text(s.LessonTitle(q.Lesson))
+		}
 		list.Append(dom.Li().Body(
-			dom.A().DataSet("lesson", q.Lesson.ID).Href(link).Text(s.LessonTitle(q.Lesson)),
+			lesson,
 			dom.Span().Class("quiet").Body(dom.Markup(" "+q.Text(s.Teller.Lang))...),
 		))
 	}
@@ -141,6 +147,9 @@ func (s Screen) wrapUp() []*dom.Node {
 	out := []*dom.Node{dom.H2().TabIndex(-1).ID(QuestionID).Text(s.Teller.Say("quiz.over"))}
 	if s.isLed {
 		out = append(out, s.votes())
+	}
+	if s.results != nil {
+		out = append(out, s.results)
 	}
 	for i, reply := range s.Closing {
 		out = append(out, dom.Details().Class("lead").Attr("open", i < s.unfolded).Body(

@@ -57,7 +57,16 @@ var pages = []Page{
 	{Name: link.Page, Slide: true},
 	{Name: "start", Presentable: true, HandsOn: true, StartsAtTop: true, of: classPlans},
 	{Name: link.ChangesPage, Slide: true},
+	{Name: SpeakerPage, StartsAtTop: true},
+	{Name: VotesPage, StartsAtTop: true},
 }
+
+// The pages of a teacher.
+const (
+	SpeakerPage = "speaker"
+	VotesPage   = "votes"
+	HandoutPage = "handout"
+)
 
 // TraceShow is the parameter that chooses the view of a trace. The others are its values.
 const (
@@ -117,6 +126,11 @@ func (p Page) choices() []string {
 const OwnPlan = "own"
 
 func classPlans() []string { return append(slices.Clone(scenarios.Index().Plans), OwnPlan) }
+
+// TakesPlan reports whether the page of a link can be in the plan with an id.
+func TakesPlan(h Hash, id string) bool {
+	return slices.Contains(PageOf(h.Page).choices(), id) || PageOf(h.Page).listsStops(id)
+}
 
 // listsStops reports whether a value of the parameter of is a plan that lists lessons and exercises, such as "a,b".
 func (p Page) listsStops(of string) bool {

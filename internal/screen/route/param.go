@@ -38,7 +38,7 @@ func Params() []Param {
 		{"index", nil, "Your indexes in the Live view, such as `byImage=.spec.containers[*].image,byApp=.metadata.labels.app`."},
 		{"workload", nil, "The only workload that the Live view shows, such as `shop/cart`. With `ns`, the name is enough. `*` shows the objects that no workload owns."},
 		{"ex", nil, "The id of an exercise."},
-		{"of", nil, "On the teaching page or in a lesson, the class plan: " + strings.Join(nonEmpty(PageOf("teach").choices()), ", ") + ". In a quiz, the question set: " + strings.Join(nonEmpty(PageOf("quiz").choices()), ", ") + "."},
+		{"of", nil, "On the teaching page or in a lesson, the class plan: " + strings.Join(nonEmpty(PageOf("teach").choices()), ", ") + ", or the ids of lessons and exercises with commas between them. `own` is the plan that you opened last. In a quiz, the question set: " + strings.Join(nonEmpty(PageOf("quiz").choices()), ", ") + "."},
 		{"stop", nil, "The number of the open stop of a class plan, from 1. Without `of`, it is a stop of your own plan, which the browser has stored."},
 		{"seed", nil, "A positive number that fixes the order of a quiz. Questions that you missed earlier still come first. By default, it is the number of times that you have taken the quiz, plus 1."},
 		{"set", nil, "Comma-separated playground settings, such as workers:1 to workers:" + strconv.Itoa(settings.MaxWorkers) + ", limiter:" + strings.Join(settings.LimiterNames(), " or limiter:") + ", index:off and resync:30s. With p=play, begin:reconciled means that the listed objects have been reconciled before the first step. A playground that starts from a lesson, an exercise or `program` ignores these settings."},

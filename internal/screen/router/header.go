@@ -78,12 +78,11 @@ func (r *Router) SkipLink() *dom.Node {
 
 // Header returns the top of the page. where is the screen's own line, which a place on a path replaces.
 func (r *Router) Header(where string) *dom.Node {
-	if r.AttendsOnPhone() {
+	if r.AttendsOnPhone() || r.Hash.Page == route.SpeakerPage {
 		return dom.Header().Class("top").Hidden(true)
 	}
-	plan, _ := r.Course.PlanStop()
 	isPathPage := corepath.Stop{Page: r.Hash.Page}.Position() > 0
-	if plan != nil || isPathPage {
+	if r.Course.PlanPlace().Plan != nil || isPathPage {
 		where = r.Course.OnPath()
 	}
 	where = cmp.Or(where, r.T("page.tagline"))

@@ -78,7 +78,7 @@ func hasHeap(r *Router) bool      { return r.Inspector.HasHeap() }
 func canPresent(r *Router) bool   { return r.Hash.Presentable() }
 func hasWandered(r *Router) bool  { return r.Class.HasWandered() }
 func isAttendee(r *Router) bool   { return r.Class.IsAttendee() }
-func inClass(r *Router) bool      { return r.Class.IsActive() }
+func inClass(r *Router) bool      { return r.Class.IsActive() && !r.Class.Model.Speaks }
 func canReveal(r *Router) bool    { return r.Class.Revealable() }
 func hasHeader(r *Router) bool    { return r.Layout() != "embed" }
 func isPresenting(r *Router) bool { return r.Hash.Present }
@@ -118,6 +118,9 @@ func (r *Router) meaning(k screen.Key) screen.Msg {
 		return Blank{}
 	}
 	if m := r.Code.TabKey(k); m != nil {
+		return m
+	}
+	if m := r.planKey(k, name); m != nil {
 		return m
 	}
 	if m := r.screenKey(name); m != nil {

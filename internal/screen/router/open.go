@@ -51,9 +51,12 @@ func (r *Router) open(m screen.Opened) {
 	r.URL = m.Hash
 	r.Source.Panel.IsLinked = true
 	hash, problems := route.Resolve(m.Hash)
+	linkedStop := hash.Stop
+	r.Course.KeepPlace(&hash)
 	wasPresenting := r.Hash.Present || r.Present.Room
-	keepsRoom := hash.Of != "" && wasPresenting
-	room := hash.Exercise != "" && (hash.Present || keepsRoom)
+	keepsRoom := (hash.Of != "" || hash.Stop > 0) && wasPresenting
+	isOwnExercise := hash.Page == "play" && hash.File && hash.Stop > 0 && hash.If == ""
+	room := (hash.Exercise != "" || isOwnExercise) && (hash.Present || keepsRoom)
 	hash.Present = hash.Present && !room
 	turn := r.Hash.Turn
 	r.EndTurn()
@@ -70,6 +73,10 @@ func (r *Router) open(m screen.Opened) {
 		r.isFullscreen = true
 	}
 	r.Say(func(t tell.Teller) string { return t.Problems(problems) }, true)
+	if f := r.Course.StopFile(); f != nil {
+		r.Files.Hold(*f)
+		r.URL = m.Hash
+	}
 	if hash.File && !r.Has().Editor && !r.Files.Missing() {
 		if f := r.Files.KeptFile(); f != nil {
 			r.ResolveStepIDs(f.Lesson)
@@ -100,6 +107,9 @@ func (r *Router) open(m screen.Opened) {
 		r.Head().Playing = false // the range of steps may have changed
 	}
 	r.Transport.Autoplay()
+	if hash.Stop != linkedStop {
+		r.Opening = false // so that the address bar has the place in the plan
+	}
 	if first {
 		r.Class.EnterClass()
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/recorded"
 	"github.com/informerscope/informerscope/internal/screen/search"
 	"github.com/informerscope/informerscope/internal/screen/share"
+	"github.com/informerscope/informerscope/internal/screen/speaker"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/screen/start"
@@ -51,6 +52,7 @@ type Router struct {
 	Search *search.Dialog
 	Share  *share.Dialog
 	Class  *class.Member
+	Desk   *speaker.Desk
 	Host   *hostpage.API
 
 	state        *State
@@ -101,6 +103,8 @@ func (r *Router) handle(msg screen.Msg) bool {
 	case screen.Nothing:
 	case files.Close:
 		r.leave(r.Current())
+	case files.PlanChosen:
+		r.choosePlan(m)
 	case quiz.Print:
 		r.Emit(effect.Paper{})
 	case effect.Rang:
@@ -137,6 +141,7 @@ func (r *Router) sync() {
 		r.Host.Sync()
 	}
 	r.Class.Sync()
+	r.Desk.Sync()
 	r.Emit(effect.Render{})
 }
 
@@ -153,6 +158,10 @@ func (r *Router) saveLink() {
 func (r *Router) got(m effect.Got) {
 	if lang, ok := strings.CutPrefix(m.What, course.NoteWhat); ok {
 		r.Course.Noted(lang, m)
+		return
+	}
+	if digest, ok := strings.CutPrefix(m.What, class.FileWhat); ok {
+		r.Class.GotFile(digest, m)
 		return
 	}
 	switch m.What {

@@ -19,10 +19,12 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/search"
 	"github.com/informerscope/informerscope/internal/screen/share"
+	"github.com/informerscope/informerscope/internal/screen/speaker"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/internal/screen/underload"
+	"github.com/informerscope/informerscope/internal/screen/votes"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -84,7 +86,7 @@ func (r *Router) addScreens() {
 		"controller":   r.diagnosis("viewer.title"),
 		"changes":      r.diagnosis("changes.view.title"),
 	}
-	pages := &course.Pages{Course: r.Course, Search: r.Search, Quiz: r.Quiz}
+	pages := &course.Pages{Course: r.Course, Search: r.Search, Quiz: r.Quiz, Chooser: r.Files.Chooser}
 	pages.Saved = func() (status, text tell.Saying) { return s.Share.Said, s.Share.File }
 	maps.Copy(r.Screens, pages.Screens())
 }
@@ -104,6 +106,11 @@ func (r *Router) addParts() {
 	}
 	r.Host = &hostpage.API{Stage: r.Stage, Files: r.Files, Home: r.Home, Tour: r.Tour, Load: r.Load, Playground: r.Playground, SharedURL: r.Share.Address}
 	r.Class = &class.Member{Stage: r.Stage, Files: r.Files, Lesson: r.Lesson, Playground: r.Playground, Quiz: r.Quiz}
+	r.Class.Editor, r.Class.Course, r.Class.Results = r.Editor, r.Course, &votes.Log{Context: &r.Context}
+	r.Desk = &speaker.Desk{Course: r.Course, Class: r.Class}
+	r.Screens[route.SpeakerPage] = &speaker.Page{Context: &r.Context, Class: r.Class}
+	r.Screens[route.VotesPage] = votes.Page{Log: r.Class.Results}
+	r.Course.IsAttendee = r.Class.IsAttendee
 	r.Lesson.Class = r.Class
 	r.Quiz.Class = r.Class
 	r.WithClass = r.Class.IsWithPresenter
@@ -118,6 +125,7 @@ func (r *Router) addParts() {
 		r.Lesson.Turns.Update,
 		r.Files.Update,
 		r.Course.Update,
+		r.Desk.Update,
 		r.Search.Update,
 		r.Share.Update,
 		r.Host.Update,

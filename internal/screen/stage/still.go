@@ -84,7 +84,7 @@ func (cv *Canvas) phoneStillRoom() (w, h float64) {
 
 // DrawStill draws a step of a lesson into an element, unless it is there already.
 func (cv *Canvas) DrawStill(id string, l *scenarios.Lesson, step int, pal draw.Palette) {
-	cv.drawInto(id, fmt.Sprint(l.ID, "/", step), pal, func() (Picture, bool) { return cv.Still(l, step) })
+	cv.drawInto(id, fmt.Sprint(identity(l), "/", step), pal, func() (Picture, bool) { return cv.Still(l, step) })
 }
 
 // DrawLegibleStill is like DrawStill, but uses the layout for a phone or a projector on those.
@@ -92,9 +92,9 @@ func (cv *Canvas) DrawLegibleStill(id string, l *scenarios.Lesson, step int, pal
 	switch {
 	case cv.OnPhone():
 		w, h := cv.phoneStillRoom()
-		cv.drawInto(id, fmt.Sprint(l.ID, "/", step, "/", w, h), pal, func() (Picture, bool) { return cv.PhoneStill(l, step) })
+		cv.drawInto(id, fmt.Sprint(identity(l), "/", step, "/", w, h), pal, func() (Picture, bool) { return cv.PhoneStill(l, step) })
 	case cv.InRoom():
-		cv.drawInto(id, fmt.Sprint(l.ID, "/", step, "/room"), pal, func() (Picture, bool) { return cv.roomStill(l, step) })
+		cv.drawInto(id, fmt.Sprint(identity(l), "/", step, "/room"), pal, func() (Picture, bool) { return cv.roomStill(l, step) })
 	default:
 		cv.DrawStill(id, l, step, pal)
 	}
@@ -111,4 +111,12 @@ func (cv *Canvas) drawInto(id, name string, pal draw.Palette, build func() (Pict
 	if pic, ok := build(); ok {
 		el.Call("replaceChildren", browser.SVG(pic.Shapes, pic.W, pic.H, pal, id))
 	}
+}
+
+// identity tells lessons apart, although a teacher's own scenarios can share an id.
+func identity(l *scenarios.Lesson) string {
+	if l.Ours() {
+		return l.ID
+	}
+	return fmt.Sprintf("%p", l)
 }
