@@ -46,6 +46,8 @@ func TestMistakesInTheBlocksOfAClassNameTheirLine(t *testing.T) {
 		"screen: quiz\n^ns: shop":                              `"screen: live"`,
 		"lesson: first-light\n^res: pods":                      `"screen: live"`,
 		"screen: live\n^workers: 2":                            `"screen: home"`,
+		"screen: live\n^ns: my shop":                           "one namespace",
+		"screen: live\n^selector: app in (web":                 "a label selector",
 		"screen: live\n^from: 2":                               `"screen: start"`,
 		"screen: quiz\n^step: 2":                               `"screen: tour"`,
 		"screen: start\n^step: 2":                              "use from",
@@ -158,8 +160,8 @@ func TestAScreenOfAClassIsAStillCard(t *testing.T) {
 
 func TestTheOptionsOnACardStayText(t *testing.T) {
 	long := strings.Repeat("x", 200)
-	svg := mustDraw(t, "plain: true\nscreen: live\nns: <b>&{name}\nselector: app="+long).Files[0].Data
-	if !strings.Contains(drawnLetters(svg), "ns:<b>&{name}selector:app="+long) {
+	svg := mustDraw(t, "plain: true\nscreen: live\nres: <b>&{name}"+long).Files[0].Data
+	if !strings.Contains(drawnLetters(svg), "res:<b>&{name}"+long) {
 		t.Errorf("the card says %s", drawnLetters(svg))
 	}
 }

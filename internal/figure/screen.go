@@ -10,6 +10,8 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
+	"github.com/informerscope/informerscope/internal/labelselector"
+	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/film"
 )
 
@@ -104,7 +106,19 @@ func (b *Block) screen() (*Screen, error) {
 	case from != "" && s.isInClass():
 		return nil, badOption("from", "screen.only", "screen", Start)
 	}
-	return s, nil
+	return s, s.checkLive()
+}
+
+// checkLive checks the options of the Live view that need no cluster. Only the server knows its resources.
+func (s *Screen) checkLive() error {
+	ns, selector := s.Parameters["ns"], s.Parameters["selector"]
+	if ns != "" && !feed.IsName(ns) {
+		return badOption("ns", "screen.namespace", "value", strconv.Quote(shortened(ns)))
+	}
+	if _, isValid := labelselector.Parse(selector); !isValid {
+		return badOption("selector", "screen.selector", "value", strconv.Quote(shortened(selector)))
+	}
+	return nil
 }
 
 // isInClass reports whether the screen has no figure. s can be nil.

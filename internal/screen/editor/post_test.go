@@ -153,6 +153,7 @@ func TestThePreviewIsTheFigureOfThePost(t *testing.T) {
 		calls, "step: 2" + calls, "from: 2" + calls, "to: 3" + calls, "code: true" + calls, "code: false" + calls, "lang: zh" + calls,
 		"theme: dark" + calls, "queue: priority" + calls, "view: heap" + calls, "playable: false" + calls, "autoplay: false" + calls,
 		"lesson: two-fifos", "lesson: two-fifos\nengine: classic", "lesson: two-fifos\nengine: classic,atomic", "figure: deltafifo",
+		"exercise: two-hold-a", "exercise: watch-the-config", "screen: quiz", "screen: live\nns: shop",
 		"screen: home", "screen: home\nworkers: 4", "screen: tour\nstep: dirty", "load: restart\nobjects: 70",
 	} {
 		markdown := "\r\n" + strings.ReplaceAll(figure.Fenced(content), "\n", "\r\n") + "\r\n\r\n"
@@ -177,7 +178,7 @@ func TestTheEditorAndAPostAgreeOnBadBlocks(t *testing.T) {
 		"# nothing", "stepp: 1\nAdd a", "step: 9\nAdd a", "step:\nAdd a", "step: 1\nstep: 1\nAdd a", "Add a\nstep: 1", "code: maybe\nAdd a",
 		"theme: drak\nAdd a", "step: 1\n\nAdd a\nAd b", "id: x\nW1 Done", "figure: deltafif", "figure: deltafifo\nAdd a",
 		"figure: deltafifo\nlesson: two-fifos", "lesson: two-fifos\nengine: clasic", "lesson: two-fifos\nengine: classic,atomic\ncode: true",
-		"screen: hom", "screen: tour\nstep: nope", "screen: home\nworkers: 900", "file: ../a.iq", "format: webm\nAdd a", "from: 2\nto: 1\nAdd a\nAdd b",
+		"exercise: two-hold-b", "screen: hom", "screen: tour\nstep: nope", "screen: home\nworkers: 900", "file: ../a.iq", "format: webm\nAdd a", "from: 2\nto: 1\nAdd a\nAdd b",
 		"theme: dark\nload: restart\nworkers: 0", "func: Typed.Nope\nfigure: workqueue", "id: a b\nAdd a", "anonymise: true\nAdd a",
 	} {
 		blocks = append(blocks, "\n"+figure.Fenced(content))
