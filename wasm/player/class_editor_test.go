@@ -190,8 +190,9 @@ func TestAPresentationWithoutARunSaysWhy(t *testing.T) {
 	c.writes(p, "Add a\nAd b\n")
 	c.says(p, Key{Name: "p"})
 	c.says(p, Key{Name: "PageDown"})
-	if head := domtest.Text(p.app().Editor.View().Head); !strings.Contains(head, `"Ad"`) {
-		t.Errorf("the heading is %q", head)
+	v := p.app().Editor.View()
+	if head := domtest.Text(v.Head); !strings.Contains(head, `"Ad"`) || v.Class != " in-post" {
+		t.Errorf("the heading is %q, and the class %q does not hide the stage", head, v.Class)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 )
@@ -41,13 +42,17 @@ func (p *Page) View() screen.View {
 	}
 	v.Head = p.HeadWith(dom.Div().Class("kick").Body(choice, p.Titled(), p.Explorer.OrdersButton(), p.Comparison.EngineChoice(), p.Comparison.QueueChoice()))
 	v.Side = append(v.Side, p.belowEditor())
-	if p.hasAudience() && p.Head() != nil {
+	switch {
+	case !p.hasAudience():
+	case p.Head() == nil:
+		v.Class = " in-post"                        // it hides the stage, which still has the picture of an earlier page
+		if p.Hash.Present && p.Model.Marks != nil { // the list of problems is hidden
+			v.Head = dom.Div().Class("head").Body(dom.H1().Class("long").Text(p.Tell(p.Model.Marks[0].Says)))
+		}
+	default:
 		v.Question = p.QuestionOn("embed")
 		v.Side = append(v.Side, p.QuestionOn("wide"))
 		v.Transport = p.Transport.View(stage.Bar{After: []*dom.Node{p.QuestionOn("transport")}})
-	}
-	if isBlank := p.Hash.Present && p.Head() == nil; isBlank && p.Model.Marks != nil { // the list of problems is hidden
-		v.Head = dom.Div().Class("head").Body(dom.H1().Class("long").Text(p.Tell(p.Model.Marks[0].Says)))
 	}
 	return v
 }
@@ -201,6 +206,9 @@ func (p *Page) showRun(run *scenarios.Run) {
 		h.Seek(was.Step)
 	} else {
 		h.Seek(p.Hash.Step)
+		if p.hasAudience() {
+			p.Emit(effect.Fit{}) // the stage had no size while it was hidden
+		}
 	}
 	p.SetHead(h)
 	p.Walked = stage.Walk{}
