@@ -11,7 +11,6 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/labelselector"
-	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/film"
 )
 
@@ -36,6 +35,9 @@ var (
 
 // lastStartStep is the last step of "Start here", as a link numbers it. A test compares it with the screen.
 const lastStartStep = 12
+
+// maxNamespace limits the name of a namespace, in characters.
+const maxNamespace = 63
 
 func parametersOf(screen string) []string {
 	switch screen {
@@ -112,7 +114,8 @@ func (b *Block) screen() (*Screen, error) {
 // checkLive checks the options of the Live view that need no cluster. Only the server knows its resources.
 func (s *Screen) checkLive() error {
 	ns, selector := s.Parameters["ns"], s.Parameters["selector"]
-	if ns != "" && !feed.IsName(ns) {
+	hasOtherCharacters := strings.Trim(ns, "abcdefghijklmnopqrstuvwxyz0123456789-") != ""
+	if hasOtherCharacters || strings.Trim(ns, "-") != ns || len(ns) > maxNamespace {
 		return badOption("ns", "screen.namespace", "value", strconv.Quote(shortened(ns)))
 	}
 	if _, isValid := labelselector.Parse(selector); !isValid {

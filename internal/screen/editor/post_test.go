@@ -153,7 +153,7 @@ func TestThePreviewIsTheFigureOfThePost(t *testing.T) {
 		calls, "step: 2" + calls, "from: 2" + calls, "to: 3" + calls, "code: true" + calls, "code: false" + calls, "lang: zh" + calls,
 		"theme: dark" + calls, "queue: priority" + calls, "view: heap" + calls, "playable: false" + calls, "autoplay: false" + calls,
 		"lesson: two-fifos", "lesson: two-fifos\nengine: classic", "lesson: two-fifos\nengine: classic,atomic", "figure: deltafifo",
-		"exercise: two-hold-a", "exercise: watch-the-config", "screen: quiz", "screen: live\nns: shop",
+		"exercise: two-hold-a", "exercise: watch-the-config",
 		"screen: home", "screen: home\nworkers: 4", "screen: tour\nstep: dirty", "load: restart\nobjects: 70",
 	} {
 		markdown := "\r\n" + strings.ReplaceAll(figure.Fenced(content), "\n", "\r\n") + "\r\n\r\n"
@@ -169,6 +169,19 @@ func TestThePreviewIsTheFigureOfThePost(t *testing.T) {
 			t.Errorf("%q has the same preview as %q", content, other)
 		}
 		seen[got] = content
+	}
+}
+
+func TestThePreviewHasTheCardOfAPost(t *testing.T) {
+	b := openTab(t, "#p=edit", nil)
+	for _, content := range []string{"screen: start", "screen: quiz", "screen: live\nns: shop"} {
+		want, err := render(t, figure.Fenced(content), "en")
+		if b.write(content); err != nil || b.problems() != nil {
+			t.Fatalf("%q: a post says %v, and the editor %q", content, err, b.problems())
+		}
+		if b.figure != nil || domtest.Find("alt", want.Alt, b.Editor.View().Head) == nil {
+			t.Errorf("%q: the preview is not the image %q", content, want.Alt)
+		}
 	}
 }
 
