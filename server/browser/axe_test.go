@@ -28,6 +28,7 @@ var screens = []screen{
 	{name: "gallery", hash: "p=gallery", ready: `document.querySelector('main:not([hidden]) h1')`},
 	{name: "teach", hash: "p=teach", ready: `document.querySelector('.notes')`},
 	{name: "class", hash: "p=teach&of=queue", ready: `document.querySelectorAll('.replies dt').length > 12`},
+	{name: "handout", hash: "p=handout&of=queue", ready: `document.querySelector('.handout .answers')`},
 	{name: "quiz", hash: "p=quiz&of=queue&seed=1", ready: `document.querySelector('#quiz-still svg')`},
 	{name: "quiz, answered", hash: "p=quiz&of=informer&seed=1", ready: `document.querySelector('#quiz-question')`, js: `document.querySelector('[data-answer]')?.click()`, done: `document.querySelector('#quiz-next:not([hidden])')`},
 	{name: "lab", hash: "p=lab", ready: `document.querySelector('.lab .points')`},

@@ -23,12 +23,11 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// lessonPage is what a lesson's page and its sheet to print are made of.
+// lessonPage is what a lesson's page is made of.
 type lessonPage struct {
 	page
 	Lesson   *scenarios.Lesson
 	Question template.HTML
-	Engine   string
 	Verified string // on which client-go; "" is on none
 	// Otherwise says which client-go does otherwise, and why; "" is none.
 	Otherwise template.HTML
@@ -49,8 +48,6 @@ type panel struct {
 	Name           string
 	SVG, Dark, PNG string // beside the page
 	W, H           int
-	Small          string // the same for little room, light
-	SmallW, SmallH int
 	Alt            string
 	Said           template.HTML
 	Chapter        string // that it opens
@@ -83,7 +80,7 @@ func (s *site) lesson(l *scenarios.Lesson) error {
 	}
 	for _, lang := range s.langs {
 		folder := lessonFolder(lang, l.ID)
-		p := lessonPage{page: s.page(lang, folder+"index.html"), Lesson: l, Engine: engine, Minutes: l.Minutes()}
+		p := lessonPage{page: s.page(lang, folder+"index.html"), Lesson: l, Minutes: l.Minutes()}
 		p.Own = !l.Ours()
 		if proof, ok := l.Verified(engine); ok {
 			p.Verified = proof.On()
@@ -126,9 +123,10 @@ func (s *site) lesson(l *scenarios.Lesson) error {
 		if err := s.render(folder+"index.html", "lesson.html", p); err != nil {
 			return err
 		}
-		p.Robots, p.OEmbed = "noindex", ""
-		p.Name, p.Canonical = folder+"handout.html", folder
-		if err := s.render(folder+"handout.html", "handout.html", p); err != nil {
+		// The web app prints the handout. Its title must not be the lesson's, which can state an answer.
+		handout := s.page(lang, folder+"handout.html")
+		handout.Title = p.T("handout.title")
+		if err := s.redirect(handout, p.App("p=handout&"+p.named())); err != nil {
 			return err
 		}
 	}
@@ -181,24 +179,15 @@ func (p lessonPage) Foot() string {
 	return p.page.Foot()
 }
 
-// Asked are all questions of the lesson.
-func (p lessonPage) Asked() (all []question) {
-	for _, at := range p.Panels {
-		all = append(all, at.Asks...)
-	}
-	return all
-}
-
 // panel describes step n and its images.
 func (p lessonPage) panel(f *film.Film, n int) panel {
-	pic, small := f.Frame(n, film.Look{Lang: p.Lang}), f.Frame(n, film.Look{Lang: p.Lang, Layout: "embed"})
+	pic := f.Frame(n, film.Look{Lang: p.Lang})
 	t := tell.Teller{Say: text.For(p.Lang).Text, Lang: p.Lang}
 	caption := cmp.Or(t.Tale(tell.Moment{Line: f.Line, Step: n, State: f.At(n), Run: f.Run}), p.Lesson.Text(p.Lang, "question"), p.Title)
 	no := strconv.Itoa(n)
 	return panel{
 		Step: n, Name: f.Name(n, p.Lang), Said: rich(caption), Alt: film.Plain(caption), App: p.App(p.named() + "&step=" + no),
 		SVG: no + ".svg", Dark: no + "-dark.svg", PNG: no + ".png", W: int(pic.W), H: int(pic.H),
-		Small: no + "-embed.svg", SmallW: int(small.W), SmallH: int(small.H),
 	}
 }
 
@@ -243,7 +232,7 @@ func asked(l *scenarios.Lesson, lang string, g *scenarios.Gate) question {
 }
 
 // images writes a lesson's images in one language. An embed-only folder has no use for
-// the overview sheet or the handout's images.
+// the overview sheet or the compact images.
 func (s *site) images(f *film.Film, lang, folder string) error {
 	fonts := <-s.fonts
 	defer func() { s.fonts <- fonts }()

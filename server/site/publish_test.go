@@ -184,7 +184,7 @@ func TestUntitledLessonIsShownByID(t *testing.T) {
 	mustWrite(t, filepath.Join(o.Scenarios, "mine.iq"), "id: my-lesson\n\nAdd a\n")
 	tree := mustMake(t, o)
 	for name, want := range map[string]string{
-		"s/my-lesson/index.html": "<title>my-lesson · ", "s/my-lesson/handout.html": "<h1>my-lesson</h1>", "course/index.html": "my-lesson</a>",
+		"s/my-lesson/index.html": "<title>my-lesson · ", "s/my-lesson/handout.html": "#p=handout&amp;src=..%2Fs%2Fmy-lesson%2Fmy-lesson.iq&amp;lang=en", "course/index.html": "my-lesson</a>",
 	} {
 		page := string(tree.Get(name))
 		if !strings.Contains(page, want) {

@@ -168,7 +168,7 @@ func (ld *Loader) brought(f *File) {
 	switch {
 	case f.Lesson == nil:
 		ld.Hash.Page, ld.Hash.Lesson = "trace", ""
-	case ld.Has().Commands:
+	case ld.Has().Commands, ld.Hash.Page == route.HandoutPage:
 		ld.Hash.Lesson = f.Lesson.ID
 	default:
 		ld.Hash.Page, ld.Hash.Lesson = "lesson", f.Lesson.ID

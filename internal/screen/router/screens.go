@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/course"
 	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/files"
+	"github.com/informerscope/informerscope/internal/screen/handout"
 	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/screen/hostpage"
 	"github.com/informerscope/informerscope/internal/screen/lesson"
@@ -86,6 +87,7 @@ func (r *Router) addScreens() {
 		"controller":   r.diagnosis("viewer.title"),
 		"changes":      r.diagnosis("changes.view.title"),
 	}
+	r.Screens[handout.PageName] = &handout.Page{Context: &r.Context, Files: r.Files, Plan: r.Course.NamedPlan}
 	pages := &course.Pages{Course: r.Course, Search: r.Search, Quiz: r.Quiz, Chooser: r.Files.Chooser}
 	pages.Saved = func() (status, text tell.Saying) { return s.Share.Said, s.Share.File }
 	maps.Copy(r.Screens, pages.Screens())

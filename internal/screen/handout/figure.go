@@ -1,0 +1,193 @@
+package handout
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/screen/tour"
+	"github.com/informerscope/informerscope/internal/ui/stepview"
+	"github.com/informerscope/informerscope/internal/viewname"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/scene"
+)
+
+// Sizes on paper, in CSS px. web/handout.css sets the margins that leave this room on both A4 and Letter.
+const (
+	paperW    = 700
+	tallest   = 700 // of a figure, so that its question fits on the page too
+	smallest  = 12  // of a label; this is 9 pt
+	questionH = 70  // of a usual question below a figure
+	edge      = 2   // around a figure, for lines on its border
+)
+
+// room is the space for a layout, before a figure is scaled to the paper.
+type room struct {
+	layout scene.Layout
+	w, h   float64
+}
+
+var (
+	narrow = room{scene.Phone, 440, 520} // leaves room for the question beside it
+	wide   = room{scene.Embed, 750, 400}
+)
+
+// picture is a figure.
+type picture struct {
+	shapes []draw.Shape
+	w, h   float64
+	side   string // the engine or the queue, in a comparison
+	alt    string
+}
+
+// scale returns the factor at which the picture's smallest label is just legible.
+func (pic picture) scale() float64 {
+	least := math.Inf(1)
+	for _, shape := range pic.shapes {
+		if len(shape.Runs) > 0 {
+			least = min(least, shape.Size)
+		}
+	}
+	if math.IsInf(least, 1) {
+		return 1
+	}
+	return min(smallest/least, paperW/(pic.w+2*edge))
+}
+
+func (pic picture) height() float64 { return pic.h * pic.scale() }
+
+// run is a lesson that has run on one engine and queue.
+type run struct {
+	*stage.Playhead
+	link route.Hash
+	side string // "" unless the stop compares
+}
+
+// runsOf runs a lesson as the link shows it. A comparison has one run for each side.
+func runsOf(l *scenarios.Lesson, link route.Hash) (runs []run) {
+	sides := strings.Split(link.Compare, ",")
+	if link.Compare == "all" {
+		sides = l.Engines
+	}
+	for _, side := range sides {
+		engine, queue := cmp.Or(side, link.Engine), link.Queue
+		if slices.Contains(sim.Queues(), side) {
+			engine, queue = link.Engine, side
+		}
+		// Reading the plan has reported both errors. The question is still printed.
+		on, engine, err := figure.Choose(l, engine, queue)
+		if err != nil {
+			continue
+		}
+		if head, err := stage.NewLesson(on, engine, 0); err == nil {
+			runs = append(runs, run{head, link, side})
+		}
+	}
+	return runs
+}
+
+// drawStep returns one figure for each run.
+func (s *sheet) drawStep(runs []run, step int) (pictures []picture) {
+	for _, r := range runs {
+		selection := loop.Selection{Informer: r.link.Informer, Controller: r.link.Controller, Plan: r.link.View}
+		line := r.Line.Open(step, selection)
+		usual := r.Lesson.UsualView()
+		if r.Line.IsLoop() {
+			usual = scene.All // if the link opens one of the loop's pipelines
+		}
+		v := s.viewOf(r.Lesson, cmp.Or(r.link.View, usual), r.World, line.At(step))
+		v.Detail.Asked = r.Run.Asks(step)
+		shown := stepview.At(line, step, v, s.lang)
+		shown.Selection = selection
+		pic := drawCropped(shown)
+		pic.side = r.side
+		pictures = append(pictures, pic)
+	}
+	return pictures
+}
+
+// drawExercise returns the starting position. An exercise with controllers has their code instead.
+func (s *sheet) drawExercise(x *scenarios.Exercise, link route.Hash) []picture {
+	if x.Program() != nil {
+		return nil
+	}
+	on, engine, err := figure.Choose(x.Lesson, link.Engine, link.Queue)
+	if err != nil {
+		return nil
+	}
+	world, err := x.Begin(engine)
+	if err != nil {
+		return nil
+	}
+	line := model.New(world.Recorder(), world.Recorder().Len(), func(start *state.State) {
+		for _, name := range x.Workers {
+			start.AddWorker(name)
+		}
+	})
+	v := s.viewOf(on, cmp.Or(link.View, x.View), world, line.At(0))
+	return []picture{drawCropped(stepview.At(line, 0, v, s.lang))}
+}
+
+// viewOf returns the view that the stage would choose for a plan.
+func (s *sheet) viewOf(l *scenarios.Lesson, plan string, world *sim.World, shown *state.State) scene.View {
+	v := scene.View{Plan: cmp.Or(viewname.OfStructure(l.Structure()), plan), Text: s.say}
+	if v.Plan == scene.Tree && shown.Priorities() { // that queue has no array
+		v.Plan = scene.Heap
+	}
+	v.Detail.Base, v.Detail.Cap = world.Ladder()
+	return v
+}
+
+// drawCropped draws a step in the layout that takes less paper together with its question.
+func drawCropped(shown stepview.Step) picture {
+	beside, above := drawIn(narrow, shown), drawIn(wide, shown)
+	if beside.height() <= min(above.height()+questionH, tallest) {
+		return beside
+	}
+	return above
+}
+
+// drawIn draws a step as high as its own contents need.
+func drawIn(r room, shown stepview.Step) picture {
+	shown.Emphasised = false // an outline points at what the step did, which can be an answer
+	v := &shown.View
+	v.Layout, v.Options.W, v.Options.H = r.layout, r.w, r.h
+	shown.Loop.Layout, shown.Loop.W, shown.Loop.H = r.layout, r.w, r.h
+	shown.Loop.NoBadges = true
+	if shown.Line.IsLoop() {
+		moment := shown.Line.Loop(shown.N, 0)
+		shown.Loop.Crop = loop.ContentHeight(moment, shown.Selection.Apply(moment, shown.Loop))
+	} else {
+		// The chapter's layout would keep room for later steps, and that room can give an answer away.
+		chapter := v.Options.Sizer
+		only := pipeline.Step{State: shown.State, Prev: v.Prev, Now: v.Now, Began: v.Began, Subject: v.Subject, Asked: v.Detail.Asked}
+		v.Options.Sizer = &pipeline.Sizer{Outer: chapter.Outer, Script: chapter.Script, Steps: func() []pipeline.Step { return []pipeline.Step{only} }}
+		v.Options.H = min(v.FullHeight(), tallest)
+		v.Options.Crop = v.ContentHeight()
+	}
+	d := shown.Draw()
+	return picture{shapes: d.Shapes, w: d.W, h: d.H, alt: d.Summary()}
+}
+
+// drawScreen returns the running graph for the home page and for the tour, which builds that graph.
+func (s *sheet) drawScreen(link route.Hash) []picture {
+	const moment = 2 * time.Second // keys are on their way
+	if link.Page != home.PageName && link.Page != tour.PageName {
+		return nil
+	}
+	film := home.Film(link.Home, s.lang)
+	shot := film.Start(film.Low)(moment)
+	return []picture{{shapes: shot.Frame.Shapes, w: film.Low.W, h: film.Low.H, alt: s.say("front.alt")}}
+}

@@ -1,0 +1,157 @@
+package handout
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/informerscope/informerscope/internal/ondemand"
+	"github.com/informerscope/informerscope/internal/screen/plan"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// This file decides which headings and captions can stand above the answers.
+
+// addSpoilers notes the texts that give a question's answer away: its right option, and the title and the subtitle of a
+// built-in lesson. The plan can be in another language than the sheet.
+func (s *sheet) addSpoilers(q plan.Question) {
+	for _, lang := range scenarios.Languages {
+		texts := []string{q.Lesson.Options(lang, q.Gate.ID)[0]}
+		if builtIn := scenarios.Find(q.Lesson.ID); builtIn != nil { // the teacher's scenario can be a copy of it
+			texts = append(texts, builtIn.Text(lang, "title"), builtIn.Text(lang, "question"))
+		}
+		for _, spoiler := range texts {
+			if spoiler = words(text.Plain(spoiler)); strings.TrimSpace(spoiler) != "" {
+				s.spoilers = append(s.spoilers, spoiler)
+			}
+		}
+	}
+}
+
+// words returns a text in lower case and without punctuation. Each word and each Han character stands between spaces,
+// so that a search finds only whole words.
+func words(s string) string {
+	var b strings.Builder
+	for _, r := range strings.ToLower(s) {
+		switch {
+		case isHan(r):
+			b.WriteString(" " + string(r) + " ")
+		case unicode.IsLetter(r) || unicode.IsDigit(r):
+			b.WriteRune(r)
+		default:
+			b.WriteByte(' ')
+		}
+	}
+	return " " + strings.Join(strings.Fields(b.String()), " ") + " "
+}
+
+func isHan(r rune) bool { return unicode.Is(unicode.Han, r) }
+
+// longAnswer is the number of words from which a text is a spoiler in the heading of any stop. Shorter answers, such as
+// "one" or "web", occur in headings by chance.
+const longAnswer = 3
+
+// isPrintable reports whether a heading gives no answer of the sheet away.
+func (s *sheet) isPrintable(heading string) bool {
+	heading = words(heading)
+	return strings.TrimSpace(heading) != "" && !slices.ContainsFunc(s.spoilers, func(spoiler string) bool {
+		return heading == spoiler || len(strings.Fields(spoiler)) >= longAnswer && strings.Contains(heading, spoiler)
+	})
+}
+
+// headingOf returns the stop's name. If that could give an answer away, it returns the lesson's topic, or "".
+func (s *sheet) headingOf(pt *part) string {
+	if s.isPrintable(pt.Name) && !answersOwnQuestion(pt) {
+		return pt.Name
+	}
+	if l := pt.Lesson(); l != nil && l.Ours() {
+		if _, topic := scenarios.PartOf(l); topic != nil {
+			return s.say("course." + topic.ID)
+		}
+	}
+	return ""
+}
+
+// answersOwnQuestion is the stricter check for the questions directly below a heading. It also finds short spoilers.
+func answersOwnQuestion(pt *part) bool {
+	var own sheet
+	for _, q := range pt.Questions() {
+		// Until the translations arrive, a Chinese heading cannot be compared with the lesson's Chinese title.
+		if q.Lesson.Ours() && !ondemand.Translations.Available() && strings.ContainsFunc(pt.Name, isHan) {
+			return true
+		}
+		own.addSpoilers(q)
+	}
+	return slices.ContainsFunc(own.spoilers, func(spoiler string) bool { return strings.Contains(words(pt.Name), spoiler) })
+}
+
+// captionOf returns the caption of the step before a question. Once a scenario has answered a question of the sheet,
+// any caption can restate that answer in other words, so only those of neededCaptions remain.
+func (s *sheet) captionOf(q plan.Question, runs []run) string {
+	engine := "" // a caption for all sides of a comparison
+	l := q.Lesson
+	if len(runs) == 1 {
+		l, engine = runs[0].Lesson, runs[0].Engine
+	}
+	caption := l.Said(s.lang, l.Items[q.Step-1].Beat, engine)
+	if !s.hasAnsweredBefore(q) {
+		return caption
+	}
+	lead, rest, hasLead := strings.Cut(strings.TrimPrefix(caption, "**"), "**")
+	switch needed := neededCaptions[q.ID()]; {
+	case needed == whole:
+		return caption
+	case needed == onlyLead && hasLead:
+		return "**" + lead + "**"
+	case needed == afterLead && hasLead:
+		return strings.TrimSpace(rest)
+	}
+	return ""
+}
+
+// hasAnsweredBefore reports whether a step before q answers another question of the sheet.
+func (s *sheet) hasAnsweredBefore(q plan.Question) bool {
+	for step, item := range q.Lesson.Items[:q.Step] {
+		if item.Gate != nil && s.asked[plan.Question{Lesson: q.Lesson, Step: step, Gate: item.Gate}.ID()] {
+			return true
+		}
+	}
+	return false
+}
+
+// excerpt is a part of a caption. A caption's lead is its bold first sentence.
+type excerpt int
+
+const (
+	whole excerpt = iota + 1
+	onlyLead
+	afterLead
+)
+
+// neededCaptions lists the later questions of built-in lessons that rely on their caption, with the part of it that
+// restates no answer. The list is model-labelled. testdata/captions.golden has the texts, so that a change is noticed.
+var neededCaptions = map[string]excerpt{
+	"bookmark/ends":               whole,
+	"conflict/version":            afterLead,
+	"control-loop/third":          whole,
+	"controller-fight/winner":     onlyLead,
+	"delete-never-seen/order":     whole,
+	"duplicate-children/wakes":    onlyLead,
+	"finalizers/event":            whole,
+	"forbidden/lister":            whole,
+	"get-hangs/expires":           afterLead,
+	"informer-order/needed":       whole,
+	"nobody-saw/hears":            whole,
+	"own-write/lookup":            whole,
+	"owns/count":                  whole,
+	"pipeline-under-load/lister":  whole,
+	"requeue-after/survives":      whole,
+	"resync-is-not-relist/repair": whole,
+	"retry-keeps-priority/again":  whole,
+	"status-loop/more":            whole,
+	"the-bypass/next":             onlyLead,
+	"transform-drops/tomb":        whole,
+	"transform-fails/gone":        whole,
+	"update-patch-apply/omit":     onlyLead,
+}
