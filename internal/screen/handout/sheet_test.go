@@ -283,6 +283,10 @@ func TestAFigureFollowsTheOptionsOfItsBlock(t *testing.T) {
 	if sides := figures("lesson: two-fifos\nengine: classic, atomic"); len(sides) != 2 || sides[0] == sides[1] {
 		t.Errorf("a comparison has the figures %q", sides)
 	}
+	compared := domtest.Text(drawn(t, read(t, block("A", "lesson: two-fifos\nengine: classic, atomic")), "en").front()...)
+	if !has(compared, "client-go up to 0.32") || !has(compared, "client-go 0.36 and later") {
+		t.Errorf("a comparison does not name its sides: %q", compared)
+	}
 }
 
 func TestLongNamesAndFullDiagramsStayLegible(t *testing.T) {

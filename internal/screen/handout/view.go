@@ -131,7 +131,7 @@ func (s *sheet) block(id string, pictures []picture, words ...*dom.Node) *dom.No
 		if pic.side != "" {
 			shown.Append(dom.Elem("figcaption").Text(s.sideName(pic.side)))
 		}
-		out.Append(shown.Body(drawing))
+		out.Append(shown.Append(drawing))
 	}
 	if len(pictures) > 1 || len(pictures) == 1 && pictures[0].w > narrow.w {
 		out.Class("stacked")
