@@ -193,8 +193,13 @@ func check(f flags, args []string, cmd *cobra.Command) error {
 		progress = io.Discard
 	}
 	bad, untried, unread := 0, 0, false
+	total, brokenPosts := len(subjects), map[string]bool{}
 	c := checker{flags: f, oracles: there, releases: on, stdin: stdin, out: out, stdout: stdout, progress: progress}
 	for _, s := range subjects {
+		if s.plan != "" && brokenPosts[s.plan] { // it would repeat the mistakes of its blocks
+			total--
+			continue
+		}
 		result, err := c.checkSubject(s)
 		if result == passed {
 			continue
@@ -203,6 +208,9 @@ func check(f flags, args []string, cmd *cobra.Command) error {
 			untried++
 		}
 		bad++
+		if s.block != nil {
+			brokenPosts[s.page.Name] = true
+		}
 		if err != nil {
 			fmt.Fprintln(out, "FAIL ", indented(err.Error(), "      "))
 		}
@@ -216,14 +224,14 @@ func check(f flags, args []string, cmd *cobra.Command) error {
 	switch {
 	case bad == 0:
 		return nil
-	case untried == bad && len(subjects) == 1:
+	case untried == bad && total == 1:
 		return fmt.Errorf("the scenario passed in the simulator but could not be run on client-go")
 	case untried == bad:
-		return fmt.Errorf("all scenarios passed in the simulator, but %d of %d could not be run on client-go", bad, len(subjects))
-	case len(subjects) == 1:
+		return fmt.Errorf("all scenarios passed in the simulator, but %d of %d could not be run on client-go", bad, total)
+	case total == 1:
 		return fmt.Errorf("the scenario failed")
 	}
-	return fmt.Errorf("%d of %d scenarios failed", bad, len(subjects))
+	return fmt.Errorf("%d of %d scenarios failed", bad, total)
 }
 
 // verdict is the result for one subject.
@@ -248,6 +256,8 @@ func (c checker) checkSubject(s subject) (verdict, error) {
 	switch {
 	case s.err != nil:
 		return failed, s.err
+	case s.plan != "":
+		return c.checkPlan(s.plan)
 	case s.block != nil:
 		return c.checkBlock(s.page, s.block)
 	}

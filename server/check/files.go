@@ -25,7 +25,8 @@ type subject struct {
 	name  string
 	page  posts.Page
 	block *post.Block
-	err   error // of posts that cannot be read
+	plan  string // a file that must also run as a class plan
+	err   error  // of posts that cannot be read
 }
 
 // gather turns the arguments of a command into subjects: a folder stands for the

@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -39,6 +40,9 @@ func blocksIn(name string, warnings io.Writer) (blocks []subject) {
 		slices.SortFunc(all, func(a, b *post.Block) int { return a.Line - b.Line })
 		for _, b := range all {
 			blocks = append(blocks, subject{page: page, block: b})
+		}
+		if plan.IsMeantAsPlan(page.Name, string(page.Source())) {
+			blocks = append(blocks, subject{plan: page.Name})
 		}
 	}
 	if err != nil {

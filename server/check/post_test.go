@@ -74,3 +74,21 @@ func TestCheckFailsForALinkToAMissingStep(t *testing.T) {
 		}
 	}
 }
+
+func TestCheckTestsAPlanAsAClassWouldRunIt(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const quiz, lesson = "~~~informerscope\nscreen: quiz\n~~~\n", "~~~informerscope\nlesson: backoff-ladder\n~~~\n"
+	for source, want := range map[string]string{
+		lesson + quiz:                          "ok    p.md  a class plan; stops: 2",
+		quiz + lesson:                          "FAIL  p.md:2: a quiz repeats the questions of the stops above it",
+		"~~~informerscope\nAd a\n~~~\n" + quiz: "FAIL  p.md:2: unknown verb",
+	} {
+		if err := os.WriteFile("p.md", []byte(source), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		code, out, _ := clitest.Run(t, Command(), "", "check", "p.md")
+		if strings.Count(out, want) != 1 || (code == 0) != strings.HasPrefix(want, "ok") {
+			t.Errorf("%q: exit code %d with\n%s\nwant %q once", source, code, out, want)
+		}
+	}
+}

@@ -37,6 +37,7 @@ var routeRows = []struct {
 	{"/informerscope/v1/demo/{name}", "/informerscope/v1/demo/fight:on", 403}, // and is no demo
 	{"/informerscope/v1/class", "/informerscope/v1/class", 404},               // there is none
 	{"/informerscope/v1/class/{name}", "/informerscope/v1/class/68747470", 404},
+	{"/informerscope/v1/class/files/{name}", "/informerscope/v1/class/files/00", 404},
 	{"/version", "/version?timeout=32s", 200},
 	{"/api", "/api?timeout=32s", 200},
 	{"/apis", "/apis", 200},

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/screen/class"
+	"github.com/informerscope/informerscope/internal/screen/speaker"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/room"
 )
@@ -17,10 +18,13 @@ import (
 type inRoom struct {
 	*Player
 	id      room.ID
-	seen    int // the version of its view
-	pack    func(Pack) Msg
+	seen    int      // the version of its view
+	got     []string // every frame and download
 	storage map[string]string
 	visited string // the last link that the app put into the address bar by itself
+	saved   string // the last download
+
+	otherTabs []*inRoom // of its browser
 }
 
 // classroom is a room with a presenter, the first, and followers, all without a network between them.
@@ -68,9 +72,16 @@ func (c *classroom) says(p *inRoom, m Msg) {
 			c.says(p, Opened(e))
 		case Keep:
 			p.storage[e.Name] = e.Text
-		case Pack:
-			if p.pack != nil {
-				c.says(p, p.pack(e))
+		case Get:
+			if digest, ok := strings.CutPrefix(e.URL, class.URL+"/files/"); ok {
+				p.got = append(p.got, string(c.room.File(digest)))
+				defer c.says(p, Got{What: e.What, Code: 200, Body: c.room.File(digest)})
+			}
+		case Download:
+			p.saved = e.Text
+		case speaker.Broadcast:
+			for _, other := range p.otherTabs {
+				defer c.says(other, speaker.Heard(e))
 			}
 		case Send:
 			var err error
@@ -94,7 +105,7 @@ func (c *classroom) tell() {
 	c.t.Helper()
 	for _, p := range c.people {
 		if frame, version := c.room.Frame(p.id); version != p.seen {
-			p.seen = version
+			p.seen, p.got = version, append(p.got, string(frame))
 			c.says(p, ClassFrame{Run: p.Class.Run, Frame: frame})
 		}
 	}
@@ -186,47 +197,6 @@ func TestFollowersAreWhereThePresenterIs(t *testing.T) {
 	}
 	if compared < 500 || voted < 10 || apart < 50 {
 		t.Errorf("%d moments were compared, %d votes given, and %d times somebody was elsewhere: too few to mean anything", compared, voted, apart)
-	}
-}
-
-// The scenario that a presenter opens comes to the class in a link, packed once, if it is short; of a longer one, and of a
-// trace, they are told that nobody sees it.
-func TestAFileOfThePresentersComesToTheClassIfItIsShort(t *testing.T) {
-	for _, row := range []struct {
-		name, text, packed string
-		seen               bool
-	}{
-		{"short.iq", "id: mine\n\nAdd a\n", "cGFja2Vk", true},
-		{"long.iq", "id: mine\n\nAdd a\n", strings.Repeat("x", class.MaxLink+1), false},
-	} {
-		c := &classroom{t: t, room: room.New("ABC234", "the-secret"), now: start}
-		lead := c.enter(true, "#s=dirty-and-processing&step=1")
-		follower := c.enter(false, "#p=home")
-		f, err := ReadFile(row.name, row.text, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		packs := 0
-		for _, m := range []Msg{FileRead{N: reading(lead.Player), Name: row.name, File: f, Err: nil}, Next{}, Back{}} {
-			lead.pack = func(e Pack) Msg {
-				packs++
-				if e.Text != row.text {
-					t.Errorf("%s: %q is packed", row.name, e.Text)
-				}
-				return Packed{N: e.N, Text: row.packed}
-			}
-			c.says(lead, m)
-		}
-		if packs != 1 || lead.Unshared() == row.seen {
-			t.Errorf("%s: packed %d times, unshared %v", row.name, packs, lead.Unshared())
-		}
-		c.tell()
-		if got := follower.Class.View.Link; strings.Contains(got, "iq="+row.packed) != row.seen || strings.Contains(got, "src=file") {
-			t.Errorf("%s: the class is shown %.80s", row.name, got)
-		}
-		if !row.seen && lead.ClassLine() != lead.T("class.unshared") {
-			t.Errorf("%s: the presenter is told %q", row.name, lead.ClassLine())
-		}
 	}
 }
 

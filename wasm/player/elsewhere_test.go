@@ -15,7 +15,7 @@ import (
 // wants whatever is shown: a new part of it has to be one of both.
 var (
 	ofThePlace = []string{"Page", "Lesson", "Step", "Part", "Line", "Func", "View", "Engine", "Queue", "Compare", "Resource", "Namespace", "Inline", "File", "Src", "Packed", "Prose",
-		"Exercise", "Of", "Seed", "Set", "If", "Token", "Zone", "Frame.From", "Frame.To", "Frame.Loop", "Frame.Autoplay", "Frame.At", "StepID", "FromID", "ToID", "Selector", "Index", "Workload",
+		"Exercise", "Of", "Stop", "Seed", "Set", "If", "Token", "Zone", "Frame.From", "Frame.To", "Frame.Loop", "Frame.Autoplay", "Frame.At", "StepID", "FromID", "ToID", "Selector", "Index", "Workload",
 		"Informer", "Controller", "Program", "Turn", "Viewer.Source", "Viewer.Process", "Viewer.Controller", "Viewer.Key", "Viewer.Reconcile",
 		"Viewer.Finding", "Viewer.Tab", "Viewer.Informer", "Viewer.Time", "Viewer.Range", "Viewer.Occurrence", "Viewer.Object", "Viewer.Test",
 		"Home.Names", "Home.Hidden", "Home.Values", "Own"}

@@ -20,6 +20,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/speaker"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/screen/tour"
@@ -225,6 +226,7 @@ var messages = map[string]func(args string) Msg{
 		run, f, _ := strings.Cut(a, " ")
 		return ClassFrame{Run: number(run), Frame: []byte(f)}
 	},
+	"heard": func(a string) Msg { return speaker.Heard{Text: a} },
 	"hung-up": func(a string) Msg {
 		run, why, _ := strings.Cut(a, " ")
 		return ClassClosed{Run: number(run), Reason: why}
@@ -306,8 +308,9 @@ var unscripted = []string{
 	"files.FileChosen", "files.FileLost", "files.FileReading", "screen.Forward", "screen.Nothing",
 	// The router and the screens send these to each other.
 	"screen.Stay", "screen.Leave", "screen.Open", "screen.Changed", "files.Close", "stage.OpenDetour", "stage.Rerun", "lesson.Answered", "replayer.Saved",
+	"files.PlanChosen", "class.Pressed", "class.Cued",
 	// Only views send these.
-	"editor.Save", "calls.Call", "calls.Undo", "calls.Leave", "calls.Toggle", "codefigure.Place", "replayer.ToggleClip",
+	"editor.Save", "calls.Call", "calls.Undo", "calls.Leave", "calls.Toggle", "codefigure.Place", "replayer.ToggleClip", "votes.Reopen",
 }
 
 // Each message of the screens has a word, so that a script can give it.

@@ -138,6 +138,9 @@ func (m *Model) receive(env Env, frame []byte) (effects []effect.Effect) {
 		if isFirst {
 			effects = append(effects, Resume{room.Link})
 		}
+		if received.Plan != nil {
+			effects = append(effects, planDue{})
+		}
 		if m.hasTallied && room.Question != before.View.Question { // the presenter was faster than the server
 			effects = append(effects, m.reveal(env)...)
 		}

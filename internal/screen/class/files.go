@@ -156,6 +156,10 @@ func (mb *Member) GotFile(digest string, m effect.Got) {
 	if mb.Model == nil || s.awaited == nil || !mb.Model.Follows {
 		return
 	}
+	if !isWhole && mb.Model.Leads { // it must not keep the presenter from showing something else
+		s.awaited = nil
+		return
+	}
 	if !isWhole {
 		mb.Say(tell.Message("class.noFile"), true)
 		mb.StartTimer(fileTimer, fileRetry, mb.openAwaited)

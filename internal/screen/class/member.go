@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/screen/lesson"
+	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/route"
@@ -32,8 +33,8 @@ type Member struct {
 	kept        place // what the presenter stored last
 	shelf       shelf
 	poll        poll
-	hasSentPlan bool   // the server has a plan
-	planProblem string // as the server said it last
+	sentPlan    *plan.Plan // the server's, or nil
+	planProblem string     // as the server said it last
 }
 
 // Ballot returns a lesson's question as a vote, or nil outside a class and for an attendee who browses alone.
@@ -138,7 +139,9 @@ func (mb *Member) carry(effects []effect.Effect) {
 		case Follow:
 			mb.follow(e)
 		case planSent:
-			mb.takePlan(e.json)
+			mb.readPlan(e.json)
+		case planDue:
+			mb.usePlan()
 		case Pressed, Cued:
 			mb.Send(e)
 		case CloseQuestion:

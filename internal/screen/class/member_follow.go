@@ -138,6 +138,7 @@ func (mb *Member) Sync() {
 	}
 	switch {
 	case c.State != Here:
+	case c.Leads && mb.shelf.awaited != nil: // the presenter is about to return to the class's screen
 	case c.Leads:
 		link := mb.SharedLink()
 		mb.sendFiles(link)

@@ -9,28 +9,38 @@ import (
 
 // This file takes the plan of "serve --plan", which only the presenter gets.
 
-func (mb *Member) takePlan(text string) {
-	p := plan.Decode(text)
-	if p == nil { // the server is of a later release than this page
+// readPlan takes the server's plan. An earlier version of it stays in use until usePlan, so that a presenter first
+// returns to the stored place, and then moves with that stop if the file was reordered while the server was down.
+func (mb *Member) readPlan(text string) {
+	mb.sentPlan, mb.planProblem = plan.Decode(text), ""
+	if mb.sentPlan == nil { // the server is of a later release than this page
 		mb.Say(tell.Message("class.fault"), true)
 		return
 	}
-	mb.hasSentPlan, mb.planProblem = true, ""
-	mb.Course.TakePlan(p)
+	if own := mb.Course.OwnPlan(); own == nil || own.File != mb.sentPlan.File {
+		mb.usePlan()
+	}
+}
+
+func (mb *Member) usePlan() {
+	if mb.sentPlan != nil && mb.sentPlan != mb.Course.OwnPlan() {
+		mb.Course.TakePlan(mb.sentPlan)
+	}
 }
 
 // serverPlan returns the name of the file that the server has sent, or "".
 func (mb *Member) serverPlan() string {
-	if !mb.hasSentPlan {
+	if mb.sentPlan == nil {
 		return ""
 	}
-	return mb.Course.OwnPlan().File
+	return mb.sentPlan.File
 }
 
 // beginPlan opens the first stop of the server's plan.
 func (mb *Member) beginPlan() {
-	if mb.hasSentPlan {
-		mb.Course.OpenNow(course.Place{Plan: mb.Course.OwnPlan(), ID: route.OwnPlan, N: 1}.Hash())
+	if mb.sentPlan != nil {
+		mb.usePlan()
+		mb.Course.OpenNow(course.Place{Plan: mb.sentPlan, ID: route.OwnPlan, N: 1}.Hash())
 	}
 }
 

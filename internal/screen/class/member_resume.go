@@ -31,7 +31,7 @@ type place struct {
 func (mb *Member) keepPlace() {
 	c := mb.Model
 	isAboutToResume := !c.hasJoined && (c.State != Over || mb.Hash.Page == "home") // an outdated link opens the home page
-	if isAboutToResume || c.Why == takenOver {
+	if isAboutToResume || mb.shelf.awaited != nil || c.Why == takenOver {
 		return
 	}
 	now := place{Address: mb.CurrentLink(), Shared: mb.SharedLink(), Asking: mb.QuestionOpen(), Code: c.Code, Plan: mb.serverPlan()}
@@ -81,7 +81,7 @@ func (mb *Member) resumeStored() bool {
 	if json.Unmarshal([]byte(mb.Kept(PlaceKey)), &last) != nil || mb.Now.Sub(time.Unix(last.Time, 0)) > maxBreak {
 		return false
 	}
-	if mb.hasSentPlan && last.Plan != mb.serverPlan() {
+	if mb.sentPlan != nil && last.Plan != mb.serverPlan() {
 		return false
 	}
 	mb.restoreFile()

@@ -22,6 +22,8 @@ type (
 	Cued struct{ Data []byte }
 	// planSent is for the presenter: the server has a plan, or a new version of it.
 	planSent struct{ json string }
+	// planDue follows it, after a [Resume].
+	planDue struct{}
 )
 
 // private is the part of a frame that is not kept in the [Room].

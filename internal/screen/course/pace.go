@@ -35,6 +35,12 @@ func (co *Course) Pace() screen.Pace {
 	return pace
 }
 
+// HasShownStop reports whether the screen has shown the last of the steps that a plan selects from it.
+func (co *Course) HasShownStop() bool {
+	at := co.PlanPlace()
+	return at.Plan != nil && at.Stop().Last > 0 && co.Pace().IsOver
+}
+
 // Backward returns the link to the end of the previous stop of the plan, or "".
 func (co *Course) Backward() string {
 	at, ok := co.PlanPlace().By(-1)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/route"
@@ -131,6 +132,11 @@ func (co *Course) PlanPlace() Place {
 	if at.N == 0 {
 		at.N = 1 + slices.IndexFunc(at.Plan.Stops, co.ShowsStop)
 	}
+	// Released links open any built-in plan with either of these.
+	isOpening := co.Hash.Page == corepath.Start.Page || co.Hash.Page == corepath.Tour.Page
+	if at.N == 0 && isOpening && scenarios.PathNamed(id) != nil {
+		at.N = 1
+	}
 	if _, exists := at.By(0); !exists {
 		return Place{}
 	}
@@ -148,7 +154,7 @@ func (co *Course) ShowsStop(s *plan.Stop) bool {
 	h, head := s.Hash(), co.Head()
 	switch {
 	case s.File != nil:
-		return co.OwnFile() && co.Hash.Lesson == h.Lesson
+		return co.OwnFile() && cmp.Or(co.Hash.Lesson, h.Lesson) == h.Lesson // a class's link omits the id
 	case h.Lesson+h.Exercise == "":
 		return co.Hash.Page == h.Page
 	case head == nil || !co.Hash.Stage():

@@ -35,7 +35,8 @@ const (
 // scenario that does not parse is returned together with its error, so that it can be edited.
 func ReadFile(name, text string, slow func(text string) io.Reader) (*File, error) {
 	// A plan's front matter looks like kubectl's YAML, and one of its blocks can look like a load scenario.
-	if blocks, hasHeading := plan.CountBlocks(name, text); blocks > 1 || blocks == 1 && hasHeading {
+	hasFrontMatter := strings.HasPrefix(strings.TrimLeft(text, "\ufeff \r\n"), "---")
+	if blocks, _ := plan.CountBlocks(name, text); blocks > 1 || blocks == 1 && hasFrontMatter {
 		f := &File{Name: name, Text: text}
 		var err error
 		f.Lesson, err = Parse(name, text)

@@ -24,6 +24,8 @@ import (
 type Loader struct {
 	*stage.Stage
 	Editor Editor
+	// KeepPlace gives a link the place in a class plan from which it is opened.
+	KeepPlace func(*route.Hash)
 
 	file    **File
 	foreign string      // the URL of a file on another site, while the user is asked about it
@@ -153,11 +155,12 @@ func (m FileRead) do(ld *Loader) {
 			return
 		}
 	}
-	if m.File != nil && m.N != ld.loads && ld.isPlan(m.File, m.Err) {
+	isLinked := ld.Hash.FromLink() && m.N == ld.brings
+	// Neither a link nor a host page may replace the plan that the teacher has stored.
+	if isChosen := !isLinked && !ld.Hash.Embed; isChosen && m.File != nil && ld.isPlan(m.File, m.Err) {
 		ld.Send(PlanChosen{Name: m.File.Name, Text: m.File.Text})
 		return
 	}
-	isLinked := ld.Hash.FromLink() && m.N == ld.brings
 	isForEditing := isLinked && ld.Has().Editor
 	if m.File != nil && m.File.load != nil && !isForEditing {
 		ld.openLoad(*m.File.load, isLinked)
@@ -214,6 +217,7 @@ func (m FileRead) do(ld *Loader) {
 	if m.File.Lesson != nil {
 		h.Page, h.Lesson = "lesson", m.File.Lesson.ID
 	}
+	ld.KeepPlace(&h)
 	ld.Send(Close{})
 	ld.SetHead(nil)
 	ld.Hash.Page = "home" // it is opened anew, even under the same name

@@ -117,7 +117,12 @@ func (p *Page) checkQueue(found *scenarios.Lesson) {
 // Next asks the next question or takes a step. In a class, it also leads on from the end of a lesson, because a
 // presenter's remote has no other way to the next page.
 func (p *Page) Next() {
-	if link, _ := p.Course.Onward(); p.Course.Teaching() && p.Ended() && link != "" {
+	if p.Course.HasShownStop() && p.Head().Playing {
+		p.Head().Playing = false
+		return
+	}
+	isOver := p.Course.Teaching() && p.Ended() || p.Course.HasShownStop()
+	if link, _ := p.Course.Onward(); isOver && link != "" {
 		p.Follow(link)
 		return
 	}

@@ -94,7 +94,7 @@ func (w *writer) writePath(path *scenarios.Path) {
 		}
 		w.writeStop(s, options)
 	}
-	w.stop(w.say("plan.screen.quiz"), "screen: "+QuizPage)
+	w.stop(w.say("quiz.class", "class", w.say("path."+path.ID)), "screen: "+QuizPage)
 	w.replies("teach.end", w.Notes[path.ID].Ask)
 }
 

@@ -48,7 +48,7 @@ func CountBlocks(name, source string) (n int, hasHeading bool) {
 		return 0, false
 	}
 	// A file in UTF-16 counts too, so that Read can name the cause.
-	lines := splitLines(strings.ReplaceAll(source, "\x00", ""))
+	lines := splitLines(strings.ReplaceAll(source[:min(len(source), MaxBytes)], "\x00", ""))
 	_, first := readFrontMatter(lines)
 	for _, p := range readParts(name, lines, first) {
 		hasHeading = hasHeading || p.level > 0
@@ -57,6 +57,16 @@ func CountBlocks(name, source string) (n int, hasHeading bool) {
 		}
 	}
 	return n, hasHeading
+}
+
+// IsMeantAsPlan reports whether a post has something that only a class needs: its minutes, or a quiz.
+func IsMeantAsPlan(name, source string) bool {
+	lines := splitLines(source)
+	fields, first := readFrontMatter(lines)
+	isQuiz := func(p part) bool { return p.block != nil && strings.EqualFold(p.block.Settings["screen"], QuizPage) }
+	parts := readParts(name, lines, first)
+	hasBlock := slices.ContainsFunc(parts, func(p part) bool { return p.block != nil })
+	return hasBlock && fields["minutes"].value != "" || slices.ContainsFunc(parts, isQuiz)
 }
 
 // Read reads a plan, and runs each of its scenarios once. The error has a line for each mistake, which starts with

@@ -27,6 +27,7 @@ type Course interface {
 	TimesTaken(quizID string) int
 	RecordQuiz(Model, Record)
 	Teaching() bool
+	Onward() (link, title string)
 	WantNotes()
 	OwnQuestions() []Question
 	Note(id string) (n scenarios.Note, loaded, failed bool)
@@ -113,6 +114,7 @@ func (p *Page) QuizScreen() Screen {
 	}
 	if _, isAsked := s.Current(); !isAsked {
 		s.results = p.Class.QuizResults(s.Questions)
+		s.onward, _ = p.Course.Onward()
 	}
 	s.Link = func(to Place) string {
 		return p.Href(route.Hash{Page: to.Page, Lesson: to.Lesson, Of: to.Of, Step: to.Step})

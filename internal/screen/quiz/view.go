@@ -42,6 +42,7 @@ type Screen struct {
 	isLed    bool                                    // a presenter moves the quiz on
 	ballot   func(q Question, order []int) *dom.Node // nil outside a class
 	results  *dom.Node                               // the votes of the presenter's class, or nil
+	onward   string                                  // the link to the plan's next stop, or ""
 }
 
 // View returns the current question, or the result.
@@ -176,6 +177,9 @@ func (s Screen) votes() *dom.Node {
 func (s Screen) links() *dom.Node {
 	say := s.Teller.Say
 	bar := dom.Div().Class("bar")
+	if s.onward != "" {
+		bar.Append(dom.A().Class("plain").DataSet("act", "next").Href(s.onward).Text(say("plan.onward")))
+	}
 	if wrong := len(s.Wrong()); wrong > 0 && !s.Presented(s.Env) {
 		bar.Append(screen.Press("quiz-again", say("quiz.again", "n", strconv.Itoa(wrong)), Retry{}))
 	}

@@ -93,7 +93,7 @@ func (r *Router) Header(where string) *dom.Node {
 	row, menu := control.PageLinks(r.T, current, r.PageLink)
 	return dom.Header().Class("top").Body(
 		dom.A().Class("brand").Href(r.Href(route.Hash{Page: "home"})).Text("informerscope"),
-		dom.Span().Class("where").Text(where),
+		r.whereLine(where),
 		dom.Div().Class("lookups").Body(r.Search.LookupButton(search.SearchPanel), r.Search.LookupButton(search.GlossaryPanel)),
 		dom.Nav().Aria("label", r.T("page.nav")).Body(row...).Append(
 			r.ShareButton().Hidden(!r.Share.IsOffered()),
@@ -101,4 +101,14 @@ func (r *Router) Header(where string) *dom.Node {
 			r.moreMenu(menu),
 		),
 	)
+}
+
+// whereLine leads to the plan's next stop if the screen has no button for that, such as the home page.
+func (r *Router) whereLine(where string) *dom.Node {
+	line := dom.Span().Class("where")
+	if _, leadsOn := r.Current().(screen.Paced); leadsOn || r.Course.PlanPlace().Plan == nil {
+		return line.Text(where)
+	}
+	link, title := r.Course.Onward()
+	return line.Body(dom.A().DataSet("act", "next-stop").Href(link).Title(where).Text(r.T("speaker.stop", "name", title)))
 }

@@ -116,7 +116,7 @@ func (r *Router) addParts() {
 	r.Lesson.Class = r.Class
 	r.Quiz.Class = r.Class
 	r.WithClass = r.Class.IsWithPresenter
-	r.Files.Editor = r.Editor
+	r.Files.Editor, r.Files.KeepPlace = r.Editor, r.Course.KeepPlace
 
 	r.handlers = []func(screen.Msg) bool{
 		r.Class.Update, // it takes an answer as a vote, and a step as the wish to show the votes

@@ -25,6 +25,7 @@ type cue struct {
 
 	Status string // of the class; "" without one
 	Tally  *votes.Tally
+	Voters int         // who can vote
 	Class  votes.Class // Started is 0 before the first step
 
 	// Sent is the presenter's time in Unix seconds, from which a phone with another clock computes the elapsed time.

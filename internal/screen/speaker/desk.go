@@ -224,7 +224,7 @@ func (d *Desk) cue() cue {
 	pace := d.Pace()
 	c := cue{Step: min(pace.Step, pace.Last) + 1, Steps: pace.Last + 1, Now: pace.Now, Next: pace.Next, Tally: d.Class.LiveTally()}
 	if d.Class.IsPresenter() {
-		c.Status = d.Class.ClassScreen().Line()
+		c.Status, c.Voters = d.Class.ClassScreen().Line(), d.Class.Model.View.Followers
 	}
 	if d.Class.ShowsVotesNext() {
 		c.Next = d.T("speaker.votes")

@@ -79,16 +79,18 @@ func (p *Page) contents() *dom.Node {
 	if c.Problem != "" {
 		problem = plan.ProblemView(p.T("plan.broken"), c.Problem)
 	}
-	voted := 0
+	voted := ""
 	if c.Tally != nil {
 		options = votes.Options(p.T, *c.Tally)
-		_, voted = c.Tally.Count()
+		if _, n := c.Tally.Count(); c.Voters > 0 {
+			voted = p.CountOf("class.voted", n, c.Voters)
+		}
 	}
 	results := votes.List{Say: p.T, Reopen: func(t votes.Tally) screen.Msg { return press{Button: reopen, Question: t.Question} }}
 	return dom.Div().Class("speaker-contents").TabIndex(0).Body(
 		problem,
 		section("now", where, true, dom.P().Aria("live", "polite").Body(dom.Markup(c.Now)...)),
-		section("tally", p.Count("class.votes", voted), c.Tally != nil, options),
+		section("tally", voted, c.Tally != nil, options),
 		section("next", "", c.Next != "", dom.P().Body(dom.Markup(c.Next)...)),
 		section("notes", "", c.Notes != "", plan.NotesView(c.Notes)),
 		section("results", p.T("speaker.hardest"), len(c.Class.Tallies) > 0, results.View(c.Class.Tallies)),
@@ -102,6 +104,6 @@ func (p *Page) buttons() *dom.Node {
 	return dom.Div().Class("speaker-buttons").Body(
 		screen.Press("speaker-back", "‹ "+p.T("speaker.back"), press{Button: back}).Disabled(isOff),
 		screen.Press("speaker-next", p.T("speaker.onward")+" ›", press{Button: next}).Disabled(isOff),
-		screen.Press("download-votes", p.T("votes.download"), download{}).Hidden(len(p.cue.Class.Tallies) == 0),
+		screen.Press("download-votes", p.T("votes.download"), download{}).Disabled(len(p.cue.Class.Tallies) == 0),
 	)
 }

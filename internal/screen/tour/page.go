@@ -34,6 +34,7 @@ type Course interface {
 	CompleteTour()
 	Onward() (link, title string)
 	Teaching() bool
+	HasShownStop() bool
 }
 
 // The messages of the tour.
@@ -107,7 +108,7 @@ func (p *Page) advance(by int) {
 	case p.model != nil && p.model.isOn != isForward:
 		p.model.paused = false
 		p.updateModel(Flip{})
-	case isForward && p.whole != nil:
+	case isForward && (p.whole != nil || p.Course.HasShownStop()):
 		if link, _ := p.Course.Onward(); !p.Hash.Embed {
 			p.Follow(link)
 		}

@@ -58,5 +58,5 @@ func Options(say tell.Say, t Tally) *dom.Node {
 
 // bar repeats the count beside it, so screen readers skip it.
 func bar(part, all int) *dom.Node {
-	return dom.Span().Class("share").Aria("hidden", true).Style("--part", strconv.Itoa(percent(part, all))+"%")
+	return dom.Span().Class("portion").Aria("hidden", true).Style("--part", strconv.Itoa(percent(part, all))+"%")
 }
