@@ -36,7 +36,7 @@ var sharedFile = regexp.MustCompile(`files=([0-9a-f]{32})`)
 // connect joins a class, and calls got with each view.
 func connect(t *testing.T, origin, first string, got func(room.View)) {
 	conn, _, err := websocket.Dial(t.Context(), origin+"/informerscope/v1/class", &websocket.DialOptions{
-		HTTPHeader: http.Header{"Origin": {origin}}, Subprotocols: []string{"informerscope.v1"},
+		HTTPHeader: http.Header{"Origin": {origin}},
 	})
 	if err != nil || conn.Write(t.Context(), websocket.MessageText, []byte(first)) != nil {
 		t.Fatalf("join: %v", err)

@@ -61,6 +61,7 @@ var docPages = []docPage{
 	{"scenarios", "reference/scenario-language.md", ""},
 	{"control-loop-language", "reference/control-loop-language.md", ""},
 	{"load-scenarios", "reference/load-scenarios.md", ""},
+	{"class-files", "reference/class-files.md", ""},
 	{"developers", "guides/go-library.md", ""},
 	{"recorder", "reference/recorder.md", ""},
 	{"findings", "reference/findings.md", ""},
