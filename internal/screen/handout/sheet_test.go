@@ -251,7 +251,7 @@ func TestATeachersPlan(t *testing.T) {
 		t.Error("a repeated lesson must be left out, and the home page must have a figure")
 	}
 	html := dom.Div().Body(s.front()...).HTML()
-	for _, unwanted := range []string{"SECRET", "<img", "<b>key", "holds it once", "Remember"} {
+	for _, unwanted := range []string{"SECRET", "<img", "<b>key", "holds it once", "Remember", `aria-label=""`} {
 		if strings.Contains(html, unwanted) {
 			t.Errorf("the sheet has %q", unwanted)
 		}

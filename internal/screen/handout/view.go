@@ -1,6 +1,7 @@
 package handout
 
 import (
+	"cmp"
 	"fmt"
 	"image/color"
 	"slices"
@@ -126,7 +127,7 @@ func (s *sheet) block(id string, pictures []picture, words ...*dom.Node) *dom.No
 	out := dom.Div().Class("block")
 	for i, pic := range pictures {
 		options := still.Options{W: pic.w, H: pic.h, Margin: edge, Prefix: fmt.Sprint("handout-", id, "-", i)}
-		drawing := dom.Div().Role("img").Aria("label", pic.alt).Body(browser.Picture(options, pic.shapes, ink))
+		drawing := dom.Div().Role("img").Aria("label", cmp.Or(pic.alt, s.say("handout.figure"))).Body(browser.Picture(options, pic.shapes, ink))
 		shown := dom.Figure().Set("style", fmt.Sprintf("width:%.2fpx", (pic.w+2*edge)*pic.scale()))
 		if pic.side != "" {
 			shown.Append(dom.Elem("figcaption").Text(s.sideName(pic.side)))
