@@ -46,7 +46,11 @@ func (g *Gate) lessonFile(urlPath string) *file {
 		return nil
 	}
 	lang, id, name := m[1], m[2], m[3]
-	isPage := name == "" || name == "index.html"
+	link := "#s=" + id
+	if name == "handout.html" {
+		link = "#p=handout&s=" + id
+	}
+	isPage := name == "" || name == "index.html" || name == "handout.html"
 	if isPage {
 		name = id + ".iq" // only to check that the lesson exists
 	}
@@ -60,7 +64,7 @@ func (g *Gate) lessonFile(urlPath string) *file {
 	case !isPage:
 		return newFile(name, body)
 	case lang != "":
-		return redirectToApp(urlPath, "#s="+id+"&lang="+lang)
+		return redirectToApp(urlPath, link+"&lang="+lang)
 	}
-	return redirectToApp(urlPath, "#s="+id)
+	return redirectToApp(urlPath, link)
 }
