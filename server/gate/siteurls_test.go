@@ -35,6 +35,7 @@ func TestSiteURLsNeedNoToken(t *testing.T) {
 		{"/zh/course/", 302, "../../#p=course&lang=zh"},
 		{"/s/one/", 302, "../../#s=one"},
 		{"/zh/s/one/index.html", 302, "../../../#s=one&lang=zh"},
+		{"/zh/s/one/handout.html", 302, "../../../#p=handout&s=one&lang=zh"},
 		{"/s/one/3.svg", 200, "en 3.svg"},
 		{"/zh/s/one/3.svg", 200, "zh 3.svg"},
 	} {

@@ -305,3 +305,22 @@ func TestAttendeesFollowThePresentedEditor(t *testing.T) {
 		t.Errorf("the results are %q", presenter.results())
 	}
 }
+
+func TestAQuestionWithTooManyAnswersIsAskedWithoutAVote(t *testing.T) {
+	c, presenter, attendee := newClass(t)
+	for answers, isVote := range map[int]bool{room.MaxOptions: true, room.MaxOptions + 1: false} {
+		c.drop(presenter, "many.iq", "? q Which? => 1"+strings.Repeat(" | 2", answers-1)+"\nAdd a\n")
+		if c.press(presenter, 1); !presenter.Ask.Open || attendee.Voting() != isVote {
+			t.Errorf("with %d answers, the question is open: %t, and a vote: %t", answers, presenter.Ask.Open, attendee.Voting())
+		}
+	}
+}
+
+func TestTheSpeakerViewHasTheNotesOfALessonWithoutAPlan(t *testing.T) {
+	c, presenter, _ := newClass(t)
+	phone := c.enter(true, "#p=speaker")
+	c.do(presenter, Opened{Hash: "#s=owns"}, Got{What: "notes.en", Code: 200, Body: []byte(`{"owns":{"ask":[{"text":"Who owns it?","answer":"The Widget."}]}}`)})
+	if c.settle(); !strings.Contains(phone.reads(), "Who owns it?") || presenter.Unshared() {
+		t.Errorf("the speaker view reads\n%s", phone.reads())
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
@@ -42,7 +43,7 @@ func (m *Model) Present(env Env, link string) []effect.Effect {
 	options := 0
 	if !CanShare(link) {
 		link = cmp.Or(strings.TrimSuffix(m.link, unsharedSuffix), m.View.Link, "p=home") + unsharedSuffix
-	} else if env.Asking {
+	} else if env.Asking && env.Options <= plan.MaxAnswers { // the server would end the connection for more
 		options = env.Options
 	}
 	if link == m.link && options == m.options {

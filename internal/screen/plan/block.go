@@ -138,6 +138,11 @@ func (r *reader) ownLink(stop *Stop, job figure.Job, b *figure.Block) (route.Has
 	if err != nil {
 		return route.Hash{}, err
 	}
+	for _, item := range l.Items {
+		if g := item.Gate; g != nil && len(g.Options) > MaxAnswers {
+			return route.Hash{}, figure.NewProblem("plan.answers", "id", g.ID, "most", MaxAnswers)
+		}
+	}
 	h, err := r.lessonLink(stop, l, job.Options)
 	if err != nil {
 		return h, err

@@ -126,13 +126,14 @@ func TestAPlanHasTheBlocksOfItsPost(t *testing.T) {
 func TestABrokenPlanNamesItsLine(t *testing.T) {
 	const top = "# Plan\n\n"
 	for source, want := range map[string]string{
-		top:                                                         "week3.md:1: the plan has no stops",
-		top + block("Add a\nW1 Gte"):                                `week3.md:5: unknown verb "Gte"`,
-		top + block("Add a\n----\nq=[b]"):                           "week3.md:6:",
-		top + block("lesson: backof-ladder"):                        `week3.md:4: `,
-		top + block("lesson: owns\nto: 99"):                         "week3.md:5: to 99",
-		top + block("screen: tour\nstep: dirt"):                     "week3.md:5: step",
-		top + block("screen: home\nworkers: many"):                  "week3.md:4: ",
+		top:                                        "week3.md:1: the plan has no stops",
+		top + block("Add a\nW1 Gte"):               `week3.md:5: unknown verb "Gte"`,
+		top + block("Add a\n----\nq=[b]"):          "week3.md:6:",
+		top + block("lesson: backof-ladder"):       `week3.md:4: `,
+		top + block("lesson: owns\nto: 99"):        "week3.md:5: to 99",
+		top + block("screen: tour\nstep: dirt"):    "week3.md:5: step",
+		top + block("screen: home\nworkers: many"): "week3.md:4: ",
+		top + block("? q Which? => 1"+strings.Repeat(" | 2", plan.MaxAnswers)+"\nAdd a"): "week3.md:3: question q has too many",
 		top + block("screen: quiz"):                                 "week3.md:4: a quiz repeats",
 		top + block("load: polling\nworkers: x"):                    "week3.md:5: ",
 		top + block("file: ../secret.iq"):                           "week3.md:4: ",

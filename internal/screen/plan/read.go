@@ -20,6 +20,7 @@ const (
 	MaxBytes   = 8 << 20 // with the files that it names
 	MaxStops   = 500
 	MaxNotes   = 64 << 10 // bytes, for one stop
+	MaxAnswers = 8        // of a question; the server holds no vote on more
 	maxName    = 200      // characters of a heading; the rest is cut
 	maxMinutes = 24 * 60
 )

@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/votes"
+	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -233,12 +234,23 @@ func (d *Desk) cue() cue {
 	if d.place.Plan != nil {
 		file = d.place.Plan.File
 		d.describePlan(&c, pace.IsOver)
+	} else if h := d.Head(); d.Playing() && h != nil && h.Lesson != nil && h.Exercise == nil {
+		c.Notes = d.lessonNotes(h.Lesson)
 	}
 	if current := d.Class.Results.Current(file); current != nil {
 		c.Class = *current
 	}
 	c.Problem = d.PlanProblem()
 	return c
+}
+
+// lessonNotes returns the built-in notes of a lesson that is presented without a plan, or "".
+func (d *Desk) lessonNotes(l *scenarios.Lesson) string {
+	if !l.Ours() {
+		return ""
+	}
+	d.WantNotes()
+	return d.PlanNamed(l.ID).Stops[0].Notes
 }
 
 func (d *Desk) describePlan(c *cue, isOver bool) {

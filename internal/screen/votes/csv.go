@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
+	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
@@ -48,11 +48,8 @@ func percent(part, all int) int { return (200*part + all) / max(2*all, 1) }
 
 // cell returns a text that a spreadsheet does not run as a formula.
 func cell(text string) string {
-	for _, first := range strings.TrimLeftFunc(text, unicode.IsSpace) {
-		if strings.ContainsRune("=+-@＝＋－＠", first) {
-			return "'" + text
-		}
-		break
+	if first, _ := utf8.DecodeRuneInString(strings.TrimSpace(text)); strings.ContainsRune("=+-@＝＋－＠", first) {
+		return "'" + text
 	}
 	return text
 }
