@@ -174,6 +174,10 @@ func TestASaveKeepsTheClassAtItsStopAndItsVote(t *testing.T) {
 	if g := attendee.Gate(); presenter.Hash.Stop != 1 || g == nil || !strings.HasPrefix(g.Question, "May W2") {
 		t.Errorf("after an edit, the presenter is at %s, and the attendee's question is %v", presenter.Hash, g)
 	}
+	c.serve(strings.Replace(ownStop("invoice"), "Can W2", "Will W2", 1)) // the link stays the same
+	if g := attendee.Gate(); !attendee.Voting() || !strings.HasPrefix(g.Question, "Will W2") {
+		t.Errorf("after another edit, the attendee's question is %v", g)
+	}
 }
 
 func TestAPlanAndItsResultsSurviveAReloadAndARestart(t *testing.T) {
@@ -322,5 +326,24 @@ func TestTheSpeakerViewHasTheNotesOfALessonWithoutAPlan(t *testing.T) {
 	c.do(presenter, Opened{Hash: "#s=owns"}, Got{What: "notes.en", Code: 200, Body: []byte(`{"owns":{"ask":[{"text":"Who owns it?","answer":"The Widget."}]}}`)})
 	if c.settle(); !strings.Contains(phone.reads(), "Who owns it?") || presenter.Unshared() {
 		t.Errorf("the speaker view reads\n%s", phone.reads())
+	}
+}
+
+func TestAScreenThatIsPresentedAfterLeavingThePlanReturnsToIt(t *testing.T) {
+	for plan, want := range map[string]string{"#p=home&stop=1": "Own invoice", "#s=three-adds-one-job&of=queue": "dirty-and-processing"} {
+		for _, detour := range []string{"#p=edit", "#s=owns", "#p=play&z=Add+a"} {
+			c, presenter, _ := classWithPlan(t, everyKind[4], ownStop("invoice"))
+			c.do(presenter, Opened{Hash: plan}, Opened{Hash: "#p=course"}, Opened{Hash: detour}, Key{Name: "p"}, Key{Name: "End"}, pageDown)
+			if presenter.stopName() != want && presenter.Hash.Lesson != want {
+				t.Errorf("%s after %s leads to %s", detour, plan, presenter.Hash)
+			}
+		}
+	}
+}
+
+func TestTheSpeakerViewCountsStepsAsTheProjectorDoes(t *testing.T) {
+	c, presenter, phone := classWithPlan(t, everyKind[3])
+	if c.press(presenter, 1); !strings.Contains(phone.reads(), "step 4 of 23") {
+		t.Errorf("at step %d, the speaker view reads\n%s", presenter.Head.Step, phone.reads())
 	}
 }

@@ -44,10 +44,10 @@ func (mb *Member) openTally() (p poll, ok bool) {
 		}
 	}
 	p.question = q
-	p.tally.Question, p.tally.Text, p.tally.InQuiz = plan.Question(q).ID(), text.Plain(q.Text(mb.Lang())), inQuiz
+	p.tally.Question, p.tally.Text, p.tally.InQuiz = plan.Question(q).ID(), q.Text(mb.Lang()), inQuiz
 	texts := q.Lesson.Options(mb.Lang(), q.Gate.ID)
 	for _, option := range p.order {
-		p.tally.Options = append(p.tally.Options, votes.Option{Text: text.Plain(texts[option]), IsRight: option == 0})
+		p.tally.Options = append(p.tally.Options, votes.Option{Text: texts[option], IsRight: option == 0})
 	}
 	return p, true
 }

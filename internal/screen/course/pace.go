@@ -15,23 +15,20 @@ func (co *Course) Pace() screen.Pace {
 	} else if co.Detailed() { // a trace
 		first, last, at := co.Mode().Span()
 		_, _, now := co.Mode().Headline()
-		pace = screen.Pace{Step: at - first, Last: last - first, Now: now, IsOver: at == last}
+		pace = screen.Pace{Step: at - first, Now: now, IsOver: at == last}
 	}
 	at := co.PlanPlace()
 	if at.Plan == nil || !co.ShowsStop(at.Stop()) {
 		return pace
 	}
-	if last := at.Stop().Last; last > 0 {
-		pace.Last = min(pace.Last, last)
-		if pace.Step >= last {
-			pace.Next, pace.IsOver = "", true
-		}
+	if last := at.Stop().Last; last > 0 && pace.Step >= last {
+		pace.Next, pace.IsOver = "", true
 	}
 	first := at.Stop().Hash().Step
 	if co.Hash.Page == corepath.TourPage {
 		first *= 2 // see tour.Page.Pace
 	}
-	pace.Step, pace.Last = max(pace.Step-first, 0), max(pace.Last-first, 0)
+	pace.Step = max(pace.Step-first, 0)
 	return pace
 }
 

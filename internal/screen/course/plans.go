@@ -168,9 +168,13 @@ func (co *Course) ShowsStop(s *plan.Stop) bool {
 // KeepPlace gives a link the place from which it was opened, so that the plan goes on after a detour. That applies on
 // a projector, and within one screen of the teacher's own plan.
 func (co *Course) KeepPlace(to *route.Hash) {
-	from := co.PlanPlace()
+	co.KeepPlaceFrom(co.PlanPlace(), to)
+}
+
+// KeepPlaceFrom is KeepPlace for a place that the teacher has left earlier.
+func (co *Course) KeepPlaceFrom(from Place, to *route.Hash) {
 	namesPlace := to.Of != "" || to.Stop > 0
-	if from.Plan == nil || namesPlace || !canBeStop(*to) || co.IsAttendee() {
+	if from.N == 0 || namesPlace || !canBeStop(*to) || co.IsAttendee() {
 		return
 	}
 	isSameScreen := to.Page == co.Hash.Page && to.Lesson == co.Hash.Lesson
@@ -209,10 +213,14 @@ func (co *Course) TakePlan(p *plan.Plan) {
 		return
 	}
 	reopen := now.Hash()
-	if isEdited := now.Stop().Name == was.Stop().Name && reopen.Lesson == co.Hash.Lesson; isEdited && co.Head() != nil {
+	isEdited := now.Stop().Name == was.Stop().Name && reopen.Lesson == co.Hash.Lesson
+	if isEdited && co.Head() != nil {
 		reopen.Step = max(reopen.Step, co.Head().Step)
 	}
+	wasAsking := co.QuestionOpen()
+	co.URL = "" // an edited scenario has the same link
 	co.OpenNow(reopen)
+	co.Ask.Open = isEdited && wasAsking && co.Gate() != nil
 }
 
 // successor returns the index of a stop in a later version of its plan. The stop can have been moved, renamed, edited or removed.

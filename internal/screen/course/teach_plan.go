@@ -24,7 +24,7 @@ func (p *Pages) planView(named *plan.Plan) []*dom.Node {
 	}
 	out = append(out, dom.P().Class("quiet").Text(p.T("teach.class")), p.planButtons(at), p.planStatus(at))
 	if !isLesson {
-		out = append(out, p.timetable(at))
+		out = append(out, p.timetable(at), p.overrun(named))
 	}
 	for i, span := range named.Timetable() {
 		at.N = i + 1
@@ -36,6 +36,16 @@ func (p *Pages) planView(named *plan.Plan) []*dom.Node {
 		out = append(out, dom.Section().Class("stop").Body(head).Append(p.stopContents(at)...).Append(plan.NotesView(at.Stop().Notes)))
 	}
 	return out
+}
+
+// overrun warns of a plan whose stops take longer than its minutes.
+func (p *Pages) overrun(of *plan.Plan) *dom.Node {
+	spans := of.Timetable()
+	total := spans[len(spans)-1].Until()
+	if of.Minutes == 0 || total <= of.Minutes {
+		return nil
+	}
+	return dom.P().Class("plan-problem").Text(p.CountOf("teach.overrun", total, of.Minutes))
 }
 
 func (p *Pages) planButtons(at Place) *dom.Node {

@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/tour"
@@ -181,13 +182,19 @@ func drawIn(r room, shown stepview.Step) picture {
 	return picture{shapes: d.Shapes, w: d.W, h: d.H, alt: d.Summary()}
 }
 
-// drawScreen returns the running graph for the home page and for the tour, which builds that graph.
-func (s *sheet) drawScreen(link route.Hash) []picture {
-	const moment = 2 * time.Second // keys are on their way
+// drawScreen returns the running graph for the home page and for the tour, which builds that graph. One part of the
+// tour gets the moment at which that part makes a difference.
+func (s *sheet) drawScreen(stop *plan.Stop) []picture {
+	link := stop.Hash()
 	if link.Page != home.PageName && link.Page != tour.PageName {
 		return nil
 	}
-	film := home.Film(link.Home, s.lang)
+	film, moment := home.Film(link.Home, s.lang), 2*time.Second // keys are on their way
+	alt := s.say("front.alt")
+	if isOnePart := stop.Last > 0; isOnePart {
+		film = tour.InPost(tour.StopIDs()[link.Step], s.lang).Film
+		moment, alt = film.Still, film.Title
+	}
 	shot := film.Start(film.Low)(moment)
-	return []picture{{shapes: shot.Frame.Shapes, w: film.Low.W, h: film.Low.H, alt: s.say("front.alt")}}
+	return []picture{{shapes: shot.Frame.Shapes, w: film.Low.W, h: film.Low.H, alt: alt}}
 }

@@ -86,7 +86,7 @@ func (s *sheet) drawNext() {
 	s.drawn++
 	switch l := pt.Lesson(); {
 	case l == nil:
-		pt.figures = s.drawScreen(pt.Hash())
+		pt.figures = s.drawScreen(pt.Stop)
 	case l.Exercise() != nil:
 		pt.figures = s.drawExercise(l.Exercise(), pt.Hash())
 	case !pt.isRepeated:

@@ -289,6 +289,23 @@ func TestAFigureFollowsTheOptionsOfItsBlock(t *testing.T) {
 	}
 }
 
+func TestEachPartOfTheTourHasItsOwnLegibleFigure(t *testing.T) {
+	source := block("Home", "screen: home")
+	for _, id := range []string{"informer", "queue", "dirty", "processing", "heap", "index"} {
+		source += block(id, "screen: tour\nstep: "+id)
+	}
+	for _, lang := range scenarios.Languages {
+		s, seen := drawn(t, read(t, source), lang), map[string]bool{}
+		checkLegible(t, s)
+		for _, pic := range s.pictures() {
+			seen[pic.labels()] = true
+		}
+		if len(seen) != len(s.parts) {
+			t.Errorf("%d stops have %d different figures in %s", len(s.parts), len(seen), lang)
+		}
+	}
+}
+
 func TestLongNamesAndFullDiagramsStayLegible(t *testing.T) {
 	long := strings.Repeat("a-very-long-name-", 12) + "x"
 	const ask = "\n\n? q What next? => this | that\n\n"

@@ -113,7 +113,11 @@ func (p *Page) questionHeard(q quiz.Question) string {
 func (p *Page) verdict(g *scenarios.Gate, picked int) []*dom.Node {
 	score := ""
 	if of := len(p.Ask.Answered); of > 0 {
-		score = p.CountOf("ask.first", p.Ask.Right, of)
+		key := "ask.first"
+		if p.Course.IsAttendee() { // the presenter can have reopened a question from an earlier visit
+			key = "ask.score"
+		}
+		score = p.CountOf(key, p.Ask.Right, of)
 	}
 	label := p.T("ask.again")
 	left := len(p.Wrong())

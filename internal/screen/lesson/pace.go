@@ -9,7 +9,8 @@ func (p *Page) Pace() screen.Pace {
 		return screen.Pace{}
 	}
 	_, _, now := p.Headline()
-	pace := screen.Pace{Step: h.Step, Last: h.Line.Last(), Now: now, IsOver: h.Last() && !p.InTurn(), CanGoBack: p.InTurn()}
+	pace := screen.Pace{Step: h.Step, Now: now, IsOver: h.Last() && !p.InTurn(), CanGoBack: p.InTurn()}
+	pace.Where = p.CountOf("speaker.step", h.Step, h.Line.Last())
 	switch {
 	case h.Last():
 	case p.QuestionOpen():

@@ -3,6 +3,7 @@
 package plan
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -34,7 +35,7 @@ type Stop struct {
 	Notes string `json:"notes,omitempty"` // as Markdown
 	// Link opens the stop at its first step.
 	Link string `json:"link"`
-	// Last is the step after which the plan goes on, or 0 for the screen's own end. See [screen.Moment].
+	// Last is the step after which the plan goes on, or 0 for the screen's own end. See [screen.Pace].
 	Last int `json:"last,omitempty"`
 	// File is the teacher's own scenario, or nil.
 	File *File `json:"file,omitempty"`
@@ -172,7 +173,9 @@ func (s *Stop) minutes() int {
 	case l != nil && l.Exercise() != nil:
 		return l.Exercise().Minutes()
 	case l != nil:
-		return l.Minutes()
+		steps := max(len(l.Items)-1, 1)
+		shown := cmp.Or(s.Last, steps) - h.Step
+		return max((l.Minutes()*shown+steps-1)/steps, 1)
 	case s.IsQuiz():
 		return quizMinutes
 	case isWhole && h.Page == corepath.Start.Page:

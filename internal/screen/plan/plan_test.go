@@ -85,6 +85,13 @@ func TestHeadingsNameStopsAndTextIsNotes(t *testing.T) {
 	}
 }
 
+func TestAHeadingKeepsItsEmojiAndLosesItsControls(t *testing.T) {
+	const mechanic = "👩\u200d🔧"
+	if got := read(t, "# Plan\n## Fix\u202e it "+mechanic+"\n"+block("Add a")).Stops[0].Name; got != "Fix it "+mechanic {
+		t.Errorf("the stop is named %q", got)
+	}
+}
+
 func TestAPlanReadsTheSameHoweverItWasSaved(t *testing.T) {
 	want := read(t, week).JSON()
 	for how, source := range map[string]string{
@@ -178,6 +185,13 @@ func TestADownloadedPlanIsTheBuiltInOne(t *testing.T) {
 				t.Errorf("%s has the timetable %v", path.ID, spans)
 			}
 		}
+	}
+}
+
+func TestAPartOfALessonTakesAPartOfItsTime(t *testing.T) {
+	spans := read(t, block("lesson: backoff-ladder")+block("lesson: backoff-ladder\nto: 6")).Timetable()
+	if whole, part := spans[0].Minutes, spans[1].Minutes; part < 1 || 3*part > whole {
+		t.Errorf("6 of 23 steps take %d of %d minutes", part, whole)
 	}
 }
 

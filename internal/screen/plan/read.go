@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/figure"
@@ -209,7 +210,8 @@ func joinText(parts []part) string {
 
 // shortName returns a heading as plain text of a bounded length.
 func shortName(heading string) string {
-	name := []rune(text.Visible(text.Plain(heading)))
+	// Control characters could reorder the text around the name. The joiners of an emoji stay.
+	name := slices.DeleteFunc([]rune(text.Plain(heading)), func(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Bidi_Control) })
 	if len(name) > maxName {
 		return string(name[:maxName]) + "…"
 	}

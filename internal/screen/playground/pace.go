@@ -13,7 +13,7 @@ func (p *Page) Pace() screen.Pace {
 		return screen.Pace{}
 	}
 	_, _, now := p.Mode().Headline()
-	pace := screen.Pace{Step: h.Step, Last: h.Line.Last(), Now: now}
+	pace := screen.Pace{Step: h.Step, Now: now}
 	x, is := h.Exercise, p.Practice
 	isOpen := x != nil && !is.Told && !is.Reached
 	if isOpen {

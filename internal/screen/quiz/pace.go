@@ -5,7 +5,7 @@ import "github.com/informerscope/informerscope/internal/screen"
 // Pace implements [screen.Paced]. A question and its answer are one step, and the end of the quiz is the last.
 func (p *Page) Pace() screen.Pace {
 	m, lang := p.Model, p.Lang()
-	pace := screen.Pace{Step: m.At, Last: len(m.Questions), CanGoBack: len(m.Picked) > 0}
+	pace := screen.Pace{Step: m.At, CanGoBack: len(m.Picked) > 0}
 	q, isAsked := m.Current()
 	if !isAsked {
 		closing := p.QuizScreen().Closing
@@ -15,6 +15,7 @@ func (p *Page) Pace() screen.Pace {
 		}
 		return pace
 	}
+	pace.Where = p.CountOf("quiz.at", m.At+1, len(m.Questions))
 	answer := p.T("speaker.answer", "answer", q.Lesson.Options(lang, q.Gate.ID)[0])
 	switch _, isAnswered := m.Answered(); {
 	case !isAnswered:

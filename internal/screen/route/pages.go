@@ -51,7 +51,7 @@ var pages = []Page{
 	{Name: "result"},
 	{Name: "lesson", Stage: true, Presentable: true, Flat: true, of: classPlans},
 	{Name: "play", Stage: true, Presentable: true, Flat: true, of: classPlans},
-	{Name: "edit", Stage: true, Presentable: true, PlayedAs: "lesson", Params: []string{EditShow}},
+	{Name: "edit", Stage: true, Presentable: true, PlayedAs: "lesson", of: classPlans, Params: []string{EditShow}},
 	{Name: link.LivePage, Stage: true, Presentable: true, Flat: true},
 	{Name: "trace", Stage: true, Presentable: true, Slide: true, Private: true, Params: []string{TraceShow}},
 	{Name: link.Page, Slide: true},

@@ -29,6 +29,9 @@ func (TogglePresent) do(r *Router) {
 		return
 	}
 	r.Hash.Present = !r.Hash.Present
+	if r.Hash.Present {
+		r.Desk.ReturnToPlan()
+	}
 	r.Stop()
 	*r.Present = screen.Present{}
 	r.isFullscreen = r.Hash.Present

@@ -18,10 +18,10 @@ type cue struct {
 	Stops   []string
 	Stop    int // from 1; 0 outside a plan
 
-	Step, Steps int    // from 1
-	Now, Next   string // markup
-	Notes       string // Markdown
-	Problem     string // of the plan's last save
+	Where     string // the step within the screen
+	Now, Next string // markup
+	Notes     string // Markdown
+	Problem   string // of the plan's last save
 
 	Status string // of the class; "" without one
 	Tally  *votes.Tally

@@ -115,6 +115,14 @@ func (d *Desk) open(stop int) {
 	}
 }
 
+// ReturnToPlan makes the presented screen a detour from the stop that the teacher has left for it. A student who has
+// only looked at a built-in plan is not teaching it.
+func (d *Desk) ReturnToPlan() {
+	if d.place.Plan != nil && (d.place.ID == route.OwnPlan || d.Class.IsPresenter()) {
+		d.KeepPlaceFrom(d.place, d.Hash)
+	}
+}
+
 // reopen shows a question again, in the stop or the lesson that asks it.
 func (d *Desk) reopen(id string) {
 	h, found := d.linkTo(id)
@@ -223,7 +231,7 @@ func (d *Desk) trackPlace() {
 
 func (d *Desk) cue() cue {
 	pace := d.Pace()
-	c := cue{Step: min(pace.Step, pace.Last) + 1, Steps: pace.Last + 1, Now: pace.Now, Next: pace.Next, Tally: d.Class.LiveTally()}
+	c := cue{Where: pace.Where, Now: pace.Now, Next: pace.Next, Tally: d.Class.LiveTally()}
 	if d.Class.IsPresenter() {
 		c.Status, c.Voters = d.Class.ClassScreen().Line(), d.Class.Model.View.Followers
 	}

@@ -3,6 +3,7 @@ package speaker
 import (
 	"fmt"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/screen"
@@ -71,9 +72,9 @@ func (p *Page) contents() *dom.Node {
 		heading := dom.H2().Body(dom.Text(p.T("speaker."+name)), dom.Span().Text(" "+aside))
 		return dom.Section().Class("speaker-" + name).Hidden(!isShown).Body(heading).Append(body...)
 	}
-	where := p.CountOf("speaker.step", c.Step, c.Steps)
+	where := c.Where
 	if c.Stop > 0 && c.Stop <= len(c.Stops) {
-		where += " · " + strconv.Itoa(c.Stop) + ". " + c.Stops[c.Stop-1]
+		where = strings.TrimPrefix(where+" · "+strconv.Itoa(c.Stop)+". "+c.Stops[c.Stop-1], " · ")
 	}
 	problem, options := dom.Div().Hidden(true), dom.Div()
 	if c.Problem != "" {

@@ -5,7 +5,7 @@ import "github.com/informerscope/informerscope/internal/screen"
 // Pace implements [screen.Paced]. Each stop has two steps, without and with its part. The last stop has one.
 func (p *Page) Pace() screen.Pace {
 	at, last := p.position(), len(stops)-1
-	pace := screen.Pace{Step: 2 * at, Last: 2 * last, IsOver: at == last}
+	pace := screen.Pace{Step: 2 * at, Where: p.stop().say(p.T, "name"), IsOver: at == last}
 	switch {
 	case p.model == nil:
 		pace.Now = p.Title()

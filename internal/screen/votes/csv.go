@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Download returns the effect that saves a class's results. The file is named after the day on which it began.
@@ -22,10 +23,10 @@ func (c Class) CSV() string {
 	fixed := len(rows[0])
 	for _, t := range HardestFirst(c.Tallies) {
 		right, all := t.Count()
-		row := []string{cell(t.Stop), cell(t.Text), strconv.Itoa(t.Round), strconv.Itoa(all), strconv.Itoa(right), strconv.Itoa(percent(right, all)), ""}
+		row := []string{cell(t.Stop), cell(text.Plain(t.Text)), strconv.Itoa(t.Round), strconv.Itoa(all), strconv.Itoa(right), strconv.Itoa(percent(right, all)), ""}
 		for i, o := range t.Options {
-			if row = append(row, cell(o.Text), strconv.Itoa(o.Votes)); o.IsRight {
-				row[fixed-1] = cell(o.Text)
+			if row = append(row, cell(text.Plain(o.Text)), strconv.Itoa(o.Votes)); o.IsRight {
+				row[fixed-1] = cell(text.Plain(o.Text))
 			}
 			if n := strconv.Itoa(i + 1); len(rows[0]) < len(row) {
 				rows[0] = append(rows[0], "answer_"+n, "votes_"+n)
@@ -47,9 +48,9 @@ func (c Class) CSV() string {
 func percent(part, all int) int { return (200*part + all) / max(2*all, 1) }
 
 // cell returns a text that a spreadsheet does not run as a formula.
-func cell(text string) string {
-	if first, _ := utf8.DecodeRuneInString(strings.TrimSpace(text)); strings.ContainsRune("=+-@＝＋－＠", first) {
-		return "'" + text
+func cell(s string) string {
+	if first, _ := utf8.DecodeRuneInString(strings.TrimSpace(s)); strings.ContainsRune("=+-@＝＋－＠", first) {
+		return "'" + s
 	}
-	return text
+	return s
 }

@@ -20,7 +20,7 @@ func (l List) View(tallies []Tally) *dom.Node {
 	list := dom.Ol().Class("tallies")
 	for _, t := range HardestFirst(tallies) {
 		right, all := t.Count()
-		question := dom.Span().Class("question").Text(t.Text)
+		question := dom.Span().Class("question").Body(dom.Markup(t.Text)...)
 		row := []*dom.Node{question, bar(right, all), dom.Span().Class("count").Text(l.Say("votes.right", "n", strconv.Itoa(right), "of", strconv.Itoa(all)))}
 		if l.Reopen == nil {
 			list.Append(dom.Li().Body(dom.Div().Class("tally").Body(row...)))
@@ -30,7 +30,7 @@ func (l List) View(tallies []Tally) *dom.Node {
 		if t.Round > 1 {
 			where += " · " + l.Say("votes.round", "n", strconv.Itoa(t.Round))
 		}
-		question.Body(dom.Text(t.Text+" "), dom.Small().Text(where))
+		question.Append(dom.Text(" "), dom.Small().Text(where))
 		list.Append(dom.Li().Body(dom.Details().Body(
 			dom.Summary().Class("tally").Body(row...),
 			Options(l.Say, t),
@@ -45,7 +45,7 @@ func Options(say tell.Say, t Tally) *dom.Node {
 	_, all := t.Count()
 	list := dom.Ol().Class("tallies options")
 	for i, o := range t.Options {
-		label := dom.Span().Class("question").Body(dom.Text(strconv.Itoa(i+1) + ". " + o.Text))
+		label := dom.Span().Class("question").Body(dom.Text(strconv.Itoa(i+1) + ". ")).Append(dom.Markup(o.Text)...)
 		row := dom.Li().Class("tally").Body(label, bar(o.Votes, all), dom.Span().Class("count").Text(say("class.votes", "n", strconv.Itoa(o.Votes))))
 		if o.IsRight {
 			row.Class("right")

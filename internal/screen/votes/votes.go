@@ -25,7 +25,7 @@ const (
 	touchEvery = time.Minute
 )
 
-// Tally is one vote on a question. Its texts are plain, in the presenter's language.
+// Tally is one vote on a question. The question and its options are markup, in the presenter's language.
 type Tally struct {
 	// Question identifies the question, so that its step can be opened again.
 	Question string   `json:"question"`
