@@ -66,7 +66,9 @@ func TestTheGuidesPlanRunsFromAPhoneThroughAReloadAndARestart(t *testing.T) {
 	quiet := []string{"WebSocket connection", "ERR_CONNECTION_REFUSED"}
 	onPhone := Options{Width: 390, Height: 844, ReducedMotion: true, Allow: quiet}
 	projector := Open(t, links["present"], Options{Width: 1366, Height: 768, ReducedMotion: true, Allow: quiet})
-	attendee, speaker := Open(t, links["follow"]+"&lang=zh", onPhone), Open(t, links["speaker"], onPhone)
+	attendee := Open(t, links["follow"]+"&lang=zh", onPhone)
+	onPhone.Before = axeSource(t)
+	speaker := Open(t, links["speaker"], onPhone)
 	has(speaker, ".speaker-status", "attendees following: 1")
 	projector.Key("p")
 
@@ -91,6 +93,9 @@ func TestTheGuidesPlanRunsFromAPhoneThroughAReloadAndARestart(t *testing.T) {
 	has(speaker, ".speaker-notes", "billed twice")
 	vote("Yes")
 	speaker.Shot("speaker-view")
+	if found := speaker.violations(); len(found) > 0 {
+		t.Errorf("axe finds %q", found)
+	}
 	if Eval[bool](speaker, `document.documentElement.scrollWidth > innerWidth || document.querySelector('.speaker-buttons').getBoundingClientRect().bottom > innerHeight`) {
 		t.Error("the speaker view does not fit the phone")
 	}
