@@ -156,6 +156,6 @@ func TestTheSiteWorksFromAnyFolder(t *testing.T) {
 	p.Wait(homeIsUp)
 	homeRuns(p)
 	Eval[bool](p, `(location.hash = "#p=teach&of=queue", true)`)
-	p.Wait(`document.querySelectorAll(".replies dt").length > 12`) // the notes are in it, too
+	p.Wait(`document.querySelectorAll(".plan-notes li").length > 12`) // the notes are in it, too
 	downloadLab(t, p)
 }

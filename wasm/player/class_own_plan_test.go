@@ -347,3 +347,26 @@ func TestTheSpeakerViewCountsStepsAsTheProjectorDoes(t *testing.T) {
 		t.Errorf("at step %d, the speaker view reads\n%s", presenter.Head.Step, phone.reads())
 	}
 }
+
+func TestTextAroundALoneBlockNeverReachesAttendees(t *testing.T) {
+	const block = "```informerscope\nAdd invoice\nW1 Get\n```\n"
+	for name, text := range map[string]string{
+		"below": block + "\nPRIVATE notes\n", "above": "PRIVATE notes\n\n" + block, "heading": "# PRIVATE\n\n" + block,
+		"comment": block + "\n<!-- PRIVATE notes -->\n", "listing": block + "\n```sh\nPRIVATE\n```\n", "nothing": block,
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := &classroom{t: t, room: room.New("ABC234", "the-secret"), now: start}
+			presenter, attendee := c.enter(true, "#motion=none"), c.enter(false, "#")
+			c.drop(presenter, "week3.md", text)
+			if isPlan := presenter.Hash.Page == "teach"; isPlan != (text != block) {
+				t.Fatalf("the file opens %s", presenter.Hash)
+			}
+			phone := c.enter(true, "#p=speaker")
+			c.settle()
+			c.press(phone, 2)
+			if got := strings.Join(attendee.got, ""); !strings.Contains(got, "Add invoice") || strings.Contains(got, "PRIVATE") {
+				t.Errorf("the presenter is at %s, and the attendee has received %s", presenter.Hash, got)
+			}
+		})
+	}
+}

@@ -10,11 +10,11 @@ import (
 // PlanChosen reports that the user has opened a Markdown file that is a class plan.
 type PlanChosen struct{ Name, Text string }
 
-// isPlan reports whether a file is a plan, and not a scenario that was pasted with its fence. The editor also takes
-// a single block that has a heading or options.
+// isPlan reports whether a file is a plan, and not a scenario that was pasted with its fence. Text around a single
+// block makes it a plan, because attendees receive a scenario's whole file. The editor takes any single block.
 func (ld *Loader) isPlan(f *File, err error) bool {
-	blocks, hasHeading := plan.CountBlocks(f.Name, f.Text)
-	isOnlyPlan := hasHeading || err != nil
+	blocks, hasText := plan.CountBlocks(f.Name, f.Text)
+	isOnlyPlan := hasText || err != nil
 	return blocks > 1 || blocks == 1 && isOnlyPlan && !ld.Has().Editor
 }
 

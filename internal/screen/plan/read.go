@@ -43,22 +43,23 @@ func IsMarkdown(name string) bool {
 	return slices.Contains([]string{".md", ".markdown", ".mdx"}, strings.ToLower(path.Ext(name)))
 }
 
-// CountBlocks returns the number of blocks in a Markdown file, and whether it has a heading. It returns 0 for a file
-// with another extension.
-func CountBlocks(name, source string) (n int, hasHeading bool) {
+// CountBlocks returns the number of blocks in a Markdown file, and whether it has any other text. It returns 0 for a
+// file with another extension.
+func CountBlocks(name, source string) (n int, hasText bool) {
 	if !IsMarkdown(name) {
 		return 0, false
 	}
 	// A file in UTF-16 counts too, so that Read can name the cause.
 	lines := splitLines(strings.ReplaceAll(source[:min(len(source), MaxBytes)], "\x00", ""))
 	_, first := readFrontMatter(lines)
+	var blocks []string
 	for _, p := range readParts(name, lines, first) {
-		hasHeading = hasHeading || p.level > 0
 		if p.block != nil {
-			n++
+			blocks = append(blocks, p.text)
 		}
 	}
-	return n, hasHeading
+	// The parts leave out comments and front matter, which are text too.
+	return len(blocks), !slices.Equal(strings.Fields(strings.Join(lines, "\n")), strings.Fields(strings.Join(blocks, "\n")))
 }
 
 // IsMeantAsPlan reports whether a post has something that only a class needs: its minutes, or a quiz.
