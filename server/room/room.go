@@ -176,10 +176,11 @@ func (r *Room) Take(id ID, frame []byte, now time.Time) error {
 		return TooFast
 	}
 	m, ok := parse(frame)
+	isPresenters := m.Type == "show" || m.Type == "reveal" || m.isUpload()
 	switch {
 	case !ok:
 		return Malformed
-	case (m.Type == "show" || m.Type == "reveal" || m.isUpload()) && p != nil:
+	case isPresenters && p != nil:
 		return NotPresenter
 	case m.Type == "file":
 		r.material.add(*m.Digest, m.Data)

@@ -174,7 +174,8 @@ func (co *Course) KeepPlace(to *route.Hash) {
 // KeepPlaceFrom is KeepPlace for a place that the teacher has left earlier.
 func (co *Course) KeepPlaceFrom(from Place, to *route.Hash) {
 	namesPlace := to.Of != "" || to.Stop > 0
-	if from.N == 0 || namesPlace || !canBeStop(*to) || co.IsAttendee() {
+	isTeaching := from.N != 0 && !co.IsAttendee()
+	if !isTeaching || namesPlace || !canBeStop(*to) {
 		return
 	}
 	isSameScreen := to.Page == co.Hash.Page && to.Lesson == co.Hash.Lesson

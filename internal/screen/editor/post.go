@@ -129,7 +129,8 @@ func (m *Model) selectPreview(env Env) {
 		p.isChosen = true
 	}
 	p.hasAudience = env.HasAudience
-	p.readsBlock = (env.Figures != nil || p.hasAudience) && (p.isChosen || p.block.hasOptions())
+	canShowBlock := env.Figures != nil || p.hasAudience
+	p.readsBlock = canShowBlock && (p.isChosen || p.block.hasOptions())
 	playsSteps := p.readsBlock && p.hasAudience && !p.block.hasNoSteps()
 	p.isShown = env.Figures != nil && p.readsBlock && !playsSteps
 	p.isDue, p.isSlow, p.warnings = false, false, nil

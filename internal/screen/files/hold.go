@@ -14,8 +14,8 @@ type PlanChosen struct{ Name, Text string }
 // block makes it a plan, because attendees receive a scenario's whole file. The editor takes any single block.
 func (ld *Loader) isPlan(f *File, err error) bool {
 	blocks, hasText := plan.CountBlocks(f.Name, f.Text)
-	isOnlyPlan := hasText || err != nil
-	return blocks > 1 || blocks == 1 && isOnlyPlan && !ld.Has().Editor
+	hasOneStop := blocks == 1 && (hasText || err != nil)
+	return blocks > 1 || hasOneStop && !ld.Has().Editor
 }
 
 // Held returns the open scenario as a class passes it on. ok is false if there is none.

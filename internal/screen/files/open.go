@@ -157,7 +157,8 @@ func (m FileRead) do(ld *Loader) {
 	}
 	isLinked := ld.Hash.FromLink() && m.N == ld.brings
 	// Neither a link nor a host page may replace the plan that the teacher has stored.
-	if isChosen := !isLinked && !ld.Hash.Embed; isChosen && m.File != nil && ld.isPlan(m.File, m.Err) {
+	isChosen := !isLinked && !ld.Hash.Embed
+	if isChosen && m.File != nil && ld.isPlan(m.File, m.Err) {
 		ld.Send(PlanChosen{Name: m.File.Name, Text: m.File.Text})
 		return
 	}

@@ -59,7 +59,8 @@ func (p *Page) follow() {
 		p.sheet, p.from = nil, nil
 		return
 	}
-	isCurrent := p.sheet != nil && p.sheet.lang == p.Lang() && (named == p.from || named.JSON() == p.from.JSON())
+	hasSheet := p.sheet != nil && p.sheet.lang == p.Lang()
+	isCurrent := hasSheet && (named == p.from || named.JSON() == p.from.JSON())
 	p.from = named
 	if isCurrent {
 		return

@@ -145,7 +145,8 @@ func cutHeading(line string) (level int, text string) {
 	text = strings.TrimLeft(trimmed, "#")
 	level = len(trimmed) - len(text)
 	hasSpace := strings.TrimSpace(text) != text
-	if level == 0 || level > deepest || !hasSpace || strings.HasPrefix(line, codeIndent) {
+	hasMarker := level > 0 && level <= deepest && hasSpace
+	if !hasMarker || strings.HasPrefix(line, codeIndent) {
 		return 0, ""
 	}
 	if open := strings.TrimRight(text, "#"); strings.HasSuffix(open, " ") { // "## Backoff ##", but not "## C#"

@@ -131,7 +131,8 @@ func (p *Page) open() {
 	h := p.Hash
 	h.Of = cmp.Or(h.Of, scenarios.Course()[0].ID)
 	h.Step = 0 // a class numbers the moments of its quiz
-	if h.Seed != 0 && h.Seed == p.Model.Seed && h.Of == p.Model.Of && h.Of != ownQuiz {
+	isOpenAttempt := h.Seed != 0 && h.Seed == p.Model.Seed && h.Of == p.Model.Of
+	if isOpenAttempt && h.Of != ownQuiz { // the teacher's own plan can have several quizzes
 		return
 	}
 	p.unfolded = 0

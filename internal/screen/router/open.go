@@ -55,8 +55,10 @@ func (r *Router) open(m screen.Opened) {
 	r.Course.KeepPlace(&hash)
 	wasPresenting := r.Hash.Present || r.Present.Room
 	keepsRoom := (hash.Of != "" || hash.Stop > 0) && wasPresenting
-	isOwnExercise := hash.Page == "play" && hash.File && hash.Stop > 0 && hash.If == ""
-	room := (hash.Exercise != "" || isOwnExercise) && (hash.Present || keepsRoom)
+	isOwnStop := hash.File && hash.Stop > 0
+	isOwnExercise := isOwnStop && hash.Page == "play" && hash.If == ""
+	isExercise := hash.Exercise != "" || isOwnExercise
+	room := isExercise && (hash.Present || keepsRoom)
 	hash.Present = hash.Present && !room
 	turn := r.Hash.Turn
 	r.EndTurn()

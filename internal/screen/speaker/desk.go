@@ -81,7 +81,7 @@ func (d *Desk) rank() int {
 
 func (d *Desk) follow(p press) {
 	// Before the class, and from a page outside the plan, both buttons lead to the plan.
-	isOutside := d.place.Plan != nil && d.PlanPlace().Plan == nil && !d.Hash.Presentable() && !d.Hash.Stage()
+	isOutside := d.place.Plan != nil && d.PlanPlace().Plan == nil && !d.canPresent()
 	switch p.Button {
 	case next, back:
 		key := screen.Key{Name: map[string]string{next: "PageDown", back: "PageUp"}[p.Button]}
@@ -103,6 +103,9 @@ func (d *Desk) follow(p press) {
 	}
 	d.Quiet = false
 }
+
+// canPresent reports whether the screen is one that Back and Next can move.
+func (d *Desk) canPresent() bool { return d.Hash.Presentable() || d.Hash.Stage() }
 
 // hasEnded reports whether the plan has led to the results.
 func (d *Desk) hasEnded() bool {
@@ -239,10 +242,12 @@ func (d *Desk) cue() cue {
 		c.Next = d.T("speaker.votes")
 	}
 	file := ""
+	h := d.Head()
+	isLesson := h != nil && h.Lesson != nil && h.Exercise == nil
 	if d.place.Plan != nil {
 		file = d.place.Plan.File
 		d.describePlan(&c, pace.IsOver)
-	} else if h := d.Head(); d.Playing() && h != nil && h.Lesson != nil && h.Exercise == nil {
+	} else if isLesson && d.Playing() {
 		c.Notes = d.lessonNotes(h.Lesson)
 	}
 	if current := d.Class.Results.Current(file); current != nil {
@@ -271,7 +276,7 @@ func (d *Desk) describePlan(c *cue, isOver bool) {
 		switch {
 		case d.hasEnded():
 			c.Now, c.Next = d.T("votes.title"), d.T("speaker.end")
-		case !d.Hash.Presentable() && !d.Hash.Stage():
+		case !d.canPresent():
 			c.Now, c.Next = d.T("speaker.outside"), d.T("speaker.stop", "name", c.Stops[max(at.N, 1)-1])
 		}
 		return
