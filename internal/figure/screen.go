@@ -93,6 +93,7 @@ func (b *Block) screen() (*Screen, error) {
 			return nil, badOption(name, "screen.only", "screen", owner)
 		}
 	}
+	// Only the tour has named steps, and only the start has a first step. Ignoring either option elsewhere would hide a mistake.
 	step, from := b.Settings["step"], b.Settings["from"]
 	switch {
 	case step != "" && s.Name == Start:

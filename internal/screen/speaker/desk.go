@@ -174,13 +174,14 @@ func (d *Desk) Sync() {
 	if c := d.Class.Model; d.Class.IsPresenter() && c.State == class.Here {
 		speaker = c.View.Speaker
 	}
-	if speaker != d.speaker {
+	if speaker != d.speaker { // a view that has just joined has no cue yet
 		d.speaker, d.sent = speaker, ""
 	}
-	if speaker == 0 && !d.hasWindow || d.rank() == 0 {
+	hasReader := speaker != 0 || d.hasWindow
+	if !hasReader || d.rank() == 0 {
 		return
 	}
-	if d.place.Plan != nil && d.place.ID != route.OwnPlan {
+	if d.place.Plan != nil && d.place.ID != route.OwnPlan { // the built-in notes are a separate download
 		d.WantNotes()
 	}
 	c := d.cue()
@@ -189,7 +190,7 @@ func (d *Desk) Sync() {
 		return
 	}
 	if wait := cueRest - d.Now.Sub(d.sentAt); wait > 0 {
-		d.StartTimer(cueTimer, min(wait, cueRest), func() {})
+		d.StartTimer(cueTimer, min(wait, cueRest), func() {}) // Sync runs again after the timer's message
 		return
 	}
 	d.sent, d.sentAt, c.Sent = text, d.Now, d.Now.Unix()
