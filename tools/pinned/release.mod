@@ -1,7 +1,7 @@
 // What a release is made and checked with, in a module of its own: these tools' needs are many.
 module github.com/informerscope/informerscope/tools/pinned
 
-go 1.26.0
+go 1.27.0
 
 tool (
 	github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod
