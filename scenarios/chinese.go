@@ -1,6 +1,6 @@
 package scenarios
 
-import "github.com/informerscope/informerscope/internal/chinese"
+import "github.com/informerscope/informerscope/internal/text/chinese"
 
 // errorClauses holds the translated clauses of error messages, by language.
 var errorClauses = map[string]chinese.Patterns{"zh": chinese.ReadPatterns(errorsZH)}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/pasted"
+	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 
 // Exercise is a state to begin with and a goal to be reached from it, by calls of one's own. Its

@@ -12,8 +12,8 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/lookup"
-	"github.com/informerscope/informerscope/internal/pasted"
-	"github.com/informerscope/informerscope/internal/quantity"
+	"github.com/informerscope/informerscope/internal/text/pasted"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 
 // goRewriter turns lines such as q.Add("tea") into commands, one line at a time. It evaluates nothing, and refuses

@@ -6,8 +6,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/pasted"
-	"github.com/informerscope/informerscope/internal/suggest"
+	"github.com/informerscope/informerscope/internal/text/pasted"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // normalized returns a command as the parser reads it in a scenario without a header.

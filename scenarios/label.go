@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/chinese"
+	"github.com/informerscope/informerscope/internal/text/chinese"
 )
 
 // labels holds the translations of the step labels that several scenarios share, by language.

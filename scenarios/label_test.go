@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/chinese"
+	"github.com/informerscope/informerscope/internal/text/chinese"
 )
 
 func TestALabelIsTranslatedWithWhatDiffers(t *testing.T) {

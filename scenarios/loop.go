@@ -12,8 +12,8 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/controlloop/engine"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
-	"github.com/informerscope/informerscope/internal/pasted"
-	"github.com/informerscope/informerscope/internal/quantity"
+	"github.com/informerscope/informerscope/internal/text/pasted"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 
 // Program returns the declarations of a control loop scenario, or nil for any other scenario. The type

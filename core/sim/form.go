@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/objectfields"
-	"github.com/informerscope/informerscope/internal/quantity"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 
 // form is which words follow a verb in the text form, how they are read and how printed.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim/internal/plainerror"
-	"github.com/informerscope/informerscope/internal/suggest"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // What messages about a word that was not understood end with.

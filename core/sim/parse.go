@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/cluster"
-	"github.com/informerscope/informerscope/internal/quantity"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 
 // ParseCommand reads one command: "Add a", "Add a x10", "W1 Get", "W1 Done a",

@@ -8,7 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/internal/controlloop/engine"
-	"github.com/informerscope/informerscope/internal/quantity"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 
 // actor is somebody who acts by himself: at most one action of his is due at a time.

@@ -8,7 +8,7 @@ import (
 	"math"
 	mathbits "math/bits"
 
-	"github.com/informerscope/informerscope/internal/commandline"
+	"github.com/informerscope/informerscope/internal/text/commandline"
 )
 
 // The columns of an event row. The ones that are most often zero come last.

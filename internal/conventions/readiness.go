@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
-	"github.com/informerscope/informerscope/internal/redact"
+	"github.com/informerscope/informerscope/internal/text/redact"
 )
 
 // Verdict says whether an object has reached its desired state.

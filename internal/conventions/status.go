@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
-	"github.com/informerscope/informerscope/internal/redact"
+	"github.com/informerscope/informerscope/internal/text/redact"
 )
 
 // maxSegment limits one key or name in a path, in bytes.

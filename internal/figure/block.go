@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/load/loadfile"
-	"github.com/informerscope/informerscope/internal/pasted"
+	"github.com/informerscope/informerscope/internal/text/pasted"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

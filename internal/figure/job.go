@@ -18,7 +18,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/codefigure"
 	"github.com/informerscope/informerscope/internal/figure/figures"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
-	"github.com/informerscope/informerscope/internal/pasted"
+	"github.com/informerscope/informerscope/internal/text/pasted"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 )

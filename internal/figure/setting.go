@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/pasted"
-	"github.com/informerscope/informerscope/internal/quantity"
+	"github.com/informerscope/informerscope/internal/text/pasted"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 
 // This file reads the lines of options as people type them. It accepts what a scenario's header does.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/informerscope/informerscope/internal/pasted"
+	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 
 // kind is a supported kind of file, or the key of the message that explains an unsupported one.

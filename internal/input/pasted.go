@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/informerscope/informerscope/internal/pasted"
-	"github.com/informerscope/informerscope/internal/redact"
+	"github.com/informerscope/informerscope/internal/text/pasted"
+	"github.com/informerscope/informerscope/internal/text/redact"
 )
 
 // maxElisions limits the elisions that are traced to their objects. Later ones only count as damage.

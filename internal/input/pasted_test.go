@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/informerscope/informerscope/internal/live/watchfile"
-	"github.com/informerscope/informerscope/internal/pasted"
+	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 
 // lookalikes are strings that the reader would remove or report outside an object.

@@ -13,8 +13,8 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/live/watchfile"
-	"github.com/informerscope/informerscope/internal/pasted"
-	"github.com/informerscope/informerscope/internal/redact"
+	"github.com/informerscope/informerscope/internal/text/pasted"
+	"github.com/informerscope/informerscope/internal/text/redact"
 )
 
 // IsWatch reports whether the file holds API objects or watch events.

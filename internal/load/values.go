@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/quantity"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 
 // read returns the number that a text means in a field, or why the field refuses it.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
-	"github.com/informerscope/informerscope/internal/suggest"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // usualFields are the fields of a Pod that scenarios often set. No other field of a Pod's top level, metadata,

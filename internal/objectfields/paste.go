@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/informerscope/informerscope/internal/pasted"
+	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 
 // MarkPasted puts "| " before each line of an object that was pasted below a create or update command, and turns

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/pasted"
+	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 
 // wrapping returns the number of lines at the start that were copied along with an object: prompts, warnings,

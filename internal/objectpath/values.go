@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
-	"github.com/informerscope/informerscope/internal/suggest"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // MapError says that a path ends at a map, which has no single value.

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/quantity"
 	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/control"

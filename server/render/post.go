@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/figures"
 	"github.com/informerscope/informerscope/internal/figure/host"
 	"github.com/informerscope/informerscope/internal/figure/post"
-	"github.com/informerscope/informerscope/internal/suggest"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 	"github.com/informerscope/informerscope/internal/webapp/postapp"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/informerscope/informerscope/internal/linebreak"
+	"github.com/informerscope/informerscope/internal/text/linebreak"
 )
 
 // Text is measured with a table of advances, not with a font: browser and native place

@@ -10,7 +10,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/redact"
+	"github.com/informerscope/informerscope/internal/text/redact"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

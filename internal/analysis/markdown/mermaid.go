@@ -8,7 +8,7 @@ import (
 	"unicode"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
-	"github.com/informerscope/informerscope/internal/linebreak"
+	"github.com/informerscope/informerscope/internal/text/linebreak"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

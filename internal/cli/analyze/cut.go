@@ -15,7 +15,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/report"
 	"github.com/informerscope/informerscope/internal/analysis/story"
-	"github.com/informerscope/informerscope/internal/quantity"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

@@ -15,8 +15,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/internal/commandline"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
+	"github.com/informerscope/informerscope/internal/text/commandline"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

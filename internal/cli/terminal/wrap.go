@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/linebreak"
+	"github.com/informerscope/informerscope/internal/text/linebreak"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/controlloop/script"
-	"github.com/informerscope/informerscope/internal/suggest"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // managerVerbs are the commands without arguments. Prepare also accepts script.Verbs.

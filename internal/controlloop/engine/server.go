@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
-	"github.com/informerscope/informerscope/internal/suggest"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // resource holds the settings of one kind on the API server. They survive a restart of the manager.

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/quantity"
-	"github.com/informerscope/informerscope/internal/suggest"
+	"github.com/informerscope/informerscope/internal/text/quantity"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // The words of commands, for suggestions and completion.

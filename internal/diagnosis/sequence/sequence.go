@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
-	"github.com/informerscope/informerscope/internal/linebreak"
+	"github.com/informerscope/informerscope/internal/text/linebreak"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

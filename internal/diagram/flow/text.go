@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/internal/linebreak"
+	"github.com/informerscope/informerscope/internal/text/linebreak"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

@@ -6,7 +6,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
-	"github.com/informerscope/informerscope/internal/linebreak"
+	"github.com/informerscope/informerscope/internal/text/linebreak"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core"
-	"github.com/informerscope/informerscope/internal/linebreak"
+	"github.com/informerscope/informerscope/internal/text/linebreak"
 	"github.com/informerscope/informerscope/internal/upstream"
 	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/wasm/draw"

@@ -10,8 +10,8 @@ import (
 	"github.com/yuin/goldmark/ast"
 
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/pasted"
-	"github.com/informerscope/informerscope/internal/suggest"
+	"github.com/informerscope/informerscope/internal/text/pasted"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // Skipped is a line that looks like the start of a block, but that the generator will not show as a figure.

@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/segments"
 	"github.com/informerscope/informerscope/internal/live/blocking"
-	"github.com/informerscope/informerscope/internal/pasted"
+	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 
 const (

@@ -8,8 +8,8 @@ import (
 	"io"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/commandline"
 	"github.com/informerscope/informerscope/internal/input/segments"
+	"github.com/informerscope/informerscope/internal/text/commandline"
 )
 
 // Copied describes the result of Copy.

@@ -10,7 +10,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/pasted"
+	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/informerscope/informerscope/internal/pasted"
+	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 
 // cleanLines returns a file's lines without comments and without what was copied along with the file. Every line

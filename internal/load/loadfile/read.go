@@ -14,7 +14,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/load"
-	"github.com/informerscope/informerscope/internal/suggest"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // The keys that are not fields.

@@ -12,7 +12,7 @@ import (
 	"path"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/redact"
+	"github.com/informerscope/informerscope/internal/text/redact"
 )
 
 //go:embed glue hook/*.go hookruntime/*.go hookruntime/*.s

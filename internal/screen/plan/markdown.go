@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/suggest"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // This file finds the headings and blocks of a plan line by line, because the Markdown parser of package post is too

@@ -12,7 +12,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/quantity"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

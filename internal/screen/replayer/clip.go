@@ -5,9 +5,9 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
-	"github.com/informerscope/informerscope/internal/quantity"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/tell"
 )

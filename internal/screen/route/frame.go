@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/quantity"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 
 // Frame holds the options with which an author embeds the app. The zero value is the normal app.

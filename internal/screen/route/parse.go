@@ -8,10 +8,10 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/figure/figures"
-	"github.com/informerscope/informerscope/internal/quantity"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/upstream"
 	"github.com/informerscope/informerscope/internal/viewname"

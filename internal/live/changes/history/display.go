@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
-	"github.com/informerscope/informerscope/internal/redact"
+	"github.com/informerscope/informerscope/internal/text/redact"
 )
 
 // display returns an edit as a Field, and as the next Sample of a change after the earlier ones of that field. It is

@@ -9,7 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/conventions"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
-	"github.com/informerscope/informerscope/internal/redact"
+	"github.com/informerscope/informerscope/internal/text/redact"
 )
 
 // Reason is an object's own account of why it ended or waits.

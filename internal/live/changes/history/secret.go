@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
-	"github.com/informerscope/informerscope/internal/redact"
+	"github.com/informerscope/informerscope/internal/text/redact"
 )
 
 // hiddenValue stands for the value of a Secret's key.

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/informerscope/informerscope/internal/redact"
+	"github.com/informerscope/informerscope/internal/text/redact"
 )
 
 // An outline is a private, compact copy of an object's field tree, in which values are hashes.

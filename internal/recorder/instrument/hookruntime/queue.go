@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hook"
-	"github.com/informerscope/informerscope/internal/redact"
+	"github.com/informerscope/informerscope/internal/text/redact"
 )
 
 const (

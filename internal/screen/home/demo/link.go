@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/quantity"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 
 // Link holds the link parameters of the home page. The zero Link has the default Pods and settings, and all sliders.

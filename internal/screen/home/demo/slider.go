@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/quantity"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 
 // Slider is one setting of the simulation. Its name is that of its input, its link parameter and its messages.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/quantity"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 
 const (
