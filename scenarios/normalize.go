@@ -9,7 +9,7 @@ import (
 	"unicode"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/objectpath"
+	"github.com/informerscope/informerscope/internal/kube/objectpath"
 	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 

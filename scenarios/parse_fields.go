@@ -8,8 +8,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/kube/objectfields"
 	"github.com/informerscope/informerscope/internal/lookup"
-	"github.com/informerscope/informerscope/internal/objectfields"
 )
 
 // fieldUse is a path that an index or the transform reads.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/objectfields"
+	"github.com/informerscope/informerscope/internal/kube/objectfields"
 	"github.com/informerscope/informerscope/internal/text/quantity"
 	"github.com/informerscope/informerscope/internal/viewname"
 )

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/kindname"
+	"github.com/informerscope/informerscope/internal/kube/kindname"
 	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 

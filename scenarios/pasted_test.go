@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/objectfields"
+	"github.com/informerscope/informerscope/internal/kube/objectfields"
 )
 
 const (

@@ -11,8 +11,8 @@ import (
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/sim/internal/steplabel"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/kube/objectfields"
 	"github.com/informerscope/informerscope/internal/lookup"
-	"github.com/informerscope/informerscope/internal/objectfields"
 )
 
 // indexer is the store of an informer or of a structure.

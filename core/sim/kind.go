@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/kindname"
+	"github.com/informerscope/informerscope/internal/kube/kindname"
 )
 
 // ObjectKind returns Kind, or its default.

@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/objectfields"
+	"github.com/informerscope/informerscope/internal/kube/objectfields"
 )
 
 // loneStructure keeps the generic types of structure out of World's type; see informerOf.

@@ -2,7 +2,7 @@ package state
 
 import (
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/keyname"
+	"github.com/informerscope/informerscope/internal/kube/keyname"
 )
 
 // names knows which keys print alike without their namespace. It only grows, and the

@@ -9,8 +9,8 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/kube/objectfields"
 	"github.com/informerscope/informerscope/internal/lookup"
-	"github.com/informerscope/informerscope/internal/objectfields"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

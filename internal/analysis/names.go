@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/kindname"
+	"github.com/informerscope/informerscope/internal/kube/kindname"
 )
 
 // The fields of a struct key that name an object, as the recorder prints them.

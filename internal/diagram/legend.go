@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/keyname"
+	"github.com/informerscope/informerscope/internal/kube/keyname"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/informerscope/informerscope/internal/keyname"
+	"github.com/informerscope/informerscope/internal/kube/keyname"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

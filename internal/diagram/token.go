@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
-	"github.com/informerscope/informerscope/internal/labelselector"
+	"github.com/informerscope/informerscope/internal/kube/labelselector"
 	"github.com/informerscope/informerscope/wasm/film"
 )
 

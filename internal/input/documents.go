@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 // fields is a JSON object whose values have not been decoded.

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/labelselector"
+	"github.com/informerscope/informerscope/internal/kube/labelselector"
 )
 
 // NamespaceIndex is the name of the index that a lister uses for one namespace.

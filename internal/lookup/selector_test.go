@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/informerscope/informerscope/internal/labelselector"
+	"github.com/informerscope/informerscope/internal/kube/labelselector"
 )
 
 func TestSelectorsAreThoseOfApimachinery(t *testing.T) {

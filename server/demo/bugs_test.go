@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
 	"github.com/informerscope/informerscope/internal/live/watchfile"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"

@@ -3,7 +3,7 @@ package gate
 import (
 	"fmt"
 
-	"github.com/informerscope/informerscope/internal/objectpath"
+	"github.com/informerscope/informerscope/internal/kube/objectpath"
 )
 
 // maxFields is the number of paths in the parameter "fields".

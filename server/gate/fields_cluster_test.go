@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/client-go/util/jsonpath"
 
-	"github.com/informerscope/informerscope/internal/live/rawjson"
-	"github.com/informerscope/informerscope/internal/objectpath"
+	"github.com/informerscope/informerscope/internal/kube/objectpath"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 	"github.com/informerscope/informerscope/server/upstream"
 	"github.com/informerscope/informerscope/wasm/feed"
 )

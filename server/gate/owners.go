@@ -6,7 +6,7 @@ import (
 
 	validate "k8s.io/apimachinery/pkg/api/validate/content"
 
-	"github.com/informerscope/informerscope/internal/live/ownership"
+	"github.com/informerscope/informerscope/internal/kube/ownership"
 )
 
 // ownerSource is a Source that knows which resources own which. *hub.Hub documents the method.

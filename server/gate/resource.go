@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/live/resourcename"
+	"github.com/informerscope/informerscope/internal/kube/resourcename"
 )
 
 // Resource is a kind of object that can be listed and watched.

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strconv"
 
-	"github.com/informerscope/informerscope/internal/objectpath"
+	"github.com/informerscope/informerscope/internal/kube/objectpath"
 )
 
 // maxRememberedFields limits the bytes that a list keeps to recognise repeated fields.

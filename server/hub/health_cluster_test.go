@@ -17,7 +17,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
 	"github.com/informerscope/informerscope/server/upstream"

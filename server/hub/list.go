@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/objectpath"
+	"github.com/informerscope/informerscope/internal/kube/objectpath"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/informerscope/informerscope/internal/objectpath"
+	"github.com/informerscope/informerscope/internal/kube/objectpath"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

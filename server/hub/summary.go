@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/conventions"
-	"github.com/informerscope/informerscope/internal/health"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
+	"github.com/informerscope/informerscope/internal/kube/health"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 // summarize returns the fields of an object that the web app draws. kind is empty if it is not known.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

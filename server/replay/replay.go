@@ -19,7 +19,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/live/owners"
+	"github.com/informerscope/informerscope/internal/kube/owners"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
 )

@@ -10,7 +10,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/objectpath"
+	"github.com/informerscope/informerscope/internal/kube/objectpath"
 	"github.com/informerscope/informerscope/internal/screen/live/liveindex"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/gate"

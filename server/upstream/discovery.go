@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/informerscope/informerscope/internal/cli/execplugin"
-	"github.com/informerscope/informerscope/internal/live/resourcename"
+	"github.com/informerscope/informerscope/internal/kube/resourcename"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

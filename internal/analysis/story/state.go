@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 	"github.com/informerscope/informerscope/internal/cli/clusterreader"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 	"github.com/informerscope/informerscope/internal/live/blocking"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/gate"

@@ -19,7 +19,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/input/load"
 	"github.com/informerscope/informerscope/internal/input/segments"
-	"github.com/informerscope/informerscope/internal/live/resourcename"
+	"github.com/informerscope/informerscope/internal/kube/resourcename"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 )

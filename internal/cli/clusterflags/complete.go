@@ -14,7 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/informerscope/informerscope/internal/live/resourcename"
+	"github.com/informerscope/informerscope/internal/kube/resourcename"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/upstream"
 	"github.com/informerscope/informerscope/wasm/text"

@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 	"github.com/informerscope/informerscope/internal/live/blocking"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/server/gate"

@@ -10,8 +10,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/fields"
 
-	"github.com/informerscope/informerscope/internal/conventions"
-	"github.com/informerscope/informerscope/internal/labelselector"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
+	"github.com/informerscope/informerscope/internal/kube/labelselector"
 	"github.com/informerscope/informerscope/internal/live/blocking"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/server/gate"

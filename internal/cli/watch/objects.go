@@ -9,7 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/fields"
 
-	"github.com/informerscope/informerscope/internal/live/resourcename"
+	"github.com/informerscope/informerscope/internal/kube/resourcename"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/gate"
 )

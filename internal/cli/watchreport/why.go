@@ -10,7 +10,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/report"
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 	"github.com/informerscope/informerscope/internal/live/blocking"
 	"github.com/informerscope/informerscope/internal/live/changes"
 )

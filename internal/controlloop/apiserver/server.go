@@ -9,7 +9,7 @@ package apiserver
 import (
 	"strconv"
 
-	"github.com/informerscope/informerscope/internal/labelselector"
+	"github.com/informerscope/informerscope/internal/kube/labelselector"
 )
 
 // Server stores objects of any number of kinds. The zero value is an empty server.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/labelselector"
+	"github.com/informerscope/informerscope/internal/kube/labelselector"
 )
 
 func widget(name string) *Object { return &Object{Kind: "Widget", Name: name} }

@@ -1,6 +1,6 @@
 package apiserver
 
-import "github.com/informerscope/informerscope/internal/labelselector"
+import "github.com/informerscope/informerscope/internal/kube/labelselector"
 
 // EventType is the type of a watch event.
 type EventType string

@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
-	"github.com/informerscope/informerscope/internal/labelselector"
+	"github.com/informerscope/informerscope/internal/kube/labelselector"
 )
 
 // informer is the shared informer of one kind.

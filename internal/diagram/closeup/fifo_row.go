@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/internal/keyname"
+	"github.com/informerscope/informerscope/internal/kube/keyname"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

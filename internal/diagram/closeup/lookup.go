@@ -6,9 +6,9 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/kindname"
+	"github.com/informerscope/informerscope/internal/kube/kindname"
+	"github.com/informerscope/informerscope/internal/kube/objectfields"
 	"github.com/informerscope/informerscope/internal/lookup"
-	"github.com/informerscope/informerscope/internal/objectfields"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

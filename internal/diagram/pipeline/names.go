@@ -7,7 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/keyname"
+	"github.com/informerscope/informerscope/internal/kube/keyname"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

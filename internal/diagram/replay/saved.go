@@ -7,7 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/running"
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 )
 
 // A trace that is saved from the Live view is a trace of the first kind, which every release can read. Attachments

@@ -15,7 +15,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/diagram/running"
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/diagram/eventchart"
 	"github.com/informerscope/informerscope/internal/diagram/running"
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 )
 
 // liveFile returns a trace with version 1 of the attachments, in which web rolls out while a Pod of payments fails.

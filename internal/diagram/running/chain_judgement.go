@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 )
 
 // condition is how much attention a family needs. If not all rows fit, those with the highest stay.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 )
 
 // Facts are what one version of a real object says about itself. The graph never changes them.

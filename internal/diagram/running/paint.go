@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

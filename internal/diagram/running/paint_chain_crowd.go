@@ -4,7 +4,7 @@ import (
 	"math"
 
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

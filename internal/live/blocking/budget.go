@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/conventions"
-	"github.com/informerscope/informerscope/internal/labelselector"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
+	"github.com/informerscope/informerscope/internal/kube/labelselector"
 )
 
 // factOverlap says that Pod Name matches all the PodDisruptionBudgets in Value.

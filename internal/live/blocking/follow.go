@@ -3,7 +3,7 @@ package blocking
 import (
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 	"github.com/informerscope/informerscope/internal/live/changes"
 )
 

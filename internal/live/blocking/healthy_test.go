@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 )
 
 // These tests are about objects that look healthy, where an all-clear and a warning can both be wrong.

@@ -3,7 +3,7 @@ package blocking
 import (
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 )
 
 // The kinds of the facts that say why an object cannot be judged.

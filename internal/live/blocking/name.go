@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/resourcename"
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
-	"github.com/informerscope/informerscope/internal/live/resourcename"
 )
 
 // Qualified returns the name that means only this object.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 )
 
 // isDraining reports whether a Node is cordoned, tainted for removal or being deleted.

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
 // Object is an API object. Custom resources give their fields any type, so they are read one by one.

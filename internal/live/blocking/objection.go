@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/conventions"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 // isHeldBack reports whether an object is suspended or gated. The controller that holds it back, such as a job

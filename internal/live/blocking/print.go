@@ -7,7 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/report"
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/wasm/text"
 )

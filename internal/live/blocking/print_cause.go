@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 )
 
 // shownSuspects is how many groups of objects that may explain a problem come before the tree.

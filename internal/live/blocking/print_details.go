@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 )
 
 // What an answer shows of one object unless it shows all.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 )
 
 // What an answer shows of one object's Events unless it shows all.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 )
 
 // meansNoEvidence lists the kinds of the facts that say what is not known about an object.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 )
 
 // reactionTime is how long a controller may take to report that it has begun its work.

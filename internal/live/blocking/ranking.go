@@ -3,7 +3,7 @@ package blocking
 import (
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 )
 
 // strengthOf is a fact's Strength, but also judges text such as status.message, which has no signal.

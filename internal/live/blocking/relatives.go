@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 )
 
 // role says when a related object blocks the object above it.

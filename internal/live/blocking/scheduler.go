@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 )
 
 // The kinds of the facts about a Pod on which its scheduler, Name, has not reported.

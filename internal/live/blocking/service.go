@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/conventions"
-	"github.com/informerscope/informerscope/internal/labelselector"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
+	"github.com/informerscope/informerscope/internal/kube/labelselector"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 // The kinds of the facts about a selector and its Pods.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/conventions"
-	"github.com/informerscope/informerscope/internal/labelselector"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
+	"github.com/informerscope/informerscope/internal/kube/labelselector"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
 // Snapshot is a Source for the objects of a file. It keeps them compressed, and indexes them by hashes.

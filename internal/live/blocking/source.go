@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/conventions"
-	"github.com/informerscope/informerscope/internal/labelselector"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
+	"github.com/informerscope/informerscope/internal/kube/labelselector"
 	"github.com/informerscope/informerscope/internal/live/changes"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 )
 
 // Stage refines a verdict. Where there is no better word, it is the verdict itself.

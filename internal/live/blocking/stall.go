@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 )
 
 // The kinds of the facts that name the step that a controller has not taken.

@@ -3,7 +3,7 @@ package changes
 import (
 	"time"
 
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 // IgnoredTimes returns a notice for each timestamp of an event that is present but not in RFC 3339 format.

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/text"
 )

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 )
 
 func TestARolloutCountsItsOldPods(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagram/running"
-	"github.com/informerscope/informerscope/internal/live/ownership"
+	"github.com/informerscope/informerscope/internal/kube/ownership"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 

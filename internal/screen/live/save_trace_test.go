@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
 	"github.com/informerscope/informerscope/wasm/text"
 )

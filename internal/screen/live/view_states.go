@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/diagram/running"
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
-	"github.com/informerscope/informerscope/internal/labelselector"
+	"github.com/informerscope/informerscope/internal/kube/labelselector"
 )
 
 // server answers the real client's requests in memory, from its own apiserver.Server.

@@ -27,7 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
-	"github.com/informerscope/informerscope/internal/labelselector"
+	"github.com/informerscope/informerscope/internal/kube/labelselector"
 )
 
 var sequencesFlag = flag.Uint64("sequences", 24, "number of random write sequences")

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/kindname"
+	"github.com/informerscope/informerscope/internal/kube/kindname"
 )
 
 // MaxTypes limits the number of informers.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 

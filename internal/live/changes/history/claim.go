@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 // keptClaims limits the changes of owner that a Record remembers.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 const (

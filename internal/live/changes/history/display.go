@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 	"github.com/informerscope/informerscope/internal/text/redact"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/conventions"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 // HolderPath is the only field of a Lease that has a history. A release of the Lease is no change.

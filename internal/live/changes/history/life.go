@@ -5,8 +5,8 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/conventions"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 // Life describes one object from its creation to its deletion.

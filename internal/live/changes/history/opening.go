@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 // maxOpeningAge allows for the whole seconds of managedFields, and for the way of an event.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 // maxBackOffs limits the containers of one Pod whose back-off is remembered.

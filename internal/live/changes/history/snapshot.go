@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
 )
 
 // maxWrites limits Snapshot.Latest.

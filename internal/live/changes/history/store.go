@@ -6,8 +6,8 @@ import (
 	"maps"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/conventions"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/conventions"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 // Limits of a Store. Beyond them, it forgets the objects that changed least recently.

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 const maxRollouts = 64 // that a workload remembers

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 // isShuffled reports whether two strings, or two lists of them, have the same lines or items in a different order.

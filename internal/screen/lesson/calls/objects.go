@@ -7,8 +7,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/objectfields"
-	"github.com/informerscope/informerscope/internal/objectpath"
+	"github.com/informerscope/informerscope/internal/kube/objectfields"
+	"github.com/informerscope/informerscope/internal/kube/objectpath"
 )
 
 // change is the argument of a write. The zero value means that there is no object to write.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/running"
-	"github.com/informerscope/informerscope/internal/health"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/health"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 // Change is an ADDED, MODIFIED or DELETED event of the watch.

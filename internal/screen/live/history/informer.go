@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/running"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 // Kind is a kind of objects that an informer watches.

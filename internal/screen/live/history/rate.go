@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram/eventchart"
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 )
 
 // rate counts the changes of each of the last seconds. On a busy cluster, it reaches further back than the changes do.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/health"
+	"github.com/informerscope/informerscope/internal/kube/health"
 )
 
 // Plot is an operation for which kubectl has a word.

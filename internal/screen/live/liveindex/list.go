@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/objectpath"
+	"github.com/informerscope/informerscope/internal/kube/objectpath"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"

@@ -9,8 +9,8 @@ import (
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
-	"github.com/informerscope/informerscope/internal/objectpath"
+	"github.com/informerscope/informerscope/internal/kube/objectpath"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/kindname"
+	"github.com/informerscope/informerscope/internal/kube/kindname"
 )
 
 var podVariable = regexp.MustCompile(`\bpod(s?)\b`)

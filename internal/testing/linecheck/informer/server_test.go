@@ -16,7 +16,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/objectfields"
+	"github.com/informerscope/informerscope/internal/kube/objectfields"
 )
 
 type pod struct {

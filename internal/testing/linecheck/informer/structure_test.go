@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/objectfields"
+	"github.com/informerscope/informerscope/internal/kube/objectfields"
 	"github.com/informerscope/informerscope/internal/testing/linecheck"
 )
 

@@ -1,0 +1,150 @@
+package conventions
+
+import (
+	"cmp"
+
+	"github.com/informerscope/informerscope/internal/kube/health"
+)
+
+const (
+	revisionAnnotation           = "deployment.kubernetes.io/revision"
+	revisionHistoryAnnotation    = "deployment.kubernetes.io/revision-history"
+	templateGenerationAnnotation = "deprecated.daemonset.template.generation"
+)
+
+// A Deployment's Progressing condition has one of these reasons when no new template is on its way.
+// Scaling does not change the reason.
+var settledReasons = wordsOf("NewReplicaSetAvailable DeploymentPaused DeploymentResumed")
+
+func (o object) deploymentHealth() health.Status {
+	s := o.replicaCounts()
+	s.Revision = stringAt(o.meta, "annotations", revisionAnnotation)
+	progressing := conditionOf(o.status, "Progressing")
+	progress := stringAt(progressing, "reason")
+	s.Old = max(0, countAt(o.status, "replicas")-s.Updated)
+	hasOldReplicas := s.Old > 0
+	isProgressing := progress != "" && !settledReasons.has(progress) && !flag(o.spec, "paused")
+	s.Rolling = hasOldReplicas || isProgressing
+	if hasOldReplicas && flag(o.spec, "paused") {
+		s.Reason = health.Paused
+	}
+	s = o.withWorkloadState(s, o.replicaStatus())
+	if progress == health.DeadlineExceeded && !s.Outdated { // a new template gets a new deadline
+		s.State, s.Reason = health.Failing, progress
+		s = waiting(s, changedAt(progressing).Add(-progressDeadline(o.spec)), 0)
+	}
+	return s
+}
+
+func (o object) replicaSetHealth() health.Status {
+	s := o.replicaCounts()
+	s.Revision = stringAt(o.meta, "annotations", revisionAnnotation)
+	s.Reused = stringAt(o.meta, "annotations", revisionHistoryAnnotation) != ""
+	if s.Wanted == 0 { // an old revision, whose conditions no longer matter
+		s.State = health.Ready
+		return s
+	}
+	s = o.withWorkloadState(s, o.replicaStatus())
+	// When its last ready Pod fails, a ReplicaSet's status only loses fields, which leaves no timestamp.
+	if s.State == health.NotReady && s.Reason != health.NoPods {
+		s.Since, s.Allowance = 0, 0
+	}
+	return s
+}
+
+func (o object) statefulSetHealth() health.Status {
+	s := o.replicaCounts()
+	s.Revision = stringAt(o.status, "updateRevision")
+	// The counts alone cannot tell a rollout from scaling down, because updatedReplicas omits terminating Pods.
+	current := stringAt(o.status, "currentRevision")
+	hasTwoRevisions := current != "" && s.Revision != "" && current != s.Revision
+	s.Rolling = hasTwoRevisions && o.replacesPods()
+	// With a partition, the revisions still differ after the rollout.
+	r, partition := o.replicaStatus(), countAt(o.spec, "updateStrategy", "rollingUpdate", "partition")
+	existing := min(r.existing, s.Wanted)
+	if partition > 0 {
+		s.Rolling = s.Rolling && s.Updated < existing-partition
+	}
+	// After a rollback, the revisions are equal although some Pods have a third one.
+	_, reportsUpdated := number(o.status, "updatedReplicas")
+	r.lacksUpdates = reportsUpdated && o.replacesPods() && s.Updated < s.Wanted-partition
+	hasOldPods := hasTwoRevisions && s.Updated < existing
+	switch {
+	case hasOldPods && !o.replacesPods():
+		s.Reason = health.OnDelete
+	case hasOldPods && partition > 0 && !s.Rolling:
+		s.Reason = health.Partitioned
+	}
+	return o.withWorkloadState(s, r)
+}
+
+func (o object) daemonSetHealth() health.Status {
+	s := health.Status{Counts: health.Replicas, Wanted: countAt(o.status, "desiredNumberScheduled"),
+		Have: countAt(o.status, "numberReady"), Updated: countAt(o.status, "updatedNumberScheduled"),
+		Revision: stringAt(o.meta, "annotations", templateGenerationAnnotation)}
+	// Only an old Pod proves a rollout. A missing or unready Pod looks the same after a Node has joined.
+	r := replicaStatus{existing: countAt(o.status, "currentNumberScheduled"), availableField: "numberAvailable"}
+	hasOldPods := r.existing > s.Updated
+	s.Rolling = hasOldPods && o.replacesPods()
+	if hasOldPods && !o.replacesPods() {
+		s.Reason = health.OnDelete
+	}
+	s = o.withWorkloadState(s, r)
+	if s.Wanted == 0 && countAt(o.status, "observedGeneration") == 0 { // the controller has not counted the Nodes yet
+		s.State = health.NotReady
+	}
+	return s
+}
+
+func (o object) replicaCounts() health.Status {
+	return health.Status{Counts: health.Replicas, Wanted: countOrOne(o.spec, "replicas"),
+		Have: countAt(o.status, "readyReplicas"), Updated: countAt(o.status, "updatedReplicas")}
+}
+
+// replacesPods reports whether the controller of a StatefulSet or a DaemonSet replaces old Pods by itself.
+func (o object) replacesPods() bool { return stringAt(o.spec, "updateStrategy", "type") != "OnDelete" }
+
+// replicaStatus holds what the kinds of workloads report in different fields.
+type replicaStatus struct {
+	existing       int    // Pods
+	availableField string // of the status
+	lacksUpdates   bool   // the controller has yet to replace or create some Pods
+}
+
+// withWorkloadState returns s with the state that follows from its counts and its rollout.
+// It is ready only if kubectl rollout status would return.
+func (o object) withWorkloadState(s health.Status, r replicaStatus) health.Status {
+	observed, isReported := number(o.status, "observedGeneration")
+	generation, _ := number(o.meta, "generation")
+	s.Outdated = isReported && observed < generation
+	// The field is omitted while it is 0. Without minReadySeconds, a ready Pod is available.
+	_, reportsAvailable := number(o.status, r.availableField)
+	countsAvailable := reportsAvailable || countAt(o.spec, "minReadySeconds") > 0
+	lacksAvailable := countsAvailable && countAt(o.status, r.availableField) < s.Wanted
+	if failure := conditionOf(o.status, "ReplicaFailure"); holds(failure) {
+		s.State, s.Reason, s.Since = health.Failing, "ReplicaFailure", unix(changedAt(failure))
+		return s
+	}
+	s.State = health.NotReady
+	// OnDelete and Partitioned do not explain a Pod that is not ready.
+	if s.Have < s.Wanted && s.Reason != health.Paused {
+		s.Reason = ""
+	}
+	switch {
+	case s.Outdated: // the counts prove nothing
+	case s.Wanted > 0 && r.existing+s.Have == 0:
+		s.Reason = health.NoPods
+	case s.Have < s.Wanted, s.Rolling, r.lacksUpdates:
+	case lacksAvailable:
+		s.Reason = cmp.Or(s.Reason, health.NotAvailable)
+	default:
+		s.State = health.Ready
+		return s
+	}
+	return o.withWorkloadWait(s)
+}
+
+// replicaStatus returns that of any workload but a DaemonSet.
+func (o object) replicaStatus() replicaStatus {
+	return replicaStatus{existing: countAt(o.status, "replicas"), availableField: "availableReplicas"}
+}
