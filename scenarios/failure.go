@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/controlloop/engine"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
 )
 
 // Failure is an expectation that did not hold.

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/controlloop/script"
 	"github.com/informerscope/informerscope/internal/coursefile"
 	"github.com/informerscope/informerscope/internal/ondemand"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 	"github.com/informerscope/informerscope/internal/upstream"
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/controlloop/engine"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
 )
 
 // Run is a lesson played to its end on one engine, with the queue that the lesson stands on.

@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/kube/objectfields"
-	"github.com/informerscope/informerscope/internal/lookup"
+	"github.com/informerscope/informerscope/internal/simulate/lookup"
 )
 
 // checkIdentity warns if the command overrides the name, namespace or node in an object's YAML.

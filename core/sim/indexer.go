@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim/internal/steplabel"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/kube/objectfields"
-	"github.com/informerscope/informerscope/internal/lookup"
+	"github.com/informerscope/informerscope/internal/simulate/lookup"
 )
 
 // indexer is the store of an informer or of a structure.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/machine"
-	"github.com/informerscope/informerscope/internal/controlloop/engine"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
 	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 

@@ -12,8 +12,8 @@ import (
 	"github.com/informerscope/informerscope/core/sim/internal/waitingloop"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/controlloop/engine"
-	"github.com/informerscope/informerscope/internal/controlloop/script"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 )
 
 // Config makes a World. The zero value is a work queue with one worker, W1.

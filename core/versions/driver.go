@@ -14,7 +14,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/kube/objectfields"
-	"github.com/informerscope/informerscope/internal/lookup"
+	"github.com/informerscope/informerscope/internal/simulate/lookup"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/lookup"
+	"github.com/informerscope/informerscope/internal/simulate/lookup"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/load"
-	"github.com/informerscope/informerscope/internal/load/answer"
-	"github.com/informerscope/informerscope/internal/load/loadfile"
+	"github.com/informerscope/informerscope/internal/simulate/load"
+	"github.com/informerscope/informerscope/internal/simulate/load/answer"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/internal/ui/loadfigure"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/text"

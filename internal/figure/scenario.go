@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
-	loopengine "github.com/informerscope/informerscope/internal/controlloop/engine"
-	"github.com/informerscope/informerscope/internal/memory"
+	loopengine "github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
+	"github.com/informerscope/informerscope/internal/simulate/memory"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"

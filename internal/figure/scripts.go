@@ -9,7 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/load/loadfile"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 )
 
 // addScripts adds the files of an interactive figure in a post.

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
-	"github.com/informerscope/informerscope/internal/load"
-	"github.com/informerscope/informerscope/internal/load/loadfile"
+	"github.com/informerscope/informerscope/internal/simulate/load"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/text"
 )

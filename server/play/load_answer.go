@@ -4,9 +4,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/load"
-	"github.com/informerscope/informerscope/internal/load/answer"
-	"github.com/informerscope/informerscope/internal/load/loadfile"
+	"github.com/informerscope/informerscope/internal/simulate/load"
+	"github.com/informerscope/informerscope/internal/simulate/load/answer"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/text"
 )

@@ -13,8 +13,8 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/core/workqueue"
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
-	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 )

@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
-	"github.com/informerscope/informerscope/internal/load/loadfile"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

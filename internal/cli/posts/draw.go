@@ -12,7 +12,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/post"
-	"github.com/informerscope/informerscope/internal/memory"
+	"github.com/informerscope/informerscope/internal/simulate/memory"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

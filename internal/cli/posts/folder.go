@@ -13,7 +13,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/load/loadfile"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 )

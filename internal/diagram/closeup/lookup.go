@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/kube/kindname"
 	"github.com/informerscope/informerscope/internal/kube/objectfields"
-	"github.com/informerscope/informerscope/internal/lookup"
+	"github.com/informerscope/informerscope/internal/simulate/lookup"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

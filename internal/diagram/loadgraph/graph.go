@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/internal/simulate/load"
 )
 
 // Graph replays one run.

@@ -3,7 +3,7 @@ package loadgraph
 import (
 	"math"
 
-	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/internal/simulate/load"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

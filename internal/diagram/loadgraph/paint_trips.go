@@ -4,7 +4,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/internal/simulate/load"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/outline"
 )

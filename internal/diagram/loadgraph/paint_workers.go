@@ -6,7 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/internal/simulate/load"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

@@ -3,8 +3,8 @@ package underload
 import (
 	"time"
 
-	"github.com/informerscope/informerscope/internal/load/answer"
-	"github.com/informerscope/informerscope/internal/load/loadfile"
+	"github.com/informerscope/informerscope/internal/simulate/load/answer"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/internal/ui/loadfigure"
 	"github.com/informerscope/informerscope/wasm/still"
 )

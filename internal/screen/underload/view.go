@@ -3,10 +3,10 @@ package underload
 import (
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/load"
-	"github.com/informerscope/informerscope/internal/load/answer"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/simulate/load"
+	"github.com/informerscope/informerscope/internal/simulate/load/answer"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 

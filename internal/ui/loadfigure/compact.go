@@ -3,7 +3,7 @@ package loadfigure
 import (
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/loadgraph"
-	"github.com/informerscope/informerscope/internal/load"
+	"github.com/informerscope/informerscope/internal/simulate/load"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

@@ -8,8 +8,8 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/loadchart"
 	"github.com/informerscope/informerscope/internal/diagram/loadgraph"
 	"github.com/informerscope/informerscope/internal/figure/animation"
-	"github.com/informerscope/informerscope/internal/load"
-	"github.com/informerscope/informerscope/internal/load/answer"
+	"github.com/informerscope/informerscope/internal/simulate/load"
+	"github.com/informerscope/informerscope/internal/simulate/load/answer"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

@@ -7,7 +7,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/apiserver"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )

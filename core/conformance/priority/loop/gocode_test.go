@@ -14,8 +14,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/controlloop/gocode"
-	"github.com/informerscope/informerscope/internal/controlloop/script"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/gocode"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

@@ -14,8 +14,8 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
-	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
 	"github.com/informerscope/informerscope/internal/kube/labelselector"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/apiserver"
 )
 
 // private returns a nested field, whether or not it is exported.

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/load"
-	"github.com/informerscope/informerscope/internal/load/answer"
+	"github.com/informerscope/informerscope/internal/simulate/load"
+	"github.com/informerscope/informerscope/internal/simulate/load/answer"
 )
 
 // aroundFix declares the variables that a fix expects in the user's code.

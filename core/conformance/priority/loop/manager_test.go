@@ -9,8 +9,8 @@ import (
 	"sync/atomic"
 	"testing/synctest"
 
-	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
-	"github.com/informerscope/informerscope/internal/controlloop/script"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/apiserver"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/apiserver"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"

@@ -12,9 +12,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
-	"github.com/informerscope/informerscope/internal/controlloop/engine"
-	"github.com/informerscope/informerscope/internal/controlloop/script"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/apiserver"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"

@@ -13,8 +13,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
 	"github.com/informerscope/informerscope/internal/kube/labelselector"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/apiserver"
 )
 
 // server answers the real client's requests in memory, from its own apiserver.Server.

@@ -7,8 +7,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
-	"github.com/informerscope/informerscope/internal/controlloop/script"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/apiserver"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 )
 
 // The lessons left-behind and shutdown say what a termination signal does to a running reconcile.

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/apiserver"
 	"github.com/informerscope/informerscope/server/testcluster"
 )
 

@@ -26,8 +26,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
-	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
 	"github.com/informerscope/informerscope/internal/kube/labelselector"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/apiserver"
 )
 
 var sequencesFlag = flag.Uint64("sequences", 24, "number of random write sequences")

@@ -8,8 +8,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/figure/program"
-	"github.com/informerscope/informerscope/internal/lookup"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
+	"github.com/informerscope/informerscope/internal/simulate/lookup"
 )
 
 // informerState is the part of a structure that only an informer has.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/informerscope/informerscope/internal/controlloop/engine"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"

@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/controlloop/script"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"

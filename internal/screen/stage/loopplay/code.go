@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core"
-	"github.com/informerscope/informerscope/internal/controlloop/gocode"
-	"github.com/informerscope/informerscope/internal/controlloop/script"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/gocode"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 	"github.com/informerscope/informerscope/wasm/model"
 )
 

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/controlloop/engine"
-	"github.com/informerscope/informerscope/internal/controlloop/script"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

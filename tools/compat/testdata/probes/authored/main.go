@@ -17,11 +17,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/load"
-	"github.com/informerscope/informerscope/internal/load/loadfile"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/simulate/load"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/internal/upstream"
 	"github.com/informerscope/informerscope/internal/upstream/extract"
 	"github.com/informerscope/informerscope/internal/upstream/listing"
