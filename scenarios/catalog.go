@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/coursefile"
-	"github.com/informerscope/informerscope/internal/lazy"
+	"github.com/informerscope/informerscope/internal/screen/course/coursefile"
+	"github.com/informerscope/informerscope/internal/webapp/lazy"
 )
 
 // catalog has the built-in lessons, and parses each on first use. The zero value has no lessons.

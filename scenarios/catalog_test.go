@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/coursefile"
+	"github.com/informerscope/informerscope/internal/screen/course/coursefile"
 )
 
 func TestTheIndexAgreesWithTheParser(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/coursefile"
+	"github.com/informerscope/informerscope/internal/screen/course/coursefile"
 )
 
 func TestCourseSectionsAreComplete(t *testing.T) {

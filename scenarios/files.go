@@ -5,7 +5,7 @@ package scenarios
 import (
 	"embed"
 
-	"github.com/informerscope/informerscope/internal/lazy"
+	"github.com/informerscope/informerscope/internal/webapp/lazy"
 )
 
 //go:embed lessons/*.iq lessons/*.md glossary*.md

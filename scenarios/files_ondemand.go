@@ -5,9 +5,9 @@ package scenarios
 import (
 	"embed"
 
-	"github.com/informerscope/informerscope/internal/lazy"
-	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/text/chinese"
+	"github.com/informerscope/informerscope/internal/webapp/lazy"
+	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 )
 
 //go:embed lessons/*.iq glossary.md

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/coursefile"
-	"github.com/informerscope/informerscope/internal/ondemand"
+	"github.com/informerscope/informerscope/internal/screen/course/coursefile"
 	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 )
 
 // The versions that the lessons are verified against.

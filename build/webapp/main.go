@@ -18,8 +18,8 @@ import (
 	"github.com/andybalholm/brotli"
 
 	"github.com/informerscope/informerscope/internal/figure/standalone"
-	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 	"github.com/informerscope/informerscope/internal/webapp/onefile"
 	"github.com/informerscope/informerscope/internal/webapp/stills"
 )

@@ -30,8 +30,8 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/changeview"
 	"github.com/informerscope/informerscope/internal/diagnosis/sharepanel"
 	"github.com/informerscope/informerscope/internal/diagnosis/viewer"
-	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/ui/link"
+	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 )
 
 // Msg is a message from the host. Action names a control of the view or an event of the host.

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/lazy"
+	"github.com/informerscope/informerscope/internal/webapp/lazy"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

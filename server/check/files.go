@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/cli/lessonpath"
+	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/cli/posts"
 	"github.com/informerscope/informerscope/internal/figure/post"
-	"github.com/informerscope/informerscope/internal/outfile"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 )

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/outfile"
+	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/orders"

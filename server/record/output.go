@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/outfile"
+	"github.com/informerscope/informerscope/internal/cli/outfile"
 )
 
 // output is one trace file, a pipe or standard output.

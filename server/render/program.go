@@ -7,10 +7,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/program"
 	programfigure "github.com/informerscope/informerscope/internal/figure/program/figure"
-	"github.com/informerscope/informerscope/internal/outfile"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

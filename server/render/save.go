@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/outfile"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

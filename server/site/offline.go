@@ -12,9 +12,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/figure/standalone"
-	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

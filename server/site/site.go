@@ -18,10 +18,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/internal/figure/standalone"
-	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
+	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/raster"
 	"github.com/informerscope/informerscope/web/locales"

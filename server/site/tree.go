@@ -16,7 +16,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/informerscope/informerscope/internal/outfile"
+	"github.com/informerscope/informerscope/internal/cli/outfile"
 )
 
 // A Tree is a site before it is written: its files by their slashed paths. The zero Tree is empty; it may

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/viewname"
+	"github.com/informerscope/informerscope/internal/diagram/viewname"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 )

@@ -3,8 +3,8 @@ package page
 import (
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/diagram/viewname"
 	"github.com/informerscope/informerscope/internal/ui/browser"
-	"github.com/informerscope/informerscope/internal/viewname"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 

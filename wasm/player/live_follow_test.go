@@ -6,8 +6,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/live/activity"
 	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/screen/live/activity"
 	"github.com/informerscope/informerscope/wasm/feed"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/informerscope/informerscope/internal/ondemand"
+	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 )
 
 // JSON returns the messages of lang; ok is false when the language is not there.

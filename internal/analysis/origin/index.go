@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis/codepath"
-	"github.com/informerscope/informerscope/internal/goname"
+	"github.com/informerscope/informerscope/internal/recorder/goname"
 )
 
 // function is a declared function that ran, with the literals inside it.

@@ -17,9 +17,9 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/analysis/perfetto"
 	"github.com/informerscope/informerscope/internal/cli/htmlreport"
+	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/input/load"
-	"github.com/informerscope/informerscope/internal/outfile"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

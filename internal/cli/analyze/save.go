@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/internal/outfile"
+	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

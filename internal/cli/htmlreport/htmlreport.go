@@ -7,8 +7,8 @@ import (
 	"io/fs"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/reportpage"
-	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 	"github.com/informerscope/informerscope/internal/webapp/onefile"
 )
 

@@ -15,8 +15,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/outfile"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

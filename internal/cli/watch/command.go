@@ -19,12 +19,12 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/analyze"
 	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 	"github.com/informerscope/informerscope/internal/cli/launch"
+	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/cli/terminal"
 	"github.com/informerscope/informerscope/internal/cli/watchreport"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/live/watchfile"
-	"github.com/informerscope/informerscope/internal/outfile"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

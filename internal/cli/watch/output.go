@@ -7,10 +7,10 @@ import (
 	"io"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/live/watchfile"
-	"github.com/informerscope/informerscope/internal/outfile"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

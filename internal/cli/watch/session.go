@@ -8,11 +8,11 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/cli/terminal"
 	"github.com/informerscope/informerscope/internal/live/changefeed"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/live/watchfile"
-	"github.com/informerscope/informerscope/internal/outfile"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

@@ -20,9 +20,9 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/diagnosis/findingview"
 	"github.com/informerscope/informerscope/internal/input/excerpt"
-	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/link"
+	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/internal/viewname"
+	"github.com/informerscope/informerscope/internal/diagram/viewname"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

@@ -3,7 +3,7 @@ package loop
 import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/internal/viewname"
+	"github.com/informerscope/informerscope/internal/diagram/viewname"
 )
 
 // Picture returns the diagram in the form that it shares with a pipeline.

@@ -6,7 +6,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/closeup"
-	"github.com/informerscope/informerscope/internal/viewname"
+	"github.com/informerscope/informerscope/internal/diagram/viewname"
 )
 
 // Script is how a scenario wants some of its steps drawn.

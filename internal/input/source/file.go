@@ -11,8 +11,8 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/informerscope/informerscope/internal/goname"
 	"github.com/informerscope/informerscope/internal/input/excerpt"
+	"github.com/informerscope/informerscope/internal/recorder/goname"
 )
 
 const byteOrderMark = "\ufeff"

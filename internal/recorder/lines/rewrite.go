@@ -15,7 +15,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/goname"
+	"github.com/informerscope/informerscope/internal/recorder/goname"
 )
 
 // The kinds of block, as in core/trace, which this package cannot import.

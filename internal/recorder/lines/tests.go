@@ -4,7 +4,7 @@ import (
 	"go/ast"
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/goname"
+	"github.com/informerscope/informerscope/internal/recorder/goname"
 )
 
 const ginkgoPackage = "github.com/onsi/ginkgo/v2"

@@ -16,7 +16,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/goname"
+	"github.com/informerscope/informerscope/internal/recorder/goname"
 )
 
 // ToolFlag, as the first argument, makes any program that imports this package act as the -toolexec wrapper.

@@ -13,7 +13,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/diagram/running"
-	"github.com/informerscope/informerscope/internal/live/activity"
+	"github.com/informerscope/informerscope/internal/screen/live/activity"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/internal/screen/live/liveindex"
 	"github.com/informerscope/informerscope/internal/ui/effect"

@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/running"
-	"github.com/informerscope/informerscope/internal/live/activity"
+	"github.com/informerscope/informerscope/internal/screen/live/activity"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/wasm/model"

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/coursefile"
+	"github.com/informerscope/informerscope/internal/screen/course/coursefile"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/scenarios"
 )

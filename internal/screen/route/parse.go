@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/diagram/viewname"
 	"github.com/informerscope/informerscope/internal/figure/figures"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
@@ -14,7 +15,6 @@ import (
 	"github.com/informerscope/informerscope/internal/text/quantity"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/upstream"
-	"github.com/informerscope/informerscope/internal/viewname"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
 )

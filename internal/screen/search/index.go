@@ -8,8 +8,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/informerscope/informerscope/internal/coursefile"
+	"github.com/informerscope/informerscope/internal/screen/course/coursefile"
 	"github.com/informerscope/informerscope/internal/screen/course/lessonload"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/scenarios"

@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/core"
-	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"

@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 )
 
 // fetched are the files that the app fetches in a post, or after a link in it has opened a lesson.

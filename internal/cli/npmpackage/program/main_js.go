@@ -8,7 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/npmpackage"
 	"github.com/informerscope/informerscope/internal/cli/sample"
-	"github.com/informerscope/informerscope/internal/ondemand"
+	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
+	"github.com/informerscope/informerscope/internal/diagram/viewname"
 	"github.com/informerscope/informerscope/internal/figure/program"
-	"github.com/informerscope/informerscope/internal/viewname"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/film"
 )

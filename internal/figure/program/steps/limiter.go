@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/viewname"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
-	"github.com/informerscope/informerscope/internal/viewname"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 

@@ -6,9 +6,9 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/viewname"
 	"github.com/informerscope/informerscope/internal/figure/program"
 	"github.com/informerscope/informerscope/internal/simulate/lookup"
-	"github.com/informerscope/informerscope/internal/viewname"
 )
 
 var lookupMethods = map[string]uint8{

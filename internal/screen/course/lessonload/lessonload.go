@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/coursefile"
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/course/coursefile"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/simulate/load"
 	"github.com/informerscope/informerscope/internal/ui/dom"

@@ -13,9 +13,9 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/lazy"
 	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/internal/upstream/listing"
+	"github.com/informerscope/informerscope/internal/webapp/lazy"
 )
 
 // Limit says why a preview is missing, or differs from the post's figure. Its value is the key of a message.
