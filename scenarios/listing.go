@@ -10,7 +10,7 @@ import (
 	"unicode"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 // mention is a line of a scenario that selects a library's function for the listing, or adds a note to it.

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 
 	"github.com/informerscope/informerscope/internal/figure/standalone"
-	"github.com/informerscope/informerscope/internal/upstream/listing"
+	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 	"github.com/informerscope/informerscope/internal/webapp/postapp"
 )

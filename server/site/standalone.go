@@ -4,8 +4,8 @@ import (
 	"io/fs"
 
 	"github.com/informerscope/informerscope/internal/figure/standalone"
+	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/screen/start"
-	"github.com/informerscope/informerscope/internal/upstream/listing"
 )
 
 // standaloneName is the name of a lesson's standalone file in its folder.

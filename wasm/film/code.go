@@ -6,7 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/figure/codefigure"
-	"github.com/informerscope/informerscope/internal/upstream/listing"
+	"github.com/informerscope/informerscope/internal/listing"
 )
 
 // Source returns the lines that the real libraries run in step n. k.Code must not be nil. The result's type is

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/figure/codefigure"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/screen/stage"
-	"github.com/informerscope/informerscope/internal/upstream"
 )
 
 func downloadedText(effects []Effect) string {

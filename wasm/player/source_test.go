@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
+	listings "github.com/informerscope/informerscope/internal/listing"
+	"github.com/informerscope/informerscope/internal/listing/extract"
 	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
-	"github.com/informerscope/informerscope/internal/upstream/extract"
-	listings "github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/versions/oracle"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/testing/linecheck"
-	"github.com/informerscope/informerscope/internal/upstream"
 )
 
 func TestQueuePathsMatchControllerRuntime(t *testing.T) {

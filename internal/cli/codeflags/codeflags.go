@@ -8,8 +8,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/codefigure"
-	"github.com/informerscope/informerscope/internal/upstream"
-	"github.com/informerscope/informerscope/internal/upstream/extract"
+	"github.com/informerscope/informerscope/internal/listing/extract"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
 )

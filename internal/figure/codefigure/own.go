@@ -3,8 +3,8 @@ package codefigure
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/internal/upstream/listing"
 )
 
 // Own returns the user's own code at a step of a control loop or of a recorded program, with the step's main line

@@ -3,8 +3,8 @@ package codefigure
 import (
 	"time"
 
-	"github.com/informerscope/informerscope/internal/upstream/listing"
-	"github.com/informerscope/informerscope/internal/upstream/walk"
+	"github.com/informerscope/informerscope/internal/listing"
+	"github.com/informerscope/informerscope/internal/listing/walk"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/screen/underload"
-	"github.com/informerscope/informerscope/internal/upstream/listing"
 )
 
 // blockRequest is a code block that web/standalone-blocks.js has found in a page without a build step.

@@ -4,11 +4,11 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/figure/codefigure"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
-	"github.com/informerscope/informerscope/internal/upstream"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 

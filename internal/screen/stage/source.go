@@ -4,14 +4,14 @@ import (
 	"cmp"
 
 	"github.com/informerscope/informerscope/internal/diagram"
+	listings "github.com/informerscope/informerscope/internal/listing"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
+	lines "github.com/informerscope/informerscope/internal/listing/walk"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/internal/upstream"
-	listings "github.com/informerscope/informerscope/internal/upstream/listing"
-	lines "github.com/informerscope/informerscope/internal/upstream/walk"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
 )

@@ -5,9 +5,9 @@ import (
 	"runtime"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/listing/extract"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
-	"github.com/informerscope/informerscope/internal/upstream/extract"
 	"github.com/informerscope/informerscope/wasm/player"
 )
 

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
+	"github.com/informerscope/informerscope/internal/listing/extract"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/home"
@@ -23,7 +24,6 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/domtest"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/internal/upstream/extract"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

@@ -16,7 +16,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 // moduleVariable names the instrumented module in the environment of the second run.

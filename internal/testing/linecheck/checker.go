@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/upstream/walk"
+	"github.com/informerscope/informerscope/internal/listing/walk"
 )
 
 // These limits keep a failure readable.

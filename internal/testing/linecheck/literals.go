@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/upstream"
-	"github.com/informerscope/informerscope/internal/upstream/walk"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
+	"github.com/informerscope/informerscope/internal/listing/walk"
 )
 
 // Literals holds the strings in package walk that name a function or are a path.

@@ -2,7 +2,7 @@ package stepview
 
 import (
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/upstream/walk"
+	"github.com/informerscope/informerscope/internal/listing/walk"
 	"github.com/informerscope/informerscope/wasm/model"
 )
 

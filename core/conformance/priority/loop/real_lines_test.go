@@ -5,8 +5,8 @@ package loop
 import (
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/testing/linecheck"
-	"github.com/informerscope/informerscope/internal/upstream"
 )
 
 func TestWorkerPathsMatchControllerRuntime(t *testing.T) {

@@ -6,10 +6,10 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/listing"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
+	"github.com/informerscope/informerscope/internal/listing/walk"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/internal/upstream"
-	"github.com/informerscope/informerscope/internal/upstream/listing"
-	"github.com/informerscope/informerscope/internal/upstream/walk"
 )
 
 // actions is the simulator's actions that a step touches. A step can end in the middle of a call, so its own

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 const (

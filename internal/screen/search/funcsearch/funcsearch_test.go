@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 func TestFind(t *testing.T) {

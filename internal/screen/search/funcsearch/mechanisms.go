@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/figure/figures"
-	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 // mechanisms are the parts of client-go that have a figure, but are not listed functions. A method without a type is DeltaFIFO's.

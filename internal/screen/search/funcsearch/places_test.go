@@ -8,9 +8,9 @@ import (
 
 	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/listing"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/internal/upstream"
-	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 )

@@ -3,8 +3,8 @@
 package sourcepanel
 
 import (
+	"github.com/informerscope/informerscope/internal/listing"
 	snippet "github.com/informerscope/informerscope/internal/ui/link"
-	"github.com/informerscope/informerscope/internal/upstream/listing"
 )
 
 // Tab is the value of a link's parameter code that selects the panel.

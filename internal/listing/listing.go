@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/upstream"
-	"github.com/informerscope/informerscope/internal/upstream/walk"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
+	"github.com/informerscope/informerscope/internal/listing/walk"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

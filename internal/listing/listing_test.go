@@ -9,10 +9,10 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/listing"
+	"github.com/informerscope/informerscope/internal/listing/extract"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/internal/upstream"
-	"github.com/informerscope/informerscope/internal/upstream/extract"
-	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 )

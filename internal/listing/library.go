@@ -6,7 +6,7 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 // File is the path of the packed Library, relative to the folder web.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 // downloadTimeout limits the wait for a module proxy that does not respond.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 // walker builds a Walk while it applies the events.

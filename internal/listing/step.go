@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/upstream"
-	"github.com/informerscope/informerscope/internal/upstream/walk"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
+	"github.com/informerscope/informerscope/internal/listing/walk"
 )
 
 // Step is the lines of one step that Next line visits. A position counts them from 1. Position 0 is the whole

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/upstream/listing"
+	"github.com/informerscope/informerscope/internal/listing"
 )
 
 // telemetry matches the first line of a simple statement that only logs, traces or measures.

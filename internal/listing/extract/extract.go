@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/upstream"
-	"github.com/informerscope/informerscope/internal/upstream/listing"
-	"github.com/informerscope/informerscope/internal/upstream/notes"
+	"github.com/informerscope/informerscope/internal/listing"
+	"github.com/informerscope/informerscope/internal/listing/notes"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 // Pack returns the content of listing.File. It leaves out the functions that it cannot read, and returns the reasons.

@@ -6,7 +6,7 @@ import (
 	"io"
 	"io/fs"
 
-	"github.com/informerscope/informerscope/internal/upstream/listing"
+	"github.com/informerscope/informerscope/internal/listing"
 )
 
 // File returns the content of listing.File for a command. web is the binary's web app, and can be nil. The
