@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/figure/figures"
-	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/wasm/film"
 )
 

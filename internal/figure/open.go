@@ -7,8 +7,8 @@ import (
 	"path"
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/figure/figures"
-	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"

@@ -7,8 +7,8 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
-	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 )
 

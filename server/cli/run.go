@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 )
 
 // Run runs the command without the process and returns the exit code: 0, 2 for a UsageError,

@@ -12,8 +12,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
+	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/internal/simulate/memory"
 	"github.com/informerscope/informerscope/scenarios"

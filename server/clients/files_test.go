@@ -17,8 +17,8 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/live/watchfile"
+	"github.com/informerscope/informerscope/internal/diagnosis/input"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
 )
 
 // checkKubectlsFiles reads what kubectl prints for three pages of ConfigMaps. It uses a namespace of its own.

@@ -14,10 +14,10 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/diagnosis/input"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
 	"github.com/informerscope/informerscope/internal/kube/rawjson"
-	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/live/watchfile"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
 )

@@ -9,7 +9,7 @@ import (
 
 	validate "k8s.io/apimachinery/pkg/api/validate/content"
 
-	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 )
 
 // changeSource is a Source that diagnoses changes. *hub.Hub documents the method.

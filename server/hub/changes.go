@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changefeed"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/kube/rawjson"
-	"github.com/informerscope/informerscope/internal/live/changefeed"
-	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

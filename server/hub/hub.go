@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/live/changefeed"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changefeed"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

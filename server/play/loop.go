@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 )
 

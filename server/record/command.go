@@ -12,11 +12,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/cli/terminal"
-	"github.com/informerscope/informerscope/internal/live/watchtrace"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/anonymise"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchtrace"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/demo"
 	"github.com/informerscope/informerscope/server/gate"

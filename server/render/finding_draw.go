@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/internal/cli/analyze"
-	"github.com/informerscope/informerscope/internal/diagnosis/findingview"
+	"github.com/informerscope/informerscope/internal/diagnosis/screens/findingview"
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/wasm/film"
 )

@@ -7,7 +7,7 @@ import (
 	"syscall/js"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/diagnosis"
+	diagnosis "github.com/informerscope/informerscope/internal/diagnosis/screens"
 )
 
 const (

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis/anonymise"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/anonymise"
 	"github.com/informerscope/informerscope/wasm/feed"
 )
 

@@ -13,13 +13,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/analysis/anonymise"
-	"github.com/informerscope/informerscope/internal/analysis/perfetto"
 	"github.com/informerscope/informerscope/internal/cli/htmlreport"
 	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
-	"github.com/informerscope/informerscope/internal/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/anonymise"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/perfetto"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

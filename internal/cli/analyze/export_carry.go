@@ -6,10 +6,10 @@ import (
 	"io"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/input/load"
-	"github.com/informerscope/informerscope/internal/live/watchcut"
-	"github.com/informerscope/informerscope/internal/live/watchfile"
+	"github.com/informerscope/informerscope/internal/diagnosis/input"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchcut"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
 )
 
 // watchToCarry returns the watch in the input, or nil if it has no changes and no findings. The input can

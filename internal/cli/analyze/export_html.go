@@ -9,16 +9,16 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/analysis/evidence"
-	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/analysis/report"
 	"github.com/informerscope/informerscope/internal/cli/htmlreport"
 	"github.com/informerscope/informerscope/internal/cli/watchreport"
-	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/input/excerpt"
-	"github.com/informerscope/informerscope/internal/input/segments"
-	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
+	"github.com/informerscope/informerscope/internal/diagnosis/input"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/excerpt"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/segments"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 )
 
 // newPage returns the HTML file for a recording or a watch, and its diagnosis.

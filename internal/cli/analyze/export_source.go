@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/core/trace"
-	code "github.com/informerscope/informerscope/internal/input/source"
+	code "github.com/informerscope/informerscope/internal/diagnosis/input/source"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

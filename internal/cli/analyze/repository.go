@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis/evidence"
-	"github.com/informerscope/informerscope/internal/input/excerpt"
-	sourcetree "github.com/informerscope/informerscope/internal/input/source"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/excerpt"
+	sourcetree "github.com/informerscope/informerscope/internal/diagnosis/input/source"
 )
 
 // repository finds recorded files in the checkout of the controller. The nil

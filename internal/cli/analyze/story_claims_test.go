@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
-	code "github.com/informerscope/informerscope/internal/input/source"
+	code "github.com/informerscope/informerscope/internal/diagnosis/input/source"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/informerscope/informerscope/internal/analysis/report"
 	"github.com/informerscope/informerscope/internal/cli/clusterreader"
-	"github.com/informerscope/informerscope/internal/live/blocking"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/blocking"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/wasm/text"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/live/blocking"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/blocking"
 )
 
 const stuckList = `apiVersion: v1

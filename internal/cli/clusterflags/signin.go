@@ -11,9 +11,9 @@ import (
 
 	"golang.org/x/term"
 
-	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/cli/execplugin"
 	"github.com/informerscope/informerscope/internal/cli/terminal"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/upstream"
 )

@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
 
-	"github.com/informerscope/informerscope/internal/live/blocking"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/blocking"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/live/blocking"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/blocking"
 )
 
 // CheckProxy returns an error if the server is "informerscope serve", and hides what a question needs.

@@ -6,9 +6,9 @@ import (
 	"net/url"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/blocking"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/kube/conventions"
-	"github.com/informerscope/informerscope/internal/live/blocking"
-	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

@@ -10,10 +10,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/fields"
 
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/blocking"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/kube/conventions"
 	"github.com/informerscope/informerscope/internal/kube/labelselector"
-	"github.com/informerscope/informerscope/internal/live/blocking"
-	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

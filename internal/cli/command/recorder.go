@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/runcmd"
 	"github.com/informerscope/informerscope/internal/cli/viewserver"
 	"github.com/informerscope/informerscope/internal/cli/watch"
-	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/server/render"
 )
 

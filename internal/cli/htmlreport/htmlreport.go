@@ -6,7 +6,7 @@ import (
 	"io"
 	"io/fs"
 
-	"github.com/informerscope/informerscope/internal/diagnosis/reportpage"
+	"github.com/informerscope/informerscope/internal/diagnosis/screens/reportpage"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
 	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 	"github.com/informerscope/informerscope/internal/webapp/onefile"

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 )
 
 func TestHandledErrors(t *testing.T) { pinned(t).with("handled").checkHandledErrors() }

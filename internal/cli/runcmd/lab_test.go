@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/analysis/story"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/story"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 )
 

@@ -12,8 +12,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis/codepath"
-	"github.com/informerscope/informerscope/internal/input/source"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/codepath"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/source"
 )
 
 // checkLines compares the recorded paths of testdata/lines with the stack traces that it printed.

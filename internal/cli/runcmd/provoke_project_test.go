@@ -10,7 +10,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/informerscope/informerscope/internal/analysis/faults"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/faults"
 )
 
 // podServer starts a server on loopback that can create, list and watch Pods, and returns its URL.

@@ -14,9 +14,9 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	browser "github.com/informerscope/informerscope/internal/cli/launch"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/recorder/gobuild"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
 	"github.com/informerscope/informerscope/server/cli"

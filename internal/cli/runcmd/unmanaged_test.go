@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/analysis/codepath"
-	"github.com/informerscope/informerscope/internal/analysis/rules"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/codepath"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/rules"
 )
 
 func TestWithoutAManager(t *testing.T) { pinned(t).checkWithoutAManager() }

@@ -4,10 +4,10 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/informerscope/informerscope/internal/input/load"
-	"github.com/informerscope/informerscope/internal/live/changefeed"
-	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/live/watchcut"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changefeed"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchcut"
 )
 
 // changesPath starts the paths of the summaries for the "Who changes what" screen, which the gate serves.

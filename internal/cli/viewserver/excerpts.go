@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"net/http"
 
-	"github.com/informerscope/informerscope/internal/input/excerpt"
-	code "github.com/informerscope/informerscope/internal/input/source"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/excerpt"
+	code "github.com/informerscope/informerscope/internal/diagnosis/input/source"
 )
 
 const sourceEndpoint = "/informerscope/v1/source"

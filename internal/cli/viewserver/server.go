@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/cli/launch"
-	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"

@@ -15,10 +15,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/diagnosis/viewer"
-	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/input/load"
-	"github.com/informerscope/informerscope/internal/input/segments"
+	"github.com/informerscope/informerscope/internal/diagnosis/input"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/segments"
+	"github.com/informerscope/informerscope/internal/diagnosis/screens/viewer"
 	"github.com/informerscope/informerscope/internal/ui/link"
 )
 

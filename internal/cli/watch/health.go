@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/cli/execplugin"
-	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/live/watchfile"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
-	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/live/watchfile"
+	"github.com/informerscope/informerscope/internal/diagnosis/input"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

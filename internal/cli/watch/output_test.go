@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/cli/watchreport"
-	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/live/watchfile"
+	"github.com/informerscope/informerscope/internal/diagnosis/input"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
 )
 
 func stuck(name string) string {

@@ -5,14 +5,14 @@ import (
 	"io"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/analysis/evidence"
-	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/analysis/report"
 	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/cli/terminal"
-	"github.com/informerscope/informerscope/internal/live/changefeed"
-	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/live/watchfile"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changefeed"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

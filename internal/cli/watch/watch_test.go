@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

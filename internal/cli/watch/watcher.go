@@ -17,9 +17,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/informerscope/informerscope/internal/cli/clusterflags"
-	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/live/changes/history"
-	"github.com/informerscope/informerscope/internal/live/watchfile"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes/history"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/upstream"
 )

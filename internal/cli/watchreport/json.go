@@ -4,9 +4,9 @@ import (
 	"io"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/analysis/evidence"
-	"github.com/informerscope/informerscope/internal/analysis/report"
-	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 )
 
 // maxJSONObjects limits the objects in the JSON output without Report.All.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 )
 
 // Object returns the object with a name as Why takes it. The error lists other names.

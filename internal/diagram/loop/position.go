@@ -2,7 +2,7 @@ package loop
 
 import (
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 )
 
 // Position returns the line of the step's subject. Failing that, it returns the line that the explained

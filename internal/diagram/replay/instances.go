@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 )
 
 // A test suite can stop a controller and start it again. The player goes on with each new instance.

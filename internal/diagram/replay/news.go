@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 )
 

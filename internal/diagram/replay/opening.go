@@ -3,7 +3,7 @@ package replay
 import (
 	"cmp"
 
-	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 )
 
 // Opening returns the controller of the first warning, or else the busiest. It returns 0 if there is none.

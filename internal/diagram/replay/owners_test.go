@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis/anonymise"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/anonymise"
 )
 
 func TestOwnersSurviveAFile(t *testing.T) {

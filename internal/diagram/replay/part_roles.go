@@ -1,7 +1,7 @@
 package replay
 
 import (
-	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 )
 
 // partRole is what a part of a trace is to one controller.

@@ -4,7 +4,7 @@ import (
 	"sort"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 )
 

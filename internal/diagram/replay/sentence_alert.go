@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 )
 
 // An alert is a topic that the reader must not miss: the moment of a finding, a stale read, or a deletion. It is one

@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 )
 
 // wordCause says why a key was enqueued.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 )
 
 // A sentence stays for seconds, and a key can fail again meanwhile. Its token then shows a new delay, beside which the

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/analysis/rules"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/rules"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 

@@ -2,7 +2,7 @@ package replay
 
 import (
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 )
 
 // streakKind is a way in which a key enqueues itself. The zero value is none.

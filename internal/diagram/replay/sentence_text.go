@@ -3,7 +3,7 @@ package replay
 import (
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

@@ -2,7 +2,7 @@
 
 package files
 
-import "github.com/informerscope/informerscope/internal/input"
+import "github.com/informerscope/informerscope/internal/diagnosis/input"
 
 // readTrace reads a trace, or converts a watch to one.
 func (f *File) readTrace(in *input.File) (err error) {

@@ -3,7 +3,7 @@ package live
 import (
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/analysis/rules"
-	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/rules"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/scenarios"
 )

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
-	code "github.com/informerscope/informerscope/internal/input/source"
+	code "github.com/informerscope/informerscope/internal/diagnosis/input/source"
 )
 
 // WidgetSource is the file /src/widget_controller.go of a Shop.

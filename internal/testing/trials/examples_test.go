@@ -17,10 +17,10 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/analysis/rules"
-	"github.com/informerscope/informerscope/internal/analysis/story"
-	"github.com/informerscope/informerscope/internal/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/rules"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/story"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
 )
 
 // bugMark says what a finding must point to: text on a line of its call site or stack, a changed

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/analysis/rules"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/rules"
 )
 
 // run records a command in examples/ and returns the recording.

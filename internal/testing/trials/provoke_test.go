@@ -5,7 +5,7 @@ package trials
 import (
 	"path/filepath"
 
-	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 )
 
 // provoke runs the rollout controller's test with a fault, as the guide does, and returns the recording.

@@ -12,8 +12,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/input/source"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/source"
 )
 
 var samples = flag.String("samples", "", "absolute path of the directory to write the web app's recordings to")

@@ -14,8 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
 	"github.com/informerscope/informerscope/server/testcluster"
 )
 

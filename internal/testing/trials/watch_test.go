@@ -22,9 +22,9 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/live/watchfile"
+	"github.com/informerscope/informerscope/internal/diagnosis/input"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
 	"github.com/informerscope/informerscope/server/testcluster"
 )
 

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis/codepath"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hook"
 )
 

@@ -12,7 +12,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/analysis/faults"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/faults"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hook"
 )
 

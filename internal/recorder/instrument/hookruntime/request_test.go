@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/util/flowcontrol"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hook"
 )
 

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis/codepath"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/codepath"
 )
 
 type fakeT struct {

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 )
 
 // The analysis reads the annotations by their text, so this test uses the real reader.
