@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/screen/course/coursefile"
+	"github.com/informerscope/informerscope/internal/simulate/coursefile"
 )
 
 func TestTheIndexAgreesWithTheParser(t *testing.T) {

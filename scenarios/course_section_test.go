@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/screen/course/coursefile"
+	"github.com/informerscope/informerscope/internal/simulate/coursefile"
 )
 
 func TestCourseSectionsAreComplete(t *testing.T) {

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/informerscope/informerscope/internal/screen/course/coursefile"
 	"github.com/informerscope/informerscope/internal/screen/course/lessonload"
 	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/simulate/coursefile"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
