@@ -27,7 +27,7 @@ jobs:
     runs-on: ubuntu-latest
     # Debian, because tools/need installs Debian's packages.
     container:
-      image: golang:1.26-trixie
+      image: golang:1.27-trixie
       options: --init
     timeout-minutes: 45
     steps:

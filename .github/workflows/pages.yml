@@ -18,7 +18,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-go@v7
         with:
-          go-version: 1.26.x
+          go-version: 1.27.x
           cache-dependency-path: "**/go.sum"
       - name: Install a font for the Chinese images
         run: sudo apt-get update && sudo apt-get install -y fonts-noto-cjk

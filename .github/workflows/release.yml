@@ -15,7 +15,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-go@v7
         with:
-          go-version: 1.26.x
+          go-version: 1.27.x
           cache-dependency-path: "**/go.sum"
       - name: Check that the tag was created with make release-tag
         run: git ls-files --error-unmatch web/dist/.packed.zip

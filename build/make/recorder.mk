@@ -27,18 +27,15 @@ bench-fakes: ## compare the CPU time of the fake-client tests in the directory S
 bench-provoke: ## compare the time of the example's tests with and without --provoke
 	$(GO) test -tags trials -run '^$$' -bench ProvokedSuite -benchtime 3x -timeout 30m ./internal/cli/runcmd
 
-# The module's own Go and client-go stay as they are. This uses the next ones with a copy of go.mod.
-NEXT_GO        = go1.27.3
+# The module's own client-go stays as it is. This uses the next one with a copy of go.mod.
 NEXT_CLIENT_GO = v0.38.0
 
-next: export GOTOOLCHAIN = $(NEXT_GO)
-next: ## compile the library with the next client-go, and run a few tests with the next Go
+next: ## compile the library with the next client-go, and run a few tests with it
 	@mkdir -p .bin
 	cp go.mod .bin/next.mod && cp go.sum .bin/next.sum
 	$(GO) get -modfile=.bin/next.mod k8s.io/client-go@$(NEXT_CLIENT_GO)
 	$(GO) build -modfile=.bin/next.mod -mod=mod ./core/cache/... ./core/clientgo/... ./core/informers/... ./core/workqueue/...
-	$(GO) test -modfile=.bin/next.mod -mod=mod ./core/trace ./internal/input ./internal/recorder/instrument/hookruntime
-	$(GO) test -vet=off ./build/webapp
+	$(GO) test -modfile=.bin/next.mod -mod=mod ./core/trace ./internal/diagnosis/input ./internal/recorder/instrument/hookruntime
 
 newest: ## test the hooks on the newest published client-go and controller-runtime, including prereleases
 	$(GO) test -count=1 -v -timeout 30m -tags recorder -run NewestPublished ./internal/cli/runcmd -prereleases

@@ -47,10 +47,9 @@ func TestUntestedToolchainsAndUnpatchedBuildsKeepTheLinkersOutput(t *testing.T) 
 		version              string
 		unpatched, rewritten bool
 	}{
-		{version: "go1.26.8", rewritten: true},
-		{version: "go1.26.1 X:nodwarf5", rewritten: true},
-		{version: "go1.27.3", rewritten: true},
-		{version: "go1.26.8", unpatched: true},
+		{version: "go1.27.5", rewritten: true},
+		{version: "go1.27.1 X:nodwarf5", rewritten: true},
+		{version: "go1.27.5", unpatched: true},
 		{version: "go1.99.0"},
 		{version: "devel go1.99-abcdef"},
 	} {

@@ -14,7 +14,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - run: npm ci
       - run: npx --no-install informerscope check source
       - run: npx --no-install hexo generate

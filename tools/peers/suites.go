@@ -171,7 +171,7 @@ func placeClientGo(r *runner, s suite) (theirs, ours place, err error) {
 		return
 	}
 	side := func(name, replace string) (place, error) {
-		text := fmt.Sprintf("module clientgo.test\n\ngo 1.26.0\n\nrequire k8s.io/client-go %s\n%s", s.version, replace)
+		text := fmt.Sprintf("module clientgo.test\n\ngo 1.27.0\n\nrequire k8s.io/client-go %s\n%s", s.version, replace)
 		p := place{dir: filepath.Join(r.cache, "client-go-tests", name), args: []string{"-mod=mod"}}
 		if err := os.MkdirAll(p.dir, 0o755); err != nil {
 			return p, err
@@ -252,7 +252,7 @@ func kubernetesModule(dir, from, version, clientGo string) (place, error) {
 	if err != nil {
 		return p, err
 	}
-	text := fmt.Appendf(nil, "module kubernetes.test\n\ngo 1.26.0\n\nrequire k8s.io/kubernetes %s\n\n", version)
+	text := fmt.Appendf(nil, "module kubernetes.test\n\ngo 1.27.0\n\nrequire k8s.io/kubernetes %s\n\n", version)
 	for _, m := range staging.FindAllSubmatch(mod, -1) {
 		to := fmt.Sprintf("%s v0%s", m[1], strings.TrimPrefix(version, "v1"))
 		if string(m[1]) == "k8s.io/client-go" {
