@@ -41,7 +41,7 @@ ACTIONLINT  = .bin/actionlint
 SOURCEVET   = .bin/sourcevet
 # Packages that run in the web app but need no browser. They are also tested as WebAssembly on Node.
 NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios wasm/model wasm/text wasm/tell wasm/player wasm/outline wasm/draw wasm/scrubber wasm/scene wasm/still \
-                internal/analysis internal/analysis/explain internal/analysis/rules internal/controlloop/... internal/input internal/live/activity internal/diagram/loop internal/diagram/pipeline internal/diagnosis/viewer \
+                internal/diagnosis/analysis internal/diagnosis/analysis/explain internal/diagnosis/analysis/rules internal/simulate/controlloop/... internal/diagnosis/input internal/screen/live/activity internal/diagram/loop internal/diagram/pipeline internal/diagnosis/screens/viewer \
                 $(addprefix internal/screen/,playground route search share stage))
 # The other modules that CI compiles and lints.
 MODULES = core/conformance/priority deploy examples lab server/clients tools/bench tools/compat tools/pinned
@@ -56,12 +56,12 @@ RACE_PARTIAL_TESTS    = Anonymised|InterruptedExport|UnavailableAPI|OwnLessonsBe
 RACE_CORE_PACKAGES = $(addprefix ./core/,cache informers leak priorityqueue workqueue) $(addprefix ./server/,gate hub room upstream)
 TAGS = browser cluster bench gallery install others snippets release slow soak versions
 # make test covers the main job: the core, the lessons, the diagram, the screens and the proxy.
-MAIN_PACKAGES = core core/% scenarios internal/controlloop/% internal/diagram internal/diagram/% internal/screen/% wasm/% \
+MAIN_PACKAGES = core core/% scenarios internal/simulate/controlloop/% internal/diagram internal/diagram/% internal/screen/% wasm/% \
                 $(addprefix server/,gate hub serve upstream)
 # Of those, it leaves search, PNG output and the library's development tools to the gate.
 SIDE_PACKAGES = internal/screen/search% core/chrome core/dropin core/golden core/leak core/peers/% core/versions wasm/raster
 # It also leaves out the packages that need Kubernetes' typed clients or OpenAPI code, which take minutes to compile.
-HEAVY_PACKAGES = core/clientgo core/controller core/sim/internal/factory internal/live/changes tools/peers/kcm web/docs
+HEAVY_PACKAGES = core/clientgo core/controller core/sim/internal/factory internal/diagnosis/watches/changes tools/peers/kcm web/docs
 ALL_PACKAGES   = $(patsubst $(MODULE)%,.%,$(shell $(GO) list -e ./...))
 QUICK_PACKAGES = $(filter-out $(addprefix ./,$(SIDE_PACKAGES) $(HEAVY_PACKAGES)),$(filter $(addprefix ./,$(MAIN_PACKAGES)),$(ALL_PACKAGES)))
 REST_PACKAGES  = $(filter-out $(QUICK_PACKAGES),$(ALL_PACKAGES))
@@ -136,7 +136,7 @@ compat-all:
 	cd tools/compat && $(GO_TEST) -count=1 ./...
 
 docs: ## update the generated tables in docs/, the READMEs' animations and output, the lesson titles and the functions for search
-	$(GO) test ./internal/diagnosis -run TitlesAreCurrent -update
+	$(GO) test ./internal/diagnosis/screens -run TitlesAreCurrent -update
 	$(GO) test ./internal/screen/search/funcsearch -run PlacesAreCurrent -update
 	$(GO) test ./server/site ./internal/cli/analyze ./internal/webapp/stills -run TestDocsAreCurrent -update
 	$(GO) test ./internal/cli/command -run 'TestTheFirstCommandsWork|TestThePostGuideShows' -update
@@ -255,8 +255,8 @@ lint-all: $(STATICCHECK) $(ACTIONLINT)
 	GOOS=js GOARCH=wasm $(STATICCHECK) ./wasm/...
 	GOOS=js GOARCH=wasm $(GO) vet -tags browser ./internal/ui/app
 	GOOS=js GOARCH=wasm $(STATICCHECK) -tags browser ./internal/ui/app
-	$(GO) vet -tags ondemand ./core ./internal/ondemand ./internal/screen/course/builtincourse ./scenarios ./web/locales
-	$(STATICCHECK) -tags ondemand -tests=false -checks inherit,-U1000 ./core ./internal/ondemand ./internal/screen/course/builtincourse ./scenarios ./web/locales
+	$(GO) vet -tags ondemand ./core ./internal/webapp/ondemand ./internal/screen/course/builtincourse ./scenarios ./web/locales
+	$(STATICCHECK) -tags ondemand -tests=false -checks inherit,-U1000 ./core ./internal/webapp/ondemand ./internal/screen/course/builtincourse ./scenarios ./web/locales
 	cd examples && $(GO) mod tidy -diff
 	cd lab && $(GO) mod tidy -diff
 	for module in $(MODULES); do \

@@ -33,7 +33,7 @@ func tracked(t *testing.T) (names []string) {
 	return names
 }
 
-// The version of client-go is spelled once, in internal/upstream; older ones in core/versions. go.mod asks for it, prose and
+// The version of client-go is spelled once, in internal/listing/upstream; older ones in core/versions. go.mod asks for it, prose and
 // comments agree with it, and nothing else of the program spells it.
 func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 	mod, err := os.ReadFile("go.mod")
@@ -50,15 +50,15 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 	named := regexp.MustCompile(`client-go\s+(?://\s+)?(v0\.\d\d\.\d+)`)
 	// These tests name the versions of recorded programs, which do not follow ours.
 	otherVersions := []string{"internal/recorder/gobuild/gobuild_test.go", "internal/cli/runcmd/modes_test.go", "internal/cli/runcmd/versions_test.go",
-		"internal/cli/runcmd/commands_test.go", "internal/cli/runcmd/types_test.go", "internal/analysis/markdown/markdown_test.go"}
+		"internal/cli/runcmd/commands_test.go", "internal/cli/runcmd/types_test.go", "internal/diagnosis/analysis/markdown/markdown_test.go"}
 	// The line numbers in users' files keep their version after an upgrade.
-	otherVersions = append(otherVersions, "internal/upstream/numbering.go", "internal/upstream/numbering_test.go")
+	otherVersions = append(otherVersions, "internal/listing/upstream/numbering.go", "internal/listing/upstream/numbering_test.go")
 	for _, name := range tracked(t) {
 		ext := path.Ext(name)
 		if slices.Contains(otherVersions, name) {
 			continue
 		}
-		if ext != ".go" && ext != ".md" || name == "CHANGELOG.md" || name == "internal/upstream/upstream.go" || strings.HasPrefix(name, "core/versions/") {
+		if ext != ".go" && ext != ".md" || name == "CHANGELOG.md" || name == "internal/listing/upstream/upstream.go" || strings.HasPrefix(name, "core/versions/") {
 			continue
 		}
 		text, err := os.ReadFile(name)

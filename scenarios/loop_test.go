@@ -17,7 +17,7 @@ import (
 // loopTexts returns the control loop scenarios of the tests, the editor and the reference page.
 func loopTexts(t testing.TB) (names []string, texts map[string]string) {
 	t.Helper()
-	files, _ := filepath.Glob("../internal/controlloop/testdata/*.iq")
+	files, _ := filepath.Glob("../internal/simulate/controlloop/testdata/*.iq")
 	names, texts = []string{"sample"}, map[string]string{"sample": LoopSample()}
 	for _, file := range append(files, "../docs/reference/control-loop-language.md") {
 		data, err := os.ReadFile(file)
@@ -364,9 +364,9 @@ func TestControlLoopCompletion(t *testing.T) {
 func TestCommandsJoinedBySemicolonsAreExplained(t *testing.T) {
 	head := "id: joined\n\n" + Find("status-loop").Program().Source + "\n"
 	for line, want := range map[string]bool{
-		"start; run until idle":                   true,
-		"start；run until idle":                    true,
-		"start;":                                  true,
+		"start; run until idle": true,
+		"start；run until idle":  true,
+		"start;":                true,
 		`kubectl patch Wigdet web labels.a="b;c"`: false,
 	} {
 		if _, err := Parse("joined.iq", head+line+"\n"); err == nil || strings.Contains(err.Error(), "one command per line") != want {

@@ -31,7 +31,7 @@
   const QUIET_DELAY = 5000;
   // How long the timeline has for its first paint before the diagrams are prepared, in ms.
   const REPLAY_DELAY = 400;
-  // Listing a dropped folder stops just beyond the limits of internal/input/segments.
+  // Listing a dropped folder stops just beyond the limits of internal/diagnosis/input/segments.
   const MAX_DEPTH = 17, MAX_ENTRIES = 100001;
 
   /** @param {number} ms */

@@ -56,7 +56,7 @@ func TestPackedSizeDependsOnContentAndLevel(t *testing.T) {
 	}
 }
 
-// The lessons program imports internal/input for Open, so arch_test.go cannot keep the importer out of it.
+// The lessons program imports internal/diagnosis/input for Open, so arch_test.go cannot keep the importer out of it.
 func TestTheLessonsProgramOmitsTheWatchImporter(t *testing.T) {
 	for name, want := range map[string]bool{"app.wasm": false, "diagnosis.wasm": true} {
 		wasm, err := os.ReadFile("dist/" + name)

@@ -21,7 +21,7 @@ import (
 const module = "github.com/informerscope/informerscope"
 
 // testedGo lists the Go versions on which the tests pass with rewritten programs.
-var testedGo = []string{"go1.26", "go1.27"}
+var testedGo = []string{"go1.27"}
 
 // toolchain is the output of "go env -json".
 type toolchain struct{ GOVERSION, GOROOT string }
@@ -57,7 +57,7 @@ func inlining() []string {
 	for _, tree := range []string{"runtime", "internal", "math", "sync", "unicode", "slices", "strings"} {
 		flags = append(flags, "-gcflags="+tree+"/...=")
 	}
-	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "internal/diagram", "internal/load", "wasm/draw", "wasm/graph"} {
+	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "internal/diagram", "internal/simulate/load", "wasm/draw", "wasm/graph"} {
 		flags = append(flags, "-gcflags="+module+"/"+pkg+"=")
 	}
 	return append(flags, "-gcflags="+ebitengine+"=")

@@ -70,7 +70,7 @@ func TestInstall(t *testing.T) {
 		}
 		tagged := t.TempDir()
 		output(t, tagged, nil, "git", "clone", "-q", "--branch", version, repo, ".")
-		output(t, tagged, nil, "go", "test", "-vet=off", "-run", "TestNoTrackedFileHasUpstreamText", "./internal/upstream/extract")
+		output(t, tagged, nil, "go", "test", "-vet=off", "-run", "TestNoTrackedFileHasUpstreamText", "./internal/listing/extract")
 		useInstalled(t, install(t, version), env[0]) // the listings come from the module cache
 	})
 	t.Run("archive", func(t *testing.T) {

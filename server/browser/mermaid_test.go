@@ -35,7 +35,7 @@ var hostileLabels = []string{"end", "a;b", "#35;", "%%{init: {}}%%", "%% x", "<b
 // testedFindings returns the findings of the rules' own test cases, which include the kinds that need a recorder.
 func testedFindings(t *testing.T) (all []evidence.Finding) {
 	name := filepath.Join(t.TempDir(), "examples.json")
-	cmd := exec.Command("go", "test", "-vet=off", "./internal/analysis/rules", "-count=1", "-run", "TestEveryCaseCanBeShared", "-examples", name)
+	cmd := exec.Command("go", "test", "-vet=off", "./internal/diagnosis/analysis/rules", "-count=1", "-run", "TestEveryCaseCanBeShared", "-examples", name)
 	cmd.Dir = Root(t)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)

@@ -75,8 +75,18 @@ func (c cli) authored() (string, error) {
 }
 
 func (c cli) probeAuthored(mode string) (string, error) {
-	source, err := filepath.Abs("testdata/probes/authored/main.go")
+	text, err := readFixture("testdata/probes/authored/main.go")
 	if err != nil {
+		return "", err
+	}
+	// The probe imports today's paths. A release can have a package at the path from which it moved.
+	for released, current := range movedPackages {
+		if _, err := c.find(released); err == nil {
+			text = strings.ReplaceAll(text, "/"+current+`"`, "/"+released+`"`)
+		}
+	}
+	source := filepath.Join(c.tmp, "authored.go")
+	if err := writeFixture(source, text); err != nil {
 		return "", err
 	}
 	return c.probeInside("authored", source, mode, c.files)

@@ -108,7 +108,7 @@ func TestCatchesInsertedLessonStep(t *testing.T) {
 func TestCatchesRemovedJSONField(t *testing.T) {
 	slow(t)
 	const release = "testdata/releases/7d711ee1"
-	c := mutate(t, "internal/analysis/report/*.go", `json:"(advice|site,omitempty)"`, `json:"-"`)
+	c := mutate(t, "internal/diagnosis/analysis/report/*.go", `json:"(advice|site,omitempty)"`, `json:"-"`)
 	command, err := c.newCLI()
 	if err != nil {
 		t.Fatal(err)
@@ -157,7 +157,7 @@ func TestCatchesDroppedDetails(t *testing.T) {
 func TestCatchesMisreadAuthoredFiles(t *testing.T) {
 	slow(t)
 	const release = "testdata/releases/ba6ce9cb"
-	c := mutate(t, "internal/load/questions.go", `Burst: +10,`, "Burst: 20,")
+	c := mutate(t, "internal/simulate/load/questions.go", `Burst: +10,`, "Burst: 20,")
 	maps.Copy(c.overlay, mutate(t, "scenarios/*.go", `Line: m\.sourceLine`, "$0 + 1").overlay)
 	maps.Copy(c.overlay, mutate(t, "scenarios/parse_header.go", `LegacySync = .*`, "LegacySync = false").overlay)
 	read := func(c cli) (string, error) { return c.probeAuthored("read") }

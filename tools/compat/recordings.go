@@ -24,8 +24,12 @@ func (c cli) storeFiles() (string, error) {
 	if err != nil {
 		return "", err
 	}
+	scenarios, err := c.find("internal/simulate/controlloop/testdata", "internal/controlloop/testdata")
+	if err != nil {
+		return "", err
+	}
 	err = errors.Join(
-		os.CopyFS(filepath.Join(c.files, "scenarios"), os.DirFS(filepath.Join(c.dir, "internal/controlloop/testdata"))),
+		os.CopyFS(filepath.Join(c.files, "scenarios"), os.DirFS(filepath.Join(c.dir, scenarios))),
 		os.WriteFile(filepath.Join(c.files, "failing.iq"), []byte(failingScenario), 0o644),
 		c.buildController(nil))
 	if err != nil {
@@ -139,7 +143,7 @@ func (c cli) listCounts(facts *strings.Builder, names []string) error {
 
 // viewerLinks lists what links select in the stored export.
 func (c cli) viewerLinks(facts *strings.Builder) error {
-	viewer, err := c.find("internal/diagnosis/viewer", "internal/ui/viewer", "internal/viewer")
+	viewer, err := c.find("internal/diagnosis/screens/viewer", "internal/diagnosis/viewer", "internal/ui/viewer", "internal/viewer")
 	if err != nil {
 		return err
 	}

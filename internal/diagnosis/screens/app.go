@@ -1,4 +1,4 @@
-// Package diagnosis is the state of the diagnosis program: the recording viewer and "Who changes what",
+// Package screens is the state of the diagnosis program: the recording viewer and "Who changes what",
 // with their header and dialogs. An App takes messages, and returns effects and an element tree. It does
 // not use the browser. wasm/diagnosis runs it in a Web Worker, and web/diagnosis.js is its host.
 //

@@ -46,7 +46,7 @@ func (b *browser) visit(hash string) {
 }
 
 func (b *browser) get(url string) []File {
-	data, err := os.ReadFile("../../" + strings.TrimPrefix(url, b.page.Base))
+	data, err := os.ReadFile("../../../" + strings.TrimPrefix(url, b.page.Base))
 	if err != nil {
 		return nil
 	}

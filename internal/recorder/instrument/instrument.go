@@ -175,7 +175,7 @@ func (s *source) importHook(layout Layout, dir string) {
 	for n := range ast.Preorder(s.file) {
 		switch n := n.(type) {
 		case *ast.ImportSpec:
-			isRedact := strings.HasSuffix(n.Path.Value, `/informerscope/internal/redact"`)
+			isRedact := strings.HasSuffix(n.Path.Value, `/informerscope/internal/text/redact"`)
 			redacts = redacts || isRedact
 			if isRedact || strings.HasSuffix(n.Path.Value, `/internal/recorder/instrument/hook"`) {
 				s.edits = append(s.edits, edit{n.Pos(), n.End(), `_ "unsafe"`})

@@ -227,7 +227,7 @@ func isGenerated(text []byte) bool {
 	return err == nil && ast.IsGenerated(header) || bytes.HasPrefix(text, []byte("//line ")) || bytes.Contains(text, []byte("\n//line "))
 }
 
-// hash must match Hash in internal/input/source.
+// hash must match Hash in internal/diagnosis/input/source.
 func hash(text []byte) string {
 	return fmt.Sprintf("%.8x", sha256.Sum256(bytes.ReplaceAll(bytes.TrimPrefix(text, []byte("\ufeff")), []byte("\r\n"), []byte("\n"))))
 }

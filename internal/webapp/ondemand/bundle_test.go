@@ -10,7 +10,7 @@ import (
 )
 
 func roundTrip(t *testing.T, b *Bundle) *Bundle {
-	packed, err := b.Pack(os.DirFS("../.."))
+	packed, err := b.Pack(os.DirFS("../../.."))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -22,7 +22,7 @@ func roundTrip(t *testing.T, b *Bundle) *Bundle {
 }
 
 func TestTheSourceBundleHasTheFilesThatOtherBuildsEmbed(t *testing.T) {
-	directives, err := os.ReadFile("../../core/source_files.go")
+	directives, err := os.ReadFile("../../../core/source_files.go")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,7 +41,7 @@ func TestTheSourceBundleHasTheFilesThatOtherBuildsEmbed(t *testing.T) {
 }
 
 func TestTheBundleHasEveryTranslatedFileOfTheApp(t *testing.T) {
-	module := os.DirFS("../..")
+	module := os.DirFS("../../..")
 	got := roundTrip(t, Translations).files
 	count := 0
 	for _, root := range []string{"scenarios", "web/locales"} {

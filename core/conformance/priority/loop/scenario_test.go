@@ -97,7 +97,7 @@ var declaresController = regexp.MustCompile(`(?m)^controller \S+ \{`)
 // scenarioFiles returns the control loop lessons, exercises and test scenarios. An exercise
 // is returned twice: with its solution and with its starting code.
 func scenarioFiles(t *testing.T) (all []*scenarios.Lesson) {
-	for _, dir := range []string{"testdata", root + "/scenarios", root + "/internal/controlloop"} {
+	for _, dir := range []string{"testdata", root + "/scenarios", root + "/internal/simulate/controlloop"} {
 		check(filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {
 			if err != nil || filepath.Ext(path) != ".iq" {
 				return err

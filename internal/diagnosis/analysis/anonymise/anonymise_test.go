@@ -116,7 +116,7 @@ func TestUsersModuleCanStillBeToldFromOthers(t *testing.T) {
 }
 
 func TestRecordersOwnMessagesAreKept(t *testing.T) {
-	names, _ := filepath.Glob("../../recorder/instrument/hookruntime/*.go") // the pattern is valid
+	names, _ := filepath.Glob("../../../recorder/instrument/hookruntime/*.go") // the pattern is valid
 	message, found := regexp.MustCompile(`(?m)(?:notice\(|Incomplete = |errSegmentLimit = errors.New\()"([^"]*)"\)?$`), 0
 	for _, name := range names {
 		source, err := os.ReadFile(name)

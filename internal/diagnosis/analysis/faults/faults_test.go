@@ -9,7 +9,7 @@ import (
 )
 
 func TestReadSavedFaults(t *testing.T) {
-	text, err := os.ReadFile("../../../core/trace/testdata/faults.jsonl")
+	text, err := os.ReadFile("../../../../core/trace/testdata/faults.jsonl")
 	if err != nil {
 		t.Fatal(err)
 	}

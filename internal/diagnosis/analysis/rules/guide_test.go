@@ -27,7 +27,7 @@ func TestTheGuidesExampleRuleWorks(t *testing.T) {
 		return strings.ReplaceAll(string(data), "\r", "")
 	}
 	compiled := read("guide_rule_test.go") + read("guide_test.go")
-	blocks := regexp.MustCompile("(?s)```go\n(.*?) *```").FindAllStringSubmatch(read("../../../docs/development/extending.md"), 2)
+	blocks := regexp.MustCompile("(?s)```go\n(.*?) *```").FindAllStringSubmatch(read("../../../../docs/development/extending.md"), 2)
 	for _, block := range blocks {
 		if code := strings.ReplaceAll("\n"+block[1], "\n   ", "\n"); !strings.Contains(compiled, code[1:]) {
 			t.Errorf("extending.md has an example that is not compiled:%s", code)

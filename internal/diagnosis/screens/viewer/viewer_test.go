@@ -129,7 +129,7 @@ func sample(t *testing.T) []byte { return shipped(t, link.Sample) }
 
 func shipped(t *testing.T, source string) []byte {
 	t.Helper()
-	packed, err := os.ReadFile("../../../web/" + link.Shipped(source))
+	packed, err := os.ReadFile("../../../../web/" + link.Shipped(source))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -358,7 +358,7 @@ var unfinished = regexp.MustCompile(`viewer\.[a-z]+|\{[a-z]+\}|NaN|\x{202e}`)
 
 // Whatever the user clicks, the view is complete and the link restores the selection.
 func TestRandomUse(t *testing.T) {
-	fixture, err := os.ReadFile("../../../core/trace/testdata/format2.jsonl")
+	fixture, err := os.ReadFile("../../../../core/trace/testdata/format2.jsonl")
 	if err != nil {
 		t.Fatal(err)
 	}
