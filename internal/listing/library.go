@@ -1,5 +1,8 @@
 // Package listing joins a step's walk with the source text and the notes. Its result, a Listing, has no layout,
 // so the app, the exported files and the terminal all show the same rows.
+//
+// The source is that of client-go and controller-runtime. Package upstream locates their functions, extract reads
+// them from the module cache, walk finds the lines that a step ran, and notes has the texts beside the lines.
 package listing
 
 import (
