@@ -37,6 +37,10 @@ func TestArchiveReturnsEveryEncoding(t *testing.T) {
 	if err := fstest.TestFS(dist, "app.wasm", "app.wasm.gz", "app.wasm.br", "stills/a/0.svg"); err != nil {
 		t.Error(err)
 	}
+	stored, _ := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
+	if names, _ := fs.Glob(stored, Wasm+"*"); len(names) != 1 || names[0] != Wasm+".br" {
+		t.Errorf("the archive stores %v, want only the .br copy", names)
+	}
 	if Verify(archive[:len(archive)/2]) == nil {
 		t.Error("Verify accepts a truncated archive")
 	}
@@ -48,7 +52,7 @@ func TestArchiveReturnsEveryEncoding(t *testing.T) {
 func TestArchiveIsAnOrdinaryZipFile(t *testing.T) {
 	common := make([]byte, 20_000)
 	rand.NewChaCha8([32]byte{}).Read(common)
-	web := fstest.MapFS{Wasm: {Data: common}, Wasm + ".br": {Data: []byte("br")}, "dist/stills/a/empty.svg": {}}
+	web := fstest.MapFS{Wasm: {Data: common}, "dist/stills/a/empty.svg": {}}
 	for _, name := range []string{"a/0.svg", "a/1.svg", "a/page.en.json", "b/0.svg", "b/1.svg"} {
 		web["dist/stills/"+name] = &fstest.MapFile{Data: append([]byte(name), common...)}
 	}

@@ -36,7 +36,7 @@ type mounted struct {
 
 func inDist(name string) bool { return name == "dist" || strings.HasPrefix(name, "dist/") }
 
-// Stat implements fs.StatFS without decompressing the file.
+// Stat implements fs.StatFS. It decompresses a file only if the caller asks for the size of a derived copy.
 func (m *mounted) Stat(name string) (fs.FileInfo, error) {
 	if !inDist(name) {
 		return fs.Stat(m.web, name)
@@ -44,6 +44,9 @@ func (m *mounted) Stat(name string) (fs.FileInfo, error) {
 	archive, err := m.archive()
 	if err != nil {
 		return nil, err
+	}
+	if derived, ok := derivedCopy(archive, name); ok {
+		return derived, nil
 	}
 	return fs.Stat(archive, name)
 }
@@ -57,11 +60,19 @@ func (m *mounted) Open(name string) (fs.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	info, err := fs.Stat(archive, name)
-	if err != nil || info.IsDir() {
-		return archive.Open(name)
+	info, err := m.Stat(name)
+	if err != nil {
+		return nil, err
 	}
-	data, err := fs.ReadFile(archive, name)
+	if info.IsDir() {
+		return openFolder(archive, name)
+	}
+	var data []byte
+	if derived, ok := info.(copyInfo); ok {
+		data, err = derived.read()
+	} else {
+		data, err = fs.ReadFile(archive, name)
+	}
 	if err != nil {
 		return nil, &fs.PathError{Op: "open", Path: name, Err: err}
 	}

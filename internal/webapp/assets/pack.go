@@ -34,14 +34,17 @@ func Gzip(data []byte) []byte {
 	return out.Bytes()
 }
 
-// Pack returns an archive of the folder dist in web, without hidden files. The same files always
-// give the same bytes.
+// Pack returns an archive of the folder dist in web, without hidden files. Of a file that has a .br copy, it
+// stores only that copy, from which [Mount] derives the others. The same files always give the same bytes.
 func Pack(web fs.FS) ([]byte, error) {
 	var out bytes.Buffer
 	archive := zip.NewWriter(&out)
 	err := fs.WalkDir(web, "dist", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || strings.HasPrefix(d.Name(), ".") {
 			return err
+		}
+		if _, isDerived := derivedCopy(web, name); isDerived {
+			return nil
 		}
 		data, err := fs.ReadFile(web, name)
 		if err != nil {
@@ -79,6 +82,6 @@ func Verify(archive []byte) error {
 			return fmt.Errorf("%s: %w", f.Name, err)
 		}
 	}
-	_, err = fs.Stat(files, Wasm)
+	_, err = fs.Stat(Mount(nil, archive), Wasm)
 	return err
 }
