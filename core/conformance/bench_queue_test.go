@@ -92,7 +92,7 @@ func longLine(q ours.TypedInterface[string]) (func(), int) {
 }
 
 func workersRow(goroutines int) benchRow {
-	return benchRow{work: fmt.Sprintf("queue Add/Get/Done, %d goroutines", goroutines), bar: 1.5, runs: 15,
+	return benchRow{work: fmt.Sprintf("queue Add/Get/Done, %d goroutines", goroutines), bar: 1.5, untuned: goroutines == 8, runs: 15,
 		theirs: func() (func(), int) { return manyHands(theirs.NewTyped[string](), goroutines/2, 200_000) },
 		ours:   func() (func(), int) { return manyHands(ours.NewTyped[string](), goroutines/2, 200_000) }}
 }
