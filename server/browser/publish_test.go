@@ -23,8 +23,8 @@ import (
 	"github.com/informerscope/informerscope/server/site"
 )
 
-// documentedSnippets returns, as HTML, the snippets in the README and the English guides that
-// embed a built-in lesson. TestSnippetsAreTakenByTheirTools covers those that need another tool.
+// documentedSnippets returns, as HTML, the snippets that embed a built-in lesson, from the README, the English guides
+// and the reference of embeds. TestSnippetsAreTakenByTheirTools covers those that need another tool.
 func documentedSnippets(t *testing.T) []string {
 	t.Helper()
 	names, err := filepath.Glob(filepath.Join(Root(t), "docs", "guides", "*.md"))
@@ -34,7 +34,7 @@ func documentedSnippets(t *testing.T) []string {
 	fenced := regexp.MustCompile("(?ms)^```\\w*\n(.*?)^```")
 	embeds := regexp.MustCompile(`^(<div[^>]*>)?(<iframe |<informer-scope scenario|\[!\[)`)
 	found := map[string]bool{}
-	for _, name := range append(names, filepath.Join(Root(t), "README.md")) {
+	for _, name := range append(names, filepath.Join(Root(t), "README.md"), filepath.Join(Root(t), "docs/reference/embed-api.md")) {
 		text, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)
@@ -147,7 +147,7 @@ func expectOK(t *testing.T, url string) {
 func TestHomePageForwardsAppLinksAndDocsCopyCode(t *testing.T) {
 	t.Parallel()
 	_, url := writtenSite(t)
-	p := Open(t, url+"docs/authors.html", Options{Before: `if (navigator.clipboard) navigator.clipboard.writeText = async (text) => { window.copied = text; };`})
+	p := Open(t, url+"docs/embed-api.html", Options{Before: `if (navigator.clipboard) navigator.clipboard.writeText = async (text) => { window.copied = text; };`})
 	p.Wait(`document.querySelector(".copyable button")`)
 	if Eval[bool](p, `[...document.querySelectorAll("pre")].some((e) => e.scrollWidth > e.clientWidth)`) {
 		t.Error("a snippet overflows its box")

@@ -10,16 +10,16 @@ import (
 	"testing"
 )
 
-// Each tool builds a site with a standalone file, as the embedding guide says.
+// Each tool builds a site with a standalone file, as the reference of embeds says.
 func TestSnippetOfAStandaloneFile(t *testing.T) {
 	_, content, snippet := standaloneFile(t, "status-loop")
-	guide, err := os.ReadFile(filepath.Join(Root(t), "docs/guides/embedding.md"))
+	reference, err := os.ReadFile(filepath.Join(Root(t), "docs/reference/embed-api.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	documented := func(code string) string {
-		if !strings.Contains(string(guide), "`"+code+"`") {
-			t.Errorf("the guide does not say %s", code)
+		if !strings.Contains(string(reference), "`"+code+"`") {
+			t.Errorf("the reference does not say %s", code)
 		}
 		return code
 	}

@@ -75,6 +75,39 @@ func TestCommandWritesAnEmbedOnlyFolder(t *testing.T) {
 	}
 }
 
+func TestCommandWritesOneCopyOfEachFileUnlessAsked(t *testing.T) {
+	o := options(t)
+	for flag, want := range map[string][]string{
+		"--fast":           {"app.wasm.gz"},
+		"--no-precompress": {"app.wasm", "app.wasm.gz"},
+		"--precompress":    {"app.wasm", "app.wasm.br", "app.wasm.gz"},
+	} {
+		dir := t.TempDir()
+		args := []string{flag, "--fast", "--lessons=1.1", "--lang=en", "-o", dir}
+		var stderr strings.Builder
+		if code := cli.Run(t.Context(), Command(o.Index, o.Web, o.Docs), args, nil, io.Discard, &stderr); code != 0 {
+			t.Fatalf("%s: exit code %d: %s", flag, code, &stderr)
+		}
+		names, err := readManifest(dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got []string
+		for _, name := range names {
+			if strings.HasPrefix(path.Base(name), "app.wasm") {
+				got = append(got, path.Base(name))
+			}
+			hasTwin := packed(name) && slices.Contains(names, strings.TrimSuffix(name, path.Ext(name)))
+			if hasTwin && flag == "--fast" {
+				t.Errorf("by default, %s is a second copy", name)
+			}
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s writes %q, want %q", flag, got, want)
+		}
+	}
+}
+
 func TestCompressedCopiesMatchAndReportProgress(t *testing.T) {
 	o := options(t)
 	o.EmbedOnly, o.NoPrecompress, o.KeepWasm, o.Only, o.Quality = true, false, true, []string{}, 5
@@ -153,7 +186,7 @@ func TestBaseReplacesHost(t *testing.T) {
 			t.Errorf("%s still has the HOST placeholder", name)
 		}
 	}
-	if !bytes.Contains(tree.Get("docs/authors.html"), []byte("https://example.org/iq/v1/embed.js")) {
+	if !bytes.Contains(tree.Get("docs/embed-api.html"), []byte("https://example.org/iq/v1/embed.js")) {
 		t.Error("the snippets do not use --base")
 	}
 }
