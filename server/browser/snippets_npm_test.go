@@ -147,6 +147,9 @@ func shownKeys(first, second string) string {
 // wantInReference checks that the manual gives the lines that a site is set up with.
 func wantInReference(t *testing.T, heading, file string) {
 	_, section, _ := strings.Cut(clitest.Content(t, filepath.Join(Root(t), "docs/reference/generators.md")), "\n## "+heading+"\n")
+	if heading == "Hexo" { // the reference links to the guide for this line
+		section = clitest.Content(t, filepath.Join(Root(t), "docs/guides/posts.md"))
+	}
 	_, code, _ := strings.Cut(section, "```js\n")
 	code, _, _ = strings.Cut(code, "```")
 	lines := map[string]bool{}
