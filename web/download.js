@@ -13,7 +13,7 @@
   // The first byte of a gzip file and of a WebAssembly binary or a part.
   const GZIP = 0x1f, WASM = 0x00;
 
-  // "informerscope site --embed-only" writes the binaries and the data in dist only as .gz files.
+  // By default, "informerscope site" writes the binaries and the data in dist only as .gz files.
   const onlyGzip = !!document.querySelector("meta[name=informerscope-files][content=gzip]");
   const DATA = /(^|\/)web-[0-9a-f]+\/dist\/.*\.(txt|json)$/;
   if (onlyGzip) {

@@ -24,7 +24,7 @@ jobs:
         run: sudo apt-get update && sudo apt-get install -y fonts-noto-cjk
       - id: pages
         uses: actions/configure-pages@v6
-      - run: make site SITE=_site SITE_FLAGS=--no-precompress
+      - run: make site SITE=_site
         env:
           BASE: ${{ steps.pages.outputs.base_url }}/
       - uses: actions/upload-pages-artifact@v5

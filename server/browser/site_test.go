@@ -30,7 +30,7 @@ var today = sync.OnceValues(func() (*site.Tree, error) { return siteOf(informers
 
 // siteOf makes it with that page in front of the program.
 func siteOf(index []byte) (*site.Tree, error) {
-	return site.Make(context.Background(), site.Options{Index: index, Web: os.DirFS(filepath.Join("..", "..", "web")), Docs: informerscope.Docs, NoPrecompress: true, Scale: .3,
+	return site.Make(context.Background(), site.Options{Index: index, Web: os.DirFS(filepath.Join("..", "..", "web")), Docs: informerscope.Docs, OneCopy: true, Scale: .3,
 		Only: []string{"dirty-and-processing", "three-adds-one-job"}})
 }
 

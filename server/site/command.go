@@ -16,7 +16,7 @@ import (
 // Command is site; index and web are the page and its files, docs is its documentation.
 func Command(index []byte, web, docs fs.FS) *cobra.Command {
 	o := Options{Index: index, Web: web, Docs: docs, Quality: 11}
-	dir, fast := "", false
+	dir, fast, precompress := "", false, false
 	cmd := &cobra.Command{
 		Use:   "site -o DIR",
 		Short: "Write the web app, lessons and docs as a static site",
@@ -30,7 +30,7 @@ folder.
 
 A later run removes its own outdated files, and keeps the files that you added.`,
 		Example: `  informerscope site -o public --base https://docs.example.org/informerscope/
-  informerscope site -o public --lang en --no-precompress
+  informerscope site -o public --lang en
   informerscope site -o public --scenarios lessons/
   informerscope site -o static/informerscope --embed-only --lessons dirty-and-processing`,
 		Args: cli.Args(cobra.NoArgs),
@@ -41,6 +41,12 @@ A later run removes its own outdated files, and keeps the files that you added.`
 			if cmd.Flags().Changed("lessons") && len(o.Only) == 0 {
 				return cli.Usagef("--lessons is empty: list at least one lesson, or omit the flag to write all lessons")
 			}
+			if precompress && o.NoPrecompress {
+				return cli.Usagef("--precompress and --no-precompress contradict each other; remove one")
+			}
+			// Each of these flags asks for the uncompressed files of the app.
+			o.KeepWasm = o.KeepWasm || precompress
+			o.OneCopy = !o.KeepWasm && !o.NoPrecompress
 			var err error
 			if o.Base, err = base(o.Base); err != nil {
 				return err
@@ -74,8 +80,9 @@ A later run removes its own outdated files, and keeps the files that you added.`
 	set.StringSliceVar(&o.Only, "lessons", nil, "comma-separated `list` of lesson ids or numbers to write (default: all)")
 	set.StringSliceVar(&o.Languages, "lang", nil, "comma-separated `list` of languages to write: en, zh (default: both)")
 	set.BoolVar(&o.EmbedOnly, "embed-only", false, "write only the web app, the embed script, and the lessons' images")
+	set.BoolVar(&precompress, "precompress", false, "also write uncompressed, .br and .gz copies, for a server that sends precompressed files")
 	set.BoolVar(&o.KeepWasm, "keep-wasm", false, "with --embed-only, keep the uncompressed WebAssembly binaries and the other copies of each file")
-	set.BoolVar(&o.NoPrecompress, "no-precompress", false, "omit the .br and .gz copies, for hosts that compress responses themselves")
+	set.BoolVar(&o.NoPrecompress, "no-precompress", false, "also write the app's files uncompressed, for hosts that compress them with Brotli themselves")
 	set.BoolVar(&fast, "fast", false, "compress faster, at the cost of larger .br and .gz copies")
 	return cmd
 }

@@ -109,6 +109,9 @@ func (s *site) cachedWithApp(name string) bool {
 		return !strings.Contains(rest, "/") // a lesson's images are cached when they are shown
 	}
 	for _, file := range []string{ondemand.Translations.File, ondemand.Source.File, listing.File, assets.Report, standalone.AssetsFile} {
+		if s.onlyGzip() {
+			file += ".gz"
+		}
 		if name == s.app+file {
 			return true
 		}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 )
 
 func TestWorkerCachesPagesOnInstallAndTheAppLater(t *testing.T) {
@@ -47,6 +48,18 @@ func TestWorkerCachesPagesOnInstallAndTheAppLater(t *testing.T) {
 					t.Errorf("%s lacks %s, which %s needs", stage.list, at, page)
 				}
 			}
+		}
+	}
+}
+
+func TestWorkerCachesTextsInTheFormThatTheSiteHas(t *testing.T) {
+	o := options(t)
+	o.Web.(fstest.MapFS)["dist/translations.txt"] = &fstest.MapFile{Data: []byte("texts")}
+	o.Only = []string{}
+	for oneCopy, want := range map[bool]string{false: `dist/translations.txt"`, true: `dist/translations.txt.gz"`} {
+		o.OneCopy = oneCopy
+		if !strings.Contains(string(mustMake(t, o).Get(worker)), want) {
+			t.Errorf("with OneCopy %v, sw.js does not list %s", oneCopy, want)
 		}
 	}
 }

@@ -56,7 +56,7 @@ func (s *site) pack(ctx context.Context) error {
 			return s.compress(ctx, name, w, others)
 		})
 	}
-	s.Progress("writing .br and .gz copies (--fast is quicker, --no-precompress skips this)")
+	s.Progress("writing .br and .gz copies (--fast is quicker)")
 	return each(ctx, work)
 }
 

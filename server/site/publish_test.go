@@ -76,7 +76,9 @@ func TestCommandWritesAnEmbedOnlyFolder(t *testing.T) {
 }
 
 func TestCommandWritesOneCopyOfEachFileUnlessAsked(t *testing.T) {
+	t.Parallel()
 	o := options(t)
+	o.Web.(fstest.MapFS)[wasmFile] = &fstest.MapFile{Data: make([]byte, 2*little)}
 	for flag, want := range map[string][]string{
 		"--fast":           {"app.wasm.gz"},
 		"--no-precompress": {"app.wasm", "app.wasm.gz"},

@@ -43,6 +43,7 @@ type Options struct {
 
 	Languages     []string // the languages to write; empty means all
 	NoPrecompress bool     // omit the .br and .gz copies, except the .gz copies of the WebAssembly binaries
+	OneCopy       bool     // write each file once: only as .gz if the app fetches it, and otherwise uncompressed
 	EmbedOnly     bool     // write only the web app, the embed script and the step images
 	KeepWasm      bool     // with EmbedOnly, write the uncompressed, .br and .gz copies of every file
 
@@ -299,7 +300,7 @@ func (s *site) program() error {
 }
 
 // onlyGzip reports whether the site has one copy of each file: the .gz copy if the app fetches the file.
-func (s *site) onlyGzip() bool { return s.EmbedOnly && !s.KeepWasm }
+func (s *site) onlyGzip() bool { return s.OneCopy || s.EmbedOnly && !s.KeepWasm }
 
 // fetchedByApp reports whether download.js can decompress a file of the folder web. It has the same rule.
 func fetchedByApp(name string) bool {

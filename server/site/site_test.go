@@ -69,7 +69,7 @@ func madeSite(t *testing.T) *Tree {
 	t.Helper()
 	small.once.Do(func() {
 		o := options(t)
-		o.Base = "https://example.org/iq/"
+		o.Base, o.OneCopy = "https://example.org/iq/", true // as the command writes it
 		if !*whole {
 			o.Only = few
 		}
