@@ -91,7 +91,7 @@ func (s *site) fillHome(p *shelf) {
 	p.Doors = p.doors()
 	p.Ways = []way{
 		{p.T("site.teach"), p.T("site.teach.text"), p.App("p=teach"), ""},
-		{p.T("site.embed"), p.T("site.embed.text"), p.Doc("authors"), ""},
+		{p.T("site.embed"), p.T("site.embed.text"), p.Doc("posts"), ""},
 		{p.T("site.write"), p.T("site.write.text"), p.App("p=edit"), ""},
 		{p.T("site.watch"), p.T("site.watch.text"), p.Doc("operators"), "informerscope serve"},
 	}
