@@ -25,6 +25,15 @@ type Passing struct {
 	ID     int     // in continuous time, the same in every frame that shows the same thing
 }
 
+// ShapesID identifies the shapes of a Passing, so that a renderer can reuse what it made of them for an earlier frame.
+type ShapesID struct {
+	first *draw.Shape
+	count int
+}
+
+// ShapesID returns the identity of p.Shapes, which must not be empty.
+func (p Passing) ShapesID() ShapesID { return ShapesID{&p.Shapes[0], len(p.Shapes)} }
+
 // Resting returns the lower layer.
 func (f *Frame) Resting() []draw.Shape {
 	n := len(f.Shapes)

@@ -5,7 +5,6 @@ import (
 	"math"
 
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // layers turns frames into the least drawing: repairs of the resting layer, and the tokens on top of it.
@@ -16,14 +15,8 @@ type layers struct {
 	resting resting
 	passing []stamp
 
-	tokens, lastTokens map[tokenID][]stamp
+	tokens, lastTokens map[diagram.ShapesID][]stamp
 	stamps             []stamp // scratch
-}
-
-// tokenID identifies the shapes of a diagram.Passing.
-type tokenID struct {
-	first *draw.Shape
-	count int
 }
 
 // surface is the image that holds the resting layer.
@@ -38,8 +31,8 @@ func newLayers(v view, canvas image.Rectangle, find labels) *layers {
 		cutter:     cutter{view: v, labels: find},
 		canvas:     canvas,
 		resting:    resting{damage: damage{canvas}},
-		tokens:     map[tokenID][]stamp{},
-		lastTokens: map[tokenID][]stamp{},
+		tokens:     map[diagram.ShapesID][]stamp{},
+		lastTokens: map[diagram.ShapesID][]stamp{},
 	}
 }
 
@@ -53,7 +46,7 @@ func (l *layers) show(f diagram.Frame) {
 	clear(l.tokens)
 	l.passing = l.passing[:0]
 	for _, token := range f.Passing {
-		id := tokenID{&token.Shapes[0], len(token.Shapes)}
+		id := token.ShapesID()
 		stamps := l.lastTokens[id]
 		if stamps == nil {
 			for i := range token.Shapes {

@@ -15,7 +15,7 @@ type layeredSVG struct {
 	resting, passing *app.Slot // nil if nothing is shown
 	shown            diagram.Frame
 	sheet            sheet
-	tokens           map[look][]*dom.Node // of the last frame
+	tokens           map[diagram.ShapesID][]*dom.Node // of the last frame
 }
 
 // sheet is what a drawing needs besides its shapes.
@@ -23,12 +23,6 @@ type sheet struct {
 	size    Size
 	palette draw.Palette
 	prefix  string
-}
-
-// look identifies the shapes of a diagram.Passing.
-type look struct {
-	first *draw.Shape
-	count int
 }
 
 func (s *layeredSVG) show(stage app.Value, f diagram.Frame, on sheet) {
@@ -44,9 +38,9 @@ func (s *layeredSVG) show(stage app.Value, f diagram.Frame, on sheet) {
 	s.shown = f
 
 	layer := drawing(nil, on)
-	tokens := make(map[look][]*dom.Node, len(f.Passing))
+	tokens := make(map[diagram.ShapesID][]*dom.Node, len(f.Passing))
 	for _, p := range f.Passing {
-		id := look{&p.Shapes[0], len(p.Shapes)}
+		id := p.ShapesID()
 		tokens[id] = s.tokens[id]
 		if tokens[id] == nil {
 			tokens[id] = drawing(p.Shapes, on).Children()

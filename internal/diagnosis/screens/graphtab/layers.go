@@ -22,13 +22,7 @@ const (
 type layers struct {
 	shown   diagram.Frame
 	sources []*draw.Shape // of the resting shapes
-	looks   map[look]int
-}
-
-// look identifies the shapes of a diagram.Passing.
-type look struct {
-	first *draw.Shape
-	count int
+	looks   map[diagram.ShapesID]int
 }
 
 func (l *layers) appendResting(b []byte, f diagram.Frame, on *Sheet) []byte {
@@ -60,12 +54,12 @@ func runOf[T any](all []T, from int) []T {
 
 func (l *layers) appendPassing(b []byte, passing []diagram.Passing, on *Sheet) []byte {
 	if l.looks == nil || len(l.looks) >= maxLooks+len(passing) {
-		l.looks = map[look]int{}
+		l.looks = map[diagram.ShapesID]int{}
 		b = append(b, `,"forgets":true`...)
 	}
 	b = append(b, `,"looks":[`...)
 	for _, p := range passing {
-		id := look{&p.Shapes[0], len(p.Shapes)}
+		id := p.ShapesID()
 		if _, known := l.looks[id]; !known {
 			number := len(l.looks)
 			l.looks[id] = number
@@ -74,7 +68,7 @@ func (l *layers) appendPassing(b []byte, passing []diagram.Passing, on *Sheet) [
 	}
 	b = append(b, `],"passing":[`...)
 	for _, p := range passing {
-		number := l.looks[look{&p.Shapes[0], len(p.Shapes)}]
+		number := l.looks[p.ShapesID()]
 		for _, n := range [...]int64{int64(number), int64(math.Round(p.DX * 10)), int64(math.Round(p.DY * 10))} {
 			b = strconv.AppendInt(appendComma(b), n, 10)
 		}
