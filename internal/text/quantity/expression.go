@@ -2,6 +2,7 @@ package quantity
 
 import (
 	"math"
+	"strconv"
 	"strings"
 	"time"
 	"unicode"
@@ -21,6 +22,17 @@ type operand struct {
 type expression struct {
 	rest    string
 	invalid bool
+}
+
+// GoExpression writes a duration as Go code, in the largest unit that divides it: 90 * time.Second.
+func GoExpression(d time.Duration) string {
+	names := []string{"Hour", "Minute", "Second", "Millisecond"}
+	for i, unit := range []time.Duration{time.Hour, time.Minute, time.Second, time.Millisecond} {
+		if d%unit == 0 {
+			return strconv.FormatInt(int64(d/unit), 10) + " * time." + names[i]
+		}
+	}
+	return strconv.FormatInt(int64(d), 10) + " * time.Nanosecond"
 }
 
 // goDuration reads an expression such as time.minute + 30*time.second.

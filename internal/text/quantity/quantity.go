@@ -1,5 +1,6 @@
 // Package quantity reads the numbers and durations that users type or paste: 10k, 1万, 20/s, 5%, 1 min or
 // 30 * time.Second. Pass the text as typed. The caller checks the range of the value, which can be negative.
+// GoExpression writes a duration for generated code.
 //
 // Every error is ErrSyntax, ErrRange or an *AmbiguousError.
 package quantity

@@ -116,3 +116,12 @@ func TestRandomTextsGiveAFiniteValueOrAnError(t *testing.T) {
 		}
 	}
 }
+
+func TestGoExpressionIsReadBack(t *testing.T) {
+	for _, want := range []string{"2 * time.Hour", "1 * time.Minute", "90 * time.Second", "5 * time.Millisecond", "1500 * time.Nanosecond"} {
+		d, err := quantity.Duration(want)
+		if got := quantity.GoExpression(d); got != want || err != nil {
+			t.Errorf("%s is written as %s (%v)", want, got, err)
+		}
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 
 // selector returns the Go selector for a path, and the quoted key if the field is a map entry.
@@ -125,12 +126,4 @@ func expr(x *script.Expr) string {
 	return compare(operand(x.X, n), x.Op, operand(x.Y, n+1), x.X.Type)
 }
 
-func duration(d time.Duration) string {
-	units := [...]time.Duration{time.Hour, time.Minute, time.Second, time.Millisecond, 1}
-	names := [...]string{"Hour", "Minute", "Second", "Millisecond", "Nanosecond"}
-	i := 0
-	for d%units[i] != 0 {
-		i++
-	}
-	return strings.TrimPrefix(strconv.FormatInt(int64(d/units[i]), 10)+" * time."+names[i], "1 * ")
-}
+func duration(d time.Duration) string { return strings.TrimPrefix(quantity.GoExpression(d), "1 * ") }

@@ -2,9 +2,9 @@ package answer
 
 import (
 	"strconv"
-	"time"
 
 	"github.com/informerscope/informerscope/internal/simulate/load"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 
 // Code returns the lines of Go that apply a fix to a controller-runtime project. base has the settings before the fix.
@@ -13,7 +13,7 @@ func Code(base *load.Settings, trial *load.Trial) string {
 	workers := inSetup + options("MaxConcurrentReconciles: "+value(s, "workers"))
 	priority := inSetup + options("UsePriorityQueue: ptr.To("+strconv.FormatBool(s.Queue == load.PriorityQueue)+")")
 	client := "// main, before ctrl.NewManager(cfg, opts)\ncfg.QPS = " + value(s, "qps") + "\ncfg.Burst = " + value(s, "burst")
-	requeue := "// Reconcile\nreturn ctrl.Result{\n\tRequeueAfter: " + goDuration(s.Poll) + ",\n"
+	requeue := "// Reconcile\nreturn ctrl.Result{\n\tRequeueAfter: " + quantity.GoExpression(s.Poll) + ",\n"
 	switch trial.Name {
 	case load.MoreWorkers:
 		return workers
@@ -40,7 +40,7 @@ func Code(base *load.Settings, trial *load.Trial) string {
 	case load.NoResync:
 		return "// main, before ctrl.NewManager(cfg, opts)\nopts.Cache.SyncPeriod = ptr.To(time.Duration(0))"
 	case load.NoSlowKeys:
-		return "// Reconcile, instead of waiting\nif !ready {\n\treturn ctrl.Result{\n\t\tRequeueAfter: " + goDuration(s.SlowWork) + ",\n\t}, nil\n}"
+		return "// Reconcile, instead of waiting\nif !ready {\n\treturn ctrl.Result{\n\t\tRequeueAfter: " + quantity.GoExpression(s.SlowWork) + ",\n\t}, nil\n}"
 	}
 	return ""
 }
@@ -54,21 +54,11 @@ func options(field string) string {
 
 func rateLimiter(s *load.Settings) string {
 	code := inSetup + "limiter := workqueue.NewTypedItemExponentialFailureRateLimiter[ctrl.Request](\n\t" +
-		goDuration(s.BaseDelay) + ", " + goDuration(s.MaxDelay) + ")\n"
+		quantity.GoExpression(s.BaseDelay) + ", " + quantity.GoExpression(s.MaxDelay) + ")\n"
 	if s.HasBucket() {
 		code += "bucket := &workqueue.TypedBucketRateLimiter[ctrl.Request]{\n" +
 			"\tLimiter: rate.NewLimiter(" + value(s, "bucket-qps") + ", " + value(s, "bucket-burst") + "),\n}\n" +
 			"limiter = workqueue.NewTypedMaxOfRateLimiter(limiter, bucket)\n"
 	}
 	return code + options("RateLimiter: limiter")
-}
-
-func goDuration(d time.Duration) string {
-	names := []string{"Hour", "Minute", "Second", "Millisecond"}
-	for i, unit := range []time.Duration{time.Hour, time.Minute, time.Second, time.Millisecond} {
-		if d%unit == 0 {
-			return strconv.Itoa(int(d/unit)) + " * time." + names[i]
-		}
-	}
-	return strconv.FormatInt(int64(d), 10) + " * time.Nanosecond"
 }
