@@ -10,7 +10,7 @@ import (
 )
 
 // style is the state that a token shows.
-type style uint8
+type style uint16
 
 const (
 	asKey style = 1 << iota
