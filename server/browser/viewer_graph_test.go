@@ -150,7 +150,7 @@ func TestGraphTabSavesClips(t *testing.T) {
 	if found := p.violations(); len(found) > 0 {
 		t.Errorf("axe: %q", found)
 	}
-	p.typeInto("clip-to", "5.02")
+	p.typeInto("clip-to", "5020ms")
 	p.waitForText(".g-plan", "plays for about")
 	for i, c := range [][2]string{{"svg", "<svg"}, {"html", "<script"}, {"gif", "GIF89a"}, {"webm", "webm"}} {
 		p.clickNth(".g-format[data-value="+c[0]+"]", 0)

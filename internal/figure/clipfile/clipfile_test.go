@@ -135,6 +135,23 @@ func TestALongSentenceStaysAboveTheGraph(t *testing.T) {
 	}
 }
 
+func TestReadTime(t *testing.T) {
+	const want = 1500 * time.Millisecond
+	for _, typed := range []string{"1.5", "1.500", "1,5", " 1.5 s", "1500ms", "0m1.5s", "1.5秒", "00:00:01.5"} {
+		if got, err := ReadTime(typed); got != want || err != nil {
+			t.Errorf("ReadTime(%q) = %v, %v", typed, got, err)
+		}
+	}
+	if got, _ := ReadTime("1m"); got != time.Minute {
+		t.Errorf("1m is read as %v", got)
+	}
+	for _, typed := range []string{"", "soon", "1:30", "1,500"} {
+		if got, err := ReadTime(typed); err == nil {
+			t.Errorf("%q is read as %v", typed, got)
+		}
+	}
+}
+
 func TestTheScriptIsCurrent(t *testing.T) {
 	if original, err := os.ReadFile("../../../web/clip.js"); err != nil || string(original) != spriteScript {
 		t.Errorf("clip.js differs from web/clip.js; run go generate ./internal/figure/clipfile (%v)", err)

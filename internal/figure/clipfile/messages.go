@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram/replay"
+	"github.com/informerscope/informerscope/internal/text/quantity"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -24,6 +25,15 @@ func Seconds(d time.Duration) string {
 		d = d.Truncate(time.Millisecond)
 	}
 	return d.String()
+}
+
+// ReadTime reads a time that a user has typed into a clip dialog. A number without a unit is in seconds.
+func ReadTime(typed string) (time.Duration, error) {
+	if at, err := quantity.DurationIn(typed, time.Second); err == nil {
+		return at, nil
+	}
+	// As a count, 1.500 could mean 1500. As a time in a recording, it is a fraction.
+	return quantity.Duration(typed + "s")
 }
 
 // FormatName returns the label of a format's button.

@@ -7,7 +7,6 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
-	"github.com/informerscope/informerscope/internal/text/quantity"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -117,7 +116,7 @@ func (f *clipForm) choose(from, to time.Duration) {
 	f.typed = [2]string{fieldText(from), fieldText(to)}
 }
 
-// fieldText has a unit, because "1.250" alone is ambiguous.
+// fieldText includes the unit, because the fields have no label for it.
 func fieldText(at time.Duration) string { return at.Truncate(time.Millisecond).String() }
 
 // read takes the selection from the fields, and reports whether both hold a time. A bare number is in seconds.
@@ -128,7 +127,7 @@ func (f *clipForm) read() bool {
 		if typed == fieldText(*edge) {
 			continue
 		}
-		at, err := quantity.DurationIn(typed, time.Second)
+		at, err := clipfile.ReadTime(typed)
 		if err != nil || at < 0 {
 			return false
 		}

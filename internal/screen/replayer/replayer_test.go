@@ -95,7 +95,7 @@ func TestABadStretchIsRefusedAtOnce(t *testing.T) {
 	c := open(t, 100)
 	c.Update(setSpeed{1})
 	c.Update(ToggleClip{})
-	for to, want := range map[string]string{"soon": "Enter a time", "-1": "Enter a time", "0": "Nothing was recorded", "1m30s": "more than a minute"} {
+	for to, want := range map[string]string{"soon": "Enter a time", "-1": "Enter a time", "0": "Nothing was recorded", "1m30s": "more than a minute", "90.000": "more than a minute"} {
 		c.Update(typeEdge{1, to})
 		if c.saved("gif") != "" || !strings.Contains(c.clipStatus(), want) {
 			t.Errorf("a clip to %q says %q, want %q", to, c.clipStatus(), want)

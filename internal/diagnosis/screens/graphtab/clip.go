@@ -18,7 +18,7 @@ const SaveClip = "clip-save"
 // clipDialog is the state of "Save as a clip".
 type clipDialog struct {
 	isOpen                 bool
-	from, to               string // as typed, in seconds
+	from, to               string // as typed
 	anonymises, noSentence bool
 
 	job     *clipfile.Job                 // nil unless a file is being drawn
@@ -28,8 +28,8 @@ type clipDialog struct {
 
 // typed returns the stretch in the dialog's fields. It can reach beyond the recording.
 func (d *clipDialog) typed() (s Stretch, ok bool) {
-	from, fromErr := time.ParseDuration(d.from + "s")
-	to, toErr := time.ParseDuration(d.to + "s")
+	from, fromErr := clipfile.ReadTime(d.from)
+	to, toErr := clipfile.ReadTime(d.to)
 	return Stretch{from, to}, fromErr == nil && toErr == nil && to > from
 }
 

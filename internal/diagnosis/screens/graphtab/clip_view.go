@@ -48,7 +48,7 @@ func (m *Model) Dialog(in *dom.Node, lang string) {
 func (v view) clipFields(in *dom.Node) {
 	for _, field := range [][2]string{{"from", v.clip.from}, {"to", v.clip.to}} {
 		label := in.Add("label", v.t("graphtab.clip."+field[0]))
-		label.Add("input", "").Set("type", "number").Set("min", "0").Set("step", "any").Set("data-input", "clip-"+field[0]).Set("data-shows", field[1])
+		label.Add("input", "").Set("type", "text").Set("spellcheck", "false").Set("data-input", "clip-"+field[0]).Set("data-shows", field[1])
 		label.Add("", v.t("graphtab.clip.unit"))
 	}
 	in.Append(v.speedMenu())

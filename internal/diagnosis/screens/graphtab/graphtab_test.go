@@ -186,6 +186,7 @@ func TestTheDialogJudgesAClipBeforeItIsDrawn(t *testing.T) {
 		starts         bool
 	}{
 		{"1", "3", "plays for about", true},
+		{"500ms", "3s", "plays for about", true},
 		{"95", "200", "so the clip stops there", true},
 		{"0", "90", "of the recording fits", false},
 		{"200", "300", "Nothing was recorded", false},
