@@ -5,8 +5,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
-	"strings"
+
+	"golang.org/x/mod/modfile"
 )
 
 // currentTree returns the modules that the go command would build in the working directory, or nil.
@@ -56,7 +56,12 @@ func workspaceModules() (dirs []string) {
 		return nil
 	}
 	text, _ := os.ReadFile(name) // an unreadable workspace has no modules
-	for _, dir := range usedPaths(normalise(text)) {
+	work, err := modfile.ParseWork(name, []byte(normalise(text)), nil)
+	if err != nil { // the go command cannot build in this workspace either
+		return nil
+	}
+	for _, use := range work.Use {
+		dir := use.Path
 		if !filepath.IsAbs(dir) {
 			dir = filepath.Join(filepath.Dir(name), dir)
 		}
@@ -65,25 +70,4 @@ func workspaceModules() (dirs []string) {
 		}
 	}
 	return dirs
-}
-
-// usedPaths returns the arguments of the use directives in a go.work file.
-func usedPaths(text string) (paths []string) {
-	inBlock := false
-	for line := range strings.Lines(text) {
-		line, _, _ = strings.Cut(line, "//")
-		isUse := inBlock
-		if !inBlock {
-			line, isUse = strings.CutPrefix(strings.TrimSpace(line), "use")
-		}
-		switch argument := strings.TrimSpace(line); {
-		case !isUse, argument == "":
-		case argument == "(", argument == ")":
-			inBlock = argument == "("
-		default:
-			unquoted, _ := strconv.Unquote(argument) // "" if it has no quotes
-			paths = append(paths, cmp.Or(unquoted, argument))
-		}
-	}
-	return paths
 }
