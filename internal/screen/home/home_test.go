@@ -2,6 +2,7 @@ package home
 
 import (
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -198,6 +199,17 @@ func TestOnlyTheKeyOfTheSentenceIsRinged(t *testing.T) {
 			if ringed == 0 {
 				t.Fatalf("%s at %v: %s has no ring", size.Name, m.Now(), m.sentence().Key)
 			}
+		}
+	}
+}
+
+func TestAClipShowsNoMessageID(t *testing.T) {
+	messageID := regexp.MustCompile(`^\w+(\.\w+)+$`)
+	var link demo.Link
+	shot := Camera(link, Film(link, "en").Wide, "en")(time.Second)
+	for _, line := range []string{shot.Rest, shot.Footer[0], shot.Footer[1]} {
+		if messageID.MatchString(line) {
+			t.Errorf("the clip shows %q", line)
 		}
 	}
 }

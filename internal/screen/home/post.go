@@ -76,6 +76,6 @@ func Camera(link demo.Link, size clipfile.Size, lang string) clipfile.Camera {
 	plain := func(id string, args ...string) string { return text.Plain(env.Text(id, args...)) }
 	return func(at time.Duration) clipfile.Shot {
 		m.AdvanceTo(at)
-		return clipfile.Shot{Frame: m.Frame(env), Rest: m.Narration(plain), Footer: [2]string{plain("tour.real")}}
+		return clipfile.Shot{Frame: m.Frame(env), Rest: m.Narration(plain)}
 	}
 }
