@@ -1,5 +1,6 @@
 # Building needs only Go. make test also needs Chrome or Chromium ($CHROME selects one), and the other tests
-# need Node, npm and a C compiler. tools/need installs the missing ones with Homebrew, or with apt-get and sudo.
+# need Node 26, npm and a C compiler. tools/need installs the missing ones with Homebrew, or with apt-get and sudo.
+# Without Homebrew, install Node yourself.
 
 GO         ?= go
 # Set to true to skip rendering the lesson steps in make wasm.

@@ -37,6 +37,9 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: make test fmt lint-js unit-slow lint lint-all
   # The recorder uses its portable code everywhere except on linux/amd64.
