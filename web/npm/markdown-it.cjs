@@ -25,7 +25,7 @@ const SLIDE_BOX = '<div class="informerscope-slide" style="max-width:680px;margi
 const SLIDEV_WRAPPER = /^\s*<\/?CodeBlockWrapper\b[^>]*>\s*$/;
 
 /**
- * @param {import("markdown-it")} md
+ * @param {import("markdown-it").MarkdownIt} md
  * @param {Readonly<Options>} options
  */
 module.exports = function informerscope(md, options = {}) {
@@ -48,7 +48,8 @@ module.exports = function informerscope(md, options = {}) {
     }
     // VitePress parses a page again when one of these changes.
     const included = inputs.filter((input) => input !== host.file && fs.existsSync(input));
-    env?.includes?.push(...included.map((input) => input.split(path.sep).join("/")));
+    const includes = /** @type {string[] | undefined} */ (env?.includes);
+    includes?.push(...included.map((input) => input.split(path.sep).join("/")));
   });
 };
 

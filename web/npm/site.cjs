@@ -25,7 +25,7 @@ function folderWith(start, names) {
 /** Reports whether the host is a development server. A build stays strict even if NODE_ENV says otherwise. */
 const isDevelopmentServer = () => process.env.NODE_ENV === "development" && !process.argv.includes("build");
 
-/** @type {Map<string, {cache: Cache, isHostCurrent: boolean}>} */
+/** @type {Map<string, {cache: InstanceType<typeof Cache>, isHostCurrent: boolean}>} */
 const caches = new Map();
 
 /**
