@@ -22,7 +22,7 @@ const configsOf = (host) => ["ts", "mts", "js", "mjs", "cjs"].map((extension) =>
 
 /** The caches in which the hosts keep what their plugins returned. */
 const HOST_CACHES = {
-  astro: [".astro/data-store.json", "node_modules/.astro/data-store.json"],
+  astro: [".astro", "node_modules/.astro"].flatMap((folder) => [`${folder}/data-store.json`, `${folder}/data-store`]),
   docusaurus: ["node_modules/.cache/webpack", "node_modules/.cache/rspack"],
 };
 

@@ -119,6 +119,18 @@ test("Astro's base is read, or else asked for", async () => {
   fs.rmSync("astro.config.mjs");
 });
 
+test("Astro's cache is deleted if it cannot be trusted, whether it is one file or chunks", () => {
+  const stores = [".astro", "node_modules/.astro"].flatMap((folder) => [`${folder}/data-store.json`, `${folder}/data-store/chunk`]);
+  const files = [...stores, "astro.config.mjs"].map((name) => `stale/${name}`);
+  for (const file of files) {
+    fs.mkdirSync(file.replace(/[^/]+$/, ""), { recursive: true });
+    fs.writeFileSync(file, "");
+  }
+  fs.writeFileSync("stale/package.json", "{}");
+  execFileSync(process.execPath, ["-e", 'import("informerscope/remark")'], { cwd: "stale" });
+  assert.deepEqual(files.filter((file) => fs.existsSync(file)), ["stale/astro.config.mjs"]);
+});
+
 test("Go sees the paths of Windows with slashes", () => {
   const { toGo, fromGo } = createRequire(import.meta.url)("./node_modules/informerscope/system.cjs").pathsWith("\\");
   for (const [typed, seen] of [["C:\\我的 blog\\a.md", "/C:/我的 blog/a.md"], ["..\\a.md", "../a.md"], ["\\\\host\\share\\a.md", "/UNC:/host/share/a.md"]]) {
