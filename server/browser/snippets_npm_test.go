@@ -52,20 +52,22 @@ export const collections = { posts: defineCollection({ loader: glob({ pattern: "
 	"src/pages/post.astro": "---\nimport { getEntry, render } from \"astro:content\"; import Page from \"../layouts/Page.astro\";\n" +
 		"const { Content } = await render(await getEntry(\"posts\", \"post\"));\n---\n<Page><Content /></Page>",
 	"astro.config.mjs": `import { defineConfig } from "astro/config";
+import { unified } from "@astrojs/markdown-remark";
 import mdx from "@astrojs/mdx";
 import informerscope from "informerscope/remark";
 export default defineConfig({
   // base: "/old",
   base: "/blog",
   integrations: [mdx()], devToolbar: { enabled: false },
-  markdown: { remarkPlugins: [informerscope] },
+  markdown: { processor: unified({ remarkPlugins: [informerscope] }) },
 });`,
 }
 
+// astroSite returns a site with one post. Without --ignore-lock, Astro can detach its server, which would outlive the test.
 func astroSite(post string) pluginSite {
 	return pluginSite{
 		packages: "astro", files: astroFiles, setup: map[string]string{"astro.config.mjs": "Astro"}, post: post,
-		build: "npx astro build", server: "node_modules/.bin/astro dev --host 127.0.0.1 --port $PORT", out: "dist", assets: "public",
+		build: "npx astro build", server: "node_modules/.bin/astro dev --ignore-lock --host 127.0.0.1 --port $PORT", out: "dist", assets: "public",
 		enter: followLink, page: "post/", darken: `document.body.style.color = "#eee"`, isSPA: true,
 	}
 }
