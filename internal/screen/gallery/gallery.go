@@ -126,10 +126,11 @@ func (g *Gallery) copyCodeBlock(f *figure) {
 }
 
 func (g *Gallery) card(f *figure) *dom.Node {
-	picture := dom.A().Class("still").ID(f.stillID())
+	// The link takes its name from the image. With a label of its own, it would have to repeat all text in the picture.
+	image := dom.Div().ID(f.stillID()).Role("img").Aria("label", g.Say("figures.play", "title", f.Title))
+	picture := dom.A().Class("still").Body(image)
 	edit := dom.A().DataSet("act", "figure-edit").Text(g.Say("figures.edit"))
 	picture.Href(g.Link(route.Hash{Page: "lesson", Lesson: f.ID, Step: figures.FirstStep}))
-	picture.Aria("label", g.Say("figures.play", "title", f.Title))
 	if f.packed != "" {
 		edit.Href(g.Link(route.Hash{Page: "edit", File: true, Packed: f.packed, Step: f.Cover}))
 	}
