@@ -146,8 +146,9 @@ func pack(quality int) error {
 		return err
 	}
 	names = append(names, previews...)
-	errs := make([]error, len(names))
+	errs := make([]error, len(names)+1)
 	var all sync.WaitGroup
+	all.Go(func() { errs[len(names)] = compressLessonPreviews(quality) })
 	for i, name := range names {
 		all.Go(func() { errs[i] = compress(filepath.Join("web", name), quality) })
 	}
@@ -162,13 +163,25 @@ func pack(quality int) error {
 	return write(filepath.Join("web", assets.Archive), archive)
 }
 
+// compressLessonPreviews compresses the steps that the app shows while it loads.
+func compressLessonPreviews(quality int) error {
+	const quickQuality = 5 // there are hundreds of files
+	names, err := filepath.Glob(dist + "/stills/*/*.json")
+	for _, name := range names {
+		if filepath.Base(filepath.Dir(name)) != "home" { // pack has these
+			err = errors.Join(err, compress(name, min(quality, quickQuality)))
+		}
+	}
+	return err
+}
+
 // compress writes name.gz and name.br, unless they were made from the same content and quality.
 func compress(name string, quality int) error {
 	data, err := os.ReadFile(name)
 	if err != nil {
 		return err
 	}
-	stampFile, stamp := filepath.Join(work, filepath.Base(name)+".stamp"), fmt.Appendf(nil, "%s %d", hash(data), quality)
+	stampFile, stamp := filepath.Join(work, "stamps", name), fmt.Appendf(nil, "%s %d", hash(data), quality)
 	if _, err := os.Stat(name + ".br"); err == nil && contains(stampFile, stamp) {
 		return nil
 	}
