@@ -40,7 +40,7 @@ func TestTheLessonsProgramOmitsOnlyUnusedMessages(t *testing.T) {
 
 	// The program imports these files, but the linker drops the functions that look the messages up.
 	unlinked := map[string]string{
-		"changes/words.go":   "live/changes.Words.",
+		"changes/words.go":   "watches/changes.Words.",
 		"explain/finding.go": "explain.(*Explainer).Summary",
 	}
 	for _, function := range unlinked {
