@@ -335,7 +335,7 @@ func TestDiagnosisWorksOfflineAndInTheSingleFile(t *testing.T) {
 	release()
 	waitProgramCached(p, f.dir, "diagnosis")
 	waitCached(p, "operator.rec$")
-	waitCached(p, "listings.txt$")
+	waitCached(p, "listings.txt.gz$")
 	f.set(func() {
 		f.gone = true
 		if slices.ContainsFunc(f.requests, func(path string) bool { return strings.Contains(path, "/dist/app.") }) {
