@@ -13,8 +13,11 @@ import (
 )
 
 func TestArchiveReturnsEveryEncoding(t *testing.T) {
-	wasm := make([]byte, 20_000)
-	rand.NewChaCha8([32]byte{}).Read(wasm)
+	// Posts name their files by a hash, so a .gz copy must not depend on how many bytes are written at a time.
+	wasm, random := make([]byte, 300_000), rand.New(rand.NewPCG(1, 2))
+	for i := range wasm {
+		wasm[i] = byte(random.IntN(8))
+	}
 	var br bytes.Buffer
 	w := brotli.NewWriter(&br)
 	w.Write(wasm)

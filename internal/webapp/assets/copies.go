@@ -2,6 +2,7 @@ package assets
 
 import (
 	"bytes"
+	"compress/gzip"
 	"io"
 	"io/fs"
 	"path"
@@ -40,14 +41,18 @@ func (c copyInfo) read() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	data, err := io.ReadAll(brotli.NewReader(bytes.NewReader(packed)))
-	if err != nil {
+	plain := brotli.NewReader(bytes.NewReader(packed))
+	if path.Ext(c.name) != ".gz" {
+		return io.ReadAll(plain)
+	}
+	// Streaming keeps the uncompressed program out of memory.
+	var out bytes.Buffer
+	w := gzip.NewWriter(&out)
+	if _, err := io.Copy(w, plain); err != nil {
 		return nil, err
 	}
-	if path.Ext(c.name) == ".gz" {
-		return Gzip(data), nil
-	}
-	return data, nil
+	err = w.Close()
+	return out.Bytes(), err
 }
 
 // folder is an open folder that also lists the derived copies.
