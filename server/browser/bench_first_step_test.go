@@ -55,7 +55,7 @@ func TestBenchPageFirstMotion(t *testing.T) {
 }
 
 func slowShelf(t *testing.T) *shelf {
-	tree, err := today()
+	tree, err := uncompressedSite()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,6 +5,7 @@ package browser
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"fmt"
 	"mime"
 	"net/http"
@@ -24,6 +25,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/evanw/esbuild/pkg/api"
 
+	informerscope "github.com/informerscope/informerscope"
 	"github.com/informerscope/informerscope/core/peers/page"
 	"github.com/informerscope/informerscope/internal/testing/hardware"
 	"github.com/informerscope/informerscope/server/site"
@@ -96,6 +98,13 @@ type reading struct {
 	rest            time.Duration // busy in ten seconds of rest
 	frames          int           // animation frames in them
 }
+
+// uncompressedSite has the app's files uncompressed, so that shelf sends them with Brotli, as it does the peers' files.
+var uncompressedSite = sync.OnceValues(func() (*site.Tree, error) {
+	o := siteOptions(informerscope.IndexHTML)
+	o.OneCopy, o.NoPrecompress = false, true
+	return site.Make(context.Background(), o)
+})
 
 // shelf serves everything from this machine, packed as hard as brotli does, and counts what it sends.
 type shelf struct {
@@ -292,7 +301,7 @@ func (s *shelf) load(t *testing.T, url string, e entrant, rest bool) (r reading)
 // TestBenchPage measures the page, the element and three peers, served from this machine in one run, and prints
 // the result.
 func TestBenchPage(t *testing.T) {
-	tree, err := today()
+	tree, err := uncompressedSite()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -30,8 +30,12 @@ var today = sync.OnceValues(func() (*site.Tree, error) { return siteOf(informers
 
 // siteOf makes it with that page in front of the program.
 func siteOf(index []byte) (*site.Tree, error) {
-	return site.Make(context.Background(), site.Options{Index: index, Web: os.DirFS(filepath.Join("..", "..", "web")), Docs: informerscope.Docs, OneCopy: true, Scale: .3,
-		Only: []string{"dirty-and-processing", "three-adds-one-job"}})
+	return site.Make(context.Background(), siteOptions(index))
+}
+
+func siteOptions(index []byte) site.Options {
+	return site.Options{Index: index, Web: os.DirFS(filepath.Join("..", "..", "web")), Docs: informerscope.Docs, OneCopy: true, Scale: .3,
+		Only: []string{"dirty-and-processing", "three-adds-one-job"}}
 }
 
 // writtenTo writes a site into a folder.
