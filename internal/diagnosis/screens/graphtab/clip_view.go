@@ -3,7 +3,9 @@ package graphtab
 import (
 	"cmp"
 	"strconv"
+	"strings"
 	"time"
+	"unicode"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
@@ -49,7 +51,9 @@ func (v view) clipFields(in *dom.Node) {
 	for _, field := range [][2]string{{"from", v.clip.from}, {"to", v.clip.to}} {
 		label := in.Add("label", v.t("graphtab.clip."+field[0]))
 		label.Add("input", "").Set("type", "text").Set("spellcheck", "false").Set("data-input", "clip-"+field[0]).Set("data-shows", field[1])
-		label.Add("", v.t("graphtab.clip.unit"))
+		if hasUnit := strings.ContainsFunc(field[1], unicode.IsLetter); !hasUnit {
+			label.Add("", v.t("graphtab.clip.unit"))
+		}
 	}
 	in.Append(v.speedMenu())
 }

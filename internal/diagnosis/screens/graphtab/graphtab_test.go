@@ -202,6 +202,14 @@ func TestTheDialogJudgesAClipBeforeItIsDrawn(t *testing.T) {
 	}
 }
 
+func TestOnlyABareTimeIsFollowedByAUnit(t *testing.T) {
+	root := dom.New("div")
+	clipDialogFor(payroll(100), "500ms", "3").Dialog(root, "zh")
+	if got := root.TextContent(); !strings.Contains(got, "从到秒") {
+		t.Errorf("the dialog says %q, want a unit after the second field only", got)
+	}
+}
+
 func TestAnAnonymisedClipHasNoNames(t *testing.T) {
 	m := clipDialogFor(payroll(3), "0", "1.5")
 	for _, wantsNames := range []bool{true, false} {
