@@ -13,8 +13,9 @@ import (
 	"time"
 )
 
-// commandTimeout bounds one build or probe. A build with a cold cache takes minutes.
-const commandTimeout = 9 * time.Minute
+// commandTimeout bounds one build or probe. The first render builds the whole web app, and under
+// make test-all it does so at a low priority, beside the browser tests.
+const commandTimeout = 25 * time.Minute
 
 // checkout is a source tree of Informerscope.
 type checkout struct {
