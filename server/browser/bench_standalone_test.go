@@ -39,6 +39,7 @@ func TestBenchPageTenStandaloneFilesAreIdle(t *testing.T) {
 	}
 	Eval[[]any](p, each(`w.document.querySelector("#next").click()`))
 	p.Wait(each(`w.meter.pending === 0 && w.`+shownStep(1)) + `.every(Boolean)`)
+	Eval[[]int](p, each(`w.meter.frames = w.meter.timers = 0`)) // the step's own motion has ended
 	busy := p.Busy()
 	time.Sleep(idle)
 	busy = p.Busy() - busy
