@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"encoding/pem"
+	"errors"
 	"io"
 	"net"
 	"net/http"
@@ -68,6 +69,30 @@ func serve(t testing.TB, c gate.Config) served {
 
 // stillDemo is a demo whose time stands still unless the test moves it.
 func stillDemo() *demo.Demo { return demo.New(7) }
+
+// lastChange returns the resourceVersion of the demo's last change to a collection. The test fails if
+// there is none after since. It asks the demo, because the watch cache can be behind.
+func lastChange(t testing.TB, d *demo.Demo, resource, namespace, since string) int {
+	t.Helper()
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel() // Next then returns the stored events, and does not wait for more
+	w, err := d.Watch(ctx, hub.Collection{Resource: gate.Resource{Resource: resource}, Namespace: namespace}, since)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer w.Close()
+	last := 0
+	for {
+		e, err := w.Next(ctx)
+		if errors.Is(err, context.Canceled) && last > 0 {
+			return last
+		}
+		if err != nil {
+			t.Fatalf("no last change to %s after %s: %v", resource, since, err)
+		}
+		last = number(t, e.Object.ResourceVersion)
+	}
+}
 
 // followed is what clients get of up.
 func followed(t testing.TB, up hub.Upstream) gate.Source { return hub.New(t.Context(), up, nil) }

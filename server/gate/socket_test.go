@@ -80,16 +80,39 @@ func TestASocketSaysWhatAStreamSays(t *testing.T) {
 		t.Errorf("subprotocol = %q, want the one that was offered", conn.Subprotocol())
 	}
 	stream := openWatch(t, s, path)
-	for marks := 0; marks < 2; { // the end of the initial events, and the first silence after what followed
-		a, b := readFrame(t, conn), stream.next()
+	fromSocket := func() event { return readFrame(t, conn) }
+	same := func(a, b event) event {
+		t.Helper()
 		if a.Type != b.Type || string(a.Object) != string(b.Object) {
 			t.Fatalf("socket %s %.200s, stream %s %.200s, want the same", a.Type, a.Object, b.Type, b.Object)
 		}
-		if a.Type == "BOOKMARK" {
-			marks++
-			d.Advance(later(marks))
+		return a
+	}
+	var e event
+	for e.Type != "BOOKMARK" { // the end of the initial events
+		e = same(fromSocket(), stream.next())
+	}
+	start := e.object(t).Metadata.ResourceVersion
+	d.Advance(later(1))
+	// Each watch has its own idle timer, so only one of them may send a bookmark between two changes.
+	for last := lastChange(t, d, "pods", "", start); number(t, e.object(t).Metadata.ResourceVersion) < last; {
+		e = same(nextChange(t, fromSocket), nextChange(t, stream.next))
+	}
+	if e = same(fromSocket(), stream.next()); e.Type != "BOOKMARK" {
+		t.Errorf("after the last change: %s %.200s, want a bookmark", e.Type, e.Object)
+	}
+}
+
+// nextChange returns the next event that is not a bookmark.
+func nextChange(t testing.TB, next func() event) event {
+	t.Helper()
+	for end := time.Now().Add(30 * time.Second); time.Now().Before(end); {
+		if e := next(); e.Type != "BOOKMARK" {
+			return e
 		}
 	}
+	t.Fatal("the watch sent only bookmarks for 30 s")
+	return event{}
 }
 
 func TestSocketsNeedOurOriginAndTheToken(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"path"
 	"strconv"
 	"strings"
 	"testing"
@@ -298,6 +299,12 @@ func TestAListAndItsWatchMakeTheNextList(t *testing.T) {
 			w := openWatch(t, s, query+sep+"watch=1&allowWatchBookmarks=true&resourceVersion="+start.Metadata.ResourceVersion)
 			_, _ = d.Act("scale", "shop") // the first Deployment changes, unless a rollout is changing it already
 			d.Advance(later(3))
+			collection, _, _ := strings.Cut(query, "?")
+			namespace := ""
+			if strings.Contains(collection, "/namespaces/shop/") {
+				namespace = "shop"
+			}
+			final := lastChange(t, d, path.Base(collection), namespace, start.Metadata.ResourceVersion)
 			var end list
 			last, _ := strconv.Atoi(start.Metadata.ResourceVersion)
 			events := 0
@@ -306,8 +313,8 @@ func TestAListAndItsWatchMakeTheNextList(t *testing.T) {
 				o := e.object(t)
 				rv, _ := strconv.Atoi(o.Metadata.ResourceVersion)
 				if e.Type == "BOOKMARK" {
-					// The list may have gone on meanwhile.
-					if end = listOf(t, s, query); rv == number(t, end.Metadata.ResourceVersion) {
+					// The watch cache may be behind the demo, and the list may have gone on meanwhile.
+					if end = listOf(t, s, query); rv >= final && rv == number(t, end.Metadata.ResourceVersion) {
 						break
 					}
 					continue
