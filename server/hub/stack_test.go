@@ -123,7 +123,9 @@ clusters: [{name: c, cluster: {server: "https://cluster", ` + authority + `}}], 
 	}
 	server := g.Server()
 	go func() { _ = server.Serve(st.front) }() // it ends with an error, as it should
-	if st.client, err = dynamic.NewForConfig(&rest.Config{Host: "http://gate", Dial: st.front.dial, QPS: -1}); err != nil {
+	toGate := &rest.Config{Host: "http://gate", Dial: st.front.dial, QPS: -1}
+	toGate.Wrap(func(next http.RoundTripper) http.RoundTripper { return closeAfterWatch{next} })
+	if st.client, err = dynamic.NewForConfig(toGate); err != nil {
 		t.Fatal(err)
 	}
 	st.http = &http.Client{Transport: &http.Transport{DialContext: st.front.dial}}
