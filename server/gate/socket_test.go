@@ -94,7 +94,7 @@ func TestASocketSaysWhatAStreamSays(t *testing.T) {
 	}
 	start := e.object(t).Metadata.ResourceVersion
 	d.Advance(later(1))
-	// Each watch has its own idle timer, so only one of them may send a bookmark between two changes.
+	// Each watch has its own idle timer, so one can send a bookmark between two changes when the other does not.
 	for last := lastChange(t, d, "pods", "", start); number(t, e.object(t).Metadata.ResourceVersion) < last; {
 		e = same(nextChange(t, fromSocket), nextChange(t, stream.next))
 	}
