@@ -118,6 +118,12 @@ func (row option) spelled(value string) string {
 	return value
 }
 
+// ReadSwitch reads true, false, or another spelling of them that an option accepts.
+func ReadSwitch(value string) (isOn, isKnown bool) {
+	isOn, isKnown = answers[strings.ToLower(tidyValue("", value))]
+	return isOn, isKnown
+}
+
 func (row option) setSwitch(value string) error {
 	answer, isKnown := answers[strings.ToLower(value)]
 	if !isKnown {

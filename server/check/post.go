@@ -13,7 +13,6 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/post"
-	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -41,8 +40,14 @@ func blocksIn(name string, warnings io.Writer) (blocks []subject) {
 		for _, b := range all {
 			blocks = append(blocks, subject{page: page, block: b})
 		}
-		if plan.IsMeantAsPlan(page.Name, string(page.Source())) {
+		switch isPlan, unclear := page.IsPlan(); {
+		case isPlan:
 			blocks = append(blocks, subject{plan: page.Name})
+			if unclear != nil { // serve --plan takes it, but render does not
+				warn(unclear.Error())
+			}
+		case unclear != nil:
+			blocks = append(blocks, subject{err: unclear})
 		}
 	}
 	if err != nil {

@@ -79,9 +79,14 @@ func TestCheckTestsAPlanAsAClassWouldRunIt(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const quiz, lesson = "~~~informerscope\nscreen: quiz\n~~~\n", "~~~informerscope\nlesson: backoff-ladder\n~~~\n"
 	for source, want := range map[string]string{
-		lesson + quiz:                          "ok    p.md  a class plan; stops: 2",
-		quiz + lesson:                          "FAIL  p.md:2: a quiz repeats the questions of the stops above it",
-		"~~~informerscope\nAd a\n~~~\n" + quiz: "FAIL  p.md:2: unknown verb",
+		"---\nplan: true\n---\n" + lesson: "ok    p.md  a class plan; stops: 1",
+		"---\nplan: ture\n---\n" + lesson: `FAIL  p.md:2: plan "ture"`,
+		// A class would refuse these minutes and this quiz.
+		"---\nminutes: 0.5\n---\n~~~informerscope\nAdd a\n~~~\n": "ok    p.md:4",
+		"---\nplan: false\n---\n" + quiz:                         "ok    p.md:4",
+		lesson + quiz:                                            "ok    p.md  a class plan; stops: 2",
+		quiz + lesson:                                            "FAIL  p.md:2: a quiz repeats the questions of the stops above it",
+		"~~~informerscope\nAd a\n~~~\n" + quiz:                   "FAIL  p.md:2: unknown verb",
 	} {
 		if err := os.WriteFile("p.md", []byte(source), 0o644); err != nil {
 			t.Fatal(err)

@@ -49,6 +49,11 @@ func (r *Run) Copy(ctx context.Context, in *Folder, out string) error {
 	if err := c.checkSources(); err != nil {
 		return err
 	}
+	plans, err := c.leaveOutNotes()
+	defer c.warnOfOldNotes(plans)
+	if err != nil {
+		return withUnread(unread, err)
+	}
 	u := update{store: c.store, pages: c.pages, owner: c.target, searched: siteFolders(outDir, filepath.Dir(c.store.dir))}
 	u.outputs = func(all *result) ([]output, error) {
 		if unread != nil {
@@ -63,6 +68,7 @@ func (r *Run) Copy(ctx context.Context, in *Folder, out string) error {
 	for _, warning := range c.warnings {
 		r.warn(warning)
 	}
+	c.sayWhatIsLeftOut(plans)
 	if all.hasScripts() && isInVitePress(outDir) {
 		r.warn(fmt.Sprintf("%s is in a VitePress site, which refuses the scripts of interactive figures: keep the blocks in the post and use the plugin informerscope/markdown-it", c.out))
 	}

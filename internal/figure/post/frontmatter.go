@@ -19,16 +19,15 @@ var frontMatters = []*regexp.Regexp{
 	regexp.MustCompile(`(?ms)\A\s*(?:;;;\s*\n)?\s*"[^"\n]+" *:.*?^;;;[ \t\r]*$`),
 }
 
-// withoutFrontMatter returns what the Markdown parser reads, with the same offsets as source.
-func withoutFrontMatter(source []byte) (body []byte, front string) {
-	body = withUnixBreaks(source)
-	front = findFrontMatter(body)
+// withoutFrontMatter returns what the Markdown parser reads, with the same offsets as lines.
+func withoutFrontMatter(lines []byte, front string) []byte {
+	body := bytes.Clone(lines)
 	for i := range len(front) {
 		if body[i] != '\n' {
 			body[i] = ' '
 		}
 	}
-	return body, front
+	return body
 }
 
 // withUnixBreaks returns a copy in which every line ends in "\n", and empty lines replace a byte order mark.
@@ -60,18 +59,42 @@ func findFrontMatter(body []byte) string {
 	return ""
 }
 
-// frontMatterValue returns the text of the first of some keys, in any letter case, or "". A key can also be in Hugo's params.
-func frontMatterValue(front string, keys ...string) string {
-	fields := jsonFields(front)
-	if fields == nil {
-		fields = lineFields(front)
+// frontMatterFields returns the values by their keys in lower case. A key can also be in Hugo's params. A value has its
+// quotes and its comment.
+func frontMatterFields(front string) map[string]string {
+	if fields := jsonFields(front); fields != nil {
+		return fields
 	}
+	return lineFields(front)
+}
+
+// frontMatterValue returns the text of the first of some keys, or "".
+func frontMatterValue(front string, keys ...string) string {
+	fields := frontMatterFields(front)
 	for _, key := range keys {
-		if value := fields[key]; value != "" {
+		if value := strings.Trim(scalar(fields[key]), " “”‘’[]\"'"); value != "" {
 			return value
 		}
 	}
 	return ""
+}
+
+var (
+	doubleQuoted    = regexp.MustCompile(`^"(?:[^"\\]|\\.)*"`)
+	singleQuoted    = regexp.MustCompile(`^'(?:[^']|'')*'`)
+	trailingComment = regexp.MustCompile(`(?:^|\s)#.*`)
+)
+
+// scalar returns a value without its quotes and its comment.
+func scalar(value string) string {
+	var text string
+	if json.Unmarshal([]byte(doubleQuoted.FindString(value)), &text) == nil {
+		return text
+	}
+	if quoted := singleQuoted.FindString(value); quoted != "" {
+		return strings.ReplaceAll(quoted[1:len(quoted)-1], "''", "'")
+	}
+	return strings.TrimSpace(trailingComment.ReplaceAllString(value, ""))
 }
 
 func jsonFields(front string) map[string]string {
@@ -79,17 +102,15 @@ func jsonFields(front string) map[string]string {
 	if strings.HasPrefix(object, `"`) {
 		object = "{" + object + "}"
 	}
-	var top map[string]any
+	var top, params map[string]json.RawMessage
 	if json.Unmarshal([]byte(object), &top) != nil {
 		return nil
 	}
+	_ = json.Unmarshal(top["params"], &params) // it is optional
 	fields := map[string]string{}
-	params, _ := top["params"].(map[string]any)
-	for _, level := range []map[string]any{params, top} {
+	for _, level := range []map[string]json.RawMessage{params, top} {
 		for key, value := range level {
-			if text, ok := value.(string); ok {
-				fields[strings.ToLower(key)] = text
-			}
+			fields[strings.ToLower(key)] = string(value)
 		}
 	}
 	return fields
@@ -113,7 +134,7 @@ func lineFields(front string) map[string]string {
 		isAllIndented := parent == ""
 		isOwn := !isNested || isInParams || isAllIndented
 		if isOwn && fields[key] == "" {
-			fields[key] = strings.Trim(m[3], " \t\r\"'“”‘’[]")
+			fields[key] = strings.TrimSpace(m[3])
 		}
 	}
 	return fields

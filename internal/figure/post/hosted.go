@@ -28,7 +28,7 @@ func (p *Post) WithBlocks(found []Found) (*Post, error) {
 			unused = append(unused, skipped.Block)
 		}
 	}
-	hosted := &Post{Name: p.Name, Lang: p.Lang, IsLangUnsure: p.IsLangUnsure}
+	hosted := &Post{Name: p.Name, Lang: p.Lang, IsLangUnsure: p.IsLangUnsure, Mark: p.Mark}
 	for _, f := range found {
 		text := strings.TrimRight(strings.ReplaceAll(f.Text, "\r\n", "\n"), "\n") + "\n"
 		i := slices.IndexFunc(unused, func(b *Block) bool { return strings.TrimSpace(b.Text) == strings.TrimSpace(text) })

@@ -31,8 +31,10 @@ type Post struct {
 	IsLangUnsure bool
 	Blocks       []*Block
 	Skipped      []Skipped
+	Mark         PlanMark
 
 	source   []byte
+	front    string // the front matter, at the start of source
 	encoding charset
 }
 
@@ -90,11 +92,13 @@ func Read(name string, source []byte, dialect Dialect) (*Post, error) {
 	}
 	lines := withUnixBreaks(source)
 	lookalikes := findLookalikes(lines)
+	p.front = findFrontMatter(lines)
 	if len(lookalikes) == 0 && !bytes.Contains(bytes.ToLower(source), []byte(figure.Language)) {
+		p.Mark = (&reader{post: p, front: p.front, lineEnds: lineEnds(source, lines)}).planMark()
 		return p, nil
 	}
 	r := &reader{post: p, dialect: dialect.of(name), lineEnds: lineEnds(source, lines)}
-	r.body, r.front = withoutFrontMatter(source)
+	r.body, r.front = withoutFrontMatter(lines, p.front), p.front
 	r.document, r.fences = r.dialect.parse(r.body)
 	r.listings = r.spansOf(listingTag)
 	if r.dialect.isHugo {
@@ -112,6 +116,7 @@ func Read(name string, source []byte, dialect Dialect) (*Post, error) {
 		return nil, &EncodingError{name + ":" + strconv.Itoa(r.lineAt(invalid)), figure.NewProblem("post.encoding")}
 	}
 	p.Lang, p.IsLangUnsure = language(r.front, prose(r.document, r.body), p.Blocks)
+	p.Mark = r.planMark()
 	return p, nil
 }
 
@@ -178,8 +183,11 @@ func (p *Post) Warnings() (warnings []string) {
 	return warnings
 }
 
-// Align takes the language and the line numbers from the file of which a generator passed only the body.
+// Align takes the language, the plan mark and the line numbers from the file of which a generator passed only the body.
 func (p *Post) Align(file *Post) {
+	if file.front != "" {
+		p.Mark = file.Mark
+	}
 	rest := file.Blocks
 	for _, b := range p.Blocks {
 		i := slices.IndexFunc(rest, func(in *Block) bool { return strings.TrimSpace(in.Text) == strings.TrimSpace(b.Text) })
@@ -202,7 +210,7 @@ func (p *Post) IsPastedScenario() bool {
 	}
 	b := p.Blocks[0]
 	hasOptions := len(b.Settings) > 1 || len(b.Settings) == 1 && b.Settings["id"] == ""
-	return !hasOptions && len(b.links) == 0 && firstKey.MatchString(b.Text)
+	return !hasOptions && len(b.links) == 0 && !p.Mark.IsPlan && firstKey.MatchString(b.Text)
 }
 
 var firstKey = regexp.MustCompile(`(?m)^(id|load):`)

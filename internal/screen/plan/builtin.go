@@ -42,6 +42,7 @@ func (b BuiltIn) Markdown() string {
 		return w.String()
 	}
 	ids := strings.Split(b.ID, ",")
+	w.frontMatter("")
 	w.paragraph("# " + w.say("plan.untitled"))
 	for _, id := range ids {
 		s := scenarios.Stop{Exercise: scenarios.ExerciseNamed(id), Lesson: scenarios.Find(id)}
@@ -67,13 +68,18 @@ func (w *writer) paragraph(markdown string) {
 	w.WriteString(markdown + "\n")
 }
 
+// frontMatter marks the file as a plan, so that render never publishes the notes that a teacher adds.
+func (w *writer) frontMatter(fields string) {
+	w.paragraph("---\nplan: true\n" + fields + "lang: " + w.Lang + "\n---")
+}
+
 func (w *writer) stop(heading, block string) {
 	w.paragraph("## " + heading)
 	w.paragraph(figure.Fenced(block))
 }
 
 func (w *writer) writePath(path *scenarios.Path) {
-	w.paragraph("---\nminutes: " + strconv.Itoa(path.Minutes) + "\nlang: " + w.Lang + "\n---")
+	w.frontMatter("minutes: " + strconv.Itoa(path.Minutes) + "\n")
 	w.paragraph("# " + w.say("path."+path.ID))
 	w.paragraph(w.say("path." + path.ID + ".about"))
 

@@ -83,15 +83,51 @@ func readParts(name string, lines []string, first int) (parts []part) {
 			fenced.block = readBlock(name, fenced, info)
 			parts, i = append(parts, fenced), end
 		case level > 0:
-			parts = append(parts, part{line: i + 1, level: level, text: heading})
+			parts = append(parts, part{line: i + 1, level: level, text: withoutComments(heading)})
 		case isUnderline(trimmed) && endsInLoneLine(parts, i):
 			last := &parts[len(parts)-1]
-			last.level, last.text = 1+strings.Count(trimmed[:1], "-"), strings.TrimSpace(last.text)
+			last.level, last.text = 1+strings.Count(trimmed[:1], "-"), withoutComments(last.text)
 		default:
 			parts = append(parts, part{line: i + 1, text: line})
 		}
 	}
 	return parts
+}
+
+// commentStart returns the index of the first "<!--" of a line that is not in inline code, or -1.
+func commentStart(line string) int {
+	for i := 0; i < len(line); i++ {
+		rest := line[i:]
+		if strings.HasPrefix(rest, "<!--") {
+			return i
+		}
+		if ticks := len(rest) - len(strings.TrimLeft(rest, "`")); ticks > 0 {
+			i += ticks - 1
+			if length := strings.Index(rest[ticks:], rest[:ticks]); length >= 0 {
+				i += length + ticks
+			}
+		}
+	}
+	return -1
+}
+
+// cutComments returns a line without its HTML comments, and whether the last of them is still open.
+func cutComments(line string) (text string, isOpen bool) {
+	var kept strings.Builder
+	for start := commentStart(line); start >= 0; start = commentStart(line) {
+		kept.WriteString(line[:start])
+		var isClosed bool
+		if _, line, isClosed = strings.Cut(line[start:], "-->"); !isClosed {
+			return kept.String(), true
+		}
+	}
+	return kept.String() + line, false
+}
+
+// withoutComments returns the text of a heading as the class may see it.
+func withoutComments(heading string) string {
+	text, _ := cutComments(heading)
+	return strings.TrimSpace(text)
 }
 
 // endOf returns the index of the first line from start on that ends something, or else that of the last line.

@@ -62,16 +62,6 @@ func CountBlocks(name, source string) (n int, hasText bool) {
 	return len(blocks), !slices.Equal(strings.Fields(strings.Join(lines, "\n")), strings.Fields(strings.Join(blocks, "\n")))
 }
 
-// IsMeantAsPlan reports whether a post has something that only a class needs: its minutes, or a quiz.
-func IsMeantAsPlan(name, source string) bool {
-	lines := splitLines(source)
-	fields, first := readFrontMatter(lines)
-	isQuiz := func(p part) bool { return p.block != nil && strings.EqualFold(p.block.Settings["screen"], QuizPage) }
-	parts := readParts(name, lines, first)
-	hasBlock := slices.ContainsFunc(parts, func(p part) bool { return p.block != nil })
-	return hasBlock && fields["minutes"].value != "" || slices.ContainsFunc(parts, isQuiz)
-}
-
 // Read reads a plan, and runs each of its scenarios once. The error has a line for each mistake, which starts with
 // its place, as in "week3.md:12:".
 func Read(source Source) (*Plan, error) {
@@ -135,26 +125,35 @@ func (r *reader) readMinutes(f field) {
 	r.plan.Minutes = minutes
 }
 
-// takeTitle sets the title, and returns the parts without the heading that is the title. That is a first heading whose
-// level no other has. If every stop has a heading of the same level, the file's name is the title.
+// titleIndex returns the index of the heading that is the title, or -1. That is a first heading whose level no other has.
+func titleIndex(parts []part, hasDeclared bool) int {
+	i := slices.IndexFunc(parts, func(p part) bool { return p.level > 0 || p.block != nil })
+	if i < 0 || parts[i].level == 0 {
+		return -1
+	}
+	isPeer := func(p part) bool { return p.level > 0 && p.level <= parts[i].level }
+	isAboveAll := !slices.ContainsFunc(parts[i+1:], isPeer)
+	if isAboveAll && (parts[i].level == 1 || !hasDeclared) {
+		return i
+	}
+	return -1
+}
+
+// takeTitle sets the title, and returns the parts without the heading that is the title. If every stop has a heading of
+// the same level, the file's name is the title.
 func (r *reader) takeTitle(declared string, parts []part) []part {
 	title := declared
-	if i := slices.IndexFunc(parts, func(p part) bool { return p.level > 0 || p.block != nil }); parts[i].level > 0 {
-		isPeer := func(p part) bool { return p.level > 0 && p.level <= parts[i].level }
-		isAboveAll := !slices.ContainsFunc(parts[i+1:], isPeer)
-		if isAboveAll && (parts[i].level == 1 || declared == "") {
-			title = cmp.Or(declared, parts[i].text)
-			parts = slices.Delete(parts, i, i+1)
-		}
+	if i := titleIndex(parts, declared != ""); i >= 0 {
+		title = cmp.Or(declared, parts[i].text)
+		parts = slices.Delete(parts, i, i+1)
 	}
 	r.plan.Title = shortName(cmp.Or(title, strings.TrimSuffix(r.plan.File, path.Ext(r.plan.File))))
 	return parts
 }
 
-// readStops makes a stop of each block. The last heading above a block names it, so all text between that heading and
-// the next such heading belongs to the stop.
-func (r *reader) readStops(parts []part) {
-	var blocks, starts []int // indexes of parts
+// findStops returns the indexes of the blocks, and of the parts at which their stops start. The last heading above a
+// block names it, so all text between that heading and the next such heading belongs to the stop.
+func findStops(parts []part) (blocks, starts []int) {
 	heading := -1
 	for i, p := range parts {
 		switch {
@@ -166,6 +165,12 @@ func (r *reader) readStops(parts []part) {
 			blocks, starts = append(blocks, i), append(starts, i)
 		}
 	}
+	return blocks, starts
+}
+
+// readStops makes a stop of each block.
+func (r *reader) readStops(parts []part) {
+	blocks, starts := findStops(parts)
 	starts = append(starts, len(parts))
 	r.plan.About = joinText(parts[:starts[0]])
 	section, inSection := "", 0
