@@ -38,8 +38,11 @@ const (
 const maxFieldName = 96
 
 // Member returns the field with a name in the map or struct f.
-func (f Field) Member(name string) Field {
-	member := Field{own: sensitivityOf(name)}
+func (f Field) Member(name string) Field { return f.judgedMember(name, sensitivityOf(name)) }
+
+// judgedMember is Member for a caller that knows the name's own sensitivity.
+func (f Field) judgedMember(name string, own sensitivity) Field {
+	member := Field{own: own}
 	if f.below != ordinaryField {
 		f.own = f.below
 	}
@@ -96,6 +99,9 @@ func FieldAt(path []string) (f Field) {
 	}
 	return f
 }
+
+// Content returns the field of a Secret's data. Every value below it is hidden.
+func Content() Field { return Field{own: contentField} }
 
 // InChange returns the field for the two values of a change. If one of them looks like a credential, so that it is
 // hidden as a whole, the other is hidden too.

@@ -35,11 +35,11 @@ func (f Field) JSON(value string) (shown, hidden string) {
 		s.hideValue(0, f, 0)
 	}
 	s.scan()
-	shown = s.shown()
 	var parts []string
-	for _, part := range s.found {
-		parts = append(parts, value[part.from:part.to])
-	}
+	shown = s.replaced(func(credential string) string {
+		parts = append(parts, credential)
+		return Hidden
+	})
 	sort.Strings(parts)
 	return shown, strings.Join(parts, "\x00")
 }
@@ -76,6 +76,11 @@ func (s *credentialSearch) scan() {
 			next = i + s.escapeLength(i)
 		case c == '@':
 			s.findDataSource(i)
+		case c == '*':
+			if end := s.markEnd(i); end > 0 {
+				s.hide(extent{i, end})
+				next = end
+			}
 		case isNameByte(c):
 			word := extent{i, s.nameEnd(i)}
 			s.findFormat(word)
@@ -91,6 +96,19 @@ func (s *credentialSearch) scan() {
 	}
 }
 
+// markEnd returns the end of the mark at i, such as ***7***, or 0 if there is none. A mark stands for a credential
+// in a file, so it is shown and compared like one.
+func (s *credentialSearch) markEnd(i int) int {
+	if !s.has(i, Hidden) {
+		return 0
+	}
+	number := i + len(Hidden)
+	if end := s.skip(number, "0123456789"); end > number && s.has(end, Hidden) {
+		return end + len(Hidden)
+	}
+	return 0
+}
+
 func (s *credentialSearch) hide(part extent) {
 	if part.from < part.to && !isPlaceholder(s.at(part)) {
 		s.found = append(s.found, part)
@@ -99,22 +117,36 @@ func (s *credentialSearch) hide(part extent) {
 
 // shown returns the text without the credentials.
 func (s *credentialSearch) shown() string {
-	found := s.found
-	if len(found) == 0 {
+	return s.replaced(func(string) string { return Hidden })
+}
+
+// replaced returns the text with a replacement for each credential.
+func (s *credentialSearch) replaced(replace func(credential string) string) string {
+	if len(s.found) == 0 {
 		return s.text
 	}
-	sort.Slice(found, func(i, j int) bool { return found[i].from < found[j].from })
 	var b strings.Builder
 	done := 0
-	for i, part := range found {
-		if i == 0 || part.from > done {
-			b.WriteString(s.text[done:part.from])
-			b.WriteString(Hidden)
-		}
-		if part.to > done {
-			done = part.to
-		}
+	for _, part := range merged(s.found) {
+		b.WriteString(s.text[done:part.from])
+		b.WriteString(replace(s.at(part)))
+		done = part.to
 	}
 	b.WriteString(s.text[done:])
 	return b.String()
+}
+
+// merged sorts some parts, and joins those that overlap or touch. It reuses their memory.
+func merged(parts []extent) []extent {
+	sort.Slice(parts, func(i, j int) bool { return parts[i].from < parts[j].from })
+	joined := parts[:0]
+	for _, part := range parts {
+		last := len(joined) - 1
+		if last < 0 || part.from > joined[last].to {
+			joined = append(joined, part)
+		} else if part.to > joined[last].to {
+			joined[last].to = part.to
+		}
+	}
+	return joined
 }

@@ -178,7 +178,8 @@ func TestSourceHoldsEveryRule(t *testing.T) {
 		t.Fatalf("found %v with the error %v", names, err)
 	}
 	for _, name := range names {
-		if _, err := Source.ReadFile(name); err != nil && name != "doc.go" && !strings.HasSuffix(name, "_test.go") {
+		isRule := name != "doc.go" && !strings.HasPrefix(name, "mask") && !strings.HasSuffix(name, "_test.go")
+		if _, err := Source.ReadFile(name); err != nil && isRule {
 			t.Errorf("add %s to Source", name)
 		}
 	}
