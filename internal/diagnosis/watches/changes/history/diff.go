@@ -29,6 +29,7 @@ type edit struct {
 	before, after []byte
 	reordered     bool
 	opaque        bool // the value is hidden, so it can have changed in any way
+	newCredential bool // the values lack their credentials, of which one changed; see display
 }
 
 func (e edit) leaf() string { return e.path[len(e.path)-1].name }

@@ -11,9 +11,11 @@ import (
 )
 
 // display returns an edit as a Field, and as the next Sample of a change after the earlier ones of that field. It is
-// the only place where a changed value becomes text, so no output can show a credential. The rules compare the
-// hashes of the original values.
-func display(c *Change, e edit, path string, earlier Samples) (Field, Sample) {
+// the only place where a changed value becomes text, so no output can show a credential.
+//
+// It also returns the edit without credentials. The rules judge that edit and the hashes of the whole values, so a
+// file whose credentials are masked has the findings of its original.
+func display(c *Change, e edit, path string, earlier Samples) (Field, Sample, edit) {
 	field := e.field()
 	if rawjson.StartsWith(e.before, '"') && rawjson.StartsWith(e.after, '"') {
 		field = field.InChange(string(rawjson.Unquote(e.before)), string(rawjson.Unquote(e.after)))
@@ -34,7 +36,18 @@ func display(c *Change, e edit, path string, earlier Samples) (Field, Sample) {
 		f.New += " (" + letters(s.hiddenAfter) + ")"
 	}
 	s.Value, s.HiddenChanged = f.New, f.HiddenChanged
-	return f, s
+	if hiddenBefore != "" || hiddenAfter != "" {
+		e.before, e.after = orAbsent(before), orAbsent(after)
+		e.newCredential = f.HiddenChanged || before == after
+	}
+	return f, s, e
+}
+
+func orAbsent(value string) []byte {
+	if value == "" {
+		return nil
+	}
+	return []byte(value)
 }
 
 // field returns what the path of an edit says about its values.

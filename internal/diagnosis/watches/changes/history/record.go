@@ -137,7 +137,7 @@ func (o *Record) update(next Object, number int, at time.Time, clock *clock) (Ch
 	var roll rollout
 	for _, e := range edits {
 		path := e.slot()
-		f, s := display(&c, e, path, o.SamplesOf(path))
+		f, s, shown := display(&c, e, path, o.SamplesOf(path))
 		s.Follows = withSpec && IsStatus(f.Path)
 		s.Shrunk = e.shrinks()
 		s.Guest = isGuest(e, before, after)
@@ -146,15 +146,15 @@ func (o *Record) update(next Object, number int, at time.Time, clock *clock) (Ch
 		s.Unowned = c.Writer == "" && isUnownedNumber(e, after)
 		p := Progress
 		if c.Pattern != Progress || e.inTemplate() { // one field that makes progress is enough
-			p = classify(e, o.SamplesOf(f.Path), s)
+			p = classify(shown, o.SamplesOf(f.Path), s)
 		}
-		if p >= Hash && p != Hidden && copiesOwnVersion(e, c.From) {
+		if p >= Hash && p != Hidden && copiesOwnVersion(shown, c.From) {
 			p = Version
 		}
 		if e.inTemplate() {
-			roll.add(e, p, o.SamplesOf(f.Path), s)
+			roll.add(shown, p, o.SamplesOf(f.Path), s)
 		}
-		c.Certificate = c.Certificate || isCertificate(e.after)
+		c.Certificate = c.Certificate || isCertificate(shown.after)
 		o.noteElement(e)
 		o.note(&c, f, p, s)
 		o.noteOpening(e, f)

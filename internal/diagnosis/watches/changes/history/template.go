@@ -46,7 +46,7 @@ func (r *rollout) add(e edit, p Pattern, earlier []Sample, s Sample) {
 		p = Hash
 	}
 	if p == Progress {
-		r.numbers = r.Pattern != Progress && !names && bytes.Equal(numbers.ReplaceAll(e.before, nil), numbers.ReplaceAll(e.after, nil))
+		r.numbers = r.Pattern != Progress && !names && !e.newCredential && bytes.Equal(numbers.ReplaceAll(e.before, nil), numbers.ReplaceAll(e.after, nil))
 	}
 	// A checksum that changes together with an order probably depends on it.
 	ranksHigher := p > r.Pattern && (p != Hash || r.Pattern != Order)

@@ -49,23 +49,34 @@ func classify(e edit, earlier []Sample, s Sample) Pattern {
 	}
 	recent := earlier[max(len(earlier)-cycleLength+1, 0):]
 	returns := slices.ContainsFunc(recent, func(old Sample) bool { return old.Before == s.After })
+	isCycle := returns && len(earlier) > 1 // to undo one change is no cycle
 	isFile := searched && len(e.before) == len(e.after) && len(e.after) <= maxClassified && bytes.Contains(before, []byte(`\n`))
+	pattern := Progress
 	switch {
-	case e.reordered || isShuffled(e.before, e.after):
+	case e.reordered:
 		return Order
+	case isShuffled(e.before, e.after):
+		pattern = Order
 	case e.opaque:
 		return Hidden
 	case sameWithout(timestamps, func([]byte) []byte { return nil }) && followsClock(before, after, earlier, s):
-		return Timestamp
+		pattern = Timestamp
 	case isFile && isShuffled(timestamps.ReplaceAll(e.before, nil), timestamps.ReplaceAll(e.after, nil)):
-		return Order // a generated file often says when it was made
-	case returns && len(earlier) > 1: // to undo one change is no cycle
+		pattern = Order // a generated file often says when it was made
+	case isCycle:
 		return Cycle
 	case e.isImage(): // a new image is progress, whatever its tag
 	case sameWithout(tokens, maskRandom) || searched && sameButForRandom(before, after):
 		return Hash
 	}
-	return Progress
+	// A new credential counts as a random value, whatever it looks like.
+	switch {
+	case !e.newCredential:
+		return pattern
+	case isCycle:
+		return Cycle
+	}
+	return max(pattern, Hash)
 }
 
 // maskRandom removes a token that looks like a hash or a random value.

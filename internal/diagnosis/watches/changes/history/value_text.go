@@ -52,7 +52,7 @@ func isShuffled(before, after []byte) bool {
 // copiesOwnVersion reports whether an edit writes the resourceVersion that its writer read, and changes nothing
 // else but numbers. Such a value is out of date as soon as it is written.
 func copiesOwnVersion(e edit, read string) bool {
-	if len(read) < MinVersion || len(e.after) > maxClassified || !bytes.Contains(e.after, []byte(read)) {
+	if e.newCredential || len(read) < MinVersion || len(e.after) > maxClassified || !bytes.Contains(e.after, []byte(read)) {
 		return false
 	}
 	return slices.Contains(numbers.FindAllString(string(e.after), -1), read) && bytes.Equal(numbers.ReplaceAll(e.before, nil), numbers.ReplaceAll(e.after, nil))
