@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
 )
 
@@ -22,7 +23,7 @@ type Run struct {
 	Interrupted bool
 }
 
-// Finish completes the recording in dir with the program's source and the way it ended, so that the folder no
+// Finish completes the recording in dir with the source that ran and the way it ended, so that the folder no
 // longer depends on the program's files. It returns the notices for the user, and false if no process listed calls.
 func Finish(dir string, run Run) (notices []string, hasCalls bool, err error) {
 	m := Manifest{Format: manifestFormat, Version: manifestVersion}
@@ -32,6 +33,7 @@ func Finish(dir string, run Run) (notices []string, hasCalls bool, err error) {
 		}
 	}()
 	var paths []string
+	var recorded []Process
 	started := map[string]time.Time{}
 	for _, folder := range run.Processes {
 		if _, err := os.Stat(filepath.Join(dir, folder, hookruntime.CallsFile)); err != nil {
@@ -41,7 +43,7 @@ func Finish(dir string, run Run) (notices []string, hasCalls bool, err error) {
 		if err != nil {
 			return nil, true, err
 		}
-		m.Processes = append(m.Processes, folder)
+		m.Processes, recorded = append(m.Processes, folder), append(recorded, p)
 		started[folder], _ = time.Parse(time.RFC3339, p.Trace.Process.Start) // the recorder wrote it
 		own := p.files()
 		paths = append(paths, own...)
@@ -61,6 +63,7 @@ func Finish(dir string, run Run) (notices []string, hasCalls bool, err error) {
 	}
 	slices.Sort(paths)
 	m.Sources, notices = readSources(slices.Compact(paths), run.Started)
+	m.Sources = (&Recording{m, recorded}).SourcesThatRan()
 	data, _ := json.MarshalIndent(m, "", " ") // strings and numbers
 	return notices, true, os.WriteFile(filepath.Join(dir, ManifestFile), data, 0o600)
 }
@@ -72,18 +75,25 @@ func (p Process) files() (paths []string) {
 			paths = append(paths, record.Site.File)
 		}
 	}
-	for seq := uint64(1); seq <= p.Trace.Len(); seq++ {
-		if site := p.SiteOf(p.Trace.SiteOf(seq)); site != nil {
-			paths = append(paths, site.File)
-		}
-	}
-	for _, c := range p.Trace.Components() {
-		if site := p.SiteOf(c.Site); site != nil {
+	for _, id := range p.traceSites() {
+		if site := p.SiteOf(id); site != nil {
 			paths = append(paths, site.File)
 		}
 	}
 	slices.Sort(paths)
 	return slices.Compact(paths)
+}
+
+// traceSites returns the sites of the trace's events and components, each once.
+func (p Process) traceSites() (ids []trace.ID) {
+	for seq := uint64(1); seq <= p.Trace.Len(); seq++ {
+		ids = append(ids, p.Trace.SiteOf(seq))
+	}
+	for _, c := range p.Trace.Components() {
+		ids = append(ids, c.Site)
+	}
+	slices.Sort(ids)
+	return slices.DeleteFunc(slices.Compact(ids), func(id trace.ID) bool { return id == 0 })
 }
 
 // versionedFolder matches the folder of a module in Go's cache, which -trimpath keeps too.

@@ -46,7 +46,8 @@ type Manifest struct {
 	Sources   []Source `json:"sources"`
 }
 
-// Source is a file of the program, as it was when the program ran.
+// Source is a file of the program, as it was when the program ran. Older releases stored the whole file; see
+// SourcesThatRan.
 type Source struct {
 	Path string `json:"path"` // as a Site has it
 	Name string `json:"name"` // relative to the folder that has all sources

@@ -19,7 +19,7 @@ import (
 func (r *Recording) Saved(used []int) ([]byte, error) {
 	s := saver{paths: map[string]string{}, clusters: map[string]string{}}
 	var sources []Source
-	for _, source := range r.Sources {
+	for _, source := range r.SourcesThatRan() {
 		// The source's folder stays, because it gives the figure its title.
 		s.paths[source.Path] = path.Join(path.Base(strings.TrimSuffix(source.Path, source.Name)), source.Name)
 		source.Path = s.paths[source.Path]

@@ -13,6 +13,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagnosis/input/excerpt"
 	"github.com/informerscope/informerscope/internal/recorder/goname"
+	"github.com/informerscope/informerscope/internal/text/redact/gosource"
 )
 
 const byteOrderMark = "\ufeff"
@@ -41,7 +42,7 @@ func Hash(data []byte) string { return fmt.Sprintf("%.8x", sha256.Sum256([]byte(
 
 func parse(data []byte, saved time.Time) *file {
 	code := normalise(data)
-	f := &file{saved: saved, hash: Hash(data), lines: strings.Split(code, "\n"), facts: map[int]*line{}}
+	f := &file{saved: saved, hash: Hash(data), lines: strings.Split(gosource.Redact(code), "\n"), facts: map[int]*line{}}
 	positions := token.NewFileSet()
 	tree, err := parser.ParseFile(positions, "", code, parser.SkipObjectResolution)
 	if err != nil {

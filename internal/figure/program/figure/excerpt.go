@@ -153,7 +153,7 @@ func (f *sourceFile) distances() map[int]int {
 		for line := f.lineOf(declaration.Pos()); line <= min(f.lineOf(declaration.End()), len(f.lines)); line++ {
 			nearest := slices.MinFunc(used, func(a, b int) int { return abs(a-line) - abs(b-line) })
 			distances[line] = 2 * abs(nearest-line)
-			if constructs(f.lines[line-1]) {
+			if program.Constructs(f.lines[line-1]) {
 				distances[line] = min(distances[line], 1)
 			}
 		}
@@ -207,7 +207,7 @@ func (f *sourceFile) isBlank(line int) bool { return strings.TrimSpace(f.lines[l
 func (f *sourceFile) passedFunctions() (functions []*ast.FuncDecl) {
 	passed := map[string]bool{}
 	for n := range ast.Preorder(f.syntax) {
-		if call, ok := n.(*ast.CallExpr); ok && constructs(f.lines[f.lineOf(call.Pos())-1]) {
+		if call, ok := n.(*ast.CallExpr); ok && program.Constructs(f.lines[f.lineOf(call.Pos())-1]) {
 			for argument := range ast.Preorder(call) {
 				if name, ok := argument.(*ast.Ident); ok {
 					passed[name.Name] = true
@@ -223,19 +223,20 @@ func (f *sourceFile) passedFunctions() (functions []*ast.FuncDecl) {
 	return functions
 }
 
-func constructs(line string) bool {
-	return strings.Contains(line, "workqueue.New") || strings.Contains(line, "cache.New")
-}
-
 func abs(n int) int { return max(n, -n) }
 
 // within returns the lines up to a distance, with a gap for each stretch between them. It leaves out blank lines,
-// which the line numbers still show, except from a whole file.
+// which the line numbers still show, except from a whole file. There, several blank lines are a gap, because they
+// stand for code that did not run.
 func (f *sourceFile) within(distances map[int]int, limit int) (rows []int) {
 	previous := 0
 	for _, line := range slices.Sorted(maps.Keys(distances)) {
 		isSpare := f.isBlank(line) && !f.used[line] && limit < wholeFile
 		if distances[line] > limit || isSpare {
+			continue
+		}
+		if f.isBlank(line) && !f.used[line] && len(rows) > 0 && f.isBlank(line-1) {
+			rows[len(rows)-1], previous = gap, line
 			continue
 		}
 		var omitted []int

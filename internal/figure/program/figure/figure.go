@@ -43,7 +43,8 @@ func New(recording *program.Recording) (*Figure, error) {
 		return nil, program.ErrNothingToDraw
 	}
 	f := &Figure{recording: recording, program: p, scenes: map[*steps.Scene]*film.Film{}, told: map[*steps.Scene]*model.Timeline{}, last: len(p.Steps) - 1}
-	f.onPage, f.inImage = excerpts(p.Steps, recording.Sources, pageRows), excerpts(p.Steps, recording.Sources, imageRows)
+	shown := recording.SourcesThatRan()
+	f.onPage, f.inImage = excerpts(p.Steps, shown, pageRows), excerpts(p.Steps, shown, imageRows)
 	title := "program"
 	if file := f.onPage[0].file; file != nil {
 		title = file.title

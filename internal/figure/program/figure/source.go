@@ -5,7 +5,6 @@ import (
 	"go/parser"
 	"go/token"
 	"path"
-	"regexp"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/figure/program"
@@ -20,7 +19,7 @@ type sourceFile struct {
 	syntax    *ast.File
 	positions *token.FileSet
 	used      map[int]bool // the lines that some step runs
-	starts    []int        // the lines that match startCall
+	starts    []int        // the lines that match program.StartCall
 }
 
 func newSourceFile(source program.Source) *sourceFile {
@@ -30,7 +29,7 @@ func newSourceFile(source program.Source) *sourceFile {
 		f.title = path.Base(path.Dir(source.Path))
 	}
 	for i, line := range f.lines {
-		if startCall.MatchString(line) {
+		if program.StartCall.MatchString(line) {
 			f.starts = append(f.starts, i+1)
 		}
 	}
@@ -85,10 +84,6 @@ func (s sources) locate(l steps.Line) (place, bool) {
 	return place{file, file.callLine(l.Line, l.Method)}, true
 }
 
-// startCall matches a line that starts an informer, a factory or a reflector. The recording does not have that line,
-// because the work runs in another goroutine.
-var startCall = regexp.MustCompile(`^[^/"]*(?i:informer|factory|reflector)\w*(\(\))?\.(Run|Start|ListAndWatch)(WithContext)?\(`)
-
 func (s sources) starts() (places []place) {
 	for _, file := range s.all {
 		for _, line := range file.starts {
@@ -100,16 +95,9 @@ func (s sources) starts() (places []place) {
 
 // methodLine returns the line of a method with a name such as "main.(*Controller).add" or "Controller.add", or 0.
 func (f *sourceFile) methodLine(name string) int {
-	name = "." + strings.NewReplacer("(*", "", ")", "", "[...]", "").Replace(name)
 	for _, declaration := range f.syntax.Decls {
-		method, ok := declaration.(*ast.FuncDecl)
-		if !ok || method.Recv.NumFields() != 1 {
-			continue
-		}
-		for n := range ast.Preorder(method.Recv.List[0].Type) {
-			if receiver, ok := n.(*ast.Ident); ok && strings.HasSuffix(name, "."+receiver.Name+"."+method.Name.Name) {
-				return f.lineOf(method.Pos())
-			}
+		if method, ok := declaration.(*ast.FuncDecl); ok && program.IsMethod(method, name) {
+			return f.lineOf(method.Pos())
 		}
 	}
 	return 0
