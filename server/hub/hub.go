@@ -27,6 +27,7 @@ type Hub struct {
 	silence    time.Duration
 	linger     time.Duration
 	namespaces []string // see RestrictTo
+	masking    *masking // see MaskCredentials
 
 	mu    sync.Mutex
 	feeds map[Collection]*feed

@@ -85,6 +85,7 @@ func (s *source) ListWithContext(ctx context.Context, o metav1.ListOptions) (run
 func (s *source) list(ctx context.Context, verb string, from ListFrom) (Page, error) {
 	page, err := s.feed.hub.up.List(ctx, s.feed.what, from)
 	s.feed.hub.counts.asked(ctx, verb, s.feed.what.Resource.String(), err)
+	page.Items = s.feed.hub.masking.page(page.Items, from)
 	return page, err
 }
 

@@ -36,6 +36,7 @@ func (w *watching) run() {
 	for ; ; silent = false {
 		ev, err := w.next()
 		if err == nil {
+			ev.Object = w.source.feed.hub.masking.object(ev.Object)
 			w.source.feed.track(ev)
 		}
 		if err == nil && w.send(watch.Event{Type: watch.EventType(ev.Type), Object: ev.Object}) {

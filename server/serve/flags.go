@@ -86,7 +86,7 @@ func (f flags) check() (address, error) {
 		return address{}, cli.Usagef("--public and --token cannot be used together: --public means that no token is needed; remove one of them")
 	case f.given("token") && !tokenForm.MatchString(f.token):
 		return address{}, cli.Usagef("--token must be 8 to 128 letters, digits and . _ ~ -; omit it to generate a random token")
-	case !where.loopback && !f.public && !f.given("token"):
+	case !where.loopback && !f.public && !f.class && !f.given("token"):
 		return address{}, cli.Usagef("--listen %s can be reached from other machines: add --token TOKEN to require a token, or --public to allow anyone to read", f.listen)
 	case f.given("resources") && f.resources == "":
 		return address{}, cli.Usagef("--resources is empty: specify at least one, such as pods, or omit the flag")
@@ -117,10 +117,11 @@ func (f flags) check() (address, error) {
 	return where, nil
 }
 
-// chooseToken is the token readers need, "" for none. A demo on this machine has nothing to hide.
+// chooseToken is the token readers need, "" for none. A demo has nothing to hide from this machine or from a class.
 func (f flags) chooseToken(where address) (string, error) {
+	isOpenDemo := f.demo && (where.loopback || f.class) && !f.given("token")
 	switch {
-	case f.public, f.demo && where.loopback && !f.given("token"):
+	case f.public, isOpenDemo:
 		return "", nil
 	case f.given("token"):
 		return f.token, nil

@@ -47,18 +47,15 @@ func (f flags) namespaceScope() string {
 	return cmp.Or(strings.Join(f.onlyNamespaces, ","), "all namespaces")
 }
 
-// warnIfShared says what other people can read if real data is opened to a class or a network.
+// warnIfShared says what other people can read if --public opens real data to a network.
 func (f flags) warnIfShared(log *slog.Logger, where address, token string) {
-	if public := token == "" && (!where.loopback || f.proxied); f.demo || !f.class && !public {
+	if isShared := token == "" && (!where.loopback || f.proxied); f.demo || !isShared {
 		return
 	}
-	who, content := "anyone who can connect", "full objects, including environment variable values"
-	if token != "" {
-		who = "any attendee who is given the token"
-	}
+	content := "full objects, with credentials masked"
 	if f.metadataOnly {
-		content = "names, labels and annotations"
+		content = "names, labels and annotations, with credentials masked"
 	}
-	log.Warn(who+" can read real cluster data; limit it with --only-namespaces, --resources and --metadata-only, or use --demo",
+	log.Warn("anyone who can connect can read real cluster data; limit it with --only-namespaces, --resources and --metadata-only, or use --demo",
 		"namespaces", f.namespaceScope(), "content", content)
 }

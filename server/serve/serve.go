@@ -67,14 +67,15 @@ By default, serve connects to the current kubeconfig context. It is read-only: i
 gets, lists and watches the selected resources. Use --demo if you have no cluster.
 
 With --class, serve prints a private link for the presenter and a link for
-attendees. Attendees need no account, and the server stores nothing on disk.
+attendees. Attendees need no account, and the server stores nothing on disk. They
+can read a simulated cluster, but a real one only with --public.
 With --plan, the class runs the blocks of a Markdown file in order, and serve also
 prints a private link to the speaker view.`,
 		Example: `  informerscope serve --demo
   informerscope serve --context kind-kind --resources pods,deployments.apps
   informerscope serve --only-namespaces shop --write-kubeconfig scope.yaml
   informerscope serve --demo --listen 0.0.0.0:8350 --token blue-whale-42
-  informerscope serve --demo --class --listen 0.0.0.0:8350 --public
+  informerscope serve --demo --class --listen 0.0.0.0:8350
   informerscope serve --demo --class --plan week3.md`,
 		Args: cli.Args(cobra.NoArgs),
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -98,7 +99,7 @@ prints a private link to the speaker view.`,
 	set.StringArrayVar(&f.hosts, "host", nil, "additional `host:port` to accept in the Host header; can be repeated")
 	set.StringVar(&f.token, "token", "", "access `token` (default: $INFORMERSCOPE_TOKEN, or a random token included in the URL)")
 	set.StringVar(&f.writeKubeconfig, "write-kubeconfig", "", "create a kubeconfig `file` that lets kubectl on this machine read this server; removed on exit")
-	set.BoolVar(&f.public, "public", false, "allow anyone who can connect to read without a token")
+	set.BoolVar(&f.public, "public", false, "allow anyone who can connect to read without a token; credentials in objects are masked")
 	set.BoolVar(&f.class, "class", false, "host a class: attendees follow your screen, vote and report when they are lost")
 	set.StringVar(&f.classCode, "class-code", "", "fixed `code` of six letters or digits for --class, so the attendee link survives a restart (default: random)")
 	set.StringVar(&f.plan, "plan", "", "Markdown `file` with the plan for --class; it is read again when you save it")
@@ -155,6 +156,9 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 	defer listener.Close()
 	port := portOf(listener)
 	source := hub.New(running, up, log).RestrictTo(f.onlyNamespaces...)
+	if token == "" {
+		source.MaskCredentials()
+	}
 	hosts, listeners := append(where.hosts(port), f.hosts...), []net.Listener{bounded{listener}}
 	if f.given("write-kubeconfig") {
 		secure, err := listenForKubectl(ctx, f.writeKubeconfig, token, f.kubectlNamespace(up))
@@ -260,7 +264,7 @@ func logClass(log *slog.Logger, where address, token string, proxied bool) {
 		log.Warn("only this machine can join the class: to let others join, use --listen 0.0.0.0:8350 or a reverse proxy")
 	}
 	if token != "" {
-		log.Info("attendees cannot read cluster data; to allow it, add &token=TOKEN to their link")
+		log.Info("attendees cannot read cluster data; to show them the Live view, use --demo or --public")
 	}
 }
 
