@@ -2,12 +2,40 @@ package trace
 
 import (
 	"encoding/json"
+	"slices"
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/text/redact"
 )
 
-// A reader hides credentials, because older releases stored them. Whatever shows a file reads it here first.
+// A Writer masks credentials. A reader hides them too, because older releases stored them.
+
+// KeepCredentials makes w write objects, values and messages as they are. Call it before the first Flush.
+func (w *Writer) KeepCredentials() { w.mask = nil }
+
+// message defines a text that the program or the API server wrote.
+func (w *Writer) message(id ID) {
+	if firstUse(w.texts, id) {
+		w.defineText(id, w.mask.Text(w.r.Text(id)))
+	}
+}
+
+func (w *Writer) maskedBody(body string) string {
+	if body == "" || w.mask == nil {
+		return body
+	}
+	return string(w.mask.JSON([]byte(body)))
+}
+
+func (w *Writer) maskedDiff(d Diff) Diff {
+	d.Changes = slices.Clone(d.Changes)
+	for i := range d.Changes {
+		if c := &d.Changes[i]; c.Old != "" || c.New != "" {
+			c.Old, c.New = w.mask.Change(c.Path, c.Old, c.New)
+		}
+	}
+	return d
+}
 
 // quotesProgram reports whether the Val of an op is a text that the program or the API server wrote.
 func quotesProgram(op Op) bool {

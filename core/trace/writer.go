@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"io"
 	"strconv"
+
+	"github.com/informerscope/informerscope/internal/text/redact"
 )
 
 // FormatVersion returns the oldest file format that can hold the trace: 1 or 2.
@@ -33,6 +35,7 @@ type Writer struct {
 	next    uint64 // Seq of the next event to write
 	at      int64  // of the last event row
 	row     []byte
+	mask    *redact.Masker // nil keeps credentials
 
 	// What has been defined so far.
 	parts, revision, attached            int
@@ -42,8 +45,11 @@ type Writer struct {
 // NewWriter writes the header to w and returns a Writer that starts at r's oldest event. It does not
 // buffer. Flush reports any write error. The file has r's FormatVersion; if that changes later, the
 // Writer continues with a segment in format 2.
+//
+// The credentials in objects, changed values and error messages become marks such as ***1***, which are
+// equal where the values were. The Recorder does not change.
 func NewWriter(w io.Writer, r *Recorder, source Source) *Writer {
-	t := &Writer{r: r, w: w, out: json.NewEncoder(w), source: source, parts: 1, next: r.Oldest(),
+	t := &Writer{r: r, w: w, out: json.NewEncoder(w), source: source, parts: 1, next: r.Oldest(), mask: new(redact.Masker),
 		texts: map[ID]bool{}, objects: map[ID]bool{}, actors: map[ID]bool{}, sites: map[ID]bool{}, diffs: map[ID]bool{}}
 	t.out.SetEscapeHTML(false)
 	t.header(r.FormatVersion())
@@ -129,13 +135,16 @@ func (w *Writer) site(id ID) {
 }
 
 func (w *Writer) text(id ID) {
-	if !firstUse(w.texts, id) {
-		return
+	if firstUse(w.texts, id) {
+		w.defineText(id, w.r.Text(id))
 	}
-	switch text := w.r.Text(id); {
+}
+
+func (w *Writer) defineText(id ID, text string) {
+	switch {
 	case w.version == Version:
 		w.put(entry{Def: "text", ID: int64(id), Text: text})
-	case w.r.ids[text] != id:
+	case w.r.ids[w.r.Text(id)] != id:
 		w.put([]any{"t", id, text, 1})
 	default:
 		w.put([]any{"t", id, text})
@@ -156,6 +165,7 @@ func (w *Writer) object(id ID) {
 		return
 	}
 	o, m := w.r.Object(id), w.r.Meta(id)
+	o.Body = w.maskedBody(o.Body)
 	if w.version == Version {
 		owner := w.r.Owner(id)
 		w.put(entry{Def: "object", ID: int64(id), Name: o.Key, UID: o.UID, RV: o.RV, Node: o.Node, Body: o.Body, Owner: owner.Name, OwnerKind: owner.Kind})
@@ -181,9 +191,12 @@ func (w *Writer) object(id ID) {
 func (w *Writer) event(e *Event) {
 	r, info := w.r, e.Op.info()
 	w.text(e.Key)
-	if info.Object {
+	switch {
+	case info.Object:
 		w.object(e.Val)
-	} else {
+	case quotesProgram(e.Op):
+		w.message(e.Val)
+	default:
 		w.text(e.Val)
 	}
 	if firstUse(w.actors, ID(e.Actor)) {
@@ -199,9 +212,9 @@ func (w *Writer) event(e *Event) {
 		}
 		w.put(list)
 	case e.Op == WriteDone:
-		w.text(ID(e.B))
+		w.message(ID(e.B))
 	case e.Op.hasDiff() && firstUse(w.diffs, ID(e.A)):
-		w.put(entry{Def: "diff", ID: e.A, Diff: r.Diff(e.A)})
+		w.put(entry{Def: "diff", ID: e.A, Diff: w.maskedDiff(r.Diff(e.A))})
 	}
 	if w.version == version2 {
 		w.eventRow(e)

@@ -190,10 +190,11 @@ func watchDemo(t *testing.T, d *Demo, period time.Duration) []byte {
 			entries <- watchfile.Marked(time.Now(), watchfile.Mark{})
 		}()
 	}
-	lines := watchfile.Marked(time.Now(), watchfile.Mark{Version: watchfile.Version}).Append(nil)
+	var encoder watchfile.Encoder
+	lines := encoder.Append(nil, watchfile.Marked(time.Now(), watchfile.Mark{Version: watchfile.Version}))
 	for open := len(resources); open > 0; {
 		e := <-entries
-		if lines = e.Append(lines); e.Mark != nil {
+		if lines = encoder.Append(lines, e); e.Mark != nil {
 			open--
 		}
 	}

@@ -21,6 +21,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/codeflags"
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
 	"github.com/informerscope/informerscope/internal/cli/outfile"
+	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -36,6 +37,8 @@ type flags struct {
 	trace   string
 	code    codeflags.Flags
 	web     fs.FS
+
+	keepCredentials bool
 }
 
 // Command is play.
@@ -83,6 +86,7 @@ ran, and ">" the line that decides the outcome. --func prints only that function
 	set.BoolVar(&f.noColor, "no-color", false, "disable colours (same as setting NO_COLOR)")
 	set.BoolVar(&f.all, "all", false, "print all steps without waiting for key presses")
 	set.StringVar(&f.trace, "trace", "", "write a trace to this `file`: .jsonl for the web app, .json for Perfetto")
+	reportflags.KeepCredentials(cmd, &f.keepCredentials)
 	cli.CompleteFlags(cmd)
 	return cmd
 }
@@ -94,6 +98,9 @@ func (f flags) play(cmd *cobra.Command, args []string) error {
 	}
 	if f.code.On && f.trace != "" {
 		return cli.Usagef("--code and --func cannot be used with --trace")
+	}
+	if f.keepCredentials && f.trace == "" {
+		return cli.Usagef("--keep-credentials needs --trace")
 	}
 	stdin, stdout := cmd.InOrStdin(), cmd.OutOrStdout()
 	in, inTTY := cli.Terminal(stdin)
@@ -151,19 +158,24 @@ func (f flags) play(cmd *cobra.Command, args []string) error {
 func (f flags) write(ctx context.Context, shown *film.Film, source trace.Source, lang string) error {
 	var b bytes.Buffer
 	var err error
-	rec := shown.Run.Recorder
+	rec, mode := shown.Run.Recorder, outfile.Public
 	switch filepath.Ext(f.trace) {
 	case ".json":
 		err = chrome.Write(&b, rec, "Informerscope: "+shown.Lesson.Text(lang, "title"))
 	case ".jsonl":
-		err = trace.NewWriter(&b, rec, source).Flush()
+		w := trace.NewWriter(&b, rec, source)
+		if f.keepCredentials {
+			w.KeepCredentials()
+			mode = outfile.Private
+		}
+		err = w.Flush()
 	default:
 		err = cli.Usagef("--trace %s: the file name must end in .jsonl (web app) or .json (Perfetto)", f.trace)
 	}
 	if err != nil {
 		return err
 	}
-	if err := outfile.WriteFile(ctx, f.trace, outfile.Public, b.Bytes()); err != nil {
+	if err := outfile.WriteFile(ctx, f.trace, mode, b.Bytes()); err != nil {
 		return fmt.Errorf("--trace %w", err)
 	}
 	return nil

@@ -24,14 +24,15 @@ import (
 )
 
 type flags struct {
-	out       string
-	cluster   clusterflags.Connection
-	scope     clusterflags.Scope
-	demo      bool
-	metadata  bool
-	anonymise bool
-	length    time.Duration
-	version   string
+	out             string
+	cluster         clusterflags.Connection
+	scope           clusterflags.Scope
+	demo            bool
+	metadata        bool
+	anonymise       bool
+	keepCredentials bool
+	length          time.Duration
+	version         string
 }
 
 // Command is record. The cluster's audit log sees the version.
@@ -46,8 +47,8 @@ modifies the cluster. RESOURCE is any name that kubectl accepts, such as pods, d
 
 A name that ends in .gz is compressed. A long trace continues in FILE.part2.jsonl and so on.
 
-The trace contains whole objects, including environment variables, but not managedFields or
-the last-applied-configuration annotation. Review it before you share it, even with --anonymise.`,
+The trace contains whole objects, without managedFields and the last-applied-configuration
+annotation. Each credential becomes a mark such as ***1***.`,
 		Example: `  informerscope record pods -n shop -o shop.jsonl
   informerscope record deployments.apps --anonymise --for 10m -o rollout.jsonl
   informerscope serve --replay rollout.jsonl --speed 4`,
@@ -66,6 +67,7 @@ the last-applied-configuration annotation. Review it before you share it, even w
 	f.cluster.Register(cmd)
 	set.DurationVar(&f.length, "for", 0, "`time` to record, such as 10m (default: until interrupted)")
 	reportflags.Anonymise(cmd, &f.anonymise)
+	reportflags.KeepCredentials(cmd, &f.keepCredentials)
 	set.BoolVar(&f.metadata, "metadata-only", false, "record only the objects' metadata")
 	set.BoolVar(&f.demo, "demo", false, "record the simulated demo cluster")
 	return cmd
@@ -80,6 +82,8 @@ func (f flags) record(ctx context.Context, resource string, stdout, stderr io.Wr
 		return cli.Usagef("%q is more than one resource: record one, such as pods", resource)
 	case f.out == "":
 		return cli.Usagef("an output file is required: add -o %s.jsonl", path.Base(resource))
+	case f.keepCredentials && f.anonymise:
+		return cli.Usagef("--keep-credentials cannot be used with --anonymise")
 	case f.length < 0:
 		return cli.Usagef("--for %v: expected a positive duration such as 10m", f.length)
 	}
@@ -115,7 +119,7 @@ func (f flags) record(ctx context.Context, resource string, stdout, stderr io.Wr
 		log.Warn("ignoring -n because the resource is cluster-scoped")
 		req.Namespace = ""
 	}
-	r := &recorder{source: hub.New(ctx, up, log).RestrictTo(req.Namespace), req: req, metadata: f.metadata, limit: watchtrace.MaxFile, log: log}
+	r := &recorder{source: hub.New(ctx, up, log).RestrictTo(req.Namespace), req: req, metadata: f.metadata, keepCredentials: f.keepCredentials, limit: watchtrace.MaxFile, log: log}
 	if f.anonymise {
 		r.mask = anonymise.NewResource(req.Resource.APIVersion(), req.Resource.Kind)
 	}

@@ -40,6 +40,8 @@ type recorder struct {
 	limit    int // uncompressed bytes per file
 	log      *slog.Logger
 
+	keepCredentials bool
+
 	// The next file starts from the last state written, so no change falls between two files.
 	objects map[string]*cluster.Object
 	rv      string
@@ -87,6 +89,9 @@ func (r *recorder) recordFile(ctx context.Context, out *output) error {
 	}
 	var pending bytes.Buffer
 	writer := trace.NewWriter(&pending, world.Recorder(), r.header())
+	if r.keepCredentials {
+		writer.KeepCredentials()
+	}
 	ticker := time.NewTicker(flushEvery)
 	defer ticker.Stop()
 	lastFault := ""

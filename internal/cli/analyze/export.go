@@ -36,6 +36,7 @@ var exportFormats = []string{traceFormat, watchFormat, htmlFormat, perfettoForma
 type export struct {
 	source
 	output, format, mapping string
+	keepCredentials         bool
 	cutFlags
 	app     htmlreport.App
 	names   *anonymise.Anonymiser
@@ -48,7 +49,8 @@ func exportCommand(app htmlreport.App) *cobra.Command {
 		Use:   "export RECORDING -o FILE",
 		Short: "Write a recording or a watch as one file to share, or for Perfetto",
 		Long: `Write all processes and segments of a recording to one file. The web app, "open", "analyze" and
-"why" read it. A file whose name ends in .gz or .zip is compressed.
+"why" read it. A file whose name ends in .gz or .zip is compressed. Each credential becomes a mark
+such as ***1***, so the file has the same findings without the values.
 
 The watch format is that of "informerscope watch -o". It also takes kubectl's watch output.
 The html format is one page with the whole viewer. It opens from a disk, without a network.
@@ -66,6 +68,7 @@ The perfetto format is for ui.perfetto.dev, which shows causes as flow arrows.
 	cmd.Flags().StringVarP(&e.output, "output", "o", "", "`file` to write, or - for standard output")
 	cmd.Flags().StringVar(&e.format, "format", "", "trace, watch, html or perfetto (default: html for .html, watch for a saved or cut watch, perfetto for .json and .json.gz, otherwise trace)")
 	reportflags.Anonymise(cmd, &e.anonymise)
+	reportflags.KeepCredentials(cmd, &e.keepCredentials)
 	cmd.Flags().StringVar(&e.mapping, "mapping", "", "with --anonymise, write the original of each pseudonym to this `file`")
 	cmd.Flags().StringVar(&e.codeDir, "source", "", "include the source lines around recorded calls and the functions that reconciles ran, from this `directory`")
 	cmd.Flags().StringVar(&e.Lang, "lang", "en", "`language` of an HTML file, en or zh; without this flag, its viewer follows the browser")
@@ -89,6 +92,8 @@ func (e *export) check() error {
 		return cli.Usagef("--format %q: expected trace, watch, html or perfetto", e.format)
 	case e.mapping != "" && !e.anonymise:
 		return cli.Usagef("--mapping needs --anonymise")
+	case e.keepCredentials && e.anonymise:
+		return cli.Usagef("--keep-credentials cannot be used with --anonymise")
 	case sameFile(e.mapping, e.output):
 		return cli.Usagef("--mapping and --output must be different files")
 	}
@@ -174,7 +179,7 @@ func (e *export) unchanged() bool {
 // stream copies a recording without holding it in memory.
 func (e *export) stream(cmd *cobra.Command, in *load.Input) error {
 	return e.save(cmd, func(w io.Writer) (exported, error) {
-		copied, err := in.Copy(w)
+		copied, err := in.Copy(w, e.keepCredentials)
 		e.notify(cmd, in.Notices)
 		return exported{events: copied.Events, values: copied.Values}, printable(err)
 	})
@@ -201,17 +206,20 @@ func (e *export) convert(cmd *cobra.Command, files []*trace.File) error {
 		case e.format == htmlFormat:
 			return result, e.writeHTML(cmd, w, files)
 		case e.carried != nil && e.anonymise:
-			return result, writeCarrier(w, files, anonymised(e.carried, e.names))
+			return result, e.writeCarrier(w, files, anonymised(e.carried, e.names))
 		case e.carried != nil:
-			return result, writeCarrier(w, files, e.carried)
+			return result, e.writeCarrier(w, files, e.carried)
 		}
-		return result, writeTraces(w, files)
+		return result, writeTraces(w, files, e.keepCredentials)
 	})
 }
 
-func writeTraces(w io.Writer, files []*trace.File) error {
+func writeTraces(w io.Writer, files []*trace.File, keepCredentials bool) error {
 	for _, f := range files {
 		out := trace.NewWriter(w, f.Recorder, f.Source)
+		if keepCredentials {
+			out.KeepCredentials()
+		}
 		out.Excerpts(f.Excerpts())
 		if err := out.Flush(); err != nil {
 			return err

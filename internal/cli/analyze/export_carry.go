@@ -30,15 +30,15 @@ func watchToCarry(in *load.Input) entries {
 }
 
 // writeCarrier writes a trace that also carries a watch.
-func writeCarrier(w io.Writer, files []*trace.File, watch entries) error {
+func (e *export) writeCarrier(w io.Writer, files []*trace.File, watch entries) error {
 	var simulated bytes.Buffer
-	if err := writeTraces(&simulated, files); err != nil {
+	if err := writeTraces(&simulated, files, e.keepCredentials); err != nil {
 		return err
 	}
 	header, _ := simulated.ReadBytes('\n') // a trace always has one
 	out := bufio.NewWriter(w)
 	out.Write(header) // Flush returns any error
-	if _, err := writeWatch(carrier{out}, watch, nil); err != nil {
+	if _, err := writeWatch(carrier{out}, watch, nil, e.keepCredentials); err != nil {
 		return err
 	}
 	out.Write(simulated.Bytes())

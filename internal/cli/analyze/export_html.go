@@ -44,7 +44,7 @@ func newPage(file []byte, d *report.Document, lang string) htmlreport.Report {
 // writeHTML writes the processes and the viewer as one page, which opens at the first finding.
 func (e *export) writeHTML(cmd *cobra.Command, w io.Writer, files []*trace.File) error {
 	var recording bytes.Buffer
-	if err := writeTraces(&recording, files); err != nil {
+	if err := writeTraces(&recording, files, e.keepCredentials); err != nil {
 		return err
 	}
 	r, err := report.New(cmd.Context(), "", files, analysis.DefaultStuckAfter, nil)
@@ -65,22 +65,23 @@ func (e *export) writeHTML(cmd *cobra.Command, w io.Writer, files []*trace.File)
 }
 
 // writeWatchHTML writes a watch and the viewer as one page. An empty lang follows the browser.
-func writeWatchHTML(w io.Writer, app htmlreport.App, read entries, name, lang string) (events int, err error) {
+func writeWatchHTML(w io.Writer, app htmlreport.App, read entries, name, lang string, keepCredentials bool) (events int, err error) {
 	var file bytes.Buffer
 	r := watchreport.Report{Tracker: changes.New(), Name: name, Lang: cmp.Or(lang, "en")}
-	if events, err = writeWatch(&file, read, r.Tracker); err != nil {
+	if events, err = writeWatch(&file, read, r.Tracker, keepCredentials); err != nil {
 		return 0, err
 	}
 	page := newPage(file.Bytes(), r.Document(), lang)
 	return events, page.Write(w, app)
 }
 
-// WatchPage returns a function that converts a saved watch to an HTML file, as export does.
+// WatchPage returns a function that converts a saved watch to an HTML file, as export does. The page has the
+// values of that watch, whose writer has already masked or kept its credentials.
 func WatchPage(app htmlreport.App) func(w io.Writer, watch io.Reader, name, lang string) error {
 	return func(w io.Writer, watch io.Reader, name, lang string) error {
 		f, err := input.Open(watch, input.MaxCLI)
 		if err == nil {
-			_, err = writeWatchHTML(w, app, f.Watch, name, lang)
+			_, err = writeWatchHTML(w, app, f.Watch, name, lang, true)
 		}
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchcut"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
+	"github.com/informerscope/informerscope/internal/text/redact"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -80,9 +81,9 @@ func (e *export) exportWatch(cmd *cobra.Command, in *load.Input, p *progress) er
 	}
 	return e.save(cmd, func(w io.Writer) (result exported, err error) {
 		if e.format == htmlFormat {
-			result.events, err = writeWatchHTML(w, e.app, read, name, e.pageLang(cmd))
+			result.events, err = writeWatchHTML(w, e.app, read, name, e.pageLang(cmd), e.keepCredentials)
 		} else {
-			result.events, err = writeWatch(w, read, nil)
+			result.events, err = writeWatch(w, read, nil, e.keepCredentials)
 		}
 		e.notify(cmd, in.Notices)
 		result.objects = true
@@ -148,12 +149,13 @@ func (c *cutFlags) cutWatch(whole *watchcut.Watch, r watchreport.Report) ([]watc
 
 // writeWatch writes a saved watch and returns the number of its events. It also passes the entries to a
 // tracker, unless that is nil.
-func writeWatch(w io.Writer, read entries, tracker *changes.Tracker) (events int, failed error) {
+func writeWatch(w io.Writer, read entries, tracker *changes.Tracker, keepCredentials bool) (events int, failed error) {
+	lines := watchfile.Encoder{KeepCredentials: keepCredentials}
 	var line []byte
 	err := read(func(entry watchfile.Entry) {
 		isFirst := line == nil
 		if line = line[:0]; isFirst && (entry.Mark == nil || entry.Mark.Version == 0) { // kubectl's output
-			line = watchfile.Marked(time.Time{}, watchfile.Mark{Version: watchfile.Version}).Append(line)
+			line = lines.Append(line, watchfile.Marked(time.Time{}, watchfile.Mark{Version: watchfile.Version}))
 		}
 		if entry.Mark == nil {
 			events++
@@ -161,7 +163,7 @@ func writeWatch(w io.Writer, read entries, tracker *changes.Tracker) (events int
 		if tracker != nil {
 			entry.Apply(tracker)
 		}
-		if line = entry.Append(line); failed == nil {
+		if line = lines.Append(line, entry); failed == nil {
 			_, failed = w.Write(line)
 		}
 	})
@@ -176,11 +178,12 @@ const anonymousWatch = "WATCH"
 func anonymised(read entries, names *anonymise.Anonymiser) entries {
 	return func(each func(watchfile.Entry)) error {
 		original := changes.New()
+		var credentials redact.Masker // or the file of --mapping would list them
 		var failed error
 		err := read(func(entry watchfile.Entry) {
 			entry.Apply(original)
 			if failed == nil {
-				entry, failed = anonymiseEntry(names, entry)
+				entry, failed = anonymiseEntry(names, &credentials, entry)
 			}
 			if failed == nil {
 				each(entry)
@@ -201,9 +204,9 @@ func anonymised(read entries, names *anonymise.Anonymiser) entries {
 	}
 }
 
-func anonymiseEntry(names *anonymise.Anonymiser, e watchfile.Entry) (watchfile.Entry, error) {
+func anonymiseEntry(names *anonymise.Anonymiser, credentials *redact.Masker, e watchfile.Entry) (watchfile.Entry, error) {
 	if e.Mark == nil {
-		masked, err := names.Object(e.Object.JSON())
+		masked, err := names.Object(credentials.JSON(e.Object.JSON()))
 		if err == nil {
 			e.Object, err = changes.ParseObject(masked, changes.Type{})
 		}

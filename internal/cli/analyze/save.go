@@ -63,8 +63,10 @@ func (e *export) summarize(cmd *cobra.Command, result exported) {
 	}
 	switch {
 	case e.anonymise:
+	case result.objects && e.keepCredentials:
+		note(cmd, "the file contains whole objects with their credentials")
 	case result.objects:
-		noteValues(cmd, "the file contains whole objects")
+		noteValues(cmd, "the file contains whole objects, with credentials masked")
 	case result.values && e.format != perfettoFormat:
 		noteValues(cmd, "the recording contains field values")
 	}

@@ -34,7 +34,7 @@ func (s *source) decodeAnonymised(cmd *cobra.Command, in *load.Input, p *progres
 	var writer sync.WaitGroup
 	var notRead error
 	writer.Go(func() {
-		_, notRead = writeWatch(w, anonymised(in.Watch, anonymise.New()), nil)
+		_, notRead = writeWatch(w, anonymised(in.Watch, anonymise.New()), nil, false)
 		p.finish()
 		w.CloseWithError(notRead)
 	})

@@ -89,3 +89,8 @@ func Anonymise(cmd *cobra.Command, value *bool) {
 	cmd.Flags().BoolVar(value, "anonymize", false, "same as --anonymise")
 	cmd.Flags().Lookup("anonymize").Hidden = true
 }
+
+// KeepCredentials adds the flag with which a command writes raw values.
+func KeepCredentials(cmd *cobra.Command, value *bool) {
+	cmd.Flags().BoolVar(value, "keep-credentials", false, "write the passwords and tokens in objects to the file, instead of masking them")
+}

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changefeed"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchcut"
+	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
 )
 
 // changesPath starts the paths of the summaries for the "Who changes what" screen, which the gate serves.
@@ -56,8 +57,9 @@ func cuts(path string) http.HandlerFunc {
 		for _, f := range whole.Tracker.Findings() {
 			if f.ID() == r.URL.Query().Get("finding") {
 				var lines []byte
+				var encoder watchfile.Encoder
 				for _, entry := range whole.Finding(f) {
-					lines = entry.Append(lines)
+					lines = encoder.Append(lines, entry)
 				}
 				w.Header().Set("Content-Type", "application/jsonl")
 				w.Header().Set("Cache-Control", "no-store")

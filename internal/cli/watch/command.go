@@ -34,12 +34,13 @@ type Serve func(cmd *cobra.Command, listen string, summary func(object int) chan
 type options struct {
 	cluster clusterflags.Connection
 	clusterflags.Scope
-	report         reportflags.Flags
-	failOn         reportflags.FailOn
-	duration       time.Duration
-	output, listen string
-	serve, scan    bool
-	page           Page
+	report          reportflags.Flags
+	failOn          reportflags.FailOn
+	duration        time.Duration
+	output, listen  string
+	serve, scan     bool
+	keepCredentials bool
+	page            Page
 }
 
 // Command returns the watch command. The cluster's audit log sees the version.
@@ -73,6 +74,7 @@ once, at up to 10 pages of 250 objects a second. KIND/NAME watches that object, 
 	o.cluster.Register(cmd)
 	f.DurationVar(&o.duration, "for", 0, "stop after this time")
 	f.StringVarP(&o.output, "output", "o", "", "save the events to this `file`; .gz and .zip compress it, and .html adds the viewer")
+	reportflags.KeepCredentials(cmd, &o.keepCredentials)
 	f.BoolVar(&o.scan, "scan", true, "look for deletions that are already stuck")
 	f.BoolVar(&o.serve, "serve", true, "serve the live view")
 	f.StringVar(&o.listen, "listen", "", "loopback `address` of the live view")
@@ -92,6 +94,8 @@ func (o *options) check(cmd *cobra.Command, args []string) (s scope, err error) 
 		return s, clusterflags.CheckNamespace(o.Namespace)
 	case len(s.objects) > 0 && (o.AllNamespaces || o.Selector != ""):
 		return s, cli.Usagef("KIND/NAME cannot be used with -A or -l: give the object's namespace with -n")
+	case o.keepCredentials && o.output == "":
+		return s, cli.Usagef("--keep-credentials needs -o: the screen always hides credentials")
 	case given("for") && o.duration <= 0:
 		return s, cli.Usagef("--for %s: expected a positive duration, such as 30s", o.duration)
 	}
@@ -131,6 +135,7 @@ func (o *options) run(cmd *cobra.Command, s scope, serve Serve) (err error) {
 		if session.output, err = openOutput(o.output, o.pageWriter(cmd)); err != nil {
 			return err
 		}
+		session.output.lines.KeepCredentials = o.keepCredentials
 	}
 	closeOutput := sync.OnceValue(session.closeOutput)
 	defer func() {

@@ -32,6 +32,7 @@ func checkOutput(name string) error {
 type output struct {
 	name    string
 	file    *outfile.Stream
+	lines   watchfile.Encoder
 	begun   bool
 	pending []byte
 	size    int
@@ -44,7 +45,7 @@ func openOutput(name string, page outfile.Converter) (*output, error) {
 	switch {
 	case outfile.IsHTML(name):
 		// The web app may have to be built first, and that must not fail after a long watch.
-		empty := watchfile.Marked(time.Time{}, watchfile.Mark{Version: watchfile.Version}).Append(nil)
+		empty := new(watchfile.Encoder).Append(nil, watchfile.Marked(time.Time{}, watchfile.Mark{Version: watchfile.Version}))
 		if err := page(io.Discard, bytes.NewReader(empty)); err != nil {
 			return nil, err
 		}
@@ -73,7 +74,7 @@ func (o *output) add(e watchfile.Entry) {
 		return
 	}
 	const batch = 256 << 10
-	if o.pending = e.Append(o.pending); len(o.pending) > batch {
+	if o.pending = o.lines.Append(o.pending, e); len(o.pending) > batch {
 		o.flush()
 	}
 }

@@ -63,7 +63,7 @@ func TestAWatchOfTheDemoFindsWhatItsFileShows(t *testing.T) {
 	saved, watched := changes.New(), changes.New()
 	err = file.Watch(func(e watchfile.Entry) {
 		if e.Apply(saved); e.Mark == nil {
-			streams[e.Object.Kind] <- e.Append(nil)
+			streams[e.Object.Kind] <- (&watchfile.Encoder{KeepCredentials: true}).Append(nil, e)
 			e.Event = changes.Event{Type: e.Type, At: e.At, Object: (<-seen).Object} // the test does not wait for that time
 		}
 		e.Apply(watched)

@@ -186,9 +186,10 @@ func (c *changeScreen) cut() []watchfile.Entry {
 
 func watchReport(cut []watchfile.Entry, lang string) *reportpage.Report {
 	tracker, part := changes.New(), &reportpage.Report{}
+	var lines watchfile.Encoder
 	for _, e := range cut {
 		e.Apply(tracker)
-		part.Recording = e.Append(part.Recording)
+		part.Recording = lines.Append(part.Recording, e)
 	}
 	words, summary, section := changes.Words{Lang: lang}, tracker.Summary(0), reportpage.Section{}
 	for _, found := range summary.Findings {

@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/segments"
 	"github.com/informerscope/informerscope/internal/text/commandline"
+	"github.com/informerscope/informerscope/internal/text/redact"
 )
 
 // Copied describes the result of Copy.
@@ -20,8 +21,12 @@ type Copied struct {
 
 // Copy writes the segments of a recording one after another, which is a valid file. It holds two lines
 // in memory. It keeps damaged and incomplete lines, so that a reader of the copy reports the same loss.
-func (in *Input) Copy(w io.Writer) (Copied, error) {
+// Unless keepCredentials is set, it masks the credentials that an older recorder stored.
+func (in *Input) Copy(w io.Writer, keepCredentials bool) (Copied, error) {
 	c := &copier{w: w, lines: bufio.NewReaderSize(nil, trace.MaxLine), next: map[trace.Process]*uint64{}, current: new(uint64)}
+	if !keepCredentials {
+		c.mask = new(redact.Masker)
+	}
 	err := in.each(func(s *segments.Segment, text io.Reader) error {
 		if err := c.segment(text); err != nil {
 			return &segments.FileError{Path: s.File.Path, Err: err}
@@ -38,6 +43,7 @@ type copier struct {
 	Copied
 	w       io.Writer
 	lines   *bufio.Reader
+	mask    *redact.Masker            // nil keeps credentials
 	next    map[trace.Process]*uint64 // the number of each process's next event, or 0 after damage
 	current *uint64
 	text    []byte // the definition of a text, which is held until the next line shows its use
@@ -78,6 +84,9 @@ func (c *copier) segment(text io.Reader) error {
 			}
 			if invalid = number; valid {
 				invalid = 0
+			}
+			if events == 0 { // an event has only numbers
+				line = maskLine(c.mask, line, valid)
 			}
 			if err := c.write(line); err != nil {
 				return err

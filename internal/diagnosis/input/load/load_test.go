@@ -160,7 +160,7 @@ func TestWhatPeopleSend(t *testing.T) {
 		}
 		in, _ := Find(t.Context(), dir, nil)
 		var export bytes.Buffer
-		_, err = in.Copy(&export)
+		_, err = in.Copy(&export, false)
 		in.Close()
 		if again, failed := readStream(t.Context(), &export); err != nil || failed != nil || withoutNames(again) != withoutNames(rec) {
 			t.Errorf("%s: the copy reads as %.300s (%v)", name, describe(again, failed), err)

@@ -91,7 +91,7 @@ func watchRandomly(t *testing.T, random *rand.Rand) (found []changes.Finding, sa
 	feed, version := Live(0), 0
 	add := func(e watchfile.Entry) {
 		feed.Do(e.Apply)
-		saved = e.Append(saved)
+		saved = new(watchfile.Encoder).Append(saved, e)
 	}
 	add(watchfile.Marked(time.Now(), watchfile.Mark{Version: watchfile.Version}))
 	var objects []*configMap

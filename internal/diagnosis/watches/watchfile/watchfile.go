@@ -4,7 +4,6 @@
 package watchfile
 
 import (
-	"encoding/json"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
@@ -70,26 +69,4 @@ func (e Entry) Apply(t *changes.Tracker) {
 	if m.Findings != nil {
 		t.Restrict(m.Findings)
 	}
-}
-
-// Append appends the entry's line to b.
-func (e Entry) Append(b []byte) []byte {
-	kind, object := e.Type, e.Object.JSON()
-	switch {
-	case e.Mark != nil:
-		kind, object = "BOOKMARK", []byte("{}")
-	case kind == changes.TypeScanned:
-		kind, e.Mark = "BOOKMARK", &Mark{Scanned: true}
-	case kind == changes.TypeListed:
-		return append(append(b, object...), '\n')
-	}
-	b = append(b, `{"type":"`+kind+`",`...)
-	if !e.At.IsZero() {
-		b = append(e.At.UTC().AppendFormat(append(b, `"time":"`...), time.RFC3339Nano), `",`...)
-	}
-	if e.Mark != nil {
-		mark, _ := json.Marshal(e.Mark) // strings and numbers always encode
-		b = append(append(append(b, `"`+MarkKey+`":`...), mark...), ',')
-	}
-	return append(append(append(b, `"object":`...), object...), "}\n"...)
 }
