@@ -116,8 +116,7 @@ func (p *parser) normalizeBody(line string) string {
 		return "----"
 	case word == "|":
 		p.noteValues(line)
-		chars := []rune(line)
-		return "| " + string(chars[min(2, len(chars)):])
+		return "| " + bodyText(line)
 	case strings.HasPrefix(word, "@"):
 		return strings.TrimSpace(word + " " + rest)
 	case word == "?!":
@@ -140,6 +139,12 @@ func (p *parser) normalizeBody(line string) string {
 		return p.normalizeCommand(command) + " | " + yaml
 	}
 	return p.normalizeCommand(line)
+}
+
+// bodyText returns a line of an object's YAML without its bar.
+func bodyText(line string) string {
+	chars := []rune(line)
+	return string(chars[min(2, len(chars)):])
 }
 
 func normalizeQuestion(text string) string {

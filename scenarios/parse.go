@@ -106,6 +106,7 @@ func parse(name, text string, x *Exercise) (*Lesson, error) {
 	p.l.Items = []Item{{}}
 	typed := strings.Split(text, "\n")
 	lines, sectionLines := cutCourseSection(unwrapped(typed))
+	removeYAMLComments(lines) // a run shows its objects' YAML to readers
 	p.l.lines, p.l.sectionLines = slices.Clip(typed[:len(lines)]), typed[len(lines):]
 	section, err := readCourseSection(name, len(lines), sectionLines)
 	if err != nil {

@@ -122,8 +122,8 @@ func (p *parser) checkSubject(words []string) error {
 
 // bug reads "code => sentence", where code is part of one line of the variant that is deployed.
 func (p *parser) bug(text string) error {
-	code, sentence, ok := strings.Cut(normalizeQuestion(text), " => ")
-	code, step := strings.TrimSpace(ascii(code, nil)), p.last()
+	code, sentence, ok := cutBug(text)
+	step := p.last()
 	switch {
 	case p.l.program == nil:
 		return p.fail("@@bug needs a controller: add a block that starts with controller NAME {")
@@ -141,6 +141,11 @@ func (p *parser) bug(text string) error {
 		step.Bug = &Bug{variant.Name, lines[0], id}
 		return p.say(id, sentence)
 	})
+}
+
+func cutBug(text string) (code, sentence string, ok bool) {
+	code, sentence, ok = strings.Cut(normalizeQuestion(text), " => ")
+	return strings.TrimSpace(ascii(code, nil)), sentence, ok
 }
 
 // linesWith returns the lines of a variant's statements and watches that contain code.

@@ -54,7 +54,7 @@ func (d *drafter) take(from, to int) Take {
 		take.Options.Queue = d.film.Lesson.Queue()
 	}
 	if d.isGallery || o.Base != "" {
-		take.Scenario, take.Translation = d.scenario, string(d.Source.Translation)
+		take.Scenario, take.Translation = d.publicTexts()
 	}
 	return take
 }

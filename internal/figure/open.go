@@ -149,15 +149,23 @@ func (d *drafter) lesson() (*scenarios.Lesson, error) {
 		return l, err
 	}
 	name := translationOf(s.Name, d.Options.Lang)
-	var translation string
-	file, err := input.Open(bytes.NewReader(s.Translation), input.MaxCLI)
-	if err == nil {
-		translation, err = file.Text(scenarios.MaxBytes + 1)
-	}
+	translation, err := s.translation()
 	if err != nil {
 		return nil, &unreadableError{name, err}
 	}
 	return l, l.Translate(name, d.Options.Lang, translation)
+}
+
+// translation returns the text of the source's translation, or "".
+func (s Source) translation() (string, error) {
+	if len(s.Translation) == 0 {
+		return "", nil
+	}
+	file, err := input.Open(bytes.NewReader(s.Translation), input.MaxCLI)
+	if err != nil {
+		return "", err
+	}
+	return file.Text(scenarios.MaxBytes + 1)
 }
 
 // checkSelection checks the options that select a part of a control loop.

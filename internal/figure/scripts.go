@@ -122,12 +122,12 @@ type continued struct {
 func (d *drafter) continuation() string {
 	s, o := d.Source, d.Options
 	c := continued{
-		BuiltIn: s.BuiltIn, Name: s.Name, Translation: string(s.Translation),
+		BuiltIn: s.BuiltIn, Name: s.Name,
 		Lang: o.Lang, View: o.View, From: o.From, To: o.To, Engine: o.Engine, Queue: o.Queue,
 		Informer: o.Informer, Controller: o.Controller, Key: o.Key,
 	}
 	if s.BuiltIn == "" {
-		c.Scenario = d.scenario
+		c.Scenario, c.Translation = d.publicTexts()
 	}
 	job, _ := json.Marshal(c) // it has only strings
 	return string(job)

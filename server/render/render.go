@@ -52,7 +52,8 @@ chooses the controller and the stretch.
 For a Markdown post or a folder of posts, render draws each informerscope code block, and
 writes a copy that shows the figures. They are interactive, unless --format is svg, png or gif.
 Other flags set the defaults of the blocks' options. In an output folder, render replaces only
-files that it wrote, and deletes only figures that nothing links to.
+files that it wrote, and deletes only figures that nothing links to. The copy of a class plan,
+which has "plan: true" in its front matter, has no notes. No output has a block's comments.
 
 For the folder that "informerscope run --figure FILE -o FOLDER" recorded, render draws the
 program's calls beside its source. --code=false omits the source.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure/export"
 	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -57,7 +58,7 @@ func (s *site) figure(of figures.Figure, p page) (figure, error) {
 	if err != nil {
 		return figure{}, err
 	}
-	folder, packed := langFolder(p.Lang)+"gallery/"+f.ID+"/", export.Pack(f.Source)
+	folder, packed := langFolder(p.Lang)+"gallery/"+f.ID+"/", route.Pack(f.Source)
 	fonts := <-s.fonts
 	defer func() { s.fonts <- fonts }()
 	for name, render := range lessonfiles.FigureImages(f) {

@@ -289,7 +289,7 @@ func (s *site) readOwn(dir string) (own []*scenarios.Lesson, err error) {
 				if err := l.Translate(file, lang, string(words)); err != nil {
 					return nil, err
 				}
-				s.ownFiles[l.ID+"."+lang+".md"] = words
+				s.ownFiles[l.ID+"."+lang+".md"] = []byte(scenarios.TranslationWithoutComments(string(words)))
 				for _, lack := range l.Untold() {
 					s.Progress(lack)
 				}
@@ -299,7 +299,7 @@ func (s *site) readOwn(dir string) (own []*scenarios.Lesson, err error) {
 			return nil, fmt.Errorf("%s: assertion failed: %s; run \"informerscope check %[1]s\" for details", name, bad[0])
 		}
 		own = append(own, l)
-		s.ownFiles[l.ID+".iq"] = data
+		s.ownFiles[l.ID+".iq"] = []byte(scenarios.WithoutComments(string(data)))
 	}
 	return own, nil
 }

@@ -278,7 +278,7 @@ func TestOwnLessonsBecomePages(t *testing.T) {
 			t.Errorf("a bad lesson: %v, want %s", err, want)
 		}
 	}
-	write(lesson)
+	write("# A private comment\n" + lesson)
 	prose, err := scenarios.Files("three-adds-one-job.zh.md")
 	if err == nil {
 		_, prose, _ = strings.Cut(prose, "\n# question")
@@ -293,6 +293,9 @@ func TestOwnLessonsBecomePages(t *testing.T) {
 	tree, err := Make(t.Context(), o)
 	if err != nil {
 		t.Fatal(err)
+	}
+	if got := string(tree.Get("s/mine/mine.iq")); got != "#\n"+lesson {
+		t.Errorf("mine.iq is %.40q, want the lesson without its comment", got)
 	}
 	for _, name := range []string{"s/mine/mine.zh.md", "zh/s/mine/mine.zh.md"} {
 		if got := string(tree.Get(name)); got != prose {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -42,7 +43,7 @@ func storyOf(l *scenarios.Lesson) string {
 	var story strings.Builder
 	for line := range strings.Lines(l.Program().Source) {
 		if word, _, _ := strings.Cut(strings.TrimSpace(line), " "); word != "kind" && word != "object" {
-			story.WriteString(line)
+			story.WriteString(script.WithoutComment(line) + "\n") // readers get no comments, and must see the same diagram
 		}
 	}
 	story.WriteString(strings.Join(l.Details, " ") + "\n")

@@ -287,8 +287,12 @@ func TestEveryStopOfABuiltInPlanIsFoundOnEveryQueue(t *testing.T) {
 func TestTheLargestScenarioReachesAttendees(t *testing.T) {
 	c, presenter, attendee := newClass(t)
 	text := "Add a\n? next Who takes it? => W1 | W2\nW1 Get\n"
-	comment := "# " + strings.Repeat("<", 500) + "\n" // JSON needs six bytes for each
-	text += strings.Repeat(comment, (scenarios.MaxBytes-len(text))/len(comment))
+	chapter := func(n int) string { return fmt.Sprintf("== %04d %s\n", n, strings.Repeat("<", 500)) } // JSON needs six bytes for each
+	var chapters strings.Builder
+	for n := range (scenarios.MaxBytes - len(text)) / len(chapter(0)) {
+		chapters.WriteString(chapter(n))
+	}
+	text += chapters.String()
 	c.drop(presenter, "large.iq", text)
 	if c.press(presenter, 2); presenter.Unshared() || !attendee.Voting() || attendee.File.Text != text {
 		t.Errorf("the presenter reads %q and %q, and the attendee is at %s", presenter.ClassLine(), presenter.Notice(), attendee.Hash)

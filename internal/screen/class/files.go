@@ -30,9 +30,10 @@ const (
 
 // ownFile is a scenario of the presenter.
 type ownFile struct {
-	plan.File
-	digest string
-	lesson *scenarios.Lesson // nil until a quiz needs it
+	plan.File                   // as its author has it
+	public    plan.File         // as attendees get it
+	digest    string            // of public
+	lesson    *scenarios.Lesson // nil until a quiz needs it
 }
 
 // shelf has the scenarios that were used last, newest last.
@@ -43,13 +44,18 @@ type shelf struct {
 	sent      []string // the digests that the presenter has sent last on this connection
 }
 
-// put returns the shelf's entry for a file. Comparing texts that share their memory is quick, and hashing is not.
+// put returns the shelf's entry for a file of the presenter. Comparing texts that share their memory is quick, and
+// hashing is not.
 func (s *shelf) put(f plan.File) *ownFile {
 	i := slices.IndexFunc(s.files, func(held *ownFile) bool { return held.File == f })
 	if i >= 0 {
 		return s.find(s.files[i].digest)
 	}
-	s.files = append(s.files[max(0, len(s.files)+1-maxShelf):], &ownFile{File: f, digest: f.Digest()})
+	return s.add(f, f.WithoutComments())
+}
+
+func (s *shelf) add(f, public plan.File) *ownFile {
+	s.files = append(s.files[max(0, len(s.files)+1-maxShelf):], &ownFile{File: f, public: public, digest: public.Digest()})
 	return s.files[len(s.files)-1]
 }
 
@@ -118,9 +124,9 @@ func (mb *Member) sendFiles(link string) {
 		if slices.Contains(mb.shelf.sent, digest) {
 			continue
 		}
-		f := mb.shelf.find(digest).File
-		mb.carry(mb.Model.send(map[string]any{"type": "file", "digest": digest, "data": f}))
-		mb.keepFile(f)
+		f := mb.shelf.find(digest)
+		mb.carry(mb.Model.send(map[string]any{"type": "file", "digest": digest, "data": f.public}))
+		mb.keepFile(f.File)
 	}
 	if len(digests) > 0 {
 		mb.shelf.sent = digests
@@ -150,8 +156,8 @@ func (mb *Member) GotFile(digest string, m effect.Got) {
 	s.requested = slices.DeleteFunc(s.requested, func(d string) bool { return d == digest })
 	var f plan.File
 	isWhole := json.Unmarshal(m.Body, &f) == nil && f.Digest() == digest
-	if isWhole {
-		s.put(f)
+	if isWhole && s.find(digest) == nil {
+		s.add(f, f)
 	}
 	if mb.Model == nil || s.awaited == nil || !mb.Model.Follows {
 		return

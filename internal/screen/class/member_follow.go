@@ -57,6 +57,9 @@ func (mb *Member) openShared(fragment string, display route.Hash) {
 	if len(digests) == 1 && h.File {
 		mb.hold(digests[0], &h)
 	}
+	if mb.Model.Leads && h.Program != "" {
+		h.Program = mb.withOwnComments(h.Program)
+	}
 	if x := scenarios.ExerciseNamed(h.Exercise); x != nil && !mb.Model.Leads && mb.Playground.HasDraft(x) {
 		h = withoutWork(h) // the exercise then opens the attendee's draft
 	}

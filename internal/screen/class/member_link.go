@@ -85,5 +85,5 @@ func (mb *Member) sharedHash() route.Hash {
 	case h.File && h.Src == "":
 		return route.Hash{}
 	}
-	return h
+	return h.WithoutComments()
 }

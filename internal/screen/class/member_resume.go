@@ -92,6 +92,17 @@ func (mb *Member) resumeStored() bool {
 	return true
 }
 
+// withOwnComments returns the controller of a shared link as the presenter wrote it, if this browser still has that.
+func (mb *Member) withOwnComments(program string) string {
+	var last place
+	_ = json.Unmarshal([]byte(mb.Kept(PlaceKey)), &last) // another browser has no place
+	address, _ := route.Parse(last.Address)
+	if address.WithoutComments().Program == program {
+		return address.Program
+	}
+	return program
+}
+
 // fileKey names the presenter's last own scenario in the browser's storage. A restarted server no longer has it.
 const fileKey = "informerscope.class.file"
 

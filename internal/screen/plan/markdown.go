@@ -55,13 +55,19 @@ func readFrontMatter(lines []string) (fields map[string]field, length int) {
 	return nil, 0
 }
 
+// unquoted returns a value without its quotes and its comment. A handout prints the title.
 func unquoted(value string) string {
 	for _, quote := range []string{`"`, `'`} {
-		if len(value) > 1 && strings.HasPrefix(value, quote) && strings.HasSuffix(value, quote) {
-			return value[1 : len(value)-1]
+		rest, isQuoted := strings.CutPrefix(value, quote)
+		if text, _, isClosed := strings.Cut(rest, quote+" #"); isQuoted && isClosed {
+			return text
+		}
+		if text, isClosed := strings.CutSuffix(rest, quote); isQuoted && isClosed {
+			return text
 		}
 	}
-	return value
+	value, _, _ = strings.Cut(value, " # ")
+	return strings.TrimSpace(value)
 }
 
 // readParts splits the lines from index first on. It leaves out HTML comments, which is how an author disables a stop.

@@ -57,6 +57,12 @@ func (f File) Digest() string {
 	return hex.EncodeToString(sum[:16])
 }
 
+// WithoutComments returns the file as attendees get it.
+func (f File) WithoutComments() File {
+	f.Text, f.Prose = scenarios.WithoutComments(f.Text), scenarios.TranslationWithoutComments(f.Prose)
+	return f
+}
+
 // Parse returns the scenario, in both languages if it has a translation.
 func (f File) Parse() (*scenarios.Lesson, error) {
 	l, err := figure.Parse(f.Name, f.Text)

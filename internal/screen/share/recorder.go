@@ -133,7 +133,7 @@ func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, p
 	doc := &standalone.Doc{Lang: rc.Lang(), Title: text.Visible(text.Plain(rc.Mode().Title())), Last: rc.Head().Line.Last()}
 	wide := rc.recorder(from, true)
 	narrow := rc.recorder(from, false)
-	link := rc.standaloneHash()
+	link := rc.standaloneHash().WithoutComments()
 	wide.Exporting, narrow.Exporting = !playable, !playable
 	if wide.Lesson.Turns.IsPlayable() {
 		doc.Play = &standalone.Play{}

@@ -38,6 +38,8 @@ type Dialog struct {
 	Playground *playground.Page
 	Live       *live.Page
 	Load       *underload.Page
+
+	authored, public route.Hash // the texts of the last link, with and without their comments
 }
 
 // Update handles a message of the dialog, and reports whether msg is one.
@@ -102,9 +104,14 @@ func (dl *Dialog) about() string {
 // Address returns the URL of what is shared.
 func (dl *Dialog) Address(embed bool) string { return dl.Env.Base + dl.ShownHash(embed).String() }
 
-// ShownHash is like the stage's, but has the home page's values from the open dialog.
+// ShownHash is like the stage's, but is for readers: it has no comments, and has the home page's values from the open dialog.
 func (dl *Dialog) ShownHash(embed bool) route.Hash {
 	h := dl.Stage.ShownHash(embed)
+	// Each render asks for several links, and packing a text is slow.
+	if texts := (route.Hash{Packed: h.Packed, Prose: h.Prose, Program: h.Program}); texts != dl.authored {
+		dl.authored, dl.public = texts, texts.WithoutComments()
+	}
+	h.Packed, h.Prose, h.Program = dl.public.Packed, dl.public.Prose, dl.public.Program
 	if dl.Home.Model != nil && dl.State.Open {
 		h.Home = dl.Home.Model.Shared()
 	}

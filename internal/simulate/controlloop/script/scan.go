@@ -55,6 +55,9 @@ func code(line string) string {
 	return strings.TrimSpace(line)
 }
 
+// WithoutComment returns a line of a declaration as the parser reads it.
+func WithoutComment(line string) string { return code(line) }
+
 // Nesting returns the number of blocks that a line opens minus the number that it closes.
 func Nesting(line string) (n int) {
 	if line = code(line); strings.HasSuffix(line, "{") {

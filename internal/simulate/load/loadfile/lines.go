@@ -23,6 +23,17 @@ func cleanLines(text string) []string {
 	return lines
 }
 
+// WithoutComments returns a load scenario with nothing but its settings. Every line keeps its number.
+func WithoutComments(text string) string {
+	lines := cleanLines(text)
+	for i, line := range lines {
+		if key, _ := cutSetting(line); key != titleKey {
+			lines[i] = pasted.CutComment(line, bare)
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
 // cutSetting returns a line's key in lower case and its value. The key is "" if the line has no colon.
 func cutSetting(line string) (key, value string) {
 	for i, r := range line {

@@ -1,0 +1,56 @@
+package route
+
+import (
+	"bytes"
+	"compress/flate"
+	"encoding/base64"
+	"io"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/diagnosis/input"
+	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+// Pack encodes a text for the URL parameters iq and md.
+func Pack(content string) string {
+	if content == "" {
+		return ""
+	}
+	var packed bytes.Buffer
+	w, _ := flate.NewWriter(&packed, flate.BestCompression) // the level is valid, and writing to memory does not fail
+	_, _ = w.Write([]byte(content))
+	_ = w.Close()
+	return base64.RawURLEncoding.EncodeToString(packed.Bytes())
+}
+
+// unpack returns the text in such a parameter. ok is false for a damaged link, and for a trace.
+func unpack(packed string) (text string, ok bool) {
+	data := base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(strings.TrimRight(packed, "=")))
+	file, err := input.Open(io.LimitReader(flate.NewReader(data), scenarios.MaxBytes), scenarios.MaxBytes)
+	if err != nil || !file.IsText() {
+		return "", false
+	}
+	text, err = file.Text(scenarios.MaxBytes)
+	return text, err == nil
+}
+
+// WithoutComments returns the link for readers and attendees. Its scenario, its translation and its controller have
+// none of their author's comments.
+func (h Hash) WithoutComments() Hash {
+	h.Packed = repacked(h.Packed, figure.WithoutComments)
+	h.Prose = repacked(h.Prose, scenarios.TranslationWithoutComments)
+	h.Program = scenarios.WithoutComments(h.Program)
+	return h
+}
+
+func repacked(packed string, change func(string) string) string {
+	if packed == "" {
+		return ""
+	}
+	text, ok := unpack(packed)
+	if changed := change(text); ok && changed != text {
+		return Pack(changed)
+	}
+	return packed
+}
