@@ -64,8 +64,25 @@ type Keyframe struct {
 	Extent float64 // the width of a bar or the length of a ring
 }
 
-func (l Look) isBar() bool  { return len(l) == 1 && l[0].Kind == draw.Rect }
-func (l Look) isRing() bool { return len(l) == 1 && l[0].Kind == draw.Arc }
+func (l Look) isBar() bool  { return l.isOneElement() && l[0].Kind == draw.Rect }
+func (l Look) isRing() bool { return l.isOneElement() && l[0].Kind == draw.Arc }
+
+// isOneElement reports whether a look is exactly one SVG element, whose extent one attribute can set in every theme.
+func (l Look) isOneElement() bool {
+	if len(l) != 1 {
+		return false
+	}
+	s := &l[0]
+	hasStroke := s.Stroke != draw.None && s.StrokeWidth > 0
+	isTint := s.FillAlpha > 0 && s.FillAlpha < .1 // high contrast omits it
+	// An area that only takes clicks has no element.
+	isPainted := hasStroke || s.Fill != draw.None && !isTint
+	// A hatch adds an element, and both a hatch and a clip add a definition.
+	hasMoreElements := s.Hatch != draw.None || s.ClipW > 0
+	// High contrast derives the outline of these rectangles from their width.
+	isResized := s.Kind == draw.Rect && (s.Fill == draw.Dirty || s.Stroke == draw.Proc)
+	return isPainted && !hasMoreElements && !isResized
+}
 
 // withoutExtent separates a bar or a ring from its extent, so that it keeps one look while it changes.
 func (l Look) withoutExtent() (Look, float64) {
