@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 )
 
@@ -41,7 +42,7 @@ func Run(ctx context.Context, root *cobra.Command, args []string, stdin io.Reade
 	for line := range strings.SplitSeq(root.Name()+": "+err.Error(), "\n") {
 		fmt.Fprintln(stderr, evidence.LogLine(line))
 	}
-	if errors.As(err, new(UsageError)) {
+	if errors.As(err, new(UsageError)) || errors.Is(err, outfile.ErrInTheWay) {
 		return 2
 	}
 	return 1

@@ -102,7 +102,7 @@ func (f *flags) check() error {
 }
 
 func (f *flags) explore(cmd *cobra.Command, name string) error {
-	if err := f.check(); err != nil {
+	if err := cmp.Or(f.check(), f.output(cmd).Check()); err != nil {
 		return err
 	}
 	l, err := cli.Lesson(name, cmd.InOrStdin())
@@ -223,6 +223,10 @@ func describe(m sim.Mark) string {
 	return m.String()
 }
 
+func (f *flags) output(cmd *cobra.Command) outfile.File {
+	return outfile.File{Name: f.out, Kind: outfile.Figure, Mode: outfile.Public, Log: cmd.ErrOrStderr()}
+}
+
 // write writes the graph.
 func (f *flags) write(cmd *cobra.Command, x *sim.Exploration) error {
 	if f.out == "" {
@@ -242,7 +246,7 @@ func (f *flags) write(cmd *cobra.Command, x *sim.Exploration) error {
 		_, err := io.WriteString(cmd.OutOrStdout(), text)
 		return err
 	}
-	if err := outfile.WriteFile(cmd.Context(), f.out, outfile.Public, []byte(text)); err != nil {
+	if err := f.output(cmd).Save(cmd.Context(), []byte(text)); err != nil {
 		return err
 	}
 	fmt.Fprintf(cmd.ErrOrStderr(), "wrote the graph to %s\n", f.out)

@@ -3,7 +3,6 @@ package play
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -118,6 +117,9 @@ func (f flags) play(cmd *cobra.Command, args []string) error {
 		}
 		return p.list()
 	}
+	if err := f.traceFile(cmd).Check(); err != nil {
+		return err
+	}
 	name, err := figureAsStdin(cmd, args[0], lang)
 	if err != nil {
 		return err
@@ -133,7 +135,7 @@ func (f flags) play(cmd *cobra.Command, args []string) error {
 		shown.Lesson.ID = args[0]
 	}
 	if f.trace != "" {
-		return cmp.Or(f.write(cmd.Context(), shown, source, lang), refused)
+		return cmp.Or(f.write(cmd, shown, source, lang), refused)
 	}
 	p.film = shown
 	p.look = film.Look{Lang: lang, Code: f.code.Options(cmd, f.web, shown)}
@@ -155,7 +157,7 @@ func (f flags) play(cmd *cobra.Command, args []string) error {
 }
 
 // write writes all that happened as the name of the file asks for.
-func (f flags) write(ctx context.Context, shown *film.Film, source trace.Source, lang string) error {
+func (f flags) write(cmd *cobra.Command, shown *film.Film, source trace.Source, lang string) error {
 	var b bytes.Buffer
 	var err error
 	rec, mode := shown.Run.Recorder, outfile.Public
@@ -175,10 +177,20 @@ func (f flags) write(ctx context.Context, shown *film.Film, source trace.Source,
 	if err != nil {
 		return err
 	}
-	if err := outfile.WriteFile(ctx, f.trace, mode, b.Bytes()); err != nil {
+	file := f.traceFile(cmd)
+	file.Mode = mode
+	if err := file.Save(cmd.Context(), b.Bytes()); err != nil {
 		return fmt.Errorf("--trace %w", err)
 	}
 	return nil
+}
+
+func (f flags) traceFile(cmd *cobra.Command) outfile.File {
+	file := outfile.File{Name: f.trace, Kind: outfile.Capture, Log: cmd.ErrOrStderr()}
+	if filepath.Ext(f.trace) == ".json" {
+		file.Kind = outfile.Perfetto
+	}
+	return file
 }
 
 // crlf writes to a terminal that no longer returns to the left edge by itself.

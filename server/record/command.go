@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"log/slog"
@@ -87,7 +88,7 @@ func (f flags) record(ctx context.Context, resource string, stdout, stderr io.Wr
 	case f.length < 0:
 		return cli.Usagef("--for %v: expected a positive duration such as 10m", f.length)
 	}
-	if err := f.scope.Check(); err != nil {
+	if err := cmp.Or(f.scope.Check(), checkOutput(f.out)); err != nil {
 		return err
 	}
 	reportflags.WarnIfFormat(stderr, f.out)
@@ -100,7 +101,7 @@ func (f flags) record(ctx context.Context, resource string, stdout, stderr io.Wr
 	if n := len(up.Resources()); n != 1 {
 		return cli.Usagef("%q matches %d resources: record one, such as pods", resource, n)
 	}
-	out, err := openOutput(f.out, stdout)
+	out, err := openOutput(f.out, stdout, stderr)
 	if err != nil {
 		return err
 	}

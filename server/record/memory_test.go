@@ -47,7 +47,7 @@ func TestMemoryDoesNotGrowWithTheRecording(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		dir, r, done := t.TempDir(), newRecorder(churn{}, pods), make(chan error)
 		r.limit = 200_000
-		go func() { done <- recordFor(t, r, time.Hour, must(openOutput(filepath.Join(dir, "x.jsonl"), nil))) }()
+		go func() { done <- recordFor(t, r, time.Hour, must(openOutput(filepath.Join(dir, "x.jsonl"), nil, nil))) }()
 		heapAfter := func(d time.Duration) uint64 {
 			time.Sleep(d)
 			synctest.Wait()

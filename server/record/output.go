@@ -22,12 +22,15 @@ type output struct {
 	size int // uncompressed bytes written
 }
 
-// openOutput opens name, or uses stdout if name is "-".
-func openOutput(name string, stdout io.Writer) (*output, error) {
+// checkOutput fails if a file that is not an earlier capture is in the way.
+func checkOutput(name string) error { return outfile.File{Name: name, Kind: outfile.Capture}.Check() }
+
+// openOutput opens name, or uses stdout if name is "-". stderr is told where an earlier trace is kept.
+func openOutput(name string, stdout, stderr io.Writer) (*output, error) {
 	if name == "-" {
 		return &output{name: "standard output", w: bufio.NewWriter(stdout)}, nil
 	}
-	file, err := outfile.OpenStream(name, nil)
+	file, err := outfile.OpenStream(name, nil, stderr)
 	if err != nil {
 		return nil, err
 	}
@@ -41,7 +44,7 @@ func openPart(first string) (*output, error) {
 	for n := 2; ; n++ {
 		name := fmt.Sprintf("%s.part%d%s", stem, n, first[len(stem):])
 		if _, err := os.Lstat(name); err != nil {
-			return openOutput(name, nil)
+			return openOutput(name, nil, nil)
 		}
 	}
 }
@@ -56,7 +59,7 @@ func (o *output) write(lines []byte) error {
 
 func (o *output) flush() error { return o.explain(o.w.Flush()) }
 
-// close ends the output. Only a complete one replaces an old file.
+// close ends the output. Only a complete one takes the name of an old file.
 func (o *output) close(complete bool) error {
 	switch {
 	case o.file == nil:

@@ -36,7 +36,7 @@ func recorded(t *testing.T, anonymised bool) (*trace.Recorder, *demo.Demo) {
 			r.mask = anonymise.NewResource(pods.Resource.APIVersion(), pods.Resource.Kind)
 		}
 		var file bytes.Buffer
-		out, _ := openOutput("-", &file)
+		out, _ := openOutput("-", &file, nil)
 		if err := r.run(ctx, out); err != nil {
 			t.Error(err)
 		}

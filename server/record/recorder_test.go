@@ -68,7 +68,7 @@ func TestEventsReachTheFileWithinASecond(t *testing.T) {
 	for _, name := range []string{"x.jsonl", "x.jsonl.gz"} {
 		synctest.Test(t, func(t *testing.T) {
 			path, r, done := filepath.Join(t.TempDir(), name), changing(t, 10, 0), make(chan error)
-			go func() { done <- recordFor(t, r, time.Minute, must(openOutput(path, nil))) }()
+			go func() { done <- recordFor(t, r, time.Minute, must(openOutput(path, nil, nil))) }()
 			time.Sleep(3900 * time.Millisecond)
 			data := must(os.ReadFile(path)) // what SIGKILL would leave
 			if got := len(changes(data, r.limit)); got != 3 || (data[0] == '{') != (name == "x.jsonl") {
@@ -85,7 +85,7 @@ func TestLongRecordingIsSplitWithoutGaps(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		dir, r := t.TempDir(), changing(t, 50, 1000)
 		r.limit = 30_000
-		if err := recordFor(t, r, time.Minute, must(openOutput(filepath.Join(dir, "x.jsonl.gz"), nil))); err != nil {
+		if err := recordFor(t, r, time.Minute, must(openOutput(filepath.Join(dir, "x.jsonl.gz"), nil, nil))); err != nil {
 			t.Fatal(err)
 		}
 		files, last := must(filepath.Glob(filepath.Join(dir, "x*.jsonl.gz"))), int64(1)
@@ -115,7 +115,7 @@ func (d *smallDisk) Write(p []byte) (int, error) {
 func TestFullDiskKeepsWhatWasWritten(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var disk smallDisk
-		err := recordFor(t, changing(t, 50, 0), time.Hour, must(openOutput("-", &disk)))
+		err := recordFor(t, changing(t, 50, 0), time.Hour, must(openOutput("-", &disk, nil)))
 		if n := len(changes(disk.data, watchtrace.MaxFile)); !errors.Is(err, syscall.ENOSPC) || n < 5 {
 			t.Errorf("%d changes kept, error %v", n, err)
 		}
@@ -125,7 +125,7 @@ func TestFullDiskKeepsWhatWasWritten(t *testing.T) {
 func TestLargeObjectsAreRecordedInFull(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var file bytes.Buffer
-		err := recordFor(t, changing(t, 2, 1<<20), 2*time.Second, must(openOutput("-", &file)))
+		err := recordFor(t, changing(t, 2, 1<<20), 2*time.Second, must(openOutput("-", &file, nil)))
 		if got := changes(file.Bytes(), watchtrace.MaxFile); err != nil || len(got) != 1 || len(got[0].Body) < 1<<20 {
 			t.Errorf("the object was not recorded in full: %v", err)
 		}
@@ -156,7 +156,7 @@ func TestHeaderAndErrorsAreAnonymised(t *testing.T) {
 		r := changing(t, 3, 0)
 		r.source, r.mask = failing{Source: r.source}, anonymise.NewResource(policies.APIVersion(), policies.Kind)
 		var file bytes.Buffer
-		err := recordFor(t, r, 5*time.Second, must(openOutput("-", &file)))
+		err := recordFor(t, r, 5*time.Second, must(openOutput("-", &file, nil)))
 		if text := strings.ToLower(file.String()); err != nil || strings.Contains(text, "acme") || !strings.Contains(text, "error 403") {
 			t.Errorf("%v\n%s", err, text)
 		}
@@ -165,21 +165,22 @@ func TestHeaderAndErrorsAreAnonymised(t *testing.T) {
 }
 
 func TestFailedStartLeavesFilesAlone(t *testing.T) {
+	const earlier = `{"format":"informerscope-trace","version":1,"from":1}`
 	synctest.Test(t, func(t *testing.T) {
 		tooLarge := changing(t, 1, 10_000)
 		tooLarge.limit = 15_000
 		for _, r := range []*recorder{newRecorder(failing{lists: true}, pods), tooLarge} {
 			dir := t.TempDir()
 			old := filepath.Join(dir, "old.jsonl.gz")
-			if err := os.WriteFile(old, []byte("precious"), 0o600); err != nil {
+			if err := os.WriteFile(old, []byte(earlier), 0o600); err != nil {
 				t.Fatal(err)
 			}
 			for _, path := range []string{old, filepath.Join(dir, "new.jsonl")} {
-				if err := recordFor(t, r, time.Minute, must(openOutput(path, nil))); err == nil || !strings.Contains(err.Error(), "with -n") {
+				if err := recordFor(t, r, time.Minute, must(openOutput(path, nil, nil))); err == nil || !strings.Contains(err.Error(), "with -n") {
 					t.Errorf("error %v does not suggest -n", err)
 				}
 			}
-			if string(must(os.ReadFile(old))) != "precious" || len(must(os.ReadDir(dir))) != 1 {
+			if string(must(os.ReadFile(old))) != earlier || len(must(os.ReadDir(dir))) != 1 {
 				t.Error("the directory was changed")
 			}
 		}

@@ -48,7 +48,7 @@ func TestOutputIsPrivateAndKeepsANamedPipe(t *testing.T) {
 	piped := make(chan []byte)
 	go func() { piped <- must(os.ReadFile(pipe)) }()
 	for path, want := range map[string]os.FileMode{file: 0o600, existing: 0o600, pipe: os.ModeNamedPipe | 0o600} {
-		out := must(openOutput(path, nil))
+		out := must(openOutput(path, nil, nil))
 		must(0, out.write([]byte("line")))
 		must(0, out.close(true))
 		if got := must(os.Stat(path)).Mode(); got != want {

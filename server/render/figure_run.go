@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"context"
 	"io/fs"
 	"path/filepath"
@@ -28,13 +29,13 @@ func (r Figures) parse(arguments []string) (*flags, *cobra.Command, error) {
 	}
 	format := strings.ToLower(strings.TrimPrefix(filepath.Ext(f.out), "."))
 	if f.savesProgram() {
-		return f, cmd, f.checkSaving()
+		return f, cmd, f.checkSaving(cmd)
 	}
 	if figure.FormatNamed(format).Name == "" || f.folder() {
 		return nil, nil, cli.Usagef("--figure %s: name a file that ends in .html, .svg, .png, .gif, .webm or .json", cli.Value(f.out))
 	}
 	f.Animate = format == "svg"
-	return f, cmd, f.check()
+	return f, cmd, cmp.Or(f.check(), figureFile(cmd, f.out).Check())
 }
 
 // Check returns the error that Draw would return for any recording.

@@ -2,7 +2,6 @@ package render
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
@@ -33,18 +32,18 @@ func (f *flags) openProgram(name string) (*programfigure.Figure, error) {
 func (f *flags) savesProgram() bool { return outfile.HasExtension(f.out, program.SavedExtension) }
 
 // checkSaving refuses a look, which the block chooses, and a file of the user's that only has the same extension.
-func (f *flags) checkSaving() error {
+func (f *flags) checkSaving(cmd *cobra.Command) error {
 	if f.given("theme") || f.Lang != "en" {
 		return cli.Usagef("--lang and --theme do not apply to %s: set them in the block that names the file", cli.Value(f.out))
 	}
-	info, err := os.Stat(f.out)
-	if err != nil { // writing reports any other error than a missing file
-		return nil
+	if f.folder() {
+		return cli.Usagef("--figure %s is a folder: choose another name", cli.Value(f.out))
 	}
-	if isOtherFile := info.Size() > 0 && !program.IsRecording(f.out); isOtherFile || info.IsDir() {
-		return cli.Usagef("--figure %s would replace a file that is not a figure: choose another name", cli.Value(f.out))
-	}
-	return nil
+	return f.savedFile(cmd).Check()
+}
+
+func (f *flags) savedFile(cmd *cobra.Command) outfile.File {
+	return outfile.File{Name: f.out, Kind: outfile.SavedFigure, Mode: outfile.Public, Log: cmd.ErrOrStderr()}
 }
 
 // saveProgram writes what a block needs of the recording in dir.
@@ -57,7 +56,7 @@ func (f *flags) saveProgram(cmd *cobra.Command, dir string) error {
 	if err != nil {
 		return err
 	}
-	if err := outfile.WriteFile(cmd.Context(), f.out, 0o666, data); err != nil {
+	if err := f.savedFile(cmd).Save(cmd.Context(), data); err != nil {
 		return err
 	}
 	printAll(cmd, "note:", shown.Notices(f.Lang))

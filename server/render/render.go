@@ -99,6 +99,9 @@ a warning; use --font to add a font.`,
 		ValidArgsFunction: cli.CompleteLessons,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			f.given = cmd.Flags().Changed
+			if err := f.checkOutput(cmd, args); err != nil {
+				return err
+			}
 			return f.run(cmd, args)
 		},
 	}

@@ -249,12 +249,13 @@ func TestMissingFontsAreNamed(t *testing.T) {
 func TestAFailedRenderLeavesTheOldImages(t *testing.T) {
 	dir := t.TempDir()
 	first := filepath.Join(dir, "step-0.svg")
-	if err := errors.Join(os.WriteFile(first, []byte("old"), 0o644), os.Mkdir(filepath.Join(dir, "step-1.svg"), 0o755)); err != nil {
+	_, old, _ := command(t, "Add old\n", "render", "-", "-o", "-")
+	if err := errors.Join(os.WriteFile(first, []byte(old), 0o644), os.Mkdir(filepath.Join(dir, "step-1.svg"), 0o755)); err != nil {
 		t.Fatal(err)
 	}
 	code, _, stderr := command(t, "id: two\n\nAdd a\nAdd b\n", "render", "-", "--all", "-o", filepath.Join(dir, "step.svg"))
 	left, _ := os.ReadDir(dir)
-	if data, _ := os.ReadFile(first); code != 1 || string(data) != "old" || len(left) != 2 || !strings.Contains(stderr, "step-1.svg cannot be written") {
+	if data, _ := os.ReadFile(first); code != 1 || string(data) != old || len(left) != 2 || !strings.Contains(stderr, "step-1.svg cannot be written") {
 		t.Errorf("exit code %d, content %.20q, files %v: %s", code, data, left, stderr)
 	}
 }

@@ -52,10 +52,26 @@ func (f *flags) path(id string) string {
 	return f.out
 }
 
+func figureFile(cmd *cobra.Command, name string) outfile.File {
+	return outfile.File{Name: name, Kind: outfile.Figure, Mode: outfile.Public, Log: cmd.ErrOrStderr()}
+}
+
+// checkOutput fails before anything is drawn if -o names one figure, and an old file is in its way. The records of
+// the output folder decide for posts.
+func (f *flags) checkOutput(cmd *cobra.Command, args []string) error {
+	if f.given("generator") || f.all {
+		return nil
+	}
+	if err := figureFile(cmd, f.out).Check(); err != nil && !f.isPost(args[0]) {
+		return err
+	}
+	return nil
+}
+
 // writeFiles writes all files or none. The name - is standard output.
 func writeFiles(cmd *cobra.Command, files ...figure.File) error {
 	if files[0].Name == "-" {
-		_, err := cmd.OutOrStdout().Write(files[0].Data)
+		_, err := cmd.OutOrStdout().Write(outfile.Sign(files[0].Data))
 		return err
 	}
 	var batch outfile.Batch
@@ -63,9 +79,11 @@ func writeFiles(cmd *cobra.Command, files ...figure.File) error {
 	for _, file := range files {
 		err := makeFolder(cmd, filepath.Dir(file.Name))
 		if err == nil {
-			err = batch.WriteFile(file.Name, outfile.Public, file.Data)
+			err = batch.WriteFile(figureFile(cmd, file.Name), outfile.Sign(file.Data))
 		}
-		if err != nil {
+		if errors.Is(err, outfile.ErrInTheWay) {
+			return err
+		} else if err != nil {
 			return notWritten(file.Name, err)
 		}
 	}

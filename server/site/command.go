@@ -51,6 +51,9 @@ A later run removes its own outdated files, and keeps the files that you added.`
 			if o.Base, err = base(o.Base); err != nil {
 				return err
 			}
+			if err := checkFolder(dir, !o.EmbedOnly); err != nil {
+				return err
+			}
 			if fast {
 				o.Quality = 1
 			}

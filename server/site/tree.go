@@ -81,7 +81,7 @@ func (t *Tree) write(ctx context.Context, dir string) error {
 			return fmt.Errorf("%s: %w", filepath.Join(dir, name), err)
 		}
 		if !bytes.Equal(have, t.Get(name)) {
-			return fmt.Errorf("%s already exists and was not written by this command; remove it, or choose another folder with -o", filepath.Join(dir, name))
+			return notOurs(dir, name)
 		}
 	}
 	list, err := json.Marshal(names)
@@ -116,6 +116,25 @@ func (t *Tree) write(ctx context.Context, dir string) error {
 	return files.Commit(context.WithoutCancel(ctx))
 }
 
+func notOurs(dir, name string) error {
+	return fmt.Errorf("%s already exists and was not written by this command; remove it, or choose another folder with -o", filepath.Join(dir, name))
+}
+
+// checkFolder finds the usual reasons for which write would refuse a folder, before the site is made: a damaged
+// manifest, or the home page of another site.
+func checkFolder(dir string, hasHomePage bool) error {
+	const homePage = "index.html"
+	listed, err := readManifest(dir)
+	if err != nil || !hasHomePage || slices.Contains(listed, homePage) {
+		return err
+	}
+	// A page that names Informerscope can equal the new one, which only write can tell.
+	if page, err := os.ReadFile(filepath.Join(dir, homePage)); err == nil && !bytes.Contains(page, []byte("Informerscope")) {
+		return notOurs(dir, homePage)
+	}
+	return nil
+}
+
 func readManifest(dir string) (names []string, err error) {
 	data, err := os.ReadFile(filepath.Join(dir, manifest))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -143,7 +162,7 @@ func stage(files *outfile.Batch, dir, name string, data []byte) error {
 	if err := os.MkdirAll(filepath.Dir(at), 0o755); err != nil {
 		return err
 	}
-	return files.WriteFile(at, outfile.Public, data)
+	return files.WriteFile(outfile.File{Name: at, Kind: outfile.Listed, Mode: outfile.Public}, data)
 }
 
 // remove takes a file away, and the folders that are empty then.

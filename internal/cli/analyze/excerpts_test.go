@@ -35,7 +35,7 @@ func TestSourceIsPrintedAndExportedOnlyOnRequest(t *testing.T) {
 			t.Errorf("%q: got %d, want %d with %q and without %q:\n%.3000s", c.args, code, c.code, c.want, c.none, out)
 		}
 	}
-	if files, _ := os.ReadDir(dir); len(files) != 2 {
+	if files, _ := os.ReadDir(dir); len(files) != 3 { // one is the first carried.jsonl
 		t.Errorf("a failed export left a file: %v", files)
 	}
 }

@@ -128,7 +128,7 @@ func sameFile(a, b string) bool {
 }
 
 func (e *export) run(cmd *cobra.Command, name string) error {
-	if err := cmp.Or(e.check(), e.checkCut(cmd)); err != nil {
+	if err := cmp.Or(e.check(), e.checkCut(cmd), e.checkFiles(cmd)); err != nil {
 		return err
 	}
 	reportflags.WarnIfFormat(cmd.ErrOrStderr(), e.output)

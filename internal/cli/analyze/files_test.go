@@ -69,11 +69,11 @@ func TestEveryReportAndCopyOfADamagedWatchSaysSo(t *testing.T) {
 
 func TestAFailedExportLeavesTheOldFile(t *testing.T) {
 	record(t, operator("shop/web"))
-	writeFiles(t, map[string]string{"old.jsonl": "old", "watch.jsonl": synthetic.Watch(true)})
+	writeFiles(t, map[string]string{"old.jsonl": synthetic.Watch(true), "watch.jsonl": synthetic.Watch(true)})
 	for _, input := range []string{"rec", "watch.jsonl"} {
 		code, _, stderr := run(t, "", "export", input, "-o", "old.jsonl", "--anonymise", "--mapping", "missing/names.json")
 		left, _ := os.ReadDir(".")
-		if data, _ := os.ReadFile("old.jsonl"); code != 1 || string(data) != "old" || len(left) != 3 || !strings.Contains(stderr, "missing/names.json cannot be written") {
+		if data, _ := os.ReadFile("old.jsonl"); code != 1 || string(data) != synthetic.Watch(true) || len(left) != 3 || !strings.Contains(stderr, "missing/names.json cannot be written") {
 			t.Errorf("%s: exit code %d, content %.20q, files %v: %s", input, code, data, left, stderr)
 		}
 	}

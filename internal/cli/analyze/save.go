@@ -25,18 +25,36 @@ type exported struct {
 	objects bool // whole ones
 }
 
+// files returns the output and the file of --mapping, whose name can be empty.
+func (e *export) files(cmd *cobra.Command) (output, mapping outfile.File) {
+	output = outfile.File{Name: e.output, Kind: outfile.Capture, Mode: outfile.Private, Log: cmd.ErrOrStderr()}
+	mapping = output
+	mapping.Name = e.mapping
+	if e.format == perfettoFormat {
+		output.Kind = outfile.Perfetto
+	}
+	return output, mapping
+}
+
+// checkFiles fails if an old file is in the way.
+func (e *export) checkFiles(cmd *cobra.Command) error {
+	output, mapping := e.files(cmd)
+	return cmp.Or(output.Check(), mapping.Check())
+}
+
 // save writes the output and the file of --mapping, which only the user can read, and says what they contain.
 // Old files are replaced only if both succeed.
 func (e *export) save(cmd *cobra.Command, write func(io.Writer) (exported, error)) error {
 	var files outfile.Batch
 	defer files.Discard()
 	var result exported
-	err := stage(cmd, &files, e.output, func(w io.Writer) (err error) {
+	output, mapping := e.files(cmd)
+	err := stage(cmd, &files, output, func(w io.Writer) (err error) {
 		result, err = write(w)
 		return err
 	})
 	if err == nil && e.mapping != "" {
-		err = stage(cmd, &files, e.mapping, func(w io.Writer) error {
+		err = stage(cmd, &files, mapping, func(w io.Writer) error {
 			out := json.NewEncoder(w)
 			out.SetIndent("", "  ")
 			return out.Encode(e.names.Mapping())
@@ -73,19 +91,19 @@ func (e *export) summarize(cmd *cobra.Command, result exported) {
 }
 
 // stage adds a file to a batch, compressed as its name asks. The name "-" is standard output.
-func stage(cmd *cobra.Command, files *outfile.Batch, name string, write func(io.Writer) error) error {
+func stage(cmd *cobra.Command, files *outfile.Batch, file outfile.File, write func(io.Writer) error) error {
 	p := newProgress(cmd.ErrOrStderr(), "Writing")
 	defer p.finish()
 	encode := func(w io.Writer) error {
-		return outfile.Compress(&meteredWriter{ctx: cmd.Context(), w: w, progress: p}, name, func(w io.Writer) error {
+		return outfile.Compress(&meteredWriter{ctx: cmd.Context(), w: w, progress: p}, file.Name, func(w io.Writer) error {
 			b := bufio.NewWriterSize(w, 1<<16)
 			return cmp.Or(write(b), b.Flush())
 		})
 	}
-	if name == "-" {
+	if file.Name == "-" {
 		return encode(cmd.OutOrStdout())
 	}
-	return files.Write(name, outfile.Private, encode)
+	return files.Write(file, encode)
 }
 
 // meteredWriter reports progress and stops when the context ends.

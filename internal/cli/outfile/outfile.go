@@ -1,5 +1,6 @@
 // Package outfile writes the output files of every command. An old file is replaced only by a complete new
-// one, so a command that fails or is interrupted leaves it untouched.
+// one, so a command that fails or is interrupted leaves it untouched. No command destroys a file that it cannot make
+// again: an old file is replaced, kept under another name or refused, depending on its Kind.
 package outfile
 
 import (
@@ -23,11 +24,16 @@ const (
 	Public fs.FileMode = 0o666
 )
 
-// WriteFile replaces one file, unless ctx has ended.
+// WriteFile replaces a file that the command has read in order to edit it. An output flag uses File.Save instead.
 func WriteFile(ctx context.Context, name string, mode fs.FileMode, data []byte) error {
+	return File{Name: name, Kind: Listed, Mode: mode}.Save(ctx, data)
+}
+
+// Save writes the file, unless ctx has ended.
+func (f File) Save(ctx context.Context, data []byte) error {
 	var b Batch
 	defer b.Discard()
-	if err := b.WriteFile(name, mode, data); err != nil {
+	if err := b.WriteFile(f, data); err != nil {
 		return err
 	}
 	return b.Commit(ctx)
@@ -39,30 +45,34 @@ type Batch struct {
 	staged []staged
 }
 
-type staged struct{ name, temporary, target string }
+type staged struct {
+	file              File
+	temporary, target string
+}
 
 // WriteFile adds a file with the given content.
-func (b *Batch) WriteFile(name string, mode fs.FileMode, data []byte) error {
-	return b.Write(name, mode, func(w io.Writer) error {
+func (b *Batch) WriteFile(file File, data []byte) error {
+	return b.Write(file, func(w io.Writer) error {
 		_, err := w.Write(data)
 		return err
 	})
 }
 
 // Write adds a file, and returns any error of write unchanged.
-func (b *Batch) Write(name string, mode fs.FileMode, write func(io.Writer) error) error {
+func (b *Batch) Write(file File, write func(io.Writer) error) error {
+	name := file.Name
 	target, old, err := inspect(name)
 	if err != nil {
 		return notWritten(name, err)
 	}
 	var f *os.File
 	if isSpecial(old) {
-		f, err = os.OpenFile(name, os.O_WRONLY|os.O_TRUNC, 0)
+		f, err = openSpecial(name)
 	} else {
-		f, err = createBeside(target, ".informerscope-"+rand.Text()[:10], mode, old)
+		f, err = file.create(target, ".informerscope-"+rand.Text()[:10], old)
 	}
 	if err != nil {
-		return notWritten(name, err)
+		return err
 	}
 	err = write(namedWriter{f, name})
 	if err == nil && old != nil && !isSpecial(old) {
@@ -74,7 +84,7 @@ func (b *Batch) Write(name string, mode fs.FileMode, write func(io.Writer) error
 	case err != nil:
 		os.Remove(f.Name())
 	default:
-		b.staged = append(b.staged, staged{name, f.Name(), target})
+		b.staged = append(b.staged, staged{file, f.Name(), target})
 	}
 	return err
 }
@@ -86,8 +96,8 @@ func (b *Batch) Commit(ctx context.Context) error {
 	}
 	for len(b.staged) > 0 {
 		s := b.staged[0]
-		if err := move(s.temporary, s.target); err != nil {
-			return notWritten(s.name, err)
+		if err := s.file.replace(s.temporary, s.target); err != nil {
+			return err
 		}
 		b.staged = b.staged[1:]
 	}
@@ -123,6 +133,12 @@ func inspect(name string) (target string, old fs.FileInfo, err error) {
 // isSpecial reports whether a file exists and cannot be replaced, such as a pipe or a device.
 func isSpecial(old fs.FileInfo) bool { return old != nil && !old.Mode().IsRegular() }
 
+// openSpecial appends, because /dev/stdout can stand for a file that the shell has opened with >>.
+func openSpecial(name string) (*os.File, error) {
+	f, err := os.OpenFile(name, os.O_WRONLY|os.O_APPEND, 0)
+	return f, notWritten(name, err)
+}
+
 // linkTarget follows symbolic links to a file, which need not exist. It stops at a link such as
 // /dev/stdout, which stands for an open file.
 func linkTarget(name string) string {
@@ -139,20 +155,6 @@ func linkTarget(name string) string {
 		}
 	}
 	return name
-}
-
-// createBeside creates a new file that will replace target. If only target itself is writable, the file is in
-// the system's temporary directory.
-func createBeside(target, base string, mode fs.FileMode, old fs.FileInfo) (*os.File, error) {
-	const flags = os.O_WRONLY | os.O_CREATE | os.O_EXCL
-	f, err := os.OpenFile(filepath.Join(filepath.Dir(target), base), flags, mode)
-	if errors.Is(err, fs.ErrPermission) && old != nil {
-		return os.CreateTemp("", base+"-*")
-	}
-	if err == nil && old != nil && mode == Public {
-		_ = f.Chmod(old.Mode().Perm()) // some file systems have no modes
-	}
-	return f, err
 }
 
 // move renames a file. A target that cannot be renamed over, such as a file that is mounted into a container,

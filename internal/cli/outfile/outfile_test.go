@@ -41,9 +41,9 @@ func TestAFailureLeavesEveryOldFile(t *testing.T) {
 	interrupt()
 	for name, fail := range map[string]func(*Batch) error{
 		"interrupted":    func(b *Batch) error { return b.Commit(interrupted) },
-		"missing folder": func(b *Batch) error { return b.WriteFile("missing/second", Public, nil) },
+		"missing folder": func(b *Batch) error { return b.WriteFile(File{Name: "missing/second", Mode: Public}, nil) },
 		"half written": func(b *Batch) error {
-			return b.Write("second", Public, func(w io.Writer) error {
+			return b.Write(File{Name: "second", Mode: Public}, func(w io.Writer) error {
 				must(io.WriteString(w, "half"))
 				return errors.New("no space left")
 			})
@@ -52,7 +52,7 @@ func TestAFailureLeavesEveryOldFile(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			withOldFile(t)
 			var b Batch
-			must(0, b.WriteFile("out", Public, []byte("new")))
+			must(0, b.WriteFile(File{Name: "out", Kind: Listed, Mode: Public}, []byte("new")))
 			if err := fail(&b); err == nil || strings.Contains(err.Error(), ".informerscope-") {
 				t.Errorf("got %v, want an error that names no temporary file", err)
 			}
@@ -82,29 +82,47 @@ func TestLinksAndModesSurvive(t *testing.T) {
 }
 
 func startStream(name string, convert Converter, text string) *Stream {
-	s := must(OpenStream(name, convert))
+	s := must(OpenStream(name, convert, io.Discard))
 	must(io.WriteString(s, text))
 	must(0, s.Flush())
 	return s
 }
 
-func TestAStreamReplacesAnOldFileOnlyWhenItIsComplete(t *testing.T) {
+// withOldCapture is withOldFile with the content oldTrace. It returns the name under which the file would be kept.
+func withOldCapture(t *testing.T) (kept string) {
 	withOldFile(t)
-	must(0, must(OpenStream("out", nil)).Close())
-	must(0, must(OpenStream("empty", nil)).Close())
-	wantFiles(t, map[string]string{"out": "old"})
+	put("out", oldTrace)
+	return "out" + keptDate
+}
+
+func TestAStreamTakesAnOldFilesNameOnlyWhenItIsComplete(t *testing.T) {
+	kept := withOldCapture(t)
+	must(0, must(OpenStream("out", nil, io.Discard)).Close())
+	must(0, must(OpenStream("empty", nil, io.Discard)).Close())
+	wantFiles(t, map[string]string{"out": oldTrace})
 
 	must(0, startStream("out", nil, "failed").Abandon())
 	s, fresh := startStream("out", nil, "new"), startStream("fresh", nil, "growing")
-	wantFiles(t, map[string]string{"out": "old", "out.partial": "failed", "out.partial2": "new", "fresh": "growing"})
+	wantFiles(t, map[string]string{"out": oldTrace, "out.partial": "failed", "out.partial2": "new", "fresh": "growing"})
 	must(0, errors.Join(s.Close(), fresh.Close()))
-	wantFiles(t, map[string]string{"out": "new", "out.partial": "failed", "fresh": "growing"})
+	wantFiles(t, map[string]string{"out": "new", kept: oldTrace, "out.partial": "failed", "fresh": "growing"})
+}
+
+func TestTwoStreamsWithOneNameBothSurvive(t *testing.T) {
+	t.Chdir(t.TempDir())
+	first, second := must(OpenStream("out", nil, io.Discard)), must(OpenStream("out", nil, io.Discard))
+	must(io.WriteString(first, oldTrace))
+	must(io.WriteString(second, "second"))
+	must(0, first.Close())
+	must(0, os.Chtimes("out", oldTime, oldTime))
+	must(0, second.Close())
+	wantFiles(t, map[string]string{"out": "second", "out" + keptDate: oldTrace})
 }
 
 func TestAStreamIsConvertedAtItsEnd(t *testing.T) {
-	withOldFile(t)
+	withOldCapture(t)
 	failing := startStream("out", func(io.Writer, io.Reader) error { return errors.New("no web app") }, "events")
-	if err := failing.Close(); err == nil || string(must(os.ReadFile("out"))) != "old" || must(os.Stat(failing.Path())).Size() == 0 {
+	if err := failing.Close(); err == nil || string(must(os.ReadFile("out"))) != oldTrace || must(os.Stat(failing.Path())).Size() == 0 {
 		t.Errorf("a failed conversion (%v) must keep the old file and the events", err)
 	}
 	copied := func(w io.Writer, r io.Reader) error {

@@ -13,43 +13,47 @@ import (
 	"strconv"
 )
 
-// Stream is a private file that grows for as long as a command runs, and that can be read even if the
+// Stream is a private Capture that grows for as long as a command runs, and that can be read even if the
 // command is killed. It is compressed if its name ends in .gz. If an old file has the name, the stream
-// grows as NAME.partial, and replaces the old file when it is complete.
+// grows as NAME.partial, and takes the name when it is complete.
 type Stream struct {
-	name, target string
-	convert      Converter
-	file         *os.File
-	isPartial    bool
-	isNew        bool // OpenStream created the file
-	isSpecial    bool
-	buffer       *bufio.Writer
-	zip          *gzip.Writer // nil without compression
-	written      bool
-	unflushed    bool
+	output    File
+	target    string
+	convert   Converter
+	file      *os.File
+	isPartial bool
+	isSpecial bool
+	buffer    *bufio.Writer
+	zip       *gzip.Writer // nil without compression
+	written   bool
+	unflushed bool
 }
 
 // Converter writes the final content of a stream, given what was written to the stream.
 type Converter func(w io.Writer, content io.Reader) error
 
 // OpenStream opens a stream. With a converter, the stream always grows as NAME.partial, and the result is
-// compressed as Compress does.
-func OpenStream(name string, convert Converter) (*Stream, error) {
+// compressed as Compress does. log is as for File.
+func OpenStream(name string, convert Converter, log io.Writer) (*Stream, error) {
 	target, old, err := inspect(name)
 	if err != nil {
 		return nil, notWritten(name, err)
 	}
-	s := &Stream{name: name, target: target, convert: convert, isSpecial: isSpecial(old)}
-	hasContent := old != nil && !s.isSpecial && old.Size() > 0
-	s.isPartial = hasContent || convert != nil
-	s.isNew = s.isPartial || old == nil
-	if s.isPartial {
-		s.file, err = createPartial(target, old)
-	} else {
-		s.file, err = os.OpenFile(name, os.O_WRONLY|os.O_CREATE, Private)
+	s := &Stream{output: File{name, Capture, Private, log}, target: target, convert: convert, isSpecial: isSpecial(old)}
+	switch {
+	case convert != nil:
+		err = s.createPartial(old)
+	case s.isSpecial:
+		s.file, err = openSpecial(name)
+	default:
+		s.file, err = os.OpenFile(target, os.O_WRONLY|os.O_CREATE|os.O_EXCL, Private)
+		// Even an empty file can be that of another command, which has only just started.
+		if err = notWritten(name, err); errors.Is(err, fs.ErrExist) {
+			err = s.createPartial(old)
+		}
 	}
 	if err != nil {
-		return nil, notWritten(name, err)
+		return nil, err
 	}
 	s.buffer = bufio.NewWriter(namedWriter{s.file, s.Path()})
 	if HasExtension(name, ".gz") || convert != nil {
@@ -59,27 +63,30 @@ func OpenStream(name string, convert Converter) (*Stream, error) {
 }
 
 // createPartial does not overwrite what an earlier command has left.
-func createPartial(target string, old fs.FileInfo) (*os.File, error) {
+func (s *Stream) createPartial(old fs.FileInfo) (err error) {
+	s.isPartial = true
 	suffix := ".partial"
 	for n := 2; ; n++ {
-		f, err := createBeside(target, filepath.Base(target)+suffix, Private, old)
+		s.file, err = s.output.create(s.target, filepath.Base(s.target)+suffix, old)
 		if !errors.Is(err, fs.ErrExist) {
-			return f, err
+			return err
 		}
 		suffix = ".partial" + strconv.Itoa(n)
 	}
 }
 
 // Path returns the file that grows.
-func (s *Stream) Path() string { return s.file.Name() }
+func (s *Stream) Path() string {
+	if s.isPartial {
+		return s.file.Name()
+	}
+	return s.output.Name
+}
 
 // IsRegular reports whether the stream is neither a pipe nor a device.
 func (s *Stream) IsRegular() bool { return !s.isSpecial }
 
 func (s *Stream) Write(p []byte) (int, error) {
-	if !s.written && !s.isNew && !s.isSpecial {
-		_ = s.file.Chmod(Private) // some file systems have no modes
-	}
 	s.written, s.unflushed = true, true
 	if s.zip != nil {
 		return s.zip.Write(p)
@@ -107,8 +114,8 @@ func (s *Stream) Abandon() (err error) {
 		err = notWritten(s.Path(), s.file.Sync())
 	}
 	err = cmp.Or(err, notWritten(s.Path(), s.file.Close()))
-	if s.isNew && !s.written {
-		return os.Remove(linkTarget(s.Path()))
+	if isOurs := s.isPartial || !s.isSpecial; isOurs && !s.written {
+		return os.Remove(s.file.Name())
 	}
 	return err
 }
@@ -119,7 +126,7 @@ func (s *Stream) Close() error {
 		return err
 	}
 	if s.convert == nil {
-		return notWritten(s.name, move(s.Path(), s.target))
+		return s.output.replace(s.Path(), s.target)
 	}
 	if err := s.writeConverted(); err != nil {
 		return err
@@ -139,8 +146,8 @@ func (s *Stream) writeConverted() error {
 	}
 	var b Batch
 	defer b.Discard()
-	err = b.Write(s.name, Private, func(w io.Writer) error {
-		return Compress(w, s.name, func(w io.Writer) error { return s.convert(w, content) })
+	err = b.Write(s.output, func(w io.Writer) error {
+		return Compress(w, s.output.Name, func(w io.Writer) error { return s.convert(w, content) })
 	})
 	if err != nil {
 		return err

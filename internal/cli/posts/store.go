@@ -43,9 +43,13 @@ type record struct {
 	Sums []string `json:",omitempty"`
 	// IsKept marks a file that may or may not be a copy from version 0.
 	IsKept bool `json:",omitempty"`
+	// WasVersion0 marks a record that has replaced one of version 0, whose folder can have copies without a record.
+	WasVersion0 bool `json:",omitempty"`
 
 	exists bool
 }
+
+func (r record) isFromVersion0() bool { return r.exists && r.Version == 0 || r.WasVersion0 || r.IsKept }
 
 // files returns the names of the files of the post's current figures.
 func (r record) files() (names []string) {
@@ -155,5 +159,5 @@ func write(name string, data []byte) error {
 	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
 		return fmt.Errorf("%w: choose another folder for the output", err)
 	}
-	return outfile.WriteFile(context.Background(), name, outfile.Public, data)
+	return outfile.File{Name: name, Kind: outfile.Listed, Mode: outfile.Public}.Save(context.Background(), data)
 }

@@ -53,6 +53,11 @@ func (o *runOptions) checkFigure(cmd *cobra.Command) error {
 		_ = flags.Set("lines", "false")
 	}
 	o.serve = false
+	if o.output != "" {
+		if err := program.Output(o.output, nil).Check(); err != nil {
+			return err
+		}
+	}
 	return o.views.CheckFigure(o.figure.renderArguments())
 }
 
@@ -88,7 +93,7 @@ func remind(stderr io.Writer, dir string, earlier []string) (stop func()) {
 // figure if there is nothing to draw.
 func (o runOptions) runForFigure(cmd *cobra.Command, child *exec.Cmd, dir string, earlier []string) error {
 	stderr := cmd.ErrOrStderr()
-	run := program.Run{Started: time.Now()}
+	run := program.Run{Started: time.Now(), Log: stderr}
 	stopReminding := remind(stderr, dir, earlier)
 	status, signaled, err := supervise(child)
 	stopReminding()

@@ -81,7 +81,7 @@ func TestFigureHasItsSourceInAnyFolder(t *testing.T) {
 func TestSavedFigureReplacesOnlyASavedFigure(t *testing.T) {
 	p := pinned(t).with("figures")
 	p.write("package.json", `{"name": "blog"}`)
-	if _, stderr, code := p.try("informerscope", "run", "--figure", "package.json", "--", "echo"); code != 2 || !strings.Contains(stderr, "not a figure") {
+	if _, stderr, code := p.try("informerscope", "run", "--figure", "package.json", "--", "echo"); code != 2 || !strings.Contains(stderr, "not a saved figure") {
 		t.Errorf("exit %d with %q", code, stderr)
 	}
 	for _, name := range []string{"index", "queue"} {

@@ -104,7 +104,8 @@ func TestFigureAfterCtrlC(t *testing.T) {
 
 func TestEarlierFigureIsKeptIfThereIsNothingToDraw(t *testing.T) {
 	p := pinned(t).with("figures")
-	p.write("figure.html", "earlier")
+	const earlier = "<!doctype html>\n" + `<meta name="generator" content="Informerscope">`
+	p.write("figure.html", earlier)
 	p.write("broken/main.go", "package main\nfunc main() { tea() }\n")
 	for command, want := range map[string]string{
 		"go run ./broken":                "undefined: tea",
@@ -112,7 +113,7 @@ func TestEarlierFigureIsKeptIfThereIsNothingToDraw(t *testing.T) {
 	} {
 		_, stderr, code := p.try(figureArgs(strings.Fields(command)...)...)
 		isExplained := strings.Contains(stderr, want) && strings.Contains(stderr, "figure.html is unchanged")
-		if code != 1 || !isExplained || p.figure() != "earlier" {
+		if code != 1 || !isExplained || p.figure() != earlier {
 			t.Errorf("%s: exit %d with %q", command, code, stderr)
 		}
 	}

@@ -132,7 +132,7 @@ func (o *options) run(cmd *cobra.Command, s scope, serve Serve) (err error) {
 		session.stderr = progressPipe{session.stderr, stopWatching}
 	}
 	if o.output != "" {
-		if session.output, err = openOutput(o.output, o.pageWriter(cmd)); err != nil {
+		if session.output, err = openOutput(o.output, o.pageWriter(cmd), session.stderr); err != nil {
 			return err
 		}
 		session.output.lines.KeepCredentials = o.keepCredentials

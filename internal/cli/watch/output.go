@@ -24,7 +24,7 @@ func checkOutput(name string) error {
 	if err := outfile.CheckFormat(name); err != nil {
 		return cli.Usagef("-o %s: %v", name, err)
 	}
-	return nil
+	return outfile.File{Name: name, Kind: outfile.Capture}.Check()
 }
 
 // output is the file that -o names. It writes nothing until begin, so a watch that cannot start leaves no file.
@@ -39,8 +39,9 @@ type output struct {
 	err     error
 }
 
-// openOutput opens a file in the format that its name asks for. Page writes the format HTML.
-func openOutput(name string, page outfile.Converter) (*output, error) {
+// openOutput opens a file in the format that its name asks for. Page writes the format HTML. stderr is told where
+// an earlier capture is kept.
+func openOutput(name string, page outfile.Converter, stderr io.Writer) (*output, error) {
 	var convert outfile.Converter
 	switch {
 	case outfile.IsHTML(name):
@@ -56,7 +57,7 @@ func openOutput(name string, page outfile.Converter) (*output, error) {
 			return err
 		}
 	}
-	file, err := outfile.OpenStream(name, convert)
+	file, err := outfile.OpenStream(name, convert, stderr)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +93,7 @@ func (o *output) flush() {
 	o.err, o.pending = cmp.Or(o.err, o.file.Flush()), o.pending[:0]
 }
 
-// close ends the file. Only a complete one replaces an old file.
+// close ends the file. Only a complete one takes the name of an old file.
 func (o *output) close() error {
 	o.flush()
 	if o.err == nil {

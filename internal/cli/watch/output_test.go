@@ -14,6 +14,8 @@ import (
 	"github.com/informerscope/informerscope/server/cli"
 )
 
+const earlierWatch = `{"type":"BOOKMARK","time":"2026-01-01T00:00:00Z","informerscope":{"watch":1},"object":{}}` + "\n"
+
 // titlePage stands in for the HTML report.
 func titlePage(w io.Writer, watch io.Reader, name, _ string) error {
 	fmt.Fprintf(w, "<title>%s</title>", name)
@@ -51,18 +53,23 @@ func TestTheNameChoosesTheFormat(t *testing.T) {
 			t.Parallel()
 			f, dir := newFakeServer(t), t.TempDir()
 			path := dir + "/" + name
-			if err := os.WriteFile(path, []byte("old"), 0o644); err != nil {
+			if err := os.WriteFile(path, []byte(earlierWatch), 0o644); err != nil {
 				t.Fatal(err)
 			}
 			ctx := interruptAfterChange(t, f, func() {
-				if data, _ := os.ReadFile(path); string(data) != "old" {
+				if data, _ := os.ReadFile(path); string(data) != earlierWatch {
 					t.Errorf("while the watch runs, the old file has %.20q", data)
 				}
 			})
 			code, _, stderr := runWatch(ctx, f, "configmaps", "-o", path)
 			data, _ := os.ReadFile(path)
-			if left, _ := os.ReadDir(dir); code != 0 || !bytes.HasPrefix(data, []byte(start)) || len(left) != 1 {
+			if left, _ := os.ReadDir(dir); code != 0 || !bytes.HasPrefix(data, []byte(start)) || len(left) != 2 {
 				t.Fatalf("exit code %d, content %.30q, files %v: %s", code, data, left, stderr)
+			}
+			_, kept, _ := strings.Cut(stderr, "kept the earlier "+path+" as ")
+			kept, _, _ = strings.Cut(kept, "\n")
+			if data, _ := os.ReadFile(kept); string(data) != earlierWatch {
+				t.Errorf("the earlier watch is not kept as %q: %s", kept, stderr)
 			}
 			if name != "x.HTML" {
 				wantSaved(t, path)

@@ -94,7 +94,7 @@ func TestAQuietClusterPasses(t *testing.T) {
 
 func TestAWatchThatCannotStartKeepsTheOutputFile(t *testing.T) {
 	f, saved := newFakeServer(t), filepath.Join(t.TempDir(), "old.jsonl")
-	if err := os.WriteFile(saved, []byte("old"), 0o600); err != nil {
+	if err := os.WriteFile(saved, []byte(earlierWatch), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	f.mu.Lock()
@@ -120,7 +120,7 @@ func TestAWatchThatCannotStartKeepsTheOutputFile(t *testing.T) {
 		"--fail-on loop":        "expected all, fight",
 	} {
 		code, _, stderr := runWatch(t.Context(), f, append(strings.Fields(args), "-o", saved)...)
-		if data, _ := os.ReadFile(saved); code == 0 || !strings.Contains(stderr, want) || strings.Contains(stderr, "saved") || string(data) != "old" {
+		if data, _ := os.ReadFile(saved); code == 0 || !strings.Contains(stderr, want) || strings.Contains(stderr, "saved") || string(data) != earlierWatch {
 			t.Errorf("%s: exit code %d, file %q, error %q; want %q", args, code, data, stderr, want)
 		}
 	}

@@ -1,8 +1,10 @@
 package program
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"path"
 	"path/filepath"
@@ -12,6 +14,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
 )
 
@@ -21,6 +24,7 @@ type Run struct {
 	Started     time.Time
 	ExitCode    int
 	Interrupted bool
+	Log         io.Writer // see outfile.File
 }
 
 // Finish completes the recording in dir with the source that ran and the way it ended, so that the folder no
@@ -65,7 +69,13 @@ func Finish(dir string, run Run) (notices []string, hasCalls bool, err error) {
 	m.Sources, notices = readSources(slices.Compact(paths), run.Started)
 	m.Sources = (&Recording{m, recorded}).SourcesThatRan()
 	data, _ := json.MarshalIndent(m, "", " ") // strings and numbers
-	return notices, true, os.WriteFile(filepath.Join(dir, ManifestFile), data, 0o600)
+	// Ctrl-C may be what has ended the program, so it does not stop the write.
+	return notices, true, Output(dir, run.Log).Save(context.Background(), data)
+}
+
+// Output returns the file that Finish writes. That of an earlier run has the only copy of its source, so it is kept.
+func Output(dir string, log io.Writer) outfile.File {
+	return outfile.File{Name: filepath.Join(dir, ManifestFile), Kind: outfile.Capture, Mode: outfile.Private, Log: log}
 }
 
 // files returns the source files that have the process's calls, handlers, informers and writes.
