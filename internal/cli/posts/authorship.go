@@ -17,11 +17,11 @@ import (
 type author uint8
 
 const (
-	us      author = iota // or the file does not exist
-	someone               // it is not our copy
-	editor                // it is our copy, with changes
-	// Version 0 did not record its copies of posts without figures.
-	probablyUs
+	us         author = iota // or the file does not exist
+	someone                  // it is not our copy
+	editor                   // it is our copy, with changes
+	probablyUs               // no file has this author
+	// No record lists the file, but version 0 wrote this folder, and did not record its copies of posts without figures.
 	unknown
 )
 
@@ -45,12 +45,10 @@ func sumOf(content []byte) string {
 type authorship struct {
 	store   store
 	records func() map[string]record
-	// isShared means that the output folder also holds the input, so it is sure to have other files.
-	isShared bool
 }
 
-func newAuthorship(s store, isShared bool) authorship {
-	return authorship{s, sync.OnceValue(s.records), isShared}
+func newAuthorship(s store, _ bool) authorship {
+	return authorship{s, sync.OnceValue(s.records)}
 }
 
 // of returns the author of the file that a new copy would replace.
@@ -75,16 +73,20 @@ func (a authorship) of(name string, fresh []byte) author {
 	// The user has deleted the figures with their records, or now keeps them in another folder.
 	case hasFigures(old) && bytes.Equal(proseOf(old), proseOf(fresh)) && !a.isRenamedCopy(old):
 		return us
-	case hasFigures(old):
-		return someone
+	case a.isFromVersion0():
+		return unknown
 	}
-	switch {
-	case !rec.IsKept && !a.hasVersion0():
-		return someone
-	case isEarlierVersion(old, fresh), !rec.IsKept && a.isFromVersion0(name):
-		return probablyUs
+	return someone
+}
+
+// isFromVersion0 reports whether version 0 of the records has ever written the folder.
+func (a authorship) isFromVersion0() bool {
+	for _, rec := range a.records() {
+		if rec.isFromVersion0() {
+			return true
+		}
 	}
-	return unknown
+	return false
 }
 
 func namesAll(content []byte, rec record) bool {

@@ -65,7 +65,7 @@ func (u update) newRecords(all *result, outputs []output) map[string]record {
 			records[filepath.Join(u.store.dir, recordsFolder, hash(former)+".json")] = record{Version: recordVersion, Figures: former.Figures}
 			former.Figures = nil
 		}
-		rec := record{Version: recordVersion, Figures: map[string]*figure.Figure{}, IsKept: written.isKept}
+		rec := record{Version: recordVersion, Figures: map[string]*figure.Figure{}, IsKept: written.isKept, WasVersion0: former.isFromVersion0()}
 		if isCopy || stamp(owner) != "" {
 			rec.Post = relative(u.store.dir, owner)
 		}

@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/informerscope/informerscope/server/cli/clitest"
 	"github.com/informerscope/informerscope/server/render"
@@ -145,33 +144,34 @@ func asVersion0(t *testing.T, out string) {
 	}
 }
 
-func TestACopyThatVersion0DidNotRecord(t *testing.T) {
+func TestAFileThatVersion0DidNotRecordIsKept(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const long = "a\nb\nc\nd\n"
 	put(t, "in/p.md", block("Add a"))
-	put(t, "in/same-run.md", "Old")
-	put(t, "in/similar.md", long+"Old\n")
+	put(t, "in/changed.md", long+"Old\n")
+	put(t, "in/unchanged.md", "Same")
 	renderSVG(t, 0, "in -o out")
 	asVersion0(t, "out")
-	put(t, "out/own.md", "By hand")
-	put(t, "out/older.md", "By hand")
-	earlier, later := time.Now().Add(-time.Hour), time.Now().Add(time.Hour)
-	must(t, os.Chtimes("out/older.md", earlier, earlier))
-	must(t, os.Chtimes("out/own.md", later, later))
-	must(t, os.Chtimes("out/similar.md", later, later))
-	put(t, "in/p.md", block("Add b"))
-	put(t, "in/same-run.md", "New")
-	put(t, "in/similar.md", long+"New\n")
+	put(t, "out/own.md", "By hand") // as after a checkout, it is as old as the copies
+	put(t, "in/p.md", "New text\n\n"+block("Add b"))
+	put(t, "in/changed.md", long+"New\n")
 	put(t, "in/own.md", "Namesake")
-	put(t, "in/older.md", "Namesake")
+	renderSVG(t, 0, "in/p.md -o out/") // no record of version 0 is left
 	for range 2 {
-		renderSVG(t, 0, "in -o out", "out/own.md was not updated", "out/older.md was not updated")
-		wantFiles(t, "out/informerscope-figures/.posts/*.old", 2)
-		wantContent(t, "out/older.md", "By hand")
+		renderSVG(t, 0, "in -o out", "out/own.md was not updated", "out/changed.md was not updated")
 		wantContent(t, "out/own.md", "By hand")
-		wantContent(t, "out/same-run.md", "New")
-		wantContent(t, "out/similar.md", long+"New\n")
+		wantContent(t, "out/changed.md", long+"Old\n")
 	}
+	if got := clitest.Content(t, "out/p.md"); !strings.HasPrefix(got, "New text") {
+		t.Errorf("the recorded copy was not updated: %s", got)
+	}
+
+	must(t, os.Remove("out/changed.md"))
+	put(t, "in/unchanged.md", "Edited later")
+	renderSVG(t, 0, "in -o out --prune")
+	wantContent(t, "out/changed.md", long+"New\n")
+	wantContent(t, "out/unchanged.md", "Edited later")
+	wantContent(t, "out/own.md", "By hand")
 }
 
 func TestAPlainImageIsNamedAfterItsPostAndPlace(t *testing.T) {
