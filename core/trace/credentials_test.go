@@ -8,7 +8,9 @@ import (
 func reread(t *testing.T, r *Recorder, source Source) *Recorder {
 	t.Helper()
 	var file strings.Builder
-	if err := NewWriter(&file, r, source).Flush(); err != nil {
+	w := NewWriter(&file, r, source)
+	w.KeepCredentials() // as older releases did
+	if err := w.Flush(); err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(file.String(), "madeup") {
@@ -21,7 +23,7 @@ func reread(t *testing.T, r *Recorder, source Source) *Recorder {
 	return read.Recorder
 }
 
-func TestStoredCredentialsAreHiddenOnReading(t *testing.T) {
+func TestStoredCredentialsAreHiddenOnWritingAndOnReading(t *testing.T) {
 	r := New(0)
 	r.AddComponent(Component{Kind: ControllerComponent, Name: "web"})
 	message := r.Intern("dial postgres://app:madeup@db: refused")
@@ -33,14 +35,23 @@ func TestStoredCredentialsAreHiddenOnReading(t *testing.T) {
 		{Path: []string{"env", "[name=DB_PASSWORD]", "value"}, Old: "madeup1", New: "madeup2"},
 		{Path: []string{"data", "token"}, Old: "madeup2", New: "madeup1"},
 	}})})
-	read := reread(t, r, Source{})
-	if text := read.WriteText(); strings.Count(text, "app:***@db") != 6 {
-		t.Error(text)
+	var masked strings.Builder
+	if err := r.WriteJSON(&masked); err != nil || strings.Contains(masked.String(), "madeup") {
+		t.Fatalf("wrote %s with the error %v", &masked, err)
 	}
-	changes := read.Diff(read.Event(read.Len()).A).Changes
-	first, second := changes[0], changes[1]
-	if first.Old != "***" || second.New != "***" || first.OldHash == first.NewHash || first.OldHash != second.NewHash {
-		t.Errorf("%#v", changes)
+	fromMasked, err := ReadJSON(strings.NewReader(masked.String()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, read := range []*Recorder{reread(t, r, Source{}), fromMasked} {
+		if text := read.WriteText(); strings.Count(text, "app:***@db") != 6 {
+			t.Error(text)
+		}
+		changes := read.Diff(read.Event(read.Len()).A).Changes
+		first, second := changes[0], changes[1]
+		if first.Old != "***" || second.New != "***" || first.OldHash == first.NewHash || first.OldHash != second.NewHash {
+			t.Errorf("%#v", changes)
+		}
 	}
 }
 

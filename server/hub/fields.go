@@ -10,12 +10,13 @@ import (
 // maxRememberedFields limits the bytes that a list keeps to recognise repeated fields.
 const maxRememberedFields = 4 << 20
 
-// fields returns what the paths read in the body that any client can get, or nil if there are no paths.
-func (o *Object) fields(paths []objectpath.Path) []byte {
+// fields returns what the paths read in the body that any client can get, or nil if there are no paths. They become
+// index values on a screen and in a saved trace, so their credentials are masked for every client.
+func (o *Object) fields(paths []objectpath.Path, mask *masking) []byte {
 	if len(paths) == 0 {
 		return nil
 	}
-	return objectpath.Keep(o.body, paths...)
+	return objectpath.Keep(mask.object(o).body, paths...)
 }
 
 // appendSummary appends o in gate.ViewSummary, with the member "fields" unless that is nil.

@@ -42,6 +42,18 @@ func TestSummariesCarryEachClientsOwnFields(t *testing.T) {
 	})
 }
 
+func TestFieldsHoldNoCredentialAlsoWithTheToken(t *testing.T) {
+	withStack(t, setup{resources: "configmaps"}, func(t *testing.T, s *stack) {
+		s.write(object{resource: "configmaps", namespace: "d", name: "x", body: `,"data":{"password":"hunter2","mode":"visible"}`})
+		for _, request := range []string{"", "&watch=1&timeoutSeconds=1"} {
+			_, got := s.get("/api/v1/configmaps?" + withFields(".data.*") + request)
+			if !strings.Contains(got, `"password":"***1***"`) || !strings.Contains(got, "visible") {
+				t.Errorf("%q: got %s", request, got)
+			}
+		}
+	})
+}
+
 func TestFieldsDoNotRevealWhatTheServerRemoves(t *testing.T) {
 	const metadata = `,"labels":{"app":"visible"},"managedFields":[{"manager":"hunter2"}],` +
 		`"annotations":{"kubectl.kubernetes.io/last-applied-configuration":"hunter2"}`

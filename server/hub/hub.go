@@ -20,14 +20,15 @@ const (
 
 // Hub is a gate.Source for everybody who reads one cluster.
 type Hub struct {
-	ctx        context.Context
-	up         Upstream
-	log        *slog.Logger
-	sentinel   time.Duration
-	silence    time.Duration
-	linger     time.Duration
-	namespaces []string // see RestrictTo
-	masking    *masking // see MaskCredentials
+	ctx          context.Context
+	up           Upstream
+	log          *slog.Logger
+	sentinel     time.Duration
+	silence      time.Duration
+	linger       time.Duration
+	namespaces   []string // see RestrictTo
+	masking      *masking // see MaskCredentials
+	fieldMasking masking  // see Object.fields
 
 	mu    sync.Mutex
 	feeds map[Collection]*feed

@@ -22,6 +22,7 @@ type snapshot struct {
 	form    Form
 	view    string
 	fields  []objectpath.Path
+	masking *masking // of the fields
 	heard   time.Time
 }
 
@@ -75,7 +76,7 @@ func (s snapshot) write(w io.Writer) error {
 		if i > 0 {
 			b = append(b, ',')
 		}
-		if fields := o.fields(s.fields); fields != nil {
+		if fields := o.fields(s.fields, s.masking); fields != nil {
 			b = o.appendSummary(b, repeated.shorten(i, fields))
 		} else {
 			b = s.appendItem(b, o)

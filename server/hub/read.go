@@ -81,7 +81,7 @@ func (h *Hub) withSnapshot(ctx context.Context, req gate.Request, use func(snaps
 			f.lists[key] = made
 		}
 	}
-	s := snapshot{f.objects, f.rv, f.formFor(req), q.View, fields, f.heard}
+	s := snapshot{f.objects, f.rv, f.formFor(req), q.View, fields, &f.hub.fieldMasking, f.heard}
 	f.lent = true
 	f.mu.Unlock()
 	use(s, sel, made)

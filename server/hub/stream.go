@@ -157,7 +157,7 @@ func (s *stream) convert(e *event) (gate.Event, bool) {
 // line encodes an event in the stream's view.
 func (s *stream) line(kind string, o, previous *Object) []byte {
 	if s.view == gate.ViewSummary {
-		return summaryLine(kind, o, previous, o.fields(s.fields))
+		return summaryLine(kind, o, previous, o.fields(s.fields, &s.feed.hub.fieldMasking))
 	}
 	return eventLine(kind, o, s.form)
 }

@@ -36,7 +36,9 @@ func failingKey(t *testing.T) string {
 	p.Sleep(100 * time.Second)
 	p.Controller("acmeidle").Add("acmens/late")
 	var file strings.Builder
-	if err := trace.NewWriter(&file, p.Rec, trace.Source{}).Flush(); err != nil {
+	w := trace.NewWriter(&file, p.Rec, trace.Source{})
+	w.KeepCredentials() // as older releases did
+	if err := w.Flush(); err != nil {
 		t.Fatal(err)
 	}
 	return file.String()

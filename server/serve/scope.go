@@ -47,9 +47,10 @@ func (f flags) namespaceScope() string {
 	return cmp.Or(strings.Join(f.onlyNamespaces, ","), "all namespaces")
 }
 
-// warnIfShared says what other people can read if --public opens real data to a network.
+// warnIfShared says what other people can read if --public opens real data to a class or a network.
 func (f flags) warnIfShared(log *slog.Logger, where address, token string) {
-	if isShared := token == "" && (!where.loopback || f.proxied); f.demo || !isShared {
+	hasOtherReaders := !where.loopback || f.proxied || f.class
+	if f.demo || token != "" || !hasOtherReaders {
 		return
 	}
 	content := "full objects, with credentials masked"

@@ -1,6 +1,9 @@
 package serve
 
 import (
+	"context"
+	"net"
+	"net/url"
 	"strings"
 	"testing"
 )
@@ -8,8 +11,9 @@ import (
 func TestSharingARealClusterWarns(t *testing.T) {
 	cluster := "--kubeconfig " + write(t, kubeconfig(brokenServer(t), ""))
 	for args, want := range map[string]string{
-		cluster + " -n shop --class --public":                       `namespaces="all namespaces" content="full objects, including environment variable values"`,
-		cluster + " --class --only-namespaces shop --metadata-only": `namespaces=shop content="names, labels and annotations"`,
+		cluster + " -n shop --class --public":                                `namespaces="all namespaces" content="full objects, with credentials masked"`,
+		cluster + " --class --public --only-namespaces shop --metadata-only": `namespaces=shop content="names, labels and annotations, with credentials masked"`,
+		cluster + " --class":      "",
 		cluster:                   "",
 		"--demo --class --public": "",
 	} {
@@ -18,6 +22,29 @@ func TestSharingARealClusterWarns(t *testing.T) {
 		status(t, base+"healthz", "") // startup logging is complete once a request is served
 		if got := log.String(); strings.Contains(got, "real cluster data") != (want != "") || !strings.Contains(got, want) {
 			t.Errorf("serve %s logged %s, want warning %q", args, got, want)
+		}
+	}
+}
+
+func TestAClassOnANetworkOpensOnlyADemo(t *testing.T) {
+	t.Setenv("INFORMERSCOPE_TOKEN", "")
+	stock := bind
+	t.Cleanup(func() { bind = stock })
+	bind = func(ctx context.Context, network, _ string) (net.Listener, error) {
+		return stock(ctx, network, "127.0.0.1:0")
+	}
+	for source, want := range map[string]int{"--demo": 200, "--kubeconfig " + write(t, kubeconfig(brokenServer(t), "")): 401} {
+		said, _ := startedAloud(t, strings.Fields(source+" --class --listen 0.0.0.0:0")...)
+		presenter, attendees, _ := strings.Cut(said, "\n")
+		link, err := url.Parse(strings.Fields(presenter)[1])
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := status(t, "http://127.0.0.1:"+link.Port()+"/api/v1/pods", ""); got != want {
+			t.Errorf("%s: without a token, the status is %d, want %d", source, got, want)
+		}
+		if strings.Contains(presenter, "token=") != (want == 401) || strings.Contains(attendees, "token=") {
+			t.Errorf("%s: the links are\n%s", source, said)
 		}
 	}
 }
