@@ -7,3 +7,8 @@ bench-watch: ## measure the requests, memory and CPU of watch, and compare with 
 
 trial-watch: ## watch the example operator, a shell loop, API server faults and kube-controller-manager
 	$(TRIAL) -run 'TestWatch|TestServeDiagnoses' ./internal/testing/trials
+
+.PHONY: bench-masking
+bench-masking: command ## compare the CPU time and memory of watch -o, record and serve --public with the binary RELEASE
+	@test -x "$(RELEASE)" || { echo "Set RELEASE to the informerscope binary of a release."; exit 2; }
+	$(GO) test -tags bench -count=1 -v -timeout 30m -run BenchMasking ./internal/cli/command -informerscope "$(CURDIR)/$(COMMAND)" -release "$(abspath $(RELEASE))"

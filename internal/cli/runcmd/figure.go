@@ -123,7 +123,7 @@ func (o runOptions) runForFigure(cmd *cobra.Command, child *exec.Cmd, dir string
 		say(stderr, "%s: %v", o.figure.untouched(), err)
 		return max(status, 1)
 	}
-	say(stderr, "wrote %s, which contains the program's source", o.figure.file)
+	say(stderr, "wrote %s, which contains the functions that ran", o.figure.file)
 	return status.err()
 }
 

@@ -127,7 +127,7 @@ func TestSecretStaysOutOfTheFigureAndItsRecording(t *testing.T) {
 		t.Fatalf("the figure lacks steps: %s", stderr)
 	}
 	p.must(filepath.WalkDir(p.dir, func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
+		if isSource := filepath.Base(name) == "main.go"; err != nil || entry.IsDir() || isSource {
 			return err
 		}
 		if text := p.read(name); strings.Contains(text, password) || strings.Contains(text, base64.RawStdEncoding.EncodeToString([]byte(password))) {
