@@ -225,7 +225,7 @@ func TestPostRequestsOfAdapters(t *testing.T) {
 	t.Chdir(t.TempDir())
 	put(t, "src/sub/p.md", "---\nlang: zh\n---\n"+block("figure: workqueue"))
 	body, _ := json.Marshal(block("figure: workqueue"))
-	page := `{"path": "sub/p.md", "root": "/blog/", "markdown": ` + string(body) + `}`
+	page := `{"path": "sub/p.md", "root": "/blog/", "skipsUnpublished": true, "markdown": ` + string(body) + `}`
 	book := `[{"root": "."}, {"x": 1, "sections": ["Separator", {"Chapter": {"path": null, "sub_items": [{"Chapter": {"path": "sub/p.md", "content": ` + string(body) + `}}]}}]}]`
 	for _, c := range []struct{ args, request, url, field string }{
 		{"hexo src", page, "(/blog/informerscope-figures/", `"files":{"informerscope-figures/`},

@@ -14,6 +14,9 @@ import (
 // Users have pasted the released adapters into their sites, so the functions of this file read each reply as those
 // copies do. Never update them to match a newer adapter. They decode into maps, because encoding/json ignores the
 // case of a struct's field names, and the adapters do not.
+//
+// The first adapters for Hexo and Hugo published the figures of drafts, so the command refuses them; see accepted.txt.
+// Their successors are read here, and must give the recorded figures.
 
 // adapters lists what each generator gets for the requests in posts.zip.
 func (c cli) adapters() (string, error) {
@@ -49,7 +52,12 @@ func (c cli) send(name string, args ...string) (request, reply string, err error
 
 // listFiltered publishes a page as the adapters of Hexo and MkDocs do, and lists its figures.
 func (c cli) listFiltered(facts *strings.Builder, generator, name string) error {
-	sent, received, err := c.send(name, "render", filepath.Join(c.dir, "content"), "--generator", generator)
+	args := []string{"render", filepath.Join(c.dir, "content"), "--generator", generator}
+	sent, received, err := c.send(name, args...)
+	isRefused := err != nil && generator == "hexo"
+	if isRefused {
+		received, err = c.run(nil, strings.Replace(sent, "{", `{"skipsUnpublished": true,`, 1), c.binary, args...)
+	}
 	if err != nil {
 		return err
 	}
@@ -60,18 +68,22 @@ func (c cli) listFiltered(facts *strings.Builder, generator, name string) error 
 	}
 	markdown, hasMarkdown := reply["markdown"].(string)
 	files, hasFiles := reply["files"].(map[string]any)
-	fmt.Fprintf(facts, "%s: .markdown is a string\t%v\n%[1]s: .files is an object\t%[3]v\n", name, hasMarkdown, hasFiles)
+	if isRefused {
+		fmt.Fprintf(facts, "%s: .markdown is a string\trefused\n", name)
+	} else {
+		fmt.Fprintf(facts, "%s: .markdown is a string\t%v\n", name, hasMarkdown)
+	}
+	fmt.Fprintf(facts, "%s: .files is an object\t%v\n", name, hasFiles)
 
 	// Both generators give a page a folder of its own.
 	folder := strings.TrimSuffix(strings.TrimSuffix(request["path"], ".md"), "index")
 	page := publishedPage{filepath.Join(c.work, name), siteRoot, folder}
 	for published, source := range files {
-		from, to := fmt.Sprint(source), filepath.Join(page.dir, published)
+		from := fmt.Sprint(source)
 		if !filepath.IsAbs(from) {
 			from = filepath.Join(c.dir, from)
 		}
-		data, err := os.ReadFile(from)
-		if err = errors.Join(err, os.MkdirAll(filepath.Dir(to), 0o755), os.WriteFile(to, data, 0o644)); err != nil {
+		if err := page.publish(from, published); err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
 	}
@@ -128,27 +140,40 @@ func (c cli) listHugoPages(facts *strings.Builder) error {
 	if err != nil {
 		return err
 	}
-	var index map[string]json.RawMessage // the hook reads only the entries of its blocks
-	if err := json.Unmarshal(data, &index); err != nil {
+	var top, index map[string]json.RawMessage // the hook reads only the entries of its blocks
+	if err := errors.Join(json.Unmarshal(data, &top), json.Unmarshal(top["blocks"], &index)); err != nil {
 		return fmt.Errorf("the index for Hugo: %w", err)
 	}
 	content := filepath.Join(c.dir, "content")
 	return eachPost(content, func(name, source string) error {
+		page := publishedPage{filepath.Join(c.work, "hugo", name), siteRoot, strings.TrimSuffix(name, ".md")}
+		var unpublished error
 		rendered := codeBlock.ReplaceAllStringFunc(source, func(block string) string {
 			inner := strings.Trim(matches(codeBlock, block)[0], "\n")
-			var byPost map[string]string
+			var byPost map[string]map[string]any
 			if json.Unmarshal(index[fmt.Sprintf("%x", sha256.Sum256([]byte(inner)))], &byPost) != nil {
 				return block
 			}
 			for ending, figure := range byPost {
 				if strings.HasSuffix(filepath.Join(content, name), ending) {
-					return strings.ReplaceAll(figure, `"/informerscope-figures/`, `"`+siteRoot+"informerscope-figures/")
+					files, _ := figure["files"].([]any)
+					for _, file := range files {
+						published := fmt.Sprint("informerscope-figures/", file)
+						unpublished = errors.Join(unpublished, page.publish(filepath.Join(c.dir, "assets", published), published))
+					}
+					return strings.ReplaceAll(fmt.Sprint(figure["html"]), `"/informerscope-figures/`, `"`+siteRoot+"informerscope-figures/")
 				}
 			}
 			return block
 		})
-		page := publishedPage{filepath.Join(c.dir, "static"), siteRoot, strings.TrimSuffix(name, ".md")}
 		page.listFigures(facts, "hugo: "+name, source, rendered)
-		return nil
+		return unpublished
 	})
+}
+
+// publish copies a file to a path in the page's site.
+func (p publishedPage) publish(from, published string) error {
+	to := filepath.Join(p.dir, published)
+	data, err := os.ReadFile(from)
+	return errors.Join(err, os.MkdirAll(filepath.Dir(to), 0o755), os.WriteFile(to, data, 0o644))
 }

@@ -2,7 +2,7 @@ import json, os, subprocess, sys
 from mkdocs import exceptions, utils
 
 def on_page_markdown(markdown, page, config, files):
-    if "informerscope" not in markdown.lower():
+    if "informerscope" not in markdown.lower() and "plan" not in page.meta:
         return markdown
     request = {"path": page.file.src_uri, "markdown": markdown, "root": utils.get_relative_url(".", page.url)}
     run = subprocess.run(["informerscope", "render", config.docs_dir, "--generator", "mkdocs"],

@@ -18,6 +18,12 @@ const cacheFolder = ".informerscope-cache"
 // maxRequestBytes limits what a generator sends.
 const maxRequestBytes = 256 << 20
 
+// generatorsURL is the page of the manual that has the adapters.
+const generatorsURL = "https://github.com/informerscope/informerscope/blob/main/docs/reference/generators.md"
+
+var errOldHexoAdapter = errors.New("this adapter for Hexo would publish the figures of drafts: replace scripts/informerscope.js with the adapter from " +
+	generatorsURL + `#hexo, or install the npm package and write this line there: require("informerscope/hexo")(hexo);`)
+
 func readRequest(stdin io.Reader, request any) error {
 	decoder := json.NewDecoder(io.LimitReader(stdin, maxRequestBytes))
 	decoder.UseNumber()
@@ -45,13 +51,25 @@ func (f *Folder) source(p Page) string { return f.path(p.Path) }
 
 // Filter rewrites one page for Hexo or MkDocs, and lists the files that the generator must publish.
 func (r *Run) Filter(ctx context.Context, in *Folder, stdin io.Reader, stdout io.Writer) error {
-	var request struct{ Path, Markdown, Root string }
+	var request struct {
+		Path, Markdown, Root string
+		// SkipsUnpublished promises that the adapter ignores the reply for a page that its generator does not publish.
+		SkipsUnpublished bool
+	}
 	if err := readRequest(stdin, &request); err != nil {
 		return err
 	}
 	page, err := in.passed(request.Path, request.Markdown)
 	if err != nil {
 		return err
+	}
+	if err := page.RefusePlan(); err != nil {
+		return err
+	}
+	// MkDocs passes only the pages that it publishes, but Hexo passes drafts too.
+	mayBeDraft := in.dialect == post.Hexo && !request.SkipsUnpublished
+	if mayBeDraft && len(page.Blocks) > 0 {
+		return errOldHexoAdapter
 	}
 	parent, err := filepath.Abs(cmp.Or(r.AssetsDir, cacheFolder))
 	if err != nil {

@@ -44,8 +44,12 @@ func (r *Run) MdBook(ctx context.Context, stdin io.Reader, stdout io.Writer) err
 		return err
 	}
 	s := newStore(cmp.Or(r.AssetsDir, in.dir))
+	// mdBook publishes the whole folder, so it must have nothing of a file that is no longer a chapter.
+	if err := r.disown(ctx, s, in, pages); err != nil {
+		return err
+	}
 	noFiles := func(*result) ([]output, error) { return nil, nil } // mdBook writes the chapters
-	all, err := r.publish(ctx, update{store: s, pages: pages, owner: in.source, outputs: noFiles, searched: []string{in.dir}})
+	all, err := r.pruning().publish(ctx, update{store: s, pages: pages, owner: in.source, outputs: noFiles, searched: []string{in.dir}})
 	if err != nil {
 		return err
 	}
@@ -80,6 +84,9 @@ func (f *Folder) chapterPages(chapters []map[string]any) (pages []Page, err erro
 		path, _ := chapter["path"].(string)
 		content, _ := chapter["content"].(string)
 		page, unread := f.passed(cmp.Or(source, path), content)
+		if unread == nil {
+			unread = page.RefusePlan()
+		}
 		pages, err = append(pages, page), errors.Join(err, unread)
 	}
 	return pages, err
