@@ -54,13 +54,12 @@ export const collections = { posts: defineCollection({ loader: glob({ pattern: "
 	"astro.config.mjs": `import { defineConfig } from "astro/config";
 import { unified } from "@astrojs/markdown-remark";
 import mdx from "@astrojs/mdx";
-import informerscope from "informerscope/remark";
-export default defineConfig({
-  // base: "/old",
-  base: "/blog",
-  integrations: [mdx()], devToolbar: { enabled: false },
-  markdown: { processor: unified({ remarkPlugins: [informerscope] }) },
-});`,
+import informerscope from "informerscope/astro";
+const documented = {
+  integrations: [informerscope()],
+  markdown: { processor: unified() },
+};
+export default defineConfig({ ...documented, base: "/" + "blog", integrations: [mdx(), ...documented.integrations], devToolbar: { enabled: false } });`,
 }
 
 // astroSite returns a site with one post. Without --ignore-lock, Astro can detach its server, which would outlive the test.

@@ -4,6 +4,8 @@
 const { createHash } = require("node:crypto");
 const fs = require("node:fs");
 const path = require("node:path");
+const { threadId } = require("node:worker_threads");
+const { hashIn, namesIn } = require("./folder.cjs");
 const program = require("./program.cjs");
 
 const MAX_INPUT_BYTES = 64 << 20; // the program refuses a larger file
@@ -34,16 +36,13 @@ function hashOf(file) {
   }
 }
 
-/** @param {string} folder */
-const namesIn = (folder) => (fs.existsSync(folder) ? fs.readdirSync(folder) : []);
-
 /**
  * Replaces a file in one step, because a development server may be reading it.
  * @param {string} file
  * @param {(temporary: string) => void} write
  */
 function replace(file, write) {
-  const temporary = path.join(path.dirname(file), `.${process.pid}.tmp`);
+  const temporary = path.join(path.dirname(file), `.${process.pid}-${threadId}.tmp`);
   fs.mkdirSync(path.dirname(file), { recursive: true });
   write(temporary);
   fs.renameSync(temporary, file);
@@ -69,7 +68,12 @@ class Cache {
     const folder = path.join(project, "node_modules", ".cache", "informerscope");
     this.figures = path.join(folder, "figures");
     this.results = path.join(folder, "results");
+    this.stamp = path.join(folder, "build.txt");
     this.isDevelopment = isDevelopment;
+    /** @type {Result[]} The results of the posts that had not changed when this run started. */
+    this.unchanged = [];
+    /** @type {Set<string>} The folders that earlier runs have published figures in. */
+    this.folders = new Set();
   }
 
   /**
@@ -101,40 +105,58 @@ class Cache {
 
   /** @param {Result} result */
   #publish({ folder, response }) {
-    for (const name of folder ? response.files : []) {
+    if (folder) this.copy(response.files, folder, response.isFinal);
+  }
+
+  /**
+   * Copies files to a folder, unless it has them.
+   * @param {string[]} names
+   * @param {string} folder
+   * @param {boolean} isFinal A provisional figure gets better under the same name.
+   */
+  copy(names, folder, isFinal = true) {
+    for (const name of names) {
       const from = path.join(this.figures, name), to = path.join(folder, name);
       const isThere = fs.statSync(to, { throwIfNoEntry: false })?.size === fs.statSync(from).size;
-      // A provisional figure gets better under the same name.
-      const hasImproved = !response.isFinal && hashOf(from) !== hashOf(to);
+      const hasImproved = !isFinal && hashOf(from) !== hashOf(to);
       if (!isThere || hasImproved) replace(to, (temporary) => fs.copyFileSync(from, temporary));
     }
   }
 
+  /** @param {Set<string>} hashes Returns the names of the files that have one of them. */
+  filesWith(hashes) {
+    return namesIn(this.figures).filter((name) => hashes.has(hashIn(name)));
+  }
+
   /**
-   * Prepares a run. It publishes the figures of the unchanged posts, for which a host with its own cache does not call
-   * its plugins, and deletes old figures.
-   * @returns {boolean} Whether such a host's cache can be trusted. It cannot know of a block's file, or of a new package.
+   * Publishes the figures that the unchanged posts had in a folder, and returns their names.
+   * @param {string} folder
+   */
+  restore(folder) {
+    const results = this.unchanged.filter((result) => result.folder === folder);
+    for (const result of results) this.#publish(result);
+    return new Set(results.flatMap((result) => result.response.files));
+  }
+
+  /**
+   * Prepares a run, and deletes old results and figures.
+   * @returns {boolean} Whether a host's own cache can be trusted. It cannot know of a block's file, or of a new package.
    */
   prepare() {
-    let isHostCurrent = fs.existsSync(this.results);
-    /** @type {Map<string, Set<string>>} The files that belong in each folder. */
-    const wanted = new Map();
+    let isHostCurrent = fs.existsSync(this.results) && hashOf(this.stamp) === hash(program.build);
     const named = new Set();
     for (const file of namesIn(this.results).map((name) => path.join(this.results, name))) {
       const result = readResult(file);
       if (!result) continue;
       // The figures of a result that is deleted below stay for one more run, in which its post can reuse them.
       for (const name of [...result.response.files, ...result.response.records]) named.add(name);
-      const names = wanted.get(result.folder) ?? new Set();
-      wanted.set(result.folder, names);
-      // A build must not publish the figures of a development server, such as those of drafts.
+      if (result.folder) this.folders.add(result.folder);
       if (result.isDevelopment !== this.isDevelopment) continue;
       if (hashOf(result.post) !== result.inputs[result.post]) {
         // The host sees this change too.
         if (this.isDevelopment || isOlderThan(file, KEEP_OUTDATED_RESULTS)) fs.rmSync(file, { force: true });
       } else if (this.#isCurrent(result)) {
-        this.#publish(result);
-        for (const name of result.response.files) names.add(name);
+        this.unchanged.push(result);
         fs.utimesSync(file, new Date(), new Date());
       } else {
         // The post is the same, so the host would keep a figure that is outdated.
@@ -142,21 +164,14 @@ class Cache {
         fs.rmSync(file, { force: true });
       }
     }
-    this.#deleteOthers(wanted, named);
+    this.#deleteOthers(named);
     fs.mkdirSync(this.results, { recursive: true });
+    replace(this.stamp, (temporary) => fs.writeFileSync(temporary, program.build));
     return isHostCurrent;
   }
 
-  /**
-   * @param {Map<string, Set<string>>} wanted
-   * @param {Set<string>} named The files of all results.
-   */
-  #deleteOthers(wanted, named) {
-    for (const [folder, names] of wanted) {
-      // Only a file that a result names is ours.
-      const old = folder ? namesIn(folder).filter((name) => named.has(name) && !names.has(name)) : [];
-      for (const name of old) fs.rmSync(path.join(folder, name), { force: true });
-    }
+  /** @param {Set<string>} named The files of all results. */
+  #deleteOthers(named) {
     for (const name of namesIn(this.figures)) {
       // Another process may have just drawn it, and not yet have saved its result.
       const file = path.join(this.figures, name);

@@ -3,20 +3,19 @@
 
 const fs = require("node:fs");
 const path = require("node:path");
+const { errorMark } = require("./built.cjs");
+const finish = require("./finish.cjs");
 const { asHTML, asVue } = require("./markup.cjs");
-const { blockOf, drawPost, isDevelopmentServer } = require("./site.cjs");
+const { assetsDirIn, blockOf, drawPost, isDevelopmentServer, isWorker, mayBePlan, openFolder } = require("./site.cjs");
 
 /** @typedef {import("markdown-it").Token} Token */
 /** @typedef {import("./types/options.cjs").Options} Options */
 
 /**
- * @typedef {object} Host
+ * @typedef {object} Page
  * @property {string | undefined} file
- * @property {string} root
- * @property {string} assetsDir
- * @property {string} assetsURL
- * @property {string} [lang]
  * @property {(shown: import("./protocol.cjs").Shown, isFirst: boolean) => string} write
+ * @typedef {Page & Omit<import("./site.cjs").Host, "isDevelopment">} Host
  */
 
 const SLIDE = /__slidev_\d+\.md$/; // ends the name that Slidev gives a slide
@@ -29,31 +28,78 @@ const SLIDEV_WRAPPER = /^\s*<\/?CodeBlockWrapper\b[^>]*>\s*$/;
  * @param {Readonly<Options>} options
  */
 module.exports = function informerscope(md, options = {}) {
-  md.core.ruler.push("informerscope", ({ tokens, env, src }) => {
+  if (vitePressConfig()) finishAfterVitePress(vitePressConfig(), options);
+  md.core.ruler.push("informerscope", ({ tokens, env, src, inlineMode, Token }) => {
+    if (inlineMode) return;
     const found = tokens.flatMap((token, index) => {
       const block = token.type === "fence" && blockOf(token.info, token.content, (token.map?.[0] ?? 0) + 1);
       return block ? [{ token, index, block }] : [];
     });
-    if (found.length === 0) return;
     if (isForSearchIndex(env ?? {})) {
-      for (const { token } of found) token.info = "txt"; // the highlighter warns of a language that it lacks
+      // The index is published, and a block's comments are not. The highlighter warns of a language that it lacks.
+      for (const { token } of found) Object.assign(token, { info: "txt", content: "" });
       return;
     }
-    const host = slidev(env ?? {}, options) ?? vitePress(env ?? {}) ?? plainHTML(env ?? {});
-    const post = { file: host.file, markdown: src, blocks: found.map(({ block }) => block) };
-    const { blocks, inputs } = drawPost(post, { ...host, isDevelopment: isDevelopmentServer() }, options);
+    const host = { ...(slidev(env ?? {}, options) ?? vitePress(env ?? {}) ?? plainHTML(env ?? {})), isDevelopment: isDevelopmentServer() };
+    openFolder(host, options); // the site may have lost its last figure
+    // VitePress puts an included file's text into the page, without its front matter.
+    const includes = /** @type {string[] | undefined} */ (env?.includes);
+    for (const file of includes?.filter((name) => name.endsWith(".md") && mayBePlan(name, "")) ?? []) drawPost({ file, markdown: "", blocks: [] }, host, options);
+    const markdown = planMarkOf(env ?? {}) + src;
+    if (found.length === 0 && !mayBePlan(host.file, markdown)) return;
+    const { blocks, inputs, errors } = drawPost({ file: host.file, markdown, blocks: found.map(({ block }) => block) }, host, options);
+    if (errors.length > 0 && host.mayBeDraft) {
+      tokens.splice(0, tokens.length, Object.assign(new Token("html_block", "", 0), { content: errorMark(errors.join("\n")) }));
+      return;
+    }
     for (const [i, { token, index }] of found.entries()) {
       Object.assign(token, { type: "html_block", tag: "", info: "", content: host.write(blocks[i], i === 0) + "\n" });
       removeSlidevWrapper(tokens[index - 1], tokens[index + 1]);
     }
     // VitePress parses a page again when one of these changes.
     const included = inputs.filter((input) => input !== host.file && fs.existsSync(input));
-    const includes = /** @type {string[] | undefined} */ (env?.includes);
     includes?.push(...included.map((input) => input.split(path.sep).join("/")));
   });
 };
 
 const vitePressConfig = () => /** @type {any} */ (globalThis).VITEPRESS_CONFIG;
+
+/**
+ * Returns front matter for a text whose file is unknown, as in a content loader, if the host has parsed the key plan.
+ * @param {any} env
+ */
+function planMarkOf({ path: file, frontmatter }) {
+  return !file && frontmatter?.plan !== undefined ? `---\nplan: ${JSON.stringify(frontmatter.plan)}\n---\n` : "";
+}
+
+/** @type {WeakSet<object>} VitePress sets up markdown-it several times. */
+const finishedConfigs = new WeakSet();
+
+/**
+ * @param {any} config
+ * @param {Readonly<Options>} options
+ */
+function finishAfterVitePress(config, options) {
+  if (finishedConfigs.has(config)) return;
+  finishedConfigs.add(config);
+  const { buildEnd } = config;
+  const finishSite = () => {
+    const host = { ...vitePressSite(config), isDevelopment: false };
+    finish(config.outDir, { assetsDir: assetsDirIn(config.outDir, host, options), root: host.root });
+  };
+  config.buildEnd = async (/** @type {unknown} */ siteConfig) => {
+    finishSite();
+    if (!buildEnd) return;
+    // The site's own hook can both read the figures and write more pages, such as a feed.
+    await buildEnd(siteConfig);
+    finishSite();
+  };
+}
+
+/** @param {any} config */
+function vitePressSite(config) {
+  return { root: config.srcDir, assetsURL: config.site.base, assetsDir: path.resolve(config.srcDir, config.vite?.publicDir || "public") };
+}
 
 /**
  * VitePress indexes its pages while Vite starts, which would then never learn of the files that we write.
@@ -69,12 +115,11 @@ function vitePress(env) {
   const config = vitePressConfig();
   if (!config) return undefined;
   const file = env.realPath ?? env.path;
-  // Only a page is compiled by Vue. A content loader, as for a feed, uses the HTML as it is.
-  const isPage = Array.isArray(env.includes);
+  // Only a page is compiled by Vue. A content loader, as for a feed, uses the HTML as it is, and also renders drafts.
+  const isPage = Array.isArray(env.includes), isBuild = !isDevelopmentServer();
   return {
-    file, root: config.srcDir, assetsURL: config.site.base,
+    ...vitePressSite(config), file, publishesLater: isBuild, mayBeDraft: isBuild && !isPage,
     lang: config.site.locales?.[env.localeIndex]?.lang ?? config.site.lang,
-    assetsDir: path.resolve(config.srcDir, config.vite?.publicDir || "public"),
     write: isPage ? (shown) => asVue(shown, "", isDevelopmentServer()) : asHTML,
   };
 }
@@ -101,7 +146,7 @@ function slidev(env, options) {
  * @returns {Host}
  */
 function plainHTML(env) {
-  return { file: env.path, root: ".", assetsDir: "public", assetsURL: "/", write: asHTML };
+  return { file: env.path, root: ".", assetsDir: "public", assetsURL: "/", isPartial: isWorker(), write: asHTML };
 }
 
 /**

@@ -3,12 +3,29 @@
 
 const fs = require("node:fs");
 const path = require("node:path");
+const { isMainThread } = require("node:worker_threads");
 const { Cache } = require("./cache.cjs");
+const { FOLDER, deleteFigures, deleteIfEmpty } = require("./folder.cjs");
 
-/** The folder of figures, as in the command's output. */
-const FOLDER = "informerscope-figures";
+/** Matches at least every post that is marked as a class plan. The program decides. */
+const PLAN_KEY = /(?:^|[{,])[ \t]*["']?plan["']?[ \t]*[:=]/im;
 
 /** @typedef {import("./types/options.cjs").Options} Options */
+
+/**
+ * @typedef {object} Host Its folders and its URL are the defaults of the options.
+ * @property {string} root
+ * @property {string} assetsDir "" if the host reads the files from the cache.
+ * @property {string} assetsURL
+ * @property {string} [lang] of the site
+ * @property {boolean} isDevelopment
+ * @property {boolean} [publishesLater] The plugin copies the files once it knows which pages the host publishes.
+ * @property {boolean} [mayBeDraft] The host may not publish this post, so the plugin reports its errors only then too.
+ * @property {boolean} [isPartial] This process may render only some of the site's pages.
+ */
+
+/** @type {{astro?: Host}} What an integration knows, for the remark plugin. */
+const integrations = {};
 
 /**
  * Returns the nearest folder that has one of some files, or else the current directory.
@@ -43,6 +60,56 @@ function openCache(folder, isDevelopment) {
   return { ...opened, project };
 }
 
+/** A worker does not see the pages of the others. */
+const isWorker = () => !isMainThread || Boolean(process.send);
+
+/** @type {Set<string>} */
+const openFolders = new Set();
+
+/**
+ * Returns the folder that the host publishes unchanged, or "". On its first use, this deletes the figures of earlier
+ * runs, because the host may no longer publish their posts.
+ * @param {Host} host
+ * @param {Readonly<Options>} options
+ */
+function openFolder(host, options) {
+  const folder = host.assetsDir && path.resolve(options.assetsDir ?? host.assetsDir, FOLDER);
+  if (!folder || openFolders.has(folder)) return folder;
+  openFolders.add(folder);
+  if (!host.isPartial) {
+    deleteFigures(folder);
+    deleteIfEmpty(folder); // Docusaurus fails if its static folder has only an empty one
+    return folder;
+  }
+  const unchanged = openCache(host.root, host.isDevelopment).cache.restore(folder);
+  /** @param {string} name */
+  const isOfThisRun = (name) => (fs.statSync(path.join(folder, name), { throwIfNoEntry: false })?.mtimeMs ?? 0) > performance.timeOrigin;
+  deleteFigures(folder, (name) => unchanged.has(name) || isOfThisRun(name));
+  return folder;
+}
+
+/**
+ * Returns the place of assetsDir in a built site. A folder that the host does not copy stays where it is.
+ * @param {string} out
+ * @param {Host} host
+ * @param {Readonly<Options>} options
+ */
+function assetsDirIn(out, host, options) {
+  const chosen = path.resolve(options.assetsDir ?? host.assetsDir), inside = path.relative(host.assetsDir, chosen);
+  const isCopied = !inside.startsWith("..") && !path.isAbsolute(inside);
+  return isCopied ? path.join(out, inside) : chosen;
+}
+
+/**
+ * Reports whether the program must see a post even if it has no blocks. Hosts remove the front matter from its text.
+ * @param {string | undefined} file
+ * @param {string} markdown
+ */
+function mayBePlan(file, markdown) {
+  const isFile = file && fs.statSync(file, { throwIfNoEntry: false })?.isFile();
+  return PLAN_KEY.test(isFile ? fs.readFileSync(file, "utf8") : markdown);
+}
+
 /**
  * Returns the block that a fence has, or nothing if it has another language.
  * @param {string} info The text after the opening fence.
@@ -59,37 +126,35 @@ function blockOf(info, text, line) {
 const printed = new Map();
 
 /**
- * Draws a post's blocks, and publishes their files. Unless the host is a development server, a broken block throws.
+ * Draws a post's blocks, and publishes their files. A broken block throws, unless the host is a development server or the
+ * post may be a draft.
  * @param {object} post
  * @param {string | undefined} post.file
  * @param {string} post.markdown
  * @param {import("./protocol.cjs").Found[]} [post.blocks] Without them, the response has the rewritten Markdown.
- * @param {object} host The defaults of the options.
- * @param {string} host.root
- * @param {string} host.assetsDir "" if the host reads the files from the cache.
- * @param {string} host.assetsURL
- * @param {string} [host.lang] of the site
- * @param {boolean} host.isDevelopment
+ * @param {Host} host
  * @param {Readonly<Options>} options
  */
 function drawPost({ file, markdown, blocks }, host, options) {
-  const { root: chosenRoot, assetsDir = host.assetsDir, assetsURL = host.assetsURL, ...defaults } = options;
+  const { root: chosenRoot, assetsDir, assetsURL = host.assetsURL, ...defaults } = options;
   const site = path.resolve(chosenRoot ?? host.root), post = path.resolve(file ?? path.join(site, "post.md"));
   // A post outside the site is like a single post that the command renders.
   const isInSite = post.startsWith(path.join(site, path.sep)), root = isInSite ? site : path.dirname(post);
   const settings = Object.entries(defaults).filter(([, value]) => value !== undefined).map(([name, value]) => [name, String(value)]);
-  const { cache } = openCache(site, host.isDevelopment), name = path.relative(".", post);
+  const { cache } = openCache(host.root, host.isDevelopment), name = path.relative(".", post);
+  const folder = openFolder(host, { assetsDir });
   const response = cache.draw({
     root, name, markdown, blocks, url: assetsURL, siteLang: String(host.lang ?? ""),
     path: path.relative(root, post).split(path.sep).join("/"),
     options: Object.fromEntries(settings),
-  }, host.assetsDir && path.resolve(assetsDir, FOLDER));
+  }, host.publishesLater ? "" : folder);
 
   const shownErrors = host.isDevelopment ? response.errors : [];
   const report = [...response.warnings.map((line) => `informerscope: warning: ${line}`), ...shownErrors.map((line) => `informerscope: ${line}`)].join("\n");
   if (report && printed.get(post) !== report) console.warn(report);
   printed.set(post, report);
-  if (response.errors.length > 0 && !host.isDevelopment) throw brokenPost(response.errors.join("\n"));
+  const isStrict = !host.isDevelopment && !host.mayBeDraft;
+  if (response.errors.length > 0 && isStrict) throw brokenPost(response.errors.join("\n"));
   return { ...response, cache: cache.figures, inputs: response.read.map((input) => path.join(root, input)) };
 }
 
@@ -98,4 +163,6 @@ function brokenPost(message) {
   return Object.assign(new Error(message), { name: "informerscope", stack: `informerscope: ${message}` });
 }
 
-module.exports = { FOLDER, blockOf, brokenPost, drawPost, folderWith, isDevelopmentServer, openCache };
+module.exports = {
+  FOLDER, PLAN_KEY, assetsDirIn, blockOf, brokenPost, drawPost, folderWith, integrations, isDevelopmentServer, isWorker, mayBePlan, openCache, openFolder,
+};

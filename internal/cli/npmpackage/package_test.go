@@ -56,7 +56,8 @@ hexo({}, { root: "." });
 plugin(md, { assetsURL: 1 });
 `
 	p.Write("types.mts", `import MarkdownIt from "markdown-it"; import plugin from "informerscope/markdown-it"; import hexo from "informerscope/hexo";
-import remark from "informerscope/remark"; import { unified } from "unified"; unified().use(remark).use(remark, { assetsDir: "static" });`+uses)
+import remark from "informerscope/remark"; import { unified } from "unified"; unified().use(remark).use(remark, { assetsDir: "static" });
+import astro from "informerscope/astro"; import finish from "informerscope/finish"; astro({ onDemand: false, lang: "zh" }); finish("dist", { assetsDir: "public" });`+uses)
 	p.Write("types.cts", `import MarkdownIt = require("markdown-it"); import plugin = require("informerscope/markdown-it"); import hexo = require("informerscope/hexo");`+uses)
 	p.Run(`node "$0" --noEmit --strict --module nodenext --types node types.mts types.cts`, npmtest.Installed("lint/node_modules/typescript/bin/tsc"))
 }

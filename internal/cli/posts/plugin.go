@@ -62,7 +62,7 @@ func (r *Run) Answer(ctx context.Context, q Request, starting func(block, blocks
 		// The whole post is at fault, so each block shows why.
 		markup := a.fail(err)
 		a.out.Blocks = slices.Repeat([]Shown{{HTML: markup}}, len(q.Blocks))
-		a.out.Markdown = markup + "\n\n" + q.Markdown
+		a.out.Markdown = markup // the text can be a plan's notes
 	}
 	slices.Sort(a.out.Files)
 	a.out.Files = slices.Compact(a.out.Files)
@@ -88,6 +88,9 @@ func (a *answerer) answer(ctx context.Context, starting func(block, blocks int))
 	// A site's "en" is often only its generator's default, so it does not overrule a few Chinese words.
 	if page.IsLangUnsure && strings.HasPrefix(strings.ToLower(a.SiteLang), "zh") {
 		page.Lang = "zh"
+	}
+	if err := page.RefusePlan(); err != nil {
+		return err
 	}
 	a.out.Warnings = append(a.out.Warnings, page.Warnings()...)
 	url, lines := figuresURL(a.URL), map[*post.Block]string{}

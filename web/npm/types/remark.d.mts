@@ -1,4 +1,4 @@
 import type { Options } from "./options.cjs";
 
-/** Draws the `informerscope` code blocks of Docusaurus, Astro or another user of remark. */
+/** Draws the `informerscope` code blocks of Docusaurus or another user of remark. */
 export default function informerscope(options?: Readonly<Options> | null): (tree: object, file: object) => undefined;

@@ -5,6 +5,8 @@ import fs from "node:fs";
 import { createRequire } from "node:module";
 import test from "node:test";
 import { compile } from "@mdx-js/mdx";
+import astro from "informerscope/astro";
+import finish from "informerscope/finish";
 import plugin from "informerscope/markdown-it";
 import remark from "informerscope/remark";
 import MarkdownIt from "markdown-it";
@@ -104,22 +106,79 @@ test("MDX gets an interactive figure", async () => {
   assert.match(code, /dangerouslySetInnerHTML.*player-/s);
 });
 
-test("Astro's base is read, or else asked for", async () => {
-  const urlWith = async (config) => {
-    fs.writeFileSync("astro.config.mjs", config);
-    const tree = { type: "root", children: [{ type: "code", lang: "informerscope", value: "Add a" }] };
-    remark()(tree, { path: "a.md", data: { astro: {} } });
-    return /src=\\"([^"]*)informerscope-figures/.exec(tree.children[0].value)[1];
-  };
-  process.env.NODE_ENV = "development"; // a failed build would set the exit code
-  assert.equal(await urlWith(`export default { site: "https://a.example", /* base: "/x", */ database: 1 }`), "/");
-  assert.equal(await urlWith(`export default {\n  site: 'https://a.example', // base: 'x',\n  base: 'my blog/',\n}`), "/my%20blog/");
-  for (const computed of ["{ base }", "{ base: `/${name}` }", '{ base: "/a" + b }']) await assert.rejects(urlWith(computed), /assetsURL/);
-  delete process.env.NODE_ENV;
-  fs.rmSync("astro.config.mjs");
+test("a run publishes only the posts that it renders, also without the cache", () => {
+  const published = () => fs.readdirSync("built/informerscope-figures");
+  fs.writeFileSync("one.md", block("format: svg", "Add one"));
+  fs.writeFileSync("excluded.md", block("Add excluded") + block("format: png", "plain: true", "Add excluded"));
+  fs.writeFileSync("text.md", "No figure\n");
+  build("one.md");
+  const foreign = ["0123456789abcdef.svg", "logo.svg"];
+  for (const name of foreign) fs.writeFileSync(`built/informerscope-figures/${name}`, "<svg/>");
+  const before = published();
+  for (const hasCache of [true, false]) {
+    build("excluded.md");
+    assert.ok(published().some((name) => name.endsWith(".wasm.gz")));
+    if (!hasCache) fs.rmSync("node_modules/.cache/informerscope", { recursive: true });
+    build("one.md");
+    assert.deepEqual(published(), before);
+  }
+  build("text.md");
+  assert.deepEqual(published(), [...foreign, "mine.txt"]);
 });
 
-test("Astro's cache is deleted if it cannot be trusted, whether it is one file or chunks", () => {
+test("a worker keeps the figures of the other workers", () => {
+  const inWorker = (path) => execFileSync(process.execPath, ["-e", `new (require("node:worker_threads").Worker)(process.argv[1], { eval: true })`,
+    `const md = require("markdown-it")().use(require("informerscope/markdown-it"), { assetsDir: "shared" });
+    console.log(md.render(require("node:fs").readFileSync("${path}", "utf8"), { path: "${path}" }))`], { encoding: "utf8" });
+  const scripts = ["left", "right"].flatMap((key) => {
+    fs.writeFileSync(`${key}.md`, block("playable: false", `Add ${key}`));
+    return scriptsIn(inWorker(`${key}.md`));
+  });
+  const present = () => scripts.map((name) => fs.existsSync(`shared/informerscope-figures/${name}`));
+  assert.deepEqual(present(), [true, true]);
+  fs.rmSync("left.md");
+  inWorker("right.md");
+  assert.deepEqual(present(), [false, true]);
+});
+
+test("the figures of the command's copies stay beside those of a plugin", () => {
+  fs.writeFileSync("copied.md", block("format: svg", "Add copied"));
+  execFileSync("node_modules/.bin/informerscope", ["render", "copied.md", "-o", "copies/", "--assets-dir", "mixed"], { stdio: "pipe" });
+  const before = fs.readdirSync("mixed/informerscope-figures");
+  render("none.md", "Text\n", { assetsDir: "mixed" });
+  assert.deepEqual(fs.readdirSync("mixed/informerscope-figures"), before);
+});
+
+test("finish adds the figures that pages name, deletes the others, and reports a missing one", () => {
+  const options = { assetsDir: "whole" }, shown = render("shown.md", block("playable: false", "Add shown"), options);
+  const expected = fs.readdirSync("whole/informerscope-figures");
+  render("hidden.md", block("Add hidden"), options);
+  fs.writeFileSync("whole/index.html", shown + '<img src="https://other.example/informerscope-figures/0123456789abcdef.svg">');
+  fs.rmSync(`whole/informerscope-figures/${scriptsIn(shown)[0]}`);
+  finish("whole");
+  assert.deepEqual(fs.readdirSync("whole/informerscope-figures"), expected);
+  fs.writeFileSync("whole/old.html", '<img src="/informerscope-figures/0123456789abcdef.svg">');
+  assert.throws(() => finish("whole"), { message: /old\.html: informerscope-figures\/0123456789abcdef\.svg is missing/ });
+});
+
+test("a plan fails the build, with or without a block", async () => {
+  for (const body of ["Notes\n", block("Add a")]) {
+    const source = "---\ntitle: Class\nplan: true\n---\n" + body, refusal = { message: /^class\.md:3: .*class plan/ };
+    assert.throws(() => render("class.md", source), refusal);
+    await assert.rejects(compile({ path: "class.md", value: body }, { remarkPlugins: [remark] }), refusal);
+  }
+  assert.equal(scriptsIn(render("class.md", "---\nplan: false\n---\n" + block("Add a"))).length, 1);
+});
+
+test("Astro's integration asks for a processor that runs remark", () => {
+  const setUp = (markdown, updateConfig) => astro().hooks["astro:config:setup"]({ config: { markdown }, command: "build", updateConfig });
+  assert.throws(() => setUp({ processor: { name: "satteri" } }), { message: /processor: unified\(\)/ });
+  let update;
+  setUp({}, (given) => (update = given)); // Astro 5 has no processors
+  assert.equal(update.markdown.remarkPlugins[0][0], remark);
+});
+
+test("Astro's cache cannot hide that the integration is missing, whether it is one file or chunks", () => {
   const stores = [".astro", "node_modules/.astro"].flatMap((folder) => [`${folder}/data-store.json`, `${folder}/data-store/chunk`]);
   const files = [...stores, "astro.config.mjs"].map((name) => `stale/${name}`);
   for (const file of files) {
