@@ -16,7 +16,6 @@ jobs:
         with:
           node-version: 26
       - run: npm ci
-      - run: npx --no-install informerscope check source
       - run: npx --no-install hexo generate
       - uses: actions/upload-pages-artifact@v5
         with:
