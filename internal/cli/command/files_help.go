@@ -10,7 +10,8 @@ const filesHelp = `record, watch -o and run write different files:
              See it with open, or print its findings with analyze.
   run        a recording: a directory with your own controller's reconciles, reads and writes.
              See it with open, or print its findings with analyze.
-open, analyze, why and export read all three.`
+open, analyze, why and export read all three.
+An earlier file with the same name is kept, with its date in the name. An earlier directory is added to.`
 
 func addFilesHelp(root *cobra.Command) {
 	for _, cmd := range root.Commands() {
