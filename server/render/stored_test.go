@@ -3,8 +3,11 @@ package render
 import (
 	"image"
 	_ "image/gif"
+	"os"
+	"path/filepath"
 	"regexp"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -12,32 +15,52 @@ import (
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/host"
 	"github.com/informerscope/informerscope/internal/figure/program"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/internal/testing/sweep"
+	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/cli/clitest"
 )
 
 // subject is what render can show of a fixture, with the flags for each of its formats.
 type subject struct {
-	name  string
 	flags []string // the first are the cheapest
-	// absent matches the errors for a fixture that lacks the subject.
+	// absent matches the errors for a fixture that lacks the subject. It is nil if every fixture has it.
 	absent *regexp.Regexp
 }
 
 // Painting is slow, so the animations of pixels are small and short. The animated SVG has every move.
-var subjects = []subject{
-	{"steps", []string{
-		"--format svg", "--format png --scale 0.25", "--format svg --sheet", "--format html --playable=false", "--format svg --animate",
+var (
+	stillFormats = []string{"--format svg", "--format png --scale 0.25"}
+	stepFormats  = slices.Concat(stillFormats, []string{
+		"--format svg --sheet", "--format svg --animate",
 		"--format gif --width 160 --from last --seconds 0.1", "--format webm --width 160 --from last --seconds 0.1 --cut",
-	}, regexp.MustCompile(`is a recording\. To see it|is a directory: specify a file`)},
-	{"clip", []string{
+	})
+
+	stepsOfScenario = subject{slices.Concat(stepFormats, []string{"--format html --playable=false"}), regexp.MustCompile(`is a recording\. To see it|is a directory: specify a file`)}
+	stepsOfProgram  = subject{flags: slices.Concat(stepFormats, []string{"--format html"})}
+	runOfLoad       = subject{flags: slices.Concat(stillFormats, []string{"--format gif --width 160", "--format webm --width 160"})}
+	clipOfTrace     = subject{[]string{
 		"--format gif --clip .. --speed 10000 --width 160", "--format svg --clip ..", "--format html --clip .. --theme hc --layout phone",
 		"--format webm --clip .. --speed 10000 --width 160",
-	}, regexp.MustCompile(`no time passes`)},
-	{"finding", []string{
+	}, regexp.MustCompile(`no time passes`)}
+	firstFinding = subject{[]string{
 		"--format svg --finding 1", "--format png --finding 1 --scale 0.25", "--format html --finding 1", "--format svg --finding 1 --animate",
-	}, regexp.MustCompile(`there are no findings|a finding of a watch has no workqueue`)},
+	}, regexp.MustCompile(`there are no findings|a finding of a watch has no workqueue|no time passes`)}
+)
+
+func (f fixture) subjects() []subject {
+	content, _ := os.ReadFile(f.path) // a folder has none
+	switch {
+	case program.IsRecording(f.path):
+		return []subject{stepsOfProgram}
+	case filepath.Ext(f.path) == cli.Extension && loadfile.Is(string(content)):
+		return []subject{runOfLoad}
+	}
+	return []subject{stepsOfScenario, clipOfTrace, firstFinding}
 }
+
+// brokenOnPurpose matches the fixtures for error messages.
+var brokenOnPurpose = regexp.MustCompile(`/(load-invalid|check/syntax|check/refused|check/translated)\.iq$`)
 
 // advice matches the flag that an error recommends for a fixture that is too long.
 var advice = regexp.MustCompile(`the last step that fits is (\d+)|that fits: (--clip \S+)`)
@@ -54,11 +77,14 @@ func TestEveryStoredFixtureDrawsInEveryFormat(t *testing.T) {
 		}
 		t.Run(f.name, func(t *testing.T) {
 			t.Parallel()
-			shown, applicable := 0, subjects
-			if isSavedFigure := isFile(f.path) && program.IsRecording(f.path); isSavedFigure {
-				applicable = subjects[:1]
+			if brokenOnPurpose.MatchString(f.name) {
+				if drawFixture(t, f, stillFormats[0]) == "" {
+					t.Error("it draws: remove it from brokenOnPurpose")
+				}
+				return
 			}
-			for _, s := range applicable {
+			shown := 0
+			for _, s := range f.subjects() {
 				for _, flags := range append(s.flags[:1:1], sweep.InTurn(s.flags[1:], i/sampleEvery)...) {
 					if noFFmpeg != nil && strings.Contains(flags, figure.WebM) {
 						continue
@@ -66,12 +92,12 @@ func TestEveryStoredFixtureDrawsInEveryFormat(t *testing.T) {
 					failure := drawFixture(t, f, flags)
 					if failure == "" {
 						shown++
-					} else if s.absent.MatchString(failure) {
-						break
-					} else {
-						t.Errorf("%s: %s", flags, failure)
-						break
+						continue
 					}
+					if isAbsent := s.absent != nil && s.absent.MatchString(failure); !isAbsent {
+						t.Errorf("%s: %s", flags, failure)
+					}
+					break
 				}
 			}
 			if drawn.Add(int64(shown)); shown == 0 {
@@ -83,8 +109,8 @@ func TestEveryStoredFixtureDrawsInEveryFormat(t *testing.T) {
 
 func TestTheSweepHasEveryFormat(t *testing.T) {
 	for _, format := range figure.FormatNames(false) {
-		if !strings.Contains(strings.Join(subjects[0].flags, " "), "--format "+format) {
-			t.Errorf("add --format %s to subjects", format)
+		if !strings.Contains(strings.Join(stepsOfScenario.flags, " "), "--format "+format) {
+			t.Errorf("add --format %s to stepFormats", format)
 		}
 	}
 }
