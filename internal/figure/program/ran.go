@@ -51,7 +51,7 @@ func (r *Recording) SourcesThatRan() []Source {
 		for _, p := range parts {
 			if !p.isKept && (p.hasSite(sites) || used.needs(p)) {
 				p.isKept, isGrowing = true, true
-				used.add(p)
+				used.add(p, sites)
 			}
 		}
 	}
@@ -163,22 +163,38 @@ func (p *sourcePart) hasSite(sites []Site) bool {
 // usage holds the names that the kept parts use.
 type usage struct {
 	named  map[string]bool
-	passed map[string]bool // to a constructor of client-go, which calls such functions without a record
+	passed map[string]bool // in a recorded call or a constructor of client-go, as in Pop(process) and Add(newPod())
 }
 
-func (u usage) add(p *sourcePart) {
+func (u usage) add(p *sourcePart, sites []Site) {
+	isKnownCall := func(n ast.Node) bool {
+		if _, isCall := n.(*ast.CallExpr); !isCall {
+			return false
+		}
+		line := p.file.lineOf(n.Pos())
+		isRecorded := slices.ContainsFunc(sites, func(s Site) bool { return s.File == p.file.Path && s.Line == line })
+		return isRecorded || Constructs(p.file.lines[line-1])
+	}
 	ast.PreorderStack(p.node, nil, func(n ast.Node, parents []ast.Node) bool {
 		name, isName := n.(*ast.Ident)
 		if !isName || name.Name == "_" {
 			return true
 		}
 		u.named[name.Name] = true
-		u.passed[name.Name] = u.passed[name.Name] || slices.ContainsFunc(parents, func(parent ast.Node) bool {
-			_, isCall := parent.(*ast.CallExpr)
-			return isCall && Constructs(p.file.lines[p.file.lineOf(parent.Pos())-1])
-		})
+		u.passed[name.Name] = u.passed[name.Name] || slices.ContainsFunc(callsAround(parents), isKnownCall)
 		return true
 	})
+}
+
+// callsAround returns the parents of a name inside its innermost function. The body of a function literal is no
+// argument: it can name a function in a branch that never ran.
+func callsAround(parents []ast.Node) []ast.Node {
+	for i, parent := range slices.Backward(parents) {
+		if _, isFunction := parent.(*ast.FuncLit); isFunction {
+			return parents[i:]
+		}
+	}
+	return parents
 }
 
 // needs reports whether a part belongs to the kept ones, although the recording has none of its lines.
@@ -191,8 +207,8 @@ func (u usage) needs(p *sourcePart) bool {
 		return true
 	}
 	isPlain := function.Recv == nil
-	isCalledByLibrary := isPlain && (u.passed[function.Name.Name] || function.Name.Name == "main")
-	return isCalledByLibrary || slices.ContainsFunc(p.file.lines[p.first-1:p.last], StartCall.MatchString)
+	hasRun := isPlain && (u.passed[function.Name.Name] || function.Name.Name == "main")
+	return hasRun || slices.ContainsFunc(p.file.lines[p.first-1:p.last], StartCall.MatchString)
 }
 
 // keptText returns the package clause, the imports and the kept parts, each on its own lines.

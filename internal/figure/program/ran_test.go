@@ -42,7 +42,11 @@ func main() {
 	work(handler{})
 }
 
-func work(h handler) { store.Add(h) }
+func work(h handler) { store.Add(newPod(h), func() {
+	never()
+}) }
+
+func newPod(handler) any { return nil }
 
 -// never is named, but does not run.
 -func never() { use(private) }
