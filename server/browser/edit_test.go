@@ -52,7 +52,7 @@ func TestAScenarioIsPlayedAsItIsTyped(t *testing.T) {
 	p.Wait(`document.querySelector('.marks').children.length === 0`)
 	p.Wait(`location.hash.includes('iq=')`)
 	was := Eval[string](p, editText)
-	Eval[bool](p, "(window.before = true, sessionStorage.clear(), location.reload(), true)")
+	Eval[bool](p, "(window.before = true, sessionStorage.clear(), localStorage.clear(), location.reload(), true)")
 	p.Wait(`!window.before && window.informerscope?.running && document.querySelector('#edit-text')?.value`)
 	if is := Eval[string](p, editText); is != was {
 		t.Errorf("the link brought\n%s\nwant\n%s", is, was)
@@ -104,6 +104,7 @@ func TestTheRicherEditorOffersAndMarks(t *testing.T) {
 	Eval[bool](p, `(`+inRich+`.focus(), true)`)
 	p.Key("q")
 	p.Wait(`document.querySelector('.cm-tooltip-autocomplete')?.innerText.includes('q=[a b]')`)
+	p.Key(kb.ArrowDown)
 	p.Wait(`document.querySelector('.cm-completionInfo')?.innerText === 'queued keys, front first'`)
 	Eval[bool](p, `(document.querySelector(".cm-tooltip-autocomplete li[aria-selected]").dispatchEvent(new MouseEvent("mousedown", {bubbles: true, cancelable: true})), true)`)
 	p.Wait(editText + `.includes('q=[a b]') && location.hash.includes('iq=')`)
@@ -198,7 +199,7 @@ func TestTheEditorShowsABlockAsAPostDoes(t *testing.T) {
 	typesInto(p, "\n"+block+"\n\n")
 	p.Wait(inPreview + `?.querySelector('[lang^=zh][data-theme=dark].coding')`)
 	p.Wait(`location.hash.includes('iq=')`)
-	Eval[bool](p, "(window.before = true, sessionStorage.clear(), location.reload(), true)")
+	Eval[bool](p, "(window.before = true, sessionStorage.clear(), localStorage.clear(), location.reload(), true)")
 	p.Wait(`!window.before && ` + inPreview + `?.querySelector('[lang^=zh].coding')`)
 
 	typesInto(p, "```informerscope\nlesson: two-fifos\nengine: classic,atomc\n```")

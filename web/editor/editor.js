@@ -5,7 +5,7 @@ import { Compartment, EditorState, StateEffect, StateField, Transaction } from "
 import { Decoration, EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { HighlightStyle, StreamLanguage, syntaxHighlighting } from "@codemirror/language";
-import { autocompletion, completionKeymap } from "@codemirror/autocomplete";
+import { acceptCompletion, autocompletion, currentCompletions, selectedCompletionIndex, setSelectedCompletion } from "@codemirror/autocomplete";
 import { lintGutter, setDiagnostics } from "@codemirror/lint";
 import { tags } from "@lezer/highlight";
 import { previewFigures } from "./preview.js";
@@ -101,6 +101,9 @@ const look = EditorView.theme({
   ".cm-diagnostic-error": { borderLeftColor: "var(--err)" },
   ".cm-tooltip.cm-tooltip-autocomplete > ul": { fontFamily: "inherit", maxHeight: "14em" },
   ".cm-tooltip.cm-tooltip-autocomplete > ul > li[aria-selected]": { backgroundColor: "var(--text)", color: "var(--bg)" },
+  ".cm-tooltip-autocomplete > ul:not([aria-activedescendant]) > li:first-child::after": {
+    content: '"Tab"', marginLeft: "12px", padding: "0 4px", border: "1px solid var(--line)", borderRadius: "3px", color: "var(--text2)",
+  },
   ".cm-completionInfo, .cm-diagnostic": { padding: "6px 8px", fontFamily: "var(--sans)", fontSize: "14px", lineHeight: "20px" },
 });
 
@@ -151,8 +154,9 @@ function attach(area, host) {
       extensions: [
         lineNumbers(), history(), highlightSpecialChars(), EditorView.lineWrapping,
         inWords.of(said()), syntaxHighlighting(colours), look, shown, lintGutter(),
-        autocompletion({ override: [offer], icons: false }),
-        keymap.of([...completionKeymap, ...defaultKeymap, ...historyKeymap]),
+        // Enter accepts only a selected suggestion, so none is selected until the user presses an arrow key.
+        autocompletion({ override: [offer], icons: false, selectOnOpen: false, interactionDelay: 0 }),
+        keymap.of([{ key: "Tab", run: acceptSuggestion }, ...defaultKeymap, ...historyKeymap]),
         EditorView.updateListener.of((u) => {
           if (u.transactions.some((t) => t.annotation(Transaction.remote))) return;
           if (u.docChanged) { copy(u.state); tell("input"); }
@@ -199,6 +203,17 @@ function attach(area, host) {
   area.hidden = true;
   host.hidden = false;
   return view;
+}
+
+/**
+ * Accepts the selected suggestion, or else the first. Without suggestions it returns false, and Tab moves the focus.
+ * @param {EditorView} view
+ * @returns {boolean}
+ */
+function acceptSuggestion(view) {
+  if (currentCompletions(view.state).length === 0) return false;
+  if (selectedCompletionIndex(view.state) === null) view.dispatch({ effects: setSelectedCompletion(0) });
+  return acceptCompletion(view);
 }
 
 // offer asks the page what can stand where the cursor is.
