@@ -5,23 +5,31 @@
 
   /** @param {"localStorage" | "sessionStorage"} kind Even reading this property of the window can throw. */
   function storage(kind) {
-    /** @type {Map<string, string>} */
+    /** @type {Map<string, {value: string, over: string}>} `over` is what the browser had when it refused the value. */
     const unsaved = new Map();
 
-    /**
-     * Returns a value, or "" if there is none.
-     * @param {string} name
-     */
-    function get(name) {
+    /** @param {string} name */
+    function stored(name) {
       try {
-        return unsaved.get(name) ?? window[kind].getItem(name) ?? "";
+        return window[kind].getItem(name) ?? "";
       } catch {
         return "";
       }
     }
 
     /**
-     * Stores a value, or removes it if it is "".
+     * Returns a value, or "" if there is none.
+     * @param {string} name
+     */
+    function get(name) {
+      const value = stored(name);
+      // An unsaved value must not hide what another tab has stored or erased since.
+      if (unsaved.get(name)?.over !== value) unsaved.delete(name);
+      return unsaved.get(name)?.value ?? value;
+    }
+
+    /**
+     * Stores a value, or removes it if it is "". Returns false if the value lasts only as long as the page.
      * @param {string} name
      * @param {string} value
      */
@@ -31,8 +39,10 @@
         if (value === "" || kind === "sessionStorage") window[kind].removeItem(name);
         if (value !== "") window[kind].setItem(name, value);
         unsaved.delete(name);
+        return true;
       } catch {
-        unsaved.set(name, value);
+        unsaved.set(name, { value, over: stored(name) });
+        return value === "";
       }
     }
 

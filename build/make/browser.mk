@@ -5,7 +5,8 @@ BROWSERS ?= 3
 
 # The tests of make test.
 SMOKE_TESTS = TestTheDemoOpensOnAMovingGraph TestKeysAndScrubberMoveThePlayhead TestAPlaygroundSessionFollowsTheCommands TestLiveControlsFollowALink
-# The gate adds these tests of the main paths: home, a lesson, an embed, Live, a class, the gallery, the tutorial and a recording.
+# The gate adds these tests of the main paths: home, a lesson, an embed, Live, a class, the gallery, the tutorial, a recording,
+# the editor and two tabs.
 MAIN_PATH_TESTS = TestHomeWorksByKeyboardAndPointer TestTheTourWorksByKeyboard \
                   TestEachDiagramShowsTheSameStateForwardsAndBack TestPreviewStepsAndTheAppTakesOver \
                   TestAHostPageSpeaksWithItsFrame TestAStandaloneFilePlaysFromDisk TestAFigureInAPost TestAPostReservesTheHeightOfItsFigures \
@@ -13,20 +14,21 @@ MAIN_PATH_TESTS = TestHomeWorksByKeyboardAndPointer TestTheTourWorksByKeyboard \
                   TestLiveNamesTheKeysOfAMovingGraph \
                   TestAClassFollowsVotesAndIsLost TestARemoteRunsAClassAcrossARestart TestProjectedCodeIsLargeAndItsFoldsOpen \
                   TestTheGalleryOpensOnPicturesAndCopiesACodeBlock TestDocsTutorialEndsWithAWorkingFigure \
-                  TestViewerOpensADroppedRecording
+                  TestViewerOpensADroppedRecording \
+                  TestTheEditorTakesTheREADMEsBlockKeyByKey TestTwoTabsKeepProgressAndDrafts
 # The gate's test on a real kube-apiserver.
 CLUSTER_SMOKE_TESTS = TestLiveModeFollowsARealAPIServer
 
 # An area lists its files without "_test.go". The area "lesson" has all other files.
 AREAS           = home playground embed live class recording site startup
 AREA_home       = home* preview_home start tour
-AREA_playground = edit fork form load lookup play queues scale settings
+AREA_playground = edit edit_keys fork form load lookup play queues scale settings
 AREA_embed      = animation calls element embed figure figure_github figure_play film gallery gif_* guest preview share standalone*
 AREA_live       = away live* proxy
 AREA_class      = class* handout present projected slide teach turn
 AREA_recording  = changes input mermaid objects share_watch viewer
 AREA_site       = docs_* offline* publish site split
-AREA_startup    = boot* layer profile programs refusals rest translat*
+AREA_startup    = boot* layer profile programs refusals rest tabs translat*
 
 BROWSER_TEST = $(GO_TEST) -count=1 -timeout 70m -parallel $(BROWSERS)
 # $(call exactly,NAMES) is a quoted pattern that matches only these tests.

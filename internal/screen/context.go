@@ -42,6 +42,7 @@ type Context struct {
 	Reference *bool       // the notice links to the reference of the scenario language
 
 	// These describe the message that is being handled.
+	Messages int // counts them
 	Now      time.Time
 	Effects  []effect.Shell
 	Quiet    bool // nothing visible has changed
@@ -133,14 +134,6 @@ func (c *Context) StopTimer(name string) {
 		delete(c.timers, name)
 		c.Emit(effect.StopTimer(name))
 	}
-}
-
-// Kept returns the text that the browser stores under a name, or "".
-func (c *Context) Kept(name string) string {
-	if c.Env.Kept == nil {
-		return ""
-	}
-	return c.Env.Kept(name)
 }
 
 // Say shows a notice, as an error if bad is true. A nil notice removes it.

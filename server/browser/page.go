@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"image"
 	"image/png"
+	"iter"
 	"os"
 	"path/filepath"
 	"strings"
@@ -67,13 +68,26 @@ const patience = 2 * time.Minute
 // error, an uncaught exception or a refused request fails the test, unless allowed.
 func Open(t testing.TB, url string, opts Options) *Page {
 	t.Helper()
+	ctx, console, cancel := chromium(t).openTab(t)
+	return startPage(t, url, opts, ctx, console, cancel)
+}
+
+// OpenTab opens url in another tab with the same options, which shares p's local storage.
+func (p *Page) OpenTab(url string) (tab *Page, closeTab func()) {
+	p.T.Helper()
+	ctx, console, cancel := newTab(p.T, p.Ctx, chromedp.WithNewWindow(true))
+	return startPage(p.T, url, p.opts, ctx, console, cancel), cancel
+}
+
+// startPage prepares a new tab, and opens url in it.
+func startPage(t testing.TB, url string, opts Options, ctx context.Context, console iter.Seq2[chromedp.ConsoleMessage, error], cancel func()) *Page {
+	t.Helper()
 	if opts.Width == 0 {
 		opts.Width, opts.Height = 1280, 800
 	}
 	if opts.DPR == 0 {
 		opts.DPR = 1
 	}
-	ctx, console, cancel := chromium(t).openTab(t)
 	p := &Page{T: t, Ctx: ctx, opts: opts, webGL: opts.WebGL || alwaysWebGL}
 	done := make(chan struct{})
 	go func() {

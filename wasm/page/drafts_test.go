@@ -171,13 +171,13 @@ func TestTheEditorKeepsItsDraft(t *testing.T) {
 		b.visit("#p=edit&s=first-light")
 		b.send(player.Typed{Text: "id: another\n"})
 		b.wait(time.Second)
-		b.click(t, "edit-restore")
+		b.chooseDraft(t, "mine")
 		wantText("editing a lesson", mine)
 
 		b.click(t, "edit-start-over")
 		leaveAndReturn(b, link)
 		wantText("Start over", example)
-		b.click(t, "edit-restore")
+		b.chooseDraft(t, "mine")
 		wantText("undoing Start over", mine)
 	}
 }

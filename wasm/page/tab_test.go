@@ -1,6 +1,7 @@
 package page
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"fmt"
@@ -15,6 +16,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/listing/extract"
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/screen/stage"
@@ -28,8 +30,10 @@ import (
 // tab runs the whole page as a browser's tab does, with a history, a storage, timers and modal dialogs.
 type tab struct {
 	history []string
-	at      int // in history
-	storage map[string]string
+	at      int               // in history
+	storage map[string]string // which all tabs share
+	session map[string]string
+	isFull  bool // storage refuses new text
 	size    player.Resized
 	now     time.Time
 	file    string // the content of every file
@@ -42,7 +46,8 @@ type loaded struct {
 	page    *Page
 	root    *dom.Node
 	graph   graphhost.Graph
-	dialog  string // the id of the open dialog
+	dialog  string            // the id of the open dialog
+	refused map[string]string // by the storage
 	timers  map[string]time.Time
 	replies []player.Msg // not yet delivered
 	tasks   []func() bool
@@ -56,17 +61,20 @@ var windowSizes = []player.Resized{
 	{W: 390, H: 844, BoxW: 370, BoxH: 500},
 }
 
-func openTab(link string) *tab {
-	b := &tab{history: []string{link}, storage: map[string]string{}, size: windowSizes[0], now: time.Unix(1e9, 0)}
-	b.reload()
-	return b
+func openTab(link string) *tab { return (&tab{storage: map[string]string{}}).newTab(link) }
+
+// newTab opens another tab of the same browser. The test decides when it hears of changes to the storage.
+func (b *tab) newTab(link string) *tab {
+	other := &tab{history: []string{link}, storage: b.storage, session: map[string]string{}, size: windowSizes[0], now: time.Unix(1e9, 0)}
+	other.reload()
+	return other
 }
 
 func (b *tab) address() string { return b.history[b.at] }
 
 func (b *tab) reload() {
-	env := player.Env{Text: words, Base: "https://example.com/", Kept: func(name string) string { return b.storage[name] }}
-	b.loaded = loaded{page: newPage(Host{Transport: offline{}}, player.New(env)), timers: map[string]time.Time{}}
+	env := player.Env{Text: words, Base: "https://example.com/", Kept: func(name string) string { return cmp.Or(b.refused[name], b.storage[name], b.session[name]) }}
+	b.loaded = loaded{page: newPage(Host{Transport: offline{}}, player.New(env)), timers: map[string]time.Time{}, refused: map[string]string{}}
 	b.page.loop = b
 	b.page.heard = b.post
 	b.send(player.Preferred{Prefs: player.Prefs{Lang: "en"}}, b.size, player.Opened{Hash: b.address()}, player.Started{})
@@ -165,7 +173,7 @@ func (b *tab) carry(e player.Effect) {
 		b.history = append(b.history[:b.at], e.Hash)
 		b.post(player.Opened{Hash: e.Hash})
 	case effect.Keep:
-		b.storage[e.Name] = e.Text
+		b.keep(e)
 	case effect.Timer:
 		delete(b.timers, e.Name)
 		if e.After >= 0 {
@@ -186,6 +194,20 @@ func (b *tab) carry(e player.Effect) {
 		b.page.motion.paint(e.Ms / 2)
 	default:
 		b.replies = append(b.replies, b.repliesTo(e)...)
+	}
+}
+
+// keep does what web/storage.js does.
+func (b *tab) keep(e effect.Keep) {
+	delete(b.refused, e.Name)
+	switch {
+	case e.Tab:
+		b.session[e.Name] = e.Text
+	case b.isFull && e.Text != "":
+		b.refused[e.Name] = e.Text
+		b.post(screen.NotStored(e))
+	default:
+		b.storage[e.Name] = e.Text
 	}
 }
 

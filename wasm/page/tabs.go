@@ -1,6 +1,7 @@
 package page
 
 import (
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/speaker"
 	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/browser"
@@ -25,6 +26,13 @@ func (p *Page) listenToTabs() {
 	}))
 	p.broadcast(speaker.Moved)
 	p.listen("pagehide", func(dom.Event) { p.broadcast(speaker.Moved) })
+}
+
+// listenToStorage reports what other tabs store. A page hears nothing while it is in the back/forward cache.
+func (p *Page) listenToStorage() {
+	changed := func(dom.Event) { p.say(screen.StorageChanged{}) }
+	p.listen("storage", changed)
+	p.listen("pageshow", changed)
 }
 
 func (p *Page) broadcast(text string) {

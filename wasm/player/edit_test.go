@@ -28,17 +28,17 @@ func TestATranslationSaysWhatItLacks(t *testing.T) {
 func TestATranslationStaysWithItsText(t *testing.T) {
 	const typed, prose = "id: x\nworkers: W1\n\nAdd a\n@owed a waits.\n", "# owed\na 在等。\n"
 	kept := map[string]string{}
-	reads := func(hash string) *Player {
-		p := New(Env{Text: text.In, Kept: func(name string) string { return kept[name] }})
-		p.Update(noon, Opened{Hash: hash})
-		return p
-	}
 	does := func(p *Player, m Msg) {
 		for _, e := range p.Update(noon, m) {
 			if k, ok := e.(Keep); ok {
 				kept[k.Name] = k.Text
 			}
 		}
+	}
+	reads := func(hash string) *Player {
+		p := New(Env{Text: text.In, Kept: func(name string) string { return kept[name] }})
+		does(p, Opened{Hash: hash})
+		return p
 	}
 	p := reads("#p=edit")
 	does(p, Typed{Text: typed, Line: 1})

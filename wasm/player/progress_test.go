@@ -216,12 +216,14 @@ func TestTheResultAsText(t *testing.T) {
 
 func TestUndoResetRestoresProgress(t *testing.T) {
 	const before = "bookmark:1/2 ex.two-hold-a"
-	p := playerIn(func(name string) string { return map[string]string{progressKey: before}[name] })
+	kept := map[string]string{progressKey: before}
+	p := playerIn(func(name string) string { return kept[name] })
 	p.Update(start, ForgetAll{})
+	delete(kept, progressKey)
 	if p.Update(start, ForgetAll{}); p.Progress().Any() || !p.CanUndoReset() {
 		t.Fatalf("after a reset the progress is %q and undo is %v", p.Progress(), p.CanUndoReset())
 	}
-	p.Progress().Finish("pages", Score{})
+	kept[progressKey] = "pages:0/0"
 	want := Keep{Name: progressKey, Text: before + " pages:0/0"}
 	if effects := p.Update(start, UndoReset{}); effects[0] != want || p.CanUndoReset() {
 		t.Errorf("undo has the effects %v, want %v", effects, want)

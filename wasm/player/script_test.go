@@ -81,6 +81,8 @@ var messages = map[string]func(args string) Msg{
 	"host": func(a string) Msg {
 		return HostSays{Text: strings.Replace(a, "{", `{"protocol":"informerscope/1",`, 1)}
 	},
+	"other-tab":    func(string) Msg { return screen.StorageChanged{} },
+	"not-stored":   func(a string) Msg { return screen.NotStored{Name: a} },
 	"hint":         func(string) Msg { return Hint{} },
 	"play-tour":    func(a string) Msg { return tour.Play{On: a == "on"} },
 	"step-tour":    func(string) Msg { return tour.Step{} },
@@ -311,6 +313,7 @@ var unscripted = []string{
 	"files.PlanChosen", "class.Pressed", "class.Cued",
 	// Only views send these.
 	"editor.Save", "calls.Call", "calls.Undo", "calls.Leave", "calls.Toggle", "codefigure.Place", "replayer.ToggleClip", "votes.Reopen",
+	"drafts.Chosen", "drafts.Delete",
 }
 
 // Each message of the screens has a word, so that a script can give it.
@@ -393,6 +396,9 @@ func play1(t *testing.T, script string) string {
 		}
 		for _, e := range p.Update(now, m(args)) {
 			line := "  " + e.String() + carried(e)
+			if keep, ok := e.(Keep); ok {
+				kept[keep.Name] = keep.Text
+			}
 			if _, ok := e.(Scrub); ok {
 				if is := scrubbed(p); is != told {
 					told = is

@@ -19,6 +19,7 @@ import (
 type Course struct {
 	*stage.Stage
 	done       *progress.Record
+	stored     screen.Stored    // the text of done
 	erased     *progress.Record // by the last reset, until it is undone
 	erasedWork []effect.Keep    // restores the quizzes and exercises of erased
 	notes      teacherNotes
@@ -61,20 +62,20 @@ func (p *Pages) Screens() map[string]screen.Screen {
 	return map[string]screen.Screen{
 		"course":  page("course", "course", p.list),
 		"result":  page("result", "result", p.result),
-		teachPage: watching{page("teach", "teach", p.teach), p.wantTaughtNotes},
-		recapPage: watching{page(recapPage, "lab", p.recap), p.completeRecap},
+		teachPage: watching[screen.Changed]{page("teach", "teach", p.teach), p.wantTaughtNotes},
+		recapPage: watching[screen.Open]{page(recapPage, "lab", p.recap), p.completeRecap},
 		labPage:   page(labPage, "lab", p.lab),
 	}
 }
 
-// watching is a static screen that calls a function after each change.
-type watching struct {
+// watching is a static screen that calls a function after each message of type M.
+type watching[M screen.Msg] struct {
 	screen.Static
 	changed func()
 }
 
-func (w watching) Update(msg screen.Msg) bool {
-	_, ok := msg.(screen.Changed)
+func (w watching[M]) Update(msg screen.Msg) bool {
+	_, ok := msg.(M)
 	if ok {
 		w.changed()
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/drafts"
 	"github.com/informerscope/informerscope/internal/screen/progress"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/ui/effect"
@@ -27,16 +28,18 @@ func (co *Course) RecordQuiz(q quiz.Model, answer quiz.Record) {
 	}
 }
 
-// Progress returns the stored progress. It is empty if the browser has none or denies access to its storage.
+// Progress returns the stored progress, with what other tabs have added or erased. The record is valid for the current
+// message.
 func (co *Course) Progress() *progress.Record {
-	if co.done == nil {
-		co.done = progress.Parse(co.Kept(progressKey))
+	if text, isChanged := co.stored.Read(&co.Context, progressKey); isChanged {
+		co.done = progress.Parse(text)
 	}
 	return co.done
 }
 
+// KeepProgress stores the changes that the current message has made to [Course.Progress].
 func (co *Course) KeepProgress() {
-	co.Emit(effect.Keep{Name: progressKey, Text: co.Progress().String()})
+	co.stored.Write(&co.Context, progressKey, co.Progress().String())
 }
 
 // ForgetAll erases the user's progress, with the work on quizzes and exercises.
@@ -48,10 +51,11 @@ func (ForgetAll) do(co *Course) {
 		co.erasedWork = nil
 	}
 	co.done = progress.Parse("")
-	co.Emit(effect.Keep{Name: progressKey})
+	co.KeepProgress()
 	keys := quiz.AttemptKeys()
 	for _, x := range scenarios.Exercises() {
-		keys = append(keys, progress.ExerciseKey(x.ID))
+		key := progress.ExerciseKey(x.ID)
+		keys = append(append(keys, key), drafts.Keys(key)...)
 	}
 	for _, key := range keys {
 		if work := co.Kept(key); work != "" {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/screen/editor/preview"
 	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -93,16 +94,32 @@ type (
 
 func (CopyBlock) String() string { return "copy block" }
 
-func (m *Model) copyBlock() {
+func (m *Model) copyBlock(env Env) {
+	if m.isUnchecked { // the outcome depends on the problems of this very text
+		m.emit(effect.StopTimer(RunTimer))
+		m.parseAndRun(env)
+	}
 	m.copying = m.CodeBlock()
 	m.emit(CopyBlock{})
 }
 
 func (m *Model) blockCopied(ok bool) {
-	if !ok {
+	if m.isCopyRefused = !ok; !ok {
 		m.Said = tell.Message("share.selected")
 		return
 	}
-	m.copying, m.Said = "", tell.Message("edit.copied")
+	m.copying, m.Said = "", m.Copied()
 	m.emit(effect.Focus{ID: copyID, Stay: true})
+}
+
+// Copied returns what to say when [Model.CodeBlock] has been copied. It warns of a block that a post may reject.
+func (m *Model) Copied() tell.Saying {
+	isDrawDue := m.InPost() && (m.post.isDue || m.post.limit == preview.Slow)
+	switch {
+	case len(m.Marks) > 0:
+		return tell.Message("edit.copied.broken")
+	case m.isUnchecked, m.runner.current != nil, isDrawDue:
+		return tell.Message("edit.copied.unchecked")
+	}
+	return tell.Message("edit.copied")
 }

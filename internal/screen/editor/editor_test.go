@@ -21,7 +21,6 @@ type host struct {
 	Screen
 	t       *testing.T
 	env     Env
-	storage map[string]string
 	timers  map[string]bool
 	area    string
 	cursor  int
@@ -30,12 +29,12 @@ type host struct {
 	request Compress
 }
 
-func newHost(t *testing.T, storage map[string]string) *host {
+func newHost(t *testing.T) *host {
 	say := text.For("en").Text
-	h := &host{t: t, storage: storage, timers: map[string]bool{}}
+	h := &host{t: t, timers: map[string]bool{}}
 	h.Screen = Screen{Model: &Model{}, Teller: tell.Teller{Say: say, Lang: "en"}}
-	h.env = Env{Say: say, Stored: func(key string) string { return storage[key] }}
-	h.send(Open{Text: h.Draft(h.env)})
+	h.env = Env{Say: say}
+	h.send(Open{})
 	return h
 }
 
@@ -44,8 +43,6 @@ func (h *host) send(msg any) {
 		switch e := e.(type) {
 		case effect.Timer:
 			h.timers[e.Name] = e.After >= 0
-		case effect.Keep:
-			h.storage[e.Name] = e.Text
 		case SetText:
 			h.area = e.Text
 		case MoveCursor:
@@ -91,7 +88,7 @@ func (h *host) wantText(want string) {
 }
 
 func TestAnEmptyEditorRunsAFourLineBlock(t *testing.T) {
-	h := newHost(t, map[string]string{})
+	h := newHost(t)
 	if _, _, carried := h.Carried(); h.run == nil || len(h.Marks) > 0 || carried {
 		t.Fatalf("the example has %d problems, and the link carries it: %v", len(h.Marks), carried)
 	}
@@ -106,7 +103,7 @@ func TestAnEmptyEditorRunsAFourLineBlock(t *testing.T) {
 }
 
 func TestAnInvalidTextKeepsTheDiagramAndLeadsToItsLine(t *testing.T) {
-	h := newHost(t, map[string]string{})
+	h := newHost(t)
 	h.write(twoSteps)
 	if h.send(Cursor{10}); h.step != 2 {
 		t.Errorf("line 10 shows step %d, want 2", h.step)
@@ -125,7 +122,7 @@ func TestAnInvalidTextKeepsTheDiagramAndLeadsToItsLine(t *testing.T) {
 }
 
 func TestFillCorrectsTheAssertionsThatRunAllReports(t *testing.T) {
-	h := newHost(t, map[string]string{})
+	h := newHost(t)
 	h.write(strings.Replace(twoSteps, "q=[a]", "q=[b]", 1))
 	h.click("data-act", "run-all")
 	if len(h.Ran) != len(h.File.Sides())+1 || h.Ran[0].Wrong != 1 || h.Ran[len(h.Ran)-1].Other == nil {
@@ -149,7 +146,7 @@ func manyKeys() (steps string) {
 }
 
 func TestALongRunYieldsAndCanBeStopped(t *testing.T) {
-	h := newHost(t, map[string]string{})
+	h := newHost(t)
 	example := h.run
 	h.write("id: x\nworkers: W1\n" + manyKeys())
 	first, _ := h.Running()
@@ -163,28 +160,17 @@ func TestALongRunYieldsAndCanBeStopped(t *testing.T) {
 	}
 }
 
-func TestAReloadRestoresTheTextAndOnlyItsOwnTranslation(t *testing.T) {
-	const translation = "# owed\na 在等。\n"
-	storage := map[string]string{}
-	h := newHost(t, storage)
+func TestANewTranslationStartsWithTheEnglish(t *testing.T) {
+	h := newHost(t)
 	h.write(twoSteps)
 	h.click("data-act", "beside")
-	if !strings.Contains(h.Prose, "a waits.") {
-		t.Errorf("a new translation starts with %q, want the English", h.Prose)
-	}
-	h.send(TypedTranslation{translation})
-	h.pause()
-	if h = newHost(t, storage); h.area != twoSteps || h.Prose != translation {
-		t.Errorf("after a reload the editor has %q and %q", h.area, h.Prose)
-	}
-	storage[TextKey] = strings.Replace(twoSteps, "id: x", "id: y", 1)
-	if h = newHost(t, storage); h.Prose != "" {
-		t.Errorf("another scenario has the translation %q", h.Prose)
+	if !strings.Contains(h.Prose, "a waits.") || h.draft().With != "" {
+		t.Errorf("a new translation starts with %q, and its draft has %q", h.Prose, h.draft().With)
 	}
 }
 
 func TestTheUserCannotReplaceATranslationThatIsBeingFetched(t *testing.T) {
-	h := newHost(t, map[string]string{})
+	h := newHost(t)
 	h.send(Open{Text: twoSteps, Origin: "mine.iq"})
 	h.Asks = true
 	h.send(Translate{})
@@ -197,7 +183,7 @@ func TestTheUserCannotReplaceATranslationThatIsBeingFetched(t *testing.T) {
 }
 
 func TestTheLinkTakesOnlyTheCompressionOfTheCurrentText(t *testing.T) {
-	h := newHost(t, map[string]string{})
+	h := newHost(t)
 	h.write(twoSteps)
 	outdated := Compressed{N: h.request.N, Text: "old"}
 	want := func(want string) {
@@ -217,7 +203,7 @@ func TestTheLinkTakesOnlyTheCompressionOfTheCurrentText(t *testing.T) {
 }
 
 func TestCompletionOffersTheStateOnlyBelowUnchangedLines(t *testing.T) {
-	h := newHost(t, map[string]string{})
+	h := newHost(t)
 	offersState := func() bool {
 		_, options := scenarios.Complete("en", h.Place(12, "q", h.run, model.Played(h.run)))
 		return slices.ContainsFunc(options, func(o scenarios.Option) bool { return o.Text == "q=[a b]" })

@@ -16,7 +16,7 @@ const (
 )
 
 func TestAGoProgramGetsTheCommandThatDrawsIt(t *testing.T) {
-	h := newHost(t, map[string]string{})
+	h := newHost(t)
 	h.write(goProgram)
 	if len(h.Marks) != 1 || h.Marks[0].Line != 2 {
 		t.Fatalf("got the problems %v, want one on line 2", h.Marks)

@@ -47,12 +47,7 @@ func (m *Model) share() {
 	m.link.requests++
 	m.link.stale = false
 	m.emit(effect.StopTimer(ShareTimer))
-	request := Compress{N: m.link.requests, Text: m.Text}
-	if m.Prose != m.translation.template {
-		request.Prose = m.Prose
-	}
-	m.emit(request)
-	m.storeTranslation()
+	m.emit(Compress{N: m.link.requests, Text: m.Text, Prose: m.editedProse()})
 }
 
 func (m *Model) compressed(msg Compressed) {

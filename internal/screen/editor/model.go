@@ -36,8 +36,6 @@ type Env struct {
 	Lang string
 	// Figures is nil if the host cannot show the figure of a post.
 	Figures *Figures
-	// Stored returns the text that [effect.Keep] has saved, or "".
-	Stored func(key string) string
 	// Engine and Queue are the user's choice. They apply if the scenario lists them.
 	Engine, Queue string
 	// HasAudience is true in presentation mode, and for the presenter of a class.
@@ -74,18 +72,19 @@ type Model struct {
 	Translation Translation
 	Link        Link
 
-	translation translationState
-	link        link
-	lesson      string // the id of the built-in lesson that was opened
-	earlier     string // the draft that another text replaced
-	shownText   string // the text of the last complete run
-	shownRun    *scenarios.Run
-	staged      staged
-	copying     string // the code block that the browser has not copied yet
-	post        post
-	runner      runner
-	subjects    subjectWarnings
-	effects     []effect.Effect // of the current Update
+	translation   translationState
+	link          link
+	lesson        string // the id of the built-in lesson that was opened
+	shownText     string // the text of the last complete run
+	shownRun      *scenarios.Run
+	staged        staged
+	isUnchecked   bool   // the text has changed since its last run began, or that run was stopped
+	copying       string // the code block that the browser has not copied yet
+	isCopyRefused bool   // the user must copy that block by hand
+	post          post
+	runner        runner
+	subjects      subjectWarnings
+	effects       []effect.Effect // of the current Update
 }
 
 // The messages of the user.
@@ -136,7 +135,7 @@ type (
 	SetText struct{ Text string }
 	// MoveCursor moves the cursor of that text area to a line.
 	MoveCursor struct{ Line int }
-	// Changed says that the link no longer names the text's source.
+	// Changed says that the text or its translation is now the user's own, so the link no longer names its source.
 	Changed struct{}
 	// Show replaces the host's diagram.
 	Show struct{ Run *scenarios.Run }
@@ -155,10 +154,6 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 	switch msg := msg.(type) {
 	case Open:
 		m.open(env, msg)
-	case startOver:
-		m.startOver(env)
-	case restoreDraft:
-		m.open(env, Open{Text: m.earlier})
 	case Clear:
 		*m = Model{link: link{requests: m.link.requests, stale: m.link.stale}}
 	case LanguageChanged:
@@ -178,7 +173,7 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 	case drawSlowly:
 		m.draw(env, true)
 	case copyBlock:
-		m.copyBlock()
+		m.copyBlock(env)
 	case BlockCopied:
 		m.blockCopied(msg.OK)
 	case Typed:
@@ -208,7 +203,7 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 	case Compressed:
 		m.compressed(msg)
 	default:
-		m.updateTranslation(env, msg)
+		m.updateTranslation(msg)
 	}
 	effects := m.effects
 	m.effects = nil
@@ -227,7 +222,6 @@ func (m *Model) open(env Env, msg Open) {
 		m.Asks = before.Asks
 		m.translation = before.translation
 	}
-	m.setDraftAside(env)
 	m.Text = cmp.Or(m.Text, example)
 	if m.Origin == "" && m.Text != example {
 		m.changed()
@@ -243,13 +237,12 @@ func (m *Model) open(env Env, msg Open) {
 	}
 }
 
-// changed stores the text for a reload, and forgets what belonged to the earlier text or translation.
+// changed forgets what belonged to the earlier text or translation.
 func (m *Model) changed() {
 	m.Origin, m.Said, m.Ran = "", nil, nil
-	m.copying = ""
+	m.copying, m.isCopyRefused = "", false
 	m.link.text, m.link.translation = "", ""
 	m.emit(Changed{})
-	m.store(TextKey, "", m.Text)
 	m.shareLater()
 }
 
@@ -268,6 +261,7 @@ func (m *Model) typed(msg Typed) {
 		return
 	}
 	m.Text, m.Shown, m.runner.current = msg.Text, false, nil
+	m.isUnchecked = true
 	m.changed()
 	m.runLater()
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/drafts"
 	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/screen/lesson"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
@@ -23,6 +24,7 @@ type Page struct {
 	// Figures draws the figures of posts. Without it, the editor shows only the steps.
 	Figures *figure.Host
 
+	drafts      ownDrafts
 	downloads   downloads
 	annotations string // after the previous message
 	asked       string // the scenario that the stage's answers belong to
@@ -101,10 +103,14 @@ func (p *Page) TakeScenario(f *files.File, isLinked bool) {
 	} else {
 		p.SetHead(nil)
 	}
-	p.Apply(open)
+	p.openText(open)
 }
 
-func (p *Page) TakeProse(text string)        { p.Apply(OpenTranslation{Text: text}) }
+func (p *Page) TakeProse(text string) {
+	p.draftList().Detach() // the translation that it replaces stays a draft
+	p.Apply(OpenTranslation{Text: text})
+}
+
 func (p *Page) Origin() string               { return p.Model.Origin }
 func (p *Page) AwaitTranslation(from string) { p.Apply(FetchingTranslation{Source: from}) }
 
@@ -117,7 +123,7 @@ func (p *Page) TakeTranslation(m files.Translation) bool {
 }
 
 func (p *Page) editorEnv() Env {
-	env := Env{Say: p.T, Lang: p.Lang(), Stored: p.Kept, Engine: p.Hash.Engine, Queue: p.Hash.Queue, MaxLoopEvents: editLoopEvents}
+	env := Env{Say: p.T, Lang: p.Lang(), Engine: p.Hash.Engine, Queue: p.Hash.Queue, MaxLoopEvents: editLoopEvents}
 	env.HasAudience = p.hasAudience()
 	if p.Figures != nil {
 		env.Figures = &Figures{Host: *p.Figures, Listings: p.listings}
@@ -139,8 +145,12 @@ func (p *Page) Update(msg screen.Msg) bool {
 		p.Apply(Restart{})
 	case Typed:
 		p.typed(m)
-	case Cursor, ToLine, Fill, RunAll, Stop, Translate, TypedTranslation, Compressed, startOver, restoreDraft:
+	case Cursor, ToLine, Fill, RunAll, Stop, Translate, TypedTranslation, Compressed:
 		p.Apply(msg)
+	case startOver:
+		p.startOver()
+	case drafts.Chosen:
+		p.openDraft(m.Draft)
 	case choosePreview, drawSlowly, copyBlock, BlockCopied:
 		p.Apply(msg)
 	case quiz.Answer, lesson.Retry:
@@ -148,7 +158,7 @@ func (p *Page) Update(msg screen.Msg) bool {
 	case Save:
 		p.Send(screen.Take(m))
 	default:
-		return false
+		return p.draftList().Update(msg)
 	}
 	return true
 }
@@ -174,11 +184,10 @@ func (p *Page) Apply(msg any) {
 	for _, e := range effects {
 		switch e := e.(type) {
 		case Changed:
-			p.Hash.Lesson = ""
-			p.Hash.Src = ""
-			p.Hash.Packed = ""
-			p.Hash.Prose = ""
-			p.Hash.File = false
+			p.unlinkSource()
+			if _, isOpened := msg.(Open); !isOpened {
+				p.saveDraft()
+			}
 		case Show:
 			p.showRun(e.Run)
 		case LeaveDiagram:
@@ -191,6 +200,15 @@ func (p *Page) Apply(msg any) {
 			p.Carry(e, p.rang)
 		}
 	}
+}
+
+// unlinkSource removes from the link where the text came from.
+func (p *Page) unlinkSource() {
+	p.Hash.Lesson = ""
+	p.Hash.Src = ""
+	p.Hash.Packed = ""
+	p.Hash.Prose = ""
+	p.Hash.File = false
 }
 
 // showRun shows a new run, and keeps the current step.
@@ -238,6 +256,7 @@ func (p *Page) marked() string {
 // open loads the link's file or lesson. Without one, it loads the user's draft or a short example.
 func (p *Page) open() {
 	p.SetHead(nil)
+	p.importTabCopy()
 	if of := p.Hash.Source(); of != "" && p.Model.Origin != of {
 		p.Apply(Clear{})
 		p.Files.Bring()
@@ -260,10 +279,10 @@ func (p *Page) open() {
 			p.Say(screen.NoLesson(p.Hash.Lesson), true)
 		}
 		p.Hash.Lesson = ""
-		open.Text = p.Model.Draft(p.editorEnv())
+		open.Text, open.Translation = p.ownText()
 	}
 	open.Lesson, open.Preview = p.Hash.Lesson, route.Own(*p.Hash, route.EditShow)
-	p.Apply(open)
+	p.openText(open)
 }
 
 // editLoopEvents limits a control loop in the editor. It allows a fan-out to 5,000 keys.
@@ -273,6 +292,7 @@ const editLoopEvents = 500_000
 func (p *Page) editor() *dom.Node {
 	s := p.EditorScreen()
 	s.FileChooser = p.Files.Chooser()
+	s.Drafts, s.IsUnsaved = p.draftList().Menu(p.Model.draft()), p.drafts.isUnsaved
 	s.Tutorial = p.Tutorial()
 	s.ReferenceLink = p.LanguageLink()
 	if p.Model.File == nil {

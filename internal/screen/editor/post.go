@@ -158,7 +158,7 @@ func (m *Model) runBlock(env Env) {
 		m.draw(env, false)
 		return
 	}
-	m.setFile(env, file)
+	m.setFile(file)
 	var options figure.Options
 	_ = options.Set("engine", b.Settings["engine"]) // it takes any text
 	if options.Compares() {

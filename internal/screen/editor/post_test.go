@@ -296,6 +296,25 @@ func TestOptionsLeaveTheDiagramThatWouldIgnoreThem(t *testing.T) {
 	}
 }
 
+func TestCopyWarnsOfABrokenBlock(t *testing.T) {
+	b := openTab(t, "#p=edit", nil)
+	for text, want := range map[string]string{
+		"Add tea\nW1 Get":                     "edit.copied",
+		"W1 GetAdd tea":                       "edit.copied.broken",
+		"theme: drak\nAdd a":                  "edit.copied.broken",
+		"Add a\n----\nq=[b]":                  "edit.copied.broken",
+		"":                                    "edit.copied.broken",
+		strings.Repeat("Add k{1..900}\n", 20): "edit.copied.unchecked",
+	} {
+		b.do(editor.Typed{Text: text}) // the click comes before the timer of the run
+		b.click("copy-block")
+		b.do(editor.BlockCopied{OK: true})
+		if got := b.Tell(b.Editor.Model.Said); got != b.T(want) {
+			t.Errorf("after copying %.30q, the editor says %q, want %q", text, got, b.T(want))
+		}
+	}
+}
+
 func TestAPastedFenceSelectsThePost(t *testing.T) {
 	b := openTab(t, "#p=edit&s=first-light", nil)
 	if b.write(figure.Fenced("id: retry\n\nAdd a\nW1 Get")); b.figure == nil || b.problems() != nil {

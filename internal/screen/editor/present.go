@@ -89,7 +89,7 @@ func (m *Model) presentBlock(env Env) {
 		m.File = file
 		_ = file.Translate("", Language, source.prose) // the tests of the lessons check their translations
 	} else {
-		m.setFile(env, file)
+		m.setFile(file)
 	}
 	m.startOn(env, source)
 }

@@ -54,6 +54,7 @@ func (m *Model) run(env Env) {
 func (m *Model) parseAndRun(env Env) {
 	m.runner.current, m.runner.pending = nil, nil
 	m.File, m.Shown, m.Marks, m.Ran = nil, false, nil, nil
+	m.isUnchecked = false
 	if m.selectPreview(env); m.InPost() {
 		m.runBlock(env)
 		return
@@ -71,7 +72,7 @@ func (m *Model) parseAndRun(env Env) {
 		m.addError(err)
 		return
 	}
-	m.setFile(env, file)
+	m.setFile(file)
 	m.startOn(env, staged{text: m.Text})
 }
 
@@ -85,10 +86,10 @@ func (m *Model) startOn(env Env, source staged) {
 	m.start(env, scenarios.Side{Engine: engine, Queue: m.File.On(cmp.Or(env.Queue, source.queue)).Queue()})
 }
 
-func (m *Model) setFile(env Env, file *scenarios.Lesson) {
+func (m *Model) setFile(file *scenarios.Lesson) {
 	m.File = file
 	if m.Prose == "" && !m.Beside {
-		m.Prose = m.KnownTranslation(env, file.ID)
+		m.Prose = m.knownTranslation()
 	}
 	m.checkTranslation()
 }
@@ -111,6 +112,7 @@ func (m *Model) runAll(env Env) {
 func (m *Model) stop() {
 	m.runner.current, m.runner.pending = nil, nil
 	m.emit(effect.StopTimer(RunTimer))
+	m.isUnchecked = true
 	m.Said = tell.Message("edit.stopped")
 }
 

@@ -41,7 +41,7 @@ type SetTranslation struct{ Text string }
 
 func (e SetTranslation) String() string { return "put beside " + effect.Short(e.Text) }
 
-func (m *Model) updateTranslation(env Env, msg any) {
+func (m *Model) updateTranslation(msg any) {
 	switch msg := msg.(type) {
 	case Translate:
 		m.toggleTranslation()
@@ -49,7 +49,6 @@ func (m *Model) updateTranslation(env Env, msg any) {
 		m.emit(effect.SkipRender{})
 		if msg.Text != m.Prose && !m.Asks {
 			m.Prose = msg.Text
-			m.storeTranslation()
 			m.changed() // or else a reload would restore the lesson's own translation
 			m.runLater()
 		}
@@ -65,7 +64,7 @@ func (m *Model) updateTranslation(env Env, msg any) {
 		m.translation.source = msg.Source
 		m.checkTranslation()
 	case TranslationsLoaded:
-		m.useKnownTranslation(env)
+		m.useKnownTranslation()
 	}
 }
 
@@ -83,13 +82,20 @@ func (m *Model) TranslationFile() string {
 	return name + "." + Language + ".md"
 }
 
+// editedProse returns the translation, or "" if it still holds the English.
+func (m *Model) editedProse() string {
+	if m.Prose == m.translation.template {
+		return ""
+	}
+	return m.Prose
+}
+
 // useKnownTranslation replaces a translation that is empty, or that still holds the English.
-func (m *Model) useKnownTranslation(env Env) {
-	isEdited := m.Prose != "" && m.Prose != m.translation.template
-	if m.File == nil || isEdited {
+func (m *Model) useKnownTranslation() {
+	if m.File == nil || m.editedProse() != "" {
 		return
 	}
-	if known := m.KnownTranslation(env, m.File.ID); known != "" {
+	if known := m.knownTranslation(); known != "" {
 		m.Prose = known
 		m.translation.template = ""
 		m.checkTranslation()
@@ -97,17 +103,10 @@ func (m *Model) useKnownTranslation(env Env) {
 	}
 }
 
-// KnownTranslation returns the translation of the built-in lesson that was opened, or else the stored
-// translation of a scenario with that id.
-func (m *Model) KnownTranslation(env Env, id string) string {
-	if builtIn, err := scenarios.Files(m.lesson + "." + Language + ".md"); err == nil {
-		return builtIn
-	}
-	storedID, stored, _ := strings.Cut(env.Stored(TranslationKey), "\n")
-	if storedID == id && m.Origin == "" {
-		return stored
-	}
-	return ""
+// knownTranslation returns the translation of the built-in lesson that was opened, or "".
+func (m *Model) knownTranslation() string {
+	builtIn, _ := scenarios.Files(m.lesson + "." + Language + ".md") // it may not be downloaded yet
+	return builtIn
 }
 
 // checkTranslation applies the translation to the scenario. An invalid translation leaves the English.

@@ -27,10 +27,11 @@ const maxListed = 20
 // Screen is the editor with what its view needs.
 type Screen struct {
 	*Model
-	Teller   tell.Teller
-	LoadLink string // runs the text if it is a load scenario
+	Teller    tell.Teller
+	LoadLink  string // runs the text if it is a load scenario
+	IsUnsaved bool   // the browser has refused the draft
 	// These elements are shared with other pages.
-	FileChooser, Tutorial, ReferenceLink *dom.Node
+	Drafts, FileChooser, Tutorial, ReferenceLink *dom.Node
 }
 
 // View returns the editor. It has its own tag, so that the patcher never reuses another page's text area.
@@ -47,13 +48,27 @@ func (s Screen) View() *dom.Node {
 		s.translation(),
 		statusLine(s.Teller.Tell(s.Lacks)).Hidden(s.InPost()),
 		s.tools(),
-		textArea(BlockID).ReadOnly(true).Rows(3).Hidden(s.copying == "").Aria("label", say("figures.block")).Text(s.copying),
-		s.statusOrLoad(),
-		s.results(),
-		s.problems(),
-		dom.Details().Body(dom.Summary().Text(say("tutorial.title")), s.Tutorial),
-		dom.P().Class("quiet").Body(dom.Text(say(hint)+" "), s.ReferenceLink),
+		// This has a fixed height beside the diagram, so that a message does not move the buttons above it.
+		dom.Div().Class("feedback").Body(
+			s.blockField(),
+			dom.Div().Class("tools busy").Hidden(s.runner.current == nil).Body(button("edit-stop", say("edit.stop"), Stop{})),
+			dom.P().Class("said unsaved").Role("alert").Hidden(!s.IsUnsaved).Text(say("edit.unsaved")),
+			s.statusOrLoad(),
+			s.results(),
+			s.problems(),
+			dom.Details().Body(dom.Summary().Text(say("tutorial.title")), s.Tutorial),
+			dom.P().Class("quiet").Body(dom.Text(say(hint)+" "), s.ReferenceLink),
+		),
 	)
+}
+
+// blockField returns the field from which the block is copied. It takes room only if the user must copy it by hand.
+func (s Screen) blockField() *dom.Node {
+	field := textArea(BlockID).ReadOnly(true).Rows(3).Hidden(s.copying == "").Aria("label", s.Teller.Say("figures.block")).Text(s.copying)
+	if !s.isCopyRefused {
+		field.Class("unseen")
+	}
+	return field
 }
 
 func typed(e dom.Event) dom.Msg {
@@ -75,19 +90,19 @@ func (s Screen) translation() *dom.Node {
 	)
 }
 
+// tools returns the buttons. One that does not apply to the text is disabled, so that the others keep their places.
 func (s Screen) tools() *dom.Node {
 	say := s.Teller.Say
 	hasNoSteps := s.InPost() && !s.post.block.hasSteps()
 	return dom.Div().Class("tools").Body(
 		button("copy-block", say("figures.copy"), copyBlock{}).ID(copyID).Class("main"),
-		button("fill", say("edit.fill"), Fill{}).Hidden(hasNoSteps),
-		button("run-all", say("edit.all"), RunAll{}).Hidden(s.InPost()),
+		button("fill", say("edit.fill"), Fill{}).Disabled(hasNoSteps),
 		s.FileChooser,
 		button("file-iq", say("edit.save"), Save{"iq"}),
+		s.Drafts,
+		button("edit-start-over", say("ex.anew"), startOver{}).Disabled(s.Text == example),
 		button("beside", say("edit.beside"), Translate{}).Aria("pressed", s.Beside).Hidden(s.InPost()),
-		button("edit-start-over", say("ex.anew"), startOver{}).Hidden(s.Text == example || s.Text == ""),
-		button("edit-restore", say("edit.restore"), restoreDraft{}).Hidden(s.earlier == "" || s.earlier == s.Text),
-		dom.Span().Class("busy").Hidden(s.runner.current == nil).Body(button("edit-stop", say("edit.stop"), Stop{})),
+		button("run-all", say("edit.all"), RunAll{}).Hidden(s.InPost()),
 	)
 }
 

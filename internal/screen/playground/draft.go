@@ -3,6 +3,7 @@ package playground
 import (
 	"net/url"
 
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/progress"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
@@ -119,15 +120,20 @@ func (p *Page) keepDraft() {
 	if d == p.draft || lacksCommands {
 		return
 	}
+	p.saveToList(key, d)
 	p.draft, p.hasChanged = d, true
-	if stored := d.String(); len(stored) <= maxDraft {
-		p.Emit(effect.Keep{Name: key, Text: stored, Tab: p.Hash.File})
+	keep := effect.Keep{Name: key, Text: d.String(), Tab: p.Hash.File}
+	if len(keep.Text) > maxDraft {
+		p.Send(screen.NotStored{Name: key})
+		return
 	}
+	p.Emit(keep)
 }
 
-// dropDraft deletes a stored draft.
+// dropDraft deletes the last work on a controller. It stays in the list of drafts.
 func (p *Page) dropDraft(key string) {
 	if p.keepsDrafts() && p.Kept(key) != "" {
+		p.listLastWork(key)
 		p.Emit(effect.Keep{Name: key, Tab: p.Hash.File})
 	}
 }
@@ -175,6 +181,7 @@ type discardTyped struct{}
 
 func (p *Page) discardTyped() {
 	if p.HasLoop() {
+		p.isStartedOver = true
 		p.Loop.Editor.Replace(p.linkedSource(nil))
 		p.dropDraft(programKey(loopplay.Sample))
 	}

@@ -77,6 +77,7 @@ func (ex *Exercise) restart() bool {
 		return false
 	}
 	ex.rest()
+	ex.isStartedOver = true
 	ex.Hash.Program = ""
 	head, err := ex.openExercise(ex.Head().Exercise, ex.Head().Engine)
 	if err != nil {

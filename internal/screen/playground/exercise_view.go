@@ -94,7 +94,7 @@ func (ex *Exercise) panel() *dom.Node {
 		onward,
 		progress,
 		dom.Div().Aria("live", "polite").Body(dom.Ol().Hidden(len(hints) == 0).Body(hints...)),
-		dom.Div().Class("tools").Role("group").Aria("label", ex.T("ex.kick")).Body(ex.helpButtons()...).Append(next),
+		dom.Div().Class("tools").Role("group").Aria("label", ex.T("ex.kick")).Body(ex.helpButtons()...).Append(ex.draftsMenu(), next),
 		ex.neededLessons(x),
 	)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course"
+	"github.com/informerscope/informerscope/internal/screen/drafts"
 	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
@@ -33,7 +34,10 @@ type Page struct {
 	parked  parkedModes
 	draft   draft // as it was opened or last stored
 	// hasChanged is true once the user has changed the draft. The browser stores it after the message.
-	hasChanged bool
+	hasChanged    bool
+	list          *drafts.List // see draftList
+	isStartedOver bool         // the next change begins another draft
+	listName      string
 }
 
 // NewPage completes a page with its parts.
@@ -58,6 +62,10 @@ func (p *Page) Update(msg screen.Msg) bool {
 		p.keepDraft()
 	case discardTyped:
 		p.discardTyped()
+	case drafts.Chosen:
+		p.openDraft(m.Draft)
+	case drafts.Delete:
+		p.deleteDraft(m)
 	case screen.Fold:
 		return p.fold(m.What)
 	case stage.Click:
@@ -77,7 +85,7 @@ func (p *Page) Update(msg screen.Msg) bool {
 	case interface{ do(*Branches) }:
 		m.do(p.Branches)
 	default:
-		return p.Buttons.update(msg)
+		return p.Buttons.update(msg) || p.draftList().Update(msg)
 	}
 	return true
 }

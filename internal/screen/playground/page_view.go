@@ -61,7 +61,7 @@ func (p *Page) loopSide() []*dom.Node {
 			if len(settings.Children()) == 0 { // the settings have it too
 				startOver = p.actions.StartOver()
 			}
-			code.Body(panels.Program(p.Hash.Program, p.ownProgram(), startOver))
+			code.Body(panels.Program(p.Hash.Program, p.ownProgram(), p.draftsMenu(), startOver))
 		}
 		rest.Append(settings, code)
 	}

@@ -72,6 +72,7 @@ func (p *Page) SetSharedState(state url.Values) {
 		*p.Model = m
 		p.unfolded, _ = strconv.Atoi(state.Get("unfolded"))
 		p.keepAttempt()
+		p.linkResult()
 	}
 }
 
@@ -101,6 +102,7 @@ func (p *Page) TakeVote(q Question, option int) {
 	p.Model.Picked[i] = option
 	p.Course.RecordQuiz(*p.Model, Record{Question: q, Right: option == 0})
 	p.keepAttempt()
+	p.linkResult()
 }
 
 // The messages of a presenter's remote, besides Next.
@@ -138,4 +140,5 @@ func (p *Page) back() {
 		m.At--
 	}
 	p.keepAttempt()
+	p.linkResult()
 }

@@ -18,7 +18,8 @@ type Page struct {
 	LessonTitle func(*scenarios.Lesson) string
 	Class       Class
 
-	unfolded int // how many of the closing questions show their answers
+	unfolded int           // how many of the closing questions show their answers
+	attempt  screen.Stored // under attemptKey
 }
 
 // Course is what a quiz needs from the course, which keeps the user's progress.
@@ -71,7 +72,11 @@ func (p *Page) QuizEnv() Env {
 }
 
 func (p *Page) updateModel(msg any) {
+	if p.FollowOtherTabs() { // the message was meant for a question that is no longer open
+		return
+	}
 	p.unfolded = 0
+	before := p.Model.stored()
 	for _, e := range p.Model.Update(p.QuizEnv(), msg) {
 		if answer, ok := e.(Record); ok {
 			p.Course.RecordQuiz(*p.Model, answer)
@@ -79,9 +84,35 @@ func (p *Page) updateModel(msg any) {
 			p.Carry(e, nil)
 		}
 	}
-	if p.Shows(p) {
+	if !p.Shows(p) {
+		return
+	}
+	if p.Model.stored() != before { // a tab without answers must not delete those of another
 		p.keepAttempt()
 	}
+	p.linkResult()
+}
+
+// FollowOtherTabs continues the open attempt where another tab has taken it, and reports whether that has changed it.
+func (p *Page) FollowOtherTabs() bool {
+	if !p.Shows(p) || p.isForRoom() {
+		return false
+	}
+	text, isChanged := p.attempt.Read(p.Context, p.attemptKey())
+	if !isChanged || text == p.Model.stored() {
+		return false
+	}
+	other, isValid := restore(p.QuizEnv(), p.Model.Of, text)
+	_, isUnfinished := p.Model.Current()
+	switch {
+	case isValid && other.Seed == p.Model.Seed:
+		*p.Model = other
+	case text == "" && isUnfinished && p.Model.stored() != "": // the user has started over, or reset their progress
+		*p.Model = Start(p.QuizEnv(), p.Model.Of, p.Model.Seed)
+	default:
+		return false
+	}
+	return true
 }
 
 // attemptKey names the attempt in the browser's storage. A projector's attempt is not the teacher's own.
@@ -97,8 +128,15 @@ func (p *Page) attemptKey() string {
 }
 
 func (p *Page) keepAttempt() {
-	p.Emit(effect.Keep{Name: p.attemptKey(), Text: p.Model.stored(), Tab: p.isForRoom()})
-	// Without its seed, the address of a finished quiz would start the next one.
+	if p.isForRoom() {
+		p.Emit(effect.Keep{Name: p.attemptKey(), Text: p.Model.stored(), Tab: true})
+	} else {
+		p.attempt.Write(p.Context, p.attemptKey(), p.Model.stored())
+	}
+}
+
+// linkResult puts the seed of a finished quiz into the address, which would otherwise start the next quiz.
+func (p *Page) linkResult() {
 	if _, asked := p.Model.Current(); !asked && p.URL != p.CurrentLink() {
 		p.URL = p.CurrentLink()
 		p.Emit(effect.Save{Hash: p.URL})
@@ -133,10 +171,12 @@ func (p *Page) open() {
 	h.Step = 0 // a class numbers the moments of its quiz
 	isOpenAttempt := h.Seed != 0 && h.Seed == p.Model.Seed && h.Of == p.Model.Of
 	if isOpenAttempt && h.Of != ownQuiz { // the teacher's own plan can have several quizzes
+		p.FollowOtherTabs()
 		return
 	}
-	p.unfolded = 0
-	if last, ok := restore(p.QuizEnv(), h.Of, p.Kept(p.attemptKey())); ok {
+	p.unfolded, p.attempt = 0, screen.Stored{}
+	text, _ := p.attempt.Read(p.Context, p.attemptKey())
+	if last, ok := restore(p.QuizEnv(), h.Of, text); ok {
 		_, isUnfinished := last.Current()
 		if h.Seed == last.Seed || h.Seed == 0 && isUnfinished {
 			h.Seed = last.Seed

@@ -48,6 +48,7 @@ func (r *Router) open(m screen.Opened) {
 	first := !r.IsOpen
 	r.IsOpen = true
 	r.Opening = true
+	r.hasSaidNotStored = false
 	r.URL = m.Hash
 	r.Source.Panel.IsLinked = true
 	hash, problems := route.Resolve(m.Hash)
@@ -122,7 +123,8 @@ func byItself(m screen.Msg) bool {
 	switch m.(type) {
 	case class.Connected, class.Frame, class.Disconnected,
 		live.WatchOpened, live.WatchFrame, live.WatchClosed,
-		effect.Got, stage.Arrived, Resized, Preferred, Started, files.FileRead, effect.Hidden:
+		effect.Got, stage.Arrived, Resized, Preferred, Started, files.FileRead, effect.Hidden,
+		screen.StorageChanged, screen.NotStored:
 		return true
 	}
 	return false

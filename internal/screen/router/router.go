@@ -60,10 +60,13 @@ type Router struct {
 	link         string                  // after the previous message
 	translations screen.Download
 	isFullscreen bool // the app asked for the full screen
+
+	hasSaidNotStored bool // since the link was opened
 }
 
 // Update handles a message, and returns the effects in order.
 func (r *Router) Update(now time.Time, msg screen.Msg) []effect.Shell {
+	r.Messages++
 	r.Now = now
 	r.Effects = nil
 	r.Quiet = false
@@ -113,6 +116,10 @@ func (r *Router) handle(msg screen.Msg) bool {
 		r.got(m)
 	case effect.Hidden:
 		r.hidden(m)
+	case screen.StorageChanged:
+		r.storageChanged()
+	case screen.NotStored:
+		r.notStored(m)
 	case interface{ do(*Router) }:
 		m.do(r)
 	default:

@@ -29,8 +29,8 @@ type ownPanel struct {
 	rows       []model.Row
 }
 
-// codeTabKey is the name under which the browser keeps the tab.
-const codeTabKey = "informerscope.code"
+// CodeTabKey is the name under which the browser keeps the tab.
+const CodeTabKey = "informerscope.code"
 
 // OwnCode reports whether the sample controller's tab is selected.
 func (cd *Code) OwnCode() bool { return cd.CodeTab() == route.OwnCode }
@@ -38,7 +38,7 @@ func (cd *Code) OwnCode() bool { return cd.CodeTab() == route.OwnCode }
 // CodeTab returns the selected tab: the link's, or else the user's last choice, or else the page's default.
 func (cd *Code) CodeTab() string {
 	if !cd.own.isRestored {
-		cd.own.chosen = cmp.Or(cd.own.chosen, cd.Kept(codeTabKey))
+		cd.own.chosen = cmp.Or(cd.own.chosen, cd.Kept(CodeTabKey))
 		cd.own.isRestored = true
 	}
 	tab := sourcepanel.Tab
@@ -82,7 +82,7 @@ func (m ChooseCode) do(cd *Code) {
 		cd.sourceDownload = screen.NotRequested
 		cd.Say(nil, false)
 	}
-	cd.Emit(effect.Keep{Name: codeTabKey, Text: m.Tab})
+	cd.Emit(effect.Keep{Name: CodeTabKey, Text: m.Tab})
 	cd.Emit(effect.Focus{ID: CodeTabID + m.Tab, Stay: true})
 }
 

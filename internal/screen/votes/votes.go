@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/screen"
-	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
 const (
@@ -58,6 +57,11 @@ func (t Tally) Count() (right, all int) {
 	return right, all
 }
 
+// hasSameVotes reports whether two tallies are the same state of one vote.
+func (t Tally) hasSameVotes(other Tally) bool {
+	return t.Vote == other.Vote && t.IsFinal == other.IsFinal && slices.Equal(t.Options, other.Options)
+}
+
 // Class has the results of one class.
 type Class struct {
 	File    string  `json:"file,omitempty"` // of its plan
@@ -85,27 +89,26 @@ type stored struct {
 // Log is the results of all classes.
 type Log struct {
 	*screen.Context
-	classes       []Class
-	read, written string // the stored text, as this tab last saw and wrote it
+	classes  []Class
+	stored   screen.Stored // the text of classes
+	recorded Tally         // by the last call of Record
 }
 
 // Classes returns the classes, oldest first. Another tab can have added to them.
 func (l *Log) Classes() []Class {
-	text := l.Kept(Key)
-	if text != l.read && text != l.written {
+	if text, isChanged := l.stored.Read(l.Context, Key); isChanged {
 		var s stored
+		l.classes = nil
 		if json.Unmarshal([]byte(text), &s) == nil && s.Format == Format {
 			l.classes = s.Classes
 		}
 	}
-	l.read = text
 	return l.classes
 }
 
 func (l *Log) store() {
 	text, _ := json.Marshal(stored{Format, l.classes}) // of strings and numbers
-	l.written = string(text)
-	l.Emit(effect.Keep{Name: Key, Text: l.written})
+	l.stored.Write(l.Context, Key, string(text))
 }
 
 // Current returns the class that is going on, or nil. file names its plan, and is "" outside a plan.
@@ -151,6 +154,11 @@ func (l *Log) Record(file, title string, t Tally) {
 	if _, all := t.Count(); all == 0 {
 		return
 	}
+	// A tab that has heard nothing new must not undo what another tab has stored since.
+	if t.hasSameVotes(l.recorded) {
+		return
+	}
+	l.recorded = t
 	c := l.Touch(file, title)
 	earlier := -1
 	for i, other := range c.Tallies {
@@ -168,7 +176,7 @@ func (l *Log) Record(file, title string, t Tally) {
 	default: // it is the same vote, or the earlier one was cut short, as by a restart
 		was := &c.Tallies[earlier]
 		t.Round, t.IsFinal = was.Round, t.IsFinal || was.IsFinal
-		if was.Vote == t.Vote && was.IsFinal == t.IsFinal && slices.Equal(was.Options, t.Options) {
+		if t.hasSameVotes(*was) {
 			return
 		}
 		*was = t

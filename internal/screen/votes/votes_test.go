@@ -80,6 +80,33 @@ func TestVotesAreKeptByClassAndRound(t *testing.T) {
 	}
 }
 
+func TestAnOpenTabNeitherHidesNorRestoresResults(t *testing.T) {
+	b := &browser{now: time.Date(2027, 1, 5, 9, 0, 0, 0, time.UTC)}
+	open := &Log{Context: &screen.Context{Now: b.now, Env: screen.Env{Kept: func(string) string { return b.stored }}}}
+	record := func(t Tally) {
+		open.Messages++
+		open.Effects = nil
+		open.Record("a.md", "", t)
+		for _, e := range open.Effects {
+			b.stored = e.(effect.Keep).Text
+		}
+	}
+	want := func(want string) {
+		t.Helper()
+		if got := b.summary(); !slices.Equal(got, []string{want}) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+	record(tally("q", "1/1", 1, 0, false))
+	b.newTab(func(l *Log) { l.Record("a.md", "", tally("q", "1/1", 5, 2, true)) })
+	record(tally("q", "1/1", 1, 0, false)) // it has heard of no more votes
+	record(tally("r", "1/2", 1, 0, true))
+	want("a.md q#1=5/7 r#1=1/1")
+	b.stored = "" // the user clears the site's data
+	record(tally("s", "1/3", 1, 0, true))
+	want("a.md s#1=1/1")
+}
+
 func TestTheCSVHasTheHardestQuestionFirstAndNoFormula(t *testing.T) {
 	hard := tally(`=HYPERLINK("x"), 为什么?`, "", 1, 2, true)
 	hard.Stop, hard.Round = " @SUM(1)", 1

@@ -16,8 +16,8 @@ import (
 const maxFailures = 3
 
 // Program returns the controls that choose or edit a link's program, which is "" in a branch of a lesson.
-// own is the controller that the user wrote last, or "". startOver can be nil.
-func (p Panels) Program(program, own string, startOver *dom.Node) *dom.Node {
+// own is the controller that the user wrote last, or "". The controls in more can be nil.
+func (p Panels) Program(program, own string, more ...*dom.Node) *dom.Node {
 	editing := p.Editor.Open && program != ""
 	tools := []*dom.Node{p.button("", p.say("play.edit"), loopplay.ToggleEdit, "").Attr("aria-expanded", strconv.FormatBool(editing))}
 	if program != "" {
@@ -39,7 +39,7 @@ func (p Panels) Program(program, own string, startOver *dom.Node) *dom.Node {
 	if editing {
 		editor = p.editor(p.say("play.apply"))
 	}
-	return el("section", "loop-play", "", el("div", "tools", "", tools...).Append(startOver), editor)
+	return el("section", "loop-play", "", el("div", "tools", "", tools...).Append(more...), editor)
 }
 
 // CommandLine returns the field in which any command can be typed.
