@@ -17,10 +17,9 @@ import (
 type author uint8
 
 const (
-	us         author = iota // or the file does not exist
-	someone                  // it is not our copy
-	editor                   // it is our copy, with changes
-	probablyUs               // no file has this author
+	us      author = iota // or the file does not exist
+	someone               // it is not our copy
+	editor                // it is our copy, with changes
 	// No record lists the file, but version 0 wrote this folder, and did not record its copies of posts without figures.
 	unknown
 )
@@ -47,13 +46,14 @@ type authorship struct {
 	records func() map[string]record
 }
 
-func newAuthorship(s store, _ bool) authorship {
+func newAuthorship(s store) authorship {
 	return authorship{s, sync.OnceValue(s.records)}
 }
 
 // of returns the author of the file that a new copy would replace.
 func (a authorship) of(name string, fresh []byte) author {
-	if stamp(name) == "" {
+	// An empty file or a device has nothing to lose.
+	if info, err := os.Stat(name); err != nil || info.Size() == 0 && !info.IsDir() {
 		return us
 	}
 	old, err := readCopy(name)

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -135,7 +134,7 @@ func (c *copier) checkSources() error {
 func (c *copier) outputs(all *result) (copies []output, err error) {
 	c.warnings = nil
 	var refusals []string
-	authors := newAuthorship(c.store, filepath.IsLocal(relative(c.out, c.in.dir)))
+	authors := newAuthorship(c.store)
 	for _, page := range c.pages {
 		name := c.target(page)
 		o := output{name: name, data: all.rewrite(page, c.url(c.store, name)), source: c.in.source(page)}
@@ -144,14 +143,9 @@ func (c *copier) outputs(all *result) (copies []output, err error) {
 			if other := c.store.otherSource(c.store.read(name), o.source); other != "" && stamp(name) != "" {
 				c.warnings = append(c.warnings, fmt.Sprintf("%s was the copy of %s, and is now the copy of %s: to keep both, choose another place with -o", name, other, page.Name))
 			}
-		// A file that -o names is replaced, as by any command.
-		case by == probablyUs, c.isFile:
-			backup, err := c.backUp(name)
-			if err != nil {
-				return nil, err
-			}
-			copies = append(copies, backup...)
-		case by == unknown && len(page.Blocks) == 0:
+		// An older folder can have our own copies without a record, so a refusal would stop it for ever. If -o names
+		// the file, there is no rest to write.
+		case by == unknown && !c.isFile:
 			o.isKept = true
 			c.warnings = append(c.warnings, fmt.Sprintf("%s was not updated, because render has no record of writing it: if it is an old copy of %s, delete it and render again", name, page.Name))
 		case by == editor:
@@ -168,20 +162,6 @@ func (c *copier) outputs(all *result) (copies []output, err error) {
 		return nil, &overwriteError{cli.Usagef("nothing was written, because the output would overwrite\n  %s\nMove or delete each of these files, or choose another place with -o", strings.Join(refusals, "\n  "))}
 	}
 	return copies, nil
-}
-
-// backUp returns the output that saves a file which may not be ours. An empty file or a device needs none.
-func (c *copier) backUp(name string) ([]output, error) {
-	if info, err := os.Stat(name); err == nil && info.Size() == 0 {
-		return nil, nil
-	}
-	old, err := readCopy(name)
-	if err != nil || len(old) > maxCopyBytes {
-		return nil, cli.Usagef("the output would overwrite %s, which cannot be saved first: choose another place with -o", name)
-	}
-	saved := filepath.Join(c.store.dir, recordsFolder, sumOf(old)+".old")
-	c.warnings = append(c.warnings, fmt.Sprintf("replaced %s, which render has no record of writing; its old content is in %s", name, saved))
-	return []output{{name: saved, data: old}}, nil
 }
 
 // overwriteError is a usage error that the user can correct without changing the command line.

@@ -60,9 +60,23 @@ func TestAnAuthorsFileIsNotReplaced(t *testing.T) {
 	renderSVG(t, 0, "docs -o out --theme dark")
 	put(t, "out/README.md", "New manual, corrected")
 	renderSVG(t, 2, "docs -o out", "out/README.md, which was edited")
-	renderSVG(t, 0, "docs/README.md -o out/README.md", "warning: replaced out/README.md")
-	saved, _ := filepath.Glob("out/informerscope-figures/.posts/*.old")
-	wantContent(t, strings.Join(saved, " "), "New manual, corrected")
+	renderSVG(t, 2, "docs/README.md -o out/README.md", "out/README.md, which was edited")
+	wantContent(t, "out/README.md", "New manual, corrected")
+}
+
+func TestAFileThatTheOutputNamesIsReplacedOnlyIfItIsOurs(t *testing.T) {
+	t.Chdir(t.TempDir())
+	put(t, "post.md", block("Add a"))
+	put(t, "notes.md", "By hand")
+	renderSVG(t, 2, "post.md -o notes.md", "notes.md, which is not render's copy")
+	wantContent(t, "notes.md", "By hand")
+	wantFiles(t, "*", 2)
+
+	put(t, "empty.md", "")
+	renderSVG(t, 0, "post.md -o empty.md")
+	put(t, "post.md", "New text\n\n"+block("Add b"))
+	renderSVG(t, 0, "post.md -o empty.md")
+	wantFiles(t, "informerscope-figures/.posts/*", 1)
 }
 
 func TestAFigureIsDeletedOnlyWhenNothingNamesIt(t *testing.T) {
@@ -150,15 +164,18 @@ func TestAFileThatVersion0DidNotRecordIsKept(t *testing.T) {
 	put(t, "in/p.md", block("Add a"))
 	put(t, "in/changed.md", long+"Old\n")
 	put(t, "in/unchanged.md", "Same")
+	put(t, "in/drawn.md", "No figure yet")
 	renderSVG(t, 0, "in -o out")
 	asVersion0(t, "out")
 	put(t, "out/own.md", "By hand") // as after a checkout, it is as old as the copies
 	put(t, "in/p.md", "New text\n\n"+block("Add b"))
 	put(t, "in/changed.md", long+"New\n")
+	put(t, "in/drawn.md", "Now with a figure\n\n"+block("Add c"))
 	put(t, "in/own.md", "Namesake")
 	renderSVG(t, 0, "in/p.md -o out/") // no record of version 0 is left
 	for range 2 {
-		renderSVG(t, 0, "in -o out", "out/own.md was not updated", "out/changed.md was not updated")
+		renderSVG(t, 0, "in -o out", "out/own.md was not updated", "out/changed.md was not updated", "out/drawn.md was not updated")
+		wantContent(t, "out/drawn.md", "No figure yet")
 		wantContent(t, "out/own.md", "By hand")
 		wantContent(t, "out/changed.md", long+"Old\n")
 	}
