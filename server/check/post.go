@@ -60,7 +60,7 @@ func blocksIn(name string, warnings io.Writer) (blocks []subject) {
 func (f flags) subjectsOfFile(name string, warnings io.Writer) []subject {
 	if post.IsMarkdown(name) {
 		blocks := blocksIn(name, warnings)
-		updatesPaste := f.update && len(blocks) == 1 && blocks[0].err == nil && blocks[0].page.IsPastedScenario()
+		updatesPaste := f.update && len(blocks) == 1 && blocks[0].block != nil && blocks[0].page.IsPastedScenario()
 		if len(blocks) > 0 && !updatesPaste {
 			return blocks
 		}

@@ -81,6 +81,7 @@ func TestCheckTestsAPlanAsAClassWouldRunIt(t *testing.T) {
 	for source, want := range map[string]string{
 		"---\nplan: true\n---\n" + lesson: "ok    p.md  a class plan; stops: 1",
 		"---\nplan: ture\n---\n" + lesson: `FAIL  p.md:2: plan "ture"`,
+		"---\nplan: true\n---\nNotes\n":   "FAIL  p.md:1: the plan has no stops",
 		// A class would refuse these minutes and this quiz.
 		"---\nminutes: 0.5\n---\n~~~informerscope\nAdd a\n~~~\n": "ok    p.md:4",
 		"---\nplan: false\n---\n" + quiz:                         "ok    p.md:4",
@@ -91,7 +92,7 @@ func TestCheckTestsAPlanAsAClassWouldRunIt(t *testing.T) {
 		if err := os.WriteFile("p.md", []byte(source), 0o644); err != nil {
 			t.Fatal(err)
 		}
-		code, out, _ := clitest.Run(t, Command(), "", "check", "p.md")
+		code, out, _ := clitest.Run(t, Command(), "", "check", "--update", "p.md")
 		if strings.Count(out, want) != 1 || (code == 0) != strings.HasPrefix(want, "ok") {
 			t.Errorf("%q: exit code %d with\n%s\nwant %q once", source, code, out, want)
 		}
