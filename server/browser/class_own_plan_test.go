@@ -101,7 +101,7 @@ func TestTheGuidesPlanRunsFromAPhoneThroughAReloadAndARestart(t *testing.T) {
 	}
 
 	save(strings.Replace(source, "W2 Get", "W2 Gte", 1))
-	has(speaker, ".plan-problem", "week3.md:21: unknown verb")
+	has(speaker, ".plan-problem", "week3.md:22: unknown verb")
 	if Eval[bool](projector, `document.body.innerText.includes('week3.md')`) {
 		t.Error("the projector shows the plan's mistake")
 	}

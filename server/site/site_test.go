@@ -278,7 +278,7 @@ func TestOwnLessonsBecomePages(t *testing.T) {
 			t.Errorf("a bad lesson: %v, want %s", err, want)
 		}
 	}
-	write("# A private comment\n" + lesson)
+	write(lesson + "# A private comment\n")
 	prose, err := scenarios.Files("three-adds-one-job.zh.md")
 	if err == nil {
 		_, prose, _ = strings.Cut(prose, "\n# question")
@@ -294,7 +294,7 @@ func TestOwnLessonsBecomePages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := string(tree.Get("s/mine/mine.iq")); got != "#\n"+lesson {
+	if got := string(tree.Get("s/mine/mine.iq")); got != lesson+"#\n" {
 		t.Errorf("mine.iq is %.40q, want the lesson without its comment", got)
 	}
 	for _, name := range []string{"s/mine/mine.zh.md", "zh/s/mine/mine.zh.md"} {

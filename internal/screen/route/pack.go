@@ -40,7 +40,9 @@ func unpack(packed string) (text string, ok bool) {
 func (h Hash) WithoutComments() Hash {
 	h.Packed = repacked(h.Packed, figure.WithoutComments)
 	h.Prose = repacked(h.Prose, scenarios.TranslationWithoutComments)
-	h.Program = scenarios.WithoutComments(h.Program)
+	if strings.ContainsAny(h.Program, "#＃/／") { // a presenter's app asks after every message
+		h.Program = scenarios.WithoutComments(h.Program)
+	}
 	return h
 }
 
