@@ -1,6 +1,7 @@
 package runcmd
 
 import (
+	"context"
 	"errors"
 	"io"
 	"os"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/figure/program"
 	"github.com/informerscope/informerscope/server/cli"
 )
@@ -54,11 +56,16 @@ func (o *runOptions) checkFigure(cmd *cobra.Command) error {
 	}
 	o.serve = false
 	if o.output != "" {
-		if err := program.Output(o.output, nil).Check(); err != nil {
+		if err := manifestFile(o.output, nil).Check(); err != nil {
 			return err
 		}
 	}
 	return o.views.CheckFigure(o.figure.renderArguments())
+}
+
+// manifestFile has the only copy of a run's source, so that of an earlier run is kept.
+func manifestFile(dir string, log io.Writer) outfile.File {
+	return outfile.File{Name: filepath.Join(dir, program.ManifestFile), Kind: outfile.Capture, Mode: outfile.Private, Log: log}
 }
 
 // remindAfter is how long a program runs before the user learns how to get its figure.
@@ -93,7 +100,9 @@ func remind(stderr io.Writer, dir string, earlier []string) (stop func()) {
 // figure if there is nothing to draw.
 func (o runOptions) runForFigure(cmd *cobra.Command, child *exec.Cmd, dir string, earlier []string) error {
 	stderr := cmd.ErrOrStderr()
-	run := program.Run{Started: time.Now(), Log: stderr}
+	run := program.Run{Started: time.Now()}
+	// Ctrl-C may be what ends the program, so it does not stop the write.
+	run.Save = func(manifest []byte) error { return manifestFile(dir, stderr).Save(context.Background(), manifest) }
 	stopReminding := remind(stderr, dir, earlier)
 	status, signaled, err := supervise(child)
 	stopReminding()

@@ -1,10 +1,8 @@
 package program
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
-	"io"
 	"os"
 	"path"
 	"path/filepath"
@@ -14,7 +12,6 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
 )
 
@@ -24,7 +21,7 @@ type Run struct {
 	Started     time.Time
 	ExitCode    int
 	Interrupted bool
-	Log         io.Writer // see outfile.File
+	Save        func(manifest []byte) error // writes the ManifestFile
 }
 
 // Finish completes the recording in dir with the source that ran and the way it ended, so that the folder no
@@ -69,13 +66,7 @@ func Finish(dir string, run Run) (notices []string, hasCalls bool, err error) {
 	m.Sources, notices = readSources(slices.Compact(paths), run.Started)
 	m.Sources = (&Recording{m, recorded}).SourcesThatRan()
 	data, _ := json.MarshalIndent(m, "", " ") // strings and numbers
-	// Ctrl-C may be what has ended the program, so it does not stop the write.
-	return notices, true, Output(dir, run.Log).Save(context.Background(), data)
-}
-
-// Output returns the file that Finish writes. That of an earlier run has the only copy of its source, so it is kept.
-func Output(dir string, log io.Writer) outfile.File {
-	return outfile.File{Name: filepath.Join(dir, ManifestFile), Kind: outfile.Capture, Mode: outfile.Private, Log: log}
+	return notices, true, run.Save(data)
 }
 
 // files returns the source files that have the process's calls, handlers, informers and writes.
