@@ -38,14 +38,14 @@ func firstCommands(root string) map[string]func(t *testing.T, args []string) {
 
 // notRun gives the reason for each of their other commands.
 var notRun = map[string]string{
-	"serve --demo --class --listen 0.0.0.0:8350 --public": "listens beyond loopback; the browser tests run a class",
-	"run -o rec -- go test ./...":                         "rebuilds a controller; see make recorder",
-	"analyze rec":                                         "needs that recording",
-	"analyze rec --lang zh":                               "needs that recording",
-	"make run":                                            "builds the app; TestTheDemoOpensOnAMovingGraph opens what it serves",
-	"make test":                                           "the gate starts with it",
-	"make install":                                        "builds the app; see make install-check",
-	"serve":                                               "needs a cluster; see make test-cluster",
+	"serve --demo --class --listen 0.0.0.0:8350": "listens beyond loopback; the browser tests run a class",
+	"run -o rec -- go test ./...":                "rebuilds a controller; see make recorder",
+	"analyze rec":                                "needs that recording",
+	"analyze rec --lang zh":                      "needs that recording",
+	"make run":                                   "builds the app; TestTheDemoOpensOnAMovingGraph opens what it serves",
+	"make test":                                  "the gate starts with it",
+	"make install":                               "builds the app; see make install-check",
+	"serve":                                      "needs a cluster; see make test-cluster",
 }
 
 // shellLines returns the distinct commands in the pages' sh blocks, without comments or our name.

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/text/redact/gosource"
+	"github.com/informerscope/informerscope/internal/recorder/gosource"
 )
 
 // StartCall matches a line that starts an informer, a factory or a reflector. The recording does not have that line,

@@ -13,7 +13,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagnosis/input/excerpt"
 	"github.com/informerscope/informerscope/internal/recorder/goname"
-	"github.com/informerscope/informerscope/internal/text/redact/gosource"
+	"github.com/informerscope/informerscope/internal/recorder/gosource"
 )
 
 const byteOrderMark = "\ufeff"
