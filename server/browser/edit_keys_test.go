@@ -23,7 +23,7 @@ func focusAfter(p *Page, text string) {
 	p.T.Helper()
 	p.Wait(inRich)
 	typesInto(p, text)
-	Eval[bool](p, `(`+inRich+`.focus(), true)`)
+	Eval[bool](p, `document.querySelector('#edit-text').dispatchEvent(new Event('caret'))`) // focus() alone would put the cursor at the start
 }
 
 // typeSlowly presses each key, and then pauses for longer than the suggestions take to open.

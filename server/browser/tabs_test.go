@@ -51,6 +51,7 @@ func TestTwoTabsKeepProgressAndDrafts(t *testing.T) {
 	b.Follow("p=edit")
 	b.Wait(inRich + `?.innerText === 'Add payments/'`)
 	Eval[bool](b, `(`+inRich+`.focus(), true)`)
+	b.Settle()
 	b.Key(kb.End)
 	for _, keys := range [][2]string{{"check", "ref"}, {"out", "unds"}} {
 		a.Key(keys[0])
