@@ -18,17 +18,18 @@ import (
 
 // This file offers what is shown as a code block for a post.
 
+const blockID = "share-block"
+
 // blockField returns the code block with its button, or nil if there is none.
 func (dl *Dialog) blockField() *dom.Node {
-	const id = "share-block"
 	block := dl.CodeBlock()
 	if block == "" {
 		return nil
 	}
 	return dom.Div().Class("copy").Body(
-		dom.Label().For(id).Text(dl.T("figures.block")),
-		dom.Textarea().ID(id).ReadOnly(true).Rows(3).Spellcheck(false).Text(block),
-		screen.Press("copy-code-block", dl.T("figures.copy"), screen.CopyField{ID: id}))
+		dom.Label().For(blockID).Text(dl.T("figures.block")),
+		dom.Textarea().ID(blockID).ReadOnly(true).Rows(3).Spellcheck(false).Text(block),
+		screen.Press("copy-code-block", dl.T("figures.copy"), screen.CopyField{ID: blockID}))
 }
 
 // CodeBlock returns the block that shows the lesson, the session or the editor's text in a post, or "".

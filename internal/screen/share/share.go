@@ -40,6 +40,7 @@ type Dialog struct {
 	Load       *underload.Page
 
 	authored, public route.Hash // the texts of the last link, with and without their comments
+	copied           string     // the id of the field that was copied last
 }
 
 // Update handles a message of the dialog, and reports whether msg is one.
@@ -50,6 +51,7 @@ func (dl *Dialog) Update(msg screen.Msg) bool {
 	case screen.Take:
 		dl.takeFile(m)
 	case screen.CopyField:
+		dl.copied = m.ID
 		dl.Emit(effect.Copy(m))
 	case course.SaveResult:
 		dl.saveResult()
@@ -175,7 +177,9 @@ func (m ShareSize) do(dl *Dialog) {
 
 func (m Copied) do(dl *Dialog) {
 	said := tell.Message("share.selected")
-	if m.OK {
+	if isEditorsBlock := dl.copied == blockID && dl.Has().Editor; m.OK && isEditorsBlock {
+		said = dl.Editor.Model.Copied()
+	} else if m.OK {
 		said = tell.Message("share.copied")
 	}
 	dl.State.Said = said
