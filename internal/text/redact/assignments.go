@@ -18,6 +18,9 @@ func (s *credentialSearch) findAssignment(word extent) {
 	case s.bracketLength(operator, '>') > 0 && s.followsOpeningBracket(word.from):
 		s.findElement(word, operator+s.bracketLength(operator, '>'))
 		return
+	case c == ',' && next > word.to:
+		s.findSecondArgument(word, s.skip(operator+1, " \t"))
+		return
 	case operator > word.to && next == word.to:
 		s.findAfterSpace(word, operator)
 		return
@@ -37,10 +40,23 @@ func (s *credentialSearch) findAssignment(word extent) {
 	case f.mayHide() && isEmpty:
 	case f.mayHide():
 		s.hideAssigned(word, f, operator, value)
-	case strings.EqualFold(name, "name"), strings.EqualFold(name, "key"), name == "path": // the last is in a JSON patch
+	case isNameMember(name), name == "path": // the last is in a JSON patch
 		s.findValueOfName(value)
 	case strings.EqualFold(name, "value"):
 		s.findNameOfValue(value)
+	}
+}
+
+// findSecondArgument hides the string at i in a call such as define('DB_PASSWORD', 'abc'). A list of names, as in
+// ("token", "user"), has no name in capitals.
+func (s *credentialSearch) findSecondArgument(name extent, i int) {
+	before := name.from - s.quoteLength(name.to) - 1
+	isFirstArgument := s.peek(before) == '(' || s.has(before-1, "( ")
+	if !isFirstArgument || !isVariableName(s.at(name)) || s.quoteLength(i) == 0 {
+		return
+	}
+	if f := s.fieldOf(name); f.Sensitive() {
+		s.hideValue(i, f, 0)
 	}
 }
 
@@ -259,7 +275,7 @@ func (s *credentialSearch) findValueOfName(i int) {
 		if s.has(start, "value=") {
 			key, value = "value", start+len("value=")
 		}
-		if !strings.EqualFold(key, "value") {
+		if !isValueMember(key) {
 			return
 		}
 		next = s.hideItemValue(start, value, f)

@@ -143,7 +143,7 @@ func (w *objectSearch) object(start int, at objectPlace) int {
 		}
 		switch {
 		// These members are sensitive because of the others in their object.
-		case name.text == "value" || name.text == "Value":
+		case isValueMember(name.text):
 			label.read(&w.jsonText, start)
 			inner.field.own = max(inner.field.own, at.list.Item(label.name).Member("value").own)
 		case name.text == "data":
@@ -258,10 +258,10 @@ func (l *objectLabel) read(t *jsonText, start int) {
 		if t.peek(i) != '"' || t.isInvalid {
 			return value.to
 		}
-		switch string(t.name(key)) {
-		case "kind":
+		switch member := string(t.name(key)); {
+		case member == "kind":
 			l.kind = t.decoded(t.content(value))
-		case "name", "Name", "key", "Key", "path":
+		case isNameMember(member), member == "path":
 			if name := t.decoded(t.content(value)); l.name == "" || sensitivityOf(name) > sensitivityOf(l.name) {
 				l.name = name
 			}

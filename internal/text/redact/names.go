@@ -51,7 +51,7 @@ func (f Field) judgedMember(name string, own sensitivity) Field {
 	case isPointer:
 	case f.own == contentField:
 		member.own = contentField
-	case f.named != ordinaryField && strings.EqualFold(name, "value"):
+	case f.named != ordinaryField && isValueMember(name):
 		member.own = f.named
 	case member.own == ordinaryField && f.own >= countField:
 		member.own = f.own
@@ -67,6 +67,15 @@ func (f Field) judgedMember(name string, own sensitivity) Field {
 		member.list = variableList
 	}
 	return member
+}
+
+// isNameMember reports whether a member names its item, and isValueMember whether it holds the item's value.
+func isNameMember(name string) bool {
+	return strings.EqualFold(name, "name") || strings.EqualFold(name, "key") || name == "ParameterKey"
+}
+
+func isValueMember(name string) bool {
+	return strings.EqualFold(name, "value") || name == "default" || name == "ParameterValue"
 }
 
 // Item returns an item of the list f. name is the item's member "name" or "key", or "" if that is unknown.

@@ -22,6 +22,8 @@ var credentials = []string{
 	"env:\n- name: DB_PASSWORD\n  value: «two words»\n- name: MODE\n  value: fast\n- name: TOKEN\n  value: |\n    «abc»\n- name: B",
 	"  {\n  \tName: \"DB_PASSWORD\",\n- \tValue: \"«old»\",\n+ \tValue: \"«new»\",\n  }",
 	`httpHeaders: [{name: X-Api-Key, value: «abc»}, {name: Accept, value: json}]`,
+	`[{"name":"TOKEN","default":"«abc»"},{"name":"MODE","default":"fast"},{"ParameterKey":"DBPassword","ParameterValue":"«abc»"}]`,
+	`define('DB_PASSWORD', '«abc»'); define( "API_TOKEN", "«abc»" ); define('DB_USER', 'app');`,
 	// Commands.
 	`app --client-secret=«abc» --db-password «swordfish» -token «abc» --verbose -Dspring.datasource.password=«abc»`,
 	`["--password","«two words»","--port","80","--api-key=«abc»"]`,
@@ -80,6 +82,7 @@ var credentials = []string{
 }
 
 var ordinary = []string{
+	`missing keys ("password", "user") or ["DB_PASSWORD", "DB_USER"]`,
 	`secret "db" not found`, `secrets "db-password" is forbidden: User "system:serviceaccount:a:b" cannot get resource "secrets"`,
 	`token expired`, `token: expired`, `the token bucket is empty`, `rate: Wait(n=1) would exceed the token bucket's burst`,
 	`failed to get token: context deadline exceeded`, `cannot refresh token: oauth2: cannot fetch token: 401 Unauthorized`,

@@ -66,7 +66,7 @@ func (e edit) field() (f redact.Field) {
 }
 
 func itemName(element []byte) string {
-	return cmp.Or(rawjson.Text(element, "name"), rawjson.Text(element, "key"))
+	return cmp.Or(rawjson.Text(element, "name"), rawjson.Text(element, "key"), rawjson.Text(element, "ParameterKey"))
 }
 
 // numberHiddenValues numbers the values in the order in which the field took them. Unlike a hash, such a number
