@@ -110,12 +110,20 @@ func TestBenchMaskingBesideARelease(t *testing.T) {
 		t.Skip("set -informerscope and -release")
 	}
 	const events, rounds = 6000, 5
+	// How a binary was written changes how much of it is resident, so both are copied in the same way.
+	programs := []string{*release, *measured}
+	for i, original := range programs {
+		programs[i] = filepath.Join(t.TempDir(), "informerscope")
+		if err := os.WriteFile(programs[i], []byte(readText(t, original)), 0o700); err != nil {
+			t.Fatal(err)
+		}
+	}
 	for _, line := range []string{"watch pods -n shop --serve=false -o OUT/w.jsonl", "record pods -n shop -o OUT/t.jsonl", "serve --public --resources pods --listen 127.0.0.1:0"} {
 		var idle [2]time.Duration
 		var cpuRatios, memoryRatios []float64
 		for round := range rounds {
 			var cpu, memory [2]float64
-			for i, program := range []string{*release, *measured} {
+			for i, program := range programs {
 				if round == 0 {
 					idle[i], _ = usageOf(t, program, line, 1)
 				}

@@ -31,16 +31,19 @@ func (m *Masker) JSON(data []byte) []byte {
 	if len(w.found) == 0 {
 		return data
 	}
-	const spare = 32 // for marks that are longer than their values
-	masked, done := make([]byte, 0, len(data)+spare), 0
-	for _, part := range merged(w.found) {
-		masked = append(masked, data[done:part.from]...)
+	parts := merged(w.found)
+	marks, size := make([]string, len(parts)), len(data)
+	for i, part := range parts {
 		if w.unquoted[part] {
-			masked = append(masked, `"`+m.mark(string(data[part.from:part.to]))+`"`...)
+			marks[i] = `"` + m.mark(string(data[part.from:part.to])) + `"`
 		} else {
-			masked = append(masked, m.mark(w.decoded(part))...)
+			marks[i] = m.mark(w.decoded(part))
 		}
-		done = part.to
+		size += len(marks[i]) - (part.to - part.from)
+	}
+	masked, done := make([]byte, 0, size), 0 // a cache can keep it, so it has no spare capacity
+	for i, part := range parts {
+		masked, done = append(append(masked, data[done:part.from]...), marks[i]...), part.to
 	}
 	return append(masked, data[done:]...)
 }
@@ -144,10 +147,11 @@ func (w *objectSearch) object(start int, at objectPlace) int {
 		switch {
 		// These members are sensitive because of the others in their object.
 		case isValueMember(name.text):
-			label.read(&w.jsonText, start)
-			inner.field.own = max(inner.field.own, at.list.Item(label.name).Member("value").own)
+			label.read(w, start)
+			item := at.list.judgedItem(label.name.text, label.name.own)
+			inner.field.own = max(inner.field.own, item.judgedMember(name.text, name.own).own)
 		case name.text == "data":
-			if label.read(&w.jsonText, start); label.kind == "Secret" {
+			if label.read(w, start); label.isSecret {
 				inner.field.own = contentField
 			}
 		case name.text == "stringData":
@@ -176,7 +180,7 @@ func (w *objectSearch) list(start int, at objectPlace) int {
 	if at.field.list == argumentList && at.top != "status" {
 		at.field.list = 0
 	}
-	item := objectPlace{field: at.field.Item(""), list: at.field, top: at.top, depth: at.depth + 1}
+	item := objectPlace{field: at.field.judgedItem("", ordinaryField), list: at.field, top: at.top, depth: at.depth + 1}
 	item.field.named = ordinaryField // object judges the member "value" when it knows the item's name
 	hasFlag := false
 	end := w.items(start, func(i int) int {
@@ -243,26 +247,26 @@ func (w *objectSearch) hideUnquoted(value extent) {
 
 // objectLabel holds the members that say what an object is.
 type objectLabel struct {
-	isRead     bool
-	name, kind string
+	isRead, isSecret bool
+	name             judgedName // the most sensitive one
 }
 
 // read reads the object at start, once. The path of a JSON patch counts as a name.
-func (l *objectLabel) read(t *jsonText, start int) {
+func (l *objectLabel) read(w *objectSearch, start int) {
 	if l.isRead {
 		return
 	}
 	l.isRead = true
-	t.members(start, func(key extent, i int) int {
-		value := extent{i, t.valueEnd(i)}
-		if t.peek(i) != '"' || t.isInvalid {
+	w.members(start, func(key extent, i int) int {
+		value := extent{i, w.valueEnd(i)}
+		if w.peek(i) != '"' || w.isInvalid {
 			return value.to
 		}
-		switch member := string(t.name(key)); {
+		switch member := string(w.name(key)); {
 		case member == "kind":
-			l.kind = t.decoded(t.content(value))
+			l.isSecret = string(w.name(value)) == "Secret"
 		case isNameMember(member), member == "path":
-			if name := t.decoded(t.content(value)); l.name == "" || sensitivityOf(name) > sensitivityOf(l.name) {
+			if name := w.known.judge(w.name(value)); l.name.text == "" || name.own > l.name.own {
 				l.name = name
 			}
 		}

@@ -3,6 +3,7 @@ package redact
 import (
 	"bytes"
 	"encoding/json"
+	"strings"
 	"unicode/utf8"
 )
 
@@ -62,7 +63,9 @@ func (t *jsonText) valueEnd(i int) int {
 	for isNameByte(t.peek(end)) || t.peek(end) == '+' {
 		end++
 	}
-	if !json.Valid(t.data[i:end]) {
+	word := string(t.data[i:end])
+	isNumber := end > i && strings.Trim(word, "0123456789+-.eE") == ""
+	if !isNumber && word != "true" && word != "false" && word != "null" {
 		return t.fail()
 	}
 	return end
@@ -128,7 +131,7 @@ func (t *jsonText) content(scalar extent) extent {
 	return scalar
 }
 
-// name returns a key as it is written, without its quotes.
+// name returns a string as it is written, without its quotes.
 func (t *jsonText) name(key extent) []byte { return t.data[key.from+1 : key.to-1] }
 
 // decoded returns a part of a string without its escapes.

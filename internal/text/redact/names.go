@@ -79,7 +79,10 @@ func isValueMember(name string) bool {
 }
 
 // Item returns an item of the list f. name is the item's member "name" or "key", or "" if that is unknown.
-func (f Field) Item(name string) Field {
+func (f Field) Item(name string) Field { return f.judgedItem(name, sensitivityOf(name)) }
+
+// judgedItem is Item for a caller that knows the name's own sensitivity.
+func (f Field) judgedItem(name string, named sensitivity) Field {
 	item := Field{own: f.own}
 	switch {
 	case f.own >= countField:
@@ -88,10 +91,8 @@ func (f Field) Item(name string) Field {
 		item.own = randomField
 	case f.list == variableList && name == "":
 		item.named = tokenField
-	default:
-		if named := sensitivityOf(name); named > referenceField {
-			item.named = named
-		}
+	case named > referenceField:
+		item.named = named
 	}
 	return item
 }
