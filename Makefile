@@ -54,13 +54,13 @@ RACE_SHORT_PACKAGES = ./core/conformance
 RACE_PARTIAL_PACKAGES = ./internal/cli/analyze ./server/site ./wasm/page
 RACE_PARTIAL_TESTS    = Anonymised|InterruptedExport|UnavailableAPI|OwnLessonsBecomePages|MouseAndFinger|EachEffectIsDone
 # The library and the proxy, which the gate tests with -race.
-RACE_CORE_PACKAGES = $(addprefix ./core/,cache informers leak priorityqueue workqueue) $(addprefix ./server/,gate hub room upstream)
+RACE_CORE_PACKAGES = $(addprefix ./core/,cache informers priorityqueue workqueue) $(addprefix ./server/,gate hub room upstream)
 TAGS = browser cluster bench gallery install others snippets release slow soak versions
 # make test covers the main job: the core, the lessons, the diagram, the screens and the proxy.
 MAIN_PACKAGES = core core/% scenarios internal/simulate/controlloop/% internal/diagram internal/diagram/% internal/screen/% wasm/% \
                 $(addprefix server/,gate hub serve upstream)
 # Of those, it leaves search, PNG output and the library's development tools to the gate.
-SIDE_PACKAGES = internal/screen/search% core/chrome core/dropin core/golden core/leak core/peers/% core/versions wasm/raster
+SIDE_PACKAGES = internal/screen/search% core/chrome core/dropin core/golden core/peers/% core/versions wasm/raster
 # It also leaves out the packages that need Kubernetes' typed clients or OpenAPI code, which take minutes to compile.
 HEAVY_PACKAGES = core/clientgo core/controller core/sim/internal/factory internal/diagnosis/watches/changes tools/peers/kcm web/docs
 ALL_PACKAGES   = $(patsubst $(MODULE)%,.%,$(shell $(GO) list -e ./...))
