@@ -41,7 +41,7 @@ STATICCHECK = .bin/staticcheck
 ACTIONLINT  = .bin/actionlint
 SOURCEVET   = .bin/sourcevet
 # Packages that run in the web app but need no browser. They are also tested as WebAssembly on Node.
-NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios wasm/model wasm/text wasm/tell wasm/player wasm/outline wasm/draw wasm/scrubber wasm/scene wasm/still \
+NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios wasm/timeline wasm/text wasm/tell wasm/player wasm/outline wasm/draw wasm/scrubber wasm/scene wasm/svgwriter \
                 internal/diagnosis/analysis internal/diagnosis/analysis/explain internal/diagnosis/analysis/rules internal/simulate/controlloop/... internal/diagnosis/input internal/screen/live/activity internal/diagram/loop internal/diagram/pipeline internal/diagnosis/screens/viewer \
                 $(addprefix internal/screen/,playground route search share stage))
 # The other modules that CI compiles and lints.
@@ -170,7 +170,7 @@ other-browsers: wasm ## test the web app and embeds in Firefox and WebKitGTK (in
 bench: weight ## benchmark the core and the web app; updates docs/benchmarks.md
 	$(GO) test -run '^$$' -bench . -benchtime $(BENCHTIME) ./core/... ./wasm/... ./server/... ./internal/...
 	@tools/need node chromium
-	GOOS=js GOARCH=wasm $(GO) test -exec="$(CURDIR)/tools/node-exec" -run '^$$' -bench "TenThousand|Seek" ./wasm/scene ./wasm/model
+	GOOS=js GOARCH=wasm $(GO) test -exec="$(CURDIR)/tools/node-exec" -run '^$$' -bench "TenThousand|Seek" ./wasm/scene ./wasm/timeline
 	$(GO) test -tags 'browser bench' -count=1 -v -timeout 30m -run 'FirstPicture|LongestTask|FrameCost|TestTiming|LoadTiming|LiveIsCheap|LiveIndexByImage' ./server/browser
 	$(GO) test ./core/conformance -run TestBenchTable -tags bench -count=1 -timeout 60m -v
 	cd core/conformance/priority && $(GO) test -run TestBenchTable -tags bench -count=1 -timeout 60m -v

@@ -6,7 +6,7 @@ import (
 	"embed"
 	"io/fs"
 
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 )
 
 // IndexHTML is the page, the same one for lessons, playground, live view and embeds.
@@ -26,5 +26,5 @@ var Web = func() fs.FS {
 	if err != nil {
 		panic("informerscope: web is no folder: " + err.Error()) // only a name that is no path
 	}
-	return assets.Embedded(web)
+	return apparchive.Embedded(web)
 }()

@@ -11,20 +11,20 @@ import (
 
 	"github.com/andybalholm/brotli"
 
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 )
 
 // sizeAlarm is the download size of a program, in bytes, above which a large import is the likely cause.
 const sizeAlarm = 5_500_000
 
 func TestEachProgramIsBelowTheSizeAlarm(t *testing.T) {
-	for _, name := range []string{assets.Wasm, assets.Diagnosis} {
+	for _, name := range []string{apparchive.Wasm, apparchive.Diagnosis} {
 		t.Run(filepath.Base(name), func(t *testing.T) {
 			t.Parallel()
 			wasm := readFile(t, name)
 			// make test writes the .br copy at a lower level than a release does.
-			packed := packedSize(t, wasm, assets.BrotliLevel)
-			t.Logf("%d bytes, %d at Brotli %d", len(wasm), packed, assets.BrotliLevel)
+			packed := packedSize(t, wasm, apparchive.BrotliLevel)
+			t.Logf("%d bytes, %d at Brotli %d", len(wasm), packed, apparchive.BrotliLevel)
 			if packed > sizeAlarm {
 				t.Errorf("want at most %d bytes; look for new imports with go list -deps", sizeAlarm)
 			}

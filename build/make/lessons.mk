@@ -1,7 +1,7 @@
 .PHONY: lessons
 
 # The tests whose golden files cover every lesson.
-LESSON_GOLDEN_PACKAGES = ./scenarios ./internal/diagnosis/analysis/rules ./internal/diagram/loop ./wasm/film ./wasm/model ./wasm/page ./wasm/tell
+LESSON_GOLDEN_PACKAGES = ./scenarios ./internal/diagnosis/analysis/rules ./internal/diagram/loop ./wasm/film ./wasm/timeline ./wasm/page ./wasm/tell
 LESSON_GOLDEN_TESTS    = TracesAreTheSame|^TestLessons|CaptionsAndTables|EveryStepIsSeen|BesideALesson|StandsAsWritten|EveryControlSays
 
 # Each command compiles in what the previous ones wrote.

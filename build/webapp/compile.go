@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 )
 
 const module = "github.com/informerscope/informerscope"
@@ -57,14 +57,14 @@ func inlining() []string {
 	for _, tree := range []string{"runtime", "internal", "math", "sync", "unicode", "slices", "strings"} {
 		flags = append(flags, "-gcflags="+tree+"/...=")
 	}
-	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "internal/diagram", "internal/simulate/load", "wasm/draw", "wasm/graph"} {
+	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "internal/diagram", "internal/simulate/load", "wasm/draw", "wasm/painter"} {
 		flags = append(flags, "-gcflags="+module+"/"+pkg+"=")
 	}
 	return append(flags, "-gcflags="+ebitengine+"=")
 }
 
 // programs maps the package of each WebAssembly program to its file, relative to the folder web.
-var programs = map[string]string{"wasm": assets.Wasm, "wasm/diagnosis": assets.Diagnosis}
+var programs = map[string]string{"wasm": apparchive.Wasm, "wasm/diagnosis": apparchive.Diagnosis}
 
 // built is the folder in which link leaves its programs.
 const built = work + "/programs/"
@@ -146,7 +146,7 @@ func writeRuntime(source string) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(write(filepath.Join(dist, "wasm_exec.js"), runtime), write(filepath.Join("web", assets.Worker), slices.Concat(runtime, worker)))
+	return errors.Join(write(filepath.Join(dist, "wasm_exec.js"), runtime), write(filepath.Join("web", apparchive.Worker), slices.Concat(runtime, worker)))
 }
 
 // runGo runs the go command with additional environment variables and returns its output.

@@ -18,7 +18,7 @@ import (
 	"github.com/andybalholm/brotli"
 
 	"github.com/informerscope/informerscope/internal/figure/standalone"
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 	"github.com/informerscope/informerscope/internal/webapp/onefile"
 	"github.com/informerscope/informerscope/internal/webapp/stills"
@@ -37,7 +37,7 @@ func main() {
 	unpatched := flag.Bool("unpatched", false, "build with the stock Ebitengine, and do not rewrite the programs")
 	noStills := flag.Bool("no-stills", false, "do not render the lesson steps")
 	noListings := flag.Bool("no-listings", false, "leave out the source of client-go and controller-runtime")
-	quality := flag.Int("quality", assets.BrotliLevel, "brotli quality, from 0 to 11")
+	quality := flag.Int("quality", apparchive.BrotliLevel, "brotli quality, from 0 to 11")
 	vendor := flag.Bool("vendor", false, "only update "+vendored+" from package-lock.json; needs npm")
 	program := flag.String("program", "", "only build the `package` of a benchmark into "+built)
 	rewrite := flag.String("rewrite", "", "only rewrite the WebAssembly `file` in place, like the app's programs")
@@ -133,14 +133,14 @@ func writeTemplate() error {
 		return err
 	}
 	return errors.Join(
-		write(filepath.Join("web", assets.Report), []byte(page)),
+		write(filepath.Join("web", apparchive.Report), []byte(page)),
 		write(filepath.Join("web", standalone.AssetsFile), []byte(parts.String())),
-		write(filepath.Join("web", assets.Page), index))
+		write(filepath.Join("web", apparchive.Page), index))
 }
 
 // pack writes the .br and .gz copies of the large files, and then the archive that binaries embed.
 func pack(quality int) error {
-	names := []string{assets.Wasm, assets.Diagnosis, assets.Report, "dist/editor.js", "dist/film.js", ondemand.Translations.File, ondemand.Source.File}
+	names := []string{apparchive.Wasm, apparchive.Diagnosis, apparchive.Report, "dist/editor.js", "dist/film.js", ondemand.Translations.File, ondemand.Source.File}
 	previews, err := fs.Glob(os.DirFS("web"), "dist/stills/home/*.json") // the first motion waits for one of them
 	if err != nil {
 		return err
@@ -156,11 +156,11 @@ func pack(quality int) error {
 	if err := errors.Join(errs...); err != nil {
 		return err
 	}
-	archive, err := assets.Pack(os.DirFS("web"))
+	archive, err := apparchive.Pack(os.DirFS("web"))
 	if err != nil {
 		return err
 	}
-	return write(filepath.Join("web", assets.Archive), archive)
+	return write(filepath.Join("web", apparchive.Archive), archive)
 }
 
 // compressLessonPreviews compresses the steps that the app shows while it loads.
@@ -189,7 +189,7 @@ func compress(name string, quality int) error {
 	w := brotli.NewWriterLevel(&br, quality)
 	_, _ = w.Write(data) // writing to memory does not fail
 	_ = w.Close()
-	if err := write(name+".gz", assets.Gzip(data)); err != nil {
+	if err := write(name+".gz", apparchive.Gzip(data)); err != nil {
 		return err
 	}
 	if err := write(name+".br", br.Bytes()); err != nil {

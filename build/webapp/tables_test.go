@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 )
 
 func TestPackedTablesAreSmallerAndRestoredExactly(t *testing.T) {
@@ -26,7 +26,7 @@ func TestPackedTablesAreSmallerAndRestoredExactly(t *testing.T) {
 	if len(packed) > len(merged)*90/100 {
 		t.Errorf("%d bytes became %d, want 10%% fewer without the buckets", len(merged), len(packed))
 	}
-	if was, got := len(assets.Gzip(merged)), len(assets.Gzip(packed)); got > was*97/100 {
+	if was, got := len(apparchive.Gzip(merged)), len(apparchive.Gzip(packed)); got > was*97/100 {
 		t.Errorf("%d gzipped bytes became %d, want 3%% fewer", was, got)
 	}
 	if _, err := packTables(packed); err == nil {

@@ -19,7 +19,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/informerscope/informerscope/core/peers/page"
+	"github.com/informerscope/informerscope/core/peers/docsection"
 	"github.com/informerscope/informerscope/internal/testing/hardware"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -130,7 +130,7 @@ func TestBenchTable(t *testing.T) {
 		return
 	}
 	head := fmt.Sprintf("Measured with `make bench` on %s, k8s.io/client-go %s.\n\n", hardware.Describe(), scenarios.ClientGo)
-	if err := page.Write("../../docs/benchmarks.md", "library", head+selectRows(t, out.String())); err != nil {
+	if err := docsection.Write("../../docs/benchmarks.md", "library", head+selectRows(t, out.String())); err != nil {
 		t.Error(err)
 	}
 }

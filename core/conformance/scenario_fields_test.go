@@ -8,13 +8,13 @@ import (
 
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/versions"
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
 func TestEveryFigureHoldsOnClientGo(t *testing.T) {
-	for _, f := range figures.All {
-		text, err := os.ReadFile("../../internal/figure/figures/scenarios/" + f.ID + ".iq")
+	for _, f := range catalog.All {
+		text, err := os.ReadFile("../../internal/figure/catalog/scenarios/" + f.ID + ".iq")
 		if err != nil {
 			t.Fatal(err)
 		}

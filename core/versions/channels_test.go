@@ -121,7 +121,7 @@ func TestEdgeCasesOfDelaysMatchClientGo(t *testing.T) {
 func TestClientGoAnswersEveryStepOfTheChannelFigures(t *testing.T) {
 	o := inProcess(t)
 	for id, view := range map[string]string{"waiting-loop": "woke", "processor-listener": "ring", "fast-slow": "heap", "factory": "heard", "custom-resync": "resync", "list-watch": "S"} {
-		text, err := os.ReadFile("../../internal/figure/figures/scenarios/" + id + ".iq")
+		text, err := os.ReadFile("../../internal/figure/catalog/scenarios/" + id + ".iq")
 		if err != nil {
 			t.Fatal(err)
 		}

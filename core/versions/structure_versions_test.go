@@ -5,7 +5,7 @@ package versions
 import (
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 )
 
 func TestDirectCallsMatchOtherVersions(t *testing.T) {
@@ -18,7 +18,7 @@ func TestDirectCallsMatchOtherVersions(t *testing.T) {
 			defer o.Close()
 			compareRandomCalls(t, o, 20)
 			checkRemovedCalls(t, o)
-			for _, f := range figures.All {
+			for _, f := range catalog.All {
 				if l := f.Scenario(); l.Structure() != "" && v.MissingCall(l) == "" {
 					text, _ := f.Source("en") // Scenario has read it
 					if sameOnClientGo(t, o, text).Compared() == 0 {

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -31,7 +31,7 @@ func OptionsBelow(lines []string) (names []string, takesSteps bool) {
 func Choices(name string) (values []string) {
 	switch name {
 	case "figure":
-		for _, f := range figures.All {
+		for _, f := range catalog.All {
 			values = append(values, f.ID)
 		}
 		return values

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/figure/export"
-	"github.com/informerscope/informerscope/internal/figure/figures"
 	"github.com/informerscope/informerscope/internal/screen/share"
 )
 
@@ -69,7 +69,7 @@ func playableBlocks() []string {
 		"lang: zh\nAdd shop/cart\nW1 Get", "engine: classic\ncreate soup", "view: tree\nAddAfter a 3s", "file: 我的（一）.iq\nfrom: 1",
 		"lesson: backoff-ladder\nplayable: true\nto: 2", "lesson: owns\nplayable: true\nto: 2",
 	}
-	for i, f := range figures.All {
+	for i, f := range catalog.All {
 		if !testing.Short() || i%6 == 0 {
 			blocks = append(blocks, "figure: "+f.ID)
 		}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/wasm/film"
 )
 
@@ -118,7 +118,7 @@ func (d *drafter) open() (err error) {
 	d.resolveLastStep()
 	d.out.Name = d.film.Lesson.ID
 	if d.isGallery {
-		d.Options.From = cmp.Or(d.Options.From, strconv.Itoa(figures.FirstStep))
+		d.Options.From = cmp.Or(d.Options.From, strconv.Itoa(catalog.FirstStep))
 	}
 	return nil
 }

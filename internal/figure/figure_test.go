@@ -16,7 +16,7 @@ import (
 	"testing/fstest"
 
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/host"
+	"github.com/informerscope/informerscope/internal/figure/figurehost"
 )
 
 var files = fstest.MapFS{
@@ -39,7 +39,7 @@ func draw(t *testing.T, text, lang string) (*figure.Drawing, error) {
 	if err != nil {
 		return nil, err
 	}
-	drawing, err := figure.Draw(t.Context(), job, host.New(t.Context(), os.DirFS("../../web")))
+	drawing, err := figure.Draw(t.Context(), job, figurehost.New(t.Context(), os.DirFS("../../web")))
 	if err != nil {
 		return nil, job.Explain(err)
 	}

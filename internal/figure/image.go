@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/wasm/film"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -72,7 +72,7 @@ func (d *drafter) stillStep(o Options, look film.Look, code Code) (int, error) {
 	}
 	usual := d.film.Last()
 	if d.isGallery {
-		usual = figures.Cover(d.film.Lesson)
+		usual = catalog.Cover(d.film.Lesson)
 	} else if d.isExercise {
 		usual = d.exerciseStart
 	} else if d.Source.Program != nil {
@@ -85,7 +85,7 @@ func (d *drafter) encodePicture(p film.Picture, o Options) (e encoded, err error
 	e = encoded{w: p.W, h: p.H, desc: cmp.Or(p.Desc, p.Title)}
 	theme := cmp.Or(o.Theme, light)
 	if o.Format == SVG {
-		e.data = []byte(still.SVG(p.Shapes, still.Options{W: p.W, H: p.H, Title: p.Title, Desc: p.Desc, Theme: theme, Fixed: true, Bg: true}))
+		e.data = []byte(svgwriter.SVG(p.Shapes, svgwriter.Options{W: p.W, H: p.H, Title: p.Title, Desc: p.Desc, Theme: theme, Fixed: true, Bg: true}))
 		return e, nil
 	}
 	scale := float64(DefaultScale)

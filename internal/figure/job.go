@@ -15,8 +15,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/figure/codefigure"
-	"github.com/informerscope/informerscope/internal/figure/figures"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/text/pasted"
 	"github.com/informerscope/informerscope/scenarios"
@@ -135,14 +135,14 @@ func (j *Job) applySettings() (first error) {
 }
 
 func checkBuiltIn(name string) error {
-	if _, isFigure := figures.Find(name); isFigure || scenarios.Find(name) != nil {
+	if _, isFigure := catalog.Find(name); isFigure || scenarios.Find(name) != nil {
 		return nil
 	}
 	if scenarios.ExerciseNamed(name) != nil {
 		return NewProblem("source.is-exercise", "name", name)
 	}
 	var known []string
-	for _, f := range figures.All {
+	for _, f := range catalog.All {
 		known = append(known, f.ID)
 	}
 	advice := NewProblem("source.figures", "ids", strings.Join(known, ", "))
@@ -153,7 +153,7 @@ func checkBuiltIn(name string) error {
 }
 
 func checkExercise(name string) error {
-	_, isFigure := figures.Find(name)
+	_, isFigure := catalog.Find(name)
 	switch {
 	case scenarios.ExerciseNamed(name) != nil:
 		return nil

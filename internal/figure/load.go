@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/answer"
 	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
 	"github.com/informerscope/informerscope/internal/ui/loadfigure"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -85,7 +85,7 @@ func (d *drafter) loadImage(o Options) (encoded, error) {
 	}
 	f := newFigure(say, o.Lang, study, best, loadfigure.NewPlayback(runs, loadfigure.Highlight(study.Base)))
 	title := cmp.Or(text.Visible(d.load.File.Title), say("load.title"))
-	return d.encodePicture(film.Picture{Shapes: f.Shapes(), W: f.W, H: f.H, Title: title, Desc: answer.Of(say, study).Headline(say)}, o)
+	return d.encodePicture(film.Picture{Shapes: f.Shapes(), W: f.W, H: f.H, Title: title, Desc: loadsummary.Of(say, study).Headline(say)}, o)
 }
 
 // comparableRun returns a trial's run, as long as the base run if that is possible.

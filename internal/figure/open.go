@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -25,7 +25,7 @@ func (e *unreadableError) Error() string { return e.name + ": " + e.cause.Error(
 // read finds out what the source is. It sets d.scenario for text, and d.trace for a trace.
 func (d *drafter) read() (err error) {
 	s := d.Source
-	if gallery, isFigure := figures.Find(s.BuiltIn); isFigure {
+	if gallery, isFigure := catalog.Find(s.BuiltIn); isFigure {
 		d.isGallery, d.Source.Name = true, ScenarioName
 		d.scenario, err = gallery.Source(d.Options.Lang)
 		return err

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/host"
+	"github.com/informerscope/informerscope/internal/figure/figurehost"
 )
 
 // markupOf returns the markup in one of a figure's scripts, such as "f.js".
@@ -163,7 +163,7 @@ func TestWhichFiguresGetTheApp(t *testing.T) {
 
 func TestAFigureDoesWithoutAnAppThatCannotBeBuilt(t *testing.T) {
 	job, _ := jobOf("Add a", "en")
-	broken := host.New(t.Context(), os.DirFS("../../web"))
+	broken := figurehost.New(t.Context(), os.DirFS("../../web"))
 	broken.App = func() (figure.App, error) { return figure.App{}, errors.New("no Go") }
 	d, err := figure.Draw(t.Context(), job, broken)
 	if err != nil {

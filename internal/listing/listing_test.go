@@ -14,7 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 var file = sync.OnceValue(func() string { return extract.File(context.Background(), nil, io.Discard) })
@@ -28,7 +28,7 @@ func steps(t *testing.T, packed string, l *scenarios.Lesson, engine string, auth
 	if err != nil {
 		t.Fatal(err)
 	}
-	line := model.Played(run)
+	line := timeline.Played(run)
 	for n := 0; n <= line.Last(); n++ {
 		all = append(all, listing.NewStep(lib, stepview.Walk(line, n), l.View, author))
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // Press returns a button that sends m.
@@ -77,7 +77,7 @@ func (c *Context) DrawInto(el app.Value, shapes []draw.Shape, w, h float64, pref
 	if c.drawings[prefix] == nil {
 		c.drawings[prefix] = app.NewSlot(browser.Window().Get("document"))
 	}
-	c.drawings[prefix].Show(el, browser.Picture(still.Options{W: w, H: h, Prefix: prefix}, shapes, c.Palette()))
+	c.drawings[prefix].Show(el, browser.Picture(svgwriter.Options{W: w, H: h, Prefix: prefix}, shapes, c.Palette()))
 }
 
 // VerbGroups orders the groups of scenario verbs. The calls that a controller makes come first.
@@ -93,7 +93,7 @@ func WithFrames(e effect.Shoot, theme string, next func() ([]draw.Shape, time.Du
 		if !ok {
 			return "", 0, drawn(), false
 		}
-		return still.SVG(shapes, still.Options{W: e.W, H: e.H, Theme: theme, Bg: true}), stays, drawn(), true
+		return svgwriter.SVG(shapes, svgwriter.Options{W: e.W, H: e.H, Theme: theme, Bg: true}), stays, drawn(), true
 	}
 	return e
 }

@@ -23,7 +23,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // compareFrames defines difference(svg, markup), which returns the first visible shape that differs, or "".
@@ -62,8 +62,8 @@ func recordLesson(t *testing.T, id string) *film.Film {
 }
 
 // differenceFrom returns JavaScript that compares an svg element with shapes.
-func differenceFrom(selector string, shapes []draw.Shape, o still.Options) string {
-	markup, _ := json.Marshal(still.SVG(shapes, o))
+func differenceFrom(selector string, shapes []draw.Shape, o svgwriter.Options) string {
+	markup, _ := json.Marshal(svgwriter.SVG(shapes, o))
 	return fmt.Sprintf(`difference(document.querySelector(%q), %s)`, selector, markup)
 }
 
@@ -85,7 +85,7 @@ func checkAnimatedSVG(t *testing.T, id string, open func(url string), eval func(
 	moving := 0
 	for pic, stays, ok := frames.Next(); ok; pic, stays, ok = frames.Next() {
 		at += frames.Tick
-		stillCheck = differenceFrom("svg", pic.Shapes, still.Options{W: pic.W, H: pic.H, Fixed: true, Bg: true})
+		stillCheck = differenceFrom("svg", pic.Shapes, svgwriter.Options{W: pic.W, H: pic.H, Fixed: true, Bg: true})
 		seek := fmt.Sprintf(`((svg) => { svg.pauseAnimations(); svg.setCurrentTime(%f); })(document.querySelector("svg"))`, at.Seconds())
 		if diff := eval("(" + seek + ", " + stillCheck + ")"); diff != "" {
 			t.Errorf("%s at %v: %s", id, at, diff)
@@ -135,7 +135,7 @@ func blinkingImage(t *testing.T) string {
 		a.Rest([]draw.Shape{{W: 100, H: 100, Fill: draw.TokenInk(n)}}, 170)
 	}
 	site := Serve(t)
-	site.File("/a.svg", 200, "image/svg+xml", a.SVG(still.Options{Fixed: true}))
+	site.File("/a.svg", 200, "image/svg+xml", a.SVG(svgwriter.Options{Fixed: true}))
 	return site.Page("/readme", `<!doctype html><title>README</title><img src="a.svg">`)
 }
 
@@ -186,7 +186,7 @@ func openFrozen(t *testing.T, id string, o Options) (*Page, *standalone.Doc) {
 // showsAfter lets time pass in a frozen file, and compares a diagram with shapes.
 func showsAfter(p *Page, ms float64, within string, shapes []draw.Shape) {
 	p.T.Helper()
-	check := differenceFrom(within+" svg.wide", shapes, still.Options{Inherit: true, Prefix: "reference"})
+	check := differenceFrom(within+" svg.wide", shapes, svgwriter.Options{Inherit: true, Prefix: "reference"})
 	if diff := Eval[string](p, fmt.Sprintf(`pass(%v).then(() => %s)`, ms, check)); diff != "" {
 		p.T.Errorf("%s: %s", Eval[string](p, `document.title + " at " + now`), diff)
 	}

@@ -26,7 +26,7 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 
 	informerscope "github.com/informerscope/informerscope"
-	"github.com/informerscope/informerscope/core/peers/page"
+	"github.com/informerscope/informerscope/core/peers/docsection"
 	"github.com/informerscope/informerscope/internal/testing/hardware"
 	"github.com/informerscope/informerscope/server/site"
 )
@@ -359,7 +359,7 @@ func writeBenchTable(t *testing.T, marker, table string) {
 	}
 	text := fmt.Sprintf("Measured with `make bench-page` on %s, headless Chromium with software WebGL, load average %s.\n\n%s", hardware.Describe(), load, table)
 	fmt.Print(text)
-	if err := page.Write(filepath.Join(Root(t), "docs/benchmarks.md"), marker, text); err != nil {
+	if err := docsection.Write(filepath.Join(Root(t), "docs/benchmarks.md"), marker, text); err != nil {
 		t.Error(err)
 	}
 }

@@ -26,7 +26,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/raster"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // filming opens the dialog at a lesson and chooses the steps from one to another; with Options.ReducedMotion
@@ -70,7 +70,7 @@ func reel(t *testing.T, from, to int, cut bool) (pictures []image.Image, stays [
 	if err != nil {
 		t.Fatal(err)
 	}
-	pal := still.Palette("light")
+	pal := svgwriter.Palette("light")
 	r := f.Reel(from, to, film.Look{Lang: "en"})
 	r.Tick = animation.FrameTime
 	for r.Cut = cut; ; {

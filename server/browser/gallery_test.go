@@ -7,13 +7,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 )
 
 func TestTheGalleryOffersEachFigureAsFiles(t *testing.T) {
 	t.Parallel()
 	p := Open(t, Serve(t).URL+"/#p=gallery&lang=zh", Options{Before: taken})
-	p.Wait(`document.querySelectorAll('.figures a.still[href] svg').length === ` + strconv.Itoa(len(figures.All)))
+	p.Wait(`document.querySelectorAll('.figures a.still[href] svg').length === ` + strconv.Itoa(len(catalog.All)))
 	has(p, "[data-figure=indexer]", "换成我的名称")
 	click := func(act string) {
 		Eval[bool](p, `document.querySelector('[data-figure=indexer] [data-act=figure-`+act+`]').click() ?? true`)

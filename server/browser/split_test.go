@@ -18,7 +18,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	informerscope "github.com/informerscope/informerscope"
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 	"github.com/informerscope/informerscope/server/site"
 )
 
@@ -38,7 +38,7 @@ func (o overlay) Open(name string) (fs.File, error) {
 // paddedSite writes a site whose programs each end in a custom section that takes them to at least 30 MiB.
 func paddedSite(t *testing.T) (dir string) {
 	web := overlay{os.DirFS(filepath.Join(Root(t), "web")), fstest.MapFS{}}
-	for _, name := range []string{assets.Wasm, assets.Diagnosis} {
+	for _, name := range []string{apparchive.Wasm, apparchive.Diagnosis} {
 		wasm := builtFile(t, "web/"+name)
 		padding := max(30<<20-len(wasm), 1) // its first zero is the length of the section's name
 		const customSection = 0

@@ -17,7 +17,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/heartbeat"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/host"
+	"github.com/informerscope/informerscope/internal/figure/figurehost"
 	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
@@ -78,7 +78,7 @@ a small program is built the first time you use a release.`,
 				_, err := io.WriteString(cmd.OutOrStdout(), syntax())
 				return err
 			}
-			f.host = host.New(cmd.Context(), web)
+			f.host = figurehost.New(cmd.Context(), web)
 			return check(f, args, cmd)
 		},
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {

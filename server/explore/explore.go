@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/orders"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // Bounds of an exploration from the command line.
@@ -239,7 +239,7 @@ func (f *flags) write(cmd *cobra.Command, x *sim.Exploration) error {
 			v.Way, v.Picked = faults[0].Way, faults[0].State
 		}
 		pic := orders.Build(x, v)
-		text = still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Theme: f.theme, Fixed: true, Bg: true,
+		text = svgwriter.SVG(pic.Shapes, svgwriter.Options{W: pic.W, H: pic.H, Theme: f.theme, Fixed: true, Bg: true,
 			Title: fmt.Sprintf("%d states and %d steps", len(x.States()), len(x.Steps()))})
 	}
 	if f.out == "-" {

@@ -5,29 +5,29 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/answer"
 	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // loadAnswer prints a study that has ended.
 func (p *teller) loadAnswer(file loadfile.File, study *load.Study) {
-	a := answer.Of(p.say, study)
+	a := loadsummary.Of(p.say, study)
 	p.block("", text.Visible(file.Title))
 	p.block(strong, a.Headline(p.say))
 	for _, notice := range load.Notices(&study.Settings, file.Typed, study.Base) {
 		p.block("", p.say("loadplay.notice", "text", notice.Say(p.say)))
 	}
-	p.block(quiet, answer.Inputs(p.say, &study.Settings))
-	p.block("", answer.Join(p.say, a.Facts...))
+	p.block(quiet, loadsummary.Inputs(p.say, &study.Settings))
+	p.block("", loadsummary.Join(p.say, a.Facts...))
 	p.columns(p.exactResults(study.Base))
 	p.columns(p.fixRows(study))
 	p.caveats(study)
 	if best := study.Best(); best != nil {
 		p.fix(study, best)
 	}
-	p.paragraph("", quiet, answer.LeftOut(p.say))
+	p.paragraph("", quiet, loadsummary.LeftOut(p.say))
 }
 
 // exactResults returns the numbers that the sentences round.
@@ -50,10 +50,10 @@ func (p *teller) exactTime(m load.Measure) string {
 }
 
 func (p *teller) fixRows(study *load.Study) [][]string {
-	cells := func(r answer.Row) []string { return []string{r.Label, r.Wait, r.Finish, r.Backlog, r.Effect} }
-	rows := [][]string{cells(answer.Header(p.say)), cells(answer.BaseRow(p.say, study.Base))}
+	cells := func(r loadsummary.Row) []string { return []string{r.Label, r.Wait, r.Finish, r.Backlog, r.Effect} }
+	rows := [][]string{cells(loadsummary.Header(p.say)), cells(loadsummary.BaseRow(p.say, study.Base))}
 	for _, trial := range study.Trials {
-		rows = append(rows, cells(answer.TrialRow(p.say, trial)))
+		rows = append(rows, cells(loadsummary.TrialRow(p.say, trial)))
 	}
 	return rows
 }
@@ -61,18 +61,18 @@ func (p *teller) fixRows(study *load.Study) [][]string {
 // caveats says which rows of the table differ from the user's run in more than their fix.
 func (p *teller) caveats(study *load.Study) {
 	for _, trial := range study.Trials {
-		caveat := answer.Caveat(p.say, study, trial)
-		if caveat != "" && caveat != answer.CutOf(p.say, study.Base) {
-			p.block("", answer.TrialRow(p.say, trial).Label+p.say("join.colon")+caveat)
+		caveat := loadsummary.Caveat(p.say, study, trial)
+		if caveat != "" && caveat != loadsummary.CutOf(p.say, study.Base) {
+			p.block("", loadsummary.TrialRow(p.say, trial).Label+p.say("join.colon")+caveat)
 		}
 	}
 }
 
 // fix explains a fix, and prints its lines of Go.
 func (p *teller) fix(study *load.Study, best *load.Trial) {
-	p.paragraph("", strong, answer.TrialRow(p.say, best).Label)
-	p.block("", answer.About(p.say, best))
-	code := strings.ReplaceAll(answer.Code(&study.Settings, best), "\t", "    ")
+	p.paragraph("", strong, loadsummary.TrialRow(p.say, best).Label)
+	p.block("", loadsummary.About(p.say, best))
+	code := strings.ReplaceAll(loadsummary.Code(&study.Settings, best), "\t", "    ")
 	for line := range strings.SplitSeq(code, "\n") {
 		p.print(strings.TrimRight("  "+p.ink.paint(literal, line), " "))
 	}

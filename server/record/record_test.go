@@ -17,7 +17,7 @@ import (
 	"github.com/informerscope/informerscope/server/demo"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
-	"github.com/informerscope/informerscope/server/replay"
+	"github.com/informerscope/informerscope/server/tracecluster"
 	"github.com/informerscope/informerscope/wasm/feed"
 )
 
@@ -84,7 +84,7 @@ func TestWhatIsRecordedIsPlayedAgain(t *testing.T) {
 	if err := rec.WriteJSON(&file); err != nil {
 		t.Fatal(err)
 	}
-	c, err := replay.Load(&file)
+	c, err := tracecluster.Load(&file)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -141,7 +141,7 @@ func TestNothingOfTheirsIsInAnAnonymousTrace(t *testing.T) {
 			t.Errorf("%q is not in the trace", known)
 		}
 	}
-	if _, err := replay.Load(&file); err != nil {
+	if _, err := tracecluster.Load(&file); err != nil {
 		t.Error(err)
 	}
 }
@@ -174,7 +174,7 @@ func TestARecordingIsWrittenWhenItsTimeIsOver(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer f.Close()
-	if _, err := replay.Load(f); err != nil {
+	if _, err := tracecluster.Load(f); err != nil {
 		t.Error(err)
 	}
 	if left, _ := filepath.Glob(filepath.Join(filepath.Dir(out), ".informerscope*")); len(left) > 0 {

@@ -21,7 +21,7 @@ import (
 	"github.com/informerscope/informerscope/server/cli/clitest"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
-	"github.com/informerscope/informerscope/server/replay"
+	"github.com/informerscope/informerscope/server/tracecluster"
 )
 
 func newRecorder(source gate.Source, req gate.Request) *recorder {
@@ -41,7 +41,7 @@ func changing(t *testing.T, versions, padding int) *recorder {
 	for rv := 1; rv <= versions; rv++ {
 		fmt.Fprintf(&watch, `{"apiVersion":"acme.example.com/v1","kind":"AcmePolicy","metadata":{"name":"acme","namespace":"acme","resourceVersion":"%d"},"spec":{"nodeName":["acme"],"text":%q}}`, rv, strings.Repeat("x", padding))
 	}
-	c := must(replay.Load(strings.NewReader(watch.String())))
+	c := must(tracecluster.Load(strings.NewReader(watch.String())))
 	c.Advance(0)
 	go c.Run(t.Context(), 1)
 	return newRecorder(hub.New(t.Context(), c, nil), gate.Request{Resource: policies, Namespace: "acme"})
@@ -160,7 +160,7 @@ func TestHeaderAndErrorsAreAnonymised(t *testing.T) {
 		if text := strings.ToLower(file.String()); err != nil || strings.Contains(text, "acme") || !strings.Contains(text, "error 403") {
 			t.Errorf("%v\n%s", err, text)
 		}
-		must(replay.Load(&file))
+		must(tracecluster.Load(&file))
 	})
 }
 
@@ -194,7 +194,7 @@ func TestReplayServesTheRecordedResource(t *testing.T) {
 			if code != 0 {
 				t.Fatal(said)
 			}
-			if got := must(replay.Load(strings.NewReader(file))).Resources()[0]; got.String() != strings.Fields(args)[0] {
+			if got := must(tracecluster.Load(strings.NewReader(file))).Resources()[0]; got.String() != strings.Fields(args)[0] {
 				t.Errorf("record %s is replayed as %s", args, got)
 			}
 		})

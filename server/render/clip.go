@@ -15,8 +15,8 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/animation"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
-	"github.com/informerscope/informerscope/internal/figure/figures"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -62,7 +62,7 @@ func (f *flags) planClip(cmd *cobra.Command, name string) (*clipfile.Job, error)
 	if err != nil {
 		return nil, err
 	}
-	if _, isFigure := figures.Find(name); isFigure && !exists(name) {
+	if _, isFigure := catalog.Find(name); isFigure && !exists(name) {
 		return nil, cli.Usagef("%s is a figure, and a clip needs a recording or a trace: select its steps with --from and --to", name)
 	}
 	selector := analyze.Selector{Number: f.finding.number, Process: f.finding.process, Lang: f.Lang, Anonymise: f.Anonymise}

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/host"
+	"github.com/informerscope/informerscope/internal/figure/figurehost"
 	"github.com/informerscope/informerscope/server/cli"
 )
 
@@ -45,7 +45,7 @@ func (r Figures) Check(arguments []string) error {
 		return err
 	}
 	if f.Format == figure.WebM {
-		_, err := host.FindFFmpeg()
+		_, err := figurehost.FindFFmpeg()
 		return err
 	}
 	return nil

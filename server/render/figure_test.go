@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/figure/export"
-	"github.com/informerscope/informerscope/internal/figure/figures"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -29,7 +29,7 @@ func TestRenderTakesAFiguresName(t *testing.T) {
 func TestTheCodeBlockOfEachFigureDrawsTheGallerysStep(t *testing.T) {
 	folder := t.TempDir()
 	var post strings.Builder
-	for _, f := range figures.All {
+	for _, f := range catalog.All {
 		post.WriteString(f.CodeBlock() + "\n\n")
 	}
 	source, out := filepath.Join(folder, "post.md"), filepath.Join(folder, "out", "post.md")
@@ -44,10 +44,10 @@ func TestTheCodeBlockOfEachFigureDrawsTheGallerysStep(t *testing.T) {
 		t.Fatal(err)
 	}
 	images := strings.Split(strings.TrimSpace(string(written)), "\n\n")
-	if len(images) != len(figures.All) {
-		t.Fatalf("%d images, want %d", len(images), len(figures.All))
+	if len(images) != len(catalog.All) {
+		t.Fatalf("%d images, want %d", len(images), len(catalog.All))
 	}
-	for i, f := range figures.All {
+	for i, f := range catalog.All {
 		shown, err := export.RunFigure(f, "en")
 		if err != nil {
 			t.Fatal(err)
@@ -64,7 +64,7 @@ func TestTheGuidesListEveryFigure(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, f := range figures.All {
+		for _, f := range catalog.All {
 			if !strings.Contains(string(guide), "`"+f.ID+"`") {
 				t.Errorf("%s does not list %s", name, f.ID)
 			}

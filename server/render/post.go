@@ -13,8 +13,8 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/posts"
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/figures"
-	"github.com/informerscope/informerscope/internal/figure/host"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
+	"github.com/informerscope/informerscope/internal/figure/figurehost"
 	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/internal/text/suggest"
 	"github.com/informerscope/informerscope/internal/webapp/postapp"
@@ -96,7 +96,7 @@ func (f *flags) isPost(name string) bool {
 	case isFile(name):
 		return posts.IsPost(name)
 	}
-	_, isFigure := figures.Find(name)
+	_, isFigure := catalog.Find(name)
 	return exists(name) && !isFigure && scenarios.Find(name) == nil && !sample.Is(name)
 }
 
@@ -130,7 +130,7 @@ func (f *flags) renderPosts(cmd *cobra.Command, args []string) error {
 	}
 	ctx := cmd.Context()
 	run := &posts.Run{
-		Host: host.New(ctx, f.web, f.fonts...), Build: posts.BuildID(cmd.Root().Version, f.fonts), Defaults: f.options(cmd),
+		Host: figurehost.New(ctx, f.web, f.fonts...), Build: posts.BuildID(cmd.Root().Version, f.fonts), Defaults: f.options(cmd),
 		AssetsDir: f.post.assetsDir, AssetsURL: f.post.assetsURL, Lightbox: f.post.generator == hexo, Prune: f.post.prune, Log: cmd.ErrOrStderr(),
 	}
 	run.Host.App = f.appForPosts(cmd)

@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/program"
-	programfigure "github.com/informerscope/informerscope/internal/figure/program/figure"
+	"github.com/informerscope/informerscope/internal/figure/programfigure"
 	"github.com/informerscope/informerscope/server/cli"
 )
 

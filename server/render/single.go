@@ -12,8 +12,8 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/figures"
-	"github.com/informerscope/informerscope/internal/figure/host"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
+	"github.com/informerscope/informerscope/internal/figure/figurehost"
 	"github.com/informerscope/informerscope/internal/figure/program"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/server/cli"
@@ -33,7 +33,7 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 	}
 	var source figure.Source
 	var err error
-	switch _, isFigure := figures.Find(name); {
+	switch _, isFigure := catalog.Find(name); {
 	case f.given("finding"):
 		return f.renderFinding(cmd, name)
 	case name == start.PageName && !exists(name):
@@ -99,7 +99,7 @@ func (f *flags) draw(cmd *cobra.Command, source figure.Source) (*figure.Drawing,
 	case f.all:
 		job.Purpose = figure.EveryStep
 	}
-	drawing, err := figure.Draw(cmd.Context(), job, host.New(cmd.Context(), f.web, f.fonts...))
+	drawing, err := figure.Draw(cmd.Context(), job, figurehost.New(cmd.Context(), f.web, f.fonts...))
 	return drawing, cli.AsUsage(err)
 }
 

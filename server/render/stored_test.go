@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/host"
+	"github.com/informerscope/informerscope/internal/figure/figurehost"
 	"github.com/informerscope/informerscope/internal/figure/program"
 	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/internal/testing/sweep"
@@ -68,7 +68,7 @@ var advice = regexp.MustCompile(`the last step that fits is (\d+)|that fits: (--
 // With -short, a sample of the fixtures gets one format of each subject.
 func TestEveryStoredFixtureDrawsInEveryFormat(t *testing.T) {
 	const sampleEvery = 23
-	_, noFFmpeg := host.FindFFmpeg()
+	_, noFFmpeg := figurehost.FindFFmpeg()
 	var drawn atomic.Int64
 	t.Cleanup(func() { t.Logf("drew %d figures", drawn.Load()) })
 	for i, f := range storedFixtures(t) {

@@ -22,7 +22,7 @@ import (
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
 	"github.com/informerscope/informerscope/server/metrics"
-	"github.com/informerscope/informerscope/server/replay"
+	"github.com/informerscope/informerscope/server/tracecluster"
 )
 
 // flags are the flags of serve, as given.
@@ -319,7 +319,7 @@ func (f flags) replayed(log *slog.Logger) (hub.Upstream, func(context.Context), 
 		return nil, nil, cli.Usagef("--replay: %v: specify a trace or a file of kubectl get output", err)
 	}
 	defer file.Close()
-	c, err := replay.Load(file)
+	c, err := tracecluster.Load(file)
 	if err != nil {
 		return nil, nil, cli.Usagef("--replay %s: %v", f.replay, err)
 	}

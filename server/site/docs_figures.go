@@ -10,7 +10,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/posts"
 	postfigure "github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/host"
+	"github.com/informerscope/informerscope/internal/figure/figurehost"
 	"github.com/informerscope/informerscope/internal/figure/post"
 )
 
@@ -27,7 +27,7 @@ func (s *site) withFigures(ctx context.Context, d docPage, p page, text string) 
 		return text, err
 	}
 	read.Lang = p.Lang
-	source, renderer := posts.Page{Post: read, Folder: s.Docs, Path: read.Name}, host.New(ctx, s.Web)
+	source, renderer := posts.Page{Post: read, Folder: s.Docs, Path: read.Name}, figurehost.New(ctx, s.Web)
 	renderer.App = func() (postfigure.App, error) { return postfigure.App{URL: up(docFiguresFolder) + v1}, nil } // the site's own
 	markup := make([]string, len(read.Blocks))
 	var work []func() error

@@ -13,7 +13,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/posts"
 	postfigure "github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/host"
+	"github.com/informerscope/informerscope/internal/figure/figurehost"
 	"github.com/informerscope/informerscope/internal/figure/post"
 )
 
@@ -62,7 +62,7 @@ func figureAnchors(t *testing.T, name string) (markup string) {
 			t.Fatal(err)
 		}
 		job.Purpose = postfigure.Trial
-		drawing, err := postfigure.Draw(t.Context(), job, host.New(t.Context(), os.DirFS("../../web")))
+		drawing, err := postfigure.Draw(t.Context(), job, figurehost.New(t.Context(), os.DirFS("../../web")))
 		if err != nil {
 			t.Fatal(err)
 		}

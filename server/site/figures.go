@@ -3,8 +3,8 @@ package site
 import (
 	"fmt"
 
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/figure/export"
-	"github.com/informerscope/informerscope/internal/figure/figures"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 	"github.com/informerscope/informerscope/scenarios"
@@ -33,7 +33,7 @@ func (s *site) figures(gallery *shelf) error {
 	if s.omitsLanguageOf(gallery.Name) {
 		return nil
 	}
-	for _, of := range figures.Groups {
+	for _, of := range catalog.Groups {
 		group := figureGroup{ID: "figures-" + of.ID, Title: gallery.T(of.TitleKey())}
 		for _, f := range of.Figures {
 			if !hasLesson(s.lessons, f.Lesson) {
@@ -53,7 +53,7 @@ func (s *site) figures(gallery *shelf) error {
 	return nil
 }
 
-func (s *site) figure(of figures.Figure, p page) (figure, error) {
+func (s *site) figure(of catalog.Figure, p page) (figure, error) {
 	f, err := export.RunFigure(of, p.Lang)
 	if err != nil {
 		return figure{}, err

@@ -13,7 +13,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/listing"
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -108,7 +108,7 @@ func (s *site) cachedWithApp(name string) bool {
 	if rest, ok := strings.CutPrefix(name, s.app+"dist/stills/"); ok {
 		return !strings.Contains(rest, "/") // a lesson's images are cached when they are shown
 	}
-	for _, file := range []string{ondemand.Translations.File, ondemand.Source.File, listing.File, assets.Report, standalone.AssetsFile} {
+	for _, file := range []string{ondemand.Translations.File, ondemand.Source.File, listing.File, apparchive.Report, standalone.AssetsFile} {
 		if s.onlyGzip() {
 			file += ".gz"
 		}

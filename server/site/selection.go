@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 )
@@ -60,7 +60,7 @@ func (s *site) omitsLanguageOf(name string) bool {
 
 // omitsWebFile reports whether the site can do without a file of the web app.
 func (s *site) omitsWebFile(name string) bool {
-	if name == assets.Page || name == "post-files.js" { // only render uses them
+	if name == apparchive.Page || name == "post-files.js" { // only render uses them
 		return true
 	}
 	if name == labFile {

@@ -19,7 +19,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/listing"
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 	"github.com/informerscope/informerscope/scenarios"
@@ -149,7 +149,7 @@ func strange(web fs.FS) (names []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, name := range []string{ondemand.Translations.File, assets.Diagnosis} {
+	for _, name := range []string{ondemand.Translations.File, apparchive.Diagnosis} {
 		more, _ := fs.ReadFile(web, name) // if it is missing, its texts are reported
 		program = append(program, more...)
 	}

@@ -18,7 +18,7 @@ import (
 	"os"
 	"os/signal"
 
-	"github.com/informerscope/informerscope/core/peers/page"
+	"github.com/informerscope/informerscope/core/peers/docsection"
 )
 
 func main() {
@@ -63,7 +63,7 @@ func run(ctx context.Context, program, write string, clients, seconds int) error
 	text := t.markdown()
 	fmt.Print(text)
 	if write != "" {
-		if err := page.Write(write, "server", text); err != nil {
+		if err := docsection.Write(write, "server", text); err != nil {
 			return err
 		}
 	}

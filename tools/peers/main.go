@@ -15,7 +15,7 @@ import (
 	"syscall"
 
 	"github.com/informerscope/informerscope/core/dropin"
-	"github.com/informerscope/informerscope/core/peers/page"
+	"github.com/informerscope/informerscope/core/peers/docsection"
 )
 
 func main() {
@@ -121,7 +121,7 @@ func runSuites(ctx context.Context, args []string) error {
 		got.print(os.Stdout)
 		differing += len(got.differing)
 		if *write != "" && r.fault == nil && *packages == "" {
-			if err := page.Write(*write, s.name, got.section()); err != nil {
+			if err := docsection.Write(*write, s.name, got.section()); err != nil {
 				return err
 			}
 		}

@@ -8,12 +8,12 @@ import (
 	"github.com/informerscope/informerscope/internal/text/linebreak"
 	"github.com/informerscope/informerscope/internal/ui/keycolour"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // keysAt returns the keys whose tokens step n can show.
-func keysAt(line *model.Timeline, n int) keycolour.Keys {
+func keysAt(line *timeline.Timeline, n int) keycolour.Keys {
 	return keycolour.OfRun(line.Head(), line.Sizer(n).Legend(line.Head().Recorder()))
 }
 

@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // SVG returns all steps as one animated SVG without scripts, in a theme of still.Options. A viewer that does
@@ -26,7 +26,7 @@ func (r *Reel) SVG(theme string) (string, error) {
 		}
 	}
 	a.SetStill(rest.Shapes)
-	return a.SVG(still.Options{W: r.W, H: r.H, Title: rest.Title, Desc: rest.Desc, Theme: theme, Fixed: true, Bg: true}), nil
+	return a.SVG(svgwriter.Options{W: r.W, H: r.H, Title: rest.Title, Desc: rest.Desc, Theme: theme, Fixed: true, Bg: true}), nil
 }
 
 // placed returns the moves of a shot with their shapes where the picture has the diagram.

@@ -6,17 +6,17 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Film is a lesson played to its end on one engine, to be looked at step by step. Use Record.
 type Film struct {
 	Lesson *scenarios.Lesson
 	Run    *scenarios.Run
-	Line   *model.Timeline
+	Line   *timeline.Timeline
 	marks  []mark // of each step
 	cursor *state.State
 	sides  []*Film // of a comparison, or nil
@@ -38,7 +38,7 @@ func Record(l *scenarios.Lesson, engine string) (*Film, error) {
 	if f.Run == nil || len(f.Run.Steps) == 0 {
 		return nil, err
 	}
-	f.Line = model.Played(f.Run)
+	f.Line = timeline.Played(f.Run)
 	return f, err
 }
 

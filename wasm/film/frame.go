@@ -13,9 +13,9 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Layouts are the names of what a step can be drawn as.
@@ -159,7 +159,7 @@ func (k Look) selection() loop.Selection {
 	return loop.Selection{Informer: k.Informer, Controller: k.Controller, Key: k.Key, Plan: k.View}
 }
 
-func (k Look) step(line *model.Timeline, n int, v scene.View) stepview.Step {
+func (k Look) step(line *timeline.Timeline, n int, v scene.View) stepview.Step {
 	step := stepview.At(line.Open(n, k.selection()), n, v, k.Lang)
 	step.Selection = k.selection()
 	step.Loop = loopView(v, step.Loop)
@@ -167,7 +167,7 @@ func (k Look) step(line *model.Timeline, n int, v scene.View) stepview.Step {
 }
 
 // Stage draws the pipeline after step n and emphasises the step's subject.
-func Stage(line *model.Timeline, n int, v scene.View) emphasis.Diagram {
+func Stage(line *timeline.Timeline, n int, v scene.View) emphasis.Diagram {
 	step := emphasis.Step{State: line.At(n), Subject: line.Step(n).Subject}
 	v.Subject = step.Subject
 	shapes := scene.Build(step.State, v)

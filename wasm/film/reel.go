@@ -9,9 +9,9 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/codefigure"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // MaxReel bounds the steps of a moving picture.
@@ -20,15 +20,15 @@ const MaxReel = 200
 // Story is what a reel shows: the steps of a run, what each is called, and what is said of it.
 type Story struct {
 	Title string
-	Line  *model.Timeline
+	Line  *timeline.Timeline
 	View  func(n int) scene.View // how step n is drawn
 	Name  func(n int) string
 	Said  func(n int) string // with its marks
 	Dwell func(n int) time.Duration
 	Look  Look // selects the language and the components of a control loop
 
-	comparison *Film                       // draws the steps, if it is not nil
-	lineAt     func(n int) *model.Timeline // replaces Line, if the film has several scenes
+	comparison *Film                          // draws the steps, if it is not nil
+	lineAt     func(n int) *timeline.Timeline // replaces Line, if the film has several scenes
 }
 
 // Story is the film as it looks in a reel.
@@ -46,7 +46,7 @@ func (f *Film) Story(k Look) Story {
 		story.comparison = f
 	}
 	if f.director != nil {
-		story.lineAt = func(n int) *model.Timeline { return f.at(n).Line }
+		story.lineAt = func(n int) *timeline.Timeline { return f.at(n).Line }
 	}
 	return story
 }

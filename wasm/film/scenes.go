@@ -2,8 +2,8 @@ package film
 
 import (
 	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Director chooses what each step of a film with several scenes shows. It is internal to this module, and its API
@@ -49,7 +49,7 @@ func (s Story) size(from, to int) (w, h float64) {
 }
 
 // line returns the timeline that has the events of step n.
-func (s Story) line(n int) *model.Timeline {
+func (s Story) line(n int) *timeline.Timeline {
 	if s.lineAt == nil {
 		return s.Line
 	}

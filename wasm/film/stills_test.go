@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 var looks = []film.Look{{Lang: "en", Layout: "wide"}, {Lang: "en", Layout: "embed"}, {Lang: "zh", Layout: "phone"}}
@@ -43,7 +43,7 @@ func TestEachDiagramMatchesItsSVGFile(t *testing.T) {
 		f := recordNewest(t, scenarios.Find(c.lesson))
 		for _, look := range looks {
 			p := f.Panel(c.step, look)
-			svg := still.SVG(p.Shapes, still.Options{W: p.W, H: p.H, Margin: scene.Margin, Title: p.Title, Desc: p.Desc, Theme: "light", Fixed: true, Bg: true})
+			svg := svgwriter.SVG(p.Shapes, svgwriter.Options{W: p.W, H: p.H, Margin: scene.Margin, Title: p.Title, Desc: p.Desc, Theme: "light", Fixed: true, Bg: true})
 			name := fmt.Sprintf("testdata/stills/%s-%s-%s.svg", c.diagram, look.Layout, look.Lang)
 			golden.Holds(t, name, shapeStart.ReplaceAllString(svg, "\n$0")[1:]+"\n")
 		}

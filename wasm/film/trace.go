@@ -6,13 +6,13 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/viewname"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // FromTrace returns a recorded trace as a Film, with the same step numbers as the web app. Its Lesson
 // has no captions and its Run has no World.
 func FromTrace(name string, rec *trace.Recorder) *Film {
-	line := model.New(rec, 0, nil)
+	line := timeline.New(rec, 0, nil)
 	line.CutSteps()
 	engine := cmp.Or(line.Head().Engine().Name, "workqueue")
 	lesson := &scenarios.Lesson{ID: name, Engines: []string{engine}, View: "all"}

@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/keymark"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -31,7 +31,7 @@ type marks struct {
 type markLayer struct{ slot *app.Slot }
 
 // show lays shapes over the drawing in the element with an id.
-func (l *markLayer) show(id string, shapes []draw.Shape, o still.Options, pal draw.Palette) {
+func (l *markLayer) show(id string, shapes []draw.Shape, o svgwriter.Options, pal draw.Palette) {
 	if l.slot == nil {
 		l.slot = app.NewSlot(browser.Window().Get("document"))
 	}
@@ -95,7 +95,7 @@ func (ov *overlay) drawMarks() {
 		bands = keymark.Bands(ov.router.Scrubber.Shapes, key, legend.Ink(key))
 	}
 	ov.drawRings()
-	ov.marks.timeline.show(stage.ScrubID, bands, still.Options{W: ov.marks.timelineW, H: ov.marks.timelineH}, ov.Palette())
+	ov.marks.timeline.show(stage.ScrubID, bands, svgwriter.Options{W: ov.marks.timelineW, H: ov.marks.timelineH}, ov.Palette())
 	mentions := browser.Window().Get("document").Call("querySelectorAll", "[data-mention]")
 	for i := range mentions.Length() {
 		mention := mentions.Index(i)
@@ -106,7 +106,7 @@ func (ov *overlay) drawMarks() {
 // drawRings marks the tokens in the diagram, and follows them for as long as they move.
 func (ov *overlay) drawRings() {
 	m := &ov.marks
-	m.stage.show(stage.ID, keymark.Rings(ov.stage.shapes, m.key), still.Options{W: ov.stage.w, H: ov.stage.h, Margin: scene.Margin}, ov.Palette())
+	m.stage.show(stage.ID, keymark.Rings(ov.stage.shapes, m.key), svgwriter.Options{W: ov.stage.w, H: ov.stage.h, Margin: scene.Margin}, ov.Palette())
 	if m.key != "" && ov.motion.moving() && !m.following {
 		m.following = true
 		browser.NextFrame(func() {

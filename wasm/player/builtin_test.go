@@ -3,7 +3,7 @@ package player
 import (
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 )
 
 const ownExercise = "id: poke\ntitle: Poke\ngoal: Make a dirty.\nafter: S01\nworkers: W1\nallow: Add Get\n\nAdd a\n----\nd={a}  p={a:W1}\n\nhint: Get.\nsolution:\nW1 Get\nAdd a\n"
@@ -17,7 +17,7 @@ func withLinkedFile(link, text string) *Player {
 }
 
 func TestEveryFigureHasALink(t *testing.T) {
-	for _, f := range figures.All {
+	for _, f := range catalog.All {
 		for _, page := range []string{"lesson", "play", "edit"} {
 			p := opened("#s=" + f.ID + "&p=" + page)
 			if script, err := p.Script(); p.Notice() != "" || script == "" || p.Hash.Lesson != f.ID {
@@ -26,7 +26,7 @@ func TestEveryFigureHasALink(t *testing.T) {
 		}
 	}
 	p := opened("#s=by-index")
-	if start := opened("#s=by-index", Back{}).app().CurrentLink(); p.Head.Step != figures.FirstStep || opened(start).Head.Step != 0 {
+	if start := opened("#s=by-index", Back{}).app().CurrentLink(); p.Head.Step != catalog.FirstStep || opened(start).Head.Step != 0 {
 		t.Errorf("a figure opens at step %d, and step 0 has the link %s", p.Head.Step, start)
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -39,7 +39,7 @@ func changesPicture(p *Player) bool {
 
 func TestEveryOfferedCallIsAcceptedAndVisible(t *testing.T) {
 	var all []*scenarios.Lesson
-	for _, f := range figures.All {
+	for _, f := range catalog.All {
 		all = append(all, f.Scenario())
 	}
 	if !testing.Short() {

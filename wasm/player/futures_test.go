@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Of several futures, what is taken along is the one that is shown: the file that Save writes, the trace, and the link
@@ -51,12 +51,12 @@ func TestWhatIsTakenAlongIsTheFutureThatIsShown(t *testing.T) {
 			if err != nil {
 				t.Fatal(where, err)
 			}
-			same("file", whole(model.Played(run).Head()))
+			same("file", whole(timeline.Played(run).Head()))
 			rec, err := trace.ReadJSON(strings.NewReader(taken(t, p, "trace")))
 			if err != nil {
 				t.Fatal(where, err)
 			}
-			same("trace", whole(model.New(rec, rec.Len(), nil).Head()))
+			same("trace", whole(timeline.New(rec, rec.Len(), nil).Head()))
 			again := opened(strings.TrimPrefix(p.Address(false), p.app().Env.Base))
 			same("link", whole(again.Head.Line.Head()))
 			if got, want := again.Head.Session.Shown(), i; got != want {

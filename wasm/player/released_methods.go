@@ -17,8 +17,8 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // These methods forward to package class.
@@ -190,7 +190,7 @@ func (p *Player) MetricsOpen() bool                             { return p.app()
 func (p *Player) SortsWaits() bool                              { return p.app().Inspector.SortsWaits() }
 func (p *Player) Followed() trace.ID                            { return p.app().Inspector.Followed() }
 func (p *Player) OrdersHint() string                            { return p.app().Explorer.OrdersHint() }
-func (p *Player) Own() (model.Own, []model.Row)                 { return p.app().Code.Own() }
+func (p *Player) Own() (timeline.Own, []timeline.Row)           { return p.app().Code.Own() }
 func (p *Player) Address(embed bool) string                     { return p.app().Share.Address(embed) }
 func (p *Player) Span() (first, last, at int)                   { return p.app().Mode().Span() }
 func (p *Player) ScrubHeight() float64                          { return p.app().Scrubber.ScrubHeight() }
@@ -198,7 +198,7 @@ func (p *Player) LessonShown() *scenarios.Lesson                { return p.app()
 func (p *Player) Rivals() (out []*Playhead)                     { return p.app().Comparison.Rivals() }
 func (p *Player) Column(r *Playhead) string                     { return p.app().Comparison.Column(r) }
 func (p *Player) StopTitle(s scenarios.Stop) string             { return p.app().StopTitle(s) }
-func (p *Player) Code() (model.Code, []model.Row)               { return p.app().Code.Function() }
+func (p *Player) Code() (timeline.Code, []timeline.Row)         { return p.app().Code.Function() }
 func (p *Player) BranchName(i int) string                       { return p.app().Comparison.BranchName(i) }
 func (p *Player) Picture() (pic Picture, ok bool)               { return p.app().Canvas.Picture() }
 func (p *Player) Cards(ids []string) []string                   { return p.app().Inspector.Cards(ids) }

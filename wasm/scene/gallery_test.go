@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // TestGallery writes every picture as HTML for a browser to photograph:
@@ -21,7 +21,7 @@ func TestGallery(t *testing.T) {
 			theme = "dark"
 		}
 		shapes, w, h := p.draw()
-		svg := still.SVG(shapes, still.Options{W: w, H: h, Theme: theme, Bg: true})
+		svg := svgwriter.SVG(shapes, svgwriter.Options{W: w, H: h, Theme: theme, Bg: true})
 		face := ""
 		for _, f := range [][3]string{{"Source Sans 3", "source-sans-3", "400"}, {"Source Sans 3", "source-sans-3", "700"},
 			{"Source Code Pro", "source-code-pro", "400"}, {"Source Code Pro", "source-code-pro", "700"}} {

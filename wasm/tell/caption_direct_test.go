@@ -7,8 +7,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/testing/randomcalls"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 func directCaptions(t *testing.T, lang, source string) (captions []string) {
@@ -21,7 +21,7 @@ func directCaptions(t *testing.T, lang, source string) (captions []string) {
 		t.Fatal(err)
 	}
 	teller := Teller{Lang: lang, Say: text.For(lang).Text}
-	line := model.Played(run)
+	line := timeline.Played(run)
 	for n := range run.Steps {
 		captions = append(captions, teller.Caption(Moment{Line: line, Step: n, State: line.At(n)}))
 	}
@@ -68,7 +68,7 @@ func lastCaption(t *testing.T, lang, source string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	line, last := model.Played(run), len(run.Steps)-1
+	line, last := timeline.Played(run), len(run.Steps)-1
 	teller := Teller{Lang: lang, Say: text.For(lang).Text}
 	return teller.Caption(Moment{Line: line, Step: last, State: line.At(last), Run: run})
 }

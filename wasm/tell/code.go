@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Of the margin of one line: how many steps it names, and how many keys of a step.
@@ -16,7 +16,7 @@ const (
 )
 
 // Margin says whose calls ended at a line of the code: "a, step 4 ×10"; "p1 p2, step 3".
-func (t Teller) Margin(m Moment, c model.Code, line int) string {
+func (t Teller) Margin(m Moment, c timeline.Code, line int) string {
 	var said []string
 	for i := 0; i < len(c.Marks); {
 		at := c.Marks[i]

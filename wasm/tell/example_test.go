@@ -4,9 +4,9 @@ import (
 	"fmt"
 
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // What happened at a step of a lesson, and where its key is now.
@@ -15,7 +15,7 @@ func Example() {
 	if err != nil {
 		panic(err)
 	}
-	line := model.Played(run)
+	line := timeline.Played(run)
 	for _, lang := range []string{"en", "zh"} {
 		t := tell.Teller{Say: text.For(lang).Text, Lang: lang}
 		m := tell.Moment{Line: line, Step: 3, State: line.At(3)}

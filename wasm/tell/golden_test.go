@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/internal/testing/goldentext"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // testdata/lessons has a file for each lesson. Each step has its generated caption in both languages, what
@@ -56,7 +56,7 @@ func TestTheMarginNamesCalls(t *testing.T) {
 		l := scenarios.Find(id)
 		_, line := lesson(t, l, "")
 		for n := line.First() + 1; n <= line.Last(); n++ {
-			c := line.Code(n, model.Asked{Source: source, View: l.View})
+			c := line.Code(n, timeline.Asked{Source: source, View: l.View})
 			if c.Func == nil {
 				continue
 			}
@@ -79,7 +79,7 @@ func TestTheTabOfTheControllerNamesWhoRunsWhat(t *testing.T) {
 		l := scenarios.Find(id)
 		_, line := lesson(t, l, "")
 		for n := line.First() + 1; n <= line.Last(); n++ {
-			o := line.OwnPart(n, 0, model.Asked{Source: core.Own(line.Slips(n, l.Config(l.Engines[0]).Handlers)...), View: l.View})
+			o := line.OwnPart(n, 0, timeline.Asked{Source: core.Own(line.Slips(n, l.Config(l.Engines[0]).Handlers)...), View: l.View})
 			fmt.Fprintf(&b, "%s %d %s\n", id, n, line.Step(n).Label)
 			if said := to("en").OwnSays(o); said != "" {
 				fmt.Fprintf(&b, "  %s | %s %s\n", said, to("zh").OwnSays(o), strings.TrimPrefix(OriginURL(o.Origin), "https://github.com/kubernetes/client-go/blob/"))

@@ -12,9 +12,9 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // sourceURL leads to a line of client-go, or of controller-runtime, in the version that everything here is
@@ -51,7 +51,7 @@ func (t Teller) OriginSays(o core.Origin) string {
 
 // OwnSays is what stands there in the tab of the reader's controller: where the step is at work when
 // none of its lines runs.
-func (t Teller) OwnSays(o model.Own) string {
+func (t Teller) OwnSays(o timeline.Own) string {
 	switch {
 	case o.Count > 0:
 		return t.OriginSays(o.Origin)
@@ -69,11 +69,11 @@ func (t Teller) OwnSays(o model.Own) string {
 
 // OwnMargin says whose calls a line is running, "W1: a"; who has not come back from it, and whose
 // key waits for it.
-func (t Teller) OwnMargin(m Moment, o model.Own, line int) string {
-	ran := func(r model.Run) bool {
-		return slices.ContainsFunc(o.Ran, func(ran model.Run) bool { return ran.Line == r.Line && ran.Actor == r.Actor })
+func (t Teller) OwnMargin(m Moment, o timeline.Own, line int) string {
+	ran := func(r timeline.Run) bool {
+		return slices.ContainsFunc(o.Ran, func(ran timeline.Run) bool { return ran.Line == r.Line && ran.Actor == r.Actor })
 	}
-	var in, owed []model.Run
+	var in, owed []timeline.Run
 	for _, r := range o.At {
 		switch {
 		case r.Owed:
@@ -85,7 +85,7 @@ func (t Teller) OwnMargin(m Moment, o model.Own, line int) string {
 	said := t.whose(m, o.Ran, line)
 	for _, more := range []struct {
 		message string
-		runs    []model.Run
+		runs    []timeline.Run
 	}{{"own.in", in}, {"own.owed", owed}} {
 		if who := t.whose(m, more.runs, line); len(who) > 0 {
 			said = append(said, t.Say(more.message, "mark", strings.Join(who, t.Say("join.parts"))))
@@ -95,7 +95,7 @@ func (t Teller) OwnMargin(m Moment, o model.Own, line int) string {
 }
 
 // whose names, one actor after the other, who is in a line and with which keys.
-func (t Teller) whose(m Moment, runs []model.Run, line int) (said []string) {
+func (t Teller) whose(m Moment, runs []timeline.Run, line int) (said []string) {
 	rec := m.Line.Head().Recorder()
 	var actors []uint16
 	keys, times := map[uint16][]string{}, map[uint16]int{}

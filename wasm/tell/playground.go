@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Far says that nothing happens for a long wait, until an actor does something whom no call has put
@@ -45,11 +45,11 @@ func Far(s *state.State, next sim.Actor, wait time.Duration) Saying {
 // Unable is why a session did not do what was asked.
 func (t Teller) Unable(err error) string {
 	switch {
-	case errors.Is(err, model.ErrBranches):
-		return t.Say("fork.many", "n", strconv.Itoa(model.MaxBranches))
-	case errors.Is(err, model.ErrPlayed):
-		return t.Say("play.tooLong", "n", strconv.Itoa(model.MaxPlayed))
-	case errors.Is(err, model.ErrIdle):
+	case errors.Is(err, timeline.ErrBranches):
+		return t.Say("fork.many", "n", strconv.Itoa(timeline.MaxBranches))
+	case errors.Is(err, timeline.ErrPlayed):
+		return t.Say("play.tooLong", "n", strconv.Itoa(timeline.MaxPlayed))
+	case errors.Is(err, timeline.ErrIdle):
 		return t.Say("play.rest")
 	}
 	return t.Refusal(err)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 func TestALongWaitNamesWhatTheReaderCanDo(t *testing.T) {
@@ -34,7 +34,7 @@ func TestALongWaitNamesWhatTheReaderCanDo(t *testing.T) {
 
 func TestASessionSaysWhyNot(t *testing.T) {
 	for err, want := range map[error]string{
-		model.ErrBranches: fmt.Sprint(model.MaxBranches), fmt.Errorf("so: %w", model.ErrPlayed): fmt.Sprint(model.MaxPlayed), model.ErrIdle: to("en").Say("play.rest"), errors.New("sim: no such key"): "no such key",
+		timeline.ErrBranches: fmt.Sprint(timeline.MaxBranches), fmt.Errorf("so: %w", timeline.ErrPlayed): fmt.Sprint(timeline.MaxPlayed), timeline.ErrIdle: to("en").Say("play.rest"), errors.New("sim: no such key"): "no such key",
 	} {
 		if got := to("en").Unable(err); !strings.Contains(got, want) || strings.Contains(got, "{") {
 			t.Errorf("Unable(%v) = %q, want %q in it", err, got, want)

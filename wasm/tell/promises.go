@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Promise is a sentence that always holds, and how it stands with it.
@@ -83,7 +83,7 @@ func (t Teller) promise(m Moment, promise trace.Promise, broken bool) Promise {
 }
 
 // StepOf is the step of a timeline to which an event belongs.
-func StepOf(line *model.Timeline, seq uint64) int {
+func StepOf(line *timeline.Timeline, seq uint64) int {
 	if line == nil {
 		return 0
 	}

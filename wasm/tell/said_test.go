@@ -14,9 +14,9 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 func TestARefusalQuotesWhatTheProgramSays(t *testing.T) {
@@ -233,14 +233,14 @@ func TestTheMarginHasRoomForThreeKeysAndTwoSteps(t *testing.T) {
 	line := played(t, "atomic", "Add a; Add b; Add c; Add d; Add e")
 	m := at(line, 5)
 	id := func(name string) trace.ID { id, _ := m.State.Find(name); return id }
-	marks := func(step, times int, keys ...string) (out []model.Mark) {
+	marks := func(step, times int, keys ...string) (out []timeline.Mark) {
 		for _, k := range keys {
-			out = append(out, model.Mark{Line: 7, Key: id(k), Step: step, Times: times})
+			out = append(out, timeline.Mark{Line: 7, Key: id(k), Step: step, Times: times})
 		}
 		return out
 	}
 	for _, c := range []struct {
-		marks []model.Mark
+		marks []timeline.Mark
 		want  string
 	}{
 		{marks(1, 1, "a", "b", "c"), "a b c, step 1"},
@@ -249,7 +249,7 @@ func TestTheMarginHasRoomForThreeKeysAndTwoSteps(t *testing.T) {
 		{marks(2, 2, "a"), "a, step 2 ×2"},
 		{slices.Concat(marks(3, 1, "a"), marks(2, 1, "b"), marks(1, 1, "c")), "a, step 3; b, step 2"},
 	} {
-		if got := to("en").Margin(m, model.Code{Marks: c.marks}, 7); got != c.want {
+		if got := to("en").Margin(m, timeline.Code{Marks: c.marks}, 7); got != c.want {
 			t.Errorf("the margin of %+v is %q, want %q", c.marks, got, c.want)
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Say looks a message up in the reader's language.
@@ -19,7 +19,7 @@ type Teller struct {
 
 // Moment is what is told of: a step of a timeline, and the state that is shown there.
 type Moment struct {
-	Line   *model.Timeline // nil is nothing yet
+	Line   *timeline.Timeline // nil is nothing yet
 	Step   int
 	Part   int            // of the step, from 1; 0 is the whole step
 	State  *state.State   // nil is nothing yet

@@ -6,8 +6,8 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 var catalogs = map[string]*text.Catalog{"en": text.For("en"), "zh": text.For("zh")}
@@ -16,7 +16,7 @@ var catalogs = map[string]*text.Catalog{"en": text.For("en"), "zh": text.For("zh
 func to(lang string) Teller { return Teller{Say: catalogs[lang].Text, Lang: lang} }
 
 // lesson is a lesson played to its end on an engine, "" its newest.
-func lesson(t testing.TB, l *scenarios.Lesson, engine string) (*scenarios.Run, *model.Timeline) {
+func lesson(t testing.TB, l *scenarios.Lesson, engine string) (*scenarios.Run, *timeline.Timeline) {
 	t.Helper()
 	if engine == "" {
 		engine = l.Engines[len(l.Engines)-1]
@@ -25,11 +25,11 @@ func lesson(t testing.TB, l *scenarios.Lesson, engine string) (*scenarios.Run, *
 	if err != nil {
 		t.Fatal(err)
 	}
-	return run, model.Played(run)
+	return run, timeline.Played(run)
 }
 
 // playground is a session with an informer that has listed and two workers, before any command.
-func playground(t testing.TB, engine string) *model.Session {
+func playground(t testing.TB, engine string) *timeline.Session {
 	t.Helper()
 	workers := []string{"W1", "W2"}
 	w, err := sim.New(sim.Config{Engine: engine, Start: "list", Workers: workers, Handlers: []string{"h1"}, Cluster: true, Seed: 1, Indexes: []string{"byNode=.spec.nodeName"}})
@@ -45,16 +45,16 @@ func playground(t testing.TB, engine string) *model.Session {
 			t.Fatal(err)
 		}
 	}
-	line := model.New(w.Recorder(), w.Recorder().Len(), func(s *state.State) {
+	line := timeline.New(w.Recorder(), w.Recorder().Len(), func(s *state.State) {
 		for _, name := range workers {
 			s.AddWorker(name)
 		}
 	})
-	return model.NewSession(w, line, []sim.Point{w.Point()}, false)
+	return timeline.NewSession(w, line, []sim.Point{w.Point()}, false)
 }
 
 // played is the timeline of a playground after commands.
-func played(t testing.TB, engine, commands string) *model.Timeline {
+func played(t testing.TB, engine, commands string) *timeline.Timeline {
 	t.Helper()
 	s := playground(t, engine)
 	lines, err := sim.ParseInline(commands)
@@ -70,4 +70,4 @@ func played(t testing.TB, engine, commands string) *model.Timeline {
 }
 
 // at is step n of a timeline.
-func at(line *model.Timeline, n int) Moment { return Moment{Line: line, Step: n, State: line.At(n)} }
+func at(line *timeline.Timeline, n int) Moment { return Moment{Line: line, Step: n, State: line.At(n)} }

@@ -2,12 +2,12 @@ package tell
 
 import (
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scrubber"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Writes says when each step of a story ended, and what the API server wrote in which.
-func Writes(line *model.Timeline) (times []int64, writes []scrubber.Write) {
+func Writes(line *timeline.Timeline) (times []int64, writes []scrubber.Write) {
 	for _, e := range line.At(line.First()).Server.Log { // what is there when the story begins
 		writes = append(writes, scrubber.Write{At: line.Step(line.First()).At, RV: e.RV, Deleted: e.Type == trace.WatchDeleted})
 	}

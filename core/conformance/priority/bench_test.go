@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/core/peers/page"
+	"github.com/informerscope/informerscope/core/peers/docsection"
 	ours "github.com/informerscope/informerscope/core/priorityqueue"
 	"github.com/informerscope/informerscope/internal/testing/hardware"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
@@ -152,7 +152,7 @@ func TestBenchTable(t *testing.T) {
 		check(row.what, theirs/own, 1/row.bar)
 	}
 	fmt.Print(out.String())
-	if err := page.Write("../../../docs/benchmarks.md", "priority-queue", out.String()); err != nil {
+	if err := docsection.Write("../../../docs/benchmarks.md", "priority-queue", out.String()); err != nil {
 		t.Error(err)
 	}
 }

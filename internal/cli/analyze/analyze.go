@@ -21,7 +21,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/rules"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	code "github.com/informerscope/informerscope/internal/diagnosis/input/source"
 	"github.com/informerscope/informerscope/server/cli"
 )
@@ -103,7 +103,7 @@ func (a *analyzer) run(cmd *cobra.Command, name string) error {
 	}
 	a.forOthers = a.ForOthers()
 	found, err := a.diagnose(cmd, name)
-	if errors.Is(err, load.ErrEmpty) && a.ForOthers() {
+	if errors.Is(err, recordings.ErrEmpty) && a.ForOthers() {
 		return errors.Join(a.share(cmd, cmd.OutOrStdout(), &report.Document{Lang: a.Lang}), err)
 	} else if err != nil {
 		return err
@@ -126,12 +126,12 @@ func (a *analyzer) run(cmd *cobra.Command, name string) error {
 // there is no process, the error wraps load.ErrEmpty.
 func Summary(w io.Writer, dir string) error {
 	ctx := context.Background() // the summary also follows an interrupt
-	rec, err := load.Open(ctx, dir, nil)
+	rec, err := recordings.Open(ctx, dir, nil)
 	if err != nil {
 		return err
 	}
 	if rec.Changes != nil { // a watch that was already in the directory
-		return fmt.Errorf("%s: %w", dir, load.ErrEmpty)
+		return fmt.Errorf("%s: %w", dir, recordings.ErrEmpty)
 	}
 	r, err := report.New(ctx, dir, rec.Processes, analysis.DefaultStuckAfter, nil)
 	if err != nil {

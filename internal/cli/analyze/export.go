@@ -19,7 +19,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/perfetto"
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	"github.com/informerscope/informerscope/server/cli"
 )
 
@@ -107,7 +107,7 @@ func (e *export) check() error {
 }
 
 // protect refuses to replace a file that is being read.
-func (e *export) protect(in *load.Input) error {
+func (e *export) protect(in *recordings.Input) error {
 	for _, path := range in.Paths() {
 		if path = filepath.FromSlash(path); !in.Once && (sameFile(path, e.output) || sameFile(path, e.mapping)) {
 			return cli.Usagef("%s is the input: write to another file", path)
@@ -177,7 +177,7 @@ func (e *export) unchanged() bool {
 }
 
 // stream copies a recording without holding it in memory.
-func (e *export) stream(cmd *cobra.Command, in *load.Input) error {
+func (e *export) stream(cmd *cobra.Command, in *recordings.Input) error {
 	return e.save(cmd, func(w io.Writer) (exported, error) {
 		copied, err := in.Copy(w, e.keepCredentials)
 		e.notify(cmd, in.Notices)

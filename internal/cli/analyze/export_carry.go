@@ -7,14 +7,14 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchcut"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
 )
 
 // watchToCarry returns the watch in the input, or nil if it has no changes and no findings. The input can
 // still be read, and reading it reports any error.
-func watchToCarry(in *load.Input) entries {
+func watchToCarry(in *recordings.Input) entries {
 	if in.Once && !in.Buffer(input.MaxCLI) {
 		return nil
 	}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/watchreport"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/anonymise"
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchcut"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
@@ -35,7 +35,7 @@ func listed(list []watchfile.Entry) entries {
 
 // keepsWatch reports whether the output is the watch in the input. The formats trace and perfetto instead
 // hold a simulated controller that plays the watch, and a trace also carries the watch itself.
-func (e *export) keepsWatch(cmd *cobra.Command, in *load.Input) (bool, error) {
+func (e *export) keepsWatch(cmd *cobra.Command, in *recordings.Input) (bool, error) {
 	isWatch, saved := in.IsWatch()
 	if isWatch && (saved || e.cuts()) && e.format != htmlFormat && !cmd.Flags().Changed("format") {
 		e.format = watchFormat
@@ -60,7 +60,7 @@ func (e *export) keepsWatch(cmd *cobra.Command, in *load.Input) (bool, error) {
 	return true, nil
 }
 
-func (e *export) exportWatch(cmd *cobra.Command, in *load.Input, p *progress) error {
+func (e *export) exportWatch(cmd *cobra.Command, in *recordings.Input, p *progress) error {
 	read := entries(in.Watch)
 	if e.cuts() {
 		whole := watchcut.New()

@@ -21,7 +21,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/segments"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/blocking"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
@@ -150,17 +150,17 @@ func (s *source) read(cmd *cobra.Command, name string) ([]*trace.File, error) {
 }
 
 // find searches the input. If it can, it also applies --process, so that other processes are never read.
-func (s *source) find(cmd *cobra.Command, name string, p *progress) (in *load.Input, err error) {
-	var options []load.Option
+func (s *source) find(cmd *cobra.Command, name string, p *progress) (in *recordings.Input, err error) {
+	var options []recordings.Option
 	if s.wantsObjects {
-		options = append(options, load.OrObjects)
+		options = append(options, recordings.OrObjects)
 	}
 	if recording, ok := sample.Open(name); ok {
-		in, err = load.FindIn(cmd.Context(), name, recording, p.update, options...)
+		in, err = recordings.FindIn(cmd.Context(), name, recording, p.update, options...)
 	} else if name == "-" {
-		in, err = load.FindIn(cmd.Context(), "stdin", cmd.InOrStdin(), p.update, options...)
+		in, err = recordings.FindIn(cmd.Context(), "stdin", cmd.InOrStdin(), p.update, options...)
 	} else {
-		in, err = load.Find(cmd.Context(), lessonpath.Resolve(name), p.update, options...)
+		in, err = recordings.Find(cmd.Context(), lessonpath.Resolve(name), p.update, options...)
 	}
 	if err != nil {
 		return nil, printable(err)
@@ -221,7 +221,7 @@ func printable(err error) error {
 	return printableError{err}
 }
 
-func (s *source) decode(cmd *cobra.Command, name string, in *load.Input, p *progress) ([]*trace.File, error) {
+func (s *source) decode(cmd *cobra.Command, name string, in *recordings.Input, p *progress) ([]*trace.File, error) {
 	in.Simulate = s.simulate
 	rec, err := in.Read()
 	p.finish()

@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 )
 
@@ -29,7 +29,7 @@ func aboutSimulation(m *input.Message) bool {
 }
 
 // decodeAnonymised reads a watch through a pipe that replaces its names, so that it is never in memory.
-func (s *source) decodeAnonymised(cmd *cobra.Command, in *load.Input, p *progress) ([]*trace.File, error) {
+func (s *source) decodeAnonymised(cmd *cobra.Command, in *recordings.Input, p *progress) ([]*trace.File, error) {
 	r, w := io.Pipe()
 	var writer sync.WaitGroup
 	var notRead error
@@ -39,7 +39,7 @@ func (s *source) decodeAnonymised(cmd *cobra.Command, in *load.Input, p *progres
 		w.CloseWithError(notRead)
 	})
 	var files []*trace.File
-	masked, err := load.FindIn(cmd.Context(), anonymousWatch, r, nil)
+	masked, err := recordings.FindIn(cmd.Context(), anonymousWatch, r, nil)
 	if err == nil {
 		files, err = s.decode(cmd, anonymousWatch, masked, newProgress(io.Discard, ""))
 	}

@@ -17,7 +17,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/segments"
 	"github.com/informerscope/informerscope/internal/kube/resourcename"
 	"github.com/informerscope/informerscope/scenarios"
@@ -93,9 +93,9 @@ func isNamedLikeInput(arg string) bool {
 
 // holdsNoInput reports whether a path is a script, a folder of manifests or anything else that why cannot explain.
 func holdsNoInput(ctx context.Context, path string) bool {
-	in, err := load.Find(ctx, path, nil, load.OrObjects)
+	in, err := recordings.Find(ctx, path, nil, recordings.OrObjects)
 	if err != nil {
-		return errors.Is(err, load.ErrEmpty)
+		return errors.Is(err, recordings.ErrEmpty)
 	}
 	defer in.Close()
 	isWatch, _ := in.IsWatch()

@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/blocking"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/kube/conventions"
@@ -47,7 +47,7 @@ func (s *source) answerer(cmd *cobra.Command, name string, q *report.Question) (
 	return objectList{s, cmd.Context(), cmd.ErrOrStderr(), name}, nil
 }
 
-func (s *source) readObjects(cmd *cobra.Command, in *load.Input, p *progress) error {
+func (s *source) readObjects(cmd *cobra.Command, in *recordings.Input, p *progress) error {
 	if s.anonymise {
 		return errAnonymiseObjects
 	}

@@ -15,8 +15,8 @@ import (
 	"github.com/informerscope/informerscope/server/cli/clitest"
 	"github.com/informerscope/informerscope/server/hub"
 	"github.com/informerscope/informerscope/server/record"
-	"github.com/informerscope/informerscope/server/replay"
 	"github.com/informerscope/informerscope/server/testcluster"
+	"github.com/informerscope/informerscope/server/tracecluster"
 )
 
 func testRecordAndReplay(t *testing.T, c *testcluster.Cluster) {
@@ -37,7 +37,7 @@ func testRecordAndReplay(t *testing.T, c *testcluster.Cluster) {
 			if strings.Contains(args, "--anonymise") && strings.Contains(file, "acme") {
 				t.Errorf("a name is left in\n%s", file)
 			}
-			replayed := must(replay.Load(strings.NewReader(file)))
+			replayed := must(tracecluster.Load(strings.NewReader(file)))
 			replayed.Advance(0)
 			got := replayed.Resources()[0]
 			items := must(replayed.List(t.Context(), hub.Collection{Resource: got}, hub.ListFrom{})).Items

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope"
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/serve"
 	"github.com/spf13/cobra"
@@ -45,7 +45,7 @@ func TestCommandLinesInTheDocsAreTaken(t *testing.T) {
 				t.Errorf("%s: %s: %v", name, line, err)
 				continue
 			}
-			if _, isFigure := figures.Find(c.Flags().Arg(0)); isFigure && c.Name() == "render" || c.Flags().Arg(0) == "sample" {
+			if _, isFigure := catalog.Find(c.Flags().Arg(0)); isFigure && c.Name() == "render" || c.Flags().Arg(0) == "sample" {
 				continue
 			}
 			isPosts := path.Ext(c.Flags().Arg(0)) == ".md" || strings.HasSuffix(c.Flags().Arg(0), "/") || c.Flags().Changed("generator")

@@ -13,7 +13,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	"github.com/informerscope/informerscope/internal/figure/program"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
@@ -123,7 +123,7 @@ func isRecording(cmd *cobra.Command, path string) bool {
 	if exists, _ := isFile(path); !exists || path == "." {
 		return false
 	}
-	in, err := load.Find(cmd.Context(), path, nil)
+	in, err := recordings.Find(cmd.Context(), path, nil)
 	if err != nil {
 		return false
 	}

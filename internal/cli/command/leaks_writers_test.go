@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope"
 	"github.com/informerscope/informerscope/internal/diagnosis/screens"
 	"github.com/informerscope/informerscope/internal/figure/program"
-	programfigure "github.com/informerscope/informerscope/internal/figure/program/figure"
+	"github.com/informerscope/informerscope/internal/figure/programfigure"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/ui/domtest"

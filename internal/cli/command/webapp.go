@@ -9,7 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/extract"
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 	"github.com/spf13/cobra"
 )
 
@@ -47,13 +47,13 @@ func (w *webApp) neededBy(cmd *cobra.Command) *cobra.Command {
 }
 
 func (w *webApp) load() {
-	if _, err := fs.Stat(w.embedded, assets.Wasm); err == nil {
+	if _, err := fs.Stat(w.embedded, apparchive.Wasm); err == nil {
 		w.files = w.embedded
 		return
 	}
 	var archive []byte
 	if archive, w.err = w.build(w.running.Context(), w.running.ErrOrStderr()); w.err == nil {
-		w.files = assets.Mount(w.embedded, archive)
+		w.files = apparchive.Mount(w.embedded, archive)
 	}
 }
 
@@ -77,7 +77,7 @@ func (w *webApp) openListings() (fs.File, error) {
 	w.listingsOnce.Do(func() {
 		w.listings = []byte(extract.File(w.running.Context(), w.files, w.running.ErrOrStderr()))
 	})
-	return assets.NewFile(w.listings, info), nil
+	return apparchive.NewFile(w.listings, info), nil
 }
 
 // Stat implements fs.StatFS, so that checking for a file does not decompress it.

@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope"
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/extract"
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 	"github.com/informerscope/informerscope/server/cli/clitest"
 	"github.com/informerscope/informerscope/server/render"
 	"github.com/informerscope/informerscope/server/serve"
@@ -43,12 +43,12 @@ func TestTheWebAppIsBuiltOnlyWhenACommandNeedsIt(t *testing.T) {
 
 func TestAPostGetsTheAppThatIsBuiltOnFirstUse(t *testing.T) {
 	t.Chdir(t.TempDir())
-	built, err := assets.Pack(fstest.MapFS{assets.Wasm: {Data: []byte("program")}, assets.Page: {Data: informerscope.IndexHTML}, "dist/wasm_exec.js": {},
+	built, err := apparchive.Pack(fstest.MapFS{apparchive.Wasm: {Data: []byte("program")}, apparchive.Page: {Data: informerscope.IndexHTML}, "dist/wasm_exec.js": {},
 		"dist/translations.txt": {}, "dist/source.txt": {}, listing.File: {}, "dist/stills/notes.en.json": {}, "dist/stills/notes.zh.json": {}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	noDist, _ := assets.Pack(fstest.MapFS{"dist/.keep": {}})
+	noDist, _ := apparchive.Pack(fstest.MapFS{"dist/.keep": {}})
 	for _, c := range []struct {
 		block      string
 		failure    error
@@ -60,7 +60,7 @@ func TestAPostGetsTheAppThatIsBuiltOnFirstUse(t *testing.T) {
 		{"Add a", errors.New("no network"), 1, false, "warning: the figures have no web app"},
 		{"format: svg\nAdd a", nil, 0, false, "wrote"},
 	} {
-		builds, source := 0, assets.Mount(informerscope.Web, noDist)
+		builds, source := 0, apparchive.Mount(informerscope.Web, noDist)
 		app := &webApp{embedded: source, build: func(context.Context, io.Writer) ([]byte, error) {
 			builds++
 			return built, c.failure
@@ -97,7 +97,7 @@ func TestAFailedBuildNamesTheFlagThatAvoidsIt(t *testing.T) {
 }
 
 func TestTheWebAppOfATagGetsItsListingsFromTheModules(t *testing.T) {
-	tagged := fstest.MapFS{assets.Wasm: {}, listing.File: {Data: []byte(extract.WithoutText())}}
+	tagged := fstest.MapFS{apparchive.Wasm: {}, listing.File: {Data: []byte(extract.WithoutText())}}
 	app := &webApp{embedded: tagged, running: &cobra.Command{}}
 	app.running.SetContext(t.Context())
 	want, _ := extract.Pack(t.Context())

@@ -7,7 +7,7 @@ import (
 	"io/fs"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/screens/reportpage"
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 	"github.com/informerscope/informerscope/internal/webapp/onefile"
 )
@@ -32,7 +32,7 @@ func (r *Report) Write(w io.Writer, app App) error {
 	if app.Web == nil {
 		return errNoApp
 	}
-	wasm, err := fs.ReadFile(app.Web, assets.Diagnosis+".gz")
+	wasm, err := fs.ReadFile(app.Web, apparchive.Diagnosis+".gz")
 	if err != nil {
 		return errors.Join(errNoApp, err)
 	}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/fullcommand"
 	"github.com/informerscope/informerscope/internal/cli/posts"
-	"github.com/informerscope/informerscope/internal/figure/host"
+	"github.com/informerscope/informerscope/internal/figure/figurehost"
 	"github.com/informerscope/informerscope/server/check"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/render"
@@ -63,7 +63,7 @@ also serves the web app, watches a cluster and records a controller.`,
 // Plugins returns the function that answers a posts.Request in JSON. See [posts.Run.Answer] for starting.
 func Plugins(web fs.FS, version string) func(request string, starting func(block, blocks int)) (response string) {
 	ctx := context.Background()
-	run := &posts.Run{Host: host.New(ctx, web), Build: posts.BuildID(version, nil)}
+	run := &posts.Run{Host: figurehost.New(ctx, web), Build: posts.BuildID(version, nil)}
 	return func(request string, starting func(int, int)) string {
 		var q posts.Request
 		if err := json.Unmarshal([]byte(request), &q); err != nil {

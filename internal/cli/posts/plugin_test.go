@@ -8,7 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/posts"
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/host"
+	"github.com/informerscope/informerscope/internal/figure/figurehost"
 	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 )
@@ -16,7 +16,7 @@ import (
 func answer(t *testing.T, source string, q posts.Request) *posts.Response {
 	q.Root, q.Path, q.Name, q.URL, q.Cache = t.TempDir(), "post.md", "post.md", "/blog/", t.TempDir()
 	put(t, filepath.Join(q.Root, q.Path), source)
-	run := &posts.Run{Host: host.New(t.Context(), os.DirFS("../../../web"))}
+	run := &posts.Run{Host: figurehost.New(t.Context(), os.DirFS("../../../web"))}
 	run.Host.App = nil
 	record := run.Host.Record
 	run.Host.Record = func(take figure.Take) *standalone.Doc {

@@ -9,8 +9,8 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/figures"
-	"github.com/informerscope/informerscope/internal/figure/host"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
+	"github.com/informerscope/informerscope/internal/figure/figurehost"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -50,12 +50,12 @@ type Drawing struct {
 
 // NewRenderer implements render.Blocks.
 func NewRenderer(web fs.FS, fonts []string) Renderer {
-	r := Renderer{host: func(ctx context.Context) figure.Host { return host.New(ctx, web, fonts...) }}
+	r := Renderer{host: func(ctx context.Context) figure.Host { return figurehost.New(ctx, web, fonts...) }}
 	r.Player = r.host(context.Background()).Player
 	r.Run = func(ctx context.Context, argument string, stdin []byte, flags map[string]string) (out Output, err error) {
 		job := Job{Options: map[string]string{"format": figure.SVG}, Data: stdin}
 		maps.Copy(job.Options, flags)
-		if _, isFigure := figures.Find(argument); isFigure || scenarios.Find(argument) != nil {
+		if _, isFigure := catalog.Find(argument); isFigure || scenarios.Find(argument) != nil {
 			job.BuiltIn = argument
 		} else if argument != "-" {
 			job.Options["file"] = argument

@@ -14,7 +14,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/figure/program"
-	"github.com/informerscope/informerscope/internal/figure/program/figure"
+	"github.com/informerscope/informerscope/internal/figure/programfigure"
 	"github.com/informerscope/informerscope/internal/testing/figuretext"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -49,7 +49,7 @@ func TestEveryStepOfARandomProgramIsInItsLog(t *testing.T) {
 func (p project) pictureFaults(steps []figuretext.Step) (faults []string) {
 	recording, err := program.Read(filepath.Join(p.dir, "rec"))
 	p.must(err)
-	shown, err := figure.New(recording)
+	shown, err := programfigure.New(recording)
 	p.must(err)
 	isRed := func(s draw.Shape) bool {
 		isOutlined := s.Stroke == draw.Err && s.Kind != draw.Path // a path is the cross at the gate of a queue that is shut down

@@ -4,7 +4,7 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changefeed"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchcut"
@@ -40,7 +40,7 @@ func summaries(tracker *changes.Tracker, name string) func(object int) changes.S
 // cuts returns the handler of cutEndpoint. It reads the file again, because the server keeps only summaries.
 func cuts(path string) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		in, err := load.Find(r.Context(), path, nil)
+		in, err := recordings.Find(r.Context(), path, nil)
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusNotFound)
 			return

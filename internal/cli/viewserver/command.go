@@ -15,7 +15,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	code "github.com/informerscope/informerscope/internal/diagnosis/input/source"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
@@ -87,9 +87,9 @@ func (c *Config) inspect(ctx context.Context, path string, stderr io.Writer) (ca
 	case !info.IsDir() && !info.Mode().IsRegular():
 		return false, cli.Usagef("%s is not a regular file: save the recording to a file first", path)
 	}
-	in, err := load.Find(ctx, path, nil)
+	in, err := recordings.Find(ctx, path, nil)
 	switch {
-	case info.IsDir() && errors.Is(err, load.ErrEmpty):
+	case info.IsDir() && errors.Is(err, recordings.ErrEmpty):
 		fmt.Fprintf(stderr, "%s has no recording yet; the viewer waits for one\n", path)
 		return true, nil
 	case err != nil:
@@ -104,7 +104,7 @@ func (c *Config) inspect(ctx context.Context, path string, stderr io.Writer) (ca
 }
 
 // readWatch takes a file that is not a recording. Unless it is a watch, the error says which command takes it.
-func (c *Config) readWatch(in *load.Input, path string) error {
+func (c *Config) readWatch(in *recordings.Input, path string) error {
 	const takes = `open takes a directory from "informerscope run" or a file from "informerscope export"`
 	in.Simulate = input.SimulateNone
 	switch rec, err := in.Read(); {

@@ -20,7 +20,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/launch"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/ui/link"
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/gate"
@@ -62,7 +62,7 @@ func Start(c Config) (*Server, error) {
 	if !isLoopback(address) {
 		return nil, cli.Usagef("--listen %q: expected a loopback HOST:PORT, such as 127.0.0.1:8351; to view a recording from another machine, forward the port or copy the recording", address)
 	}
-	if _, err := fs.Stat(c.Web, assets.Wasm); err != nil {
+	if _, err := fs.Stat(c.Web, apparchive.Wasm); err != nil {
 		return nil, errors.New("this binary was built without the web app: install a release binary, or see the installation guide to build from source")
 	}
 	listener, err := net.Listen("tcp", address)

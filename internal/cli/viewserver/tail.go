@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/segments"
 	"github.com/informerscope/informerscope/internal/diagnosis/screens/viewer"
 	"github.com/informerscope/informerscope/internal/ui/link"
@@ -92,7 +92,7 @@ func (s *source) close() {
 
 // find needs the lock.
 func (s *source) find() (*segments.Set, error) {
-	files, isDir, notices, err := load.Files(s.path)
+	files, isDir, notices, err := recordings.Files(s.path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return &segments.Set{}, nil
 	} else if err != nil {
@@ -199,7 +199,7 @@ func (c *chunk) readPlain(name string, start int64) error {
 		return err
 	}
 	defer f.Close()
-	size, err := load.DataSize(f)
+	size, err := recordings.DataSize(f)
 	if c.replaced = size < start; err != nil || size <= start {
 		return err
 	}

@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	"github.com/informerscope/informerscope/server/cli"
 )
 
@@ -38,7 +38,7 @@ func interruptAfterChange(t *testing.T, f *fakeServer, before func()) context.Co
 
 func wantSaved(t *testing.T, name string) {
 	t.Helper()
-	rec, err := load.Open(t.Context(), name, nil)
+	rec, err := recordings.Open(t.Context(), name, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

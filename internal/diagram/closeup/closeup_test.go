@@ -40,7 +40,7 @@ func filmsOf(t testing.TB, name, source string) (films []*film.Film) {
 
 // allFilms plays the test's scenarios, the gallery, and the lessons about an informer or a workqueue.
 func allFilms(t *testing.T) (films []*film.Film) {
-	for _, folder := range []string{"testdata", "../../figure/figures/scenarios", "../../../scenarios/lessons"} {
+	for _, folder := range []string{"testdata", "../../figure/catalog/scenarios", "../../../scenarios/lessons"} {
 		files, _ := filepath.Glob(folder + "/*.iq")
 		if files == nil {
 			t.Fatalf("%s has no scenarios", folder)

@@ -10,9 +10,9 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // lastInformerStep plays a header and steps whose commands are separated by semicolons.
@@ -32,7 +32,7 @@ func lastInformerStep(t *testing.T, header string, w, h float64, steps ...string
 	}
 	v := scene.View{Plan: l.View, Text: text.For("en").Text}
 	v.Options.W, v.Options.H = w, h
-	return stepview.At(model.Played(run), len(steps), v, "en")
+	return stepview.At(timeline.Played(run), len(steps), v, "en")
 }
 
 func informerLabels(pic diagram.Picture) string {

@@ -12,13 +12,13 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // eachLoopLesson calls check with every control loop lesson.
-func eachLoopLesson(t *testing.T, check func(l *scenarios.Lesson, line *model.Timeline)) {
+func eachLoopLesson(t *testing.T, check func(l *scenarios.Lesson, line *timeline.Timeline)) {
 	for _, l := range scenarios.List() {
 		if l.Program() != nil {
 			check(l, lesson(t, l.ID))
@@ -79,7 +79,7 @@ func TestTheFirstLessonHasTheBoxesOfStartHere(t *testing.T) {
 
 func TestAnExternalKindIsOutsideTheAPIServer(t *testing.T) {
 	checked := 0
-	eachLoopLesson(t, func(l *scenarios.Lesson, line *model.Timeline) {
+	eachLoopLesson(t, func(l *scenarios.Lesson, line *timeline.Timeline) {
 		for _, kind := range l.Program().Kinds {
 			for _, layout := range layouts {
 				if !kind.External {
@@ -115,7 +115,7 @@ func TestFieldsShowTheirOwners(t *testing.T) {
 // If a step is about a failed reconcile or its retry, the code pane shows the return and not the setup.
 func TestTheCodeShowsTheReturnOfAnError(t *testing.T) {
 	var seen []string
-	eachLoopLesson(t, func(l *scenarios.Lesson, line *model.Timeline) {
+	eachLoopLesson(t, func(l *scenarios.Lesson, line *timeline.Timeline) {
 		for n := 1; n <= line.Last(); n++ {
 			d := loop.Build(line.Loop(n, 0), loop.View{})
 			if !d.Failed() {
@@ -138,7 +138,7 @@ func TestTheCodeShowsTheReturnOfAnError(t *testing.T) {
 }
 
 func TestTheTimelineNamesTheCurrentChapterInFull(t *testing.T) {
-	eachLoopLesson(t, func(l *scenarios.Lesson, line *model.Timeline) {
+	eachLoopLesson(t, func(l *scenarios.Lesson, line *timeline.Timeline) {
 		var steps loop.Steps
 		for n := range line.Last() + 1 {
 			steps.Ends, steps.Times = append(steps.Ends, line.Step(n).End), append(steps.Times, line.Step(n).At)

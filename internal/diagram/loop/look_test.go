@@ -10,8 +10,8 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // widgets returns a scenario with some objects, the body of their Reconcile, and commands.
@@ -23,7 +23,7 @@ func widgets(names, body, commands string) string {
 	return source + "controller c {\nFor Widget\nReconcile {\nw = Get Widget\n" + body + "\n}\n}\n\nstart\n" + commands + "\n"
 }
 
-func lastStep(line *model.Timeline, v loop.View) *loop.Diagram {
+func lastStep(line *timeline.Timeline, v loop.View) *loop.Diagram {
 	return loop.Build(line.Loop(line.Last(), 0), v)
 }
 
@@ -49,7 +49,7 @@ func TestEightShortNamesStandWholeInAPost(t *testing.T) {
 }
 
 func TestWebHasOneColourInAllLessons(t *testing.T) {
-	eachLoopLesson(t, func(l *scenarios.Lesson, line *model.Timeline) {
+	eachLoopLesson(t, func(l *scenarios.Lesson, line *timeline.Timeline) {
 		legend := line.Loop(1, 0).Legend()
 		if slices.Contains(legend.Keys(), "web") && legend.Ink("web") != draw.TokenInk(diagram.UsualColour("web")) {
 			t.Errorf("%s: web is %v among %v", l.ID, legend.Ink("web"), legend.Keys())
@@ -91,7 +91,7 @@ func TestAnExternalObjectHasNoVersion(t *testing.T) {
 
 func TestAnExportIsShorterAndLosesNoLabel(t *testing.T) {
 	shorter := 0
-	eachLoopLesson(t, func(l *scenarios.Lesson, line *model.Timeline) {
+	eachLoopLesson(t, func(l *scenarios.Lesson, line *timeline.Timeline) {
 		for _, layout := range []scene.Layout{scene.Wide, scene.Phone} {
 			whole := loop.View{Layout: layout, Closed: true}
 			cropped := whole
@@ -127,7 +127,7 @@ func TestALongStepIsReadInBoundedMemory(t *testing.T) {
 }
 
 func TestNoTrackEndsInTheAir(t *testing.T) {
-	check := func(name string, line *model.Timeline) {
+	check := func(name string, line *timeline.Timeline) {
 		for _, layout := range layouts {
 			v := loop.View{Layout: layout, Closed: true}
 			for _, v.Crop = range []float64{0, loop.ContentHeight(line.Loop(1, 0), v)} {
@@ -142,7 +142,7 @@ func TestNoTrackEndsInTheAir(t *testing.T) {
 	for _, names := range []string{"tea", "tea rice", "tea rice salt"} {
 		check(names, play(t, widgets(names, "Create Disk name=name", "run until idle")))
 	}
-	eachLoopLesson(t, func(l *scenarios.Lesson, line *model.Timeline) { check(l.ID, line) })
+	eachLoopLesson(t, func(l *scenarios.Lesson, line *timeline.Timeline) { check(l.ID, line) })
 }
 
 func TestNoMarkLeadsFromTheCacheToAnUncachedRead(t *testing.T) {

@@ -13,13 +13,13 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 var layouts = []scene.Layout{scene.Wide, scene.Embed, scene.Phone}
 
-func play(t testing.TB, source string) *model.Timeline {
+func play(t testing.TB, source string) *timeline.Timeline {
 	t.Helper()
 	l, err := scenarios.Parse("test.iq", source)
 	if err != nil {
@@ -29,10 +29,10 @@ func play(t testing.TB, source string) *model.Timeline {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return model.Played(run)
+	return timeline.Played(run)
 }
 
-func open(t testing.TB, path string) *model.Timeline {
+func open(t testing.TB, path string) *timeline.Timeline {
 	t.Helper()
 	data, err := os.ReadFile(path)
 	if err != nil {
@@ -45,7 +45,7 @@ func open(t testing.TB, path string) *model.Timeline {
 	if err != nil {
 		t.Fatal(err)
 	}
-	line := model.New(rec, 0, nil)
+	line := timeline.New(rec, 0, nil)
 	line.CutSteps()
 	return line
 }
@@ -150,7 +150,7 @@ run until synced
 }
 
 func TestEveryStepIsLegible(t *testing.T) {
-	lines := map[string]*model.Timeline{}
+	lines := map[string]*timeline.Timeline{}
 	for _, path := range []string{"testdata/trip.iq", "testdata/crowd.iq", "../../../core/trace/testdata/format2.jsonl"} {
 		lines[path] = open(t, path)
 	}

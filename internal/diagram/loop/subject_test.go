@@ -9,11 +9,11 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
-func lesson(t *testing.T, id string) *model.Timeline {
+func lesson(t *testing.T, id string) *timeline.Timeline {
 	source, err := scenarios.Files(id + ".iq")
 	if err != nil {
 		t.Fatal(err)

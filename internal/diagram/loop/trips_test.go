@@ -18,9 +18,9 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // rooms are the stages of a wide window, a 700 px post, a 640×360 embed and a phone.
@@ -134,7 +134,7 @@ func truthFault(at loop.Moment, m motiontest.Motion) string {
 }
 
 // checkMotion checks every step in every room, and returns the number of trips.
-func checkMotion(t *testing.T, name string, line *model.Timeline) (trips int) {
+func checkMotion(t *testing.T, name string, line *timeline.Timeline) (trips int) {
 	t.Helper()
 	for room, v := range rooms {
 		for n := 1; n <= line.Last(); n++ {
@@ -159,7 +159,7 @@ func checkMotion(t *testing.T, name string, line *model.Timeline) (trips int) {
 
 func TestTokensOfEveryLessonKeepToTheirTracks(t *testing.T) {
 	trips, i := 0, 0
-	eachLoopLesson(t, func(l *scenarios.Lesson, line *model.Timeline) {
+	eachLoopLesson(t, func(l *scenarios.Lesson, line *timeline.Timeline) {
 		if i++; !testing.Short() || i%10 == 0 {
 			trips += checkMotion(t, l.ID, line)
 		}

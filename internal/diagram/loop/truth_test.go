@@ -15,7 +15,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // zones returns the frames with an ID, one for each controller that has that part.
@@ -75,7 +75,7 @@ func paintedFault(frame []draw.Shape, d *loop.Diagram) string {
 	return ""
 }
 
-func checkFrames(t *testing.T, name string, line *model.Timeline) {
+func checkFrames(t *testing.T, name string, line *timeline.Timeline) {
 	t.Helper()
 	for n := 1; n <= line.Last(); n++ {
 		for room, v := range rooms {
@@ -94,7 +94,7 @@ func checkFrames(t *testing.T, name string, line *model.Timeline) {
 }
 
 func TestEveryFrameIsTrue(t *testing.T) {
-	eachLoopLesson(t, func(l *scenarios.Lesson, line *model.Timeline) { checkFrames(t, l.ID, line) })
+	eachLoopLesson(t, func(l *scenarios.Lesson, line *timeline.Timeline) { checkFrames(t, l.ID, line) })
 	for seed := range uint64(12) {
 		source := randomScenario(seed)
 		if seed%2 == 1 {

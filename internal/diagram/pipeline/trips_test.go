@@ -74,7 +74,7 @@ func checkMotion(t *testing.T, name, plan string, steps []Step) (trips int) {
 
 func pipelineLessons(t *testing.T) (all []*scenarios.Lesson) {
 	all = append(all, scenarios.List()...)
-	figures, _ := filepath.Glob("../../figure/figures/scenarios/*.iq")
+	figures, _ := filepath.Glob("../../figure/catalog/scenarios/*.iq")
 	if len(figures) == 0 {
 		t.Fatal("the gallery has moved")
 	}

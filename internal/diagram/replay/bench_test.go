@@ -18,7 +18,7 @@ import (
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -107,7 +107,7 @@ func BenchmarkSeekBesideStepView(b *testing.B) {
 			s, c := newBenchScreen(a, i+1), &a.Controllers[i+1]
 			graph := func(i int) {
 				s.Seek(time.Duration(timeOf(i)))
-				still.Tree(s.draw(), still.Options{})
+				svgwriter.Tree(s.draw(), svgwriter.Options{})
 			}
 			m := loop.Moment{System: state.NewSystem(a.Rec), Analysis: a, Run: &loop.Run{}}
 			stepView := func(i int) {
@@ -118,7 +118,7 @@ func BenchmarkSeekBesideStepView(b *testing.B) {
 				steps := explain.New(a, "en").Cause(a.FirstCause(c.Reconciles[n]))
 				d := loop.Build(m, loop.View{Layout: scene.Wide, Lang: "en", Controller: c.Component, Only: true, Key: a.KeyName(r.Key), Steps: steps})
 				loop.Caption(m, "en")
-				still.Tree(d.Shapes, still.Options{})
+				svgwriter.Tree(d.Shapes, svgwriter.Options{})
 			}
 			// The first seek goes to the end, and builds the checkpoints.
 			graph(0)

@@ -18,7 +18,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
 	"github.com/informerscope/informerscope/internal/diagram/running"
@@ -36,7 +36,7 @@ func sourceOf(rec *trace.Recorder) Source {
 
 func processesOf(t *testing.T, path string) []*trace.File {
 	t.Helper()
-	r, err := load.Open(t.Context(), path, nil)
+	r, err := recordings.Open(t.Context(), path, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

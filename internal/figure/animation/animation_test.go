@@ -10,7 +10,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 func TestLayersPaintEveryFrameInItsOrder(t *testing.T) {
@@ -45,7 +45,7 @@ func TestAShapeIsWrittenOnce(t *testing.T) {
 		{Kind: diagram.Hide, ID: "a", StartMs: 100, DurMs: 50},
 	})
 	a.SetStill([]draw.Shape{box})
-	svg := a.SVG(still.Options{})
+	svg := a.SVG(svgwriter.Options{})
 	for part, want := range map[string]int{"<rect": 2, `display="none"`: 1, `+0ms" dur="100ms"`: 1, `+150ms" dur="150ms"`: 1} {
 		if got := strings.Count(svg, part); got != want {
 			t.Errorf("%s occurs %d times, want %d", part, got, want)

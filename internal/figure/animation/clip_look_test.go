@@ -6,7 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // A shape that is alone in its sprite can be taken for a bar or a ring, whatever its paint.
@@ -26,12 +26,12 @@ func TestALoneShapeKeepsItsExtent(t *testing.T) {
 			bar, ring := paint, paint
 			bar.Kind, bar.W, bar.H = draw.Rect, 37, 10
 			ring.Kind, ring.R, ring.Frac = draw.Arc, 5, .5
-			o := still.Options{Theme: theme, Inherit: true}
+			o := svgwriter.Options{Theme: theme, Inherit: true}
 			clip := Sample(SampleMs, func(int) diagram.Frame {
 				return diagram.Frame{Shapes: Look{bar, ring}, Passing: []diagram.Passing{{ID: 1, Shapes: Look{bar}}, {ID: 2, Shapes: Look{ring}}}}
 			})
 			svg := clip.SVG(o)
-			for _, element := range still.Tree(Look{bar}, o).Children {
+			for _, element := range svgwriter.Tree(Look{bar}, o).Children {
 				for _, a := range element.Attrs {
 					if a.Name == "width" && !strings.Contains(svg, `width="`+a.Value+`"`) {
 						t.Errorf("%s, %s: the clip lacks the width %s: %s", name, theme, a.Value, svg)

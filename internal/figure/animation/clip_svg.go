@@ -7,7 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // ExtentAttribute returns the attribute of the look's only element that a Keyframe's Extent sets, and the text that
@@ -23,29 +23,29 @@ func (l Look) ExtentAttribute() (name, suffix string) {
 }
 
 // Elements returns the look as SVG elements whose colours are CSS variables. It uses o.Theme and o.Prefix.
-func (l Look) Elements(o still.Options) []still.Node {
-	o = still.Options{Theme: o.Theme, Prefix: o.Prefix, Inherit: true}
+func (l Look) Elements(o svgwriter.Options) []svgwriter.Node {
+	o = svgwriter.Options{Theme: o.Theme, Prefix: o.Prefix, Inherit: true}
 	if !l.isRing() {
-		return still.Tree(l, o).Children
+		return svgwriter.Tree(l, o).Children
 	}
 	circle := l[0]
 	circle.Kind = draw.Circle
-	elements := still.Tree(Look{circle}, o).Children
+	elements := svgwriter.Tree(Look{circle}, o).Children
 	set(&elements[0], "pathLength", strconv.Itoa(FullRing), "transform", "rotate(-90 "+number(circle.X)+" "+number(circle.Y)+")")
 	return elements
 }
 
 // SVG returns a document that plays the clip in a loop without scripts, also as an image. It shows the frame at StillMs
 // under reduced motion and in viewers without SMIL.
-func (c *Clip) SVG(o still.Options) string {
+func (c *Clip) SVG(o svgwriter.Options) string {
 	format := smil{clock: o.Prefix + "t"}
-	defs := still.Node{Name: "defs"}
+	defs := svgwriter.Node{Name: "defs"}
 	for i, look := range c.Looks {
 		if name, _ := look.ExtentAttribute(); name == "" {
 			defs.Children = append(defs.Children, look.Group(lookID(i, o), o.Theme))
 		}
 	}
-	playing, first := still.Node{Name: "g"}, still.Node{Name: "g"}
+	playing, first := svgwriter.Node{Name: "g"}, svgwriter.Node{Name: "g"}
 	set(&playing, "class", "i-off")
 	for _, s := range c.Sprites {
 		if s.Keyframes[0].Ms <= c.StillMs && c.StillMs < s.EndMs {
@@ -56,19 +56,19 @@ func (c *Clip) SVG(o still.Options) string {
 		}
 	}
 	format.Toggle(&first, true, []int{0, c.Ms})
-	root := still.Tree(nil, o)
+	root := svgwriter.Tree(nil, o)
 	root.Children = append(root.Children, defs, first, playing)
 	return format.loop(root, c.Ms)
 }
 
-func lookID(index int, o still.Options) string { return o.Prefix + "l" + strconv.Itoa(index) }
+func lookID(index int, o svgwriter.Options) string { return o.Prefix + "l" + strconv.Itoa(index) }
 
 // Group returns the look as one element. Its texts keep their width in any font.
-func (l Look) Group(id, theme string) still.Node {
-	group := still.Node{Name: "g"}
+func (l Look) Group(id, theme string) svgwriter.Node {
+	group := svgwriter.Node{Name: "g"}
 	set(&group, "id", id)
 	for i := range l {
-		for _, element := range l[i : i+1].Elements(still.Options{Theme: theme, Prefix: id + "s" + strconv.Itoa(i)}) {
+		for _, element := range l[i : i+1].Elements(svgwriter.Options{Theme: theme, Prefix: id + "s" + strconv.Itoa(i)}) {
 			if l[i].Kind == draw.Words {
 				fixWidth(&element, &l[i], diagram.TextWidth(l[i].Size, l[i].Runs...))
 			}
@@ -81,15 +81,15 @@ func (l Look) Group(id, theme string) still.Node {
 func (k Keyframe) offset() string { return number(k.X) + " " + number(k.Y) }
 
 // element returns a sprite at a keyframe.
-func (c *Clip) element(s *Sprite, start Keyframe, o still.Options) still.Node {
+func (c *Clip) element(s *Sprite, start Keyframe, o svgwriter.Options) svgwriter.Node {
 	look := c.Looks[s.Look]
-	element := still.Node{Name: "use"}
+	element := svgwriter.Node{Name: "use"}
 	if name, suffix := look.ExtentAttribute(); name == "" {
 		set(&element, "href", "#"+lookID(s.Look, o))
 	} else {
-		element = still.Node{Name: "g", Children: look.Elements(o)}
+		element = svgwriter.Node{Name: "g", Children: look.Elements(o)}
 		shape := &element.Children[0]
-		shape.Attrs = slices.DeleteFunc(shape.Attrs, func(a still.Attr) bool { return a.Name == name })
+		shape.Attrs = slices.DeleteFunc(shape.Attrs, func(a svgwriter.Attr) bool { return a.Name == name })
 		set(shape, name, number(start.Extent)+suffix)
 	}
 	set(&element, "transform", "translate("+start.offset()+")")
@@ -97,7 +97,7 @@ func (c *Clip) element(s *Sprite, start Keyframe, o still.Options) still.Node {
 }
 
 // animated returns a copy of a sprite's element with its timing.
-func (c *Clip) animated(element still.Node, s *Sprite, format smil) still.Node {
+func (c *Clip) animated(element svgwriter.Node, s *Sprite, format smil) svgwriter.Node {
 	element.Children = slices.Clone(element.Children)
 	start, end := s.Keyframes[0].Ms, min(s.EndMs, c.Ms)
 	keyframes := s.Keyframes
@@ -116,7 +116,7 @@ func (c *Clip) animated(element still.Node, s *Sprite, format smil) still.Node {
 }
 
 // interpolate adds an animation element for one value of some keyframes, unless that value is constant.
-func (f smil) interpolate(to *still.Node, keyframes []Keyframe, value func(Keyframe) string, name string, attrs ...string) {
+func (f smil) interpolate(to *svgwriter.Node, keyframes []Keyframe, value func(Keyframe) string, name string, attrs ...string) {
 	start := keyframes[0].Ms
 	length := keyframes[len(keyframes)-1].Ms - start
 	var values, times []string

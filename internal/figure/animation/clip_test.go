@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -77,12 +77,12 @@ func TestClipAgreesWithItsFrames(t *testing.T) {
 		var root struct {
 			Groups []smilNode `xml:"g"`
 		}
-		if err := xml.Unmarshal([]byte(clip.SVG(still.Options{})), &root); err != nil {
+		if err := xml.Unmarshal([]byte(clip.SVG(svgwriter.Options{})), &root); err != nil {
 			t.Fatal(err)
 		}
 		drawings := map[string]string{}
 		for i, look := range clip.Looks {
-			drawings[fmt.Sprint("#l", i)] = still.SVG(look, still.Options{Inherit: true})
+			drawings[fmt.Sprint("#l", i)] = svgwriter.SVG(look, svgwriter.Options{Inherit: true})
 		}
 		frame := homeFrames(t, size)
 		for ms := 0; ms < length; ms += 7 * SampleMs {
@@ -105,7 +105,7 @@ func TestClipAgreesWithItsFrames(t *testing.T) {
 					gauge := n.Children[0]
 					played.Extent, _ = gauge.Growth.valueAt(ms, cmp.Or(gauge.Width, gauge.Dashes))
 					drawn.Extent = shapes[0].W + shapes[0].Frac*FullRing
-				} else if drawings[n.Href] != still.SVG(shapes, still.Options{Inherit: true}) {
+				} else if drawings[n.Href] != svgwriter.SVG(shapes, svgwriter.Options{Inherit: true}) {
 					t.Fatalf("%s at %d ms: sprite %d does not look like %v", size.Name, ms, i, shapes)
 				}
 				if played.distance(drawn) > Tolerance+roundedTimes {

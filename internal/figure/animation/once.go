@@ -3,14 +3,14 @@ package animation
 import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // Once returns an svg element that plays some moves when it enters a page, and then shows their still. It needs
 // no script. For reduced motion, the page's style sheet must show the class i-on and hide the class i-off.
-func Once(shapes []draw.Shape, moves []diagram.Move, palette draw.Palette, o still.Options) still.Node {
+func Once(shapes []draw.Shape, moves []diagram.Move, palette draw.Palette, o svgwriter.Options) svgwriter.Node {
 	if len(moves) == 0 {
-		return still.Tree(palette.Suit(shapes), o)
+		return svgwriter.Tree(palette.Suit(shapes), o)
 	}
 	suited := make([]diagram.Move, len(moves))
 	for i, m := range moves {
@@ -26,4 +26,4 @@ func Once(shapes []draw.Shape, moves []diagram.Move, palette draw.Palette, o sti
 // inPage is smil without a clock. A page has the diagram's font, so its texts need no fixed width.
 type inPage struct{ smil }
 
-func (inPage) Shape(*still.Node, *draw.Shape) {}
+func (inPage) Shape(*svgwriter.Node, *draw.Shape) {}

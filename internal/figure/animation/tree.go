@@ -5,21 +5,21 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // Format writes the timing of layers for one kind of player.
 type Format interface {
 	// Shape can change an element that draws a shape.
-	Shape(element *still.Node, s *draw.Shape)
+	Shape(element *svgwriter.Node, s *draw.Shape)
 	// Toggle makes a group differ from the still during some intervals, each a start and an end in ms.
-	Toggle(group *still.Node, inStill bool, intervals []int)
+	Toggle(group *svgwriter.Node, inStill bool, intervals []int)
 	// Effect applies an effect to a group.
-	Effect(group *still.Node, e *Effect)
+	Effect(group *svgwriter.Node, e *Effect)
 }
 
 // Tree returns an svg element that shows the still. Adjacent shapes with the same timing share a group.
-func (a *Animation) Tree(o still.Options, format Format) still.Node {
+func (a *Animation) Tree(o svgwriter.Options, format Format) svgwriter.Node {
 	layers := append(slices.Clip(a.resting.layers), a.passing...)
 	shapes := make([]draw.Shape, len(layers))
 	for i, l := range layers {
@@ -27,8 +27,8 @@ func (a *Animation) Tree(o still.Options, format Format) still.Node {
 		shapes[i].ID = strconv.Itoa(i)
 	}
 	o.IDs = true
-	root := still.Tree(shapes, o)
-	var children, run []still.Node
+	root := svgwriter.Tree(shapes, o)
+	var children, run []svgwriter.Node
 	current := timing{visible: []int{0, a.ms}, inStill: true}
 	for _, element := range root.Children {
 		if last := len(element.Attrs) - 1; last >= 0 && element.Attrs[last].Name == "data-id" {
@@ -51,8 +51,8 @@ func (t timing) equal(o timing) bool {
 }
 
 // group wraps elements in a group that has their timing, unless they are always visible.
-func (a *Animation) group(elements []still.Node, t timing, format Format) []still.Node {
-	group, toggled := still.Node{Name: "g", Children: elements}, t.visible
+func (a *Animation) group(elements []svgwriter.Node, t timing, format Format) []svgwriter.Node {
+	group, toggled := svgwriter.Node{Name: "g", Children: elements}, t.visible
 	if t.inStill {
 		toggled = gaps(t.visible, a.ms)
 	}
@@ -61,7 +61,7 @@ func (a *Animation) group(elements []still.Node, t timing, format Format) []stil
 	}
 	for i, e := range t.effects {
 		if i > 0 {
-			group = still.Node{Name: "g", Children: []still.Node{group}}
+			group = svgwriter.Node{Name: "g", Children: []svgwriter.Node{group}}
 		}
 		format.Effect(&group, e)
 	}
@@ -69,7 +69,7 @@ func (a *Animation) group(elements []still.Node, t timing, format Format) []stil
 		set(&group, "display", "none")
 	}
 	format.Toggle(&group, t.inStill, toggled)
-	return []still.Node{group}
+	return []svgwriter.Node{group}
 }
 
 // gaps returns the intervals from 0 to end that some intervals leave free.
@@ -84,8 +84,8 @@ func gaps(intervals []int, end int) (free []int) {
 }
 
 // set adds attributes, each a name and a value.
-func set(n *still.Node, attrs ...string) {
+func set(n *svgwriter.Node, attrs ...string) {
 	for i := 0; i < len(attrs); i += 2 {
-		n.Attrs = append(n.Attrs, still.Attr{Name: attrs[i], Value: attrs[i+1]})
+		n.Attrs = append(n.Attrs, svgwriter.Attr{Name: attrs[i], Value: attrs[i+1]})
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -111,7 +111,7 @@ func (j *Job) Next() (content string, stays time.Duration, percent int, ok bool)
 	case o.Format == GIF || o.Format == WebM:
 		var shapes []draw.Shape
 		shapes, stays, _ = j.Frame()
-		content = still.SVG(shapes, still.Options{W: j.W, H: j.H, Theme: o.Theme, Bg: true})
+		content = svgwriter.SVG(shapes, svgwriter.Options{W: j.W, H: j.H, Theme: o.Theme, Bg: true})
 	default:
 		content = j.sample()
 	}
@@ -148,7 +148,7 @@ func (j *Job) sample() string {
 			return j.html(ms)
 		case j.isDone:
 			t := j.takes[0]
-			return t.sampled(ms).SVG(still.Options{W: j.W, H: j.H, Title: j.title, Desc: t.still.says, Theme: j.options.Theme, Bg: true}) + "\n"
+			return t.sampled(ms).SVG(svgwriter.Options{W: j.W, H: j.H, Title: j.title, Desc: t.still.says, Theme: j.options.Theme, Bg: true}) + "\n"
 		}
 		j.at += animation.SampleMs * time.Millisecond
 	}

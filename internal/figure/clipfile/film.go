@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // Film is a clip whose frames and words come from the caller, and not from a recording.
@@ -66,7 +66,7 @@ func (f Film) StillFrame(o Options) (shapes []draw.Shape, w, h float64, sentence
 func Picture(shot Shot, title string, o Options) (svg string, w, h float64) {
 	start := func(Size) Camera { return func(time.Duration) Shot { return shot } }
 	shapes, w, h, sentence := Film{Start: start}.StillFrame(o)
-	return still.SVG(shapes, still.Options{W: w, H: h, Title: title, Desc: sentence, Theme: o.Theme, Bg: true}), w, h
+	return svgwriter.SVG(shapes, svgwriter.Options{W: w, H: h, Title: title, Desc: sentence, Theme: o.Theme, Bg: true}), w, h
 }
 
 // shoot returns the graph of a film, and updates the words around it.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -50,7 +50,7 @@ func (j *Job) html(ms int) string {
 <meta name="generator" content="Informerscope">
 <link rel="icon" href="data:,">
 <title>` + title + `</title>
-<style>` + colours(j.options.Theme) + "body{font-family:" + still.Sans + "}\n" + playerStyle + `</style>
+<style>` + colours(j.options.Theme) + "body{font-family:" + svgwriter.Sans + "}\n" + playerStyle + `</style>
 <main>
 <h1>` + title + `</h1>
 <noscript>` + say("clip.noscript") + `</noscript>
@@ -66,12 +66,12 @@ func (j *Job) html(ms int) string {
 }
 
 func colours(theme string) string {
-	dark := ":root{color-scheme:dark;" + still.Vars(draw.Dark()) + "}"
+	dark := ":root{color-scheme:dark;" + svgwriter.Vars(draw.Dark()) + "}"
 	switch theme {
 	case "dark":
 		return dark
 	case "auto":
 		return colours("light") + "@media (prefers-color-scheme:dark){" + dark + "}"
 	}
-	return ":root{" + still.Vars(still.Palette(theme)) + "}"
+	return ":root{" + svgwriter.Vars(svgwriter.Palette(theme)) + "}"
 }

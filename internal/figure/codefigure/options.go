@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/listing/walk"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Place says where a picture has its listing.
@@ -45,7 +45,7 @@ type Program interface {
 }
 
 // Step returns the lines of step n of a timeline.
-func (o *Options) Step(line *model.Timeline, n int, view, lang string) *listing.Step {
+func (o *Options) Step(line *timeline.Timeline, n int, view, lang string) *listing.Step {
 	var w *walk.Walk
 	if o.Program != nil {
 		w = o.Program.Walk(n)

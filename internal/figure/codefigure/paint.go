@@ -9,8 +9,8 @@ import (
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/text/linebreak"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Copyright is the short form of the first sentence of upstream.Notice.
@@ -117,7 +117,7 @@ func (p *painter) code(row listing.Row) (end float64) {
 	for _, part := range Wrap(row, int((p.width-gutter-pad)/columnWidth)) {
 		var runs []draw.Run
 		for _, span := range part.Spans {
-			runs = append(runs, draw.Run{Text: span.Text, Mono: true, Bold: span.Style == model.Word})
+			runs = append(runs, draw.Run{Text: span.Text, Mono: true, Bold: span.Style == timeline.Word})
 		}
 		end = gutter + draw.Width(runs, codeSize)
 		size := codeSize * min(1, (p.width-gutter)/max(1, end-gutter)) // a name can be longer than a row
@@ -164,9 +164,9 @@ func wrap(run draw.Run, width, size float64) (lines []draw.Run) {
 }
 
 // Wrap returns a row's indented code in parts of at most some columns. A fold is an ellipsis.
-func Wrap(row listing.Row, columns int) []model.Row {
+func Wrap(row listing.Row, columns int) []timeline.Row {
 	if row.State == listing.Fold {
 		row.Text = "…"
 	}
-	return model.Rows(&core.Func{Lines: []string{strings.Repeat("\t", row.Indent) + row.Text}}, columns)
+	return timeline.Rows(&core.Func{Lines: []string{strings.Repeat("\t", row.Indent) + row.Text}}, columns)
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 func withoutSpaces(s string) string { return strings.Join(strings.Fields(s), "") }
@@ -67,7 +67,7 @@ func addStep(t *testing.T, lib *listing.Library) *listing.Step {
 		t.Fatal(err)
 	}
 	o := Options{Library: lib, Author: run.Author}
-	return o.Step(model.Played(run), 1, "workqueue", "en")
+	return o.Step(timeline.Played(run), 1, "workqueue", "en")
 }
 
 func TestWithoutTextAPictureShowsTheLink(t *testing.T) {

@@ -3,7 +3,7 @@ package export
 import (
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/animation"
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/screen/route"
@@ -13,7 +13,7 @@ import (
 
 // Figure is one of the gallery's figures in one language. The web app and the static site offer the same files.
 type Figure struct {
-	figures.Figure
+	catalog.Figure
 	Source         string // the scenario for an author to edit
 	Title, Caption string
 	Cover          int // the step that a still image shows
@@ -23,7 +23,7 @@ type Figure struct {
 }
 
 // RunFigure runs the scenario of a figure.
-func RunFigure(of figures.Figure, lang string) (*Figure, error) {
+func RunFigure(of catalog.Figure, lang string) (*Figure, error) {
 	source, err := of.Source(lang)
 	if err != nil {
 		return nil, err
@@ -32,7 +32,7 @@ func RunFigure(of figures.Figure, lang string) (*Figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &Figure{Figure: of, Source: source, Title: l.Title, Cover: figures.Cover(l), look: film.Look{Lang: lang, Layout: figure.EmbedLayout}}
+	f := &Figure{Figure: of, Source: source, Title: l.Title, Cover: catalog.Cover(l), look: film.Look{Lang: lang, Layout: figure.EmbedLayout}}
 	if f.film, err = film.Record(l, l.Engines[len(l.Engines)-1]); err != nil {
 		return nil, err
 	}
@@ -49,16 +49,16 @@ func (f *Figure) PhoneStill() film.Picture {
 }
 
 // Steps returns the number of steps in the animation.
-func (f *Figure) Steps() int { return f.film.Last() - figures.FirstStep + 1 }
+func (f *Figure) Steps() int { return f.film.Last() - catalog.FirstStep + 1 }
 
 // Animation returns the frames of all steps.
 func (f *Figure) Animation() *film.Reel {
-	reel := f.film.Reel(figures.FirstStep, f.film.Last(), film.Look{Lang: f.look.Lang, Layout: figure.PhoneLayout})
+	reel := f.film.Reel(catalog.FirstStep, f.film.Last(), film.Look{Lang: f.look.Lang, Layout: figure.PhoneLayout})
 	reel.Tick = animation.FrameTime
 	return reel
 }
 
 // Standalone returns the content of the figure's HTML file. packed is Source as the URL parameter iq has it.
 func (f *Figure) Standalone(packed, app string, lib *listing.Library) *standalone.Doc {
-	return Standalone(f.film, figures.FirstStep, f.film.Last(), route.Hash{Lang: f.look.Lang, Packed: packed}, app, lib, true)
+	return Standalone(f.film, catalog.FirstStep, f.film.Last(), route.Hash{Lang: f.look.Lang, Packed: packed}, app, lib, true)
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // AssetsFile is where the build puts Assets.String for the web app, relative to the folder web.
@@ -90,9 +90,9 @@ var themes = []string{"light", "dark", "hc"}
 // colours returns the CSS variables of each theme, under the names of both the diagrams and the style sheets.
 func colours() string {
 	rule := func(selector, scheme string, p draw.Palette) string {
-		return selector + "{" + still.Vars(p) + strings.ReplaceAll(still.Vars(p), "--i-", "--") + "--scheme:" + scheme + "}"
+		return selector + "{" + svgwriter.Vars(p) + strings.ReplaceAll(svgwriter.Vars(p), "--i-", "--") + "--scheme:" + scheme + "}"
 	}
-	return rule("[data-theme]", "light", draw.Light()) + rule("[data-theme=hc]", "light", still.Palette("hc")) +
+	return rule("[data-theme]", "light", draw.Light()) + rule("[data-theme=hc]", "light", svgwriter.Palette("hc")) +
 		rule("[data-theme=dark]", "dark", draw.Dark()) +
 		"@media (prefers-color-scheme:dark){" + rule("[data-theme=auto]", "dark", draw.Dark()) + "}"
 }

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // paints holds the CSS declarations of each class that compact has given out.
@@ -15,14 +15,14 @@ type paints struct {
 }
 
 // compact replaces the paint and the font of a drawing's elements by a class.
-func (p *paints) compact(n *still.Node) {
-	var kept []still.Attr
+func (p *paints) compact(n *svgwriter.Node) {
+	var kept []svgwriter.Attr
 	declarations := ""
 	for _, a := range n.Attrs {
 		family, _, _ := strings.Cut(a.Name, "-")
 		switch {
-		case a.Name == "xml:space" || a.Name == "xmlns" || a.Value == still.Sans: // standalone.css has these
-		case a.Value == still.Mono:
+		case a.Name == "xml:space" || a.Name == "xmlns" || a.Value == svgwriter.Sans: // standalone.css has these
+		case a.Value == svgwriter.Mono:
 			declarations += "font-family:var(--mono);"
 		case a.Name == "font-size":
 			declarations += a.Name + ":" + a.Value + "px;"

@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -64,8 +64,8 @@ func (f Figure) add(in *dom.Node, class, prefix string, p *paints) []*draw.Shape
 	return drawn
 }
 
-func (f Figure) tree(a *animation.Animation, prefix string) (svg still.Node, drawn []*draw.Shape) {
-	svg = a.Tree(still.Options{W: f.W, H: f.H, Margin: scene.Margin, Inherit: true, Prefix: prefix}, scripted{&drawn})
+func (f Figure) tree(a *animation.Animation, prefix string) (svg svgwriter.Node, drawn []*draw.Shape) {
+	svg = a.Tree(svgwriter.Options{W: f.W, H: f.H, Margin: scene.Margin, Inherit: true, Prefix: prefix}, scripted{&drawn})
 	return svg, drawn
 }
 
@@ -84,11 +84,11 @@ func (f Figure) animation() *animation.Animation {
 // scripted writes an animation as attributes for web/standalone-diagram.js.
 type scripted struct{ drawn *[]*draw.Shape }
 
-func set(n *still.Node, name, value string) {
-	n.Attrs = append(n.Attrs, still.Attr{Name: name, Value: value})
+func set(n *svgwriter.Node, name, value string) {
+	n.Attrs = append(n.Attrs, svgwriter.Attr{Name: name, Value: value})
 }
 
-func (f scripted) Shape(element *still.Node, s *draw.Shape) {
+func (f scripted) Shape(element *svgwriter.Node, s *draw.Shape) {
 	*f.drawn = append(*f.drawn, s)
 	if s.ID == FocusID || isSubject(*s) {
 		set(element, "data-id", FocusID)
@@ -96,13 +96,13 @@ func (f scripted) Shape(element *still.Node, s *draw.Shape) {
 	setKey(element, s)
 }
 
-func setKey(element *still.Node, s *draw.Shape) {
+func setKey(element *svgwriter.Node, s *draw.Shape) {
 	if diagram.IsBody(s) {
 		set(element, "data-key", text.Visible(s.Key))
 	}
 }
 
-func (scripted) Toggle(group *still.Node, _ bool, intervals []int) {
+func (scripted) Toggle(group *svgwriter.Node, _ bool, intervals []int) {
 	set(group, "data-toggle", joinTimes(intervals))
 }
 
@@ -114,7 +114,7 @@ func joinTimes(times []int) string {
 	return strings.Join(words, " ")
 }
 
-func (scripted) Effect(group *still.Node, e *animation.Effect) {
+func (scripted) Effect(group *svgwriter.Node, e *animation.Effect) {
 	easing := "out"
 	if e.EasesIn {
 		easing = "in-out"

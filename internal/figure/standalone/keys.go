@@ -5,7 +5,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/keycolour"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -46,7 +46,7 @@ func addCaption(in *dom.Node, caption []keycolour.Span) {
 	for _, s := range caption {
 		element := in
 		if s.Key != "" {
-			element = in.Add("span", "").Set("data-key", text.Visible(s.Key)).Set("style", "color:"+still.Var(s.Ink))
+			element = in.Add("span", "").Set("data-key", text.Visible(s.Key)).Set("style", "color:"+svgwriter.Var(s.Ink))
 		}
 		addSpans(element, []text.Span{s.Span})
 	}

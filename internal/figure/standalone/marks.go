@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // Mark is what a figure shows at a line of source. Its times refer to the figure's motion, ms.
@@ -23,7 +23,7 @@ type Mark struct {
 // markTable collects the marks of all figures, and the shapes that only their pictures have.
 type markTable struct {
 	figures []string
-	spares  []still.Node
+	spares  []svgwriter.Node
 	spareOf map[string]int // by animation.LookOf
 }
 
@@ -76,11 +76,11 @@ func (t *markTable) spare(look string, s *draw.Shape) int {
 		return index
 	}
 	index := len(t.spares)
-	elements := still.Tree([]draw.Shape{*s}, still.Options{Inherit: true, Prefix: "s" + strconv.Itoa(index)}).Children
+	elements := svgwriter.Tree([]draw.Shape{*s}, svgwriter.Options{Inherit: true, Prefix: "s" + strconv.Itoa(index)}).Children
 	if len(elements) == 0 {
 		return -1
 	}
-	element := still.Node{Name: "g", Children: elements}
+	element := svgwriter.Node{Name: "g", Children: elements}
 	if len(elements) == 1 {
 		element = elements[0]
 	}
@@ -91,7 +91,7 @@ func (t *markTable) spare(look string, s *draw.Shape) int {
 }
 
 func (t *markTable) template(p *paints) *dom.Node {
-	tree := still.Node{Name: "svg", Children: t.spares}
+	tree := svgwriter.Node{Name: "svg", Children: t.spares}
 	p.compact(&tree)
 	return dom.New("template").Set("data-marks", strings.Join(t.figures, ";")).Append(dom.Drawing(&tree))
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // Value is an index value that a reader can select.
@@ -16,10 +16,10 @@ type Value struct {
 }
 
 // addValues lays a button over each value.
-func addValues(svg *still.Node, values []Value) {
+func addValues(svg *svgwriter.Node, values []Value) {
 	const pad = 3
 	for _, v := range values {
-		svg.Children = append(svg.Children, still.Node{Name: "rect", Attrs: []still.Attr{
+		svg.Children = append(svg.Children, svgwriter.Node{Name: "rect", Attrs: []svgwriter.Attr{
 			{Name: "data-call", Value: v.Commands},
 			{Name: "x", Value: round(v.X0 - pad)}, {Name: "width", Value: round(v.X1 - v.X0 + 2*pad)},
 			{Name: "y", Value: round(v.Y0 - pad)}, {Name: "height", Value: round(v.Y1 - v.Y0 + 2*pad)},

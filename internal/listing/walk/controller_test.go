@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/listing/walk"
 	"github.com/informerscope/informerscope/internal/testing/linecheck"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // controllerLines returns the lines of the workers and the workqueues.
@@ -27,7 +27,7 @@ func controllerLines(w *walk.Walk) (lines []string) {
 
 func TestAnOpenedPipelineRunsTheLinesOfItsLoop(t *testing.T) {
 	compared := 0
-	eachTimeline(linecheck.Published(t), func(name string, line *model.Timeline) {
+	eachTimeline(linecheck.Published(t), func(name string, line *timeline.Timeline) {
 		for n := 1; line.IsLoop() && n <= line.Last(); n++ {
 			opened := stepview.Walk(line.Open(n, loop.Selection{Plan: "all"}), n)
 			checkShape(t, name, opened)

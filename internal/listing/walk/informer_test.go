@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope/internal/testing/linecheck"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // informerWalk returns the walk of some commands, on a synced informer with a@1 on n1 and b@2 on n2.
@@ -33,7 +33,7 @@ run until idle
 
 step test {
 ` + strings.ReplaceAll(commands, "; ", "\n") + "\nrun until idle\n}\n"
-	return stepview.Walk(model.Played(must(must(scenarios.Parse("notes.iq", text)).Run(engine))), 2)
+	return stepview.Walk(timeline.Played(must(must(scenarios.Parse("notes.iq", text)).Run(engine))), 2)
 }
 
 func TestInformerNotesCarryTheValues(t *testing.T) {
@@ -99,7 +99,7 @@ func TestTheDiagramChangesAtTheLineThatWrites(t *testing.T) {
 		trace.NotePush: "pop:1468 pop:1471",
 		trace.ReflRV:   "list:780 watchList:905 handleAnyWatch:1075",
 	}
-	eachTimeline(append(linecheck.Published(t), linecheck.Rare(t)...), func(name string, line *model.Timeline) {
+	eachTimeline(append(linecheck.Published(t), linecheck.Rare(t)...), func(name string, line *timeline.Timeline) {
 		for n := 1; n <= line.Last() && !line.IsLoop(); n++ {
 			w := stepview.Walk(line, n)
 			for _, e := range walk.InSourceOrder(line.At(n-1), line.Events(n)) {

@@ -18,7 +18,7 @@ import (
 	"github.com/informerscope/informerscope/internal/listing/walk"
 	"github.com/informerscope/informerscope/internal/testing/linecheck"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // damaged returns a random stretch of events, with gaps if lossy is set.
@@ -33,7 +33,7 @@ func damaged(r *rand.Rand, events []trace.Event, lossy bool) []trace.Event {
 func TestAnySliceOfEventsHasAWalk(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 1))
 	backoff := walk.Backoff{Base: 5e6, Max: 1000e9}
-	eachTimeline(linecheck.Scenarios(t), func(name string, line *model.Timeline) {
+	eachTimeline(linecheck.Scenarios(t), func(name string, line *timeline.Timeline) {
 		for n := 1; n <= line.Last(); n++ {
 			for _, lossy := range []bool{false, true} {
 				where, events := fmt.Sprint(name, ", step ", n), damaged(r, line.Events(n), lossy)
@@ -53,7 +53,7 @@ func TestARecordingMarksNoLines(t *testing.T) {
 		text := must(os.ReadFile(filepath.Join("../../../core/trace/testdata", name+".jsonl")))
 		rec := must(trace.ReadJSON(strings.NewReader(string(text))))
 		checkShape(t, name, walk.Of(state.New(rec), rec.Since(1)))
-		line := model.New(rec, 0, nil)
+		line := timeline.New(rec, 0, nil)
 		line.CutAt("all", rec.Len(), 0)
 		if w := stepview.Walk(line, 1); w.Reason != "recorded" || len(w.Stops) > 0 {
 			t.Errorf("%s has %d lines and the reason %q", name, len(w.Stops), w.Reason)
@@ -93,7 +93,7 @@ func TestALargeStepIsBounded(t *testing.T) {
 		for i := range objects {
 			do(t, world, fmt.Sprintf(each, i))
 		}
-		line := model.New(world.Recorder(), world.Recorder().Len(), nil)
+		line := timeline.New(world.Recorder(), world.Recorder().Len(), nil)
 		do(t, world, step...)
 		line.Cut("large", world.Now())
 		var w *walk.Walk

@@ -18,7 +18,7 @@ import (
 	"github.com/informerscope/informerscope/internal/testing/linecheck"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 func must[T any](value T, err error) T {
@@ -29,10 +29,10 @@ func must[T any](value T, err error) T {
 }
 
 // eachTimeline plays scenarios on all their engines and queues.
-func eachTimeline(lessons []*scenarios.Lesson, visit func(name string, line *model.Timeline)) {
+func eachTimeline(lessons []*scenarios.Lesson, visit func(name string, line *timeline.Timeline)) {
 	for _, l := range lessons {
 		for _, run := range must(l.Runs()) {
-			visit(l.ID+" on "+run.Setting(), model.Played(run))
+			visit(l.ID+" on "+run.Setting(), timeline.Played(run))
 		}
 	}
 }
@@ -98,7 +98,7 @@ func valueOf(stop walk.Stop, name string) (value string) {
 
 func TestEveryNoteIsReachedAndFilled(t *testing.T) {
 	all, reached, problems := readNotes(t), map[string]bool{}, map[string]string{}
-	eachTimeline(linecheck.Scenarios(t), func(name string, line *model.Timeline) {
+	eachTimeline(linecheck.Scenarios(t), func(name string, line *timeline.Timeline) {
 		for n := 1; n <= line.Last(); n++ {
 			w, where := stepview.Walk(line, n), fmt.Sprint(name, ", step ", n)
 			checkShape(t, where, w)
@@ -138,7 +138,7 @@ func TestEveryNoteIsReachedAndFilled(t *testing.T) {
 
 func TestEveryPublishedStepHasACallOrAReason(t *testing.T) {
 	all := readNotes(t)
-	eachTimeline(linecheck.Published(t), func(name string, line *model.Timeline) {
+	eachTimeline(linecheck.Published(t), func(name string, line *timeline.Timeline) {
 		for n := 1; n <= line.Last(); n++ {
 			w := stepview.Walk(line, n)
 			if _, ok := all["remarks:"+w.Reason]; !ok && len(w.Stops) == 0 {

@@ -11,16 +11,16 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Place returns what [scenarios.Complete] needs at a line, where before is the text before the cursor.
-// run and timeline are those of the host's diagram, or nil. An assertion is completed with the actual state
+// run and played are those of the host's diagram, or nil. An assertion is completed with the actual state
 // only if nothing above its line has changed since that run.
-func (m *Model) Place(line int, before string, run *scenarios.Run, timeline *model.Timeline) scenarios.Place {
+func (m *Model) Place(line int, before string, run *scenarios.Run, played *timeline.Timeline) scenarios.Place {
 	place := scenarios.Place{Text: m.Text, Line: line, Before: before}
 	if m.InPost() && m.shownRun != nil {
-		run, timeline = m.shownRun, model.Played(m.shownRun)
+		run, played = m.shownRun, timeline.Played(m.shownRun)
 	}
 	if run == nil {
 		return place
@@ -30,7 +30,7 @@ func (m *Model) Place(line int, before string, run *scenarios.Run, timeline *mod
 	}
 	if textAbove(m.Text, line) == textAbove(m.shownText, line) {
 		step := StepAt(run, line)
-		now, previous := timeline.At(step), timeline.At(max(step-1, 0))
+		now, previous := played.At(step), played.At(max(step-1, 0))
 		place.Holds = func(view string) string { return now.View(view, previous.CallCount, previous.APICount) }
 	}
 	return place

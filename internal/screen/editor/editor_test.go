@@ -9,9 +9,9 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/domtest"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 const twoSteps = "id: x\nworkers: W1\n\nAdd a\n----\nq=[a]\n\n@owed a waits.\n\nAdd b\n"
@@ -205,7 +205,7 @@ func TestTheLinkTakesOnlyTheCompressionOfTheCurrentText(t *testing.T) {
 func TestCompletionOffersTheStateOnlyBelowUnchangedLines(t *testing.T) {
 	h := newHost(t)
 	offersState := func() bool {
-		_, options := scenarios.Complete("en", h.Place(12, "q", h.run, model.Played(h.run)))
+		_, options := scenarios.Complete("en", h.Place(12, "q", h.run, timeline.Played(h.run)))
 		return slices.ContainsFunc(options, func(o scenarios.Option) bool { return o.Text == "q=[a b]" })
 	}
 	h.write(twoSteps + "----\n")

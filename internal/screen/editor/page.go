@@ -14,7 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Page is the screen of the editor. It shows the figure of a post, or plays the text's last run as a lesson.
@@ -214,7 +214,7 @@ func (p *Page) unlinkSource() {
 // showRun shows a new run, and keeps the current step.
 func (p *Page) showRun(run *scenarios.Run) {
 	p.Stop()
-	h := &stage.Playhead{Lesson: run.Lesson, Run: run, Engine: run.Engine, World: run.World, Speed: 1, Line: model.Played(run)}
+	h := &stage.Playhead{Lesson: run.Lesson, Run: run, Engine: run.Engine, World: run.World, Speed: 1, Line: timeline.Played(run)}
 	p.ResolveStepIDs(run.Lesson)
 	if text := p.Model.staged.text; p.Head() == nil || text != p.asked { // an edit can change or move any question
 		*p.Ask, p.asked = stage.Ask{}, text

@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/figure/export"
-	"github.com/informerscope/informerscope/internal/figure/figures"
-	"github.com/informerscope/informerscope/internal/figure/host"
+	"github.com/informerscope/informerscope/internal/figure/figurehost"
 	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/listing"
@@ -36,7 +36,7 @@ var web = os.DirFS("../../../web")
 
 // commandHost is the host of render, without a copy of the web app.
 var commandHost = sync.OnceValue(func() figure.Host {
-	h := host.New(context.Background(), web)
+	h := figurehost.New(context.Background(), web)
 	h.App = func() (figure.App, error) { return figure.App{URL: "app.html"}, nil }
 	return h
 })
@@ -133,7 +133,7 @@ func TestTheEditorAcceptsTheBlocksOfTheGuideAndTheGallery(t *testing.T) {
 	for _, block := range p.Blocks {
 		texts = append(texts, block.Text, figure.Fenced(block.Text))
 	}
-	for _, f := range figures.All {
+	for _, f := range catalog.All {
 		texts = append(texts, f.CodeBlock())
 	}
 	b := openTab(t, "#p=edit", nil)

@@ -13,12 +13,12 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/film"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // forPost returns a picture as SVG. It is light in every theme, because most posts are.
 func forPost(pic film.Picture) string {
-	return still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Theme: "light", Bg: true})
+	return svgwriter.SVG(pic.Shapes, svgwriter.Options{W: pic.W, H: pic.H, Theme: "light", Bg: true})
 }
 
 func (g *Gallery) saved(file string) string { return g.Say("share.saved", "file", file) }

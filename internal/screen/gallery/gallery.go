@@ -4,8 +4,8 @@ package gallery
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/figure/export"
-	"github.com/informerscope/informerscope/internal/figure/figures"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/effect"
@@ -58,7 +58,7 @@ type figure struct {
 // New runs the scenarios of all figures.
 func New(host Host, lang string) *Gallery {
 	g := &Gallery{Host: host, Lang: lang, figures: map[string]*figure{}}
-	for _, of := range figures.All {
+	for _, of := range catalog.All {
 		exported, err := export.RunFigure(of, lang)
 		if err != nil {
 			panic("gallery: the built-in figure " + of.ID + ": " + err.Error())
@@ -74,12 +74,12 @@ func (f *figure) titleID() string   { return "figure-" + f.ID }
 func (f *figure) stillID() string   { return "figure-still-" + f.ID }
 func (f *figure) snippetID() string { return "figure-snippet-" + f.ID }
 
-func groupID(group figures.Group) string { return "figures-" + group.ID }
+func groupID(group catalog.Group) string { return "figures-" + group.ID }
 
 // Contents returns a button for each group of figures, and one for the lessons.
 func (g *Gallery) Contents() *dom.Node {
 	var buttons []*dom.Node
-	for _, group := range figures.Groups {
+	for _, group := range catalog.Groups {
 		buttons = append(buttons, g.jump(groupID(group), g.Say(group.TitleKey())))
 	}
 	buttons = append(buttons, g.jump(LessonsID, g.Say("figures.group.lessons")))
@@ -91,7 +91,7 @@ func (g *Gallery) View() *dom.Node {
 	guide := strings.Replace(guideURL, "LANG/", strings.TrimPrefix(g.Lang+"/", "en/"), 1)
 	guideLink := dom.A().Href(guide).Target("_blank").Rel("noopener").Text(g.Say("figures.guide"))
 	body := []*dom.Node{dom.P().Body(dom.Text(g.Say("figures.lead")+" "), guideLink)}
-	for _, group := range figures.Groups {
+	for _, group := range catalog.Groups {
 		var cards []*dom.Node
 		for _, of := range group.Figures {
 			cards = append(cards, g.card(g.figures[of.ID]))
@@ -130,7 +130,7 @@ func (g *Gallery) card(f *figure) *dom.Node {
 	image := dom.Div().ID(f.stillID()).Role("img").Aria("label", g.Say("figures.play", "title", f.Title))
 	picture := dom.A().Class("still").Body(image)
 	edit := dom.A().DataSet("act", "figure-edit").Text(g.Say("figures.edit"))
-	picture.Href(g.Link(route.Hash{Page: "lesson", Lesson: f.ID, Step: figures.FirstStep}))
+	picture.Href(g.Link(route.Hash{Page: "lesson", Lesson: f.ID, Step: catalog.FirstStep}))
 	if f.packed != "" {
 		edit.Href(g.Link(route.Hash{Page: "edit", File: true, Packed: f.packed, Step: f.Cover}))
 	}

@@ -1,15 +1,15 @@
 package gallery
 
 import (
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/figure/export"
-	"github.com/informerscope/informerscope/internal/figure/figures"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // maxPhoneWidth is the widest window, in CSS pixels, in which the figures have the phone layout.
@@ -57,12 +57,12 @@ func (p *Page) drawGallery(from int) {
 	if !p.Shows(p) {
 		return
 	}
-	look := p.Lang() + still.Vars(p.Palette())
+	look := p.Lang() + svgwriter.Vars(p.Palette())
 	figureLook, picture := look, (*export.Figure).Still
 	if p.Window.W <= maxPhoneWidth {
 		figureLook, picture = look+"phone", (*export.Figure).PhoneStill
 	}
-	for _, of := range figures.All {
+	for _, of := range catalog.All {
 		f := p.figures.figures[of.ID]
 		if el := browser.Element(f.stillID()); el.Truthy() && el.Get("dataset").Get("look").String() != figureLook {
 			el.Get("dataset").Set("look", figureLook)

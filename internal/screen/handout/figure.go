@@ -21,8 +21,8 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Sizes on paper, in CSS px. web/handout.css sets the margins that leave this room on both A4 and Letter.
@@ -132,7 +132,7 @@ func (s *sheet) drawExercise(x *scenarios.Exercise, link route.Hash) []picture {
 	if err != nil {
 		return nil
 	}
-	line := model.New(world.Recorder(), world.Recorder().Len(), func(start *state.State) {
+	line := timeline.New(world.Recorder(), world.Recorder().Len(), func(start *state.State) {
 		for _, name := range x.Workers {
 			start.AddWorker(name)
 		}

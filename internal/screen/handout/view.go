@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // ink is the palette of a figure in every theme.
@@ -126,7 +126,7 @@ func (s *sheet) exerciseView(id string, pt *part, x *scenarios.Exercise) *dom.No
 func (s *sheet) block(id string, pictures []picture, words ...*dom.Node) *dom.Node {
 	out := dom.Div().Class("block")
 	for i, pic := range pictures {
-		options := still.Options{W: pic.w, H: pic.h, Margin: edge, Prefix: fmt.Sprint("handout-", id, "-", i)}
+		options := svgwriter.Options{W: pic.w, H: pic.h, Margin: edge, Prefix: fmt.Sprint("handout-", id, "-", i)}
 		drawing := dom.Div().Role("img").Aria("label", cmp.Or(pic.alt, s.say("handout.figure"))).Body(browser.Picture(options, pic.shapes, ink))
 		shown := dom.Figure().Set("style", fmt.Sprintf("width:%.2fpx", (pic.w+2*edge)*pic.scale()))
 		if pic.side != "" {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // draft is the embed that the user prepares in the Share dialog. It does not affect the running graph.
@@ -32,8 +32,8 @@ func (m *Model) Shared() demo.Link { return m.draft.link }
 func (m *Model) SharedPicture(lang string, t Text, theme string) (svg string, w, h float64) {
 	size := demo.Medium
 	shapes := New(m.draft.link).Frame(Env{Lang: lang, Text: t, Size: size}).Shapes
-	o := still.Options{W: size.W, H: size.H, Title: t("front.title"), Desc: t("front.alt"), Theme: theme, Bg: true}
-	return still.SVG(shapes, o), size.W, size.H
+	o := svgwriter.Options{W: size.W, H: size.H, Title: t("front.title"), Desc: t("front.alt"), Theme: theme, Bg: true}
+	return svgwriter.SVG(shapes, o), size.W, size.H
 }
 
 // ShareFields returns the fields that edit the draft.

@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // Env is what the view needs from the page. Lang, Text, Palette and Href are required.
@@ -75,7 +75,7 @@ func (m *Model) Figure(env Env) *dom.Node {
 		status = spoken(*m.announced, env.Text)
 	}
 	figure := dom.Section().ID("front").Class("front-figure").DataSet("size", env.Size.Name)
-	figure.Attr("style", still.Vars(env.Palette)+"--ratio:"+decimal(env.Size.W/env.Size.H))
+	figure.Attr("style", svgwriter.Vars(env.Palette)+"--ratio:"+decimal(env.Size.W/env.Size.H))
 	return figure.Body(
 		m.sentenceLine(env),
 		dom.Div().Class("front-body").Body(m.graph(env), m.sliderRow(env)),
@@ -89,7 +89,7 @@ func (m *Model) sentenceLine(env Env) *dom.Node {
 	token := dom.Span().Class("front-token").Hidden(s.Key == "")
 	if s.Key != "" {
 		named := m.demo.Graph().Legend().Token(s.Key).Fit(diagram.SmallToken, env.Size.W/5)
-		token.Role("img").Aria("label", s.Key).Title(s.Key).Style("background", still.Var(named.Ink)).Text(named.Tag)
+		token.Role("img").Aria("label", s.Key).Title(s.Key).Style("background", svgwriter.Var(named.Ink)).Text(named.Tag)
 	}
 	hold, release := env.send(holdSentence{true}), env.send(holdSentence{false})
 	why := dom.A().DataSet("act", "why").Href(env.Href("lesson", s.Lesson)).Body(dom.Text(t("front.why")), chevron())

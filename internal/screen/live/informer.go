@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/wasm/feed"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // informer is the simulation of one kind. That of the first kind also has the workqueue and the workers.
@@ -18,7 +18,7 @@ type informer struct {
 	res   feed.Resource
 	run   int
 	world *sim.World
-	line  *model.Timeline
+	line  *timeline.Timeline
 	notes *history.Informer
 	swept uint64 // the last event before history was dropped
 }
@@ -51,7 +51,7 @@ func (l *Live) newWorld(index int, r feed.Resource, plan listPlan) (*sim.World, 
 func (l *Live) newInformer(r feed.Resource, w *sim.World) informer {
 	n := informer{res: r, run: l.env.NextRun(), world: w, notes: l.log.Watch(w.Recorder(), l.kindOf(r))}
 	// What was set before the start is no stop of the history.
-	n.line = model.New(w.Recorder(), w.Recorder().Len(), func(s *state.State) {
+	n.line = timeline.New(w.Recorder(), w.Recorder().Len(), func(s *state.State) {
 		for _, name := range w.Workers() {
 			s.AddWorker(name)
 		}
@@ -96,7 +96,7 @@ func (l *Live) enqueueUnready() {
 }
 
 // stepAt returns the last step of a timeline up to a time.
-func stepAt(line *model.Timeline, at int64) int {
+func stepAt(line *timeline.Timeline, at int64) int {
 	first := line.First()
 	return first + sort.Search(line.Last()-first, func(i int) bool { return line.Step(first+i+1).At > at })
 }

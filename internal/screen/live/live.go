@@ -18,9 +18,9 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/live/liveindex"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/feed"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Bounds of live mode.
@@ -202,7 +202,7 @@ func (l *Live) start(plans []listPlan) {
 	l.run, l.world, l.line = first.run, first.world, first.line
 	l.world.FailIf(l.isUnready)
 	l.began, l.frozen, l.TooMany = l.env.Now(), -1, 0
-	l.samples, l.sampled, l.meter = nil, 0, model.Meter{}
+	l.samples, l.sampled, l.meter = nil, 0, timeline.Meter{}
 	l.changes, l.bookmarks = activity.Log{}, nil
 	l.now, l.before, l.frozenStates = nil, nil, nil
 	l.graph, l.paused, l.motion = running.NewLive(feeds...), nil, running.Full

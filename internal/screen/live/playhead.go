@@ -14,9 +14,9 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/live/activity"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // playhead is the simulation, its history, and the moment of it that is shown.
@@ -24,8 +24,8 @@ type playhead struct {
 	outbox
 
 	clients []*client
-	world   *sim.World      // of the first client
-	line    *model.Timeline // likewise
+	world   *sim.World         // of the first client
+	line    *timeline.Timeline // likewise
 	began   time.Time
 	graph   *running.Graph // nil until the informer starts
 	motion  running.Motion // of graph
@@ -37,7 +37,7 @@ type playhead struct {
 	log       *history.Log
 	changes   activity.Log
 	bookmarks []bookmark
-	meter     model.Meter
+	meter     timeline.Meter
 	samples   []sample
 	sampled   int // seconds noted
 
@@ -52,8 +52,8 @@ type playhead struct {
 }
 
 // World returns the simulation, and Line its history. Both are nil until the informer starts.
-func (p *playhead) World() *sim.World     { return p.world }
-func (p *playhead) Line() *model.Timeline { return p.line }
+func (p *playhead) World() *sim.World        { return p.world }
+func (p *playhead) Line() *timeline.Timeline { return p.line }
 
 // do gives the simulation a command, and shows a notice if it refuses.
 func (p *playhead) do(c sim.Command) {

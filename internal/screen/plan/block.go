@@ -12,7 +12,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
@@ -201,8 +201,8 @@ func (r *reader) lessonLink(stop *Stop, l *scenarios.Lesson, o figure.Options) (
 	if l.Exercise() != nil {
 		h.Page = "play"
 	}
-	if _, isFigure := figures.Find(l.ID); isFigure && o.From == "" {
-		h.Step = figures.FirstStep
+	if _, isFigure := catalog.Find(l.ID); isFigure && o.From == "" {
+		h.Step = catalog.FirstStep
 	}
 	if r.isBuiltIn {
 		h.Step, _ = strconv.Atoi(o.From)

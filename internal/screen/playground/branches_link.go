@@ -7,9 +7,9 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // maxInline bounds the commands of a link to a playground.
@@ -132,7 +132,7 @@ func (br *Branches) ranked() bool {
 
 // kept is what a playground's link was written from.
 type kept struct {
-	line            *model.Timeline
+	line            *timeline.Timeline
 	last, i, of     int
 	inline, futures string
 }

@@ -2,7 +2,7 @@ package playground
 
 import (
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Deliver lets an event pass through the informer in one step. No time passes.
@@ -19,7 +19,7 @@ func NeedsDelivery(c sim.Command, w *sim.World) bool {
 }
 
 // IsDelivery reports whether step n of a branch delivers a write that the branch made in the step before.
-func IsDelivery(b *model.Branch, n int) bool {
+func IsDelivery(b *timeline.Branch, n int) bool {
 	first := n - 2
 	if first < 0 || b.Parent >= 0 && first < b.Step {
 		return false

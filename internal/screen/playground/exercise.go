@@ -8,9 +8,9 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Exercise adds a goal, hints and a solution to the playground, if Playhead.Exercise is set. It starts at step 0.
@@ -108,12 +108,12 @@ func newExercise(x *scenarios.Exercise, engine string) (*stage.Playhead, error) 
 		return nil, err
 	}
 	h := &stage.Playhead{Engine: engine, Speed: 1, Exercise: x}
-	line := model.New(w.Recorder(), w.Recorder().Len(), func(s *state.State) {
+	line := timeline.New(w.Recorder(), w.Recorder().Len(), func(s *state.State) {
 		for _, name := range x.Workers {
 			s.AddWorker(name)
 		}
 	})
-	h.Session = model.NewSession(w, line, []sim.Point{w.Point()}, false)
+	h.Session = timeline.NewSession(w, line, []sim.Point{w.Point()}, false)
 	h.Follow(0)
 	return h, nil
 }

@@ -14,9 +14,9 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // maxReplayEvents limits the replay that finds the commands of an earlier step.
@@ -30,14 +30,14 @@ func runProgram(x *scenarios.Exercise, source string) (*stage.Playhead, error) {
 		if err != nil {
 			return nil, err
 		}
-		h.Session = model.NewSession(w, model.New(w.Recorder(), w.Recorder().Len(), nil), []sim.Point{w.Point()}, false)
+		h.Session = timeline.NewSession(w, timeline.New(w.Recorder(), w.Recorder().Len(), nil), []sim.Point{w.Point()}, false)
 	} else {
 		run, err := x.Attempt(source)
 		if err != nil {
 			return nil, err
 		}
 		h.BaseRun = run
-		h.Session = model.NewSession(run.World, model.Played(run), stage.Points(run), true)
+		h.Session = timeline.NewSession(run.World, timeline.Played(run), stage.Points(run), true)
 	}
 	h.Follow(0)
 	return h, nil

@@ -14,15 +14,15 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // testStage is a playground with a single pipeline, on a stage of some size.
 type testStage struct {
 	t *testing.T
-	*model.Session
+	*timeline.Session
 	Model
 	lang, plan, object string
 	w, h               float64
@@ -234,12 +234,12 @@ func exerciseStage(t *testing.T, x *scenarios.Exercise) *testStage {
 	if err != nil {
 		t.Fatal(err)
 	}
-	line := model.New(w.Recorder(), w.Recorder().Len(), func(s *state.State) {
+	line := timeline.New(w.Recorder(), w.Recorder().Len(), func(s *state.State) {
 		for _, name := range x.Workers {
 			s.AddWorker(name)
 		}
 	})
-	return &testStage{t: t, Session: model.NewSession(w, line, []sim.Point{w.Point()}, false), lang: "en", plan: x.View, w: 958, h: 480, allow: x.Allow}
+	return &testStage{t: t, Session: timeline.NewSession(w, line, []sim.Point{w.Point()}, false), lang: "en", plan: x.View, w: 958, h: 480, allow: x.Allow}
 }
 
 func TestAnExerciseShowsItsCommandsAndNoOthers(t *testing.T) {

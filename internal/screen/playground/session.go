@@ -7,12 +7,12 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // NewSession starts a playground with an API server, an informer that has listed, and workers that wait
 // for commands.
-func NewSession(engine string, s settings.Settings) (*model.Session, error) {
+func NewSession(engine string, s settings.Settings) (*timeline.Session, error) {
 	l, err := settings.Lesson(s, engine)
 	if err != nil {
 		return nil, err
@@ -44,17 +44,17 @@ func NewSession(engine string, s settings.Settings) (*model.Session, error) {
 			return nil, err
 		}
 	}
-	line := model.New(w.Recorder(), w.Recorder().Len(), func(s *state.State) {
+	line := timeline.New(w.Recorder(), w.Recorder().Len(), func(s *state.State) {
 		for _, name := range l.Workers {
 			s.AddWorker(name)
 		}
 	})
-	return model.NewSession(w, line, []sim.Point{w.Point()}, false), nil
+	return timeline.NewSession(w, line, []sim.Point{w.Point()}, false), nil
 }
 
 // reconcile lets a worker process every key in the queue.
 func reconcile(w *sim.World, worker string) error {
-	queued := len(model.New(w.Recorder(), w.Recorder().Len(), nil).Head().Queue)
+	queued := len(timeline.New(w.Recorder(), w.Recorder().Len(), nil).Head().Queue)
 	for range queued {
 		for _, verb := range []string{"Get", "ok"} {
 			if err := w.Do(sim.Command{Verb: verb, Actor: worker}); err != nil {
@@ -68,7 +68,7 @@ func reconcile(w *sim.World, worker string) error {
 // Replay gives the commands of another World's steps to a session. What makes no sense here,
 // such as a call by a worker who is not there, is passed over and returned. A queue without priorities is
 // asked without.
-func Replay(s *model.Session, steps [][]sim.Timed) (passed []string) {
+func Replay(s *timeline.Session, steps [][]sim.Timed) (passed []string) {
 	for part := range strings.SplitSeq(route.Inline(route.Asked(steps, sim.PriorityQueue)), "; ") { // as they were meant
 		if part == "" {
 			continue

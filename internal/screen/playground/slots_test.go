@@ -14,8 +14,8 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 func overlap(a, b layout.Rect) bool {
@@ -101,7 +101,7 @@ func TestTheControlLoopOffersEverySuggestionAndCoversNothing(t *testing.T) {
 			t.Fatal(err)
 		}
 		w.Do(sim.Command{Verb: "run", Text: "for 1s"}) // a controller with a bug can reach a limit
-		line := model.New(w.Recorder(), w.Recorder().Len(), nil)
+		line := timeline.New(w.Recorder(), w.Recorder().Len(), nil)
 		lang := []string{"en", "zh"}[i%2]
 		actions := Loop{Commands: loopplay.Commands(w), Say: sayIn(lang)}
 		for _, width := range []float64{1310, 800} {

@@ -5,8 +5,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // describedViews are the parts of a pipeline's state that State lists.
@@ -22,7 +22,7 @@ func (q Question) State(lang string) (views []scenarios.View) {
 	if err != nil {
 		return nil
 	}
-	line := model.Played(run)
+	line := timeline.Played(run)
 	step := max(q.Step-1, 0)
 	if line.IsLoop() {
 		for _, table := range loop.Build(line.Loop(step, 0), loop.View{Lang: lang}).Tables() {

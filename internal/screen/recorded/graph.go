@@ -13,7 +13,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/graphhost"
 	"github.com/informerscope/informerscope/internal/ui/keymark"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -92,7 +92,7 @@ func (g *graph) keyAt(e dom.Event) string {
 
 // body returns the page, with some links above the sentence.
 func (g *graph) body(links ...*dom.Node) []*dom.Node {
-	stage := dom.Div().ID(stageID).Class("stage").Attr("style", still.Vars(g.app.Palette())).Aria("hidden", true)
+	stage := dom.Div().ID(stageID).Class("stage").Attr("style", svgwriter.Vars(g.app.Palette())).Aria("hidden", true)
 	stage.OnClick(func(e dom.Event) dom.Msg { return mark{g.keyAt(e)} })
 	subject := dom.Span().Text(g.app.T("replayer.about"))
 	if g.marked != "" {

@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 const (
@@ -100,7 +100,7 @@ func (c *Controls) track() *dom.Node {
 	f := &c.clip
 	selection := dom.Div().Class("replayer-selection").Hidden(!f.isOpen || f.from >= f.to)
 	selection.Style("left", percent(c.share(f.from))).Style("right", percent(1-c.share(f.to)))
-	line := dom.Div().ID(timelineID).Attr("style", still.Vars(c.app.Palette()))
+	line := dom.Div().ID(timelineID).Attr("style", svgwriter.Vars(c.app.Palette()))
 	line.On("pointerdown", c.onPointer(pressed)).On("pointermove", c.onPointer(moved))
 	line.On("pointerup", c.onPointer(released)).On("pointercancel", c.onPointer(released))
 	line.Body(c.activity(), selection, c.part("playhead", func() any { return c.Player.Now() }, c.playhead))
@@ -139,7 +139,7 @@ func (c *Controls) activity() *dom.Node {
 				return dom.Div()
 			}
 			shapes := palette.Suit(t.Shapes(c.Player, t.w, t.h, c.app.Lang()))
-			tree := still.Tree(shapes, still.Options{W: t.w, H: t.h, Inherit: true, Prefix: timelineID})
+			tree := svgwriter.Tree(shapes, svgwriter.Options{W: t.w, H: t.h, Inherit: true, Prefix: timelineID})
 			return dom.Div().Aria("hidden", true).Body(dom.Drawing(&tree))
 		},
 		Rendered: func(m dom.Mounted) {

@@ -1,7 +1,7 @@
 package route
 
 import (
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -9,7 +9,7 @@ import (
 
 // BuiltIn returns the lesson or the gallery's figure that the parameter s names, or nil.
 func BuiltIn(id string) *scenarios.Lesson {
-	if f, isFigure := figures.Find(id); isFigure {
+	if f, isFigure := catalog.Find(id); isFigure {
 		return f.Scenario()
 	}
 	return scenarios.Find(id)
@@ -17,7 +17,7 @@ func BuiltIn(id string) *scenarios.Lesson {
 
 // BuiltInSource returns the text of a result of BuiltIn, for an author to edit.
 func BuiltInSource(l *scenarios.Lesson, lang string) (string, error) {
-	if f, isFigure := figures.Find(l.ID); isFigure {
+	if f, isFigure := catalog.Find(l.ID); isFigure {
 		return f.Source(lang)
 	}
 	return scenarios.Files(l.ID + ".iq")
@@ -25,7 +25,7 @@ func BuiltInSource(l *scenarios.Lesson, lang string) (string, error) {
 
 // IsFigure reports whether the link plays one of the gallery's figures.
 func (h Hash) IsFigure() bool {
-	_, found := figures.Find(h.Lesson)
+	_, found := catalog.Find(h.Lesson)
 	return found && !h.File && h.isLesson()
 }
 

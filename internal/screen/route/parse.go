@@ -8,7 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/diagram/viewname"
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
@@ -188,7 +188,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	case h.Replays():
 		h.Step = Newest
 	case h.IsFigure():
-		h.Step = figures.FirstStep
+		h.Step = catalog.FirstStep
 	}
 	if v, ok := values["embed"]; ok && v != "0" && v != "false" {
 		h.Embed = true

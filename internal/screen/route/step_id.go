@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // A link names a step by its number or by the id of its caption ("@done" in the scenario file).
@@ -70,7 +70,7 @@ func BranchesWithIDs(l *scenarios.Lesson, branches string) string {
 }
 
 // SharesStep reports whether a playground's current branch shares step n with its lesson. s is nil in the lesson itself.
-func SharesStep(s *model.Session, n int) bool {
+func SharesStep(s *timeline.Session, n int) bool {
 	if s == nil {
 		return true
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
@@ -43,7 +43,7 @@ func (dl *Dialog) CodeBlock() string {
 	}
 	if h.Lesson != nil && !dl.Hash.File {
 		source := "lesson: "
-		if _, isFigure := figures.Find(h.Lesson.ID); isFigure {
+		if _, isFigure := catalog.Find(h.Lesson.ID); isFigure {
 			source = "figure: "
 		}
 		return figure.Fenced(source + h.Lesson.ID + "\n" + strings.Join(dl.shownOptions(h.Lesson), ""))
@@ -174,7 +174,7 @@ func (dl *Dialog) shownSteps(l *scenarios.Lesson) (step, from, to string) {
 	// Without a step, a figure plays by itself. That suits a lesson at its start, and a session at its last call.
 	unchosen := 0
 	if dl.Hash.IsFigure() {
-		unchosen = figures.FirstStep
+		unchosen = catalog.FirstStep
 	} else if h.Lesson == nil {
 		first = max(last-h.Line.Last(), 0) // a saved session begins with the steps that set it up
 		unchosen = last

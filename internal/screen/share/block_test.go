@@ -6,8 +6,8 @@ import (
 	"testing/fstest"
 
 	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/figure/export"
-	"github.com/informerscope/informerscope/internal/figure/figures"
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/scenarios"
@@ -77,7 +77,7 @@ func TestTheBlockHasWhatTheUserSees(t *testing.T) {
 		"#s=two-fifos&engine=classic&view=all":         "lesson: two-fifos\nengine: classic\nview: all\n",
 		"#s=two-fifos&compare=classic,atomic&view=all": "lesson: two-fifos\nengine: classic,atomic\n",
 		"#s=two-fifos&code=client-go":                  "lesson: two-fifos\ncode: true\n",
-		"#s=" + figures.All[0].ID:                      "figure: " + figures.All[0].ID + "\n",
+		"#s=" + catalog.All[0].ID:                      "figure: " + catalog.All[0].ID + "\n",
 	} {
 		if got := copiedBlock(t, opened(link)); got != want {
 			t.Errorf("%s has the block %q, want %q", link, got, want)

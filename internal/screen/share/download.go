@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -111,7 +111,7 @@ func (dl *Dialog) PictureSVG() (svg string, w, h float64) {
 	dl.Window.BoxH = stageH
 	dl.Exporting = false
 	pic, desc := dl.withSharedSource(pic)
-	return still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: dl.Title(), Desc: desc, Theme: dl.PictureTheme(), Bg: true}), pic.W, pic.H
+	return svgwriter.SVG(pic.Shapes, svgwriter.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: dl.Title(), Desc: desc, Theme: dl.PictureTheme(), Bg: true}), pic.W, pic.H
 }
 
 // Script returns the lesson's source, or the session as a scenario. It returns "" if there is neither.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/wasm/player"
 )
@@ -55,7 +55,7 @@ func TestAFileShowsWhatTheAppShowsAfterTheSamePresses(t *testing.T) {
 	ids := []string{"workqueue", "delaying-queue", "max-of", "indexer", "deltafifo-replace", "has-synced", "processor-listener", "factory"}
 	if *everyPress {
 		ids = nil
-		for _, figure := range figures.All {
+		for _, figure := range catalog.All {
 			ids = append(ids, figure.ID)
 		}
 	}

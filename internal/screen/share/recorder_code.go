@@ -10,8 +10,8 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // codePane converts a listing. mark reports whether a line is running, and returns the text for its margin.
@@ -38,7 +38,7 @@ func codePane(title string, code loopplay.Code, aboutBug bool, mark func(line in
 			line.Class += " current"
 		}
 		for _, span := range row.Spans {
-			line.Spans = append(line.Spans, text.Span{Text: text.Isolated(span.Text), Bold: span.Style == model.Word, Italic: span.Style == model.Note})
+			line.Spans = append(line.Spans, text.Span{Text: text.Isolated(span.Text), Bold: span.Style == timeline.Word, Italic: span.Style == timeline.Note})
 		}
 		if source.Folded {
 			check := loopplay.Code{Lines: source.Unfold(), Bug: -1}

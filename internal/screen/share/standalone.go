@@ -15,9 +15,9 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/link"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // StandaloneWhat names both the Take of a standalone file and the request for its assets.
@@ -53,7 +53,7 @@ type measuredFile struct {
 }
 
 type fileKey struct {
-	line     *model.Timeline
+	line     *timeline.Timeline
 	link     string
 	from, to int
 	playable bool

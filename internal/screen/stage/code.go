@@ -8,9 +8,9 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/webapp/ondemand"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Code is the pane with the sample controller or the simulator's source.
@@ -28,13 +28,13 @@ type Code struct {
 // codePanel caches the simulator's code for a step, because finding it reads the earlier steps.
 type codePanel struct {
 	key    codeKey
-	code   model.Code
-	rows   []model.Row
+	code   timeline.Code
+	rows   []timeline.Row
 	pinned pinned
 }
 
 type codeKey struct {
-	line          *model.Timeline
+	line          *timeline.Timeline
 	step, last    int
 	part          int
 	view          string
@@ -129,10 +129,10 @@ func (cd *Code) sidePx() float64 {
 }
 
 // codeKey returns the pane's cache key and the query for src. passing is true while the wait before the step plays.
-func (cd *Code) codeKey(src *core.Source) (k codeKey, a model.Asked, passing bool) {
+func (cd *Code) codeKey(src *core.Source) (k codeKey, a timeline.Asked, passing bool) {
 	h := cd.Head()
 	k = codeKey{line: h.Line, step: h.Step, part: h.Part, last: h.Line.Last(), view: cd.Plan(), cols: cd.codeColumns()}
-	a = model.Asked{Source: src, View: k.view}
+	a = timeline.Asked{Source: src, View: k.view}
 	if h.World.Config().QPS != 0 {
 		k.limiter = 1
 		a.Holds = []string{"max"}
@@ -160,9 +160,9 @@ func (cd *Code) pin() *core.Func {
 
 // Function returns the simulator's code for the step. While the wait before the step plays, it returns the previous
 // step's code with no highlight.
-func (cd *Code) Function() (model.Code, []model.Row) {
+func (cd *Code) Function() (timeline.Code, []timeline.Row) {
 	if !ondemand.Source.Available() {
-		return model.Code{}, nil
+		return timeline.Code{}, nil
 	}
 	if cd.source == nil {
 		cd.source = core.Read()
@@ -171,13 +171,13 @@ func (cd *Code) Function() (model.Code, []model.Row) {
 	if k != cd.code.key {
 		c := k.line.CodePart(k.step, k.part, asked)
 		if f := cd.pin(); f != nil {
-			c = model.Code{Func: f}
+			c = timeline.Code{Func: f}
 		}
 		cd.code.key = k
 		cd.code.code = c
 		cd.code.rows = nil
 		if c.Func != nil {
-			cd.code.rows = model.Rows(c.Func, k.cols)
+			cd.code.rows = timeline.Rows(c.Func, k.cols)
 		}
 	}
 	c := cd.code.code

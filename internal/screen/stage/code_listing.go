@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/simulate/controlloop/gocode"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // listing is the state of a pipeline's code pane.
@@ -25,7 +25,7 @@ type listing struct {
 
 // listingKey is what a listing depends on.
 type listingKey struct {
-	line              *model.Timeline
+	line              *timeline.Timeline
 	function          *core.Func
 	columns           int
 	unfolded, flipped bool

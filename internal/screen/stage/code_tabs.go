@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // The code panel has three tabs: client-go's source, the sample controller and the simulator's source. The
@@ -23,10 +23,10 @@ type ownPanel struct {
 	isRestored bool                    // chosen was read from the browser
 	sources    map[string]*core.Source // by the bugs in them
 	key        codeKey
-	own        model.Own
+	own        timeline.Own
 	cols       int
 	of         *core.Func // the function in rows
-	rows       []model.Row
+	rows       []timeline.Row
 }
 
 // CodeTabKey is the name under which the browser keeps the tab.
@@ -125,7 +125,7 @@ func tabAfterKey(tabs []string, current, key string) (tab string, ok bool) {
 const CodeTabID = "code-tab-"
 
 // Own returns the sample controller's code for the step. No line runs while the wait before the step plays.
-func (cd *Code) Own() (model.Own, []model.Row) {
+func (cd *Code) Own() (timeline.Own, []timeline.Row) {
 	k, asked, passing := cd.codeKey(nil)
 	slips := cd.versionsAt(k.step)
 	k.slips = strings.Join(slips, " ")
@@ -140,11 +140,11 @@ func (cd *Code) Own() (model.Own, []model.Row) {
 	if k.cols != cd.own.cols || cd.own.own.Func != cd.own.of {
 		cd.own.cols = k.cols
 		cd.own.of = cd.own.own.Func
-		cd.own.rows = model.Rows(cd.own.own.Func, k.cols)
+		cd.own.rows = timeline.Rows(cd.own.own.Func, k.cols)
 	}
 	o := cd.own.own
 	if passing {
-		o = model.Own{Func: o.Func, At: o.At}
+		o = timeline.Own{Func: o.Func, At: o.At}
 	}
 	return o, cd.own.rows
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // CodeID is the id of the element that scrolls.
@@ -83,7 +83,7 @@ func (cd *Code) markController(code *loopplay.Code) func(int) (class, margin str
 			return "", ""
 		case line >= o.Line && line < o.Line+o.Count:
 			class = looppanel.Current + tell.Role(o.Event)
-		case slices.ContainsFunc(o.Ran, func(ran model.Run) bool { return ran.Runs(line) }):
+		case slices.ContainsFunc(o.Ran, func(ran timeline.Run) bool { return ran.Runs(line) }):
 			class = " lit also"
 		case strings.HasPrefix(o.Func.Lines[line], "func (c *Controller) Reconcile("):
 			class = " entry" // where the pane opens if no line is running

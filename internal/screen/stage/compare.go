@@ -10,8 +10,8 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Comparison shows a run beside other engines, queues or branches. Engines and queues stay at the same step of
@@ -209,7 +209,7 @@ func (cp *Comparison) comparedCards(ids []string) []string {
 }
 
 // otherBranch returns the parent branch, and its step that is as far from the fork as the playhead.
-func (cp *Comparison) otherBranch() (b *model.Branch, at int, ok bool) {
+func (cp *Comparison) otherBranch() (b *timeline.Branch, at int, ok bool) {
 	hasSession := cp.Head() != nil && cp.Head().Session != nil
 	if !cp.Has().Commands || !hasSession || cp.HasLoop() {
 		return nil, 0, false
@@ -242,7 +242,7 @@ func (h *Playhead) rival(name string) (r *Playhead, err error) {
 	r = h.rivals[name]
 	switch {
 	case h.Session != nil:
-		var was *model.Aside
+		var was *timeline.Aside
 		if r != nil {
 			was = r.aside
 		}

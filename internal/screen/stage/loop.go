@@ -13,10 +13,10 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Loop shows a control loop: its diagram, its tabs and its open pipeline. While a pipeline is open, the playhead
@@ -39,7 +39,7 @@ type Loop struct {
 
 // loopKey is everything that the diagram and its panels depend on.
 type loopKey struct {
-	line             *model.Timeline
+	line             *timeline.Timeline
 	step, part, last int
 	code             loopplay.CodeOptions
 	selection        loop.Selection

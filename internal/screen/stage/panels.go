@@ -6,16 +6,16 @@ import (
 
 	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Panels are the tables and figures of the side column.
 type Panels struct {
 	*Stage
 	Scroll *float64 // of the state table, px
-	meter  model.Meter
+	meter  timeline.Meter
 }
 
 // Promises summarises the invariants. After a violation, it lists them all, with the consequences of each violation.

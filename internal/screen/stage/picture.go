@@ -13,8 +13,8 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/keyboard"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Canvas builds the diagram and its motion.
@@ -54,7 +54,7 @@ type pictureKey struct {
 	prefs       screen.Prefs
 	pin         trace.ID
 	adds, gets  float64
-	other       *model.Branch // the parent branch
+	other       *timeline.Branch // the parent branch
 	otherAt     int
 	engines     string // side by side
 	step, part  int    // of a comparison

@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Playhead is a position in a timeline: a step, or a part of a step. The zero value is not usable.
@@ -18,13 +18,13 @@ type Playhead struct {
 	Lesson *scenarios.Lesson // nil in playground, trace and live mode
 	Run    *scenarios.Run
 
-	Session  *model.Session    // of the playground; nil elsewhere
+	Session  *timeline.Session // of the playground; nil elsewhere
 	Base     *scenarios.Lesson // the lesson that a playground left, or nil
 	BaseRun  *scenarios.Run
 	Exercise *scenarios.Exercise // of a playground with a goal; nil without
 	Engine   string
 	World    *sim.World
-	Line     *model.Timeline
+	Line     *timeline.Timeline
 
 	Step    int
 	Part    int          // of the step, from 1; 0 shows the whole step
@@ -38,7 +38,7 @@ type Playhead struct {
 	selection loop.Selection // decides which timeline Line is; see model.Timeline.Open
 
 	rivals map[string]*Playhead // caches the run on other engines or queues
-	aside  *model.Aside         // of a rival in the playground
+	aside  *timeline.Aside      // of a rival in the playground
 	until  int                  // the last step of aside when this rival was created
 }
 
@@ -55,14 +55,14 @@ func NewLesson(l *scenarios.Lesson, engine string, step int) (*Playhead, error) 
 		return nil, err
 	}
 	h := &Playhead{Lesson: l, Run: run, Engine: engine, World: run.World, Speed: 1}
-	h.Line = model.Played(run)
+	h.Line = timeline.Played(run)
 	h.Seek(step)
 	return h, nil
 }
 
 // NewTrace returns a playhead at the first step of a recorded run.
 func NewTrace(rec *trace.Recorder) *Playhead {
-	h := &Playhead{Speed: 1, Line: model.New(rec, 0, nil)}
+	h := &Playhead{Speed: 1, Line: timeline.New(rec, 0, nil)}
 	h.Line.CutSteps()
 	h.Seek(0)
 	return h
@@ -78,7 +78,7 @@ func NewWhatIf(l *scenarios.Lesson, engine string, step int) (*Playhead, error) 
 	h.BaseRun = h.Run
 	h.Lesson = nil
 	h.Run = nil
-	h.Session = model.NewSession(h.World, h.Line, Points(h.BaseRun), true)
+	h.Session = timeline.NewSession(h.World, h.Line, Points(h.BaseRun), true)
 	return h, nil
 }
 

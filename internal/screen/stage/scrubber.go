@@ -14,10 +14,10 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/scrubber"
 	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Scrubber is the timeline below the diagram.
@@ -102,7 +102,7 @@ const maxBiography = 60
 
 // longStory caches the scrubber's data for a long run, which is the same at every step.
 type longStory struct {
-	line        *model.Timeline
+	line        *timeline.Timeline
 	lang        string
 	first, last int
 	lengths     []int
@@ -152,7 +152,7 @@ func (sb *Scrubber) ScrubHeight() float64 {
 type scrubKey struct {
 	page, layout, plan, dress string
 	prefs                     screen.Prefs
-	line                      *model.Timeline
+	line                      *timeline.Timeline
 	first, last, step         int
 	futures, branch           int
 	engines                   bool

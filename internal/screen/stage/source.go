@@ -12,8 +12,8 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Source is the panel with client-go's source.
@@ -39,7 +39,7 @@ type sourceState struct {
 
 // sourcePlace identifies a step of a timeline, or of a change that Live follows.
 type sourcePlace struct {
-	Line         *model.Timeline
+	Line         *timeline.Timeline
 	step, change int
 }
 

@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // Still draws a step of a lesson in the wide layout. ok is false if the lesson fails to run.
@@ -103,7 +103,7 @@ func (cv *Canvas) DrawLegibleStill(id string, l *scenarios.Lesson, step int, pal
 // drawInto builds the picture with a name only if the element shows another.
 func (cv *Canvas) drawInto(id, name string, pal draw.Palette, build func() (Picture, bool)) {
 	el := browser.Element(id)
-	look := name + cv.Lang() + still.Vars(pal)
+	look := name + cv.Lang() + svgwriter.Vars(pal)
 	if !el.Truthy() || el.Get("dataset").Get("drawn").String() == look {
 		return
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -85,7 +85,7 @@ func (v view) picture() *dom.Node {
 	}
 	picture := node("div", "start-picture", "").Flag("data-still", v.Still).Set("data-pace", strconv.Itoa(int(pace.Milliseconds())))
 	if v.Mount != nil {
-		picture.Set("style", still.Vars(v.Palette))
+		picture.Set("style", svgwriter.Vars(v.Palette))
 		drawings = v.Mount(v.id+strconv.FormatUint(v.world.Recorder().Len(), 10), drawings)
 	}
 	return picture.Append(drawings, v.description()).Append(buttons...)
@@ -99,7 +99,7 @@ func (v view) drawing(d *loop.Diagram, trips []diagram.Move) *dom.Node {
 	if v.Mount == nil {
 		palette = draw.Light()
 	}
-	tree := animation.Once(d.Shapes, trips, palette, still.Options{W: d.W, H: d.H, Margin: scene.Margin, Inherit: true})
+	tree := animation.Once(d.Shapes, trips, palette, svgwriter.Options{W: d.W, H: d.H, Margin: scene.Margin, Inherit: true})
 	return dom.Drawing(&tree)
 }
 

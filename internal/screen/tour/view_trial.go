@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/tour/trial"
 	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // stageID is the id of the element that holds the canvas or the SVG.
@@ -36,7 +36,7 @@ func (p *Page) trialFigure() *dom.Node {
 		status = p.Narration()
 	}
 	figure := dom.Section().Class("tour-figure")
-	figure.Attr("style", still.Vars(p.Palette())+"--ratio:"+strconv.FormatFloat(size.W/size.H, 'f', 4, 64))
+	figure.Attr("style", svgwriter.Vars(p.Palette())+"--ratio:"+strconv.FormatFloat(size.W/size.H, 'f', 4, 64))
 	return figure.Body(p.partSwitch(), p.numbers(), graph, p.buttons(), dom.P().Class("sr").Role("status").Text(status))
 }
 

@@ -3,10 +3,10 @@ package underload
 import (
 	"time"
 
-	"github.com/informerscope/informerscope/internal/simulate/load/answer"
 	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
 	"github.com/informerscope/informerscope/internal/ui/loadfigure"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // IsReady reports whether the screen is open and has its answer.
@@ -17,7 +17,7 @@ func (p *Page) Headline() string {
 	if !p.IsReady() {
 		return ""
 	}
-	return answer.Of(p.t, p.study).Headline(p.t)
+	return loadsummary.Of(p.t, p.study).Headline(p.t)
 }
 
 // Now returns the time of the playhead.
@@ -34,7 +34,7 @@ func (p *Page) Scenario() string { return loadfile.Write(p.form.settings) }
 // Picture returns the current frame as an SVG file, and its size. The screen must be ready.
 func (p *Page) Picture(theme string) (svg string, w, h float64) {
 	f := p.figure(p.player.playback)
-	return still.SVG(f.Shapes(), still.Options{W: f.W, H: f.H, Title: p.Headline(), Desc: p.Describe(), Theme: theme, Bg: true}), f.W, f.H
+	return svgwriter.SVG(f.Shapes(), svgwriter.Options{W: f.W, H: f.H, Title: p.Headline(), Desc: p.Describe(), Theme: theme, Bg: true}), f.W, f.H
 }
 
 // Animation returns a figure that plays the runs from their start. The screen must be ready.

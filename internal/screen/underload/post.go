@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/answer"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
 	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/internal/ui/loadfigure"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -35,7 +35,7 @@ func Preview(study *load.Study, runs []*load.Result, lang string) *standalone.Do
 	if best != nil {
 		route.SetOwn(&app, route.LoadTry, best.Name)
 	}
-	a := answer.Of(t, study)
+	a := loadsummary.Of(t, study)
 	caption := "**" + a.Lead() + "**" + strings.TrimPrefix(a.Headline(t), a.Lead()) + "\n" + t("load.preview", "time", loadfigure.Clock(playback.Target()))
 	step := standalone.NewPreview("", caption, app.String(), figure(previewWide), figure(previewNarrow))
 	step.Number = 1

@@ -6,7 +6,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/answer"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
@@ -75,7 +75,7 @@ func (p *Page) headline(problem *load.Problem) *dom.Node {
 	case p.study == nil || p.study.Base == nil:
 		sentence.Text(p.t("load.computing"))
 	default:
-		a := answer.Of(p.t, p.study)
+		a := loadsummary.Of(p.t, p.study)
 		lead := a.Lead()
 		sentence.Body(dom.B().Text(lead), dom.Text(strings.TrimPrefix(a.Headline(p.t), lead)))
 	}
@@ -91,12 +91,12 @@ func (p *Page) facts() *dom.Node {
 	facts := dom.P()
 	if p.study != nil && p.study.Base != nil {
 		label := dom.B().Text(p.t("load.row.base") + p.t("join.colon"))
-		facts.Body(label, dom.Text(answer.Join(p.t, answer.FactsOf(p.t, p.study.Base)...)))
+		facts.Body(label, dom.Text(loadsummary.Join(p.t, loadsummary.FactsOf(p.t, p.study.Base)...)))
 	}
 	folder := ""
 	if p.app.Lang() == screen.Translation {
 		folder = screen.Translation + "/"
 	}
 	guide := screen.ExternalLink(strings.Replace(guideURL, "LANG/", folder, 1), p.t("load.guide"))
-	return dom.Div().Class("load-facts").Body(facts, dom.P().Body(dom.Text(answer.LeftOut(p.t)+" "), guide))
+	return dom.Div().Class("load-facts").Body(facts, dom.P().Body(dom.Text(loadsummary.LeftOut(p.t)+" "), guide))
 }

@@ -5,7 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/answer"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
@@ -17,9 +17,9 @@ func (p *Page) fixes() *dom.Node {
 	if p.study == nil || p.study.Base == nil {
 		return section
 	}
-	header := answer.Header(p.t)
+	header := loadsummary.Header(p.t)
 	column := func(name string) *dom.Node { return dom.Th().Scope("col").Text(name) }
-	group := dom.TBody().Body(p.row("", answer.BaseRow(p.t, p.study.Base)))
+	group := dom.TBody().Body(p.row("", loadsummary.BaseRow(p.t, p.study.Base)))
 	columns := dom.Tr().Body(
 		column(p.t("load.fixes")),
 		column(header.Wait).Title(p.t("load.column.wait.about")),
@@ -29,7 +29,7 @@ func (p *Page) fixes() *dom.Node {
 	table := dom.Table().Body(dom.THead().Body(columns), group)
 	var effect load.Effect
 	for _, trial := range p.study.Trials {
-		row := answer.TrialRow(p.t, trial)
+		row := loadsummary.TrialRow(p.t, trial)
 		if trial.Effect != effect {
 			effect = trial.Effect
 			heading := dom.Th().Scope("rowgroup").ColSpan(4).Text(row.Effect)
@@ -41,7 +41,7 @@ func (p *Page) fixes() *dom.Node {
 	return section.Body(table, p.details())
 }
 
-func (p *Page) row(name string, row answer.Row) *dom.Node {
+func (p *Page) row(name string, row loadsummary.Row) *dom.Node {
 	choice := dom.Input().Type("radio").Name("load-fix").DataSet("fix", name).Attr("checked", name == p.fix)
 	label := dom.Label().Body(choice.OnChange(dom.Send(chooseFix{name})), dom.Span().Text(row.Label))
 	return dom.Tr().Body(dom.Th().Scope("row").Body(label), dom.Td().Text(row.Wait), dom.Td().Text(row.Finish), dom.Td().Text(row.Backlog))
@@ -55,10 +55,10 @@ func (p *Page) details() *dom.Node {
 	case trial == nil:
 		return dom.P().Text(p.t("load.fixes.choose"))
 	}
-	code := answer.Code(&p.study.Settings, trial)
+	code := loadsummary.Code(&p.study.Settings, trial)
 	lines := dom.Textarea().ID(codeID).ReadOnly(true).Rows(strings.Count(code, "\n")+1).Attr("wrap", "off").Spellcheck(false)
 	return dom.Div().Body(
-		dom.P().Text(answer.Join(p.t, answer.About(p.t, trial), answer.Caveat(p.t, p.study, trial))),
+		dom.P().Text(loadsummary.Join(p.t, loadsummary.About(p.t, trial), loadsummary.Caveat(p.t, p.study, trial))),
 		lines.Aria("label", p.t("load.code")).Text(code),
 		dom.Div().Class("load-actions").Body(
 			screen.Press("copy-go", p.t("load.code.copy"), screen.CopyField{ID: codeID}),
@@ -74,7 +74,7 @@ func (p *Page) fixMenu() *dom.Node {
 	menu.Append(dom.Option().Value("").Text(p.t("load.fixes")))
 	if p.study != nil {
 		for _, trial := range p.study.Trials {
-			row := answer.TrialRow(p.t, trial)
+			row := loadsummary.TrialRow(p.t, trial)
 			menu.Append(dom.Option().Value(trial.Name).Text(row.Label + p.t("join.colon") + row.Effect))
 		}
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/answer"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
 	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
@@ -45,7 +45,7 @@ func (p *Page) controls(problem *load.Problem) *dom.Node {
 		row.Append(p.field(field, problem).Title(p.t("load.field." + name + ".about")))
 	}
 	toggle := screen.Press("show-settings", p.t("set.title"), toggleSettings{}).Aria("expanded", p.showsSettings)
-	return row.Append(dom.P().Body(toggle, dom.Span().Text(answer.Inputs(p.t, &p.form.settings, names...))))
+	return row.Append(dom.P().Body(toggle, dom.Span().Text(loadsummary.Inputs(p.t, &p.form.settings, names...))))
 }
 
 // settings returns the other fields.
@@ -76,7 +76,7 @@ func (p *Page) field(field *load.Field, problem *load.Problem) *dom.Node {
 	if field.Kind() == load.Choice {
 		input = dom.Select()
 		for _, choice := range field.Choices {
-			input.Append(dom.Option().Value(choice).Text(answer.Choice(p.t, field, choice)))
+			input.Append(dom.Option().Value(choice).Text(loadsummary.Choice(p.t, field, choice)))
 		}
 		if !slices.Contains(field.Choices, value) { // from a link
 			input.Append(dom.Option().Value(value).Text(value))

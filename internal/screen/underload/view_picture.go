@@ -9,12 +9,12 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/answer"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
 	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/loadfigure"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 const (
@@ -46,7 +46,7 @@ func (p *Page) picture() *dom.Node {
 	}
 	graph.Body(dom.Div().ID(stageID).Class("stage").Aria("hidden", true), titles)
 	transport := dom.Part{Name: "transport", Key: p.renders, Render: p.transport, Rendered: func(part dom.Mounted) { pl.transport = part }}
-	picture := dom.Div().Class("load-picture").Attr("style", still.Vars(p.app.Palette())).Aria("busy", pl.isStale)
+	picture := dom.Div().Class("load-picture").Attr("style", svgwriter.Vars(p.app.Palette())).Aria("busy", pl.isStale)
 	return picture.Body(graph, dom.Lazy(transport))
 }
 
@@ -89,7 +89,7 @@ func (p *Page) Describe() string {
 		return before
 	}
 	title := loadfigure.Titles(p.t, p.chosen(), b.Runs)[1]
-	return answer.Join(p.t, before, title+p.t("join.colon")+b.Graphs[1].Describe(p.t))
+	return loadsummary.Join(p.t, before, title+p.t("join.colon")+b.Graphs[1].Describe(p.t))
 }
 
 func (p *Page) speedMenu() *dom.Node {
@@ -124,7 +124,7 @@ func (p *Page) charts() *dom.Node {
 	for i := range loadchart.Metrics {
 		metric := &loadchart.Metrics[i]
 		shapes := p.app.Palette().Suit(metric.Draw(p.t, runs, w))
-		tree := still.Tree(shapes, still.Options{W: w, H: loadchart.Height, Inherit: true, Prefix: "load-" + metric.Name})
+		tree := svgwriter.Tree(shapes, svgwriter.Options{W: w, H: loadchart.Height, Inherit: true, Prefix: "load-" + metric.Name})
 		charts.Append(dom.Div().Role("img").Aria("label", metric.Describe(p.t, runs)).Body(dom.Drawing(&tree).Flag("aria-hidden", true)))
 	}
 	return charts

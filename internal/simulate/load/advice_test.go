@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/answer"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
 )
 
 var seeds = flag.Uint64("loads", 100, "the number of random loads in each test of the advice and the notices")
@@ -182,14 +182,14 @@ func TestASlowKeyPollsLessOften(t *testing.T) {
 	if busy, suggested := study.Settings.PollWorkers(), study.Limit.Settings.Workers; busy != 10 || suggested != 13 {
 		t.Errorf("%v workers are busy and %d are suggested, want 10 and 13", busy, suggested)
 	}
-	if got := answer.Of(english, study); got.Backlog != "The queue never drains." || got.Cut != "" {
+	if got := loadsummary.Of(english, study); got.Backlog != "The queue never drains." || got.Cut != "" {
 		t.Errorf("the headline is %q", got.Headline(english))
 	}
 }
 
 func TestAControllerThatKeepsUpNeedsNoFix(t *testing.T) {
 	for _, trial := range studied(asked(t, "polling objects=18 reconcile=100ms poll=5m")).Trials {
-		if about := answer.About(english, trial); trial.Effect == load.Helps || strings.Contains(about, "0.0") {
+		if about := loadsummary.About(english, trial); trial.Effect == load.Helps || strings.Contains(about, "0.0") {
 			t.Errorf("%s is rated %s: %s", trial.Name, trial.Effect, about)
 		}
 	}
@@ -199,7 +199,7 @@ func TestAFixSaysThatItRemovesTheBucket(t *testing.T) {
 	for limiter, want := range map[string]bool{"default": true, "bucket": false, "backoff": false} {
 		study := studied(asked(t, "restart objects=500 handler=AddRateLimited limiter="+limiter))
 		trial := study.Trial(load.UsePriority)
-		for _, got := range []string{answer.TrialRow(english, trial).Label, answer.Caveat(english, study, trial)} {
+		for _, got := range []string{loadsummary.TrialRow(english, trial).Label, loadsummary.Caveat(english, study, trial)} {
 			if strings.Contains(got, "bucket") != want {
 				t.Errorf("limiter %s: got %q", limiter, got)
 			}

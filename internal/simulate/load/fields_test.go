@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/answer"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -101,7 +101,7 @@ func TestEveryLabelIsAValue(t *testing.T) {
 		for _, field := range load.Fields {
 			for _, choice := range field.Choices {
 				var s load.Settings
-				if label := answer.Choice(say, &field, choice); field.Set(&s, label) != nil || field.Get(&s) != choice {
+				if label := loadsummary.Choice(say, &field, choice); field.Set(&s, label) != nil || field.Get(&s) != choice {
 					t.Errorf("%s: %q is not read as %s", field.Name, label, choice)
 				}
 			}

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/answer"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -117,7 +117,7 @@ func TestAnswers(t *testing.T) {
 		for _, trial := range study.Trials {
 			effects = append(effects, trial.Name+":"+string(trial.Effect))
 		}
-		if got := answer.Of(english, study).Headline(english); got != c.headline {
+		if got := loadsummary.Of(english, study).Headline(english); got != c.headline {
 			t.Errorf("%s:\n got %s\nwant %s", c.spec, got, c.headline)
 		}
 		if got := strings.Join(effects, " "); got != c.effects {
@@ -128,10 +128,10 @@ func TestAnswers(t *testing.T) {
 
 func TestRunAtItsLimitSaysSo(t *testing.T) {
 	study := studied(asked(t, "restart workers=1 reconcile=1h"))
-	if got := answer.Of(english, study).Headline(english); !strings.Contains(got, "waits at least 167 h") || !strings.Contains(got, "cut short after 168 h") {
+	if got := loadsummary.Of(english, study).Headline(english); !strings.Contains(got, "waits at least 167 h") || !strings.Contains(got, "cut short after 168 h") {
 		t.Errorf("the headline is %q", got)
 	}
-	if row := answer.TrialRow(english, study.Trial(load.MoreWorkers)); row.Label != "10 workers (cut short)" || row.Backlog != "at least 168 h" {
+	if row := loadsummary.TrialRow(english, study.Trial(load.MoreWorkers)); row.Label != "10 workers (cut short)" || row.Backlog != "at least 168 h" {
 		t.Errorf("the row is %q", row)
 	}
 }
@@ -186,11 +186,11 @@ func TestEveryAnswerIsTranslatedAndEveryFixRuns(t *testing.T) {
 		study := studied(asked(t, randomSpec(seed)))
 		for _, lang := range text.Langs() {
 			say := text.For(lang).Text
-			all := fmt.Sprint(answer.Of(say, study).Headline(say), answer.FactsOf(say, study.Base), answer.Inputs(say, &study.Settings))
+			all := fmt.Sprint(loadsummary.Of(say, study).Headline(say), loadsummary.FactsOf(say, study.Base), loadsummary.Inputs(say, &study.Settings))
 			for _, trial := range study.Trials {
-				row := answer.TrialRow(say, trial)
-				all += row.Label + row.Wait + row.Finish + row.Backlog + row.Effect + answer.About(say, trial)
-				if trial.Settings.Check() != nil || answer.Code(&study.Settings, trial) == "" {
+				row := loadsummary.TrialRow(say, trial)
+				all += row.Label + row.Wait + row.Finish + row.Backlog + row.Effect + loadsummary.About(say, trial)
+				if trial.Settings.Check() != nil || loadsummary.Code(&study.Settings, trial) == "" {
 					t.Errorf("seed %d: the fix %s is invalid, or has no code", seed, trial.Name)
 				}
 			}

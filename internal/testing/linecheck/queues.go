@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/versions"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // CompareQueue plays every scenario of a queue on the simulator and on an oracle of package versions.
@@ -64,7 +64,7 @@ func withLateWrites(l *scenarios.Lesson) *scenarios.Lesson {
 // CompareRun compares the steps of a run with a log that has a period for each. Real goroutines do not wait
 // for the steps, so a call can fall anywhere between two steps after which every actor is idle.
 func (c *Checker) CompareRun(run *scenarios.Run, log *Log) {
-	line := model.Played(run)
+	line := timeline.Played(run)
 	played := min(log.period, len(run.Steps)) // an oracle ends early at a hold that it cannot follow
 	from := 0
 	for to := range played {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/versions"
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/testing/randomcalls"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -21,7 +21,7 @@ const randomSeed = 1
 // Published returns the lessons and the gallery's figures.
 func Published(t *testing.T) []*scenarios.Lesson {
 	all := slices.Clone(scenarios.List())
-	for _, f := range figures.All {
+	for _, f := range catalog.All {
 		text, err := f.Source("en")
 		check(t, err)
 		all = append(all, parse(t, f.ID+".iq", text))

@@ -20,7 +20,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/rules"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/story"
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 )
 
 // bugMark says what a finding must point to: text on a line of its call site or stack, a changed
@@ -166,7 +166,7 @@ func (t Trial) checkRecording(dir string) *analysis.Analysis {
 		t.Fatalf("the operator does not use the password %q", secret)
 	}
 	secret = secret[:12] // also finds a shortened value, and is a whole number of base64 groups
-	files, _, _, err := load.Files(dir)
+	files, _, _, err := recordings.Files(dir)
 	t.Must(err)
 	for _, file := range files {
 		data, err := os.ReadFile(file.Path)

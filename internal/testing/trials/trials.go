@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
-	"github.com/informerscope/informerscope/internal/diagnosis/input/load"
+	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	"github.com/informerscope/informerscope/server/testcluster"
 )
 
@@ -138,7 +138,7 @@ func (t Trial) WaitFor(what string, condition func() bool) {
 func (t Trial) Follow(dir, what string, condition func(*analysis.Analysis) bool) {
 	t.Helper()
 	t.WaitFor(what, func() bool {
-		r, err := load.Open(t.Context(), dir, nil)
+		r, err := recordings.Open(t.Context(), dir, nil)
 		return err == nil && len(r.Processes) > 0 && condition(analysis.Of(r.Processes[0].Recorder))
 	})
 }
@@ -146,7 +146,7 @@ func (t Trial) Follow(dir, what string, condition func(*analysis.Analysis) bool)
 // Analyze opens the recording of one process and checks that no events are missing.
 func (t Trial) Analyze(dir string) *analysis.Analysis {
 	t.Helper()
-	r, err := load.Open(t.Context(), dir, nil)
+	r, err := recordings.Open(t.Context(), dir, nil)
 	t.Must(err)
 	if len(r.Processes) != 1 {
 		t.Fatalf("%s has %d processes, want 1", dir, len(r.Processes))

@@ -31,7 +31,7 @@
 //     web/address.js keeps the fragment and writes it later. Read the fragment only from there.
 //   - localStorage and sessionStorage (a sandbox, a setting, the quota): web/storage.js keeps new
 //     values in memory, and the app says so. Stored progress stays.
-//   - Ebitengine's getGamepads (Permissions-Policy): wasm/graph replaces the function.
+//   - Ebitengine's getGamepads (Permissions-Policy): wasm/painter replaces the function.
 //   - WebGL, getContext and getImageData (the limit of contexts, a fingerprinting setting): the canvas
 //     is removed, and the diagram is SVG.
 //   - toBlob, image decoding and VideoEncoder (Content-Security-Policy, a setting): Share reports the

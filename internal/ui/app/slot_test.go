@@ -8,15 +8,15 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // drawing returns a random drawing whose names and attributes often repeat.
-func (g *generator) drawing(depth int) still.Node {
-	n := still.Node{Name: pick(g, "g", "path", "text")}
+func (g *generator) drawing(depth int) svgwriter.Node {
+	n := svgwriter.Node{Name: pick(g, "g", "path", "text")}
 	for _, name := range []string{"viewBox", "fill", "x"} {
 		if g.IntN(3) > 0 {
-			n.Attrs = append(n.Attrs, still.Attr{Name: name, Value: pick(g, "1", "2")})
+			n.Attrs = append(n.Attrs, svgwriter.Attr{Name: name, Value: pick(g, "1", "2")})
 		}
 	}
 	switch {
@@ -31,7 +31,7 @@ func (g *generator) drawing(depth int) still.Node {
 }
 
 // edit returns the drawing with one element replaced, removed or inserted.
-func (g *generator) edit(n still.Node) still.Node {
+func (g *generator) edit(n svgwriter.Node) svgwriter.Node {
 	if len(n.Children) == 0 {
 		return g.drawing(1)
 	}

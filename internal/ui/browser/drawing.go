@@ -4,17 +4,17 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // Picture returns the shapes as an SVG element, in the colours of pal.
-func Picture(o still.Options, shapes []draw.Shape, pal draw.Palette) *dom.Node {
+func Picture(o svgwriter.Options, shapes []draw.Shape, pal draw.Palette) *dom.Node {
 	o.Inherit = true
-	drawing := still.Tree(pal.Suit(shapes), o)
-	return dom.Drawing(&drawing).Set("style", still.Vars(pal)).Flag("aria-hidden", true)
+	drawing := svgwriter.Tree(pal.Suit(shapes), o)
+	return dom.Drawing(&drawing).Set("style", svgwriter.Vars(pal)).Flag("aria-hidden", true)
 }
 
 // SVG returns the DOM of a drawing that never changes.
 func SVG(shapes []draw.Shape, w, h float64, pal draw.Palette, prefix string) app.Value {
-	return app.Create(Window().Get("document"), Picture(still.Options{W: w, H: h, Prefix: prefix}, shapes, pal))
+	return app.Create(Window().Get("document"), Picture(svgwriter.Options{W: w, H: h, Prefix: prefix}, shapes, pal))
 }

@@ -1,9 +1,9 @@
 package dom
 
-import "github.com/informerscope/informerscope/wasm/still"
+import "github.com/informerscope/informerscope/wasm/svgwriter"
 
 // Drawing returns a copy of a drawing as SVG elements. A part of it without a name becomes a text node.
-func Drawing(drawing *still.Node) *Node {
+func Drawing(drawing *svgwriter.Node) *Node {
 	if drawing.Name == "" {
 		return Text(drawing.Text)
 	}
@@ -22,4 +22,4 @@ func Drawing(drawing *still.Node) *Node {
 }
 
 // AddSVG appends a copy of a drawing, and returns the copy.
-func (e *Node) AddSVG(drawing *still.Node) *Node { return e.appendChild(Drawing(drawing)) }
+func (e *Node) AddSVG(drawing *svgwriter.Node) *Node { return e.appendChild(Drawing(drawing)) }

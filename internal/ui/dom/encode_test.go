@@ -3,14 +3,14 @@ package dom
 import (
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 func TestEncodings(t *testing.T) {
 	root := New("p.a b").Set("hidden", "").Flag("aria-busy", true).Flag("aria-busy", false).OnClick(Send(Redraw{}))
 	root.Add("b", "<\"\n").Set("title", `"&`).Add("", "!")
 	root.Add("i", "")
-	root.AddSVG(&still.Node{Name: "text", Attrs: []still.Attr{{Name: "x", Value: "1"}}, Text: "a", Children: []still.Node{{Text: "b"}}})
+	root.AddSVG(&svgwriter.Node{Name: "text", Attrs: []svgwriter.Attr{{Name: "x", Value: "1"}}, Text: "a", Children: []svgwriter.Node{{Text: "b"}}})
 	root.Append(Lazy(Part{Render: func() *Node { return Text("part") }}))
 
 	wantJSON := `["p",{"class":"a b","hidden":"","aria-busy":"false"},[["b",{"title":"\u0022&"},["<\u0022\u000a","!"]],["i",{},[]],["text",{"x":"1"},["a","b"]],"part"]]`

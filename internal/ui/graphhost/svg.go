@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // layeredSVG shows frames as two SVG elements. It redraws the lower one only if the resting shapes have changed.
@@ -61,6 +61,6 @@ func (s *layeredSVG) clear() {
 }
 
 func drawing(shapes []draw.Shape, on sheet) *dom.Node {
-	tree := still.Tree(on.palette.Suit(shapes), still.Options{W: on.size.W, H: on.size.H, Inherit: true, Prefix: on.prefix})
+	tree := svgwriter.Tree(on.palette.Suit(shapes), svgwriter.Options{W: on.size.W, H: on.size.H, Inherit: true, Prefix: on.prefix})
 	return dom.Drawing(&tree).Flag("aria-hidden", true)
 }

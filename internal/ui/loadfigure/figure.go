@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/loadgraph"
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/answer"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -54,9 +54,9 @@ func newFigure(t load.Text, lang string, study *load.Study, trial *load.Trial, p
 		f.charts = len(loadchart.Metrics)
 	}
 	c := &draw.Canvas{}
-	a := answer.Of(t, study)
+	a := loadsummary.Of(t, study)
 	f.paragraph(c, a.Headline(t), 19, true)
-	f.paragraph(c, answer.Inputs(t, &study.Settings), 14, false)
+	f.paragraph(c, loadsummary.Inputs(t, &study.Settings), 14, false)
 
 	area := layout.Rect{X: margin, Y: f.H + margin, W: w - 2*margin, H: Height(len(playback.Runs), w-2*margin)}
 	f.view = loadgraph.View{X: area.X, Y: area.Y, W: area.W, H: area.H, Lang: lang, Text: t, Sparse: true}
@@ -71,7 +71,7 @@ func newFigure(t load.Text, lang string, study *load.Study, trial *load.Trial, p
 	if f.charts > 0 {
 		f.H += loadchart.Height + margin
 	}
-	f.paragraph(c, answer.LeftOut(t), 13, false)
+	f.paragraph(c, loadsummary.LeftOut(t), 13, false)
 	f.H += margin
 	f.scenery = c.Out
 	return f
@@ -91,11 +91,11 @@ func (p *Playback) paintTitles(c *draw.Canvas, t load.Text, trial *load.Trial, a
 
 // Titles names the run before a fix and the run after it.
 func Titles(t load.Text, trial *load.Trial, runs []*load.Result) [2]string {
-	after := answer.TrialRow(t, trial).Label
+	after := loadsummary.TrialRow(t, trial).Label
 	if end := runs[1].Settings.Duration; end < runs[0].Settings.Duration {
 		after = t("load.title.shorter", "label", after, "time", load.Span(t, end))
 	}
-	return [2]string{answer.BaseRow(t, runs[0]).Label, after}
+	return [2]string{loadsummary.BaseRow(t, runs[0]).Label, after}
 }
 
 // Clock returns a time as hours, minutes and seconds.

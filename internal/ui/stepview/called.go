@@ -2,12 +2,12 @@ package stepview
 
 import (
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Called returns the names of the libraries' functions that each step of a run calls.
 func Called(run *scenarios.Run) [][]string {
-	line := model.Played(run)
+	line := timeline.Played(run)
 	names := make([][]string, len(run.Steps))
 	for n := range names {
 		for _, call := range Walk(line, n).Calls {

@@ -10,9 +10,9 @@ import (
 	"github.com/informerscope/informerscope/internal/listing/walk"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // eachChange calls visit for the first lines of each step of each pipeline lesson at which the diagram changes.
@@ -26,7 +26,7 @@ func eachChange(t *testing.T, visit func(l *scenarios.Lesson, s Step, function s
 		if err != nil {
 			t.Fatal(err)
 		}
-		line := model.Played(run)
+		line := timeline.Played(run)
 		for n := 1; n <= line.Last(); n++ {
 			layout := []scene.Layout{scene.Wide, scene.Embed, scene.Phone}[n%3]
 			step := At(line, n, scene.View{Plan: l.View, Layout: layout, Text: text.For("en").Text}, "en")
@@ -99,7 +99,7 @@ func TestTheHeapHasItsNewRootAtTheLineThatPops(t *testing.T) {
 		t.Fatal(err)
 	}
 	run, _ := l.Run(l.Engines[0])
-	line := model.Played(run)
+	line := timeline.Played(run)
 	stops := Walk(line, 4).Stops
 	pop := stops[slices.IndexFunc(stops, func(stop walk.Stop) bool { return stop.Line == 304 })].Moment
 	place := func(shapes []draw.Shape) [2]float64 {

@@ -8,13 +8,13 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/emphasis"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Step is a step, or a part of one, with the way to draw it.
 type Step struct {
-	Line    *model.Timeline // nil in the Live view
+	Line    *timeline.Timeline // nil in the Live view
 	N, Part int
 
 	// For a pipeline.
@@ -32,7 +32,7 @@ type Step struct {
 
 // At returns step n of a timeline, for a picture that cannot be clicked. It completes the view with what the
 // timeline knows.
-func At(line *model.Timeline, n int, v scene.View, lang string) Step {
+func At(line *timeline.Timeline, n int, v scene.View, lang string) Step {
 	s := Step{Line: line, N: n, State: line.At(n), Emphasised: n > line.First()}
 	v.Prev = line.At(n - 1)
 	v.Began = line.Step(n - 1).At

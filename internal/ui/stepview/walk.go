@@ -3,11 +3,11 @@ package stepview
 import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/listing/walk"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Walk returns the lines that the real libraries run in step n of a timeline.
-func Walk(line *model.Timeline, n int) *walk.Walk {
+func Walk(line *timeline.Timeline, n int) *walk.Walk {
 	source := line.Source()
 	if !source.IsLoop() {
 		before := line.At(n - 1)

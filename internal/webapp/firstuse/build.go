@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 )
 
 // build builds the web app in the empty folder work and returns the path of its archive.
@@ -46,7 +46,7 @@ func build(ctx context.Context, src source, work string, progress io.Writer) (ar
 	if err != nil {
 		return "", fmt.Errorf("cannot build the web app: %w", err)
 	}
-	return filepath.Join(work, "web", assets.Archive), nil
+	return filepath.Join(work, "web", apparchive.Archive), nil
 }
 
 func downloadError(err error) error {

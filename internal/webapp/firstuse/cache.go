@@ -13,7 +13,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 )
 
 const (
@@ -86,7 +86,7 @@ func read(name string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return archive, assets.Verify(archive)
+	return archive, apparchive.Verify(archive)
 }
 
 // prune removes the entries of dir that match pattern and are older than age.

@@ -13,11 +13,11 @@ import (
 	"testing/fstest"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 )
 
 func smallBuild(work string) (string, error) {
-	archive, _ := assets.Pack(fstest.MapFS{assets.Wasm: {Data: []byte(work)}})
+	archive, _ := apparchive.Pack(fstest.MapFS{apparchive.Wasm: {Data: []byte(work)}})
 	name := filepath.Join(work, "out.zip")
 	return name, os.WriteFile(name, archive, 0o644)
 }
@@ -41,7 +41,7 @@ func TestBuildsOnceUnlessTheEntryIsDamaged(t *testing.T) {
 			os.Truncate(filepath.Join(dir, "app-k.zip"), 40)
 		}
 		archive, err := cached(dir, "k", func(work string) (string, error) { builds++; return smallBuild(work) })
-		if err != nil || builds != want || assets.Verify(archive) != nil {
+		if err != nil || builds != want || apparchive.Verify(archive) != nil {
 			t.Fatalf("use %d: %d builds, %v; want %d builds and a valid archive", i, builds, err, want)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/export"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/raster"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // FigureImages returns the images of a figure by file name: ID.svg, ID-dark.svg, ID.png and ID.gif.
@@ -24,7 +24,7 @@ func FigureImages(f *export.Figure) map[string]Renderer {
 func asGIF(play func() *film.Reel) Renderer {
 	return func(fonts *raster.Fonts, scale float64) ([]byte, error) {
 		var animation raster.Reel
-		frames, palette := play(), still.Palette("light")
+		frames, palette := play(), svgwriter.Palette("light")
 		paint := raster.Frames(frames.W, frames.H, scale, palette, fonts)
 		for pic, delay, ok := frames.Next(); ok; pic, delay, ok = frames.Next() {
 			img, err := paint(palette.Suit(pic.Shapes))

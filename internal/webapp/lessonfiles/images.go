@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/raster"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // DefaultScale is the number of PNG pixels per SVG unit.
@@ -63,14 +63,14 @@ func Images(f *film.Film, lang string) map[string]Renderer {
 func asSVG(draw func() film.Picture, theme string) Renderer {
 	return func(*raster.Fonts, float64) ([]byte, error) {
 		pic := draw()
-		return []byte(still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Title: pic.Title, Desc: pic.Desc, Theme: theme, Fixed: true, Bg: true})), nil
+		return []byte(svgwriter.SVG(pic.Shapes, svgwriter.Options{W: pic.W, H: pic.H, Title: pic.Title, Desc: pic.Desc, Theme: theme, Fixed: true, Bg: true})), nil
 	}
 }
 
 // asPNG renders at the requested scale divided by shrink.
 func asPNG(draw func() film.Picture, shrink float64) Renderer {
 	return func(fonts *raster.Fonts, scale float64) ([]byte, error) {
-		pic, palette := draw(), still.Palette("light")
+		pic, palette := draw(), svgwriter.Palette("light")
 		img, err := raster.Paint(palette.Suit(pic.Shapes), pic.W, pic.H, scale/shrink, palette, fonts)
 		if err != nil {
 			return nil, err

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 )
 
 // File is a file that the app fetches while it runs.
@@ -36,7 +36,7 @@ const diagnosisLinks = `<link rel="stylesheet" href="web/viewer.css">
 <script src="web/viewer-source.js"></script>
 <script src="web/diagnosis-client.js"></script>
 <script src="web/diagnosis.js"></script>
-<script src="web/` + assets.Worker + `"></script>
+<script src="web/` + apparchive.Worker + `"></script>
 `
 
 // Page returns index.html with its styles, fonts and scripts inline, and with the files at its end.
@@ -51,11 +51,11 @@ func Page(index []byte, web fs.FS, files []File) (string, error) {
 		return data
 	}
 	page := otherLink.ReplaceAllString(string(index), "")
-	hasLessons := slices.ContainsFunc(files, func(f File) bool { return f.Name == assets.Wasm })
+	hasLessons := slices.ContainsFunc(files, func(f File) bool { return f.Name == apparchive.Wasm })
 	if !hasLessons {
 		page = lessonLink.ReplaceAllString(page, "")
 	}
-	if _, err := fs.Stat(web, assets.Worker); err == nil {
+	if _, err := fs.Stat(web, apparchive.Worker); err == nil {
 		page = strings.Replace(page, "</head>", diagnosisLinks+"</head>", 1)
 	}
 	page = sheetLink.ReplaceAllStringFunc(page, func(link string) string {
@@ -71,7 +71,7 @@ func Page(index []byte, web fs.FS, files []File) (string, error) {
 		name := scriptLink.FindStringSubmatch(link)[1]
 		marker := ""
 		switch {
-		case name == assets.Worker:
+		case name == apparchive.Worker:
 			marker = " data-worker"
 		case name == "boot.js" && hasLessons:
 			marker = " data-single"

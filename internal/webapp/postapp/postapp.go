@@ -12,13 +12,13 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/listing"
-	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/apparchive"
 	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 )
 
 // fetched are the files that the app fetches in a post, or after a link in it has opened a lesson.
 var fetched = []string{
-	assets.Wasm, ondemand.Translations.File, ondemand.Source.File, listing.File, "dist/stills/notes.en.json", "dist/stills/notes.zh.json",
+	apparchive.Wasm, ondemand.Translations.File, ondemand.Source.File, listing.File, "dist/stills/notes.en.json", "dist/stills/notes.zh.json",
 }
 
 // Made is a folder in which the npm package has the result of Read, instead of the built app.
@@ -51,7 +51,7 @@ func Read(web fs.FS) (figure.App, error) {
 		return readMade(web, made)
 	}
 	b := &builder{web: web}
-	page := unneeded.ReplaceAllString(string(b.read(assets.Page)), "")
+	page := unneeded.ReplaceAllString(string(b.read(apparchive.Page)), "")
 	script, style := b.read("post-files.js"), []byte{}
 	for _, m := range scriptLink.FindAllStringSubmatch(page, -1) {
 		script = append(script, b.read(m[1])...)
@@ -107,7 +107,7 @@ func (b *builder) gzipped(name string) []byte {
 	if data, err := fs.ReadFile(b.web, name+".gz"); err == nil {
 		return data
 	}
-	return assets.Gzip(b.read(name))
+	return apparchive.Gzip(b.read(name))
 }
 
 func (b *builder) add(suffix string, data []byte) {

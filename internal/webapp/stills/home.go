@@ -19,7 +19,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/player"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -150,7 +150,7 @@ func find(n *dom.Node, class string) *dom.Node {
 
 func encodeLook(look animation.Look, prefix string) homeLook {
 	group := func(theme string) []byte {
-		return dom.Drawing(&still.Node{Name: "g", Children: look.Elements(still.Options{Theme: theme, Prefix: prefix})}).AppendJSON(nil)
+		return dom.Drawing(&svgwriter.Node{Name: "g", Children: look.Elements(svgwriter.Options{Theme: theme, Prefix: prefix})}).AppendJSON(nil)
 	}
 	encoded := homeLook{SVG: group("light")}
 	encoded.Extent, encoded.Suffix = look.ExtentAttribute()
@@ -163,7 +163,7 @@ func encodeLook(look animation.Look, prefix string) homeLook {
 // palettes returns the CSS variables of each theme.
 func palettes() map[string]string {
 	return map[string]string{
-		"light": still.Vars(draw.Light()), "hc-light": still.Vars(draw.HighContrast(false)),
-		"dark": still.Vars(draw.Dark()), "hc-dark": still.Vars(draw.HighContrast(true)),
+		"light": svgwriter.Vars(draw.Light()), "hc-light": svgwriter.Vars(draw.HighContrast(false)),
+		"dark": svgwriter.Vars(draw.Dark()), "hc-dark": svgwriter.Vars(draw.HighContrast(true)),
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -68,7 +68,7 @@ func embedPreview(l *scenarios.Lesson, lang string, in frame) (preview, error) {
 		p.Update(time.Time{}, player.Seek{N: n})
 		_, _, caption := p.Headline()
 		pic, _ := p.Picture()
-		svg := still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: pic.Title, Theme: "auto", Bg: true})
+		svg := svgwriter.SVG(pic.Shapes, svgwriter.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: pic.Title, Theme: "auto", Bg: true})
 		out.Steps = append(out.Steps, previewStep{ID: item.Beat, Caption: text.Spans(caption), Asks: p.Gate() != nil, SVG: svg})
 	}
 	return out, nil

@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -50,7 +50,7 @@ func readmePicture(t *testing.T, lang string) string {
 		f.Passing = append(slices.Clip(f.Passing), diagram.Passing{Shapes: line.Out, DY: graphHeight, ID: -1})
 		return f
 	})
-	return clip.SVG(still.Options{W: width, H: graphHeight + sentenceHeight, Margin: margin, Title: say("front.title"), Theme: "auto", Bg: true}) + "\n"
+	return clip.SVG(svgwriter.Options{W: width, H: graphHeight + sentenceHeight, Margin: margin, Title: say("front.title"), Theme: "auto", Bg: true}) + "\n"
 }
 
 func TestDocsAreCurrent(t *testing.T) {

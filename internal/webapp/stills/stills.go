@@ -20,7 +20,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -37,7 +37,7 @@ func Write(dir string) (n int, err error) {
 		}
 		for i := 0; i <= f.Last(); i++ {
 			p := f.Panel(i, film.Look{Lang: "en"})
-			svg := still.SVG(p.Shapes, still.Options{W: p.W, H: p.H, Margin: scene.Margin, Title: p.Title, Desc: p.Desc, Theme: "auto", Bg: true})
+			svg := svgwriter.SVG(p.Shapes, svgwriter.Options{W: p.W, H: p.H, Margin: scene.Margin, Title: p.Title, Desc: p.Desc, Theme: "auto", Bg: true})
 			if err := os.WriteFile(filepath.Join(folder, strconv.Itoa(i)+".svg"), []byte(svg), 0o644); err != nil {
 				return n, err
 			}
@@ -94,7 +94,7 @@ func first(dir string) error {
 }
 
 func savePicture(name string, pic player.Picture) error {
-	svg := still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: pic.Title, Theme: "auto", Bg: true})
+	svg := svgwriter.SVG(pic.Shapes, svgwriter.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: pic.Title, Theme: "auto", Bg: true})
 	return os.WriteFile(name, []byte(svg), 0o644)
 }
 

@@ -24,7 +24,7 @@ import (
 	"path/filepath"
 	"syscall"
 
-	"github.com/informerscope/informerscope/core/peers/page"
+	"github.com/informerscope/informerscope/core/peers/docsection"
 	"github.com/informerscope/informerscope/server/testcluster"
 )
 
@@ -87,7 +87,7 @@ func compare(ctx context.Context, w work, runs int, write string) error {
 	text := t.markdown()
 	fmt.Print(text)
 	if write != "" {
-		if err := page.Write(write, "kube-controller-manager", text); err != nil {
+		if err := docsection.Write(write, "kube-controller-manager", text); err != nil {
 			return err
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/answer"
+	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
 )
 
 // aroundFix declares the variables that a fix expects in the user's code.
@@ -40,7 +40,7 @@ func TestLoadFixesTypeCheck(t *testing.T) {
 	checked := map[string]bool{}
 	for _, s := range loads {
 		for _, trial := range studyOf(s).Trials {
-			code := answer.Code(&s, trial)
+			code := loadsummary.Code(&s, trial)
 			_, err := c.check("package p\n" + imports + fmt.Sprintf(aroundFix, code))
 			if err != nil || code == "" {
 				t.Fatalf("%s: %v\n%s", trial.Name, err, code)

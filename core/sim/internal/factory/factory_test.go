@@ -129,7 +129,7 @@ func compare(t *testing.T, text string) {
 }
 
 func TestTheFigureMatchesClientGo(t *testing.T) {
-	text, err := os.ReadFile("../../../../internal/figure/figures/scenarios/factory.iq")
+	text, err := os.ReadFile("../../../../internal/figure/catalog/scenarios/factory.iq")
 	if err != nil {
 		t.Fatal(err)
 	}

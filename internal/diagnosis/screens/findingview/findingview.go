@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/input/excerpt"
 	"github.com/informerscope/informerscope/internal/diagnosis/screens/sequence"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -54,7 +54,7 @@ func (v *View) Diagram(in *dom.Node, width float64) {
 		return
 	}
 	d := v.draw(width)
-	drawing := still.Tree(d.Shapes, still.Options{W: d.W, H: d.H, Inherit: true})
+	drawing := svgwriter.Tree(d.Shapes, svgwriter.Options{W: d.W, H: d.H, Inherit: true})
 	box := in.Add("div.v-sequence", "")
 	box.AddSVG(&drawing).Flag("aria-hidden", true)
 	list := box.Add("ol.sr", "").Set("aria-label", v.t("steps"))

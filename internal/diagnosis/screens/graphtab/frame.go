@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -119,7 +119,7 @@ func (m *Model) sentenceView(s replay.Sentence, lang string) *dom.Node {
 	words := line.Add("span.g-words", "")
 	if s.Name != "" {
 		ink := m.player.Legend().Ink(m.player.Label(s.Key))
-		words.Add("span.g-key", name(s.Name)).Set("style", "background:"+still.Var(ink)).Set("translate", "no")
+		words.Add("span.g-key", name(s.Name)).Set("style", "background:"+svgwriter.Var(ink)).Set("translate", "no")
 		words.Add("", " ")
 	}
 	words.Add("b", s.Lead)

@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 const (
@@ -78,8 +78,8 @@ func (l *layers) appendPassing(b []byte, passing []diagram.Passing, on *Sheet) [
 
 // group returns shapes as an SVG group. id keeps its patterns apart from those of other groups.
 func (s *Sheet) group(shapes []draw.Shape, id string) *dom.Node {
-	tree := still.Tree(s.Palette.Suit(shapes), still.Options{W: s.W, H: s.H, Inherit: true, Prefix: "g-" + id})
-	return dom.Drawing(&still.Node{Name: "g", Children: tree.Children})
+	tree := svgwriter.Tree(s.Palette.Suit(shapes), svgwriter.Options{W: s.W, H: s.H, Inherit: true, Prefix: "g-" + id})
+	return dom.Drawing(&svgwriter.Node{Name: "g", Children: tree.Children})
 }
 
 // appendComma prepares for the next item of a JSON array or object.

@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -50,13 +50,13 @@ func option(in *dom.Node, label string, value int) {
 
 // layer adds a drawing that frames fill.
 func layer(in *dom.Node, slot string) {
-	in.Add("svg", "").Set("data-slot", slot).Set("font-family", still.Sans).Flag("aria-hidden", true)
+	in.Add("svg", "").Set("data-slot", slot).Set("font-family", svgwriter.Sans).Flag("aria-hidden", true)
 }
 
 // View adds the sentence, the stage and the controls.
 func (m *Model) View(in *dom.Node, env Env) {
 	v := view{m, env}
-	tab := in.Add("section.g-player", "").Set("style", still.Vars(env.Palette)).Set("data-own", "graph").Set("aria-label", v.t("viewer.tab.graph"))
+	tab := in.Add("section.g-player", "").Set("style", svgwriter.Vars(env.Palette)).Set("data-own", "graph").Set("aria-label", v.t("viewer.tab.graph"))
 	announces := "polite"
 	if m.player.IsPlaying() {
 		announces = "off" // only the user's own moves are read aloud

@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/link"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -237,7 +237,7 @@ func (d Dialog) files(in *dom.Node, s *Subject) {
 // Image returns a finding as an SVG file.
 func Image(v *findingview.View) string {
 	picture := v.Picture()
-	return still.SVG(picture.Shapes, still.Options{W: picture.W, H: picture.H, Title: v.Finding.Headline, Desc: v.Finding.Detail, Bg: true})
+	return svgwriter.SVG(picture.Shapes, svgwriter.Options{W: picture.W, H: picture.H, Title: v.Finding.Headline, Desc: v.Finding.Detail, Bg: true})
 }
 
 // Quote returns a word for a POSIX shell.

@@ -9,10 +9,10 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // picture is a diagram of the moment at the playhead.
@@ -183,7 +183,7 @@ func (t loopTokens) ObjectKey(key string) string { return t.TokenKey(t.informer,
 func (g *diagrams) drawPipeline(seq uint64, layout scene.Layout, lang string) {
 	informer, say := g.pipelineInformer(), pipelineText(lang)
 	p := g.system.Project(informer, g.component(), seq, projectionRadius)
-	line := model.New(p.Recorder, p.Start, nil)
+	line := timeline.New(p.Recorder, p.Start, nil)
 	line.CutSteps()
 	step := tell.StepOf(line, p.Local(seq))
 	s := line.At(step)

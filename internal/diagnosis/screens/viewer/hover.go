@@ -6,7 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
-	"github.com/informerscope/informerscope/internal/diagnosis/screens/viewer/timeline"
+	"github.com/informerscope/informerscope/internal/diagnosis/screens/viewer/timechart"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
@@ -33,8 +33,8 @@ func (nav *navigator) hoverAt(key analysis.KeyID, x, y float64) (h hover) {
 		best = distance
 		return true
 	}
-	lane := timeline.LaneAt(y, key == nav.key)
-	if lane == timeline.Events {
+	lane := timechart.LaneAt(y, key == nav.key)
+	if lane == timechart.Events {
 		for _, id := range nav.a.Keys[key].Causes {
 			if c := &nav.a.Causes[id]; c.Call != 0 && closer(nav.a.At(c.Seq), nav.a.At(c.Seq)) {
 				h.cause = id
@@ -44,7 +44,7 @@ func (nav *navigator) hoverAt(key analysis.KeyID, x, y float64) (h hover) {
 	}
 	for _, id := range nav.a.Between(nav.a.Keys[key].Reconciles, at-reach, at+reach) {
 		r := &nav.a.Reconciles[id]
-		if lane == timeline.Reconciles {
+		if lane == timechart.Reconciles {
 			if closer(nav.a.At(r.Start), nav.a.Until(r.End)) {
 				h.reconcile = id
 			}

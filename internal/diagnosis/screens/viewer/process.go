@@ -5,7 +5,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/screens/graphtab"
-	"github.com/informerscope/informerscope/internal/diagnosis/screens/viewer/timeline"
+	"github.com/informerscope/informerscope/internal/diagnosis/screens/viewer/timechart"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 )
 
@@ -47,4 +47,4 @@ func (p *process) whole() (from, to int64) {
 	return min(from, to-minSpan), to
 }
 
-func (p *process) seqAt(at int64) analysis.Seq { return timeline.SeqAt(p.a, at) }
+func (p *process) seqAt(at int64) analysis.Seq { return timechart.SeqAt(p.a, at) }

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
-	"github.com/informerscope/informerscope/internal/diagnosis/screens/viewer/timeline"
+	"github.com/informerscope/informerscope/internal/diagnosis/screens/viewer/timechart"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 )
 
@@ -64,7 +64,7 @@ func (nav *navigator) pageSize() int {
 	if nav.narrow() {
 		return fewest
 	}
-	return max(fewest, int(nav.height-reserved)/(timeline.RowHeight+1))
+	return max(fewest, int(nav.height-reserved)/(timechart.RowHeight+1))
 }
 
 // chartWidth is the width of the timeline without the column of key names, or of lane names in a narrow layout.

@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/diagnosis/screens/findingview"
 	"github.com/informerscope/informerscope/internal/diagnosis/screens/frame"
-	"github.com/informerscope/informerscope/internal/diagnosis/screens/viewer/timeline"
+	"github.com/informerscope/informerscope/internal/diagnosis/screens/viewer/timechart"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -65,8 +65,8 @@ func (v *view) evidence(middle, side *dom.Node, f *analysis.Finding) {
 }
 
 // chart returns a chart that marks the selected finding's occurrences, or else those of the controller's warnings.
-func (v *view) chart() timeline.Chart {
-	c := timeline.Chart{Analysis: v.a, Width: v.width, Playhead: v.now(), Selected: v.reconcile, Matches: v.matches}
+func (v *view) chart() timechart.Chart {
+	c := timechart.Chart{Analysis: v.a, Width: v.width, Playhead: v.now(), Selected: v.reconcile, Matches: v.matches}
 	current := v.currentFinding()
 	for i := range v.findings {
 		f := &v.findings[i]

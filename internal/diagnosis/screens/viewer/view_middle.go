@@ -7,12 +7,12 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/diagnosis/screens/frame"
-	"github.com/informerscope/informerscope/internal/diagnosis/screens/viewer/timeline"
+	"github.com/informerscope/informerscope/internal/diagnosis/screens/viewer/timechart"
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // middle shows the reconcile rate, and the timeline or a diagram.
@@ -31,7 +31,7 @@ func (v *view) middle(in *dom.Node) {
 }
 
 // rate shows the reconcile rate of the whole recording, with the controls of the visible range.
-func (v *view) rate(in *dom.Node, chart *timeline.Chart) {
+func (v *view) rate(in *dom.Node, chart *timechart.Chart) {
 	chart.From, chart.To = v.whole()
 	from, to := v.visible()
 	chart.Overview(in.Add("div.v-overview v-chart", ""), v.controller, from, to).Set("data-act", "seek").Set("data-drag", "brush")
@@ -45,7 +45,7 @@ func (v *view) rate(in *dom.Node, chart *timeline.Chart) {
 	}
 }
 
-func (v *view) timeline(in *dom.Node, chart *timeline.Chart) {
+func (v *view) timeline(in *dom.Node, chart *timechart.Chart) {
 	v.matchBar(in.Add("div.v-bar", ""))
 	chart.Width = v.chartWidth()
 	chart.WriteLabel = func(id analysis.WriteID) string { return v.x.Write(id).Title }
@@ -149,8 +149,8 @@ func (v *view) diagram(in *dom.Node) {
 	}
 	p := &v.picture
 	frame.Markup(in.Add("p.v-caption", ""), p.caption)
-	drawing := animation.Once(p.shapes, p.trips, v.Palette, still.Options{W: p.w, H: p.h, Margin: scene.Margin, Inherit: true, Prefix: "viewer"})
-	svg := in.Add("div.v-diagram", "").AddSVG(&drawing).Set("style", still.Vars(v.Palette)).Set("aria-label", p.summary).Set("data-act", "diagram")
+	drawing := animation.Once(p.shapes, p.trips, v.Palette, svgwriter.Options{W: p.w, H: p.h, Margin: scene.Margin, Inherit: true, Prefix: "viewer"})
+	svg := in.Add("div.v-diagram", "").AddSVG(&drawing).Set("style", svgwriter.Vars(v.Palette)).Set("aria-label", p.summary).Set("data-act", "diagram")
 	if len(p.trips) > 0 {
 		svg.Set("data-motion", strconv.Itoa(int(v.playhead)))
 	}

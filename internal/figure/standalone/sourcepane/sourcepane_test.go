@@ -13,9 +13,9 @@ import (
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // lessonFile returns a lesson's file without the panel, and its steps.
@@ -26,7 +26,7 @@ func lessonFile(t *testing.T, id string, lib *listing.Library) (doc *standalone.
 		t.Fatal(err)
 	}
 	doc = &standalone.Doc{Lang: "en"}
-	line := model.Played(run)
+	line := timeline.Played(run)
 	for n := 1; n <= line.Last(); n++ {
 		view := stepview.At(line, n, scene.View{Plan: l.View, Text: text.For("en").Text}, "en")
 		pic := view.Draw()

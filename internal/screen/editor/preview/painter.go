@@ -5,7 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/wasm/film"
-	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // svgPainter stands in for the painter of pixels, which the web app does not link. It records what it was asked for.
@@ -14,7 +14,7 @@ type svgPainter struct{ limit *Limit }
 // PNG returns the same picture as an SVG.
 func (s svgPainter) PNG(p film.Picture, theme string, _ float64) ([]byte, error) {
 	*s.limit = PNGAsSVG
-	return []byte(still.SVG(p.Shapes, still.Options{W: p.W, H: p.H, Title: p.Title, Desc: p.Desc, Theme: theme, Fixed: true, Bg: true})), nil
+	return []byte(svgwriter.SVG(p.Shapes, svgwriter.Options{W: p.W, H: p.H, Title: p.Title, Desc: p.Desc, Theme: theme, Fixed: true, Bg: true})), nil
 }
 
 // GIF draws no frames.

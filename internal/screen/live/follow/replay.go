@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Stage is the place that a step is about.
@@ -55,11 +55,11 @@ type Replay struct {
 	Change *history.Change
 	Steps  []Step
 
-	queueLine *model.Timeline // that has the workqueue
+	queueLine *timeline.Timeline // that has the workqueue
 	log       *history.Log
 
 	// These belong to the change's informer at first, and to the workqueue after the handler.
-	line   *model.Timeline
+	line   *timeline.Timeline
 	rec    *trace.Recorder
 	key    trace.ID
 	cursor uint64 // the last event that was read
@@ -73,7 +73,7 @@ type Replay struct {
 
 // Start returns the replay of a change, or nil if the timeline no longer has the change. line is the timeline of
 // the change's informer, and queueLine that of the workqueue. They differ for a child in a chain.
-func Start(line, queueLine *model.Timeline, log *history.Log, c *history.Change) *Replay {
+func Start(line, queueLine *timeline.Timeline, log *history.Log, c *history.Change) *Replay {
 	rec := line.Head().Recorder()
 	if c.Pushed <= line.Step(line.First()).End || c.Pushed < rec.Oldest() {
 		return nil

@@ -6,7 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
@@ -41,7 +41,7 @@ func findMechanisms(words []string) (r Results) {
 		if strings.Contains(m.method, ".") {
 			place.Func, place.Engine = upstream.Named(m.method), sim.Newest()
 		}
-		place.Figure, _ = figures.Find(m.figure)
+		place.Figure, _ = catalog.Find(m.figure)
 		r.Hits = append(r.Hits, Hit{Place: place, Mechanism: m.name})
 		r.Leads = r.Leads || slices.Contains(spellings, query)
 	}

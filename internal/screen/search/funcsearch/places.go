@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -15,7 +15,7 @@ import (
 type Place struct {
 	Func          *upstream.Func
 	Lesson        *scenarios.Lesson // nil if the step is in Figure
-	Figure        figures.Figure
+	Figure        catalog.Figure
 	Engine, Queue string
 	Step          int
 }
@@ -30,7 +30,7 @@ var places = sync.OnceValue(func() (all []Place) {
 	for line := range strings.Lines(table) {
 		words := strings.Fields(line)
 		p := Place{Func: upstream.Named(words[0]), Lesson: scenarios.Find(words[1]), Engine: words[2], Queue: words[3]}
-		p.Figure, _ = figures.Find(words[1])
+		p.Figure, _ = catalog.Find(words[1])
 		p.Step, _ = strconv.Atoi(words[4])
 		if p.Func != nil {
 			all = append(all, p)

@@ -7,18 +7,18 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/golden"
-	"github.com/informerscope/informerscope/internal/figure/figures"
+	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // builtIn returns the lessons and the figures.
 func builtIn(t *testing.T) []*scenarios.Lesson {
 	all := slices.Clone(scenarios.List())
-	for _, f := range figures.All {
+	for _, f := range catalog.All {
 		l := f.Scenario()
 		if l == nil || l.ID != f.ID || scenarios.Find(f.ID) != nil {
 			t.Fatalf("the figure %s must be valid and have an id of its own", f.ID)
@@ -55,7 +55,7 @@ func TestPlacesAreCurrent(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, run := range runs {
-			line := model.Played(run)
+			line := timeline.Played(run)
 			for n := 1; n < len(run.Steps); n++ {
 				step := listing.NewStep(&listing.Library{}, stepview.Walk(line, n), l.View, run.Author(n, "en"))
 				for _, f := range step.Funcs() {

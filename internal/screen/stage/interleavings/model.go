@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Timer is the name of the timer whose message is [Continue].
@@ -80,9 +80,9 @@ func OfRun(run *scenarios.Run, step int) (*sim.Exploration, error) {
 }
 
 // OfBranch prepares an exploration from a step of the playground, with the commands that follow that step.
-func OfBranch(b *model.Branch, step int) (*sim.Exploration, error) {
+func OfBranch(b *timeline.Branch, step int) (*sim.Exploration, error) {
 	if b.Point(step).N < 0 {
-		return nil, model.ErrNoLog
+		return nil, timeline.ErrNoLog
 	}
 	var script []sim.Line
 	for _, commands := range b.Commands(step, b.Last()) {

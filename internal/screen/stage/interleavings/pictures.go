@@ -4,9 +4,9 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/orders"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Picture is the diagram of the selected state. The zero value means that there is none.
@@ -90,7 +90,7 @@ func (s Screen) drawDiagram() Picture {
 }
 
 // lastStep returns a timeline whose only step is the last of the selected path.
-func (m *Model) lastStep() (*model.Timeline, error) {
+func (m *Model) lastStep() (*timeline.Timeline, error) {
 	before, err := m.X.After(m.Way[:max(0, len(m.Way)-1)])
 	if err != nil {
 		return nil, err
@@ -99,7 +99,7 @@ func (m *Model) lastStep() (*model.Timeline, error) {
 	if err != nil {
 		return nil, err
 	}
-	line := model.New(world.Recorder(), before.Recorder().Len(), func(s *state.State) {
+	line := timeline.New(world.Recorder(), before.Recorder().Len(), func(s *state.State) {
 		for _, name := range world.Workers() {
 			s.AddWorker(name)
 		}

@@ -9,8 +9,8 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Tabbed returns the tabs and the panel of the selected one.
@@ -102,7 +102,7 @@ func (p Panels) CodeTools() *dom.Node {
 }
 
 // codeRow returns one row. Only the first row of a line has its number, or the sign of a diff.
-func (p Panels) codeRow(r model.Row, first bool, marked, margin string) *dom.Node {
+func (p Panels) codeRow(r timeline.Row, first bool, marked, margin string) *dom.Node {
 	line := p.Code.Lines[r.Line]
 	class, gutter, tag := "row", strconv.Itoa(line.Number), "code"
 	switch {
@@ -120,9 +120,9 @@ func (p Panels) codeRow(r model.Row, first bool, marked, margin string) *dom.Nod
 	var spans []*dom.Node
 	for _, s := range r.Spans {
 		switch s.Style {
-		case model.Word:
+		case timeline.Word:
 			spans = append(spans, el("b", "", s.Text))
-		case model.Note:
+		case timeline.Note:
 			spans = append(spans, el("i", "", s.Text))
 		default:
 			spans = append(spans, withStrings(s.Text)...)

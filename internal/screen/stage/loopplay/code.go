@@ -10,16 +10,16 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/simulate/controlloop/gocode"
 	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
-	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Code is a controller as Go.
 type Code struct {
 	File  string
 	Lines []gocode.ShownLine
-	Rows  []model.Row // Row.Line is an index in Lines, as the following are
-	Line  int         // the current line, or -1
-	Bug   int         // the faulty line, or -1
+	Rows  []timeline.Row // Row.Line is an index in Lines, as the following are
+	Line  int            // the current line, or -1
+	Bug   int            // the faulty line, or -1
 
 	BugText  string
 	Unfolded bool
@@ -137,5 +137,5 @@ func (c *Code) Wrap(columns int) {
 	for _, line := range c.Lines {
 		f.Lines = append(f.Lines, line.Text)
 	}
-	c.Rows = model.Rows(f, columns)
+	c.Rows = timeline.Rows(f, columns)
 }

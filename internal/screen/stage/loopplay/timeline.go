@@ -3,12 +3,12 @@ package loopplay
 import (
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // TimelineSteps describes the steps for the timeline below the diagram. Outside a lesson, lesson and run are nil.
-func TimelineSteps(line *model.Timeline, lesson *scenarios.Lesson, run *scenarios.Run, current int, lang string) loop.Steps {
+func TimelineSteps(line *timeline.Timeline, lesson *scenarios.Lesson, run *scenarios.Run, current int, lang string) loop.Steps {
 	steps := loop.Steps{Current: current - line.First()}
 	for n := line.First(); n <= line.Last(); n++ {
 		steps.Ends = append(steps.Ends, line.Source().Step(n).End)

@@ -9,8 +9,8 @@ import (
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // LinesID is the id of the element that scrolls.
@@ -131,11 +131,11 @@ func row(lang string, r listing.Row) *dom.Node {
 // code returns a line with its keywords and comments marked. The browser wraps it.
 func code(line string) *dom.Node {
 	node := dom.Code().Attr("translate", "no")
-	for _, span := range model.Rows(&core.Func{Lines: []string{line}}, math.MaxInt16)[0].Spans {
+	for _, span := range timeline.Rows(&core.Func{Lines: []string{line}}, math.MaxInt16)[0].Spans {
 		switch span.Style {
-		case model.Word:
+		case timeline.Word:
 			node.Append(dom.B().Text(span.Text))
-		case model.Note:
+		case timeline.Note:
 			node.Append(dom.Span().Text(span.Text))
 		default:
 			for _, piece := range strings.SplitAfter(span.Text, ".") { // a better place to wrap than inside a name

@@ -9,8 +9,8 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 func TestThePagesHoldEveryKeyOnceAndWhole(t *testing.T) {
@@ -65,7 +65,7 @@ func TestRowsSayWhatTheItemIs(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		page := List(Zone{Name: c.zone, State: model.Played(run).At(c.step), Say: text.For("en").Text}, 0)
+		page := List(Zone{Name: c.zone, State: timeline.Played(run).At(c.step), Say: text.For("en").Text}, 0)
 		if page.Total != c.total || !slices.Contains(page.Rows, c.want) {
 			t.Errorf("%s@%d: %d rows %q, want %d with %q", c.lesson, c.step, page.Total, page.Rows, c.total, c.want)
 		}

@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/graph"
+	"github.com/informerscope/informerscope/wasm/painter"
 )
 
 const (
@@ -56,7 +56,7 @@ func scene(size float64, turnover bool) (still []draw.Shape, moves []diagram.Mov
 }
 
 func main() {
-	painter, err := graph.Start(js.Global().Get("document").Call("getElementById", "stage"))
+	painter, err := painter.Start(js.Global().Get("document").Call("getElementById", "stage"))
 	if err != nil {
 		panic(err)
 	}

@@ -1,0 +1,87 @@
+// Package apparchive stores the built web app (web/dist) in an ordinary zip archive and reads it back.
+package apparchive
+
+import (
+	"archive/zip"
+	"bytes"
+	"compress/gzip"
+	"fmt"
+	"io"
+	"io/fs"
+	"path"
+	"strings"
+)
+
+// Paths relative to the folder web.
+const (
+	Archive   = "dist/.packed.zip"
+	Wasm      = "dist/app.wasm" // the lessons program
+	Diagnosis = "dist/diagnosis.wasm"
+	Worker    = "dist/diagnosis-worker.js" // runs Diagnosis
+	Page      = "dist/page.txt"            // a copy of index.html, for the app beside the figures of posts
+	Report    = "dist/report.txt"          // the template of an HTML report; web/diagnosis.js names it too
+)
+
+// BrotliLevel is the level of the .br copies that releases ship.
+const BrotliLevel = 9
+
+// Gzip returns the content of the .gz copy of a file.
+func Gzip(data []byte) []byte {
+	var out bytes.Buffer
+	w := gzip.NewWriter(&out)
+	_, _ = w.Write(data) // writing to memory does not fail
+	_ = w.Close()
+	return out.Bytes()
+}
+
+// Pack returns an archive of the folder dist in web, without hidden files. Of a file that has a .br copy, it
+// stores only that copy, from which [Mount] derives the others. The same files always give the same bytes.
+func Pack(web fs.FS) ([]byte, error) {
+	var out bytes.Buffer
+	archive := zip.NewWriter(&out)
+	err := fs.WalkDir(web, "dist", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() || strings.HasPrefix(d.Name(), ".") {
+			return err
+		}
+		if _, isDerived := derivedCopy(web, name); isDerived {
+			return nil
+		}
+		data, err := fs.ReadFile(web, name)
+		if err != nil {
+			return err
+		}
+		header := &zip.FileHeader{Name: name}
+		if ext := path.Ext(name); ext != ".br" && ext != ".gz" {
+			header.Method = zip.Deflate
+		}
+		w, err := archive.CreateHeader(header)
+		if err == nil {
+			_, err = w.Write(data)
+		}
+		return err
+	})
+	if err == nil {
+		err = archive.Close()
+	}
+	return out.Bytes(), err
+}
+
+// Verify returns an error if archive is damaged or lacks the WebAssembly binary.
+func Verify(archive []byte) error {
+	files, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
+	if err != nil {
+		return err
+	}
+	for _, f := range files.File {
+		r, err := f.Open()
+		if err == nil {
+			_, err = io.Copy(io.Discard, r)
+			r.Close()
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", f.Name, err)
+		}
+	}
+	_, err = fs.Stat(Mount(nil, archive), Wasm)
+	return err
+}
