@@ -6,7 +6,7 @@ import (
 	"embed"
 	"io/fs"
 
-	"github.com/informerscope/informerscope/internal/webapp/apparchive"
+	"github.com/informerscope/informerscope/internal/site/apparchive"
 )
 
 // IndexHTML is the page, the same one for lessons, playground, live view and embeds.

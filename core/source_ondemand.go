@@ -2,7 +2,7 @@
 
 package core
 
-import "github.com/informerscope/informerscope/internal/webapp/ondemand"
+import "github.com/informerscope/informerscope/internal/text/ondemand"
 
 // eachFile calls visit with the path and the text of each file that the web app has downloaded.
 func eachFile(visit func(name, text string)) {

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/simulate/coursefile"
-	"github.com/informerscope/informerscope/internal/webapp/lazy"
+	"github.com/informerscope/informerscope/internal/text/lazy"
+	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
 // catalog has the built-in lessons, and parses each on first use. The zero value has no lessons.

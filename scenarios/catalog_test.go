@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/simulate/coursefile"
+	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
 func TestTheIndexAgreesWithTheParser(t *testing.T) {

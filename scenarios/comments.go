@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/controlloop/script"
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/kube/objectfields"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // Place is where somebody writes in a scenario, and what is known there.

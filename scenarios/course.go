@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/simulate/coursefile"
+	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
 // Part is a stretch of the course; its title is the page's message "course.<ID>".

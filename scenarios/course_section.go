@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/simulate/coursefile"
 	"github.com/informerscope/informerscope/internal/text/pasted"
+	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
 // CourseSection returns the entries below "==== course" in the lesson's file or in a translation. Only

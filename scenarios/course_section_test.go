@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/simulate/coursefile"
+	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
 func TestCourseSectionsAreComplete(t *testing.T) {

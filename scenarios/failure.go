@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/controlloop/engine"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
 )
 
 // Failure is an expectation that did not hold.

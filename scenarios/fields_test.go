@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/kube/objectfields"
 )
 
 const pastedPod = `apiVersion: v1

@@ -5,7 +5,7 @@ package scenarios
 import (
 	"embed"
 
-	"github.com/informerscope/informerscope/internal/webapp/lazy"
+	"github.com/informerscope/informerscope/internal/text/lazy"
 )
 
 //go:embed lessons/*.iq lessons/*.md glossary*.md

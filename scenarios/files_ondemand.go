@@ -6,8 +6,8 @@ import (
 	"embed"
 
 	"github.com/informerscope/informerscope/internal/text/chinese"
-	"github.com/informerscope/informerscope/internal/webapp/lazy"
-	"github.com/informerscope/informerscope/internal/webapp/ondemand"
+	"github.com/informerscope/informerscope/internal/text/lazy"
+	"github.com/informerscope/informerscope/internal/text/ondemand"
 )
 
 //go:embed lessons/*.iq glossary.md

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/informerscope/informerscope/internal/webapp/ondemand"
+	"github.com/informerscope/informerscope/internal/text/ondemand"
 )
 
 // Term is a word of the subject with what it means: once, in each language, with the lessons that

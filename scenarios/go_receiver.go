@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/lookup"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/simulate/lookup"
 )
 
 // A Go line has no types, so this file tells from a receiver's name what it is.

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/informerscope/informerscope/core/lookup"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/simulate/lookup"
 	"github.com/informerscope/informerscope/internal/text/pasted"
 	"github.com/informerscope/informerscope/internal/text/quantity"
 )

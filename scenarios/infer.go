@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/lookup"
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/kube/objectfields"
-	"github.com/informerscope/informerscope/internal/simulate/lookup"
 )
 
 // This file fills in what the header leaves out. Workers are declared by use in every scenario. The other defaults

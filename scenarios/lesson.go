@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/core/controlloop/script"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
-	"github.com/informerscope/informerscope/internal/simulate/coursefile"
-	"github.com/informerscope/informerscope/internal/webapp/ondemand"
+	"github.com/informerscope/informerscope/internal/text/ondemand"
+	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
 // The versions that the lessons are verified against.

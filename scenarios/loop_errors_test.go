@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/apiserver"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
+	"github.com/informerscope/informerscope/core/controlloop/apiserver"
+	"github.com/informerscope/informerscope/core/controlloop/script"
 )
 
 func TestGoErrorHandling(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
+	"github.com/informerscope/informerscope/core/controlloop/script"
 )
 
 // In a control loop exercise the learner edits the controllers, and the scenario's steps test them.

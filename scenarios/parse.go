@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/simulate/coursefile"
 	"github.com/informerscope/informerscope/internal/text/quantity"
+	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
 // Rule is a kind of line that an .iq file can have.

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
-	"github.com/informerscope/informerscope/internal/kube/objectfields"
 	"github.com/informerscope/informerscope/internal/text/quantity"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 func (p *parser) headerLine() (more bool, err error) {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // headerAliases maps client-go's names, in lower case, to header keys.

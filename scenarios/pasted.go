@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/kube/objectfields"
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 

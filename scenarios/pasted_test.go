@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/kube/objectfields"
+	"github.com/informerscope/informerscope/core/objectfields"
 )
 
 const (

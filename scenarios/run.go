@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/informerscope/informerscope/core/controlloop/engine"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
 )
 
 // Run is a lesson played to its end on one engine, with the queue that the lesson stands on.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/core/golden"
+	"github.com/informerscope/informerscope/internal/testing/golden"
 )
 
 func TestEveryLessonHoldsOnEveryEngineItLists(t *testing.T) {

@@ -1,6 +1,6 @@
 package scenarios
 
-import "github.com/informerscope/informerscope/internal/kube/objectfields"
+import "github.com/informerscope/informerscope/core/objectfields"
 
 // MaxSpread bounds how many keys one command may stand for.
 const MaxSpread = objectfields.MaxSpread

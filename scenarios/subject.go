@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/controlloop/script"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 )
 
 // Bug is a line of a controller that a lesson marks as faulty.

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/cluster"
+	"github.com/informerscope/informerscope/core/lookup"
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/kube/objectfields"
-	"github.com/informerscope/informerscope/internal/simulate/lookup"
 )
 
 // checkIdentity warns if the command overrides the name, namespace or node in an object's YAML.

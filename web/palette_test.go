@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // The page around the stage and the stage itself show the same colours.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/andybalholm/brotli"
 
-	"github.com/informerscope/informerscope/internal/webapp/apparchive"
+	"github.com/informerscope/informerscope/internal/site/apparchive"
 )
 
 // sizeAlarm is the download size of a program, in bytes, above which a large import is the likely cause.

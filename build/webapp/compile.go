@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/webapp/apparchive"
+	"github.com/informerscope/informerscope/internal/site/apparchive"
 )
 
 const module = "github.com/informerscope/informerscope"

@@ -18,10 +18,10 @@ import (
 	"github.com/andybalholm/brotli"
 
 	"github.com/informerscope/informerscope/internal/figure/standalone"
-	"github.com/informerscope/informerscope/internal/webapp/apparchive"
-	"github.com/informerscope/informerscope/internal/webapp/ondemand"
-	"github.com/informerscope/informerscope/internal/webapp/onefile"
-	"github.com/informerscope/informerscope/internal/webapp/stills"
+	"github.com/informerscope/informerscope/internal/site/apparchive"
+	"github.com/informerscope/informerscope/internal/site/onefile"
+	"github.com/informerscope/informerscope/internal/site/stills"
+	"github.com/informerscope/informerscope/internal/text/ondemand"
 )
 
 // Paths relative to the root of the module.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/listing"
-	"github.com/informerscope/informerscope/internal/webapp/ondemand"
-	"github.com/informerscope/informerscope/internal/webapp/postapp"
+	"github.com/informerscope/informerscope/internal/site/postapp"
+	"github.com/informerscope/informerscope/internal/text/ondemand"
 )
 
 // npmFolder receives the files of the npm package. tools/release adds the version and the licences, and packs them.

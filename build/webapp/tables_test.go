@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/webapp/apparchive"
+	"github.com/informerscope/informerscope/internal/site/apparchive"
 )
 
 func TestPackedTablesAreSmallerAndRestoredExactly(t *testing.T) {

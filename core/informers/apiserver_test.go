@@ -21,7 +21,7 @@ import (
 	"github.com/informerscope/informerscope/core/cache"
 	"github.com/informerscope/informerscope/core/clientgo"
 	"github.com/informerscope/informerscope/core/informers"
-	"github.com/informerscope/informerscope/server/testcluster"
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/testing/golden"
 )
 
 // TestQueueScripts runs the files of testdata/queue. A file says what is done, a line each,

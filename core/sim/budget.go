@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
-	"github.com/informerscope/informerscope/internal/simulate/memory"
+	"github.com/informerscope/informerscope/core/controlloop/engine"
+	"github.com/informerscope/informerscope/core/memory"
 )
 
 const (

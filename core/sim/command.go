@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/cluster"
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/sim/internal/steplabel"
-	"github.com/informerscope/informerscope/internal/kube/objectfields"
 )
 
 // Command is one thing to do, flat so that JSON, a log and a line of text can carry it.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
+	"github.com/informerscope/informerscope/core/controlloop/engine"
 )
 
 // Limits on the exploration of a control loop.

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/kube/objectfields"
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 

@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/cluster"
+	"github.com/informerscope/informerscope/core/lookup"
 	"github.com/informerscope/informerscope/core/machine"
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/sim/internal/steplabel"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/kube/objectfields"
-	"github.com/informerscope/informerscope/internal/simulate/lookup"
 )
 
 // indexer is the store of an informer or of a structure.

@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/controlloop/engine"
+	"github.com/informerscope/informerscope/core/controlloop/script"
 	"github.com/informerscope/informerscope/core/machine"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 )
 
 // This file connects the control loop engine to the World's clock, scheduler and command log.

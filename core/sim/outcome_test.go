@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/core/golden"
+	"github.com/informerscope/informerscope/internal/testing/golden"
 )
 
 // moments are worlds at a moment in which a verb may be refused, or does something else.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/core/controlloop/engine"
 	"github.com/informerscope/informerscope/core/machine"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
 	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/machine"
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/kube/objectfields"
 )
 
 // loneStructure keeps the generic types of structure out of World's type; see informerOf.

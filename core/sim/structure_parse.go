@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/kube/objectfields"
 )
 
 // The Command of a call has its object in Key, as "ns/a@5", so that "Add a" reads the same for a workqueue and

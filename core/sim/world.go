@@ -7,13 +7,13 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/cluster"
+	"github.com/informerscope/informerscope/core/controlloop/engine"
+	"github.com/informerscope/informerscope/core/controlloop/script"
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/sim/internal/factory"
 	"github.com/informerscope/informerscope/core/sim/internal/waitingloop"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 )
 
 // Config makes a World. The zero value is a work queue with one worker, W1.

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/testing/golden"
 )
 
 const header2 = `{"format":"informerscope-trace","version":2}` + "\n"

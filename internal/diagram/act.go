@@ -1,6 +1,6 @@
 package diagram
 
-import "github.com/informerscope/informerscope/wasm/draw"
+import "github.com/informerscope/informerscope/internal/canvas/draw"
 
 // Act is a stretch of a step's motion. A player plans each act when it starts, so that a long step starts as
 // quickly as a short one.

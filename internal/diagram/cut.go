@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // Cut returns the stretch of a Schedule's moves between two times. A token that is on its way at either time

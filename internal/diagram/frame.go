@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/outline"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 )
 
 // At returns the frame at a time within the moves that lead to a still. From Total on, that is the still

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/kube/keyname"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Legend gives each key its colour and its tag, and never changes them. It is not safe for concurrent use.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // MarkLastTrip returns a still in which the tracks that one key took have its colour. That is the last outlined

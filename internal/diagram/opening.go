@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Opening is the animation from the control loop to the inside of its boxes. The loop's labels fade, its boxes

@@ -4,8 +4,8 @@ import (
 	"math"
 	"math/bits"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // This file paints the parts of a workqueue, so that they look the same in every graph.

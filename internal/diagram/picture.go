@@ -1,8 +1,8 @@
 package diagram
 
 import (
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Picture is a finished step of a pipeline or a control loop. Its shapes can be shared, so do not modify them.

@@ -3,7 +3,7 @@ package diagram
 import (
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 func TestAPictureShrinksWithItsTrips(t *testing.T) {

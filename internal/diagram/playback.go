@@ -3,8 +3,8 @@ package diagram
 import (
 	"slices"
 
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/outline"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 )
 
 // Frame is a picture in two layers, so that a painter can keep the lower one. A Frame that has only Shapes

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 func TestPlaybackHasTheFramesOfAt(t *testing.T) {

@@ -1,6 +1,6 @@
 package diagram
 
-import "github.com/informerscope/informerscope/wasm/draw"
+import "github.com/informerscope/informerscope/internal/canvas/draw"
 
 // Stack makes frames from layers that rarely change. The zero Stack is ready to use.
 type Stack struct {

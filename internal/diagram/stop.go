@@ -1,6 +1,6 @@
 package diagram
 
-import "github.com/informerscope/informerscope/wasm/draw"
+import "github.com/informerscope/informerscope/internal/canvas/draw"
 
 // StopMark is the Part of a sentence that explains a state within a step. A reader can pause the motion there.
 const StopMark = "stop"

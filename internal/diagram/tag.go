@@ -8,8 +8,8 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/kube/keyname"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 const (

@@ -3,7 +3,7 @@ package diagram
 import (
 	"strings"
 
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // fontSlack is the factor that draw.Width adds to Latin text, for fonts that are wider than ours.

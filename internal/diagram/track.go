@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // TrackMark is the Part of the shapes of tracks and lanes. They are painted before any token.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/figure/animation"
-	"github.com/informerscope/informerscope/wasm/film"
+	"github.com/informerscope/informerscope/internal/figure/film"
 )
 
 const (

@@ -3,12 +3,12 @@ package figure
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/core/controlloop/gocode"
+	"github.com/informerscope/informerscope/core/controlloop/script"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/gocode"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // ownListing returns the function of a scenario's controller that has a line, or else its Reconcile.

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/figure/catalog"
-	"github.com/informerscope/informerscope/internal/figure/export"
+	"github.com/informerscope/informerscope/internal/screen/export"
 	"github.com/informerscope/informerscope/internal/screen/share"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/figure/catalog"
-	"github.com/informerscope/informerscope/wasm/film"
+	"github.com/informerscope/informerscope/internal/figure/film"
 )
 
 // Draw returns the files of a figure. A mistake in the options is a *Problem with an Option. For the job of a

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
-	"github.com/informerscope/informerscope/internal/webapp/lazy"
+	"github.com/informerscope/informerscope/internal/text/lazy"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

@@ -8,12 +8,12 @@ package figure
 import (
 	"time"
 
+	"github.com/informerscope/informerscope/core/load"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
+	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/listing"
-	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/wasm/film"
 )
 
 // File is one file of a figure.

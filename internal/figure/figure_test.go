@@ -16,7 +16,7 @@ import (
 	"testing/fstest"
 
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/figurehost"
+	"github.com/informerscope/informerscope/internal/site/figurehost"
 )
 
 var files = fstest.MapFS{

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
-	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
-	"github.com/informerscope/informerscope/internal/ui/loadfigure"
-	"github.com/informerscope/informerscope/wasm/film"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/core/load"
+	"github.com/informerscope/informerscope/core/load/loadfile"
+	"github.com/informerscope/informerscope/internal/figure/film"
+	"github.com/informerscope/informerscope/internal/figure/loadfigure"
+	"github.com/informerscope/informerscope/internal/story/loadsummary"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // loadBatch is the number of steps between two checks for an interrupt.

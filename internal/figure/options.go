@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/wasm/film"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/figure/film"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // Options say how a figure looks. They are the options of a block and the flags of render. A zero field has its default.

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/figurehost"
+	"github.com/informerscope/informerscope/internal/site/figurehost"
 )
 
 // markupOf returns the markup in one of a figure's scripts, such as "f.js".

@@ -6,12 +6,12 @@ import (
 	"strconv"
 	"strings"
 
+	loopengine "github.com/informerscope/informerscope/core/controlloop/engine"
+	"github.com/informerscope/informerscope/core/memory"
 	"github.com/informerscope/informerscope/core/sim"
-	loopengine "github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
-	"github.com/informerscope/informerscope/internal/simulate/memory"
-	"github.com/informerscope/informerscope/internal/ui/stepview"
+	"github.com/informerscope/informerscope/internal/figure/film"
+	"github.com/informerscope/informerscope/internal/story/stepview"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/film"
 )
 
 // This file reads and runs a scenario. The commands that draw nothing, such as play, use it too.

@@ -9,9 +9,9 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
+	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/kube/labelselector"
-	"github.com/informerscope/informerscope/wasm/film"
 )
 
 // The values of the option "screen".

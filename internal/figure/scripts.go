@@ -7,9 +7,9 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/informerscope/informerscope/core/load/loadfile"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
-	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 )
 
 // addScripts adds the files of an interactive figure in a post.

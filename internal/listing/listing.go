@@ -8,7 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/listing/walk"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // Listing is one call at one position. All its texts are plain text.

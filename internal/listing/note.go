@@ -6,7 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/listing/walk"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // parseNotes reads the format that package notes describes.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // rows returns a row for each line of a position's function. A loop shows one iteration, so that its notes agree:

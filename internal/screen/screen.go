@@ -5,10 +5,10 @@ package screen
 import (
 	"net/url"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/keyboard"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Screen is the model of one page. The router creates it once, so its state lasts while other pages are open.

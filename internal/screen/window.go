@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"image/color"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Window is the size and the state of the browser window.

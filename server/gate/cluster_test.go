@@ -23,8 +23,8 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/cache"
 
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
 	"github.com/informerscope/informerscope/server/gate"
-	"github.com/informerscope/informerscope/server/testcluster"
 	"github.com/informerscope/informerscope/server/upstream"
 )
 

@@ -15,8 +15,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/kube/objectpath"
 	"github.com/informerscope/informerscope/internal/kube/rawjson"
+	"github.com/informerscope/informerscope/internal/screen/live/feed"
 	"github.com/informerscope/informerscope/server/upstream"
-	"github.com/informerscope/informerscope/wasm/feed"
 )
 
 var podsWithFields = []string{

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/live/feed"
 	"github.com/informerscope/informerscope/server/gate"
-	"github.com/informerscope/informerscope/wasm/feed"
 )
 
 func withFields(paths string) string { return "view=summary&fields=" + url.QueryEscape(paths) }

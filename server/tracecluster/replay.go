@@ -17,9 +17,9 @@ import (
 	"sync"
 	"time"
 
+	"github.com/informerscope/informerscope/core/owners"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
-	"github.com/informerscope/informerscope/internal/kube/owners"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
 )

@@ -13,7 +13,7 @@ import (
 	"golang.org/x/time/rate"
 	apiversion "k8s.io/apimachinery/pkg/version"
 
-	"github.com/informerscope/informerscope/internal/cli/execplugin"
+	"github.com/informerscope/informerscope/server/execplugin"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
 )

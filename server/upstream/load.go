@@ -22,7 +22,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
-	"github.com/informerscope/informerscope/internal/cli/execplugin"
+	"github.com/informerscope/informerscope/server/execplugin"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

@@ -16,7 +16,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/informerscope/informerscope/internal/cli/execplugin"
+	"github.com/informerscope/informerscope/server/execplugin"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

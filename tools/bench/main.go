@@ -18,7 +18,7 @@ import (
 	"os"
 	"os/signal"
 
-	"github.com/informerscope/informerscope/core/peers/docsection"
+	"github.com/informerscope/informerscope/internal/testing/docsection"
 )
 
 func main() {

@@ -14,8 +14,8 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/informerscope/informerscope/core/dropin"
-	"github.com/informerscope/informerscope/core/peers/docsection"
+	"github.com/informerscope/informerscope/internal/testing/docsection"
+	"github.com/informerscope/informerscope/tools/peers/dropin"
 )
 
 func main() {

@@ -15,7 +15,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/server/testcluster"
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
 )
 
 // outcome is how a test ended: pass, fail or skip; "" is that it was not seen.

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/core/dropin"
+	"github.com/informerscope/informerscope/tools/peers/dropin"
 )
 
 // suite is the tests of one module.

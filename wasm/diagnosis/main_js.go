@@ -7,7 +7,7 @@ import (
 	"syscall/js"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/diagnosis/screens"
+	"github.com/informerscope/informerscope/internal/screen/diagnosis"
 )
 
 const (
@@ -20,14 +20,14 @@ const (
 // program serves the requests of a Port of web/worker/diagnosis.js.
 type program struct {
 	port      js.Value
-	app       *screens.App
+	app       *diagnosis.App
 	turned    time.Time
 	gcPercent int // the setting to restore after a load, or 0
 }
 
 func main() {
 	p := &program{port: js.Global().Get("informerscopePort")}
-	p.app = screens.New(p.turn)
+	p.app = diagnosis.New(p.turn)
 	p.port.Set("serve", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		go p.serve(args[0]) // a callback must not wait for a promise
 		return nil
@@ -37,7 +37,7 @@ func main() {
 
 // serve answers a Request of web/diagnosis-client.js.
 func (p *program) serve(request js.Value) {
-	m := screens.Msg{Action: request.Get("action").String(), Value: request.Get("value").String(),
+	m := diagnosis.Msg{Action: request.Get("action").String(), Value: request.Get("value").String(),
 		X: request.Get("x").Float(), Y: request.Get("y").Float(), Stream: request.Get("stream").Int()}
 	if data := request.Get("data"); data.Truthy() {
 		m.Data = make([]byte, data.Length())
@@ -47,7 +47,7 @@ func (p *program) serve(request js.Value) {
 		blob := files.Index(i).Get("file")
 		size := int64(blob.Get("size").Float())
 		open := func() io.ReaderAt { return &blobReader{blob: blob, size: size} }
-		m.Files = append(m.Files, screens.File{Path: files.Index(i).Get("path").String(), Size: size, Open: open})
+		m.Files = append(m.Files, diagnosis.File{Path: files.Index(i).Get("path").String(), Size: size, Open: open})
 	}
 	reply := p.app.Update(m)
 	p.paceCollector()

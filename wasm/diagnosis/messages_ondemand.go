@@ -2,6 +2,6 @@
 
 package main
 
-import "github.com/informerscope/informerscope/web/locales"
+import "github.com/informerscope/informerscope/internal/text/locales"
 
 func init() { locales.UseAll() }

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/core/golden"
+	"github.com/informerscope/informerscope/internal/testing/golden"
 	"github.com/informerscope/informerscope/wasm/player"
 )
 

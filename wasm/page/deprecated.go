@@ -2,9 +2,9 @@ package page
 
 import (
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 const Newest = player.Newest

@@ -3,10 +3,10 @@ package page
 import (
 	"cmp"
 
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/keymark"
 	"github.com/informerscope/informerscope/wasm/player"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // cursorID stands for the button of the keymark.Cursor.

@@ -3,9 +3,9 @@ package page
 import (
 	"strconv"
 
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/ui/browser"
-	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // On a phone the controls stay at the foot of the window. The picture takes the height that they

@@ -1,6 +1,6 @@
 package painter
 
-import "github.com/informerscope/informerscope/wasm/outline"
+import "github.com/informerscope/informerscope/internal/canvas/outline"
 
 // within returns the part of a convex outline inside the clip.
 func (m *mesh) within(pts []point) []point {

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // view is what a shape's triangles depend on, besides the shape and the atlas.

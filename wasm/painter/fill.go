@@ -3,7 +3,7 @@ package painter
 import (
 	"math"
 
-	"github.com/informerscope/informerscope/wasm/outline"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 )
 
 // fill paints a polygon. A polygon thinner than a pixel keeps its place and fades instead.

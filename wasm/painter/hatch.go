@@ -3,7 +3,7 @@ package painter
 import (
 	"math"
 
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // maxHatches bounds the lines of one hatch; more would be a plain grey.

@@ -4,9 +4,9 @@ import (
 	"math"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/film"
 )
 
 // The browser tests paint only a few lessons with WebGL.

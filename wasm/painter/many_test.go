@@ -3,7 +3,7 @@ package painter
 import (
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // BenchmarkMeshOfTenThousandSquares is the worst a stage has to show: a square a key.

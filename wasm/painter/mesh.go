@@ -14,8 +14,8 @@ import (
 	"image/color"
 	"math"
 
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/outline"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 )
 
 // point is a place on the canvas, in device pixels.

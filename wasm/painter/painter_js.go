@@ -8,9 +8,9 @@ import (
 
 	"github.com/hajimehoshi/ebiten/v2"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/ui/app"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Painter paints lists of shapes in a stage. Its methods belong to the page's one thread.

@@ -4,8 +4,8 @@ import (
 	"image"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // resting holds the shapes that stand still, and finds the areas in which they have changed.

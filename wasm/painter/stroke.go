@@ -3,8 +3,8 @@ package painter
 import (
 	"math"
 
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/outline"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 )
 
 func (m *mesh) line(s *draw.Shape, alpha float64, pts []point, closed, miter bool) {

@@ -4,7 +4,7 @@ import (
 	"image/color"
 	"math"
 
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // label is a piece of text in the atlas: its cell, where the cell stands from the pen, and

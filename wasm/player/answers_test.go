@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // shown are answers whose words stand in the picture for another reason: the state that is asked about, a

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/core/controlloop/gocode"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/gocode"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // A page that was open for long has forgotten the keys that are gone, and not what they did: what is counted

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 var desktop = Resized{W: 1366, H: 768, BoxW: 840, BoxH: 476}

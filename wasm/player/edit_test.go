@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/screen/editor"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // A translation says what it lacks, or why it cannot be read.

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/internal/ui/link"
-	"github.com/informerscope/informerscope/wasm/scene"
 )
 
 func TestTheComponentReservesTheHeightsOfTheSnippets(t *testing.T) {

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 )
 
 // A key with a namespace has its ring in the picture, too: when the step is about it, when it is

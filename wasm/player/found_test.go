@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/screen/search"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // A result quotes the caption that its link opens, in the user's language, whatever the language of the query.

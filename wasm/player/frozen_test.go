@@ -7,7 +7,7 @@ import (
 	"time"
 
 	livescreen "github.com/informerscope/informerscope/internal/screen/live"
-	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 var backToLive = Forward{Msg: livescreen.Resume{}}

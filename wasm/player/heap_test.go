@@ -3,7 +3,7 @@ package player
 import (
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 )
 
 // The heap is offered as array and tree where there is one: a queue with priorities sorts what waits by its

@@ -3,7 +3,7 @@ package player
 import (
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // Every key of the map is told of in the help overlay, in every language, and no key means

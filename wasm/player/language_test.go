@@ -9,8 +9,8 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // What stands on the page is in the language that is chosen now: after every message of every script it is

@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/live/activity"
-	"github.com/informerscope/informerscope/wasm/feed"
+	"github.com/informerscope/informerscope/internal/screen/live/feed"
 )
 
 func TestThePlayerShowsAReplay(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/anonymise"
-	"github.com/informerscope/informerscope/wasm/feed"
+	"github.com/informerscope/informerscope/internal/screen/live/feed"
 )
 
 const imageLink = "#p=live&index=byImage=.spec.containers[*].image"

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram/running"
-	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 )
 
 // The rates keep changing for some seconds after the last reconcile, but only one view shows any.

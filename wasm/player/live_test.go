@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/wasm/feed"
-	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/internal/screen/live/feed"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 // What the server does not serve is not asked for: it would be refused, in the console of each start.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // openingOf returns the animation of a box that a message opens, or nil.

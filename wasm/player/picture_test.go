@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/stage"
-	"github.com/informerscope/informerscope/wasm/scene"
 )
 
 // The plan and the composition follow from the page, the link and the room that there is.

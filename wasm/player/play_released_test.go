@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/core/golden"
+	"github.com/informerscope/informerscope/internal/testing/golden"
 )
 
 // releasedLinks come from the tests of the releases, or have the form that their playgrounds wrote.

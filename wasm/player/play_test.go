@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 // A button says a wait as people do: without seconds or minutes that are none.

@@ -9,8 +9,8 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/search"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func TestTheBetterResultOfALessonCounts(t *testing.T) {

@@ -1,11 +1,11 @@
 package player
 
 import (
+	"github.com/informerscope/informerscope/internal/diagram/orders"
 	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/orders"
 )
 
 // These released methods read the models of the screens. The web app does not use them.

@@ -3,7 +3,7 @@ package player
 import (
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 func TestScreensKeepTheirReleasedFields(t *testing.T) {

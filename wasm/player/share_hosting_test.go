@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 func TestShareNamesAnImageThatExistsOrSaysWhatToSave(t *testing.T) {

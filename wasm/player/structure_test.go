@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 func TestALoneStructureCanBeForked(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"math"
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // A key's place says how far the next key is, in whichever direction that stands.

@@ -8,7 +8,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/informerscope/informerscope/server/testcluster"
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
 )
 
 // connect returns the cluster of a named context, or starts a temporary cluster. It never falls back

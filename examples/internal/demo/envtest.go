@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"runtime"
 
-	"github.com/informerscope/informerscope/server/testcluster"
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
 )
 
 // oldestMinor is the oldest Kubernetes 1.x whose envtest binaries are used without being named.

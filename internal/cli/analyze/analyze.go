@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 	"github.com/informerscope/informerscope/internal/cli/htmlreport"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
@@ -23,7 +24,6 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	code "github.com/informerscope/informerscope/internal/diagnosis/input/source"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // Commands returns analyze, why and export. Export puts the app into HTML files.

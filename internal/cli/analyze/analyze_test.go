@@ -13,10 +13,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/cli/clitest"
 	"github.com/informerscope/informerscope/internal/cli/htmlreport"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/server/cli/clitest"
 )
 
 func run(t testing.TB, stdin string, args ...string) (code int, stdout, stderr string) {

@@ -10,13 +10,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/cut"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/story"
 	"github.com/informerscope/informerscope/internal/text/quantity"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // cutFlags holds the flags of export that select a part of a recording.

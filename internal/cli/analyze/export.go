@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/htmlreport"
 	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
@@ -20,7 +21,6 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/perfetto"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // The values of export --format.

@@ -6,8 +6,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/cli"
 	code "github.com/informerscope/informerscope/internal/diagnosis/input/source"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // openCode checks --source. Without the flag, it opens the current module.

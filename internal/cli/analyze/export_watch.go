@@ -10,15 +10,15 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/watchreport"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchcut"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/text/redact"
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // entries passes the entries of a watch to a function, in order.

@@ -5,11 +5,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/excerpt"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // Selector names a finding of a recording or a watch with the flags of analyze.

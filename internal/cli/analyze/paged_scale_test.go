@@ -10,9 +10,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/cli/play"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/server/play"
 )
 
 // BenchmarkPagedWatchScaling runs each command on kubectl's watches of 5,000 and 50,000 objects. The small

@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/outfile"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // largeReport is the size from which an HTML file is hard to attach to an issue, in bytes.

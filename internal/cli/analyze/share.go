@@ -14,7 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/markdown"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 const (

@@ -12,7 +12,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/core/load/loadfile"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/cli/sample"
@@ -25,11 +27,9 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/input/segments"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/blocking"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
-	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
+	"github.com/informerscope/informerscope/internal/figure/film"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/wasm/film"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // source holds the flags that say what to read and how to report it.

@@ -5,9 +5,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // The verdict on an API object depends on words that pseudonyms would replace, such as its conditions.

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/util/validation"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 	"github.com/informerscope/informerscope/internal/cli/clusterreader"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
@@ -18,7 +19,6 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/blocking"
 	"github.com/informerscope/informerscope/internal/kube/conventions"
-	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

@@ -22,7 +22,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 
-	"github.com/informerscope/informerscope/server/testcluster"
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
 )
 
 func TestWhyOnARealAPIServer(t *testing.T) {

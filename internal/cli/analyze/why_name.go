@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/cli/sample"
@@ -21,7 +22,6 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/input/segments"
 	"github.com/informerscope/informerscope/internal/kube/resourcename"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 var (

@@ -7,8 +7,8 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/clusterreader"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/blocking"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/server/gate"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 var namespaces = gate.Resource{Version: "v1", Resource: "namespaces", Kind: "Namespace"}

@@ -15,9 +15,9 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/informerscope/informerscope/internal/kube/resourcename"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/upstream"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 const (

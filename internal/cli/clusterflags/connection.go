@@ -12,8 +12,8 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/client-go/tools/clientcmd"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
-	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/upstream"
 )

@@ -5,7 +5,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/internal/cli"
 )
 
 // Scope holds the flags that select objects: -n, -A and -l.

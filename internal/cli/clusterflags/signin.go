@@ -11,10 +11,10 @@ import (
 
 	"golang.org/x/term"
 
-	"github.com/informerscope/informerscope/internal/cli/execplugin"
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/terminal"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
-	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/server/execplugin"
 	"github.com/informerscope/informerscope/server/upstream"
 )
 

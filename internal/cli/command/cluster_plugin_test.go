@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/term"
 
-	"github.com/informerscope/informerscope/server/testcluster"
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
 )
 
 const (

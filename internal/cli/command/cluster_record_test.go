@@ -12,10 +12,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
 
-	"github.com/informerscope/informerscope/server/cli/clitest"
+	"github.com/informerscope/informerscope/internal/cli/clitest"
+	"github.com/informerscope/informerscope/internal/cli/record"
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
 	"github.com/informerscope/informerscope/server/hub"
-	"github.com/informerscope/informerscope/server/record"
-	"github.com/informerscope/informerscope/server/testcluster"
 	"github.com/informerscope/informerscope/server/tracecluster"
 )
 

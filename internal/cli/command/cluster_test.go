@@ -20,8 +20,8 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
 	"github.com/informerscope/informerscope/server/gate"
-	"github.com/informerscope/informerscope/server/testcluster"
 )
 
 func must[T any](value T, err error) T {

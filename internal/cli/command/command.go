@@ -14,17 +14,17 @@ import (
 	_ "golang.org/x/crypto/x509roots/fallback" // whom to trust where the system does not say, as in a container of nothing else
 
 	informerscope "github.com/informerscope/informerscope"
+	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/cli/check"
+	"github.com/informerscope/informerscope/internal/cli/explore"
+	"github.com/informerscope/informerscope/internal/cli/play"
+	"github.com/informerscope/informerscope/internal/cli/record"
+	"github.com/informerscope/informerscope/internal/cli/render"
 	"github.com/informerscope/informerscope/internal/cli/runcmd"
-	"github.com/informerscope/informerscope/internal/webapp/firstuse"
-	"github.com/informerscope/informerscope/server/check"
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/server/explore"
-	"github.com/informerscope/informerscope/server/play"
-	"github.com/informerscope/informerscope/server/record"
-	"github.com/informerscope/informerscope/server/render"
-	"github.com/informerscope/informerscope/server/serve"
-	"github.com/informerscope/informerscope/server/site"
-	"github.com/informerscope/informerscope/server/testcluster"
+	"github.com/informerscope/informerscope/internal/cli/serve"
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
+	"github.com/informerscope/informerscope/internal/site"
+	"github.com/informerscope/informerscope/internal/site/firstuse"
 )
 
 // grace is how long what runs may take to end once it was told to.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/server/cli/clitest"
+	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/cli/clitest"
 )
 
 // command runs informerscope in this process.

@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope"
+	"github.com/informerscope/informerscope/internal/cli/serve"
 	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/server/serve"
 	"github.com/spf13/cobra"
 )
 

@@ -14,15 +14,15 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope"
-	"github.com/informerscope/informerscope/internal/diagnosis/screens"
 	"github.com/informerscope/informerscope/internal/figure/program"
 	"github.com/informerscope/informerscope/internal/figure/programfigure"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/listing"
+	"github.com/informerscope/informerscope/internal/screen/diagnosis"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/domtest"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/player"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // The functions of this file write the outputs of leaks_test.go.
@@ -183,32 +183,32 @@ func sharesAnimation(t *testing.T, out string) {
 
 // savesInViewer opens the first finding of a watch and of a recording, and saves it with a button of the Share dialog.
 func savesInViewer(action string) func(*testing.T, string) {
-	content := func(name string, data []byte) screens.File {
-		return screens.File{Path: name, Size: int64(len(data)), Open: func() io.ReaderAt { return bytes.NewReader(data) }}
+	content := func(name string, data []byte) diagnosis.File {
+		return diagnosis.File{Path: name, Size: int64(len(data)), Open: func() io.ReaderAt { return bytes.NewReader(data) }}
 	}
 	return func(t *testing.T, out string) {
 		for input, link := range map[string]string{"watch.jsonl": "#p=changes&rec=watch.jsonl&finding=1", "recording.jsonl": "#rec=recording.jsonl&finding=1"} {
-			app := screens.New(func() {})
+			app := diagnosis.New(func() {})
 			var saved []byte
-			var send func(screens.Msg)
-			send = func(m screens.Msg) {
+			var send func(diagnosis.Msg)
+			send = func(m diagnosis.Msg) {
 				reply := app.Update(m)
 				for _, e := range reply.Effects {
 					switch {
 					case e.Type == "save":
 						saved = reply.Data
 					case e.Type == "load":
-						send(screens.Msg{Action: "read", Value: e.Value, Stream: e.Stream, Files: []screens.File{content(input, []byte(readText(t, input)))}})
+						send(diagnosis.Msg{Action: "read", Value: e.Value, Stream: e.Stream, Files: []diagnosis.File{content(input, []byte(readText(t, input)))}})
 					case e.Type == "fetch" && e.Value == "standalone":
-						send(screens.Msg{Action: e.Value, Files: []screens.File{content("", webFile(t, standalone.AssetsFile))}})
+						send(diagnosis.Msg{Action: e.Value, Files: []diagnosis.File{content("", webFile(t, standalone.AssetsFile))}})
 					case e.Type == "report":
 						const template = `<html lang="en"><title>x</title><body><main id="boot"></main></body></html>`
-						send(screens.Msg{Action: "report", Files: []screens.File{content("", []byte(template)), content("", []byte("program")), content("", nil)}})
+						send(diagnosis.Msg{Action: "report", Files: []diagnosis.File{content("", []byte(template)), content("", []byte("program")), content("", nil)}})
 					}
 				}
 			}
-			page, _ := json.Marshal(screens.Page{Base: "https://example.com/", Web: "web/", Hash: link})
-			for _, m := range []screens.Msg{{Action: "open", Value: string(page)}, {Action: "share"}, {Action: action}} {
+			page, _ := json.Marshal(diagnosis.Page{Base: "https://example.com/", Web: "web/", Hash: link})
+			for _, m := range []diagnosis.Msg{{Action: "open", Value: string(page)}, {Action: "share"}, {Action: action}} {
 				send(m)
 			}
 			if saved == nil {

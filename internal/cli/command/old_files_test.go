@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/server/cli/clitest"
+	"github.com/informerscope/informerscope/internal/cli/clitest"
 )
 
 // writers has a row for each way to write one file. VARIANT makes the second output differ from the first.

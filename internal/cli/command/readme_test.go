@@ -14,7 +14,7 @@ import (
 	"testing/fstest"
 
 	informerscope "github.com/informerscope/informerscope"
-	"github.com/informerscope/informerscope/server/serve"
+	"github.com/informerscope/informerscope/internal/cli/serve"
 )
 
 // firstCommands says how to check each command of the READMEs and Getting started. root is the repository.

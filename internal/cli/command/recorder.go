@@ -6,11 +6,11 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/analyze"
 	"github.com/informerscope/informerscope/internal/cli/htmlreport"
 	"github.com/informerscope/informerscope/internal/cli/launch"
+	"github.com/informerscope/informerscope/internal/cli/render"
 	"github.com/informerscope/informerscope/internal/cli/runcmd"
 	"github.com/informerscope/informerscope/internal/cli/viewserver"
 	"github.com/informerscope/informerscope/internal/cli/watch"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
-	"github.com/informerscope/informerscope/server/render"
 )
 
 // recorderCommands returns the commands that record a controller and read its recordings.

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"unicode"
 
+	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/cli/clitest"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/server/cli/clitest"
 )
 
 const (

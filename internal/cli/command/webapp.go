@@ -9,7 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/extract"
-	"github.com/informerscope/informerscope/internal/webapp/apparchive"
+	"github.com/informerscope/informerscope/internal/site/apparchive"
 	"github.com/spf13/cobra"
 )
 

@@ -14,12 +14,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope"
+	"github.com/informerscope/informerscope/internal/cli/clitest"
+	"github.com/informerscope/informerscope/internal/cli/render"
+	"github.com/informerscope/informerscope/internal/cli/serve"
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/extract"
-	"github.com/informerscope/informerscope/internal/webapp/apparchive"
-	"github.com/informerscope/informerscope/server/cli/clitest"
-	"github.com/informerscope/informerscope/server/render"
-	"github.com/informerscope/informerscope/server/serve"
+	"github.com/informerscope/informerscope/internal/site/apparchive"
 )
 
 func TestTheWebAppIsBuiltOnlyWhenACommandNeedsIt(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 const interval = 5 * time.Second

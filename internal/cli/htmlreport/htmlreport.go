@@ -6,10 +6,10 @@ import (
 	"io"
 	"io/fs"
 
-	"github.com/informerscope/informerscope/internal/diagnosis/screens/reportpage"
-	"github.com/informerscope/informerscope/internal/webapp/apparchive"
-	"github.com/informerscope/informerscope/internal/webapp/ondemand"
-	"github.com/informerscope/informerscope/internal/webapp/onefile"
+	"github.com/informerscope/informerscope/internal/screen/diagnosis/reportpage"
+	"github.com/informerscope/informerscope/internal/site/apparchive"
+	"github.com/informerscope/informerscope/internal/site/onefile"
+	"github.com/informerscope/informerscope/internal/text/ondemand"
 )
 
 // App is the web app. The zero App cannot write a file.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/internal/cli"
 )
 
 // AddFlag adds --open to cmd.

@@ -4,9 +4,9 @@ package loadscript
 import (
 	"errors"
 
+	"github.com/informerscope/informerscope/core/load/loadfile"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
-	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // Read returns a load scenario, or its problem in a language.

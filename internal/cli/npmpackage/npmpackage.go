@@ -10,12 +10,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/cli/check"
 	"github.com/informerscope/informerscope/internal/cli/fullcommand"
 	"github.com/informerscope/informerscope/internal/cli/posts"
-	"github.com/informerscope/informerscope/internal/figure/figurehost"
-	"github.com/informerscope/informerscope/server/check"
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/server/render"
+	"github.com/informerscope/informerscope/internal/cli/render"
+	"github.com/informerscope/informerscope/internal/site/figurehost"
 )
 
 // OtherCommands are the commands that only the full command has.

@@ -16,11 +16,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/cli/clitest"
 	"github.com/informerscope/informerscope/internal/cli/command"
 	"github.com/informerscope/informerscope/internal/cli/npmpackage"
 	"github.com/informerscope/informerscope/internal/testing/npmtest"
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/server/cli/clitest"
 )
 
 const program = `"$0/node_modules/.bin/informerscope"`

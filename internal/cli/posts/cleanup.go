@@ -9,8 +9,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // deleteUnused deletes the files that the posts of an update have replaced, and removes them from these records. With

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/post"
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // maxRefusals limits the files that one error lists.

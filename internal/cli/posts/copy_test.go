@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/server/cli/clitest"
-	"github.com/informerscope/informerscope/server/render"
+	"github.com/informerscope/informerscope/internal/cli/clitest"
+	"github.com/informerscope/informerscope/internal/cli/render"
 )
 
 // renderSVG checks the exit code, and that standard error has some texts.

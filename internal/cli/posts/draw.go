@@ -10,10 +10,10 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/informerscope/informerscope/core/memory"
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/post"
-	"github.com/informerscope/informerscope/internal/simulate/memory"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 const progressInterval = 2 * time.Second

@@ -10,12 +10,12 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/load/loadfile"
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/post"
-	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // maxPosts limits the Markdown files of a folder.

@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/post"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // Hugo publishes a file of hugoAssets only if a template asks for it. The render hook does, and runs only for the pages

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"regexp"
 
-	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/internal/cli"
 )
 
 // This file deals with the parts of a Hugo site that would publish a figure whether or not a page shows it.

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/cli/clitest"
 	"github.com/informerscope/informerscope/internal/cli/posts"
 	"github.com/informerscope/informerscope/internal/figure/post"
-	"github.com/informerscope/informerscope/server/cli/clitest"
 )
 
 const asking = "Add a\n? who Who gets it? => W1 | none\nW1 Get"

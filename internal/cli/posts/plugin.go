@@ -15,7 +15,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/post"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // Request is what a plugin of the npm package asks for one post. web/npm/protocol.d.cts has the same fields.

@@ -8,9 +8,9 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/posts"
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/figurehost"
 	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
+	"github.com/informerscope/informerscope/internal/site/figurehost"
 )
 
 func answer(t *testing.T, source string, q posts.Request) *posts.Response {

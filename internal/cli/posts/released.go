@@ -10,8 +10,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/catalog"
-	"github.com/informerscope/informerscope/internal/figure/figurehost"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
+	"github.com/informerscope/informerscope/internal/site/figurehost"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // Run holds the settings of one command.

@@ -17,8 +17,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/server/render"
+	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/cli/render"
 )
 
 // envWeb makes the test binary run render, with this folder as the web app.

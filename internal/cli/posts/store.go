@@ -17,7 +17,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // FiguresFolder is the name of the folder that holds the figures.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // pollInterval is the pause between two checks for changes. Polling also works in containers and on network drives.

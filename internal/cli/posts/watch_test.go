@@ -9,8 +9,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/informerscope/informerscope/server/cli/clitest"
-	"github.com/informerscope/informerscope/server/render"
+	"github.com/informerscope/informerscope/internal/cli/clitest"
+	"github.com/informerscope/informerscope/internal/cli/render"
 )
 
 func TestWatchFollowsChangesAndSurvivesErrors(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/server/testcluster"
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
 )
 
 func TestFaultsOnRealAPIServer(t *testing.T) {

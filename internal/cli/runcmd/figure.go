@@ -12,9 +12,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/figure/program"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // figureOptions are the flags that turn a program into a figure.

@@ -12,10 +12,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/core/golden"
+	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/cli/render"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/server/render"
+	"github.com/informerscope/informerscope/internal/testing/golden"
 )
 
 // Each guide's picture is the figure of the guide's own program. make pictures redraws it.

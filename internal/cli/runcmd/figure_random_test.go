@@ -13,11 +13,11 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/figure/program"
 	"github.com/informerscope/informerscope/internal/figure/programfigure"
 	"github.com/informerscope/informerscope/internal/testing/figuretext"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/film"
 )
 
 var (

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
-	"github.com/informerscope/informerscope/server/testcluster"
 )
 
 func TestOperatorOnRealAPIServer(t *testing.T) {

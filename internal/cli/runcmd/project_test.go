@@ -18,9 +18,9 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/cli/render"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/server/render"
 )
 
 // envWeb tells the stand-in for informerscope where the fonts and the listings are.

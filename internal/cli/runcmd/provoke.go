@@ -15,9 +15,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
 	"github.com/informerscope/informerscope/internal/text/commandline"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 var faultKinds = map[string]int64{"stale": hookruntime.FaultStale, "errors": hookruntime.FaultErrors}

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/server/testcluster"
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
 )
 
 // withEnvtest gives envtest the test cluster's binaries, unless the caller has chosen others.

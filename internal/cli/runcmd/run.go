@@ -14,12 +14,12 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	browser "github.com/informerscope/informerscope/internal/cli/launch"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/recorder/gobuild"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
-	"github.com/informerscope/informerscope/server/cli"
 	"github.com/spf13/cobra"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/internal/cli"
 )
 
 func TestLinesWrapBetweenWordsAtAnyWidth(t *testing.T) {

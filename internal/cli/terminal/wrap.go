@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/text/linebreak"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 var (

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/launch"
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
@@ -18,7 +19,6 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	code "github.com/informerscope/informerscope/internal/diagnosis/input/source"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // Command returns the open command.

@@ -17,12 +17,12 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/launch"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
+	"github.com/informerscope/informerscope/internal/site/apparchive"
+	"github.com/informerscope/informerscope/internal/site/lessonfiles"
 	"github.com/informerscope/informerscope/internal/ui/link"
-	"github.com/informerscope/informerscope/internal/webapp/apparchive"
-	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
-	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

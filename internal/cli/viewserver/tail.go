@@ -18,7 +18,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/segments"
-	"github.com/informerscope/informerscope/internal/diagnosis/screens/viewer"
+	"github.com/informerscope/informerscope/internal/screen/diagnosis/viewer"
 	"github.com/informerscope/informerscope/internal/ui/link"
 )
 

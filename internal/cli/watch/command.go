@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/analyze"
 	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 	"github.com/informerscope/informerscope/internal/cli/launch"
@@ -25,7 +26,6 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // Serve serves the "Who changes what" screen on the listen address until stop is called.

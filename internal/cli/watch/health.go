@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/cli/execplugin"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
+	"github.com/informerscope/informerscope/server/execplugin"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

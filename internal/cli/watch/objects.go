@@ -9,8 +9,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/fields"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/kube/resourcename"
-	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

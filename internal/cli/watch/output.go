@@ -7,11 +7,11 @@ import (
 	"io"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // Page converts a saved watch to an HTML file. An empty lang follows the browser.

@@ -10,8 +10,8 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 const earlierWatch = `{"type":"BOOKMARK","time":"2026-01-01T00:00:00Z","informerscope":{"watch":1},"object":{}}` + "\n"

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // checkProxy reports what the proxy hides. It returns an error if the proxy cannot watch the chosen namespaces.

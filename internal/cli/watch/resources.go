@@ -14,10 +14,10 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/clusterflags"
-	"github.com/informerscope/informerscope/internal/cli/execplugin"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
-	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/server/execplugin"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/upstream"
 )

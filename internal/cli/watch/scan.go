@@ -15,11 +15,11 @@ import (
 	"golang.org/x/time/rate"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
 	"github.com/informerscope/informerscope/internal/kube/rawjson"
-	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

@@ -5,6 +5,7 @@ import (
 	"io"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/cli/terminal"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
@@ -13,7 +14,6 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changefeed"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // logEvery is how often progress is printed if the output is not a terminal.

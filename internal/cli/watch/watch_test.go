@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 func runWatch(ctx context.Context, f *fakeServer, args ...string) (code int, stdout, stderr string) {

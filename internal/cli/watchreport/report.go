@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/blocking"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // maxObjects limits the busiest objects in the text output without Report.All.

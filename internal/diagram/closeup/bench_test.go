@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 )
 
 func BenchmarkCloseUps(b *testing.B) {

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // timeSpan returns the stretch of time that holds the step and all its ready times, ns.

@@ -8,11 +8,11 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
-	"github.com/informerscope/informerscope/internal/ui/stepview"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/story/stepview"
+	"github.com/informerscope/informerscope/internal/story/timeline"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/text"
-	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // lastInformerStep plays a header and steps whose commands are separated by semicolons.

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // coinRadius is the size of a bucket's token beside a key, px. This file calls such a token a coin, because a token

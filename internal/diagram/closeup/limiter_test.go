@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/film"
-	"github.com/informerscope/informerscope/wasm/scene"
 )
 
 // allWords returns the labels and tags of a picture, between bars.

@@ -5,11 +5,11 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/kube/kindname"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // listWatch draws the two functions between a Reflector and the API server, each with its latest request.

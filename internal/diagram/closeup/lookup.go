@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/lookup"
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/kube/kindname"
-	"github.com/informerscope/informerscope/internal/kube/objectfields"
-	"github.com/informerscope/informerscope/internal/simulate/lookup"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Lookup is the query that a step shows. The zero value is none.

@@ -8,11 +8,11 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // TokenSize is the height of a close-up's tokens, px.

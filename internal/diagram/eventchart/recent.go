@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Recent is the chart of the last minutes, with its legend and its axis. Time runs linearly from x = 0 to W, which is now.

@@ -1,8 +1,8 @@
 package flow
 
 import (
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Box is the look of a box. If its fill and its edge have one colour, the fill is faint.

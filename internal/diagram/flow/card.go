@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"math"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Card is an item with its labels: an object, a key, a delta or a notification. A list draws as much of it

@@ -3,8 +3,8 @@ package flow
 import (
 	"cmp"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // paintFrame draws the card without its text.

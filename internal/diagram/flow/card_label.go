@@ -4,8 +4,8 @@ import (
 	"math"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // The fields of a card, in reading order.

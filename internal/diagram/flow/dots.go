@@ -3,8 +3,8 @@ package flow
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // maxDots limits the dots of one list, so that the cost of a diagram does not grow with its items.

@@ -1,7 +1,7 @@
 package flow
 
 import (
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // Group is a table with a row for each index value or informer. The rows that it does not draw

@@ -3,8 +3,8 @@ package flow
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // HeadingH is the height of the line above a lane, px. It leaves room for a token's badge.

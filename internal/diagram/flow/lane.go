@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"math"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Lane is a list in one row on a track, with the labels below it. Its first item is at the exit.

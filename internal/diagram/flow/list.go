@@ -4,9 +4,9 @@ import (
 	"math"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // MorePrefix starts the ID of a label that counts items. The name of a zone follows it.

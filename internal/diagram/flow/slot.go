@@ -1,8 +1,8 @@
 package flow
 
 import (
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // SlotPrefix starts the ID of a slot: an invisible rectangle that a diagram keeps free for buttons.

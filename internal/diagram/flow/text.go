@@ -3,9 +3,9 @@ package flow
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/text/linebreak"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Text is a label that wraps. At the level Compact and below, it continues the current line if it fits.

@@ -5,10 +5,10 @@ import (
 	"math"
 	"time"
 
+	"github.com/informerscope/informerscope/core/load"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Metric is the subject of a chart.

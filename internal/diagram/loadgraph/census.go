@@ -3,7 +3,7 @@ package loadgraph
 import (
 	"time"
 
-	"github.com/informerscope/informerscope/internal/simulate/load"
+	"github.com/informerscope/informerscope/core/load"
 )
 
 // stage says where the marked change is. It is also the end of the keys of its messages.

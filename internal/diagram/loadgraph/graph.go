@@ -8,8 +8,8 @@ import (
 	"math"
 	"time"
 
+	"github.com/informerscope/informerscope/core/load"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/simulate/load"
 )
 
 // Graph replays one run.

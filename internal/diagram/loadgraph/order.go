@@ -1,6 +1,6 @@
 package loadgraph
 
-import "github.com/informerscope/informerscope/internal/simulate/load"
+import "github.com/informerscope/informerscope/core/load"
 
 // order is a copy of the queue. Listing the priority queue sorts it, which is too slow for every frame. The copy
 // therefore follows the two frequent events, a Get and a key that is due, and is read again after any other.

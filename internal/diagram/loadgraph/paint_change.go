@@ -3,8 +3,8 @@ package loadgraph
 import (
 	"math"
 
-	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/core/load"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 const flagHeight = 20.0

@@ -1,8 +1,8 @@
 package loadgraph
 
 import (
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // dot is the look of a token: its band and some flags.

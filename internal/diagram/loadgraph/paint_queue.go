@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/informerscope/informerscope/core/load"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // hasLargeKeys reports whether the eye can follow each key.

@@ -3,9 +3,9 @@ package loadgraph
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/core/load"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 const textSize = diagram.TagSize

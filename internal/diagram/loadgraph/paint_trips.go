@@ -3,10 +3,10 @@ package loadgraph
 import (
 	"strconv"
 
+	"github.com/informerscope/informerscope/core/load"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/outline"
 )
 
 // way returns the corners of a track.

@@ -3,8 +3,8 @@ package loadgraph
 import (
 	"time"
 
-	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/wasm/outline"
+	"github.com/informerscope/informerscope/core/load"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 )
 
 // track is a way that tokens take.

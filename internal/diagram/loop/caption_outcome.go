@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // The weights of a step's outcome, on the scale of classify.

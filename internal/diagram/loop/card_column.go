@@ -3,8 +3,8 @@ package loop
 import (
 	"math"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // column is how the cards of one place stand below each other. Their tokens start at a track near one side.

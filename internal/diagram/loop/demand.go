@@ -1,8 +1,8 @@
 package loop
 
 import (
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // demand is what the fullest of some frames need. The frames have the same parts.

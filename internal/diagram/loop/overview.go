@@ -1,11 +1,11 @@
 package loop
 
 import (
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Overview draws the four boxes and their track, without a trace. Only its shapes, size and parts are set.

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // minText is the size of the smallest text, px.

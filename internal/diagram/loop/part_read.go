@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // describeRead returns a read's call and its result.

@@ -3,7 +3,7 @@ package loop
 import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // Picture returns the diagram in the form that it shares with a pipeline.

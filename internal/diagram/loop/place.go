@@ -5,7 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 )
 
 type (

@@ -1,6 +1,6 @@
 package loop
 
-import "github.com/informerscope/informerscope/wasm/scene"
+import "github.com/informerscope/informerscope/internal/diagram/scene"
 
 // The wide control loop fills the stage. A stage outside these sizes, in px, scales it.
 const (

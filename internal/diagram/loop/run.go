@@ -3,8 +3,8 @@ package loop
 import (
 	"strconv"
 
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 )
 
 // Run keeps what all moments of one trace share: the colours, the tags and the sizes of the boxes. The zero

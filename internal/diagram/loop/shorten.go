@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // fitField shortens a note such as "status.phase: Ready" by dropping the start of its path, then the

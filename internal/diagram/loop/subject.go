@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // The parts of the diagram that a step can be about, as scenarios spell them.

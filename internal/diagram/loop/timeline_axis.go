@@ -7,8 +7,8 @@ import (
 	"sort"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Simulated actions take no time, so a linear axis would show nothing. Instead, the events of each step

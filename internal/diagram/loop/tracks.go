@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // The places at which tokens stop. placeOf adds the number of a component or a listener.

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Motion is a step as a renderer gets it. Its checks read the painted shapes, not the planner's tracks.

@@ -3,9 +3,9 @@ package pipeline
 import (
 	"math"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 func (d delayParts) hasBucket() bool { return d.s.Bucket.Every > 0 && d.s.Bucket.Burst > 0 }

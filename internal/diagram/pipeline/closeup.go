@@ -6,7 +6,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/closeup"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // Script is how a scenario wants some of its steps drawn.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // withProcessedSyncs fills an empty FIFO with the deltas of a resync that began and ended within the step. Like a

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // labelsIn returns the labels of some parts in one line.

@@ -1,8 +1,8 @@
 package pipeline
 
 import (
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // clockGauge is a time axis with a tick for each of an informer's resync checks. Times are in ns.

@@ -3,8 +3,8 @@ package pipeline
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // axisLabels writes labels in one line, and leaves out any that would touch an earlier one.

@@ -3,9 +3,9 @@ package pipeline
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // rulerGauge shows resource versions in order, evenly spaced. A version of 0 is left out.

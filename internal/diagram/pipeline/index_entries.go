@@ -7,8 +7,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/closeup"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // maxValues is how many values of one index are drawn, besides the pinned ones.

@@ -7,8 +7,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/kube/keyname"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // maxScanned is the number of keys up to which a diagram looks for a namespace that they all share.

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // BoxMark is the Part of the frames and titles of the four boxes and the two sets. They are never a subject.

@@ -1,9 +1,9 @@
 package pipeline
 
 import (
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // mainTrack runs from the API server at the left to the queue at the right.

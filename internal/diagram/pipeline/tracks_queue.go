@@ -1,9 +1,9 @@
 package pipeline
 
 import (
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // junction returns the point at which the calls enter an open Workqueue, and turn to the gate or the delay heap.

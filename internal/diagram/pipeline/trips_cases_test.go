@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/sim/simtest"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 const informerHeader = "handlers: h1=enqueue\nserver: rv=10 p1@5/n1 p2@7/n2\nstart: list\n"

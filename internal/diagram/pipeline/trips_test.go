@@ -10,9 +10,9 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/sim/simtest"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // rooms are the stages of a wide window, a 700 px post, a 640×360 embed and a phone.

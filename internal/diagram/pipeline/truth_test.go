@@ -8,10 +8,10 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // truthFault reads the painted frames, and returns a key that is twice in a set or a count that is wrong.

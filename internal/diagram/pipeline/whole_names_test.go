@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // postView returns the view of a figure in a post, which is as high as its fullest step needs.

@@ -8,8 +8,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/running"
-	"github.com/informerscope/informerscope/wasm/text"
-	"github.com/informerscope/informerscope/web/locales"
+	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/locales"
 )
 
 // renamer gives what the Live view adds to a recording the names of a copy. See Player.Renamed.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // Footer returns the clock and its pace, such as "0:12.431 · slowed down 30 times".

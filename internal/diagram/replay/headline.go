@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // headlineHold is the least playing time of a headline.

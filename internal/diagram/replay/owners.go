@@ -1,8 +1,8 @@
 package replay
 
 import (
+	"github.com/informerscope/informerscope/core/owners"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/kube/owners"
 )
 
 // Owners returns Source.Owner for a trace of one informer. It reads the events once.

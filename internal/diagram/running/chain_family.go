@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/kube/health"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Unowned stands for the key of a top owner in the row of the objects that have none.

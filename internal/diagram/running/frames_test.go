@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // FrameFault returns what is wrong in an English frame, or "". It knows only the shapes and their places.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // group is the objects of an owner or of an index value. If there is no room for all groups, those that have

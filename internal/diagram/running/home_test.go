@@ -8,7 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 func TestEveryFrameOfTheHomePageIsTrue(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // object is an API object and its key.

@@ -5,11 +5,11 @@ import (
 	"math"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/kube/health"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // The distance between the smallest dots, px.

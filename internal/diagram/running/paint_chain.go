@@ -5,8 +5,8 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // paintChain draws the track, the handler and the empty cache of each kind.

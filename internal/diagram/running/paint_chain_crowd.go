@@ -3,9 +3,9 @@ package running
 import (
 	"math"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/kube/health"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // The parts of a bar, from left to right.

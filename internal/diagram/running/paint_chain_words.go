@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/kube/health"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // reasonsOf returns the ways to say why a row is marked, the longest first. The last has all that must be said.

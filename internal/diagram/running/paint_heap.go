@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 func (p *painter) heapLabel() point { return pt(p.heapArea.X+p.pad/2+2, p.heapArea.Y+p.label+p.pad/4) }

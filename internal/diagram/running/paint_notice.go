@@ -1,8 +1,8 @@
 package running
 
 import (
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // paintPlate writes a few words that can cover a track. at is on their middle line.

@@ -1,9 +1,9 @@
 package running
 
 import (
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // heading writes a message such as "*dirty*  needs a reconcile", without the words after the name if they do not

@@ -1,8 +1,8 @@
 package running
 
 import (
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // paintTourInformer draws the parts of the informer, or what a controller that polls has instead.

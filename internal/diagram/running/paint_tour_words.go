@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // showTour draws what changes in the tour besides the tokens: the counts, the remark, the results and the lookup.

@@ -4,8 +4,8 @@ import (
 	"math"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // along returns the point at a share of a way. It cuts the corners, as the tracks do.

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // inked returns the area that words cover in our own font.

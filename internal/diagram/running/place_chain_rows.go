@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // table is the painted contents of a chain's caches.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // Recording answers the questions that a graph has about a recorded controller.

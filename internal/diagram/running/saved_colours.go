@@ -1,6 +1,6 @@
 package running
 
-import "github.com/informerscope/informerscope/wasm/draw"
+import "github.com/informerscope/informerscope/internal/canvas/draw"
 
 // The colours of a single kind's owners depend on the order in which they came, so a saved trace must carry them.
 

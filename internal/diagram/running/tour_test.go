@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
@@ -16,8 +17,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
 	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/internal/screen/tour/trial"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 func eachTour(t *testing.T, check func(t *testing.T, part running.Part, isOn bool)) {

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // FrameTime is how long a GIF or a WebM shows each frame of a motion. A token's hop gets about seven frames.

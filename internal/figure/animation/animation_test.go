@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 func TestLayersPaintEveryFrameInItsOrder(t *testing.T) {

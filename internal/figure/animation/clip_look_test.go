@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // A shape that is alone in its sprite can be taken for a bar or a ring, whatever its paint.

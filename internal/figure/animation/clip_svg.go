@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // ExtentAttribute returns the attribute of the look's only element that a Keyframe's Extent sets, and the text that

@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
-	"github.com/informerscope/informerscope/wasm/svgwriter"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // smilNode plays the subset of SMIL that Clip.SVG writes.

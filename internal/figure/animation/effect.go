@@ -4,8 +4,8 @@ import (
 	"math"
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Effect moves or fades shapes. They are unchanged before it starts, and no longer visible after it ends.

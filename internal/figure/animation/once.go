@@ -1,9 +1,9 @@
 package animation
 
 import (
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // Once returns an svg element that plays some moves when it enters a page, and then shows their still. It needs

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // stack holds layers in an order that paints every frame correctly. A shape gets a second layer only if

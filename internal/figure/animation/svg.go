@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/svgwriter"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 )
 
 // reducedMotion shows the still. An important declaration overrides an SMIL animation.

@@ -3,12 +3,12 @@ package clipfile
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/text/linebreak"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // The sizes of the sentence and the footer, px.

@@ -6,9 +6,9 @@ import (
 	"html"
 	"strconv"
 
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/svgwriter"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // The scripts are in the program, because an HTML report cannot fetch them. A package can embed only its own files.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram/replay"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/text/quantity"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // EmptyError says that a stretch has no time in common with the recording.

@@ -3,10 +3,10 @@ package clipfile
 import (
 	"time"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/figure/animation"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 const margin = 6 // around a frame, px

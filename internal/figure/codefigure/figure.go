@@ -4,9 +4,9 @@ package codefigure
 import (
 	"math"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // A listing folds further lines if it has more rows than this.

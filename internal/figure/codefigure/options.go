@@ -7,8 +7,8 @@ import (
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/listing/walk"
-	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/wasm/timeline"
+	"github.com/informerscope/informerscope/internal/story/stepview"
+	"github.com/informerscope/informerscope/internal/story/timeline"
 )
 
 // Place says where a picture has its listing.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/listing"
-	"github.com/informerscope/informerscope/internal/ui/stepview"
+	"github.com/informerscope/informerscope/internal/story/stepview"
 )
 
 // Own returns the user's own code at a step of a control loop or of a recorded program, with the step's main line

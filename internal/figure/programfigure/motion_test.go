@@ -6,11 +6,11 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
+	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/figure/program"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/film"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 func TestTokensKeepToTheirTracksAndSets(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/wasm/svgwriter"
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 )
 
 // paints holds the CSS declarations of each class that compact has given out.

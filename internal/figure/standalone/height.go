@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 )
 
 // The measures of web/standalone.css, px.

@@ -1,12 +1,12 @@
 package standalone
 
 import (
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/story/keycolour"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/internal/ui/keycolour"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/svgwriter"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // keysOf returns the keys that have a token in some step.

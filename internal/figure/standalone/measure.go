@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/text/linebreak"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // countLines estimates the lines of a text in a browser. It prefers one too many, which only leaves some room.

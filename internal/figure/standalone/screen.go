@@ -9,8 +9,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/figure/animation"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // WideFrom is the width from which a preview has its wide layout, px. The app should keep that layout.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/kube/objectfields"
 )
 
 // indexUpdate returns a change's values in one index. The entries and the events tell which values there are.

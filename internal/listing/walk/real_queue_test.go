@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/core/versions/oracle"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/testing/linecheck"
+	"github.com/informerscope/informerscope/scenarios/versions/oracle"
 )
 
 func TestWorkqueuePathsMatchClientGo(t *testing.T) {

@@ -15,10 +15,10 @@ import (
 	"github.com/informerscope/informerscope/internal/listing/notes"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/listing/walk"
+	"github.com/informerscope/informerscope/internal/story/stepview"
+	"github.com/informerscope/informerscope/internal/story/timeline"
 	"github.com/informerscope/informerscope/internal/testing/linecheck"
-	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 func must[T any](value T, err error) T {

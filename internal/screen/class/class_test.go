@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/domtest"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/room"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 const (

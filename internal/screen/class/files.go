@@ -8,9 +8,9 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // A link is too short for the presenter's own scenario. The presenter sends the scenario to the server, the link has

@@ -4,7 +4,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/course"
 	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 // This file takes the plan of "serve --plan", which only the presenter gets.

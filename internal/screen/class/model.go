@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // The keys in the tab's storage. boot.js writes all but SeatKey.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // announceEvery limits how often a screen reader reads the counts.

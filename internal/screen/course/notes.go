@@ -4,9 +4,9 @@ import (
 	"encoding/json"
 
 	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // NoteWhat is the prefix of a request for teacher notes. The language follows it.

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/load/loadfile"
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/screen/editor/preview"
-	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // This file reads the text as a code block, and copies it as one.

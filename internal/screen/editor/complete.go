@@ -10,8 +10,8 @@ import (
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/tour"
+	"github.com/informerscope/informerscope/internal/story/timeline"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // Place returns what [scenarios.Complete] needs at a line, where before is the text before the cursor.

@@ -6,12 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/story/timeline"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/domtest"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/tell"
-	"github.com/informerscope/informerscope/wasm/text"
-	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 const twoSteps = "id: x\nworkers: W1\n\nAdd a\n----\nq=[a]\n\n@owed a waits.\n\nAdd b\n"

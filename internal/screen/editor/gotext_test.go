@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/screen/files"
-	"github.com/informerscope/informerscope/wasm/tell"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 const (

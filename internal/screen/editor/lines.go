@@ -5,8 +5,8 @@ import (
 	"strings"
 	"unicode/utf16"
 
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // StepAt returns the step that a line belongs to. The lines above the first step belong to step 0.

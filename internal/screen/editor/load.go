@@ -1,9 +1,9 @@
 package editor
 
 import (
+	"github.com/informerscope/informerscope/core/load/loadfile"
 	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 

@@ -12,9 +12,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // The names of the timers whose messages are [Run] and [Share].

@@ -5,8 +5,8 @@ import (
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/editor/preview"
+	"github.com/informerscope/informerscope/internal/text/ondemand"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/internal/webapp/ondemand"
 )
 
 // This file downloads what the figure of a post needs.

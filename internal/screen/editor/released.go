@@ -1,8 +1,8 @@
 package editor
 
 import (
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // Released is the model with the methods of player.Editor, whose Running has another signature.

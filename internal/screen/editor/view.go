@@ -4,9 +4,9 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/screen/editor/preview"
+	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/tell"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // The ids of elements.

@@ -3,7 +3,7 @@ package editor
 import (
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/ui/stepview"
+	"github.com/informerscope/informerscope/internal/story/stepview"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

@@ -3,12 +3,12 @@ package files
 import (
 	"strconv"
 
+	"github.com/informerscope/informerscope/core/load"
+	"github.com/informerscope/informerscope/core/load/loadfile"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
-	"github.com/informerscope/informerscope/wasm/tell"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // loadError reports an invalid load scenario.

@@ -1,15 +1,15 @@
 package gallery
 
 import (
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/figure/catalog"
-	"github.com/informerscope/informerscope/internal/figure/export"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course"
+	"github.com/informerscope/informerscope/internal/screen/export"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // maxPhoneWidth is the widest window, in CSS pixels, in which the figures have the phone layout.

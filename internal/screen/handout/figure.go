@@ -9,20 +9,20 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/tour"
-	"github.com/informerscope/informerscope/internal/ui/stepview"
+	"github.com/informerscope/informerscope/internal/story/stepview"
+	"github.com/informerscope/informerscope/internal/story/timeline"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/timeline"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // Sizes on paper, in CSS px. web/handout.css sets the margins that leave this room on both A4 and Letter.

@@ -4,8 +4,8 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/screen/plan"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // sheet is a handout in one language.

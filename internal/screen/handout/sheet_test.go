@@ -7,13 +7,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/internal/screen/plan"
+	"github.com/informerscope/informerscope/internal/testing/golden"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/domtest"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/scenarios/notes"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func drawn(t *testing.T, p *plan.Plan, lang string) *sheet {

@@ -6,9 +6,9 @@ import (
 	"unicode"
 
 	"github.com/informerscope/informerscope/internal/screen/plan"
-	"github.com/informerscope/informerscope/internal/webapp/ondemand"
+	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/ondemand"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // This file decides which headings and captions can stand above the answers.

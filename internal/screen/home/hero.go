@@ -3,8 +3,8 @@ package home
 import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/stage"
-	"github.com/informerscope/informerscope/wasm/scene"
 )
 
 // Hero returns the diagram of a busy pipeline, for the released method Player.Hero.

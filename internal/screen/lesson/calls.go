@@ -9,10 +9,10 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // The user's calls form a turn. The playhead plays their branch, and Hash.Turn holds the lesson's step, a colon,

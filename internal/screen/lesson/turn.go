@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
-	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 // Turns lets the user act within a lesson, with an action of "Your turn" or with calls.

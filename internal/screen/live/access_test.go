@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // account is a session whose server permits only some requests. It fails the test if it shows an unexpected error.

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/kube/health"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 var sizes = [][2]float64{{usualW, usualH}, {compactW, compactH}, {366, 560}}

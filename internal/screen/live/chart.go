@@ -3,8 +3,8 @@ package live
 import (
 	"time"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/eventchart"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // This file is the chart below the graph, which is also the scrubber.

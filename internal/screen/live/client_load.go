@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen/live/feed"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/feed"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // stopAt ends a run that has more objects than the page takes.

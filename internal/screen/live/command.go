@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // commandSpan returns a command as a code span, with the flags that make it use the served cluster. It returns "" if

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // The effects that the view emits besides those of package effect.

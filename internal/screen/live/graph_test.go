@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // settleTime is enough for a few events to pass through the graph.

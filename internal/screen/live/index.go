@@ -3,10 +3,10 @@ package live
 import (
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/screen/live/feed"
 	"github.com/informerscope/informerscope/internal/screen/live/liveindex"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/feed"
-	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 // sampleWhat identifies the request for an object that can correct an index's path.

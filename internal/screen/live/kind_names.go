@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/wasm/feed"
+	"github.com/informerscope/informerscope/internal/screen/live/feed"
 )
 
 // This file names kinds, and counts their objects, for the resource menu and the line beside it.

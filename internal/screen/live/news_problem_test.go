@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/kube/health"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // openedAt is when a session starts. It is ready 11 seconds later.

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 func replicas(owner string, n int) (pods []object) {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/feed"
+	"github.com/informerscope/informerscope/internal/screen/live/feed"
 )
 
 func isOwnersRequest(url string) bool { return strings.HasPrefix(url, "informerscope/v1/owners") }

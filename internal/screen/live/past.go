@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram/replay"
-	"github.com/informerscope/informerscope/wasm/tell"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // past asks the narrator about earlier moments. It is a paused copy of the model, so the view stays as it is.

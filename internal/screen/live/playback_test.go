@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // rewound returns a watch that is paused before a Pod was added, half a minute ago.

@@ -11,12 +11,12 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/live/activity"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
-	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/tell"
-	"github.com/informerscope/informerscope/wasm/timeline"
+	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/story/timeline"
 )
 
 // playhead is the simulation, its history, and the moment of it that is shown.

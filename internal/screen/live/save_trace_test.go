@@ -14,7 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
 	"github.com/informerscope/informerscope/internal/kube/health"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // rolledOut returns a watch in which a workload was rolled out half a minute ago, beside one that fails. The rollout

@@ -4,9 +4,9 @@ import (
 	"encoding/json"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen/live/feed"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/feed"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // What the server says, and what the World asks it.

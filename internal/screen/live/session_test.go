@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/tell"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 const serverInfo = `{"source":"cluster","start":{"resource":"pods"},"resources":[

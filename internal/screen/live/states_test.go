@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/kube/health"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 func TestTheEndOfAnotherRolloutLeavesTheHeadlineToOneThatIsStuck(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func TestAKindThatCannotBeWatchedIsNamedAndTheOthersWork(t *testing.T) {

@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/scene"
 )
 
 func wholePage(_ string, _ func() any, render func() *dom.Node) *dom.Node { return render() }

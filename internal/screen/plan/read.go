@@ -12,8 +12,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/text/quantity"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // The limits of a plan.

@@ -11,8 +11,8 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/wasm/player"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // A link brings every future back as it was: where each left which other, and the one shown.

@@ -2,7 +2,7 @@ package playground
 
 import (
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/wasm/timeline"
+	"github.com/informerscope/informerscope/internal/story/timeline"
 )
 
 // Deliver lets an event pass through the informer in one step. No time passes.

@@ -1,9 +1,9 @@
 package playground
 
 import (
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 func (p *Page) TakeStep() bool                  { return p.act() }

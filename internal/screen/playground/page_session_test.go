@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/wasm/player"
-	"github.com/informerscope/informerscope/wasm/tell"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Step does not skip minutes unasked: it says first what it waits for, and what to do instead.

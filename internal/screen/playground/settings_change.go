@@ -8,8 +8,8 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
-	"github.com/informerscope/informerscope/wasm/tell"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // newSandbox returns a playground without a lesson or a goal.

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen/quiz"
-	"github.com/informerscope/informerscope/internal/simulate/coursefile"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
 // The stored text is a list of words. A word without a prefix is a lesson, whose id never has a dot.

@@ -4,9 +4,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/tell"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Row is the progress in one part of the course, or the total of all parts.

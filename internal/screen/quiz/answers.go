@@ -4,9 +4,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/tell"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Lessons and classes ask the same questions, and share the elements in this file.

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // MaxQuestions limits the questions of one quiz.

@@ -7,8 +7,8 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // firstLength is the length of the stretch that is selected when the form opens.

@@ -6,9 +6,9 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func (c *Controls) sentence() replay.Sentence { return c.narrator.Sentence(c.Player, c.app.Lang()) }

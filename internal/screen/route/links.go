@@ -3,8 +3,8 @@ package route
 import (
 	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // BuiltIn returns the lesson or the gallery's figure that the parameter s names, or nil.

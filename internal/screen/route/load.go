@@ -1,6 +1,6 @@
 package route
 
-import "github.com/informerscope/informerscope/internal/simulate/load"
+import "github.com/informerscope/informerscope/core/load"
 
 // The link parameters of the page "Under load", besides one for each of load.Fields.
 const (

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/internal/ui/link"
-	"github.com/informerscope/informerscope/wasm/scene"
 )
 
 // Param documents a link parameter. A test checks that Parse reads the same parameters.

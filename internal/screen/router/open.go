@@ -9,9 +9,9 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/link"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // closeDialogs closes the dialogs that remember steps of the run behind them.

@@ -26,7 +26,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/internal/screen/underload"
 	"github.com/informerscope/informerscope/internal/screen/votes"
-	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 // New returns the router of an app in which no link is open yet. The app keeps its released fields in s.

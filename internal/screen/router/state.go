@@ -14,7 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
-	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 // State holds the fields that player.Player has released. Do not add to it: a screen keeps its own state.

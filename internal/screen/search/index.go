@@ -9,9 +9,9 @@ import (
 	"sync"
 
 	"github.com/informerscope/informerscope/internal/screen/start"
-	"github.com/informerscope/informerscope/internal/webapp/ondemand"
+	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/ondemand"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // How much a match counts, by the kind of text.

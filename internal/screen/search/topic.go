@@ -7,8 +7,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen/course/lessonload"
 	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Step identifies one step of a lesson, or of "Start here" if Lesson is nil.

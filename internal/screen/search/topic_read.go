@@ -10,8 +10,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen/course/lessonload"
 	"github.com/informerscope/informerscope/internal/screen/start"
-	"github.com/informerscope/informerscope/internal/simulate/coursefile"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
 //go:embed topics.txt

@@ -7,8 +7,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/catalog"
-	"github.com/informerscope/informerscope/internal/figure/export"
 	"github.com/informerscope/informerscope/internal/listing"
+	"github.com/informerscope/informerscope/internal/screen/export"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"

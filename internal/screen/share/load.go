@@ -1,9 +1,9 @@
 package share
 
 import (
+	"github.com/informerscope/informerscope/internal/figure/loadfigure"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/internal/ui/loadfigure"
 )
 
 // loadFiles returns the downloads of the screen "Under load".

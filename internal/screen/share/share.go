@@ -19,8 +19,8 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/internal/screen/underload"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // Dialog turns what any screen shows into a link, a snippet or a file.

@@ -10,8 +10,8 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	"github.com/informerscope/informerscope/internal/story/timeline"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // The code panel has three tabs: client-go's source, the sample controller and the simulator's source. The

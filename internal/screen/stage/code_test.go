@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
-	"github.com/informerscope/informerscope/wasm/scene"
 )
 
 func TestAPipelineLessonShowsItsBugAndThenItsFix(t *testing.T) {

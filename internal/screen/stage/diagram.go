@@ -6,13 +6,13 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
-	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/story/stepview"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // The smallest room of a diagram, px. On a smaller stage, its text shrinks.

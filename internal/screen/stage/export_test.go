@@ -1,6 +1,6 @@
 package stage
 
-import "github.com/informerscope/informerscope/wasm/draw"
+import "github.com/informerscope/informerscope/internal/canvas/draw"
 
 func (cd *Code) Columns() int                { return cd.codeColumns() }
 func (cd *Code) PinAt(name string, step int) { cd.code.pinned = pinned{name: name, step: step} }

@@ -2,7 +2,7 @@ package stage
 
 import (
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"math"
 	"testing"
 )

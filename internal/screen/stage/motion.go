@@ -6,13 +6,13 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/closeup"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	lines "github.com/informerscope/informerscope/internal/listing/walk"
+	"github.com/informerscope/informerscope/internal/story/stepview"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Walk is a move of the playhead that is animated. The zero value is a jump.

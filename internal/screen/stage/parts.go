@@ -6,8 +6,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/closeup"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/scene"
 )
 
 // A part is one transition of a step. The playhead can pause after any part, and moving to another step ends that.

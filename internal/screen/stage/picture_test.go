@@ -3,7 +3,7 @@ package stage_test
 import (
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/wasm/player"
 )
 

@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/story/stepview"
 	"github.com/informerscope/informerscope/internal/ui/browser"
-	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // Still draws a step of a lesson in the wide layout. ok is false if the lesson fails to run.

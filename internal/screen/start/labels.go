@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/core/controlloop/engine"
+	"github.com/informerscope/informerscope/core/controlloop/script"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 

@@ -12,13 +12,13 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/core/controlloop/apiserver"
+	"github.com/informerscope/informerscope/core/controlloop/engine"
+	"github.com/informerscope/informerscope/core/controlloop/script"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/apiserver"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 )
 
 // PageName is the value of the URL parameter p that opens the lessons.

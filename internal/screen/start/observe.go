@@ -1,8 +1,8 @@
 package start
 
 import (
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
+	"github.com/informerscope/informerscope/core/controlloop/engine"
+	"github.com/informerscope/informerscope/core/controlloop/script"
 )
 
 // observe reads what the simulator has done since the last call, and reports whether the picture

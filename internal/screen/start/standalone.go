@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/figure/standalone"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // maxStates limits the idle states of a step in which a standalone file's buttons work.

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func viewOf(m *Model, lang string) view { return view{m, Env{Lang: lang, Text: text.For(lang).Text}} }

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/screen/home"
@@ -11,7 +12,6 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/tour/trial"
 	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // stageID is the id of the element that holds the canvas or the SVG.

@@ -3,7 +3,7 @@ package underload
 import (
 	"time"
 
-	"github.com/informerscope/informerscope/internal/simulate/load"
+	"github.com/informerscope/informerscope/core/load"
 )
 
 const (

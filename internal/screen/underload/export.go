@@ -3,10 +3,10 @@ package underload
 import (
 	"time"
 
-	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
-	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
-	"github.com/informerscope/informerscope/internal/ui/loadfigure"
-	"github.com/informerscope/informerscope/wasm/svgwriter"
+	"github.com/informerscope/informerscope/core/load/loadfile"
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
+	"github.com/informerscope/informerscope/internal/figure/loadfigure"
+	"github.com/informerscope/informerscope/internal/story/loadsummary"
 )
 
 // IsReady reports whether the screen is open and has its answer.

@@ -2,12 +2,12 @@
 package underload
 
 import (
+	"github.com/informerscope/informerscope/core/load"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
-	"github.com/informerscope/informerscope/internal/simulate/load"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // Page is the screen.

@@ -4,17 +4,17 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/informerscope/informerscope/core/load"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loadgraph"
+	"github.com/informerscope/informerscope/internal/figure/loadfigure"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
-	"github.com/informerscope/informerscope/internal/simulate/load"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/text/quantity"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/graphhost"
-	"github.com/informerscope/informerscope/internal/ui/loadfigure"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // speeds are the usual factors of simulated time.

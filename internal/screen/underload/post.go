@@ -3,14 +3,14 @@ package underload
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/core/load"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/figure/loadfigure"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
+	"github.com/informerscope/informerscope/internal/story/loadsummary"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/link"
-	"github.com/informerscope/informerscope/internal/ui/loadfigure"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // The widths of a preview's layouts, and the room that the app needs in each, px.

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/informerscope/informerscope/core/load"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/internal/simulate/load"
 )
 
 // The shared state has the page's own link parameters, and these. No field of a load has one of their names.

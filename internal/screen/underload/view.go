@@ -3,10 +3,10 @@ package underload
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/core/load"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
+	"github.com/informerscope/informerscope/internal/story/loadsummary"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 

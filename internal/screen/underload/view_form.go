@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/load"
 	"github.com/informerscope/informerscope/internal/screen"
-	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/loadsummary"
+	"github.com/informerscope/informerscope/internal/story/loadsummary"
 	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )

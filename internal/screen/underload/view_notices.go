@@ -1,7 +1,7 @@
 package underload
 
 import (
-	"github.com/informerscope/informerscope/internal/simulate/load"
+	"github.com/informerscope/informerscope/core/load"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // List shows tallies, hardest first, each with its share of right votes.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/core/golden"
+	"github.com/informerscope/informerscope/internal/testing/golden"
 )
 
 // Dir compares each text with the file NAME.txt in dir, and fails if dir has any other file. With -update,

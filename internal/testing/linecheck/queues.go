@@ -7,10 +7,10 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/informerscope/informerscope/core/versions"
-	"github.com/informerscope/informerscope/internal/ui/stepview"
+	"github.com/informerscope/informerscope/internal/story/stepview"
+	"github.com/informerscope/informerscope/internal/story/timeline"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/timeline"
+	"github.com/informerscope/informerscope/scenarios/versions"
 )
 
 // CompareQueue plays every scenario of a queue on the simulator and on an oracle of package versions.

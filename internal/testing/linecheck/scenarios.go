@@ -10,10 +10,10 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/machine"
-	"github.com/informerscope/informerscope/core/versions"
 	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/testing/randomcalls"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/scenarios/versions"
 )
 
 const randomSeed = 1

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/testing/goldentext"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // outside is the zone of a label that no named box contains.

@@ -4,8 +4,8 @@ import (
 	"maps"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/testing/goldentext"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 func TestZonesHaveOrderAndStyleButNoCoordinates(t *testing.T) {

@@ -14,9 +14,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
-	"github.com/informerscope/informerscope/server/testcluster"
 )
 
 // patience limits every wait. It only ends a test that would otherwise hang.

@@ -21,11 +21,11 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/rules"
 	"github.com/informerscope/informerscope/internal/testing/watchdelay"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/server/testcluster"
 )
 
 // download returns the read-only directory of a module version.

@@ -22,10 +22,10 @@ import (
 
 	"k8s.io/client-go/rest"
 
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
-	"github.com/informerscope/informerscope/server/testcluster"
 )
 
 var programs = flag.String("programs", "", "absolute path of a folder with kubectl, kube-controller-manager, kube-scheduler, operator, or etcd and kube-apiserver (default: build them)")

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/svgwriter"
 )
 
 // drawing returns a random drawing whose names and attributes often repeat.

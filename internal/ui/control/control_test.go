@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 func TestPlayIsAnIconThatIsNamedAfterWhatItDoes(t *testing.T) {

@@ -1,6 +1,6 @@
 package dom
 
-import "github.com/informerscope/informerscope/wasm/svgwriter"
+import "github.com/informerscope/informerscope/internal/canvas/svgwriter"
 
 // Drawing returns a copy of a drawing as SVG elements. A part of it without a name becomes a text node.
 func Drawing(drawing *svgwriter.Node) *Node {

@@ -3,7 +3,7 @@ package dom
 import (
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/svgwriter"
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 )
 
 func TestEncodings(t *testing.T) {

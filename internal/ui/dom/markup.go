@@ -1,6 +1,6 @@
 package dom
 
-import "github.com/informerscope/informerscope/wasm/text"
+import "github.com/informerscope/informerscope/internal/text"
 
 // Markup renders the **bold**, *italic* and `code` spans of a text. Everything else stays text.
 func Markup(s string) []*Node {

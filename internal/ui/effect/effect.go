@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Effect is a [Shell] effect, or a request that a model makes of its own screen.

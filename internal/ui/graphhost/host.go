@@ -5,9 +5,9 @@ package graphhost
 import (
 	"time"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/ui/app"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Painter paints frames with WebGL.

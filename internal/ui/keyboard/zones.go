@@ -3,8 +3,8 @@ package keyboard
 import (
 	"slices"
 
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 )
 
 // Zones returns the zones of a diagram in the order of their number keys. A diagram with the sets also has

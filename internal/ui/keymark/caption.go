@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/story/keycolour"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/internal/ui/keycolour"
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Caption is dom.Rich with each mention of a key in an element that has the key's colour and the attribute data-mention.

@@ -3,8 +3,8 @@ package keymark
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Cursor is one tab stop for all keys that have no button of their own. There can be thousands, so the arrow

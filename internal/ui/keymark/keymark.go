@@ -6,8 +6,8 @@ import (
 	"math"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // reach is how far beside a token or a dot the pointer still chooses it, px.

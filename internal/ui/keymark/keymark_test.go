@@ -4,11 +4,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/story/keycolour"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/internal/ui/keycolour"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // row draws a card of a at x = 20, a hollow circle of a at 200, and dots of b and c at 300 and 308.

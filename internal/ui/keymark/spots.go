@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 )
 
 // rowHeight is the height within which tokens count as one row, in px.

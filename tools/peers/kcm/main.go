@@ -24,8 +24,8 @@ import (
 	"path/filepath"
 	"syscall"
 
-	"github.com/informerscope/informerscope/core/peers/docsection"
-	"github.com/informerscope/informerscope/server/testcluster"
+	"github.com/informerscope/informerscope/internal/cli/testcluster"
+	"github.com/informerscope/informerscope/internal/testing/docsection"
 )
 
 func main() {

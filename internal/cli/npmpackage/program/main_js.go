@@ -6,10 +6,10 @@ import (
 	"os"
 	"syscall/js"
 
+	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/npmpackage"
 	"github.com/informerscope/informerscope/internal/cli/sample"
-	"github.com/informerscope/informerscope/internal/webapp/ondemand"
-	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/internal/text/ondemand"
 )
 
 func main() {

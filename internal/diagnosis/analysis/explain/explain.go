@@ -10,8 +10,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/text/redact"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Explainer describes one analysis in one language.

@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/faults"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // Fault says in a sentence what a fault did, and at which write.

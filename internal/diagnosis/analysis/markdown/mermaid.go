@@ -8,8 +8,8 @@ import (
 	"unicode"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/text/linebreak"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/excerpt"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // maxCallers is the number of frames printed under a faulty line.

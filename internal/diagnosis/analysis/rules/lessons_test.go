@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/rules"
+	"github.com/informerscope/informerscope/internal/testing/golden"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/kube/conventions"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // version is one version of an object, or its removal, from the informer that says most about it.

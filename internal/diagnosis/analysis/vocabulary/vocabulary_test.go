@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/server/cli/clitest"
+	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/cli/clitest"
 )
 
 // apiSources returns the declarations of the API's stable versions, by directory.

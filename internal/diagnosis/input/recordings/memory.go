@@ -5,7 +5,7 @@ import (
 	"runtime"
 	"runtime/debug"
 
-	"github.com/informerscope/informerscope/internal/simulate/memory"
+	"github.com/informerscope/informerscope/core/memory"
 )
 
 const (

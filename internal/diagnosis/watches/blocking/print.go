@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/kube/conventions"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // shownGaps is how many gaps an answer shows unless it shows all.

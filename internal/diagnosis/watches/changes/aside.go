@@ -5,7 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes/detect"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // Aside is the series that one exemption has set aside.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes/link"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // Link is one step of a cascade: an object, or a group of objects, and how it keeps changing.

@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes/detect"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes/history"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // Words describes changes and findings in one language. Names and values stay plain text.

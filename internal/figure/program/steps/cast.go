@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
 	"github.com/informerscope/informerscope/internal/figure/program"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // structure is a queue, a rate limiter, a store, a FIFO, a Reflector or an informer.

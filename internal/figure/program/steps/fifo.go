@@ -7,8 +7,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 func (r *run) castFIFO(s *structure) {

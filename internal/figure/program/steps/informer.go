@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/core/lookup"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/figure/program"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
-	"github.com/informerscope/informerscope/internal/simulate/lookup"
 )
 
 // informerState is the part of a structure that only an informer has.

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
-	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // limiter has the settings of a rate limiter, or of those that it combines. Times are in ns.

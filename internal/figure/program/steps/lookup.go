@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/lookup"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
 	"github.com/informerscope/informerscope/internal/figure/program"
-	"github.com/informerscope/informerscope/internal/simulate/lookup"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 var lookupMethods = map[string]uint8{

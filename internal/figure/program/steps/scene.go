@@ -8,8 +8,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
 	"github.com/informerscope/informerscope/internal/figure/program"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // Scene is what one picture shows: a structure, or an informer with the queue that it feeds.

@@ -8,8 +8,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagram/viewname"
 	"github.com/informerscope/informerscope/internal/figure/program"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // entry is a key under a value of an index.

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/listing/walk"
-	"github.com/informerscope/informerscope/internal/ui/stepview"
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/story/stepview"
 )
 
 // frame is a picture with what it says, apart from its emphasis.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/simulate/coursefile"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
 // Action is a button of "Your turn": a what-if branch of one step that leaves a lesson.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func TestThePathGoesFromTheTourThroughTheQueueToTheInformer(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func TestThePathNeedsNoBranchAndEveryBranchLeavesThePath(t *testing.T) {

@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/load"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/internal/simulate/coursefile"
-	"github.com/informerscope/informerscope/internal/simulate/load"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
 // Load is the load entry of a lesson's course section.

@@ -3,7 +3,7 @@ package lessonload
 import (
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/simulate/load"
+	"github.com/informerscope/informerscope/core/load"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

@@ -3,9 +3,9 @@ package preview
 import (
 	"errors"
 
+	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/wasm/film"
-	"github.com/informerscope/informerscope/wasm/svgwriter"
+	"github.com/informerscope/informerscope/internal/figure/film"
 )
 
 // svgPainter stands in for the painter of pixels, which the web app does not link. It records what it was asked for.

@@ -11,11 +11,11 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/load/loadfile"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/listing"
-	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
-	"github.com/informerscope/informerscope/internal/webapp/lazy"
+	"github.com/informerscope/informerscope/internal/text/lazy"
 )
 
 // Limit says why a preview is missing, or differs from the post's figure. Its value is the key of a message.

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram/running"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 func open(t *testing.T, s Settings) *Demo {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/closeup"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // LookupPrefix starts the ID of an index's value in a diagram. INDEX=VALUE follows.

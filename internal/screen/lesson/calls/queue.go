@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 // settle lets every actor do what is due now.

@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/listing/walk"
-	"github.com/informerscope/informerscope/internal/ui/stepview"
+	"github.com/informerscope/informerscope/internal/story/stepview"
 )
 
 // actions is the simulator's actions that a step touches. A step can end in the middle of a call, so its own

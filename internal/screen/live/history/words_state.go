@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/kube/health"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Of returns the words for the objects of an informer.

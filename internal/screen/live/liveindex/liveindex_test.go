@@ -10,10 +10,10 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/screen/live/feed"
+	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/feed"
-	"github.com/informerscope/informerscope/wasm/tell"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func teller(lang string) tell.Teller { return tell.Teller{Say: text.For(lang).Text, Lang: lang} }

@@ -3,7 +3,7 @@ package liveindex
 import (
 	"strings"
 
-	"github.com/informerscope/informerscope/wasm/feed"
+	"github.com/informerscope/informerscope/internal/screen/live/feed"
 )
 
 // preset is an index that one click adds.

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
+	"github.com/informerscope/informerscope/core/controlloop/engine"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/tell"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // The ids of elements. The host draws [Screen.Graph] and [Screen.Diagram] into the last two.

@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core"
+	"github.com/informerscope/informerscope/core/controlloop/gocode"
+	"github.com/informerscope/informerscope/core/controlloop/script"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/gocode"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
-	"github.com/informerscope/informerscope/wasm/timeline"
+	"github.com/informerscope/informerscope/internal/story/timeline"
 )
 
 // Code is a controller as Go.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
+	"github.com/informerscope/informerscope/core/controlloop/engine"
+	"github.com/informerscope/informerscope/core/controlloop/script"
 )
 
 // Respell rewrites the kind in a command if it is spelled as kubectl allows: pod, pods or pod/web-1.

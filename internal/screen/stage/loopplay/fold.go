@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/gocode"
+	"github.com/informerscope/informerscope/core/controlloop/gocode"
 )
 
 // maxOpenChecks is the most error checks that a controller can have and still be shown without folds.

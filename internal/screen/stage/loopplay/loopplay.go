@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/controlloop/engine"
+	"github.com/informerscope/informerscope/core/controlloop/script"
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/engine"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/script"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

@@ -2,9 +2,9 @@ package loopplay
 
 import (
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/story/timeline"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/text"
-	"github.com/informerscope/informerscope/wasm/timeline"
 )
 
 // TimelineSteps describes the steps for the timeline below the diagram. Outside a lesson, lesson and run are nil.

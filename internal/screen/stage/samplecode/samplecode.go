@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core"
+	"github.com/informerscope/informerscope/core/controlloop/gocode"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
-	"github.com/informerscope/informerscope/internal/simulate/controlloop/gocode"
 )
 
 // Bug is a faulty version of one of the controller's functions.

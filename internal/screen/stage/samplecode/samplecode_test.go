@@ -9,7 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // changes returns the changed lines of a diff, without comments.

@@ -9,10 +9,10 @@ import (
 
 	"k8s.io/client-go/tools/cache"
 
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/kube/objectfields"
 	"github.com/informerscope/informerscope/internal/testing/linecheck"
 )
 

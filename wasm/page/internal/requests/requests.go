@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/screen/live/feed"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/player"
 )
 

@@ -1,0 +1,131 @@
+// Package postapp makes the copy of the web app that stands beside the figures of posts. It has one compressed copy of
+// the lessons program, and no subfolders. web/post-files.js tells the app where its files are.
+package postapp
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"io/fs"
+	"path"
+	"regexp"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/listing"
+	"github.com/informerscope/informerscope/internal/site/apparchive"
+	"github.com/informerscope/informerscope/internal/text/ondemand"
+)
+
+// fetched are the files that the app fetches in a post, or after a link in it has opened a lesson.
+var fetched = []string{
+	apparchive.Wasm, ondemand.Translations.File, ondemand.Source.File, listing.File, "dist/stills/notes.en.json", "dist/stills/notes.zh.json",
+}
+
+// Made is a folder in which the npm package has the result of Read, instead of the built app.
+const Made = "browser"
+
+// pageExtension is not .html, because hosts with clean URLs redirect such a page. "docusaurus serve" loses the site's
+// base path when it does.
+const pageExtension = ".htm"
+
+// prefix starts the name of each file, and stands for "app-" and the hash of them all until that is known.
+const prefix = "app-HASH"
+
+var (
+	sheetLink  = regexp.MustCompile(`<link rel="stylesheet" href="web/([^"]+)">\n`)
+	scriptLink = regexp.MustCompile(`<script src="web/([^"]+)"( defer)?></script>\n`)
+	unneeded   = regexp.MustCompile(`(?s)<link rel="(?:preload|icon)"[^>]*>\n| *<noscript>.*</noscript>\n`)
+	fontURL    = regexp.MustCompile(`url\(fonts/([^)]+)\)`)
+)
+
+// builder collects the files. After an error, it reads nothing more.
+type builder struct {
+	web   fs.FS
+	files []figure.File
+	err   error
+}
+
+// Read returns the app's files. web is the folder web, with the built app.
+func Read(web fs.FS) (figure.App, error) {
+	if made, _ := fs.Glob(web, Made+"/app-*"); len(made) > 0 {
+		return readMade(web, made)
+	}
+	b := &builder{web: web}
+	page := unneeded.ReplaceAllString(string(b.read(apparchive.Page)), "")
+	script, style := b.read("post-files.js"), []byte{}
+	for _, m := range scriptLink.FindAllStringSubmatch(page, -1) {
+		script = append(script, b.read(m[1])...)
+	}
+	for _, m := range sheetLink.FindAllStringSubmatch(page, -1) {
+		style = append(style, b.read(m[1])...)
+	}
+	for _, m := range fontURL.FindAllSubmatch(style, -1) {
+		b.add("-"+string(m[1]), b.read("fonts/"+string(m[1])))
+	}
+	for _, name := range fetched {
+		b.add("-"+path.Base(name)+".gz", b.gzipped(name))
+	}
+	// With data-single, the app expects no previews and no other copies of its files.
+	links := `<link rel="icon" href="data:,">
+<meta name="robots" content="noindex">
+<script src="` + prefix + `.js" data-single></script>
+<link rel="stylesheet" href="` + prefix + `.css">
+</head>`
+	page = sheetLink.ReplaceAllString(scriptLink.ReplaceAllString(page, ""), "")
+	b.add(".js", script)
+	b.add(".css", fontURL.ReplaceAll(style, []byte("url("+prefix+"-$1)")))
+	b.add(pageExtension, []byte(strings.Replace(page, "</head>", links, 1)))
+	if b.err != nil {
+		return figure.App{}, b.err
+	}
+	return b.named(), nil
+}
+
+func readMade(web fs.FS, names []string) (app figure.App, err error) {
+	b := &builder{web: web}
+	for _, name := range names {
+		app.Files = append(app.Files, figure.File{Name: path.Base(name), Data: b.read(name)})
+		if path.Ext(name) == pageExtension {
+			app.URL = path.Base(name)
+		}
+	}
+	return app, b.err
+}
+
+func (b *builder) read(name string) (data []byte) {
+	if b.err == nil {
+		data, b.err = fs.ReadFile(b.web, name)
+	}
+	return data
+}
+
+// gzipped prefers the copy that the build has compressed.
+func (b *builder) gzipped(name string) []byte {
+	if b.err != nil {
+		return nil
+	}
+	if data, err := fs.ReadFile(b.web, name+".gz"); err == nil {
+		return data
+	}
+	return apparchive.Gzip(b.read(name))
+}
+
+func (b *builder) add(suffix string, data []byte) {
+	b.files = append(b.files, figure.File{Name: prefix + suffix, Data: data})
+}
+
+// named puts the hash of all files into their names, and into the files that link to others.
+func (b *builder) named() figure.App {
+	sum := sha256.New()
+	for _, f := range b.files {
+		sum.Write(f.Data)
+	}
+	name := fmt.Sprintf("app-%x", sum.Sum(nil)[:6])
+	for i, f := range b.files {
+		b.files[i].Name = strings.Replace(f.Name, prefix, name, 1)
+		if ext := path.Ext(f.Name); ext == pageExtension || ext == ".css" {
+			b.files[i].Data = []byte(strings.ReplaceAll(string(f.Data), prefix, name))
+		}
+	}
+	return figure.App{URL: name + pageExtension, Files: b.files}
+}
