@@ -41,26 +41,26 @@ STATICCHECK = .bin/staticcheck
 ACTIONLINT  = .bin/actionlint
 SOURCEVET   = .bin/sourcevet
 # Packages that run in the web app but need no browser. They are also tested as WebAssembly on Node.
-NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios wasm/timeline wasm/text wasm/tell wasm/player wasm/outline wasm/draw wasm/scrubber wasm/scene wasm/svgwriter \
-                internal/diagnosis/analysis internal/diagnosis/analysis/explain internal/diagnosis/analysis/rules internal/simulate/controlloop/... internal/diagnosis/input internal/screen/live/activity internal/diagram/loop internal/diagram/pipeline internal/diagnosis/screens/viewer \
+NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios internal/story/timeline internal/text internal/story/tell wasm/player internal/canvas/outline internal/canvas/draw internal/diagram/scrubber internal/diagram/scene internal/canvas/svgwriter \
+                internal/diagnosis/analysis internal/diagnosis/analysis/explain internal/diagnosis/analysis/rules core/controlloop/... internal/diagnosis/input internal/screen/live/activity internal/diagram/loop internal/diagram/pipeline internal/screen/diagnosis/viewer \
                 $(addprefix internal/screen/,playground route search share stage))
 # The other modules that CI compiles and lints.
-MODULES = core/conformance/priority deploy examples lab server/clients tools/bench tools/compat tools/pinned
+MODULES = internal/testing/conformance/priority deploy examples lab internal/testing/clients tools/bench tools/compat tools/pinned
 # Packages whose cluster tests depend on the version of Kubernetes.
-PINNED_CLUSTER_PACKAGES = ./core/informers ./server/gate ./server/testcluster
+PINNED_CLUSTER_PACKAGES = ./core/informers ./server/gate ./internal/cli/testcluster
 # Packages whose random sweeps take many minutes with -race, so make race tests them with -short.
-RACE_SHORT_PACKAGES = ./core/conformance
+RACE_SHORT_PACKAGES = ./internal/testing/conformance
 # Packages that mostly compute on one goroutine. make race runs only their tests that start others.
-RACE_PARTIAL_PACKAGES = ./internal/cli/analyze ./server/site ./wasm/page
+RACE_PARTIAL_PACKAGES = ./internal/cli/analyze ./internal/site ./wasm/page
 RACE_PARTIAL_TESTS    = Anonymised|InterruptedExport|UnavailableAPI|OwnLessonsBecomePages|MouseAndFinger|EachEffectIsDone
 # The library and the proxy, which the gate tests with -race.
 RACE_CORE_PACKAGES = $(addprefix ./core/,cache informers priorityqueue workqueue) $(addprefix ./server/,gate hub room upstream)
 TAGS = browser cluster bench gallery install others snippets release slow soak versions
 # make test covers the main job: the core, the lessons, the diagram, the screens and the proxy.
-MAIN_PACKAGES = core core/% scenarios internal/simulate/controlloop/% internal/diagram internal/diagram/% internal/screen/% wasm/% \
-                $(addprefix server/,gate hub serve upstream)
-# Of those, it leaves search, PNG output and the library's development tools to the gate.
-SIDE_PACKAGES = internal/screen/search% core/chrome core/dropin core/golden core/peers/% core/versions wasm/raster
+MAIN_PACKAGES = core core/% scenarios internal/text internal/canvas/% internal/diagram internal/diagram/% internal/story/% internal/figure/film \
+                internal/screen/% wasm/% $(addprefix server/,gate hub upstream) internal/cli/serve internal/testing/conformance
+# Of those, it leaves search, the viewer, loads and PNG output to the gate.
+SIDE_PACKAGES = internal/screen/search% internal/screen/diagnosis% core/chrome core/load% internal/story/loadsummary internal/canvas/raster
 # It also leaves out the packages that need Kubernetes' typed clients or OpenAPI code, which take minutes to compile.
 HEAVY_PACKAGES = core/clientgo core/controller core/sim/internal/factory internal/diagnosis/watches/changes tools/peers/kcm web/docs
 ALL_PACKAGES   = $(patsubst $(MODULE)%,.%,$(shell $(GO) list -e ./...))
@@ -137,14 +137,14 @@ compat-all:
 	cd tools/compat && $(GO_TEST) -count=1 ./...
 
 docs: ## update the generated tables in docs/, the READMEs' animations and output, the lesson titles and the functions for search
-	$(GO) test ./internal/diagnosis/screens -run TitlesAreCurrent -update
+	$(GO) test ./internal/screen/diagnosis -run TitlesAreCurrent -update
 	$(GO) test ./internal/screen/search/funcsearch -run PlacesAreCurrent -update
-	$(GO) test ./server/site ./internal/cli/analyze ./internal/webapp/stills -run TestDocsAreCurrent -update
+	$(GO) test ./internal/site ./internal/cli/analyze ./internal/site/stills -run TestDocsAreCurrent -update
 	$(GO) test ./internal/cli/command -run 'TestTheFirstCommandsWork|TestThePostGuideShows' -update
 
 pictures: wasm docs ## redraw every picture of the READMEs and the manual
 	@tools/need chromium
-	$(GO_TEST) -tags browser -count=1 -run '^TestDocs' ./server/browser -pictures
+	$(GO_TEST) -tags browser -count=1 -run '^TestDocs' ./internal/testing/browser -pictures
 	$(GO_TEST) -tags recorder -count=1 -run '^TestDocs' ./internal/cli/runcmd -update
 
 test-cluster: wasm ## test against an installed etcd and kube-apiserver of any version
@@ -152,28 +152,28 @@ test-cluster: wasm ## test against an installed etcd and kube-apiserver of any v
 	@export KUBEBUILDER_ASSETS="$$(tools/find-cluster)" && \
 	tools/test-tagged cluster '$(filter-out $(PINNED_CLUSTER_PACKAGES),$(ALL_PACKAGES))' -vet=off -count=1 -timeout 30m && \
 	(cd deploy && ../tools/test-tagged cluster ./... -vet=off -count=1) && \
-	$(GO_TEST) -tags 'browser cluster' -count=1 -run RealAPIServer ./server/browser
+	$(GO_TEST) -tags 'browser cluster' -count=1 -run RealAPIServer ./internal/testing/browser
 
 test-pinned-cluster: export KUBEBUILDER_ASSETS =
 test-pinned-cluster: ## test against the pinned etcd and kube-apiserver (the first run builds them)
 	tools/test-tagged cluster '$(PINNED_CLUSTER_PACKAGES)' -vet=off -count=1 -timeout 45m
-	cd server/clients && $(GO_TEST) -tags cluster -count=1 ./...
+	cd internal/testing/clients && $(GO_TEST) -tags cluster -count=1 ./...
 
 snippets: npm-package ## test adapters, snippets and hosting recipes in Hugo, nginx and others (installs 1 GB)
 	@tools/need astro caddy chromium docsify docusaurus ffmpeg hexo hugo jekyll mdbook mkdocs nginx slidev vitepress
-	$(GO) test -tags 'browser snippets' -count=1 -v -timeout 40m -run 'Snippet|Ffmpeg' ./server/browser ./server/render ./server/site ./server/serve
+	$(GO) test -tags 'browser snippets' -count=1 -v -timeout 40m -run 'Snippet|Ffmpeg' ./internal/testing/browser ./internal/cli/render ./internal/site ./internal/cli/serve
 
 other-browsers: wasm ## test the web app and embeds in Firefox and WebKitGTK (installs them)
 	@tools/need firefox webkit
-	$(GO) test -tags 'browser others' -count=1 -v -timeout 20m -run 'OtherBrowsers|TestFirefox' ./server/browser
+	$(GO) test -tags 'browser others' -count=1 -v -timeout 20m -run 'OtherBrowsers|TestFirefox' ./internal/testing/browser
 
 bench: weight ## benchmark the core and the web app; updates docs/benchmarks.md
 	$(GO) test -run '^$$' -bench . -benchtime $(BENCHTIME) ./core/... ./wasm/... ./server/... ./internal/...
 	@tools/need node chromium
-	GOOS=js GOARCH=wasm $(GO) test -exec="$(CURDIR)/tools/node-exec" -run '^$$' -bench "TenThousand|Seek" ./wasm/scene ./wasm/timeline
-	$(GO) test -tags 'browser bench' -count=1 -v -timeout 30m -run 'FirstPicture|LongestTask|FrameCost|TestTiming|LoadTiming|LiveIsCheap|LiveIndexByImage' ./server/browser
-	$(GO) test ./core/conformance -run TestBenchTable -tags bench -count=1 -timeout 60m -v
-	cd core/conformance/priority && $(GO) test -run TestBenchTable -tags bench -count=1 -timeout 60m -v
+	GOOS=js GOARCH=wasm $(GO) test -exec="$(CURDIR)/tools/node-exec" -run '^$$' -bench "TenThousand|Seek" ./internal/diagram/scene ./internal/story/timeline
+	$(GO) test -tags 'browser bench' -count=1 -v -timeout 30m -run 'FirstPicture|LongestTask|FrameCost|TestTiming|LoadTiming|LiveIsCheap|LiveIndexByImage' ./internal/testing/browser
+	$(GO) test ./internal/testing/conformance -run TestBenchTable -tags bench -count=1 -timeout 60m -v
+	cd internal/testing/conformance/priority && $(GO) test -run TestBenchTable -tags bench -count=1 -timeout 60m -v
 
 bench-server: wasm ## compare the server with kubectl proxy; updates docs/benchmarks.md
 	$(GO) build -o .bin/informerscope ./cmd/informerscope
@@ -181,16 +181,16 @@ bench-server: wasm ## compare the server with kubectl proxy; updates docs/benchm
 
 bench-page: wasm ## compare load time with reveal.js, Mermaid and Excalidraw (installs 240 MB)
 	@tools/need chromium peers
-	$(GO) test -tags 'browser bench' -count=1 -v -timeout 30m -run BenchPage ./server/browser
+	$(GO) test -tags 'browser bench' -count=1 -v -timeout 30m -run BenchPage ./internal/testing/browser
 
 conformance: ## compare the core with client-go and controller-runtime on N random scripts
 	@mkdir -p .bin
-	$(GO) test -c -o .bin/conformance.test ./core/conformance
-	cd core/conformance && ../../.bin/conformance.test -test.run 'ClientGo|Fold' -seed=$(SEED) -scripts=$(N)
-	cd core/conformance/priority && $(GO) test -count=1 -timeout 0 -v -run ControllerRuntime . -seed=$(SEED) -scripts=$(N)
+	$(GO) test -c -o .bin/conformance.test ./internal/testing/conformance
+	cd internal/testing/conformance && ../../.bin/conformance.test -test.run 'ClientGo|Fold' -seed=$(SEED) -scripts=$(N)
+	cd internal/testing/conformance/priority && $(GO) test -count=1 -timeout 0 -v -run ControllerRuntime . -seed=$(SEED) -scripts=$(N)
 
 versions: ## run the lessons on each supported client-go version; updates docs/versions.md
-	$(GO) test -tags versions -count=1 -timeout 90m -v -run TableHolds ./core/versions -versions all -scripts $(SCRIPTS) -versions.update
+	$(GO) test -tags versions -count=1 -timeout 90m -v -run TableHolds ./scenarios/versions -versions all -scripts $(SCRIPTS) -versions.update
 
 dropin: ## run the Go module in DIR on this core instead of client-go's informers and queues
 	@$(GO) run ./tools/peers dropin "$(DIR)"
@@ -205,8 +205,8 @@ peers-kcm: ## benchmark kube-controller-manager on client-go and on this core (h
 soak: wasm ## run the server with random faults and 50 clients for DURATION, then with 30 browser tabs, then Live for 20 minutes
 	$(GO) test -tags soak -count=1 -v -timeout 0 -run TestSoak ./server/hub -soak $(DURATION) -soak.seed $(SEED)
 	@tools/need chromium
-	$(GO) test -tags 'browser soak' -count=1 -v -run ThirtyPages ./server/browser
-	$(GO) test -tags 'browser bench' -count=1 -v -timeout 30m -run LiveMemoryIsFlat ./server/browser
+	$(GO) test -tags 'browser soak' -count=1 -v -run ThirtyPages ./internal/testing/browser
+	$(GO) test -tags 'browser bench' -count=1 -v -timeout 30m -run LiveMemoryIsFlat ./internal/testing/browser
 
 cover: ## show the test coverage of core/; fails below 90%
 	@tools/cover 90
@@ -229,7 +229,7 @@ release-check: ## test the output of make release: reproducibility, krew, contai
 
 install-check: wasm ## install HEAD from a clone, by commit, by tag and from an archive, and try each in Chromium
 	@tools/need chromium
-	$(GO) test -tags 'browser cluster install' -count=1 -v -timeout 60m -run TestInstall ./server/browser
+	$(GO) test -tags 'browser cluster install' -count=1 -v -timeout 60m -run TestInstall ./internal/testing/browser
 
 cluster: ## run a local etcd and kube-apiserver until you press Ctrl-C
 	$(GO) run ./cmd/informerscope testcluster
@@ -250,14 +250,14 @@ lint-all: $(STATICCHECK) $(ACTIONLINT)
 	$(ACTIONLINT) .github/workflows/*.yml examples/blog/pages.yml
 	$(GO) vet -tags '$(TAGS)' ./...
 	$(STATICCHECK) -tags '$(TAGS)' ./...
-	$(GO) vet -tags browser ./web ./server/browser
+	$(GO) vet -tags browser ./web ./internal/testing/browser
 	$(GO) vet -tags trials ./internal/testing/trials ./tools/peers/kcm
-	GOOS=js GOARCH=wasm $(GO) vet ./wasm/...
-	GOOS=js GOARCH=wasm $(STATICCHECK) ./wasm/...
+	GOOS=js GOARCH=wasm $(GO) vet ./wasm/... ./internal/screen/live/feed
+	GOOS=js GOARCH=wasm $(STATICCHECK) ./wasm/... ./internal/screen/live/feed
 	GOOS=js GOARCH=wasm $(GO) vet -tags browser ./internal/ui/app
 	GOOS=js GOARCH=wasm $(STATICCHECK) -tags browser ./internal/ui/app
-	$(GO) vet -tags ondemand ./core ./internal/webapp/ondemand ./internal/screen/course/builtincourse ./scenarios ./web/locales
-	$(STATICCHECK) -tags ondemand -tests=false -checks inherit,-U1000 ./core ./internal/webapp/ondemand ./internal/screen/course/builtincourse ./scenarios ./web/locales
+	$(GO) vet -tags ondemand ./core ./internal/text/ondemand ./internal/screen/course/builtincourse ./scenarios ./internal/text/locales
+	$(STATICCHECK) -tags ondemand -tests=false -checks inherit,-U1000 ./core ./internal/text/ondemand ./internal/screen/course/builtincourse ./scenarios ./internal/text/locales
 	cd examples && $(GO) mod tidy -diff
 	cd lab && $(GO) mod tidy -diff
 	for module in $(MODULES); do \
@@ -266,7 +266,7 @@ lint-all: $(STATICCHECK) $(ACTIONLINT)
 
 # The command is tested only on Linux, but it is released for these platforms too, and make test must compile on macOS.
 vet-platforms: $(SOURCEVET)
-	@GOOS=darwin GOARCH=arm64 GOFLAGS="$$GOFLAGS -tags=browser" $(SOURCEVET) ./cmd/informerscope ./build/webapp ./server/browser $(QUICK_PACKAGES)
+	@GOOS=darwin GOARCH=arm64 GOFLAGS="$$GOFLAGS -tags=browser" $(SOURCEVET) ./cmd/informerscope ./build/webapp ./internal/testing/browser $(QUICK_PACKAGES)
 	GOOS=windows GOARCH=amd64 $(SOURCEVET) ./cmd/informerscope
 
 # Two go commands that need the same package at the same time both compile it. CI therefore compiles the
@@ -301,7 +301,7 @@ with-tests = $(shell $(GO) list -e -f '{{if or .TestGoFiles .XTestGoFiles .Error
 # The short tests of the other modules. The test in lab's root is meant to fail, the examples' tests need a
 # cluster, and compat has its own stage.
 unit-modules:
-	for module in core/conformance/priority deploy server/clients; do \
+	for module in internal/testing/conformance/priority deploy internal/testing/clients; do \
 		(cd $$module && $(GO_TEST) -short ./...) || exit 1; \
 	done
 	cd lab && $(GO_TEST) -short ./selftest ./internal/...
@@ -309,13 +309,13 @@ unit-modules:
 # What make test shortens or leaves out, and the modules that hold only tests.
 unit-slow: npm
 	@$(GO_TEST) -tags slow $(SLOW_PACKAGES)
-	cd core/conformance/priority && $(GO_TEST) ./...
+	cd internal/testing/conformance/priority && $(GO_TEST) ./...
 	cd deploy && $(GO_TEST) ./...
 
 # The lessons on the oldest and the newest supported client-go, and the listings' paths on the pinned libraries.
 oracles:
 	tools/test-tagged versions ./... -vet=off -timeout 30m
-	cd core/conformance/priority && $(CURDIR)/tools/test-tagged versions ./... -vet=off -timeout 30m
+	cd internal/testing/conformance/priority && $(CURDIR)/tools/test-tagged versions ./... -vet=off -timeout 30m
 
 race:
 	@tools/need gcc

@@ -33,7 +33,7 @@ func tracked(t *testing.T) (names []string) {
 	return names
 }
 
-// The version of client-go is spelled once, in internal/listing/upstream; older ones in core/versions. go.mod asks for it, prose and
+// The version of client-go is spelled once, in internal/listing/upstream; older ones in scenarios/versions. go.mod asks for it, prose and
 // comments agree with it, and nothing else of the program spells it.
 func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 	mod, err := os.ReadFile("go.mod")
@@ -58,7 +58,7 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 		if slices.Contains(otherVersions, name) {
 			continue
 		}
-		if ext != ".go" && ext != ".md" || name == "CHANGELOG.md" || name == "internal/listing/upstream/upstream.go" || strings.HasPrefix(name, "core/versions/") {
+		if ext != ".go" && ext != ".md" || name == "CHANGELOG.md" || name == "internal/listing/upstream/upstream.go" || strings.HasPrefix(name, "scenarios/versions/") {
 			continue
 		}
 		text, err := os.ReadFile(name)
@@ -70,7 +70,7 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 				t.Errorf("%s says client-go %s, want %s", name, m[1], scenarios.ClientGo)
 			}
 		}
-		if ext != ".go" || strings.HasPrefix(name, "server/testcluster/") {
+		if ext != ".go" || strings.HasPrefix(name, "internal/cli/testcluster/") {
 			continue
 		}
 		for line := range strings.Lines(string(text)) {

@@ -27,7 +27,7 @@ var retiredNames = []struct {
 		use:  "the cache (缓存), or client-go's type Store or Indexer",
 		allowed: []string{
 			"docs/development/", "docs/zh/reference/trace-format.md", // a component's role in a trace
-			"web/locales/program/", // a Go program's own Store, which no informer need fill
+			"internal/text/locales/program/", // a Go program's own Store, which no informer need fill
 		},
 	},
 	{name: regexp.MustCompile(`^Resume$|\*\*Resume\*\*|^单步$|“单步”`), use: "Play (播放) or Step (下一步)"},
@@ -58,8 +58,8 @@ func sentencesOf(t *testing.T, name string) (texts []string) {
 }
 
 func TestEachThingHasOneName(t *testing.T) {
-	files := strings.Fields("README.md README.zh.md scenarios/glossary.md scenarios/glossary.zh.md server/site/words.en.json server/site/words.zh.json")
-	for folder, types := range map[string]string{"web/locales": ".json", "docs": ".md", "scenarios/lessons": ".iq .md", "scenarios/exercises": ".iq .md", "scenarios/notes": ".md"} {
+	files := strings.Fields("README.md README.zh.md scenarios/glossary.md scenarios/glossary.zh.md internal/site/words.en.json internal/site/words.zh.json")
+	for folder, types := range map[string]string{"internal/text/locales": ".json", "docs": ".md", "scenarios/lessons": ".iq .md", "scenarios/exercises": ".iq .md", "scenarios/notes": ".md"} {
 		err := filepath.WalkDir(folder, func(name string, _ fs.DirEntry, err error) error {
 			if slices.Contains(strings.Fields(types), filepath.Ext(name)) {
 				files = append(files, filepath.ToSlash(name))

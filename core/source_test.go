@@ -40,7 +40,7 @@ func TestNoTwoPlacesAreNamedAlike(t *testing.T) {
 
 // A word of an anchor that nothing says of an event would never light its line.
 func TestAnAnchorAsksForWhatCanBeSaid(t *testing.T) {
-	// Kinds of parts, and what wasm/timeline adds: a limiter of several, a watch that the server ended, a stopped informer.
+	// Kinds of parts, and what internal/story/timeline adds: a limiter of several, a watch that the server ended, a stopped informer.
 	said := []string{"classic", "ordered", "atomic", "heap", "max", "fastslow", "server", "priority", "stopped"}
 	said = append(said, trace.DeltaNames[1:]...)
 	said = append(said, trace.WatchNames[1:]...)

@@ -5,7 +5,7 @@
 // expectations in the notation of core/state, and <id>.<lang>.md, the narration in another
 // language under the same ids. Parse reads one, Lesson.Run plays it on an engine into Steps
 // that a page shows one by one, Run.Failures compares what was expected with what was so,
-// and Lint says what makes a lesson hard to read. core/conformance runs the same files on
+// and Lint says what makes a lesson hard to read. internal/testing/conformance runs the same files on
 // real client-go.
 //
 // An exercise, exercises/<id>.iq, is such a file with a goal: its Lesson is where it begins and a

@@ -38,7 +38,7 @@ func TestEveryErrorOfTheParserHasATranslation(t *testing.T) {
 	suggestion := regexp.MustCompile(`(\S)%s$`)
 	english := regexp.MustCompile(`\b(the|is|are|has|expected|cannot|unknown|use|needs|remove|add|put|only|must|not|already)\b`)
 	checked := 0
-	for _, dir := range []string{".", "../internal/simulate/controlloop/script", "../internal/simulate/controlloop/engine", "../core/sim", "../internal/kube/objectpath", "../internal/kube/objectfields", "../internal/simulate/lookup", "../internal/simulate/coursefile"} {
+	for _, dir := range []string{".", "../core/controlloop/script", "../core/controlloop/engine", "../core/sim", "../internal/kube/objectpath", "../core/objectfields", "../core/lookup", "coursefile"} {
 		names, _ := filepath.Glob(dir + "/*.go")
 		for _, name := range names {
 			source, err := os.ReadFile(name)

@@ -17,7 +17,7 @@ import (
 // loopTexts returns the control loop scenarios of the tests, the editor and the reference page.
 func loopTexts(t testing.TB) (names []string, texts map[string]string) {
 	t.Helper()
-	files, _ := filepath.Glob("../internal/simulate/controlloop/testdata/*.iq")
+	files, _ := filepath.Glob("../core/controlloop/testdata/*.iq")
 	names, texts = []string{"sample"}, map[string]string{"sample": LoopSample()}
 	for _, file := range append(files, "../docs/reference/control-loop-language.md") {
 		data, err := os.ReadFile(file)

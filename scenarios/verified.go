@@ -10,8 +10,8 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 )
 
-// verified.txt is written by core/conformance when a lesson has held on client-go, and
-// verified.priority.txt by core/conformance/priority when one has held on controller-runtime: a line of
+// verified.txt is written by internal/testing/conformance when a lesson has held on client-go, and
+// verified.priority.txt by internal/testing/conformance/priority when one has held on controller-runtime: a line of
 // id, engine, version of that library, comparisons, fingerprint.
 //
 //go:embed verified.txt
@@ -20,7 +20,7 @@ var verified string
 //go:embed verified.priority.txt
 var verifiedPriority string
 
-// verified.loop.txt is written by core/conformance/priority/loop. A line covers every queue of a
+// verified.loop.txt is written by internal/testing/conformance/priority/loop. A line covers every queue of a
 // control loop lesson.
 //
 //go:embed verified.loop.txt

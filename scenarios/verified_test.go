@@ -10,8 +10,8 @@ func TestEveryLessonIsVerifiedOnEveryEngineItLists(t *testing.T) {
 		for _, engine := range l.Engines {
 			p, ok := l.Verified(engine)
 			if l.Unverified == "" && (!ok || p.Library != l.Library() || p.Compared == 0) {
-				t.Errorf("%s on %s: %+v, %t; run go test ./core/conformance -run TestEveryLessonHoldsOnClientGo -lessons.update, "+
-					"or, in core/conformance/priority, -run TestEveryLessonHoldsOnControllerRuntime, or, in its loop directory, -run Files", l.ID, engine, p, ok)
+				t.Errorf("%s on %s: %+v, %t; run go test ./internal/testing/conformance -run TestEveryLessonHoldsOnClientGo -lessons.update, "+
+					"or, in internal/testing/conformance/priority, -run TestEveryLessonHoldsOnControllerRuntime, or, in its loop directory, -run Files", l.ID, engine, p, ok)
 			}
 		}
 	}

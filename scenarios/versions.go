@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// versions.txt is written by core/versions, which runs the lessons on several versions of client-go: a
+// versions.txt is written by scenarios/versions, which runs the lessons on several versions of client-go: a
 // line of the versions, the oldest first; then a line a lesson, of id, a mark a version, fingerprint.
 //
 //go:embed versions.txt

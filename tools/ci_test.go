@@ -22,7 +22,7 @@ func TestEveryTestedPackageWithAGoroutineIsRaced(t *testing.T) {
 		t.Fatalf("tools/race-packages: %v", err)
 	}
 	raced := strings.Fields(string(out))
-	for _, dir := range []string{"./core/conformance", "./internal/cli/watch", "./internal/diagnosis/watches/changefeed"} {
+	for _, dir := range []string{"./internal/testing/conformance", "./internal/cli/watch", "./internal/diagnosis/watches/changefeed"} {
 		if !slices.Contains(raced, dir) {
 			t.Errorf("tools/race-packages leaves out %s", dir)
 		}

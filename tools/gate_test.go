@@ -27,7 +27,7 @@ func makeWords(t *testing.T, expression string) []string {
 // go test passes if its pattern matches no test, so a renamed test would silently leave the gate.
 func TestTheGateNamesBrowserTestsThatExist(t *testing.T) {
 	sourceByTags := map[string]string{}
-	for _, name := range must(filepath.Glob("../server/browser/*_test.go")) {
+	for _, name := range must(filepath.Glob("../internal/testing/browser/*_test.go")) {
 		first, rest, _ := strings.Cut(string(must(os.ReadFile(name))), "\n")
 		sourceByTags[strings.TrimPrefix(first, "//go:build ")] += rest
 	}
@@ -43,7 +43,7 @@ func TestTheGateNamesBrowserTestsThatExist(t *testing.T) {
 func TestBrowserAreasNameExistingFilesOnce(t *testing.T) {
 	seen := map[string]bool{}
 	for _, pattern := range makeWords(t, "$(foreach area,$(AREAS),$(AREA_$(area)))") {
-		files := must(filepath.Glob("../server/browser/" + pattern + "_test.go"))
+		files := must(filepath.Glob("../internal/testing/browser/" + pattern + "_test.go"))
 		if len(files) == 0 {
 			t.Errorf("%s matches no file", pattern)
 		}
@@ -58,7 +58,7 @@ func TestBrowserAreasNameExistingFilesOnce(t *testing.T) {
 
 func TestMakeTestCoversTheMainJob(t *testing.T) {
 	quick := makeWords(t, "$(QUICK_PACKAGES)")
-	for dir := range strings.FieldsSeq("core/conformance core/machine scenarios internal/diagram/running internal/screen/home wasm/player server/gate") {
+	for dir := range strings.FieldsSeq("internal/testing/conformance core/machine scenarios internal/diagram/running internal/screen/home wasm/player server/gate") {
 		if !slices.Contains(quick, "./"+dir) {
 			t.Errorf("make test leaves out %s", dir)
 		}
@@ -68,7 +68,7 @@ func TestMakeTestCoversTheMainJob(t *testing.T) {
 func TestUnitSlowRunsTheShortenedTestsOfThisModule(t *testing.T) {
 	needCheckout(t)
 	slow := makeWords(t, "$(SLOW_PACKAGES)")
-	for dir, want := range map[string]bool{"./core/conformance": true, "./internal/diagram/closeup": true, "./lab/selftest": false, "./tools/compat": false} {
+	for dir, want := range map[string]bool{"./internal/testing/conformance": true, "./internal/diagram/closeup": true, "./lab/selftest": false, "./tools/compat": false} {
 		if got := slices.Contains(slow, dir); got != want {
 			t.Errorf("SLOW_PACKAGES has %s: %t, want %t", dir, got, want)
 		}

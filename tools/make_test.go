@@ -16,7 +16,7 @@ func TestTargetsThatRunBrowserTestsBuildTheWebApp(t *testing.T) {
 		t.Fatal(err)
 	}
 	rule := regexp.MustCompile(`(?m)^([a-z][^:=\n]*):([^=#\n]*)(?:#.*)?\n((?:\t.*\n)*)`)
-	browserTest := regexp.MustCompile(`(?m)(?:_TEST\)|\$\(GO\) test) .*\./server/browser`)
+	browserTest := regexp.MustCompile(`(?m)(?:_TEST\)|\$\(GO\) test) .*\./internal/testing/browser`)
 	prerequisites := map[string][]string{}
 	var testTargets []string
 	for _, name := range append(included, "../Makefile") {

@@ -326,7 +326,7 @@
     return film(job);
   };
 
-  // What is said before the program speaks; the program's own words stand in web/locales.
+  // What is said before the program speaks; the program's own words stand in internal/text/locales.
   const republish = zh ? "如果你是本站的维护者，请重新上传 informerscope site 生成的整个目录。" :
     "If you run this site, upload the whole folder that \"informerscope site\" writes.";
   const words = zh ? {

@@ -1,10 +1,10 @@
 // Starts the diagnosis program and sends it requests. It prefers a Web Worker, so that reading a large
-// file does not block the page. Package internal/diagnosis/screens lists the messages.
+// file does not block the page. Package internal/screen/diagnosis lists the messages.
 (() => {
   "use strict";
 
   /**
-   * A message for the program; see Msg in internal/diagnosis/screens.
+   * A message for the program; see Msg in internal/screen/diagnosis.
    * @typedef {object} Request
    * @property {string} action
    * @property {string} [value]

@@ -1,4 +1,4 @@
-// The host of the diagnosis program (internal/diagnosis/screens). It tells the program what the URL names, shows
+// The host of the diagnosis program (internal/screen/diagnosis). It tells the program what the URL names, shows
 // its view and carries out its effects. programs.js loads this file on first use.
 (() => {
   "use strict";
@@ -50,7 +50,7 @@
     setTimeout(() => URL.revokeObjectURL(href), SAVE_DELAY);
   }
 
-  /** Applies the link's theme, and returns the fields of Page in internal/diagnosis/screens that come from the system. */
+  /** Applies the link's theme, and returns the fields of Page in internal/screen/diagnosis that come from the system. */
   function dress() {
     const [phone, dark, contrast, forced, reducedMotion] = Object.values(MEDIA).map((query) => matchMedia(query).matches);
     const chosen = parameters().get("theme") ?? "", theme = ["light", "dark", "hc"].includes(chosen) ? chosen : contrast && "hc";

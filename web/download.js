@@ -27,7 +27,7 @@
     };
   }
 
-  /** @typedef {{ name: string, size: number, adler: number }} Part See server/site/parts.go. */
+  /** @typedef {{ name: string, size: number, adler: number }} Part See internal/site/parts.go. */
   /** @typedef {(fraction: number) => void} Progress */
 
   /** @type {Record<string, Part[] | undefined>} The parts of each binary that is split, by its file name. */

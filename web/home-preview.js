@@ -6,7 +6,7 @@
   /** @typedef {{ ms: number, node: unknown[] }} Timed */
 
   /**
-   * The home page in one size and language, as internal/webapp/stills writes it. It is also a Clip of clip.js.
+   * The home page in one size and language, as internal/site/stills writes it. It is also a Clip of clip.js.
    * @typedef {object} Recording
    * @property {unknown[]} page The encoded first screen.
    * @property {unknown[]} embed The same for an embed.

@@ -16,7 +16,7 @@ import (
 	"testing"
 )
 
-// The lessons program has only some folders of web/locales. No string in its source may be
+// The lessons program has only some folders of internal/text/locales. No string in its source may be
 // the key of an omitted message, or the start of one.
 func TestTheLessonsProgramOmitsOnlyUnusedMessages(t *testing.T) {
 	lessons, diagnosis := readFile(t, "dist/app.wasm"), readFile(t, "dist/diagnosis.wasm")

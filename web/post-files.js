@@ -1,5 +1,5 @@
 // Starts the script of the app's copy beside the figures of posts, and tells the app where its files are. See
-// internal/webapp/postapp.
+// internal/site/postapp.
 (() => {
   "use strict";
 

@@ -14,7 +14,7 @@
    */
 
   /**
-   * A lesson in one layout and language, as internal/webapp/stills writes it.
+   * A lesson in one layout and language, as internal/site/stills writes it.
    * @typedef {object} Lesson
    * @property {string} engine
    * @property {string} queue

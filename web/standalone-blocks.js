@@ -1,5 +1,5 @@
 // Draws the code blocks of a page that has no build step. The web app draws them in the hidden iframe that also
-// computes the calls of "Try it". See internal/webapp/postapp/script.go and internal/figure/export/block.go.
+// computes the calls of "Try it". See internal/site/postapp/script.go and internal/screen/export/block.go.
 /* global hiddenFrame -- from standalone-app.js */
 /* exported drawBlocks */
 "use strict";

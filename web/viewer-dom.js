@@ -1,4 +1,4 @@
-// Shows the element tree that the diagnosis program (internal/diagnosis/screens) computes, and turns input into
+// Shows the element tree that the diagnosis program (internal/screen/diagnosis) computes, and turns input into
 // its messages. Nothing is parsed as markup, so text from a recording stays text.
 (() => {
   "use strict";

@@ -1,4 +1,4 @@
-// Shows the frames of the Graph tab (internal/diagnosis/screens/graphtab). It asks for the next frame only while the picture
+// Shows the frames of the Graph tab (internal/screen/diagnosis/graphtab). It asks for the next frame only while the picture
 // moves and can be seen.
 (() => {
   "use strict";

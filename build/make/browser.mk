@@ -1,4 +1,4 @@
-# The Chromium tests in server/browser. smoke and browser-rest together run all of them, and so do the areas.
+# The Chromium tests in internal/testing/browser. smoke and browser-rest together run all of them, and so do the areas.
 
 # Number of browser tests that run in parallel.
 BROWSERS ?= 3
@@ -34,7 +34,7 @@ BROWSER_TEST = $(GO_TEST) -count=1 -timeout 70m -parallel $(BROWSERS)
 # $(call exactly,NAMES) is a quoted pattern that matches only these tests.
 exactly = '^($(shell echo $(1) | tr ' ' '|'))$$'
 # $(call tests-of,AREAS) lists the tests in the areas' files.
-tests-of = $(shell sed -n 's/^func \(Test[A-Za-z0-9_]*\).*/\1/p' $(foreach area,$(1),$(AREA_$(area):%=server/browser/%_test.go)))
+tests-of = $(shell sed -n 's/^func \(Test[A-Za-z0-9_]*\).*/\1/p' $(foreach area,$(1),$(AREA_$(area):%=internal/testing/browser/%_test.go)))
 
 AREA_TARGETS = $(AREAS:%=browser-%)
 .PHONY: browser smoke browser-main browser-rest browser-lesson $(AREA_TARGETS) cluster-smoke
@@ -43,19 +43,19 @@ browser: smoke browser-rest ## run every Chromium test; browser-AREA runs one ar
 
 smoke: wasm
 	@tools/need chromium
-	$(BROWSER_TEST) -tags browser -run $(call exactly,$(SMOKE_TESTS)) ./server/browser
+	$(BROWSER_TEST) -tags browser -run $(call exactly,$(SMOKE_TESTS)) ./internal/testing/browser
 
 browser-main: wasm
 	@tools/need chromium axe
-	$(BROWSER_TEST) -tags browser -run $(call exactly,$(MAIN_PATH_TESTS)) ./server/browser
+	$(BROWSER_TEST) -tags browser -run $(call exactly,$(MAIN_PATH_TESTS)) ./internal/testing/browser
 
 browser-rest: SELECTION = -skip $(call exactly,$(SMOKE_TESTS))
 browser-lesson: SELECTION = -skip $(call exactly,$(call tests-of,$(AREAS)))
 $(AREA_TARGETS): SELECTION = -run $(call exactly,$(call tests-of,$(@:browser-%=%)))
 browser-rest browser-lesson $(AREA_TARGETS): wasm
 	@tools/need chromium axe mermaid
-	@PROGRESS_SECONDS=60 tools/progress "Testing in Chromium" $(BROWSER_TEST) -tags browser $(SELECTION) ./server/browser
+	@PROGRESS_SECONDS=60 tools/progress "Testing in Chromium" $(BROWSER_TEST) -tags browser $(SELECTION) ./internal/testing/browser
 
 cluster-smoke: wasm
 	@tools/need chromium
-	KUBEBUILDER_ASSETS="$$(tools/find-cluster)" $(BROWSER_TEST) -tags 'browser cluster' -run $(call exactly,$(CLUSTER_SMOKE_TESTS)) ./server/browser
+	KUBEBUILDER_ASSETS="$$(tools/find-cluster)" $(BROWSER_TEST) -tags 'browser cluster' -run $(call exactly,$(CLUSTER_SMOKE_TESTS)) ./internal/testing/browser

@@ -2,7 +2,7 @@
 SCENARIOS ?= 10000
 SEQUENCES ?= 24
 
-LOOP_TEST = cd core/conformance/priority/loop && $(GO) test -vet=off -count=1 -timeout 60m
+LOOP_TEST = cd internal/testing/conformance/priority/loop && $(GO) test -vet=off -count=1 -timeout 60m
 
 .PHONY: conformance-loop conformance-writes
 

@@ -16,7 +16,7 @@ trial-kcm: ## record kube-controller-manager: accuracy, CPU and memory (half an 
 	$(TRIAL) -run TestRecorder ./tools/peers/kcm
 
 trial-load: ## compare a load's prediction and its fix with a real manager and kube-apiserver (two minutes)
-	cd core/conformance/priority && $(GO) test -tags trials -count=1 -v -run TestLoadOnCluster ./loop
+	cd internal/testing/conformance/priority && $(GO) test -tags trials -count=1 -v -run TestLoadOnCluster ./loop
 
 sample-recording: ## record the examples as the web app's sample and cases
 	$(TRIAL) -run TestWriteSample ./internal/testing/trials -samples "$(CURDIR)/web/samples"

@@ -1,5 +1,5 @@
 // Command webapp builds the web app into web/dist. It needs only Go, and runs in the root of the
-// module. Both "make wasm" and an installed binary's first use (internal/webapp/firstuse) run it.
+// module. Both "make wasm" and an installed binary's first use (internal/site/firstuse) run it.
 package main
 
 import (

@@ -18,7 +18,7 @@
 //		},
 //	}
 //
-// where ours is this package and priorityqueue controller-runtime's; core/conformance/priority
+// where ours is this package and priorityqueue controller-runtime's; internal/testing/conformance/priority
 // runs it so. This package knows nothing of controller-runtime. Who does not need it calls New.
 //
 // Beside controller-runtime's: an Add is done when it returns, where theirs goes through a buffer

@@ -306,7 +306,7 @@ func idleSteps(w *World) (idle []string) {
 	return idle
 }
 
-// outside answers the effects of a live world from a cluster, as wasm/feed does from HTTP.
+// outside answers the effects of a live world from a cluster, as internal/screen/live/feed does from HTTP.
 type outside struct {
 	c     *cluster.Cluster
 	watch cluster.Watch

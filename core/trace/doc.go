@@ -7,7 +7,7 @@
 // What an op is stands in one place, its row in ops.go: its group, what its numbers are, the
 // ways it can end, how telling it is. What an event says is read in one place, fact.go. A new
 // op is a constant and a row there, the machine that emits it below an anchor, a case where
-// State folds it, and a line in each catalog of web/locales; a test names what is missing.
+// State folds it, and a line in each catalog of internal/text/locales; a test names what is missing.
 //
 // Format 2 adds several informers and controllers (Component, Edge), the ops in loop.go, and a cause
 // and a call site per event. A trace that uses none of these is written in format 1.

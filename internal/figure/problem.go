@@ -20,7 +20,7 @@ type Problem struct {
 	cause error
 }
 
-// NewProblem returns a message of web/locales/figure. key omits the prefix "figure.". args are pairs of a name and a
+// NewProblem returns a message of internal/text/locales/figure. key omits the prefix "figure.". args are pairs of a name and a
 // value. A []string lists alternatives, and an error is translated too.
 func NewProblem(key string, args ...any) *Problem { return &Problem{key: key, args: args} }
 

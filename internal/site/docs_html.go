@@ -97,7 +97,7 @@ func siteHref(p page, from docPage, href string) string {
 		return p.App("ex=" + id)
 	case file == serveFolder+labFile:
 		return p.Root + file
-	case dir == "server/site/assets/examples/":
+	case dir == "internal/site/assets/examples/":
 		return p.Root + examplesFolder + name
 	}
 	return sourceBrowser + file + fragment

@@ -295,7 +295,7 @@ func TestKeysOfALinkAreExplainedInChinese(t *testing.T) {
 var renderInChinese = regexp.MustCompile(`(?m)^(informerscope (?:render|run --figure) .*) --lang zh`)
 
 // Only the English examples are run, so translations must have the same code and generated sections.
-// A command that draws differs by --lang zh, which the tests of server/render require of render.
+// A command that draws differs by --lang zh, which the tests of internal/cli/render require of render.
 func TestDocsShowTheSameCodeInEachLanguage(t *testing.T) {
 	all := texts(t)
 	if n := len(blocks.FindAllString(all["docs/zh/guides/hosting.md"], -1)); n < 4 {

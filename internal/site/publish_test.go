@@ -264,9 +264,9 @@ func TestHomePageSaysWhatThisIsAndWhereToStart(t *testing.T) {
 
 // The binary has each feature's messages as a separate file, in no particular order.
 func TestMergedCatalogMatchesItsFiles(t *testing.T) {
-	names, _ := filepath.Glob("../../web/locales/*/en.json")
+	names, _ := filepath.Glob("../text/locales/*/en.json")
 	var program []byte
-	for _, name := range append(names, "../../web/locales/en.json") {
+	for _, name := range append(names, "../text/locales/en.json") {
 		data, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)

@@ -52,7 +52,7 @@ func options(t *testing.T) Options {
 	return Options{Index: informerscope.IndexHTML, Web: built(t), Docs: informerscope.Docs, Commands: root, Quality: 1, Scale: .3, NoPrecompress: true, omitCalls: true}
 }
 
-// whole makes the site of all lessons, for a look at all its links: go test ./server/site -run EveryWay -whole
+// whole makes the site of all lessons, for a look at all its links: go test ./internal/site -run EveryWay -whole
 var whole = flag.Bool("whole", false, "make the site with the pages of all lessons")
 
 // few are the lessons whose pages the small site has.

@@ -120,7 +120,7 @@ func TestEveryOpHasALine(t *testing.T) {
 		for _, op := range trace.Ops() {
 			key, info := "op."+op.String(), op.Info()
 			if _, ok := all[key]; !ok {
-				t.Errorf("web/locales/%s.json lacks %q: what %s is in a sentence, the fact in bold", lang, key, op)
+				t.Errorf("internal/text/locales/%s.json lacks %q: what %s is in a sentence, the fact in bold", lang, key, op)
 			}
 			for line, message := range all {
 				how, of := strings.CutPrefix(line, key+".")
@@ -128,11 +128,11 @@ func TestEveryOpHasALine(t *testing.T) {
 					continue
 				}
 				if of && !slices.Contains(info.Cases, trace.Case(how)) {
-					t.Errorf("web/locales/%s.json has %q, and the row of %s in core/trace/ops.go has no such case", lang, line, op)
+					t.Errorf("internal/text/locales/%s.json has %q, and the row of %s in core/trace/ops.go has no such case", lang, line, op)
 				}
 				for _, p := range places(message) {
 					if name := strings.Trim(p, "{}"); !(name == "handler" && info.Group == trace.GroupHandler) && !slices.Contains([]string{"key", "actor", "reason", info.A, info.B, info.Val}, name) {
-						t.Errorf("web/locales/%s.json %q has the place %s: the row of %s in core/trace/ops.go names %q, %q and %q", lang, line, p, op, info.A, info.B, info.Val)
+						t.Errorf("internal/text/locales/%s.json %q has the place %s: the row of %s in core/trace/ops.go names %q, %q and %q", lang, line, p, op, info.A, info.B, info.Val)
 					}
 				}
 			}

@@ -209,7 +209,7 @@ func (v Version) unbuilt(err error, out []byte) error {
 	case has("requires go >=", "toolchain not available"):
 		next = "install a newer Go from https://go.dev/dl"
 	case has("undefined:", "cannot use", "not enough arguments", "too many arguments"):
-		next = "this version's API is not supported yet; core/versions/oracle needs a file for it"
+		next = "this version's API is not supported yet; scenarios/versions/oracle needs a file for it"
 	}
 	return fmt.Errorf("client-go %s: cannot build the test program (%w): %s\n%s", v, err, next, said)
 }

@@ -137,7 +137,7 @@ var undriven = map[string]string{
 	"release": "client-go's goroutines cannot be stopped",
 	"resync":  "client-go resyncs by its timer alone",
 
-	"GetWithPriority": "client-go's queue has no priorities; controller-runtime's queue is tested in core/conformance/priority",
+	"GetWithPriority": "client-go's queue has no priorities; controller-runtime's queue is tested in internal/testing/conformance/priority",
 }
 
 // byItself reports whether client-go does without being told what a command says: its goroutines act by

@@ -359,7 +359,7 @@ func TestWhatKeepsAnOracleFromBeingBuiltIsSaid(t *testing.T) {
 	for out, want := range map[string]string{
 		"go: k8s.io/client-go@v0.99.1: invalid version: unknown revision v0.99.1":                   "the module proxy has no such version",
 		"go: k8s.io/client-go@v0.27.4: Get \"https://proxy\": dial tcp: lookup proxy: no such host": "cannot reach the module proxy",
-		"./queue.go:12: undefined: workqueue.NewWithConfig":                                         "core/versions/oracle needs a file for it",
+		"./queue.go:12: undefined: workqueue.NewWithConfig":                                         "scenarios/versions/oracle needs a file for it",
 		"go: k8s.io/client-go@v0.99.1 requires go >= 1.30 (running go 1.26; GOTOOLCHAIN=local)":     "install a newer Go",
 		strings.Repeat("noise\n", 30) + "the last line":                                             "the last line",
 	} {

@@ -31,7 +31,7 @@ type fault struct {
 	name string
 	as   setup
 	run  func(t *testing.T, s *stack)
-	held string // tests elsewhere that hold it, as "server/gate TestX wasm/feed TestY"
+	held string // tests elsewhere that hold it, as "server/gate TestX internal/screen/live/feed TestY"
 }
 
 // wait lets time pass, and what is then under way come to rest.
@@ -754,7 +754,7 @@ var faults = []fault{
 	}, held: "server/gate TestAnswersAreCompactAndTheSameForAll"},
 	{ids: "F02b", name: "the page's own connection fails", held: "wasm/player TestAWatchThatBreaksGoesOnWhereItStood wasm/player TestAServerThatWasAwayIsNoProxy"},
 	{ids: "F19", name: "the clock of the wall jumps", held: "server/gate TestAnAnswerIsNeverYoungerThanNow"},
-	{ids: "R31", name: "a list in the page that stalls, or ends early", held: "wasm/feed TestATruncatedListIsNoList"},
+	{ids: "R31", name: "a list in the page that stalls, or ends early", held: "internal/screen/live/feed TestATruncatedListIsNoList"},
 }
 
 // fragment is half an event, and then an end; what follows is told once, and whole.

@@ -1,5 +1,5 @@
 // Command peers runs what others have written on our core. make dropin puts the core under a program (see
-// core/dropin); make peers runs the tests of client-go, controller-runtime and Kubernetes on client-go and
+// tools/peers/dropin); make peers runs the tests of client-go, controller-runtime and Kubernetes on client-go and
 // on ours, compares test by test, and writes docs/upstream-tests.md.
 package main
 

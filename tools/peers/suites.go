@@ -50,7 +50,7 @@ func (p place) limit() string {
 
 // suites are all; they name versions of the repository root.
 func suites(root string) ([]suite, error) {
-	controllerRuntime, err := required(filepath.Join(root, "core/conformance/priority/go.mod"), "sigs.k8s.io/controller-runtime")
+	controllerRuntime, err := required(filepath.Join(root, "internal/testing/conformance/priority/go.mod"), "sigs.k8s.io/controller-runtime")
 	if err != nil {
 		return nil, err
 	}

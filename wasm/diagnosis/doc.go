@@ -1,6 +1,6 @@
 //go:build !js
 
-// Command diagnosis is the web app's second WebAssembly program. It connects internal/diagnosis/screens to
+// Command diagnosis is the web app's second WebAssembly program. It connects internal/screen/diagnosis to
 // web/worker/diagnosis.js, and uses neither the DOM nor Ebitengine.
 package main
 

@@ -70,7 +70,7 @@ function gif() {
 }
 
 // reduced gives the pixels that differ from the last ones at most 255 colours; place 0 is what stays. The colours are
-// chosen as render's are (wasm/raster/gif.go): the group that spans most is cut in the middle until there are
+// chosen as render's are (internal/canvas/raster/gif.go): the group that spans most is cut in the middle until there are
 // enough groups, and the commonest colour of a group stands for it, so that areas keep theirs.
 function reduced(pixels, last) {
   const seen = new Map();

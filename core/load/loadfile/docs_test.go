@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/load"
 )
 
-var manuals = []string{"../../../../docs/", "../../../../docs/zh/"}
+var manuals = []string{"../../../docs/", "../../../docs/zh/"}
 
 func TestTheReferenceListsTheFields(t *testing.T) {
 	defaults := load.Defaults()
@@ -37,7 +37,7 @@ func TestTheReferenceListsTheFields(t *testing.T) {
 }
 
 func TestTheGuideShowsTheExampleFile(t *testing.T) {
-	example := contents(t, "../../../../examples/load/polling.iq")
+	example := contents(t, "../../../examples/load/polling.iq")
 	for _, manual := range manuals {
 		if !strings.Contains(contents(t, manual+"guides/load.md"), "```iq\n"+example+"```") {
 			t.Errorf("%s: the guide does not show:\n%s", manual, example)

@@ -123,7 +123,7 @@ func TestAProblemNamesItsLineAndTheNextStep(t *testing.T) {
 
 func TestOtherFilesAreNotLoadScenarios(t *testing.T) {
 	others := []string{"", "# load: polling\nid: a", "id: load\ntitle: load: high", "kind: Widget\nspec:\n  load: polling", "objects:\n- a"}
-	paths, _ := filepath.Glob("../../../../scenarios/*/*.iq")
+	paths, _ := filepath.Glob("../../../scenarios/*/*.iq")
 	if len(paths) == 0 {
 		t.Fatal("found no lessons")
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// pipelineLessons returns the lessons that wasm/scene draws.
+// pipelineLessons returns the lessons that internal/diagram/scene draws.
 func pipelineLessons() []*scenarios.Lesson {
 	return slices.DeleteFunc(slices.Clone(scenarios.List()), func(l *scenarios.Lesson) bool { return l.Program() != nil })
 }

@@ -16,7 +16,7 @@ import (
 )
 
 // web is where the page's fonts are.
-var web = os.DirFS("../../web")
+var web = os.DirFS("../../../web")
 
 func load(t *testing.T) *Fonts {
 	t.Helper()

@@ -24,7 +24,7 @@ func TestCheckSaysWhatDoesNotHold(t *testing.T) {
 }
 
 func TestTheCourseHolds(t *testing.T) {
-	code, stdout, stderr := command(t, "", "check", "--lint", "--quiet", "../../scenarios")
+	code, stdout, stderr := command(t, "", "check", "--lint", "--quiet", "../../../scenarios")
 	if code != 0 || stdout != "" || stderr != "" {
 		t.Errorf("check --lint scenarios = %d:\n%s%s", code, stdout, stderr)
 	}

@@ -58,7 +58,7 @@ func TestHabitsOfKubectlUsers(t *testing.T) {
 }
 
 func TestEveryReaderTakesTheRecordingOfAFigure(t *testing.T) {
-	const dir = "../../../server/render/testdata/programs-v1/fake"
+	const dir = "../render/testdata/programs-v1/fake"
 	if code, _, stderr := command(t, "", "analyze", dir); code != 0 || strings.Contains(stderr, "Skipped") {
 		t.Errorf("analyze: got %d %s", code, stderr)
 	}

@@ -54,7 +54,7 @@ func plantedEvents() (events string) {
 func plant(t *testing.T) {
 	t.Chdir(t.TempDir())
 	t.Setenv("INFORMERSCOPE_TOKEN", "")
-	if err := os.CopyFS("program", os.DirFS(filepath.Join(repository, "server/render/testdata/programs-v1/queue"))); err != nil {
+	if err := os.CopyFS("program", os.DirFS(filepath.Join(repository, "internal/cli/render/testdata/programs-v1/queue"))); err != nil {
 		t.Fatal(err)
 	}
 	program := strings.NewReplacer(`q.ShutDown()`, `q.ShutDown(); password := \"PLANTEDran\"`,

@@ -15,7 +15,7 @@ func TestAVariantIsExploredWithTheSameCommands(t *testing.T) {
 	} {
 		var out strings.Builder
 		cmd := Command()
-		cmd.SetArgs([]string{"../../internal/simulate/controlloop/testdata/conflict.iq", "--variant", variant})
+		cmd.SetArgs([]string{"../../../core/controlloop/testdata/conflict.iq", "--variant", variant})
 		cmd.SetOut(&out)
 		cmd.SetErr(&out)
 		err := cmd.Execute()

@@ -104,7 +104,7 @@ func testCommandsAgree(t *testing.T, p *npmtest.Project) {
 		"posts/sub/队列 1.iq":     calls,
 		"small.md":              "中文的文章\n\n" + block(calls) + block("load: polling", "objects: 500"),
 		"go/post.md":            block("file: workers.json") + block("file: workers.json", "format: svg", "step: 9", "lang: zh"),
-		"go/workers.json":       clitest.Content(t, "../../../server/render/testdata/saved-v1/workers.json"),
+		"go/workers.json":       clitest.Content(t, "../render/testdata/saved-v1/workers.json"),
 		"one.md":                block(calls),
 		"bad/typo.md":           block("Ad web") + block("stpe: 1", calls) + block("file: ../one.md") + block("file: link.iq") + block("file: none.iq") + block("file: sub"),
 		"bad/sub/gbk.md":        "\xd6\xd0\xce\xc4\n\n" + block("alt: \xd6\xd0", calls),

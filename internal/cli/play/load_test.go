@@ -13,7 +13,7 @@ const restartLoad = "load: restart\nobjects: 1001\nreconcile: 7ms\nchange-at: 1s
 
 func TestPlayAnswersTheExampleLoad(t *testing.T) {
 	for _, lang := range text.Langs() {
-		code, stdout, stderr := command(t, "", "play", "../../examples/load/polling.iq", "--lang", lang)
+		code, stdout, stderr := command(t, "", "play", "../../../examples/load/polling.iq", "--lang", lang)
 		if code != 0 || stderr != "" {
 			t.Errorf("exit status %d: %s", code, stderr)
 		}

@@ -115,7 +115,7 @@ func TestAGIFHasTheExactColoursOfTokens(t *testing.T) {
 
 func TestRepaintedFramesLookLikeWholeOnes(t *testing.T) {
 	const antialiasing = 24 // the rasterizer rounds an edge differently in a smaller area
-	fonts, err := raster.LoadFonts(os.DirFS("../../web"), nil, nil)
+	fonts, err := raster.LoadFonts(os.DirFS("../../../web"), nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

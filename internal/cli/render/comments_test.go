@@ -34,7 +34,7 @@ func unpacked(data []byte) []byte {
 }
 
 func TestNoFileOfRenderHasAComment(t *testing.T) {
-	web, _ := filepath.Abs("../../web")
+	web, _ := filepath.Abs("../../../web")
 	t.Chdir(t.TempDir())
 	const (
 		queue    = "# SECRET\ntitle: Tea # SECRET\nworkers: W1  W2 # SECRET\n\nAdd tea\n// SECRET\nW1 Get\n"

@@ -8,7 +8,7 @@ import (
 )
 
 func TestBlocksStillDrawsWhatRenderDoes(t *testing.T) {
-	renderer := Blocks(os.DirFS("../../web"))
+	renderer := Blocks(os.DirFS("../../../web"))
 	out, err := renderer.Run(t.Context(), "-", []byte("Add a"), map[string]string{"format": "svg", "theme": "dark"})
 	if err != nil || string(out.Image) != renderOut(t, "Add a", "- --theme dark") {
 		t.Errorf("got %.100s, %v", out.Image, err)

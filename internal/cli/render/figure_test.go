@@ -60,7 +60,7 @@ func TestTheCodeBlockOfEachFigureDrawsTheGallerysStep(t *testing.T) {
 
 func TestTheGuidesListEveryFigure(t *testing.T) {
 	for _, name := range []string{"guides/embedding.md", "zh/guides/embedding.md"} {
-		guide, err := os.ReadFile("../../docs/" + name)
+		guide, err := os.ReadFile("../../../docs/" + name)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -73,8 +73,8 @@ func TestTheGuidesListEveryFigure(t *testing.T) {
 }
 
 func TestTheChineseManualRendersInChinese(t *testing.T) {
-	pages, _ := filepath.Glob("../../docs/zh/*.md") // the patterns are valid
-	guides, _ := filepath.Glob("../../docs/zh/guides/*.md")
+	pages, _ := filepath.Glob("../../../docs/zh/*.md") // the patterns are valid
+	guides, _ := filepath.Glob("../../../docs/zh/guides/*.md")
 	commands := 0
 	for _, name := range append(pages, guides...) {
 		page, err := os.ReadFile(name)

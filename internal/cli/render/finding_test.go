@@ -10,7 +10,7 @@ import (
 
 func TestRenderDrawsAFinding(t *testing.T) {
 	render := func(args string) (int, string, string) {
-		return command(t, "", append([]string{"render", "../../web/samples/operator.rec", "-o", "-"}, strings.Fields(args)...)...)
+		return command(t, "", append([]string{"render", "../../../web/samples/operator.rec", "-o", "-"}, strings.Fields(args)...)...)
 	}
 	code, svg, stderr := render("--finding 1")
 	if code != 0 {

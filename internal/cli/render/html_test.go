@@ -220,7 +220,7 @@ func TestAScenariosTextStaysText(t *testing.T) {
 }
 
 func TestAFindingsFileHasSourceOnlyOnRequest(t *testing.T) {
-	for args, want := range map[string]bool{"sample --finding 1": false, "sample --finding 1 --source ../..": true} {
+	for args, want := range map[string]bool{"sample --finding 1": false, "sample --finding 1 --source ../../..": true} {
 		file, doc := renderHTML(t, "", strings.Fields(args)...)
 		if got := strings.Contains(file, "// BUG"); got != want || !strings.Contains(textOf(doc), "How to fix it") || !strings.Contains(textOf(doc), "_controller.go:") {
 			t.Errorf("%s: has source: %t, want %t, and the fix and the position", args, got, want)

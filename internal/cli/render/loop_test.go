@@ -6,7 +6,7 @@ import (
 )
 
 func TestRenderSelectsPartsOfAControlLoop(t *testing.T) {
-	const trip = "../../internal/diagram/loop/testdata/trip.iq "
+	const trip = "../../diagram/loop/testdata/trip.iq "
 	for _, c := range []struct {
 		args, want string
 		code       int
@@ -14,7 +14,7 @@ func TestRenderSelectsPartsOfAControlLoop(t *testing.T) {
 		{trip + "--step 9", "Owns(Pod)", 0},
 		{trip + "--step 9 --informer Pod", "Reflector", 0},
 		{trip + "--from 5 --to 6 --format gif --width 160", "GIF89a", 0},
-		{"../../core/trace/testdata/format2.jsonl", "audit", 0},
+		{"../../../core/trace/testdata/format2.jsonl", "audit", 0},
 		{trip + "--informer Pdo", "expected Widget, Pod", 2},
 		{"first-light --key a", "apply only to", 2},
 	} {

@@ -214,7 +214,7 @@ func TestPostWithAPastedScenarioIsStillOneImage(t *testing.T) {
 }
 
 func renderQuietly(ctx context.Context, args ...string) error {
-	cmd := Command(os.DirFS("../../web"))
+	cmd := Command(os.DirFS("../../../web"))
 	cmd.SetArgs(args)
 	cmd.SetErr(io.Discard)
 	return cmd.ExecuteContext(ctx)
@@ -244,16 +244,16 @@ func TestPostRequestsOfAdapters(t *testing.T) {
 }
 
 func TestPostReferenceShowsTheAdapters(t *testing.T) {
-	adapters, _ := filepath.Glob("../../examples/adapters/*/*.*")
+	adapters, _ := filepath.Glob("../../../examples/adapters/*/*.*")
 	if len(adapters) != len(generators) {
 		t.Fatalf("got the adapters %v", adapters)
 	}
-	for _, docs := range []string{"../../docs", "../../docs/zh"} {
-		wantAll(t, clitest.Content(t, docs+"/guides/posts.md"), clitest.Content(t, "../../examples/blog/pages.yml"))
+	for _, docs := range []string{"../../../docs", "../../../docs/zh"} {
+		wantAll(t, clitest.Content(t, docs+"/guides/posts.md"), clitest.Content(t, "../../../examples/blog/pages.yml"))
 		for _, adapter := range adapters {
 			want := clitest.Content(t, adapter)
 			if strings.Contains(adapter, hexo) { // the reference shows the plugin, and links to the adapter
-				want = strings.TrimPrefix(adapter, "../..")
+				want = strings.TrimPrefix(adapter, "../../..")
 			}
 			wantAll(t, clitest.Content(t, docs+"/reference/generators.md"), want)
 		}

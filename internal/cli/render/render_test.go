@@ -21,7 +21,7 @@ import (
 // command runs informerscope with this command alone.
 func command(t *testing.T, stdin string, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
-	return clitest.Run(t, Command(os.DirFS("../../web")), stdin, args...)
+	return clitest.Run(t, Command(os.DirFS("../../../web")), stdin, args...)
 }
 
 var sizes = regexp.MustCompile(`width="(\d+)" height="(\d+)" font-family`)

@@ -68,7 +68,7 @@ func storedFixtures(t *testing.T) (all []fixture) {
 			t.Fatal(err)
 		}
 	}
-	search("../..", "")
+	search("../../..", "")
 	return all
 }
 

@@ -61,7 +61,7 @@ func (p project) must(err error) {
 func pinned(t testing.TB) project {
 	p := project{TB: t, dir: filepath.Join(t.TempDir(), "my operator")}
 	for _, name := range []string{"go.mod", "go.sum"} {
-		p.write(name, p.read("../../../core/conformance/priority/"+name))
+		p.write(name, p.read("../../testing/conformance/priority/"+name))
 	}
 	const own = "github.com/informerscope/informerscope"
 	p.do("go", "mod", "edit", "-module=example.com/operator", "-droprequire="+own, "-dropreplace="+own)

@@ -16,7 +16,7 @@ import (
 
 func manifests(t *testing.T, file string) []string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join("..", "..", "deploy", file))
+	text, err := os.ReadFile(filepath.Join("..", "..", "..", "deploy", file))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,6 @@
 //go:build cluster
 
-// These tests start a real cluster: go test -tags cluster ./server/testcluster
+// These tests start a real cluster: go test -tags cluster ./internal/cli/testcluster
 
 package testcluster
 

@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/scrubber"
 )
 
-// Deprecated: Use the constants of [github.com/informerscope/informerscope/wasm/draw].
+// Deprecated: Use the constants of [github.com/informerscope/informerscope/internal/canvas/draw].
 const (
 	Arc           = draw.Arc
 	Bg            = draw.Bg
@@ -107,7 +107,7 @@ func TwoColours(fg, bg color.RGBA) (p Palette) { return draw.TwoColours(fg, bg) 
 // Deprecated: Use [draw.Width].
 func Width(runs []Run, size float64) float64 { return draw.Width(runs, size) }
 
-// Deprecated: Use the constants of [github.com/informerscope/informerscope/wasm/scrubber].
+// Deprecated: Use the constants of [github.com/informerscope/informerscope/internal/diagram/scrubber].
 const (
 	AreaRight   = scrubber.AreaRight
 	MaxRows     = scrubber.MaxRows

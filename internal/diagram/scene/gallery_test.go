@@ -12,7 +12,7 @@ import (
 )
 
 // TestGallery writes every picture as HTML for a browser to photograph:
-// GALLERY=dir FONTS=path/to/web/fonts go test -tags gallery -run Gallery ./wasm/scene
+// GALLERY=dir FONTS=path/to/web/fonts go test -tags gallery -run Gallery ./internal/diagram/scene
 func TestGallery(t *testing.T) {
 	dir, fonts := os.Getenv("GALLERY"), os.Getenv("FONTS")
 	for _, p := range pictures() {

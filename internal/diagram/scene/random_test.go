@@ -60,7 +60,7 @@ func TestAnyStateHasAPicture(t *testing.T) {
 						}
 						for _, run := range s.Runs {
 							if missing.MatchString(run.Text) {
-								t.Errorf("layout %d %s: %q is a key that web/locales/%s.json has no message for", layout, part, run.Text, lang)
+								t.Errorf("layout %d %s: %q is a key that internal/text/locales/%s.json has no message for", layout, part, run.Text, lang)
 							}
 						}
 						if s.Kind == draw.Words && (x0 < -14 || x1 > w+14) {

@@ -13,7 +13,7 @@ func TestEveryZoneHasItsMessages(t *testing.T) {
 		for _, lang := range text.Langs() {
 			for _, key := range []string{z.Title, z.Explain(p.s)} {
 				if said := text.For(lang).Text(key); said == "" || said == key {
-					t.Errorf("%s: web/locales/%s.json has no %q", z.Name, lang, key)
+					t.Errorf("%s: internal/text/locales/%s.json has no %q", z.Name, lang, key)
 				}
 			}
 		}

@@ -74,7 +74,7 @@ func TestWhatStandsBesideAPictureIsSaidOfItsRun(t *testing.T) {
 	}
 }
 
-// A sheet says that its lesson is verified where core/conformance has run it as it stands, on this engine: not of a
+// A sheet says that its lesson is verified where internal/testing/conformance has run it as it stands, on this engine: not of a
 // reader's own that goes by the same name and was changed, in whatever it does or expects. Words alone may be.
 func TestASheetIsVerifiedWhereItsLessonIs(t *testing.T) {
 	look, proofs, without := film.Look{Layout: "phone"}, 0, 0

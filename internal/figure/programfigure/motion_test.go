@@ -14,8 +14,8 @@ import (
 )
 
 func TestTokensKeepToTheirTracksAndSets(t *testing.T) {
-	dirs, _ := filepath.Glob("../../../server/render/testdata/programs-v1/*")
-	saved, _ := filepath.Glob("../../../server/render/testdata/saved-v1/*")
+	dirs, _ := filepath.Glob("../../cli/render/testdata/programs-v1/*")
+	saved, _ := filepath.Glob("../../cli/render/testdata/saved-v1/*")
 	dirs = append(dirs, saved...)
 	trips := 0
 	for _, dir := range dirs {

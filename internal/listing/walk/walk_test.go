@@ -122,7 +122,7 @@ func TestEveryNoteIsReachedAndFilled(t *testing.T) {
 	for problem, where := range problems {
 		t.Errorf("%s: %s", where, problem)
 	}
-	code := readAll("*.go", "../../ui/stepview/walk.go")
+	code := readAll("*.go", "../../story/stepview/walk.go")
 	for key := range all {
 		remark, isRemark := strings.CutPrefix(key, "remarks:")
 		if !reached[key] && !(isRemark && strings.Contains(code, strconv.Quote(remark))) {
@@ -166,7 +166,7 @@ func TestFunctionsOfWalkThroughsAreListed(t *testing.T) {
 }
 
 func TestEveryFileWithPathsIsComparedWithItsLibrary(t *testing.T) {
-	const runtimeTests = "../../../core/conformance/priority/"
+	const runtimeTests = "../../testing/conformance/priority/"
 	tests := readAll("real_*_test.go", "../../testing/linecheck/informer/real_*_test.go",
 		runtimeTests+"real_*_test.go", runtimeTests+"loop/real_*_test.go")
 	for _, file := range must(filepath.Glob("*.go")) {

@@ -16,7 +16,7 @@ import (
 const versionsURL = "https://github.com/informerscope/informerscope/blob/main/docs/versions.md"
 
 // badge says on which client-go or controller-runtime this lesson has held, on this engine and on those that
-// older ones are, as core/conformance and core/versions have written it down. Nothing when it has not.
+// older ones are, as internal/testing/conformance and scenarios/versions have written it down. Nothing when it has not.
 func (p *Page) badge() string {
 	proof, ok := p.Head().Lesson.Verified(p.Head().Engine)
 	if !ok {

@@ -19,7 +19,7 @@ var sources = map[string]struct{ pinnedIn, folders string }{
 	"k8s.io/apiserver":               {"tools/cluster", "pkg/admission/plugin/namespace pkg/endpoints pkg/registry pkg/storage"},
 	"k8s.io/apiextensions-apiserver": {"tools/cluster", "pkg/apiserver"},
 	"k8s.io/kubernetes":              {"tools/cluster", "plugin/pkg/admission/gc"},
-	"sigs.k8s.io/controller-runtime": {"core/conformance/priority", "pkg"},
+	"sigs.k8s.io/controller-runtime": {"internal/testing/conformance/priority", "pkg"},
 	"std":                            {".", "context internal/runtime/maps runtime/error.go runtime/panic.go runtime/map.go syscall"},
 }
 

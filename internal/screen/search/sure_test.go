@@ -78,7 +78,7 @@ func TestTheBestAnswerIsNeverFolded(t *testing.T) {
 	}
 }
 
-// core/conformance/priority/answers_test.go checks these answers against controller-runtime.
+// internal/testing/conformance/priority/answers_test.go checks these answers against controller-runtime.
 func TestQuestionsAboutRequeuesAreAnswered(t *testing.T) {
 	for query, want := range map[string]string{
 		"Does RequeueAfter reset the failure count": "requeue-resets",

@@ -42,7 +42,7 @@ func TestZonesShowFieldsOfClientGo(t *testing.T) {
 				shown++
 				name, path := f.Name[strings.LastIndexByte(f.Name, '.')+1:], filepath.Join(dir, f.File)
 				if f.File == "" {
-					path = filepath.Join("..", "..", "core", "cluster", "cluster.go")
+					path = filepath.Join("..", "..", "..", "core", "cluster", "cluster.go")
 				}
 				has, at := declared(t, path, name)
 				if f.File != "" && at != f.Line {

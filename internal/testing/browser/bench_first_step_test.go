@@ -38,7 +38,7 @@ var firstMotion = entrant{
 // TestBenchPageFirstStep measures how soon a user can take a step at 10 Mbit/s, next to the time
 // that reveal.js needs to become ready. It needs no packages beyond those of "make wasm":
 //
-//	go test -tags 'browser bench' -count=1 -v -run BenchPageFirstStep ./server/browser
+//	go test -tags 'browser bench' -count=1 -v -run BenchPageFirstStep ./internal/testing/browser
 func TestBenchPageFirstStep(t *testing.T) {
 	s := slowShelf(t)
 	compareWithReveal(t, s, "first-step", 5,

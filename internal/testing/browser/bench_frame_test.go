@@ -24,7 +24,7 @@ const framesPage = `<!doctype html><link rel="icon" href="data:,"><link rel="sty
 // openFrames builds testdata/frames as the web app is built, and opens it.
 func openFrames(t *testing.T) *Page {
 	t.Helper()
-	const program = "server/browser/testdata/frames"
+	const program = "internal/testing/browser/testdata/frames"
 	build := exec.Command("go", "run", "./build/webapp", "-program", program)
 	build.Dir = Root(t)
 	if out, err := build.CombinedOutput(); err != nil {

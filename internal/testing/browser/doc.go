@@ -2,7 +2,7 @@
 // stands behind the build tag browser, so that go test ./... needs neither Chromium nor the
 // page. Run it with
 //
-//	make wasm && go test -tags browser ./server/browser
+//	make wasm && go test -tags browser ./internal/testing/browser
 //
 // A test opens a page with Open and gets a Page that knows the viewport, the console and a
 // few verbs: Click, Key, Wait, Eval, Shot. A message of kind error on the console fails

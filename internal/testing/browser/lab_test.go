@@ -16,7 +16,7 @@ import (
 // downloadLab opens the lab in the app, clicks its download, and compares the saved file with web/lab.zip.
 func downloadLab(t *testing.T, p *Page) {
 	t.Helper()
-	want, err := os.ReadFile("../../web/lab.zip")
+	want, err := os.ReadFile("../../../web/lab.zip")
 	if err != nil {
 		t.Fatal(err)
 	}

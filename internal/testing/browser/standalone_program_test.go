@@ -17,7 +17,7 @@ func TestAProgramsFigureLeadsIntoClientGoAndBack(t *testing.T) {
 		showsGet  = `document.querySelector("#source").checkVisibility() && document.querySelector("#source .lines").textContent.includes(") Get() (")`
 		fitsWidth = `document.documentElement.scrollWidth <= innerWidth`
 	)
-	path, _, _ := standaloneFile(t, filepath.Join(Root(t), "server/render/testdata/programs-v1/queue"))
+	path, _, _ := standaloneFile(t, filepath.Join(Root(t), "internal/cli/render/testdata/programs-v1/queue"))
 	for _, width := range []int64{390, 1000} {
 		p := Open(t, "file://"+path+"#step=3", Options{Width: width, Height: 820, Before: axeSource(t)})
 		p.Wait(shownStep(3) + ` && !document.querySelector(".shown .code > button")`) // Len has no listing
@@ -43,7 +43,7 @@ func TestAProgramsListingScrollsOnlyToReachTheCurrentLine(t *testing.T) {
 		isVisible = `(([box, line]) => line.top >= box.top - 1 && line.bottom <= box.bottom + 1)(
 			[".shown .lines", ".shown .focus"].map((s) => document.querySelector(s).getBoundingClientRect()))`
 	)
-	path, _, _ := standaloneFile(t, filepath.Join(Root(t), "server/render/testdata/programs-v1/fake"))
+	path, _, _ := standaloneFile(t, filepath.Join(Root(t), "internal/cli/render/testdata/programs-v1/fake"))
 	p := Open(t, "file://"+path+"#step=1", Options{Width: 1366, Height: 500})
 	moves, before := 0, 0.0
 	const steps = 20

@@ -1,6 +1,6 @@
 // What others use reads our server as it reads an API server: kubectl and controller-runtime's cache. A
 // module of its own, so that their code does not reach the go.mod of ours.
-module github.com/informerscope/informerscope/server/clients
+module github.com/informerscope/informerscope/internal/testing/clients
 
 go 1.27.0
 
@@ -104,4 +104,4 @@ require (
 	sigs.k8s.io/yaml v1.6.0 // indirect
 )
 
-replace github.com/informerscope/informerscope => ../..
+replace github.com/informerscope/informerscope => ../../..

@@ -33,7 +33,7 @@ func costOfAnEvent() float64 {
 // that nothing is left of them.
 func costOfTheHook(t *testing.T) float64 {
 	dir := t.TempDir()
-	whole, err := filepath.Abs("../trace/recorder.go")
+	whole, err := filepath.Abs("../../../core/trace/recorder.go")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,8 +67,8 @@ func costOfTheHook(t *testing.T) float64 {
 			t.Fatalf("%v: %v\n%s", cmd.Args, err, out)
 		}
 	}
-	build("-o", hooks, "../workqueue")
-	build("-o", none, "-overlay", overlay, "../workqueue")
+	build("-o", hooks, "../../../core/workqueue")
+	build("-o", none, "-overlay", overlay, "../../../core/workqueue")
 	with, without := 0.0, 0.0
 	for i := range 15 {
 		a, b := hotNanos(t, hooks), hotNanos(t, none)

@@ -130,7 +130,7 @@ func TestBenchTable(t *testing.T) {
 		return
 	}
 	head := fmt.Sprintf("Measured with `make bench` on %s, k8s.io/client-go %s.\n\n", hardware.Describe(), scenarios.ClientGo)
-	if err := docsection.Write("../../docs/benchmarks.md", "library", head+selectRows(t, out.String())); err != nil {
+	if err := docsection.Write("../../../docs/benchmarks.md", "library", head+selectRows(t, out.String())); err != nil {
 		t.Error(err)
 	}
 }

@@ -19,7 +19,7 @@ import (
 
 // The random tests share two flags, so that make conformance can run all of them longer:
 //
-//	go test ./core/conformance -v -seed=1 -scripts=100000
+//	go test ./internal/testing/conformance -v -seed=1 -scripts=100000
 //
 // A test that fails says which script of which seed it was, and keeps the shrunk script in
 // testdata, where every later run finds it.

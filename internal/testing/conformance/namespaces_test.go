@@ -12,7 +12,7 @@ import (
 )
 
 func TestEveryFigureMatchesClientGo(t *testing.T) {
-	files, _ := filepath.Glob("../../internal/figure/catalog/scenarios/*.iq")
+	files, _ := filepath.Glob("../../figure/catalog/scenarios/*.iq")
 	if len(files) == 0 {
 		t.Fatal("found no figures")
 	}

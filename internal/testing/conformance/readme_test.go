@@ -11,11 +11,12 @@ import (
 // Every file and test that core/README.md names exists, and its source map covers every library package.
 func TestReadmeNamesWhatExists(t *testing.T) {
 	tests := map[string]bool{}
-	files, err := filepath.Glob("../*/*_test.go")
+	files, err := filepath.Glob("../../../core/*/*_test.go")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, file := range files {
+	here, _ := filepath.Glob("*_test.go") // the pattern is valid
+	for _, file := range append(files, here...) {
 		source, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -24,7 +25,7 @@ func TestReadmeNamesWhatExists(t *testing.T) {
 			tests[string(m[1])] = true
 		}
 	}
-	text, err := os.ReadFile("../README.md")
+	text, err := os.ReadFile("../../../core/README.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,7 +39,7 @@ func TestReadmeNamesWhatExists(t *testing.T) {
 		named := 0
 		for _, m := range regexp.MustCompile("`([a-z]+/[^`]+)`").FindAllStringSubmatch(line, -1) {
 			named++
-			if _, err := os.Stat(filepath.Join("..", m[1])); err != nil {
+			if _, err := os.Stat(filepath.Join("../../../core", m[1])); err != nil {
 				t.Errorf("%s: %v", cells[0], err)
 			}
 		}
@@ -61,7 +62,7 @@ func TestReadmeNamesWhatExists(t *testing.T) {
 
 // What client-go's tools/cache has and ours has not is in core/README.md, name by name.
 func TestReadmeNamesEveryGap(t *testing.T) {
-	text, err := os.ReadFile("../README.md")
+	text, err := os.ReadFile("../../../core/README.md")
 	if err != nil {
 		t.Fatal(err)
 	}

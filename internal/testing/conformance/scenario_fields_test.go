@@ -14,7 +14,7 @@ import (
 
 func TestEveryFigureHoldsOnClientGo(t *testing.T) {
 	for _, f := range catalog.All {
-		text, err := os.ReadFile("../../internal/figure/catalog/scenarios/" + f.ID + ".iq")
+		text, err := os.ReadFile("../../figure/catalog/scenarios/" + f.ID + ".iq")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -13,7 +13,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios/versions/oracle"
 )
 
-// Every lesson runs on our machines and on client-go, which core/versions drives over an oracle in this
+// Every lesson runs on our machines and on client-go, which scenarios/versions drives over an oracle in this
 // process. Where the world of the lesson is at rest, client-go is at rest too, and every expectation that
 // client-go can answer is compared with what client-go says. Queue lessons drive a rate limiting queue,
 // informer lessons a SharedIndexInformer on each engine; what stands in the FIFO is compared on client-go's
@@ -47,7 +47,7 @@ func TestEveryLessonHoldsOnClientGo(t *testing.T) {
 			})
 		}
 	}
-	versions.Prove(t.Errorf, "../../scenarios/verified.txt", proof, runs, *lessonsUpdate && !t.Failed())
+	versions.Prove(t.Errorf, "../../../scenarios/verified.txt", proof, runs, *lessonsUpdate && !t.Failed())
 }
 
 // verify runs a lesson on ours and on client-go and says what differs.

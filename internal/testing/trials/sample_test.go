@@ -18,7 +18,7 @@ import (
 
 var samples = flag.String("samples", "", "absolute path of the directory to write the web app's recordings to")
 
-// TestWriteSample records the web app's sample, and the cases of internal/diagnosis/screens/viewer/cases.go.
+// TestWriteSample records the web app's sample, and the cases of internal/screen/diagnosis/viewer/cases.go.
 func TestWriteSample(test *testing.T) {
 	if *samples == "" {
 		test.Skip("make sample-recording runs this test")

@@ -30,7 +30,7 @@ func JSON(lang string) (data []byte, ok bool) {
 
 // read returns the content of a file, or nil.
 func read(name string) []byte {
-	if content, ok := ondemand.Translations.Read("web/locales/" + name); ok {
+	if content, ok := ondemand.Translations.Read("internal/text/locales/" + name); ok {
 		return []byte(content)
 	}
 	data, _ := files.ReadFile(name)

@@ -44,7 +44,7 @@ func TestTheBundleHasEveryTranslatedFileOfTheApp(t *testing.T) {
 	module := os.DirFS("../../..")
 	got := roundTrip(t, Translations).files
 	count := 0
-	for _, root := range []string{"scenarios", "web/locales"} {
+	for _, root := range []string{"scenarios", "internal/text/locales"} {
 		err := fs.WalkDir(module, root, func(name string, _ fs.DirEntry, err error) error {
 			translated := strings.Contains(name, ".zh.") || path.Base(name) == "zh.json"
 			elsewhere := strings.HasPrefix(name, "scenarios/notes/") || strings.Contains(name, "/testdata/")
@@ -76,7 +76,7 @@ func TestADamagedBundleIsRefused(t *testing.T) {
 }
 
 func TestAReportsTranslationsHaveNoLessons(t *testing.T) {
-	kept := "\fweb/locales/zh.json\n{}\fscenarios/labels.zh.txt\na = b"
+	kept := "\finternal/text/locales/zh.json\n{}\fscenarios/labels.zh.txt\na = b"
 	if got := WithoutLessons(kept + "\fscenarios/glossary.zh.md\n# key\fscenarios/owns.zh.md\n# title\f"); got != kept+"\f" {
 		t.Errorf("got %q, want the messages and the labels", got)
 	}

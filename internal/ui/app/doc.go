@@ -19,7 +19,7 @@
 // Text is never parsed as markup.
 //
 // The package also compiles outside a browser, so views can be tested as ordinary Go. The tests of
-// the patcher need a DOM: server/browser runs them in Chromium.
+// the patcher need a DOM: internal/testing/browser runs them in Chromium.
 //
 // # Calls that a browser can refuse
 //

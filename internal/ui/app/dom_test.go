@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
-// These tests need a real DOM. TestBrowserLayer in server/browser runs them in Chromium.
+// These tests need a real DOM. TestBrowserLayer in internal/testing/browser runs them in Chromium.
 
 var document = Window().Get("document")
 

@@ -1,6 +1,6 @@
 // Package oracle asks client-go: it drives a work queue, an informer or a FIFO of the client-go that it
 // is linked with, and says what can be seen of it. It imports nothing of ours, so that it can be built
-// with any client-go since v0.27: core/versions does so, in a module of its own, and speaks with it.
+// with any client-go since v0.27: scenarios/versions does so, in a module of its own, and speaks with it.
 //
 // The conversation is text, a command a line, and each is answered by a line:
 //

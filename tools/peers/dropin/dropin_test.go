@@ -13,7 +13,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-const repository = "../.."
+const repository = "../../.."
 
 // program writes a module that uses client-go as a controller does: it has the requirements of this
 // repository, whose modules are there.

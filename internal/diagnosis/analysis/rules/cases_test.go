@@ -210,7 +210,7 @@ func (o *operator) site(file string, line int) trace.ID {
 func TestNoAdviceRecommendsAPatchWithoutItsLock(t *testing.T) {
 	var catalog map[string]string
 	for _, folder := range []string{"analysis", "diagnosis"} {
-		data, err := os.ReadFile("../../../../web/locales/" + folder + "/en.json")
+		data, err := os.ReadFile("../../../text/locales/" + folder + "/en.json")
 		if err != nil || json.Unmarshal(data, &catalog) != nil {
 			t.Fatal(folder, err)
 		}

@@ -11,6 +11,6 @@
 //
 // Each exemption is a named condition with a reason. "make mutation" checks that a test fails without it.
 //
-// To add a kind, write the file, add its rule to All, add its messages to web/locales, describe it in
+// To add a kind, write the file, add its rule to All, add its messages to internal/text/locales, describe it in
 // docs/reference/findings.md and write its test. docs/development/extending.md has an example.
 package rules

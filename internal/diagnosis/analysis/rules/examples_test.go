@@ -13,7 +13,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/rules"
 )
 
-var examplesFile = flag.String("examples", "", "write the finding of each case to this JSON `file`, for the Mermaid test in server/browser")
+var examplesFile = flag.String("examples", "", "write the finding of each case to this JSON `file`, for the Mermaid test in internal/testing/browser")
 
 func TestEveryCaseCanBeShared(t *testing.T) {
 	var examples []evidence.Finding

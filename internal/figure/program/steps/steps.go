@@ -57,7 +57,7 @@ type Line struct {
 	Starts bool
 }
 
-// Message is a text of web/locales/program, or another feature's. Names are the user's own texts.
+// Message is a text of internal/text/locales/program, or another feature's. Names are the user's own texts.
 type Message struct {
 	ID     string
 	Names  []string // for the placeholder {names}

@@ -152,7 +152,7 @@ func TestBenchTable(t *testing.T) {
 		check(row.what, theirs/own, 1/row.bar)
 	}
 	fmt.Print(out.String())
-	if err := docsection.Write("../../../docs/benchmarks.md", "priority-queue", out.String()); err != nil {
+	if err := docsection.Write("../../../../docs/benchmarks.md", "priority-queue", out.String()); err != nil {
 		t.Error(err)
 	}
 }

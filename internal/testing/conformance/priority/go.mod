@@ -1,6 +1,6 @@
 // controller-runtime's queue beside ours, and what the glossary says of it. A module of its own, so that nothing
 // here reaches the go.mod of our code.
-module github.com/informerscope/informerscope/core/conformance/priority
+module github.com/informerscope/informerscope/internal/testing/conformance/priority
 
 go 1.27.0
 
@@ -71,4 +71,4 @@ require (
 	sigs.k8s.io/yaml v1.6.0 // indirect
 )
 
-replace github.com/informerscope/informerscope => ../../..
+replace github.com/informerscope/informerscope => ../../../..

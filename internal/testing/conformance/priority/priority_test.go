@@ -60,7 +60,7 @@ func take(q queue) string {
 // says fails where the glossary no longer has the sentence that the test is about.
 func says(t *testing.T, sentence string) {
 	t.Helper()
-	text, err := os.ReadFile("../../../scenarios/glossary.md")
+	text, err := os.ReadFile("../../../../scenarios/glossary.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -29,7 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 )
 
-// Lessons on the queue with priorities are driven as those of client-go: by core/versions, over an oracle whose
+// Lessons on the queue with priorities are driven as those of client-go: by scenarios/versions, over an oracle whose
 // informers are client-go's, and whose queue and handlers are here controller-runtime's.
 
 var lessonsUpdate = flag.Bool("lessons.update", false, "write scenarios/verified.priority.txt, the proof that the lessons hold on controller-runtime")
@@ -270,7 +270,7 @@ func TestEveryLessonHoldsOnControllerRuntime(t *testing.T) {
 			})
 		}
 	}
-	versions.Prove(t.Errorf, "../../../scenarios/verified.priority.txt", proof, runs, *lessonsUpdate && !t.Failed())
+	versions.Prove(t.Errorf, "../../../../scenarios/verified.priority.txt", proof, runs, *lessonsUpdate && !t.Failed())
 }
 
 func TestTheLessonsNameThisControllerRuntime(t *testing.T) {

@@ -25,7 +25,7 @@ var bugs = []struct{ name, file, right, wrong string }{
 func TestInjectedBugs(t *testing.T) {
 	for _, bug := range bugs {
 		t.Run(bug.name, func(t *testing.T) {
-			path := must(filepath.Abs(root + "/internal/simulate/controlloop/engine/" + bug.file))
+			path := must(filepath.Abs(root + "/core/controlloop/engine/" + bug.file))
 			source := string(must(os.ReadFile(path)))
 			if n := strings.Count(source, bug.right); n != 1 {
 				t.Fatalf("%s contains %q %d times, want 1: update the table of bugs", bug.file, bug.right, n)

@@ -23,7 +23,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 )
 
-const root = "../../../.."
+const root = "../../../../.."
 
 var updateFlag = flag.Bool("lessons.update", false, "write scenarios/verified.loop.txt")
 
@@ -97,7 +97,7 @@ var declaresController = regexp.MustCompile(`(?m)^controller \S+ \{`)
 // scenarioFiles returns the control loop lessons, exercises and test scenarios. An exercise
 // is returned twice: with its solution and with its starting code.
 func scenarioFiles(t *testing.T) (all []*scenarios.Lesson) {
-	for _, dir := range []string{"testdata", root + "/scenarios", root + "/internal/simulate/controlloop"} {
+	for _, dir := range []string{"testdata", root + "/scenarios", root + "/core/controlloop"} {
 		check(filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {
 			if err != nil || filepath.Ext(path) != ".iq" {
 				return err
