@@ -11,13 +11,14 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
-	"github.com/informerscope/informerscope/internal/diagnosis/analysis/perfetto"
 )
 
 // ErrCut is returned by Write when the beginning of the trace is gone: there is nothing to fold
 // the rest onto.
 var ErrCut = errors.New("chrome: cannot export the trace because its first events were dropped")
+
+// ErrComponents is returned by Write for the trace of a whole controller, whose tracks need its analysis.
+var ErrComponents = errors.New("chrome: the trace has several components; export it with informerscope play --trace FILE.json")
 
 // entry is one event of the format.
 type entry struct {
@@ -42,14 +43,13 @@ type slice struct {
 	round int // tells it from the one before of the same name
 }
 
-// Write writes all of rec; title is what the program is called there. A trace with components is written as
-// reconciles, writes and handler calls, with flow arrows for their causes.
+// Write writes all of rec; title is what the program is called there.
 func Write(w io.Writer, rec *trace.Recorder, title string) error {
 	if rec.Oldest() > 1 {
 		return ErrCut
 	}
 	if len(rec.Components()) > 1 {
-		return perfetto.Write(w, perfetto.Process{Analysis: analysis.Of(rec), Name: title})
+		return ErrComponents
 	}
 	b := bufio.NewWriter(w)
 	p := printer{w: b, tracks: map[string]int{}, open: map[string]slice{}, counts: map[string]map[string]int{}}

@@ -112,29 +112,6 @@ func TestEveryLessonIsWellFormed(t *testing.T) {
 	}
 }
 
-func TestControlLoopLessonsHaveFlowArrows(t *testing.T) {
-	for _, l := range scenarios.List() {
-		if l.Program() == nil {
-			continue
-		}
-		var b bytes.Buffer
-		if err := chrome.Write(&b, played(t, l.ID, l.Engines[0]).Recorder, l.ID); err != nil {
-			t.Fatal(err)
-		}
-		var file struct{ TraceEvents []struct{ Ph string } }
-		if err := json.Unmarshal(b.Bytes(), &file); err != nil {
-			t.Fatalf("%s: %v", l.ID, err)
-		}
-		phases := map[string]int{}
-		for _, e := range file.TraceEvents {
-			phases[e.Ph]++
-		}
-		if phases["X"] == 0 || phases["s"] == 0 || phases["s"] != phases["f"] {
-			t.Errorf("%s has the phases %v, want slices and complete arrows", l.ID, phases)
-		}
-	}
-}
-
 // tracks prints what stands on each track: slices with their length in µs, marks without.
 func tracks(all []entry) map[string][]string {
 	names, out, began := map[int]string{}, map[string][]string{}, map[int]int64{}
@@ -208,5 +185,13 @@ func TestATraceWithoutItsBeginningIsRefused(t *testing.T) {
 	}
 	if err := chrome.Write(&bytes.Buffer{}, rec, ""); !errors.Is(err, chrome.ErrCut) {
 		t.Errorf("Write = %v, want ErrCut", err)
+	}
+}
+
+func TestATraceWithComponentsIsRefused(t *testing.T) {
+	l := scenarios.List()[slices.IndexFunc(scenarios.List(), func(l *scenarios.Lesson) bool { return l.Program() != nil })]
+	var b bytes.Buffer
+	if err := chrome.Write(&b, played(t, l.ID, l.Engines[0]).Recorder, l.ID); !errors.Is(err, chrome.ErrComponents) || b.Len() > 0 {
+		t.Errorf("%s: wrote %d bytes, with the error %v", l.ID, b.Len(), err)
 	}
 }

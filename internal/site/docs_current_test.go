@@ -7,9 +7,14 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/cli/command"
+	"github.com/informerscope/informerscope/internal/cli/sitecmd"
 	"github.com/informerscope/informerscope/internal/site"
 	"github.com/informerscope/informerscope/internal/testing/golden"
 )
+
+func init() {
+	site.Command, site.Write, site.FlagGroups = sitecmd.Command, sitecmd.Write, sitecmd.FlagGroups
+}
 
 func TestDocsAreCurrent(t *testing.T) {
 	for file, want := range site.CurrentDocs(t, command.Root()) {

@@ -1,11 +1,20 @@
 package site
 
 import (
+	"context"
+	"io/fs"
 	"testing"
 
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/scenarios"
+)
+
+// These come from package sitecmd, which imports this package. An external test file therefore sets them.
+var (
+	Command    func(index []byte, web, docs fs.FS) *cobra.Command
+	Write      func(ctx context.Context, tree *Tree, dir string) error
+	FlagGroups []FlagGroup
 )
 
 // CurrentDocs returns the up-to-date Markdown of every page, by path. It is exported for an external

@@ -3,12 +3,12 @@ package site
 import (
 	"context"
 	"fmt"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
-	"github.com/informerscope/informerscope/internal/cli/posts"
 	postfigure "github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/internal/site/figurehost"
@@ -27,13 +27,13 @@ func (s *site) withFigures(ctx context.Context, d docPage, p page, text string) 
 		return text, err
 	}
 	read.Lang = p.Lang
-	source, renderer := posts.Page{Post: read, Folder: s.Docs, Path: read.Name}, figurehost.New(ctx, s.Web)
+	renderer := figurehost.New(ctx, s.Web)
 	renderer.App = func() (postfigure.App, error) { return postfigure.App{URL: up(docFiguresFolder) + v1}, nil } // the site's own
 	markup := make([]string, len(read.Blocks))
 	var work []func() error
 	for i, b := range read.Blocks {
 		work = append(work, func() error {
-			drawing, err := s.docFigure(ctx, renderer, source, b)
+			drawing, err := s.docFigure(ctx, renderer, read, b)
 			if err != nil {
 				return err
 			}
@@ -72,8 +72,8 @@ func extractStyles(markup []string) (sheet []byte) {
 	return sheet
 }
 
-func (s *site) docFigure(ctx context.Context, renderer postfigure.Host, source posts.Page, b *post.Block) (*postfigure.Drawing, error) {
-	job, err := source.Job(b, postfigure.Options{Base: s.Base, OwnApp: postfigure.On})
+func (s *site) docFigure(ctx context.Context, renderer postfigure.Host, page *post.Post, b *post.Block) (*postfigure.Drawing, error) {
+	job, err := b.Job(postfigure.Options{Base: s.Base, OwnApp: postfigure.On}, page.Lang, s.Docs, path.Dir(page.Name))
 	if err != nil {
 		return nil, err
 	}

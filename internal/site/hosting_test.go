@@ -44,7 +44,7 @@ func written(t *testing.T) (*Tree, string) {
 	tree, err := Make(t.Context(), o)
 	dir := t.TempDir()
 	if err == nil {
-		err = tree.WriteTo(dir)
+		err = Write(t.Context(), tree, dir)
 	}
 	if err != nil {
 		t.Fatal(err)

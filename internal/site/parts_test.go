@@ -135,7 +135,7 @@ func TestRewritingASiteLeavesNoPartOfTheOlderBinary(t *testing.T) {
 		binary := make([]byte, size)
 		binary[size-1] = byte(version) // the first parts of the versions are equal
 		o.Web.(fstest.MapFS)["dist/diagnosis.wasm"].Data = binary
-		if err := mustMake(t, o).WriteTo(dir); err != nil {
+		if err := Write(t.Context(), mustMake(t, o), dir); err != nil {
 			t.Fatal(err)
 		}
 		names, _ := filepath.Glob(filepath.Join(dir, "v1/*/dist/diagnosis.*gz"))

@@ -2,6 +2,7 @@ package site
 
 import (
 	"bytes"
+	"encoding/json"
 	"compress/gzip"
 	"io"
 	"os"
@@ -52,7 +53,7 @@ func TestCommandWritesAnEmbedOnlyFolder(t *testing.T) {
 	if code != 0 || !strings.Contains(stderr, "lesson 1 of 1") {
 		t.Fatalf("exit code %d: %s", code, stderr)
 	}
-	names, err := readManifest(dir)
+	names, err := filesIn(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -90,7 +91,7 @@ func TestCommandWritesOneCopyOfEachFileUnlessAsked(t *testing.T) {
 		if code := cli.Run(t.Context(), Command(o.Index, o.Web, o.Docs), args, nil, io.Discard, &stderr); code != 0 {
 			t.Fatalf("%s: exit code %d: %s", flag, code, &stderr)
 		}
-		names, err := readManifest(dir)
+		names, err := filesIn(dir)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -194,20 +195,20 @@ func TestBaseReplacesHost(t *testing.T) {
 }
 
 func TestHeadersFileIsUpdatedUntilTheUserEditsIt(t *testing.T) {
-	generated := madeSite(t).Get(headersFile)
+	generated := madeSite(t).Get(HeadersFile)
 	if !bytes.Contains(generated, []byte("\n/iq/*\n  Access-Control-Allow-Origin: *\n")) {
 		t.Errorf("_headers does not allow other origins under --base:\n%s", generated)
 	}
 	dir, tree := t.TempDir(), &Tree{}
-	tree.Put(headersFile, generated)
+	tree.Put(HeadersFile, generated)
 	older := string(withChecksum([]byte("/*\n")))
 	for before, want := range map[string]string{older: string(generated), older + "  X: y\n": older + "  X: y\n", "mine": "mine"} {
-		mustWrite(t, filepath.Join(dir, manifest), `["_headers"]`)
-		mustWrite(t, filepath.Join(dir, headersFile), before)
-		if err := tree.WriteTo(dir); err != nil {
+		mustWrite(t, filepath.Join(dir, ".informerscope-site.json"), `["_headers"]`)
+		mustWrite(t, filepath.Join(dir, HeadersFile), before)
+		if err := Write(t.Context(), tree, dir); err != nil {
 			t.Fatal(err)
 		}
-		if got, _ := os.ReadFile(filepath.Join(dir, headersFile)); string(got) != want {
+		if got, _ := os.ReadFile(filepath.Join(dir, HeadersFile)); string(got) != want {
 			t.Errorf("_headers was %q and is %q, want %q", before, got, want)
 		}
 	}
@@ -280,4 +281,13 @@ func TestMergedCatalogMatchesItsFiles(t *testing.T) {
 	if containsMessages(bytes.ReplaceAll(program, []byte("Kubernetes"), nil), catalog) {
 		t.Error("a changed message is not noticed")
 	}
+}
+
+// filesIn returns the files that the site in dir lists as its own.
+func filesIn(dir string) (names []string, err error) {
+	data, err := os.ReadFile(filepath.Join(dir, ".informerscope-site.json"))
+	if err == nil {
+		err = json.Unmarshal(data, &names)
+	}
+	return names, err
 }

@@ -8,27 +8,20 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-
-	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 )
 
 // maxExamples limits the examples of a command in the manual. --help prints them all.
 const maxExamples = 2
 
-// flagGroup is a set of flags that several commands share. The manual lists it once.
-type flagGroup struct {
-	id    string
-	names []string
-}
-
-var flagGroups = []flagGroup{
-	{"cluster", clusterflags.Names},
-	{"report", []string{"json", "all", "lang", "no-color"}},
+// FlagGroup is a set of flags that several commands share. The manual lists it once.
+type FlagGroup struct {
+	ID    string
+	Names []string
 }
 
 // takenBy reports whether cmd has every flag of the group.
-func (g flagGroup) takenBy(cmd *cobra.Command) bool {
-	return !slices.ContainsFunc(g.names, func(name string) bool { return cmd.Flags().Lookup(name) == nil })
+func (g FlagGroup) takenBy(cmd *cobra.Command) bool {
+	return !slices.ContainsFunc(g.Names, func(name string) bool { return cmd.Flags().Lookup(name) == nil })
 }
 
 // commandSection is the manual's section about one command.
@@ -67,10 +60,10 @@ func (r reference) Commands() (all []commandSection, err error) {
 	}
 	for _, cmd := range r.commands() {
 		var shared, links []string
-		for _, g := range flagGroups {
+		for _, g := range r.site.FlagGroups {
 			if g.takenBy(cmd) {
-				shared = append(shared, g.names...)
-				links = append(links, r.T("docs.flags."+g.id))
+				shared = append(shared, g.Names...)
+				links = append(links, r.T("docs.flags."+g.ID))
 			}
 		}
 		section := commandSection{
@@ -94,7 +87,10 @@ func (r reference) Commands() (all []commandSection, err error) {
 
 // SharedFlags describes the flag group with this id. The list is empty if no command takes the group.
 func (r reference) SharedFlags(id string) (flagList, error) {
-	i := slices.IndexFunc(flagGroups, func(g flagGroup) bool { return g.id == id })
+	if r.site.Options.Commands == nil {
+		return flagList{}, nil
+	}
+	i := slices.IndexFunc(r.site.FlagGroups, func(g FlagGroup) bool { return g.ID == id })
 	if i < 0 {
 		return flagList{}, fmt.Errorf("there is no flag group %q", id)
 	}
@@ -102,10 +98,10 @@ func (r reference) SharedFlags(id string) (flagList, error) {
 	if err != nil {
 		return flagList{}, err
 	}
-	group := flagGroups[i]
+	group := r.site.FlagGroups[i]
 	for _, cmd := range r.commands() {
 		if group.takenBy(cmd) {
-			return r.describeFlags(cmd, translations, func(name string) bool { return slices.Contains(group.names, name) }), nil
+			return r.describeFlags(cmd, translations, func(name string) bool { return slices.Contains(group.Names, name) }), nil
 		}
 	}
 	return flagList{}, nil

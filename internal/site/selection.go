@@ -5,17 +5,21 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/site/apparchive"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
+// SelectionError reports an unknown language in Options.Languages, or an unknown lesson in Options.Only.
+type SelectionError string
+
+func (e SelectionError) Error() string { return string(e) }
+
 // selectContent resolves Options.Only and Options.Languages into s.lessons and s.langs.
 func (s *site) selectContent(own []*scenarios.Lesson) error {
 	for _, lang := range s.Languages {
 		if !slices.Contains(scenarios.Languages, lang) {
-			return cli.Usagef("--lang: unknown language %q; use %s", lang, strings.Join(scenarios.Languages, " or "))
+			return SelectionError(fmt.Sprintf("--lang: unknown language %q; use %s", lang, strings.Join(scenarios.Languages, " or ")))
 		}
 	}
 	for _, lang := range scenarios.Languages {
@@ -30,7 +34,7 @@ func (s *site) selectContent(own []*scenarios.Lesson) error {
 			id = l.ID
 		}
 		if !hasLesson(all, id) {
-			return cli.Usagef("--lessons: unknown lesson %q; use an id such as dirty-and-processing, or a lesson number such as 1.2", id)
+			return SelectionError(fmt.Sprintf("--lessons: unknown lesson %q; use an id such as dirty-and-processing, or a lesson number such as 1.2", id))
 		}
 		wanted[id] = true
 	}

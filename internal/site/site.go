@@ -29,14 +29,15 @@ import (
 
 // Options say what is written. Index, Web and Docs are needed.
 type Options struct {
-	Index     []byte            // the page
-	Web       fs.FS             // its files, with the program
-	Docs      fs.FS             // the docs, in Markdown
-	Commands  *cobra.Command    // what the docs tell of; nil is none
-	Base      string            // where the site will be found, with a slash at its end; "" where nobody knows
-	Scenarios string            // a folder of lessons that become a course of their own; "" is none
-	Quality   int               // of brotli, 0 to 11
-	Progress  func(line string) // is told how far it is; nil is not
+	Index      []byte            // the page
+	Web        fs.FS             // its files, with the program
+	Docs       fs.FS             // the docs, in Markdown
+	Commands   *cobra.Command    // what the docs tell of; nil is none
+	FlagGroups []FlagGroup       // the flags that several of Commands share
+	Base       string            // where the site will be found, with a slash at its end; "" where nobody knows
+	Scenarios  string            // a folder of lessons that become a course of their own; "" is none
+	Quality    int               // of brotli, 0 to 11
+	Progress   func(line string) // is told how far it is; nil is not
 
 	Scale float64  // pixels of a PNG for each of the picture; 0 is 1.5
 	Only  []string // the lessons to write, by id or course number; nil means all

@@ -49,7 +49,7 @@ func built(t *testing.T) fs.FS {
 func options(t *testing.T) Options {
 	root := &cobra.Command{Use: "informerscope"}
 	root.AddCommand(Command(nil, nil, nil))
-	return Options{Index: informerscope.IndexHTML, Web: built(t), Docs: informerscope.Docs, Commands: root, Quality: 1, Scale: .3, NoPrecompress: true, omitCalls: true}
+	return Options{Index: informerscope.IndexHTML, Web: built(t), Docs: informerscope.Docs, Commands: root, FlagGroups: FlagGroups, Quality: 1, Scale: .3, NoPrecompress: true, omitCalls: true}
 }
 
 // whole makes the site of all lessons, for a look at all its links: go test ./internal/site -run EveryWay -whole
@@ -205,51 +205,6 @@ func TestTheSinglePageHoldsEverything(t *testing.T) {
 	}
 }
 
-// A second writing takes away what is gone, leaves alone what is not ours, and is refused before it
-// touches anything where a file of another's is in its way.
-func TestAFolderIsWrittenOverAndOthersFilesAreNot(t *testing.T) {
-	dir := t.TempDir()
-	put := func(files map[string]string) error {
-		tree := &Tree{}
-		for name, text := range files {
-			tree.Put(name, []byte(text))
-		}
-		return tree.WriteTo(dir)
-	}
-	read := func(name string) string {
-		data, err := os.ReadFile(filepath.Join(dir, name))
-		if err != nil {
-			return "none"
-		}
-		return string(data)
-	}
-	if err := put(map[string]string{"a.html": "1", "s/x/b.html": "1"}); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(filepath.Join(dir, "CNAME"), []byte("mine"), 0o644); err != nil {
-		t.Fatal(err)
-	}
-	if err := put(map[string]string{"a.html": "2"}); err != nil {
-		t.Fatal(err)
-	}
-	if a, b, own := read("a.html"), read("s/x/b.html"), read("CNAME"); a != "2" || b != "none" || own != "mine" {
-		t.Errorf("a.html is %s, want 2; b.html %s, want none; CNAME %s, want mine", a, b, own)
-	}
-	if _, err := os.Stat(filepath.Join(dir, "s")); err == nil {
-		t.Error("an empty folder is left")
-	}
-	err := put(map[string]string{"a.html": "3", "CNAME": "ours"})
-	if err == nil || !strings.Contains(err.Error(), "was not written by this command") || read("a.html") != "2" || read("CNAME") != "mine" {
-		t.Errorf("a file in the way: %v; a.html is %s, want 2; CNAME %s, want mine", err, read("a.html"), read("CNAME"))
-	}
-	if err := os.WriteFile(filepath.Join(dir, manifest), []byte(`["../../etc/passwd"]`), 0o644); err != nil {
-		t.Fatal(err)
-	}
-	if err := put(map[string]string{"a.html": "4"}); err == nil || !strings.Contains(err.Error(), "outside of the folder") {
-		t.Errorf("a manifest that points outside: %v", err)
-	}
-}
-
 // A folder of one's own lessons becomes pages; one that does not hold is refused by name.
 func TestOwnLessonsBecomePages(t *testing.T) {
 	dir := t.TempDir()
@@ -347,18 +302,6 @@ func TestAnOldProgramIsNoticed(t *testing.T) {
 		names, err := strange(o.Web)
 		if got := some(names); err != nil || got != want && !strings.HasPrefix(got, want+" ") {
 			t.Errorf("of a program of %d bytes strange are %s, %v, want %s", len(program), got, err, want)
-		}
-	}
-}
-
-func TestABaseIsAnAddress(t *testing.T) {
-	for in, want := range map[string]string{"": "", "https://a.b": "https://a.b/", "http://a.b/c/": "http://a.b/c/", "a.b": "bad", "ftp://a": "bad", "https://a.b/?x": "bad", "https://u:p@a.b/": "bad"} {
-		got, err := base(in)
-		if err != nil {
-			got = "bad"
-		}
-		if got != want {
-			t.Errorf("base(%q) = %q, want %q", in, got, want)
 		}
 	}
 }

@@ -14,7 +14,6 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
-	"github.com/informerscope/informerscope/core/chrome"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/cli"
@@ -23,6 +22,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/cli/sample"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/perfetto"
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/text"
 )
@@ -163,7 +163,7 @@ func (f flags) write(cmd *cobra.Command, shown *film.Film, source trace.Source, 
 	rec, mode := shown.Run.Recorder, outfile.Public
 	switch filepath.Ext(f.trace) {
 	case ".json":
-		err = chrome.Write(&b, rec, "Informerscope: "+shown.Lesson.Text(lang, "title"))
+		err = perfetto.WriteTrace(&b, rec, "Informerscope: "+shown.Lesson.Text(lang, "title"))
 	case ".jsonl":
 		w := trace.NewWriter(&b, rec, source)
 		if f.keepCredentials {

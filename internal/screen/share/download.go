@@ -6,9 +6,9 @@ import (
 	"io"
 	"strconv"
 
-	"github.com/informerscope/informerscope/core/chrome"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
+	"github.com/informerscope/informerscope/internal/diagnosis/analysis/perfetto"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/screen"
@@ -40,7 +40,7 @@ func (dl *Dialog) takeFile(m screen.Take) {
 		lines, err := dl.traceFile()
 		dl.take(dl.fileName(".jsonl"), traceMime, tell.Verbatim(lines), err)
 	case "chrome":
-		text, err := dl.traceIn(func(w io.Writer, rec *trace.Recorder) error { return chrome.Write(w, rec, dl.Title()) })
+		text, err := dl.traceIn(func(w io.Writer, rec *trace.Recorder) error { return perfetto.WriteTrace(w, rec, dl.Title()) })
 		dl.take(dl.fileName(".json"), "application/json", tell.Verbatim(text), err)
 	case "md":
 		if dl.Editor.Model.Asks {

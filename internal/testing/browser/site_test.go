@@ -19,6 +19,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	informerscope "github.com/informerscope/informerscope"
+	"github.com/informerscope/informerscope/internal/cli/sitecmd"
 	"github.com/informerscope/informerscope/internal/site"
 )
 
@@ -43,7 +44,7 @@ func writtenTo(t *testing.T, tree *site.Tree, err error) (dir string) {
 	t.Helper()
 	dir = t.TempDir()
 	if err == nil {
-		err = tree.WriteTo(dir)
+		err = sitecmd.Write(t.Context(), tree, dir)
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
+	"github.com/informerscope/informerscope/scenarios"
 )
 
 func TestArrowsConnectSlices(t *testing.T) {
@@ -45,5 +46,32 @@ func TestArrowsConnectSlices(t *testing.T) {
 	want := map[string]int{"reconcile to write": writes, "write to handler": writes, "handler to reconcile": calls - 1, "reconcile to reconcile": len(a.Causes) - 1 - calls}
 	if !maps.Equal(arrows, want) {
 		t.Errorf("got %v, want %v", arrows, want)
+	}
+}
+
+func TestControlLoopLessonsHaveFlowArrows(t *testing.T) {
+	for _, l := range scenarios.List() {
+		if l.Program() == nil {
+			continue
+		}
+		run, err := l.Run(l.Engines[0])
+		if err != nil {
+			t.Fatal(err)
+		}
+		var b bytes.Buffer
+		if err := WriteTrace(&b, run.Recorder, l.ID); err != nil {
+			t.Fatal(err)
+		}
+		var file struct{ TraceEvents []struct{ Ph string } }
+		if err := json.Unmarshal(b.Bytes(), &file); err != nil {
+			t.Fatalf("%s: %v", l.ID, err)
+		}
+		phases := map[string]int{}
+		for _, e := range file.TraceEvents {
+			phases[e.Ph]++
+		}
+		if phases["X"] == 0 || phases["s"] == 0 || phases["s"] != phases["f"] {
+			t.Errorf("%s has the phases %v, want slices and complete arrows", l.ID, phases)
+		}
 	}
 }

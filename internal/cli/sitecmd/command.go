@@ -1,6 +1,8 @@
-package site
+// Package sitecmd implements the site command, which writes the static site into a folder.
+package sitecmd
 
 import (
+	"errors"
 	"fmt"
 	"io/fs"
 	"net/url"
@@ -11,11 +13,19 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/cli/clusterflags"
+	"github.com/informerscope/informerscope/internal/site"
 )
+
+// FlagGroups are the flags that several commands share.
+var FlagGroups = []site.FlagGroup{
+	{ID: "cluster", Names: clusterflags.Names},
+	{ID: "report", Names: []string{"json", "all", "lang", "no-color"}},
+}
 
 // Command is site; index and web are the page and its files, docs is its documentation.
 func Command(index []byte, web, docs fs.FS) *cobra.Command {
-	o := Options{Index: index, Web: web, Docs: docs, Quality: 11}
+	o := site.Options{Index: index, Web: web, Docs: docs, FlagGroups: FlagGroups, Quality: 11}
 	dir, fast, precompress := "", false, false
 	cmd := &cobra.Command{
 		Use:   "site -o DIR",
@@ -60,12 +70,15 @@ A later run removes its own outdated files, and keeps the files that you added.`
 			o.Commands = cmd.Root()
 			began := time.Now()
 			o.Progress = func(line string) { fmt.Fprintln(cmd.ErrOrStderr(), line) }
-			tree, err := Make(cmd.Context(), o)
+			tree, err := site.Make(cmd.Context(), o)
+			if _, ok := errors.AsType[site.SelectionError](err); ok {
+				return cli.UsageError{Err: err}
+			}
 			if err != nil {
 				return err
 			}
 			o.Progress("writing " + dir)
-			if err := tree.write(cmd.Context(), dir); err != nil {
+			if err := Write(cmd.Context(), tree, dir); err != nil {
 				return err
 			}
 			fmt.Fprintf(cmd.OutOrStdout(), "%s: %s, %.1f MB, in %.0f s\n", dir, cli.Count(len(tree.Names()), "file"), float64(tree.Size())/1e6, time.Since(began).Seconds())
