@@ -37,7 +37,7 @@ func written(t *testing.T) (*Tree, string) {
 	o := options(t)
 	o.Web, o.Base = informerscope.Web, "https://docs.example.org/informerscope/" // with it comes a site map
 	o.Only = []string{"dirty-and-processing", "three-adds-one-job"}
-	o.NoPrecompress = false // the recipes serve the .br and .gz copies
+	o.Copies = Precompressed // the recipes serve the .br and .gz copies
 	if _, err := fs.Stat(o.Web, "dist/app.wasm"); err != nil {
 		t.Fatalf("the page is not built (%v); run make wasm", err)
 	}

@@ -109,7 +109,7 @@ func (s *site) cachedWithApp(name string) bool {
 		return !strings.Contains(rest, "/") // a lesson's images are cached when they are shown
 	}
 	for _, file := range []string{ondemand.Translations.File, ondemand.Source.File, listing.File, apparchive.Report, standalone.AssetsFile} {
-		if s.onlyGzip() {
+		if s.Copies == OneCopy {
 			file += ".gz"
 		}
 		if name == s.app+file {

@@ -56,10 +56,10 @@ func TestWorkerCachesTextsInTheFormThatTheSiteHas(t *testing.T) {
 	o := options(t)
 	o.Web.(fstest.MapFS)["dist/translations.txt"] = &fstest.MapFile{Data: []byte("texts")}
 	o.Only = []string{}
-	for oneCopy, want := range map[bool]string{false: `dist/translations.txt"`, true: `dist/translations.txt.gz"`} {
-		o.OneCopy = oneCopy
+	for copies, want := range map[Copies]string{Uncompressed: `dist/translations.txt"`, OneCopy: `dist/translations.txt.gz"`} {
+		o.Copies = copies
 		if !strings.Contains(string(mustMake(t, o).Get(worker)), want) {
-			t.Errorf("with OneCopy %v, sw.js does not list %s", oneCopy, want)
+			t.Errorf("with Copies %v, sw.js does not list %s", copies, want)
 		}
 	}
 }
@@ -79,7 +79,7 @@ func TestWorkerChangesOnlyWithTheSite(t *testing.T) {
 
 func TestDeletingOneFileRemovesTheWorker(t *testing.T) {
 	o := options(t)
-	o.NoPrecompress, o.Only = false, []string{}
+	o.Copies, o.Only = Precompressed, []string{}
 	tree := mustMake(t, o)
 	if tree.Get("index.html.gz") == nil {
 		t.Fatal("the site is not precompressed")

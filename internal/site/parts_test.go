@@ -93,16 +93,17 @@ func TestNoFileExceedsTheLimitOfStaticHosts(t *testing.T) {
 	}
 	large := noise(30 << 20)
 	for name, c := range map[string]struct {
-		embedOnly, noPrecompress bool
-		copies                   []string
+		embedOnly bool
+		forms     Copies
+		copies    []string
 	}{
-		"default":          {false, false, []string{"", ".gz", ".br"}},
-		"--no-precompress": {false, true, []string{"", ".gz"}},
-		"--embed-only":     {true, false, []string{".gz"}},
+		"--precompress":    {false, Precompressed, []string{"", ".gz", ".br"}},
+		"--no-precompress": {false, Uncompressed, []string{"", ".gz"}},
+		"--embed-only":     {true, OneCopy, []string{".gz"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := options(t)
-			o.EmbedOnly, o.NoPrecompress, o.Only = c.embedOnly, c.noPrecompress, []string{}
+			o.EmbedOnly, o.Copies, o.Only = c.embedOnly, c.forms, []string{}
 			o.Web.(fstest.MapFS)[wasmFile].Data = large[:maxUnsplit]
 			o.Web.(fstest.MapFS)["dist/diagnosis.wasm"].Data = large
 			var progress strings.Builder
@@ -129,7 +130,7 @@ func TestNoFileExceedsTheLimitOfStaticHosts(t *testing.T) {
 
 func TestRewritingASiteLeavesNoPartOfTheOlderBinary(t *testing.T) {
 	o, dir := options(t), t.TempDir()
-	o.EmbedOnly, o.Only = true, []string{}
+	o.EmbedOnly, o.Copies, o.Only = true, OneCopy, []string{}
 	seen := map[string]bool{}
 	for version, size := range []int{maxFileSize, maxFileSize, 8} {
 		binary := make([]byte, size)

@@ -113,7 +113,7 @@ func TestCommandWritesOneCopyOfEachFileUnlessAsked(t *testing.T) {
 
 func TestCompressedCopiesMatchAndReportProgress(t *testing.T) {
 	o := options(t)
-	o.EmbedOnly, o.NoPrecompress, o.KeepWasm, o.Only, o.Quality = true, false, true, []string{}, 5
+	o.EmbedOnly, o.Copies, o.Only, o.Quality = true, Precompressed, []string{}, 5
 	o.Web.(fstest.MapFS)[wasmFile].Data = bytes.Repeat([]byte("\x00asm"), largeFile)
 	o.Web.(fstest.MapFS)[wasmFile+".gz"] = &fstest.MapFile{Data: gzipped([]byte("an older build"), 1)}
 	var lines []string

@@ -42,14 +42,21 @@ type Options struct {
 	Scale float64  // pixels of a PNG for each of the picture; 0 is 1.5
 	Only  []string // the lessons to write, by id or course number; nil means all
 
-	Languages     []string // the languages to write; empty means all
-	NoPrecompress bool     // omit the .br and .gz copies, except the .gz copies of the WebAssembly binaries
-	OneCopy       bool     // write each file once: only as .gz if the app fetches it, and otherwise uncompressed
-	EmbedOnly     bool     // write only the web app, the embed script and the step images
-	KeepWasm      bool     // with EmbedOnly, write the uncompressed, .br and .gz copies of every file
+	Languages []string // the languages to write; empty means all
+	EmbedOnly bool     // write only the web app, the embed script and the step images
+	Copies    Copies
 
 	omitCalls bool // leave "Try it" out of the manual's figures; tests set it, because the calls take most of the time
 }
+
+// Copies says in which forms a site has its files.
+type Copies int
+
+const (
+	OneCopy       Copies = iota // each file once: as .gz if the app fetches it, and otherwise uncompressed
+	Uncompressed                // each file uncompressed, and the WebAssembly binaries also as .gz
+	Precompressed               // each file uncompressed, and as .br and .gz if it compresses well
+)
 
 // v1 is the folder of the program. Its name is a promise: what a link says below it stays understood.
 const v1 = "v1/"
@@ -109,7 +116,7 @@ func Make(ctx context.Context, o Options) (*Tree, error) {
 	} else {
 		stages = append(stages, s.shelves, func() error { return s.docs(ctx) }, s.docPictures, s.examples, s.siteMap, s.redirectOmitted, s.offline)
 	}
-	if !s.NoPrecompress && !s.onlyGzip() {
+	if s.Copies == Precompressed {
 		stages = append(stages, func() error { return s.pack(ctx) })
 	}
 	for _, stage := range stages {
@@ -261,10 +268,10 @@ func (s *site) program() error {
 	folder := "web-" + hex.EncodeToString(sum.Sum(nil)[:8]) + "/"
 	s.app = v1 + folder
 	for name, data := range all {
-		if s.onlyGzip() && path.Dir(name) == "." && isJoined(s.Index, name) {
+		if s.Copies == OneCopy && path.Dir(name) == "." && isJoined(s.Index, name) {
 			continue
 		}
-		if s.onlyGzip() && fetchedByApp(name) {
+		if s.Copies == OneCopy && fetchedByApp(name) {
 			if path.Ext(name) != ".wasm" {
 				s.tree.Put(s.app+name+".gz", gzipped(data, gzip.BestCompression))
 			}
@@ -287,7 +294,7 @@ func (s *site) program() error {
 		}
 	}
 	index = bytes.ReplaceAll(index, []byte(serveFolder), []byte(folder))
-	if s.onlyGzip() {
+	if s.Copies == OneCopy {
 		index = withMeta(index, "informerscope-files", "gzip")
 	}
 	if len(s.parts) > 0 {
@@ -299,9 +306,6 @@ func (s *site) program() error {
 	s.tree.Put(v1+"index.html", index)
 	return nil
 }
-
-// onlyGzip reports whether the site has one copy of each file: the .gz copy if the app fetches the file.
-func (s *site) onlyGzip() bool { return s.OneCopy || s.EmbedOnly && !s.KeepWasm }
 
 // fetchedByApp reports whether download.js can decompress a file of the folder web. It has the same rule.
 func fetchedByApp(name string) bool {

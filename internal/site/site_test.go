@@ -49,7 +49,7 @@ func built(t *testing.T) fs.FS {
 func options(t *testing.T) Options {
 	root := &cobra.Command{Use: "informerscope"}
 	root.AddCommand(Command(nil, nil, nil))
-	return Options{Index: informerscope.IndexHTML, Web: built(t), Docs: informerscope.Docs, Commands: root, FlagGroups: FlagGroups, Quality: 1, Scale: .3, NoPrecompress: true, omitCalls: true}
+	return Options{Index: informerscope.IndexHTML, Web: built(t), Docs: informerscope.Docs, Commands: root, FlagGroups: FlagGroups, Quality: 1, Scale: .3, Copies: Uncompressed, omitCalls: true}
 }
 
 // whole makes the site of all lessons, for a look at all its links: go test ./internal/site -run EveryWay -whole
@@ -69,7 +69,7 @@ func madeSite(t *testing.T) *Tree {
 	t.Helper()
 	small.once.Do(func() {
 		o := options(t)
-		o.Base, o.OneCopy = "https://example.org/iq/", true // as the command writes it
+		o.Base, o.Copies = "https://example.org/iq/", OneCopy // as the command writes it
 		if !*whole {
 			o.Only = few
 		}

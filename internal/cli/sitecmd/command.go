@@ -26,7 +26,8 @@ var FlagGroups = []site.FlagGroup{
 // Command is site; index and web are the page and its files, docs is its documentation.
 func Command(index []byte, web, docs fs.FS) *cobra.Command {
 	o := site.Options{Index: index, Web: web, Docs: docs, FlagGroups: FlagGroups, Quality: 11}
-	dir, fast, precompress := "", false, false
+	var dir string
+	var fast, precompress, noPrecompress, keepWasm bool
 	cmd := &cobra.Command{
 		Use:   "site -o DIR",
 		Short: "Write the web app, lessons and docs as a static site",
@@ -51,12 +52,15 @@ A later run removes its own outdated files, and keeps the files that you added.`
 			if cmd.Flags().Changed("lessons") && len(o.Only) == 0 {
 				return cli.Usagef("--lessons is empty: list at least one lesson, or omit the flag to write all lessons")
 			}
-			if precompress && o.NoPrecompress {
+			if precompress && noPrecompress {
 				return cli.Usagef("--precompress and --no-precompress contradict each other; remove one")
 			}
-			// Each of these flags asks for the uncompressed files of the app.
-			o.KeepWasm = o.KeepWasm || precompress
-			o.OneCopy = !o.KeepWasm && !o.NoPrecompress
+			switch {
+			case noPrecompress && (keepWasm || !o.EmbedOnly): // --embed-only alone never has uncompressed binaries
+				o.Copies = site.Uncompressed
+			case precompress || keepWasm:
+				o.Copies = site.Precompressed
+			}
 			var err error
 			if o.Base, err = base(o.Base); err != nil {
 				return err
@@ -97,8 +101,8 @@ A later run removes its own outdated files, and keeps the files that you added.`
 	set.StringSliceVar(&o.Languages, "lang", nil, "comma-separated `list` of languages to write: en, zh (default: both)")
 	set.BoolVar(&o.EmbedOnly, "embed-only", false, "write only the web app, the embed script, and the lessons' images")
 	set.BoolVar(&precompress, "precompress", false, "also write uncompressed, .br and .gz copies, for a server that sends precompressed files")
-	set.BoolVar(&o.KeepWasm, "keep-wasm", false, "with --embed-only, keep the uncompressed WebAssembly binaries and the other copies of each file")
-	set.BoolVar(&o.NoPrecompress, "no-precompress", false, "also write the app's files uncompressed, for hosts that compress them with Brotli themselves")
+	set.BoolVar(&keepWasm, "keep-wasm", false, "with --embed-only, keep the uncompressed WebAssembly binaries and the other copies of each file")
+	set.BoolVar(&noPrecompress, "no-precompress", false, "also write the app's files uncompressed, for hosts that compress them with Brotli themselves")
 	set.BoolVar(&fast, "fast", false, "compress faster, at the cost of larger .br and .gz copies")
 	return cmd
 }

@@ -102,7 +102,7 @@ type reading struct {
 // uncompressedSite has the app's files uncompressed, so that shelf sends them with Brotli, as it does the peers' files.
 var uncompressedSite = sync.OnceValues(func() (*site.Tree, error) {
 	o := siteOptions(informerscope.IndexHTML)
-	o.OneCopy, o.NoPrecompress = false, true
+	o.Copies = site.Uncompressed
 	return site.Make(context.Background(), o)
 })
 

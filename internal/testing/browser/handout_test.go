@@ -91,7 +91,7 @@ func TestTheSitesHandoutsOpenInTheApp(t *testing.T) {
 	}
 	tree, err := site.Make(context.Background(), site.Options{
 		Index: informerscope.IndexHTML, Web: os.DirFS(filepath.Join("..", "..", "..", "web")), Docs: informerscope.Docs,
-		NoPrecompress: true, Scale: .3, Scenarios: own, Only: []string{"three-adds-one-job", "mine"},
+		Copies: site.Uncompressed, Scale: .3, Scenarios: own, Only: []string{"three-adds-one-job", "mine"},
 	})
 	server := httptest.NewServer(http.FileServer(http.Dir(writtenTo(t, tree, err))))
 	t.Cleanup(server.Close)

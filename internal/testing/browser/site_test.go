@@ -35,7 +35,7 @@ func siteOf(index []byte) (*site.Tree, error) {
 }
 
 func siteOptions(index []byte) site.Options {
-	return site.Options{Index: index, Web: os.DirFS(filepath.Join("..", "..", "..", "web")), Docs: informerscope.Docs, OneCopy: true, Scale: .3,
+	return site.Options{Index: index, Web: os.DirFS(filepath.Join("..", "..", "..", "web")), Docs: informerscope.Docs, Scale: .3,
 		Only: []string{"dirty-and-processing", "three-adds-one-job"}}
 }
 

@@ -46,7 +46,7 @@ func paddedSite(t *testing.T) (dir string) {
 		web.replaced[name] = &fstest.MapFile{Data: slices.Concat(wasm, header, make([]byte, padding))}
 	}
 	tree, err := site.Make(t.Context(), site.Options{Index: informerscope.IndexHTML, Web: web, Docs: informerscope.Docs,
-		NoPrecompress: true, Quality: 1, Scale: .3, Languages: []string{"en"}, Only: []string{"dirty-and-processing"}})
+		Copies: site.Uncompressed, Quality: 1, Scale: .3, Languages: []string{"en"}, Only: []string{"dirty-and-processing"}})
 	dir = writtenTo(t, tree, err)
 	for _, name := range tree.Names() {
 		if size := len(tree.Get(name)); size > 25<<20 {
