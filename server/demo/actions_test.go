@@ -106,7 +106,7 @@ func TestRunContinuesAnActionOnTheWallClock(t *testing.T) {
 		d := quietDemo()
 		go d.Run(t.Context())
 		h := hub.New(t.Context(), d, nil)
-		h.Changes(t.Context(), 0)
+		h.Changes(t.Context(), "", 0)
 		time.Sleep(2 * time.Minute)
 		act(t, d, actionRollout, "kube-system")
 		countBound := func() (bound int) {
@@ -125,7 +125,7 @@ func TestRunContinuesAnActionOnTheWallClock(t *testing.T) {
 		if got := countBound(); got != 3 {
 			t.Errorf("%d Pods are bound after 400ms, want 3", got)
 		}
-		if rows := fmt.Sprintf("%+v", h.Changes(t.Context(), 0).Rows); !strings.Contains(rows, kubectlSet) {
+		if rows := fmt.Sprintf("%+v", h.Changes(t.Context(), "", 0).Rows); !strings.Contains(rows, kubectlSet) {
 			t.Errorf("no change is attributed to %s: %s", kubectlSet, rows)
 		}
 	})

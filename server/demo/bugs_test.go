@@ -51,16 +51,16 @@ func TestBugsAreFoundOnlyWhileTheyAreOn(t *testing.T) {
 		h := hub.New(t.Context(), d, nil)
 		after := func(wait time.Duration, want []string) {
 			t.Helper()
-			h.Changes(t.Context(), 0)
+			h.Changes(t.Context(), "", 0)
 			time.Sleep(wait)
-			all := verdicts(h.Changes(t.Context(), 0).Findings)
+			all := verdicts(h.Changes(t.Context(), "", 0).Findings)
 			switched := slices.DeleteFunc(slices.Clone(all), recommenderCrashes.MatchString)
 			if !slices.Equal(switched, want) || len(all) != len(want)+1 {
 				t.Errorf("with %v: got %q, want the recommender's crashes and %q", d.Bugs(), all, want)
 			}
 		}
 		after(4*time.Minute, nil)
-		if !h.Changes(t.Context(), 0).Origin.Demo {
+		if !h.Changes(t.Context(), "", 0).Origin.Demo {
 			t.Error("the web app cannot tell that the recommender crashes on purpose")
 		}
 		if d.SetBug("other", true) || !d.SetBug(bugFight, true) || !d.SetBug(bugLoop, true) || !d.SetBug(bugCascade, true) {
@@ -84,9 +84,9 @@ func TestChangesStayInsideTheServedNamespaces(t *testing.T) {
 		go d.Run(t.Context())
 		d.SetBug(bugLoop, true)
 		h := hub.New(t.Context(), d, nil).RestrictTo("batch")
-		h.Changes(t.Context(), 0)
+		h.Changes(t.Context(), "", 0)
 		time.Sleep(2 * time.Minute)
-		s := h.Changes(t.Context(), 0)
+		s := h.Changes(t.Context(), "", 0)
 		if len(s.Rows) == 0 || len(s.Findings) > 0 || slices.ContainsFunc(s.Rows, func(r changes.Row) bool { return r.Object.Namespace != "batch" }) {
 			t.Errorf("got %+v", s)
 		}
@@ -123,11 +123,11 @@ func TestLiveAndASavedFileShowTheSameCascade(t *testing.T) {
 		d := New(1)
 		go d.Run(t.Context())
 		h := hub.New(t.Context(), d, nil)
-		h.Changes(t.Context(), 0)
+		h.Changes(t.Context(), "", 0)
 		synctest.Wait()
 		time.AfterFunc(time.Second, func() { d.SetBug(bugCascade, true) })
 		saved := findingsIn(t, watchDemo(t, d, 40*time.Second))
-		live := h.Changes(t.Context(), 0)
+		live := h.Changes(t.Context(), "", 0)
 		chain := func(found []changes.Finding) (lines []string) {
 			for _, f := range found {
 				worded := changes.Words{Lang: "en"}.Explain(f, time.Time{})

@@ -12,14 +12,11 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 )
 
-// changeSource is a Source that diagnoses changes. *hub.Hub documents the method.
+// changeSource is a Source that diagnoses changes. *hub.Hub documents the methods.
 type changeSource interface {
-	Changes(ctx context.Context, object int) changes.Summary
-}
-
-// namespaceChangeSource is a changeSource that can limit its summary to one namespace.
-type namespaceChangeSource interface {
-	ChangesIn(ctx context.Context, namespace string, object int) changes.Summary
+	Changes(ctx context.Context, namespace string, object int) changes.Summary
+	Warnings() int
+	NamespaceWarnings() map[string]int
 }
 
 // Bugs are the problems that a presenter can switch on in a simulated cluster.
@@ -31,7 +28,7 @@ type Bugs interface {
 }
 
 // serveChanges sends the summary for the "Who changes what" screen. The name is ID or ID:NAMESPACE,
-// where ID is that of the selected object. A source that cannot select a namespace sends all of them.
+// where ID is that of the selected object.
 func (g *Gate) serveChanges(w http.ResponseWriter, r *http.Request, m match) {
 	source, ok := g.source.(changeSource)
 	if !ok {
@@ -40,12 +37,10 @@ func (g *Gate) serveChanges(w http.ResponseWriter, r *http.Request, m match) {
 	}
 	id, namespace, _ := strings.Cut(m.name, ":")
 	object, _ := strconv.Atoi(id) // 0 selects the default
-	var summary changes.Summary
-	if scoped, ok := source.(namespaceChangeSource); ok && len(validate.IsDNS1123Label(namespace)) == 0 {
-		summary = scoped.ChangesIn(r.Context(), namespace, object)
-	} else {
-		summary = source.Changes(r.Context(), object)
+	if len(validate.IsDNS1123Label(namespace)) > 0 {
+		namespace = "" // it would become part of a request to the cluster
 	}
+	summary := source.Changes(r.Context(), namespace, object)
 	if g.maySwitch(r) {
 		summary.Origin.Bugs = g.bugs.Bugs()
 	}

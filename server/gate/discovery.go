@@ -26,11 +26,8 @@ func (g *Gate) serveReady(w http.ResponseWriter, r *http.Request, _ match) {
 func (g *Gate) serveInfo(w http.ResponseWriter, r *http.Request, _ match) {
 	info := g.source.Info(r.Context())
 	info.Public = g.token == nil
-	if source, ok := g.source.(interface{ Warnings() int }); ok {
-		info.Warnings = source.Warnings()
-	}
-	if source, ok := g.source.(interface{ NamespaceWarnings() map[string]int }); ok {
-		info.NamespaceWarnings = source.NamespaceWarnings()
+	if source, ok := g.source.(changeSource); ok {
+		info.Warnings, info.NamespaceWarnings = source.Warnings(), source.NamespaceWarnings()
 	}
 	if g.isOwner(r) {
 		info.Flags = slices.Concat(info.Flags, info.LocalFlags)

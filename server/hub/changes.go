@@ -40,7 +40,7 @@ func (h *Hub) diagnosis() *changefeed.Feed {
 // Warnings returns the number of current warnings about the resources that are being followed.
 func (h *Hub) Warnings() (n int) { return h.diagnosis().WarningCounts()[""] }
 
-// NamespaceWarnings returns the number of current warnings that ChangesIn lists, for each namespace that has any.
+// NamespaceWarnings returns the number of current warnings that Changes lists, for each namespace that has any.
 func (h *Hub) NamespaceWarnings() map[string]int {
 	counts := maps.Clone(h.diagnosis().WarningCounts())
 	delete(counts, "")
@@ -48,14 +48,9 @@ func (h *Hub) NamespaceWarnings() map[string]int {
 }
 
 // Changes returns who changes what in all served resources, with the history of one object. It starts to
-// follow those resources, and does not wait for their lists.
-func (h *Hub) Changes(ctx context.Context, object int) changes.Summary {
-	return h.ChangesIn(ctx, "", object)
-}
-
-// ChangesIn is like Changes, but covers only one namespace, unless chosen is "". The summary has a notice
-// if that namespace cannot be watched.
-func (h *Hub) ChangesIn(ctx context.Context, chosen string, object int) changes.Summary {
+// follow those resources, and does not wait for their lists. It covers only one namespace, unless chosen is "".
+// The summary has a notice if that namespace cannot be watched.
+func (h *Hub) Changes(ctx context.Context, chosen string, object int) changes.Summary {
 	s, info := h.diagnosis().SummaryIn(chosen, object), h.up.Info(ctx)
 	s.Origin.Name, s.Origin.Resources = info.Context, map[string]string{}
 	s.Origin.Demo = info.Source == "demo"

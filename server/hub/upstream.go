@@ -84,12 +84,8 @@ type Event struct {
 	ManagedFields string
 }
 
-// ParseEvent is like ParseObject, but also returns the managedFields that it leaves out.
-func ParseEvent(eventType string, raw []byte) (Event, error) {
-	return Collection{}.ParseEvent(eventType, raw)
-}
-
-// ParseEvent parses an object of the collection, which need not name its kind.
+// ParseEvent parses an object of the collection, which need not name its kind. Unlike ParseObject, it also returns the
+// managedFields.
 func (c Collection) ParseEvent(eventType string, raw []byte) (Event, error) {
 	o, managed, err := parseObject(raw, c.Resource)
 	return Event{eventType, o, string(managed)}, err
