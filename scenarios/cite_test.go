@@ -17,9 +17,6 @@ func TestCited(t *testing.T) {
 			t.Errorf("Cited(%q, %q) = %q, want %q", c.lang, c.text, got, c.want)
 		}
 	}
-	if got := Referred("{S07}"); got != "1.6" {
-		t.Errorf("Referred returns %q, want the place", got)
-	}
 }
 
 func TestTheCoursesTextsFitWithTheTitlesThatTheyCite(t *testing.T) {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/scenarios/coursefile"
@@ -30,25 +29,6 @@ func (l *Lesson) Place() string {
 		return of.place
 	}
 	return l.Number
-}
-
-// Places are those of the lessons to know first, with a comma between two.
-func (l *Lesson) Places() string {
-	var places []string
-	for _, b := range l.Before() {
-		places = append(places, b.Place())
-	}
-	return strings.Join(places, ", ")
-}
-
-// Referred is a text with the places of the lessons that it names.
-func Referred(text string) string {
-	return replaceRefs(text, func(number string) string {
-		if l := Find(number); l != nil {
-			return l.Place()
-		}
-		return ""
-	})
 }
 
 // Cited replaces each reference to a known lesson, such as {S07}, with its quoted title in a language.
@@ -150,12 +130,4 @@ func PartOf(l *Lesson) (n int, p *Part) {
 		}
 	}
 	return 0, nil
-}
-
-// LastOf is the part that ends with the lesson, or nil.
-func LastOf(l *Lesson) *Part {
-	if _, p := PartOf(l); p != nil && p.Lessons[len(p.Lessons)-1] == l.origin() {
-		return p
-	}
-	return nil
 }

@@ -84,8 +84,8 @@ func TestAFileHasAPlaceOnlyAsACopyOfALesson(t *testing.T) {
 		if got := l.Place(); got != want {
 			t.Errorf("Place of %s = %q, want %q", id, got, want)
 		}
-		if got, want := l.Places(), Find("S01").Place()+", 1.2"; got != want {
-			t.Errorf("it is after %q, want %q", got, want)
+		if got, want := l.Before(), []*Lesson{Find("S01"), Find("1.2")}; !slices.Equal(got, want) {
+			t.Errorf("it is after %d lessons, want S01 and 1.2", len(got))
 		}
 	}
 }
@@ -139,7 +139,7 @@ func TestLessonKeepsItsCoursePositionOnEveryQueue(t *testing.T) {
 		_, want := PartOf(l)
 		for _, queue := range l.Queues {
 			on := l.On(queue)
-			if _, part := PartOf(on); part != want || Next(on) != Next(l) || LastOf(on) != LastOf(l) {
+			if _, part := PartOf(on); part != want || Next(on) != Next(l) {
 				t.Errorf("%s has a different part or next lesson on the %s queue", l.ID, queue)
 			}
 		}

@@ -23,13 +23,8 @@ type Exercise struct {
 	solved bool
 }
 
-// Bounds of what an exercise says, in characters.
-const (
-	MaxGoal = 140
-	MaxHint = 160
-
-	maxExplanation = 320
-)
+// maxExplanation bounds an exercise's explanation, in characters.
+const maxExplanation = 320
 
 //	exercise = header blank { step } "----" newline { expect newline } blank { "hint: " text } "solution:" newline { step }
 //
@@ -370,12 +365,4 @@ func (p Part) Exercises() (of []*Exercise) {
 		}
 	}
 	return of
-}
-
-// Following is the exercise after this one; nil after the last.
-func (x *Exercise) Following() *Exercise {
-	if i := slices.Index(Exercises(), x); i+1 < len(Exercises()) {
-		return Exercises()[i+1]
-	}
-	return nil
 }

@@ -24,12 +24,8 @@ func TestEveryExerciseStandsInItsPart(t *testing.T) {
 	if n != len(Exercises()) {
 		t.Errorf("the parts have %d exercises, there are %d", n, len(Exercises()))
 	}
-	last := Exercises()[0]
-	for n = 1; last.Following() != nil; n++ {
-		last = last.Following()
-	}
-	if n != len(Exercises()) || ExerciseNamed(last.ID) != last || ExerciseNamed("none") != nil {
-		t.Errorf("one after the other there are %d of %d exercises, up to %s", n, len(Exercises()), last.ID)
+	if last := Exercises()[n-1]; ExerciseNamed(last.ID) != last || ExerciseNamed("none") != nil {
+		t.Errorf("ExerciseNamed does not find %s, or finds an exercise that does not exist", last.ID)
 	}
 }
 

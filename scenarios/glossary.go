@@ -45,11 +45,6 @@ func (t *Term) Called(query string) bool {
 	})
 }
 
-// in reports whether a query in small letters has a name of the term.
-func (t *Term) in(query string) bool {
-	return t.named(func(n string) bool { return len(n) > 3 && Begins(query, strings.ToLower(n)) })
-}
-
 // named reports whether a name of the term, in any language, is one of these.
 func (t *Term) named(is func(name string) bool) bool {
 	for _, words := range []map[string][]string{t.names, t.asked} {
@@ -96,20 +91,6 @@ func TermNamed(id string) *Term {
 		return Glossary()[i]
 	}
 	return nil
-}
-
-// Terms are those that have to do with a query, in any case and language.
-func Terms(query string) (found []*Term) {
-	query = strings.ToLower(strings.TrimSpace(query))
-	if query == "" {
-		return nil
-	}
-	for _, t := range Glossary() {
-		if t.Called(query) || t.in(query) {
-			found = append(found, t)
-		}
-	}
-	return found
 }
 
 // written reads the embedded files. A test holds that they can be read.

@@ -112,3 +112,22 @@ func TestTermsThatDependOnTheQueueNameBothLibraries(t *testing.T) {
 		}
 	}
 }
+
+// in reports whether a query in small letters has a name of the term.
+func (t *Term) in(query string) bool {
+	return t.named(func(n string) bool { return len(n) > 3 && Begins(query, strings.ToLower(n)) })
+}
+
+// Terms are those that have to do with a query, in any case and language.
+func Terms(query string) (found []*Term) {
+	query = strings.ToLower(strings.TrimSpace(query))
+	if query == "" {
+		return nil
+	}
+	for _, t := range Glossary() {
+		if t.Called(query) || t.in(query) {
+			found = append(found, t)
+		}
+	}
+	return found
+}

@@ -115,9 +115,6 @@ func keysOf(exercise bool) (keys []string) {
 	return keys
 }
 
-// HeaderKeys lists the keys that a lesson's header can have.
-func HeaderKeys() []string { return slices.Clone(headerKeys) }
-
 // Line writes the header line whose value is what stands there already and, where it has words, one
 // more, unless that is one of them.
 func (h Header) Line(words string, value func(name string) string) string {

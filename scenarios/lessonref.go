@@ -16,9 +16,6 @@ var (
 // lessonText returns the text for a lesson's number, or "" to leave its references unchanged.
 type lessonText func(number string) string
 
-// replaceRefs replaces each reference with the result of name.
-func replaceRefs(text string, name lessonText) string { return replaceMatches(lessonRef, text, name) }
-
 // citeRefs replaces each reference with a quoted title. lang is the language of the text.
 func citeRefs(lang, text string, title lessonText) string {
 	pattern := lessonRef

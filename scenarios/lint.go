@@ -16,15 +16,6 @@ const MaxCaption = 200
 // its twenty failures.
 const maxCaptions = 24
 
-// Limits for a short lesson. Lint accepts every lesson that stays within them.
-//
-// Deprecated: Lint allows more captions and longer texts; see [MaxCaption].
-const (
-	MaxBeats = 12
-	MaxBeat  = 140 // characters of a caption
-	MaxWhy   = 160 // characters of a quiz explanation
-)
-
 // Languages are those every lesson speaks.
 var Languages = []string{"en", "zh"}
 

@@ -309,12 +309,6 @@ func (c *Cluster) Len(resource string) int {
 	return 0
 }
 
-// Oldest is the RV after which a watch of the resource can start: one from before it is
-// too old.
-func (c *Cluster) Oldest(resource string) string {
-	return strconv.FormatInt(c.floor(c.resource(resource)), 10)
-}
-
 func (c *Cluster) floor(r *resource) int64 { return max(r.floor, c.compacted) }
 
 // tapOf returns the tap for writes to a resource. Keys are unique only within a resource, so each has its

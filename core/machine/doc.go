@@ -14,7 +14,7 @@
 //
 //	Queue    which keys are owed a pass, which are in the line, which a worker holds
 //	Delay    which keys wait for a time, and who is next
-//	Limiter  how long a failing key waits: Exponential, FastSlow, Bucket, MaxOf, WithMaxWait
+//	Limiter  how long a failing key waits: Exponential, FastSlow, Bucket, MaxOf
 //
 // controller-runtime's is Priority, with one of the limiters: it has priorities, and what waits
 // is in it.

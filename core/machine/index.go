@@ -77,24 +77,6 @@ func (x *Index[O]) Put(key string, o O) (old O, had bool, err error) {
 	return old, had, nil
 }
 
-// Values calls the index functions for o: what PutValues wants. It changes nothing.
-func (x *Index[O]) Values(key string, o O) ([][]string, error) {
-	return x.values(key, o, nil)
-}
-
-// PutValues is Put with the index values computed before: see Values. When indices were
-// added since, it computes the rest, and panics when that fails.
-func (x *Index[O]) PutValues(key string, o O, v [][]string) (old O, had bool) {
-	if len(v) < len(x.indices) {
-		var err error
-		if v, err = x.values(key, o, slices.Clone(v)); err != nil {
-			panic(err)
-		}
-	}
-	x.tap.Begin()
-	return x.put(key, o, v)
-}
-
 // values appends to v what the index functions from the len(v)-th on return.
 func (x *Index[O]) values(key string, o O, v [][]string) ([][]string, error) {
 	for _, ix := range x.indices[len(v):] {

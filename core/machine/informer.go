@@ -89,9 +89,6 @@ func (i *Informer[O]) Start() Dur {
 	return i.check
 }
 
-// Started reports whether the informer runs.
-func (i *Informer[O]) Started() bool { return i.started }
-
 // Begin takes what the FIFO handed out.
 func (i *Informer[O]) Begin(b Batch[O]) {
 	if i.busy {

@@ -87,8 +87,8 @@ func TestBucketWaitsAsRateLimiterDoes(t *testing.T) {
 // "All of them count and spend"; "the largest number any limiter says, not their sum".
 func TestMaxOfAsksEveryLimiter(t *testing.T) {
 	slow, fast := NewFastSlow[string](9, 9, 0, silent, nil), NewExponential[string](1, 100, silent, nil)
-	l := NewWithMaxWait[string](NewMaxOf([]Limiter[string]{slow, fast}, silent, nil), 12, silent, nil)
-	for i, want := range []Dur{9, 9, 9, 9, 12, 12} { // fast says 1 2 4 8 16 32
+	l := NewMaxOf([]Limiter[string]{slow, fast}, silent, nil)
+	for i, want := range []Dur{9, 9, 9, 9, 16, 32} { // fast says 1 2 4 8 16 32
 		if got := l.When(0, "a"); got != want {
 			t.Errorf("When %d = %d, want %d", i, got, want)
 		}

@@ -75,23 +75,6 @@ func mustPut(t *testing.T, x *Index[*item], o *item) {
 	}
 }
 
-// Values computed before an index was added are completed when they are put.
-func TestPutValuesCompletesValuesOfIndicesAddedMeanwhile(t *testing.T) {
-	x := NewIndex(trace.Tap{}, itemMeta())
-	o := &item{name: "p1", node: "n1"}
-	v, err := x.Values("p1", o)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := x.AddIndex("node", func(o *item) ([]string, error) { return []string{o.node}, nil }); err != nil {
-		t.Fatal(err)
-	}
-	x.PutValues("p1", o, v)
-	if got, _ := x.IndexKeys("node", "n1"); !slices.Equal(got, []string{"p1"}) {
-		t.Errorf("IndexKeys(node, n1) = %v, want [p1]", got)
-	}
-}
-
 // Lists come in the order in which keys joined, whatever left in between.
 func TestListsKeepTheOrderOfArrival(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))

@@ -289,15 +289,6 @@ func (q *Queue[T]) Len() int {
 	return int(q.line.n)
 }
 
-// Membership returns what the queue knows of k, as bits: trace.Queued, Dirty, Processing.
-func (q *Queue[T]) Membership(k T) uint8 {
-	at := q.keys.findKey(k)
-	if at == none {
-		return 0
-	}
-	return q.keys.slots[at].val.bits()
-}
-
 // Each calls f with every known key and its membership bits (trace.Queued and so on): first
 // the line from its head, a key once per place in it, then the others. A line of the
 // caller's own has no order to show: then all keys come in no promised order.

@@ -46,3 +46,44 @@ func TestNoInterleavingOfAnInformerBreaksAPromise(t *testing.T) {
 		}
 	}
 }
+
+// Explored is what Explore found.
+type Explored struct {
+	Visits int  // steps that were played
+	States int  // different worlds
+	Whole  bool // every interleaving was seen; false when the bound came first
+	// Broken is the promise that a shortest interleaving breaks, and Script that
+	// interleaving, as commands; both are empty when every promise holds.
+	Broken string
+	Script []string
+}
+
+// Explore explores a script from the beginning, up to a bound of steps, and reports the first promise that
+// one of the orders breaks. All commands are one caller's: they come in their order.
+func Explore(cfg Config, script []Line, bound int) (Explored, error) {
+	x, err := NewExploration(cfg, nil, nil, Bounds{})
+	if err != nil {
+		return Explored{}, err
+	}
+	one := caller{}
+	for _, l := range script {
+		one.commands = append(one.commands, l.Command)
+	}
+	x.callers = []caller{one, {}}
+	x.states[0].given = []int{0, 0}
+	var found Explored
+	for more := true; more && found.Broken == "" && x.played < bound; {
+		more = x.Go(1)
+		for _, f := range x.Faults() {
+			if f.Kind == Broke {
+				found.Broken = f.Text
+				for _, c := range x.Commands(f.Way) {
+					found.Script = append(found.Script, c.String())
+				}
+				break
+			}
+		}
+	}
+	found.Visits, found.States, found.Whole = x.played, len(x.states), found.Broken == "" && x.Whole()
+	return found, nil
+}

@@ -3,6 +3,8 @@ package sim
 import (
 	"strings"
 	"testing"
+
+	"github.com/informerscope/informerscope/core/objectfields"
 )
 
 // An index function may give several values, and one that fails ends the program, whether an event
@@ -64,4 +66,10 @@ func TestATransformIsReadOrRefused(t *testing.T) {
 			t.Errorf("CheckTransform(%q) = %v, want what is wanted", bad, err)
 		}
 	}
+}
+
+// CheckTransform says what is wrong with the text of a transform.
+func CheckTransform(spec string) error {
+	_, err := objectfields.ParseTransform(spec)
+	return err
 }

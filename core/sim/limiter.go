@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"cmp"
 	"strconv"
 	"time"
 
@@ -41,19 +40,6 @@ func (c Config) WithLimiter(name string) (Config, bool) {
 	c.Base, c.Max = defaultBase, defaultMax
 	c.FastSlow = state.FastSlow{}
 	return c, true
-}
-
-// LimiterName returns the preset that matches c's rate limiter, or "" for custom values.
-func (c Config) LimiterName() string {
-	switch {
-	case c.FastSlow.Valid(), cmp.Or(c.Base, defaultBase) != defaultBase || cmp.Or(c.Max, defaultMax) != defaultMax:
-		return ""
-	case c.QPS == 0:
-		return ControllerRuntimeLimiter
-	case c.QPS == clientGoQPS && c.Burst == clientGoBurst:
-		return ClientGoLimiter
-	}
-	return ""
 }
 
 // newLimiter builds the per-key limiter, combined with the token bucket if there is one.

@@ -17,12 +17,6 @@ import (
 // errNoObject says that there is no object: the transform has left none.
 var errNoObject = errors.New("object has no meta: object does not implement the Object interfaces")
 
-// CheckTransform says what is wrong with the text of a transform.
-func CheckTransform(spec string) error {
-	_, err := objectfields.ParseTransform(spec)
-	return err
-}
-
 // setTransform is SetTransform of an informer that does not run yet.
 func (f *informer) setTransform(spec string) error {
 	if spec == "" {

@@ -119,17 +119,11 @@ func (w *World) Workers() []string {
 	return names
 }
 
-// SetWorkers makes it n workers, 0 to MaxWorkers. New ones are called W1, W2 and so on;
-// one too many ends his pass before he leaves.
-func (w *World) SetWorkers(n int) error {
-	return w.Do(Command{Verb: "set", Text: "workers", Value: float64(n)})
-}
-
 // FailIf makes the action ok|fail also fail if fails returns true for the worker's key. Nil removes the condition.
 // The log does not hold the results, so a replay of it can differ.
 func (w *World) FailIf(fails func(key string) bool) { w.failsIf = fails }
 
-// MaxWorkers bounds SetWorkers.
+// MaxWorkers bounds the number of workers.
 const MaxWorkers = 100
 
 func (w *World) setWorkers(n int) {

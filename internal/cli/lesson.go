@@ -16,7 +16,6 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/cli/heartbeat"
-	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/figure"
@@ -37,7 +36,6 @@ func load(name string, stdin io.Reader, traces bool) (*scenarios.Lesson, *input.
 	if l := scenarios.Find(name); l != nil {
 		return l, nil, nil
 	}
-	name = lessonpath.Resolve(name)
 	if _, err := os.Stat(name); name != "-" && err != nil {
 		if !errors.Is(err, fs.ErrNotExist) || strings.ContainsAny(name, "./\\") && !place.MatchString(name) {
 			return nil, nil, NotThere(name, err)

@@ -12,7 +12,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/load/loadfile"
 	"github.com/informerscope/informerscope/core/memory"
-	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/figure"
@@ -50,7 +49,6 @@ func Read(name string, stdin io.Reader) (Script, error) {
 
 // read reads a scenario or, if traces is true, any supported file.
 func read(name string, stdin io.Reader, traces bool) (Script, *input.Trace, error) {
-	name = lessonpath.Resolve(name)
 	s := Script{Name: name, Path: name}
 	in := stdin
 	if name == "-" {

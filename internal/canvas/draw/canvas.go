@@ -112,7 +112,8 @@ func (c *Canvas) raised(runs []Run, size float64) ([]Run, float64) {
 	return runs, max(size, c.MinText)
 }
 
-// Fit is like the function Fit, but makes no text smaller than MinText.
+// Fit makes runs at most width px wide: first up to 12 % smaller, then by shortening the
+// longest run in its middle. It makes no text smaller than MinText.
 func (c *Canvas) Fit(runs []Run, size, width float64) ([]Run, float64) {
 	runs, size = c.raised(runs, size)
 	return fit(runs, size, width, c.MinText)

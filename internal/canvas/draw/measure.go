@@ -156,11 +156,7 @@ func Leading(s string, width, size float64) string {
 	}
 }
 
-// Fit makes runs at most width px wide: first up to 12 % smaller, then by shortening the
-// longest run in its middle.
-func Fit(runs []Run, size, width float64) ([]Run, float64) { return fit(runs, size, width, 0) }
-
-// fit is Fit with a smallest size for every run.
+// fit is Canvas.Fit with a smallest size for every run.
 func fit(runs []Run, size, width, smallest float64) ([]Run, float64) {
 	w := Width(runs, size)
 	if w <= width || width <= 0 {

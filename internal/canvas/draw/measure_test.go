@@ -19,7 +19,7 @@ func TestACallIsCutInsideItsBrackets(t *testing.T) {
 
 func TestProseIsShortenedByWholeWords(t *testing.T) {
 	for width, want := range map[float64]string{150: "held by…", 90: ""} {
-		runs, _ := Fit([]Run{Regular("held by a worker  "), Bold("processing")}, 14, width-25)
+		runs, _ := fit([]Run{Regular("held by a worker  "), Bold("processing")}, 14, width-25, 0)
 		if got := runs[0].Text; !strings.HasPrefix("held by a worker", strings.TrimSuffix(got, "…")) || len(got) > len(want)+2 {
 			t.Errorf("in %v px: got %q, want about %q", width, got, want)
 		}

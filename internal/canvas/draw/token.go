@@ -5,7 +5,7 @@ import "image/color"
 // TokenColours is the number of colours that tell objects apart.
 const TokenColours = 8
 
-// firstToken leaves room for more roles. A Palette has no entries for tokens, because its length is released.
+// firstToken leaves room for more roles. A Palette has no entries for tokens; see tokenColour.
 const firstToken Ink = 32
 
 // TokenInk returns colour n of the tokens. The colours repeat after TokenColours. Text on a token has the ink Bg.

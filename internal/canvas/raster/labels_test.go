@@ -163,7 +163,7 @@ func TestEveryLabelFitsWhereEnginesStandSideBySide(t *testing.T) {
 			var engines []scene.Engine
 			for n, s := range all {
 				e := scene.Engine{Name: l.Engines[n], State: s.states[i], Prev: s.states[max(i-1, 0)]}
-				before, pops := s.Line.Round(i)
+				before, pops := s.Line.RoundPart(i, 0)
 				e.Before = before
 				for _, p := range pops {
 					e.Pops = append(e.Pops, scene.Pop{State: p.State, Notes: p.Notes, Open: p.Open})

@@ -60,7 +60,7 @@ func readPaged(b *testing.B, command, file string) {
 	code, stderr := 0, ""
 	if command == "play" {
 		var errs strings.Builder
-		code = cli.Run(b.Context(), play.Command(), []string{file}, strings.NewReader(""), io.Discard, &errs)
+		code = cli.Run(b.Context(), play.Command(nil), []string{file}, strings.NewReader(""), io.Discard, &errs)
 		stderr = errs.String()
 	} else {
 		code, _, stderr = run(b, "", command, file)

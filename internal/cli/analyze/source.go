@@ -15,7 +15,6 @@ import (
 	"github.com/informerscope/informerscope/core/load/loadfile"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/cli"
-	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/cli/terminal"
@@ -160,7 +159,7 @@ func (s *source) find(cmd *cobra.Command, name string, p *progress) (in *recordi
 	} else if name == "-" {
 		in, err = recordings.FindIn(cmd.Context(), "stdin", cmd.InOrStdin(), p.update, options...)
 	} else {
-		in, err = recordings.Find(cmd.Context(), lessonpath.Resolve(name), p.update, options...)
+		in, err = recordings.Find(cmd.Context(), name, p.update, options...)
 	}
 	if err != nil {
 		return nil, printable(err)

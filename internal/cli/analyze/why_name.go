@@ -15,7 +15,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/clusterflags"
-	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/recordings"
@@ -51,7 +50,7 @@ func (l *liveQuestion) parse(cmd *cobra.Command, args []string) bool {
 	if len(parts) == 3 {
 		l.namespace = parts[1]
 	}
-	info, err := os.Stat(lessonpath.Resolve(args[0]))
+	info, err := os.Stat(args[0])
 	if err != nil {
 		return errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR)
 	}

@@ -2,7 +2,6 @@ package check
 
 import (
 	"cmp"
-	"embed"
 	"errors"
 	"fmt"
 	"io"
@@ -38,11 +37,8 @@ type flags struct {
 	host     figure.Host
 }
 
-// Command is check.
-func Command() *cobra.Command { return CommandWith(embed.FS{}) }
-
-// CommandWith is Command with the web app's files, whose fonts and listings some figures of a post need.
-func CommandWith(web fs.FS) *cobra.Command {
+// Command is check. Some figures of a post need the fonts and listings in the folder web.
+func Command(web fs.FS) *cobra.Command {
 	var f flags
 	cmd := &cobra.Command{
 		Use:   "check FILE…",

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"embed"
 	"os"
 	"path/filepath"
 	"strings"
@@ -12,7 +13,7 @@ import (
 // command runs informerscope with this command alone.
 func command(t *testing.T, stdin string, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
-	return clitest.Run(t, Command(), stdin, args...)
+	return clitest.Run(t, Command(embed.FS{}), stdin, args...)
 }
 
 func TestCheckSaysWhatDoesNotHold(t *testing.T) {

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/cli"
-	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/cli/posts"
 	"github.com/informerscope/informerscope/internal/figure/post"
@@ -34,7 +33,7 @@ type subject struct {
 func (f flags) gather(args []string, warnings io.Writer) ([]subject, error) {
 	var subjects []subject
 	for _, arg := range args {
-		info, err := os.Stat(lessonpath.Resolve(arg))
+		info, err := os.Stat(arg)
 		if arg == "-" || err == nil && !info.IsDir() || err != nil && scenarios.Find(arg) != nil {
 			subjects = append(subjects, f.subjectsOfFile(arg, warnings)...)
 			continue

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"embed"
 	"os"
 	"strings"
 	"testing"
@@ -38,7 +39,7 @@ create a
 		}
 	}
 	for _, args := range []string{"check p.md", "check .", "check --update p.md"} {
-		code, stdout, stderr := clitest.Run(t, Command(), "", strings.Fields(args)...)
+		code, stdout, stderr := clitest.Run(t, Command(embed.FS{}), "", strings.Fields(args)...)
 		for _, want := range []string{"ok    p.md:2 ", "FAIL  p.md:5\n", "p.md:9: after step 1", "FAIL  p.md:13: step", "ok    p.md:15 ", "1 step on classic\n", "2 of 5"} {
 			if code != 1 || !strings.Contains(stdout+stderr, want) {
 				t.Errorf("%s = %d, without %q:\n%s%s", args, code, want, stdout, stderr)
@@ -68,7 +69,7 @@ func TestCheckFailsForALinkToAMissingStep(t *testing.T) {
 		if err := os.WriteFile("p.md", []byte(text+figures), 0o644); err != nil {
 			t.Fatal(err)
 		}
-		code, stdout, stderr := clitest.Run(t, Command(), "", "check", "p.md")
+		code, stdout, stderr := clitest.Run(t, Command(embed.FS{}), "", "check", "p.md")
 		if (code == 0) != (want == "") || !strings.Contains(stdout, want) {
 			t.Errorf("%q: exit code %d, want %q:\n%s%s", text, code, want, stdout, stderr)
 		}
@@ -92,7 +93,7 @@ func TestCheckTestsAPlanAsAClassWouldRunIt(t *testing.T) {
 		if err := os.WriteFile("p.md", []byte(source), 0o644); err != nil {
 			t.Fatal(err)
 		}
-		code, out, _ := clitest.Run(t, Command(), "", "check", "--update", "p.md")
+		code, out, _ := clitest.Run(t, Command(embed.FS{}), "", "check", "--update", "p.md")
 		if strings.Count(out, want) != 1 || (code == 0) != strings.HasPrefix(want, "ok") {
 			t.Errorf("%q: exit code %d with\n%s\nwant %q once", source, code, out, want)
 		}

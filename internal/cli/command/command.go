@@ -79,7 +79,7 @@ a playground and a live view of a cluster. "render" draws a figure for a post.
 		RunE:    func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	app := &webApp{embedded: files.Web, build: firstuse.Archive}
-	root.AddCommand(app.neededBy(serve.Command(b.version, serve.Page{Index: files.Index, Web: app})), check.CommandWith(files.Web), explore.Command(), play.CommandWith(files.Web), record.Command(b.version), render.Command(unbuilt{files.Web, app}), app.neededBy(sitecmd.Command(files.Index, app, informerscope.Docs)), &cobra.Command{
+	root.AddCommand(app.neededBy(serve.Command(b.version, serve.Page{Index: files.Index, Web: app})), check.Command(files.Web), explore.Command(), play.Command(files.Web), record.Command(b.version), render.Command(unbuilt{files.Web, app}), app.neededBy(sitecmd.Command(files.Index, app, informerscope.Docs)), &cobra.Command{
 		Use:    "testcluster",
 		Short:  "Run a real etcd and kube-apiserver until interrupted",
 		Long:   "Run a real etcd and kube-apiserver until interrupted.\n\nRun this command inside a checkout of Informerscope. The first run needs Go, because it builds\nboth programs from tools/cluster.",

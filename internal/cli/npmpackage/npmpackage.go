@@ -40,7 +40,7 @@ also serves the web app, watches a cluster and records a controller.`,
 		RunE:              func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 		CompletionOptions: cobra.CompletionOptions{DisableDefaultCmd: true},
 	}
-	checker := check.CommandWith(web)
+	checker := check.Command(web)
 	checker.PreRunE = func(cmd *cobra.Command, _ []string) error {
 		if cmd.Flags().Changed("client-go") {
 			return fullcommand.Needed("--client-go")

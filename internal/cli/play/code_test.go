@@ -39,7 +39,7 @@ func TestAListingAlignsItsNotes(t *testing.T) {
 
 func TestPlayPrintsOnlyTheChosenFunction(t *testing.T) {
 	for args, hasAdd := range map[string]bool{"--code": true, "--func=Done": false} {
-		_, out, stderr := clitest.Run(t, Command(), "", "play", "dirty-and-processing", args)
+		_, out, stderr := clitest.Run(t, Command(nil), "", "play", "dirty-and-processing", args)
 		hasDone := strings.Contains(out, "  |  290 ") && strings.Contains(out, upstream.LicenceURL)
 		if !hasDone || strings.Contains(out, "Typed.Add") != hasAdd {
 			t.Errorf("%s: has Done with its licence: %t; want Add: %t; %s", args, hasDone, hasAdd, stderr)
@@ -50,14 +50,14 @@ func TestPlayPrintsOnlyTheChosenFunction(t *testing.T) {
 func TestWithoutTheTextPlayWarnsAndPrintsTheLink(t *testing.T) {
 	t.Setenv("PATH", "")
 	t.Setenv("GOMODCACHE", t.TempDir())
-	code, out, stderr := clitest.Run(t, Command(), "", "play", "dirty-and-processing", "--code")
+	code, out, stderr := clitest.Run(t, Command(nil), "", "play", "dirty-and-processing", "--code")
 	if code != 0 || !strings.Contains(stderr, "warning:") || !strings.Contains(out, upstream.Named("Typed.Add").URL(245)) {
 		t.Errorf("got exit code %d and %q; want 0, a warning and the link", code, stderr)
 	}
 }
 
 func TestPlayOpensAFigureOfTheGallery(t *testing.T) {
-	_, out, stderr := clitest.Run(t, Command(), "", "play", "waiting-loop", "--code")
+	_, out, stderr := clitest.Run(t, Command(nil), "", "play", "waiting-loop", "--code")
 	if !strings.Contains(out, "delayingType.waitingLoop") {
 		t.Errorf("got %q and %q, want the listing of waitingLoop", out, stderr)
 	}

@@ -40,11 +40,8 @@ type flags struct {
 	keepCredentials bool
 }
 
-// Command is play.
-func Command() *cobra.Command { return CommandWith(nil) }
-
-// CommandWith is like Command, but --code reads the listings from the folder web before it tries the module cache.
-func CommandWith(web fs.FS) *cobra.Command {
+// Command is play. --code reads the listings from the folder web, which can be nil, before it tries the module cache.
+func Command(web fs.FS) *cobra.Command {
 	f := flags{web: web}
 	cmd := &cobra.Command{
 		Use:   "play [FILE|LESSON]",

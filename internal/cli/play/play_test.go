@@ -18,7 +18,7 @@ import (
 // command runs informerscope with this command alone.
 func command(t *testing.T, stdin string, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
-	return clitest.Run(t, Command(), stdin, args...)
+	return clitest.Run(t, Command(nil), stdin, args...)
 }
 
 // played is a scenario of our own, so that the course can change under the goldens.

@@ -17,7 +17,7 @@ func playPods(tb testing.TB, pods int) (allocated uint64) {
 	}
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
-	if cli.Run(tb.Context(), Command(), []string{"-"}, strings.NewReader(file.String()), io.Discard, &stderr) != 0 {
+	if cli.Run(tb.Context(), Command(nil), []string{"-"}, strings.NewReader(file.String()), io.Discard, &stderr) != 0 {
 		tb.Fatal(stderr.String())
 	}
 	runtime.ReadMemStats(&after)

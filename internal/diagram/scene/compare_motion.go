@@ -73,17 +73,3 @@ func mergeHolds(holds [][]Move, stills [][]draw.Shape) (merged []Move) {
 	}
 	return merged
 }
-
-// CompareMoves fades in the tokens that a comparison has in new places. Two pictures do not say which way a
-// token took; CompareTrips and QueuesTrips do.
-func CompareMoves(before, after []draw.Shape) (moves []Move) {
-	const fadeMs = 180
-	for i := range after {
-		s := &after[i]
-		stood := func(old draw.Shape) bool { return old.ID == s.ID && old.X == s.X && old.Y == s.Y }
-		if s.ID != "" && diagram.IsBody(s) && !slices.ContainsFunc(before, stood) {
-			moves = append(moves, Move{ID: s.ID, Kind: Appear, DurMs: fadeMs})
-		}
-	}
-	return moves
-}

@@ -13,13 +13,6 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-func TestApartUsesSpareRoom(t *testing.T) {
-	names := []string{"frontend-7d9f8c6b5-xk2t5", "frontend-7d9f8c6b5-m9qwz"}
-	if got := scene.Apart(names[0], names, func(s string) bool { return len([]rune(s)) <= 14 }); got != "frontend…xk2t5" {
-		t.Errorf("Apart = %q, want frontend…xk2t5", got)
-	}
-}
-
 // A token has only a tag, so its label or the legend must name the Pod.
 func TestPodNamesShowWorkloadAndSuffix(t *testing.T) {
 	pod := func(i int) string { return fmt.Sprintf("shop/frontend-7d9f8c6b5-xk2t%d", i) }

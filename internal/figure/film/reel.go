@@ -127,9 +127,6 @@ const reelEdge = 8.
 // programs show none for less than two.
 const Tick = 80 * time.Millisecond
 
-// MoveTakes is about how long things move from one step to the next.
-const MoveTakes = 400 * time.Millisecond
-
 // Len is how many steps the reel has.
 func (r *Reel) Len() int { return len(r.said) }
 

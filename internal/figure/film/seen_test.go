@@ -119,7 +119,7 @@ func sideBySide(films []*film.Film) string {
 	for n := range films[0].Last() + 1 {
 		var engines []scene.Engine
 		for _, f := range films {
-			before, pops := f.Line.Round(n)
+			before, pops := f.Line.RoundPart(n, 0)
 			e := scene.Engine{Name: f.Run.Engine, State: f.Line.At(n), Prev: f.Line.At(n - 1), Before: before}
 			for _, p := range pops {
 				e.Pops = append(e.Pops, scene.Pop{State: p.State, Notes: p.Notes, Open: p.Open})

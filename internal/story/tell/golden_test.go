@@ -56,7 +56,7 @@ func TestTheMarginNamesCalls(t *testing.T) {
 		l := scenarios.Find(id)
 		_, line := lesson(t, l, "")
 		for n := line.First() + 1; n <= line.Last(); n++ {
-			c := line.Code(n, timeline.Asked{Source: source, View: l.View})
+			c := line.CodePart(n, 0, timeline.Asked{Source: source, View: l.View})
 			if c.Func == nil {
 				continue
 			}

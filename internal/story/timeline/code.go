@@ -47,10 +47,6 @@ type call struct {
 	words []string // that hold for the event
 }
 
-// Code returns what stands beside step n. A step that is about nothing, such as time that
-// passes, keeps the function before it, and lights none of its lines.
-func (t *Timeline) Code(n int, a Asked) Code { return t.CodePart(n, 0, a) }
-
 // calls lists the events up to the end of step n with their places, oldest first.
 func (t *Timeline) calls(n int, a Asked) []call {
 	from := n

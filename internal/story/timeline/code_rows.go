@@ -11,9 +11,6 @@ import (
 // keywords are the words of the language that stand in functions.
 var keywords = []string{"break", "case", "continue", "default", "defer", "else", "fallthrough", "for", "func", "go", "if", "interface", "map", "range", "return", "select", "struct", "switch", "type", "var"}
 
-// CodeColumns is how many characters fit in a row of code on a phone.
-const CodeColumns = 41
-
 // Row is one row of code as it is shown: a line of the source, or a part of a long one.
 type Row struct {
 	Line  int // of Func.Lines

@@ -60,7 +60,7 @@ func TestTheCodeBesideALessonIsThatOfItsSteps(t *testing.T) {
 			l, line := lesson(t, id, engine)
 			fmt.Fprintf(&b, "# %s %s on %s\n", id, l.ID, engine)
 			for n := 0; n <= line.Last(); n++ {
-				b.WriteString(say(line, n, line.Code(n, Asked{Source: src, View: l.View})))
+				b.WriteString(say(line, n, line.CodePart(n, 0, Asked{Source: src, View: l.View})))
 			}
 		}
 		golden.Holds(t, "testdata/code-"+strings.ToLower(id)+".txt", b.String())
@@ -70,9 +70,9 @@ func TestTheCodeBesideALessonIsThatOfItsSteps(t *testing.T) {
 // The panel as it stands beside step 5 of S02.
 func TestThePanelIsLaidOutInRows(t *testing.T) {
 	l, line := lesson(t, "S02", "workqueue")
-	c := line.Code(5, Asked{Source: core.Read(), View: l.View})
+	c := line.CodePart(5, 0, Asked{Source: core.Read(), View: l.View})
 	var b strings.Builder
-	for _, r := range Rows(c.Func, CodeColumns) {
+	for _, r := range Rows(c.Func, codeColumns) {
 		lit := "  "
 		if c.Count > 0 && r.Line >= c.Line && r.Line < c.Line+c.Count {
 			lit = "> "
@@ -103,7 +103,7 @@ func TestRowsFitAndLoseNothing(t *testing.T) {
 		return strings.ReplaceAll(strings.Join(strings.Fields(s), ""), "//", "")
 	}
 	for i, p := range core.Read().Places {
-		columns := CodeColumns - i%10 // a side column may be narrower
+		columns := codeColumns - i%10 // a side column may be narrower
 		rows := Rows(p.Func, columns)
 		var all strings.Builder
 		line := 0
@@ -139,7 +139,7 @@ func TestEveryStepOfEveryLessonHasItsCode(t *testing.T) {
 			_, line := lesson(t, l.ID, engine)
 			lit := 0
 			for n := 0; n <= line.Last(); n++ {
-				c := line.Code(n, Asked{Source: src, View: l.View})
+				c := line.CodePart(n, 0, Asked{Source: src, View: l.View})
 				if c.Func == nil {
 					t.Errorf("%s on %s, step %d: no code", l.ID, engine, n)
 					continue
@@ -175,7 +175,7 @@ func TestAStepIsAboutItsMostTellingEvent(t *testing.T) {
 	} {
 		l := scenarios.Find(test.lesson)
 		_, line := lesson(t, test.lesson, l.Engines[len(l.Engines)-1])
-		c := line.Code(test.step, Asked{Source: core.Read(), View: l.View})
+		c := line.CodePart(test.step, 0, Asked{Source: core.Read(), View: l.View})
 		if got := strings.TrimSpace(c.Func.Lines[c.Line]); got != test.want {
 			t.Errorf("%s, step %d (%s) lights %q, want %q", test.lesson, test.step, line.Step(test.step).Label, got, test.want)
 		}
@@ -186,7 +186,7 @@ func TestNothingIsLitWhileTimePasses(t *testing.T) {
 	s := played(t, sim.Config{Engine: "workqueue"}, "Add a; run until t=3s; Add a")
 	line := s.Branch().Line
 	ask := Asked{Source: core.Read(), View: "workqueue"}
-	before, during, after := line.Code(1, ask), line.Code(2, ask), line.Code(3, ask)
+	before, during, after := line.CodePart(1, 0, ask), line.CodePart(2, 0, ask), line.CodePart(3, 0, ask)
 	if during.Count != 0 || during.Func != before.Func {
 		t.Errorf("while time passes %d lines are lit in %v, want 0 in %s", during.Count, during.Func, before.Func.Name)
 	}
@@ -231,7 +231,7 @@ func TestEachEndHasItsLine(t *testing.T) {
 	for _, test := range tests {
 		test.cfg.Engine = "workqueue"
 		line := played(t, test.cfg, test.script).Branch().Line
-		c := line.Code(line.Last(), Asked{Source: src, View: "workqueue", Holds: test.holds})
+		c := line.CodePart(line.Last(), 0, Asked{Source: src, View: "workqueue", Holds: test.holds})
 		if got := strings.TrimSpace(c.Func.Lines[c.Line]); got != test.want || c.Count != 1 {
 			t.Errorf("%s lights %d lines from %q of %s, want %q", test.script, c.Count, got, c.Func.Name, test.want)
 		}
@@ -258,8 +258,11 @@ func TestRowsNeverBreakAName(t *testing.T) {
 func TestTheCodePanelShowsTheFastSlowLimiter(t *testing.T) {
 	config := sim.Config{FastSlow: state.FastSlow{Fast: 1e9, Slow: 9e9, Attempts: 1}}
 	line := played(t, config, "AddRateLimited a").Branch().Line
-	c := line.Code(line.Last(), Asked{Source: core.Read(), View: "heap"})
+	c := line.CodePart(line.Last(), 0, Asked{Source: core.Read(), View: "heap"})
 	if c.Func.Name != "FastSlow.When" || c.Origin.Func != "TypedItemFastSlowRateLimiter.When" {
 		t.Errorf("the panel shows %s and links to %s", c.Func.Name, c.Origin.Func)
 	}
 }
+
+// codeColumns is how many characters fit in a row of code on a phone.
+const codeColumns = 41

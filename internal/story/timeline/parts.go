@@ -68,7 +68,8 @@ func (t *Timeline) PartEvents(n, k int) []trace.Event {
 }
 
 // CodePart returns what stands beside part k of step n: the line of that transition, and
-// which calls ended where until then.
+// which calls ended where until then. Part 0 is the whole step. A step that is about nothing, such as
+// time that passes, keeps the function before it, and lights none of its lines.
 func (t *Timeline) CodePart(n, k int, a Asked) Code {
 	n = t.clamp(n)
 	from, to := t.span(n, k)

@@ -12,12 +12,9 @@ type Pop struct {
 	Open  bool         // it is not over
 }
 
-// Round returns the pops since the FIFO was last empty, up to the end of step n, and the
+// RoundPart returns the pops since the FIFO was last empty, up to the end of part k of step n, and the
 // state before the first change went in; nil when nothing ever went in. It is what engines
-// differ in: the same changes, popped in other pieces.
-func (t *Timeline) Round(n int) (before *state.State, pops []Pop) { return t.RoundPart(n, 0) }
-
-// RoundPart is Round up to the end of part k of step n.
+// differ in: the same changes, popped in other pieces. Part 0 is the whole step.
 func (t *Timeline) RoundPart(n, k int) (before *state.State, pops []Pop) {
 	s := t.points[0].state.Clone()
 	_, end := t.span(n, k)

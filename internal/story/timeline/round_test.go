@@ -25,7 +25,7 @@ func TestARoundIsTheStoreAfterEachPop(t *testing.T) {
 		for _, st := range run.Steps[1:] {
 			line.CutAt(st.Label, st.To, st.At)
 		}
-		before, pops := line.Round(line.Last())
+		before, pops := line.RoundPart(line.Last(), 0)
 		if before == nil {
 			t.Fatalf("%s: no round at the end", engine)
 		}
@@ -43,7 +43,7 @@ func TestARoundIsTheStoreAfterEachPop(t *testing.T) {
 		if got := strings.Join(told, " | "); got != want {
 			t.Errorf("%s: %s\nwant %s", engine, got, want)
 		}
-		if s, none := line.Round(0); s != nil || none != nil {
+		if s, none := line.RoundPart(0, 0); s != nil || none != nil {
 			t.Errorf("%s: before the first step Round = %v, %v; want nothing", engine, s, none)
 		}
 	}
@@ -60,7 +60,7 @@ func TestARoundGoesAsFarAsThePart(t *testing.T) {
 		line.CutAt(st.Label, st.To, st.At)
 	}
 	const step = 4 // the first pop
-	_, whole := line.Round(step)
+	_, whole := line.RoundPart(step, 0)
 	var told []int
 	for k := 1; k <= len(line.Parts(step)); k++ {
 		_, pops := line.RoundPart(step, k)

@@ -74,7 +74,6 @@ func (e *Node) Rows(v int) *Node           { return e.Attr("rows", v) }
 func (e *Node) Scope(v string) *Node       { return e.Attr("scope", v) }
 func (e *Node) Selected(v bool) *Node      { return e.Attr("selected", v) }
 func (e *Node) Spellcheck(v bool) *Node    { return e.Attr("spellcheck", v) }
-func (e *Node) Src(v string) *Node         { return e.Attr("src", v) }
 func (e *Node) Step(v any) *Node           { return e.Attr("step", v) }
 func (e *Node) TabIndex(v int) *Node       { return e.Attr("tabindex", v) }
 func (e *Node) Target(v string) *Node      { return e.Attr("target", v) }
