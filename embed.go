@@ -17,7 +17,7 @@ var IndexHTML []byte
 // files is the folder web. From web/dist it takes only .keep and, if the web app has been built,
 // the archive of the built files (assets.Archive).
 //
-//go:embed web/dist/.* web/fonts web/lab.zip web/samples web/*.js web/*.ts web/*.css web/*.svg
+//go:embed web/dist/.* web/fonts web/lab.zip web/samples web/app web/player web/viewer web/*.js web/*.ts web/*.svg
 var files embed.FS
 
 // Web is what the page fetches under web/. Without dist/app.wasm in it, the page is not built.

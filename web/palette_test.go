@@ -11,7 +11,7 @@ import (
 
 // The page around the stage and the stage itself show the same colours.
 func TestStylesHaveTheColoursOfThePalette(t *testing.T) {
-	css, err := os.ReadFile("app.css")
+	css, err := os.ReadFile("app/app.css")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,14 +6,17 @@ import (
 	"regexp"
 )
 
+// appCSS has the fonts and colours, which the site's pages share with the app.
+const appCSS = "app/app.css"
+
 // joins are the runs of tags in index.html that a site replaces with one file. A browser opens at most
 // six HTTP/1.1 connections, so more files would delay the first picture by a round trip.
 var joins = []struct {
 	name, tag string
 	run       *regexp.Regexp
 }{
-	{"joined.js", `<script src="%s"></script>`, regexp.MustCompile(`(<script src="web/[^"/]+"></script>\r?\n)+`)},
-	{"joined.css", `<link rel="stylesheet" href="%s">`, regexp.MustCompile(`(<link rel="stylesheet" href="web/[^"/]+">\r?\n)+`)},
+	{"app/joined.js", `<script src="%s"></script>`, regexp.MustCompile(`(<script src="web/app/[^"/]+"></script>\r?\n)+`)},
+	{"app/joined.css", `<link rel="stylesheet" href="%s">`, regexp.MustCompile(`(<link rel="stylesheet" href="web/app/[^"/]+">\r?\n)+`)},
 }
 
 // lineStart matches a line's indentation, and a comment that starts there. Both delay the first picture.
@@ -25,7 +28,7 @@ var linkedFile = regexp.MustCompile(`"web/([^"]+)"`)
 func isJoined(index []byte, name string) bool {
 	for _, j := range joins {
 		if bytes.Contains(j.run.Find(index), []byte(`"web/`+name+`"`)) {
-			return name != "app.css" // see page.AppCSS
+			return name != appCSS // see page.AppCSS
 		}
 	}
 	return false

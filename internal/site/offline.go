@@ -90,7 +90,7 @@ func (s *site) offlineSections() (sections []page) {
 // cachedOnInstall reports whether a file is a home or course page, or is needed to show one.
 func (s *site) cachedOnInstall(name string) bool {
 	if rest, ok := strings.CutPrefix(name, s.app); ok {
-		isStyle := rest == "app.css" || path.Ext(rest) == ".woff2"
+		isStyle := rest == appCSS || path.Ext(rest) == ".woff2"
 		isHero := slices.ContainsFunc(scenarios.Languages, func(lang string) bool { return rest == heroImage(lang) })
 		return isStyle || isHero || rest == "favicon.svg"
 	}

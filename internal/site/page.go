@@ -189,7 +189,7 @@ func (s *site) assets() error {
 func (p page) Asset(name string) string { return p.Root + p.site.assetPaths[name] }
 
 // AppCSS returns the URL of the stylesheet that defines the colours and fonts.
-func (p page) AppCSS() string { return p.Root + p.site.app + "app.css" }
+func (p page) AppCSS() string { return p.Root + p.site.app + appCSS }
 
 // sizes are those of frames that oEmbed offers, px; the first is what a page points to.
 var sizes = [][2]int{{640, 360}, {480, 270}, {800, 450}}

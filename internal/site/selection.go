@@ -64,7 +64,7 @@ func (s *site) omitsLanguageOf(name string) bool {
 
 // omitsWebFile reports whether the site can do without a file of the web app.
 func (s *site) omitsWebFile(name string) bool {
-	if name == apparchive.Page || name == "post-files.js" { // only render uses them
+	if name == apparchive.Page || name == "app/post-files.js" { // only render uses them
 		return true
 	}
 	if name == labFile {

@@ -268,7 +268,7 @@ func (s *site) program() error {
 	folder := "web-" + hex.EncodeToString(sum.Sum(nil)[:8]) + "/"
 	s.app = v1 + folder
 	for name, data := range all {
-		if s.Copies == OneCopy && path.Dir(name) == "." && isJoined(s.Index, name) {
+		if s.Copies == OneCopy && isJoined(s.Index, name) {
 			continue
 		}
 		if s.Copies == OneCopy && fetchedByApp(name) {

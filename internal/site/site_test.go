@@ -30,7 +30,7 @@ func built(t *testing.T) fs.FS {
 	for _, name := range []string{"dist/stills/home.svg", "dist/stills/home.zh.svg", "dist/stills/dirty-and-processing/5.svg"} {
 		all[name] = &fstest.MapFile{Data: []byte("<svg/>")}
 	}
-	for _, pattern := range []string{"*.js", "*.ts", "*.css", "*.svg", "*.zip", "fonts/*", "samples/*"} {
+	for _, pattern := range []string{"*.js", "*.ts", "app/*", "player/*", "viewer/*", "*.svg", "*.zip", "fonts/*", "samples/*"} {
 		names, err := fs.Glob(informerscope.Web, pattern)
 		if err != nil {
 			t.Fatal(err)
@@ -180,7 +180,7 @@ func TestAnotherProgramLiesInAnotherFolder(t *testing.T) {
 		if err := s.program(); err != nil {
 			t.Fatal(err)
 		}
-		if page := string(s.tree.Get("v1/index.html")); !strings.Contains(page, `src="`+strings.TrimPrefix(s.app, v1)+"joined.js") || strings.Contains(page, `"web/`) {
+		if page := string(s.tree.Get("v1/index.html")); !strings.Contains(page, `src="`+strings.TrimPrefix(s.app, v1)+"app/joined.js") || strings.Contains(page, `"web/`) {
 			t.Error("the page does not ask for the files of its folder")
 		}
 		folders[s.app] = true

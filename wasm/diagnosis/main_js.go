@@ -35,7 +35,7 @@ func main() {
 	select {}
 }
 
-// serve answers a Request of web/diagnosis-client.js.
+// serve answers a Request of web/viewer/diagnosis-client.js.
 func (p *program) serve(request js.Value) {
 	m := diagnosis.Msg{Action: request.Get("action").String(), Value: request.Get("value").String(),
 		X: request.Get("x").Float(), Y: request.Get("y").Float(), Stream: request.Get("stream").Int()}

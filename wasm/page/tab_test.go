@@ -197,7 +197,7 @@ func (b *tab) carry(e player.Effect) {
 	}
 }
 
-// keep does what web/storage.js does.
+// keep does what web/app/storage.js does.
 func (b *tab) keep(e effect.Keep) {
 	delete(b.refused, e.Name)
 	switch {

@@ -24,7 +24,7 @@ function loadScript(page, url) {
 }
 
 /**
- * Replaces figureApp of web/standalone-app.js. This page is the web app, so it answers the calls itself.
+ * Replaces figureApp of web/player/app.js. This page is the web app, so it answers the calls itself.
  * @param {HTMLElement} root of a figure
  * @param {Preview} preview
  */

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { argv, stdout } from "node:process";
 import { runInNewContext } from "node:vm";
 
-const source = readFileSync(new URL("../link.js", import.meta.url), "utf8");
+const source = readFileSync(new URL("../app/link.js", import.meta.url), "utf8");
 for (const href of argv.slice(2)) {
   const location = new URL(href);
   const window = { informerscopeAddress: { hash: () => location.hash, replace(hash) { location.hash = hash; } } };

@@ -83,7 +83,7 @@ func TestAFailedBuildNamesTheFlagThatAvoidsIt(t *testing.T) {
 	for _, hasFlag := range []bool{true, false} {
 		app := &webApp{embedded: fstest.MapFS{}, build: func(context.Context, io.Writer) ([]byte, error) { return nil, failure }}
 		cmd := app.neededBy(&cobra.Command{RunE: func(*cobra.Command, []string) error {
-			_, err := app.Stat("app.css")
+			_, err := app.Stat("app/app.css")
 			return err
 		}})
 		cmd.SetContext(t.Context())

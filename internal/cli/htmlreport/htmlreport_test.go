@@ -20,7 +20,7 @@ func TestTextStaysText(t *testing.T) {
 		Source:   func(f trace.Frame) trace.Excerpt { return trace.Excerpt{Frame: f, First: 1, Lines: []string{s}} }}}}
 	app := App{
 		Index: []byte(`<html lang="en"><head><title>x</title></head><body><main id="boot"></main></body></html>`),
-		Web:   fstest.MapFS{"dist/diagnosis.wasm.gz": {}, "dist/diagnosis-worker.js": {}, "diagnosis.js": {}, "diagnosis-client.js": {}, "viewer.css": {}, "changes.css": {}, "viewer-dom.js": {}, "viewer-graph.js": {}, "viewer-graph.css": {}, "viewer-source.js": {}},
+		Web:   fstest.MapFS{"dist/diagnosis.wasm.gz": {}, "dist/diagnosis-worker.js": {}, "viewer/diagnosis.js": {}, "viewer/diagnosis-client.js": {}, "viewer/viewer.css": {}, "viewer/changes.css": {}, "viewer/dom.js": {}, "viewer/graph.js": {}, "viewer/graph.css": {}, "viewer/source.js": {}},
 	}
 	var b strings.Builder
 	if err := r.Write(&b, app); err != nil {

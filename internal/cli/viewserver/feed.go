@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	// stateHeader describes a response to web/viewer-source.js, in the form of a query string.
+	// stateHeader describes a response to web/viewer/source.js, in the form of a query string.
 	stateHeader = "Informerscope-Recording"
 	// pollInterval is how often a waiting request looks for data. Writes through mmap cause no file events.
 	pollInterval = 250 * time.Millisecond

@@ -35,7 +35,7 @@ func put(t *testing.T, dir, name, content string) string {
 	return name
 }
 
-// client follows a feed as web/viewer-source.js does.
+// client follows a feed as web/viewer/source.js does.
 type client struct {
 	*testing.T
 	feed   *feed

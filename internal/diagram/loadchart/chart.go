@@ -40,7 +40,7 @@ var Inks = [2]draw.Ink{draw.Dirty, draw.Proc}
 // Dash marks the run after a fix, so that colour is not the only sign.
 var Dash = [2]float64{6, 3}
 
-// The measures of a chart, in px. web/load.css places the playhead with the same margins.
+// The measures of a chart, in px. web/app/load.css places the playhead with the same margins.
 const (
 	Height     = 136
 	leftMargin = 56

@@ -37,7 +37,7 @@ type Sprite struct {
 	Keyframes []Keyframe
 }
 
-// Numbers returns the sprite as web/clip.js reads it. Times count from its start, so that equal trips compress well.
+// Numbers returns the sprite as web/app/clip.js reads it. Times count from its start, so that equal trips compress well.
 func (s *Sprite) Numbers() []float64 {
 	start := s.Keyframes[0].Ms
 	numbers := []float64{float64(s.Look), float64(start), float64(s.EndMs - start)}

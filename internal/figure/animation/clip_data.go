@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
-// Data returns the clip as web/clip.js reads it from JSON. The prefix keeps its ids apart from those of other clips.
+// Data returns the clip as web/app/clip.js reads it from JSON. The prefix keeps its ids apart from those of other clips.
 func (c *Clip) Data(w, h float64, prefix, theme string) map[string]any {
 	looks, sprites := make([]map[string]any, len(c.Looks)), make([][]float64, len(c.Sprites))
 	for i, look := range c.Looks {

@@ -153,7 +153,7 @@ func TestReadTime(t *testing.T) {
 }
 
 func TestTheScriptIsCurrent(t *testing.T) {
-	if original, err := os.ReadFile("../../../web/clip.js"); err != nil || string(original) != spriteScript {
-		t.Errorf("clip.js differs from web/clip.js; run go generate ./internal/figure/clipfile (%v)", err)
+	if original, err := os.ReadFile("../../../web/app/clip.js"); err != nil || string(original) != spriteScript {
+		t.Errorf("clip.js differs from web/app/clip.js; run go generate ./internal/figure/clipfile (%v)", err)
 	}
 }

@@ -13,7 +13,7 @@ import (
 
 // The scripts are in the program, because an HTML report cannot fetch them. A package can embed only its own files.
 //
-//go:generate cp ../../../web/clip.js clip.js
+//go:generate cp ../../../web/app/clip.js clip.js
 var (
 	//go:embed clip.js
 	spriteScript string

@@ -76,7 +76,7 @@ func Highlight(run *load.Result) time.Duration {
 	return run.Settings.Outage + run.FirstRound().Time/3
 }
 
-// The layout of two runs, in px. web/load.css places their titles with the same measures.
+// The layout of two runs, in px. web/app/load.css places their titles with the same measures.
 const (
 	TitleHeight = 24
 	paneGap     = 12

@@ -33,16 +33,16 @@ const (
 // assetFiles names the files of each part, relative to the folder web. The diagrams are laid out for these fonts.
 // System fonts for code are as wide as ours.
 var assetFiles = [assetCount]string{
-	playerStyle:  "standalone.css standalone-post.css",
-	playerScript: "standalone-diagram.js standalone-controls.js standalone-motion.js standalone-play.js standalone.js",
-	fileStyle:    "standalone-file.css",
-	fileScript:   "standalone-file.js",
-	postScript:   "clip.js standalone-app.js standalone-screen.js standalone-autoplay.js standalone-links.js standalone-slide.js standalone-post.js",
-	startStyle:   "start.css",
-	sourceStyle:  "standalone-source.css",
-	sourceScript: "standalone-marks.js standalone-source.js",
-	callsStyle:   "standalone-calls.css",
-	callsScript:  "standalone-calls.js",
+	playerStyle:  "player/player.css player/post.css",
+	playerScript: "player/diagram.js player/controls.js player/motion.js player/play.js player/player.js",
+	fileStyle:    "player/file.css",
+	fileScript:   "player/file.js",
+	postScript:   "app/clip.js player/app.js player/screen.js player/autoplay.js player/links.js player/slide.js player/post.js",
+	startStyle:   "app/start.css",
+	sourceStyle:  "player/source.css",
+	sourceScript: "player/marks.js player/source.js",
+	callsStyle:   "player/calls.css",
+	callsScript:  "player/calls.js",
 	regularFont:  "fonts/source-sans-3-latin-400-normal.woff2",
 	boldFont:     "fonts/source-sans-3-latin-700-normal.woff2",
 }

@@ -32,7 +32,7 @@ func (d *Doc) AutoplayTakes() (takes time.Duration) {
 
 // questionHeight estimates the height of the question that a figure asks by itself, so that the page does not move.
 func (d *Doc) questionHeight(width float64) float64 {
-	// The measures of web/standalone.css, px.
+	// The measures of web/player/player.css, px.
 	const (
 		aroundQuestion, questionMargins = 46, 18 // with the button Skip
 		aroundOption, optionMargins     = 16, 56

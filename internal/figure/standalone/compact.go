@@ -21,7 +21,7 @@ func (p *paints) compact(n *svgwriter.Node) {
 	for _, a := range n.Attrs {
 		family, _, _ := strings.Cut(a.Name, "-")
 		switch {
-		case a.Name == "xml:space" || a.Name == "xmlns" || a.Value == svgwriter.Sans: // standalone.css has these
+		case a.Name == "xml:space" || a.Name == "xmlns" || a.Value == svgwriter.Sans: // player/player.css has these
 		case a.Value == svgwriter.Mono:
 			declarations += "font-family:var(--mono);"
 		case a.Name == "font-size":

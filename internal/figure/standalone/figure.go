@@ -81,7 +81,7 @@ func (f Figure) animation() *animation.Animation {
 	return &a
 }
 
-// scripted writes an animation as attributes for web/standalone-diagram.js.
+// scripted writes an animation as attributes for web/player/diagram.js.
 type scripted struct{ drawn *[]*draw.Shape }
 
 func set(n *svgwriter.Node, name, value string) {

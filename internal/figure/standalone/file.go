@@ -45,7 +45,7 @@ func fontFace(weight, base64 string) string {
 	return `@font-face{font-family:"Source Sans 3";font-weight:` + weight + `;font-display:swap;src:url(data:font/woff2;base64,` + base64 + `)}`
 }
 
-// connect sends the host page's text colour to web/standalone-file.js, which answers with the height of its open
+// connect sends the host page's text colour to web/player/file.js, which answers with the height of its open
 // panels. An iframe is transparent only if both sides have the same color-scheme. The transition of the colour
 // repeats the message when the page changes its theme.
 const connect = `onload="let c=new MessageChannel;c.port1.onmessage=e=&gt;this.style.minHeight=e.data+'px';this.style.colorScheme='light';` +

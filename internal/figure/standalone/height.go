@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 )
 
-// The measures of web/standalone.css, px.
+// The measures of web/player/player.css, px.
 const (
 	narrowest = 260 // below this width, a figure can outgrow its reserved height
 	wideFrom  = 560 // the width from which a figure has the wide layout
@@ -47,7 +47,7 @@ func roomFor(steps ...Step) (r room) {
 	return r
 }
 
-// css returns the variables from which web/standalone.css takes the picture's height.
+// css returns the variables from which web/player/player.css takes the picture's height.
 func (r room) css() string { return "--wide:" + r.wide.height() + ";--narrow:" + r.narrow.height() }
 
 // container wraps an element whose height depends on the width of the post's column.

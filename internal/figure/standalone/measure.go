@@ -37,7 +37,7 @@ func countLines(spans []text.Span, width, size float64) (lines float64) {
 	return lines
 }
 
-// The measures of a listing in web/standalone.css and web/standalone-source.css, px.
+// The measures of a listing in web/player/player.css and web/player/source.css, px.
 const (
 	codeSize, codeLead = 12.5, 18
 	noteSize           = 13

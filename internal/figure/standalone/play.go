@@ -125,7 +125,7 @@ func (p *Play) encode(r *Result) (pieces []int) {
 	return pieces
 }
 
-// Continuation is a result that the web app has computed for a figure in a post. web/standalone-calls.js reads it.
+// Continuation is a result that the web app has computed for a figure in a post. web/player/calls.js reads it.
 type Continuation struct {
 	Markup string      `json:"markup"`
 	Style  string      `json:"style"`

@@ -38,7 +38,7 @@ func (d *Doc) Notices() (notices []string) {
 	return notices
 }
 
-// data returns the JSON that web/standalone-calls.js reads. post can be nil.
+// data returns the JSON that web/player/calls.js reads. post can be nil.
 func (p *Play) data(post *Post) string {
 	states, results := [][]any{}, [][]any{}
 	for _, r := range p.results {

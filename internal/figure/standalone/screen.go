@@ -63,7 +63,7 @@ func (s *Screen) inputsHeight(width float64) float64 {
 	return inputRow * float64((inputs+columns-1)/columns)
 }
 
-// clips returns the data of the steps' clips, for web/standalone-screen.js.
+// clips returns the data of the steps' clips, for web/player/screen.js.
 func (d *Doc) clips() string {
 	var all []any
 	for _, step := range d.Steps {

@@ -11,7 +11,7 @@ import (
 const MaxLines = 1000
 
 // Source is the panel with the source of client-go or controller-runtime. Package sourcepane makes it, and
-// web/standalone-source.js fills it.
+// web/player/source.js fills it.
 type Source struct {
 	Data        string // JSON without the character <
 	Name, Other string // the labels of this panel and of the steps' own code

@@ -1,5 +1,5 @@
 // Package standalone writes pre-rendered steps as a figure that needs no WebAssembly or server: as one HTML file
-// (file.go), or as the scripts of a post (post.go). A figure is a list of steps, which web/standalone.js shows one
+// (file.go), or as the scripts of a post (post.go). A figure is a list of steps, which web/player/player.js shows one
 // at a time.
 package standalone
 

@@ -1,6 +1,6 @@
 // Package diagnosis is the state of the diagnosis program: the recording viewer and "Who changes what",
 // with their header and dialogs. An App takes messages, and returns effects and an element tree. It does
-// not use the browser. wasm/diagnosis runs it in a Web Worker, and web/diagnosis.js is its host.
+// not use the browser. wasm/diagnosis runs it in a Web Worker, and web/viewer/diagnosis.js is its host.
 //
 // The host sends these requests:
 //
@@ -13,7 +13,7 @@
 //   - host: a call of the embed API.
 //
 // A reply has effects, such as changing the URL or saving a file, and the view as an element tree, which
-// web/viewer-dom.js displays and never parses as markup.
+// web/viewer/dom.js displays and never parses as markup.
 //
 // A page without an origin starts the worker from a blob. If its policy forbids that too, the program runs
 // on the page's thread. Leaving a screen while it loads ends the worker. After a failure, a new worker starts
@@ -76,7 +76,7 @@ type Effect struct {
 
 // The types of effects.
 const (
-	// loadEffect stops the current stream, and starts the loader How of web/viewer-source.js on URL or the
+	// loadEffect stops the current stream, and starts the loader How of web/viewer/source.js on URL or the
 	// user's files. Value is the process, and N the bytes to load of the newest segments.
 	loadEffect = "load"
 	// linkEffect puts Value in the address bar. How is "push", "replace", "later" to batch replacements, or

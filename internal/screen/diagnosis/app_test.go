@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/player"
 )
 
-// browser is a host like web/diagnosis.js. Its server has the folder web.
+// browser is a host like web/viewer/diagnosis.js. Its server has the folder web.
 type browser struct {
 	*testing.T
 	app    *App

@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/diagnosis/graphtab"
 )
 
-// serveGraph answers the requests of web/viewer-graph.js, and those that save a clip. It returns false for other messages.
+// serveGraph answers the requests of web/viewer/graph.js, and those that save a clip. It returns false for other messages.
 func (a *App) serveGraph(m Msg) bool {
 	g := a.viewer.Graph()
 	if g == nil || a.viewer.Hidden {

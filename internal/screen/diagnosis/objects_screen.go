@@ -142,7 +142,7 @@ func (m *objectScreen) showMatches(list *dom.Node, env objectEnv) {
 	list.Add("li.v-small", env.say("matches", "count", strconv.Itoa(len(matches))))
 }
 
-// maxIndent is the deepest level that web/viewer.css styles.
+// maxIndent is the deepest level that web/viewer/viewer.css styles.
 const maxIndent = 7
 
 func showLine(root *dom.Node, l blocking.Line, env objectEnv) {

@@ -27,7 +27,7 @@ var keyMessages = map[string]string{
 	"Space": "keys.time.play", "s": "keys.remote.spot", "b": "keys.remote.blank", ".": "keys.remote.blank", "t": "keys.page.theme",
 }
 
-// canPresent reports whether the page has room for a slide of web/present.css.
+// canPresent reports whether the page has room for a slide of web/app/present.css.
 func (a *App) canPresent() bool { return !a.place.Embed && !a.page.Phone }
 
 func (a *App) isSlide() bool { return a.place.IsPresented() && a.canPresent() }

@@ -15,7 +15,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/underload"
 )
 
-// blockRequest is a code block that web/standalone-blocks.js has found in a page without a build step.
+// blockRequest is a code block that web/player/blocks.js has found in a page without a build step.
 type blockRequest struct {
 	Text    string
 	Prose   string            // the text of the page, for its language

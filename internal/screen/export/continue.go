@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/share"
 )
 
-// request is what web/standalone-calls.js asks for. Published figures send it to hosted apps of later releases, so add
+// request is what web/player/calls.js asks for. Published figures send it to hosted apps of later releases, so add
 // fields but do not rename them.
 type request struct {
 	Job     string   // see figure.Resume

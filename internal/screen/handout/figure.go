@@ -25,7 +25,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
-// Sizes on paper, in CSS px. web/handout.css sets the margins that leave this room on both A4 and Letter.
+// Sizes on paper, in CSS px. web/app/handout.css sets the margins that leave this room on both A4 and Letter.
 const (
 	paperW    = 700
 	tallest   = 700 // of a figure, so that its question fits on the page too

@@ -22,7 +22,7 @@ import (
 // ink is the palette of a figure in every theme.
 var ink = draw.TwoColours(color.RGBA{A: 255}, color.RGBA{255, 255, 255, 255})
 
-// View implements [screen.Screen]. web/handout.css has the styles.
+// View implements [screen.Screen]. web/app/handout.css has the styles.
 func (p *Page) View() screen.View {
 	view := screen.View{Title: p.T("handout.title"), BodyClass: "handout"}
 	s := p.sheet

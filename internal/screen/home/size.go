@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
-// The room that web/home.css needs around the graph of an embed, in px.
+// The room that web/app/home.css needs around the graph of an embed, in px.
 const (
 	embedMargins  = 16
 	aroundFlat    = 110

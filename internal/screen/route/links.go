@@ -41,7 +41,7 @@ func StopHash(s scenarios.Stop, of string) Hash {
 	return Hash{Page: "lesson", Lesson: s.Lesson.ID, Of: of}
 }
 
-// KeptLive names the last link to the Live view in the tab's storage. web/diagnosis.js reads it too.
+// KeptLive names the last link to the Live view in the tab's storage. web/viewer/diagnosis.js reads it too.
 const KeptLive = "informerscope.live"
 
 // Resolve is like Parse, but fills in what a short or an older link leaves out.

@@ -16,7 +16,7 @@ import (
 
 var everyPress = flag.Bool("every-press", false, "compare every precomputed result of every figure with the app")
 
-// playableFile reads a file as web/standalone-calls.js does.
+// playableFile reads a file as web/player/calls.js does.
 type playableFile struct {
 	starts  []int
 	states  [][][3]any

@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
-// Figure is the quiet form of an embed: the diagram, the caption and one row of controls. web/figure.css has the styles.
+// Figure is the quiet form of an embed: the diagram, the caption and one row of controls. web/app/figure.css has the styles.
 type Figure struct {
 	*Stage
 	MenuOpen     bool
@@ -124,7 +124,7 @@ func (fg *Figure) menu(c Controls) *dom.Node {
 	)
 }
 
-// The least room of a dot, and the room of the row's buttons, in px. web/preview.js has the same figures.
+// The least room of a dot, and the room of the row's buttons, in px. web/app/preview.js has the same figures.
 const dotPitch, rowButtonsW = 12, 244
 
 // dots returns a dot for each step, or the position as text if they do not fit. Keyboards and screen readers get a slider.

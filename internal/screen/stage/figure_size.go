@@ -13,7 +13,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
-// The sizes of a figure, in px. web/figure.css has the same figures.
+// The sizes of a figure, in px. web/app/figure.css has the same figures.
 const (
 	captionSize, captionLine = 16, 22
 	captionMargins           = 8        // on the left and right together

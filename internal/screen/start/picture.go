@@ -18,7 +18,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
-// figures are the layouts of the graph. web/start.css shows the one that suits the card's width.
+// figures are the layouts of the graph. web/app/start.css shows the one that suits the card's width.
 var figures = [...]struct {
 	class string
 	view  loop.View

@@ -32,7 +32,7 @@ type Env struct {
 	NoControls bool
 }
 
-// node returns an element. web/start.css has the styles.
+// node returns an element. web/app/start.css has the styles.
 func node(tag, class, content string, children ...*dom.Node) *dom.Node {
 	n := dom.Elem(tag).Class(class)
 	if content != "" {

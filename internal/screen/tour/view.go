@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
-// View implements [screen.Screen]. web/tour.css has the styles.
+// View implements [screen.Screen]. web/app/tour.css has the styles.
 func (p *Page) View() screen.View {
 	if !p.isOpen() {
 		return screen.View{}

@@ -19,7 +19,7 @@ import (
 
 const (
 	stageID = "load-stage"
-	// The charts stand side by side on a stage that is at least chartRowWidth wide. See web/load.css.
+	// The charts stand side by side on a stage that is at least chartRowWidth wide. See web/app/load.css.
 	chartRowWidth = 700
 	chartGap      = 24
 	usualWidth    = 900 // of the stage, until it is measured

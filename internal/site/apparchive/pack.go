@@ -19,7 +19,7 @@ const (
 	Diagnosis = "dist/diagnosis.wasm"
 	Worker    = "dist/diagnosis-worker.js" // runs Diagnosis
 	Page      = "dist/page.txt"            // a copy of index.html, for the app beside the figures of posts
-	Report    = "dist/report.txt"          // the template of an HTML report; web/diagnosis.js names it too
+	Report    = "dist/report.txt"          // the template of an HTML report; web/viewer/diagnosis.js names it too
 )
 
 // BrotliLevel is the level of the .br copies that releases ship.

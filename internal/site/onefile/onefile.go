@@ -23,19 +23,19 @@ var (
 	sheetLink  = regexp.MustCompile(`<link rel="stylesheet" href="web/([^"]+)">`)
 	scriptLink = regexp.MustCompile(`<script src="web/([^"]+)"( defer)?></script>`)
 	otherLink  = regexp.MustCompile(`<link rel="(?:preload|icon)"[^>]*>\n?`)
-	lessonLink = regexp.MustCompile(`<[^>]*"web/((preview|clip|home-preview)\.js|(start|home|tour)\.css|dist/wasm_exec\.js)".*\n`)
-	fontURL    = regexp.MustCompile(`url\((fonts/[^)]+)\)`)
+	lessonLink = regexp.MustCompile(`<[^>]*"web/(app/(preview|clip|home-preview)\.js|app/(start|home|tour)\.css|dist/wasm_exec\.js)".*\n`)
+	fontURL    = regexp.MustCompile(`url\(\.\./(fonts/[^)]+)\)`)
 )
 
 // diagnosisLinks are the files that programs.js otherwise loads with the diagnosis program.
-const diagnosisLinks = `<link rel="stylesheet" href="web/viewer.css">
-<link rel="stylesheet" href="web/viewer-graph.css">
-<link rel="stylesheet" href="web/changes.css">
-<script src="web/viewer-dom.js"></script>
-<script src="web/viewer-graph.js"></script>
-<script src="web/viewer-source.js"></script>
-<script src="web/diagnosis-client.js"></script>
-<script src="web/diagnosis.js"></script>
+const diagnosisLinks = `<link rel="stylesheet" href="web/viewer/viewer.css">
+<link rel="stylesheet" href="web/viewer/graph.css">
+<link rel="stylesheet" href="web/viewer/changes.css">
+<script src="web/viewer/dom.js"></script>
+<script src="web/viewer/graph.js"></script>
+<script src="web/viewer/source.js"></script>
+<script src="web/viewer/diagnosis-client.js"></script>
+<script src="web/viewer/diagnosis.js"></script>
 <script src="web/` + apparchive.Worker + `"></script>
 `
 
@@ -73,9 +73,9 @@ func Page(index []byte, web fs.FS, files []File) (string, error) {
 		switch {
 		case name == apparchive.Worker:
 			marker = " data-worker"
-		case name == "boot.js" && hasLessons:
+		case name == "app/boot.js" && hasLessons:
 			marker = " data-single"
-		case name == "boot.js":
+		case name == "app/boot.js":
 			marker = ` data-single="report"`
 		}
 		return "<script" + marker + ">\n" + strings.ReplaceAll(string(read(name)), "</script", `<\/script`) + "</script>"

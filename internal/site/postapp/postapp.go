@@ -1,5 +1,5 @@
 // Package postapp makes the copy of the web app that stands beside the figures of posts. It has one compressed copy of
-// the lessons program, and no subfolders. web/post-files.js tells the app where its files are.
+// the lessons program, and no subfolders. web/app/post-files.js tells the app where its files are.
 package postapp
 
 import (
@@ -35,7 +35,7 @@ var (
 	sheetLink  = regexp.MustCompile(`<link rel="stylesheet" href="web/([^"]+)">\n`)
 	scriptLink = regexp.MustCompile(`<script src="web/([^"]+)"( defer)?></script>\n`)
 	unneeded   = regexp.MustCompile(`(?s)<link rel="(?:preload|icon)"[^>]*>\n| *<noscript>.*</noscript>\n`)
-	fontURL    = regexp.MustCompile(`url\(fonts/([^)]+)\)`)
+	fontURL    = regexp.MustCompile(`url\(\.\./fonts/([^)]+)\)`)
 )
 
 // builder collects the files. After an error, it reads nothing more.
@@ -52,7 +52,7 @@ func Read(web fs.FS) (figure.App, error) {
 	}
 	b := &builder{web: web}
 	page := unneeded.ReplaceAllString(string(b.read(apparchive.Page)), "")
-	script, style := b.read("post-files.js"), []byte{}
+	script, style := b.read("app/post-files.js"), []byte{}
 	for _, m := range scriptLink.FindAllStringSubmatch(page, -1) {
 		script = append(script, b.read(m[1])...)
 	}

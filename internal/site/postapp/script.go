@@ -16,7 +16,7 @@ func Script(web fs.FS, app figure.App) (figure.File, error) {
 	if err != nil {
 		return figure.File{}, err
 	}
-	code, err := fs.ReadFile(web, "standalone-blocks.js")
+	code, err := fs.ReadFile(web, "player/blocks.js")
 	if err != nil {
 		return figure.File{}, err
 	}

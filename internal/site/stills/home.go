@@ -26,7 +26,7 @@ import (
 // homeMs is the length of the home page's preview. The app downloads in that time at 1.6 Mbit/s.
 const homeMs = 20_000
 
-// homePreview is what web/home-preview.js needs to play the home page in one size and language.
+// homePreview is what web/app/home-preview.js needs to play the home page in one size and language.
 // That file describes the fields.
 type homePreview struct {
 	Page      json.RawMessage   `json:"page"`

@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/player"
 )
 
-// preview is what web/preview.js needs to step through a lesson in one layout and language.
+// preview is what web/app/preview.js needs to step through a lesson in one layout and language.
 type preview struct {
 	Engine string            `json:"engine"`
 	Queue  string            `json:"queue"`

@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// startPreview is what web/preview.js needs to step through "Start here" in one language.
+// startPreview is what web/app/preview.js needs to step through "Start here" in one language.
 type startPreview struct {
 	Title    string            `json:"title"`
 	Steps    []json.RawMessage `json:"steps"`

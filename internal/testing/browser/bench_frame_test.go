@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-const framesPage = `<!doctype html><link rel="icon" href="data:,"><link rel="stylesheet" href="/web/app.css">
+const framesPage = `<!doctype html><link rel="icon" href="data:,"><link rel="stylesheet" href="/web/app/app.css">
 <style>
 	#stage, #plain { position: absolute; left: 0; top: 0; width: 1160px; height: 600px; }
 	.App #plain, .Canvas #stage { visibility: hidden; }

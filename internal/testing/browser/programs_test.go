@@ -229,7 +229,7 @@ func TestAFailureOfTheDiagnosisProgramCanBeTriedAgain(t *testing.T) {
 	again := func() { p.clickNth("#diagnosis-status button", 0) }
 	p.Wait(lessonShown)
 
-	mendScript, mendBinary := s.replace("/web/viewer-dom.js", nil), s.replace("/web/dist/diagnosis.wasm", nil)
+	mendScript, mendBinary := s.replace("/web/viewer/dom.js", nil), s.replace("/web/dist/diagnosis.wasm", nil)
 	p.goTo("p=controller&rec=sample")
 	fails("could not be loaded")
 	mendScript()

@@ -28,8 +28,8 @@
 // JavaScript. Each item names a call, what can refuse it, and the fallback:
 //
 //   - history.pushState and replaceState (a rate limit, which iframes share with their host):
-//     web/address.js keeps the fragment and writes it later. Read the fragment only from there.
-//   - localStorage and sessionStorage (a sandbox, a setting, the quota): web/storage.js keeps new
+//     web/app/address.js keeps the fragment and writes it later. Read the fragment only from there.
+//   - localStorage and sessionStorage (a sandbox, a setting, the quota): web/app/storage.js keeps new
 //     values in memory, and the app says so. Stored progress stays.
 //   - Ebitengine's getGamepads (Permissions-Policy): wasm/painter replaces the function.
 //   - WebGL, getContext and getImageData (the limit of contexts, a fingerprinting setting): the canvas

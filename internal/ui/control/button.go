@@ -1,5 +1,5 @@
 // Package control builds the controls that several screens share, so that each has one look and one name.
-// The caller adds the data-act attribute and the handler. The section "shared controls" of web/page.css has the
+// The caller adds the data-act attribute and the handler. The section "shared controls" of web/app/page.css has the
 // styles, and a screen's own rules only set sizes.
 package control
 

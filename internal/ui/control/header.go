@@ -2,7 +2,7 @@ package control
 
 import "github.com/informerscope/informerscope/internal/ui/dom"
 
-// pages lists the header's links. web/access.css shows a link in the row if the window is as wide as its class asks.
+// pages lists the header's links. web/app/access.css shows a link in the row if the window is as wide as its class asks.
 var pages = []struct{ name, label, class string }{
 	{"course", "page.lessons", "far"},
 	{"gallery", "gallery.title", "far widest"},

@@ -1,6 +1,6 @@
 package dom
 
-// AppendJSON appends the tree as web/viewer-dom.js reads it: an element as [tag, attributes, children], and a
+// AppendJSON appends the tree as web/viewer/dom.js reads it: an element as [tag, attributes, children], and a
 // text as a string. It leaves out the handlers, and renders the parts.
 func (e *Node) AppendJSON(b []byte) []byte {
 	if e.part != nil {

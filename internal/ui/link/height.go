@@ -6,7 +6,7 @@ import "fmt"
 // A page can therefore reserve it before anything loads.
 type Height string
 
-// NarrowBelow is the width, in px, below which an embed has the layout of a phone. web/figure.css has the same width.
+// NarrowBelow is the width, in px, below which an embed has the layout of a phone. web/app/figure.css has the same width.
 const NarrowBelow = 560
 
 // NarrowHeight is the height, in px, of a narrow embed whose contents are unknown.

@@ -153,7 +153,7 @@ func (p Place) String() string {
 	return "#" + strings.Join(parts, "&")
 }
 
-// EndsLikeSentence reports whether web/link.js could take the last character of an escaped value
+// EndsLikeSentence reports whether web/app/link.js could take the last character of an escaped value
 // for the punctuation after a link. A final "&" protects such a value.
 func EndsLikeSentence(value string) bool {
 	r, _ := utf8.DecodeLastRuneInString(value)

@@ -4,7 +4,7 @@ const globals = require("globals");
 module.exports = [
   js.configs.recommended,
   { files: ["**/*.js"], languageOptions: { globals: globals.browser } },
-  { files: ["web/standalone*.js"], languageOptions: { sourceType: "script" } },
+  { files: ["web/player/*.js"], languageOptions: { sourceType: "script" } },
   { files: ["**/*.mjs", "**/*.cjs"], languageOptions: { globals: globals.node } },
   { files: ["examples/adapters/hexo/*.js"], languageOptions: { sourceType: "commonjs", globals: { hexo: "readonly" } } },
 ];

@@ -14,7 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/text"
 )
 
-// data is what web/standalone-source.js reads.
+// data is what web/player/source.js reads.
 type data struct {
 	// Funcs has each function's first line number, credit and URL, and then its lines.
 	Funcs map[string][]string

@@ -13,7 +13,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
-// Sizes of the graph, in pixels. web/changes.css has the same height of a box.
+// Sizes of the graph, in pixels. web/viewer/changes.css has the same height of a box.
 const (
 	boxHeight    = 40
 	rowPitch     = 48

@@ -1,6 +1,6 @@
 // Package changeview is the "Who changes what" screen: writers linked to the objects that they change, the
 // history of a field, and each change as a diff. It takes summaries and messages, and returns an element
-// tree that web/viewer-dom.js displays.
+// tree that web/viewer/dom.js displays.
 package changeview
 
 import (
@@ -119,7 +119,7 @@ func (m *Model) Fail(p Problem) bool {
 	return changed
 }
 
-// Update takes a message from web/viewer-dom.js.
+// Update takes a message from web/viewer/dom.js.
 func (m *Model) Update(action, value string, x float64) Effect {
 	if action == "resize" {
 		m.width = x

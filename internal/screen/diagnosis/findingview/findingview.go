@@ -1,5 +1,5 @@
 // Package findingview shows a finding: its sequence diagram, its faulty lines and its fix. The result
-// is elements for web/viewer.css, or one picture. It knows no kinds of finding.
+// is elements for web/viewer/viewer.css, or one picture. It knows no kinds of finding.
 package findingview
 
 import (

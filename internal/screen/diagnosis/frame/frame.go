@@ -1,5 +1,5 @@
 // Package frame is the layout that recordings, watches and the cases share: a left column of things to
-// ask about, a headline, tabs and panes. web/viewer.css styles it.
+// ask about, a headline, tabs and panes. web/viewer/viewer.css styles it.
 package frame
 
 import (

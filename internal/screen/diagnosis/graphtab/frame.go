@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
-// Request is a request of web/viewer-graph.js for a frame.
+// Request is a request of web/viewer/graph.js for a frame.
 type Request struct {
 	Sheet
 	Elapsed float64 // since the last frame, in ms
@@ -53,7 +53,7 @@ func (m *Model) controls() controls {
 	return controls{m.player.IsPlaying(), m.player.IsFollowing(), int(m.player.Controller())}
 }
 
-// Frame lets time pass, and returns what has changed as a Frame of web/viewer-graph.js. It also reports whether the
+// Frame lets time pass, and returns what has changed as a Frame of web/viewer/graph.js. It also reports whether the
 // view is out of date, which happens when the player pauses itself.
 func (m *Model) Frame(r Request) (encoded []byte, changesView bool) {
 	before := m.controls()

@@ -41,7 +41,7 @@ func payroll(seconds int) Recording {
 	return recordingOf(p.Rec)
 }
 
-// page keeps frames as web/viewer-graph.js does.
+// page keeps frames as web/viewer/graph.js does.
 type page struct {
 	resting, looks, tokens []string
 	moves                  bool

@@ -1,6 +1,6 @@
 // Package graphtab is the viewer's Graph tab, which plays one process of a recording.
 //
-// View returns the controls, and empty slots for everything that moves. web/viewer-graph.js fills the slots from
+// View returns the controls, and empty slots for everything that moves. web/viewer/graph.js fills the slots from
 // Frame, so playing never rebuilds the view.
 package graphtab
 

@@ -56,7 +56,7 @@ type State struct {
 // Say reports the result of an action with a message.
 func (s *State) Say(key string, args ...string) { s.said = append([]string{key}, args...) }
 
-// Update handles a message from web/viewer-dom.js. It returns false if the message is not about sharing.
+// Update handles a message from web/viewer/dom.js. It returns false if the message is not about sharing.
 func (s *State) Update(action, value string) bool {
 	switch action {
 	case "share", "share-close":

@@ -12,7 +12,7 @@ import (
 )
 
 // Msg is an input. Action names a control (data-act, data-input or data-drag in the view) or an event
-// of web/viewer-source.js. Positions are fractions of the control's size.
+// of web/viewer/source.js. Positions are fractions of the control's size.
 type Msg struct {
 	Action, Value string
 	X, Y          float64

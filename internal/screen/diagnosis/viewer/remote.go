@@ -39,7 +39,7 @@ func (m *Model) agree() Effect {
 	return m.Navigate(m.wanted)
 }
 
-// Stream says how web/viewer-source.js gets the recording after a Load effect: the name of its loader,
+// Stream says how web/viewer/source.js gets the recording after a Load effect: the name of its loader,
 // and the URL for that loader. Web is the URL of the app's files.
 func (m *Model) Stream(web string) (loader, address string) {
 	if file := link.Shipped(m.source); file != "" {

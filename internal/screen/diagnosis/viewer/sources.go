@@ -46,7 +46,7 @@ func (p *process) canHaveSource() bool {
 	return !p.file.Source.Anonymised && p.a.Rec.Process.Start != ""
 }
 
-// requestSources adds the queries that web/viewer-dom.js sends to the server.
+// requestSources adds the queries that web/viewer/dom.js sends to the server.
 func (v *view) requestSources(in *dom.Node) {
 	if v.source != link.Server {
 		return

@@ -44,7 +44,7 @@ func visit(t *testing.T, query string) *user {
 	return u
 }
 
-// stream delivers data as web/viewer-source.js does, and then a message.
+// stream delivers data as web/viewer/source.js does, and then a message.
 func (u *user) stream(data []byte, last string) *user {
 	for chunk := range slices.Chunk(data, 1000) {
 		if u.m.Write(chunk) != 0 {

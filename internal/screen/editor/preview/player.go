@@ -20,7 +20,7 @@ type Player struct {
 }
 
 // fileScript starts the figure of one HTML file, which a post does not have.
-const fileScript = "standalone-file.js"
+const fileScript = "player/file.js"
 
 // ReadPlayer returns the player in standalone.AssetsFile. web is the URL of the folder web.
 func ReadPlayer(assetsFile, web string) (*Player, error) {

@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
-// The geometry of a row in pixels. web/viewer.css aligns the lane names with it.
+// The geometry of a row in pixels. web/viewer/viewer.css aligns the lane names with it.
 const (
 	RowHeight      = 32
 	expandedHeight = 96

@@ -5,7 +5,7 @@
   "use strict";
   const t0 = performance.now();
   // This file's own folder, "web/" or, on a site, "web-" with the sum of all that is in it.
-  const WEB = (document.currentScript.getAttribute("src") || "web/boot.js").replace(/[^/]*$/, "");
+  const WEB = (document.currentScript.getAttribute("src") || "web/app/boot.js").replace(/(app\/)?[^/]*$/, "");
   const PROGRAM = WEB + "dist/app.wasm", STILLS = WEB + "dist/stills/";
 
   // The one page that holds everything, for a stick, carries its files as text: packed, in base64.

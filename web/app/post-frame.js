@@ -1,5 +1,5 @@
 // Answers a figure in a post that has opened the app in an iframe: it reports how the app starts, and passes on the
-// calls of "Try it". web/standalone-app.js is the other side. Published figures talk to hosted apps of later releases,
+// calls of "Try it". web/player/app.js is the other side. Published figures talk to hosted apps of later releases,
 // so add messages but do not change them.
 (() => {
   "use strict";

@@ -1,6 +1,6 @@
 // The buttons of a playable figure. internal/figure/standalone/play.go has computed what the first presses show. In a
 // post, the web app computes the others.
-/* global focusedIn -- from standalone-controls.js */
+/* global focusedIn -- from controls.js */
 /* exported callPanel */
 "use strict";
 

@@ -1,5 +1,5 @@
 // The panel with the source of client-go. internal/figure/standalone/sourcepane describes its data.
-/* global markPainter -- from standalone-marks.js */
+/* global markPainter -- from marks.js */
 /* exported sourcePanel */
 "use strict";
 

@@ -24,7 +24,7 @@
    * @property {() => void} shown Called whenever a diagnosis page appears.
    */
 
-  const SCRIPTS = ["viewer-dom.js", "viewer-graph.js", "viewer-source.js", "diagnosis-client.js", "diagnosis.js"], STYLES = ["viewer.css", "viewer-graph.css", "changes.css"];
+  const SCRIPTS = ["viewer/dom.js", "viewer/graph.js", "viewer/source.js", "viewer/diagnosis-client.js", "viewer/diagnosis.js"], STYLES = ["viewer/viewer.css", "viewer/graph.css", "viewer/changes.css"];
 
   // These texts cannot come from the program that is missing.
   const WORDS = {

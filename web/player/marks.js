@@ -1,5 +1,5 @@
 // Draws a diagram at the lines of its step. The marks come from internal/figure/standalone/marks.go.
-/* global framePainter, mover, toggler -- from standalone-diagram.js */
+/* global framePainter, mover, toggler -- from diagram.js */
 /* exported markPainter */
 "use strict";
 

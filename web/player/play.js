@@ -1,5 +1,5 @@
 // Play takes the steps of a figure one after the other. A figure in a post also plays by itself, up to the step that
-// it rests on; standalone-autoplay.js says when.
+// it rests on; autoplay.js says when.
 /* exported playControl */
 "use strict";
 

@@ -1,6 +1,6 @@
 // Draws the code blocks of a page that has no build step. The web app draws them in the hidden iframe that also
 // computes the calls of "Try it". See internal/site/postapp/script.go and internal/screen/export/block.go.
-/* global hiddenFrame -- from standalone-app.js */
+/* global hiddenFrame -- from app.js */
 /* exported drawBlocks */
 "use strict";
 

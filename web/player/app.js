@@ -1,5 +1,5 @@
 // Runs the web app for the figures of a post, in iframes. A hidden one computes the calls of "Try it" for all figures,
-// and each running screen has its own. web/post-frame.js is the other side.
+// and each running screen has its own. web/app/post-frame.js is the other side.
 /* exported figureApp, hiddenFrame */
 "use strict";
 

@@ -3,7 +3,7 @@
 (() => {
   "use strict";
 
-  /** @typedef {[string, Record<string, string>, any[]]} Tree See viewer-dom.js. */
+  /** @typedef {[string, Record<string, string>, any[]]} Tree See dom.js. */
   /**
    * What has changed since the last frame.
    * @typedef {object} Frame
