@@ -1,9 +1,6 @@
 package diagram
 
 import (
-	"math"
-	"slices"
-
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/canvas/outline"
 )
@@ -53,13 +50,7 @@ func AppendPassing(shapes []draw.Shape, moves []Move, ms float64) []draw.Shape {
 
 // isPassing reports whether a move's own shapes are drawn on top of the resting shapes at a time.
 func isPassing(m *Move, ms float64) bool {
-	switch {
-	case m.Kind == Hold || len(m.Shapes) == 0:
-		return false
-	case m.Kind == Drop || m.Kind == Travel:
-		return Runs(m, ms)
-	}
-	return phase(m, ms) < 1
+	return m.Kind == Travel && len(m.Shapes) > 0 && Runs(m, ms)
 }
 
 // routeOf returns a move's measured path, or nil if the move stays in one place.
@@ -76,12 +67,6 @@ func passing(m *Move, route *outline.Route, ms float64) Passing {
 		x, y := route.At(progress(m, ms))
 		p.DX, p.DY = x-m.Path[0].X, y-m.Path[0].Y
 	}
-	if m.Kind != Travel {
-		p.Shapes = make([]draw.Shape, len(m.Shapes))
-		for i, s := range m.Shapes {
-			p.Shapes[i] = draw.Faded(s, opacity(m.Kind, max(0, phase(m, ms))))
-		}
-	}
 	return p
 }
 
@@ -92,20 +77,12 @@ func (p Passing) appendTo(shapes []draw.Shape) []draw.Shape {
 	return shapes
 }
 
-func opacity(kind MoveKind, t float64) float64 {
-	if kind == Leave || kind == Drop {
-		return min(1, 2-2*t)
-	}
-	return 1 - t
-}
-
-// isChanging reports whether a move slides, fades or shakes resting shapes at a time.
+// isChanging reports whether a move slides resting shapes at a time.
 func isChanging(m *Move, ms float64) bool {
-	changesShapes := m.Kind == Slide || m.Kind == Appear || m.Kind == Shake
-	return changesShapes && m.ID != "" && phase(m, ms) < 1
+	return m.Kind == Slide && m.ID != "" && phase(m, ms) < 1
 }
 
-// changed applies the moves that slide, fade or shake resting shapes. It modifies shapes.
+// changed applies the moves that slide resting shapes. It modifies shapes.
 func changed(shapes []draw.Shape, moves []Move, ms float64) []draw.Shape {
 	byID := map[string][]*Move{}
 	for i := range moves {
@@ -119,12 +96,10 @@ func changed(shapes []draw.Shape, moves []Move, ms float64) []draw.Shape {
 	below := shapes[:0]
 	var sliding []draw.Shape
 	for _, s := range shapes {
-		slides := false
 		for _, m := range byID[s.ID] {
-			s = change(s, m, ms)
-			slides = slides || m.Kind == Slide
+			s = slid(s, m, ms)
 		}
-		if slides {
+		if len(byID[s.ID]) > 0 {
 			sliding = append(sliding, s)
 		} else {
 			below = append(below, s)
@@ -133,24 +108,12 @@ func changed(shapes []draw.Shape, moves []Move, ms float64) []draw.Shape {
 	return append(below, sliding...)
 }
 
-func change(s draw.Shape, m *Move, ms float64) draw.Shape {
-	const swing = 5 // px
-	t := max(0, phase(m, ms))
-	switch {
-	case m.Kind == Appear && (m.Piece == draw.Whole || m.Piece == s.Piece):
-		return draw.Faded(s, t)
-	case m.Kind == Shake:
-		return s.Shifted(swing*math.Sin(t*2*math.Pi)*(1-t), 0)
-	case m.Kind != Slide || len(m.Path) == 0:
+// slid returns a shape at the place where a Slide has it at a time.
+func slid(s draw.Shape, m *Move, ms float64) draw.Shape {
+	if len(m.Path) == 0 {
 		return s
 	}
 	x, y := Position(m, ms)
 	end := m.Path[len(m.Path)-1]
-	if s.Piece != draw.Stem || len(s.Segs) == 0 {
-		return s.Shifted(x-end.X, y-end.Y)
-	}
-	s.Segs = slices.Clone(s.Segs)
-	s.Segs[0].X += x - end.X
-	s.Segs[0].Y += y - end.Y
-	return s
+	return s.Shifted(x-end.X, y-end.Y)
 }

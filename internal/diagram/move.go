@@ -10,14 +10,9 @@ import (
 // MoveKind says what a move does.
 type MoveKind uint8
 
-// The first kinds change the shapes of the final still. The last three play the states on the way to it.
+// The first kind changes the shapes of the final still. The last three play the states on the way to it.
 const (
-	Slide  MoveKind = iota // the shapes of ID follow Path, which ends where the still has them
-	Appear                 // the shapes of ID fade in
-	Leave                  // Shapes follow Path and fade out
-	Drop                   // like Leave, but Shapes are not drawn before the move starts
-	Drain                  // like Leave, but Shapes fade from the start
-	Shake                  // the shapes of ID swing to both sides once
+	Slide MoveKind = iota // the shapes of ID follow Path, which ends where the still has them
 
 	Hold   // Shapes, which show an earlier state, are drawn instead of the still
 	Hide   // the resting shapes of ID are not drawn, because their token is in transit
@@ -28,7 +23,6 @@ const (
 type Move struct {
 	ID             string
 	Kind           MoveKind
-	Piece          draw.Piece // for Appear: only this piece; Whole is all of it
 	Path           []draw.Seg // of the centre, absolute
 	StartMs, DurMs float64
 
@@ -87,7 +81,7 @@ func phase(m *Move, ms float64) float64 {
 }
 
 // Position returns the point of a move's path at a time. A Travel eases in and out, exactly like the CSS
-// function cubic-bezier(0.333, 0, 0.667, 1). The other kinds ease out.
+// function cubic-bezier(0.333, 0, 0.667, 1). A Slide eases out.
 func Position(m *Move, ms float64) (x, y float64) {
 	if len(m.Path) == 1 {
 		return m.Path[0].X, m.Path[0].Y

@@ -14,7 +14,7 @@ func Hit(shapes []Shape, x, y float64) string {
 	best, near, zone := "", math.Inf(1), ""
 	for i := len(shapes) - 1; i >= 0; i-- {
 		s := shapes[i]
-		if s.ID == "" || s.Piece == Stem {
+		if s.ID == "" {
 			continue
 		}
 		x0, y0, x1, y1 := s.Bounds()
@@ -39,7 +39,7 @@ func Hit(shapes []Shape, x, y float64) string {
 func Centre(shapes []Shape, id string) (x, y float64, ok bool) {
 	left, top, right, bottom := math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)
 	for _, s := range shapes {
-		if s.ID != id || s.Piece == Stem {
+		if s.ID != id {
 			continue
 		}
 		x0, y0, x1, y1 := s.Bounds()

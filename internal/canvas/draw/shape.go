@@ -89,10 +89,7 @@ type Piece uint8
 
 const (
 	Whole Piece = iota
-	LeftShoulder
-	RightShoulder
-	Stem  // of a lift: its first point moves, its foot stays
-	Focus // the second outline
+	Focus       // the second outline
 )
 
 // Seg is one piece of a path.

@@ -17,11 +17,10 @@ func Build(s *state.State, v View) []draw.Shape {
 	if !v.Trails || v.Prev == nil || v.Prev.Seq >= s.Seq {
 		return shapes
 	}
-	return Trail(shapes, Moves(v.Prev, s, between(v.Prev, s), v))
+	return diagram.MarkLastTrip(shapes, Trips(v.Prev, s, between(v.Prev, s), v))
 }
 
-// Draw returns the picture of s with the trips of the events that lead to it from v.Prev. The result's type is
-// internal to this module, and its API can change.
+// Draw returns the picture of s with the trips of the events that lead to it from v.Prev.
 func Draw(s *state.State, events []trace.Event, v View) diagram.Picture {
 	d := pipeline.Draw(v.step(s), v.pipeline())
 	k := v.scaleOf(d)
@@ -62,7 +61,7 @@ func (v View) ContentHeight() float64 { return v.Options.Sizer.ContentHeight(v.p
 // scaleOf returns the factor from a diagram's px to the view's. A diagram that is larger than its room shrinks.
 func (v View) scaleOf(d *pipeline.Diagram) float64 {
 	w, h := v.Size()
-	return v.Scale() * min(w/d.W, cmp.Or(v.Options.Crop, h)/d.H)
+	return min(w/d.W, cmp.Or(v.Options.Crop, h)/d.H)
 }
 
 // scaled returns a copy of shapes that is k times as large.

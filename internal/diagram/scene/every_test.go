@@ -60,7 +60,7 @@ func everyMoment(t *testing.T, do func(moment)) {
 // things are the boxes of all that can be hit, a box a shape, without the zones.
 func things(shapes []draw.Shape) (ids []string, boxes []rect4) {
 	for _, s := range shapes {
-		if s.ID != "" && !strings.HasPrefix(s.ID, "zone:") && s.Piece != draw.Stem {
+		if s.ID != "" && !strings.HasPrefix(s.ID, "zone:") {
 			x0, y0, x1, y1 := s.Bounds()
 			ids, boxes = append(ids, s.ID), append(boxes, rect4{x0, y0, x1, y1})
 		}
@@ -160,7 +160,7 @@ func TestATitleIsMeantBesideItsWords(t *testing.T) {
 	})
 }
 
-// Moves lasts at most MaxMs, and its states follow each other without a gap.
+// A step lasts at most MaxStepMs, and its states follow each other without a gap.
 func TestMovesShowOneStateAtATime(t *testing.T) {
 	trips := 0
 	everyMoment(t, func(m moment) {
@@ -176,7 +176,7 @@ func TestMovesShowOneStateAtATime(t *testing.T) {
 // checkedTrips checks the times of a moment's moves, and returns those that join two parts.
 func checkedTrips(t *testing.T, m moment) (trips []Move) {
 	t.Helper()
-	moves := Moves(m.view.Prev, m.now, m.events, m.view)
+	moves := Trips(m.view.Prev, m.now, m.events, m.view)
 	held := 0.0
 	for _, move := range moves {
 		if move.StartMs < 0 || move.DurMs <= 0 {
@@ -192,7 +192,7 @@ func checkedTrips(t *testing.T, m moment) (trips []Move) {
 			trips = append(trips, move)
 		}
 	}
-	if total := Total(moves); total > MaxMs+1e-3 || total > held+1e-3 {
+	if total := Total(moves); total > diagram.MaxStepMs+1e-3 || total > held+1e-3 {
 		t.Errorf("%s: the step takes %.0f ms, and its states %.0f ms", m.name, total, held)
 	}
 	return trips

@@ -54,10 +54,10 @@ func BenchmarkTenThousandKeys(b *testing.B) {
 		})
 		b.Run("Moves/"+c.name, func(b *testing.B) {
 			for range b.N {
-				scene.Moves(p.prev, p.s, p.rec.Since(p.prev.Seq+1), v)
+				scene.Trips(p.prev, p.s, p.rec.Since(p.prev.Seq+1), v)
 			}
 		})
-		shapes, moves := scene.Build(p.s, v), scene.Moves(p.prev, p.s, p.rec.Since(p.prev.Seq+1), v)
+		shapes, moves := scene.Build(p.s, v), scene.Trips(p.prev, p.s, p.rec.Since(p.prev.Seq+1), v)
 		b.Run("At/"+c.name, func(b *testing.B) {
 			for range b.N {
 				scene.At(shapes, moves, 100)

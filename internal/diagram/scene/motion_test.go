@@ -5,38 +5,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 )
-
-// What only passes by is seen while it passes: what leaves stands there before, a tag that
-// dissolves does not, and after the end there is neither.
-func TestWhatPassesByIsSeenInItsTime(t *testing.T) {
-	box := draw.Shape{Kind: draw.Rect, X: 0, Y: 0, W: 10, H: 10}
-	for _, c := range []struct {
-		kind MoveKind
-		want [5]float64 // how much of it is seen before, at the beginning, in the middle, later, after
-	}{
-		{Leave, [5]float64{1, 1, 1, .5, 0}},
-		{Drop, [5]float64{0, 1, 1, .5, 0}},
-		{Drain, [5]float64{1, 1, .5, .25, 0}},
-	} {
-		other := Move{ID: "other", Kind: Appear, StartMs: 0, DurMs: 400}
-		m := Move{ID: "x", Kind: c.kind, Path: draw.From(5, 5).To(105, 5).Segs, StartMs: 100, DurMs: 200, Shapes: []draw.Shape{box}}
-		for i, at := range []float64{50, 100, 200, 250, 301} {
-			seen, x := 0.0, 0.0
-			for _, s := range At(nil, []Move{other, m}, at) {
-				seen, x = s.Alpha, s.X
-			}
-			if math.Abs(seen-c.want[i]) > 1e-6 {
-				t.Errorf("kind %d, %.0f ms: %v of it is seen, want %v", c.kind, at, seen, c.want[i])
-			}
-			if seen > 0 && at <= 100 && x != 0 {
-				t.Errorf("kind %d, %.0f ms: it stands at %v, want the beginning of its way", c.kind, at, x)
-			}
-		}
-	}
-}
 
 // A picture in another size moves as the one of natural size: the same things at the same time, on
 // ways and with shapes that are as much smaller.
@@ -48,10 +18,8 @@ func TestAPictureOfAnotherSizeMovesAlike(t *testing.T) {
 		if m.view.Prev == nil || m.step%3 != int(m.view.Layout) { // the layouts take turns
 			return
 		}
-		small := m.view
-		w, _ := small.Size()
-		small.W = w * k
-		whole, half := Moves(m.view.Prev, m.now, m.events, m.view), Moves(m.view.Prev, m.now, m.events, small)
+		whole := Trips(m.view.Prev, m.now, m.events, m.view)
+		half := diagram.ScaleMoves(Trips(m.view.Prev, m.now, m.events, m.view), k)
 		if len(whole) != len(half) {
 			t.Fatalf("%s: %d things move, in half the size %d", m.name, len(whole), len(half))
 		}

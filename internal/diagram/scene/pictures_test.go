@@ -3,6 +3,7 @@ package scene_test
 import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/diagram/scrubber"
 	"github.com/informerscope/informerscope/internal/text"
@@ -203,7 +204,7 @@ func mini(total int, gates []bool) func(scene.View, *script) ([]draw.Shape, floa
 	}
 }
 
-// during is the picture at ms into step i; below 0 it is the end with its trail.
+// during is the picture at ms into step i, which takes at most 900 ms; below 0 it is the end with its trail.
 func during(i int, ms float64) func(scene.View, *script) ([]draw.Shape, float64, float64) {
 	return func(v scene.View, p *script) (shapes []draw.Shape, w, h float64) {
 		eachStep(p, func(j int, events []trace.Event) {
@@ -211,10 +212,10 @@ func during(i int, ms float64) func(scene.View, *script) ([]draw.Shape, float64,
 				return
 			}
 			v.Prev = p.steps[i-1]
-			moves := scene.Moves(p.steps[i-1], p.steps[i], events, v)
+			moves := diagram.Within(scene.Trips(p.steps[i-1], p.steps[i], events, v), 900)
 			shapes = scene.Build(p.steps[i], v)
 			if ms < 0 {
-				shapes = scene.Trail(shapes, moves)
+				shapes = diagram.MarkLastTrip(shapes, moves)
 				return
 			}
 			shapes = scene.At(shapes, moves, ms)

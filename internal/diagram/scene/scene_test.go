@@ -98,16 +98,16 @@ func eachStep(p *script, do func(i int, events []trace.Event)) {
 func TestMovesEndInTheNextPictureAndStayWithinAStep(t *testing.T) {
 	for name, p := range map[string]*script{"s02": s02done(), "s07": s07(), "s14": s14(), "s04": s04(), "crowd": crowd(20, 3, 5), "relist": relist("ordered"), "array": arrayFix(), "pop": arrayPop(9)} {
 		for _, v := range []scene.View{{}, {Plan: scene.All}, {Plan: scene.Heap}, {Plan: scene.Tree}, {Plan: scene.Tree, Layout: scene.Embed}, {Plan: scene.Store}, {Plan: scene.FIFO},
-			{Layout: scene.Embed}, {Layout: scene.Phone, W: 187}, {Layout: scene.Live}} {
+			{Layout: scene.Embed}, {Layout: scene.Phone}, {Layout: scene.Live}} {
 			eachStep(p, func(i int, events []trace.Event) {
 				v := v
 				v.Prev = p.steps[i-1]
-				moves := scene.Moves(p.steps[i-1], p.steps[i], events, v)
-				if total := scene.Total(moves); total > scene.MaxMs+.001 {
-					t.Errorf("%s step %d %+v: moves take %.0f ms, want at most %.0f", name, i, v, total, scene.MaxMs)
+				moves := scene.Trips(p.steps[i-1], p.steps[i], events, v)
+				if total := scene.Total(moves); total > diagram.MaxStepMs+.001 {
+					t.Errorf("%s step %d %+v: moves take %.0f ms, want at most %.0f", name, i, v, total, diagram.MaxStepMs)
 				}
 				after := scene.Build(p.steps[i], v)
-				if got, want := draw.Lines(scene.At(after, moves, scene.MaxMs)), draw.Lines(after); got != want {
+				if got, want := draw.Lines(scene.At(after, moves, diagram.MaxStepMs)), draw.Lines(after); got != want {
 					t.Errorf("%s step %d: At the end differs from Build\n%s", name, i, firstDiff(got, want))
 				}
 				near := scene.At(after, moves, scene.Total(moves)-.01)
@@ -126,8 +126,8 @@ func TestMovesEndInTheNextPictureAndStayWithinAStep(t *testing.T) {
 func TestTrailsShowWhereTheKeyCameFrom(t *testing.T) {
 	p := s02()
 	v := scene.View{Prev: p.steps[1]}
-	moves := scene.Moves(p.steps[1], p.steps[2], p.rec.Since(p.steps[1].Seq + 1)[:p.steps[2].Seq-p.steps[1].Seq], v)
-	want := draw.Lines(scene.Trail(scene.Build(p.steps[2], v), moves))
+	moves := scene.Trips(p.steps[1], p.steps[2], p.rec.Since(p.steps[1].Seq + 1)[:p.steps[2].Seq-p.steps[1].Seq], v)
+	want := draw.Lines(diagram.MarkLastTrip(scene.Build(p.steps[2], v), moves))
 	v.Trails = true
 	got := draw.Lines(scene.Build(p.steps[2], v))
 	if got != want {
@@ -159,7 +159,7 @@ func TestAMergedAddRaisesTheCount(t *testing.T) {
 			return
 		}
 		v := scene.View{Prev: p.steps[3]}
-		shapes, moves := scene.Build(p.steps[4], v), scene.Moves(p.steps[3], p.steps[4], events, v)
+		shapes, moves := scene.Build(p.steps[4], v), scene.Trips(p.steps[3], p.steps[4], events, v)
 		trip := firstTrip(t, moves, 20) // a request and a pulse for each
 		during := scene.At(shapes, moves, trip.StartMs+trip.DurMs/2)
 		if was, is := shapeOf(during, "key:a"), shapeOf(shapes, "key:a"); trip.To != "gate" || was.X != is.X || was.Y != is.Y {

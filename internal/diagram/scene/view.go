@@ -1,8 +1,6 @@
 package scene
 
 import (
-	"math"
-
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
@@ -32,9 +30,6 @@ func (v View) MinText() float64 {
 // View says what to show of a state and how. The zero View shows the work queue at 880×496
 // with message keys for texts.
 type View struct {
-	// W, H is the room in px; the picture keeps its proportions and is scaled to fit.
-	// Zero is the natural size of the layout.
-	W, H   float64
 	Layout Layout
 	Plan   string // All, Workqueue, FIFO, Store, Heap or Tree; "" is Workqueue
 	// Now is the moment shown, ns; at least State.At. It may be later while time passes.
@@ -53,8 +48,7 @@ type View struct {
 	Detail Detail
 	// Subject names the parts that get their detail first, as in scenarios.Item. "" selects what happened.
 	Subject string
-	// Options replace the natural size, and keep the layout from step to step. The type is internal to this
-	// module, and its API can change.
+	// Options replace the natural size, and keep the layout from step to step.
 	Options pipeline.Options
 }
 
@@ -82,22 +76,6 @@ func between(a, b *state.State) (events []trace.Event) {
 		events = append(events, rec.Event(seq))
 	}
 	return events
-}
-
-// Scale is the factor from natural px to the view's px.
-func (v View) Scale() float64 {
-	w, h := v.Size()
-	k := math.Inf(1)
-	if v.W > 0 {
-		k = v.W / w
-	}
-	if v.H > 0 {
-		k = math.Min(k, v.H/h)
-	}
-	if math.IsInf(k, 1) {
-		return 1
-	}
-	return k
 }
 
 // Names of the plans that a View can ask for. A plan says which boxes are open.

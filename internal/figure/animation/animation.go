@@ -69,12 +69,9 @@ func (a *Animation) Play(still []draw.Shape, moves []diagram.Move) {
 		start, end := Round(m.StartMs), Round(m.StartMs+m.DurMs)
 		m.StartMs, m.DurMs = float64(start), float64(end-start)
 		effects[i] = effectOf(m, a.ms)
-		switch m.Kind {
-		case diagram.Travel, diagram.Drop:
+		if m.Kind == diagram.Travel {
 			a.pass(m.Shapes, effects[i], start, end)
-		case diagram.Leave, diagram.Drain:
-			a.pass(m.Shapes, effects[i], 0, end)
-		default:
+		} else {
 			changes = append(changes, start, end)
 		}
 	}

@@ -8,28 +8,17 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 )
 
-// Effect moves or fades shapes. They are unchanged before it starts, and no longer visible after it ends.
+// Effect moves shapes. They are unchanged before it starts, and no longer visible after it ends.
 type Effect struct {
 	StartMs, DurMs int
-	Path           string // SVG path data of the offset, or ""
+	Path           string // SVG path data of the offset
 	EasesIn        bool   // every motion eases out; see diagram.Position
-	Opacity        string // values at equal intervals, separated by semicolons, or ""
 }
 
 // effectOf returns the effect of a move in a motion that starts at some time, or nil if it has none.
 func effectOf(m *diagram.Move, motionStart int) *Effect {
 	e := &Effect{StartMs: motionStart + int(m.StartMs), DurMs: int(m.DurMs), Path: offsets(m.Path), EasesIn: m.Kind == diagram.Travel}
-	switch m.Kind {
-	case diagram.Appear:
-		e.Path, e.Opacity = "", "0;1"
-	case diagram.Leave, diagram.Drop:
-		e.Opacity = "1;1;0"
-	case diagram.Drain:
-		e.Opacity = "1;0"
-	case diagram.Shake:
-		e.Path = "M0 0H4H-1H0"
-	}
-	if e.DurMs == 0 || e.Path == "" && e.Opacity == "" {
+	if e.DurMs == 0 || e.Path == "" {
 		return nil
 	}
 	return e
@@ -66,13 +55,12 @@ func number(px float64) string {
 }
 
 // withEffects returns resting shapes with the effects that each has yet to finish at a time. A shape that
-// slides stands at the start of its path, above the others. A shape that appears later is left out.
+// slides stands at the start of its path, above the others.
 func withEffects(resting []draw.Shape, moves []diagram.Move, effects []*Effect, ms float64) (shapes []draw.Shape, ofShape [][]*Effect) {
 	unfinished := map[string][]int{}
 	for i := range moves {
 		m := &moves[i]
-		changesShapes := m.Kind == diagram.Slide || m.Kind == diagram.Appear || m.Kind == diagram.Shake
-		if changesShapes && m.ID != "" && effects[i] != nil && ms < m.StartMs+m.DurMs {
+		if m.Kind == diagram.Slide && m.ID != "" && effects[i] != nil && ms < m.StartMs+m.DurMs {
 			unfinished[m.ID] = append(unfinished[m.ID], i)
 		}
 	}
@@ -83,24 +71,14 @@ func withEffects(resting []draw.Shape, moves []diagram.Move, effects []*Effect, 
 	var ofAbove [][]*Effect
 	for _, s := range resting {
 		var own []*Effect
-		slides, appearsLater := false, false
 		for _, i := range unfinished[s.ID] {
-			switch m := &moves[i]; {
-			case m.Kind == diagram.Slide && s.Piece != draw.Stem:
-				first, last := m.Path[0], m.Path[len(m.Path)-1]
-				s, slides = s.Shifted(first.X-last.X, first.Y-last.Y), true
-			case m.Kind == diagram.Appear && (m.Piece == draw.Whole || m.Piece == s.Piece):
-				appearsLater = appearsLater || ms < m.StartMs
-			case m.Kind != diagram.Shake:
-				continue
-			}
+			first, last := moves[i].Path[0], moves[i].Path[len(moves[i].Path)-1]
+			s = s.Shifted(first.X-last.X, first.Y-last.Y)
 			own = append(own, effects[i])
 		}
-		switch {
-		case appearsLater:
-		case slides:
+		if len(own) > 0 {
 			above, ofAbove = append(above, s), append(ofAbove, own)
-		default:
+		} else {
 			shapes, ofShape = append(shapes, s), append(ofShape, own)
 		}
 	}

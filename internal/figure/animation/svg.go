@@ -80,10 +80,5 @@ func (f smil) Effect(group *svgwriter.Node, e *Effect) {
 	if e.EasesIn {
 		easing = ".3333 0 .6667 1"
 	}
-	if e.Path != "" {
-		f.add(group, "animateMotion", e.StartMs, e.DurMs, "calcMode", "spline", "keyPoints", "0;1", "keyTimes", "0;1", "keySplines", easing, "path", e.Path)
-	}
-	if e.Opacity != "" {
-		f.add(group, "animate", e.StartMs, e.DurMs, "attributeName", "opacity", "values", e.Opacity)
-	}
+	f.add(group, "animateMotion", e.StartMs, e.DurMs, "calcMode", "spline", "keyPoints", "0;1", "keyTimes", "0;1", "keySplines", easing, "path", e.Path)
 }

@@ -76,8 +76,7 @@ func layoutFaults(p film.Picture) (faults []string) {
 	for _, s := range p.Shapes {
 		x0, y0, x1, y1 := s.Bounds()
 		inside := x0 >= -scene.Margin && y0 >= -scene.Margin && x1 <= p.W+scene.Margin && y1 <= p.H+scene.Margin
-		trail := s.Kind == draw.Path && s.Dash == scene.WayDash // A key that is done leaves over the edge.
-		if !inside && !trail {
+		if !inside {
 			faults = append(faults, "outside the diagram: "+s.String())
 		}
 		if s.Kind != draw.Words {

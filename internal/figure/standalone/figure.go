@@ -119,7 +119,8 @@ func (scripted) Effect(group *svgwriter.Node, e *animation.Effect) {
 	if e.EasesIn {
 		easing = "in-out"
 	}
-	set(group, "data-effect", strings.Join([]string{strconv.Itoa(e.StartMs), strconv.Itoa(e.DurMs), easing, e.Path, e.Opacity}, ","))
+	const opacity = "" // the players of published figures expect this field
+	set(group, "data-effect", strings.Join([]string{strconv.Itoa(e.StartMs), strconv.Itoa(e.DurMs), easing, e.Path, opacity}, ","))
 }
 
 func withoutLinks(shapes []draw.Shape) []draw.Shape {

@@ -55,7 +55,7 @@ func hidden(d emphasis.Diagram, m emphasis.Mark, w, h float64) string {
 		content = true
 		for _, over := range d.Shapes[i+1:] {
 			a0, b0, a1, b1 := over.Bounds()
-			solid := over.Kind == draw.Rect && over.Fill != draw.None && over.Piece != draw.RightShoulder
+			solid := over.Kind == draw.Rect && over.Fill != draw.None
 			if s.Kind == draw.Words && solid && min(x1, a1)-max(x0, a0) > 8 && min(y1, b1)-max(y0, b0) > 5 {
 				return s.String() + " is covered by " + over.String()
 			}

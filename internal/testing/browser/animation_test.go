@@ -17,7 +17,6 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
@@ -218,7 +217,7 @@ func TestAStandaloneFileFinishesItsMotion(t *testing.T) {
 	second, third := doc.Steps[1].Wide, doc.Steps[2].Wide
 	press(p, "#next")
 	press(p, "#next")
-	showsAfter(p, 0, ".shown", scene.Trail(second.Shapes, second.Moves))
+	showsAfter(p, 0, ".shown", diagram.MarkLastTrip(second.Shapes, second.Moves))
 	press(p, "#play")
 	showsAfter(p, 50, ".shown", diagram.At(third.Shapes, third.Moves, 50))
 	Eval[float64](p, `pass(5000)`)
@@ -226,7 +225,7 @@ func TestAStandaloneFileFinishesItsMotion(t *testing.T) {
 
 	p, _ = openFrozen(t, "dirty-and-processing", Options{ReducedMotion: true})
 	press(p, "#next")
-	showsAfter(p, 0, ".shown", scene.Trail(second.Shapes, second.Moves))
+	showsAfter(p, 0, ".shown", diagram.MarkLastTrip(second.Shapes, second.Moves))
 }
 
 func TestAStandaloneFileMarksTheKeyOfAToken(t *testing.T) {

@@ -26,7 +26,7 @@ func Spots(shapes []draw.Shape) []Spot {
 	at := map[string]int{}
 	var all []Spot
 	for _, s := range shapes {
-		if !strings.HasPrefix(s.ID, "key:") || s.Piece == draw.Stem || s.Piece == draw.Focus {
+		if !strings.HasPrefix(s.ID, "key:") || s.Piece == draw.Focus {
 			continue
 		}
 		x0, y0, x1, y1 := s.Bounds()
