@@ -41,7 +41,7 @@ STATICCHECK = .bin/staticcheck
 ACTIONLINT  = .bin/actionlint
 SOURCEVET   = .bin/sourcevet
 # Packages that run in the web app but need no browser. They are also tested as WebAssembly on Node.
-NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios internal/story/timeline internal/text internal/story/tell wasm/player internal/canvas/outline internal/canvas/draw internal/diagram/scrubber internal/diagram/scene internal/canvas/svgwriter \
+NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios internal/story/timeline internal/text internal/story/tell internal/screen/router internal/canvas/outline internal/canvas/draw internal/diagram/scrubber internal/diagram/scene internal/canvas/svgwriter \
                 internal/diagnosis/analysis internal/diagnosis/analysis/explain internal/diagnosis/analysis/rules core/controlloop/... internal/diagnosis/input internal/screen/live/activity internal/diagram/loop internal/diagram/pipeline internal/screen/diagnosis/viewer \
                 $(addprefix internal/screen/,playground route search share stage))
 # The other modules that CI compiles and lints.

@@ -58,7 +58,7 @@ func TestBrowserAreasNameExistingFilesOnce(t *testing.T) {
 
 func TestMakeTestCoversTheMainJob(t *testing.T) {
 	quick := makeWords(t, "$(QUICK_PACKAGES)")
-	for dir := range strings.FieldsSeq("internal/testing/conformance core/machine scenarios internal/diagram/running internal/screen/home wasm/player server/gate") {
+	for dir := range strings.FieldsSeq("internal/testing/conformance core/machine scenarios internal/diagram/running internal/screen/home internal/screen/router server/gate") {
 		if !slices.Contains(quick, "./"+dir) {
 			t.Errorf("make test leaves out %s", dir)
 		}

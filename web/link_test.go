@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/informerscope/informerscope/internal/screen/route"
 )
 
 // repaired returns what link.js makes of each query string or fragment.
@@ -64,9 +64,9 @@ func TestRepairKeepsTheValuesOfALink(t *testing.T) {
 	random := rand.New(rand.NewPCG(seed, 0))
 	pieces := append(strings.Split("ab.,;:!?()[]'\"`<>&=#%+ 。）键", ""), "&amp;", "%26")
 	var links []string
-	var wants []player.Hash
+	var wants []route.Hash
 	for range 100 {
-		h := player.Hash{Page: "lesson", Lesson: "x", Step: 2}
+		h := route.Hash{Page: "lesson", Lesson: "x", Step: 2}
 		for range 1 + random.IntN(4) {
 			h.Token += pieces[random.IntN(len(pieces))]
 		}
@@ -76,7 +76,7 @@ func TestRepairKeepsTheValuesOfALink(t *testing.T) {
 		}
 	}
 	for i, link := range repaired(t, links) {
-		if got, problems := player.Parse(link); got != wants[i] || problems != nil {
+		if got, problems := route.Parse(link); got != wants[i] || problems != nil {
 			t.Errorf("seed %d: %s became %s, want %s", seed, links[i], link, wants[i])
 		}
 	}

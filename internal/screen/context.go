@@ -18,10 +18,10 @@ type Context struct {
 	Shell Shell // nil outside a browser, where nothing calls View
 
 	Env     Env
-	Hash    *route.Hash
-	Window  *Window
-	Prefs   *Prefs
-	Present *Present
+	Hash    route.Hash
+	Window  Window
+	Prefs   Prefs
+	Present Present
 
 	// Screens holds the screen of each page.
 	Screens map[string]Screen
@@ -38,8 +38,8 @@ type Context struct {
 	Runs     int        // counts connections, so that a late response can be dropped
 
 	Said      tell.Saying // the notice
-	Bad       *bool       // the notice is an error
-	Reference *bool       // the notice links to the reference of the scenario language
+	Bad       bool        // the notice is an error
+	Reference bool        // the notice links to the reference of the scenario language
 
 	// These describe the message that is being handled.
 	Messages int // counts them
@@ -139,13 +139,13 @@ func (c *Context) StopTimer(name string) {
 // Say shows a notice, as an error if bad is true. A nil notice removes it.
 func (c *Context) Say(notice tell.Saying, bad bool) {
 	c.Said = notice
-	*c.Bad = bad
-	*c.Reference = false
+	c.Bad = bad
+	c.Reference = false
 }
 
 // Notice returns the text of the notice, or "".
 func (c *Context) Notice() string {
-	if *c.Bad {
+	if c.Bad {
 		return sim.PlainText(c.Tell(c.Said)) // without the package's name
 	}
 	return c.Tell(c.Said)
@@ -210,8 +210,8 @@ func (c *Context) ChangesLink(source string) string {
 // CurrentLink returns the fragment for the current page and step.
 func (c *Context) CurrentLink() string {
 	c.Hash.Part = 0
-	c.Current().Link(c.Hash)
-	h := *c.Hash
+	c.Current().Link(&c.Hash)
+	h := c.Hash
 	h.Present = c.InRoom() // so that a presented exercise is presented again after a reload
 	return h.String()
 }

@@ -100,9 +100,6 @@ type Msg any
 // Nothing is the message of a key that the app takes from the browser, but ignores.
 type Nothing struct{}
 
-// Forward carries a message of a feature that has its own model, such as the quiz or Live.
-type Forward struct{ Msg any }
-
 // Opened reports a new link in the address bar: the user followed a link, edited it or went back.
 type Opened struct{ Hash string }
 

@@ -7,7 +7,7 @@ import "github.com/informerscope/informerscope/internal/screen/route"
 
 // IsSlide reports whether the screen is a slide. A phone shows the usual page instead.
 func (c *Context) IsSlide() bool {
-	return c.Hash.Present && route.HasSlide(*c.Hash) && c.Layout() == "wide"
+	return c.Hash.Present && route.HasSlide(c.Hash) && c.Layout() == "wide"
 }
 
 // Slide is a Screen that has more keys while it is a slide, because nothing scrolls then.

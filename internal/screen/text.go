@@ -44,9 +44,6 @@ func (c *Context) PlainT(key string, args ...string) string {
 	return c.Env.Text(c.Lang(), key, args...)
 }
 
-// English looks up a message in English, whatever the reader's language.
-func (c *Context) English(key string, args ...string) string { return c.Env.Text("en", key, args...) }
-
 // Tell returns the text of s in the user's language.
 func (c *Context) Tell(s tell.Saying) string { return c.Teller().Tell(s) }
 

@@ -57,7 +57,7 @@ const phoneBelow = 760
 
 // OnPhone reports whether the window has the size of a phone, upright or on its side.
 func (c *Context) OnPhone() bool {
-	w := *c.Window
+	w := c.Window
 	isLow := w.W < StackedBelow && w.H > 0 && w.H < sidewaysH
 	return w.W > 0 && (w.W < phoneBelow || isLow)
 }
@@ -76,8 +76,8 @@ const sidewaysW, sidewaysH = 560, 480
 // Sideways reports whether a lesson or a playground is in a low window, such as a phone on its side. It then has the
 // phone's controls around the embed's flat diagram.
 func (c *Context) Sideways() bool {
-	h := *c.Hash
-	w := *c.Window
+	h := c.Hash
+	w := c.Window
 	hasFlatLayout := route.PageOf(h.Page).Flat && h.Exercise == "" && h.Compare == ""
 	hasWidth := w.W >= sidewaysW && w.W < StackedBelow
 	isLow := hasWidth && w.H > 0 && w.H < sidewaysH

@@ -14,9 +14,9 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/core/workqueue"
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
+	appfiles "github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // texts returns the pages of the manual by path, with their generated sections emptied.
@@ -116,7 +116,7 @@ func TestTheTraceInTheDocsCanBeOpened(t *testing.T) {
 	if err := recorder.WriteJSON(&file); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := player.ReadFile("web.jsonl", file.String(), nil); err != nil {
+	if _, err := appfiles.ReadFile("web.jsonl", file.String(), nil); err != nil {
 		t.Error(err)
 	}
 }
@@ -124,7 +124,7 @@ func TestTheTraceInTheDocsCanBeOpened(t *testing.T) {
 // A hash in the docs says what the page understands, of lessons and exercises that are there.
 func TestLinksIntoTheProgramAreUnderstood(t *testing.T) {
 	keys := []string{"token"}
-	for _, p := range player.Params() {
+	for _, p := range route.Params() {
 		keys = append(keys, p.Name)
 	}
 	found := regexp.MustCompile("(?:v1/|`)#([a-z]+[=&`][^\\s\"`)]*)")
@@ -136,7 +136,7 @@ func TestLinksIntoTheProgramAreUnderstood(t *testing.T) {
 				continue
 			}
 			n++
-			h, problems := player.Parse(hash)
+			h, problems := route.Parse(hash)
 			for _, p := range problems {
 				t.Errorf("%s: #%s: %s=%s", name, hash, p.Name, p.Value)
 			}
@@ -215,7 +215,7 @@ func TestTheReferenceIsWhole(t *testing.T) {
 	for _, op := range trace.Ops() {
 		has("docs/trace.html", "<code>"+op.String()+"</code>")
 	}
-	for _, p := range player.Params() {
+	for _, p := range route.Params() {
 		has("docs/links.html", "<code>"+p.Name+"</code>")
 	}
 	for _, term := range scenarios.Glossary() {
@@ -277,7 +277,7 @@ func TestKeysOfALinkAreExplainedInChinese(t *testing.T) {
 	zh := reference{page{Lang: "zh"}}.Params()
 	names := regexp.MustCompile(`\b[a-z]+[:-][a-z0-9|.-]+[a-z0-9]|\b[0-9][0-9a-z.]*[0-9a-z]|\b[0-9]`)
 	values := regexp.MustCompile(`[a-z]+[a-z0-9:|-]*[a-z0-9]`)
-	for i, p := range player.Params() {
+	for i, p := range route.Params() {
 		if zh[i].Means == p.Means {
 			t.Errorf("words.zh.json lacks param.%s: %s", p.Name, p.Means)
 		}

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/informerscope/informerscope/internal/screen/route"
 )
 
 // figureBlock matches a figure's code block, which is the only Markdown that the gallery shows as text.
@@ -53,7 +53,7 @@ func TestTheGalleryOffersAFigureToDownloadAndEdit(t *testing.T) {
 // editedScenario returns the scenario that a link opens in the editor, or "".
 func editedScenario(t *testing.T, href string) string {
 	_, fragment, _ := strings.Cut(href, "#")
-	hash, problems := player.Parse("#" + fragment)
+	hash, problems := route.Parse("#" + fragment)
 	if problems != nil || hash.Page != "edit" || hash.Packed == "" {
 		return ""
 	}

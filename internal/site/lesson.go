@@ -13,14 +13,15 @@ import (
 	"github.com/informerscope/informerscope/core/load/loadfile"
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
+	"github.com/informerscope/informerscope/internal/screen/course"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/export"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/site/lessonfiles"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/scenarios/versions"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // lessonPage is what a lesson's page is made of.
@@ -116,7 +117,7 @@ func (s *site) lesson(l *scenarios.Lesson) error {
 			}
 			continue
 		}
-		s.standalone(folder, export.Standalone(f, 0, min(f.Last(), standalone.MaxSteps-1), player.Hash{Lang: lang, Src: p.OwnSource()}, s.appURL(), s.listings, !f.Lesson.Ours()))
+		s.standalone(folder, export.Standalone(f, 0, min(f.Last(), standalone.MaxSteps-1), route.Hash{Lang: lang, Src: p.OwnSource()}, s.appURL(), s.listings, !f.Lesson.Ours()))
 		s.panels(&p, f)
 		p.Picture = folder + p.Cover.PNG
 		p.OEmbed = s.oEmbed(&p)
@@ -213,7 +214,7 @@ func (s *site) panels(p *lessonPage, f *film.Film) {
 	}
 	p.Cover = p.Panels[len(p.Panels)-1]
 	for _, at := range p.Panels {
-		if at.Step >= player.Cover(p.Lesson) {
+		if at.Step >= course.Cover(p.Lesson) {
 			p.Cover = at
 			break
 		}

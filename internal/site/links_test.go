@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // crawl follows a served site as a browser, a reader and a search engine do.
@@ -101,7 +101,7 @@ func (c *crawl) follow(from, ref string) {
 
 // program holds a hash against what the program understands.
 func (c *crawl) program(from, hash string) {
-	h, problems := player.Parse(hash)
+	h, problems := route.Parse(hash)
 	if len(problems) > 0 {
 		c.t.Errorf("%s: #%s: %+v", from, hash, problems)
 	}

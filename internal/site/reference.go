@@ -11,12 +11,15 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/kube/objectpath"
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/live/feed"
 	"github.com/informerscope/informerscope/internal/screen/live/liveindex"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/router"
+	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/gate"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // reference supplies the data for templates/reference.tmpl. Its Root is the relative path from a
@@ -161,8 +164,8 @@ func headline(caption string) string {
 }
 
 // Params are the keys of a link; what they mean stands in the words of a language, or is said in English.
-func (r reference) Params() []player.Param {
-	all := player.Params()
+func (r reference) Params() []route.Param {
+	all := route.Params()
 	for i, p := range all {
 		if key := "param." + p.Name; words[r.Lang].Has(key) {
 			all[i].Means = r.T(key)
@@ -182,9 +185,9 @@ type keys struct {
 
 // Keys is the keyboard map, by group.
 func (r reference) Keys() (groups []keys) {
-	p := player.New(player.Env{Text: text.In})
+	p := router.New(screen.Env{Text: text.In})
 	p.Hash.Lang = r.Lang
-	for _, s := range player.Keyboard {
+	for _, s := range router.Keyboard {
 		if len(groups) == 0 || groups[len(groups)-1].ID != s.Group {
 			groups = append(groups, keys{ID: s.Group, Title: r.T("keys." + s.Group)})
 		}
@@ -289,11 +292,11 @@ type snippet struct{ Name, Text string }
 // Snippets are the ways that the dialog "Share" offers, for a step of a lesson at HOST.
 func (r reference) Snippets() (all []snippet) {
 	const page, hash = "https://HOST/v1/#", "s=dirty-and-processing&step=3"
-	m := player.Excerpt{Link: page + hash, Frame: page + "embed&" + hash, Present: page + "embed&" + hash + "&present=1", Element: "https://HOST/v1/embed.js",
+	m := share.Excerpt{Link: page + hash, Frame: page + "embed&" + hash, Present: page + "embed&" + hash + "&present=1", Element: "https://HOST/v1/embed.js",
 		Picture: "https://HOST/" + langFolder(r.Lang) + "s/dirty-and-processing/3.svg", Title: "client-go workqueue: dirty and processing", Alt: "a is dirty and processing",
 		Parameters: [][2]string{{"scenario", "dirty-and-processing"}, {"step", "3"}}}
 	m.PhonePicture = strings.TrimSuffix(m.Picture, ".svg") + "-phone.svg"
-	for _, w := range player.Ways {
+	for _, w := range share.Ways {
 		if w.File != "" { // it also needs a file on the author's site, which only the dialog shows
 			continue
 		}

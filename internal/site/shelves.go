@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // card is a lesson among others: a picture that leads to it.
@@ -195,7 +195,7 @@ func (p page) Menu() []entry {
 	return []entry{
 		{"course", p.T("nav.course"), p.Home + "course/"},
 		{"gallery", p.T("nav.gallery"), p.Home + "gallery/"},
-		{"play", p.T("nav.play"), p.App(strings.TrimPrefix(player.PlaygroundHash().String(), "#"))},
+		{"play", p.T("nav.play"), p.App(strings.TrimPrefix(route.PlaygroundHash().String(), "#"))},
 		{"edit", p.T("nav.edit"), p.App("p=edit")},
 		{"glossary", p.T("lookup.glossary"), p.Doc("glossary")},
 		{"docs", p.T("nav.docs"), p.Home + "docs/"},

@@ -397,7 +397,7 @@ var faults = []fault{
 				t.Errorf("the cluster was asked for a streaming list: %s", a.uri)
 			}
 		}
-	}, held: "wasm/player TestAStreamWithoutItsEndIsGivenUp"},
+	}, held: "internal/screen/router TestAStreamWithoutItsEndIsGivenUp"},
 	{ids: "F23", name: "no bookmarks", run: func(t *testing.T, s *stack) {
 		s.with(func() { s.unmark = true })
 		c := s.reader("")
@@ -752,7 +752,7 @@ var faults = []fault{
 			t.Errorf("lists differ, or are not compact:\n%s\n%s", plain, browser)
 		}
 	}, held: "server/gate TestAnswersAreCompactAndTheSameForAll"},
-	{ids: "F02b", name: "the page's own connection fails", held: "wasm/player TestAWatchThatBreaksGoesOnWhereItStood wasm/player TestAServerThatWasAwayIsNoProxy"},
+	{ids: "F02b", name: "the page's own connection fails", held: "internal/screen/router TestAWatchThatBreaksGoesOnWhereItStood internal/screen/router TestAServerThatWasAwayIsNoProxy"},
 	{ids: "F19", name: "the clock of the wall jumps", held: "server/gate TestAnAnswerIsNeverYoungerThanNow"},
 	{ids: "R31", name: "a list in the page that stalls, or ends early", held: "internal/screen/live/feed TestATruncatedListIsNoList"},
 }

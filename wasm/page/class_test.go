@@ -6,8 +6,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/class"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/router"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/testing/golden"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // classAt is a page in a class, with what the server told it.
@@ -16,10 +20,10 @@ func classAt(width float64, lead bool, link string, views ...string) *Page {
 	if lead {
 		kept["informerscope.lead"] = "the-secret"
 	}
-	p := newPage(Host{}, player.New(player.Env{Text: words, Base: "https://example.org/", Kept: func(name string) string { return kept[name] }}))
-	messages := []player.Msg{player.Preferred{Prefs: player.Prefs{Lang: "en"}}, player.Resized{W: width, H: 1000, BoxW: width - 350, BoxH: 600}, player.Opened{Hash: link}, player.Started{}, player.ClassOpened{Run: 1}}
+	p := newPage(Host{}, router.New(screen.Env{Text: words, Base: "https://example.org/", Kept: func(name string) string { return kept[name] }}))
+	messages := []screen.Msg{router.Preferred{Prefs: screen.Prefs{Lang: "en"}}, router.Resized{W: width, H: 1000, BoxW: width - 350, BoxH: 600}, screen.Opened{Hash: link}, router.Started{}, class.Connected{Run: 1}}
 	for _, v := range views {
-		messages = append(messages, player.ClassFrame{Run: 1, Frame: []byte(`{"v":1,"led":true,` + v + `}`)})
+		messages = append(messages, class.Frame{Run: 1, Frame: []byte(`{"v":1,"led":true,` + v + `}`)})
 	}
 	now := time.Date(2026, 11, 28, 10, 0, 0, 0, time.UTC)
 	for _, m := range messages {
@@ -38,24 +42,24 @@ func TestAPageInAClassStandsAsWritten(t *testing.T) {
 		name  string
 		lead  bool
 		views []string
-		then  []player.Msg
+		then  []screen.Msg
 	}{
 		{"joining", false, nil, nil},
 		{"waiting", false, []string{`"at":0,"link":""`}, nil},
 		{"following", false, []string{step}, nil},
-		{"lost", false, []string{step}, []player.Msg{player.Lost{}}},
-		{"looking around", false, []string{step}, []player.Msg{player.Next{}, player.Next{}}},
+		{"lost", false, []string{step}, []screen.Msg{class.Lost{}}},
+		{"looking around", false, []string{step}, []screen.Msg{stage.Proceed{}, stage.Proceed{}}},
 		{"asked", false, []string{question}, nil},
-		{"voted", false, []string{question}, []player.Msg{player.Answer{Option: 1}}},
+		{"voted", false, []string{question}, []screen.Msg{quiz.Answer{Option: 1}}},
 		{"revealed", false, []string{question, question + `,"revealed":true,"votes":[3,1,0,0]`}, nil},
-		{"away", false, []string{step}, []player.Msg{player.ClassClosed{Run: 1, Reason: "broken"}}},
-		{"over", false, nil, []player.Msg{player.ClassClosed{Run: 1, Reason: "WrongCode"}}},
+		{"away", false, []string{step}, []screen.Msg{class.Disconnected{Run: 1, Reason: "broken"}}},
+		{"over", false, nil, []screen.Msg{class.Disconnected{Run: 1, Reason: "WrongCode"}}},
 		{"presents", true, []string{step + `,"followers":12,"lost":3,"before":1`}, nil},
 		{"asks", true, []string{question + `,"followers":12,"votes":[3,1,0,0]`}, nil},
 		{"shows the votes", true, []string{question + `,"followers":12,"votes":[3,1,0,0],"revealed":true`}, nil},
-		{"the code", true, []string{step + `,"followers":12`}, []player.Msg{player.ClassCode{}}},
-		{"taken", true, []string{step}, []player.Msg{player.ClassClosed{Run: 1, Reason: "Taken"}}},
-		{"left", false, []string{step}, []player.Msg{player.LeaveClass{}}},
+		{"the code", true, []string{step + `,"followers":12`}, []screen.Msg{class.ToggleCode{}}},
+		{"taken", true, []string{step}, []screen.Msg{class.Disconnected{Run: 1, Reason: "Taken"}}},
+		{"left", false, []string{step}, []screen.Msg{class.Leave{}}},
 	} {
 		link := "#"
 		if c.lead {
@@ -71,7 +75,7 @@ func TestAPageInAClassStandsAsWritten(t *testing.T) {
 		fmt.Fprintf(&out, "# %s\n", c.name)
 		o := outline{written: map[string]bool{}}
 		p := shown()
-		for _, el := range elementsOf(p.ClassScreen().Bar()) {
+		for _, el := range elementsOf(p.Class.ClassScreen().Bar()) {
 			o.write("", el)
 		}
 		if p.Ask.Open {
@@ -79,7 +83,7 @@ func TestAPageInAClassStandsAsWritten(t *testing.T) {
 				o.write("", el)
 			}
 		}
-		for _, el := range elementsOf(p.ClassScreen().CodeDialog()) {
+		for _, el := range elementsOf(p.Class.ClassScreen().CodeDialog()) {
 			o.write("", el)
 		}
 		fmt.Fprintln(&out, strings.Join(o.lines, "\n"))

@@ -8,8 +8,11 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen/course"
+	"github.com/informerscope/informerscope/internal/screen/editor"
+	"github.com/informerscope/informerscope/internal/screen/playground"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 const (
@@ -39,13 +42,13 @@ func (b *tab) click(t *testing.T, act string) {
 	b.fire(el, "click", "")
 }
 
-func (b *tab) program() string { return b.page.router.Loop.Editor.Text }
+func (b *tab) program() string { return b.page.Loop.Editor.Text }
 
 func (b *tab) appendToProgram(line string) {
-	b.send(player.LoopAction{Action: loopplay.Type, Value: b.program() + line + "\n"})
+	b.send(stage.LoopAction{Action: loopplay.Type, Value: b.program() + line + "\n"})
 }
 
-func (b *tab) applyProgram() { b.send(player.LoopAction{Action: loopplay.Apply}) }
+func (b *tab) applyProgram() { b.send(stage.LoopAction{Action: loopplay.Apply}) }
 
 func (b *tab) wantProgram(t *testing.T, want string) {
 	t.Helper()
@@ -102,7 +105,7 @@ func TestAnExercisesCallsAreKept(t *testing.T) {
 	const link = "#p=play&ex=two-hold-a"
 	for way, leaveAndReturn := range waysBack {
 		b := openTab(link)
-		b.send(player.Do{Command: sim.Command{Verb: "Add", Key: "a"}})
+		b.send(playground.RunCommand{Command: sim.Command{Verb: "Add", Key: "a"}})
 		leaveAndReturn(b, link)
 		if h := b.page.Hash; h.Inline != "Add a" || h.Step != 1 {
 			t.Errorf("%s leads to %s", way, h)
@@ -123,7 +126,7 @@ func TestOtherLinksAndTheSolutionLeaveADraftAlone(t *testing.T) {
 	for link, want := range map[string]string{friend.address(): friend.program(), exerciseLink + "&embed": starter, exerciseLink + "&present=1": starter} {
 		b.visit("#p=course")
 		b.visit(link)
-		b.send(player.Next{})
+		b.send(stage.Proceed{})
 		b.wantProgram(t, want)
 	}
 	b.visit("#p=course")
@@ -153,14 +156,14 @@ func TestTheEditorKeepsItsDraft(t *testing.T) {
 	const link, mine = "#p=edit", "id: mine\n\nAdd a\n"
 	for way, leaveAndReturn := range waysBack {
 		b := openTab(link)
-		example := b.page.Edit.Text
+		example := b.page.Editor.Model.Text
 		wantText := func(after, want string) {
 			t.Helper()
-			if got := b.page.Edit.Text; got != want {
+			if got := b.page.Editor.Model.Text; got != want {
 				t.Fatalf("%s: after %s, the text is %q, want %q", way, after, got, want)
 			}
 		}
-		b.send(player.Typed{Text: mine}) // no timer fires
+		b.send(editor.Typed{Text: mine}) // no timer fires
 		leaveAndReturn(b, link)
 		wantText("typing", mine)
 
@@ -169,7 +172,7 @@ func TestTheEditorKeepsItsDraft(t *testing.T) {
 		wantText("reading a lesson", mine)
 
 		b.visit("#p=edit&s=first-light")
-		b.send(player.Typed{Text: "id: another\n"})
+		b.send(editor.Typed{Text: "id: another\n"})
 		b.wait(time.Second)
 		b.chooseDraft(t, "mine")
 		wantText("editing a lesson", mine)
@@ -186,15 +189,15 @@ func TestAQuizKeepsItsPosition(t *testing.T) {
 	for _, link := range []string{"#p=quiz&of=queue", "#p=quiz&of=class-queue&seed=3", "#p=quiz&of=queue&present=1"} {
 		for way, leaveAndReturn := range waysBack {
 			b := openTab(link)
-			b.send(append(quizzed(0, 1), player.Answer{Option: 1})...)
-			want := b.page.Quiz
+			b.send(append(quizzed(0, 1), quiz.Answer{Option: 1})...)
+			want := b.page.Quiz.Model
 			leaveAndReturn(b, link)
-			if got := b.page.Quiz; !reflect.DeepEqual(got, want) {
+			if got := b.page.Quiz.Model; !reflect.DeepEqual(got, want) {
 				t.Fatalf("%s, %s: the quiz is %v, want %v", link, way, got, want)
 			}
 			b.click(t, "quiz-start-over")
 			leaveAndReturn(b, link)
-			if got := b.page.Quiz; len(got.Picked) > 0 || got.Seed != want.Seed {
+			if got := b.page.Quiz.Model; len(got.Picked) > 0 || got.Seed != want.Seed {
 				t.Errorf("%s, %s: after Start over, the quiz is %v", link, way, got)
 			}
 		}
@@ -206,11 +209,11 @@ func TestAFinishedQuizKeepsItsResultAndCountsOnce(t *testing.T) {
 	b := openTab(link)
 	b.send(quizzed(1, 0, 0, 0, 0, 0, 0, 0)...)
 	b.reload()
-	if right, times := b.page.Quiz.Right(), b.page.router.Course.TimesTaken("queue"); right != 7 || times != 1 {
+	if right, times := b.page.Quiz.Model.Right(), b.page.Course.TimesTaken("queue"); right != 7 || times != 1 {
 		t.Errorf("after a reload, %d answers are right in %d attempts, want 7 in 1", right, times)
 	}
 	b.visit(link)
-	if q := b.page.Quiz; q.Seed != 2 || q.At != 0 {
+	if q := b.page.Quiz.Model; q.Seed != 2 || q.At != 0 {
 		t.Errorf("the link opens question %d of seed %d, want a new quiz", q.At, q.Seed)
 	}
 }
@@ -222,7 +225,7 @@ func TestADamagedAttemptStartsANewQuiz(t *testing.T) {
 		b.send(quizzed(0)...)
 		b.storage[key] = strings.Replace(b.storage[key], damage[0], damage[1], 1)
 		b.reload()
-		if q := b.page.Quiz; len(q.Picked) > 0 || len(q.Questions) == 0 {
+		if q := b.page.Quiz.Model; len(q.Picked) > 0 || len(q.Questions) == 0 {
 			t.Errorf("%s opens as %v", b.storage[key], q)
 		}
 	}

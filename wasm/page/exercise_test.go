@@ -6,10 +6,11 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/playground"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // taughtBy reports whether a reader who has reached a lesson has also taken the needed one.
@@ -23,7 +24,7 @@ func taughtBy(l, needed *scenarios.Lesson) bool {
 func TestALessonOffersOnlyExercisesThatItHasPrepared(t *testing.T) {
 	p, offers := shownAt(1400, "#p=course"), 0
 	for _, l := range scenarios.List() {
-		links := htmlOf(dom.Div().Body(p.router.Course.ExercisesAfter(l)...))
+		links := htmlOf(dom.Div().Body(p.Course.ExercisesAfter(l)...))
 		for _, x := range scenarios.Exercises() {
 			if !strings.Contains(links, "ex="+x.ID) {
 				continue
@@ -48,11 +49,11 @@ func TestAnExerciseStatesItsGoalExplainsItsSolutionAndLeadsOn(t *testing.T) {
 			t.Errorf("%s: the goal is not above the caption", x.ID)
 		}
 		why := p.T("lesson.exercise.why")
-		if strings.Contains(htmlOf(withClass(t, "exercise", viewOf(p).Side)), why) || !strings.Contains(htmlOf(withClass(t, "exercise", viewOf(shownAt(1400, "#ex="+x.ID, player.Solve{})).Side)), why) {
+		if strings.Contains(htmlOf(withClass(t, "exercise", viewOf(p).Side)), why) || !strings.Contains(htmlOf(withClass(t, "exercise", viewOf(shownAt(1400, "#ex="+x.ID, playground.Solve{})).Side)), why) {
 			t.Errorf("%s: the explanation must appear with the solution, and not before", x.ID)
 		}
-		want, _ := shownAt(1400, "#s="+corepath.LessonOf(x).ID).Onward()
-		if got, _ := p.Onward(); got != want || got == "" {
+		want, _ := shownAt(1400, "#s="+corepath.LessonOf(x).ID).Course.Onward()
+		if got, _ := p.Course.Onward(); got != want || got == "" {
 			t.Errorf("%s leads to %q, but its lesson leads to %q", x.ID, got, want)
 		}
 	}
@@ -61,7 +62,7 @@ func TestAnExerciseStatesItsGoalExplainsItsSolutionAndLeadsOn(t *testing.T) {
 			if stop.Exercise == nil {
 				continue
 			}
-			if link, _ := shownAt(1400, player.StopHash(stop, plan.ID).String()).Onward(); !strings.Contains(link, "of=") {
+			if link, _ := shownAt(1400, "#p=play&ex="+stop.Exercise.ID+"&of="+plan.ID).Course.Onward(); !strings.Contains(link, "of=") {
 				t.Errorf("%s leaves the plan %s for %q", stop.Exercise.ID, plan.ID, link)
 			}
 		}
@@ -69,10 +70,10 @@ func TestAnExerciseStatesItsGoalExplainsItsSolutionAndLeadsOn(t *testing.T) {
 }
 
 func TestTheEditorOfAnExerciseWarnsOfAnErrorThatGoWouldDiscard(t *testing.T) {
-	x := shownAt(1400, "#ex=follow-the-child").Head.Exercise
+	x := shownAt(1400, "#ex=follow-the-child").Head().Exercise
 	for code, want := range map[string]bool{"r.Status().Update(ctx, w)": true, "_ = r.Status().Update(ctx, w)": false} {
-		typed := player.LoopAction{Action: loopplay.Type, Value: strings.Replace(x.Fixed(), "Status.Patch w", code, 1)}
-		p := shownAt(1400, "#ex="+x.ID, typed, player.LoopAction{Action: loopplay.Apply})
+		typed := stage.LoopAction{Action: loopplay.Type, Value: strings.Replace(x.Fixed(), "Status.Patch w", code, 1)}
+		p := shownAt(1400, "#ex="+x.ID, typed, stage.LoopAction{Action: loopplay.Apply})
 		if got := strings.Contains(htmlOf(withClass(t, "exercise", viewOf(p).Side)), "Go would discard"); got != want {
 			t.Errorf("%s: got a warning: %v, want %v", code, got, want)
 		}

@@ -10,12 +10,12 @@ import (
 func (p *Page) closeMenuOnClick() {
 	p.listen("click", func(e dom.Event) {
 		isIn := func(selector string) bool { return e.Get("target").Call("closest", selector).Truthy() }
-		if p.mounted && p.router.Figure.MenuOpen && !isIn("#"+stage.MoreID+", .detail") {
+		if p.mounted && p.Figure.MenuOpen && !isIn("#"+stage.MoreID+", .detail") {
 			p.say(stage.ShowMenu{Refocus: isIn("#" + stage.MenuID)})
 		}
 	})
 	p.listen("blur", func(dom.Event) {
-		if p.mounted && p.router.Figure.MenuOpen {
+		if p.mounted && p.Figure.MenuOpen {
 			p.say(stage.ShowMenu{})
 		}
 	})

@@ -17,26 +17,26 @@ func (p *Page) syncGraphs() {
 	// StartPainter fails only after a lost context, which OnLost reports.
 	moveCanvas := func(id string) { _, _ = p.host.StartPainter(id) }
 	page := graphhost.Page{
-		Palette: p.router.Palette(),
+		Palette: p.Palette(),
 		Painter: painter,
-		Unseen:  p.unseen() || p.Share.Open || p.Lookup.Panel != "",
+		Unseen:  p.unseen() || p.Share.State.Open || p.Search.Lookup.Panel != "",
 		Borrow:  moveCanvas,
 		Return: func() {
 			moveCanvas(stage.ID)
 			p.stage.repaint()
 		},
 	}
-	p.homeHost.Offer(p.router.Home, cmp.Or(p.router.Home.Model, p.router.Tour.Whole()), &page)
-	p.router.Tour.Offer(&page, p.dispatch)
-	p.router.Load.Offer(&page, p.dispatch)
-	p.router.Trace.Offer(&page, p.dispatch)
+	p.homeHost.Offer(p.Home, cmp.Or(p.Home.Model, p.Tour.Whole()), &page)
+	p.Tour.Offer(&page, p.dispatch)
+	p.Load.Offer(&page, p.dispatch)
+	p.Trace.Offer(&page, p.dispatch)
 	p.live.graph.offer(&page)
 	p.graphs.Sync(page)
 }
 
 // tellClass shares a change that a graph has handled by itself.
 func (p *Page) tellClass() {
-	if p.router.Class.IsPresenter() {
+	if p.Class.IsPresenter() {
 		p.say(class.StateChanged{})
 	}
 }

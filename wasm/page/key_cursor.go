@@ -6,7 +6,6 @@ import (
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/keymark"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // cursorID stands for the button of the keymark.Cursor.
@@ -17,7 +16,7 @@ const cursorID = "cursor"
 func (ov *overlay) cursorLabel() string {
 	key, card := ov.marks.cursor.Key, ""
 	if ov.laid.focused() == cursorID {
-		card = ov.Cards([]string{"key:" + key})[0]
+		card = ov.Inspector.Cards([]string{"key:" + key})[0]
 	}
 	return ov.T("tokens.cursor", "key", cmp.Or(card, text.Visible(key)))
 }
@@ -43,7 +42,7 @@ func (ov *overlay) moveCursor(e dom.Event) dom.Msg {
 }
 
 // withCursor adds the cursor's button if some key in the diagram has no button.
-func (ov *overlay) withCursor(keys []player.Spot, labels []string, size float64) ([]player.Spot, []string) {
+func (ov *overlay) withCursor(keys []keymark.Spot, labels []string, size float64) ([]keymark.Spot, []string) {
 	ov.marks.buttoned = map[string]bool{}
 	for _, spot := range keys {
 		ov.marks.buttoned[keymark.Of(ov.stage.shapes, spot.ID)] = true
@@ -52,10 +51,10 @@ func (ov *overlay) withCursor(keys []player.Spot, labels []string, size float64)
 		delete(ov.marks.buttoned, ov.marks.cursor.Key)
 	}
 	body := ov.marks.cursor.Place(ov.stage.shapes, ov.marks.buttoned)
-	opensPlayground := ov.onlyActions && ov.Head != nil && ov.Head.First() // it starts with only its actions
+	opensPlayground := ov.onlyActions && ov.Head() != nil && ov.Head().First() // it starts with only its actions
 	if body == nil || opensPlayground {
 		return keys, labels
 	}
-	spot := player.Spot{ID: cursorID, X0: body.X, Y0: body.Y, X1: body.X + body.W, Y1: body.Y + body.H, Gap: outlineAway + outlined}
+	spot := keymark.Spot{ID: cursorID, X0: body.X, Y0: body.Y, X1: body.X + body.W, Y1: body.Y + body.H, Gap: outlineAway + outlined}
 	return append(keys, grown(spot, size)), append(labels, ov.cursorLabel())
 }

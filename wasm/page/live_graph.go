@@ -12,7 +12,6 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/graphhost"
 	"github.com/informerscope/informerscope/internal/ui/keymark"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // liveGraph paints the Live view's graph on the stage. It implements [graphhost.Guest].
@@ -46,14 +45,14 @@ func (g *liveGraph) leave() { g.look = graphLook{} }
 
 // offer gives the host the graph, if the stage shows it.
 func (g *liveGraph) offer(to *graphhost.Page) {
-	if g.page != nil && g.page.router.Canvas.ShowsGraph() {
+	if g.page != nil && g.page.Canvas.ShowsGraph() {
 		to.Guest, to.StageID, to.Unseen = g, stage.ID, g.page.Window.Hidden
 	}
 }
 
 // NeedsFrames reports whether the graph is shown and moves.
 func (g *liveGraph) NeedsFrames() bool {
-	return g.page.router.Canvas.ShowsGraph() && g.page.LiveScreen().NeedsFrames()
+	return g.page.Canvas.ShowsGraph() && g.page.Live.Model.NeedsFrames()
 }
 
 // Repaint paints the next frame on the page's loop.
@@ -66,7 +65,7 @@ func (g *liveGraph) currentLook() graphLook {
 // next paints the next frame. The buttons over the graph follow with each tick, and after the last frame.
 func (g *liveGraph) next() (render bool) {
 	p := g.page
-	if !p.router.Canvas.ShowsGraph() {
+	if !p.Canvas.ShowsGraph() {
 		return false
 	}
 	g.paint()
@@ -75,9 +74,9 @@ func (g *liveGraph) next() (render bool) {
 	} else if p.overlay.marks.key != "" {
 		p.overlay.drawRings()
 		id := "key:" + p.overlay.marks.key
-		hasTooltip := id == p.overlay.pointer.id && p.Card != ""
-		if hasTooltip && p.Card != p.Cards([]string{id})[0] {
-			p.take(player.Hover{ID: id})
+		hasTooltip := id == p.overlay.pointer.id && p.Inspector.Card != ""
+		if hasTooltip && p.Inspector.Card != p.Inspector.Cards([]string{id})[0] {
+			p.take(stage.Hover{ID: id})
 		}
 	}
 	return false
@@ -85,10 +84,10 @@ func (g *liveGraph) next() (render bool) {
 
 func (g *liveGraph) paint() {
 	p := g.page
-	p.take(player.Forward{Msg: live.Animate{Sparse: p.stage.painter == nil}})
+	p.take(live.Animate{Sparse: p.stage.painter == nil})
 	look := g.currentLook()
 	w, h := live.GraphSize(look.boxW, look.boxH, p.Unit())
-	f := p.LiveScreen().Frame(w, h)
+	f := p.Live.Model.Frame(w, h)
 	isSame := look == g.look && f.RestsLike(p.stage.layers) && slices.EqualFunc(f.Passing, g.passing, isSameToken)
 	if !isSame {
 		g.look, g.passing = look, append(g.passing[:0], f.Passing...)
@@ -125,7 +124,7 @@ func isRowLink(id string) bool { return strings.HasPrefix(id, flow.RowPrefix) ||
 // clearUnconnectedLive empties the stage while Live has nothing to show. The last lesson's diagram would pass for
 // the cluster.
 func (p *Page) clearUnconnectedLive() {
-	if p.Live == nil || len(p.stage.shapes) == 0 || p.router.Canvas.Shown() != nil {
+	if p.Live.Model == nil || len(p.stage.shapes) == 0 || p.Canvas.Shown() != nil {
 		return
 	}
 	p.live.graph.leave()

@@ -78,7 +78,7 @@ func (ov *overlay) markAs(key, name string) {
 	}
 	ov.marks.key, ov.marks.name = key, name
 	ov.drawMarks()
-	ov.showCard(ov.Card)
+	ov.showCard(ov.Inspector.Card)
 }
 
 // refreshMarks follows a change of the diagram, the caption or the timeline.
@@ -91,8 +91,8 @@ func (ov *overlay) refreshMarks() {
 func (ov *overlay) drawMarks() {
 	key := ov.marks.key
 	var bands []draw.Shape
-	if legend := ov.router.Canvas.Legend(); legend != nil && key != "" {
-		bands = keymark.Bands(ov.router.Scrubber.Shapes, key, legend.Ink(key))
+	if legend := ov.Canvas.Legend(); legend != nil && key != "" {
+		bands = keymark.Bands(ov.Scrubber.Shapes, key, legend.Ink(key))
 	}
 	ov.drawRings()
 	ov.marks.timeline.show(stage.ScrubID, bands, svgwriter.Options{W: ov.marks.timelineW, H: ov.marks.timelineH}, ov.Palette())

@@ -8,7 +8,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/keymark"
 )
 
 func TestCaptionsUseTheColoursOfTheDiagram(t *testing.T) {
@@ -24,14 +25,14 @@ func TestCaptionsUseTheColoursOfTheDiagram(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			p, _ := inBrowser(t, map[string]any{}, link)
-			pic, _ := p.Picture()
+			pic, _ := p.Canvas.Picture()
 			tokens := 0
 			for _, s := range pic.Shapes {
 				if !diagram.IsBody(&s) {
 					continue
 				}
 				tokens++
-				if ink := p.router.Canvas.Legend().Ink(s.Key); s.Fill != ink && s.Stroke != ink {
+				if ink := p.Canvas.Legend().Ink(s.Key); s.Fill != ink && s.Stroke != ink {
 					t.Errorf("%s: %s is %v in the caption, but %v in the diagram", link, s.Key, ink, s.Fill)
 				}
 			}
@@ -45,8 +46,8 @@ func TestCaptionsUseTheColoursOfTheDiagram(t *testing.T) {
 func TestATokenInAComparisonDescribesItsOwnColumn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p, _ := inBrowser(t, map[string]any{}, "#p=play&set=queue:priority&compare=all&z=Add+a%3BAdd+b+prio=3")
-		pic, _ := p.Picture()
-		got := p.Cards(idsOf(player.Spots(pic.Shapes)))
+		pic, _ := p.Canvas.Picture()
+		got := p.Inspector.Cards(idsOf(keymark.Spots(pic.Shapes)))
 		slices.Sort(got)
 		want := []string{
 			"client-go: a · position 1 in the queue", "client-go: b · position 2 in the queue",
@@ -55,8 +56,8 @@ func TestATokenInAComparisonDescribesItsOwnColumn(t *testing.T) {
 		if !slices.Equal(got, want) {
 			t.Errorf("the cards are %q, want %q", got, want)
 		}
-		p.Player.Update(time.Now(), player.PickToken{ID: "key:b|priority"})
-		if text := p.router.Panels.Inspected().TextContent(); !strings.HasPrefix(text, "b, priority") || !strings.Contains(text, "1st") {
+		p.Router.Update(time.Now(), stage.PickToken{ID: "key:b|priority"})
+		if text := p.Panels.Inspected().TextContent(); !strings.HasPrefix(text, "b, priority") || !strings.Contains(text, "1st") {
 			t.Errorf("the inspector says %q", text)
 		}
 	})

@@ -27,7 +27,7 @@ func TestAControllersCaptionSaysTheOutcome(t *testing.T) {
 			"Widget `web` now has `spec.replicas: 9`. **Reconcile creates 7 Pod objects.** Reconcile sets `status.ready: 9` on Widget `web`."},
 	} {
 		p := shownAt(1400, sampleLink+"&z="+url.QueryEscape("run until idle; "+c.commands))
-		if _, _, got := p.Headline(); got != c.want {
+		if _, _, got := p.Mode().Headline(); got != c.want {
 			t.Errorf("%s:\n got %s\nwant %s", c.commands, got, c.want)
 		}
 	}
@@ -50,7 +50,7 @@ controller widget {
 }`
 	const want = "Widget `db` was marked for deletion. **Reconcile removes the last finalizer, which deletes Widget `db`.**"
 	p := shownAt(1400, "#p=play&program="+url.QueryEscape(program)+"&z=run+until+idle;kubectl+delete+Widget+db;run+until+idle")
-	if _, _, got := p.Headline(); got != want {
+	if _, _, got := p.Mode().Headline(); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
@@ -59,7 +59,7 @@ func TestAFailedTestIsHeadedByItsFailure(t *testing.T) {
 	const want = "**The test fails. The number of Pod objects should be 2 to 3, but it is 5.**"
 	b := openTab(exerciseLink)
 	b.applyProgram()
-	if _, _, got := b.page.Headline(); got != want {
+	if _, _, got := b.page.Mode().Headline(); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }

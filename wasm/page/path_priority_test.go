@@ -6,9 +6,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 var priorityWords = regexp.MustCompile(`(?i).{0,40}(priorit|优先级|[−-]100\b).{0,40}`)
@@ -20,7 +21,7 @@ func shownPriority(p *Page) string {
 		shown += said + "\n"
 		return tag != "dialog"
 	})
-	picture, _ := p.Picture()
+	picture, _ := p.Canvas.Picture()
 	for _, shape := range picture.Shapes {
 		for _, run := range shape.Runs {
 			shown += run.Text + "\n"
@@ -43,9 +44,9 @@ func TestThePathShowsNoPriority(t *testing.T) {
 			p := shownAt(1366, "#p=course", laptop)
 			for _, moment := range moments {
 				link := "#motion=none&s=" + l.ID + "&lang=" + lang + "&" + moment
-				p.Update(time.Time{}, player.Opened{Hash: link})
+				p.Update(time.Time{}, screen.Opened{Hash: link})
 				for _, tab := range []string{loopplay.StateTab, loopplay.WhyTab} {
-					p.Update(time.Time{}, player.ShowSide{Tab: tab})
+					p.Update(time.Time{}, stage.ShowSide{Tab: tab})
 					if found := shownPriority(p); found != "" {
 						t.Errorf("%s, tab %s: the screen shows %q", link, tab, found)
 					}
@@ -56,11 +57,11 @@ func TestThePathShowsNoPriority(t *testing.T) {
 }
 
 func TestABranchStillShowsTheLowPriority(t *testing.T) {
-	p := shownAt(1366, "#motion=none&s=reconcile-result&step=1", laptop, player.ShowSide{Tab: loopplay.StateTab})
+	p := shownAt(1366, "#motion=none&s=reconcile-result&step=1", laptop, stage.ShowSide{Tab: loopplay.StateTab})
 	for !regexp.MustCompile(`priority −100`).MatchString(shownPriority(p)) {
-		if p.Ended() {
+		if p.Lesson.Ended() {
 			t.Fatal("no step shows the priority of a key from the initial list")
 		}
-		p.Update(time.Time{}, player.Seek{N: p.Head.Step + 1})
+		p.Update(time.Time{}, stage.Seek{N: p.Head().Step + 1})
 	}
 }

@@ -7,8 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/ui/dom"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // tickedRows returns the ids of the lessons and the pages whose rows have a tick.
@@ -35,8 +36,8 @@ func TestAReaderOfAnOlderPathKeepsEveryTick(t *testing.T) {
 	}
 	stored := strings.TrimSpace(string(file))
 	kept := map[string]string{"informerscope.done": stored}
-	p := newPage(Host{}, player.New(player.Env{Text: words, Kept: func(name string) string { return kept[name] }}))
-	for _, m := range []player.Msg{laptop, player.Opened{Hash: "#p=course"}, player.Started{}} {
+	p := newPage(Host{}, router.New(screen.Env{Text: words, Kept: func(name string) string { return kept[name] }}))
+	for _, m := range []screen.Msg{laptop, screen.Opened{Hash: "#p=course"}, router.Started{}} {
 		p.Update(time.Time{}, m)
 	}
 	want := []string{"conflict", "control-loop", "dirty-and-processing", "duplicate-children", "finalizers", "first-light", "lab", "owns",
@@ -48,11 +49,11 @@ func TestAReaderOfAnOlderPathKeepsEveryTick(t *testing.T) {
 		t.Errorf("the course continues with %q, want the tour", got)
 	}
 
-	p.router.Course.CompleteTour()
+	p.Course.CompleteTour()
 	if got := tickedRows(p.view()); len(got) != len(want)+1 || !slices.Contains(got, "tour") {
 		t.Errorf("after the tour, the course ticks %v", got)
 	}
-	if got := p.Progress().String(); strings.Replace(got, " s.tour", "", 1) != stored || got == stored {
+	if got := p.Course.Progress().String(); strings.Replace(got, " s.tour", "", 1) != stored || got == stored {
 		t.Errorf("after the tour, the progress is %q, want the stored words and s.tour", got)
 	}
 }

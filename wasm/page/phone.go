@@ -21,7 +21,7 @@ type above struct {
 
 // leaveRoom tells the style how much stands above the picture.
 func (p *Page) leaveRoom() {
-	if p.Layout() != "phone" || p.router.IsStreaming() { // the Live view's headline has a fixed height
+	if p.Layout() != "phone" || p.IsStreaming() { // the Live view's headline has a fixed height
 		return
 	}
 	doc := browser.Window().Get("document")
@@ -43,11 +43,11 @@ func (p *Page) leaveRoom() {
 // attendeeClasses returns the classes of an attendee's phone (class.css), each after a space. The Live view and an
 // exercise with an editor keep their own layouts.
 func (p *Page) attendeeClasses() string {
-	if !p.router.AttendsOnPhone() {
+	if !p.AttendsOnPhone() {
 		return ""
 	}
-	isScripted := p.Hash.Stage() && p.Head != nil && !p.router.IsStreaming()
-	if isScripted && !p.Head.Fixing() {
+	isScripted := p.Hash.Stage() && p.Head() != nil && !p.IsStreaming()
+	if isScripted && !p.Head().Fixing() {
 		return " attendee graph-first"
 	}
 	return " attendee"
@@ -56,14 +56,14 @@ func (p *Page) attendeeClasses() string {
 // stageRatio returns the ratio of height to width that the Indexer or a close-up needs on a phone to show all its
 // items, or "0" if the usual stage is enough. The page scrolls, so long names need not push out anything.
 func (p *Page) stageRatio() string {
-	isAloneOnPhone := p.Layout() == "phone" && p.Head != nil && p.Compared() == nil
+	isAloneOnPhone := p.Layout() == "phone" && p.Head() != nil && p.Comparison.Names() == nil
 	canGrow := p.Plan() == scene.Store || viewname.Around(p.Plan()) != p.Plan()
-	if !isAloneOnPhone || !canGrow || p.router.IsStreaming() { // an event must not resize the stage
+	if !isAloneOnPhone || !canGrow || p.IsStreaming() { // an event must not resize the stage
 		return "0"
 	}
 	v := scene.View{Plan: p.Plan(), Layout: scene.Phone, Text: p.T}
 	w, usual := v.Size()
-	if h := p.Head.Line.FullHeight(v); h > usual {
+	if h := p.Head().Line.FullHeight(v); h > usual {
 		return strconv.FormatFloat((h+4*scene.Margin)/w, 'f', 3, 64)
 	}
 	return "0"

@@ -1,9 +1,9 @@
 package page
 
 import (
+	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/browser"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // printDelay is how long the browser has to start printing, in ms.
@@ -22,7 +22,7 @@ func (p *Page) print() {
 		browser.Window().Call("removeEventListener", "beforeprint", listener)
 		listener.Release()
 		if !started {
-			p.say(player.PrintIgnored{})
+			p.say(router.PrintIgnored{})
 		}
 	}, printDelay)
 }

@@ -7,44 +7,45 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 const beforeQuestion = "#s=three-adds-one-job&step=2"
 
 // asking returns a page whose question was opened by the right arrow key.
-func asking(t *testing.T, link string, size player.Resized) *Page {
+func asking(t *testing.T, link string, size router.Resized) *Page {
 	t.Helper()
 	p := shownAt(size.W, link, size)
-	if p.Update(time.Time{}, player.Key{Name: "ArrowRight"}); !p.QuestionOpen() {
+	if p.Update(time.Time{}, screen.Key{Name: "ArrowRight"}); !p.QuestionOpen() {
 		t.Fatalf("%s asks nothing", link)
 	}
 	return p
 }
 
 func TestOnlySkipPassesAQuestion(t *testing.T) {
-	accidents := []player.Msg{
-		player.Key{Name: "ArrowRight"}, player.Key{Name: "PageDown"}, player.Key{Name: " "},
+	accidents := []screen.Msg{
+		screen.Key{Name: "ArrowRight"}, screen.Key{Name: "PageDown"}, screen.Key{Name: " "},
 		stage.Next{}, stage.Swiped(-200, 0, time.Millisecond), stage.Toggle{},
 	}
 	for _, link := range []string{beforeQuestion, beforeQuestion + "&embed=1&predict=1", "#s=control-loop&step=5"} {
-		for _, size := range []player.Resized{laptop, {W: 390, H: 844}, {W: 640, H: 360}} {
+		for _, size := range []router.Resized{laptop, {W: 390, H: 844}, {W: 640, H: 360}} {
 			p := asking(t, link, size)
-			step := p.Head.Step
+			step := p.Head().Step
 			for _, m := range accidents {
-				if p.Update(time.Time{}, m); !p.QuestionOpen() || p.Head.Step != step || p.Head.Playing {
+				if p.Update(time.Time{}, m); !p.QuestionOpen() || p.Head().Step != step || p.Head().Playing {
 					t.Fatalf("%s at %.0f px: %#v leaves the question", link, size.W, m)
 				}
 			}
 			if !slices.Contains(visibleControls(p), "button:skip-question") {
 				t.Errorf("%s at %.0f px has no button that skips", link, size.W)
 			}
-			if p.Update(time.Time{}, player.Key{Name: "0"}); p.Head.Step != step+1 || !strings.HasPrefix(p.Heard(), "Answer: ") {
-				t.Errorf("%s at %.0f px: 0 leads to step %d and announces %q", link, size.W, p.Head.Step, p.Heard())
+			if p.Update(time.Time{}, screen.Key{Name: "0"}); p.Head().Step != step+1 || !strings.HasPrefix(p.Mode().Heard(), "Answer: ") {
+				t.Errorf("%s at %.0f px: 0 leads to step %d and announces %q", link, size.W, p.Head().Step, p.Mode().Heard())
 			}
 		}
 	}
@@ -53,13 +54,13 @@ func TestOnlySkipPassesAQuestion(t *testing.T) {
 func TestAPresenterSkipsWithAPressButNotWithAHeldKeyOrPlay(t *testing.T) {
 	for _, key := range []string{"ArrowRight", "PageDown"} {
 		p := asking(t, beforeQuestion+"&present=1", laptop)
-		for _, m := range []player.Msg{player.Key{Name: key, Repeat: true}, stage.Toggle{}} {
+		for _, m := range []screen.Msg{screen.Key{Name: key, Repeat: true}, stage.Toggle{}} {
 			if p.Update(time.Time{}, m); !p.QuestionOpen() {
 				t.Errorf("%#v skips the question", m)
 			}
 		}
-		if p.Update(time.Time{}, player.Key{Name: key}); p.Head.Step != 3 {
-			t.Errorf("%s leads to step %d, want 3", key, p.Head.Step)
+		if p.Update(time.Time{}, screen.Key{Name: key}); p.Head().Step != 3 {
+			t.Errorf("%s leads to step %d, want 3", key, p.Head().Step)
 		}
 	}
 }
@@ -72,8 +73,8 @@ func TestEveryQuestionAndItsResultAreAnnounced(t *testing.T) {
 			options := q.Lesson.Options(lang, q.Gate.ID)
 			wantHeard := func(parts ...string) {
 				for _, part := range parts {
-					if !strings.Contains(p.Heard(), text.Plain(part)) {
-						t.Errorf("%s announces %q, want %q in it", link, p.Heard(), part)
+					if !strings.Contains(p.Mode().Heard(), text.Plain(part)) {
+						t.Errorf("%s announces %q, want %q in it", link, p.Mode().Heard(), part)
 					}
 				}
 			}
@@ -81,15 +82,15 @@ func TestEveryQuestionAndItsResultAreAnnounced(t *testing.T) {
 			for position, option := range q.Gate.Order() {
 				wantHeard(fmt.Sprint(position+1) + p.T("join.colon") + options[option])
 			}
-			p.Update(time.Time{}, player.Answer{Option: 1})
-			wantHeard(p.T("lesson.wrong"), options[0], q.Lesson.Why(lang, q.Gate.ID, 1), p.router.Lesson.Tale())
+			p.Update(time.Time{}, quiz.Answer{Option: 1})
+			wantHeard(p.T("lesson.wrong"), options[0], q.Lesson.Why(lang, q.Gate.ID, 1), p.Lesson.Tale())
 		}
 	}
 }
 
 // contentsOf returns the lines of the diagram's text alternative.
 func contentsOf(p *Page) (lines []string) {
-	visit(p.router.Canvas.TextAlternative(), func(tag string, _ map[string]string, line string) bool {
+	visit(p.Canvas.TextAlternative(), func(tag string, _ map[string]string, line string) bool {
 		if tag == "" {
 			lines = append(lines, line)
 		}
@@ -108,7 +109,7 @@ func TestTheTextAlternativeHasWhatALessonAsserts(t *testing.T) {
 		}
 		p := shownAt(laptop.W, "#view=all&s="+l.ID, laptop)
 		for step, item := range l.Items {
-			p.Update(time.Time{}, player.Seek{N: step})
+			p.Update(time.Time{}, stage.Seek{N: step})
 			lines := contentsOf(p)
 			for _, expect := range item.Expect {
 				for _, want := range expect.Wants {

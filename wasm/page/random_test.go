@@ -14,12 +14,14 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/screen/router"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 var userSeeds = flag.Int("seeds", 150, "number of random users in TestRandomUsersNeverStopTheApp")
@@ -51,7 +53,7 @@ func TestRandomUsersNeverStopTheApp(t *testing.T) {
 
 // entryLinks returns groups of links: one for each screen, and more for the screens with many states.
 func entryLinks() (groups [][]string) {
-	for _, name := range slices.Sorted(maps.Keys(openTab("#").page.router.Screens)) {
+	for _, name := range slices.Sorted(maps.Keys(openTab("#").page.Screens)) {
 		groups = append(groups, []string{"#p=" + name})
 	}
 	var lessons, exercises, edited, programs, known []string
@@ -130,7 +132,7 @@ func (u *randomUser) act() {
 	case n < 96:
 		u.file = oneOf(u, areaTexts)
 		u.note("open the file %q", u.file)
-		u.send(player.FileChosen{Name: "mine.iq", Size: len(u.file)})
+		u.send(files.FileChosen{Name: "mine.iq", Size: len(u.file)})
 	case n < 97:
 		u.note("look at another tab")
 		u.send(effect.Hidden{On: true}, effect.Hidden{})
@@ -174,7 +176,7 @@ func (u *randomUser) pressKey() {
 		return
 	}
 	u.note("press %q", name)
-	k := player.Key{Dialog: u.dialog}
+	k := screen.Key{Dialog: u.dialog}
 	name, k.Shift = strings.CutPrefix(name, "Shift+")
 	name, k.Alt = strings.CutPrefix(name, "Alt+")
 	k.Name, k.Ctrl = strings.CutPrefix(name, "Ctrl+")
@@ -185,13 +187,13 @@ func (u *randomUser) pressKey() {
 }
 
 func (u *randomUser) clickDiagram() {
-	stage := &u.page.stage
+	painted := &u.page.stage
 	if u.dialog != "" || !u.page.Hash.Stage() {
 		return
 	}
-	hit := draw.Hit(stage.shapes, u.Float64()*stage.w, u.Float64()*stage.h)
+	hit := draw.Hit(painted.shapes, u.Float64()*painted.w, u.Float64()*painted.h)
 	u.note("click %q in the diagram", hit)
-	u.send(player.Hover{ID: hit}, player.Click{Hit: hit})
+	u.send(stage.Hover{ID: hit}, stage.Click{Hit: hit})
 }
 
 // reachable returns the links and the other controls that the user can reach. A dialog covers the page.

@@ -4,7 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/share"
 )
 
 func TestGoingBackToACallClosesShare(t *testing.T) {
@@ -28,8 +29,8 @@ func TestTheSnippetOfOneFileOpensTheCurrentStep(t *testing.T) {
 		{"#s=owns", 99, `src="owns.html"`},
 		{"#p=start&step=2", 99, `src="start.html#step=2"`},
 	} {
-		p := shownAt(1400, c.link, player.OpenShare{}, player.FilmTo{N: c.to})
-		if _, snippet, _ := p.router.Share.StandaloneOffer(); !strings.Contains(snippet, c.want) {
+		p := shownAt(1400, c.link, screen.OpenShare{}, share.FilmTo{N: c.to})
+		if _, snippet, _ := p.Share.StandaloneOffer(); !strings.Contains(snippet, c.want) {
 			t.Errorf("%s up to step %d: %s, want %s", c.link, c.to, snippet, c.want)
 		}
 	}

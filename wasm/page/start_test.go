@@ -7,8 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // parsedLessons returns the ids of the lessons that Find returns without the allocations of parsing. It parses the others.
@@ -61,8 +62,8 @@ func TestAPageParsesOnlyTheLessonsThatItNeeds(t *testing.T) {
 				}
 				return
 			}
-			p := newPage(Host{}, player.New(player.Env{Text: words, Kept: withProgress}))
-			for _, m := range []player.Msg{player.Resized{W: 1280, H: 800, BoxW: 900, BoxH: 500}, player.Opened{Hash: c.link}, player.Started{}} {
+			p := newPage(Host{}, router.New(screen.Env{Text: words, Kept: withProgress}))
+			for _, m := range []screen.Msg{router.Resized{W: 1280, H: 800, BoxW: 900, BoxH: 500}, screen.Opened{Hash: c.link}, router.Started{}} {
 				p.Update(time.Time{}, m)
 			}
 			htmlOf(p.view())

@@ -18,13 +18,15 @@ import (
 	"github.com/informerscope/informerscope/internal/listing/extract"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/editor"
+	"github.com/informerscope/informerscope/internal/screen/files"
+	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/live/feed"
+	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/graphhost"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // tab runs the whole page as a browser's tab does, with a history, a storage, timers and modal dialogs.
@@ -34,7 +36,7 @@ type tab struct {
 	storage map[string]string // which all tabs share
 	session map[string]string
 	isFull  bool // storage refuses new text
-	size    player.Resized
+	size    router.Resized
 	now     time.Time
 	file    string // the content of every file
 
@@ -49,12 +51,12 @@ type loaded struct {
 	dialog  string            // the id of the open dialog
 	refused map[string]string // by the storage
 	timers  map[string]time.Time
-	replies []player.Msg // not yet delivered
+	replies []screen.Msg // not yet delivered
 	tasks   []func() bool
 	later   []func()
 }
 
-var windowSizes = []player.Resized{
+var windowSizes = []router.Resized{
 	{W: 1366, H: 768, BoxW: 1000, BoxH: 480},
 	{W: 1000, H: 900, BoxW: 960, BoxH: 500},
 	{W: 640, H: 360, BoxW: 630, BoxH: 240},
@@ -73,11 +75,11 @@ func (b *tab) newTab(link string) *tab {
 func (b *tab) address() string { return b.history[b.at] }
 
 func (b *tab) reload() {
-	env := player.Env{Text: words, Base: "https://example.com/", Kept: func(name string) string { return cmp.Or(b.refused[name], b.storage[name], b.session[name]) }}
-	b.loaded = loaded{page: newPage(Host{Transport: offline{}}, player.New(env)), timers: map[string]time.Time{}, refused: map[string]string{}}
+	env := screen.Env{Text: words, Base: "https://example.com/", Kept: func(name string) string { return cmp.Or(b.refused[name], b.storage[name], b.session[name]) }}
+	b.loaded = loaded{page: newPage(Host{Transport: offline{}}, router.New(env)), timers: map[string]time.Time{}, refused: map[string]string{}}
 	b.page.loop = b
 	b.page.heard = b.post
-	b.send(player.Preferred{Prefs: player.Prefs{Lang: "en"}}, b.size, player.Opened{Hash: b.address()}, player.Started{})
+	b.send(router.Preferred{Prefs: screen.Prefs{Lang: "en"}}, b.size, screen.Opened{Hash: b.address()}, router.Started{})
 }
 
 // visit follows a link.
@@ -89,14 +91,14 @@ func (b *tab) visit(link string) {
 // travel goes back or forward in the history.
 func (b *tab) travel(by int) {
 	b.at = min(max(b.at+by, 0), len(b.history)-1)
-	b.send(player.Opened{Hash: b.address()})
+	b.send(screen.Opened{Hash: b.address()})
 }
 
 // Dispatch and Defer implement scheduler.
 func (b *tab) Dispatch(f func() bool) { b.tasks = append(b.tasks, f) }
 func (b *tab) Defer(f func())         { b.later = append(b.later, f) }
 
-func (b *tab) post(m player.Msg) {
+func (b *tab) post(m screen.Msg) {
 	b.Dispatch(func() (render bool) {
 		for _, e := range b.page.Update(b.now, m) {
 			_, isRender := e.(effect.Render)
@@ -108,7 +110,7 @@ func (b *tab) post(m player.Msg) {
 }
 
 // send handles messages and all that follows from them at once, and renders the page.
-func (b *tab) send(messages ...player.Msg) {
+func (b *tab) send(messages ...screen.Msg) {
 	for _, m := range messages {
 		b.post(m)
 	}
@@ -136,8 +138,8 @@ func (b *tab) render() {
 	b.root = b.page.view()
 	b.mount(b.root)
 	var offer graphhost.Page
-	b.page.homeHost.Offer(b.page.router.Home, b.page.router.Home.Model, &offer)
-	b.page.router.Load.Offer(&offer, b.Dispatch)
+	b.page.homeHost.Offer(b.page.Home, b.page.Home.Model, &offer)
+	b.page.Load.Offer(&offer, b.Dispatch)
 	b.graph = offer.Graph
 	b.page.graphs.Sync(offer)
 	for _, f := range drain(&b.later) {
@@ -164,14 +166,14 @@ func (b *tab) mount(n *dom.Node) {
 	}
 }
 
-func (b *tab) carry(e player.Effect) {
+func (b *tab) carry(e effect.Shell) {
 	switch e := e.(type) {
 	case effect.Save:
 		b.history[b.at] = e.Hash
 	case effect.Visit:
 		b.at++
 		b.history = append(b.history[:b.at], e.Hash)
-		b.post(player.Opened{Hash: e.Hash})
+		b.post(screen.Opened{Hash: e.Hash})
 	case effect.Keep:
 		b.keep(e)
 	case effect.Timer:
@@ -211,44 +213,44 @@ func (b *tab) keep(e effect.Keep) {
 	}
 }
 
-func (b *tab) repliesTo(e player.Effect) []player.Msg {
-	read := func(n int, name, text string) []player.Msg {
-		f, err := player.ReadFile(name, text, nil)
-		return []player.Msg{player.FileRead{N: n, Name: name, File: f, Err: err}}
+func (b *tab) repliesTo(e effect.Shell) []screen.Msg {
+	read := func(n int, name, text string) []screen.Msg {
+		f, err := files.ReadFile(name, text, nil)
+		return []screen.Msg{files.FileRead{N: n, Name: name, File: f, Err: err}}
 	}
 	switch e := e.(type) {
 	case effect.Read:
 		return read(e.N, "mine.iq", b.file)
-	case player.Fetch:
+	case files.Fetch:
 		return read(e.N, e.Name, b.file)
-	case player.Unpack:
+	case files.Unpack:
 		text, _ := base64.RawURLEncoding.DecodeString(e.Text)
 		return read(e.N, e.Name(), string(text))
 	case editor.Compress:
-		return []player.Msg{editor.Compressed{N: e.N, Text: base64.RawURLEncoding.EncodeToString([]byte(e.Text))}}
+		return []screen.Msg{editor.Compressed{N: e.N, Text: base64.RawURLEncoding.EncodeToString([]byte(e.Text))}}
 	case effect.Copy:
-		return []player.Msg{player.Copied{OK: true}}
+		return []screen.Msg{share.Copied{OK: true}}
 	case effect.Download:
 		if e.PNG {
-			return []player.Msg{player.Painted{OK: true}}
+			return []screen.Msg{share.Painted{OK: true}}
 		}
 	case effect.Shoot:
 		e.Next()
-		return []player.Msg{player.FilmAt{N: e.N, Done: 1}, player.FilmMade{N: e.N}}
+		return []screen.Msg{share.FilmAt{N: e.N, Done: 1}, share.FilmMade{N: e.N}}
 	case effect.Get:
 		got := effect.Got{Run: e.Run, Gen: e.Gen, What: e.What, Code: 404}
 		if body := served(e.What); body != nil {
 			got.Code, got.Body = 200, body
 		}
-		return []player.Msg{got}
+		return []screen.Msg{got}
 	case effect.Watch:
-		event := func(kind string, rv int, metadata string) player.Msg {
+		event := func(kind string, rv int, metadata string) screen.Msg {
 			frame := fmt.Appendf(nil, `{"type":%q,"object":{"metadata":{"resourceVersion":"%d",%s}}}`, kind, rv, metadata)
-			return player.WatchFrame{Run: e.Run, Gen: e.Gen, Frame: frame}
+			return live.WatchFrame{Run: e.Run, Gen: e.Gen, Frame: frame}
 		}
 		const pod = `"name":"p1","namespace":"shop","uid":"u1"`
-		return []player.Msg{
-			player.WatchOpened{Run: e.Run, Gen: e.Gen},
+		return []screen.Msg{
+			live.WatchOpened{Run: e.Run, Gen: e.Gen},
 			event("ADDED", 1, pod),
 			event("BOOKMARK", 2, `"annotations":{"k8s.io/initial-events-end":"true"}`),
 			event("MODIFIED", 3, pod),
@@ -263,7 +265,7 @@ func (b *tab) repliesTo(e player.Effect) []player.Msg {
 func served(what string) []byte {
 	switch {
 	case what == "info":
-		return openLive()[0].(player.Got).Body
+		return openLive()[0].(effect.Got).Body
 	case what == share.StandaloneWhat && !testing.Short(): // an export can take seconds
 		return []byte(standalone.Assets{}.String())
 	case what == stage.ListingsWhat && runtime.GOOS != "js": // it needs the go command
@@ -305,7 +307,7 @@ func (b *tab) wait(d time.Duration) {
 	b.send(drain(&b.replies)...)
 	if b.page.motion.moving() {
 		b.page.motion.end()
-		b.send(player.Arrived{})
+		b.send(stage.Arrived{})
 	}
 	if b.graph != nil {
 		if b.graph.NeedsFrames() {

@@ -11,9 +11,13 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course"
 	"github.com/informerscope/informerscope/internal/screen/drafts"
+	"github.com/informerscope/informerscope/internal/screen/editor"
+	"github.com/informerscope/informerscope/internal/screen/files"
+	"github.com/informerscope/informerscope/internal/screen/playground"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/domtest"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // These tests use several tabs of one browser.
@@ -28,7 +32,7 @@ func (b *tab) finishLesson(id string) {
 func (b *tab) wantLessons(t *testing.T, want ...string) {
 	t.Helper()
 	var got []string
-	for id := range b.newTab("#p=course").page.Progress().Lessons {
+	for id := range b.newTab("#p=course").page.Course.Progress().Lessons {
 		got = append(got, id)
 	}
 	if slices.Sort(got); !slices.Equal(got, want) {
@@ -78,18 +82,18 @@ func (b *tab) wantDrafts(t *testing.T, want ...string) {
 // typeKeys appends to the editor's text, key by key.
 func (b *tab) typeKeys(keys string) {
 	for _, key := range keys {
-		b.send(player.Typed{Text: b.page.Edit.Text + string(key)})
+		b.send(editor.Typed{Text: b.page.Editor.Model.Text + string(key)})
 	}
 }
 
 func (b *tab) typeAnew(keys string) {
-	b.send(player.Typed{})
+	b.send(editor.Typed{})
 	b.typeKeys(keys)
 }
 
 func (b *tab) wantText(t *testing.T, text, translation string) {
 	t.Helper()
-	if got := b.page.Edit; got.Text != text || got.Prose != translation {
+	if got := b.page.Editor.Model; got.Text != text || got.Prose != translation {
 		t.Errorf("the editor has %q and %q, want %q and %q", got.Text, got.Prose, text, translation)
 	}
 }
@@ -124,9 +128,9 @@ func TestTabsShareAnAttemptAtAQuiz(t *testing.T) {
 	b, deaf := a.newTab(link), a.newTab(link)
 	a.send(quizzed(0, 1, 0)...)
 	b.send(screen.StorageChanged{})
-	deaf.send(player.Answer{Option: 1})
+	deaf.send(quiz.Answer{Option: 1})
 	for name, tab := range map[string]*tab{"open": b, "outdated": deaf, "new": a.newTab(link)} {
-		if got := tab.page.Quiz.Picked; !slices.Equal(got, []int{0, 1, 0}) {
+		if got := tab.page.Quiz.Model.Picked; !slices.Equal(got, []int{0, 1, 0}) {
 			t.Errorf("the %s tab has the answers %v", name, got)
 		}
 	}
@@ -134,7 +138,7 @@ func TestTabsShareAnAttemptAtAQuiz(t *testing.T) {
 	b.send(course.ForgetAll{})
 	a.send(screen.StorageChanged{})
 	a.send(quizzed(1)...)
-	if got := a.newTab(link).page.Quiz.Picked; !slices.Equal(got, []int{1}) {
+	if got := a.newTab(link).page.Quiz.Model.Picked; !slices.Equal(got, []int{1}) {
 		t.Errorf("after a reset and one answer, the answers are %v", got)
 	}
 }
@@ -161,7 +165,7 @@ func TestTwoEditorsKeepBothTexts(t *testing.T) {
 func TestAnOpenEditorKeepsTheTextThatAnotherTabChanges(t *testing.T) {
 	a := openTab(editorLink)
 	a.typeAnew("Add one")
-	a.newTab(editorLink).send(player.Typed{Text: "Add two"})
+	a.newTab(editorLink).send(editor.Typed{Text: "Add two"})
 	a.wantDrafts(t, "Add one", "Add two")
 	a.reload()
 	a.wantText(t, "Add one", "")
@@ -177,9 +181,9 @@ func TestNothingThatReplacesTheTextHidesADraft(t *testing.T) {
 		b.typeKeys("-link")
 	}
 	b.file = "Add dropped"
-	b.send(player.FileChosen{Name: "mine.iq", Size: len(b.file)})
+	b.send(files.FileChosen{Name: "mine.iq", Size: len(b.file)})
 	b.wait(time.Second)
-	b.send(player.Typed{Text: "W1 Get # pasted"})
+	b.send(editor.Typed{Text: "W1 Get # pasted"})
 	b.click(t, "edit-start-over")
 	b.typeAnew("Add typed on")
 
@@ -188,7 +192,7 @@ func TestNothingThatReplacesTheTextHidesADraft(t *testing.T) {
 	b.chooseDraft(t, "first-link")
 	b.wantText(t, "Add first-link", "")
 	b.click(t, "edit-start-over")
-	b.newTab(editorLink).wantText(t, b.page.Edit.Text, "")
+	b.newTab(editorLink).wantText(t, b.page.Editor.Model.Text, "")
 }
 
 func TestTheOldestDraftMakesRoom(t *testing.T) {
@@ -196,7 +200,7 @@ func TestTheOldestDraftMakesRoom(t *testing.T) {
 	var want []string
 	for n := range drafts.Limit + 2 {
 		want = slices.Insert(want, 0, fmt.Sprint("Add k", n))
-		b.send(player.Typed{Text: want[0]})
+		b.send(editor.Typed{Text: want[0]})
 		b.wait(time.Second)
 		b.click(t, "edit-start-over")
 	}
@@ -220,7 +224,7 @@ func TestADeletedDraftStaysDeleted(t *testing.T) {
 
 func TestAnAudienceSeesNoDraftOfAnotherTab(t *testing.T) {
 	a := openTab(editorLink)
-	example := a.page.Edit.Text
+	example := a.page.Editor.Model.Text
 	a.typeAnew("Add private")
 	a.newTab(editorLink+"&present=1").wantText(t, example, "")
 	a.newTab(editorLink+"&embed").wantText(t, example, "")
@@ -270,7 +274,7 @@ func TestFullStorageIsReported(t *testing.T) {
 	b.newTab(editorLink).wantDrafts(t, "Add a · Add bc", "Add a")
 
 	b.isFull = true
-	if b.send(player.Language{To: "en"}); says("storage.refused") {
+	if b.send(router.Language{To: "en"}); says("storage.refused") {
 		t.Error("a setting is reported as lost work")
 	}
 	if b.finishLesson("first-light"); !says("storage.refused") {
@@ -305,7 +309,7 @@ func TestStartOverLeavesAnExercisesCallsAsADraft(t *testing.T) {
 	b.storage["informerscope.exercise.two-hold-a"] = "z=Add+a" // as earlier versions have stored it
 	b.visit(link)
 	b.click(t, "anew")
-	b.send(player.Do{Command: sim.Command{Verb: "Add", Key: "b"}})
+	b.send(playground.RunCommand{Command: sim.Command{Verb: "Add", Key: "b"}})
 	b.chooseDraft(t, "Add a")
 	if h := b.page.Hash; h.Inline != "Add a" || h.Step != 1 {
 		t.Errorf("the draft opens as %s", h)

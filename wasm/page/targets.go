@@ -3,7 +3,7 @@ package page
 import (
 	"slices"
 
-	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/informerscope/informerscope/internal/ui/keymark"
 )
 
 // This file sizes the buttons that lie over the diagram.
@@ -13,8 +13,8 @@ const minTarget = 24
 
 // keyTargets returns the buttons of the keys, each at least size wide and high. A small key that has no room to
 // grow, such as a dot among dots, is left to the cursor unless needsButton is true for its ID.
-func keyTargets(keys []player.Spot, size float64, needsButton func(id string) bool) (targets []player.Spot) {
-	all := make([]player.Spot, len(keys))
+func keyTargets(keys []keymark.Spot, size float64, needsButton func(id string) bool) (targets []keymark.Spot) {
+	all := make([]keymark.Spot, len(keys))
 	for i, key := range keys {
 		all[i] = grown(key, size)
 	}
@@ -28,15 +28,15 @@ func keyTargets(keys []player.Spot, size float64, needsButton func(id string) bo
 }
 
 // grown returns a spot with the same centre that is at least size wide and high.
-func grown(s player.Spot, size float64) player.Spot {
+func grown(s keymark.Spot, size float64) keymark.Spot {
 	dx := max(0, size-(s.X1-s.X0)) / 2
 	dy := max(0, size-(s.Y1-s.Y0)) / 2
-	return player.Spot{ID: s.ID, X0: s.X0 - dx, Y0: s.Y0 - dy, X1: s.X1 + dx, Y1: s.Y1 + dy, Gap: max(0, s.Gap-max(dx, dy))}
+	return keymark.Spot{ID: s.ID, X0: s.X0 - dx, Y0: s.Y0 - dy, X1: s.X1 + dx, Y1: s.Y1 + dy, Gap: max(0, s.Gap-max(dx, dy))}
 }
 
 // growUpwards gives each title the height h, unless it would then overlap another title or a key. The lower
 // edge stays, because it underlines the title.
-func growUpwards(titles, keys []player.Spot, h float64) {
+func growUpwards(titles, keys []keymark.Spot, h float64) {
 	for i, title := range titles {
 		title.Y0 = min(title.Y0, title.Y1-h)
 		if !overlapsAnother(title, titles) && !overlapsAnother(title, keys) {
@@ -46,8 +46,8 @@ func growUpwards(titles, keys []player.Spot, h float64) {
 }
 
 // clearOf moves a button down until it leaves each title a target of a size.
-func clearOf(button player.Spot, titles []player.Spot, size float64) player.Spot {
-	var targets []player.Spot
+func clearOf(button keymark.Spot, titles []keymark.Spot, size float64) keymark.Spot {
+	var targets []keymark.Spot
 	for _, title := range titles {
 		targets = append(targets, grown(title, size))
 	}
@@ -58,8 +58,8 @@ func clearOf(button player.Spot, titles []player.Spot, size float64) player.Spot
 	return button
 }
 
-func overlapsAnother(s player.Spot, others []player.Spot) bool {
-	return slices.ContainsFunc(others, func(other player.Spot) bool {
+func overlapsAnother(s keymark.Spot, others []keymark.Spot) bool {
+	return slices.ContainsFunc(others, func(other keymark.Spot) bool {
 		besideIt := other.X1 <= s.X0 || s.X1 <= other.X0
 		aboveOrBelow := other.Y1 <= s.Y0 || s.Y1 <= other.Y0
 		return other.ID != s.ID && !besideIt && !aboveOrBelow

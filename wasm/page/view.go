@@ -16,7 +16,7 @@ import (
 // view returns the whole page. The children of the root and of the player keep their places, so that the stage
 // stays the same element.
 func (p *Page) view() *dom.Node {
-	r := p.router
+	r := p.Router
 	p.live.beginRender()
 	var v screen.View
 	p.later(func() { p.updateTitle(v.Title) })
@@ -35,7 +35,7 @@ func (p *Page) view() *dom.Node {
 		dom.Main().Class(strings.TrimSpace("home "+v.BodyClass)).Hidden(p.Hash.Stage() || p.transfers.behind()).Body(v.Body...),
 		p.aroundStage(v),
 		dom.Div().ID(cardID).Class("card"),
-		dom.Div().Class("sr").Aria("live", "polite").Role("status").Text(p.Heard()),
+		dom.Div().Class("sr").Aria("live", "polite").Role("status").Text(p.Mode().Heard()),
 		r.Inspector.Explanation(),
 		r.Inspector.Meaning(),
 		p.inFront(r.HelpDialog),
@@ -50,12 +50,12 @@ func (p *Page) view() *dom.Node {
 // aroundStage returns the stage with a screen's parts around it.
 func (p *Page) aroundStage(v screen.View) *dom.Node {
 	if v.Transport == nil {
-		v.Transport = p.router.Transport.View(stage.Bar{})
+		v.Transport = p.Transport.View(stage.Bar{})
 	}
 	ov := &p.overlay
 	return dom.Main().ID("player").Class("player").Hidden(!p.Hash.Stage()).Body(
 		cmp.Or(v.Head, dom.Div().Class("head")),
-		dom.Div().Class("over").Body(cmp.Or(v.Actions, dom.Div().Class("overlay")), ov.zoneButtons(), ov.tokens(), valueButtons(), p.router.Canvas.TextAlternative(), v.Overlay),
+		dom.Div().Class("over").Body(cmp.Or(v.Actions, dom.Div().Class("overlay")), ov.zoneButtons(), ov.tokens(), valueButtons(), p.Canvas.TextAlternative(), v.Overlay),
 		dom.Div().ID(stage.ID).Class("stage").Style("--ratio", p.stageRatio()).Aria("hidden", true).
 			On("pointermove", ov.hover).On("pointerleave", ov.unhover).OnClick(ov.click).
 			On("pointerdown", ov.touchDown).On("pointerup", ov.touchUp).On("pointercancel", ov.touchCancel).On("contextmenu", ov.noMenu),
@@ -82,7 +82,7 @@ func (p *Page) classes(ofScreen string) string {
 	if p.transfers.behind() {
 		class += " behind"
 	}
-	if p.router.IsQuiet() {
+	if p.IsQuiet() {
 		class += " figure"
 	}
 	if p.Tidy() {
@@ -91,17 +91,17 @@ func (p *Page) classes(ofScreen string) string {
 	if p.Narrow() {
 		class += " narrow"
 	}
-	if p.WideCode() {
+	if p.Code.WideCode() {
 		class += " wide-code"
 	}
-	if p.WideCode() && p.Plan() == scene.All {
+	if p.Code.WideCode() && p.Plan() == scene.All {
 		class += " whole"
 	}
-	if p.Layout() == "embed" && (p.HasCode() || p.router.Source.SourcePanel() != nil) {
+	if p.Layout() == "embed" && (p.Code.HasCode() || p.Source.SourcePanel() != nil) {
 		class += " coded"
 	}
-	class += p.router.Comparison.CompareClass() + p.router.Loop.LoopClass() + p.router.Source.SourceClass() + ofScreen
-	if tone := p.Tone(); playing && tone != draw.None {
+	class += p.Comparison.CompareClass() + p.Loop.LoopClass() + p.Source.SourceClass() + ofScreen
+	if tone := p.Canvas.Tone(); playing && tone != draw.None {
 		class += " tone-" + tone.String() // the caption takes the subject's colour
 	}
 	if f := p.Hash.Frame; playing {
@@ -115,7 +115,7 @@ func (p *Page) classes(ofScreen string) string {
 	switch {
 	case p.Hash.Present && playing:
 		class += " present"
-	case p.router.IsSlide():
+	case p.IsSlide():
 		class += " slide"
 	case p.InRoom():
 		class += " room"

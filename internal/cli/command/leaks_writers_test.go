@@ -18,11 +18,14 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/programfigure"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/listing"
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/diagnosis"
+	"github.com/informerscope/informerscope/internal/screen/files"
+	"github.com/informerscope/informerscope/internal/screen/router"
+	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/domtest"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // The functions of this file write the outputs of leaks_test.go.
@@ -134,17 +137,17 @@ func webFile(t *testing.T, name string) []byte {
 	return data
 }
 
-// share opens a file in the web app, sends its Share dialog a message, and saves the download.
-func share(t *testing.T, out, input string, request player.Msg) {
-	app := player.New(player.Env{Text: text.In, Base: "https://example.com/"})
-	file, err := player.ReadFile(input, readText(t, input), nil)
-	var send func(player.Msg)
+// downloadShared opens a file in the web app, sends its Share dialog a message, and saves the download.
+func downloadShared(t *testing.T, out, input string, request screen.Msg) {
+	app := router.New(screen.Env{Text: text.In, Base: "https://example.com/"})
+	file, err := files.ReadFile(input, readText(t, input), nil)
+	var send func(screen.Msg)
 	saved := ""
-	send = func(m player.Msg) {
+	send = func(m screen.Msg) {
 		for _, e := range app.Update(time.Time{}, m) {
 			switch e := e.(type) {
-			case player.Visit:
-				send(player.Opened(e))
+			case effect.Visit:
+				send(screen.Opened(e))
 			case effect.Get:
 				for _, name := range []string{standalone.AssetsFile, listing.File} {
 					if strings.HasSuffix(e.URL, name) {
@@ -160,25 +163,25 @@ func share(t *testing.T, out, input string, request player.Msg) {
 			}
 		}
 	}
-	for _, m := range []player.Msg{player.Resized{W: 1400, H: 900, BoxW: 1000, BoxH: 600}, player.Opened{Hash: "#"},
-		player.FileRead{Name: input, File: file, Err: err}, player.OpenShare{}, player.FilmTo{N: 2}, request} {
+	for _, m := range []screen.Msg{router.Resized{W: 1400, H: 900, BoxW: 1000, BoxH: 600}, screen.Opened{Hash: "#"},
+		files.FileRead{Name: input, File: file, Err: err}, screen.OpenShare{}, share.FilmTo{N: 2}, request} {
 		send(m)
 	}
 	if saved == "" {
-		t.Fatalf("%s: nothing was downloaded: %s", input, app.Tell(app.Share.Said))
+		t.Fatalf("%s: nothing was downloaded: %s", input, app.Tell(app.Share.State.Said))
 	}
 	save(t, filepath.Join(out, filepath.Base(input)), []byte(saved))
 }
 
 func sharesBoth(what string) func(*testing.T, string) {
 	return func(t *testing.T, out string) {
-		share(t, out, "trace.jsonl", player.Take{What: what})
-		share(t, out, "own/mine.iq", player.Take{What: what})
+		downloadShared(t, out, "trace.jsonl", screen.Take{What: what})
+		downloadShared(t, out, "own/mine.iq", screen.Take{What: what})
 	}
 }
 
 func sharesAnimation(t *testing.T, out string) {
-	share(t, out, "own/mine.iq", player.MakeFilm{Kind: "svg"})
+	downloadShared(t, out, "own/mine.iq", share.MakeFilm{Kind: "svg"})
 }
 
 // savesInViewer opens the first finding of a watch and of a recording, and saves it with a button of the Share dialog.

@@ -17,11 +17,11 @@ import (
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/extract"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 	"golang.org/x/net/html"
 )
 
@@ -193,7 +193,7 @@ func TestAFileHasTheRangeTheEngineAndLinks(t *testing.T) {
 		t.Fatalf("got %d links and %d steps, want 3 of each", len(links), len(find(doc, "li")))
 	}
 	hash, onSite := strings.CutPrefix(attr(links[1], "href"), "https://docs.example.org/iq/v1/")
-	if h, problems := player.Parse(hash); !onSite || problems != nil || h.Lesson != "two-fifos" || h.Step != 3 || h.Engine != "classic" || h.Lang != "zh" {
+	if h, problems := route.Parse(hash); !onSite || problems != nil || h.Lesson != "two-fifos" || h.Step != 3 || h.Engine != "classic" || h.Lang != "zh" {
 		t.Errorf("the link of step 3 is %s", attr(links[1], "href"))
 	}
 	if _, other := renderHTML(t, "", "two-fifos", "--from", "2", "--to", "4", "--lang", "zh"); textOf(find(doc, "svg")...) == textOf(find(other, "svg")...) || find(other, "a.full") != nil {

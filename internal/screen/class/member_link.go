@@ -13,7 +13,7 @@ import (
 
 // handsOn reports whether the screen is one that a class shares, but in which each attendee acts alone.
 func (mb *Member) handsOn() bool {
-	h := *mb.Hash
+	h := mb.Hash
 	if link.IsDiagnosis(h.Page) {
 		return link.IsPublished(h.Viewer.Source)
 	}
@@ -69,7 +69,7 @@ func (mb *Member) sharedHash() route.Hash {
 	if !staged && !mb.handsOn() {
 		return route.Hash{}
 	}
-	h := *mb.Hash
+	h := mb.Hash
 	h.Part = 0
 	mb.Current().Link(&h)
 	route.SetDisplay(&h, route.Hash{})

@@ -68,8 +68,6 @@ type Model struct {
 	Large   bool // the dialog with the code is open
 	Run     int  // identifies the current connection; see [Connect]
 
-	Status // see SetOlderNames
-
 	secret    string
 	seat      string // identifies this tab to the server across reloads
 	failures  int    // since the last frame

@@ -51,9 +51,6 @@ func (m *Model) solved(say tell.Say) string {
 	return say("class.solved", "n", strconv.Itoa(m.View.Solved), "of", strconv.Itoa(m.View.Followers))
 }
 
-// Announcement returns the counts as the presenter's screen reader last read them.
-func (m *Model) Announcement() string { return m.announced }
-
 func (m *Model) announce(env Env) {
 	if env.Now.Sub(m.announcedAt) < announceEvery {
 		return

@@ -107,8 +107,8 @@ func (p *Pages) list() []*dom.Node {
 		tools = append(tools, dom.A().Class("plain").DataSet("to", page).Href(p.Href(route.Hash{Page: page})).Text(p.T(page+".title")))
 	}
 	out = append(out, dom.Div().Class("find").Body(tools...))
-	out = append(out, p.Search.SearchResults(*p.Search.Query))
-	if strings.TrimSpace(*p.Search.Query) != "" {
+	out = append(out, p.Search.SearchResults(p.Search.Query))
+	if strings.TrimSpace(p.Search.Query) != "" {
 		return out
 	}
 	path := dom.Section().Class("core-path").Body(dom.H2().Text(p.T("core.title")), dom.P().Class("quiet").Text(p.CoreAbout()), dom.Div().Body(p.CoreRows(p.coreRow)...))

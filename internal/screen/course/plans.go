@@ -124,9 +124,9 @@ func (at Place) Hash() route.Hash {
 
 // PlanPlace returns the screen's place in a plan.
 func (co *Course) PlanPlace() Place {
-	id := planID(*co.Hash)
+	id := planID(co.Hash)
 	at := Place{Plan: co.PlanNamed(id), ID: id, N: co.Hash.Stop}
-	if at.Plan == nil || !canBeStop(*co.Hash) {
+	if at.Plan == nil || !canBeStop(co.Hash) {
 		return Place{}
 	}
 	if at.N == 0 {

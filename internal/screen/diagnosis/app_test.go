@@ -10,10 +10,13 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
+	"github.com/informerscope/informerscope/internal/screen/files"
+	"github.com/informerscope/informerscope/internal/screen/hostpage"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/link"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // browser is a host like web/viewer/diagnosis.js. Its server has the folder web.
@@ -198,8 +201,8 @@ func TestThePlayerOpensAConvertedWatch(t *testing.T) {
 		if err := json.Unmarshal([]byte(reply.Value), &about); err != nil {
 			t.Fatal(err)
 		}
-		got, err := player.ConvertedFile("w", text, reply.Data, &about)
-		want, wantErr := player.ReadFile("w", text, nil)
+		got, err := files.ConvertedFile("w", text, reply.Data, &about)
+		want, wantErr := files.ReadFile("w", text, nil)
 		if (err == nil) != (wantErr == nil) || err != nil && err.Error() != wantErr.Error() || got.IsWatch() != want.IsWatch() || got.Warnings() != want.Warnings() {
 			t.Errorf("%.20s: %d warnings and %v, want %d and %v", text, got.Warnings(), err, want.Warnings(), wantErr)
 		}
@@ -212,11 +215,11 @@ func TestLinksMatchThePlayers(t *testing.T) {
 	var pages []string
 	for _, n := range flatten(b.app.View()) {
 		if href := attr(n, "href"); n.Tag() == "a" {
-			h, problems := player.Parse(href)
+			h, problems := route.Parse(href)
 			if pages = append(pages, h.Page); problems != nil || h.Lang != "en" || h.Theme != "hc" || h.Code != "0" || !h.Present {
 				t.Errorf("%s loses a setting, or has the problems %v", href, problems)
 			}
-			if h.Page == "play" && h.Set != player.PlaygroundHash().Set {
+			if h.Page == "play" && h.Set != route.PlaygroundHash().Set {
 				t.Errorf("%s is not a new playground", href)
 			}
 		}
@@ -225,12 +228,12 @@ func TestLinksMatchThePlayers(t *testing.T) {
 	if want := slices.Concat([]string{"home"}, inHeader, inHeader, []string{"lesson"}); !slices.Equal(pages, want) {
 		t.Errorf("the links lead to %q, want %q", pages, want)
 	}
-	if protocol != player.Protocol {
-		t.Errorf("the protocol is %s, want %s", protocol, player.Protocol)
+	if protocol != hostpage.Protocol {
+		t.Errorf("the protocol is %s, want %s", protocol, hostpage.Protocol)
 	}
 	here := link.Link{Source: "a b.rec", Key: "ends."}
-	h := player.Hash{Page: link.Page, Viewer: here, Lang: "en", Theme: "hc", Embed: true}
-	frame := player.Excerpt{Frame: b.page.Base + h.String(), Title: `<"{>`}.Fill(player.Ways[2].Text)
+	h := route.Hash{Page: link.Page, Viewer: here, Lang: "en", Theme: "hc", Embed: true}
+	frame := share.Excerpt{Frame: b.page.Base + h.String(), Title: `<"{>`}.Fill(share.Ways[2].Text)
 	if got := b.app.place.To(link.Page, here).Snippets(b.page.Base, b.page.Web, `<"{>`).Frame; got != frame {
 		t.Errorf("the iframe is\n%s, want\n%s", got, frame)
 	}

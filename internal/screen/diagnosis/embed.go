@@ -6,7 +6,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// protocol is the embed API's, as in wasm/player.
+// protocol is the embed API's, as in internal/screen/hostpage.
 const protocol = "informerscope/1"
 
 // hostSays answers a message of the page around the iframe, as the lessons program does on a page without

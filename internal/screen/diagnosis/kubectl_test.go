@@ -7,8 +7,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
+	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 func TestAPagedWatchLoadsWholeInBothPrograms(t *testing.T) {
@@ -25,7 +25,7 @@ func TestAPagedWatchLoadsWholeInBothPrograms(t *testing.T) {
 		if err := json.Unmarshal([]byte(reply.Value), &about); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := player.ConvertedFile(name, text, reply.Data, &about); err != nil {
+		if _, err := files.ConvertedFile(name, text, reply.Data, &about); err != nil {
 			t.Fatal(err)
 		}
 		converted, err := trace.ReadFile(bytes.NewReader(reply.Data))

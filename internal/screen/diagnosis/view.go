@@ -14,7 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
-// newPlayground ends the link to a playground with client-go's rate limiter, as player.PlaygroundHash does.
+// newPlayground ends the link to a playground with client-go's rate limiter, as route.PlaygroundHash does.
 const newPlayground = "&set=limiter%3Abucket"
 
 func (a *App) t(key string, args ...string) string { return text.In(a.lang(), key, args...) }

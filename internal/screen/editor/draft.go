@@ -50,7 +50,7 @@ func (m *Model) draft() drafts.Draft { return drafts.Draft{Text: m.Text, With: m
 
 // ownText returns what to open if the link names no text: the user's own, or else the text that was open last.
 func (p *Page) ownText() (text, translation string) {
-	if m := p.Model; m.Origin == "" && m.Text != "" {
+	if m := &p.Model; m.Origin == "" && m.Text != "" {
 		return m.Text, ""
 	}
 	key := p.Kept(tabDraftKey)

@@ -33,7 +33,6 @@ func newHost(t *testing.T) *host {
 	say := text.For("en").Text
 	h := &host{t: t, timers: map[string]bool{}}
 	h.Screen = Screen{Model: &Model{}, Teller: tell.Teller{Say: say, Lang: "en"}}
-	h.env = Env{Say: say}
 	h.send(Open{})
 	return h
 }
@@ -95,7 +94,7 @@ func TestAnEmptyEditorRunsAFourLineBlock(t *testing.T) {
 	if h.area != "Add tea\nW1 Get\nAdd tea\nW1 Done\n" {
 		t.Errorf("the editor opens on:\n%s", h.area)
 	}
-	h.env.Say = text.For("zh").Text
+	h.Teller.Say = text.For("zh").Text
 	h.write(twoSteps)
 	if h.send(LanguageChanged{}); h.Text != twoSteps {
 		t.Errorf("a change of language replaced the user's text with:\n%s", h.Text)
@@ -118,7 +117,7 @@ func TestAnInvalidTextKeepsTheDiagramAndLeadsToItsLine(t *testing.T) {
 		t.Errorf("the annotations are %q, want one for line 12", got)
 	}
 	h.click("data-act", "fill")
-	h.wantText(h.env.Say("edit.fill.not"))
+	h.wantText(h.Teller.Say("edit.fill.not"))
 }
 
 func TestFillCorrectsTheAssertionsThatRunAllReports(t *testing.T) {

@@ -32,7 +32,6 @@ const (
 
 // Env is what the editor needs to know about its host.
 type Env struct {
-	Say  tell.Say
 	Lang string
 	// Figures is nil if the host cannot show the figure of a post.
 	Figures *Figures
@@ -64,13 +63,6 @@ type Model struct {
 
 	Long  bool // the text does not fit into a link
 	Alone bool // the text fits, but not with its translation
-
-	// Only SetOlderNames uses these fields.
-	Problems    []Problem
-	Results     []Result
-	Status      tell.Saying
-	Translation Translation
-	Link        Link
 
 	translation   translationState
 	link          link

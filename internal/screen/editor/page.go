@@ -20,7 +20,7 @@ import (
 // Page is the screen of the editor. It shows the figure of a post, or plays the text's last run as a lesson.
 type Page struct {
 	*lesson.Page
-	Model *Model
+	Model Model
 	// Figures draws the figures of posts. Without it, the editor shows only the steps.
 	Figures *figure.Host
 
@@ -99,7 +99,7 @@ func (p *Page) Sync() {
 func (p *Page) TakeScenario(f *files.File, isLinked bool) {
 	open := Open{Text: f.Text, Translation: f.Prose, Lesson: p.Hash.Lesson}
 	if isLinked {
-		open.Origin, open.Preview = p.Hash.Source(), route.Own(*p.Hash, route.EditShow)
+		open.Origin, open.Preview = p.Hash.Source(), route.Own(p.Hash, route.EditShow)
 	} else {
 		p.SetHead(nil)
 	}
@@ -123,7 +123,7 @@ func (p *Page) TakeTranslation(m files.Translation) bool {
 }
 
 func (p *Page) editorEnv() Env {
-	env := Env{Say: p.T, Lang: p.Lang(), Engine: p.Hash.Engine, Queue: p.Hash.Queue, MaxLoopEvents: editLoopEvents}
+	env := Env{Lang: p.Lang(), Engine: p.Hash.Engine, Queue: p.Hash.Queue, MaxLoopEvents: editLoopEvents}
 	env.HasAudience = p.hasAudience()
 	if p.Figures != nil {
 		env.Figures = &Figures{Host: *p.Figures, Listings: p.listings}
@@ -132,7 +132,7 @@ func (p *Page) editorEnv() Env {
 }
 
 // EditorScreen returns the editor for display.
-func (p *Page) EditorScreen() Screen { return Screen{Model: p.Model, Teller: p.Teller()} }
+func (p *Page) EditorScreen() Screen { return Screen{Model: &p.Model, Teller: p.Teller()} }
 
 // Update implements [screen.Screen].
 func (p *Page) Update(msg screen.Msg) bool {
@@ -217,7 +217,7 @@ func (p *Page) showRun(run *scenarios.Run) {
 	h := &stage.Playhead{Lesson: run.Lesson, Run: run, Engine: run.Engine, World: run.World, Speed: 1, Line: timeline.Played(run)}
 	p.ResolveStepIDs(run.Lesson)
 	if text := p.Model.staged.text; p.Head() == nil || text != p.asked { // an edit can change or move any question
-		*p.Ask, p.asked = stage.Ask{}, text
+		p.Ask, p.asked = stage.Ask{}, text
 	}
 	if was := p.Head(); was != nil {
 		h.Speed = was.Speed
@@ -281,7 +281,7 @@ func (p *Page) open() {
 		p.Hash.Lesson = ""
 		open.Text, open.Translation = p.ownText()
 	}
-	open.Lesson, open.Preview = p.Hash.Lesson, route.Own(*p.Hash, route.EditShow)
+	open.Lesson, open.Preview = p.Hash.Lesson, route.Own(p.Hash, route.EditShow)
 	p.openText(open)
 }
 

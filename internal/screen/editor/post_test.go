@@ -49,7 +49,7 @@ type tab struct {
 }
 
 func openTab(t *testing.T, link string, stored map[string]string) *tab {
-	b := &tab{t: t, Router: router.New(&router.State{}, screen.Env{Text: text.In, Kept: func(name string) string { return stored[name] }})}
+	b := &tab{t: t, Router: router.New(screen.Env{Text: text.In, Kept: func(name string) string { return stored[name] }})}
 	b.Editor.Figures = &figure.Host{Record: export.Record, Screen: export.Screen, LoadPreview: underload.Preview}
 	b.do(screen.Opened{Hash: link})
 	return b
@@ -276,7 +276,7 @@ func TestScenariosOpenOnTheirStepsAndBlocksInAPost(t *testing.T) {
 	}
 	for draft, want := range map[string]bool{"": true, "Add a\n": true, "id: x\nstep: 1\n\nAdd a\n": true, "id: x\nworkers: W1\n\nAdd a\n": false} {
 		b := openTab(t, "#p=edit", map[string]string{editor.TextKey: draft})
-		if m := b.Editor.Model; m.InPost() != want || (b.Head() == nil) != want || !strings.HasPrefix(m.Text, draft) {
+		if m := &b.Editor.Model; m.InPost() != want || (b.Head() == nil) != want || !strings.HasPrefix(m.Text, draft) {
 			t.Errorf("the draft %q opens as %q, in a post: %v", draft, m.Text, m.InPost())
 		}
 	}

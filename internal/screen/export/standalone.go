@@ -41,19 +41,18 @@ func Standalone(f *film.Film, from, to int, hash route.Hash, app string, lib *li
 
 // newRecorder returns the recorder of an unseen app that shows a step of a film.
 func newRecorder(f *film.Film, step int, hash route.Hash) *share.Recorder {
-	p := &router.State{}
-	r := router.New(p, screen.Env{Text: text.In})
-	p.Head = &stage.Playhead{Line: f.Line, Speed: 1}
+	p := router.New(screen.Env{Text: text.In})
+	p.SetHead(&stage.Playhead{Line: f.Line, Speed: 1})
 	p.Window.W = 1280 // a phone would show only the queue of a trace
 	hash.Page, hash.File = "trace", true
 	if f.Run.World != nil {
-		p.Head.Lesson, p.Head.Run, p.Head.World, p.Head.Engine = f.Lesson, f.Run, f.Run.World, f.Run.Engine
+		p.Head().Lesson, p.Head().Run, p.Head().World, p.Head().Engine = f.Lesson, f.Run, f.Run.World, f.Run.Engine
 		hash.Page, hash.File = "lesson", !f.Lesson.Ours()
 	}
 	if !hash.File {
 		hash.Lesson = f.Lesson.ID
 	}
 	p.Hash = hash
-	p.Head.Seek(step)
-	return r.Share.Recorder
+	p.Head().Seek(step)
+	return p.Share.Recorder
 }

@@ -75,7 +75,7 @@ const maxWarnings = 3
 
 // showNotices says once what is missing from an opened file or was assumed, unless an error is shown.
 func (ld *Loader) showNotices(f *File) {
-	if f.announced || *ld.Bad && ld.Notice() != "" {
+	if f.announced || ld.Bad && ld.Notice() != "" {
 		return
 	}
 	f.announced = true

@@ -38,7 +38,7 @@ func (ld *Loader) Hold(f plan.File) {
 		return
 	}
 	// Its warnings are for its author, and not for a class.
-	*ld.file = &File{Name: f.Name, Text: f.Text, Prose: f.Prose, Lesson: l, announced: true}
+	ld.file = &File{Name: f.Name, Text: f.Text, Prose: f.Prose, Lesson: l, announced: true}
 	ld.reading++
 	ld.Emit(effect.Keep{Name: fileKey, Tab: true, Text: f.Name + "\n" + f.Text})
 	// Two scenarios can have one id, and so one link.

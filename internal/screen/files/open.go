@@ -27,7 +27,7 @@ type Loader struct {
 	// KeepPlace gives a link the place in a class plan from which it is opened.
 	KeepPlace func(*route.Hash)
 
-	file    **File
+	file    *File
 	foreign string      // the URL of a file on another site, while the user is asked about it
 	asked   string      // the URL of the scenario whose translation was requested
 	loaded  func(error) // see Load
@@ -54,11 +54,8 @@ type Editor interface {
 // Close asks the router to end the open screen, because a file replaces it.
 type Close struct{}
 
-// NewLoader returns a loader that keeps the open file in *file.
-func NewLoader(st *stage.Stage, file **File) *Loader { return &Loader{Stage: st, file: file} }
-
 // File returns the open file, or nil.
-func (ld *Loader) File() *File { return *ld.file }
+func (ld *Loader) File() *File { return ld.file }
 
 func (ld *Loader) hasScenario() bool { return ld.File() != nil && ld.File().Lesson != nil }
 
@@ -190,7 +187,7 @@ func (m FileRead) do(ld *Loader) {
 		ld.showNotices(m.File)
 		return
 	}
-	*ld.file = m.File
+	ld.file = m.File
 	if m.N != 0 && m.N == ld.restores {
 		if ld.OwnFile() {
 			ld.Reopen()
@@ -236,7 +233,7 @@ func (ld *Loader) refuse(name string, err error) {
 		why = LoadProblem(invalid.problem)
 	}
 	ld.Say(tell.Message("file.bad", "file", text.Visible(name), "why", why), true)
-	*ld.Reference = errors.As(err, new(*scenarios.Error)) && !strings.HasSuffix(name, ".jsonl") && !strings.HasSuffix(name, ".ndjson")
+	ld.Reference = errors.As(err, new(*scenarios.Error)) && !strings.HasSuffix(name, ".jsonl") && !strings.HasSuffix(name, ".ndjson")
 }
 
 // FileLost reports that a file's contents could not be loaded.
@@ -297,7 +294,7 @@ func (ld *Loader) KeptFile() *File {
 	if err != nil {
 		return nil
 	}
-	*ld.file = f
+	ld.file = f
 	ld.showNotices(f)
 	return f
 }
@@ -305,7 +302,7 @@ func (ld *Loader) KeptFile() *File {
 // NoFile reports that the link's file is missing, and returns to the home page.
 func (ld *Loader) NoFile() {
 	ld.Say(tell.Message("file.gone"), true)
-	*ld.Hash = route.Hash{Page: "home", Lang: ld.Hash.Lang, Theme: ld.Hash.Theme}
+	ld.Hash = route.Hash{Page: "home", Lang: ld.Hash.Lang, Theme: ld.Hash.Theme}
 	ld.Opening = false
 }
 

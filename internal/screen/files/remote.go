@@ -67,7 +67,7 @@ func (ld *Loader) Missing() bool {
 // Bring loads the link's file. If the file is on another site, it asks the user first.
 func (ld *Loader) Bring() {
 	ld.SetHead(nil)
-	*ld.file = nil
+	ld.file = nil
 	ld.foreign = ""
 	ld.asked = ""
 	ld.reading++
@@ -161,7 +161,7 @@ func (ld *Loader) fetch(address string) {
 
 // brought opens the link's file.
 func (ld *Loader) brought(f *File) {
-	*ld.file = f
+	ld.file = f
 	f.from = ld.Hash.Source()
 	ld.Say(nil, false)
 	ld.tellIn(f, proseName)
@@ -186,6 +186,6 @@ func (ld *Loader) brought(f *File) {
 
 // Awaits reports whether the link's file is loading, so that a diagram will follow.
 func (ld *Loader) Awaits() bool {
-	isHeldUp := ld.foreign != "" || *ld.Bad
+	isHeldUp := ld.foreign != "" || ld.Bad
 	return ld.Missing() && !ld.Has().Editor && !isHeldUp
 }

@@ -55,7 +55,7 @@ func (p *Page) View() screen.View {
 }
 
 func (p *Page) backLink() *dom.Node {
-	h := p.Hash
+	h := &p.Hash
 	if h.File {
 		return p.ButtonLink("teach", p.T("handout.lesson"), route.Hash{Page: "lesson", File: true, Lesson: h.Lesson, Src: h.Src, Packed: h.Packed, Prose: h.Prose})
 	}

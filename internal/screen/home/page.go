@@ -1,7 +1,6 @@
 package home
 
 import (
-	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
@@ -24,7 +23,6 @@ type Page struct {
 	Figure func(*Model, Env) *dom.Node
 
 	kept *Model // kept on other pages
-	hero *state.State
 }
 
 // Update implements [screen.Screen].

@@ -183,7 +183,7 @@ func (a *API) load(c hostCall) error {
 	case route.BuiltIn(c.Scenario) == nil:
 		return errors.New(a.Teller().NoLesson(c.Scenario))
 	}
-	h := *a.Hash
+	h := a.Hash
 	a.Current().Link(&h)
 	frame := h.Frame // the host page sets the range of steps in a separate call
 	h = h.Instead(c.Scenario)

@@ -31,7 +31,7 @@ func (a *API) tell(n hostNews) {
 // preferredSize returns the iframe's preferred size at its current width. Except in a figure, the controls grow with the
 // width, like --u in access.css, at any height. The size is zero if the page has no diagram or sets its own height.
 func (a *API) preferredSize() Size {
-	w := *a.Window
+	w := a.Window
 	if a.Hash.Embed && a.Home.Model != nil && w.W > 0 {
 		return Size{int(w.W), home.EmbedHeight(w.W)}
 	}

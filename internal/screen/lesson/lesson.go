@@ -77,7 +77,7 @@ func (p *Page) open() {
 	if found == nil {
 		p.Say(screen.NoLesson(p.Hash.Lesson), true)
 		found = scenarios.Find(scenarios.Index().ByNumber[0].ID)
-		*p.Hash = p.Hash.Instead(found.ID)
+		p.Hash = p.Hash.Instead(found.ID)
 	}
 	if found.Exercise() != nil {
 		p.Hash.Page = "play"
@@ -93,7 +93,7 @@ func (p *Page) open() {
 		return
 	}
 	if was == nil || was.Lesson == nil || was.Lesson.On(found.Queue()) != found {
-		*p.Ask = stage.Ask{}
+		p.Ask = stage.Ask{}
 	}
 	p.Ask.Open = false
 	p.SetHead(head)

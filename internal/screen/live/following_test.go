@@ -238,7 +238,7 @@ func TestAReplayOutlastsWhatHappensMeanwhile(t *testing.T) {
 			if after := s.replayText(); after != before {
 				t.Errorf("the replay was\n%s\nand is\n%s", before, after)
 			}
-			s.click(s.Actions(true), "resume", "Back to live")
+			s.click(s.actionsWith(true), "resume", "Back to live")
 			var got, want []string
 			for _, item := range s.State().Store.Items {
 				got = append(got, s.State().Name(item.Key))
@@ -284,8 +284,8 @@ func (s *session) saved() (page, frames string) {
 	}
 	s.responses = map[string]string{assetsWhat: assets.String()}
 	s.others = nil
-	s.click(s.Actions(true), "save-html", "")
-	s.click(s.Actions(true), "save-gif", "")
+	s.click(s.actionsWith(true), "save-html", "")
+	s.click(s.actionsWith(true), "save-gif", "")
 	encode := s.others[1].(Encode)
 	for frame, _, ok := encode.Frames.Next(); ok; frame, _, ok = encode.Frames.Next() {
 		frames += wordsOf(frame)

@@ -177,12 +177,12 @@ func TestTheNamespaceOutlastsAClusterWideResource(t *testing.T) {
 func TestOnlyTheDemoClusterIsChanged(t *testing.T) {
 	cluster := (&session{}).connect(t, Link{})
 	cluster.send(Act{"scale"})
-	if requests := strings.Join(cluster.requests, " "); strings.Contains(requests, "demo") || strings.Contains(textOf(cluster.Actions(true)), "Scale") {
+	if requests := strings.Join(cluster.requests, " "); strings.Contains(requests, "demo") || strings.Contains(textOf(cluster.actionsWith(true)), "Scale") {
 		t.Errorf("a real cluster got %s", requests)
 	}
 	demo := &session{info: `,"source":"demo","actions":["scale"]`, responses: map[string]string{actionWhat: `{"command":"kubectl scale x"}`}}
 	demo.connect(t, Link{Namespace: "shop"})
-	demo.click(demo.Actions(true), "demo-scale", "")
+	demo.click(demo.actionsWith(true), "demo-scale", "")
 	if last := demo.requests[len(demo.requests)-1]; last != "informerscope/v1/demo/scale:do?namespace=shop" || !strings.Contains(textOf(demo.Acted()), "kubectl scale x") {
 		t.Errorf("the request is %s, and the view says %q", last, textOf(demo.Acted()))
 	}

@@ -60,7 +60,7 @@ func (s stream) GraphPicture() stage.Picture {
 // Apply gives a message to the Live view, if it is open. It reports whether nothing that is shown has changed.
 func (p *Page) Apply(m any) (quiet bool) {
 	l := p.Model
-	h := p.Hash
+	h := &p.Hash
 	if l == nil {
 		return true
 	}
@@ -148,14 +148,15 @@ func (p *Page) Update(m screen.Msg) bool {
 			return false
 		}
 		// A key without a resource is a Pod's, which the default chain cannot inspect.
-		link := linkOf(*p.Hash)
+		link := linkOf(p.Hash)
 		if p.Model.isChain() {
 			return !link.refersToPods()
 		}
 		return !p.Model.wouldOpenChain(linkOf(m.Was), link)
 	case screen.Leave:
 		p.Apply(Close{})
-		p.SetModel(nil)
+		p.Model, p.Stream = nil, nil
+		p.syncControls()
 	case screen.Open:
 		p.open()
 	case stage.ScrubHit:
@@ -190,25 +191,10 @@ func (p *Page) modelEnv() Env {
 	}
 }
 
-// SetModel replaces the model. l can be nil, a literal or a copy of another model.
-func (p *Page) SetModel(l *Live) {
-	p.Model = l
-	p.Stream = nil
-	p.syncControls()
-	if l == nil {
-		return
-	}
-	l.connectParts()
-	if l.env.Now == nil {
-		l.env = p.modelEnv()
-	}
-	if p.Shows(p) {
-		p.Stream = stream{l, p}
-	}
-}
-
 func (p *Page) open() {
-	p.SetModel(New(p.modelEnv(), Link{}))
+	p.Model = New(p.modelEnv(), Link{})
+	p.Stream = stream{p.Model, p}
+	p.syncControls()
 	p.SetHead(nil)
 	p.Apply(Open{Details: p.Panels.MetricsOpen()})
 }

@@ -57,14 +57,18 @@ func (Drop) do(br *Branches) {
 		return
 	}
 	b := h.Session.Branch()
-	notice, bad := br.Said, *br.Bad
+	notice, bad := br.Said, br.Bad
 	br.rest()
 	br.Say(notice, bad)
 	h.Session.Delete(h.Session.Shown())
 	h.Follow(min(h.Step, b.Step))
 }
 
-func (br *Branches) undo() {
+func (m Undo) do(br *Branches) {
+	if br.Head() == nil || br.Head().Session == nil {
+		return
+	}
+	br.Tools.controls.Update(m)
 	if br.Buttons.hidesInformer() && IsDelivery(br.Head().Session.Branch(), br.Head().Line.Last()) { // one button made both steps
 		br.rewind(br.Head().Session.Undo)
 	}
@@ -91,7 +95,7 @@ func (br *Branches) rewind(do func() (int, error)) {
 
 // LessonLink returns the link to the step and the view at which the user left the lesson.
 func (br *Branches) LessonLink() string {
-	h := *br.Hash
+	h := br.Hash
 	h.Page = "lesson"
 	h.Inline = ""
 	h.If = ""

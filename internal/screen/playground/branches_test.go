@@ -9,16 +9,18 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/router"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/story/tell"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // A link brings every future back as it was: where each left which other, and the one shown.
 func TestALinkKeepsFuturesOfFutures(t *testing.T) {
 	p := played(t, "Add a; Add b; W1 Get; Add c")
-	s := p.Head.Session
+	s := p.Head().Session
 	do := func(at int, command string) {
 		t.Helper()
 		l, err := sim.ParseLine(command)
@@ -38,12 +40,12 @@ func TestALinkKeepsFuturesOfFutures(t *testing.T) {
 	do(2, "ShutDown") // what if 3
 	for show := range 4 {
 		s.Show(show)
-		link := routerOf(p).Playground.Branches.Futures()
+		link := p.Playground.Branches.Futures()
 		q := played(t, "Add a; Add b; W1 Get; Add c")
-		if routerOf(q).Playground.Branches.TakeFutures(link); q.Notice() != "" {
+		if q.Playground.Branches.TakeFutures(link); q.Notice() != "" {
 			t.Fatalf("the link %q: %s", link, q.Notice())
 		}
-		got := q.Head.Session
+		got := q.Head().Session
 		if len(got.Branches()) != 4 || got.Shown() != show {
 			t.Fatalf("the link %q has %d futures and shows %d, want 4 and %d", link, len(got.Branches()), got.Shown(), show)
 		}
@@ -56,7 +58,7 @@ func TestALinkKeepsFuturesOfFutures(t *testing.T) {
 				t.Errorf("future %d of %q is %q, want %q", i, link, a, b)
 			}
 		}
-		if again := routerOf(q).Playground.Branches.Futures(); again != link {
+		if again := q.Playground.Branches.Futures(); again != link {
 			t.Errorf("the link %q prints as %q", link, again)
 		}
 	}
@@ -71,7 +73,7 @@ func TestABadFutureOfALinkIsNamed(t *testing.T) {
 		"1:Fly":              `unknown verb "Fly"`,
 	} {
 		p := played(t, "Add a; Add b")
-		if routerOf(p).Playground.Branches.TakeFutures(link); !strings.Contains(p.Notice(), want) {
+		if p.Playground.Branches.TakeFutures(link); !strings.Contains(p.Notice(), want) {
 			t.Errorf("the link %q says %q, want %q", link, p.Notice(), want)
 		}
 	}
@@ -84,40 +86,40 @@ func TestOfTwoFuturesEachIsToldByItsOwnClock(t *testing.T) {
 	waits := 0
 	for seed := range uint64(16) {
 		rnd := rand.New(rand.NewPCG(seed, 3))
-		p := opened("#p=play&view=all", player.Started{}, playground.ToggleSettings{})
+		p := opened("#p=play&view=all", router.Started{}, playground.ToggleSettings{})
 		for range 20 {
 			key := string(rune('a' + rnd.IntN(3)))
-			m := player.Msg(player.Do{Command: sim.Command{Verb: "AddAfter", Key: key, After: time.Duration(3+rnd.IntN(40)) * time.Second}})
+			m := screen.Msg(playground.RunCommand{Command: sim.Command{Verb: "AddAfter", Key: key, After: time.Duration(3+rnd.IntN(40)) * time.Second}})
 			switch rnd.IntN(6) {
 			case 0:
-				m = player.Do{Command: sim.Command{Verb: "Add", Key: key}}
+				m = playground.RunCommand{Command: sim.Command{Verb: "Add", Key: key}}
 			case 1:
-				m = player.Seek{N: rnd.IntN(p.Head.Line.Last() + 1)}
+				m = stage.Seek{N: rnd.IntN(p.Head().Line.Last() + 1)}
 			case 2:
-				m = player.Branch{I: rnd.IntN(len(p.Head.Session.Branches()))}
+				m = playground.Branch{I: rnd.IntN(len(p.Head().Session.Branches()))}
 			case 3:
-				m = player.Next{}
+				m = stage.Proceed{}
 			}
 			p.Update(now, m)
 		}
-		for i := range p.Head.Session.Branches() {
-			p.Update(now, player.Branch{I: i})
-			for n := range p.Head.Line.Last() + 1 {
-				p.Update(now, player.Branch{I: i})
-				p.Update(now, player.Seek{N: n})
-				all, here := routerOf(p).Playground.Branches.Differs(), places(p)
-				_, _, _, at, _, ok := p.Other()
+		for i := range p.Head().Session.Branches() {
+			p.Update(now, playground.Branch{I: i})
+			for n := range p.Head().Line.Last() + 1 {
+				p.Update(now, playground.Branch{I: i})
+				p.Update(now, stage.Seek{N: n})
+				all, here := p.Playground.Branches.Differs(), places(p)
+				_, _, _, at, _, ok := p.Comparison.Other()
 				if !ok {
 					continue
 				}
-				p.Update(now, player.Branch{I: p.Head.Session.Branch().Parent})
-				p.Update(now, player.Seek{N: at})
+				p.Update(now, playground.Branch{I: p.Head().Session.Branch().Parent})
+				p.Update(now, stage.Seek{N: at})
 				there := places(p)
 				for _, d := range all {
 					if !is(p, here, d.Key, d.Here) || !is(p, there, d.Key, d.There) {
 						t.Fatalf("seed %d, future %d, step %d: %s is said to be %q here and %q there; alone it is %q and %q", seed, i, n, d.Key, d.Here, d.There, here[d.Key], there[d.Key])
 					}
-					if len(p.Head.Whole.Heap) > 0 {
+					if len(p.Head().Whole.Heap) > 0 {
 						waits++
 					}
 				}
@@ -130,15 +132,15 @@ func TestOfTwoFuturesEachIsToldByItsOwnClock(t *testing.T) {
 }
 
 // places is what the page says of each key in the future that is shown, beside one in which there is nothing.
-func places(p *player.Player) map[string][]string {
+func places(p *router.Router) map[string][]string {
 	all := map[string][]string{}
-	for _, d := range tell.Differences(p.Head.Whole, state.New(p.Head.Whole.Recorder()), p.Moment(), 0, p.T) {
+	for _, d := range tell.Differences(p.Head().Whole, state.New(p.Head().Whole.Recorder()), p.Moment(), 0, p.T) {
 		all[d.Key] = append(all[d.Key], d.Here)
 	}
 	return all
 }
 
 // is reports whether a key is in a place; one that is not known is nowhere.
-func is(p *player.Player, all map[string][]string, key, place string) bool {
+func is(p *router.Router, all map[string][]string, key, place string) bool {
 	return slices.Contains(all[key], place) || place == p.T("place.unknown") && len(all[key]) == 0 || place == p.T("place.nowhere")
 }

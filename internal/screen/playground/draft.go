@@ -141,7 +141,7 @@ func (p *Page) dropDraft(key string) {
 // loadDraft finds the stored work that continues the link. If the link names only an exercise, loadDraft adds that
 // work to it.
 func (p *Page) loadDraft(x *scenarios.Exercise) {
-	h := p.Hash
+	h := &p.Hash
 	if !p.keepsDrafts() {
 		return
 	}

@@ -75,7 +75,7 @@ func (p *Page) draftsMenu() *dom.Node {
 
 // openDraft continues the work of a draft from the menu.
 func (p *Page) openDraft(d drafts.Draft) {
-	work, h := parseDraft(d.With), p.Hash
+	work, h := parseDraft(d.With), &p.Hash
 	h.Program, h.Inline, h.If = cmp.Or(work.program, d.Of), work.commands, work.branches
 	h.Step = route.Newest
 	key := p.draftKey(p.Head().Exercise)

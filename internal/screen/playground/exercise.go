@@ -86,7 +86,7 @@ func (ex *Exercise) restart() bool {
 	}
 	head.Speed = ex.Head().Speed
 	ex.SetHead(head)
-	*ex.Practice = Practice{Hints: ex.Practice.Hints}
+	ex.Practice = Practice{Hints: ex.Practice.Hints}
 	return true
 }
 
@@ -120,7 +120,7 @@ func newExercise(x *scenarios.Exercise, engine string) (*stage.Playhead, error) 
 
 // startPractice resets the progress, and checks whether the link's commands have reached the goal.
 func (ex *Exercise) startPractice() {
-	*ex.Practice = Practice{Told: ex.draft.told}
+	ex.Practice = Practice{Told: ex.draft.told}
 	if h := ex.Head(); h.Fixing() {
 		ex.checkGoal()
 	} else if h.Exercise != nil {

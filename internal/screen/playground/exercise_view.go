@@ -69,7 +69,7 @@ func (ex *Exercise) panel() *dom.Node {
 	if x == nil {
 		return dom.Section().Hidden(true)
 	}
-	is := *ex.Practice
+	is := ex.Practice
 	var hints []*dom.Node
 	for n := range is.Hints {
 		hints = append(hints, dom.Li().Body(dom.Markup(x.Text(ex.Lang(), "hint"+strconv.Itoa(n+1)))...))

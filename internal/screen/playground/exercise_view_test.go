@@ -4,8 +4,8 @@ import (
 	"maps"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 func TestAnExerciseNeedsNoExplanation(t *testing.T) {
@@ -13,7 +13,7 @@ func TestAnExerciseNeedsNoExplanation(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	box := maps.Collect(routerOf(opened("#ex=two-hold-a", player.Solve{})).Playground.Exercise.Explanation(x).Attrs())
+	box := maps.Collect(opened("#ex=two-hold-a", playground.Solve{}).Playground.Exercise.Explanation(x).Attrs())
 	if x.Lint() != nil || box["hidden"] != "true" {
 		t.Errorf("the linter reports %q, and the page shows %s", x.Lint(), box)
 	}

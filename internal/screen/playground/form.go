@@ -110,7 +110,7 @@ func (Give) do(fm *Forms) {
 		return
 	}
 	for _, l := range lines {
-		if fm.Give(l); *fm.Bad {
+		if fm.Give(l); fm.Bad {
 			return
 		}
 	}

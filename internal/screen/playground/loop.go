@@ -13,9 +13,9 @@ import (
 
 // Loop is the mode "Run a controller" at one step.
 type Loop struct {
-	Commands []loopplay.Group // the manager's come first
-	Chosen   *Choices         // see Model.Objects
-	Fresh    bool             // nothing has been done yet, so one action is suggested
+	Commands []loopplay.Group  // the manager's come first
+	Chosen   map[string]string // see Model.Objects
+	Fresh    bool              // nothing has been done yet, so one action is suggested
 	Say      Say
 }
 
@@ -141,5 +141,5 @@ func (l Loop) chosen(g loopplay.Group) string {
 	if len(g.Objects) == 0 {
 		return ""
 	}
-	return g.Objects[max(slices.Index(g.Objects, l.Chosen.of(g.Kind)), 0)]
+	return g.Objects[max(slices.Index(g.Objects, l.Chosen[g.Kind]), 0)]
 }

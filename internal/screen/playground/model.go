@@ -12,17 +12,7 @@ type Model struct {
 	Menu     string // the slot whose rare actions are shown
 	Settings bool   // the side panel shows the settings
 
-	Objects *Choices // nil until the user chooses; a pointer keeps the released Model comparable
-}
-
-// Choices holds, for each kind, the object that a control loop's actions change.
-type Choices struct{ byKind map[string]string }
-
-func (c *Choices) of(kind string) string {
-	if c == nil {
-		return ""
-	}
-	return c.byKind[kind]
+	Objects map[string]string // for each kind, the object that a control loop's actions change
 }
 
 // The messages of the view. Update handles the first four, and the host handles the others.
@@ -60,9 +50,9 @@ func (m *Model) Update(msg any) {
 		m.Settings = !m.Settings
 	case ChooseObject:
 		if m.Objects == nil {
-			m.Objects = &Choices{byKind: map[string]string{}}
+			m.Objects = map[string]string{}
 		}
-		m.Objects.byKind[msg.Kind] = msg.Name
+		m.Objects[msg.Kind] = msg.Name
 	case AllCommands:
 		m.Settings = true
 	}

@@ -14,7 +14,7 @@ func (p *Page) Pace() screen.Pace {
 	}
 	_, _, now := p.Mode().Headline()
 	pace := screen.Pace{Step: h.Step, Now: now}
-	x, is := h.Exercise, p.Practice
+	x, is := h.Exercise, &p.Practice
 	isOpen := x != nil && !is.Told && !is.Reached
 	if isOpen {
 		pace.Now = p.T("ex.goal") + p.T("join.colon") + x.Text(p.Lang(), "goal")

@@ -20,8 +20,8 @@ type Page struct {
 	stage.Story
 	Files    *files.Loader
 	Course   *course.Course
-	Tools    *Tools
-	Practice *Practice
+	Tools    Tools
+	Practice Practice
 	// LoadLink returns the link to the mode "Under load", which is a screen of its own.
 	LoadLink func() string
 
@@ -95,7 +95,7 @@ func (*Page) Features() stage.Features {
 }
 
 func (p *Page) fold(what string) bool {
-	t := p.Tools
+	t := &p.Tools
 	switch what {
 	case "settings":
 		t.controls.Settings = true

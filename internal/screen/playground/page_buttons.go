@@ -2,7 +2,6 @@ package playground
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
@@ -66,8 +65,6 @@ func (bt *Buttons) update(m any) bool {
 		bt.press(m.Command)
 	case Choose:
 		bt.choose(m)
-	case Undo:
-		bt.Branches.undo()
 	case calls.Call:
 		if c, err := sim.ParseCommand(m.Commands); err == nil {
 			bt.press(c)
@@ -104,7 +101,7 @@ func (bt *Buttons) hidesInformer() bool {
 // press runs the command of a button. If the informer is closed, a second step delivers a write to the queue.
 func (bt *Buttons) press(c sim.Command) {
 	bt.Give(sim.Line{Command: c})
-	if !*bt.Bad && bt.hidesInformer() && NeedsDelivery(c, bt.Head().World) {
+	if !bt.Bad && bt.hidesInformer() && NeedsDelivery(c, bt.Head().World) {
 		bt.Give(sim.Line{Command: Deliver})
 	}
 }
@@ -183,22 +180,6 @@ func sortedWith(list, more []string) []string {
 		}
 	}
 	return list
-}
-
-// PodCommand returns a command for the chosen pod, and whether the API server has that pod.
-func (bt *Buttons) PodCommand(verb string) (c sim.Command, exists bool) {
-	ns, name, ok := strings.Cut(bt.Tools.Pod, "/")
-	if !ok {
-		ns, name = "", bt.Tools.Pod
-	}
-	for _, it := range bt.Head().Whole.Server.Objects.Items {
-		exists = exists || bt.Head().Whole.Text(it.Key) == bt.Tools.Pod
-	}
-	c = sim.Command{Verb: verb, Name: name, NS: ns}
-	if verb == "create" {
-		c.Node = "n" + strconv.Itoa(len(name)%2+1)
-	}
-	return c, exists
 }
 
 // Plans returns the diagrams that the playground offers.

@@ -177,7 +177,7 @@ func (p *Page) runCommands(line string) {
 			return
 		}
 		p.Give(l)
-		if *p.Bad {
+		if p.Bad {
 			return
 		}
 	}

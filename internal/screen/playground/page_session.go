@@ -76,7 +76,7 @@ func (p *Page) beginPlay(either bool) {
 	if p.Tools.Form.Find != "" {
 		p.Emit(effect.Clear{Act: "find-verb"})
 	}
-	*p.Tools = Tools{Key: "a", Pod: "p1", Settings: p.Tools.Settings, Form: Form{Shown: p.Tools.Form.Shown}, controls: p.Tools.controls}
+	p.Tools = Tools{Key: "a", Pod: "p1", Settings: p.Tools.Settings, Form: Form{Shown: p.Tools.Form.Shown}, controls: p.Tools.controls}
 	p.Tools.controls.Settings = p.Tools.controls.Settings || p.Panels.MetricsOpen()
 	if met := head.Now.Keys; len(met) > 0 {
 		p.Tools.Key = head.Now.Text(met[0].ID)

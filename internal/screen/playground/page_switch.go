@@ -39,8 +39,8 @@ func (p *Page) Park() {
 		return
 	}
 	hash, _ := route.Parse(p.Hash.String()) // without the values that are too long for a link
-	own, _ := p.parked.of(*p.Hash)
-	*own = parked{hash, p.Head(), *p.Tools, p.Loop.Editor}
+	own, _ := p.parked.of(p.Hash)
+	*own = parked{hash, p.Head(), p.Tools, p.Loop.Editor}
 }
 
 // newMode returns the link to a new playground in one of the modes.
@@ -64,13 +64,13 @@ func (p *Page) workLink(isLoop bool) string {
 
 // resume returns to parked work if the link leads there from another mode, and reports whether it did.
 func (p *Page) resume() bool {
-	own, other := p.parked.of(*p.Hash)
+	own, other := p.parked.of(p.Hash)
 	switchesMode := own.head != nil && (p.Head() == other.head || p.parked.leftLoad)
 	if !switchesMode || !p.IsSame(own.hash) {
 		return false
 	}
 	p.SetHead(own.head)
-	*p.Tools = own.tools
+	p.Tools = own.tools
 	own.editor.Revision = p.Loop.Editor.Revision + 1
 	p.Loop.Editor = own.editor
 	p.draft = p.currentDraft()

@@ -47,7 +47,7 @@ func (m Settle) do(fm *Forms) {
 		return // an exercise has its own settings
 	}
 	m.Settings = settings.FollowQueue(m.Settings, fm.Settings())
-	old := earlier{fm.Head(), *fm.Hash}
+	old := earlier{fm.Head(), fm.Hash}
 	b := old.head.Session.Branch()
 	h, err := newSandbox(m.Engine, m.Settings)
 	if err != nil {
@@ -74,7 +74,7 @@ func (m Settle) do(fm *Forms) {
 	}
 	if fm.Branches.ranked() {
 		said := fm.Said
-		fm.Say(func(t tell.Teller) string { return t.Tell(said) + t.Say("play.between") + t.Say("queues.ranked") }, *fm.Bad)
+		fm.Say(func(t tell.Teller) string { return t.Tell(said) + t.Say("play.between") + t.Say("queues.ranked") }, fm.Bad)
 	}
 }
 
@@ -84,7 +84,7 @@ func (Unsettle) do(fm *Forms) {
 		return
 	}
 	fm.rest()
-	fm.Tools.earlier = earlier{fm.Head(), *fm.Hash}
+	fm.Tools.earlier = earlier{fm.Head(), fm.Hash}
 	fm.SetHead(was.head)
 	fm.Hash.Engine = was.hash.Engine
 	fm.Hash.Set = was.hash.Set

@@ -24,9 +24,6 @@ type Record struct {
 // Missed reports whether the last answer to a question was wrong.
 func (r *Record) Missed(q quiz.Question) bool { return r.Marks.Missed(q) }
 
-// Mark returns the mark of a question.
-func (r *Record) Mark(q quiz.Question) Mark { return r.Marks.Of(q) }
-
 // First returns how many questions of a lesson were right at the first try, and how many were answered.
 func (r *Record) First(l *scenarios.Lesson) (right, asked int) {
 	score := r.Marks.FirstTry(l)

@@ -42,7 +42,7 @@ func (p *Page) Moment() int { return p.Model.At + len(p.Model.Picked) }
 
 // SharedState implements [screen.Shared]. It names the questions, because the seed alone does not choose them.
 func (p *Page) SharedState() url.Values {
-	m := p.Model
+	m := &p.Model
 	state := url.Values{}
 	for _, q := range m.Questions {
 		state.Add("q", q.id())
@@ -69,7 +69,7 @@ func (p *Page) SetSharedState(state url.Values) {
 	shared.Picked = slices.Repeat([]int{Skipped}, answered)
 	copy(shared.Picked, own.Picked)
 	if m, ok := shared.model(p.Hash.Of, p.sharedQuestions(shared.Questions)); ok {
-		*p.Model = m
+		p.Model = m
 		p.unfolded, _ = strconv.Atoi(state.Get("unfolded"))
 		p.keepAttempt()
 		p.linkResult()
@@ -100,7 +100,7 @@ func (p *Page) TakeVote(q Question, option int) {
 		return
 	}
 	p.Model.Picked[i] = option
-	p.Course.RecordQuiz(*p.Model, Record{Question: q, Right: option == 0})
+	p.Course.RecordQuiz(p.Model, Record{Question: q, Right: option == 0})
 	p.keepAttempt()
 	p.linkResult()
 }
@@ -130,7 +130,7 @@ func (p *Page) remoteKey(name string) screen.Msg {
 }
 
 func (p *Page) back() {
-	m := p.Model
+	m := &p.Model
 	switch _, answered := m.Answered(); {
 	case p.unfolded > 0:
 		p.unfolded--

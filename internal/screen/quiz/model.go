@@ -35,8 +35,6 @@ type Model struct {
 	At        int   // the current question, or len(Questions) at the result
 	Repeat    bool  // the attempt repeats wrong answers, and has no score
 	Reorder   bool  // the options are in the second order of the seed
-
-	ID string // an older name of Of, which only player.Player.QuizScreen sets
 }
 
 // The messages of a quiz.

@@ -4,7 +4,7 @@ import "github.com/informerscope/informerscope/internal/screen"
 
 // Pace implements [screen.Paced]. A question and its answer are one step, and the end of the quiz is the last.
 func (p *Page) Pace() screen.Pace {
-	m, lang := p.Model, p.Lang()
+	m, lang := &p.Model, p.Lang()
 	pace := screen.Pace{Step: m.At, CanGoBack: len(m.Picked) > 0}
 	q, isAsked := m.Current()
 	if !isAsked {

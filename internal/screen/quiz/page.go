@@ -13,7 +13,7 @@ import (
 // Page is the screen of a quiz.
 type Page struct {
 	*screen.Context
-	Model       *Model
+	Model       Model
 	Course      Course
 	LessonTitle func(*scenarios.Lesson) string
 	Class       Class
@@ -79,7 +79,7 @@ func (p *Page) updateModel(msg any) {
 	before := p.Model.stored()
 	for _, e := range p.Model.Update(p.QuizEnv(), msg) {
 		if answer, ok := e.(Record); ok {
-			p.Course.RecordQuiz(*p.Model, answer)
+			p.Course.RecordQuiz(p.Model, answer)
 		} else {
 			p.Carry(e, nil)
 		}
@@ -106,9 +106,9 @@ func (p *Page) FollowOtherTabs() bool {
 	_, isUnfinished := p.Model.Current()
 	switch {
 	case isValid && other.Seed == p.Model.Seed:
-		*p.Model = other
+		p.Model = other
 	case text == "" && isUnfinished && p.Model.stored() != "": // the user has started over, or reset their progress
-		*p.Model = Start(p.QuizEnv(), p.Model.Of, p.Model.Seed)
+		p.Model = Start(p.QuizEnv(), p.Model.Of, p.Model.Seed)
 	default:
 		return false
 	}
@@ -145,7 +145,7 @@ func (p *Page) linkResult() {
 
 // QuizScreen returns the quiz for display.
 func (p *Page) QuizScreen() Screen {
-	s := Screen{Model: *p.Model, Env: p.QuizEnv(), Teller: p.Teller(), LessonTitle: p.LessonTitle, Today: p.Today()}
+	s := Screen{Model: p.Model, Env: p.QuizEnv(), Teller: p.Teller(), LessonTitle: p.LessonTitle, Today: p.Today()}
 	s.isLed, s.unfolded = p.Class.FollowsState(), p.unfolded
 	if s.isLed || p.Class.IsPresenter() {
 		s.ballot = p.Class.QuizBallot
@@ -166,7 +166,7 @@ func (p *Page) QuizScreen() Screen {
 
 // open continues the attempt that has the link's seed or, without a seed, an unfinished one. Otherwise it starts a quiz.
 func (p *Page) open() {
-	h := p.Hash
+	h := &p.Hash
 	h.Of = cmp.Or(h.Of, scenarios.Course()[0].ID)
 	h.Step = 0 // a class numbers the moments of its quiz
 	isOpenAttempt := h.Seed != 0 && h.Seed == p.Model.Seed && h.Of == p.Model.Of
@@ -180,12 +180,12 @@ func (p *Page) open() {
 		_, isUnfinished := last.Current()
 		if h.Seed == last.Seed || h.Seed == 0 && isUnfinished {
 			h.Seed = last.Seed
-			*p.Model = last
+			p.Model = last
 			return
 		}
 	}
 	h.Seed = cmp.Or(h.Seed, p.Course.TimesTaken(h.Of)+1)
-	*p.Model = Start(p.QuizEnv(), h.Of, h.Seed)
+	p.Model = Start(p.QuizEnv(), h.Of, h.Seed)
 }
 
 // View implements [screen.Screen].

@@ -16,7 +16,7 @@ import (
 type Page struct {
 	stage.Story
 	Files *files.Loader
-	// PrefersGraph makes the graph the default. It is false in an iframe and for package player, whose APIs count steps.
+	// PrefersGraph makes the graph the default. It is false in an iframe, whose API counts steps.
 	PrefersGraph bool
 
 	graph      *graph // nil in the step view

@@ -28,19 +28,19 @@ func (p *Page) canPlay() bool {
 
 // chooseView writes the view into the link. By default, a link that has any option of the steps opens them.
 func (p *Page) chooseView() {
-	h := *p.Hash
+	h := p.Hash
 	plain := route.Hash{Page: h.Page, File: h.File, Src: h.Src, Packed: h.Packed, Lang: h.Lang, Theme: h.Theme}
 	plain.Frame.Motion = h.Frame.Motion
 	plain.Present = h.Present
 	isSmallSlide := h.Present && h.Embed // only the steps are scaled to a frame
 	switch shown := route.Own(h, route.TraceShow); {
 	case !p.canPlay():
-		route.SetOwn(p.Hash, route.TraceShow, "")
+		route.SetOwn(&p.Hash, route.TraceShow, "")
 	case shown == "" && (h.Embed || !p.PrefersGraph):
 	case h == plain || shown == route.TraceGraph && !isSmallSlide:
-		route.SetOwn(p.Hash, route.TraceShow, route.TraceGraph)
+		route.SetOwn(&p.Hash, route.TraceShow, route.TraceGraph)
 	default: // so that a reload at step 0 stays in the steps
-		route.SetOwn(p.Hash, route.TraceShow, route.TraceSteps)
+		route.SetOwn(&p.Hash, route.TraceShow, route.TraceSteps)
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/files"
-	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
@@ -27,7 +26,7 @@ func open(t *testing.T, seconds int) *Controls {
 		t.Fatal(err)
 	}
 	rec, _ := files.TraceOf(f)
-	app := &screen.Context{Env: screen.Env{Text: text.In}, Hash: &route.Hash{}, Window: &screen.Window{W: 1366}, Prefs: &screen.Prefs{}}
+	app := &screen.Context{Env: screen.Env{Text: text.In}, Window: screen.Window{W: 1366}}
 	app.OnStage = func() *state.State { return nil }
 	return New(app, NewPlayer(rec, replay.Source{}), "Pod")
 }

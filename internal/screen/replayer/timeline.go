@@ -133,7 +133,7 @@ func (c *Controls) activity() *dom.Node {
 	t, palette := &c.timeline, c.app.Palette()
 	return dom.Lazy(dom.Part{
 		Name: "replayer-activity",
-		Key:  key{c.Player, c.Player.Speed(), *c.app.Window, c.app.Lang(), palette},
+		Key:  key{c.Player, c.Player.Speed(), c.app.Window, c.app.Lang(), palette},
 		Render: func() *dom.Node {
 			if t.w == 0 {
 				return dom.Div()

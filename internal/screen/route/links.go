@@ -33,14 +33,6 @@ func (h Hash) IsFigure() bool {
 // A link that names no limiter gets per-key backoff alone, so this one names it.
 func PlaygroundHash() Hash { return Hash{Page: "play", Set: settings.ClientGo().String()} }
 
-// StopHash returns the link to a lesson or an exercise within a class plan, which decides the next page.
-func StopHash(s scenarios.Stop, of string) Hash {
-	if s.Exercise != nil {
-		return Hash{Page: "play", Exercise: s.Exercise.ID, Of: of}
-	}
-	return Hash{Page: "lesson", Lesson: s.Lesson.ID, Of: of}
-}
-
 // KeptLive names the last link to the Live view in the tab's storage. web/viewer/diagnosis.js reads it too.
 const KeptLive = "informerscope.live"
 

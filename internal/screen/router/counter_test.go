@@ -25,7 +25,7 @@ type increment struct{}
 func (c *counter) Update(msg screen.Msg) bool {
 	switch msg.(type) {
 	case screen.Open:
-		c.n, _ = strconv.Atoi(route.Own(*c.Hash, "count"))
+		c.n, _ = strconv.Atoi(route.Own(c.Hash, "count"))
 		c.StartTimer(counterPage, time.Second, func() { c.n++ })
 	case screen.Leave:
 		c.StopTimer(counterPage)
@@ -47,7 +47,7 @@ func (c *counter) Link(h *route.Hash) { route.SetOwn(h, "count", strconv.Itoa(c.
 func (c *counter) Key(name string) screen.Msg { return dom.When(name == "+", increment{}) }
 
 func TestAnAddedScreenGetsItsLinkKeysAndTimers(t *testing.T) {
-	r := New(&State{}, screen.Env{})
+	r := New(screen.Env{})
 	c := &counter{Context: &r.Context}
 	r.Screens[counterPage] = c
 	for _, step := range []struct {

@@ -16,17 +16,17 @@ import (
 // NoticeBar returns the notice with its buttons.
 func (r *Router) NoticeBar() *dom.Node {
 	class := "notice"
-	if *r.Bad {
+	if r.Bad {
 		class += " bad"
 	}
 	var chooser *dom.Node
-	failed := *r.Bad && r.Notice() != ""
+	failed := r.Bad && r.Notice() != ""
 	if failed && r.Files.LacksLinkedFile() {
 		chooser = r.Files.Chooser()
 	}
 	return dom.Div().Class(class).Hidden(r.Notice() == "").Role("alert").Body(
 		dom.Span().Text(r.Notice()),
-		dom.Span().Hidden(!*r.Reference).Body(r.LanguageLink()),
+		dom.Span().Hidden(!r.Reference).Body(r.LanguageLink()),
 		chooser,
 		screen.Press("agree", r.T("file.agree"), files.Agree{}).Hidden(r.Files.Foreign() == ""),
 		dom.Button().Type("button").Text(r.T("page.close")).OnClick(dom.Send(CloseNotice{})),

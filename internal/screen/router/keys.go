@@ -34,8 +34,8 @@ var Keyboard = []Shortcut{
 	{"time", "back", []string{"ArrowLeft"}, hasStory, stage.Back{}},
 	{"time", "part", []string{"Alt+ArrowRight"}, hasParts, stage.OnPart{}},
 	{"time", "unpart", []string{"Alt+ArrowLeft"}, hasParts, stage.BackPart{}},
-	{"time", "line", []string{"n"}, offersSource, screen.Forward{Msg: sourcepanel.Move{By: 1}}},
-	{"time", "unline", []string{"Shift+N"}, offersSource, screen.Forward{Msg: sourcepanel.Move{By: -1}}},
+	{"time", "line", []string{"n"}, offersSource, sourcepanel.Move{By: 1}},
+	{"time", "unline", []string{"Shift+N"}, offersSource, sourcepanel.Move{By: -1}},
 	{"time", "swap", []string{"w"}, offersSwaps, stage.NextSwap{}},
 	{"time", "next", []string{"Shift+ArrowRight"}, hasStory, stage.Marker{Dir: +1}},
 	{"time", "last", []string{"Shift+ArrowLeft"}, hasStory, stage.Marker{Dir: -1}},
@@ -170,13 +170,13 @@ func (Escape) do(r *Router) {
 	case r.Playground.Buttons.CloseMenu():
 	case r.Figure.MenuOpen:
 		r.Send(stage.ShowMenu{Refocus: true})
-	case *r.Term != "":
+	case r.Inspector.Term != "":
 		r.Send(stage.Term{})
 	case r.Hash.Zone != "":
 		r.Inspector.Explain("")
 	case r.Present.Spot:
 		Spotlight{}.do(r)
-	case *r.Card != "" || r.Hash.Token != "":
+	case r.Inspector.Card != "" || r.Hash.Token != "":
 		r.Inspector.NoCard()
 		r.Hash.Token = ""
 	case r.HasLoop() && r.Loop.WhyOpen:

@@ -23,7 +23,7 @@ type fileShell struct {
 }
 
 func openWithFile(link, source string) *fileShell {
-	s := &fileShell{Router: New(&State{}, screen.Env{Text: text.In}), text: source}
+	s := &fileShell{Router: New(screen.Env{Text: text.In}), text: source}
 	s.do(screen.Opened{Hash: link})
 	return s
 }

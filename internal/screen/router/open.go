@@ -31,9 +31,6 @@ func (r *Router) leave(previous screen.Screen) {
 	r.Stop()
 	r.closeDialogs()
 	previous.Update(screen.Leave{})
-	if r.Live.Model != nil { // a caller has assigned State.Live or State.Hash
-		r.Live.Update(screen.Leave{})
-	}
 	if r.Head() != nil {
 		r.Head().Playing = false
 	}
@@ -64,12 +61,12 @@ func (r *Router) open(m screen.Opened) {
 	turn := r.Hash.Turn
 	r.EndTurn()
 	r.Playground.Park()
-	was := *r.Hash
+	was := r.Hash
 	previous := r.Current()
-	*r.Hash = hash
+	r.Hash = hash
 	r.Hash.Turn = "" // until the lesson is open
 	if !hash.Present {
-		*r.Present = screen.Present{}
+		r.Present = screen.Present{}
 	}
 	r.Present.Room = room
 	if hash.Present && link.IsDiagnosis(was.Page) && !hash.Embed { // the diagnosis program can have asked for it

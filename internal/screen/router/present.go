@@ -33,7 +33,7 @@ func (TogglePresent) do(r *Router) {
 		r.Desk.ReturnToPlan()
 	}
 	r.Stop()
-	*r.Present = screen.Present{}
+	r.Present = screen.Present{}
 	r.isFullscreen = r.Hash.Present
 	r.StopTimer("hud")
 	r.Emit(effect.Fullscreen{On: r.Hash.Present})
@@ -69,7 +69,7 @@ func (r *Router) hud(k string, s Shortcut) {
 
 // Projector returns the overlays of presentation mode, on a stage or a slide.
 func (r *Router) Projector() *dom.Node {
-	p := r.Present
+	p := &r.Present
 	overlays := projector.Overlays{IsBlank: p.Blank, HasSpot: p.Spot, Key: r.KeyLabel(p.Key)}
 	if p.Does != "" {
 		overlays.Does = r.T(p.Does)

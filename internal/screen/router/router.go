@@ -55,7 +55,6 @@ type Router struct {
 	Desk   *speaker.Desk
 	Host   *hostpage.API
 
-	state        *State
 	handlers     []func(screen.Msg) bool // in the order in which they see a message
 	link         string                  // after the previous message
 	translations screen.Download
@@ -79,15 +78,11 @@ func (r *Router) Update(now time.Time, msg screen.Msg) []effect.Shell {
 	if r.send(msg) && !r.Quiet {
 		r.sync()
 	}
-	r.publish()
 	return r.Effects
 }
 
 // send gives a message to the first handler that knows it, and reports whether there is one.
 func (r *Router) send(msg screen.Msg) bool {
-	if m, ok := msg.(screen.Forward); ok {
-		msg = m.Msg
-	}
 	for _, handle := range r.handlers {
 		if handle(msg) {
 			return true

@@ -29,27 +29,21 @@ import (
 	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
-// New returns the router of an app in which no link is open yet. The app keeps its released fields in s.
-func New(s *State, env screen.Env) *Router {
+// New returns the router of an app in which no link is open yet.
+func New(env screen.Env) *Router {
 	env.Web = cmp.Or(env.Web, screen.Web)
-	s.Hash.Page = cmp.Or(s.Hash.Page, home.PageName)
-	c := screen.Context{
-		Env: env, Hash: &s.Hash, Window: &s.Window, Prefs: &s.Prefs, Present: &s.Present,
-		Bad: &s.Bad, Reference: &s.Reference,
-	}
+	c := screen.Context{Env: env, Hash: route.Hash{Page: home.PageName}}
 	stored, _ := route.Parse(c.Kept(route.KeptLive))
 	c.LastLive = stored.Watched()
 
-	st := stage.New(&stage.Stage{Context: c, Ask: &s.Ask, Listed: &s.Listed, Term: &s.Term, Card: &s.Card}, &s.Head, &s.Orders, &s.Scroll)
+	st := stage.New(c)
 	r := &Router{
 		Stage:  st,
-		Files:  files.NewLoader(st, &s.File),
+		Files:  &files.Loader{Stage: st},
 		Course: &course.Course{Stage: st},
-		Search: &search.Dialog{Stage: st, Lookup: &s.Lookup, Query: &s.Find},
-		state:  s,
+		Search: &search.Dialog{Stage: st},
 	}
 	r.Send = r.send
-	s.router = r
 	r.addScreens()
 	r.addParts()
 	return r
@@ -57,20 +51,19 @@ func New(s *State, env screen.Env) *Router {
 
 // addScreens creates a screen for each page of package route.
 func (r *Router) addScreens() {
-	s := r.state
 	idle := stage.Idle{Stage: r.Stage}
 	story := stage.Story{Idle: idle}
 	r.Home = &home.Page{Context: &r.Context, Files: r.Files, Course: r.Course, Search: r.Search}
 	r.Start = &start.Page{Context: &r.Context, Course: r.Course}
 	r.Tour = &tour.Page{Context: &r.Context, Home: r.Home, Course: r.Course}
 	r.Lesson = &lesson.Page{Story: story, Files: r.Files, Course: r.Course, Turns: &lesson.Turns{Stage: r.Stage}}
-	r.Playground = playground.NewPage(&playground.Page{Story: story, Files: r.Files, Course: r.Course, Tools: &s.Tools, Practice: &s.Practice})
+	r.Playground = playground.NewPage(&playground.Page{Story: story, Files: r.Files, Course: r.Course})
 	r.Load = underload.New(&r.Context, r.Playground.Modes)
 	r.Playground.LoadLink = r.Load.Href
-	r.Editor = &editor.Page{Page: r.Lesson, Model: (*editor.Model)(&s.Edit)}
+	r.Editor = &editor.Page{Page: r.Lesson}
 	r.Live = &live.Page{Idle: idle}
 	r.Trace = &recorded.Page{Story: story, Files: r.Files}
-	r.Quiz = &quiz.Page{Context: &r.Context, Model: &s.Quiz, Course: r.Course, LessonTitle: r.LessonTitle}
+	r.Quiz = &quiz.Page{Context: &r.Context, Course: r.Course, LessonTitle: r.LessonTitle}
 
 	r.Screens = map[string]screen.Screen{
 		"home":         r.Home,
@@ -89,7 +82,7 @@ func (r *Router) addScreens() {
 	}
 	r.Screens[handout.PageName] = &handout.Page{Context: &r.Context, Files: r.Files, Plan: r.Course.NamedPlan}
 	pages := &course.Pages{Course: r.Course, Search: r.Search, Quiz: r.Quiz, Chooser: r.Files.Chooser}
-	pages.Saved = func() (status, text tell.Saying) { return s.Share.Said, s.Share.File }
+	pages.Saved = func() (status, text tell.Saying) { return r.Share.State.Said, r.Share.State.File }
 	maps.Copy(r.Screens, pages.Screens())
 }
 
@@ -101,9 +94,9 @@ func (r *Router) diagnosis(title string) screen.Static {
 // addParts creates the parts that work across screens, and sets the order in which all parts see a message.
 func (r *Router) addParts() {
 	recorder := &share.Recorder{Stage: r.Stage, Lesson: r.Lesson, Playground: r.Playground}
-	recorder.New = func(env screen.Env) *share.Recorder { return New(&State{}, env).Share.Recorder }
+	recorder.New = func(env screen.Env) *share.Recorder { return New(env).Share.Recorder }
 	r.Share = &share.Dialog{
-		Stage: r.Stage, State: &r.state.Share, Recorder: recorder, Files: r.Files, Course: r.Course,
+		Stage: r.Stage, Recorder: recorder, Files: r.Files, Course: r.Course,
 		Home: r.Home, Start: r.Start, Tour: r.Tour, Editor: r.Editor, Playground: r.Playground, Live: r.Live, Load: r.Load,
 	}
 	r.Host = &hostpage.API{Stage: r.Stage, Files: r.Files, Home: r.Home, Tour: r.Tour, Load: r.Load, Playground: r.Playground, SharedURL: r.Share.Address}
@@ -121,7 +114,6 @@ func (r *Router) addParts() {
 	r.handlers = []func(screen.Msg) bool{
 		r.Class.Update, // it takes an answer as a vote, and a step as the wish to show the votes
 		func(msg screen.Msg) bool { return r.Current().Update(msg) },
-		r.sendReleased,
 		r.handle,
 		r.Stage.Handle,
 		r.Lesson.Turns.Update,

@@ -11,7 +11,7 @@ import (
 )
 
 func openIn(w, h float64, link string) *Router {
-	r := New(&State{}, screen.Env{Text: text.In})
+	r := New(screen.Env{Text: text.In})
 	r.Update(time.Time{}, Resized{W: w, H: h})
 	r.Update(time.Time{}, screen.Opened{Hash: link})
 	return r

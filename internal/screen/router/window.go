@@ -36,7 +36,7 @@ func (m Resized) do(r *Router) {
 const languageKey = "informerscope.lang"
 
 func (m Preferred) do(r *Router) {
-	*r.Prefs = m.Prefs
+	r.Prefs = m.Prefs
 	r.Window.Reduced = m.Reduced
 	if lang := r.Kept(languageKey); slices.Contains(text.Langs(), lang) {
 		r.Prefs.Lang = lang
@@ -87,7 +87,7 @@ const translationsWhat = "translations"
 // wantTranslations requests the translations if the page needs them. Search covers every language,
 // and the editor shows a lesson's translation.
 func (r *Router) wantTranslations() {
-	isSearching := r.Search.Lookup.Panel != "" || *r.Search.Query != ""
+	isSearching := r.Search.Lookup.Panel != "" || r.Search.Query != ""
 	needed := r.ChosenLang() == screen.Translation || isSearching || r.Shows(r.Editor)
 	if needed && !ondemand.Translations.Available() && r.translations == screen.NotRequested {
 		r.translations = screen.Requested

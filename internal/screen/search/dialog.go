@@ -2,7 +2,6 @@ package search
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
@@ -10,17 +9,15 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/screen/start"
-	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/scenarios"
 )
 
 // Dialog shows the search and the glossary over any page. It also runs the course page's search.
 type Dialog struct {
 	*stage.Stage
-	Lookup  *Lookup
-	Query   *string // of the course page
-	initial string  // Query when the last link was opened
+	Lookup  Lookup
+	Query   string // of the course page
+	initial string // Query when the last link was opened
 }
 
 // Update handles a message of this package, and reports whether msg is one.
@@ -33,7 +30,7 @@ func (d *Dialog) Update(msg screen.Msg) bool {
 }
 
 // LinkOpened records the query with which the course page's field starts.
-func (d *Dialog) LinkOpened() { d.initial = *d.Query }
+func (d *Dialog) LinkOpened() { d.initial = d.Query }
 
 // Lookup is the state of the dialog that shows the search or the glossary over any page.
 type Lookup struct {
@@ -70,47 +67,12 @@ func (m ShowLookup) do(d *Dialog) {
 
 func (m SetQuery) do(d *Dialog) { d.Lookup.Query = m.Text }
 
-// Found is the result of the course page's search. An empty query matches everything.
-type Found struct {
-	all     bool
-	lang    string
-	results Results
-}
-
-// Found runs the course page's search.
-func (d *Dialog) Found() Found {
-	return Found{all: strings.TrimSpace(*d.Query) == "", lang: d.Lang(), results: Find(*d.Query)}
-}
-
-// Lesson reports whether the lesson is among the results.
-func (f Found) Lesson(l *scenarios.Lesson) bool { return f.all || f.index(l) >= 0 }
-
-// Line returns the caption of the lesson's matching step as plain text, or "" if there is none.
-func (f Found) Line(l *scenarios.Lesson) string {
-	if i := f.index(l); i >= 0 {
-		return text.Plain(f.results.Steps[i].Caption(f.lang))
-	}
-	return ""
-}
-
-// Exercise reports whether the exercise is among the results.
-func (f Found) Exercise(x *scenarios.Exercise) bool {
-	return f.all || slices.Contains(f.results.Exercises, x)
-}
-
-// Terms returns the matching glossary entries. An empty query has none.
-func (f Found) Terms() []*scenarios.Term { return f.results.Terms }
-
-func (f Found) index(l *scenarios.Lesson) int {
-	return slices.IndexFunc(f.results.Steps, func(s Step) bool { return s.Lesson == l })
-}
-
 // FindOpen opens the best result of the search dialog, or of the course page if the dialog is
 // closed. It does nothing if the results come with a note that the user should read first.
 type FindOpen struct{}
 
 func (FindOpen) do(d *Dialog) {
-	query := *d.Query
+	query := d.Query
 	if d.Lookup.Panel == SearchPanel {
 		query = d.Lookup.Query
 	}
@@ -161,4 +123,4 @@ func (d *Dialog) Stood() string { return d.initial }
 // Search changes the query of the course page.
 type Search struct{ Text string }
 
-func (m Search) do(d *Dialog) { *d.Query = m.Text }
+func (m Search) do(d *Dialog) { d.Query = m.Text }

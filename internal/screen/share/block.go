@@ -121,7 +121,7 @@ func (dl *Dialog) shownOptions(l *scenarios.Lesson) (lines []string) {
 	add("step", step)
 	add("from", from)
 	add("to", to)
-	h, isSession := dl.Hash, dl.Head().Lesson == nil
+	h, isSession := &dl.Hash, dl.Head().Lesson == nil
 
 	// A comparison takes no view and no code. A session's scenario has only the engine and the queue that it ran on.
 	if engines, queues := dl.comparedSides(); len(engines)+len(queues) > 0 && !isSession {

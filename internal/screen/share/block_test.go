@@ -8,17 +8,18 @@ import (
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/listing"
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/export"
 	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // copiedBlock returns the content of the block that Share offers, after it has checked that a post draws it.
-func copiedBlock(t *testing.T, p *player.Player) string {
+func copiedBlock(t *testing.T, p *router.Router) string {
 	t.Helper()
-	p.Update(noon, player.OpenShare{})
-	copied := routerOf(p).Share.CodeBlock()
+	p.Update(noon, screen.OpenShare{})
+	copied := p.Share.CodeBlock()
 	b, second := figure.ReadAlone(copied)
 	if b.Line != 1 || second != 0 {
 		t.Fatalf("%s: not one fenced block: %q", p.Hash, copied)
@@ -38,13 +39,13 @@ func copiedBlock(t *testing.T, p *player.Player) string {
 }
 
 // withFile returns the app after it has opened the user's own scenario.
-func withFile(t *testing.T, source string, messages ...player.Msg) *player.Player {
+func withFile(t *testing.T, source string, messages ...screen.Msg) *router.Router {
 	t.Helper()
 	p := opened("#p=course")
-	if err := routerOf(p).Files.Load("mine.iq", source, nil); err != nil {
+	if err := p.Files.Load("mine.iq", source, nil); err != nil {
 		t.Fatal(err)
 	}
-	for _, m := range append([]player.Msg{player.Opened{Hash: "#p=lesson&src=file"}}, messages...) {
+	for _, m := range append([]screen.Msg{screen.Opened{Hash: "#p=lesson&src=file"}}, messages...) {
 		p.Update(noon, m)
 	}
 	return p
@@ -87,7 +88,7 @@ func TestTheBlockHasWhatTheUserSees(t *testing.T) {
 
 func TestTheBlockOfAnOwnLessonIsItsText(t *testing.T) {
 	for _, source := range []string{"Add a\nW1 Get\n", "```iq\nAdd a\nW1 Get\n```\n", "id: x\nview: heap\nworkers: W1\n\nAdd a\n\nW1 Get\n"} {
-		got := copiedBlock(t, withFile(t, source, player.Opened{Hash: "#p=lesson&src=file&step=1&view=workqueue"}))
+		got := copiedBlock(t, withFile(t, source, screen.Opened{Hash: "#p=lesson&src=file&step=1&view=workqueue"}))
 		hasOptions := strings.HasPrefix(got, "step: 1\n") && strings.Count(got, "view: ") == 1 && strings.Contains(got, "view: workqueue\n")
 		if !hasOptions || !strings.HasSuffix(got, "W1 Get\n") {
 			t.Errorf("%q has the block:\n%s", source, got)
@@ -114,7 +115,7 @@ func TestTheBlockOfASessionHasItsCalls(t *testing.T) {
 }
 
 func TestAnEmptySessionHasNoBlock(t *testing.T) {
-	if got := routerOf(opened("#p=play", player.OpenShare{})).Share.CodeBlock(); got != "" {
+	if got := opened("#p=play", screen.OpenShare{}).Share.CodeBlock(); got != "" {
 		t.Errorf("the block is:\n%s", got)
 	}
 }

@@ -183,6 +183,6 @@ func (dl *Dialog) writeTrace(w io.Writer, rec *trace.Recorder) error {
 }
 
 func (dl *Dialog) saveResult() {
-	*dl.State = Share{Size: dl.State.Size}
+	dl.State = Share{Size: dl.State.Size}
 	dl.take("informerscope-"+dl.Today()+".txt", "text/plain", func(tell.Teller) string { return dl.Course.ResultText() }, nil)
 }

@@ -46,13 +46,13 @@ func (rc *Recorder) recorder(step int, embed bool) *Recorder {
 	r := rc.New(screen.Env{Text: rc.Env.Text})
 	head := *rc.Head()
 	r.SetHead(&head)
-	*r.Hash = rc.standaloneHash()
-	*r.Playground.Practice = *rc.Playground.Practice
+	r.Hash = rc.standaloneHash()
+	r.Playground.Practice = rc.Playground.Practice
 	r.InFigure = true
 	r.Hash.Embed = embed
 	r.Hash.Code = route.OwnCode
 	r.Hash.Compare = ""
-	*r.Window = screen.Window{W: 390, H: 844}
+	r.Window = screen.Window{W: 390, H: 844}
 	if !rc.HasLoop() && !rc.Has().Guided { // a lesson chooses the plan of each step
 		r.Hash.View = rc.Plan()
 	}

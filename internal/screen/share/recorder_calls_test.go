@@ -11,7 +11,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
-	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/router"
 )
 
 var everyPress = flag.Bool("every-press", false, "compare every precomputed result of every figure with the app")
@@ -65,9 +66,9 @@ func TestAFileShowsWhatTheAppShowsAfterTheSamePresses(t *testing.T) {
 			p := opened("#s=" + id)
 			last := 2
 			if *everyPress {
-				last = p.Head.Line.Last()
+				last = p.Head().Line.Last()
 			}
-			doc := routerOf(p).Share.Recorder.Record(1, last, "https://here/?token=secret", nil, true)
+			doc := p.Share.Recorder.Record(1, last, "https://here/?token=secret", nil, true)
 			doc.Play.Shallow = !*everyPress
 			html := doc.HTML(standalone.Assets{})
 			var f playableFile
@@ -85,7 +86,7 @@ func TestAFileShowsWhatTheAppShowsAfterTheSamePresses(t *testing.T) {
 			for i, state := range f.starts {
 				paths = append(paths, path{state, between(doc.Steps[i].Link, "#", "\n") + "&turn=" + strconv.Itoa(i+1) + ":"})
 			}
-			app, visits := opened("#", player.Resized{W: 640, H: 360}), map[int]int{}
+			app, visits := opened("#", router.Resized{W: 640, H: 360}), map[int]int{}
 			for i := 0; i < len(paths); i++ {
 				const maxVisits = 2 // the second one checks a merge
 				if visits[paths[i].state]++; visits[paths[i].state] > maxVisits {
@@ -97,10 +98,10 @@ func TestAFileShowsWhatTheAppShowsAfterTheSamePresses(t *testing.T) {
 						continue
 					}
 					link := paths[i].link + url.QueryEscape(call[1].(string))
-					app.Update(noon, player.Opened{Hash: "#embed&" + link})
-					routerOf(app).InFigure = true
-					routerOf(app).PlayTurn()
-					shown := standalone.Step{Caption: standalone.Spans(routerOf(app).Lesson.Tale()), Tone: app.Tone(), Wide: routerOf(app).Share.Recorder.RecordedFigure()}
+					app.Update(noon, screen.Opened{Hash: "#embed&" + link})
+					app.InFigure = true
+					app.PlayTurn()
+					shown := standalone.Step{Caption: standalone.Spans(app.Lesson.Tale()), Tone: app.Canvas.Tone(), Wide: app.Share.Recorder.RecordedFigure()}
 					want := (&standalone.Doc{Lang: "en", Steps: []standalone.Step{shown}}).HTML(standalone.Assets{})
 					if got, want := shownIn(f.markup(result), html), shownIn(want, want); got != want {
 						n := 0

@@ -4,32 +4,33 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
-func shownCode(p *player.Player) loopplay.Code {
-	if routerOf(p).HasLoop() {
-		return p.Loop().Code
+func shownCode(p *router.Router) loopplay.Code {
+	if p.HasLoop() {
+		return p.Loop.Panel().Code
 	}
-	return p.Listing()
+	return p.Code.Listing()
 }
 
 func TestTheRunningLineIsNeverFolded(t *testing.T) {
 	var links []string
 	for _, l := range scenarios.List() {
-		links = append(links, "#code="+player.OwnCode+"&s="+l.ID)
+		links = append(links, "#code="+route.OwnCode+"&s="+l.ID)
 	}
 	for _, x := range scenarios.Exercises() {
-		links = append(links, "#code="+player.OwnCode+"&ex="+x.ID)
+		links = append(links, "#code="+route.OwnCode+"&ex="+x.ID)
 	}
 	gets := 0
 	for _, link := range links {
 		p := opened(link, laptop)
-		for step := range p.Head.Line.Last() + 1 {
-			p.Head.Seek(step)
-			lines := routerOf(p).Share.Recorder.StandaloneCode().Lines // marks the running lines of both kinds of pane
+		for step := range p.Head().Line.Last() + 1 {
+			p.Head().Seek(step)
+			lines := p.Share.Recorder.StandaloneCode().Lines // marks the running lines of both kinds of pane
 			for _, line := range lines {
 				if strings.Contains(line.Class, "current") && line.Check != nil {
 					t.Errorf("%s, step %d: line %s is running and folded", link, step, line.Gutter)

@@ -26,7 +26,7 @@ import (
 // Dialog turns what any screen shows into a link, a snippet or a file.
 type Dialog struct {
 	*stage.Stage
-	State    *Share
+	State    Share
 	Recorder *Recorder
 
 	Files      *files.Loader
@@ -204,7 +204,7 @@ func (dl *Dialog) shareURL(embed bool) string {
 func (dl *Dialog) open() {
 	dl.LeaveCalls() // exports show the lesson without the user's calls
 	StopFilm{}.do(dl)
-	*dl.State = Share{Open: true, Way: dl.State.Way, Size: dl.State.Size, Film: Filming{n: dl.State.Film.n}, source: dl.State.source}
+	dl.State = Share{Open: true, Way: dl.State.Way, Size: dl.State.Size, Film: Filming{n: dl.State.Film.n}, source: dl.State.source}
 	dl.filmAll()
 	if dl.Home.Model != nil {
 		dl.Home.Model.BeginShare()

@@ -200,7 +200,7 @@ func (dl *Dialog) publishedImage() string {
 		return ""
 	}
 	// Images are published only for a lesson's first queue and newest engine.
-	h := dl.Hash
+	h := &dl.Hash
 	otherQueue := h.Queue != "" && h.Queue != l.Queues[0]
 	otherEngine := h.Engine != "" && h.Engine != l.Engines[len(l.Engines)-1]
 	if h.Compare != "" || otherQueue || otherEngine {
@@ -251,13 +251,4 @@ func (dl *Dialog) ShareWarnings() (warnings []string) {
 		warnings = append(warnings, dl.T("share.saveImage", "file", dl.fileName(".svg")))
 	}
 	return warnings
-}
-
-// ViewerSnippets returns the ways to put a selection of the recording viewer, or of "Who changes what", into another page.
-func (dl *Dialog) ViewerSnippets(to link.Link, title string) link.Snippets {
-	place := link.Place{Page: link.Page, Link: to, Lang: dl.Hash.Lang, Theme: dl.Hash.Theme}
-	if dl.Hash.Page == link.ChangesPage {
-		place.Page = link.ChangesPage
-	}
-	return place.Snippets(dl.Env.Base, dl.Env.Web, title)
 }

@@ -164,9 +164,3 @@ func (dl *Dialog) sharesCalls() bool {
 	playable, _ := dl.sharedCalls()
 	return playable
 }
-
-// Standalone plays a range of steps of what is shown, and returns them as the content of one HTML file. If
-// app is the URL of the web app, each step links to it.
-func (dl *Dialog) Standalone(from, to int, app string) *standalone.Doc {
-	return dl.Recorder.Record(from, to, app, dl.exportedSource(), false)
-}

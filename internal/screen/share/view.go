@@ -34,7 +34,7 @@ func (dl *Dialog) sourceChoice() *dom.Node {
 	options := dom.Each(labels, func(i int) *dom.Node {
 		return dom.Option().Value(strconv.Itoa(i)).Selected(i == int(chosen)).Text(dl.T(labels[i]))
 	})
-	choose := func(v float64) screen.Msg { return screen.Forward{Msg: codefigure.Place(v)} }
+	choose := func(v float64) screen.Msg { return codefigure.Place(v) }
 	return dom.Div().Class("copy").Body(dom.Label().For("share-source").Text(dl.T("share.source")),
 		dom.Select().ID("share-source").DataSet("act", "share-source").Body(options...).OnChange(screen.Number(choose)))
 }

@@ -122,7 +122,7 @@ func (d *Desk) open(stop int) {
 // only looked at a built-in plan is not teaching it.
 func (d *Desk) ReturnToPlan() {
 	if d.place.Plan != nil && (d.place.ID == route.OwnPlan || d.Class.IsPresenter()) {
-		d.KeepPlaceFrom(d.place, d.Hash)
+		d.KeepPlaceFrom(d.place, &d.Hash)
 	}
 }
 

@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/listing"
-	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/router"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // atCaption returns the link to the step whose caption has an id.
@@ -23,8 +23,8 @@ func atCaption(t *testing.T, lesson, id string) string {
 }
 
 // openListing returns the library's function that the page shows. It is empty if the page shows other code.
-func openListing(p *player.Player) listing.Listing {
-	source := routerOf(p).Source
+func openListing(p *router.Router) listing.Listing {
+	source := p.Source
 	if !source.ShowsSource() {
 		return listing.Listing{}
 	}
@@ -72,7 +72,7 @@ func TestNoIntroductoryLessonOpensOnAFeatureFlag(t *testing.T) {
 		p := opened("#s="+id, laptop, listingsResponse(t))
 		rows := 0
 		for step := range scenarios.Find(id).Items {
-			p.Update(noon, player.Seek{N: step})
+			p.Update(noon, stage.Seek{N: step})
 			for _, row := range openListing(p).Rows {
 				rows++
 				if strings.Contains(row.Text, "emitAtomicEvents") {
@@ -88,7 +88,7 @@ func TestNoIntroductoryLessonOpensOnAFeatureFlag(t *testing.T) {
 
 func TestAnActionHighlightsItsWrite(t *testing.T) {
 	for link, want := range map[string]string{"#s=owns&turn=more": "r.Create(", "#s=status-loop&turn=spec": "Status().Update("} {
-		code := opened(link, laptop).Loop().Code
+		code := opened(link, laptop).Loop.Panel().Code
 		if got := code.Lines[code.Line].Text; !strings.Contains(got, want) {
 			t.Errorf("%s highlights %q, want %s", link, got, want)
 		}
@@ -97,15 +97,15 @@ func TestAnActionHighlightsItsWrite(t *testing.T) {
 
 func TestTheWorkerTabOpensForOneStepUnlessTheReaderWalksItsLines(t *testing.T) {
 	link := atCaption(t, "two-libraries", "get")
-	if p := opened(link, laptop, listingsResponse(t), player.Next{}); routerOf(p).Source.ShowsSource() {
+	if p := opened(link, laptop, listingsResponse(t), stage.Proceed{}); p.Source.ShowsSource() {
 		t.Error("the next step does not return to the controller's code")
 	}
 	p := opened(link, laptop, listingsResponse(t))
-	start := p.Head.Step
-	for range routerOf(p).Source.SourceStep().Len() + 1 {
-		p.Update(noon, screen.Forward{Msg: sourcepanel.Move{By: 1}})
+	start := p.Head().Step
+	for range p.Source.SourceStep().Len() + 1 {
+		p.Update(noon, sourcepanel.Move{By: 1})
 	}
-	if p.Head.Step != start+1 || !routerOf(p).Source.ShowsSource() {
-		t.Errorf("Next line leads from step %d to %s, want the next step's listing", start, routerOf(p).CurrentLink())
+	if p.Head().Step != start+1 || !p.Source.ShowsSource() {
+		t.Errorf("Next line leads from step %d to %s, want the next step's listing", start, p.CurrentLink())
 	}
 }

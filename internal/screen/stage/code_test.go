@@ -10,13 +10,15 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/router"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 func TestAPipelineLessonShowsItsBugAndThenItsFix(t *testing.T) {
-	laptop := player.Resized{W: 1366, H: 650, BoxW: 806, BoxH: 330}
+	laptop := router.Resized{W: 1366, H: 650, BoxW: 806, BoxH: 330}
 	for _, c := range []struct {
 		lesson string
 		step   int
@@ -31,14 +33,14 @@ func TestAPipelineLessonShowsItsBugAndThenItsFix(t *testing.T) {
 		{"drain-leaves-work", 3, "", false},
 	} {
 		p := opened("#s="+c.lesson+"&step="+strconv.Itoa(c.step), laptop)
-		code, faulty := p.Listing(), ""
+		code, faulty := p.Code.Listing(), ""
 		if code.Bug >= 0 {
 			faulty = strings.TrimSpace(code.Lines[code.Bug].Text)
 		}
-		if faulty != c.faulty || code.Diff != c.diff || !p.AboutBug() || !p.CodeOpen() || routerOf(p).Code.Columns() < 60 {
-			t.Errorf("%s, step %d: faulty line %q, diff %v, in view %v, open %v, %d columns", c.lesson, c.step, faulty, code.Diff, p.AboutBug(), p.CodeOpen(), routerOf(p).Code.Columns())
+		if faulty != c.faulty || code.Diff != c.diff || !p.Code.AboutBug() || !p.Code.CodeOpen() || p.Code.Columns() < 60 {
+			t.Errorf("%s, step %d: faulty line %q, diff %v, in view %v, open %v, %d columns", c.lesson, c.step, faulty, code.Diff, p.Code.AboutBug(), p.Code.CodeOpen(), p.Code.Columns())
 		}
-		if p.Update(noon, player.Fold{What: string(loopplay.ToggleDiff)}); code.HasDiff && p.Listing().Diff == c.diff {
+		if p.Update(noon, screen.Fold{What: string(loopplay.ToggleDiff)}); code.HasDiff && p.Code.Listing().Diff == c.diff {
 			t.Errorf("%s, step %d: the diff does not toggle", c.lesson, c.step)
 		}
 	}
@@ -54,11 +56,11 @@ func TestUnfoldedCodeIsGoWithWholeIdentifiers(t *testing.T) {
 			if !slices.ContainsFunc(it.Calls, func(c scenarios.Call) bool { return c.Command.Verb == "start" || c.Command.Verb == "deploy" }) {
 				continue
 			}
-			p := opened("#s="+l.ID+"&step="+strconv.Itoa(step), laptop, player.LoopAction{Action: loopplay.ToggleFold})
-			if p.Loop().Code.Diff {
-				p.Update(noon, player.LoopAction{Action: loopplay.ToggleDiff})
+			p := opened("#s="+l.ID+"&step="+strconv.Itoa(step), laptop, stage.LoopAction{Action: loopplay.ToggleFold})
+			if p.Loop.Panel().Code.Diff {
+				p.Update(noon, stage.LoopAction{Action: loopplay.ToggleDiff})
 			}
-			c, source, shown := p.Loop().Code, "", ""
+			c, source, shown := p.Loop.Panel().Code, "", ""
 			for _, line := range c.Lines {
 				source += line.Text + "\n"
 			}
@@ -74,7 +76,7 @@ func TestUnfoldedCodeIsGoWithWholeIdentifiers(t *testing.T) {
 			if !slices.Equal(identifier.FindAllString(source, -1), identifier.FindAllString(shown, -1)) {
 				t.Errorf("%s, step %d: a row breaks an identifier:\n%s", l.ID, step, shown)
 			}
-			if columns := routerOf(p).Loop.Columns(); columns < 60 {
+			if columns := p.Loop.Columns(); columns < 60 {
 				t.Fatalf("the pane has %d columns on a laptop", columns)
 			}
 		}
@@ -83,23 +85,23 @@ func TestUnfoldedCodeIsGoWithWholeIdentifiers(t *testing.T) {
 
 // The way to the source ends at a function that the page has.
 func TestZonesLeadToAFunctionOfTheMachines(t *testing.T) {
-	head, err := player.NewLesson(scenarios.Find("first-light"), "classic", 1)
+	head, err := stage.NewLesson(scenarios.Find("first-light"), "classic", 1)
 	if err != nil {
 		t.Fatal(err)
 	}
 	p := opened("#s=first-light")
-	p.Head = head
-	p.Code()
+	p.SetHead(head)
+	p.Code.Function()
 	for _, zone := range scene.Zones {
 		for _, kind := range []string{"classic", "atomic"} {
 			head.Now.FIFO.Kind = kind
 			name := zone.Code(head.Now)
-			routerOf(p).Code.PinAt(name, 1)
-			if !routerOf(p).Code.IsPinned() {
+			p.Code.PinAt(name, 1)
+			if !p.Code.IsPinned() {
 				t.Errorf("%s: there is no function %q with an anchor", zone.Name, name)
 			}
-			routerOf(p).Code.PinAt(name, 0)
-			if routerOf(p).Code.IsPinned() {
+			p.Code.PinAt(name, 0)
+			if p.Code.IsPinned() {
 				t.Errorf("%s: the function asked for at one step is still shown at the next", zone.Name)
 			}
 		}

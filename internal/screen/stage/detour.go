@@ -92,8 +92,8 @@ func (st *Stage) WhatIf() (to route.Hash, ok bool) {
 		return to, false
 	}
 	h.Playing = false
-	st.Left = *st.Hash
-	to = *st.Hash
+	st.Left = st.Hash
+	to = st.Hash
 	to.Page = "play"
 	to.Lesson = h.Lesson.ID
 	to.Engine = h.Engine

@@ -32,7 +32,7 @@ func (in *Inspector) Explain(zone string) {
 		zone = ""
 	}
 	in.Hash.Zone = zone
-	*in.Term = ""
+	in.Term = ""
 	in.NoCard()
 	if zone != "" {
 		in.Emit(effect.Focus{ID: ExplainID + "-title"})
@@ -207,11 +207,11 @@ const TermID = "term"
 
 func (m Term) do(in *Inspector) {
 	switch {
-	case m.ID == "" || m.ID == *in.Term:
-		*in.Term = ""
+	case m.ID == "" || m.ID == in.Term:
+		in.Term = ""
 		in.Emit(effect.Focus{})
 	case scenarios.TermNamed(m.ID) != nil:
-		*in.Term = m.ID
+		in.Term = m.ID
 		in.Hash.Zone = ""
 		in.NoCard()
 		in.Emit(effect.Focus{ID: TermID + "-title"})
@@ -227,7 +227,7 @@ func (in *Inspector) asked() func(string) []*dom.Node {
 				out = append(out, dom.Text(w.Text))
 				continue
 			}
-			out = append(out, dom.Button().Type("button").Class("word").DataSet("term", w.Term).Aria("expanded", *in.Term == w.Term).
+			out = append(out, dom.Button().Type("button").Class("word").DataSet("term", w.Term).Aria("expanded", in.Term == w.Term).
 				Text(w.Text).OnClick(dom.Send(Term{ID: w.Term})))
 		}
 		return out
@@ -236,7 +236,7 @@ func (in *Inspector) asked() func(string) []*dom.Node {
 
 // Meaning returns the panel of the open glossary entry.
 func (in *Inspector) Meaning() *dom.Node {
-	t := scenarios.TermNamed(*in.Term)
+	t := scenarios.TermNamed(in.Term)
 	if t == nil || !in.Hash.Stage() {
 		return dom.Section().ID(TermID).Class(ExplainID).Hidden(true)
 	}

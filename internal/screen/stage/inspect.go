@@ -20,6 +20,9 @@ import (
 // Inspector explains the key, the zone or the word that the user points at.
 type Inspector struct {
 	*Stage
+	Term string // the open entry of the glossary
+	Card string // the tooltip, or ""
+
 	cardOf    string // the ID of its shape
 	zoneItems zonelist.Pager
 }
@@ -48,13 +51,13 @@ func (m Hover) do(in *Inspector) {
 
 // refreshCard updates the tooltip after the diagram has changed.
 func (in *Inspector) refreshCard() {
-	if *in.Card != "" && *in.Card != in.Cards([]string{in.cardOf})[0] {
+	if in.Card != "" && in.Card != in.Cards([]string{in.cardOf})[0] {
 		in.showCard(in.cardOf)
 	}
 }
 
 func (in *Inspector) NoCard() {
-	if *in.Card != "" {
+	if in.Card != "" {
 		in.showCard("")
 	}
 }
@@ -201,17 +204,17 @@ func (in *Inspector) Cards(ids []string) []string {
 	if in.isCompared() {
 		return in.Comparison.comparedCards(ids)
 	}
-	return in.Teller().Cards(in.Listed, in.Shown(), in.Moment(), ids)
+	return in.Teller().Cards(&in.Listed, in.Shown(), in.Moment(), ids)
 }
 
 // showCard shows the tooltip of a shape. An empty id hides it.
 func (in *Inspector) showCard(id string) {
-	*in.Card = ""
+	in.Card = ""
 	in.cardOf = id
 	if id != "" {
-		*in.Card = in.Cards([]string{id})[0]
+		in.Card = in.Cards([]string{id})[0]
 	}
-	in.Emit(effect.Card{Text: *in.Card})
+	in.Emit(effect.Card{Text: in.Card})
 }
 
 // Inspected returns the panel of the selected key, with its state, its history and its object.

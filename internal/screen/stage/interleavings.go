@@ -19,7 +19,7 @@ import (
 // Explorer is the dialog that explores interleavings.
 type Explorer struct {
 	*Stage
-	Orders      *interleavings.Model
+	Orders      interleavings.Model
 	ordersDrawn ordersDrawn
 	ordersSeen  ordersSeen
 }
@@ -79,7 +79,7 @@ func (ex *Explorer) openOrders() {
 		x, err = interleavings.OfBranch(h.Session.Branch(), h.Step)
 	}
 	if err != nil {
-		*ex.Orders = interleavings.Model{}
+		ex.Orders = interleavings.Model{}
 		ex.Say(screen.Unable(err), true)
 		return
 	}
@@ -130,7 +130,7 @@ func (ex *Explorer) whatIfWith(replay interleavings.Replay) {
 
 // OrdersScreen returns the dialog for display.
 func (ex *Explorer) OrdersScreen() interleavings.Screen {
-	s := interleavings.Screen{Model: ex.Orders}
+	s := interleavings.Screen{Model: &ex.Orders}
 	if s.X == nil {
 		return s
 	}

@@ -266,6 +266,6 @@ func (lp *Loop) Panel() *loopplay.Panel {
 
 // selection returns the part of the control loop that the link selects.
 func (st *Stage) selection() loop.Selection {
-	h := st.Hash
+	h := &st.Hash
 	return loop.Selection{Informer: h.Informer, Controller: h.Controller, Key: h.Token, Plan: h.View}
 }

@@ -14,7 +14,7 @@ import (
 // Panels are the tables and figures of the side column.
 type Panels struct {
 	*Stage
-	Scroll *float64 // of the state table, px
+	Scroll float64 // of the state table, px
 	meter  timeline.Meter
 }
 

@@ -77,7 +77,7 @@ func (cv *Canvas) PictureKey() pictureKey {
 	}
 	v := cv.Scene(s)
 	k := pictureKey{page: cv.Hash.Page, now: s, before: v.Prev, seq: s.Seq, keys: len(s.Keys), at: v.Now, layout: v.Layout, plan: v.Plan,
-		focus: v.Focus, dress: cv.Theme() + " " + cv.Lang(), prefs: *cv.Prefs, pin: v.Detail.Pin,
+		focus: v.Focus, dress: cv.Theme() + " " + cv.Lang(), prefs: cv.Prefs, pin: v.Detail.Pin,
 		boxW: cv.Window.BoxW, boxH: cv.Window.BoxH, reduced: cv.IsStill(), loop: cv.Loop.shownLoop(), subject: cv.subject(), controls: v.Options.Controls}
 	if v.Layout == scene.Live { // no other layout shows a rate
 		k.adds, k.gets = v.Detail.Adds, v.Detail.Gets

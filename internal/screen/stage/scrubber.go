@@ -165,7 +165,7 @@ func (sb *Scrubber) scrubKey() scrubKey {
 	if !sb.Playing() {
 		return scrubKey{}
 	}
-	k := scrubKey{page: sb.Hash.Page, layout: sb.Layout(), plan: sb.Plan(), dress: sb.Theme() + " " + sb.Lang(), prefs: *sb.Prefs, width: sb.Window.W, height: sb.Window.H, engines: sb.isCompared()}
+	k := scrubKey{page: sb.Hash.Page, layout: sb.Layout(), plan: sb.Plan(), dress: sb.Theme() + " " + sb.Lang(), prefs: sb.Prefs, width: sb.Window.W, height: sb.Window.H, engines: sb.isCompared()}
 	if sb.IsStreaming() {
 		k.live = sb.Stream.ScrubKeyFor(sb.Plan())
 		return k

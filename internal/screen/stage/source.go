@@ -107,7 +107,7 @@ func (sr *Source) WantListings() {
 // Sync brings the panel up to date with the playhead and the link.
 func (sr *Source) Sync() {
 	s := &sr.Panel
-	h := sr.Hash
+	h := &sr.Hash
 	was := *s
 	from := sr.momentOf()
 	s.place = sr.SourcePlaceOf()
@@ -139,7 +139,7 @@ func (sr *Source) Sync() {
 // findLine stands at the link's line. If the link has moved within the step, as in a class, the tokens follow.
 func (sr *Source) findLine(from lineMoment) {
 	s := &sr.Panel
-	h := sr.Hash
+	h := &sr.Hash
 	s.Position = s.Step.Find(h.Line)
 	switch {
 	case s.Position == 0:

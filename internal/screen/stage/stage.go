@@ -15,7 +15,6 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/route"
-	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/scenarios"
@@ -39,10 +38,8 @@ type Stage struct {
 	Figure     *Figure
 
 	Stream    Stream // nil unless the Live view is open
-	Ask       *Ask
-	Listed    *tell.Listing // the keys of the state table
-	Term      *string       // the open entry of the glossary
-	Card      *string       // the tooltip, or ""
+	Ask       Ask
+	Listed    tell.Listing // the keys of the state table
 	Detour    Detour
 	Left      route.Hash // the lesson's link when a what-if left it
 	Walked    Walk       // how the current message moved the playhead
@@ -50,12 +47,12 @@ type Stage struct {
 	Exporting bool // the diagram is drawn for a file, which has no buttons
 	InFigure  bool // the diagram is drawn for the column of a post
 
-	head **Playhead
+	head *Playhead
 }
 
-// New completes a stage with its parts. The arguments point to state that the caller holds.
-func New(st *Stage, head **Playhead, orders *interleavings.Model, scroll *float64) *Stage {
-	st.head = head
+// New returns a stage on which nothing is loaded.
+func New(c screen.Context) *Stage {
+	st := &Stage{Context: c}
 	st.OnStage = st.Shown
 	st.Canvas = &Canvas{Stage: st}
 	st.Transport = &Transport{Stage: st}
@@ -65,8 +62,8 @@ func New(st *Stage, head **Playhead, orders *interleavings.Model, scroll *float6
 	st.Code = &Code{Stage: st, own: ownPanel{sources: map[string]*core.Source{}}}
 	st.Source = &Source{Stage: st}
 	st.Inspector = &Inspector{Stage: st}
-	st.Panels = &Panels{Stage: st, Scroll: scroll}
-	st.Explorer = &Explorer{Stage: st, Orders: orders}
+	st.Panels = &Panels{Stage: st}
+	st.Explorer = &Explorer{Stage: st}
 	st.Figure = &Figure{Stage: st}
 	return st
 }
@@ -116,10 +113,10 @@ func (st *Stage) fold(what string) {
 }
 
 // Head returns the playhead, or nil while nothing is loaded. A page without a stage keeps the previous one.
-func (st *Stage) Head() *Playhead { return *st.head }
+func (st *Stage) Head() *Playhead { return st.head }
 
 // SetHead replaces the playhead.
-func (st *Stage) SetHead(h *Playhead) { *st.head = h }
+func (st *Stage) SetHead(h *Playhead) { st.head = h }
 
 // Shown returns the state at the playhead, or nil.
 func (st *Stage) Shown() *state.State { return st.Mode().State() }
@@ -221,7 +218,7 @@ func (st *Stage) KeyCalled(name string) (trace.ID, bool) { return st.Listed.Find
 func (st *Stage) Address(embed bool) string { return st.Env.Base + st.ShownHash(embed).String() }
 
 func (st *Stage) ShownHash(embed bool) route.Hash {
-	h := *st.Hash
+	h := st.Hash
 	h.Part = 0
 	st.Current().Link(&h)
 	h.Embed = embed

@@ -15,7 +15,7 @@ type Story struct{ Idle }
 type Rerun struct{}
 
 // IsSame reports whether an earlier link names the run that the current link names.
-func (s Story) IsSame(was route.Hash) bool { return s.Head() != nil && runOf(was) == runOf(*s.Hash) }
+func (s Story) IsSame(was route.Hash) bool { return s.Head() != nil && runOf(was) == runOf(s.Hash) }
 
 // runOf returns the parameters of a link that decide what is simulated.
 func runOf(h route.Hash) route.Hash {

@@ -42,7 +42,7 @@ func (p *Panels) Table() *dom.Node {
 	}
 	from := 0
 	if len(all) > rowsPage {
-		from = min(max(int(*p.Scroll)/rowPx-5, 0), len(all)-rowsPage)
+		from = min(max(int(p.Scroll)/rowPx-5, 0), len(all)-rowsPage)
 	}
 	to := min(from+rowsPage, len(all))
 	most := 18 // characters of a key's name
@@ -66,7 +66,7 @@ func (p *Panels) Table() *dom.Node {
 		dom.H2().Body(dom.Text(p.T("page.state")), dom.Span().Body(phrases(p.Teller().Standing(s, p.Moment()))...)),
 		dom.Div().Class("rows").Style("height", height).On("scroll", func(e dom.Event) dom.Msg {
 			y := e.Source.Get("scrollTop").Float()
-			otherRow := int(y)/rowPx != int(*p.Scroll)/rowPx
+			otherRow := int(y)/rowPx != int(p.Scroll)/rowPx
 			return dom.When(otherRow, Scrolled{Y: y})
 		}).Body(
 			dom.Table().Class("state").Attr("aria-rowcount", strconv.Itoa(len(all)+1)).Body(
@@ -134,4 +134,4 @@ func (p *Panels) stateKey() any {
 // Scrolled reports the state table's scroll offset in px.
 type Scrolled struct{ Y float64 }
 
-func (m Scrolled) do(p *Panels) { *p.Scroll = m.Y }
+func (m Scrolled) do(p *Panels) { p.Scroll = m.Y }

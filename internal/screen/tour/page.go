@@ -136,7 +136,7 @@ func (p *Page) open() {
 
 // followSwitch sets the switch as the link says.
 func (p *Page) followSwitch() {
-	if isOn := route.Own(*p.Hash, switchParameter) == "1"; p.model != nil && p.model.isOn != isOn {
+	if isOn := route.Own(p.Hash, switchParameter) == "1"; p.model != nil && p.model.isOn != isOn {
 		p.model.flip()
 	}
 }

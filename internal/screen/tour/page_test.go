@@ -32,7 +32,7 @@ var withSwitch = []string{"informer", "queue", "dirty", "processing", "heap", "i
 type app struct{ *router.Router }
 
 func open(link string) app {
-	a := app{router.New(&router.State{}, screen.Env{Text: text.In, Base: "https://here/"})}
+	a := app{router.New(screen.Env{Text: text.In, Base: "https://here/"})}
 	a.Home.Figure = (*home.Model).Figure
 	a.send(router.Preferred{Prefs: screen.Prefs{Lang: "en"}}, router.Resized{W: 1400, H: 900, BoxW: 1000, BoxH: 600}, screen.Opened{Hash: link})
 	return a

@@ -70,7 +70,7 @@ func (p *Page) Update(msg screen.Msg) bool {
 }
 
 func (p *Page) open() {
-	h := *p.app.Hash
+	h := p.app.Hash
 	form, problems := readForm(h)
 	p.form = form
 	p.fix = route.Own(h, route.LoadTry)

@@ -19,10 +19,7 @@ import (
 
 func opened(link string) *Page {
 	hash, _ := route.Parse(link)
-	app := &screen.Context{
-		Env: screen.Env{Text: text.In}, Hash: &hash, Window: &screen.Window{}, Prefs: &screen.Prefs{Lang: "en"},
-		Present: &screen.Present{}, Bad: new(bool), Reference: new(bool),
-	}
+	app := &screen.Context{Env: screen.Env{Text: text.In}, Hash: hash, Prefs: screen.Prefs{Lang: "en"}}
 	p := New(app, dom.Div)
 	app.Screens = map[string]screen.Screen{route.LoadPage: p}
 	p.player.dispatch = func(func() bool) {}

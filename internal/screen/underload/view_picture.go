@@ -68,7 +68,7 @@ func (p *Page) transport() *dom.Node {
 	scrubber.OnInput(screen.Number(func(step float64) screen.Msg { return seek{end * time.Duration(step) / scrubSteps} }))
 
 	bar := dom.Div().Class("load-bar").Hidden(p.app.Hash.Frame.Controls == "none").Body(play, p.speedMenu(), scrubber, dom.Span().Text(clock))
-	if h := p.app.Hash; h.Embed {
+	if h := &p.app.Hash; h.Embed {
 		whole := route.Hash{Page: h.Page, Own: h.Own, Lang: h.Lang}
 		bar.Append(p.fixMenu().Hidden(!h.Frame.HasAllControls()), screen.ExternalLink(whole.String(), p.t("load.open")))
 	} else if p.app.IsSlide() {

@@ -16,11 +16,12 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // homeMs is the length of the home page's preview. The app downloads in that time at 1.6 Mbit/s.
@@ -80,14 +81,14 @@ func writeHero(dir string) (err error) {
 		}
 		m, env := home.New(demo.Link{}), homeEnv(demo.Medium, lang)
 		m.SetMotion(running.None)
-		pic := player.Picture{Shapes: m.Frame(env).Shapes, W: env.Size.W, H: env.Size.H, Title: env.Text("front.title")}
+		pic := stage.Picture{Shapes: m.Frame(env).Shapes, W: env.Size.W, H: env.Size.H, Title: env.Text("front.title")}
 		err = errors.Join(err, savePicture(filepath.Join(dir, name), pic))
 	}
 	return err
 }
 
 func homeEnv(size demo.Size, lang string) home.Env {
-	href := func(page, lesson string) string { return player.Hash{Page: page, Lesson: lesson}.String() }
+	href := func(page, lesson string) string { return route.Hash{Page: page, Lesson: lesson}.String() }
 	return home.Env{Lang: lang, Text: text.For(lang).Text, Palette: draw.Light(), Size: size, Href: href}
 }
 

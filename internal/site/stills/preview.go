@@ -8,12 +8,12 @@ import (
 
 	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // preview is what web/app/preview.js needs to step through a lesson in one layout and language.
@@ -45,29 +45,29 @@ var (
 // embedPreview plays a lesson in an embed and records what the app shows. The diagrams are
 // inline, so a step needs no request while the WebAssembly download fills the connection.
 func embedPreview(l *scenarios.Lesson, lang string, in frame) (preview, error) {
-	p := player.New(player.Env{Text: text.In})
-	for _, m := range []player.Msg{
-		player.Preferred{Prefs: player.Prefs{Lang: lang}},
-		player.Opened{Hash: "#embed&motion=none&s=" + l.ID},
+	p := router.New(screen.Env{Text: text.In})
+	for _, m := range []screen.Msg{
+		router.Preferred{Prefs: screen.Prefs{Lang: lang}},
+		screen.Opened{Hash: "#embed&motion=none&s=" + l.ID},
 	} {
 		p.Update(time.Time{}, m)
 	}
-	if p.Head == nil {
+	if p.Head() == nil {
 		return preview{}, fmt.Errorf("open lesson %s: %s", l.ID, p.Notice())
 	}
-	figure := router.Of((*router.State)(p)).Figure
+	figure := p.Figure
 	in.h = min(in.h, float64(figure.HeightAt(in.w))) // the snippet's frame must not shrink the text
-	p.Update(time.Time{}, player.Resized{W: in.w, H: in.h, BoxW: in.w, BoxH: in.h - figure.Around(in.w)})
-	out := preview{CaptionWidth: figure.CaptionWidth(), Engine: p.Head.Engine, Queue: p.Head.Queue(), Labels: map[string]string{
+	p.Update(time.Time{}, router.Resized{W: in.w, H: in.h, BoxW: in.w, BoxH: in.h - figure.Around(in.w)})
+	out := preview{CaptionWidth: figure.CaptionWidth(), Engine: p.Head().Engine, Queue: p.Head().Queue(), Labels: map[string]string{
 		"back":     p.T("page.back"),
 		"next":     p.T("page.step"),
 		"position": p.T("bio.step", "n", "{n}", "m", strconv.Itoa(len(l.Items)-1)),
 		"question": p.T("preview.question"),
 	}}
 	for n, item := range l.Items {
-		p.Update(time.Time{}, player.Seek{N: n})
-		_, _, caption := p.Headline()
-		pic, _ := p.Picture()
+		p.Update(time.Time{}, stage.Seek{N: n})
+		_, _, caption := p.Mode().Headline()
+		pic, _ := p.Canvas.Picture()
 		svg := svgwriter.SVG(pic.Shapes, svgwriter.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: pic.Title, Theme: "auto", Bg: true})
 		out.Steps = append(out.Steps, previewStep{ID: item.Beat, Caption: text.Spans(caption), Asks: p.Gate() != nil, SVG: svg})
 	}

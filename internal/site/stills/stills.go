@@ -17,11 +17,13 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/figure/film"
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/router"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/scenarios/notes"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // Write writes the files into dir and returns the number of steps that it rendered.
@@ -82,18 +84,18 @@ func first(dir string) error {
 			return err
 		}
 	}
-	p := player.New(player.Env{Text: text.In})
-	for _, m := range []player.Msg{player.Preferred{Prefs: player.Prefs{Lang: "en"}}, player.Resized{W: 1280, H: 800, BoxW: 880, BoxH: 496}, player.Started{}, player.Opened{Hash: "#p=play"}} {
+	p := router.New(screen.Env{Text: text.In})
+	for _, m := range []screen.Msg{router.Preferred{Prefs: screen.Prefs{Lang: "en"}}, router.Resized{W: 1280, H: 800, BoxW: 880, BoxH: 496}, router.Started{}, screen.Opened{Hash: "#p=play"}} {
 		p.Update(time.Time{}, m)
 	}
-	play, ok := p.Picture()
+	play, ok := p.Canvas.Picture()
 	if !ok {
 		return fmt.Errorf("the playground has no picture")
 	}
 	return savePicture(filepath.Join(dir, "play.svg"), play)
 }
 
-func savePicture(name string, pic player.Picture) error {
+func savePicture(name string, pic stage.Picture) error {
 	svg := svgwriter.SVG(pic.Shapes, svgwriter.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: pic.Title, Theme: "auto", Bg: true})
 	return os.WriteFile(name, []byte(svg), 0o644)
 }

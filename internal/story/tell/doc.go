@@ -8,7 +8,7 @@
 //
 // A Teller knows the reader: the messages of his language, and how much room he has. A Moment is
 // what is told of: a timeline, the step where the playhead stands, and the state shown there. Who
-// holds them, when they change and in which elements the words stand is for others: wasm/player
+// holds them, when they change and in which elements the words stand is for others: internal/screen
 // and wasm/page. What is in an author's words stays so: a lesson's beats are told as written.
 //
 // A step without an author's words is told by its most telling event (caption.go, trace.Op.Weight).

@@ -133,7 +133,7 @@ func TestEveryStepOfEveryLessonHasItsCode(t *testing.T) {
 	src := core.Read()
 	for _, l := range scenarios.List() {
 		if l.Program() != nil {
-			continue // it shows its own reconciler; see TestCodePaneFollowsTheReconciler in wasm/player
+			continue // it shows its own reconciler; see TestCodePaneFollowsTheReconciler in internal/screen/router
 		}
 		for _, engine := range l.Engines {
 			_, line := lesson(t, l.ID, engine)

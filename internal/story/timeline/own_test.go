@@ -79,7 +79,7 @@ func TestTheReadersControllerBesideALesson(t *testing.T) {
 func TestTheCodeBesideAStoryIsTheOneThatItRuns(t *testing.T) {
 	for _, l := range scenarios.List() {
 		if l.Program() != nil {
-			continue // it shows its own reconciler; see TestCodePaneFollowsTheReconciler in wasm/player
+			continue // it shows its own reconciler; see TestCodePaneFollowsTheReconciler in internal/screen/router
 		}
 		for _, engine := range l.Engines {
 			_, line := lesson(t, l.ID, engine)
@@ -209,7 +209,7 @@ func TestWhatRunsOfTheReadersControllerIsLitAndNothingElse(t *testing.T) {
 	}
 	for _, l := range scenarios.List() {
 		if l.Program() != nil {
-			continue // it shows its own reconciler; see TestCodePaneFollowsTheReconciler in wasm/player
+			continue // it shows its own reconciler; see TestCodePaneFollowsTheReconciler in internal/screen/router
 		}
 		for _, engine := range l.Engines {
 			_, line := lesson(t, l.ID, engine)

@@ -21,8 +21,8 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/screen/export"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // compareFrames defines difference(svg, markup), which returns the first visible shape that differs, or "".
@@ -168,7 +168,7 @@ const frozenTime = `let now = 0; performance.now = () => now; window.pass = (ms)
 
 // openFrozen opens steps 1 to 4 of a lesson as one file with one layout, no questions and short rests.
 func openFrozen(t *testing.T, id string, o Options) (*Page, *standalone.Doc) {
-	doc := export.Standalone(recordLesson(t, id), 1, 4, player.Hash{Lang: "en"}, "", nil, false)
+	doc := export.Standalone(recordLesson(t, id), 1, 4, route.Hash{Lang: "en"}, "", nil, false)
 	for i := range doc.Steps {
 		doc.Steps[i].Question, doc.Steps[i].Dwell = nil, 0
 	}

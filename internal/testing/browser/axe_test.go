@@ -12,7 +12,7 @@ import (
 )
 
 // screen is a state of the page that a reader can be in.
-type screen struct {
+type screenCase struct {
 	name, hash string
 	// ready is true once the screen is there; then js runs, and done is waited for.
 	ready, js, done string
@@ -21,7 +21,7 @@ type screen struct {
 const onStage = `document.querySelector('[data-act=step]') && document.querySelector('h1[data-role=headline]').innerText !== ''`
 
 // screens are all of them.
-var screens = []screen{
+var screens = []screenCase{
 	{name: "home", hash: "p=home", ready: `document.querySelector('main:not([hidden]) h1')`},
 	{name: "tour", hash: "p=tour&step=dirty", ready: `document.querySelector('[role=switch]')`},
 	{name: "course", hash: "p=course", ready: `document.querySelector('main:not([hidden]) h1, main:not([hidden]) h2')`},
@@ -65,7 +65,7 @@ var screens = []screen{
 }
 
 // visit brings the page to a screen, without a new load.
-func (p *Page) visit(s screen, more string) {
+func (p *Page) visit(s screenCase, more string) {
 	p.T.Helper()
 	Eval[bool](p, `(document.querySelectorAll('dialog[open]').forEach(d=>d.close()), location.hash = '#p=home', true)`)
 	p.Wait(screens[0].ready)

@@ -11,8 +11,10 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/router"
+	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/text"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 const componentScript = `<script type="module" src="/web/embed.js"></script>`
@@ -30,10 +32,10 @@ func openColumn(t *testing.T, site *Site, html string, o Options) *Page {
 
 // sharedSnippet returns what Share offers for a link.
 func sharedSnippet(site *Site, link, way string) string {
-	app := player.New(player.Env{Base: site.URL + "/", Text: text.In})
-	app.Update(time.Time{}, player.Opened{Hash: link})
-	i := slices.IndexFunc(player.Ways, func(w player.Way) bool { return w.Name == way })
-	return app.Excerpt().Fill(player.Ways[i].Text)
+	app := router.New(screen.Env{Base: site.URL + "/", Text: text.In})
+	app.Update(time.Time{}, screen.Opened{Hash: link})
+	i := slices.IndexFunc(share.Ways, func(w share.Way) bool { return w.Name == way })
+	return app.Share.Excerpt().Fill(share.Ways[i].Text)
 }
 
 // waitForEmbed waits until the app has replaced the preview in the first iframe, and has drawn a diagram.

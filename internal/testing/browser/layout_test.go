@@ -141,7 +141,7 @@ func TestEveryTextFitsAtEveryWidth(t *testing.T) {
 		}
 	}
 	const squeeze = `Object.assign(document.querySelector('[data-act=step]').style, {minWidth: 0, minHeight: 0, width: '9px', height: '9px', padding: 0})`
-	p.visit(screen{hash: "s=dirty-and-processing", ready: onStage, js: squeeze}, "")
+	p.visit(screenCase{hash: "s=dirty-and-processing", ready: onStage, js: squeeze}, "")
 	if len(Eval[[]string](p, "textFaults()")) == 0 {
 		t.Error("no fault is reported for a button of 9 px")
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// A test in wasm/player checks the labels of every step on the stages that package stages lists. This test
+// A test in internal/screen/router checks the labels of every step on the stages that package stages lists. This test
 // checks that the page provides those stages where it has the least room: below the longest caption of each
 // kind of lesson, and beside an open question.
 func TestTheStageIsLargeEnoughForItsLabels(t *testing.T) {

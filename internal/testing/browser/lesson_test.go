@@ -70,7 +70,7 @@ func walk(p *Page, l *scenarios.Lesson, lang string) {
 		t.Fatal(err)
 	}
 	last := len(run.Steps) - 1
-	p.visit(screen{hash: "s=" + l.ID + "&predict=0&code=0&lang=" + lang, ready: `document.querySelector('.kick b')?.innerText.endsWith(` + strconv.Quote(text.Plain(l.Text(lang, "title"))) + `)`}, "")
+	p.visit(screenCase{hash: "s=" + l.ID + "&predict=0&code=0&lang=" + lang, ready: `document.querySelector('.kick b')?.innerText.endsWith(` + strconv.Quote(text.Plain(l.Text(lang, "title"))) + `)`}, "")
 	at(p, 0, last, lang)
 	states := []string{shown(p)}
 	first := p.Picture()

@@ -10,9 +10,9 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
+	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // holdWasm delays requests for the WebAssembly binary until releaseWasm() is called.
@@ -104,9 +104,9 @@ func TestEmbedOnAPlainStaticServer(t *testing.T) {
 	const report = `if (parent === window) addEventListener("message", (e) => { window.inner = e.data.inner ?? window.inner; });
 		else setInterval(() => parent.postMessage({inner: {running: window.informerscope?.running, wasm: window.informerscope?.wasm}}, "*"), 100);`
 	var snippet string
-	for _, way := range player.Ways {
+	for _, way := range share.Ways {
 		if way.Name == "embed" {
-			snippet = player.Excerpt{Frame: static.URL + "/#embed&s=forgotten-done"}.Fill(way.Text)
+			snippet = share.Excerpt{Frame: static.URL + "/#embed&s=forgotten-done"}.Fill(way.Text)
 		}
 	}
 	p := Open(t, Serve(t).Page("/post.html", snippet), Options{Before: report})

@@ -21,8 +21,8 @@ import (
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/extension"
 
+	"github.com/informerscope/informerscope/internal/screen/share"
 	"github.com/informerscope/informerscope/server/gate"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // tool makes a page of snippets, as those do who use it.
@@ -166,7 +166,7 @@ func dialog(t *testing.T, address string) (text, once map[string]string, alt str
 	p := Open(t, address, Options{}).Ready()
 	p.Click("share")
 	p.Wait(`document.querySelector("#share[open] #share-way")`)
-	for i, w := range player.Ways {
+	for i, w := range share.Ways {
 		Eval[bool](p, fmt.Sprintf(`(e => (e.value = %q, e.dispatchEvent(new Event("change", { bubbles: true })), true))(document.querySelector("#share-way"))`, strconv.Itoa(i)))
 		p.Wait(`document.querySelector("label[for=share-snippet]").innerText === document.querySelector("#share-way").selectedOptions[0].innerText`)
 		text[w.Name] = Eval[string](p, `document.querySelector("#share-snippet").value`)
@@ -200,14 +200,14 @@ func TestSnippetsAreTakenByTheirTools(t *testing.T) {
 	text, once, alt := dialog(t, site+"v1/#"+hash)
 	link := text["link"]
 	frame := strings.Replace(link, "#", "#embed&", 1)
-	own := player.Excerpt{Link: link, Frame: frame, Present: frame + "&present=1", Picture: site + "zh/s/dirty-and-processing/3.svg", Alt: alt,
+	own := share.Excerpt{Link: link, Frame: frame, Present: frame + "&present=1", Picture: site + "zh/s/dirty-and-processing/3.svg", Alt: alt,
 		PhonePicture: site + "zh/s/dirty-and-processing/3-phone.svg",
 		Parameters:   [][2]string{{"scenario", "dirty-and-processing"}, {"step", "owed"}, {"key", "a"}}}
 	frame = site + "v1/#embed&s=dirty-and-processing&step=4"
-	awkward := player.Excerpt{Link: site + "v1/#s=dirty-and-processing&step=4", Frame: frame, Present: frame + "&present=1",
+	awkward := share.Excerpt{Link: site + "v1/#s=dirty-and-processing&step=4", Frame: frame, Present: frame + "&present=1",
 		Picture: site + "zh/s/dirty-and-processing/4.svg", Element: site + "v1/embed.js",
 		Title: `a & "b" <c>`, Alt: `a & "b" <c> {{< d >}} {e} [f] 键`, Parameters: [][2]string{{"scenario", "dirty-and-processing"}, {"step", "4"}, {"key", `p"1`}}}
-	for _, w := range player.Ways {
+	for _, w := range share.Ways {
 		t.Run(w.Name, func(t *testing.T) {
 			if w.Name == "link" {
 				Open(t, link, Options{}).Ready()
@@ -224,7 +224,7 @@ func TestSnippetsAreTakenByTheirTools(t *testing.T) {
 			delete(files, "")
 			files[use.page] += text[w.Name] + "\n\n" + awkward.Fill(w.Text) + "\n\n" + cmp.Or(use.after, goesOn)
 			p := Open(t, use.make(t, files), Options{})
-			for i, m := range []player.Excerpt{own, awkward} {
+			for i, m := range []share.Excerpt{own, awkward} {
 				want, selector := met{Frame: m.Frame}, "iframe"
 				switch {
 				case w.Runs:

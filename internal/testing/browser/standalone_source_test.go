@@ -20,7 +20,7 @@ import (
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/extract"
 	"github.com/informerscope/informerscope/internal/screen/export"
-	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/informerscope/informerscope/internal/screen/route"
 )
 
 const (
@@ -50,7 +50,7 @@ func TestAStandaloneFileHasTheListingAndTheDiagramOfEachLine(t *testing.T) {
 	for id, n := range map[string]int{"dirty-and-processing": 2, "first-light": 3, "status-loop": 4} {
 		f := recordLesson(t, id)
 		source := f.Source(n, film.Look{Lang: "en", Code: &codefigure.Options{Library: lib, Author: f.Run.Author}})
-		doc := export.Standalone(f, n-1, n, player.Hash{Lang: "en"}, "", lib, false)
+		doc := export.Standalone(f, n-1, n, route.Hash{Lang: "en"}, "", lib, false)
 		url := Serve(t).Page("/lesson", doc.HTML(assets)+"<script>"+frozenTime+compareFrames+"</script>")
 		p := Open(t, fmt.Sprintf("%s#step=%d&line=%s", url, n, source.Link(source.Positions(source.Main)[0])), Options{Width: 700, Height: 800})
 		p.Wait(`window.pass && ` + fileLine)

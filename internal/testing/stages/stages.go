@@ -1,4 +1,4 @@
-// Package stages lists the windows in which every lesson must be legible. A test in wasm/player checks
+// Package stages lists the windows in which every lesson must be legible. A test in internal/screen/router checks
 // each step on a stage of the size given here, and a browser test checks that the page provides that size.
 package stages
 

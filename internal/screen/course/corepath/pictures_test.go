@@ -7,10 +7,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/router"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // picture is the text of a step's diagram and timeline in one window.
@@ -19,7 +21,7 @@ type picture struct {
 	titles, labels []string
 }
 
-var windows = map[string]player.Resized{
+var windows = map[string]router.Resized{
 	"laptop":   {W: 1366, H: 768, BoxW: 840, BoxH: 476},
 	"sideways": {W: 640, H: 360, BoxW: 632, BoxH: 240},
 	"phone":    {W: 390, H: 844, BoxW: 382, BoxH: 422},
@@ -36,15 +38,15 @@ func pictures(l *scenarios.Lesson, lang, engine string) [][]picture {
 	if drawn[link] != nil {
 		return drawn[link]
 	}
-	p := player.New(player.Env{Text: func(lang, key string, args ...string) string { return text.For(lang).Text(key, args...) }})
-	p.Update(time.Time{}, player.Opened{Hash: link})
+	p := router.New(screen.Env{Text: func(lang, key string, args ...string) string { return text.For(lang).Text(key, args...) }})
+	p.Update(time.Time{}, screen.Opened{Hash: link})
 	steps := make([][]picture, len(l.Items))
 	for name, size := range windows {
 		p.Update(time.Time{}, size)
 		for n := range steps {
-			p.Update(time.Time{}, player.Seek{N: n})
-			diagram, _ := p.Picture()
-			timeline, _ := p.Scrubber(size.BoxW)
+			p.Update(time.Time{}, stage.Seek{N: n})
+			diagram, _ := p.Canvas.Picture()
+			timeline, _ := p.Scrubber.Draw(size.BoxW)
 			pic := picture{window: name}
 			for _, shape := range slices.Concat(diagram.Shapes, timeline) {
 				label := ""

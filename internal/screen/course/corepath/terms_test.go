@@ -91,8 +91,8 @@ var everyday = []string{"version", "stop", "restart", "recreated", "merge", "lim
 // for a modified object in a list of changes; a call of ByIndex with its result; and the title of the delay heap while it is empty.
 var notTerms = regexp.MustCompile(`^ByIndex\(|^Get [\w-]+(:|：)|^Δ\x{a0}|^(delay heap|延迟堆)[:： ]+(empty|空)$`)
 
-// screen is the text that a reader meets at one moment.
-type screen struct {
+// moment is the text that a reader meets at one moment.
+type moment struct {
 	where   string
 	lesson  string
 	caption string   // can explain a term
@@ -101,15 +101,15 @@ type screen struct {
 }
 
 // walk returns the screens of the path for one client-go engine.
-func walk(lang, engine string) (screens []screen) {
+func walk(lang, engine string) (screens []moment) {
 	for n := range start.Steps() {
 		texts, _ := corepath.StartScreen(n, lang)
-		screens = append(screens, screen{where: fmt.Sprint("start@", n), lesson: "start", titles: texts[:1], caption: texts[1] + " " + texts[2]})
+		screens = append(screens, moment{where: fmt.Sprint("start@", n), lesson: "start", titles: texts[:1], caption: texts[1] + " " + texts[2]})
 	}
 	for _, l := range corepath.Lessons() {
 		pictures := pictures(l, lang, engine)
 		for n, it := range l.Items {
-			step := screen{where: fmt.Sprint(l.ID, "@", n), lesson: l.ID, caption: text.Plain(l.Said(lang, it.Beat, engine)),
+			step := moment{where: fmt.Sprint(l.ID, "@", n), lesson: l.ID, caption: text.Plain(l.Said(lang, it.Beat, engine)),
 				titles: []string{l.Text(lang, "title"), l.Text(lang, "question"), l.Text(lang, it.Chapter)}}
 			for _, p := range pictures[n] {
 				step.titles = append(step.titles, p.titles...)
@@ -122,7 +122,7 @@ func walk(lang, engine string) (screens []screen) {
 				}
 			}
 			if g := it.Gate; g != nil { // The question comes before the step, and its reasons with the step.
-				screens = append(screens, screen{where: step.where + " question", lesson: l.ID, others: append([]string{l.Text(lang, g.ID)}, l.Options(lang, g.ID)...)})
+				screens = append(screens, moment{where: step.where + " question", lesson: l.ID, others: append([]string{l.Text(lang, g.ID)}, l.Options(lang, g.ID)...)})
 				for option := range g.Options {
 					step.others = append(step.others, l.Why(lang, g.ID, option))
 				}
@@ -153,7 +153,7 @@ func usage(name string) *regexp.Regexp {
 }
 
 // early returns the first screen that uses a name before the screen at which it is explained, or "".
-func early(screens []screen, name string, explained int) string {
+func early(screens []moment, name string, explained int) string {
 	pattern, lower := usage(name), strings.ToLower(name)
 	for _, s := range screens[:explained] {
 		texts := append([]string{s.caption}, s.others...)
@@ -173,7 +173,7 @@ func early(screens []screen, name string, explained int) string {
 }
 
 // explainedAt returns the screen whose caption defines a name, or len(screens).
-func explainedAt(screens []screen, name string) int {
+func explainedAt(screens []moment, name string) int {
 	for i, s := range screens {
 		if words := definitions[name]; words != "" && strings.Contains(s.caption, words) && strings.Contains(strings.ToLower(s.caption), strings.ToLower(name)) {
 			return i
@@ -212,14 +212,14 @@ func TestNoGlossaryTermAppearsBeforeACaptionExplainsIt(t *testing.T) {
 }
 
 func TestTheWalkNoticesATermThatIsOnlyUsed(t *testing.T) {
-	screens := []screen{{where: "one", lesson: "a", caption: "The FIFO is empty."}, {where: "two", lesson: "a", caption: "It is in " + definitions["FIFO"]}}
+	screens := []moment{{where: "one", lesson: "a", caption: "The FIFO is empty."}, {where: "two", lesson: "a", caption: "It is in " + definitions["FIFO"]}}
 	if at := explainedAt(screens, "FIFO"); at != 1 || early(screens, "FIFO", at) == "" {
 		t.Errorf("the first use of FIFO counts as its explanation")
 	}
-	if early([]screen{{caption: "`web` is dirty again, which means that it needs another reconcile."}}, "dirty", 0) == "" {
+	if early([]moment{{caption: "`web` is dirty again, which means that it needs another reconcile."}}, "dirty", 0) == "" {
 		t.Errorf("a definition may say that a key is dirty again")
 	}
-	screens[0] = screen{where: "one", lesson: "b", titles: []string{"Two FIFOs"}}
+	screens[0] = moment{where: "one", lesson: "b", titles: []string{"Two FIFOs"}}
 	if early(screens, "FIFO", 1) == "" {
 		t.Errorf("the title of an earlier lesson may use FIFO")
 	}
@@ -227,7 +227,7 @@ func TestTheWalkNoticesATermThatIsOnlyUsed(t *testing.T) {
 
 func TestNoLessonBringsMoreThanFiveTermsInFiveSteps(t *testing.T) {
 	for _, engine := range scenarios.Find("first-light").Engines {
-		steps := slices.DeleteFunc(walk("en", engine), func(s screen) bool { return s.caption == "" })
+		steps := slices.DeleteFunc(walk("en", engine), func(s moment) bool { return s.caption == "" })
 		terms := make([][]string, len(steps)+1)
 		for _, term := range scenarios.Glossary() {
 			first := len(steps)

@@ -8,18 +8,20 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/router"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // timelineWidths has the timeline's width in each of the windows.
 var timelineWidths = map[string]float64{"laptop": 712, "sideways": 600, "phone": 358}
 
-func openedIn(link, window string) *player.Player {
-	p := player.New(player.Env{Text: func(lang, key string, args ...string) string { return text.For(lang).Text(key, args...) }})
-	p.Update(time.Time{}, player.Opened{Hash: link})
+func openedIn(link, window string) *router.Router {
+	p := router.New(screen.Env{Text: func(lang, key string, args ...string) string { return text.For(lang).Text(key, args...) }})
+	p.Update(time.Time{}, screen.Opened{Hash: link})
 	p.Update(time.Time{}, windows[window])
 	return p
 }
@@ -59,9 +61,9 @@ func TestNoTextOfATimelineIsCutOrCrossed(t *testing.T) {
 			for window, width := range timelineWidths {
 				p := openedIn("#motion=none&s="+l.ID+"&lang="+lang, window)
 				for n := range l.Items {
-					p.Update(time.Time{}, player.Seek{N: n})
+					p.Update(time.Time{}, stage.Seek{N: n})
 					where := fmt.Sprintf("%s@%d (%s, %s)", l.ID, n, lang, window)
-					shapes, _ := p.Scrubber(width)
+					shapes, _ := p.Scrubber.Draw(width)
 					frame := slices.IndexFunc(shapes, func(s draw.Shape) bool {
 						return s.Kind == draw.Rect && s.Fill == draw.None && s.Stroke == draw.Text
 					})
@@ -90,7 +92,7 @@ func TestNoTextOfATimelineIsCutOrCrossed(t *testing.T) {
 
 func TestATimelineWithLittleRoomNamesAWorkersCall(t *testing.T) {
 	for _, lang := range scenarios.Languages {
-		shapes, _ := openedIn("#s=forget-and-done&step=9&lang="+lang, "laptop").Scrubber(timelineWidths["laptop"])
+		shapes, _ := openedIn("#s=forget-and-done&step=9&lang="+lang, "laptop").Scrubber.Draw(timelineWidths["laptop"])
 		var calls []string
 		for _, shape := range shapes {
 			if words := wordsOf(shape); strings.HasSuffix(words, "(a)") {

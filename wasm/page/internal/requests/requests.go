@@ -4,10 +4,11 @@ package requests
 import (
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/live/feed"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // socketGrace is how long a hidden page keeps a WebSocket watch, so that a kubectl command in another
@@ -37,9 +38,9 @@ type request struct {
 }
 
 // Carry sends or cancels a request. The responses are passed to say.
-func (s *Set) Carry(e player.Effect, server feed.Transport, say func(player.Msg)) {
+func (s *Set) Carry(e effect.Shell, server feed.Transport, say func(screen.Msg)) {
 	switch e := e.(type) {
-	case player.Get:
+	case effect.Get:
 		cancel := server.Get(e.URL, func(code int, body []byte, reason string) {
 			s.remove(id{e.Run, e.Gen})
 			say(effect.Got{Run: e.Run, Gen: e.Gen, What: e.What, Code: code, Body: body, Reason: reason})
@@ -47,9 +48,9 @@ func (s *Set) Carry(e player.Effect, server feed.Transport, say func(player.Msg)
 		if e.Gen != 0 {
 			s.add(id{e.Run, e.Gen}, &request{cancel: cancel})
 		}
-	case player.Watch:
+	case effect.Watch:
 		s.watch(e, server, say)
-	case player.Cancel:
+	case effect.Cancel:
 		for key, r := range s.open {
 			if key.run == e.Run && (e.Gen == 0 || key.gen == e.Gen) {
 				s.remove(key)
@@ -59,7 +60,7 @@ func (s *Set) Carry(e player.Effect, server feed.Transport, say func(player.Msg)
 	}
 }
 
-func (s *Set) watch(e player.Watch, server feed.Transport, say func(player.Msg)) {
+func (s *Set) watch(e effect.Watch, server feed.Transport, say func(screen.Msg)) {
 	start, r := server.Watch, &request{grace: socketGrace}
 	if e.Chunked {
 		start, r.grace = server.Stream, 0
@@ -81,13 +82,13 @@ func (s *Set) watch(e player.Watch, server feed.Transport, say func(player.Msg))
 
 // Attend connects to the class, and returns the function that sends to it. The connection stays open in
 // a hidden page, because the class would otherwise lose its presenter or an attendee.
-func (s *Set) Attend(e player.Attend, server feed.Transport, say func(player.Msg)) (send func(string)) {
+func (s *Set) Attend(e class.Connect, server feed.Transport, say func(screen.Msg)) (send func(string)) {
 	send, cancel := server.Talk(e.URL,
-		func() { say(player.ClassOpened{Run: e.Run}) },
-		func(frame []byte) { say(player.ClassFrame{Run: e.Run, Frame: frame}) },
+		func() { say(class.Connected{Run: e.Run}) },
+		func(frame []byte) { say(class.Frame{Run: e.Run, Frame: frame}) },
 		func(reason string) {
 			s.remove(id{run: e.Run})
-			say(player.ClassClosed{Run: e.Run, Reason: reason})
+			say(class.Disconnected{Run: e.Run, Reason: reason})
 		})
 	s.add(id{run: e.Run}, &request{cancel: cancel})
 	return send

@@ -6,7 +6,9 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
 // wire is a server that answers when a test wants it to.
@@ -42,7 +44,7 @@ func TestAWatchGoesByItsWay(t *testing.T) {
 	var c Set
 	w := &wire{}
 	for gen, chunked := range []bool{false, true} {
-		c.Carry(player.Watch{Run: 1, Gen: uint32(gen) + 1, Chunked: chunked}, w, func(player.Msg) {})
+		c.Carry(effect.Watch{Run: 1, Gen: uint32(gen) + 1, Chunked: chunked}, w, func(screen.Msg) {})
 		if want := gen; w.streams != want {
 			t.Errorf("chunked %v: %d streams were opened, want %d", chunked, w.streams, want)
 		}
@@ -54,23 +56,23 @@ func TestWhatHasEndedIsNotUnderWay(t *testing.T) {
 	var c Set
 	w := &wire{}
 	said := 0
-	carry := func(e player.Effect) { c.Carry(e, w, func(player.Msg) { said++ }) }
+	carry := func(e effect.Shell) { c.Carry(e, w, func(screen.Msg) { said++ }) }
 	for gen := range uint32(100) {
-		carry(player.Get{Run: 1, Gen: gen + 1, What: "list"})
+		carry(effect.Get{Run: 1, Gen: gen + 1, What: "list"})
 		w.got(200, nil, "")
-		carry(player.Watch{Run: 1, Gen: gen + 1})
+		carry(effect.Watch{Run: 1, Gen: gen + 1})
 		w.closed("closed")
 	}
 	if len(c.open) != 0 || said != 200 || w.cancelled != 0 {
 		t.Errorf("after 100 lists and 100 watches that ended: %d under way, %d answers, %d cancelled; want 0, 200, 0", len(c.open), said, w.cancelled)
 	}
-	carry(player.Watch{Run: 1, Gen: 7})
-	carry(player.Watch{Run: 1, Gen: 8})
-	carry(player.Watch{Run: 2, Gen: 7})
-	if carry(player.Cancel{Run: 1, Gen: 7}); len(c.open) != 2 || w.cancelled != 1 {
+	carry(effect.Watch{Run: 1, Gen: 7})
+	carry(effect.Watch{Run: 1, Gen: 8})
+	carry(effect.Watch{Run: 2, Gen: 7})
+	if carry(effect.Cancel{Run: 1, Gen: 7}); len(c.open) != 2 || w.cancelled != 1 {
 		t.Errorf("one of three watches taken back: %d under way, %d cancelled; want 2, 1", len(c.open), w.cancelled)
 	}
-	if carry(player.Cancel{Run: 1}); len(c.open) != 1 || w.cancelled != 2 {
+	if carry(effect.Cancel{Run: 1}); len(c.open) != 1 || w.cancelled != 2 {
 		t.Errorf("those of a run taken back: %d under way, %d cancelled; want 1, 2", len(c.open), w.cancelled)
 	}
 }
@@ -89,10 +91,10 @@ func TestAHiddenPageEndsItsWatchAndSaysSoWhenItIsShown(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			var s Set
-			var said []player.Msg
+			var said []screen.Msg
 			w := &wire{}
 			s.SetHidden(c.hiddenAt0)
-			s.Carry(player.Watch{Run: 1, Gen: 2, Chunked: c.chunked}, w, func(m player.Msg) { said = append(said, m) })
+			s.Carry(effect.Watch{Run: 1, Gen: 2, Chunked: c.chunked}, w, func(m screen.Msg) { said = append(said, m) })
 			w.opened()
 			s.SetHidden(true)
 			time.Sleep(c.hiddenFor)
@@ -102,9 +104,9 @@ func TestAHiddenPageEndsItsWatchAndSaysSoWhenItIsShown(t *testing.T) {
 			}
 			s.SetHidden(false)
 			time.Sleep(time.Hour)
-			want := []player.Msg{player.WatchOpened{Run: 1, Gen: 2}}
+			want := []screen.Msg{live.WatchOpened{Run: 1, Gen: 2}}
 			if c.ended {
-				want = append(want, player.WatchClosed{Run: 1, Gen: 2, Reason: "closed"})
+				want = append(want, live.WatchClosed{Run: 1, Gen: 2, Reason: "closed"})
 			}
 			if (w.cancelled == 1) != c.ended || !reflect.DeepEqual(said, want) {
 				t.Errorf("%s: %d watches ended, and the player was told %v, want %v", c.name, w.cancelled, said, want)
