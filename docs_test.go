@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 // tracked returns the source files of the module. It does not use git, so it also works in an archive.
@@ -41,7 +41,7 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, name := range []string{"client-go", "api", "apimachinery"} {
-		if want := "k8s.io/" + name + " " + scenarios.ClientGo + "\n"; !strings.Contains(string(mod), want) {
+		if want := "k8s.io/" + name + " " + upstream.ClientGoVersion + "\n"; !strings.Contains(string(mod), want) {
 			t.Errorf("go.mod does not ask for %s: set upstream.ClientGoVersion to what it asks for, or the other way round", strings.TrimSpace(want))
 		}
 	}
@@ -66,8 +66,8 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 			continue // removed, and not committed yet
 		}
 		for _, m := range named.FindAllStringSubmatch(string(text), -1) {
-			if m[1] != scenarios.ClientGo {
-				t.Errorf("%s says client-go %s, want %s", name, m[1], scenarios.ClientGo)
+			if m[1] != upstream.ClientGoVersion {
+				t.Errorf("%s says client-go %s, want %s", name, m[1], upstream.ClientGoVersion)
 			}
 		}
 		if ext != ".go" || strings.HasPrefix(name, "internal/cli/testcluster/") {
@@ -75,7 +75,7 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 		}
 		for line := range strings.Lines(string(text)) {
 			if version.MatchString(comment.ReplaceAllString(line, "")) {
-				t.Errorf("%s spells a version: use scenarios.ClientGo:\n%s", name, line)
+				t.Errorf("%s spells a version: use upstream.ClientGoVersion:\n%s", name, line)
 			}
 		}
 	}

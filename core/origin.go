@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 )
 
-// Origin is a line of client-go, in the version of scenarios.ClientGo, or of controller-runtime: the one
+// Origin is a line of client-go, in the version of upstream.ClientGoVersion, or of controller-runtime: the one
 // that does there what an op says.
 type Origin struct {
 	Op    trace.Op
@@ -17,7 +17,7 @@ type Origin struct {
 	Line  int      // from 1
 }
 
-// priorityFile is controller-runtime's queue, in the version of scenarios.ControllerRuntime; all other files
+// priorityFile is controller-runtime's queue, in the version of upstream.ControllerRuntimeVersion; all other files
 // are client-go's.
 const priorityFile = "pkg/controller/priorityqueue/priorityqueue.go"
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
@@ -82,7 +82,7 @@ func grouped(lessons []*coursefile.Summary, kind string, ids []string) []coursef
 		for _, entry := range l.Section.Of(kind) {
 			i := slices.Index(ids, entry.ID)
 			if i < 0 {
-				panic(failure(l.File, entry.Line, "", fmt.Errorf("%s: unknown %q%s", kind, entry.ID, sim.Instead(entry.ID, ids))))
+				panic(failure(l.File, entry.Line, "", fmt.Errorf("%s: unknown %q%s", kind, entry.ID, suggest.Instead(entry.ID, ids))))
 			}
 			parts[i].Lessons = append(parts[i].Lessons, l)
 			order[l] = entry.Order

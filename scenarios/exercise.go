@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/text/pasted"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // Exercise is a state to begin with and a goal to be reached from it, by calls of one's own. Its
@@ -89,7 +90,7 @@ func (p *parser) allows(verbs []string) error {
 			for _, v := range sim.Verbs() {
 				names = append(names, v.Name)
 			}
-			return p.fail("allow: unknown verb %q%s", v, sim.Instead(v, names))
+			return p.fail("allow: unknown verb %q%s", v, suggest.Instead(v, names))
 		}
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // Explore begins to look for every order in which the run could have gone on from one of its steps: with
@@ -46,7 +47,7 @@ func (p *parser) orders(value string) error {
 	if words = words[1:]; len(words) > 1 || words[0] != "none" {
 		for _, w := range words {
 			if !slices.Contains(sim.MarkKinds(), w) {
-				return p.fail("orders %q: unknown %q%s", value, w, sim.Instead(w, append([]string{"none"}, sim.MarkKinds()...)))
+				return p.fail("orders %q: unknown %q%s", value, w, suggest.Instead(w, append([]string{"none"}, sim.MarkKinds()...)))
 			}
 		}
 		o.Wrong = slices.Compact(slices.Sorted(slices.Values(words)))

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/text/pasted"
 	"github.com/informerscope/informerscope/internal/text/suggest"
@@ -54,7 +53,7 @@ func (p *parser) endsHeader(below []string) bool {
 	if !p.isShort() || belongsInHeader || startsScenario(p.text) {
 		return false
 	}
-	isAboveStep := len(below) > 0 && startsBody(trimSpace(below[0])) && sim.Suggest(word, headerKeys) == ""
+	isAboveStep := len(below) > 0 && startsBody(trimSpace(below[0])) && suggest.Near(word, headerKeys) == ""
 	return p.l.program != nil || startsBody(p.text) || resemblesStep(p.text) || isAboveStep
 }
 

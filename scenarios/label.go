@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/text/chinese"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // labels holds the translations of the step labels that several scenarios share, by language.
@@ -111,7 +111,7 @@ func (t *linter) unusedLabels(lang string) {
 	known := t.stepLabels()
 	for _, own := range t.labels[lang] {
 		if !slices.Contains(known, own.english) {
-			t.sayAt(own.at, "no step has the label %q%s", own.english, sim.Suggest(own.english, known))
+			t.sayAt(own.at, "no step has the label %q%s", own.english, suggest.Near(own.english, known))
 		}
 	}
 }

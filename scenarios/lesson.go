@@ -14,12 +14,6 @@ import (
 	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
-// The versions that the lessons are verified against.
-const (
-	ClientGo          = upstream.ClientGoVersion
-	ControllerRuntime = upstream.ControllerRuntimeVersion
-)
-
 // Library is whose queue and informer a lesson is about: what it is verified against.
 type Library struct{ Name, Version string }
 
@@ -31,9 +25,9 @@ func (l *Lesson) Library() Library { return LibraryOf(l.Queue()) }
 // LibraryOf is whose the queue of that name is.
 func LibraryOf(queue string) Library {
 	if queue == sim.PriorityQueue {
-		return Library{"controller-runtime", ControllerRuntime}
+		return Library{"controller-runtime", upstream.ControllerRuntimeVersion}
 	}
-	return Library{"client-go", ClientGo}
+	return Library{"client-go", upstream.ClientGoVersion}
 }
 
 // Lesson is a parsed scenario. It is read only.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // mention is a line of a scenario that selects a library's function for the listing, or adds a note to it.
@@ -52,7 +52,7 @@ func findFunc(name string) ([]*upstream.Func, error) {
 			names = append(names, full, upstream.Short(full))
 		}
 	}
-	hint := cmp.Or(sim.Suggest(name, names), ": expected a function name such as Typed.Add")
+	hint := cmp.Or(suggest.Near(name, names), ": expected a function name such as Typed.Add")
 	return nil, fmt.Errorf("no listing has the function %q%s", name, hint)
 }
 

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 const literalNote = "# <b> {x} {S02} **a** => 你好，（世界）！ # end"
@@ -112,7 +114,7 @@ func TestANoteThatCannotBePlacedIsAWarning(t *testing.T) {
 		"@@note Typed.Dnoe:245 Typo.":      {`did you mean "Typed.Done"`, "没有函数"},
 		"@@note Typed.Add:245@v9.9.9 New.": {`"v9.9.9" are unknown`, "无法识别"},
 	} {
-		l, err := Parse("x.iq", "id: x\n\nAdd a\n"+line+"\n@@note Typed.Add:249@"+ClientGo+" Kept.\n")
+		l, err := Parse("x.iq", "id: x\n\nAdd a\n"+line+"\n@@note Typed.Add:249@"+upstream.ClientGoVersion+" Kept.\n")
 		if err != nil || !l.HasUnplacedNotes() {
 			t.Fatalf("%s: got %v, want a warning", line, err)
 		}

@@ -14,6 +14,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/text/pasted"
 	"github.com/informerscope/informerscope/internal/text/quantity"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // Program returns the declarations of a control loop scenario, or nil for any other scenario. The type
@@ -79,7 +80,7 @@ func startsDeclaration(line string) bool {
 // resemblesBlock reports whether a line is probably a mistyped declaration, which script.Parse explains best.
 func resemblesBlock(line string) bool {
 	word, _ := firstWord(trimSpace(line))
-	return word == "controller" || script.Nesting(line) > 0 && !strings.ContainsAny(word, "@:") && sim.Suggest(word, script.Declarations) != ""
+	return word == "controller" || script.Nesting(line) > 0 && !strings.ContainsAny(word, "@:") && suggest.Near(word, script.Declarations) != ""
 }
 
 func scriptFailure(file string, err error) *Error {
@@ -162,11 +163,11 @@ func (p *parser) checkLoopCommand(text string, c sim.Command) error {
 		return p.fail("put the assertion on %s directly below a ---- line", field)
 	case slices.Contains(script.Settings, word):
 		return p.fail("%s belongs inside a controller block", word)
-	case sim.Suggest(word, engine.Verbs) != "":
+	case suggest.Near(word, engine.Verbs) != "":
 	case c.Actor != "" || strings.Contains(word, ".") && rest != "":
 		return p.fail("actors choose their own actions in a scenario with controllers: write %s step", word)
 	}
-	return p.fail("unknown command %q%s", word, sim.Instead(word, slices.Concat(engine.Verbs, script.Declarations)))
+	return p.fail("unknown command %q%s", word, suggest.Instead(word, slices.Concat(engine.Verbs, script.Declarations)))
 }
 
 // numberRange parses "3" or "1..3".

@@ -6,8 +6,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/text/quantity"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
@@ -306,7 +308,7 @@ func (p *parser) step(text string) (err error) {
 	if !p.group {
 		p.begin(p.label(c))
 	}
-	keys, err := Spread(c.Command.Key)
+	keys, err := objectfields.Spread(c.Command.Key)
 	if err != nil {
 		return p.fail("%w", err)
 	}
@@ -372,9 +374,9 @@ func (p *parser) tells(name, where string) error {
 		return nil
 	}
 	if len(p.l.Queues) < 2 {
-		return p.fail("%s%q is not an engine of this lesson%s", where, name, sim.Instead(name, p.l.Engines))
+		return p.fail("%s%q is not an engine of this lesson%s", where, name, suggest.Instead(name, p.l.Engines))
 	}
-	return p.fail("%s%q is neither an engine nor a queue of this lesson%s", where, name, sim.Instead(name, p.l.names()))
+	return p.fail("%s%q is neither an engine nor a queue of this lesson%s", where, name, suggest.Instead(name, p.l.names()))
 }
 
 // beatOf reads "beat/engine,engine text": what is said instead where one of them is shown alone. Queues
@@ -510,7 +512,7 @@ func (p *parser) toggle(words []string) error {
 	}
 	promise, ok := promises[words[0]]
 	if !ok {
-		return p.fail("unknown invariant %q%s", words[0], sim.Instead(words[0], promiseNames()))
+		return p.fail("unknown invariant %q%s", words[0], suggest.Instead(words[0], promiseNames()))
 	}
 	p.l.mayBreak = slices.DeleteFunc(p.l.mayBreak, func(s string) bool { return s == string(promise) })
 	if words[1] == "off" {

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/text/quantity"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
@@ -42,10 +43,10 @@ func (p *parser) noHeader(text, key string, pair bool) error {
 	switch {
 	case len(p.header) > 0 && (isStep(text) || isCall(p.structure(), text)):
 		return p.fail("the step %q is in the header: add a blank line above it", text)
-	case len(p.header) == 0 && sim.Suggest(key, headerKeys) == "":
+	case len(p.header) == 0 && suggest.Near(key, headerKeys) == "":
 		return p.fail("a scenario cannot start with %q: %s", text, begin)
 	case pair:
-		return p.fail("unknown header key %q%s", key, sim.Instead(key, p.headerKeys()))
+		return p.fail("unknown header key %q%s", key, suggest.Instead(key, p.headerKeys()))
 	}
 	return p.fail("%q: expected a header line (key: value), or a blank line to end the header", text)
 }
@@ -60,7 +61,7 @@ func (p *parser) set(key, value string) (err error) {
 	l, words := p.l, strings.Fields(value)
 	oneOf := func(list ...string) error {
 		if !slices.Contains(list, value) {
-			return p.fail("%s: unknown %q%s", key, value, sim.Instead(value, list))
+			return p.fail("%s: unknown %q%s", key, value, suggest.Instead(value, list))
 		}
 		return nil
 	}
@@ -167,7 +168,7 @@ func (p *parser) set(key, value string) (err error) {
 		for _, w := range words {
 			promise, ok := promises[w]
 			if !ok {
-				return p.fail("unknown invariant %q%s", w, sim.Instead(w, promiseNames()))
+				return p.fail("unknown invariant %q%s", w, suggest.Instead(w, promiseNames()))
 			}
 			l.Promises = append(l.Promises, string(promise))
 		}
@@ -195,7 +196,7 @@ func (p *parser) details(words []string) error {
 func (p *parser) listed(key string, words, of []string, want string) error {
 	for i, w := range words {
 		if !slices.Contains(of, w) {
-			return p.fail("%s: unknown %q%s", key, w, sim.Instead(w, of))
+			return p.fail("%s: unknown %q%s", key, w, suggest.Instead(w, of))
 		}
 		if slices.Contains(words[:i], w) {
 			return p.fail("%s: %s is listed twice: remove one", key, w)
@@ -247,7 +248,7 @@ func (p *parser) limiter(words []string) (err error) {
 			c.Burst, err = quantity.Count(value)
 			good = c.Burst > 0
 		default:
-			return p.fail("limiter: unknown key %q%s", key, sim.Instead(key, append([]string{"base", "max", "qps", "burst", "fast", "slow", "attempts"}, limiterPresets...)))
+			return p.fail("limiter: unknown key %q%s", key, suggest.Instead(key, append([]string{"base", "max", "qps", "burst", "fast", "slow", "attempts"}, limiterPresets...)))
 		}
 		if err != nil || !good {
 			return p.failValue(err, "limiter: %q: expected positive values, as in base=5ms max=1000s qps=10 burst=100, or %s", w, fastSlowExample)

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 const head = "id: x\nnumber: S99\ntitle: T\nquestion: Q?\nworkers: W1\nsources: s\n\n"
@@ -219,9 +221,9 @@ func TestABeatIsSaidOfTheEngineThatIsShown(t *testing.T) {
 // A lesson is held to the library whose queue it is about; one that nobody ran has no proof.
 func TestALessonIsHeldToTheLibraryOfItsQueue(t *testing.T) {
 	for header, want := range map[string]Library{
-		"": {"client-go", ClientGo}, "queue: client-go\n": {"client-go", ClientGo},
-		"queue: priority\n": {"controller-runtime", ControllerRuntime},
-		"engines: atomic\nqueue: priority\nstart: stream\n": {"controller-runtime", ControllerRuntime},
+		"": {"client-go", upstream.ClientGoVersion}, "queue: client-go\n": {"client-go", upstream.ClientGoVersion},
+		"queue: priority\n": {"controller-runtime", upstream.ControllerRuntimeVersion},
+		"engines: atomic\nqueue: priority\nstart: stream\n": {"controller-runtime", upstream.ControllerRuntimeVersion},
 	} {
 		l, err := Parse("x.iq", "id: x\n"+header+"\nrun until idle\n")
 		if err != nil || l.Library() != want || l.Unverified != "" {

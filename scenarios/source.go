@@ -1,6 +1,10 @@
 package scenarios
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/listing/upstream"
+)
 
 // homes are the repositories that sources name by a short name.
 var homes = map[string]string{
@@ -48,10 +52,10 @@ func SourceURL(source string) (url string, ok bool) {
 		return github + "kubernetes/enhancements/issues/" + number, digits(number)
 	}
 	if file, ok := strings.CutPrefix(source, "client-go/"); ok {
-		return github + "kubernetes/client-go/blob/" + ClientGo + "/" + file, true
+		return github + "kubernetes/client-go/blob/" + upstream.ClientGoVersion + "/" + file, true
 	}
 	if file, ok := strings.CutPrefix(source, "controller-runtime/"); ok {
-		return github + homes["controller-runtime"] + "/blob/" + ControllerRuntime + "/" + file, true
+		return github + homes["controller-runtime"] + "/blob/" + upstream.ControllerRuntimeVersion + "/" + file, true
 	}
 	host, path, ok := strings.Cut(source, "/")
 	return "https://" + source, ok && path != "" && strings.Contains(host, ".")

@@ -1,6 +1,10 @@
 package scenarios
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/listing/upstream"
+)
 
 func TestASourceIsALink(t *testing.T) {
 	for source, want := range map[string]string{
@@ -8,8 +12,8 @@ func TestASourceIsALink(t *testing.T) {
 		"tilt#3868":                         "https://github.com/tilt-dev/tilt/issues/3868",
 		"kubernetes-client/java#1628":       "https://github.com/kubernetes-client/java/issues/1628",
 		"KEP-5647":                          "https://github.com/kubernetes/enhancements/issues/5647",
-		"client-go/util/workqueue/queue.go": "https://github.com/kubernetes/client-go/blob/" + ClientGo + "/util/workqueue/queue.go",
-		"controller-runtime/pkg/handler/enqueue.go": "https://github.com/kubernetes-sigs/controller-runtime/blob/" + ControllerRuntime + "/pkg/handler/enqueue.go",
+		"client-go/util/workqueue/queue.go": "https://github.com/kubernetes/client-go/blob/" + upstream.ClientGoVersion + "/util/workqueue/queue.go",
+		"controller-runtime/pkg/handler/enqueue.go": "https://github.com/kubernetes-sigs/controller-runtime/blob/" + upstream.ControllerRuntimeVersion + "/pkg/handler/enqueue.go",
 		"lewi.us/notes/golang":                      "https://lewi.us/notes/golang",
 		"nobody#1":                                  "",
 		"k/k#1a":                                    "",

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/controlloop/script"
-	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // Bug is a line of a controller that a lesson marks as faulty.
@@ -107,7 +107,7 @@ func (p *parser) checkSubject(words []string) error {
 	}
 	part, ok := known[words[0]]
 	if !ok {
-		return p.fail("unknown subject %q%s", words[0], sim.Instead(words[0], names()))
+		return p.fail("unknown subject %q%s", words[0], suggest.Instead(words[0], names()))
 	}
 	if n := len(words) - 1; n < part.least || n > part.most {
 		return p.fail("%q: expected a subject such as %s", strings.Join(words, " "), part.example)

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // Translate reads the narration in another language: "# id" and the text below it; below a
@@ -47,7 +47,7 @@ func (l *Lesson) Translate(file, lang, text string) error {
 		case strings.HasPrefix(line, "# "):
 			id = strings.TrimSpace(line[2:])
 			if l.texts["en"][id] == "" {
-				return at.fail("%q is not an id of %s%s", id, l.ID, sim.Suggest(id, append([]string{labelsHeading}, l.order...)))
+				return at.fail("%q is not an id of %s%s", id, l.ID, suggest.Near(id, append([]string{labelsHeading}, l.order...)))
 			}
 			if _, twice := texts[id]; twice {
 				return at.fail("%q is already translated above: merge the two sections", id)

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
@@ -15,7 +15,7 @@ func (p *parser) stepView(name string) error {
 	case p.l.program != nil:
 		return p.fail("%s does not apply to a scenario with controllers: %s", "@@view", "remove the line")
 	case !slices.Contains(viewname.All, name):
-		return p.fail("%s: unknown %q%s", "@@view", name, sim.Instead(name, viewname.All))
+		return p.fail("%s: unknown %q%s", "@@view", name, suggest.Instead(name, viewname.All))
 	}
 	p.last().View = name
 	return nil
@@ -46,7 +46,7 @@ func (p *parser) checkShow() error {
 		}
 		known := slices.IndexFunc(parts, func(part string) bool { return strings.EqualFold(part, word) })
 		if known < 0 {
-			return p.fail("%s: unknown %q%s", "show", word, sim.Instead(word, parts))
+			return p.fail("%s: unknown %q%s", "show", word, suggest.Instead(word, parts))
 		}
 		p.l.Show[i] = parts[known]
 	}

@@ -3,6 +3,8 @@ package sim
 import (
 	"fmt"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // What cannot be done is refused before anything changes: what was seen, what was expected,
@@ -82,7 +84,7 @@ func (w *World) canAct(c Command, what string, bad badly) error {
 	if c.Actor == "" {
 		return bad("expected an actor before the verb (%s)", verbs[c.Verb].help)
 	}
-	return bad("there is no actor %q%s", c.Actor, Instead(c.Actor, w.actorNames()))
+	return bad("there is no actor %q%s", c.Actor, suggest.Instead(c.Actor, w.actorNames()))
 }
 
 func (w *World) noWorker(c Command, bad badly) error {
@@ -96,7 +98,7 @@ func (w *World) noWorker(c Command, bad badly) error {
 	case c.Actor == "":
 		return bad("expected a worker before the verb: %s", either(names))
 	}
-	return bad("%q is not a worker%s", c.Actor, Instead(c.Actor, names))
+	return bad("%q is not a worker%s", c.Actor, suggest.Instead(c.Actor, names))
 }
 
 func (w *World) actorNames() (names []string) {

@@ -19,13 +19,6 @@ func verbNames() []string {
 	return names
 }
 
-// Suggest returns the hint about a mistyped word that messages end with, such as
-// ` (did you mean "update"?)`; "" when no word is near.
-func Suggest(word string, words []string) string { return suggest.Near(word, words) }
-
-// Instead is the hint of Suggest; where no word is near, it names them all.
-func Instead(word string, words []string) string { return suggest.Instead(word, words) }
-
 // either is "a, b or c".
 func either(words []string) string { return suggest.Either(words) }
 
@@ -47,10 +40,10 @@ func (u unknownVerb) Error() string {
 	names, word := verbNames(), u.first
 	// "W1 Gett": the actor is fine, the verb is not.
 	actor := slices.Contains(own, word) || word != "" && word[len(word)-1] >= '0' && word[len(word)-1] <= '9'
-	if u.next != "" && Suggest(word, names) == "" && (actor || Suggest(u.next, names) != "") {
+	if u.next != "" && suggest.Near(word, names) == "" && (actor || suggest.Near(u.next, names) != "") {
 		word = u.next
 	}
-	near := Suggest(word, names)
+	near := suggest.Near(word, names)
 	if near == "" {
 		near = ": expected a verb such as " + usual
 	}
@@ -76,12 +69,6 @@ func Reserved(name string) string {
 		return "a built-in actor"
 	}
 	return ""
-}
-
-// Nearest returns up to most of the words that a mistyped one may stand for, the nearest
-// first: those a few letters away, or that hold it or are held by it.
-func Nearest(word string, words []string, most int) []string {
-	return suggest.Nearest(word, words, most)
 }
 
 // Plain is the same error for people: it does not begin with the name of a package. Plain of nil is nil.

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 func TestACommandSurvivesItsTextAndItsJSON(t *testing.T) {
@@ -85,11 +87,11 @@ func TestSuggestKnowsSlipsOfTheHand(t *testing.T) {
 		if want != "" {
 			want = fmt.Sprintf(" (did you mean %q?)", want)
 		}
-		if got := Suggest(word, verbNames()); got != want {
+		if got := suggest.Near(word, verbNames()); got != want {
 			t.Errorf("Suggest(%.20q) = %q, want %q", word, got, want)
 		}
 	}
-	if got := Instead("x", []string{"on", "off", "auto"}); got != ": expected on, off or auto" {
+	if got := suggest.Instead("x", []string{"on", "off", "auto"}); got != ": expected on, off or auto" {
 		t.Errorf("Instead = %q", got)
 	}
 }
@@ -120,7 +122,7 @@ func TestNearestNamesAFewAndTheNearestFirst(t *testing.T) {
 		"relist":             {"a-relist", "gone-relist", "relist-twice"},
 		"gone-relist-please": {"gone-relist"},
 	} {
-		if got := Nearest(word, words, 3); !slices.Equal(got, want) {
+		if got := suggest.Nearest(word, words, 3); !slices.Equal(got, want) {
 			t.Errorf("Nearest(%q) = %q, want %q", word, got, want)
 		}
 	}

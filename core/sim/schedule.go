@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/controlloop/engine"
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/internal/text/quantity"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // actor is somebody who acts by himself: at most one action of his is due at a time.
@@ -244,7 +245,7 @@ func (w *World) Run(until string) error {
 	case "synced":
 		met = func() bool { return informerOf(w).shared.Synced() }
 	default:
-		return fmt.Errorf("sim: run until %q: expected idle, call, list, watch, synced or t=10s%s", until, Suggest(until, []string{"idle", "call", "list", "watch", "synced"}))
+		return fmt.Errorf("sim: run until %q: expected idle, call, list, watch, synced or t=10s%s", until, suggest.Near(until, []string{"idle", "call", "list", "watch", "synced"}))
 	}
 	w.note(Command{Verb: "run", Text: until})
 	for range MaxActions {

@@ -12,6 +12,7 @@ import (
 	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // loneStructure keeps the generic types of structure out of World's type; see informerOf.
@@ -34,7 +35,7 @@ type structure struct {
 func (w *World) newStructure() error {
 	c := &w.cfg
 	if !slices.Contains(Structures(), c.Structure) {
-		return fmt.Errorf("sim: structure: unknown %q%s", c.Structure, Instead(c.Structure, Structures()))
+		return fmt.Errorf("sim: structure: unknown %q%s", c.Structure, suggest.Instead(c.Structure, Structures()))
 	}
 	if c.NoKnownObjects {
 		c.Known = nil

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // arguments says what a method takes.
@@ -125,7 +126,7 @@ func noMethod(structure, name string) error {
 	for _, v := range Methods(structure) {
 		names = append(names, v.Name)
 	}
-	return fmt.Errorf("sim: %s has no call %q: expected %s%s", structure, name, either(names), Suggest(name, names))
+	return fmt.Errorf("sim: %s has no call %q: expected %s%s", structure, name, either(names), suggest.Near(name, names))
 }
 
 func needsStructure(c Command) error {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim/internal/steplabel"
 	"github.com/informerscope/informerscope/internal/text/quantity"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // The verbs by which actors act: what they do by themselves, and how time and scripts move
@@ -197,14 +198,14 @@ func allowsKnob(_ *World, c Command, bad badly) error {
 			return bad("expected a duration that is not negative")
 		}
 	default:
-		return bad("unknown setting %q%s", c.Text, Instead(c.Text, []string{"workers", "duration", "failure"}))
+		return bad("unknown setting %q%s", c.Text, suggest.Instead(c.Text, []string{"workers", "duration", "failure"}))
 	}
 	return nil
 }
 
 func isActor(w *World, c Command, bad badly) error {
 	if !slices.ContainsFunc(w.actors, func(a *actor) bool { return a.name == c.Text && !a.gone }) {
-		return bad("there is no such actor%s", Instead(c.Text, w.actorNames()))
+		return bad("there is no such actor%s", suggest.Instead(c.Text, w.actorNames()))
 	}
 	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/core/sim/internal/steplabel"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // The verbs of the informer, its handlers, and of who reads its store.
@@ -81,7 +82,7 @@ var informerVerbs = []verb{
 		called: steplabel.NoHandler,
 		allow: func(w *World, c Command, bad badly) error {
 			if !slices.ContainsFunc(informerOf(w).handlers, func(h *handler) bool { return h.name == c.Text }) {
-				return bad("there is no such handler%s", Instead(c.Text, w.handlerNames()))
+				return bad("there is no such handler%s", suggest.Instead(c.Text, w.handlerNames()))
 			}
 			return nil
 		},

@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // worker calls Get and Done, by command or by his script.
@@ -69,7 +70,7 @@ func parseScript(text string) ([]op, error) {
 			return nil, fmt.Errorf("sim: empty script: expected actions such as get, ok")
 		}
 		if !slices.Contains(scriptVerbs, part) {
-			return nil, fmt.Errorf("sim: script %q: unknown action %q%s", text, part, Instead(part, append(slices.Clone(scriptVerbs), "sleep 3s")))
+			return nil, fmt.Errorf("sim: script %q: unknown action %q%s", text, part, suggest.Instead(part, append(slices.Clone(scriptVerbs), "sleep 3s")))
 		}
 		if part == "get" {
 			gets++

@@ -21,6 +21,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -40,7 +41,7 @@ func load(name string, stdin io.Reader, traces bool) (*scenarios.Lesson, *input.
 		if !errors.Is(err, fs.ErrNotExist) || strings.ContainsAny(name, "./\\") && !place.MatchString(name) {
 			return nil, nil, NotThere(name, err)
 		}
-		return nil, nil, fmt.Errorf("%s: no such file or lesson%s; to list the lessons, run: informerscope play", name, sim.Suggest(name, lessonIDs()))
+		return nil, nil, fmt.Errorf("%s: no such file or lesson%s; to list the lessons, run: informerscope play", name, suggest.Near(name, lessonIDs()))
 	}
 	s, t, err := read(name, stdin, traces)
 	if err != nil || t != nil {

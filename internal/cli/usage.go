@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // UsageError is a mistake on the command line: exit 2. Every other error is exit 1. It says
@@ -43,7 +43,7 @@ func Args(check cobra.PositionalArgs) cobra.PositionalArgs {
 					names = append(names, c.Name())
 				}
 			}
-			return Usagef("unknown command %q%s; see %s --help", args[0], sim.Instead(args[0], names), cmd.CommandPath())
+			return Usagef("unknown command %q%s; see %s --help", args[0], suggest.Instead(args[0], names), cmd.CommandPath())
 		}
 		seen := Count(len(args), "argument")
 		for _, a := range args {
@@ -68,7 +68,7 @@ func badFlag(cmd *cobra.Command, err error) error {
 		if cmd.Flags().Lookup(unknown.GetSpecifiedName()) != nil { // it is known: pflag says so, too, of one without its value
 			err = fmt.Errorf("%s requires a value", name)
 		} else {
-			err = fmt.Errorf("unknown flag %s%s", name, sim.Suggest(name, flagNamed.FindAllString(cmd.Flags().FlagUsages(), -1)))
+			err = fmt.Errorf("unknown flag %s%s", name, suggest.Near(name, flagNamed.FindAllString(cmd.Flags().FlagUsages(), -1)))
 		}
 	}
 	return Usagef("%w; see %s --help", err, cmd.CommandPath())

@@ -6,7 +6,7 @@ import (
 
 	"golang.org/x/text/width"
 
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/text/linebreak"
 )
@@ -73,7 +73,7 @@ func Wrap(s string, most int) []string {
 
 // Invariant returns the web app's description of an invariant, given the text that traces store.
 func Invariant(stored string) string {
-	if key := scene.PromiseKey(stored); key != "" {
+	if key := pipeline.PromiseKey(stored); key != "" {
 		return strings.TrimSuffix(text.For("en").Text(key), ".")
 	}
 	return stored

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
@@ -104,13 +105,13 @@ func isOnTrack(piece layout.Rect, shapes []draw.Shape) bool {
 }
 
 // pieces returns the pieces of a path whose bounds pass a test, or nil.
-func pieces(path []draw.Seg, keep func(layout.Rect) bool) (kept []draw.Seg) {
+func pieces(path []outline.Seg, keep func(layout.Rect) bool) (kept []outline.Seg) {
 	joined := false
 	for i := 1; i < len(path); i++ {
 		from, to := layout.Point{X: path[i-1].X, Y: path[i-1].Y}, layout.Point{X: path[i].X, Y: path[i].Y}
 		stays := path[i].Op != 'M' && keep(layout.Square(from, 2).Union(layout.Square(to, 2)))
 		if stays && !joined {
-			kept = append(kept, draw.Seg{Op: 'M', X: from.X, Y: from.Y})
+			kept = append(kept, outline.Seg{Op: 'M', X: from.X, Y: from.Y})
 		}
 		if stays {
 			kept = append(kept, path[i])
@@ -121,7 +122,7 @@ func pieces(path []draw.Seg, keep func(layout.Rect) bool) (kept []draw.Seg) {
 }
 
 // arrowhead returns a chevron in the middle of the longest straight piece where that is free, or nil.
-func arrowhead(path []draw.Seg, token float64, isFree func(layout.Rect) bool) []draw.Seg {
+func arrowhead(path []outline.Seg, token float64, isFree func(layout.Rect) bool) []outline.Seg {
 	var from, to layout.Point
 	for i := 1; i < len(path); i++ {
 		a, b := layout.Point{X: path[i-1].X, Y: path[i-1].Y}, layout.Point{X: path[i].X, Y: path[i].Y}

@@ -23,7 +23,7 @@ const (
 type Move struct {
 	ID             string
 	Kind           MoveKind
-	Path           []draw.Seg // of the centre, absolute
+	Path           []outline.Seg // of the centre, absolute
 	StartMs, DurMs float64
 
 	// Shapes are drawn only while the move runs. They stand at the beginning of Path.
@@ -32,7 +32,7 @@ type Move struct {
 	// From and To name the parts that a trip joins. They are empty if a token only waits or closes a gap.
 	From, To string
 	// Mark is the track that lights up, if that is not Path. An Add has effects beyond the gate at which it ends.
-	Mark []draw.Seg
+	Mark []outline.Seg
 }
 
 // rounding keeps one move from overlapping the next after their times were scaled, ms.
@@ -44,7 +44,7 @@ func Runs(m *Move, ms float64) bool {
 }
 
 // marked returns the track that a trip lights up.
-func (m *Move) marked() []draw.Seg {
+func (m *Move) marked() []outline.Seg {
 	if m.Mark != nil {
 		return m.Mark
 	}

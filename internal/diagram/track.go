@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
@@ -115,7 +116,7 @@ func corners(points []layout.Point) []layout.Point {
 func Rounded(points ...layout.Point) *draw.Pen {
 	const radius = 11
 	points = corners(points)
-	pen := &draw.Pen{Segs: make([]draw.Seg, 0, max(1, 2*len(points)-2))}
+	pen := &draw.Pen{Segs: make([]outline.Seg, 0, max(1, 2*len(points)-2))}
 	pen.Move(points[0].X, points[0].Y)
 	for i := 1; i < len(points)-1; i++ {
 		corner := points[i]

@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // Options say how a figure looks. They are the options of a block and the flags of render. A zero field has its default.
@@ -88,7 +89,7 @@ func (o *Options) table() []option {
 		{name: "lang", field: &o.Lang, oneOf: text.Langs()},
 		{name: "theme", field: &o.Theme, oneOf: Themes},
 		{name: "layout", field: &o.Layout, oneOf: film.Layouts},
-		{name: "view", field: &o.View, oneOf: film.Views},
+		{name: "view", field: &o.View, oneOf: viewname.All},
 		{name: "step", field: &o.Step},
 		{name: "from", field: &o.From},
 		{name: "to", field: &o.To},

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/text/ondemand"
 	"github.com/informerscope/informerscope/scenarios"
@@ -33,7 +33,7 @@ func (c *Context) Lang() string {
 // T returns a message in the user's language, with the terms of the queue that is shown. args are pairs of a
 // placeholder's name and its value.
 func (c *Context) T(key string, args ...string) string {
-	return scene.Wording(c.OnStage(), c.PlainT)(key, args...)
+	return pipeline.Wording(c.OnStage(), c.PlainT)(key, args...)
 }
 
 // PlainT is T without a queue's terms. Diagrams use it, because a comparison shows two kinds of queue.

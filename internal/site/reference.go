@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/kube/objectpath"
@@ -92,7 +93,7 @@ func (r reference) Bounds() []row {
 		limit("name", scenarios.MaxName),
 		limit("calls", scenarios.MaxCalls),
 		limit("times", sim.MaxTimes),
-		limit("range", scenarios.MaxSpread),
+		limit("range", objectfields.MaxSpread),
 		limit("handlers", scenarios.MaxActs),
 		limit("workers", sim.MaxWorkers),
 		limit("events", scenarios.MaxEvents),

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/text"
@@ -114,7 +115,7 @@ func (s *site) fillGallery(p *shelf) {
 
 func (s *site) fillCourse(p *shelf) {
 	p.Nav, p.Title = "course", p.T("course.title")
-	p.Description = p.T("course.lead", "version", scenarios.ClientGo, "runtime", scenarios.ControllerRuntime)
+	p.Description = p.T("course.lead", "version", upstream.ClientGoVersion, "runtime", upstream.ControllerRuntimeVersion)
 	core := part{Title: p.T("front.core"), About: p.T("front.core.about")}
 	for _, stop := range corepath.Stops() {
 		var row card
@@ -182,7 +183,7 @@ func (page) Repository() string { return "https://github.com/informerscope/infor
 func (p page) App(hash string) string { return p.Program + "#" + hash + "&lang=" + p.Lang }
 
 // ClientGo is the version that everything is held to.
-func (page) ClientGo() string { return scenarios.ClientGo }
+func (page) ClientGo() string { return upstream.ClientGoVersion }
 
 // Favicon is the page's sign.
 func (p page) Favicon() string { return p.Root + p.site.app + "favicon.svg" }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/machine"
-	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 // Version is a version of client-go, such as v0.33.13.
@@ -23,12 +23,12 @@ var All = []Version{
 	"v0.34.13",
 	"v0.35.10",
 	"v0.36.6",
-	scenarios.ClientGo,
+	upstream.ClientGoVersion,
 	"v0.38.0",
 }
 
-// Newest is the version that this module requires, scenarios.ClientGo. All can have later ones.
-func Newest() Version { return scenarios.ClientGo }
+// Newest is the version that this module requires, upstream.ClientGoVersion. All can have later ones.
+func Newest() Version { return upstream.ClientGoVersion }
 
 // oldest is the first minor version whose handlers are told of the initial list, which the oracle needs.
 const oldest = 27

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -40,8 +41,8 @@ func TestTheEmbeddedArchiveIsCurrent(t *testing.T) {
 			t.Errorf("%s differs in %s: run make lab-zip", name, archive)
 		}
 	}
-	if !bytes.Contains(files["lab/go.mod"], []byte("k8s.io/client-go "+scenarios.ClientGo)) {
-		t.Errorf("lab/go.mod does not use client-go %s", scenarios.ClientGo)
+	if !bytes.Contains(files["lab/go.mod"], []byte("k8s.io/client-go "+upstream.ClientGoVersion)) {
+		t.Errorf("lab/go.mod does not use client-go %s", upstream.ClientGoVersion)
 	}
 }
 

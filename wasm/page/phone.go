@@ -3,6 +3,7 @@ package page
 import (
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/scenarios/viewname"
@@ -57,7 +58,7 @@ func (p *Page) attendeeClasses() string {
 // items, or "0" if the usual stage is enough. The page scrolls, so long names need not push out anything.
 func (p *Page) stageRatio() string {
 	isAloneOnPhone := p.Layout() == "phone" && p.Head() != nil && p.Comparison.Names() == nil
-	canGrow := p.Plan() == scene.Store || viewname.Around(p.Plan()) != p.Plan()
+	canGrow := p.Plan() == pipeline.Store || viewname.Around(p.Plan()) != p.Plan()
 	if !isAloneOnPhone || !canGrow || p.IsStreaming() { // an event must not resize the stage
 		return "0"
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/text"
@@ -94,7 +94,7 @@ func (p *Page) classes(ofScreen string) string {
 	if p.Code.WideCode() {
 		class += " wide-code"
 	}
-	if p.Code.WideCode() && p.Plan() == scene.All {
+	if p.Code.WideCode() && p.Plan() == pipeline.All {
 		class += " whole"
 	}
 	if p.Layout() == "embed" && (p.Code.HasCode() || p.Source.SourcePanel() != nil) {

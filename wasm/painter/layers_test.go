@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
@@ -177,7 +178,7 @@ func TestAReusedShapeHasTheTrianglesOfANewOne(t *testing.T) {
 		base := draw.Shape{Kind: kind, X: 30, Y: 30, W: 40, H: 30, R: 9, Frac: .4, Fill: draw.Dirty, Stroke: draw.Text, StrokeWidth: 2, Dash: [2]float64{3, 3},
 			Hatch: draw.Text, HatchPitch: 6, HatchWidth: 1, ClipX: 25, ClipY: 25, ClipW: 30, ClipH: 30, ClipR: 8,
 			Size: 13, Runs: []draw.Run{{Text: "a"}, {Text: "b"}},
-			Segs: []draw.Seg{{Op: 'M', X: 20, Y: 20}, {Op: 'L', X: 60, Y: 25}, {Op: 'L', X: 40, Y: 60}, {Op: 'Z'}}}
+			Segs: []outline.Seg{{Op: 'M', X: 20, Y: 20}, {Op: 'L', X: 60, Y: 25}, {Op: 'L', X: 40, Y: 60}, {Op: 'Z'}}}
 		last := func(shapes ...draw.Shape) []batch {
 			l := newLayers(view{pal: draw.Light(), scale: 1}, testCanvas, testLabel)
 			for i := range shapes {

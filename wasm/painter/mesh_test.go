@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 )
 
 // rasterise paints batches the way a GPU does: each pixel centre inside a triangle is
@@ -60,7 +61,7 @@ func sum(px []float64) (t float64) {
 
 // "Paints as many pixels as the shape is large" is what smooth edges must not change.
 func TestAShapeCoversItsArea(t *testing.T) {
-	l := func(op byte, x, y float64) draw.Seg { return draw.Seg{Op: op, X: x, Y: y} }
+	l := func(op byte, x, y float64) outline.Seg { return outline.Seg{Op: op, X: x, Y: y} }
 	for _, c := range []struct {
 		name string
 		s    draw.Shape
@@ -75,16 +76,16 @@ func TestAShapeCoversItsArea(t *testing.T) {
 		{"rect outline", draw.Shape{Kind: draw.Rect, X: 10, Y: 10, W: 50, H: 30, Stroke: draw.Text, StrokeWidth: 2}, 320},
 		{"circle outline", draw.Shape{Kind: draw.Circle, X: 40, Y: 40, R: 20, Stroke: draw.Text, StrokeWidth: 3}, math.Pi * (21.5*21.5 - 18.5*18.5)},
 		{"arc", draw.Shape{Kind: draw.Arc, X: 40, Y: 40, R: 20, Frac: .25, Stroke: draw.Text, StrokeWidth: 4}, math.Pi * (22*22 - 18*18) / 4},
-		{"line", draw.Shape{Kind: draw.Path, Segs: []draw.Seg{l('M', 10, 10), l('L', 70, 50)}, Stroke: draw.Text, StrokeWidth: 3}, 3 * math.Hypot(60, 40)},
-		{"thin line", draw.Shape{Kind: draw.Path, Segs: []draw.Seg{l('M', 10, 10), l('L', 70, 50)}, Stroke: draw.Text, StrokeWidth: .5}, .5 * math.Hypot(60, 40)},
-		{"round caps", draw.Shape{Kind: draw.Path, Segs: []draw.Seg{l('M', 20, 20), l('L', 70, 20)}, Stroke: draw.Text, StrokeWidth: 8, RoundCap: true}, 400 + math.Pi*16},
-		{"dashes", draw.Shape{Kind: draw.Path, Segs: []draw.Seg{l('M', 10, 20), l('L', 90, 20)}, Stroke: draw.Text, StrokeWidth: 2, Dash: [2]float64{4, 4}}, 80},
-		{"concave", draw.Shape{Kind: draw.Path, Segs: []draw.Seg{l('M', 10, 10), l('L', 60, 10), l('L', 60, 60), l('L', 35, 30), l('L', 10, 60), {Op: 'Z'}}, Fill: draw.Text}, 2500 - 50*30/2},
-		{"curve", draw.Shape{Kind: draw.Path, Segs: []draw.Seg{l('M', 10, 50), {Op: 'Q', X1: 40, Y1: 0, X: 70, Y: 50}, {Op: 'Z'}}, Fill: draw.Text}, 2. / 3 * 60 * 50 * .5},
+		{"line", draw.Shape{Kind: draw.Path, Segs: []outline.Seg{l('M', 10, 10), l('L', 70, 50)}, Stroke: draw.Text, StrokeWidth: 3}, 3 * math.Hypot(60, 40)},
+		{"thin line", draw.Shape{Kind: draw.Path, Segs: []outline.Seg{l('M', 10, 10), l('L', 70, 50)}, Stroke: draw.Text, StrokeWidth: .5}, .5 * math.Hypot(60, 40)},
+		{"round caps", draw.Shape{Kind: draw.Path, Segs: []outline.Seg{l('M', 20, 20), l('L', 70, 20)}, Stroke: draw.Text, StrokeWidth: 8, RoundCap: true}, 400 + math.Pi*16},
+		{"dashes", draw.Shape{Kind: draw.Path, Segs: []outline.Seg{l('M', 10, 20), l('L', 90, 20)}, Stroke: draw.Text, StrokeWidth: 2, Dash: [2]float64{4, 4}}, 80},
+		{"concave", draw.Shape{Kind: draw.Path, Segs: []outline.Seg{l('M', 10, 10), l('L', 60, 10), l('L', 60, 60), l('L', 35, 30), l('L', 10, 60), {Op: 'Z'}}, Fill: draw.Text}, 2500 - 50*30/2},
+		{"curve", draw.Shape{Kind: draw.Path, Segs: []outline.Seg{l('M', 10, 50), {Op: 'Q', X1: 40, Y1: 0, X: 70, Y: 50}, {Op: 'Z'}}, Fill: draw.Text}, 2. / 3 * 60 * 50 * .5},
 		{"clip", draw.Shape{Kind: draw.Rect, X: 0, Y: 0, W: 90, H: 90, Fill: draw.Text, ClipX: 20, ClipY: 20, ClipW: 30, ClipH: 20}, 600},
-		{"clipped line", draw.Shape{Kind: draw.Path, Segs: []draw.Seg{l('M', 0, 30), l('L', 90, 30)}, Stroke: draw.Text, StrokeWidth: 4, ClipX: 20, ClipY: 20, ClipW: 30, ClipH: 20}, 120},
+		{"clipped line", draw.Shape{Kind: draw.Path, Segs: []outline.Seg{l('M', 0, 30), l('L', 90, 30)}, Stroke: draw.Text, StrokeWidth: 4, ClipX: 20, ClipY: 20, ClipW: 30, ClipH: 20}, 120},
 		{"hatch", draw.Shape{Kind: draw.Rect, X: 10, Y: 10, W: 80, H: 80, Hatch: draw.Text, HatchPitch: 8, HatchWidth: 2}, 1600},
-		{"hatch of a concave path", draw.Shape{Kind: draw.Path, Segs: []draw.Seg{l('M', 10, 10), l('L', 90, 10), l('L', 90, 90), l('L', 50, 40), l('L', 10, 90), {Op: 'Z'}}, Hatch: draw.Text, HatchPitch: 8, HatchWidth: 2}, (6400 - 80*50/2) / 4},
+		{"hatch of a concave path", draw.Shape{Kind: draw.Path, Segs: []outline.Seg{l('M', 10, 10), l('L', 90, 10), l('L', 90, 90), l('L', 50, 40), l('L', 10, 90), {Op: 'Z'}}, Hatch: draw.Text, HatchPitch: 8, HatchWidth: 2}, (6400 - 80*50/2) / 4},
 	} {
 		if got := sum(paint(c.s, 1)); math.Abs(got-c.want) > 0.03*c.want+1 {
 			t.Errorf("%s: covered %.1f pixels, want %.1f", c.name, got, c.want)
@@ -104,7 +105,7 @@ func TestAnEdgeOnThePixelGridIsSharp(t *testing.T) {
 }
 
 func TestAStrokeThatBendsCoversNoPixelTwice(t *testing.T) {
-	s := draw.Shape{Kind: draw.Path, Stroke: draw.Text, StrokeAlpha: .5, StrokeWidth: 3, Segs: []draw.Seg{
+	s := draw.Shape{Kind: draw.Path, Stroke: draw.Text, StrokeAlpha: .5, StrokeWidth: 3, Segs: []outline.Seg{
 		{Op: 'M', X: 10, Y: 10}, {Op: 'L', X: 10, Y: 60}, {Op: 'L', X: 60, Y: 60}, {Op: 'L', X: 60, Y: 20}, {Op: 'L', X: 80, Y: 80}}}
 	over := 0
 	for _, a := range paint(s, 1) {
@@ -125,7 +126,7 @@ func TestAnyShapeBuildsWithoutAPanicAndStaysFinite(t *testing.T) {
 			Stroke: draw.Ink(r.IntN(4)), StrokeWidth: f(), Dash: [2]float64{f(), f()}, RoundCap: r.IntN(2) == 0, Hatch: draw.Ink(r.IntN(3)), HatchPitch: f(), HatchWidth: f(),
 			ClipX: f(), ClipY: f(), ClipW: f(), ClipH: f(), ClipR: f()}
 		for range r.IntN(9) {
-			s.Segs = append(s.Segs, draw.Seg{Op: "MLQCZ"[r.IntN(5)], X1: f(), Y1: f(), X2: f(), Y2: f(), X: f(), Y: f()})
+			s.Segs = append(s.Segs, outline.Seg{Op: "MLQCZ"[r.IntN(5)], X1: f(), Y1: f(), X2: f(), Y2: f(), X: f(), Y: f()})
 		}
 		var m mesh
 		for _, b := range m.build([]draw.Shape{s}, draw.Dark(), 1, 0, 0, nil) {

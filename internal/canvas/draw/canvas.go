@@ -4,6 +4,8 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 )
 
 // Canvas collects shapes. Zones and figures write to it through the few helpers of this file, so
@@ -207,32 +209,32 @@ func Mono(s string, z float64) Run {
 
 // Pen builds a path piece by piece.
 type Pen struct {
-	Segs []Seg
+	Segs []outline.Seg
 	X, Y float64
 }
 
 func From(x, y float64) *Pen {
-	return &Pen{Segs: []Seg{{Op: 'M', X: x, Y: y}}, X: x, Y: y}
+	return &Pen{Segs: []outline.Seg{{Op: 'M', X: x, Y: y}}, X: x, Y: y}
 }
 
-func (p *Pen) Push(s Seg) *Pen {
+func (p *Pen) Push(s outline.Seg) *Pen {
 	p.Segs = append(p.Segs, s)
 	p.X, p.Y = s.X, s.Y
 	return p
 }
 
-func (p *Pen) Move(x, y float64) *Pen { return p.Push(Seg{Op: 'M', X: x, Y: y}) }
-func (p *Pen) To(x, y float64) *Pen   { return p.Push(Seg{Op: 'L', X: x, Y: y}) }
+func (p *Pen) Move(x, y float64) *Pen { return p.Push(outline.Seg{Op: 'M', X: x, Y: y}) }
+func (p *Pen) To(x, y float64) *Pen   { return p.Push(outline.Seg{Op: 'L', X: x, Y: y}) }
 func (p *Pen) H(x float64) *Pen       { return p.To(x, p.Y) }
 func (p *Pen) V(y float64) *Pen       { return p.To(p.X, y) }
 func (p *Pen) Q(x1, y1, x, y float64) *Pen {
-	return p.Push(Seg{Op: 'Q', X1: x1, Y1: y1, X: x, Y: y})
+	return p.Push(outline.Seg{Op: 'Q', X1: x1, Y1: y1, X: x, Y: y})
 }
 func (p *Pen) C(x1, y1, x2, y2, x, y float64) *Pen {
-	return p.Push(Seg{Op: 'C', X1: x1, Y1: y1, X2: x2, Y2: y2, X: x, Y: y})
+	return p.Push(outline.Seg{Op: 'C', X1: x1, Y1: y1, X2: x2, Y2: y2, X: x, Y: y})
 }
 func (p *Pen) Close() *Pen {
-	p.Segs = append(p.Segs, Seg{Op: 'Z', X: p.Segs[0].X, Y: p.Segs[0].Y})
+	p.Segs = append(p.Segs, outline.Seg{Op: 'Z', X: p.Segs[0].X, Y: p.Segs[0].Y})
 	return p
 }
 

@@ -3,6 +3,8 @@ package draw
 import (
 	"math"
 	"slices"
+
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 )
 
 // Bounds returns the box that s covers, without its stroke.
@@ -46,9 +48,9 @@ func (s Shape) Scaled(k float64) Shape {
 		*f *= k
 	}
 	if s.Kind == Path {
-		segs := make([]Seg, len(s.Segs))
+		segs := make([]outline.Seg, len(s.Segs))
 		for i, g := range s.Segs {
-			segs[i] = Seg{Op: g.Op, X1: g.X1 * k, Y1: g.Y1 * k, X2: g.X2 * k, Y2: g.Y2 * k, X: g.X * k, Y: g.Y * k}
+			segs[i] = outline.Seg{Op: g.Op, X1: g.X1 * k, Y1: g.Y1 * k, X2: g.X2 * k, Y2: g.Y2 * k, X: g.X * k, Y: g.Y * k}
 		}
 		s.Segs = segs
 	}

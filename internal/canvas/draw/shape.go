@@ -61,7 +61,7 @@ type Shape struct {
 	// X, Y, W, H, R are pixels; see Kind.
 	X, Y, W, H, R float64
 	Frac          float64
-	Segs          []Seg
+	Segs          []outline.Seg
 	Fill          Ink
 	// FillAlpha and StrokeAlpha are opacities; 0 means opaque.
 	FillAlpha, StrokeAlpha float64
@@ -91,9 +91,6 @@ const (
 	Whole Piece = iota
 	Focus       // the second outline
 )
-
-// Seg is one piece of a path.
-type Seg = outline.Seg
 
 // Anchor is where X stands in the text.
 type Anchor uint8

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/diagram/scrubber"
 	"github.com/informerscope/informerscope/scenarios"
@@ -14,7 +15,7 @@ import (
 // scrubber is the story up to step n, as the page describes it for its scrubber.
 func (s story) scrubber(n int, lang string, w, h float64) scrubber.Bio {
 	b := scrubber.Bio{W: w, H: h, Text: words[lang].Text, States: s.states[:n+1], Total: s.Last(), Now: n,
-		Rows: map[string]string{scene.Heap: scrubber.RowsBars, scene.Store: scrubber.RowsIndex, scene.FIFO: scrubber.RowsObjects, scene.All: scrubber.RowsSeconds}[s.Lesson.View]}
+		Rows: map[string]string{pipeline.Heap: scrubber.RowsBars, pipeline.Store: scrubber.RowsIndex, pipeline.FIFO: scrubber.RowsObjects, pipeline.All: scrubber.RowsSeconds}[s.Lesson.View]}
 	for _, e := range s.states[0].Server.Log {
 		b.Writes = append(b.Writes, scrubber.Write{At: s.Run.Steps[0].At, RV: e.RV, Deleted: e.Type == trace.WatchDeleted})
 	}

@@ -6,10 +6,13 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 var (
@@ -140,7 +143,7 @@ func TestEveryLabelFitsInEveryPart(t *testing.T) {
 		all := stories(t, l)
 		s := all[len(all)-1]
 		for i, now := range s.states {
-			for n, part := range film.Views {
+			for n, part := range viewname.All {
 				lang := []string{"en", "zh"}[(i+n)%2]
 				for layout := range layouts {
 					v, w, h := s.view(part, layout, lang, now, s.states[max(i-1, 0)], s.Run.Steps[i].At)
@@ -172,7 +175,7 @@ func TestEveryLabelFitsWhereEnginesStandSideBySide(t *testing.T) {
 			}
 			for lang := range words {
 				for layout := range layouts {
-					v, _, _ := all[0].view(scene.FIFO, layout, lang, all[0].states[i], nil, 0)
+					v, _, _ := all[0].view(pipeline.FIFO, layout, lang, all[0].states[i], nil, 0)
 					w, h := scene.CompareSize(v.Layout, len(engines))
 					g.look(fmt.Sprintf("%s compared, step %d, %s, %s", l.ID, i, layout, lang), scene.Compare(engines, v), w, h)
 				}
@@ -187,7 +190,7 @@ func TestTheEyeSeesLabelsThatDoNotFit(t *testing.T) {
 	at := func(x float64, s string) draw.Shape {
 		return draw.Shape{Kind: draw.Words, X: x, Y: 30, Size: 14, Runs: []draw.Run{{Text: s}}}
 	}
-	line := draw.Shape{Kind: draw.Path, Segs: []draw.Seg{{Op: 'M', X: 20, Y: 0}, {Op: 'L', X: 20, Y: 50}}, Stroke: draw.Text, StrokeWidth: 2}
+	line := draw.Shape{Kind: draw.Path, Segs: []outline.Seg{{Op: 'M', X: 20, Y: 0}, {Op: 'L', X: 20, Y: 50}}, Stroke: draw.Text, StrokeWidth: 2}
 	plate := draw.Shape{Kind: draw.Rect, X: 5, Y: 10, W: 90, H: 30, Fill: draw.Plate}
 	frame := draw.Shape{Kind: draw.Rect, X: 5, Y: 10, W: 40, H: 30, Stroke: draw.Line, StrokeWidth: 1}
 	for _, c := range []struct {

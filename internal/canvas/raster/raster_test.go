@@ -13,6 +13,7 @@ import (
 	woff2 "github.com/tdewolff/font"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 )
 
 // web is where the page's fonts are.
@@ -46,7 +47,7 @@ func ink(img *image.RGBA, x, y int, i draw.Ink) bool {
 func TestShapesArePaintedWhereTheyStand(t *testing.T) {
 	f := load(t)
 	rect := draw.Shape{Kind: draw.Rect, X: 10, Y: 10, W: 60, H: 30, Fill: draw.Dirty, Stroke: draw.Proc, StrokeWidth: 4}
-	dashed := draw.Shape{Kind: draw.Path, Segs: []draw.Seg{{Op: 'M', X: 10, Y: 20}, {Op: 'L', X: 90, Y: 20}}, Stroke: draw.Proc, StrokeWidth: 4, Dash: [2]float64{10, 10}}
+	dashed := draw.Shape{Kind: draw.Path, Segs: []outline.Seg{{Op: 'M', X: 10, Y: 20}, {Op: 'L', X: 90, Y: 20}}, Stroke: draw.Proc, StrokeWidth: 4, Dash: [2]float64{10, 10}}
 	for _, c := range []struct {
 		what  string
 		shape draw.Shape
@@ -66,9 +67,9 @@ func TestShapesArePaintedWhereTheyStand(t *testing.T) {
 		{"beside a circle", draw.Shape{Kind: draw.Circle, X: 50, Y: 25, R: 10, Fill: draw.OK}, 42, 17, draw.Bg},
 		{"arc begins at 12", draw.Shape{Kind: draw.Arc, X: 50, Y: 25, R: 10, Frac: .5, Stroke: draw.Err, StrokeWidth: 4}, 60, 25, draw.Err},
 		{"arc ends at 6", draw.Shape{Kind: draw.Arc, X: 50, Y: 25, R: 10, Frac: .5, Stroke: draw.Err, StrokeWidth: 4}, 40, 25, draw.Bg},
-		{"curve", draw.Shape{Kind: draw.Path, Stroke: draw.Err, StrokeWidth: 4, Segs: []draw.Seg{{Op: 'M', X: 10, Y: 40}, {Op: 'Q', X1: 50, Y1: -20, X: 90, Y: 40}}}, 50, 10, draw.Err},
+		{"curve", draw.Shape{Kind: draw.Path, Stroke: draw.Err, StrokeWidth: 4, Segs: []outline.Seg{{Op: 'M', X: 10, Y: 40}, {Op: 'Q', X1: 50, Y1: -20, X: 90, Y: 40}}}, 50, 10, draw.Err},
 		{"ring's hole", draw.Shape{Kind: draw.Circle, X: 50, Y: 25, R: 10, Stroke: draw.OK, StrokeWidth: 3}, 50, 25, draw.Bg},
-		{"closed path", draw.Shape{Kind: draw.Path, Fill: draw.OK, Segs: []draw.Seg{{Op: 'M', X: 10, Y: 10}, {Op: 'L', X: 90, Y: 10}, {Op: 'L', X: 10, Y: 45}, {Op: 'Z'}}}, 20, 20, draw.OK},
+		{"closed path", draw.Shape{Kind: draw.Path, Fill: draw.OK, Segs: []outline.Seg{{Op: 'M', X: 10, Y: 10}, {Op: 'L', X: 90, Y: 10}, {Op: 'L', X: 10, Y: 45}, {Op: 'Z'}}}, 20, 20, draw.OK},
 		{"off the image", draw.Shape{Kind: draw.Circle, X: 500, Y: 25, R: 10, Fill: draw.OK}, 50, 25, draw.Bg},
 	} {
 		if img := paint(t, f, c.shape); !ink(img, c.x, c.y, c.want) {

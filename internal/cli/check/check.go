@@ -17,6 +17,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/heartbeat"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/site/figurehost"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
@@ -85,7 +86,7 @@ a small program is built the first time you use a release.`,
 	set.SortFlags = false
 	set.BoolVar(&f.update, "update", false, "rewrite failed assertions with the actual values; for -, print the result to standard output")
 	set.BoolVar(&f.lint, "lint", false, "also report style and readability problems")
-	set.StringSliceVar(&f.clientGo, "client-go", nil, "also run on this client-go version, such as "+versions.Newest().Short()+" or "+scenarios.ClientGo+"; accepts a comma-separated list, or all for every tested version")
+	set.StringSliceVar(&f.clientGo, "client-go", nil, "also run on this client-go version, such as "+versions.Newest().Short()+" or "+upstream.ClientGoVersion+"; accepts a comma-separated list, or all for every tested version")
 	set.BoolVarP(&f.quiet, "quiet", "q", false, "do not list scenarios that pass")
 	set.BoolVar(&f.syntax, "syntax", false, "print the header keys, verbs and assertions, and exit")
 	return cmd

@@ -5,7 +5,7 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 // version and commit are what a release says of itself: its build sets them, with -ldflags "-X …".
@@ -63,5 +63,5 @@ func (b build) String() string {
 	if b.modified {
 		s += ", modified"
 	}
-	return fmt.Sprintf("%s; lessons verified against client-go %s and controller-runtime %s; %s", s, scenarios.ClientGo, scenarios.ControllerRuntime, b.with)
+	return fmt.Sprintf("%s; lessons verified against client-go %s and controller-runtime %s; %s", s, upstream.ClientGoVersion, upstream.ControllerRuntimeVersion, b.with)
 }

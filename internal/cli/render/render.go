@@ -12,6 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 type flags struct {
@@ -126,7 +127,7 @@ a warning; use --font to add a font.`,
 	set.StringVar(&f.Theme, "theme", "light", "light, dark, hc (high contrast) or auto (SVG and HTML: follows the viewer's system theme)")
 	set.StringVar(&f.Lang, "lang", "en", "`language`: "+strings.Join(text.Langs(), ", "))
 	set.StringVar(&f.Layout, "layout", "", strings.Join(film.Layouts, ", ")+" (default: phone for a GIF or an animated SVG of steps; embed with --sheet, --code or a comparison; otherwise wide)")
-	set.StringVar(&f.View, "view", "", strings.Join(film.Views, ", ")+" (default: the lesson's view)")
+	set.StringVar(&f.View, "view", "", strings.Join(viewname.All, ", ")+" (default: the lesson's view)")
 	set.StringVar(&f.Informer, "informer", "", "in a control loop or a clip, draw the pipeline of the informer for this `kind`")
 	set.StringVar(&f.Controller, "controller", "", "in a control loop or a clip, the `name` of the controller to show (default: the active one)")
 	set.StringVar(&f.Key, "key", "", "in a control loop, the `key` whose cause is numbered (default: the active one)")
@@ -143,7 +144,7 @@ a warning; use --font to add a font.`,
 	f.finding.add(cmd)
 	reportflags.Anonymise(cmd, &f.Anonymise)
 	cli.CompleteFlags(cmd)
-	for name, values := range map[string][]string{"format": figure.FormatNames(false), "theme": figure.Themes, "layout": film.Layouts, "view": film.Views} {
+	for name, values := range map[string][]string{"format": figure.FormatNames(false), "theme": figure.Themes, "layout": film.Layouts, "view": viewname.All} {
 		_ = cmd.RegisterFlagCompletionFunc(name, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
 	}
 	return cmd

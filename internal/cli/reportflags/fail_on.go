@@ -6,9 +6,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/report"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // FailOn holds --fail-on.
@@ -38,7 +38,7 @@ func (f *FailOn) Check() error {
 	for i, kind := range f.Kinds {
 		kind = strings.TrimSpace(kind)
 		if !slices.Contains(f.known, kind) {
-			return cli.Usagef("--fail-on %q: expected %s%s", kind, strings.Join(f.known, ", "), sim.Suggest(kind, f.known))
+			return cli.Usagef("--fail-on %q: expected %s%s", kind, strings.Join(f.known, ", "), suggest.Near(kind, f.known))
 		}
 		f.Kinds[i] = kind
 	}

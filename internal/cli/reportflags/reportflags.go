@@ -10,10 +10,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/terminal"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
 // The values of --format.
@@ -63,7 +63,7 @@ func outputIsFormat(_ *pflag.FlagSet, name string) pflag.NormalizedName {
 func (f *Flags) Check(cmd *cobra.Command) error {
 	switch {
 	case !slices.Contains(f.formats, f.Format):
-		hint := sim.Suggest(f.Format, f.formats)
+		hint := suggest.Near(f.Format, f.formats)
 		if filepath.Ext(f.Format) != "" && !IsKubectlFormat(f.Format) {
 			hint = "; to save the report, redirect it with >"
 		}

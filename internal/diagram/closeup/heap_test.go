@@ -11,6 +11,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 )
 
@@ -94,7 +95,7 @@ func TestTheStopsAreTheComparisonsAndSwapsOfContainerHeap(t *testing.T) {
 		}
 		f := filmsOf(t, "x.iq", source)[0]
 		for n := 1; n <= f.Last(); n++ {
-			pic := pictureAt(f, n, scene.Tree, scene.Wide, "en")
+			pic := pictureAt(f, n, pipeline.Tree, scene.Wide, "en")
 			var log []string
 			for _, stop := range diagram.Stops(pic.Trips()) {
 				compared, outcome, _ := strings.Cut(stop.Text, ": ")
@@ -115,7 +116,7 @@ func TestTheStopsAreTheComparisonsAndSwapsOfContainerHeap(t *testing.T) {
 func TestEachStopShowsTheArrayBeforeItsSwap(t *testing.T) {
 	f := filmsOf(t, "x.iq", "id: x\n\nAddAfter a 2s\n\nAddAfter b 3s\n\nAddAfter c 4s\n\nAddAfter d 1s\n\n+1s run until idle\n")[0]
 	for n, arrays := range map[int][]string{4: {"abcd", "adcb", "dacb"}, 5: {"dacb", "bacd", "bacd", "abc"}} {
-		pic := pictureAt(f, n, scene.Tree, scene.Embed, "en")
+		pic := pictureAt(f, n, pipeline.Tree, scene.Embed, "en")
 		for i, want := range arrays {
 			shapes := pic.Between(i, i+1).Shapes
 			if got := drawnArray(shapes); got != want {
@@ -135,7 +136,7 @@ func TestEachStopShowsTheArrayBeforeItsSwap(t *testing.T) {
 
 func TestTheHeapViewsMentionNoUnusedLimiter(t *testing.T) {
 	f := filmsOf(t, "x.iq", "id: x\nworkers: W1\nlimiter: client-go\n\nAddAfter a 1s\n\nAddAfter b 5s\n\n+1s run until idle\n\nW1 Get\n\nW1 Done a\n")[0]
-	for _, plan := range []string{scene.Tree, scene.Heap} {
+	for _, plan := range []string{pipeline.Tree, pipeline.Heap} {
 		for n := range f.Last() + 1 {
 			words := allWords(pictureAt(f, n, plan, scene.Wide, "en").Shapes)
 			for _, word := range []string{"AddRateLimited", "fail", "etries", "bucket"} {

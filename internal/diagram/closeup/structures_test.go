@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/closeup"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/story/stepview"
 	"github.com/informerscope/informerscope/internal/text"
@@ -194,10 +195,10 @@ func TestAStepsOwnViewYieldsToTheReaders(t *testing.T) {
 func TestTheWholePipelineNamesProcessLoop(t *testing.T) {
 	for _, f := range allFilms(t) {
 		for _, room := range []scene.Layout{scene.Wide, scene.Embed, scene.Phone} {
-			if f.Lesson.View != scene.All {
+			if f.Lesson.View != pipeline.All {
 				continue
 			}
-			words := allText(pictureAt(f, 1, scene.All, room, "en").Shapes)
+			words := allText(pictureAt(f, 1, pipeline.All, room, "en").Shapes)
 			if room != scene.Wide && strings.HasPrefix(words, "Informer|this step") {
 				continue // the picture is so full that the step's calls need the heading
 			}

@@ -14,6 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/figure/film"
 )
@@ -103,7 +104,7 @@ func TestEveryFrameOfTheHeapIsTrue(t *testing.T) {
 			for _, e := range f.Line.Events(n) {
 				seen[e.Op] = true
 			}
-			pic, lengths := pictureAt(f, n, scene.Tree, rooms[seed%3], "en"), lengthsDuring(f, n)
+			pic, lengths := pictureAt(f, n, pipeline.Tree, rooms[seed%3], "en"), lengthsDuring(f, n)
 			m := motionOf(pic)
 			if faults := m.GeometryFaults(); faults != nil {
 				t.Errorf("seed %d, step %d: %s", seed, n, faults[0])

@@ -5,6 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 )
 
@@ -78,7 +79,9 @@ func (m *metrics) railY(box rect) float64 { return math.Round(box.Y + m.titleH +
 
 // Size returns the default size of the diagram in a layout. It equals that of the workqueue diagram, so
 // a page needs the same room for both.
-func Size(l scene.Layout) (w, h float64) { return scene.View{Layout: l, Plan: scene.Workqueue}.Size() }
+func Size(l scene.Layout) (w, h float64) {
+	return scene.View{Layout: l, Plan: pipeline.Workqueue}.Size()
+}
 
 func (v *View) size() (w, h float64) {
 	if v.W > 0 && v.H > 0 {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
@@ -167,7 +168,7 @@ func LooseEnds(shapes []draw.Shape) (ends []layout.Point) {
 			continue
 		}
 		others := slices.Concat(shapes[:i], shapes[i+1:])
-		for _, seg := range []draw.Seg{track.Segs[0], track.Segs[len(track.Segs)-1]} {
+		for _, seg := range []outline.Seg{track.Segs[0], track.Segs[len(track.Segs)-1]} {
 			end := point(seg.X, seg.Y)
 			touches := func(s draw.Shape) bool {
 				isBox := s.Kind == draw.Rect && s.Stroke != draw.None

@@ -10,9 +10,6 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
-// BoxMark is the Part of the frames and titles of the four boxes and the two sets. They are never a subject.
-const BoxMark = diagram.BoxMark
-
 // painter paints one step in a layout.
 type painter struct {
 	*description
@@ -92,7 +89,7 @@ func (p *painter) rect(r layout.Rect, radius float64, fill, stroke draw.Ink) *dr
 	return p.Box(r.X, r.Y, r.W, r.H, radius, fill, stroke, 1.5)
 }
 
-func (p *painter) box(r layout.Rect, look flow.Box) { look.Paint(&p.Canvas, r).Part = BoxMark }
+func (p *painter) box(r layout.Rect, look flow.Box) { look.Paint(&p.Canvas, r).Part = diagram.BoxMark }
 
 // frame paints the background of a box or a part.
 func (p *painter) frame(n *layout.Node) {
@@ -189,7 +186,7 @@ func (p *painter) heading(n *layout.Node, key, closedIn string) {
 		title.Runs[0].Text = p.style.Names.Fit(title.Runs[0], p.titleSize(), room.W)
 	}
 	written := p.oneLine(room.X, y, room.W, title)
-	written.Part = BoxMark
+	written.Part = diagram.BoxMark
 	room.Y = y - 15
 	p.callsInHeading(n, room.Inset(layout.Insets{Left: draw.Width(written.Runs, written.Size) + 16}))
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
@@ -16,7 +17,7 @@ func (d *description) boxName(zone, key string) *flow.Text {
 }
 
 func (d *description) boxTitle(zone, key string) flow.Block {
-	return flow.Named(BoxMark, d.boxName(zone, key))
+	return flow.Named(diagram.BoxMark, d.boxName(zone, key))
 }
 
 // closedParts describes the informer and the workqueue as closed boxes.

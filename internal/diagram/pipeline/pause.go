@@ -80,7 +80,7 @@ func insideBy(r *draw.Shape, x, y float64) float64 {
 func container(shapes []draw.Shape, x, y float64) (smallest *draw.Shape) {
 	for i := range shapes {
 		s := &shapes[i]
-		isPlace := s.ID == "" && s.Part != BoxMark || strings.HasPrefix(s.ID, "zone:")
+		isPlace := s.ID == "" && s.Part != diagram.BoxMark || strings.HasPrefix(s.ID, "zone:")
 		holds := s.Kind == draw.Rect && isPlace && insideBy(s, x, y) > 0
 		if holds && (smallest == nil || s.W*s.H < smallest.W*smallest.H) {
 			smallest = s

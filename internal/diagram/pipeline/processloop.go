@@ -24,7 +24,7 @@ func (p *painter) nameProcessLoop(entrance layout.Point) {
 	fifo := p.nodes[FIFOPart]
 	isBelowFIFO := r.X >= fifo.Rect.X && r.Right() <= fifo.Rect.Right()+1 && r.Y >= p.usedRect(fifo).Bottom()
 	if isBelowFIFO && !p.covers(r) {
-		p.Words(r.X, r.Bottom()-4, p.style.Size, draw.Start, draw.Text, name).Part = BoxMark
+		p.Words(r.X, r.Bottom()-4, p.style.Size, draw.Start, draw.Text, name).Part = diagram.BoxMark
 		return
 	}
 	p.processLoopInHeading()
@@ -49,7 +49,7 @@ func (p *painter) processLoopInHeading() {
 		r := labels[title]
 		r.X, r.W = r.Right()+8, draw.Width(runs, p.style.Size)
 		if r.Right() < heading.Right()-2 && !slices.ContainsFunc(labels, r.Overlaps) {
-			p.Words(r.X, heading.Centre().Y+p.titleSize()*0.36, p.style.Size, draw.Start, draw.Text, runs...).Part = BoxMark
+			p.Words(r.X, heading.Centre().Y+p.titleSize()*0.36, p.style.Size, draw.Start, draw.Text, runs...).Part = diagram.BoxMark
 			return
 		}
 	}
@@ -62,6 +62,6 @@ func (p *painter) processLoopInCorner() {
 	w := draw.Width([]draw.Run{name}, p.style.Size)
 	r := layout.Rect{X: max(fifo.X-p.m.station.Left, fifo.Right()-w), Y: fifo.Bottom() - p.style.Size - 4, W: w, H: p.style.Size + 4}
 	if r.Right() <= p.nodes[FIFOPart].Rect.Right() && !p.covers(r) {
-		p.Words(r.X, r.Bottom()-4, p.style.Size, draw.Start, draw.Text, name).Part = BoxMark
+		p.Words(r.X, r.Bottom()-4, p.style.Size, draw.Start, draw.Text, name).Part = diagram.BoxMark
 	}
 }

@@ -140,7 +140,7 @@ func (p *painter) cross(at layout.Point, id string) {
 	p.signs = append(p.signs, func() {
 		s := p.Path(draw.From(at.X-arm, at.Y-arm).To(at.X+arm, at.Y+arm).Move(at.X-arm, at.Y+arm).To(at.X+arm, at.Y-arm), draw.Err, 3.5)
 		s.ID = id
-		s.Part = BoxMark
+		s.Part = diagram.BoxMark
 	})
 }
 

@@ -2,6 +2,7 @@ package pipeline
 
 import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
@@ -106,8 +107,8 @@ func (p *painter) readsLine(x float64) {
 	}
 	line := p.Line(x, y, x, workers.Y, draw.Neutral, 1.5)
 	line.Dash = [2]float64{3, 3}
-	line.Part = BoxMark
-	p.Arrow(x, workers.Y-1, draw.Down, draw.Neutral, 4).Part = BoxMark
+	line.Part = diagram.BoxMark
+	p.Arrow(x, workers.Y-1, draw.Down, draw.Neutral, 4).Part = diagram.BoxMark
 }
 
 // indexerTracks runs down the Indexer and on to the handlers, in a diagram without the parts before it.

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
@@ -22,8 +23,8 @@ func TestAPanicIsSaidInEveryView(t *testing.T) {
 	}
 	for _, lang := range text.Langs() {
 		for layout, parts := range map[scene.Layout][]string{
-			scene.Wide:  {scene.FIFO, scene.Store, scene.All},
-			scene.Embed: {scene.All, scene.FIFO, scene.Store}, scene.Phone: {scene.All, scene.FIFO, scene.Store},
+			scene.Wide:  {pipeline.FIFO, pipeline.Store, pipeline.All},
+			scene.Embed: {pipeline.All, pipeline.FIFO, pipeline.Store}, scene.Phone: {pipeline.All, pipeline.FIFO, pipeline.Store},
 		} {
 			for _, part := range parts {
 				said := ""

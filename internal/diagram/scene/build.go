@@ -38,7 +38,7 @@ func (v View) step(s *state.State) pipeline.Step {
 
 func (v View) pipeline() pipeline.View {
 	if v.Layout == Live || v.Plan == "" {
-		v.Plan = Workqueue
+		v.Plan = pipeline.Workqueue
 	}
 	d := v.Detail
 	v.Options.W, v.Options.H = v.Size()
@@ -71,13 +71,4 @@ func scaled(shapes []draw.Shape, k float64) []draw.Shape {
 		shapes[i] = shapes[i].Scaled(k)
 	}
 	return shapes
-}
-
-// KeyID returns the ID of the key's token in a picture of s, and what Focus of a View is for it:
-// "key:" and its whole text, with a number where others print alike.
-func KeyID(s *state.State, id trace.ID) string { return pipeline.KeyID(s, id) }
-
-// Wording returns say with the terms of the queue that s has. A priority queue's messages start with "prio.".
-func Wording(s *state.State, say func(key string, args ...string) string) func(key string, args ...string) string {
-	return pipeline.Wording(s, say)
 }

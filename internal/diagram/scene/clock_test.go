@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -41,7 +42,7 @@ func TestTheClockNamesTheCheckThatCalls(t *testing.T) {
 		for _, l := range s.Listeners {
 			alone := s.Clone()
 			alone.Listeners = []state.Listener{l}
-			labels := strings.Join(diagramLabels(alone, scene.View{Plan: scene.FIFO, Now: step.At}), " ")
+			labels := strings.Join(diagramLabels(alone, scene.View{Plan: pipeline.FIFO, Now: step.At}), " ")
 			if match := lastTime.FindStringSubmatch(labels); l.Synced && match != nil {
 				named[l.Name] = match[1]
 			}

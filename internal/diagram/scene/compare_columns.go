@@ -24,7 +24,7 @@ type column struct {
 // newColumn starts a column. The view must have a legend.
 func newColumn(name string, s, prev *state.State, v View) *column {
 	c := &column{name: name, s: s, small: isSmall(v.Layout)}
-	c.Canvas = draw.Canvas{Text: Wording(s, v.Text), MinText: v.MinText()}
+	c.Canvas = draw.Canvas{Text: pipeline.Wording(s, v.Text), MinText: v.MinText()}
 	c.v = View{Layout: v.Layout, Text: v.Text, Prev: prev, Now: max(v.Now, s.At)}
 	c.v.Options.Legend = v.Options.Legend
 	steps := []pipeline.Step{c.v.step(s)}

@@ -8,22 +8,22 @@ import (
 )
 
 // CompareTrips is like Trips, for two pictures of Compare. Both lists must have the same engines in the same order.
-func CompareTrips(before, after []Engine, v View) []Move {
+func CompareTrips(before, after []Engine, v View) []diagram.Move {
 	return columnTrips(engineColumns(before, v), engineColumns(after, v))
 }
 
 // QueuesTrips is like CompareTrips, for two pictures of Queues.
-func QueuesTrips(before, after []Queue, v View, under bool) []Move {
+func QueuesTrips(before, after []Queue, v View, under bool) []diagram.Move {
 	return columnTrips(queueColumns(before, v, under), queueColumns(after, v, under))
 }
 
 // columnTrips plays all columns at once. A column keeps its earlier table until its tokens have arrived.
-func columnTrips(before, after []*column) []Move {
+func columnTrips(before, after []*column) []diagram.Move {
 	if len(before) != len(after) {
 		return nil
 	}
-	var tokens []Move
-	holds := make([][]Move, len(after))
+	var tokens []diagram.Move
+	holds := make([][]diagram.Move, len(after))
 	stills := make([][]draw.Shape, len(after))
 	for i, c := range after {
 		was := before[i]
@@ -48,7 +48,7 @@ func columnTrips(before, after []*column) []Move {
 }
 
 // mergeHolds turns the states of each column into states of the whole picture, because a Hold replaces all of it.
-func mergeHolds(holds [][]Move, stills [][]draw.Shape) (merged []Move) {
+func mergeHolds(holds [][]diagram.Move, stills [][]draw.Shape) (merged []diagram.Move) {
 	const sameMs = 1e-6
 	var ends []float64
 	for _, m := range slices.Concat(holds...) {
@@ -68,7 +68,7 @@ func mergeHolds(holds [][]Move, stills [][]draw.Shape) (merged []Move) {
 				}
 			}
 		}
-		merged = append(merged, Move{Kind: diagram.Hold, StartMs: start, DurMs: end - start, Shapes: slices.Concat(shown...)})
+		merged = append(merged, diagram.Move{Kind: diagram.Hold, StartMs: start, DurMs: end - start, Shapes: slices.Concat(shown...)})
 		start = end
 	}
 	return merged

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 )
 
 // With two colours a picture says with hatch, width and dash what it said with tints:
@@ -14,7 +15,7 @@ func TestTwoColoursKeepApartWhatTintsDid(t *testing.T) {
 		return draw.Shape{Kind: draw.Rect, W: 300, H: 200, Stroke: stroke, StrokeWidth: 2}
 	}
 	axis := func(stroke draw.Ink) draw.Shape {
-		return draw.Shape{Kind: draw.Path, Segs: []draw.Seg{{Op: 'M'}, {Op: 'L', X: 300}}, Stroke: stroke, StrokeWidth: 2}
+		return draw.Shape{Kind: draw.Path, Segs: []outline.Seg{{Op: 'M'}, {Op: 'L', X: 300}}, Stroke: stroke, StrokeWidth: 2}
 	}
 	pairs := map[string][2]draw.Shape{
 		"squares of dirty and of processing": {square(draw.Dirty), square(draw.Proc)},

@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim/simtest"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/text"
 )
@@ -53,7 +54,7 @@ func TestAProgramThatHasEndedIsGreyAndItsClocksStand(t *testing.T) {
 				t.Errorf("layout %v, %s: the picture does not say what the program died of", layout, plan)
 			}
 			again := simtest.Fold(simtest.Play(t, cfg, story+"; restart; start; run until idle"))
-			if got := scene.Build(again, v); plan == scene.Workqueue && !slices.ContainsFunc(got, func(x draw.Shape) bool { return x.Stroke == draw.Dirty }) {
+			if got := scene.Build(again, v); plan == pipeline.Workqueue && !slices.ContainsFunc(got, func(x draw.Shape) bool { return x.Stroke == draw.Dirty }) {
 				t.Errorf("layout %v, %s: after a restart the picture is grey", layout, plan)
 			}
 		}
@@ -83,12 +84,12 @@ func step(t *testing.T, cfg sim.Config, story, last string, layout scene.Layout,
 func TestARestartRemovesNothing(t *testing.T) {
 	cfg := sim.Config{Engine: "atomic", Cluster: true, Workers: []string{}, Handlers: []string{"h1"}, Indexes: []string{"byNode=.spec.nodeName"}}
 	const story = "create p1 n1; create p2 n1; start; run until idle"
-	for _, plan := range []string{scene.FIFO, scene.Store} {
+	for _, plan := range []string{pipeline.FIFO, pipeline.Store} {
 		if got := step(t, cfg, story, "restart", scene.Wide, plan); strings.Contains(got, "removed") || strings.Contains(got, "no keys left") {
 			t.Errorf("%s: after a restart the picture says %q", plan, got)
 		}
 	}
-	if got := step(t, cfg, story, "delete p1; run until idle", scene.Wide, scene.FIFO); !strings.Contains(got, "removed") {
+	if got := step(t, cfg, story, "delete p1; run until idle", scene.Wide, pipeline.FIFO); !strings.Contains(got, "removed") {
 		t.Errorf("after a delete the picture says %q, want removed", got)
 	}
 }
@@ -102,11 +103,11 @@ func TestAStepWithoutATraceInThePictureIsTold(t *testing.T) {
 		"update p1": "API server: p1@", "delete p1": "API server: ✕ p1@",
 		"add-index byName=.metadata.name": "AddIndexers(byName)|", "add-index byNode=.metadata.name": "AddIndexers(byNode) fails", "add-handler h2": "AddEventHandler(h2)",
 	} {
-		if got := step(t, cfg, story, last, scene.Wide, scene.Store); !strings.Contains(got+"|", want) {
+		if got := step(t, cfg, story, last, scene.Wide, pipeline.Store); !strings.Contains(got+"|", want) {
 			t.Errorf("after %s the picture says %q, want %q", last, got, want)
 		}
 	}
-	if got := step(t, cfg, story, "update p1; run until idle", scene.Wide, scene.Store); strings.Contains(got, "API server") {
+	if got := step(t, cfg, story, "update p1; run until idle", scene.Wide, pipeline.Store); strings.Contains(got, "API server") {
 		t.Errorf("an event that has come is told as a write: %q", got)
 	}
 }

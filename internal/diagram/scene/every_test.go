@@ -174,7 +174,7 @@ func TestMovesShowOneStateAtATime(t *testing.T) {
 }
 
 // checkedTrips checks the times of a moment's moves, and returns those that join two parts.
-func checkedTrips(t *testing.T, m moment) (trips []Move) {
+func checkedTrips(t *testing.T, m moment) (trips []diagram.Move) {
 	t.Helper()
 	moves := Trips(m.view.Prev, m.now, m.events, m.view)
 	held := 0.0
@@ -192,7 +192,7 @@ func checkedTrips(t *testing.T, m moment) (trips []Move) {
 			trips = append(trips, move)
 		}
 	}
-	if total := Total(moves); total > diagram.MaxStepMs+1e-3 || total > held+1e-3 {
+	if total := diagram.Total(moves); total > diagram.MaxStepMs+1e-3 || total > held+1e-3 {
 		t.Errorf("%s: the step takes %.0f ms, and its states %.0f ms", m.name, total, held)
 	}
 	return trips

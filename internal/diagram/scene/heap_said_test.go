@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/sim/simtest"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/text"
 )
@@ -28,7 +29,7 @@ func TestTheRulerSaysWhatIsTrueOfItsQueue(t *testing.T) {
 	} {
 		s := simtest.Fold(simtest.Play(t, sim.Config{Queue: c.queue, Workers: []string{"W1"}}, c.script))
 		var lines []string
-		for _, shape := range scene.Build(s, scene.View{Plan: scene.Heap, Text: text.For("en").Text, Now: s.At}) {
+		for _, shape := range scene.Build(s, scene.View{Plan: pipeline.Heap, Text: text.For("en").Text, Now: s.At}) {
 			line := ""
 			for _, r := range shape.Runs {
 				line += r.Text

@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 )
 
 // The life cycle of one key: a square of four states, of which a key is in one, and below
@@ -65,7 +66,7 @@ func (l Life) lit() (lit [lifePlaces]bool) {
 
 // LifeStates names the states that the key is in, in the reader's language.
 func LifeStates(l Life) (names []string) {
-	c := &draw.Canvas{Text: Wording(l.State, l.Text)}
+	c := &draw.Canvas{Text: pipeline.Wording(l.State, l.Text)}
 	for i, on := range l.lit() {
 		if on {
 			names = append(names, c.Msg("life."+lifeNames[i]))
@@ -123,7 +124,7 @@ const LifeHeight = 238.0
 
 // Lifecycle draws the life cycle of a key at a width.
 func Lifecycle(l Life, width float64) []draw.Shape {
-	c := &draw.Canvas{Text: Wording(l.State, l.Text)}
+	c := &draw.Canvas{Text: pipeline.Wording(l.State, l.Text)}
 	lit, way := l.lit(), l.walked()
 	w := math.Min(132, width*.44)
 	const h, top, gap, z = 42.0, 20.0, 54.0, 13.0

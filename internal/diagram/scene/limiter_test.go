@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/sim/simtest"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 )
 
@@ -21,8 +22,8 @@ func TestDiagramNamesTheRateLimiter(t *testing.T) {
 		{sim.Config{Base: time.Second, Max: time.Minute}, "custom"},
 	} {
 		w := simtest.Play(t, c.config, "AddRateLimited a")
-		for _, v := range []scene.View{{}, {Plan: scene.All}, {Plan: scene.Heap}, {Layout: scene.Embed},
-			{Layout: scene.Embed, Plan: scene.Heap}, {Layout: scene.Phone, Plan: scene.Heap}} {
+		for _, v := range []scene.View{{}, {Plan: pipeline.All}, {Plan: pipeline.Heap}, {Layout: scene.Embed},
+			{Layout: scene.Embed, Plan: pipeline.Heap}, {Layout: scene.Phone, Plan: pipeline.Heap}} {
 			if got := strings.Join(diagramLabels(simtest.Fold(w), v), "|"); strings.Contains(got, "limiter: ") {
 				t.Errorf("layout %d, %q names a limiter whose settings are unknown: %s", v.Layout, v.Plan, got)
 			}

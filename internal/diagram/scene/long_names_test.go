@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
@@ -22,7 +23,7 @@ func TestPodNamesShowWorkloadAndSuffix(t *testing.T) {
 			p.add(pod(i))
 		}
 		p.get("W1").get("W2").step("two workers are busy")
-		for _, v := range []scene.View{{}, {Plan: scene.All}, {Layout: scene.Live}, {Layout: scene.Embed}, {Layout: scene.Phone}} {
+		for _, v := range []scene.View{{}, {Plan: pipeline.All}, {Layout: scene.Live}, {Layout: scene.Embed}, {Layout: scene.Phone}} {
 			labels := diagramLabels(p.s, v)
 			for i := range pods {
 				namesPod := func(label string) bool {
@@ -70,7 +71,7 @@ func TestEveryZoneKeepsBothEndsOfAPodName(t *testing.T) {
 		for _, workers := range []int{3, 4, 8} {
 			s := busyCluster(t, engine, queue, workers)
 			for _, layout := range []scene.Layout{scene.Wide, scene.Live, scene.Embed, scene.Phone} {
-				for _, plan := range []string{scene.All, scene.Workqueue, scene.FIFO, scene.Store} {
+				for _, plan := range []string{pipeline.All, pipeline.Workqueue, pipeline.FIFO, pipeline.Store} {
 					v := scene.View{Layout: layout, Plan: plan, Text: text.For("en").Text}
 					if fault := podNameFault(scene.Build(s, v)); fault != "" {
 						t.Errorf("%s queue, %d workers, layout %d, %s: %s", queue, workers, layout, plan, fault)

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/text"
 )
@@ -33,11 +35,11 @@ var manyViews = []struct {
 	name string
 	v    scene.View
 }{
-	{"workqueue", scene.View{Plan: scene.Workqueue}},
-	{"pipeline", scene.View{Plan: scene.All}},
-	{"live", scene.View{Layout: scene.Live, Plan: scene.Workqueue}},
-	{"heap", scene.View{Plan: scene.Heap}},
-	{"phone", scene.View{Layout: scene.Phone, Plan: scene.Workqueue}},
+	{"workqueue", scene.View{Plan: pipeline.Workqueue}},
+	{"pipeline", scene.View{Plan: pipeline.All}},
+	{"live", scene.View{Layout: scene.Live, Plan: pipeline.Workqueue}},
+	{"heap", scene.View{Plan: pipeline.Heap}},
+	{"phone", scene.View{Layout: scene.Phone, Plan: pipeline.Workqueue}},
 }
 
 // BenchmarkTenThousandKeys is what a frame costs with 10,000 keys queued and as many waiting.
@@ -60,7 +62,7 @@ func BenchmarkTenThousandKeys(b *testing.B) {
 		shapes, moves := scene.Build(p.s, v), scene.Trips(p.prev, p.s, p.rec.Since(p.prev.Seq+1), v)
 		b.Run("At/"+c.name, func(b *testing.B) {
 			for range b.N {
-				scene.At(shapes, moves, 100)
+				diagram.At(shapes, moves, 100)
 			}
 		})
 	}
@@ -87,7 +89,7 @@ func TestTenThousandKeysAreNotNamedOneByOne(t *testing.T) {
 func TestAPinnedKeyStandsAtItsPlace(t *testing.T) {
 	p := many(300, 0, 4)
 	for _, place := range []int{1, 2, 20, 60, 110, 150, 200, 250, len(p.s.Queue)} {
-		v := scene.View{Layout: scene.Live, Plan: scene.Workqueue, Text: text.For("en").Text, Prev: p.prev}
+		v := scene.View{Layout: scene.Live, Plan: pipeline.Workqueue, Text: text.For("en").Text, Prev: p.prev}
 		v.Detail.Pin = p.s.Queue[place-1]
 		want := fmt.Sprintf(`position %d\b`, place)
 		shapes := scene.Build(p.s, v)
@@ -123,7 +125,7 @@ func TestManyWorkersOverprintNoLabel(t *testing.T) {
 			}
 		}
 		p.step("many")
-		for _, plan := range []string{scene.Workqueue, scene.All, scene.Heap} {
+		for _, plan := range []string{pipeline.Workqueue, pipeline.All, pipeline.Heap} {
 			for layout := scene.Wide; layout <= scene.Live; layout++ {
 				for _, lang := range text.Langs() {
 					var words []draw.Shape

@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/testing/golden"
 	"github.com/informerscope/informerscope/internal/text"
@@ -25,7 +26,7 @@ var priorities = sim.Config{Queue: sim.PriorityQueue, Workers: []string{"W1", "W
 func TestAHeldKeyInTheLineIsNothingWrong(t *testing.T) {
 	s := simtest.Fold(simtest.Play(t, priorities, "Add a; W1 Get; Add a; Add b"))
 	tokens, locked := 0, 0
-	for _, shape := range scene.Build(s, scene.View{Plan: scene.Workqueue, Text: text.For("en").Text, Now: s.At}) {
+	for _, shape := range scene.Build(s, scene.View{Plan: pipeline.Workqueue, Text: text.For("en").Text, Now: s.At}) {
 		if shape.Stroke == draw.Err {
 			t.Errorf("something is drawn as wrong: %+v", shape)
 		}
@@ -50,7 +51,7 @@ func TestALineOfOnePriorityLooksAsTheOneThatPeopleKnow(t *testing.T) {
 				s := simtest.Fold(simtest.Play(t, sim.Config{Queue: queue, Workers: []string{"W1"}}, script))
 				for _, shape := range scene.Build(s, scene.View{Layout: layout, Text: text.For("en").Text, Now: s.At}) {
 					isLane := shape.Part == diagram.TrackMark && shape.Stroke == draw.Dirty
-					isQueued := slices.ContainsFunc(s.Queue, func(key trace.ID) bool { return shape.ID == scene.KeyID(s, key) })
+					isQueued := slices.ContainsFunc(s.Queue, func(key trace.ID) bool { return shape.ID == pipeline.KeyID(s, key) })
 					if isLane || isQueued || shape.ID == diagram.GateID { // below them, only client-go's sets overlap
 						line[i] += draw.Lines([]draw.Shape{shape})
 					}
@@ -140,7 +141,7 @@ func TestPicturesOfAQueueWithPrioritiesAreAsTheGoldensSay(t *testing.T) {
 	}
 	played(t, priorities, many, func(_ string, _, now *state.State, _ []trace.Event) {
 		see("many", scene.View{Text: text.For("en").Text}, now)
-		see("many-all", scene.View{Plan: scene.All, Text: text.For("en").Text}, now)
+		see("many-all", scene.View{Plan: pipeline.All, Text: text.For("en").Text}, now)
 	})
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/text"
 )
 
@@ -65,7 +66,7 @@ func priorityWalks(t *testing.T, walks int, do func(*sim.World, moment)) {
 			}
 			now := s.Clone()
 			for layout := Wide; layout <= Live; layout++ {
-				plan := []string{Workqueue, All, Workqueue, Heap}[n%4]
+				plan := []string{pipeline.Workqueue, pipeline.All, pipeline.Workqueue, pipeline.Heap}[n%4]
 				do(w, moment{fmt.Sprintf("walk %d, step %d: %s, layout %d, %s", i, n, verb, layout, plan), n, now,
 					View{Layout: layout, Plan: plan, Prev: prev, Now: max(now.At, w.Now()), Text: text.For(text.Langs()[n%2]).Text}, events})
 			}
@@ -81,7 +82,7 @@ func TestAKeyWithAPriorityGoesWhereItStands(t *testing.T) {
 	}
 	arrivals := map[string]int{}
 	priorityWalks(t, 16, func(_ *sim.World, m moment) {
-		isRequest := func(trip Move) bool { return trip.To == "gate" } // the key's own trip starts there
+		isRequest := func(trip diagram.Move) bool { return trip.To == "gate" } // the key's own trip starts there
 		trips := slices.DeleteFunc(checkedTrips(t, m), isRequest)
 		if len(trips) != 1 || trips[0].ID == "" { // a later trip can move the token again
 			return
@@ -124,7 +125,7 @@ func TestTheRingOfAKeyInTheLineTouchesNoOther(t *testing.T) {
 	}
 	priorityWalks(t, 12, func(_ *sim.World, m moment) {
 		if n := len(m.now.Queue); n > 0 {
-			look(m, KeyID(m.now, m.now.Queue[m.step%n]))
+			look(m, pipeline.KeyID(m.now, m.now.Queue[m.step%n]))
 		}
 	})
 	script := "Add k0"

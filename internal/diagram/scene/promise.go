@@ -10,33 +10,12 @@ import (
 // Promises of the work queue are looked at through a lens: which of them does not hold now,
 // of which key, and where do its copies stand?
 
-// PromiseKey is the message of a promise as a Broken event words it; "" when there is none.
-func PromiseKey(sentence string) string { return pipeline.PromiseKey(sentence) }
-
-// QueuePromises are those of the work queue, which a state shows kept or broken.
-var QueuePromises = pipeline.QueuePromises
-
 // PromisesOf are those of the work queue that s has.
 func PromisesOf(s *state.State) []trace.Promise {
 	if s.Priorities() {
 		return []trace.Promise{trace.OneEntry, trace.LockedStays, trace.OnlyRises}
 	}
-	return QueuePromises
-}
-
-// Breach is a promise that does not hold now, and the key that breaks it.
-type Breach struct {
-	Promise trace.Promise
-	Key     trace.ID
-}
-
-// Breaches lists the promises of the work queue that do not hold in s, in the order of
-// QueuePromises, one key each. It looks only where a Broken event told that something is wrong.
-func Breaches(s *state.State) (out []Breach) {
-	for _, b := range pipeline.Breaches(s) {
-		out = append(out, Breach(b))
-	}
-	return out
+	return pipeline.QueuePromises
 }
 
 // Warning is a habit that breaks no promise and still hurts: its message with the values.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/testing/golden"
 	"github.com/informerscope/informerscope/internal/text"
@@ -16,7 +17,7 @@ import (
 func TestEveryPromiseIsSaid(t *testing.T) {
 	pairs := ""
 	for _, p := range trace.Promises {
-		key := scene.PromiseKey(string(p))
+		key := pipeline.PromiseKey(string(p))
 		for _, lang := range text.Langs() {
 			if words := text.For(lang); !words.Has(key) || !words.Has(key+".so") {
 				t.Errorf("%s: no message for the promise %q, or none for what follows", lang, p)
@@ -31,7 +32,7 @@ func TestEveryPromiseIsSaid(t *testing.T) {
 func TestBreachesAreThoseOfTheMoment(t *testing.T) {
 	for n, want := range [][]trace.Promise{nil, nil, {trace.QueuedOnce}, {trace.QueueInDirty, trace.QueueIsFree}, {trace.OneWorker}, nil, nil} {
 		var got []trace.Promise
-		for _, b := range scene.Breaches(s40(n).s) {
+		for _, b := range pipeline.Breaches(s40(n).s) {
 			got = append(got, b.Promise)
 		}
 		if !slices.Equal(got, want) {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/testing/sweep"
 	"github.com/informerscope/informerscope/internal/text"
@@ -50,7 +51,7 @@ func TestAnyStateHasAPicture(t *testing.T) {
 		}
 		for _, lang := range sweep.InTurn(text.Langs(), int(seed)) {
 			for layout := scene.Wide; layout <= scene.Live; layout++ {
-				for _, part := range []string{scene.Workqueue, scene.All, scene.Heap, scene.Tree, scene.Store, scene.FIFO} {
+				for _, part := range []string{pipeline.Workqueue, pipeline.All, pipeline.Heap, pipeline.Tree, pipeline.Store, pipeline.FIFO} {
 					v := scene.View{Layout: layout, Plan: part, Prev: p.prev, Text: text.For(lang).Text, Trails: true}
 					w, _ := v.Size()
 					for _, s := range scene.Build(p.s, v) {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/text"
 )
@@ -27,7 +28,7 @@ func TestTheReflectorShowsA410ByItsCode(t *testing.T) {
 		p.text(p.refl, trace.ReflState, "BackingOff", 0, 0)
 		c.fault(p)
 		p.step("fault")
-		lines := draw.Lines(scene.Build(p.s, scene.View{Plan: scene.FIFO, Text: text.For("en").Text}))
+		lines := draw.Lines(scene.Build(p.s, scene.View{Plan: pipeline.FIFO, Text: text.For("en").Text}))
 		if sign := strings.Contains(lines, "✕ 410 Gone"); sign != c.sign || !sign && !strings.Contains(lines, p.s.Refl.Trouble) {
 			t.Errorf("%s: the sign is there: %v, want %v, of\n%s", c.name, sign, c.sign, lines)
 		}

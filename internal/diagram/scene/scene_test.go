@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/testing/golden"
 	"github.com/informerscope/informerscope/internal/text"
@@ -97,20 +98,20 @@ func eachStep(p *script, do func(i int, events []trace.Event)) {
 
 func TestMovesEndInTheNextPictureAndStayWithinAStep(t *testing.T) {
 	for name, p := range map[string]*script{"s02": s02done(), "s07": s07(), "s14": s14(), "s04": s04(), "crowd": crowd(20, 3, 5), "relist": relist("ordered"), "array": arrayFix(), "pop": arrayPop(9)} {
-		for _, v := range []scene.View{{}, {Plan: scene.All}, {Plan: scene.Heap}, {Plan: scene.Tree}, {Plan: scene.Tree, Layout: scene.Embed}, {Plan: scene.Store}, {Plan: scene.FIFO},
+		for _, v := range []scene.View{{}, {Plan: pipeline.All}, {Plan: pipeline.Heap}, {Plan: pipeline.Tree}, {Plan: pipeline.Tree, Layout: scene.Embed}, {Plan: pipeline.Store}, {Plan: pipeline.FIFO},
 			{Layout: scene.Embed}, {Layout: scene.Phone}, {Layout: scene.Live}} {
 			eachStep(p, func(i int, events []trace.Event) {
 				v := v
 				v.Prev = p.steps[i-1]
 				moves := scene.Trips(p.steps[i-1], p.steps[i], events, v)
-				if total := scene.Total(moves); total > diagram.MaxStepMs+.001 {
+				if total := diagram.Total(moves); total > diagram.MaxStepMs+.001 {
 					t.Errorf("%s step %d %+v: moves take %.0f ms, want at most %.0f", name, i, v, total, diagram.MaxStepMs)
 				}
 				after := scene.Build(p.steps[i], v)
-				if got, want := draw.Lines(scene.At(after, moves, diagram.MaxStepMs)), draw.Lines(after); got != want {
+				if got, want := draw.Lines(diagram.At(after, moves, diagram.MaxStepMs)), draw.Lines(after); got != want {
 					t.Errorf("%s step %d: At the end differs from Build\n%s", name, i, firstDiff(got, want))
 				}
-				near := scene.At(after, moves, scene.Total(moves)-.01)
+				near := diagram.At(after, moves, diagram.Total(moves)-.01)
 				for _, s := range after {
 					isInPlace := func(n draw.Shape) bool { return n.Key == s.Key && math.Hypot(n.X-s.X, n.Y-s.Y) <= 2 }
 					if diagram.IsBody(&s) && !slices.ContainsFunc(near, isInPlace) {
@@ -142,9 +143,9 @@ func TestTrailsShowWhereTheKeyCameFrom(t *testing.T) {
 }
 
 // firstTrip checks how many moves join two parts, and returns the first.
-func firstTrip(t *testing.T, moves []scene.Move, want int) scene.Move {
+func firstTrip(t *testing.T, moves []diagram.Move, want int) diagram.Move {
 	t.Helper()
-	trips := slices.DeleteFunc(slices.Clone(moves), func(m scene.Move) bool { return m.From == "" })
+	trips := slices.DeleteFunc(slices.Clone(moves), func(m diagram.Move) bool { return m.From == "" })
 	if len(trips) != want {
 		t.Fatalf("%d trips, want %d", len(trips), want)
 	}
@@ -161,7 +162,7 @@ func TestAMergedAddRaisesTheCount(t *testing.T) {
 		v := scene.View{Prev: p.steps[3]}
 		shapes, moves := scene.Build(p.steps[4], v), scene.Trips(p.steps[3], p.steps[4], events, v)
 		trip := firstTrip(t, moves, 20) // a request and a pulse for each
-		during := scene.At(shapes, moves, trip.StartMs+trip.DurMs/2)
+		during := diagram.At(shapes, moves, trip.StartMs+trip.DurMs/2)
 		if was, is := shapeOf(during, "key:a"), shapeOf(shapes, "key:a"); trip.To != "gate" || was.X != is.X || was.Y != is.Y {
 			t.Errorf("the Add goes to %q, and the key from %v to %v", trip.To, was, is)
 		}

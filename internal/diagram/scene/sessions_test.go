@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/testing/goldentext"
 	"github.com/informerscope/informerscope/internal/testing/picturetext"
@@ -47,7 +48,7 @@ func TestPicturesOfRandomSessionsAreAsLastSeen(t *testing.T) {
 	}
 	partsOf := func(l scene.Layout) []string {
 		if l == scene.Live {
-			return []string{scene.All}
+			return []string{pipeline.All}
 		}
 		return scene.Plans
 	}

@@ -7,6 +7,8 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 )
 
 // Which version of one object does each place have? Places stand under each other in the
@@ -28,7 +30,7 @@ const maxVersions = 7
 // Holders lists who has which version of the object under key, in the order of the way:
 // API server, reflector, FIFO, store, handlers, and the workers that are on it.
 func Holders(s *state.State, key trace.ID, text func(key string, args ...string) string) []Holder {
-	c := &canvas{Canvas: draw.Canvas{Text: Wording(s, text)}, s: s}
+	c := &canvas{Canvas: draw.Canvas{Text: pipeline.Wording(s, text)}, s: s}
 	var out []Holder
 	add := func(h Holder, name, none string, args ...string) {
 		h.Name = c.Msg(name, args...)
@@ -178,7 +180,7 @@ func Slope(holders []Holder, versions []int64, width float64) (shapes []draw.Sha
 		if p.RV == 0 {
 			continue
 		}
-		s := draw.Seg{Op: 'L', X: x(p.RV), Y: y(i)}
+		s := outline.Seg{Op: 'L', X: x(p.RV), Y: y(i)}
 		if len(way.Segs) == 0 {
 			s.Op = 'M'
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/sim/simtest"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/text"
 )
@@ -35,7 +36,7 @@ func TestDelayAxisCountsFailuresOnlyForBackoff(t *testing.T) {
 	} {
 		s := simtest.Fold(simtest.Play(t, sim.Config{QPS: 1, Burst: 1}, script))
 		for _, layout := range []scene.Layout{scene.Wide, scene.Embed, scene.Phone} {
-			labels := diagramLabels(s, scene.View{Plan: scene.Heap, Layout: layout})
+			labels := diagramLabels(s, scene.View{Plan: pipeline.Heap, Layout: layout})
 			if slices.Contains(labels, "19+") != want || !want && !slices.Contains(labels, "10 s") {
 				t.Errorf("%s, layout %d: want failure counts = %v, got %q", script, layout, want, labels)
 			}

@@ -31,7 +31,7 @@ func (v View) MinText() float64 {
 // with message keys for texts.
 type View struct {
 	Layout Layout
-	Plan   string // All, Workqueue, FIFO, Store, Heap or Tree; "" is Workqueue
+	Plan   string // one of Plans; "" is pipeline.Workqueue
 	// Now is the moment shown, ns; at least State.At. It may be later while time passes.
 	Now int64
 	// Text looks a message up: Text(key, "name", "value", …).
@@ -78,21 +78,8 @@ func between(a, b *state.State) (events []trace.Event) {
 	return events
 }
 
-// Names of the plans that a View can ask for. A plan says which boxes are open.
-const (
-	All       = pipeline.All
-	Workqueue = pipeline.Workqueue
-	FIFO      = pipeline.FIFO
-	Store     = pipeline.Store
-	Heap      = pipeline.Heap
-	Tree      = pipeline.Tree // the delay heap as array and tree
-)
-
-// Plans lists the names, the whole first.
-var Plans = []string{All, Workqueue, FIFO, Store, Heap, Tree}
-
-// MostNamed is the length of the longest list that can be drawn whole.
-const MostNamed = pipeline.MaxNamed
+// Plans lists the plans that a View can ask for, the whole first. A plan says which boxes are open.
+var Plans = []string{pipeline.All, pipeline.Workqueue, pipeline.FIFO, pipeline.Store, pipeline.Heap, pipeline.Tree}
 
 // Size returns the natural width and height of the view in px.
 func (v View) Size() (w, h float64) {
@@ -105,7 +92,7 @@ func (v View) Size() (w, h float64) {
 		return 374, 448
 	case v.Layout == Live:
 		return 920, 560
-	case v.Plan == All:
+	case v.Plan == pipeline.All:
 		return 920, 504
 	}
 	return 880, 496

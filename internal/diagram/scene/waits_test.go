@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/sim/simtest"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/text"
 )
@@ -20,7 +21,7 @@ func TestAWorkerThatWaitsInsideGetIsNotIdle(t *testing.T) {
 		p.s.AddWorker(w)
 	}
 	p.add("a").get("W1").get("W2").step("W2 Get: blocked")
-	labels := diagramLabels(p.s, scene.View{Plan: scene.Workqueue})
+	labels := diagramLabels(p.s, scene.View{Plan: pipeline.Workqueue})
 	if !slices.Contains(labels, "W2 blocked in Get") || !slices.Contains(labels, "W3") || strings.Count(strings.Join(labels, " "), "blocked") != 1 {
 		t.Errorf("W1 works, W2 waits and W3 is idle, but the labels are %q", labels)
 	}
@@ -38,7 +39,7 @@ func TestKeysThatAreDueAtOnceStandInOneOrder(t *testing.T) {
 				}
 			}
 			s := simtest.Fold(simtest.Play(t, sim.Config{Queue: queue, Workers: []string{"W1"}}, script))
-			for _, plan := range []string{scene.Workqueue, scene.Heap, scene.All} {
+			for _, plan := range []string{pipeline.Workqueue, pipeline.Heap, pipeline.All} {
 				for _, layout := range []scene.Layout{scene.Wide, scene.Embed, scene.Phone, scene.Live} {
 					var at []draw.Shape
 					for _, x := range scene.Build(s, scene.View{Layout: layout, Plan: plan, Text: text.For("en").Text, Now: s.At}) {

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 	"github.com/informerscope/informerscope/internal/diagram"
 )
 
@@ -25,7 +26,7 @@ func effectOf(m *diagram.Move, motionStart int) *Effect {
 }
 
 // offsets returns a path relative to its first point, or "" if it never leaves that point.
-func offsets(path []draw.Seg) string {
+func offsets(path []outline.Seg) string {
 	data, leaves := "M0 0", false
 	point := func(x, y float64) string {
 		p := number(x-path[0].X) + " " + number(y-path[0].Y)

@@ -83,7 +83,7 @@ func wrapRuns(runs []draw.Run, width, size float64) (lines [][]draw.Run) {
 		for i, r := range line {
 			words := r.Text
 			if strings.ContainsFunc(first, linebreak.IsWide) {
-				words = strings.TrimRight(words, Closers) // a hanging mark does not count
+				words = strings.TrimRight(words, linebreak.Closers) // a hanging mark does not count
 			}
 			if draw.TextWidth(words, size, r.Bold, r.Mono) > width {
 				line[i].Text = draw.Ellipsis(r.Text, width, size, r.Bold, r.Mono)
@@ -99,7 +99,7 @@ func wrapRuns(runs []draw.Run, width, size float64) (lines [][]draw.Run) {
 // selectorBreak returns the position after the last dot at which a word that is wider than a line can break, as in
 // "cache.DeletedFinalStateUnknown". It returns 0 for any other line.
 func selectorBreak(line string, fits func(string) bool) int {
-	word := strings.TrimRight(line, Closers+" ")
+	word := strings.TrimRight(line, linebreak.Closers+" ")
 	if strings.Contains(word, " ") || fits(word) {
 		return 0
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/text"
 )
@@ -36,7 +37,7 @@ func (f *Film) comparedView(k Look) (v scene.View, w, h float64) {
 }
 
 // Comparison draws step n of a film that [Compare] returned, and the moves from the step before.
-func (f *Film) Comparison(n int, k Look) (p Picture, moves []scene.Move) {
+func (f *Film) Comparison(n int, k Look) (p Picture, moves []diagram.Move) {
 	v, w, h := f.comparedView(k)
 	v.Now = f.Run.Steps[n].At
 	v.Options.Legend = f.Line.Sizer(n).Legend(f.Run.Recorder)

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -16,7 +16,7 @@ func TestWhoWaitsForADrainIsDrawn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, look := range []film.Look{{}, {Layout: "embed"}, {Layout: "phone", Lang: "zh"}, {View: scene.All}} {
+	for _, look := range []film.Look{{}, {Layout: "embed"}, {Layout: "phone", Lang: "zh"}, {View: pipeline.All}} {
 		waits, before := false, false
 		for n := range f.Last() + 1 {
 			switch label := f.Run.Steps[n].Label; {

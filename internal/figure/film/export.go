@@ -6,7 +6,6 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/figure/animation"
 )
 
@@ -30,7 +29,7 @@ func (r *Reel) SVG(theme string) (string, error) {
 }
 
 // placed returns the moves of a shot with their shapes where the picture has the diagram.
-func (r *Reel) placed(of *shot) []scene.Move {
+func (r *Reel) placed(of *shot) []diagram.Move {
 	moves := slices.Clone(of.moves)
 	for i, m := range moves {
 		if m.Kind == diagram.Hold {
@@ -51,7 +50,7 @@ func (r *Reel) CheckFrames(scale float64) error {
 	frames, maxFrames := -1.0, animation.MaxPixels/(r.W*scale*r.H*scale) // the first frame is always allowed
 	for n := r.from; n < r.from+r.Len(); n++ {
 		for _, s := range r.shots(n) {
-			frames += 1 + scene.Total(s.moves)/1000/r.tick().Seconds()
+			frames += 1 + diagram.Total(s.moves)/1000/r.tick().Seconds()
 		}
 		if n > r.from && frames > maxFrames {
 			return animation.TooLarge{LastStep: n - 1}

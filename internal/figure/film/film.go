@@ -5,7 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/story/timeline"
 	"github.com/informerscope/informerscope/internal/text"
@@ -62,7 +62,7 @@ func (f *Film) Beat(n int, lang string) string {
 		return loop.Caption(f.Line.Loop(n, 0), lang)
 	}
 	s := f.Line.At(n)
-	teller := tell.Teller{Say: scene.Wording(s, text.For(lang).Text), Lang: lang}
+	teller := tell.Teller{Say: pipeline.Wording(s, text.For(lang).Text), Lang: lang}
 	return teller.Caption(tell.Moment{Line: f.Line, Step: n, State: s, Run: f.Run})
 }
 

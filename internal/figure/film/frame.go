@@ -21,9 +21,6 @@ import (
 // Layouts are the names of what a step can be drawn as.
 var Layouts = []string{"wide", "embed", "phone"}
 
-// Views are the parts of the picture that can be asked for.
-var Views = viewname.All
-
 // Look says how steps are drawn. The zero Look is the lesson's own view, wide, in English.
 type Look struct {
 	Layout string

@@ -82,7 +82,7 @@ type Reel struct {
 type shot struct {
 	n       int
 	shapes  []draw.Shape // the moves lead to them
-	moves   []scene.Move
+	moves   []diagram.Move
 	still   []draw.Shape
 	listing []draw.Shape
 	stay    time.Duration
@@ -145,8 +145,8 @@ func (r *Reel) Next() (p Picture, stays time.Duration, ok bool) {
 	}
 	s := &r.pending[0]
 	r.at += r.tick()
-	if ms := r.at.Seconds() * 1000; ms < scene.Total(s.moves) {
-		return r.picture(s, scene.At(s.shapes, s.moves, ms)), r.tick(), true
+	if ms := r.at.Seconds() * 1000; ms < diagram.Total(s.moves) {
+		return r.picture(s, diagram.At(s.shapes, s.moves, ms)), r.tick(), true
 	}
 	r.pending, r.at = r.pending[1:], 0
 	if len(r.pending) == 0 {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/testing/goldentext"
@@ -94,7 +95,7 @@ func (c changeLog) next(picture func(scene.Layout) []draw.Shape) []string {
 }
 
 // describeTrips returns a line with the trips of a step, in order. A trip that continues the last one extends it.
-func describeTrips(moves []scene.Move) []string {
+func describeTrips(moves []diagram.Move) []string {
 	var line, key, place string
 	for _, m := range moves {
 		if m.From == "" {

@@ -8,7 +8,6 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/text"
-	"github.com/informerscope/informerscope/internal/text/linebreak"
 )
 
 // MaxPanels bounds a contact sheet.
@@ -172,9 +171,6 @@ func (p *Picture) words(x, y, size, width float64, runs ...draw.Run) {
 	}
 	p.Shapes = append(p.Shapes, draw.Shape{Kind: draw.Words, X: x, Y: y, Size: size, Runs: runs})
 }
-
-// Closers are characters that never begin a line.
-const Closers = linebreak.Closers
 
 // Wrap breaks a text into lines of at most width px: at blanks, and between the characters of
 // scripts that have none. A word that is longer is shortened.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
@@ -58,7 +58,7 @@ func small(t *testing.T, view string, do func(f *film.Film, n int, layout, lang 
 
 // The call in which a handler is stands in its row, whatever else has to go.
 func TestACallThatRunsIsAlwaysNamed(t *testing.T) {
-	small(t, scene.FIFO, func(f *film.Film, n int, layout, lang string) bool {
+	small(t, pipeline.FIFO, func(f *film.Film, n int, layout, lang string) bool {
 		busy := 0
 		for _, l := range f.At(n).Listeners {
 			if l.Busy {
@@ -74,7 +74,7 @@ func TestACallThatRunsIsAlwaysNamed(t *testing.T) {
 
 // A handler has one name in a lesson: its own, when there are others, when it is alone again.
 func TestAHandlerIsCalledTheSameThroughoutALesson(t *testing.T) {
-	small(t, scene.FIFO, func(f *film.Film, n int, layout, lang string) bool {
+	small(t, pipeline.FIFO, func(f *film.Film, n int, layout, lang string) bool {
 		one := false
 		for _, l := range f.At(n).Listeners {
 			if l.Gone || l.Name == "h1" {
@@ -91,7 +91,7 @@ func TestAHandlerIsCalledTheSameThroughoutALesson(t *testing.T) {
 
 // Beside store and index no handler is drawn: what the step called names its calls.
 func TestBesideTheStoreTheCallsOfHandlersAreTold(t *testing.T) {
-	small(t, scene.Store, func(f *film.Film, n int, layout, lang string) bool {
+	small(t, pipeline.Store, func(f *film.Film, n int, layout, lang string) bool {
 		called := false
 		for _, e := range f.Line.Events(n) {
 			called = called || e.Op == trace.NoteTake
@@ -105,7 +105,7 @@ func TestBesideTheStoreTheCallsOfHandlersAreTold(t *testing.T) {
 
 // What waits on the delay heap is named, also on a phone, where no ruler shows it.
 func TestWhatWaitsIsNamed(t *testing.T) {
-	small(t, scene.Workqueue, func(f *film.Film, n int, layout, lang string) bool {
+	small(t, pipeline.Workqueue, func(f *film.Film, n int, layout, lang string) bool {
 		s, lines := f.At(n), strings.Join(said(f, n, layout, lang), "\n")
 		for _, w := range s.Heap {
 			heap := map[string]string{"en": "heap", "zh": "延迟堆"}[lang]
@@ -122,7 +122,7 @@ func TestWhatWaitsIsNamed(t *testing.T) {
 
 // Under the number of the last failure stands how long it waits, also at the cap.
 func TestTheWaitOfTheLastFailureIsWritten(t *testing.T) {
-	small(t, scene.Heap, func(f *film.Film, n int, layout, lang string) bool {
+	small(t, pipeline.Heap, func(f *film.Film, n int, layout, lang string) bool {
 		s := f.At(n)
 		if len(s.Keys) != 1 || s.Keys[0].Failures == 0 {
 			return false

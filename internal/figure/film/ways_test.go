@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/scenarios"
@@ -45,7 +46,7 @@ func TestWaysLieOnTheZonesThatTheyCross(t *testing.T) {
 // through reports whether a point of a way lies in words.
 func through(way, words draw.Shape) bool {
 	x0, y0, x1, y1 := words.Bounds()
-	from := draw.Seg{}
+	from := outline.Seg{}
 	for _, to := range way.Segs {
 		for k := range 51 {
 			t := float64(k) / 50

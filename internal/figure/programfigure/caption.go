@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/figure/program/steps"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/story/timeline"
@@ -34,7 +34,7 @@ func (f *Figure) toldLine(s *steps.Scene) *timeline.Timeline {
 func (f *Figure) Caption(n int, lang string) string {
 	step := f.program.Steps[n]
 	line, told := f.told[step.Scene], 2*n
-	teller := tell.Teller{Say: scene.Wording(line.At(told), reworded(step.Scene, text.For(lang).Text)), Lang: lang}
+	teller := tell.Teller{Say: pipeline.Wording(line.At(told), reworded(step.Scene, text.For(lang).Text)), Lang: lang}
 	inCode := func(name string) string { return "`" + teller.KeyName(name) + "`" }
 	var sentences []string
 	add := func(sentence string) {

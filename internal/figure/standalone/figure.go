@@ -19,8 +19,8 @@ import (
 type Figure struct {
 	Shapes []draw.Shape
 	W, H   float64
-	Label  string       // for screen readers
-	Moves  []scene.Move // from the previous step
+	Label  string         // for screen readers
+	Moves  []diagram.Move // from the previous step
 	Marks  []Mark
 	Values []Value
 	Clip   *animation.Clip // leads to Shapes instead of Moves
@@ -31,7 +31,7 @@ func (f Figure) ms() int {
 	if f.Clip != nil {
 		return f.Clip.Ms
 	}
-	return int(scene.Total(f.Moves))
+	return int(diagram.Total(f.Moves))
 }
 
 // FocusID is the ID of a shape to keep in view if the figure scrolls.

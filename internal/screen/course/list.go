@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/route"
@@ -89,7 +90,7 @@ func (p *Pages) list() []*dom.Node {
 	}
 	out := []*dom.Node{
 		dom.H1().Text(p.T("course.title")),
-		dom.P().Class("lead").Text(p.T("course.lead", "version", scenarios.ClientGo, "runtime", scenarios.ControllerRuntime)),
+		dom.P().Class("lead").Text(p.T("course.lead", "version", upstream.ClientGoVersion, "runtime", upstream.ControllerRuntimeVersion)),
 		dom.Div().Class("bar").Body(
 			dom.Elem("progress").Attr("max", strconv.Itoa(corepath.Length())).Attr("value", strconv.Itoa(p.CoreScore())).Aria("label", p.T("course.progress")),
 			dom.Span().DataSet("role", "progress").Aria("live", "polite").Text(p.CoreCount()),

@@ -3,7 +3,7 @@ package diagnosis
 import (
 	"encoding/json"
 
-	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 // protocol is the embed API's, as in internal/screen/hostpage.
@@ -31,7 +31,7 @@ func (a *App) hostSays(text string) {
 	case "ping":
 		here := a.place
 		here.Embed = false
-		post("ready", map[string]any{"clientGo": scenarios.ClientGo, "page": here.Page, "lang": a.lang(), "link": a.page.Base + here.String()})
+		post("ready", map[string]any{"clientGo": upstream.ClientGoVersion, "page": here.Page, "lang": a.lang(), "link": a.page.Base + here.String()})
 	case "getState":
 		post("step", map[string]any{})
 	case "play", "pause", "seek", "step":

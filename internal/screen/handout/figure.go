@@ -106,7 +106,7 @@ func (s *sheet) drawStep(runs []run, step int) (pictures []picture) {
 		line := r.Line.Open(step, selection)
 		usual := r.Lesson.UsualView()
 		if r.Line.IsLoop() {
-			usual = scene.All // if the link opens one of the loop's pipelines
+			usual = pipeline.All // if the link opens one of the loop's pipelines
 		}
 		v := s.viewOf(r.Lesson, cmp.Or(r.link.View, usual), r.World, line.At(step))
 		v.Detail.Asked = r.Run.Asks(step)
@@ -144,8 +144,8 @@ func (s *sheet) drawExercise(x *scenarios.Exercise, link route.Hash) []picture {
 // viewOf returns the view that the stage would choose for a plan.
 func (s *sheet) viewOf(l *scenarios.Lesson, plan string, world *sim.World, shown *state.State) scene.View {
 	v := scene.View{Plan: cmp.Or(viewname.OfStructure(l.Structure()), plan), Text: s.say}
-	if v.Plan == scene.Tree && shown.Priorities() { // that queue has no array
-		v.Plan = scene.Heap
+	if v.Plan == pipeline.Tree && shown.Priorities() { // that queue has no array
+		v.Plan = pipeline.Heap
 	}
 	v.Detail.Base, v.Detail.Cap = world.Ladder()
 	return v

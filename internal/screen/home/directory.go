@@ -3,6 +3,7 @@ package home
 import (
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
@@ -28,7 +29,7 @@ func (d Directory) View(env Env) *dom.Node {
 		return dom.A().Href(href).DataSet("to", to).Body(dom.B().Text(t(title)), dom.Br(), dom.Span().Text(about))
 	}
 	page := func(name, title, about string) *dom.Node { return link(name, env.Href(name, ""), title, about) }
-	checked := t("front.sub", "version", scenarios.ClientGo, "runtime", scenarios.ControllerRuntime)
+	checked := t("front.sub", "version", upstream.ClientGoVersion, "runtime", upstream.ControllerRuntimeVersion)
 	return dom.Div().Class("cols").Body(
 		column("core-path", "core.title", quiet(d.CoreAbout), dom.Div().Body(d.CorePath...), dom.P().Class("sub").Text(checked)),
 		column("", "front.symptoms", quiet(t("front.symptoms.about")), d.Symptoms),

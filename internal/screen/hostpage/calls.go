@@ -22,6 +22,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/internal/screen/underload"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -103,7 +104,7 @@ func (a *API) dispatch(c hostCall) error {
 	switch {
 	case call == nil:
 		names := slices.Sorted(maps.Keys(hostCalls))
-		return fmt.Errorf("type %s: want one of %s%s", route.Short(c.Type), strings.Join(names, ", "), sim.Suggest(c.Type, names))
+		return fmt.Errorf("type %s: want one of %s%s", route.Short(c.Type), strings.Join(names, ", "), suggest.Near(c.Type, names))
 	case a.IsStreaming():
 		return errHostLive
 	}

@@ -9,13 +9,13 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/screen/tour"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/link"
-	"github.com/informerscope/informerscope/scenarios"
 )
 
 // tell posts a message.
@@ -101,7 +101,7 @@ func (a *API) hostAt() hostAt { return hostAt{a.Head().Step, a.Head().Line, a.La
 
 // tellReady describes the open page and its run.
 func (a *API) tellReady(id json.RawMessage) {
-	n := hostNews{Type: "ready", ID: id, ClientGo: scenarios.ClientGo, Page: a.Hash.Page, Lang: a.Lang(), Link: a.SharedURL(false)}
+	n := hostNews{Type: "ready", ID: id, ClientGo: upstream.ClientGoVersion, Page: a.Hash.Page, Lang: a.Lang(), Link: a.SharedURL(false)}
 	if a.Recording() != nil {
 		a.host.of = a.hostRun()
 		n.Scenario = a.host.of.lesson

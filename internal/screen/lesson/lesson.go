@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
@@ -144,7 +144,7 @@ func (p *Page) DefaultPlan() string {
 	if l := p.Head().Lesson; l != nil && l.View != "" {
 		return l.UsualView()
 	}
-	return scene.Workqueue
+	return pipeline.Workqueue
 }
 
 func (p *Page) Headline() (kick, rest, line string) {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/eventchart"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 )
 
 func withID(shapes []draw.Shape, id string) []draw.Shape {
@@ -18,7 +18,7 @@ func withID(shapes []draw.Shape, id string) []draw.Shape {
 
 func TestTheChartCountsTheEventsOfEveryKindAndNoList(t *testing.T) {
 	s := (&shop{items: workload("web", 20)}).connect(t, Link{})
-	if bars := withID(s.ScrubberFor(scene.All, 900, 84), eventchart.EventsID); len(bars) > 0 {
+	if bars := withID(s.ScrubberFor(pipeline.All, 900, 84), eventchart.EventsID); len(bars) > 0 {
 		t.Errorf("the initial lists have %d bars", len(bars))
 	}
 	s.put(deployment("web", rolling(20, 1, "2")), replicaSet("web-d448759d4", replicated(0, 1, "2")), pod("web-d448759d4-66bpz", crashing))
@@ -27,7 +27,7 @@ func TestTheChartCountsTheEventsOfEveryKindAndNoList(t *testing.T) {
 	if got := eventchart.Peak(seconds); got.Events != 3 || got.Failing != 1 {
 		t.Errorf("the busiest second is %+v, want 3 events, of which 1 is failing", got)
 	}
-	if got := wordsOf(s.ScrubberFor(scene.All, 900, 84)); !strings.Contains(got, "events a second: at most 3") {
+	if got := wordsOf(s.ScrubberFor(pipeline.All, 900, 84)); !strings.Contains(got, "events a second: at most 3") {
 		t.Errorf("the chart says %q", got)
 	}
 }
@@ -38,7 +38,7 @@ func TestAClickBesideABarPausesBeforeOrAfterItsEvents(t *testing.T) {
 			s := (&session{}).connect(t, Link{Namespace: "shop"})
 			s.event("ADDED", object{name: "new"})
 			s.elapse(age)
-			bar := withID(s.ScrubberFor(scene.All, width, 84), eventchart.EventsID)[0]
+			bar := withID(s.ScrubberFor(pipeline.All, width, 84), eventchart.EventsID)[0]
 			for want, x := range []float64{bar.X - 6, bar.X + bar.W + 6} {
 				s.send(SeekAt{X: x, Width: width})
 				if got := len(s.State().Store.Items); got != want {
@@ -52,13 +52,13 @@ func TestAClickBesideABarPausesBeforeOrAfterItsEvents(t *testing.T) {
 func TestAnEmptyChartIsNotDrawnAgain(t *testing.T) {
 	s := (&session{objects: replicas("web", 30)}).connect(t, Link{Namespace: "shop"})
 	s.elapse(6 * time.Minute)
-	idle := s.ScrubKeyFor(scene.All)
+	idle := s.ScrubKeyFor(pipeline.All)
 	s.elapse(10 * time.Second)
-	if s.ScrubKeyFor(scene.All) != idle {
+	if s.ScrubKeyFor(pipeline.All) != idle {
 		t.Error("the key of an empty chart changes")
 	}
 	s.event("ADDED", object{name: "new"})
-	if s.ScrubKeyFor(scene.All) == idle {
+	if s.ScrubKeyFor(pipeline.All) == idle {
 		t.Error("an event does not change the key")
 	}
 }
@@ -71,7 +71,7 @@ func TestTheChartsWordsStayApartAndInside(t *testing.T) {
 		}
 		for range 3 { // each span
 			for _, size := range [][2]float64{{1050, 84}, {374, 84}, {304, 84}, {330, 44}} {
-				words := slices.DeleteFunc(s.ScrubberFor(scene.All, size[0], size[1]), func(s draw.Shape) bool { return s.Kind != draw.Words })
+				words := slices.DeleteFunc(s.ScrubberFor(pipeline.All, size[0], size[1]), func(s draw.Shape) bool { return s.Kind != draw.Words })
 				if got := wordsOf(words); !strings.Contains(got, draw.Number(1200)) || !strings.Contains(got, s.t("history.queue", "keys", "")) {
 					t.Errorf("%s at %v: the chart says %q", lang, size, got)
 				}

@@ -13,7 +13,6 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
@@ -27,7 +26,7 @@ func (s *session) captions() (all []string) {
 	for {
 		_, _, line := s.Headline()
 		all = append(all, text.Plain(line))
-		if s.TransportFor(scene.All).Last {
+		if s.TransportFor(pipeline.All).Last {
 			return all
 		}
 		s.send(Next{})
@@ -271,7 +270,7 @@ func TestAReplayPlaysAndStopsAtItsEnd(t *testing.T) {
 	s := bound(t)
 	s.send(Toggle{})
 	s.elapse(2 * time.Minute)
-	if got := s.TransportFor(scene.All); !got.Last || got.Playing || !s.Following() {
+	if got := s.TransportFor(pipeline.All); !got.Last || got.Playing || !s.Following() {
 		t.Errorf("after playing, the transport is %+v", got)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
@@ -18,7 +19,7 @@ import (
 
 // ShowsGraph reports whether a plan is drawn as the running graph. A replay and the close-ups use the stepped diagram.
 func (p *playhead) ShowsGraph(plan string) bool {
-	return p.graph != nil && plan == scene.All && !p.Following()
+	return p.graph != nil && plan == pipeline.All && !p.Following()
 }
 
 // Animate moves the graph to the present, for the next frame. Sparse says that the host draws without WebGL.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/live/liveindex"
@@ -103,7 +104,7 @@ func (p *Page) animateStep(before FollowedStep) {
 	if step.Change != before.Change {
 		p.Hash.View = "" // a replay chooses the parts that it needs, and returns to the graph
 	}
-	keepsPlan := step.Plan == before.Plan || p.DefaultPlan() == scene.All
+	keepsPlan := step.Plan == before.Plan || p.DefaultPlan() == pipeline.All
 	goesOn := step.Change == before.Change && step.Number == before.Number+1 && keepsPlan
 	starts := step.Change != before.Change && len(step.Events) > 0
 	if starts || goesOn {
@@ -228,7 +229,7 @@ func (p *Page) DefaultPlan() string {
 	if p.Model.Following() && (p.Layout() != "wide" || p.Model.following.replay.IsOfChild()) {
 		return p.Model.FollowedStep().Plan
 	}
-	return scene.All
+	return pipeline.All
 }
 
 // Sync notes what the Live view watches, so that links from other pages return to it.

@@ -2,7 +2,7 @@ package live
 
 import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
@@ -119,6 +119,6 @@ func (p *Page) side() []*dom.Node {
 
 // sections returns the Live view's own sections of the side column.
 func (p *Page) sections() []*dom.Node {
-	views := dom.Section().Body(dom.Div().Class("tools").Role("group").Aria("label", p.T("play.view")).Body(p.Panels.ViewButtons(scene.All, scene.Workqueue, scene.Store)...))
+	views := dom.Section().Body(dom.Div().Class("tools").Role("group").Aria("label", p.T("play.view")).Body(p.Panels.ViewButtons(pipeline.All, pipeline.Workqueue, pipeline.Store)...))
 	return append([]*dom.Node{views}, p.Model.Details(p.Shell.Part)...)
 }

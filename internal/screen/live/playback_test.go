@@ -8,7 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 )
 
 // rewound returns a watch that is paused before a Pod was added, half a minute ago.
@@ -42,7 +42,7 @@ func TestTheHistoryPlaysOnInItsColours(t *testing.T) {
 		t.Fatal("Play does not start at the paused moment")
 	}
 	s.send(Toggle{})
-	if s.NeedsFrames() || s.TransportFor(scene.All).Playing {
+	if s.NeedsFrames() || s.TransportFor(pipeline.All).Playing {
 		t.Error("a paused playback moves")
 	}
 	s.send(Toggle{})

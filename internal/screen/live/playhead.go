@@ -108,7 +108,7 @@ func (l *Live) Detail(v *scene.View) {
 		a, b := all[len(all)-6], all[len(all)-1]
 		v.Detail.Adds, v.Detail.Gets = float64(b.adds-a.adds)/5, float64(b.gets-a.gets)/5
 	}
-	if v.Layout == scene.Wide && v.Plan == scene.Workqueue {
+	if v.Layout == scene.Wide && v.Plan == pipeline.Workqueue {
 		v.Layout = scene.Live
 	}
 	if s := l.State(); s != nil && l.Link.Token != "" {

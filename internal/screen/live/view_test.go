@@ -66,14 +66,14 @@ func wordsOf(shapes []draw.Shape) string {
 func (s *session) drawn() string { return wordsOf(s.shapes()) }
 
 func (s *session) shapes() []draw.Shape {
-	if s.ShowsGraph(scene.All) {
+	if s.ShowsGraph(pipeline.All) {
 		return s.Snapshot(usualW, usualH)
 	}
 	return scene.Build(s.State(), s.view())
 }
 
 func (s *session) view() scene.View {
-	v := scene.View{Plan: scene.All, Text: s.teller().Say}
+	v := scene.View{Plan: pipeline.All, Text: s.teller().Say}
 	s.Detail(&v)
 	v.Options = pipeline.Options{W: 1310, H: 500, Sizer: s.Sizer(), Live: v.Options.Live}
 	return v

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
@@ -308,7 +309,7 @@ func (fm *Forms) Lines() ([]sim.Line, error) {
 	if err != nil {
 		return nil, err
 	}
-	keys, err := scenarios.Spread(l.Key)
+	keys, err := objectfields.Spread(l.Key)
 	if err != nil {
 		return nil, err
 	}

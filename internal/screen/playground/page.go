@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course"
 	"github.com/informerscope/informerscope/internal/screen/drafts"
@@ -183,9 +183,9 @@ func (p *Page) DefaultPlan() string {
 	case p.Head().Exercise != nil:
 		return p.Head().Exercise.View
 	case p.Layout() != "wide":
-		return scene.Workqueue // a small stage shows workers rather than everything
+		return pipeline.Workqueue // a small stage shows workers rather than everything
 	}
-	return scene.All
+	return pipeline.All
 }
 
 func (p *Page) Link(h *route.Hash) {

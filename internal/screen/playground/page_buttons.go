@@ -95,7 +95,7 @@ func (bt *Buttons) toggleCode() {
 // hidesInformer reports whether the diagram would not show the steps of an event through the informer.
 func (bt *Buttons) hidesInformer() bool {
 	isPipeline := bt.HasActions() && !bt.HasLoop()
-	return isPipeline && bt.Head().Exercise == nil && bt.Plan() == scene.Workqueue
+	return isPipeline && bt.Head().Exercise == nil && bt.Plan() == pipeline.Workqueue
 }
 
 // press runs the command of a button. If the informer is closed, a second step delivers a write to the queue.
@@ -187,9 +187,9 @@ func (bt *Buttons) Plans() []string {
 	if bt.Structure() != "" {
 		return []string{bt.Plan()}
 	}
-	plans := []string{scene.All, scene.Workqueue, scene.Store}
+	plans := []string{pipeline.All, pipeline.Workqueue, pipeline.Store}
 	if bt.Head().World.Cluster() == nil {
-		plans = []string{scene.Workqueue, scene.Heap}
+		plans = []string{pipeline.Workqueue, pipeline.Heap}
 	}
 	if b := bt.Head().Base; b != nil && b.View != "" && !slices.Contains(plans, b.View) {
 		plans = append([]string{b.View}, plans...) // the lesson's own comes first

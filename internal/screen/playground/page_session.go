@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/internal/screen/route"
@@ -58,7 +58,7 @@ func (p *Page) startPlay() {
 	p.Tools.controls = Model{}
 	if p.Hash.IsFresh() {
 		p.Hash.Set = settings.WithObjects(p.Forms.Settings()).String()
-		p.Hash.View = scene.Workqueue
+		p.Hash.View = pipeline.Workqueue
 	}
 	p.beginPlay(false)
 }

@@ -36,7 +36,7 @@ func newStage(t *testing.T, set settings.Settings, commands ...string) *testStag
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &testStage{t: t, Session: session, lang: "en", plan: scene.Workqueue, w: 1310, h: 480}
+	s := &testStage{t: t, Session: session, lang: "en", plan: pipeline.Workqueue, w: 1310, h: 480}
 	s.run(commands...)
 	return s
 }

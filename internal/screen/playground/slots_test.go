@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
@@ -76,7 +77,7 @@ func TestButtonsCoverNothingInThePipeline(t *testing.T) {
 					if !mayShrink && slices.ContainsFunc(c.Slots, func(s Slot) bool { return s.Scale < 1 }) {
 						t.Errorf("%s: the diagram has shrunk to fit", where)
 					}
-					if hasAllParts := s.plan == scene.All || s.plan == scene.Workqueue; hasAllParts && len(c.unplaced()) > 0 {
+					if hasAllParts := s.plan == pipeline.All || s.plan == pipeline.Workqueue; hasAllParts && len(c.unplaced()) > 0 {
 						t.Errorf("%s: %s has no slot", where, c.unplaced()[0].Slot)
 					}
 				}

@@ -2,7 +2,7 @@
 package recorded
 
 import (
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/screen/route"
@@ -115,9 +115,9 @@ func (p *Page) Next() {
 
 func (p *Page) DefaultPlan() string {
 	if p.Layout() != "wide" || p.Head().Line.Head().FIFO.Kind == "" {
-		return scene.Workqueue
+		return pipeline.Workqueue
 	}
-	return scene.All
+	return pipeline.All
 }
 
 func (p *Page) Headline() (kick, rest, line string) {

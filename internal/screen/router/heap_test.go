@@ -3,7 +3,7 @@ package router_test
 import (
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
 )
 
@@ -15,13 +15,13 @@ func TestTheHeapAsArrayIsOfferedWhereThereIsOne(t *testing.T) {
 		array, sorted bool
 		plan          string
 	}{
-		{"#p=play&z=Add+a", false, false, scene.All},
-		{"#p=play&z=AddAfter+a+5s", true, false, scene.All},
-		{"#p=play&z=AddAfter+a+5s&view=tree", true, false, scene.Tree},
-		{"#p=play&set=queue:priority&z=Add+a", false, false, scene.All},
-		{"#p=play&set=queue:priority&z=AddAfter+a+5s", false, true, scene.All},
-		{"#p=play&set=queue:priority&z=AddAfter+a+5s&view=tree", false, true, scene.Heap},
-		{"#p=play&z=AddAfter+a+5s&compare=client-go,priority", false, false, scene.All},
+		{"#p=play&z=Add+a", false, false, pipeline.All},
+		{"#p=play&z=AddAfter+a+5s", true, false, pipeline.All},
+		{"#p=play&z=AddAfter+a+5s&view=tree", true, false, pipeline.Tree},
+		{"#p=play&set=queue:priority&z=Add+a", false, false, pipeline.All},
+		{"#p=play&set=queue:priority&z=AddAfter+a+5s", false, true, pipeline.All},
+		{"#p=play&set=queue:priority&z=AddAfter+a+5s&view=tree", false, true, pipeline.Heap},
+		{"#p=play&z=AddAfter+a+5s&compare=client-go,priority", false, false, pipeline.All},
 	} {
 		p := opened(c.link)
 		if p.Inspector.HasHeap() != c.array || p.Inspector.SortsWaits() != c.sorted || p.Plan() != c.plan {

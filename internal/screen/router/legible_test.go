@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/router"
@@ -67,7 +68,7 @@ func placeholder(p *router.Router, shapes []draw.Shape) string {
 		fifo := p.Head().Line.At(n).FIFO
 		holds = holds || len(fifo.Tape)+len(fifo.Trays)+len(fifo.Out)+fifo.Refusals > 0
 	}
-	if !holds && p.Plan() != scene.Store && area["zone:fifo"] > area["zone:store"]+area["zone:index"] {
+	if !holds && p.Plan() != pipeline.Store && area["zone:fifo"] > area["zone:store"]+area["zone:index"] {
 		return "the empty FIFO is larger than the store"
 	}
 	return ""
@@ -83,7 +84,7 @@ func TestEveryStepIsLegibleInEveryWindow(t *testing.T) {
 			p, reported := opened("#motion=none&s="+l.ID+"&lang="+lang), map[string]bool{"": true}
 			for _, w := range sweep.InTurn(stages.Windows, i/2) {
 				p.Update(noon, screen.Opened{Hash: "#motion=none&s=" + l.ID + "&lang=" + lang + w.Link})
-				width := w.Width(p.Plan() == scene.All)
+				width := w.Width(p.Plan() == pipeline.All)
 				p.Update(noon, router.Resized{W: w.W, H: w.H, BoxW: width, BoxH: w.StageH})
 				for n := range p.Head().Line.Last() + 1 {
 					p.Update(noon, stage.Seek{N: n})

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/live"
@@ -12,7 +13,7 @@ import (
 
 // The rates keep changing for some seconds after the last reconcile, but only one view shows any.
 func TestLivePaintsOnlyWhatChanged(t *testing.T) {
-	for _, plan := range []string{scene.All, scene.Workqueue, scene.Store} {
+	for _, plan := range []string{pipeline.All, pipeline.Workqueue, pipeline.Store} {
 		s := (&liveSession{pods: 3}).connect(t, "#p=live&view="+plan)
 		s.deliver(live.Knob{Name: "failure", V: 0})
 		s.elapse(20 * time.Second)
@@ -22,7 +23,7 @@ func TestLivePaintsOnlyWhatChanged(t *testing.T) {
 		s.elapse(time.Second)
 		s.event("MODIFIED", 1)
 		s.elapse(4 * time.Second)
-		if plan == scene.All {
+		if plan == pipeline.All {
 			s.elapse(running.Lag + time.Second)
 		}
 		if s.Plan() != plan || s.Live.Model.Moving() {
@@ -33,7 +34,7 @@ func TestLivePaintsOnlyWhatChanged(t *testing.T) {
 			before := scene.Build(s.Shown(), s.Canvas.Scene(s.Shown()))
 			s.elapse(time.Second)
 			changed := !reflect.DeepEqual(before, scene.Build(s.Shown(), s.Canvas.Scene(s.Shown())))
-			showsRates := plan == scene.Workqueue // it rounds them
+			showsRates := plan == pipeline.Workqueue // it rounds them
 			if painted := s.paints > paints; changed && !painted || painted && !changed && !showsRates {
 				t.Errorf("%s: painted=%t, but changed=%t", plan, painted, changed)
 			}

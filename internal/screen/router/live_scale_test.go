@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/live/feed"
@@ -138,9 +138,9 @@ func TestLiveHoldsAFullStoreThroughASkipAndARelist(t *testing.T) {
 	if !s.Live.Model.Moving() {
 		t.Error("a reconcile takes no time after the skip")
 	}
-	s.deliver(stage.Plan{Of: scene.Store})
+	s.deliver(stage.Plan{Of: pipeline.Store})
 	picture, _ := s.Canvas.Picture()
-	s.deliver(stage.Plan{Of: scene.All})
+	s.deliver(stage.Plan{Of: pipeline.All})
 	if !strings.Contains(fmt.Sprint(picture.Shapes), "obj:store:team-34/"+livePodName(31234)) {
 		t.Error("the store does not show the object that just changed")
 	}

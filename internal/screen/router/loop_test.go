@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
@@ -97,7 +97,7 @@ func TestCodePaneFollowsTheReconciler(t *testing.T) {
 func TestInformerOpensAsAPipeline(t *testing.T) {
 	p := opened("#program=sample", router.Started{}, loopCommand("run until idle"))
 	follow(p, stage.Click{Hit: loop.Hit{Kind: "open", Component: p.Loop.Panel().Diagram.Roster.Informers[1]}.ID()})
-	if p.Plan() != scene.All || p.Hash.Informer != "Pod" || len(p.Shown().Store.Items) != 2 {
+	if p.Plan() != pipeline.All || p.Hash.Informer != "Pod" || len(p.Shown().Store.Items) != 2 {
 		t.Fatalf("%s shows the store %s", p.CurrentLink(), p.Shown().View("S", 0, 0))
 	}
 	checkLink(t, p)
@@ -143,7 +143,7 @@ func TestQueuesOfAVersion1TraceStayApart(t *testing.T) {
 		t.Errorf("want only a's key:\n%s", stageText(p))
 	}
 	for name, want := range map[string]uint8{"a": trace.Processing, "b": 0} {
-		if follow(p, stage.LoopAction{Action: loopplay.Controller, Value: name}, stage.LoopAction{Action: loopplay.Plan, Value: scene.Workqueue}); p.Shown().Keys[0].Bits != want {
+		if follow(p, stage.LoopAction{Action: loopplay.Controller, Value: name}, stage.LoopAction{Action: loopplay.Plan, Value: pipeline.Workqueue}); p.Shown().Keys[0].Bits != want {
 			t.Errorf("x has the bits %d in queue %s, want %d", p.Shown().Keys[0].Bits, name, want)
 		}
 	}
@@ -196,7 +196,7 @@ func TestLoopSurvivesRandomInput(t *testing.T) {
 	}
 	messages := []screen.Msg{stage.Proceed{}, stage.Proceed{}, stage.Proceed{}, stage.Proceed{}, stage.Back{}, stage.OnPart{}, stage.BackPart{}, stage.Seek{N: 15}, stage.End{}, stage.Arrived{}, router.Escape{}, playground.Undo{}, playground.Redo{}, playground.Branch{I: 0}, stage.Tree{},
 		stage.Explain{Zone: "fifo"}, stage.Pick{Name: "web"}, stage.Hover{ID: "key:1:web"}, stage.Click{Hit: "key:1:web"}, stage.Click{Hit: "open:1:"}, stage.Click{Hit: "open:3:"}, stage.Click{}, screen.Take{What: "svg"},
-		stage.LoopAction{Action: loopplay.Cause, Value: "1"}, stage.LoopAction{Action: loopplay.Seek, Value: "90"}, stage.LoopAction{Action: loopplay.Plan, Value: scene.Store}, stage.LoopAction{Action: loopplay.Close},
+		stage.LoopAction{Action: loopplay.Cause, Value: "1"}, stage.LoopAction{Action: loopplay.Seek, Value: "90"}, stage.LoopAction{Action: loopplay.Plan, Value: pipeline.Store}, stage.LoopAction{Action: loopplay.Close},
 		loopCommand("restart"), loopCommand("kubectl delete Widget web"), loopCommand("Add a"), loopCommand("?"), router.Language{To: "zh"},
 		router.Resized{W: 390, H: 844, BoxW: 374, BoxH: 448}, router.Resized{W: 1280, H: 800, BoxW: 880, BoxH: 496}}
 	for seed := range int64(8) {

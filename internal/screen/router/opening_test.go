@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
-	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/screen/stage"
@@ -44,7 +44,7 @@ func TestABoxOpensWhenALessonLooksInsideIt(t *testing.T) {
 			continue
 		}
 		last := move.Frame(move.Ms)
-		final := last[slices.IndexFunc(last, func(s draw.Shape) bool { return s.Stroke == c.box && s.Part == pipeline.BoxMark })]
+		final := last[slices.IndexFunc(last, func(s draw.Shape) bool { return s.Stroke == c.box && s.Part == diagram.BoxMark })]
 		width := func(ms float64) float64 {
 			shapes := move.Frame(ms)
 			return shapes[slices.IndexFunc(shapes, func(s draw.Shape) bool { return s.Stroke == c.box && s.StrokeWidth > 2 })].W

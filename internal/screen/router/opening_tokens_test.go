@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/screen/stage"
@@ -62,7 +63,7 @@ func TestAnOpenPipelineHasTheTokensOfItsLoop(t *testing.T) {
 		}
 		compared := map[string]bool{}
 		for n := range h.Line.Last() + 1 {
-			v := scene.View{Plan: scene.All}
+			v := scene.View{Plan: pipeline.All}
 			outside := tokenLooks(stepview.At(h.Line, n, v, "en").Draw().Shapes)
 			pods := h.Line.Open(n, loop.Selection{Informer: "Pod"})
 			if pods == h.Line {

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/router"
@@ -22,23 +23,23 @@ func TestTheViewFollowsPageAndRoom(t *testing.T) {
 		plan   string
 		layout scene.Layout
 	}{
-		{"#s=dirty-and-processing", wide, scene.Workqueue, scene.Wide},
-		{"#s=dirty-and-processing", narrow, scene.Workqueue, scene.Embed},
-		{"#s=dirty-and-processing", phone, scene.Workqueue, scene.Phone},
-		{"#embed&s=dirty-and-processing", wide, scene.Workqueue, scene.Embed},
-		{"#s=dirty-and-processing&view=all", narrow, scene.All, scene.Wide},
-		{"#s=half-replaced", wide, scene.FIFO, scene.Wide},
-		{"#s=half-replaced&view=store", narrow, scene.Store, scene.Embed},
-		{"#p=play", wide, scene.Workqueue, scene.Wide},
-		{"#p=play&z=Add+a", wide, scene.All, scene.Wide},
-		{"#p=play&z=Add+a", phone, scene.Workqueue, scene.Phone},
-		{"#p=play&view=workqueue", narrow, scene.Workqueue, scene.Embed},
-		{"#p=live", wide, scene.All, scene.Wide},
-		{"#p=live&view=workqueue", wide, scene.Workqueue, scene.Live},
-		{"#p=live&view=workqueue", narrow, scene.Workqueue, scene.Live},
-		{"#p=live&view=store", wide, scene.Store, scene.Wide},
-		{"#p=live&view=store", narrow, scene.Store, scene.Wide}, // it has no column beside it
-		{"#p=live", phone, scene.All, scene.Phone},
+		{"#s=dirty-and-processing", wide, pipeline.Workqueue, scene.Wide},
+		{"#s=dirty-and-processing", narrow, pipeline.Workqueue, scene.Embed},
+		{"#s=dirty-and-processing", phone, pipeline.Workqueue, scene.Phone},
+		{"#embed&s=dirty-and-processing", wide, pipeline.Workqueue, scene.Embed},
+		{"#s=dirty-and-processing&view=all", narrow, pipeline.All, scene.Wide},
+		{"#s=half-replaced", wide, pipeline.FIFO, scene.Wide},
+		{"#s=half-replaced&view=store", narrow, pipeline.Store, scene.Embed},
+		{"#p=play", wide, pipeline.Workqueue, scene.Wide},
+		{"#p=play&z=Add+a", wide, pipeline.All, scene.Wide},
+		{"#p=play&z=Add+a", phone, pipeline.Workqueue, scene.Phone},
+		{"#p=play&view=workqueue", narrow, pipeline.Workqueue, scene.Embed},
+		{"#p=live", wide, pipeline.All, scene.Wide},
+		{"#p=live&view=workqueue", wide, pipeline.Workqueue, scene.Live},
+		{"#p=live&view=workqueue", narrow, pipeline.Workqueue, scene.Live},
+		{"#p=live&view=store", wide, pipeline.Store, scene.Wide},
+		{"#p=live&view=store", narrow, pipeline.Store, scene.Wide}, // it has no column beside it
+		{"#p=live", phone, pipeline.All, scene.Phone},
 	} {
 		p := opened(c.link, c.room, info)
 		if v := p.Canvas.Scene(p.Shown()); v.Plan != c.plan || v.Layout != c.layout {

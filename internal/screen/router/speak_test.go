@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
@@ -53,7 +54,7 @@ func TestTheTableHasEveryKeyOfThePicture(t *testing.T) {
 			for _, r := range tell.Rows(s) {
 				names["key:"+s.Text(r.ID)] = r
 			}
-			for _, part := range []string{l.View, scene.All, scene.Workqueue} {
+			for _, part := range []string{l.View, pipeline.All, pipeline.Workqueue} {
 				v := scene.View{Plan: part, Now: player.At(), Prev: player.Before, Text: func(k string, a ...string) string { return words("en", k, a...) }}
 				for _, spot := range keymark.Spots(scene.Build(s, v)) {
 					_, ok := names[spot.ID]

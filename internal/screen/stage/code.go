@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/core"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/story/tell"
@@ -84,7 +84,7 @@ func (cd *Code) CodeOpen() bool {
 	case cd.Layout() != "wide":
 		return false
 	}
-	fitsBeside := cd.Plan() != scene.All || cd.Window.W >= wideCodeWindow
+	fitsBeside := cd.Plan() != pipeline.All || cd.Window.W >= wideCodeWindow
 	return cd.Window.H >= codeRoom || cd.Has().Guided && fitsBeside
 }
 

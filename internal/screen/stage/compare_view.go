@@ -187,7 +187,7 @@ func (cp *Comparison) comparisonMove(pic Picture) effect.Move {
 	return playback("engines", pic, diagram.Planned(cp.comparisonTrips(from, to)), cp.Head().Speed)
 }
 
-func (cp *Comparison) comparisonTrips(earlier, later []*Playhead) []scene.Move {
+func (cp *Comparison) comparisonTrips(earlier, later []*Playhead) []diagram.Move {
 	if cp.TwoQueues() {
 		return scene.QueuesTrips(cp.queueColumns(earlier), cp.queueColumns(later), cp.comparisonView(), cp.stacksQueues())
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage/zonelist"
@@ -152,7 +153,7 @@ func (in *Inspector) sources(zone string, s *state.State) []*dom.Node {
 	if core.OfRuntime(all[0].Lines[0].File) {
 		said = "explain.lines.runtime"
 	}
-	return []*dom.Node{dom.H3().Text(in.T(said, "version", scenarios.ClientGo, "runtime", scenarios.ControllerRuntime)), dom.Dl().Body(rows...)}
+	return []*dom.Node{dom.H3().Text(in.T(said, "version", upstream.ClientGoVersion, "runtime", upstream.ControllerRuntimeVersion)), dom.Dl().Body(rows...)}
 }
 
 // zoneChoice returns a button for each zone, with its shortcut.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/stage/zonelist"
@@ -148,14 +149,14 @@ func (in *Inspector) SortsWaits() bool { return in.hasDelayed() && in.Shown().Pr
 func (in *Inspector) hasDelayed() bool {
 	s := in.Shown()
 	showsOneRun := in.Hash.Stage() && s != nil && !in.isCompared()
-	showsHeap := in.Plan() == scene.Tree || in.Plan() == scene.Heap
+	showsHeap := in.Plan() == pipeline.Tree || in.Plan() == pipeline.Heap
 	return showsOneRun && (showsHeap || s.Walked(trace.HeapAdd))
 }
 
 // Followed returns the object whose versions are compared: the selected one, the step's, the first, or else 0.
 func (in *Inspector) Followed() trace.ID {
 	s := in.Shown()
-	if s == nil || in.Plan() != scene.All {
+	if s == nil || in.Plan() != pipeline.All {
 		return 0
 	}
 	about, _ := strings.CutPrefix(in.Canvas.Focus(), "key:")

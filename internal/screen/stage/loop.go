@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
@@ -208,9 +209,9 @@ func (lp *Loop) selectInLoop(id string) {
 		lp.Hash.Informer = informer
 		if controller != "" {
 			lp.Hash.Controller = controller
-			lp.Hash.View = scene.Workqueue
-		} else if lp.layoutFor(scene.All) != scene.Wide { // the whole pipeline could close the Informer for lack of room
-			lp.Hash.View = scene.FIFO
+			lp.Hash.View = pipeline.Workqueue
+		} else if lp.layoutFor(pipeline.All) != scene.Wide { // the whole pipeline could close the Informer for lack of room
+			lp.Hash.View = pipeline.FIFO
 		}
 		lp.Hash.Token = ""
 		lp.WhyOpen = false
@@ -223,7 +224,7 @@ func (lp *Loop) selectInLoop(id string) {
 // selected pipeline, or else of the first.
 func (lp *Loop) PipelineState() *state.State {
 	if h, s := lp.Head(), lp.selection(); lp.ShowsLoop() {
-		s.Plan = scene.All
+		s.Plan = pipeline.All
 		return h.Line.Open(h.Step, s).At(h.Step)
 	}
 	return lp.Head().Whole

@@ -126,7 +126,7 @@ func (Idle) Seek(int)                                {}
 func (Idle) State() *state.State                     { return nil }
 func (Idle) Time() int64                             { return 0 }
 func (Idle) Span() (first, last, at int)             { return 0, 0, 0 }
-func (Idle) DefaultPlan() string                     { return scene.Workqueue }
+func (Idle) DefaultPlan() string                     { return pipeline.Workqueue }
 func (Idle) Detail(*scene.View)                      {}
 func (Idle) Headline() (kick, rest, line string)     { return "", "", "" }
 func (Idle) Heard() string                           { return "" }

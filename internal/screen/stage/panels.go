@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/story/timeline"
 	"github.com/informerscope/informerscope/internal/text"
@@ -122,7 +123,7 @@ func (p *Panels) HeapChoice() *dom.Node {
 	}
 	return dom.Section().Hidden(!p.Inspector.HasHeap()).Body(
 		dom.H2().Text(p.T("page.heap.title")),
-		dom.Div().Class("tools").Body(dom.Button().Type("button").DataSet("act", "tree").Aria("pressed", p.Plan() == scene.Tree).Title("h").
+		dom.Div().Class("tools").Body(dom.Button().Type("button").DataSet("act", "tree").Aria("pressed", p.Plan() == pipeline.Tree).Title("h").
 			Text(p.T("view.tree")).OnClick(dom.Send(Tree{}))),
 	)
 }

@@ -6,7 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/closeup"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
@@ -115,7 +115,7 @@ func (tr *Transport) OffersSwaps() bool {
 		return false
 	}
 	plan := tr.Canvas.DrawnPlan()
-	return plan == scene.Tree && closeup.Draws(plan, tr.Shown())
+	return plan == pipeline.Tree && closeup.Draws(plan, tr.Shown())
 }
 
 // swapOf returns the stop at which the stage pauses, or 0.

@@ -115,7 +115,7 @@ func (cv *Canvas) Focus() string {
 		return loop.Hit{Kind: "key", Component: d.Why.Controller, Key: cv.Shown().Text(d.Why.Key)}.ID()
 	}
 	if id, ok := cv.KeyCalled(cv.Hash.Token); ok {
-		return scene.KeyID(cv.Shown(), id)
+		return pipeline.KeyID(cv.Shown(), id)
 	}
 	if cv.Hash.Token != "" {
 		return "key:" + cv.Hash.Token // it is not there yet
@@ -127,12 +127,12 @@ func (cv *Canvas) Focus() string {
 	if name, named := strings.CutPrefix(subject, "key "); named && cv.Head().Part == 0 {
 		name, _, _ = strings.Cut(name, ",")
 		if id, ok := cv.KeyCalled(name); ok {
-			return scene.KeyID(cv.Shown(), id)
+			return pipeline.KeyID(cv.Shown(), id)
 		}
 	}
 	for _, e := range slices.Backward(cv.Head().Events()) {
 		if e.Key != 0 {
-			return scene.KeyID(cv.Head().Now, e.Key)
+			return pipeline.KeyID(cv.Head().Now, e.Key)
 		}
 	}
 	return ""
@@ -220,10 +220,10 @@ type Tree struct{}
 
 func (Tree) do(cv *Canvas) {
 	switch {
-	case cv.Plan() != scene.Tree:
-		cv.Hash.View = scene.Tree
-	case cv.Head() != nil && cv.Head().Lesson != nil && cv.Head().Lesson.View == scene.Tree:
-		cv.Hash.View = scene.Heap
+	case cv.Plan() != pipeline.Tree:
+		cv.Hash.View = pipeline.Tree
+	case cv.Head() != nil && cv.Head().Lesson != nil && cv.Head().Lesson.View == pipeline.Tree:
+		cv.Hash.View = pipeline.Heap
 	default:
 		cv.Hash.View = ""
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -39,7 +39,7 @@ func (cv *Canvas) contentLines() (lines []string) {
 	}
 	c := contents{Teller: cv.Teller(), s: cv.Shown()}
 	plan := viewname.Around(cv.Plan())
-	isQueuePlan := plan == scene.Workqueue || plan == scene.Heap
+	isQueuePlan := plan == pipeline.Workqueue || plan == pipeline.Heap
 	switch {
 	case c.s.Structure.Name != "":
 		c.addStructure()
@@ -50,7 +50,7 @@ func (cv *Canvas) contentLines() (lines []string) {
 		c.addQueue()
 	default:
 		c.addInformer()
-		if plan == scene.All || len(c.s.Keys) > 0 {
+		if plan == pipeline.All || len(c.s.Keys) > 0 {
 			c.addQueue()
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scrubber"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
@@ -44,16 +44,16 @@ func (sb *Scrubber) Biography(width float64) scrubber.Bio {
 	b.Total = last - first
 	b.Now = h.Step - first
 	switch viewname.Around(sb.Plan()) {
-	case scene.Heap:
+	case pipeline.Heap:
 		b.Rows = scrubber.RowsBars
-	case scene.Store:
+	case pipeline.Store:
 		b.Rows = scrubber.RowsIndex
-	case scene.FIFO:
+	case pipeline.FIFO:
 		b.Rows = scrubber.RowsObjects
-		if l := sb.Head().Lesson; l != nil && l.View == scene.Store && sb.Hash.View == "" {
+		if l := sb.Head().Lesson; l != nil && l.View == pipeline.Store && sb.Hash.View == "" {
 			b.Rows = scrubber.RowsIndex
 		}
-	case scene.All:
+	case pipeline.All:
 		b.Rows = scrubber.RowsAll
 		if h.Run != nil && !b.Long() {
 			b.Rows = scrubber.RowsSeconds

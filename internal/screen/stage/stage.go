@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/route"
@@ -138,13 +138,13 @@ func (st *Stage) Plan() string {
 	if st.ShowsLoop() {
 		return loop.Plan
 	} else if st.HasLoop() {
-		plan = cmp.Or(st.Hash.View, scene.All)
+		plan = cmp.Or(st.Hash.View, pipeline.All)
 	}
 	if s := st.Shown(); s != nil && s.Structure.Name != "" {
 		return cmp.Or(viewname.OfStructure(s.Structure.Name), plan)
 	}
-	if s := st.Shown(); plan == scene.Tree && s != nil && s.Priorities() { // it has no array
-		return scene.Heap
+	if s := st.Shown(); plan == pipeline.Tree && s != nil && s.Priorities() { // it has no array
+		return pipeline.Heap
 	}
 	return plan
 }

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/browser"
@@ -86,7 +86,7 @@ func (p *Panels) tableRow(r tell.Row, index int, cols []string, nameLength int) 
 		OnClick(dom.Send(Pick{Name: r.Name}))
 	cells := []*dom.Node{dom.Th().Scope("row").Body(pick)}
 	for _, c := range cols {
-		says := p.Teller().Cell(r, c, p.Plan() == scene.All)
+		says := p.Teller().Cell(r, c, p.Plan() == pipeline.All)
 		cells = append(cells, dom.Td().DataSet("col", c).Body(pieces(says)...))
 	}
 	class := ""

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
@@ -62,7 +63,7 @@ func (st *Stage) Stacked() bool {
 
 // Narrow reports whether the side column gives up some width to the diagram.
 func (st *Stage) Narrow() bool {
-	showsWholePipeline := st.Layout() == "wide" && st.Has().Guided && st.Plan() == scene.All
+	showsWholePipeline := st.Layout() == "wide" && st.Has().Guided && st.Plan() == pipeline.All
 	return st.Layout() == "embed" || showsWholePipeline && !st.Code.WideCode()
 }
 
@@ -104,7 +105,7 @@ func (st *Stage) layoutFor(plan string) scene.Layout {
 	case plan == loop.Plan && st.Window.BoxW > 0 && st.Window.BoxW < loop.MinWideW:
 		return scene.Embed
 	case plan == loop.Plan, st.IsStreaming(), st.Window.BoxW == 0:
-	case plan != scene.All && st.Window.BoxW < NarrowStage:
+	case plan != pipeline.All && st.Window.BoxW < NarrowStage:
 		return scene.Embed // its text is 1.5 times as large on a narrow stage
 	}
 	return scene.Wide

@@ -6,7 +6,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 )
 
 // style is how a part is emphasised.
@@ -88,7 +87,7 @@ func partOf(s *draw.Shape) (string, style) {
 	switch what, which, _ := strings.Cut(s.Part, " "); {
 	case what == "heap" && which != "": // a note beside a delayed key
 		return "", region
-	case what == pipeline.BoxMark, what == diagram.TrackMark, what == diagram.SignMark:
+	case what == diagram.BoxMark, what == diagram.TrackMark, what == diagram.SignMark:
 		return "", region
 	case what == "removed": // the outline of an object that left the store
 		return "store " + which, token

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/listing/walk"
 	"github.com/informerscope/informerscope/internal/story/timeline"
@@ -106,7 +107,7 @@ func TestTheHeapHasItsNewRootAtTheLineThatPops(t *testing.T) {
 		s := shapes[slices.IndexFunc(shapes, func(s draw.Shape) bool { return diagram.IsBody(&s) && s.Key == "a" && s.ID != "" })]
 		return [2]float64{s.X, s.Y}
 	}
-	step := At(line, 4, scene.View{Plan: scene.Heap, Text: text.For("en").Text}, "en")
+	step := At(line, 4, scene.View{Plan: pipeline.Heap, Text: text.For("en").Text}, "en")
 	if got, want := place(step.Span(pop, pop).Shapes), place(step.Draw().Shapes); got != want {
 		t.Errorf("a is at %v, want the root at %v", got, want)
 	}

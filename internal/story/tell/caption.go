@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/text"
 )
 
@@ -298,8 +298,8 @@ func (t Teller) op(m Moment, e trace.Event) string {
 		val = t.codeName(versioned(s, trace.Ref{Key: e.Key, Object: e.Val}))
 	case info.Val == "state":
 		val = unmarked(Middle(text.Visible(t.Say("refl."+val)), reasonMost))
-	case info.Val == "promise" && scene.PromiseKey(val) != "":
-		val = unmarked(Middle(text.Visible(t.Say(scene.PromiseKey(val))), reasonMost))
+	case info.Val == "promise" && pipeline.PromiseKey(val) != "":
+		val = unmarked(Middle(text.Visible(t.Say(pipeline.PromiseKey(val))), reasonMost))
 	default:
 		val = unmarked(Middle(text.Visible(val), reasonMost))
 	}

@@ -3,7 +3,7 @@ package tell
 import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/text"
 )
 
@@ -12,7 +12,7 @@ func (t Teller) Wrong(m sim.Mark) string {
 	key, who := text.Visible(m.Key), text.Visible(m.Who)
 	switch m.Kind {
 	case sim.Broke:
-		if key := scene.PromiseKey(m.Text); key != "" {
+		if key := pipeline.PromiseKey(m.Text); key != "" {
 			return t.Say("orders.broke", "promise", t.Say(key))
 		}
 		return t.Say("orders.broke", "promise", m.Text)

@@ -12,17 +12,17 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/story/timeline"
 	"github.com/informerscope/informerscope/internal/text"
-	"github.com/informerscope/informerscope/scenarios"
 )
 
 // sourceURL leads to a line of client-go, or of controller-runtime, in the version that everything here is
 // verified against.
 func sourceURL(file string, line int) string {
-	home := "kubernetes/client-go/blob/" + scenarios.ClientGo
+	home := "kubernetes/client-go/blob/" + upstream.ClientGoVersion
 	if core.OfRuntime(file) {
-		home = "kubernetes-sigs/controller-runtime/blob/" + scenarios.ControllerRuntime
+		home = "kubernetes-sigs/controller-runtime/blob/" + upstream.ControllerRuntimeVersion
 	}
 	return "https://github.com/" + home + "/" + file + "#L" + strconv.Itoa(line)
 }

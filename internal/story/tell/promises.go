@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/story/timeline"
 )
@@ -27,7 +28,7 @@ func (t Teller) Promises(m Moment) (all []Promise, count string) {
 		return nil, ""
 	}
 	broken := map[trace.Promise]bool{}
-	for _, b := range scene.Breaches(s) {
+	for _, b := range pipeline.Breaches(s) {
 		broken[b.Promise] = true
 	}
 	list := slices.Clone(scene.PromisesOf(s))
@@ -36,7 +37,7 @@ func (t Teller) Promises(m Moment) (all []Promise, count string) {
 		if !slices.Contains(list, p) {
 			list = append(list, p)
 		}
-		if !slices.Contains(scene.QueuePromises, p) {
+		if !slices.Contains(pipeline.QueuePromises, p) {
 			broken[p] = true // it is not seen in a state whether it holds again
 		}
 	}
@@ -61,7 +62,7 @@ func (t Teller) Promises(m Moment) (all []Promise, count string) {
 func (t Teller) promise(m Moment, promise trace.Promise, broken bool) Promise {
 	out := Promise{Promise: promise, Sentence: string(promise), Stands: "kept", Label: t.Say("promise.kept")}
 	so, step := "", ""
-	if key := scene.PromiseKey(out.Sentence); key != "" {
+	if key := pipeline.PromiseKey(out.Sentence); key != "" {
 		out.Sentence, so = t.Say(key), t.Say(key+".so")
 	}
 	for _, b := range slices.Backward(m.State.Broken) {

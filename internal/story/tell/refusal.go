@@ -6,8 +6,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/suggest"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -71,8 +72,8 @@ func (t Teller) Failure(f scenarios.Failure) string {
 // actual returns what a failed assertion found. Traces store an invariant in fixed words, which
 // are replaced with its message in the user's language.
 func actual(say Say, f scenarios.Failure) string {
-	if stored, ok := strings.CutPrefix(f.Got, "violated: "); ok && scene.PromiseKey(stored) != "" {
-		return say("orders.broke", "promise", say(scene.PromiseKey(stored)))
+	if stored, ok := strings.CutPrefix(f.Got, "violated: "); ok && pipeline.PromiseKey(stored) != "" {
+		return say("orders.broke", "promise", say(pipeline.PromiseKey(stored)))
 	}
 	return f.Got
 }
@@ -103,7 +104,7 @@ func (t Teller) NoLesson(id string) string {
 	for _, l := range scenarios.Index().ByNumber {
 		ids = append(ids, l.ID)
 	}
-	near := sim.Nearest(id[:min(len(id), maxName)], ids, maxNear)
+	near := suggest.Nearest(id[:min(len(id), maxName)], ids, maxNear)
 	if id = Middle(text.Visible(id), maxName); len(near) == 0 {
 		return t.Say("page.bad.lesson", "id", id)
 	}

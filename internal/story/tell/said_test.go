@@ -13,7 +13,9 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/story/timeline"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
@@ -68,7 +70,7 @@ func TestProblemsOfALinkEndWithWhatHolds(t *testing.T) {
 }
 
 func TestColumnsAreThoseOfThePart(t *testing.T) {
-	for _, part := range []string{scene.Store, scene.FIFO, scene.Heap, scene.Tree, scene.All, scene.Workqueue} {
+	for _, part := range []string{pipeline.Store, pipeline.FIFO, pipeline.Heap, pipeline.Tree, pipeline.All, pipeline.Workqueue} {
 		known, live := Columns(part, true), Columns(part, false)
 		if known[0] != "key" || slices.Contains(live, "server") || !slices.Equal(live, slices.DeleteFunc(slices.Clone(known), func(c string) bool { return c == "server" })) {
 			t.Errorf("columns of %s: %q, with a real API server %q", part, known, live)
@@ -79,7 +81,7 @@ func TestColumnsAreThoseOfThePart(t *testing.T) {
 			}
 		}
 	}
-	if got := Columns(scene.Store, true)[1]; got != "server" {
+	if got := Columns(pipeline.Store, true)[1]; got != "server" {
 		t.Errorf("the column beside a key of the store is %s", got)
 	}
 }
@@ -422,7 +424,7 @@ func TestAStructOfClientGoHasItsLine(t *testing.T) {
 		of   scene.Struct
 		want string
 	}{
-		{scene.Struct{File: "util/workqueue/queue.go", Line: 190}, "https://github.com/kubernetes/client-go/blob/" + scenarios.ClientGo + "/util/workqueue/queue.go#L190"},
+		{scene.Struct{File: "util/workqueue/queue.go", Line: 190}, "https://github.com/kubernetes/client-go/blob/" + upstream.ClientGoVersion + "/util/workqueue/queue.go#L190"},
 		{scene.Struct{}, ""},
 	} {
 		if got := URL(c.of); got != c.want {

@@ -7,30 +7,30 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // Columns are those of the state table by the part of the plan that is shown. A real API server
 // shows itself in what it sends only, and has no column.
 func Columns(part string, server bool) []string {
-	if part != scene.Tree { // it has a column of its own
+	if part != pipeline.Tree { // it has a column of its own
 		part = viewname.Around(part)
 	}
 	switch {
-	case part == scene.Store && server:
+	case part == pipeline.Store && server:
 		return []string{"key", "server", "store", "index", "pending"}
-	case part == scene.Store:
+	case part == pipeline.Store:
 		return []string{"key", "store", "index", "pending"}
-	case part == scene.FIFO && server:
+	case part == pipeline.FIFO && server:
 		return []string{"key", "server", "fifo", "store", "pending"}
-	case part == scene.FIFO:
+	case part == pipeline.FIFO:
 		return []string{"key", "fifo", "store", "pending"}
-	case part == scene.Heap:
+	case part == pipeline.Heap:
 		return []string{"key", "queue", "sets", "heap", "failures"}
-	case part == scene.Tree:
+	case part == pipeline.Tree:
 		return []string{"key", "array", "heap", "queue", "sets"}
-	case part == scene.All:
+	case part == pipeline.All:
 		return []string{"key", "store", "queue", "sets", "heap"}
 	}
 	return []string{"key", "queue", "dirty", "processing", "heap"}

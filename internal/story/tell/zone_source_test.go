@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -26,8 +27,8 @@ func TestZonesShowFieldsOfClientGo(t *testing.T) {
 		t.Fatal(err)
 	}
 	dir, version, _ := strings.Cut(strings.TrimSpace(string(out)), " ")
-	if version != scenarios.ClientGo {
-		t.Errorf("the page shows fields of client-go %s, the module is %s", scenarios.ClientGo, version)
+	if version != upstream.ClientGoVersion {
+		t.Errorf("the page shows fields of client-go %s, the module is %s", upstream.ClientGoVersion, version)
 	}
 	shown := 0
 	optional, err := scenarios.Parse("a.iq", "id: a\nengines: ordered\nhandlers: h1\nchannels: on\nlimiter: fast=1s slow=2s attempts=1\n\nstart\n")

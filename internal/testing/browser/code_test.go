@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
-	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 // lit is the text of the rows that are lit, and of their margin.
@@ -128,7 +128,7 @@ func TestTheReadersControllerIsATabBesideTheMachine(t *testing.T) {
 		t.Errorf("the pane has %d columns and the line number %q, want at least 60 and a number", n, number)
 	}
 	origin := `document.querySelector('.origin a').href`
-	if got := Eval[string](p, origin); !strings.Contains(got, "/"+scenarios.ClientGo+"/util/workqueue/queue.go#L") {
+	if got := Eval[string](p, origin); !strings.Contains(got, "/"+upstream.ClientGoVersion+"/util/workqueue/queue.go#L") {
 		t.Errorf("the link leads to %s, want a line of client-go's queue", got)
 	}
 	Eval[bool](p, `(document.activeElement.blur(), true)`)

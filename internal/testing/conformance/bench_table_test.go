@@ -19,9 +19,9 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/testing/docsection"
 	"github.com/informerscope/informerscope/internal/testing/hardware"
-	"github.com/informerscope/informerscope/scenarios"
 )
 
 // A benchRow is one piece of work, done by client-go and by ours in one process. A side
@@ -129,7 +129,7 @@ func TestBenchTable(t *testing.T) {
 	if *rowsFlag != "" {
 		return
 	}
-	head := fmt.Sprintf("Measured with `make bench` on %s, k8s.io/client-go %s.\n\n", hardware.Describe(), scenarios.ClientGo)
+	head := fmt.Sprintf("Measured with `make bench` on %s, k8s.io/client-go %s.\n\n", hardware.Describe(), upstream.ClientGoVersion)
 	if err := docsection.Write("../../../docs/benchmarks.md", "library", head+selectRows(t, out.String())); err != nil {
 		t.Error(err)
 	}

@@ -24,8 +24,8 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/testcluster"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/rules"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/testing/watchdelay"
-	"github.com/informerscope/informerscope/scenarios"
 )
 
 // download returns the read-only directory of a module version.
@@ -82,7 +82,7 @@ func TestSampleController(test *testing.T) {
 	const module, foos = "k8s.io/sample-controller", "/apis/samplecontroller.k8s.io/v1alpha1/namespaces/default/foos"
 	t := New(test)
 	program, c := t.Build(t.KubernetesModule(module), module), t.Cluster()
-	t.installCRD(c, filepath.Join(t.download(module+"@"+scenarios.ClientGo), "artifacts/examples/crd-status-subresource.yaml"), foos)
+	t.installCRD(c, filepath.Join(t.download(module+"@"+upstream.ClientGoVersion), "artifacts/examples/crd-status-subresource.yaml"), foos)
 	r := t.Record(c.AdminKubeconfig, false, program, "-kubeconfig", c.AdminKubeconfig) // it opens no port
 	t.request(c, http.MethodPost, foos, "{apiVersion: samplecontroller.k8s.io/v1alpha1, kind: Foo, metadata: {name: web}, spec: {deploymentName: web, replicas: 1}}")
 	for replicas := 1; replicas <= 8; replicas++ {

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 )
 
 // rowHeight is the height within which tokens count as one row, in px.
@@ -20,7 +20,7 @@ type Spot struct {
 	Gap            float64 // to the nearest spot; 0 if they overlap, +Inf if there is none
 }
 
-// Spots returns the keys among shapes, in reading order. It returns nil for more than scene.MostNamed keys, which only
+// Spots returns the keys among shapes, in reading order. It returns nil for more than pipeline.MaxNamed keys, which only
 // the state table lists.
 func Spots(shapes []draw.Shape) []Spot {
 	at := map[string]int{}
@@ -40,7 +40,7 @@ func Spots(shapes []draw.Shape) []Spot {
 		t.X0, t.Y0 = min(t.X0, x0), min(t.Y0, y0)
 		t.X1, t.Y1 = max(t.X1, x1), max(t.Y1, y1)
 	}
-	if len(all) > scene.MostNamed {
+	if len(all) > pipeline.MaxNamed {
 		return nil
 	}
 	for i := range all {

@@ -12,12 +12,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 const (
 	// Version is the client-go that the core stands in for.
-	Version = scenarios.ClientGo
+	Version = upstream.ClientGoVersion
 	// Folder is what a program gets; it holds all that was written.
 	Folder = ".informerscope"
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 const repository = "../../.."
@@ -156,9 +156,9 @@ func TestWhatCannotBeDoneIsSaid(t *testing.T) {
 		{file, "is not a directory: specify a Go module, as in make dropin DIR=path/to/program"},
 		{t.TempDir(), "is not in a Go module: specify the directory that contains your program's go.mod"},
 		{mod(""), "does not require k8s.io/client-go"},
-		{mod("require k8s.io/client-go v1.5.2"), "requires k8s.io/client-go v1.5.2, but the drop-in needs " + scenarios.ClientGo + ": run go get k8s.io/client-go@" + scenarios.ClientGo},
-		{mod("require k8s.io/client-go " + scenarios.ClientGo + "\nreplace k8s.io/client-go => ../fork"), "replaces k8s.io/client-go with the directory ../fork"},
-		{mod("require k8s.io/client-go " + scenarios.ClientGo + "\nreplace k8s.io/client-go => k8s.io/client-go v1.5.2"), "replaces it with k8s.io/client-go v1.5.2"},
+		{mod("require k8s.io/client-go v1.5.2"), "requires k8s.io/client-go v1.5.2, but the drop-in needs " + upstream.ClientGoVersion + ": run go get k8s.io/client-go@" + upstream.ClientGoVersion},
+		{mod("require k8s.io/client-go " + upstream.ClientGoVersion + "\nreplace k8s.io/client-go => ../fork"), "replaces k8s.io/client-go with the directory ../fork"},
+		{mod("require k8s.io/client-go " + upstream.ClientGoVersion + "\nreplace k8s.io/client-go => k8s.io/client-go v1.5.2"), "replaces it with k8s.io/client-go v1.5.2"},
 		{taken, "already exists and was not created by make dropin: move it first"},
 	} {
 		if _, err := Program(repository, c.dir); err == nil || !strings.Contains(err.Error(), c.want) {

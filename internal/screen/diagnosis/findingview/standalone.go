@@ -6,9 +6,10 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/canvas/outline"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/excerpt"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/screen/diagnosis/sequence"
 	"github.com/informerscope/informerscope/internal/text"
@@ -91,7 +92,7 @@ func (v *View) figure(d sequence.Diagram, i int) standalone.Figure {
 	frame := draw.Shape{ID: standalone.FocusID, Y: row.Top - padding, W: d.W, H: row.Bottom - row.Top + 2*padding, R: 6, Stroke: draw.Dirty, StrokeWidth: 2}
 	f.Shapes = append(f.Shapes[:len(f.Shapes):len(f.Shapes)], frame)
 	if i > 0 {
-		f.Moves = []scene.Move{{ID: frame.ID, Kind: scene.Slide, DurMs: 300, Path: []draw.Seg{{Op: 'M', Y: d.Rows[i-1].Top}, {Op: 'L', Y: row.Top}}}}
+		f.Moves = []diagram.Move{{ID: frame.ID, Kind: diagram.Slide, DurMs: 300, Path: []outline.Seg{{Op: 'M', Y: d.Rows[i-1].Top}, {Op: 'L', Y: row.Top}}}}
 	}
 	return f
 }

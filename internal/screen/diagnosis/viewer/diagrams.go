@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/story/timeline"
@@ -187,17 +188,17 @@ func (g *diagrams) drawPipeline(seq uint64, layout scene.Layout, lang string) {
 	line.CutSteps()
 	step := tell.StepOf(line, p.Local(seq))
 	s := line.At(step)
-	view := scene.View{Layout: layout, Plan: scene.All, Text: say, Now: g.now(), Detail: scene.Detail{Recent: true}}
+	view := scene.View{Layout: layout, Plan: pipeline.All, Text: say, Now: g.now(), Detail: scene.Detail{Recent: true}}
 	g.sizer.Outer = loopTokens{g.momentAt(seq), informer}
 	view.Options.Sizer = &g.sizer
 	if informer == 0 {
-		view.Plan = scene.Workqueue
+		view.Plan = pipeline.Workqueue
 	}
 	if key, ok := p.Recorder.Lookup(g.a.KeyName(g.key)); ok && key != 0 {
-		view.Focus, view.Detail.Pin = scene.KeyID(s, key), key
+		view.Focus, view.Detail.Pin = pipeline.KeyID(s, key), key
 	}
 	g.picture = picture{}
-	teller := tell.Teller{Say: scene.Wording(s, say), Lang: lang, Narrow: g.narrow()}
+	teller := tell.Teller{Say: pipeline.Wording(s, say), Lang: lang, Narrow: g.narrow()}
 	if step > line.First() {
 		view.Prev = line.At(step - 1)
 		g.picture.caption = teller.Caption(tell.Moment{State: s, Line: line, Step: step})

@@ -5,6 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
@@ -52,11 +53,11 @@ func (k Look) status(s history.Status) (string, draw.Ink) {
 func (r *Replay) Plan(n int) string {
 	switch r.Steps[n].Stage {
 	case Watch, FIFO, Store, Handler:
-		return scene.FIFO
+		return pipeline.FIFO
 	case Index:
-		return scene.Store
+		return pipeline.Store
 	}
-	return scene.Workqueue
+	return pipeline.Workqueue
 }
 
 // Sizer returns what keeps the boxes still during the replay.
@@ -90,7 +91,7 @@ func (r *Replay) Detail(v *scene.View, n int, k Look) {
 }
 
 // figure draws a step for a file, with the motion that leads to it.
-func (r *Replay) figure(n int, v scene.View, k Look) (emphasis.Diagram, []scene.Move) {
+func (r *Replay) figure(n int, v scene.View, k Look) (emphasis.Diagram, []diagram.Move) {
 	step := r.Steps[n]
 	v.Text = k.Say
 	if r.IsOfChild() {
@@ -100,7 +101,7 @@ func (r *Replay) figure(n int, v scene.View, k Look) (emphasis.Diagram, []scene.
 	marked := emphasis.Step{State: step.State, Subject: step.Subject}
 	marked.W, marked.H = v.Size()
 	diagram := emphasis.Apply(scene.Build(step.State, v), marked)
-	changesPlan := n > 0 && v.Plan != scene.All && r.Plan(n) != r.Plan(n-1)
+	changesPlan := n > 0 && v.Plan != pipeline.All && r.Plan(n) != r.Plan(n-1)
 	if step.Prev == nil || changesPlan {
 		return diagram, nil
 	}

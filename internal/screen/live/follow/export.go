@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/figure/animation"
@@ -57,12 +58,12 @@ type Animation struct {
 	Steps int
 
 	captions []string
-	figures  func(n int) ([]draw.Shape, []scene.Move)
+	figures  func(n int) ([]draw.Shape, []diagram.Move)
 	top      float64 // of the diagram
 
 	next   int
 	shapes []draw.Shape // of the step that the frames move to; nil between steps
-	moves  []scene.Move
+	moves  []diagram.Move
 	keys   keycolour.Keys
 	at     time.Duration // into those moves
 }
@@ -77,8 +78,8 @@ func (r *Replay) Animation(k Look, still bool) *Animation {
 	}
 	a.top = frameMargin + float64(lines)*captionLead + frameMargin/2
 	a.W, a.H = animationW+2*frameMargin, a.top+animationH+frameMargin
-	view := scene.View{Plan: scene.All, Options: pipeline.Options{W: animationW, H: animationH, Sizer: r.newSizer()}}
-	a.figures = func(n int) ([]draw.Shape, []scene.Move) {
+	view := scene.View{Plan: pipeline.All, Options: pipeline.Options{W: animationW, H: animationH, Sizer: r.newSizer()}}
+	a.figures = func(n int) ([]draw.Shape, []diagram.Move) {
 		diagram, moves := r.figure(n, view, k)
 		if still {
 			moves = nil
@@ -108,8 +109,8 @@ func (a *Animation) Next() (frame []draw.Shape, stays time.Duration, ok bool) {
 	}
 	a.at += animation.FrameTime
 	shapes := a.shapes
-	if ms := float64(a.at.Milliseconds()); ms < scene.Total(a.moves) {
-		shapes, stays = scene.At(a.shapes, a.moves, ms), animation.FrameTime
+	if ms := float64(a.at.Milliseconds()); ms < diagram.Total(a.moves) {
+		shapes, stays = diagram.At(a.shapes, a.moves, ms), animation.FrameTime
 	} else {
 		stays = Dwell(a.captions[n])
 		a.shapes = nil

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/text"
@@ -37,7 +38,7 @@ func open(t *testing.T, l *scenarios.Lesson, step int) *dialog {
 	d := &dialog{t: t, pace: (fastBatch + slowBatch) / 2, Screen: Screen{
 		Model:         &Model{},
 		Teller:        tell.Teller{Say: say, Lang: "en"},
-		Pipeline:      scene.View{Plan: scene.Workqueue, Text: say},
+		Pipeline:      scene.View{Plan: pipeline.Workqueue, Text: say},
 		Scripted:      true,
 		HasPlayground: true,
 	}}

@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
-	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/app"
@@ -183,7 +183,7 @@ func (p Panels) Navigation(embed bool) *dom.Node {
 		body = []*dom.Node{back}
 	case p.Pipeline != "":
 		var plans []loopplay.Option
-		for _, plan := range [...]string{scene.All, scene.FIFO, scene.Store, scene.Workqueue, scene.Heap} {
+		for _, plan := range [...]string{pipeline.All, pipeline.FIFO, pipeline.Store, pipeline.Workqueue, pipeline.Heap} {
 			plans = append(plans, loopplay.Option{Label: text.In(p.Lang, "view."+plan), Value: plan})
 		}
 		body = []*dom.Node{back, el("b", "", p.Pipeline), p.menu(text.In(p.Lang, "play.view"), loopplay.Plan, plans, p.Plan), el("small", "quiet", p.say("names")).Attr("hidden", !p.Priorities)}

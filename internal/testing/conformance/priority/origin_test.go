@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
-	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 // stands is what stands in controller-runtime's line.
@@ -42,8 +42,8 @@ func TestEachOriginIsTheLineOfControllerRuntime(t *testing.T) {
 		t.Fatal(err)
 	}
 	dir, version, _ := strings.Cut(strings.TrimSpace(string(out)), " ")
-	if version != scenarios.ControllerRuntime {
-		t.Errorf("the lines are of %s, the module is %s", scenarios.ControllerRuntime, version)
+	if version != upstream.ControllerRuntimeVersion {
+		t.Errorf("the lines are of %s, the module is %s", upstream.ControllerRuntimeVersion, version)
 	}
 	met := 0
 	for _, o := range core.Origins() {

@@ -16,6 +16,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/scenarios/versions"
 	"github.com/informerscope/informerscope/scenarios/versions/oracle"
@@ -278,7 +279,7 @@ func TestTheLessonsNameThisControllerRuntime(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := "sigs.k8s.io/controller-runtime " + scenarios.ControllerRuntime + "\n"; !strings.Contains(string(mod), want) {
+	if want := "sigs.k8s.io/controller-runtime " + upstream.ControllerRuntimeVersion + "\n"; !strings.Contains(string(mod), want) {
 		t.Errorf("go.mod does not ask for %s", strings.TrimSpace(want))
 	}
 }
