@@ -7,7 +7,7 @@
 //	return q.owed(at, before)
 //
 // Words after the op tell apart the places of one op: an event is at the place whose words all
-// hold for it, most of them first (model.Timeline.Code says which words hold). Every op has an
+// hold for it, most of them first (timeline.Timeline.Code says which words hold). Every op has an
 // anchor, and every anchor names an op; a test holds both, and that what is shown is the
 // function around it, letter by letter.
 //

@@ -31,7 +31,7 @@ const (
 // Own is the controller that a reader would write, with the slips that a story is about: one Func with all its lines behind the imports,
 // and the places where its own lines call client-go, or are called by it. An op that
 // happens inside client-go has none. The words of its anchors are those of an event, and of the
-// call that the event is part of; see model.Timeline.Own.
+// call that the event is part of; see timeline.Timeline.Own.
 func Own(with ...string) *Source {
 	s := &Source{of: map[trace.Op][]Place{}}
 	_, text, _ := strings.Cut(own, "\n)\n\n") // the imports end

@@ -114,7 +114,7 @@ func (c *Context) Palette() draw.Palette {
 	return draw.Light()
 }
 
-// PictureTheme returns the theme for still.Options that matches the palette.
+// PictureTheme returns the theme for svgwriter.Options that matches the palette.
 func (c *Context) PictureTheme() string {
 	switch pal := c.Palette(); {
 	case pal.Two():

@@ -2,8 +2,8 @@ package site
 
 import (
 	"bytes"
-	"encoding/json"
 	"compress/gzip"
+	"encoding/json"
 	"io"
 	"os"
 	"path"

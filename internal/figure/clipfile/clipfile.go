@@ -40,7 +40,7 @@ var (
 type Options struct {
 	Format     string
 	Lang       string
-	Theme      string // of still.Options
+	Theme      string // of svgwriter.Options
 	Size       Size   // the default is Wide; an HTML file then has the sizes for phones too
 	NoSentence bool
 	Tick       time.Duration // between two frames of a GIF or a WebM; the default is animation.FrameTime

@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/animation"
 )
 
-// SVG returns all steps as one animated SVG without scripts, in a theme of still.Options. A viewer that does
+// SVG returns all steps as one animated SVG without scripts, in a theme of svgwriter.Options. A viewer that does
 // not animate shows the last step. If the file would be too large, the error names the last step that fits.
 func (r *Reel) SVG(theme string) (string, error) {
 	var a animation.Animation

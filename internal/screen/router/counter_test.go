@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
-// This file is the example of a screen that ARCHITECTURE.md refers to.
+// This file is the example of a screen that docs/development/extending.md refers to.
 
 var counterPage = route.Add(route.Page{Name: "counter", Params: []string{"count"}})
 

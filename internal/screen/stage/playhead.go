@@ -35,7 +35,7 @@ type Playhead struct {
 	Playing bool
 	Speed   float64
 
-	selection loop.Selection // decides which timeline Line is; see model.Timeline.Open
+	selection loop.Selection // decides which timeline Line is; see timeline.Timeline.Open
 
 	rivals map[string]*Playhead // caches the run on other engines or queues
 	aside  *timeline.Aside      // of a rival in the playground

@@ -23,7 +23,7 @@ type Env struct {
 	// Message returns what a click on the button of an action sends. If it is nil, the buttons have no handlers.
 	Message func(action string) dom.Msg
 	// Mount returns a node that shows the drawings, in new elements if the name has changed. That starts their motion.
-	// If it is nil, Palette is not used, and the host defines the variables of still.Vars.
+	// If it is nil, Palette is not used, and the host defines the variables of svgwriter.Vars.
 	Mount   func(name string, drawings *dom.Node) *dom.Node
 	Palette draw.Palette
 	// Still turns the motion off.

@@ -22,7 +22,7 @@ const (
 	cacheVariable = "INFORMERSCOPE_CACHE"
 )
 
-// Archive returns the built web app of the running binary, in the format of package assets. If it
+// Archive returns the built web app of the running binary, in the format of package apparchive. If it
 // is not cached, Archive builds it and reports each stage to progress.
 func Archive(ctx context.Context, progress io.Writer) ([]byte, error) {
 	dir := os.Getenv(cacheVariable)

@@ -37,7 +37,7 @@ func TestReadmeNamesWhatExists(t *testing.T) {
 		}
 		cells := strings.Split(strings.TrimSpace(line), " | ")
 		named := 0
-		for _, m := range regexp.MustCompile("`([a-z]+/[^`]+)`").FindAllStringSubmatch(line, -1) {
+		for _, m := range regexp.MustCompile("`([a-z.]+/[^`]+)`").FindAllStringSubmatch(line, -1) {
 			named++
 			if _, err := os.Stat(filepath.Join("../../../core", m[1])); err != nil {
 				t.Errorf("%s: %v", cells[0], err)
