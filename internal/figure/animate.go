@@ -72,7 +72,7 @@ func (d *drafter) story(s film.Story) error {
 
 func newReel(s film.Story, from, to int, o Options) *film.Reel {
 	reel := film.NewReel(s, from, to)
-	reel.Stay, reel.Cut, reel.Tick = time.Duration(o.Seconds*float64(time.Second)), o.Cut, animation.FrameTime
+	reel.Stay, reel.Cut = time.Duration(o.Seconds*float64(time.Second)), o.Cut
 	reel.Enters = o.entersFirst
 	return reel
 }

@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/canvas/raster"
@@ -126,7 +127,7 @@ func TestRepaintedFramesLookLikeWholeOnes(t *testing.T) {
 			t.Fatal(err)
 		}
 		reel := f.Reel(1, 3, film.Look{Layout: "embed"})
-		reel.Tick = 3 * film.Tick
+		reel.Tick = 240 * time.Millisecond
 		repaint := raster.Frames(reel.W, reel.H, 1, draw.Light(), fonts)
 		for p, _, ok := reel.Next(); ok; p, _, ok = reel.Next() {
 			got, _ := repaint(p.Shapes)

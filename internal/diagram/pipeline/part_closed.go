@@ -155,7 +155,7 @@ func (d closedParts) adds() flow.Block {
 }
 
 func (d closedParts) addsText() *flow.Text {
-	if d.v.Adds > 0 || d.v.Merges > 0 {
+	if d.v.Adds > 0 {
 		perSecond := func(rate float64) string { return draw.Number(int(math.Round(rate))) }
 		return d.text("diagram.rates", "n", perSecond(d.v.Adds), "m", perSecond(d.v.Gets))
 	}

@@ -56,13 +56,13 @@ type View struct {
 	TextSize float64 // of the smallest label, px
 	Text     func(key string, args ...string) string
 
-	Base, Cap          int64    // of the exponential backoff, ns; 0 if unknown
-	Adds, Merges, Gets float64  // calls per second; 0 if unknown
-	Focus              string   // the ID of an item to outline
-	Pin                trace.ID // a key to draw however many there are
-	Recent             bool     // name the object that changed last
-	HoldsSeveral       bool     // a worker may take a key before it is done with the last one, so that is no fault
-	Branched           bool     // the keys of another branch will be drawn on top, so the heap is drawn even if unused
+	Base, Cap    int64    // of the exponential backoff, ns; 0 if unknown
+	Adds, Gets   float64  // calls per second; 0 if unknown
+	Focus        string   // the ID of an item to outline
+	Pin          trace.ID // a key to draw however many there are
+	Recent       bool     // name the object that changed last
+	HoldsSeveral bool     // a worker may take a key before it is done with the last one, so that is no fault
+	Branched     bool     // the keys of another branch will be drawn on top, so the heap is drawn even if unused
 
 	Options
 }

@@ -12,13 +12,7 @@ import (
 )
 
 // Build returns the picture of s, painted first to last.
-func Build(s *state.State, v View) []draw.Shape {
-	shapes := Draw(s, nil, v).Shapes
-	if !v.Trails || v.Prev == nil || v.Prev.Seq >= s.Seq {
-		return shapes
-	}
-	return diagram.MarkLastTrip(shapes, Trips(v.Prev, s, between(v.Prev, s), v))
-}
+func Build(s *state.State, v View) []draw.Shape { return Draw(s, nil, v).Shapes }
 
 // Draw returns the picture of s with the trips of the events that lead to it from v.Prev.
 func Draw(s *state.State, events []trace.Event, v View) diagram.Picture {
@@ -44,7 +38,7 @@ func (v View) pipeline() pipeline.View {
 	v.Options.W, v.Options.H = v.Size()
 	return pipeline.View{
 		Plan: v.Plan, TextSize: v.MinText(), Text: v.Text, Focus: v.Focus, Options: v.Options,
-		Base: d.Base, Cap: d.Cap, Adds: d.Adds, Merges: d.Merges, Gets: d.Gets, Pin: d.Pin, Recent: d.Recent, Branched: d.Ghosts,
+		Base: d.Base, Cap: d.Cap, Adds: d.Adds, Gets: d.Gets, Pin: d.Pin, Recent: d.Recent, Branched: d.Ghosts,
 		HoldsSeveral: d.HoldsSeveral,
 	}
 }

@@ -53,9 +53,8 @@ func TestAPictureOfAnotherSizeMovesAlike(t *testing.T) {
 func TestATrailCoversNoToken(t *testing.T) {
 	ways := 0
 	priorityWalks(t, 6, func(_ *sim.World, m moment) {
-		m.view.Trails = true
 		hasToken := false
-		for _, s := range Build(m.now, m.view) {
+		for _, s := range Still(m.now, m.view) {
 			hasToken = hasToken || diagram.IsBody(&s)
 			if s.Part != diagram.TrackMark || !s.Stroke.IsToken() {
 				continue

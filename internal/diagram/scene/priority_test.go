@@ -115,11 +115,11 @@ func played(t *testing.T, cfg sim.Config, script string, do func(step string, be
 func TestPicturesOfAQueueWithPrioritiesAreAsTheGoldensSay(t *testing.T) {
 	i := 0
 	see := func(name string, v scene.View, s *state.State) {
-		golden.Holds(t, filepath.Join("testdata", "priority-"+name+".txt"), draw.Lines(scene.Build(s, v)))
+		golden.Holds(t, filepath.Join("testdata", "priority-"+name+".txt"), draw.Lines(scene.Still(s, v)))
 	}
 	played(t, priorities, prioritySteps, func(step string, before, now *state.State, _ []trace.Event) {
 		i++
-		v := scene.View{Prev: before, Text: text.For("en").Text, Trails: true}
+		v := scene.View{Prev: before, Text: text.For("en").Text}
 		switch i {
 		case 2:
 			see("one", v, now)

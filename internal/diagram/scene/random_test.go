@@ -52,9 +52,9 @@ func TestAnyStateHasAPicture(t *testing.T) {
 		for _, lang := range sweep.InTurn(text.Langs(), int(seed)) {
 			for layout := scene.Wide; layout <= scene.Live; layout++ {
 				for _, part := range []string{pipeline.Workqueue, pipeline.All, pipeline.Heap, pipeline.Tree, pipeline.Store, pipeline.FIFO} {
-					v := scene.View{Layout: layout, Plan: part, Prev: p.prev, Text: text.For(lang).Text, Trails: true}
+					v := scene.View{Layout: layout, Plan: part, Prev: p.prev, Text: text.For(lang).Text}
 					w, _ := v.Size()
-					for _, s := range scene.Build(p.s, v) {
+					for _, s := range scene.Still(p.s, v) {
 						x0, y0, x1, y1 := s.Bounds()
 						if math.IsNaN(x0 + y0 + x1 + y1) {
 							t.Fatalf("seed %d layout %d %s: %v has no place", seed, layout, part, s)

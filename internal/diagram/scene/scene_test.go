@@ -128,17 +128,11 @@ func TestTrailsShowWhereTheKeyCameFrom(t *testing.T) {
 	p := s02()
 	v := scene.View{Prev: p.steps[1]}
 	moves := scene.Trips(p.steps[1], p.steps[2], p.rec.Since(p.steps[1].Seq + 1)[:p.steps[2].Seq-p.steps[1].Seq], v)
-	want := draw.Lines(diagram.MarkLastTrip(scene.Build(p.steps[2], v), moves))
-	v.Trails = true
-	got := draw.Lines(scene.Build(p.steps[2], v))
-	if got != want {
-		t.Errorf("Build with Trails differs from Trail of Moves\n%s", firstDiff(got, want))
-	}
 	token := shapeOf(scene.Build(p.steps[2], v), "key:a")
 	start := firstTrip(t, moves, 1).Path[0]
 	isWay := func(s draw.Shape) bool { return s.Kind == draw.Path && s.Stroke == token.Fill && s.Segs[0] == start }
-	if !slices.ContainsFunc(scene.Build(p.steps[2], v), isWay) {
-		t.Errorf("Build with Trails marks no way from %v", start)
+	if !slices.ContainsFunc(scene.Still(p.steps[2], v), isWay) {
+		t.Errorf("the still marks no way from %v", start)
 	}
 }
 

@@ -41,10 +41,7 @@ type View struct {
 	// Prev is the state before this step; it gives ghosts, "was n1", and what is new.
 	Prev *state.State
 	// Began is when the step before ended, ns, where that was after its last event.
-	Began int64
-	// Trails draws where the things of this step came from, and their ways: for stills and
-	// reduced motion. It needs Prev, whose events to State must still be recorded.
-	Trails bool
+	Began  int64
 	Detail Detail
 	// Subject names the parts that get their detail first, as in scenarios.Item. "" selects what happened.
 	Subject string
@@ -56,7 +53,7 @@ type View struct {
 type Detail struct {
 	Base, Cap int64 // of the exponential limiter, ns; 0 is 5 ms and 1000 s
 	// Rates of the last seconds, per second; live only.
-	Adds, Merges, Gets float64
+	Adds, Gets float64
 	// Pin is a key to find among many, its trace id; 0 is none.
 	Pin trace.ID
 	// Asked says that a question stands before the next step: what would answer it is left out.

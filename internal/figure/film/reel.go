@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/figure/codefigure"
 	"github.com/informerscope/informerscope/internal/story/timeline"
 	"github.com/informerscope/informerscope/internal/text"
@@ -61,7 +62,7 @@ type Reel struct {
 	Cut bool
 	// Enters also draws what moves to the first step.
 	Enters bool
-	// Tick is how long each picture of a motion stays; 0 is the constant Tick.
+	// Tick is how long each picture of a motion stays; 0 is animation.FrameTime.
 	Tick time.Duration
 
 	of      Story
@@ -123,10 +124,6 @@ func NewReel(of Story, from, to int) *Reel {
 // reelEdge is the room around a picture of a reel.
 const reelEdge = 8.
 
-// Tick is how long each picture stays in which something moves: a GIF counts hundredths of a second, and many
-// programs show none for less than two.
-const Tick = 80 * time.Millisecond
-
 // Len is how many steps the reel has.
 func (r *Reel) Len() int { return len(r.said) }
 
@@ -155,7 +152,7 @@ func (r *Reel) Next() (p Picture, stays time.Duration, ok bool) {
 	return r.picture(s, s.still), s.stay, true
 }
 
-func (r *Reel) tick() time.Duration { return cmp.Or(r.Tick, Tick) }
+func (r *Reel) tick() time.Duration { return cmp.Or(r.Tick, animation.FrameTime) }
 
 // shots returns the shots of step n.
 func (r *Reel) shots(n int) []shot {

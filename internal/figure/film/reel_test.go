@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -64,8 +65,8 @@ func TestAReelMovesFromStepToStep(t *testing.T) {
 	far := 0.
 	for i := 1; i < last; i++ {
 		was, is := moving[i-1], moving[i]
-		if is.stays != film.Tick || is.drawn != 1 || is.y < was.y-1 || is.y > still[1].y+1 {
-			t.Errorf("picture %d is %+v after %+v, want %v, nearer to %+v", i, is, was, film.Tick, still[1])
+		if is.stays != animation.FrameTime || is.drawn != 1 || is.y < was.y-1 || is.y > still[1].y+1 {
+			t.Errorf("picture %d is %+v after %+v, want %v, nearer to %+v", i, is, was, animation.FrameTime, still[1])
 		}
 		far = max(far, is.y-was.y)
 	}

@@ -2,7 +2,6 @@ package export
 
 import (
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/figure/catalog"
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
@@ -54,7 +53,6 @@ func (f *Figure) Steps() int { return f.film.Last() - catalog.FirstStep + 1 }
 // Animation returns the frames of all steps.
 func (f *Figure) Animation() *film.Reel {
 	reel := f.film.Reel(catalog.FirstStep, f.film.Last(), film.Look{Lang: f.look.Lang, Layout: figure.PhoneLayout})
-	reel.Tick = animation.FrameTime
 	return reel
 }
 

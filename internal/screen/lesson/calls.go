@@ -94,7 +94,7 @@ func (tn *Turns) pressCaption() string {
 	m := tn.Here()
 	t.Narrow = true
 	if ops := tn.CallsFigure().CaptionOps(tn.Head().Events()); ops != nil {
-		m.Only = &ops
+		m.Only = ops
 	}
 	t.Say = calls.Wording(t.Say)
 	return t.Caption(m)

@@ -29,7 +29,7 @@ func viewTrace(t *testing.T, data string, steps int) {
 	for n := max(line.Last()-steps+1, 0); n <= line.Last(); n++ {
 		s := line.At(n)
 		for _, plan := range scene.Plans {
-			if len(scene.Build(s, scene.View{Plan: plan, Text: say, Now: s.At, Prev: line.At(n - 1), Trails: true})) == 0 {
+			if len(scene.Draw(s, line.Events(n), scene.View{Plan: plan, Text: say, Now: s.At, Prev: line.At(n - 1)}).Still()) == 0 {
 				t.Errorf("step %d has no %s diagram", n, plan)
 			}
 		}
@@ -109,8 +109,8 @@ func TestOpeningATraceNeedsLinearMemory(t *testing.T) {
 func TestDrawingAnEarlyStepIgnoresLaterEvents(t *testing.T) {
 	cost := func(steps int) uint64 {
 		line := stage.NewTrace(repeatedOp(trace.LimitForget, steps)).Line
-		s, view := line.At(2), scene.View{Text: text.For("en").Text, Prev: line.At(1), Trails: true}
-		return allocatedBy(func() { scene.Build(s, view) })
+		s, view := line.At(2), scene.View{Text: text.For("en").Text, Prev: line.At(1)}
+		return allocatedBy(func() { scene.Draw(s, line.Events(2), view).Still() })
 	}
 	if short, long := cost(10), cost(50_000); long > 2*short {
 		t.Errorf("step 2 allocates %d bytes in a long trace and %d in a short one", long, short)

@@ -27,7 +27,7 @@ func BenchmarkStepThroughAnImport(b *testing.B) {
 				for n := 1; n <= 16; n++ {
 					before, s := line.At(n-1), line.At(n)
 					for _, plan := range scene.Plans {
-						scene.Build(s, scene.View{Plan: plan, Text: teller.Say, Prev: before, Trails: true})
+						scene.Draw(s, line.Events(n), scene.View{Plan: plan, Text: teller.Say, Prev: before}).Still()
 					}
 					teller.Tale(tell.Moment{Line: line, Step: n, State: s})
 					teller.Changes(before, s)

@@ -110,7 +110,7 @@ func (t Teller) telling(m Moment) (all []told, best int) {
 			w = min(w, leastTold-1)
 		}
 		switch {
-		case m.Only != nil && !slices.Contains(*m.Only, e.Op):
+		case m.Only != nil && !slices.Contains(m.Only, e.Op):
 		case m.Only != nil, w >= leastTold:
 			t := told{Event: e, how: m.State.Recorder().Case(e)}
 			if len(all) >= mostKept {

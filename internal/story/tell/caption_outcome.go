@@ -44,7 +44,7 @@ func (t Teller) outcomeCaption(m Moment) string {
 	summary := t.routineSentences(m.State, work)
 	switch {
 	case others != nil:
-		m.Only = &others
+		m.Only = others
 		return t.mainEventFirst(m, summary)
 	case summary != nil:
 		summary[0] = "**" + summary[0] + "**"

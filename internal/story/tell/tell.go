@@ -29,8 +29,8 @@ type Moment struct {
 	Live   bool           // of a cluster that goes on by itself
 	Figure bool           // the caption starts with the step's outcome, as it does in a short scenario
 
-	// Only limits a caption to some ops, however small. nil tells the most important. The pointer keeps Moment comparable.
-	Only *[]trace.Op
+	// Only limits a caption to some ops, however small. nil tells the most important.
+	Only []trace.Op
 }
 
 // newest is the last step that may be told of: live, a reader who looks back knows what came since.

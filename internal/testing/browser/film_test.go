@@ -72,7 +72,6 @@ func reel(t *testing.T, from, to int, cut bool) (pictures []image.Image, stays [
 	}
 	pal := svgwriter.Palette("light")
 	r := f.Reel(from, to, film.Look{Lang: "en"})
-	r.Tick = animation.FrameTime
 	for r.Cut = cut; ; {
 		p, stay, ok := r.Next()
 		if !ok {
