@@ -11,7 +11,6 @@ import (
 // view is what a shape's triangles depend on, besides the shape and the atlas.
 type view struct {
 	pal           draw.Palette
-	suited        bool    // the shapes are already a result of pal.Suit
 	scale, dx, dy float64 // a point x of a shape stands at x*scale+dx
 }
 
@@ -72,10 +71,7 @@ func (c *cutter) stamp(s *draw.Shape) stamp {
 }
 
 func (c *cutter) cut(s draw.Shape) *triangles {
-	shapes := []draw.Shape{s}
-	if !c.suited {
-		shapes = c.pal.Suit(shapes)
-	}
+	shapes := c.pal.Suit([]draw.Shape{s})
 	const far = math.MaxFloat32
 	t := &triangles{left: far, top: far, right: -far, bottom: -far}
 	for _, b := range c.mesh.build(shapes, c.pal, c.scale, c.dx, c.dy, c.labels) {

@@ -1,7 +1,7 @@
 // Package painter paints shapes with Ebitengine inside one element of a page.
 //
 // Start hosts Ebitengine, which wants the whole document for itself, in the stage element
-// alone; Show keeps a list of shapes and paints it once. Between two calls of Show nothing
+// alone; ShowFrame keeps a list of shapes and paints it once. Between two calls of ShowFrame nothing
 // is drawn, however long that takes, and no animation frame is asked for (build/webapp/patch.go).
 //
 // Shapes become triangles here (mesh.go): every edge has a fringe of one device pixel in

@@ -32,7 +32,7 @@ type Painter struct {
 
 var painter *Painter // Ebitengine runs once in a page
 
-// Start hosts Ebitengine in stage and returns its painter; nothing is painted before Show.
+// Start hosts Ebitengine in stage and returns its painter; nothing is painted before ShowFrame.
 // The error says that the browser has no WebGL 2, cannot read a canvas, or that its context was lost before.
 // A later call moves the picture to another stage.
 func Start(stage js.Value) (*Painter, error) {
@@ -68,16 +68,9 @@ func Start(stage js.Value) (*Painter, error) {
 
 var errLost = errors.New("graph: the WebGL context was lost; reload the page to paint again")
 
-// Show paints shapes once, in the colours of pal: a point x of a shape stands at
-// x*scale+dx CSS pixels from the stage's left side, y likewise from its top. The list
-// must not be changed until the next Show.
-func (p *Painter) Show(shapes []draw.Shape, pal draw.Palette, scale, dx, dy float64) {
-	p.frame = diagram.Frame{Shapes: shapes}
-	p.view = view{pal: pal, suited: true, scale: scale, dx: dx, dy: dy}
-	p.repaint()
-}
-
-// ShowFrame is like Show of pal.Suit(f.Shapes), but it reads the resting shapes only if they can have changed.
+// ShowFrame paints pal.Suit(f.Shapes) once, in the colours of pal: a point x of a shape stands at
+// x*scale+dx CSS pixels from the stage's left side, y likewise from its top. The shapes must not be
+// changed until the next call. It reads the resting shapes only if they can have changed.
 func (p *Painter) ShowFrame(f diagram.Frame, pal draw.Palette, scale, dx, dy float64) {
 	p.frame = f
 	p.view = view{pal: pal, scale: scale, dx: dx, dy: dy}
@@ -132,7 +125,7 @@ func (p *Painter) repaint() {
 	}
 }
 
-// Update implements ebiten.Game. All change comes through Show.
+// Update implements ebiten.Game. All change comes through ShowFrame.
 func (p *Painter) Update() error { return nil }
 
 // Layout implements ebiten.Game.
