@@ -28,7 +28,6 @@ type Live struct {
 	Loading        int    // the objects in the list that was requested last; 0 if that is unknown
 
 	Workers int
-	Growing bool // the queue is longer than it was ten seconds ago
 }
 
 // Where is which cluster is watched.
@@ -108,8 +107,6 @@ func (l Live) News() (key string, news Saying) {
 	n := strconv.Itoa(len(s.Queue))
 	long := len(s.Queue) > 3*max(l.Workers, 1)
 	switch {
-	case long && l.Growing:
-		return say("live.behind", "workers", strconv.Itoa(l.Workers), "n", n)
 	case long:
 		return say("live.draining", "workers", strconv.Itoa(l.Workers), "n", n)
 	case slow.Busy:

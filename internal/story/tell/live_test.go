@@ -132,7 +132,6 @@ func TestTheNewsIsWhatIsMostInTheWay(t *testing.T) {
 		{Live{Ready: true, State: quiet, Down: Verbatim("It is away."), DownAt: at}, "live.stale", "**Showing stale data from 10:00:00.** It is away."},
 		{Live{Ready: true, State: syncing}, "live.syncing", "**Loading the initial list.** The reflector is watching."},
 		{Live{Ready: true, State: closed}, "live.closed", "**The watch is closed.** The reflector is backing off. The cache keeps its objects."},
-		{Live{Ready: true, State: long, Workers: 2, Growing: true}, "live.behind", "**The queue has 7 keys.** Keys arrive faster than the simulated workers (2) can reconcile them."},
 		{Live{Ready: true, State: long, Workers: 2}, "live.draining", "**The queue has 7 keys** and is shrinking as the simulated workers (2) reconcile the keys."},
 		{Live{Ready: true, State: long, Workers: 3}, "live.queued", "**7 keys are in the queue.** No worker has taken any of them yet."},
 		{Live{Ready: true, State: fold("Add a"), Workers: 1}, "live.queued", "**`a` is in the queue.** No worker has taken it yet."},
@@ -172,7 +171,7 @@ func TestTheNewsIsWhatIsMostInTheWay(t *testing.T) {
 func TestLiveIsNeverSilentForLong(t *testing.T) {
 	quiet := played(t, "atomic", "").Head()
 	long := played(t, "atomic", "Add a; Add b; Add c; Add d; Add e; Add f; Add g").Head()
-	all := []Live{{Ready: true, State: quiet}, {Ready: true, State: long}, {Ready: true, State: long, Growing: true}, {Ready: true, State: long, Workers: 9},
+	all := []Live{{Ready: true, State: quiet}, {Ready: true, State: long}, {Ready: true, State: long, Workers: 9},
 		{Ready: true, State: quiet, Down: Verbatim("It is away.")}, {Ready: true, TooMany: 5001}}
 	for seed := range uint64(40) {
 		rnd := rand.New(rand.NewPCG(seed, 1))

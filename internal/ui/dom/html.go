@@ -51,15 +51,12 @@ func Wbr() *Node      { return Elem("wbr") }
 
 // These methods set the attribute of the same name. Use [Node.Attr] for any other.
 
-func (e *Node) Accept(v string) *Node      { return e.Attr("accept", v) }
-func (e *Node) Alt(v string) *Node         { return e.Attr("alt", v) }
 func (e *Node) ColSpan(v int) *Node        { return e.Attr("colspan", v) }
 func (e *Node) Disabled(v bool) *Node      { return e.Attr("disabled", v) }
 func (e *Node) For(v string) *Node         { return e.Attr("for", v) }
 func (e *Node) Hidden(v bool) *Node        { return e.Attr("hidden", v) }
 func (e *Node) Href(v string) *Node        { return e.Attr("href", v) }
 func (e *Node) ID(v string) *Node          { return e.Attr("id", v) }
-func (e *Node) Label(v string) *Node       { return e.Attr("label", v) }
 func (e *Node) Lang(v string) *Node        { return e.Attr("lang", v) }
 func (e *Node) List(v string) *Node        { return e.Attr("list", v) }
 func (e *Node) Max(v any) *Node            { return e.Attr("max", v) }

@@ -16,7 +16,7 @@ func TestAttributes(t *testing.T) {
 		"the last value counts":     {Div().Hidden(true).Hidden(false).ID("a").ID("b"), map[string]string{"id": "b"}},
 		"others keep false":         {Input().Aria("pressed", false).Spellcheck(false), map[string]string{"aria-pressed": "false", "spellcheck": "false"}},
 		"empty title and class":     {Div().Title("").Class("").Attr("class", ""), map[string]string{}},
-		"empty alt and value":       {Input().Alt("").Value(""), map[string]string{"alt": "", "value": ""}},
+		"empty alt and value":       {Input().Attr("alt", "").Value(""), map[string]string{"alt": "", "value": ""}},
 		"classes and styles add up": {Div().Class("a").Class("").Class("b").Style("top", "0").Style("left", "0"), map[string]string{"class": "a b", "style": "top:0;left:0"}},
 		"numbers":                   {Input().Min(0).Step(0.05), map[string]string{"min": "0", "step": "0.05"}},
 		"a textarea's text":         {Textarea().Text("a"), map[string]string{"value": "a"}},
