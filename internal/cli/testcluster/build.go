@@ -15,6 +15,8 @@ import (
 	"runtime"
 	"strings"
 	"time"
+
+	"github.com/gofrs/flock"
 )
 
 const (
@@ -177,6 +179,9 @@ func fill(ctx context.Context, dir string, log io.Writer, compile func(into stri
 	if built(dir) {
 		return nil
 	}
+	if runtime.GOOS != "linux" && runtime.GOOS != "darwin" { // nobody has tried another system
+		return errors.New("testcluster: a test cluster needs Linux or macOS")
+	}
 	if err := os.MkdirAll(filepath.Dir(dir), 0o755); err != nil {
 		return fmt.Errorf("testcluster: %w", err)
 	}
@@ -215,29 +220,19 @@ func fill(ctx context.Context, dir string, log io.Writer, compile func(into stri
 
 // lock waits until this program alone holds the file at path. waiting is called once if another holds it.
 func lock(ctx context.Context, path string, waiting func()) (unlock func(), err error) {
-	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o644)
-	if err != nil {
-		return nil, fmt.Errorf("testcluster: %w", err)
+	file := flock.New(path, flock.SetFlag(os.O_CREATE|os.O_RDWR), flock.SetPermissions(0o644))
+	isLocked, err := file.TryLock()
+	if err == nil && !isLocked {
+		waiting()
+		_, err = file.TryLockContext(ctx, lockRetryEvery)
 	}
-	for told := false; ; told = true {
-		ok, err := tryLock(f)
-		if err != nil {
-			f.Close()
-			return nil, fmt.Errorf("testcluster: lock %s: %w", path, err)
-		}
-		if ok {
-			return func() { f.Close() }, nil
-		}
-		if !told {
-			waiting()
-		}
-		select {
-		case <-ctx.Done():
-			f.Close()
-			return nil, fmt.Errorf("testcluster: waiting for another program's build: %w", context.Cause(ctx))
-		case <-time.After(lockRetryEvery):
-		}
+	switch {
+	case err == nil:
+		return func() { file.Close() }, nil
+	case ctx.Err() != nil:
+		return nil, fmt.Errorf("testcluster: waiting for another program's build: %w", context.Cause(ctx))
 	}
+	return nil, fmt.Errorf("testcluster: lock %s: %w", path, err)
 }
 
 // compile builds the programs one after the other: together they would need twice the memory (2.4 GiB).
