@@ -15,10 +15,10 @@ bench-hooks: ## measure the cost of recording a reconcile and an update
 bench-hot-loop: ## measure the CPU time, file size and build time of recording a small operator on a real API server
 	$(GO) test -tags trials -run '^$$' -bench 'HotLoop|Rebuild' -benchtime 5x ./internal/cli/runcmd
 
-bench-release: ## compare the CPU time of recording a manager, and of analyze, with the binary RELEASE
-	@test -x "$(RELEASE)" || { echo "Set RELEASE to the informerscope binary of a release."; exit 2; }
-	$(GO) test -tags trials -run '^$$' -bench RecordingBesideARelease -benchtime 15x -timeout 30m ./internal/cli/runcmd -release "$(abspath $(RELEASE))"
-	$(GO) test -tags bench -run '^$$' -bench AnalyzeBesideARelease -benchtime 5x ./internal/cli/analyze -release "$(abspath $(RELEASE))"
+bench-release: ## compare the CPU time of recording a manager, and of analyze, with the binary INFORMERSCOPE_BASELINE
+	@test -x "$(INFORMERSCOPE_BASELINE)" || { echo "Set INFORMERSCOPE_BASELINE to the absolute path of an earlier informerscope."; exit 2; }
+	$(GO) test -tags trials -run '^$$' -bench RecordingBesideARelease -benchtime 15x -timeout 30m ./internal/cli/runcmd
+	$(GO) test -tags bench -run '^$$' -bench AnalyzeBesideARelease -benchtime 5x ./internal/cli/analyze
 
 bench-fakes: ## compare the CPU time of the fake-client tests in the directory SUITE, recorded and plain
 	@test -d "$(SUITE)" || { echo "Set SUITE to the directory of a package with fake-client tests."; exit 2; }

@@ -9,6 +9,6 @@ trial-watch: ## watch the example operator, a shell loop, API server faults and 
 	$(TRIAL) -run 'TestWatch|TestServeDiagnoses' ./internal/testing/trials
 
 .PHONY: bench-masking
-bench-masking: command ## compare the CPU time and memory of watch -o, record and serve --public with the binary RELEASE
-	@test -x "$(RELEASE)" || { echo "Set RELEASE to the informerscope binary of a release."; exit 2; }
-	$(GO) test -tags bench -count=1 -v -timeout 30m -run BenchMasking ./internal/cli/command -informerscope "$(CURDIR)/$(COMMAND)" -release "$(abspath $(RELEASE))"
+bench-masking: command ## compare the CPU time and memory of watch -o, record and serve --public with the binary INFORMERSCOPE_BASELINE
+	@test -x "$(INFORMERSCOPE_BASELINE)" || { echo "Set INFORMERSCOPE_BASELINE to the absolute path of an earlier informerscope."; exit 2; }
+	$(GO) test -tags bench -count=1 -v -timeout 30m -run BenchMasking ./internal/cli/command -informerscope "$(CURDIR)/$(COMMAND)"

@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/testing/baseline"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 
@@ -27,7 +28,7 @@ func BenchmarkCommandsBesideARelease(b *testing.B) {
 	}
 	// Resident memory includes the pages of the binary, and Linux maps more of one that was just linked.
 	programs := []string{filepath.Join(dir, "release"), filepath.Join(dir, "current")}
-	for i, from := range []string{*release, current} {
+	for i, from := range []string{baseline.Command(), current} {
 		if out, err := exec.Command("cp", from, programs[i]).CombinedOutput(); err != nil {
 			b.Fatalf("%v: %s", err, out)
 		}

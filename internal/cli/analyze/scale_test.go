@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/testing/baseline"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 
@@ -48,10 +49,7 @@ func BenchmarkAnalyzeScaling(b *testing.B) {
 	b.ReportMetric(wall[1]/wall[0], "wall-ratio")
 }
 
-var (
-	release   = flag.String("release", "", "the informerscope binary of a release to compare with")
-	recording = flag.String("recording", "", "a recording that the release can read (default: a synthetic one)")
-)
+var recording = flag.String("recording", "", "a recording that the release can read (default: a synthetic one)")
 
 // BenchmarkAnalyzeBesideARelease compares the CPU time of analyze --json with that of a release. The
 // target is a ratio of at most 1.05.
@@ -62,7 +60,7 @@ func BenchmarkAnalyzeBesideARelease(b *testing.B) {
 	}
 	var cpu [2]float64
 	for b.Loop() {
-		for i, program := range []string{*release, current} {
+		for i, program := range []string{baseline.Command(), current} {
 			cmd := exec.Command(program, "analyze", file, "--json")
 			if err := cmd.Run(); err != nil {
 				b.Fatalf("%s: %v", program, err)
@@ -76,9 +74,7 @@ func BenchmarkAnalyzeBesideARelease(b *testing.B) {
 
 // buildBesideRelease returns the binary of this checkout.
 func buildBesideRelease(b *testing.B) string {
-	if *release == "" {
-		b.Skip("set -release")
-	}
+	baseline.Require(b)
 	current := filepath.Join(b.TempDir(), "informerscope")
 	if out, err := exec.Command("go", "build", "-o", current, "../../../cmd/informerscope").CombinedOutput(); err != nil {
 		b.Fatalf("%v: %s", err, out)

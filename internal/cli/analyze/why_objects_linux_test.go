@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/testing/baseline"
 )
 
 // writeDump writes about size bytes: ReplicaSets, and then their Pods, of which a tenth are Pending. The items have
@@ -92,9 +94,9 @@ func BenchmarkWhyLargeDump(b *testing.B) {
 // BenchmarkWhyAgainstBaseline compares the CPU time of the programs in INFORMERSCOPE_BINARY and INFORMERSCOPE_BASELINE.
 // They take turns on a dump of 10 MB, with a question about one object and with the overview. The target is 1.05.
 func BenchmarkWhyAgainstBaseline(b *testing.B) {
-	binaries := [2]string{os.Getenv("INFORMERSCOPE_BASELINE"), os.Getenv("INFORMERSCOPE_BINARY")}
-	if binaries[0] == "" || binaries[1] == "" {
-		b.Skip("set INFORMERSCOPE_BASELINE and INFORMERSCOPE_BINARY")
+	binaries := [2]string{baseline.Require(b), os.Getenv("INFORMERSCOPE_BINARY")}
+	if binaries[1] == "" {
+		b.Skip("set INFORMERSCOPE_BINARY")
 	}
 	path := filepath.Join(b.TempDir(), "dump.json")
 	writeDump(b, path, 10e6, 10)

@@ -20,12 +20,11 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/testing/baseline"
 )
 
-var (
-	measured = flag.String("informerscope", "", "the binary to measure")
-	release  = flag.String("release", "", "the binary of a release to compare with")
-)
+var measured = flag.String("informerscope", "", "the binary to measure")
 
 // busyPod returns a version of one of 500 Pods of 4 kB. Each has three credentials, of which one is its own.
 func busyPod(version int) string {
@@ -106,12 +105,12 @@ func usageOf(t *testing.T, program, line string, events int) (cpu time.Duration,
 }
 
 func TestBenchMaskingBesideARelease(t *testing.T) {
-	if *measured == "" || *release == "" {
-		t.Skip("set -informerscope and -release")
+	if *measured == "" {
+		t.Skip("set -informerscope")
 	}
 	const events, rounds = 6000, 5
 	// How a binary was written changes how much of it is resident, so both are copied in the same way.
-	programs := []string{*release, *measured}
+	programs := []string{baseline.Require(t), *measured}
 	for i, original := range programs {
 		programs[i] = filepath.Join(t.TempDir(), "informerscope")
 		if err := os.WriteFile(programs[i], []byte(readText(t, original)), 0o700); err != nil {

@@ -10,6 +10,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/testing/baseline"
 )
 
 // postWith returns a post with different interactive figures.
@@ -79,9 +81,9 @@ func BenchmarkWatchMemory(b *testing.B) {
 // BenchmarkAgainstBaseline renders new posts into empty folders with two commands. INFORMERSCOPE_BASELINE names that of
 // release 2f4f3834, and INFORMERSCOPE_BINARY that of this checkout. The target is at most 0.33 for each ratio.
 func BenchmarkAgainstBaseline(b *testing.B) {
-	baseline, current := os.Getenv("INFORMERSCOPE_BASELINE"), os.Getenv("INFORMERSCOPE_BINARY")
-	if baseline == "" || current == "" {
-		b.Skip("set INFORMERSCOPE_BASELINE and INFORMERSCOPE_BINARY")
+	earlier, current := baseline.Require(b), os.Getenv("INFORMERSCOPE_BINARY")
+	if current == "" {
+		b.Skip("set INFORMERSCOPE_BINARY")
 	}
 	var gallery string
 	for id := range strings.FieldsSeq("list-watch deltafifo indexer listeners workqueue delaying-queue rate-limiting-queue factory") {
@@ -91,7 +93,7 @@ func BenchmarkAgainstBaseline(b *testing.B) {
 		b.Run(name, func(b *testing.B) {
 			var took [2]time.Duration
 			for b.Loop() {
-				for i, command := range []string{baseline, current} {
+				for i, command := range []string{earlier, current} {
 					cmd := exec.Command(command, "render", "post.md", "-o", "out/")
 					cmd.Dir = b.TempDir()
 					put(b, filepath.Join(cmd.Dir, "post.md"), post)

@@ -5,7 +5,6 @@ package runcmd
 import (
 	"flag"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -14,6 +13,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/cli/testcluster"
+	"github.com/informerscope/informerscope/internal/testing/baseline"
 )
 
 func median(values []float64) float64 { return slices.Sorted(slices.Values(values))[len(values)/2] }
@@ -58,16 +58,12 @@ func BenchmarkHotLoop(b *testing.B) {
 	b.ReportMetric(median(lines.size)/median(on.size), "size-ratio")
 }
 
-var releaseBinary = flag.String("release", os.Getenv("INFORMERSCOPE_BASELINE"), "the informerscope binary of a release, for BenchmarkRecordingBesideARelease")
-
 // BenchmarkRecordingBesideARelease compares the CPU time of a recorded manager with that of the same manager
 // when a release records it. The target is a ratio of at most 1.05.
 func BenchmarkRecordingBesideARelease(b *testing.B) {
-	if *releaseBinary == "" {
-		b.Skip("set -release or INFORMERSCOPE_BASELINE")
-	}
+	earlier := baseline.Require(b)
 	p := pinned(b).with("hotloop")
-	p.do(*releaseBinary, "build", "--", "-o", "released", "./hotloop")
+	p.do(earlier, "build", "--", "-o", "released", "./hotloop")
 	p.do("informerscope", "build", "--", "-o", "current", "./hotloop")
 	cluster, err := testcluster.Start(b.Context(), testcluster.Options{})
 	p.must(err)

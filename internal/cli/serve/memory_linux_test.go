@@ -13,6 +13,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/testing/baseline"
 )
 
 // BenchmarkPeakRSS measures a server process that caches 8 kB pods and sends all of them to a
@@ -22,7 +24,7 @@ import (
 // web app. If INFORMERSCOPE_BASELINE names a build of f850b58, that is measured too, and the
 // benchmark fails above 40% of its peak.
 func BenchmarkPeakRSS(b *testing.B) {
-	binary, baseline := cmp.Or(os.Getenv("INFORMERSCOPE_BINARY"), os.Args[0]), os.Getenv("INFORMERSCOPE_BASELINE")
+	binary, earlier := cmp.Or(os.Getenv("INFORMERSCOPE_BINARY"), os.Args[0]), baseline.Command()
 	for _, pods := range []int{20_000, 50_000} {
 		b.Run(fmt.Sprint("pods=", pods), func(b *testing.B) {
 			var peak float64
@@ -30,10 +32,10 @@ func BenchmarkPeakRSS(b *testing.B) {
 				peak = max(peak, peakRSS(b, binary, pods))
 			}
 			b.ReportMetric(peak, "MB")
-			if baseline == "" || pods != 20_000 {
+			if earlier == "" || pods != 20_000 {
 				return
 			}
-			before := peakRSS(b, baseline, pods)
+			before := peakRSS(b, earlier, pods)
 			b.ReportMetric(before, "baseline-MB")
 			if peak > 0.4*before {
 				b.Errorf("peak RSS is %.0f MB, want at most 40%% of %.0f MB", peak, before)

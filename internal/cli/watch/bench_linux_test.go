@@ -11,12 +11,13 @@ import (
 	"strconv"
 	"testing"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/testing/baseline"
 )
 
 var (
 	binary  = flag.String("informerscope", "informerscope", "the binary to measure")
 	kubectl = flag.String("kubectl", "kubectl", "the kubectl to compare with")
-	release = flag.String("release", "", "the informerscope binary of a release to compare with")
 )
 
 // usage is what one process needed.
@@ -80,12 +81,10 @@ func TestBenchWatch(t *testing.T) {
 }
 
 func TestBenchWatchBesideARelease(t *testing.T) {
-	if *release == "" {
-		t.Skip("set -release")
-	}
+	released := baseline.Require(t)
 	var cpu, memory [2]float64
 	for range 5 {
-		for i, program := range []string{*release, *binary} {
+		for i, program := range []string{released, *binary} {
 			u := measure(t, 0, 10_000, 1000, program, "watch", "configmaps", "--serve=false")
 			cpu[i] += u.cpu.Seconds()
 			memory[i] += u.memoryMB

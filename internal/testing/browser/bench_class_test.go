@@ -19,6 +19,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/coder/websocket"
 
+	"github.com/informerscope/informerscope/internal/testing/baseline"
 	"github.com/informerscope/informerscope/server/room"
 )
 
@@ -107,10 +108,7 @@ func (c *timedClass) percentile(p int) time.Duration {
 // A step of a plan with 40 stops reaches 200 attendees within 1.2 times the time of release 2f4f3834, which plays the
 // same lessons from a built-in plan. INFORMERSCOPE_BASELINE names a binary in a built checkout of that release.
 func TestAStepOfAPlanArrivesAsSoonAsInTheBaseline(t *testing.T) {
-	baseline := os.Getenv("INFORMERSCOPE_BASELINE")
-	if baseline == "" {
-		t.Skip("set INFORMERSCOPE_BASELINE")
-	}
+	earlier := baseline.Require(t)
 	stop := func(n int, block string) string {
 		return fmt.Sprintf("## Stop %d\n\n```informerscope\n%s\n```\n\n%s\n\n", n, block, strings.Repeat("A note. ", 100))
 	}
@@ -130,8 +128,8 @@ func TestAStepOfAPlanArrivesAsSoonAsInTheBaseline(t *testing.T) {
 		connect(t, origin, `{"v":1,"type":"speak","code":"ABC234","lead":"`+secret+`"}`, func(room.View) {})
 		return newTimedClass(t, links["present"])
 	}
-	cmd := exec.Command(baseline, "serve", "--demo", "--class", "--class-code", "ABC234", "--listen", "127.0.0.1:0")
-	cmd.Dir = filepath.Dir(baseline)
+	cmd := exec.Command(earlier, "serve", "--demo", "--class", "--class-code", "ABC234", "--listen", "127.0.0.1:0")
+	cmd.Dir = filepath.Dir(earlier)
 	before := newTimedClass(t, strings.Fields(startCommand(t, cmd))[1]+"&p=lesson&s=first-light&of=informer")
 	now, withOwn := withPlan(lessons.String()), withPlan(own.String())
 	// The baseline's plan has an exercise after its third lesson.

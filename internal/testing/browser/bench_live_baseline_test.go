@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/testing/baseline"
 )
 
 // The Live view needs half the script time of release 7d711ee1. INFORMERSCOPE_BASELINE names a binary in a
@@ -16,9 +18,9 @@ import (
 // demo cluster at the same time, because each demo has a workload of its own. The baseline has no
 // continuous motion, so both run without.
 func TestLiveIsCheaperThanTheBaseline(t *testing.T) {
-	baseline, current := os.Getenv("INFORMERSCOPE_BASELINE"), os.Getenv("INFORMERSCOPE_BINARY")
-	if baseline == "" || current == "" {
-		t.Skip("set INFORMERSCOPE_BASELINE and INFORMERSCOPE_BINARY")
+	earlier, current := baseline.Require(t), os.Getenv("INFORMERSCOPE_BINARY")
+	if current == "" {
+		t.Skip("set INFORMERSCOPE_BINARY")
 	}
 	serve := func(binary, dir string, args ...string) string {
 		cmd := exec.Command(binary, append([]string{"serve", "--listen", "127.0.0.1:0", "--public"}, args...)...)
@@ -28,7 +30,7 @@ func TestLiveIsCheaperThanTheBaseline(t *testing.T) {
 	}
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
 	serve(current, Root(t), "--demo", "--write-kubeconfig", kubeconfig)
-	before := Open(t, serve(baseline, filepath.Dir(baseline), "--kubeconfig", kubeconfig), Options{ReducedMotion: true})
+	before := Open(t, serve(earlier, filepath.Dir(earlier), "--kubeconfig", kubeconfig), Options{ReducedMotion: true})
 	now := Open(t, serve(current, Root(t), "--kubeconfig", kubeconfig), Options{ReducedMotion: true})
 	for _, p := range []*Page{before, now} {
 		waitLong(p, `document.querySelector('.kick')?.innerText.includes(' objects')`)

@@ -15,6 +15,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/testing/baseline"
 )
 
 const chainPods, podsPerDeployment = 5_000, 10
@@ -137,11 +139,8 @@ func TestLiveChainCostsLittleMoreThanOneKind(t *testing.T) {
 
 // INFORMERSCOPE_BASELINE names the command of release 2f4f3834.
 func TestLiveRowsCostLittleMoreThanTheBaseline(t *testing.T) {
-	baseline := os.Getenv("INFORMERSCOPE_BASELINE")
-	if baseline == "" {
-		t.Skip("set INFORMERSCOPE_BASELINE")
-	}
-	compareFrameCosts(t, 1.2, chainView{"rows", binary(t), deploymentChain, chainObjects}, chainView{"baseline", baseline, deploymentChain, chainObjects})
+	earlier := baseline.Require(t)
+	compareFrameCosts(t, 1.2, chainView{"rows", binary(t), deploymentChain, chainObjects}, chainView{"baseline", earlier, deploymentChain, chainObjects})
 }
 
 // compareFrameCosts measures two views in turn. A frame's cost is as in TestLiveFrameCostsLittleMoreOnALargeCluster.

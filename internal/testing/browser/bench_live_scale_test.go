@@ -13,6 +13,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/testing/baseline"
 )
 
 // podCluster is an API server with pods of 8 kB that change only on request.
@@ -155,18 +157,15 @@ func TestLiveScalesToLargeClusters(t *testing.T) {
 		}
 	}
 	check("an event at 50,000 pods against 2,000", costs[50_000].event, costs[2_000].event, 2)
-	if baseline := os.Getenv("INFORMERSCOPE_BASELINE"); baseline != "" {
-		check("loading 20,000 pods against the baseline's 2,000", costs[20_000].load, measureLive(t, "baseline", baseline, 2_000, Options{}).load, 1)
+	if earlier := baseline.Command(); earlier != "" {
+		check("loading 20,000 pods against the baseline's 2,000", costs[20_000].load, measureLive(t, "baseline", earlier, 2_000, Options{}).load, 1)
 	}
 }
 
-// INFORMERSCOPE_PREVIOUS names a build of an earlier commit. The builds take turns, and their medians are compared.
+// INFORMERSCOPE_BASELINE names a build of an earlier commit. The builds take turns, and their medians are compared.
 func TestLiveCostsNoMoreThanAPreviousBuild(t *testing.T) {
 	const rounds = 3
-	previous := os.Getenv("INFORMERSCOPE_PREVIOUS")
-	if previous == "" {
-		t.Skip("set INFORMERSCOPE_PREVIOUS")
-	}
+	previous := baseline.Require(t)
 	before, now := loadCosts{}, loadCosts{}
 	measure := func(costs loadCosts, build, binary string, pods int) {
 		cost := measureLive(t, build, binary, pods, Options{ReducedMotion: true}) // frames have their own benchmark

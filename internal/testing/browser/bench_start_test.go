@@ -15,6 +15,8 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/tracing"
 	"github.com/chromedp/chromedp"
+
+	"github.com/informerscope/informerscope/internal/testing/baseline"
 )
 
 // traceEvent is an event of a Chromium trace. Times are in microseconds.
@@ -105,7 +107,7 @@ func (c loadCosts) measureStart(t *testing.T, url string) {
 	c["elapsed"] = append(c["elapsed"], Eval[float64](p, "firstFrame.startTime"))
 }
 
-// INFORMERSCOPE_BINARY names the binary to measure; the default is a new build. If INFORMERSCOPE_PREVIOUS names a
+// INFORMERSCOPE_BINARY names the binary to measure; the default is a new build. If INFORMERSCOPE_BASELINE names a
 // build of an earlier commit, the two take turns.
 func TestLongestTaskOfTheStart(t *testing.T) {
 	const rounds = 5
@@ -113,7 +115,7 @@ func TestLongestTaskOfTheStart(t *testing.T) {
 	if binaries["current"] == "" {
 		binaries["current"] = binary(t)
 	}
-	if previous := os.Getenv("INFORMERSCOPE_PREVIOUS"); previous != "" {
+	if previous := baseline.Command(); previous != "" {
 		binaries["previous"] = previous
 	}
 	builds := slices.Sorted(maps.Keys(binaries))
