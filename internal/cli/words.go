@@ -4,10 +4,9 @@ import (
 	"fmt"
 	"strings"
 
-	"golang.org/x/text/width"
-
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/columns"
 	"github.com/informerscope/informerscope/internal/text/linebreak"
 )
 
@@ -40,34 +39,10 @@ func Count(n int, what string) string {
 	return fmt.Sprintf("%d %ss", n, what)
 }
 
-// Columns is how many columns of a terminal s takes; escape sequences take none.
-func Columns(s string) int {
-	n, escape := 0, false
-	for _, r := range s {
-		switch {
-		case r == '\x1b':
-			escape = true
-		case escape:
-			escape = r != 'm'
-		default:
-			n += runeColumns(r)
-		}
-	}
-	return n
-}
-
-func runeColumns(r rune) int {
-	switch width.LookupRune(r).Kind() {
-	case width.EastAsianWide, width.EastAsianFullwidth:
-		return 2
-	}
-	return 1
-}
-
 // Wrap breaks s into lines of at most most columns: at blanks, and between the characters of
 // scripts that have none.
 func Wrap(s string, most int) []string {
-	fits := func(line string) bool { return Columns(line) <= most }
+	fits := func(line string) bool { return columns.Width(line) <= most }
 	return linebreak.Breaker{Rule: linebreak.BetweenWords, Fits: fits, Hang: true}.Lines(s)
 }
 

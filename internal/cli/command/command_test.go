@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/clitest"
+	"github.com/informerscope/informerscope/internal/text/columns"
 )
 
 // command runs informerscope in this process.
@@ -66,7 +66,7 @@ func TestVersionAndHelp(t *testing.T) {
 			if strings.HasPrefix(line, "  -") || strings.HasPrefix(line, "      --") {
 				continue // flags are laid out by their length
 			}
-			if n := cli.Columns(line); n > 100 {
+			if n := columns.Width(line); n > 100 {
 				t.Errorf("%s: %d columns: %s", args, n, line)
 			}
 		}

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"unicode"
 
-	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/cli/clitest"
+	"github.com/informerscope/informerscope/internal/text/columns"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -125,7 +125,7 @@ func TestFilesFromStrangersGiveUsablePictures(t *testing.T) {
 				t.Errorf("play prints a character that turns or commands: %q", out[i:min(i+20, len(out))])
 			}
 			for _, line := range strings.Split(out, "\n") {
-				if n := cli.Columns(line); n > 2500 {
+				if n := columns.Width(line); n > 2500 {
 					t.Errorf("play prints a line of %d columns", n)
 				}
 			}

@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/codefigure"
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/columns"
 )
 
 // gutter is as wide as a row's mark and number.
@@ -68,11 +69,11 @@ func (p *teller) row(row listing.Row) {
 	if row.Note != "" {
 		const marker, gap = "# ", 2
 		for _, note := range cli.Wrap(row.Note, room-len(marker)) {
-			if cli.Columns(line+marker+note)+gap > p.width {
+			if columns.Width(line+marker+note)+gap > p.width {
 				p.print(line)
 				line = ""
 			}
-			line += strings.Repeat(" ", max(0, p.width-cli.Columns(line+marker+note))) + p.ink.paint(cmp.Or(style, literal), marker+note)
+			line += strings.Repeat(" ", max(0, p.width-columns.Width(line+marker+note))) + p.ink.paint(cmp.Or(style, literal), marker+note)
 		}
 	}
 	p.print(line)
@@ -84,7 +85,7 @@ func (p *teller) paragraph(prefix, style, s string) {
 	if s == "" {
 		return
 	}
-	for _, line := range cli.Wrap(s, p.width-cli.Columns(prefix)) {
+	for _, line := range cli.Wrap(s, p.width-columns.Width(prefix)) {
 		p.print(prefix + p.ink.paint(style, line))
 	}
 }

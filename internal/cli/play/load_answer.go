@@ -6,9 +6,9 @@ import (
 
 	"github.com/informerscope/informerscope/core/load"
 	"github.com/informerscope/informerscope/core/load/loadfile"
-	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/story/loadsummary"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/columns"
 )
 
 // loadAnswer prints a study that has ended.
@@ -92,13 +92,13 @@ func (p *teller) columns(rows [][]string) {
 	widths := make([]int, len(rows[0]))
 	for _, row := range rows {
 		for i, cell := range row {
-			widths[i] = max(widths[i], cli.Columns(cell))
+			widths[i] = max(widths[i], columns.Width(cell))
 		}
 	}
 	for _, row := range rows {
 		var line strings.Builder
 		for i, cell := range row {
-			line.WriteString("  " + cell + strings.Repeat(" ", widths[i]-cli.Columns(cell)))
+			line.WriteString("  " + cell + strings.Repeat(" ", widths[i]-columns.Width(cell)))
 		}
 		p.print(strings.TrimRight(line.String(), " "))
 	}

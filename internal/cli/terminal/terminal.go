@@ -14,6 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/columns"
 )
 
 // The terminal styles.
@@ -100,7 +101,7 @@ func (p *painter) Rows(lines string) (rows int) {
 	for line := range strings.Lines(lines) {
 		for _, piece := range wrap(strings.TrimSuffix(line, "\n"), p.width) {
 			if rows++; p.width > 0 { // the terminal breaks a long source line itself
-				rows += max(0, cli.Columns(piece)-1) / p.width
+				rows += max(0, columns.Width(piece)-1) / p.width
 			}
 		}
 	}

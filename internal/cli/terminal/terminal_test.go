@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/text/columns"
 )
 
 func TestLinesWrapBetweenWordsAtAnyWidth(t *testing.T) {
@@ -19,7 +19,7 @@ func TestLinesWrapBetweenWordsAtAnyWidth(t *testing.T) {
 		for width := 1; width < 100; width++ {
 			lines := wrap(line, width)
 			for _, piece := range lines {
-				if cli.Columns(piece) > width && width >= 40 {
+				if columns.Width(piece) > width && width >= 40 {
 					t.Errorf("width %d: %q is too long", width, piece)
 				}
 			}

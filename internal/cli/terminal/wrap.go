@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/cli"
+	"github.com/informerscope/informerscope/internal/text/columns"
 	"github.com/informerscope/informerscope/internal/text/linebreak"
 )
 
@@ -21,14 +21,14 @@ var (
 func wrap(line string, width int) []string {
 	isCommand := command.MatchString(line)
 	hasQuotes := isCommand && strings.Contains(line, "'") // a break inside them would change the argument
-	if width <= 0 || cli.Columns(line) <= width || hasQuotes || sourceLine.MatchString(line) {
+	if width <= 0 || columns.Width(line) <= width || hasQuotes || sourceLine.MatchString(line) {
 		return []string{line}
 	}
 	const hanging, continuation = 2, ` \`
 	start := lineStart.FindString(line)
 	indent := min(max(len(start), len(line)-len(strings.TrimLeft(line, " "))+hanging), width/3)
 	breaker := linebreak.Breaker{Rule: linebreak.BetweenWords}
-	breaker.Fits = func(piece string) bool { return len(start)+cli.Columns(piece) <= width }
+	breaker.Fits = func(piece string) bool { return len(start)+columns.Width(piece) <= width }
 	if isCommand {
 		breaker.Rule = linebreak.AtSpaces
 		width -= len(continuation)

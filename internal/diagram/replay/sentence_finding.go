@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
+	"github.com/informerscope/informerscope/internal/text/columns"
 )
 
 // findingMoment is the event at which one occurrence of a finding goes wrong.
@@ -119,7 +120,7 @@ func (s *narration) wordFinding(m findingMoment) (lead, rest, quoted string) {
 	}
 	lead = sentenceExcerpt(lead, sentenceColumns)
 	isAboutError := f.Error != 0 && f.Error == s.a.ErrorAt(&s.a.Reconciles[o.Reconcile], s.seq)
-	if isAboutError && sentenceWidth(lead) < sentenceColumns/2 { // it says more than the title
+	if isAboutError && columns.Width(lead) < sentenceColumns/2 { // it says more than the title
 		return lead, "", s.a.Rec.Text(f.Error)
 	}
 	return lead, rest, ""

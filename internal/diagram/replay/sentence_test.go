@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
+	"github.com/informerscope/informerscope/internal/text/columns"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -37,7 +38,7 @@ func checkNarratedForm(t *testing.T, s Sentence) {
 	t.Helper()
 	said := s.Lead + s.Rest
 	isUnfinished := s.Lead == "" || strings.Contains(said, "replay.") || strings.Contains(s.Lead, "{")
-	if isUnfinished || sentenceWidth(said) > sentenceColumns+10 || strings.ContainsAny(said, "\n\x1b") {
+	if isUnfinished || columns.Width(said) > sentenceColumns+10 || strings.ContainsAny(said, "\n\x1b") {
 		t.Fatalf("malformed sentence: %q", said)
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/columns"
 )
 
 // sentenceName shortens a user's name, and drops its namespace.
@@ -17,18 +18,18 @@ func sentenceName(key string) string {
 
 // sentenceExcerpt puts a user's text on one line of some columns. It keeps more of the end, where a wrapped error
 // has its cause and a generated name differs.
-func sentenceExcerpt(s string, columns int) string {
+func sentenceExcerpt(s string, room int) string {
 	s = text.Visible(strings.Join(strings.Fields(s), " "))
-	if sentenceWidth(s) <= columns {
+	if columns.Width(s) <= room {
 		return s
 	}
 	runes := []rune(s)
 	head, tail, used := 0, len(runes), 1
-	for ; used < columns*2/5; head++ {
-		used += sentenceWidth(string(runes[head]))
+	for ; used < room*2/5; head++ {
+		used += columns.Width(string(runes[head]))
 	}
-	for ; used+sentenceWidth(string(runes[tail-1])) <= columns; tail-- {
-		used += sentenceWidth(string(runes[tail-1]))
+	for ; used+columns.Width(string(runes[tail-1])) <= room; tail-- {
+		used += columns.Width(string(runes[tail-1]))
 	}
 	start, end := string(runes[:head]), string(runes[tail:])
 	// Cut between words, if that loses little.
@@ -40,17 +41,6 @@ func sentenceExcerpt(s string, columns int) string {
 		end = end[i:]
 	}
 	return start + "…" + end
-}
-
-// sentenceWidth returns the columns of a text.
-func sentenceWidth(s string) (columns int) {
-	for _, r := range s {
-		columns++
-		if r >= '\u2e80' {
-			columns++
-		}
-	}
-	return columns
 }
 
 // ordinal returns an ordinal number, such as "57th".

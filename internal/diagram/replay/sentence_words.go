@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/columns"
 )
 
 // Lengths in columns. A Chinese character takes two.
@@ -42,7 +43,7 @@ func (s *narration) word(t topic) Sentence {
 		lead, rest = s.wordDeletion(&s.a.Calls[t.call], &s.a.Changes[t.change])
 	case topicFailure, topicResult:
 		lead, quoted = s.wordResult(t.reconcile, "result"), s.a.Rec.Text(s.a.ErrorAt(r, s.seq))
-		if sentenceWidth(lead+quoted) >= sentenceColumns && r.Outcome == analysis.Failed { // the error matters more
+		if columns.Width(lead+quoted) >= sentenceColumns && r.Outcome == analysis.Failed { // the error matters more
 			lead = s.wordResult(t.reconcile, "brief")
 		}
 	case topicHandled:
@@ -68,8 +69,8 @@ func (s *narration) word(t topic) Sentence {
 		lead, rest = s.wordState(t)
 	}
 	note := s.noteOn(t)
-	room := sentenceColumns - sentenceWidth(lead+note) - 1
-	if sentenceWidth(rest) > room {
+	room := sentenceColumns - columns.Width(lead+note) - 1
+	if columns.Width(rest) > room {
 		rest = ""
 	}
 	if quoted != "" {

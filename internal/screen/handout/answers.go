@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/columns"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -91,12 +92,5 @@ func (a answer) lines() float64 {
 
 // wrapped returns the number of lines that a text takes at a width.
 func wrapped(s string, width int) int {
-	units := 0
-	for _, r := range s {
-		units++
-		if r >= '\u2e80' { // Han characters and their punctuation
-			units++
-		}
-	}
-	return (units + width - 1) / width
+	return (columns.Width(s) + width - 1) / width
 }

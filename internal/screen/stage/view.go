@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/story/keycolour"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/columns"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/keymark"
 	"github.com/informerscope/informerscope/internal/ui/link"
@@ -129,14 +130,7 @@ const shortCaption = 145
 
 // captionClass returns "long" for a caption that needs smaller type in an embed.
 func captionClass(caption string) string {
-	width := 0
-	for _, r := range text.Plain(caption) {
-		width++
-		if r >= '\u2e80' { // Chinese characters and punctuation are twice as wide
-			width++
-		}
-	}
-	if width > shortCaption {
+	if columns.Width(text.Plain(caption)) > shortCaption {
 		return "long"
 	}
 	return "short"

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/columns"
 	"github.com/informerscope/informerscope/internal/text/linebreak"
 )
 
@@ -106,8 +106,8 @@ func label(s string) string {
 // wrap breaks text at spaces, and inside a word that is much longer than a line.
 func wrap(s string) (lines []string) {
 	s = cmp.Or(strings.Join(strings.Fields(s), " "), "?") // Mermaid rejects an empty label
-	words := linebreak.Breaker{Rule: linebreak.AtSpaces, Fits: func(line string) bool { return columns(line) <= lineWidth }}
-	letters := linebreak.Breaker{Rule: linebreak.Anywhere, Fits: func(line string) bool { return columns(line) <= lineWidth*3/2 }}
+	words := linebreak.Breaker{Rule: linebreak.AtSpaces, Fits: func(line string) bool { return columns.Width(line) <= lineWidth }}
+	letters := linebreak.Breaker{Rule: linebreak.Anywhere, Fits: func(line string) bool { return columns.Width(line) <= lineWidth*3/2 }}
 	for s != "" {
 		line, rest := words.Cut(s)
 		if !letters.Fits(line) {
@@ -117,17 +117,6 @@ func wrap(s string) (lines []string) {
 		s = rest
 	}
 	return lines
-}
-
-// columns returns the width of a text, in which a Chinese character counts twice.
-func columns(s string) (n int) {
-	for _, r := range s {
-		n++
-		if unicode.Is(unicode.Han, r) {
-			n++
-		}
-	}
-	return n
 }
 
 // escapeLabel keeps the characters that have no meaning in Mermaid, and writes entity codes for the rest.
