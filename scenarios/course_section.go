@@ -35,7 +35,7 @@ func isCourseMarker(line string) bool {
 func readCourseSection(file string, above int, lines []string) (section coursefile.Section, err error) {
 	for i, line := range lines {
 		line = trimSpace(line)
-		if i == 0 || isFence(line) || line == pasted.Comment {
+		if i == 0 || pasted.StartsWithFence(line) || line == pasted.Comment {
 			continue
 		}
 		if err := section.ReadLine(above+i+1, line); err != nil {

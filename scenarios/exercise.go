@@ -44,7 +44,7 @@ func IsExercise(text string) bool {
 			return true
 		case line == "" && started:
 			return false
-		case line != "" && line != "# " && !isFence(line) && !pasted.IsGoComment(line):
+		case line != "" && line != "# " && !pasted.StartsWithFence(line) && !pasted.IsGoComment(line):
 			started = true
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 
 // Filled returns the text of the lesson with what happens written into it: the values that did not
@@ -87,7 +88,7 @@ func (l *Lesson) end(it *Item) int {
 	at := last.Line
 	if yaml := l.yamlLines[at]; yaml != nil {
 		at = yaml[len(yaml)-1]
-		if at < len(l.lines) && isFence(trimSpace(l.lines[at])) {
+		if at < len(l.lines) && pasted.StartsWithFence(trimSpace(l.lines[at])) {
 			at++
 		}
 	}

@@ -21,7 +21,7 @@ func refuseGoProgram(name, text string) error {
 	}
 	lines := unwrapped(typed)
 	isLabelled := headerIn(lines, "id") != nil || slices.ContainsFunc(typed, opensScenarioFence)
-	isSourceFile := pasted.IsGoFile(text) && !isFence(trimSpace(text)) // its strings can hold scenarios
+	isSourceFile := pasted.IsGoFile(text) && !pasted.StartsWithFence(trimSpace(text)) // its strings can hold scenarios
 	for i, line := range typed {
 		isYAML := strings.HasPrefix(lines[i], "|")
 		isProse := isLabelled && !isSourceFile && !pasted.MarksGoProgram(lines[i])
@@ -34,6 +34,7 @@ func refuseGoProgram(name, text string) error {
 
 func opensScenarioFence(line string) bool {
 	_, text := pasted.CutMargin(line)
-	language, _ := firstWord(trimSpace(strings.TrimLeft(text, "`~")))
-	return isFence(text) && (language == "iq" || language == "informerscope")
+	fence, ok := pasted.CutFence(text)
+	language, _ := firstWord(trimSpace(fence.Info))
+	return ok && (language == "iq" || language == "informerscope")
 }

@@ -34,11 +34,6 @@ func firstWord(s string) (word, rest string) {
 	return ascii(s[:i], nil), trimSpace(s[i:])
 }
 
-// isFence reports whether a line opens or closes a Markdown code block.
-func isFence(line string) bool {
-	return strings.HasPrefix(line, "```") || strings.HasPrefix(line, "~~~")
-}
-
 var (
 	quotedWord  = regexp.MustCompile("(^|[ \\[{(=,:])[\"'`]([^\"'`\\\\ :]+)[\"'`]")
 	callSyntax  = regexp.MustCompile(`^(\+\S+ )?(?:(\S+)(?: calls | |\.))?([A-Z][A-Za-z]+)[(（](.*)[)）]( .*)?$`)

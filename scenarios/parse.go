@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/objectfields"
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/text/charset"
 	"github.com/informerscope/informerscope/internal/text/quantity"
 	"github.com/informerscope/informerscope/internal/text/suggest"
 	"github.com/informerscope/informerscope/scenarios/coursefile"
@@ -131,10 +132,7 @@ func parse(name, text string, x *Exercise) (*Lesson, error) {
 	}
 	header := true
 	for i, line := range lines {
-		p.line, p.text = i+1, strings.TrimRight(line, " \t\r")
-		if i == 0 {
-			p.text = strings.TrimPrefix(p.text, byteOrderMark)
-		}
+		p.line, p.text = i+1, strings.TrimRight(charset.TrimMark(line), " \t\r")
 		err := p.readable()
 		p.text = trimSpace(p.text)
 		switch {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/objectfields"
+	"github.com/informerscope/informerscope/internal/text/charset"
 	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 
@@ -33,7 +34,7 @@ func isGoCallOf(structure, text string) bool {
 // step, so a mistyped step starts the scenario only if nothing else does.
 func trimShortStart(typed []string) (lines []string, isFenced bool) {
 	typed = slices.Clone(typed)
-	typed[0] = strings.TrimPrefix(typed[0], byteOrderMark)
+	typed[0] = charset.TrimMark(typed[0])
 	found := false
 	lines, isFenced = pasted.TrimStart(typed, func(text string) bool {
 		isIntroduction := strings.HasSuffix(ascii(trimSpace(text), nil), ":")

@@ -21,8 +21,6 @@ const (
 	MaxActs  = 20      // handlers; also indexes
 )
 
-const byteOrderMark = "\uFEFF"
-
 // MaxEvents bounds what a run may record.
 const MaxEvents = 1_000_000
 

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/text/charset"
+	"github.com/informerscope/informerscope/internal/text/pasted"
 	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
@@ -28,10 +30,7 @@ func (l *Lesson) Translate(file, lang, text string) error {
 	var knownLabels []string
 	id := ""
 	for i, line := range lines {
-		if i == 0 {
-			line = strings.TrimPrefix(line, byteOrderMark)
-		}
-		line = strings.TrimSpace(line)
+		line = strings.TrimSpace(charset.TrimMark(line))
 		at := &parser{file: file, line: i + 1, text: line}
 		if err := at.readable(); err != nil {
 			return err
@@ -53,7 +52,7 @@ func (l *Lesson) Translate(file, lang, text string) error {
 				return at.fail("%q is already translated above: merge the two sections", id)
 			}
 			texts[id], stands[id] = "", standing{file, i + 1}
-		case line == "" || isFence(line):
+		case line == "" || pasted.StartsWithFence(line):
 		case id == "":
 			return at.fail("%q: expected a heading with an id before the first text, as in # title", line)
 		case id == labelsHeading:

@@ -15,6 +15,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/loadscript"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/text/charset"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -76,8 +77,8 @@ func read(name string, stdin io.Reader, traces bool) (Script, *input.Trace, erro
 		t, err = file.Trace()
 	default:
 		s.Text, err = file.Text(scenarios.MaxBytes + 1)
-		if s.Encoding = file.Encoding; file.BOM {
-			s.Text = "\ufeff" + s.Text // check --update keeps it
+		if s.Encoding = file.Encoding; file.BOM && s.Encoding != "UTF-16" {
+			s.Text = charset.Mark + s.Text // check --update keeps it
 		}
 	}
 	if len(s.Text) > scenarios.MaxBytes {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/core/load/loadfile"
 	"github.com/informerscope/informerscope/internal/text/pasted"
@@ -57,8 +56,6 @@ func readBlock(text string, isLinked bool) *Block {
 		_, isHeader := scenarios.HeaderNamed(key)
 		isOurs := i < head && key != "" && (hasSource || !isHeader)
 		switch {
-		case !utf8.ValidString(line):
-			b.problem = NewProblem("block.encoding")
 		case i < head && isMarker(line):
 		case i < head && key == "id" && !keepsID:
 			b.problem = b.set(key, value, i+1)
@@ -105,6 +102,9 @@ func hasOwnID(lines []string, head int, isLinked bool) bool {
 
 // Refuse marks a block as broken, for a fault of its fences.
 func (b *Block) Refuse(problem *Problem) { b.problem, b.problemLine = problem, 0 }
+
+// IsRefused reports whether the block's fences or options have a mistake, which Job then returns.
+func (b *Block) IsRefused() bool { return b.problem != nil }
 
 func isContent(line string) bool {
 	line = strings.TrimSpace(pasted.ASCII(line, nil))

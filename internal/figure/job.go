@@ -19,6 +19,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/codefigure"
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
+	"github.com/informerscope/informerscope/internal/text/charset"
 	"github.com/informerscope/informerscope/internal/text/pasted"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -183,7 +184,7 @@ func (j *Job) readFiles(files fs.FS, dir string) (err error) {
 	if len(s.Data) > MaxFileBytes {
 		return NewProblem("file.large", "file", s.Name, "size", MaxFileBytes>>20)
 	}
-	if stem, isGo := strings.CutSuffix(path.Base(name), ".go"); isGo && pasted.IsGoFile(string(s.Data)) {
+	if stem, isGo := strings.CutSuffix(path.Base(name), ".go"); isGo && pasted.IsGoFile(charset.Text(s.Data)) {
 		return NewProblem("file.go", "file", s.Name, "saved", stem+".json")
 	}
 	translation, err := ReadFile(files, translationOf(name, j.Options.Lang), scenarios.MaxBytes)
@@ -191,7 +192,7 @@ func (j *Job) readFiles(files fs.FS, dir string) (err error) {
 		return NewProblem("file.unread", "file", translationOf(s.Name, j.Options.Lang), "why", err)
 	}
 	// Beside queue.iq, queue.zh.md can be the Chinese post itself.
-	if len(openingFences(string(translation))) == 0 {
+	if len(openingFences(charset.Text(translation))) == 0 {
 		s.Translation = translation
 	}
 	return nil

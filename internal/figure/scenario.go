@@ -32,19 +32,6 @@ func Parse(name, text string) (*scenarios.Lesson, error) {
 	return x.Lesson, nil
 }
 
-// openingFences returns the numbers of the lines that open a figure's block.
-func openingFences(text string) (numbers []int) {
-	for i, line := range strings.Split(text, "\n") {
-		line = strings.TrimLeft(line, "\ufeff \t>-*+.0123456789")
-		info := strings.TrimLeft(line, "`~")
-		words := strings.FieldsFunc(strings.ToLower(info), func(r rune) bool { return strings.ContainsRune(" \t\r{}.", r) })
-		if len(line)-len(info) >= len("```") && len(words) > 0 && words[0] == Language {
-			numbers = append(numbers, i+1)
-		}
-	}
-	return numbers
-}
-
 // Warnings returns the warnings of a scenario.
 func Warnings(l *scenarios.Lesson, lang string) []*scenarios.Error {
 	return slices.Concat(l.Warnings(lang), l.SubjectWarnings(lang), l.FuncWarnings(lang, stepview.Called))

@@ -10,6 +10,8 @@ import (
 	"os"
 	"regexp"
 	"sync"
+
+	"github.com/informerscope/informerscope/internal/text/charset"
 )
 
 // Kind is what a file holds. Its value is the name in messages.
@@ -69,7 +71,7 @@ func identify(name string) (kind Kind, err error) {
 		head, err = io.ReadAll(io.LimitReader(content, headBytes))
 		return err
 	})
-	head = bytes.TrimLeft(head, "\ufeff \t\r\n")
+	head = bytes.TrimLeft(charset.TrimMark(head), " \t\r\n")
 	for _, s := range signatures() {
 		if s.pattern.Match(head) {
 			return s.kind, nil

@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/informerscope/informerscope/internal/text/charset"
 )
 
 // maxSearched limits the files and folders in which findNames looks.
@@ -26,8 +28,6 @@ func idsIn(text io.ByteReader, found func(id []byte)) error {
 	for {
 		c, err := text.ReadByte()
 		switch isDigit := '0' <= c && c <= '9' || 'a' <= c && c <= 'f'; {
-		case err == nil && c == 0: // it is half of a character in UTF-16
-			continue
 		case err == nil && isDigit:
 			run = append(run[:min(len(run), figureIDLength)], c)
 			continue
@@ -117,10 +117,9 @@ func (s *search) read(name string) error {
 	}
 	defer f.Close()
 	const sniffBytes = 512
-	text := bufio.NewReader(f)
+	text := bufio.NewReader(charset.NewReader(f))
 	head, _ := text.Peek(sniffBytes) // a shorter file is returned whole
-	isUTF16 := bytes.HasPrefix(head, []byte("\xff\xfe")) || bytes.HasPrefix(head, []byte("\xfe\xff"))
-	if isBinary := bytes.Contains(head, []byte{0}) && !isUTF16; isBinary {
+	if isBinary := bytes.Contains(head, []byte{0}); isBinary {
 		return nil
 	}
 	return idsIn(text, func(id []byte) {

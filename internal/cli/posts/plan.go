@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/charset"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -71,14 +72,14 @@ func (p Page) asksQuestion(b *post.Block) bool {
 	}
 	lesson := scenarios.Find(job.Source.BuiltIn)
 	if job.Source.BuiltIn == "" {
-		lesson, _ = figure.Parse(job.Source.Name, string(job.Source.Data))
+		lesson, _ = figure.Parse(job.Source.Name, charset.Text(job.Source.Data))
 	}
 	return lesson != nil && slices.ContainsFunc(lesson.Items, func(item scenarios.Item) bool { return item.Gate != nil })
 }
 
 // withoutNotes returns the page with only what its class sees.
 func (p Page) withoutNotes() Page {
-	p.Post = p.Excerpt(plan.Outline(p.Body(), p.Title() != ""))
+	p.Post = p.Excerpt(plan.Outline(p.Name, p.Text()))
 	return p
 }
 
@@ -128,10 +129,10 @@ func (c *copier) warnOfOldNotes(plans []Page) {
 // hasNotesIn reports whether a file has a line of text that only the whole plan has.
 func (p Page) hasNotesIn(content []byte) bool {
 	isPrivate := map[string]bool{}
-	for line := range strings.Lines(string(p.Source())) {
+	for line := range strings.Lines(p.Text()) {
 		isPrivate[strings.TrimSpace(line)] = strings.ContainsFunc(line, unicode.IsLetter)
 	}
-	for line := range strings.Lines(string(p.withoutNotes().Source())) {
+	for line := range strings.Lines(p.withoutNotes().Text()) {
 		delete(isPrivate, strings.TrimSpace(line))
 	}
 	for line := range strings.Lines(string(content)) {

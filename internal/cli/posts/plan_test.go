@@ -48,6 +48,8 @@ func TestACopyOfAPlanHasOnlyWhatItsClassSees(t *testing.T) {
 		"JSON":          `{"title": "It's #3", "plan": true, "draft": true, "notes": "SECRET"}` + "\n" + week,
 		"Hexo's YAML":   strings.TrimPrefix(yaml, "---\n") + week,
 		"Hexo's JSON":   "\"title\": \"It's #3\",\n\"plan\": true, \"draft\": true, \"notes\": [\"SECRET\"]\n;;;\n" + week,
+		"flow style":    "---\n{title: \"It's #3\", plan: true, draft: true, notes: SECRET}\n---\n" + week,
+		"a template":    strings.Replace(yaml, "draft: true", "draft: {{ .Draft }}\nplan: false\nx: a: SECRET", 1) + week,
 		"Hugo's params": strings.Replace(yaml, "plan: true", "params:\n  plan: true", 1) + week,
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -81,7 +83,6 @@ func TestAFileThatMayBeAPlanStopsRenderAndSites(t *testing.T) {
 		front("plan: false\nplan: true") + plain:               "twice",
 		front("paln: true") + plain:                            `p.md:2: unknown key "paln"`,
 		front("extra:\n  plan: true") + plain:                  "p.md:3: this line does not mark a plan",
-		front("{title: x, plan: true}") + plain:                "p.md:2: this line does not mark a plan",
 		"# Week\n\n" + front("plan: true") + plain:             "p.md:4: this line does not mark a plan",
 		"---\nplan: true\n\n" + plain:                          "p.md:2: this line does not mark a plan",
 		"——-\nplan：true\n——-\n" + plain:                        "p.md:2: this line does not mark a plan",

@@ -110,7 +110,7 @@ func TestADamagedEventLosesOnlyItself(t *testing.T) {
 	}
 	for text, want := range map[string]string{
 		others[0] + "\n" + a:                    "a damaged input.damaged n 1 line 1",
-		a + "\n" + bom + c:                      "a c",
+		a + "\n" + "\ufeff" + c:                 "a c",
 		"# my watch\n```json\n" + a + "\n```\n": "a",
 		`{"type":"BOOKMARK","informerscope":{"watch":"1"},"object":{}}` + "\n" + a: "a damaged input.damaged n 1 line 1",
 		zipped(zipped(a)):                                        "a",

@@ -142,8 +142,5 @@ func binaryFormat(head string) string {
 			return "input.archive"
 		}
 	}
-	if strings.HasPrefix(head, "\xff\xfe\x00\x00") || strings.HasPrefix(head, "\x00\x00\xfe\xff") { // UTF-32
-		return "input.encoding"
-	}
 	return ""
 }

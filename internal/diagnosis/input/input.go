@@ -13,11 +13,10 @@ import (
 	"strconv"
 	"strings"
 
-	"golang.org/x/text/encoding/unicode"
-
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/charset"
 )
 
 const (
@@ -27,7 +26,6 @@ const (
 	sniffBytes = 16 << 10
 	// maxProse is how much of a paste is searched for its first object.
 	maxProse = 1 << 20
-	bom      = "\ufeff"
 )
 
 // Message is an error or a notice that can be shown in the user's language.
@@ -85,19 +83,24 @@ func Open(r io.Reader, limit int) (*File, error) {
 	if key := binaryFormat(string(head)); key != "" {
 		return nil, message(key)
 	}
-	if order, ok := utf16Order(head); ok {
-		head, f.Encoding = buffer(unicode.UTF16(order, unicode.IgnoreBOM).NewDecoder().Reader(f.text)), "UTF-16"
+	if f.BOM = charset.HasMark(head); f.BOM { // most large files have none, and need no further copy
+		if !bytes.HasPrefix(head, []byte(charset.Mark)) {
+			f.Encoding = "UTF-16"
+		}
+		head = buffer(charset.NewReader(f.text))
 	}
-	start := strings.TrimLeft(string(head), bom)
-	skipped, err := f.text.Discard(len(head) - len(start))
-	f.BOM, f.kind = skipped > 0, identify(start)
+	start := string(head)
+	if startsWithZeros(start) {
+		return nil, message("input.encoding")
+	}
+	f.kind = identify(start)
 	if len(head) == sniffBytes && f.kind.canPrecedeObjects(start) && isTranscript(start) {
 		f.text = bufio.NewReaderSize(f.text, maxProse)
 		f.kind = identify(string(f.head()))
 	}
 	f.recording = f.kind == traceLines && formatVersion(start) > trace.Version
 	f.carrier = f.kind == traceLines && !f.recording && carriesWatch(start)
-	return f, err
+	return f, nil
 }
 
 // head returns the start of a file that has not been read.
@@ -106,16 +109,11 @@ func (f *File) head() []byte {
 	return head
 }
 
-// utf16Order detects UTF-16 by its byte order mark, or by the zero bytes in two ASCII characters.
-func utf16Order(b []byte) (order unicode.Endianness, ok bool) {
-	switch {
-	case len(b) < 4:
-	case b[0] == 0xff && b[1] == 0xfe, b[0] != 0 && b[1] == 0 && b[2] != 0 && b[3] == 0:
-		return unicode.LittleEndian, true
-	case b[0] == 0xfe && b[1] == 0xff, b[0] == 0 && b[1] != 0 && b[2] == 0 && b[3] != 0:
-		return unicode.BigEndian, true
-	}
-	return order, false
+// startsWithZeros reports whether the first characters are mixed with zero bytes, which no text in UTF-8 is. Zero bytes
+// further on are damage or a recorder's padding, and the readers skip them.
+func startsWithZeros(head string) bool {
+	const firstBytes = 8
+	return strings.Contains(strings.TrimRight(head[:min(len(head), firstBytes)], "\x00"), "\x00")
 }
 
 // IsText reports whether the file can be a scenario or a translation. If not, Trace reads it or says

@@ -41,8 +41,16 @@ func zipped(text string) string {
 
 func encodings(text string) map[string]string {
 	windows := must(unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(text))
-	return map[string]string{"plain": text, "BOM": bom + text, "gzip": zipped(text), "UTF-16LE": windows, "gzip UTF-16": zipped(windows),
-		"UTF-16BE without BOM": must(unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM).NewEncoder().String(text))}
+	return map[string]string{"plain": text, "BOM": "\ufeff" + text, "gzip": zipped(text), "UTF-16LE": windows, "gzip UTF-16": zipped(windows),
+		"UTF-16BE": must(unicode.UTF16(unicode.BigEndian, unicode.UseBOM).NewEncoder().String(text))}
+}
+
+func TestAWideEncodingWithoutItsMarkIsRefused(t *testing.T) {
+	for _, text := range []string{"A\x00d\x00d\x00", "\x00{\x00}", "\xff\xfe\x00\x00{\x00\x00\x00}\x00\x00\x00", "\x00\x00\xfe\xff\x00\x00\x00{"} {
+		if _, err := load(text); err == nil || !strings.Contains(err.Error(), "save it as UTF-8") {
+			t.Errorf("%q: got %v", text, err)
+		}
+	}
 }
 
 func load(text string) (*Trace, error) {

@@ -12,7 +12,7 @@ func TestATraceSaysWhatItLacks(t *testing.T) {
 		want string // the notices, or the error
 	}{
 		{head + "1}\n", ""},
-		{bom + head + "2}\r\n[145]\r\n" + strings.Repeat("\x00", 2*sniffBytes), ""},
+		{"\ufeff" + head + "2}\r\n[145]\r\n" + strings.Repeat("\x00", 2*sniffBytes), ""},
 		{head + "2}\n[128]\n[14", "input.gap input.truncated"},
 		{head + `2,"from":9}` + "\n[145]\n", "input.skipped"},
 		{head + "3}\n", "trace: unsupported format version 3; this release reads versions 1 and 2"},

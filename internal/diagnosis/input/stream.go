@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/text/charset"
 	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 
@@ -84,7 +85,7 @@ func (f *lineFilter) next() {
 	piece, err := f.in.ReadSlice('\n')
 	if !f.inside {
 		f.line++
-		piece = bytes.TrimPrefix(piece, []byte(bom)) // files can be joined
+		piece = charset.TrimMark(piece) // files can be joined
 		f.inLogs = f.inLogs || bytes.HasPrefix(piece, []byte(logsStart))
 		f.dropping = f.inLogs || f.isTrace && isNotJSON(piece)
 		if f.dropping && !f.inLogs && !isDecoration(piece) {
@@ -123,7 +124,7 @@ func isNotJSON(line []byte) bool {
 
 // isDecoration reports whether a line is a comment or a Markdown fence, which never held any data.
 func isDecoration(line []byte) bool {
-	return bytes.HasPrefix(line, []byte("#")) || bytes.HasPrefix(line, []byte("//")) || bytes.HasPrefix(line, []byte("```"))
+	return bytes.HasPrefix(line, []byte("#")) || bytes.HasPrefix(line, []byte("//")) || pasted.StartsWithFence(string(line))
 }
 
 // jsonStream feeds a decoder. It keeps the text since the last complete entry, so that decoding can start again

@@ -18,6 +18,7 @@ type Dialect struct {
 	footnotes   bool // and so do footnotes and definition lists
 	belowHTML   bool // a fence needs no blank line after a line of HTML
 	anyIndent   bool // an indented fence is still a fence, also a closing one
+	forgiving   bool // a block ends only at its closing fence, however that is indented, and HTML without an end is text
 
 	// Python-Markdown takes a comment or an HTML block out of its list, so a figure there is only inline HTML.
 	inlineInLists bool
@@ -35,6 +36,8 @@ var (
 	MkDocs = Dialect{admonitions: true, footnotes: true, belowHTML: true, inlineInLists: true}
 	mdx    = Dialect{footnotes: true, belowHTML: true, anyIndent: true}
 
+	// class is for a plan, which no generator reads.
+	class = Dialect{admonitions: true, footnotes: true, belowHTML: true}
 	// widest sees every block that another dialect does.
 	widest = Dialect{admonitions: true, footnotes: true, belowHTML: true, anyIndent: true}
 )
@@ -55,12 +58,20 @@ func (d Dialect) parse(body []byte, options ...parser.Option) (ast.Node, []*fenc
 	fences := &fenceParser{BlockParser: parser.NewFencedCodeBlockParser(), dialect: d}
 	var html parser.BlockParser = parser.NewHTMLBlockParser()
 	if d.belowHTML {
-		html = literalHTMLParser{html}
+		html = literalHTMLParser{html, d.forgiving}
 	}
 	// The priorities are goldmark's own.
 	const htmlPriority = 900
 	isHTML := func(p util.PrioritizedValue) bool { return p.Priority == htmlPriority }
 	parsers := append(slices.DeleteFunc(parser.DefaultBlockParsers(), isHTML), util.Prioritized(fences, 699), util.Prioritized(html, htmlPriority))
+	if d.forgiving {
+		const listPriority, itemPriority, quotePriority = 300, 400, 800
+		for i, p := range parsers {
+			if slices.Contains([]int{listPriority, itemPriority, quotePriority}, p.Priority) {
+				parsers[i].Value = patientParser{p.Value.(parser.BlockParser)}
+			}
+		}
+	}
 	if d.admonitions {
 		parsers = append(parsers, util.Prioritized(admonitionParser{parser.NewBlockquoteParser()}, 799))
 	}
@@ -72,13 +83,17 @@ func (d Dialect) parse(body []byte, options ...parser.Option) (ast.Node, []*fenc
 }
 
 // literalHTMLParser reads only the HTML whose content is never Markdown, such as comments and <pre>.
-type literalHTMLParser struct{ parser.BlockParser }
+type literalHTMLParser struct {
+	parser.BlockParser
+	needsEnd bool
+}
 
 // Open implements parser.BlockParser.
 func (p literalHTMLParser) Open(parent ast.Node, reader text.Reader, pc parser.Context) (ast.Node, parser.State) {
 	line, position := reader.Position()
 	node, state := p.BlockParser.Open(parent, reader, pc)
-	if html, ok := node.(*ast.HTMLBlock); ok && endsAtBlankLine(html) {
+	html, ok := node.(*ast.HTMLBlock)
+	if ok && (endsAtBlankLine(html) || p.needsEnd && neverEnds(html, reader.Source()[position.Start:])) {
 		reader.SetPosition(line, position)
 		return nil, parser.NoChildren
 	}

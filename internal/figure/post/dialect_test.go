@@ -194,28 +194,42 @@ func TestOtherEncodingsAreKeptOrRefused(t *testing.T) {
 		}
 		return data
 	}
-	const post = "Title\n\n工作列表\n\n<<<\nAdd a\n'''\n"
-	for _, e := range []encoding.Encoding{
-		simplifiedchinese.GBK, traditionalchinese.Big5, japanese.ShiftJIS,
-		unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM), utf32.UTF32(utf32.LittleEndian, utf32.UseBOM),
+	figure := func(*Block) string { return "→" }
+	for e, word := range map[encoding.Encoding]string{
+		simplifiedchinese.GBK: "工作", traditionalchinese.Big5: "工作", japanese.ShiftJIS: "工作", charmap.Windows1252: "Café",
+		unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM): "a", utf32.UTF32(utf32.LittleEndian, utf32.UseBOM): "a",
 	} {
-		if _, err := Read("p.md", saved(e, post), Any); err == nil || !strings.Contains(err.Error(), "save it as UTF-8") {
-			t.Errorf("%v: got %v", e, err)
+		for _, rewritten := range []string{word + "\n\n<<<\nAdd a\n'''\n", "---\nplan: true\n---\n" + word} {
+			if _, err := Read("p.md", saved(e, rewritten), Any); err == nil || !strings.Contains(err.Error(), "save it as UTF-8") {
+				t.Errorf("%v, %q: got %v", e, rewritten, err)
+			}
 		}
-		if p, err := Read("p.md", saved(e, "工作列表 informerscope\n"), Any); err != nil || len(p.Blocks) > 0 {
-			t.Errorf("%v: a post without blocks gives %v", e, err)
+		source := saved(e, word+" informerscope\n")
+		if p, err := Read("p.md", source, Any); err != nil || !bytes.Equal(p.Rewrite(figure), source) {
+			t.Errorf("%v: a post without blocks is not copied: %v", e, err)
 		}
 	}
-	p, err := Read("p.md", saved(charmap.Windows1252, "Café\n\n<<<\nAdd a\n'''\n"), Any)
-	if err != nil {
-		t.Fatal(err)
+	for _, order := range []unicode.Endianness{unicode.LittleEndian, unicode.BigEndian} {
+		e := unicode.UTF16(order, unicode.UseBOM)
+		for text, want := range map[string]string{"队列\r\n\r\n<<<\r\nAdd 茶\r\n'''\r\n": "队列\r\n\r\n→\r\n", "队列\n": string(saved(e, "队列\n"))} {
+			if p, err := Read("p.md", saved(e, text), Any); err != nil || string(p.Rewrite(figure)) != want {
+				t.Errorf("%v: %q does not become %q: %v", e, text, want, err)
+			}
+		}
 	}
-	if got := p.Rewrite(func(*Block) string { return "a → b" }); string(got) != "Caf\xe9\n\na &#8594; b\n" {
-		t.Errorf("a post in Windows-1252 becomes %q", got)
-	}
-	// In GBK, this one character is also valid UTF-8.
-	p, err = Read("p.md", saved(simplifiedchinese.GBK, "队\n\n<<<\nAdd 茅\n'''\n"), Any)
-	if err != nil || !strings.Contains(fmt.Sprint(errorsOf(p)), "not in UTF-8") {
-		t.Errorf("a garbled key gives %v", err)
+}
+
+func TestAnExcerptStaysAsPrivateAsItsPlan(t *testing.T) {
+	for front, want := range map[string]string{
+		"draft: false\npublished: yes\nunlisted:":     "draft: false\npublished: yes",
+		"draft: true\ndraft: false":                   "draft: true",
+		"draft: {{ .Draft }}\npublished: {{ x }}":     "draft: true\npublished: false",
+		"title: a: b\ndate: <%= now %>\nunlisted: on": "title: \"a: b\"\ndate: \"<%= now %>\"\nunlisted: true",
+		"title: >-\n  a\n  b\ndate: 2027-01-08":       "title: \"a b\"\ndate: 2027-01-08",
+	} {
+		p := read(t, "---\nplan: true\n"+front+"\n---\n<<<\nAdd a\n'''\n")
+		if got := p.Excerpt("", nil).Text(); !p.Mark.IsPlan || got != "---\n"+want+"\n---\n" {
+			t.Errorf("%q: got %q and the mark %+v, want %q", front, got, p.Mark, want)
+		}
 	}
 }

@@ -6,43 +6,25 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/text/frontmatter"
 )
 
 // publicKeys are the keys of the front matter that an excerpt keeps, besides the title. They say where and whether a
 // generator publishes the page. Any other key can hold notes.
 var publicKeys = []string{"date", "publishDate", "expiryDate", "draft", "published", "unlisted", "lang", "language", "layout", "slug", "permalink", "url", "weight", "minutes"}
 
-var (
-	// plainScalar matches a word, a number, a date or a path that YAML reads without quotes.
-	plainScalar = regexp.MustCompile(`^(?:[\pL\pN/][\pL\pN_./+-]*|\d[\d-]*[ T]\d+:\d[\w.+:-]*(?: [+-]\d+)?)$`)
-	// startsCollection matches the first line of a value that has more lines or items.
-	startsCollection = regexp.MustCompile(`^(?:[|>\[{]|"""|''')`)
-)
+// privateWhen has the keys that keep a page from being published or listed, with the value that does so.
+var privateWhen = map[string]bool{"draft": true, "unlisted": true, "published": false}
 
-// Body returns the post's Markdown, with empty lines in the place of its front matter.
-func (p *Post) Body() string {
-	body := withoutFrontMatter(withUnixBreaks(p.source), p.front)
-	if bytes.HasPrefix(p.source, []byte(byteOrderMark)) {
-		body = body[len(byteOrderMark):]
-	}
-	return string(body)
-}
-
-// Title returns the title in the front matter, or "".
-func (p *Post) Title() string { return oneLineValue(frontMatterFields(p.front), "title") }
-
-func oneLineValue(fields map[string]string, key string) string {
-	value := fields[strings.ToLower(key)]
-	if startsCollection.MatchString(value) {
-		return ""
-	}
-	return scalar(value)
-}
+// plainScalar matches a word, a number, a date or a path that YAML reads without quotes.
+var plainScalar = regexp.MustCompile(`^(?:[\pL\pN/][\pL\pN_./+-]*|\d[\d-]*[ T]\d+:\d[\w.+:-]*(?: [+-]\d+)?)$`)
 
 // Excerpt returns a post that has nothing but a title and some blocks. headings has the Markdown above each block to
 // keep, by the line of its fence. The blocks keep their lines, for messages.
 func (p *Post) Excerpt(title string, headings map[int]string) *Post {
-	excerpt := &Post{Name: p.Name, Lang: p.Lang, IsLangUnsure: p.IsLangUnsure, Skipped: p.Skipped, encoding: p.encoding}
+	excerpt := &Post{Name: p.Name, Lang: p.Lang, IsLangUnsure: p.IsLangUnsure, Skipped: p.Skipped}
 	var source bytes.Buffer
 	paragraph := func(markdown string) {
 		if markdown != "" && source.Len() > 0 {
@@ -65,16 +47,15 @@ func (p *Post) Excerpt(title string, headings map[int]string) *Post {
 		moved.place = place{start: source.Len() - len(" \n"), end: source.Len() - len("\n")}
 		excerpt.Blocks = append(excerpt.Blocks, &moved)
 	}
-	excerpt.source = source.Bytes()
+	excerpt.source, excerpt.text = source.Bytes(), source.String()
 	return excerpt
 }
 
 // publicFrontMatter returns the title and the publicKeys as YAML, which every generator reads, or "".
 func (p *Post) publicFrontMatter() string {
-	fields := frontMatterFields(p.front)
 	var lines []string
 	for _, key := range slices.Concat([]string{"title"}, publicKeys) {
-		value := oneLineValue(fields, key)
+		value := p.publicValue(key)
 		if value == "" {
 			continue
 		}
@@ -87,4 +68,23 @@ func (p *Post) publicFrontMatter() string {
 		return ""
 	}
 	return "---\n" + strings.Join(lines, "\n") + "\n---"
+}
+
+// publicValue returns the value of a key for an excerpt, or "".
+func (p *Post) publicValue(key string) string {
+	// A page stays private unless every value says otherwise. A generator may understand a template that we do not.
+	if private, isSwitch := privateWhen[key]; isSwitch {
+		for _, value := range p.front.All(key) {
+			isOn, isKnown := figure.ReadSwitch(value.Text)
+			isPublic := isKnown && isOn != private && !value.IsCollection
+			if !isPublic && value != (frontmatter.Value{}) {
+				return strconv.FormatBool(private)
+			}
+		}
+	}
+	value := p.front.Get(key)
+	if value.IsCollection {
+		return ""
+	}
+	return strings.ReplaceAll(strings.TrimSpace(value.Text), "\n", " ")
 }

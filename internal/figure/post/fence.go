@@ -2,15 +2,14 @@ package post
 
 import (
 	"bytes"
-	"regexp"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
-	"github.com/yuin/goldmark/util"
 
 	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 
 // codeIndent is the indentation from which CommonMark reads a line as code.
@@ -19,14 +18,11 @@ const codeIndent = 4
 // fence is a fenced code block, with the offsets of its two fences.
 type fence struct {
 	node       *ast.FencedCodeBlock
-	marker     []byte // the backticks or tildes that open it
+	marker     string // the backticks or tildes that open it
 	start, end int    // end is 0 if the block is not closed
 	stop       int    // the end of its last line, closed or not
 	margin     int    // the bytes before start that would turn a figure into indented code
 }
-
-// infoString matches the text after a figure's fence. Pandoc, MkDocs and MyST put the language in braces.
-var infoString = regexp.MustCompile(`(?i)^(?:\{\s*\.?` + figure.Language + `\s*\}|\{?\s*\.?` + figure.Language + `)((?:[\s\p{Zs}{,:].*)?)$`)
 
 func (f *fence) info(body []byte) string {
 	if f.node.Info == nil {
@@ -37,11 +33,11 @@ func (f *fence) info(body []byte) string {
 
 // cutLanguage reports whether the fence opens a figure, and returns the rest of its line.
 func (f *fence) cutLanguage(body []byte) (extra string, isFigure bool) {
-	m := infoString.FindStringSubmatch(f.info(body))
-	if m == nil {
-		return "", false
-	}
-	return strings.TrimSpace(m[1]), true
+	return figure.CutLanguage(f.info(body))
+}
+
+func (f *fence) content(body []byte) string {
+	return strings.ReplaceAll(string(f.node.Lines().Value(body)), "\r\n", "\n")
 }
 
 // fenceParser records the positions of fences, which goldmark's tree omits.
@@ -66,8 +62,8 @@ func (p *fenceParser) Open(parent ast.Node, reader text.Reader, pc parser.Contex
 	if code, ok := node.(*ast.FencedCodeBlock); ok {
 		rest := line.Value(reader.Source())[line.Padding:]
 		indent := bytes.IndexAny(rest, "`~")
-		rest = rest[indent:]
-		f := &fence{node: code, start: line.Start + indent, stop: line.Stop, marker: rest[:len(rest)-len(bytes.TrimLeft(rest, string(rest[:1])))]}
+		typed, _ := pasted.CutFence(string(rest[indent:]))
+		f := &fence{node: code, start: line.Start + indent, stop: line.Stop, marker: typed.Marker}
 		if isIndented {
 			f.margin = indent
 		}
@@ -83,7 +79,8 @@ func (p *fenceParser) Continue(node ast.Node, reader text.Reader, pc parser.Cont
 	f.stop = line.Stop
 	state := parser.Close
 	// An indented fence also has an indented end.
-	if mayBeIndented := p.dialect.anyIndent || f.margin > 0; mayBeIndented && f.isClosedBy(content) {
+	mayBeIndented := p.dialect.anyIndent || p.dialect.forgiving || f.margin > 0
+	if mayBeIndented && (pasted.Fence{Marker: f.marker}).IsClosedBy(string(content)) {
 		reader.AdvanceToEOL()
 	} else {
 		state = p.BlockParser.Continue(node, reader, pc)
@@ -92,9 +89,4 @@ func (p *fenceParser) Continue(node ast.Node, reader text.Reader, pc parser.Cont
 		f.end = len(bytes.TrimRight(reader.Source()[:line.Stop], "\r\n"))
 	}
 	return state
-}
-
-func (f *fence) isClosedBy(line []byte) bool {
-	line = util.TrimLeftSpace(util.TrimRightSpace(line))
-	return bytes.HasPrefix(line, f.marker) && len(bytes.Trim(line, string(f.marker[:1]))) == 0
 }

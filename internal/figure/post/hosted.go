@@ -3,7 +3,6 @@ package post
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/figure"
@@ -39,9 +38,7 @@ func (p *Post) WithBlocks(found []Found) (*Post, error) {
 		// The generator has included it from another file, or has a syntax that we do not know.
 		b := &Block{Block: figure.ReadBlock(text)}
 		b.File, b.Line = p.Name, f.Line
-		if f.Extra != "" {
-			b.Refuse(figure.NewProblem("block.extra", "text", strconv.Quote(f.Extra)))
-		}
+		b.CheckFences(true, f.Extra)
 		hosted.Blocks = append(hosted.Blocks, b)
 	}
 	return hosted, nil

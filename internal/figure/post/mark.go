@@ -2,10 +2,12 @@ package post
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/text/frontmatter"
 	"github.com/informerscope/informerscope/internal/text/pasted"
 	"github.com/informerscope/informerscope/internal/text/suggest"
 )
@@ -24,34 +26,35 @@ type PlanMark struct {
 	HasMinutes bool
 }
 
-var (
-	// planField matches the key plan at any depth, and topPlanField only at the start of a line.
-	planField    = regexp.MustCompile(`(?i)\bplan["']?[ \t]*[:=：]`)
-	topPlanField = regexp.MustCompile(`(?im)^["']?plan["']?[ \t]*[:=：]`)
-	// looseField matches a key and its value on a line of their own or in braces, also after a broken opening line.
-	looseField = regexp.MustCompile(`(?:^[\s<!#+-]*|[{,]\s*)["']?([\w-]+)["']?\s*[:=]\s*["']?([^\s,}"']+)["']?\s*(?:$|[,}#]|---|-->)`)
-)
+// looseField matches a key and its value on a line of their own or in braces, also after a broken opening line.
+var looseField = regexp.MustCompile(`(?:^[\s<!#+-]*|[{,]\s*)["']?([\w-]+)["']?\s*[:=]\s*["']?([^\s,}"']+)["']?\s*(?:$|[,}#]|---|-->)`)
 
 // planMark reads the mark. A file without blocks can use the key for something else, so only "true" counts there.
 func (r *reader) planMark() PlanMark {
-	fields := frontMatterFields(r.front)
-	mark := PlanMark{HasMinutes: scalar(fields["minutes"]) != "", Line: 1}
-	if at := planField.FindStringIndex(r.front); at != nil {
-		mark.Line = r.lineAt(at[0])
+	mark := PlanMark{HasMinutes: r.front.Get("minutes").Text != "", Line: 1}
+	values := r.front.All(planKey)
+	if len(values) > 0 {
+		mark.Line = r.front.Line(planKey)
 	}
-	value, isMarked := fields[planKey]
-	isOn, isKnown := figure.ReadSwitch(scalar(value))
+	says := func(want bool) func(frontmatter.Value) bool {
+		return func(v frontmatter.Value) bool {
+			isOn, isKnown := figure.ReadSwitch(v.Text)
+			return isKnown && isOn == want && !v.IsCollection
+		}
+	}
+	firstOn := slices.IndexFunc(values, says(true))
+	firstNotOff := slices.IndexFunc(values, func(v frontmatter.Value) bool { return !says(false)(v) })
 	hasBlocks := len(r.post.Blocks)+len(r.post.Skipped) > 0
 	switch {
-	case isOn:
+	case firstOn == 0, firstOn > 0 && !hasBlocks:
 		mark.IsPlan = true
 	case !hasBlocks:
-	case len(topPlanField.FindAllString(r.front, 2)) > 1: // the other one can say true
+	case firstOn > 0:
 		mark.Problem = figure.NewProblem("mark.twice")
-	case isKnown:
+	case firstNotOff >= 0:
+		mark.Problem = figure.NewProblem("mark.value", "value", strconv.Quote(values[firstNotOff].Text))
+	case len(values) > 0:
 		mark.IsPost = true
-	case isMarked:
-		mark.Problem = figure.NewProblem("mark.value", "value", strconv.Quote(scalar(value)))
 	default:
 		mark.Problem, mark.Line = r.findFailedMark()
 	}
@@ -61,9 +64,9 @@ func (r *reader) planMark() PlanMark {
 // findFailedMark returns the problem of a line that is almost "plan: true", and its number, or nil.
 func (r *reader) findFailedMark() (problem *figure.Problem, line int) {
 	end := 0
-	for typed := range strings.Lines(string(withUnixBreaks(r.post.source))) {
+	for typed := range strings.Lines(string(r.lines)) {
 		end += len(typed)
-		isInFront := end-len(typed) < len(r.front)
+		isInFront := end-len(typed) < len(r.front.Source)
 		if !strings.ContainsAny(typed, ":=：＝") || fenceAround(r.fences, end-1) != nil { // a listing can show a plan
 			continue
 		}

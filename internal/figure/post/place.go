@@ -8,6 +8,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 
 	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/text/charset"
 )
 
 // place is the part of a post that a figure replaces.
@@ -31,7 +32,7 @@ const commentLead = "<!--figure-->"
 
 var listMarker = regexp.MustCompile(`[^>\t]`)
 
-func (f *fence) place(source, body []byte, d Dialect) place {
+func (f *fence) place(source string, body []byte, d Dialect) place {
 	lineStart := bytes.LastIndexByte(body[:f.start], '\n') + 1
 	p := place{start: f.start - f.margin, end: f.end, newLine: lineBreakAt(source[f.start:])}
 	p.newLine += listMarker.ReplaceAllString(string(body[lineStart:p.start]), " ")
@@ -75,11 +76,11 @@ func (f *fence) place(source, body []byte, d Dialect) place {
 }
 
 // lineBreakAt returns the characters that end the first line of text.
-func lineBreakAt(text []byte) string {
-	switch i := bytes.IndexAny(text, "\r\n"); {
+func lineBreakAt(text string) string {
+	switch i := strings.IndexAny(text, "\r\n"); {
 	case i < 0 || text[i] == '\n':
 		return "\n"
-	case bytes.HasPrefix(text[i:], []byte("\r\n")):
+	case strings.HasPrefix(text[i:], "\r\n"):
 		return "\r\n"
 	}
 	return "\r"
@@ -149,25 +150,32 @@ func (b *Block) Markup(f *figure.Figure, folder string) string {
 	return f.Markup(folder)
 }
 
-// Rewrite returns the post with one line of HTML or Markdown in the place of each block.
+// Rewrite returns the post with one line of HTML or Markdown in the place of each block, in UTF-8. A post without
+// blocks keeps its bytes.
 func (p *Post) Rewrite(markup func(*Block) string) []byte {
+	if len(p.Blocks) == 0 {
+		return p.source
+	}
 	var out bytes.Buffer
+	if bytes.HasPrefix(p.source, []byte(charset.Mark)) {
+		out.WriteString(charset.Mark)
+	}
 	done := 0
 	for _, b := range p.Blocks {
 		line, around := markup(b), b.place.image
 		if strings.HasPrefix(line, "<") {
 			around = b.place.html
 		}
-		out.Write(p.source[done:b.place.start])
+		out.WriteString(p.text[done:b.place.start])
 		if around.blankBefore {
 			out.WriteString(b.place.newLine)
 		}
-		out.WriteString(around.lead + p.encoding.encode(line))
+		out.WriteString(around.lead + line)
 		if around.blankAfter {
 			out.WriteString(strings.TrimRight(b.place.newLine, " \t"))
 		}
 		done = b.place.end
 	}
-	out.Write(p.source[done:])
+	out.WriteString(p.text[done:])
 	return out.Bytes()
 }

@@ -7,14 +7,13 @@ import (
 	"path"
 	"regexp"
 	"slices"
-	"sort"
-	"strconv"
 	"strings"
-	"unicode"
 
 	"github.com/yuin/goldmark/ast"
 
 	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/text/charset"
+	"github.com/informerscope/informerscope/internal/text/frontmatter"
 )
 
 // The limits of one post.
@@ -33,9 +32,9 @@ type Post struct {
 	Skipped      []Skipped
 	Mark         PlanMark
 
-	source   []byte
-	front    string // the front matter, at the start of source
-	encoding charset
+	source []byte // as it was saved
+	text   string
+	front  frontmatter.Matter
 }
 
 // Block is a code block that becomes a figure.
@@ -56,26 +55,13 @@ func IsMarkdown(name string) bool {
 	return slices.Contains([]string{".md", ".markdown", ".mdx", ".mdown", ".mkd", ".mkdn"}, strings.ToLower(path.Ext(name)))
 }
 
-// EncodingError is the error for a post that is not in UTF-8.
-type EncodingError struct {
-	place string
-	why   *figure.Problem
-}
-
-// Error returns the message in both languages, because the post's own cannot be read.
-func (e *EncodingError) Error() string {
-	return e.place + ": " + e.why.In("en") + "\n" + e.place + ": " + e.why.In("zh")
-}
-
 // reader holds what Read knows about one post.
 type reader struct {
+	source
 	post                 *Post
 	dialect              Dialect
-	body                 []byte // see withoutFrontMatter
-	front                string
 	document             ast.Node
 	fences               []*fence
-	lineEnds             []int
 	listings, shortcodes []span
 	links                []link // see ownLinks
 	hasReadLinks         bool
@@ -83,54 +69,45 @@ type reader struct {
 
 // Read finds the blocks of a post as a generator does. A broken block is not an error here, but in its Job.
 func Read(name string, source []byte, dialect Dialect) (*Post, error) {
-	p := &Post{Name: name, Lang: "en", source: source}
 	if len(source) > MaxBytes {
 		return nil, fmt.Errorf("%s: a post is limited to %d MiB: split it", name, MaxBytes>>20)
 	}
-	if hidesFence(source) {
-		return nil, &EncodingError{name, figure.NewProblem("post.utf16")}
+	text, notUTF8 := charset.Decode(source)
+	p := &Post{Name: name, Lang: "en", source: source, text: text}
+	r := &reader{source: newSource(text), post: p, dialect: dialect.of(name)}
+	p.front = r.front
+	if err := r.readBody(); err != nil {
+		return nil, err
 	}
-	lines := withUnixBreaks(source)
-	lookalikes := findLookalikes(lines)
-	p.front = findFrontMatter(lines)
-	if len(lookalikes) == 0 && !bytes.Contains(bytes.ToLower(source), []byte(figure.Language)) {
-		p.Mark = (&reader{post: p, front: p.front, lineEnds: lineEnds(source, lines)}).planMark()
-		return p, nil
+	p.Mark = r.planMark()
+	// Any other post is copied as it is, so its encoding does not matter.
+	isRewritten := len(p.Blocks)+len(p.Skipped) > 0 || p.Mark.IsPlan
+	if notUTF8 != nil && isRewritten {
+		return nil, &EncodingError{name, notUTF8.Line}
 	}
-	r := &reader{post: p, dialect: dialect.of(name), lineEnds: lineEnds(source, lines)}
-	r.body, r.front = withoutFrontMatter(lines, p.front), p.front
+	return p, nil
+}
+
+// readBody finds the blocks and the language. It parses only a post that mentions a block.
+func (r *reader) readBody() error {
+	p, lookalikes := r.post, findLookalikes(r.lines)
+	if len(lookalikes) == 0 && !bytes.Contains(bytes.ToLower(r.lines), []byte(figure.Language)) {
+		return nil
+	}
 	r.document, r.fences = r.dialect.parse(r.body)
 	r.listings = r.spansOf(listingTag)
 	if r.dialect.isHugo {
 		r.shortcodes = r.spansOf(shortcodeTag)
 	}
-	var invalid int
-	p.encoding, invalid = encodingOf(source)
 	if err := r.findBlocks(); err != nil {
-		return nil, err
+		return err
 	}
 	r.connectLinks()
 	r.findSkipped(lookalikes)
 	slices.SortStableFunc(p.Skipped, func(a, b Skipped) int { return a.Line - b.Line })
-	if p.encoding == unreadable && len(p.Blocks)+len(p.Skipped) > 0 {
-		return nil, &EncodingError{name + ":" + strconv.Itoa(r.lineAt(invalid)), figure.NewProblem("post.encoding")}
-	}
 	p.Lang, p.IsLangUnsure = language(r.front, prose(r.document, r.body), p.Blocks)
-	p.Mark = r.planMark()
-	return p, nil
+	return nil
 }
-
-// lineEnds returns the offset of each line break. lines is source with Unix line breaks.
-func lineEnds(source, lines []byte) (ends []int) {
-	for i, c := range lines {
-		if c == '\n' && (source[i] == '\n' || source[i] == '\r') { // and not a part of a byte order mark
-			ends = append(ends, i)
-		}
-	}
-	return ends
-}
-
-func (r *reader) lineAt(offset int) int { return sort.SearchInts(r.lineEnds, offset) + 1 }
 
 func (r *reader) findBlocks() error {
 	p := r.post
@@ -151,27 +128,20 @@ func (r *reader) findBlocks() error {
 }
 
 func (r *reader) newBlock(f *fence) *Block {
-	content := strings.ReplaceAll(string(f.node.Lines().Value(r.body)), "\r\n", "\n")
+	content := f.content(r.body)
 	b := &Block{Block: figure.ReadBlock(content), InShortcode: spanAround(r.shortcodes, f.start) != nil}
 	if id := b.Settings["id"]; id != "" && slices.ContainsFunc(r.ownLinks(), func(l link) bool { return l.leadsTo(id) }) {
 		b.Block = figure.ReadLinkedBlock(content)
 	}
 	b.File, b.Line = r.post.Name, r.lineAt(f.start)
 	extra, _ := f.cutLanguage(r.body)
-	// In another encoding, bytes that happen to be valid UTF-8 stand for other characters.
-	isMisread := r.post.encoding != utf8Text && strings.ContainsFunc(content, func(r rune) bool { return r > unicode.MaxASCII })
-	switch {
-	case f.end == 0:
-		b.Refuse(figure.NewProblem("block.unclosed"))
+	b.CheckFences(f.end > 0, extra)
+	if f.end == 0 {
 		// Its end is unknown, so its error goes above it.
 		b.place = place{start: f.start - f.margin, end: f.start - f.margin, newLine: "\n", html: spacing{blankBefore: true, blankAfter: true}}
 		return b
-	case extra != "":
-		b.Refuse(figure.NewProblem("block.extra", "text", strconv.Quote(extra)))
-	case isMisread:
-		b.Refuse(figure.NewProblem("post.encoding"))
 	}
-	b.place = f.place(r.post.source, r.body, r.dialect)
+	b.place = f.place(r.post.text, r.body, r.dialect)
 	return b
 }
 
@@ -185,7 +155,7 @@ func (p *Post) Warnings() (warnings []string) {
 
 // Align takes the language, the plan mark and the line numbers from the file of which a generator passed only the body.
 func (p *Post) Align(file *Post) {
-	if file.front != "" {
+	if file.front.Source != "" {
 		p.Mark = file.Mark
 	}
 	rest := file.Blocks
@@ -217,3 +187,6 @@ var firstKey = regexp.MustCompile(`(?m)^(id|load):`)
 
 // Source returns the bytes of the post.
 func (p *Post) Source() []byte { return p.source }
+
+// Text returns the post in UTF-8, without a byte order mark.
+func (p *Post) Text() string { return p.text }

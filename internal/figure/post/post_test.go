@@ -32,7 +32,7 @@ func TestRewriteChangesOnlyTheBlocks(t *testing.T) {
 	for source, want := range map[string]string{
 		"<<<\nAdd a\n'''":                                "F1",
 		"\ufeff<<<\nAdd a\n'''\n":                        "\ufeffF1\n",
-		"a\n<<<\nAdd a\n'''\nb\xff":                      "a\n\nF2\n\nb\xff",
+		"a\n<<<\nAdd a\n'''\nb":                          "a\n\nF2\n\nb",
 		"~~~~ InformerScope \nAdd a\n~~~~~ \n":           "F1\n",
 		"\ufeff---\nx: |\n  '''\n---\n<<<\nAdd a\n'''\n": "\ufeff---\nx: |\n  '''\n---\nF5\n",
 		"+++\nx = \"\"\"\n<<<\n'''\n\"\"\"\n+++\n":       same,
@@ -84,17 +84,16 @@ func TestEveryBlockOfARandomPostStartsAtItsLine(t *testing.T) {
 
 func TestBrokenBlocks(t *testing.T) {
 	for source, want := range map[string]string{
-		"<<<\nAdd a\n":                   "p.md:1: the block has no closing fence",
-		"> <<<\n> Add a\n'''\n'''":       "p.md:1: the block has no closing fence",
-		"<<< {step=2}\nAdd a\n'''":       "p.md:1: unexpected",
-		"<<<\n'''":                       "p.md:1: the block has nothing to draw",
-		"<<<\nstpe: 1\nAdd a\n'''":       `p.md:2: unknown option "stpe" (did you mean "step"?)`,
-		"<<<\nto: 1\nto: 2\n'''":         "p.md:3: to is set twice",
-		"<<<\nfile:\n'''":                "p.md:2: file has no value",
-		"<<<\ncode: maybe\nAdd a\n'''":   "p.md:2: code:",
-		"<<<\nfile: a\nfigure: b\n'''":   "p.md:3: a block shows one",
-		"<<<\nfigure: a\n\nAdd a\n'''":   "p.md:4: a block that names",
-		"<<<\nalt: \xc4\xe3\nAdd a\n'''": "p.md:1: the post is not in UTF-8",
+		"<<<\nAdd a\n":                 "p.md:1: the block has no closing fence",
+		"> <<<\n> Add a\n'''\n'''":     "p.md:1: the block has no closing fence",
+		"<<< {step=2}\nAdd a\n'''":     "p.md:1: unexpected",
+		"<<<\n'''":                     "p.md:1: the block has nothing to draw",
+		"<<<\nstpe: 1\nAdd a\n'''":     `p.md:2: unknown option "stpe" (did you mean "step"?)`,
+		"<<<\nto: 1\nto: 2\n'''":       "p.md:3: to is set twice",
+		"<<<\nfile:\n'''":              "p.md:2: file has no value",
+		"<<<\ncode: maybe\nAdd a\n'''": "p.md:2: code:",
+		"<<<\nfile: a\nfigure: b\n'''": "p.md:3: a block shows one",
+		"<<<\nfigure: a\n\nAdd a\n'''": "p.md:4: a block that names",
 	} {
 		if err := errOf(read(t, source).Blocks[0]); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%q: got %v, want %s", source, err, want)
@@ -102,7 +101,7 @@ func TestBrokenBlocks(t *testing.T) {
 	}
 	block := spelled("<<<\nAdd a\n'''\n")
 	for want, source := range map[string]string{
-		"UTF-16":      strings.ReplaceAll(block, "", "\x00"),
+		"UTF-8":       strings.ReplaceAll(block, "", "\x00"),
 		"500 figures": strings.Repeat(block, MaxBlocks+1),
 		"8 MiB":       block + strings.Repeat("x", MaxBytes),
 	} {

@@ -67,7 +67,7 @@ func fenceAround(fences []*fence, offset int) *fence {
 // quotes reports whether a fence shows a block as a listing. Otherwise that block's end would close it.
 func (f *fence) quotes(l lookalike) bool {
 	isInside := f != nil && f.start < l.offset && f.end > 0
-	return isInside && !strings.HasPrefix(l.marker, string(f.marker))
+	return isInside && !strings.HasPrefix(l.marker, f.marker)
 }
 
 // findSkipped explains each lookalike that does not start one of the post's blocks.
@@ -111,13 +111,12 @@ func (r *reader) opensFigure(f *fence, l lookalike) bool {
 
 // whySkipped returns the cause and the remedy. isExample means that the author may not want a figure there.
 func (r *reader) whySkipped(l lookalike, around *fence, raw []ast.Node) (why *figure.Problem, isExample bool) {
-	isRealMarker := len(l.marker) >= len("```") && strings.Trim(l.marker, "`~") == ""
 	switch {
-	case l.offset < len(r.front):
+	case l.offset < len(r.front.Source):
 		return figure.NewProblem("skipped.front-matter"), true
 	case around != nil && around.start < l.offset:
 		return figure.NewProblem("skipped.open-fence", "line", r.lineAt(around.start)), false
-	case !isRealMarker:
+	case !pasted.StartsWithFence(l.marker):
 		return figure.NewProblem("skipped.marker", "marker", l.marker), false
 	case around != nil:
 		return figure.NewProblem("skipped.language", "word", around.info(r.body)), false

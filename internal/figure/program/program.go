@@ -15,6 +15,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
+	"github.com/informerscope/informerscope/internal/text/charset"
 )
 
 // ManifestFile is the file in a recording's folder that describes its latest run with --figure.
@@ -176,7 +177,7 @@ func readText(name string) ([]byte, error) {
 		return nil, fmt.Errorf("%s is larger than %d MiB", name, maxFileBytes>>20)
 	}
 	data, err := os.ReadFile(name)
-	return decoded(data), err
+	return []byte(charset.Text(data)), err
 }
 
 // SiteOf returns the innermost frame of one of the trace's sites that is in the user's own code, or nil.

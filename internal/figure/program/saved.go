@@ -8,10 +8,8 @@ import (
 	"os"
 	"strings"
 
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
-
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/text/charset"
 )
 
 // SavedExtension ends the name of a saved figure: one file that has what a figure needs of a recording, so that an
@@ -41,14 +39,9 @@ type savedProcess struct {
 // headBytes is how far into a file its format is looked for. A formatter can put that field last.
 const headBytes = 4 << 20
 
-func decoded(data []byte) []byte {
-	text, _, _ := transform.Bytes(unicode.BOMOverride(transform.Nop), data) // invalid text is reported as invalid JSON
-	return text
-}
-
 // IsSaved reports whether some data is a saved figure, or the ManifestFile that a user can take for one.
 func IsSaved(data []byte) bool {
-	head := bytes.TrimSpace(decoded(data[:min(len(data), headBytes)]))
+	head := bytes.TrimSpace([]byte(charset.Text(data[:min(len(data), headBytes)])))
 	hasFormat := bytes.Contains(head, []byte(`"`+savedFormat+`"`)) || bytes.Contains(head, []byte(`"`+manifestFormat+`"`))
 	return bytes.HasPrefix(head, []byte("{")) && hasFormat
 }
@@ -70,7 +63,11 @@ func isSavedFile(name string) bool {
 // Parse reads a saved figure. name is for its errors.
 func Parse(name string, data []byte) (*Recording, error) {
 	const again = "save it again with informerscope run --figure FILE" + SavedExtension
-	data = decoded(data)
+	text, notUTF8 := charset.Decode(data)
+	if notUTF8 != nil {
+		return nil, fmt.Errorf("%s: %w", name, notUTF8)
+	}
+	data = []byte(text)
 	var kind struct {
 		Format  string
 		Version int

@@ -17,6 +17,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/recorder/goname"
+	"github.com/informerscope/informerscope/internal/text/charset"
 )
 
 // ToolFlag, as the first argument, makes any program that imports this package act as the -toolexec wrapper.
@@ -204,7 +205,7 @@ func (c *compilation) parse(name string) (*source, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &source{text: bytes.TrimPrefix(text, []byte("\ufeff")), positions: token.NewFileSet()}
+	s := &source{text: charset.TrimMark(text), positions: token.NewFileSet()}
 	s.file, err = parser.ParseFile(s.positions, name, s.text, parser.SkipObjectResolution|parser.ParseComments)
 	c.name = s.file.Name.Name
 	return s, err
@@ -229,5 +230,5 @@ func isGenerated(text []byte) bool {
 
 // hash must match Hash in internal/diagnosis/input/source.
 func hash(text []byte) string {
-	return fmt.Sprintf("%.8x", sha256.Sum256(bytes.ReplaceAll(bytes.TrimPrefix(text, []byte("\ufeff")), []byte("\r\n"), []byte("\n"))))
+	return fmt.Sprintf("%.8x", sha256.Sum256(bytes.ReplaceAll(charset.TrimMark(text), []byte("\r\n"), []byte("\n"))))
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/pasted"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
@@ -112,7 +113,7 @@ func summary(draft, shared string) string {
 	length := 0
 	for line := range strings.Lines(draft[len(shared):]) {
 		characters := []rune(strings.TrimSpace(line))
-		if len(characters) == 0 || strings.HasPrefix(line, "```") {
+		if len(characters) == 0 || pasted.StartsWithFence(line) {
 			continue
 		}
 		lines = append(lines, string(characters[:min(len(characters), maxSummary)]))

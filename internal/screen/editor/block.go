@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/screen/editor/preview"
 	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/text/pasted"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
@@ -57,8 +58,8 @@ func (b block) withScenario(text, changed string) string {
 	numbered := slices.Collect(strings.Lines(b.numberedScenario()))
 	margin := ""
 	if b.Line > 0 {
-		fence := was[b.Line-1]
-		margin = strings.Map(keepQuote, fence[:strings.IndexAny(fence, "`~")])
+		fence, _ := pasted.CutFence(was[b.Line-1])
+		margin = fence.Indent()
 	}
 	for i := range is {
 		// The masks are above the steps, so they have kept their places.
@@ -70,14 +71,6 @@ func (b block) withScenario(text, changed string) string {
 		}
 	}
 	return strings.Join(append(is, was[len(numbered):]...), "")
-}
-
-// keepQuote turns a list's marker into the indentation of the lines below it.
-func keepQuote(r rune) rune {
-	if r == '>' || r == '\t' {
-		return r
-	}
-	return ' '
 }
 
 // CodeBlock returns the text as one fenced block.

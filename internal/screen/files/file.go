@@ -20,6 +20,8 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/charset"
+	"github.com/informerscope/informerscope/internal/text/frontmatter"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -35,8 +37,7 @@ const (
 // scenario that does not parse is returned together with its error, so that it can be edited.
 func ReadFile(name, text string, slow func(text string) io.Reader) (*File, error) {
 	// A plan's front matter looks like kubectl's YAML, and one of its blocks can look like a load scenario.
-	hasFrontMatter := strings.HasPrefix(strings.TrimLeft(text, "\ufeff \r\n"), "---")
-	if blocks, _ := plan.CountBlocks(name, text); blocks > 1 || blocks == 1 && hasFrontMatter {
+	if blocks, _ := plan.CountBlocks(name, text); blocks > 1 || blocks == 1 && hasFrontMatter(text) {
 		f := &File{Name: name, Text: text}
 		var err error
 		f.Lesson, err = Parse(name, text)
@@ -68,6 +69,10 @@ func ReadFile(name, text string, slow func(text string) io.Reader) (*File, error
 	}
 	f.Lesson, err = Parse(name, f.Text)
 	return f, err
+}
+
+func hasFrontMatter(file string) bool {
+	return frontmatter.Read(charset.Text([]byte(file))).Source != ""
 }
 
 // maxWarnings limits the scenario warnings shown when a file is opened.

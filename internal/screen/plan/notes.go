@@ -3,6 +3,7 @@ package plan
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
@@ -11,22 +12,22 @@ func NotesView(markdown string) *dom.Node {
 	out := dom.Div().Class("plan-notes")
 	var open *dom.Node // the paragraph or item that the next line continues
 	var lists []*dom.Node
-	for _, p := range readParts("", splitLines(markdown), 0) {
-		line := strings.TrimSpace(p.text)
+	for _, p := range shownParts(post.ReadNotes(markdown)) {
+		line := strings.TrimSpace(p.Text)
 		item, isItem := cutBullet(line)
 		switch {
 		case line == "" || isUnderline(line):
 			open = nil
-		case p.level > 0:
+		case p.Level > 0:
 			open, lists = nil, nil
 			out.Append(dom.P().Body(dom.B().Body(dom.Markup(line)...)))
 		case strings.Contains(line, "\n"):
 			open, lists = nil, nil
-			listing := strings.Split(p.text, "\n")
+			listing := strings.Split(p.Text, "\n")
 			out.Append(dom.Elem("pre").Text(strings.Join(listing[1:len(listing)-1], "\n")))
 		case isItem:
 			open = dom.Li().Body(dom.Markup(item)...)
-			lists = appendItem(out, lists, open, p.text)
+			lists = appendItem(out, lists, open, p.Text)
 		case open != nil:
 			open.Append(dom.Elem("br")).Append(dom.Markup(line)...)
 		default:
@@ -63,4 +64,17 @@ func appendItem(out *dom.Node, lists []*dom.Node, item *dom.Node, line string) [
 // ProblemView shows the mistakes of a plan, one on each line, below a sentence.
 func ProblemView(sentence, problem string) *dom.Node {
 	return dom.Div().Class("plan-problem").Role("alert").Body(dom.B().Text(sentence), dom.Elem("pre").Text(problem))
+}
+
+func isUnderline(line string) bool {
+	return len(line) > 1 && (strings.Trim(line, "=") == "" || strings.Trim(line, "-") == "")
+}
+
+// cutBullet returns the text of an item of a list.
+func cutBullet(line string) (text string, isItem bool) {
+	marker, text, _ := strings.Cut(strings.TrimSpace(line), " ")
+	isBullet := marker == "-" || marker == "*" || marker == "+"
+	afterDigits := strings.TrimLeft(marker, "0123456789")
+	isNumber := afterDigits != marker && (afterDigits == "." || afterDigits == ")")
+	return text, isBullet || isNumber
 }

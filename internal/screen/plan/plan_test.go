@@ -147,7 +147,7 @@ func TestABrokenPlanNamesItsLine(t *testing.T) {
 		top + block("file: pods.json"):                              "week3.md:4: pods.json is not a scenario",
 		top + "```informerscope\nAdd a\n":                           "week3.md:3: ",
 		top + "```informerscop\nAdd a\n```\n":                       "week3.md:3: unknown language informerscop",
-		top + block("Add a") + "caf\xe9\n":                          "week3.md:6: this line is not in UTF-8",
+		top + block("Add a") + "caf\xe9\n":                          "week3.md:6: The file is not in UTF-8",
 		"---\nminutes: soon\n---\n" + block("Add a"):                "week3.md:2: minutes",
 		top + block("Add a") + strings.Repeat("x", plan.MaxNotes+1): "week3.md:3: the notes",
 		strings.Repeat(block("Add a"), plan.MaxStops+1):             "week3.md:1501: a plan is limited",

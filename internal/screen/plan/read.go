@@ -8,11 +8,14 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 	"unicode"
-	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/figure/post"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/text/charset"
+	"github.com/informerscope/informerscope/internal/text/frontmatter"
 	"github.com/informerscope/informerscope/internal/text/quantity"
 )
 
@@ -29,7 +32,7 @@ const (
 // Source is the file of a plan.
 type Source struct {
 	Name string // for messages
-	Text string
+	Text string // the bytes of the file
 	// Folder has the files that the blocks name. It is nil for a file that was dropped on the app.
 	Folder fs.FS
 	// Lang is the language of the errors.
@@ -49,17 +52,17 @@ func CountBlocks(name, source string) (n int, hasText bool) {
 	if !IsMarkdown(name) {
 		return 0, false
 	}
-	// A file in UTF-16 counts too, so that Read can name the cause.
-	lines := splitLines(strings.ReplaceAll(source[:min(len(source), MaxBytes)], "\x00", ""))
-	_, first := readFrontMatter(lines)
-	var blocks []string
-	for _, p := range readParts(name, lines, first) {
-		if p.block != nil {
-			blocks = append(blocks, p.text)
+	// A file that is not in UTF-8 counts too, so that Read can name the cause.
+	text, _ := charset.Decode([]byte(source[:min(len(source), MaxBytes)]))
+	// An indented block counts too, because a file that is not a plan reaches attendees whole.
+	outline := post.ReadLooseOutline(text)
+	for _, p := range shownParts(outline.Parts) {
+		if p.Block != nil {
+			n++
 		}
 	}
-	// The parts leave out comments and front matter, which are text too.
-	return len(blocks), !slices.Equal(strings.Fields(strings.Join(lines, "\n")), strings.Fields(strings.Join(blocks, "\n")))
+	isText := func(p post.Part) bool { return p.Block == nil && strings.TrimSpace(p.Text) != "" }
+	return n, outline.Front.Source != "" || slices.ContainsFunc(outline.Parts, isText)
 }
 
 // Read reads a plan, and runs each of its scenarios once. The error has a line for each mistake, which starts with
@@ -69,17 +72,17 @@ func Read(source Source) (*Plan, error) {
 	if len(source.Text) > MaxBytes {
 		return nil, r.problem(1, "plan.large", "size", MaxBytes>>20)
 	}
-	lines := splitLines(source.Text)
-	if i := slices.IndexFunc(lines, isMisencoded); i >= 0 {
-		return nil, r.problem(i+1, "plan.encoding")
+	text, notUTF8 := charset.Decode([]byte(source.Text))
+	if notUTF8 != nil {
+		return nil, errors.New((&post.EncodingError{Name: r.Name, Line: notUTF8.Line}).In(r.Lang))
 	}
-	fields, first := readFrontMatter(lines)
-	parts := readParts(source.Name, lines, first)
+	outline := post.ReadOutline(source.Name, text)
+	parts := shownParts(outline.Parts)
 	if err := r.checkBlockCount(parts); err != nil {
 		return nil, err
 	}
-	r.readMinutes(fields["minutes"])
-	r.readStops(r.takeTitle(fields["title"].value, parts))
+	r.readMinutes(outline.Front)
+	r.readStops(r.takeTitle(declaredTitle(outline), parts))
 	if len(r.errors) == 0 && len(r.plan.JSON()) > MaxBytes {
 		r.errors = append(r.errors, r.problem(1, "plan.large", "size", MaxBytes>>20))
 	}
@@ -88,8 +91,6 @@ func Read(source Source) (*Plan, error) {
 	}
 	return r.plan, nil
 }
-
-func isMisencoded(line string) bool { return !utf8.ValidString(line) || strings.Contains(line, "\x00") }
 
 // reader reads one plan.
 type reader struct {
@@ -102,38 +103,48 @@ func (r *reader) problem(line int, key string, args ...any) error {
 	return errors.New(r.Name + ":" + strconv.Itoa(line) + ": " + figure.NewProblem(key, args...).In(r.Lang))
 }
 
-func (r *reader) checkBlockCount(parts []part) error {
-	blocks := slices.DeleteFunc(slices.Clone(parts), func(p part) bool { return p.block == nil })
+func (r *reader) checkBlockCount(parts []post.Part) error {
+	blocks := slices.DeleteFunc(slices.Clone(parts), func(p post.Part) bool { return p.Block == nil })
 	switch {
 	case len(blocks) == 0:
 		return r.problem(1, "plan.empty")
 	case len(blocks) > MaxStops:
-		return r.problem(blocks[MaxStops].line, "plan.long", "most", MaxStops)
+		return r.problem(blocks[MaxStops].Line, "plan.long", "most", MaxStops)
 	}
 	return nil
 }
 
-func (r *reader) readMinutes(f field) {
-	if f.value == "" {
+func (r *reader) readMinutes(front frontmatter.Matter) {
+	value := front.Get("minutes")
+	if value == (frontmatter.Value{}) {
 		return
 	}
-	number, _, _ := strings.Cut(f.value, "#") // a comment
-	minutes, err := quantity.Count(strings.TrimRight(number, " minutes分钟"))
-	if err != nil || minutes < 1 || minutes > maxMinutes {
-		r.errors = append(r.errors, r.problem(f.line, "plan.minutes", "value", strconv.Quote(shortName(f.value)), "most", maxMinutes))
+	typed, _, _ := strings.Cut(value.Text, "#") // YAML sees no comment without a space before it
+	minutes, err := quantity.Count(typed)
+	if length, notDuration := quantity.Duration(typed); notDuration == nil && length%time.Minute == 0 {
+		minutes, err = int(length/time.Minute), nil
+	}
+	isInRange := 1 <= minutes && minutes <= maxMinutes
+	if err != nil || !isInRange || value.IsCollection {
+		r.errors = append(r.errors, r.problem(front.Line("minutes"), "plan.minutes", "value", strconv.Quote(shortName(value.Text)), "most", maxMinutes))
 	}
 	r.plan.Minutes = minutes
 }
 
+// declaredTitle returns the title in the front matter on one line, or "".
+func declaredTitle(outline post.Outline) string {
+	return strings.ReplaceAll(strings.TrimSpace(outline.Front.Get("title").Text), "\n", " ")
+}
+
 // titleIndex returns the index of the heading that is the title, or -1. That is a first heading whose level no other has.
-func titleIndex(parts []part, hasDeclared bool) int {
-	i := slices.IndexFunc(parts, func(p part) bool { return p.level > 0 || p.block != nil })
-	if i < 0 || parts[i].level == 0 {
+func titleIndex(parts []post.Part, hasDeclared bool) int {
+	i := slices.IndexFunc(parts, func(p post.Part) bool { return p.Level > 0 || p.Block != nil })
+	if i < 0 || parts[i].Level == 0 {
 		return -1
 	}
-	isPeer := func(p part) bool { return p.level > 0 && p.level <= parts[i].level }
+	isPeer := func(p post.Part) bool { return p.Level > 0 && p.Level <= parts[i].Level }
 	isAboveAll := !slices.ContainsFunc(parts[i+1:], isPeer)
-	if isAboveAll && (parts[i].level == 1 || !hasDeclared) {
+	if isAboveAll && (parts[i].Level == 1 || !hasDeclared) {
 		return i
 	}
 	return -1
@@ -141,10 +152,10 @@ func titleIndex(parts []part, hasDeclared bool) int {
 
 // takeTitle sets the title, and returns the parts without the heading that is the title. If every stop has a heading of
 // the same level, the file's name is the title.
-func (r *reader) takeTitle(declared string, parts []part) []part {
+func (r *reader) takeTitle(declared string, parts []post.Part) []post.Part {
 	title := declared
 	if i := titleIndex(parts, declared != ""); i >= 0 {
-		title = cmp.Or(declared, parts[i].text)
+		title = cmp.Or(declared, parts[i].Text)
 		parts = slices.Delete(parts, i, i+1)
 	}
 	r.plan.Title = shortName(cmp.Or(title, strings.TrimSuffix(r.plan.File, path.Ext(r.plan.File))))
@@ -153,15 +164,15 @@ func (r *reader) takeTitle(declared string, parts []part) []part {
 
 // findStops returns the indexes of the blocks, and of the parts at which their stops start. The last heading above a
 // block names it, so all text between that heading and the next such heading belongs to the stop.
-func findStops(parts []part) (blocks, starts []int) {
+func findStops(parts []post.Part) (blocks, starts []int) {
 	heading := -1
 	for i, p := range parts {
 		switch {
-		case p.level > 0:
+		case p.Level > 0:
 			heading = i
-		case p.block != nil && heading >= 0:
+		case p.Block != nil && heading >= 0:
 			blocks, starts, heading = append(blocks, i), append(starts, heading), -1
-		case p.block != nil:
+		case p.Block != nil:
 			blocks, starts = append(blocks, i), append(starts, i)
 		}
 	}
@@ -169,15 +180,15 @@ func findStops(parts []part) (blocks, starts []int) {
 }
 
 // readStops makes a stop of each block.
-func (r *reader) readStops(parts []part) {
+func (r *reader) readStops(parts []post.Part) {
 	blocks, starts := findStops(parts)
 	starts = append(starts, len(parts))
 	r.plan.About = joinText(parts[:starts[0]])
 	section, inSection := "", 0
 	for n, at := range blocks {
 		own := parts[starts[n]:starts[n+1]]
-		if inSection++; own[0].level > 0 {
-			section, inSection = shortName(own[0].text), 1
+		if inSection++; own[0].Level > 0 {
+			section, inSection = shortName(own[0].Text), 1
 			own = own[1:]
 		}
 		stop := &Stop{Name: section, Notes: joinText(own)}
@@ -185,9 +196,9 @@ func (r *reader) readStops(parts []part) {
 			stop.Name += " (" + strconv.Itoa(inSection) + ")"
 		}
 		if len(stop.Notes) > MaxNotes {
-			r.errors = append(r.errors, r.problem(parts[at].line, "plan.notes", "size", MaxNotes>>10))
+			r.errors = append(r.errors, r.problem(parts[at].Line, "plan.notes", "size", MaxNotes>>10))
 		}
-		if err := r.readStop(stop, parts[at].block); err != nil {
+		if err := r.readStop(stop, parts[at].Block); err != nil {
 			r.errors = append(r.errors, err)
 			continue
 		}
@@ -196,17 +207,17 @@ func (r *reader) readStops(parts []part) {
 }
 
 // joinText returns the Markdown of some parts without their blocks. A heading at the end belongs to the next stops.
-func joinText(parts []part) string {
+func joinText(parts []post.Part) string {
 	var lines []string
 	length := 0
 	for _, p := range parts {
 		switch {
-		case p.block != nil:
+		case p.Block != nil:
 			lines = append(lines, "")
-		case p.level > 0:
-			lines = append(lines, strings.Repeat("#", p.level)+" "+p.text)
+		case p.Level > 0:
+			lines = append(lines, strings.Repeat("#", p.Level)+" "+p.Text)
 		default:
-			if lines = append(lines, p.text); strings.TrimSpace(p.text) != "" {
+			if lines = append(lines, p.Text); strings.TrimSpace(p.Text) != "" {
 				length = len(lines)
 			}
 		}

@@ -18,7 +18,7 @@ func TestDroppedFilesAreReadAsBytes(t *testing.T) {
 	shows := func(text string) { p.Wait(`document.body.innerText.includes(` + strconv.Quote(text) + `)`) }
 
 	drop("gbk.iq", `'id: x\ntitle: ', new Uint8Array([0xd2, 0xbb, 0xb8, 0xf6]), '\n\nAdd a\n'`)
-	shows("Save it as UTF-8")
+	shows("save it as UTF-8")
 	drop("cut.jsonl", `'{"format":"informerscope-trace","version":1}\n{"seq":1,"op":"step"}\n{"seq":2,"o'`)
 	shows("cut off at line 3")
 	drop("pods.yaml.gz", `await new Response(new Blob(['apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n']).stream().pipeThrough(new CompressionStream('gzip'))).blob()`)

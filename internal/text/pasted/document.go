@@ -3,6 +3,8 @@ package pasted
 import (
 	"slices"
 	"strings"
+
+	"github.com/informerscope/informerscope/internal/text/charset"
 )
 
 // Comment replaces a line that was removed from a scenario or from YAML.
@@ -24,7 +26,7 @@ func TrimStart(lines []string, isFirst func(text string) bool) (clean []string, 
 	}
 	start, isIntroduced, hasMarker := 0, true, false
 	for i, line := range clean {
-		margin, text := CutMargin(strings.TrimPrefix(line, "\ufeff"))
+		margin, text := CutMargin(charset.TrimMark(line))
 		switch {
 		case text == "", text[0] == '#', IsGoComment(text):
 		case isIntroduced && isFirst(text):

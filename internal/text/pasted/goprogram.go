@@ -3,6 +3,8 @@ package pasted
 import (
 	"strings"
 	"unicode"
+
+	"github.com/informerscope/informerscope/internal/text/charset"
 )
 
 // IsGoComment reports whether a line's text is a // comment.
@@ -13,7 +15,7 @@ func MarksGoProgram(line string) bool {
 	if !containsAny(line, "package", "func") {
 		return false
 	}
-	_, text := CutMargin(strings.TrimPrefix(Uncolour(line), "\ufeff"))
+	_, text := CutMargin(charset.TrimMark(Uncolour(line)))
 	if end := strings.IndexAny(text, ";/{"); end >= 0 {
 		text = text[:end]
 	}
@@ -29,7 +31,7 @@ func isOutsideIdentifier(r rune) bool { return r != '_' && !unicode.IsLetter(r) 
 // IsGoFile reports whether a text starts like a Go program, below any comments.
 func IsGoFile(text string) bool {
 	for {
-		text = strings.TrimSpace(strings.TrimPrefix(text, "\ufeff"))
+		text = strings.TrimSpace(charset.TrimMark(text))
 		switch {
 		case IsGoComment(text), strings.HasPrefix(text, "```go"):
 			_, text, _ = strings.Cut(text, "\n")

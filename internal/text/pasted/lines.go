@@ -42,14 +42,6 @@ func endsIn(text, chars string) bool {
 	return strings.ContainsRune(chars, last)
 }
 
-// IsFence reports whether a line's text opens or closes a code block of Markdown or Jira, which can be an item of a list.
-func IsFence(text string) bool {
-	if marker, rest, _ := strings.Cut(text, " "); strings.Trim(marker, digits+"-*+.)") == "" {
-		text = strings.TrimSpace(rest)
-	}
-	return startsWithAny(text, "```", "~~~", "{code}", "{noformat}") || strings.HasPrefix(text, "{code:") && !strings.Contains(text, " ")
-}
-
 // IsPrompt reports whether a line's text starts with the prompt of a shell, or with a command that prints objects.
 func IsPrompt(text string) bool {
 	text += " "

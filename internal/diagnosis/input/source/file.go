@@ -14,9 +14,8 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/input/excerpt"
 	"github.com/informerscope/informerscope/internal/recorder/goname"
 	"github.com/informerscope/informerscope/internal/recorder/gosource"
+	"github.com/informerscope/informerscope/internal/text/charset"
 )
-
-const byteOrderMark = "\ufeff"
 
 // file is what a Go file has on each line. Lines without code have no facts, and neither has a file
 // that does not parse.
@@ -34,7 +33,7 @@ type line struct {
 }
 
 func normalise(data []byte) string {
-	return strings.ReplaceAll(strings.TrimPrefix(string(data), byteOrderMark), "\r\n", "\n")
+	return strings.ReplaceAll(charset.Text(data), "\r\n", "\n")
 }
 
 // Hash returns what a recording has as trace.Code.Hash for a file. It ignores line endings.

@@ -14,6 +14,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagnosis/input/excerpt"
+	"github.com/informerscope/informerscope/internal/text/charset"
 )
 
 const (
@@ -185,7 +186,7 @@ func (t *Tree) findModules(root *os.Root) {
 			}
 		case d.Name() == "go.mod":
 			data, _ := readRegular(root, name)
-			for line := range strings.Lines(strings.TrimPrefix(string(data), byteOrderMark)) {
+			for line := range strings.Lines(charset.Text(data)) {
 				if words := strings.Fields(line); len(words) > 1 && words[0] == "module" {
 					t.modules[path.Dir(name)] = strings.Trim(words[1], "\"`")
 				}

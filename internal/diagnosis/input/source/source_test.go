@@ -83,7 +83,7 @@ func TestFindsTheFileWhereverItWasBuilt(t *testing.T) {
 		"the module":         {"go.mod", goMod, web, code, "web.go", "package op"},
 		"a parent directory": {"op/go.mod", goMod, "op/" + web, code},
 		"a package":          {"web.go", code},
-		"CRLF and a BOM":     {"go.mod", byteOrderMark + goMod, web, byteOrderMark + strings.ReplaceAll(code, "\n", "\r\n")},
+		"CRLF and a BOM":     {"go.mod", "\ufeff" + goMod, web, "\ufeff" + strings.ReplaceAll(code, "\n", "\r\n")},
 	}
 	for name, files := range trees {
 		for _, path := range []string{"/workspace/" + web, "example.com/op/" + web, `C:\src\op\internal\web\web.go`} {
