@@ -107,14 +107,11 @@ type Opened struct{ Hash string }
 type Key struct {
 	Name                   string // as KeyboardEvent.key has it
 	Shift, Alt, Ctrl, Meta bool
-	Composing              bool   // an input method is composing a character
-	Repeat                 bool   // the key is being held down
-	On                     Target // the element that has the focus
-	Dialog                 string // the dialog that is open over the page: "share", "help"
+	Composing              bool            // an input method is composing a character
+	Repeat                 bool            // the key is being held down
+	On                     keyboard.Target // the element that has the focus
+	Dialog                 string          // the dialog that is open over the page: "share", "help"
 }
-
-// Target is an element that may want a key for itself.
-type Target keyboard.Target
 
 // Fold opens or closes "settings", "commands", "goal", "code" or "metrics".
 type Fold struct{ What string }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen"
-	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/link"
 )
@@ -17,7 +16,7 @@ func (mb *Member) handsOn() bool {
 	if link.IsDiagnosis(h.Page) {
 		return link.IsPublished(h.Viewer.Source)
 	}
-	return route.PageOf(h.Page).HandsOn && h.Of != quiz.Missed || mb.Playground.InExercise()
+	return route.PageOf(h.Page).HandsOn && h.Of != route.MissedQuiz || mb.Playground.InExercise()
 }
 
 // needsToken reports whether the screen shows a cluster that attendees can read only with the server's token.

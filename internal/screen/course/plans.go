@@ -74,7 +74,7 @@ func (co *Course) builtIn(id string) plan.BuiltIn {
 // planID returns the id of the plan that a link is in, or "".
 func planID(h route.Hash) string {
 	if h.Page == plan.QuizPage && h.Of != "" {
-		if id, isOfPlan := strings.CutPrefix(h.Of, quiz.ClassPrefix); isOfPlan {
+		if id, isOfPlan := strings.CutPrefix(h.Of, route.ClassQuiz); isOfPlan {
 			return id
 		}
 		return ""
@@ -110,7 +110,7 @@ func (at Place) Hash() route.Hash {
 	isOwn := at.ID == route.OwnPlan
 	switch {
 	case at.Stop().IsQuiz():
-		h.Of = quiz.ClassPrefix + at.ID
+		h.Of = route.ClassQuiz + at.ID
 	case !isOwn:
 		h.Of = at.ID
 	}

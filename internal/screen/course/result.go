@@ -44,7 +44,7 @@ func (p *Pages) result() []*dom.Node {
 	status, refused := p.Saved()
 	var bar []*dom.Node
 	if len(missing) > 0 {
-		bar = append(bar, p.ButtonLink("ask-missed", p.T("result.again"), route.Hash{Page: "quiz", Of: quiz.Missed}))
+		bar = append(bar, p.ButtonLink("ask-missed", p.T("result.again"), route.Hash{Page: "quiz", Of: route.MissedQuiz}))
 	}
 	out = append(out, dom.Div().Class("bar").Body(append(bar, screen.Press("print", p.T("page.print"), quiz.Print{}), screen.Press("save-result", p.T("result.save"), SaveResult{}),
 		p.ButtonLink("course", p.T("ex.course"), route.Hash{Page: "course"}), dom.Span().Role("status").Text(p.Tell(status)))...))

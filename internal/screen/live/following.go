@@ -173,17 +173,14 @@ func (l *Live) look() follow.Look {
 // Following reports whether the view replays one change.
 func (p *playhead) Following() bool { return p.following.replay != nil }
 
-// FollowedStep describes the step of a replay that is shown.
-type FollowedStep = follow.FollowedStep
-
 // FollowedStep returns the zero value if there is no replay.
-func (p *playhead) FollowedStep() FollowedStep {
+func (p *playhead) FollowedStep() follow.FollowedStep {
 	f := p.following
 	if f.replay == nil {
-		return FollowedStep{}
+		return follow.FollowedStep{}
 	}
 	step := f.replay.Steps[f.step]
-	return FollowedStep{
+	return follow.FollowedStep{
 		Change:  f.replay.Change.Number,
 		Number:  f.step + 1,
 		Subject: step.Subject,

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/live/follow"
 	"github.com/informerscope/informerscope/internal/screen/live/liveindex"
 	"github.com/informerscope/informerscope/internal/screen/replayer"
 	"github.com/informerscope/informerscope/internal/screen/route"
@@ -95,7 +96,7 @@ func linkOf(h route.Hash) Link {
 }
 
 // animateStep animates a replay from one step to the next.
-func (p *Page) animateStep(before FollowedStep) {
+func (p *Page) animateStep(before follow.FollowedStep) {
 	step := p.Model.FollowedStep()
 	if step.Change == before.Change && step.Number == before.Number {
 		return

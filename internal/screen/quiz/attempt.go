@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/screen/plan"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -13,12 +14,12 @@ const attemptPrefix = "informerscope.quiz."
 
 // AttemptKeys returns the storage keys of the user's attempts at all quizzes.
 func AttemptKeys() []string {
-	keys := []string{attemptPrefix + Missed}
+	keys := []string{attemptPrefix + route.MissedQuiz}
 	for _, part := range scenarios.Course() {
 		keys = append(keys, attemptPrefix+part.ID)
 	}
 	for _, id := range scenarios.Index().Plans {
-		keys = append(keys, attemptPrefix+ClassPrefix+id)
+		keys = append(keys, attemptPrefix+route.ClassQuiz+id)
 	}
 	return keys
 }

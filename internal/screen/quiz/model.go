@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
@@ -111,7 +112,7 @@ func (m *Model) answer(env Env, option int) []effect.Effect {
 		return []effect.Effect{focus}
 	}
 	complete := len(m.Picked) == len(m.Questions)
-	scored := !m.Repeat && !m.Presented(env) && m.Of != Missed
+	scored := !m.Repeat && !m.Presented(env) && m.Of != route.MissedQuiz
 	return []effect.Effect{Record{Question: q, Right: option == 0, Final: complete && scored}, focus}
 }
 

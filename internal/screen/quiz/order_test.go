@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -13,7 +14,7 @@ func TestRightAnswersAreSpreadOverThePositions(t *testing.T) {
 		ids = append(ids, part.ID)
 	}
 	for _, plan := range scenarios.Paths() {
-		ids = append(ids, ClassPrefix+plan.ID)
+		ids = append(ids, route.ClassQuiz+plan.ID)
 	}
 	for _, id := range ids {
 		for seed := 1; seed <= 20; seed++ {

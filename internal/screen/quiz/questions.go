@@ -13,15 +13,11 @@ import (
 // MaxQuestions limits the questions of one quiz.
 const MaxQuestions = 8
 
-// The id of a quiz is the id of a part of the course, Missed, or ClassPrefix and the id of a class plan.
-const (
-	// Missed is the quiz of all questions whose last answer was wrong.
-	Missed = route.MissedQuiz
-	// ClassPrefix is needed because parts and class plans share ids.
-	ClassPrefix = route.ClassQuiz
-	// ownQuiz is a quiz of the teacher's own plan.
-	ownQuiz = ClassPrefix + route.OwnPlan
-)
+// The id of a quiz is the id of a part of the course, [route.MissedQuiz], or [route.ClassQuiz] and the id of a class
+// plan. The prefix is needed because parts and class plans share ids.
+
+// ownQuiz is a quiz of the teacher's own plan.
+const ownQuiz = route.ClassQuiz + route.OwnPlan
 
 // Question is the question that a lesson asks before a step. Option 0 is the right answer.
 type Question struct {
@@ -47,7 +43,7 @@ func Questions(lessons ...*scenarios.Lesson) (all []Question) {
 
 // Plan returns the class plan that a quiz belongs to, or nil.
 func Plan(id string) *scenarios.Path {
-	if name, ok := strings.CutPrefix(id, ClassPrefix); ok {
+	if name, ok := strings.CutPrefix(id, route.ClassQuiz); ok {
 		return scenarios.PathNamed(name)
 	}
 	return nil
@@ -58,7 +54,7 @@ func partIndex(id string) int { return scenarios.Index().PartIndex(id) }
 
 // IsScored reports whether id names a quiz whose best score is stored.
 func IsScored(id string) bool {
-	if plan, ok := strings.CutPrefix(id, ClassPrefix); ok {
+	if plan, ok := strings.CutPrefix(id, route.ClassQuiz); ok {
 		return slices.Contains(scenarios.Index().Plans, plan)
 	}
 	return partIndex(id) >= 0
@@ -103,7 +99,7 @@ func choose(env Env, id string, seed int) []Question {
 	for _, q := range questionsOf(env, id) {
 		if !env.InRoom && env.Missed(q) {
 			missed = append(missed, q)
-		} else if id != Missed {
+		} else if id != route.MissedQuiz {
 			others = append(others, q)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -73,7 +74,7 @@ func TestTheQuizOfAClassAsksOfItsLessonsOnly(t *testing.T) {
 		missed := all[len(all)-1]
 		env := userWhoMissed(missed)
 		for seed := 1; seed <= 20; seed++ {
-			chosen := choose(env, ClassPrefix+path.ID, seed)
+			chosen := choose(env, route.ClassQuiz+path.ID, seed)
 			if len(chosen) != min(len(all), MaxQuestions) || chosen[0] != missed {
 				t.Fatalf("class %s, seed %d: %d questions, want %d, and first the one that was wrong", path.ID, seed, len(chosen), min(len(all), MaxQuestions))
 			}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/domtest"
@@ -100,7 +101,7 @@ func TestInvalidAnswersAreIgnored(t *testing.T) {
 func TestARemoteLeadsThroughAProjectedQuizAndRecordsNothing(t *testing.T) {
 	env := userWhoMissed()
 	env.InRoom, env.Teaching = true, true
-	u := newUser(t, env, ClassPrefix+scenarios.Paths()[0].ID)
+	u := newUser(t, env, route.ClassQuiz+scenarios.Paths()[0].ID)
 	u.Closing = []scenarios.Reply{{Text: "Why a key?", Answer: "To merge events."}}
 	u.send(u.Key(env, "1"))
 	for range 2*len(u.Questions) - 1 {
@@ -131,7 +132,7 @@ func TestKeys(t *testing.T) {
 }
 
 func TestTheQuizOfMissedQuestionsCanBeEmpty(t *testing.T) {
-	u := newUser(t, userWhoMissed(), Missed)
+	u := newUser(t, userWhoMissed(), route.MissedQuiz)
 	if shown := domtest.Text(u.View()...); !strings.Contains(shown, u.Teller.Say("quiz.none")) || u.offers("quiz-anew") {
 		t.Errorf("an empty quiz shows %q", shown)
 	}

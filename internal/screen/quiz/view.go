@@ -186,7 +186,7 @@ func (s Screen) links() *dom.Node {
 	if len(s.Picked) > 0 {
 		bar.Append(s.startOverButton())
 	}
-	if s.Of != Missed {
+	if s.Of != route.MissedQuiz {
 		bar.Append(screen.Press("quiz-anew", say("quiz.anew"), Restart{}))
 	}
 	course := s.link("course", say("ex.course"), Place{Page: "course"})

@@ -31,7 +31,7 @@ func stopHash(s scenarios.Stop, of string) route.Hash {
 func TestAttendeesFollowEveryScreenOfEveryPlan(t *testing.T) {
 	screens := []string{"#p=home", "#p=tour&step=heap&of=queue", "#p=tour&step=all", "#p=load&load.workers=7"}
 	for _, plan := range scenarios.Paths() {
-		screens = append(screens, "#p=start&step=4&of="+plan.ID, "#p=quiz&of="+quiz.ClassPrefix+plan.ID)
+		screens = append(screens, "#p=start&step=4&of="+plan.ID, "#p=quiz&of="+route.ClassQuiz+plan.ID)
 		for _, stop := range plan.Stops {
 			screens = append(screens, stopHash(stop, plan.ID).String())
 		}

@@ -6,6 +6,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/ui/keyboard"
 )
 
 // Every key of the map is told of in the help overlay, in every language, and no key means
@@ -42,7 +43,7 @@ func TestThePageTakesOnlyItsOwnKeys(t *testing.T) {
 		{lesson, screen.Key{Name: "ArrowRight", Ctrl: true}, false},
 		{lesson, screen.Key{Name: "ArrowRight", Meta: true}, false},
 		{lesson, screen.Key{Name: "ArrowRight", Composing: true}, false},
-		{lesson, screen.Key{Name: "ArrowRight", On: screen.Target{Tag: "input", Type: "range"}}, false},
+		{lesson, screen.Key{Name: "ArrowRight", On: keyboard.Target{Tag: "input", Type: "range"}}, false},
 		{lesson, screen.Key{Name: "ArrowRight", Dialog: "help"}, false},
 		{lesson, screen.Key{Name: "?", Dialog: "help"}, true},
 		{lesson, screen.Key{Name: "?", Dialog: "share"}, false},

@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
+	"github.com/informerscope/informerscope/internal/ui/keyboard"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -52,7 +53,7 @@ func TestTheChainIsDrawnOnlyWhenTheUserAsksWhy(t *testing.T) {
 	for _, c := range []struct {
 		do    screen.Msg
 		chain bool
-	}{{router.Started{}, false}, {stage.LoopAction{Action: loopplay.ShowTab, Value: loopplay.SourceTab}, false}, {screen.Key{Name: "ArrowRight", On: screen.Target{Tag: "button", Role: "tab"}}, true}, {stage.LoopAction{Action: loopplay.ShowTab, Value: loopplay.StateTab}, false},
+	}{{router.Started{}, false}, {stage.LoopAction{Action: loopplay.ShowTab, Value: loopplay.SourceTab}, false}, {screen.Key{Name: "ArrowRight", On: keyboard.Target{Tag: "button", Role: "tab"}}, true}, {stage.LoopAction{Action: loopplay.ShowTab, Value: loopplay.StateTab}, false},
 		{stage.LoopAction{Action: loopplay.Explain, Value: "web"}, true}, {stage.LoopAction{Action: loopplay.ShowTab, Value: loopplay.CodeTab}, false}} {
 		follow(p, c.do)
 		if l := p.Loop.Panel(); strings.Contains(stageText(p), "#badge:1") != c.chain || (l.Tab == loopplay.WhyTab) != c.chain || (l.Diagram.Subject == nil) != c.chain {

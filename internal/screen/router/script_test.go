@@ -45,6 +45,7 @@ import (
 	"github.com/informerscope/informerscope/internal/testing/golden"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/internal/ui/keyboard"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -218,7 +219,7 @@ var messages = map[string]func(args string) screen.Msg{
 			return screen.Key{Name: d, Dialog: k}
 		}
 		if k, role, ok := strings.Cut(a, " on "); ok {
-			return screen.Key{Name: k, On: screen.Target{Tag: "button", Role: role}}
+			return screen.Key{Name: k, On: keyboard.Target{Tag: "button", Role: role}}
 		}
 		if k, ok := strings.CutPrefix(a, "alt "); ok {
 			return screen.Key{Name: k, Alt: true}

@@ -9,11 +9,11 @@ import (
 )
 
 // isTaken reports whether a key belongs to the element that has the focus.
-func (r *Router) isTaken(on screen.Target, name string) bool {
+func (r *Router) isTaken(on keyboard.Target, name string) bool {
 	if r.IsSlide() {
-		return keyboard.WantsOnSlide(keyboard.Target(on), name)
+		return keyboard.WantsOnSlide(on, name)
 	}
-	return keyboard.Target(on).Wants(name)
+	return on.Wants(name)
 }
 
 // screenKey returns the message for a key of the current screen, or nil. A slide also shows the key.

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/ui/keyboard"
 )
 
 func openIn(w, h float64, link string) *Router {
@@ -25,7 +26,7 @@ func TestPPresentsAScreenWithoutAStage(t *testing.T) {
 		if !r.IsSlide() || !strings.Contains(r.URL, "present=1") || !strings.Contains(onward, "present=1") {
 			t.Errorf("%s: P leads to %s, with the link %s", page, r.URL, onward)
 		}
-		for _, on := range []screen.Target{{}, {Tag: "select"}, {Tag: "input", Type: "range"}} {
+		for _, on := range []keyboard.Target{{}, {Tag: "select"}, {Tag: "input", Type: "range"}} {
 			for _, key := range []string{"PageDown", "PageUp", "Escape", "b"} {
 				if !r.Took(screen.Key{Name: key, On: on}) {
 					t.Errorf("%s leaves %s to %+v", page, key, on)
