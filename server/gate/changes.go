@@ -12,9 +12,13 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 )
 
-// changeSource is a Source that diagnoses changes. *hub.Hub documents the methods.
-type changeSource interface {
+// ChangeSource is a Source that diagnoses changes. *hub.Hub documents the method.
+type ChangeSource interface {
 	Changes(ctx context.Context, namespace string, object int) changes.Summary
+}
+
+// warningSource is a Source that counts the warnings of a diagnosis that is still running.
+type warningSource interface {
 	Warnings() int
 	NamespaceWarnings() map[string]int
 }
@@ -30,7 +34,7 @@ type Bugs interface {
 // serveChanges sends the summary for the "Who changes what" screen. The name is ID or ID:NAMESPACE,
 // where ID is that of the selected object.
 func (g *Gate) serveChanges(w http.ResponseWriter, r *http.Request, m match) {
-	source, ok := g.source.(changeSource)
+	source, ok := g.source.(ChangeSource)
 	if !ok {
 		g.refuse(w, r, ErrNotServed)
 		return

@@ -26,7 +26,7 @@ func (g *Gate) serveReady(w http.ResponseWriter, r *http.Request, _ match) {
 func (g *Gate) serveInfo(w http.ResponseWriter, r *http.Request, _ match) {
 	info := g.source.Info(r.Context())
 	info.Public = g.token == nil
-	if source, ok := g.source.(changeSource); ok {
+	if source, ok := g.source.(warningSource); ok {
 		info.Warnings, info.NamespaceWarnings = source.Warnings(), source.NamespaceWarnings()
 	}
 	if g.isOwner(r) {

@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchcut"
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/watchfile"
+	"github.com/informerscope/informerscope/server/gate"
 )
 
 // changesPath starts the paths of the summaries for the "Who changes what" screen, which the gate serves.
@@ -23,7 +24,10 @@ type changeSource struct {
 	summary func(object int) changes.Summary
 }
 
-func (s changeSource) Changes(_ context.Context, object int) changes.Summary {
+var _ gate.ChangeSource = changeSource{}
+
+// Changes returns the summary of all namespaces.
+func (s changeSource) Changes(_ context.Context, _ string, object int) changes.Summary {
 	return s.summary(object)
 }
 
