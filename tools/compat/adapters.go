@@ -15,12 +15,12 @@ import (
 // copies do. Never update them to match a newer adapter. They decode into maps, because encoding/json ignores the
 // case of a struct's field names, and the adapters do not.
 //
-// The first adapters for Hexo and Hugo published the figures of drafts, so the command refuses them; see accepted.txt.
-// Their successors are read here, and must give the recorded figures.
+// The first adapters for Hexo and Hugo published the figures of drafts, so the command refuses them, as the changelog
+// says. Their successors are read here, and must give the recorded figures.
 
 // adapters lists what each generator gets for the requests in posts.zip.
 func (c cli) adapters() (string, error) {
-	c = c.in("generated")
+	c.cwd = filepath.Join(c.files, "generated")
 	var facts strings.Builder
 	for _, generator := range []string{"hexo", "mkdocs"} {
 		for _, page := range []string{"index", "page", "text"} {
@@ -42,22 +42,22 @@ func (c cli) adapters() (string, error) {
 	return facts.String(), err
 }
 
-// send passes a stored request to the command, and returns the request and the reply.
-func (c cli) send(name string, args ...string) (request, reply string, err error) {
-	if request, err = readFixture(filepath.Join(c.dir, "requests", name+".json")); err == nil {
-		reply, err = c.run(nil, request, c.binary, args...)
-	}
-	return request, reply, err
+// request returns a stored request of an adapter.
+func (c cli) request(name string) (string, error) {
+	return readText(filepath.Join(c.cwd, "requests", name+".json"))
 }
 
 // listFiltered publishes a page as the adapters of Hexo and MkDocs do, and lists its figures.
 func (c cli) listFiltered(facts *strings.Builder, generator, name string) error {
-	args := []string{"render", filepath.Join(c.dir, "content"), "--generator", generator}
-	sent, received, err := c.send(name, args...)
-	isRefused := err != nil && generator == "hexo"
-	if isRefused {
-		received, err = c.run(nil, strings.Replace(sent, "{", `{"skipsUnpublished": true,`, 1), c.binary, args...)
+	sent, err := c.request(name)
+	if err != nil {
+		return err
 	}
+	stdin := sent
+	if generator == "hexo" {
+		stdin = strings.Replace(sent, "{", `{"skipsUnpublished": true,`, 1)
+	}
+	received, err := c.callWith(nil, stdin, "render", filepath.Join(c.cwd, "content"), "--generator", generator)
 	if err != nil {
 		return err
 	}
@@ -68,11 +68,7 @@ func (c cli) listFiltered(facts *strings.Builder, generator, name string) error 
 	}
 	markdown, hasMarkdown := reply["markdown"].(string)
 	files, hasFiles := reply["files"].(map[string]any)
-	if isRefused {
-		fmt.Fprintf(facts, "%s: .markdown is a string\trefused\n", name)
-	} else {
-		fmt.Fprintf(facts, "%s: .markdown is a string\t%v\n", name, hasMarkdown)
-	}
+	fmt.Fprintf(facts, "%s: .markdown is a string\t%v\n", name, hasMarkdown)
 	fmt.Fprintf(facts, "%s: .files is an object\t%v\n", name, hasFiles)
 
 	// Both generators give a page a folder of its own.
@@ -81,7 +77,7 @@ func (c cli) listFiltered(facts *strings.Builder, generator, name string) error 
 	for published, source := range files {
 		from := fmt.Sprint(source)
 		if !filepath.IsAbs(from) {
-			from = filepath.Join(c.dir, from)
+			from = filepath.Join(c.cwd, from)
 		}
 		if err := page.publish(from, published); err != nil {
 			return fmt.Errorf("%s: %w", name, err)
@@ -93,7 +89,11 @@ func (c cli) listFiltered(facts *strings.Builder, generator, name string) error 
 
 // listBook lists the fields of the book that mdBook gets back, and the figures of its chapters.
 func (c cli) listBook(facts *strings.Builder, name string) error {
-	sent, received, err := c.send(name, "render", "--generator", "mdbook")
+	sent, err := c.request(name)
+	if err != nil {
+		return err
+	}
+	received, err := c.callWith(nil, sent, "render", "--generator", "mdbook")
 	if err != nil {
 		return err
 	}
@@ -109,7 +109,7 @@ func (c cli) listBook(facts *strings.Builder, name string) error {
 	sources, chapters := map[string]string{}, map[string]string{}
 	addChapters(sources, request)
 	addChapters(chapters, reply)
-	content := filepath.Join(c.dir, "content")
+	content := filepath.Join(c.cwd, "content")
 	return eachPost(content, func(chapter, _ string) error {
 		page := publishedPage{content, siteRoot, path.Dir(chapter)}
 		page.listFigures(facts, name+": "+chapter, sources[chapter], chapters[chapter])
@@ -136,7 +136,7 @@ func addChapters(chapters map[string]string, value any) {
 
 // listHugoPages replaces each block as the render hook does, and lists the figures.
 func (c cli) listHugoPages(facts *strings.Builder) error {
-	data, err := os.ReadFile(filepath.Join(c.dir, "assets", "informerscope-figures.json"))
+	data, err := os.ReadFile(filepath.Join(c.cwd, "assets", "informerscope-figures.json"))
 	if err != nil {
 		return err
 	}
@@ -144,7 +144,7 @@ func (c cli) listHugoPages(facts *strings.Builder) error {
 	if err := errors.Join(json.Unmarshal(data, &top), json.Unmarshal(top["blocks"], &index)); err != nil {
 		return fmt.Errorf("the index for Hugo: %w", err)
 	}
-	content := filepath.Join(c.dir, "content")
+	content := filepath.Join(c.cwd, "content")
 	return eachPost(content, func(name, source string) error {
 		page := publishedPage{filepath.Join(c.work, "hugo", name), siteRoot, strings.TrimSuffix(name, ".md")}
 		var unpublished error
@@ -159,7 +159,7 @@ func (c cli) listHugoPages(facts *strings.Builder) error {
 					files, _ := figure["files"].([]any)
 					for _, file := range files {
 						published := fmt.Sprint("informerscope-figures/", file)
-						unpublished = errors.Join(unpublished, page.publish(filepath.Join(c.dir, "assets", published), published))
+						unpublished = errors.Join(unpublished, page.publish(filepath.Join(c.cwd, "assets", published), published))
 					}
 					return strings.ReplaceAll(fmt.Sprint(figure["html"]), `"/informerscope-figures/`, `"`+siteRoot+"informerscope-figures/")
 				}

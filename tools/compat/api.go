@@ -3,7 +3,6 @@ package main
 import (
 	"fmt"
 	"go/types"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -12,102 +11,62 @@ import (
 
 const modulePath = "github.com/informerscope/informerscope"
 
-// platform is a build configuration with its own exported API.
-type platform struct{ goos, goarch, pattern string }
-
-var platforms = []platform{
-	{"linux", "amd64", "./..."},
-	{"js", "wasm", "./wasm/..."},
-}
-
-func (p platform) file() string { return "api-" + p.goos + ".txt" }
-
-// exportAPI returns the listing of the checkout's API.
-func (c checkout) exportAPI(p platform) (string, error) {
-	pkgs, err := c.loadAPI(p, p.pattern)
+// exportAPI returns the listing of the checkout's kept API.
+func (c checkout) exportAPI() (string, error) {
+	kept, err := readKeptAPI()
 	if err != nil {
 		return "", err
 	}
-	return verifiedListing(pkgs)
+	pkgs, err := c.loadAPI(kept.packages())
+	if err != nil {
+		return "", err
+	}
+	if missing := kept.missingFrom(pkgs); len(missing) > 0 {
+		return "", fmt.Errorf("%s has names that do not exist: %s", namesFile, strings.Join(missing, ", "))
+	}
+	return verifiedListing(pkgs, kept)
 }
 
-// verifiedListing returns the listing of the packages, or an error if it reads back as another API.
-func verifiedListing(pkgs []*types.Package) (string, error) {
-	text := writeListing(pkgs)
+// verifiedListing returns the listing of the packages, or an error if the packages are incompatible with it.
+func verifiedListing(pkgs []*types.Package, kept keptAPI) (string, error) {
+	text := writeListing(pkgs, kept)
 	listed, err := readListing(text)
 	if err != nil {
 		return "", fmt.Errorf("the listing is not valid Go: %w", err)
 	}
-	if changes := diffAPI(listed, pkgs); len(changes) > 0 {
-		return "", fmt.Errorf("the listing differs from the API: %s", changes[0].Message)
+	if changes := incompatibleChanges(listed, pkgs); len(changes) > 0 {
+		return "", fmt.Errorf("the listing differs from the API: %s", changes[0])
 	}
 	return text, nil
 }
 
-// diffAPI returns the changes between two APIs. It edits the packages while it runs.
-func diffAPI(released, current []*types.Package) []apidiff.Change {
-	pairs := pairTypes(released, current)
-	messages, lost := mergedTypes(pairs), lostImplementations(pairs, reachableTypes(released))
-	for message, isLost := range lost {
-		if isLost {
-			messages = append(messages, message)
-		}
-	}
-	slices.Sort(messages)
-
-	isPublic := func(path string) bool { return !isInternal(path) }
-	changes := diffPackages(released, current, pairs, isPublic)
-	changes = append(changes, diffPackages(released, current, pairs, isInternal)...)
-	changes = slices.DeleteFunc(changes, func(c apidiff.Change) bool {
-		_, isDecided := lost[c.Message]
-		return isDecided
-	})
-	for _, message := range messages {
-		changes = append(changes, apidiff.Change{Message: message})
-	}
-	return changes
-}
-
-// diffPackages compares the packages with the selected paths. A type can succeed both a public and a moved
-// type, but has only one name at a time. Here it has the name that the selected packages give it.
-func diffPackages(released, current []*types.Package, pairs []typePair, selected func(path string) bool) []apidiff.Change {
-	var own, others []typePair
-	for _, p := range pairs {
-		if selected(p.name.Pkg().Path()) {
-			own = append(own, p)
-		} else {
-			others = append(others, p)
-		}
-	}
-	edits := aliasRenames(released, append(own, others...))
-	edits.swap()
-	defer edits.swap()
-	module := func(pkgs []*types.Package) *apidiff.Module {
-		pkgs = slices.DeleteFunc(slices.Clone(pkgs), func(pkg *types.Package) bool { return !selected(pkg.Path()) })
-		return &apidiff.Module{Path: modulePath, Packages: pkgs}
-	}
-	return apidiff.ModuleChanges(module(released), module(current)).Changes
-}
-
-// apiChanges returns the incompatible changes between a release's record and the current packages.
-func apiChanges(release string, p platform, current []*types.Package) ([]string, error) {
-	name := filepath.Join(release, p.file())
-	text, err := readFixture(name)
+// apiChanges returns the incompatible changes between a listing and the checkout.
+func (c checkout) apiChanges(listing string) ([]string, error) {
+	released, err := readListing(listing)
 	if err != nil {
 		return nil, err
 	}
-	released, err := readListing(text)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
+	var paths []string
+	for _, pkg := range released {
+		paths = append(paths, pkg.Path())
 	}
-	var messages []string
-	for _, change := range diffAPI(followMoves(released, current)) {
-		message := strings.TrimPrefix(strings.ReplaceAll(change.Message, modulePath+"/", ""), "./")
-		if !change.Compatible && !countsNewOps(message) {
-			messages = append(messages, message)
+	current, err := c.loadAPI(paths)
+	if err != nil {
+		return nil, err
+	}
+	changes := slices.DeleteFunc(incompatibleChanges(released, current), countsNewOps)
+	return slices.DeleteFunc(changes, changesInternalType), nil
+}
+
+func incompatibleChanges(released, current []*types.Package) (messages []string) {
+	report := apidiff.ModuleChanges(&apidiff.Module{Path: modulePath, Packages: released}, &apidiff.Module{Path: modulePath, Packages: current})
+	for _, change := range report.Changes {
+		if !change.Compatible {
+			messages = append(messages, strings.TrimPrefix(strings.ReplaceAll(change.Message, modulePath+"/", ""), "./"))
 		}
 	}
-	return messages, nil
+	slices.Sort(messages)
+	return messages
 }
 
 // countsNewOps reports whether a change only raises trace.NumOps. It must grow when an op is appended, because
@@ -116,4 +75,12 @@ func countsNewOps(message string) bool {
 	var released, current int
 	_, err := fmt.Sscanf(message, "core/trace.NumOps: value changed from %d to %d", &released, &current)
 	return err == nil && current > released
+}
+
+// changesInternalType reports whether a change is to the result of a method that returns an internal type. The manual
+// says that those types can change.
+func changesInternalType(message string) bool {
+	name, change, _ := strings.Cut(message, ": ")
+	returnsInternalType := name == "core/sim.(*World).Loop" || name == "scenarios.(*Lesson).Program"
+	return returnsInternalType && strings.HasPrefix(change, "changed from ")
 }

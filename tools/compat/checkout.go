@@ -3,7 +3,9 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
 	"os"
 	"os/exec"
@@ -25,12 +27,13 @@ type checkout struct {
 	results *sync.Map         // name → the function that once made for it; the copies of a checkout share it
 }
 
-func newCheckout(dir, tmp string) checkout {
-	return checkout{dir: dir, tmp: tmp, results: &sync.Map{}}
+// newCheckout returns the checkout that has this module.
+func newCheckout(tmp string) (checkout, error) {
+	dir, err := filepath.Abs("../..")
+	return checkout{dir: dir, tmp: tmp, results: &sync.Map{}}, err
 }
 
-// once does a piece of work only the first time that its name is used. Use it for work that does not depend
-// on a release, so that each further release adds little time.
+// once does a piece of work only the first time that its name is used.
 func (c checkout) once(name string, work func() (string, error)) (string, error) {
 	result, _ := c.results.LoadOrStore(name, sync.OnceValues(work))
 	return result.(func() (string, error))()
@@ -38,11 +41,15 @@ func (c checkout) once(name string, work func() (string, error)) (string, error)
 
 // run runs a program in the checkout and returns its standard output.
 func (c checkout) run(env []string, stdin, name string, args ...string) (string, error) {
+	return runIn(c.dir, env, stdin, name, args...)
+}
+
+func runIn(dir string, env []string, stdin, name string, args ...string) (string, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), commandTimeout)
 	defer cancel()
 	var stderr strings.Builder
 	cmd := exec.CommandContext(ctx, name, args...)
-	cmd.Dir, cmd.Stdin, cmd.Stderr = c.dir, strings.NewReader(stdin), &stderr
+	cmd.Dir, cmd.Stdin, cmd.Stderr = dir, strings.NewReader(stdin), &stderr
 	cmd.Env = append(append(cmd.Environ(), "LC_ALL=C"), env...)
 	out, err := cmd.Output()
 	if err != nil {
@@ -51,61 +58,54 @@ func (c checkout) run(env []string, stdin, name string, args ...string) (string,
 	return string(out), nil
 }
 
-// build compiles a main package, or a list of files, and returns the path of the binary. It adds no flag that
-// affects the compiler, so it shares the build cache with any other command that has the same GOFLAGS.
-func (c checkout) build(name string, sources ...string) (string, error) {
-	return c.once("go build "+name, func() (string, error) { return c.compile(name, sources) })
+// build compiles a main package or one file, and returns the path of the binary.
+func (c checkout) build(name, source string) (string, error) {
+	return c.once("go build "+name, func() (string, error) {
+		binary := filepath.Join(c.tmp, name)
+		return binary, c.goBuild(binary, source)
+	})
 }
 
-func (c checkout) compile(name string, sources []string) (string, error) {
-	overlay, err := json.Marshal(map[string]any{"Replace": c.overlay})
+// goBuild adds no flag that affects the compiler, so it shares the build cache with any other command that has the
+// same GOFLAGS.
+func (c checkout) goBuild(output, source string) error {
+	overlay, err := os.CreateTemp(c.tmp, "overlay")
 	if err != nil {
-		return "", err
+		return err
 	}
-	overlayFile, binary := filepath.Join(c.tmp, name+".overlay.json"), filepath.Join(c.tmp, name)
-	if err := os.WriteFile(overlayFile, overlay, 0o644); err != nil {
-		return "", err
+	err = json.NewEncoder(overlay).Encode(map[string]any{"Replace": c.overlay})
+	if err := errors.Join(err, overlay.Close()); err != nil {
+		return err
 	}
-	args := []string{"build", "-buildvcs=false", "-ldflags=-s -w", "-overlay", overlayFile, "-o", binary}
-	_, err = c.run(nil, "", "go", append(args, sources...)...)
-	return binary, err
+	_, err = c.run(nil, "", "go", "build", "-buildvcs=false", "-ldflags=-s -w", "-overlay", overlay.Name(), "-o", output, source)
+	return err
 }
 
-// probe compiles a program from testdata/probes against the checkout and runs it. Probes use only
-// released API, so the same source observes both a release and the working tree.
-func (c checkout) probe(name, stdin string, args ...string) (string, error) {
-	source, err := filepath.Abs(filepath.Join("testdata", "probes", name, "main.go"))
-	if err != nil {
-		return "", err
-	}
-	sources := []string{source}
-	if _, err := os.Stat(filepath.Join(c.dir, "scenarios", "exercises")); err == nil && name == "files" {
-		sources = append(sources, filepath.Join(filepath.Dir(source), "exercise.go"))
-	}
-	binary, err := c.build(name, sources...)
-	if err != nil {
-		return "", err
-	}
-	return c.run(nil, stdin, binary, args...)
-}
-
-// probeInside is like probe for a source file that imports internal packages.
-func (c checkout) probeInside(name, source string, args ...string) (string, error) {
-	overlay := map[string]string{filepath.Join(c.dir, "internal", "compatprobe", "main.go"): source}
+// command builds the command as "go install" does, without the built web app, and returns its path.
+func (c checkout) command() (string, error) {
+	overlay := map[string]string{}
 	maps.Copy(overlay, c.overlay)
 	c.overlay = overlay
-	binary, err := c.build(name, "./internal/compatprobe")
+	err := filepath.WalkDir(filepath.Join(c.dir, "web", "dist"), func(name string, d fs.DirEntry, err error) error {
+		if err == nil && !d.IsDir() && d.Name() != ".keep" {
+			c.overlay[name] = ""
+		}
+		return err
+	})
+	if err != nil {
+		return "", err
+	}
+	return c.build("informerscope", "./cmd/informerscope")
+}
+
+// probe compiles a program from testdata/probes as part of the checkout, and returns what it prints.
+func (c checkout) probe(name string, args ...string) (string, error) {
+	binary, err := c.build(name, probeSource(name))
 	if err != nil {
 		return "", err
 	}
 	return c.run(nil, "", binary, args...)
 }
 
-// readStored returns what the checkout reads from the files stored in a release's record.
-func (c checkout) readStored(release string) (string, error) {
-	files, err := readFixture(filepath.Join(release, "stored.json.gz"))
-	if err != nil {
-		return "", err
-	}
-	return c.probe("files", files, "read")
-}
+// probeSource returns the path of a probe in the checkout.
+func probeSource(name string) string { return "./tools/compat/testdata/probes/" + name + "/main.go" }

@@ -3,29 +3,9 @@ package main
 import (
 	"bytes"
 	"fmt"
-	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 )
-
-// storeClips returns a zip archive of the inputs of clips: a part of a recording, a trace and kubectl's output.
-// A clip itself needs no record, because it has no links and nothing reads it again.
-func (c cli) storeClips() (string, error) {
-	c.files = filepath.Join(c.tmp, "clips")
-	if err := os.CopyFS(c.files, os.DirFS("testdata/clips")); err != nil {
-		return "", err
-	}
-	for _, line := range []string{
-		"export web/samples/operator.rec --until 8s -o $F/recording.jsonl.gz",
-		"export $F/changes.iq -o $F/trace.jsonl",
-	} {
-		if _, err := c.call(nil, line); err != nil {
-			return "", err
-		}
-	}
-	return archiveOf(c.files)
-}
 
 // clipGroups are the clips whose results are recorded. The first flags of a group are the control for the others.
 var clipGroups = []struct {
@@ -64,7 +44,7 @@ func (c cli) clips() (string, error) {
 		var control []byte
 		for i, flags := range group.flags {
 			line := strings.TrimSpace("render " + group.command + " " + flags)
-			out, err := c.callOnce(line + " -o -")
+			out, err := c.call(nil, line+" -o -")
 			if err != nil {
 				return "", err
 			}

@@ -13,15 +13,11 @@ var (
 )
 
 // unlisted are the commands that shell completion does not offer at the top level.
-var unlisted = []string{"testcluster", "completion bash", "completion fish", "completion powershell", "completion zsh"}
+var unlisted = []string{"completion bash", "completion fish", "completion powershell", "completion zsh"}
 
-// commands builds a main package and lists its commands and flags as facts.
-func (c checkout) commands(pkg string) (string, error) {
-	binary, err := c.build("informerscope", pkg)
-	if err != nil {
-		return "", err
-	}
-	completions, err := c.run(nil, "", binary, "__complete", "")
+// commands lists the commands and their flags.
+func (c cli) commands() (string, error) {
+	completions, err := c.callWith(nil, "", "__complete", "")
 	if err != nil {
 		return "", err
 	}
@@ -31,7 +27,7 @@ func (c checkout) commands(pkg string) (string, error) {
 	}
 	var facts strings.Builder
 	for _, name := range names {
-		help, err := c.run(nil, "", binary, append(strings.Fields(name), "--help")...)
+		help, err := c.call(nil, name+" --help")
 		if err != nil {
 			return "", err
 		}

@@ -17,7 +17,7 @@ import (
 )
 
 var (
-	// codeBlock matches a block of the posts in testdata/posts. The group is its text.
+	// codeBlock matches a block of the stored posts. The group is its text.
 	codeBlock = regexp.MustCompile("(?s)(?:```|~~~)informerscope\n(.*?)\n[ >]*(?:```|~~~)")
 
 	anyLink    = regexp.MustCompile(`\b(?:src|srcset)="([^"]*)"|!\[[^\]]*\]\(([^)]*)\)`)

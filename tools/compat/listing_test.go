@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"golang.org/x/exp/apidiff"
 )
 
 // sampleAPI has the declarations that a listing could lose. readListing accepts any Go source.
@@ -37,7 +35,7 @@ func TestAListingReportsTheSameChangesAsItsSource(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	text, err := verifiedListing(source)
+	text, err := verifiedListing(source, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,7 +43,6 @@ func TestAListingReportsTheSameChangesAsItsSource(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	isIncompatible := func(c apidiff.Change) bool { return !c.Compatible }
 	for before, after := range map[string]string{
 		"1.0 / 3":             "0.3333333333333333",
 		"2.0":                 "2",
@@ -63,9 +60,35 @@ func TestAListingReportsTheSameChangesAsItsSource(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got, want := diffAPI(listed, edited), diffAPI(source, edited)
-		if !slices.Equal(got, want) || !slices.ContainsFunc(got, isIncompatible) {
+		got, want := incompatibleChanges(listed, edited), incompatibleChanges(source, edited)
+		if !slices.Equal(got, want) || len(got) == 0 {
 			t.Errorf("%q to %q: the listing reports %v, and its source reports %v", before, after, got, want)
+		}
+	}
+}
+
+func TestAPackageThatIsKeptInPartCanLoseItsOtherNames(t *testing.T) {
+	const api = "-- example.com/api --\npackage api\n" +
+		"type T struct{ Kept, Free int }\nfunc (T) Shown()\nfunc (T) Other()\ntype All struct{ Any int }\nfunc New() T\nfunc Helper()\n"
+	source, err := readListing(api)
+	if err != nil {
+		t.Fatal(err)
+	}
+	kept := keptAPI{"example.com/api": {"New", "T.Kept", "T.Shown", "All.*", "T.Typo"}}
+	if missing := kept.missingFrom(source); !slices.Equal(missing, []string{"api.T.Typo"}) {
+		t.Errorf("missing names: %q", missing)
+	}
+	listed, err := readListing(writeListing(source, kept))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, isKept := range map[string]bool{"Kept": true, "Shown": true, "Any": true, "New": true, "Free": false, "Other": false, "Helper": false} {
+		edited, err := readListing(strings.Replace(api, name, "renamed", 1))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if changes := incompatibleChanges(listed, edited); (len(changes) > 0) != isKept {
+			t.Errorf("removing %s reports %q", name, changes)
 		}
 	}
 }

@@ -14,6 +14,7 @@ const dependencySuffix = " (dependency)"
 
 // listing collects the declarations of an API.
 type listing struct {
+	kept    keptAPI
 	files   map[string]*listedFile // by import path
 	pending []types.Object
 }
@@ -26,16 +27,16 @@ type listedFile struct {
 	declarations map[string]string // by name
 }
 
-// writeListing returns the exported names of the packages, and every type that they refer to, as Go
+// writeListing returns the kept names of the packages, and every type that they refer to, as Go
 // declarations. The result is a txtar archive with one file for each package, named by its import path.
-func writeListing(public []*types.Package) string {
-	l := &listing{files: map[string]*listedFile{}}
+func writeListing(public []*types.Package, kept keptAPI) string {
+	l := &listing{kept: kept, files: map[string]*listedFile{}}
 	for _, pkg := range public {
 		l.file(pkg).public = true
 	}
 	for _, pkg := range public {
 		for _, name := range pkg.Scope().Names() {
-			if obj := pkg.Scope().Lookup(name); obj.Exported() {
+			if obj := pkg.Scope().Lookup(name); obj.Exported() && kept.hasName(obj) {
 				l.pending = append(l.pending, obj)
 			}
 		}
@@ -113,6 +114,10 @@ func (l *listing) declare(f *listedFile, obj types.Object) string {
 	text := "type " + l.typeText(f, named) + " " + l.underlying(f, named)
 	var methods []string
 	for m := range named.Methods() {
+		isVisible := m.Exported() || sealsInterface(m)
+		if !isVisible || !l.kept.hasMember(obj, m.Name()) {
+			continue
+		}
 		signature := strings.TrimPrefix(l.typeText(f, m.Type()), "func")
 		methods = append(methods, "\nfunc ("+l.typeText(f, m.Signature().Recv().Type())+") "+m.Name()+signature)
 	}
@@ -120,20 +125,32 @@ func (l *listing) declare(f *listedFile, obj types.Object) string {
 	return text + strings.Join(methods, "")
 }
 
+// sealsInterface reports whether an interface of its package requires an unexported method.
+func sealsInterface(m *types.Func) bool {
+	scope := m.Pkg().Scope()
+	return slices.ContainsFunc(scope.Names(), func(name string) bool {
+		typ := scope.Lookup(name).Type()
+		required, _, _ := types.LookupFieldOrMethod(typ, false, m.Pkg(), m.Name())
+		return required != nil && types.IsInterface(typ)
+	})
+}
+
 // underlying returns the definition of a named type. Other packages cannot see a struct's unexported fields,
-// except that one of them can make it incomparable. In a generic type that depends on the type arguments.
+// except that one of them can make it incomparable.
 func (l *listing) underlying(f *listedFile, named *types.Named) string {
 	s, ok := named.Underlying().(*types.Struct)
-	if !ok || named.TypeParams().Len() > 0 {
+	if !ok {
 		return l.typeText(f, named.Underlying())
 	}
 	var fields []string
-	incomparable := false
+	incomparable := !l.kept.hasMember(named.Obj(), "*") // such a struct is free to gain any field
 	for field := range s.Fields() {
+		_, isTypeParam := field.Type().(*types.TypeParam)
 		switch {
+		case !l.kept.hasMember(named.Obj(), field.Name()):
 		case field.Embedded():
 			fields = append(fields, "\t"+l.typeText(f, field.Type())+"\n")
-		case field.Exported():
+		case field.Exported(), isTypeParam: // whether a type parameter is comparable depends on its argument
 			fields = append(fields, "\t"+field.Name()+" "+l.typeText(f, field.Type())+"\n")
 		case !types.Comparable(field.Type()):
 			incomparable = true

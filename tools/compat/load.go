@@ -14,21 +14,21 @@ import (
 
 // listedPackage is a package as "go list" describes it.
 type listedPackage struct {
-	ImportPath, Name, Dir string
-	GoFiles               []string
-	ImportMap             map[string]string
-	DepOnly               bool
+	ImportPath, Dir string
+	GoFiles         []string
+	ImportMap       map[string]string
+	DepOnly         bool
 }
 
 type importerFunc func(path string) (*types.Package, error)
 
 func (f importerFunc) Import(path string) (*types.Package, error) { return f(path) }
 
-// loadAPI returns the importable packages that match the patterns. It type-checks declarations from
-// source, because go/packages would first compile every dependency for each platform.
-func (c checkout) loadAPI(p platform, patterns ...string) ([]*types.Package, error) {
-	args := []string{"list", "-buildvcs=false", "-deps", "-json=ImportPath,Name,Dir,GoFiles,ImportMap,DepOnly"}
-	out, err := c.run([]string{"GOOS=" + p.goos, "GOARCH=" + p.goarch, "CGO_ENABLED=0"}, "", "go", append(args, patterns...)...)
+// loadAPI returns the packages with the import paths. It type-checks declarations from source, because
+// go/packages would first compile every dependency.
+func (c checkout) loadAPI(paths []string) ([]*types.Package, error) {
+	args := []string{"list", "-buildvcs=false", "-deps", "-json=ImportPath,Dir,GoFiles,ImportMap,DepOnly"}
+	out, err := c.run([]string{"GOOS=linux", "GOARCH=amd64", "CGO_ENABLED=0"}, "", "go", append(args, paths...)...)
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +40,7 @@ func (c checkout) loadAPI(p platform, patterns ...string) ([]*types.Package, err
 		if err := list.Decode(&l); err != nil {
 			return nil, err
 		}
-		if l.ImportPath == "unsafe" || l.Name == "main" || len(l.GoFiles) == 0 {
+		if l.ImportPath == "unsafe" {
 			continue
 		}
 		var files []*ast.File
@@ -52,7 +52,7 @@ func (c checkout) loadAPI(p platform, patterns ...string) ([]*types.Package, err
 			}
 			files = append(files, f)
 		}
-		config := types.Config{IgnoreFuncBodies: true, Sizes: types.SizesFor("gc", p.goarch)}
+		config := types.Config{IgnoreFuncBodies: true, Sizes: types.SizesFor("gc", "amd64")}
 		config.Importer = importerFunc(func(path string) (*types.Package, error) {
 			if pkg := loaded[cmp.Or(l.ImportMap[path], path)]; pkg != nil {
 				return pkg, nil
@@ -64,7 +64,7 @@ func (c checkout) loadAPI(p platform, patterns ...string) ([]*types.Package, err
 			return nil, err
 		}
 		loaded[l.ImportPath] = pkg
-		if !l.DepOnly && !isInternal(l.ImportPath) {
+		if !l.DepOnly {
 			public = append(public, pkg)
 		}
 	}

@@ -8,18 +8,22 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"golang.org/x/tools/txtar"
 )
 
 // These tests make an incompatible edit in an overlay of the working tree and expect the check to
 // report it.
 
-const baseline = "testdata/releases/f850b58"
-
 // mutate returns the working tree with a regular expression replaced in the files that match glob.
 func mutate(t *testing.T, glob, pattern, replacement string) checkout {
 	t.Helper()
-	c, re := newCheckout(workingTree.dir, t.TempDir()), regexp.MustCompile(pattern)
+	c, err := newCheckout(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
 	c.overlay = map[string]string{}
+	re := regexp.MustCompile(pattern)
 	names, err := filepath.Glob(filepath.Join(c.dir, glob))
 	if err != nil {
 		t.Fatal(err)
@@ -51,75 +55,76 @@ func slow(t *testing.T) {
 	t.Parallel()
 }
 
-func wantChange(t *testing.T, changes []string, prefix string) {
+func wantChange(t *testing.T, changes []string, pattern string) {
 	t.Helper()
-	if !slices.ContainsFunc(changes, func(c string) bool { return strings.HasPrefix(c, prefix) && !accepted(t, baseline, c) }) {
-		t.Errorf("the check did not report %q; it reported:\n%s", prefix, strings.Join(changes, "\n"))
+	if !slices.ContainsFunc(changes, regexp.MustCompile(pattern).MatchString) {
+		t.Errorf("the check reported nothing that matches %s; it reported:\n%s", pattern, strings.Join(changes[:min(len(changes), maxReported)], "\n"))
 	}
+}
+
+// wantChanges runs the check with an id, and expects a change that starts with each prefix.
+func wantChanges(t *testing.T, c checkout, id string, prefixes ...string) {
+	t.Helper()
+	changes := changesIn(t, c, checkNamed(t, id))
+	for _, prefix := range prefixes {
+		wantChange(t, changes, "^"+regexp.QuoteMeta(prefix))
+	}
+}
+
+func checkNamed(t *testing.T, id string) check {
+	t.Helper()
+	i := slices.IndexFunc(checks, func(k check) bool { return k.id() == id })
+	if i < 0 {
+		t.Fatalf("there is no check %s", id)
+	}
+	return checks[i]
 }
 
 func TestCatchesAPIChanges(t *testing.T) {
 	slow(t)
-	linux, js := platforms[0], platforms[1]
-	for _, tc := range []struct {
-		name                            string
-		on                              platform
-		pkg, pattern, replacement, want string
-	}{
-		{"removed function", linux, "core/trace", `func ReadJSON\(`, "func removed(", "core/trace.ReadJSON: removed"},
-		{"renumbered constant", linux, "core/trace", `(None +Op = iota.*\n)`, "${1}inserted\n", "core/trace.QueueAdd: value changed"},
-		{"struct no longer comparable", linux, "core/trace", `type Event struct \{`, "$0\nadded []int", "core/trace.Event: old is comparable"},
-		{"removed browser-only function", js, "wasm/graph", `func Start\(`, "func removed(", "wasm/graph.Start: removed"},
+	for _, tc := range []struct{ name, pkg, pattern, replacement, want string }{
+		{"removed function", "core/trace", `func ReadJSON\(`, "func removed(", "core/trace.ReadJSON: removed"},
+		{"renumbered constant", "core/trace", `(None +Op = iota.*\n)`, "${1}inserted\n", "core/trace.QueueAdd: value changed"},
+		{"struct no longer comparable", "core/trace", `type Event struct \{`, "$0\nadded []int", "core/trace.Event: old is comparable"},
+		{"method of a generic type", "core/workqueue", `(\*Typed\[T\]\) ShutDownWithDrain\()`, "${1}wait bool", "core/workqueue.(*Typed[T]).ShutDownWithDrain: changed"},
+		{"documented method", "core/state", `\*System\) At\(`, "*System) removed(", "core/state.(*System).At: removed"},
+		{"method with an internal result", "core/sim", `\*World\) Loop\(`, "*World) removed(", "core/sim.(*World).Loop: removed"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			current, err := mutate(t, tc.pkg+"/*.go", tc.pattern, tc.replacement).loadAPI(tc.on, "./"+tc.pkg)
-			if err != nil {
-				t.Fatal(err)
-			}
-			changes, err := apiChanges(baseline, tc.on, current)
-			if err != nil {
-				t.Fatal(err)
-			}
-			wantChange(t, changes, tc.want)
+			changes := apiChangesIn(t, mutate(t, tc.pkg+"/*.go", tc.pattern, tc.replacement))
+			wantChange(t, changes, "^"+regexp.QuoteMeta(tc.want))
 		})
 	}
 }
 
-func TestCatchesRemovedFlag(t *testing.T) {
+func TestCatchesBrokenExamples(t *testing.T) {
 	slow(t)
-	current, err := mutate(t, "server/serve/*.go", `.*BoolVar\(.*"verbose".*`, "").commands("./server")
-	if err != nil {
-		t.Fatal(err)
+	renamed := mutate(t, "core/workqueue/*.go", `\bNewTrace\(`, "NewBuffer(")
+	if err := renamed.compileExamples(recorded(t, examplesFile)); err == nil || !strings.Contains(err.Error(), "undefined: workqueue.NewTrace") {
+		t.Errorf("an example that calls a removed function gives %v", err)
 	}
-	wantChange(t, broken(fixture(t, baseline, "commands.txt"), current), "informerscope serve --verbose: removed")
+	page := "# Guide\n\n- In a list:\n\n  ```go\n  package main\n\n  import _ \"" + modulePath + "/internal/text\"\n  ```\n"
+	examples := txtar.Format(&txtar.Archive{Files: goBlocks("guide.md", []byte(page))})
+	if err := workingTree.compileExamples(string(examples)); err == nil || !strings.Contains(err.Error(), "use of internal package") {
+		t.Errorf("an example that imports an internal package gives %v", err)
+	}
+}
+
+// The edits are independent, so they share one build.
+func TestCatchesChangedCommands(t *testing.T) {
+	slow(t)
+	c := mutate(t, "internal/cli/serve/*.go", `.*BoolVar\(.*"verbose".*`, "")
+	maps.Copy(c.overlay, mutate(t, "internal/diagnosis/analysis/report/*.go", `json:"(advice|site,omitempty)"`, `json:"-"`).overlay)
+	maps.Copy(c.overlay, mutate(t, "server/gate/*.go", `"/readyz"`, `"/ready"`).overlay)
+	wantChanges(t, c, "commands", "informerscope serve --verbose: removed")
+	wantChanges(t, c, "analyze-08dd1d12", "analyze --json .findings[].advice (string): removed", "analyze --json .findings[].evidence.site (string): removed")
+	wantChanges(t, c, "routes", "GET /readyz: changed")
 }
 
 func TestCatchesInsertedLessonStep(t *testing.T) {
 	slow(t)
-	current, err := mutate(t, "scenarios/lessons/forgotten-done.iq", `(?m)^== others`, "Add a\n\n$0").probe("app", "", "links")
-	if err != nil {
-		t.Fatal(err)
-	}
-	changes := broken(fixture(t, baseline, "app.txt"), current)
-	wantChange(t, changes, "#s=forgotten-done&engine=workqueue&queue=client-go&step=4: changed")
-	wantChange(t, changes, "forgotten-done @b: changed")
-}
-
-func TestCatchesRemovedJSONField(t *testing.T) {
-	slow(t)
-	const release = "testdata/releases/7d711ee1"
-	c := mutate(t, "internal/diagnosis/analysis/report/*.go", `json:"(advice|site,omitempty)"`, `json:"-"`)
-	command, err := c.newCLI()
-	if err != nil {
-		t.Fatal(err)
-	}
-	current, err := command.observe(release, "files.zip", cli.analyzeFields)
-	if err != nil {
-		t.Fatal(err)
-	}
-	changes := broken(fixture(t, release, "analyze.txt"), current)
-	wantChange(t, changes, "analyze --json .findings[].advice (string): removed")
-	wantChange(t, changes, "analyze --json .findings[].evidence.site (string): removed")
+	c := mutate(t, "scenarios/lessons/forgotten-done.iq", `(?m)^== others`, "Add a\n\n$0")
+	wantChanges(t, c, "links", "#s=forgotten-done&engine=workqueue&queue=client-go&step=4: changed", "forgotten-done @b: changed")
 }
 
 func TestAdditionsAreCompatible(t *testing.T) {
@@ -132,7 +137,8 @@ func TestAdditionsAreCompatible(t *testing.T) {
 // Each edit makes core/trace lose one kind of data. The check must report an event or a part that had it.
 func TestCatchesDroppedDetails(t *testing.T) {
 	slow(t)
-	const release = "testdata/releases/88867d14"
+	events := checkNamed(t, "details-88867d14")
+	events.list = cli.detailEvents // the rest of the check needs the command, which is slow to build
 	for _, tc := range []struct{ name, method, edit, want string }{
 		{"direct calls", "Event", "if r.event(seq).Op == DirectBegin { return Event{Seq: seq} }", `^direct: .*\(direct\.begin\): removed`},
 		{"fakes", "AddComponent", `c.Cluster = ""`, `^direct: .*part \d+: changed from .*fake`},
@@ -142,13 +148,7 @@ func TestCatchesDroppedDetails(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			c := mutate(t, "core/trace/*.go", `func \(r \*Recorder\) `+tc.method+`\(.*\{`, "$0\n"+tc.edit)
-			current, err := cli{checkout: c}.observe(release, "details.zip", cli.detailEvents)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if !slices.ContainsFunc(broken(fixture(t, release, "details.txt"), current), regexp.MustCompile(tc.want).MatchString) {
-				t.Errorf("the check reported nothing that matches %s", tc.want)
-			}
+			wantChange(t, changesIn(t, c, events), tc.want)
 		})
 	}
 }
@@ -156,57 +156,41 @@ func TestCatchesDroppedDetails(t *testing.T) {
 // Each edit changes the meaning of stored files. The edits are independent, so they share one build.
 func TestCatchesMisreadAuthoredFiles(t *testing.T) {
 	slow(t)
-	const release = "testdata/releases/ba6ce9cb"
-	c := mutate(t, "internal/simulate/load/questions.go", `Burst: +10,`, "Burst: 20,")
+	c := mutate(t, "core/load/questions.go", `Burst: +10,`, "Burst: 20,")
 	maps.Copy(c.overlay, mutate(t, "scenarios/*.go", `Line: m\.sourceLine`, "$0 + 1").overlay)
 	maps.Copy(c.overlay, mutate(t, "scenarios/parse_header.go", `LegacySync = .*`, "LegacySync = false").overlay)
-	read := func(c cli) (string, error) { return c.probeAuthored("read") }
-	current, err := cli{checkout: c}.observe(release, "authored.zip", read)
-	if err != nil {
-		t.Fatal(err)
-	}
-	changes := broken(fixture(t, release, "authored.txt"), current)
-	wantChange(t, changes, "load-defaults.iq: burst: changed")
-	wantChange(t, changes, "#p=load&load.question=client-limit: the change waits: changed")
-	wantChange(t, changes, "notes.iq in zh, step 3: listing: changed")
-	wantChange(t, changes, "figure-emit-replaced.iq: changed") // its assertions fail
+	meaning := checkNamed(t, "authored-ba6ce9cb")
+	meaning.list = func(c cli) (string, error) { return c.probe("authored", c.files) } // without the command
+	changes := changesIn(t, c, meaning)
+	wantChange(t, changes, `^load-defaults\.iq: burst: changed`)
+	wantChange(t, changes, `^#p=load&load\.question=client-limit: the change waits: changed`)
+	wantChange(t, changes, `^notes\.iq in zh, step 3: listing: changed`)
+	wantChange(t, changes, `^figure-emit-replaced\.iq: changed`) // its assertions fail
 }
 
-// Each edit breaks one use of figures. The edits are independent, so they share one build.
-func TestCatchesBrokenFigures(t *testing.T) {
+// Each edit breaks one use of figures, or loses part of a stored file. The edits are independent, so they share one build.
+func TestCatchesBrokenFiguresAndClasses(t *testing.T) {
 	slow(t)
-	const release = "testdata/releases/2f4f3834"
-	program, err := workingTree.find(programPackages...)
-	if err != nil {
-		t.Fatal(err)
-	}
 	c := mutate(t, "internal/figure/formats.go", `seconds cut`, "cut")
-	maps.Copy(c.overlay, mutate(t, "internal/cli/posts/filter.go", `"files":`, `"Files":`).overlay)
-	maps.Copy(c.overlay, mutate(t, "internal/cli/posts/hugo.go", `Trim\(b\.Text, "\\n"\)`, `Trim(b.Text, "")`).overlay)
-	maps.Copy(c.overlay, mutate(t, "internal/cli/posts/cleanup.go", `(?s)isUsed\[file\] = true(.*)user != ""`, `isUsed[file] = false${1}user == "-"`).overlay)
-	maps.Copy(c.overlay, mutate(t, program+"/program.go", `json:"ending,omitzero"`, `json:"end,omitzero"`).overlay)
-	maps.Copy(c.overlay, mutate(t, "server/render/clip.go", `narrate == "off"`, `narrate == "none"`).overlay)
-	command, err := c.newCLI()
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, tc := range []struct {
-		file, archive string
-		list          func(cli) (string, error)
-		want          []string
-	}{
-		{"posts.txt", "posts.zip", cli.posts, []string{"options: gif.md, seconds 1: changed"}},
-		{"adapters.txt", "posts.zip", cli.adapters, []string{"mkdocs-text: .files is an object: changed", "hugo: part/page.md, file: changed"}},
-		{"outputs.txt", "posts.zip", cli.outputs, []string{"one edited post: posts that link to a missing file: changed"}},
-		{"programs.txt", "programs.zip", cli.programSteps, []string{"panic, step 3: removed"}},
-		{"clips.txt", "clips.zip", cli.clips, []string{"render $F/trace.jsonl --clip 1s..2s --format svg --narrate off: changed"}},
+	for _, edit := range [][3]string{
+		{"internal/cli/posts/filter.go", `"files":`, `"Files":`},
+		{"internal/cli/posts/hugo.go", `Trim\(b\.Text, "\\n"\)`, `Trim(b.Text, "")`},
+		{"internal/cli/posts/cleanup.go", `(?s)isUsed\[file\] = true(.*)user != ""`, `isUsed[file] = false${1}user == "-"`},
+		{"internal/figure/program/program.go", `json:"ending,omitzero"`, `json:"end,omitzero"`},
+		{"internal/figure/program/saved.go", `json:"sources"`, `json:"files"`},
+		{"internal/cli/render/clip.go", `narrate == "off"`, `narrate == "none"`},
+		{"internal/diagram/replay/saved.go", `json:"group,omitempty"`, `json:"owner,omitempty"`},
+		{"internal/screen/plan/plan.go", `json:"notes,omitempty"`, `json:"text,omitempty"`},
+		{"internal/screen/votes/votes.go", `json:"isRight,omitempty"`, `json:"right,omitempty"`},
 	} {
-		current, err := command.observe(release, tc.archive, tc.list)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, want := range tc.want {
-			wantChange(t, broken(fixture(t, release, tc.file), current), want)
-		}
+		maps.Copy(c.overlay, mutate(t, edit[0], edit[1], edit[2]).overlay)
 	}
+	wantChanges(t, c, "posts-08dd1d12", "options: gif.md, seconds 1: changed")
+	wantChanges(t, c, "adapters-08dd1d12", "mkdocs-text: .files is an object: changed", "hugo: part/page.md, file: changed")
+	wantChanges(t, c, "outputs-2f4f3834", "one edited post: posts that link to a missing file: changed")
+	wantChanges(t, c, "programs-2f4f3834", "panic, step 3: removed")
+	wantChanges(t, c, "clips-2f4f3834", "render $F/trace.jsonl --clip 1s..2s --format svg --narrate off: changed")
+	wantChanges(t, c, "runs-08dd1d12", "queue.json, source ")
+	wantChanges(t, c, "live-08dd1d12", "pods.jsonl: event ")
+	wantChanges(t, c, "class-08dd1d12", "stored plan .stops[0].notes: removed", "class 1 has the rows of results.csv: changed")
 }

@@ -10,60 +10,6 @@ import (
 	"strings"
 )
 
-// storePosts returns a zip archive of testdata/posts, of a post with each figure of the gallery, and of the folders
-// that the checkout renders from some of those posts.
-func (c cli) storePosts() (string, error) {
-	c.files = filepath.Join(c.tmp, "posts")
-	gallery, err := c.galleryPost()
-	if err != nil {
-		return "", err
-	}
-	err = errors.Join(
-		os.CopyFS(c.files, os.DirFS("testdata/posts")),
-		os.CopyFS(filepath.Join(c.files, "nested"), os.DirFS("testdata/posts/blog")),
-		os.WriteFile(filepath.Join(c.files, "options", "gallery.md"), []byte(gallery), 0o644))
-	if err != nil {
-		return "", err
-	}
-	for _, line := range []string{
-		"export $F/options/files/queue.iq -o $F/options/files/queue.jsonl",
-		"render $F/blog -o $F/out",
-		"render $F/nested -o $F/nested/out --format svg",
-	} {
-		if _, err := c.call(nil, line); err != nil {
-			return "", err
-		}
-	}
-	if _, err := c.in("generated").call(nil, "render content --generator hugo --format svg"); err != nil {
-		return "", err
-	}
-	return archiveOf(c.files)
-}
-
-// galleryFolders are where the releases keep the gallery's scenarios.
-var galleryFolders = []string{"internal/figure/figures/scenarios", "internal/ui/figures/scenarios"}
-
-// galleryPost returns a post that names each figure of the gallery.
-func (c cli) galleryPost() (string, error) {
-	dir, err := c.find(galleryFolders...)
-	if err != nil {
-		return "", err
-	}
-	names, _ := fs.Glob(os.DirFS(filepath.Join(c.dir, dir)), "*.iq") // the pattern is valid
-	var post strings.Builder
-	for _, name := range names {
-		const block = "## %s\n\n```informerscope\nfigure: %[1]s\ncode: false\nplayable: false\ntheme: light\nlayout: phone\n```\n\n"
-		fmt.Fprintf(&post, block, strings.TrimSuffix(name, ".iq"))
-	}
-	return post.String() + "The end.\n", nil
-}
-
-// in returns the command with a folder of the stored files as its working directory.
-func (c cli) in(folder string) cli {
-	c.dir = filepath.Join(c.files, folder)
-	return c
-}
-
 // postFormats are the flags with which one post is rendered.
 var postFormats = []string{
 	"", "--format svg", "--format png", "--format gif", "--animate", "--format png --plain", "--format svg --lang zh",
@@ -134,6 +80,17 @@ func eachPost(dir string, visit func(name, text string) error) error {
 
 // foreignFiles are files that an author adds to an output folder. The last has the form of a figure's name.
 var foreignFiles = []string{"CNAME", "notes.md", "informerscope-figures/logo.svg", "informerscope-figures/0123456789abcdef.svg"}
+
+// unrecordedOutputs is outputs for a release that did not record its copies of posts without figures. render cannot
+// tell those from an author's files, so it does not replace them. The check deletes them, as the changelog says.
+func (c cli) unrecordedOutputs() (string, error) {
+	for _, name := range []string{"about.md", "draft.md"} {
+		if err := os.Remove(filepath.Join(c.files, "out", name)); err != nil {
+			return "", err
+		}
+	}
+	return c.outputs()
+}
 
 // outputs renders the same and edited posts into the folders that a release wrote, and lists what they then have.
 func (c cli) outputs() (string, error) {

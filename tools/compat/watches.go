@@ -15,25 +15,6 @@ import (
 	"time"
 )
 
-const sampleWatch = "web/samples/changes.rec"
-
-// storeWatches saves a watch of a fake API server, and exports the sample watch in every way that can be
-// opened again.
-func (c cli) storeWatches() error {
-	if _, err := c.watch(fightServer, "-o", filepath.Join(c.files, "watches", "live.jsonl.gz")); err != nil {
-		return err
-	}
-	for _, flags := range []string{
-		"sample.jsonl", "anonymised.jsonl.gz --anonymise", "carried.jsonl.gz --format trace",
-		"key.jsonl.gz --key deployment/shop/web", "writer.jsonl.gz --controller autoscaler", "period.jsonl.gz --since 5s --until 20s",
-	} {
-		if _, err := c.call(nil, "export "+sampleWatch+" -o $F/watches/"+flags); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // watchCalls are the command lines for watches whose exit codes scripts can rely on.
 var watchCalls = []string{
 	"analyze $F/watches/sample.jsonl --fail-on fight", "analyze $F/watches/sample.jsonl --fail-on stale-read",
@@ -54,7 +35,7 @@ func (c cli) watches() (string, error) {
 	var facts strings.Builder
 	var reports []string
 	for _, name := range names {
-		out, err := c.callOnce("analyze --json $F/" + name)
+		out, err := c.call(nil, "analyze --json $F/"+name)
 		if err != nil {
 			return "", err
 		}
@@ -70,7 +51,7 @@ func (c cli) watches() (string, error) {
 		fmt.Fprintf(&facts, "%s\t%+v\n", name, report.Watch)
 		reports = append(reports, out)
 	}
-	live, err := c.once("watch --json", func() (string, error) { return c.watch(fightServer, "--json") })
+	live, err := c.once("watch --json", c.watch)
 	if err != nil {
 		return "", err
 	}
@@ -89,11 +70,15 @@ func (c cli) watches() (string, error) {
 	return facts.String(), err
 }
 
-// watch runs "watch" against a fake API server, interrupts it if the server calls done, and returns its output.
-func (c cli) watch(newServer func(done func()) http.Handler, flags ...string) (string, error) {
+// watch returns the output of "watch --json" for a fake API server. It interrupts the command after the last event.
+func (c cli) watch() (string, error) {
+	binary, err := c.command()
+	if err != nil {
+		return "", err
+	}
 	ctx, interrupt := context.WithTimeout(context.Background(), time.Minute)
 	defer interrupt()
-	server := httptest.NewServer(newServer(interrupt))
+	server := httptest.NewServer(fightServer(interrupt))
 	defer server.Close()
 	kubeconfig := filepath.Join(c.work, "kubeconfig")
 	config := "apiVersion: v1\nkind: Config\ncurrent-context: a\ncontexts: [{name: a, context: {cluster: a}}]\nclusters: [{name: a, cluster: {server: %q}}]\n"
@@ -101,7 +86,7 @@ func (c cli) watch(newServer func(done func()) http.Handler, flags ...string) (s
 		return "", err
 	}
 	var stdout, stderr strings.Builder
-	cmd := exec.CommandContext(ctx, c.binary, append([]string{"watch", "configmaps", "--serve=false", "--kubeconfig", kubeconfig}, flags...)...)
+	cmd := exec.CommandContext(ctx, binary, "watch", "configmaps", "--serve=false", "--kubeconfig", kubeconfig, "--json")
 	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = &stdout, &stderr, time.Minute
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	if err := cmd.Run(); cmd.ProcessState == nil || !cmd.ProcessState.Success() {
@@ -144,25 +129,6 @@ func fightServer(done func()) http.Handler {
 			for version := 2; version <= lastVersion; version++ {
 				fmt.Fprintf(w, `{"type":"MODIFIED","object":%s}`+"\n", configMap(version))
 			}
-		}
-	})
-}
-
-// stuckServer is an API server with one ConfigMap whose deletion has long been stuck. Only a scan finds it.
-func stuckServer(done func()) http.Handler {
-	const list = `{"apiVersion":"v1","kind":"ConfigMapList","metadata":{"resourceVersion":"1"},"items":[{"metadata":{"name":"old",` +
-		`"namespace":"default","uid":"1","resourceVersion":"1","deletionTimestamp":"2025-01-01T00:00:00Z","finalizers":["example.com/cleanup"]}}]}`
-	discovery := fightServer(done)
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		w.Header().Set("Content-Type", "application/json")
-		switch {
-		case !strings.HasSuffix(r.URL.Path, "/configmaps"):
-			discovery.ServeHTTP(w, r)
-		case r.URL.Query().Get("watch") == "":
-			fmt.Fprint(w, list)
-		default:
-			w.(http.Flusher).Flush()
-			<-r.Context().Done()
 		}
 	})
 }

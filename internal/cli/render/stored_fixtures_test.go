@@ -20,7 +20,7 @@ import (
 type fixture struct{ name, path string }
 
 var (
-	fixtureFile = regexp.MustCompile(`\.(iq|jsonl|jsonl\.gz|rec)$|/(saved-v1|clips|objects|evidence\.zip|clips\.zip)/[^/]*\.(json|yaml)$`)
+	fixtureFile = regexp.MustCompile(`\.(iq|jsonl|jsonl\.gz|rec)$|/(saved-v1|evidence\.zip|clips\.zip|runs\.zip)/[^/]*\.(json|yaml)$`)
 	segmentFile = regexp.MustCompile(`^\d+\.jsonl(\.gz)?$`)
 )
 

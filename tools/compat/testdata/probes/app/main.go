@@ -1,15 +1,13 @@
 // Command app runs the web app without a browser.
 //
-//	links           prints what links open, and the replies of the embed protocol
-//	write-progress  prints browser progress with everything completed, one entry per line
-//	read-progress   loads progress from standard input and prints the entries that survive
+//	links          prints what links open, and the replies of the embed protocol
+//	progress FILE  loads browser progress, one entry per line, and prints the entries that survive
 package main
 
 import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
-	"io"
 	"log"
 	"maps"
 	"os"
@@ -17,10 +15,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/hostpage"
+	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/router"
+	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func main() {
@@ -30,10 +30,8 @@ func main() {
 		otherLinks()
 		screenLinks()
 		protocol()
-	case "write-progress":
-		printProgress(completed())
-	case "read-progress":
-		stored, err := io.ReadAll(os.Stdin)
+	case "progress":
+		stored, err := os.ReadFile(os.Args[2])
 		if err != nil {
 			log.Fatal(err)
 		}
@@ -41,62 +39,35 @@ func main() {
 	}
 }
 
-func newPlayer(storage map[string]string) *player.Player {
-	p := player.New(player.Env{Text: text.In, Kept: func(key string) string { return storage[key] }})
-	p.Update(time.Time{}, player.Preferred{Prefs: player.Prefs{Lang: "en"}})
+func newApp(storage map[string]string) *router.Router {
+	p := router.New(screen.Env{Text: text.In, Kept: func(key string) string { return storage[key] }})
+	p.Update(time.Time{}, router.Preferred{Prefs: screen.Prefs{Lang: "en"}})
 	return p
 }
 
 // open follows a link and prints the page, the step and a hash of the events up to that step.
-func open(p *player.Player, link string) {
-	p.Update(time.Time{}, player.Opened{Hash: link})
+func open(p *router.Router, link string) {
+	p.Update(time.Time{}, screen.Opened{Hash: link})
 	fmt.Printf("%s\t%s", link, p.Hash.Page)
 	if p.Bad && p.Notice() != "" {
 		fmt.Print(" error")
 	}
-	if s := p.Shown(); s != nil && p.Head != nil {
+	if s := p.Shown(); s != nil && p.Head() != nil {
 		rec, events := s.Recorder(), sha256.New()
-		released := asReleased(rec, s.Seq)
-		for _, e := range released {
+		for seq := rec.Oldest(); seq <= s.Seq; seq++ {
+			e := rec.Event(seq)
 			fmt.Fprintln(events, e.At, e.Op.String(), rec.Text(e.Key), rec.ActorName(e.Actor))
 		}
-		fmt.Printf(" %d %d:%.4x", p.Head.Step, len(released), events.Sum(nil))
+		fmt.Printf(" %d %d:%.4x", p.Head().Step, s.Seq, events.Sum(nil))
 	}
 	fmt.Println()
 }
 
-// asReleased returns the events up to last as the records of the releases have them, so that all other events are
-// still compared one by one. It leaves out the events of indexes and lookups that the releases did not emit. It also
-// puts a DeltaFIFO's fifo.synced at the start of its last initial Pop, where the releases wrongly had it.
-func asReleased(rec *trace.Recorder, last uint64) (events []trace.Event) {
-	syncedEarly := map[uint16]bool{} // by part
-	for seq := rec.Oldest(); seq <= last; seq++ {
-		e := rec.Event(seq)
-		isNewOp := slices.Contains([]string{"index.declare", "index.lookup", "index.result"}, e.Op.String())
-		isFieldIndex := (e.Op == trace.IndexAdd || e.Op == trace.IndexDel) && strings.HasPrefix(rec.Text(e.Val), "field:")
-		if isNewOp || isFieldIndex {
-			continue
-		}
-		if e.Op == trace.FIFOSynced && syncedEarly[e.Part] {
-			delete(syncedEarly, e.Part)
-			continue
-		}
-		events = append(events, e)
-		countsLastKey := e.Op == trace.FIFOInit && e.A == 0 && rec.Event(seq-1).Op == trace.FIFOBegin
-		if countsLastKey && rec.Parts()[e.Part].Kind == "fifo classic" {
-			e.Op = trace.FIFOSynced
-			events = append(events, e)
-			syncedEarly[e.Part] = true
-		}
-	}
-	return events
-}
-
 func lessons() {
 	for _, l := range scenarios.List() {
-		p := newPlayer(nil)
+		p := newApp(nil)
 		open(p, "#s="+l.Number+"&step=1")
-		fmt.Printf("lesson %s\t%s %s %s\n", l.Number, p.Head.Lesson.ID, p.Head.Engine, p.Head.Queue())
+		fmt.Printf("lesson %s\t%s %s %s\n", l.Number, p.Head().Lesson.ID, p.Head().Engine, p.Head().Queue())
 		for n, item := range l.Items {
 			if item.Beat != "" {
 				fmt.Printf("%s @%s\t%d\n", l.ID, item.Beat, n)
@@ -112,15 +83,15 @@ func lessons() {
 		}
 	}
 	for _, x := range scenarios.Exercises() {
-		open(newPlayer(nil), "#ex="+x.ID)
+		open(newApp(nil), "#ex="+x.ID)
 	}
 }
 
 func otherLinks() {
-	for _, param := range player.Params() {
+	for _, param := range route.Params() {
 		fmt.Println("parameter", param.Name)
 		for _, value := range param.Values {
-			if _, problems := player.Parse("#" + param.Name + "=" + value); len(problems) == 0 {
+			if _, problems := route.Parse("#" + param.Name + "=" + value); len(problems) == 0 {
 				fmt.Printf("parameter %s=%s\n", param.Name, value)
 			}
 		}
@@ -134,13 +105,13 @@ func otherLinks() {
 		"#s=dirty-and-processing&if=2%3AAdd+b%3B+Add+c%0A1.3%3AAdd+d",
 		"#z=Add+a%3B+W3+Get%3B+AddRateLimited+a&set=workers%3A3",
 	} {
-		open(newPlayer(nil), link)
+		open(newApp(nil), link)
 	}
 	for _, path := range scenarios.Paths() {
-		open(newPlayer(nil), "#p=teach&of="+path.ID)
+		open(newApp(nil), "#p=teach&of="+path.ID)
 	}
 	for _, part := range scenarios.Course() {
-		open(newPlayer(nil), "#p=quiz&seed=1&of="+part.ID)
+		open(newApp(nil), "#p=quiz&seed=1&of="+part.ID)
 	}
 }
 
@@ -154,7 +125,7 @@ func screenLinks() {
 		"#p=controller&rec=sample&finding=2&tab=evidence&occurrence=3",
 		"#embed&p=controller&rec=https%3A%2F%2Fexample.com%2Fbug.jsonl.gz&finding=1",
 	} {
-		hash, problems := player.Parse(link)
+		hash, problems := route.Parse(link)
 		fmt.Printf("%s\t%s embed=%v step=%d %s, %d problems\n", link, hash.Page, hash.Embed, hash.Step, hash.Viewer, len(problems))
 	}
 }
@@ -166,10 +137,10 @@ func protocol() {
 		`"ping"`, `"getState"`, `"play"`, `"pause"`, `"seek","step":4`, `"step","n":-1`, `"set","set":{"lang":"zh"}`,
 		`"load","scenario":"forgotten-done","step":2`, `"load","text":"id: mine\n\nAdd a\n"`, `"do","op":"Add c"`, `"unknown"`,
 	} {
-		p := newPlayer(nil)
-		p.Update(time.Time{}, player.Opened{Hash: "#embed&s=dirty-and-processing&step=2"})
-		for _, effect := range p.Update(time.Time{}, player.HostSays{Text: `{"protocol":"informerscope/1","id":1,"type":` + call + "}"}) {
-			post, ok := effect.(player.Post)
+		p := newApp(nil)
+		p.Update(time.Time{}, screen.Opened{Hash: "#embed&s=dirty-and-processing&step=2"})
+		for _, effect := range p.Update(time.Time{}, hostpage.HostSays{Text: `{"protocol":"informerscope/1","id":1,"type":` + call + "}"}) {
+			post, ok := effect.(hostpage.Post)
 			if !ok {
 				continue
 			}
@@ -188,29 +159,7 @@ func protocol() {
 	}
 }
 
-func completed() (entries []string) {
-	entries = []string{"s.start", "s.recap", "s.lab"}
-	for _, l := range scenarios.List() {
-		entries = append(entries, l.ID+":1/2")
-		for n, item := range l.Items {
-			if item.Gate != nil {
-				entries = append(entries, fmt.Sprintf("q.%s:%c%s", l.ID, "+-!~"[n%4], item.Gate.ID))
-			}
-		}
-	}
-	for _, x := range scenarios.Exercises() {
-		entries = append(entries, "ex."+x.ID)
-	}
-	for _, part := range scenarios.Course() {
-		entries = append(entries, "t."+part.ID+":2/3/4")
-	}
-	for _, path := range scenarios.Paths() {
-		entries = append(entries, "t."+player.ClassQuiz+path.ID+":2/3/4")
-	}
-	return entries
-}
-
 func printProgress(entries []string) {
-	p := newPlayer(map[string]string{"informerscope.done": strings.Join(entries, " ")})
-	fmt.Println(strings.ReplaceAll(p.Progress().String(), " ", "\n"))
+	p := newApp(map[string]string{"informerscope.done": strings.Join(entries, " ")})
+	fmt.Println(strings.ReplaceAll(p.Course.Progress().String(), " ", "\n"))
 }

@@ -1,8 +1,5 @@
-// Command authored opens load scenarios, source notes and direct calls in the web app, without a browser. It needs
-// internal packages, so the check builds this file inside the checkout.
-//
-//	save DIR  writes the file that the app saves for each question of "Under load"
-//	read DIR  prints what each scenario in DIR, and each link in DIR/links.txt, means
+// Command authored opens load scenarios, source notes and direct calls in the web app, without a browser. It prints
+// what each scenario in a folder, and each link in its links.txt, means.
 //
 // It prints no caption, no suggested fix and no line of client-go.
 package main
@@ -17,20 +14,22 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/core/load"
+	"github.com/informerscope/informerscope/core/load/loadfile"
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/extract"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/screen/stage"
-	"github.com/informerscope/informerscope/internal/simulate/load"
-	"github.com/informerscope/informerscope/internal/simulate/load/loadfile"
-	"github.com/informerscope/informerscope/wasm/player"
-	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
 var (
-	dir      = os.Args[2]
+	dir      = os.Args[1]
 	listings = extract.File(context.Background(), nil, os.Stderr)
 )
 
@@ -50,13 +49,6 @@ func stored(name string) string {
 }
 
 func main() {
-	if os.Args[1] == "save" {
-		for _, q := range load.Questions {
-			saved := open("#p=load&load.question=" + q.Name).screens.Load.Scenario()
-			check(os.WriteFile(filepath.Join(dir, "load-saved-"+q.Name+".iq"), []byte(saved), 0o644))
-		}
-		return
-	}
 	names, err := fs.Glob(os.DirFS(dir), "*.iq")
 	check(err)
 	for _, name := range names {
@@ -73,31 +65,27 @@ func main() {
 }
 
 // app is the web app on a site that serves the stored files.
-type app struct {
-	*player.Player
-	screens *router.Router
-}
+type app struct{ *router.Router }
 
 func open(link string) app {
-	p := player.New(player.Env{Text: text.In})
-	a := app{p, router.Of((*router.State)(p))}
-	a.send(player.Preferred{Prefs: player.Prefs{Lang: "en"}})
-	a.send(player.Resized{W: 1600, H: 900, BoxW: 1100, BoxH: 650})
-	a.send(player.Opened{Hash: link})
+	a := app{router.New(screen.Env{Text: text.In})}
+	a.send(router.Preferred{Prefs: screen.Prefs{Lang: "en"}})
+	a.send(router.Resized{W: 1600, H: 900, BoxW: 1100, BoxH: 650})
+	a.send(screen.Opened{Hash: link})
 	return a
 }
 
-func (a app) send(msg player.Msg) {
+func (a app) send(msg screen.Msg) {
 	for _, effect := range a.Update(time.Time{}, msg) {
 		switch e := effect.(type) {
-		case player.Fetch:
-			file, err := player.ReadFile(e.Name, stored(e.Name), nil)
-			a.send(player.FileRead{N: e.N, Name: e.Name, File: file, Err: err})
-		case player.Beside:
-			a.send(player.Translation{From: e.From, Name: e.Name, Text: stored(e.Name)})
-		case player.Get:
+		case files.Fetch:
+			file, err := files.ReadFile(e.Name, stored(e.Name), nil)
+			a.send(files.FileRead{N: e.N, Name: e.Name, File: file, Err: err})
+		case files.Beside:
+			a.send(files.Translation{From: e.From, Name: e.Name, Text: stored(e.Name)})
+		case effect.Get:
 			if e.What == stage.ListingsWhat {
-				a.send(player.Got{What: e.What, Code: 200, Body: []byte(listings)})
+				a.send(effect.Got{What: e.What, Code: 200, Body: []byte(listings)})
 			}
 		}
 	}
@@ -124,10 +112,10 @@ func printFile(name string) {
 		a.printLoad(name)
 		return
 	}
-	last := a.Head.Line.Last()
-	fmt.Printf("%s: steps\t%d, with %d failed assertions\n", name, last, len(a.Head.Run.Failures))
+	last := a.Head().Line.Last()
+	fmt.Printf("%s: steps\t%d, with %d failed assertions\n", name, last, len(a.Head().Run.Failures))
 	for step := range last + 1 {
-		a.send(player.Seek{N: step})
+		a.send(stage.Seek{N: step})
 		a.printState(fmt.Sprintf("%s, step %d", name, step))
 	}
 	if !strings.Contains(stored(name), "@@note") {
@@ -136,7 +124,7 @@ func printFile(name string) {
 	for _, lang := range []string{"en", "zh"} {
 		a = open("#code=client-go&src=" + name + "&lang=" + lang)
 		for step := 1; step <= last; step++ {
-			a.send(player.Seek{N: step})
+			a.send(stage.Seek{N: step})
 			a.printListing(fmt.Sprintf("%s in %s, step %d", name, lang, step))
 		}
 	}
@@ -152,7 +140,7 @@ func printLink(link string) {
 		a.printLoad(link)
 		return
 	}
-	fmt.Printf("%s: position\tstep=%d line=%q\n", link, a.Head.Step, a.Hash.Line)
+	fmt.Printf("%s: position\tstep=%d line=%q\n", link, a.Head().Step, a.Hash.Line)
 	a.printState(link)
 	if a.Hash.Func != "" || a.Hash.Line != "" {
 		a.printListing(link)
@@ -161,7 +149,7 @@ func printLink(link string) {
 
 // printLoad prints each setting as a fact of its own, so that a later release can add settings.
 func (a app) printLoad(name string) {
-	file, problem := loadfile.Read(name, a.screens.Load.Scenario())
+	file, problem := loadfile.Read(name, a.Load.Scenario())
 	if problem != nil {
 		log.Fatalf("%s: the app cannot read the file that it saves: %v", name, problem)
 	}
@@ -189,7 +177,7 @@ func (a app) printState(name string) {
 
 // printListing prints the function in the source panel, and the author's notes with their line numbers.
 func (a app) printListing(name string) {
-	panel := a.screens.Source.SourcePanel()
+	panel := a.Source.SourcePanel()
 	if panel == nil || panel.Step == nil || panel.Step.Func(panel.Position) == nil {
 		return
 	}

@@ -1,14 +1,12 @@
 // Command controller is the program that the compatibility check records.
 //
-//	exit   adds a key and exits with status 7
-//	busy   reconciles enough keys to fill several small segments
-//	stuck  stays in one reconcile until the recorder has sampled its stack
+//	exit  adds a key and exits with status 7
+//	busy  reconciles enough keys to fill several small segments
 package main
 
 import (
 	"fmt"
 	"os"
-	"time"
 
 	"k8s.io/client-go/util/workqueue"
 )
@@ -25,8 +23,5 @@ func main() {
 			key, _ := queue.Get()
 			queue.Done(key)
 		}
-	case "stuck":
-		queue.Get()
-		time.Sleep(12 * time.Second)
 	}
 }

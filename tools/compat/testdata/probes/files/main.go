@@ -1,13 +1,12 @@
-// Command files writes and reads the files that users keep. It compiles against every release.
-//
-//	write   prints scenario files, translations and traces as one JSON object
-//	read    opens each file of that object, given on standard input, and prints what it contains
-//	scores  prints a score for each lesson, the oldest form of browser progress
+// Command files opens the scenario files, translations and traces in a compressed JSON object from names to contents,
+// and prints what each contains.
 package main
 
 import (
+	"compress/gzip"
 	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"log"
 	"maps"
@@ -21,53 +20,19 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-var parse = scenarios.Parse
-
-func main() {
-	switch os.Args[1] {
-	case "write":
-		write()
-	case "read":
-		read()
-	case "scores":
-		for _, l := range scenarios.List() {
-			fmt.Println(l.ID + ":1/2")
-		}
-	}
-}
-
 func check(err error) {
 	if err != nil {
 		log.Fatal(err)
 	}
 }
 
-func write() {
-	files := map[string]string{}
-	for _, glob := range []string{"*.iq", "*.zh.md", "lessons/*.iq", "lessons/*.zh.md", "exercises/*.iq", "exercises/*.zh.md"} {
-		names, err := filepath.Glob("scenarios/" + glob)
-		check(err)
-		for _, name := range names {
-			text, err := os.ReadFile(name)
-			check(err)
-			files[name] = string(text)
-		}
-	}
-	for _, l := range scenarios.List() {
-		for _, engine := range l.Engines {
-			run, err := l.Run(engine)
-			check(err)
-			var b strings.Builder
-			check(run.Recorder.WriteJSON(&b))
-			files["traces/"+l.ID+"."+engine+".jsonl"] = b.String()
-		}
-	}
-	check(json.NewEncoder(os.Stdout).Encode(files))
-}
-
-func read() {
+func main() {
+	file, err := os.Open(os.Args[1])
+	check(err)
+	object, err := gzip.NewReader(file)
+	check(err)
 	var files map[string]string
-	check(json.NewDecoder(os.Stdin).Decode(&files))
+	check(json.NewDecoder(object).Decode(&files))
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		switch filepath.Ext(name) {
 		case ".iq":
@@ -76,6 +41,20 @@ func read() {
 			fmt.Printf("%s\t%s\n", name, readTrace(files[name]))
 		}
 	}
+}
+
+func parse(name, text string) (*scenarios.Lesson, error) {
+	if !scenarios.IsExercise(text) {
+		return scenarios.Parse(name, text)
+	}
+	x, err := scenarios.ParseExercise(name, text)
+	if err != nil {
+		return nil, err
+	}
+	if failures := x.Check(); len(failures) > 0 {
+		return nil, errors.New(strings.Join(failures, "; "))
+	}
+	return x.Lesson, nil
 }
 
 func readScenario(name, text, translation string) string {

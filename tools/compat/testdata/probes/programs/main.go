@@ -1,5 +1,4 @@
-// Command programs reads each argument, a folder of "run --figure", and prints its steps without their wording.
-// The check replaces the placeholder in the imports with the path that the package has in a checkout.
+// Command programs reads each argument, a folder or a file of "run --figure", and prints its steps without their wording.
 package main
 
 import (
@@ -10,8 +9,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"PROGRAM"
-	"PROGRAM/steps"
+	"github.com/informerscope/informerscope/internal/figure/program"
+	"github.com/informerscope/informerscope/internal/figure/program/steps"
 )
 
 // maxSteps is above the length of every stored program.

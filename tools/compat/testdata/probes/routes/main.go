@@ -20,7 +20,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope"
-	"github.com/informerscope/informerscope/server/serve"
+	"github.com/informerscope/informerscope/internal/cli/serve"
 )
 
 const token = "compatibility-check"
@@ -42,7 +42,9 @@ func webFiles() fs.FS {
 	}
 	names, err := fs.Glob(informerscope.Web, "*.*")
 	check(err)
-	for _, name := range names {
+	inFolders, err := fs.Glob(informerscope.Web, "*/*.[jc]s*") // scripts and stylesheets
+	check(err)
+	for _, name := range append(names, inFolders...) {
 		data, err := fs.ReadFile(informerscope.Web, name)
 		check(err)
 		files[name] = &fstest.MapFile{Data: data}

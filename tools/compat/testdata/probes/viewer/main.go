@@ -1,5 +1,4 @@
-// Command viewer prints what links select in the exported recording that its argument names. The
-// viewer is an internal package, so the check builds this file inside the checkout.
+// Command viewer prints what links select in the exported recording that its argument names.
 package main
 
 import (
@@ -10,8 +9,8 @@ import (
 	"os"
 	"strings"
 
-	"VIEWER"
-	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/informerscope/informerscope/internal/screen/diagnosis/viewer"
+	"github.com/informerscope/informerscope/internal/screen/route"
 )
 
 // links are for the sample recording. A link pins only the listed parameters of its selection,
@@ -46,7 +45,7 @@ func main() {
 	check(err)
 	for _, l := range links {
 		fragment := "#p=controller&rec=file&" + l.link
-		hash, problems := player.Parse(fragment)
+		hash, problems := route.Parse(fragment)
 		fmt.Printf("%s\t%s, %d problems\n", fragment, hash.Page, len(problems))
 		m := viewer.New()
 		m.Navigate(hash.Viewer)
