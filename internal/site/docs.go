@@ -13,7 +13,7 @@ import (
 
 // docPage is one page of the manual.
 type docPage struct {
-	name  string // published as docs/<name>.html; a released name stays here or in movedPages
+	name  string // published as docs/<name>.html
 	file  string // source, relative to docs/ or docs/<language>/
 	group string // message key of the sidebar group that starts at this page
 }
@@ -23,7 +23,6 @@ var docPages = []docPage{
 	{"quick-start", "getting-started.md", "docs.group.start"},
 	{"install", "install.md", ""},
 	{"faq", "faq.md", ""},
-	{"upgrading", "upgrading.md", ""},
 
 	{"informer-and-workqueue", "guides/informer-and-workqueue.md", "docs.group.learn"},
 	{"diagram", "guides/diagram.md", ""},
@@ -129,7 +128,7 @@ func (s *site) docs(ctx context.Context) error {
 			}
 		}
 	}
-	return s.redirectMovedDocs()
+	return nil
 }
 
 // docSidebar returns one link per page. A page without a translation links to the English page.

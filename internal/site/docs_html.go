@@ -67,7 +67,7 @@ func docHTML(p page, d docPage, text string) (template.HTML, error) {
 	})
 	body = withSitePictures(body)
 	body = twoColumns.ReplaceAllString(body, stackedTable+"$1")
-	return template.HTML(withFormerAnchors(d.name, focusable.Replace(body))), nil
+	return template.HTML(focusable.Replace(body)), nil
 }
 
 // siteHref converts a link between files of the repository into a link between pages of the site.

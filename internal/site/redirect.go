@@ -12,7 +12,6 @@ import (
 type redirectPage struct {
 	page
 	Target string
-	Moved  bool // Target is a page of the manual instead, which has the sections of the old page
 }
 
 func (s *site) redirect(p page, target string) error {

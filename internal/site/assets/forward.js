@@ -12,9 +12,7 @@
       const addLang = script.dataset.lang && hash.includes("=") && !/\blang=/.test(hash);
       location.replace(app + search + hash + (addLang ? "&lang=" + script.dataset.lang : ""));
     } else if (script.dataset.default) {
-      const target = new URL(script.dataset.default, location.href);
-      if (hash && "keepSection" in script.dataset) target.hash = hash;
-      location.replace(target);
+      location.replace(script.dataset.default);
     }
   }
   forward();
