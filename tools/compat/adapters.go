@@ -20,6 +20,9 @@ import (
 
 // adapters lists what each generator gets for the requests in posts.zip.
 func (c cli) adapters() (string, error) {
+	if err := c.buildWebApp(); err != nil {
+		return "", err
+	}
 	c.cwd = filepath.Join(c.files, "generated")
 	var facts strings.Builder
 	for _, generator := range []string{"hexo", "mkdocs"} {

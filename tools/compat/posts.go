@@ -10,6 +10,13 @@ import (
 	"strings"
 )
 
+// buildWebApp renders one post, for which the command builds and caches its web app. Checks that run in parallel would
+// otherwise each build it.
+func (c cli) buildWebApp() error {
+	_, err := c.once("web app", func() (string, error) { return c.call(nil, "render $F/blog -o $T/first") })
+	return err
+}
+
 // postFormats are the flags with which one post is rendered.
 var postFormats = []string{
 	"", "--format svg", "--format png", "--format gif", "--animate", "--format png --plain", "--format svg --lang zh",
@@ -29,6 +36,9 @@ var postCalls = []string{
 
 // posts lists what each option and format of a code block gives, and the exit codes for posts.
 func (c cli) posts() (string, error) {
+	if err := c.buildWebApp(); err != nil {
+		return "", err
+	}
 	var facts strings.Builder
 	if err := c.listRendered(&facts, "options", "options", filepath.Join(c.work, "options"), ""); err != nil {
 		return "", err
@@ -94,6 +104,9 @@ func (c cli) unrecordedOutputs() (string, error) {
 
 // outputs renders the same and edited posts into the folders that a release wrote, and lists what they then have.
 func (c cli) outputs() (string, error) {
+	if err := c.buildWebApp(); err != nil {
+		return "", err
+	}
 	var facts strings.Builder
 	for _, tc := range []struct {
 		label, folder, out string

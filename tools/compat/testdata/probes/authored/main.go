@@ -76,8 +76,8 @@ func open(link string) app {
 }
 
 func (a app) send(msg screen.Msg) {
-	for _, effect := range a.Update(time.Time{}, msg) {
-		switch e := effect.(type) {
+	for _, asked := range a.Update(time.Time{}, msg) {
+		switch e := asked.(type) {
 		case files.Fetch:
 			file, err := files.ReadFile(e.Name, stored(e.Name), nil)
 			a.send(files.FileRead{N: e.N, Name: e.Name, File: file, Err: err})
