@@ -129,7 +129,7 @@ test-slow:
 
 check: fmt unit vet lint lint-js ## run every package's unit tests with -short, go vet and staticcheck
 
-compat: ## check that the released API, commands, links and stored files still work
+compat: ## check that the documented API, commands, links and stored files still work
 	cd tools/compat && $(GO_TEST) -count=1 -short ./...
 
 # This also injects bugs, to check that the records detect them.
