@@ -104,6 +104,7 @@ func TestAProblemNamesItsLineAndTheNextStep(t *testing.T) {
 		first + "MaxConcurrentReconciles: 2":  `a.iq:2: Unknown setting "maxconcurrentreconciles". Did you mean "workers"?`,
 		first + "cpu: 2":                      `a.iq:2: Unknown setting "cpu". Use one of these: load, id, title, objects,`,
 		first + "poll: 1m\npoll: 2m":          `a.iq:3: poll is already set on line 2.`,
+		first + "title: caf\xe9":              `a.iq:2: The file is not in UTF-8`,
 		first + "\nAdd a":                     `a.iq:3: "Add a" is not a setting.`,
 		"```\n" + first + "workers: 0\n```":   `a.iq:3: workers must be`,
 		first + "reconcile: -1s":              `a.iq:2: reconcile must be`,

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/load"
+	"github.com/informerscope/informerscope/internal/text/charset"
 	"github.com/informerscope/informerscope/internal/text/suggest"
 )
 
@@ -76,6 +77,10 @@ func Read(name, text string) (File, *Problem) {
 	r := reader{name: name, file: File{Settings: load.Defaults(), Typed: load.Typed{}, Lines: map[string]int{}}}
 	if len(text) > maxBytes {
 		return File{}, r.fail("loadfile.large")
+	}
+	if _, notUTF8 := charset.Decode([]byte(text)); notUTF8 != nil { // cleanLines would replace the bytes silently
+		r.line = notUTF8.Line
+		return File{}, r.fail("input.encoding")
 	}
 	for i, line := range cleanLines(text) {
 		r.line = i + 1
