@@ -15,7 +15,8 @@ import (
 )
 
 // sizeAlarm is the download size of a program, in bytes, above which a large import is the likely cause.
-const sizeAlarm = 5_500_000
+// It includes 115 kB for the parsers of Markdown and TOML, with which the app reads a class plan.
+const sizeAlarm = 5_615_000
 
 func TestEachProgramIsBelowTheSizeAlarm(t *testing.T) {
 	for _, name := range []string{apparchive.Wasm, apparchive.Diagnosis} {
