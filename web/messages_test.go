@@ -21,7 +21,7 @@ import (
 func TestTheLessonsProgramOmitsOnlyUnusedMessages(t *testing.T) {
 	lessons, diagnosis := readFile(t, "dist/app.wasm"), readFile(t, "dist/diagnosis.wasm")
 	omitted := map[string]string{}
-	catalogs, _ := filepath.Glob("locales/*/en.json")
+	catalogs, _ := filepath.Glob("../internal/text/locales/*/en.json")
 	for _, name := range catalogs {
 		data := readFile(t, name)
 		if !bytes.Contains(diagnosis, data) {
