@@ -84,9 +84,13 @@ func TestCommandWritesOneCopyOfEachFileUnlessAsked(t *testing.T) {
 		"--fast":           {"app.wasm.gz"},
 		"--no-precompress": {"app.wasm", "app.wasm.gz"},
 		"--precompress":    {"app.wasm", "app.wasm.br", "app.wasm.gz"},
+
+		"--embed-only --keep-wasm":                  {"app.wasm", "app.wasm.br", "app.wasm.gz"},
+		"--embed-only --no-precompress":             {"app.wasm.gz"},
+		"--embed-only --keep-wasm --no-precompress": {"app.wasm", "app.wasm.gz"},
 	} {
 		dir := t.TempDir()
-		args := []string{flag, "--fast", "--lessons=1.1", "--lang=en", "-o", dir}
+		args := append(strings.Fields(flag), "--fast", "--lessons=1.1", "--lang=en", "-o", dir)
 		var stderr strings.Builder
 		if code := cli.Run(t.Context(), Command(o.Index, o.Web, o.Docs), args, nil, io.Discard, &stderr); code != 0 {
 			t.Fatalf("%s: exit code %d: %s", flag, code, &stderr)
