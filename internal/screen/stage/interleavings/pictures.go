@@ -75,9 +75,6 @@ func (s Screen) Diagram() Picture {
 }
 
 func (s Screen) drawDiagram() Picture {
-	if s.DrawLoop != nil {
-		return s.DrawLoop(s.Way)
-	}
 	line, err := s.lastStep()
 	if err != nil {
 		return Picture{}

@@ -31,8 +31,6 @@ type Screen struct {
 	Teller tell.Teller
 	// Pipeline has the plan, the texts and the backoff of a pipeline's diagram.
 	Pipeline scene.View
-	// DrawLoop, if set, draws the end of a path instead.
-	DrawLoop func(way []int) Picture
 	// LimitsRequeues is true if the search follows at most engine.MaxRequeues requeues of a key.
 	LimitsRequeues bool
 	// Scripted is true for a scenario, and false in the playground.
