@@ -245,12 +245,14 @@ func TestCodeOfTheDocsCanBeScrolled(t *testing.T) {
 // Chinese texts are held to what lessons are held to: their words, punctuation and length.
 func TestChineseTextsReadAsTheLessonsDo(t *testing.T) {
 	hidden := regexp.MustCompile("<a id=\"[^\"]*\"></a>|`[^`]*`|\\]\\([^)]*\\)|!\\[|[\\[*]|(?m)^(?:#+|-|[{|]).? ?")
-	readme, err := fs.ReadFile(repository, "README.zh.md")
-	if err != nil {
-		t.Fatal(err)
-	}
 	all := texts(t)
-	all["README.zh.md"] = string(readme)
+	for _, name := range []string{"README.zh.md", "CHANGELOG.zh.md", "SECURITY.zh.md"} {
+		text, err := fs.ReadFile(repository, name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		all[name] = string(text)
+	}
 	for name, text := range all {
 		if !strings.HasPrefix(name, "docs/zh/") && !strings.HasSuffix(name, ".zh.md") {
 			continue
