@@ -18,7 +18,7 @@ import (
 var ErrCut = errors.New("chrome: cannot export the trace because its first events were dropped")
 
 // ErrComponents is returned by Write for the trace of a whole controller, whose tracks need its analysis.
-var ErrComponents = errors.New("chrome: the trace has several components; export it with informerscope play --trace FILE.json")
+var ErrComponents = errors.New("chrome: the trace has several components; export it with informerscope export -o FILE.json")
 
 // entry is one event of the format.
 type entry struct {

@@ -113,7 +113,9 @@ func (f *File) head() []byte {
 // further on are damage or a recorder's padding, and the readers skip them.
 func startsWithZeros(head string) bool {
 	const firstBytes = 8
-	return strings.Contains(strings.TrimRight(head[:min(len(head), firstBytes)], "\x00"), "\x00")
+	start := head[:min(len(head), firstBytes)]
+	isMixed := strings.Contains(strings.TrimRight(start, "\x00"), "\x00")
+	return isMixed && strings.Count(start, "\x00") > 1 // a single one is a stray character, which a parser can locate
 }
 
 // IsText reports whether the file can be a scenario or a translation. If not, Trace reads it or says
