@@ -10,7 +10,7 @@ import (
 )
 
 var (
-	layerRow = regexp.MustCompile("(?m)^\\| `([^`]+)` \\|[^|]*\\|(.*)$")
+	layerRow = regexp.MustCompile("(?m)^\\| `([^|]+)` \\|[^|]*\\|(.*)$")
 	// Go's exported names start with a capital, so they do not match.
 	packageName = regexp.MustCompile("`([a-z/]+)`")
 )
@@ -22,7 +22,7 @@ func TestArchitectureListsTheLayersAndRealPackages(t *testing.T) {
 	}
 	var listed []string
 	for _, row := range layerRow.FindAllStringSubmatch(string(text), -1) {
-		listed = append(listed, row[1])
+		listed = append(listed, strings.Split(row[1], "`, `")...)
 		for _, m := range packageName.FindAllStringSubmatch(row[2], -1) {
 			dir := m[1]
 			if !strings.HasPrefix(dir, "internal/") {
