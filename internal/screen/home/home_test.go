@@ -68,11 +68,14 @@ func TestLinksAreClampedAndReported(t *testing.T) {
 		{"fail=NaN&workers=3", "workers=3", "link.other"},
 		{"takes=long", "", "link.other"},
 		{"sliders=speed", "", "link.other"},
-		{"names=a/b/c", "", "front.link.Names"},
+		{"names=a/b/c", "", "front.link.names"},
 	} {
 		l, problem := parse(c.query)
 		if format(l) != c.want || problem != c.problem {
 			t.Errorf("%s: got %q and %q, want %q and %q", c.query, format(l), problem, c.want, c.problem)
+		}
+		if problem != "" && !text.For("en").Has(problem) {
+			t.Errorf("%s: there is no message %q", c.query, problem)
 		}
 		if again, problem := parse(format(l)); again != l || problem != "" {
 			t.Errorf("%s does not survive a round trip", c.query)

@@ -22,7 +22,7 @@ const noSliders = "none"
 func ParseLink(values map[string]string, report func(id, name, value, want string)) Link {
 	var l Link
 	if l.SetNames(values["names"]) != nil {
-		report("front.link.Names", "names", values["names"], strconv.Itoa(MaxNames))
+		report("front.link.names", "names", values["names"], strconv.Itoa(MaxNames))
 	}
 	l.chooseSliders(values["sliders"], report)
 	settings := Defaults
