@@ -90,7 +90,7 @@ func TestEachMessageStandsOnce(t *testing.T) {
 // Where a number stands before a plural, the message has a form for one, or the number is never one.
 func TestANumberBeforeAPluralHasAFormForOne(t *testing.T) {
 	never := []string{"page.proof", "home.course", "core.count", "core.about", "teach.quiz", "play.long", "play.tooLong", "live.tooMany", "stage.heap.per", "stage.bucket.per",
-		"stage.live.squares.per", "stage.live.squares.per.short", "stage.live.processing.all", "prio.stage.live.squares.per", "prio.stage.live.processing.all", "stage.times", "stage.note.many", "live.draining", "film.many",
+		"stage.live.squares.per", "stage.live.squares.per.short", "stage.live.processing.all", "prio.stage.live.squares.per", "prio.stage.live.processing.all", "stage.times", "stage.note.many", "live.backlog", "film.many",
 		"live.follow.covers", "load.fix.workers", "load.fix.workers-qps", "program.repeats"}
 	plural := regexp.MustCompile(`\{(n|m|most|count|workers|burst|per)\}[*\x60]* (more )?(objects|keys|workers|requests|tokens|times|events|failures|steps|commands|values|lessons|questions|calls|pods|entries|handlers)\b`)
 	en := messages(t, "en")

@@ -108,7 +108,7 @@ func (l Live) News() (key string, news Saying) {
 	long := len(s.Queue) > 3*max(l.Workers, 1)
 	switch {
 	case long:
-		return say("live.draining", "workers", strconv.Itoa(l.Workers), "n", n)
+		return say("live.backlog", "workers", strconv.Itoa(l.Workers), "n", n)
 	case slow.Busy:
 		return say("live.busy", "worker", slow.Name, "key", keyNamed(s.Name(slow.Key)), "t", Tenths(l.Now-slow.Since))
 	case len(s.Queue) > 0:

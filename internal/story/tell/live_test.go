@@ -132,7 +132,7 @@ func TestTheNewsIsWhatIsMostInTheWay(t *testing.T) {
 		{Live{Ready: true, State: quiet, Down: Verbatim("It is away."), DownAt: at}, "live.stale", "**Showing stale data from 10:00:00.** It is away."},
 		{Live{Ready: true, State: syncing}, "live.syncing", "**Loading the initial list.** The reflector is watching."},
 		{Live{Ready: true, State: closed}, "live.closed", "**The watch is closed.** The reflector is backing off. The cache keeps its objects."},
-		{Live{Ready: true, State: long, Workers: 2}, "live.draining", "**The queue has 7 keys** and is shrinking as the simulated workers (2) reconcile the keys."},
+		{Live{Ready: true, State: long, Workers: 2}, "live.backlog", "**The queue has 7 keys** that wait for the simulated workers (2)."},
 		{Live{Ready: true, State: long, Workers: 3}, "live.queued", "**7 keys are in the queue.** No worker has taken any of them yet."},
 		{Live{Ready: true, State: fold("Add a"), Workers: 1}, "live.queued", "**`a` is in the queue.** No worker has taken it yet."},
 		{Live{Ready: true, State: fold("AddAfter a 5s"), Workers: 1, Now: 1e9}, "live.waiting", "**`a` is due in 4s.** No other key needs a reconcile."},
