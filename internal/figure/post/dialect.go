@@ -92,8 +92,12 @@ type literalHTMLParser struct {
 func (p literalHTMLParser) Open(parent ast.Node, reader text.Reader, pc parser.Context) (ast.Node, parser.State) {
 	line, position := reader.Position()
 	node, state := p.BlockParser.Open(parent, reader, pc)
-	html, ok := node.(*ast.HTMLBlock)
-	if ok && (endsAtBlankLine(html) || p.needsEnd && neverEnds(html, reader.Source()[position.Start:])) {
+	html, isHTML := node.(*ast.HTMLBlock)
+	if !isHTML {
+		return node, state
+	}
+	lacksEnd := p.needsEnd && neverEnds(html, reader.Source()[position.Start:])
+	if endsAtBlankLine(html) || lacksEnd {
 		reader.SetPosition(line, position)
 		return nil, parser.NoChildren
 	}
