@@ -295,7 +295,10 @@ func startInProject(t *testing.T, p *npmtest.Project, line string) (blog string,
 	for deadline := time.Now().Add(2 * time.Minute); time.Now().Before(deadline); time.Sleep(200 * time.Millisecond) {
 		if response, err := http.Get(target.String() + "/blog/"); err == nil {
 			response.Body.Close()
-			return withOwnHostOnly(t, httputil.NewSingleHostReverseProxy(target)), said
+			proxy := httputil.NewSingleHostReverseProxy(target)
+			// A busy Node closes an idle connection although a request has arrived on it, and Go does not repeat a POST.
+			proxy.Transport = &http.Transport{DisableKeepAlives: true}
+			return withOwnHostOnly(t, proxy), said
 		}
 	}
 	t.Fatal("the server does not answer")
