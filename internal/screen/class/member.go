@@ -1,8 +1,6 @@
 package class
 
 import (
-	"strings"
-
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course"
 	"github.com/informerscope/informerscope/internal/screen/editor"
@@ -188,10 +186,8 @@ func (mb *Member) IsActive() bool { return mb.Model != nil && mb.Model.State != 
 // IsPresenter reports whether the app presents to a class, or did until the class ended.
 func (mb *Member) IsPresenter() bool { return mb.Model != nil && mb.Model.Leads }
 
-// FollowsState implements [quiz.Class]. The web app of an earlier release presents without a state.
-func (mb *Member) FollowsState() bool {
-	return mb.IsAttendee() && mb.Model.Follows && strings.Contains(mb.Model.View.Link, stateParam)
-}
+// FollowsState implements [quiz.Class].
+func (mb *Member) FollowsState() bool { return mb.IsAttendee() && mb.Model.Follows }
 
 func (mb *Member) IsAttendee() bool { return mb.IsActive() && !mb.Model.Leads && !mb.Model.Speaks }
 

@@ -16,7 +16,7 @@ import (
 // Class is what a quiz needs from the class that the user may be in.
 type Class interface {
 	IsPresenter() bool
-	// FollowsState reports whether the user follows a presenter who has sent the screen's state.
+	// FollowsState reports whether the user follows a presenter, who sends the screen's state.
 	FollowsState() bool
 	// QuizBallot returns the options of the open question, in an order, as a vote.
 	QuizBallot(q Question, order []int) *dom.Node
