@@ -91,7 +91,7 @@ func TestPathsGiveClientGosValuesOnRealPods(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		summaries, err := feed.ListedSummaries(1, body)
+		summaries, err := feed.Listed(1, 200, body, "")
 		if err != nil {
 			t.Fatal(err)
 		}

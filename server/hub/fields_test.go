@@ -88,7 +88,7 @@ func TestAListSendsEqualFieldsOnce(t *testing.T) {
 			s.write(object{resource: "pods", namespace: "e", name: strings.Repeat("p", i+1), body: `,"status":{"phase":"` + phase + `"}`})
 		}
 		_, body := s.get("/api/v1/namespaces/e/pods?" + withFields(".status.phase"))
-		answer, err := feed.ListedSummaries(1, []byte(body))
+		answer, err := feed.Listed(1, 200, []byte(body), "")
 		if err != nil || len(answer.List) != len(phases) || strings.Count(body, `"status"`) != 2 {
 			t.Fatalf("got %s, %v", body, err)
 		}
@@ -98,7 +98,7 @@ func TestAListSendsEqualFieldsOnce(t *testing.T) {
 			}
 		}
 		for _, invalid := range []string{"2", "-1", "[]"} {
-			if _, err := feed.ListedSummaries(1, []byte(strings.Replace(body, `"fields":1`, `"fields":`+invalid, 1))); err == nil {
+			if _, err := feed.Listed(1, 200, []byte(strings.Replace(body, `"fields":1`, `"fields":`+invalid, 1)), ""); err == nil {
 				t.Errorf("item 2 can refer to item %s", invalid)
 			}
 		}

@@ -74,10 +74,7 @@ func (l *Live) wouldOpenChain(before, after Link) bool {
 // awaitCounts notes that the informers have started.
 func (l *Live) awaitCounts() {
 	a := &l.access
-	a.waiting, a.held, a.unanswered = nil, nil, nil
-	if l.scope.hasViews() { // an older server cannot count
-		a.waiting = slices.Clone(l.clients)
-	}
+	a.waiting, a.held, a.unanswered = slices.Clone(l.clients), nil, nil
 }
 
 // gotCount passes the response to a count on to its informer, but holds a first refusal until the others have answered.

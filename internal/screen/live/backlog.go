@@ -1,6 +1,9 @@
 package live
 
-import "github.com/informerscope/informerscope/core/state"
+import (
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/screen/live/feed"
+)
 
 const (
 	// liveRing is the recorder's capacity. Replacing a full store emits up to eventsPerObject events per object
@@ -69,7 +72,7 @@ func (l *Live) apply() {
 	}
 	l.readEvents()
 	for _, c := range l.clients {
-		if n := len(c.line.Head().Store.Items); n > l.scope.limit() && l.TooMany == 0 {
+		if n := len(c.line.Head().Store.Items); n > feed.MaxSummaries && l.TooMany == 0 {
 			c.stopAt(n)
 		}
 	}

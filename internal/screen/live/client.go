@@ -169,7 +169,7 @@ func (m WatchFrame) apply(l *Live) {
 	if a.End {
 		c.streaming = time.Time{}
 	}
-	if a.Obj != nil && l.scope.hasViews() {
+	if a.Obj != nil {
 		a.Obj.Body = "" // a summary is not the object; see fetchObject
 	}
 	switch {
@@ -187,7 +187,7 @@ func (m WatchFrame) apply(l *Live) {
 	case a.Type == trace.WatchAdded:
 		c.notes.Listed(a.Obj)
 		c.streaming = l.env.Now()
-		if c.seen++; c.seen > l.scope.limit() {
+		if c.seen++; c.seen > feed.MaxSummaries {
 			c.stopAt(c.seen)
 			return
 		}
@@ -255,24 +255,16 @@ func (c *client) probed(m effect.Got) feed.Answer {
 	return a
 }
 
-func (c *client) listed(m effect.Got) (a feed.Answer) {
-	var err error
-	if m.Code == 200 && c.live.scope.hasViews() {
-		a, err = feed.ListedSummaries(m.Gen, m.Body)
-	} else {
-		a, err = feed.Listed(m.Gen, m.Code, m.Body, m.Reason)
-	}
+func (c *client) listed(m effect.Got) feed.Answer {
+	a, err := feed.Listed(m.Gen, m.Code, m.Body, m.Reason)
 	switch {
 	case m.Code == 0:
 		c.live.lost(m.Reason)
 	case m.Code != 200:
 		c.refuse(feed.Cause(m.Body), a.Fault.Text)
 	case err != nil:
-		if many, ok := err.(feed.TooMany); ok {
-			c.stopAt(many.Count)
-		}
 		c.say(refusal(err), true)
-	case len(a.List) > c.live.scope.limit():
+	case len(a.List) > feed.MaxSummaries:
 		c.stopAt(len(a.List))
 	default:
 		c.live.down, c.refused = nil, nil
@@ -283,20 +275,14 @@ func (c *client) listed(m effect.Got) (a feed.Answer) {
 
 // scoped adds the label selector, the view and the indexes' fields to the URL of a list or a watch.
 func (c *client) scoped(request, view string) string {
-	query := url.Values{}
+	query := url.Values{"view": {view}}
 	if selector := c.live.Link.Selector; selector != "" {
 		query.Set("labelSelector", selector)
 	}
-	if c.live.scope.hasViews() {
-		query.Set("view", view)
-	}
-	if fields := c.live.indexes.Fields(); fields != "" && query.Get("view") == "summary" && c.isFirst() {
+	if fields := c.live.indexes.Fields(); fields != "" && view == "summary" && c.isFirst() {
 		query.Set("fields", fields)
 	}
-	switch {
-	case len(query) == 0:
-		return request
-	case strings.Contains(request, "?"):
+	if strings.Contains(request, "?") {
 		return request + "&" + query.Encode()
 	}
 	return request + "?" + query.Encode()

@@ -31,10 +31,6 @@ func (c *client) load(gen uint32, request Effect) {
 	if c.line.Head().FIFO.Synced {
 		c.notes.Relisted(time.Duration(c.clock()))
 	}
-	if !c.live.scope.hasViews() {
-		c.emit(request)
-		return
-	}
 	c.afterCount = request
 	c.emit(effect.Get{Run: c.run, Gen: gen, What: "count", URL: c.scoped(c.res.Path(), "count")})
 }
@@ -58,7 +54,7 @@ func (c *client) counted(m effect.Got) {
 	c.live.offer(slices.Collect(maps.Keys(count.Namespaces))...)
 	c.plan.count = count.Count
 	switch {
-	case count.Count > c.live.scope.limit():
+	case count.Count > feed.MaxSummaries:
 		c.stopAt(count.Count)
 	case count.Count > maxStreamed && streams, c.isFirst() && c.live.ring(count.Count) > c.world.Config().MaxEvents:
 		c.plan.lists = true

@@ -40,7 +40,7 @@ type selection struct {
 func (s selection) token() string { return s.of.notes.Prefix() + s.key }
 
 func (l *Live) selected() (_ selection, ok bool) {
-	if l.world == nil || l.Link.Token == "" || !l.scope.hasViews() {
+	if l.world == nil || l.Link.Token == "" {
 		return selection{}, false
 	}
 	of, key := l.log.Find(l.Link.Token)

@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/live/activity"
+	"github.com/informerscope/informerscope/internal/screen/live/feed"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/internal/story/tell"
@@ -342,7 +343,7 @@ func (l *Live) facts() tell.Live {
 		down = nil
 	}
 	return tell.Live{State: shown, Now: l.Moment(), Ready: l.Ready, Down: down, DownAt: known, Context: l.Info.Context, Version: l.Info.Version,
-		Resource: resource.String(), Name: resource.Name, Namespace: l.Res.Namespace, Wide: l.hasNoNamespace(), TooMany: l.TooMany, Most: l.scope.limit(),
+		Resource: resource.String(), Name: resource.Name, Namespace: l.Res.Namespace, Wide: l.hasNoNamespace(), TooMany: l.TooMany, Most: feed.MaxSummaries,
 		Loading: c.plan.count, Workers: l.Workers}
 }
 

@@ -25,18 +25,6 @@ type serverScope struct {
 	Resources []trace.Source `json:"resources"`
 }
 
-// hasViews reports whether the server supports view=summary and view=count. Older servers, which
-// do not, also send no starting point.
-func (s *serverScope) hasViews() bool { return s.Start.Resource != "" }
-
-// limit returns the largest number of objects that the store may hold.
-func (s *serverScope) limit() int {
-	if s.hasViews() {
-		return feed.MaxSummaries
-	}
-	return feed.MaxObjects
-}
-
 // picker chooses the resource, the namespace and the label selector.
 type picker struct {
 	shared
@@ -84,7 +72,7 @@ func (m Select) apply(l *Live) {
 func (l *Live) Source() trace.Source {
 	for _, s := range l.scope.Resources {
 		if s.Group == l.Res.Group && s.Version == l.Res.Version && s.Resource == l.Res.Name {
-			s.Namespace, s.MetadataOnly = l.Res.Namespace, l.scope.hasViews()
+			s.Namespace, s.MetadataOnly = l.Res.Namespace, true
 			return s
 		}
 	}
@@ -117,8 +105,9 @@ func (p *picker) barred(r Resource) string {
 
 // spaces fills the picker; an account that may not list them types one instead.
 func (p *picker) spaces(m effect.Got) {
+	const maxOffered = 5000
 	items, _, err := feed.DecodeList(m.Body)
-	if m.Code != 200 || err != nil {
+	if m.Code != 200 || err != nil || len(items) > maxOffered {
 		return
 	}
 	var namespaces []string

@@ -18,12 +18,8 @@ type Info struct {
 	Version   string     `json:"kubernetesVersion"`
 	Insecure  bool       `json:"insecure"`
 	Resources []Resource `json:"resources"`
-	Upstream  struct {
-		State  string `json:"state"` // "up" or "down"
-		Reason string `json:"reason"`
-	} `json:"upstream"`
-	Feeds []Feed    `json:"feeds"`
-	Time  time.Time `json:"time"` // by the server's clock, as all of its times
+	Feeds     []Feed     `json:"feeds"`
+	Time      time.Time  `json:"time"` // by the server's clock, as all of its times
 
 	ClusterTime       time.Time      `json:"clusterTime"`       // by the API server's clock; zero if it is not known
 	Flags             []string       `json:"flags"`             // that make a command use this cluster

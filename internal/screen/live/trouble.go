@@ -81,14 +81,10 @@ func (c *client) heed() {
 	if !f.Heard.IsZero() {
 		c.spoke = l.env.Now().Add(-max(l.Info.Time.Sub(f.Heard), 0))
 	}
-	why := f.Trouble
-	if !l.scope.hasViews() { // an older server reports some errors only for the whole cluster
-		why = cmp.Or(why, l.Info.Upstream.Reason)
-	}
 	switch {
 	case f.State == "current":
-	case why != "":
-		c.away = l.explain(c.res, why, f.Message)
+	case f.Trouble != "":
+		c.away = l.explain(c.res, f.Trouble, f.Message)
 	case f.State == "stale" || f.State != "" && c.line.Head().FIFO.Synced:
 		c.away = tell.Message("live.reloading")
 	}
@@ -207,7 +203,7 @@ func (l *Live) mayReadNamespaces() bool {
 func (l *Live) checkNamespace() {
 	name := l.Res.Namespace
 	isEmpty := l.world != nil && !slices.ContainsFunc(l.clients, func(c *client) bool { return len(c.line.Head().Store.Items) > 0 })
-	canAsk := l.mayReadNamespaces() && l.scope.hasViews() && l.Info.Source != "replay"
+	canAsk := l.mayReadNamespaces() && l.Info.Source != "replay"
 	if name == "" || !isEmpty || !canAsk {
 		l.missingNamespace = ""
 		return

@@ -23,7 +23,7 @@ var whileFrozen = map[string][]screen.Msg{
 	"a delete":            {liveFrame("DELETED", "p1", 30)},
 	"a watch that ends":   {livescreen.WatchClosed{Run: 2, Gen: 1, Reason: "closed"}},
 	"a watch that breaks": {livescreen.WatchClosed{Run: 2, Gen: 1, Reason: "broken"}, livescreen.WatchClosed{Run: 2, Gen: 1, Reason: "refused"}},
-	"no cluster":          {effect.Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"upstream":{"state":"down","reason":"UpstreamUnreachable"}}`)}},
+	"no cluster":          {effect.Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"feeds":[{"resource":"pods","state":"stale","trouble":"UpstreamUnreachable"}]}`)}},
 	"no server":           {effect.Got{Run: 1, What: "info", Reason: "refused"}},
 	"a page out of sight": {effect.Hidden{On: true}, effect.Hidden{}},
 	"knobs":               {livescreen.Knob{Name: "failure", V: 1}, livescreen.Knob{Name: "duration", V: 3}},

@@ -100,7 +100,7 @@ func TestAWatchThatBreaksGoesOnWhereItStood(t *testing.T) {
 			for todo := p.Update(now, effect.Rang{Name: "live.tick"}); len(todo) > 0; todo = todo[1:] {
 				switch e := todo[0].(type) {
 				case effect.Get:
-					if e.What == "list" {
+					if e.What == "count" || e.What == "list" {
 						t.Errorf("%s: it lists again: %v", reason, e)
 					}
 					todo = append(todo, p.Update(now, effect.Got{Run: e.Run, Gen: e.Gen, What: e.What, Reason: "refused"})...)
@@ -142,7 +142,8 @@ func TestAStreamWithoutItsEndIsGivenUp(t *testing.T) {
 			p.Update(now, live.WatchFrame{Run: 2, Gen: 1, Frame: frame("MODIFIED", "p1", strconv.Itoa(s))})
 		}
 		for _, e := range p.Update(now, effect.Rang{Name: "live.tick"}) {
-			if get, ok := e.(effect.Get); ok && get.What == "list" {
+			if get, ok := e.(effect.Get); ok && get.What == "count" {
+				wantEffect(t, p.Update(now, counted(get.Run, get.Gen)), "get list")
 				gaveUp = s
 			}
 		}
@@ -170,8 +171,14 @@ func livePage(t *testing.T) *router.Router {
 	t.Helper()
 	p := newPlayer()
 	p.Update(start, screen.Opened{Hash: "#p=live"})
-	wantEffect(t, p.Update(start, effect.Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"resources":[{"version":"v1","resource":"pods","namespaced":true}]}`)}), "watch 2.1")
+	wantEffect(t, p.Update(start, effect.Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"resources":[{"version":"v1","resource":"pods","namespaced":true}]}`)}), "get count")
+	wantEffect(t, p.Update(start, counted(2, 1)), "watch 2.1")
 	return p
+}
+
+// counted answers the count that precedes a list.
+func counted(run int, gen uint32) effect.Got {
+	return effect.Got{Run: run, Gen: gen, What: "count", Code: 200, Body: []byte(`{"count":1}`)}
 }
 
 // wantEffect looks for an effect that prints all of these words.
@@ -187,9 +194,7 @@ func wantEffect(t *testing.T, effects []effect.Shell, words ...string) {
 // A stream that begins with more objects than the page takes is ended, and the reader is told how
 // many; one with as many as it takes goes on.
 func TestAStreamOfTooManyObjectsIsEnded(t *testing.T) {
-	p := newPlayer()
-	p.Update(start, screen.Opened{Hash: "#p=live"})
-	p.Update(start, effect.Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"resources":[{"version":"v1","resource":"pods","namespaced":true}]}`)})
+	p := livePage(t)
 	p.Update(start, live.WatchOpened{Run: 2, Gen: 1})
 	send := func(i int) (cancelled bool) {
 		frame := `{"type":"ADDED","object":{"metadata":{"name":"p` + strconv.Itoa(i) + `","namespace":"shop","resourceVersion":"7","uid":"u"}}}`
@@ -200,15 +205,15 @@ func TestAStreamOfTooManyObjectsIsEnded(t *testing.T) {
 		}
 		return cancelled
 	}
-	for i := range feed.MaxObjects {
+	for i := range feed.MaxSummaries {
 		if send(i) {
-			t.Fatalf("the watch is ended at object %d, want %d taken", i+1, feed.MaxObjects)
+			t.Fatalf("the watch is ended at object %d, want %d taken", i+1, feed.MaxSummaries)
 		}
 	}
-	if !send(feed.MaxObjects) {
-		t.Errorf("the watch goes on after %d objects", feed.MaxObjects+1)
+	if !send(feed.MaxSummaries) {
+		t.Errorf("the watch goes on after %d objects", feed.MaxSummaries+1)
 	}
-	if _, _, line := p.Mode().Headline(); !strings.Contains(line, "5001") || !strings.Contains(line, "5000") {
+	if _, _, line := p.Mode().Headline(); !strings.Contains(line, "50001") || !strings.Contains(line, "50000") {
 		t.Errorf("the reader is told %q, want how many there are, and how many may be", line)
 	}
 	if effects := p.Update(start, live.WatchFrame{Run: 2, Gen: 1, Frame: []byte(`{"type":"ADDED","object":{"metadata":{"name":"x"}}}`)}); len(effects) > 0 {
@@ -217,7 +222,7 @@ func TestAStreamOfTooManyObjectsIsEnded(t *testing.T) {
 	for s := 1; s <= 60; s++ { // what was ended is not waited for
 		p.Update(start.Add(time.Duration(s)*time.Second), effect.Rang{Name: "live.tick"})
 	}
-	if p.Live.Model.TooMany != feed.MaxObjects+1 || p.Notice() != "" {
+	if p.Live.Model.TooMany != feed.MaxSummaries+1 || p.Notice() != "" {
 		t.Errorf("a minute later %d are too many, and the reader is told %q; want what was said", p.Live.Model.TooMany, p.Notice())
 	}
 }
@@ -283,12 +288,12 @@ func TestAnotherResourceBeginsAsIfItWereTheFirst(t *testing.T) {
 		return *p.Live.Model
 	}
 	frame := func(f string) screen.Msg { return live.WatchFrame{Run: 2, Gen: 1, Frame: []byte(f)} }
-	got := reflect.ValueOf(begun("#p=live", live.WatchOpened{Run: 2, Gen: 1},
+	got := reflect.ValueOf(begun("#p=live", counted(2, 1), live.WatchOpened{Run: 2, Gen: 1},
 		frame(`{"type":"ADDED","object":{"metadata":{"name":"p1","namespace":"shop","resourceVersion":"7","uid":"u1"}}}`),
 		frame(`{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"9","annotations":{"k8s.io/initial-events-end":"true"}}}}`),
 		effect.Rang{Name: "live.tick"}, live.Knob{Name: "workers", V: 3}, live.Find{Text: "p1"}, stage.Toggle{}, effect.Got{Run: 1, What: "info", Reason: "refused"}, effect.Got{Run: 1, What: "info", Code: 200, Body: []byte(info)},
-		live.Choose{Resource: "apps/v1/deployments"}))
-	want := reflect.ValueOf(begun("#p=live&res=apps/v1/deployments"))
+		live.Choose{Resource: "apps/v1/deployments"}, counted(3, 1)))
+	want := reflect.ValueOf(begun("#p=live&res=apps/v1/deployments", counted(2, 1)))
 	compare := func(got, want reflect.Value) {
 		for _, field := range reflect.VisibleFields(got.Type()) {
 			name := field.Name
@@ -323,7 +328,7 @@ func TestAClusterThatIsAwayBehindItsServerIsTold(t *testing.T) {
 	}
 	heard := start.Add(time.Hour + 40*time.Second).UTC().Format(time.RFC3339Nano)
 	feed := func(trouble string) string {
-		return `"upstream":{"state":"up"},"feeds":[{"resource":"nodes","trouble":"UpstreamSlow"},{"resource":"pods","heard":"` + heard + `"` + trouble + `}]`
+		return `"feeds":[{"resource":"nodes","trouble":"UpstreamSlow"},{"resource":"pods","heard":"` + heard + `"` + trouble + `}]`
 	}
 	headline := func() string { _, _, line := p.Mode().Headline(); return line }
 	at := start.Add(time.Minute)
@@ -343,9 +348,8 @@ func TestAClusterThatIsAwayBehindItsServerIsTold(t *testing.T) {
 	if spoke, ago, away := p.Live.Model.Spoke(); !spoke.Equal(start.Add(40*time.Second)) || ago != 200*time.Second || !away {
 		t.Errorf("the cluster spoke at %v, %v ago, away %v", spoke, ago, away)
 	}
-	// The cluster as a whole is told of where its resource is not, in the reader's language.
 	p.Update(at, router.Language{To: "zh"})
-	info(at, `"upstream":{"state":"down","reason":"UpstreamCredentials"}`)
+	info(at, feed(`,"trouble":"UpstreamCredentials"`))
 	if !strings.Contains(headline(), "凭据已过期") {
 		t.Errorf("the headline is %q", headline())
 	}
@@ -366,6 +370,7 @@ func TestAResourceThatMayNotBeReadIsToldInTheReadersLanguage(t *testing.T) {
 		p := newPlayer()
 		p.Update(start, screen.Opened{Hash: "#p=live&lang=" + lang})
 		p.Update(start, effect.Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"resources":[{"version":"v1","resource":"pods","namespaced":true}]}`)})
+		p.Update(start, counted(2, 1))
 		p.Update(start, live.WatchClosed{Run: 2, Gen: 1, Reason: "refused"})
 		p.Update(start, effect.Got{Run: 2, Gen: 1, What: "probe", Code: 403, Body: []byte(`{"kind":"Status","message":"the account may not","details":{"causes":[{"reason":"UpstreamForbidden","message":"ask"}]}}`)})
 		p.Update(start.Add(time.Second), effect.Rang{Name: "live.tick"})

@@ -4,12 +4,10 @@
   "use strict";
   const real = window.fetch, open = new Set();
   let rv = 1000;
-  const pod = (i) => ({
-    apiVersion: "v1", kind: "Pod",
-    metadata: { name: "pod-" + String(i).padStart(4, "0"), namespace: "ns-" + (i % 5), uid: "uid-" + i, resourceVersion: String(++rv),
-      labels: { app: "web", tier: "front" }, creationTimestamp: "2026-01-01T00:00:00Z" },
-    spec: { nodeName: "node-" + (i % 20), containers: [{ name: "web", image: "registry.example/web:1.0", ports: [{ containerPort: 80 }] }] },
-    status: { phase: "Running", podIP: "10.0.0." + (i % 250), conditions: [{ type: "Ready", status: "True" }] },
+  const pod = (i) => ({ // its summary
+    metadata: { name: "pod-" + String(i).padStart(4, "0"), namespace: "ns-" + (i % 5), uid: "uid-" + i, resourceVersion: String(++rv) },
+    spec: { nodeName: "node-" + (i % 20) },
+    phase: "Running",
   });
   const q = (window.quiet = {
     pods: 0,
@@ -27,7 +25,12 @@
   window.fetch = (path, ...rest) => {
     const at = String(path);
     if (at.includes("informerscope/v1/info")) {
-      return json({ source: "demo", kubernetesVersion: "v1.37.0", resources: [{ version: "v1", resource: "pods", namespaced: true }], upstream: { state: "up" } });
+      return json({ source: "demo", kubernetesVersion: "v1.37.0", resources: [{ version: "v1", resource: "pods", namespaced: true }] });
+    }
+    if (at.includes("view=count")) return json({ count: q.pods });
+    if (at.includes("view=summary")) {
+      const items = Array.from({ length: q.pods }, (_, i) => pod(i));
+      return json({ kind: "PodList", metadata: { resourceVersion: String(rv) }, items });
     }
     if (at.includes("api/v1/namespaces")) return json({ metadata: { resourceVersion: "1" }, items: [] });
     return real.call(window, path, ...rest);

@@ -12,9 +12,6 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 )
 
-// MaxObjects is how many objects the page takes; a larger list gets a clear choice instead.
-const MaxObjects = 5000
-
 // maxBody bounds what is kept of one object for the inspector, in bytes.
 const maxBody = 64 << 10
 
@@ -172,47 +169,6 @@ func (o *object) stored(raw json.RawMessage) *cluster.Object {
 		stored.Fields = map[string]string{"metadata.deletionTimestamp": "set"}
 	}
 	return stored
-}
-
-// TooMany says that a list is larger than the page takes.
-type TooMany struct{ Count int }
-
-func (e TooMany) Error() string {
-	return fmt.Sprintf("feed: %d objects exceed the limit of %d: choose a namespace or a label selector", e.Count, MaxObjects)
-}
-
-// Error formats for list responses.
-const (
-	invalidList = "feed: the list response (%d bytes) is truncated or invalid: %w"
-	notAList    = "feed: the response is a %.40q, not a list"
-	invalidItem = "feed: item %d of the list has no valid metadata"
-)
-
-// DecodeList reads a whole list. The error says what is wrong: cut off, not a list, or
-// TooMany.
-func DecodeList(data []byte) (items []*cluster.Object, rv string, err error) {
-	var list struct {
-		Kind     string            `json:"kind"`
-		Metadata meta              `json:"metadata"`
-		Items    []json.RawMessage `json:"items"`
-	}
-	if err := json.Unmarshal(data, &list); err != nil {
-		return nil, "", fmt.Errorf(invalidList, len(data), err)
-	}
-	if !strings.HasSuffix(list.Kind, "List") {
-		return nil, "", fmt.Errorf(notAList, list.Kind)
-	}
-	if len(list.Items) > MaxObjects {
-		return nil, "", TooMany{len(list.Items)}
-	}
-	for i, raw := range list.Items {
-		var o object
-		if err := o.decode(raw); err != nil || o.Metadata.Name == "" {
-			return nil, "", fmt.Errorf(invalidItem, i)
-		}
-		items = append(items, o.stored(raw))
-	}
-	return items, list.Metadata.ResourceVersion, nil
 }
 
 // endMark is the annotation of the bookmark that ends a streaming list.

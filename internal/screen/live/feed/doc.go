@@ -4,7 +4,5 @@
 //
 // Promises: a LIST counts only when its JSON is whole; a stream that breaks is a closed
 // watch, never a relist by itself; an answer to a question that was cancelled never
-// arrives; at most MaxObjects whole objects are taken, and beyond that the caller is told how
-// many there are. Reading and decoding are plain Go; only transport_js.go touches the
-// browser.
+// arrives. Reading and decoding are plain Go; only transport_js.go touches the browser.
 package feed

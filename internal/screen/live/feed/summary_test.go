@@ -4,7 +4,7 @@ import "testing"
 
 func TestInvalidSummaryListsAreFaults(t *testing.T) {
 	const list = `{"kind":"PodList","metadata":{"resourceVersion":"9"},"items":[{"metadata":{"namespace":"d","name":"a"},"spec":{"nodeName":"n1"}}]}`
-	a, err := ListedSummaries(1, []byte(list))
+	a, err := Listed(1, 200, []byte(list), "")
 	if err != nil || a.RV != "9" || len(a.List) != 1 || a.List[0].Key() != "d/a" || a.List[0].Node != "n1" || a.List[0].Body != "" {
 		t.Fatalf("got %+v, %v", a, err)
 	}
@@ -13,7 +13,7 @@ func TestInvalidSummaryListsAreFaults(t *testing.T) {
 		invalid = append(invalid, list[:n])
 	}
 	for _, body := range invalid {
-		if a, err := ListedSummaries(1, []byte(body)); err == nil || a.Fault.Code == 0 || a.List != nil {
+		if a, err := Listed(1, 200, []byte(body), ""); err == nil || a.Fault.Code == 0 || a.List != nil {
 			t.Errorf("%s: got %+v, %v; want a fault", body, a, err)
 		}
 	}
@@ -24,9 +24,6 @@ func TestCustomObjectsMayReuseFieldNames(t *testing.T) {
 		object := `{` + field + `,"metadata":{"name":"a"}}`
 		if a, _, err := DecodeEvent([]byte(`{"type":"ADDED","object":` + object + `}`)); err != nil || a.Obj.Name != "a" {
 			t.Errorf("event with %s: %+v, %v", field, a, err)
-		}
-		if items, _, err := DecodeList([]byte(`{"kind":"WidgetList","items":[` + object + `]}`)); err != nil || len(items) != 1 {
-			t.Errorf("list with %s: %v, %v", field, items, err)
 		}
 	}
 }

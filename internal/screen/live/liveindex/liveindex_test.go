@@ -116,7 +116,7 @@ func TestAnEmptyIndexSaysWhy(t *testing.T) {
 			t.Errorf("before the list, the panel says %q", got)
 		}
 		for _, object := range objects {
-			p.Observe(feed.Answer{Obj: &cluster.Object{Body: object}})
+			p.Observe(feed.Answer{Obj: &cluster.Object{Content: object}})
 			p.Correct([]byte(object))
 		}
 		p.State.FIFO.Synced = true

@@ -1,7 +1,6 @@
 package liveindex
 
 import (
-	"cmp"
 	"encoding/json"
 	"errors"
 	"slices"
@@ -111,7 +110,7 @@ func (t *Tracker) count(o *cluster.Object, entries int) {
 
 // share interns the object's Content, and returns its number of entries.
 func (t *Tracker) share(o *cluster.Object) (entries int) {
-	received := cmp.Or(o.Content, o.Body) // an older server sends whole objects
+	received := o.Content
 	c, known := t.shared[received]
 	if !known {
 		if t.shared == nil || t.sharedBytes > maxSharedBytes {
