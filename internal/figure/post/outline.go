@@ -127,7 +127,7 @@ func (r *reader) outlineBlock(f *fence) *figure.Block {
 
 // headingsAndPre returns the headings and the <pre> elements by their first lines.
 func (r *reader) headingsAndPre() map[int]Part {
-	byLine := map[int]Part{}
+	byLine, usesHashes := map[int]Part{}, hashedSubheading.Match(r.body)
 	_ = ast.Walk(r.document, func(node ast.Node, entering bool) (ast.WalkStatus, error) { // it returns no error
 		if !entering || node.Type() != ast.TypeBlock || node.Lines().Len() == 0 {
 			return ast.WalkContinue, nil
@@ -136,7 +136,7 @@ func (r *reader) headingsAndPre() map[int]Part {
 		p := Part{Line: r.lineAt(first.Start)}
 		switch n := node.(type) {
 		case *ast.Heading:
-			if p.last = r.endOfHeading(n); p.last > 0 {
+			if p.last = r.endOfHeading(n, usesHashes); p.last > 0 {
 				p.Level, p.Text = n.Level, strings.TrimSpace(string(first.Value(r.body)))
 				byLine[p.Line] = p
 			}
@@ -152,12 +152,14 @@ func (r *reader) headingsAndPre() map[int]Part {
 	return byLine
 }
 
+var hashedSubheading = regexp.MustCompile(`(?m)^ {0,3}##+[\s\p{Zs}]`)
+
 // headingMargin matches what stands before the text of a heading that has its line to itself.
 var headingMargin = regexp.MustCompile(`^ {0,3}(#+[\s\p{Zs}]+)?$`)
 
 // endOfHeading returns the last line of a heading, or 0 if its author probably means it as a part of the notes: in a
 // quote or after a bullet, or a paragraph that happens to touch a rule or an empty bullet.
-func (r *reader) endOfHeading(h *ast.Heading) int {
+func (r *reader) endOfHeading(h *ast.Heading, usesHashes bool) int {
 	start := h.Lines().At(0).Start
 	m := headingMargin.FindSubmatch(r.body[bytes.LastIndexByte(r.body[:start], '\n')+1 : start])
 	line := r.lineAt(start)
@@ -168,7 +170,10 @@ func (r *reader) endOfHeading(h *ast.Heading) int {
 		return line
 	}
 	underline, _, _ := bytes.Cut(r.body[r.lineEnds[line-1]+1:], []byte("\n"))
-	if string(bytes.TrimSpace(underline)) == "-" {
+	underline = bytes.TrimSpace(underline)
+	isBullet := string(underline) == "-"
+	isRule := string(underline) == "---" && usesHashes // this author writes headings in the other way
+	if isBullet || isRule {
 		return 0
 	}
 	return line + 1

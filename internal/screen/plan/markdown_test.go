@@ -33,7 +33,7 @@ func TestTextBetweenStopsNeitherAddsNorHidesOne(t *testing.T) {
 		"```go\nx := 1\n    ```\n", "- item\n  <!--\n## Off\n" + one + "-->\n", "`<!--` starts a comment.\n", "Text[^n]\n\n[^n]: Note\n\n",
 	} {
 		for _, lineBreak := range []string{"\n", "\r\n"} {
-			source := strings.ReplaceAll("## A\n"+one+"\n"+between+"## B\n"+one+"\nC\n---\n"+one, "\n", lineBreak)
+			source := strings.ReplaceAll("## A\n"+one+"\n"+between+"## B\n"+one+"\nC\n-----\n"+one, "\n", lineBreak)
 			if got := stopNames(read(t, source)); got != "A, B, C" {
 				t.Errorf("with %q, the stops are %s", between, got)
 			}
@@ -62,6 +62,7 @@ func TestWhichHeadingNamesAStop(t *testing.T) {
 		"## B ##\n": "B", "## C#\n": "C#", "   ## B {#id}\n": "B", "##\u3000队列\n": "队列", "B\n=\n": "B", " B \n  ---\n": "B",
 		// These are notes, and a stop's name is public.
 		"> ## Tip\n\n": "A", "- ## Tip\n\n": "A", "One\nTwo\n---\n": "A", "Ask\n-\n\n": "A", "- Ask\n---\n": "A", "    ## Tip\n": "A", "#3 is next\n": "A", "##\n": "A",
+		"## B\n\nAsk Bob\n---\n": "B", "### B\r\n\r\nAsk Bob\r\n--- \r\n\r\n": "B",
 	} {
 		if got := stopNames(read(t, "# T\n\n# A\n\n"+above+block("Add a"))); got != want {
 			t.Errorf("below %q, the stop is %q, want %q", above, got, want)
