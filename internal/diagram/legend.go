@@ -2,6 +2,7 @@ package diagram
 
 import (
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -10,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/kube/keyname"
 )
 
-// Legend gives each key its colour and its tag, and never changes them. It is not safe for concurrent use.
+// Legend gives each key its colour and its label, and never changes them. It is not safe for concurrent use.
 //
 // The zero Legend colours keys by owner, which suits a watch that can grow to any size.
 type Legend struct {
@@ -22,11 +23,12 @@ type Legend struct {
 	groups  []string               // in the order in which they got their colours
 	uses    [draw.TokenColours]int // how many groups have each colour
 	colours map[string]int         // by group
-	tags    tags
 
-	longest  string // the widest name of the first measured keys
-	measured int
+	labels, others Names           // of the keys, and of all other names
+	isShared       map[string]bool // by name: several of the keys have it
 }
+
+const digits = "0123456789"
 
 // grouping says which keys share a colour.
 type grouping int
@@ -62,19 +64,19 @@ func KeysOf(rec *trace.Recorder) (keys []string) {
 // coloured by owner, or else by namespace. If neither gives two to eight groups, the colours repeat.
 func NewLegend(keys []string) *Legend {
 	l := &Legend{keys: keys, by: groupingOf(keys)}
+	l.isShared = make(map[string]bool, len(keys))
 	for _, key := range keys {
 		l.Ink(key)
+		name := nameOf(key)
+		_, l.isShared[name] = l.isShared[name]
 	}
-	const tagged = 24 // the others get their tags when they are first drawn
-	l.tags.assign(keys, tagged)
+	for _, key := range keys {
+		l.labels.expect(l.wholeName(key))
+	}
+	for _, key := range keys { // a label must not depend on the order in which the keys are drawn
+		l.label(key)
+	}
 	return l
-}
-
-// Expect tells a zero Legend of a key that it may have to draw, so that short forms keep the part of a name that
-// differs from the latest such keys.
-func (l *Legend) Expect(key string) {
-	kept := l.tags.siblings[max(0, len(l.tags.siblings)-scannedKeys):]
-	l.tags.siblings = append(kept, nameOf(key))
 }
 
 // Keys returns the keys that the legend was made with, and those that have got their own colour since.
@@ -198,13 +200,50 @@ func hash(s string) (h int) {
 	return h
 }
 
-// Tag returns the few characters that stand for a key on its token.
-func (l *Legend) Tag(key string) string { return l.tags.entry(key).tag }
+// Label returns what stands for a key wherever it is drawn or named.
+func (l *Legend) Label(key string) string { return l.label(key).text }
 
-// Token returns the smallest token of an object. Token.Fit gives it more of its name.
+// Name returns the label of a name that is not a key. See Names.Label.
+func (l *Legend) Name(name string) string { return l.others.Label(name) }
+
+func (l *Legend) label(key string) *label {
+	return l.labels.of(key, func() string { return l.wholeName(key) })
+}
+
+// wholeName returns a key without its namespace, unless another key has the same name.
+func (l *Legend) wholeName(key string) string {
+	name := nameOf(key)
+	if l.isShared[name] || l.labels.isTaken(name) {
+		return draw.Plain(key)
+	}
+	return name
+}
+
+func nameOf(key string) string { return draw.Plain(keyname.Short(key)) }
+
+// Token returns the token of an object.
 func (l *Legend) Token(key string) Token {
-	names := l.tags.entry(key)
-	return Token{Key: key, Tag: names.tag, Ink: l.Ink(key), names: names}
+	measured := l.label(key)
+	return Token{Key: key, Label: measured.text, Ink: l.Ink(key), measured: measured}
+}
+
+// Widest returns the width of the widest token of the legend's keys, px. size is the height of a token. The zero
+// Legend knows no keys in advance, and returns size.
+func (l *Legend) Widest(size, minText float64) float64 {
+	w := size
+	for _, key := range l.Keys() {
+		measured := l.label(key)
+		w = max(w, Token{Label: measured.text, MinText: minText, measured: measured}.Width(size))
+	}
+	return w
+}
+
+// TokenSize returns size, or the height of a token with two lines if one of the legend's keys is that long.
+func (l *Legend) TokenSize(size, minText float64) float64 {
+	if slices.ContainsFunc(l.Keys(), func(key string) bool { return l.label(key).split > 0 }) {
+		return max(size, TwoLineToken(minText))
+	}
+	return size
 }
 
 // Group returns the name of the keys that share a key's colour, such as "shop/web-*". It returns "" if

@@ -36,7 +36,8 @@ const GateID = "zone:gate"
 // GateGap is the distance from the middle of the gate to a token that waits before it, px.
 const GateGap = 5.0
 
-const setRadius = 10
+// SetRadius is the radius of the corners of a set, px.
+const SetRadius = 10
 
 func paintRect(c *draw.Canvas, r layout.Rect, radius float64, fill, stroke draw.Ink, width float64) *draw.Shape {
 	return c.Box(r.X, r.Y, r.W, r.H, radius, fill, stroke, width)
@@ -45,18 +46,18 @@ func paintRect(c *draw.Canvas, r layout.Rect, radius float64, fill, stroke draw.
 // PaintSets draws the dirty and processing sets, which can overlap. It leaves out a set without a width.
 func PaintSets(c *draw.Canvas, dirty, processing layout.Rect) {
 	if dirty.W > 0 {
-		paintRect(c, dirty, setRadius, draw.DirtyTint, draw.None, 0).ID = DirtyZone
+		paintRect(c, dirty, SetRadius, draw.DirtyTint, draw.None, 0).ID = DirtyZone
 	}
 	if processing.W > 0 {
-		held := paintRect(c, processing, setRadius, draw.ProcTint, draw.None, 0)
+		held := paintRect(c, processing, SetRadius, draw.ProcTint, draw.None, 0)
 		held.ID, held.FillAlpha = ProcessingZone, 0.6
 	}
 	if dirty.W > 0 { // the overlap gets both colours
-		tint := paintRect(c, dirty, setRadius, draw.Dirty, draw.Dirty, 1.5)
+		tint := paintRect(c, dirty, SetRadius, draw.Dirty, draw.Dirty, 1.5)
 		tint.Part, tint.FillAlpha, tint.StrokeAlpha = BoxMark, 0.04, 0.5
 	}
 	if processing.W > 0 { // high contrast doubles a width of 2, to tell the sets apart
-		border := paintRect(c, processing, setRadius, draw.None, draw.Proc, 2)
+		border := paintRect(c, processing, SetRadius, draw.None, draw.Proc, 2)
 		border.Part, border.StrokeAlpha = BoxMark, 0.4
 	}
 }
@@ -73,18 +74,10 @@ func PaintGate(c *draw.Canvas, at layout.Point, direction, size float64) {
 	bar.ID, bar.Part = GateID, BoxMark
 }
 
-// PaintLane draws the empty lane of a workqueue. Its head is at the right, or at the bottom if it is upright.
-func PaintLane(c *draw.Canvas, r layout.Rect) *draw.Shape {
-	const roundest = 22
-	lane := paintRect(c, r, min(r.W/2, r.H/2, roundest), draw.Plate, draw.Dirty, 1.25)
-	lane.Part, lane.StrokeAlpha = TrackMark, 0.5
-	return lane
-}
-
 // PaintHeapBox draws the pale box of the delay heap. Paint it after the tracks, so that they end at its edge.
 func PaintHeapBox(c *draw.Canvas, r layout.Rect) {
-	paintRect(c, r, setRadius, draw.Plate, draw.None, 0).Part = TrackMark
-	box := paintRect(c, r, setRadius, draw.Wait, draw.Wait, 1.25)
+	paintRect(c, r, SetRadius, draw.Plate, draw.None, 0).Part = TrackMark
+	box := paintRect(c, r, SetRadius, draw.Wait, draw.Wait, 1.25)
 	box.ID, box.FillAlpha, box.StrokeAlpha = HeapZone, 0.04, 0.45
 }
 

@@ -88,9 +88,7 @@ func (s *Schedule) Bring(train []Arrival, start float64) (changed float64) {
 			a.ID = ""
 		}
 		arrivals[i] = s.Travel(a.Trip, starts[i])
-		if free := a.Token.Clearance(a.Way, s.Token, labels) / Length(a.Way); free < 1 {
-			blocked = min(blocked, starts[i]+(arrivals[i]-starts[i])*TimeShare(free))
-		} else if a.StopsShort && slices.ContainsFunc(labels, a.Place.Overlaps) {
+		if slices.ContainsFunc(labels, a.Place.Overlaps) {
 			blocked = min(blocked, arrivals[i])
 		}
 	}
@@ -110,10 +108,16 @@ func (s *Schedule) Bring(train []Arrival, start float64) (changed float64) {
 
 // Wait keeps a token in the place at which its trip ends. If that is a dot's place, it becomes the dot.
 func (s *Schedule) Wait(t Trip, place layout.Rect, from, to float64) {
-	if place.W != t.Token.Width(place.H) {
-		t.Token = t.Token.Fit(place.H, place.W)
-	}
+	t.Token = t.Token.restingIn(place)
 	s.move(Trip{ID: t.ID, Token: t.Token, Way: []layout.Point{place.Centre()}}, place.H, from, to)
+}
+
+// restingIn returns the token without its label if its place was made for a dot.
+func (t Token) restingIn(place layout.Rect) Token {
+	if place.W < t.Width(place.H) {
+		return t.WithLabel("")
+	}
+	return t
 }
 
 // Slide moves items of the latest state so that they arrive at a time.
@@ -138,8 +142,7 @@ func (s *Schedule) move(t Trip, size, start, end float64) {
 // changes a key without moving it. The trip needs no Way.
 func (s *Schedule) Pulse(t Trip, place layout.Rect, start float64) float64 {
 	var c draw.Canvas
-	t.Token.width = place.W
-	t.Token.PaintPulse(&c, place.Centre(), place.H)
+	t.Token.restingIn(place).PaintPulse(&c, place.Centre(), place.H)
 	t.ID, t.Way = "", []layout.Point{place.Centre()}
 	s.arrived = max(start+SettleMs, s.arrived+TrainMs)
 	s.add(t, c.Out, start, s.arrived)
@@ -158,14 +161,7 @@ func (s *Schedule) add(t Trip, shapes []draw.Shape, start, end float64) {
 	s.others = append(s.others, m)
 }
 
-// TimeShare returns the part of a trip's time after which it has covered a part of its way, less a margin for
-// the round corners.
-func TimeShare(way float64) float64 {
-	const margin = 0.04
-	return TimeAt(max(0, way-margin))
-}
-
-// TimeAt is like TimeShare, without the margin.
+// TimeAt returns the part of a trip's time after which it has covered a part of its way.
 func TimeAt(way float64) float64 { return 0.5 - math.Sin(math.Asin(1-2*way)/3) }
 
 // Moves returns the schedule within MaxStepMs. Each state marks the tracks on which tokens set out from it.

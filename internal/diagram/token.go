@@ -12,11 +12,11 @@ import (
 // Token is an object, drawn with square corners, or only its key, drawn with round ends.
 type Token struct {
 	Key   string // the whole key; see draw.Shape
-	Tag   string // written on the token
+	Label string // written on the token, which is as wide as it needs; "" is a square or a circle
 	Ink   draw.Ink
 	IsKey bool
 
-	MinText float64 // the size of its smallest text, if that is above TagSize, px
+	MinText float64 // the size of its smallest text, if that is above LabelSize, px
 
 	Request bool // it is a call such as Add, and no member of a set, so it has no fill
 	Hollow  bool // it was deleted or has left, so only its outline is drawn
@@ -27,28 +27,61 @@ type Token struct {
 	Count   int  // merged Adds; a count above 1 is drawn as a badge
 	Real
 
-	names *taggedKey // nil if the tag is all that it has
-	width float64    // set by Fit; 0 is a square or a circle
+	measured *label // saves measuring Label again
 }
 
-// The sizes of a token with a tag, px. Anything smaller is a dot.
+// The sizes of a token with a label, px. Anything smaller is a dot.
 const (
 	SmallToken = 24.0
 	LargeToken = 32.0
 )
 
-// TagSize is the size of the text on a small token, px.
-const TagSize = 13.0
+// LabelSize is the size of the text on a small token, px.
+const LabelSize = 13.0
 
 // BadgeReach is how far a badge extends above its token, px.
 const BadgeReach = 7.0
 
-// Width returns the width of the token at a height, px.
+// TwoLineToken returns the height from which a token writes a long label on two lines, px.
+func TwoLineToken(minText float64) float64 { return 2*max(LabelSize, minText) + 6 }
+
+// WithLabel returns the token with another label. Without one, it is a square or a circle.
+func (t Token) WithLabel(text string) Token {
+	t.Label, t.measured = text, nil
+	if text != "" {
+		t.measured = new(measure(text))
+	}
+	return t
+}
+
+func (t Token) label() label {
+	if t.measured != nil && t.measured.text == t.Label {
+		return *t.measured
+	}
+	return measure(t.Label)
+}
+
+func (t Token) textSize() float64 { return max(LabelSize, t.MinText) }
+
+func (t Token) hasTwoLines(l label, size float64) bool {
+	return l.split > 0 && size >= TwoLineToken(t.MinText)
+}
+
+// Width returns the width of the token at a height, px. A dot has no label.
 func (t Token) Width(size float64) float64 {
-	if size < SmallToken {
+	const padding, roundEnds = 8, 4 // px
+	if size < SmallToken || t.Label == "" {
 		return size
 	}
-	return max(size, t.width)
+	l := t.label()
+	w := l.em * t.textSize()
+	if t.hasTwoLines(l, size) {
+		w = l.splitEm*t.textSize() + roundEnds
+	}
+	if w <= size-roundEnds {
+		return size
+	}
+	return max(size, 2*math.Ceil((w+padding)/2))
 }
 
 // Rect returns the place of the token around a point.
@@ -114,29 +147,26 @@ func (t Token) Paint(c *draw.Canvas, at layout.Point, size float64) {
 	first := len(c.Out)
 	isMarked := t.Hollow || t.Crossed || t.Done
 	isOutline := t.Request || isMarked || t.isUnready()
-	if isOutline && size >= SmallToken && t.width == 0 { // the outline must not touch a wide tag
-		t.width = draw.TextWidth(t.Tag, max(TagSize, t.MinText), true, false) + 3
-	}
 	radius := math.Round(size / 6)
 	if t.IsKey {
 		radius = size / 2
 	}
 	r := t.Rect(at, size)
 	body := paintRect(c, r, radius, t.Ink, draw.None, 0)
-	tagInk := draw.Bg
+	labelInk := draw.Bg
 	if isOutline {
 		body.Fill = draw.Plate
 		body.Stroke = t.Ink
 		body.StrokeWidth = min(2, size/6)
-		tagInk = t.Ink
+		labelInk = t.Ink
 	}
 	t.outline(body, size)
 	if t.Hollow {
 		body.Dash = [2]float64{4, 3}
 	}
 	if size >= SmallToken {
-		t.paintTag(c, at, size, tagInk)
-		t.paintBadge(c, layout.Point{X: r.Right(), Y: r.Y})
+		t.paintLabel(c, at, size, labelInk)
+		t.paintBadge(c, r)
 	} else if t.is(health.Failing) {
 		PaintFailure(c, at, max(size/2+1, 5.5))
 	}
@@ -145,18 +175,25 @@ func (t Token) Paint(c *draw.Canvas, at layout.Point, size float64) {
 	}
 }
 
-func (t Token) paintTag(c *draw.Canvas, at layout.Point, size float64, ink draw.Ink) {
-	if t.Tag == "" {
-		return
+func (t Token) paintLabel(c *draw.Canvas, at layout.Point, size float64, ink draw.Ink) {
+	const belowMiddle = 0.32 // em, of the baseline
+	l, textSize := t.label(), t.textSize()
+	switch {
+	case t.Label == "":
+	case t.hasTwoLines(l, size):
+		y := at.Y + textSize*belowMiddle - 0.5
+		c.Words(at.X, y-textSize/2-0.5, textSize, draw.Middle, ink, draw.Bold(l.text[:l.split]))
+		c.Words(at.X, y+textSize/2+0.5, textSize, draw.Middle, ink, draw.Bold(l.text[l.split:]))
+	default: // a letter or two grow with their token
+		textSize = max(textSize, min(size/2, math.Floor((size-8)/l.em)))
+		c.Words(at.X, at.Y+textSize*belowMiddle, textSize, draw.Middle, ink, draw.Bold(l.text))
 	}
-	fitting := math.Floor((size - 8) / draw.TextWidth(t.Tag, 1, true, false))
-	textSize := max(TagSize, t.MinText, min(size/2, fitting))
-	c.Words(at.X, at.Y+textSize*0.32, textSize, draw.Middle, ink, draw.Bold(t.Tag))
 }
 
 // paintBadge draws the token's state or its count on the top right corner.
-func (t Token) paintBadge(c *draw.Canvas, corner layout.Point) {
+func (t Token) paintBadge(c *draw.Canvas, body layout.Rect) {
 	const height = 14
+	corner := layout.Point{X: body.Right(), Y: body.Y}
 	at := layout.Point{X: corner.X - 1, Y: corner.Y}
 	switch {
 	case t.Crossed && t.IsReal:
@@ -176,8 +213,8 @@ func (t Token) paintBadge(c *draw.Canvas, corner layout.Point) {
 		PaintCheck(c, at)
 	case t.Count > 1:
 		label := "×" + strconv.Itoa(t.Count)
-		size := max(TagSize, t.MinText)
-		if t.Count > 99 && draw.TextWidth(label, size, true, false) > t.width+2 { // it would touch the next badge
+		size := t.textSize()
+		if t.Count > 99 && draw.TextWidth(label, size, true, false) > body.W+2 { // it would touch the next badge
 			label = "99+"
 		}
 		w := draw.TextWidth(label, size, true, false) + 4

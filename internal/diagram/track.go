@@ -174,21 +174,19 @@ func (t Token) Clearance(way []layout.Point, size float64, obstacles []layout.Re
 	return px
 }
 
-// FitWay returns the token with as much of its name as lets it follow a way between obstacles, in a picture of some
-// width. It ignores the obstacles that even the smallest token would touch.
-func (t Token) FitWay(way []layout.Point, size, pictureW float64, obstacles []layout.Rect) Token {
-	half := MaxTokenW / 2
-	for i, at := range way {
-		half = min(half, at.X, pictureW-at.X)
-		swept := layout.Square(way[max(0, i-1)], size).Union(layout.Square(at, size))
-		for _, o := range obstacles {
-			isBeside := o.Y < swept.Bottom() && swept.Y < o.Bottom()
-			if gap := max(o.X-swept.Right(), swept.X-o.Right()); isBeside && gap >= 0 {
-				half = min(half, size/2+gap)
-			}
-		}
+// Between returns a way on which a token of w×h px stays between two x. Where the track is too near a side, the
+// token rides on it with its end. The ends of the way stay where they are.
+func Between(way []layout.Point, w, h, left, right float64) []layout.Point {
+	if w <= h || len(way) < 3 {
+		return way
 	}
-	return t.Fit(size, 2*half)
+	way = slices.Clone(way)
+	for i := 1; i < len(way)-1; i++ {
+		x, reach := way[i].X, (w-h)/2
+		inside := max(left+w/2, min(x, right-w/2))
+		way[i].X = max(x-reach, min(inside, x+reach))
+	}
+	return way
 }
 
 // Until returns the start of a way, up to a distance from its beginning, px.

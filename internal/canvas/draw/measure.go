@@ -219,3 +219,31 @@ func Wrap(s string, first, width, size float64, bold bool, most int) (lines []st
 	}
 	return append(lines, s)
 }
+
+// EndsNamePart reports whether a name's line can end after a character.
+func EndsNamePart(r rune) bool { return strings.ContainsRune("-./_… ", r) }
+
+// WrapName breaks a name into lines of at most room px, after a hyphen, dot or slash if it can.
+func WrapName(name Run, size, room float64) (lines []string) {
+	rest := name.Text
+	for TextWidth(rest, size, name.Bold, name.Mono) > room {
+		end, joint, used := 0, 0, 0.0
+		for i, r := range rest {
+			if used += TextWidth(string(r), size, name.Bold, name.Mono); i > 0 && used > room {
+				break
+			}
+			_, length := utf8.DecodeRuneInString(rest[i:])
+			if end = i + length; EndsNamePart(r) {
+				joint = end
+			}
+		}
+		if end == len(rest) { // one letter is wider than the room
+			break
+		}
+		if joint >= (end+2)/3 {
+			end = joint
+		}
+		lines, rest = append(lines, rest[:end]), rest[end:]
+	}
+	return append(lines, rest)
+}

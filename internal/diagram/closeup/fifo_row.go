@@ -69,7 +69,7 @@ func (r fifoRow) objectCard(id string, column layout.Rect, look plate, token dia
 	}
 	token = r.s.fitObject(token, r.s.besideNote(column.W, note))
 	namespace, hasNamespace := strings.CutSuffix(keyname.Namespace(r.s.name(r.key)), "/")
-	isLeftOut := hasNamespace && !strings.Contains(token.Tag, "/")
+	isLeftOut := hasNamespace && !strings.Contains(token.Label, "/")
 	if isLeftOut && widthOf(token)+cardMargins+r.s.width(draw.Regular(namespace)) <= column.W {
 		note = strings.TrimSpace(note + "  " + namespace)
 	}
@@ -145,7 +145,7 @@ func (r fifoRow) hasQueuedKey() bool {
 // isNamedInQueue reports whether a painted token in the FIFO says all of the row's name.
 func (r fifoRow) isNamedInQueue() bool {
 	name := r.s.name(r.key)
-	return r.s.painted("queued:"+r.text()).Tag == name || r.s.painted(deltaID(r.text(), 0)).Tag == name
+	return r.s.painted("queued:"+r.text()).Label == name || r.s.painted(deltaID(r.text(), 0)).Label == name
 }
 
 func (r fifoRow) paintKnown() {

@@ -22,7 +22,7 @@ type siftLog struct {
 // tag returns a key's name in its colour.
 func (s siftLog) tag(key trace.ID) draw.Run {
 	t := fit(s.step.Key(key), s.nameW)
-	return draw.Run{Text: cmp.Or(t.Tag, s.name(key)), Bold: true, Ink: t.Ink}
+	return draw.Run{Text: cmp.Or(t.Label, s.name(key)), Bold: true, Ink: t.Ink}
 }
 
 // line returns a sentence with the longest names that let it fit.

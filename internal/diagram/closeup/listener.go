@@ -242,9 +242,9 @@ func (c *listeners) paintNotes(s *sheet, r layout.Rect, hidden int) {
 func (c *listeners) token(s *sheet, n state.Note) diagram.Token {
 	t := noteToken(s, n)
 	if len(c.keys) == 1 && t.Key == c.keys[0] {
-		t = diagram.Token{Key: t.Key, Tag: draw.Int(n.RV % 1000), Ink: t.Ink, MinText: t.MinText, Crossed: t.Crossed, Hollow: t.Hollow}
+		t = diagram.Token{Key: t.Key, Label: draw.Int(n.RV % 1000), Ink: t.Ink, MinText: t.MinText, Crossed: t.Crossed, Hollow: t.Hollow}
 		if max(c.newest, n.RV) < 10 {
-			t.Tag = "@" + t.Tag
+			t.Label = "@" + t.Label
 		}
 	}
 	return t

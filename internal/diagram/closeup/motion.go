@@ -104,7 +104,7 @@ type leg struct {
 // fitted returns the leg's token with as much of its name as passes the labels beside its way. It keeps the
 // namespace that it has at its destination, if that passes too.
 func (l leg) fitted(before *sheet, target diagram.Token, later []draw.Shape) diagram.Token {
-	hasNamespace := target.Tag == l.token.Key && strings.Contains(target.Tag, "/")
+	hasNamespace := target.Label == l.token.Key && strings.Contains(target.Label, "/")
 	if l.token.IsWhole() && !hasNamespace {
 		return l.token
 	}

@@ -69,7 +69,7 @@ func (s *sheet) legend(tokens []diagram.Token) (sentences [][]draw.Run) {
 		if !isExplained[t.Key] && len(sentences) < draw.TokenColours {
 			isExplained[t.Key] = true
 			name := s.brief(strings.TrimPrefix(t.Key, s.view.Namespace+"/"))
-			sentences = append(sentences, []draw.Run{{Text: t.Tag + "\u00a0", Bold: true, Ink: t.Ink}, draw.Inked(name, draw.Text2)})
+			sentences = append(sentences, []draw.Run{{Text: t.Label + "\u00a0", Bold: true, Ink: t.Ink}, draw.Inked(name, draw.Text2)})
 		}
 	}
 	return sentences

@@ -34,7 +34,7 @@ func Span(age int) int {
 
 // Sizes, px.
 const (
-	textSize   = diagram.TagSize
+	textSize   = diagram.LabelSize
 	textLine   = 19.0
 	swatch     = 14.0 // with the gap after it
 	legendGap  = 16.0

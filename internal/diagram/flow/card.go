@@ -56,10 +56,10 @@ func (c *Card) Fit(size, width float64) Card {
 	fit := *c
 	fit.Token = c.Token.Fit(size, width)
 	fit.em, fit.footnote, fit.namedFootnote = [fields]float64{}, nil, nil
-	if fit.Name == fit.Token.Tag {
+	if fit.Name == fit.Token.Label {
 		fit.Name = ""
 	}
-	if fit.Note == fit.Token.Tag {
+	if fit.Note == fit.Token.Label {
 		fit.Note = ""
 	}
 	return fit

@@ -199,7 +199,7 @@ func (c *Card) Footnote(withName bool) *Text {
 		t.Runs = append(t.Runs, draw.Inked(c.Verb+" ", draw.Text2))
 	}
 	const shortName = 7 // bytes
-	coloured := c.Token.Tag
+	coloured := c.Token.Label
 	if c.Name != "" && (withName || len(c.Name) <= shortName) {
 		coloured = c.Name
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 )
 
-const textSize = diagram.TagSize
+const textSize = diagram.LabelSize
 
 // line is the free part of a line of text.
 type line struct{ left, right, y float64 }

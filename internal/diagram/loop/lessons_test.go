@@ -200,7 +200,7 @@ func TestAChildWithItsOwnersNameHasItsOwnToken(t *testing.T) {
 	roster := at.Roster()
 	token := func(c trace.ComponentID) diagram.Token { return at.Legend().Token(at.TokenKey(c, "web")) }
 	key, owner, child := token(roster.Controllers[0]), token(roster.Informers[0]), token(roster.Informers[1])
-	if key != owner || child.Ink == owner.Ink || child.Tag == owner.Tag {
+	if key != owner || child.Ink == owner.Ink || child.Label == owner.Label {
 		t.Errorf("the key is %v, the owner %v and the child %v", key, owner, child)
 	}
 }

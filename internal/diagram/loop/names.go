@@ -46,7 +46,7 @@ func (m *metrics) fitted(t diagram.Token, width float64) diagram.Token {
 		width = min(width, diagram.LargeToken)
 	}
 	fit := t.Fit(m.token, width)
-	showsStart := width >= shortNameW && strings.HasSuffix(fit.Tag, "…") && !strings.HasPrefix(fit.Tag, "…")
+	showsStart := width >= shortNameW && strings.HasSuffix(fit.Label, "…") && !strings.HasPrefix(fit.Label, "…")
 	if fit.IsWhole() || width >= readableW || showsStart {
 		return fit
 	}
@@ -64,9 +64,9 @@ func (p *painter) dress(c *card, width float64) {
 	if !c.Token.IsWhole() {
 		return
 	}
-	if namespace, isBare := strings.CutSuffix(c.Name, "/"+c.Token.Tag); isBare {
+	if namespace, isBare := strings.CutSuffix(c.Name, "/"+c.Token.Label); isBare {
 		c.Name, c.notes = "", append(slices.Clip(c.notes), "namespace: "+clean(namespace))
-	} else if strings.HasSuffix(c.Token.Tag, c.Name) {
+	} else if strings.HasSuffix(c.Token.Label, c.Name) {
 		c.Name = ""
 	}
 }
@@ -81,7 +81,7 @@ func (p *painter) dressWhole(c *card, width float64) {
 // showsName reports whether the painted token of a card has the card's whole name.
 func (p *painter) showsName(c *card) bool {
 	drawn := p.item(c.ID)
-	return drawn != nil && drawn.Rect.H == p.token && drawn.Tag == path.Base(c.Name)
+	return drawn != nil && drawn.Rect.H == p.token && drawn.Label == path.Base(c.Name)
 }
 
 // showsPartOfName reports whether the painted token of a card says more than its tag.

@@ -39,11 +39,11 @@ func isList(rec *trace.Recorder, e *trace.Event) bool {
 func (p *painter) readToken(e *trace.Event) diagram.Token {
 	const longest = 99 // that a tag has room for
 	component := p.rec.ComponentOf(e.Part)
-	t := diagram.Token{Key: "List " + label(p.rec, component), Ink: draw.Text2, Tag: draw.Int(e.A)}
+	t := diagram.Token{Key: "List " + label(p.rec, component), Ink: draw.Text2, Label: draw.Int(e.A)}
 	if !isList(p.rec, e) {
 		t = p.tokenOf(component, e.Key)
 	} else if e.A > longest {
-		t.Tag = "…"
+		t.Label = "…"
 	}
 	t.Hollow = e.A == 0
 	return t

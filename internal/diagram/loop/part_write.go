@@ -34,7 +34,7 @@ func (f *frame) writtenRow() *row {
 func (p *painter) writeToken(id analysis.WriteID) diagram.Token {
 	w := &p.Analysis.Writes[id]
 	if w.Object == 0 || w.GeneratesName() && !w.Accepted() {
-		return diagram.Token{Key: label(p.rec, w.Resource), Ink: draw.Text2, Tag: "+"}
+		return diagram.Token{Key: label(p.rec, w.Resource), Ink: draw.Text2, Label: "+"}
 	}
 	t := p.tokenOf(w.Resource, w.Object)
 	t.Crossed = w.Verb == trace.VerbDelete

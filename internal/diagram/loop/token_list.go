@@ -185,7 +185,7 @@ func (p *painter) paintDots(s tokenList, r rect, fromRight bool, way siding) (pe
 		c := s.card(s.pinned)
 		p.dressWhole(&c, min(r.W/2, r.W-p.token-2*tokenGap))
 		if t := c.Token; !t.IsWhole() { // its label has the name, so the dots get the room
-			c.Token = diagram.Token{Key: t.Key, Tag: t.Tag, Ink: t.Ink, IsKey: t.IsKey, Hollow: t.Hollow, Crossed: t.Crossed, Count: t.Count}
+			c.Token = diagram.Token{Key: t.Key, Label: t.Label, Ink: t.Ink, IsKey: t.IsKey, Hollow: t.Hollow, Crossed: t.Crossed, Count: t.Count}
 		}
 		extra := c.Token.Width(p.token) - p.token // Dots makes room for a square
 		if r.W -= extra; fromRight {

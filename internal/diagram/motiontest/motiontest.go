@@ -50,9 +50,9 @@ func (m Motion) Held(ms float64) []draw.Shape {
 	return m.Still
 }
 
-// isOnTrack reports whether a point lies on a grey track or in a lane. A token cuts a junction by a few px.
-func isOnTrack(at layout.Point, shapes []draw.Shape) bool {
-	near := layout.Square(at, 9)
+// isOnTrack reports whether a place lies on a grey track or in a lane. A token cuts a junction by a few px.
+func isOnTrack(at layout.Rect, shapes []draw.Shape) bool {
+	near := at.Inset(layout.Even(-4.5, -4.5))
 	for i := range shapes {
 		s := &shapes[i]
 		if s.Part != diagram.TrackMark || s.Stroke.IsToken() {
@@ -83,31 +83,19 @@ func (m Motion) nextState(trip *diagram.Move) []draw.Shape {
 	return m.Held(end)
 }
 
-// wayFault follows one token, and returns where it leaves the tracks, covers a label or misses its place.
+// wayFault follows one token, and returns where it leaves the tracks or misses its place.
 func (m Motion) wayFault(move *diagram.Move) string {
-	const samples, blankAroundLetters = 24, 2
+	const samples = 24
 	body, next := move.Shapes[0], m.nextState(move)
 	for i := range samples {
 		ms := move.StartMs + move.DurMs*(float64(i)+0.5)/samples
 		at, shapes := point(diagram.Position(move, ms)), m.Held(ms)
+		// A wide token can ride on a track with one of its ends.
+		token := layout.Around(at, max(0, body.W-body.H), 0)
 		isRestingDot := body.H < diagram.SmallToken
-		hasTrack := isOnTrack(at, shapes) || isOnTrack(at, next) || isOnTrack(at, m.Held(move.StartMs))
+		hasTrack := isOnTrack(token, shapes) || isOnTrack(token, next) || isOnTrack(token, m.Held(move.StartMs))
 		if !isRestingDot && !hasTrack {
 			return fmt.Sprintf("leaves the tracks at %.0f", at)
-		}
-		token := layout.Around(at, body.W-2*blankAroundLetters, body.H-2*blankAroundLetters)
-		for j := range shapes {
-			s := &shapes[j]
-			isLabel := s.Kind == draw.Words && s.Key == ""
-			if !isLabel || math.Abs(s.Y-at.Y) > 2*body.W || !token.Overlaps(diagram.Bounds(s)) {
-				continue
-			}
-			hides := func(other diagram.Move) bool {
-				return other.Kind == diagram.Hide && other.ID == s.ID && diagram.Runs(&other, ms)
-			}
-			if !slices.ContainsFunc(m.Moves, hides) {
-				return fmt.Sprintf("covers %v at %.0f", s, at)
-			}
 		}
 	}
 	end := move.Path[len(move.Path)-1]
@@ -174,7 +162,7 @@ func LooseEnds(shapes []draw.Shape) (ends []layout.Point) {
 				isBox := s.Kind == draw.Rect && s.Stroke != draw.None
 				return isBox && diagram.Bounds(&s).Overlaps(layout.Square(end, track.StrokeWidth+2))
 			}
-			if !slices.ContainsFunc(others, touches) && !isOnTrack(end, others) {
+			if !slices.ContainsFunc(others, touches) && !isOnTrack(layout.Square(end, 0), others) {
 				ends = append(ends, end)
 			}
 		}

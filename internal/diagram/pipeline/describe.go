@@ -200,7 +200,7 @@ func (d *description) queueKey(id string, key trace.ID) flow.Card {
 
 func (d *description) cardWith(token diagram.Token, id string, key trace.ID) flow.Card {
 	c := flow.Card{ID: id, Token: token, Name: d.fullName(key), Focus: id != "" && id == d.v.Focus, Pinned: d.isPinned(key)}
-	if c.Name == c.Token.Tag {
+	if c.Name == c.Token.Label {
 		c.Name = ""
 	}
 	if d.v.Live != nil && key != 0 && key == d.v.Live.Followed {

@@ -139,8 +139,8 @@ func (d *description) legendEntries() (entries []flow.Block) {
 			card := cardOf("", key)
 			card = card.Fit(d.m.token, d.columns.keyW()) // no place is narrower, unless it is crowded
 			name, token.Ink = card.Name, card.Token.Ink
-			if !strings.HasPrefix(name, card.Token.Tag) && !strings.Contains(card.Token.Tag, "…") {
-				token.Tag = card.Token.Tag
+			if !strings.HasPrefix(name, card.Token.Label) && !strings.Contains(card.Token.Label, "…") {
+				token.Label = card.Token.Label
 			}
 		}
 		if name != "" && !slices.Contains(names, name) {
@@ -162,8 +162,8 @@ func swatch(token diagram.Token, meaning string) flow.Block {
 	const size, indent, longest = 11, 16, 300
 	token.Key = ""
 	label := &flow.Text{Runs: []draw.Run{draw.Inked(meaning, draw.Text2)}}
-	if token.Tag != "" {
-		label.Runs = slices.Insert(label.Runs, 0, draw.Run{Text: token.Tag + " ", Bold: true, Ink: token.Ink})
+	if token.Label != "" {
+		label.Runs = slices.Insert(label.Runs, 0, draw.Run{Text: token.Label + " ", Bold: true, Ink: token.Ink})
 	}
 	return flow.Func(func(f *flow.Flow) {
 		f.Ask(0, indent+label.Width(f), 0)

@@ -44,7 +44,7 @@ func metricsOf(v View) metrics {
 		}
 	case v.Plan == Workqueue && !v.low(), v.Plan == Store && !v.narrow():
 		m.token = 28
-	case v.TextSize > diagram.TagSize:
+	case v.TextSize > diagram.LabelSize:
 		m.token = 26
 	}
 	if v.Live != nil { // a real cluster has many objects

@@ -75,7 +75,7 @@ func (d *description) shortName(key trace.ID) string {
 	if name := d.fullName(key); len(name) <= longest {
 		return name
 	}
-	return d.queueToken(key).Fit(d.m.token, 4*d.m.token).Tag
+	return d.queueToken(key).Fit(d.m.token, 4*d.m.token).Label
 }
 
 // brief makes a user's text safe and short enough for a sentence.

@@ -65,7 +65,7 @@ func TestEverydayNamesAreNeverCutInAPost(t *testing.T) {
 			inPosts(t, withKeys(source, keys), func(where string, v View, step Step) {
 				for _, item := range Draw(step, v).Items {
 					if !item.IsWhole() {
-						t.Errorf("%s: %s is %q in %s", where, item.Key, item.Tag, item.Part)
+						t.Errorf("%s: %s is %q in %s", where, item.Key, item.Label, item.Part)
 					}
 				}
 			})
@@ -81,7 +81,7 @@ func TestALongNameIsCutOnlyInAFullRow(t *testing.T) {
 				d := Draw(step, v)
 				for _, item := range d.Items {
 					if free := freeBeside(v, d, item); !item.IsWhole() && free > 0 {
-						t.Errorf("%s: %s is %q in %s, with %v px to spare", where, item.Key, item.Tag, item.Part, free)
+						t.Errorf("%s: %s is %q in %s, with %v px to spare", where, item.Key, item.Label, item.Part, free)
 					}
 				}
 			})

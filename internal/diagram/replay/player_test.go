@@ -271,7 +271,7 @@ func TestALargeControllerStaysLegible(t *testing.T) {
 				t.Errorf("%v: the label at %v is outside or covers another", v, label)
 			}
 		}
-		if slices.ContainsFunc(shapes, func(s draw.Shape) bool { return s.Kind == draw.Words && s.Size < diagram.TagSize }) {
+		if slices.ContainsFunc(shapes, func(s draw.Shape) bool { return s.Kind == draw.Words && s.Size < diagram.LabelSize }) {
 			t.Errorf("%v: some text is too small", v)
 		}
 		if ends := motiontest.LooseEnds(shapes); len(ends) > 0 {

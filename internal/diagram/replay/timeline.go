@@ -178,7 +178,7 @@ func (c *timelinePainter) paintLabels(periods []timelinePeriod) {
 			}
 			left, right := c.edges(p)
 			for _, label := range c.labels(p) {
-				w := diagram.TextWidth(diagram.TagSize, draw.Regular(label)) + 2*timelinePad
+				w := diagram.TextWidth(diagram.LabelSize, draw.Regular(label)) + 2*timelinePad
 				x, y := (left+right-w)/2, c.h/2
 				fits := w+timelinePitch <= right-left
 				if !fits {
@@ -194,7 +194,7 @@ func (c *timelinePainter) paintLabels(periods []timelinePeriod) {
 				if kind != periodIdle { // workers can finish, and so have bars, after the queue has stopped
 					c.Box(x, y-9, w, 18, 4, draw.Panel, draw.None, 0)
 				}
-				c.Words(x+w/2, y+4.5, diagram.TagSize, draw.Middle, draw.Text2, draw.Regular(label))
+				c.Words(x+w/2, y+4.5, diagram.LabelSize, draw.Middle, draw.Text2, draw.Regular(label))
 				taken = append(taken, [2]float64{x, x + w})
 				mayOverhang = false // more labels of this kind would only hide bars
 				break

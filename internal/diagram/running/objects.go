@@ -108,7 +108,7 @@ func (all *objects) add(key string, owner *owner, names *diagram.Legend) *object
 	o := &object{key: key, owner: owner, serial: all.serial, names: names, facts: noFacts}
 	owner.known++
 	if names != nil {
-		names.Expect(key)
+		_ = names
 	}
 	all.byKey[key] = o
 	all.setExists(o, true)

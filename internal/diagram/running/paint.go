@@ -178,7 +178,7 @@ func (p *painter) update(l *layer, version [4]int, paint func(*draw.Canvas)) {
 }
 
 func (p *painter) paint(capacity int, paint func(*draw.Canvas)) []draw.Shape {
-	c := &draw.Canvas{Text: p.view.Text, MinText: diagram.TagSize, Out: make([]draw.Shape, 0, capacity)}
+	c := &draw.Canvas{Text: p.view.Text, MinText: diagram.LabelSize, Out: make([]draw.Shape, 0, capacity)}
 	paint(c)
 	return c.Out
 }

@@ -110,7 +110,7 @@ func (p *painter) annotatedCache(c *draw.Canvas, area rect, all []*object) (grid
 	const step = 16 // px; with steps, the cells rarely change
 	for _, o := range all[:min(len(all), maxNamed)] {
 		if o.facts.Counts != "" || o.facts.Cordoned {
-			noteW = max(noteW, diagram.TextWidth(diagram.TagSize, p.noteOf(c, o, true)...)+noteGap(o))
+			noteW = max(noteW, diagram.TextWidth(diagram.LabelSize, p.noteOf(c, o, true)...)+noteGap(o))
 		}
 	}
 	if noteW == 0 || len(all) > maxNamed {
@@ -216,8 +216,8 @@ func (p *painter) paintCache(c *draw.Canvas) {
 }
 
 func (p *painter) paintCellNote(c *draw.Canvas, o *object, at point) {
-	if runs := p.noteOf(c, o, true); len(runs) > 0 && diagram.TextWidth(diagram.TagSize, runs...) <= p.noteW {
-		c.Words(at.X, at.Y, diagram.TagSize, draw.Start, draw.Text2, runs...)
+	if runs := p.noteOf(c, o, true); len(runs) > 0 && diagram.TextWidth(diagram.LabelSize, runs...) <= p.noteW {
+		c.Words(at.X, at.Y, diagram.LabelSize, draw.Start, draw.Text2, runs...)
 	}
 }
 

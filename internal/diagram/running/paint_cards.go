@@ -60,7 +60,7 @@ func (p *painter) showNumber(column, n int) {
 			}
 		}
 		paintRect(c, around(point{}, smallWidth(words)+4, lineH-2), 4, draw.Plate, draw.None)
-		c.Words(0, 4.5, diagram.TagSize, draw.Middle, draw.Text, draw.Regular(words))
+		c.Words(0, 4.5, diagram.LabelSize, draw.Middle, draw.Text, draw.Regular(words))
 	})
 }
 
@@ -90,7 +90,7 @@ func (p *painter) paintStatus(c *draw.Canvas, l look) {
 
 func paintOnCard(c *draw.Canvas, card diagram.WorkerCard, runs ...draw.Run) {
 	bar := card.Bar()
-	c.Words(card.Centre().X, bar.Y-(bar.X-card.X), diagram.TagSize, draw.Middle, draw.Text, runs...)
+	c.Words(card.Centre().X, bar.Y-(bar.X-card.X), diagram.LabelSize, draw.Middle, draw.Text, runs...)
 }
 
 // paintCrowd draws the keys of the workers that share the last column, and counts the busy ones.
@@ -120,7 +120,7 @@ func (p *painter) paintCrowd(c *draw.Canvas) {
 			label = longer
 		}
 	}
-	paintOnCard(c, card, draw.Rich(label, draw.Text2, diagram.TagSize)...)
+	paintOnCard(c, card, draw.Rich(label, draw.Text2, diagram.LabelSize)...)
 	if busy > 0 {
 		diagram.PaintProgress(c, card.Bar(), draw.Proc, float64(busy)/float64(workers))
 	}

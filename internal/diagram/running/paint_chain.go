@@ -29,7 +29,7 @@ func (p *painter) paintChain(c *draw.Canvas) {
 		}
 		paintRect(c, row.cache, 8, draw.Plate, draw.Line)
 		if p.arrangement == wide {
-			kind := draw.Ellipsis(draw.Plain(p.g.chain.rows[i].Kind), p.server.W-2*p.pad, diagram.TagSize, false, false)
+			kind := draw.Ellipsis(draw.Plain(p.g.chain.rows[i].Kind), p.server.W-2*p.pad, diagram.LabelSize, false, false)
 			paintSmall(c, pt(p.watchX-p.pad, row.y+4.5), draw.End, kind)
 		}
 		if p.arrangement == wide || i == 1 {
@@ -50,7 +50,7 @@ func (p *painter) paintChainHandler(c *draw.Canvas, index int) {
 	if smallWidth(label) > box.W-2 {
 		label = c.Msg("running.handler.short")
 	}
-	c.Words(box.Centre().X, box.Centre().Y+4.5, diagram.TagSize, draw.Middle, draw.Text, draw.Regular(label))
+	c.Words(box.Centre().X, box.Centre().Y+4.5, diagram.LabelSize, draw.Middle, draw.Text, draw.Regular(label))
 }
 
 func (p *painter) chainTitle() point {
@@ -74,8 +74,8 @@ func (p *painter) paintChainLegend(c *draw.Canvas) {
 	left := title.X + diagram.TextWidth(p.title, draw.Bold(c.Msg("running.informers")))
 	end := pt(p.informer.Right()-p.pad, title.Y)
 	if troubles := p.troubleWords(c); troubles != "" {
-		words := draw.Ellipsis(troubles, end.X-left, diagram.TagSize, true, false)
-		c.Words(end.X, end.Y, diagram.TagSize, draw.End, draw.Err, draw.Bold(words))
+		words := draw.Ellipsis(troubles, end.X-left, diagram.LabelSize, true, false)
+		c.Words(end.X, end.Y, diagram.LabelSize, draw.End, draw.Err, draw.Bold(words))
 		return
 	}
 	if p.g.chain.hasOlder {

@@ -124,7 +124,7 @@ func (p *painter) flowCells(c *draw.Canvas, all []*object, style cellStyle, area
 		cell := placedCell{object: o, lines: p.labelOf(c, o, style, area.W-style.size-labelInset)}
 		w := style.size
 		for _, line := range cell.lines {
-			w = max(w, style.size+labelInset+diagram.TextWidth(diagram.TagSize, line...))
+			w = max(w, style.size+labelInset+diagram.TextWidth(diagram.LabelSize, line...))
 		}
 		needsLine := next.X+w > area.Right() || style.label == wholeName
 		if needsLine && len(cells) > 0 {
@@ -150,9 +150,9 @@ func (p *painter) labelOf(c *draw.Canvas, o *object, style cellStyle, room float
 	}
 	names := []string{shortLabel(o)}
 	if o.hasNamesake {
-		names = wrapName(draw.Plain(o.key), room, diagram.TagSize, false)
+		names = wrapName(draw.Plain(o.key), room, diagram.LabelSize, false)
 	} else if style.label == wholeName || o.row == 0 {
-		names = wrapName(draw.Plain(nameOf(o.key)), room, diagram.TagSize, false)
+		names = wrapName(draw.Plain(nameOf(o.key)), room, diagram.LabelSize, false)
 	}
 	for _, name := range names {
 		lines = append(lines, []draw.Run{draw.Regular(name)})
@@ -162,7 +162,7 @@ func (p *painter) labelOf(c *draw.Canvas, o *object, style cellStyle, room float
 		return lines
 	}
 	last := &lines[len(lines)-1]
-	if diagram.TextWidth(diagram.TagSize, (*last)[0], note)+4 > room && p.view.Selected != "" {
+	if diagram.TextWidth(diagram.LabelSize, (*last)[0], note)+4 > room && p.view.Selected != "" {
 		return append(lines, []draw.Run{note})
 	}
 	*last = append(*last, draw.Regular(" "), note)
@@ -193,7 +193,7 @@ func (p *painter) paintPlaced(c *draw.Canvas, cells []placedCell, size float64) 
 			}
 			p.paintCell(c, cell.object, size, cell.at)
 			for i, line := range cell.lines {
-				c.Words(cell.at.X+size/2+labelInset, cell.at.Y+4.5+textLineH*float64(i), diagram.TagSize, draw.Start, draw.Text, line...)
+				c.Words(cell.at.X+size/2+labelInset, cell.at.Y+4.5+textLineH*float64(i), diagram.LabelSize, draw.Start, draw.Text, line...)
 			}
 		}
 	}

@@ -72,15 +72,15 @@ func (p *painter) paintMany(c *draw.Canvas, members []*object, area rect) (end p
 		}
 	}
 	room := area.Right() - end.X
-	words := longestIn(room-3*shortestBar, diagram.TagSize, forms[:max(1, len(forms)-1)]...)
-	words = longestIn(room-shortestBar-labelInset, diagram.TagSize, words, forms[len(forms)-1])
-	wordsW := diagram.TextWidth(diagram.TagSize, words...)
+	words := longestIn(room-3*shortestBar, diagram.LabelSize, forms[:max(1, len(forms)-1)]...)
+	words = longestIn(room-shortestBar-labelInset, diagram.LabelSize, words, forms[len(forms)-1])
+	wordsW := diagram.TextWidth(diagram.LabelSize, words...)
 	if barW := min(longestBar, room-wordsW-labelInset); barW >= shortestBar {
 		counted.paint(c, rect{X: end.X, Y: end.Y - barH/2, W: math.Floor(barW), H: barH}, p.g.chain.colourOf(members[0].owner.top, false).ink())
 		end.X += barW + labelInset
 	}
 	if end.X+wordsW <= area.Right() {
-		c.Words(end.X, end.Y+4.5, diagram.TagSize, draw.Start, draw.Text2, words...)
+		c.Words(end.X, end.Y+4.5, diagram.LabelSize, draw.Start, draw.Text2, words...)
 		end.X += wordsW + labelInset
 	}
 	return end

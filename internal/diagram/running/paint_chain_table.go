@@ -56,7 +56,7 @@ func (p *painter) paintLink(c *draw.Canvas, line rect, words, before, after, id 
 
 // paintAcross writes a text that objects pass behind on their way to a row, from its left middle.
 func (p *painter) paintAcross(c *draw.Canvas, at point, runs []draw.Run) {
-	words := c.Words(at.X, at.Y+4.5, diagram.TagSize, draw.Start, draw.Text, runs...)
+	words := c.Words(at.X, at.Y+4.5, diagram.LabelSize, draw.Start, draw.Text, runs...)
 	p.table.texts = append(p.table.texts, diagram.Bounds(words))
 }
 
@@ -68,7 +68,7 @@ func (p *painter) paintFamily(c *draw.Canvas, row *familyRow) {
 		area := p.cellArea(column, row.box.Y)
 		hasWords := column == last && len(row.words) > 0 && !row.hasWordsBelow
 		if hasWords {
-			area.W -= diagram.TextWidth(diagram.TagSize, row.words...) + wordsInset
+			area.W -= diagram.TextWidth(diagram.LabelSize, row.words...) + wordsInset
 		}
 		row.ends[column] = p.paintCells(c, row.members[column], p.rowStyles(column, row.key), area)
 		if hasWords {
@@ -93,11 +93,11 @@ func (p *painter) paintTop(c *draw.Canvas, row *familyRow, y float64) {
 	if row.key == Unowned {
 		room := column.cache.Right() - column.name.X - 2
 		forms := [][]draw.Run{{draw.Regular(p.unownedWords(c))}, {draw.Regular(c.Msg("running.row.others"))}}
-		c.Words(column.name.X, y+4.5, diagram.TagSize, draw.Start, draw.Text2, longestIn(room, diagram.TagSize, forms...)...)
+		c.Words(column.name.X, y+4.5, diagram.LabelSize, draw.Start, draw.Text2, longestIn(room, diagram.LabelSize, forms...)...)
 		return
 	}
 	for i, line := range row.names {
-		c.Words(p.nameX(), y+4.5+textLineH*float64(i), diagram.TagSize, draw.Start, draw.Text, line)
+		c.Words(p.nameX(), y+4.5+textLineH*float64(i), diagram.LabelSize, draw.Start, draw.Text, line)
 	}
 	top := row.top()
 	if top == nil {
@@ -106,7 +106,7 @@ func (p *painter) paintTop(c *draw.Canvas, row *familyRow, y float64) {
 	p.paintCell(c, top, p.table.marker(), pt(column.name.X+p.table.marker()/2, y))
 	count, lastLine := countOf(c, top.facts), len(row.names)-1
 	end := pt(column.cache.Right()-4, y+4.5+textLineH*float64(lastLine))
-	free := end.X - p.nameX() - diagram.TextWidth(diagram.TagSize, row.names[lastLine]) - 4
+	free := end.X - p.nameX() - diagram.TextWidth(diagram.LabelSize, row.names[lastLine]) - 4
 	if count != "" && top.cached && smallWidth(count) <= free {
 		paintSmall(c, end, draw.End, count)
 	}
@@ -130,7 +130,7 @@ func (p *painter) paintSelected(c *draw.Canvas) {
 
 	room := area.W - p.aisle - 4
 	if marked, words := p.selectedWords(c, f, room); len(words) > 0 {
-		start, wordsW := p.rows[0].name.X, diagram.TextWidth(diagram.TagSize, words...)
+		start, wordsW := p.rows[0].name.X, diagram.TextWidth(diagram.LabelSize, words...)
 		if fitsBeside := smallWidth(back)+wordsW+3*legendGap <= room; fitsBeside {
 			start = area.Right() - wordsW - 6
 			line.X, line.W = start-6, wordsW+12
@@ -164,7 +164,7 @@ func (p *painter) selectedWords(c *draw.Canvas, f *family, room float64) (condit
 		return quiet, say(c.Msg("running.selected.absent", "name", draw.Plain(p.view.Selected)))
 	}
 	if forms := p.reasonsOf(c, f); len(forms) > 0 {
-		return f.condition, fitRuns(longestIn(room, diagram.TagSize, forms...), room)
+		return f.condition, fitRuns(longestIn(room, diagram.LabelSize, forms...), room)
 	}
 	if top := f.top(); top != nil && top.facts.State != "" {
 		return quiet, say(c.Msg("running.state." + StateName(top.facts.State)))

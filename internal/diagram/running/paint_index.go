@@ -44,7 +44,7 @@ func (p *painter) paintIndexColumn(c *draw.Canvas, all []*index, area rect) {
 	for i, x := range all {
 		message := c.Msg("running.index", "name", draw.Plain(x.name))
 		if diagram.TextWidth(p.label, draw.Rich(message, draw.Text, p.label)...) > area.W {
-			message = "*" + shorten(&flow.Names{}, x.name, area.W*0.95*diagram.TagSize/p.label) + "*"
+			message = "*" + shorten(&flow.Names{}, x.name, area.W*0.95*diagram.LabelSize/p.label) + "*"
 		}
 		p.heading(c, pt(area.X, area.Y+min(p.label, headingH-3)), math.Inf(1), pipeline.IndexPart+"|"+x.name, message)
 		p.paintIndex(c, x, rows[i], rect{X: area.X, Y: math.Round(area.Y + headingH), W: area.W, H: rowH})

@@ -117,11 +117,11 @@ func (p *painter) paintOwners(c *draw.Canvas, named []*group) (end point, fits b
 			count.Text = ": " + draw.Number(owned.count)
 		}
 		// The two ReplicaSets of a rollout always fit.
-		room := (area.W-min(smallWidth(more), shortNameW)-4)/2 - swatchW - legendGap - diagram.TextWidth(diagram.TagSize, count)
+		room := (area.W-min(smallWidth(more), shortNameW)-4)/2 - swatchW - legendGap - diagram.TextWidth(diagram.LabelSize, count)
 		name := draw.Inked(shorten(&names, p.ownerName(c, owned.owner), room), draw.Text2)
-		at := advance(swatchW + diagram.TextWidth(diagram.TagSize, name, count))
+		at := advance(swatchW + diagram.TextWidth(diagram.LabelSize, name, count))
 		c.Box(at.X, at.Y-10, 11, 11, 3, owned.owner.ink(), draw.None, 0)
-		c.Words(at.X+swatchW, at.Y, diagram.TagSize, draw.Start, draw.Text, name, count)
+		c.Words(at.X+swatchW, at.Y, diagram.LabelSize, draw.Start, draw.Text, name, count)
 	}
 	if more != "" {
 		paintSmall(c, advance(smallWidth(more)), draw.Start, more)
@@ -157,12 +157,12 @@ func (p *painter) paintShapeLegend(c *draw.Canvas, left float64, end point) (fit
 func (p *painter) paintKeyLegend(c *draw.Canvas) {
 	x := 0.0
 	explain := func(badge string, ink draw.Ink, words string) {
-		w := max(14, diagram.TextWidth(diagram.TagSize, draw.Bold(badge))+6)
+		w := max(14, diagram.TextWidth(diagram.LabelSize, draw.Bold(badge))+6)
 		x -= smallWidth(words)
 		paintSmall(c, pt(x, 0), draw.Start, words)
 		x -= w + 4
 		c.Box(x, -11, w, 14, 7, ink, draw.None, 0)
-		c.Words(x+w/2, 0.3, diagram.TagSize, draw.Middle, draw.Bg, draw.Bold(badge))
+		c.Words(x+w/2, 0.3, diagram.LabelSize, draw.Middle, draw.Bg, draw.Bold(badge))
 		x -= p.pad
 	}
 	const longWordsW = 240 // px

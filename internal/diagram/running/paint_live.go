@@ -11,7 +11,7 @@ import (
 
 // paintStackedLabels names the processing set and the overlap, where the fewest keys pass.
 func (p *painter) paintStackedLabels(c *draw.Canvas) {
-	paintSmall(c, pt(p.dirty.Centre().X, p.processing.Y+diagram.TagSize), draw.Middle, c.Msg(diagram.BothTitle))
+	paintSmall(c, pt(p.dirty.Centre().X, p.processing.Y+diagram.LabelSize), draw.Middle, c.Msg(diagram.BothTitle))
 	name := pt(p.betweenColumns(p.processing.X+p.pad/2+1), p.processing.Bottom()-p.pad+2)
 	p.heading(c, name, 0, pipeline.ProcessingPart, c.Msg(diagram.ProcessingTitle))
 }

@@ -7,12 +7,12 @@ import (
 
 // paintPlate writes a few words that can cover a track. at is on their middle line.
 func paintPlate(c *draw.Canvas, at point, anchor draw.Anchor, words string, ink draw.Ink) {
-	w := diagram.TextWidth(diagram.TagSize, draw.Bold(words)) + 10
+	w := diagram.TextWidth(diagram.LabelSize, draw.Bold(words)) + 10
 	if anchor == draw.End {
 		at.X -= w / 2
 	}
 	paintRect(c, around(at, w, lineH+2), 5, draw.Plate, ink)
-	c.Words(at.X, at.Y+4.5, diagram.TagSize, draw.Middle, ink, draw.Bold(words))
+	c.Words(at.X, at.Y+4.5, diagram.LabelSize, draw.Middle, ink, draw.Bold(words))
 }
 
 // showNotice says in the workqueue's corner why the picture is not the whole truth.

@@ -20,7 +20,7 @@ func (p tripPainter) showRowChanges() {
 		}
 		if index < 0 && !namesOthers {
 			namesOthers = true
-			kind := draw.Ellipsis(draw.Plain(p.informerOf(c.informer).Kind), row.cache.W*0.4, diagram.TagSize, true, false)
+			kind := draw.Ellipsis(draw.Plain(p.informerOf(c.informer).Kind), row.cache.W*0.4, diagram.LabelSize, true, false)
 			p.passText(othersNote, kind, pt(row.handler.Right(), row.name.Y), draw.End, draw.Text)
 		}
 		if index >= 0 && c.object != nil {

@@ -99,8 +99,8 @@ func (p *painter) paintRow(c *draw.Canvas, row rowPlaces, name draw.Run, inf Inf
 			handler = c.Msg("running.handler.idle")
 		}
 	}
-	label := draw.Ellipsis(draw.Plain(handler), row.handler.W-2, diagram.TagSize, false, false)
-	c.Words(row.handler.Centre().X, row.y+4.5, diagram.TagSize, draw.Middle, ink, draw.Regular(label))
+	label := draw.Ellipsis(draw.Plain(handler), row.handler.W-2, diagram.LabelSize, false, false)
+	c.Words(row.handler.Centre().X, row.y+4.5, diagram.LabelSize, draw.Middle, ink, draw.Regular(label))
 }
 
 // paintOpened names an opened informer, and offers the way back to the rows. It returns where the name ends.
@@ -109,7 +109,7 @@ func (p *painter) paintOpened(c *draw.Canvas) point {
 	if p.arrangement == tall {
 		at, room = pt(p.server.Centre().X, p.titleLine(p.server).Y), p.server.W/2-24
 	}
-	name := draw.Bold(shorten(&flow.Names{}, p.informerOf(p.g.recorded.Opened).Kind, room*0.9*diagram.TagSize/p.title))
+	name := draw.Bold(shorten(&flow.Names{}, p.informerOf(p.g.recorded.Opened).Kind, room*0.9*diagram.LabelSize/p.title))
 	if !p.view.IsClip {
 		name.Text = "‹ " + name.Text
 	}

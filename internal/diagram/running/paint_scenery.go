@@ -85,7 +85,7 @@ func (p *painter) paintServer(c *draw.Canvas) {
 	room := p.server.Right() - source.X - 2
 	lines := []string{p.view.Source}
 	if source.Y > p.serverArea.Y {
-		lines = draw.Wrap(p.view.Source, room, room, diagram.TagSize, false, 4)
+		lines = draw.Wrap(p.view.Source, room, room, diagram.LabelSize, false, 4)
 	}
 	for i, line := range lines {
 		paintSmall(c, pt(source.X, source.Y+float64(i)*lineH), draw.Start, shorten(&flow.Names{}, line, room))
@@ -189,7 +189,7 @@ func (p *painter) paintProcessingLabels(c *draw.Canvas) {
 		p.paintStackedLabels(c)
 		return
 	}
-	paintSmall(c, pt(p.setLabelEnd(), p.processing.Y+diagram.TagSize), draw.End, c.Msg(diagram.BothTitle))
+	paintSmall(c, pt(p.setLabelEnd(), p.processing.Y+diagram.LabelSize), draw.End, c.Msg(diagram.BothTitle))
 	name := pt(p.processingLabelX(), p.dirty.Bottom()+p.label+p.pad/4)
 	p.heading(c, name, 0, pipeline.ProcessingPart, c.Msg(diagram.ProcessingTitle))
 }

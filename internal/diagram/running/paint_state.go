@@ -100,7 +100,7 @@ func (p *painter) noteOf(c *draw.Canvas, o *object, isBrief bool) []draw.Run {
 	var runs []draw.Run
 	switch {
 	case f.State == health.Failing && f.Reason != "" && o.cached:
-		return []draw.Run{{Text: draw.Ellipsis(draw.Plain(f.Reason), reasonW, diagram.TagSize, true, false), Ink: draw.Err, Bold: true}}
+		return []draw.Run{{Text: draw.Ellipsis(draw.Plain(f.Reason), reasonW, diagram.LabelSize, true, false), Ink: draw.Err, Bold: true}}
 	case f.Evicted && f.Node != "":
 		return []draw.Run{strong(c.Msg("running.note.evicted", "node", shortNode(f.Node)))}
 	case !o.cached:
@@ -120,7 +120,7 @@ func (p *painter) noteOf(c *draw.Canvas, o *object, isBrief bool) []draw.Run {
 }
 
 func shortNode(name string) string {
-	return draw.Ellipsis(draw.Plain(name), 90, diagram.TagSize, true, false)
+	return draw.Ellipsis(draw.Plain(name), 90, diagram.LabelSize, true, false)
 }
 
 // rolloutMessage returns the message of a workload whose rollout is under way, or has just finished.

@@ -31,10 +31,12 @@ func (p *painter) inZone(c *draw.Canvas, zone string) {
 }
 
 func paintSmall(c *draw.Canvas, at point, anchor draw.Anchor, words string) *draw.Shape {
-	return c.Words(at.X, at.Y, diagram.TagSize, anchor, draw.Text2, draw.Regular(words))
+	return c.Words(at.X, at.Y, diagram.LabelSize, anchor, draw.Text2, draw.Regular(words))
 }
 
-func smallWidth(words string) float64 { return diagram.TextWidth(diagram.TagSize, draw.Regular(words)) }
+func smallWidth(words string) float64 {
+	return diagram.TextWidth(diagram.LabelSize, draw.Regular(words))
+}
 
 // paintCount writes a number of items, in a message if that fits. In the Live view, it opens the list of a zone.
 func (p *painter) paintCount(c *draw.Canvas, at point, room float64, zone, key string, n int) {
@@ -57,7 +59,7 @@ func shorten(names *flow.Names, name string, room float64) string {
 	if smallWidth(run.Text) <= room {
 		return run.Text
 	}
-	return names.Fit(run, diagram.TagSize, room)
+	return names.Fit(run, diagram.LabelSize, room)
 }
 
 // The labels and other single things of the upper layer.
@@ -85,6 +87,6 @@ func (p *painter) passLabel(label, n int, at point, paint func(*draw.Canvas)) {
 // passText adds a label that is only some words.
 func (p *painter) passText(label int, words string, at point, anchor draw.Anchor, ink draw.Ink) {
 	p.pass(look{role: roleLabel, size: float64(label), text: words}, label, at, func(c *draw.Canvas) {
-		c.Words(0, 0, diagram.TagSize, anchor, ink, draw.Bold(words))
+		c.Words(0, 0, diagram.LabelSize, anchor, ink, draw.Bold(words))
 	})
 }

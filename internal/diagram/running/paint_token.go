@@ -133,7 +133,7 @@ func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
 	t := p.tokenOf(l)
 	if l.style&asMarked != 0 || t.Key == p.view.Followed {
 		apart := ringApart
-		if l.role == roleDelayed && t.Tag != "" {
+		if l.role == roleDelayed && t.Label != "" {
 			apart += ringRoom / 2
 		}
 		t.PaintOutline(c, at, l.size, apart, draw.Text)
@@ -144,7 +144,7 @@ func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
 		c.Out[first].Part = diagram.UnownedMark
 	}
 	isResting := l.role == roleResting
-	if !isResting && t.Tag != "" && c.Out[first].Stroke == draw.None {
+	if !isResting && t.Label != "" && c.Out[first].Stroke == draw.None {
 		setApart(&c.Out[first])
 	}
 	if badge := first + 2; badge < len(c.Out) && c.Out[badge].Stroke == draw.None {
@@ -156,7 +156,7 @@ func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
 	}
 	body := c.Out[first]
 	c.Out[first].Alpha = paleAlpha
-	if t.Tag != "" {
+	if t.Label != "" {
 		c.Out[first+1].Fill = draw.Text2
 		body.Fill = draw.Plate // so that no track shows through
 		body.Stroke = draw.None

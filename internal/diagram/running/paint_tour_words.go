@@ -110,7 +110,7 @@ type chip struct {
 }
 
 func (c chip) width() float64 {
-	return math.Ceil(diagram.TextWidth(diagram.TagSize, draw.Bold(c.words))) + 10
+	return math.Ceil(diagram.TextWidth(diagram.LabelSize, draw.Bold(c.words))) + 10
 }
 
 // paintChips writes a label and the latest chips that fit behind it.
@@ -136,7 +136,7 @@ func (p *painter) paintChips(c *draw.Canvas, name string, chips []chip) {
 			ink, fill, edge = draw.Bg, draw.Err, draw.Err
 		}
 		paintRect(c, box, 4, fill, edge)
-		c.Words(box.Centre().X, y+4.5, diagram.TagSize, draw.Middle, ink, draw.Bold(item.words))
+		c.Words(box.Centre().X, y+4.5, diagram.LabelSize, draw.Middle, ink, draw.Bold(item.words))
 		x += box.W + gap
 	}
 }
@@ -170,7 +170,7 @@ func (p *painter) paintAttempts(c *draw.Canvas) {
 		bar := between(x(a.from), y-barH/2, x(a.to)-1, y+barH/2)
 		paintRect(c, bar, 2, a.object.owner.ink(), draw.None)
 		if a.hasFailed {
-			c.Words(bar.Centre().X, y+4.5, diagram.TagSize, draw.Middle, draw.Bg, draw.Bold("!"))
+			c.Words(bar.Centre().X, y+4.5, diagram.LabelSize, draw.Middle, draw.Bg, draw.Bold("!"))
 		}
 	}
 }
@@ -206,5 +206,5 @@ func (p *painter) paintVisit(c *draw.Canvas, l look) {
 	}
 	at := pt(l.width/2+1, -l.size/2+2)
 	c.Disc(at.X, at.Y, diagram.BadgeReach+1, ink, draw.Bg, 1)
-	c.Words(at.X, at.Y+4.3, diagram.TagSize, draw.Middle, draw.Bg, draw.Bold(strconv.Itoa(l.n))).Key = l.object.key
+	c.Words(at.X, at.Y+4.3, diagram.LabelSize, draw.Middle, draw.Bg, draw.Bold(strconv.Itoa(l.n))).Key = l.object.key
 }

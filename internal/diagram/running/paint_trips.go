@@ -123,11 +123,11 @@ func (p tripPainter) showStation(label int, waiting []*object, box rect) {
 // paintStack draws many objects that travel together, such as a list.
 func paintStack(c *draw.Canvas, n int) {
 	count := draw.Bold(draw.Number(n))
-	w := max(diagram.SmallToken, diagram.TextWidth(diagram.TagSize, count)+8)
+	w := max(diagram.SmallToken, diagram.TextWidth(diagram.LabelSize, count)+8)
 	for _, offset := range [...]float64{4, 0, -4} {
 		paintRect(c, around(pt(offset, -offset), w, diagram.SmallToken), 4, draw.Text, draw.Bg).StrokeWidth = 1.5
 	}
-	c.Words(-4, 8, diagram.TagSize, draw.Middle, draw.Bg, count)
+	c.Words(-4, 8, diagram.LabelSize, draw.Middle, draw.Bg, count)
 }
 
 // isShown reports whether a trip with its own token is drawn now. A key that is in the sets cannot also leave them.

@@ -259,7 +259,7 @@ func TestShortNamesKeepWhatDiffers(t *testing.T) {
 	r.createNamed([]string{"customer-portal-eu-gateway", "customer-portal-us-gateway"})
 	r.start()
 	for i, want := range []string{"eu-", "us-"} {
-		if got := r.Legend().Token(r.pods[i]).Fit(diagram.SmallToken, 100).Tag; !strings.Contains(got, want) {
+		if got := r.Legend().Token(r.pods[i]).Fit(diagram.SmallToken, 100).Label; !strings.Contains(got, want) {
 			t.Errorf("%s is shortened to %s", r.pods[i], got)
 		}
 	}

@@ -127,7 +127,7 @@ func (p *painter) namesOf(f *family, room float64) (lines []draw.Run) {
 	if f.hasNamesake {
 		name = f.key
 	}
-	for _, line := range wrapName(draw.Plain(name), room, diagram.TagSize, true) {
+	for _, line := range wrapName(draw.Plain(name), room, diagram.LabelSize, true) {
 		lines = append(lines, draw.Run{Text: line, Bold: f.condition != quiet})
 	}
 	return lines
@@ -142,10 +142,10 @@ func (p *painter) placeWords(c *draw.Canvas, row *familyRow) {
 	}
 	last := len(p.rows) - 1
 	room, cellsW := p.cellArea(last, 0).W-wordsInset, float64(len(row.members[last]))*(p.table.marker()+cellGap)
-	row.words = longestIn(room-cellsW, diagram.TagSize, forms...)
-	if diagram.TextWidth(diagram.TagSize, row.words...) > room-min(cellsW, leastForCells) {
+	row.words = longestIn(room-cellsW, diagram.LabelSize, forms...)
+	if diagram.TextWidth(diagram.LabelSize, row.words...) > room-min(cellsW, leastForCells) {
 		row.hasWordsBelow = true
-		row.words = fitRuns(longestIn(p.tableArea.Right()-p.nameX()-4, diagram.TagSize, forms...), p.tableArea.Right()-p.nameX()-4)
+		row.words = fitRuns(longestIn(p.tableArea.Right()-p.nameX()-4, diagram.LabelSize, forms...), p.tableArea.Right()-p.nameX()-4)
 	}
 }
 
@@ -154,7 +154,7 @@ const wordsInset = 5
 
 // fitRuns shortens the longest run of a text until the text fits.
 func fitRuns(runs []draw.Run, room float64) []draw.Run {
-	excess := diagram.TextWidth(diagram.TagSize, runs...) - room
+	excess := diagram.TextWidth(diagram.LabelSize, runs...) - room
 	if excess <= 0 {
 		return runs
 	}
@@ -164,6 +164,6 @@ func fitRuns(runs []draw.Run, room float64) []draw.Run {
 			longest = &runs[i]
 		}
 	}
-	longest.Text = draw.Ellipsis(longest.Text, diagram.TextWidth(diagram.TagSize, *longest)-excess, diagram.TagSize, longest.Bold, false)
+	longest.Text = draw.Ellipsis(longest.Text, diagram.TextWidth(diagram.LabelSize, *longest)-excess, diagram.LabelSize, longest.Bold, false)
 	return runs
 }

@@ -204,7 +204,7 @@ func (g *Graph) meet(id Identity) *object {
 		g.recorded.version++
 	}
 	if !id.IsChild && o.names != g.Legend() { // a growing recording has made it a key
-		g.Legend().Expect(o.key)
+		_ = o
 		o.names, o.nameW, o.fitted = g.Legend(), 0, nil
 	}
 	o.used = max(o.used, g.now)

@@ -140,7 +140,7 @@ func (t *queueTable) handedRow() {
 	cellW := tokenPitch + 2
 	for _, key := range handed {
 		if t.small {
-			cellW = max(cellW, tableDot+3*tokenGap+draw.TextWidth(t.token(key).Tag, t.textSize, true, false))
+			cellW = max(cellW, tableDot+3*tokenGap+draw.TextWidth(t.token(key).Label, t.textSize, true, false))
 		}
 	}
 	first := max(0, len(handed)-int((r.w()-draw.Width(title, t.textSize)-ellipsisW-8)/cellW))

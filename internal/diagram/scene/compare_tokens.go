@@ -33,7 +33,7 @@ func (c *column) putToken(t diagram.Token, x, y, size float64) float64 {
 func nameOrTag(t diagram.Token, name string, textSize, room float64) draw.Run {
 	if name = draw.Plain(name); draw.TextWidth(name, textSize, true, false) > room {
 		t.MinText = textSize
-		name = t.Fit(diagram.SmallToken, room).Tag
+		name = t.Fit(diagram.SmallToken, room).Label
 	}
 	return draw.Run{Text: name, Bold: true, Ink: t.Ink}
 }

@@ -89,7 +89,7 @@ func (m *Model) sentenceLine(env Env) *dom.Node {
 	token := dom.Span().Class("front-token").Hidden(s.Key == "")
 	if s.Key != "" {
 		named := m.demo.Graph().Legend().Token(s.Key).Fit(diagram.SmallToken, env.Size.W/5)
-		token.Role("img").Aria("label", s.Key).Title(s.Key).Style("background", svgwriter.Var(named.Ink)).Text(named.Tag)
+		token.Role("img").Aria("label", s.Key).Title(s.Key).Style("background", svgwriter.Var(named.Ink)).Text(named.Label)
 	}
 	hold, release := env.send(holdSentence{true}), env.send(holdSentence{false})
 	why := dom.A().DataSet("act", "why").Href(env.Href("lesson", s.Lesson)).Body(dom.Text(t("front.why")), chevron())

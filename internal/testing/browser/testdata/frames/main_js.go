@@ -22,7 +22,7 @@ const (
 
 func paint(c *draw.Canvas, i int, size float64) (at layout.Point) {
 	at = layout.Point{X: 30 + float64(i%100*11), Y: 30 + float64(i/100*11)}
-	diagram.Token{Tag: strconv.Itoa(i % 100), Ink: draw.TokenInk(i), IsKey: i%2 == 0}.Paint(c, at, size)
+	diagram.Token{Label: strconv.Itoa(i % 100), Ink: draw.TokenInk(i), IsKey: i%2 == 0}.Paint(c, at, size)
 	return at
 }
 
