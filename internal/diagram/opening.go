@@ -54,9 +54,29 @@ func (p Picture) fitted(w, h float64) (fit Picture) {
 	return fit
 }
 
+// BentBoxMark is the Part of a box's frame that is a path, because it reaches around another box.
+const BentBoxMark = "bent box"
+
+// straighten adds a rectangular frame if the box at r has a bent one. That frame moves, and the bent one fades.
+func (o *Opening) straighten(r layout.Rect) {
+	for i := range o.outside {
+		s := &o.outside[i]
+		if s.Part != BentBoxMark {
+			continue
+		}
+		if bounds := Bounds(s); math.Abs(bounds.X-r.X)+math.Abs(bounds.Bottom()-r.Bottom()) < 4 {
+			var c draw.Canvas
+			paintRect(&c, r, SetRadius, s.Fill, s.Stroke, s.StrokeWidth).FillAlpha = s.FillAlpha
+			o.outside = slices.Insert(o.outside, i, c.Out...)
+			return
+		}
+	}
+}
+
 // growBox takes a box's frame and title out of the loop. The title is the label nearest to the top left corner.
 func (o *Opening) growBox(from, to layout.Rect, opened bool) {
 	const boldEdge = 2.5
+	o.straighten(from)
 	frame, title, nearest := -1, -1, math.Inf(1)
 	for i := range o.outside {
 		s := &o.outside[i]
@@ -98,7 +118,7 @@ func (o *Opening) carryTokens(boxes Boxes, inside Picture) {
 }
 
 // origin returns the index of the loop's token that becomes a body, or -1. An object stays in its box. A key can
-// come from another, because the loop draws the processing set in Reconcile.
+// come from another, because "Start here" draws the processing set in Reconcile.
 func (o *Opening) origin(body *draw.Shape, from, to Boxes) int {
 	found := -1
 	if !IsBody(body) {

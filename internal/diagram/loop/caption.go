@@ -339,7 +339,7 @@ func (m *Moment) sentence(l language, f fact) string {
 			n = int64(m.reconcileOf(component, f.Key).Number)
 		}
 	}
-	return l.say("step."+f.message, "key", keyName(rec, f.Key), "name", label(rec, component), "what", what, "outcome", outcome,
+	return l.say("step."+f.message, "key", m.label(f.Key), "name", label(rec, component), "what", what, "outcome", outcome,
 		"actor", m.actor(l, &f.Event), "rv", version(f.A), "n", draw.Number(int(n)), "t", draw.Exact(wait))
 }
 

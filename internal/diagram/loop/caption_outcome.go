@@ -170,7 +170,7 @@ func (m *Moment) sumUp(l language, facts []fact) (summary []fact) {
 
 func (m *Moment) outcomeSentence(l language, o *outcome) string {
 	rec := m.System.Recorder()
-	objects := label(rec, o.kind) + " `" + keyName(rec, o.first.Key) + "`"
+	objects := label(rec, o.kind) + " `" + m.label(o.first.Key) + "`"
 	if len(o.objects) > 1 {
 		objects = l.say("outcome.objects", "n", draw.Number(len(o.objects)), "kind", label(rec, o.kind))
 	}

@@ -2,7 +2,6 @@ package loop
 
 import (
 	"slices"
-	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -32,23 +31,11 @@ func (c *card) title() []draw.Run {
 	return line(draw.Bold(c.Name), grey(" "+c.Version))
 }
 
-// cardName is like clean, but keeps any valid key whole, so that its short form can differ from the others.
-func cardName(key string) string {
-	const longestKey = 63 + 1 + 253 // a namespace and a name
-	if utf8.RuneCountInString(key) > longestKey {
-		return clean(key)
-	}
-	return draw.Plain(key)
-}
-
 func fits(width float64, runs ...draw.Run) bool { return draw.Width(runs, minText) <= width }
 
-// cardLines returns a card's label in at most n lines of a width. It leaves out a note that it cannot shorten.
+// cardLines returns a card's label in at most n lines of a width. It leaves out a note that it has no room for.
 func (p *painter) cardLines(c *card, width float64, n int) [][]draw.Run {
 	lines := [][]draw.Run{c.title()}
-	if c.Name != "" && !fits(width, lines[0]...) {
-		lines = p.nameLines(c, width, n)
-	}
 	for i, note := range c.notes {
 		run := grey(p.fitNote(note, width))
 		if i == 0 && c.alarmed {
@@ -56,11 +43,11 @@ func (p *painter) cardLines(c *card, width float64, n int) [][]draw.Run {
 		}
 		last := &lines[len(lines)-1]
 		isShortOfLines := len(lines)+len(c.notes)-i > n
-		switch joined := append(slices.Clip(*last), grey("  "), run); {
+		switch longer := append(slices.Clip(*last), grey("  "), run); {
 		case *last == nil && fits(width, run):
 			*last = line(run)
-		case isShortOfLines && fits(width, joined...):
-			*last = joined
+		case isShortOfLines && fits(width, longer...):
+			*last = longer
 		case len(lines) < n && fits(width, run):
 			lines = append(lines, line(run))
 		case i == 0 && (c.alarmed || c.Token.Hollow): // no other note may take its place
@@ -76,26 +63,13 @@ func (p *painter) cardLines(c *card, width float64, n int) [][]draw.Run {
 				lines[0][0].Ink = draw.Err
 			}
 			return lines[:min(len(lines), n)]
+		case len(lines) < n: // it has a long name or value
+			if pieces := broken(run, width); len(lines)+len(pieces) <= n && len(pieces) <= 3 {
+				lines = append(lines, pieces...)
+			}
 		}
 	}
 	return lines[:min(len(lines), n)]
-}
-
-// nameLines returns a name and a version that do not fit in one line. A shortened name differs from every other.
-func (p *painter) nameLines(c *card, width float64, n int) [][]draw.Run {
-	var lines [][]draw.Run
-	pieces := halves(c.Name)
-	tooWide := func(s string) bool { return !fits(width, draw.Bold(s)) }
-	if n < 3 || !tooWide(c.Name) || slices.ContainsFunc(pieces, tooWide) {
-		pieces = []string{p.flow.Style.Names.Fit(draw.Bold(c.Name), minText, width)}
-	}
-	for _, piece := range pieces {
-		lines = append(lines, line(draw.Bold(piece)))
-	}
-	if c.Version != "" {
-		lines = append(lines, line(grey(c.Version)))
-	}
-	return lines
 }
 
 // put draws a card's token, and the siding that joins it to the tracks.

@@ -3,91 +3,74 @@ package loop
 import (
 	"math"
 
-	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
-// column is how the cards of one place stand below each other. Their tokens start at a track near one side.
-type column struct {
-	x, inwards    float64 // of that track, and the direction from it to the labels
-	words         rect    // beside a square token, without a height
-	pitch, tokenW float64
-	isStacked     bool // the notes stand below the token, because it leaves them too little room
-}
-
-// shortNameW is the width of a token whose name also fits in compactW, px.
-const shortNameW = compactW + 3*tokenGap
-
-func (m *metrics) columnOf(cards int, d listDemand, r rect, x float64) column {
-	const readable = 76 // px of a note
-	col := column{x: x, inwards: 1, words: between(x+m.gutter/2+m.pad/2+2, 0, r.Right()-1, 0)}
-	if x > r.Centre().X {
-		col.inwards, col.words = -1, between(r.X+m.pad, 0, x-m.token/2-1, 0)
-	}
-	lines, most, notesW := max(d.lines, 1), r.H/float64(cards), d.em*minText
-	if notesW > col.words.W { // a name or a version needs another line
-		lines++
-	}
-	col.pitch, col.tokenW = min(m.cardH(lines), most), max(compactW, m.token+col.words.W-min(notesW, readable))
-	cutsNotes := col.words.W-notesW < d.tokenW-m.token
-	below := m.linesIn(most - m.token - m.pad - lanePad)
-	cutsName := d.tokenW-2*tokenGap > col.tokenW
-	switch {
-	case d.tokenW <= shortNameW && cutsNotes: // a short name gives up its padding first
-		col.tokenW = compactW
-	case cutsNotes && below >= d.lines, cutsName && below > 0:
-		col.isStacked = true
-		col.pitch, col.tokenW = min(m.cardH(lines-1)+m.token, most), col.words.W+m.token
-	}
-	return col
-}
-
-// paintColumn draws cards from the top of r, with their tokens at x, which is near one of r's sides.
+// paintColumn draws cards from the top of r. Their tokens start at x, which is near one of r's sides.
 func (p *painter) paintColumn(s tokenList, d listDemand, r rect, x float64, way siding) {
-	col := p.columnOf(s.total, d, r, x)
+	const readable = 76 // px of a note
+	isMirrored := x > r.Centre().X
+	inside := between(x-p.token/2, 0, r.Right()-2, 0)
+	if isMirrored {
+		inside = between(r.X+p.pad-1, 0, x+p.token/2, 0)
+	}
+	lines, most, notesW := max(d.lines, 1), r.H/float64(s.total), d.em*minText
+	besideW := inside.W - max(d.tokenW, p.token) - p.pad
+	linesBelow := p.linesIn(most - p.token - p.pad - lanePad)
+	hasAllBelow := notesW > besideW && linesBelow >= lines-1
+	isStacked := linesBelow > 0 && lines > 1 && (hasAllBelow || besideW < min(notesW, readable))
+	pitch := min(p.cardH(lines), most)
+	if isStacked {
+		pitch = min(p.cardH(lines)+p.token-p.pad, most)
+	} else if notesW > besideW { // a note needs another line
+		pitch = min(p.cardH(lines+1), most)
+	}
 	for i := range s.total {
 		c := s.card(i)
-		if p.dressWhole(&c, col.tokenW); !c.Token.IsWhole() {
-			p.dressWhole(&c, shortNameW)
+		p.dress(&c)
+		c.Token = p.within(c.Token, inside.W)
+		w := c.Token.Width(p.token)
+		plate := rect{X: r.X, Y: r.Y + float64(i)*pitch, W: r.W, H: pitch - p.pad*0.6}
+		at, beside := pt(inside.X+w/2, math.Round(plate.Centre().Y)), inside.Inset(layout.Insets{Left: w + p.pad})
+		if isMirrored {
+			at.X, beside = inside.Right()-w/2, inside.Inset(layout.Insets{Right: w + 2})
 		}
-		plate := rect{X: r.X, Y: r.Y + float64(i)*col.pitch, W: r.W, H: col.pitch - p.pad*0.6}
-		middle := math.Round(plate.Centre().Y)
-		extra := max(0, c.Token.Width(p.token)-max(p.token, compactW))
-		at := pt(x+col.inwards*extra/2, middle)
-		if col.isStacked {
+		if isStacked {
 			at.Y = math.Round(plate.Y + lanePad + p.token/2)
 		}
-		if extra > 0 && col.inwards > 0 {
-			extra += tokenGap
-		} else if c.alarmed && col.inwards > 0 { // the label starts after the token's outline
-			extra = max(0, x+c.Token.Width(p.token)/2+tokenGap-col.words.X)
-		}
 		corners := way(at)
-		if aisle := pt(x, at.Y); col.inwards > 0 && s.total > 1 {
+		if aisle := pt(x, at.Y); !isMirrored && s.total > 1 {
 			corners = append([]point{aisle}, way(aisle)...)
+		}
+		beside.Y = at.Y
+		below := rect{X: inside.X, Y: at.Y + p.token/2 + 1, W: r.Right() - 1 - inside.X, H: pitch - p.token - p.pad - lanePad}
+		if !isMirrored && i < s.total-1 { // the track to the next token passes it
+			below = below.Inset(layout.Insets{Left: p.token/2 + p.pad})
 		}
 		p.putPlate(&c, plate, false, func() {
 			p.put(&c, s.place, at, corners...)
-			p.labelInColumn(&c, &col, at.Y, extra)
+			if isStacked {
+				p.labelBelow(&c, beside, below)
+			} else {
+				p.labelBeside(&c, beside, p.linesIn(pitch-p.pad))
+			}
 		})
-		p.noteOwner(&c, pt(plate.X, middle))
+		p.noteOwner(&c, pt(plate.X, math.Round(plate.Centre().Y)))
 	}
 }
 
-// labelInColumn writes the label of a card whose token is at the height y, and takes some px of the label's room.
-func (p *painter) labelInColumn(c *card, col *column, y, taken float64) {
-	beside := rect{X: col.words.X + max(0, col.inwards*taken), Y: y, W: col.words.W - taken}
-	centred := func(lines ...[]draw.Run) {
-		p.putLabel(c, layout.Around(beside.Centre(), beside.W, float64(len(lines))*p.lineH), lines)
+// labelBeside writes at most n lines of a card's label around the middle of r.
+func (p *painter) labelBeside(c *card, r rect, n int) {
+	lines := p.cardLines(c, r.W, n)
+	p.putLabel(c, layout.Around(r.Centre(), r.W, float64(len(lines))*p.lineH), lines)
+}
+
+// labelBelow writes a card's notes below its token, and its version beside the token if it fits there.
+func (p *painter) labelBelow(c *card, beside, below rect) {
+	rest := *c
+	if fits(beside.W, c.title()...) {
+		p.labelBeside(&card{Card: c.Card}, beside, 1)
+		rest.Name, rest.Version = "", ""
 	}
-	if !col.isStacked {
-		centred(p.cardLines(c, beside.W, p.linesIn(col.pitch-p.pad))...)
-		return
-	}
-	if title := c.title(); fits(beside.W, title...) {
-		centred(title)
-		c.Name, c.Version = "", ""
-	}
-	below := rect{X: col.words.X, Y: y + p.token/2 + 1, W: col.words.W, H: col.pitch - p.token - p.pad - lanePad}
-	p.putLabel(c, below, p.cardLines(c, below.W, p.linesIn(below.H)))
+	p.putLabel(c, below, p.cardLines(&rest, below.W, p.linesIn(below.H)))
 }

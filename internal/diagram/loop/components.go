@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
 // Applies reports whether a trace has components, and so needs this diagram.
@@ -59,7 +60,7 @@ func isExternal(rec *trace.Recorder, id trace.ComponentID) bool {
 }
 
 // label returns a component's name for display.
-func label(rec *trace.Recorder, id trace.ComponentID) string { return cardName(baseName(rec, id)) }
+func label(rec *trace.Recorder, id trace.ComponentID) string { return draw.Plain(baseName(rec, id)) }
 
 // Names returns the names that links use for r.Informers or r.Controllers: an object kind or a
 // controller's name, with a suffix such as "~2" if it repeats.

@@ -1,7 +1,9 @@
 package loop
 
 import (
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
@@ -10,18 +12,22 @@ type demand struct {
 	kinds      [MaxInformers]kindDemand // by row
 	queues     int
 	workqueues [MaxControllers]queueDemand
+	forIntro   bool
 	skipsQueue bool // it is not introduced yet, so the track runs straight
 	channel    bool
 	footer     bool    // some components are only counted
 	lags       bool    // a watch has a status or pending events
 	handlerEm  float64 // the width of the widest label of a handler
-	keyW       float64 // of the widest token of a key, px
+	twoLines   bool    // a token has its name on two lines
+
+	// The widest token of a key, name of a worker, and title of a workqueue, and the title of the overlap, px.
+	keyW, workerW, queueTitleW, bothW float64
 }
 
 // queueDemand describes the workqueue of one controller.
 type queueDemand struct {
-	keys, delayed int  // in the lane, and in the heap
-	isCrowded     bool // the lane has too many keys to name
+	keys, delayed int // in the lane, and in the heap
+	workers       int
 	holdsDirty    bool // a key is added while a worker holds it
 }
 
@@ -42,8 +48,9 @@ type listDemand struct {
 const (
 	maxCardLines = 4
 	maxLineEm    = 15
-	maxLabelled  = 8 // cards in one place
-	laneKeys     = 4
+	maxLabelled  = 8  // cards in one place
+	maxRows      = 16 // of workers
+	measuredKeys = 32 // of a controller, besides those that are drawn
 )
 
 func em(runs ...draw.Run) float64 { return min(draw.Width(runs, 1), maxLineEm) }
@@ -62,8 +69,8 @@ func (d *demand) include(f *frame) {
 		k.watched = f.drawsInformer(r)
 		k.external = r.external
 		k.handlers = max(k.handlers, len(r.handlers))
-		k.server.include(f, f.serverTokens(r), r.kind)
-		k.cache.include(f, f.cacheTokens(r), r.kind)
+		d.includeList(f, &k.server, f.serverTokens(r), r.kind)
+		d.includeList(f, &k.cache, f.cacheTokens(r), r.kind)
 		d.lags = d.lags || f.watchStatus(r) != "" || len(f.components[r.informer].pending) > 1
 		for j := range r.handlers {
 			if h := &r.handlers[j]; f.describesHandlers(r) {
@@ -72,22 +79,57 @@ func (d *demand) include(f *frame) {
 		}
 	}
 	for i := range f.controllers {
-		c := &f.controllers[i]
-		d.workqueues[i].include(c)
-		for _, k := range c.Keys[:min(len(c.Keys), maxLabelled)] {
-			d.keyW = max(d.keyW, min(f.nameW(c.id, k.ID), longNameW))
-		}
+		d.workqueues[i].include(&f.controllers[i])
+		d.includeNames(f, &f.controllers[i])
 	}
 }
 
+// includeNames makes room for the names in a controller's workqueue.
+func (d *demand) includeNames(f *frame, c *controller) {
+	keys := f.Analysis.Controllers[f.Analysis.ControllerOf(c.id)].Keys
+	for _, key := range keys[:min(len(keys), measuredKeys)] { // a key can come and go within a step
+		d.measure(f, &d.keyW, f.Analysis.Keys[key].Name)
+	}
+	for _, key := range c.Queue[:min(len(c.Queue), maxLabelled)] {
+		d.measure(f, &d.keyW, key)
+	}
+	for _, wait := range c.Heap[:min(len(c.Heap), heapKeys)] {
+		d.measure(f, &d.keyW, wait.Key)
+	}
+	if c.id == f.why.Controller {
+		d.measure(f, &d.keyW, f.why.Key)
+	}
+	for _, w := range c.workers() {
+		d.measure(f, &d.keyW, w.Key)
+		d.workerW = max(d.workerW, draw.TextWidth(f.name(w.Name), minText, true, false))
+	}
+	if len(f.controllers) > 1 {
+		d.queueTitleW = max(d.queueTitleW, draw.TextWidth(f.nameOf(c.id), minText, true, false))
+	}
+	d.bothW = draw.Width(f.partName(diagram.BothTitle), minText)
+}
+
+// measure raises widest to the width of a key's token.
+func (d *demand) measure(f *frame, widest *float64, key trace.ID) {
+	if key == 0 {
+		return
+	}
+	t := f.Legend().Token(f.rec.Text(key))
+	w, folded := t.Width(diagram.SmallToken), t.Width(diagram.TwoLineToken(minText))
+	if w-folded > diagram.SmallToken {
+		d.twoLines, w = true, folded
+	}
+	*widest = max(*widest, w)
+}
+
 func (d *queueDemand) include(c *controller) {
-	d.keys = max(d.keys, min(len(c.Queue), laneKeys))
-	d.isCrowded = d.isCrowded || len(c.Queue) > maxLabelled
+	d.keys = max(d.keys, min(len(c.Queue), maxLabelled+1))
+	d.workers = max(d.workers, min(len(c.workers()), maxRows))
 	d.delayed = max(d.delayed, min(len(c.Heap), heapKeys))
 	if c.usedHeap {
 		d.delayed = max(d.delayed, 1)
 	}
-	d.holdsDirty = d.holdsDirty || c.heldDirty || c.heldKeys() != nil
+	d.holdsDirty = d.holdsDirty || c.heldDirty || c.heldCount() > 0
 }
 
 // hasPartsOf reports whether the demand's layout has a place for every part of a frame with the same rows.
@@ -100,47 +142,68 @@ func (d *demand) hasPartsOf(f *frame) bool {
 	return len(f.controllers) <= d.queues && (d.channel || !f.hasChannel())
 }
 
-func (d *listDemand) include(f *frame, s tokenList, kind string) {
+func (d *demand) includeList(f *frame, list *listDemand, s tokenList, kind string) {
 	const sampled = 4
-	d.cards = max(d.cards, min(s.total, maxLabelled+1))
-	d.kindEm = em(draw.Regular(kind))
-	d.em = max(d.em, d.kindEm)
+	list.cards = max(list.cards, min(s.total, maxLabelled+1))
+	list.kindEm = draw.TextWidth(f.name(kind), 1, true, false)
+	list.em = max(list.em, em(draw.Regular(kind)))
 	for i := range min(s.total, maxLabelled) {
-		if w := f.nameW(s.component, s.key(i)); w <= longNameW {
-			d.tokenW = max(d.tokenW, w)
-		}
+		d.measure(f, &list.tokenW, s.key(i))
+	}
+	if s.pinned >= 0 {
+		d.measure(f, &list.tokenW, s.key(s.pinned))
 	}
 	for i := range min(s.total, sampled) {
 		c := s.card(i)
-		d.lines = max(d.lines, min(1+len(c.notes), maxCardLines))
-		if f.nameW(c.component, c.key) <= longNameW {
-			c.Name = ""
-		}
-		d.em = max(d.em, em(c.title()...))
+		list.lines = max(list.lines, min(1+len(c.notes), maxCardLines))
+		list.em = max(list.em, em(c.title()...))
 		for _, note := range c.notes[:min(len(c.notes), maxCardLines-1)] {
-			d.em = max(d.em, em(draw.Regular(fitField(note, maxLineEm*minText))))
+			list.em = max(list.em, em(draw.Regular(fitField(note, maxLineEm*minText))))
 		}
 	}
 }
 
 // need is the size of a part for package layout. Each level of detail adds a step to its height.
 type need struct {
-	widths            layout.Widths
-	least, step, full float64
+	widths  layout.Widths
+	lineH   float64
+	heights func(width float64) (least, full float64)
 }
 
 func (n need) Widths() layout.Widths { return n.widths }
 
-func (n need) Height(_ float64, level layout.Level) float64 {
+func (n need) Height(width float64, level layout.Level) float64 {
+	least, full := n.heights(width)
 	if level == layout.Cards {
-		return max(n.least, n.full)
+		return max(least, full)
 	}
-	return max(n.least, min(n.least+n.step*float64(level), n.full))
+	step := max(n.lineH, (full-least)/float64(layout.Cards))
+	return max(least, min(least+step*float64(level), full))
 }
 
-// sizedPart returns a part that is readable at the width floor, whole at the width whole, and has those heights.
-func (m *metrics) sizedPart(floor, whole, least, full float64) *layout.Node {
+// wrappingPart returns a part that is readable at the width floor, has all its labels at the width whole, and whose
+// heights depend on its width.
+func (m *metrics) wrappingPart(floor, whole float64, heights func(width float64) (least, full float64)) *layout.Node {
 	whole = max(floor, whole)
-	step := max(m.lineH, (full-least)/float64(layout.Cards))
-	return &layout.Node{Content: need{layout.Widths{Floor: floor, Whole: whole, Want: whole}, least, step, full}}
+	return &layout.Node{Content: need{layout.Widths{Floor: floor, Whole: whole, Want: whole}, m.lineH, heights}}
+}
+
+// sizedPart is like wrappingPart, with the same heights at every width.
+func (m *metrics) sizedPart(floor, whole, least, full float64) *layout.Node {
+	return m.wrappingPart(floor, whole, func(float64) (float64, float64) { return least, full })
+}
+
+// tokenRows returns how many rows n tokens of the width w need in a room, and how many of those rows are worth a
+// taller diagram. A crowd needs one row for a name and one for its dots.
+func (m *metrics) tokenRows(n int, w, room, gap float64) (least, all int) {
+	const mostForced = 3
+	abreast := max(1, int((room+gap)/(max(w, m.token)+gap)))
+	all = max(1, (n+abreast-1)/abreast)
+	if n > maxLabelled {
+		all = min(all, 2)
+	}
+	if w < longName {
+		return 1, all
+	}
+	return min(all, mostForced), all
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
@@ -52,8 +51,8 @@ func (f *frame) introResult() IntroResult {
 
 // introDemand is the same in every step, so that no box moves when a part is added.
 func (f *frame) introDemand() demand {
-	d := demand{queues: 1, lags: true, skipsQueue: f.view.Intro.NoQueue}
-	d.workqueues[0].holdsDirty = true
+	d := demand{forIntro: true, queues: 1, lags: true, skipsQueue: f.view.Intro.NoQueue}
+	d.keyW = introMetrics.introNameW()
 	for i, r := range f.rows {
 		if r.kind == f.view.Intro.Kind {
 			d.kinds[i] = kindDemand{shown: true, watched: true, server: listDemand{cards: IntroPods, lines: 2, em: 7.5}, cache: listDemand{cards: IntroPods, lines: 1, em: 10}}
@@ -61,6 +60,9 @@ func (f *frame) introDemand() demand {
 	}
 	return d
 }
+
+// introNameW returns the width of a token such as "web".
+func (m *metrics) introNameW() float64 { return m.token + 2*tokenGap }
 
 // paintCluster draws the API server as one list: the owner, and then its Pods.
 func (p sourcePainter) paintCluster() {
@@ -76,9 +78,9 @@ func (p sourcePainter) paintCluster() {
 	}
 	for _, r := range p.rows {
 		if r.kind == p.view.Intro.Kind {
-			p.paintObjects(r, p.podTokens(r), listDemand{cards: IntroPods - 1, lines: 2}, pods)
+			p.paintObjects(r, p.podTokens(r), listDemand{cards: IntroPods - 1, lines: 2, tokenW: p.introNameW()}, pods)
 		} else {
-			p.paintObjects(r, p.serverTokens(r), listDemand{cards: 1, lines: 1, em: em(grey(p.view.Intro.Wants)), tokenW: shortNameW}, owner)
+			p.paintObjects(r, p.serverTokens(r), listDemand{cards: 1, lines: 1, em: em(grey(p.view.Intro.Wants)), tokenW: p.introNameW()}, owner)
 		}
 	}
 	p.paintOwners()
@@ -112,44 +114,12 @@ func (p sourcePainter) podTokens(r *row) tokenList {
 
 // paintIntroCache draws the title and the tokens of the informer, whose track is at y.
 func (p sourcePainter) paintIntroCache(r *row, frame rect, y float64) {
-	room := between(frame.X+p.pad+2, frame.Y, p.readX-p.token/2, frame.Bottom())
+	room := between(frame.X+p.pad+2+p.cacheIndent(), frame.Y, p.readX-p.token/2, frame.Bottom())
 	p.title(room, line(draw.Bold(p.say("part.informer"))))
 	s := p.objectTokens(r, cachePlace, r.informer, withAbsent(r.cache.Store.Items, nil), p.cacheCard)
 	room = p.below(room.X-2, room.Right()+p.pad, y+p.pad, room.Bottom())
-	used, _ := p.paintTokens(s, room, false, func(at point) []point { return []point{pt(at.X, y)} })
+	used, _ := p.paintTokens(s, room, tokenGap, false, func(at point) []point { return []point{pt(at.X, y)} })
 	words := room.Inset(layout.Insets{Top: cmp.Or(used, p.token) + p.pad})
 	count := line(draw.Regular(p.sayIntro("state.cache", "n", draw.Number(s.total))))
 	p.As(countID(s.place), func() { p.write(words, draw.Start, count) })
-}
-
-// paintIntroWorker draws the title of the Reconcile box, and its one worker.
-func (p controllerPainter) paintIntroWorker(c *controller) {
-	p.title(p.reconcile.Inset(layout.Even(p.pad+2, 2)), line(draw.Bold(p.view.Intro.Title)))
-	var worker state.Worker
-	for _, w := range c.Workers {
-		worker.Key, worker.Busy = w.Key, w.Busy
-	}
-	room, result := p.workerRoom(), p.introResult().Worker
-	if worker.Busy && result == p.sayIntro("state.idle") { // it has the key, and has not read yet
-		result = ""
-	}
-	p.stop(placeOf(workerPlace, c.id), pt(room.Centre().X, p.workerY))
-	words, _ := p.paintWorker(c, worker, room)
-	p.write(words, draw.End, line(draw.Bold(result)))
-	p.write(p.writeRoom().Inset(layout.Insets{Left: p.pad}), draw.Start, line(draw.Bold(p.view.Intro.Write)))
-}
-
-// paintIntroRead draws the latest list of Pods at the end of the track of the reads.
-func (p controllerPainter) paintIntroRead(at point, words rect, anchor draw.Anchor) {
-	if p.view.Intro.NoInformer {
-		y := p.reconcile.Y - p.gutter*0.7
-		p.branch(pt(p.writeX, y), pt(at.X, y), at)
-		p.sign(pt((p.reconcile.X+at.X)/2, y), rightwards)
-	}
-	if e := p.shownRead(); isList(p.rec, e) {
-		p.paintReadResult(e, at, p.token)
-	} else {
-		p.Arrow(at.X, at.Y+2, downwards, draw.Neutral, p.token/5)
-	}
-	p.write(words, anchor, line(draw.Regular(p.introResult().Read)))
 }

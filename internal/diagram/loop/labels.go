@@ -2,6 +2,7 @@ package loop
 
 import (
 	"cmp"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
+	"github.com/informerscope/informerscope/internal/diagram"
 )
 
 // rv returns the resourceVersion of a stored object.
@@ -46,7 +48,7 @@ func (f *frame) objectNotes(r *row, it state.Item) (notes []string) {
 	for _, change := range f.rec.Diff(f.diffs[f.rv(it)].id).Changes {
 		path := strings.TrimPrefix(change.String(), "metadata.")
 		if i := slices.Index(fields, path+": "+change.New); i >= 0 {
-			notes, fields[i] = append(notes, clean(fields[i])), ""
+			notes, fields[i] = append(notes, draw.Plain(fields[i])), ""
 		} else if path != "generation" && path != "resourceVersion" && !strings.HasPrefix(path, "deletion") {
 			notes = append(notes, clean(path)+": "+f.changeText(change))
 		}
@@ -56,9 +58,9 @@ func (f *frame) objectNotes(r *row, it state.Item) (notes []string) {
 	unused := fields[:0]
 	for _, field := range fields {
 		if path, _, _ := strings.Cut(field, ": "); field != "" && f.Run.mentions(lastField(path)) {
-			notes = append(notes, clean(field))
+			notes = append(notes, draw.Plain(field))
 		} else if field != "" {
-			unused = append(unused, clean(field))
+			unused = append(unused, draw.Plain(field))
 		}
 	}
 	if showsGeneration := owners == nil && !f.Detail.NoGeneration && !r.external; showsGeneration && meta.Generation != 0 {
@@ -83,11 +85,23 @@ func (f *frame) objectVersion(r *row, it state.Item) string {
 
 // ownerNotes describes an owner reference. Most owners are controllers, so only the others say what they are.
 func (f *frame) ownerNotes(name string, isController bool) []string {
-	notes := []string{f.say("owner", "name", clean(name))}
+	notes := []string{f.say("owner", "name", f.ownerName(name))}
 	if !isController {
 		notes = append(notes, f.say("owner.plain"))
 	}
 	return notes
+}
+
+// ownerName returns an owner's name as its token has it.
+func (f *frame) ownerName(name string) string {
+	if len(name) <= diagram.LongestName {
+		return f.name(name)
+	}
+	keys := f.Legend().Keys()
+	if i := slices.IndexFunc(keys, func(key string) bool { return path.Base(key) == name }); i >= 0 {
+		return f.Legend().Label(keys[i])
+	}
+	return f.name(name)
 }
 
 // maxShownValue is the length in bytes of the longest recorded value that a card shows.
@@ -247,7 +261,7 @@ func (m *Moment) describeWrite(l language, id analysis.WriteID) (call, outcome s
 	}
 	rec, w := m.System.Recorder(), &m.Analysis.Writes[id]
 	sent := rec.Event(uint64(w.Sent))
-	call = method(rec, &sent) + "(" + keyName(rec, w.Object) + ")"
+	call = method(rec, &sent) + "(" + m.label(w.Object) + ")"
 	switch effect = m.effect(id); {
 	case effect == analysis.InFlight:
 		outcome = l.say("write.inFlight")
@@ -278,7 +292,7 @@ func (m *Moment) reconcileOf(controller trace.ComponentID, key trace.ID) *analys
 // activity says what a busy worker read last, or that its read is blocked.
 func (f *frame) activity(c *controller, key trace.ID) (note string, blocked bool) {
 	e := f.actions[uint64(f.reconcileOf(c.id, key).Start)]
-	kind := label(f.rec, f.rec.ComponentOf(e.Part))
+	kind := f.nameOf(f.rec.ComponentOf(e.Part))
 	switch {
 	case e.Op == trace.CacheWait && e.A == 0:
 		return f.say("blocked", "kind", kind), true
@@ -302,7 +316,7 @@ func (f *frame) throttled(c *controller) string {
 	var longest int64
 	for _, w := range c.Workers {
 		if e := f.actions[uint64(f.reconcileOf(c.id, w.Key).Start)]; w.Busy && isThrottled(f.rec, &e) {
-			workers, longest = append(workers, clean(w.Name)), max(longest, e.At+e.A-f.Now)
+			workers, longest = append(workers, f.name(w.Name)), max(longest, e.At+e.A-f.Now)
 		}
 	}
 	switch len(workers) {

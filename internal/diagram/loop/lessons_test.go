@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/story/timeline"
@@ -45,28 +46,33 @@ func boxAround(t *testing.T, shapes []draw.Shape, label string) (box draw.Shape)
 func TestTheFirstLessonHasTheBoxesOfStartHere(t *testing.T) {
 	line := lesson(t, "control-loop")
 	const explainsHandler = 3 // the step
-	unexplained := regexp.MustCompile(`FIFO|predicate|processing|delayed|generation|handler|For\(`)
+	unexplained := regexp.MustCompile(`FIFO|predicate|delayed|generation|handler|For\(`)
 	for n := 1; n <= line.Last(); n++ {
 		for _, lang := range []string{"en", "zh"} {
 			for _, layout := range layouts {
 				d := loop.Build(line.Loop(n, 0), loop.View{Layout: layout, Lang: lang})
 				box := func(part string) draw.Shape { return boxAround(t, d.Shapes, text.In(lang, "start.part."+part)) }
-				server, informer, queue, reconcile := boxAround(t, d.Shapes, "API server"), box("informer"), box("queue"), box("reconcile")
+				server, informer, queue := boxAround(t, d.Shapes, "API server"), box("informer"), box("queue")
+				reconcile := d.Shapes[slices.IndexFunc(d.Shapes, func(s draw.Shape) bool { return s.Part == diagram.BentBoxMark })]
+				around, block := diagram.Bounds(&reconcile), d.Parts[pipeline.WorkersPart]
+				reconcile.X, reconcile.Y, reconcile.W, reconcile.H = block.X, block.Y, block.W, block.H
 				serverFirst := server.X+server.W < informer.X
 				queueNext := informer.X+informer.W <= queue.X && informer.Y == queue.Y
-				reconcileLast := queue.Y+queue.H <= reconcile.Y && reconcile.X == informer.X
+				reconcileLast := informer.Y+informer.H <= reconcile.Y && reconcile.X == informer.X
 				if layout == scene.Phone { // the track runs downwards
 					queueNext = informer.Y+informer.H <= queue.Y
 					reconcileLast = reconcile.X+reconcile.W <= queue.X && reconcile.Y == queue.Y
 					serverFirst = server.Y+server.H < informer.Y
 				}
+				reconcileLast = reconcileLast && around.Right() > queue.X+queue.W && around.Bottom() > queue.Y+queue.H
+				belowQueue := (around.Right() - block.Right()) * (around.Bottom() - queue.Y - queue.H)
 				if !serverFirst || !queueNext || !reconcileLast {
 					t.Errorf("step %d, layout %d: the boxes are at %v, %v, %v and %v", n, layout, server, informer, queue, reconcile)
 				}
 				if got := []draw.Ink{informer.Stroke, queue.Stroke, reconcile.Stroke}; d.Tone != draw.Err && !slices.Equal(got, []draw.Ink{draw.OK, draw.Dirty, draw.Proc}) {
 					t.Errorf("step %d, layout %d: the colours are %v", n, layout, got)
 				}
-				if filled := (server.W*server.H + informer.W*informer.H + queue.W*queue.H + reconcile.W*reconcile.H) / (d.W * d.H); filled < .72 {
+				if filled := (server.W*server.H + informer.W*informer.H + queue.W*queue.H + reconcile.W*reconcile.H + belowQueue) / (d.W * d.H); filled < .72 {
 					t.Errorf("step %d, layout %d: the boxes fill %.0f%% of the diagram", n, layout, filled*100)
 				}
 				if word := unexplained.FindString(words(d.Shapes, "")); word != "" && (word != "handler" || n < explainsHandler) {

@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/diagram/workqueue"
 	"github.com/informerscope/informerscope/internal/story/timeline"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -63,8 +64,9 @@ func TestADelayedKeyAndADirtyKeyHaveTheirOwnPlaces(t *testing.T) {
 			shapes := loop.Build(lesson(t, id).Loop(step, 0), v).Shapes
 			return strings.Join(motiontest.KeysIn(shapes, zones(shapes, zone)...), " ")
 		}
-		if keysIn("conflict", 2, diagram.DirtyZone) != "web" || keysIn("conflict", 2, diagram.HeapZone) != "" {
-			t.Errorf("layout %d: a key that was added during its reconcile is not only in the dirty set", v.Layout)
+		isInBoth := keysIn("conflict", 2, workqueue.LegZone) == "web" && keysIn("conflict", 2, diagram.ProcessingZone) == "web"
+		if !isInBoth || keysIn("conflict", 2, diagram.HeapZone) != "" {
+			t.Errorf("layout %d: a key that was added during its reconcile is not only in the overlap", v.Layout)
 		}
 		if keysIn("results-and-retries", 4, diagram.DirtyZone) != "" || keysIn("results-and-retries", 4, diagram.HeapZone) != "web" {
 			t.Errorf("layout %d: a key in backoff is not only in the heap", v.Layout)

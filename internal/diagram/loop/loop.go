@@ -128,19 +128,20 @@ func (l language) shared(key string, n int) string {
 	return text.In(string(l), "diagram."+key, "n", draw.Number(n))
 }
 
-// maxName limits the characters of a name from the trace, so that fitting it takes constant time.
-const maxName = 64
+// maxText limits the characters of a message or a value from the trace. Names have labels instead.
+const maxText = 64
 
 // clean makes text from the trace short and safe to put in a message.
 func clean(s string) string {
-	if r := []rune(s); len(r) > maxName {
-		s = string(r[:maxName/2]) + "…" + string(r[len(r)-maxName/2:])
+	if r := []rune(s); len(r) > maxText {
+		s = string(r[:maxText/2]) + "…" + string(r[len(r)-maxText/2:])
 	}
 	return draw.Plain(s)
 }
 
+// keyName returns the whole key, as tables and a step's subject spell it.
 func keyName(rec *trace.Recorder, key trace.ID) string {
-	return clean(strings.TrimPrefix(rec.Text(key), "default/"))
+	return draw.Plain(strings.TrimPrefix(rec.Text(key), "default/"))
 }
 
 func version(rv int64) string { return "@" + draw.Tail(rv) }

@@ -65,6 +65,17 @@ func words(shapes []draw.Shape, prefix string) string {
 	return strings.Join(all, " | ")
 }
 
+// labelOf returns the name on the token whose body is the first shape. A name can have two lines.
+func labelOf(shapes []draw.Shape) (label string) {
+	for _, s := range shapes[1:] {
+		if s.Kind != draw.Words || s.Key != shapes[0].Key {
+			break
+		}
+		label += s.Runs[0].Text
+	}
+	return label
+}
+
 // tokenNames returns the texts on the tokens whose ID has the prefix.
 func tokenNames(shapes []draw.Shape, prefix string) string {
 	var all []string
@@ -129,15 +140,12 @@ run until synced
 	for _, layout := range layouts {
 		shapes := loop.Build(line.Loop(line.Last(), 0), loop.View{Layout: layout, Lang: "en"}).Shapes
 		owners := map[string]string{} // by the name as it is drawn
-		for _, s := range shapes {
+		for i, s := range shapes {
 			at := strings.Index(s.ID, "shard")
-			if s.Kind != draw.Words || at < 0 || !s.Runs[0].Bold {
+			if !diagram.IsBody(&s) || at < 0 {
 				continue
 			}
-			drawn, _, _ := strings.Cut(words(shapes, s.ID), "@")
-			if s.Key != "" { // a token's tag
-				drawn = s.Runs[0].Text
-			}
+			drawn := labelOf(shapes[i:])
 			if owner := owners[drawn]; owner != "" && owner != s.ID[at:] {
 				t.Errorf("layout %d: %q stands for %s and %s", layout, drawn, owner, s.ID[at:])
 			}

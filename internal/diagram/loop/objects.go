@@ -8,7 +8,6 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
-	"github.com/informerscope/informerscope/internal/diagram/flow"
 )
 
 // maxAbsent limits the cards that stand for missing or deleted objects of one kind.
@@ -108,8 +107,8 @@ func (f *frame) pin(r *row, holder trace.ComponentID, items []state.Item) int {
 }
 
 // objectCard returns what the API server and the cache both say about an object.
-func (f *frame) objectCard(r *row, s *state.State, it state.Item) card {
-	c := card{Card: flow.Card{Name: cardName(s.Name(it.Key))}}
+func (f *frame) objectCard(r *row, it state.Item) card {
+	var c card
 	if it.Object == 0 {
 		c.Token.Hollow = true
 		return c
@@ -118,11 +117,14 @@ func (f *frame) objectCard(r *row, s *state.State, it state.Item) card {
 		c.Version = version(rv)
 	}
 	c.notes = f.objectNotes(r, it)
+	if namespace, _, ok := strings.Cut(keyName(f.rec, it.Key), "/"); ok && !strings.Contains(f.label(it.Key), "/") {
+		c.notes = append(c.notes, "namespace: "+f.name(namespace))
+	}
 	return c
 }
 
 func (f *frame) serverCard(r *row, it state.Item) card {
-	c := f.objectCard(r, r.server, it)
+	c := f.objectCard(r, it)
 	if name := keyName(f.rec, it.Key); f.aboutObject(r.kind, name) {
 		c.subject = part{objectPart, r.kind, name}
 	}
@@ -146,7 +148,7 @@ func (f *frame) serverCard(r *row, it state.Item) card {
 }
 
 func (f *frame) cacheCard(r *row, it state.Item) card {
-	c := f.objectCard(r, r.cache, it)
+	c := f.objectCard(r, it)
 	switch {
 	case it.Object == 0 && f.hasSelector(r):
 		c.notes = []string{f.say("uncached")}

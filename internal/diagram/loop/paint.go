@@ -34,7 +34,7 @@ type painter struct {
 	owned    []ownedCard
 	emphases []Emphasis
 
-	labelBounds []rect // see labels
+	railFrom float64 // the x from which no cached object lies on the track of the informer that is being painted
 }
 
 func paint(f *frame, at *places) *painter { return new(painter).repaint(f, at) }
@@ -86,7 +86,7 @@ func (p *painter) paintParts() {
 		p.paintHotLoop()
 	}
 	if omitted := p.omitted(); omitted != "" && p.footer {
-		p.Fitted(p.w, p.h, minText, p.w, draw.End, draw.Text2, draw.Regular(omitted))
+		p.Words(p.w, p.h, minText, draw.End, draw.Text2, draw.Regular(omitted))
 	}
 	p.paintBadges()
 }
@@ -134,14 +134,31 @@ func grey(text string) draw.Run { return draw.Inked(text, draw.Text2) }
 // linesIn returns how many lines of text fit in a height.
 func (m *metrics) linesIn(h float64) int { return max(0, int((h+1)/m.lineH)) }
 
-// write sets lines from the top of r. It leaves out those that r has no height for.
+// write sets lines from the top of r. It leaves out the lines and the runs that r has no room for.
 func (p *painter) write(r rect, anchor draw.Anchor, lines ...[]draw.Run) {
 	x := r.X + r.W*float64(anchor)/2
 	for i, runs := range lines[:min(len(lines), p.linesIn(r.H))] {
-		if r.W >= p.size && len(runs) > 0 {
-			p.Fitted(x, r.Y+(float64(i)+0.5)*p.lineH+p.size*0.32, shrunk(runs, p.size, r.W), r.W+0.01, anchor, draw.Text, runs...)
+		if runs = wholeRuns(runs, r.W); len(runs) > 0 {
+			p.Words(x, r.Y+(float64(i)+0.5)*p.lineH+p.size*0.32, shrunk(runs, p.size, r.W), anchor, draw.Text, runs...)
 		}
 	}
+}
+
+// wholeRuns returns the first runs of a text that fit in a width at the smallest size.
+func wholeRuns(runs []draw.Run, width float64) []draw.Run {
+	for len(runs) > 0 && !fits(width+0.01, runs...) {
+		runs = runs[:len(runs)-1]
+	}
+	return runs
+}
+
+// broken returns a text in as many lines as it needs in a width.
+func broken(run draw.Run, width float64) (lines [][]draw.Run) {
+	for _, piece := range draw.WrapName(run, minText, width) {
+		run.Text = strings.TrimSpace(piece)
+		lines = append(lines, line(run))
+	}
+	return lines
 }
 
 // shrunk returns the largest size, up to most, at which a text fits in a width. It is at least minText.
@@ -165,11 +182,12 @@ func (m *metrics) below(left, right, y, bottom float64) rect {
 // title writes the name of a box at the top of r, and the first of some notes that fits at its right.
 func (p *painter) title(r rect, name []draw.Run, notes ...string) {
 	y := r.Y + p.titleH/2 + p.titleSize*0.33
+	name = name[:max(1, len(wholeRuns(name, r.W)))]
 	rest := shrunk(name, p.size, r.W)
 	for i := 1; i < len(name); i++ {
 		name[i].Size = rest
 	}
-	written := p.Fitted(r.X, y, shrunk(name[:1], p.titleSize, r.W-draw.Width(name[1:], rest)), r.W+0.01, draw.Start, draw.Text, name...)
+	written := p.Words(r.X, y, shrunk(name[:1], p.titleSize, r.W-draw.Width(name[1:], rest)), draw.Start, draw.Text, name...)
 	free := r.W - draw.Width(written.Runs, written.Size)
 	for _, note := range notes {
 		if note != "" && draw.TextWidth(note, minText, false, false) <= free {

@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 )
 
-// palette gives the objects of a run their colours and tags. Up to eight objects get a colour each. More
+// palette gives the objects of a run their colours and labels. Up to eight objects get a colour each. More
 // objects of several kinds are coloured by kind, so that a child never has its owner's colour.
 type palette struct {
 	legend *diagram.Legend
@@ -17,10 +17,9 @@ type palette struct {
 	inks   map[string]draw.Ink // by kind; nil unless the objects are coloured by kind
 
 	components map[trace.ComponentID]string // the kind of each
-	widths     map[trace.ID]float64         // see nameW
 }
 
-// Legend returns the colours and tags of the moment's run. Its keys are those of TokenKey.
+// Legend returns the colours and labels of the moment's run. Its keys are those of TokenKey.
 func (m Moment) Legend() *diagram.Legend { return m.palette().legend }
 
 // TokenKey returns the name of a component's object or key in the legend. That is the key itself, or "Kind/key"
@@ -45,7 +44,6 @@ func (p *palette) read(rec *trace.Recorder) {
 	const mostKeys = 128
 	p.kinds = map[string]string{}
 	p.components = map[trace.ComponentID]string{}
-	p.widths = map[trace.ID]float64{}
 	var keys []string
 	first := max(1, rec.Oldest())
 	last := min(rec.Len(), first+diagram.ScannedEvents-1)
@@ -135,7 +133,7 @@ func findKind(rec *trace.Recorder, id trace.ComponentID) string {
 	return baseName(rec, id)
 }
 
-// dot returns the token of a component's object or key, without the cost of a tag.
+// dot returns the token of a component's object or key, without the cost of a label.
 func (f *frame) dot(component trace.ComponentID, key trace.ID) diagram.Token {
 	name := f.TokenKey(component, f.rec.Text(key))
 	isKey := f.rec.Components()[component].Kind == trace.ControllerComponent

@@ -24,7 +24,7 @@ func (f *frame) describesHandlers(r *row) bool {
 
 // paintHandlers draws the ways from an informer to the queues.
 func (p sourcePainter) paintHandlers(r *row, informer rect) {
-	area := between(p.readX+max(p.token, compactW)/2-1, informer.Y, informer.Right(), informer.Bottom())
+	area := between(p.readX+p.token/2+1, informer.Y, informer.Right(), informer.Bottom())
 	y, isSubject := p.railY(informer), p.about(handlerPart, r.kind)
 	p.emphasise(isSubject, part{handlerPart, r.kind, ""}, func() {
 		if len(r.handlers) == 0 && isSubject { // the missing handler is the point of the step
@@ -67,9 +67,9 @@ func (p sourcePainter) paintHandler(r *row, h *handler, area rect, fromY float64
 	station := pt(math.Round(area.Centre().X), y)
 	waiting := station
 	hasGate := len(h.Predicates) > 0 || h.call.FilteredBy != 0
-	width := area.W - 2*(lanePad+2) // of a token
+	width := area.W - 2*(lanePad+4) // of a token
 	if hasGate {
-		width = max(compactW, (area.W-tokenGap)/2)
+		width = (area.W - tokenGap) / 2
 	}
 	width = max(p.token, min(width, p.kinds[slices.Index(p.rows, r)].cache.tokenW))
 	if hasGate {
@@ -99,7 +99,15 @@ func (p sourcePainter) paintHandler(r *row, h *handler, area rect, fromY float64
 	} else if h.isUnmapped() {
 		p.barrier(pt(station.X+width/2+7, y), draw.Err)
 	}
-	p.paintNotes(r, h, waiting, station, width)
+	left := area.X - p.token // a wide token reaches to the left, along the free part of the track
+	if y == fromY {
+		left = p.railFrom
+	}
+	if p.asked { // for a badge
+		left += p.token
+	}
+	badge := pt(p.paintNotes(r, h, waiting.X, station, between(left, y, area.Right()-lanePad, y))-p.token/2, y)
+	badge.X = min(badge.X, waiting.X-(width+p.token)/2)
 	title := p.handlerTitle(r, h, area.W-p.pad)
 	if h.call.FilteredBy != 0 && lines != nil && p.linesIn(words.H) == 0 {
 		title = lines[0]
@@ -115,7 +123,7 @@ func (p sourcePainter) paintHandler(r *row, h *handler, area rect, fromY float64
 	p.write(p.above(area.X, area.Right(), y), draw.Middle, title)
 	p.write(words, draw.Middle, lines...)
 	exit := pt(area.Right()+p.pad, y)
-	p.legs = append(p.legs, leg{op: trace.NoteTake, listener: h.Listener, badge: pt(waiting.X-(width+p.token)/2, y)},
+	p.legs = append(p.legs, leg{op: trace.NoteTake, listener: h.Listener, badge: badge},
 		leg{op: trace.Enqueue, component: h.To, listener: h.Listener, badge: exit}, leg{op: trace.HandlerMap, listener: h.Listener, badge: exit})
 }
 
@@ -135,9 +143,10 @@ func (p sourcePainter) paintGate(at point, closed bool) {
 }
 
 // paintNotes draws the notification that a handler has, and the next one. An event that ended here in this
-// step leaves its outline.
-func (p sourcePainter) paintNotes(r *row, h *handler, waiting, station point, width float64) {
+// step leaves its outline. It returns the left edge of the tokens.
+func (p sourcePainter) paintNotes(r *row, h *handler, waitingX float64, station point, room rect) (left float64) {
 	var taken []point
+	waiting := pt(waitingX, station.Y)
 	put := func(note state.Note, passed bool, look diagram.Token) {
 		place, at := gatePlace, waiting
 		if passed {
@@ -151,11 +160,28 @@ func (p sourcePainter) paintNotes(r *row, h *handler, waiting, station point, wi
 		c.ID = "note:" + placeOf(place, h.Listener) + ":" + p.rec.Text(note.Key)
 		c.Token = look
 		c.Token.Crossed = note.Kind == trace.NoteDelete && look.Count < 2
-		p.dress(&c, width)
+		p.dress(&c)
+		right := room.Right()
+		if at != station { // it stays before the gate
+			right = min(right, (waiting.X+station.X)/2-tokenGap)
+		}
+		if room.X > right-p.token {
+			right = at.X + p.token/2
+		}
+		c.Token = p.within(c.Token, right-room.X)
+		w := c.Token.Width(p.token)
+		at.X = max(min(at.X, right-w/2), min(room.X, right-w)+w/2)
+		room.W = at.X - w/2 - tokenGap - room.X
 		p.put(&c, placeOf(place, h.Listener), at)
 	}
 	if h.listener.Busy {
 		put(h.listener.Hand, p.callOf(h.Listener, p.To).FilteredBy == 0, diagram.Token{})
+	}
+	// The tokens are put from right to left. Without a gate, an outline must not take a notification's place.
+	hasTrace := h.call.Enqueued == 0 || p.describesHandlers(r)
+	isFree := taken == nil && (waiting != station || len(h.listener.Pending) == 0)
+	if hasTrace && isFree && h.call.FilteredBy == 0 {
+		put(state.Note{Key: h.call.Object}, true, diagram.Token{Hollow: true})
 	}
 	if pending := h.listener.Pending; len(pending) > 0 {
 		var look diagram.Token
@@ -164,9 +190,10 @@ func (p sourcePainter) paintNotes(r *row, h *handler, waiting, station point, wi
 		}
 		put(pending[0], false, look)
 	}
-	if h.call.Enqueued == 0 || p.describesHandlers(r) {
-		put(state.Note{Key: h.call.Object}, h.call.FilteredBy == 0, diagram.Token{Hollow: true})
+	if hasTrace && h.call.FilteredBy != 0 {
+		put(state.Note{Key: h.call.Object}, false, diagram.Token{Hollow: true})
 	}
+	return room.Right() + tokenGap
 }
 
 // callOf returns the last call of a listener that has started at the event seq, or an empty one.

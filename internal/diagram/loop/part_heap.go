@@ -1,6 +1,8 @@
 package loop
 
 import (
+	"slices"
+
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -30,98 +32,77 @@ func (f *frame) delayedTokens(c *controller) tokenList {
 	})
 }
 
-// paintHeap draws the delay heap on its own track from the workers to the gate.
+// paintHeap draws the delay heap on its track from the workers to the gate.
 func (p controllerPainter) paintHeap(c *controller, q *queuePlaces) {
 	s, y := p.delayedTokens(c), q.heapY
-	p.branch(pt(p.getX-p.token, p.workerY), pt(p.getX, p.workerY), pt(p.getX, y), pt(p.addX, y), pt(p.addX, q.gate.Y), q.gate)
-	diagram.PaintHeapBox(&p.stations, q.heap)
-	p.stop(s.place, pt(q.heap.Centre().X, y))
-	p.legs = append(p.legs, leg{op: trace.HeapAdd, component: c.id, badge: pt(p.addX, y)})
+	p.branch(pt(p.returnX, y), pt(q.Heap.Right(), y))
+	p.tracks.LayOneWay(append([]point{pt(q.Heap.Right(), y)}, q.FromHeap(y)...)...)
+	diagram.PaintHeapBox(&p.stations, q.Heap)
+	p.stop(s.place, pt(q.Heap.Centre().X, y))
+	p.legs = append(p.legs, leg{op: trace.HeapAdd, component: c.id, badge: pt(q.Junction().X, y)})
 
-	room := between(q.words.X, y-p.token/2, q.words.Right(), q.heap.Bottom())
-	words := room.Inset(layout.Insets{Top: p.token + flow.RingGap})
+	room := between(q.Heap.X+lanePad, y-p.heapRowH()/2, q.Heap.Right()-lanePad, q.Heap.Bottom())
 	var summary [][]draw.Run
-	if s.total > 0 && !p.paintListedKeys(s, room) && !p.paintTimedKeys(s, room) {
-		room.H = p.token
+	first := len(p.flow.Items)
+	if s.total > 0 && !p.paintTimedKeys(s, room) {
 		crowd := s
 		crowd.card = func(i int) card {
 			c := s.card(i)
 			c.Delayed = s.total == 1 // rings would touch each other
 			return c
 		}
-		_, per := p.paintTokens(crowd, room, false, nil)
-		p.labelKeys(s, words, per)
+		p.paintTokens(crowd, room.Inset(layout.Even(flow.RingGap, flow.RingGap)), tokenGap, false, nil)
 		summary = p.keyCount(s.total)
-		if note := s.card(max(s.pinned, 0)).notes[0]; p.linesIn(words.H) == 0 && s.total <= maxLabelled {
+		if note := s.card(max(s.pinned, 0)).notes[0]; s.total <= maxLabelled {
 			summary = [][]draw.Run{line(grey(note)), line(grey(lastWords(note)))}
 		}
 	}
-	heading := rect{X: room.X, Y: q.heap.Y + 1, W: room.W, H: p.lineH}
-	if p.vertical { // the track at its right is further away
-		heading.W += 4
+	for i := first; i < len(p.flow.Items); i++ {
+		it := &p.flow.Items[i]
+		it.Siding = []point{pt(it.At.X, y)}
 	}
+	heading := rect{X: q.Heap.X + 7, Y: q.Heap.Y + 1, W: q.Heap.W - 11, H: p.lineH}
 	p.paintHeading(heading, s.place, summary, p.partName(diagram.HeapTitle), p.partName("diagram.heap.short"))
 }
 
-// heapRows returns how many rows of keys with their times fit in some room.
-func (m *metrics) heapRows(room rect) int { return int((room.H + flow.RingGap + 1) / m.heapRowH()) }
-
-// paintListedKeys draws each key beside its time, if a tree has no room for the names or the times and a list has.
-func (p controllerPainter) paintListedKeys(s tokenList, room rect) bool {
-	pitch, leaves := p.token+2, 1<<diagram.HeapLevel(s.total-1)
-	suitsTree := s.total == 1 || float64(leaves)*(p.keyW+flow.RingGap) <= room.W
-	if suitsTree && p.heapRows(room) > 0 || s.total > heapKeys || float64(s.total)*pitch > room.H {
+// paintTimedKeys draws each key beside its time, as a tree or else in rows. It returns false if neither fits.
+func (p controllerPainter) paintTimedKeys(s tokenList, room rect) bool {
+	if s.total > heapKeys {
 		return false
 	}
-	for i := range s.total {
-		if !fits(room.W-compactW, grey(lastWords(s.card(i).notes[0]))) {
+	rows, depth := int((room.H+1)/p.heapRowH()), diagram.HeapLevel(s.total-1)
+	cards, times, widths := make([]card, s.total), make([][]draw.Run, s.total), make([]float64, s.total)
+	for i := range cards {
+		cards[i] = s.card(i)
+		p.dress(&cards[i])
+		ringW := cards[i].Token.Width(p.token) + 2*flow.RingGap + 2
+		if times[i] = line(grey(lastWords(cards[i].notes[0]))); s.total == 1 {
+			times[i] = firstFitting(room.W-ringW, line(grey(cards[i].notes[0])), times[i])
+		}
+		widths[i] = ringW + draw.Width(times[i], minText)
+	}
+	isTree := s.total > 1 && depth < rows && slices.Max(widths)*float64(int(1)<<depth) <= room.W
+	seats, lines := make([]point, s.total), diagram.Rows{W: room.W, Gap: p.pad}
+	for i, w := range widths {
+		seats[i], _ = diagram.HeapSlot(pt(room.Centre().X, room.Y+p.heapRowH()/2), room.W, p.heapRowH(), i)
+		if seats[i].X -= w / 2; isTree {
+			continue
+		}
+		if !lines.Fits(w, rows) {
 			return false
 		}
+		row, offset := lines.Add(w)
+		seats[i] = pt(room.X+offset, room.Y+(float64(row)+0.5)*p.heapRowH())
 	}
-	for i := range s.total {
-		c := s.card(i)
-		c.Delayed = s.total == 1 // rings would touch each other
-		time := line(grey(lastWords(c.notes[0])))
-		p.dress(&c, room.W-draw.Width(time, minText))
-		width := c.Token.Width(p.token)
-		at := pt(room.X+width/2, room.Y+p.token/2+float64(i)*pitch)
-		p.put(&c, s.place, at)
-		p.As(c.ID, func() { p.write(between(room.X+width, at.Y-p.lineH/2, room.Right(), room.Bottom()), draw.End, time) })
-	}
-	return true
-}
-
-// paintTimedKeys draws each key above its time, as a tree or else in a row. It returns false if neither fits.
-func (p controllerPainter) paintTimedKeys(s tokenList, room rect) bool {
-	const narrowest = 42 // px for a time
-	rows, depth := p.heapRows(room), diagram.HeapLevel(s.total-1)
-	isTree := depth < rows
-	slot := func(i int) (point, float64) {
-		if isTree {
-			return diagram.HeapSlot(pt(room.Centre().X, room.Y+p.token/2), room.W, p.heapRowH(), i)
-		}
-		width := room.W / float64(s.total)
-		return pt(room.X+(float64(i)+0.5)*width, room.Y+p.token/2), width
-	}
-	if _, width := slot(s.total - 1); s.total > heapKeys || rows == 0 || width < narrowest {
-		return false
-	}
-	for i := range s.total {
-		c := s.card(i)
-		at, width := slot(i)
+	for i := range cards {
+		c, w := &cards[i], cards[i].Token.Width(p.token)
+		words := between(seats[i].X+w+2*flow.RingGap+2, seats[i].Y-p.lineH/2, seats[i].X+widths[i], room.Bottom())
+		seats[i].X += flow.RingGap + w/2
 		if isTree && i > 0 {
-			parent, _ := slot((i - 1) / 2)
-			parent.Y += p.token/2 + flow.RingGap + p.lineH // below its time
-			diagram.PaintHeapEdge(&p.stations, at, parent)
+			diagram.PaintHeapEdge(&p.stations, seats[i], seats[(i-1)/2])
 		}
-		p.dress(&c, width-2*flow.RingGap)
-		p.put(&c, s.place, at)
-		time := line(grey(lastWords(c.notes[0])))
-		if s.total == 1 {
-			time = firstFitting(width, line(grey(c.notes[0])), time)
-		}
-		below := rect{X: at.X - width/2, Y: at.Y + p.token/2 + flow.RingGap, W: width, H: p.lineH}
-		p.As(c.ID, func() { p.write(below, draw.Middle, time) })
+		p.put(c, s.place, seats[i])
+		p.putLabel(c, words, times[i:i+1])
 	}
 	return true
 }

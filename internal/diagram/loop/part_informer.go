@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
@@ -22,8 +23,9 @@ func (f *frame) drawsInformer(r *row) bool {
 func (p sourcePainter) paintInformer(r *row, i int) {
 	frame, s := p.lanes[i].informer, p.cacheTokens(r)
 	y, isSubject := p.railY(frame), p.about(cachePart, r.kind)
-	room := between(frame.X+p.pad, frame.Y, p.readX-p.token/2, frame.Bottom()-1)
+	room := between(frame.X+p.pad+p.cacheIndent(), frame.Y, p.readX-p.token/2, frame.Bottom()-1)
 	p.stop(s.place, pt(room.X+p.gutter/2, y))
+	p.railFrom = room.X
 	if p.view.Intro.NoInformer {
 		return
 	}
@@ -46,7 +48,13 @@ func (p sourcePainter) paintInformer(r *row, i int) {
 			title.W += p.token/2 + 2
 		}
 		p.paintInformerTitle(r, p.informerTitle(r, status, title.W), title, frame)
+		first := len(p.Out)
 		p.paintCache(s, p.kinds[i].cache, room, y)
+		for j := first; j < len(p.Out); j++ {
+			if bounds := diagram.Bounds(&p.Out[j]); p.Out[j].Key != "" && bounds.Y < y+p.token/2 {
+				p.railFrom = max(p.railFrom, bounds.Right()+tokenGap)
+			}
+		}
 	})
 }
 
@@ -76,9 +84,6 @@ func (p sourcePainter) paintCache(s tokenList, d listDemand, room rect, y float6
 		row = min(row, 2)
 	}
 	x := math.Round(room.X + p.pad*0.8 + p.token/2)
-	if row > 0 && s.total == 1 && d.tokenW-2*tokenGap > max(shortNameW, p.columnOf(1, d, under, x).tokenW) {
-		column = 0 // only a row has room for the name
-	}
 	switch {
 	case s.total == 0:
 	case column > 0 && column >= min(row, 3):
@@ -87,7 +92,7 @@ func (p sourcePainter) paintCache(s tokenList, d listDemand, room rect, y float6
 		p.paintRow(s, d, under, up)
 	case row > 0:
 		p.paintRow(s, d, on, up)
-	case under.H >= 2*p.gutter+p.lineH:
+	case under.H >= 2*p.gutter+p.lineH && (p.seats(s, under, tokenGap) != nil || p.seats(s, on, tokenGap) == nil):
 		p.paintCrowd(s, under, up)
 	default:
 		p.paintCrowd(s, on, up)
@@ -114,7 +119,7 @@ func (f *frame) isBehind(r *row) bool {
 // informerTitle returns as much of an informer's name, kind, size and status as fits in a width.
 func (p sourcePainter) informerTitle(r *row, status draw.Run, width float64) []draw.Run {
 	const easilyCounted = 4
-	name, kind, count := draw.Bold(p.say("part.informer")), draw.Bold(r.kind), grey("")
+	name, kind, count := draw.Bold(p.say("part.informer")), draw.Bold(p.name(r.kind)), grey("")
 	if n := len(r.cache.Store.Items); n > easilyCounted {
 		count.Text = " × " + draw.Number(n)
 	}
@@ -122,21 +127,18 @@ func (p sourcePainter) informerTitle(r *row, status draw.Run, width float64) []d
 	if status.Text == p.say("cache.stale") {
 		short.Text = p.say("stale")
 	}
-	if rest := width - draw.Width(line(kind, grey("  ")), minText); !p.simulated && rest > 4*minText { // a long selector
-		short.Text = draw.Ellipsis(short.Text, rest, minText, short.Bold, false)
+	if isSelector := status.Text == clean(p.rec.Components()[r.informer].Selector); isSelector && !fits(width, kind, grey("  "), status) {
+		short.Text = p.say("filtered")
 	}
 	if status.Text != "" {
 		status.Text, short.Text = "  "+status.Text, "  "+short.Text
 	}
 	roomy := width * minText / (p.size + 1)
-	full := line(name, grey("  "+p.say("cache.of", "kind", r.kind)), count, short)
-	brief := line(name, grey("  "+r.kind), count, status)
+	full := line(name, grey("  "+p.say("cache.of", "kind", kind.Text)), count, short)
+	brief := line(name, grey("  "+kind.Text), count, status)
 	runs := firstFitting(roomy, full, brief, nil)
 	if runs == nil {
 		runs = firstFitting(width, line(kind, count, status), line(kind, short), line(kind, count))
-	}
-	if !fits(width, runs...) {
-		runs[0].Text = p.flow.Style.Names.Fit(kind, minText, width-draw.Width(runs[1:], minText))
 	}
 	return slices.DeleteFunc(runs, func(run draw.Run) bool { return run.Text == "" })
 }

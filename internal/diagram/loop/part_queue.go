@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -12,12 +13,6 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/text"
 )
-
-// wayToQueue returns the corners of the way from the height y, at the right of the informers, to the gate of queue i.
-func (l *places) wayToQueue(y float64, i int) []point {
-	gate := l.queueParts[i].gate
-	return []point{pt(l.addX, y), pt(l.addX, gate.Y), gate}
-}
 
 // controllerPainter paints the queues and the workers, with their reads and writes.
 type controllerPainter struct{ *painter }
@@ -39,45 +34,70 @@ func (p controllerPainter) paintQueues() {
 	}
 }
 
-// paintQueue draws the dirty set with its gate and its lane, and the other parts that the run uses.
+// paintQueue draws the sets, the tracks and the lane of a workqueue, and its heap if the run uses it.
 func (p controllerPainter) paintQueue(i int) {
-	if p.view.Intro.NoWatch {
-		return
-	}
 	c, q := &p.controllers[i], &p.queueParts[i]
-	ready, held := p.readyTokens(c), p.heldTokens(c)
-	head := pt(q.lane.Centre().X, q.headY)
-	p.track(q.gate, pt(head.X, q.gate.Y), head, pt(p.getX, head.Y), pt(p.getX, p.workerY), pt(p.getX-p.token, p.workerY))
-	p.stop(ready.place, head)
-	if p.view.Intro.NoQueue {
+	if p.isIntro() {
+		p.paintIntroQueue(c, q)
 		return
 	}
-	p.paintQueueTitle(i, q.section, between(q.words.X, q.section.Y, q.words.Right(), q.dirty.Y))
-	p.legs = append(p.legs, leg{op: trace.QueueAdd, component: c.id, badge: pt(p.getX, head.Y+p.token*0.7)})
-	var overlap rect
-	if held.total > 0 {
-		overlap = q.held
-	}
-	diagram.PaintSets(&p.back, q.dirty, overlap)
-	diagram.PaintLane(&p.stations, q.lane)
-	diagram.PaintGate(&p.stations, q.gate, rightwards, p.token)
-	name := p.partName(diagram.DirtyTitle)
-	if p.isIntro() {
-		name = nil // the term comes later
-	}
-	p.paintHeading(q.heading.Inset(layout.Insets{Top: 1}), ready.place, p.keyCount(ready.total+held.total), name)
-	per, words := p.paintLane(ready, q), q.words
-	if q.held.H > 0 {
-		p.paintHeld(held, q)
-		if held.total > 0 {
-			p.write(words, draw.Middle, p.heldLabel(c, held, words.W))
-			words = words.Inset(layout.Insets{Top: p.lineH})
+	p.paintQueueTitle(i, q)
+	q.PaintSets(&p.back)
+	q.PaintTracks(&p.rails, q.heapY, p.returnX)
+	p.tracks.LayOneWay(q.Gate(), pt(q.GetX(), q.Gate().Y), pt(q.GetX(), q.RowY(q.Rows-1)))
+	for row := range q.Rows {
+		p.tracks.Lay(pt(q.Processing.X, q.RowY(row)), pt(p.returnX, q.RowY(row)))
+		if top := q.BehindGate(); q.BothW > 0 {
+			p.tracks.Lay(pt(q.Processing.X, q.RowY(row)), pt(top.X, q.RowY(row)), top)
 		}
 	}
-	p.labelKeys(ready, words, per)
-	if q.heap.H > 0 {
+	p.legs = append(p.legs, leg{op: trace.QueueAdd, component: c.id, badge: pt(q.GetX(), q.Dirty.Bottom())})
+	ready := p.readyTokens(c)
+	per := p.paintLane(ready, q)
+	dirty, both, processing := q.Headings()
+	rest := p.paintHeading(dirty, ready.place, p.dirtySummary(c, ready, per), p.partName(diagram.DirtyTitle))
+	p.write(rest, draw.End, p.laneTitle(ready, rest.W))
+	if title := p.partName(diagram.ProcessingTitle); fits(processing.W, title...) {
+		p.write(p.centred(both), draw.Middle, line(grey(p.partName(diagram.BothTitle)[0].Text)))
+		p.write(p.centred(processing), draw.Start, title)
+	} else { // the set's name matters more than the overlap's
+		p.write(p.centred(processing.Union(both.Inset(layout.Insets{Left: p.pad}))), draw.End, title)
+	}
+	if q.Heap.H > 0 {
 		p.paintHeap(c, q)
 	}
+}
+
+// centred returns the line of text in the middle of r's height.
+func (m *metrics) centred(r rect) rect { return layout.Around(r.Centre(), r.W, m.lineH) }
+
+// dirtySummary returns the ways to count the dirty keys, longest first.
+func (f *frame) dirtySummary(c *controller, ready tokenList, per int) [][]draw.Run {
+	held := c.heldCount()
+	switch counts := f.keyCount(ready.total + held); {
+	case per > 1:
+		return slices.Insert(counts, 0, line(counts[0][0], grey("  "), f.scale(per)[0]))
+	case held > 0 && ready.total <= 2*maxLabelled: // a number would seem to count only the lane
+		return nil
+	default:
+		return counts
+	}
+}
+
+// laneTitle names the lane, or else gives the priority of the key that matters most.
+func (f *frame) laneTitle(ready tokenList, width float64) []draw.Run {
+	if ready.total == 0 {
+		return f.partName(diagram.LaneTitle)
+	}
+	c := ready.card(max(ready.pinned, 0))
+	if c.notes == nil {
+		return f.partName(diagram.LaneTitle)
+	}
+	name, short := grey(f.label(c.key)+": "), grey(lastWords(c.notes[0]))
+	if ready.total == 1 {
+		name.Text = ""
+	}
+	return firstFitting(width, line(name, grey(c.notes[0])), line(name, short))
 }
 
 // partName returns a name that all graphs share, without its explanation.
@@ -99,148 +119,64 @@ func (f *frame) keyCount(n int) [][]draw.Run {
 	return [][]draw.Run{line(grey(f.shared("keys", n))), line(grey(draw.Number(n)))}
 }
 
-// paintHeading writes one of a set's names, and one of some summaries of its keys if that fits at the right.
-func (p controllerPainter) paintHeading(r rect, place string, summaries [][]draw.Run, names ...[]draw.Run) {
+// paintHeading writes one of a set's names, and after it one of some summaries of its keys. It returns the free room.
+func (p controllerPainter) paintHeading(r rect, place string, summaries [][]draw.Run, names ...[]draw.Run) rect {
 	least := 0.0
 	if summaries != nil {
-		least = draw.Width(summaries[len(summaries)-1], minText)
+		least = draw.Width(summaries[len(summaries)-1], minText) + p.pad
 	}
-	name := firstFitting(r.W-least, names...)
-	nameRoom := r
-	nameRoom.W = min(r.W, max(draw.Width(name, minText), min(draw.Width(name, p.size), r.W-least)))
-	p.write(nameRoom, draw.Start, name)
-	rest := r.Inset(layout.Insets{Left: nameRoom.W - 1})
-	p.As(countID(place), func() { p.write(rest, draw.End, firstFitting(rest.W, append(summaries, nil)...)) })
+	r = p.centred(r)
+	next := func(runs []draw.Run, width float64) {
+		if runs != nil && fits(r.W, runs...) {
+			width = min(r.W, max(draw.Width(runs, minText), min(draw.Width(runs, p.size), width)))
+			p.write(rect{X: r.X, Y: r.Y, W: width, H: r.H}, draw.Start, runs)
+			r = r.Inset(layout.Insets{Left: width + p.pad})
+		}
+	}
+	next(firstFitting(r.W-least, names...), r.W-least)
+	p.As(countID(place), func() { next(firstFitting(r.W, append(summaries, nil)...), r.W) })
+	return r
 }
 
-// paintLane draws the ready keys from the lane's head on, and returns how many keys a dot stands for.
+// paintLane draws the lane and the ready keys from its head on, and returns how many keys a dot stands for.
 func (p controllerPainter) paintLane(s tokenList, q *queuePlaces) (per int) {
-	room, pitch := q.lane.Inset(layout.Even(lanePad, lanePad)), p.token+tokenGap
-	isUpright := room.H > p.token
-	if !isUpright {
-		_, per = p.paintTokens(s, room, !p.vertical, nil)
-		return per
-	}
-	rows := int((room.H + tokenGap) / pitch)
-	toAisle := func(at point) []point { return []point{pt(room.Centre().X, at.Y)} }
-	if s.total > rows*int((room.W+tokenGap)/pitch) {
-		return p.paintDots(s, room, !p.vertical, toAisle)
-	}
-	columns := (s.total + rows - 1) / rows
-	cell := (room.W + tokenGap) / float64(max(columns, 1))
-	for row := rows - 1; row >= 0; row-- { // from the top, because a count reaches into the row above it
-		for i := row * columns; i < min((row+1)*columns, s.total); i++ {
-			c := s.card(i)
-			p.dress(&c, cell-tokenGap)
-			at := pt(room.Centre().X+(float64(columns-1)/2-float64(i%columns))*cell, q.headY-float64(row)*pitch)
-			if columns == 1 {
-				p.put(&c, s.place, at)
-			} else {
-				p.put(&c, s.place, at, toAisle(at)...)
-			}
+	diagram.PaintLane(&p.stations, q.Lane)
+	pad, y := diagram.LanePad(p.token), q.Gate().Y
+	room := q.Lane.Inset(layout.Even(pad, pad))
+	p.stop(s.place, pt(room.Right()-p.token/2, y))
+	first := len(p.flow.Items)
+	_, per = p.paintTokens(s, room, diagram.TokenGap, true, nil)
+	for i := first; i < len(p.flow.Items); i++ {
+		if it := &p.flow.Items[i]; it.At.Y != y { // it enters a later row from the left
+			x := room.X + it.Rect.W/2
+			it.Siding = []point{pt(x, it.At.Y), pt(x, y)}
 		}
 	}
-	return 1
+	return per
 }
 
-// paintHeld draws the overlap of the dirty and processing sets, on the way back from the workers to the lane.
-func (p controllerPainter) paintHeld(s tokenList, q *queuePlaces) {
-	at, tail := q.held.Centre(), q.lane.X+p.token/2+lanePad
-	if p.vertical {
-		tail = q.lane.Right() - p.token/2 - lanePad
-	}
-	p.branch(at, pt(tail, at.Y), pt(tail, q.gate.Y))
-	back := []point{pt(p.getX-p.token, p.workerY), pt(p.getX, p.workerY), pt(p.getX, at.Y), pt(tail, at.Y)}
-	p.tracks.LayOneWay(back...)
-	back[len(back)-1] = at
-	diagram.PaintTrack(&p.rails, p.trackWidth()/2, back...)
-	p.stop(s.place, at)
-	room := layout.Around(at, q.held.W-2*(lanePad+tokenGap), p.token)
-	if s.total != 1 {
-		p.paintTokens(s, room, false, nil)
-		return
-	}
-	c := s.card(0)
-	p.dress(&c, room.W)
-	p.put(&c, s.place, at)
-}
-
-// heldLabel names the overlap, or the worker that holds its key.
-func (p controllerPainter) heldLabel(c *controller, s tokenList, width float64) []draw.Run {
-	short := line(grey(p.say("held")))
-	if p.isIntro() {
-		return firstFitting(width, line(grey(p.sayIntro("part.again"))), nil)
-	}
-	for _, w := range c.Workers {
-		if s.total == 1 && w.Busy && w.Key == s.key(0) {
-			return firstFitting(width, line(draw.Regular(p.say("held.by", "actor", clean(w.Name)))), short, nil)
-		}
-	}
-	return firstFitting(width, short, nil)
-}
-
-func (p controllerPainter) paintQueueTitle(i int, section, room rect) {
-	c := &p.controllers[i]
+func (p controllerPainter) paintQueueTitle(i int, q *queuePlaces) {
+	c, room := &p.controllers[i], q.section.Inset(layout.Even(p.pad+2, 0))
 	if i > 0 {
-		p.back.Line(section.X, section.Y, section.Right(), section.Y, draw.Dirty, 1)
-	} else if p.vertical {
-		room = between(section.X+p.pad+2, room.Y, p.addX-compactW/2, room.Bottom())
-	} else {
-		room = section.Inset(layout.Even(p.pad+2, 0))
+		p.back.Line(q.section.X, q.section.Y, q.section.Right(), q.section.Y, draw.Dirty, 1)
 	}
-	name := line(draw.Bold(p.say("part.queue")))
+	if i > 0 || p.vertical { // the track of the Adds passes the corner
+		room = between(q.Junction().X+p.trackWidth()+2, room.Y, room.Right()+2, room.Bottom())
+	}
+	name, own := line(draw.Bold(p.say("part.queue"))), p.nameOf(c.id)
 	if len(p.controllers) > 1 {
-		own := label(p.rec, c.id)
-		short := p.flow.Style.Names.Fit(draw.Bold(own), minText, room.W)
-		name = firstFitting(room.W, append(name, grey(" "+own)), line(draw.Bold(short)))
+		name = firstFitting(room.W, append(name, grey(" "+own)), line(draw.Bold(own)))
+	} else if !p.simulated {
+		name = append(name, grey(" "+own))
 	}
 	p.linkedTitle(c.id, room, name)
-}
-
-// labelKeys writes what the painted tokens of some keys do not say: for all of them, or else for the pinned one.
-func (p controllerPainter) labelKeys(s tokenList, words rect, per int) {
-	free := p.linesIn(words.H)
-	add := func(id string, lines ...[]draw.Run) {
-		p.As(id, func() { p.write(words, draw.Middle, lines...) })
-		words = words.Inset(layout.Insets{Top: float64(len(lines)) * p.lineH})
-		free -= len(lines)
-	}
-	if per > 1 && free > 1 { // otherwise, the count gives the scale
-		add("", firstFitting(words.W, p.scale(per), line(grey("1 : "+draw.Number(per)))))
-	}
-	first, end := 0, s.total
-	if s.total > min(free, maxLabelled) {
-		first = max(s.pinned, 0)
-		end = first + 1
-	}
-	for i := first; i < end && free > 0; i++ {
-		c := s.card(i)
-		switch isNamed := p.showsName(&c); {
-		case c.notes == nil && (isNamed || p.showsPartOfName(&c)): // a bare name would look like another key
-		case isNamed && s.total == 1:
-			add(c.ID, firstFitting(words.W, line(grey(c.notes[0])), line(grey(lastWords(c.notes[0])))))
-		default:
-			add(c.ID, p.keyLines(&c, words.W, free/(end-i))...)
-		}
-	}
-}
-
-// keyLines returns a key's label in at most n lines. In one line, a delay matters more than a name.
-func (p controllerPainter) keyLines(c *card, width float64, n int) [][]draw.Run {
-	if len(c.notes) > 0 && (n == 1 || !fits(width, grey(c.notes[0]))) {
-		c.notes[0] = lastWords(c.notes[0])
-	}
-	if n == 1 && c.Delayed && !fits(width, draw.Bold(c.Name), grey("  "+c.notes[0])) {
-		return [][]draw.Run{line(grey(c.notes[0]))}
-	}
-	return p.footnote(c, width, n)
 }
 
 // keyCard returns a key's card. The prefix sets its ID apart if the key is drawn several times.
 func (f *frame) keyCard(c *controller, key trace.ID, prefix string) card {
 	id := prefix + Hit{"key", c.id, f.rec.Text(key)}.ID()
 	isExplained := f.asked && c.id == f.why.Controller && key == f.why.Key
-	return card{Card: flow.Card{ID: id, Name: cardName(c.Name(key)), Focus: isExplained}, objectRef: objectRef{c.id, key}}
+	return card{Card: flow.Card{ID: id, Focus: isExplained}, objectRef: objectRef{c.id, key}}
 }
 
 func (f *frame) keyTokens(c *controller, place string, keys []trace.ID, describe func(i int) card) tokenList {
@@ -265,27 +201,29 @@ func isDirty(bits uint8) bool { return bits&(trace.Dirty|trace.Queued) != 0 }
 
 func isHeldDirty(bits uint8) bool { return bits&trace.Processing != 0 && isDirty(bits) }
 
-// heldKeys returns the keys that wait for their own reconcile to end.
-func (c *controller) heldKeys() (keys []trace.ID) {
+// heldCount returns how many keys wait for their own reconcile to end.
+func (c *controller) heldCount() (n int) {
 	for i := range c.Keys {
-		if k := &c.Keys[i]; isHeldDirty(k.Bits) {
-			keys = append(keys, k.ID)
+		if isHeldDirty(c.Keys[i].Bits) {
+			n++
 		}
 	}
-	return keys
+	return n
 }
 
-func (f *frame) heldTokens(c *controller) tokenList {
-	keys := c.heldKeys()
-	return f.keyTokens(c, heldPlace, keys, func(i int) card {
-		k, _ := c.Key(keys[i])
-		it := f.keyCard(c, k.ID, "")
+// workerKey returns the card of a worker's key, and whether that key is dirty again.
+func (f *frame) workerKey(c *controller, w state.Worker) (it card, isDirty bool) {
+	k, _ := c.Key(w.Key)
+	it = f.keyCard(c, w.Key, "")
+	it.Which = int64(w.Actor)
+	if isDirty = isHeldDirty(k.Bits); isDirty {
 		it.Token.Count = k.Merged // client-go's queue already counts the first Add as merged
 		if k.Bits&trace.Queued != 0 {
 			it.Token.Count++
 		}
-		return it
-	})
+	}
+	f.dress(&it)
+	return it, isDirty
 }
 
 func (f *frame) hasChannel() bool {

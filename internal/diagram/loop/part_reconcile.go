@@ -1,7 +1,7 @@
 package loop
 
 import (
-	"math"
+	"slices"
 	"strconv"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -12,24 +12,30 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
-// workers returns at most n workers, and the number of busy ones that it left out. It prefers the worker
-// that has the explained key, and then other busy workers.
-func (p controllerPainter) workers(c *controller, n int) (shown []state.Worker, more int) {
-	all := append([]state.Worker(nil), c.Workers...)
-	for i := range c.Keys { // a traced queue does not always know its callers
+// workers returns a controller's workers. A traced queue does not always know its callers, so some have no name.
+func (c *controller) workers() []state.Worker {
+	all := slices.Clip(c.Workers)
+	for i := range c.Keys {
 		if k := &c.Keys[i]; k.Bits&trace.Processing != 0 && k.Actor == 0 {
 			all = append(all, state.Worker{Key: k.ID, Busy: true})
 		}
 	}
+	return all
+}
+
+// chooseWorkers returns n workers, and the number of busy ones that it left out. It prefers the worker
+// that has the explained key, and then other busy workers.
+func (f *frame) chooseWorkers(c *controller, n int) (shown []state.Worker, more int) {
+	all := c.workers()
 	if len(all) <= n {
-		return all, 0
+		return append(all, make([]state.Worker, n-len(all))...), 0
 	}
 	for _, w := range all {
 		switch {
 		case !w.Busy:
 		case len(shown) < n:
 			shown = append(shown, w)
-		case w.Key == p.why.Key:
+		case w.Key == f.why.Key:
 			shown[n-1], more = w, more+1
 		default:
 			more++
@@ -43,162 +49,115 @@ func (p controllerPainter) workers(c *controller, n int) (shown []state.Worker, 
 	return shown, more
 }
 
-// workerRoom returns the room for the workers' labels, and writeRoom that for the write's. Both are below the track.
-func (l *places) workerRoom() rect {
-	r := l.below(l.writeRoom().Right()+l.pad, l.reconcile.Right()-l.pad, l.workerY, l.reconcile.Bottom())
-	if l.vertical {
-		r = between(l.reconcile.X+l.gutter, r.Y, r.Right(), r.Y+2*l.lineH)
+// paintReconcileBox draws the frame of Reconcile, which reaches around the queue to the workers' rows.
+func (p *painter) paintReconcileBox() (outline *draw.Pen) {
+	r, stripY := p.reconcile, p.stripY()
+	start := pt(r.X+2*boxRadius+4, r.Y)
+	corners := []point{start, pt(r.Right(), r.Y), pt(r.Right(), stripY), pt(p.arm.X, stripY), pt(p.arm.X, p.arm.Y),
+		pt(p.arm.Right(), p.arm.Y), pt(p.arm.Right(), r.Bottom()), pt(r.X, r.Bottom()), pt(r.X, r.Y), start}
+	if stripY == r.Y {
+		corners = slices.Delete(corners, 1, 3)
 	}
-	return r
+	outline = diagram.Rounded(corners...)
+	s := p.back.Path(outline, flow.ReconcileBox.Edge, 1.5)
+	s.Fill, s.FillAlpha, s.Part = flow.ReconcileBox.Fill, 0.5, diagram.BentBoxMark // the track must stand out
+	return outline
 }
 
-func (l *places) writeRoom() rect {
-	const share = 0.44
-	r := l.below(l.reconcile.X+l.pad, l.reconcile.Right()-l.pad, l.workerY, l.reconcile.Bottom())
-	if l.vertical {
-		r.Y += 2*l.lineH + 2
-	} else {
-		r.W *= share
-	}
-	r.H = 2 * l.lineH
-	return r
-}
-
-// paintReconcile draws the Reconcile box, with the workers of each controller along its track.
+// paintReconcile draws the Reconcile box, with a card in each worker's row.
 func (p controllerPainter) paintReconcile() {
 	restarted, busy := p.about(managerPart, ""), p.about(workerPart, "")
-	flow.ReconcileBox.Paint(&p.back, p.reconcile).FillAlpha = 0.5 // the track must stand out
 	p.emphasise(restarted, part{what: managerPart}, func() {
 		p.emphasise(busy, part{what: workerPart}, func() {
-			p.outlineIf(restarted || busy, p.reconcile, boxRadius)
 			if p.isIntro() {
-				p.paintIntroWorker(&p.controllers[0])
+				p.paintIntroWorker(&p.controllers[0], restarted || busy)
 				return
 			}
-			room, hidden := p.workerRoom(), 0
-			room.W /= float64(len(p.controllers))
-			for i := range p.controllers {
-				hidden += p.paintWorkers(&p.controllers[i], room)
-				room.X += room.W
+			if outline := p.paintReconcileBox(); restarted || busy {
+				p.Path(outline, p.tone, max(2.5, p.token/10))
 			}
-			p.paintReconcileTitle(hidden)
+			p.title(p.reconcile.Inset(layout.Even(p.pad+2, 2)), line(draw.Bold("Reconcile")))
+			p.paintWorkers()
 		})
 	})
 }
 
-func (p controllerPainter) paintReconcileTitle(hiddenWorkers int) {
-	room := between(p.reconcile.X+p.pad+2, p.reconcile.Y+2, p.readX-p.token/2, 0)
-	note := grey("")
-	if hiddenWorkers > 0 {
-		note.Text = p.count("more.workers", hiddenWorkers)
-	} else if !p.simulated && len(p.controllers) == 1 {
-		note.Text = label(p.rec, p.controllers[0].id)
-	}
+// paintWorkers draws the rows of all workers, and one line that says what they do.
+func (p controllerPainter) paintWorkers() {
+	room := rect{X: p.queue.X, Y: p.reconcile.Bottom() - p.stripH() + 2 + p.air/2, H: p.lineH}
+	room.X = max(room.X, p.reconcile.X+p.widestObject()+2*p.pad) // a write can wait on the track
+	room.W = p.returnX - p.trackWidth() - 2 - room.X
+	isAlone := len(p.controllers) == 1 && p.queueParts[0].Rows == 1
+	var alarms, results, all []draw.Run
+	hidden := 0
 	for i := range p.controllers {
-		if status := p.controllerStatus(&p.controllers[i]); status != "" {
-			note = draw.Run{Text: status, Ink: draw.Err, Bold: true}
+		c, q := &p.controllers[i], &p.queueParts[i]
+		workers, more := p.chooseWorkers(c, q.Rows)
+		hidden += more
+		if status := p.controllerStatus(c); status != "" {
+			alarms = line(draw.Run{Text: status, Ink: draw.Err, Bold: true})
+		}
+		p.stop(placeOf(workerPlace, c.id), q.Seat(0, p.token, false))
+		p.stop(placeOf(cardPlace, c.id), pt(p.returnX, q.RowY(0)))
+		for row, w := range workers {
+			p.paintWorker(c, w, q, row)
+			task, hasResult := p.workerState(c, w, room.W), p.showsResult(c, w)
+			if task == nil || !isAlone && !w.Busy && !hasResult { // an empty row says enough
+				continue
+			}
+			if !isAlone {
+				task[0].Text = p.workerName(c, w, q.Rows) + ": " + task[0].Text
+			}
+			if all = joined(all, task); !w.Busy || task[0].Ink == draw.Err {
+				results = task
+			}
 		}
 	}
-	name := line(draw.Bold("Reconcile"))
-	if note.Text != "" {
-		note.Text = "  " + note.Text
-		name = append(name, note)
+	if hidden > 0 {
+		alarms = joined(alarms, line(grey(p.count("more.workers", hidden))))
 	}
-	if matters := note.Bold || hiddenWorkers > 0; matters && !fits(room.W, name...) {
-		name = name[1:]
-	}
-	p.title(room, name)
+	p.write(room, draw.End, firstFitting(room.W, joined(alarms, all), joined(alarms, results), alarms))
 }
 
-// paintWorkers draws a card for each worker, below its key. It returns the number of busy workers that it left out.
-func (p controllerPainter) paintWorkers(c *controller, room rect) (hidden int) {
-	workers, hidden := p.workers(c, max(1, int(room.W/(p.gutter*1.7))))
-	if len(workers) == 0 {
-		workers = []state.Worker{{}}
+// joined returns two texts with a dot between them. Either can be nil.
+func joined(a, b []draw.Run) []draw.Run {
+	if a == nil || b == nil {
+		return slices.Concat(a, b)
 	}
-	p.stop(placeOf(workerPlace, c.id), pt(math.Round(room.Centre().X), p.workerY))
-	room.W /= float64(len(workers))
-	for _, w := range workers {
-		words, showsName := p.paintWorker(c, w, room)
-		lines := [][]draw.Run{p.workerTask(c, w, showsName, words.W), p.workerState(c, w, words.W)}
-		if lines[0] == nil {
-			lines, words.Y = lines[1:], words.Y+p.lineH/2
-		}
-		p.write(words, draw.End, lines...)
-		room.X += room.W
-	}
-	return hidden
+	return slices.Concat(a, line(grey(" · ")), b)
 }
 
-// paintWorker draws a worker's card and its key. It returns the room for labels, and whether the key's name is there.
-func (p controllerPainter) paintWorker(c *controller, w state.Worker, room rect) (words rect, showsName bool) {
-	const leastWords, mostWords = 4, 10 // em
-	name := p.flow.Style.Names.Fit(draw.Bold(clean(w.Name)), minText, min(room.W-2*tokenGap, 2*readableW))
-	face := diagram.WorkerCard{Name: name, TextSize: min(p.size, minText+1)}
-	face.W = max(draw.TextWidth(name, face.TextSize, true, false)+tokenGap, min(room.W/4, 2*p.token))
-	face.X, face.Y, face.H = room.Centre().X-face.W/2, room.Y-1, min(2*p.lineH, room.H-1)
-	if name == "" { // only the bar
-		face.Y, face.H = room.Y+2, p.lineH-3
+// workerName returns what tells a worker from the others that are drawn.
+func (f *frame) workerName(c *controller, w state.Worker, rows int) string {
+	switch {
+	case len(f.controllers) == 1:
+		return f.name(w.Name)
+	case rows == 1:
+		return f.nameOf(c.id)
 	}
-	if rest := min(room.W-face.W, mostWords*p.size); rest >= leastWords*p.size {
-		face.X += rest / 2
-		words = between(room.X, room.Y, face.X-p.pad+2, room.Bottom())
-	} else {
-		face.Rect = layout.Around(face.Centre(), max(face.W, min(room.W-2*tokenGap, 2*p.token)), face.H)
+	return f.nameOf(c.id) + " " + f.name(w.Name)
+}
+
+// paintWorker draws a worker's card, and its key in the processing set.
+func (p controllerPainter) paintWorker(c *controller, w state.Worker, q *queuePlaces, row int) {
+	face := diagram.WorkerCard{Name: p.name(w.Name), TextSize: minText}
+	face.Rect = layout.Around(pt(p.returnX, q.RowY(row)), p.arm.W-2*lanePad-2-p.air/2, min(q.CardH, tallestCard))
+	if !fits(face.W, draw.Bold(face.Name)) { // it exists only within this step, so it was not measured
+		face.Name = ""
 	}
-	seat := flow.Stop{Place: placeOf(workerPlace, c.id), At: pt(math.Round(face.Centre().X), p.workerY)}
-	p.stations.Line(seat.At.X, seat.At.Y, seat.At.X, face.Y, draw.Soft, 1.5)
-	p.stations.Disc(seat.At.X, seat.At.Y, p.token/5, draw.Plate, draw.Soft, 1.25)
 	face.Paint(&p.Canvas)
 	if !w.Busy {
-		return words, false
+		return
 	}
-	held := p.keyCard(c, w.Key, "")
-	held.Which = int64(w.Actor)
-	p.dress(&held, room.W-2*tokenGap)
-	diagram.PaintProgress(&p.Canvas, face.Bar(), held.Token.Ink, diagram.UnknownProgress)
-	if p.isInOverlap(c, w.Key) { // its writes still start here
-		p.flow.Items = append(p.flow.Items, flow.Item{Token: held.Token, Stop: seat})
-		p.paintHold(seat.At, p.queueParts[p.controllerIndex(c.id)].held.Centre(), held.Token.Ink)
-		return words, false
+	key, isDirty := p.workerKey(c, w)
+	key.Token = p.within(key.Token, q.Processing.Inset(q.RowsPad()).W)
+	diagram.PaintProgress(&p.Canvas, face.Bar(), key.Token.Ink, diagram.UnknownProgress)
+	p.flow.Items = append(p.flow.Items, flow.Item{Token: key.Token, Stop: flow.Stop{Place: placeOf(cardPlace, c.id), At: face.Centre()}})
+	place := workerPlace
+	if isDirty {
+		place = heldPlace
 	}
-	seat.At.X = min(seat.At.X, math.Floor(room.Right()-held.Token.Width(p.token)/2))
-	p.put(&held, seat.Place, seat.At)
-	return words, held.Token.IsWhole()
-}
-
-// paintHold ties a key in the dirty set to the worker that still holds it.
-func (p controllerPainter) paintHold(seat, key point, ink draw.Ink) {
-	p.stations.Path(diagram.Rounded(seat, pt(p.getX, seat.Y), pt(p.getX, key.Y), key), ink, 1.5).Dash = dashed
-	p.stations.Disc(seat.X, seat.Y, p.token/5, draw.Plate, ink, 2)
-}
-
-// isInOverlap reports whether the one token of a worker's key is drawn in the dirty set.
-func (p controllerPainter) isInOverlap(c *controller, key trace.ID) bool {
-	k, _ := c.Key(key)
-	return isHeldDirty(k.Bits) && p.find(placeOf(heldPlace, c.id), "", 0).Place != ""
-}
-
-// workerTask names a worker's controller if there are several, and its key unless a token does.
-func (p controllerPainter) workerTask(c *controller, w state.Worker, showsName bool, width float64) (runs []draw.Run) {
-	const readable = 70 // px of a shortened name
-	add := func(name draw.Run) {
-		if width >= readable || fits(width, name) {
-			name.Text = p.flow.Style.Names.Fit(name, minText, width)
-			width -= draw.Width(line(name, draw.Bold(" ")), minText)
-			if runs != nil {
-				name.Text = " " + name.Text
-			}
-			runs = append(runs, name)
-		}
-	}
-	if len(p.controllers) > 1 {
-		add(grey(label(p.rec, c.id)))
-	}
-	if w.Busy && !showsName {
-		add(draw.Bold(cardName(c.Name(w.Key))))
-	}
-	return runs
+	p.put(&key, placeOf(place, c.id), q.Seat(row, key.Token.Width(p.token), isDirty))
 }
 
 // workerState says which reconcile of its key a worker runs, why it is blocked, or what it returned in this step.
@@ -242,7 +201,8 @@ func (p controllerPainter) paintStopped() {
 	flow.Box{Fill: draw.Bg, Edge: draw.Neutral}.Paint(&p.back, p.manager).Dash = [2]float64{8, 6}
 	p.emphasise(isSubject, part{what: managerPart}, func() {
 		p.outlineIf(isSubject, p.manager, boxRadius)
-		p.Fitted(at.X, at.Y-4, p.titleSize*1.4, p.manager.W-12, draw.Middle, draw.Err, draw.Bold(title))
-		p.Fitted(at.X, at.Y+p.lineH+4, p.size+1, p.manager.W-12, draw.Middle, draw.Text2, draw.Regular(means))
+		room := between(p.manager.X+6, at.Y+6, p.manager.Right()-6, p.manager.Bottom())
+		p.Words(at.X, at.Y-4, shrunk(line(draw.Bold(title)), p.titleSize*1.4, room.W), draw.Middle, draw.Err, draw.Bold(title))
+		p.write(room, draw.Middle, broken(grey(means), room.W)...)
 	})
 }

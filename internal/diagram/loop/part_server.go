@@ -91,7 +91,7 @@ func (p sourcePainter) paintKindTitle(r *row, area rect) rect {
 	}
 	title, top := p.kindSlots(r, title)
 	kind := p.palette().kindOf(p.rec, cmp.Or(r.informer, r.resource))
-	name := draw.Inked(r.kind, cmp.Or(p.palette().kindInk(kind), draw.Text2))
+	name := draw.Inked(p.name(r.kind), cmp.Or(p.palette().kindInk(kind), draw.Text2))
 	count := grey("")
 	if n := len(r.server.Server.Objects.Items); n > 1 {
 		count.Text = " × " + draw.Number(n)
@@ -99,7 +99,6 @@ func (p sourcePainter) paintKindTitle(r *row, area rect) rect {
 			count.Text = ""
 		}
 	}
-	name.Text = p.flow.Style.Names.Fit(name, minText, title.W-draw.Width(line(count), minText))
 	p.write(title, draw.Start, line(name, count))
 	return between(area.X, top, area.Right(), area.Bottom())
 }
@@ -120,9 +119,11 @@ func (p sourcePainter) paintObjects(r *row, s tokenList, d listDemand, area rect
 		return []point{pt(junction.X, at.Y), pt(junction.X, p.workerY), pt(junction.X+p.token, p.workerY)}
 	}
 	entry := pt(junction.X, min(area.Y+p.token/2, p.workerY))
-	tokenX := min(p.writeX-p.drop, area.Right()-p.gutter/2-2)
+	tokenX := min(p.writeX-max(p.drop, p.token/2+p.trackWidth()), area.Right()-p.gutter/2-2)
+	tokenX = max(tokenX, area.X+p.pad+d.tokenW-p.token/2)
 	words := between(area.X, area.Y, tokenX-p.gutter/2, area.Bottom())
 	if p.vertical {
+		junction.Y = max(junction.Y, area.Y+ownerRoom/2+p.token/2) // the kinds can stand in several rows
 		area = between(area.X, junction.Y-p.token/2, area.Right(), area.Bottom())
 		way = func(at point) []point {
 			return []point{pt(at.X, junction.Y), junction, pt(junction.X, junction.Y+p.token)}
@@ -144,6 +145,8 @@ func (p sourcePainter) paintObjects(r *row, s tokenList, d listDemand, area rect
 	case area.H < p.token: // the title counts them
 	case p.vertical && p.rowLines(s, d, area) > 0:
 		p.paintRow(s, d, area, way)
+	case p.vertical && s.total > 1 && p.columnLines(s, d, area.H) > 0:
+		p.paintColumn(s, d, area, area.X+p.pad+p.token/2, way)
 	case p.vertical:
 		p.paintCrowd(s, area, way)
 	case p.columnLines(s, d, area.H) > 0:

@@ -92,7 +92,7 @@ func (p sourcePainter) paintWatch(r *row, i int) {
 		if s.total == 0 {
 			p.sign(pt((left+right)/2+4, y), rightwards)
 		}
-		p.paintTokens(s, between(left, y-p.token/2, right-4, y+p.token/2), true, nil)
+		p.paintTokens(s, between(left, y-p.token/2, right-4, y+p.token/2), tokenGap, true, nil)
 		if p.components[r.resource].paused {
 			p.barrier(pt(right, y), draw.Err)
 		}

@@ -1,7 +1,7 @@
 package loop
 
 import (
-	"path"
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -41,24 +41,37 @@ func (p *painter) writeToken(id analysis.WriteID) diagram.Token {
 	return t
 }
 
+// writeRoom returns the room for the label of a write, between the read and the track.
+func (l *places) writeRoom() rect {
+	r := l.reconcile
+	bottom := l.workerY - l.token/2 - diagram.BadgeReach + 1 - l.air/2
+	if l.isTower {
+		bottom = r.Bottom() - l.stripH() - 1
+	}
+	return between(r.X+l.pad-1, r.Y+l.readY(r.W)+l.token/2, min(r.Right(), l.arm.X)-l.pad+1, bottom)
+}
+
 // paintWrite draws the track through Reconcile and back to the API server, and the chosen write.
 func (p controllerPainter) paintWrite() {
 	y := p.workerY
-	way := []point{pt(p.getX-p.token, y), pt(p.writeX, y), p.junction(p.server)}
+	top := pt(p.returnX, p.queueParts[0].RowY(0))
+	if p.isIntro() {
+		top = pt(p.returnX-p.token, y)
+	}
+	way := []point{top, pt(top.X, y), pt(p.writeX, y), p.junction(p.server)}
 	request := pt(p.reconcile.X+p.pad+p.token/2, y)
 	door := pt(p.server.Right()+p.gutter/2+3, y)
 	badge := pt(p.server.Right(), y)
-	p.tracks.Lay(pt(p.getX, y), way[1], way[2])
+	p.tracks.Lay(way...)
 	diagram.PaintTrack(&p.rails, p.trackWidth(), way...)
+	if !p.vertical || !p.isIntro() {
+		p.sign(pt((request.X+top.X)/2, y), leftwards)
+	}
 	if p.vertical {
 		door = pt(p.writeX, p.server.Bottom()+p.gutter/2+3)
 		badge = pt(p.writeX, p.reconcile.Y+p.token)
 		p.sign(pt(p.writeX, p.reconcile.Y), upwards)
 	} else {
-		p.sign(pt((request.X+p.readX)/2, y), leftwards)
-		if !p.view.Intro.NoWatch {
-			p.sign(pt(p.getX, p.reconcile.Y+p.token/2), downwards)
-		}
 		p.write(p.above(p.server.Right(), p.reconcile.X, y), draw.Middle, line(grey(p.say("writes"))))
 	}
 	p.stop(requestPlace, request)
@@ -66,15 +79,22 @@ func (p controllerPainter) paintWrite() {
 	for _, c := range p.controllers {
 		p.legs = append(p.legs, leg{op: trace.WriteSend, component: c.id, badge: badge})
 	}
-	isSubject, room := p.about(writePart, ""), p.writeRoom()
-	words := room.Inset(layout.Insets{Left: p.pad})
-	lines, isWrite := p.writeLines(words.W)
-	if lines == nil || p.isIntro() {
+	if p.isIntro() {
 		return
 	}
+	isSubject, room := p.about(writePart, ""), p.writeRoom()
+	words := room.Inset(layout.Even(lanePad, 0))
+	lines, isWrite := p.writeLines(words.W, p.linesIn(words.H))
+	if lines == nil {
+		return
+	}
+	words.Y = words.Bottom() - float64(len(lines))*p.lineH
 	p.emphasise(isSubject, part{what: writePart}, func() {
-		room.W = min(room.W, max(draw.Width(lines[0], p.size), draw.Width(lines[1], p.size))+2*p.pad)
-		room = between(room.X, room.Y-1, room.Right(), min(room.Bottom()+1, p.reconcile.Bottom()-1))
+		widest := 0.0
+		for _, runs := range lines {
+			widest = max(widest, draw.Width(runs, p.size))
+		}
+		room = between(room.X, words.Y-1, room.X+min(room.W, widest+2*p.pad), room.Bottom()+1)
 		if plate := box(&p.back, room, 6, draw.Plate, draw.None); isSubject {
 			plate.Fill = draw.Lit
 		}
@@ -96,7 +116,7 @@ func (p controllerPainter) paintRequest(at, door point) {
 	case analysis.Rejected:
 		c.Token.Failed = true
 		if p.vertical {
-			p.Box(door.X-p.token/2, p.server.Bottom()-3, p.token, 6, 2, draw.Err, draw.None, 0)
+			p.Box(door.X-diagram.SmallToken/2, p.server.Bottom()-3, diagram.SmallToken, 6, 2, draw.Err, draw.None, 0)
 		} else {
 			p.barrier(pt(p.server.Right(), door.Y), draw.Err)
 			tip, turn := p.reconcile.X-4, p.server.Right()+8
@@ -106,29 +126,17 @@ func (p controllerPainter) paintRequest(at, door point) {
 	default:
 		return
 	}
-	c.Token = p.fitted(c.Token, min(p.firstSeatX()-at.X, longNameW))
 	at.X += (c.Token.Width(p.token) - p.token) / 2
 	p.put(&c, requestPlace, at)
 }
 
-// firstSeatX returns the left edge of the leftmost key at a worker, or the middle of the workers' room.
-func (p controllerPainter) firstSeatX() float64 {
-	x := p.workerRoom().Centre().X
-	for i := range p.flow.Items {
-		if it := &p.flow.Items[i]; it.ID != "" && strings.HasPrefix(it.Place, workerPlace) {
-			x = min(x, it.Rect.X)
-		}
-	}
-	return x
-}
-
-// writeLines returns two lines about the chosen write, or else about the writes that wait in the client's rate
+// writeLines returns two to n lines about the chosen write, or else about the writes that wait in the client's rate
 // limiter, or nil.
-func (p controllerPainter) writeLines(width float64) (lines [][]draw.Run, isWrite bool) {
+func (p controllerPainter) writeLines(width float64, n int) (lines [][]draw.Run, isWrite bool) {
 	writer := p.writer()
 	for i := range p.controllers {
 		if wait := p.throttled(&p.controllers[i]); wait != "" && (writer == nil || p.about(writePart, "")) {
-			return [][]draw.Run{line(draw.Regular(p.say("throttled.where"))), line(draw.Bold(wait))}, false
+			return append(broken(draw.Regular(p.say("throttled.where")), width), broken(draw.Bold(wait), width)...), false
 		}
 	}
 	if writer == nil {
@@ -137,10 +145,6 @@ func (p controllerPainter) writeLines(width float64) (lines [][]draw.Run, isWrit
 	call, outcome, effect := p.describeWrite(p.language, p.lastWrite)
 	if p.writes > 1 {
 		call = draw.Number(p.writes) + "× " + call
-	}
-	if !fits(width, draw.Regular(call)) {
-		key := keyName(p.rec, p.Analysis.Writes[p.lastWrite].Object)
-		call = p.shortCall(strings.TrimSuffix(call, "("+key+")"), path.Base(key), width)
 	}
 	if effect == analysis.NoResponse && p.components[writer.id].terminating {
 		outcome = "context canceled"
@@ -151,21 +155,21 @@ func (p controllerPainter) writeLines(width float64) (lines [][]draw.Run, isWrit
 	}
 	sender := grey("")
 	if len(p.controllers) > 1 {
-		sender.Text = " · " + label(p.rec, writer.id)
+		sender.Text = " · " + p.nameOf(writer.id)
 	}
 	if isEarlier := p.writes == 0; isEarlier && !p.simulated { // the cause of the reconcile that is drawn beside it
 		number := p.Analysis.Reconciles[p.Analysis.Writes[p.lastWrite].Reconcile].Number
 		sender.Text += " · " + p.say("reconcile", "n", draw.Number(int(number)))
 	}
-	return [][]draw.Run{line(draw.Regular(call)), firstFitting(width, line(result, sender), line(result))}, true
-}
-
-// shortCall returns a call that fits in a width. It drops a name that it would have to cut too much.
-func (p controllerPainter) shortCall(method, name string, width float64) string {
-	const readable = 70 // px
-	rest := width - draw.TextWidth(method+"()", minText, false, false)
-	if rest < readable && !fits(rest, draw.Regular(name)) {
-		return method
+	answer := firstFitting(width, line(result, sender), line(result))
+	if fits(width, draw.Regular(call)) {
+		return [][]draw.Run{line(draw.Regular(call)), answer}, true
 	}
-	return method + "(" + p.flow.Style.Names.Fit(draw.Regular(name), minText, rest) + ")"
+	// The name gets its own lines, or else stands before the result, or else is left to the caption.
+	name := p.label(p.Analysis.Writes[p.lastWrite].Object)
+	verb := broken(draw.Regular(strings.TrimSuffix(call, "("+name+")")), width)
+	if lines = slices.Concat(verb, broken(draw.Regular(name), width)); len(lines) < n {
+		return append(lines, answer), true
+	}
+	return append(verb[:min(len(verb), max(1, n-1))], firstFitting(width, line(draw.Regular(name+"  "), result), answer)), true
 }

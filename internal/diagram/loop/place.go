@@ -51,23 +51,26 @@ func (m *metrics) hasRoomForBadges() bool { return m.air > 0 }
 
 // places says where the parts and the tracks are. The loop runs clockwise: up through the API server, right
 // through an informer, down through the queue, and left through Reconcile. On a phone, the API server is at the
-// top, and the queue is beside Reconcile. A part that is not drawn has the zero rectangle.
+// top, and the queue is beside or above Reconcile. A part that is not drawn has the zero rectangle.
 type places struct {
 	metrics
 	demand
 	w, h     float64
-	vertical bool
+	vertical bool // the API server is above the informers
+	isTower  bool // and Reconcile is below the queue
 
-	server, outside  rect // outside holds the kinds that stand for other systems
-	manager          rect // all of the following
-	informers        rect
-	channelBox       rect
-	queue, reconcile rect
-	lanes            [MaxInformers]lane // by row
-	queueParts       [MaxControllers]queuePlaces
+	server, outside rect // outside holds the kinds that stand for other systems
+	manager         rect // all of the following
+	informers       rect
+	channelBox      rect
+	queue           rect
+	reconcile       rect               // its part with the reads and writes
+	arm             rect               // its part with the workers, at the right of the queue
+	lanes           [MaxInformers]lane // by row
+	queueParts      [MaxControllers]queuePlaces
 
 	// The vertical tracks. Except on a phone, writes and watches share one.
-	writeX, watchX, readX, addX, getX float64
+	writeX, watchX, readX, addX, returnX float64
 
 	workerY float64 // of the track through Reconcile
 }
@@ -115,7 +118,7 @@ func arrange(v View, d *demand) *places {
 func (t *tree) atHeight(h float64) *tree {
 	at := *t.places
 	at.h = h
-	other := &tree{places: &at, controls: t.controls, isCropped: h < t.h}
+	other := &tree{places: &at, controls: t.controls, least: t.least, isCropped: h < t.h}
 	other.build()
 	return other
 }
@@ -125,24 +128,53 @@ func (t *tree) contentH() float64 {
 	const unlimited = 1e4
 	at := *t.places
 	at.h = unlimited
-	full := &tree{places: &at, controls: t.controls, isCropped: true}
+	full := &tree{places: &at, controls: t.controls, least: t.least, isCropped: true}
 	full.build()
 	full.root.Shrink()
 	return min(full.root.Rect.H, t.root.Rect.H)
 }
 
-// largestTree returns the parts with the largest tokens and labels that suit the room.
+// largestTree returns the parts with the largest tokens and labels that suit the room. If the names need more width,
+// it stacks the boxes.
 func largestTree(v View, d *demand) (t *tree) {
-	for _, m := range [...]metrics{largeMetrics, tallMetrics, mediumMetrics, smallMetrics, tightMetrics} {
-		if v.Intro.Kind != "" {
-			m = introMetrics
+	try := func(m metrics, vertical, isTower bool) {
+		if d.twoLines {
+			m.token = max(m.token, diagram.TwoLineToken(minText))
+			m.gutter = max(m.gutter, m.token+2)
 		}
-		t = &tree{places: &places{metrics: m, demand: *d, vertical: v.Layout == scene.Phone}, controls: &v.Controls}
+		t = &tree{places: &places{metrics: m, demand: *d, vertical: vertical, isTower: isTower}, controls: &v.Controls}
+		if vertical && v.Layout != scene.Phone { // it grows taller anyway, so its objects keep some fields
+			t.least = layout.TwoLines
+		}
 		t.w, t.h = v.size()
 		t.build()
-		if t.suits() {
-			break
+	}
+	isPhone := v.Layout == scene.Phone
+	if d.forIntro {
+		try(introMetrics, isPhone, false)
+		return t
+	}
+	w, h := v.size()
+	// The playground's slots exist only in the wide arrangement, which then grows wider.
+	mayStack := !v.Controls.hasSlots()
+	for _, m := range [...]metrics{largeMetrics, tallMetrics, mediumMetrics, smallMetrics, tightMetrics} {
+		if try(m, isPhone, false); t.w <= w && t.suits() {
+			return t
 		}
+	}
+	if t.w <= w || !mayStack {
+		return t
+	}
+	wide := t
+	if !isPhone {
+		try(smallMetrics, true, false)
+	}
+	if t.w > w {
+		try(smallMetrics, true, true)
+	}
+	// A stage scales down what does not fit, and a little more width can cost less than much more height.
+	if v.Layout == scene.Wide && max(wide.w/w, wide.root.Rect.H/h) < max(t.w/w, t.root.Rect.H/h) {
+		return wide
 	}
 	return t
 }
@@ -158,15 +190,12 @@ func (t *tree) suits() bool {
 			level = min(level, n.Level)
 		}
 	}
-	if t.queueNode.Rect.H < t.queuesH(0)+float64(t.queues)*(t.lineH+4) { // the dirty set would lose its name
-		return false
-	}
-	switch t.metrics {
-	case largeMetrics:
+	switch t.titleSize {
+	case largeMetrics.titleSize:
 		return hasRoom && isWhole && level == layout.Cards
-	case tallMetrics:
+	case tallMetrics.titleSize:
 		return hasRoom && level == layout.Cards
-	case smallMetrics:
+	case smallMetrics.titleSize:
 		return t.h >= t.root.Rect.H && level == layout.Cards
 	}
 	return hasRoom && level >= layout.TwoLines
@@ -178,11 +207,11 @@ func (t *tree) assign() {
 	half := t.gutter / 2
 	t.h = t.root.Rect.H
 	t.server = t.serverNode.Rect
-	t.queue = t.queueNode.Rect
+	t.queue = t.queueNode.Inner()
 	t.reconcile = t.reconcileNode.Inner()
 	first, last := t.grid[0][0].Inner(), t.grid[len(t.grid)-1][1].Inner()
 	t.informers = first.Union(last)
-	t.manager = t.informers.Union(t.queue).Union(t.reconcile)
+	t.manager = t.informers.Union(t.queueNode.Rect).Union(t.reconcile)
 	if t.channel {
 		t.channelBox = between(first.X, last.Y, first.Right()-t.gutter, last.Bottom())
 	}
@@ -200,11 +229,13 @@ func (t *tree) assign() {
 	t.readX = first.Right() - half
 	t.writeX = t.server.Right() - half - 4
 	t.watchX = t.writeX
-	t.workerY = t.reconcile.Y + t.gutter + 4 + 1.5*t.air + half
+	t.workerY = t.reconcile.Bottom() - t.trackInset()
 	if t.vertical {
 		t.writeX = outsideFrame + 4
-		t.watchX = t.writeX + t.token - 2
-		t.workerY += t.titleH - 3
+		t.watchX = t.writeX + diagram.SmallToken - 2
 	}
 	t.placeQueues()
+	if t.forIntro {
+		t.placeIntro()
+	}
 }

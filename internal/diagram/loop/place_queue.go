@@ -4,156 +4,178 @@ import (
 	"math"
 
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/workqueue"
 )
 
-// queuePlaces says where the parts of one controller's workqueue are. An unused part has no height.
+// queuePlaces says where the parts of one controller's workqueue are.
 type queuePlaces struct {
-	section rect // of the Workqueue box
-
-	dirty   rect // it contains the next four, from top to bottom
-	heading rect
-	lane    rect
-	held    rect // for the dirty keys that a worker holds
-	words   rect
-
-	heap rect
-
-	gate         point
-	headY, heapY float64 // of the tracks from the lane, and through the heap
+	workqueue.Places
+	section rect    // of the Workqueue box
+	heapY   float64 // of the heap's first row, and of its tracks
 }
-
-// queueHeights are the heights of those parts, px.
-type queueHeights struct{ title, heading, lane, held, words, heap, margin float64 }
 
 const (
-	lanePad  = 3 // around the tokens of a lane, px
-	tokenGap = 4 // between tokens, px
+	lanePad     = 3  // around a token in a frame, px
+	tokenGap    = 4  // between objects, px
+	timeW       = 46 // of the time beside a delayed key, px
+	longName    = 80 // from this width on, tokens get more rows instead of becoming dots, px
+	tallestCard = 36 // of a worker, px
+	dotsW       = 26 // the least room for the dots of a crowd, px
 )
 
-func (h *queueHeights) total() float64 {
-	return h.title + h.heading + h.lane + h.held + h.words + h.heap + h.margin
+// spec returns the sizes of a controller's workqueue.
+func (l *places) spec(d queueDemand) workqueue.Spec {
+	s := workqueue.Spec{Token: l.token, KeyW: max(l.keyW, l.token), CardH: 26 + l.air/2}
+	s.Approach = l.token/2 + lanePad - s.Entry()/2 // an Add on the track stays outside the dirty set
+	if d.holdsDirty && !l.forIntro {
+		s.BothW = l.bothW
+	}
+	return s
 }
 
-// heapRowH returns the height of a row of delayed keys with their times.
-func (m *metrics) heapRowH() float64 { return m.token + m.lineH + 10 }
+// queueInsets returns the distance from a section of the Workqueue box to its parts.
+func (l *places) queueInsets() layout.Insets {
+	return layout.Insets{Left: l.air / 2, Top: l.titleH - l.air/2 - 1, Right: l.pad - 1, Bottom: l.pad - 1}
+}
 
-// queueHeights gives the parts of a workqueue what they need, and then as much of a height as they can use.
-func (l *places) queueHeights(d queueDemand, room float64) queueHeights {
-	h := queueHeights{title: l.titleH - l.air/2 - 1, lane: l.token + 2*lanePad, margin: lanePad}
-	if d.holdsDirty {
-		h.held = l.token + 2
+// queueWidths returns the widths of the Workqueue box with one key in a row of its lane, and with several.
+func (l *places) queueWidths() (floor, whole float64) {
+	const headingEm, mostAbreast, longestLane = 5.4, 4, 190 // the last in px
+	around := l.queueInsets().Left + l.queueInsets().Right
+	for _, d := range l.workqueues[:max(l.queues, 1)] {
+		s := l.spec(d)
+		least := max(s.Width(1), s.Entry()+(headingEm+2)*l.size, l.queueTitleW+s.Entry()+l.pad)
+		if d.keys > 1 && s.KeyW < longName { // the others can be dots
+			least = max(least, s.Entry()+s.LanePad().Left+diagram.LaneW(l.token, s.KeyW, 1)+dotsW+s.LanePad().Right)
+		}
+		if d.delayed > 1 {
+			least = max(least, s.Entry()+s.KeyW+2*(flow.RingGap+lanePad)+timeW)
+		}
+		headed := s.Entry() + s.Leg() + s.RowsPad().Left + headingEm*minText + s.RowsPad().Right
+		if l.w >= MinWideW {
+			least = max(least, headed)
+		}
+		abreast := min(max(d.keys, 2), mostAbreast, max(1, int(longestLane/s.KeyW)))
+		floor, whole = max(floor, least+around), max(whole, max(headed, s.Width(abreast))+around)
 	}
+	return floor, whole
+}
+
+// heapRowH returns the height of a row of delayed keys with their rings.
+func (m *metrics) heapRowH() float64 { return m.token + 2*flow.RingGap }
+
+// queueSize gives the parts of a workqueue what they need, and then as much of a section as they can use.
+func (l *places) queueSize(d queueDemand, section rect) workqueue.Size {
+	const forcedRows = 3 // more workers are counted if there is no height for them
+	s, room := l.spec(d), section.Inset(l.queueInsets())
+	if l.forIntro {
+		return workqueue.Size{LaneRows: 1}
+	}
+	lane := diagram.LaneRows(s.Place(room, workqueue.Size{}).Lane, l.token)
+	least, all := l.tokenRows(d.keys, s.KeyW, lane.W, lane.Gap)
+	size := workqueue.Size{LaneRows: least, Rows: max(1, min(d.workers, forcedRows))}
 	if d.delayed > 0 {
-		h.heap = l.heapRowH() + lanePad
+		size.HeapH = l.lineH + 2 + l.heapRowH()
 	}
-	if d.delayed > 0 && l.vertical { // its title has no room for a time
-		h.heap += l.lineH
-	}
-	isUpright := l.vertical || d.keys > 1 && !d.isCrowded && l.keyW > shortNameW // one row could not show the names
-	grow := func(part *float64, by float64, isWanted bool) {
-		if isWanted && h.total()+by <= room {
-			*part += by
+	grow := func(isWanted bool, by workqueue.Size) {
+		more := workqueue.Size{LaneRows: size.LaneRows + by.LaneRows, Rows: size.Rows + by.Rows, HeapH: size.HeapH + by.HeapH}
+		if isWanted && s.Height(more) <= room.H {
+			size = more
 		}
 	}
-	grow(&h.heading, l.lineH+4, true)
-	grow(&h.margin, lanePad, true)
-	grow(&h.held, tokenGap, d.holdsDirty)
-	grow(&h.heap, l.lineH, d.delayed > 0 && !l.vertical)
-	grow(&h.words, l.lineH, d.holdsDirty || d.keys > 0)
-	grow(&h.lane, l.token+tokenGap, isUpright)
-	grow(&h.held, 2*l.air, d.holdsDirty)
-	for n := 2; n <= laneKeys; n++ {
-		grow(&h.lane, l.token+tokenGap, isUpright && !d.isCrowded && d.keys > n)
+	for n := 1; n < max(all, d.workers, d.delayed); n++ {
+		grow(size.LaneRows < all, workqueue.Size{LaneRows: 1})
+		grow(size.Rows < d.workers, workqueue.Size{Rows: 1})
+		grow(n < d.delayed, workqueue.Size{HeapH: l.heapRowH()})
 	}
-	for n := 2; n <= laneKeys; n++ {
-		grow(&h.words, l.lineH, d.keys >= n && !isUpright)
-		grow(&h.heap, l.heapRowH(), diagram.HeapLevel(d.delayed-1) >= n-1)
-	}
-	return h
+	return size
 }
 
-// queuesH returns the height of all workqueues, if each can use some room.
-func (l *places) queuesH(room float64) (sum float64) {
+// sectionH returns the height of a workqueue with its title, if it can use a room of w×h px.
+func (l *places) sectionH(d queueDemand, w, h float64) float64 {
+	height := l.spec(d).Height(l.queueSize(d, rect{W: w, H: h})) + l.queueInsets().Top + l.queueInsets().Bottom
+	if l.forIntro {
+		height += l.introHeldH()
+	}
+	return height
+}
+
+// queuesH returns the height of all workqueues, if each can use a room of w×h px.
+func (l *places) queuesH(w, h float64) (sum float64) {
 	for _, d := range l.workqueues[:max(l.queues, 1)] {
-		h := l.queueHeights(d, room)
-		sum += h.total()
+		sum += l.sectionH(d, w, h)
 	}
 	return sum
 }
 
-// queueMargins returns the distance from the side of the box to its vertical tracks, and from those to the sets.
-func (l *places) queueMargins() (edge, entry, exit float64) {
-	const widestEdge, longestApproach = 24, 28
-	edge, entry, exit = l.token/2-4, l.token/2+4, l.token/2-4
-	if l.vertical {
-		return edge - 2, entry - 4, exit
-	}
-	if l.w >= MinWideW { // an Add waits before the gate with its name
-		entry = max(entry, min(l.keyW/2+lanePad, longestApproach))
-	}
-	if l.w >= MinWideW && l.keyW > shortNameW { // and a key keeps its name on the way to a worker
-		edge = min(l.keyW/2-tokenGap, widestEdge)
-	}
-	return edge, entry, exit
+// armW returns the width of the part of Reconcile that holds the workers' cards.
+func (l *places) armW() float64 {
+	return max(l.token, math.Ceil(l.workerW)+2*lanePad) + 2*lanePad + 2 + 3*l.air/2
 }
 
-// placeQueues divides the Workqueue box among the controllers. On a phone, keys enter it at the right.
-func (l *places) placeQueues() {
-	edge, entry, exit := l.queueMargins()
-	l.addX, l.getX = l.queue.X+min(edge, l.token/2), l.queue.Right()-edge
-	left, right := l.addX+entry, l.getX-exit
-	gateX := left
-	if l.vertical {
-		l.addX, l.getX = l.getX, l.addX
-		left, right = l.getX+exit, l.addX-entry
-		gateX = right
+// trackInset returns the distance from the bottom of Reconcile to its track.
+func (m *metrics) trackInset() float64 { return m.token/2 + lanePad + m.air/2 }
+
+// stripH returns the height of the part of Reconcile that passes below the queue.
+func (m *metrics) stripH() float64 { return m.trackInset() + m.trackWidth()/2 + m.lineH + 4 + m.air }
+
+// stripY returns the top of that part.
+func (l *places) stripY() float64 {
+	if y := l.queue.Bottom() + l.armGap(); y > l.reconcile.Y {
+		return y
 	}
+	return l.reconcile.Y
+}
+
+// placeQueues divides the Workqueue box among the controllers.
+func (l *places) placeQueues() {
+	const mostAir = 30 // px that a row can get from the spare height
 	count, top := max(l.queues, 1), l.queue.Y
-	spare := (l.queue.H - l.queuesH(0)) / float64(count)
-	for i, d := range l.workqueues[:count] {
-		least, q := l.queueHeights(d, 0), &l.queueParts[i]
-		q.section = rect{X: l.queue.X, Y: top, W: l.queue.W, H: math.Floor(least.total() + spare)}
-		l.stackQueue(q, l.queueHeights(d, q.section.H), left, right)
-		q.gate = pt(gateX, q.lane.Y+lanePad+l.token/2)
+	if !l.forIntro && !l.vertical { // Reconcile gets the height that the queue cannot use
+		usable := l.queuesH(l.queue.W, math.Inf(1)) + float64(count)*l.air
+		if usable > l.informers.H { // the step in Reconcile's frame needs room for its corners
+			usable = max(usable, l.reconcile.Y+2*boxRadius-l.queue.Y)
+		}
+		l.queue.H = min(l.queue.H, max(usable, l.informers.H))
+	}
+	spare := l.queue.H - l.queuesH(l.queue.W, 0)
+	demands := l.workqueues[:count]
+	for i, d := range demands {
+		least, q := l.sectionH(d, l.queue.W, 0), &l.queueParts[i]
+		q.section = rect{X: l.queue.X, Y: top, W: l.queue.W, H: math.Floor(least + spare/float64(count))}
+		s, size, room := l.spec(d), l.queueSize(d, q.section), q.section.Inset(l.queueInsets())
+		if size.Rows > 0 {
+			air := (room.H - s.Height(size)) / float64(size.Rows+1)
+			s.CardH = s.RowH() - 4 + max(0, min(mostAir, math.Floor(air)))
+		}
+		if size.HeapH > 0 {
+			size.HeapH += max(0, room.H-s.Height(size))
+		}
+		q.Places = s.Place(room, size)
+		q.heapY = math.Round(q.Heap.Y + l.lineH + 1 + l.heapRowH()/2)
 		top = q.section.Bottom()
 	}
-	if q := &l.queueParts[0]; l.skipsQueue {
-		if q.headY = l.railY(l.informers); l.vertical {
-			q.headY = l.workerY
-		}
-		q.gate.Y = q.headY
+	first := &l.queueParts[0]
+	if l.addX = first.Junction().X; l.vertical {
+		l.addX = l.informers.Right() + diagram.SmallToken/2 - 1
 	}
+	armTop := first.RowY(0) - min(first.CardH, tallestCard)/2 - l.pad
+	l.arm = between(l.manager.Right()-l.armW(), armTop, l.manager.Right(), l.reconcile.Bottom())
+	l.returnX = math.Round(l.arm.Centre().X)
 }
 
-// stackQueue puts the parts of a workqueue below each other.
-func (l *places) stackQueue(q *queuePlaces, h queueHeights, left, right float64) {
-	const textInset = 6
-	spare := max(0, q.section.H-h.total()-l.air/2)
-	if h.heap > 0 {
-		spare = math.Floor(spare / 2)
-		h.heap += spare
+// wayToQueue returns the corners of the way from the height y, at the right of the informers, to the gate of queue i.
+func (l *places) wayToQueue(y float64, i int) []point {
+	q := &l.queueParts[i]
+	in := q.Junction()
+	switch {
+	case l.skipsQueue:
+		return []point{pt(l.returnX, y)}
+	case l.vertical: // the handlers are at the right, and the gate is at the left
+		above := l.queue.Y - l.trackWidth()/2 - 2
+		return []point{pt(l.addX, y), pt(l.addX, above), pt(in.X, above), in, q.Gate()}
 	}
-	y := q.section.Y + h.title
-	next := func(height, inset float64) rect {
-		y += height
-		return between(left+inset, y-height, right-inset, y)
-	}
-	q.heading = next(h.heading, textInset)
-	q.lane = next(h.lane, l.pad)
-	held := next(h.held, 0)
-	q.words = next(h.words+spare+math.Floor(h.margin/2), textInset).Inset(layout.Insets{Top: 1})
-	q.dirty = between(left, q.heading.Y, right, y)
-	q.headY = q.lane.Bottom() - lanePad - l.token/2
-	if h.held > 0 { // it reaches out of the dirty set, towards the workers
-		sides := layout.Insets{Left: l.pad + l.token/2 + 8, Right: -4, Top: (h.held - l.token - 2) / 2}
-		if l.vertical {
-			sides.Left, sides.Right = sides.Right, sides.Left
-		}
-		q.held = held.Inset(sides)
-	}
-	if h.heap > 0 {
-		q.heap = next(h.heap, 0).Inset(layout.Insets{Top: lanePad})
-		q.heapY = q.heap.Y + l.lineH + 5 + l.token/2
-	}
+	return []point{pt(in.X, y), in, q.Gate()}
 }

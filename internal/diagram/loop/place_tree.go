@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
@@ -12,6 +13,7 @@ type tree struct {
 	*places
 	controls  *Controls
 	isCropped bool
+	least     layout.Level // of every part
 
 	root                     *layout.Node
 	serverNode, outsideNode  *layout.Node
@@ -32,27 +34,11 @@ const phoneIndent = 45
 func (t *tree) build() {
 	t.buildSources()
 	t.buildInformers()
-	edge, entry, exit := t.queueMargins()
-	around := edge + min(edge, t.token/2) + entry + exit + 2*(t.pad+lanePad)
-	keys := float64(max(t.workqueues[0].keys, t.workqueues[1].keys, 1))
-	floor := around + 5*t.size
-	if t.workqueues[0].delayed+t.workqueues[1].delayed > 0 {
-		floor += 1.5 * t.size // for a time beside a delayed key
-	}
-	if t.w >= MinWideW {
-		floor = max(floor, around+keys*(t.token+tokenGap)-tokenGap, around+t.keyW-tokenGap)
-	}
-	whole := around + min(keys*(t.keyW+tokenGap), longNameW)
-	t.queueNode = t.sizedPart(floor, whole, t.queuesH(0), t.queuesH(math.Inf(1)))
-	roomy := t.queueNode.Content.(need)
-	roomy.widths.Want = max(roomy.widths.Whole, around+3*(t.token+tokenGap)) // a lane must look like one
-	t.queueNode.Content = roomy
-	height := 2*t.gutter + 2*t.lineH + 2*t.pad - 4 + 2.5*t.air
-	if t.vertical {
-		height += t.titleH + 2*t.lineH + t.pad
-	}
-	t.reconcileNode = t.sizedPart(0, 0, height, height)
-	t.reconcileNode.Short = true
+	floor, whole := t.queueWidths()
+	t.queueNode = t.wrappingPart(floor, whole, func(w float64) (least, full float64) {
+		return t.queuesH(w, 0), t.queuesH(w, math.Inf(1))
+	})
+	t.buildReconcile()
 	if t.vertical {
 		t.buildPhone()
 	} else {
@@ -61,7 +47,42 @@ func (t *tree) build() {
 	if t.footer {
 		t.root.Pad.Bottom = footerH
 	}
-	t.root.Fit(t.w, t.h, layout.Count)
+	t.w = max(t.w, math.Ceil(t.root.Widths().Floor))
+	t.root.Fit(t.w, t.h, t.least)
+}
+
+// buildReconcile sizes the part of Reconcile with the reads and writes, and leaves room for the rest around the queue.
+func (t *tree) buildReconcile() {
+	if t.forIntro {
+		t.reconcileNode = t.sizedPart(0, 0, t.introReconcileH(), 0)
+		t.reconcileNode.Short = true
+		return
+	}
+	const narrowest = 112 // px, for a write's method
+	t.reconcileNode = t.wrappingPart(max(narrowest, t.widestObject()+2*t.pad), 1.4*narrowest, func(w float64) (least, full float64) {
+		least = t.readY(w) + t.token/2 + 2 + 2*t.lineH + diagram.BadgeReach - 1 + t.air + t.token/2 + t.trackInset()
+		if t.isTower { // the workers' states have their own line
+			least += t.stripH() - t.trackInset() - t.token/2
+		}
+		return least, least
+	})
+	t.reconcileNode.Short = true
+	t.queueNode.Pad.Right = t.armW() + t.armGap()
+	if !t.isTower {
+		t.queueNode.Pad.Bottom = t.stripH() + t.armGap()
+	}
+}
+
+// armGap returns the distance from the Workqueue box to the parts of Reconcile around it.
+func (m *metrics) armGap() float64 { return m.pad - 1 }
+
+// widestObject returns the width of the widest token of an object.
+func (l *places) widestObject() float64 {
+	w := l.token
+	for _, k := range l.kinds {
+		w = max(w, k.server.tokenW, k.cache.tokenW)
+	}
+	return w
 }
 
 func (t *tree) buildWide() {
@@ -70,35 +91,38 @@ func (t *tree) buildWide() {
 		width = max(width, 2*t.gutter+t.drop/2+6)
 	}
 	width = max(width, t.controls.Watch.Width()+t.pad)
-	watches := t.sizedPart(width, width, 0, 0)
+	watches := t.sizedPart(width, t.widestObject()+2*tokenGap, 0, 0)
 	informers := &layout.Node{Cells: t.grid, GapY: t.pad - 2 + t.air/2}
-	manager := layout.Column(t.pad+t.air/2, layout.Row(2*t.pad, informers, t.queueNode), t.reconcileNode)
+	manager := layout.Row(t.pad+t.air/2+1, layout.Column(t.pad+t.air/2+2, informers, t.reconcileNode), t.queueNode)
+	if t.forIntro {
+		manager = layout.Column(t.pad+t.air/2, layout.Row(2*t.pad, informers, t.queueNode), t.reconcileNode)
+	}
 	if t.controls.hasSlots() {
 		manager.Pad.Bottom = slotRow
 	}
 	t.root = layout.Row(0, layout.Column(t.pad, t.serverNode, t.outsideNode), watches, manager)
 }
 
-// buildPhone puts Reconcile below the caches, so that a read goes straight down.
+// buildPhone stacks the API server and the informers. The tracks of Adds and reads run in the gap below them.
 func (t *tree) buildPhone() {
-	const watchW, queueW = 44, 116
+	const watchW, readW = 44, 16
 	for _, row := range t.grid {
 		row[0].Pad.Left = phoneIndent + watchW
-		row[1].Pad.Right = t.gutter - 4
-		row[1].Content, row[1].Narrow = need{}, true
+		row[1].Pad.Right = diagram.SmallToken - 2
 	}
-	queue := t.queueNode.Content.(need)
-	queue.widths = layout.Widths{Floor: queueW, Whole: queueW, Want: queueW}
-	queue.step = t.lineH + tokenGap // the first is for the name of the dirty set
-	t.queueNode = &layout.Node{Content: queue, First: t.queues == 1}
 	for _, n := range slices.Concat(t.objects[:], t.caches[:]) {
 		if n != nil {
 			n.Subject = true // the fields of objects matter more than a longer lane
 		}
 	}
-	t.reconcileNode.Pad.Left = t.token
-	bottom := []*layout.Node{t.reconcileNode, t.queueNode}
-	manager := &layout.Node{Cells: append(slices.Clip(t.grid), bottom), GapX: t.pad, GapY: t.pad}
+	t.reconcileNode.Pad.Left = diagram.SmallToken
+	bottom := layout.Row(t.pad, t.reconcileNode, t.queueNode)
+	if t.isTower {
+		t.queueNode.Pad.Left = diagram.SmallToken + readW
+		bottom = layout.Column(2*t.pad, t.queueNode, t.reconcileNode)
+	}
+	bottom.Short = true
+	manager := layout.Column(t.trackWidth()+8, &layout.Node{Cells: t.grid, GapY: t.pad}, bottom)
 	t.root = layout.Column(t.pad, t.serverNode, t.outsideNode, manager)
 }
 
@@ -139,10 +163,46 @@ func (t *tree) buildSources() {
 func (t *tree) sourceBox(kinds []*layout.Node) *layout.Node {
 	box := layout.Column(0, kinds...)
 	if t.vertical {
-		box = layout.Row(t.pad, kinds...)
+		box = t.wrapKinds(kinds)
 	}
 	box.Pad = layout.Insets{Left: t.pad, Top: t.titleH - 2, Right: 2, Bottom: 2}
 	return box
+}
+
+// wrapKinds puts as many kinds side by side as have room for their names.
+func (t *tree) wrapKinds(kinds []*layout.Node) *layout.Node {
+	var rows [][]*layout.Node
+	lines := diagram.Rows{W: t.w - phoneIndent - 2, Gap: t.pad}
+	for _, kind := range kinds {
+		if row, _ := lines.Add(kind.Widths().Floor); row == len(rows) {
+			rows = append(rows, nil)
+		}
+		rows[len(rows)-1] = append(rows[len(rows)-1], kind)
+	}
+	var nodes []*layout.Node
+	for _, row := range rows {
+		nodes = append(nodes, layout.Row(t.pad, row...))
+	}
+	return layout.Column(0, nodes...)
+}
+
+// listW returns the least width of some objects: one name, and the dots of the others.
+func (m *metrics) listW(d listDemand) float64 {
+	w := max(d.tokenW, m.token) + m.pad + 2
+	if d.cards > 1 && d.tokenW < longName {
+		w += dotsW
+	}
+	return w
+}
+
+// listPart returns a part with some objects, which have its width except for around. Its least height has one row.
+func (m *metrics) listPart(d listDemand, around, floor, whole, least, full float64) *layout.Node {
+	floor = max(floor, around+m.listW(d), around+d.kindEm*minText+m.pad)
+	return m.wrappingPart(floor, whole, func(w float64) (float64, float64) {
+		forced, all := m.tokenRows(d.cards, d.tokenW, w-around-m.pad, tokenGap)
+		pitch := m.token + tokenGap
+		return least + float64(forced-1)*pitch, max(full, least+float64(all-1)*pitch)
+	})
 }
 
 func (t *tree) kindNode(d listDemand) *layout.Node {
@@ -150,36 +210,42 @@ func (t *tree) kindNode(d listDemand) *layout.Node {
 	label := d.em*t.size + t.pad
 	if t.vertical {
 		least += ownerRoom / 2
-		return t.sizedPart(max(2*t.gutter, min(d.kindEm, 7)*t.size+t.pad), max(label, d.tokenW+t.pad)*float64(min(max(d.cards, 1), 3)), least, least+float64(min(d.lines, 3))*t.lineH+2)
+		whole := max(label, d.tokenW+2*t.pad) * float64(min(max(d.cards, 1), 3))
+		return t.listPart(d, 0, 2*t.gutter, whole, least, least+float64(d.lines)*t.lineH+2)
 	}
 	full := t.lineH + 2 + float64(min(max(d.cards, 1), 5))*t.cardH(d.lines)
 	if t.isCropped {
 		full = max(full, t.lineH+2+float64(d.cards)*t.cardH(d.lines+1))
 	}
 	around := ownerRoom + t.gutter + t.drop
-	floor := around + 7*t.size
-	if t.w >= MinWideW {
-		floor += max(0, min(d.tokenW, 2*compactW)-shortNameW)
-	}
+	floor := around + max(7, min(d.em, 7.7))*t.size
 	if t.controls.hasSlots() {
 		const mostOfHeight = 0.9 / MaxInformers
 		floor = max(floor, t.controls.Object.Width()+t.gutter+ownerRoom+4)
 		least = min(least+2*slotRow, t.h*mostOfHeight)
 		full += 2 * slotRow
 	}
-	return t.sizedPart(floor, around+label+max(0, d.tokenW-t.token), least, full)
+	return t.listPart(d, ownerRoom+t.gutter+2, floor, around+label+max(0, d.tokenW-t.token), least, full)
+}
+
+// cacheIndent returns the room for the track of the reads at the left of a cache.
+func (l *places) cacheIndent() float64 {
+	if l.vertical {
+		return 4
+	}
+	return 0
 }
 
 func (t *tree) buildInformers() {
 	row := func(cache *layout.Node) {
-		floor := t.gutter + 2*t.size
-		if t.handlerEm > 0 {
+		floor := min(t.gutter, diagram.SmallToken+t.drop) + 2*t.size
+		if t.handlerEm > 0 && !t.isTower { // at last, names matter more than a handler's description
 			floor = 6.6 * t.size
 		}
-		t.grid = append(t.grid, []*layout.Node{cache, t.sizedPart(floor, max(min(t.handlerEm, 10)*t.size, min(t.keyW, 80)+t.pad)+t.pad, 0, 0)})
+		t.grid = append(t.grid, []*layout.Node{cache, t.sizedPart(floor, max(min(t.handlerEm, 10)*t.size, min(t.keyW, 4*t.size)+t.pad)+t.pad, 0, 0)})
 	}
 	least := t.titleH + t.air + t.gutter
-	floor := 7*t.size + 2*t.gutter
+	floor := 7*t.size + t.gutter + 2*t.pad
 	for i, k := range t.kinds {
 		if !k.watched {
 			continue
@@ -191,11 +257,11 @@ func (t *tree) buildInformers() {
 		if t.isCropped {
 			full = max(full, least+t.air+float64(k.cache.cards)*t.cardH(k.cache.lines+1), float64(k.handlers)*(least+4*t.lineH))
 		}
-		cards := k.cache.em*t.size + t.gutter
-		if w := k.cache.tokenW; w > shortNameW { // in a column, or in a row
-			cards = max(cards+w-t.gutter, min(float64(k.cache.cards)*(w+t.pad), 2*longNameW))
-		}
-		t.caches[i] = t.sizedPart(floor, cards+t.gutter+2*t.pad, least, full)
+		const widestRow = 260 // px
+		inColumn := k.cache.em*t.size + max(k.cache.tokenW, t.gutter)
+		inRow := min(float64(k.cache.cards)*(k.cache.tokenW+t.pad), widestRow)
+		around := t.gutter + t.pad + t.cacheIndent()
+		t.caches[i] = t.listPart(k.cache, around, floor, max(inColumn, inRow)+around+t.pad, least, full)
 		row(t.caches[i])
 	}
 	if t.grid == nil {

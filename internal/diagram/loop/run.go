@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 )
 
-// Run keeps what all moments of one trace share: the colours, the tags and the sizes of the boxes. The zero
+// Run keeps what all moments of one trace share: the colours, the labels and the sizes of the boxes. The zero
 // Run is ready to use. It is not safe for concurrent use.
 type Run struct {
 	// Steps, if set, returns the moments of a lesson. The boxes get the size of the fullest one.

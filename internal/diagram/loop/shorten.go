@@ -7,8 +7,8 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
 
-// fitField shortens a note such as "status.phase: Ready" by dropping the start of its path, then the
-// start of a long value, and then the whole path.
+// fitField shortens a note such as "status.phase: Ready" by dropping the start of its path, and then the whole path.
+// A value can be a name, so it loses only its domain, or the start of a time. The result can still be too wide.
 func fitField(note string, width float64) string {
 	fits := func(s string) bool { return draw.TextWidth(s, minText, false, false) <= width }
 	path, value, ok := strings.Cut(note, ": ")
@@ -21,20 +21,19 @@ func fitField(note string, width float64) string {
 	if !fits(path + value) {
 		path = lastField(path)
 	}
-	isHash := len(value) > 4 && strings.ContainsFunc(value, unicode.IsDigit) && !strings.ContainsAny(value, "-: ")
+	domain, name, _ := strings.Cut(value, "/")
+	isTime := strings.Contains(value, ":") && unicode.IsDigit(rune(value[0]))
 	switch {
 	case fits(path + value):
 		return path + value
-	case strings.Contains(value, "/") && fits(path+value[strings.LastIndexByte(value, '/')+1:]): // without its domain
-		return path + value[strings.LastIndexByte(value, '/')+1:]
-	case isHash: // it means nothing without its field
-		return path + "…"
-	case fits(value) && strings.ContainsFunc(value, unicode.IsLetter): // a word says more than its field
+	case strings.Contains(domain, ".") && name != "":
+		return fitField(path+name, width)
+	case fits(value) && !strings.ContainsFunc(value, unicode.IsDigit) && path != "owner: ": // a word says more than its field
 		return value
 	case len(value) <= 4: // a small number needs its field
 		return shortPath(path, width-draw.TextWidth(": "+value, minText, false, false)) + ": " + value
-	case !strings.ContainsFunc(value, unicode.IsDigit): // the end of a word means nothing, but that of a time does
-		return wholeWords(value, width)
+	case !isTime:
+		return path + value
 	}
 	for rest := []rune(value); !fits(path+value) && len(rest) > 4; {
 		rest = rest[1:]
@@ -63,23 +62,7 @@ func shortPath(path string, width float64) string {
 			return short
 		}
 	}
-	return wholeWords(path, width)
-}
-
-// wholeWords shortens a name such as "example.com/cleanup" to its last word, or else its first, if that
-// fits. It returns s if neither does.
-func wholeWords(s string, width float64) string {
-	last := s[strings.LastIndexAny(s, "/.- ")+1:]
-	first := last
-	if at := strings.IndexFunc(last[min(1, len(last)):], unicode.IsUpper); at >= 0 {
-		first = last[:at+1] + "…"
-	}
-	for _, short := range []string{last, first} {
-		if draw.TextWidth(short, minText, false, false) <= width {
-			return short
-		}
-	}
-	return s
+	return path
 }
 
 // halves splits a name at the word boundary that is closest to its middle.

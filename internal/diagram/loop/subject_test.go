@@ -79,7 +79,7 @@ func TestDiagramsShowWhatTheirCaptionsSay(t *testing.T) {
 		has, lacks string
 	}{
 		{"duplicate-children", 5, "stale|not here yet|List Pod: 0|Create(web-2)", "needs a reconcile"},
-		{"duplicate-children", 3, "dirty/W1 holds it", "processing"},
+		{"duplicate-children", 3, "both/processing", "dirty/empty"},
 		{"controller-fight", 7, "× Patch(web)", "no change"},
 		{"conflict", 8, "7× Status().Update(web)/409 Conflict", "return nil"},
 		{"finalizers", 8, "manager stopped", "Reconcile"},

@@ -54,6 +54,13 @@ func (d *Diagram) Timeline(steps Steps, w, h float64) []draw.Shape {
 		t.area = t.area.Inset(layout.Insets{Top: 14})
 	}
 	t.chooseRows(int(t.area.H / 14))
+	for _, r := range t.lines {
+		left = max(left, draw.TextWidth(r.short, minText, false, false)+10)
+	}
+	if left > t.area.X { // the axis gives way to the names
+		t.area, t.axis = between(left, t.area.Y, max(left+1, t.area.Right()), t.area.Bottom()), axis{}
+		t.measure()
+	}
 	t.paintJumps(h)
 	t.paintRestarts()
 	for i, r := range t.lines {
@@ -64,7 +71,7 @@ func (d *Diagram) Timeline(steps Steps, w, h float64) []draw.Shape {
 		if r.key != 0 { // for the page, which marks the row of the key under the pointer
 			t.Box(0, y-7, t.area.Right(), 14, 0, draw.None, draw.None, 0).Key = t.dot(r.component, r.key).Key
 		}
-		t.Fitted(0, y+4, minText, left-10, draw.Start, draw.Text2, draw.Regular(r.name))
+		t.Words(0, y+4, minText, draw.Start, draw.Text2, draw.Regular(r.name))
 		t.Line(left, y, t.area.Right(), y, draw.Line, 1)
 	}
 	t.paintLinks()
@@ -79,18 +86,18 @@ func (t *timeline) chooseRows(room int) {
 	a := t.Analysis
 	for _, r := range t.rows {
 		if r.informer != 0 && len(t.lines)+len(t.controllers) < room {
-			t.lines = append(t.lines, timelineRow{name: t.say("timeline.events", "kind", r.kind), short: r.kind, component: r.informer})
+			t.lines = append(t.lines, timelineRow{name: t.say("timeline.events", "kind", t.name(r.kind)), short: t.name(r.kind), component: r.informer})
 		}
 	}
 	for _, c := range t.controllers {
 		keys := a.Controllers[a.ControllerOf(c.id)].Keys
 		if len(t.controllers) > 1 || len(keys) == 0 || len(t.lines)+len(keys) > room {
-			name := label(t.rec, c.id)
+			name := t.nameOf(c.id)
 			t.lines = append(t.lines, timelineRow{name: t.say("timeline.controller", "name", name), short: name, component: c.id})
 			continue
 		}
 		for _, key := range keys {
-			name := keyName(t.rec, a.Keys[key].Name)
+			name := t.label(a.Keys[key].Name)
 			t.lines = append(t.lines, timelineRow{t.say("timeline.key", "key", name), name, c.id, a.Keys[key].Name})
 		}
 	}

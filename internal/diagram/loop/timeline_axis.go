@@ -148,12 +148,13 @@ func (t *timeline) paintRestarts() {
 			if chapters != (name != "") {
 				continue
 			}
-			runs, size := t.Fit([]draw.Run{draw.Bold(cmp.Or(name, t.say("timeline.restart")))}, minText, t.area.Right()+8)
-			w := draw.Width(runs, size)
+			restart := draw.Bold(t.say("timeline.restart"))
+			runs := firstFitting(t.area.Right()+8, line(draw.Bold(cmp.Or(name, restart.Text))), line(restart))
+			w := draw.Width(runs, minText)
 			left, top := min(x-2, t.area.Right()+8-w), t.area.Y
 			if !slices.ContainsFunc(taken, func(l [2]float64) bool { return l[0] < left+w+6 && left < l[1]+6 }) {
 				taken = append(taken, [2]float64{left, left + w})
-				t.Words(left, 10, size, draw.Start, draw.Text, runs...)
+				t.Words(left, 10, minText, draw.Start, draw.Text, runs...)
 			}
 			t.Line(x, top, x, t.axisY(), draw.Neutral, 1.5).Dash = dashed
 		}

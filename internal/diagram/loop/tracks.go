@@ -21,7 +21,8 @@ const (
 	addPlace     = "add"  // where a call ends: at the gate of the dirty set, or before the heap
 	heldPlace    = "held" // dirty keys that wait for their own reconcile to end
 	heapPlace    = "heap"
-	workerPlace  = "worker"
+	workerPlace  = "worker" // the seat of a worker's key
+	cardPlace    = "card"   // where its calls and writes start
 
 	// These exist only once.
 	channelPlace = "channel"

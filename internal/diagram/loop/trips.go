@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/scene"
 )
 
 // Trips returns the motion of the diagram's step: the states that its events lead through, and the tokens that
@@ -154,7 +155,7 @@ func findWays(hops []hop, before, after *painter) (train []diagram.Arrival) {
 		h := &hops[i]
 		token, source := after.traveller(h), flow.Item{}
 		if scope := scopeOf(after.rec, h.event.Seq); h.write != 0 && h.from != requestPlace && h.from != doorPlace {
-			source.Stop = before.find(h.from, after.dot(after.rec.ComponentOf(scope.Part), scope.Key).Key, 0).Stop
+			source.Stop = before.find(cardOf(h.from), after.dot(after.rec.ComponentOf(scope.Part), scope.Key).Key, 0).Stop
 		} else {
 			source = before.source(h.from, token.Key, h.which)
 		}
@@ -170,11 +171,33 @@ func findWays(hops []hop, before, after *painter) (train []diagram.Arrival) {
 			a.Leaves = source.ID
 		}
 		if len(a.Way) > 1 {
-			a.Token = fitWay(token, a.Way, before, after)
+			after.steer(h, &a.Trip)
 			train = append(train, a)
 		}
 	}
 	return train
+}
+
+// cardOf returns the place of a worker's card instead of its seat, and any other place unchanged.
+func cardOf(place string) string { return strings.Replace(place, workerPlace, cardPlace, 1) }
+
+// steer keeps a key in its workqueue's sets, and any other token in the diagram and out of those sets.
+func (p *painter) steer(h *hop, trip *diagram.Trip) {
+	if i := p.controllerIndex(h.holder.component); i >= 0 && trip.Token.IsKey && !p.isIntro() {
+		dirty := p.queueParts[i].Dirty
+		trip.Way = p.riding(trip.Token, trip.Way, dirty.X, dirty.Right())
+		return
+	}
+	half := trip.Token.Width(p.token) / 2
+	if passesQueue := p.isTower && (h.write != 0 || h.to == readPlace); passesQueue && half >= p.queueParts[0].Dirty.X {
+		trip.Token = trip.Token.WithLabel("")
+	}
+	leavesCard := trip.Way[0].X == p.returnX && len(trip.Way) > 2
+	if leavesCard && p.returnX+half > p.w+scene.Margin { // it has room only below the queue
+		trip.Mark, trip.Way = trip.Way, slices.Clone(trip.Way[1:])
+		trip.Way[0].X = p.w - half
+	}
+	trip.Way = p.riding(trip.Token, trip.Way, -scene.Margin, p.w+scene.Margin)
 }
 
 // traveller returns the token of a hop.
@@ -211,7 +234,8 @@ func slides(before, after *painter) (all []diagram.Trip) {
 		}
 		areTokens := old.Rect.H == before.token && now.Rect.H == before.token
 		isInLine := now.At.Y == old.At.Y || now.At.X == old.At.X
-		if areTokens && isInLine && old.Siding == nil && !strings.HasPrefix(old.Place, heapPlace) {
+		isLane := strings.HasPrefix(old.Place, queuePlace)
+		if areTokens && isInLine && (isLane || strings.HasPrefix(old.Place, watchPlace)) {
 			all = append(all, diagram.Trip{ID: old.ID, Token: old.Token, Way: []point{old.At, now.At}})
 		}
 	}

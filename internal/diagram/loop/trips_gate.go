@@ -52,29 +52,50 @@ func (t *planner) bringCalls(hops []hop, before, after *painter) (changed float6
 func (c *callPlanner) request(h *hop, q *queuePlaces, start float64) (stop point, ms float64) {
 	p, token := c.after, c.after.traveller(h)
 	token.Request = true
-	source := c.before.source(h.from, token.Key, 0)
+	source := c.before.source(cardOf(h.from), token.Key, 0)
 	isDue := strings.HasPrefix(h.from, heapPlace)
 	if isDue {
 		c.left = append(c.left, timedItem{source, start})
-		if source.At.Y != q.heapY {
-			source.At = pt(q.heap.Centre().X, q.heapY)
-		}
+		source.Stop = flow.Stop{Place: source.Place, At: pt(source.At.X, q.heapY)}
 	}
-	goal := flow.Stop{Place: placeOf(addPlace, h.holder.component), At: q.gate}
+	goal := flow.Stop{Place: placeOf(addPlace, h.holder.component), At: q.Gate()}
+	if p.skipsQueue {
+		goal.At = p.find(h.to, "", 0).At
+	}
+	trip := diagram.Trip{From: h.from, To: goal.Place, Token: token}
 	if strings.HasPrefix(h.to, heapPlace) {
-		goal.At = pt(q.heap.Centre().X, q.heapY)
+		goal.At = pt(q.Heap.Right(), q.heapY)
 	}
-	_, entry, exit := p.queueMargins()
-	sets := []rect{p.reconcile.Inset(layout.Even(-2, -2)), q.dirty.Inset(layout.Even(-2, 0)), layout.Around(q.gate, 2*entry-1, 1)}
-	if !isDue {
-		sets = append(sets, q.heap.Inset(layout.Even(1-exit, 0)))
+	trip.Mark = p.route(source.Stop, goal)
+	sets := []rect{q.Dirty, q.Processing}
+	if p.isIntro() {
+		sets = []rect{q.Dirty, p.reconcile}
+	} else if !isDue {
+		sets = append(sets, q.Heap)
 	}
-	trip := diagram.Trip{From: h.from, To: goal.Place, Mark: p.route(source.Stop, goal)}
+	for i := range sets {
+		sets[i] = sets[i].Inset(layout.Even(-p.token/2, 0))
+	}
 	if trip.Way = diagram.LastStretchOutside(trip.Mark, sets); len(trip.Way) < 2 {
 		return goal.At, start
 	}
-	trip.Token = fitWay(token, trip.Way, c.before, p)
-	return trip.Way[len(trip.Way)-1], c.Travel(trip, start)
+	stop = trip.Way[len(trip.Way)-1]
+
+	// Beside the sets, the token rides on the track with its right end. If its name has no room there, it has none.
+	reach := (token.Width(p.token) - p.token) / 2
+	isAtLeft := !strings.HasPrefix(h.from, workerPlace) && !strings.HasPrefix(h.to, heapPlace)
+	if !isAtLeft || q.Junction().X-2*reach-p.token/2 < 0 {
+		trip.Token = token.WithLabel("")
+		return stop, c.Travel(trip, start)
+	}
+	for i := range trip.Way {
+		if at := &trip.Way[i]; at.X <= q.Dirty.X && at.X > q.Junction().X-reach {
+			at.X = q.Junction().X - reach
+		} else if at.X+reach+p.token/2 > p.w {
+			at.X -= reach
+		}
+	}
+	return stop, c.Travel(trip, start)
 }
 
 // answer shows what a call does to the key's own token: it enters a set, moves from its worker, or pulses.
@@ -96,14 +117,13 @@ func (c *callPlanner) answer(h *hop, stop point, start float64) {
 		c.left = append(c.left, timedItem{own, start})
 		trip.Mark, trip.Way = trip.Way, p.route(own.Stop, target.Stop)
 	}
-	joinsOthers := strings.HasPrefix(h.to, heapPlace) && len(p.controllers[p.controllerIndex(h.holder.component)].Heap) > 1
-	if len(trip.Way) < 2 || joinsOthers { // it appears in its place
+	if len(trip.Way) < 2 { // it appears in its place
 		return
 	}
-	trip.Token = fitWay(token, trip.Way, c.before, p)
-	if w := target.Rect.W; w > 0 && w < trip.Token.Width(p.token) { // it must not cover its new neighbour
-		trip.Token = p.fitted(token, w)
+	if target.Rect.W < token.Width(p.token) { // it becomes a dot, and must not cover its neighbours
+		trip.Token = token.WithLabel("")
 	}
+	trip.Way = p.riding(trip.Token, trip.Way, 0, p.w)
 	if end := c.Travel(trip, start); target.ID != "" {
 		c.arrived = append(c.arrived, timedItem{target, end})
 	}

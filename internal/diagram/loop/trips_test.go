@@ -60,7 +60,9 @@ func visit(e trace.Event) string {
 		if staysAside := e.Op == trace.QueueAdd && e.Actor == 0; !staysAside {
 			return pipeline.QueueBox
 		}
-	case trace.QueueGet, trace.CacheGet:
+	case trace.QueueGet:
+		return pipeline.QueueBox
+	case trace.CacheGet:
 		return pipeline.WorkersPart
 	}
 	return ""

@@ -14,6 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/diagram/workqueue"
 	"github.com/informerscope/informerscope/internal/story/timeline"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -69,7 +70,7 @@ func paintedFault(frame []draw.Shape, d *loop.Diagram) string {
 			keys = append(keys, *s)
 		}
 	}
-	if key := motiontest.Twice(keys, dirty[0], d.Parts[pipeline.WorkersPart]); key != "" {
+	if key := motiontest.Twice(keys, dirty[0], motiontest.Zone(frame, workqueue.LegZone), motiontest.Zone(frame, diagram.ProcessingZone), d.Parts[pipeline.WorkersPart]); key != "" {
 		return key + " has two tokens in the dirty set and at the workers"
 	}
 	return ""

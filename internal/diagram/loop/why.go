@@ -48,7 +48,7 @@ func (f frameBuilder) explain() Why {
 		w.Answer = x.WhyKey(key, analysis.Seq(f.To))
 		w.Controller, w.Key = a.Controllers[a.Keys[key].Controller].Component, a.Keys[key].Name
 		if len(a.Controllers[a.Keys[key].Controller].Keys) > 1 || len(f.roster.Controllers) > 1 {
-			w.Subject = f.say("why.subject", "key", keyName(f.rec, w.Key), "name", label(f.rec, w.Controller))
+			w.Subject = f.say("why.subject", "key", f.label(w.Key), "name", label(f.rec, w.Controller))
 		}
 	}
 	w.Numbered = len(w.Causes) - 1
@@ -57,7 +57,7 @@ func (f frameBuilder) explain() Why {
 	} else if n := f.view.Cause; n > 0 && n <= len(w.Causes) {
 		w.Numbered = n - 1
 	} else if call := f.ignoredCall(); call != 0 && f.view.Key == "" {
-		w.IgnoredTitle = f.say("why.ignored", "key", keyName(f.rec, a.Calls[call].Object))
+		w.IgnoredTitle = f.say("why.ignored", "key", f.label(a.Calls[call].Object))
 		w.Ignored, w.Numbered = x.Ignored(call), -1
 		if w.Ignored[0].Stage == explain.StageWrite { // name the writer as the causes below do
 			w.Ignored[0].Title = x.Writer(a.Calls[call].Change, key).Title
