@@ -159,7 +159,7 @@ func LooseEnds(shapes []draw.Shape) (ends []layout.Point) {
 		for _, seg := range []outline.Seg{track.Segs[0], track.Segs[len(track.Segs)-1]} {
 			end := point(seg.X, seg.Y)
 			touches := func(s draw.Shape) bool {
-				isBox := s.Kind == draw.Rect && s.Stroke != draw.None
+				isBox := s.Kind == draw.Rect && s.Stroke != draw.None || s.Part == diagram.BentBoxMark
 				return isBox && diagram.Bounds(&s).Overlaps(layout.Square(end, track.StrokeWidth+2))
 			}
 			if !slices.ContainsFunc(others, touches) && !isOnTrack(layout.Square(end, 0), others) {
