@@ -1,6 +1,8 @@
 package loop
 
 import (
+	"strings"
+
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -20,8 +22,9 @@ type demand struct {
 	handlerEm  float64 // the width of the widest label of a handler
 	twoLines   bool    // a token has its name on two lines
 
-	// The widest token of a key, name of a worker, and title of a workqueue, and the title of the overlap, px.
-	keyW, workerW, queueTitleW, bothW float64
+	// The widest token of a key, name of a worker, and title of a workqueue, px.
+	keyW, workerW, queueTitleW float64
+	bothW, processingW         float64 // of those titles, px
 }
 
 // queueDemand describes the workqueue of one controller.
@@ -41,6 +44,7 @@ type kindDemand struct {
 type listDemand struct {
 	cards, lines int
 	em, kindEm   float64 // the widths of the widest line and of the kind
+	valueEm      float64 // of the widest value of a field
 	tokenW       float64 // of the widest token, px
 }
 
@@ -106,6 +110,7 @@ func (d *demand) includeNames(f *frame, c *controller) {
 	if len(f.controllers) > 1 {
 		d.queueTitleW = max(d.queueTitleW, draw.TextWidth(f.nameOf(c.id), minText, true, false))
 	}
+	d.processingW = draw.Width(f.partName(diagram.ProcessingTitle), minText)
 	d.bothW = draw.Width(f.partName(diagram.BothTitle), minText)
 }
 
@@ -158,6 +163,8 @@ func (d *demand) includeList(f *frame, list *listDemand, s tokenList, kind strin
 		list.lines = max(list.lines, min(1+len(c.notes), maxCardLines))
 		list.em = max(list.em, em(c.title()...))
 		for _, note := range c.notes[:min(len(c.notes), maxCardLines-1)] {
+			_, value, _ := strings.Cut(note, ": ")
+			list.valueEm = max(list.valueEm, em(draw.Regular(value)))
 			list.em = max(list.em, em(draw.Regular(fitField(note, maxLineEm*minText))))
 		}
 	}

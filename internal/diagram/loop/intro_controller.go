@@ -49,7 +49,7 @@ func (p controllerPainter) paintIntroQueue(c *controller, q *queuePlaces) {
 	if p.skipsQueue {
 		start = pt(p.returnX, p.railY(p.informers))
 	}
-	p.track(start, pt(p.returnX, start.Y), pt(p.returnX, p.workerY), pt(p.returnX-p.token, p.workerY))
+	p.track(start, pt(p.returnX, start.Y), pt(p.returnX, p.workerY), p.introSeat())
 	if !p.vertical {
 		p.sign(pt(p.returnX, p.reconcile.Y+p.token/2), downwards)
 	}
@@ -65,7 +65,7 @@ func (p controllerPainter) paintIntroQueue(c *controller, q *queuePlaces) {
 	p.paintHeading(heading, ready.place, p.keyCount(ready.total+c.heldCount()), nil)
 	held, top := p.introHeld(), q.BehindGate()
 	p.branch(held, pt(top.X, held.Y), top)
-	p.tracks.LayOneWay(pt(p.returnX-p.token, p.workerY), pt(p.returnX, p.workerY), pt(p.returnX, held.Y), held)
+	p.tracks.LayOneWay(p.introSeat(), pt(p.returnX, p.workerY), pt(p.returnX, held.Y), held)
 	diagram.PaintTrack(&p.rails, p.trackWidth()/2, pt(p.returnX, held.Y), held)
 	p.stop(placeOf(heldPlace, c.id), held)
 }
@@ -78,8 +78,17 @@ func (l *places) introRooms() (worker, write rect) {
 		worker = between(r.X, bottom-2*l.lineH, r.Right(), bottom)
 		return worker, between(r.X, worker.Y-l.lineH-l.pad, r.Right(), worker.Y)
 	}
-	write = l.below(r.X+l.pad, r.Centre().X, l.workerY, r.Bottom())
+	write = l.below(r.X+l.pad, r.X+0.44*r.W, l.workerY, r.Bottom())
 	return between(write.Right(), write.Y, r.Right(), r.Bottom()), write
+}
+
+// introSeat returns the place of the worker's key, which stays clear of the track's corner.
+func (l *places) introSeat() point {
+	room, _ := l.introRooms()
+	if l.vertical {
+		return pt(room.Right()-l.token, l.workerY)
+	}
+	return pt(room.Right()-2*l.token, l.workerY)
 }
 
 // paintIntroWorker draws the Reconcile box, and its one worker.
@@ -97,12 +106,15 @@ func (p controllerPainter) paintIntroWorker(c *controller, isSubject bool) {
 	if worker.Busy && result == p.sayIntro("state.idle") { // it has the key, and has not read yet
 		result = ""
 	}
-	face := diagram.WorkerCard{Rect: rect{X: room.Right() - 1.6*p.token, Y: room.Y + 2, W: 1.6 * p.token, H: p.lineH - 3}}
-	if !p.vertical { // the key's seat stays clear of the corner
-		face.X -= p.token
+	face := diagram.WorkerCard{Rect: rect{X: p.introSeat().X - 0.8*p.token, Y: room.Y + 2, W: 1.6 * p.token, H: p.lineH - 3}}
+	words := room
+	if p.vertical { // the label stands above the card
+		face.Y += p.lineH
+	} else {
+		words.W = face.X - lanePad - words.X
 	}
-	p.write(between(room.X, room.Y, face.X-lanePad, room.Bottom()), draw.End, broken(draw.Bold(result), face.X-lanePad-room.X)...)
-	seat := flow.Stop{Place: placeOf(workerPlace, c.id), At: pt(face.Centre().X, p.workerY)}
+	p.write(words, draw.End, line(draw.Bold(result)))
+	seat := flow.Stop{Place: placeOf(workerPlace, c.id), At: p.introSeat()}
 	p.stop(seat.Place, seat.At)
 	p.stop(placeOf(cardPlace, c.id), seat.At)
 	p.stations.Line(seat.At.X, seat.At.Y, seat.At.X, face.Centre().Y, draw.Soft, 1.5)
@@ -149,5 +161,9 @@ func (p controllerPainter) paintIntroRead(at point, words rect) {
 	} else {
 		p.Arrow(at.X, at.Y+2, downwards, draw.Neutral, p.token/5)
 	}
-	p.write(words, facing(at, words), line(draw.Regular(p.introResult().Read)))
+	label := draw.Regular(p.introResult().Read)
+	if p.vertical && !fits(words.W, label) {
+		words = between(p.reconcile.X+2, at.Y+p.token/2, p.reconcile.Right()-2, p.workerY)
+	}
+	p.write(words, facing(at, words), line(label))
 }

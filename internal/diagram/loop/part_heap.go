@@ -89,7 +89,7 @@ func (p controllerPainter) paintTimedKeys(s tokenList, room rect) bool {
 			continue
 		}
 		if !lines.Fits(w, rows) {
-			return false
+			return p.paintTimesBelow(s, cards, times, room)
 		}
 		row, offset := lines.Add(w)
 		seats[i] = pt(room.X+offset, room.Y+(float64(row)+0.5)*p.heapRowH())
@@ -103,6 +103,23 @@ func (p controllerPainter) paintTimedKeys(s tokenList, room rect) bool {
 		}
 		p.put(c, s.place, seats[i])
 		p.putLabel(c, words, times[i:i+1])
+	}
+	return true
+}
+
+// paintTimesBelow draws the keys in one row, above their times. It returns false if they do not fit.
+func (p controllerPainter) paintTimesBelow(s tokenList, cards []card, times [][]draw.Run, room rect) bool {
+	cell := between(room.X, room.Y+p.heapRowH()-2, room.X+room.W/float64(len(cards)), room.Bottom())
+	for i := range cards {
+		isTooWide := cards[i].Token.Width(p.token)+2*flow.RingGap > cell.W || !fits(cell.W-2, times[i]...)
+		if isTooWide || p.linesIn(cell.H) == 0 {
+			return false
+		}
+	}
+	for i := range cards {
+		p.put(&cards[i], s.place, pt(cell.Centre().X, room.Y+p.heapRowH()/2))
+		p.As(cards[i].ID, func() { p.write(cell, draw.Middle, times[i]) })
+		cell.X += cell.W
 	}
 	return true
 }

@@ -57,11 +57,12 @@ func (p controllerPainter) paintQueue(i int) {
 	dirty, both, processing := q.Headings()
 	rest := p.paintHeading(dirty, ready.place, p.dirtySummary(c, ready, per), p.partName(diagram.DirtyTitle))
 	p.write(rest, draw.End, p.laneTitle(ready, rest.W))
+	processing = p.centred(processing).Inset(layout.Even(-headingReach, 0))
 	if title := p.partName(diagram.ProcessingTitle); fits(processing.W, title...) {
 		p.write(p.centred(both), draw.Middle, line(grey(p.partName(diagram.BothTitle)[0].Text)))
-		p.write(p.centred(processing), draw.Start, title)
+		p.write(processing, draw.Start, title)
 	} else { // the set's name matters more than the overlap's
-		p.write(p.centred(processing.Union(both.Inset(layout.Insets{Left: p.pad}))), draw.End, title)
+		p.write(processing.Inset(layout.Insets{Left: -both.W}), draw.End, title)
 	}
 	if q.Heap.H > 0 {
 		p.paintHeap(c, q)

@@ -70,7 +70,7 @@ const reconcileEm = 4.9
 // readY returns how far below the top of Reconcile a read ends, if that box has a width.
 func (l *places) readY(width float64) float64 {
 	const labelEm = 5.5
-	y := l.token/2 + lanePad + l.air/2
+	y := l.token/2 + 2 + l.air/2
 	if hasOwnLine := width < reconcileEm*l.titleSize+l.widestObject()+labelEm*minText+2*l.pad; hasOwnLine {
 		y += l.titleH - l.air/2
 	}
@@ -104,7 +104,7 @@ func facing(at point, room rect) draw.Anchor {
 func (l *places) readTrack(end point) []point {
 	x, gapY := l.readX, (l.informers.Bottom()+l.reconcile.Y)/2
 	if l.vertical { // the track of the Adds takes the right
-		x, gapY = l.informers.X+l.cacheIndent()+1, l.informers.Bottom()+3
+		x, gapY = l.informers.X+l.cacheIndent()+1, l.informers.Bottom()+2+l.air/2
 	}
 	way := []point{pt(x, l.railY(l.informers)), pt(x, gapY)}
 	if l.isTower { // it passes the queue

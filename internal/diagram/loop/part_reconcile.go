@@ -82,11 +82,9 @@ func (p controllerPainter) paintReconcile() {
 	})
 }
 
-// paintWorkers draws the rows of all workers, and one line that says what they do.
+// paintWorkers draws the rows of all workers, and says what they do.
 func (p controllerPainter) paintWorkers() {
-	room := rect{X: p.queue.X, Y: p.reconcile.Bottom() - p.stripH() + 2 + p.air/2, H: p.lineH}
-	room.X = max(room.X, p.reconcile.X+p.widestObject()+2*p.pad) // a write can wait on the track
-	room.W = p.returnX - p.trackWidth() - 2 - room.X
+	room := p.stateRoom()
 	isAlone := len(p.controllers) == 1 && p.queueParts[0].Rows == 1
 	var alarms, results, all []draw.Run
 	hidden := 0
@@ -116,7 +114,22 @@ func (p controllerPainter) paintWorkers() {
 	if hidden > 0 {
 		alarms = joined(alarms, line(grey(p.count("more.workers", hidden))))
 	}
+	if p.hasTallBlock() {
+		p.write(room, draw.End, slices.DeleteFunc([][]draw.Run{alarms, firstFitting(room.W, all, results)}, func(l []draw.Run) bool { return l == nil })...)
+		return
+	}
 	p.write(room, draw.End, firstFitting(room.W, joined(alarms, all), joined(alarms, results), alarms))
+}
+
+// stateRoom returns the room for what the workers do: below the read, or else above the track.
+func (l *places) stateRoom() rect {
+	r := l.reconcile
+	if l.hasTallBlock() {
+		return rect{X: r.X + 2, Y: r.Y + l.readY(r.W) + l.token/2 + 3, W: r.W - 2 - l.pad, H: 2 * l.lineH}
+	}
+	top := r.Bottom() - l.stripH() + 2 + l.air/2
+	left := max(l.queue.X, r.X+l.widestObject()+2*l.pad) // a write can wait on the track
+	return between(left, top, l.returnX-l.trackWidth()-2, top+l.lineH)
 }
 
 // joined returns two texts with a dot between them. Either can be nil.

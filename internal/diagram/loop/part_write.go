@@ -48,7 +48,11 @@ func (l *places) writeRoom() rect {
 	if l.isTower {
 		bottom = r.Bottom() - l.stripH() - 1
 	}
-	return between(r.X+l.pad-1, r.Y+l.readY(r.W)+l.token/2, min(r.Right(), l.arm.X)-l.pad+1, bottom)
+	top := r.Y + l.readY(r.W) + l.token/2
+	if l.hasTallBlock() {
+		top = l.stateRoom().Bottom() - 3
+	}
+	return between(r.X+l.pad-1, top, min(r.Right(), l.arm.X)-l.pad+1, bottom)
 }
 
 // paintWrite draws the track through Reconcile and back to the API server, and the chosen write.
@@ -56,7 +60,7 @@ func (p controllerPainter) paintWrite() {
 	y := p.workerY
 	top := pt(p.returnX, p.queueParts[0].RowY(0))
 	if p.isIntro() {
-		top = pt(p.returnX-p.token, y)
+		top = p.introSeat()
 	}
 	way := []point{top, pt(top.X, y), pt(p.writeX, y), p.junction(p.server)}
 	request := pt(p.reconcile.X+p.pad+p.token/2, y)

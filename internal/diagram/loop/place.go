@@ -55,9 +55,8 @@ func (m *metrics) hasRoomForBadges() bool { return m.air > 0 }
 type places struct {
 	metrics
 	demand
-	w, h     float64
-	vertical bool // the API server is above the informers
-	isTower  bool // and Reconcile is below the queue
+	w, h float64
+	arrangement
 
 	server, outside rect // outside holds the kinds that stand for other systems
 	manager         rect // all of the following
@@ -73,6 +72,13 @@ type places struct {
 	writeX, watchX, readX, addX, returnX float64
 
 	workerY float64 // of the track through Reconcile
+}
+
+// arrangement says how the layout has given way to the names.
+type arrangement struct {
+	isSqueezed bool // the small print gets no width of its own
+	vertical   bool // the API server is above the informers
+	isTower    bool // and Reconcile is below the queue
 }
 
 type lane struct{ objects, informer rect }
@@ -135,15 +141,15 @@ func (t *tree) contentH() float64 {
 }
 
 // largestTree returns the parts with the largest tokens and labels that suit the room. If the names need more width,
-// it stacks the boxes.
+// it drops small print, and then stacks the boxes.
 func largestTree(v View, d *demand) (t *tree) {
-	try := func(m metrics, vertical, isTower bool) {
+	try := func(m metrics, a arrangement) {
 		if d.twoLines {
 			m.token = max(m.token, diagram.TwoLineToken(minText))
 			m.gutter = max(m.gutter, m.token+2)
 		}
-		t = &tree{places: &places{metrics: m, demand: *d, vertical: vertical, isTower: isTower}, controls: &v.Controls}
-		if vertical && v.Layout != scene.Phone { // it grows taller anyway, so its objects keep some fields
+		t = &tree{places: &places{metrics: m, demand: *d, arrangement: a}, controls: &v.Controls}
+		if a.vertical && v.Layout != scene.Phone { // it grows taller anyway, so its objects keep some fields
 			t.least = layout.TwoLines
 		}
 		t.w, t.h = v.size()
@@ -151,26 +157,29 @@ func largestTree(v View, d *demand) (t *tree) {
 	}
 	isPhone := v.Layout == scene.Phone
 	if d.forIntro {
-		try(introMetrics, isPhone, false)
+		try(introMetrics, arrangement{vertical: isPhone})
 		return t
 	}
 	w, h := v.size()
 	// The playground's slots exist only in the wide arrangement, which then grows wider.
 	mayStack := !v.Controls.hasSlots()
 	for _, m := range [...]metrics{largeMetrics, tallMetrics, mediumMetrics, smallMetrics, tightMetrics} {
-		if try(m, isPhone, false); t.w <= w && t.suits() {
+		if try(m, arrangement{vertical: isPhone}); t.w <= w && t.suits() {
 			return t
 		}
+	}
+	if t.w > w {
+		try(tightMetrics, arrangement{isSqueezed: true, vertical: isPhone})
 	}
 	if t.w <= w || !mayStack {
 		return t
 	}
 	wide := t
 	if !isPhone {
-		try(smallMetrics, true, false)
+		try(smallMetrics, arrangement{vertical: true})
 	}
 	if t.w > w {
-		try(smallMetrics, true, true)
+		try(smallMetrics, arrangement{vertical: true, isTower: true})
 	}
 	// A stage scales down what does not fit, and a little more width can cost less than much more height.
 	if v.Layout == scene.Wide && max(wide.w/w, wide.root.Rect.H/h) < max(t.w/w, t.root.Rect.H/h) {
@@ -227,7 +236,7 @@ func (t *tree) assign() {
 		t.outside = t.outsideNode.Inner()
 	}
 	t.readX = first.Right() - half
-	t.writeX = t.server.Right() - half - 4
+	t.writeX = t.server.Right() - half - t.air/2
 	t.watchX = t.writeX
 	t.workerY = t.reconcile.Bottom() - t.trackInset()
 	if t.vertical {

@@ -17,12 +17,13 @@ type queuePlaces struct {
 }
 
 const (
-	lanePad     = 3  // around a token in a frame, px
-	tokenGap    = 4  // between objects, px
-	timeW       = 46 // of the time beside a delayed key, px
-	longName    = 80 // from this width on, tokens get more rows instead of becoming dots, px
-	tallestCard = 36 // of a worker, px
-	dotsW       = 26 // the least room for the dots of a crowd, px
+	lanePad      = 3  // around a token in a frame, px
+	tokenGap     = 4  // between objects, px
+	timeW        = 46 // of the time beside a delayed key, px
+	longName     = 80 // from this width on, tokens get more rows instead of becoming dots, px
+	tallestCard  = 36 // of a worker, px
+	headingReach = 3  // of the title "processing" into the padding at each side, px
+	dotsW        = 26 // the least room for the dots of a crowd, px
 )
 
 // spec returns the sizes of a controller's workqueue.
@@ -42,23 +43,22 @@ func (l *places) queueInsets() layout.Insets {
 
 // queueWidths returns the widths of the Workqueue box with one key in a row of its lane, and with several.
 func (l *places) queueWidths() (floor, whole float64) {
-	const headingEm, mostAbreast, longestLane = 5.4, 4, 190 // the last in px
+	const headingEm, mostAbreast, longestLane = 6.8, 4, 190 // the last in px
 	around := l.queueInsets().Left + l.queueInsets().Right
 	for _, d := range l.workqueues[:max(l.queues, 1)] {
 		s := l.spec(d)
-		least := max(s.Width(1), s.Entry()+(headingEm+2)*l.size, l.queueTitleW+s.Entry()+l.pad)
+		least := max(s.Width(1), s.Entry()+headingEm*minText, l.queueTitleW+s.Entry()+l.pad)
 		if d.keys > 1 && s.KeyW < longName { // the others can be dots
 			least = max(least, s.Entry()+s.LanePad().Left+diagram.LaneW(l.token, s.KeyW, 1)+dotsW+s.LanePad().Right)
 		}
 		if d.delayed > 1 {
 			least = max(least, s.Entry()+s.KeyW+2*(flow.RingGap+lanePad)+timeW)
 		}
-		headed := s.Entry() + s.Leg() + s.RowsPad().Left + headingEm*minText + s.RowsPad().Right
-		if l.w >= MinWideW {
-			least = max(least, headed)
+		if !l.isSqueezed {
+			least = max(least, s.Entry()+s.Leg()+s.RowsPad().Left+math.Ceil(l.processingW)+s.RowsPad().Right-2*headingReach+1)
 		}
 		abreast := min(max(d.keys, 2), mostAbreast, max(1, int(longestLane/s.KeyW)))
-		floor, whole = max(floor, least+around), max(whole, max(headed, s.Width(abreast))+around)
+		floor, whole = max(floor, least+around), max(whole, s.Width(abreast)+around)
 	}
 	return floor, whole
 }
@@ -77,7 +77,7 @@ func (l *places) queueSize(d queueDemand, section rect) workqueue.Size {
 	least, all := l.tokenRows(d.keys, s.KeyW, lane.W, lane.Gap)
 	size := workqueue.Size{LaneRows: least, Rows: max(1, min(d.workers, forcedRows))}
 	if d.delayed > 0 {
-		size.HeapH = l.lineH + 2 + l.heapRowH()
+		size.HeapH = l.lineH + 1 + l.heapRowH()
 	}
 	grow := func(isWanted bool, by workqueue.Size) {
 		more := workqueue.Size{LaneRows: size.LaneRows + by.LaneRows, Rows: size.Rows + by.Rows, HeapH: size.HeapH + by.HeapH}
@@ -90,6 +90,7 @@ func (l *places) queueSize(d queueDemand, section rect) workqueue.Size {
 		grow(size.Rows < d.workers, workqueue.Size{Rows: 1})
 		grow(n < d.delayed, workqueue.Size{HeapH: l.heapRowH()})
 	}
+	grow(d.delayed > 1 && size.HeapH < 2*l.heapRowH(), workqueue.Size{HeapH: l.lineH - 2}) // for the times below the keys
 	return size
 }
 
@@ -116,10 +117,19 @@ func (l *places) armW() float64 {
 }
 
 // trackInset returns the distance from the bottom of Reconcile to its track.
-func (m *metrics) trackInset() float64 { return m.token/2 + lanePad + m.air/2 }
+func (m *metrics) trackInset() float64 { return m.token/2 + 1 + m.air*3/4 }
 
 // stripH returns the height of the part of Reconcile that passes below the queue.
-func (m *metrics) stripH() float64 { return m.trackInset() + m.trackWidth()/2 + m.lineH + 4 + m.air }
+func (l *places) stripH() float64 {
+	h := l.trackInset() + l.trackWidth()/2 + 2 + l.air
+	if !l.hasTallBlock() { // it has the line that says what the workers do
+		h += l.lineH + 2
+	}
+	return h
+}
+
+// hasTallBlock reports whether Reconcile's reads and writes stand beside the whole height of the queue.
+func (l *places) hasTallBlock() bool { return l.vertical && !l.isTower }
 
 // stripY returns the top of that part.
 func (l *places) stripY() float64 {
@@ -174,7 +184,7 @@ func (l *places) wayToQueue(y float64, i int) []point {
 	case l.skipsQueue:
 		return []point{pt(l.returnX, y)}
 	case l.vertical: // the handlers are at the right, and the gate is at the left
-		above := l.queue.Y - l.trackWidth()/2 - 2
+		above := l.queue.Y - l.trackWidth()/2 - 1 - l.air/4
 		return []point{pt(l.addX, y), pt(l.addX, above), pt(in.X, above), in, q.Gate()}
 	}
 	return []point{pt(in.X, y), in, q.Gate()}

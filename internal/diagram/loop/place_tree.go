@@ -25,6 +25,9 @@ type tree struct {
 // ownerRoom is the room for the lines from children to their owners, px.
 const ownerRoom = 8
 
+// longestValueEm is the width of the longest value of a field that the API server makes room for.
+const longestValueEm = 10
+
 // footerH is the height of the line that counts omitted components, px. The line also uses the margin.
 const footerH = 12
 
@@ -54,14 +57,16 @@ func (t *tree) build() {
 // buildReconcile sizes the part of Reconcile with the reads and writes, and leaves room for the rest around the queue.
 func (t *tree) buildReconcile() {
 	if t.forIntro {
-		t.reconcileNode = t.sizedPart(0, 0, t.introReconcileH(), 0)
+		t.reconcileNode = t.sizedPart(t.w/2-t.pad, 0, t.introReconcileH(), 0)
 		t.reconcileNode.Short = true
 		return
 	}
 	const narrowest = 112 // px, for a write's method
 	t.reconcileNode = t.wrappingPart(max(narrowest, t.widestObject()+2*t.pad), 1.4*narrowest, func(w float64) (least, full float64) {
-		least = t.readY(w) + t.token/2 + 2 + 2*t.lineH + diagram.BadgeReach - 1 + t.air + t.token/2 + t.trackInset()
-		if t.isTower { // the workers' states have their own line
+		least = t.readY(w) + t.token/2 + 2*t.lineH + diagram.BadgeReach - 1 + t.air + t.token/2 + t.trackInset()
+		if t.hasTallBlock() {
+			least += 2 * t.lineH
+		} else if t.isTower { // the workers' states have their own line
 			least += t.stripH() - t.trackInset() - t.token/2
 		}
 		return least, least
@@ -90,10 +95,13 @@ func (t *tree) buildWide() {
 	if t.lags {
 		width = max(width, 2*t.gutter+t.drop/2+6)
 	}
+	if t.lags && !t.isSqueezed { // an event rests there with its name
+		width = max(width, min(t.widestObject(), longName)+tokenGap)
+	}
 	width = max(width, t.controls.Watch.Width()+t.pad)
 	watches := t.sizedPart(width, t.widestObject()+2*tokenGap, 0, 0)
 	informers := &layout.Node{Cells: t.grid, GapY: t.pad - 2 + t.air/2}
-	manager := layout.Row(t.pad+t.air/2+1, layout.Column(t.pad+t.air/2+2, informers, t.reconcileNode), t.queueNode)
+	manager := layout.Row(t.pad+t.air/2+1, layout.Column(t.pad+t.air/2+1, informers, t.reconcileNode), t.queueNode)
 	if t.forIntro {
 		manager = layout.Column(t.pad+t.air/2, layout.Row(2*t.pad, informers, t.queueNode), t.reconcileNode)
 	}
@@ -122,8 +130,9 @@ func (t *tree) buildPhone() {
 		bottom = layout.Column(2*t.pad, t.queueNode, t.reconcileNode)
 	}
 	bottom.Short = true
-	manager := layout.Column(t.trackWidth()+8, &layout.Node{Cells: t.grid, GapY: t.pad}, bottom)
-	t.root = layout.Column(t.pad, t.serverNode, t.outsideNode, manager)
+	gap := t.pad - 2 + t.air/2
+	manager := layout.Column(t.trackWidth()+5+t.air, &layout.Node{Cells: t.grid, GapY: gap}, bottom)
+	t.root = layout.Column(gap, t.serverNode, t.outsideNode, manager)
 }
 
 // cardH returns the height of a card with its label beside the token, and the gap below it.
@@ -218,7 +227,10 @@ func (t *tree) kindNode(d listDemand) *layout.Node {
 		full = max(full, t.lineH+2+float64(d.cards)*t.cardH(d.lines+1))
 	}
 	around := ownerRoom + t.gutter + t.drop
-	floor := around + max(7, min(d.em, 7.7))*t.size
+	floor := around + 7*t.size
+	if !t.isSqueezed {
+		floor = max(floor, around+min(d.valueEm, longestValueEm)*minText+t.pad)
+	}
 	if t.controls.hasSlots() {
 		const mostOfHeight = 0.9 / MaxInformers
 		floor = max(floor, t.controls.Object.Width()+t.gutter+ownerRoom+4)

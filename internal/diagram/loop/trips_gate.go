@@ -60,7 +60,7 @@ func (c *callPlanner) request(h *hop, q *queuePlaces, start float64) (stop point
 	}
 	goal := flow.Stop{Place: placeOf(addPlace, h.holder.component), At: q.Gate()}
 	if p.skipsQueue {
-		goal.At = p.find(h.to, "", 0).At
+		goal.At = pt(p.returnX, p.railY(p.informers))
 	}
 	trip := diagram.Trip{From: h.from, To: goal.Place, Token: token}
 	if strings.HasPrefix(h.to, heapPlace) {

@@ -65,13 +65,24 @@ func (v *View) Picture() sequence.Diagram {
 
 func (v *View) drawFault(s *sheet, i int) {
 	step := &v.Steps[i]
-	position := draw.Ellipsis(excerpt.Position(step.Stack[0]), codeWidth*.55, codeSize, false, true)
-	room := codeWidth - 40 - draw.TextWidth(position, codeSize, false, true)
+	position := draw.Mono(excerpt.Position(step.Stack[0]), codeSize)
+	fault := sequence.Wrap(step.Fault, codeWidth-28, 15, true, maxParagraph)
 	s.Box(codeLeft, s.y, 20, 20, 4, draw.Err, draw.None, 0)
 	s.Words(codeLeft+10, s.y+14.5, 12.5, draw.Middle, draw.Bg, draw.Bold(strconv.Itoa(i+1)))
-	s.Words(codeLeft+28, s.y+15, 15, draw.Start, draw.Text, draw.Bold(draw.Ellipsis(step.Fault, room, 15, true, false)))
-	s.Words(codeLeft+codeWidth, s.y+15, codeSize, draw.End, draw.Proc, draw.Mono(position, codeSize))
-	s.y += 26
+	free := 0.0 // of the fault's last line
+	for _, line := range fault {
+		s.Words(codeLeft+28, s.y+15, 15, draw.Start, draw.Text, draw.Bold(line))
+		s.y += 20
+		free = codeWidth - 40 - draw.TextWidth(line, 15, true, false)
+	}
+	if draw.TextWidth(position.Text, codeSize, false, true) <= free {
+		s.y -= 20
+	}
+	for _, line := range draw.WrapName(position, codeSize, codeWidth-28) {
+		s.Words(codeLeft+codeWidth, s.y+15, codeSize, draw.End, draw.Proc, draw.Mono(line, codeSize))
+		s.y += 20
+	}
+	s.y += 6
 	e := v.excerpt(step.Stack[0])
 	const gutter = 48
 	columns := int((codeWidth - gutter - 8) / draw.TextWidth("x", codeSize, false, true))

@@ -223,7 +223,7 @@ func (p *painter) text(s string, x, left, right float64, color draw.Ink, bold bo
 }
 
 // Wrap breaks text into at most limit lines of a width. It also breaks words that are longer than a
-// line, at punctuation if it can, and shortens the last line.
+// line, at punctuation if it can, and leaves out what the last line has no room for.
 func Wrap(s string, width, size float64, bold bool, limit int) (lines []string) {
 	fits := func(line string) bool { return draw.TextWidth(line, size, bold, false) <= width }
 	for s != "" && len(lines) < limit-1 && !fits(s) {
@@ -237,7 +237,15 @@ func Wrap(s string, width, size float64, bold bool, limit int) (lines []string) 
 	if s == "" {
 		return lines
 	}
-	return append(lines, draw.Ellipsis(s, width, size, bold, false))
+	if !fits(s) { // a message can have any length, so its end is left out, between two words if possible
+		fitsMarked := func(line string) bool { return fits(line + " …") }
+		line, _ := linebreak.Breaker{Rule: linebreak.BetweenWords, Fits: fitsMarked}.Cut(s)
+		if !fitsMarked(line) {
+			line, _ = cutName(s, fitsMarked)
+		}
+		s = line + " …"
+	}
+	return append(lines, s)
 }
 
 // cutName breaks a long name or field path, at punctuation if that fills more than a third of the line.

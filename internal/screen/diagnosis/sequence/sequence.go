@@ -5,10 +5,10 @@ package sequence
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
-	"github.com/informerscope/informerscope/internal/text/linebreak"
 )
 
 // Diagram is a drawing and its size in pixels.
@@ -148,21 +148,12 @@ func (p *painter) heads() float64 {
 	return height
 }
 
-// wrapName breaks a lane's name after spaces and hyphens. Names often differ only in their middle, as in
+// wrapName breaks a lane's name into lines. Names often differ only in their middle, as in
 // "certificates-issuing controller".
-func wrapName(name string, width, size float64) (lines []string) {
-	const maxNameLines = 5
-	breaker := linebreak.Breaker{
-		Rule: func(before, _ rune) bool { return before == ' ' || before == '-' },
-		Fits: func(line string) bool {
-			isLast := len(lines) == maxNameLines-1
-			return isLast || draw.TextWidth(line, size, true, false) <= width
-		},
-	}
-	for len(lines) == 0 || name != "" {
-		var line string
-		line, name = breaker.Cut(name)
-		lines = append(lines, draw.Ellipsis(line, width, size, true, false))
+func wrapName(name string, width, size float64) []string {
+	lines := draw.WrapName(draw.Bold(name), size, width)
+	for i := range lines {
+		lines[i] = strings.TrimSpace(lines[i])
 	}
 	return lines
 }

@@ -54,14 +54,12 @@ func (v *view) timeline(in *dom.Node, chart *timechart.Chart) {
 	list, end := in.Add("ul", ""), min(len(v.rows), v.top+v.pageSize())
 	for _, key := range v.rows[v.top:end] {
 		selected := key == v.key
-		ownLine, room := selected || v.narrow(), v.width-chart.Width-12
-		if ownLine {
-			room = v.width
-		}
-		row := list.Add("li.v-row", "").Flag("data-stacked", ownLine)
 		full := name(v.a.KeyName(key))
+		isTooWide := draw.TextWidth(full, 15, false, false) > v.width-chart.Width-12
+		ownLine := selected || v.narrow() || isTooWide
+		row := list.Add("li.v-row", "").Flag("data-stacked", ownLine)
 		about := full + " · " + v.count("reconciles", len(v.a.Keys[key].Reconciles))
-		label := button(row, "v-key", draw.Ellipsis(full, room, 15, selected, false), "key", int(key)).Flag("aria-current", selected)
+		label := button(row, "v-key", full, "key", int(key)).Flag("aria-current", selected)
 		if v.query != "" {
 			about += " · " + label.Add("small", name(v.a.Controllers[v.a.Keys[key].Controller].Name)).TextContent()
 		}
