@@ -26,6 +26,7 @@ type Legend struct {
 
 	labels, others Names           // of the keys, and of all other names
 	isShared       map[string]bool // by name: several of the keys have it
+	hasNamespaces  bool            // the keys are in several
 }
 
 const digits = "0123456789"
@@ -61,12 +62,13 @@ func KeysOf(rec *trace.Recorder) (keys []string) {
 }
 
 // NewLegend returns the legend of a run with some keys. Up to eight keys get a colour each. More keys are
-// coloured by owner, or else by namespace. If neither gives two to eight groups, the colours repeat.
+// coloured by owner, or else by namespace. With more than eight groups, the colours repeat.
 func NewLegend(keys []string) *Legend {
 	l := &Legend{keys: keys, by: groupingOf(keys)}
 	l.isShared = make(map[string]bool, len(keys))
 	for _, key := range keys {
 		l.Ink(key)
+		l.hasNamespaces = l.hasNamespaces || keyname.Namespace(key) != keyname.Namespace(keys[0])
 		name := nameOf(key)
 		_, l.isShared[name] = l.isShared[name]
 	}
@@ -96,7 +98,8 @@ func groupingOf(keys []string) grouping {
 		for _, key := range keys {
 			groups[by.prefix(key)] = true
 		}
-		if len(groups) > 1 && len(groups) <= draw.TokenColours {
+		hasReplicas := by == byOwner && len(groups) <= len(keys)/2
+		if len(groups) > 1 && (len(groups) <= draw.TokenColours || hasReplicas) {
 			return by
 		}
 	}
@@ -114,6 +117,21 @@ func (by grouping) prefix(key string) string {
 		return keyname.Namespace(key)
 	}
 	return key
+}
+
+// OwnerLabel returns the name of the row in which a key is one dot of a crowd, such as "web-*".
+func (l *Legend) OwnerLabel(key string) string {
+	if name, ink := l.owner(key); ink != draw.None {
+		return l.Name(name)
+	}
+	prefix := ownerPrefix(key)
+	if prefix == "" {
+		return l.Label(key)
+	}
+	if !l.hasNamespaces {
+		prefix = keyname.Short(prefix)
+	}
+	return l.Name(prefix) + "*"
 }
 
 // ownerPrefix returns a key without the generated suffix or the ordinal that its owner added, or "".

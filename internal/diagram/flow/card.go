@@ -19,7 +19,7 @@ type Card struct {
 	Index int   // its position in a list that has cards for only some of its items
 
 	Verb    string // before the name, such as "Updated"
-	Name    string // "" if the token's tag is the whole name
+	Name    string // only if no token has it
 	Version string // directly after the name, such as "@12"
 	Status  string
 	Note    string // shown from the level Plain on, or always with KeepNote
@@ -32,12 +32,12 @@ type Card struct {
 	KeepNote   bool
 	Ghost      bool // it was here before this step
 	Focus      bool // a second outline
-	Pinned     bool // it keeps its tag among dots, and gets its label first
+	Pinned     bool // it keeps its name among dots, and gets its label first
 	Dashed     bool // its frame is dashed
 
-	namespace               string          // in a line above Name; see split
-	em                      [fields]float64 // the width of each field at a size of 1 px
-	footnote, namedFootnote *Text
+	em              [fields]float64 // the width of each field at a size of 1 px
+	footnote        *Text
+	footnoteHasName bool
 }
 
 // RingGap is the distance from a token to the outside of its ring, px.
@@ -49,21 +49,6 @@ const textGap = 8.0
 func (c *Card) hasToken() bool { return c.Token.Ink != draw.None }
 
 func (c *Card) tokenW(f *Flow) float64 { return c.Token.Width(f.Style.Token) }
-
-// Fit returns the card with as much of its name on its token as fits in a width, px. size is the token's height.
-// The label does not repeat what the token says.
-func (c *Card) Fit(size, width float64) Card {
-	fit := *c
-	fit.Token = c.Token.Fit(size, width)
-	fit.em, fit.footnote, fit.namedFootnote = [fields]float64{}, nil, nil
-	if fit.Name == fit.Token.Label {
-		fit.Name = ""
-	}
-	if fit.Note == fit.Token.Label {
-		fit.Note = ""
-	}
-	return fit
-}
 
 // margin returns the width that a card needs besides the label at its right.
 func (c *Card) margin(f *Flow) float64 {
@@ -118,7 +103,7 @@ func (c *Card) highlight(f *Flow, r layout.Rect) {
 
 // PutWithLabel draws the card from its top left corner, with a narrow label at the right. Call it only while painting.
 func (c *Card) PutWithLabel(f *Flow, corner layout.Point, place string) *Item {
-	c.putBeside(f, c.label(f, math.Inf(1), belowUnnamed), layout.Rect{X: corner.X, Y: corner.Y}, place)
+	c.putBeside(f, c.label(f, math.Inf(1), below), layout.Rect{X: corner.X, Y: corner.Y}, place)
 	return &f.Items[len(f.Items)-1]
 }
 
@@ -172,6 +157,10 @@ func (c *Card) ask(f *Flow) {
 		return
 	}
 	w, h := c.size(f, c.label(f, math.Inf(1), beside))
-	f.Ask(f.Style.Token, c.margin(f)+(c.em[nameField]+c.em[versionField])*f.Style.Size, w)
+	whole := c.tokenW(f)
+	if labelW := (c.em[nameField] + c.em[versionField]) * f.Style.Size; labelW > 0 {
+		whole = c.margin(f) + labelW
+	}
+	f.Ask(0, whole, w)
 	f.area += (w + gap) * (h + gap)
 }

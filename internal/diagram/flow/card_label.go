@@ -11,7 +11,6 @@ import (
 // The fields of a card, in reading order.
 const (
 	verbField = iota
-	namespaceField
 	nameField
 	versionField
 	statusField
@@ -28,8 +27,6 @@ func (c *Card) run(field int) draw.Run {
 	switch field {
 	case verbField:
 		return draw.Inked(c.Verb, draw.Text2)
-	case namespaceField:
-		return draw.Regular(c.namespace)
 	case nameField:
 		return draw.Run{Text: c.Name, Bold: !c.Ghost}
 	case versionField:
@@ -47,41 +44,19 @@ func (c *Card) run(field int) draw.Run {
 type position int
 
 const (
-	beside       position = iota // at the right of its token
-	below                        // under its token
-	belowUnnamed                 // the same, without the name
+	beside position = iota // at the right of its token
+	below                  // under its token
 )
 
 // label is a card's text, broken into lines.
 type label struct {
-	w     float64
-	lines int
-	split bool         // it is the label of Card.split
-	cut   bool         // a field has to be shortened
-	line  [fields]int8 // of each field, from 1; 0 leaves it out
+	w, room float64
+	lines   int
+	broken  bool         // a field takes several lines
+	line    [fields]int8 // where each field starts, from 1; 0 leaves it out
 }
 
 func (m label) height() float64 { return float64(m.lines) * LabelH }
-
-// label breaks the card's text into lines of at most room px. A long name gives its namespace a line of its own.
-func (c *Card) label(f *Flow, room float64, at position) label {
-	m := c.breakLines(f, room, at)
-	if m.cut && at == beside && strings.Contains(c.Name, "/") {
-		split := c.split()
-		m = split.breakLines(f, room, at)
-		m.split = true
-	}
-	return m
-}
-
-// split returns the card with its namespace and its name in two fields.
-func (c *Card) split() Card {
-	split := *c
-	slash := strings.IndexByte(c.Name, '/') + 1
-	split.namespace, split.Name = c.Name[:slash], c.Name[slash:]
-	split.measure()
-	return split
-}
 
 func (c *Card) measure() {
 	for field := range fields {
@@ -90,35 +65,36 @@ func (c *Card) measure() {
 	}
 }
 
-func (c *Card) breakLines(f *Flow, room float64, at position) (m label) {
+// label breaks the card's text into lines of at most room px.
+func (c *Card) label(f *Flow, room float64, at position) (m label) {
+	m.room = room
 	if c.em == [fields]float64{} {
 		c.measure()
 	}
 	hidesNote := f.Level < layout.Plain && !c.KeepNote
 	used, previous := 0.0, verbField
 	for field, em := range c.em {
-		isHiddenNote := field == noteField && hidesNote
-		isHiddenName := field == nameField && at == belowUnnamed
-		if em == 0 || isHiddenNote || isHiddenName {
+		if em == 0 || field == noteField && hidesNote {
 			continue
 		}
 		w := em * f.Style.Size
 		space := float64(len(separator(previous, field))) * spaceEm * f.Style.Size
 		isMark := field == statusField && em < 1.5 // such as a tick
 		keepsNarrow := at != beside && !isMark && (previous == verbField || field > versionField)
-		endsName := field == noteField && c.Name != "" && f.Style.Token >= 2*LabelH
-		hasOwnLine := keepsNarrow || endsName || previous == namespaceField
-		if m.lines == 0 || used+space+w > room || hasOwnLine {
+		if m.lines == 0 || used+space+w > room || keepsNarrow {
 			m.lines++
 			used = w
 		} else {
 			used += space + w
 		}
 		m.line[field] = int8(m.lines)
+		if w > room {
+			m.lines += len(draw.WrapName(c.run(field), f.Style.Size, room)) - 1
+			m.broken = true
+		}
 		m.w = max(m.w, used)
 		previous = field
 	}
-	m.cut = m.w > room
 	m.w = min(math.Ceil(m.w), room)
 	return m
 }
@@ -134,24 +110,27 @@ func separator(previous, field int) string {
 	return " "
 }
 
-// putLabel draws a label, and counts the fields that it has to shorten.
+// putLabel draws a label.
 func (c *Card) putLabel(f *Flow, m label, r layout.Rect, anchor draw.Anchor) {
-	if f.Canvas == nil && !m.cut || m.lines == 0 {
+	if m.broken {
+		f.Broken++
+	}
+	if f.Canvas == nil || m.lines == 0 {
 		return
 	}
-	if m.split {
-		split := c.split()
-		c = &split
-	}
-	var lines [fields][]draw.Run
+	lines := make([][]draw.Run, m.lines)
 	previous := verbField
 	for field, line := range m.line {
 		if line == 0 {
 			continue
 		}
 		run := c.run(field)
-		if c.em[field]*f.Style.Size > m.w+0.01 {
-			run.Text = f.shorten(run, f.Style.Size, m.w)
+		if c.em[field]*f.Style.Size > m.room {
+			for i, piece := range draw.WrapName(run, f.Style.Size, m.room) {
+				run.Text = strings.TrimSpace(piece)
+				lines[int(line)-1+i] = []draw.Run{run}
+			}
+			continue
 		}
 		switch runs := lines[line-1]; {
 		case runs == nil:
@@ -164,16 +143,13 @@ func (c *Card) putLabel(f *Flow, m label, r layout.Rect, anchor draw.Anchor) {
 		lines[line-1] = AppendRun(lines[line-1], run)
 		previous = field
 	}
-	if f.Canvas == nil {
-		return
-	}
 	first, x := len(f.Canvas.Out), r.X
 	if anchor == draw.Middle {
 		x = r.Centre().X
 	} else if anchor == draw.End {
 		x = r.Right()
 	}
-	for i, runs := range lines[:m.lines] {
+	for i, runs := range lines {
 		f.Canvas.Words(x, r.Y+float64(i+1)*LabelH-3.5, f.Style.Size, anchor, draw.Text, runs...)
 	}
 	c.own(f.Canvas.Out[first:])
@@ -184,33 +160,30 @@ func (c *Card) hasFacts() bool {
 	return c.Verb != "" || c.Version != "" || c.Status != "" || c.KeepNote && c.Note != ""
 }
 
-// Footnote returns the label as a line of text that has the name in its token's colour. Without withName, the
-// token's tag stands for a long name.
+// Footnote returns the label as a line of text, with the name in its token's colour. A card that is alone in its
+// list needs no name there.
 func (c *Card) Footnote(withName bool) *Text {
-	cached := &c.footnote
-	if withName {
-		cached = &c.namedFootnote
-	}
-	if *cached != nil {
-		return *cached
+	if c.footnote != nil && c.footnoteHasName == withName {
+		return c.footnote
 	}
 	t := &Text{}
 	if c.Verb != "" {
 		t.Runs = append(t.Runs, draw.Inked(c.Verb+" ", draw.Text2))
 	}
-	const shortName = 7 // bytes
-	coloured := c.Token.Label
-	if c.Name != "" && (withName || len(c.Name) <= shortName) {
-		coloured = c.Name
+	if withName {
+		t.Runs = append(t.Runs, draw.Run{Text: c.Token.Label, Bold: true, Ink: c.Token.Ink})
 	}
-	t.Runs = append(t.Runs, draw.Run{Text: coloured, Bold: true, Ink: c.Token.Ink})
 	for field := versionField; field < fields; field++ {
 		run := c.run(field)
-		if run.Text != "" && (field != noteField || c.KeepNote) {
-			run.Text = separator(nameField, field) + run.Text
-			t.Runs = AppendRun(t.Runs, run)
+		if run.Text == "" || field == noteField && !c.KeepNote {
+			continue
 		}
+		run.Text = separator(nameField, field) + run.Text
+		if n := len(t.Runs); n == 0 || strings.HasSuffix(t.Runs[n-1].Text, " ") {
+			run.Text = strings.TrimLeft(run.Text, " ")
+		}
+		t.Runs = AppendRun(t.Runs, run)
 	}
-	*cached = t
+	c.footnote, c.footnoteHasName = t, withName
 	return t
 }

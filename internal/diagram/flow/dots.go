@@ -10,6 +10,9 @@ import (
 // maxDots limits the dots of one list, so that the cost of a diagram does not grow with its items.
 const maxDots = 500
 
+// leastForDots is the width that the dots keep beside a token, px.
+const leastForDots = 24
+
 // dotGrid is how a list's dots fill a rectangle, one column after another.
 type dotGrid struct {
 	pitch float64
@@ -39,43 +42,36 @@ func fitDots(n int, w, h float64, tokens int) (g dotGrid) {
 // Dots draws the items as dots, and returns how many items a dot stands for. A pinned item stays a token, at its
 // position.
 func (l *List) Dots(f *Flow, r layout.Rect, fromRight bool) (per int) {
-	const leastForDots = 24 // px
-	if isGhost := func(c Card) bool { return c.Ghost }; slices.ContainsFunc(l.Cards, isGhost) {
-		present := *l
-		present.Cards = slices.DeleteFunc(slices.Clone(l.Cards), isGhost)
-		l = &present
-	}
+	return l.present().dots(f, r, fromRight, 0)
+}
+
+// dots is like Dots for the items from a position on.
+func (l *List) dots(f *Flow, r layout.Rect, fromRight bool, first int) (per int) {
 	var tokens []*Card
+	room := r.W
 	for i := range l.Cards {
 		c := &l.Cards[i]
-		if l.Dot == nil {
-			c.Index = i
-		}
-		hasRoom := float64(len(tokens)+1)*(f.pitch()+leastForDots) <= r.W
-		if c.Pinned && hasRoom && (l.Largest == 0 || tokens == nil) {
+		hasRoom := c.tokenW(f)+tokenGap+leastForDots <= room
+		if c.Pinned && c.Index >= first && hasRoom && (l.Largest == 0 || tokens == nil) {
 			tokens = append(tokens, c)
+			room -= c.tokenW(f) + tokenGap
 		}
 	}
-	reserved := max(len(tokens), min(l.Largest, 1))
-	room := r.W - float64(reserved)*f.pitch()
-	for i, c := range tokens {
-		if l.Largest == 0 && !c.Token.IsWhole() { // lists that share a scale need the same room for their dots
-			named := c.Fit(f.Style.Token, r.W/3/float64(len(tokens)))
-			tokens[i] = &named
-			room -= named.tokenW(f) - f.Style.Token
+	if l.Largest > 0 { // lists that share a scale need the same room for their dots
+		if shared := r.W - max(f.Style.Widest, f.Style.Token) - tokenGap; shared >= leastForDots {
+			room = min(room, shared)
 		}
 	}
-	g := fitDots(max(l.Total, l.Largest), room, r.H, reserved)
+	g := fitDots(max(l.Total-first, l.Largest), room, r.H, max(len(tokens), min(l.Largest, 1)))
 	if f.Canvas != nil {
-		l.paintDots(f, g, r, tokens, fromRight)
+		l.paintDots(f, g, r, tokens, fromRight, first)
 	}
-	f.Hidden += l.Total - len(tokens)
+	f.Hidden += l.Total - first - len(tokens)
 	return g.per
 }
 
-// putDots is like Dots, and counts the items below.
-func (l *List) putDots(f *Flow, r layout.Rect, fromRight bool) {
-	per := l.Dots(f, r, fromRight)
+// putCount counts the items below their dots, if they are too many to count by eye.
+func (l *List) putCount(f *Flow, per int) {
 	isHardToCount := l.Total > 2*maxLabelled && (f.Level > layout.Count || f.Subject)
 	if l.Largest > 0 {
 		f.per = max(f.per, per)
@@ -84,7 +80,17 @@ func (l *List) putDots(f *Flow, r layout.Rect, fromRight bool) {
 	}
 }
 
-func (l *List) paintDots(f *Flow, g dotGrid, r layout.Rect, tokens []*Card, fromRight bool) {
+// crowdFloor returns the width at which a pinned item has its token among the dots, px.
+func (l *List) crowdFloor(f *Flow) (w float64) {
+	for i := range l.Cards {
+		if c := &l.Cards[i]; c.Pinned {
+			w = max(w, c.tokenW(f)+tokenGap+leastForDots)
+		}
+	}
+	return w
+}
+
+func (l *List) paintDots(f *Flow, g dotGrid, r layout.Rect, tokens []*Card, fromRight bool, first int) {
 	x := func(offset float64) float64 {
 		if fromRight {
 			return r.Right() - offset
@@ -107,7 +113,7 @@ func (l *List) paintDots(f *Flow, g dotGrid, r layout.Rect, tokens []*Card, from
 		}
 		return slices.ContainsFunc(tokens, func(c *Card) bool { return c.Index == position })
 	}
-	for i := 0; i < l.Total; i += g.per {
+	for i := first; i < l.Total; i += g.per {
 		isToken := putTokens(i)
 		if standsForOne := g.per == 1 || i == l.Total-1; isToken && standsForOne {
 			continue

@@ -1,7 +1,7 @@
 // Package flow sets the contents of one part of a diagram: text, lists of tokens, and figures.
 //
 // Blocks follow each other like words in a paragraph. The same code measures and paints them, so a part
-// never paints more than it measured. Whatever does not fit is drawn smaller or counted.
+// never paints more than it measured. Whatever does not fit wraps, becomes a dot or is counted.
 package flow
 
 import (
@@ -18,10 +18,11 @@ const (
 	CardH    = 22.0 // of a card with one line
 	baseline = 15.0 // from the top of either
 	gap      = 5.0  // between cards
-	tokenGap = 6.0  // between tokens
 	wordGap  = 8.0  // between blocks in one line
 	lineGap  = 3.0  // above and below a line of cards
 )
+
+const tokenGap = diagram.TokenGap
 
 // Block is something that a part contains.
 type Block interface{ Set(f *Flow) }
@@ -65,6 +66,8 @@ type Style struct {
 	Say    func(key string, args ...string) string
 	Names  Names
 	Links  bool // the reader can click a count to see the items
+	// InMotion says that the state is only passed through, so a token can be wider than its lane.
+	InMotion bool
 }
 
 // Count returns the message that counts n hidden items.
@@ -87,6 +90,8 @@ type Part struct {
 	// LaneW is the width that its ShortLane gets if there is room, px. The lane stays still if the steps of a figure
 	// share the largest result of NamedLaneW.
 	LaneW float64
+	// LaneRows is how many rows its lane of keys has even if they are empty.
+	LaneRows int
 
 	flow Flow // reused between runs
 }
@@ -96,13 +101,13 @@ func (p *Part) Add(blocks ...Block) { p.Blocks = append(p.Blocks, blocks...) }
 
 // Result says how a part fits.
 type Result struct {
-	Height    float64
-	Hidden    int // items without their tag or their label
-	Shortened int // names and words that are not whole
-	CutNames  int // short lists whose tokens lack a part of their names
-	Omitted   int // essential blocks that are left out
-	Items     []Item
-	Stops     []Stop // one for each list, for the items that it does not draw
+	Height  float64
+	Hidden  int // items without their name or their label
+	Broken  int // words that do not fit in one line
+	Rows    int // of its lane of keys, or of its workers
+	Omitted int // essential blocks that are left out
+	Items   []Item
+	Stops   []Stop // one for each list, for the items that it does not draw
 }
 
 // Stop is a point at which a trip can start or end.

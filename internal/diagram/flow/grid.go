@@ -18,57 +18,60 @@ type Grid struct {
 
 // Set places the grid.
 func (g Grid) Set(f *Flow) {
-	const mostRowsOfDots = 5
+	const (
+		mostRows       = 16 // of tokens; a longer column is no easier to read than dots
+		mostRowsOfDots = 5
+	)
 	r := g.room(f, f.Style.Token)
 	if f.Canvas != nil {
 		f.Stops = append(f.Stops, Stop{Place: g.Place, At: layout.Point{X: r.X + r.H/2, Y: r.Centre().Y}})
 	}
 	g.ask(f)
-	rows := min(max(1, f.limit()), 1000)
+	rows := min(max(1, f.limit()), mostRows)
 	if f.inGroup && f.Level < layout.Compact {
 		rows = 1
 	}
 	height := func(rows int) float64 { return float64(rows-1)*f.pitch() + f.Style.Token }
-	perRow := func(width float64) int { return max(1, 1+int((r.W-width)/(width+tokenGap))) }
-	if g.isComplete() {
-		inRow := max(1, (len(g.Cards)+rows-1)/rows)
-		fit := g
-		fit.List = g.named(f)
-		if room := (r.W+tokenGap)/float64(inRow) - tokenGap; fit.widest(f) > room {
-			fit.List = g.within(f, room)
-		}
-		fit.noteCutNames(f)
-		labelled := fit
-		if !fit.hasWholeNames() { // the label has the name, so the token leaves it the room
-			labelled = g
-			if _, h := g.labelled(f, r); math.IsInf(h, 1) {
-				labelled.List = fit.withoutNames()
-			}
-		}
-		if at, h := labelled.labelled(f, r); h <= height(rows) {
-			labelled.putLabelled(f, r, at, true)
+	if g.isComplete() && g.widest(f) <= r.W {
+		at, h := g.labelled(f, r)
+		if h <= height(rows) || f.Level >= layout.Compact && !math.IsInf(h, 1) {
+			g.putLabelled(f, r, at, true)
 			g.reserve(f, h)
 			return
 		}
-		width := fit.widest(f)
-		n := perRow(width)
-		if needed := max(1, (len(g.Cards)+n-1)/n); needed <= rows {
-			for i := range fit.Cards {
-				c := &fit.Cards[i]
-				x := g.x(f, r, float64(i%n)*(width+tokenGap)+c.tokenW(f)/2)
-				c.Put(f, layout.Point{X: x, Y: r.Centre().Y + float64(i/n)*f.pitch()}, g.Place)
-			}
+		needed := g.putBare(f, r, false)
+		isCrowd := needed > maxLabelled && g.hasOwners(f, r.W)
+		if needed <= rows && !isCrowd {
+			g.putBare(f, r, true)
 			g.reserve(f, height(needed))
-			fit.footnotes(f, rows-needed, true)
+			g.footnotes(f, rows-needed)
 			return
 		}
 	}
+	if g.hasOwners(f, r.W) && (f.Level >= layout.Compact || g.putOwners(f, r, false) <= height(rows)) {
+		g.reserve(f, g.putOwners(f, r, true))
+		g.footnotes(f, 0)
+		return
+	}
 	if !f.inGroup {
-		r.H = height(min(rows, mostRowsOfDots, 1+g.Total/(4*perRow(f.Style.Token))))
+		perRow := max(1, int(r.W/f.pitch()))
+		r.H = height(min(rows, mostRowsOfDots, 1+g.Total/(4*perRow)))
 	}
 	g.reserve(f, r.H)
-	g.putDots(f, r, g.isMirrored(f))
-	g.footnotes(f, 0, true)
+	g.putCount(f, g.Dots(f, r, g.isMirrored(f)))
+	g.footnotes(f, 0)
+}
+
+// putBare returns the rows that the tokens need without labels, and draws them if asked.
+func (g Grid) putBare(f *Flow, r layout.Rect, put bool) int {
+	rows := diagram.Rows{W: r.W, Gap: tokenGap}
+	for i := range g.Cards {
+		c := &g.Cards[i]
+		if row, offset := rows.Add(c.tokenW(f)); put {
+			c.Put(f, layout.Point{X: g.x(f, r, offset+c.tokenW(f)/2), Y: r.Centre().Y + float64(row)*f.pitch()}, g.Place)
+		}
+	}
+	return max(1, rows.Count)
 }
 
 // isMirrored reports whether the tokens start at the right, next to their track. In a band, they stay with their title.
@@ -99,12 +102,16 @@ func (g Grid) ask(f *Flow) {
 		return
 	}
 	f.Ask(f.pitch()+wordGap, 0, 0)
-	if g.Total > maxLabelled {
-		f.Ask(0, 3*f.pitch(), 6*f.pitch())
-		return
+	widest := g.widest(f)
+	switch {
+	case g.Banded: // the same keys have their names among the items
+		f.Ask(0, widest, 0)
+	case g.Total > maxLabelled:
+		f.Ask(g.crowdFloor(f), max(3*f.pitch(), widest, g.ownersW(f)), max(6*f.pitch(), 2*widest+tokenGap))
+	default:
+		f.Ask(widest, 0, 0)
 	}
-	g.List = g.deserving(f)
-	for i := range g.Cards {
+	for i := 0; g.Total <= maxLabelled && i < len(g.Cards); i++ {
 		g.Cards[i].ask(f)
 	}
 }
@@ -120,16 +127,14 @@ func (g Grid) labelled(f *Flow, r layout.Rect) (position, float64) {
 	if g.Banded { // its track can be at the right
 		return below, rows
 	}
-	isCutBeside := func(c Card) bool { return c.label(f, r.W-g.widest(f)-textGap, beside).cut }
-	if !math.IsInf(rows, 1) && slices.ContainsFunc(g.Cards, isCutBeside) { // below its token, a label has more room
-		return below, rows
-	}
 	column := g.putLabelled(f, r, beside, false)
-	if column <= rows || g.Column && f.Level >= layout.Names && !math.IsInf(column, 1) {
+	if column <= rows || g.isColumn(f) && !math.IsInf(column, 1) {
 		return beside, column
 	}
 	return below, rows
 }
+
+func (g Grid) isColumn(f *Flow) bool { return g.Column && f.Level >= layout.Names }
 
 // putLabelled returns the height of the tokens with their labels, and draws them if asked.
 func (g Grid) putLabelled(f *Flow, r layout.Rect, at position, put bool) (height float64) {
@@ -138,11 +143,23 @@ func (g Grid) putLabelled(f *Flow, r layout.Rect, at position, put bool) (height
 	room, cell := r.W-g.widest(f)-textGap, r.W
 	if at == below {
 		room, cell = r.W, g.widest(f)
-		for i := range g.Cards {
-			cell = max(cell, g.Cards[i].label(f, room, at).w)
+	} else if isWide := g.widest(f) > size; isWide && !g.isColumn(f) { // short tokens take less room above their labels
+		cell = 0
+	}
+	for i := range g.Cards {
+		m := g.Cards[i].label(f, max(room, 1), at)
+		if m.broken && (room < readable || at == beside && room < r.W/2) {
+			return math.Inf(1)
 		}
+		if at == beside {
+			m.w, _ = g.Cards[i].size(f, m)
+		}
+		cell = max(cell, m.w)
 	}
 	pitch := math.Ceil((cell+wordGap)/cellStep) * cellStep
+	if 2*cell+wordGap <= r.W {
+		pitch = min(pitch, r.W-cell)
+	}
 	perRow := 1 + int(max(0, r.W-cell)/pitch)
 	top, rowGap := 0.0, f.pitch()-size
 	if f.Level >= layout.Names {
@@ -151,9 +168,6 @@ func (g Grid) putLabelled(f *Flow, r layout.Rect, at position, put bool) (height
 	for i := range g.Cards {
 		c := &g.Cards[i]
 		m := c.label(f, room, at)
-		if m.cut && (room < readable || at == below || c.tokenW(f) > size) {
-			return math.Inf(1)
-		}
 		if i > 0 && i%perRow == 0 {
 			top = height + rowGap
 		}

@@ -13,28 +13,17 @@ const HeadingH = 22.0
 // Heading returns a title that takes exactly one line, so that the track below it never moves.
 func Heading(t *Text) Block {
 	return Func(func(f *Flow) {
-		const longest = 108 // px; a longer title contains a name
-		f.Ask(min(t.Width(f), longest), t.Width(f), 0)
+		f.Ask(t.Width(f), 0, 0)
 		t.Line(f, f.Place(f.Room.W, HeadingH), draw.Start)
 	})
 }
 
-// Line writes the text in one line at the top of a rectangle, with its gloss if that fits. It shortens a text
-// that is too wide, and returns the width that it used.
+// Line writes the text in one line at the top of a rectangle, with its gloss if that fits. It returns the width
+// that it used.
 func (t *Text) Line(f *Flow, r layout.Rect, anchor draw.Anchor) float64 {
 	size := f.Style.Size + t.Grow
 	runs, w := t.Runs, t.Width(f)
-	if w > r.W+0.01 {
-		runs = slices.Clone(runs)
-		longest := &runs[0]
-		for i := range runs {
-			if len(runs[i].Text) > len(longest.Text) {
-				longest = &runs[i]
-			}
-		}
-		longest.Text = f.shorten(*longest, size, draw.Width([]draw.Run{*longest}, size)-(w-r.W))
-		w = r.W
-	} else if t.Gloss != nil && w+t.glossW <= r.W {
+	if t.Gloss != nil && w+t.glossW <= r.W {
 		runs, w = slices.Concat(runs, t.Gloss), w+t.glossW
 	}
 	if f.Canvas == nil {

@@ -9,68 +9,143 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
-// Lane is a list in one row on a track, with the labels below it. Its first item is at the exit.
+// Lane is a list on a track. Its first item is at the exit, and it wraps if one row is not enough.
 type Lane struct {
 	*List
 	ExitLeft bool
 	Round    bool // it holds keys
 	Open     bool // it has no frame
-	// Overhang is how far the frame extends beyond the right side of its part, px. No label stands there, so a
-	// track can lead down from the lane's head.
-	Overhang float64
 }
 
-// LaneH returns the height of a lane, px.
-func (s *Style) LaneH() float64 { return s.Token + 2*s.lanePad() }
+// maxLaneRows is the most rows that a lane has. The rest of a longer list is dots.
+const maxLaneRows = 5
 
-func (s *Style) lanePad() float64 { return math.Floor(s.Token/4) - 3 }
+// LaneH returns the height of a lane with one row, px.
+func (s *Style) LaneH() float64 { return diagram.LaneH(s.Token, 1) }
 
 // Set places the lane.
 func (l Lane) Set(f *Flow) {
 	frame := l.room(f, f.Style.LaneH())
-	whole := frame.Inset(layout.Insets{Right: -l.Overhang})
-	l.PaintFrame(f, whole)
 	l.ask(f)
-	l = l.fitted(f, whole.W)
-	for _, at := range [...]position{below, belowUnnamed} {
-		const fewNames = 3
-		wantsNames := f.Level >= layout.Plain && l.Total <= fewNames
-		if at == below && !wantsNames || !l.isComplete() {
-			continue
-		}
-		w, lines := l.labelled(f, at)
-		hasHeight := lines <= f.limit() || f.Subject && lines == 1
-		if w <= frame.W && hasHeight && lines > 0 {
-			l.putTokens(f, frame, func(c *Card) label { return c.label(f, math.Inf(1), at) })
+	inRow, _ := l.seated(f, frame.W, beside, 1)
+	savesLine := l.Open && inRow == len(l.Cards) // its labels fit beside the tokens
+	if w, lines := l.labelledBelow(f); l.isComplete() && w <= frame.W && lines > 0 && !savesLine {
+		if hasHeight := lines <= f.limit() || f.Subject && lines == 1; hasHeight {
+			l.PaintFrame(f, frame)
+			l.putTokens(f, frame, below, len(l.Cards))
 			f.Place(f.Room.W, frame.H+float64(lines)*LabelH+l.labelGap())
 			return
 		}
 	}
-	f.Place(f.Room.W, frame.H)
-	l.putBare(f, whole)
-	l.footnotes(f, f.limit(), false)
+	l.wrap(f, frame, func(h float64) { f.Place(f.Room.W, h) })
 }
 
-// fitted returns the lane with as much of its names as fits in a width. The longest names are shortened first.
-func (l Lane) fitted(f *Flow, width float64) Lane {
-	spare := width - l.bareWidth(f)
-	if !l.isComplete() || l.hasWholeNames() {
-		return l
-	}
-	if spare < 0 { // dots have no names at all
-		l.noteCutNames(f)
-		return l
-	}
-	fit := l
-	if fit.List = l.named(f); fit.bareWidth(f) > width {
-		wanted := make([]float64, len(l.Cards))
-		for i := range wanted {
-			wanted[i] = fit.Cards[i].tokenW(f) - f.Style.Token
+// bare is the position of a label that is left out.
+const bare position = -1
+
+// wrap draws the lane in as many rows as the level allows, and calls reserve with its height. The items without
+// room are dots in the last row.
+func (l Lane) wrap(f *Flow, frame layout.Rect, reserve func(h float64)) {
+	most := min(max(1, f.limit()), maxLaneRows)
+	grow := func(rows int) {
+		if l.Round {
+			f.Rows = max(f.Rows, rows)
+			rows = max(rows, f.LaneRows)
 		}
-		fit.List = l.within(f, f.Style.Token+layout.FairShare(wanted, spare))
+		frame.H += float64(max(1, rows)-1) * l.pitch(f)
+		l.PaintFrame(f, frame)
+		reserve(frame.H)
 	}
-	fit.noteCutNames(f)
-	return fit
+	for _, at := range [...]position{beside, bare} {
+		if n, rows := l.seated(f, frame.W, at, most); n == len(l.Cards) && l.isComplete() {
+			grow(rows)
+			l.putTokens(f, frame, at, n)
+			if at == bare {
+				l.footnotes(f, f.limit()-max(0, rows-1))
+			}
+			return
+		}
+	}
+	if only := l.Cards; len(only) == 1 && l.Total <= 1 {
+		grow(1)
+		l.putOversized(f, frame, only[0])
+		l.footnotes(f, f.limit())
+		return
+	}
+	const mostRowsOfCrowd = 3
+	crowd := l
+	crowd.List = l.present()
+	named, rows := crowd.seated(f, frame.W, bare, min(most, mostRowsOfCrowd)-1)
+	if named == l.Total { // only its ghosts had no room
+		grow(rows)
+		crowd.putTokens(f, frame, bare, named)
+		return
+	}
+	grow(rows + 1)
+	crowd.putTokens(f, frame, bare, named)
+	l.putCount(f, crowd.putRest(f, frame, named, rows))
+	l.footnotes(f, f.limit()-rows)
+}
+
+// putOversized draws the only token of a lane that is narrower. A token that passes through covers the lane, and
+// one that rests becomes a dot.
+func (l Lane) putOversized(f *Flow, frame layout.Rect, c Card) {
+	if !f.Style.InMotion || c.Token.Done {
+		c.Token = c.Token.WithLabel("")
+	}
+	c.Put(f, layout.Point{X: math.Round(frame.Centre().X), Y: frame.Y + f.Style.LaneH()/2}, l.Place)
+}
+
+// putRest draws the items from a position on as dots in a row, and returns how many a dot stands for.
+func (l Lane) putRest(f *Flow, frame layout.Rect, first, row int) (per int) {
+	pad := diagram.LanePad(f.Style.Token)
+	r := layout.Rect{X: frame.X, Y: frame.Y + float64(row)*l.pitch(f), W: frame.W, H: f.Style.LaneH()}
+	if l.Open && f.Canvas != nil { // the track must not show between the dots
+		l.paintBox(f, r)
+	}
+	painted := len(f.Items)
+	per = l.dots(f, r.Inset(layout.Even(l.dotsPad(f), pad)), !l.ExitLeft, first)
+	for i := painted; row > 0 && i < len(f.Items); i++ {
+		f.Items[i].Siding = l.siding(f, frame, f.Items[i].At)
+	}
+	return per
+}
+
+func (l Lane) dotsPad(f *Flow) float64 {
+	return max(diagram.LanePad(f.Style.Token), l.radius(layout.Rect{H: f.Style.LaneH()})/2)
+}
+
+// pitch returns the distance between two rows.
+func (l Lane) pitch(f *Flow) float64 {
+	if len(l.Cards) > 0 && l.Cards[0].Delayed {
+		return f.pitch() + RingGap + 1
+	}
+	return f.pitch()
+}
+
+// siding returns the way from a lower row to the track, which passes through the first row.
+func (l Lane) siding(f *Flow, frame layout.Rect, at layout.Point) []layout.Point {
+	x := frame.X + f.Style.LaneH()/2
+	if l.ExitLeft { // its track ends at the left
+		x = at.X
+	}
+	return []layout.Point{{X: x, Y: at.Y}, {X: x, Y: frame.Y + f.Style.LaneH()/2}}
+}
+
+// seated returns how many of the first cards fit in some rows with their labels, and the rows that they take.
+func (l Lane) seated(f *Flow, width float64, at position, most int) (n, used int) {
+	rows := diagram.Rows{W: width - 2*endPad(f)}
+	isComplete := l.isComplete()
+	for ; n < len(l.Cards); n++ {
+		c := &l.Cards[n]
+		m := c.labelIn(f, at)
+		followsGap := !isComplete && c.Index != n
+		if w := c.cell(f, m, at); followsGap || m.height() > f.Style.Token || !rows.Fits(w, most) {
+			break
+		}
+		rows.Add(c.cell(f, m, at))
+	}
+	return n, rows.Count
 }
 
 // PaintFrame draws the empty lane, and records the stop at its entrance.
@@ -78,7 +153,7 @@ func (l Lane) PaintFrame(f *Flow, r layout.Rect) {
 	if f.Canvas == nil {
 		return
 	}
-	entrance := layout.Point{X: r.X + r.H/2, Y: r.Centre().Y}
+	entrance := layout.Point{X: r.X + f.Style.LaneH()/2, Y: r.Y + f.Style.LaneH()/2}
 	f.Stops = append(f.Stops, Stop{Place: l.Place, At: entrance})
 	if !l.Open {
 		l.paintBox(f, r)
@@ -90,7 +165,7 @@ func (l Lane) paintBox(f *Flow, r layout.Rect) {
 		diagram.PaintLane(f.Canvas, r)
 		return
 	}
-	f.Canvas.Box(r.X, r.Y, r.W, r.H, l.radius(r), draw.Plate, draw.Soft, 1.25).Part = diagram.TrackMark
+	f.Canvas.Box(r.X, r.Y, r.W, r.H, l.radius(layout.Rect{H: f.Style.LaneH()}), draw.Plate, draw.Soft, 1.25).Part = diagram.TrackMark
 }
 
 func (l Lane) radius(r layout.Rect) float64 {
@@ -112,30 +187,38 @@ func (l Lane) ask(f *Flow) {
 	if !f.asking {
 		return
 	}
-	const longest = 3 // tokens
-	l.List = l.deserving(f)
-	labelled, _ := l.labelled(f, belowUnnamed)
-	if l.Total > maxLabelled {
-		labelled = maxLabelled * f.pitch()
+	const short = 3 // tokens
+	floor, whole := 1.8*f.pitch(), 0.0
+	for i := range l.Cards {
+		c := &l.Cards[i]
+		w := c.cell(f, label{}, bare) + 2*endPad(f)
+		if whole = max(whole, w); !c.Token.Done && !c.Ghost { // an item that has left can be a dot
+			floor = max(floor, w)
+		}
 	}
-	whole := l.wholeWidth(f)
-	f.Ask(1.8*f.pitch()-l.Overhang, whole-l.Overhang, max(labelled, longest*f.pitch()))
+	want, _ := l.labelledBelow(f)
+	if l.Total > maxLabelled {
+		floor = max(floor, l.crowdFloor(f)+2*l.dotsPad(f))
+		want = max(maxLabelled*f.pitch(), 2*whole)
+	}
+	f.Ask(floor, max(whole, min(l.bareWidth(f), short*f.pitch())), max(want, short*f.pitch()))
 }
 
-// wholeWidth returns the width at which a short lane has its whole names. A longer one asks only for its widest.
-func (l Lane) wholeWidth(f *Flow) float64 {
-	const short = 3 // tokens
-	if len(l.Cards) <= short {
-		return l.bareWidth(f)
+func (c *Card) labelIn(f *Flow, at position) label {
+	if at == bare {
+		return label{}
 	}
-	return min(l.bareWidth(f), max(short*f.pitch(), l.widest(f)+tokenGap+2*endPad(f)))
+	return c.label(f, math.Inf(1), at)
 }
 
 // cell returns the width that a card takes in a lane.
-func (c *Card) cell(f *Flow, m label) float64 {
+func (c *Card) cell(f *Flow, m label, at position) float64 {
 	token := c.tokenW(f) + tokenGap
 	if c.Delayed {
 		token += RingGap + 1
+	}
+	if at == beside && m.lines > 0 {
+		return token + m.w + textGap
 	}
 	return max(token, m.w+gap)
 }
@@ -149,49 +232,61 @@ func (l Lane) bareWidth(f *Flow) float64 {
 	}
 	w := 2 * endPad(f)
 	for i := range l.Cards {
-		w += l.Cards[i].cell(f, label{})
+		w += l.Cards[i].cell(f, label{}, bare)
 	}
 	return w
 }
 
-// labelled returns the width of all tokens with their labels, and the lines of the highest label.
-func (l Lane) labelled(f *Flow, at position) (w float64, lines int) {
+// labelledBelow returns the width of one row with the labels below it, and the lines of the highest label.
+func (l Lane) labelledBelow(f *Flow) (w float64, lines int) {
 	w = 2 * endPad(f)
 	for i := 0; i < len(l.Cards) && w <= f.Room.W; i++ {
-		m := l.Cards[i].label(f, math.Inf(1), at)
-		w += l.Cards[i].cell(f, m)
+		m := l.Cards[i].labelIn(f, below)
+		w += l.Cards[i].cell(f, m, below)
 		lines = max(lines, m.lines)
 	}
 	return w, lines
 }
 
-func (l Lane) putTokens(f *Flow, frame layout.Rect, labelOf func(*Card) label) {
+// putTokens draws the first n cards.
+func (l Lane) putTokens(f *Flow, frame layout.Rect, at position, n int) {
 	if f.Canvas == nil {
 		return
 	}
-	used := endPad(f)
+	rows := diagram.Rows{W: frame.W - 2*endPad(f) + 0.01}
 	var bundle layout.Rect
-	for i := range l.Cards {
-		c := &l.Cards[i]
-		m := labelOf(c)
-		cell := layout.Rect{X: frame.X + used, Y: frame.Bottom() + l.labelGap(), W: c.cell(f, m)}
-		used += cell.W
-		if !l.ExitLeft {
-			cell.X = frame.Right() - used
-		}
-		at := layout.Point{X: math.Round(cell.Centre().X), Y: frame.Centre().Y}
-		c.Put(f, at, l.Place)
-		c.putLabel(f, m, cell, draw.Middle)
-
-		around := layout.Around(at, c.tokenW(f)+gap, f.Style.Token+gap)
-		bundle = cmp.Or(bundle, around).Union(around)
-		if continues := i+1 < len(l.Cards) && l.Cards[i+1].Bundle == c.Bundle; continues {
-			continue
-		}
-		if c.Bundle != "" && (bundle != around || !l.Round) {
+	endBundle := func(c *Card) {
+		isAlone := bundle.W <= c.tokenW(f)+gap
+		if c.Bundle != "" && (!isAlone || !l.Round) {
 			f.Canvas.Box(bundle.X, bundle.Y, bundle.W, bundle.H, l.radius(bundle), draw.Body, draw.Neutral, 1).Part = diagram.TrackMark
 		}
 		bundle = layout.Rect{}
+	}
+	for i := range n {
+		c := &l.Cards[i]
+		m := c.labelIn(f, at)
+		cell := layout.Rect{Y: frame.Bottom() + l.labelGap(), W: c.cell(f, m, at)}
+		row, offset := rows.Add(cell.W)
+		if cell.X = frame.X + endPad(f) + offset; !l.ExitLeft {
+			cell.X = frame.Right() - endPad(f) - offset - cell.W
+		}
+		centre := layout.Point{X: math.Round(cell.Centre().X), Y: frame.Y + f.Style.LaneH()/2 + float64(row)*l.pitch(f)}
+		if at == beside && m.lines > 0 {
+			centre.X = math.Round(cell.X + c.cell(f, label{}, bare)/2)
+			cell = layout.Rect{X: cell.Right() - m.w - textGap + 1, Y: centre.Y - m.height()/2, W: m.w}
+		}
+		if item := c.Put(f, centre, l.Place); row > 0 {
+			item.Siding = l.siding(f, frame, centre)
+		}
+		c.putLabel(f, m, cell, draw.Middle)
+
+		if i > 0 && (offset == 0 || l.Cards[i-1].Bundle != c.Bundle) {
+			endBundle(&l.Cards[i-1])
+		}
+		around := layout.Around(centre, c.tokenW(f)+gap, f.Style.Token+gap)
+		if bundle = cmp.Or(bundle, around).Union(around); i == n-1 {
+			endBundle(c)
+		}
 	}
 }
 
@@ -205,26 +300,27 @@ type ShortLane struct {
 
 // Set places the lane.
 func (s ShortLane) Set(f *Flow) {
-	const leastBeside = 170 // px, for labels
+	const leastForTitle, leastBeside = 70, 130 // px; the second is for labels
 	l := Lane{List: s.List, ExitLeft: true}
 	frame := l.room(f, f.Style.LaneH())
-	if f.asking && len(l.Cards) <= s.Tokens {
-		f.laneW = max(f.laneW, Lane{List: l.deserving(f)}.bareWidth(f))
+	if f.asking {
+		f.laneW = max(f.laneW, min(l.bareWidth(f), float64(s.Tokens)*(l.widest(f)+tokenGap)+2*endPad(f)))
+		f.Ask(l.widest(f)+tokenGap+2*endPad(f)+wordGap+leastForTitle, 0, 0)
 	}
-	usual := max(float64(s.Tokens)*f.pitch(), min(f.Style.Widest+tokenGap, frame.W*maxIndent)) + 2*endPad(f)
-	frame.W = max(usual, min(f.LaneW, frame.W-wordGap-s.Heading.Width(f)-1))
-	l = l.fitted(f, frame.W)
-	l.PaintFrame(f, frame)
-	f.belowLane = f.Room
-	f.Room = f.Room.Inset(layout.Insets{Left: frame.W + wordGap})
-	f.Height = f.y + frame.H
-	f.y += lineGap
-	s.Heading.Set(f)
-	if frame.W > usual && f.Room.W < leastBeside {
-		BelowLane().Set(f)
-	}
-	l.putBare(f, frame)
-	l.footnotes(f, f.limit(), false)
+	usual := float64(s.Tokens)*f.pitch() + 2*endPad(f)
+	widest := max(f.Style.Widest, l.widest(f)) + tokenGap + 2*endPad(f)
+	frame.W = max(usual, min(widest, frame.W-wordGap-leastForTitle), min(f.LaneW, frame.W-wordGap-s.Heading.Width(f)-1))
+	top := f.y
+	l.wrap(f, frame, func(h float64) {
+		f.belowLane = f.Room
+		f.Room = f.Room.Inset(layout.Insets{Left: frame.W + wordGap})
+		f.Height = top + h
+		f.y += lineGap
+		s.Heading.Set(f)
+		if frame.W > usual && f.Room.W < leastBeside {
+			BelowLane().Set(f)
+		}
+	})
 }
 
 // BelowLane returns blocks that need the part's whole width. They and the rest of the part follow below a ShortLane,
@@ -237,16 +333,4 @@ func BelowLane(blocks ...Block) Block {
 		}
 		Sequence(blocks...).Set(f)
 	})
-}
-
-// putBare draws the tokens without labels, or else dots.
-func (l Lane) putBare(f *Flow, frame layout.Rect) {
-	if l.isComplete() && l.bareWidth(f) <= frame.W {
-		l.putTokens(f, frame, func(*Card) label { return label{} })
-	} else {
-		if l.Open && f.Canvas != nil { // the track must not show between the dots
-			l.paintBox(f, frame)
-		}
-		l.putDots(f, frame.Inset(layout.Even(max(f.Style.lanePad(), l.radius(frame)/2), f.Style.lanePad())), !l.ExitLeft)
-	}
 }

@@ -93,17 +93,15 @@ func Slot(name string, b Buttons) Block {
 	})
 }
 
-// CardWithSlot returns a block of a card and its buttons, at every level of detail. The card is at least
-// cardW px wide if there is room, so that the buttons stay in place while its text changes. The buttons
+// CardWithSlot returns a block of a card and its buttons, at every level of detail. Its label gets
+// labelW px if there is room, so that the buttons stay in place while its text changes. The buttons
 // are beside the card if they fit, and otherwise below it.
-func CardWithSlot(c Card, cardW float64, place, name string, b Buttons) Block {
+func CardWithSlot(c Card, labelW float64, place, name string, b Buttons) Block {
 	return Func(func(f *Flow) {
 		widest, _ := b.Size(0)
-		f.Ask(widest, b.Width(), b.Width())
-		c := c
-		if named := c.Fit(f.Style.Token, f.Room.W/2); named.Token.IsWhole() {
-			c = named
-		}
+		f.Ask(max(widest, c.tokenW(f)), b.Width(), b.Width())
+		cardW := max(f.Style.Widest, c.tokenW(f)) + textGap + labelW
+		f.Ask(0, cardW, cardW+gap+b.Width())
 		room := f.Room.W - b.Width() - gap
 		isBeside := room >= cardW
 		if !isBeside {

@@ -2,6 +2,7 @@ package flow
 
 import (
 	"strings"
+	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
@@ -109,13 +110,19 @@ func (t *Text) measure(size float64) {
 
 func (t *Text) addWord(run draw.Run, text string, glued bool, size float64) {
 	run.Text = text
-	letters := strings.TrimRight(text, " ")
-	w := word{Run: run, glued: glued}
-	w.width = draw.TextWidth(letters, size, run.Bold, run.Mono)
-	w.space = draw.TextWidth(text[len(letters):], size, run.Bold, run.Mono)
+	w := measureWord(run, size)
+	w.glued = glued
 	t.words = append(t.words, w)
 	t.width += w.width + w.space
 	t.widestWord = max(t.widestWord, w.width)
+}
+
+func measureWord(run draw.Run, size float64) word {
+	letters := strings.TrimRight(run.Text, " ")
+	return word{
+		Run: run, width: draw.TextWidth(letters, size, run.Bold, run.Mono),
+		space: draw.TextWidth(run.Text[len(letters):], size, run.Bold, run.Mono),
+	}
 }
 
 // wrap sets the text in several lines.
@@ -133,19 +140,49 @@ func (t *Text) wrap(f *Flow, size float64) {
 		used = 0
 		zone = ""
 	}
-	for i, w := range t.words {
-		if used > 0 && used+t.unbroken(i) > f.Room.W {
+	put := func(w word, needed float64) {
+		if used > 0 && used+needed > f.Room.W {
 			flush()
-		}
-		if w.width > f.Room.W {
-			w.Text = f.shorten(w.Run, size, f.Room.W)
 		}
 		used += w.width + w.space
 		if f.Canvas != nil {
 			line = AppendRun(line, w.Run)
 		}
 	}
+	for i, w := range t.words {
+		if t.unbroken(i) <= f.Room.W {
+			put(w, t.unbroken(i))
+			continue
+		}
+		if w.width > f.Room.W {
+			f.Broken++
+		}
+		for _, part := range w.parts(size, f.Room.W) {
+			put(part, part.width)
+		}
+	}
 	flush()
+}
+
+// parts splits a word after each hyphen, dot or slash, and wherever a part is still wider than room.
+func (w word) parts(size, room float64) (all []word) {
+	start := 0
+	for i, r := range w.Text {
+		end := i + utf8.RuneLen(r)
+		if end < len(w.Text) && !draw.EndsNamePart(r) {
+			continue
+		}
+		run := w.Run
+		run.Text = w.Text[start:min(end, len(w.Text))]
+		for _, piece := range draw.WrapName(run, size, room) {
+			run.Text = piece
+			all = append(all, measureWord(run, size))
+		}
+		if start = end; start >= len(w.Text) {
+			break
+		}
+	}
+	return all
 }
 
 // unbroken returns the width of word i with the words that are glued to it.
@@ -171,13 +208,4 @@ func AppendRun(line []draw.Run, run draw.Run) []draw.Run {
 		}
 	}
 	return append(line, run)
-}
-
-// shorten counts a run that is too wide, and returns the text to paint.
-func (f *Flow) shorten(run draw.Run, size, room float64) string {
-	f.Shortened++
-	if f.Canvas == nil {
-		return ""
-	}
-	return f.Style.Names.Fit(run, size, room)
 }

@@ -1,7 +1,6 @@
 package pipeline
 
 import (
-	"math"
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -16,9 +15,9 @@ type option struct {
 
 // The costs of arrangements.
 const (
-	unusual    = 1.5 // parts have other places
-	incomplete = 5   // a box that the plan is not about is left out
-	closed     = 110 // a box is closed although the plan opens it
+	unusual = 1.5 // parts have other places
+	stacked = 12  // the Workqueue is below the Informer
+	closed  = 110 // a box is closed although the plan opens it
 )
 
 // pairs returns every combination of two lists of options.
@@ -60,34 +59,8 @@ func (a *arranger) samples(name string) *samples {
 			}
 		}
 	}
-	if s.used {
-		a.adjustWidths(name, s)
-	}
 	a.parts[name] = s
 	return s
-}
-
-// adjustWidths corrects the widths of a part for what no single step knows.
-func (a *arranger) adjustWidths(name string, s *samples) {
-	const everydayName = 62 // px, of a token such as "invoice"
-	limit := func(most float64) { s.widths.Whole = max(s.widths.Floor, min(s.widths.Whole, most)) }
-	isStation := name == ReflectorPart || name == FIFOPart || slices.Contains(handlerParts[:], name)
-	switch {
-	case name == ProcessingPart:
-		s.columns = planColumns(a.steps)
-		whole, roomy := s.columns.whole(), s.columns.between(s.columns.roomy, math.Inf(1))
-		s.widths = s.widths.Max(layout.Widths{Whole: whole.total() + 1, Want: roomy.total() + 1})
-	case name == WorkersPart && a.samples(ProcessingPart).used: // the tiles stand below the columns
-		d := queueParts{a.steps[0]}
-		whole := d.leftOfTiles() + a.samples(ProcessingPart).widths.Whole + d.rightOfSet()
-		s.widths = s.widths.Max(layout.Widths{Whole: whole, Want: whole})
-
-	// If one long name were whole in every part, no other name would be whole in the workqueue. The Indexer has it.
-	case a.v.cramped() && name == ServerPart:
-		limit(a.aisle + everydayName)
-	case a.v.cramped() && isStation:
-		limit(everydayName + 10)
-	}
 }
 
 // part returns the node of a part, or nil if no step uses it.
@@ -127,7 +100,7 @@ func (a *arranger) plainBox(name string) *layout.Node {
 		return nil
 	}
 	if a.v.narrow() {
-		n.Pad.Left = a.box.Left + a.gutter
+		n.Pad.Left = a.box.Left + a.aisle
 		n.Pad.Right = a.box.Right + a.station.Right
 		n.Pad.Top++
 		if name == closedQueue {
@@ -146,11 +119,12 @@ func (a *arranger) plainBox(name string) *layout.Node {
 		most = max(most, a.v.W/5)
 		widths.Want = max(widths.Want, a.v.W/5)
 	}
-	if named := a.aisle + a.steps[0].style.Widest + 2; named < a.v.W/4 {
-		most = max(most, named)
-		if name == ServerPart && a.v.roomy() && named < a.v.W/5 { // a reader meets the names here first
-			widths.Floor = max(widths.Floor, min(named, widths.Whole))
-		}
+	const versionW = 40 // px
+	if widest := a.steps[0].style.Widest; widest > a.token {
+		most = max(most, a.aisle+widest+versionW)
+	}
+	if name == ServerPart && a.v.Plan == FIFO { // a write takes one line
+		most = max(most, min(widths.Whole, a.v.W/3))
 	}
 	if name == closedQueue {
 		n.Pad.Left = a.pad.Left + diagram.GateGap
@@ -176,20 +150,20 @@ func (a *arranger) options() []option {
 		pad.Right = a.gutter
 		return []option{{0, func() *layout.Node { return a.part(FIFOPart, pad) }}}
 	case OnlySets:
-		return []option{{0, func() *layout.Node { return a.sets(a.heap()) }}}
+		return []option{{0, func() *layout.Node { return a.withWorkers(a.sets()) }}}
 	case Store:
 		boxes = a.indexerAlone()
 	case FIFO:
-		boxes = pairs(a.informers(), a.closedBox(closedQueue, 0), a.fourBoxes)
+		boxes = a.fourBoxes(a.informers(), a.closedBox(closedQueue, 0))
 	case All:
 		boxes = slices.Concat(
-			pairs(a.informers(), a.queues(), a.fourBoxes),
-			pairs(a.informers(), a.closedBox(closedQueue, closed), a.fourBoxes),
-			pairs(a.closedBox(closedInformer, closed), a.queues(), a.fourBoxes))
+			a.fourBoxes(a.informers(), a.queues()),
+			a.fourBoxes(a.informers(), a.closedBox(closedQueue, closed)),
+			a.fourBoxes(a.closedBox(closedInformer, closed), a.queues()))
 	case Heap:
 		boxes = a.largeHeaps()
 	default:
-		boxes = pairs(a.closedBox(closedInformer, 0), a.queues(), a.fourBoxes)
+		boxes = a.fourBoxes(a.closedBox(closedInformer, 0), a.queues())
 	}
 	for i, o := range boxes {
 		boxes[i].build = func() *layout.Node {
@@ -202,12 +176,47 @@ func (a *arranger) options() []option {
 	return boxes
 }
 
-// fourBoxes puts the API server and Reconcile around the Informer and the Queue.
-func (a *arranger) fourBoxes(informer, queue *layout.Node) *layout.Node {
-	workers := short(a.part(WorkersPart, a.pad))
+// fourBoxes returns the ways to put the API server, an Informer, a Workqueue and Reconcile together.
+func (a *arranger) fourBoxes(informers, queues []option) []option {
 	if a.v.narrow() {
-		return layout.Column(a.gap, a.plainBox(ServerPart), informer, queue, workers)
+		return pairs(informers, queues, func(informer, queue *layout.Node) *layout.Node {
+			return layout.Column(a.gap, a.plainBox(ServerPart), informer, a.aboveWorkers(queue))
+		})
 	}
-	controller := layout.Column(a.gap, layout.Row(a.boxGap, informer, queue), workers)
-	return layout.Row(a.watchGap(), a.plainBox(ServerPart), controller)
+	abreast := pairs(informers, queues, func(informer, queue *layout.Node) *layout.Node {
+		return layout.Row(a.watchGap(), a.plainBox(ServerPart), a.aboveWorkers(layout.Row(a.boxGap, informer, queue)))
+	})
+	if !a.samples(closedInformer).used && a.v.Plan == Workqueue {
+		return abreast
+	}
+	// The main track leaves the Informer at the right, and returns between the boxes.
+	twoRows := pairs(informers, queues, func(informer, queue *layout.Node) *layout.Node {
+		informer.Narrow = false
+		first := layout.Row(a.watchGap(), a.plainBox(ServerPart), informer)
+		first.Pad.Right = turnRoom
+		queue.Narrow = false
+		if queue.Name == closedQueue {
+			queue = padded(queue, layout.Insets{Left: turnRoom})
+		}
+		return layout.Column(turnRoom, first, a.aboveWorkers(queue))
+	})
+	for i := range twoRows {
+		twoRows[i].cost += stacked
+	}
+	return append(abreast, twoRows...)
+}
+
+// turnRoom is the room between two boxes for a track, px.
+const turnRoom = 16
+
+// aboveWorkers adds the workers' notes below some boxes, or the whole Reconcile box if they lack the sets.
+func (a *arranger) aboveWorkers(boxes *layout.Node) *layout.Node {
+	if boxes == nil || boxes.Find(ProcessingPart) == nil {
+		return layout.Column(a.gap, boxes, short(a.part(workerListPart, a.pad)))
+	}
+	pad := layout.Even(4, 0)
+	if a.v.roomy() && a.v.Plan == All { // for the line from the Indexer to the workers
+		pad.Top = readsRoom
+	}
+	return layout.Column(0, boxes, short(a.part(notesPart, pad)))
 }

@@ -1,52 +1,62 @@
 package pipeline
 
 import (
-	"cmp"
-	"slices"
-
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/workqueue"
 )
 
-// columns returns the widths of the workers' columns and of the tracks around them.
-func (a *arranger) columns() *columns { return &a.steps[len(a.steps)-1].columns }
+// spec returns what the workqueue makes room for in all steps.
+func (a *arranger) spec() workqueue.Spec {
+	spec := a.steps[len(a.steps)-1].spec
+	for _, d := range a.steps {
+		spec.BothW = max(spec.BothW, d.spec.BothW)
+	}
+	return spec
+}
 
-// sets returns the queue above the workers' columns, with a node at the left of the processing set. One gutter
-// runs down the right side for Get. Another runs outside the dirty set, between the gate and the delay heap.
-func (a *arranger) sets(beside *layout.Node) *layout.Node {
-	c := a.columns()
-	queue := a.part(QueuePart, layout.Insets{Left: a.gutter, Top: a.station.Top, Right: c.exit, Bottom: a.gap - 1})
-	held := layout.Insets{Left: a.pad.Left - 2, Right: c.exit, Bottom: a.pad.Bottom - 1}
-	both := a.part(BothPart, held)
-	held.Top = a.station.Top
-	if beside != nil && a.samples(HeapPart).used { // their tracks have one height
-		held.Top += a.heapBox().Pad.Top
+// sets returns the dirty set, the processing set and the delay heap, with the margins of package workqueue.
+func (a *arranger) sets() *layout.Node {
+	spec := a.spec()
+	a.samples(ProcessingPart).spec = spec
+	held := padded(a.part(ProcessingPart, spec.RowsPad()), layout.Insets{Left: spec.Leg()})
+	column := layout.Column(spec.Gap(), short(a.part(QueuePart, spec.LanePad())), held, a.heap())
+	column.Pad.Left = spec.Entry()
+	if a.steps[0].hasDownwardTrack() { // the junction lies on it
+		column.Pad.Left += (a.aisle - spec.Gutter()) / 2
 	}
-	processing := a.part(ProcessingPart, held)
-	processing.Narrow = a.steps[0].columns.n > 0
-	grid := layout.Row(0, cmp.Or(beside, a.part(outsidePart, layout.Insets{Left: c.entry()})), processing)
-	if both == nil { // the sets stand apart
-		grid.Pad.Top = a.pad.Bottom - 1
-	} else {
-		both.Narrow = processing.Narrow
-		done := short(a.part(donePart, layout.Insets{Left: c.entry() + a.token}))
-		grid.Cells = slices.Insert(grid.Cells, 0, []*layout.Node{done, both})
+	return column
+}
+
+// withWorkers puts the Reconcile box at the right of the sets.
+func (a *arranger) withWorkers(sets *layout.Node) *layout.Node {
+	pad := layout.Even(a.pad.Left, 1)
+	if a.v.narrow() {
+		pad = layout.Even(3, 1)
 	}
-	dirty := padded(queue, layout.Insets{Left: c.entry()})
-	dirty.Short = beside != nil || a.v.Plan == All
-	return layout.Column(0, dirty, grid)
+	workers := a.part(WorkersPart, pad)
+	if workers != nil {
+		workers.Narrow = true
+	}
+	return layout.Row(a.gap, sets, workers)
+}
+
+// alignWorkers gives the Reconcile box of a placed layout the height of the processing set.
+func alignWorkers(root *layout.Node) {
+	if workers, held := root.Find(WorkersPart), root.Find(ProcessingPart); workers != nil {
+		const taller = 3 // px; its title is larger than that of the set
+		workers.Rect.Y, workers.Rect.H = held.Rect.Y-taller, held.Rect.H+taller
+	}
 }
 
 // heap returns the delay heap with what belongs below it, or nil if no step uses it.
 func (a *arranger) heap() *layout.Node {
-	pad := a.heapPad()
-	pad.Top = a.station.Top
-	return padded(layout.Column(0, a.heapAndChannel(), short(a.part(limiterPart, layout.Even(a.station.Left, 0)))), pad)
+	return layout.Column(0, a.heapAndChannel(), short(a.part(limiterPart, layout.Even(a.station.Left, 0))))
 }
 
 func (a *arranger) heapPad() layout.Insets {
-	return layout.Insets{Left: a.columns().turn, Top: 2, Right: a.gap}
+	return layout.Insets{Left: a.gutter, Top: 2, Right: a.gap}
 }
 
 func (a *arranger) heapBox() *layout.Node {
@@ -60,21 +70,17 @@ func (a *arranger) heapAndChannel() *layout.Node {
 	return layout.Column(0, a.heapBox(), short(loop))
 }
 
-// queues returns the arrangements of an open Queue.
-func (a *arranger) queues() (all []option) {
-	add := func(cost float64, inside func() *layout.Node) {
-		all = append(all, option{cost, func() *layout.Node { return a.openBox(QueueBox, inside()) }})
-	}
-	add(0, func() *layout.Node { return a.sets(a.heap()) })
-	switch {
-	case !a.samples(HeapPart).used:
-	case a.v.narrow(): // the heap gets the whole width
-		add(incomplete, func() *layout.Node { return layout.Column(a.gap, a.heap(), short(a.sets(nil))) })
-	case a.samples(ChannelPart).used && a.v.Plan != All && !a.v.Controls.hasQueueSlots():
-		add(closed, a.heapAndSummary)
+// queues returns the arrangements of an open Workqueue.
+func (a *arranger) queues() []option {
+	all := []option{{0, func() *layout.Node { return a.withWorkers(a.openBox(QueueBox, a.sets())) }}}
+	hasChannel := a.samples(HeapPart).used && a.samples(ChannelPart).used
+	if hasChannel && a.v.Plan != All && !a.v.narrow() && !a.v.Controls.hasQueueSlots() {
+		all = append(all, option{closed, a.summaryBox})
 	}
 	return all
 }
+
+func (a *arranger) summaryBox() *layout.Node { return a.openBox(QueueBox, a.heapAndSummary()) }
 
 // heapAndSummary returns the delay heap with only the lane of the queue, for a room that is too low for the sets.
 func (a *arranger) heapAndSummary() *layout.Node {
@@ -92,24 +98,16 @@ func (a *arranger) heapAndSummary() *layout.Node {
 	return padded(layout.Row(a.gap, heap, summary), a.heapPad())
 }
 
-// largeHeaps returns the arrangements of a Queue that gives most of its room to the delay heap.
-func (a *arranger) largeHeaps() (all []option) {
-	for _, queue := range a.queues() {
-		all = append(all, option{queue.cost, func() *layout.Node {
-			return layout.Column(a.gap, queue.build(), short(a.part(WorkersPart, a.pad)))
-		}})
-		if !a.v.Controls.hasQueueSlots() && a.v.low() {
-			all = append(all, option{queue.cost + 2*incomplete, queue.build})
-		}
-	}
+// largeHeaps returns the arrangements of a Workqueue that gives most of its room to the delay heap.
+func (a *arranger) largeHeaps() []option {
+	withSets := a.queues()[0].build
+	all := []option{{0, func() *layout.Node { return a.aboveWorkers(withSets()) }}}
 	if a.v.Controls.hasQueueSlots() { // the workers have buttons
-		return append(all, option{closed, func() *layout.Node {
-			return layout.Column(a.gap, a.openBox(QueueBox, a.heapAndSummary()), short(a.part(WorkersPart, a.pad)))
-		}})
+		return append(all, option{closed, func() *layout.Node { return a.aboveWorkers(a.summaryBox()) }})
 	}
 	cost := 0.0
 	if a.steps[0].inChapter(func(step Step) bool { return step.State.Walked(trace.QueueGet) }) {
 		cost = closed
 	}
-	return append([]option{{cost, func() *layout.Node { return a.openBox(QueueBox, a.heapAndSummary()) }}}, all...)
+	return append([]option{{cost, a.summaryBox}}, all...)
 }

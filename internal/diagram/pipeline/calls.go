@@ -193,7 +193,7 @@ func (d footerParts) call(e trace.Event, name string) string {
 		return strings.TrimSuffix(kind+" rv "+rv, " rv 0")
 	}
 	if isCall := strings.Contains(d.say("stage.told."+name), "({key}"); isCall { // it needs the key's namespace
-		key = d.brief(d.shownWhole(e.Key))
+		key = d.label(d.shownWhole(e.Key))
 	}
 	text := d.say("stage.told."+name, "key", key, "t", draw.Exact(max(0, e.Due()-e.At)), "rv", rv, "name", handler, "code", strconv.Itoa(e.Code()))
 	return text

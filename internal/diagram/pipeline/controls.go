@@ -42,7 +42,7 @@ func (d *description) showsCluster() bool {
 
 // serverObjects returns the objects of the API server with their slots.
 func (d serverParts) serverObjects(list *flow.List) (blocks []flow.Block) {
-	const steadyW, cardW = 150, 84 // the box does not grow with the first few writes
+	const steadyW, labelW = 150, 44 // the box does not grow with the first few writes
 	c := &d.v.Controls
 	if c.Object.Len() == 0 {
 		return []flow.Block{flow.Grid{List: list, Column: list.Total <= fewCards}}
@@ -55,7 +55,7 @@ func (d serverParts) serverObjects(list *flow.List) (blocks []flow.Block) {
 		blocks = append(blocks, flow.Grid{List: list})
 	}
 	for _, card := range withButtons {
-		blocks = append(blocks, flow.CardWithSlot(card, cardW, ServerPart, ObjectSlot+card.Token.Key, c.Object))
+		blocks = append(blocks, flow.CardWithSlot(card, labelW, ServerPart, ObjectSlot+card.Token.Key, c.Object))
 	}
 	return append(blocks, flow.Func(func(f *flow.Flow) { f.Ask(0, 0, steadyW) }))
 }
@@ -98,5 +98,5 @@ func (p *painter) areas() {
 	area(ServerPart, ServerPart)
 	area(WatchPart, InformerBox, closedInformer)
 	area(QueuePart, QueueBox, closedQueue)
-	area(WorkersPart, WorkersPart)
+	area(WorkersPart, WorkersPart, workerListPart)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/closeup"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/workqueue"
 )
 
 // Limits that keep the cost of a diagram independent of the number of items.
@@ -40,7 +41,10 @@ type description struct {
 	limiter      string     // the message that names the rate limiter
 	handlerNames []string   // of the parts in handlerParts
 	callsLine    flow.Block // nil if the step called nothing
-	columns      columns
+	held         []heldKey
+	spec         workqueue.Spec
+	sets         *workqueue.Places // set when the step is painted, if its layout has the sets
+	rows         []int             // of those places; see shownRows
 	legend       *diagram.Legend
 	fits         map[*layout.Node]fitted
 }
@@ -50,7 +54,8 @@ func describe(step Step, v View, namespace string) *description {
 	d.namespace = namespace
 	d.findSubject()
 	d.keys = d.s.Totals()
-	d.columns = queueParts{d}.workerColumns()
+	d.held = queueParts{d}.heldKeys()
+	d.spec = queueParts{d}.queueSpec()
 	for _, row := range partTable {
 		if hasPlan(row.plans, d.v.Plan) {
 			row.describe(d)
@@ -66,16 +71,14 @@ func newDescription(step Step, v View) *description {
 	s := step.State
 	d := &description{Step: step, s: s, v: v, parts: map[string]*flow.Part{}, unused: map[string]bool{}, subjects: map[string]bool{}}
 	d.fits = map[*layout.Node]fitted{}
-	d.m = metricsOf(v)
 	d.legend = v.legend(s)
-	d.style = flow.Style{Token: d.m.token, Size: v.TextSize, Say: Wording(s, v.Text), Links: v.Links}
-	d.style.Widest = d.legend.Widest(d.m.token, v.TextSize)
-	if step.inMotion() {
-		d.style.Widest = step.motion.last.style.Widest
+	if d.m = metricsOf(v); step.inMotion() {
+		d.m, d.style = step.motion.last.m, step.motion.last.style
+	} else {
+		d.measureKeys()
 	}
-	d.m.aisle = d.m.aisleFor(v, d.style.Widest)
-	if !v.roomy() && v.Plan == FIFO && d.inChapter(fillsALane) { // the names at rest come before those in transit
-		d.m.aisle = d.m.gutter
+	d.style = flow.Style{
+		Token: d.m.token, Widest: d.style.Widest, Size: v.TextSize, Say: Wording(s, v.Text), Links: v.Links, InMotion: step.inMotion(),
 	}
 	if v.Text == nil {
 		d.style.Say = func(key string, _ ...string) string { return key }
@@ -108,16 +111,10 @@ func newDescription(step Step, v View) *description {
 	return d
 }
 
-// fillsALane reports whether a step ends with several objects in the Reflector or the FIFO.
-func fillsALane(step Step) bool {
-	s := step.State
-	return !step.inMotion() && max(s.Refl.InHand, len(s.FIFO.Tape), len(s.FIFO.Trays)) > 1
-}
-
 // part starts the contents of a part.
 func (d *description) part(name string) *flow.Part {
 	p := &flow.Part{Style: &d.style, Zone: name, Subject: d.subjects[name]}
-	if name == BothPart || name == WorkersPart {
+	if name == WorkersPart || name == workerListPart {
 		p.Zone = ProcessingPart
 	}
 	d.parts[name] = p
@@ -199,10 +196,7 @@ func (d *description) queueKey(id string, key trace.ID) flow.Card {
 }
 
 func (d *description) cardWith(token diagram.Token, id string, key trace.ID) flow.Card {
-	c := flow.Card{ID: id, Token: token, Name: d.fullName(key), Focus: id != "" && id == d.v.Focus, Pinned: d.isPinned(key)}
-	if c.Name == c.Token.Label {
-		c.Name = ""
-	}
+	c := flow.Card{ID: id, Token: token, Focus: id != "" && id == d.v.Focus, Pinned: d.isPinned(key)}
 	if d.v.Live != nil && key != 0 && key == d.v.Live.Followed {
 		c.Fill = draw.Lit
 	}

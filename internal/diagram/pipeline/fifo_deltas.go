@@ -146,7 +146,7 @@ func (d informerParts) hasStored(delta state.Delta) bool {
 
 // listLine names a ReplacedAll, whose objects share an outline in the lane.
 func (d informerParts) listLine(run deltaRun) flow.Block {
-	line := d.text("diagram.fifo.list", "rv", d.brief(run.deltas[0].RV))
+	line := d.text("diagram.fifo.list", "rv", d.label(run.deltas[0].RV))
 	if run.popped {
 		line.Runs = append(line.Runs, draw.Inked(" "+d.say("stage.fifo.out"), draw.Text2))
 	}

@@ -13,7 +13,7 @@ type tree struct {
 	*description
 	cards  []flow.Card // in the order of the array
 	labelW float64     // of the widest time, px
-	nameW  float64     // of the widest token with its whole name, px
+	nameW  float64     // of the widest token, px
 	lane   flow.Lane
 }
 
@@ -31,7 +31,7 @@ func (d delayParts) tree() flow.Block {
 	for _, w := range d.s.Heap {
 		c := d.ticket(w)
 		t.labelW = max(t.labelW, draw.TextWidth(c.Status, d.style.Size, false, false))
-		t.nameW = max(t.nameW, c.Token.Fit(d.m.token, diagram.MaxTokenW).Width(d.m.token))
+		t.nameW = max(t.nameW, c.Token.Width(d.m.token))
 		t.cards = append(t.cards, c)
 	}
 	return t
@@ -47,14 +47,12 @@ func (t *tree) Set(f *flow.Flow) {
 	lowest := diagram.HeapLevel(max(0, len(t.cards)-1))
 	leaves := float64(int(1) << lowest)
 	named := t.cell(t.style.Widest)
-	f.Ask(1.6*t.m.gutter, min(leaves, 2)*t.cell(t.nameW), leaves*named)
+	f.Ask(max(1.6*t.m.gutter, t.nameW+ringsW), min(leaves, 2)*t.cell(t.nameW), leaves*named)
 	isTooLow := f.Level == layout.Count || lowest > 0 && f.Level < layout.Plain
-	if isTooLow || leaves*t.cell(0) > f.Room.W {
+	needsNoTree := lowest == 0 && t.v.Plan != Heap
+	if isTooLow || needsNoTree || leaves*t.cell(t.nameW) > f.Room.W {
 		t.lane.Set(f)
 		return
-	}
-	if t.nameW > f.Room.W/leaves-ringsW {
-		f.CutNames++
 	}
 	rowH := f.Style.Token + 2*flow.RingGap
 	if t.style.Widest > t.m.token { // a wide token would touch the label of its parent
@@ -76,8 +74,8 @@ func (t *tree) Set(f *flow.Flow) {
 // paint draws the tree below the row of its root.
 func (t *tree) paint(f *flow.Flow, root layout.Rect, rowH float64) {
 	for i := range t.cards {
-		at, room := diagram.HeapSlot(root.Centre(), root.W, rowH, i)
-		card := t.cards[i].Fit(f.Style.Token, room-ringsW)
+		at, _ := diagram.HeapSlot(root.Centre(), root.W, rowH, i)
+		card := &t.cards[i]
 		item := card.Put(f, at, HeapPart)
 		if i > 0 {
 			parent, _ := diagram.HeapSlot(root.Centre(), root.W, rowH, (i-1)/2)

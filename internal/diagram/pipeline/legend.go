@@ -11,7 +11,6 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/internal/text"
 )
 
 // legendKey is what a legend was made from.
@@ -28,7 +27,7 @@ type Outer interface {
 	ObjectKey(key string) string
 }
 
-// Legend returns the colours and tags of the keys in a trace.
+// Legend returns the colours and labels of the keys in a trace.
 func (z *Sizer) Legend(rec *trace.Recorder) *diagram.Legend {
 	if z.Outer != nil {
 		return z.Outer.Legend()
@@ -88,12 +87,27 @@ func (d *description) tokenAs(key trace.ID, inLegend string) diagram.Token {
 	if key == 0 {
 		return diagram.Token{Ink: draw.Neutral}
 	}
-	token := d.legend.Token(inLegend)
-	token.MinText, token.IsReal = d.style.Size, d.v.Live != nil
+	token := d.labelled(d.shownWhole(key))
+	if inLegend != token.Key {
+		token.Key, token.Ink = inLegend, d.legend.Ink(inLegend)
+	}
 	return token
 }
 
-// dot is like token, without the cost of a tag.
+// showsNamespaces reports whether every label is a whole key. The Indexer's own diagram is about the text of keys.
+func (d *description) showsNamespaces() bool { return d.v.Plan == Store }
+
+// labelled returns the token of a key, as this diagram labels it.
+func (d *description) labelled(key string) diagram.Token {
+	token := d.legend.Token(key)
+	if d.showsNamespaces() && strings.Contains(key, "/") && len(key) <= diagram.LongestName {
+		token = token.WithLabel(draw.Plain(key))
+	}
+	token.MinText, token.IsReal = d.v.TextSize, d.v.Live != nil
+	return token
+}
+
+// dot is like token, without the cost of a label.
 func (d *description) dot(key trace.ID, isKey bool) diagram.Token {
 	if key == 0 {
 		return d.token(0)
@@ -102,7 +116,7 @@ func (d *description) dot(key trace.ID, isKey bool) diagram.Token {
 	return diagram.Token{Key: name, Ink: d.legend.Ink(name), IsKey: isKey}
 }
 
-// queueDot is like queueToken, without the cost of a tag.
+// queueDot is like queueToken, without the cost of a label.
 func (d *description) queueDot(key trace.ID) diagram.Token {
 	if key == 0 {
 		return d.token(0)
@@ -111,7 +125,7 @@ func (d *description) queueDot(key trace.ID) diagram.Token {
 	return diagram.Token{Key: name, Ink: d.legend.Ink(name), IsKey: true}
 }
 
-// legendEntries says what each colour stands for, unless the tokens say that themselves.
+// legendEntries says what each colour stands for, if several keys share one.
 func (d *description) legendEntries() (entries []flow.Block) {
 	var keys []trace.ID
 	for _, items := range [][]state.Item{d.s.Server.Objects.Items, d.s.Store.Items} {
@@ -120,28 +134,22 @@ func (d *description) legendEntries() (entries []flow.Block) {
 		}
 	}
 	objects := len(keys)
-	cardsHaveNames := hasPlan(indexerPlans, d.v.Plan) && len(d.s.Store.Items) <= draw.TokenColours && keys != nil
 	for i := 0; i < len(d.s.Keys); i += 1 + len(d.s.Keys)/MaxNamed {
 		keys = append(keys, d.s.Keys[i].ID)
 	}
 	var names []string
 	var tokens []diagram.Token
 	for i, key := range keys {
-		token, cardOf := diagram.Token{}, d.card
+		var token diagram.Token
 		if i < objects {
 			token = d.dot(key, false)
 		} else {
-			token, cardOf = d.queueDot(key), d.queueKey
+			token = d.queueDot(key)
 		}
 		token.IsKey = !hasPlan(indexerPlans, d.v.Plan)
-		name := text.Visible(strings.TrimPrefix(d.legend.Group(token.Key), d.renamer().namespace(d.namespace)+"/"))
-		if name == "" && !cardsHaveNames && len(d.s.Keys) <= draw.TokenColours {
-			card := cardOf("", key)
-			card = card.Fit(d.m.token, d.columns.keyW()) // no place is narrower, unless it is crowded
-			name, token.Ink = card.Name, card.Token.Ink
-			if !strings.HasPrefix(name, card.Token.Label) && !strings.Contains(card.Token.Label, "…") {
-				token.Label = card.Token.Label
-			}
+		name, isPrefix := strings.CutSuffix(d.legend.Group(token.Key), "*")
+		if name = d.legend.Name(strings.TrimPrefix(name, d.renamer().namespace(d.namespace)+"/")); isPrefix {
+			name += "*"
 		}
 		if name != "" && !slices.Contains(names, name) {
 			names = append(names, name)
@@ -159,15 +167,12 @@ func (d *description) legendEntries() (entries []flow.Block) {
 
 // swatch returns a dot with its meaning.
 func swatch(token diagram.Token, meaning string) flow.Block {
-	const size, indent, longest = 11, 16, 300
+	const size, indent = 11, 16
 	token.Key = ""
 	label := &flow.Text{Runs: []draw.Run{draw.Inked(meaning, draw.Text2)}}
-	if token.Label != "" {
-		label.Runs = slices.Insert(label.Runs, 0, draw.Run{Text: token.Label + " ", Bold: true, Ink: token.Ink})
-	}
 	return flow.Func(func(f *flow.Flow) {
-		f.Ask(0, indent+label.Width(f), 0)
-		r := f.Place(min(indent+label.Width(f), longest, f.Room.W), flow.LineH)
+		f.Ask(indent+label.Width(f), 0, 0)
+		r := f.Place(indent+label.Width(f), flow.LineH)
 		if f.Canvas != nil {
 			token.Paint(f.Canvas, layout.Point{X: r.X + size/2, Y: r.Y + 10.5}, size)
 			label.Line(f, r.Inset(layout.Insets{Left: indent, Top: 1}), draw.Start)

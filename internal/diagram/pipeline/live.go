@@ -143,9 +143,8 @@ func (d serverParts) liveEvent() *flow.List {
 	if e.Key == "" {
 		return list
 	}
-	c := flow.Card{ID: "obj:" + ServerPart + ":" + e.Key, Verb: e.Word, Name: d.shownKey(e.Key), Pinned: true}
-	c.Token = d.legend.Token(d.renamer().key(e.Key))
-	c.Token.MinText = d.style.Size
+	c := flow.Card{ID: "obj:" + ServerPart + ":" + e.Key, Verb: e.Word, Pinned: true}
+	c.Token = d.labelled(d.renamer().key(e.Key))
 	c.Token.Crossed = e.Type == trace.WatchDeleted
 	if d.v.Live.Followed != 0 {
 		c.Fill = draw.Lit
@@ -157,7 +156,7 @@ func (d serverParts) liveEvent() *flow.List {
 	return list
 }
 
-// simulatedMark follows the title of the Reconcile box.
+// simulatedMark says that the workers are simulated, beside the room for their settings.
 func (d queueParts) simulatedMark() []flow.Block {
 	if d.v.Live == nil {
 		return nil

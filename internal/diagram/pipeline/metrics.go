@@ -22,7 +22,7 @@ func (v View) low() bool { return v.H < 330 }
 type metrics struct {
 	token   float64
 	gutter  float64       // the width that a track keeps free of labels
-	aisle   float64       // the same in the API server and the Informer, where it grows for names if there is room
+	aisle   float64       // the same beside a list of objects
 	gap     float64       // between parts
 	boxGap  float64       // between boxes on the main track
 	pad     layout.Insets // inside a part with a frame
@@ -47,23 +47,39 @@ func metricsOf(v View) metrics {
 	case v.TextSize > diagram.LabelSize:
 		m.token = 26
 	}
-	if v.Live != nil { // a real cluster has many objects
-		m.token = min(m.token, 28)
-	}
-	m.gutter = m.token + 6
 	return m
 }
 
-// aisleFor returns the width of an aisle for tokens of some width.
-func (m metrics) aisleFor(v View, widest float64) float64 {
-	most := v.W / 10
-	if v.Plan == All || v.Plan == Workqueue {
-		most = (v.W - 400) / 9
+// measureKeys gives the tokens the height that their labels need, and finds the widest.
+func (d *description) measureKeys() {
+	m, size := &d.m, d.v.TextSize
+	m.token = d.legend.TokenSize(m.token, size)
+	if d.v.Live != nil { // a watch can meet any name
+		m.token = diagram.TwoLineToken(size)
 	}
-	if v.narrow() || widest > most {
-		return m.gutter
+	d.style.Widest = d.legend.Widest(m.token, size)
+	if d.showsNamespaces() {
+		m.token = max(m.token, d.wholeKeysSize())
+		for _, key := range d.legend.Keys() {
+			d.style.Widest = max(d.style.Widest, d.labelled(key).Width(m.token))
+		}
 	}
-	return widest + m.gutter - m.token
+	m.gutter = m.token + 6
+	m.aisle = m.gutter
+	if hasLongNames := d.style.Widest > 2*m.token || d.v.Live != nil; hasLongNames { // no aisle is wide enough for those
+		m.aisle = diagram.SmallToken - 4
+	}
+}
+
+// wholeKeysSize returns the height of a token with two lines if a key with its namespace needs them, or else 0.
+func (d *description) wholeKeysSize() float64 {
+	size := diagram.TwoLineToken(d.v.TextSize)
+	for _, key := range d.legend.Keys() {
+		if token := d.labelled(key); token.Width(size) < token.Width(diagram.SmallToken) && token.Width(size) > size {
+			return size
+		}
+	}
+	return 0
 }
 
 // laneTop returns the distance from the top of a box to the lanes of the main track.

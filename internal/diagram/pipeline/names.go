@@ -55,33 +55,18 @@ func sharedNamespace(steps ...Step) string {
 	return ""
 }
 
-// fullName returns a key as a card shows it. The footer states the namespace that is left out.
-func (d *description) fullName(key trace.ID) string { return d.shownKey(UniqueName(d.s, key)) }
+// name returns the label of a key.
+func (d *description) name(key trace.ID) string { return d.labelled(d.shownWhole(key)).Label }
 
-func (d *description) shownKey(key string) string {
-	name := d.renamer().key(key)
-	if keyname.Namespace(key) == d.namespace+"/" {
-		_, name, _ = strings.Cut(name, "/")
+// label returns the label of any other name.
+func (d *description) label(name string) string { return d.legend.Name(name) }
+
+// excerpt returns the start of an error's message.
+func excerpt(message string, letters int) string {
+	if runes := []rune(message); len(runes) > letters {
+		message = string(runes[:letters]) + "…"
 	}
-	return draw.Plain(name)
-}
-
-// name returns a key for use inside a sentence.
-func (d *description) name(key trace.ID) string { return d.brief(d.fullName(key)) }
-
-// shortName is like name, but shortens a long key as its token does.
-func (d *description) shortName(key trace.ID) string {
-	const longest = 16 // bytes
-	if name := d.fullName(key); len(name) <= longest {
-		return name
-	}
-	return d.queueToken(key).Fit(d.m.token, 4*d.m.token).Label
-}
-
-// brief makes a user's text safe and short enough for a sentence.
-func (d *description) brief(text string) string {
-	const room = 230
-	return d.style.Names.Fit(draw.Regular(draw.Plain(text)), d.style.Size, room)
+	return draw.Plain(message)
 }
 
 // UniqueName returns the text of a key, with a number if another key has the same text.

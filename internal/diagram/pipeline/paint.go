@@ -26,7 +26,7 @@ func paint(d *description, root *layout.Node) *Diagram {
 	p.out = &Diagram{W: root.Rect.W, H: root.Rect.H, Parts: make(map[string]layout.Rect, len(p.nodes))}
 	p.out.token = d.m.token
 	p.out.stops = map[string]flow.Stop{}
-	p.placeColumns()
+	p.placeSets()
 	p.Out = d.v.Sizer.contents[:0]
 	root.Walk(func(n *layout.Node) {
 		if n.Content != nil {
@@ -63,7 +63,12 @@ func (p *painter) contents(n *layout.Node) {
 	first := len(p.Out)
 	part.TrackAtRight = (n.Name == StorePart || n.Name == IndexPart) && n.Rect.Centre().X < p.indexerAisleX()
 	part.LaneW = n.Content.(*samples).laneW
+	if n.Name == QueuePart { // the lane keeps the size of its fullest step
+		unused := int((n.Inner().H + 1 - measured.Height) / (p.m.token + diagram.TokenGap))
+		part.LaneRows = min(n.Content.(*samples).rows(n), max(1, measured.Rows)+unused)
+	}
 	painted := part.Paint(&p.Canvas, n.Inner(), level, spare)
+	part.LaneRows = 0
 	if overflows {
 		isBelow := func(s draw.Shape) bool { return s.Y > n.Inner().Bottom() }
 		p.Out = p.Out[:first+len(slices.DeleteFunc(p.Out[first:], isBelow))]
@@ -171,8 +176,8 @@ func (p *painter) first(names ...string) layout.Rect {
 // one is closed.
 func (p *painter) heading(n *layout.Node, key, closedIn string) {
 	room := n.Inner().Inset(layout.Even(2, 0))
-	if p.hasDownwardTrack() { // the main track passes it
-		room = room.Inset(layout.Insets{Left: p.m.gutter - 2})
+	if p.hasDownwardTrack() || n.Name == QueueBox && p.isStacked() { // the main track passes it
+		room = room.Inset(layout.Insets{Left: p.m.aisle - 2})
 	}
 	y := n.Rect.Y + n.Pad.Top/2 + p.titleSize()*0.36
 	if p.v.Links && p.v.Plan == All && room.W > 130 {
@@ -182,9 +187,6 @@ func (p *painter) heading(n *layout.Node, key, closedIn string) {
 	}
 	title := p.title("", key)
 	title.Runs[0].Size = p.titleSize()
-	if draw.Width(title.Runs, p.style.Size) > room.W { // a program's figure has the kind in the title
-		title.Runs[0].Text = p.style.Names.Fit(title.Runs[0], p.titleSize(), room.W)
-	}
 	written := p.oneLine(room.X, y, room.W, title)
 	written.Part = diagram.BoxMark
 	room.Y = y - 15

@@ -166,10 +166,10 @@ func (d closedParts) addsText() *flow.Text {
 	}
 	var calls []string
 	for _, k := range d.s.Keys {
-		if len(d.fullName(k.ID)) > shortName {
+		if len(d.shownWhole(k.ID)) > shortName {
 			return totals
 		}
-		call := "`" + d.say("stage.add", "key", d.brief(d.shownWhole(k.ID))) + "`"
+		call := "`" + d.say("stage.add", "key", d.label(d.shownWhole(k.ID))) + "`"
 		if n := k.Adds - k.ByHeap; n == 1 {
 			calls = append(calls, call)
 		} else if n > 1 {

@@ -1,7 +1,6 @@
 package pipeline
 
 import (
-	"math"
 	"slices"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -36,7 +35,6 @@ func (d informerParts) deltasByKey(title *flow.Text, list *flow.List, plain flow
 	t := &deltaTable{description: d.description, title: title, plain: plain}
 	cards := slices.Clone(list.Cards)
 	for i := range cards {
-		cards[i].Name = ""
 		cards[i].Status = ""
 	}
 	add := func(key *flow.Card, n int) {
@@ -58,13 +56,12 @@ func endsWithDeltas(step Step) bool { return !step.inMotion() && len(step.State.
 
 // Set draws the table if it fits.
 func (t *deltaTable) Set(f *flow.Flow) {
-	const rowH, labelW, namesW = 2*flow.LabelH + 5, 84, 46
-	columnW := f.Style.Token + labelW
-	w := namesW + float64(len(t.columns))*columnW
-	f.Ask(0, min(w, t.v.W/3), w)
-	named := t.namedColumnW(f) * float64(len(t.columns))
-	cutsNames := t.v.narrow() && named > f.Room.W // a lane has its labels below, and so more room for names
-	if f.Level < layout.Compact || w > f.Room.W || cutsNames {
+	const namesW = 46
+	rowH := max(2*flow.LabelH, f.Style.Token) + 5
+	tokenW, columnW := t.widths(f)
+	columnsW := float64(len(t.columns)) * columnW
+	f.Ask(0, min(columnsW, t.v.W/3), namesW+columnsW)
+	if f.Level < layout.Compact || columnsW+3 > f.Room.W {
 		f.Omitted++
 		t.plain.Set(f)
 		return
@@ -76,17 +73,12 @@ func (t *deltaTable) Set(f *flow.Flow) {
 		h = max(h, float64(len(t.columns[0].deltas))*rowH+flow.LineH)
 	}
 	f.Figure(h, func(c *draw.Canvas, r layout.Rect) {
-		room := r.W - namesW
-		if t.v.narrow() {
-			room = max(room, named)
-		}
-		tokenW, columnW := t.widen(f, columnW, room/float64(len(t.columns)))
 		laneY := r.Y - f.Style.LaneH()/2
 		x, step, namesX := r.Right()-columnW, -columnW, r.X
 		if t.v.narrow() {
 			x, step, namesX = r.X+3, columnW, r.Right()-namesW+6
 		}
-		if room == r.W-namesW { // the names of the keys come before that of the field
+		if columnsW+namesW <= r.W { // the names of the keys come before that of the field
 			c.Words(namesX, r.Y+25, f.Style.Size, draw.Start, draw.Text2, flow.Rich(t.say("diagram.fifo.items"))...)
 		}
 		for _, column := range t.columns {
@@ -94,13 +86,12 @@ func (t *deltaTable) Set(f *flow.Flow) {
 			bottom := r.Y + float64(len(column.deltas))*rowH
 			diagram.PaintTrack(c, 4, top, layout.Point{X: top.X, Y: bottom - rowH/2})
 			if column.key != nil {
-				key := column.key.Fit(f.Style.Token, tokenW)
-				key.Put(f, top, fifoKeysPlace)
+				column.key.Put(f, top, fifoKeysPlace)
 			} else {
 				c.Words(x+tokenW+7, bottom+15, f.Style.Size, draw.Start, draw.Text, draw.Bold(t.say("stage.fifo.out")))
 			}
 			for i := range column.deltas {
-				delta := column.deltas[i].Fit(f.Style.Token, tokenW)
+				delta := &column.deltas[i]
 				corner := layout.Point{X: top.X - delta.Token.Width(f.Style.Token)/2, Y: r.Y + 5 + float64(i)*rowH}
 				delta.PutWithLabel(f, corner, FIFOPart).Siding = []layout.Point{top}
 			}
@@ -109,25 +100,18 @@ func (t *deltaTable) Set(f *flow.Flow) {
 	})
 }
 
-// namedColumnW returns the width of a column in which every name is whole.
-func (t *deltaTable) namedColumnW(f *flow.Flow) float64 {
-	_, w := t.widen(f, 0, math.Inf(1))
-	return w
-}
-
-// widen gives the names the room that the labels leave, in columns between two widths.
-func (t *deltaTable) widen(f *flow.Flow, least, most float64) (tokenW, columnW float64) {
-	const gaps = 12
-	labelW := 0.0
+// widths returns the width of the widest token, and that of a column with its labels.
+func (t *deltaTable) widths(f *flow.Flow) (tokenW, columnW float64) {
+	const gaps, usualLabelW = 12, 76.0
+	labelW := usualLabelW
 	for _, column := range t.columns {
 		for i := range column.deltas {
 			delta := &column.deltas[i]
 			labelW = max(labelW, gaps+draw.TextWidth(delta.Verb, f.Style.Size, true, false), gaps+draw.TextWidth(delta.Version, f.Style.Size, false, false))
-			tokenW = max(tokenW, delta.Token.Fit(f.Style.Token, diagram.MaxTokenW).Width(f.Style.Token))
+			tokenW = max(tokenW, delta.Token.Width(f.Style.Token))
 		}
 	}
-	tokenW = max(f.Style.Token, min(tokenW, most-labelW))
-	return tokenW, max(least, min(most, tokenW+labelW))
+	return tokenW, tokenW + labelW
 }
 
 // deduplicated says which of two deletions dedupDeltas last kept in this step.

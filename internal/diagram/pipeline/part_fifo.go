@@ -133,7 +133,7 @@ func (d informerParts) inFIFO(most int) string {
 		}
 		total++
 		if total <= most {
-			names = append(names, d.name(key)+atVersion(d.brief(rv)))
+			names = append(names, d.name(key)+atVersion(d.label(rv)))
 		}
 	}
 	add := func(deltas []state.Delta) {

@@ -35,10 +35,10 @@ func (d footerParts) footer() {
 	}))
 }
 
-// footerLines describes what the tokens leave out: their namespace, their names and the calls that moved them.
+// footerLines describes what the tokens leave out: their namespace, their owners and the calls that moved them.
 func (d footerParts) footerLines(p *flow.Part) {
 	if d.namespace != "" {
-		p.Add(d.text("diagram.namespace", "name", d.brief(d.renamer().namespace(d.namespace))))
+		p.Add(d.text("diagram.namespace", "name", d.label(d.renamer().namespace(d.namespace))))
 	}
 	if entries := d.legendEntries(); entries != nil && !d.hasLegendBeside() {
 		p.Add(flow.Essential(flow.Sequence(entries...)))
@@ -65,10 +65,9 @@ func (d footerParts) footerLines(p *flow.Part) {
 
 // alarm returns the panic that ended the process, or else the last violated invariant, or nil.
 func (d footerParts) alarm() *flow.Text {
-	const longest = 900 // px
-	bounded := func(s string) string { return d.style.Names.Fit(draw.Regular(draw.Plain(s)), d.style.Size, longest) }
+	const longest = 160 // letters
 	if d.ended() {
-		return fault(flow.Rich(d.say("stage.crash.over") + "  " + d.say("stage.crash", "panic", bounded(d.s.Crash)))...)
+		return fault(flow.Rich(d.say("stage.crash.over") + "  " + d.say("stage.crash", "panic", excerpt(d.s.Crash, longest)))...)
 	}
 	if len(d.s.Broken) == 0 {
 		return nil
@@ -78,7 +77,7 @@ func (d footerParts) alarm() *flow.Text {
 	if len(breaches) > 0 && !slices.ContainsFunc(breaches, func(b Breach) bool { return b.Promise == last }) {
 		last = breaches[len(breaches)-1].Promise
 	}
-	sentence := bounded(string(last))
+	sentence := excerpt(string(last), longest)
 	if key := PromiseKey(string(last)); key != "" {
 		sentence = d.say(key)
 	}

@@ -80,7 +80,7 @@ func (d informerParts) listenerBefore(l *state.Listener) (state.Listener, bool) 
 
 func (d informerParts) listener(l *state.Listener, alone bool) []flow.Block {
 	before, _ := d.listenerBefore(l)
-	name := d.title(HandlersPart, "diagram.handler", "name", d.brief(handlerName(l.Name)))
+	name := d.title(HandlersPart, "diagram.handler", "name", d.label(handlerName(l.Name)))
 	if alone && d.v.cramped() {
 		name = d.title(HandlersPart, "diagram.handler.short")
 	}

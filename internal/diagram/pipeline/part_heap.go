@@ -64,7 +64,7 @@ func (d delayParts) heap() {
 func (d delayParts) ignoredDelay() *flow.Text {
 	for _, e := range slices.Backward(d.events) {
 		if e.Op == trace.HeapIgnored {
-			return d.text("diagram.heap.ignored", "key", d.shortName(e.Key), "t", draw.Exact(max(0, e.Due()-e.At)))
+			return d.text("diagram.heap.ignored", "key", d.name(e.Key), "t", draw.Exact(max(0, e.Due()-e.At)))
 		}
 	}
 	return nil
@@ -84,11 +84,7 @@ func (d delayParts) backoffRule() flow.Block {
 
 // heapFigure returns the heap's title, its keys, and why they will never be added.
 func (d delayParts) heapFigure() flow.Block {
-	title := diagram.HeapTitle
-	if d.v.cramped() {
-		title = "diagram.heap.short"
-	}
-	heading := d.title(HeapPart, title)
+	heading := d.title(HeapPart, diagram.HeapTitle)
 	if d.namesLimiter() && d.v.low() {
 		heading.Gloss = flow.Rich("  " + d.say(d.limiter+".short"))
 	}
@@ -182,13 +178,13 @@ func (d delayParts) failures() *flow.Text {
 	var counts []string
 	for i := 0; i < len(d.s.Keys) && len(counts) < d.keys.Failing; i++ {
 		if k := &d.s.Keys[i]; k.Failures > 0 {
-			counts = append(counts, d.shortName(k.ID)+" "+draw.Int(k.Failures))
+			counts = append(counts, d.name(k.ID)+" "+draw.Int(k.Failures))
 		}
 	}
 	if d.Prev != nil && len(d.s.Keys) <= maxListed {
 		for _, k := range d.s.Keys {
 			if before, _ := d.Prev.Key(k.ID); before.Failures > 0 && k.Failures == 0 {
-				counts = append(counts, d.shortName(k.ID)+" "+draw.Int(before.Failures)+" → 0")
+				counts = append(counts, d.name(k.ID)+" "+draw.Int(before.Failures)+" → 0")
 			}
 		}
 	}

@@ -58,7 +58,7 @@ func separate(f *flow.Flow) {
 // indexTitle returns the name of an index and its path. Only the Indexer's own diagram, and an empty index, give
 // the path more room than the title's line.
 func (d informerParts) indexTitle(in shownIndex) flow.Block {
-	title := d.title(IndexPart, "diagram.index", "name", d.brief(d.renamer().index(in.Name)))
+	title := d.title(IndexPart, "diagram.index", "name", d.label(d.renamer().index(in.Name)))
 	if in.Path == "" || d.renamer() != nil {
 		return title
 	}
@@ -78,7 +78,7 @@ func (d informerParts) matchesNothing(in shownIndex) bool {
 
 // lookupLine returns the step's lookup with its outcome.
 func (d informerParts) lookupLine() flow.Block {
-	call := &flow.Text{Runs: flow.Rich("`" + d.lookup.Call(d.brief) + "`")}
+	call := &flow.Text{Runs: flow.Rich("`" + d.lookup.Call(d.label) + "`")}
 	outcome := &flow.Text{Runs: flow.Rich(d.lookup.Outcome(d.say)), Inline: true}
 	line := flow.Named("lookup", flow.Func(separate), call, outcome)
 	if d.lookup.Called {
@@ -105,7 +105,7 @@ func (d informerParts) indexValues(in shownIndex) flow.Block {
 	var labels []*flow.Text
 	for _, p := range in.Entries {
 		_, value, _ := strings.Cut(p.Name, "=")
-		label := &flow.Text{Runs: []draw.Run{draw.Bold(cmp.Or(text.Visible(d.renamer().value(in.Name, value)), `""`))}}
+		label := &flow.Text{Runs: []draw.Run{draw.Bold(cmp.Or(d.label(d.renamer().value(in.Name, value)), `""`))}}
 		label.Lit = p.Name == d.lookup.Entry() || in.Name == d.lookup.Index && slices.Contains(d.lookup.Values, value)
 		if largest > longQueue {
 			label.Runs = append(label.Runs, draw.Inked("  "+draw.Number(len(p.Keys)), draw.Text2))
@@ -119,10 +119,6 @@ func (d informerParts) indexValues(in shownIndex) flow.Block {
 		for _, i := range d.firstAndPinned(tagged, len(p.Keys), func(key trace.ID) int { return slices.Index(p.Keys, key) }) {
 			c := d.bareKey("tag:"+p.Name+":"+d.s.Text(p.Keys[i]), p.Keys[i])
 			c.Index = i
-			if d.v.Plan == Store && len(p.Keys) <= maxListed { // the Indexer's own diagram is about the text of keys
-				c.Note = c.Name
-			}
-			c.Name = ""
 			isNews := showsMoves && movedToEntry(d.Prev, d.events, p.Name, p.Keys[i])
 			isSubject := c.Pinned && isAboutOneObject
 			if p.Name == d.lookup.Entry() || isSubject || isNews {
@@ -135,9 +131,8 @@ func (d informerParts) indexValues(in shownIndex) flow.Block {
 		group.Rows = append(group.Rows, flow.Row{Block: flow.Named("index "+p.Name, flow.Grid{List: keys, Banded: true}), Pinned: pinned})
 	}
 	if _, value, ok := strings.Cut(deleted, "="); ok { // it keeps its row, so that its key is seen to leave
-		label := &flow.Text{Runs: []draw.Run{draw.Inked(cmp.Or(text.Visible(d.renamer().value(in.Name, value)), `""`), draw.Text3)}}
+		label := &flow.Text{Runs: []draw.Run{draw.Inked(cmp.Or(d.label(d.renamer().value(in.Name, value)), `""`), draw.Text3)}}
 		ghost := d.bareKey("", lastKey)
-		ghost.Name = ""
 		ghost.Status = d.say("diagram.index.deleted")
 		ghost.Ghost = true
 		keys := &flow.List{Place: IndexPart + " " + deleted, Cards: []flow.Card{ghost}, Title: label}

@@ -32,18 +32,17 @@ func (d queueParts) queue() {
 	if len(status.Runs) > 0 {
 		status.Runs[0].Text = strings.TrimLeft(status.Runs[0].Text, " ")
 	}
-	lane := flow.Lane{List: d.queued(), Round: true, Overhang: d.columns.exit - 4}
+	lane := flow.Lane{List: d.queued(), Round: true}
 	p.Add(flow.Func(func(f *flow.Flow) {
-		const gap = 14
-		const corner = 9
-		f.Ask(dirty.Width(f)+gap+name.Width(f)+2*corner-d.m.gutter-d.columns.exit, 0, 120)
-		r := f.Place(f.Room.W, flow.HeadingH).Inset(layout.Insets{Left: corner - d.m.gutter, Right: corner - d.columns.exit})
+		const gap, corner = 14, 9
+		outset := d.spec.LanePad().Left - corner
+		f.Ask(dirty.Width(f)+gap+name.Width(f)+corner-outset, 0, 0)
+		r := f.Place(f.Room.W, flow.HeadingH).Inset(layout.Insets{Left: -outset, Right: corner})
 		right := r.Inset(layout.Insets{Left: dirty.Width(f) + gap})
 		shown := title
 		if title.Width(f) > right.W {
 			shown = name
 		}
-		right.W -= min(right.W-shown.Width(f), d.m.gutter) // away from the badge of the first key
 		r.W = right.Right() - r.X - shown.Line(f, right, draw.End) - gap
 		dirty.Line(f, r, draw.Start)
 		lane.Set(f)

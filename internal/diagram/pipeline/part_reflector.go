@@ -34,23 +34,23 @@ func (d informerParts) reflector() {
 	case doing == "BackingOff":
 		p.Add(d.text("stage.refl.backoff", "t", draw.Due(max(0, refl.ArmedAt+refl.ArmedFor-d.Now))))
 	case doing == "Watching" && refl.Open && refl.From != "" && d.v.Live == nil && (d.isAboutVersions() || d.chapterNames(ReflectorPart)):
-		p.Add(flow.From(layout.Plain, d.text("stage.refl.from", "rv", d.brief(refl.From))))
+		p.Add(flow.From(layout.Plain, d.text("stage.refl.from", "rv", d.label(refl.From))))
 	}
 	d.trouble(p)
 	d.collected(p)
 	if refl.RV == "" {
 		return
 	}
-	last := d.text("stage.refl.last", "rv", d.brief(refl.RV))
+	last := d.text("stage.refl.last", "rv", d.label(refl.RV))
 	if d.v.Live == nil && d.Prev != nil && d.Prev.Refl.RV != "" && d.Prev.Refl.RV != refl.RV {
-		last.Gloss = flow.Rich("  " + d.say("stage.refl.was", "rv", d.brief(d.Prev.Refl.RV)))
+		last.Gloss = flow.Rich("  " + d.say("stage.refl.was", "rv", d.label(d.Prev.Refl.RV)))
 	}
 	p.Add(flow.From(layout.TwoLines, last))
 }
 
 // trouble adds the error of the reflector's last request.
 func (d informerParts) trouble(p *flow.Part) {
-	const longest = 480 // px
+	const longest = 80 // letters
 	refl := &d.s.Refl
 	if refl.Code == trace.CodeExpired {
 		p.Add(&flow.Text{Runs: []draw.Run{{Text: "✕ 410 Gone", Bold: true, Ink: draw.Err}}})
@@ -59,7 +59,7 @@ func (d informerParts) trouble(p *flow.Part) {
 	if refl.Trouble == "" || refl.State == "Stopped" || d.renamer() != nil { // an error can name a host
 		return
 	}
-	reason := d.style.Names.Fit(draw.Bold(draw.Plain(refl.Trouble)), d.style.Size, longest)
+	reason := excerpt(refl.Trouble, longest)
 	if refl.Code > 0 {
 		reason = strconv.Itoa(refl.Code) + " " + reason
 	}

@@ -142,7 +142,8 @@ func (d serverParts) latestWrites(p *flow.Part) {
 			p.Add(flow.From(max(level, layout.Plain), flow.Func((*flow.Flow).Break)))
 		}
 		last = heading
-		p.Add(flow.From(level, &flow.Text{Runs: d.write(e), Inline: true}))
+		line := &flow.Text{Runs: d.write(e), Inline: true}
+		p.Add(flow.From(level, line), flow.Func(func(f *flow.Flow) { f.Ask(0, line.Width(f), 0) }))
 	}
 }
 
@@ -166,7 +167,7 @@ func (d serverParts) watchEvents(p *flow.Part) {
 		return
 	}
 	kind := trace.WatchNames[min(max(refl.LastType, 0), int64(len(trace.WatchNames)-1))]
-	last := &flow.Text{Runs: []draw.Run{draw.Bold(kind), draw.Inked(" rv\u00a0"+d.brief(refl.LastRV), draw.Text2)}}
+	last := &flow.Text{Runs: []draw.Run{draw.Bold(kind), draw.Inked(" rv\u00a0"+d.label(refl.LastRV), draw.Text2)}}
 	p.Add(d.extra("stage.server.live"), last, d.extra("stage.server.events", "n", draw.Number(refl.Events)))
 }
 
@@ -176,7 +177,7 @@ func (d serverParts) linkText(link string) string {
 		return d.say("stage.server.link." + link)
 	}
 	if code, ok := strings.CutPrefix(link, "fault "); ok {
-		return d.say("stage.server.link.fault", "code", d.brief(code))
+		return d.say("stage.server.link.fault", "code", d.label(code))
 	}
-	return d.brief(link)
+	return d.label(link)
 }

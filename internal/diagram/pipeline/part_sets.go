@@ -1,6 +1,7 @@
 package pipeline
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -10,76 +11,148 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/workqueue"
 )
 
 // maxListed is how many keys a sentence names.
 const maxListed = 3
 
-// sets describes the keys that are both dirty and processing, and below them those that are only processing.
-func (d queueParts) sets() {
-	d.unused[BothPart] = !d.needsOverlap()
-	d.part(BothPart).Add(d.overlap())
-	d.part(ProcessingPart).Add(d.processing())
-	d.part(donePart).Add(flow.Func(func(f *flow.Flow) { f.Ask(0, 0, 48) }))
-	d.part(outsidePart)
+// queueSpec returns what the workqueue of this step makes room for.
+func (d queueParts) queueSpec() workqueue.Spec {
+	s := workqueue.Spec{Token: d.m.token, KeyW: d.style.Widest, CardH: d.cardH(), IsTight: !d.v.roomy()}
+	if d.needsOverlap() {
+		s.BothW = draw.Width(flow.Rich(d.say(diagram.BothTitle)), d.style.Size)
+	}
+	if d.v.narrow() || !d.startsAtQueue() || d.v.Plan == OnlySets {
+		return s
+	}
+	// An Add waits before the gate, with its name if that leaves the lane its room.
+	s.Approach = math.Round(d.v.W / 22)
+	if named := s.KeyW - s.Token; s.Width(2)+named < d.v.W*0.75 {
+		s.Approach = max(s.Approach, named)
+	}
+	return s
 }
 
-// overlap returns the keys that are in both sets, with their label.
-func (d queueParts) overlap() flow.Block {
-	inBoth, keys := d.text(diagram.BothTitle), d.heldRow(true)
-	if d.columns.isTight {
-		return flow.Sequence(labelAbove(inBoth), keys)
-	}
-	top := diagram.BadgeReach
-	if d.v.roomy() && d.inChapter(func(step Step) bool { return step.State.Returned() }) { // for the sign Done
-		top = flow.HeadingH - 4
-	}
-	label := flow.Func(func(f *flow.Flow) {
-		inBoth.Line(f, f.Place(f.Room.W, 0).Inset(layout.Insets{Left: 7, Top: (f.Style.LaneH() - flow.LineH) / 2}), draw.Start)
-	})
-	return flow.Sequence(space(top), d.besideTitle(keys, label))
+// processing describes the processing set, with a row for each worker.
+func (d queueParts) processing() {
+	title := d.title(ProcessingPart, diagram.ProcessingTitle)
+	d.part(ProcessingPart).Add(flow.Heading(title), flow.Func(d.putRows))
 }
 
-// processing returns the keys that are only processing, with the set's title and their notes.
-func (d queueParts) processing() flow.Block {
-	c := &d.columns
-	title, keys := d.title(ProcessingPart, diagram.ProcessingTitle), d.heldRow(false)
-	var notes []flow.Block
-	for _, h := range c.held {
-		isCopy := strings.HasSuffix(h.ID, "+")
-		hasNote := !isCopy && h.Status != ""
-		hasRoom := c.n > 0 && len(notes) < maxListed-1
-		if !hasNote || !hasRoom {
+// crowdRow stands for all the rows that have no room.
+const crowdRow = -1
+
+// shownRows returns the rows that are drawn at a level. If not all are, those of the subject and of dirty keys come
+// before the others.
+func (d queueParts) shownRows(level layout.Level) (rows []int) {
+	n := d.workerRows()
+	for _, h := range d.held {
+		n = max(n, h.row+1)
+	}
+	most := MaxSlots + 1
+	if level >= layout.Compact {
+		most = 16
+	} else if level >= layout.FiveLines {
+		most = 8
+	}
+	add := func(row int) {
+		if (n <= most || len(rows) < most-1) && !slices.Contains(rows, row) {
+			rows = append(rows, row)
+		}
+	}
+	for _, isPinned := range [...]bool{true, false} {
+		for i := 0; n > most && i < len(d.held); i++ {
+			if h := &d.held[i]; h.Pinned == isPinned && (h.Pinned || h.dirty) {
+				add(h.row)
+			}
+		}
+	}
+	for row := range min(n, most) {
+		add(row)
+	}
+	if slices.Sort(rows); n > most {
+		rows = append(rows, crowdRow)
+	}
+	return rows
+}
+
+// putRows sets each key in its worker's row. Its status stands beside it, or else below the rows.
+func (d queueParts) putRows(f *flow.Flow) {
+	const statusGap = 12 // px; the key can have a badge
+	rows := d.shownRows(f.Level)
+	f.Rows = len(rows)
+	f.Ask(f.Style.Widest, 0, f.Style.Widest+3*d.m.token)
+	rowH := d.spec.RowH()
+	if f.Canvas != nil {
+		d.rows, d.sets.Rows, rowH = rows, len(rows), d.sets.RowH()
+		f.Stops = append(f.Stops, flow.Stop{Place: ProcessingPart, At: d.sets.Seat(0, d.m.token, false)})
+		if d.sets.BothW > 0 {
+			f.Stops = append(f.Stops, flow.Stop{Place: BothPart, At: d.sets.Seat(0, d.m.token, true)})
+		}
+	}
+	f.Place(f.Room.W, float64(len(rows))*rowH)
+	var crowd []*heldKey
+	footnotes := 0
+	for i := range d.held {
+		h := &d.held[i]
+		row, w := slices.Index(rows, h.row), h.Token.Width(d.m.token)
+		if row < 0 {
+			crowd = append(crowd, h)
 			continue
 		}
-		card := h.Fit(d.m.token, c.titleW)
-		card.Name = ""
-		notes = append(notes, flow.From(layout.OneLine, card.Footnote(false)))
-	}
-	if !c.isTight {
-		return d.besideTitle(flow.Sequence(space(flow.HeadingH), keys),
-			flow.Sequence(flow.Heading(title), space(d.style.LaneH()), flow.Sequence(notes...)))
-	}
-	title.Gloss = nil
-	above := labelAbove(title)
-	if d.titleIsBelow() {
-		above, notes = space(flow.HeadingH), slices.Insert(notes, 0, flow.Block(title))
-	}
-	return flow.Func(func(f *flow.Flow) {
-		f.Ask(max(c.width()+c.beside(0), c.titleW), 0, 0)
-		flow.Sequence(above, keys).Set(f)
-		if c.hasLabelsBelow {
-			f.Columns(flow.Column{X: f.Room.W + tightOverhang - c.titleW, W: c.titleW, Blocks: notes})
+		status := draw.Inked(h.Status, draw.Text2)
+		if h.Edge == draw.Err {
+			status.Ink = draw.Err
 		}
-	})
+		needed := w + statusGap + draw.Width([]draw.Run{status}, f.Style.Size)
+		f.Ask(w, 0, needed)
+		hasStatus := h.Status != "" && !strings.HasSuffix(h.ID, "+") // a copy has the same
+		if hasStatus && needed > f.Room.W && footnotes < maxListed-1 && f.Level > layout.Count {
+			h.Footnote(len(d.held) > 1).Set(f)
+			footnotes++
+		}
+		if f.Canvas == nil {
+			continue
+		}
+		at := d.sets.Seat(row, w, h.dirty)
+		h.Put(f, at, h.place())
+		if hasStatus && needed <= f.Room.W {
+			f.Canvas.Words(at.X+w/2+statusGap, at.Y-5, f.Style.Size, draw.Start, draw.Text, status).ID = h.ID
+		}
+	}
+	d.putCrowd(f, crowd, len(rows)-1)
 }
 
-// titleIsBelow reports whether a key can rise to the overlap, and would cover a title above its column.
-func (d queueParts) titleIsBelow() bool { return d.needsOverlap() || d.inChapter(usedOverlap) }
+func (h *heldKey) place() string {
+	if h.dirty {
+		return BothPart
+	}
+	return ProcessingPart
+}
 
-// labelAbove returns a line with a label at its right end.
-func labelAbove(label *flow.Text) flow.Block {
-	return flow.Func(func(f *flow.Flow) { label.Line(f, f.Place(f.Room.W, flow.HeadingH), draw.End) })
+// putCrowd draws the keys of the workers without a row as dots in the last row.
+func (d queueParts) putCrowd(f *flow.Flow, keys []*heldKey, row int) {
+	lists := map[string]*flow.List{BothPart: {Place: BothPart}, ProcessingPart: {Place: ProcessingPart}}
+	for _, h := range keys {
+		if list := lists[h.place()]; !h.Ghost {
+			list.Cards = append(list.Cards, h.Card)
+			list.Total++
+		}
+	}
+	for _, place := range [...]string{BothPart, ProcessingPart} {
+		r := layout.Rect{X: f.Room.X, W: f.Room.W, H: d.m.token}
+		if place == BothPart {
+			r.W = d.m.token
+		}
+		if f.Canvas != nil {
+			seat := layout.Square(d.sets.Seat(row, d.m.token, place == BothPart), d.m.token)
+			r.X, r.Y = seat.X, seat.Y
+		}
+		if lists[place].Total > 0 {
+			lists[place].Dots(f, r, false)
+		}
+	}
 }
 
 // usedOverlap reports whether a key is in both sets, or has returned from there to the queue.
@@ -104,81 +177,30 @@ func (d queueParts) needsOverlap() bool {
 
 func space(h float64) flow.Block { return flow.Func(func(f *flow.Flow) { f.Space(h) }) }
 
-// besideTitle returns the keys of a set, with the set's title at their right.
-func (d queueParts) besideTitle(keys, title flow.Block) flow.Block {
-	c := &d.columns
-	return flow.Func(func(f *flow.Flow) {
-		if c.n > 0 {
-			f.Ask(c.width()+c.titleW, 0, 0)
-		} else {
-			f.Ask(2.5*d.m.gutter+c.titleW, 0, 5*d.m.gutter+c.titleW)
-		}
-		w := f.Room.W - c.titleW
-		f.Columns(flow.Column{W: w, Blocks: []flow.Block{keys}}, flow.Column{X: w, W: c.titleW, Blocks: []flow.Block{title}})
-	})
+// placeSets tells the parts of the workqueue where the layout has put them.
+func (p *painter) placeSets() {
+	queue, held := p.nodes[QueuePart], p.nodes[ProcessingPart]
+	if queue == nil {
+		return
+	}
+	content, sets := held.Content.(*samples), &p.out.queue
+	*sets = workqueue.Places{Spec: content.spec, Dirty: queue.Rect, Processing: held.Rect, Heap: p.first(HeapPart)}
+	sets.Lane = queue.Inner().Inset(layout.Insets{Top: flow.HeadingH})
+	// The rows share the spare height.
+	spare := held.Inner().H - content.Height(held.Inner().W, held.Level)
+	if air := min(math.Floor(spare/float64(content.rows(held))), p.m.token*0.75); air > 0 {
+		sets.CardH = sets.RowH() + air - 4
+	}
+	p.sets = sets
 }
 
-// heldRow draws the keys in processing that are dirty, or those that are not.
-func (d queueParts) heldRow(dirty bool) flow.Block {
-	c := &d.columns
-	list := &flow.List{Place: ProcessingPart, Unit: "diagram.keys"}
-	drop := c.drop
-	if dirty {
-		list.Place = BothPart
-		drop = 0
-	}
-	lane := flow.Lane{List: list, Open: true}
-	if c.n == 0 {
-		for _, h := range c.held {
-			if h.dirty == dirty && (!h.Ghost || h.Pinned) {
-				h.Name = ""
-				list.Cards = append(list.Cards, h.Card)
-			}
-			if h.dirty == dirty && !h.Ghost {
-				list.Total++
-			}
-		}
-		return lane
-	}
-	return flow.Func(func(f *flow.Flow) {
-		right := f.Room.Right() // of the whole set
-		if !c.isTight {
-			right += c.titleW
-		}
-		f.Figure(f.Style.LaneH()+drop, func(_ *draw.Canvas, r layout.Rect) {
-			r.H -= drop
-			f.Stops = append(f.Stops, flow.Stop{Place: list.Place, At: point(c.x(right, 0), r.Centre().Y)})
-			for _, h := range c.held {
-				if h.dirty == dirty {
-					x, w := c.span(right, h.column)
-					card := h.Fit(f.Style.Token, w-columnMargin)
-					card.Put(f, layout.Point{X: x, Y: r.Centre().Y + drop}, list.Place)
-				}
-			}
-		})
-		if d.v.Plan == OnlySets && !dirty {
-			f.Figure(flow.LabelH, func(_ *draw.Canvas, r layout.Rect) {
-				for i, w := range d.s.Workers {
-					x, room := c.span(right, i)
-					name := draw.Bold(d.workerName(w, room-6))
-					f.Canvas.Words(x, r.Bottom()-4, f.Style.Size, draw.Middle, draw.Text, name)
-				}
-			})
-		}
-	})
-}
-
-// setFrames draws the dirty and processing sets, which overlap if a key can be in both.
+// setFrames draws the dirty and processing sets.
 func (p *painter) setFrames(queue *layout.Node) {
-	const apart = 3 // px between borders that run side by side
-	dirty, processing := queue.Rect, p.nodes[ProcessingPart].Rect
-	if both := p.nodes[BothPart]; both != nil {
-		dirty, processing = dirty.Union(both.Rect), processing.Union(both.Rect)
-		processing.W -= apart
+	p.sets.PaintSets(&p.Canvas)
+	p.rect(queue.Inner().Inset(layout.Even(-2, -2)), panelRadius, draw.None, draw.None).ID = "zone:" + QueuePart
+	if _, both, _ := p.sets.Headings(); both.W > 0 {
+		p.Words(both.Centre().X, both.Y+14, p.style.Size, draw.Middle, draw.Text, flow.Rich(p.say(diagram.BothTitle))...)
 	}
-	diagram.PaintSets(&p.Canvas, dirty, processing)
-	lane := queue.Inner().Inset(layout.Insets{Left: 4 - queue.Pad.Left, Top: -2, Right: 2 - queue.Pad.Right, Bottom: -2})
-	p.rect(lane, panelRadius, draw.None, draw.None).ID = "zone:" + QueuePart
 }
 
 // keyCard returns the card of a key. Each earlier copy of the key adds a plus sign to its ID.

@@ -15,7 +15,7 @@ import (
 )
 
 // fewCards is the number of objects up to which each can have a row.
-const fewCards = 4
+const fewCards = 6
 
 // store describes the Indexer's items.
 func (d informerParts) store() {
@@ -58,7 +58,7 @@ func (d informerParts) store() {
 
 // askForNotes asks for the width of the short notes of a short list, such as "nodeName: n1".
 func askForNotes(list *flow.List) flow.Block {
-	const longest = 170 // px
+	const longest = 230 // px
 	return flow.Func(func(f *flow.Flow) {
 		for i := 0; list.Total <= fewCards && i < len(list.Cards); i++ {
 			if w := draw.TextWidth(list.Cards[i].Note, f.Style.Size, false, false); w <= longest {
@@ -91,6 +91,7 @@ func (d *description) objects(place string, objects *state.Shelf, finish func(*f
 	if list.Total > MaxNamed {
 		list.Dot = func(i int) diagram.Token { return d.dot(objects.Items[i].Key, false) }
 	}
+	list.Owner = func(i int) string { return d.legend.OwnerLabel(d.renamer().key(d.s.Text(objects.Items[i].Key))) }
 	find := func(key trace.ID) int {
 		return slices.IndexFunc(objects.Items, func(item state.Item) bool { return item.Key == key })
 	}
@@ -111,7 +112,7 @@ func (d informerParts) object(id string, item state.Item) flow.Card {
 	c := d.card(id, item.Key)
 	rv := cmp.Or(d.s.Recorder().Object(item.Object).RV, draw.Int(item.RV))
 	c.Which = trace.Number(rv)
-	isLong := len(c.Name)+len(rv) > 20
+	isLong := len(c.Token.Label)+len(rv) > 20
 	if !d.v.Recent || !isLong { // on a real cluster, the name needs the room
 		c.Version = d.version(atVersion(draw.Plain(rv)))
 	}
@@ -137,19 +138,19 @@ func (d informerParts) storeNote(item state.Item) string {
 	}
 	switch {
 	case existed && old.UID != now.UID:
-		return d.say("stage.uid", "old", d.brief(old.UID), "new", d.brief(now.UID))
+		return d.say("stage.uid", "old", d.label(old.UID), "new", d.label(now.UID))
 	case fields != "":
 		return text.Visible(fields)
 	case showsNode && now.Node != "":
-		note := "nodeName: " + draw.Plain(now.Node)
+		note := "nodeName: " + d.label(now.Node)
 		if old.Node != "" && old.Node != now.Node {
-			note += d.say("join.list") + d.say("stage.was", "v", draw.Plain(old.Node))
+			note += d.say("join.list") + d.say("stage.was", "v", d.label(old.Node))
 		}
 		return note
 	case showsNode && strings.Contains(d.s.FIFO.Transform, "drop=.spec.nodeName"):
 		served, _ := d.s.Server.Objects.Get(item.Key)
 		if node := rec.Object(served.Object).Node; node != "" {
-			return d.say("stage.dropped") + d.say("stage.dropped.was", "v", draw.Plain(node))
+			return d.say("stage.dropped") + d.say("stage.dropped.was", "v", d.label(node))
 		}
 		return d.say("stage.dropped")
 	case !existed:

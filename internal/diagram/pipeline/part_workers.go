@@ -1,73 +1,147 @@
 package pipeline
 
 import (
-	"github.com/informerscope/informerscope/internal/diagram"
-	"slices"
+	"math"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
-// workers describes the Reconcile box: a tile with a progress bar under each worker's column, and beside the
-// tiles what the workers wait for or have read.
+// cardH returns the height of a worker's card, px.
+func (d queueParts) cardH() float64 {
+	if d.v.roomy() && d.v.Controls.Worker.Len() == 0 {
+		return 36
+	}
+	return flow.ButtonH
+}
+
+// cardW returns the width of a card that holds the name of any worker, px.
+func (d queueParts) cardW() float64 {
+	w := d.cardH() * 1.5
+	for i := range d.s.Workers {
+		w = max(w, draw.TextWidth(d.label(d.s.Workers[i].Name), d.style.Size, true, false)+6)
+	}
+	return math.Ceil(w)
+}
+
+// workers describes the Reconcile box beside the processing set. Each row has a worker's card, its buttons, and what
+// it is doing. Longer notes follow below the boxes.
 func (d queueParts) workers() {
-	p := d.part(WorkersPart)
-	d.unused[WorkersPart] = len(d.s.Workers) == 0 && !d.s.Waits
-	title := d.boxTitle("", "diagram.reconcile")
-	notes := slices.Concat(d.simulatedMark(), d.workerNotes())
-	if d.s.Waits {
-		main := d.text("diagram.main")
-		main.ID = "main"
-		main.Inline = true
-		notes = append(notes, main)
+	const longestBeside = 190 // px
+	d.unused[WorkersPart] = len(d.s.Workers) == 0
+	hasRoomBeside := !d.v.narrow() && d.v.Plan != All && d.v.Plan != OnlySets && !d.showsCluster() && d.v.Live == nil
+	beside, below := map[int]*flow.Text{}, d.simulatedMark()
+	d.eachStatus(true, func(worker int, status string, level layout.Level) {
+		runs := flow.Rich(status)
+		if hasRoomBeside && draw.Width(runs, d.style.Size) <= longestBeside {
+			beside[worker] = &flow.Text{Runs: runs}
+		} else {
+			below = append(below, d.statusNote(worker, status, level))
+		}
+	})
+	if d.v.Plan != OnlySets {
+		d.part(notesPart).Add(append(below, d.otherNotes()...)...)
 	}
-	if d.columns.n == 0 {
-		p.Add(title, d.busyCount(), flow.Func(d.workersWithCalls))
-		p.Add(notes...)
-		return
+	title, cardW, calls := d.boxName("", "diagram.reconcile"), d.cardW(), d.v.Controls.Worker.Width()
+	usedW := cardW
+	if calls > 0 {
+		usedW += flow.ButtonGap + calls
 	}
-	p.Add(flow.Func(func(f *flow.Flow) {
-		const notesW = 230
-		c := &d.columns
-		w := float64(c.n) * c.pitch
-		rightOfSet := d.rightOfSet()
-		rightOfColumns := c.beside(0) + rightOfSet
-		widest := max(w, float64(c.n)*(d.style.Widest+10))
-		if d.v.Plan == FIFO { // it has no sets
-			rightOfSet, rightOfColumns, widest = -c.beside(0), 0, w
+	d.part(WorkersPart).Add(flow.Func(func(f *flow.Flow) {
+		const noteGap = 8
+		f.Ask(usedW, 0, 0)
+		for _, note := range beside {
+			f.Ask(usedW+noteGap+note.Width(f), 0, 0)
 		}
-		f.Ask(w+rightOfColumns+5*d.titleSize(), 0, 0)
-		x := f.Room.W - rightOfColumns - w
-		calls := d.v.Controls.Worker.Width()
-		const mostRows = 2
-		fitBelowColumns := x >= d.leftOfTiles() && len(d.s.Workers) <= mostRows
-		if calls > 0 && !fitBelowColumns {
-			flow.Sequence(title, flow.Func(d.workersWithCalls), flow.Sequence(notes...)).Set(f)
-			return
+		if d.v.Plan != OnlySets {
+			d.reconcileTitle(f, title)
 		}
-		x = max(min(x, d.leftOfTiles()), x+w-widest) // the columns can grow for their names
-		needed := notesW + calls
-		if d.hasLiveSlots() {
-			needed = settingsW
+		for row := 0; f.Canvas != nil && row < len(d.rows); row++ {
+			r := layout.Rect{X: f.Room.X, Y: d.sets.RowY(row) - d.cardH()/2, W: cardW, H: d.cardH()}
+			if f.Room.W < usedW+2*cardW { // nothing else stands in the rows
+				r.X += math.Floor((f.Room.W - usedW) / 2)
+			}
+			d.putWorker(f, row, r)
+			room := f.Room.Inset(layout.Insets{Left: r.X - f.Room.X + usedW + noteGap})
+			if note := beside[d.rows[row]]; note != nil && note.Width(f) <= room.W {
+				room.Y = r.Centre().Y - flow.LineH/2
+				note.Line(f, room, draw.Start)
+			}
 		}
-		left, below := []flow.Block{space(d.m.pad.Top - 2), title}, notes
-		if x > needed {
-			left, below = append(left, notes...), nil
-		}
-		tiles := flow.Column{W: f.Room.W - rightOfSet, Blocks: []flow.Block{flow.Func(d.workerTiles)}}
-		f.Columns(flow.Column{W: x - 2 - calls, Blocks: left}, tiles)
-		flow.Sequence(below...).Set(f)
 	}))
 }
 
-// leftOfTiles returns the width that the Reconcile box's title and a worker's buttons need beside the tiles, px.
-func (d queueParts) leftOfTiles() float64 { return 5*d.titleSize() + d.v.Controls.Worker.Width() }
+// reconcileTitle writes the title of the box. On a phone, long names can need its room.
+func (d queueParts) reconcileTitle(f *flow.Flow, title *flow.Text) {
+	if f.Ask(0, title.Width(f), 0); !d.v.narrow() {
+		f.Ask(title.Width(f), 0, 0)
+	}
+	if title.Width(f) <= f.Room.W {
+		flow.Named(diagram.BoxMark, title).Set(f)
+	}
+}
 
-// rightOfSet returns how much farther the Reconcile box's contents reach than those of the processing set, px.
-func (d queueParts) rightOfSet() float64 { return d.columns.exit + d.m.box.Right - d.m.pad.Right }
+// putWorker draws the card and keeps the slot of a row.
+func (d queueParts) putWorker(f *flow.Flow, row int, r layout.Rect) {
+	i := d.rows[row]
+	others := len(d.s.Workers)
+	for _, shown := range d.rows {
+		if shown != crowdRow && shown < len(d.s.Workers) {
+			others--
+		}
+	}
+	switch {
+	case i == crowdRow && others > 0:
+		count := draw.Run{Text: "+" + draw.Number(others), Bold: true, Ink: draw.Text2}
+		f.Canvas.Words(r.Centre().X, r.Centre().Y+4, f.Style.Size, draw.Middle, draw.Text, count).ID = flow.MorePrefix + ProcessingPart
+	case i != crowdRow && i < len(d.s.Workers):
+		d.workerCard(f, d.s.Workers[i], r, i < MaxSlots)
+	default: // no worker has its key
+		return
+	}
+	f.Canvas.Line(d.sets.GetX(), r.Centre().Y, r.X, r.Centre().Y, draw.Soft, 1.5).Part = diagram.TrackMark
+}
+
+func (p *painter) workersFrame(n *layout.Node) {
+	if p.v.Plan != OnlySets {
+		p.box(n.Rect, flow.ReconcileBox)
+	}
+}
+
+// workerList describes the Reconcile box of a diagram without the sets, in which the cards follow each other.
+func (d queueParts) workerList() {
+	const mostCards = 8
+	p := d.part(workerListPart)
+	d.unused[workerListPart] = len(d.s.Workers) == 0 && !d.s.Waits
+	p.Add(flow.AtMost(layout.Plain), d.boxTitle("", "diagram.reconcile"))
+	if len(d.s.Workers) > mostCards {
+		p.Add(d.busyCount())
+	}
+	cardW, calls := d.cardW(), d.v.Controls.Worker.Width()
+	p.Add(flow.Func(func(f *flow.Flow) {
+		shown := d.s.Workers
+		if len(shown) > mostCards && calls == 0 {
+			shown = nil
+		}
+		for i, w := range shown[:min(len(shown), mostCards)] {
+			width := cardW
+			if calls > 0 && i < MaxSlots { // the buttons must be nearer to their own card than to the next
+				width += calls + 4*flow.ButtonGap
+			}
+			f.Ask(width, 0, 0)
+			if r := f.Place(width, flow.ButtonH+2); f.Canvas != nil {
+				d.workerCard(f, w, layout.Rect{X: r.X, Y: r.Y, W: cardW, H: flow.ButtonH}, i < MaxSlots)
+			}
+		}
+	}))
+	p.Add(d.simulatedMark()...)
+	d.eachStatus(false, func(worker int, status string, level layout.Level) { p.Add(d.statusNote(worker, status, level)) })
+	p.Add(d.otherNotes()...)
+}
 
 // isWorking reports whether a worker is busy with a key. A program's worker can call Get again before Done, and it
 // then only waits.
@@ -89,51 +163,12 @@ func (d queueParts) busyCount() flow.Block {
 	return count
 }
 
-// The width of the widest worker's card, and the distance between two cards, px.
-const widestTile, tileGap = 84, 4
-
-// workerTiles draws each worker's card below its column, in a room that ends where the processing set does. A
-// worker with buttons has its own row, so that they can stand beside it.
-func (d queueParts) workerTiles(f *flow.Flow) {
-	h, rows, calls := 26.0, 1, d.v.Controls.Worker.Width()
-	if calls > 0 {
-		h, rows = flow.ButtonH, max(1, len(d.s.Workers))
-	} else if d.v.roomy() {
-		h = 40
+// workerCard draws a worker, with the part of its reconcile that is over. Its buttons follow it.
+func (d queueParts) workerCard(f *flow.Flow, w state.Worker, r layout.Rect, hasButtons bool) {
+	if calls := d.v.Controls.Worker.Width(); hasButtons && calls > 0 {
+		flow.PaintSlot(f.Canvas, WorkerSlot+w.Name, layout.Rect{X: r.Right() + flow.ButtonGap, Y: r.Y, W: calls, H: r.H})
 	}
-	rowH := h + flow.ButtonGap
-	f.Figure(float64(rows-1)*rowH+h, func(c *draw.Canvas, r layout.Rect) {
-		for i, w := range d.s.Workers {
-			x, room := d.columns.span(r.Right(), i)
-			at := point(x, r.Y+float64(min(i, rows-1))*rowH+h/2)
-			besideTitle := max(2*(x-r.X-d.leftOfTiles()), d.m.token+10) - tileGap
-			tile := layout.Around(at, min(room-tileGap, widestTile, besideTitle), h)
-			d.workerCard(f, w, tile)
-			f.Stops = append(f.Stops, flow.Stop{Place: WorkerSlot + w.Name, At: point(at.X, tile.Y)})
-			if calls > 0 {
-				flow.PaintSlot(c, WorkerSlot+w.Name, layout.Rect{X: tile.X - flow.ButtonGap - calls, Y: tile.Y, W: calls, H: h})
-			}
-		}
-	})
-}
-
-// workersWithCalls draws the cards of the workers that have buttons, if they cannot stand below their columns.
-func (d queueParts) workersWithCalls(f *flow.Flow) {
-	const cardW = 44
-	buttons := d.v.Controls.Worker
-	for i := 0; buttons.Len() > 0 && i < min(len(d.s.Workers), MaxSlots); i++ {
-		w, h := buttons.Size(f.Room.W - cardW - flow.ButtonGap)
-		r := f.Place(cardW+flow.ButtonGap+w, h+flow.ButtonGap)
-		if worker := d.s.Workers[i]; f.Canvas != nil {
-			d.workerCard(f, worker, layout.Rect{X: r.Right() - cardW, Y: r.Y, W: cardW, H: flow.ButtonH})
-			flow.PaintSlot(f.Canvas, WorkerSlot+worker.Name, layout.Rect{X: r.X, Y: r.Y, W: w, H: h})
-		}
-	}
-}
-
-// workerCard draws a worker, with the part of its reconcile that is over.
-func (d queueParts) workerCard(f *flow.Flow, w state.Worker, r layout.Rect) {
-	card := diagram.WorkerCard{Rect: r, Name: d.workerName(w, r.W-2), TextSize: f.Style.Size}
+	card := diagram.WorkerCard{Rect: r, Name: d.label(w.Name), TextSize: f.Style.Size}
 	f.Canvas.As("base:"+w.Name, func() {
 		card.Paint(f.Canvas)
 		if !d.isWorking(w) || d.ended() {
@@ -145,10 +180,6 @@ func (d queueParts) workerCard(f *flow.Flow, w state.Worker, r layout.Rect) {
 		}
 		diagram.PaintProgress(f.Canvas, card.Bar(), d.queueDot(w.Key).Ink, share)
 	})
-}
-
-func (d queueParts) workerName(w state.Worker, room float64) string {
-	return d.style.Names.Fit(draw.Bold(draw.Plain(w.Name)), d.style.Size, room)
 }
 
 // reconcileEnd returns when a worker calls Done, ns, or 0 if the next events do not say.
@@ -168,78 +199,4 @@ func (d queueParts) reconcileEnd(w state.Worker) int64 {
 		}
 	}
 	return 0
-}
-
-// workerNotes says what the first workers are doing, if their tiles do not, and what they read.
-func (d queueParts) workerNotes() (notes []flow.Block) {
-	const mostReads = 2
-	var reads []flow.Block
-	waiting := 0                            // workers that are blocked in Get
-	runsLive := d.v.Recent && d.Prev == nil // the notes would change too fast to read
-	for i, w := range d.s.Workers {
-		isNamed := d.names("worker " + w.Name)
-		if runsLive || i >= MaxSlots && !isNamed {
-			continue
-		}
-		if status, level := d.workerStatus(w, waiting); status != "" {
-			if isNamed {
-				level = layout.Count
-			}
-			notes = append(notes, flow.From(level, &flow.Text{Runs: flow.Rich("*" + d.brief(w.Name) + "* " + status), Inline: true}))
-		}
-		if w.Blocked && !d.isWorking(w) {
-			waiting++
-		}
-		if d.isWorking(w) && w.Read && len(reads) < mostReads {
-			reads = append(reads, d.read(w))
-		}
-	}
-	return append(notes, d.forSubject("read", layout.OneLine, reads...))
-}
-
-// workerStatus returns what a worker's tile does not show, or "", and the level from which to say it.
-func (d queueParts) workerStatus(w state.Worker, ahead int) (string, layout.Level) {
-	const shortestShown = 100e6 // ns
-	k, _ := d.s.Key(w.Key)
-	switch {
-	case !d.isWorking(w) || d.ended():
-		return d.idleStatus(w, ahead), layout.OneLine
-	case k.Bits&trace.Processing == 0:
-		return d.say("diagram.holds", "key", d.name(w.Key)) + d.say("join.list") + d.say("stage.unseen"), layout.Count
-	case d.Now-w.Since >= shortestShown:
-		return d.say("diagram.holds.for", "t", draw.Elapsed(d.Now-w.Since)), layout.Plain
-	case d.v.Plan == FIFO || d.columns.n == 0:
-		return d.say("diagram.holds", "key", d.name(w.Key)), layout.Compact
-	}
-	return "", layout.Count
-}
-
-// idleStatus says what a worker without a key is doing. ahead is the number of workers that blocked in Get before it.
-func (d queueParts) idleStatus(w state.Worker, ahead int) string {
-	switch {
-	case d.ended():
-		return d.say("stage.worker.ended.short")
-	case w.Back > d.Now:
-		return d.say("stage.worker.back", "t", draw.Due(w.Back-d.Now))
-	case w.Quit():
-		return d.say("stage.worker.quit")
-	case w.Over:
-		return d.say("stage.worker.over")
-	case w.Blocked && d.takable(ahead) != 0:
-		return d.say("stage.worker.woken", "key", d.name(d.takable(ahead)))
-	case w.Blocked:
-		return d.say("stage.worker.blocked")
-	}
-	return ""
-}
-
-// read says what a worker got from the lister.
-func (d queueParts) read(w state.Worker) *flow.Text {
-	key := "diagram.read"
-	if w.ReadRV == 0 {
-		key = "diagram.read.none"
-	}
-	t := d.text(key, "worker", d.brief(w.Name), "key", d.name(w.ReadKey), "rv", draw.Int(w.ReadRV), "t", draw.Elapsed(w.ReadAt))
-	t.Inline = true
-	return t
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/workqueue"
 )
 
 // The plans say which boxes are open. The name of a close-up is also a plan. Any other name means Workqueue.
@@ -95,6 +96,7 @@ type Diagram struct {
 
 	token  float64 // its size
 	tracks diagram.Tracks
+	queue  workqueue.Places     // the zero value if the sets are not drawn
 	stops  map[string]flow.Stop // by place
 }
 
@@ -113,22 +115,24 @@ const (
 	IndexPart      = "index"
 	HandlersPart   = "handlers"
 	QueuePart      = "queue"
-	BothPart       = "both"
 	ProcessingPart = "processing"
 	HeapPart       = "heap"
 	WorkersPart    = "workers"
 	ChannelPart    = "channel" // waitingForAddCh
 	LoopPart       = "loop"    // waitingLoop
 
-	outsidePart    = "outside" // neither dirty nor processing
+	workerListPart = "worker list" // the Reconcile box of a diagram without the sets
+	notesPart      = "worker notes"
 	limiterPart    = "limiter"
 	factoryPart    = "factory"
-	donePart       = "done"   // the way back to the queue
 	countsPart     = "counts" // of the queue and the sets
 	closedInformer = "closed informer"
 	closedQueue    = "closed queue"
 	footerPart     = "footer"
 )
+
+// BothPart is the place in the processing set for the keys that are also dirty.
+const BothPart = "both"
 
 // The names of the boxes that hold parts.
 const (
@@ -143,7 +147,7 @@ func Boxes(parts map[string]layout.Rect, k float64) diagram.Boxes {
 		diagram.Server:    parts[ServerPart],
 		diagram.Informer:  cmp.Or(parts[InformerBox], parts[closedInformer]),
 		diagram.Queue:     cmp.Or(parts[QueueBox], parts[closedQueue]),
-		diagram.Reconcile: parts[WorkersPart],
+		diagram.Reconcile: cmp.Or(parts[WorkersPart], parts[workerListPart]),
 	}
 	for i, r := range boxes {
 		boxes[i] = layout.Rect{X: r.X * k, Y: r.Y * k, W: r.W * k, H: r.H * k}

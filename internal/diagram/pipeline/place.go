@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/workqueue"
 )
 
 // samples is one part at every step that shares a layout. It is as large as the largest of them.
@@ -16,7 +17,7 @@ type samples struct {
 	laneW         float64 // see flow.Part.LaneW
 	subject, used bool
 	measured      []*measurement
-	columns       *columnPlan // of the processing set
+	spec          workqueue.Spec // of the processing set
 }
 
 // measurement is the results of all samples at one width.
@@ -33,6 +34,15 @@ func (s *samples) Height(width float64, level layout.Level) (h float64) {
 		h = max(h, r.Height)
 	}
 	return h
+}
+
+// rows returns the most rows that a step has in the part's lane or for its workers.
+func (s *samples) rows(n *layout.Node) int {
+	rows := 1
+	for _, r := range s.measure(n.Inner().W, n.Level) {
+		rows = max(rows, r.Rows)
+	}
+	return rows
 }
 
 func (s *samples) measure(width float64, level layout.Level) []flow.Result {
@@ -78,7 +88,8 @@ func place(steps []*description, least layout.Level, current *layout.Node) *layo
 		}
 		root := o.build()
 		root.SmallFirst = true
-		root.Fit(max(a.v.W, root.Widths().Floor), a.v.H, least)
+		w := max(a.v.W, root.Widths().Floor)
+		root.Fit(w, math.Floor(a.v.H*w/a.v.W), least)
 		total := o.cost + a.loss(root, least)
 		if current != nil && !root.SameShape(current) {
 			total += rearranging
@@ -95,6 +106,7 @@ func place(steps []*description, least layout.Level, current *layout.Node) *layo
 	if a.v.Crop > 0 {
 		best.Shrink()
 	}
+	alignWorkers(best)
 	return best
 }
 
@@ -123,18 +135,19 @@ func (a *arranger) loss(root *layout.Node, least layout.Level) float64 {
 	const (
 		perLevel       = 0.5
 		subjectFactor  = 3
-		cutName        = 14
 		missingSubject = 150
 		shrinking      = 200 // a diagram that is larger than its room has smaller text
+		perPercent     = 10  // and that gets worse
 	)
 	total := 0.0
+	excess := root.Rect.W / a.v.W
 	if least > layout.Count { // the diagram may grow
 		total += (root.Rect.H - a.v.H) / 15
-	} else if root.Rect.H > a.v.H {
-		total += shrinking + root.Rect.H - a.v.H
+	} else {
+		excess = max(excess, root.Rect.H/a.v.H)
 	}
-	if root.Rect.W > a.v.W {
-		total += shrinking + root.Rect.W - a.v.W
+	if excess > 1 {
+		total += shrinking + perPercent*100*(excess-1)
 	}
 	root.Walk(func(n *layout.Node) {
 		content, isPart := n.Content.(*samples)
@@ -143,7 +156,7 @@ func (a *arranger) loss(root *layout.Node, least layout.Level) float64 {
 		}
 		worst := 0.0
 		for i, r := range content.measure(n.Inner().W, n.Level) {
-			lost := float64(6*min(r.Shortened, 3) + 5*min(r.Omitted, 1) + cutName*min(r.CutNames, 1))
+			lost := float64(2*min(r.Broken, 3) + 5*min(r.Omitted, 1))
 			if r.Hidden > 0 {
 				lost += float64(max(0, layout.ThreeLines-n.Level))
 			}
@@ -161,9 +174,6 @@ func (a *arranger) loss(root *layout.Node, least layout.Level) float64 {
 			worst = max(worst, lost)
 		}
 		total += worst
-		if cutsColumns(n) {
-			total += cutName
-		}
 	})
 	if slices.ContainsFunc(a.steps, func(d *description) bool { return d.lacksSubject(root) }) {
 		total += missingSubject

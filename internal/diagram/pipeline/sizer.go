@@ -106,8 +106,10 @@ func (z *Sizer) Height(v View) float64 {
 	shared.fullHeight = max(v.H, shared.root.Rect.H)
 	lacksSubject := slices.ContainsFunc(shared.steps, func(d *description) bool { return d.lacksSubject(shared.root) })
 	closesBox := v.Plan == All && (shared.root.Find(closedInformer) != nil || shared.root.Find(closedQueue) != nil)
-	if lacksSubject || closesBox || hides(shared.root) {
-		shared.fullHeight = max(shared.fullHeight, min(place(shared.steps, layout.Compact, nil).Rect.H, maxHeight))
+	shrinks := shared.root.Rect.W > v.W || shared.root.Rect.H > v.H
+	if lacksSubject || closesBox || shrinks || hides(shared.root) {
+		grown := place(shared.steps, layout.Compact, nil).Rect
+		shared.fullHeight = max(v.H, min(math.Ceil(grown.H*v.W/grown.W), maxHeight))
 	}
 	return shared.fullHeight
 }
@@ -134,16 +136,15 @@ func (z *Sizer) ContentHeight(v View) (h float64) {
 	return shared.contentHeight
 }
 
-// hides reports whether a layout leaves out items, figures or parts of names that more height might show.
+// hides reports whether a layout leaves out items or figures that more height might show.
 func hides(root *layout.Node) (found bool) {
 	nodes := byName(root)
 	for _, n := range nodes {
 		if content, isPart := n.Content.(*samples); isPart {
-			found = found || cutsColumns(n)
 			for _, p := range content.parts {
 				_, r := fitLevel(p, n)
 				countsItems := r.Hidden > 0 && p.Measure(n.Inner().W, layout.Compact).Hidden == 0
-				found = found || countsItems || r.Omitted+r.Shortened+r.CutNames > 0
+				found = found || countsItems || r.Omitted > 0
 			}
 		}
 	}
@@ -207,10 +208,7 @@ func (z *Sizer) place(step Step, v View) (*description, *layout.Node) {
 func (d *description) suits(root *layout.Node) bool {
 	const few = 8
 	nodes := byName(root)
-	if root.Rect.W > d.v.W || root.Rect.H > d.v.H || d.lacksSubject(root) {
-		return false
-	}
-	if lacksOverlap := nodes[ProcessingPart] != nil && nodes[BothPart] == nil; lacksOverlap && !d.unused[BothPart] {
+	if root.Rect.W > d.v.W || root.Rect.H > d.v.H || d.lacksSubject(root) || d.lacksLeg(nodes) {
 		return false
 	}
 	for name, n := range nodes {
@@ -222,7 +220,13 @@ func (d *description) suits(root *layout.Node) bool {
 			}
 		}
 	}
-	return d.columns.fit(root)
+	return true
+}
+
+// lacksLeg reports whether a layout has the sets, but not the overlap that the step needs.
+func (d *description) lacksLeg(nodes map[string]*layout.Node) bool {
+	held := nodes[ProcessingPart]
+	return held != nil && held.Content.(*samples).spec.BothW < d.spec.BothW
 }
 
 // follow returns the layout for the next state of a running system.
@@ -259,14 +263,12 @@ func (s *sharedLayout) outgrown(d *description) bool {
 		}
 		level, r := d.fit(n)
 		tooLow := level < min(n.Level, layout.Names) || r.Height > n.Inner().H+1
-		if tooLow || r.Shortened > 0 && p.Widths().Whole > n.Content.Widths().Whole+slack {
+		widths := p.Widths()
+		if tooLow || widths.Floor > n.Inner().W+1 || r.Broken > 0 && widths.Whole > n.Content.Widths().Whole+slack {
 			return true
 		}
 	}
-	if plan := planOf(s.root); plan != nil && !plan.covers(&d.columns) {
-		return true
-	}
-	return d.lacksSubject(s.root) || !d.columns.fit(s.root)
+	return d.lacksSubject(s.root) || d.lacksLeg(nodes)
 }
 
 // fitted is how a part of a step fits a node.

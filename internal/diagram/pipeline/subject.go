@@ -15,9 +15,10 @@ import (
 var subjectParts = map[string][]string{
 	"server": {ServerPart}, "reflector": {ReflectorPart}, "fifo": {FIFOPart}, "handler": {HandlersPart},
 	"store": {StorePart}, "index": {IndexPart},
-	"queue": {QueuePart}, "dirty": {QueuePart, BothPart}, "processing": {BothPart, ProcessingPart},
+	"queue": {QueuePart}, "dirty": {QueuePart, ProcessingPart}, "processing": {ProcessingPart},
 	"heap": {HeapPart}, "bucket": {HeapPart}, "failures": {HeapPart, limiterPart},
-	"worker": {WorkersPart}, "read": {WorkersPart}, "adds": {closedInformer},
+	"worker": {WorkersPart, notesPart, workerListPart}, "read": {notesPart, workerListPart},
+	"adds":    {closedInformer},
 	"channel": {ChannelPart}, "loop": {LoopPart}, "factory": {factoryPart}, "synced": {FIFOPart},
 }
 
@@ -30,7 +31,7 @@ var eventSubjects = map[trace.Group]string{
 
 // findSubject notes the parts that get their detail first, and the keys that must be drawn.
 func (d *description) findSubject() {
-	if d.inMotion() { // the same tokens keep their tags and labels in every frame
+	if d.inMotion() { // the same tokens keep their labels in every frame
 		d.subjects = maps.Clone(d.motion.last.subjects)
 		d.pinned = d.motion.last.pinned
 		return
@@ -91,8 +92,6 @@ func (d *description) aboutKey(key trace.ID) {
 		d.subjects[QueuePart] = true
 	}
 	switch held := k.Bits&trace.Processing != 0; {
-	case heldPlace(d.s, k.Bits) == BothPart:
-		d.subjects[BothPart] = true
 	case k.Bits == 0 && delayed:
 		d.subjects[HeapPart] = true
 	case held, k.Bits == 0: // a finished key leaves its outline here

@@ -2,7 +2,6 @@ package pipeline
 
 import (
 	"maps"
-	"math"
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
@@ -21,7 +20,7 @@ const (
 
 func point(x, y float64) layout.Point { return layout.Point{X: x, Y: y} }
 
-// tracks joins the parts. It uses only the gutters and lanes, which the layout keeps free of labels.
+// tracks joins the parts. It uses only the gutters and lanes.
 func (p *painter) tracks() {
 	switch {
 	case p.v.Plan == OnlyFIFO:
@@ -46,7 +45,7 @@ func (p *painter) tracks() {
 	}
 }
 
-func (d *description) trackWidth() float64 { return math.Round(d.m.token / 4) }
+func (d *description) trackWidth() float64 { return d.spec.Rail() }
 
 // track lays and draws a track.
 func (p *painter) track(points ...layout.Point) {
@@ -87,23 +86,8 @@ func (p *painter) branch(from layout.Point, parts ...string) {
 		for _, y := range p.rows(part) {
 			p.out.tracks.Lay(from, point(from.X, y), point(far, y))
 			diagram.PaintTrack(&p.Canvas, p.trackWidth(), from, point(from.X, y), point(near, y))
-			if x := p.rowEnd(part, point(near, y)); (x-near)*(far-near) > 0 {
-				diagram.PaintTrack(&p.Canvas, 2, point(near, y), point(x, y))
-			}
 		}
 	}
-}
-
-// rowEnd returns the x of the token that is farthest from the start of its row.
-func (p *painter) rowEnd(part string, start layout.Point) float64 {
-	x := start.X
-	for i := range p.out.Items {
-		item := &p.out.Items[i]
-		if item.Part == part && item.At.Y == start.Y && math.Abs(item.At.X-start.X) > math.Abs(x-start.X) {
-			x = item.At.X
-		}
-	}
-	return x
 }
 
 // rows returns the y of each row of tokens in a part.

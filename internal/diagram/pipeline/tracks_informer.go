@@ -24,15 +24,39 @@ func (p *painter) mainTrack() {
 		p.stop(callerPlace, point(informer.Right(), y))
 	}
 	switch {
-	case p.nodes[closedQueue] != nil:
-		end.X = p.nodes[closedQueue].Inner().Right() - p.m.token/2
-	case queue.W > 0:
-		end = p.junction()
-	}
-	p.track(start, end)
-	if queue.W > 0 {
+	case queue.W == 0:
+		p.track(start, end)
+	case p.isStacked():
+		p.returningTrack(start, informer, queue)
+	default:
+		p.track(start, p.queueEntrance())
 		p.sign(point((informer.Right()+queue.X)/2, y), draw.Right, "Add", p.m.boxGap)
 	}
+}
+
+// isStacked reports whether the Workqueue is below the Informer.
+func (p *painter) isStacked() bool {
+	informer := p.first(InformerBox, closedInformer)
+	return informer.W > 0 && p.first(QueueBox, closedQueue).Y >= informer.Bottom()
+}
+
+// queueEntrance returns where the main track ends in the Workqueue.
+func (p *painter) queueEntrance() layout.Point {
+	if closed := p.nodes[closedQueue]; closed != nil {
+		return point(closed.Inner().Right()-p.m.token/2, p.laneY(closedQueue))
+	}
+	return p.junction()
+}
+
+// returningTrack leads from the Informer to the left side of a Workqueue below it.
+func (p *painter) returningTrack(start layout.Point, informer, queue layout.Rect) {
+	end, right, y := p.queueEntrance(), informer.Right()+turnRoom/2, queue.Y-turnRoom/2
+	left := end.X
+	if p.nodes[closedQueue] != nil {
+		left = queue.X - turnRoom/2
+	}
+	p.track(start, point(right, start.Y), point(right, y), point(left, y), point(left, end.Y), end)
+	p.chevron(point((left+right)/2, y), draw.Left)
 }
 
 // serverTrack leads from the objects up to the main track, and returns where that starts.
@@ -91,8 +115,9 @@ func (p *painter) informerTracks(y float64, hasQueue bool) layout.Point {
 
 // readsLine shows that the workers read from the Indexer.
 func (p *painter) readsLine(x float64) {
-	workers, store := p.first(WorkersPart), p.nodes[StorePart]
-	if workers.W == 0 {
+	workers, store := p.first(workerListPart, WorkersPart), p.nodes[StorePart]
+	isBeside := p.nodes[WorkersPart] != nil
+	if workers.W == 0 || isBeside && !p.v.roomy() || p.isStacked() {
 		return
 	}
 	y := p.indexer().Bottom()
@@ -105,11 +130,20 @@ func (p *painter) readsLine(x float64) {
 		p.Words(x+side, y-7, p.style.Size, anchor, draw.Text2, draw.Regular(p.say("diagram.reads")))
 		y -= flow.LineH
 	}
-	line := p.Line(x, y, x, workers.Y, draw.Neutral, 1.5)
+	way, direction := []layout.Point{point(x, y), point(x, workers.Y-1)}, draw.Down
+	if isBeside { // it passes below the Workqueue
+		below, end := p.first(QueueBox).Bottom()+readsRoom-2, workers.Centre().X
+		way, direction = []layout.Point{way[0], point(x, below), point(end, below), point(end, workers.Bottom()+1)}, draw.Up
+	}
+	line := p.Path(diagram.Rounded(way...), draw.Neutral, 1.5)
 	line.Dash = [2]float64{3, 3}
 	line.Part = diagram.BoxMark
-	p.Arrow(x, workers.Y-1, draw.Down, draw.Neutral, 4).Part = diagram.BoxMark
+	tip := way[len(way)-1]
+	p.Arrow(tip.X, tip.Y, direction, draw.Neutral, 4).Part = diagram.BoxMark
 }
+
+// readsRoom is the height below the boxes that this line takes, px.
+const readsRoom = 8
 
 // indexerTracks runs down the Indexer and on to the handlers, in a diagram without the parts before it.
 func (p *painter) indexerTracks() {
@@ -132,7 +166,7 @@ func (p *painter) indexerTracks() {
 
 // downwardTrack is the main track of a phone. It runs down the left side, past every part.
 func (p *painter) downwardTrack() {
-	x := p.m.box.Left + p.m.gutter/2
+	x := p.m.box.Left + p.m.aisle/2
 	top := point(x, p.first(ServerPart, InformerBox, closedInformer, QueueBox).Y+p.m.gutter/2)
 	p.branch(top, ServerPart, ReflectorPart, FIFOPart, StorePart, IndexPart, closedQueue)
 	p.branch(top, handlerParts[:]...)

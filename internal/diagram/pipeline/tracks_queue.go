@@ -8,15 +8,14 @@ import (
 
 // junction returns the point at which the calls enter an open Workqueue, and turn to the gate or the delay heap.
 func (p *painter) junction() layout.Point {
-	part := QueuePart
-	if p.nodes[QueuePart] == nil {
-		part = HeapPart
+	if p.sets != nil {
+		return p.sets.Junction()
 	}
-	left := 0.0
-	if box := p.nodes[QueueBox]; box != nil {
-		left = box.Inner().X
+	x := p.nodes[QueueBox].Inner().X + p.m.gutter/2
+	if p.hasDownwardTrack() {
+		x += (p.m.aisle - p.m.gutter) / 2
 	}
-	return point(left+p.columns.turn/2, p.laneY(part))
+	return point(x, p.laneY(HeapPart))
 }
 
 // callersTrack brings the calls into a diagram that starts at the workqueue.
@@ -24,8 +23,11 @@ func (p *painter) callersTrack() {
 	in := p.junction()
 	p.track(point(p.first(QueueBox).X+p.trackWidth()/2, in.Y), in)
 	p.stop(callerPlace, in)
-	if queue, heap := p.first(QueuePart), p.first(HeapPart); queue.W > 0 && (heap.W == 0 || heap.Y > queue.Y) {
-		p.Words(in.X+p.columns.approach/2, in.Y-p.m.token/2-8, p.style.Size, draw.Middle, draw.Text2, draw.Regular("Add"))
+	if p.sets != nil {
+		x := (p.first(QueueBox).X + p.sets.Dirty.X) / 2
+		if width := draw.TextWidth("Add", p.style.Size, false, false); width/2 < p.sets.Dirty.X-x {
+			p.Words(x, in.Y-p.m.token/2-8, p.style.Size, draw.Middle, draw.Text2, draw.Regular("Add"))
+		}
 	}
 }
 
@@ -58,79 +60,31 @@ func (p *painter) queueTracks() {
 
 // setTracks lays the loop of the workqueue: through the gate, along the queue, down to a worker, and back on Done.
 func (p *painter) setTracks() {
-	in, queue := p.junction(), p.nodes[QueuePart]
-	p.gate(point(queue.Rect.X, in.Y))
-	held, c := p.nodes[ProcessingPart].Inner(), &p.columns
-	heldY := p.laneY(ProcessingPart)
-	first, last := held.X+p.m.token/2, held.Right()-c.titleW-p.m.token/2
-	if c.n > 0 {
-		first, last = c.x(held.Right(), -c.extra), c.x(held.Right(), c.n-1)
-	}
-	behindGate := point(queue.Rect.X+p.m.gutter/2, in.Y)
-	p.out.tracks.LayOneWay(in, behindGate)
-	diagram.PaintTrack(&p.Canvas, p.trackWidth(), in, behindGate)
-	p.track(behindGate, point(queue.Rect.Right()-p.m.token/2, in.Y))
-	getX := held.Right() + c.exit/2 - 3
-	get := []layout.Point{point(getX, in.Y), point(getX, heldY), point(first, heldY)}
-	if c.drop > 0 {
-		get = append(get, point(first, heldY+c.drop))
-	}
-	diagram.PaintTrack(&p.Canvas, p.trackWidth(), get...)
-	p.out.tracks.LayOneWay(get[0], get[1], point(held.X, heldY))
-	p.chevron(point(getX, heldY-p.m.token), draw.Down)
-	if !c.isTight {
-		p.chevron(point(held.Right()-c.titleW/2, heldY), draw.Left)
-	}
-	if y := heldY + p.m.token/2 + 13; p.v.roomy() && y < held.Bottom() {
-		p.Words(getX, y, p.style.Size, draw.Middle, draw.Text2, draw.Regular("Get"))
-	}
-	top := heldY
-	if p.nodes[BothPart] != nil {
-		top = p.laneY(BothPart)
-		p.track(point(last, top), point(behindGate.X, top), behindGate)
-		if done := p.nodes[donePart].Inner(); p.s.Returned() { // before that, the sign would answer a lesson's question
-			p.sign(point(done.Centre().X, top), draw.Left, "Done", done.W-p.style.Widest)
-		}
-	}
+	sets, tracks := p.sets, &p.out.tracks
+	in, x, entrance := sets.Junction(), sets.GetX(), p.stops[QueuePart][0].At
+	end, heapY := sets.RowY(sets.Rows-1), 0.0
 	if p.nodes[HeapPart] != nil {
-		p.heapTracks(point(first, heldY))
+		heapY = p.laneY(HeapPart)
+		end = heapY
+		tracks.Lay(in, point(in.X, heapY), point(x, heapY))
+		p.branch(point(in.X, heapY), ChannelPart)
 	}
-	p.columnTracks(top, heldY)
-}
-
-// columnTracks joins each worker to its places in the two sets.
-func (p *painter) columnTracks(top, heldY float64) {
-	c, cards := &p.columns, p.stops[WorkersPart]
-	for column := -c.extra; column < c.n; column++ {
-		x, bottom := c.x(p.nodes[ProcessingPart].Inner().Right(), column), heldY+c.drop
-		p.out.tracks.Lay(point(x, top), point(x, heldY), point(x, bottom))
-		if c.drop > 0 {
-			diagram.PaintTrack(&p.Canvas, p.trackWidth(), point(x+p.m.token, heldY), point(x, heldY), point(x, bottom))
+	tracks.LayOneWay(in, sets.BehindGate(), entrance)
+	tracks.Lay(entrance, point(x, in.Y))
+	tracks.LayOneWay(point(x, in.Y), point(x, end))
+	for row := range sets.Rows {
+		left := sets.Seat(row, p.m.token, true)
+		if sets.BothW > 0 {
+			left.X = sets.BehindGate().X
+			tracks.Lay(sets.BehindGate(), left)
 		}
-		start, end := top, bottom
-		if p.nodes[BothPart] == nil {
-			start = bottom
-		}
-		if column >= 0 && column < len(cards) {
-			end = cards[column].At.Y
-		}
-		p.Line(x, start, x, end, draw.Soft, 2).Part = diagram.TrackMark
-		for _, y := range [...]float64{start, bottom} { // the two places that a worker's key can have
-			p.Disc(x, y, p.m.token/4, draw.Plate, draw.Soft, 1.5).Part = diagram.TrackMark
-		}
+		tracks.Lay(left, point(x, left.Y))
 	}
-}
-
-// heapTracks leads from the workers' columns to the delay heap, and from there around the dirty set to the gate.
-func (p *painter) heapTracks(from layout.Point) {
-	in, heap, y := p.junction(), p.nodes[HeapPart].Inner(), p.laneY(HeapPart)
-	diagram.PaintTrack(&p.Canvas, p.trackWidth(), from, point(in.X, from.Y), in)
-	p.out.tracks.LayOneWay(from, point(in.X, from.Y))
-	p.out.tracks.Lay(point(in.X, from.Y), in)
-	p.chevron(point(in.X, from.Y-p.m.token), draw.Up)
-	p.chevron(point(p.nodes[ProcessingPart].Rect.X+p.trackWidth(), from.Y), draw.Left)
-	p.track(in, point(in.X, y), point(heap.Right()-p.m.token/2, y))
-	p.branch(point(in.X, y), ChannelPart)
+	sets.PaintTracks(&p.Canvas, heapY, 0)
+	p.stop(gatePlace, sets.Gate())
+	if p.s.Shut {
+		p.cross(sets.Gate(), "gate")
+	}
 }
 
 // summaryTracks joins the delay heap and the queue in a diagram without the sets.

@@ -158,14 +158,7 @@ func (t *planner) plan(h hop, before, after *Diagram) trip {
 	}
 	source, _ := before.find(h.from, token.Key, h.source, strings.HasPrefix(h.from, "handler "))
 	target, _ := after.find(h.to, token.Key, h.target, true)
-	if h.isCall && source.Place == BothPart { // its worker's track starts in the processing set
-		source.At.Y = before.stops[ProcessingPart].At.Y
-	}
 	way := route(before, after, source.Stop, target.Stop)
-	const jog = 4                                                             // px
-	if h.from == QueuePart && len(way) > 2 && diagram.Length(way[:2]) < jog { // the head stands almost on the track of Get
-		way = way[1:]
-	}
 	tr := trip{Trip: diagram.Trip{ID: target.ID, Token: token, From: h.from, To: h.to, Way: way}, hop: h, source: source, target: target}
 	if h.isCall {
 		t.planCall(&tr, before, after)

@@ -22,43 +22,37 @@ func (d *Diagram) neighbours(of flow.Item) (all []layout.Rect) {
 	return all
 }
 
-func holdsObjects(place string) bool { return place == ServerPart || place == StorePart }
-
-// keepToAisles keeps a token from sliding over others. If they stand in its way, it travels only between them, and
-// appears in its place. It carries as much of its name as its way has room for.
+// keepToAisles keeps a token from sliding along a row of others. It then travels only as far as that row, and appears
+// in its place.
 func (t *planner) keepToAisles(tr *trip, before, after *Diagram) {
-	atStart, atEnd := before.neighbours(tr.source), after.neighbours(tr.target)
-	// A copy that crossed its own object would garble the name.
-	if from := tr.source; holdsObjects(from.Place) && from.Rect.W > t.Token {
-		atStart = append(atStart, from.Rect)
+	var point diagram.Token // a wide token may pass over the rows beside its aisle
+	size := min(t.Token, t.last.m.aisle-4)
+	if free := point.Clearance(tr.Way, size, after.neighbours(tr.target)); free < diagram.Length(tr.Way) {
+		tr.Way, tr.stopsShort = diagram.Until(tr.Way, free-1), true
 	}
-	if old, existed := before.find(tr.To, tr.Token.Key, 0, true); existed && holdsObjects(tr.To) && old.Rect.W > t.Token {
-		atEnd = append(atEnd, old.Rect)
+	back := diagram.Reversed(tr.Way)
+	if free := point.Clearance(back, size, before.neighbours(tr.source)); free < diagram.Length(back) {
+		tr.Way = diagram.Reversed(diagram.Until(back, free-1))
 	}
-	if tr.To == HeapPart {
-		atEnd = append(atEnd, diagram.Labels(after.Shapes, tr.target.ID)...)
-	}
-	clearWay := func() {
-		if free := tr.Token.Clearance(tr.Way, t.Token, atEnd); free < diagram.Length(tr.Way) {
-			tr.Way, tr.stopsShort = diagram.Until(tr.Way, free-1), true
-		}
-		back := diagram.Reversed(tr.Way)
-		if free := tr.Token.Clearance(back, t.Token, atStart); free < diagram.Length(back) {
-			tr.Way = diagram.Reversed(diagram.Until(back, free-1))
-		}
-	}
-	if tr.Token.Request {
-		clearWay()
+	t.keepInside(&tr.Trip, after)
+}
+
+// keepInside keeps a wide token in the picture, and a key that moves between the sets in those.
+func (t *planner) keepInside(tr *diagram.Trip, d *Diagram) {
+	if len(tr.Way) == 0 {
 		return
 	}
-	if !tr.Token.IsWhole() {
-		labels := slices.Concat(diagram.Labels(before.Shapes), diagram.Labels(after.Shapes, tr.target.ID))
-		tr.Token = tr.Token.FitWay(tr.Way, t.Token, after.W, slices.Concat(labels, atStart, atEnd))
-		if tr.target.Rect.W > 0 { // it must not cover its new neighbour in a lane
-			tr.Token = tr.Token.Fit(t.Token, min(tr.Token.Width(t.Token), tr.target.Rect.W))
+	w := tr.Token.Width(t.Token)
+	left, right := 0.0, d.W
+	if sets := d.queue.Dirty; sets.W > 0 && (tr.From == QueuePart || tr.From == ProcessingPart || tr.From == BothPart) {
+		left, right = sets.X, sets.Right()
+	}
+	tr.Way = slices.Clone(diagram.Between(tr.Way, w, t.Token, left, right))
+	for _, end := range [...]*layout.Point{&tr.Way[0], &tr.Way[len(tr.Way)-1]} {
+		if w > t.Token {
+			end.X = max(w/2, min(end.X, d.W-w/2))
 		}
 	}
-	clearWay()
 }
 
 // extendAisle draws the Indexer's aisle down to the rows that a train is about to add. Its tokens would otherwise

@@ -63,31 +63,42 @@ func (t *planner) keepOutOfSets(tr *diagram.Trip, h hop, d *Diagram) {
 		tr.Way = nil
 		return
 	}
-	sets := []layout.Rect{d.Parts[ProcessingPart], d.Parts[BothPart]}
+	isFromWorker := h.from == ProcessingPart || h.from == BothPart
+	if gate := d.stops[gatePlace]; !isFromWorker && (tr.To == gatePlace || d.queue.Dirty.W > 0) {
+		t.keepBeforeGate(tr, gate.At, d)
+	}
+	t.keepInside(tr, d)
+	var sets []layout.Rect
+	reach := layout.Even(1-tr.Token.Width(t.Token)/2, 1-t.Token/2)
+	if isFromWorker {
+		sets = append(sets, d.Parts[ProcessingPart].Inset(reach))
+	}
 	if h.isDelayed && h.from != HeapPart {
-		sets = append(sets, d.Parts[HeapPart])
+		sets = append(sets, d.Parts[HeapPart].Inset(reach))
 	}
-	if way := lastStretchOutside(tr.Way, t.Token, sets); way != nil {
-		tr.Token = tr.Token.FitWay(way, t.Token, d.W, diagram.Labels(d.Shapes, "ticket:"+tr.Token.Key))
+	if sets != nil {
+		tr.Way = diagram.LastStretchOutside(tr.Way, sets)
 	}
-	if n := len(tr.Way); tr.To == gatePlace {
-		approach := diagram.Length(tr.Way[n-2:]) - diagram.GateGap
-		tr.Token = tr.Token.Fit(t.Token, min(tr.Token.Width(t.Token), 2*approach))
-		tr.Way = diagram.Until(tr.Way, diagram.Length(tr.Way)-diagram.GateGap-tr.Token.Width(t.Token)/2)
-	}
-	tr.Way = lastStretchOutside(tr.Way, tr.Token.Width(t.Token), sets)
 }
 
-// lastStretchOutside returns the last part of a way on which a token of some width is beside all areas, or nil.
-func lastStretchOutside(way []layout.Point, width float64, areas []layout.Rect) []layout.Point {
-	widened := make([]layout.Rect, len(areas))
-	for i, area := range areas {
-		widened[i] = area.Inset(layout.Even(1-width/2, 0))
+// keepBeforeGate moves the corners of a request's way so that its token stays at the left of the sets. If its name
+// has no room there, it travels without.
+func (t *planner) keepBeforeGate(tr *diagram.Trip, gate layout.Point, d *Diagram) {
+	const margin = 4 // px, around every picture
+	if gate.X-diagram.GateGap-tr.Token.Width(t.Token) < -margin {
+		tr.Token = tr.Token.WithLabel("")
 	}
-	if len(way) == 1 && !slices.ContainsFunc(widened, layout.Square(way[0], 1).Overlaps) { // it starts at the gate
-		return way
+	last := gate.X - diagram.GateGap - tr.Token.Width(t.Token)/2
+	if d.queue.Dirty.W == 0 { // only the gate is drawn
+		tr.Way = diagram.Until(tr.Way, diagram.Length(tr.Way)-min(gate.X-last, diagram.Length(tr.Way[len(tr.Way)-2:])))
+		return
 	}
-	return diagram.LastStretchOutside(way, widened)
+	tr.Way = slices.Clone(tr.Way)
+	for i := range tr.Way {
+		if at := &tr.Way[i]; at.X <= gate.X && at.Y > d.Parts[QueueBox].Y-turnRoom {
+			at.X = min(at.X, last)
+		}
+	}
 }
 
 // recount shows the latest state from a time on with the counts that the next state has for a part. A count

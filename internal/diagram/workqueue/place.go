@@ -37,26 +37,32 @@ type Spec struct {
 	CardH    float64 // the height of what else stands in a worker's row
 	BothW    float64 // the width of the overlap's title, or 0 if the dirty set has no leg
 	Approach float64 // extra length of the track before the gate
+	IsTight  bool    // the tracks and margins are those of small tokens
 }
 
 // Rail returns the width of a track.
-func (s Spec) Rail() float64 { return math.Round(s.Token / 4) }
+func (s Spec) Rail() float64 {
+	if s.IsTight {
+		return diagram.SmallToken / 4
+	}
+	return math.Round(s.Token / 4)
+}
 
 // Gap returns the distance between two frames, and from a frame to its contents.
 func (s Spec) Gap() float64 { return s.Rail() - 1 }
 
-// gutter returns the width that a vertical track takes.
-func (s Spec) gutter() float64 { return s.Rail() + 2*s.Gap() }
+// Gutter returns the width that a vertical track takes.
+func (s Spec) Gutter() float64 { return s.Rail() + 2*s.Gap() }
 
 // Entry returns the width at the left of the sets and the heap, for the track from the heap to the gate.
-func (s Spec) Entry() float64 { return s.gutter() + s.Approach }
+func (s Spec) Entry() float64 { return s.Gutter()/2 + s.Token/2 + 3 + s.Approach }
 
 // Leg returns how far the processing set stands to the right of the dirty set and the heap.
 func (s Spec) Leg() float64 {
 	if s.BothW == 0 {
 		return 0
 	}
-	return s.gutter() + 2
+	return s.Gutter() + 2
 }
 
 // overlapW returns the width of the place that is in both sets.
@@ -69,12 +75,12 @@ func (s Spec) overlapW() float64 {
 
 // LanePad returns the distance from the top of the dirty set to the lane. The heading is above the lane.
 func (s Spec) LanePad() layout.Insets {
-	return layout.Insets{Left: s.gutter() + 2, Top: 2, Right: s.gutter(), Bottom: s.Gap()}
+	return layout.Insets{Left: s.Gutter() + 2, Top: 2, Right: s.Gutter(), Bottom: s.Gap()}
 }
 
 // RowsPad returns the distance from the processing set to the room of its heading and its keys.
 func (s Spec) RowsPad() layout.Insets {
-	return layout.Insets{Left: s.overlapW() + s.Gap() + 1, Top: 1, Right: s.gutter() + 1, Bottom: 2}
+	return layout.Insets{Left: s.overlapW() + s.Gap() + 1, Top: 1, Right: s.Gutter() + 1, Bottom: 2}
 }
 
 // RowH returns the height of a worker's row.
@@ -138,13 +144,13 @@ func (s Spec) Place(area rect, size Size) Places {
 func (p *Places) Gate() point { return pt(p.Dirty.X, p.Lane.Y+p.LaneH(1)/2) }
 
 // Junction returns the point before the gate at which the track from the heap joins the calls.
-func (p *Places) Junction() point { return pt(p.Dirty.X-p.Entry()+p.gutter()/2, p.Gate().Y) }
+func (p *Places) Junction() point { return pt(p.Dirty.X-p.Entry()+p.Gutter()/2, p.Gate().Y) }
 
 // BehindGate returns the point at which the leg's track branches off.
-func (p *Places) BehindGate() point { return pt(p.Dirty.X+p.gutter()/2+3, p.Gate().Y) }
+func (p *Places) BehindGate() point { return pt(p.Dirty.X+p.Gutter()/2+3, p.Gate().Y) }
 
 // GetX returns the middle of the track that leads down from the head of the lane.
-func (p *Places) GetX() float64 { return p.Dirty.Right() - p.gutter()/2 }
+func (p *Places) GetX() float64 { return p.Dirty.Right() - p.Gutter()/2 }
 
 // RowY returns the middle of a worker's row.
 func (p *Places) RowY(row int) float64 {
