@@ -79,7 +79,7 @@ func (c *Card) label(f *Flow, room float64, at position) (m label) {
 		}
 		w := em * f.Style.Size
 		space := float64(len(separator(previous, field))) * spaceEm * f.Style.Size
-		isMark := field == statusField && em < 1.5 // such as a tick
+		isMark := field == statusField && c.isMarked()
 		keepsNarrow := at != beside && !isMark && (previous == verbField || field > versionField)
 		if m.lines == 0 || used+space+w > room || keepsNarrow {
 			m.lines++
@@ -155,6 +155,9 @@ func (c *Card) putLabel(f *Flow, m label, r layout.Rect, anchor draw.Anchor) {
 	c.own(f.Canvas.Out[first:])
 }
 
+// isMarked reports whether the status is one sign, such as a tick.
+func (c *Card) isMarked() bool { return len(c.Status) <= len("✓") && c.Status >= "\u2000" }
+
 // hasFacts reports whether the label says more than the card's name.
 func (c *Card) hasFacts() bool {
 	return c.Verb != "" || c.Version != "" || c.Status != "" || c.KeepNote && c.Note != ""
@@ -179,6 +182,9 @@ func (c *Card) Footnote(withName bool) *Text {
 			continue
 		}
 		run.Text = separator(nameField, field) + run.Text
+		if field == statusField && c.isMarked() { // it must not have a line to itself
+			run.Text = "\u00a0" + c.Status
+		}
 		if n := len(t.Runs); n == 0 || strings.HasSuffix(t.Runs[n-1].Text, " ") {
 			run.Text = strings.TrimLeft(run.Text, " ")
 		}

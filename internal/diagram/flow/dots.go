@@ -11,7 +11,7 @@ import (
 const maxDots = 500
 
 // leastForDots is the width that the dots keep beside a token, px.
-const leastForDots = 24
+const leastForDots = 32
 
 // dotGrid is how a list's dots fill a rectangle, one column after another.
 type dotGrid struct {
@@ -47,14 +47,29 @@ func (l *List) Dots(f *Flow, r layout.Rect, fromRight bool) (per int) {
 
 // dots is like Dots for the items from a position on.
 func (l *List) dots(f *Flow, r layout.Rect, fromRight bool, first int) (per int) {
-	var tokens []*Card
+	var tokens, above []*Card
+	if c := l.needsOwnRow(f, r.W, first); c != nil && r.H > f.pitch() {
+		at := layout.Point{X: r.X + c.tokenW(f)/2, Y: r.Y + f.Style.Token/2}
+		if fromRight {
+			at.X = r.Right() - c.tokenW(f)/2
+		}
+		c.Put(f, at, l.Place)
+		above, r = []*Card{c}, r.Inset(layout.Insets{Top: f.pitch()})
+	}
 	room := r.W
 	for i := range l.Cards {
 		c := &l.Cards[i]
-		hasRoom := c.tokenW(f)+tokenGap+leastForDots <= room
-		if c.Pinned && c.Index >= first && hasRoom && (l.Largest == 0 || tokens == nil) {
+		hasRoom := c.tokenW(f)+tokenGap+leastForDots*(1+float64(len(tokens))/2) <= room
+		if c.Pinned && c.Index >= first && hasRoom && above == nil && (l.Largest == 0 || tokens == nil) {
 			tokens = append(tokens, c)
 			room -= c.tokenW(f) + tokenGap
+		}
+	}
+	if head := l.Cards; l.NamesHead && first == 0 && above == nil && len(head) > 0 && !slices.Contains(tokens, &head[0]) {
+		rest := room - head[0].tokenW(f) - tokenGap
+		keepsEveryDot := l.Total > maxLabelled && rest >= 2*leastForDots || fitDots(l.Total, rest, r.H, len(tokens)+1).per == 1
+		if rest >= leastForDots && keepsEveryDot {
+			tokens, room = slices.Insert(tokens, 0, &head[0]), rest
 		}
 	}
 	if l.Largest > 0 { // lists that share a scale need the same room for their dots
@@ -64,9 +79,9 @@ func (l *List) dots(f *Flow, r layout.Rect, fromRight bool, first int) (per int)
 	}
 	g := fitDots(max(l.Total-first, l.Largest), room, r.H, max(len(tokens), min(l.Largest, 1)))
 	if f.Canvas != nil {
-		l.paintDots(f, g, r, tokens, fromRight, first)
+		l.paintDots(f, g, r, dotsWith{tokens, above, first, fromRight})
 	}
-	f.Hidden += l.Total - first - len(tokens)
+	f.Hidden += l.Total - first - len(tokens) - len(above)
 	return g.per
 }
 
@@ -80,19 +95,40 @@ func (l *List) putCount(f *Flow, per int) {
 	}
 }
 
-// crowdFloor returns the width at which a pinned item has its token among the dots, px.
-func (l *List) crowdFloor(f *Flow) (w float64) {
+// needsOwnRow returns the first pinned item from a position on if its token leaves the dots no room in a width.
+func (l *List) needsOwnRow(f *Flow, width float64, first int) *Card {
+	for i := range l.Cards {
+		if c := &l.Cards[i]; c.Pinned && !c.Ghost && (first == 0 || c.Index >= first) {
+			if l.Largest == 0 && c.tokenW(f)+tokenGap+leastForDots > width {
+				return c
+			}
+			break
+		}
+	}
+	return nil
+}
+
+// pinnedW returns the width of the widest pinned token, px.
+func (l *List) pinnedW(f *Flow) (w float64) {
 	for i := range l.Cards {
 		if c := &l.Cards[i]; c.Pinned {
-			w = max(w, c.tokenW(f)+tokenGap+leastForDots)
+			w = max(w, c.tokenW(f))
 		}
 	}
 	return w
 }
 
-func (l *List) paintDots(f *Flow, g dotGrid, r layout.Rect, tokens []*Card, fromRight bool, first int) {
+// dotsWith says which items of a list have no dot, and where the dots start.
+type dotsWith struct {
+	among, above []*Card // tokens
+	first int // the position of the first dot
+	fromRight bool
+}
+
+func (l *List) paintDots(f *Flow, g dotGrid, r layout.Rect, with dotsWith) {
+	tokens := slices.Concat(with.among, with.above)
 	x := func(offset float64) float64 {
-		if fromRight {
+		if with.fromRight {
 			return r.Right() - offset
 		}
 		return r.X + offset
@@ -101,7 +137,7 @@ func (l *List) paintDots(f *Flow, g dotGrid, r layout.Rect, tokens []*Card, from
 	trackY := r.Y + f.Style.Token/2
 	inPlace := r.H <= f.Style.Token && l.Largest == 0 // in a block of dots, a token would leave a hole
 	used, row := 0.0, 0
-	pending := tokens
+	pending := with.among
 	// putTokens draws the tokens up to a position, and reports whether one is at that position.
 	putTokens := func(position int) bool {
 		for len(pending) > 0 && (!inPlace || pending[0].Index <= position) {
@@ -113,7 +149,7 @@ func (l *List) paintDots(f *Flow, g dotGrid, r layout.Rect, tokens []*Card, from
 		}
 		return slices.ContainsFunc(tokens, func(c *Card) bool { return c.Index == position })
 	}
-	for i := first; i < l.Total; i += g.per {
+	for i := with.first; i < l.Total; i += g.per {
 		isToken := putTokens(i)
 		if standsForOne := g.per == 1 || i == l.Total-1; isToken && standsForOne {
 			continue

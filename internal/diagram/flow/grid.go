@@ -54,8 +54,11 @@ func (g Grid) Set(f *Flow) {
 		return
 	}
 	if !f.inGroup {
-		perRow := max(1, int(r.W/f.pitch()))
+		perRow := max(1, int((r.W-g.pinnedW(f))/f.pitch()))
 		r.H = height(min(rows, mostRowsOfDots, 1+g.Total/(4*perRow)))
+	}
+	if g.needsOwnRow(f, r.W, 0) != nil {
+		r.H = max(r.H, height(2))
 	}
 	g.reserve(f, r.H)
 	g.putCount(f, g.Dots(f, r, g.isMirrored(f)))
@@ -107,7 +110,7 @@ func (g Grid) ask(f *Flow) {
 	case g.Banded: // the same keys have their names among the items
 		f.Ask(0, widest, 0)
 	case g.Total > maxLabelled:
-		f.Ask(g.crowdFloor(f), max(3*f.pitch(), widest, g.ownersW(f)), max(6*f.pitch(), 2*widest+tokenGap))
+		f.Ask(g.pinnedW(f), max(3*f.pitch(), widest, g.ownersW(f)), max(6*f.pitch(), 2*widest+tokenGap))
 	default:
 		f.Ask(widest, 0, 0)
 	}

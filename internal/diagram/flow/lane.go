@@ -81,10 +81,15 @@ func (l Lane) wrap(f *Flow, frame layout.Rect, reserve func(h float64)) {
 		crowd.putTokens(f, frame, bare, named)
 		return
 	}
-	grow(rows + 1)
+	rest := layout.Rect{X: frame.X, Y: frame.Y + float64(rows)*l.pitch(f), W: frame.W, H: f.Style.LaneH()}
+	if rows++; crowd.needsOwnRow(f, rest.W-2*l.dotsPad(f), named) != nil {
+		rest.H += l.pitch(f)
+		rows++
+	}
+	grow(rows)
 	crowd.putTokens(f, frame, bare, named)
-	l.putCount(f, crowd.putRest(f, frame, named, rows))
-	l.footnotes(f, f.limit()-rows)
+	l.putCount(f, crowd.putRest(f, frame, rest, named))
+	l.footnotes(f, f.limit()-rows+1)
 }
 
 // putOversized draws the only token of a lane that is narrower. A token that passes through covers the lane, and
@@ -96,17 +101,18 @@ func (l Lane) putOversized(f *Flow, frame layout.Rect, c Card) {
 	c.Put(f, layout.Point{X: math.Round(frame.Centre().X), Y: frame.Y + f.Style.LaneH()/2}, l.Place)
 }
 
-// putRest draws the items from a position on as dots in a row, and returns how many a dot stands for.
-func (l Lane) putRest(f *Flow, frame layout.Rect, first, row int) (per int) {
-	pad := diagram.LanePad(f.Style.Token)
-	r := layout.Rect{X: frame.X, Y: frame.Y + float64(row)*l.pitch(f), W: frame.W, H: f.Style.LaneH()}
+// putRest draws the items from a position on as dots in the last rows, and returns how many a dot stands for.
+func (l Lane) putRest(f *Flow, frame, rest layout.Rect, first int) (per int) {
 	if l.Open && f.Canvas != nil { // the track must not show between the dots
-		l.paintBox(f, r)
+		l.paintBox(f, rest)
 	}
-	painted := len(f.Items)
-	per = l.dots(f, r.Inset(layout.Even(l.dotsPad(f), pad)), !l.ExitLeft, first)
-	for i := painted; row > 0 && i < len(f.Items); i++ {
-		f.Items[i].Siding = l.siding(f, frame, f.Items[i].At)
+	painted, pad := len(f.Items), diagram.LanePad(f.Style.Token)
+	sides := max(pad, min(l.dotsPad(f), (rest.W-l.pinnedW(f))/2))
+	per = l.dots(f, rest.Inset(layout.Even(sides, pad)), !l.ExitLeft, first)
+	for i := painted; i < len(f.Items); i++ {
+		if item := &f.Items[i]; item.At.Y > frame.Y+f.Style.LaneH() {
+			item.Siding = l.siding(f, frame, item.At)
+		}
 	}
 	return per
 }
@@ -188,20 +194,19 @@ func (l Lane) ask(f *Flow) {
 		return
 	}
 	const short = 3 // tokens
-	floor, whole := 1.8*f.pitch(), 0.0
+	floor, widest := 1.8*f.pitch(), 0.0
 	for i := range l.Cards {
 		c := &l.Cards[i]
 		w := c.cell(f, label{}, bare) + 2*endPad(f)
-		if whole = max(whole, w); !c.Token.Done && !c.Ghost { // an item that has left can be a dot
+		if widest = max(widest, w); !c.Token.Done && !c.Ghost { // an item that has left can be a dot
 			floor = max(floor, w)
 		}
 	}
 	want, _ := l.labelledBelow(f)
 	if l.Total > maxLabelled {
-		floor = max(floor, l.crowdFloor(f)+2*l.dotsPad(f))
-		want = max(maxLabelled*f.pitch(), 2*whole)
+		want = max(maxLabelled*f.pitch(), 2*widest)
 	}
-	f.Ask(floor, max(whole, min(l.bareWidth(f), short*f.pitch())), max(want, short*f.pitch()))
+	f.Ask(floor, min(l.bareWidth(f), short*f.pitch()), max(want, widest, short*f.pitch()))
 }
 
 func (c *Card) labelIn(f *Flow, at position) label {

@@ -38,6 +38,8 @@ type List struct {
 	Owner func(i int) string        // the name of the row in which item i is a dot; nil gives a crowd no rows
 	Title *Text                     // stands in the first row, at the end that is away from the track
 
+	NamesHead bool // among dots, the first item has its name if there is room
+
 	// Largest, if set, is the length of the longest of several lists that share one scale. Their titles give
 	// their lengths, and a Scale follows them.
 	Largest int
@@ -76,11 +78,11 @@ func (l *List) room(f *Flow, h float64) layout.Rect {
 	pitch := max(l.widest(f), f.Style.Widest) + tokenGap
 	wanted := max(float64(min(max(l.Total, 2), 4))*f.pitch(), float64(min(l.Total, 2))*pitch)
 	f.Ask(0, titleW+wordGap+max(2*f.pitch(), pitch), titleW+wordGap+wanted)
-	// Below the title, the tokens have the whole width. Beside it, more than a few would take more rows than it saves.
+	// Below the title, the tokens have the whole width. Beside it, they could take more rows than that saves.
 	beside := r.W - titleW - wordGap
 	abreast := func(w float64) int { return int((w + tokenGap) / pitch) }
 	isCramped := abreast(beside) == 0 && abreast(r.W) > 0 || beside < 2*f.pitch()-tokenGap
-	savesRows := l.Largest == 0 && l.Total > 2 && abreast(beside) == 1 && abreast(r.W) > 1
+	savesRows := l.Largest == 0 && abreast(beside) == 1 && abreast(r.W) > 1
 	if isCramped || savesRows {
 		title := *l.Title
 		title.MinW = 0

@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/workqueue"
 )
 
 // Zone returns the bounds of the frame with an ID, or the zero value.
@@ -45,7 +46,7 @@ func Twice(frame []draw.Shape, areas ...layout.Rect) string {
 // SetFault reports a key that a frame shows twice in one set, or returns "". In client-go's queue, the dirty and
 // processing sets count as one. A priority queue really holds a second entry for a key that is locked.
 func SetFault(frame []draw.Shape, isPriorityQueue bool) string {
-	sets := [][]string{{diagram.DirtyZone, diagram.ProcessingZone}, {diagram.HeapZone}}
+	sets := [][]string{{diagram.DirtyZone, workqueue.LegZone, diagram.ProcessingZone}, {diagram.HeapZone}}
 	if isPriorityQueue {
 		sets = [][]string{{diagram.DirtyZone}, {diagram.ProcessingZone}, {diagram.HeapZone}}
 	}

@@ -1,6 +1,7 @@
 package pipeline
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -186,11 +187,11 @@ func (a *arranger) fourBoxes(informers, queues []option) []option {
 	abreast := pairs(informers, queues, func(informer, queue *layout.Node) *layout.Node {
 		return layout.Row(a.watchGap(), a.plainBox(ServerPart), a.aboveWorkers(layout.Row(a.boxGap, informer, queue)))
 	})
-	if !a.samples(closedInformer).used && a.v.Plan == Workqueue {
-		return abreast
-	}
 	// The main track leaves the Informer at the right, and returns between the boxes.
 	twoRows := pairs(informers, queues, func(informer, queue *layout.Node) *layout.Node {
+		if informer == nil || queue == nil { // a closed box that no step uses
+			return layout.Row(a.watchGap(), a.plainBox(ServerPart), a.aboveWorkers(cmp.Or(informer, queue)))
+		}
 		informer.Narrow = false
 		first := layout.Row(a.watchGap(), a.plainBox(ServerPart), informer)
 		first.Pad.Right = turnRoom
@@ -209,9 +210,9 @@ func (a *arranger) fourBoxes(informers, queues []option) []option {
 // turnRoom is the room between two boxes for a track, px.
 const turnRoom = 16
 
-// aboveWorkers adds the workers' notes below some boxes, or the whole Reconcile box if they lack the sets.
+// aboveWorkers adds the workers' notes below some boxes, or the whole Reconcile box if they lack it.
 func (a *arranger) aboveWorkers(boxes *layout.Node) *layout.Node {
-	if boxes == nil || boxes.Find(ProcessingPart) == nil {
+	if boxes == nil || boxes.Find(WorkersPart) == nil {
 		return layout.Column(a.gap, boxes, short(a.part(workerListPart, a.pad)))
 	}
 	pad := layout.Even(4, 0)

@@ -76,7 +76,7 @@ func (a *arranger) indexerAlone() (all []option) {
 }
 
 // informers returns the arrangements of an open Informer. The Reflector, the FIFO and the first handler are
-// always on the main track, and the Indexer's aisle is right below the fork after the FIFO.
+// always on the main track, and the Indexer's aisle starts at the fork after the FIFO.
 func (a *arranger) informers() (all []option) {
 	add := func(cost float64, inside func() *layout.Node) {
 		all = append(all, option{cost, func() *layout.Node { return a.openBox(InformerBox, inside()) }})
@@ -106,6 +106,13 @@ func (a *arranger) informers() (all []option) {
 	isFixed := a.v.Live != nil && a.v.roomy() // an event must not rearrange the parts
 	if isFixed && hasIndex {
 		return all
+	}
+	// Long names need the whole width of the box for the Indexer.
+	if hasLongNames := a.steps[0].style.Widest > longName; hasLongNames && hasHandlers && !isFixed {
+		add(cost, func() *layout.Node {
+			return layout.Column(turnRoom-4, short(layout.Row(0, source(), a.handlers())), a.indexerColumn(a.indexerPad()))
+		})
+		cost += unusual
 	}
 	// The items are below the FIFO, and the handlers have the whole height for their notes.
 	add(cost, func() *layout.Node {

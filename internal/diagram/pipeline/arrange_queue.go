@@ -101,6 +101,9 @@ func (a *arranger) heapAndSummary() *layout.Node {
 // largeHeaps returns the arrangements of a Workqueue that gives most of its room to the delay heap.
 func (a *arranger) largeHeaps() []option {
 	withSets := a.queues()[0].build
+	if hasOneRow := a.steps[len(a.steps)-1].workerRows() == 1; hasOneRow && a.v.narrow() { // the time axis needs the width
+		withSets = func() *layout.Node { return a.openBox(QueueBox, a.sets()) }
+	}
 	all := []option{{0, func() *layout.Node { return a.aboveWorkers(withSets()) }}}
 	if a.v.Controls.hasQueueSlots() { // the workers have buttons
 		return append(all, option{closed, func() *layout.Node { return a.aboveWorkers(a.summaryBox()) }})

@@ -23,36 +23,35 @@ func TestALongHeapIsDrawnInTheOrderOfItsReadyTimes(t *testing.T) {
 		for _, subject := range []int{1, n / 2, n} {
 			step.Subject = fmt.Sprint("key k", subject)
 			for room := range rooms {
-				dots, tokenAt := heapLane(Draw(step, viewIn(room, Workqueue, []Step{step})))
+				keys, tokenAt := heapLane(Draw(step, viewIn(room, Workqueue, []Step{step})), subject)
 				name := fmt.Sprintf("%d keys, about k%d, at %v px", n, subject, rooms[room].w)
-				if want := (subject - 1) * len(dots) / n; tokenAt < max(0, want-1) || tokenAt > want+1 {
-					t.Errorf("%s: the token follows %d of %d dots, want %d", name, tokenAt, len(dots), want)
+				if earlier, _ := slices.BinarySearch(keys, subject); tokenAt < 0 || n <= maxSorted && tokenAt != earlier {
+					t.Errorf("%s: the token follows %d keys, but %d are due before it", name, tokenAt, earlier)
 				}
-				if earlier, _ := slices.BinarySearch(dots, subject); n <= maxSorted && tokenAt != earlier {
-					t.Errorf("%s: the token follows %d dots, but %d are due before it", name, tokenAt, earlier)
+				if earlier, _ := slices.BinarySearch(keys, subject); tokenAt < earlier-1 || tokenAt > earlier+1 {
+					t.Errorf("%s: the token follows %d of %d keys, want %d", name, tokenAt, len(keys), earlier)
 				}
-				dots = slices.DeleteFunc(dots, func(key int) bool { return key == subject })
-				hasRepeats := len(slices.Compact(slices.Clone(dots))) < len(dots)
-				if len(dots) < 9 || hasRepeats || !slices.IsSorted(dots) {
-					t.Errorf("%s: the dots are %v", name, dots)
+				hasRepeats := len(slices.Compact(slices.Clone(keys))) < len(keys)
+				if len(keys) < 9 || hasRepeats || !slices.IsSorted(keys) {
+					t.Errorf("%s: the keys are %v", name, keys)
 				}
 			}
 		}
 	}
 }
 
-// heapLane returns the numbers of the dots' keys from the exit on, and how many of them come before the token.
-func heapLane(d *Diagram) (dots []int, tokenAt int) {
+// heapLane returns the numbers of the other keys from the exit on, and how many of them come before the subject's token.
+func heapLane(d *Diagram, subject int) (keys []int, tokenAt int) {
 	tokenAt = -1
 	for _, s := range d.Shapes {
 		switch {
 		case !diagram.IsBody(&s) || !d.Parts[HeapPart].Overlaps(diagram.Bounds(&s)):
-		case s.W >= diagram.SmallToken:
-			tokenAt = len(dots)
+		case s.Key == fmt.Sprint("k", subject) && s.W >= diagram.SmallToken:
+			tokenAt = len(keys)
 		default:
 			key, _ := strconv.Atoi(strings.TrimPrefix(s.Key, "k"))
-			dots = append(dots, key)
+			keys = append(keys, key)
 		}
 	}
-	return dots, tokenAt
+	return keys, tokenAt
 }

@@ -50,9 +50,16 @@ func metricsOf(v View) metrics {
 	return m
 }
 
+// longName is the width of a token above which the layout changes for its name, px.
+const longName = 90
+
 // measureKeys gives the tokens the height that their labels need, and finds the widest.
 func (d *description) measureKeys() {
 	m, size := &d.m, d.v.TextSize
+	const snug = 26 // px; a long label does not grow with its token, so the rows need the height more
+	if d.legend.Widest(m.token, size) > longName {
+		m.token = min(m.token, snug)
+	}
 	m.token = d.legend.TokenSize(m.token, size)
 	if d.v.Live != nil { // a watch can meet any name
 		m.token = diagram.TwoLineToken(size)

@@ -63,7 +63,7 @@ func (p *painter) contents(n *layout.Node) {
 	first := len(p.Out)
 	part.TrackAtRight = (n.Name == StorePart || n.Name == IndexPart) && n.Rect.Centre().X < p.indexerAisleX()
 	part.LaneW = n.Content.(*samples).laneW
-	if n.Name == QueuePart { // the lane keeps the size of its fullest step
+	if n.Name == QueuePart || n.Name == closedQueue || n.Name == countsPart { // the lane keeps the size of its fullest step
 		unused := int((n.Inner().H + 1 - measured.Height) / (p.m.token + diagram.TokenGap))
 		part.LaneRows = min(n.Content.(*samples).rows(n), max(1, measured.Rows)+unused)
 	}

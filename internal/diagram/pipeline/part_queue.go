@@ -24,6 +24,9 @@ type queueParts struct{ *description }
 // queue describes the keys that wait for a worker, in the order in which Get considers them.
 func (d queueParts) queue() {
 	p := d.part(QueuePart)
+	if d.v.narrow() && d.v.Plan == All { // the whole pipeline has to fit one screen
+		p.Add(flow.AtMost(layout.ThreeLines))
+	}
 	starts := d.priorityStarts()
 	dirty := d.title(dirtyBox, diagram.DirtyTitle)
 	title := d.queueTitle(len(starts))
@@ -151,7 +154,7 @@ func (d queueParts) queueTitle(priorities int) *flow.Text {
 // queued describes the keys in the queue.
 func (d queueParts) queued() *flow.List {
 	keys := d.s.Queue
-	list := &flow.List{Place: QueuePart, Total: len(keys), Unit: "diagram.keys"}
+	list := &flow.List{Place: QueuePart, Total: len(keys), Unit: "diagram.keys", NamesHead: true}
 	list.Dot = func(i int) diagram.Token { return d.queueDot(keys[i]) }
 	hasPriorities := len(keys) > 0 && d.priority(keys[0]) != d.priority(keys[len(keys)-1])
 	seen := map[trace.ID]int{}

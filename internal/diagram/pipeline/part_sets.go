@@ -187,8 +187,9 @@ func (p *painter) placeSets() {
 	*sets = workqueue.Places{Spec: content.spec, Dirty: queue.Rect, Processing: held.Rect, Heap: p.first(HeapPart)}
 	sets.Lane = queue.Inner().Inset(layout.Insets{Top: flow.HeadingH})
 	// The rows share the spare height.
-	spare := held.Inner().H - content.Height(held.Inner().W, held.Level)
-	if air := min(math.Floor(spare/float64(content.rows(held))), p.m.token*0.75); air > 0 {
+	_, now := p.fit(held)
+	spare := held.Inner().H - max(now.Height, content.Height(held.Inner().W, held.Level))
+	if air := min(math.Floor(spare/float64(max(now.Rows, content.rows(held)))), p.m.token*0.75); air > 0 {
 		sets.CardH = sets.RowH() + air - 4
 	}
 	p.sets = sets
@@ -197,7 +198,8 @@ func (p *painter) placeSets() {
 // setFrames draws the dirty and processing sets.
 func (p *painter) setFrames(queue *layout.Node) {
 	p.sets.PaintSets(&p.Canvas)
-	p.rect(queue.Inner().Inset(layout.Even(-2, -2)), panelRadius, draw.None, draw.None).ID = "zone:" + QueuePart
+	zone := queue.Inner().Inset(layout.Insets{Left: 4 - queue.Pad.Left, Top: -2, Right: -2, Bottom: -2})
+	p.rect(zone, panelRadius, draw.None, draw.None).ID = "zone:" + QueuePart
 	if _, both, _ := p.sets.Headings(); both.W > 0 {
 		p.Words(both.Centre().X, both.Y+14, p.style.Size, draw.Middle, draw.Text, flow.Rich(p.say(diagram.BothTitle))...)
 	}

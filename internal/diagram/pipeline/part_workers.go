@@ -13,7 +13,7 @@ import (
 
 // cardH returns the height of a worker's card, px.
 func (d queueParts) cardH() float64 {
-	if d.v.roomy() && d.v.Controls.Worker.Len() == 0 {
+	if d.v.roomy() && d.m.token > flow.ButtonH && d.v.Controls.Worker.Len() == 0 {
 		return 36
 	}
 	return flow.ButtonH

@@ -162,14 +162,16 @@ func labelFaults(d *Diagram) (faults []string) {
 	for i, s := range d.Shapes {
 		bounds[i] = boundsOf(s)
 	}
-	keys := map[string]string{}
+	owners := map[string]string{}
 	for _, item := range d.Items {
-		keys[item.ID] = item.Key
+		if owner := owners[item.Label]; item.Label != "" && owner != "" && owner != item.Key {
+			faults = append(faults, item.Label+" stands for two keys")
+		}
+		owners[item.Label] = item.Key
 		if !contains(d.Parts[item.Part], item.Rect) {
 			faults = append(faults, item.ID+" leaves its part")
 		}
 	}
-	owners := map[string]string{}
 	for i, s := range d.Shapes {
 		if s.Kind != draw.Words {
 			continue
@@ -184,18 +186,6 @@ func labelFaults(d *Diagram) (faults []string) {
 			}
 			if collides && overlaps(bounds[i], bounds[j]) {
 				faults = append(faults, fmt.Sprintf("%v overlaps %v", s, other))
-			}
-		}
-		for _, r := range s.Runs {
-			if key := keys[s.ID]; r.Bold && key != "" && !strings.HasPrefix(r.Text, "×") {
-				name := r.Text
-				if above := label(d.Shapes[i-1]); d.Shapes[i-1].ID == s.ID && d.Shapes[i-1].Kind == draw.Words && strings.HasSuffix(above, "/") {
-					name = above[strings.LastIndexByte(above, ' ')+1:] + name // the namespace has its own line
-				}
-				if owner := owners[name]; owner != "" && owner != key {
-					faults = append(faults, name+" stands for two keys")
-				}
-				owners[name] = key
 			}
 		}
 	}
@@ -253,7 +243,8 @@ func tally(d *Diagram, part string) (items int, rows map[string]int) {
 		return tokens + dots, rows
 	}
 	rows["per"] = number(scale[1])
-	if dots != (total+rows["per"]-1)/rows["per"] {
+	dotsFor := func(n int) int { return (n + rows["per"] - 1) / rows["per"] }
+	if dots < dotsFor(total-tokens) || dots > dotsFor(total) { // the first items can have tokens instead
 		return dots * rows["per"], rows
 	}
 	return total, rows
@@ -279,7 +270,7 @@ func countFaults(d *Diagram, s *state.State) (faults []string) {
 		QueuePart: len(s.Queue), closedQueue: len(s.Queue), FIFOPart: len(s.FIFO.Tape) + len(s.FIFO.Out), ChannelPart: len(s.Channels.Sent)}
 	for _, k := range s.Keys {
 		if k.Bits&trace.Processing != 0 {
-			want[heldPlace(s, k.Bits)]++
+			want[ProcessingPart]++
 		}
 	}
 	for _, tray := range s.FIFO.Trays {
@@ -302,11 +293,13 @@ func countFaults(d *Diagram, s *state.State) (faults []string) {
 
 	_, rows := tally(d, HandlersPart)
 	expect(HandlersPart, rows["han"]+len(labelled(HandlersPart, `^Ha`)), len(s.Listeners))
-	workers := len(labelled(WorkersPart, `^W\d+$`))
-	for _, match := range labelled(WorkersPart, `busy: \d+ of (\d+)`) {
-		workers += number(match[1])
+	for _, part := range []string{WorkersPart, workerListPart} {
+		workers := len(labelled(part, `^W\d+$`))
+		for _, match := range labelled(part, `^(?:\+|.*busy: \d+ of )(\d+)`) {
+			workers += number(match[1])
+		}
+		expect(part, workers, len(s.Workers))
 	}
-	expect(WorkersPart, workers, len(s.Workers))
 
 	indexed, entries := 0, 0
 	for _, p := range s.Index {
@@ -350,6 +343,9 @@ func TestRandomStatesAreDrawnWhole(t *testing.T) {
 		for _, plan := range map[string][]string{"store": {All, FIFO, Store}, "key": {All, Workqueue, Heap, Tree}}[kind] {
 			for _, width := range []float64{360, 700, 1366} {
 				v := viewAt(plan, "en", width)
+				if hasTwoLines := len(key) > diagram.LongestName; hasTwoLines { // every row is a third higher
+					v.H = v.H * diagram.LargeToken / diagram.SmallToken
+				}
 				d := Draw(step, v)
 				faults := slices.Concat(labelFaults(d), countFaults(d, step.State), labelFaults(Draw(step, viewAt(plan, "zh", width))))
 				hasWorkers := !closeup.Draws(plan, step.State) // which can hold the subject
@@ -364,6 +360,9 @@ func TestRandomStatesAreDrawnWhole(t *testing.T) {
 				}
 				for _, item := range d.Items {
 					drawn[item.Part]++
+					if item.Place == BothPart {
+						drawn[BothPart]++
+					}
 				}
 			}
 		}

@@ -31,7 +31,7 @@ func TestOnlyAFigureThatUsesTheOverlapDrawsIt(t *testing.T) {
 			v := viewIn(room, plan, steps)
 			for n, step := range steps {
 				d := Draw(step, v)
-				if _, isDrawn := d.Parts[BothPart]; isDrawn != want || hasLabel(d.Shapes, v.Text("diagram.both")) != want {
+				if isDrawn := d.queue.BothW > 0; isDrawn != want || hasLabel(d.Shapes, v.Text("diagram.both")) != want {
 					t.Errorf("%s, step %d at %v px: the overlap is drawn: %v", source, n, v.W, isDrawn)
 				}
 			}
@@ -46,7 +46,7 @@ func TestTheOverlapAppearsForAReadersCall(t *testing.T) {
 		v := viewIn(room, plan, figure)
 		v.Sizer = v.Sizer.Branch(call.State.Recorder(), call)
 		m := motionOf(call, v)
-		if !slices.ContainsFunc(m.still.Items, func(item Item) bool { return item.Part == BothPart }) {
+		if !slices.ContainsFunc(m.still.Items, func(item Item) bool { return item.Place == BothPart }) {
 			t.Errorf("at %v px, soup is not in both sets", v.W)
 		}
 		if faults := append(m.GeometryFaults(), m.truthFault()); faults[0] != "" {

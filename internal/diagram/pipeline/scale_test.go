@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
@@ -63,6 +64,14 @@ func BenchmarkTenTimesTheKeys(b *testing.B) {
 	}
 }
 
+func legendOf(step Step) *diagram.Legend {
+	var keys []string
+	for _, k := range step.State.Keys {
+		keys = append(keys, step.State.Text(k.ID))
+	}
+	return diagram.NewLegend(keys)
+}
+
 func TestALivePartGrowsAtOnceAndShrinksAfterAQuietPeriod(t *testing.T) {
 	step := crowd(12, 1)
 	step.Subject = ""
@@ -71,7 +80,7 @@ func TestALivePartGrowsAtOnceAndShrinksAfterAQuietPeriod(t *testing.T) {
 	}
 	workers := step.State.Workers
 	v := viewAt(All, "en", 1366)
-	v.Sizer = &Sizer{}
+	v.Sizer, v.Legend, v.H = &Sizer{}, legendOf(step), 280
 	setAt := func(seconds int64, length int) layout.Rect {
 		step.Now = seconds * 1e9
 		step.State.Workers = workers[:length]
@@ -97,7 +106,7 @@ func TestLiveKeepsItsLayoutWhileNothingChanges(t *testing.T) {
 			step.Subject = ""
 			v := viewAt(All, "en", width)
 			v.Recent = true
-			v.Sizer = &Sizer{}
+			v.Sizer, v.Legend = &Sizer{}, legendOf(step)
 			_, first := v.Sizer.place(step, v)
 			if _, second := v.Sizer.place(step, v); second != first {
 				t.Errorf("%d Pods at %v px were laid out twice", pods, width)

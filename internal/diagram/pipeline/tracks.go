@@ -2,6 +2,7 @@ package pipeline
 
 import (
 	"maps"
+	"math"
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
@@ -86,7 +87,24 @@ func (p *painter) branch(from layout.Point, parts ...string) {
 		for _, y := range p.rows(part) {
 			p.out.tracks.Lay(from, point(from.X, y), point(far, y))
 			diagram.PaintTrack(&p.Canvas, p.trackWidth(), from, point(from.X, y), point(near, y))
+			p.rowLine(part, point(near, y), far)
 		}
+	}
+}
+
+// rowLine joins the tokens of a row, from its start towards the x far, unless their labels stand between them.
+func (p *painter) rowLine(part string, start layout.Point, far float64) {
+	end := start
+	for i := range p.out.Items {
+		item := &p.out.Items[i]
+		isFarther := item.At.Y == start.Y && math.Abs(item.At.X-far) < math.Abs(end.X-far)
+		if item.Part == part && isFarther {
+			end = item.At
+		}
+	}
+	line := layout.Square(start, 1).Union(layout.Square(end, 1))
+	if end != start && !slices.ContainsFunc(diagram.Labels(p.v.Sizer.contents), line.Overlaps) {
+		diagram.PaintTrack(&p.Canvas, 2, start, end)
 	}
 }
 

@@ -91,10 +91,17 @@ func (p *painter) informerTracks(y float64, hasQueue bool) layout.Point {
 	}
 	fork := point(p.indexerAisleX(), y)
 	top := point(fork.X, p.indexer().Y+p.m.token/4)
-	p.track(point(fork.X-p.m.token, y), fork, top)
+	if fifo := p.first(FIFOPart, ReflectorPart); fork.X < fifo.Centre().X { // the Indexer is as wide as the box
+		fork.X = p.gutterX(handlerParts[0])
+		above := p.indexer().Y - (turnRoom-4)/2
+		p.track(point(fork.X-p.m.token, y), fork, point(fork.X, above), point(top.X, above), top)
+		p.nameProcessLoop(point(fork.X, above))
+	} else {
+		p.track(point(fork.X-p.m.token, y), fork, top)
+		p.nameProcessLoop(point(top.X, p.indexer().Y))
+	}
 	p.branch(top, StorePart, IndexPart)
 	p.chevron(point(top.X, top.Y+2), draw.Down)
-	p.nameProcessLoop(point(top.X, p.indexer().Y))
 	p.readsLine(top.X)
 	if p.nodes[HandlersPart] == nil {
 		return point(fork.X-p.m.token/2, y)

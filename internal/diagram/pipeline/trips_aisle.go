@@ -34,7 +34,9 @@ func (t *planner) keepToAisles(tr *trip, before, after *Diagram) {
 	if free := point.Clearance(back, size, before.neighbours(tr.source)); free < diagram.Length(back) {
 		tr.Way = diagram.Reversed(diagram.Until(back, free-1))
 	}
-	t.keepInside(&tr.Trip, after)
+	if !tr.Token.Request {
+		t.keepInside(&tr.Trip, after)
+	}
 }
 
 // keepInside keeps a wide token in the picture, and a key that moves between the sets in those.
@@ -43,6 +45,9 @@ func (t *planner) keepInside(tr *diagram.Trip, d *Diagram) {
 		return
 	}
 	w := tr.Token.Width(t.Token)
+	if tr.Mark == nil && w > t.Token { // the track lights up, and not the way of the token's middle
+		tr.Mark = tr.Way
+	}
 	left, right := 0.0, d.W
 	if sets := d.queue.Dirty; sets.W > 0 && (tr.From == QueuePart || tr.From == ProcessingPart || tr.From == BothPart) {
 		left, right = sets.X, sets.Right()

@@ -53,6 +53,9 @@ func (m motion) startsWithATrip() bool {
 func (m motion) startFault(previous *Diagram) string {
 	for _, was := range previous.Items {
 		part, isOpen := m.still.Parts[was.Place]
+		if was.Place == BothPart {
+			part, isOpen = m.still.Parts[ProcessingPart]
+		}
 		if was.ID == "" || !isOpen {
 			continue
 		}
@@ -106,6 +109,9 @@ func (m motion) orderFault() string {
 	for _, e := range m.events {
 		name := visit(e)
 		part, open := m.still.Parts[name]
+		if name == BothPart {
+			part, open = m.still.Parts[ProcessingPart]
+		}
 		if !open || e.Key == 0 {
 			continue
 		}

@@ -53,6 +53,7 @@ func (t *planner) planCall(tr *trip, before, after *Diagram) {
 	case h.merges:
 		tr.Mark, tr.pulses = tr.request.Mark, true
 	case tr.request.Way != nil && tr.Way != nil:
+		tr.Mark = slices.Clone(tr.Way)
 		tr.Way[0] = tr.request.Way[len(tr.request.Way)-1]
 	}
 }
@@ -64,6 +65,9 @@ func (t *planner) keepOutOfSets(tr *diagram.Trip, h hop, d *Diagram) {
 		return
 	}
 	isFromWorker := h.from == ProcessingPart || h.from == BothPart
+	if heap := d.Parts[HeapPart]; isFromWorker && h.to == HeapPart { // no track is drawn inside the heap
+		tr.Mark = diagram.Until(tr.Way, diagram.Token{}.Clearance(tr.Way, 1, []layout.Rect{heap})+t.Token/4)
+	}
 	if gate := d.stops[gatePlace]; !isFromWorker && (tr.To == gatePlace || d.queue.Dirty.W > 0) {
 		t.keepBeforeGate(tr, gate.At, d)
 	}

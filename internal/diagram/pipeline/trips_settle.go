@@ -3,6 +3,7 @@ package pipeline
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
@@ -19,7 +20,7 @@ func (t *planner) settle(after *Diagram, travelling []string, end float64) {
 		if !stays || !isToken || item.At == old.At || slices.Contains(travelling, old.ID) {
 			continue
 		}
-		if way := t.slideWay(old.Item, item); way != nil && item.Label == old.Label {
+		if way := t.slideWay(old.Item, item, after); way != nil && item.Label == old.Label {
 			slides = append(slides, diagram.Trip{ID: old.ID, Token: old.Token, Way: way})
 		}
 	}
@@ -29,8 +30,12 @@ func (t *planner) settle(after *Diagram, travelling []string, end float64) {
 }
 
 // slideWay returns the way along a row, within a lane or along the edges of the heap, or nil if there is none.
-func (t *planner) slideWay(from, to flow.Item) []layout.Point {
-	inRow := from.At.Y == to.At.Y && from.Siding == nil
+func (t *planner) slideWay(from, to flow.Item, after *Diagram) []layout.Point {
+	joinsBoth := func(s draw.Shape) bool {
+		reach := diagram.Bounds(&s).Inset(layout.Even(-4-(from.Rect.W-t.Token)/2, -4))
+		return s.Part == diagram.TrackMark && reach.Contains(from.At) && reach.Contains(to.At) && (s.Kind == draw.Rect || reach.H < t.Token)
+	}
+	inRow := from.At.Y == to.At.Y && (slices.ContainsFunc(t.held, joinsBoth) || slices.ContainsFunc(after.Shapes, joinsBoth))
 	inLane := from.Place == to.Place && (from.Place == QueuePart || from.Place == HeapPart)
 	if inRow || inLane {
 		return []layout.Point{from.At, to.At}

@@ -12,6 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
+	"github.com/informerscope/informerscope/internal/diagram/workqueue"
 )
 
 // truthFault reads the painted frames, and returns a key that is twice in a set or a count that is wrong.
@@ -44,7 +45,10 @@ func (m motion) truthFault() string {
 // sets returns the area of the dirty and processing sets, without the delay heap.
 func (m motion) sets() []layout.Rect {
 	const gap = 6 // px between the sets of a priority queue
-	return []layout.Rect{motiontest.Zone(m.Still, "zone:dirty"), motiontest.Zone(m.Still, "zone:processing").Inset(layout.Insets{Top: -gap})}
+	return []layout.Rect{
+		motiontest.Zone(m.Still, diagram.DirtyZone), motiontest.Zone(m.Still, workqueue.LegZone),
+		motiontest.Zone(m.Still, diagram.ProcessingZone).Inset(layout.Insets{Top: -gap}),
+	}
 }
 
 // lastingMembers returns the keys that stay in the open sets throughout the step, if each has a token.

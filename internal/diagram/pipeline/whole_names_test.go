@@ -1,10 +1,15 @@
 package pipeline
 
 import (
+	"cmp"
 	"fmt"
+	"math/rand/v2"
+	"path"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/text"
 )
@@ -59,67 +64,107 @@ func withKeys(source, keys string) string {
 	return strings.NewReplacer("$1", names[0], "$2", names[1], "$3", names[2]).Replace(source)
 }
 
-func TestEverydayNamesAreNeverCutInAPost(t *testing.T) {
-	for _, keys := range []string{"soup invoice pie", "invoice tart soup", "pod-a pod-b pod-c", "shop/cart shop/orders shop/db"} {
-		for _, source := range blocksWithKeys {
-			inPosts(t, withKeys(source, keys), func(where string, v View, step Step) {
-				for _, item := range Draw(step, v).Items {
-					if !item.IsWhole() {
-						t.Errorf("%s: %s is %q in %s", where, item.Key, item.Label, item.Part)
-					}
-				}
-			})
-		}
+// realKey returns the key of a Pod, a node or a Deployment.
+func realKey(dice *rand.Rand) string {
+	pick := func(words string) string {
+		all := strings.Fields(words)
+		return all[dice.IntN(len(all))]
 	}
+	generated := func(n int) (s string) {
+		for range n {
+			s += pick("b c d f g h j k l m n p q r s t v w x z 2 4 5 6 7 8 9")
+		}
+		return s
+	}
+	workload := pick("shop/ billing/ kube-system/") + pick("api db coredns storefront checkout-service ledger-writer metrics-server mail-relay")
+	switch dice.IntN(5) {
+	case 0:
+		return fmt.Sprintf("ip-10-0-%d-%d.ec2.internal", dice.IntN(4), dice.IntN(256))
+	case 1:
+		return workload + "-" + generated(9) + "-" + generated(5)
+	case 2:
+		return fmt.Sprint(workload, "-", dice.IntN(3))
+	}
+	return workload
 }
 
-// A long name can lack room. Its row must then be full, and it must not take the room of a short name.
-func TestALongNameIsCutOnlyInAFullRow(t *testing.T) {
-	for _, keys := range []string{"shop/checkout-7d9f shop/invoice shop/soup", "soup billing/invoice-2041 shop/checkout-7d9f"} {
-		for _, source := range blocksWithKeys {
-			inPosts(t, withKeys(source, keys), func(where string, v View, step Step) {
-				d := Draw(step, v)
-				for _, item := range d.Items {
-					if free := freeBeside(v, d, item); !item.IsWhole() && free > 0 {
-						t.Errorf("%s: %s is %q in %s, with %v px to spare", where, item.Key, item.Label, item.Part, free)
-					}
-				}
-			})
+// nameFaults lists the tokens that lack their label or overlap another.
+func nameFaults(d *Diagram, labels map[string]string) (faults []string) {
+	for i, item := range d.Items {
+		if slices.ContainsFunc(d.Items[:i], func(other Item) bool { return overlaps(item.Rect, other.Rect) }) {
+			faults = append(faults, item.ID+" overlaps a token")
 		}
-	}
-}
-
-// freeBeside returns the width that would be left in an item's part if its whole row had whole names. A worker's
-// column keeps its place, so the row of a set has the longest name that each column ever holds.
-func freeBeside(v View, d *Diagram, item Item) float64 {
-	const gap, padding = 8, 12 // px around a token, and inside a part
-	whole := func(item Item) float64 { return item.Token.Fit(d.token, diagram.MaxTokenW).Width(d.token) + gap }
-	isHeld := func(item Item) bool { return item.Part == BothPart || item.Part == ProcessingPart }
-	row := map[float64]float64{} // by x
-	for _, other := range d.Items {
-		if other.Part == item.Part && other.At.Y == item.At.Y {
-			row[other.At.X] = whole(other)
-		}
-	}
-	free := d.Parts[item.Part].W - padding - metricsOf(v).gutter // every part has a track, or a lane's title, beside it
-	switch {
-	case isHeld(item):
-		free -= d.token // for notes such as "soup done"
-		for _, step := range v.Sizer.chapter() {
-			for _, other := range Draw(step, v).Items {
-				if isHeld(other) {
-					row[other.At.X] = max(row[other.At.X], whole(other))
-				}
+		written := ""
+		for _, s := range d.Shapes {
+			if s.Kind == draw.Words && s.Key == item.Key && s.Runs[0].Text[0] != "×"[0] && contains(item.Rect, boundsOf(s)) {
+				written += label(s)
 			}
 		}
-	case v.narrow() && item.Part != QueuePart && item.Part != HeapPart:
-		const titleW = 72
-		free -= titleW
+		if isDot := item.Rect.H < d.token || item.Done || item.Ghost; isDot && written == "" {
+			continue
+		}
+		labels[item.Key] = cmp.Or(labels[item.Key], written)
+		if isWhole := written == item.Key || written == path.Base(item.Key); !isWhole || written != labels[item.Key] {
+			faults = append(faults, fmt.Sprintf("%s is %q in %s", item.Key, written, item.Part))
+		}
 	}
-	for _, w := range row {
-		free -= w
+	return faults
+}
+
+func TestRealNamesAreWholeInEveryStep(t *testing.T) {
+	seeds := 6 * len(blocksWithKeys)
+	if testing.Short() {
+		seeds = len(blocksWithKeys)
 	}
-	return free
+	for seed := range seeds {
+		dice := rand.New(rand.NewPCG(145, uint64(seed)))
+		var keys []string
+		for len(keys) < 3 {
+			if key := realKey(dice); !slices.Contains(keys, key) {
+				keys = append(keys, key)
+			}
+		}
+		labels := map[string]string{}
+		source := withKeys(blocksWithKeys[seed%len(blocksWithKeys)], strings.Join(keys, " "))
+		check := func(where string, v View, step Step) {
+			d := Draw(step, v)
+			if faults := append(labelFaults(d), nameFaults(d, labels)...); faults != nil {
+				t.Errorf("seed %d, %s: %s", seed, where, faults[0])
+			}
+		}
+		inPosts(t, source, check)
+		steps, plan := block(t, source)
+		for room := range rooms {
+			v := viewIn(room, plan, steps)
+			for n, step := range steps {
+				check(fmt.Sprintf("%q, step %d in %v×%v", source, n, v.W, v.H), v, step)
+			}
+		}
+	}
+}
+
+// Five objects with names of 16 characters and three workers need no smaller text in a post or on a projector.
+func TestTheWholePipelineFitsWithOrdinaryNames(t *testing.T) {
+	steps, plan := block(t, "create checkout-service; create inventory-syncer; create payments-gateway; create search-indexer-2; "+
+		"create session-cache-01; W1 Get; W2 Get; W3 Get; W3 fail; update checkout-service")
+	const projector = 18.0 / 13 // its text is that much larger
+	for _, room := range [][2]float64{{760, 400}, {1264 / projector, 560 / projector}, {374, 740}} {
+		for _, lang := range []string{"en", "zh"} {
+			v := View{Plan: plan, TextSize: 13, Text: text.For(lang).Text, Options: Options{W: room[0], H: room[1]}}
+			v.Sizer = &Sizer{Steps: func() []Step { return steps }}
+			d := Draw(steps[len(steps)-1], v)
+			named := map[string]int{}
+			for _, item := range d.Items {
+				if item.Rect.W > d.token {
+					named[item.Part]++
+				}
+			}
+			hasAll := named[ServerPart] == 5 && named[StorePart] == 5 && named[QueuePart]+named[ProcessingPart]+named[HeapPart] == 5
+			if d.W > v.W || d.H > v.H || !hasAll {
+				t.Errorf("%.0f×%.0f in %s: it needs %v×%v, and names %v", v.W, v.H, lang, d.W, d.H, named)
+			}
+		}
+	}
 }
 
 // A diagram that is larger than its room is scaled down, and its text with it.

@@ -19,11 +19,14 @@ func (p *Places) PaintSets(c *draw.Canvas) {
 	}
 	const radius, short = diagram.SetRadius, 3 // the leg ends a little above the processing set
 	top := p.Dirty
-	leg := rect{X: top.X, Y: top.Y, W: p.Leg() + p.overlapW(), H: p.Processing.Bottom() - short - top.Y}
-	c.Box(leg.X, leg.Y, leg.W, leg.H, radius, draw.DirtyTint, draw.None, 0).ID = LegZone
+	leg := rect{X: top.X, Y: top.Bottom() - radius, W: p.Leg() + p.overlapW()}
+	leg.H = p.Processing.Bottom() - short - leg.Y
+	fill := c.Path(diagram.Rounded(
+		pt(leg.X, leg.Y), pt(leg.X, leg.Bottom()), pt(leg.Right(), leg.Bottom()), pt(leg.Right(), leg.Y)).Close(), draw.None, 0)
+	fill.ID, fill.Fill = LegZone, draw.DirtyTint
 	c.Box(top.X, top.Y, top.W, top.H, radius, draw.DirtyTint, draw.None, 0).ID = diagram.DirtyZone
 	diagram.PaintSets(c, rect{}, p.Processing)
-	both := leg.Inset(layout.Insets{Left: p.Leg(), Top: p.Processing.Y - top.Y})
+	both := leg.Inset(layout.Insets{Left: p.Leg(), Top: p.Processing.Y - leg.Y})
 	tint := c.Box(both.X, both.Y, both.W, both.H, radius/2, draw.Dirty, draw.None, 0)
 	tint.Part, tint.FillAlpha = diagram.BoxMark, 0.16
 	edge := c.Path(diagram.Rounded(
