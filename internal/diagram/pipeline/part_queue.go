@@ -24,6 +24,9 @@ type queueParts struct{ *description }
 // queue describes the keys that wait for a worker, in the order in which Get considers them.
 func (d queueParts) queue() {
 	p := d.part(QueuePart)
+	if d.v.narrow() && d.v.Plan == All { // the whole pipeline has to fit one screen
+		p.Add(flow.AtMost(layout.ThreeLines))
+	}
 	starts := d.priorityStarts()
 	dirty := d.title(dirtyBox, diagram.DirtyTitle)
 	title := d.queueTitle(len(starts))
@@ -32,18 +35,17 @@ func (d queueParts) queue() {
 	if len(status.Runs) > 0 {
 		status.Runs[0].Text = strings.TrimLeft(status.Runs[0].Text, " ")
 	}
-	lane := flow.Lane{List: d.queued(), Round: true, Overhang: d.columns.exit - 4}
+	lane := flow.Lane{List: d.queued(), Round: true}
 	p.Add(flow.Func(func(f *flow.Flow) {
-		const gap = 14
-		const corner = 9
-		f.Ask(dirty.Width(f)+gap+name.Width(f)+2*corner-d.m.gutter-d.columns.exit, 0, 120)
-		r := f.Place(f.Room.W, flow.HeadingH).Inset(layout.Insets{Left: corner - d.m.gutter, Right: corner - d.columns.exit})
+		const gap, corner = 14, 9
+		outset := d.spec.LanePad().Left - corner
+		f.Ask(dirty.Width(f)+gap+name.Width(f)+corner-outset, 0, 0)
+		r := f.Place(f.Room.W, flow.HeadingH).Inset(layout.Insets{Left: -outset, Right: corner})
 		right := r.Inset(layout.Insets{Left: dirty.Width(f) + gap})
 		shown := title
 		if title.Width(f) > right.W {
 			shown = name
 		}
-		right.W -= min(right.W-shown.Width(f), d.m.gutter) // away from the badge of the first key
 		r.W = right.Right() - r.X - shown.Line(f, right, draw.End) - gap
 		dirty.Line(f, r, draw.Start)
 		lane.Set(f)
@@ -152,7 +154,7 @@ func (d queueParts) queueTitle(priorities int) *flow.Text {
 // queued describes the keys in the queue.
 func (d queueParts) queued() *flow.List {
 	keys := d.s.Queue
-	list := &flow.List{Place: QueuePart, Total: len(keys), Unit: "diagram.keys"}
+	list := &flow.List{Place: QueuePart, Total: len(keys), Unit: "diagram.keys", NamesHead: true}
 	list.Dot = func(i int) diagram.Token { return d.queueDot(keys[i]) }
 	hasPriorities := len(keys) > 0 && d.priority(keys[0]) != d.priority(keys[len(keys)-1])
 	seen := map[trace.ID]int{}
