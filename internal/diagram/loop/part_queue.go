@@ -98,7 +98,7 @@ func (f *frame) laneTitle(ready tokenList, width float64) []draw.Run {
 	if ready.total == 1 {
 		name.Text = ""
 	}
-	return firstFitting(width, line(name, grey(c.notes[0])), line(name, short))
+	return firstFitting(width, line(name, grey(c.notes[0])), line(name, short), f.partName(diagram.LaneTitle))
 }
 
 // partName returns a name that all graphs share, without its explanation.

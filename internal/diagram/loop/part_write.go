@@ -50,7 +50,7 @@ func (l *places) writeRoom() rect {
 	}
 	top := r.Y + l.readY(r.W) + l.token/2
 	if l.hasTallBlock() {
-		top = l.stateRoom().Bottom() - 3
+		top = l.stateRoom().Bottom() + 1
 	}
 	return between(r.X+l.pad-1, top, min(r.Right(), l.arm.X)-l.pad+1, bottom)
 }

@@ -113,7 +113,11 @@ func (l *places) queuesH(w, h float64) (sum float64) {
 
 // armW returns the width of the part of Reconcile that holds the workers' cards.
 func (l *places) armW() float64 {
-	return max(l.token, math.Ceil(l.workerW)+2*lanePad) + 2*lanePad + 2 + 3*l.air/2
+	w := max(l.token, math.Ceil(l.workerW)+2*lanePad) + 2*lanePad + 2 + l.air/2
+	if !l.vertical {
+		w += l.air
+	}
+	return w
 }
 
 // trackInset returns the distance from the bottom of Reconcile to its track.

@@ -62,10 +62,10 @@ func (t *tree) buildReconcile() {
 		return
 	}
 	const narrowest = 112 // px, for a write's method
-	t.reconcileNode = t.wrappingPart(max(narrowest, t.widestObject()+2*t.pad), 1.4*narrowest, func(w float64) (least, full float64) {
+	t.reconcileNode = t.wrappingPart(max(narrowest, t.widestObject()+2*t.pad), 1.7*narrowest, func(w float64) (least, full float64) {
 		least = t.readY(w) + t.token/2 + 2*t.lineH + diagram.BadgeReach - 1 + t.air + t.token/2 + t.trackInset()
 		if t.hasTallBlock() {
-			least += 2 * t.lineH
+			least += 2*t.lineH + 4
 		} else if t.isTower { // the workers' states have their own line
 			least += t.stripH() - t.trackInset() - t.token/2
 		}
@@ -116,7 +116,7 @@ func (t *tree) buildPhone() {
 	const watchW, readW = 44, 16
 	for _, row := range t.grid {
 		row[0].Pad.Left = phoneIndent + watchW
-		row[1].Pad.Right = diagram.SmallToken - 2
+		row[1].Pad.Right, row[1].Narrow = diagram.SmallToken-2, true
 	}
 	for _, n := range slices.Concat(t.objects[:], t.caches[:]) {
 		if n != nil {
@@ -130,7 +130,7 @@ func (t *tree) buildPhone() {
 		bottom = layout.Column(2*t.pad, t.queueNode, t.reconcileNode)
 	}
 	bottom.Short = true
-	gap := t.pad - 2 + t.air/2
+	gap := t.pad - 3 + t.air*3/4
 	manager := layout.Column(t.trackWidth()+5+t.air, &layout.Node{Cells: t.grid, GapY: gap}, bottom)
 	t.root = layout.Column(gap, t.serverNode, t.outsideNode, manager)
 }

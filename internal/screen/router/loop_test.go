@@ -11,7 +11,9 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/diagram/motiontest"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/diagram/workqueue"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
@@ -233,9 +235,12 @@ func TestLinkToALoadedFileNeedsNoLessonID(t *testing.T) {
 }
 
 func TestQueueWithALockedKeyIsNotCalledEmpty(t *testing.T) {
-	for step, want := range map[string]string{"3": " holds it", "5": " empty"} {
-		if got := stageText(opened("#s=status-loop&step=" + step)); !strings.Contains(got, want) || strings.Contains(got, " holds it") == strings.Contains(got, " empty") {
-			t.Errorf("step %s: want only %q in\n%s", step, want, got)
+	for step, isLocked := range map[string]bool{"3": true, "5": false} {
+		p := opened("#s=status-loop&step=" + step)
+		pic, _ := p.Canvas.Picture()
+		inOverlap := motiontest.KeysIn(pic.Shapes, motiontest.Zone(pic.Shapes, workqueue.LegZone))
+		if got := stageText(p); (inOverlap != nil) != isLocked || strings.Contains(got, " empty") == isLocked {
+			t.Errorf("step %s: the overlap has %q in\n%s", step, inOverlap, got)
 		}
 	}
 }

@@ -174,7 +174,7 @@ func TestTheDiagramFollowsARestartAndNamesTheTestsWrites(t *testing.T) {
 	u.captions("-1")
 	first := u.m.controller
 	story := strings.Join(u.captions("1"), "\n")
-	for _, want := range []string{"controller stops", "The test sends `Patch(web)`", "The test’s `Patch(web)` succeeds", "Another goroutine sends `Update(shop/db)`", "starts reconcile 1"} {
+	for _, want := range []string{"controller stops", "The test sends `Patch(web)`", "The test’s `Patch(web)` succeeds", "Another goroutine sends `Update(db)`", "starts reconcile 1"} {
 		_, rest, found := strings.Cut(story, want)
 		if !found {
 			t.Fatalf("want %q in:\n%s", want, story)
