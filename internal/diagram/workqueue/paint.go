@@ -52,7 +52,7 @@ func (p *Places) PaintTracks(c *draw.Canvas, heapY, cards float64) {
 	}
 	if p.Rows > 0 || p.Heap.H > 0 {
 		diagram.PaintTrack(c, rail, head, pt(x, gate.Y), pt(x, end))
-		chevron(pt(x, p.Dirty.Bottom()+p.Gap()+HeadingH/2), draw.Down)
+		chevron(pt(x, p.Dirty.Bottom()+p.Gap()+p.headingH()/2), draw.Down)
 	}
 	for row := 0; p.hasLeg() && row < p.Rows; row++ {
 		way := p.UpLeg(row, p.Token)

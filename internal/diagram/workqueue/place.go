@@ -38,6 +38,15 @@ type Spec struct {
 	BothW    float64 // the width of the overlap's title, or 0 if the dirty set has no leg
 	Approach float64 // extra length of the track before the gate
 	IsTight  bool    // the tracks and margins are those of small tokens
+	IsBare   bool    // the sets have no headings, to save height
+}
+
+// headingH returns the height above the contents of a set.
+func (s Spec) headingH() float64 {
+	if s.IsBare {
+		return 2
+	}
+	return HeadingH
 }
 
 // Rail returns the width of a track.
@@ -122,7 +131,7 @@ type Places struct {
 func (s Spec) Place(area rect, size Size) Places {
 	p := Places{Spec: s, Rows: size.Rows}
 	lane, rows := s.LanePad(), s.RowsPad()
-	lane.Top += HeadingH
+	lane.Top += s.headingH()
 	p.Dirty = area.Inset(layout.Insets{Left: s.Entry()})
 	p.Dirty.H = lane.Top + s.LaneH(size.LaneRows) + lane.Bottom
 	p.Lane = p.Dirty.Inset(lane)
@@ -131,7 +140,7 @@ func (s Spec) Place(area rect, size Size) Places {
 	}
 	last := p.Dirty
 	if size.Rows > 0 {
-		p.Processing = below(last, s.Leg(), rows.Top+HeadingH+float64(size.Rows)*s.RowH()+rows.Bottom)
+		p.Processing = below(last, s.Leg(), rows.Top+s.headingH()+float64(size.Rows)*s.RowH()+rows.Bottom)
 		last = p.Processing
 	}
 	if size.HeapH > 0 {
@@ -154,7 +163,7 @@ func (p *Places) GetX() float64 { return p.Dirty.Right() - p.Gutter()/2 }
 
 // RowY returns the middle of a worker's row.
 func (p *Places) RowY(row int) float64 {
-	return math.Round(p.Processing.Y + p.RowsPad().Top + HeadingH + (float64(row)+0.5)*p.RowH() - 1)
+	return math.Round(p.Processing.Y + p.RowsPad().Top + p.headingH() + (float64(row)+0.5)*p.RowH() - 1)
 }
 
 // Seat returns the centre of a worker's key of some width. A key that is also dirty reaches into the overlap.
