@@ -2,7 +2,8 @@
 // informers, the queue and Reconcile. Everything comes from the trace, so simulations and recordings look alike.
 //
 //  1. Describe. A frame collects the facts of a moment, and a tokenList holds the tokens of each place.
-//  2. Place. The demand of the fullest step becomes a tree for package layout. A Run keeps the result.
+//  2. Place. The demand of the fullest step, with its widest names, becomes a tree for package layout. Package
+//     workqueue places the queue. A Run keeps the result.
 //  3. Plan trips. hopReader maps events to hops between places, and Trips schedules them on the tracks.
 //  4. Paint. Each part file paints one part, and lays its tracks.
 package loop

@@ -48,6 +48,9 @@ func (p sourcePainter) paintInformer(r *row, i int) {
 			title.W += p.token/2 + 2
 		}
 		p.paintInformerTitle(r, p.informerTitle(r, status, title.W), title, frame)
+		if p.vertical && len(r.handlers) < 2 { // no track runs down at the right
+			room.W += p.token/2 - 2
+		}
 		first := len(p.Out)
 		p.paintCache(s, p.kinds[i].cache, room, y)
 		for j := first; j < len(p.Out); j++ {

@@ -54,6 +54,16 @@ func (p controllerPainter) paintQueue(i int) {
 	p.legs = append(p.legs, leg{op: trace.QueueAdd, component: c.id, badge: pt(q.GetX(), q.Dirty.Bottom())})
 	ready := p.readyTokens(c)
 	per := p.paintLane(ready, q)
+	if !q.IsBare {
+		p.paintHeadings(c, q, ready, per)
+	}
+	if q.Heap.H > 0 {
+		p.paintHeap(c, q)
+	}
+}
+
+// paintHeadings names the sets, and counts the dirty keys. A dot in the lane stands for per keys.
+func (p controllerPainter) paintHeadings(c *controller, q *queuePlaces, ready tokenList, per int) {
 	dirty, both, processing := q.Headings()
 	rest := p.paintHeading(dirty, ready.place, p.dirtySummary(c, ready, per), p.partName(diagram.DirtyTitle))
 	p.write(rest, draw.End, p.laneTitle(ready, rest.W))
@@ -63,9 +73,6 @@ func (p controllerPainter) paintQueue(i int) {
 		p.write(processing, draw.Start, title)
 	} else { // the set's name matters more than the overlap's
 		p.write(processing.Inset(layout.Insets{Left: -both.W}), draw.End, title)
-	}
-	if q.Heap.H > 0 {
-		p.paintHeap(c, q)
 	}
 }
 

@@ -125,7 +125,8 @@ func (p controllerPainter) paintWorkers() {
 func (l *places) stateRoom() rect {
 	r := l.reconcile
 	if l.hasTallBlock() {
-		return rect{X: r.X + 2, Y: r.Y + l.readY(r.W) + l.token/2 + 3, W: r.W - 2 - l.pad, H: 2 * l.lineH}
+		// The track of an uncached read passes at its right.
+		return rect{X: r.X + 2, Y: r.Y + l.readY(r.W) + l.token/2 + 3, W: r.W - 2 - 2*l.pad - l.token/2, H: 2 * l.lineH}
 	}
 	top := r.Bottom() - l.stripH() + 2 + l.air/2
 	left := max(l.queue.X, r.X+l.widestObject()+2*l.pad) // a write can wait on the track

@@ -2,6 +2,7 @@ package loop
 
 import (
 	"math"
+	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
@@ -77,6 +78,7 @@ type places struct {
 // arrangement says how the layout has given way to the names.
 type arrangement struct {
 	isSqueezed bool // the small print gets no width of its own
+	isBare     bool // the sets of the workqueues have no headings
 	vertical   bool // the API server is above the informers
 	isTower    bool // and Reconcile is below the queue
 }
@@ -171,6 +173,16 @@ func largestTree(v View, d *demand) (t *tree) {
 	if t.w > w {
 		try(tightMetrics, arrangement{isSqueezed: true, vertical: isPhone})
 	}
+	if lacksHeight := t.root.Rect.H > h || t.fieldless() > 0; t.w <= w && lacksHeight {
+		headed, bare := t, t.arrangement
+		bare.isBare = true
+		try(tightMetrics, bare)
+		// The headings go only if that makes the diagram fit, or gives the objects a line for their fields.
+		helps := headed.root.Rect.H > h || t.fieldless() < headed.fieldless()
+		if t.root.Rect.H > h || !helps {
+			t = headed
+		}
+	}
 	if t.w <= w || !mayStack {
 		return t
 	}
@@ -188,17 +200,33 @@ func largestTree(v View, d *demand) (t *tree) {
 	return t
 }
 
-// suits reports whether the parts have enough room at the tree's metrics. The largest must show everything.
-func (t *tree) suits() bool {
-	const leastW, leastH = 760, 330
-	widths := t.root.Widths()
-	hasRoom := t.w >= max(leastW, widths.Floor) && t.h >= max(leastH, t.root.Rect.H)
-	isWhole, level := t.w >= widths.Whole, layout.Cards
+// fieldless returns how many lists of objects have no line for their fields.
+func (t *tree) fieldless() (count int) {
+	for _, n := range slices.Concat(t.objects[:], t.caches[:]) {
+		if n != nil && n.Level == layout.Count {
+			count++
+		}
+	}
+	return count
+}
+
+// cacheLevel returns the detail of the cache that has the least.
+func (t *tree) cacheLevel() layout.Level {
+	level := layout.Cards
 	for _, n := range t.caches {
 		if n != nil {
 			level = min(level, n.Level)
 		}
 	}
+	return level
+}
+
+// suits reports whether the parts have enough room at the tree's metrics. The largest must show everything.
+func (t *tree) suits() bool {
+	const leastW, leastH = 760, 330
+	widths := t.root.Widths()
+	hasRoom := t.w >= max(leastW, widths.Floor) && t.h >= max(leastH, t.root.Rect.H)
+	isWhole, level := t.w >= widths.Whole, t.cacheLevel()
 	switch t.titleSize {
 	case largeMetrics.titleSize:
 		return hasRoom && isWhole && level == layout.Cards

@@ -28,7 +28,7 @@ const (
 
 // spec returns the sizes of a controller's workqueue.
 func (l *places) spec(d queueDemand) workqueue.Spec {
-	s := workqueue.Spec{Token: l.token, KeyW: max(l.keyW, l.token), CardH: 26 + l.air/2}
+	s := workqueue.Spec{Token: l.token, KeyW: max(l.keyW, l.token), CardH: 26 + l.air/2, IsBare: l.isBare}
 	s.Approach = l.token/2 + lanePad - s.Entry()/2 // an Add on the track stays outside the dirty set
 	if d.holdsDirty && !l.forIntro {
 		s.BothW = l.bothW
@@ -79,6 +79,9 @@ func (l *places) queueSize(d queueDemand, section rect) workqueue.Size {
 	if d.delayed > 0 {
 		size.HeapH = l.lineH + 1 + l.heapRowH()
 	}
+	if d.delayed > 1 { // for the times below the keys
+		size.HeapH += l.lineH - 2
+	}
 	grow := func(isWanted bool, by workqueue.Size) {
 		more := workqueue.Size{LaneRows: size.LaneRows + by.LaneRows, Rows: size.Rows + by.Rows, HeapH: size.HeapH + by.HeapH}
 		if isWanted && s.Height(more) <= room.H {
@@ -88,9 +91,8 @@ func (l *places) queueSize(d queueDemand, section rect) workqueue.Size {
 	for n := 1; n < max(all, d.workers, d.delayed); n++ {
 		grow(size.LaneRows < all, workqueue.Size{LaneRows: 1})
 		grow(size.Rows < d.workers, workqueue.Size{Rows: 1})
-		grow(n < d.delayed, workqueue.Size{HeapH: l.heapRowH()})
+		grow(n < d.delayed, workqueue.Size{HeapH: l.lineH + 1 + float64(n+1)*l.heapRowH() - size.HeapH})
 	}
-	grow(d.delayed > 1 && size.HeapH < 2*l.heapRowH(), workqueue.Size{HeapH: l.lineH - 2}) // for the times below the keys
 	return size
 }
 

@@ -123,6 +123,9 @@ func (t *tree) buildPhone() {
 			n.Subject = true // the fields of objects matter more than a longer lane
 		}
 	}
+	queue := t.queueNode.Content.(need)
+	queue.lineH = t.token + diagram.TokenGap // but a second row of keys matters more than the fields
+	t.queueNode.Content, t.queueNode.First = queue, t.workqueues[0].keys > 2
 	t.reconcileNode.Pad.Left = diagram.SmallToken
 	bottom := layout.Row(t.pad, t.reconcileNode, t.queueNode)
 	if t.isTower {
@@ -280,7 +283,7 @@ func (t *tree) buildInformers() {
 		row(t.sizedPart(floor, floor, least, least))
 	}
 	if t.channel {
-		channel := t.sizedPart(0, 0, t.gutter+t.pad, 0)
+		channel := t.sizedPart(0, 0, t.gutter+t.air, 0)
 		channel.Short = true
 		row(channel)
 	}

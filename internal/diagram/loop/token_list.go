@@ -34,7 +34,7 @@ func (m *metrics) columnLines(s tokenList, d listDemand, h float64) int {
 
 // rowLines returns how many lines each card of a row gets in r, or 0 if the cards do not fit.
 func (m *metrics) rowLines(s tokenList, d listDemand, r rect) int {
-	if s.total > maxLabelled || r.W/float64(max(s.total, 1)) < max(m.gutter, d.tokenW)+m.pad {
+	if s.total > maxLabelled || r.W/float64(max(s.total, 1)) < max(m.token, d.tokenW)+tokenGap {
 		return 0
 	}
 	return min(m.linesIn(r.H-m.gutter), max(d.lines, 2))
