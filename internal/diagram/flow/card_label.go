@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"math"
 	"strings"
 
@@ -174,7 +175,7 @@ func (c *Card) Footnote(withName bool) *Text {
 		t.Runs = append(t.Runs, draw.Inked(c.Verb+" ", draw.Text2))
 	}
 	if withName {
-		t.Runs = append(t.Runs, draw.Run{Text: c.Token.Label, Bold: true, Ink: c.Token.Ink})
+		t.Runs = append(t.Runs, draw.Run{Text: cmp.Or(c.dotFor, c.Token.Label), Bold: true, Ink: c.Token.Ink})
 	}
 	for field := versionField; field < fields; field++ {
 		run := c.run(field)

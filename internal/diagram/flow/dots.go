@@ -21,9 +21,12 @@ type dotGrid struct {
 }
 
 // fitDots returns the largest dots that show n items in w×h px. Each of some tokens also ends a column early.
-func fitDots(n int, w, h float64, tokens int) (g dotGrid) {
-	capacity := 0
-	for _, g.pitch = range [...]float64{16, 12, 8} {
+func (f *Flow) fitDots(n int, w, h float64, tokens int) (g dotGrid) {
+	capacity, pitches := 0, []float64{16, 12, 8, 6}
+	if !f.isCramped() { // it has a line for the scale
+		pitches = pitches[:3]
+	}
+	for _, g.pitch = range pitches {
 		g.rows = int(h / g.pitch)
 		capacity = min(maxDots, max(1, (int(w/g.pitch)-tokens)*g.rows))
 		if n <= capacity {
@@ -60,14 +63,16 @@ func (l *List) dots(f *Flow, r layout.Rect, fromRight bool, first int) (per int)
 	for i := range l.Cards {
 		c := &l.Cards[i]
 		hasRoom := c.tokenW(f)+tokenGap+leastForDots*(1+float64(len(tokens))/2) <= room
-		if c.Pinned && c.Index >= first && hasRoom && above == nil && (l.Largest == 0 || tokens == nil) {
+		takesToken := above == nil && (l.Largest == 0 || tokens == nil) && (!f.isCramped() || c.tokenW(f) <= 2*f.Style.Token)
+		if c.Pinned && c.Index >= first && hasRoom && takesToken {
 			tokens = append(tokens, c)
 			room -= c.tokenW(f) + tokenGap
 		}
 	}
-	if head := l.Cards; l.NamesHead && first == 0 && above == nil && len(head) > 0 && !slices.Contains(tokens, &head[0]) {
+	namesHead := l.NamesHead && first == 0 && above == nil && !f.isCramped()
+	if head := l.Cards; namesHead && len(head) > 0 && !slices.Contains(tokens, &head[0]) {
 		rest := room - head[0].tokenW(f) - tokenGap
-		keepsEveryDot := l.Total > maxLabelled && rest >= 2*leastForDots || fitDots(l.Total, rest, r.H, len(tokens)+1).per == 1
+		keepsEveryDot := l.Total > maxLabelled && rest >= 2*leastForDots || f.fitDots(l.Total, rest, r.H, len(tokens)+1).per == 1
 		if rest >= leastForDots && keepsEveryDot {
 			tokens, room = slices.Insert(tokens, 0, &head[0]), rest
 		}
@@ -77,7 +82,7 @@ func (l *List) dots(f *Flow, r layout.Rect, fromRight bool, first int) (per int)
 			room = min(room, shared)
 		}
 	}
-	g := fitDots(max(l.Total-first, l.Largest), room, r.H, max(len(tokens), min(l.Largest, 1)))
+	g := f.fitDots(max(l.Total-first, l.Largest), room, r.H, max(len(tokens), min(l.Largest, 1)))
 	if f.Canvas != nil {
 		l.paintDots(f, g, r, dotsWith{tokens, above, first, fromRight})
 	}
@@ -99,7 +104,7 @@ func (l *List) putCount(f *Flow, per int) {
 func (l *List) needsOwnRow(f *Flow, width float64, first int) *Card {
 	for i := range l.Cards {
 		if c := &l.Cards[i]; c.Pinned && !c.Ghost && (first == 0 || c.Index >= first) {
-			if l.Largest == 0 && c.tokenW(f)+tokenGap+leastForDots > width {
+			if l.Largest == 0 && !f.isCramped() && c.tokenW(f)+tokenGap+leastForDots > width {
 				return c
 			}
 			break
@@ -107,6 +112,8 @@ func (l *List) needsOwnRow(f *Flow, width float64, first int) *Card {
 	}
 	return nil
 }
+
+func (f *Flow) isCramped() bool { return f.Part != nil && f.IsCramped }
 
 // pinnedW returns the width of the widest pinned token, px.
 func (l *List) pinnedW(f *Flow) (w float64) {

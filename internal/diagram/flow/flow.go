@@ -68,6 +68,7 @@ type Style struct {
 	Links  bool // the reader can click a count to see the items
 	// InMotion says that the state is only passed through, so a token can be wider than its lane.
 	InMotion bool
+	W float64 // of the whole diagram, px; such a token stays inside
 }
 
 // Count returns the message that counts n hidden items.
@@ -85,6 +86,8 @@ type Part struct {
 	Zone    string // the zone whose whole list "5 more" opens
 	Subject bool   // its pinned cards have labels at every level
 	Blocks  []Block
+	// IsCramped says that the part is only passed through and lacks height, so its dots make no room for names.
+	IsCramped bool
 
 	TrackAtRight bool // of its grids; it does not change their size
 	// LaneW is the width that its ShortLane gets if there is room, px. The lane stays still if the steps of a figure

@@ -22,7 +22,7 @@ func (g Grid) Set(f *Flow) {
 		mostRows       = 16 // of tokens; a longer column is no easier to read than dots
 		mostRowsOfDots = 5
 	)
-	r := g.room(f, f.Style.Token)
+	r := g.room(f, f.Style.Token, f.Level > layout.OneLine)
 	if f.Canvas != nil {
 		f.Stops = append(f.Stops, Stop{Place: g.Place, At: layout.Point{X: r.X + r.H/2, Y: r.Centre().Y}})
 	}

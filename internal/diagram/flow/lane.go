@@ -3,6 +3,7 @@ package flow
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -25,8 +26,9 @@ func (s *Style) LaneH() float64 { return diagram.LaneH(s.Token, 1) }
 
 // Set places the lane.
 func (l Lane) Set(f *Flow) {
-	frame := l.room(f, f.Style.LaneH())
+	frame := l.room(f, f.Style.LaneH(), false)
 	l.ask(f)
+	l = l.within(f, frame.W)
 	inRow, _ := l.seated(f, frame.W, beside, 1)
 	savesLine := l.Open && inRow == len(l.Cards) // its labels fit beside the tokens
 	if w, lines := l.labelledBelow(f); l.isComplete() && w <= frame.W && lines > 0 && !savesLine {
@@ -66,9 +68,10 @@ func (l Lane) wrap(f *Flow, frame layout.Rect, reserve func(h float64)) {
 			return
 		}
 	}
-	if only := l.Cards; len(only) == 1 && l.Total <= 1 {
+	if len(l.Cards) == 1 && l.Total <= 1 { // it is wider than the lane, and only passes through
 		grow(1)
-		l.putOversized(f, frame, only[0])
+		half := l.widest(f) / 2
+		l.Cards[0].Put(f, layout.Point{X: max(half, min(math.Round(frame.Centre().X), f.Style.W-half)), Y: frame.Y + f.Style.LaneH()/2}, l.Place)
 		l.footnotes(f, f.limit())
 		return
 	}
@@ -92,13 +95,24 @@ func (l Lane) wrap(f *Flow, frame layout.Rect, reserve func(h float64)) {
 	l.footnotes(f, f.limit()-rows+1)
 }
 
-// putOversized draws the only token of a lane that is narrower. A token that passes through covers the lane, and
-// one that rests becomes a dot.
-func (l Lane) putOversized(f *Flow, frame layout.Rect, c Card) {
-	if !f.Style.InMotion || c.Token.Done {
-		c.Token = c.Token.WithLabel("")
+// within returns the lane with dots for the tokens that are wider than it. The layout makes no room for items that
+// have left, or that only pass through. One of the latter covers the lane instead.
+func (l Lane) within(f *Flow, width float64) Lane {
+	isTooWide := func(c *Card) bool { return c.cell(f, label{}, bare)+2*endPad(f) > width }
+	passes := f.Style.InMotion && len(l.Cards) == 1 && !l.Cards[0].Token.Done
+	whole := l.List
+	for i := 0; !passes && i < len(l.Cards); i++ {
+		if !isTooWide(&l.Cards[i]) {
+			continue
+		}
+		if l.List == whole {
+			l.List = new(*whole)
+			l.Cards = slices.Clone(whole.Cards)
+		}
+		c := &l.Cards[i]
+		c.dotFor, c.Token = c.Token.Label, c.Token.WithLabel("")
 	}
-	c.Put(f, layout.Point{X: math.Round(frame.Centre().X), Y: frame.Y + f.Style.LaneH()/2}, l.Place)
+	return l
 }
 
 // putRest draws the items from a position on as dots in the last rows, and returns how many a dot stands for.
@@ -307,7 +321,7 @@ type ShortLane struct {
 func (s ShortLane) Set(f *Flow) {
 	const leastForTitle, leastBeside = 70, 130 // px; the second is for labels
 	l := Lane{List: s.List, ExitLeft: true}
-	frame := l.room(f, f.Style.LaneH())
+	frame := l.room(f, f.Style.LaneH(), false)
 	if f.asking {
 		f.laneW = max(f.laneW, min(l.bareWidth(f), float64(s.Tokens)*(l.widest(f)+tokenGap)+2*endPad(f)))
 		f.Ask(l.widest(f)+tokenGap+2*endPad(f)+wordGap+leastForTitle, 0, 0)
@@ -316,7 +330,7 @@ func (s ShortLane) Set(f *Flow) {
 	widest := max(f.Style.Widest, l.widest(f)) + tokenGap + 2*endPad(f)
 	frame.W = max(usual, min(widest, frame.W-wordGap-leastForTitle), min(f.LaneW, frame.W-wordGap-s.Heading.Width(f)-1))
 	top := f.y
-	l.wrap(f, frame, func(h float64) {
+	l.within(f, frame.W).wrap(f, frame, func(h float64) {
 		f.belowLane = f.Room
 		f.Room = f.Room.Inset(layout.Insets{Left: frame.W + wordGap})
 		f.Height = top + h

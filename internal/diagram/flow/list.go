@@ -68,7 +68,7 @@ func (l *List) isComplete() bool {
 }
 
 // room starts a line, draws the title beside or above a row of height h, and returns what is left for the tokens.
-func (l *List) room(f *Flow, h float64) layout.Rect {
+func (l *List) room(f *Flow, h float64, hasRows bool) layout.Rect {
 	f.Break()
 	r := layout.Rect{X: f.Room.X, Y: f.Room.Y + f.y, W: f.Room.W, H: h}
 	if l.Title == nil {
@@ -82,7 +82,7 @@ func (l *List) room(f *Flow, h float64) layout.Rect {
 	beside := r.W - titleW - wordGap
 	abreast := func(w float64) int { return int((w + tokenGap) / pitch) }
 	isCramped := abreast(beside) == 0 && abreast(r.W) > 0 || beside < 2*f.pitch()-tokenGap
-	savesRows := l.Largest == 0 && abreast(beside) == 1 && abreast(r.W) > 1
+	savesRows := hasRows && l.Largest == 0 && abreast(beside) == 1 && abreast(r.W) > 1
 	if isCramped || savesRows {
 		title := *l.Title
 		title.MinW = 0

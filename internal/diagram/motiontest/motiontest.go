@@ -107,7 +107,8 @@ func (m Motion) wayFault(move *diagram.Move) string {
 		return isBody && math.Hypot(s.X+s.W/2-end.X, s.Y+s.H/2-end.Y) < 0.5
 	}
 	if move.ID != "" && !slices.ContainsFunc(next, standsThere) {
-		return "does not end where the next state has it"
+		found := slices.DeleteFunc(slices.Clone(next), func(s draw.Shape) bool { return s.ID != move.ID || !diagram.IsBody(&s) })
+		return fmt.Sprintf("ends as %.0f×%.0f at %.0f, %.0f, but the next state has %v", body.W, body.H, end.X, end.Y, found)
 	}
 	return ""
 }

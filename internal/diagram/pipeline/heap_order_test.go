@@ -28,8 +28,8 @@ func TestALongHeapIsDrawnInTheOrderOfItsReadyTimes(t *testing.T) {
 				if earlier, _ := slices.BinarySearch(keys, subject); tokenAt < 0 || n <= maxSorted && tokenAt != earlier {
 					t.Errorf("%s: the token follows %d keys, but %d are due before it", name, tokenAt, earlier)
 				}
-				if earlier, _ := slices.BinarySearch(keys, subject); tokenAt < earlier-1 || tokenAt > earlier+1 {
-					t.Errorf("%s: the token follows %d of %d keys, want %d", name, tokenAt, len(keys), earlier)
+				if want := (subject - 1) * len(keys) / n; n > maxSorted && (tokenAt < want-1 || tokenAt > want+1) {
+					t.Errorf("%s: the token follows %d of %d keys, want %d", name, tokenAt, len(keys), want)
 				}
 				hasRepeats := len(slices.Compact(slices.Clone(keys))) < len(keys)
 				if len(keys) < 9 || hasRepeats || !slices.IsSorted(keys) {

@@ -1,6 +1,7 @@
 package pipeline
 
 import (
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
@@ -10,7 +11,16 @@ import (
 func (v View) roomy() bool { return v.W >= 800 && v.H >= 400 }
 
 // narrow reports whether the boxes have to be stacked. The main track then runs down the left side.
-func (v View) narrow() bool { return v.W < 520 && v.Plan != OnlyFIFO }
+func (v View) narrow() bool { return (v.W < 520 || v.hasWideNames) && v.Plan != OnlyFIFO }
+
+// forNames returns the view that suits the keys of a state.
+func (v View) forNames(s *state.State) View {
+	const besideTokens = 200 // px, in a row with a token each in the API server, the FIFO and a handler
+	if s != nil && hasPlan(informerPlans, v.Plan) {
+		v.hasWideNames = 3*v.legend(s).Widest(diagram.TwoLineToken(v.TextSize), v.TextSize)+besideTokens > v.W
+	}
+	return v
+}
 
 // cramped reports whether the whole pipeline fits side by side only with short titles.
 func (v View) cramped() bool { return v.Plan == All && !v.narrow() && v.W < 680 }

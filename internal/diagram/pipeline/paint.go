@@ -26,6 +26,7 @@ func paint(d *description, root *layout.Node) *Diagram {
 	p.out = &Diagram{W: root.Rect.W, H: root.Rect.H, Parts: make(map[string]layout.Rect, len(p.nodes))}
 	p.out.token = d.m.token
 	p.out.stops = map[string]flow.Stop{}
+	p.style.W = root.Rect.W
 	p.placeSets()
 	p.Out = d.v.Sizer.contents[:0]
 	root.Walk(func(n *layout.Node) {
@@ -56,7 +57,7 @@ func (p *painter) contents(n *layout.Node) {
 	part := p.parts[n.Name]
 	overflows := p.inMotion() && measured.Height > n.Inner().H+1 // the layout was made for the stills
 	if overflows {
-		part.Subject = false
+		part.Subject, part.IsCramped = false, true
 	}
 	fullest := n.Content.Height(n.Inner().W, n.Level) // a figure keeps its size from step to step
 	spare := max(0, n.Inner().H-max(fullest, measured.Height))

@@ -60,7 +60,7 @@ func (t *deltaTable) Set(f *flow.Flow) {
 	rowH := max(2*flow.LabelH, f.Style.Token) + 5
 	tokenW, columnW := t.widths(f)
 	columnsW := float64(len(t.columns)) * columnW
-	f.Ask(0, min(columnsW, t.v.W/3), namesW+columnsW)
+	f.Ask(diagram.LaneW(f.Style.Token, tokenW, 1), min(columnsW, t.v.W/3), namesW+columnsW)
 	if f.Level < layout.Compact || columnsW+3 > f.Room.W {
 		f.Omitted++
 		t.plain.Set(f)

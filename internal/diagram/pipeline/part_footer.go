@@ -137,6 +137,9 @@ func (p *painter) callsInHeading(box *layout.Node, room layout.Rect) {
 	if level, _ := p.fit(p.nodes[footerPart]); level > layout.Count || p.callsLine == nil || !isFirst {
 		return
 	}
+	if summary := p.nodes[countsPart]; summary != nil && !p.v.narrow() { // the track of Add enters there
+		room.W = summary.Rect.X - room.X
+	}
 	line := flow.Part{Style: &p.style, Blocks: []flow.Block{p.callsLine}}
 	if _, fits := line.Fits(room.W, flow.LineH, layout.OneLine); fits {
 		line.Paint(&p.Canvas, room, layout.OneLine, 0)

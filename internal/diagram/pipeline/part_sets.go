@@ -50,11 +50,14 @@ func (d queueParts) shownRows(level layout.Level) (rows []int) {
 	for _, h := range d.held {
 		n = max(n, h.row+1)
 	}
-	most := MaxSlots + 1
-	if level >= layout.Compact {
+	most := 3
+	switch {
+	case level >= layout.Compact:
 		most = 16
-	} else if level >= layout.FiveLines {
+	case level >= layout.FiveLines:
 		most = 8
+	case level > layout.Count || d.v.Controls.hasQueueSlots():
+		most = MaxSlots + 1
 	}
 	add := func(row int) {
 		if (n <= most || len(rows) < most-1) && !slices.Contains(rows, row) {

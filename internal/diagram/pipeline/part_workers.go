@@ -22,6 +22,9 @@ func (d queueParts) cardH() float64 {
 // cardW returns the width of a card that holds the name of any worker, px.
 func (d queueParts) cardW() float64 {
 	w := d.cardH() * 1.5
+	if d.v.narrow() {
+		w = d.cardH() + 8
+	}
 	for i := range d.s.Workers {
 		w = max(w, draw.TextWidth(d.label(d.s.Workers[i].Name), d.style.Size, true, false)+6)
 	}

@@ -66,6 +66,8 @@ type View struct {
 	Branched     bool     // the keys of another branch will be drawn on top, so the heap is drawn even if unused
 
 	Options
+
+	hasWideNames bool // the Informer has no room for them beside the API server
 }
 
 // Options are the settings that depend on where the diagram is shown.

@@ -343,14 +343,14 @@ func TestRandomStatesAreDrawnWhole(t *testing.T) {
 		for _, plan := range map[string][]string{"store": {All, FIFO, Store}, "key": {All, Workqueue, Heap, Tree}}[kind] {
 			for _, width := range []float64{360, 700, 1366} {
 				v := viewAt(plan, "en", width)
-				if hasTwoLines := len(key) > diagram.LongestName; hasTwoLines { // every row is a third higher
-					v.H = v.H * diagram.LargeToken / diagram.SmallToken
+				if hasTwoLines := width < 1000 && Draw(step, v).token == diagram.LargeToken; hasTwoLines { // the rows are higher, and the boxes stack
+					v.H *= 1.5
 				}
 				d := Draw(step, v)
 				faults := slices.Concat(labelFaults(d), countFaults(d, step.State), labelFaults(Draw(step, viewAt(plan, "zh", width))))
 				hasWorkers := !closeup.Draws(plan, step.State) // which can hold the subject
 				if hasWorkers && !slices.ContainsFunc(d.Items, func(item Item) bool { return item.ID == subject }) {
-					faults = append(faults, "the subject is not drawn")
+					faults = append(faults, subject+" is not drawn")
 				}
 				if d.W > v.W || d.H > v.H {
 					faults = append(faults, fmt.Sprintf("it needs %v×%v", d.W, d.H))

@@ -63,12 +63,13 @@ type layoutKey struct {
 	base, cap        int64
 	links, branched  bool
 	lookups, cropped bool
+	narrow bool
 	controls         Controls
 }
 
 func keyOf(v View) layoutKey {
 	key := layoutKey{plan: v.Plan, w: v.W, h: v.H, textSize: v.TextSize, base: v.Base, cap: v.Cap, links: v.Links, branched: v.Branched, controls: v.Controls}
-	key.lookups, key.cropped = v.Lookups, v.Crop > 0
+	key.lookups, key.cropped, key.narrow = v.Lookups, v.Crop > 0, v.narrow()
 	if v.Text != nil {
 		key.language = v.Text("diagram.processing")
 	}

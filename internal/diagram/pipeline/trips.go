@@ -158,6 +158,9 @@ func (t *planner) plan(h hop, before, after *Diagram) trip {
 	}
 	source, _ := before.find(h.from, token.Key, h.source, strings.HasPrefix(h.from, "handler "))
 	target, _ := after.find(h.to, token.Key, h.target, true)
+	if isUnnamed := target.Rect.H == t.Token && target.Label == ""; isUnnamed { // its place is too narrow for its name
+		token = token.WithLabel("")
+	}
 	way := route(before, after, source.Stop, target.Stop)
 	tr := trip{Trip: diagram.Trip{ID: target.ID, Token: token, From: h.from, To: h.to, Way: way}, hop: h, source: source, target: target}
 	if h.isCall {
@@ -279,6 +282,7 @@ func (t *planner) bring(train []trip, after *Diagram, leaving []string) (changed
 		t.previous, t.departed = tr.hop, start+float64(i)*diagram.TrainMs
 	}
 	t.extendAisle(train, start)
+	t.extendLanes(train, after, start)
 	changed = t.Bring(arrivals, start)
 	t.settle(after, leaving, changed)
 	if share, crosses := t.laneCrossing(&train[0], after); crosses && len(train) == 1 {

@@ -85,3 +85,24 @@ func (t *planner) extendAisle(train []trip, at float64) {
 	t.held = slices.Insert(slices.Clone(t.held), firstTrack, aisle.Out...)
 	t.Show(t.held, max(at, t.Shown()))
 }
+
+// extendLanes gives the lanes the rows of the next state from a time on, so that a train can travel to them.
+func (t *planner) extendLanes(train []trip, after *Diagram, at float64) {
+	isLane := func(s *draw.Shape) bool { return s.Part == diagram.TrackMark && s.Kind == draw.Rect && s.Fill == draw.Plate }
+	for i := range after.Shapes {
+		next := &after.Shapes[i]
+		if !isLane(next) || !slices.ContainsFunc(train, func(tr trip) bool { return diagram.Bounds(next).Contains(tr.target.At) }) {
+			continue
+		}
+		isLower := func(s draw.Shape) bool { return isLane(&s) && s.X == next.X && s.Y == next.Y && s.H < next.H }
+		if now := slices.IndexFunc(t.held, isLower); now >= 0 {
+			t.held = slices.Clone(t.held)
+			t.held[now].H = next.H
+			isCovered := func(s draw.Shape) bool {
+				return s.Kind == draw.Words && s.Key == "" && s.ID == "" && diagram.Bounds(&s).Overlaps(diagram.Bounds(next))
+			}
+			t.held = slices.DeleteFunc(t.held, isCovered)
+			t.Show(t.held, max(at, t.Shown()))
+		}
+	}
+}

@@ -143,7 +143,7 @@ func (t *planner) laneCrossing(tr *trip, d *Diagram) (share float64, crosses boo
 	obstacle, length := []layout.Rect{d.lane()}, diagram.Length(tr.Way)
 	px := diagram.Token{}.Clearance(tr.Way, 1, obstacle)
 	if tr.From == QueuePart {
-		px = length - diagram.Token{}.Clearance(diagram.Reversed(tr.Way), 1, obstacle)
+		px = length - diagram.Token{}.Clearance(diagram.Reversed(tr.Way), 1, []layout.Rect{t.shown.lane()})
 	}
 	return diagram.TimeAt(px / length), true
 }
@@ -158,3 +158,5 @@ func (d *Diagram) lane() layout.Rect {
 	}
 	return layout.Rect{}
 }
+
+

@@ -23,9 +23,9 @@ func (m motion) truthFault() string {
 	if isCloseUp := m.still.Parts == nil; isCloseUp { // it shows the heap both as a tree and as an array
 		return ""
 	}
-	lane := m.still.lane()
 	members := m.lastingMembers()
 	return m.FrameFault(func(frame []draw.Shape) string {
+		lane := (&Diagram{Shapes: frame, stops: m.still.stops}).lane()
 		if fault := motiontest.SetFault(frame, m.step.State.Priorities()); fault != "" {
 			return fault
 		}

@@ -62,7 +62,7 @@ func (s Spec) Leg() float64 {
 	if s.BothW == 0 {
 		return 0
 	}
-	return s.Gutter() + 2
+	return s.Gutter()
 }
 
 // overlapW returns the width of the place that is in both sets.
@@ -70,7 +70,7 @@ func (s Spec) overlapW() float64 {
 	if s.BothW == 0 {
 		return 0
 	}
-	return math.Ceil(max(s.Token+2*s.Gap(), s.BothW+s.Gap()+2))
+	return math.Ceil(max(s.Token+s.Gap()+1, s.BothW+s.Gap()+2))
 }
 
 // LanePad returns the distance from the top of the dirty set to the lane. The heading is above the lane.
@@ -147,7 +147,7 @@ func (p *Places) Gate() point { return pt(p.Dirty.X, p.Lane.Y+p.LaneH(1)/2) }
 func (p *Places) Junction() point { return pt(p.Dirty.X-p.Entry()+p.Gutter()/2, p.Gate().Y) }
 
 // BehindGate returns the point at which the leg's track branches off.
-func (p *Places) BehindGate() point { return pt(p.Dirty.X+p.Gutter()/2+3, p.Gate().Y) }
+func (p *Places) BehindGate() point { return pt(p.Dirty.X+p.Gutter()/2+2, p.Gate().Y) }
 
 // GetX returns the middle of the track that leads down from the head of the lane.
 func (p *Places) GetX() float64 { return p.Dirty.Right() - p.Gutter()/2 }
