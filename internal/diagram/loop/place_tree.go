@@ -41,6 +41,10 @@ func (t *tree) build() {
 	t.queueNode = t.wrappingPart(floor, whole, func(w float64) (least, full float64) {
 		return t.queuesH(w, 0), t.queuesH(w, math.Inf(1))
 	})
+	if roomy := t.queueNode.Content.(need); !t.vertical && !t.forIntro { // a lane must look like one
+		roomy.widths.Want += t.token
+		t.queueNode.Content = roomy
+	}
 	t.buildReconcile()
 	if t.vertical {
 		t.buildPhone()
