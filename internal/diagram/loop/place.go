@@ -174,12 +174,13 @@ func largestTree(v View, d *demand) (t *tree) {
 		try(tightMetrics, arrangement{isSqueezed: true, vertical: isPhone})
 	}
 	if lacksHeight := t.root.Rect.H > h || t.fieldless() > 0; t.w <= w && lacksHeight {
+		const mostOverflow = 1.1 // of the height; a stage scales that down to labels of 12 px
 		headed, bare := t, t.arrangement
 		bare.isBare = true
 		try(tightMetrics, bare)
-		// The headings go only if that makes the diagram fit, or gives the objects a line for their fields.
+		// The headings go only if that makes the diagram nearly fit, or gives the objects a line for their fields.
 		helps := headed.root.Rect.H > h || t.fieldless() < headed.fieldless()
-		if t.root.Rect.H > h || !helps {
+		if t.root.Rect.H > mostOverflow*h || !helps {
 			t = headed
 		}
 	}

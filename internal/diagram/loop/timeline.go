@@ -224,5 +224,6 @@ func (t *timeline) paintAxis(h float64) {
 		t.Box(left, 0, right-left, h, 0, draw.None, draw.None, 0).ID = "step:" + strconv.Itoa(n)
 	}
 	t.Line(t.playhead(), t.area.Y, t.playhead(), y+5, draw.Text, 2)
-	t.Fitted(0, h-4, 13, t.area.X-10, draw.Start, draw.Text, draw.Inked(t.say("timeline.clock")+" ", draw.Text2), draw.Bold(draw.Exact(t.Now)))
+	now := draw.Bold(draw.Exact(t.Now))
+	t.Words(0, h-4, minText, draw.Start, draw.Text, firstFitting(t.area.X-10, line(grey(t.say("timeline.clock")+" "), now), line(now))...)
 }
