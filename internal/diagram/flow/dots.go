@@ -63,7 +63,7 @@ func (l *List) dots(f *Flow, r layout.Rect, fromRight bool, first int) (per int)
 	for i := range l.Cards {
 		c := &l.Cards[i]
 		hasRoom := c.tokenW(f)+tokenGap+leastForDots*(1+float64(len(tokens))/2) <= room
-		takesToken := above == nil && (l.Largest == 0 || tokens == nil) && (!f.isCramped() || c.tokenW(f) <= 2*f.Style.Token)
+		takesToken := above == nil && (l.Largest == 0 || tokens == nil) && (!f.isCramped() || c.tokenW(f) <= f.Style.Token)
 		if c.Pinned && c.Index >= first && hasRoom && takesToken {
 			tokens = append(tokens, c)
 			room -= c.tokenW(f) + tokenGap

@@ -72,7 +72,7 @@ func share(sizes []float64, spare float64, goal func(int) float64) float64 {
 	return spare - given
 }
 
-// fill is like share, but the sizes that miss least reach their goals first. A name that lacks 1 px is cut as well.
+// fill is like share, but the sizes that miss least reach their goals first. A label that lacks 1 px breaks as well.
 func fill(sizes []float64, spare float64, goal func(int) float64) float64 {
 	missing := make([]float64, 0, 8) // a constant capacity keeps it off the heap
 	for i, size := range sizes {

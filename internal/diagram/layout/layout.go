@@ -26,7 +26,7 @@ const (
 // Widths are the widths that a part asks for, in px.
 type Widths struct {
 	Floor float64 // below this, it is unreadable
-	Whole float64 // below this, it has to shorten a name
+	Whole float64 // below this, it has to break or leave out a label
 	Want  float64 // more than this adds little
 }
 
@@ -39,7 +39,7 @@ func (w Widths) plus(other Widths) Widths {
 	return Widths{w.Floor + other.Floor, w.Whole + other.Whole, w.Want + other.Want}
 }
 
-// FairShare returns the width to which the widest items have to shrink so that all fit in a room. It sorts widths.
+// FairShare returns the most that any of some widths can get so that all fit in a room. It sorts widths.
 func FairShare(widths []float64, room float64) float64 {
 	slices.Sort(widths)
 	for len(widths) > 1 && widths[0] <= room/float64(len(widths)) {
@@ -68,7 +68,7 @@ type Node struct {
 	Pad    Insets
 	Short  bool // it takes no spare height
 	Narrow bool // it takes no spare width
-	// SmallFirst applies to a whole tree. If not all parts can have whole names, those that lack least get them.
+	// SmallFirst applies to a whole tree. If not all parts can have whole labels, those that lack least get them.
 	// Otherwise all lack the same share.
 	SmallFirst bool
 

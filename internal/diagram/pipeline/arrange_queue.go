@@ -21,7 +21,9 @@ func (a *arranger) sets() *layout.Node {
 	spec := a.spec()
 	a.samples(ProcessingPart).spec = spec
 	held := padded(a.part(ProcessingPart, spec.RowsPad()), layout.Insets{Left: spec.Leg()})
-	column := layout.Column(spec.Gap(), short(a.part(QueuePart, spec.LanePad())), held, a.heap())
+	lane := spec.LanePad()
+	lane.Top = a.station.Top // it lies on the main track
+	column := layout.Column(spec.Gap(), short(a.part(QueuePart, lane)), held, a.heap())
 	column.Pad.Left = spec.Entry()
 	if a.steps[0].hasDownwardTrack() { // the junction lies on it
 		column.Pad.Left += (a.aisle - spec.Gutter()) / 2

@@ -41,7 +41,7 @@ func (v View) resolve(step Step) (View, *closeup.Figure) {
 	isPlain := v.Live == nil && last.State != nil // a close-up knows no pseudonyms
 	if !isPlain || !closeup.Draws(v.Plan, last.State) {
 		v.Plan = viewname.Around(v.Plan)
-		return v.forNames(last.State), nil
+		return v.forNames(chapter), nil
 	}
 	v.H = cmp.Or(v.Crop, v.H)
 	key := keyOf(v)

@@ -1,6 +1,8 @@
 package pipeline
 
 import (
+	"slices"
+
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
@@ -13,12 +15,25 @@ func (v View) roomy() bool { return v.W >= 800 && v.H >= 400 }
 // narrow reports whether the boxes have to be stacked. The main track then runs down the left side.
 func (v View) narrow() bool { return (v.W < 520 || v.hasWideNames) && v.Plan != OnlyFIFO }
 
-// forNames returns the view that suits the keys of a state.
-func (v View) forNames(s *state.State) View {
-	const besideTokens = 200 // px, in a row with a token each in the API server, the FIFO and a handler
-	if s != nil && hasPlan(informerPlans, v.Plan) {
-		v.hasWideNames = 3*v.legend(s).Widest(diagram.TwoLineToken(v.TextSize), v.TextSize)+besideTokens > v.W
+// forNames returns the view that suits the keys of a chapter.
+func (v View) forNames(chapter []Step) View {
+	const emptyStation, margins = 70, 225 // px, in a row with the API server, the FIFO and a handler
+	last := chapter[len(chapter)-1].State
+	if last == nil || !hasPlan(informerPlans, v.Plan) {
+		return v
 	}
+	widest := v.legend(last).Widest(diagram.TwoLineToken(v.TextSize), v.TextSize)
+	station := func(holds func(*state.State) bool) float64 {
+		if slices.ContainsFunc(chapter, func(step Step) bool { return step.State != nil && holds(step.State) }) {
+			return widest
+		}
+		return emptyStation
+	}
+	fifo := station(func(s *state.State) bool { return len(s.FIFO.Tape)+len(s.FIFO.Trays)+len(s.FIFO.Out) > 0 })
+	handler := station(func(s *state.State) bool {
+		return slices.ContainsFunc(s.Listeners, func(l state.Listener) bool { return l.Busy || len(l.Pending) > 0 })
+	})
+	v.hasWideNames = widest+fifo+handler+margins > v.W
 	return v
 }
 

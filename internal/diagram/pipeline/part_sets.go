@@ -121,7 +121,8 @@ func (d queueParts) putRows(f *flow.Flow) {
 		at := d.sets.Seat(row, w, h.dirty)
 		h.Put(f, at, h.place())
 		if hasStatus && needed <= f.Room.W {
-			f.Canvas.Words(at.X+w/2+statusGap, at.Y-5, f.Style.Size, draw.Start, draw.Text, status).ID = h.ID
+			x := max(at.X+w/2, f.Room.X+d.m.token/2) + statusGap // it clears the empty seat
+			f.Canvas.Words(x, at.Y-5, f.Style.Size, draw.Start, draw.Text, status).ID = h.ID
 		}
 	}
 	d.putCrowd(f, crowd, len(rows)-1)

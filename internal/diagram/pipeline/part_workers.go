@@ -65,7 +65,7 @@ func (d queueParts) workers() {
 		}
 		for row := 0; f.Canvas != nil && row < len(d.rows); row++ {
 			r := layout.Rect{X: f.Room.X, Y: d.sets.RowY(row) - d.cardH()/2, W: cardW, H: d.cardH()}
-			if f.Room.W < usedW+2*cardW { // nothing else stands in the rows
+			if f.Room.W < usedW+cardW { // nothing else stands in the rows
 				r.X += math.Floor((f.Room.W - usedW) / 2)
 			}
 			d.putWorker(f, row, r)

@@ -3,6 +3,7 @@ package pipeline
 import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
@@ -81,10 +82,29 @@ func (p *painter) setTracks() {
 		tracks.Lay(left, point(x, left.Y))
 	}
 	sets.PaintTracks(&p.Canvas, heapY, 0)
+	p.setSigns()
 	p.stop(gatePlace, sets.Gate())
 	if p.s.Shut {
 		p.cross(sets.Gate(), "gate")
 	}
+}
+
+// setSigns names the tracks of Get and Done where there is room.
+func (p *painter) setSigns() {
+	sign := func(name string, right, y, left float64) {
+		w := draw.TextWidth(name, p.style.Size, false, false)
+		if r := (layout.Rect{X: right - w, Y: y - p.style.Size, W: w, H: p.style.Size + 3}); r.X >= left && !p.covers(r.Inset(layout.Even(-4, 0))) {
+			p.Words(right, y, p.style.Size, draw.End, draw.Text2, draw.Regular(name))
+		}
+	}
+	_, _, heading := p.sets.Headings()
+	sign("Get", heading.Right(), heading.Y+14, heading.X)
+	if p.sets.BothW == 0 || !p.s.Returned() { // before that, the sign would answer a lesson's question
+		return
+	}
+	y := p.sets.Processing.Y + flow.HeadingH/2
+	diagram.Chevron(&p.Canvas, point(p.sets.BehindGate().X, y), draw.Up, p.trackWidth()*0.75)
+	sign("Done", p.sets.Dirty.X-3, y+4, p.sets.Junction().X+p.trackWidth())
 }
 
 // summaryTracks joins the delay heap and the queue in a diagram without the sets.

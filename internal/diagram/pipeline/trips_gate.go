@@ -125,13 +125,11 @@ func (t *planner) recount(part string, after *Diagram, at float64) {
 	if slices.EqualFunc(counts(t.held), next, func(a, b draw.Shape) bool { return slices.Equal(a.Runs, b.Runs) }) {
 		return
 	}
-	t.held = slices.DeleteFunc(slices.Clone(t.held), func(s draw.Shape) bool { return isCount(&s) })
-	labels := diagram.Labels(t.held)
-	for i := range next {
-		if !slices.ContainsFunc(labels, diagram.Bounds(&next[i]).Overlaps) {
-			t.held = append(t.held, next[i])
-		}
+	isReplaced := func(s draw.Shape) bool { // a count can take the line of a note
+		covers := func(count draw.Shape) bool { return diagram.Bounds(&count).Overlaps(diagram.Bounds(&s).Inset(layout.Even(1, 1))) }
+		return isCount(&s) || s.Kind == draw.Words && s.Key == "" && slices.ContainsFunc(next, covers)
 	}
+	t.held = append(slices.DeleteFunc(slices.Clone(t.held), isReplaced), next...)
 	t.Show(t.held, max(at, t.Shown()))
 }
 

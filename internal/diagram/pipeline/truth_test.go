@@ -44,7 +44,7 @@ func (m motion) truthFault() string {
 
 // sets returns the area of the dirty and processing sets, without the delay heap.
 func (m motion) sets() []layout.Rect {
-	const gap = 6 // px between the sets of a priority queue
+	const gap = 8 // px between the sets of a priority queue
 	return []layout.Rect{
 		motiontest.Zone(m.Still, diagram.DirtyZone), motiontest.Zone(m.Still, workqueue.LegZone),
 		motiontest.Zone(m.Still, diagram.ProcessingZone).Inset(layout.Insets{Top: -gap}),
