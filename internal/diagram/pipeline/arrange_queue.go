@@ -11,7 +11,7 @@ import (
 func (a *arranger) spec() workqueue.Spec {
 	spec := a.steps[len(a.steps)-1].spec
 	for _, d := range a.steps {
-		spec.BothW = max(spec.BothW, d.spec.BothW)
+		spec.BothW, spec.Approach = max(spec.BothW, d.spec.BothW), max(spec.Approach, d.spec.Approach)
 	}
 	return spec
 }

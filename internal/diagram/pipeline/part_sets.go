@@ -23,11 +23,14 @@ func (d queueParts) queueSpec() workqueue.Spec {
 	if d.needsOverlap() {
 		s.BothW = draw.Width(flow.Rich(d.say(diagram.BothTitle)), d.style.Size)
 	}
+	if d.v.roomy() && d.inChapter(func(step Step) bool { return step.State.Returned() }) { // for the sign beside the leg
+		s.Approach = math.Ceil(draw.TextWidth("Done", d.style.Size, false, false) - s.Rail()/2)
+	}
 	if d.v.narrow() || !d.startsAtQueue() || d.v.Plan == OnlySets {
 		return s
 	}
 	// An Add waits before the gate, with its name if that leaves the lane its room.
-	s.Approach = math.Round(d.v.W / 22)
+	s.Approach = max(s.Approach, math.Round(d.v.W/22))
 	if named := s.KeyW - s.Token; s.Width(2)+named < d.v.W*0.75 {
 		s.Approach = max(s.Approach, named)
 	}

@@ -2,34 +2,50 @@ package scene_test
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// A token has only a tag, so its label or the legend must name the Pod.
-func TestPodNamesShowWorkloadAndSuffix(t *testing.T) {
-	pod := func(i int) string { return fmt.Sprintf("shop/frontend-7d9f8c6b5-xk2t%d", i) }
+// tokenLabels returns what each token says, with its lines joined.
+func tokenLabels(shapes []draw.Shape) (labels map[*draw.Shape]string) {
+	labels = map[*draw.Shape]string{}
+	var body *draw.Shape
+	for i := range shapes {
+		if s := &shapes[i]; diagram.IsBody(s) {
+			body = s
+		} else if s.Kind == draw.Words && s.Key != "" && !strings.HasPrefix(said(*s), "×") {
+			labels[body] += said(*s)
+		}
+	}
+	return labels
+}
+
+func TestAFewPodsAllHaveTheirNames(t *testing.T) {
+	pod := func(i int) string { return fmt.Sprintf("frontend-7d9f8c6b5-xk2t%d", i) }
 	for _, pods := range []int{2, 3, 5} {
 		p := newScript("atomic")
 		for i := range pods {
-			p.add(pod(i))
+			p.add("shop/" + pod(i))
 		}
 		p.get("W1").get("W2").step("two workers are busy")
 		for _, v := range []scene.View{{}, {Plan: pipeline.All}, {Layout: scene.Live}, {Layout: scene.Embed}, {Layout: scene.Phone}} {
-			labels := diagramLabels(p.s, v)
+			v.Text = text.For("en").Text
+			v.Options.Sizer = &pipeline.Sizer{Steps: func() []pipeline.Step { return []pipeline.Step{{State: p.s}} }}
+			v.Options.W, _ = v.Size()
+			v.Options.H = v.FullHeight()
+			labels := slices.Collect(maps.Values(tokenLabels(scene.Build(p.s, v))))
 			for i := range pods {
-				namesPod := func(label string) bool {
-					return strings.Contains(label, "frontend") && strings.Contains(label, fmt.Sprint("xk2t", i))
-				}
-				if !slices.ContainsFunc(labels, namesPod) {
+				if !slices.Contains(labels, pod(i)) {
 					t.Errorf("%d pods, layout %d, %q: nothing names %s: %q", pods, v.Layout, v.Plan, pod(i), labels)
 				}
 			}
@@ -65,8 +81,7 @@ func busyCluster(t *testing.T, engine, queue string, workers int) *state.State {
 	return s
 }
 
-// No two Pods have the same text on a token, and a shortened name keeps both ends.
-func TestEveryZoneKeepsBothEndsOfAPodName(t *testing.T) {
+func TestATokenInACrowdedZoneHasItsWholeName(t *testing.T) {
 	for engine, queue := range map[string]string{"atomic": "client-go", "classic": "priority"} {
 		for _, workers := range []int{3, 4, 8} {
 			s := busyCluster(t, engine, queue, workers)
@@ -83,24 +98,12 @@ func TestEveryZoneKeepsBothEndsOfAPodName(t *testing.T) {
 }
 
 func podNameFault(shapes []draw.Shape) string {
-	tags := map[string]string{} // the key of each
-	for _, shape := range shapes {
-		label := said(shape)
-		if label == "" || !strings.Contains(shape.ID, "frontend") || strings.HasPrefix(label, "×") {
-			continue
+	for body, label := range tokenLabels(shapes) {
+		if label != body.Key {
+			return fmt.Sprintf("%s is drawn as %q", body.Key, label)
 		}
-		if shape.Key == "" {
-			if strings.Contains(label, "fro") != strings.Contains(label, "xk2t") {
-				return fmt.Sprintf("%s is drawn as %q", shape.ID, label)
-			}
-			continue
-		}
-		if other, taken := tags[label]; taken && other != shape.Key {
-			return fmt.Sprintf("%s and %s are both %q", other, shape.Key, label)
-		}
-		tags[label] = shape.Key
 	}
-	if len(tags) == 0 {
+	if !slices.ContainsFunc(shapes, func(s draw.Shape) bool { return diagram.IsBody(&s) }) {
 		return "no pod is drawn"
 	}
 	return ""

@@ -22,7 +22,10 @@ func TestAWorkerThatWaitsInsideGetIsNotIdle(t *testing.T) {
 	}
 	p.add("a").get("W1").get("W2").step("W2 Get: blocked")
 	labels := diagramLabels(p.s, scene.View{Plan: pipeline.Workqueue})
-	if !slices.Contains(labels, "W2 blocked in Get") || !slices.Contains(labels, "W3") || strings.Count(strings.Join(labels, " "), "blocked") != 1 {
+	shapes := scene.Build(p.s, scene.View{Plan: pipeline.Workqueue, Text: text.For("en").Text})
+	card := shapeOf(shapes, "base:W2")
+	isBesideW2 := func(s draw.Shape) bool { return said(s) == "blocked in Get" && s.Y > card.Y && s.Y < card.Y+card.H }
+	if !slices.ContainsFunc(shapes, isBesideW2) || !slices.Contains(labels, "W3") || strings.Count(strings.Join(labels, " "), "blocked") != 1 {
 		t.Errorf("W1 works, W2 waits and W3 is idle, but the labels are %q", labels)
 	}
 }
