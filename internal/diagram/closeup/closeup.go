@@ -6,6 +6,7 @@ package closeup
 
 import (
 	"math"
+	"slices"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
@@ -22,6 +23,7 @@ type structure interface {
 	exists(s *state.State) bool
 	// measure returns the room in which every step shows all its items with whole names. It is called once, before
 	// paint, with empty sheets of the view's size. If the view is narrower, h is the height at the view's width.
+	// It calls needWidth if its narrowest arrangement depends on the names.
 	measure(chapter []*sheet) (w, h float64)
 	// paint draws a state inside s.room, and counts what does not fit. The state need not be one that was measured.
 	paint(s *sheet)
@@ -52,7 +54,7 @@ type Step struct {
 
 	Alarm []draw.Run // a panic or a violated invariant, or nil
 
-	Object, Key func(trace.ID) diagram.Token // the smallest tokens of an object and of a workqueue's key
+	Object, Key func(trace.ID) diagram.Token // the tokens of an object and of a workqueue's key
 }
 
 // View says how to draw.
@@ -77,8 +79,9 @@ type Figure struct {
 	style     flow.Style
 	room      layout.Rect
 
-	firstTokens []diagram.Token // of the chapter
-	tokenW      float64         // of the widest of them with its whole name, px
+	names          diagram.Names // of everything but keys
+	tokenW, tokenH float64       // of the chapter's largest token, px
+	leastW         float64       // of the narrowest arrangement, px
 }
 
 // Draws reports whether a view is a close-up of a structure that a run has.
@@ -90,24 +93,69 @@ func Draws(name string, last *state.State) bool {
 func New(v View, chapter []Step) *Figure {
 	const largestZoom = 1.5
 	f := &Figure{view: v, structure: table[v.Name](), room: layout.Rect{W: v.W, H: v.H}}
-	f.style = flow.Style{Size: v.TextSize, Token: TokenSize, Say: v.Say}
+	f.style = flow.Style{Size: v.TextSize, Token: usualTokenH, Say: v.Say}
 	sheets := make([]*sheet, len(chapter))
 	alarmH := 0.0
 	for i, step := range chapter {
 		sheets[i] = f.sheet(step, step.State, step.Now)
 		alarmH = max(alarmH, sheets[i].paragraphHeight(min(v.W, narrowW), step.Alarm))
 	}
-	f.firstTokens, f.tokenW = firstTokens(sheets), TokenSize
-	for _, t := range f.firstTokens {
-		f.tokenW = max(f.tokenW, widthOf(fit(t, diagram.MaxTokenW)))
-	}
+	f.measureKeys(sheets)
 	w, h := f.structure.measure(sheets)
+	if f.leastW > v.W { // the last resort for the widest labels on the narrowest screens: everything shrinks
+		v.W, v.H = f.leastW, v.H*f.leastW/v.W
+		return New(v, chapter)
+	}
 	f.FullHeight = math.Ceil(h + alarmH)
 	zoom := max(1, min(largestZoom, v.W/max(w, narrowW), v.H/f.FullHeight))
 	f.W, f.H = v.W/zoom, v.H/zoom
 	f.room = layout.Rect{W: f.W, H: f.H - alarmH}
 	return f
 }
+
+// measureKeys finds the size of a place that holds any of the chapter's tokens.
+func (f *Figure) measureKeys(chapter []*sheet) {
+	f.tokenH = usualTokenH
+	seen := map[string]bool{"": true}
+	var tokens []diagram.Token
+	for _, s := range chapter {
+		add := func(key trace.ID) {
+			if text := s.state.Text(key); !seen[text] {
+				seen[text] = true
+				tokens = append(tokens, s.step.Object(key))
+			}
+		}
+		for _, e := range s.step.Events {
+			add(e.Key)
+		}
+		for _, k := range s.state.Keys {
+			add(k.ID)
+		}
+		for _, item := range slices.Concat(s.state.Store.Items, s.state.Server.Objects.Items) {
+			add(item.Key)
+		}
+		for _, ref := range s.state.Structure.Call.Args {
+			add(ref.Key)
+		}
+	}
+	tall := diagram.TwoLineToken(f.view.TextSize)
+	narrowsOnTwoLines := func(t diagram.Token) bool { return t.Width(tall) < t.Width(usualTokenH) }
+	if slices.ContainsFunc(tokens, narrowsOnTwoLines) {
+		f.tokenH = tall
+	}
+	f.tokenW = f.tokenH
+	for _, t := range tokens {
+		f.tokenW = max(f.tokenW, f.widthOf(t))
+	}
+}
+
+func (f *Figure) widthOf(t diagram.Token) float64 { return t.Width(f.tokenH) }
+
+// growth returns how much wider than a square the widest token is, px.
+func (f *Figure) growth() float64 { return f.tokenW - f.tokenH }
+
+// needWidth notes a width below which the structure has no arrangement.
+func (f *Figure) needWidth(w float64) { f.leastW = max(f.leastW, math.Ceil(w)) }
 
 // Paint draws a state of a step, which is its end or one on the way there.
 func (f *Figure) Paint(step Step, at *state.State, now int64) []draw.Shape {

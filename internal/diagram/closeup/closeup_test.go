@@ -3,6 +3,7 @@ package closeup_test
 import (
 	"fmt"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -74,7 +75,7 @@ func textOf(s draw.Shape) (words string) {
 
 // inkOf returns the rectangle that a label's letters cover in our own font.
 func inkOf(s draw.Shape) layout.Rect {
-	w := diagram.TextWidth(s.Size, s.Runs...)
+	w := draw.Width(s.Runs, s.Size)
 	x := map[draw.Anchor]float64{draw.Start: s.X, draw.Middle: s.X - w/2, draw.End: s.X - w}[s.Anchor]
 	return layout.Rect{X: x + 1, Y: s.Y - 0.7*s.Size, W: w - 2, H: 0.75 * s.Size}
 }
@@ -110,7 +111,8 @@ func frameFault(shapes []draw.Shape, w, h float64) string {
 		if isOutside(body) {
 			return "the token " + s.Key + " is outside"
 		}
-		if i := slices.IndexFunc(inks, body.Overlaps); i >= 0 {
+		mayPassOver := s.ID == "" && len(path.Base(s.Key)) > 2 // it travels, and is not one of the letters of a lesson
+		if i := slices.IndexFunc(inks, body.Overlaps); i >= 0 && !mayPassOver {
 			return fmt.Sprintf("the token %s covers %q", s.Key, textOf(labels[i]))
 		}
 	}

@@ -60,34 +60,30 @@ func (s *sheet) outcome(call state.DirectCall) string {
 	return s.Msg("closeup.returns", "value", cmp.Or(s.join(call.Returned, name), "[]"))
 }
 
-// join lists the first object, and as many more as fit in about a line.
+// join lists the first object, and as many more as fit in about a line. It counts the others.
 func (s *sheet) join(refs []trace.Ref, name func(trace.Ref) string) (list string) {
 	const most, methodW = 5, 80 // names, and px
 	for i, ref := range refs {
 		longer := strings.TrimPrefix(list+", "+name(ref), ", ")
 		isTooWide := i > 0 && s.width(draw.Bold(longer)) > min(s.view.W, narrowW)-methodW
 		if i == most || isTooWide {
-			return list + ", …"
+			return list + ", " + s.Msg("closeup.delay.more", "n", draw.Number(len(refs)-i))
 		}
 		list = longer
 	}
 	return list
 }
 
-// version returns an object's resourceVersion, such as "@4". A phone has only the end of a long one. An object of a
-// program's own type has no version, so the fields in its Body stand for it.
+// version returns an object's resourceVersion, such as "@4". An object of a program's own type has no version, so the
+// fields in its Body stand for it.
 func (s *sheet) version(object trace.ID) string {
-	o := s.state.Recorder().Object(object)
-	rv := []rune(draw.Plain(o.RV))
-	switch {
-	case len(rv) == 0 && s.state.Structure.Name != "":
-		return s.brief(o.Body)
-	case len(rv) == 0:
-		return ""
-	case len(rv) > 2 && s.isNarrow():
-		return "…" + string(rv[len(rv)-2:])
+	switch o := s.state.Recorder().Object(object); {
+	case o.RV != "":
+		return "@" + s.nameLabel(o.RV)
+	case s.state.Structure.Name != "":
+		return s.nameLabel(o.Body)
 	}
-	return "@" + string(rv)
+	return ""
 }
 
 // stored returns an object of the store, or the one that the step has removed. It also reports whether the step has

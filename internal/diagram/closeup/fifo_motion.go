@@ -12,11 +12,16 @@ import (
 
 // play queues one delta after another, as the FIFO does. The writes of one transaction reach knownObjects together.
 func (f *fifo) play(m *motion) {
-	textH := 18.0 // of a card; a token passes between the texts of two rows
-	if max(f.list.W, f.known.W) < f.cardW || f.queue.W < f.indent()+float64(f.mostDeltas)*(f.deltaW+pad/2) {
-		textH = 29
+	if f.form == nameOnTop || m.figure.growth() == 0 { // a token without a long name shrinks to pass between the texts of two rows
+		textH := 18.0 // of a card
+		if max(f.list.W, f.known.W) < f.wholeCardW(m.shown) || f.queue.W < f.indent+float64(f.mostDeltas)*(f.deltaCardW(m.shown)+pad/2) {
+			textH = 29
+		}
+		if f.deltaLines > 1 || f.form == nameOnTop {
+			textH = f.rowH
+		}
+		m.Token = max(pad, min(m.Token, f.rowH-textH, f.gap-4))
 	}
-	m.Token = max(pad, min(TokenSize, f.rowH-textH, f.gap-4))
 	rows, played := f.rows(m.shown), 0
 	for i, e := range m.events {
 		isWrite := e.Op == trace.StorePut || e.Op == trace.StoreDel
@@ -45,7 +50,7 @@ func (f *fifo) play(m *motion) {
 		}
 		var train []diagram.Arrival
 		if startsRow := e.Op == trace.FIFOPush && before[e.Key] == nil; startsRow { // no label has to make room
-			train = route(m.shown, after, legs, nil)
+			train = route(m.shown, after, legs)
 		}
 		if train != nil {
 			m.show(after, m.Travel(train[0].Trip, m.End))
@@ -98,7 +103,7 @@ func isWrittenBy(d state.Delta, e trace.Event) bool {
 
 // below returns the way between two places of the row at y that passes below its labels.
 func (f *fifo) below(y float64, from, to layout.Point) []layout.Point {
-	return slices.Compact([]layout.Point{from, point(from.X, y+f.rowH/2), point(to.X, y+f.rowH/2), to})
+	return slices.Compact([]layout.Point{from, point(from.X, y+f.bodyH()/2), point(to.X, y+f.bodyH()/2), to})
 }
 
 // arrival returns the trip of a key's newest delta. Its object comes from the list, from knownObjects, or, for the
@@ -117,7 +122,7 @@ func (f *fifo) arrival(s *sheet, deltas []queued, input fifoInput, isRowInUse bo
 		l.way = f.below(y, cmp.Or(s.places[l.from], to), to)
 	case isFromKnown(deltas[last].Delta, input):
 		l.from = objectID(name)
-		l.way = []layout.Point{point(f.known.Right()+TokenSize/2, y), point(to.X, y)}
+		l.way = []layout.Point{point(f.known.Right()+s.tokenH/2, y), point(to.X, y)}
 	case last > 0 || isRowInUse:
 		l.way = f.below(y, point(f.list.Right()+f.gap/2, y), to)
 	default:

@@ -10,7 +10,6 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/internal/kube/keyname"
 )
 
 // fifoRow paints one key of the FIFO close-up.
@@ -24,14 +23,26 @@ type fifoRow struct {
 }
 
 func listedID(key string) string       { return "listed:" + key }
+func rowNameID(key string) string      { return "name:" + key }
 func entranceID(key string) string     { return "entrance:" + key }
 func deltaID(key string, i int) string { return "delta:" + key + "@#" + strconv.Itoa(i) }
 
 func (r fifoRow) text() string { return r.s.state.Text(r.key) }
 
 func (r fifoRow) cell(column layout.Rect) layout.Rect {
-	h := max(32, min(38, r.rowH-14))
+	h := max(r.cardH, min(38, r.bodyH()-14))
 	return layout.Rect{X: column.X, Y: r.y - h/2, W: column.W, H: h}
+}
+
+// bodyH returns the height of a row without its heading.
+func (f *fifo) bodyH() float64 { return f.rowH - f.nameH }
+
+// token returns the token of the row's object.
+func (r fifoRow) token() diagram.Token {
+	if r.form == nameOnTop {
+		return r.s.step.Object(r.key).WithLabel("")
+	}
+	return r.s.step.Object(r.key)
 }
 
 // count returns how often the step has done something to the key so far.
@@ -45,6 +56,7 @@ func (r fifoRow) count(op trace.Op) (n int) {
 }
 
 func (r fifoRow) paint() {
+	shapes := len(r.s.Out)
 	if r.hasList && r.key != 0 {
 		r.paintListed()
 	}
@@ -55,37 +67,46 @@ func (r fifoRow) paint() {
 	if r.hasKnown && r.key != 0 && hasKnownObjects(r.s.state) {
 		r.paintKnown()
 	}
+	if isUsed := len(r.s.Out) > shapes; isUsed && r.form == nameOnTop && r.key != 0 {
+		r.paintHeading()
+	}
+}
+
+// paintHeading writes the name above the row. If it reaches into the FIFO, a plate keeps the frame out of it.
+func (r fifoRow) paintHeading() {
+	name, top := r.s.name(r.key), r.y-r.bodyH()/2-r.nameH+6
+	if w := min(r.s.room.W, r.s.width(name)+pad/2); w > r.queue.X {
+		r.s.Box(0, top-1, w, r.nameH-3, 5, draw.Plate, draw.Line, 1)
+	}
+	r.s.lines(point(4, top+tightLineH/2), draw.Start, r.s.wrap(r.s.room.W-pad, name))
 }
 
 func (r fifoRow) objectCard(id string, column layout.Rect, look plate, token diagram.Token, note string) {
-	isCut := !fit(token, r.s.besideNote(column.W, note)).IsWhole()
-	if isCut && r.s.isNarrow() && r.rowH >= tallFIFORow {
-		card := layout.Rect{X: column.X, Y: r.y - tallCardH/2, W: column.W, H: tallCardH}
-		r.s.tallCard(id, card, look, r.s.fitObject(token, column.W-2*cardInset), note)
+	namespace := r.s.namespaceNote(r.key)
+	withNamespace := strings.TrimSpace(note + "  " + namespace)
+	if r.hasTallCards {
+		if r.s.width(draw.Regular(withNamespace)) <= column.W-cardMargins {
+			note = withNamespace
+		}
+		r.s.tallCard(id, r.cell(column), look, token, note)
 		return
 	}
-	if widthOf(r.s.fitObject(token, column.W)) > r.s.besideNote(column.W, note) {
-		note = strings.Replace(note, ": ", ":  ", 1) // a field's value can go below its name
-	}
-	token = r.s.fitObject(token, r.s.besideNote(column.W, note))
-	namespace, hasNamespace := strings.CutSuffix(keyname.Namespace(r.s.name(r.key)), "/")
-	isLeftOut := hasNamespace && !strings.Contains(token.Label, "/")
-	if isLeftOut && widthOf(token)+cardMargins+r.s.width(draw.Regular(namespace)) <= column.W {
-		note = strings.TrimSpace(note + "  " + namespace)
+	switch room := column.W - r.s.widthOf(token) - cardMargins; {
+	case r.s.twoLineW(withNamespace) <= room:
+		note = withNamespace
+	case r.s.width(draw.Regular(note)) > room && r.s.twoLineW(fieldsInLines(note)) <= room:
+		note = fieldsInLines(note)
 	}
 	r.s.card(id, r.cell(column), look, token, "", note)
 }
 
-// remark writes a few words in a cell, in two lines if one is too short.
+// remark writes a few words in a cell, below a first line that can be empty.
 func (r fifoRow) remark(column layout.Rect, first, second draw.Run) {
-	const halfLine = 7.5
-	x := column.Centre().X
-	if first.Text == "" {
-		r.s.label(point(x, r.y), draw.Middle, column.W+pad, second)
-		return
+	lines := r.s.wrap(column.W+pad, second)
+	if first.Text != "" {
+		lines = append(r.s.wrap(column.W+pad, first), lines...)
 	}
-	r.s.label(point(x, r.y-halfLine), draw.Middle, column.W, first)
-	r.s.label(point(x, r.y+halfLine), draw.Middle, column.W+pad, second)
+	r.s.centred(point(column.Centre().X, r.y), draw.Middle, lines)
 }
 
 func (r fifoRow) say(message string) draw.Run { return draw.Inked(r.s.Msg(message), draw.Text2) }
@@ -101,11 +122,11 @@ func (r fifoRow) paintListed() {
 	i := slices.IndexFunc(r.input.objects, func(ref trace.Ref) bool { return ref.Key == r.key })
 	switch {
 	case i >= 0:
-		token := r.s.step.Object(r.key)
+		token := r.token()
 		token.IsKey = r.input.method == "GetByKey"
 		r.objectCard(listedID(r.text()), r.list, plate{}, token, r.s.version(r.input.objects[i].Object))
 		if r.s.shows("fifo") && r.input.method != "KeyOf" {
-			r.s.track(r.wayIn(r.y)...).StrokeWidth = min(trackW, r.rowH-r.cell(r.list).H-2)
+			r.s.track(r.wayIn(r.y)...).StrokeWidth = min(trackW, r.bodyH()-r.cell(r.list).H-2)
 			r.s.chevron(point(r.queue.X-4, r.y), draw.Right)
 		}
 	case r.isUnlisted():
@@ -128,7 +149,7 @@ func (f *fifo) wayIn(y float64) []layout.Point {
 	if !f.hasKnown {
 		return []layout.Point{from, to}
 	}
-	left, right, below := from.X+f.gap/2, to.X-f.gap/2, y+f.rowH/2
+	left, right, below := from.X+f.gap/2, to.X-f.gap/2, y+f.bodyH()/2
 	return []layout.Point{from, point(left, y), point(left, below), point(right, below), point(right, y), to}
 }
 
@@ -142,10 +163,11 @@ func (r fifoRow) hasQueuedKey() bool {
 	return r.s.state.Engine().Trays && len(r.deltas) > 0 && r.deltas[len(r.deltas)-1].position > 0
 }
 
-// isNamedInQueue reports whether a painted token in the FIFO says all of the row's name.
+// isNamedInQueue reports whether a painted token in the FIFO has the row's name.
 func (r fifoRow) isNamedInQueue() bool {
-	name := r.s.name(r.key)
-	return r.s.painted("queued:"+r.text()).Label == name || r.s.painted(deltaID(r.text(), 0)).Label == name
+	return slices.ContainsFunc([]string{"queued:" + r.text(), deltaID(r.text(), 0), rowNameID(r.text())}, func(id string) bool {
+		return r.s.painted(id).Label != ""
+	})
 }
 
 func (r fifoRow) paintKnown() {
@@ -153,8 +175,8 @@ func (r fifoRow) paintKnown() {
 	if object == 0 {
 		var name draw.Run
 		isListed := r.hasList && hasKey(r.input.objects, r.key)
-		if !isListed && !r.isNamedInQueue() {
-			name = draw.Bold(r.s.name(r.key))
+		if !isListed && !r.isNamedInQueue() && r.form != nameOnTop {
+			name = draw.Bold(r.s.name(r.key).Text)
 		}
 		if isListed || len(r.deltas) > 0 {
 			r.remark(r.known, name, r.say("closeup.fifo.unknown"))
@@ -165,13 +187,17 @@ func (r fifoRow) paintKnown() {
 	wasQueued := slices.ContainsFunc(contents(r.s.step.Prev), func(d queued) bool { return d.Key == r.key })
 	isSource := isNew && !wasQueued && isFromKnown(r.deltas[0].Delta, r.input)
 	isTarget := written && len(r.deltas) > 0 && r.deltas[0].position == 0
-	token, note := r.s.step.Object(r.key), r.s.version(object)
+	token, note := r.token(), r.s.version(object)
 	awaitsRemoval := r.isUnlisted() && len(r.deltas) == 0 && r.s.isEnd()
 	look := plate{lit: isSource || isTarget || awaitsRemoval}
 	if !exists {
 		token.Crossed = true
 		look = plate{dashed: true, edge: draw.Err}
-		if removed := r.s.Msg("stage.removed"); r.s.cardWidth("", removed)+widthOf(fit(token, r.known.W/2))-TokenSize <= r.known.W {
+		removed, room := r.s.Msg("stage.removed"), r.known.W-cardMargins
+		if !r.hasTallCards {
+			room -= r.s.widthOf(token)
+		}
+		if r.s.width(draw.Regular(removed)) <= room {
 			note = removed
 		}
 	}
@@ -219,92 +245,118 @@ func (s *sheet) deltaToken(d queued) diagram.Token {
 	return token
 }
 
-// paintDeltas paints the key's place in the queue, and its deltas from the oldest to the newest.
+// paintDeltas paints the key's place in the queue, and its deltas from the oldest to the newest. They wrap like
+// words. If the lines are full, the oldest are counted.
 func (r fifoRow) paintDeltas() {
-	const narrowestDelta, countW, between = 62.0, 26.0, 4.0
-	room := r.cell(r.queue).Inset(layout.Insets{Left: r.indent(), Right: between})
+	const countW = 26.0
 	if len(r.deltas) == 0 {
 		r.explainNoDelta()
 		return
 	}
-	if !r.hasQueuedKey() { // the deltas get its room for their names
-		room = room.Inset(layout.Insets{Left: TokenSize - r.keyW})
+	indent := r.indent
+	if r.form == namesBeside && !r.hasQueuedKey() { // the deltas get its room for their names
+		indent = positionW + usualTokenH
 	}
-	r.paintPosition()
-	isCrowded := len(r.deltas) > 1 && float64(len(r.deltas))*narrowestDelta > room.W
-	if lines := min(r.stacked, int(r.rowH/stackedDeltaH)); isCrowded && lines > 1 {
-		r.paintStack(room, min(lines, len(r.deltas)))
-		return
+	room := r.cell(r.queue).Inset(layout.Insets{Left: indent})
+	abreast := r.abreast(room.W)
+	lines := min(r.deltaLines, (len(r.deltas)+abreast-1)/abreast)
+	if lines > 1 || r.form == namesAbove {
+		room.Y, room.H = r.y-float64(lines)*deltaLineH/2+1, deltaLineH-2
 	}
-	first := 0
-	if isCrowded {
-		first = len(r.deltas) - max(1, int((room.W-countW)/narrowestDelta))
-		r.s.label(point(room.X, r.y), draw.Start, countW+pad, draw.Inked("+"+draw.Number(first), draw.Text2))
+	keyY := r.y
+	if r.form == namesAbove {
+		keyY = room.Y - deltaGap/2
+		room.Y += (r.s.tokenH + deltaGap) / 2
+	}
+	r.paintPosition(keyY)
+	first := max(0, len(r.deltas)-lines*abreast)
+	countAt, anchor := point(room.X-deltaGap, room.Y+tightLineH/2), draw.End
+	if first > 0 && lines == 1 && r.form != namesAbove { // the key is in the way
+		countAt, anchor = point(room.X, r.y), draw.Start
 		room = room.Inset(layout.Insets{Left: countW})
+		abreast = r.abreast(room.W)
+		first = len(r.deltas) - abreast
 	}
-	w := min(room.W/float64(len(r.deltas)-first), max(r.deltaW+r.s.growth()+between, room.W/float64(r.mostDeltas)))
-	for i := first; i < len(r.deltas); i++ {
-		r.paintDelta(i, layout.Rect{X: room.X + float64(i-first)*w, Y: room.Y, W: w - between, H: room.H})
-	}
-}
-
-// paintStack paints the newest deltas above each other, and counts the older ones beside the top one.
-func (r fifoRow) paintStack(room layout.Rect, lines int) {
-	const between = 2
-	first := len(r.deltas) - lines
-	room.Y, room.H = r.y-float64(lines)*stackedDeltaH/2+between/2, stackedDeltaH-between
 	if first > 0 {
-		r.s.label(point(room.X-pad/2, room.Y+lineH/2), draw.End, r.indent(), draw.Inked("+"+draw.Number(first), draw.Text2))
+		r.s.note(countAt, anchor, "+"+draw.Number(first))
 	}
-	for i := first; i < len(r.deltas); i++ {
-		r.paintDelta(i, room)
-		room.Y += stackedDeltaH
+	shown := min(abreast, len(r.deltas)-first)
+	room.W -= deltaGap / 2
+	w := min(room.W/float64(shown), max(r.deltaCardW(r.s)+r.s.growth()/2+deltaGap, room.W/float64(min(abreast, r.mostDeltas))))
+	for i := range len(r.deltas) - first {
+		at := point(room.X+float64(i%abreast)*w, room.Y+float64(i/abreast)*deltaLineH)
+		r.paintDelta(first+i, layout.Rect{X: at.X, Y: at.Y, W: w - deltaGap, H: room.H})
 	}
 }
 
 func (r fifoRow) explainNoDelta() {
 	_, isKnown := r.s.state.Store.Get(r.key)
-	at := point(r.queue.X+TokenSize/2+pad/2, r.y)
+	at := point(r.queue.X+usualTokenH/2+pad/2, r.y)
 	switch {
 	case r.count(trace.FIFOSkip) > 0 && r.input.method != methodResync:
 		dropped := draw.Run{Text: "✕ " + r.s.Msg("closeup.fifo.dropped"), Bold: true, Ink: draw.Err}
-		r.s.label(at, draw.Start, r.queue.Right()-at.X, dropped)
+		r.s.label(at, draw.Start, dropped)
 	case isKnown && holdsList(r.s.state):
-		at.X = r.queue.X + r.indent()
-		r.s.label(at, draw.Start, r.queue.Right()-at.X, r.say("closeup.fifo.later"))
+		at.X = r.queue.X + r.indent
+		r.s.centred(at, draw.Start, r.s.wrap(r.queue.Right()-at.X, r.say("closeup.fifo.later")))
 	}
 }
 
-// paintPosition paints a DeltaFIFO's key with its position, or the positions of a RealFIFO's deltas.
-func (r fifoRow) paintPosition() {
+// paintPosition paints a DeltaFIFO's key with its position, or the positions of a RealFIFO's deltas, at the height y.
+func (r fifoRow) paintPosition(y float64) {
 	const numberW = 22.0
 	x, last := r.queue.X, r.deltas[len(r.deltas)-1]
-	if last.position == 0 {
-		r.s.label(point(x+positionW+TokenSize-pad, r.y), draw.End, r.indent(), draw.Bold("Pop"))
+	token := r.token()
+	at := point(x+numberW+r.s.widthOf(token)/2, y)
+	if r.hasQueuedKey() {
+		token.IsKey = true
+		if r.form != namesAbove {
+			r.s.rails.Line(at.X, y, x+r.indent, y, draw.Neutral, 1.5)
+		}
+		if call := r.s.directCall(); call.Method == "ListKeys" && call.Outcome != "" {
+			r.s.plate(layout.Around(at, r.s.widthOf(token)+6, r.s.tokenH+6), r.s.tokenH/2+3, plate{lit: true})
+		}
+		r.s.token("queued:"+r.text(), token, at)
+		r.s.note(point(x+numberW-4, y), draw.End, strconv.Itoa(last.position))
 		return
 	}
-	if !r.s.state.Engine().Trays {
+	position := draw.Bold("Pop")
+	if last.position > 0 {
 		if r.continuesList() {
-			return
+			position.Text = ""
+		} else {
+			position = draw.Inked(r.positions(), draw.Text2)
 		}
-		positions := ""
-		for _, d := range r.deltas {
-			if d.position > 0 {
-				positions += " " + strconv.Itoa(d.position) + "."
-			}
-		}
-		r.s.label(point(x+r.indent()-pad, r.y), draw.End, r.indent()-pad, draw.Inked(positions[1:], draw.Text2))
+	}
+	if r.form != namesAbove {
+		r.s.label(point(x+positionW+usualTokenH-pad, y), draw.End, position)
 		return
 	}
-	token := r.s.fitObject(r.s.step.Object(r.key), r.keyW)
-	token.IsKey = true
-	at := point(x+numberW+widthOf(token)/2, r.y)
-	r.s.rails.Line(at.X, r.y, x+r.indent(), r.y, draw.Neutral, 1.5)
-	if call := r.s.directCall(); call.Method == "ListKeys" && call.Outcome != "" {
-		r.s.plate(layout.Around(at, widthOf(token)+6, TokenSize+6), TokenSize/2+3, plate{lit: true})
+	// The deltas have no tokens, so the object stands above them. What fits of the positions follows it.
+	if r.key != 0 {
+		token.Done = last.isDone
+		r.s.token(rowNameID(r.text()), token, at)
 	}
-	r.s.token("queued:"+r.text(), token, at)
-	r.s.label(point(x+numberW-4, r.y), draw.End, r.indent(), draw.Inked(strconv.Itoa(last.position), draw.Text2))
+	after := point(at.X+r.s.widthOf(token)/2+pad, y)
+	if after.X+r.s.width(position) <= r.queue.Right()-2 {
+		r.s.label(after, draw.Start, position)
+	} else if last.position > 0 && position.Text != "" {
+		r.s.note(point(x+numberW-4, y), draw.End, strconv.Itoa(last.position))
+	}
+}
+
+// positions lists where a RealFIFO has the row's deltas. If they are too many, it gives the first and the last.
+func (r fifoRow) positions() string {
+	var all []string
+	for _, d := range r.deltas {
+		if d.position > 0 {
+			all = append(all, strconv.Itoa(d.position)+".")
+		}
+	}
+	if list := strings.Join(all, " "); len(all) == 1 || r.s.width(draw.Regular(list)) <= positionW+usualTokenH-pad {
+		return list
+	}
+	return all[0] + "–" + all[len(all)-1]
 }
 
 // continuesList joins the row to an earlier one that shows the same ReplacedAll, and reports whether the row has no
@@ -313,7 +365,7 @@ func (r fifoRow) continuesList() bool {
 	if r.deltas[0].Type != trace.DeltaReplacedAll {
 		return false
 	}
-	place, at := "list "+strconv.Itoa(r.deltas[0].position), point(r.queue.X+r.indent(), r.y)
+	place, at := "list "+strconv.Itoa(r.deltas[0].position), point(r.queue.X+r.indent, r.y)
 	first, continues := r.s.places[place]
 	if !continues {
 		r.s.places[place] = at
@@ -339,7 +391,6 @@ func (r fifoRow) isLit(i int) bool {
 }
 
 func (r fifoRow) paintDelta(i int, cell layout.Rect) {
-	const fontSlack = 4 // px on each side that a whole word does not need in our own font
 	d, id := r.deltas[i], deltaID(r.text(), i)
 	look := plate{lit: r.isLit(i), dashed: d.Unknown || d.isDone}
 	if d.isDone {
@@ -347,33 +398,37 @@ func (r fifoRow) paintDelta(i int, cell layout.Rect) {
 	} else if d.Unknown {
 		look.edge = draw.Err
 	}
-	note, title := r.s.deltaNote(d), r.s.deltaType(d)
-	if r.s.cardWidth("", note) > cell.W {
-		note = r.s.version(d.Object)
+	note, title, token := r.s.deltaNote(d), r.s.deltaType(d), r.s.deltaToken(d)
+	if r.form == nameOnTop {
+		token = token.WithLabel("")
 	}
-	tokenW := cell.W + TokenSize - max(r.s.cardWidth(title, ""), r.s.cardWidth("", note))
-	repeatsName := r.hasQueuedKey() && r.s.growth() > 0 // the key beside it has the name
-	if tokenW >= TokenSize && !repeatsName {
-		r.s.card(id, cell, look, r.s.fitObject(r.s.deltaToken(d), tokenW), title, note)
-		return
-	}
-	if look.edge == draw.None && !look.lit {
-		look.edge = r.s.deltaToken(d).Ink
-	}
-	if whole := r.s.deltaNote(d); r.s.width(draw.Regular(whole)) <= cell.W {
-		note = whole
-	}
-	r.s.places[id] = point(cell.Centre().X, r.y+r.rowH/2)
-	r.s.As(id, func() { // the row says which object it is
-		r.s.plate(cell, 6, look)
-		if line := cardText(title, note); r.s.width(line...) <= cell.W-pad {
-			r.s.label(cell.Centre(), draw.Middle, cell.W, line...)
+	textW := cell.W - r.s.widthOf(token) - cardMargins
+	repeatsName := r.form == namesAbove || r.hasQueuedKey() && r.s.growth() > 0
+	if !repeatsName {
+		short := note
+		if r.s.width(draw.Regular(note)) > textW && r.s.width(draw.Regular(note)) > cell.W {
+			short = r.s.version(d.Object)
+		}
+		if max(r.s.width(draw.Bold(title)), r.s.width(draw.Regular(short))) <= textW {
+			r.s.card(id, cell, look, token, title, short)
 			return
 		}
-		if r.s.width(draw.Bold(title)) <= cell.W+2*fontSlack {
-			cell = cell.Inset(layout.Even(-fontSlack, 0))
+	}
+	if look.edge == draw.None && !look.lit {
+		look.edge = token.Ink
+	}
+	for _, shorter := range []string{r.s.version(d.Object), ""} { // the small print gives way
+		if r.s.width(draw.Regular(note)) > cell.W {
+			note = shorter
 		}
-		r.y = cell.Centre().Y // it differs from the row's in a stack
-		r.remark(cell, draw.Bold(title), draw.Inked(note, draw.Text2))
+	}
+	r.s.places[id] = point(cell.Centre().X, r.y+r.bodyH()/2)
+	r.s.As(id, func() { // the row says which object it is
+		r.s.plate(cell, 6, look)
+		lines := [][]draw.Run{cardText(title, note)}
+		if title != "" && note != "" && r.s.width(lines[0]...) > cell.W-pad {
+			lines = [][]draw.Run{cardText(title, ""), cardText("", note)}
+		}
+		r.s.centred(cell.Centre(), draw.Middle, lines)
 	})
 }

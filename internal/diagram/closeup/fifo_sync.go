@@ -31,7 +31,7 @@ func paintSyncFields(s *sheet, row layout.Rect) {
 		w := s.width(draw.Regular(name+"  "), draw.Bold(widest)) + pad
 		r := layout.Rect{X: right - w, Y: row.Y + 4, W: w, H: row.H - 6}
 		s.plate(r, 6, plate{lit: isRead || hasChanged})
-		s.label(r.Centre(), draw.Middle, r.W, draw.Regular(name+"  "), draw.Bold(value))
+		s.label(r.Centre(), draw.Middle, draw.Regular(name+"  "), draw.Bold(value))
 		right = r.X - pad/2
 	}
 	field("initialPopulationCount", draw.Int(now.Left), draw.Int(max(10, now.Left)), now.Left != before.Left)

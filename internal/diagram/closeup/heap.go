@@ -1,8 +1,6 @@
 package closeup
 
 import (
-	"math"
-
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -14,7 +12,10 @@ import (
 type delayHeap struct {
 	fullest  int   // the most entries in the chapter
 	from, to int64 // the chapter's times and ready times, ns
-	legendH  float64
+	queued   int   // the most keys in the queue
+	chapter  []*sheet
+
+	plan *heapPlan // nil until the first paint
 
 	pose heapPose // of a posed sheet
 }
@@ -32,35 +33,24 @@ type heapPose struct {
 // The numbers of entries in a tree of two, three and four levels.
 const tinyTree, smallTree, largeTree = 3, 7, 15
 
-// Sizes, px.
-const (
-	clockH     = 59.0
-	arrayH     = 52.0
-	siftLogW   = 236.0
-	siftLogH   = 6 * lineH // on a phone
-	turnH      = 30.0      // on a phone, of the track from the array's end back to the gate
-	lowestTree = 116.0
-)
-
 // exists is false for a priority queue, which keeps no array, and with waitingForAddCh, which only the pipeline draws.
 func (*delayHeap) exists(s *state.State) bool { return !s.Priorities() && !s.Channels.On }
 
 func (h *delayHeap) measure(chapter []*sheet) (w, height float64) {
-	h.from = chapter[0].now
+	first := chapter[0]
+	h.chapter, h.from = chapter, first.now
 	for _, s := range chapter {
 		from, to := s.step.timeSpan()
 		h.from, h.to = min(h.from, from), max(h.to, to)
 		h.fullest = max(h.fullest, s.step.mostDelayed())
+		h.queued = max(h.queued, len(s.state.Queue))
 	}
-	w, height = 630, 170+arrayH+clockH
-	if chapter[0].isNarrow() {
-		height += siftLogH + clockH + turnH
-	} else if h.fullest > smallTree {
-		w, height = 720, height+40
+	w = 630
+	if h.fullest > smallTree {
+		w = 720
 	}
-	w += 3 * chapter[0].growth()
-	h.legendH = chapter[0].legendHeight(w)
-	return w, height + h.legendH
+	first.needWidth(first.tokenW + outlineIndent + outlineLabelsW + 2*pad)
+	return w + 4*first.growth(), h.plans(first, h.fullest)[0].height(first, true)
 }
 
 // mostDelayed returns the most entries that the heap has during a step.
@@ -97,53 +87,27 @@ func restingPose(s *sheet) heapPose {
 }
 
 func (h *delayHeap) paint(s *sheet) {
-	const narrowestQueue, entranceW, queueGap = 196, 112, 5
 	pose := h.pose
 	if s.phase != posed {
 		pose = restingPose(s)
 	}
-	least := lowestTree + arrayH + clockH
-	if s.isNarrow() {
-		least += 3*lineH + clockH + turnH
+	if fullest := max(h.fullest, len(pose.array)); h.plan == nil || h.plan.fullest != fullest {
+		h.plan = h.choose(s, fullest)
 	}
-	r := s.aboveLegend(h.legendH, least)
-	box := layout.Rect{W: r.W, H: r.H - clockH}
-	fullest := max(h.fullest, len(pose.array))
-	slots, logW := smallTree, siftLogW
-	if fullest <= tinyTree {
-		slots = tinyTree
+	at := h.plan.place(s)
+	diagram.PaintHeapBox(&s.frames, at.box)
+	titleW := max(heapTitleW, (at.tree.W-s.tokenW)/2-40)
+	if h.plan.rootDrop > 0 { // a count can follow it
+		titleW = heapTitleW
 	}
-	if fullest <= smallTree {
-		logW = max(logW, min(logW+2*s.growth(), 0.38*r.W))
+	s.title(point(pad, 16), titleW, diagram.HeapTitle).Zone = "heap"
+	pose.paintTree(s, at.tree, h.plan)
+	if !h.plan.lacksLog {
+		pose.paintLog(s, at.log)
 	}
-	tree := layout.Rect{X: pad, W: r.W - logW - 2*pad, H: box.H - arrayH}
-	log := layout.Rect{X: tree.Right() + pad/2, Y: 6, W: logW, H: tree.H - 6}
-	arrayW := max(0.55*r.W, pad+float64(fullest)*(s.tokenW+cellMargins))
-	arrayW = math.Floor(min(arrayW, r.W-narrowestQueue))
-	clock := layout.Rect{Y: box.H + 3, W: arrayW - pad, H: clockH}
-	queue := layout.Rect{X: arrayW, Y: box.H + queueGap, W: r.W - arrayW, H: clockH - queueGap}
-	if s.isNarrow() {
-		box.H -= clockH + turnH
-		log = layout.Rect{X: pad, W: r.W - 2*pad, H: max(2*lineH, min(siftLogH, box.H-arrayH-lowestTree))}
-		log.Y = box.H - arrayH - log.H
-		tree.W, tree.H = log.W, log.Y
-		queue.X, queue.Y, queue.W = 0, box.H+turnH+queueGap, r.W
-		clock.W, arrayW = r.W, r.W-entranceW
-	} else if fullest > smallTree && tree.W >= 360 {
-		slots = largeTree
-		log.X, log.W = log.X+pad, log.W-pad+2 // the last time of the third level needs the room
-	}
-	diagram.PaintHeapBox(&s.frames, box)
-	s.title(point(pad, 16), max(heapTitleW, (tree.W-s.tokenW)/2-40), diagram.HeapTitle).Zone = "heap"
-	pose.paintTree(s, tree, slots)
-	pose.paintLog(s, log)
-	array := layout.Rect{X: pad, Y: box.H - arrayH, W: arrayW - pad, H: arrayH}
-	addW := s.tokenRoom(r.W - arrayW - 46) // leaves room for the call's name
-	pose.paintArray(s, array, slots, fullest)
-	pose.paintCall(s, array, addW)
-	paintReadyQueue(s, queue, addW)
-	h.paintClock(s, clock, pose.array)
-	s.legendBelow(r.H)
+	pose.paintArray(s, at.array, h.plan)
+	paintReadyQueue(s, at.queue, h.plan)
+	h.paintClock(s, at.clock, pose.array)
 }
 
 func (h *delayHeap) play(m *motion) {
@@ -179,7 +143,7 @@ func (h *delayHeap) play(m *motion) {
 			if move.swaps() {
 				pose.isMoving = true
 				m.hold(paint(pose), 0)
-				m.exchange(move.a.Key, move.b.Key)
+				m.exchange(move.a.Key, move.b.Key, h.plan.isOutline)
 			}
 		}
 		m.hold(paint(heapPose{array: call.after(len(call.moves)), told: len(call.moves)}), diagram.StopMs)
@@ -190,28 +154,20 @@ func (h *delayHeap) play(m *motion) {
 	})
 }
 
-// subdivided returns a straight way in short pieces, whose bounds follow a diagonal closely.
-func subdivided(from, to layout.Point) (way []layout.Point) {
-	const pieces = 12
-	for i := 0.0; i <= pieces; i++ {
-		way = append(way, point(from.X+(to.X-from.X)*i/pieces, from.Y+(to.Y-from.Y)*i/pieces))
-	}
-	return way
-}
-
 // exchange lets two entries of the tree change places.
-func (m *motion) exchange(a, b trace.ID) {
+func (m *motion) exchange(a, b trace.ID, isOutline bool) {
 	var trips []diagram.Trip
 	s := m.shown
-	labels := diagram.Labels(s.Out, s.queueID("ticket", a), s.queueID("ticket", b))
 	for _, pair := range [][2]trace.ID{{b, a}, {a, b}} {
 		id := s.queueID("ticket", pair[0])
 		from, hasFrom := s.places[id]
 		to, hasTo := s.places[s.queueID("ticket", pair[1])]
 		if hasFrom && hasTo {
-			way := []layout.Point{from, to}
-			w := min(widthOf(s.painted(id)), widthOf(s.step.Key(pair[0]).FitWay(subdivided(from, to), TokenSize, s.W, labels)))
-			trips = append(trips, diagram.Trip{ID: id, Token: fit(s.painted(id), w), Way: way})
+			token := s.painted(id)
+			if isOutline { // its tokens are aligned at the left
+				to.X += (s.widthOf(token) - s.widthOf(s.painted(s.queueID("ticket", pair[1])))) / 2
+			}
+			trips = append(trips, diagram.Trip{ID: id, Token: token, Way: []layout.Point{from, to}})
 		}
 	}
 	m.End += diagram.SettleMs

@@ -32,7 +32,7 @@ func (h *delayHeap) paintClock(s *sheet, r layout.Rect, entries []state.Wait) {
 	s.Disc(face.X, face.Y, radius, draw.Plate, draw.Text, 2).Part = clockMark
 	s.Path(draw.From(face.X+7, face.Y).To(face.X, face.Y).To(face.X+11*sin, face.Y-11*cos), draw.Text, 2).RoundCap = true
 	s.note(point(face.X+radius+6, face.Y-8), draw.Start, s.Msg("stage.now"))
-	s.label(point(face.X+radius+6, face.Y+8), draw.Start, 64, draw.Bold(instant(s.now)))
+	s.label(point(face.X+radius+6, face.Y+8), draw.Start, draw.Bold(instant(s.now)))
 
 	left, right, y := r.X+112, r.Right()-24, r.Y+21
 	x := func(ns int64) float64 { return left + share(ns)*(right-left) }

@@ -11,57 +11,66 @@ import (
 // queueGate is the place at which an Add waits before the gate.
 const queueGate = "gate"
 
-// paintReadyQueue draws the dirty set with its lane, and the track from the array to its gate. addW is the width
-// of the widest token on that track.
-func paintReadyQueue(s *sheet, r layout.Rect, addW float64) {
-	const inset = 5
-	lane := layout.Rect{X: r.X + inset, Y: r.Y + inset, W: r.W - 2*inset, H: TokenSize + 4}
-	exit, gate := s.places[arrayEnd], point(r.X+pad+addW/2, r.Y)
-	stop := point(gate.X, gate.Y-diagram.GateGap-TokenSize/2)
-	tail := point(gate.X, lane.Centre().Y)
+// Distances in the queue, px.
+const (
+	laneInset = 5.0
+	laneGapX  = 7.0 // leaves room for a badge
+	laneGapY  = 7.0
+)
+
+// paintReadyQueue draws the dirty set with its lane, and the track from the array to its gate.
+func paintReadyQueue(s *sheet, r layout.Rect, plan *heapPlan) {
+	lane := layout.Rect{X: r.X + laneInset, Y: r.Y + laneInset, W: r.W - 2*laneInset, H: r.H - 24}
+	exit, gate := s.places[arrayEnd], point(r.X+pad+s.tokenW/2, r.Y)
+	stop := point(gate.X, gate.Y-diagram.GateGap-s.tokenH/2)
 	s.places[queueGate] = stop
-	if s.isNarrow() {
+	if plan.isStacked {
 		s.track(exit, point(exit.X, stop.Y), stop, gate)
 	} else {
 		s.track(exit, gate)
 	}
-	s.tracks.Lay(gate, tail, point(lane.Right(), tail.Y))
-	s.tracks.Lay(tail, point(lane.X, tail.Y)) // a full lane reaches back past the gate
+	for row := range plan.laneRows {
+		tail := point(gate.X, s.laneY(lane, row))
+		s.tracks.Lay(gate, tail, point(lane.Right(), tail.Y))
+		s.tracks.Lay(tail, point(lane.X, tail.Y)) // a full lane reaches back past the gate
+	}
 	diagram.PaintSets(&s.frames, r, layout.Rect{})
 	diagram.PaintLane(&s.frames, lane).ID = "zone:queue"
-	diagram.PaintGate(&s.Canvas, gate, draw.Down, TokenSize)
-	hidden := len(s.state.Queue) - s.fillLane(lane)
+	diagram.PaintGate(&s.Canvas, gate, draw.Down, usualTokenH)
+	hidden := len(s.state.Queue) - s.fillLane(lane, plan.laneRows)
 
 	y := r.Bottom() - 10
 	title := s.say(diagram.LaneTitle)
 	if busy := len(s.state.Totals().Processing); busy > 0 && hidden == 0 {
 		title = s.say("closeup.heap.queue.busy", "n", draw.Number(busy))
 	}
-	s.label(point(r.Right()-pad, y), draw.End, r.W, title...).Zone = "queue"
+	s.label(point(r.Right()-pad, y), draw.End, title...).Zone = "queue"
 	if hidden > 0 {
 		s.note(point(r.X+pad, y), draw.Start, s.Msg("closeup.delay.more", "n", draw.Number(hidden))).ID = flow.MorePrefix + "queue"
-	} else {
-		s.title(point(r.X+pad, y), r.W-2*pad-s.width(title...), diagram.DirtyTitle)
+	} else if room := r.W - pad - 4 - s.width(title...); s.width(s.headline(room, diagram.DirtyTitle)...) <= room {
+		s.title(point(r.X+pad, y), room-pad, diagram.DirtyTitle)
 	}
 }
 
-// fillLane draws the queue's keys from the head, which is at the right, and returns how many fit.
-func (s *sheet) fillLane(lane layout.Rect) int {
-	const gap = 7 // leaves room for a badge
-	keys := s.state.Queue[:min(len(s.state.Queue), int((lane.W-gap)/(TokenSize+gap)))]
-	tokens := make([]diagram.Token, len(keys))
-	for i, key := range keys {
+func (s *sheet) laneY(lane layout.Rect, row int) float64 {
+	return lane.Y + 2 + s.tokenH/2 + float64(row)*(s.tokenH+laneGapY)
+}
+
+// fillLane draws the queue's keys from the head, which is at the top right, and returns how many fit.
+func (s *sheet) fillLane(lane layout.Rect, mostRows int) int {
+	rows := diagram.Rows{W: lane.W - 2*laneGapX, Gap: laneGapX}
+	for i, key := range s.state.Queue {
 		k, _ := s.state.Key(key)
-		tokens[i] = s.step.Key(key)
-		tokens[i].Count = k.Merged + 1
+		token := s.step.Key(key)
+		token.Count = k.Merged + 1
+		w := s.widthOf(token)
+		if !rows.Fits(w, mostRows) {
+			return i
+		}
+		row, offset := rows.Add(w)
+		s.token(s.queueID("key", key), token, point(lane.Right()-laneGapX-offset-w/2, s.laneY(lane, row)))
 	}
-	fitRow(tokens, lane.W-gap*float64(len(keys)+1))
-	x := lane.Right()
-	for i, t := range tokens {
-		x -= gap + widthOf(t)
-		s.token(s.queueID("key", keys[i]), t, point(x+widthOf(t)/2, lane.Centre().Y))
-	}
-	return len(keys)
+	return len(s.state.Queue)
 }
 
 // addDue takes the Add of a popped key to the gate, if that is the next event. The key enters the lane unless it is

@@ -21,6 +21,8 @@ const (
 // Widths, px.
 const (
 	heapTitleW  = 80.0
+	nodeTimeW   = 44.0 // the least room for a ready time beside a token
+	nodeIndexW  = 22.0
 	cellMargins = 4.0 // beside a token in the array
 )
 
@@ -38,9 +40,13 @@ func (p heapPose) size() int {
 }
 
 // paintEdge joins entry i to its parent. The edge is strong if the call compares or has swapped along it.
-func (p heapPose) paintEdge(s *sheet, i int, child, parent layout.Point) {
+func (p heapPose) paintEdge(s *sheet, i int, child, parent layout.Point, isOutline bool) {
 	swapped := func(m siftMove) bool { return m.kind == siftSwap && m.i == i }
 	edge := diagram.PaintHeapEdge(&s.rails, child, parent)
+	if isOutline { // a straight edge would pass behind the rows between them
+		x := parent.X + outlineIndent/2
+		edge.Segs = draw.From(x, parent.Y).Bend(x, child.Y, child.X+outlineIndent/2, child.Y, 6).Segs
+	}
 	switch {
 	case i >= p.size():
 		edge.StrokeAlpha /= 3
@@ -51,41 +57,76 @@ func (p heapPose) paintEdge(s *sheet, i int, child, parent layout.Point) {
 	}
 }
 
-func (p heapPose) paintTree(s *sheet, r layout.Rect, slots int) {
-	const above, below, tallestRow = 24, 32, 76
-	leaves := float64(diagram.HeapLevel(slots - 1))
+// treeNodes returns the places of the tree's entries. In an outline, a place is the left end of its token.
+func treeNodes(s *sheet, r layout.Rect, plan *heapPlan) []treeNode {
+	const tallestRow = 76
+	r = r.Inset(layout.Insets{Top: plan.rootDrop})
+	if plan.isOutline {
+		nodes := make([]treeNode, min(plan.slots, max(tinyTree, plan.fullest)))
+		pitch := min(s.tokenH+pad, (r.H-pad)/float64(len(nodes)))
+		y := r.Y + pad - 2 + pitch/2
+		var visit func(i int)
+		visit = func(i int) {
+			if i < len(nodes) {
+				at := point(r.X+float64(diagram.HeapLevel(i))*outlineIndent, y)
+				nodes[i] = treeNode{i: i, at: at, hasIndex: true}
+				y += pitch
+				visit(2*i + 1)
+				visit(2*i + 2)
+			}
+		}
+		visit(0)
+		return nodes
+	}
+	above, below := s.tokenH/2+11, s.tokenH/2+19
+	leaves := float64(diagram.HeapLevel(plan.slots - 1))
 	rowH := min(tallestRow, (r.H-above-below)/leaves)
 	root := point(r.Centre().X, r.Y+above+(r.H-above-below-rowH*leaves)/2)
-	centre := func(i int) layout.Point {
-		at, _ := diagram.HeapSlot(root, r.W, rowH, i)
-		return at
+	nodes := make([]treeNode, plan.slots)
+	for i := range nodes {
+		nodes[i] = treeNode{i: i, isLeaf: i >= plan.slots/2, hasIndex: plan.slots < largeTree}
+		nodes[i].at, nodes[i].w = diagram.HeapSlot(root, r.W, rowH, i)
 	}
-	crossesTree := p.isMoving && p.current.kind == siftLast && p.current.j < slots
+	return nodes
+}
+
+func (p heapPose) paintTree(s *sheet, r layout.Rect, plan *heapPlan) {
+	nodes := treeNodes(s, r, plan)
+	crossesTree := p.isMoving && p.current.kind == siftLast && p.current.j < len(nodes) && !plan.isOutline
 	if crossesTree {
-		diagram.PaintTrack(&s.rails, trackW, centre(p.current.i), centre(p.current.j))
+		diagram.PaintTrack(&s.rails, trackW, nodes[p.current.i].at, nodes[p.current.j].at)
 	}
-	for i := range slots {
-		node := treeNode{i: i, isLeaf: i >= slots/2, hasIndex: slots < largeTree}
-		node.at, node.w = diagram.HeapSlot(root, r.W, rowH, i)
+	for i, node := range nodes {
 		if i > 0 {
-			p.paintEdge(s, i, node.at, centre(parentOf(i)))
+			p.paintEdge(s, i, node.at, nodes[parentOf(i)].at, plan.isOutline)
 		}
 		if i >= len(p.array) {
+			if plan.isOutline {
+				node.at.X += outlineIndent / 2
+			}
 			s.vacancy(node.at, 7)
 			continue
 		}
-		entry, room := p.array[i], node.tokenRoom()
-		if isBesideCount := i == 1 && len(p.array) > slots && rowH < 2*lineH; isBesideCount {
-			room = min(room, node.w-2*heapTitleW)
+		entry := p.array[i]
+		id, token := s.queueID("ticket", entry.Key), s.step.Key(entry.Key)
+		if plan.isOutline {
+			node.at.X += s.widthOf(token) / 2
 		}
-		id, token := s.queueID("ticket", entry.Key), fit(s.step.Key(entry.Key), room)
 		if p.isCompared(i) {
-			token.PaintOutline(&s.Canvas, node.at, TokenSize, 4, draw.Text).Fill = draw.Lit
+			token.PaintOutline(&s.Canvas, node.at, s.tokenH, 4, draw.Text).Fill = draw.Lit
 		}
 		token.Hollow = i >= p.size()
 		s.token(id, token, node.at)
-		if !crossesTree {
-			s.As(id, func() { node.paintLabels(s, widthOf(token), entry.Due) })
+		switch {
+		case plan.isOutline:
+			at := point(r.Right()-outlineLabelsW+pad, node.at.Y)
+			at.X = min(at.X, r.X+s.tokenW+2*outlineIndent+pad)
+			s.As(id, func() {
+				s.note(at, draw.Start, "["+strconv.Itoa(i)+"]")
+				s.readyTime(point(at.X+nodeIndexW, at.Y), draw.Start, r.Right()-at.X-nodeIndexW, entry.Due)
+			})
+		case !crossesTree:
+			s.As(id, func() { node.paintLabels(s, s.widthOf(token), entry.Due) })
 		}
 	}
 }
@@ -98,28 +139,12 @@ type treeNode struct {
 	isLeaf, hasIndex bool
 }
 
-// nodeTimeW is the least room for a ready time beside a token, px.
-const nodeTimeW = 44.0
-
-func (n treeNode) tokenRoom() float64 {
-	const indexW = 22
-	switch {
-	case n.isLeaf:
-		return n.w - cellMargins
-	case n.i == 0:
-		return n.w - 2*(heapTitleW+indexW)
-	case n.hasIndex:
-		return n.w - 2*nodeTimeW
-	}
-	return n.w - nodeTimeW - 2*pad
-}
-
 func (n treeNode) paintLabels(s *sheet, tokenW float64, due int64) {
 	reach, y := tokenW/2+7, n.at.Y
 	left, right := n.at.X-reach, n.at.X+reach
 	switch {
 	case n.isLeaf:
-		y += TokenSize/2 + 12
+		y += s.tokenH/2 + 12
 		left, right = n.at.X-6, n.at.X-2
 	case n.i == 0: // its edges are the flattest
 		y -= 5
@@ -140,47 +165,62 @@ func (s *sheet) readyTime(at layout.Point, anchor draw.Anchor, room float64, ns 
 	for digits := 3; digits >= 0 && s.width(run) > room; digits-- {
 		run = draw.Regular(strings.ReplaceAll(draw.Precise(ns, digits), " ", ""))
 	}
-	s.label(at, anchor, room, run)
+	s.label(at, anchor, run)
 }
 
-// arrayRows returns the middles of the array's cells and of the labels below them.
-func arrayRows(r layout.Rect) (cells, labels float64) { return r.Y + 6 + TokenSize/2, r.Bottom() - 10 }
-
-// paintArray draws the entries in a row. It leaves out the cells that no step fills if the names need their room.
-func (p heapPose) paintArray(s *sheet, r layout.Rect, slots, fullest int) {
-	const cellH, usualCell = TokenSize + 4, 54
-	cells := min(slots, max(1, fullest, int(r.W/(s.tokenW+cellMargins))))
-	pitch := min(max(usualCell, s.tokenW+2*cellMargins), r.W/float64(cells))
-	y, below := arrayRows(r)
-	for i := range cells {
-		at, fill := point(r.X+(float64(i)+0.5)*pitch, y), draw.Plate
+// paintArray draws the entries in rows, each on a track from the edge of the heap.
+func (p heapPose) paintArray(s *sheet, r layout.Rect, plan *heapPlan) {
+	cellH := s.tokenH + 4
+	middle := func(row int) float64 { return r.Y + float64(row)*s.arrayRowH() + 6 + s.tokenH/2 }
+	lastY, below := middle(plan.arrayRows()-1), s.tokenH/2+10
+	end := point(min(r.Right()+pad+s.tokenW/2, s.W-pad), lastY)
+	s.places[arrayEnd], s.places[heapEntrance] = end, point(max(end.X, s.W-s.tokenW/2), lastY)
+	s.track(point(r.X+pad, lastY), point(s.W-trackW/2, lastY))
+	for row := range plan.arrayRows() - 1 {
+		s.track(point(r.X+pad, middle(row)), point(end.X, middle(row)), end)
+	}
+	for i := range plan.cells {
+		at, fill := point(r.X+(float64(i%plan.abreast)+0.5)*plan.cellW, middle(i/plan.abreast)), draw.Plate
 		if p.isCompared(i) {
 			fill = draw.Lit
 		}
-		s.Box(at.X-pitch/2, y-cellH/2, pitch, cellH, 0, fill, draw.Soft, 1)
-		s.note(point(at.X, below), draw.Middle, strconv.Itoa(i))
-		if i < len(p.array) {
-			s.token(s.queueID("slot", p.array[i].Key), fit(s.step.Key(p.array[i].Key), pitch-cellMargins), at)
+		s.Box(at.X-plan.cellW/2, at.Y-cellH/2, plan.cellW, cellH, 0, fill, draw.Soft, 1)
+		s.note(point(at.X, at.Y+below), draw.Middle, strconv.Itoa(i))
+		if i >= len(p.array) {
+			continue
 		}
+		token := s.step.Key(p.array[i].Key)
+		if plan.hasDots {
+			token = token.WithLabel("")
+		}
+		s.token(s.queueID("slot", p.array[i].Key), token, at)
 	}
-	if hidden := len(p.array) - slots; hidden > 0 {
-		s.note(point(pad, 16+lineH), draw.Start, s.Msg("closeup.delay.more", "n", draw.Number(hidden))).ID = flow.MorePrefix + "heap"
+	if hidden := len(p.array) - plan.slots; hidden > 0 {
+		at := point(pad, 16+lineH)
+		if plan.rootDrop > 0 { // the root is below the title
+			at = point(pad+heapTitleW, 16)
+		}
+		s.note(at, draw.Start, s.Msg("closeup.delay.more", "n", draw.Number(hidden))).ID = flow.MorePrefix + "heap"
 	}
+	p.paintCall(s, end, lastY+below+plan.callDrop)
 }
 
-// paintCall draws the track from the edge of the heap into the array, and names the call that uses it.
-func (p heapPose) paintCall(s *sheet, array layout.Rect, addW float64) {
-	y, below := arrayRows(array)
-	end := point(array.Right()+pad+addW/2, y)
-	s.places[arrayEnd], s.places[heapEntrance] = end, point(s.W-addW/2, y)
-	s.track(point(array.X+pad, y), point(s.W-trackW/2, y))
-	if p.call != nil && p.call.event.Op == trace.HeapDue {
-		s.chevron(point(end.X, below), draw.Down)
-		s.note(point(end.X+addW/2+4, below), draw.Start, "Add")
-		return
+// paintCall names the call that uses the track at the array's end.
+func (p heapPose) paintCall(s *sheet, end layout.Point, y float64) {
+	isAtEdge := end.X+usualTokenH+3*pad > s.W
+	switch isDue := p.call != nil && p.call.event.Op == trace.HeapDue; {
+	case isDue && isAtEdge:
+		s.chevron(point(end.X, y), draw.Down)
+		s.note(point(end.X-s.tokenH/2-2, y), draw.End, "Add")
+	case isDue:
+		s.chevron(point(end.X, y), draw.Down)
+		s.note(point(end.X+usualTokenH/2+4, y), draw.Start, "Add")
+	case isAtEdge:
+		s.note(point(end.X-s.tokenH/2-2, y), draw.End, heapEntrance)
+	default:
+		s.chevron(point(s.W-3*pad, end.Y), draw.Left)
+		s.note(point(s.W-6, y), draw.End, heapEntrance)
 	}
-	s.chevron(point(s.W-3*pad, y), draw.Left)
-	s.note(point(s.W-6, below), draw.End, heapEntrance)
 }
 
 // slotOf returns the place of a key in the array.

@@ -24,7 +24,9 @@ const (
 
 func entryKeyID(entry, key string) string { return "tag:" + entry + ":" + key }
 
-func indexHeading(name string) draw.Run { return draw.Bold(`indices["` + draw.Plain(name) + `"]`) }
+func (s *sheet) indexHeading(name string) draw.Run {
+	return draw.Bold(`indices["` + s.nameLabel(name) + `"]`)
+}
 
 // posting returns the keys of an entry.
 func posting(s *state.State, entry string) []trace.ID {
@@ -36,13 +38,17 @@ func posting(s *state.State, entry string) []trace.ID {
 
 // allIndices paints every index with its values and keys.
 func (p *indexPainter) allIndices() {
-	rows, headings := p.extent(p.form)
-	p.rowH = min(highestKeyRow, (p.values.H-headings)/max(1, rows))
+	headings := p.height(p.indexSlots, 0)
+	rows := p.height(p.indexSlots, 1) - headings
+	p.pitch = min(max(highestKeyRow, p.rowH), (p.bodyH-headings)/max(1, rows))
+	if p.isStacked { // a key stays near its value
+		p.pitch = min(p.pitch, p.rowH+pad)
+	}
 	p.places[keysEnd] = point(p.keys.Right(), 0)
 	p.places[cardsStart] = point(p.cards.X, 0)
 	y := p.values.Y
 	if p.form.headingLines == 0 || len(p.state.Indexers) == 0 {
-		p.label(point(pad, y+lineH/2), draw.Start, p.values.Right(), draw.Bold("indices")).Zone = "index"
+		p.label(point(pad, y+lineH/2), draw.Start, draw.Bold("indices")).Zone = "index"
 		y += lineH
 	}
 	if len(p.state.Indexers) == 0 {
@@ -50,22 +56,22 @@ func (p *indexPainter) allIndices() {
 		return
 	}
 	for i, in := range p.indices {
-		if i == 0 && (p.form.headingLines == 0 || pad+p.width(indexHeading(in.Name)) < p.keys.X) {
+		if i == 0 && (p.form.headingLines == 0 || pad+p.width(p.indexHeading(in.Name)) < p.keys.X) {
 			p.title(point(p.keys.X, p.values.Y+lineH/2), p.cards.X-p.keys.X, "closeup.keys")
 		}
 		top := y
-		y += p.form.headingLines * lineH
+		y += p.headingH
 		first, shapes := y, len(p.Out)
 		for _, e := range in.entries {
 			p.paintEntry(e, y)
-			y += p.form.rowsOf(e) * p.rowH
+			y += p.rowsOf(p.form, e) * p.pitch
 		}
-		y = max(y, first+p.rowH)
+		y = max(y, first+p.pitch)
 		if !slices.Contains(p.state.Indexers, in.Indexer) {
 			continue
 		}
 		if len(p.Out) == shapes && !p.isShort {
-			p.title(point(p.values.X+pad, first+p.rowH/2), p.values.W, "closeup.empty")
+			p.title(point(p.values.X+pad, first+p.pitch/2), p.values.W, "closeup.empty")
 		}
 		p.heading(in, top, i == 0)
 	}
@@ -78,26 +84,29 @@ func (p *indexPainter) allIndices() {
 
 // heading names an index, and gives the path that its function reads if the form has room.
 func (p *indexPainter) heading(in indexSlot, y float64, isFirst bool) {
-	name, room, h := indexHeading(in.Name), p.keys.Right()-pad, lineH
-	if isFirst {
-		room = p.cards.X - 2*pad // no arrow passes it
-	} else {
+	name, room, h := p.indexHeading(in.Name), p.headingW(), lineH
+	if !isFirst {
 		p.frames.Line(pad, y, p.keys.Right(), y, draw.Line, 1)
 	}
 	if p.form.headingLines == 0 {
-		name, room, h = draw.Bold(draw.Plain(in.Name)), p.values.X-pad, p.rowH
+		name, room, h = draw.Bold(p.nameLabel(in.Name)), p.values.X-pad, p.pitch
 	}
+	lines, wrappedH := p.wrap(room, name), p.wrappedH(room, name)
 	isReturned := p.query.Method == trace.LookupIndexers && p.query.Shown
 	joinsFirst := !isFirst && p.isEnd() && strings.TrimPrefix(p.step.Subject, "!") == "index" // the first is the zone's title
 	joinsFirst = joinsFirst && p.form.headingLines > 0
 	if isReturned || joinsFirst || slices.Contains(p.subjects("index"), in.Name) {
-		p.frames.Box(pad-3, y+1, min(room, p.width(name))+6, h-1, 4, draw.Lit, draw.Text, 1)
+		p.frames.Box(pad-3, y+1, min(room, p.width(name))+6, h+wrappedH-1, 4, draw.Lit, draw.Text, 1)
 	}
-	if title := p.label(point(pad, y+h/2), draw.Start, room, name); isFirst && p.form.headingLines > 0 {
-		title.Zone = "index"
+	if isFirst && p.form.headingLines > 0 {
+		p.Zone = "index"
 	}
-	if p.form.headingLines == 2 && in.Path != "" {
-		p.label(point(pad, y+1.45*lineH), draw.Start, room, draw.Inked(text.Visible(in.Path), draw.Text2))
+	p.lines(point(pad, y+h/2), draw.Start, lines)
+	if isFirst {
+		room = p.cards.X - 2*pad // no arrow passes it
+	}
+	if path := draw.Inked(text.Visible(in.Path), draw.Text2); p.form.headingLines == 2 && path.Text != "" && p.width(path) <= room {
+		p.label(point(pad, y+wrappedH+1.45*lineH), draw.Start, path)
 	}
 }
 
@@ -119,15 +128,20 @@ func (p *indexPainter) membership(entry string, key trace.ID) (isIn, changed boo
 
 // paintEntry paints a value with its keys. What the step has removed keeps a dashed outline.
 func (p *indexPainter) paintEntry(e entrySlot, top float64) {
-	h := min(32, p.rowH-3)
-	pill := layout.Rect{X: p.values.X, Y: top + (p.form.rowsOf(e)*p.rowH-h)/2, W: p.values.W, H: h}
+	h := max(min(32, p.pitch-3), 21+p.wrappedH(p.values.W-valueInset, draw.Bold(p.shownValue(e.value()))))
+	pill := layout.Rect{X: p.values.X, Y: top + (p.form.rowsOf(e)*p.pitch-h)/2, W: p.values.W, H: h}
+	at := point(p.keys.X+p.keyPitch/2, top+p.pitch/2)
 	from := point(pill.Right(), pill.Centre().Y)
+	if p.isStacked {
+		pill.Y = top + (p.pitch-h)/2
+		from = point(pill.X+keyIndent/3, pill.Bottom()-4)
+		at.Y += p.pitch
+	}
 	isRead := slices.Contains(p.query.entries(), e.name)
-	at := point(p.keys.X+p.keyPitch/2, top+p.rowH/2)
 	keys, undrawn := p.drawnKeys(e)
 	if undrawn > 0 {
 		count := draw.Inked("+"+draw.Number(undrawn), draw.Text2)
-		p.label(point(p.keys.X+p.keyPitch-1, at.Y), draw.End, p.width(count), count)
+		p.label(point(p.keys.X+p.keyPitch-1, at.Y), draw.End, count)
 		at.X += p.keyPitch
 	}
 	var hasKeys, gained, lost bool
@@ -138,7 +152,13 @@ func (p *indexPainter) paintEntry(e entrySlot, top float64) {
 		isNew := isIn && changed && p.showsWrites()
 		gained = gained || isNew
 		lost = lost || !isIn && changed
-		token := p.fitKey(p.step.Object(key), p.keyPitch-2)
+		token := p.step.Object(key)
+		if p.keysHaveDots {
+			token = token.WithLabel("")
+		}
+		if p.isStacked {
+			at.X = p.keys.X + p.widthOf(token)/2
+		}
 		token.IsKey, token.Hollow = true, !isIn
 		if isIn || changed {
 			p.token(entryKeyID(e.name, name), token, at)
@@ -146,10 +166,10 @@ func (p *indexPainter) paintEntry(e entrySlot, top float64) {
 		if isIn {
 			p.arrows(e.name, name, from, isRead, isNew)
 		} else if changed && p.form.rowPerKey {
-			p.pointer("", from, point(at.X-widthOf(token)/2-3, at.Y), draw.Soft, 1.5).Dash = [2]float64{3, 4}
+			p.connect("", from, point(at.X-p.widthOf(token)/2-3, at.Y), draw.Soft, 1.5).Dash = [2]float64{3, 4}
 		}
 		if p.form.rowPerKey {
-			at.Y += p.rowH
+			at.Y += p.pitch
 		} else {
 			at.X += p.keyPitch
 		}
@@ -163,7 +183,10 @@ func (p *indexPainter) paintEntry(e entrySlot, top float64) {
 		return
 	}
 	if !exists && !lost && isRead {
-		p.title(point(from.X+pad/2, from.Y), p.cards.X-from.X-pad, "closeup.index.missing")
+		beside := point(pill.Right()+pad/2, pill.Centre().Y)
+		if missing := p.say("closeup.index.missing"); beside.X+p.width(missing...) <= p.cards.X { // the footer says so too
+			p.label(beside, draw.Start, missing...)
+		}
 	}
 	isNamed := exists && p.isEnd() && p.isNamed(e)
 	p.value(e, pill, plate{lit: isRead || gained || isNamed, dashed: !exists})
@@ -205,7 +228,7 @@ func (p *indexPainter) isNamed(e entrySlot) bool {
 }
 
 func (p *indexPainter) value(e entrySlot, pill layout.Rect, look plate) {
-	id, run := LookupPrefix+e.name, draw.Bold(shownValue(e.value()))
+	id, run := LookupPrefix+e.name, draw.Bold(p.shownValue(e.value()))
 	if !look.lit {
 		look.edge = draw.Soft
 	}
@@ -213,23 +236,31 @@ func (p *indexPainter) value(e entrySlot, pill layout.Rect, look plate) {
 		id, run = "emptied:"+e.name, draw.Inked(run.Text, draw.Text2)
 	}
 	p.As(id, func() {
-		p.plate(pill, pill.H/2, look)
-		p.label(pill.Centre(), draw.Middle, pill.W-pad/2, run)
+		p.plate(pill, min(16, pill.H/2), look)
+		p.centred(pill.Centre(), draw.Middle, p.wrap(pill.W-valueInset, run))
 	})
+}
+
+// connect paints an arrow. From a value that stands above its keys, it starts downwards.
+func (p *indexPainter) connect(id string, from, to layout.Point, ink draw.Ink, width float64) *draw.Shape {
+	if p.isStacked && from.X < p.keys.X {
+		return p.elbow(id, from, to, ink, width)
+	}
+	return p.pointer(id, from, to, ink, width)
 }
 
 // indexArrow paints an arrow in an ink if it is strong, and faintly otherwise.
 func (p *indexPainter) indexArrow(id string, from, to layout.Point, ink draw.Ink, isStrong bool) {
 	if isStrong {
-		p.pointer(id, from, to, ink, 2.5)
+		p.connect(id, from, to, ink, 2.5)
 	} else {
-		p.pointer(id, from, to, ink, 1.5).StrokeAlpha = 0.4
+		p.connect(id, from, to, ink, 1.5).StrokeAlpha = 0.4
 	}
 }
 
 // keySet paints the outline of a row of keys, with the arrow from their value.
 func (p *indexPainter) keySet(from layout.Point, isStrong bool) {
-	p.frames.Box(p.keys.X, from.Y-TokenSize/2, p.keys.W, TokenSize, TokenSize/2, draw.Plate, draw.Line, 1.5)
+	p.frames.Box(p.keys.X, from.Y-p.tokenH/2, p.keys.W, p.tokenH, p.tokenH/2, draw.Plate, draw.Line, 1.5)
 	p.indexArrow("", from, point(p.keys.X-2, from.Y), draw.Text, isStrong)
 }
 
@@ -239,7 +270,7 @@ func (p *indexPainter) arrows(entry, key string, value layout.Point, isRead, isN
 	y := p.places[id].Y
 	exit := point(p.keys.Right()+1, y)
 	if p.form.rowPerKey {
-		body := p.painted(id).Rect(p.places[id], TokenSize)
+		body := p.painted(id).Rect(p.places[id], p.tokenH)
 		exit.X = body.Right() + 2
 		p.indexArrow(id, value, point(body.X-3, y), draw.Text, isNew || isRead && p.phase != valueFound)
 	}

@@ -8,7 +8,6 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/internal/text"
 )
 
 func objectID(key string) string { return "obj:store:" + key }
@@ -16,19 +15,15 @@ func objectID(key string) string { return "obj:store:" + key }
 // items paints a card for each object.
 func (p *indexPainter) items() {
 	const highestRow, highestCard = 62.0, 38.0
-	heading := "closeup.items"
+	heading, kind := "closeup.items", p.nameLabel(p.state.Kind())
 	if p.width(p.say(heading, "kind", "")...) > p.cards.W {
 		heading = "closeup.items.short"
 	}
-	p.title(point(p.cards.X, p.cards.Y+lineH/2), p.cards.W, heading, "kind", p.brief(p.state.Kind())).Zone = "store"
-	room := p.cards.Inset(layout.Insets{Top: lineH})
+	p.title(point(p.cards.X, p.cards.Y+lineH/2), p.cards.W, heading, "kind", kind).Zone = "store"
+	room := layout.Rect{X: p.cards.X, Y: p.cards.Y + lineH, W: p.cards.W, H: p.bodyH - lineH}
 	rowH := min(highestRow, room.H/float64(max(1, len(p.objects))))
 	top := room.Y + min(2*lineH, (room.H-rowH*float64(len(p.objects)))/2)
-	h := min(highestCard, rowH-2)
-	isTall := p.wholeCardW > room.W+pad && p.wholeKeyW > TokenSize && rowH > tallCardH
-	if isTall {
-		h = tallCardH
-	}
+	h := max(p.cardH, min(highestCard, rowH-2))
 	for i, name := range p.objects {
 		key := p.ids[name]
 		object, exists, written := p.stored(key)
@@ -44,13 +39,22 @@ func (p *indexPainter) items() {
 		if item, _ := p.state.Store.Get(key); !exists || item.Touched {
 			look.edge = draw.Err
 		}
-		if isTall {
-			p.tallCard(objectID(name), r, look, token.FitKey(TokenSize, r.W-2*cardInset), objectNote(p.sheet, key, r.W+TokenSize))
+		if p.hasTallCards {
+			fits := func(note string) bool { return p.width(draw.Regular(note)) <= r.W-cardGap-2 }
+			p.tallCard(objectID(name), r, look, token, p.cardNote(key, fits))
 			continue
 		}
-		note := objectNote(p.sheet, key, r.W+TokenSize+pad-p.tokenRoom(r.W/2))
-		p.card(objectID(name), r, look, token.FitKey(TokenSize, p.besideNote(r.W, note)), "", note)
+		fits := func(note string) bool { return p.twoLineW(note) <= r.W-p.widthOf(token)-cardMargins }
+		p.card(objectID(name), r, look, token, "", p.cardNote(key, fits))
 	}
+}
+
+// cardNote returns an object's note, or "" if even its shortest form does not fit.
+func (p *indexPainter) cardNote(key trace.ID, fits func(string) bool) string {
+	if note := objectNote(p.sheet, key, fits); fits(note) {
+		return note
+	}
+	return ""
 }
 
 // showsWrites reports whether the step's writes are highlighted. A lookup comes first, and filling an empty store
@@ -59,9 +63,9 @@ func (p *indexPainter) showsWrites() bool {
 	return !p.query.Shown && (len(p.step.Prev.Store.Items) > 0 || len(p.step.State.Store.Items) == 1)
 }
 
-// objectNote returns an object's version, and the index values that its key does not show. It leaves out those
-// that do not fit on a card, because a cut in the middle would make two values look like one.
-func objectNote(s *sheet, key trace.ID, cardW float64) string {
+// objectNote returns the longest wording of an object's version and index values that fits, or else the shortest.
+// The values are small print, because the arrows give them too.
+func objectNote(s *sheet, key trace.ID, fits func(note string) bool) string {
 	item, exists := s.state.Store.Get(key)
 	switch query := s.lookup(); {
 	case !exists:
@@ -73,7 +77,10 @@ func objectNote(s *sheet, key trace.ID, cardW float64) string {
 		if query.Returned(key) {
 			verdict = "lookup.match"
 		}
-		return strings.TrimSpace(draw.Plain(query.Labels(item)) + "  " + s.Msg(verdict))
+		if note := strings.TrimSpace(draw.Plain(query.Labels(item)) + "  " + s.Msg(verdict)); fits(note) {
+			return note
+		}
+		return s.Msg(verdict)
 	}
 	indexed := s.state
 	if last, _ := s.step.State.Store.Get(key); last.Object == item.Object { // its entries can still be on their way
@@ -88,35 +95,40 @@ func objectNote(s *sheet, key trace.ID, cardW float64) string {
 			if !isOwn || isInKey || !slices.Contains(p.Keys, key) {
 				continue
 			}
-			values = append(values, shortValue(value))
+			values = append(values, s.shownValue(value))
 			if old, _ := s.step.Prev.FindEntry(p.Name); item.Old != 0 && !slices.Contains(old.Keys, key) {
-				gained = append(gained, shortValue(value))
+				gained = append(gained, s.shownValue(value))
 			}
 		}
 		slices.Sort(values[first:])
 	}
-	note, separator, rest := s.version(item.Object), "  ", ""
-	if gained != nil && len(gained) < len(values) && s.cardWidth(note, strings.Join(values, ", ")+" …") > cardW {
-		values, rest = gained, " …"
+	if namespace := s.namespaceNote(key); namespace != "" {
+		values = slices.Insert(values, 0, namespace)
 	}
-	for _, value := range values {
-		if s.cardWidth("", note+separator+value+" …") > cardW {
-			rest = " …"
-			continue
+	version := s.version(item.Object)
+	some := func(shown []string) string {
+		note := strings.TrimSpace(version + "  " + strings.Join(shown, ", "))
+		if rest := len(values) - len(shown); rest > 0 {
+			note += " +" + draw.Number(rest)
 		}
-		note += separator + value
-		separator = ", "
+		return note
 	}
-	return note + rest
+	if gained != nil && !fits(some(values)) && fits(some(gained)) {
+		return some(gained)
+	}
+	for n := len(values); n > 0; n-- {
+		if fits(some(values[:n])) {
+			return some(values[:n])
+		}
+	}
+	return version
 }
 
-func shownValue(value string) string { return cmp.Or(text.Visible(value), `""`) }
+func (s *sheet) shownValue(value string) string { return cmp.Or(s.nameLabel(value), `""`) }
 
-// shortValue leaves out the registry or folder of a long value.
-func shortValue(value string) string {
-	const longest = 20 // bytes
-	if len(value) > longest {
-		value = LastElement(value)
+func (s *sheet) shownValues(values []string) (shown []string) {
+	for _, value := range values {
+		shown = append(shown, s.shownValue(value))
 	}
-	return shownValue(value)
+	return shown
 }

@@ -10,10 +10,8 @@ import (
 
 // Distances between the rows of an index, px.
 const (
-	lowestKeyRow  = TokenSize + 2
 	usualKeyRow   = 36.0
 	highestKeyRow = 56.0
-	lowestCardRow = 34.0
 )
 
 // maxObjects is how many objects a close-up draws in any room.
@@ -30,10 +28,11 @@ var indexForms = []indexForm{{true, 2}, {false, 2}, {false, 1}, {false, 0}}
 
 // indexSlots has a place for everything that some steps draw, so that nothing jumps between their states.
 type indexSlots struct {
-	objects []string
-	indices []indexSlot
-	form    indexForm
-	footerH float64
+	objects      []string
+	indices      []indexSlot
+	form         indexForm
+	footerH      float64
+	indexColumns // of the form
 
 	isShort      bool // something has no place
 	lacksObjects bool
@@ -142,16 +141,16 @@ func (f indexForm) rowsOf(e entrySlot) float64 {
 	return 1
 }
 
-// extent returns the number of rows in a form, and the height of its headings.
-func (x *indexSlots) extent(form indexForm) (rows, headings float64) {
+// keyRows returns the number of rows if each key has its own.
+func (x *indexSlots) keyRows() (rows float64) {
 	for _, in := range x.indices {
 		own := 0.0
 		for _, e := range in.entries {
-			own += form.rowsOf(e)
+			own += indexForms[0].rowsOf(e)
 		}
 		rows += max(1, own)
 	}
-	return rows, lineH * max(1, form.headingLines*float64(len(x.indices)))
+	return rows
 }
 
 // widestRow returns how many keys stand side by side.
@@ -165,7 +164,7 @@ func (x *indexSlots) widestRow() (keys int) {
 }
 
 // fit chooses the first form that fits in a height. If none does, it leaves entries out.
-func (x *indexSlots) fit(h float64, isNarrow bool) {
+func (x *indexSlots) fit(h float64, isNarrow bool, columns func() indexColumns) {
 	forms := indexForms
 	if isNarrow {
 		forms = forms[:len(forms)-1]
@@ -174,13 +173,17 @@ func (x *indexSlots) fit(h float64, isNarrow bool) {
 		forms = forms[1:]
 	}
 	fits := func() bool {
-		rows, headings := x.extent(x.form)
-		return headings+rows*lowestKeyRow <= h
+		x.indexColumns = columns()
+		namesFit := x.values.X <= x.cards.Right()/3 // in the form in which they stand beside the values
+		return namesFit && x.height(x, x.rowH) <= h
 	}
 	for _, x.form = range forms {
 		if fits() {
 			return
 		}
+	}
+	if x.values.X > x.cards.Right()/3 {
+		x.form = forms[len(forms)-2]
 	}
 	x.isShort = true
 	for !fits() && len(x.indices) > 0 {

@@ -45,15 +45,15 @@ func (m keyMove) way(s *sheet) []layout.Point {
 	if !hasFrom || !hasTo {
 		return nil
 	}
-	x := s.places[keysEnd].X + widthOf(s.painted(m.to))/2 + trackW
-	x = min(x, s.places[cardsStart].X-TokenSize/2) // the token shrinks to pass the cards' notes
+	x := s.places[keysEnd].X + s.widthOf(s.painted(m.to))/2 + trackW
+	x = min(x, max(s.places[keysEnd].X+trackW, s.places[cardsStart].X-s.tokenH/2))
 	return []layout.Point{from, point(x, from.Y), point(x, to.Y), to}
 }
 
 // wayToObject returns the way along the arrow from a key in an entry to its object.
 func wayToObject(s *sheet, id, key string) []layout.Point {
 	from, to := s.places[id], s.places[objectID(key)]
-	curve := along(point(s.places[keysEnd].X, from.Y), point(to.X-(widthOf(s.painted(objectID(key)))+TokenSize)/2, to.Y))
+	curve := along(point(s.places[keysEnd].X, from.Y), point(to.X-(s.widthOf(s.painted(objectID(key)))+s.tokenH)/2, to.Y))
 	return slices.Concat([]layout.Point{from}, curve, []layout.Point{to})
 }
 

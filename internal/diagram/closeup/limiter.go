@@ -1,6 +1,8 @@
 package closeup
 
 import (
+	"slices"
+
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
@@ -10,12 +12,12 @@ import (
 
 // rateLimiter draws the per-key backoff, the token bucket, and the delays that both gave for the latest call.
 type rateLimiter struct {
-	legendH   float64
-	highest   int64 // failure count in the chapter
-	longest   int64 // delay in the chapter, ns
-	isCrowded bool  // several keys have failures at one time
-	isQuizzed bool  // the chapter has a question, so a step shows its delay only once a key has reached it
-	isForeign bool  // the settings do not explain the delays, as in a recorded trace
+	callH     float64 // that the longest call needs beyond one line, px
+	failing   int     // the most keys that have failures at one time
+	highest   int64   // failure count in the chapter
+	longest   int64   // delay in the chapter, ns
+	isQuizzed bool    // the chapter has a question, so a step shows its delay only once a key has reached it
+	isForeign bool    // the settings do not explain the delays, as in a recorded trace
 
 	pose limiterPose // of a posed sheet
 }
@@ -42,8 +44,39 @@ const (
 
 var limiterOps = []trace.Op{trace.LimitWhen, trace.LimitForget}
 
-// delayBarH is the height of a row with a bar, px.
-const delayBarH = 26.0
+// Sizes in the limiter close-up, px.
+const (
+	fewestStairsW = 3 * (usualTokenH + 2)
+	lowestPart    = 125.0 // of the steps, or of the bucket
+	narrowestPail = 84.0
+)
+
+func (l *rateLimiter) isCrowded() bool { return l.failing > 1 }
+
+// groundW returns the room to the left of the steps, where a key without failures stands.
+func (f *Figure) groundW() float64 { return max(54, f.tokenW) }
+
+// limiterWidths returns the least width of the steps, and that of the bucket with each delay beside or below its key.
+func (f *Figure) limiterWidths() (steps, bucket, tightBucket float64) {
+	list := narrowestPail + 3*pad + f.tokenW
+	return f.groundW() + fewestStairsW + 2*pad, max(280, list+besideClaim), max(280, list+coinColumnW)
+}
+
+// isStacked reports whether the steps stand above the bucket.
+func (l *rateLimiter) isStacked(s *sheet) bool {
+	hasBackoff, hasBucket := s.limiterParts()
+	steps, _, tightBucket := s.limiterWidths()
+	return hasBackoff && hasBucket && (s.isNarrow() || steps+pad+tightBucket > s.room.W)
+}
+
+// barsH returns the height of the call and its delays.
+func (l *rateLimiter) barsH(s *sheet) float64 {
+	h := lineH + 10 + l.callH + s.tokenH
+	if s.hasBucket() {
+		h += s.tokenH
+	}
+	return h
+}
 
 func (*rateLimiter) exists(*state.State) bool { return true }
 
@@ -64,10 +97,13 @@ func (s *sheet) backoff(n int64) int64 {
 func (l *rateLimiter) measure(chapter []*sheet) (w, h float64) {
 	for _, s := range chapter {
 		l.isQuizzed = l.isQuizzed || s.step.Asked
-		l.isCrowded = l.isCrowded || s.state.Totals().Failing > 1
+		l.failing = max(l.failing, s.state.Totals().Failing)
 		l.highest = max(l.highest, mostFailures(s.state, s.step.Prev))
 		var token int64
 		for _, e := range s.step.Events {
+			if slices.Contains(limiterOps, e.Op) {
+				l.callH = max(l.callH, float64(len(l.callLines(s, e, 1))-1)*tightLineH)
+			}
 			switch e.Op {
 			case trace.LimitToken:
 				token = e.Token()
@@ -78,12 +114,19 @@ func (l *rateLimiter) measure(chapter []*sheet) (w, h float64) {
 		}
 	}
 	s := chapter[len(chapter)-1]
-	w, h = 630+3*s.growth(), 270
-	if backoff, bucket := s.limiterParts(); backoff && bucket && s.isNarrow() {
-		h += 170
+	steps, _, tightBucket := s.limiterWidths()
+	s.needWidth(max(steps, barNameW+shortestBar+s.tokenW+barValueW))
+	if _, hasBucket := s.limiterParts(); hasBucket {
+		s.needWidth(tightBucket)
 	}
-	l.legendH = s.legendHeight(w)
-	return w, h + l.legendH
+	h = 270 + l.callH + 3*(s.tokenH-usualTokenH)
+	if s.growth() > 0 { // names on neighbouring steps stand above each other
+		h += float64(max(0, min(l.failing, 4)-2)) * (s.tokenH + 2)
+	}
+	if l.isStacked(s) {
+		h = 2*h - l.barsH(s) - 20
+	}
+	return 630 + 3*s.growth(), h
 }
 
 func mostFailures(states ...*state.State) (n int64) {
@@ -110,22 +153,17 @@ func (l *rateLimiter) paint(s *sheet) {
 		}
 	}
 	hasBackoff, hasBucket := s.limiterParts()
-	least, barsH := 140.0, lineH+10+delayBarH
-	if s.hasBucket() {
-		barsH += delayBarH
-	}
-	isStacked := hasBackoff && hasBucket && s.isNarrow()
-	if isStacked {
-		least *= 2
-	}
-	r := s.aboveLegend(l.legendH, least+barsH)
-	r.H -= barsH
+	r := s.room
+	r.H -= l.barsH(s)
 	steps, bucket := r, r
-	if isStacked {
+	if l.isStacked(s) && r.H < 2*lowestPart { // the bars still give the bucket's delay
+		hasBucket = false
+	} else if l.isStacked(s) {
 		steps.H = (r.H - pad) / 2
 		bucket.Y, bucket.H = steps.H+pad, steps.H
 	} else if hasBackoff && hasBucket {
-		bucket.W = max(280, min(0.46*r.W, 290+s.growth()), min(0.53*r.W, 220+s.tokenW))
+		stepsW, bucketW, _ := s.limiterWidths()
+		bucket.W = min(max(bucketW, min(0.46*r.W, 290+s.growth())), r.W-pad-stepsW)
 		bucket.X = r.W - bucket.W
 		steps.W = bucket.X - pad
 	}
@@ -136,7 +174,6 @@ func (l *rateLimiter) paint(s *sheet) {
 		pose.paintBucket(s, bucket)
 	}
 	l.paintDelays(s, layout.Rect{Y: r.H + 5, W: r.W}, pose)
-	s.legendBelow(r.H + barsH)
 }
 
 // The places of the limiter that hold no key.
@@ -176,7 +213,7 @@ func (l *rateLimiter) play(m *motion) {
 			}
 			l.pose.bucket, l.pose.seq = m.state.Bucket, m.state.Seq
 			m.hop(paint(limiterServed), trip)
-			m.Token = TokenSize
+			m.Token = m.figure.tokenH
 		}
 		m.hold(m.paint(0), 0)
 		m.follow(leg{token: token, from: barStart, to: m.shown.queueID("ticket", e.Key)})

@@ -7,7 +7,6 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
-	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
@@ -79,8 +78,8 @@ func (l *rateLimiter) stairs(s *sheet, room int64, focus trace.ID) []stair {
 
 // paintBackoff draws a step for each failure count, and every key on its step.
 func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
-	const narrowest, titleH, lowest = TokenSize + 2, 30, 6
-	groundW := max(54, s.tokenRoom(r.W/6))
+	const narrowest, titleH, lowest = usualTokenH + 2, 30, 6
+	groundW := s.groundW()
 	s.frame(r, delayBox).ID = "zone:backoff"
 	title := "closeup.limiter.backoff"
 	if s.state.FastSlow.Valid() {
@@ -93,17 +92,23 @@ func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
 	s.Line(r.X+pad, floor, r.Right()-pad, floor, draw.Soft, 1.5)
 	before, _ := s.step.Prev.Key(p.call.Key)
 	focus, _ := s.state.Key(p.call.Key)
-	free := r.X + pad // from here on, no key stands on a lower step
+	crowd := stairCrowd{sheet: s, room: layout.Rect{X: r.X + pad/2, Y: r.Y + titleH - 4, W: r.W - pad, H: floor - r.Y - titleH + 4}}
 	if p.call.Key != 0 && focus.Failures == 0 {
-		free = left
-		s.token(s.queueID("key", p.call.Key), fit(s.step.Key(p.call.Key), groundW), point(left-groundW/2, floor-TokenSize/2-2))
+		at := point(left-groundW/2, floor-s.tokenH/2-2)
+		s.token(s.queueID("key", p.call.Key), s.step.Key(p.call.Key), at)
+		crowd.taken = append(crowd.taken, s.step.Key(p.call.Key).Rect(at, s.tokenH))
 	}
 	stairs := l.stairs(s, int64(max(3, (r.Right()-pad-left)/narrowest)), p.call.Key)
 	pitch := (r.Right() - pad - left) / float64(len(stairs))
-	tallest := floor - r.Y - titleH - TokenSize - 2
-	if l.isCrowded {
+	tallest := floor - r.Y - titleH - s.tokenH - 2
+	if l.isCrowded() {
 		tallest -= lineH
 	}
+	if s.growth() > 0 && l.failing > 1 { // names on neighbouring steps stand above each other
+		tallest = max(tallest/3, tallest+lineH-float64(min(l.failing, 4)-1)*(s.tokenH+2))
+	}
+	tops := make([]layout.Rect, len(stairs)) // the room above each step
+	forgotten := -1
 	reached := max(1, mostFailures(s.state, s.step.Prev))
 	delays, counts, lit := make([]string, len(stairs)), make([]string, len(stairs)), -1
 	for i, st := range stairs {
@@ -124,15 +129,13 @@ func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
 		if isSecret && st.first == reached+1 {
 			delays[i] = "?"
 		}
-		above := layout.Rect{X: left + float64(i)*pitch, Y: r.Y + titleH - 4, W: pitch, H: floor - h - r.Y - titleH + 3}
+		tops[i] = layout.Rect{X: left + float64(i)*pitch, Y: crowd.room.Y, W: pitch, H: floor - h - r.Y - titleH + 3}
+		crowd.taken = append(crowd.taken, layout.Rect{X: tops[i].X + 1, Y: floor - h, W: pitch - 2, H: h})
 		stoodHere := st.first <= before.Failures && before.Failures <= st.last
 		if stoodHere && p.call.Op == trace.LimitForget && st.keys == nil {
-			outline := s.step.Key(p.call.Key)
-			outline.Hollow = true
-			s.onStair("", outline, above, free)
-			free = above.Right()
+			forgotten = i
 		}
-		hasOnlyKey := p.call.Key == 0 && st.keys != nil && !l.isCrowded
+		hasOnlyKey := p.call.Key == 0 && st.keys != nil && !l.isCrowded()
 		if hasOnlyKey || slices.Contains(st.keys, p.call.Key) {
 			box.Fill, box.Stroke, box.StrokeWidth = draw.Lit, draw.Text, 2
 			box.FillAlpha, box.StrokeAlpha = 0, 0
@@ -142,10 +145,19 @@ func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
 			k, _ := s.state.Key(st.keys[0])
 			delays[i], counts[i] = stair{first: k.Failures, last: k.Failures}.labels(s)
 		}
-		if st.keys != nil {
-			s.pile(above, free, st.keys)
-			free = above.Right()
+	}
+	if lit >= 0 { // the call's key gets its place first
+		crowd.pile(tops[lit], stairs[lit].keys)
+	}
+	for i, st := range stairs {
+		if i != lit && st.keys != nil {
+			crowd.pile(tops[i], st.keys)
 		}
+	}
+	if forgotten >= 0 {
+		outline := s.step.Key(p.call.Key)
+		outline.Hollow = true
+		crowd.stand(s.queueID("forgotten", p.call.Key), outline, tops[forgotten])
 	}
 	row := layout.Rect{X: left, Y: floor + 3, W: r.Right() - pad - left, H: lineH}
 	if !l.isForeign {
@@ -171,7 +183,7 @@ func (s *sheet) stairHeight(n, top int64) float64 {
 func (st stair) labels(s *sheet) (delay, count string) {
 	delay, count = draw.Exact(s.backoff(st.first)), draw.Int(st.first)
 	if s.backoff(st.last) != s.backoff(st.first) {
-		delay = "…"
+		delay += "+"
 	}
 	if st.last == math.MaxInt64 {
 		count += "+"
@@ -195,42 +207,7 @@ func (s *sheet) columnLabels(row layout.Rect, texts []string, lit int) {
 		place.X = min(row.X+(float64(i)+0.5)*row.W/float64(len(texts))-place.W/2, row.Right()+pad-place.W)
 		if run.Text != "" && !slices.ContainsFunc(taken, place.Overlaps) {
 			taken = append(taken, place)
-			s.label(point(place.Centre().X, row.Centre().Y), draw.Middle, place.W, run)
+			s.label(point(place.Centre().X, row.Centre().Y), draw.Middle, run)
 		}
-	}
-}
-
-// onStair paints a token at the bottom of the room above a step. A long name juts out to the left, as far as free.
-func (s *sheet) onStair(id string, t diagram.Token, r layout.Rect, free float64) {
-	t = fit(t, min(r.Right()-free, 2*r.W)-2) // its centre stays above its own step
-	s.token(id, t, point(min(r.Centre().X, r.Right()-1-widthOf(t)/2), r.Bottom()-TokenSize/2-1))
-}
-
-// pile stacks keys from the bottom of a room. If they are too many, the last one stands on dots, below their number.
-func (s *sheet) pile(r layout.Rect, free float64, keys []trace.ID) {
-	const pitch, dotPitch = TokenSize + 2, 6.0
-	place := func(i, columns int) layout.Point {
-		x := r.Centre().X + (float64(i%columns)-float64(columns-1)/2)*dotPitch
-		return point(x, r.Bottom()-(float64(i/columns)+0.5)*dotPitch)
-	}
-	levels := max(1, int(r.H/pitch))
-	columns := max((len(keys)+levels-1)/levels, min(len(keys), int(r.W/(s.tokenW+2))))
-	if others := len(keys) - 1; columns > max(1, int(r.W/pitch)) {
-		columns = max(1, int(r.W/dotPitch)-1)
-		rows := max(0, min((others+columns-1)/columns, int((r.H-pitch-lineH)/dotPitch)))
-		for i, key := range keys[:min(others, rows*columns)] {
-			s.step.Key(key).Paint(&s.Canvas, place(i, columns), dotPitch-1)
-		}
-		r.H -= float64(rows) * dotPitch
-		s.note(point(r.Centre().X, r.Bottom()-pitch-lineH/2), draw.Middle, "+"+draw.Number(others)).ID = s.queueID("key", keys[others])
-		keys, columns = keys[others:], 1
-	}
-	for i, key := range keys {
-		cell := layout.Rect{Y: r.Y, W: r.W / float64(columns), H: r.H - float64(i/columns)*pitch}
-		cell.X = r.X + float64(i%columns)*cell.W
-		if columns > 1 {
-			free = cell.X
-		}
-		s.onStair(s.queueID("key", key), s.step.Key(key), cell, free)
 	}
 }

@@ -16,13 +16,16 @@ const coinRadius = 8.0
 // besideClaim is the width of the coin and the delay beside a key, px.
 const besideClaim = 106.0
 
+// coinColumnW is the width of the coin alone, px.
+const coinColumnW = 27.0
+
 // paintBucket draws the bucket with its coins, and the keys that get the next ones.
 func (p limiterPose) paintBucket(s *sheet, r layout.Rect) {
-	const narrowest, widest, tallest, slant = 84, 130, 120, 9
+	const widest, tallest, slant = 130, 120, 9
 	const rounding = 1e-6 // the bucket drops fractions of a nanosecond
 	s.frame(r, delayBox).ID = "zone:tokens"
 	s.title(point(r.X+pad, r.Y+16), r.W-2*pad, "closeup.limiter.bucket")
-	listW := max(150, besideClaim+s.tokenRoom(r.W-besideClaim-narrowest-3*pad))
+	listW := max(150, min(besideClaim+s.tokenW, r.W-narrowestPail-3*pad))
 	pail := layout.Rect{W: min(widest, r.W-listW-3*pad), H: min(tallest, r.H-2*lineH-46)}
 	pail.X = r.X + (r.W-listW-pail.W)/2
 	pail.Y = r.Bottom() - 2*lineH - 9 - pail.H
@@ -31,9 +34,9 @@ func (p limiterPose) paintBucket(s *sheet, r layout.Rect) {
 	level := max(0, p.bucket.Tokens(s.now)+rounding)
 	s.coins(pail.Inset(layout.Even(slant+3, 4)), p.bucket.Burst, level)
 	below := point(pail.Centre().X, pail.Bottom()+5+lineH/2)
-	s.label(below, draw.Middle, pail.W+3*pad, s.say("closeup.limiter.tokens", "n", draw.Number(int(level)), "burst", draw.Number(p.bucket.Burst))...).Part = "bucket"
+	s.label(below, draw.Middle, s.say("closeup.limiter.tokens", "n", draw.Number(int(level)), "burst", draw.Number(p.bucket.Burst))...).Part = "bucket"
 	below.Y += lineH + 1
-	s.label(below, draw.Middle, pail.W+3*pad, s.say("closeup.limiter.rate", "t", draw.Exact(p.bucket.Every))...)
+	s.label(below, draw.Middle, s.say("closeup.limiter.rate", "t", draw.Exact(p.bucket.Every))...)
 	top := max(r.Y+30, pail.Y-30)
 	p.paintClaims(s, layout.Rect{X: pail.Right() + pad, Y: top, W: listW, H: r.Bottom() - top - 3})
 }
@@ -98,13 +101,17 @@ func (p limiterPose) reservations(s *sheet) (events []trace.Event) {
 
 // paintClaims lists the keys that have reserved a coin, or else the key that has just taken one.
 func (p limiterPose) paintClaims(s *sheet, r layout.Rect) {
-	const rowH = TokenSize + 2
-	keyW := s.tokenRoom(r.W - besideClaim)
-	coinX, keyX, textX := r.X+coinRadius+2, r.X+25+keyW/2, r.X+31+keyW
-	s.places[bucketEntrance] = point(keyX, r.Bottom()-TokenSize/2)
+	keyW, rowH := s.tokenW, s.tokenH+2
+	coinX, keyX := r.X+coinRadius+2, r.X+25+keyW/2
+	text := point(r.X+31+keyW, 0) // of a delay, from its row
+	if keyW+besideClaim > r.W+0.5 {
+		text = point(r.X+coinColumnW, s.tokenH/2+9)
+		rowH += lineH
+	}
+	s.places[bucketEntrance] = point(keyX, r.Bottom()-s.tokenH/2)
 	claims, heading := p.reservations(s), "closeup.limiter.reserved"
 	isServed := p.call.Op == trace.LimitWhen && p.stage >= limiterAsking && p.call.At == s.now
-	y := r.Y + lineH + rowH/2
+	y := r.Y + lineH + s.tokenH/2 + 1
 	if claims == nil {
 		if !isServed {
 			return
@@ -114,27 +121,27 @@ func (p limiterPose) paintClaims(s *sheet, r layout.Rect) {
 		if p.stage >= limiterServed {
 			s.As(takenCoin, func() { s.coin(point(coinX, y), coinRadius, 1) })
 		}
-		s.token(s.queueID("slot", p.call.Key), fit(s.step.Key(p.call.Key), keyW), point(keyX, y))
-		s.label(point(textX, y), draw.Start, r.Right()-textX, draw.Bold(s.Msg("closeup.limiter.nowait")))
+		s.token(s.queueID("slot", p.call.Key), s.step.Key(p.call.Key), point(keyX, y))
+		s.label(point(text.X, y+text.Y), draw.Start, draw.Bold(s.Msg("closeup.limiter.nowait")))
 	}
 	s.title(point(r.X, r.Y+lineH/2-1), r.W, heading)
-	rows := max(2, int((r.H-lineH)/rowH))
+	rows := max(1, int((r.H-lineH)/rowH))
 	for i := 0; i < len(claims); i++ {
-		if len(claims) > rows && i == rows-2 {
-			s.note(point(textX, y), draw.Start, s.Msg("closeup.delay.more", "n", draw.Number(len(claims)-1-i)))
+		if len(claims) > rows && i == max(0, rows-2) {
+			s.note(point(text.X, y-text.Y/2), draw.Start, s.Msg("closeup.delay.more", "n", draw.Number(len(claims)-1-i)))
 			i = len(claims) - 1
-			y += rowH
+			y += min(rowH, max(lineH-2, r.Bottom()-y+s.tokenH/2-rowH))
 		}
 		e := claims[i]
 		isNew := isServed && i == len(claims)-1
-		id := "" // a key can have several reservations
+		id := "claim:" + draw.Number(i) // a key can have several reservations
 		if isNew {
 			id = s.queueID("slot", e.Key)
 		}
 		s.coin(point(coinX, y), coinRadius, 1-float64(e.Token()-s.now)/float64(e.Every()))
-		s.token(id, fit(s.step.Key(e.Key), keyW), point(keyX, y))
+		s.token(id, s.step.Key(e.Key), point(keyX, y))
 		wait := draw.Run{Text: s.Msg("closeup.limiter.in", "t", draw.Exact(e.Token()-s.now)), Bold: isNew}
-		s.label(point(textX, y), draw.Start, r.Right()-textX, wait)
+		s.label(point(text.X, y+text.Y), draw.Start, wait)
 		y += rowH
 	}
 }

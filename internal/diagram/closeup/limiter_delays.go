@@ -26,29 +26,41 @@ func (l *rateLimiter) delayBars(s *sheet, call trace.Event) []delayBar {
 	})
 }
 
-// paintDelays names the call, and draws a bar for each delay. The key stands at the end of the longest.
-func (l *rateLimiter) paintDelays(s *sheet, r layout.Rect, p limiterPose) {
-	const nameW, thickness = 70, 14
-	keyW := s.tokenRoom(r.W / 3)
-	valueW := keyW + 70
-	bars := l.delayBars(s, p.call)
+// Widths in a row with a bar, px.
+const (
+	barNameW    = 70.0
+	shortestBar = 24.0
+	barValueW   = 66.0
+)
+
+// callLines names a call, beside the clock. It has some bars.
+func (l *rateLimiter) callLines(s *sheet, call trace.Event, bars int) [][]draw.Run {
+	const clockW = 96
 	message := "closeup.limiter.idle"
 	switch {
-	case p.call.Op == trace.LimitForget && s.hasBucket():
+	case call.Op == trace.LimitForget && s.hasBucket():
 		message = "closeup.limiter.forget.bucket"
-	case p.call.Op == trace.LimitForget:
+	case call.Op == trace.LimitForget:
 		message = "closeup.limiter.forget"
-	case p.call.Op == trace.LimitWhen && len(bars) > 1:
+	case call.Op == trace.LimitWhen && bars > 1:
 		message = "closeup.limiter.maxof"
-	case p.call.Op == trace.LimitWhen:
+	case call.Op == trace.LimitWhen:
 		message = "closeup.limiter.when"
 	}
-	y, clock := r.Y+lineH/2, s.say("closeup.limiter.now", "t", instant(s.now))
-	clockW := s.width(clock...) + pad
+	room := s.room.W - max(clockW, s.width(s.say("closeup.limiter.now", "t", instant(s.now))...)+pad)
+	return s.wrap(room, s.headline(room, message, "key", s.wholeKey(call.Key), "n", draw.Int(call.Failures()))...)
+}
+
+// paintDelays names the call, and draws a bar for each delay. The key stands at the end of the longest.
+func (l *rateLimiter) paintDelays(s *sheet, r layout.Rect, p limiterPose) {
+	const thickness = 14
+	valueW := s.tokenW + barValueW
+	bars := l.delayBars(s, p.call)
+	y := r.Y + lineH/2
 	if isBeforeCall := p.call.Op == trace.None && latest(s.step.Events, limiterOps) >= 0; !isBeforeCall {
-		s.title(point(r.X, y), r.W-clockW, message, "key", s.wholeKey(p.call.Key), "n", draw.Int(p.call.Failures()))
+		s.lines(point(r.X, y), draw.Start, l.callLines(s, p.call, len(bars)))
 	}
-	s.label(point(r.Right(), y), draw.End, clockW, clock...).Part = clockMark
+	s.label(point(r.Right(), y), draw.End, s.say("closeup.limiter.now", "t", instant(s.now))...).Part = clockMark
 
 	full := max(1, l.longest, p.call.Wait())
 	if top := s.backoff(l.stairCount(s)); p.call.Wait() <= top { // short delays take the scale of the steps
@@ -57,29 +69,29 @@ func (l *rateLimiter) paintDelays(s *sheet, r layout.Rect, p limiterPose) {
 	isDecided := p.call.Op == trace.LimitWhen && p.stage == limiterDecided
 	winner := slices.IndexFunc(bars, func(b delayBar) bool { return isDecided && b.ns == p.call.Wait() })
 	for i, bar := range bars {
-		start := point(r.X+nameW, r.Y+lineH+3+(float64(i)+0.5)*delayBarH)
+		start := point(r.X+barNameW, r.Y+lineH+l.callH+3+(float64(i)+0.5)*s.tokenH)
 		name, value := draw.Regular(s.Msg("closeup.limiter.bar."+bar.name)), draw.Regular(draw.Exact(bar.ns))
 		name.Bold = i == winner
 		value.Bold = i == winner && len(bars) > 1
-		s.label(point(r.X, start.Y), draw.Start, nameW-TokenSize/2, name)
+		s.label(point(r.X, start.Y), draw.Start, name)
 		if !isDecided {
-			s.Box(start.X, start.Y-thickness/2, r.W-nameW-valueW, thickness, 3, draw.Panel, draw.None, 0)
+			s.Box(start.X, start.Y-thickness/2, r.W-barNameW-valueW, thickness, 3, draw.Panel, draw.None, 0)
 			continue
 		}
-		w := max(2, (r.W-nameW-valueW)*float64(bar.ns)/float64(full))
+		w := max(2, (r.W-barNameW-valueW)*float64(bar.ns)/float64(full))
 		fill := s.Box(start.X, start.Y-thickness/2, w, thickness, min(3, w/2), draw.Wait, draw.None, 0)
 		end := point(start.X+w, start.Y)
 		if i == winner {
-			token := fit(s.step.Key(p.call.Key), keyW)
-			start.X += (widthOf(token) - TokenSize) / 2
-			end.X += widthOf(token)/2 + 5
+			token := s.step.Key(p.call.Key)
+			start.X += (s.widthOf(token) - s.tokenH) / 2
+			end.X += s.widthOf(token)/2 + 5
 			s.places[barStart] = start
 			s.tracks.Lay(start, end)
 			s.token(s.queueID("ticket", p.call.Key), token, end)
-			end.X += widthOf(token) / 2
+			end.X += s.widthOf(token) / 2
 		} else {
 			fill.FillAlpha = 0.4
 		}
-		s.label(point(end.X+7, end.Y), draw.Start, r.Right()-end.X-7, value)
+		s.label(point(end.X+7, end.Y), draw.Start, value)
 	}
 }

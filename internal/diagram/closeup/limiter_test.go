@@ -31,7 +31,7 @@ func TestTheLimiterShowsBothDelaysAndTheWinner(t *testing.T) {
 		{both, "AddRateLimited a x3; +12s run until idle", "|1 of 2|", "next tokens"},
 		{both + "\nshow: bucket", "AddRateLimited a x3", "|bucket|a|5 s|", "backoff"},
 		{both + "\nshow: bucket", "AddRateLimited a", "|backoff|a|1 s|", "failures"},
-		{"client-go", "AddRateLimited k{1..150}", "|+149| & |0 of 100| & |150|in 5 s|", "at once"},
+		{"client-go", "AddRateLimited k{1..150}", "|+149| & |0 of 100| & |k150|in 5 s|", "at once"},
 		{"qps=3 burst=1000000", "AddRateLimited a x3", "|999,997 of 1,000,000|", "next tokens"},
 		{"controller-runtime", "AddRateLimited a x70", "|failures|70| & |delay|a|16m40s|", "bucket"},
 		{"base=1m max=1s", "AddRateLimited a x2", "|delay|1 s|failures|2|", "1m"},

@@ -16,39 +16,32 @@ import (
 type listeners struct {
 	names    []string
 	usesRing map[string]bool
-	keys     []string // of the notifications at the ends of the steps
-	newest   int64    // their greatest resourceVersion
+	keys     []string   // of the notifications at the ends of the steps
+	newest   int64      // their greatest resourceVersion
+	fullest  int        // the most notifications in a ring
+	cached   []draw.Run // the longest note about the only cached object
 }
 
 // Sizes of the listener close-up, px.
 const (
-	goroutineH   = 48.0
-	plainLaneH   = goroutineH + 27
-	ringLaneH    = goroutineH + ringH + 14
-	laneHeadingH = 31.0 // in a lane that is too narrow for text beside its ring
-	elbowH       = 30.0 // of the track that leads from pop to a ring in the middle of a narrow lane
-	laneGap      = 6.0
-	sourceW      = 92.0
-	sourceH      = 42.0 // above narrow lanes, with its track
+	laneGap       = 6.0
+	sourceW       = 92.0
+	narrowSourceW = sourceW + 30
+	sourceH       = 42.0 // above narrow lanes, with its track
 )
-
-// lane is the place of one listener.
-type lane struct {
-	layout.Rect
-	name              string
-	hasRing, isNarrow bool
-	hasElbow          bool    // its ring has names, and is too wide to stand above pop
-	spare             float64 // height beyond the usual, px
-}
 
 func (*listeners) exists(s *state.State) bool { return s.Recorder().HasPart("listener") }
 
 func (c *listeners) measure(chapter []*sheet) (w, h float64) {
 	c.usesRing = map[string]bool{}
 	for _, s := range chapter {
+		if note := cachedNote(s); s.width(note...) > s.width(c.cached...) {
+			c.cached = note
+		}
 		for _, l := range s.state.Listeners {
 			c.names = withItem(c.names, l.Name)
 			c.usesRing[l.Name] = c.usesRing[l.Name] || len(l.Ring()) > 0
+			c.fullest = max(c.fullest, len(l.Ring()))
 			for _, n := range append([]state.Note{l.Hand}, l.Pending...) {
 				c.newest = max(c.newest, n.RV)
 				if n.Key != 0 && len(c.keys) < draw.TokenColours {
@@ -58,13 +51,12 @@ func (c *listeners) measure(chapter []*sheet) (w, h float64) {
 		}
 	}
 	s := chapter[len(chapter)-1]
+	s.needWidth(laneGutter + 1 + leastLaneW(c.slotW(s)))
 	_, h = c.stack(s, c.names, 1, c.needsRing, 0)
-	w, h = 600, max(h, plainLaneH)
-	if len(c.keys) == 1 {
-		return w, h
+	if !s.isNarrow() { // the notes stand below distribute
+		h = max(h, 96+s.wrappedH(sourceW-2, c.cached...))
 	}
-	w += 3 * s.growth()
-	return w, h + s.legendHeight(w)
+	return 600 + 4*(c.slotW(s)-s.tokenH), max(h, s.goroutineH()+27)
 }
 
 func withItem[T comparable](list []T, item T) []T {
@@ -76,45 +68,31 @@ func withItem[T comparable](list []T, item T) []T {
 
 func (c *listeners) needsRing(name string) bool { return c.usesRing[name] || len(c.names) == 1 }
 
-// tokenRoom returns the width of a notification's place in a lane.
-func (c *listeners) tokenRoom(s *sheet, at lane) float64 {
-	const fixedW, narrowFixedW = 400, 156 // of what does not grow with the names, px
-	const places = 3.2                    // side by side
-	switch {
-	case len(c.keys) == 1:
-		return TokenSize
-	case at.isNarrow:
-		return s.tokenRoom((at.W - narrowFixedW) / 2) // in pop and in run
+// slotW returns the width of a notification's place in a lane.
+func (c *listeners) slotW(s *sheet) float64 {
+	if len(c.keys) == 1 {
+		return s.tokenH
 	}
-	return s.tokenRoom(TokenSize + (at.W-fixedW)/places)
+	return s.tokenW
 }
+
+// laneGutter is the room for the track to the left of a lane, px.
+const laneGutter = 30.0
 
 // stack places lanes in columns, and returns their height. spare is added to each lane.
 func (c *listeners) stack(s *sheet, names []string, columns int, hasRing func(string) bool, spare float64) (lanes []lane, h float64) {
-	const gutter = 30
 	isNarrow := s.isNarrow() || columns > 1
-	left, tops := sourceW, [2]float64{1, 1}
+	left, top := sourceW, 1.0
 	if isNarrow {
-		left, tops = 0, [2]float64{sourceH, sourceH}
+		left, top = 0, sourceH+max(0, s.wrappedH(s.room.W-narrowSourceW-pad, c.notesInALine(s, c.cached, len(c.names)-len(names))...)-tightLineH)
 	}
+	tops := [2]float64{top, top}
 	w := (s.room.W - 1 - left) / float64(columns)
 	for i, name := range names {
 		column := i % columns
 		l := lane{name: name, hasRing: hasRing(name), isNarrow: isNarrow, spare: spare}
-		l.Rect = layout.Rect{X: left + w*float64(column) + gutter, Y: tops[column], W: w - gutter, H: plainLaneH + spare}
-		if l.hasRing {
-			l.H = ringLaneH + spare
-		}
-		if l.hasRing && isNarrow {
-			l.H += laneHeadingH
-		}
-		if l.hasRing && c.tokenRoom(s, l) > TokenSize {
-			l.H += wideRingLift
-			l.hasElbow = isNarrow
-		}
-		if l.hasElbow {
-			l.H += elbowH
-		}
+		l.Rect = layout.Rect{X: left + w*float64(column) + laneGutter, Y: tops[column], W: w - laneGutter}
+		c.arrangeLane(s, &l)
 		lanes = append(lanes, l)
 		tops[column] += l.H + laneGap
 		h = max(h, l.Bottom()+1)
@@ -131,7 +109,7 @@ func (c *listeners) arrange(s *sheet) (lanes []lane, h float64) {
 	}
 	for _, hasRing := range []func(string) bool{c.needsRing, never} {
 		for names := slices.Clone(c.names); len(names) > 0; names = c.dropOne(s, names) {
-			for columns := 1; columns <= min(2, max(1, int(s.room.W/300))); columns++ {
+			for columns := 1; columns <= min(2, max(1, int(s.room.W/max(300, laneGutter+1+leastLaneW(c.slotW(s)))))); columns++ {
 				lanes, h = c.stack(s, names, columns, hasRing, 0)
 				if spare := s.spare(h, (len(names)+columns-1)/columns); spare >= tightest {
 					return c.stack(s, names, columns, hasRing, spare)
@@ -168,12 +146,12 @@ func listenerNamed(all []state.Listener, name string) (found *state.Listener) {
 
 func (c *listeners) paint(s *sheet) {
 	lanes, h := c.arrange(s)
-	box := layout.Rect{X: 1, Y: max(1, h/2-40), W: sourceW - 2, H: 54}
+	box := layout.Rect{X: 1, Y: max(1, h/2-40-s.wrappedH(sourceW-2, c.cached...)), W: sourceW - 2, H: 54}
 	from := point(box.Centre().X, box.Bottom()-18)
 	title := point(from.X, box.Y+12)
 	notes := layout.Rect{X: 2, Y: box.Bottom() + 12, W: sourceW - 2}
 	if s.isNarrow() || len(lanes) > 0 && lanes[0].isNarrow {
-		box = layout.Rect{X: 1, Y: 1, W: sourceW + 30, H: sourceH - 5}
+		box = layout.Rect{X: 1, Y: 1, W: narrowSourceW, H: sourceH - 5}
 		from, title = point(15, 31), point(box.Centre().X+12, 10)
 		notes = layout.Rect{X: box.Right() + pad, Y: 10, W: s.room.W - box.Right() - pad}
 	}
@@ -190,9 +168,8 @@ func (c *listeners) paint(s *sheet) {
 			hidden++
 		}
 	}
-	s.label(title, draw.Middle, sourceW, s.say(sourceOf(s))...)
+	s.label(title, draw.Middle, s.say(sourceOf(s))...)
 	c.paintNotes(s, notes, hidden)
-	s.legendBelow(h)
 }
 
 // sourceOf returns the message for the sender of the next notification, or else of the step's last one. A late
@@ -216,25 +193,41 @@ func sourceOf(s *sheet) string {
 	return source
 }
 
-// paintNotes counts the handlers without a lane. With only one object, it also says which version is cached.
-func (c *listeners) paintNotes(s *sheet, r layout.Rect, hidden int) {
-	var notes [][]draw.Run
-	if items := s.state.Store.Items; len(items) == 1 {
-		version := s.state.Recorder().Object(items[0].Object).RV
-		notes = append(notes, s.say("listener.cached"), []draw.Run{draw.Bold(s.name(items[0].Key)), draw.Regular(" @" + draw.Plain(version))})
+// cachedNote names the cached object with its version, if there is only one.
+func cachedNote(s *sheet) []draw.Run {
+	items := s.state.Store.Items
+	if len(items) != 1 {
+		return nil
+	}
+	return []draw.Run{draw.Bold(s.name(items[0].Key).Text), draw.Regular(" " + s.version(items[0].Object))}
+}
+
+// notes returns the note about the cached object, which can be nil, and counts the handlers without a lane.
+func (*listeners) notes(s *sheet, cached []draw.Run, hidden int) (notes [][]draw.Run) {
+	if cached != nil {
+		notes = append(notes, s.say("listener.cached"), cached)
 	}
 	if hidden > 0 {
 		notes = append(notes, s.say("listener.more", "n", draw.Number(hidden)))
 	}
-	if r.W > sourceW && notes != nil { // they share a line
-		var line []draw.Run
-		for _, note := range notes {
-			line = append(append(line, note...), draw.Regular("  "))
-		}
-		notes = [][]draw.Run{line}
+	return notes
+}
+
+func (c *listeners) notesInALine(s *sheet, cached []draw.Run, hidden int) (line []draw.Run) {
+	for _, note := range c.notes(s, cached, hidden) {
+		line = append(append(line, note...), draw.Regular("  "))
 	}
-	for i, note := range notes {
-		s.label(point(r.X, r.Y+float64(i)*lineH), draw.Start, r.W, note...)
+	return line
+}
+
+func (c *listeners) paintNotes(s *sheet, r layout.Rect, hidden int) {
+	notes := c.notes(s, cachedNote(s), hidden)
+	if r.W > sourceW && notes != nil {
+		notes = [][]draw.Run{c.notesInALine(s, cachedNote(s), hidden)}
+	}
+	for _, note := range notes {
+		s.lines(point(r.X, r.Y), draw.Start, s.wrap(r.W, note...))
+		r.Y += lineH + s.wrappedH(r.W, note...)
 	}
 }
 
@@ -246,6 +239,9 @@ func (c *listeners) token(s *sheet, n state.Note) diagram.Token {
 		if max(c.newest, n.RV) < 10 {
 			t.Label = "@" + t.Label
 		}
+	}
+	if len(c.keys) == 1 && t.Key != c.keys[0] && s.widthOf(t) > s.tokenH { // another object only passes within a step
+		return t.WithLabel("")
 	}
 	return t
 }

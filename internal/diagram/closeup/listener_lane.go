@@ -17,38 +17,33 @@ import (
 func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 	frame := s.frame(at.Rect, flow.InformerBox)
 	frame.Part = "handler " + l.Name
-	tokenW := c.tokenRoom(s, at)
-	growth := tokenW - TokenSize
-	pop := layout.Rect{X: at.X + at.W*0.345, Y: at.Bottom() - goroutineH - 5 - at.spare/3, W: 76 + growth, H: goroutineH}
-	run := pop
-	run.W = min(at.W*0.35+growth, at.Right()-pop.Right()-56)
-	if at.isNarrow {
-		pop.X, pop.W = at.X+48, 66+growth
-		if at.hasRing && !at.hasElbow { // its labels need room on the left
-			pop.X += 46
-		}
-		run.W = at.Right() - pop.Right() - 56
+	tokenW, pop, run := c.slotW(s), at.pop, at.run
+	y, below := pop.Y+4+s.tokenH/2, pop.Bottom()-9
+	fork, held, called := point(pop.X+18, y), point(pop.Right()-6-tokenW/2, y), point(run.X+6+tokenW/2, run.Y+4+s.tokenH/2)
+	way := []layout.Point{point(at.X, y), called}
+	next, nextName, anchor, direction := point((pop.Right()+run.X)/2, y), point((pop.Right()+run.X)/2, below), draw.Middle, draw.Right
+	if run.Y > pop.Y {
+		way = []layout.Point{way[0], held, called}
+		next = point(held.X, pop.Bottom()+dropH/2)
+		nextName, anchor, direction = point(next.X+pad, next.Y), draw.Start, draw.Down
 	}
-	run.X = at.Right() - 6 - run.W
-	y, below := pop.Y+17, pop.Bottom()-9
-	fork, held, called := point(pop.X+18, y), point(pop.Right()-6-tokenW/2, y), point(run.X+6+tokenW/2, y)
-	from := s.places["distribute"]
-	if l.Gone {
+	if from := s.places["distribute"]; l.Gone {
 		frame.Dash = [2]float64{6, 4}
-		s.track(point(at.X, y), called)
 	} else {
-		s.track(from, point(at.X-15, from.Y), point(at.X-15, y), fork, called)
+		way = append([]layout.Point{from, point(at.X-15, from.Y), point(at.X-15, y), fork}, way[1:]...)
 	}
-	for i, name := range []string{"addCh", "nextCh"} {
-		x := []float64{at.X + pop.X, pop.Right() + run.X}[i] / 2
-		s.chevron(point(x, y), draw.Right)
-		s.label(point(x, below), draw.Middle, at.W, draw.Inked(name, draw.Text2))
-		s.frame([]layout.Rect{pop, run}[i], flow.Box{Fill: draw.Plate, Edge: draw.Line})
+	s.track(way...)
+	s.chevron(point((at.X+pop.X)/2, y), draw.Right)
+	s.note(point((at.X+pop.X)/2, below), draw.Middle, "addCh")
+	s.chevron(next, direction)
+	s.note(nextName, anchor, "nextCh")
+	for _, box := range []layout.Rect{pop, run} {
+		s.frame(box, flow.Box{Fill: draw.Plate, Edge: draw.Line})
 	}
-	s.label(point(pop.Centre().X, below-1), draw.Middle, pop.W, draw.Bold("pop"))
-	s.label(point(run.X+19, below-1), draw.Middle, run.W, draw.Bold("run"))
+	s.label(point(min(pop.Centre().X, pop.X+38), below-1), draw.Middle, draw.Bold("pop"))
+	s.label(point(run.X+19, run.Bottom()-10), draw.Middle, draw.Bold("run"))
 	if len(l.Pending) > 0 {
-		s.token("pop:"+l.Name, fit(c.token(s, l.Pending[0]), tokenW), held)
+		s.token("pop:"+l.Name, c.token(s, l.Pending[0]), held)
 	}
 	c.paintCall(s, run, called, tokenW, l)
 	s.places["ring:"+l.Name] = fork
@@ -60,53 +55,49 @@ func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 	} else if l.Gone {
 		count = s.say("stage.handler.removed")
 	}
-	heading, room := point(at.X+pad, at.Y+11+at.spare/6), at.W-2*pad
-	buffer := draw.Bold("pendingNotifications")
-	hub := point(fork.X, pop.Y-54-at.spare/3)
-	elbow := point(fork.X, pop.Y-elbowH/2-2)
-	if at.hasElbow {
-		hub = point(at.Centre().X, hub.Y-elbowH)
+	heading := point(at.nameX, at.Y+11+at.spare/6)
+	name := s.wrap(at.nameW, s.say("listener.name", "name", s.nameLabel(l.Name))...)
+	second := point(heading.X, heading.Y+16+float64(len(name)-1)*tightLineH)
+	buffer, hub := draw.Bold("pendingNotifications"), at.ring.hub
+	if !at.hasRing && !l.Gone {
+		count = s.say("listener.ring", "n", draw.Number(len(l.Ring())))
 	}
 	switch {
+	case !at.hasRing && at.hasTextAbove:
+		s.label(second, draw.Start, count...)
 	case !at.hasRing:
-		if !l.Gone {
-			count = s.say("listener.ring", "n", draw.Number(len(l.Ring())))
+		s.label(point(at.Right()-pad, heading.Y), draw.End, count...)
+	case at.hasTextAbove:
+		if both := append([]draw.Run{buffer, draw.Regular(" ")}, count...); s.width(both...) <= at.nameW+pad {
+			count = both
 		}
-		s.label(point(at.Right()-pad, heading.Y), draw.End, room, count...)
-		room -= s.width(count...) + pad
-	case at.isNarrow:
-		s.label(point(heading.X, heading.Y+16), draw.Start, room, append([]draw.Run{buffer, draw.Regular(" ")}, count...)...)
+		s.label(second, draw.Start, count...)
 	default:
-		room = hub.X - growth - 82 - heading.X
-		x := hub.X + growth + 116
+		_, _, beside := at.ring.extent()
+		x := hub.X + beside + tokenW/2 + handW
 		for i, line := range [][]draw.Run{{buffer}, count, s.say("listener.doubles"), s.say("listener.goroutines")} {
-			s.label(point(x, hub.Y-24+float64(i)*lineH), draw.Start, at.Right()-x-4, line...)
+			s.label(point(x, hub.Y-24+float64(i)*lineH), draw.Start, line...)
 		}
 	}
-	name := s.say("listener.name", "name", draw.Plain(l.Name))
-	if at.hasRing && !at.isNarrow && s.width(name...) > room { // a long name stands to the right of the ring
-		heading.X = hub.X + growth + 116
-		room = at.Right() - pad - heading.X
-	}
-	s.label(heading, draw.Start, room, name...)
+	s.lines(heading, draw.Start, name)
 	if !at.hasRing {
 		return
 	}
-	if at.hasElbow {
-		s.track(fork, elbow, point(hub.X, elbow.Y), hub)
+	if elbowY := pop.Y - elbowH/2 - 2; at.hasElbow {
+		s.track(fork, point(fork.X, elbowY), point(hub.X, elbowY), hub)
 	} else {
 		s.track(fork, hub)
 	}
-	c.paintRing(s, at, hub, l)
+	c.paintRing(s, at.ring, l)
 }
 
 // paintCall draws the call that runs with its progress, or the last one if nothing is pending.
 func (c *listeners) paintCall(s *sheet, box layout.Rect, at layout.Point, tokenW float64, l *state.Listener) {
-	x := box.X + TokenSize + 13
+	x := box.X + usualTokenH + 13
 	room, y := box.Right()-x-5, box.Bottom()-10
 	idle := s.say("listener.idle")
 	if l.Busy || l.Handled > 0 && len(l.Pending) == 0 {
-		t := fit(c.token(s, l.Hand), tokenW)
+		t := c.token(s, l.Hand)
 		callX := at.X + tokenW/2 + 7
 		callW := box.Right() - callX - 2
 		t.Done, t.Busy = !l.Busy, l.Busy && !t.Crossed
@@ -120,7 +111,7 @@ func (c *listeners) paintCall(s *sheet, box layout.Rect, at layout.Point, tokenW
 			call = call[:1]
 		}
 		if s.width(call...) <= callW {
-			s.label(point(callX, at.Y-3), draw.Start, callW, call...)
+			s.label(point(callX, at.Y-3), draw.Start, call...)
 		} else if method := draw.Regular(call[0].Text); s.width(method) <= room+pad/2 { // the token's badge says that it is done
 			idle, room = []draw.Run{method}, room+pad/2
 		}
@@ -129,9 +120,9 @@ func (c *listeners) paintCall(s *sheet, box layout.Rect, at layout.Point, tokenW
 	switch {
 	case takes == 0 && room < 30: // the token's badge has to do
 	case !l.Busy:
-		s.label(point(x, y), draw.Start, room, idle...)
+		s.label(point(x, y), draw.Start, idle...)
 	case takes == 0:
-		s.label(point(x, y), draw.Start, room, s.say("listener.busy")...)
+		s.label(point(x, y), draw.Start, s.say("listener.busy")...)
 	default:
 		share := min(1, float64(cmp.Or(s.state.CrashedAt, s.now)-began)/float64(takes))
 		s.Box(x, y-3, room-4, 6, 3, draw.Line, draw.None, 0)
@@ -160,32 +151,13 @@ func callTimes(s *state.State, l *state.Listener) (began, takes int64) {
 	return began, takes
 }
 
-// Heights of a ring, px.
-const (
-	ringH        = 106.0
-	wideRingLift = 11.0 // of the top slots, if the slots have names
-)
-
-// ringSlots are the slots that are drawn, clockwise around the hub. All others are in the gap at the bottom. Neighbours
-// are at least 4 px apart.
-var ringSlots = [...]layout.Point{{X: -32, Y: 37}, {X: -51, Y: 7}, {X: -46, Y: -23}, {X: -15, Y: -42}, {X: 15, Y: -42}, {X: 46, Y: -23}, {X: 51, Y: 7}, {X: 32, Y: 37}}
-
-// ringSlot returns the centre of a slot of some width. Wide slots need a row each.
-func ringSlot(hub layout.Point, place int, w float64) layout.Point {
-	offset := ringSlots[place]
-	offset.X += math.Copysign((w-TokenSize)/2, offset.X)
-	if isTop := offset.Y == ringSlots[len(ringSlots)/2].Y; isTop && w > TokenSize {
-		offset.Y -= wideRingLift
-	}
-	return point(hub.X+offset.X, hub.Y+offset.Y)
-}
-
 // paintRing draws the slots from the read position to the write position, with a hand that points at each.
 // If those are too many, one place counts the slots in the middle. In the phase that is the listener's Part,
 // the ring has not turned for its newest notification yet.
-func (c *listeners) paintRing(s *sheet, at lane, hub layout.Point, l *state.Listener) {
-	const last, counter = len(ringSlots) - 1, len(ringSlots) - 3
-	notes, w := l.Ring(), c.tokenRoom(s, at)
+func (c *listeners) paintRing(s *sheet, r ring, l *state.Listener) {
+	last, counter := len(r.slots)-1, len(r.slots)-3
+	notes, w, hub := l.Ring(), c.slotW(s), r.hub
+	slot := func(place int) layout.Point { return point(hub.X+r.slots[place].X, hub.Y+r.slots[place].Y) }
 	read, size := l.RingPosition()
 	span := len(notes)
 	if s.phase == int(l.Part) {
@@ -193,26 +165,31 @@ func (c *listeners) paintRing(s *sheet, at lane, hub layout.Point, l *state.List
 	}
 	first := min(read, max(0, last-span)) // the place of the read position
 	s.places["hub:"+l.Name] = hub
-	s.frames.Dotted(draw.From(hub.X-19, hub.Y+43).Q(hub.X, hub.Y+52, hub.X+19, hub.Y+43), draw.Neutral, 2)
-	for place, offset := range ringSlots {
-		centre := ringSlot(hub, place, w)
+	rest := draw.From(hub.X-19, hub.Y+43).Q(hub.X, hub.Y+52, hub.X+19, hub.Y+43) // the slots that are not drawn
+	if left := hub.X - w/2; r.isColumn {
+		rest = draw.From(left-3, slot(last).Y).C(left-28, slot(last).Y, left-28, slot(0).Y, left-3, slot(0).Y)
+		diagram.PaintTrack(&s.rails, trackW, hub, slot(0))
+	}
+	s.frames.Dotted(rest, draw.Neutral, 2)
+	for place, offset := range r.slots {
+		centre := slot(place)
 		if place > 0 {
-			diagram.PaintTrack(&s.rails, trackW, ringSlot(hub, place-1, w), centre)
+			diagram.PaintTrack(&s.rails, trackW, slot(place-1), centre)
 		}
 		i := place - first
 		if span > last && place > counter {
 			i += span - last
 		}
 		if span > last && place == counter {
-			s.Disc(centre.X, centre.Y, TokenSize/2, draw.Plate, draw.None, 0)
-			s.label(point(centre.X-10, centre.Y), draw.Start, at.W, draw.Bold("+"+draw.Number(span-last+1)))
+			s.Disc(centre.X, centre.Y, s.tokenH/2, draw.Plate, draw.None, 0)
+			s.label(point(centre.X-10, centre.Y), draw.Start, draw.Bold("+"+draw.Number(span-last+1)))
 			continue
 		}
 		id := "slot:" + l.Name + ":" + draw.Number((read+i)%size)
-		s.plate(layout.Around(centre, w-1, TokenSize-1), 4, plate{})
+		s.plate(layout.Around(centre, w-1, s.tokenH-1), 4, plate{})
 		s.places[id] = centre
 		if 0 <= i && i < len(notes) {
-			s.token(id, fit(c.token(s, notes[i]), w), centre)
+			s.token(id, c.token(s, notes[i]), centre)
 		}
 		var hands []string
 		if i == 0 {
@@ -224,14 +201,17 @@ func (c *listeners) paintRing(s *sheet, at lane, hub layout.Point, l *state.List
 		for n, hand := range hands {
 			diagram.PaintTrack(&s.rails, trackW, hub, centre)
 			y := centre.Y + float64(2*n+1-len(hands))*7
-			away := (w-TokenSize)/2 + max(17, math.Abs(offset.Y)*0.65) // a token that turns with the ring passes it
-			if isTop := offset.Y == ringSlots[last/2].Y; isTop && len(hands) > 1 {
+			away := w/2 + 4
+			if w == usualTokenH { // a token that turns with the round ring passes the label
+				away = max(17, math.Abs(offset.Y)*0.65)
+			}
+			if isTop := offset.Y == r.slots[last/2].Y; isTop && len(hands) > 1 && w == usualTokenH {
 				away += 17 // the lower label has to clear the next slot
 			}
-			if offset.X > 0 {
-				s.label(point(centre.X+away, y), draw.Start, at.W, draw.Bold(s.Msg(hand)))
+			if offset.X >= 0 {
+				s.label(point(centre.X+away, y), draw.Start, draw.Bold(s.Msg(hand)))
 			} else {
-				s.label(point(centre.X-away, y), draw.End, at.W, draw.Bold(s.Msg(hand)))
+				s.label(point(centre.X-away, y), draw.End, draw.Bold(s.Msg(hand)))
 			}
 		}
 	}

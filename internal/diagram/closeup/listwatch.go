@@ -2,6 +2,7 @@ package closeup
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
@@ -14,8 +15,11 @@ import (
 
 // listWatch draws the two functions between a Reflector and the API server, each with its latest request.
 type listWatch struct {
-	resyncH float64 // of the sentence about a resync, or 0 if the chapter has none
-	columnH float64 // that the Reflector's objects need beyond one row, px
+	resyncH     float64 // of the sentence about a resync, or 0 if the chapter has none
+	served, got rowNeed
+	chapter     []*sheet
+
+	fitted *listWatchSizes // nil until the first paint
 }
 
 const listWatchH = 250.0
@@ -24,18 +28,65 @@ func (*listWatch) exists(s *state.State) bool { return new(factory).exists(s) }
 
 func (c *listWatch) measure(chapter []*sheet) (w, h float64) {
 	w = 600 + 3*chapter[0].growth()
-	var need rowNeed
+	c.chapter = chapter
 	for _, s := range chapter {
 		c.resyncH = max(c.resyncH, s.paragraphHeight(min(w, s.view.W), resyncSentences(s)...))
-		if s.isNarrow() && s.growth() > 0 {
-			listed, events := received(s.state)
-			need.add(s, listed)
-			need.add(s, events)
+		listed, events := received(s.state)
+		c.served.add(s, versionsOn(s.state, s.state.Server.Objects))
+		c.got.add(s, listed)
+		c.got.add(s, events)
+	}
+	s := chapter[0]
+	s.needWidth(2 * (s.tokenW + 9))
+	return w, c.sizes(s, true).height(s) + c.resyncH
+}
+
+// listWatchSizes is what the names add to the picture, px.
+type listWatchSizes struct {
+	serverH, rowsH  float64 // beyond one line of objects
+	pathH, requestH float64 // beyond the usual lines
+	rowW            float64 // of the Reflector's objects on one side
+	rowDrop         float64 // they stand below its resourceVersion, because they do not fit beside it
+}
+
+// Widths, px.
+const (
+	serverTitleW = 90.0
+	trackGutter  = usualTokenH + 8 // beside a request, for the track of its objects
+)
+
+func (z listWatchSizes) height(s *sheet) float64 {
+	return listWatchH + 2*(s.tokenH-usualTokenH) + z.serverH + z.rowsH + z.rowDrop + z.pathH + z.requestH
+}
+
+func (s *sheet) listWatchTitle() []draw.Run {
+	return cardText("ListWatch", "GET "+draw.Plain(kindname.Path(s.state.Kind())))
+}
+
+func (s *sheet) requestW() float64 { return s.room.W/2 - 6 - trackGutter }
+
+func (s *sheet) versionPillW() float64 {
+	return max(64, s.width(draw.Bold(`"`+draw.Plain(s.step.State.Refl.RV)+`"`))+16)
+}
+
+// sizes measures the chapter in a sheet's room. Without wraps, the objects that do not fit in one line are counted.
+func (c *listWatch) sizes(s *sheet, wraps bool) (z listWatchSizes) {
+	const usualLines = 4
+	z.rowW = s.room.W/2 - c.chapter[len(c.chapter)-1].versionPillW()/2 - 14
+	if z.rowW < s.tokenW {
+		z.rowW, z.rowDrop = s.tokenW, 28+lineH
+	}
+	if wraps {
+		z.serverH, z.rowsH = c.served.extraH(s, s.room.W-serverTitleW-6), c.got.extraH(s, z.rowW)
+	}
+	z.pathH = s.wrappedH(s.room.W-2-2*trackGutter, s.listWatchTitle()...)
+	for _, step := range c.chapter {
+		for _, verb := range []string{"LIST", "WATCH"} {
+			lines, _ := requestLines(step, verb, s.requestW())
+			z.requestH = max(z.requestH, float64(len(lines)-usualLines)*requestLineH)
 		}
 	}
-	const besideRow = 46 // half of the resourceVersion's pill, and the margins, px
-	c.columnH = need.extraH(chapter[0].view.W/2 - besideRow)
-	return w, listWatchH + c.columnH + c.resyncH + chapter[0].legendHeight(w)
+	return z
 }
 
 // resyncSentences names the delta of a resync in the step so far. A resync uses neither function, so nothing else
@@ -82,49 +133,53 @@ func received(s *state.State) (listed, events []state.Note) {
 }
 
 func (c *listWatch) paint(s *sheet) {
-	const serverH, reflectorH, requestW = 36, 54, 180
-	gutter := s.tokenRoom(s.room.W/2-requestW) + 8
-	columnH := c.columnH
-	if listWatchH+columnH+c.resyncH > s.room.H { // the names are shortened instead
-		columnH = 0
+	const tightest = -24 // px that each gap between the boxes can lose
+	if c.fitted == nil {
+		c.fitted = new(c.sizes(s, true))
+		if c.fitted.height(s)+c.resyncH > s.room.H {
+			c.fitted = new(c.sizes(s, false))
+		}
 	}
-	spare := max(-24, s.spare(listWatchH+columnH+c.resyncH, 2))
-	between, h := 28+spare, listWatchH+columnH+2*spare
+	z := c.fitted
+	spare := max(tightest, s.spare(z.height(s)+c.resyncH, 2))
+	between, h := 28+spare, z.height(s)+2*spare
 	w, middle := s.room.W-2, s.room.W/2
-	server := layout.Rect{X: 1, Y: 1, W: w, H: serverH}
-	both := layout.Rect{X: 1, Y: server.Bottom() + between, W: w, H: h - 2 - serverH - reflectorH - columnH - 2*between}
-	reflector := layout.Rect{X: 1, Y: both.Bottom() + between, W: w, H: reflectorH + columnH}
+	server := layout.Rect{X: 1, Y: 1, W: w, H: s.tokenH + pad + z.serverH}
+	reflectorH := s.tokenH + 28 + z.rowsH + z.rowDrop
+	both := layout.Rect{X: 1, Y: server.Bottom() + between, W: w, H: h - 2 - server.H - reflectorH - 2*between}
+	reflector := layout.Rect{X: 1, Y: both.Bottom() + between, W: w, H: reflectorH}
 	s.frame(server, flow.ServerBox).ID = "zone:server"
 	s.frame(both, flow.Box{Fill: draw.Plate, Edge: draw.Neutral})
 	s.frame(reflector, flow.InformerBox).ID = "zone:reflector"
 	s.title(point(pad, server.Centre().Y), w, "shared.server")
-	s.label(point(middle, both.Y+13), draw.Middle, w-2*gutter, cardText("ListWatch", "GET "+draw.Plain(kindname.Path(s.state.Kind())))...)
-	s.label(point(pad, reflector.Bottom()-11), draw.Start, w, draw.Bold("Reflector"))
-	s.label(point(middle, reflector.Bottom()-11), draw.Middle, w, draw.Inked("lastSyncResourceVersion", draw.Text2))
+	s.lines(point(middle, both.Y+13), draw.Middle, s.wrap(w-2*trackGutter, s.listWatchTitle()...))
+	s.label(point(pad, reflector.Bottom()-11), draw.Start, draw.Bold("Reflector"))
+	fieldY := reflector.Bottom() - 11
+	if z.rowDrop > 0 {
+		fieldY = reflector.Y + 41
+	}
+	s.label(point(middle, fieldY), draw.Middle, draw.Inked("lastSyncResourceVersion", draw.Text2))
 	version := draw.Bold(`"` + draw.Plain(s.state.Refl.RV) + `"`)
 	pill := layout.Rect{Y: reflector.Y + 7, W: max(64, s.width(version)+16), H: 24}
 	pill.X = middle - pill.W/2
 	s.plate(pill, 12, plate{lit: s.state.Refl.RV != s.step.Prev.Refl.RV})
-	s.label(pill.Centre(), draw.Middle, pill.W, version)
+	s.label(pill.Centre(), draw.Middle, version)
 
 	source := point(middle, server.Bottom()+between/2)
 	objects := versionsOn(s.state, s.state.Server.Objects)
-	s.branches(s.objectRow("server", layout.Rect{X: 90, Y: server.Centre().Y - TokenSize/2, W: w - 94, H: TokenSize}, source, objects))
+	s.branches(s.objectRow("server", layout.Rect{X: serverTitleW, Y: server.Y + pad/2, W: w - serverTitleW - 4, H: server.H - pad}, source, objects))
 	listed, events := received(s.state)
 	for i, verb := range []string{"LIST", "WATCH"} {
-		box := layout.Rect{X: 5, Y: both.Y + 25, W: middle - 8, H: both.H - 29}
-		text := box.Inset(layout.Insets{Left: gutter - 4, Right: 2})
-		row := layout.Rect{X: 7, Y: reflector.Y + 6, W: pill.X - 13, H: TokenSize + columnH}
-		x, got := gutter/2+3, listed
+		box := layout.Rect{X: 5, Y: both.Y + 25 + z.pathH, W: middle - 8, H: both.H - 29 - z.pathH}
+		text := box.Inset(layout.Insets{Left: trackGutter - 4, Right: 2})
+		row := layout.Rect{X: 7, Y: reflector.Y + 6 + z.rowDrop, W: z.rowW, H: s.tokenH + z.rowsH}
+		x, got := trackGutter/2+3, listed
 		from, to, towards := point(middle-18, box.Bottom()), point(middle-18, pill.Y), draw.Down
 		if i == 1 {
 			box.X = middle + 3
-			text.X, row.X = box.X+6, pill.Right()+8
+			text.X, row.X = box.X+6, s.room.W-7-row.W
 			x, got = s.room.W-x, events
 			from, to, towards = point(middle+18, pill.Y), point(middle+18, box.Bottom()), draw.Up
-		}
-		if columnH > 0 && i == 0 { // the track runs down the left side
-			row = row.Inset(layout.Insets{Left: x})
 		}
 		port := point(x, reflector.Y-between/2)
 		s.track(source, point(x, source.Y), port)
@@ -138,12 +193,25 @@ func (c *listWatch) paint(s *sheet) {
 		s.Arrow(to.X, to.Y, towards, draw.Text2, 5)
 	}
 	s.paragraph(layout.Rect{Y: h, W: s.room.W}, resyncSentences(s)...)
-	s.legendBelow(h + c.resyncH)
 }
 
-// paintRequest draws a function with the main parameters of its latest request. It is lit if the step made that request.
+const requestLineH = 16.5 // px
+
+// paintRequest draws a function with its latest request. It is lit if the step made that request.
 func (*listWatch) paintRequest(s *sheet, box, text layout.Rect, verb string) {
-	isNews := false
+	lines, isNews := requestLines(s, verb, s.requestW())
+	look := flow.Box{Fill: draw.Panel, Edge: draw.Line}
+	if isNews {
+		look = flow.Box{Fill: draw.Lit, Edge: draw.Text}
+	}
+	s.frame(box, look)
+	for i, line := range lines {
+		s.label(point(text.X, text.Y+12+float64(i)*requestLineH), draw.Start, line...)
+	}
+}
+
+// requestLines names a function, and gives the main parameters and the outcome of its latest request.
+func requestLines(s *sheet, verb string, w float64) (wrapped [][]draw.Run, isNews bool) {
 	var call state.APICall
 	for i, c := range s.state.API {
 		if c.Verb == verb {
@@ -176,14 +244,15 @@ func (*listWatch) paintRequest(s *sheet, box, text layout.Rect, verb string) {
 	case verb == "WATCH" || listFailed(s.state):
 		outcome = "listwatch.failed"
 	}
-	look := flow.Box{Fill: draw.Panel, Edge: draw.Line}
-	if isNews {
-		look = flow.Box{Fill: draw.Lit, Edge: draw.Text}
+	for _, line := range slices.Concat([]string{"*" + name + "*"}, lines, []string{s.Msg(outcome, "answer", draw.Plain(call.Answer))}) {
+		parameter, value, hasValue := strings.Cut(line, "=")
+		if hasValue && s.width(flow.Rich(line)...) > w {
+			wrapped = append(wrapped, flow.Rich(parameter+"="))
+			line = value
+		}
+		wrapped = append(wrapped, s.wrap(w, flow.Rich(line)...)...)
 	}
-	s.frame(box, look)
-	for i, line := range slices.Concat([]string{"*" + name + "*"}, lines, []string{s.Msg(outcome, "answer", draw.Plain(call.Answer))}) {
-		s.label(point(text.X, text.Y+12+float64(i)*16.5), draw.Start, text.W, flow.Rich(line)...)
-	}
+	return wrapped, isNews
 }
 
 // listFailed reports whether the latest response to a LIST was an error.

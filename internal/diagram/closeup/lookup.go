@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/kube/keyname"
 	"github.com/informerscope/informerscope/internal/kube/kindname"
 )
 
@@ -70,17 +71,19 @@ func (l Lookup) Labels(item state.Item) string {
 	return lookup.TestedLabels(l.Selector, objectfields.Labels(objectfields.FromBody(body)))
 }
 
-// Call returns the call as text. brief shortens the index's name, and a value that the diagram also shows as an entry.
-// Any other value stays whole, because a short form could look like an entry that exists.
-func (l Lookup) Call(brief func(string) string) string {
+// Call returns the call as text. label gives the labels of the index and of a value that the diagram also shows as an
+// entry. Any other value stays as it is, because the label of a very long one could look like an entry that exists.
+func (l Lookup) Call(label func(string) string) string {
 	value := draw.Plain(l.Value)
-	if len(l.Found) > 0 && brief(l.Value) != value {
-		value = brief(LastElement(l.Value))
+	if len(l.Found) > 0 {
+		value = label(l.Value)
 	}
 	if l.Method == trace.LookupObject {
-		value = brief(l.s.Text(l.Key))
+		key := l.s.Text(l.Key)
+		namespace := keyname.Namespace(key)
+		value = draw.Plain(namespace) + label(key[len(namespace):])
 	}
-	query := lookup.Query{Method: l.Method, Index: brief(l.Index), Value: value, Selector: draw.Plain(l.Selector)}
+	query := lookup.Query{Method: l.Method, Index: label(l.Index), Value: value, Selector: draw.Plain(l.Selector)}
 	return kindname.InListerCall(query.String(), l.s.Kind())
 }
 

@@ -3,7 +3,6 @@ package closeup
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
@@ -16,7 +15,7 @@ import (
 // diagram.MaxStepMs.
 func (f *Figure) Trips(step Step, from *state.State, events []trace.Event) []diagram.Move {
 	m := &motion{figure: f, step: step, events: events, state: from.Apart(), now: max(from.At, step.Began)}
-	m.Token = TokenSize
+	m.Token = f.tokenH
 	m.show(m.paint(0), 0)
 	f.structure.play(m)
 	return m.Moves()
@@ -101,27 +100,20 @@ type leg struct {
 	way      []layout.Point // nil is the shortest way on the tracks
 }
 
-// fitted returns the leg's token with as much of its name as passes the labels beside its way. It keeps the
-// namespace that it has at its destination, if that passes too.
-func (l leg) fitted(before *sheet, target diagram.Token, later []draw.Shape) diagram.Token {
-	hasNamespace := target.Label == l.token.Key && strings.Contains(target.Label, "/")
-	if l.token.IsWhole() && !hasNamespace {
-		return l.token
+// keptInside returns a way on which a token of some width does not leave the picture, although a track is near its edge.
+func (f *Figure) keptInside(way []layout.Point, w float64) []layout.Point {
+	way = slices.Clone(way)
+	for i := range way {
+		way[i].X = max(w/2-1, min(way[i].X, f.W-w/2+1))
 	}
-	leaving := ""
-	if l.leaves {
-		leaving = l.from
+	if way = slices.Compact(way); len(way) == 1 {
+		return append(way, way[0])
 	}
-	labels := slices.Concat(diagram.Labels(before.Out, leaving), diagram.Labels(later, l.to))
-	if t := l.token.FitKey(TokenSize, widthOf(target)); hasNamespace && t.Clearance(l.way, TokenSize, labels) >= diagram.Length(l.way) {
-		return t
-	}
-	return l.token.FitWay(l.way, TokenSize, before.W, labels)
+	return way
 }
 
-// route completes the legs between two sheets. It drops those whose places are not drawn. later is a state
-// that can appear while the tokens travel, or nil.
-func route(before, after *sheet, legs []leg, later []draw.Shape) (train []diagram.Arrival) {
+// route completes the legs between two sheets. It drops those whose places are not drawn.
+func route(before, after *sheet, legs []leg) (train []diagram.Arrival) {
 	for _, l := range legs {
 		start, hasStart := before.places[l.from]
 		end, hasEnd := after.places[l.to]
@@ -135,11 +127,17 @@ func route(before, after *sheet, legs []leg, later []draw.Shape) (train []diagra
 			continue
 		}
 		target := after.painted(l.to)
-		trip := diagram.Trip{ID: l.to, Token: l.fitted(before, target, later), From: l.from, To: l.to, Way: l.way}
+		if target.Key != "" && target.Label == "" { // it becomes a dot
+			l.token = l.token.WithLabel("")
+		}
+		trip := diagram.Trip{ID: l.to, Token: l.token, From: l.from, To: l.to, Way: l.way}
+		if inside := after.keptInside(l.way, after.widthOf(l.token)); !slices.Equal(inside, l.way) {
+			trip.Way, trip.Mark = inside, l.way
+		}
 		if !slices.ContainsFunc(after.Out, func(s draw.Shape) bool { return s.ID == l.to }) { // it is only a place
 			trip.ID = ""
 		}
-		arrival := diagram.Arrival{Trip: trip, Place: cmp.Or(target, trip.Token).Rect(l.way[len(l.way)-1], TokenSize)}
+		arrival := diagram.Arrival{Trip: trip, Place: cmp.Or(target, trip.Token).Rect(trip.Way[len(trip.Way)-1], after.tokenH)}
 		if l.leaves {
 			arrival.Leaves = l.from
 		}
@@ -150,7 +148,7 @@ func route(before, after *sheet, legs []leg, later []draw.Shape) (train []diagra
 
 // bring sends a train of tokens across the shown sheet, and shows the next one when they arrive.
 func (m *motion) bring(after *sheet, legs ...leg) {
-	if train := route(m.shown, after, legs, after.Out); train != nil {
+	if train := route(m.shown, after, legs); train != nil {
 		m.show(after, m.Bring(train, m.End))
 	} else {
 		m.hold(after, diagram.SettleMs/2)
@@ -159,7 +157,7 @@ func (m *motion) bring(after *sheet, legs ...leg) {
 
 // request sends a call across the shown sheet to a place at which it stops for a moment and ends.
 func (m *motion) request(l leg) {
-	for _, a := range route(m.shown, m.shown, []leg{l}, nil) {
+	for _, a := range route(m.shown, m.shown, []leg{l}) {
 		arrived := m.Travel(a.Trip, m.End)
 		m.Wait(a.Trip, a.Place, arrived, m.End)
 	}
@@ -169,7 +167,7 @@ func (m *motion) request(l leg) {
 func (m *motion) pulse(id string) {
 	if at, isDrawn := m.shown.places[id]; isDrawn {
 		t := m.shown.painted(id)
-		m.Pulse(diagram.Trip{Token: t}, t.Rect(at, TokenSize), m.End)
+		m.Pulse(diagram.Trip{Token: t}, t.Rect(at, m.figure.tokenH), m.End)
 	}
 }
 
@@ -177,7 +175,7 @@ func (m *motion) pulse(id string) {
 // that leaves its place waits there for its turn.
 func (m *motion) follow(legs ...leg) {
 	start := m.End
-	for _, a := range route(m.shown, m.shown, legs, nil) {
+	for _, a := range route(m.shown, m.shown, legs) {
 		if a.Leaves != "" {
 			m.Wait(a.Trip, a.Token.Rect(a.Way[0], m.Token), m.Shown(), start)
 		}

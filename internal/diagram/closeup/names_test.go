@@ -2,6 +2,7 @@ package closeup_test
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"path"
 	"slices"
@@ -29,10 +30,19 @@ func filmWithNames(t testing.TB, view string, names [3]string) *film.Film {
 	return filmsOf(t, "x.iq", rename.Replace(string(source)))[0]
 }
 
-// tokenFault returns the first fault that a check finds in the tokens that have a text.
+func isSecondLine(first, next *draw.Shape) bool {
+	return next.Kind == draw.Words && next.Key == first.Key && next.X == first.X && next.Y > first.Y
+}
+
+// tokenFault returns the first fault that a check finds in the tokens that have a text. A newline joins two lines.
 func tokenFault(frame []draw.Shape, check func(body, text *draw.Shape) string) string {
 	for i := 1; i < len(frame); i++ {
 		if body, text := &frame[i-1], &frame[i]; diagram.IsBody(body) && text.Kind == draw.Words && text.Key == body.Key {
+			if i+1 < len(frame) && isSecondLine(text, &frame[i+1]) {
+				both := *text
+				both.Runs = []draw.Run{draw.Bold(textOf(*text) + "\n" + textOf(frame[i+1]))}
+				text = &both
+			}
 			if fault := check(body, text); fault != "" {
 				return fmt.Sprintf("%q (%.20s) %s", textOf(*text), body.ID, fault)
 			}
@@ -71,10 +81,11 @@ func crowdFault(frame []draw.Shape) string {
 	var resting []layout.Rect
 	return tokenFault(frame, func(body, text *draw.Shape) string {
 		place := diagram.Bounds(body).Inset(layout.Even(1, 1))
+		isTooWide := func(line string) bool { return draw.TextWidth(line, text.Size, true, false) > body.W }
 		switch other := keys[textOf(*text)]; {
 		case other != "" && other != body.Key:
 			return "stands for two keys"
-		case inkOf(*text).W > body.W:
+		case slices.ContainsFunc(strings.Split(textOf(*text), "\n"), isTooWide):
 			return "is wider than its token"
 		case body.ID != "" && slices.ContainsFunc(resting, place.Overlaps):
 			return "overlaps a token"
@@ -106,6 +117,70 @@ func TestAwkwardNamesStayDistinctAndInPlace(t *testing.T) {
 					}
 				}
 			}
+		}
+	}
+}
+
+// realNames returns three different names like those of Pods, nodes and Deployments.
+func realNames(random *rand.Rand) (names [3]string) {
+	workloads := []string{"db", "cart", "coredns", "storefront", "checkout-service", "kube-state-metrics", "notification-gateway"}
+	for i := range names {
+		names[i] = workloads[random.IntN(len(workloads))]
+		switch suffix := fmt.Sprint("x2k", i, "p"); random.IntN(4) {
+		case 0:
+			names[i] += "-7d9f8b6c5-" + suffix
+		case 1:
+			names[i] += "-" + suffix
+		case 2:
+			names[i] = fmt.Sprintf("ip-10-0-%d-%d.ec2.internal", i, random.IntN(255))
+		default:
+			names[i] += fmt.Sprint("-", i)
+		}
+	}
+	return names
+}
+
+func TestRealNamesAreWholeInEverySize(t *testing.T) {
+	sizes := []struct {
+		layout scene.Layout
+		w      float64
+	}{{scene.Wide, 880}, {scene.Embed, 624}, {scene.Phone, 374}, {scene.Phone, 330}}
+	for seed := range uint64(8) {
+		names := realNames(rand.New(rand.NewPCG(seed, 145)))
+		isWhole := func(body, text *draw.Shape) string {
+			if strings.ReplaceAll(textOf(*text), "\n", "") != path.Base(body.Key) {
+				return "is not the name"
+			}
+			return ""
+		}
+		for _, view := range closeUps {
+			f := filmWithNames(t, view, names)
+			for n := range f.Last() + 1 {
+				for _, size := range sweep.InTurn(sizes, n+int(seed)) {
+					pic := postPicture(f, n, size.layout, size.w, []string{"en", "zh"}[seed%2])
+					fault := tokenFault(pic.Shapes, isWhole) + crowdFault(pic.Shapes) + frameFault(pic.Shapes, pic.W, pic.H)
+					words := strings.ReplaceAll(allText(pic.Shapes), "|", "")
+					for _, s := range pic.Shapes {
+						if diagram.IsBody(&s) && !strings.Contains(words, path.Base(s.Key)) {
+							fault = s.Key + " is only a dot"
+						}
+					}
+					if fault != "" || strings.Contains(words, "…") {
+						t.Errorf("seed %d, %s, step %d at %v px: %s %s", seed, view, n, size.w, fault, words)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestADeltaFIFOShowsEveryDeltaThatHasRoom(t *testing.T) {
+	const pod = "shop/storefront-7d9f8b6c5-x2x9k"
+	f := filmsOf(t, "x.iq", "structure: DeltaFIFO\n\nAdd "+pod+"\nAdd shop/storefront-7d9f8b6c5-m4q7z\nUpdate "+pod+"\nDelete "+pod)[0]
+	for _, room := range film.Layouts[:len(rooms)] {
+		words := allText(f.Panel(f.Last(), film.Look{Layout: room}).Shapes)
+		if strings.Count(words, "Added") != 2 || strings.Contains(words, "+") {
+			t.Errorf("%s: %s", room, words)
 		}
 	}
 }

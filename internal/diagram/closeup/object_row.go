@@ -2,109 +2,110 @@ package closeup
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
-	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
-// Distances between objects, px.
-const (
-	objectGap   = 4.0
-	objectPitch = TokenSize + objectGap // in a column
-)
+// objectGap is the distance between two objects, px.
+const objectGap = 4.0
 
-// rowNeed is what some rows of objects need for their whole names.
+func (f *Figure) objectPitch() float64 { return f.tokenH + objectGap }
+
+// rowNeed is what some rows of objects need.
 type rowNeed struct {
-	w       float64 // of the widest row, px
+	w       float64 // of the widest row without its versions, px
 	objects int     // in the longest row
 }
 
 func (n *rowNeed) add(s *sheet, objects []state.Note) {
-	const mostInColumn = 4
-	if len(objects) > mostInColumn { // a crowd has short names
-		return
-	}
 	w := 0.0
-	for _, o := range objects {
-		w += widthOf(fit(noteToken(s, o), diagram.MaxTokenW)) + objectGap
+	for _, o := range objects[:min(len(objects), maxObjects)] {
+		w += s.widthOf(noteToken(s, o)) + objectGap
 	}
 	n.w, n.objects = max(n.w, w), max(n.objects, len(objects))
 }
 
-// extraH returns the height that the objects need beyond one row of some width, in order to stand in a column.
-func (n rowNeed) extraH(w float64) float64 {
-	if n.w <= w {
+// extraH returns the height that the objects need beyond one line of some width. A crowd is counted, and so is
+// what follows one line of letters such as a and b.
+func (n rowNeed) extraH(s *sheet, w float64) float64 {
+	const mostLines = 4
+	if n.w <= w+objectGap || s.growth() == 0 {
 		return 0
 	}
-	return float64(max(0, n.objects-1)) * objectPitch
+	abreast := max(1, int((w+objectGap)/(s.tokenW+objectGap)))
+	return float64(min(mostLines, (n.objects+abreast-1)/abreast)-1) * s.objectPitch()
 }
 
-// objectRow draws objects side by side, or in a column if r is high enough for that. It returns the way from each to
+// objectRow draws objects side by side, and in more lines if r is high enough. It returns the way from each to
 // the port. The row's ID names the port, which stands for the objects that are only counted.
 func (s *sheet) objectRow(id string, r layout.Rect, port layout.Point, objects []state.Note) (ways [][]layout.Point) {
+	const counterW = 30
 	s.places[id] = port
-	lines := int((r.H + objectGap) / objectPitch)
-	r.H = TokenSize
-	if lines < max(2, len(objects)) {
-		for _, at := range s.objectLine(id, r, objects, false) {
-			ways = append(ways, []layout.Point{at, point(at.X, port.Y), port})
+	version := func(o state.Note) draw.Run { return draw.Inked("@"+draw.Int(o.RV), draw.Text2) }
+	var namesW, versionsW, versionW float64
+	for _, o := range objects[:min(len(objects), 4*maxObjects)] {
+		namesW += s.widthOf(noteToken(s, o)) + objectGap
+		versionsW += s.width(version(o)) + objectGap
+		versionW = max(versionW, s.width(version(o))+objectGap)
+	}
+	lines := max(1, int((r.H+objectGap+0.01)/s.objectPitch()))
+	room := r.W + objectGap
+	isOneLine := namesW+versionsW <= room || namesW <= room && lines == 1
+	hasVersions := namesW+versionsW <= room
+
+	// Several lines form a grid, so that the way from a token passes only behind other tokens.
+	cellW, abreast := s.tokenW+objectGap, len(objects)
+	if !isOneLine {
+		if hasVersions = lines*int(room/(cellW+versionW)) >= len(objects); hasVersions {
+			cellW += versionW
 		}
-		return ways
+		abreast = max(1, int(room/cellW))
 	}
-	isMirrored := port.X > r.X // the track runs down the right side, and must not cross the versions
-	if isMirrored {
-		r.W = min(r.W, port.X-trackW-r.X)
+	if shown := lines * abreast; shown < len(objects) {
+		at := point(r.X+float64(abreast)*cellW, r.Y+float64(lines-1)*s.objectPitch()+s.tokenH/2)
+		if at.X+counterW > r.Right()+objectGap { // the count takes the last place
+			shown--
+			at.X -= cellW
+		}
+		s.label(at, draw.Start, draw.Bold("+"+draw.Number(len(objects)-shown)))
+		objects = s.withNews(objects, shown)
 	}
-	for i := range objects {
-		at := s.objectLine(id, r, objects[i:i+1], isMirrored)[0]
-		ways = append(ways, []layout.Point{at, point(port.X, at.Y), port})
-		r.Y += objectPitch
+	x := r.X
+	for i, o := range objects {
+		t, item := noteToken(s, o), id+":"+s.state.Text(o.Key)
+		w := s.widthOf(t)
+		if !isOneLine {
+			x, w = r.X+float64(i%abreast)*cellW, s.tokenW
+		}
+		at := point(x+w/2, r.Y+float64(i/abreast)*s.objectPitch()+s.tokenH/2)
+		s.token(item, t, at)
+		ways = append(ways, []layout.Point{at, point(at.X, port.Y), port})
+		x += w + objectGap
+		if hasVersions {
+			s.As(item, func() { s.label(point(at.X+s.widthOf(t)/2+objectGap-1, at.Y), draw.Start, version(o)) })
+			x += s.width(version(o)) + objectGap
+		}
 	}
 	return ways
 }
 
-// objectLine draws objects side by side, with their versions if those leave room for their names, and returns their
-// places. A mirrored line starts at the right.
-func (s *sheet) objectLine(id string, r layout.Rect, objects []state.Note, isMirrored bool) (places []layout.Point) {
-	const gap, counterW, shortestName = objectGap, 36, 110
-	y := r.Centre().Y
-	if float64(len(objects))*(TokenSize+gap) > r.W {
-		shown := max(0, int((r.W-counterW)/(TokenSize+gap)))
-		r.W = float64(shown) * (TokenSize + gap)
-		s.label(point(r.Right(), y), draw.Start, s.W, draw.Bold("+"+draw.Number(len(objects)-shown)))
-		objects = objects[:shown]
-	}
-	tokens, versions := make([]diagram.Token, len(objects)), make([]draw.Run, len(objects))
-	var namesW, versionsW float64
-	for i, o := range objects {
-		tokens[i], versions[i] = noteToken(s, o), draw.Inked("@"+draw.Int(o.RV), draw.Text2)
-		namesW += widthOf(fit(tokens[i], shortestName))
-		versionsW += s.width(versions[i]) + gap
-	}
-	room := r.W - gap*float64(len(objects))
-	hasVersions := namesW+versionsW <= room
-	if hasVersions {
-		room -= versionsW
-	}
-	fitRow(tokens, room)
-	x, direction, anchor := r.X, 1.0, draw.Start
-	if isMirrored {
-		x, direction, anchor = r.Right(), -1, draw.End
-	}
-	for i, t := range tokens {
-		item := id + ":" + s.state.Text(objects[i].Key)
-		places = append(places, point(x+direction*widthOf(t)/2, y))
-		s.token(item, t, places[i])
-		x += direction * (widthOf(t) + gap)
-		if hasVersions {
-			s.As(item, func() { s.label(point(x-direction, y), anchor, r.W, versions[i]) })
-			x += direction * (s.width(versions[i]) + gap)
+// withNews returns the first n objects. The last of them gives its place to the step's latest key.
+func (s *sheet) withNews(objects []state.Note, n int) []state.Note {
+	shown := slices.Clone(objects[:n])
+	for _, e := range slices.Backward(s.step.Events) {
+		if e.Key == 0 {
+			continue
 		}
+		if i := slices.IndexFunc(objects, func(o state.Note) bool { return o.Key == e.Key }); i >= n && n > 0 {
+			shown[n-1] = objects[i]
+		}
+		break
 	}
-	return places
+	return shown
 }
 
 // branches lays the ways of a row as tracks.
@@ -132,12 +133,8 @@ func versionsOn(s *state.State, shelf state.Shelf) (objects []state.Note) {
 	return objects
 }
 
-// spare returns how much taller each of n rows can be if they need a height in all. It leaves room for a legend.
+// spare returns how much taller each of n rows can be if they need a height in all.
 // It is negative if the rows have to shrink.
 func (s *sheet) spare(h float64, n int) float64 {
-	left := s.room.H - h
-	if left > 0 {
-		left = max(0, left-3*lineH)
-	}
-	return min(36, left/float64(max(n, 1)))
+	return min(36, (s.room.H-h)/float64(max(n, 1)))
 }

@@ -20,5 +20,5 @@ func (s *sheet) vacancy(at layout.Point, radius float64) {
 
 // note writes plain text in the secondary colour.
 func (s *sheet) note(at layout.Point, anchor draw.Anchor, text string) *draw.Shape {
-	return s.label(at, anchor, s.W, draw.Inked(text, draw.Text2))
+	return s.label(at, anchor, draw.Inked(text, draw.Text2))
 }

@@ -15,15 +15,16 @@ import (
 	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
-// TokenSize is the height of a close-up's tokens, px.
-const TokenSize = 26.0
+// usualTokenH is the height of a close-up's tokens, unless a label has two lines, px.
+const usualTokenH = 26.0
 
 // Distances, px.
 const (
-	trackW  = 6.0
-	pad     = 10.0 // inside a frame
-	lineH   = flow.LineH
-	narrowW = 520.0 // a narrower view is a phone's
+	trackW     = 6.0
+	pad        = 10.0 // inside a frame
+	lineH      = flow.LineH
+	tightLineH = 15.0  // between the lines of one label
+	narrowW    = 520.0 // a narrower view is a phone's
 )
 
 // sheet is one painted state of a step.
@@ -92,11 +93,24 @@ func (s *sheet) chevron(at layout.Point, direction float64) {
 
 // pointer paints a curved arrow that starts and ends horizontally. It is hidden with the item that has the ID.
 func (s *sheet) pointer(id string, from, to layout.Point, ink draw.Ink, width float64) *draw.Shape {
-	const head = 4.0
-	back := math.Copysign(head+1, to.X-from.X)
+	back := math.Copysign(arrowHead+1, to.X-from.X)
 	middle := (from.X + to.X - back) / 2
 	pen := draw.From(from.X, from.Y).C(middle, from.Y, middle, to.Y, to.X-back, to.Y).H(to.X)
-	pen.Move(to.X-back, to.Y-head).To(to.X, to.Y).To(to.X-back, to.Y+head)
+	return s.arrow(id, pen, back, ink, width)
+}
+
+// elbow is like pointer, but starts downwards, and ends to the right.
+func (s *sheet) elbow(id string, from, to layout.Point, ink draw.Ink, width float64) *draw.Shape {
+	return s.arrow(id, draw.From(from.X, from.Y).Bend(from.X, to.Y, to.X, to.Y, 6), arrowHead+1, ink, width)
+}
+
+// arrowHead is half the height of an arrow's head, px.
+const arrowHead = 4.0
+
+// arrow paints a path that ends horizontally, with a head that reaches back some px.
+func (s *sheet) arrow(id string, pen *draw.Pen, back float64, ink draw.Ink, width float64) *draw.Shape {
+	to := point(pen.X, pen.Y)
+	pen.Move(to.X-back, to.Y-arrowHead).To(to.X, to.Y).To(to.X-back, to.Y+arrowHead)
 	arrow := s.rails.Path(pen, ink, width)
 	arrow.ID = id
 	arrow.RoundCap = true
@@ -119,7 +133,7 @@ func along(from, to layout.Point) (way []layout.Point) {
 func (s *sheet) token(id string, t diagram.Token, at layout.Point) {
 	s.places[id] = at
 	s.tokens, s.tokenIDs = append(s.tokens, t), append(s.tokenIDs, id)
-	s.As(id, func() { t.Paint(&s.Canvas, at, TokenSize) })
+	s.As(id, func() { t.Paint(&s.Canvas, at, s.tokenH) })
 }
 
 // painted returns the token with an ID, or the zero value.
@@ -156,48 +170,43 @@ const (
 	cardMargins = cardInset + cardGap + 1
 )
 
-// card paints a fitted token on a plate, with a bold title and a note. If one line is too short and the card is
-// high enough, the note goes below the title, or else breaks at two spaces.
+// card paints a token on a plate, with a bold title and a note. If one line is too short, the note goes below the
+// title, or else breaks at two spaces.
 func (s *sheet) card(id string, r layout.Rect, look plate, t diagram.Token, title, note string) {
-	const halfLine = 7.5
-	middle, w := r.Centre().Y, widthOf(t)
+	middle, w := r.Centre().Y, s.widthOf(t)
 	s.As(id, func() { s.plate(r, 6, look) })
 	s.token(id, t, point(r.X+cardInset+w/2, middle))
-	x, room := r.X+cardInset+w+cardGap, r.W-w-cardMargins
-	line := cardText(title, note)
-	upper, lower := draw.Bold(title), draw.Inked(note, draw.Text2)
-	if title == "" {
-		upper = lower
-		upper.Text, lower.Text, _ = strings.Cut(note, "  ")
-	}
-	needsTwoLines := lower.Text != "" && s.width(line...) > room
-	s.As(id, func() {
-		if needsTwoLines && r.H >= 4*halfLine+2 {
-			s.label(point(x, middle-halfLine), draw.Start, room, upper)
-			s.label(point(x, middle+halfLine), draw.Start, room, lower)
-		} else if line != nil {
-			s.label(point(x, middle), draw.Start, room, line...)
+	room := r.W - w - cardMargins
+	lines := [][]draw.Run{cardText(title, note)}
+	if s.width(lines[0]...) > room {
+		upper, lower := draw.Bold(title), draw.Inked(note, draw.Text2)
+		if title == "" {
+			upper = lower
+			upper.Text, lower.Text, _ = strings.Cut(note, "  ")
 		}
-	})
+		lines = [][]draw.Run{{upper}, {lower}}
+		if lower.Text == "" {
+			lines = s.wrap(room, upper)
+		}
+	}
+	s.As(id, func() { s.centred(point(r.X+cardInset+w+cardGap, middle), draw.Start, lines) })
 }
 
-// tallCardH is the height of a card with its note below its token, px.
-const tallCardH = 48.0
+// tallCardH returns the height of a card with one line of text below its token, px.
+func (f *Figure) tallCardH() float64 { return f.tokenH + 22 }
 
 // tallCard is like card, for a token and a note that each need the card's width.
 func (s *sheet) tallCard(id string, r layout.Rect, look plate, t diagram.Token, note string) {
 	s.As(id, func() { s.plate(r, 6, look) })
-	s.token(id, t, point(r.X+cardInset+widthOf(t)/2, r.Y+3+TokenSize/2))
-	s.As(id, func() {
-		s.label(point(r.X+cardGap, r.Bottom()-10), draw.Start, r.W-cardMargins, draw.Inked(note, draw.Text2))
-	})
+	s.token(id, t, point(r.X+cardInset+s.widthOf(t)/2, r.Y+3+s.tokenH/2))
+	lines := s.wrap(r.W-cardGap-2, draw.Inked(note, draw.Text2))
+	s.As(id, func() { s.lines(point(r.X+cardGap, r.Y+s.tokenH+12), draw.Start, lines) })
 }
 
-// besideNote returns the width that a card has for its token, if its note takes two lines and at most two thirds of it.
-func (s *sheet) besideNote(cardW float64, note string) float64 {
+// twoLineW returns the width of a note that breaks at two spaces.
+func (s *sheet) twoLineW(note string) float64 {
 	upper, lower, _ := strings.Cut(note, "  ")
-	noteW := max(s.width(draw.Regular(upper)), s.width(draw.Regular(lower)))
-	return cardW - cardMargins - min(noteW, cardW*2/3)
+	return max(s.width(draw.Regular(upper)), s.width(draw.Regular(lower)))
 }
 
 func cardText(name, note string) (runs []draw.Run) {
@@ -213,7 +222,7 @@ func cardText(name, note string) (runs []draw.Run) {
 	return runs
 }
 
-// cardWidth returns the width at which a card with the smallest token has its text in one line.
+// cardWidth returns the width at which a card with a square token has its text in one line.
 func (s *sheet) cardWidth(name, note string) float64 {
-	return math.Ceil(TokenSize + cardMargins + s.width(cardText(name, note)...) + 2)
+	return math.Ceil(s.tokenH + cardMargins + s.width(cardText(name, note)...) + 2)
 }
