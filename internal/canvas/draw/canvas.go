@@ -114,24 +114,27 @@ func (c *Canvas) raised(runs []Run, size float64) ([]Run, float64) {
 	return runs, max(size, c.MinText)
 }
 
-// Fit makes runs at most width px wide: first up to 12 % smaller, then by shortening the
-// longest run in its middle. It makes no text smaller than MinText.
-func (c *Canvas) Fit(runs []Run, size, width float64) ([]Run, float64) {
+// Prose writes a sentence within width px. It makes the text up to 12 % smaller, and then leaves out whole words at
+// its end. Names need their own room: the first word is written even if it is too wide.
+func (c *Canvas) Prose(x, y, size, width float64, anchor Anchor, fill Ink, runs ...Run) *Shape {
+	const smallest, mostShrunk = 12, 0.88
 	runs, size = c.raised(runs, size)
-	return fit(runs, size, width, c.MinText)
-}
-
-// Fitted is words that stay within width px.
-func (c *Canvas) Fitted(x, y, size, width float64, anchor Anchor, fill Ink, runs ...Run) *Shape {
-	runs, size = c.Fit(runs, size, width)
+	if w := Width(runs, size); w > width {
+		k := min(1, max(mostShrunk, width/w, max(smallest, c.MinText)/size))
+		runs, size = slices.Clone(runs), size*k
+		for i := range runs {
+			runs[i].Size *= k
+		}
+		runs, size = c.raised(runs, size)
+		runs = FirstWords(runs, size, width+0.01)
+	}
 	return c.Words(x, y, size, anchor, fill, runs...)
 }
 
 // Plate writes runs on a plate of bg, so that no hatch and no rail runs through type.
-// width > 0 bounds the text.
-func (c *Canvas) Plate(x, y, size, width float64, anchor Anchor, bg Ink, runs ...Run) {
+func (c *Canvas) Plate(x, y, size float64, anchor Anchor, bg Ink, runs ...Run) {
 	const pad = 6
-	runs, size = c.Fit(runs, size, width)
+	runs, size = c.raised(runs, size)
 	w := Width(runs, size) + 2*pad
 	x0 := x - pad
 	switch anchor {

@@ -67,6 +67,27 @@ func nameBreak(word string, fits func(string) bool) int {
 	return end
 }
 
+// FirstWords returns as many whole words as fit in width px, but at least one. An ellipsis follows them if some are
+// left out.
+func FirstWords(runs []Run, size, width float64) []Run {
+	if Width(runs, size) <= width {
+		return runs
+	}
+	withEllipsis := func(words string) []Run {
+		head, _ := cutRuns(runs, len(strings.TrimRight(words, " ,;:，；、")))
+		if n := len(head); n > 0 {
+			head[n-1].Text += "…"
+		}
+		return head
+	}
+	fits := func(words string) bool { return Width(withEllipsis(words), size) <= width }
+	words, rest := linebreak.Breaker{Rule: linebreak.BetweenWords, Fits: fits}.Cut(TextOf(runs))
+	if rest == "" {
+		return runs
+	}
+	return withEllipsis(words)
+}
+
 // TextOf returns the text of some runs.
 func TextOf(runs []Run) string {
 	var b strings.Builder

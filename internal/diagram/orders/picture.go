@@ -46,7 +46,12 @@ func Build(x *sim.Exploration, v View) Picture {
 		c.ID = "state:" + strconv.Itoa(i)
 		p.node(c, i, i == v.Picked, through[i])
 	}
-	return Picture{c.Out, p.w, p.h}
+	var names draw.Canvas
+	top := p.dotNames(&names)
+	for i := 0; top > 0 && i < len(c.Out); i++ {
+		c.Out[i] = c.Out[i].Shifted(0, top)
+	}
+	return Picture{append(c.Out, names.Out...), p.w, p.h + top}
 }
 
 // StateAt is the number of the state with that ID; ok is false for what is none.
@@ -103,7 +108,7 @@ func (p *plan) step(c *draw.Canvas, n int, lit bool) {
 
 // names writes what each step is, where nothing else is written.
 func (p *plan) names(c *draw.Canvas, lit map[int]bool) {
-	const size = 11
+	const lineH = nameSize + 1
 	half, _ := p.half()
 	var taken [][4]float64
 	for n, s := range p.x.Steps() {
@@ -112,18 +117,24 @@ func (p *plan) names(c *draw.Canvas, lit map[int]bool) {
 		if lit[n] {
 			ink = draw.Text
 		}
-		run := draw.Run{Text: draw.Ellipsis(draw.Plain(s.Name), p.dx-2*half-10, size, lit[n], false), Bold: lit[n], Ink: ink}
-		w := draw.Width([]draw.Run{run}, size)
+		run := draw.Run{Text: draw.Plain(s.Name), Bold: lit[n], Ink: ink}
+		lines, w := draw.WrapRuns([]draw.Run{run}, nameSize, p.dx-2*half-nameMargin+0.01), 0.0
+		for _, line := range lines {
+			w = max(w, draw.Width(line, nameSize))
+		}
+		reach := float64(len(lines)-1) * lineH / 2 // of the other lines
 		for _, t := range []float64{.5, .36, .64, .24, .76} {
 			x, y := a.x+half+(b.x-a.x-2*half)*t, a.y+(b.y-a.y)*t*t*(3-2*t)
 			if b.x <= a.x {
 				x, y = max(a.x, b.x)+half+p.side()+w/2-4, a.y+(b.y-a.y)*t
 			}
-			box := [4]float64{x - w/2 - 2, y - 8, x + w/2 + 2, y + 6}
+			box := [4]float64{x - w/2 - 2, y - 8 - reach, x + w/2 + 2, y + 6 + reach}
 			if free(box, taken) {
 				taken = append(taken, box)
-				c.Box(box[0], y-8, w+4, 13, 2, draw.Bg, draw.None, 0)
-				c.Words(x, y+3, size, draw.Middle, ink, run)
+				c.Box(box[0], box[1], w+4, 13+2*reach, 2, draw.Bg, draw.None, 0)
+				for i, line := range lines {
+					c.Words(x, y+3-reach+float64(i)*lineH, nameSize, draw.Middle, ink, line...)
+				}
 				break
 			}
 		}
@@ -186,7 +197,7 @@ func (p *plan) card(c *draw.Canvas, i int, ink draw.Ink, width float64) {
 		if len(now.Workers) > 0 {
 			c.Box(x+2, y+2, cardW-8, 26, 4, draw.DirtyTint, draw.None, 0)
 			c.Box(x+cardW-36, y+8, 34, cardH-10, 4, draw.ProcTint, draw.None, 0).FillAlpha = .7
-			keys(c, now, x, y)
+			p.keys(c, now, x, y)
 		}
 		if now.Refl.State != "" {
 			counts(c, now, x, y, len(now.Workers) > 0)

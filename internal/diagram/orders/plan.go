@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 )
 
 // Up to so many states, of which at most so many stand above each other, are drawn as pictures.
@@ -18,6 +20,9 @@ const (
 	margin         = 18.
 	cardW, cardH   = 86., 52.
 	cardDX, cardDY = 196., 74.
+	nameSize       = 11. // of the steps between cards
+	nameMargin     = 10.
+	widestName     = 170.
 	wide           = 1040. // what dots are spread over, if that brings them neither too close nor too far
 	dotMin, dotMax = 26., 72.
 	dotR, dotDY    = 5., 16.
@@ -35,6 +40,9 @@ type plan struct {
 	dx, dy float64
 	at     []point // of states
 	w, h   float64
+
+	legend *diagram.Legend
+	dots   []string // the keys that the cards have drawn without their names
 }
 
 type point struct{ x, y float64 }
@@ -57,7 +65,10 @@ func layOut(x *sim.Exploration) *plan {
 	p := &plan{x: x, cards: len(states) <= mostCards && tall <= mostAbove, r: dotR, dx: min(max(wide/float64(len(columns)), dotMin), dotMax), dy: dotDY}
 	switch {
 	case p.cards:
-		p.dx, p.dy = cardDX, cardDY
+		p.dx, p.dy, p.legend = cardDX, cardDY, diagram.NewLegend(nil)
+		for _, s := range x.Steps() { // a longer name wraps
+			p.dx = max(p.dx, cardW+nameMargin+min(widestName, draw.TextWidth(draw.Plain(s.Name), nameSize, true, false)))
+		}
 	case tall > crowd:
 		p.dy, p.r = crowdDY, crowdR
 	}

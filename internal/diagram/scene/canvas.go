@@ -22,7 +22,7 @@ func b2f(b bool) float64 {
 	return 0
 }
 
-// fitted reports whether runs have room when they are set as small as Fitted sets them.
+// fitted reports whether runs have room when they are set as small as Prose sets them.
 func fitted(room, size float64, runs ...draw.Run) bool {
 	return draw.Width(runs, size)*math.Max(.88, 12/size) <= room
 }

@@ -152,19 +152,19 @@ func (c *column) engine(e Engine, keys []string, notes int) {
 		rows := max(1, min(len(keys), compareRows(c.v.Layout)))
 		tableH := headingH + c.framePitch(rows)*float64(rows) + smallNoteH*float64(notes)
 		fifoBottom := max(r.y0+112, r.y1-tableH)
-		c.Fitted(r.x0+2, r.y0+17, 16, r.w()-4, draw.Start, draw.Text, c.engineTitle(e.Name, 16, r.w()-4)...)
+		c.Prose(r.x0+2, r.y0+17, 16, r.w()-4, draw.Start, draw.Text, c.engineTitle(e.Name, 16, r.w()-4)...)
 		c.placeStructure(pipeline.OnlyFIFO, rect4{r.x0 + 1, r.y0 + 26, r.x1 - 1, fifoBottom})
 		c.frames(rect4{r.x0 + 1, fifoBottom + 4, r.x1 - 1, r.y1}, e, keys)
 		return
 	}
-	c.Fitted(r.x0+2, 18, 18, r.w()-4, draw.Start, draw.Text, c.engineTitle(e.Name, 18, r.w()-4)...)
+	c.Prose(r.x0+2, 18, 18, r.w()-4, draw.Start, draw.Text, c.engineTitle(e.Name, 18, r.w()-4)...)
 	c.placeStructure(pipeline.OnlyFIFO, rect4{r.x0 + 1, 30, r.x1 - 1, 226})
 	title := c.Say(draw.Text2, 15, "compare.title")
 	if len(title) > 1 && draw.Width(title, 15) > r.w()-4 { // a narrow column says what it is, and no more
 		title = title[:1]
 	}
 	c.Zone = pipeline.StorePart
-	c.Fitted(r.x0+2, 246, 15, r.w()-4, draw.Start, draw.Text, title...)
+	c.Prose(r.x0+2, 246, 15, r.w()-4, draw.Start, draw.Text, title...)
 	c.frames(rect4{r.x0 + 1, 254, r.x1 - 1, r.y1}, e, keys)
 }
 
@@ -198,7 +198,7 @@ func (c *column) frames(r rect4, e Engine, keys []string) {
 	if e.Before == nil {
 		list[0].name, withStore = c.Msg("compare.now"), c.Msg("compare.now.store")
 	}
-	room := r.w()/float64(len(e.Pops)+1) - 4
+	plainName, room := list[0].name, r.w()/float64(len(e.Pops)+1)-4
 	if c.small && draw.TextWidth(withStore, 13, true, false) <= room { // a small table has no title
 		list[0].name = withStore
 	}
@@ -209,22 +209,30 @@ func (c *column) frames(r rect4, e Engine, keys []string) {
 	if c.v.Layout == Embed {
 		width = 58
 	}
+	rows := min(len(keys), compareRows(c.v.Layout))
+	top := r.y0 + 26
+	if c.small {
+		top = r.y0 + 21
+	}
+	names := c.placeNames(keys, rows, r.w(), width, len(list))
+	rows, pitch := names.rows, names.pitch
+	c.writeNames(names, keys, r.x0, top)
+	left := r.x0
+	r.x0 += names.w
 	most := max(2, int(r.w()/width))
 	told := e.State.CallCount - before.CallCount
 	for ; len(list) > most; list = list[1:] {
 		told -= len(list[0].notes)
 	}
-	width = math.Min(r.w()/float64(len(list)), 132)
-	rows := min(len(keys), compareRows(c.v.Layout))
-	pitch, top := c.framePitch(rows), r.y0+26
-	if c.small {
-		top = r.y0 + 21
+	width = math.Min(r.w()/float64(len(list)), widestFrame)
+	if names.w > 0 && list[0].name == withStore && draw.TextWidth(withStore, 13, true, false) > width-4 {
+		list[0].name = plainName
 	}
 	foot := top + pitch*float64(rows)
 	half, once := false, false
 	for i, f := range list {
 		x := r.x0 + float64(i)*width
-		c.Fitted(x+width/2, r.y0+14, 13, width-4, draw.Middle, draw.Text2, draw.Run{Text: f.name, Bold: i == len(list)-1, Ink: draw.Text2})
+		c.Prose(x+width/2, r.y0+14, 13, width-4, draw.Middle, draw.Text2, draw.Run{Text: f.name, Bold: i == len(list)-1, Ink: draw.Text2})
 		if f.half {
 			half = true
 			c.Box(x+1, top-2, width-2, foot-top+3, 4, draw.None, draw.Err, 1.5).Dash = [2]float64{5, 4}
@@ -235,7 +243,8 @@ func (c *column) frames(r rect4, e Engine, keys []string) {
 				c.Words(x+width/2, top+float64(j)*pitch+pitch*.7, 13, draw.Middle, draw.Text2, draw.Regular(c.Msg("stage.more.items", "n", draw.Number(len(keys)-rows+1))))
 				continue
 			}
-			c.frameCell(rect4{x + 3, top + float64(j)*pitch, x + width - 3, top + float64(j+1)*pitch}, f.s, f.last, key)
+			cell := rect4{x + 3, top + float64(j)*pitch + names.above, x + width - 3, top + float64(j+1)*pitch}
+			c.frameCell(cell, f.s, f.last, key, !names.areApart)
 		}
 		if rows == 0 {
 			key := "stage.fifo.empty"
@@ -260,12 +269,12 @@ func (c *column) frames(r rect4, e Engine, keys []string) {
 		key = "compare.waiting"
 	}
 	if key != "" {
-		c.Fitted(r.x0+1, r.y1-6, 15, r.w()-2, draw.Start, draw.Text2, c.Say(draw.Text2, 15, key)...)
+		c.Prose(left+1, r.y1-6, 15, r.x1-left-2, draw.Start, draw.Text2, c.Say(draw.Text2, 15, key)...)
 	}
 }
 
 // frameCell is one object in one frame: as it is, changed, or gone since the frame before.
-func (c *column) frameCell(r rect4, s, last *state.State, key string) {
+func (c *column) frameCell(r rect4, s, last *state.State, key string, isNamed bool) {
 	find := func(s *state.State) (trace.Object, bool) {
 		if s == nil {
 			return trace.Object{}, false
@@ -283,7 +292,7 @@ func (c *column) frameCell(r rect4, s, last *state.State, key string) {
 		c.Line(r.cx()-8, r.cy(), r.cx()+8, r.cy(), draw.Line, 2)
 		return
 	}
-	const textSize, usualW = 14, 58
+	const usualW = 58
 	token, size := c.token(key), tokenSize(r.h())
 	token.Hollow = !has
 	version := draw.Inked("@"+now.RV, draw.Text2)
@@ -293,30 +302,18 @@ func (c *column) frameCell(r rect4, s, last *state.State, key string) {
 		version = draw.Bold(version.Text)
 		c.Box(r.x0, r.y0+0.5, r.w(), r.h()-1, 4, draw.Lit, draw.None, 0)
 	}
-	label, room := []draw.Run{version}, r.w()-size-tokenGap
-	name := nameOrTag(token, shortName(c.s, key), textSize, room-draw.Width(label, textSize))
-	token = token.Fit(size, size+room-draw.Width(label, textSize))
-	if size < diagram.SmallToken {
-		label = []draw.Run{name, version}
+	label := []draw.Run{version}
+	if !isNamed {
+		token, size = token.WithLabel(""), tableDot
+	} else if size < diagram.SmallToken {
+		label = []draw.Run{c.keyName(key), version}
 	}
-	w := max(usualW, token.Width(size)+tokenGap+draw.Width(label, textSize))
+	if token.Width(size)+tokenGap+draw.Width(label, cellText) > r.w()+2*tokenGap && has { // a real cluster's version
+		label[len(label)-1].Text = "@" + draw.Tail(trace.Number(now.RV))
+	}
+	w := max(usualW, token.Width(size)+tokenGap+draw.Width(label, cellText))
 	x := c.putToken(token, max(r.x0, r.cx()-w/2), r.cy(), size)
-	c.Fitted(x, r.cy()+textSize*.34, textSize, r.x1+tokenGap-x, draw.Start, draw.Text, label...)
-}
-
-// shortName is the name of an object key as the state prints it.
-func shortName(s *state.State, key string) string {
-	for _, it := range slices.Concat(s.Store.Items, s.Server.Objects.Items) {
-		if s.Text(it.Key) == key {
-			return s.Name(it.Key)
-		}
-	}
-	for i := len(key) - 1; i >= 0; i-- {
-		if key[i] == '/' {
-			return key[i+1:]
-		}
-	}
-	return key
+	c.Prose(x, r.cy()+cellText*.34, cellText, r.x1+tokenGap-x, draw.Start, draw.Text, label...)
 }
 
 // noteGlyphs stand for OnAdd, OnUpdate and OnDelete where there is no room for words.
@@ -331,24 +328,37 @@ func (c *column) frameNotes(r rect4, notes []state.Note, told int) int {
 		pitch, h = smallNoteH, r.h()
 	}
 	most := max(1, int(h/pitch))
-	var lines [][]draw.Run
+	var lines []noteLine
 	for i, n := range notes {
 		left := most - len(lines)
 		if left == 1 && i < len(notes)-1 {
-			lines = append(lines, []draw.Run{draw.Inked(c.Msg("stage.more.items", "n", draw.Number(len(notes)-i)), draw.Text2)})
+			lines = append(lines, noteLine{runs: []draw.Run{draw.Inked(c.Msg("stage.more.items", "n", draw.Number(len(notes)-i)), draw.Text2)}})
 			break
 		}
 		canWrap := !c.small && 2*len(notes) <= most
 		lines = append(lines, c.noteLines(n, i < told, canWrap, r.w())...)
 	}
 	for i, line := range lines {
-		c.Fitted(r.cx(), r.y0+pitch*float64(i+1)-2, c.MinText, r.w(), draw.Middle, draw.Text, line...)
+		y := r.y0 + pitch*float64(i+1) - 2
+		if line.dot == "" {
+			c.Prose(r.cx(), y, c.MinText, r.w(), draw.Middle, draw.Text, line.runs...)
+			continue
+		}
+		end := r.cx() + (draw.Width(line.runs, c.MinText)-tableDot)/2
+		c.Words(end-tokenGap, y, c.MinText, draw.End, draw.Text, line.runs...)
+		c.putToken(c.token(line.dot), end, y-c.MinText*.34, tableDot)
 	}
 	return told - len(notes)
 }
 
+// noteLine is a line of a notification.
+type noteLine struct {
+	runs []draw.Run
+	dot  string // the key whose dot ends the line, if its name has room only in the table above
+}
+
 // noteLines returns the longest wording of a notification that fits in a width.
-func (c *column) noteLines(n state.Note, called, canWrap bool, width float64) [][]draw.Run {
+func (c *column) noteLines(n state.Note, called, canWrap bool, width float64) []noteLine {
 	const glyphW = 18
 	word := func(text string) draw.Run {
 		if called {
@@ -356,7 +366,11 @@ func (c *column) noteLines(n state.Note, called, canWrap bool, width float64) []
 		}
 		return draw.Inked(text, draw.Text3)
 	}
-	key := nameOrTag(c.token(c.s.Text(n.Key)), c.s.Name(n.Key), c.MinText, width-glyphW)
+	key, dot := c.keyName(c.s.Text(n.Key)), ""
+	if draw.Width([]draw.Run{key}, c.MinText) > width-glyphW {
+		key.Text, dot = "", c.s.Text(n.Key)
+		width -= tableDot
+	}
 	method := pipeline.MethodName(n)
 	wordings := []string{method + " "}
 	if n.Flags&trace.NoteUnknown != 0 {
@@ -364,11 +378,11 @@ func (c *column) noteLines(n state.Note, called, canWrap bool, width float64) []
 	}
 	for _, wording := range wordings {
 		if line := []draw.Run{word(wording), key}; draw.Width(line, c.MinText) <= width {
-			return [][]draw.Run{line}
+			return []noteLine{{line, dot}}
 		}
 	}
-	if first := []draw.Run{word(method)}; canWrap && draw.Width(first, c.MinText) <= width {
-		return [][]draw.Run{first, {key}}
+	if first := []draw.Run{word(method)}; canWrap && dot == "" && draw.Width(first, c.MinText) <= width {
+		return []noteLine{{runs: first}, {runs: []draw.Run{key}}}
 	}
-	return [][]draw.Run{{word(noteGlyphs[n.Kind] + " "), key}}
+	return []noteLine{{[]draw.Run{word(noteGlyphs[n.Kind] + " "), key}, dot}}
 }

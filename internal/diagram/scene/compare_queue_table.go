@@ -12,9 +12,10 @@ import (
 type queueTable struct {
 	*column
 	rowStyle
-	own  queueFacts
-	all  []queueFacts
-	rest rect4 // the room that is still free
+	own   queueFacts
+	all   []queueFacts
+	nameW float64 // of the column with the keys
+	rest  rect4   // the room that is still free
 }
 
 // rowStyle holds the measures of a table's rows, px.
@@ -39,7 +40,7 @@ func (t *queueTable) take(h float64) rect4 {
 
 // write puts a line into a rectangle.
 func (t *queueTable) write(r rect4, runs ...draw.Run) {
-	t.Fitted(r.x0+2, r.cy()+t.textSize*.34, t.textSize, r.w()-4, draw.Start, draw.Text, runs...)
+	t.Prose(r.x0+2, r.cy()+t.textSize*.34, t.textSize, r.w()-4, draw.Start, draw.Text, runs...)
 }
 
 func (t *queueTable) frame(r rect4) {
@@ -57,7 +58,7 @@ func (t *queueTable) draw(refused string) {
 		refusal = draw.Wrap(refused, w, w, t.textSize, false, max(1, min(3, int(t.rest.h()/lineH))))
 	}
 	if room := t.rest.h() - float64(len(refusal))*lineH - t.pitch; room >= 0 {
-		t.keyRows(int(room / (t.pitch + t.secondLine)))
+		t.keyRows(room)
 		t.handedRow()
 	}
 	for _, line := range refusal {
@@ -69,14 +70,25 @@ func (t *queueTable) differs(key string) bool {
 	return slices.ContainsFunc(t.all, func(other queueFacts) bool { return other.keys[key] != t.own.keys[key] })
 }
 
-// keyRows fills up to most rows. If there are more keys, those that differ come first.
-func (t *queueTable) keyRows(most int) {
+// measuredKeys limits the keys that decide the width of their column. A later key makes room in its own row.
+const measuredKeys = 64
+
+// keyRows fills a height with rows. If there are more keys, those that differ come first.
+func (t *queueTable) keyRows(h float64) {
 	var keys []string
 	for _, facts := range t.all {
 		keys = slices.AppendSeq(keys, maps.Keys(facts.keys))
 	}
 	slices.Sort(keys)
 	keys = slices.Compact(keys)
+	t.nameW = t.rest.w() * .12
+	for _, key := range keys[:min(len(keys), measuredKeys)] {
+		t.nameW = max(t.nameW, t.keyWidth(key, tokenSize(t.pitch), t.textSize)+2*tokenGap)
+	}
+	if t.secondLine == 0 && t.nameW > t.rest.w()*.3 { // where a key stands goes below its name
+		t.secondLine = t.textSize + 2
+	}
+	most := int(h / (t.pitch + t.secondLine))
 	listed, last := len(keys), ""
 	switch {
 	case most == 0, most == 1 && len(keys) > 1:
@@ -108,54 +120,59 @@ func (t *queueTable) keyRow(key string) {
 	line := rect4{r.x0 + 5, r.y0, r.x1 - 4, r.y0 + t.pitch}
 	passes := line
 	passes.x0 = line.x1 - draw.TextWidth(is.passes, t.textSize, bold, false) - 5
-	name, where := line, line
+	where, nameEnd := line, t.key(key, line.x0, line.cy())
 	if t.secondLine > 0 {
-		name.x1 = passes.x0
 		where.y0, where.y1 = line.y1-4, r.y1
 	} else {
-		name.x1 = line.x0 + line.w()*.12
-		where.x0, where.x1 = name.x1, passes.x0
+		where.x0, where.x1 = max(line.x0+t.nameW, nameEnd), passes.x0
 	}
-	t.key(key, name)
 	t.write(where, draw.Run{Text: is.where, Bold: bold})
-	t.write(passes, draw.Run{Text: is.passes, Bold: bold})
+	if nameEnd <= passes.x0 { // it is small print beside a long name
+		t.write(passes, draw.Run{Text: is.passes, Bold: bold})
+	}
 }
 
-// key draws the token of a key, or a dot and its name.
-func (t *queueTable) key(key string, r rect4) {
+// key draws the token of a key, or a dot and its name, from x. It returns where that ends.
+func (t *queueTable) key(key string, x, y float64) float64 {
 	token, size := t.token(key), tokenSize(t.pitch)
 	token.IsKey = true
-	x := t.putToken(token.Fit(size, r.w()-tokenGap), r.x0, r.cy(), size)
-	if size == tableDot {
-		name := nameOrTag(token, shortName(t.s, key), t.textSize, r.x1-x)
-		t.Words(x, r.cy()+t.textSize*.34, t.textSize, draw.Start, draw.Text, name)
+	if after := t.putToken(token, x, y, size); size == tableDot {
+		t.Words(after, y+t.textSize*.34, t.textSize, draw.Start, draw.Text, t.keyName(key))
 	}
+	return x + t.keyWidth(key, size, t.textSize)
 }
 
-// handedRow lists the last keys that Get returned, as many as fit.
+// handedRow lists the last keys that Get returned, as many as fit, and counts the earlier ones.
 func (t *queueTable) handedRow() {
-	const ellipsisW = 20
+	const countW, gap = 24, 4
 	r, handed := t.take(t.pitch), t.own.handed
 	title := t.Say(draw.Text2, t.textSize, "compare.queue.handed")
-	cellW := tokenPitch + 2
-	for _, key := range handed {
-		if t.small {
-			cellW = max(cellW, tableDot+3*tokenGap+draw.TextWidth(t.token(key).Label, t.textSize, true, false))
-		}
+	cellW := func(i int) float64 {
+		return max(tokenPitch+2, t.keyWidth(handed[i], tokenSize(t.pitch), t.textSize)+gap)
 	}
-	first := max(0, len(handed)-int((r.w()-draw.Width(title, t.textSize)-ellipsisW-8)/cellW))
+	first, free := len(handed), r.w()-draw.Width(title, t.textSize)-countW-8
+	for first > 0 && cellW(first-1) <= free {
+		first--
+		free -= cellW(first)
+	}
 	if len(handed) == 0 {
 		title = append(title, draw.Inked(t.Msg("compare.queue.nothing"), draw.Text2))
-	} else if first > 0 {
+	} else if first > 0 && len(handed) < mostHanded {
+		title = append(title, draw.Inked(" +"+draw.Number(first), draw.Text2))
+	} else if first > 0 { // their number is not known
 		title = append(title, draw.Inked(" …", draw.Text2))
 	}
 	t.write(r, title...)
-	x := func(i int) float64 { return r.x0 + draw.Width(title, t.textSize) + 6 + float64(i-first)*cellW }
+	x, differsFrom := r.x0+draw.Width(title, t.textSize)+6, 0.0
 	for i := first; i < len(handed); i++ {
-		t.key(handed[i], rect4{x(i), r.y0, x(i), r.y1})
+		if i == max(first, t.handedAlike()) {
+			differsFrom = x
+		}
+		t.key(handed[i], x, r.cy())
+		x += cellW(i)
 	}
-	if from := max(first, t.handedAlike()); from < len(handed) {
-		t.frame(rect4{x(from) - 3.5, r.y0, x(len(handed)), r.y1})
+	if differsFrom > 0 {
+		t.frame(rect4{differsFrom - 3.5, r.y0, x, r.y1})
 	}
 }
 

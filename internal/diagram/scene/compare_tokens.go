@@ -29,11 +29,16 @@ func (c *column) putToken(t diagram.Token, x, y, size float64) float64 {
 	return x + t.Width(size) + tokenGap
 }
 
-// nameOrTag returns a name in the colour of its token, shortened if it is wider than room.
-func nameOrTag(t diagram.Token, name string, textSize, room float64) draw.Run {
-	if name = draw.Plain(name); draw.TextWidth(name, textSize, true, false) > room {
-		t.MinText = textSize
-		name = t.Fit(diagram.SmallToken, room).Label
+// keyName returns a key's label in the colour of its token.
+func (c *column) keyName(key string) draw.Run {
+	t := c.token(key)
+	return draw.Run{Text: t.Label, Bold: true, Ink: t.Ink}
+}
+
+// keyWidth returns the width of a key in a table: its token, or a dot and its name.
+func (c *column) keyWidth(key string, size, textSize float64) float64 {
+	if size < diagram.SmallToken {
+		return size + tokenGap + draw.Width([]draw.Run{c.keyName(key)}, textSize)
 	}
-	return draw.Run{Text: name, Bold: true, Ink: t.Ink}
+	return c.token(key).Width(size)
 }

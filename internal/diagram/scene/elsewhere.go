@@ -14,12 +14,12 @@ import (
 const (
 	ghostRoom   = 3   // between the outline and another token in the same place
 	ghostText   = 14  // the size of a label
-	ghostNameW  = 120 // the widest name of a branch
+	ghostNameW  = 120 // the first words of a branch's name, if all of it has no place
 	ghostsApart = 84  // ghosts that are closer share one name
 )
 
 // Elsewhere returns shapes with a ghost of each key that stands in another place in other, or only there.
-// A ghost is a dashed outline in the key's colour, with the key's tag and the name of the other branch.
+// A ghost is a dashed outline in the key's colour, with the key's label and the name of the other branch.
 // Its labels go where they cover nothing.
 func Elsewhere(shapes, other []draw.Shape, future string) []draw.Shape {
 	here := keyTokens(shapes)
@@ -44,9 +44,9 @@ func Elsewhere(shapes, other []draw.Shape, future string) []draw.Shape {
 // keyToken is the token of a key in the workqueue.
 type keyToken struct {
 	layout.Rect
-	id  string
-	ink draw.Ink
-	tag *draw.Shape // nil for a dot
+	id    string
+	ink   draw.Ink
+	label []draw.Shape // its lines; nil for a dot
 }
 
 func (t keyToken) outline() layout.Rect { return t.Inset(layout.Even(-ghostRoom, -ghostRoom)) }
@@ -60,8 +60,11 @@ func keyTokens(shapes []draw.Shape) (all []keyToken) {
 			continue
 		}
 		t := keyToken{Rect: diagram.Bounds(s), id: s.ID, ink: s.Fill}
-		if next := i + 1; next < len(shapes) && shapes[next].Kind == draw.Words && shapes[next].Key == s.Key {
-			t.tag = &shapes[next]
+		for _, next := range shapes[i+1 : min(i+3, len(shapes))] {
+			if next.Kind != draw.Words || next.Key != s.Key {
+				break
+			}
+			t.label = append(t.label, next)
 		}
 		all = append(all, t)
 	}
@@ -95,19 +98,24 @@ func (p *ghostPainter) outline(g keyToken) {
 	p.used = append(p.used, r)
 }
 
-// tag writes the key's tag inside its ghost, or beside it if the place is taken.
+// tag writes the key's label inside its ghost, or beside it if the place is taken.
 func (p *ghostPainter) tag(g keyToken, taken bool) {
-	if g.tag == nil {
+	if g.label == nil {
 		return
 	}
 	p.ID = "other:" + g.id
-	tag := draw.Run{Text: g.tag.Runs[0].Text, Bold: true, Ink: g.ink}
 	if taken {
-		p.label(g, tag)
+		whole := draw.Run{Bold: true, Ink: g.ink}
+		for _, line := range g.label {
+			whole.Text += draw.TextOf(line.Runs)
+		}
+		p.label(g, whole)
 		return
 	}
-	p.Box(g.X, g.Y, g.W, g.H, g.H/2, draw.Bg, draw.None, 0) // keeps the track out of the tag
-	p.Words(g.tag.X, g.tag.Y, g.tag.Size, draw.Middle, g.ink, tag)
+	p.Box(g.X, g.Y, g.W, g.H, g.H/2, draw.Bg, draw.None, 0) // keeps the track out of the label
+	for _, line := range g.label {
+		p.Words(line.X, line.Y, line.Size, draw.Middle, g.ink, draw.Run{Text: draw.TextOf(line.Runs), Bold: true, Ink: g.ink})
+	}
 }
 
 // name writes the name of the branch beside a ghost, unless a neighbour in its row has it.
@@ -118,7 +126,8 @@ func (p *ghostPainter) name(g keyToken, branch string) {
 		return
 	}
 	p.ID = "other:" + g.id
-	if p.label(g, draw.Inked(draw.Ellipsis(branch, ghostNameW, ghostText, false, false), draw.Text2)) {
+	whole := []draw.Run{draw.Inked(branch, draw.Text2)}
+	if p.label(g, whole[0]) || p.label(g, draw.FirstWords(whole, ghostText, ghostNameW)[0]) {
 		p.named = append(p.named, at)
 	}
 }

@@ -176,7 +176,7 @@ func Lifecycle(l Life, width float64) []draw.Shape {
 	room := t.x0 - 26
 	for i, name := range []string{"AddAfter", "AddRateLimited"} {
 		mono.Text = name
-		c.Fitted(0, t.y0+13+float64(i)*16, z, room, draw.Start, draw.Text2, mono)
+		c.Prose(0, t.y0+13+float64(i)*16, z, room, draw.Start, draw.Text2, mono)
 	}
 	arrow(in.from, in.to, draw.From(t.x0-24, t.cy()).To(t.x0-3, t.cy()), draw.Right, "", 0, 0, draw.Start)
 	arrow(lifeWaiting, lifeQueued, draw.From(t.x1+3, t.cy()).To(width-30, t.cy()), draw.Right, "", 0, 0, draw.End)
@@ -191,7 +191,7 @@ func Lifecycle(l Life, width float64) []draw.Shape {
 		}
 	}
 	c.Words(width, t.cy()+5, z, draw.End, draw.Text2, add)
-	c.Fitted((t.x1+width-30)/2, t.cy()-8, z, width-30-t.x1+8, draw.Middle, draw.Text2, due)
+	c.Prose((t.x1+width-30)/2, t.cy()-8, z, width-30-t.x1+8, draw.Middle, draw.Text2, due)
 
 	for i, r := range at {
 		lifeBox(c, r, i, lit[i])
@@ -228,9 +228,9 @@ func lifeBox(c *draw.Canvas, r rect4, i int, on bool) {
 	}
 	name := draw.Run{Text: c.Msg("life." + lifeNames[i]), Bold: on, Ink: ink}
 	if i == lifeWaiting {
-		c.Fitted(r.cx(), r.cy()+5, 14, r.w()-8, draw.Middle, ink, name)
+		c.Prose(r.cx(), r.cy()+5, 14, r.w()-8, draw.Middle, ink, name)
 		return
 	}
-	c.Fitted(r.cx(), r.y0+18, 14, r.w()-24, draw.Middle, ink, name)
-	c.Fitted(r.cx(), r.y0+34, 12, r.w()-22, draw.Middle, draw.Text2, draw.Inked(c.Msg("life."+lifeNames[i]+".what"), draw.Text2))
+	c.Prose(r.cx(), r.y0+18, 14, r.w()-24, draw.Middle, ink, name)
+	c.Prose(r.cx(), r.y0+34, 12, r.w()-22, draw.Middle, draw.Text2, draw.Inked(c.Msg("life."+lifeNames[i]+".what"), draw.Text2))
 }

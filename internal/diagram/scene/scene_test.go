@@ -166,16 +166,6 @@ func TestAMergedAddRaisesTheCount(t *testing.T) {
 	})
 }
 
-func TestEllipsisKeepsBothEnds(t *testing.T) {
-	got := draw.Ellipsis("kube-system/coredns-5d78c9869d-abcde", 120, 14, true, false)
-	if !strings.HasPrefix(got, "kube") || !strings.HasSuffix(got, "de") || !strings.Contains(got, "…") {
-		t.Errorf("Ellipsis = %q, want both ends and … between", got)
-	}
-	if w := draw.TextWidth(got, 14, true, false); w > 120 {
-		t.Errorf("Ellipsis = %q is %.1f px wide, want at most 120", got, w)
-	}
-}
-
 // Density: 12 tokens, 60 chips, squares above, and "+n" is exact: every key is somewhere.
 func TestEveryQueuedKeyHasAPlace(t *testing.T) {
 	for _, n := range []int{1, 3, 4, 12, 24, 60} {

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/canvas/outline"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 )
 
@@ -32,6 +33,7 @@ const maxVersions = 7
 func Holders(s *state.State, key trace.ID, text func(key string, args ...string) string) []Holder {
 	c := &canvas{Canvas: draw.Canvas{Text: pipeline.Wording(s, text)}, s: s}
 	var out []Holder
+	var labels diagram.Names
 	add := func(h Holder, name, none string, args ...string) {
 		h.Name = c.Msg(name, args...)
 		if h.RV == 0 && h.Note == "" {
@@ -55,7 +57,7 @@ func Holders(s *state.State, key trace.ID, text func(key string, args ...string)
 	add(h, "slope.store", "slope.store.none")
 	for i, l := range slices.DeleteFunc(slices.Clone(s.Listeners), func(l state.Listener) bool { return l.Gone && !l.Busy }) {
 		if i < 3 {
-			add(c.heard(l.Name, key), "slope.handler", "slope.handler.none", "name", draw.Plain(l.Name))
+			add(c.heard(l.Name, key), "slope.handler", "slope.handler.none", "name", labels.Label(l.Name))
 		}
 	}
 	for _, w := range s.Workers {
@@ -152,13 +154,18 @@ func columns(holders []Holder, versions []int64) []int64 {
 // height it takes.
 func Slope(holders []Holder, versions []int64, width float64) (shapes []draw.Shape, h float64) {
 	c := &draw.Canvas{}
-	const row, top, z = 30.0, 28.0, 15.0
-	h = top + row*float64(len(holders)) + 4
+	const top, z, lineH = 28.0, 15.0, 16.0
 	rvs, label := columns(holders, versions), 0.0
 	for _, p := range holders {
 		label = math.Max(label, draw.TextWidth(p.Name, z, p.Worker, false))
 	}
 	x0 := math.Min(label, width*.5) + 22
+	row, names := 30.0, make([][][]draw.Run, len(holders))
+	for i, p := range holders {
+		names[i] = draw.WrapRuns([]draw.Run{{Text: p.Name, Bold: p.Worker}}, z, x0-18)
+		row = max(row, float64(len(names[i]))*lineH+4)
+	}
+	h = top + row*float64(len(holders)) + 4
 	x := func(rv int64) float64 {
 		i := max(slices.Index(rvs, rv), 0)
 		if len(rvs) == 1 {
@@ -191,13 +198,19 @@ func Slope(holders []Holder, versions []int64, width float64) (shapes []draw.Sha
 	}
 	before := width // x of the last place that has a version
 	for i, p := range holders {
-		c.Fitted(0, y(i)+5, z, x0-18, draw.Start, draw.Text, draw.Run{Text: p.Name, Bold: p.Worker})
+		for n, line := range names[i] {
+			c.Words(0, y(i)+5+(float64(n)-float64(len(names[i])-1)/2)*lineH, z, draw.Start, draw.Text, line...)
+		}
 		if p.RV == 0 {
 			at, anchor := x0-4, draw.Start // beside the line, not over it
 			if before < (x0+width)/2 {
 				at, anchor = width-8, draw.End
 			}
-			c.Plate(at, y(i)+5, 14, width-x0, anchor, draw.Bg, draw.Inked(p.Note, draw.Text3))
+			note, size := []draw.Run{draw.Inked(p.Note, draw.Text3)}, 14.0
+			if draw.Width(note, size) > width-x0 {
+				size = 13
+			}
+			c.Plate(at, y(i)+5, size, anchor, draw.Bg, draw.FirstWords(note, size, width-x0)...)
 			continue
 		}
 		before = x(p.RV)

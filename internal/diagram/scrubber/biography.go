@@ -41,6 +41,8 @@ type Bio struct {
 
 	// Ink returns the colour of a key's token. If it is nil, bars have the colours of their states.
 	Ink func(key string) draw.Ink
+	// Label returns the label of a key's token. If it is nil, a key has its name in the state.
+	Label func(key string) string
 
 	// Lengths[i] is how long the queue was after step i, for a Long story and one of more keys than have rows.
 	Lengths []int
@@ -91,19 +93,14 @@ func Biography(b Bio) []draw.Shape {
 	if len(b.Partings) > 0 && len(rows) > MaxRows {
 		rows = nil // their line needs the room
 	}
+	x0, namesFit := b.placeNames(rows, line, c.MinText)
+	if !namesFit { // the markers need the width, and the diagram has the keys
+		rows = nil
+	}
 	crowd := len(rows) == 0 && b.Crowded(s)
-	x0 := 8.0
 	if crowd && b.W >= 500 {
-		x0 = lengthsLeft
+		x0 = min(lengthsLeft, b.W*usualNames)
 	}
-	for _, r := range rows {
-		x0 = math.Max(x0, 20+draw.TextWidth(r.name, r.size, r.bold, false))
-	}
-	names := .16 // of the width
-	if b.W < 500 && b.Rows != RowsIndex {
-		names = .2
-	}
-	x0 = math.Min(x0, b.W*names)
 	n := b.Total
 	cell := (b.W - x0 - 2) / float64(n)
 	g := bioGrid{x0: x0, cell: cell, line: line, b: &b}
@@ -139,7 +136,7 @@ func Biography(b Bio) []draw.Shape {
 // future says over what was not played yet that it was not, where there is room for the words.
 func future(c *draw.Canvas, x, y, room float64) {
 	if futureFits(c, room) {
-		c.Plate(x, y, 14, room, draw.Start, draw.Panel, draw.Inked(c.Msg("bio.future"), draw.Text3))
+		c.Plate(x, y, 14*min(1, room/draw.TextWidth(c.Msg("bio.future"), 14, false, false)), draw.Start, draw.Panel, draw.Inked(c.Msg("bio.future"), draw.Text3))
 	}
 }
 
@@ -237,10 +234,11 @@ func (b *Bio) canvas() (*draw.Canvas, *state.State) {
 
 // bioRow is one line of the story.
 type bioRow struct {
-	name string
-	size float64
-	bold bool
-	key  trace.ID
+	lines []string // of its label; see placeNames
+	name  string
+	size  float64
+	bold  bool
+	key   trace.ID
 
 	object bool // server and store instead of dirty and processing
 }
@@ -267,7 +265,7 @@ func (b *Bio) objects(c *draw.Canvas) (rows []bioRow) {
 			for _, it := range shelf {
 				if !seen[it.Key] {
 					seen[it.Key] = true
-					rows = append(rows, bioRow{name: draw.Plain(b.States[b.Now].Name(it.Key)), size: 15, bold: true, key: it.Key, object: true})
+					rows = append(rows, bioRow{name: b.label(it.Key), size: 15, bold: true, key: it.Key, object: true})
 				}
 			}
 		}
@@ -296,7 +294,7 @@ func (b *Bio) rows(c *draw.Canvas, s *state.State) (rows []bioRow) {
 	}
 	if len(s.Keys) <= maxKeys {
 		for _, k := range s.Keys {
-			rows = append(rows, bioRow{name: draw.Plain(s.Name(k.ID)), size: 16, bold: true, key: k.ID})
+			rows = append(rows, bioRow{name: b.label(k.ID), size: 16, bold: true, key: k.ID})
 		}
 	}
 	if b.Rows == RowsObjects || b.Rows == RowsAll || b.Rows == RowsSeconds {
@@ -421,10 +419,12 @@ func (g bioGrid) markers(c *draw.Canvas, labels bool) {
 	}
 }
 
-// name is what step i did, or its number where nobody said.
+// name returns as many words of what step i did as fit in the scrubber, or else its number.
 func (g bioGrid) name(i int) string {
 	if i <= len(g.b.Labels) && g.b.Labels[i-1] != "" {
-		return draw.Ellipsis(g.b.Labels[i-1], g.b.W, 13, true, false)
+		if words := draw.FirstWords([]draw.Run{draw.Bold(g.b.Labels[i-1])}, 13, g.b.W); draw.Width(words, 13) <= g.b.W {
+			return draw.TextOf(words)
+		}
 	}
 	return strconv.Itoa(i)
 }

@@ -5,42 +5,101 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 )
 
 // The rows of a biography: two bars a key or object, or the keys of an index value.
 
-func (g bioGrid) drawRows(c *draw.Canvas, rows []bioRow) {
-	b := g.b
-	pitch, top := 28.0, 8.0
+// rowPitch returns the distance between n rows above the markers' line, and where the first starts.
+func (b *Bio) rowPitch(n int, line float64) (pitch, top float64) {
+	pitch, top = 28, 8
 	switch { // the lowest bar keeps off the markers
-	case len(rows) > MaxRows:
+	case n > MaxRows:
 		pitch, top = 14.5, 2
-	case len(rows) == MaxRows:
+	case n == MaxRows:
 		pitch, top = 19.5, 3
 	}
 	if len(b.Partings) > 0 {
-		pitch = math.Min(pitch, (g.line-26)/float64(max(len(rows), 1)))
+		pitch = math.Min(pitch, (line-26)/float64(max(n, 1)))
 	}
-	if g.b.H < 100 && len(rows) <= MaxRows { // four rows need all there is
+	if b.H < 100 && n <= MaxRows { // four rows need all there is
 		pitch *= .75
 	}
+	return pitch, top
+}
+
+// The shares of the width that the names of the rows take.
+const usualNames, widestNames = 0.18, 0.45
+
+// placeNames sets the size and the lines of each row's name, and returns where the bars start. A name that needs more
+// than the usual room gets smaller, and then takes two lines if its row is high enough, and then more room.
+func (b *Bio) placeNames(rows []bioRow, line, smallest float64) (x0 float64, fit bool) {
+	const margin = 8.0
+	pitch, _ := b.rowPitch(len(rows), line)
+	var values diagram.Names
+	x0 = margin
+	for i := range rows {
+		r := &rows[i]
+		name := draw.Run{Text: r.name, Bold: r.bold || r.key == 0}
+		if _, value, isEntry := strings.Cut(r.name, "="); isEntry && r.key == 0 {
+			name.Text = values.Label(value)
+		}
+		if r.size = math.Min(r.size, pitch); len(rows) > MaxRows {
+			r.size = 13 // names keep apart
+		}
+		r.lines = []string{name.Text}
+		em, usual := draw.TextWidth(name.Text, 1, name.Bold, false), b.W*usualNames-margin
+		if em*r.size <= usual {
+			x0 = max(x0, min(em*r.size+20, usual+margin))
+			continue
+		}
+		r.size = max(smallest, usual/em)
+		w := em * r.size
+		for room := max(usual, 0.55*w); pitch >= 2*r.size && room < w; room += margin {
+			if lines := draw.WrapName(name, r.size, room); len(lines) == 2 && draw.EndsNamePart(lastRune(lines[0])) {
+				r.lines, w = lines, room
+			}
+		}
+		x0 = max(x0, w+margin)
+	}
+	if x0 > b.W*widestNames {
+		return margin, false
+	}
+	return x0, true
+}
+
+func lastRune(s string) rune {
+	r, _ := utf8.DecodeLastRuneInString(s)
+	return r
+}
+
+// label returns what stands for a key.
+func (b *Bio) label(key trace.ID) string {
+	s := b.States[min(b.Now, len(b.States)-1)]
+	if b.Label != nil {
+		return b.Label(s.Text(key))
+	}
+	return new(diagram.Names).Label(s.Name(key))
+}
+
+func (g bioGrid) drawRows(c *draw.Canvas, rows []bioRow) {
+	b := g.b
+	pitch, top := b.rowPitch(len(rows), g.line)
 	for i, r := range rows {
-		y := top + float64(i)*pitch
-		name := r.name
-		if _, value, ok := strings.Cut(name, "="); ok && r.key == 0 {
-			name = value
-		}
-		size := math.Min(r.size, pitch)
-		if len(rows) > MaxRows {
-			size = math.Min(13, math.Max(12, pitch)) // names keep apart
-		}
-		label := c.Fitted(0, y+math.Min(14, pitch-2), size, g.x0-8, draw.Start, draw.Text, draw.Run{Text: name, Bold: r.bold || r.key == 0})
+		y, ink := top+float64(i)*pitch, draw.Text
 		if r.key != 0 {
-			label.Fill = b.inkOf(r.key, draw.Text)
+			ink = b.inkOf(r.key, draw.Text)
+		}
+		for n, line := range r.lines {
+			baseline := y + math.Min(14, pitch-2) + (float64(n)-float64(len(r.lines)-1)/2)*r.size
+			c.Words(0, baseline, r.size, draw.Start, ink, draw.Run{Text: line, Bold: r.bold || r.key == 0})
+		}
+		if r.key != 0 {
 			c.Line(g.x0, y+23.5-(28-pitch), g.x(b.Total), y+23.5-(28-pitch), draw.Line, 1)
 			tall := math.Min(9, pitch/2-1.5)
 			b.area(c, r.key, -4, y-2, g.x(b.Now)+6, max(18.5, 2*tall+4.5))
@@ -91,7 +150,7 @@ func (g bioGrid) legend(c *draw.Canvas, rows []bioRow) {
 	for i, bar := range bars {
 		bar.Kind, bar.X, bar.Y, bar.W, bar.H = draw.Rect, x, y-9, 20, 9
 		c.Add(bar)
-		c.Plate(x+28, y, 13, 0, draw.Start, draw.Panel, draw.Inked(words[i], draw.Text2))
+		c.Plate(x+28, y, 13, draw.Start, draw.Panel, draw.Inked(words[i], draw.Text2))
 		x += 28 + draw.TextWidth(words[i], 13, false, false) + 24
 	}
 }
@@ -147,7 +206,7 @@ func (g bioGrid) posting(c *draw.Canvas, y float64, name string) {
 					text = shorter
 				}
 			}
-			b.colourNames(c, c.Fitted(x+pad, y+14, 13, room, draw.Start, draw.Text, draw.Bold(text)), keys)
+			b.colourNames(c, c.Prose(x+pad, y+14, 13, room, draw.Start, draw.Text, draw.Bold(text)), keys)
 		}
 		i = j + 1
 	}
@@ -156,7 +215,7 @@ func (g bioGrid) posting(c *draw.Canvas, y float64, name string) {
 func (b *Bio) names(keys []trace.ID) string {
 	var names []string
 	for _, key := range keys {
-		names = append(names, draw.Plain(b.States[b.Now].Name(key)))
+		names = append(names, b.label(key))
 	}
 	return strings.Join(names, ", ")
 }

@@ -46,9 +46,8 @@ func (b *Bio) clock(c *draw.Canvas, s *state.State) *clock {
 	}
 	k := &clock{b: b, x0: 20 + draw.TextWidth(c.Msg("slope.server"), 14, false, false)}
 	for _, key := range s.Keys {
-		k.x0 = math.Max(k.x0, 20+draw.TextWidth(c.Msg("bio.key", "key", draw.Plain(s.Name(key.ID))), 14, false, false))
+		k.x0 = math.Max(k.x0, 20+draw.TextWidth(c.Msg("bio.key", "key", b.label(key.ID)), 14, false, false))
 	}
-	k.x0 = math.Min(k.x0, b.W*.16)
 	room := b.W - k.x0 - 14
 	k.step = math.Min(stepMost, room*.45/float64(b.Total))
 	if k.step < stepLeast {
@@ -88,13 +87,13 @@ func (k *clock) seconds(c *draw.Canvas, s *state.State) {
 	b, line := k.b, k.b.H-32
 	here, end := k.end(b.Now), b.W-14
 	c.Box(here, 0, end-here, line, 0, draw.Panel, draw.None, 0)
-	c.Fitted(0, 19, 14, k.x0-8, draw.Start, draw.Text2, draw.Regular(c.Msg("slope.server")))
+	c.Words(0, 19, 14, draw.Start, draw.Text2, draw.Regular(c.Msg("slope.server")))
 	future := here + 14 + k.writes(c, here)
 	for n, key := range s.Keys {
 		k.key(c, key.ID, 29+float64(n)*20, n == 0 && len(s.Keys) == 1)
 	}
 	if room := end - future - 6; futureFits(c, room) {
-		c.Fitted(future, 19, 14, room, draw.Start, draw.Text3, draw.Regular(c.Msg("bio.future")))
+		c.Prose(future, 19, 14, room, draw.Start, draw.Text3, draw.Regular(c.Msg("bio.future")))
 	}
 	k.axis(c, line, here, end)
 	for i := 1; i <= b.Last; i++ {
@@ -148,7 +147,7 @@ func (k *clock) written(w Write) float64 {
 
 // key draws when a pass was owed, and below when a worker was on it, and says what from.
 func (k *clock) key(c *draw.Canvas, id trace.ID, y float64, alone bool) {
-	c.Fitted(0, y+15, 14, k.x0-8, draw.Start, k.b.inkOf(id, draw.Text2), draw.Regular(c.Msg("bio.key", "key", draw.Plain(k.b.States[k.b.Now].Name(id)))))
+	c.Words(0, y+15, 14, draw.Start, k.b.inkOf(id, draw.Text2), draw.Regular(c.Msg("bio.key", "key", k.b.label(id))))
 	tall := 8.5
 	if alone {
 		tall = 13

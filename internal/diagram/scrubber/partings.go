@@ -48,7 +48,7 @@ func (g bioGrid) partings(c *draw.Canvas) {
 		case g.mid(to)+10+w < g.b.W:
 			c.Words(g.mid(to)+10, y+4, 12, draw.Start, draw.Text3, draw.Regular(l.Name))
 		case w+24 < g.cell: // between two of its steps
-			c.Plate((g.mid(to-1)+g.mid(to))/2, y+4, 12, 0, draw.Middle, draw.Bg, draw.Inked(l.Name, draw.Text3))
+			c.Plate((g.mid(to-1)+g.mid(to))/2, y+4, 12, draw.Middle, draw.Bg, draw.Inked(l.Name, draw.Text3))
 		}
 	}
 }

@@ -58,7 +58,11 @@ func (p *painter) listing(l *listing.Listing, height float64) {
 
 // heading draws the function's name, and as many of the facts beside it as fit. The others go below it.
 func (p *painter) heading(l *listing.Listing) {
-	line := []draw.Run{draw.Bold(l.Func.Name)}
+	name := draw.WrapRuns([]draw.Run{draw.Bold(l.Func.Name)}, nameSize, p.width)
+	for _, line := range name[:len(name)-1] {
+		p.line(0, nameSize, draw.Start, line...)
+	}
+	line := name[len(name)-1]
 	y := p.y + baseline
 	p.y += lead
 	for _, fact := range []string{l.Older, l.Credit} {
@@ -69,7 +73,7 @@ func (p *painter) heading(l *listing.Listing) {
 			p.paragraph(draw.Inked(fact, draw.Text3), 0, creditSize)
 		}
 	}
-	p.Fitted(0, y, nameSize, p.width, draw.Start, draw.Text, line...)
+	p.Words(0, y, nameSize, draw.Start, draw.Text, line...)
 }
 
 func (p *painter) row(row listing.Row) {

@@ -11,7 +11,7 @@ import (
 
 func TestCodeStyleSurvivesALineBreak(t *testing.T) {
 	var code []string
-	for _, line := range wrapRuns(captionRuns("**W1 takes `a`.** Then a `pod, ok := obj.(*v1.Pod)` fails.", keycolour.Keys{}), 130, 14) {
+	for _, line := range draw.WrapProse(captionRuns("**W1 takes `a`.** Then a `pod, ok := obj.(*v1.Pod)` fails.", keycolour.Keys{}), 14, 130) {
 		for _, r := range line {
 			if r.Mono {
 				code = append(code, r.Text)
@@ -29,11 +29,11 @@ func TestEveryCaptionWrapsWithoutLoss(t *testing.T) {
 		for _, lang := range []string{"en", "zh"} {
 			for _, it := range l.Items {
 				caption, got := l.Text(lang, it.Beat), ""
-				for _, line := range wrapRuns(captionRuns(caption, keycolour.Keys{}), phone, saidSize) {
-					got += runsText(line)
+				for _, line := range draw.WrapProse(captionRuns(caption, keycolour.Keys{}), saidSize, phone) {
+					got += draw.TextOf(line)
 					// Closing punctuation may hang over the edge.
 					if w := draw.Width(line, saidSize); w > phone+2*saidSize {
-						t.Errorf("%s: %q is %.0f px wide, want %d", l.ID, runsText(line), w, phone)
+						t.Errorf("%s: %q is %.0f px wide, want %d", l.ID, draw.TextOf(line), w, phone)
 					}
 				}
 				if want := Plain(caption); strings.ReplaceAll(got, " ", "") != strings.ReplaceAll(want, " ", "") || strings.Contains(got, "`") {

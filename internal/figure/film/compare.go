@@ -79,7 +79,7 @@ func (f *Film) engines(n int) (engines []scene.Engine) {
 // wrapCompared breaks the captions of a comparison into lines. Each side's caption starts a line.
 func (f *Film) wrapCompared(n int, lang string, width float64) (lines [][]draw.Run) {
 	for _, caption := range f.comparedCaptions(n, lang) {
-		lines = append(lines, wrapRuns(captionRuns(caption, keysAt(f.Line, n)), width, saidSize)...)
+		lines = append(lines, draw.WrapProse(captionRuns(caption, keysAt(f.Line, n)), saidSize, width)...)
 	}
 	return lines
 }

@@ -109,12 +109,12 @@ func NewReel(of Story, from, to int) *Reel {
 	for n := from; n <= to; n++ {
 		caption := of.Said(n)
 		r.descs = append(r.descs, Plain(caption))
-		said := wrapRuns(captionRuns(caption, keysAt(of.line(n), n)), w, saidSize)
+		said := draw.WrapProse(captionRuns(caption, keysAt(of.line(n), n)), saidSize, w)
 		if of.comparison != nil {
 			said = of.comparison.wrapCompared(n, of.Look.Lang, w)
 		}
 		r.said = append(r.said, said)
-		lines = max(lines, len(said))
+		lines = max(lines, len(said)+len(stepName(n, of.Name(n), "", w))-1)
 	}
 	r.W = w + 2*r.inset
 	r.H = h + r.inset + pad + 36 + float64(lines)*saidLead + reelEdge

@@ -76,22 +76,22 @@ func (f *Film) Sheet(k Look, columns int) Picture {
 	cell := w + 2*pad
 	width := 2*margin + float64(columns)*cell + float64(columns-1)*gap
 	p := Picture{W: width, Title: f.title(k.Lang), Desc: Plain(f.Lesson.Text(k.Lang, "question"))}
-	p.words(margin, margin+24, 28, width-2*margin, draw.Run{Text: p.Title, Bold: true})
-	question := wrapRuns(captionRuns(f.Lesson.Text(k.Lang, "question"), keysAt(f.Line, 0)), width-2*margin, 19)
+	top := margin + p.paragraph(margin, margin+24, 28, width-2*margin, draw.Bold(p.Title))
+	question := draw.WrapProse(captionRuns(f.Lesson.Text(k.Lang, "question"), keysAt(f.Line, 0)), 19, width-2*margin)
 	for i, line := range question {
-		p.words(margin, margin+54+float64(i)*questionLead, 19, 0, line...)
+		p.words(margin, top+54+float64(i)*questionLead, 19, line...)
 	}
-	y := margin + head + float64(len(question)-1)*questionLead
+	y := top + head + float64(len(question)-1)*questionLead
 	for row := 0; row < len(panels); row += columns {
 		lines := 1
 		var said [][][]draw.Run
-		for _, n := range panels[row:min(row+columns, len(panels))] {
+		for i, n := range panels[row:min(row+columns, len(panels))] {
 			text := ""
 			if f.Run.Steps[n].Beat != "" || f.Lesson.IsShort() || f.director != nil {
 				text = f.Beat(n, k.Lang)
 			}
-			said = append(said, wrapRuns(captionRuns(text, keysAt(f.at(n).Line, n)), cell-2*pad, saidSize))
-			lines = max(lines, len(said[len(said)-1]))
+			said = append(said, draw.WrapProse(captionRuns(text, keysAt(f.at(n).Line, n)), saidSize, cell-2*pad))
+			lines = max(lines, len(said[i])+len(stepName(n, f.Name(n, k.Lang), f.opens(panels, row+i, k.Lang), w))-1)
 		}
 		tall := h + 2*pad + 36 + float64(lines)*saidLead
 		for i, beat := range said {
@@ -102,7 +102,7 @@ func (f *Film) Sheet(k Look, columns int) Picture {
 		}
 		y += tall + gap
 	}
-	p.words(margin, y+6, 14, width-2*margin, draw.Run{Text: f.source(k.Lang), Ink: draw.Text3})
+	y += p.paragraph(margin, y+6, 14, width-2*margin, draw.Run{Text: f.source(k.Lang), Ink: draw.Text3})
 	p.H = math.Ceil(y - gap + foot + margin)
 	return p
 }
@@ -118,14 +118,22 @@ func (p *Picture) told(panel Picture, n int, called string, x, y, tall float64, 
 	}
 	under := y + h + 2*pad
 	p.Shapes = append(p.Shapes, draw.Shape{Kind: draw.Rect, X: x, Y: under, W: cell, H: 1, Fill: draw.Line2})
+	name := stepName(n, called, opens, w)
+	for j, line := range name {
+		p.words(x+pad, under+24+float64(j)*saidLead, nameSize, line...)
+	}
+	for j, line := range said {
+		p.words(x+pad, under+48+float64(len(name)-1+j)*saidLead, saidSize, line...)
+	}
+}
+
+// stepName returns the lines with a step's number, what it is called, and the chapter that it opens.
+func stepName(n int, called, opens string, width float64) [][]draw.Run {
 	name := []draw.Run{{Text: strconv.Itoa(n) + "  ", Bold: true, Ink: draw.Text3}, {Text: text.Isolated(called), Bold: true}}
 	if opens != "" {
 		name = append(name, draw.Run{Text: "   " + opens, Ink: draw.Text3})
 	}
-	p.words(x+pad, under+24, nameSize, cell-2*pad, name...)
-	for j, line := range said {
-		p.words(x+pad, under+48+float64(j)*saidLead, saidSize, 0, line...)
-	}
+	return draw.WrapRuns(name, nameSize, width)
 }
 
 // opens is the title of the chapter that a panel opens: what is so from there on may have been said in a
@@ -159,25 +167,29 @@ func (f *Film) source(lang string) string {
 	return out
 }
 
-// words puts a line at x, y, shortened to width when that is not 0.
-func (p *Picture) words(x, y, size, width float64, runs ...draw.Run) {
-	if len(runs) == 0 {
-		return
+// words puts a line at x, y.
+func (p *Picture) words(x, y, size float64, runs ...draw.Run) {
+	if len(runs) > 0 {
+		p.Shapes = append(p.Shapes, draw.Shape{Kind: draw.Words, X: x, Y: y, Size: size, Runs: runs})
 	}
-	if width > 0 {
-		last := &runs[len(runs)-1]
-		room := width - draw.Width(runs[:len(runs)-1], size)
-		last.Text = draw.Ellipsis(last.Text, room, size, last.Bold, last.Mono)
+}
+
+// paragraph puts a text in lines of some width from x, y. It returns how much higher than one line they are.
+func (p *Picture) paragraph(x, y, size, width float64, runs ...draw.Run) (extra float64) {
+	const leading = 1.25 // em
+	for i, line := range draw.WrapRuns(runs, size, width) {
+		extra = float64(i) * math.Round(size*leading)
+		p.words(x, y+extra, size, line...)
 	}
-	p.Shapes = append(p.Shapes, draw.Shape{Kind: draw.Words, X: x, Y: y, Size: size, Runs: runs})
+	return extra
 }
 
 // Wrap breaks a text into lines of at most width px: at blanks, and between the characters of
-// scripts that have none. A word that is longer is shortened.
+// scripts that have none. A word that is longer breaks like a name.
 func Wrap(s string, width, size float64) []string {
 	var lines []string
-	for _, line := range wrapRuns([]draw.Run{draw.Regular(s)}, width, size) {
-		lines = append(lines, strings.TrimSpace(runsText(line)))
+	for _, line := range draw.WrapProse([]draw.Run{draw.Regular(s)}, size, width) {
+		lines = append(lines, strings.TrimSpace(draw.TextOf(line)))
 	}
 	return lines
 }

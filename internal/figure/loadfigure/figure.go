@@ -85,7 +85,7 @@ func (p *Playback) paintTitles(c *draw.Canvas, t load.Text, trial *load.Trial, a
 	titles := Titles(t, trial, p.Runs)
 	for i, pane := range p.panes(area) {
 		c.Line(pane.X, pane.Y-12, pane.X+24, pane.Y-12, loadchart.Inks[i], 3).Dash = [...][2]float64{{}, loadchart.Dash}[i]
-		c.Fitted(pane.X+30, pane.Y-7, 15, pane.W-30, draw.Start, draw.Text, draw.Bold(titles[i]))
+		c.Prose(pane.X+30, pane.Y-7, 15, pane.W-30, draw.Start, draw.Text, draw.Bold(titles[i]))
 	}
 }
 

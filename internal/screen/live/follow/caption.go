@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/kube/keyname"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/internal/story/tell"
 )
@@ -36,9 +37,14 @@ func (k Look) object(c *history.Change) string {
 }
 
 func (k Look) named(n *history.Informer, key string) string {
-	key = k.Names.key(key)
-	return k.Of(n).Singular() + " " + history.Code(key[strings.IndexByte(key, '/')+1:])
+	if k.Names == nil && k.Legend != nil {
+		return k.Of(n).Singular() + " `" + k.Legend.Label(key) + "`"
+	}
+	return k.Of(n).Singular() + " " + code(keyname.Short(k.Names.key(key)))
 }
+
+// code returns the label of a name as a code span.
+func code(name string) string { return "`" + new(diagram.Names).Label(name) + "`" }
 
 // Title says which change the replay follows, with markup.
 func (r *Replay) Title(k Look) string { return k.say("title", "what", k.object(r.Change)) }
@@ -122,7 +128,7 @@ func (r *Replay) describeEvent(k Look) string {
 		return k.sentences(sent, k.say("fields", "list", k.Fields(fields, mostFields)))
 	}
 	if c.OwnerName != "" {
-		owner := strings.TrimSpace(draw.Plain(c.OwnerKind) + " " + history.Code(k.Names.name(ownerRole, c.OwnerName)))
+		owner := strings.TrimSpace(draw.Plain(c.OwnerKind) + " " + code(k.Names.name(ownerRole, c.OwnerName)))
 		return k.sentences(sent, k.say("owner", "owner", owner))
 	}
 	return sent
@@ -157,14 +163,14 @@ func (r *Replay) describeIndex(step *Step, k Look) string {
 		const most = 2
 		var shown []string
 		for _, value := range values[:min(len(values), most)] {
-			shown = append(shown, history.Code(k.Names.value(step.index, value)))
+			shown = append(shown, code(k.Names.value(step.index, value)))
 		}
 		if len(values) > most {
 			shown = append(shown, "…")
 		}
 		return strings.Join(shown, k.Say("join.list"))
 	}
-	return k.say(key, "index", history.Code(k.Names.index(step.index)), "before", list(before), "after", list(after), "kind", k.Singular())
+	return k.say(key, "index", code(k.Names.index(step.index)), "before", list(before), "after", list(after), "kind", k.Singular())
 }
 
 func (r *Replay) describeAdd(step *Step, k Look) string {
