@@ -139,7 +139,7 @@ func (f *Figure) measureKeys(chapter []*sheet) {
 		}
 	}
 	tall := diagram.TwoLineToken(f.view.TextSize)
-	narrowsOnTwoLines := func(t diagram.Token) bool { return t.Width(tall) < t.Width(usualTokenH) }
+	narrowsOnTwoLines := func(t diagram.Token) bool { return t.Width(tall) < t.Width(usualTokenH)-tall/2 }
 	if slices.ContainsFunc(tokens, narrowsOnTwoLines) {
 		f.tokenH = tall
 	}

@@ -113,7 +113,11 @@ func (x *indexer) columns(s *sheet, slots *indexSlots) (c indexColumns) {
 	if slots.form.headingLines > 0 {
 		wrapped := 0.0
 		for _, in := range slots.indices {
-			wrapped = max(wrapped, s.wrappedH(c.headingW(), s.indexHeading(in.Name)))
+			own := s.wrappedH(c.headingW(), s.indexHeading(in.Name))
+			if slots.form.headingLines == 2 {
+				own += s.wrappedH(c.headingW(), indexPath(in))
+			}
+			wrapped = max(wrapped, own)
 		}
 		c.headingH += wrapped
 	}
@@ -121,7 +125,7 @@ func (x *indexer) columns(s *sheet, slots *indexSlots) (c indexColumns) {
 }
 
 // headingW returns the room of an index's heading.
-func (c indexColumns) headingW() float64 { return c.keys.Right() - pad + keyIndent/2 }
+func (c indexColumns) headingW() float64 { return c.cards.X - pad - 2 }
 
 // rowsOf returns how many rows an entry takes.
 func (c indexColumns) rowsOf(form indexForm, e entrySlot) float64 {

@@ -102,13 +102,12 @@ func (p *indexPainter) heading(in indexSlot, y float64, isFirst bool) {
 		p.Zone = "index"
 	}
 	p.lines(point(pad, y+h/2), draw.Start, lines)
-	if isFirst {
-		room = p.cards.X - 2*pad // no arrow passes it
-	}
-	if path := draw.Inked(text.Visible(in.Path), draw.Text2); p.form.headingLines == 2 && path.Text != "" && p.width(path) <= room {
-		p.label(point(pad, y+wrappedH+1.45*lineH), draw.Start, path)
+	if p.form.headingLines == 2 && in.Path != "" {
+		p.lines(point(pad, y+wrappedH+1.45*lineH), draw.Start, p.wrap(room, indexPath(in)))
 	}
 }
+
+func indexPath(in indexSlot) draw.Run { return draw.Inked(text.Visible(in.Path), draw.Text2) }
 
 // membership reports whether a key is in an entry, and whether the step has changed that so far.
 func (p *indexPainter) membership(entry string, key trace.ID) (isIn, changed bool) {

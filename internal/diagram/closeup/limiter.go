@@ -120,7 +120,7 @@ func (l *rateLimiter) measure(chapter []*sheet) (w, h float64) {
 		s.needWidth(tightBucket)
 	}
 	h = 270 + l.callH + 3*(s.tokenH-usualTokenH)
-	if s.growth() > 0 { // names on neighbouring steps stand above each other
+	if s.growth() > usualTokenH { // names on neighbouring steps stand above each other
 		h += float64(max(0, min(l.failing, 4)-2)) * (s.tokenH + 2)
 	}
 	if l.isStacked(s) {

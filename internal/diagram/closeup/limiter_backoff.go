@@ -104,7 +104,7 @@ func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
 	if l.isCrowded() {
 		tallest -= lineH
 	}
-	if s.growth() > 0 && l.failing > 1 { // names on neighbouring steps stand above each other
+	if s.growth() > usualTokenH && l.failing > 1 { // names on neighbouring steps stand above each other
 		tallest = max(tallest/3, tallest+lineH-float64(min(l.failing, 4)-1)*(s.tokenH+2))
 	}
 	tops := make([]layout.Rect, len(stairs)) // the room above each step

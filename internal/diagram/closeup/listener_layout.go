@@ -90,7 +90,7 @@ func (c *listeners) arrangeLane(s *sheet, at *lane) {
 	// The goroutines stand side by side if they can, with room to the left of pop for the ring above it.
 	at.pop = layout.Rect{X: at.X + channelW, W: popInsets + w, H: s.goroutineH()}
 	leastRunW := max(w+12, 60)
-	free := at.Right() - 6 - at.pop.Right() - channelW - 8 - leastRunW
+	free := at.Right() - 6 - at.pop.Right() - channelW - 2 - leastRunW
 	switch {
 	case free < 0:
 	case !at.isNarrow:
@@ -101,7 +101,7 @@ func (c *listeners) arrangeLane(s *sheet, at *lane) {
 	}
 	at.run = at.pop
 	if free >= 0 {
-		at.run.W = at.Right() - 6 - at.pop.Right() - channelW - 8
+		at.run.W = at.Right() - 6 - at.pop.Right() - channelW - 2
 		if !at.isNarrow {
 			at.run.W = min(at.run.W, at.W*0.35+growth)
 		}
