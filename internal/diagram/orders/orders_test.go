@@ -2,6 +2,7 @@ package orders
 
 import (
 	"math"
+	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/core/sim"
@@ -96,5 +97,21 @@ func TestOpenStatesAreDashed(t *testing.T) {
 	}
 	if dashed == 0 {
 		t.Error("no state is dashed")
+	}
+}
+
+func TestLongNamesAreWhole(t *testing.T) {
+	const name = "storefront-7d9f8b6c5-x2x9k"
+	pic := Build(explored(t, two, "Add shop/"+name+"; W1 Get; Add b", sim.Bounds{}), View{})
+	words, isNamed := "", false
+	for _, s := range pic.Shapes {
+		words += draw.TextOf(s.Runs)
+		isNamed = isNamed || s.Key == "shop/"+name && draw.TextOf(s.Runs) == name
+		if x0, y0, x1, y1 := s.Bounds(); x0 < -1 || y0 < -1 || x1 > pic.W+1 || y1 > pic.H+1 {
+			t.Errorf("%v reaches out of %vx%v", s, pic.W, pic.H)
+		}
+	}
+	if !isNamed || strings.Contains(words, "…") {
+		t.Errorf("no token names the dots, or a name is cut: %s", words)
 	}
 }

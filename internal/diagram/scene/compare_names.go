@@ -10,7 +10,7 @@ import (
 const (
 	cellText    = 14.0
 	widestFrame = 132.0
-	nameLineH   = 14.0
+	nameLineH   = 13.0
 	dotRowH     = 16.0 // of the dots and versions below a name
 )
 
@@ -39,13 +39,21 @@ func (c *column) placeNames(keys []string, rows int, w, frameW float64, frames i
 		return n
 	}
 	n.areApart = true
-	if widest+tokenGap <= w-float64(min(frames, 3))*frameW {
-		n.w = math.Ceil(widest) + tokenGap
-		return n
+	// A column of names leaves room for three frames if they take two lines, and at least for two.
+	lines := func(room float64) (most int) {
+		for _, key := range keys[:rows] {
+			most = max(most, len(draw.WrapName(c.keyName(key), c.MinText, room)))
+		}
+		return most
 	}
-	for _, key := range keys[:rows] {
-		n.above = max(n.above, nameLineH*float64(len(draw.WrapName(c.keyName(key), c.MinText, w))))
+	for _, kept := range []int{min(frames, 3), min(frames, 2)} {
+		room := min(math.Ceil(widest), math.Floor(w-float64(kept)*frameW-tokenGap-1))
+		if room > frameW/2 && lines(room) <= max(1, int(n.pitch/nameLineH)) {
+			n.room, n.w = room, room+tokenGap
+			return n
+		}
 	}
+	n.above = nameLineH * float64(lines(w))
 	h := n.pitch * float64(rows)
 	n.pitch = n.above + dotRowH
 	n.rows = min(rows, max(2, int(h/n.pitch)))
@@ -60,10 +68,11 @@ func (c *column) writeNames(n rowNames, keys []string, x, top float64) {
 	}
 	for row := 0; row < named && n.areApart; row++ {
 		name, y := c.keyName(keys[row]), top+float64(row)*n.pitch+nameLineH/2
+		lines := draw.WrapName(name, c.MinText, n.room)
 		if n.above == 0 {
-			y += (n.pitch - nameLineH) / 2
+			y += (n.pitch - nameLineH*float64(len(lines))) / 2
 		}
-		for i, line := range draw.WrapName(name, c.MinText, n.room) {
+		for i, line := range lines {
 			name.Text = line
 			c.Words(x+2, y+float64(i)*nameLineH+c.MinText*.34, c.MinText, draw.Start, draw.Text, name)
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // Of more objects than a small comparison has rows for, those that change are shown, in type
@@ -48,5 +49,34 @@ func TestASmallComparisonShowsTheObjectsThatChange(t *testing.T) {
 	}
 	if said["p1@1"] != 4 || said["p4@1"] != 0 || said["stage.more.itemsn 3"] != 4 {
 		t.Errorf("want p1 to stand in all four frames, p4 in none, and three more counted in each: %v", said)
+	}
+}
+
+func TestAComparisonHasWholeNames(t *testing.T) {
+	names := []string{"checkout-service", "db-0", "storefront-7d9f8b6c5-x2x9k"}
+	var engines []scene.Engine
+	for _, kind := range []string{"classic", "atomic"} {
+		p := newScript(kind)
+		p.step("empty")
+		e := scene.Engine{Name: kind, Before: p.steps[1]}
+		for _, name := range names {
+			key := "shop/" + name
+			p.emit(p.store, trace.StorePut, key, 1, 0, p.object(key, 1, "n1"), 0, 0)
+			p.step("pop")
+			e.Pops = append(e.Pops, scene.Pop{State: p.s, Notes: []state.Note{{Kind: trace.NoteAdd, Key: p.id(key)}}})
+		}
+		e.State, e.Prev = p.s, p.prev
+		engines = append(engines, e)
+	}
+	for _, room := range []scene.Layout{scene.Wide, scene.Embed, scene.Phone} {
+		words := ""
+		for _, s := range scene.Compare(engines, scene.View{Layout: room, Text: text.For("en").Text}) {
+			words += draw.TextOf(s.Runs)
+		}
+		for _, name := range names {
+			if strings.Count(words, name) < len(engines) || strings.Contains(words, "…") {
+				t.Errorf("layout %d: a column lacks %s: %s", room, name, words)
+			}
+		}
 	}
 }

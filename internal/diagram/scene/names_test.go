@@ -45,3 +45,27 @@ func TestTheNameOfTheShownStepIsWhole(t *testing.T) {
 		}
 	}
 }
+
+func TestTheKeyHistoryHasWholeNames(t *testing.T) {
+	for _, c := range []struct {
+		width float64
+		names []string
+	}{
+		{992, []string{"notification-gateway-7d9f8b6c5-x2k0p", "checkout-service", "db-0"}},
+		{374, []string{"storefront-7d9f8b6c5-x2x9k", "checkout-service"}},
+	} {
+		p := newScript("atomic")
+		for _, name := range c.names {
+			p.add("shop/" + name).step("Add")
+		}
+		words := ""
+		for _, s := range scrubber.Biography(scrubber.Bio{W: c.width, States: p.steps, Now: len(c.names), Text: text.For("en").Text}) {
+			words += draw.TextOf(s.Runs)
+		}
+		for _, name := range c.names {
+			if !strings.Contains(words, name) {
+				t.Errorf("%v px: %s is not in %s", c.width, name, words)
+			}
+		}
+	}
+}
