@@ -131,6 +131,7 @@ func (p *plan) names(c *draw.Canvas, lit map[int]bool) {
 			box := [4]float64{x - w/2 - 2, y - 8 - reach, x + w/2 + 2, y + 6 + reach}
 			if free(box, taken) {
 				taken = append(taken, box)
+				p.w = max(p.w, box[2]) // a step within the last column has its name at the right
 				c.Box(box[0], box[1], w+4, 13+2*reach, 2, draw.Bg, draw.None, 0)
 				for i, line := range lines {
 					c.Words(x, y+3-reach+float64(i)*lineH, nameSize, draw.Middle, ink, line...)

@@ -30,6 +30,7 @@ type Queue struct {
 // stand under each other, on a phone and elsewhere.
 const (
 	queuesW, queuesH   = 1280.0, 528.0
+	queuesEmbedH       = 320.0 // each worker has a row
 	queuesPhoneH       = 330.0
 	queuesRowW, queueH = 920.0, 282.0
 )
@@ -39,7 +40,8 @@ func QueuesSize(l Layout, n int, under bool) (w, h float64) {
 	rows := func(h float64) float64 { return float64(n)*(h+compareGap) - compareGap }
 	switch {
 	case l == Embed:
-		return View{Layout: Embed}.Size()
+		w, _ = View{Layout: Embed}.Size()
+		return w, queuesEmbedH
 	case l == Phone:
 		w, _ = View{Layout: Phone}.Size()
 		return w, rows(queuesPhoneH)
@@ -107,7 +109,7 @@ func (c *column) placeSets(tableAside bool) float64 {
 	case tableAside:
 		w = 624
 	case c.v.Layout == Embed:
-		top, h = 24, 164
+		top, h = 24, 200
 	case c.v.Layout == Phone:
 		top, h = 24, 200
 	}

@@ -139,7 +139,8 @@ func (p *ghostPainter) label(g keyToken, text draw.Run) bool {
 	x, y := o.Centre().X-w/2, o.Centre().Y-h/2
 	for _, corner := range [][2]float64{
 		{x, o.Bottom()}, {o.X - w, y}, {o.Right(), y}, {x, o.Y - h},
-		{o.X - w, o.Bottom()}, {o.Right(), o.Bottom()}, {x, o.Bottom() + h + 2},
+		{o.X - w, o.Bottom()}, {o.Right(), o.Bottom()}, {o.X - w, o.Y - h}, {o.Right(), o.Y - h},
+		{x, o.Bottom() + h + 2}, {x, o.Y - 2*h - 2}, {x, o.Bottom() + 2*h + 4},
 	} {
 		r := layout.Rect{X: corner[0], Y: corner[1], W: w, H: h}
 		isInside := r.X >= 0 && r.Y >= 0 && r.Right() <= p.bounds.Right() && r.Bottom() <= p.bounds.Bottom()

@@ -122,14 +122,14 @@ func TestAQueueThatIsShutDownHasAGateAndSaysWhatBecomesOfTheWork(t *testing.T) {
 func TestAGhostOnTheRulerKeepsOffTheCaption(t *testing.T) {
 	here, there, said := after(t, "Add a"), after(t, "Add a; AddRateLimited b"), 0
 	for _, v := range []View{{}, {Plan: pipeline.All}, {Layout: Embed}, {Layout: Phone}} {
-		v.Detail.Ghosts = true
+		v.Detail.Ghosts, v.Text = true, text.For("en").Text
 		v.Options.Sizer = (&pipeline.Sizer{}).With(pipeline.Step{State: here}).With(pipeline.Step{State: there})
 		l := v.Layout
 		shapes := Build(here, v)
 		ghosts := Elsewhere(shapes, Build(there, v), "original")[len(shapes):]
 		for _, g := range ghosts {
 			for _, s := range shapes {
-				if g.Kind != draw.Rect || g.Stroke == draw.None || s.Kind != draw.Words || len(s.Runs) == 0 || !strings.HasPrefix(s.Runs[0].Text, "diagram.heap") {
+				if g.Kind != draw.Rect || g.Stroke == draw.None || s.Kind != draw.Words || len(s.Runs) == 0 || !strings.HasPrefix(s.Runs[0].Text, "delay heap") {
 					continue
 				}
 				said++
