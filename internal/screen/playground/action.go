@@ -7,6 +7,8 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 // Say looks up a message.
@@ -28,8 +30,20 @@ type Action struct {
 type Choice struct {
 	What   string // KeyChoice or ObjectChoice
 	Values []string
+	Labels []string // of the values
 	Chosen string
 }
+
+// room returns the width that the menu needs, whichever value is chosen.
+func (c *Choice) room() float64 {
+	w := minChoiceW
+	for _, label := range c.Labels {
+		w = max(w, choiceWidth(label))
+	}
+	return w
+}
+
+func choiceWidth(label string) float64 { return max(minChoiceW, buttonWidth(label)+arrowW/2) }
 
 // What a Choice chooses.
 const (
@@ -68,16 +82,36 @@ func possible(all []Group) (groups []Group) {
 
 // Sizes in the diagram, in px. page.css has the same text size.
 const (
-	textSize  = 14.0
-	buttonPad = 11.0
-	moreW     = 30.0
-	choiceW   = 76.0
-	arrowW    = 18.0 // what a menu of objects needs beside the name
-	titleW    = 72.0
+	textSize   = 14.0
+	buttonPad  = 11.0
+	moreW      = 30.0
+	minChoiceW = 76.0
+	arrowW     = 18.0 // what a menu needs beside the name
+	minTitleW  = 72.0
+	titleLineW = 110.0 // a wider title has two lines
 )
 
 func buttonWidth(label string) float64 {
 	return math.Ceil(draw.TextWidth(label, textSize, true, false) + 2*buttonPad)
+}
+
+func titleOf(name string) screen.Name { return screen.NewName(tell.Name(name), titleLineW) }
+
+// titleWidth returns the width of a title that can be a menu of some objects.
+func titleWidth(objects []string) float64 {
+	w := minTitleW
+	for _, name := range objects {
+		w = max(w, math.Ceil(titleOf(name).Width())+arrowW)
+	}
+	return w
+}
+
+// titleW returns the width of the group's title, whichever object is chosen.
+func (g Group) titleW() float64 {
+	if g.Objects != nil {
+		return titleWidth(g.Objects)
+	}
+	return max(minTitleW, math.Ceil(titleOf(g.Name).Width()))
 }
 
 // room returns the widths that the group needs, whichever of its actions are possible.
@@ -86,10 +120,10 @@ func (g Group) room() (b flow.Buttons) {
 		return b
 	}
 	if g.Titled {
-		b = b.With(titleW)
+		b = b.With(g.titleW())
 	}
 	if g.Choice != nil {
-		b = b.With(choiceW)
+		b = b.With(g.Choice.room())
 	}
 	first := b.Len()
 	for _, a := range g.Actions {

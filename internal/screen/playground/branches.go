@@ -206,7 +206,7 @@ func (br *Branches) differenceList() *dom.Node {
 	here := br.T("fork.this")
 	var items []*dom.Node
 	for _, d := range all[:min(len(all), maxDifferences)] {
-		items = append(items, dom.Dt().Text(tell.Middle(text.Visible(d.Key), 18)), dom.Dd().Body(
+		items = append(items, dom.Dt().Text(tell.Name(d.Key)), dom.Dd().Body(
 			dom.Span().Class("ghost").Text(br.T("fork.side", "name", there, "place", d.There)), dom.Text(" · "+br.T("fork.side", "name", here, "place", d.Here))))
 	}
 	if !ended || br.Head().Step <= at {

@@ -19,14 +19,18 @@ type Loop struct {
 	Say      Say
 }
 
-// Room returns the buttons for which the diagram must keep slots free. They do not depend on the step.
+// Room returns the buttons for which the diagram must keep slots free. They change only with the longest name.
 func (l Loop) Room() loop.Controls {
 	width := func(key string) float64 { return buttonWidth(l.Say("playground." + key)) }
+	var objects []string
+	for _, kind := range l.Commands {
+		objects = append(objects, kind.Objects...)
+	}
 	return loop.Controls{
 		Kind:    flow.Buttons{width("create")},
-		Object:  flow.Buttons{titleW, width("update"), width("delete"), moreW},
+		Object:  flow.Buttons{titleWidth(objects), width("update"), width("delete"), moreW},
 		Watch:   flow.Buttons{max(width("lag"), width("lag.end"))},
-		Manager: flow.Buttons{titleW, max(width("idle"), width("start")), moreW},
+		Manager: flow.Buttons{l.manager(nil).titleW(), max(width("idle"), width("start")), moreW},
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 )
 
 // Buttons are the actions in and below the diagram.
@@ -42,6 +43,7 @@ func (bt *Buttons) isUntouched() bool {
 func (bt *Buttons) pipelineActions() Pipeline {
 	h := bt.Head()
 	actions := Pipeline{State: h.Whole, Now: h.At(), Cluster: h.World.Cluster() != nil, Key: bt.Tools.Key, Object: bt.Tools.Pod, Fresh: bt.isUntouched(), Say: bt.PlainT}
+	actions.Keys, actions.Names, actions.Legend = bt.Keys(), bt.Pods(), h.Line.Legend()
 	if h.Exercise != nil {
 		actions.Allow = h.Exercise.Allow
 		actions.Solution = h.Exercise.Solution()
@@ -214,10 +216,7 @@ func (bt *Buttons) Controls() *Controls {
 	case bt.HasLoop():
 		c.Groups = Loop{Commands: bt.Loop.Panel().Commands, Chosen: c.Objects, Fresh: bt.isUntouched(), Say: bt.PlainT}.Groups(c.Slots)
 	default:
-		actions := bt.pipelineActions()
-		actions.Keys = bt.Keys()
-		actions.Names = bt.Pods()
-		c.Groups = actions.Groups(c.Slots)
+		c.Groups = bt.pipelineActions().Groups(c.Slots)
 	}
 	return c
 }
@@ -246,9 +245,25 @@ func (p *Page) PipelineControls() (c pipeline.Controls) {
 // LoopControls is like PipelineControls, for the control loop.
 func (p *Page) LoopControls(layout scene.Layout) loop.Controls {
 	if p.Buttons.hasSlots() && layout == scene.Wide && LoopFits(p.Head().World, p.Window.H) {
-		return Loop{Say: p.PlainT}.Room()
+		return Loop{Commands: p.Buttons.newestCommands(), Say: p.PlainT}.Room()
 	}
 	return loop.Controls{Areas: p.Buttons.listsByPart()}
+}
+
+// loopCommands are the commands of a control loop after some events.
+type loopCommands struct {
+	world  *sim.World
+	events uint64
+	groups []loopplay.Group
+}
+
+// newestCommands returns the commands at the last step, so that the slots keep their size while the user steps back.
+func (bt *Buttons) newestCommands() []loopplay.Group {
+	w, known := bt.Head().World, &bt.Tools.newest
+	if events := w.Recorder().Len(); known.world != w || known.events != events {
+		*known = loopCommands{w, events, loopplay.Commands(w)}
+	}
+	return known.groups
 }
 
 func (p *Page) TakesLookups() bool {

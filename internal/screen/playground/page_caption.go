@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/text"
@@ -85,7 +84,7 @@ func (p *Page) StepCaption(n int) string {
 		return p.T("loop.play.start")
 	case n == h.Line.First() && len(h.Line.At(n).Server.Objects.Items) > 0:
 		start := h.Line.At(n)
-		return p.T("playground.fresh", "name", draw.Plain(start.Name(start.Server.Objects.Items[0].Key)))
+		return p.T("playground.fresh", "name", p.Here().Label(start.Server.Objects.Items[0].Key))
 	case n == h.Line.First():
 		return p.T("play.empty")
 	}

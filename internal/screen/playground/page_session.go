@@ -30,6 +30,7 @@ type Tools struct {
 	kept    kept
 
 	controls Model
+	newest   loopCommands
 }
 
 // Give runs a command at the current step.

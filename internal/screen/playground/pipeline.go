@@ -8,7 +8,9 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 // Pipeline is the mode "Call the queue" at one step.
@@ -25,7 +27,8 @@ type Pipeline struct {
 	Names  []string // for new objects; the first that is free is used
 	Object string   // the key of the chosen object
 
-	Say Say
+	Legend *diagram.Legend // the diagram's; nil knows no keys
+	Say    Say
 }
 
 // maxObjectChoices limits the menu of objects.
@@ -36,7 +39,7 @@ func (p Pipeline) Room() pipeline.Controls {
 	c := pipeline.Controls{Queue: p.queue().room(), Heap: p.heap().room(), Worker: p.worker(state.Worker{}).room()}
 	if p.Cluster {
 		c.Object, c.Server, c.Watch = p.object("").room(), p.server().room(), p.watch().room()
-		c.Chosen, c.ChoiceW = p.Object, choiceW
+		c.Chosen, c.ChoiceW = p.Object, p.choice(ObjectChoice, slices.Concat(p.Names, p.objects()), "").room()
 	}
 	return c
 }
@@ -90,8 +93,25 @@ func (p Pipeline) serverGroups(slots []Slot) (groups []Group) {
 	if len(groups) == 0 {
 		server.Actions = append(p.object(chosen).Actions, server.Actions...)
 	}
-	server.Choice = &Choice{ObjectChoice, objects, chosen}
+	server.Choice = p.choice(ObjectChoice, objects, chosen)
 	return append(groups, server)
+}
+
+// choice returns a menu of keys, with the labels that they have in the diagram.
+func (p Pipeline) choice(what string, keys []string, chosen string) *Choice {
+	c := &Choice{What: what, Values: keys, Chosen: chosen}
+	for _, key := range keys {
+		label := tell.Name(strings.TrimPrefix(key, "default/"))
+		// Asking for the label of an unused key would reserve it.
+		if p.Legend != nil && slices.Contains(p.Legend.Keys(), key) {
+			label = p.Legend.Label(key)
+		}
+		if label != key && slices.Contains(keys, label) { // the menu also has a key without the namespace
+			label = tell.Argument(key, label)
+		}
+		c.Labels = append(c.Labels, label)
+	}
+	return c
 }
 
 func (p Pipeline) objects() (keys []string) {
@@ -220,7 +240,7 @@ func (p Pipeline) queue() Group {
 	at := func(act string) Action { return p.action(sim.AtQueue, act).when(p.running()) }
 	isOpen := p.running() && !p.State.Shut
 	part := p.part(pipeline.QueuePart)
-	return Group{Slot: part.ID, Part: part, Name: part.Label, Choice: &Choice{KeyChoice, p.Keys, p.Key}, Actions: p.allowed(
+	return Group{Slot: part.ID, Part: part, Name: part.Label, Choice: p.choice(KeyChoice, p.Keys, p.Key), Actions: p.allowed(
 		at("add"),
 		at("restart").when(!p.running()).otherwise(),
 		at("add-limited").rarely(),

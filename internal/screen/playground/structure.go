@@ -51,7 +51,7 @@ func (p Pipeline) structure() Group {
 			actions = append(actions, a.when(p.running()))
 		}
 	}
-	return Group{Slot: x.Name, Part: Part{x.Name, x.Name}, Name: x.Name, Choice: &Choice{KeyChoice, p.Keys, p.Key}, Actions: p.allowed(actions...)}
+	return Group{Slot: x.Name, Part: Part{x.Name, x.Name}, Name: x.Name, Choice: p.choice(KeyChoice, p.Keys, p.Key), Actions: p.allowed(actions...)}
 }
 
 // otherCalls returns the calls that need more than a key from the menu: a Replace with an empty list, one without the

@@ -4,9 +4,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
@@ -26,7 +26,7 @@ func (c *Controls) Overlay() *dom.Node {
 		if !ok {
 			continue
 		}
-		group := c.group(g, c.title(g, g.Titled, titleW)).Append(c.menu(g)...).Style("--k", number(slot.Scale)).
+		group := c.group(g, c.title(g, g.Titled)).Append(c.menu(g)...).Style("--k", number(slot.Scale)).
 			Style("left", number(slot.X)+"px").Style("top", number(slot.Y)+"px").Style("width", number(slot.W+1)+"px")
 		if slot.IsLower {
 			group.Class("lower")
@@ -52,7 +52,7 @@ func (c *Controls) List() *dom.Node {
 		isNamedByChooser := c.ByPart && g.Name == g.Part.Label
 		needsTitle := g.Titled && !isNamedByChooser
 		isTitled := isWorker || needsTitle || !c.ByPart
-		row.Append(c.group(g, c.title(g, isTitled, 1.5*titleW)))
+		row.Append(c.group(g, c.title(g, isTitled)))
 		list.Append(c.menu(g)...) // the row scrolls, and would clip the menu
 	}
 	return list
@@ -91,41 +91,29 @@ func (c *Controls) group(g Group, title *dom.Node) *dom.Node {
 	return group
 }
 
-// title returns a group's name in at most w px, or nil if it is not shown.
-func (c *Controls) title(g Group, isShown bool, w float64) *dom.Node {
+// title returns a group's name, or nil if it is not shown.
+func (c *Controls) title(g Group, isShown bool) *dom.Node {
 	if g.Objects != nil {
-		return c.picker(g, w)
+		return c.picker(g)
 	}
 	if !isShown {
 		return nil
 	}
-	name := text.Visible(g.Name)
-	return dom.Span().Class("name").Aria("hidden", true).Title(name).Text(shorten(name, w))
+	return titleOf(g.Name).In(dom.Span().Class("name").Aria("hidden", true).Title(text.Visible(g.Name)).Style("--w", number(g.titleW())))
 }
 
-// picker returns a title that is a menu of objects. A select would cut off the end of a long name, so it lies
-// invisibly over the shortened name.
-func (c *Controls) picker(g Group, w float64) *dom.Node {
+// picker returns a title that is a menu of objects. A select cannot wrap a long name, so it lies invisibly over
+// the name.
+func (c *Controls) picker(g Group) *dom.Node {
 	kind := g.Part.Label
 	name := text.Visible(g.Name)
 	menu := dom.Select().DataSet("act", pickPrefix+kind).Aria("label", c.Say("playground.choose.object", "kind", kind)).Title(name)
 	for _, object := range g.Objects {
-		menu.Append(dom.Option().Value(object).Selected(object == g.Name).Text(text.Visible(object)))
+		menu.Append(dom.Option().Value(object).Selected(object == g.Name).Text(tell.Name(object)))
 	}
 	menu.OnChange(dom.Typed(func(object string) dom.Msg { return ChooseObject{kind, object} }))
-	shown := dom.Span().Aria("hidden", true).Text(shorten(name, w-arrowW))
-	return dom.Span().Class("name picker").Body(shown, inGroup(menu, g))
-}
-
-// shorten keeps the end of a name that is wider than w px, because generated names differ there.
-func shorten(name string, w float64) string {
-	letters := []rune(name)
-	for shown := name; ; shown = "…" + string(letters) {
-		if draw.TextWidth(shown, textSize, true, false) <= w || len(letters) == 0 {
-			return shown
-		}
-		letters = letters[1:]
-	}
+	shown := titleOf(g.Name).In(dom.Span().Aria("hidden", true))
+	return dom.Span().Class("name picker").Style("--w", number(g.titleW())).Body(shown, inGroup(menu, g))
 }
 
 // inGroup gives an element what Refocus needs to know.
@@ -145,10 +133,15 @@ func (c *Controls) action(g Group, a Action) *dom.Node {
 
 func (c *Controls) choice(g Group) *dom.Node {
 	choice := g.Choice
-	menu := dom.Select().DataSet("act", choice.What).Aria("label", c.Say("playground.choose."+choice.What)).Style("--w", number(choiceW))
-	for _, value := range choice.Values {
-		menu.Append(dom.Option().Value(value).Selected(value == choice.Chosen).Text(text.Visible(strings.TrimPrefix(value, "default/"))))
+	menu := dom.Select().DataSet("act", choice.What).Aria("label", c.Say("playground.choose."+choice.What))
+	w := minChoiceW
+	for i, value := range choice.Values {
+		menu.Append(dom.Option().Value(value).Selected(value == choice.Chosen).Text(choice.Labels[i]))
+		if value == choice.Chosen {
+			w = choiceWidth(choice.Labels[i])
+		}
 	}
+	menu.Style("--w", number(w))
 	return inGroup(menu, g).OnChange(dom.Typed(func(value string) dom.Msg { return Choose{choice.What, value} }))
 }
 

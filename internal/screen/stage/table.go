@@ -6,8 +6,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/story/tell"
-	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/browser"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
@@ -45,9 +45,9 @@ func (p *Panels) Table() *dom.Node {
 		from = min(max(int(p.Scroll)/rowPx-5, 0), len(all)-rowsPage)
 	}
 	to := min(from+rowsPage, len(all))
-	most := 18 // characters of a key's name
+	nameW := 130.0 // px, beyond which a key's name has two lines
 	if len(cols) > 4 {
-		most = 13
+		nameW = 95
 	}
 	head := dom.Each(cols, func(i int) *dom.Node { return dom.Th().Scope("col").Text(p.T("table." + cols[i])) })
 	spacer := func(rows int) *dom.Node {
@@ -55,7 +55,7 @@ func (p *Panels) Table() *dom.Node {
 	}
 	body := []*dom.Node{spacer(from)}
 	for i, r := range p.Listed.Rows(all[from:to]) {
-		body = append(body, p.tableRow(r, from+i+2, cols[1:], most))
+		body = append(body, p.tableRow(r, from+i+2, cols[1:], nameW))
 	}
 	body = append(body, spacer(len(all)-to))
 	height := "auto"
@@ -79,11 +79,10 @@ func (p *Panels) Table() *dom.Node {
 	)
 }
 
-// tableRow returns a row of the state table. index counts from 1, which is the head. The key's name is
-// shortened to nameLength characters.
-func (p *Panels) tableRow(r tell.Row, index int, cols []string, nameLength int) *dom.Node {
-	pick := dom.Button().Type("button").DataSet("key", r.Name).Title(r.Name).Text(tell.Middle(text.Visible(r.Name), nameLength)).
-		OnClick(dom.Send(Pick{Name: r.Name}))
+// tableRow returns a row of the state table. index counts from 1, which is the head.
+func (p *Panels) tableRow(r tell.Row, index int, cols []string, nameW float64) *dom.Node {
+	pick := dom.Button().Type("button").DataSet("key", r.Name).Title(r.Name).OnClick(dom.Send(Pick{Name: r.Name}))
+	screen.NewName(p.Here().Label(r.ID), nameW).In(pick)
 	cells := []*dom.Node{dom.Th().Scope("row").Body(pick)}
 	for _, c := range cols {
 		says := p.Teller().Cell(r, c, p.Plan() == pipeline.All)

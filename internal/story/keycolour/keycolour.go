@@ -47,6 +47,14 @@ func New(keys []string, ink func(key string) draw.Ink) Keys {
 			delete(byName, shared)
 		}
 	}
+	if slices.ContainsFunc(keys, func(key string) bool { return len(key) > diagram.LongestName }) {
+		legend := diagram.NewLegend(keys)
+		for _, key := range keys {
+			if label := legend.Label(key); strings.Contains(label, "…") {
+				byName[label] = key
+			}
+		}
+	}
 	return Keys{func(name string) string { return byName[name] }, ink}
 }
 

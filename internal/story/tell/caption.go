@@ -251,26 +251,6 @@ func (t Teller) fact(m Moment, e trace.Event) string {
 	return ""
 }
 
-// keyNamed is a key as the sentence of a message names it.
-func keyNamed(key string) Saying { return func(t Teller) string { return t.codeName(key) } }
-
-// codeName returns a name in backticks, so that a key such as "a" does not read as a word.
-func (t Teller) codeName(name string) string {
-	if name == "" {
-		return ""
-	}
-	return "`" + t.KeyName(name) + "`"
-}
-
-// KeyName is a key as a sentence names it.
-func (t Teller) KeyName(name string) string {
-	most := 40
-	if t.Narrow {
-		most = 22
-	}
-	return unmarked(Middle(text.Visible(name), most))
-}
-
 // reasonMost is how many characters of a reason a sentence says.
 const reasonMost = 120
 
@@ -292,10 +272,10 @@ func (t Teller) op(m Moment, e trace.Event) string {
 	if m.vain(e) {
 		how = trace.CaseUnknown
 	}
-	name, val := s.Name(e.Key), rec.Text(e.Val)
+	label, val := m.Label(e.Key), rec.Text(e.Val)
 	switch {
 	case info.Object:
-		val = t.codeName(versioned(s, trace.Ref{Key: e.Key, Object: e.Val}))
+		val = inCode(m.versioned(label, trace.Ref{Key: e.Key, Object: e.Val}))
 	case info.Val == "state":
 		val = unmarked(Middle(text.Visible(t.Say("refl."+val)), reasonMost))
 	case info.Val == "promise" && pipeline.PromiseKey(val) != "":
@@ -303,19 +283,19 @@ func (t Teller) op(m Moment, e trace.Event) string {
 	default:
 		val = unmarked(Middle(text.Visible(val), reasonMost))
 	}
-	said := []string{"key", t.codeName(name), "actor", t.KeyName(rec.ActorName(e.Actor)), "reason", OrDash(val),
+	said := []string{"key", inCode(label), "actor", Name(rec.ActorName(e.Actor)), "reason", OrDash(val),
 		info.A, number(&e, info.A, e.A), info.B, number(&e, info.B, e.B)}
 	if info.Val == "rv" {
 		val = OrDash(val)
 	}
 	said = append(said, info.Val, val)
 	if parts := rec.Parts(); info.Group == trace.GroupHandler && int(e.Part) < len(parts) {
-		said = append(said, "handler", t.codeName(parts[e.Part].Name))
+		said = append(said, "handler", inCode(Name(parts[e.Part].Name)))
 	}
 	line := ""
 	for _, message := range append(specialMessages(s, e), messages(s, info, how)...) {
 		if isCall := strings.Contains(t.Say(message), "({key})"); isCall { // it needs the key's namespace
-			said[1] = t.codeName(s.Text(e.Key))
+			said[1] = inCode(m.argument(e.Key))
 		}
 		if line = t.Say(message, said...); line != message {
 			break

@@ -54,7 +54,7 @@ func (t Teller) countCalls(s *state.State, calls [][]trace.Event) string {
 	var methods []string
 	counts := map[string]int{}
 	for _, call := range calls {
-		method := t.KeyName(s.Text(call[0].Val))
+		method := Name(s.Text(call[0].Val))
 		if counts[method] == 0 {
 			methods = append(methods, method)
 		}
@@ -75,18 +75,19 @@ func (t Teller) directCall(m Moment, events []trace.Event) string {
 		case trace.IndexLookup, trace.IndexDeclare:
 			return t.op(m, e)
 		case trace.Crash:
-			return t.Say("direct.panic", "method", t.KeyName(s.Text(call.Val)))
+			return t.Say("direct.panic", "method", Name(s.Text(call.Val)))
 		}
 	}
-	method, outcome := t.KeyName(s.Text(call.Val)), t.KeyName(s.Text(end.Val))
-	x := effectsOf(s, events)
+	method, outcome := Name(s.Text(call.Val)), Name(s.Text(end.Val))
+	x := effectsOf(m, events)
 	var returned []string
 	for _, ref := range rec.Refs(end) {
-		returned = append(returned, wholeVersioned(s, ref))
+		returned = append(returned, m.versioned(m.argument(ref.Key), ref))
 	}
 	subject := slices.Concat(rec.Refs(call), rec.Refs(end), []trace.Ref{{}})[0]
+	key := m.argument(subject.Key) // a structure's methods take and return whole keys
 	values := []string{"method", method, "outcome", outcome, "type", x.deltaType, "returned", t.codeNames(returned),
-		"key", t.codeName(s.Text(subject.Key)), "object", t.codeName(wholeVersioned(s, subject)),
+		"key", inCode(key), "object", inCode(m.versioned(key, subject)),
 		"queued", t.codeNames(x.queued), "deleted", t.codeNames(x.deleted), "skipped", t.codeNames(x.skipped),
 		"left", t.codeNames(x.left), "joined", t.codeNames(x.joined), "count", strconv.FormatInt(s.FIFO.Left, 10)}
 	if outcome == string(state.OutcomeOK) && x.queued == nil {
@@ -122,27 +123,28 @@ type callEffects struct {
 	counts                   bool        // the call has changed initialPopulationCount
 }
 
-func effectsOf(s *state.State, events []trace.Event) (x callEffects) {
+func effectsOf(m Moment, events []trace.Event) (x callEffects) {
+	s := m.State
 	for _, e := range events {
 		switch e.Op {
 		case trace.FIFOPush:
 			x.push = e
 			if e.Type() == trace.DeltaDeleted {
-				x.deleted = append(x.deleted, s.Text(e.Key))
+				x.deleted = append(x.deleted, m.argument(e.Key))
 			} else {
-				x.queued = append(x.queued, s.Text(e.Key))
+				x.queued = append(x.queued, m.argument(e.Key))
 				x.deltaType, _ = e.TypeName()
 			}
 		case trace.FIFOInit: // a first Add also sets populated, but leaves the count at 0
 			x.counts = e.Left() > 0 || s.Text(events[0].Val) == "Pop"
 		case trace.FIFOSkip:
-			x.skipped = append(x.skipped, s.Text(e.Key))
+			x.skipped = append(x.skipped, m.argument(e.Key))
 		case trace.StorePut, trace.StoreDel:
 			x.write = e.Op
 		case trace.IndexDel:
-			x.left = append(x.left, s.Text(e.Val))
+			x.left = append(x.left, Name(s.Text(e.Val)))
 		case trace.IndexAdd:
-			x.joined = append(x.joined, s.Text(e.Val))
+			x.joined = append(x.joined, Name(s.Text(e.Val)))
 		}
 	}
 	return x
@@ -174,21 +176,11 @@ func (x *callEffects) details(structure *state.Structure, method string) (messag
 	return messages
 }
 
-// versioned returns "a@5", or "a" for a key without an object.
-func versioned(s *state.State, ref trace.Ref) string {
-	return strings.TrimSuffix(s.Name(ref.Key)+"@"+s.Recorder().Object(ref.Object).RV, "@")
-}
-
-// wholeVersioned is like versioned, but keeps the namespace, which the keys of a structure's methods include.
-func wholeVersioned(s *state.State, ref trace.Ref) string {
-	return strings.TrimSuffix(s.Text(ref.Key)+"@"+s.Recorder().Object(ref.Object).RV, "@")
-}
-
-// codeNames lists the first names, and counts the others.
+// codeNames lists the first labels, and counts the others.
 func (t Teller) codeNames(names []string) string {
 	var first []string
 	for _, name := range names[:min(len(names), mostNamed)] {
-		first = append(first, t.codeName(name))
+		first = append(first, inCode(name))
 	}
 	list := strings.Join(first, t.Say("direct.comma"))
 	switch {

@@ -27,8 +27,8 @@ func (t Teller) outcomeCaption(m Moment) string {
 		return t.boldFirst(loop.Caption(line.Loop(m.Step, 0), t.Lang))
 	}
 	events := m.Line.Events(m.Step)
-	work := routineOf(m.State, events)
-	if found := t.found(m.State, events); found != "" {
+	work := routineOf(m, events)
+	if found := t.found(m, events); found != "" {
 		return t.joined(append([]string{found}, t.cacheSentences(work)...))
 	}
 	if direct := t.directCaption(m); direct != "" {
@@ -41,7 +41,7 @@ func (t Teller) outcomeCaption(m Moment) string {
 			others = append(others, e.Op)
 		}
 	}
-	summary := t.routineSentences(m.State, work)
+	summary := t.routineSentences(m, work)
 	switch {
 	case others != nil:
 		m.Only = others
@@ -87,16 +87,17 @@ func (t Teller) boldFirst(caption string) string {
 }
 
 // found describes the result of a step that ends with ByIndex, and returns "" for any other step.
-func (t Teller) found(s *state.State, events []trace.Event) string {
+func (t Teller) found(m Moment, events []trace.Event) string {
+	s := m.State
 	var keys []string
 	for _, e := range slices.Backward(events) {
 		switch {
 		case e.Op == trace.IndexResult:
 			for _, ref := range s.Recorder().Refs(&e) {
-				keys = append(keys, s.Name(ref.Key))
+				keys = append(keys, m.Label(ref.Key))
 			}
 		case e.Op == trace.IndexLookup && e.Case() == "" && keys != nil:
-			return t.Say("outcome.found", "keys", t.codeNames(keys), "entry", t.codeName(s.Text(e.Val)),
+			return t.Say("outcome.found", "keys", t.codeNames(keys), "entry", inCode(Name(s.Text(e.Val))),
 				"n", strconv.FormatInt(e.Examined(), 10), "all", strconv.Itoa(len(s.Store.Items)))
 		case e.Op != trace.DirectReturn && e.Op.Weight() >= leastTold:
 			return ""
@@ -118,7 +119,8 @@ type routine struct {
 	resyncedAll       bool     // by one SyncAll delta
 }
 
-func routineOf(s *state.State, events []trace.Event) routine {
+func routineOf(m Moment, events []trace.Event) routine {
+	s := m.State
 	r := routine{written: map[trace.ID]bool{}}
 	isSync := func(e trace.Event) bool { return e.Op == trace.FIFOPush && e.Type() == trace.DeltaSync }
 	hasSync := slices.ContainsFunc(events, isSync)
@@ -129,17 +131,17 @@ func routineOf(s *state.State, events []trace.Event) routine {
 				continue // "now has" would suggest a change
 			}
 			if isLast := !r.written[e.Key]; isLast && e.Op == trace.StorePut {
-				r.stored = append(r.stored, versioned(s, trace.Ref{Key: e.Key, Object: e.Val}))
+				r.stored = append(r.stored, m.versioned(m.Label(e.Key), trace.Ref{Key: e.Key, Object: e.Val}))
 			} else if isLast {
-				r.removed = append(r.removed, s.Name(e.Key))
+				r.removed = append(r.removed, m.Label(e.Key))
 			}
 			r.written[e.Key] = true
 		case trace.IndexAdd:
-			r.entries = append(r.entries, s.Text(e.Val))
+			r.entries = append(r.entries, Name(s.Text(e.Val)))
 		case trace.HandlerAdd:
-			r.registered = append(r.registered, s.Recorder().Parts()[e.Part].Name)
+			r.registered = append(r.registered, Name(s.Recorder().Parts()[e.Part].Name))
 		case trace.HeapDue:
-			r.due = append(r.due, s.Name(e.Key))
+			r.due = append(r.due, m.Label(e.Key))
 		case trace.NoteTake:
 			r.calls++
 		case trace.NotePush:
@@ -147,21 +149,21 @@ func routineOf(s *state.State, events []trace.Event) routine {
 		case trace.FIFOMark, trace.FIFOPush:
 			r.resyncedAll = r.resyncedAll || e.Type() == trace.DeltaSyncAll
 			if isSync(e) {
-				r.resynced = append(r.resynced, s.Name(e.Key))
+				r.resynced = append(r.resynced, m.Label(e.Key))
 			}
 		case trace.FIFOSynced:
 			r.synced = true
 		case trace.FactoryStart:
 			if e.Case() != trace.CaseAgain {
-				r.started = append(r.started, s.Text(e.Val))
+				r.started = append(r.started, Name(s.Text(e.Val)))
 			}
 		case trace.ReflWatch:
 			if isFirst := s.Refl.Watches == 1 && s.Refl.Lists > 0; isFirst && s.Factory != nil {
-				r.watching = append(r.watching, s.Kind())
+				r.watching = append(r.watching, Name(s.Kind()))
 			}
 		case trace.OtherKind:
 			if e.Case() == trace.OtherWatch {
-				r.watching = append(r.watching, s.Text(e.Val))
+				r.watching = append(r.watching, Name(s.Text(e.Val)))
 			}
 		}
 	}
@@ -185,7 +187,7 @@ func (r routine) covers(s *state.State, e trace.Event) bool {
 	case trace.FactoryStart:
 		return e.Case() != trace.CaseAgain
 	case trace.OtherKind:
-		kind := s.Text(e.Val)
+		kind := Name(s.Text(e.Val))
 		isFirstList := e.Case() == trace.OtherList && slices.Contains(r.started, kind)
 		fillsCache := e.Case() == trace.OtherStore || e.Case() == trace.OtherWatch
 		return isFirstList || fillsCache && slices.Contains(r.watching, kind)
@@ -207,7 +209,8 @@ func (t Teller) cacheSentences(r routine) []string {
 }
 
 // routineSentences sums up a step's routine work, the most important first.
-func (t Teller) routineSentences(s *state.State, r routine) (said []string) {
+func (t Teller) routineSentences(m Moment, r routine) (said []string) {
+	s := m.State
 	said = slices.Concat(t.about("outcome.started", r.started), t.about("outcome.watching", r.watching))
 	if r.synced && r.watching == nil { // with a factory, "the informer" could be any of them
 		said = append(said, t.Say("outcome.synced"))
@@ -217,11 +220,11 @@ func (t Teller) routineSentences(s *state.State, r routine) (said []string) {
 	}
 	said = append(said, t.about("outcome.resync", r.resynced)...)
 	calls := s.Calls[max(0, len(s.Calls)-r.calls):]
-	said = slices.Concat(said, t.about("outcome.registered", r.registered), t.cacheSentences(r), t.callSentences(s, calls, r.calls))
+	said = slices.Concat(said, t.about("outcome.registered", r.registered), t.cacheSentences(r), t.callSentences(m, calls, r.calls))
 	var backlogs []string
 	for _, l := range s.Listeners {
 		if len(l.Pending) > 0 && (r.notified || r.calls > 0) {
-			backlogs = append(backlogs, t.Say("outcome.backlog", "handler", t.codeName(l.Name), "n", strconv.Itoa(len(l.Pending))))
+			backlogs = append(backlogs, t.Say("outcome.backlog", "handler", inCode(Name(l.Name)), "n", strconv.Itoa(len(l.Pending))))
 		}
 	}
 	if backlogs != nil {
@@ -231,25 +234,25 @@ func (t Teller) routineSentences(s *state.State, r routine) (said []string) {
 }
 
 // callSentences returns a sentence for each group of handlers that got the same calls, or only counts many calls.
-func (t Teller) callSentences(s *state.State, calls []state.Call, total int) (said []string) {
+func (t Teller) callSentences(m Moment, calls []state.Call, total int) (said []string) {
 	if total > 2*mostNamed {
 		return []string{t.Say("outcome.calls.many", "n", strconv.Itoa(total))}
 	}
 	var lists []string
 	handlers := map[string][]string{} // by their list of calls
-	for _, l := range s.Listeners {
+	for _, l := range m.State.Listeners {
 		var own []string
 		for _, c := range calls {
 			if c.Handler == l.Name {
-				own = append(own, pipeline.MethodName(c.Note)+"("+t.codeName(s.Name(c.Note.Key))+")")
+				own = append(own, pipeline.MethodName(c.Note)+"("+inCode(m.Label(c.Note.Key))+")")
 			}
 		}
 		list := strings.Join(own, t.Say("direct.comma"))
 		if own != nil && handlers[list] == nil {
 			lists = append(lists, list)
 		}
-		if !slices.Contains(handlers[list], l.Name) { // a removed handler's name can be used again
-			handlers[list] = append(handlers[list], l.Name)
+		if !slices.Contains(handlers[list], Name(l.Name)) { // a removed handler's name can be used again
+			handlers[list] = append(handlers[list], Name(l.Name))
 		}
 	}
 	for _, list := range lists {

@@ -51,7 +51,7 @@ func (m Moment) lastCommand() (c sim.Command, at int64, found bool) {
 // quietCommand describes a command that has no visible effect. It uses name if the verb has no message.
 func (t Teller) quietCommand(m Moment, c sim.Command, name string) string {
 	key := quietMessage(m.State, c)
-	if said := t.Say(key, "actor", t.KeyName(c.Actor), "text", t.KeyName(c.Text), "t", Wait(c.After)); said != key {
+	if said := t.Say(key, "actor", Name(c.Actor), "text", Name(c.Text), "t", Wait(c.After)); said != key {
 		return said
 	}
 	return t.Say("play.quiet", "what", unmarked(name))

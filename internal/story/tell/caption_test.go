@@ -305,19 +305,13 @@ func lastBeat(run *scenarios.Run) (id string) {
 	return id
 }
 
-// A name from outside is no mark, shows what it hides, and is cut, shorter where there is little
-// room; a reason is cut, too.
+// A name from outside is no mark and shows what it hides. A very long name or reason is cut.
 func TestNamesFromOutsideAreOnlyNames(t *testing.T) {
 	name := "**bold**\u202e" + strings.Repeat("x", 60)
 	line := played(t, "atomic", "Add a")
 	m := at(line, 1)
-	for _, narrow := range []bool{false, true} {
-		teller := to("en")
-		teller.Narrow = narrow
-		most := map[bool]int{false: 40, true: 22}[narrow]
-		if got := teller.KeyName(name); strings.ContainsAny(got, "*\u202e") || len([]rune(got)) != most || !strings.Contains(teller.KeyName(name[:12]), "‹U+202E›") {
-			t.Errorf("KeyName = %q, of %d runes, want %d", got, len([]rune(got)), most)
-		}
+	if got := Name(name); strings.ContainsAny(got, "*\u202e") || len([]rune(got)) != 40 || !strings.Contains(Name(name[:12]), "‹U+202E›") {
+		t.Errorf("Name = %q, of %d runes, want 40", got, len([]rune(got)))
 	}
 	if got := to("en").Caption(Moment{Line: line, Step: 1}); got != "" {
 		t.Errorf("a caption of no state is %q", got)

@@ -6,7 +6,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/story/timeline"
-	"github.com/informerscope/informerscope/internal/text"
 )
 
 // Of the margin of one line: how many steps it names, and how many keys of a step.
@@ -22,7 +21,7 @@ func (t Teller) Margin(m Moment, c timeline.Code, line int) string {
 		at := c.Marks[i]
 		var keys []string
 		for ; i < len(c.Marks) && c.Marks[i].Line == at.Line && c.Marks[i].Step == at.Step && c.Marks[i].Times == at.Times; i++ {
-			keys = append(keys, Middle(text.Visible(m.Line.Head().Name(c.Marks[i].Key)), 14))
+			keys = append(keys, m.Label(c.Marks[i].Key))
 		}
 		if at.Line != line || len(said) == marksMost {
 			continue

@@ -17,6 +17,7 @@
 // Promises: the same arguments give the same words, on every platform; nothing is kept between
 // calls but in a Listing, which saves looking for keys, and a Voice, which has to know what it
 // said. A name from outside comes with its control characters visible and its stars no marks.
+// A sentence calls a key by the label of its token (names.go).
 // Messages, their places and their marks are those of package text; a caption has one
 // bold part, its focal point.
 //

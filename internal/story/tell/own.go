@@ -108,7 +108,7 @@ func (t Teller) whose(m Moment, runs []timeline.Run, line int) (said []string) {
 		}
 		times[r.Actor] += r.Times
 		if r.Key != 0 {
-			keys[r.Actor] = append(keys[r.Actor], Middle(text.Visible(m.Line.Head().Name(r.Key)), 14))
+			keys[r.Actor] = append(keys[r.Actor], m.Label(r.Key))
 		}
 	}
 	for i, a := range actors {

@@ -14,7 +14,7 @@ type Say func(key string, args ...string) string
 type Teller struct {
 	Say    Say
 	Lang   string // one of text.Langs
-	Narrow bool   // names are cut shorter: the reader has a phone
+	Narrow bool   // a caption tells fewer events: the reader has a phone
 }
 
 // Moment is what is told of: a step of a timeline, and the state that is shown there.

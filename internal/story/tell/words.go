@@ -55,7 +55,7 @@ func Clock(ns int64) string {
 	return Seconds(ns)
 }
 
-// Middle shortens a long name in its middle: the end often tells names apart.
+// Middle limits a text from outside, such as an error or a URL, to n characters. A key has its label instead.
 func Middle(s string, n int) string {
 	r := []rune(s)
 	if len(r) <= n {

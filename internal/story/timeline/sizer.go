@@ -3,6 +3,7 @@ package timeline
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/scenarios"
@@ -35,6 +36,14 @@ func (t *Timeline) Sizer(n int) *pipeline.Sizer {
 		t.recent.sizer.Script = t.script(n)
 	}
 	return t.recent.sizer
+}
+
+// Legend returns the labels that the diagram gives to the keys.
+func (t *Timeline) Legend() *diagram.Legend {
+	if t.trunk != nil { // a key that the reader adds does not rename the lesson's keys
+		return t.Sizer(t.Last()).Legend(t.rec)
+	}
+	return t.sizer.Legend(t.rec)
 }
 
 // recentSizer sizes a step without a chapter for the steps just before it. A part grows at once, shrinks after

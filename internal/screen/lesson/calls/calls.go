@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -123,10 +124,11 @@ func replay(run *scenarios.Run, n int) (*sim.World, error) {
 // offer collects the calls of a figure.
 type offer struct {
 	Figure
-	world *sim.World // at the step
-	keys  []string   // the author's, and then some new ones
-	calls []Call
-	width int // of their labels
+	world  *sim.World      // at the step
+	keys   []string        // the author's, and then some new ones
+	legend *diagram.Legend // see name
+	calls  []Call
+	width  int // of their labels
 }
 
 // add offers a call if there is room, and if a trial shows that it has an effect.

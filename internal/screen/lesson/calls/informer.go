@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 const hold, release = "hold controller", "release controller"
@@ -136,7 +137,7 @@ func (o *offer) factory() {
 		}
 	}
 	for _, kind := range []string{s.Kind(), other} {
-		o.add("InformerFor "+brief(kind), "InformerFor "+kind+" "+sibling(callers))
+		o.add("InformerFor "+tell.Name(kind), "InformerFor "+kind+" "+sibling(callers))
 	}
 	if slices.ContainsFunc(s.Factory, func(e state.FactoryEntry) bool { return !e.Started }) {
 		o.add("Start", "start-factory", settle)
@@ -153,7 +154,7 @@ func (o *offer) controlLoop() {
 			if len(words) < 4 || words[1] != verb[0] {
 				continue
 			}
-			o.add(o.Say("calls."+verb[1], "name", brief(words[2])+" "+brief(withoutNamespace(words[3]))), line, settle)
+			o.add(o.Say("calls."+verb[1], "name", tell.Name(words[2])+" "+tell.Name(withoutNamespace(words[3]))), line, settle)
 			if verb[0] == "patch" {
 				break
 			}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/closeup"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 // LookupPrefix starts the ID of an index's value in a diagram. INDEX=VALUE follows.
@@ -45,7 +46,7 @@ func Values(shapes []draw.Shape) (values []Value) {
 func Lookup(id string) Call {
 	index, value, _ := strings.Cut(strings.TrimPrefix(id, LookupPrefix), "=")
 	value = cmp.Or(value, `""`)
-	return Call{"ByIndex " + brief(value), "ByIndex " + index + " " + value}
+	return Call{"ByIndex " + tell.Name(value), "ByIndex " + index + " " + value}
 }
 
 // lookup offers the value with the most keys, in the views that show the result.

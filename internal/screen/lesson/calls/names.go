@@ -4,16 +4,11 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/story/tell"
-	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
 )
-
-// maxName limits a name on a button, in characters.
-const maxName = 14
 
 // keysOf returns the keys of a scenario, followed by two new ones in the same style.
 func keysOf(run *scenarios.Run) []string {
@@ -49,32 +44,27 @@ func sibling(names []string) string {
 
 func withoutNamespace(key string) string { return key[strings.IndexByte(key, '/')+1:] }
 
-func brief(name string) string { return tell.Middle(text.Visible(name), maxName) }
-
-// name returns the shortest form of a key that no other key has.
+// name returns the label that a key has in the diagram, or will have after the call.
 func (o *offer) name(key string) string {
-	short := brief(withoutNamespace(key))
-	for _, other := range o.keys {
-		if other != key && brief(withoutNamespace(other)) == short {
-			return text.Visible(key)
+	if o.legend == nil {
+		o.legend = diagram.NewLegend(diagram.KeysOf(o.Lesson.Recorder))
+		for _, added := range diagram.KeysOf(o.Run.Recorder) {
+			o.legend.Label(added)
 		}
 	}
-	return short
+	// A command can leave out the default namespace.
+	if inDefault := "default/" + key; !slices.Contains(o.keys, key) && slices.Contains(o.keys, inDefault) {
+		key = inDefault
+	}
+	return o.legend.Label(key)
 }
 
-// argument returns a key as the argument of a method. The name alone would be another key, so an ellipsis stands for a
-// namespace that does not fit.
+// argument returns a key as the argument of a method.
 func (o *offer) argument(key string) string {
-	name, whole := o.name(key), text.Visible(key)
-	switch {
-	case strings.HasPrefix(key, "default/"): // the diagram says that its keys are there
-		return name
-	case utf8.RuneCountInString(whole) <= maxName:
-		return whole
-	case name != whole && strings.Contains(key, "/"):
-		return "…/" + name
+	if strings.HasPrefix(key, "default/") { // the diagram says that its keys are there
+		return o.name(key)
 	}
-	return name
+	return tell.Argument(key, o.name(key))
 }
 
 // call offers a method with a key, such as Add. More commands can follow.

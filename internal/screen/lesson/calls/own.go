@@ -8,6 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/text/pasted"
 )
 
@@ -67,7 +68,7 @@ func (o *offer) ownObject(key string) {
 	for _, line := range o.world.Loop().Suggestions() {
 		if rest, isCreate := strings.CutPrefix(line, "kubectl create "); isCreate {
 			kind, _, _ := strings.Cut(rest, " ")
-			o.add(o.Say("calls.create", "name", brief(kind)+" "+brief(key)), "kubectl create "+kind+" "+key, settle)
+			o.add(o.Say("calls.create", "name", tell.Name(kind)+" "+tell.Name(key)), "kubectl create "+kind+" "+key, settle)
 			return
 		}
 	}

@@ -46,9 +46,9 @@ func (o *offer) workers() {
 		switch {
 		case len(o.calls) == before+2:
 		case w.Busy:
-			o.add(brief(w.Name)+": Done", append([]string{w.Name + " Done"}, o.wake()...)...)
+			o.add(tell.Name(w.Name)+": Done", append([]string{w.Name + " Done"}, o.wake()...)...)
 		case !w.Blocked && !w.Over:
-			o.add(brief(w.Name)+": Get", w.Name+" Get")
+			o.add(tell.Name(w.Name)+": Get", w.Name+" Get")
 		}
 	}
 }
@@ -119,8 +119,8 @@ func (o *offer) limiter() {
 	}
 	if i := slices.IndexFunc(s.Workers, func(w state.Worker) bool { return w.Busy }); i >= 0 {
 		worker := s.Workers[i].Name
-		o.add(brief(worker)+": "+o.Say("playground.fail"), worker+" fail")
-		o.add(brief(worker)+": "+o.Say("calls.succeed"), worker+" ok")
+		o.add(tell.Name(worker)+": "+o.Say("playground.fail"), worker+" fail")
+		o.add(tell.Name(worker)+": "+o.Say("calls.succeed"), worker+" ok")
 	} else {
 		o.call("AddRateLimited", o.keys[0])
 		o.call("AddRateLimited", o.keys[1])
