@@ -34,16 +34,14 @@ type Choice struct {
 	Chosen string
 }
 
-// room returns the width that the menu needs, whichever value is chosen.
+// room returns the width of the menu, which fits every value.
 func (c *Choice) room() float64 {
 	w := minChoiceW
 	for _, label := range c.Labels {
-		w = max(w, choiceWidth(label))
+		w = max(w, pickerWidth(label))
 	}
 	return w
 }
-
-func choiceWidth(label string) float64 { return max(minChoiceW, buttonWidth(label)+arrowW/2) }
 
 // What a Choice chooses.
 const (
@@ -82,36 +80,32 @@ func possible(all []Group) (groups []Group) {
 
 // Sizes in the diagram, in px. page.css has the same text size.
 const (
-	textSize   = 14.0
-	buttonPad  = 11.0
-	moreW      = 30.0
-	minChoiceW = 76.0
-	arrowW     = 18.0 // what a menu needs beside the name
-	minTitleW  = 72.0
-	titleLineW = 110.0 // a wider title has two lines
+	textSize     = 14.0
+	buttonPad    = 11.0
+	moreW        = 30.0
+	minChoiceW   = 76.0
+	arrowW       = 18.0 // what a menu needs beside the name
+	minTitleW    = 72.0
+	selectLabelW = 48.0  // the widest label that a browser's own menu shows whole
+	titleLineW   = 110.0 // a wider title has two lines
 )
 
 func buttonWidth(label string) float64 {
 	return math.Ceil(draw.TextWidth(label, textSize, true, false) + 2*buttonPad)
 }
 
-func titleOf(name string) screen.Name { return screen.NewName(tell.Name(name), titleLineW) }
+func titleOf(label string) screen.Name { return screen.NewName(label, titleLineW) }
 
-// titleWidth returns the width of a title that can be a menu of some objects.
-func titleWidth(objects []string) float64 {
-	w := minTitleW
-	for _, name := range objects {
-		w = max(w, math.Ceil(titleOf(name).Width())+arrowW)
-	}
-	return w
-}
+// pickerWidth returns the width of a menu that shows a label.
+func pickerWidth(label string) float64 { return math.Ceil(titleOf(label).Width()) + arrowW }
 
 // titleW returns the width of the group's title, whichever object is chosen.
 func (g Group) titleW() float64 {
-	if g.Objects != nil {
-		return titleWidth(g.Objects)
+	w := max(minTitleW, math.Ceil(titleOf(tell.Name(g.Name)).Width()))
+	for _, name := range g.Objects {
+		w = max(w, pickerWidth(tell.Name(name)))
 	}
-	return max(minTitleW, math.Ceil(titleOf(g.Name).Width()))
+	return w
 }
 
 // room returns the widths that the group needs, whichever of its actions are possible.

@@ -8,7 +8,9 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/kube/keyname"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 // Loop is the mode "Run a controller" at one step.
@@ -16,19 +18,37 @@ type Loop struct {
 	Commands []loopplay.Group  // the manager's come first
 	Chosen   map[string]string // see Model.Objects
 	Fresh    bool              // nothing has been done yet, so one action is suggested
+	TitleW   float64           // of the widest name of an object at any step, px
 	Say      Say
 }
 
-// Room returns the buttons for which the diagram must keep slots free. They change only with the longest name.
+// objectTitles measures the names of a run's objects, and reads each event once.
+type objectTitles struct {
+	rec    *trace.Recorder
+	read   uint64
+	widest float64
+}
+
+// width returns the value of Loop.TitleW for a run.
+func (o *objectTitles) width(rec *trace.Recorder) float64 {
+	if o.rec != rec || o.read > rec.Len() {
+		*o = objectTitles{rec: rec}
+	}
+	for _, e := range rec.Since(o.read + 1) {
+		if e.Op == trace.ServerPut {
+			o.widest = max(o.widest, pickerWidth(tell.Name(keyname.Short(rec.Text(e.Key)))))
+		}
+	}
+	o.read = rec.Len()
+	return o.widest
+}
+
+// Room returns the buttons for which the diagram must keep slots free. They do not depend on the step.
 func (l Loop) Room() loop.Controls {
 	width := func(key string) float64 { return buttonWidth(l.Say("playground." + key)) }
-	var objects []string
-	for _, kind := range l.Commands {
-		objects = append(objects, kind.Objects...)
-	}
 	return loop.Controls{
 		Kind:    flow.Buttons{width("create")},
-		Object:  flow.Buttons{titleWidth(objects), width("update"), width("delete"), moreW},
+		Object:  flow.Buttons{max(l.TitleW, minTitleW), width("update"), width("delete"), moreW},
 		Watch:   flow.Buttons{max(width("lag"), width("lag.end"))},
 		Manager: flow.Buttons{l.manager(nil).titleW(), max(width("idle"), width("start")), moreW},
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
 	"github.com/informerscope/informerscope/internal/screen/stage"
-	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 )
 
 // Buttons are the actions in and below the diagram.
@@ -245,25 +244,9 @@ func (p *Page) PipelineControls() (c pipeline.Controls) {
 // LoopControls is like PipelineControls, for the control loop.
 func (p *Page) LoopControls(layout scene.Layout) loop.Controls {
 	if p.Buttons.hasSlots() && layout == scene.Wide && LoopFits(p.Head().World, p.Window.H) {
-		return Loop{Commands: p.Buttons.newestCommands(), Say: p.PlainT}.Room()
+		return Loop{TitleW: p.Tools.titles.width(p.Head().World.Recorder()), Say: p.PlainT}.Room()
 	}
 	return loop.Controls{Areas: p.Buttons.listsByPart()}
-}
-
-// loopCommands are the commands of a control loop after some events.
-type loopCommands struct {
-	world  *sim.World
-	events uint64
-	groups []loopplay.Group
-}
-
-// newestCommands returns the commands at the last step, so that the slots keep their size while the user steps back.
-func (bt *Buttons) newestCommands() []loopplay.Group {
-	w, known := bt.Head().World, &bt.Tools.newest
-	if events := w.Recorder().Len(); known.world != w || known.events != events {
-		*known = loopCommands{w, events, loopplay.Commands(w)}
-	}
-	return known.groups
 }
 
 func (p *Page) TakesLookups() bool {

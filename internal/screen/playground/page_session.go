@@ -30,7 +30,7 @@ type Tools struct {
 	kept    kept
 
 	controls Model
-	newest   loopCommands
+	titles   objectTitles
 }
 
 // Give runs a command at the current step.

@@ -104,7 +104,7 @@ func TestTheControlLoopOffersEverySuggestionAndCoversNothing(t *testing.T) {
 		w.Do(sim.Command{Verb: "run", Text: "for 1s"}) // a controller with a bug can reach a limit
 		line := timeline.New(w.Recorder(), w.Recorder().Len(), nil)
 		lang := []string{"en", "zh"}[i%2]
-		actions := Loop{Commands: loopplay.Commands(w), Say: sayIn(lang)}
+		actions := Loop{Commands: loopplay.Commands(w), TitleW: new(objectTitles).width(w.Recorder()), Say: sayIn(lang)}
 		for _, width := range []float64{1310, 800} {
 			v := loop.View{W: width, H: 480, Lang: lang}
 			if LoopFits(w, windowH) {

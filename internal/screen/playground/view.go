@@ -1,6 +1,7 @@
 package playground
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -99,11 +100,10 @@ func (c *Controls) title(g Group, isShown bool) *dom.Node {
 	if !isShown {
 		return nil
 	}
-	return titleOf(g.Name).In(dom.Span().Class("name").Aria("hidden", true).Title(text.Visible(g.Name)).Style("--w", number(g.titleW())))
+	return titleOf(tell.Name(g.Name)).In(dom.Span().Class("name").Aria("hidden", true).Title(text.Visible(g.Name)).Style("--w", number(g.titleW())))
 }
 
-// picker returns a title that is a menu of objects. A select cannot wrap a long name, so it lies invisibly over
-// the name.
+// picker returns a title that is a menu of objects.
 func (c *Controls) picker(g Group) *dom.Node {
 	kind := g.Part.Label
 	name := text.Visible(g.Name)
@@ -112,8 +112,13 @@ func (c *Controls) picker(g Group) *dom.Node {
 		menu.Append(dom.Option().Value(object).Selected(object == g.Name).Text(tell.Name(object)))
 	}
 	menu.OnChange(dom.Typed(func(object string) dom.Msg { return ChooseObject{kind, object} }))
-	shown := titleOf(g.Name).In(dom.Span().Aria("hidden", true))
-	return dom.Span().Class("name picker").Style("--w", number(g.titleW())).Body(shown, inGroup(menu, g))
+	return overLabel(inGroup(menu, g), tell.Name(g.Name), g.titleW())
+}
+
+// overLabel lays a select invisibly over its chosen label, because a select cannot wrap. w is the width, px.
+func overLabel(menu *dom.Node, label string, w float64) *dom.Node {
+	shown := titleOf(label).In(dom.Span().Aria("hidden", true))
+	return dom.Span().Class("name picker").Style("--w", number(w)).Body(shown, menu)
 }
 
 // inGroup gives an element what Refocus needs to know.
@@ -134,15 +139,15 @@ func (c *Controls) action(g Group, a Action) *dom.Node {
 func (c *Controls) choice(g Group) *dom.Node {
 	choice := g.Choice
 	menu := dom.Select().DataSet("act", choice.What).Aria("label", c.Say("playground.choose."+choice.What))
-	w := minChoiceW
 	for i, value := range choice.Values {
 		menu.Append(dom.Option().Value(value).Selected(value == choice.Chosen).Text(choice.Labels[i]))
-		if value == choice.Chosen {
-			w = choiceWidth(choice.Labels[i])
-		}
 	}
-	menu.Style("--w", number(w))
-	return inGroup(menu, g).OnChange(dom.Typed(func(value string) dom.Msg { return Choose{choice.What, value} }))
+	inGroup(menu, g).OnChange(dom.Typed(func(value string) dom.Msg { return Choose{choice.What, value} }))
+	fitsSelect := !slices.ContainsFunc(choice.Labels, func(label string) bool { return pickerWidth(label) > selectLabelW+arrowW })
+	if fitsSelect {
+		return menu.Style("--w", number(minChoiceW))
+	}
+	return overLabel(menu, choice.Labels[max(0, slices.Index(choice.Values, choice.Chosen))], choice.room())
 }
 
 // menu returns a group's rare actions if they are shown, after a backdrop that closes them.

@@ -17,7 +17,7 @@ func TestACaptionNamesAKeyByItsLabel(t *testing.T) {
 		{blue, green, ""},
 		{"订单服务", "a", "订单服务"},
 	} {
-		line := played(t, "atomic", "Add "+c.key, "Add "+c.other)
+		line := played(t, "atomic", "Add "+c.key+"; Add "+c.other)
 		label := line.Sizer(1).Legend(line.Head().Recorder()).Token(c.key).Label
 		if c.want != "" && label != c.want {
 			t.Errorf("the label of %s is %s, want %s", c.key, label, c.want)
@@ -36,7 +36,7 @@ func TestACaptionNamesAKeyByItsLabel(t *testing.T) {
 
 func TestACallKeepsTheNamespaceOfItsKey(t *testing.T) {
 	const key = "production/storefront-gateway-7d9f8c6b5d-x2k4p"
-	line := played(t, "atomic", "Add "+key, "Add "+key)
+	line := played(t, "atomic", "Add "+key+"; Add "+key)
 	if got := to("en").Caption(at(line, 2)); !strings.Contains(got, "Add(`"+key+"`)") {
 		t.Errorf("the caption is %q", got)
 	}
