@@ -25,7 +25,7 @@ func TestAButtonNamesAKeyByItsLabel(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		run, err := lesson.Play(lesson.Engines()[0], nil)
+		run, err := lesson.Play(lesson.Engines[0], nil)
 		if err != nil {
 			t.Fatal(err)
 		}
