@@ -3,6 +3,7 @@ package flow
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -25,8 +26,9 @@ func (s *Style) LaneH() float64 { return diagram.LaneH(s.Token, 1) }
 
 // Set places the lane.
 func (l Lane) Set(f *Flow) {
-	frame := l.room(f, f.Style.LaneH())
+	frame := l.room(f, f.Style.LaneH(), false)
 	l.ask(f)
+	l = l.within(f, frame.W)
 	inRow, _ := l.seated(f, frame.W, beside, 1)
 	savesLine := l.Open && inRow == len(l.Cards) // its labels fit beside the tokens
 	if w, lines := l.labelledBelow(f); l.isComplete() && w <= frame.W && lines > 0 && !savesLine {
@@ -66,9 +68,10 @@ func (l Lane) wrap(f *Flow, frame layout.Rect, reserve func(h float64)) {
 			return
 		}
 	}
-	if only := l.Cards; len(only) == 1 && l.Total <= 1 {
+	if len(l.Cards) == 1 && l.Total <= 1 { // it is wider than the lane, and only passes through
 		grow(1)
-		l.putOversized(f, frame, only[0])
+		half := l.widest(f) / 2
+		l.Cards[0].Put(f, layout.Point{X: max(half, min(math.Round(frame.Centre().X), f.Style.W-half)), Y: frame.Y + f.Style.LaneH()/2}, l.Place)
 		l.footnotes(f, f.limit())
 		return
 	}
@@ -81,32 +84,49 @@ func (l Lane) wrap(f *Flow, frame layout.Rect, reserve func(h float64)) {
 		crowd.putTokens(f, frame, bare, named)
 		return
 	}
-	grow(rows + 1)
+	rest := layout.Rect{X: frame.X, Y: frame.Y + float64(rows)*l.pitch(f), W: frame.W, H: f.Style.LaneH()}
+	if rows++; crowd.needsOwnRow(f, rest.W-2*l.dotsPad(f), named) != nil {
+		rest.H += l.pitch(f)
+		rows++
+	}
+	grow(rows)
 	crowd.putTokens(f, frame, bare, named)
-	l.putCount(f, crowd.putRest(f, frame, named, rows))
-	l.footnotes(f, f.limit()-rows)
+	l.putCount(f, crowd.putRest(f, frame, rest, named))
+	l.footnotes(f, f.limit()-rows+1)
 }
 
-// putOversized draws the only token of a lane that is narrower. A token that passes through covers the lane, and
-// one that rests becomes a dot.
-func (l Lane) putOversized(f *Flow, frame layout.Rect, c Card) {
-	if !f.Style.InMotion || c.Token.Done {
-		c.Token = c.Token.WithLabel("")
+// within returns the lane with dots for the tokens that are wider than it. The layout makes no room for items that
+// have left, or that only pass through. One of the latter covers the lane instead.
+func (l Lane) within(f *Flow, width float64) Lane {
+	isTooWide := func(c *Card) bool { return c.cell(f, label{}, bare)+2*endPad(f) > width }
+	passes := f.Style.InMotion && len(l.Cards) == 1 && !l.Cards[0].Token.Done
+	whole := l.List
+	for i := 0; !passes && i < len(l.Cards); i++ {
+		if !isTooWide(&l.Cards[i]) {
+			continue
+		}
+		if l.List == whole {
+			l.List = new(*whole)
+			l.Cards = slices.Clone(whole.Cards)
+		}
+		c := &l.Cards[i]
+		c.dotFor, c.Token = c.Token.Label, c.Token.WithLabel("")
 	}
-	c.Put(f, layout.Point{X: math.Round(frame.Centre().X), Y: frame.Y + f.Style.LaneH()/2}, l.Place)
+	return l
 }
 
-// putRest draws the items from a position on as dots in a row, and returns how many a dot stands for.
-func (l Lane) putRest(f *Flow, frame layout.Rect, first, row int) (per int) {
-	pad := diagram.LanePad(f.Style.Token)
-	r := layout.Rect{X: frame.X, Y: frame.Y + float64(row)*l.pitch(f), W: frame.W, H: f.Style.LaneH()}
+// putRest draws the items from a position on as dots in the last rows, and returns how many a dot stands for.
+func (l Lane) putRest(f *Flow, frame, rest layout.Rect, first int) (per int) {
 	if l.Open && f.Canvas != nil { // the track must not show between the dots
-		l.paintBox(f, r)
+		l.paintBox(f, rest)
 	}
-	painted := len(f.Items)
-	per = l.dots(f, r.Inset(layout.Even(l.dotsPad(f), pad)), !l.ExitLeft, first)
-	for i := painted; row > 0 && i < len(f.Items); i++ {
-		f.Items[i].Siding = l.siding(f, frame, f.Items[i].At)
+	painted, pad := len(f.Items), diagram.LanePad(f.Style.Token)
+	sides := max(pad, min(l.dotsPad(f), (rest.W-l.pinnedW(f))/2))
+	per = l.dots(f, rest.Inset(layout.Even(sides, pad)), !l.ExitLeft, first)
+	for i := painted; i < len(f.Items); i++ {
+		if item := &f.Items[i]; item.At.Y > frame.Y+f.Style.LaneH() {
+			item.Siding = l.siding(f, frame, item.At)
+		}
 	}
 	return per
 }
@@ -188,20 +208,19 @@ func (l Lane) ask(f *Flow) {
 		return
 	}
 	const short = 3 // tokens
-	floor, whole := 1.8*f.pitch(), 0.0
+	floor, widest := 1.8*f.pitch(), 0.0
 	for i := range l.Cards {
 		c := &l.Cards[i]
 		w := c.cell(f, label{}, bare) + 2*endPad(f)
-		if whole = max(whole, w); !c.Token.Done && !c.Ghost { // an item that has left can be a dot
+		if widest = max(widest, w); !c.Token.Done && !c.Ghost { // an item that has left can be a dot
 			floor = max(floor, w)
 		}
 	}
 	want, _ := l.labelledBelow(f)
 	if l.Total > maxLabelled {
-		floor = max(floor, l.crowdFloor(f)+2*l.dotsPad(f))
-		want = max(maxLabelled*f.pitch(), 2*whole)
+		want = max(maxLabelled*f.pitch(), 2*widest)
 	}
-	f.Ask(floor, max(whole, min(l.bareWidth(f), short*f.pitch())), max(want, short*f.pitch()))
+	f.Ask(floor, min(l.bareWidth(f), short*f.pitch()), max(want, widest, short*f.pitch()))
 }
 
 func (c *Card) labelIn(f *Flow, at position) label {
@@ -302,7 +321,7 @@ type ShortLane struct {
 func (s ShortLane) Set(f *Flow) {
 	const leastForTitle, leastBeside = 70, 130 // px; the second is for labels
 	l := Lane{List: s.List, ExitLeft: true}
-	frame := l.room(f, f.Style.LaneH())
+	frame := l.room(f, f.Style.LaneH(), false)
 	if f.asking {
 		f.laneW = max(f.laneW, min(l.bareWidth(f), float64(s.Tokens)*(l.widest(f)+tokenGap)+2*endPad(f)))
 		f.Ask(l.widest(f)+tokenGap+2*endPad(f)+wordGap+leastForTitle, 0, 0)
@@ -311,7 +330,7 @@ func (s ShortLane) Set(f *Flow) {
 	widest := max(f.Style.Widest, l.widest(f)) + tokenGap + 2*endPad(f)
 	frame.W = max(usual, min(widest, frame.W-wordGap-leastForTitle), min(f.LaneW, frame.W-wordGap-s.Heading.Width(f)-1))
 	top := f.y
-	l.wrap(f, frame, func(h float64) {
+	l.within(f, frame.W).wrap(f, frame, func(h float64) {
 		f.belowLane = f.Room
 		f.Room = f.Room.Inset(layout.Insets{Left: frame.W + wordGap})
 		f.Height = top + h

@@ -13,7 +13,7 @@ import (
 
 // cardH returns the height of a worker's card, px.
 func (d queueParts) cardH() float64 {
-	if d.v.roomy() && d.v.Controls.Worker.Len() == 0 {
+	if d.v.roomy() && d.m.token > flow.ButtonH && d.v.Controls.Worker.Len() == 0 {
 		return 36
 	}
 	return flow.ButtonH
@@ -22,6 +22,9 @@ func (d queueParts) cardH() float64 {
 // cardW returns the width of a card that holds the name of any worker, px.
 func (d queueParts) cardW() float64 {
 	w := d.cardH() * 1.5
+	if d.v.narrow() {
+		w = d.cardH() + 8
+	}
 	for i := range d.s.Workers {
 		w = max(w, draw.TextWidth(d.label(d.s.Workers[i].Name), d.style.Size, true, false)+6)
 	}

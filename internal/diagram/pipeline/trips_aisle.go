@@ -34,7 +34,9 @@ func (t *planner) keepToAisles(tr *trip, before, after *Diagram) {
 	if free := point.Clearance(back, size, before.neighbours(tr.source)); free < diagram.Length(back) {
 		tr.Way = diagram.Reversed(diagram.Until(back, free-1))
 	}
-	t.keepInside(&tr.Trip, after)
+	if !tr.Token.Request {
+		t.keepInside(&tr.Trip, after)
+	}
 }
 
 // keepInside keeps a wide token in the picture, and a key that moves between the sets in those.
@@ -43,6 +45,9 @@ func (t *planner) keepInside(tr *diagram.Trip, d *Diagram) {
 		return
 	}
 	w := tr.Token.Width(t.Token)
+	if tr.Mark == nil && w > t.Token { // the track lights up, and not the way of the token's middle
+		tr.Mark = tr.Way
+	}
 	left, right := 0.0, d.W
 	if sets := d.queue.Dirty; sets.W > 0 && (tr.From == QueuePart || tr.From == ProcessingPart || tr.From == BothPart) {
 		left, right = sets.X, sets.Right()
@@ -79,4 +84,25 @@ func (t *planner) extendAisle(train []trip, at float64) {
 	firstTrack := slices.IndexFunc(t.held, func(s draw.Shape) bool { return s.Part == diagram.TrackMark })
 	t.held = slices.Insert(slices.Clone(t.held), firstTrack, aisle.Out...)
 	t.Show(t.held, max(at, t.Shown()))
+}
+
+// extendLanes gives the lanes the rows of the next state from a time on, so that a train can travel to them.
+func (t *planner) extendLanes(train []trip, after *Diagram, at float64) {
+	isLane := func(s *draw.Shape) bool { return s.Part == diagram.TrackMark && s.Kind == draw.Rect && s.Fill == draw.Plate }
+	for i := range after.Shapes {
+		next := &after.Shapes[i]
+		if !isLane(next) || !slices.ContainsFunc(train, func(tr trip) bool { return diagram.Bounds(next).Contains(tr.target.At) }) {
+			continue
+		}
+		isLower := func(s draw.Shape) bool { return isLane(&s) && s.X == next.X && s.Y == next.Y && s.H < next.H }
+		if now := slices.IndexFunc(t.held, isLower); now >= 0 {
+			t.held = slices.Clone(t.held)
+			t.held[now].H = next.H
+			isCovered := func(s draw.Shape) bool {
+				return s.Kind == draw.Words && s.Key == "" && s.ID == "" && diagram.Bounds(&s).Overlaps(diagram.Bounds(next))
+			}
+			t.held = slices.DeleteFunc(t.held, isCovered)
+			t.Show(t.held, max(at, t.Shown()))
+		}
+	}
 }
