@@ -84,7 +84,7 @@ func (c *contents) addList(part string, n int, item func(i int) string) {
 func (c *contents) addView(part, view string) {
 	const maxLength = 400 // characters
 	holds := c.s.View(view, 0, 0)
-	c.addLine(part, cmp.Or(tell.Middle(holds[1:len(holds)-1], maxLength), c.Say("contents.empty")))
+	c.addLine(part, cmp.Or(tell.WholeItems(holds[1:len(holds)-1], maxLength), c.Say("contents.empty")))
 }
 
 func (c *contents) addObjects(zone string, objects *state.Shelf) {

@@ -4,12 +4,11 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/text"
 )
 
 const (
 	changedKeys = 60 // more are not printed
-	changedRoom = 64 // characters of a state
+	changedRoom = 96 // characters of a state
 )
 
 // aspects are what is printed of a state: the view, and its name in the state table.
@@ -31,10 +30,10 @@ func (t Teller) Changes(before, now *state.State) (all []Change) {
 		name := t.Say("table." + v[1])
 		isLane := v[1] == "queue" || v[1] == "fifo"
 		hasSeveral := strings.Contains(was+is, " ")
-		if isLane && hasSeveral { // the diagram has the front on the right
+		if isLane && hasSeveral { // the diagram has the front at the top right
 			name = t.Say("code.frontFirst", "name", name)
 		}
-		all = append(all, Change{name, Middle(text.Visible(was), changedRoom), Middle(text.Visible(is), changedRoom)})
+		all = append(all, Change{name, WholeItems(was, changedRoom), WholeItems(is, changedRoom)})
 	}
 	return all
 }

@@ -41,3 +41,17 @@ func TestACallKeepsTheNamespaceOfItsKey(t *testing.T) {
 		t.Errorf("the caption is %q", got)
 	}
 }
+
+func TestALongListLosesWholeItems(t *testing.T) {
+	for list, want := range map[string]string{
+		"{n:[a b] o:[c d] p:[e f]}":        "{n:[a b] … p:[e f]}",
+		"[]":                               "[]",
+		"[a b c]":                          "[a b c]",
+		"[checkout-service ledger-writer]": "[checkout-service ledger-writer]",
+		"[a b checkout-service c]":         "[a b … c]",
+	} {
+		if got := WholeItems(list, 20); got != want {
+			t.Errorf("%s is %s, want %s", list, got, want)
+		}
+	}
+}

@@ -294,7 +294,7 @@ func TestManyKeysHaveNoChanges(t *testing.T) {
 		t.Errorf("of %d keys: %+v", len(adds), got)
 	}
 	long := to("en").Changes(line.At(0), line.At(changedKeys-1))
-	if to("en").Changes(nil, line.Head()) != nil || len(long) == 0 || len([]rune(long[0].Is)) != changedRoom {
+	if to("en").Changes(nil, line.Head()) != nil || len(long) == 0 || len([]rune(long[0].Is)) > changedRoom || !strings.HasSuffix(long[0].Is, " … k58]") {
 		t.Errorf("of nothing, or too long: %+v", long)
 	}
 }

@@ -108,7 +108,7 @@ func (t Teller) Cell(r Row, column string, little bool) []Piece {
 			return text("@" + Middle(r.Server.RV, 10))
 		}
 	case "index":
-		return text(Middle(strings.Join(r.Postings, ", "), 16))
+		out = r.entries()
 	case "pending":
 		n := ""
 		if r.Pending > 0 {
@@ -123,6 +123,20 @@ func (t Teller) Cell(r Row, column string, little bool) []Piece {
 		return none
 	}
 	return out
+}
+
+// entries returns the key's first two index entries, each for a line of the cell, and counts the others.
+func (r Row) entries() []Piece {
+	switch n := len(r.Postings); {
+	case n == 0:
+		return nil
+	case n == 1:
+		return []Piece{{Text: Name(r.Postings[0])}}
+	case n == 2:
+		return []Piece{{Text: Name(r.Postings[0]) + ","}, {Text: Name(r.Postings[1])}}
+	default:
+		return []Piece{{Text: Name(r.Postings[0]) + ","}, {Text: Name(r.Postings[1]) + " +" + strconv.Itoa(n-2)}}
+	}
 }
 
 // priority is what the key's entry has, where that is not 0: a wait shows its own nowhere else, and the line

@@ -1,9 +1,13 @@
 package tell
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
+
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // dot stands between parts of a line. Where the line breaks, it goes along with what follows.
@@ -78,4 +82,41 @@ func Bytes(n int) string {
 		return strconv.Itoa((n+1023)/1024) + " KB"
 	}
 	return strconv.FormatFloat(float64(n)/(1<<20), 'f', 1, 64) + " MB"
+}
+
+// WholeItems limits a list in the notation of assertions, such as "{n1:[a b] n2:[c]}", to about n characters. It leaves
+// out items in the middle, and keeps the first and the last one.
+func WholeItems(list string, n int) string {
+	list = text.Visible(list)
+	if utf8.RuneCountInString(list) <= n {
+		return list
+	}
+	items := outerItems(list)
+	if isLong := func(item string) bool { return len(item) > n }; slices.ContainsFunc(items, isLong) {
+		items = strings.Split(list, " ") // an inner list has to lose items too
+	}
+	last := len(items) - 1
+	used := utf8.RuneCountInString(items[0] + " … " + items[last])
+	for i := 1; i < last; i++ {
+		if used += 1 + utf8.RuneCountInString(items[i]); used > n {
+			return strings.Join(items[:i], " ") + " … " + items[last]
+		}
+	}
+	return list
+}
+
+// outerItems splits a list at the spaces that are not in an inner list.
+func outerItems(list string) (items []string) {
+	depth, start := 0, 0
+	for i, r := range list {
+		switch {
+		case r == '[' || r == '{':
+			depth++
+		case r == ']' || r == '}':
+			depth--
+		case r == ' ' && depth <= 1:
+			items, start = append(items, list[start:i]), i+1
+		}
+	}
+	return append(items, list[start:])
 }

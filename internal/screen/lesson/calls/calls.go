@@ -6,7 +6,6 @@ import (
 	"errors"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
@@ -134,7 +133,7 @@ type offer struct {
 // add offers a call if there is room, and if a trial shows that it has an effect.
 func (o *offer) add(label string, commands ...string) {
 	isOffered := slices.ContainsFunc(o.calls, func(c Call) bool { return c.Label == label })
-	width := o.width + utf8.RuneCountInString(label)
+	width := o.width + labelWidth(label)
 	isFull := len(o.calls) == maxOffered || len(o.calls) >= minOffered && width > maxWidth
 	if isOffered || isFull {
 		return

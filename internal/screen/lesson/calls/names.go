@@ -4,11 +4,15 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/scenarios"
 )
+
+// oneLineName is the length of the longest name that a button does not wrap, in characters.
+const oneLineName = 14
 
 // keysOf returns the keys of a scenario, followed by two new ones in the same style.
 func keysOf(run *scenarios.Run) []string {
@@ -59,12 +63,24 @@ func (o *offer) name(key string) string {
 	return o.legend.Label(key)
 }
 
-// argument returns a key as the argument of a method.
+// argument returns a key as the argument of a method. A short key keeps its namespace, to show what the method takes.
 func (o *offer) argument(key string) string {
-	if strings.HasPrefix(key, "default/") { // the diagram says that its keys are there
+	isInDefault := strings.HasPrefix(key, "default/") // the diagram says that its keys are there
+	if isInDefault || utf8.RuneCountInString(key) > oneLineName {
 		return o.name(key)
 	}
 	return tell.Argument(key, o.name(key))
+}
+
+// labelWidth returns the characters that a button needs in a row. It can wrap a long name onto two lines.
+func labelWidth(label string) int {
+	width := utf8.RuneCountInString(label)
+	for word := range strings.FieldsSeq(label) {
+		if n := utf8.RuneCountInString(word); n > oneLineName {
+			width -= n - max(oneLineName, n/2)
+		}
+	}
+	return width
 }
 
 // call offers a method with a key, such as Add. More commands can follow.

@@ -15,8 +15,10 @@ func TestAButtonNamesAKeyByItsLabel(t *testing.T) {
 	const pod = "checkout-service-7d9c6b5f48-x2k9p"
 	long := strings.Repeat("payment-", 7) + "x2k9p"
 	for source, want := range map[string]string{
-		"Add " + pod:                       "Add " + pod,
-		"Add production/" + pod:            "Add production/" + pod,
+		"Add " + pod:            "Add " + pod,
+		"Add production/" + pod: "Add " + pod,
+		"Add shop/web":          "Add shop/web",
+		"Add " + pod + "\nAdd x" + pod + "\nW1 Get": "W1: Done",
 		"Add " + long:                      "Add " + diagram.NewLegend([]string{long}).Label(long),
 		"create production/" + pod:         "update " + pod,
 		"create shop/web\ncreate blog/web": "update shop/web",
