@@ -42,6 +42,7 @@ func (bt *Buttons) isUntouched() bool {
 func (bt *Buttons) pipelineActions() Pipeline {
 	h := bt.Head()
 	actions := Pipeline{State: h.Whole, Now: h.At(), Cluster: h.World.Cluster() != nil, Key: bt.Tools.Key, Object: bt.Tools.Pod, Fresh: bt.isUntouched(), Say: bt.PlainT}
+	actions.Keys, actions.Names, actions.Legend = bt.Keys(), bt.Pods(), h.Line.Legend()
 	if h.Exercise != nil {
 		actions.Allow = h.Exercise.Allow
 		actions.Solution = h.Exercise.Solution()
@@ -214,10 +215,7 @@ func (bt *Buttons) Controls() *Controls {
 	case bt.HasLoop():
 		c.Groups = Loop{Commands: bt.Loop.Panel().Commands, Chosen: c.Objects, Fresh: bt.isUntouched(), Say: bt.PlainT}.Groups(c.Slots)
 	default:
-		actions := bt.pipelineActions()
-		actions.Keys = bt.Keys()
-		actions.Names = bt.Pods()
-		c.Groups = actions.Groups(c.Slots)
+		c.Groups = bt.pipelineActions().Groups(c.Slots)
 	}
 	return c
 }
@@ -246,7 +244,7 @@ func (p *Page) PipelineControls() (c pipeline.Controls) {
 // LoopControls is like PipelineControls, for the control loop.
 func (p *Page) LoopControls(layout scene.Layout) loop.Controls {
 	if p.Buttons.hasSlots() && layout == scene.Wide && LoopFits(p.Head().World, p.Window.H) {
-		return Loop{Say: p.PlainT}.Room()
+		return Loop{TitleW: p.Tools.titles.width(p.Head().World.Recorder()), Say: p.PlainT}.Room()
 	}
 	return loop.Controls{Areas: p.Buttons.listsByPart()}
 }
