@@ -30,6 +30,7 @@ type Tools struct {
 	kept    kept
 
 	controls Model
+	titles   objectTitles
 }
 
 // Give runs a command at the current step.
