@@ -32,6 +32,9 @@ func (p sourcePainter) paintSources() {
 	if p.simulated {
 		note = p.say("cluster")
 	}
+	if p.hasTitlesInLine() {
+		note = ""
+	}
 	flow.ServerBox.Paint(&p.back, p.server)
 	p.title(p.server.Inset(layout.Even(p.pad+2, 0)), line(draw.Bold(p.say("server"))), note)
 	if p.outside.H > 0 {
@@ -48,6 +51,9 @@ func (p sourcePainter) paintSources() {
 
 // junction returns the point of a box at which writes arrive and watches start.
 func (l *places) junction(box rect) point {
+	if l.hasTitlesInLine() {
+		box.Y -= l.lineH
+	}
 	if l.vertical {
 		return pt(l.writeX, l.railY(box)-l.air+l.lineH+ownerRoom/2+2)
 	}
@@ -135,6 +141,9 @@ func (p sourcePainter) paintObjects(r *row, s tokenList, d listDemand, area rect
 		way = func(point) []point { return nil }
 	}
 	badge := pt(p.writeX, area.Y-p.token/3)
+	if p.hasTitlesInLine() { // the box's title is just above
+		badge.Y = junction.Y
+	}
 	p.stop(s.place, entry)
 	p.legs = append(p.legs, leg{op: trace.ServerPut, component: r.informer, badge: badge})
 	switch {

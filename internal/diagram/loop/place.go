@@ -78,7 +78,7 @@ type places struct {
 // arrangement says how the layout has given way to the names.
 type arrangement struct {
 	isSqueezed bool // the small print gets no width of its own
-	isBare     bool // the sets of the workqueues have no headings
+	isBare     bool // the sets of the workqueues have no headings, and titles share their lines
 	vertical   bool // the API server is above the informers
 	isTower    bool // and Reconcile is below the queue
 }
@@ -180,7 +180,7 @@ func largestTree(v View, d *demand) (t *tree) {
 		try(tightMetrics, bare)
 		// The headings go only if that makes the diagram nearly fit, or gives the objects a line for their fields.
 		helps := headed.root.Rect.H > h || t.fieldless() < headed.fieldless()
-		if t.root.Rect.H > mostOverflow*h || !helps {
+		if t.w > w || t.root.Rect.H > mostOverflow*h || !helps {
 			t = headed
 		}
 	}

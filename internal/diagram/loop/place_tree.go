@@ -163,7 +163,7 @@ func (t *tree) buildSources() {
 	}
 	t.serverNode = t.sourceBox(inside)
 	if t.vertical {
-		t.serverNode.Pad.Left = phoneIndent
+		t.serverNode.Pad.Left = max(t.serverNode.Pad.Left, phoneIndent)
 	}
 	if outside == nil {
 		return
@@ -176,12 +176,21 @@ func (t *tree) buildSources() {
 	}
 }
 
+// sourceTitleW is the room for the title of the API server at the left of its kinds, px.
+const sourceTitleW = 82
+
+// hasTitlesInLine reports whether the titles of the kinds stand in the line of their box's title, to save height.
+func (l *places) hasTitlesInLine() bool { return l.vertical && l.isBare }
+
 func (t *tree) sourceBox(kinds []*layout.Node) *layout.Node {
 	box := layout.Column(0, kinds...)
 	if t.vertical {
 		box = t.wrapKinds(kinds)
 	}
 	box.Pad = layout.Insets{Left: t.pad, Top: t.titleH - 2, Right: 2, Bottom: 2}
+	if t.hasTitlesInLine() {
+		box.Pad.Left, box.Pad.Top = sourceTitleW, box.Pad.Top-t.lineH
+	}
 	return box
 }
 
@@ -189,6 +198,9 @@ func (t *tree) sourceBox(kinds []*layout.Node) *layout.Node {
 func (t *tree) wrapKinds(kinds []*layout.Node) *layout.Node {
 	var rows [][]*layout.Node
 	lines := diagram.Rows{W: t.w - phoneIndent - 2, Gap: t.pad}
+	if t.hasTitlesInLine() {
+		lines.W -= sourceTitleW
+	}
 	for _, kind := range kinds {
 		if row, _ := lines.Add(kind.Widths().Floor); row == len(rows) {
 			rows = append(rows, nil)
