@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
@@ -102,7 +103,12 @@ func (n *Names) shorten(text string) string {
 	if len(letters) <= LongestName {
 		return text
 	}
-	const head, tail = 24, LongestName - 24 - 1
+	const usualTail, longestTail = 15, 27
+	tail := usualTail
+	if last := utf8.RuneCountInString(text[strings.LastIndexByte(text, '/')+1:]) + 1; last <= longestTail { // an image, or a key's name
+		tail = max(tail, last)
+	}
+	head := LongestName - tail - 1
 	start, end := string(letters[:head]), string(letters[len(letters)-tail:])
 	differsAt := 0
 	for _, other := range n.long {
@@ -114,7 +120,7 @@ func (n *Names) shorten(text string) string {
 		return start + "…" + end
 	}
 	const side, window = 12, LongestName - 2*12 - 2
-	from := min(differsAt-window/2, len(letters)-side-window-1)
+	from := max(side, min(differsAt-window/2, len(letters)-side-window-1))
 	return string(letters[:side]) + "…" + string(letters[from:from+window]) + "…" + string(letters[len(letters)-side:])
 }
 

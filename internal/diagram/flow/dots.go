@@ -104,7 +104,8 @@ func (l *List) putCount(f *Flow, per int) {
 func (l *List) needsOwnRow(f *Flow, width float64, first int) *Card {
 	for i := range l.Cards {
 		if c := &l.Cards[i]; c.Pinned && !c.Ghost && (first == 0 || c.Index >= first) {
-			if l.Largest == 0 && !f.isCramped() && c.tokenW(f)+tokenGap+leastForDots > width {
+			leavesNoRoom := c.tokenW(f) <= width && c.tokenW(f)+tokenGap+leastForDots > width
+			if l.Largest == 0 && !f.isCramped() && leavesNoRoom {
 				return c
 			}
 			break

@@ -110,6 +110,9 @@ func CardWithSlot(c Card, labelW float64, place, name string, b Buttons) Block {
 			room = cardW
 		}
 		m := c.label(f, room-c.margin(f), beside)
+		if m.broken { // the version is small print
+			m = label{}
+		}
 		w, h := c.size(f, m)
 		c.ask(f)
 		if c.hasToken() { // its track is at the left

@@ -3,6 +3,7 @@ package pipeline
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
@@ -47,24 +48,31 @@ func (d serverParts) serverObjects(list *flow.List) (blocks []flow.Block) {
 	if c.Object.Len() == 0 {
 		return []flow.Block{flow.Grid{List: list, Column: list.Total <= fewCards}}
 	}
-	withButtons := list.Cards
-	if list.Total > MaxSlots { // only the chosen object has buttons
-		chosen := max(0, slices.IndexFunc(list.Cards, func(card flow.Card) bool { return card.Token.Key == c.Chosen }))
-		withButtons = []flow.Card{list.Cards[chosen]}
-		withButtons[0].ID = ""
-		blocks = append(blocks, flow.Grid{List: list})
+	blocks = append(blocks, flow.Func(func(f *flow.Flow) { f.Ask(0, 0, steadyW) }))
+	if chosen := d.chosenObject(list); chosen != nil {
+		chosen.Fill, chosen.Pinned = draw.Lit, true
+		return append(blocks, flow.Grid{List: list, Column: list.Total <= fewCards})
 	}
-	for _, card := range withButtons {
+	for _, card := range list.Cards {
 		blocks = append(blocks, flow.CardWithSlot(card, labelW, ServerPart, ObjectSlot+card.Token.Key, c.Object))
 	}
-	return append(blocks, flow.Func(func(f *flow.Flow) { f.Ask(0, 0, steadyW) }))
+	return blocks
 }
 
-// serverSlot returns the slot of the API server itself.
-func (d serverParts) serverSlot() flow.Block {
+// chosenObject returns the only object that has buttons, or nil if all or none have.
+func (d serverParts) chosenObject(list *flow.List) *flow.Card {
 	c := &d.v.Controls
-	if c.Object.Len() > 0 && len(d.s.Server.Objects.Items) > MaxSlots {
-		return flow.Slot(ServerPart, c.Server.With(c.ChoiceW))
+	if c.Object.Len() == 0 || list.Total <= MaxSlots {
+		return nil
+	}
+	return &list.Cards[max(0, slices.IndexFunc(list.Cards, func(card flow.Card) bool { return card.Token.Key == c.Chosen }))]
+}
+
+// serverSlot returns the slot of the API server itself. The buttons of a chosen object follow the menu that chooses it.
+func (d serverParts) serverSlot(list *flow.List) flow.Block {
+	c := &d.v.Controls
+	if chosen := d.chosenObject(list); chosen != nil {
+		return flow.Sequence(flow.Slot(ServerPart, c.Server.With(c.ChoiceW)), flow.Slot(ObjectSlot+chosen.Token.Key, c.Object))
 	}
 	return flow.Slot(ServerPart, c.Server)
 }

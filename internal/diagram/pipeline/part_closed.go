@@ -66,7 +66,8 @@ func (d closedParts) closedInformer() {
 		p.Add(flow.Func(d.onMainTrack), handlers, space(4))
 	}
 	if d.showsCluster() && !d.v.narrow() {
-		p.Add(d.belowMainTrack(flow.Heading(d.title(StorePart, "zone.store.name")), flow.Grid{List: d.objects(StorePart, &d.s.Store, nil), Column: true}))
+		cache := flow.Modest(flow.Grid{List: d.objects(StorePart, &d.s.Store, nil), Column: true}) // the API server has the same names
+		p.Add(d.belowMainTrack(flow.Heading(d.title(StorePart, "zone.store.name")), cache))
 	}
 	if d.hasInformer() && (!d.showsCluster() || d.v.narrow()) {
 		p.Add(flow.Named("counter store", d.text("diagram.cached", "n", draw.Number(len(d.s.Store.Items)))))

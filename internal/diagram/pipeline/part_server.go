@@ -36,7 +36,7 @@ func (d serverParts) server() {
 	} else {
 		p.Add(d.boxTitle(ServerPart, "loop.server"), d.belowMainTrack(d.serverObjects(list)...))
 	}
-	p.Add(d.serverSlot())
+	p.Add(d.serverSlot(list))
 	if !server.Known {
 		d.linkFault(p)
 		d.watchEvents(p)

@@ -75,7 +75,7 @@ func TestButtonsCoverNothingInThePipeline(t *testing.T) {
 					checkSlots(t, where, c, shapes, s.w, s.h)
 					mayShrink := name == "long" && s.w < 900 // four workers need a row each
 					if !mayShrink && slices.ContainsFunc(c.Slots, func(s Slot) bool { return s.Scale < 1 }) {
-						t.Errorf("%s: the diagram has shrunk to fit", where)
+						t.Errorf("%s: the diagram has shrunk to %.2f", where, c.Slots[0].Scale)
 					}
 					if hasAllParts := s.plan == pipeline.All || s.plan == pipeline.Workqueue; hasAllParts && len(c.unplaced()) > 0 {
 						t.Errorf("%s: %s has no slot", where, c.unplaced()[0].Slot)
