@@ -84,16 +84,22 @@ func (x *indexer) measure(chapter []*sheet) (w, h float64) {
 	return x.valueW + valueToKey + first.tokenW + keyToObject + x.cardW + 2*pad, h + 2*indexPadY
 }
 
-// slots returns the slots of a sheet's step. Steps share them, unless that would leave large gaps.
+// slots returns the slots of a sheet's step. Steps share them, unless that would leave large gaps, or cost the
+// keys their names.
 func (x *indexer) slots(s *sheet) *indexSlots {
 	const widestGap = 2 // rows
 	if x.shared == nil {
 		x.shared = x.fittedSlots(x.chapter...)
 	}
-	if x.shared.keyRows() <= x.fullest+widestGap && !x.shared.isShort {
+	isSnug := x.shared.keyRows() <= x.fullest+widestGap && !x.shared.isShort
+	if isSnug && !x.shared.keysHaveDots {
 		return x.shared
 	}
-	return x.fittedSlots(s.still())
+	own := x.fittedSlots(s.still())
+	if isSnug && own.keysHaveDots {
+		return x.shared
+	}
+	return own
 }
 
 // fittedSlots returns the slots of some steps that fit above their footers.

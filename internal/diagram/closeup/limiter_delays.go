@@ -34,21 +34,25 @@ const (
 )
 
 // callLines names a call, beside the clock. It has some bars.
-func (l *rateLimiter) callLines(s *sheet, call trace.Event, bars int) [][]draw.Run {
-	const clockW = 96
+func (l *rateLimiter) callLines(s *sheet, e trace.Event, bars int) [][]draw.Run {
+	const widestClock = 96 // px
 	message := "closeup.limiter.idle"
 	switch {
-	case call.Op == trace.LimitForget && s.hasBucket():
+	case e.Op == trace.LimitForget && s.hasBucket():
 		message = "closeup.limiter.forget.bucket"
-	case call.Op == trace.LimitForget:
+	case e.Op == trace.LimitForget:
 		message = "closeup.limiter.forget"
-	case call.Op == trace.LimitWhen && bars > 1:
+	case e.Op == trace.LimitWhen && bars > 1:
 		message = "closeup.limiter.maxof"
-	case call.Op == trace.LimitWhen:
+	case e.Op == trace.LimitWhen:
 		message = "closeup.limiter.when"
 	}
-	room := s.room.W - max(clockW, s.width(s.say("closeup.limiter.now", "t", instant(s.now))...)+pad)
-	return s.wrap(room, s.headline(room, message, "key", s.wholeKey(call.Key), "n", draw.Int(call.Failures()))...)
+	room := s.room.W - s.width(s.say("closeup.limiter.now", "t", instant(s.now))...) - pad
+	call := s.headline(room, message, "key", s.wholeKey(e.Key), "n", draw.Int(e.Failures()))
+	if s.width(call...) > room { // its lines must not change while the clock runs
+		room = min(room, s.room.W-widestClock)
+	}
+	return s.wrap(room, call...)
 }
 
 // paintDelays names the call, and draws a bar for each delay. The key stands at the end of the longest.
