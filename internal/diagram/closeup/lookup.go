@@ -107,13 +107,6 @@ func (l Lookup) Outcome(say func(key string, args ...string) string) string {
 	return say(returned, "n", draw.Number(len(l.Found)+len(l.Values))) + say(examined, "n", draw.Number(l.Examined))
 }
 
-// LastElement replaces the registry or folder of a value with an ellipsis.
-func LastElement(value string) string {
-	if slash := strings.LastIndexByte(value, '/'); slash > 0 {
-		return "…" + value[slash:]
-	}
-	return value
-}
 
 // entries returns the names of the entries that the lookup read.
 func (l Lookup) entries() (names []string) {

@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
-	"github.com/informerscope/informerscope/internal/diagram/closeup"
+	"github.com/informerscope/informerscope/internal/diagram"
 )
 
 // maxValues is how many values of one index are drawn, besides the pinned ones.
@@ -90,17 +90,12 @@ func fieldNote(s *state.State, key trace.ID, say func(key string, args ...string
 	return ""
 }
 
-// briefValues joins values for a card. Long ones lose their registry or folder. If they are still too long, they are
-// counted, because a cut in the middle would make two values look like one.
+// briefValues joins values for a card, or counts them if that would be too long.
 func briefValues(values []string, say func(key string, args ...string) string) string {
-	const maxLength = 36
-	if text := strings.Join(values, ", "); len(text) <= maxLength {
-		return text
+	if len(values) == 1 {
+		return new(diagram.Names).Label(values[0])
 	}
-	for i, value := range values {
-		values[i] = closeup.LastElement(value)
-	}
-	if text := strings.Join(values, ", "); len(text) <= maxLength || len(values) == 1 {
+	if text := strings.Join(values, ", "); len(text) <= diagram.LongestName {
 		return text
 	}
 	return say("diagram.values", "n", draw.Number(len(values)))

@@ -94,15 +94,10 @@ func (d *description) tokenAs(key trace.ID, inLegend string) diagram.Token {
 	return token
 }
 
-// showsNamespaces reports whether every label is a whole key. The Indexer's own diagram is about the text of keys.
-func (d *description) showsNamespaces() bool { return d.v.Plan == Store }
 
-// labelled returns the token of a key, as this diagram labels it.
+// labelled returns the token of a key with its label.
 func (d *description) labelled(key string) diagram.Token {
 	token := d.legend.Token(key)
-	if d.showsNamespaces() && strings.Contains(key, "/") && len(key) <= diagram.LongestName {
-		token = token.WithLabel(draw.Plain(key))
-	}
 	token.MinText, token.IsReal = d.v.TextSize, d.v.Live != nil
 	return token
 }

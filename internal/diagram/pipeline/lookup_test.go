@@ -109,7 +109,7 @@ start
 run until idle
 `
 	for command, want := range map[string]string{
-		"ByIndex image registry.cn-hangzhou.aliyuncs.com/shop/order-service:v1.8.3": `"…/order-service:v1.8.3") returns 1 object`,
+		"ByIndex image registry.cn-hangzhou.aliyuncs.com/shop/order-service:v1.8.3": `"registry.cn-hangzh…/order-service:v1.8.3") returns 1 object`,
 		"ByIndex image registry.cn-beijing.aliyuncs.com/shop/order-service:v1.8.3":  `"registry.cn-beijing.aliyuncs.com/shop/order-service:v1.8.3") returns 0 objects`,
 		"List -l app.kubernetes.io/name=order-service,tier=web":                     "List(app.kubernetes.io/name=order-service,tier=web)",
 	} {

@@ -90,12 +90,6 @@ func (d *description) measureKeys() {
 		m.token = diagram.TwoLineToken(size)
 	}
 	d.style.Widest = d.legend.Widest(m.token, size)
-	if d.showsNamespaces() {
-		m.token = max(m.token, d.wholeKeysSize())
-		for _, key := range d.legend.Keys() {
-			d.style.Widest = max(d.style.Widest, d.labelled(key).Width(m.token))
-		}
-	}
 	m.gutter = m.token + 6
 	m.aisle = m.gutter
 	if hasLongNames := d.style.Widest > 2*m.token || d.v.Live != nil; hasLongNames { // no aisle is wide enough for those
@@ -103,16 +97,6 @@ func (d *description) measureKeys() {
 	}
 }
 
-// wholeKeysSize returns the height of a token with two lines if a key with its namespace needs them, or else 0.
-func (d *description) wholeKeysSize() float64 {
-	size := diagram.TwoLineToken(d.v.TextSize)
-	for _, key := range d.legend.Keys() {
-		if token := d.labelled(key); token.Width(size) < token.Width(diagram.SmallToken) && token.Width(size) > size {
-			return size
-		}
-	}
-	return 0
-}
 
 // laneTop returns the distance from the top of a box to the lanes of the main track.
 func (m metrics) laneTop() float64 { return m.box.Top + m.station.Top + flow.HeadingH }

@@ -22,7 +22,7 @@ func (d queueParts) cardH() float64 {
 // cardW returns the width of a card that holds the name of any worker, px.
 func (d queueParts) cardW() float64 {
 	w := d.cardH() * 1.5
-	if d.v.narrow() {
+	if d.v.narrow() || d.v.Controls.Worker.Len() > 0 {
 		w = d.cardH() + 8
 	}
 	for i := range d.s.Workers {

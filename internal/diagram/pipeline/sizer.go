@@ -107,8 +107,7 @@ func (z *Sizer) Height(v View) float64 {
 	shared.fullHeight = max(v.H, shared.root.Rect.H)
 	lacksSubject := slices.ContainsFunc(shared.steps, func(d *description) bool { return d.lacksSubject(shared.root) })
 	closesBox := v.Plan == All && (shared.root.Find(closedInformer) != nil || shared.root.Find(closedQueue) != nil)
-	shrinks := shared.root.Rect.W > v.W || shared.root.Rect.H > v.H
-	if lacksSubject || closesBox || shrinks || hides(shared.root) {
+	if lacksSubject || closesBox || !v.holds(shared.root) || hides(shared.root) {
 		grown := place(shared.steps, layout.Compact, nil).Rect
 		shared.fullHeight = max(v.H, min(math.Ceil(grown.H*v.W/grown.W), maxHeight))
 	}
@@ -152,10 +151,10 @@ func hides(root *layout.Node) (found bool) {
 	return found
 }
 
-// omittedNamespace returns the namespace that a view of some steps leaves out. The Indexer's own diagram is
-// about keys, and a comparison has no footer in which to state the namespace.
+// omittedNamespace returns the namespace that a view of some steps leaves out. A comparison has no
+// footer in which to state the namespace.
 func omittedNamespace(v View, steps ...Step) string {
-	if v.Plan == Store || v.Plan == OnlyFIFO || v.Plan == OnlySets {
+	if v.Plan == OnlyFIFO || v.Plan == OnlySets {
 		return ""
 	}
 	return sharedNamespace(steps...)
@@ -197,19 +196,27 @@ func (z *Sizer) place(step Step, v View) (*description, *layout.Node) {
 		return d, shared.root
 	}
 	own := shared.own[d.s.Seq]
-	if own == nil || !d.suits(own) {
+	if own == nil || !d.isHeldBy(own) {
 		own = place([]*description{d}, layout.Count, shared.root)
 		shared.own[d.s.Seq] = own
+	}
+	if !d.v.holds(own) && d.isHeldBy(shared.root) { // it has to shrink anyway, so the boxes stay still
+		return d, shared.root
 	}
 	return d, own
 }
 
-// suits reports whether a layout fits the room, holds the step, and shows its subject. In a small room,
-// a subject of a few items has to have all its labels.
-func (d *description) suits(root *layout.Node) bool {
+func (v View) holds(root *layout.Node) bool { return root.Rect.W <= v.W && root.Rect.H <= v.H }
+
+// suits reports whether a layout fits the room and holds the step.
+func (d *description) suits(root *layout.Node) bool { return d.v.holds(root) && d.isHeldBy(root) }
+
+// isHeldBy reports whether a layout has room for the step, and shows its subject. In a small room, a subject of
+// a few items has to have all its labels.
+func (d *description) isHeldBy(root *layout.Node) bool {
 	const few = 8
 	nodes := byName(root)
-	if root.Rect.W > d.v.W || root.Rect.H > d.v.H || d.lacksSubject(root) || d.lacksLeg(nodes) {
+	if d.lacksSubject(root) || d.lacksLeg(nodes) {
 		return false
 	}
 	for name, n := range nodes {
@@ -241,8 +248,7 @@ func (s *sharedLayout) follow(d *description) *layout.Node {
 	s.steps = append(s.steps[max(0, len(s.steps)-maxPeaks+1):], d)
 	s.grewAt = max(s.grewAt, d.Now)
 	s.root = place(s.steps, layout.Count, s.root)
-	overflows := s.root.Rect.W > d.v.W || s.root.Rect.H > d.v.H
-	if len(s.steps) > 1 && (overflows || d.lacksSubject(s.root)) {
+	if len(s.steps) > 1 && (!d.v.holds(s.root) || d.lacksSubject(s.root)) {
 		s.steps = []*description{d}
 		s.root = place(s.steps, layout.Count, s.root)
 	}

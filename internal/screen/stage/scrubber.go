@@ -39,7 +39,8 @@ func (sb *Scrubber) Biography(width float64) scrubber.Bio {
 	}
 	sb.First = first
 	if !sb.mini() {
-		b.Ink = h.sizer().Legend(h.Whole.Recorder()).Ink
+		legend := h.sizer().Legend(h.Whole.Recorder())
+		b.Ink, b.Label = legend.Ink, legend.Label
 	}
 	b.Total = last - first
 	b.Now = h.Step - first
