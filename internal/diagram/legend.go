@@ -237,6 +237,15 @@ func (l *Legend) wholeName(key string) string {
 	return name
 }
 
+// Argument returns the label of a key with the key's namespace, because a call with the name alone would be
+// about another key. A label that has the namespace or is shortened stays as it is.
+func Argument(key, label string) string {
+	if label != nameOf(key) {
+		return label
+	}
+	return new(Names).Label(strings.TrimSuffix(key, keyname.Short(key))) + label
+}
+
 func nameOf(key string) string { return draw.Plain(keyname.Short(key)) }
 
 // Token returns the token of an object.

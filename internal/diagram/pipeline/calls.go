@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram"
 )
 
 // callTexts returns the calls, oldest first. idle is true if the step did nothing but wait.
@@ -193,7 +194,7 @@ func (d footerParts) call(e trace.Event, name string) string {
 		return strings.TrimSuffix(kind+" rv "+rv, " rv 0")
 	}
 	if isCall := strings.Contains(d.say("stage.told."+name), "({key}"); isCall { // it needs the key's namespace
-		key = d.label(d.shownWhole(e.Key))
+		key = diagram.Argument(d.shownWhole(e.Key), d.name(e.Key))
 	}
 	text := d.say("stage.told."+name, "key", key, "t", draw.Exact(max(0, e.Due()-e.At)), "rv", rv, "name", handler, "code", strconv.Itoa(e.Code()))
 	return text

@@ -85,7 +85,7 @@ func TestACardNeverJoinsPartsOfTwoValues(t *testing.T) {
 	const source = "id: x\nindexes: image=.spec.images\n\nstart\ncreate a | spec: {images: [IMAGES]}\nrun until idle"
 	for images, want := range map[string]string{
 		"nginx, envoy": "image: envoy, nginx",
-		"registry.example.org/shop/cart, registry.example.org/mesh/proxy": "image: …/proxy, …/cart",
+		"registry.example.org/shop/cart, registry.example.org/mesh/proxy": "image: 2 values",
 		"cart, proxy@" + strings.Repeat("f", 64):                          "image: 2 values",
 	} {
 		if words, _ := lastStep(t, strings.Replace(source, "IMAGES", images, 1), pipeline.Store); !strings.Contains(words, want) {

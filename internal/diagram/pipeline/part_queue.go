@@ -39,7 +39,7 @@ func (d queueParts) queue() {
 	p.Add(flow.Func(func(f *flow.Flow) {
 		const gap, corner = 14, 9
 		outset := d.spec.LanePad().Left - corner
-		f.Ask(dirty.Width(f)+gap+name.Width(f)+corner-outset, 0, max(5*d.m.gutter, dirty.Width(f)+gap+title.Width(f)))
+		f.Ask(dirty.Width(f)+gap+name.Width(f)+corner-outset, 0, max(6*d.m.gutter, dirty.Width(f)+gap+title.Width(f)))
 		r := f.Place(f.Room.W, flow.HeadingH).Inset(layout.Insets{Left: -outset, Right: corner})
 		right := r.Inset(layout.Insets{Left: dirty.Width(f) + gap})
 		shown := title

@@ -115,7 +115,7 @@ func place(steps []*description, least layout.Level, current *layout.Node) *layo
 func (a *arranger) enlarged(o option, whole *layout.Node) *layout.Node {
 	zooms := []float64{1.3, 1.15}
 	if a.v.Plan == Store || a.v.Plan == Workqueue { // they have the fewest parts
-		zooms = []float64{1.75, 1.5, 1.3, 1.15}
+		zooms = []float64{1.5, 1.3, 1.15}
 	}
 	for _, zoom := range zooms {
 		root := o.build()

@@ -42,14 +42,14 @@ func TestAnImageGrowsToShowLongNamesWithTheirNodes(t *testing.T) {
 			isOnToken := func(s draw.Shape) bool { return s.Key != "" }
 			words := draw.Lines(slices.DeleteFunc(slices.Clone(shapes), isOnToken))
 			nodes := strings.Count(words, "nodeName: ip-10-0-")
-			names := strings.Count(words, "*checkout-api-7d9f8b6c5d-x2k4p*") + strings.Count(words, "/checkout-api-7d9f8b6c5d-x2k4p*")
+			names := strings.Count(draw.Lines(shapes), "*7d9f8b6c5d-x2k4p*") // the second line of each token
 			tokens := 0 // in the store and in both indexes
 			for _, s := range shapes {
 				if diagram.IsBody(&s) && s.W >= diagram.SmallToken-1 && strings.HasSuffix(s.Key, "x2k4p") {
 					tokens++
 				}
 			}
-			if nodes != 5 || names != 1 || tokens != 3 || strings.Contains(words, "…") || strings.Contains(words, "open:list:") {
+			if nodes != 5 || names != 3 || tokens != 3 || strings.Contains(words, "…") || strings.Contains(words, "open:list:") {
 				t.Errorf("%s, %s: %d of 5 nodes, and the first Pod has %d whole names and %d of 3 tokens:\n%s", layout, lang, nodes, names, tokens, words)
 			}
 		}

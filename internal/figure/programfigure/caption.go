@@ -35,7 +35,7 @@ func (f *Figure) Caption(n int, lang string) string {
 	step := f.program.Steps[n]
 	line, told := f.told[step.Scene], 2*n
 	teller := tell.Teller{Say: pipeline.Wording(line.At(told), reworded(step.Scene, text.For(lang).Text)), Lang: lang}
-	inCode := func(name string) string { return "`" + teller.KeyName(name) + "`" }
+	inCode := func(name string) string { return "`" + tell.Name(name) + "`" }
 	var sentences []string
 	add := func(sentence string) {
 		if sentences != nil {
@@ -111,9 +111,8 @@ func prepared(pairs []string, value func(string) string) []string {
 
 // resultText returns what stands beside a line of the program.
 func resultText(m steps.Message, worker, lang string) string {
-	const longestName = 28
-	short := func(name string) string { return tell.Middle(text.Visible(name), longestName) }
-	result := phrase(m, lang, short, text.Visible)
+
+	result := phrase(m, lang, tell.Name, text.Visible)
 	if worker == "" || result == "" {
 		return result
 	}

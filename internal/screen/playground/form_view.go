@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/kube/keyname"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/story/tell"
@@ -120,7 +121,7 @@ func (fm *Forms) formField(f sim.Field, does screen.Msg) *dom.Node {
 			if shown == "" {
 				shown = "–"
 			}
-			return dom.Option().Value(offered[i]).Selected(offered[i] == value).Text(tell.Argument(shown, tell.Name(keyname.Short(shown))))
+			return dom.Option().Value(offered[i]).Selected(offered[i] == value).Text(diagram.Argument(shown, tell.Name(keyname.Short(shown))))
 		})...).OnChange(screen.Typed(says)))
 	}
 	input := dom.Input().Type("text").DataSet("act", "fill-"+f.Name).Value(fm.First(f)).Spellcheck(false).Attr("autocomplete", "off").OnInput(screen.Typed(says)).OnKeyDown(fm.entered(does))

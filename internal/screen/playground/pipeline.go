@@ -107,7 +107,7 @@ func (p Pipeline) choice(what string, keys []string, chosen string) *Choice {
 			label = p.Legend.Label(key)
 		}
 		if label != key && slices.Contains(keys, label) { // the menu also has a key without the namespace
-			label = tell.Argument(key, label)
+			label = diagram.Argument(key, label)
 		}
 		c.Labels = append(c.Labels, label)
 	}

@@ -4,17 +4,12 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/internal/kube/keyname"
 )
 
 // Name returns the label of a name for which there is no legend, such as a worker, a handler or an index value.
 func Name(name string) string { return new(diagram.Names).Label(name) }
-
-// KeyName is Name.
-func (t Teller) KeyName(name string) string { return Name(name) }
 
 // Label returns the text of a key's token in the diagram, or "" for no key.
 func (m Moment) Label(key trace.ID) string {
@@ -32,16 +27,8 @@ func (m Moment) Label(key trace.ID) string {
 }
 
 // argument returns a key as the argument of a call.
-func (m Moment) argument(key trace.ID) string { return Argument(m.State.Text(key), m.Label(key)) }
-
-// Argument returns the label of a key with the key's namespace, because a call with the name alone would be
-// about another key. A label that has the namespace or is shortened stays as it is.
-func Argument(key, label string) string {
-	name := keyname.Short(key)
-	if label != draw.Plain(name) {
-		return label
-	}
-	return Name(strings.TrimSuffix(key, name)) + label
+func (m Moment) argument(key trace.ID) string {
+	return diagram.Argument(m.State.Text(key), m.Label(key))
 }
 
 // versioned returns "a@5" for the label "a", or only the label if the reference has no object.

@@ -7,7 +7,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -69,7 +68,7 @@ func (o *offer) argument(key string) string {
 	if isInDefault || utf8.RuneCountInString(key) > oneLineName {
 		return o.name(key)
 	}
-	return tell.Argument(key, o.name(key))
+	return diagram.Argument(key, o.name(key))
 }
 
 // labelWidth returns the characters that a button needs in a row. It can wrap a long name onto two lines.
