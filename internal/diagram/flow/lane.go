@@ -323,7 +323,9 @@ func (s ShortLane) Set(f *Flow) {
 	l := Lane{List: s.List, ExitLeft: true}
 	frame := l.room(f, f.Style.LaneH(), false)
 	if f.asking {
-		f.laneW = max(f.laneW, min(l.bareWidth(f), float64(s.Tokens)*(l.widest(f)+tokenGap)+2*endPad(f)))
+		if l.Total <= maxLabelled {
+			f.laneW = max(f.laneW, l.bareWidth(f))
+		}
 		f.Ask(l.widest(f)+tokenGap+2*endPad(f)+wordGap+leastForTitle, 0, 0)
 	}
 	usual := float64(s.Tokens)*f.pitch() + 2*endPad(f)

@@ -1,7 +1,6 @@
 package pipeline
 
 import (
-	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/workqueue"
@@ -111,7 +110,7 @@ func (a *arranger) largeHeaps() []option {
 		return append(all, option{closed, func() *layout.Node { return a.aboveWorkers(a.summaryBox()) }})
 	}
 	cost := 0.0
-	if a.steps[0].inChapter(func(step Step) bool { return step.State.Walked(trace.QueueGet) }) {
+	if a.steps[0].inChapter(hasTakenKey) {
 		cost = closed
 	}
 	return append([]option{{cost, a.summaryBox}}, all...)

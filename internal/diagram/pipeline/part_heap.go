@@ -84,11 +84,21 @@ func (d delayParts) backoffRule() flow.Block {
 
 // heapFigure returns the heap's title, its keys, and why they will never be added.
 func (d delayParts) heapFigure() flow.Block {
-	heading := d.title(HeapPart, diagram.HeapTitle)
+	title := diagram.HeapTitle
+	if d.v.cramped() && d.v.low() {
+		title = "diagram.heap.short"
+	}
+	heading := d.title(HeapPart, title)
 	if d.namesLimiter() && d.v.low() {
 		heading.Gloss = flow.Rich("  " + d.say(d.limiter+".short"))
 	}
 	blocks := []flow.Block{flow.Heading(heading), d.tree()}
+	if isBelowRows := d.inChapter(hasTakenKey) || d.v.Plan != Heap; isBelowRows && d.v.low() && !d.v.narrow() {
+		// The workers' rows need the height, so the title stands beside the keys.
+		lane := flow.Lane{List: d.delayed(), ExitLeft: true, Open: true}
+		lane.Title = heading
+		blocks = []flow.Block{space(3), lane, space(1)}
+	}
 	switch {
 	case len(d.s.Heap) == 0:
 	case d.ended():
@@ -101,6 +111,8 @@ func (d delayParts) heapFigure() flow.Block {
 	}
 	return flow.Sequence(blocks...)
 }
+
+func hasTakenKey(step Step) bool { return step.State.Walked(trace.QueueGet) }
 
 // limiterName names the rate limiter, in full if that takes one line.
 func (d delayParts) limiterName() flow.Block {
