@@ -14,6 +14,7 @@
 package workqueue
 
 import (
+	"cmp"
 	"math"
 
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -37,6 +38,7 @@ type Spec struct {
 	CardH    float64 // the height of what else stands in a worker's row
 	BothW    float64 // the width of the overlap's title, or 0 if the dirty set has no leg
 	Approach float64 // extra length of the track before the gate
+	Pitch    float64 // the height of a worker's row where height is short, or 0 for the usual one
 	IsTight  bool    // the tracks and margins are those of small tokens
 }
 
@@ -84,7 +86,7 @@ func (s Spec) RowsPad() layout.Insets {
 }
 
 // RowH returns the height of a worker's row.
-func (s Spec) RowH() float64 { return max(s.Token+diagram.BadgeReach, s.CardH+4) }
+func (s Spec) RowH() float64 { return cmp.Or(s.Pitch, max(s.Token+diagram.BadgeReach, s.CardH+4)) }
 
 // LaneH returns the height of a lane with some rows.
 func (s Spec) LaneH(rows int) float64 { return diagram.LaneH(s.Token, rows) }
