@@ -108,7 +108,7 @@ func (r Recent) paintLegend(c *draw.Canvas) {
 	for _, legend = range r.legends() {
 		width := -legendGap
 		for _, e := range legend {
-			width += swatch + diagram.TextWidth(textSize, e.runs...) + legendGap
+			width += swatch + draw.Width(e.runs, textSize) + legendGap
 		}
 		if width <= r.W {
 			break
@@ -116,7 +116,7 @@ func (r Recent) paintLegend(c *draw.Canvas) {
 	}
 	x := 0.0
 	for _, e := range legend {
-		width := diagram.TextWidth(textSize, e.runs...)
+		width := draw.Width(e.runs, textSize)
 		if x+swatch+width > r.W {
 			return
 		}

@@ -7,7 +7,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/load"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
-	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
@@ -152,8 +151,8 @@ func timeAxis(c *draw.Canvas, t load.Text, run *load.Result, w float64) {
 	x := leftMargin + Plot(w).W*float64(run.Change.At)/float64(max(run.Settings.Duration, 1))
 	c.Add(draw.Shape{Kind: draw.Path, Fill: draw.Text, Segs: draw.From(x, plotBottom+1).To(x+4, plotBottom+7).H(x - 4).Close().Segs})
 	label := t("load.chart.change")
-	half := diagram.TextWidth(textSize, draw.Regular(label)) / 2
-	rightmost := w - diagram.TextWidth(textSize, draw.Regular(end)) - gap - half
+	half := draw.TextWidth(label, textSize, false, false) / 2
+	rightmost := w - draw.TextWidth(end, textSize, false, false) - gap - half
 	note(c, min(x, rightmost), baseline, draw.Middle, label)
 }
 

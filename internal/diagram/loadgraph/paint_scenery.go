@@ -75,7 +75,7 @@ func (p *painter) paintTracks(c *draw.Canvas) {
 // showLegend says what the dots and the tokens stand for.
 func (p *painter) showLegend() {
 	l := p.titleLine(p.workqueue)
-	l.left += diagram.TextWidth(p.title, p.titleOf(diagram.WorkqueueTitle)) + 12
+	l.left += draw.Width([]draw.Run{p.titleOf(diagram.WorkqueueTitle)}, p.title) + 12
 	p.write(&l, draw.Start, draw.Text2, p.count("loadgraph.scale", p.key.scale))
 	sample, colours := "", ""
 	if t := &p.g.traffic; t.now < t.sampledUntil {

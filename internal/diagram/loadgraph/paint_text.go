@@ -25,7 +25,7 @@ func (p *places) noteOf(box rect) line {
 func fitting(message string, room float64) (form string, width float64) {
 	for message != "" {
 		form, message, _ = strings.Cut(message, "|")
-		if width = diagram.TextWidth(textSize, draw.Rich(form, draw.Text2, textSize)...); width <= room {
+		if width = draw.Width(draw.Rich(form, draw.Text2, textSize), textSize); width <= room {
 			return form, width
 		}
 	}

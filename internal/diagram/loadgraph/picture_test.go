@@ -46,7 +46,7 @@ func inked(s *draw.Shape) rect {
 	if s.Kind != draw.Words {
 		return diagram.Bounds(s).Inset(layout.Even(1, 1))
 	}
-	w := diagram.TextWidth(s.Size, s.Runs...)
+	w := draw.Width(s.Runs, s.Size)
 	return rect{X: s.X - w*float64(s.Anchor)/2, Y: s.Y - 0.7*s.Size, W: w, H: 0.7 * s.Size}
 }
 

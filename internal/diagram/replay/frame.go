@@ -55,6 +55,9 @@ func (p *Player) Contents() running.Contents { return p.graph.Contents() }
 // Legend returns the colours of the keys.
 func (p *Player) Legend() *diagram.Legend { return p.graph.Legend() }
 
+// Token returns the token of a key that Label has named.
+func (p *Player) Token(label string) diagram.Token { return p.graph.Token(label) }
+
 // Label returns the name that the graph and its Legend have for a key of the controller.
 func (p *Player) Label(key analysis.KeyID) string {
 	id := p.cast.Key(p.src.Analysis.Keys[key].Name)

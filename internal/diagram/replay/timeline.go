@@ -178,7 +178,7 @@ func (c *timelinePainter) paintLabels(periods []timelinePeriod) {
 			}
 			left, right := c.edges(p)
 			for _, label := range c.labels(p) {
-				w := diagram.TextWidth(diagram.LabelSize, draw.Regular(label)) + 2*timelinePad
+				w := draw.TextWidth(label, diagram.LabelSize, false, false) + 2*timelinePad
 				x, y := (left+right-w)/2, c.h/2
 				fits := w+timelinePitch <= right-left
 				if !fits {

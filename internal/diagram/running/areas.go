@@ -28,7 +28,7 @@ func (g *Graph) Areas(v View) (areas []Area) {
 		}
 	}
 	hasInformer, hasQueue := p.has(InformerPart), p.has(QueuePart)
-	informer, dirty := p.informer, p.drawnDirty()
+	informer := p.informer
 	if !hasQueue {
 		informer = p.informerWithLane()
 	}
@@ -39,26 +39,24 @@ func (g *Graph) Areas(v View) (areas []Area) {
 	add(hasInformer, pipeline.StorePart, p.indexer)
 	add(p.has(IndexPart), pipeline.IndexPart, p.indexes)
 	add(hasQueue, pipeline.HandlersPart, p.stationArea(p.handler))
-	add(hasInformer && !hasQueue, pipeline.HandlersPart, p.laneArea(p.lane.X)) // its pending notifications
+	add(hasInformer && !hasQueue, pipeline.HandlersPart, p.laneArea(p.sets.Lane.X)) // its pending notifications
 	add(hasQueue, WorkqueueArea, p.workqueue)
-	add(p.has(DirtyPart), DirtyArea, dirty)
-	add(hasQueue, pipeline.QueuePart, p.lane)
+	add(p.has(DirtyPart), DirtyArea, p.sets.Dirty)
+	add(hasQueue, pipeline.QueuePart, p.sets.Lane)
 	add(hasQueue, pipeline.QueuePart, p.laneArea(p.queueLabelX()))
-	add(p.has(ProcessingPart), pipeline.ProcessingPart, p.processing)
-	add(p.has(HeapPart), pipeline.HeapPart, p.heapArea)
-	add(hasQueue, pipeline.WorkersPart, p.reconcile)
+	add(p.has(ProcessingPart), pipeline.ProcessingPart, p.sets.Processing)
+	add(p.has(HeapPart), pipeline.HeapPart, p.sets.Heap)
+	add(hasQueue, pipeline.WorkersPart, p.cards)
+	add(hasQueue && p.strip.H > 0, pipeline.WorkersPart, p.strip)
 	return areas
 }
 
-// stationArea returns a station of the informer with its name, which is above it or beside it.
+// stationArea returns a station of the informer with its name, which is above it.
 func (p *painter) stationArea(r rect) rect {
-	if p.arrangement == tall {
-		return between(r.X, r.Y, p.indexer.X, r.Bottom())
-	}
 	return between(r.X, r.Y-p.label-p.pad/2-2, r.Right(), r.Bottom())
 }
 
 // laneArea returns the lane with its name, from some x on.
 func (p *painter) laneArea(from float64) rect {
-	return between(from, p.laneLabelY()-p.label, p.lane.Right(), p.lane.Bottom())
+	return between(from, p.laneLabelY()-p.label, p.sets.Lane.Right(), p.sets.Lane.Bottom())
 }

@@ -6,13 +6,11 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 )
 
-// The widths of tokens, px.
+// The sizes of objects, px.
 const (
-	shortNameW    = 68  // enough for the generated suffix of a Pod's name
-	shortestNameW = 52  // with less room, a long name is a dot
-	liveNameW     = 124 // what a real cluster's graph makes room for, since its boxes must not move
-	largestDot    = 18
-	cellGap       = 3
+	shortNameW = 68 // a token up to this width is no wider than a station
+	largestDot = 18
+	cellGap    = 3
 )
 
 // maxNamed is the most objects that a part tries to draw with their names.
@@ -22,25 +20,34 @@ const maxNamed = 96
 type cells struct {
 	diagram.Grid
 	pitchX float64
+	size   float64 // of a token
 }
 
-func squareCells(g diagram.Grid) cells { return cells{g, g.Pitch} }
+func dotCells(g diagram.Grid) cells {
+	return cells{g, g.Pitch, min(largestDot, g.TokenSize(largestDot))}
+}
 
-// namedCells returns n cells that show as much as possible of a name of some width. It returns the zero value if
-// that would be less than leastW.
-func namedCells(area rect, n int, largestPitch, nameW, leastW float64) (best cells) {
-	bestW := min(nameW, leastW) - 1
-	for pitch := min(largestPitch, area.H); pitch >= diagram.SmallToken+2; pitch-- {
-		rows := int(area.H / pitch)
-		wanted := max(pitch, nameW+2*cellGap)
-		columns := max(1, (n+rows-1)/rows, int(area.W/wanted))
-		c := cells{diagram.Grid{Area: area, Pitch: pitch, Columns: columns, Cells: columns * rows}, math.Floor(area.W / float64(columns))}
-		if w := min(nameW, c.room()); w > bestW {
-			best, bestW = c, w
+// namedCells returns n cells for tokens with their labels, and with some more width beside each. It returns the zero
+// value if they do not fit. Up to air px are left between two lines.
+func namedCells(area rect, n int, token, air float64, keyW keyWidths, beside float64) cells {
+	for _, size := range [...]float64{token, diagram.SmallToken, diagram.TwoLineToken(0)} {
+		w := keyW.at(size) + beside + cellGap
+		most := int(area.W / w)
+		if most == 0 {
+			continue
+		}
+		needed := max(1, (n+most-1)/most)
+		if pitch := min(size+air, math.Floor(area.H/float64(needed))); pitch >= size+2 {
+			rows := int(area.H / pitch)
+			columns := max(1, (n+rows-1)/rows, int(area.W/(w+air)))
+			grid := diagram.Grid{Area: area, Pitch: pitch, Columns: columns, Cells: columns * rows}
+			return cells{grid, math.Floor(area.W / float64(columns)), size}
 		}
 	}
-	return best
+	return cells{}
 }
+
+func (c cells) hasLabels() bool { return c.size >= diagram.SmallToken }
 
 // At returns the centre of a cell.
 func (c cells) At(i int) point {

@@ -72,9 +72,9 @@ func (c *chain) meet(all *objects, row int, key string, f *Facts) *object {
 	switch {
 	case o != nil:
 	case row == 0:
-		o = all.add(key, c.colourOf(key, false), &all.legend)
+		o = all.add(key, c.colourOf(key, false), true)
 	default:
-		o = all.add(key, c.colourOf(Unowned, false), nil)
+		o = all.add(key, c.colourOf(Unowned, false), false)
 		o.row = row
 	}
 	if f != nil && !o.isListed { // its children can need its owner before the cache has it

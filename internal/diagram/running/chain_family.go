@@ -132,7 +132,8 @@ func (c *chain) relink(all *objects) {
 	}
 	for _, f := range c.families {
 		if top := all.byKey[f.key]; top != nil && top.hasNamesake != f.hasNamesake {
-			top.hasNamesake, top.nameW, top.fitted = f.hasNamesake, 0, nil
+			top.hasNamesake, top.token = f.hasNamesake, nil
+			all.widest = all.widest.with(all.widthsOf(top))
 		}
 	}
 }

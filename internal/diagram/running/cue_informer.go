@@ -72,11 +72,11 @@ func (g *Graph) launchChange(c *change) {
 	if p.motion == None {
 		return
 	}
-	c.room = ampleRoom
+	c.room = aloneRoom
 	var ahead *change
 	for _, other := range slices.Backward(p.changes) {
 		apart := c.leaves - other.leaves
-		if apart >= ampleRoom {
+		if apart >= aloneRoom {
 			break
 		}
 		if other.informer != c.informer {

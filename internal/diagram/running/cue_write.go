@@ -33,7 +33,7 @@ func (g *Graph) planWrite(c *Cue, o *object) {
 	g.plan.serial++
 	w := &write{
 		serial: g.plan.serial, seq: c.Seq, object: o, holder: g.heldOf(g.meet(r.Key(c.Holder))),
-		leaves: c.Shown, arrives: c.Shown, room: ampleRoom, answered: never, echoed: never, ends: never,
+		leaves: c.Shown, arrives: c.Shown, room: aloneRoom, answered: never, echoed: never, ends: never,
 	}
 	if g.plan.motion != None {
 		w.arrives += c.Scaled(WriteTime)

@@ -91,7 +91,7 @@ func nameFault(frame []draw.Shape) string {
 			continue
 		}
 		name := wordsOf(*label)
-		if cmp.Or(keys[name], body.Key) != body.Key || diagram.TextWidth(label.Size, label.Runs...) > body.W {
+		if cmp.Or(keys[name], body.Key) != body.Key || textWidth(label.Size, label.Runs...) > body.W {
 			return fmt.Sprintf("the label %q of %s is ambiguous or too wide", name, body.Key)
 		}
 		keys[name] = body.Key

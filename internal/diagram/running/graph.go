@@ -6,8 +6,8 @@
 //
 //  1. Plan. Each event gets its time on its part's clock, and possibly a trip (plan*.go, trip.go).
 //  2. Apply. A part changes when its clock reaches the event (server.go, cache.go, workqueue.go).
-//  3. Place. Boxes and tracks depend only on the view, the number of workers and a simulated server's Pods
-//     (place*.go).
+//  3. Place. Boxes and tracks depend only on the view, the number of workers and the measured names (names.go,
+//     place*.go).
 //  4. Paint. Only what has changed is drawn again (paint*.go).
 //
 // A graph that follows a simulation expects client-go's queue, and an informer that takes no time and has one handler.
@@ -59,7 +59,7 @@ type Graph struct {
 	plan       plan
 	server     server
 	cache      cache
-	queue      workqueue
+	queue      drawnQueue
 	stations   stations
 	painter    *painter
 	recorded   *recorded // nil for a simulation
@@ -84,7 +84,7 @@ func (g *Graph) Own(key, owner string) {
 	}
 }
 
-// Legend returns the colours and the tags of the keys.
+// Legend returns the colours of the keys. See Token for their labels.
 func (g *Graph) Legend() *diagram.Legend { return &g.objects.legend }
 
 // SetWorkers says how many workers there are from a time on, and how long a reconcile takes.

@@ -14,7 +14,6 @@ import (
 type object struct {
 	key    string
 	owner  *owner
-	names  *diagram.Legend // shortens its name; nil for a child in a chain
 	serial int
 	used   time.Duration // the time of its last event
 
@@ -34,13 +33,12 @@ type object struct {
 	failures   int
 	mergedAt   time.Duration // of its last Add
 	toldAt     time.Duration // of its last Happening in the workqueue
-	nameW      float64       // see painter.nameWidth
 	arriving   *trip         // to its place in the queue or at a worker
 	delay      *delay
 	priority   int64
 	twin       *object        // see Graph.heldOf
-	fitted     *diagram.Token // its last named token,
-	fittedTo   float64        // and the room for that
+	token      *diagram.Token // see objects.tokenOf
+	widths     keyWidths      // of token
 	member
 }
 
@@ -75,7 +73,9 @@ func withoutNumber(name string) string {
 type objects struct {
 	byKey   map[string]*object
 	owners  owners
-	legend  diagram.Legend
+	legend  diagram.Legend  // has the colours
+	labels  *diagram.Legend // has the labels, which a paused graph or a replay shares with the live graph
+	widest  keyWidths       // of all keys so far
 	serial  int
 	sweptAt time.Duration
 	isChain bool // the chain has the colours, in place of owners
@@ -83,6 +83,7 @@ type objects struct {
 
 func newObjects() *objects {
 	all := &objects{byKey: map[string]*object{}}
+	all.labels = &all.legend
 	all.legend.Owner = func(key string) (string, draw.Ink) {
 		if o := all.byKey[key]; o != nil {
 			return o.owner.label(), o.owner.ink()
@@ -97,18 +98,18 @@ func (all *objects) meet(key, ownerName string) *object {
 	if o := all.byKey[key]; o != nil {
 		return o
 	}
-	return all.add(key, all.owners.meet(namespaceOf(key), ownerName), &all.legend)
+	return all.add(key, all.owners.meet(namespaceOf(key), ownerName), true)
 }
 
 // namespaceOf returns the namespace of a key with its slash, or "".
 func namespaceOf(key string) string { return key[:strings.IndexByte(key, '/')+1] }
 
-func (all *objects) add(key string, owner *owner, names *diagram.Legend) *object {
+func (all *objects) add(key string, owner *owner, isKey bool) *object {
 	all.serial++
-	o := &object{key: key, owner: owner, serial: all.serial, names: names, facts: noFacts}
+	o := &object{key: key, owner: owner, serial: all.serial, facts: noFacts}
 	owner.known++
-	if names != nil {
-		_ = names
+	if isKey {
+		all.widest = all.widest.with(all.widthsOf(o))
 	}
 	all.byKey[key] = o
 	all.setExists(o, true)
@@ -118,7 +119,7 @@ func (all *objects) add(key string, owner *owner, names *diagram.Legend) *object
 // copyOf returns an object for another token of the same key.
 func (all *objects) copyOf(o *object) *object {
 	all.serial++
-	return &object{key: o.key, owner: o.owner, names: o.names, serial: all.serial, facts: noFacts}
+	return &object{key: o.key, owner: o.owner, serial: all.serial, facts: noFacts}
 }
 
 func (all *objects) setExists(o *object, exists bool) {

@@ -14,12 +14,10 @@ type owner struct {
 	namespace string // with its slash
 	name      string // "" for the namespace's objects without an owner
 	colour    int
-	isNeutral bool            // its objects belong to no key of the controller, or to an older revision
-	top       string          // in a chain, the key of its row
-	existing  int             // objects
-	known     int             // objects, also deleted ones
-	children  *diagram.Legend // see Identity.IsChild
-	born      int             // children so far
+	isNeutral bool   // its objects belong to no key of the controller, or to an older revision
+	top       string // in a chain, the key of its row
+	existing  int    // objects
+	known     int    // objects, also deleted ones
 }
 
 func (o *owner) ink() draw.Ink {
@@ -27,15 +25,6 @@ func (o *owner) ink() draw.Ink {
 		return draw.Neutral
 	}
 	return draw.TokenInk(o.colour)
-}
-
-// namesForChild returns the legend for a new child. It starts a new one now and then, to free the names of old children.
-func (o *owner) namesForChild() *diagram.Legend {
-	if o.born%maxNamed == 0 {
-		o.children = &diagram.Legend{}
-	}
-	o.born++
-	return o.children
 }
 
 func (o *owner) label() string { return cmp.Or(o.name, o.namespace+"*") }

@@ -21,22 +21,24 @@ type painter struct {
 	loner                                                *object // the key of the crowd, if it has only one
 	rowLayers                                            [maxRows]rowLayer
 	table                                                table
-	labels                                               []rect // that no token of a real cluster may cover
 
-	serverGrid cells
-	sourceEnd  float64 // the x behind the name of the API server
-	cacheGrid  cells
-	cacheScale int
-	noteW      float64  // of each cell, beside its token
-	named      []*group // the owners in the legend
-	seats      seats
+	serverGrid   cells
+	serverRoster *roster // replaces serverGrid
+	cacheRoster  *roster // replaces cacheGrid
+	sourceEnd    float64 // the x behind the name of the API server
+	cacheGrid    cells
+	cacheScale   int
+	noteW        float64  // of each cell, beside its token
+	named        []*group // the owners in the legend
+	seats        seats
 
 	valueRows map[string]rect // of the index values, in the tour
 	said      remark
 	saidWords string
 
-	line    line
-	glowing []*object // in the table, in this frame
+	line        line
+	namesMarked bool      // this frame has the label of View.Marked
+	glowing     []*object // in the table, in this frame
 
 	looks   map[look][]draw.Shape
 	passing []diagram.Passing
@@ -61,18 +63,17 @@ type viewKey struct {
 func (g *Graph) Frame(v View) diagram.Frame {
 	p := g.painterFor(v)
 	p.view.Marked, p.view.Notice, p.view.Now = v.Marked, v.Notice, v.Now
-	p.passing = p.passing[:0]
+	p.passing, p.namesMarked = p.passing[:0], false
 	if g.tour != nil {
 		return p.tourFrame()
 	}
-	p.update(&p.scenery, [4]int{g.server.version, g.queue.size, g.plan.workers}, p.paintScenery)
+	p.update(&p.scenery, stamp{g.server.version, g.queue.size, g.plan.workers}, p.paintScenery)
 	if p.isChain {
 		p.showChain()
 	} else if p.hasRows {
 		p.showRows()
 	} else {
-		p.update(&p.indexLayer, [4]int{g.cache.indexVersion}, p.paintIndexes)
-		p.update(&p.ownerLayer, [4]int{g.cache.version}, p.paintLegend)
+		p.update(&p.indexLayer, stamp{g.cache.indexVersion}, p.paintIndexes)
 		p.showCache()
 	}
 	p.showMarked()
@@ -106,6 +107,9 @@ func (g *Graph) painterFor(v View) *painter {
 	if g.painter == nil {
 		g.painter = &painter{}
 	}
+	if g.chain != nil { // a name that turns out to be ambiguous gets wider
+		g.chain.relink(g.objects)
+	}
 	key.cast = g.castOf(v)
 	if r := g.recorded; r != nil {
 		key.version = r.version
@@ -133,45 +137,53 @@ func (g *Graph) troublesOf(v View) [MaxChain]string {
 }
 
 func (g *Graph) castOf(v View) cast {
-	c := cast{columns: max(1, g.plan.workers, g.queue.size), nameW: liveNameW}
+	c := cast{workers: max(1, g.plan.workers, g.queue.size), keyW: g.objects.widest.inSteps()}
 	for i, w := range g.queue.workers {
 		if w.key != nil {
-			c.columns = max(c.columns, i+1)
+			c.workers = max(c.workers, i+1)
 		}
 	}
 	if !v.Live {
 		pods := g.server.objects.sorted()
-		c.pods, c.nameW = len(pods), g.painter.widest(pods)
+		c.pods, c.keyW = len(pods), g.objects.widestOf(pods)
+		c.owners, c.replicas = g.server.ownerCounts()
+	}
+	for _, x := range g.cache.indexes {
+		if v.Live && len(x.values) > 0 {
+			c.indexCount++
+		}
 	}
 	c.hasSlots = v.Live
 	if t := g.tour; t != nil {
 		c.tourCast = tourCast{part: t.Part, isOff: t.IsOff, hasOverlap: t.hasOverlap && t.Part < ProcessingPart}
+		c.hasShortInformer = t.Part > InformerPart && t.Part < IndexPart && v.W < roomyW
 	}
 	if r := g.recorded; r != nil {
 		c.controllerCast = controllerCast{
 			isRecorded: true, hasSlots: v.HasSlots, hasWrites: !r.IsSimulated, hasRows: !r.IsOpened,
 			hasPriorities: r.Priorities, informers: len(r.Informers),
 		}
-		if c.columns > max(fewWorkers, int(v.W/pxPerColumn)) && !r.IsSimulated {
-			c.columns, c.hasCrowd = max(2, int(v.W/pxPerColumn)), true
-		}
 	}
 	if g.chain != nil {
 		c.isChain, c.hasRows, c.informers = true, true, len(g.chain.rows)
 	}
 	if v.Live && !c.hasWrites {
-		c.liveCast = liveCast{isLive: true, hasSmallHeap: g.neverFails && len(g.queue.heap) == 0, indexCount: len(g.cache.indexes)}
+		c.isLive = true
+		c.hasSmallHeap = g.neverFails && len(g.queue.heap) == 0
 	}
 	return c
 }
 
+// stamp is the numbers that a layer depends on.
+type stamp [5]int
+
 // layer is resting shapes, with the version of what they show.
 type layer struct {
 	shapes  []draw.Shape
-	version [4]int
+	version stamp
 }
 
-func (p *painter) update(l *layer, version [4]int, paint func(*draw.Canvas)) {
+func (p *painter) update(l *layer, version stamp, paint func(*draw.Canvas)) {
 	if l.shapes == nil || l.version != version {
 		*l = layer{p.paint(len(l.shapes)+8, paint), version}
 	}
@@ -219,7 +231,7 @@ type look struct {
 	object *object
 	n      int
 	size   float64 // the height of a token
-	width  float64 // the most that it may grow to
+	width  float64 // and its width
 	style  style
 	text   string
 

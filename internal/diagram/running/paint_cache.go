@@ -31,16 +31,17 @@ func (p *painter) headingH() float64 { return p.label + p.pad - 1 }
 func (p *painter) showCache() {
 	store := &p.g.cache
 	isQuiet := p.g.cacheClock() >= store.changedAt+markTime
-	version := [4]int{store.version}
+	version := stamp{store.version}
 	if isQuiet {
 		version[1] = 1
 	}
 	p.update(&p.cacheLayer, version, func(c *draw.Canvas) {
 		p.placeCache(c, isQuiet)
+		p.update(&p.ownerLayer, stamp{store.version, int(p.cachedSize())}, p.paintLegend) // it decides which dots are pale
 		p.paintCache(c)
 	})
 	for _, m := range store.marks {
-		l := p.fitted(roleMark, m.object, p.cachedSize(), p.cachedRoom())
+		l := p.lookInCache(roleMark, m.object)
 		// A glow would be lost among the small dots of a cluster. Elsewhere, a ring means View.Marked.
 		glows := l.size >= diagram.SmallToken || !p.view.Live
 		if m.kind == trace.DeltaUpdated && glows {
@@ -60,6 +61,7 @@ func (p *painter) showCache() {
 func (p *painter) placeCache(c *draw.Canvas, isQuiet bool) {
 	all := p.g.cache.objects.sorted()
 	area := p.cacheArea.Inset(layout.Insets{Top: p.headingH() + 1})
+	whole := area.Union(p.legendArea)
 	if len(all) > diagram.GridOf(area, p.dotPitch()).Cells {
 		area.H -= lineH // for the scale
 	}
@@ -70,15 +72,26 @@ func (p *painter) placeCache(c *draw.Canvas, isQuiet bool) {
 		withRoom, p.noteW = annotated, noteW
 	}
 	isTooFine := isQuiet || p.noteW != oldNoteW
+	p.cacheRoster = nil
 	if withRoom.Cells == 0 {
-		withRoom = squareCells(diagram.FitGrid(area, len(all)*3/2, largestDot+cellGap, p.dotPitch()))
+		if !p.view.Live { // its legend is not below the store
+			whole = area
+		}
+		const fewOwners = 2 // the legend names them, and their Pods keep their cells during a rollout
+		if len(p.g.cache.owners) > fewOwners {
+			p.cacheRoster = p.rosterOf(c, all, whole.Inset(layout.Insets{Left: 2}), largestDot+cellGap)
+		}
+		withRoom = dotCells(diagram.FitGrid(area, len(all)*3/2, largestDot+cellGap, p.dotPitch()))
 		isTooFine = oldNoteW > 0 || isQuiet && diagram.FitGrid(area, len(all)*2, largestDot+cellGap, p.dotPitch()).Pitch > old.Pitch
 	}
-	isTooNarrow := old.Pitch > diagram.SmallToken && old.room() < min(shortestNameW, p.widest(all))
-	if old.Area != area || old.Cells < len(all) || isTooFine || isTooNarrow {
+	isTooNarrow := old.hasLabels() && old.room()-p.noteW < p.g.objects.widestOf(all).at(old.size)
+	if old.Area != area || old.Cells < len(all) || p.cacheRoster != nil || isTooFine || isTooNarrow {
 		p.cacheGrid = withRoom
 	}
 	p.cacheScale = p.cacheGrid.ScaleFor(len(all))
+	if p.cacheRoster != nil {
+		p.cacheScale = 1
+	}
 	isSmall := len(all) <= largeCache && p.cacheScale == 1
 	if isQuiet || !isSmall || p.cacheGrid != old {
 		p.seats = seats{}
@@ -94,14 +107,15 @@ func (p *painter) namedCache(area rect, all []*object) cells {
 	if len(all) > maxNamed {
 		return cells{}
 	}
-	pitch, nameW := p.token+math.Floor(p.pad*0.7), p.widest(all)
+	air, keyW := math.Floor(p.pad*0.7), p.g.objects.widestOf(all)
 	if p.part == IndexPart { // each object needs room for the mark of a visit
-		pitch += p.pad
+		air += p.pad
 	}
+	exact := namedCells(area, len(all), p.token, air, keyW, 0)
 	if !p.view.Live {
-		return namedCells(area, len(all), pitch, nameW, shortestNameW)
+		return exact
 	}
-	return cmp.Or(namedCells(area, len(all)*4/3, pitch, nameW, shortNameW), namedCells(area, len(all), pitch, nameW, shortNameW))
+	return cmp.Or(namedCells(area, len(all)*4/3, p.token, air, keyW, 0), exact)
 }
 
 // annotatedCache returns cells with room for the counts of owners or the note of a Node, and the width of that room.
@@ -110,20 +124,25 @@ func (p *painter) annotatedCache(c *draw.Canvas, area rect, all []*object) (grid
 	const step = 16 // px; with steps, the cells rarely change
 	for _, o := range all[:min(len(all), maxNamed)] {
 		if o.facts.Counts != "" || o.facts.Cordoned {
-			noteW = max(noteW, diagram.TextWidth(diagram.LabelSize, p.noteOf(c, o, true)...)+noteGap(o))
+			noteW = max(noteW, textWidth(diagram.LabelSize, p.noteOf(c, o, true)...)+noteGap(o))
 		}
 	}
 	if noteW == 0 || len(all) > maxNamed {
 		return cells{}, 0
 	}
 	noteW = step * math.Ceil(noteW/step)
-	return namedCells(area, len(all), p.token+math.Floor(p.pad*0.7), p.widest(all)+noteW, shortNameW+noteW), noteW
+	return namedCells(area, len(all), p.token, math.Floor(p.pad*0.7), p.g.objects.widestOf(all), noteW), noteW
 }
 
-func (p *painter) cachedRoom() float64 { return p.cacheGrid.room() - p.noteW }
+func (p *painter) lookInCache(r role, o *object) look {
+	return p.lookIn(r, o, p.cachedSize(), p.cacheGrid.room()-p.noteW)
+}
 
 // cell returns where an object is drawn in the cache, or where it will be.
 func (p *painter) cell(o *object) point {
+	if p.cacheRoster != nil {
+		return cmp.Or(p.cacheRoster.at[o], p.door)
+	}
 	at := p.seatOf(o)
 	return pt(at.X-p.noteW/2, at.Y)
 }
@@ -142,13 +161,18 @@ func (p *painter) seatOf(o *object) point {
 	return p.cacheGrid.At(p.seats.free)
 }
 
-func (p *painter) cachedSize() float64 { return p.cacheGrid.TokenSize(p.token) }
+func (p *painter) cachedSize() float64 {
+	if p.cacheRoster != nil {
+		return p.cacheRoster.dot
+	}
+	return p.cacheGrid.size
+}
 
 // recedes reports whether an owner's dots are pale. Many owners share each colour in a large cluster, so only
 // those in the legend stand out.
 func (p *painter) recedes(o *owner) bool {
 	all := p.g.cache.owners
-	isCrowded := len(all) > 2*draw.TokenColours && p.cachedSize() < diagram.SmallToken
+	isCrowded := len(all) > 2*draw.TokenColours && !p.cacheGrid.hasLabels() && p.cacheRoster == nil
 	return isCrowded && !all[o].isNamed
 }
 
@@ -176,7 +200,7 @@ func (p *painter) cachedSample() (sample []*object) {
 }
 
 func (p *painter) cachedLook(o *object) look {
-	l := p.fitted(roleResting, o, p.cachedSize(), p.cachedRoom())
+	l := p.lookInCache(roleResting, o)
 	p.addState(&l, o.facts)
 	if !o.cached {
 		l.style = asGone
@@ -195,9 +219,12 @@ func (p *painter) paintCache(c *draw.Canvas) {
 	} else {
 		p.heading(c, at, area.W, pipeline.StorePart, c.Msg("running.indexer"))
 	}
+	if p.cacheRoster != nil {
+		p.cacheRoster.paintNames(c)
+	}
 	for i, o := range p.cachedSample() {
 		at := p.cacheGrid.At(i)
-		if p.seats.of != nil {
+		if p.seats.of != nil || p.cacheRoster != nil {
 			at = p.cell(o)
 		}
 		c.ID = "obj:" + pipeline.StorePart + ":" + o.key
@@ -216,7 +243,7 @@ func (p *painter) paintCache(c *draw.Canvas) {
 }
 
 func (p *painter) paintCellNote(c *draw.Canvas, o *object, at point) {
-	if runs := p.noteOf(c, o, true); len(runs) > 0 && diagram.TextWidth(diagram.LabelSize, runs...) <= p.noteW {
+	if runs := p.noteOf(c, o, true); len(runs) > 0 && textWidth(diagram.LabelSize, runs...) <= p.noteW {
 		c.Words(at.X, at.Y, diagram.LabelSize, draw.Start, draw.Text2, runs...)
 	}
 }

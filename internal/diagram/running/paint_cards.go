@@ -2,25 +2,19 @@ package running
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
-
-// ownColumns returns how many workers have a column to themselves.
-func (p *painter) ownColumns() int {
-	if p.hasCrowd {
-		return p.columns - 1
-	}
-	return p.columns
-}
 
 // showCards writes on the card of each real worker how long it has been busy, or what its reconcile returned.
 func (p *painter) showCards() {
-	for i := range p.ownColumns() {
+	for i := range p.ownRows() {
 		var w worker
 		if i < len(p.g.queue.workers) {
 			w = p.g.queue.workers[i]
@@ -35,32 +29,25 @@ func (p *painter) showCards() {
 		}
 		p.pass(l, i, point{}, func(c *draw.Canvas) { p.paintStatus(c, l) })
 		if hasArrived {
-			p.showNumber(i, w.number)
-		}
-	}
-	if p.hasCrowd {
-		p.update(&p.crowd, [4]int{p.g.queue.version}, p.paintCrowd)
-		if p.loner != nil {
-			p.showHeld(p.loner, p.ownColumns())
+			p.showNumber(i, w)
 		}
 	}
 }
 
 // showNumber says how often a worker's key has been reconciled. It tells a loop from a slowed-down single change.
-func (p *painter) showNumber(column, n int) {
-	at := pt(p.column(column), p.heldY+p.token/2+lineH/2+3)
-	if n < 2 || at.Y+lineH/2 > p.reconcile.Y+p.pad {
+func (p *painter) showNumber(row int, w worker) {
+	if w.number < 2 {
 		return
 	}
-	p.pass(look{role: roleNumber, n: n}, column, at, func(c *draw.Canvas) {
-		words := "#" + draw.Number(n)
-		for _, message := range [...]string{"running.number.short", "running.number"} {
-			if longer := c.Msg(message, "n", draw.Number(n)); smallWidth(longer) <= p.columnPitch {
-				words = longer
-			}
+	room := p.keyRoom() - p.memberLook(roleHeld, w.key).width - diagram.BadgeReach - 4
+	end := pt(p.sets.Processing.Right()-p.sets.RowsPad().Right, p.sets.RowY(row))
+	p.pass(look{role: roleNumber, n: w.number, width: room}, row, end, func(c *draw.Canvas) {
+		n := draw.Number(w.number)
+		if words := firstThatFits(room, c.Msg("running.number", "n", n), c.Msg("running.number.short", "n", n), "#"+n); words != "" {
+			width := smallWidth(words) + 4
+			paintRect(c, around(pt(-width/2, 0), width, lineH-2), 4, draw.Plate, draw.None)
+			c.Words(-2, 4.5, diagram.LabelSize, draw.End, draw.Text, draw.Regular(words))
 		}
-		paintRect(c, around(point{}, smallWidth(words)+4, lineH-2), 4, draw.Plate, draw.None)
-		c.Words(0, 4.5, diagram.LabelSize, draw.Middle, draw.Text, draw.Regular(words))
 	})
 }
 
@@ -77,10 +64,10 @@ func (p *painter) paintStatus(c *draw.Canvas, l look) {
 		status.Ink, status.Bold = draw.OK, true
 	}
 	runs := []draw.Run{draw.Bold("W" + strconv.Itoa(l.n+1) + " "), status}
-	const roomForBoth = 70
+	const roomForBoth = 68
 	switch {
 	case card.W >= roomForBoth:
-	case l.text == "idle":
+	case l.text == "idle", textWidth(diagram.LabelSize, status) > card.W:
 		runs = runs[:1]
 	default:
 		runs = runs[1:]
@@ -93,46 +80,69 @@ func paintOnCard(c *draw.Canvas, card diagram.WorkerCard, runs ...draw.Run) {
 	c.Words(card.Centre().X, bar.Y-(bar.X-card.X), diagram.LabelSize, draw.Middle, draw.Text, runs...)
 }
 
-// paintCrowd draws the keys of the workers that share the last column, and counts the busy ones.
+// showCrowd draws the last row, which stands for several workers.
+func (p *painter) showCrowd() {
+	p.update(&p.crowd, stamp{p.g.queue.version, p.markedSerial()}, p.paintCrowd)
+	if p.loner != nil {
+		p.showHeld(p.loner, p.ownRows())
+	}
+}
+
+// paintCrowd draws the keys of those workers, and counts the busy ones. One key has a token, and the others are dots.
 func (p *painter) paintCrowd(c *draw.Canvas) {
-	first, all := p.ownColumns(), p.g.queue.workers
-	var held, both []*object
+	first, all := p.ownRows(), p.g.queue.workers
+	var keys []*object
 	for _, w := range all[min(first, len(all)):] {
-		if w.key != nil && w.key.is(trace.Dirty) {
-			both = append(both, w.key)
-		} else if w.key != nil {
-			held = append(held, w.key)
+		if w.key != nil {
+			keys = append(keys, w.key)
 		}
 	}
-	left, right := p.column(first)-p.columnPitch/2+1, p.processing.Right()-3
-	card, busy, workers := p.workerCard(first), len(held)+len(both), max(len(all), p.g.queue.size)-first
-	p.loner = nil
-	if busy == 1 {
-		p.loner = append(held, both...)[0]
-	} else {
-		p.paintCrowdKeys(c, both, between(left, p.bothY-p.token/2, p.getX-p.rail, p.bothY+p.token/2))
-		p.paintCrowdKeys(c, held, between(left, p.getY+p.rail, right, p.processing.Bottom()-2))
+	busy, workers := len(keys), p.workers-first
+	p.paintCrowdKeys(c, keys)
+
+	card, count := p.workerCard(first), draw.Number(busy)+"/"+draw.Number(workers)
+	names := "W" + strconv.Itoa(first+1) + "–" + strconv.Itoa(first+workers)
+	forms := [][]draw.Run{{draw.Bold(names), draw.Regular(" " + count)}, {draw.Bold(names)}, {draw.Regular(count)}, nil}
+	if p.hasWrites { // the other cards say whether they are busy, too
+		forms[1] = []draw.Run{draw.Regular(c.Msg("running.busy", "count", count))}
 	}
-	label := draw.Number(busy) + "/" + draw.Number(workers)
-	names := "*W" + strconv.Itoa(first+1) + "–" + strconv.Itoa(first+workers) + ":* "
-	for _, longer := range [...]string{c.Msg("running.busy", "count", label), names + c.Msg("running.busy", "count", draw.Number(busy))} {
-		if smallWidth(longer) < card.W {
-			label = longer
-		}
-	}
-	paintOnCard(c, card, draw.Rich(label, draw.Text2, diagram.LabelSize)...)
+	paintOnCard(c, card, longestIn(card.W-2, diagram.LabelSize, forms...)...)
 	if busy > 0 {
 		diagram.PaintProgress(c, card.Bar(), draw.Proc, float64(busy)/float64(workers))
 	}
 }
 
-func (p *painter) paintCrowdKeys(c *draw.Canvas, keys []*object, area rect) {
-	grid := namedCells(area, len(keys), p.token+2, p.widest(keys), shortestNameW)
-	if grid.Cells == 0 {
-		grid = squareCells(diagram.FitGrid(area, len(keys), largestDot, smallestPitch))
+func (p *painter) paintCrowdKeys(c *draw.Canvas, keys []*object) {
+	const leastForDots = 20 // px
+	s := &p.sets
+	y := s.RowY(p.ownRows())
+	row := s.Processing.Inset(s.RowsPad())
+	held := between(row.X, y-s.Token/2, s.GetX()-s.Rail(), y+s.Token/2)
+	both := between(s.Processing.X+2, held.Y, row.X-s.Gap()-2, held.Bottom())
+	isDirty := func(o *object) bool { return o.is(trace.Dirty) && s.BothW > 0 }
+
+	p.loner = nil
+	if len(keys) > 0 {
+		chosen := max(0, slices.IndexFunc(keys, func(o *object) bool { return o.key == p.view.Marked }))
+		o, w := keys[chosen], p.memberLook(roleHeld, keys[chosen]).width+diagram.BadgeReach
+		others := slices.Delete(slices.Clone(keys), chosen, chosen+1)
+		takesOverlap := isDirty(o) && slices.ContainsFunc(others, isDirty)
+		if len(others) == 0 || w+leastForDots <= held.W && !takesOverlap {
+			p.loner, keys, held = o, others, held.Inset(layout.Insets{Left: w})
+		}
 	}
-	for i, scale := 0, grid.ScaleFor(len(keys)); i < len(keys); i += scale {
-		p.paintToken(c, p.keyLook(roleResting, keys[i], grid.TokenSize(p.token), grid.room()), grid.At(i/scale))
+	p.paintDots(c, slices.DeleteFunc(slices.Clone(keys), isDirty), held)
+	p.paintDots(c, slices.DeleteFunc(keys, func(o *object) bool { return !isDirty(o) }), both)
+}
+
+// paintDots draws keys in the middle of an area. If they are too many, it draws a sample.
+func (p *painter) paintDots(c *draw.Canvas, keys []*object, area rect) {
+	grid := diagram.FitGrid(area, len(keys), largestDot, smallestPitch)
+	scale := grid.ScaleFor(len(keys))
+	lines := math.Ceil(float64(min(len(keys), grid.Cells)) / float64(grid.Columns))
+	grid.Area.Y += math.Floor((area.H - lines*grid.Pitch) / 2)
+	for i := 0; i < len(keys); i += scale {
+		p.paintKey(c, p.keyLook(roleResting, keys[i], grid.TokenSize(largestDot), 0), grid.At(i/scale))
 	}
 }
 

@@ -3,7 +3,6 @@ package running
 import (
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -29,7 +28,8 @@ func (p *painter) paintChain(c *draw.Canvas) {
 		}
 		paintRect(c, row.cache, 8, draw.Plate, draw.Line)
 		if p.arrangement == wide {
-			kind := draw.Ellipsis(draw.Plain(p.g.chain.rows[i].Kind), p.server.W-2*p.pad, diagram.LabelSize, false, false)
+			kind := p.g.chain.rows[i].Kind
+			kind = firstThatFits(p.server.W-2*p.pad, p.name(kind), initialsOf(kind))
 			paintSmall(c, pt(p.watchX-p.pad, row.y+4.5), draw.End, kind)
 		}
 		if p.arrangement == wide || i == 1 {
@@ -60,8 +60,8 @@ func (p *painter) chainTitle() point {
 // showChain draws the contents of the caches, and explains their states.
 func (p *painter) showChain() {
 	ch := p.g.chain
-	p.update(&p.table.layer, [4]int{p.g.Stamp(p.view.Now)}, p.paintTable)
-	legend := [4]int{ch.states.present()}
+	p.update(&p.table.layer, stamp{p.g.Stamp(p.view.Now)}, p.paintTable)
+	legend := stamp{ch.states.present()}
 	if ch.hasOlder {
 		legend[1] = 1
 	}
@@ -71,11 +71,10 @@ func (p *painter) showChain() {
 // paintChainLegend writes beside the title why informers get no events, or else what the markers mean.
 func (p *painter) paintChainLegend(c *draw.Canvas) {
 	title := p.chainTitle()
-	left := title.X + diagram.TextWidth(p.title, draw.Bold(c.Msg("running.informers")))
+	left := title.X + textWidth(p.title, draw.Bold(c.Msg("running.informers")))
 	end := pt(p.informer.Right()-p.pad, title.Y)
 	if troubles := p.troubleWords(c); troubles != "" {
-		words := draw.Ellipsis(troubles, end.X-left, diagram.LabelSize, true, false)
-		c.Words(end.X, end.Y, diagram.LabelSize, draw.End, draw.Err, draw.Bold(words))
+		c.Words(end.X, end.Y, diagram.LabelSize, draw.End, draw.Err, fitRuns([]draw.Run{draw.Bold(troubles)}, end.X-left-4)...)
 		return
 	}
 	if p.g.chain.hasOlder {
@@ -116,23 +115,16 @@ func (p *painter) troubleWords(c *draw.Canvas) string {
 // paintColumnName names a cache and counts its objects, in the longest form that fits.
 func (p *painter) paintColumnName(c *draw.Canvas, index int) {
 	row, cached := p.rows[index], p.g.chain.rows[index]
-	kind, count, room := draw.Plain(cached.Kind), draw.Number(cached.count), row.cache.Right()-row.name.X-2
-	initials := strings.Map(func(r rune) rune {
-		if unicode.IsUpper(r) {
-			return r
-		}
-		return -1
-	}, kind)
-	if len(initials) < 2 {
-		initials = draw.Ellipsis(kind, room, p.note, true, false)
-	}
+	kind, count, room := p.name(cached.Kind), draw.Number(cached.count), row.cache.Right()-row.name.X-2
+	initials := initialsOf(cached.Kind)
 	grey := func(words string) draw.Run { return draw.Inked(" "+words, draw.Text2) }
 	runs := longestIn(room, p.note,
 		[]draw.Run{draw.Bold(kind), grey(c.Msg("running.row.cache", "n", count))},
 		[]draw.Run{draw.Bold(kind), grey(count)},
 		[]draw.Run{draw.Bold(kind)},
 		[]draw.Run{draw.Bold(initials), grey(count)},
-		[]draw.Run{draw.Bold(draw.Ellipsis(initials, room, p.note, true, false))})
+		[]draw.Run{draw.Bold(initials)},
+		nil)
 	name := c.Words(row.name.X, row.name.Y, p.note, draw.Start, draw.Text, runs...)
 	p.table.texts = append(p.table.texts, diagram.Bounds(name))
 }
@@ -140,7 +132,7 @@ func (p *painter) paintColumnName(c *draw.Canvas, index int) {
 // longestIn returns the first form of a text that fits in some room, or else the last.
 func longestIn(room, size float64, forms ...[]draw.Run) []draw.Run {
 	for _, form := range forms {
-		if diagram.TextWidth(size, form...) <= room {
+		if textWidth(size, form...) <= room {
 			return form
 		}
 	}

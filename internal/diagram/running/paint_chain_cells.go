@@ -22,7 +22,7 @@ type labelForm int
 
 const (
 	noLabel labelForm = iota
-	ownPart           // see shortLabel
+	ownPart           // see nameInRow
 	wholeName
 )
 
@@ -121,10 +121,10 @@ func (p *painter) flowCells(c *draw.Canvas, all []*object, style cellStyle, area
 	inFirst := max(1, min(math.Floor(p.table.pitch/lineH), math.Ceil(float64(len(all))/math.Floor((area.W+gap)/(style.size+gap)))))
 	next = pt(area.X, math.Round(area.Y+(p.table.pitch-(inFirst-1)*lineH)/2))
 	for _, o := range all {
-		cell := placedCell{object: o, lines: p.labelOf(c, o, style, area.W-style.size-labelInset)}
+		cell := placedCell{object: o, lines: p.linesOf(c, o, style, area.W-style.size-labelInset)}
 		w := style.size
 		for _, line := range cell.lines {
-			w = max(w, style.size+labelInset+diagram.TextWidth(diagram.LabelSize, line...))
+			w = max(w, style.size+labelInset+textWidth(diagram.LabelSize, line...))
 		}
 		needsLine := next.X+w > area.Right() || style.label == wholeName
 		if needsLine && len(cells) > 0 {
@@ -143,16 +143,14 @@ func (p *painter) flowCells(c *draw.Canvas, all []*object, style cellStyle, area
 // labelInset is the distance between a marker and its label, px.
 const labelInset = 4
 
-// labelOf returns the lines beside an object's marker. Only a selected family has room for more than one.
-func (p *painter) labelOf(c *draw.Canvas, o *object, style cellStyle, room float64) (lines [][]draw.Run) {
+// linesOf returns the lines beside an object's marker. Only a selected family has room for more than one.
+func (p *painter) linesOf(c *draw.Canvas, o *object, style cellStyle, room float64) (lines [][]draw.Run) {
 	if style.label == noLabel {
 		return nil
 	}
-	names := []string{shortLabel(o)}
-	if o.hasNamesake {
-		names = wrapName(draw.Plain(o.key), room, diagram.LabelSize, false)
-	} else if style.label == wholeName || o.row == 0 {
-		names = wrapName(draw.Plain(nameOf(o.key)), room, diagram.LabelSize, false)
+	names := []string{p.nameInRow(o)}
+	if style.label == wholeName || o.row == 0 {
+		names = draw.WrapName(draw.Regular(p.labelOf(o)), diagram.LabelSize, room)
 	}
 	for _, name := range names {
 		lines = append(lines, []draw.Run{draw.Regular(name)})
@@ -162,7 +160,7 @@ func (p *painter) labelOf(c *draw.Canvas, o *object, style cellStyle, room float
 		return lines
 	}
 	last := &lines[len(lines)-1]
-	if diagram.TextWidth(diagram.LabelSize, (*last)[0], note)+4 > room && p.view.Selected != "" {
+	if textWidth(diagram.LabelSize, (*last)[0], note)+4 > room && p.view.Selected != "" {
 		return append(lines, []draw.Run{note})
 	}
 	*last = append(*last, draw.Regular(" "), note)
@@ -205,7 +203,7 @@ const olderAlpha = 0.45
 // paintCell draws the marker of a cached object.
 func (p *painter) paintCell(c *draw.Canvas, o *object, size float64, at point) {
 	const smallestWithSign = 13 // px
-	l := p.fitted(roleResting, o, size, 0)
+	l := dot(roleResting, o, size)
 	p.addState(&l, o.facts)
 	if l.state == health.Failing && o.facts.IsStuck(p.view.Now) { // it has only missed its deadline
 		l.state = health.NotReady

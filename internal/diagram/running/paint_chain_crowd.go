@@ -74,7 +74,7 @@ func (p *painter) paintMany(c *draw.Canvas, members []*object, area rect) (end p
 	room := area.Right() - end.X
 	words := longestIn(room-3*shortestBar, diagram.LabelSize, forms[:max(1, len(forms)-1)]...)
 	words = longestIn(room-shortestBar-labelInset, diagram.LabelSize, words, forms[len(forms)-1])
-	wordsW := diagram.TextWidth(diagram.LabelSize, words...)
+	wordsW := textWidth(diagram.LabelSize, words...)
 	if barW := min(longestBar, room-wordsW-labelInset); barW >= shortestBar {
 		counted.paint(c, rect{X: end.X, Y: end.Y - barH/2, W: math.Floor(barW), H: barH}, p.g.chain.colourOf(members[0].owner.top, false).ink())
 		end.X += barW + labelInset

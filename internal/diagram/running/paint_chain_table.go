@@ -68,7 +68,7 @@ func (p *painter) paintFamily(c *draw.Canvas, row *familyRow) {
 		area := p.cellArea(column, row.box.Y)
 		hasWords := column == last && len(row.words) > 0 && !row.hasWordsBelow
 		if hasWords {
-			area.W -= diagram.TextWidth(diagram.LabelSize, row.words...) + wordsInset
+			area.W -= textWidth(diagram.LabelSize, row.words...) + wordsInset
 		}
 		row.ends[column] = p.paintCells(c, row.members[column], p.rowStyles(column, row.key), area)
 		if hasWords {
@@ -106,7 +106,7 @@ func (p *painter) paintTop(c *draw.Canvas, row *familyRow, y float64) {
 	p.paintCell(c, top, p.table.marker(), pt(column.name.X+p.table.marker()/2, y))
 	count, lastLine := countOf(c, top.facts), len(row.names)-1
 	end := pt(column.cache.Right()-4, y+4.5+textLineH*float64(lastLine))
-	free := end.X - p.nameX() - diagram.TextWidth(diagram.LabelSize, row.names[lastLine]) - 4
+	free := end.X - p.nameX() - textWidth(diagram.LabelSize, row.names[lastLine]) - countGap
 	if count != "" && top.cached && smallWidth(count) <= free {
 		paintSmall(c, end, draw.End, count)
 	}
@@ -130,7 +130,7 @@ func (p *painter) paintSelected(c *draw.Canvas) {
 
 	room := area.W - p.aisle - 4
 	if marked, words := p.selectedWords(c, f, room); len(words) > 0 {
-		start, wordsW := p.rows[0].name.X, diagram.TextWidth(diagram.LabelSize, words...)
+		start, wordsW := p.rows[0].name.X, textWidth(diagram.LabelSize, words...)
 		if fitsBeside := smallWidth(back)+wordsW+3*legendGap <= room; fitsBeside {
 			start = area.Right() - wordsW - 6
 			line.X, line.W = start-6, wordsW+12

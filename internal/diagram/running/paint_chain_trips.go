@@ -55,11 +55,12 @@ func (p tripPainter) showOnTrack(c *change, row rowPlaces, leg []point, takes, e
 		p.showList(c, row, at)
 		return
 	}
-	l := p.fitted(roleEvent, c.object, max(smallest, min(room, largestDot, p.trackPitch-1)), 0)
-	nameW := p.nameWidth(c.object)
-	hasRoomForName := nameW < room || c.room >= ampleRoom && nameW <= shortNameW
-	if p.arrangement == wide && hasRoomForName {
-		l = p.fitted(roleEvent, c.object, diagram.SmallToken, nameW)
+	l := dot(roleEvent, c.object, max(smallest, min(room, largestDot, p.trackPitch-1)))
+	if p.arrangement == wide { // elsewhere, the tracks are too close together for labels
+		l = p.inTrain(roleEvent, c.object, diagram.SmallToken, max(smallest, room), c.room)
+	}
+	if l.width > row.handler.X-p.watchX {
+		l = l.asDot(largestDot)
 	}
 	l = p.versionLook(l, c)
 	if at.Y == row.y { // it stays between the names of the tracks and the handler
@@ -114,6 +115,6 @@ func (p tripPainter) showStoring(c *change, column int, done float64) {
 	}
 	at := along(way, ease(done))
 	if !slices.ContainsFunc(p.table.texts, layout.Around(at, size, size).Overlaps) { // it passes behind a text
-		p.passToken(p.versionLook(p.fitted(roleStoring, c.object, size, 0), c), c.serial, at)
+		p.passToken(p.versionLook(dot(roleStoring, c.object, size), c), c.serial, at)
 	}
 }

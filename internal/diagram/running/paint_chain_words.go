@@ -42,7 +42,7 @@ func (p *painter) reasonsOf(c *draw.Canvas, f *family) [][]draw.Run {
 	if f.cause.row == 0 {
 		return [][]draw.Run{essential}
 	}
-	return [][]draw.Run{append(slices.Clone(essential), draw.Inked(" · "+shortLabel(f.cause), draw.Text2)), essential}
+	return [][]draw.Run{append(slices.Clone(essential), draw.Inked(" · "+p.nameInRow(f.cause), draw.Text2)), essential}
 }
 
 // changeOf says what is happening to a family that neither fails nor is stuck. It is "" if there is nothing to say.
@@ -72,7 +72,7 @@ func (p *painter) changeOf(c *draw.Canvas, f *family) string {
 		case p.hasNews(o) && o.facts.IsComplete():
 			return c.Msg(rolloutMessage(o))
 		case o.facts.Evicted && o.facts.Node != "":
-			return c.Msg("running.note.evicted", "node", shortNode(o.facts.Node))
+			return c.Msg("running.note.evicted", "node", p.name(o.facts.Node))
 		}
 	}
 	switch {

@@ -3,7 +3,6 @@ package running
 import (
 	"fmt"
 	"math"
-	"strconv"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
@@ -11,22 +10,21 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 )
 
-func (p *painter) heapLabel() point { return pt(p.heapArea.X+p.pad/2+2, p.heapArea.Y+p.label+p.pad/4) }
+func (p *painter) heapLabel() point {
+	return pt(p.sets.Heap.X+p.pad/2+4, p.sets.Heap.Y+min(p.label+4, lowHeapH-7))
+}
 
 // heapName returns the message that names the heap, and leaves room for its count.
 func (p *painter) heapName() string {
 	if p.hasPriorities {
 		return "running.waiting"
 	}
-	if p.heapArea.W < 7*p.label {
-		return "diagram.heap.short"
-	}
 	return diagram.HeapTitle
 }
 
 // paintEdge joins a slot of the heap to its parent. Both have a seat, which shows while a token is on its way.
 func (p *painter) paintEdge(c *draw.Canvas, index int) {
-	child, parent := p.heapSlot(index), p.heapSlot((index-1)/2)
+	child, parent := p.slotOf(index), p.slotOf((index-1)/2)
 	diagram.PaintHeapEdge(c, child.Centre(), parent.Centre())
 	paintSeat(c, child.Centre(), child.H)
 	paintSeat(c, parent.Centre(), parent.H)
@@ -34,23 +32,23 @@ func (p *painter) paintEdge(c *draw.Canvas, index int) {
 
 // delayedAt returns the place of an entry, which can be on its way to another slot.
 func (p *painter) delayedAt(d *delay) point {
-	return mix(p.heapSlot(d.from).Centre(), p.heapSlot(d.index).Centre(), p.progress(p.g.clock(Lag)-d.movedAt))
+	return mix(p.slotOf(d.from).Centre(), p.slotOf(d.index).Centre(), p.progress(p.g.clock(Lag)-d.movedAt))
 }
 
 // carryEntries notes which entries are in transit. It returns how many are outside the heap's box, and how many
 // have neither a slot nor a trip.
 func (p *painter) carryEntries() (outside, hidden int) {
-	hidden = max(0, len(p.g.queue.heap)-p.heapSlots())
+	hidden = max(0, len(p.g.queue.heap)-len(p.slots))
 	for _, t := range p.g.plan.trips {
 		trips, d := tripPainter{p}, t.object.delay
 		if t.from != inHeap && t.to != inHeap || !trips.isShown(t) {
 			continue
 		}
 		d.carrier = t
-		if _, at := trips.tokenOn(t); !p.heapArea.Contains(at) {
+		if _, at := trips.tokenOn(t); !p.sets.Heap.Contains(at) {
 			outside++
 		}
-		if d.index >= p.heapSlots() {
+		if d.index >= len(p.slots) {
 			hidden--
 		}
 	}
@@ -59,8 +57,8 @@ func (p *painter) carryEntries() (outside, hidden int) {
 
 func (p *painter) showHeap() {
 	all := p.g.queue.heap
-	shown := all[:min(len(all), p.heapSlots())]
-	for i := 1; i < len(shown) && !p.hasPriorities; i++ {
+	shown := all[:min(len(all), len(p.slots))]
+	for i := 1; i < len(shown) && p.isTree; i++ {
 		p.pass(look{role: roleEdge, n: i}, i, point{}, func(c *draw.Canvas) { p.paintEdge(c, i) })
 	}
 	outside, hidden := p.carryEntries()
@@ -68,13 +66,10 @@ func (p *painter) showHeap() {
 		if (tripPainter{p}).isShown(d.carrier) {
 			continue
 		}
-		slot, at := p.heapSlot(d.index), p.delayedAt(d)
-		if hidden > 0 && d.index == 0 && !p.hasPriorities { // their number stands beside the root
-			slot.W = max(slot.W-64, 36)
-		}
-		l := p.fitted(roleDelayed, d.key, slot.H, slot.W)
+		slot, at := p.slotOf(d.index), p.delayedAt(d)
+		l := p.lookIn(roleDelayed, d.key, slot.H, slot.W)
 		l.style = asKey
-		at.X = max(p.heapArea.X+l.width/2, min(at.X, p.heapArea.Right()-l.width/2))
+		at.X = max(p.sets.Heap.X+l.width/2, min(at.X, p.sets.Heap.Right()-l.width/2))
 		if l.size >= diagram.SmallToken {
 			p.showDelay(d, l, at)
 		}
@@ -84,17 +79,17 @@ func (p *painter) showHeap() {
 		p.passToken(l, d.key.serial, at)
 	}
 	p.passLabel(heapCount, len(all)-outside, p.heapLabel(), func(c *draw.Canvas) {
-		x := diagram.TextWidth(p.label, c.Say(draw.Text, p.label, p.heapName())[0]) + 6
+		x := textWidth(p.label, c.Say(draw.Text, p.label, p.heapName())[0]) + 6
 		message := "running.heap"
 		if p.hasWrites { // not every delay is a retry
 			message = "diagram.keys"
 		}
-		p.paintCount(c, pt(x, 0), p.heapArea.W-x-p.pad, pipeline.HeapPart, message, len(all)-outside)
+		p.paintCount(c, pt(x, 0), p.headingEnd-p.heapLabel().X-x-2, pipeline.HeapPart, message, len(all)-outside)
 	})
 	if hidden > 0 {
-		at := pt(p.heapArea.Right()-3, p.heapLabel().Y+lineH-3)
-		if p.hasPriorities {
-			at.Y = p.heapArea.Bottom() - 2
+		at := pt(p.sets.Heap.Right()-4, p.heapLabel().Y)
+		if p.hasErrorSign() {
+			at.Y += lineH
 		}
 		p.passLabel(hiddenCount, hidden, at, func(c *draw.Canvas) {
 			paintSmall(c, point{}, draw.End, "+"+draw.Number(hidden))
@@ -104,39 +99,35 @@ func (p *painter) showHeap() {
 
 // showDelay draws the time that is left as a ring around the token of a look, and in seconds if there is room.
 func (p *painter) showDelay(d *delay, l look, at point) {
-	const steps, labelW = 32, 28
+	const steps = 32
 	left := d.due - p.g.eventTime()
 	l.role = roleRing
 	l.n = min(steps-1, int(math.Ceil(steps*share(left, d.due-d.since))))
 	p.pass(l, d.key.serial, at, func(c *draw.Canvas) { p.tokenOf(l).PaintDelay(c, point{}, l.size, float64(l.n)/steps) })
-	if p.hasWrites {
-		p.showTimeLeft(d, l, at)
-		return
-	}
-	if p.heapSlot(d.index).W < l.width+2*labelW || len(p.g.queue.heap) > p.heapSlots() {
-		return
-	}
-	seconds := max(0, int(math.Ceil(left.Seconds())))
-	p.pass(look{role: roleDue, n: seconds}, d.key.serial, pt(at.X+l.width/2+ringRoom+1, at.Y+5), func(c *draw.Canvas) {
-		paintSmall(c, point{}, draw.Start, strconv.Itoa(seconds)+" s")
-	})
+	p.showTimeLeft(d, l, at)
 }
 
-// showTimeLeft writes what is left of a real delay beside its token, or below a leaf.
+// showTimeLeft writes what is left of a delay beside its token, or below a leaf of the tree.
 func (p *painter) showTimeLeft(d *delay, token look, at point) {
-	slot, entries := p.heapSlot(d.index), len(p.g.queue.heap)
-	fitsBeside := slot.W >= token.width+2*dueW && entries <= p.heapSlots()
+	slot, entries := p.slotOf(d.index), len(p.g.queue.heap)
+	left, wordsW := countdownStep(d.due-p.g.eventTime()), float64(dueW)
+	if !p.hasWrites { // a simulated delay is a few seconds
+		left, wordsW = max(0, d.due-p.g.eventTime()+time.Second-1).Truncate(time.Second), 24
+	}
+	room := (slot.W-token.width)/2 + slot.dueRoom
+	if d.index == 0 && p.isTree {
+		room -= moreW
+	}
 	below := at.Y + token.size/2 + lineH + 1
 	anchor := draw.Start
 	switch {
-	case p.hasPriorities || fitsBeside:
+	case wordsW+ringRoom/2 <= room:
 		at = pt(at.X+token.width/2+ringRoom, at.Y+5)
-	case 2*d.index+1 >= entries && below < p.heapArea.Bottom():
+	case p.isTree && 2*d.index+1 >= entries && below < p.sets.Heap.Bottom():
 		at.Y, anchor = below, draw.Middle
 	default:
 		return
 	}
-	left := countdownStep(d.due - p.g.eventTime())
 	p.pass(look{role: roleDue, size: float64(left), n: int(anchor)}, d.key.serial, at, func(c *draw.Canvas) {
 		paintSmall(c, point{}, anchor, countdownText(left))
 	})
@@ -154,6 +145,9 @@ func countdownStep(left time.Duration) time.Duration {
 }
 
 func countdownText(left time.Duration) string {
+	if left == 0 {
+		return "0 s"
+	}
 	if showsMinutes(left) {
 		return fmt.Sprintf("%d:%02d", left/time.Minute, left%time.Minute/time.Second)
 	}

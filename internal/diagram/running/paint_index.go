@@ -7,7 +7,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 )
@@ -42,11 +41,12 @@ func (p *painter) paintIndexColumn(c *draw.Canvas, all []*index, area rect) {
 	headingH := min(p.headingH(), (area.H-float64(used)*lineH)/float64(max(1, len(all))))
 	rowH := math.Floor(min(p.token+2, (area.H-headingH*float64(len(all)))/float64(max(1, used))))
 	for i, x := range all {
-		message := c.Msg("running.index", "name", draw.Plain(x.name))
-		if diagram.TextWidth(p.label, draw.Rich(message, draw.Text, p.label)...) > area.W {
-			message = "*" + shorten(&flow.Names{}, x.name, area.W*0.95*diagram.LabelSize/p.label) + "*"
+		message := c.Msg("running.index", "name", p.name(x.name))
+		isTooWide := textWidth(p.label, draw.Rich(message, draw.Text, p.label)...) > area.W
+		if isTooWide && textWidth(p.label, draw.Bold(p.name(x.name))) <= area.W {
+			message = "*" + p.name(x.name) + "*"
 		}
-		p.heading(c, pt(area.X, area.Y+min(p.label, headingH-3)), math.Inf(1), pipeline.IndexPart+"|"+x.name, message)
+		p.heading(c, pt(area.X, area.Y+min(p.label, headingH-3)), area.W, pipeline.IndexPart+"|"+x.name, message)
 		p.paintIndex(c, x, rows[i], rect{X: area.X, Y: math.Round(area.Y + headingH), W: area.W, H: rowH})
 		area.Y += headingH + rowH*float64(rows[i])
 	}
@@ -79,12 +79,13 @@ func (p *painter) paintIndex(c *draw.Canvas, x *index, rows int, row rect) {
 	if len(x.values) > rows && rows > 0 {
 		rows--
 	}
-	named := setNamed(x.values, mostTelling(x.values, rows))
-	var names flow.Names
+	nameOf := func(value *group) string { return p.name(cmp.Or(value.name, `""`)) }
+	isTooWide := func(value *group) bool { return smallWidth(nameOf(value))+largestDot > row.W }
+	named := setNamed(x.values, slices.DeleteFunc(mostTelling(x.values, rows), isTooWide))
 	labelW, longest, others := 0.0, 1, x.colours
 	baseline := func(i int) point { return pt(row.X, row.Y+(float64(i)+0.5)*row.H+4) }
 	for i, value := range named {
-		label := shorten(&names, cmp.Or(value.name, `""`), row.W*0.56)
+		label := nameOf(value)
 		paintSmall(c, baseline(i), draw.Start, label)
 		labelW = max(labelW, smallWidth(label))
 		longest = max(longest, value.count)
@@ -93,7 +94,7 @@ func (p *painter) paintIndex(c *draw.Canvas, x *index, rows int, row rect) {
 		}
 	}
 	keys := row.Inset(layout.Insets{Left: math.Ceil(labelW + p.pad/2)})
-	room := p.roomForNames(named, longest, keys)
+	hasLabels := p.labelsFit(named, keys)
 	if p.part == IndexPart {
 		p.valueRows = map[string]rect{}
 		for i, value := range named {
@@ -101,8 +102,8 @@ func (p *painter) paintIndex(c *draw.Canvas, x *index, rows int, row rect) {
 		}
 	}
 	for _, value := range named {
-		if room > 0 {
-			p.paintNames(c, value, room, keys)
+		if hasLabels {
+			p.paintNames(c, value, keys)
 		} else {
 			p.paintValue(c, value, longest, keys)
 		}
@@ -119,32 +120,23 @@ func (p *painter) paintIndex(c *draw.Canvas, x *index, rows int, row rect) {
 	}
 }
 
-// roomForNames returns how wide a key can be in the rows of some values, or 0 if the rows are too full for names.
-func (p *painter) roomForNames(values []*group, longest int, row rect) float64 {
-	each := math.Floor((row.W+cellGap)/float64(longest)) - cellGap
-	if min(row.H, each) < diagram.SmallToken {
-		return 0
-	}
-	overflows := func(value *group) bool {
+// labelsFit reports whether the keys of some values have room for their labels in a row each.
+func (p *painter) labelsFit(values []*group, row rect) bool {
+	for _, value := range values {
 		free := row.W + cellGap
 		for _, o := range value.keys.sorted() {
-			free -= p.nameWidth(o) + cellGap
+			if free -= p.g.objects.widthsOf(o).oneLine + cellGap; free < 0 {
+				return false
+			}
 		}
-		return free < 0
 	}
-	switch {
-	case !slices.ContainsFunc(values, overflows):
-		return row.W
-	case each >= shortNameW:
-		return each
-	}
-	return 0
+	return row.H >= diagram.SmallToken
 }
 
 // paintNames draws the keys of an index value as tokens.
-func (p *painter) paintNames(c *draw.Canvas, value *group, room float64, row rect) {
+func (p *painter) paintNames(c *draw.Canvas, value *group, row rect) {
 	for _, o := range value.keys.sorted() {
-		l := p.fitted(roleResting, o, diagram.SmallToken, room)
+		l := p.labelled(roleResting, o, diagram.SmallToken)
 		l.style = asKey
 		p.paintToken(c, l, pt(row.X+l.width/2, row.Centre().Y))
 		row.X += l.width + cellGap
@@ -178,6 +170,9 @@ func paintBar(c *draw.Canvas, keys colours, longest int, area rect) {
 	longest = max(longest, total)
 	room := area.W - smallWidth(draw.Number(longest)) - 5
 	if room < 2*height {
+		if room >= 0 {
+			paintSmall(c, pt(area.Right(), area.Centre().Y+4), draw.End, draw.Number(total))
+		}
 		return
 	}
 	x, y := area.X, math.Round(area.Centre().Y)

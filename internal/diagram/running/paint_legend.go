@@ -2,11 +2,9 @@ package running
 
 import (
 	"cmp"
-	"math"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/kube/health"
 )
 
@@ -18,20 +16,21 @@ func (p *painter) paintLegend(c *draw.Canvas) {
 	const mostOwners = 12
 	all := p.g.cache.owners
 	p.named = nil
-	if namesItself := p.pods > 0 && len(all) == p.pods && p.serverGrid.room() >= p.nameW; namesItself {
-		p.endLegend(c, pt(p.legendArea.X, p.legendArea.Y+lineH-4))
+	switch area := p.legendArea; {
+	case p.part != 0:
+		return
+	case !p.view.Live: // the API server's box names the owners
+		if area.H > 0 {
+			p.paintShapeLegend(c, area.X, pt(area.Right(), area.Bottom()-4))
+		}
 		return
 	}
-	for named := mostTelling(all, mostOwners); len(named) > 0; named = named[:len(named)-1] {
-		end, fits := p.paintOwners(c, sortedGroups(named))
-		if !fits {
+	for named := mostTelling(all, mostOwners); len(named) > 0 && p.cacheRoster == nil; named = named[:len(named)-1] {
+		if !p.paintOwners(c, sortedGroups(named)) {
 			c.Out = c.Out[:0]
 			continue
 		}
 		p.named = setNamed(all, named)
-		if !p.view.Live {
-			p.endLegend(c, end)
-		}
 		break
 	}
 	if p.isReal() {
@@ -76,26 +75,13 @@ func (p *painter) paintMarkLegend(c *draw.Canvas, left float64, end point) float
 	return end.X
 }
 
-// endLegend explains the shapes behind the owners, or below them. A tall graph does that in the API server's box.
-func (p *painter) endLegend(c *draw.Canvas, end point) {
-	area := p.legendArea
-	isDone := p.arrangement == tall || p.paintShapeLegend(c, end.X, pt(area.Right(), end.Y))
-	spare := area.Bottom() - 4 - end.Y
-	if isDone {
-		for i := range c.Out {
-			c.Out[i].Y += math.Round(spare / 2)
-		}
-	} else if spare >= lineH {
-		p.paintShapeLegend(c, area.X, pt(area.Right(), end.Y+lineH))
-	}
-}
-
 // paintOwners writes owners in lines, and reports whether they fit.
-func (p *painter) paintOwners(c *draw.Canvas, named []*group) (end point, fits bool) {
+func (p *painter) paintOwners(c *draw.Canvas, named []*group) (fits bool) {
 	area, all := p.legendArea, p.g.cache.owners
-	end = pt(area.X+2, area.Y+lineH-4)
+	end, fits := pt(area.X+2, area.Y+lineH-4), true
 	advance := func(w float64) point {
-		if end.X+w > area.Right() {
+		fits = fits && w <= area.W
+		if end.X+w > area.Right() && end.X > area.X+2 {
 			end = pt(area.X+2, end.Y+lineH)
 		}
 		at := end
@@ -110,32 +96,25 @@ func (p *painter) paintOwners(c *draw.Canvas, named []*group) (end point, fits b
 	if more != "" && p.isLive && len(all) > draw.TokenColours {
 		more = c.Msg("running.owners.sharing", "count", draw.Number(len(all)-len(named)))
 	}
-	var names flow.Names
 	for _, owned := range named {
-		count := draw.Bold("")
-		if p.view.Live {
-			count.Text = ": " + draw.Number(owned.count)
-		}
-		// The two ReplicaSets of a rollout always fit.
-		room := (area.W-min(smallWidth(more), shortNameW)-4)/2 - swatchW - legendGap - diagram.TextWidth(diagram.LabelSize, count)
-		name := draw.Inked(shorten(&names, p.ownerName(c, owned.owner), room), draw.Text2)
-		at := advance(swatchW + diagram.TextWidth(diagram.LabelSize, name, count))
+		name, count := draw.Inked(p.ownerName(c, owned.owner), draw.Text2), draw.Bold(": "+draw.Number(owned.count))
+		at := advance(swatchW + textWidth(diagram.LabelSize, name, count))
 		c.Box(at.X, at.Y-10, 11, 11, 3, owned.owner.ink(), draw.None, 0)
 		c.Words(at.X+swatchW, at.Y, diagram.LabelSize, draw.Start, draw.Text, name, count)
 	}
 	if more != "" {
 		paintSmall(c, advance(smallWidth(more)), draw.Start, more)
 	}
-	return end, end.Y <= area.Bottom()
+	return fits && end.Y <= area.Bottom()
 }
 
 // ownerName returns the name of an owner, with its namespace if another one has the same name.
 func (p *painter) ownerName(c *draw.Canvas, o *owner) string {
 	name := cmp.Or(o.name, c.Msg("running.unowned"))
 	if p.g.cache.ownerNames[o.name] > 1 {
-		return o.namespace + name
+		name = o.namespace + name
 	}
-	return name
+	return p.name(name)
 }
 
 // paintShapeLegend explains squares and circles, if that fits between left and the end of a line.
@@ -157,7 +136,7 @@ func (p *painter) paintShapeLegend(c *draw.Canvas, left float64, end point) (fit
 func (p *painter) paintKeyLegend(c *draw.Canvas) {
 	x := 0.0
 	explain := func(badge string, ink draw.Ink, words string) {
-		w := max(14, diagram.TextWidth(diagram.LabelSize, draw.Bold(badge))+6)
+		w := max(14, textWidth(diagram.LabelSize, draw.Bold(badge))+6)
 		x -= smallWidth(words)
 		paintSmall(c, pt(x, 0), draw.Start, words)
 		x -= w + 4
@@ -165,8 +144,8 @@ func (p *painter) paintKeyLegend(c *draw.Canvas) {
 		c.Words(x+w/2, 0.3, diagram.LabelSize, draw.Middle, draw.Bg, draw.Bold(badge))
 		x -= p.pad
 	}
-	const longWordsW = 240 // px
-	isRoomy := p.arrangement == wide && (!p.isReal() || p.noteRoom() >= longWordsW)
+	const longWordsW, shortWordsW = 240, 130 // px
+	isRoomy := p.arrangement == wide && p.noteRoom() >= longWordsW
 	if p.isReal() {
 		words := c.Msg("running.retry")
 		if isRoomy {
@@ -181,6 +160,7 @@ func (p *painter) paintKeyLegend(c *draw.Canvas) {
 	}
 	switch {
 	case !p.has(DirtyPart) && !p.hasOverlap: // the tour has shown no merged Add yet
+	case p.noteRoom() < shortWordsW:
 	case isRoomy:
 		explain("×2", draw.Text, c.Msg("running.merged"))
 	default:
@@ -211,9 +191,14 @@ func (p *painter) noteRoom() float64 {
 
 // paintSampleNote says that some events have no token, to the left of the origin.
 func (p *painter) paintSampleNote(c *draw.Canvas) {
-	words := c.Msg("diagram.sample")
-	if smallWidth(words) > p.noteRoom() {
-		words = c.Msg("running.sample.short")
-	}
-	paintSmall(c, point{}, draw.End, words)
+	paintSmall(c, point{}, draw.End, firstThatFits(p.noteRoom(), c.Msg("diagram.sample"), c.Msg("running.sample.short")))
+}
+
+// paintMarkedNote names the marked key to the left of the origin, because the graph shows it only as a dot.
+func (p *painter) paintMarkedNote(c *draw.Canvas, o *object) {
+	name := p.labelOf(o)
+	c.Words(0, 0, diagram.LabelSize, draw.End, draw.Text, draw.Regular(name))
+	sample := pt(-smallWidth(name)-9, -4.5)
+	c.Disc(sample.X, sample.Y, 6, draw.None, draw.Text, 1.5)
+	c.Disc(sample.X, sample.Y, 3.5, o.owner.ink(), draw.None, 0)
 }

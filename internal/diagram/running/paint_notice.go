@@ -7,7 +7,7 @@ import (
 
 // paintPlate writes a few words that can cover a track. at is on their middle line.
 func paintPlate(c *draw.Canvas, at point, anchor draw.Anchor, words string, ink draw.Ink) {
-	w := diagram.TextWidth(diagram.LabelSize, draw.Bold(words)) + 10
+	w := textWidth(diagram.LabelSize, draw.Bold(words)) + 10
 	if anchor == draw.End {
 		at.X -= w / 2
 	}
@@ -27,8 +27,7 @@ func (p *painter) showNotice(corner point) {
 // paintNoQueue draws an empty frame in place of a workqueue and workers that the recording does not hold.
 func (p *painter) paintNoQueue(c *draw.Canvas) {
 	paintSeat(c, p.desk, p.token)
-	box := p.workqueue
-	box.H = p.reconcile.Bottom() - box.Y
+	box := p.workqueue.Union(p.cards)
 	paintRect(c, box, 10, draw.Panel, draw.Neutral).Dash = [2]float64{7, 5}
 	at, room := box.Centre(), box.W-4*p.pad
 	for _, line := range draw.Wrap(p.view.Notice, room, room, p.title, true, 4) {

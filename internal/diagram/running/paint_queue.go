@@ -2,32 +2,40 @@ package running
 
 import (
 	"math"
+	"slices"
 	"sort"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 )
 
 // line is the contents of the lane in one frame.
 type line struct {
-	room  float64 // for each name
-	free  float64 // the length that the queue leaves
-	taken float64 // the length from the head that keys take on their way to a worker
-	named int     // keys with a token; in a long queue, the others are dots
-	scale int     // keys per dot
-	drawn int     // keys whose token or dot is in the lane
+	leavers []leaver  // they stand before the keys
+	seats   []point   // of the leavers, and then of the keys with a token
+	widths  []float64 // likewise
+	shifted []point   // see placeLine
+
+	named int // keys with a token; in a long queue, the others are dots
+	scale int // keys per dot
+	drawn int // keys whose token or dot is in the lane
 
 	leaving int // of those, the keys on their way to a worker; only the tour counts them
 }
 
-// laneGap is the distance between two tokens in the lane, px.
-const laneGap = 6
+// leaver is a key that a worker has got, while the keys behind it have not moved up yet.
+type leaver struct {
+	get   *trip
+	moved float64 // how far they have, from 0 to 1
+}
 
 // keyLook returns the look of a key in the sets.
 func (p *painter) keyLook(r role, o *object, size, room float64) look {
-	l := p.fitted(r, o, size, room)
+	l := p.lookIn(r, o, size, room)
 	l.style = asKey
 	if o.adds > 1 {
 		l.n = o.adds
@@ -37,6 +45,11 @@ func (p *painter) keyLook(r role, o *object, size, room float64) look {
 		l.style |= asLocked
 	}
 	return l
+}
+
+// memberLook returns the look of a key in the lane or in a worker's row.
+func (p *painter) memberLook(r role, o *object) look {
+	return p.keyLook(r, o, p.sets.Token, p.keyRoom())
 }
 
 // legOf returns the trip that a key's token is on, or nil.
@@ -50,154 +63,186 @@ func (p *painter) legOf(o *object) *trip {
 // showMember draws the one token that a key has in the dirty and processing sets.
 func (p *painter) showMember(l look, at point) {
 	o := l.object
-	if p.isLive {
-		l, at = p.insideSets(l, at)
-	}
 	if o.adds > 1 && p.g.plan.motion != None && p.g.clock(Lag) < o.mergedAt+pulseTime {
 		p.passPulse(rolePulse, l, o.serial, at)
 	}
-	if l.role == roleHeld && at.Y < p.laneY+p.token {
-		p.line.taken = max(p.line.taken, (p.laneEnd()-at.X+l.width/2+laneGap)*min(1, 2*(p.laneY+p.token-at.Y)/p.token))
-	}
-	if p.lane.Contains(at) {
+	if p.sets.Lane.Contains(at) {
 		p.line.drawn++
 	}
 	p.passToken(l, o.serial, at)
 }
 
-// laneEnd returns the x of the right side of the first key.
-func (p *painter) laneEnd() float64 { return p.getX + p.token/2 }
-
-func (p *painter) laneLength() float64 { return p.laneEnd() - p.lane.X }
-
-// namedLength returns the part of the lane that has tokens if the queue is long.
-func (p *painter) namedLength() float64 {
-	if p.isChain {
-		return math.Round(p.laneLength() * 0.75)
-	}
-	return math.Round(p.laneLength() * 0.62)
+// backlogW returns the width at the end of the lane that has dots if the queue is long.
+func (p *painter) backlogW() float64 {
+	const least = 28 // px
+	w := diagram.LaneRows(p.sets.Lane, p.sets.Token).W
+	return math.Floor(max(least, min(w*0.34, w-p.sets.KeyW-diagram.TokenGap)))
 }
 
-func (p *painter) pitchOf(o *object) float64 {
-	return p.fitted(roleQueued, o, p.token, p.line.room).width + laneGap
-}
-
-// placeLine shortens the names until the queue fits in the lane.
+// placeLine finds the seats of the keys that have a token in the lane.
 func (p *painter) placeLine() {
-	keys := p.g.queue.keys
-	fill := func(room, length float64) {
-		p.line = line{room: min(room, p.laneLength()-laneGap), free: length}
-		for ; p.line.named < len(keys) && p.pitchOf(keys[p.line.named]) <= p.line.free; p.line.named++ {
-			p.line.free -= p.pitchOf(keys[p.line.named])
+	q, now := &p.g.queue, p.g.clock(Lag)
+	l := &p.line
+	*l = line{leavers: l.leavers[:0], seats: l.seats, widths: l.widths[:0], shifted: l.shifted}
+	for _, t := range q.gets {
+		if moved := p.progress(now - t.start - (t.end-t.start)/6); moved < 1 {
+			l.leavers = append(l.leavers, leaver{t, moved})
+			l.widths = append(l.widths, p.memberLook(roleQueued, t.object).width)
 		}
 	}
-	if p.isChain { // a workload's key has its whole name, or none
-		if fill(diagram.MaxTokenW, p.laneLength()); p.line.named < len(keys) {
-			fill(p.namedLength()-laneGap, p.namedLength())
-		}
-		return
+	rows := diagram.LaneRows(p.sets.Lane, p.sets.Token)
+	for _, w := range l.widths {
+		rows.Add(w)
 	}
-	for _, room := range [...]float64{164, liveNameW, 92, shortNameW} {
-		if fill(room, p.laneLength()); p.line.named == len(keys) {
-			return
-		}
-	}
-	fill(shortNameW, p.namedLength())
-}
-
-// stillAhead returns how much of the lane is taken by keys that workers have got before the trip of a Get. A nil
-// trip is after all of them.
-func (p *painter) stillAhead(of *trip) (px float64) {
-	for _, t := range p.g.queue.gets {
-		if t == of {
+	beforeBacklog := 0
+	for _, o := range q.keys {
+		w := p.memberLook(roleQueued, o).width
+		if rows.Count > p.laneRows || !rows.Fits(w, p.laneRows) {
 			break
 		}
-		leaves := t.start + (t.end-t.start)/6
-		if left := 1 - p.progress(p.g.clock(Lag)-leaves); left > 0 {
-			px += left * p.pitchOf(t.object)
+		rows.Add(w)
+		l.widths = append(l.widths, w)
+		l.named++
+		if rows.Count < p.laneRows || rows.Free() >= p.backlogW()-diagram.TokenGap {
+			beforeBacklog = l.named
 		}
 	}
-	return px
+	if l.named < len(q.keys) {
+		l.named = beforeBacklog
+		l.widths = l.widths[:len(l.leavers)+l.named]
+	}
+
+	// Each leaver moves all keys behind it, from their seats with it to their seats without it.
+	n := len(l.widths)
+	l.seats, l.shifted = slices.Grow(l.seats[:0], n)[:n], slices.Grow(l.shifted[:0], n)[:n]
+	p.eachSeat(0, func(i int, at point) { l.seats[i], l.shifted[i] = at, at })
+	for first, gone := range l.leavers {
+		p.eachSeat(first+1, func(i int, at point) {
+			l.seats[i].X += (at.X - l.shifted[i].X) * gone.moved
+			l.seats[i].Y += (at.Y - l.shifted[i].Y) * gone.moved
+			l.shifted[i] = at
+		})
+	}
+}
+
+// eachSeat visits the seats that the tokens of the line have if the lane starts with one of them.
+func (p *painter) eachSeat(first int, visit func(i int, at point)) {
+	rows := diagram.LaneRows(p.sets.Lane, p.sets.Token)
+	for i := first; i < len(p.line.widths); i++ {
+		w := p.line.widths[i]
+		row, offset := rows.Add(w)
+		if row >= p.laneRows { // more keys are leaving than the lane holds
+			row, offset = p.laneRows-1, rows.W-w
+		}
+		visit(i, diagram.LaneSeat(p.sets.Lane, p.sets.Token, w, row, offset))
+	}
+}
+
+// seatBefore returns where a key of some width stands in the lane until the trip of its Get takes it away.
+func (p *painter) seatBefore(get *trip, w float64) point {
+	for i, l := range p.line.leavers {
+		if l.get == get {
+			return p.line.seats[i]
+		}
+	}
+	return diagram.LaneSeat(p.sets.Lane, p.sets.Token, w, 0, 0)
 }
 
 // showQueue draws the keys of the queue.
 func (p *painter) showQueue() {
 	keys := p.g.queue.keys
-	right := p.laneEnd() - min(p.line.free, max(p.line.taken, p.stillAhead(nil)))
-	limit := min(right, p.laneEnd()-p.line.taken) // a token does not catch up with the one before it
-	for _, o := range keys[:p.line.named] {
-		l := p.keyLook(roleQueued, o, p.token, p.line.room)
-		at := pt(right-l.width/2, p.laneY)
+	for i, o := range keys[:p.line.named] {
+		l, at := p.memberLook(roleQueued, o), p.line.seats[len(p.line.leavers)+i]
 		if t := p.legOf(o); t != nil && p.line.named == len(keys) {
 			at = p.entering(t, l, at)
-			if at.Y == p.laneY {
-				at.X = min(at.X, max(limit-l.width/2, p.doneX))
-			}
 		}
-		if at.Y == p.laneY {
-			limit = at.X - l.width/2 - laneGap
-		}
-		right -= l.width + laneGap
 		p.showMember(l, at)
 	}
 	p.line.scale = p.showBacklog(keys[p.line.named:])
 	p.line.drawn += len(keys) - p.line.named
 }
 
-// entering returns where a key is on its trip to a place in the lane.
+// entering returns where a key is on its trip to a seat in the lane.
 func (p *painter) entering(t *trip, l look, to point) point {
-	done := t.covered(p.g.clock(Lag))
-	if t.from == atGate {
-		from := p.beforeGate(min(l.width, p.transitW))
-		if p.isLive && p.arrangement != tall { // the gate is close to the informer
-			from.X = max(from.X, p.informer.Right())
-		}
-		return mix(pt(max(from.X, l.width/2), from.Y), to, done)
+	var way []point
+	switch t.from {
+	case atGate:
+		from := p.beforeGate(l.width)
+		way = []point{pt(max(from.X, l.width/2), from.Y)}
+	case inProcessing:
+		way = p.pastHeap(t.worker, l.width)
+	default:
+		way = p.sets.UpLeg(p.rowFor(t.worker), l.width)
 	}
-	if t.from == inProcessing {
-		return along(append(p.pastHeap(t.worker), to), done)
-	}
-	return along(append(diagram.Reversed(p.toBoth(t.worker)), to), done)
+	// It changes to its row at the entrance, so that it passes no key that is ahead of it.
+	entrance := min(to.X, p.sets.Lane.X+l.width/2)
+	return along(append(way, pt(entrance, p.sets.Gate().Y), pt(entrance, to.Y), to), t.covered(p.g.clock(Lag)))
 }
 
 func (p *painter) showQueueLabels() {
-	at := pt(p.queueLabelX()+3*p.label+4, p.laneLabelY())
-	l := look{role: roleLabel, size: queueCount, n: p.line.drawn, width: float64(p.line.scale)}
-	p.pass(l, queueCount, at, func(c *draw.Canvas) {
-		p.paintCount(c, point{}, p.lane.Right()-at.X, pipeline.QueuePart, "diagram.keys", l.n)
-		p.paintLaneScale(c, at)
+	at := pt(p.queueLabelX()+3*p.label+2, p.laneLabelY())
+	p.passLabel(queueCount, p.line.drawn, at, func(c *draw.Canvas) {
+		p.paintCount(c, point{}, p.sets.Dirty.Right()-at.X-4, pipeline.QueuePart, "diagram.keys", p.line.drawn)
 	})
+	if p.has(DirtyPart) || p.line.scale > 1 {
+		p.showLaneNote()
+	}
 	corner := pt(p.workqueue.Right()-p.pad-2, p.titleLine(p.workqueue).Y)
-	switch {
+	switch marked := p.g.objects.byKey[p.view.Marked]; {
 	case p.view.Notice != "":
 		p.showNotice(corner)
+	case marked != nil && !p.namesMarked && smallWidth(p.labelOf(marked))+swatchW <= p.noteRoom():
+		p.pass(look{role: roleLabel, size: titleNote, object: marked}, titleNote, corner, func(c *draw.Canvas) { p.paintMarkedNote(c, marked) })
 	case p.g.Counts().Sampled:
 		p.passLabel(titleNote, 0, corner, p.paintSampleNote)
 	default:
 		p.passLabel(titleNote, 1, corner, p.paintKeyLegend)
 	}
+}
+
+// showLaneNote says how many keys a dot stands for, or how many others can overtake, or else what the set is.
+func (p *painter) showLaneNote() {
+	keys, low := p.g.queue.keys, 0
 	if p.hasPriorities {
-		p.showLowPriority()
+		low = min(p.line.drawn, len(keys)-sort.Search(len(keys), func(i int) bool { return keys[i].priority < 0 }))
 	}
+	p.pass(look{role: roleLabel, size: laneNote, n: low, width: float64(p.line.scale)}, laneNote, point{}, func(c *draw.Canvas) {
+		var notes []string
+		if p.line.scale > 1 {
+			notes = append(notes, c.Msg("diagram.scale", "n", draw.Number(p.line.scale)))
+		}
+		if low > 0 {
+			notes = append(notes, c.Msg("running.low", "n", draw.Number(low)))
+		}
+		name, meaning, _ := strings.Cut(c.Msg(p.dirtyTitle()), "  ")
+		left := p.dirtyLabel().X + textWidth(p.label, draw.Rich(name, draw.Text, p.label)...) + 7
+		room := p.queueLabelX() - left - 8
+		if p.hasPriorities { // the lane has no name of its own
+			room += 3 * p.label
+		}
+		switch all := strings.Join(notes, " · "); {
+		case len(notes) == 0:
+			if draw.TextWidth(meaning, p.note, false, false) <= room {
+				c.Words(left, p.laneLabelY(), p.note, draw.Start, draw.Text2, draw.Regular(meaning))
+			}
+		case smallWidth(all) <= room && !p.lacks(DirtyPart):
+			paintSmall(c, pt(left, p.laneLabelY()), draw.Start, all)
+		default:
+			p.paintBelowLane(c, all, notes[0])
+		}
+	})
 }
 
-// paintLaneScale says how many keys a dot stands for, in a label whose origin is at a point.
-func (p *painter) paintLaneScale(c *draw.Canvas, at point) {
-	if p.line.scale > 1 {
-		below := pt(p.lane.X-at.X, p.lane.Bottom()+lineH-2-at.Y)
-		paintSmall(c, below, draw.Start, c.Msg("diagram.scale", "n", draw.Number(p.line.scale)))
+// paintBelowLane writes the first form of a note that fits beside the name of the processing set, which it can cover.
+func (p *painter) paintBelowLane(c *draw.Canvas, forms ...string) {
+	_, _, line := p.sets.Headings()
+	words := firstThatFits(line.W-p.processingNameW(c)-4, forms...)
+	if words == "" {
+		return
 	}
-}
-
-// showLowPriority counts the keys at the end of a priority queue that others overtake.
-func (p *painter) showLowPriority() {
-	keys := p.g.queue.keys
-	low := len(keys) - sort.Search(len(keys), func(i int) bool { return keys[i].priority < 0 })
-	if low = min(low, p.line.drawn); low > 0 {
-		p.passLabel(priorityNote, low, pt(p.setLabelEnd(), p.lane.Bottom()+lineH-3), func(c *draw.Canvas) {
-			paintSmall(c, point{}, draw.End, c.Msg("running.low", "n", draw.Number(low)))
-		})
-	}
+	line = line.Inset(layout.Insets{Left: p.processingNameW(c) + 2, Top: 2, Bottom: 2})
+	paintRect(c, line, 4, draw.Plate, draw.None)
+	paintSmall(c, pt(line.Right()-1, line.Bottom()-4), draw.End, words)
 }
 
 // showBacklog draws the end of a long queue as columns of dots, and returns how many keys each stands for.
@@ -206,19 +251,21 @@ func (p *painter) showBacklog(keys []*object) (scale int) {
 		p.backlog = layer{}
 		return 1
 	}
-	right := p.laneEnd() - p.namedLength()
-	left := p.lane.X + p.lane.H/3
-	turned := rect{W: p.lane.H - 4, H: right - left} // its rows are the lane's columns
+	token := p.sets.Token
+	end := diagram.LaneSeat(p.sets.Lane, token, 0, p.laneRows-1, diagram.LaneRows(p.sets.Lane, token).W)
+	right := end.X + p.backlogW()
+	turned := rect{W: token + 2, H: p.backlogW() - token/6} // its rows are the lane's columns
 	cells := diagram.FitGrid(turned, len(keys), math.Floor(turned.W/2), p.dotPitch())
 	scale = cells.ScaleFor(len(keys))
 	ticket := p.g.queue.served + p.line.named
 	skipped := (scale - ticket%scale) % scale // a dot keeps its key while the queue moves up
 	dots := (len(keys) - skipped + scale - 1) / scale
-	top := math.Round(p.laneY - float64(cells.Columns)*cells.Pitch/2)
-	p.update(&p.backlog, [4]int{ticket + skipped, dots, scale, p.g.queue.reorders}, func(c *draw.Canvas) {
+	top := math.Round(end.Y - float64(cells.Columns)*cells.Pitch/2)
+	p.update(&p.backlog, stamp{ticket + skipped, dots, scale, p.g.queue.reorders, p.markedSerial()}, func(c *draw.Canvas) {
 		for i := range dots {
-			at := cells.At(i)
-			p.paintToken(c, look{object: keys[skipped+i*scale], size: cells.TokenSize(p.token), style: asKey}, pt(right-at.Y, top+at.X))
+			at, l := cells.At(i), dot(roleResting, keys[skipped+i*scale], cells.TokenSize(token))
+			l.style = asKey
+			p.paintKey(c, l, pt(right-at.Y, top+at.X))
 		}
 	})
 	return scale

@@ -22,7 +22,7 @@ type rowCell struct {
 func (p *painter) showRows() {
 	r := p.g.recorded
 	for i := range p.rows {
-		p.update(&p.rowLayers[i].layer, [4]int{r.rowVersions[r.Informers[i].ID]}, func(c *draw.Canvas) { p.paintRowCache(c, i) })
+		p.update(&p.rowLayers[i].layer, stamp{r.rowVersions[r.Informers[i].ID]}, func(c *draw.Canvas) { p.paintRowCache(c, i) })
 	}
 }
 
@@ -54,7 +54,7 @@ func (p *painter) paintRowCache(c *draw.Canvas, index int) {
 	for i := len(cells); i < len(shown); i++ {
 		at := dots.At(i)
 		at.Y += math.Floor(math.Mod(area.H, dots.Pitch) / 2)
-		cells = append(cells, rowCell{p.fitted(roleResting, shown[i], dots.TokenSize(p.token), 0), at})
+		cells = append(cells, rowCell{dot(roleResting, shown[i], dots.TokenSize(p.token)), at})
 	}
 	p.rowLayers[index].cells = make(map[string]rowCell, len(cells))
 	for _, cell := range cells {
@@ -63,24 +63,19 @@ func (p *painter) paintRowCache(c *draw.Canvas, index int) {
 	}
 }
 
-// inLines places named tokens like words, and shortens the names until all fit. It returns nil if they do not.
+// inLines places tokens with their labels like words. It returns nil if they do not fit.
 func (p *painter) inLines(all []*object, area rect) []rowCell {
-	const size, gap = diagram.SmallToken, cellGap + 1
+	const size = diagram.SmallToken
 	lines := max(1, math.Floor(area.H/(size+2)))
 	pitch := min(math.Floor(area.H/lines), 2*size)
-	for _, room := range [...]float64{diagram.MaxTokenW, 164, liveNameW, 92, shortNameW, shortestNameW} {
-		cells, x, line := make([]rowCell, len(all)), area.X, 0.0
-		for i, o := range all {
-			l := p.fitted(roleResting, o, size, min(room, area.W))
-			if x+l.width > area.Right() {
-				x, line = area.X, line+1
-			}
-			cells[i] = rowCell{l, pt(x+l.width/2, math.Round(area.Centre().Y+(line+0.5-lines/2)*pitch))}
-			x += l.width + gap
+	rows, cells := diagram.Rows{W: area.W, Gap: cellGap + 1}, make([]rowCell, len(all))
+	for i, o := range all {
+		l := p.labelled(roleResting, o, size)
+		if !rows.Fits(l.width, int(lines)) {
+			return nil
 		}
-		if line < lines {
-			return cells
-		}
+		line, offset := rows.Add(l.width)
+		cells[i] = rowCell{l, pt(area.X+offset+l.width/2, math.Round(area.Centre().Y+(float64(line)+0.5-lines/2)*pitch))}
 	}
-	return nil
+	return cells
 }

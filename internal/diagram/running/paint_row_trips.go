@@ -20,7 +20,7 @@ func (p tripPainter) showRowChanges() {
 		}
 		if index < 0 && !namesOthers {
 			namesOthers = true
-			kind := draw.Ellipsis(draw.Plain(p.informerOf(c.informer).Kind), row.cache.W*0.4, diagram.LabelSize, true, false)
+			kind := p.kindIn(p.informerOf(c.informer).Kind, row.cache.W*0.45, diagram.LabelSize)
 			p.passText(othersNote, kind, pt(row.handler.Right(), row.name.Y), draw.End, draw.Text)
 		}
 		if index >= 0 && c.object != nil {
@@ -55,7 +55,7 @@ func (p tripPainter) showRowChange(c *change, row rowPlaces, done float64) {
 		p.showChange(roleEvent, c, along(append(way, pt(row.branchX, row.y)), done))
 		return
 	}
-	l := p.inTrain(roleEvent, c.object, row.handler.X-p.watchX, c.takes, c.room)
+	l := p.onLongTrack(roleEvent, c.object, row.handler.X-p.watchX, c.takes, c.room)
 	reach := l.width / 2
 	l = p.versionLook(l, c)
 	at := along(append(way, pt(row.handler.X-reach-3, row.y)), done)
@@ -89,60 +89,16 @@ func (p *painter) showVerdict(c *change, at point, anchor draw.Anchor) {
 	})
 }
 
-// inTrain returns the largest token that keeps clear of its neighbours, which are some time away on a track.
-func (p *painter) inTrain(r role, o *object, trackPx float64, takes, apart time.Duration) look {
+// onLongTrack is inTrain for a track of some length.
+func (p *painter) onLongTrack(r role, o *object, trackPx float64, takes, apart time.Duration) look {
 	const smallest, step = 6, 6 // px
-	room := step * math.Floor(trackPx*share(apart, takes)/step)
-	if apart >= ampleRoom || room >= min(p.nameWidth(o), shortestNameW) {
-		return p.fitted(r, o, p.token, max(shortestNameW, min(room, p.widestInTransit())))
-	}
-	return p.fitted(r, o, max(smallest, min(room, largestDot)), 0)
+	return p.inTrain(r, o, p.token, max(smallest, step*math.Floor(trackPx*share(apart, takes)/step)), apart)
 }
 
-// widestInTransit returns the room for an object on the long tracks, which must also fit in the API server's box.
-func (p *painter) widestInTransit() float64 { return 2*p.desk.X - 2*p.pad }
-
-// passOnTrack draws a token in transit. It is a dot on the narrow tracks at the sides of a tall graph.
+// passOnTrack draws a token in transit. It is a dot where its label would leave the graph.
 func (p *painter) passOnTrack(l look, serial int, at point) {
 	if at.X < l.width/2 || at.X > p.view.W-l.width/2 {
-		l.size = min(l.size, gutter-2)
-		l.width = l.size
+		l = l.asDot(gutter - 2)
 	}
 	p.passToken(l, serial, at)
-}
-
-// fromOutside returns the way of a call up to the junction before the gate.
-func (p tripPainter) fromOutside(t *trip) []point {
-	row, _ := p.rowOf(t.informer)
-	isOpened := !p.hasRows && t.informer == p.g.recorded.Opened
-	switch junction := pt(p.retryX, p.laneY); {
-	case t.from == atHandler && isOpened:
-		return []point{p.handler.Centre(), junction}
-	case t.from == atHandler && row.y > 0:
-		return p.fromRow(row)
-	default:
-		return []point{junction}
-	}
-}
-
-// requestOn returns the look and the place of a call that comes from outside the workqueue of a recording.
-func (p tripPainter) requestOn(t *trip) (look, point) {
-	l := p.fitted(roleTrip, t.object, p.token, max(p.transitW, p.addW))
-	l.style = asKey | asRequest
-	way := p.fromOutside(t)
-	if p.isChain && t.from == atHandler { // it starts behind the handler, whose label stays readable
-		way[0].X += p.rows[0].handler.W/2 + passingDot/2
-	}
-	if t.to == behindHeap {
-		way = append(way, pt(p.retryX, p.levels[0].y))
-	} else {
-		stop := p.beforeGate(l.width)
-		for i := range way { // a wide token stops before the junction
-			if way[i].Y == stop.Y {
-				way[i].X = min(way[i].X, stop.X)
-			}
-		}
-		way = append(way, stop)
-	}
-	return l, along(way, t.covered(p.g.clock(Lag)))
 }

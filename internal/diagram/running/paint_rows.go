@@ -7,7 +7,6 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/diagram/flow"
 )
 
 // The IDs of what a user can select in the graph of a recording.
@@ -41,6 +40,7 @@ func (p *painter) informerOf(id trace.ComponentID) Informer {
 
 // paintRows draws the track, the handler and the empty cache of each informer.
 func (p *painter) paintRows(c *draw.Canvas) {
+	const noteW = 76 // px, for "cut off" or the scale of the dots
 	r := p.g.recorded
 	title := pt(p.informer.X+p.pad+2, p.titleLine(p.informer).Y-1)
 	beside := p.paintTitle(c, title, "running.informers")
@@ -53,7 +53,7 @@ func (p *painter) paintRows(c *draw.Canvas) {
 	for i, row := range p.rows {
 		inf := r.Informers[i]
 		diagram.PaintTrack(c, p.rail, pt(row.branchX, row.y), pt(row.branchX, row.cache.Y))
-		name := draw.Ellipsis(draw.Plain(inf.Kind), row.cache.W*0.6, p.label, true, false)
+		name := p.kindIn(inf.Kind, row.cache.W-noteW, p.label)
 		p.paintRow(c, row, draw.Bold(name), inf, isCut(inf))
 		paintRect(c, row.cache, 8, draw.Plate, draw.Line)
 		p.paintTarget(c, row, InformerID+strconv.Itoa(int(inf.ID)))
@@ -99,22 +99,22 @@ func (p *painter) paintRow(c *draw.Canvas, row rowPlaces, name draw.Run, inf Inf
 			handler = c.Msg("running.handler.idle")
 		}
 	}
-	label := draw.Ellipsis(draw.Plain(handler), row.handler.W-2, diagram.LabelSize, false, false)
+	label := firstThatFits(row.handler.W-2, p.name(handler), "Handler")
 	c.Words(row.handler.Centre().X, row.y+4.5, diagram.LabelSize, draw.Middle, ink, draw.Regular(label))
 }
 
 // paintOpened names an opened informer, and offers the way back to the rows. It returns where the name ends.
 func (p *painter) paintOpened(c *draw.Canvas) point {
-	at, room := p.titleLine(p.informer), p.informer.W*0.5
+	at, room := p.titleLine(p.informer), p.informer.W-90
 	if p.arrangement == tall {
 		at, room = pt(p.server.Centre().X, p.titleLine(p.server).Y), p.server.W/2-24
 	}
-	name := draw.Bold(shorten(&flow.Names{}, p.informerOf(p.g.recorded.Opened).Kind, room*0.9*diagram.LabelSize/p.title))
+	name := draw.Bold(p.kindIn(p.informerOf(p.g.recorded.Opened).Kind, room, p.title))
 	if !p.view.IsClip {
 		name.Text = "‹ " + name.Text
 	}
 	c.Words(at.X, at.Y, p.title, draw.Start, draw.Text, name)
-	w := diagram.TextWidth(p.title, name)
+	w := textWidth(p.title, name)
 	paintRect(c, rect{X: at.X - 4, Y: at.Y - p.title - 2, W: w + 8, H: p.title + 10}, 0, draw.None, draw.None).ID = CloseID
 	return pt(at.X+w+10, at.Y)
 }

@@ -1,6 +1,7 @@
 package running
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
@@ -12,9 +13,6 @@ import (
 
 // paintScenery draws the boxes, the tracks and the labels that no key changes.
 func (p *painter) paintScenery(c *draw.Canvas) {
-	if p.isLive {
-		defer p.noteLabels(c)
-	}
 	flow.ServerBox.Paint(c, p.server).ID = "zone:" + pipeline.ServerPart
 	informer := flow.InformerBox
 	if p.key.isCut {
@@ -23,8 +21,8 @@ func (p *painter) paintScenery(c *draw.Canvas) {
 	informer.Paint(c, p.informer)
 	if p.hasQueue() {
 		flow.QueueBox.Paint(c, p.workqueue)
-		flow.ReconcileBox.Paint(c, p.reconcile).FillAlpha = 0.6
-		diagram.PaintSets(c, p.dirty, p.processing)
+		p.paintReconcileBox(c)
+		p.sets.PaintSets(c)
 	}
 	if p.isChain {
 		p.paintChain(c)
@@ -62,16 +60,16 @@ func (p *painter) titleLine(box rect) point { return pt(box.X+p.titleInset, box.
 func (p *painter) paintTitle(c *draw.Canvas, at point, key string) point {
 	name := draw.Bold(strings.Trim(c.Msg(key), "*"))
 	c.Words(at.X, at.Y, p.title, draw.Start, draw.Text, name)
-	return pt(at.X+diagram.TextWidth(p.title, name)+10, at.Y)
+	return pt(at.X+textWidth(p.title, name)+10, at.Y)
 }
 
 func (p *painter) paintServer(c *draw.Canvas) {
 	at := p.titleLine(p.server)
-	if p.arrangement == tall && (!p.view.Live || p.isChain) {
+	if p.arrangement == tall {
 		at.X = p.serverArea.X + 3
-	}
-	if p.arrangement == tall && p.hasWrites {
-		at.X += gutter
+		if p.pods == 0 && !p.isChain { // the track starts beside it
+			at.X = p.source.X + 14
+		}
 	}
 	p.inZone(c, pipeline.ServerPart)
 	beside := p.paintTitle(c, at, "loop.server")
@@ -83,12 +81,12 @@ func (p *painter) paintServer(c *draw.Canvas) {
 		source.Y = p.serverArea.Y + lineH
 	}
 	room := p.server.Right() - source.X - 2
-	lines := []string{p.view.Source}
-	if source.Y > p.serverArea.Y {
-		lines = draw.Wrap(p.view.Source, room, room, diagram.LabelSize, false, 4)
+	lines := draw.WrapName(draw.Regular(p.view.Source), diagram.LabelSize, room)
+	if mostLines := [...]int{wide: 2, compact: 8, tall: 1}; len(lines) > mostLines[p.arrangement] { // it is small print
+		lines = nil
 	}
 	for i, line := range lines {
-		paintSmall(c, pt(source.X, source.Y+float64(i)*lineH), draw.Start, shorten(&flow.Names{}, line, room))
+		paintSmall(c, pt(source.X, source.Y+float64(i)*(lineH-2)), draw.Start, line)
 	}
 	p.sourceEnd = source.X + smallWidth(p.view.Source)
 	if p.arrangement == tall && !p.view.Live {
@@ -101,23 +99,38 @@ func (p *painter) paintServer(c *draw.Canvas) {
 
 // paintPods draws the objects of a simulated API server on a panel, at which the watch starts.
 func (p *painter) paintPods(c *draw.Canvas) {
-	p.serverGrid = namedCells(p.serverArea, p.pods, p.token+8, p.nameW, shortestNameW)
-	if p.serverGrid.Cells == 0 { // a Pod is a button, so it keeps at least its tag
-		p.serverGrid = squareCells(diagram.FitGrid(p.serverArea, p.pods, p.token+2, smallestPitch))
+	pods, panel := p.g.server.objects.sorted(), p.serverArea
+	p.serverGrid, p.serverRoster = namedCells(panel, p.pods, p.token, 8, p.keyW, 0), nil
+	if p.serverGrid.Cells == 0 {
+		p.serverRoster = p.rosterOf(c, pods, panel.Inset(layout.Even(p.pad/2+1, 0)), diagram.SmallToken+2)
+		p.serverGrid = dotCells(diagram.FitGrid(panel, p.pods, p.token+2, smallestPitch))
 	}
-	panel := p.serverArea
 	panel.H = p.serverGrid.At(p.pods-1).Y + p.serverGrid.Pitch/2 - panel.Y
+	if p.serverRoster != nil {
+		panel.H = p.serverRoster.bottom - panel.Y
+	}
 	paintRect(c, panel.Inset(layout.Even(0, -2)), 8, draw.Plate, draw.Line)
-	for i, o := range p.g.server.objects.sorted() {
-		c.As("obj:"+pipeline.ServerPart+":"+o.key, func() { p.paintToken(c, p.servedLook(o), p.serverGrid.At(i)) })
+	if p.serverRoster != nil {
+		p.serverRoster.paintNames(c)
+	}
+	for _, o := range pods {
+		c.As("obj:"+pipeline.ServerPart+":"+o.key, func() { p.paintToken(c, p.servedLook(o), p.servedAt(o)) })
 	}
 }
 
 func (p *painter) servedLook(o *object) look {
-	return p.fitted(roleResting, o, p.serverGrid.TokenSize(p.token), p.serverGrid.room())
+	if p.serverRoster != nil {
+		return dot(roleResting, o, p.serverRoster.dot)
+	}
+	return p.lookIn(roleResting, o, p.serverGrid.size, p.serverGrid.room())
 }
 
-func (p *painter) servedAt(o *object) point { return p.serverGrid.At(p.g.server.objects.position(o)) }
+func (p *painter) servedAt(o *object) point {
+	if p.serverRoster != nil {
+		return cmp.Or(p.serverRoster.at[o], p.source)
+	}
+	return p.serverGrid.At(p.g.server.objects.position(o))
+}
 
 func (p *painter) paintInformer(c *draw.Canvas) {
 	var beside point
@@ -127,7 +140,7 @@ func (p *painter) paintInformer(c *draw.Canvas) {
 		beside = p.paintTitle(c, p.titleLine(p.informer), "diagram.informer")
 	}
 	if p.arrangement == tall {
-		beside = pt(p.titleLine(p.informer).X, p.reflector.Bottom()+6)
+		beside = pt(p.titleLine(p.informer).X, p.indexer.Y-5)
 	}
 	if p.key.isCut {
 		c.Words(beside.X, beside.Y, p.note, draw.Start, draw.Err, draw.Bold(c.Msg("running.watch.cut")))
@@ -142,54 +155,73 @@ func (p *painter) paintInformer(c *draw.Canvas) {
 func (p *painter) paintStation(c *draw.Canvas, r rect, zone, name string) {
 	paintRect(c, r, 8, draw.Plate, draw.Line).ID = "zone:" + zone
 	p.inZone(c, zone)
-	if p.arrangement == tall {
-		c.Words(p.titleLine(p.informer).X, r.Centre().Y+4, p.label, draw.Start, draw.Text, draw.Bold(name))
-		return
-	}
 	c.Words(r.Centre().X, r.Y-p.pad/2-2, p.label, draw.Middle, draw.Text, draw.Bold(name))
 }
 
-func (p *painter) laneLabelY() float64 { return p.lane.Y - p.pad/2 - 3 }
+func (p *painter) laneLabelY() float64 { return p.sets.Lane.Y - 6 }
+
+// dirtyLabel returns where the dirty set's name starts.
+func (p *painter) dirtyLabel() point {
+	line, _, _ := p.sets.Headings()
+	return pt(line.X, p.laneLabelY())
+}
+
+func (p *painter) dirtyTitle() string {
+	if p.hasPriorities {
+		return "running.ready"
+	}
+	return diagram.DirtyTitle
+}
+
+func (p *painter) processingTitle() string {
+	if p.hasPriorities {
+		return "running.locked"
+	}
+	return diagram.ProcessingTitle
+}
 
 // queueLabelX returns where the lane's name starts.
 func (p *painter) queueLabelX() float64 {
-	if p.view.Live { // its count is a link, and can be large
-		return p.lane.Right() - 3*p.label - 76
+	countW := 50.0
+	if p.view.Live { // it is a link, and can be large
+		countW = 70
 	}
-	return p.lane.Right() - 3*p.label - 58
+	return p.sets.Dirty.Right() - 3*p.label - min(countW, p.sets.Lane.W*0.33) - 8
 }
 
-// setLabelEnd returns where the names of the processing set and of the overlap end.
-func (p *painter) setLabelEnd() float64 { return p.getX - p.pad - 3 }
+// processingLabel returns where the processing set's name starts.
+func (p *painter) processingLabel() point {
+	_, _, line := p.sets.Headings()
+	return pt(line.X, line.Bottom()-6)
+}
 
-func (p *painter) processingLabelX() float64 {
-	return p.betweenColumns(p.setLabelEnd() - p.setLabelW() + 3)
+func (p *painter) processingNameW(c *draw.Canvas) float64 {
+	return textWidth(p.label, c.Say(draw.Text, p.label, p.processingTitle())[0])
 }
 
 func (p *painter) paintQueueLabels(c *draw.Canvas) {
+	zone := func(name string) string {
+		if p.hasPriorities { // the Live view explains only client-go's queue
+			return ""
+		}
+		return name
+	}
 	p.paintTitle(c, p.titleLine(p.workqueue), diagram.WorkqueueTitle)
-	diagram.PaintLane(c, p.lane).ID = "zone:" + pipeline.QueuePart
-	diagram.PaintGate(c, pt(p.dirty.X, p.laneY), draw.Right, p.token)
-	diagram.PaintHeapBox(c, p.heapArea)
-	left := p.dirty.X + p.pad + 2
-	if p.hasPriorities {
-		p.heading(c, pt(left, p.laneLabelY()), p.queueLabelX()+3*p.label-left, "", c.Msg("running.ready"))
-		p.heading(c, pt(p.processing.X+p.pad/2+2, p.heapLabel().Y), p.setLabelEnd()-p.processing.X-p.token/2, "", c.Msg("running.locked"))
-		p.heading(c, p.heapLabel(), 0, "", c.Msg(p.heapName()))
-		return
+	if p.has(DirtyPart) { // showLaneNote explains it
+		p.heading(c, p.dirtyLabel(), 0, zone("dirty"), c.Msg(p.dirtyTitle()))
 	}
-	p.heading(c, pt(left, p.laneLabelY()), p.queueLabelX()-left-10, "dirty", c.Msg(diagram.DirtyTitle))
-	p.heading(c, pt(p.queueLabelX(), p.laneLabelY()), 0, pipeline.QueuePart, c.Msg(diagram.LaneTitle))
-	p.paintProcessingLabels(c)
-	p.heading(c, p.heapLabel(), 0, pipeline.HeapPart, c.Msg(p.heapName()))
-}
-
-func (p *painter) paintProcessingLabels(c *draw.Canvas) {
-	if p.isStacked() {
-		p.paintStackedLabels(c)
-		return
+	if !p.hasPriorities {
+		p.heading(c, pt(p.queueLabelX(), p.laneLabelY()), 0, pipeline.QueuePart, c.Msg(diagram.LaneTitle))
 	}
-	paintSmall(c, pt(p.setLabelEnd(), p.processing.Y+diagram.LabelSize), draw.End, c.Msg(diagram.BothTitle))
-	name := pt(p.processingLabelX(), p.dirty.Bottom()+p.label+p.pad/4)
-	p.heading(c, name, 0, pipeline.ProcessingPart, c.Msg(diagram.ProcessingTitle))
+	if p.has(ProcessingPart) {
+		room := p.keyRoom() - getSignW
+		p.heading(c, p.processingLabel(), room, zone(pipeline.ProcessingPart), c.Msg(p.processingTitle()))
+	}
+	if _, both, _ := p.sets.Headings(); p.has(ProcessingPart) && both.W > 0 {
+		paintSmall(c, pt(both.Centre().X, p.processingLabel().Y), draw.Middle, c.Msg(diagram.BothTitle))
+	}
+	if p.has(HeapPart) {
+		diagram.PaintHeapBox(c, p.sets.Heap)
+		p.heading(c, p.heapLabel(), 0, zone(pipeline.HeapPart), c.Msg(p.heapName()))
+	}
 }

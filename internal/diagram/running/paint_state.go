@@ -88,7 +88,6 @@ func StateName(state health.State) string {
 
 // noteOf returns the words beside an object's token: its counts, or why it is not ready.
 func (p *painter) noteOf(c *draw.Canvas, o *object, isBrief bool) []draw.Run {
-	const reasonW = 170
 	f := o.facts
 	say := func(key string) string {
 		if isBrief {
@@ -100,9 +99,9 @@ func (p *painter) noteOf(c *draw.Canvas, o *object, isBrief bool) []draw.Run {
 	var runs []draw.Run
 	switch {
 	case f.State == health.Failing && f.Reason != "" && o.cached:
-		return []draw.Run{{Text: draw.Ellipsis(draw.Plain(f.Reason), reasonW, diagram.LabelSize, true, false), Ink: draw.Err, Bold: true}}
+		return []draw.Run{{Text: p.name(f.Reason), Ink: draw.Err, Bold: true}}
 	case f.Evicted && f.Node != "":
-		return []draw.Run{strong(c.Msg("running.note.evicted", "node", shortNode(f.Node)))}
+		return []draw.Run{strong(c.Msg("running.note.evicted", "node", p.name(f.Node)))}
 	case !o.cached:
 		return nil
 	case f.Cordoned:
@@ -117,10 +116,6 @@ func (p *painter) noteOf(c *draw.Canvas, o *object, isBrief bool) []draw.Run {
 		runs = append(runs, strong(c.Msg(rolloutMessage(o))), draw.Regular(" · "))
 	}
 	return append(runs, draw.Regular(say(string(f.Counts))))
-}
-
-func shortNode(name string) string {
-	return draw.Ellipsis(draw.Plain(name), 90, diagram.LabelSize, true, false)
 }
 
 // rolloutMessage returns the message of a workload whose rollout is under way, or has just finished.

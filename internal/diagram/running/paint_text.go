@@ -15,12 +15,12 @@ func (p *painter) heading(c *draw.Canvas, at point, room float64, zone, message 
 			runs[i].Size = p.note
 		}
 	}
-	if diagram.TextWidth(p.label, runs...) > room {
+	if textWidth(p.label, runs...) > room {
 		runs = runs[:1]
 	}
 	p.inZone(c, zone)
 	c.Words(at.X, at.Y, p.label, draw.Start, draw.Text, runs...)
-	return at.X + diagram.TextWidth(p.label, runs...)
+	return at.X + textWidth(p.label, runs...)
 }
 
 // inZone makes the next words the title of a zone, which the Live view explains on a click.
@@ -34,8 +34,10 @@ func paintSmall(c *draw.Canvas, at point, anchor draw.Anchor, words string) *dra
 	return c.Words(at.X, at.Y, diagram.LabelSize, anchor, draw.Text2, draw.Regular(words))
 }
 
+func textWidth(size float64, runs ...draw.Run) float64 { return draw.Width(runs, size) }
+
 func smallWidth(words string) float64 {
-	return diagram.TextWidth(diagram.LabelSize, draw.Regular(words))
+	return textWidth(diagram.LabelSize, draw.Regular(words))
 }
 
 // paintCount writes a number of items, in a message if that fits. In the Live view, it opens the list of a zone.
@@ -53,13 +55,14 @@ func (p *painter) paintCount(c *draw.Canvas, at point, room float64, zone, key s
 	paintSmall(c, at, draw.Start, words).ID = id
 }
 
-// shorten returns a user's name that fits in some width, and differs from the other names.
-func shorten(names *flow.Names, name string, room float64) string {
-	run := draw.Regular(draw.Plain(name))
-	if smallWidth(run.Text) <= room {
-		return run.Text
+// firstThatFits returns the first of some small texts that fits in a width, or "".
+func firstThatFits(room float64, texts ...string) string {
+	for _, words := range texts {
+		if smallWidth(words) <= room {
+			return words
+		}
 	}
-	return names.Fit(run, diagram.LabelSize, room)
+	return ""
 }
 
 // The labels and other single things of the upper layer.
@@ -73,10 +76,11 @@ const (
 	handlerCount
 	othersNote
 	writeLabel
-	priorityNote
+	laneNote
 	tourRemark
 	resultsRow
 	indexRow
+	markedName
 )
 
 // passLabel adds one of those, whose look depends only on n.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
 // style is the state that a token shows.
@@ -26,32 +27,34 @@ const (
 // pulseTime is how long a token glows after a write or a merged Add.
 const pulseTime = 700 * time.Millisecond
 
-// nameWidth returns the width of a small token that has all the room it needs.
-func (p *painter) nameWidth(o *object) float64 {
-	if o.nameW == 0 {
-		o.nameW = p.tokenIn(o, diagram.MaxTokenW).Width(diagram.SmallToken)
-	}
-	return o.nameW
+// labelled returns the look of a token with its label.
+func (p *painter) labelled(r role, o *object, size float64) look {
+	return look{role: r, object: o, size: size, width: p.g.objects.widthsOf(o).at(size), owner: o.owner}
 }
 
-func (p *painter) widest(all []*object) float64 {
-	w := diagram.SmallToken
-	for _, o := range all[:min(len(all), maxNamed)] {
-		w = max(w, p.nameWidth(o))
-	}
-	return w
+// dot returns the look of a token without a label.
+func dot(r role, o *object, size float64) look {
+	size = min(size, diagram.SmallToken-2)
+	return look{role: r, object: o, size: size, width: size, owner: o.owner}
 }
 
-// fitted returns the look of a token that grows to its name, within some room.
-func (p *painter) fitted(r role, o *object, size, room float64) look {
-	l := look{role: r, object: o, size: size, width: size, owner: o.owner}
+// lookIn returns the look of a token with its label, or a dot if the size or the room is too small for that.
+func (p *painter) lookIn(r role, o *object, size, room float64) look {
 	if size < diagram.SmallToken {
+		return dot(r, o, size)
+	}
+	if l := p.labelled(r, o, size); l.width <= room {
 		return l
 	}
-	l.width = max(size, min(p.nameWidth(o), room))
-	if p.isNameless(l) {
-		l.width = size
-	}
+	return dot(r, o, largestDot)
+}
+
+func (l look) hasLabel() bool { return l.size >= diagram.SmallToken }
+
+// asDot returns the look without its label.
+func (l look) asDot(size float64) look {
+	l.size = min(l.size, size)
+	l.width = l.size
 	return l
 }
 
@@ -59,11 +62,8 @@ func (p *painter) fitted(r role, o *object, size, room float64) look {
 func (p *painter) tokenOf(l look) diagram.Token {
 	has := func(s style) bool { return l.style&s != 0 }
 	t := diagram.Token{Key: l.object.key}
-	if l.size >= diagram.SmallToken && !p.isNameless(l) {
-		if o := l.object; o.fitted == nil || o.fittedTo != l.width {
-			o.fitted, o.fittedTo = new(p.tokenIn(o, l.width)), l.width
-		}
-		t = *l.object.fitted
+	if l.hasLabel() {
+		t = *p.g.objects.tokenOf(l.object)
 	}
 	t.Ink, t.Count = cmp.Or(l.owner, l.object.owner).ink(), l.n
 	t.Real = diagram.Real{IsReal: p.isReal(), HasState: l.hasState && !has(asDeletion|asGone), State: l.state}
@@ -89,9 +89,10 @@ func (p *painter) versionLook(l look, c *change) look {
 }
 
 func (p *painter) passToken(l look, serial int, at point) {
-	l, at = p.clearOfLabels(l, at)
 	if l.object.key == p.view.Marked {
 		l.style |= asMarked
+		isInTransit := l.role == roleEvent || l.role == roleTrip // it gets its label back in a moment
+		p.namesMarked = p.namesMarked || l.hasLabel() || isInTransit
 	}
 	p.pass(l, serial, at, func(c *draw.Canvas) { p.paintToken(c, l, point{}) })
 }
@@ -115,14 +116,54 @@ func (p *painter) showMarked() {
 	case p.isChain:
 		cell := p.table.cells[o.key]
 		l, at = cell.look, cell.at
+		p.namesMarked = l.object != nil // its row has the name
 	case p.pods > 0:
 		l, at = p.servedLook(o), p.servedAt(o)
+		p.namesMarked = l.hasLabel() || p.showInRoster(o)
 	}
 	if l.object == nil {
 		return
 	}
 	l.role = roleFocus
 	p.pass(l, 0, at, func(c *draw.Canvas) { p.tokenOf(l).PaintOutline(c, point{}, l.size, ringApart, draw.Text) })
+}
+
+// showInRoster writes the label of a Pod in place of its owner's name in the API server, and reports whether it fits.
+func (p *painter) showInRoster(o *object) bool {
+	if p.serverRoster == nil {
+		return false
+	}
+	for _, row := range p.serverRoster.rows {
+		name := draw.Bold(p.labelOf(o))
+		if textWidth(diagram.LabelSize, name) > row.nameBox.W {
+			name.Bold = false
+		}
+		if row.members[0].owner != o.owner || textWidth(diagram.LabelSize, name) > row.nameBox.W {
+			continue
+		}
+		p.pass(look{role: roleLabel, size: markedName, object: o}, markedName, point{}, func(c *draw.Canvas) {
+			paintRect(c, row.nameBox.Inset(layout.Even(-1, 0)), 0, draw.Plate, draw.None)
+			row.paintName(c, name)
+		})
+		return true
+	}
+	return false
+}
+
+// markedSerial is part of the stamp of a layer that rings the marked key.
+func (p *painter) markedSerial() int {
+	if o := p.g.objects.byKey[p.view.Marked]; o != nil {
+		return o.serial
+	}
+	return 0
+}
+
+// paintKey draws a key in such a layer.
+func (p *painter) paintKey(c *draw.Canvas, l look, at point) {
+	if l.object.key == p.view.Marked {
+		l.style |= asMarked
+	}
+	p.paintToken(c, l, at)
 }
 
 // paleAlpha is the opacity of a token that is done, or that stands back for another.

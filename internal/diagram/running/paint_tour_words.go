@@ -39,11 +39,13 @@ func (p *painter) showTour() {
 }
 
 func (p *painter) showPendingCount() {
-	at := pt(p.lane.X+p.pad, p.laneLabelY())
+	at := pt(p.sets.Lane.X+p.pad, p.laneLabelY())
 	p.pass(look{role: roleLabel, size: queueCount, n: p.line.drawn, width: float64(p.line.scale)}, queueCount, at, func(c *draw.Canvas) {
-		x := diagram.TextWidth(p.label, c.Say(draw.Text, p.label, p.pendingTitle())...) + 8
+		x := textWidth(p.label, c.Say(draw.Text, p.label, p.pendingTitle())...) + 8
 		paintSmall(c, pt(x, 0), draw.Start, draw.Number(p.line.drawn))
-		p.paintLaneScale(c, at)
+		if p.line.scale > 1 {
+			paintSmall(c, pt(0, p.sets.Lane.H+lineH+2), draw.Start, c.Msg("diagram.scale", "n", draw.Number(p.line.scale)))
+		}
 	})
 }
 
@@ -73,7 +75,7 @@ func (p *painter) paintRemark(c *draw.Canvas) {
 // showCardNames writes on each card the key of its worker, or the version that the worker has read.
 func (p *painter) showCardNames() {
 	workers := p.g.queue.workers
-	for i := range p.columns {
+	for i := range p.ownRows() {
 		name := "W" + strconv.Itoa(i+1)
 		hasKey := i < len(workers) && workers[i].key != nil
 		isBusy := hasKey && (p.lacks(HeapPart) || !p.isOnItsWay(workers[i].key)) // as for its bar
@@ -86,7 +88,7 @@ func (p *painter) showCardNames() {
 		p.pass(look{role: roleCard, text: name}, i, point{}, func(c *draw.Canvas) {
 			card := p.workerCard(i)
 			bar := card.Bar()
-			c.Words(card.Centre().X, bar.Y-(bar.X-card.X), p.label, draw.Middle, draw.Text, draw.Bold(name))
+			c.Words(card.Centre().X, bar.Y-(bar.X-card.X), card.TextSize, draw.Middle, draw.Text, draw.Bold(name))
 		})
 	}
 }
@@ -110,7 +112,7 @@ type chip struct {
 }
 
 func (c chip) width() float64 {
-	return math.Ceil(diagram.TextWidth(diagram.LabelSize, draw.Bold(c.words))) + 10
+	return math.Ceil(textWidth(diagram.LabelSize, draw.Bold(c.words))) + 10
 }
 
 // paintChips writes a label and the latest chips that fit behind it.
@@ -119,7 +121,7 @@ func (p *painter) paintChips(c *draw.Canvas, name string, chips []chip) {
 	area, label := p.resultsArea, draw.Inked(name, draw.Text2)
 	y := area.Centre().Y
 	c.Words(area.X, y+p.label/3, p.label, draw.Start, draw.Text2, label)
-	x := area.X + diagram.TextWidth(p.label, label) + p.pad
+	x := area.X + textWidth(p.label, label) + p.pad
 	first, room := len(chips), area.Right()-x-ellipsisW
 	for first > 0 && chips[first-1].width() <= room {
 		first--
@@ -189,7 +191,7 @@ func (p *painter) showLookup() {
 	}
 	for i, key := range visited {
 		o := p.g.objects.byKey[key]
-		l := p.fitted(roleVisited, o, p.cachedSize(), p.cachedRoom())
+		l := p.lookInCache(roleVisited, o)
 		l.n = i + 1
 		if slices.Contains(task.Found, key) {
 			l.style = asMarked

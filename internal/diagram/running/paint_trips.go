@@ -31,19 +31,27 @@ func (p tripPainter) reaches(at point) time.Duration {
 	return reflectorLag + time.Duration(seconds*float64(time.Second))
 }
 
-// changeLook returns the largest token that does not cover its neighbours in a train. That is a dot if there is no
-// room for a name.
+// changeLook returns the look of a change on the main track.
 func (p tripPainter) changeLook(r role, c *change) look {
 	const smallest, step = 4, 3 // px; with steps, the size rarely changes
 	toReflector := diagram.Length(p.fromServer()) / reflectorLag.Seconds()
 	room := step * math.Floor(min(toReflector, p.informerSpeed())*c.room.Seconds()/step)
-	switch {
-	case c.room >= ampleRoom, p.arrangement == tall && room >= p.token:
-		return p.fitted(r, c.object, p.token, p.transitW)
-	case p.arrangement != tall && room >= p.token && room >= min(p.nameWidth(c.object), shortestNameW):
-		return p.fitted(r, c.object, p.token, min(room, p.transitW))
+	l := p.inTrain(r, c.object, p.token, max(smallest, room), c.room)
+	if r == roleStoring && l.width > shortNameW { // it would cover the token that it is a copy of
+		return l.asDot(largestDot)
 	}
-	return p.fitted(r, c.object, max(smallest, min(room, largestDot)), 0)
+	return l
+}
+
+// inTrain returns a token with its label, unless it would cover its neighbours on a track. They are some px and some
+// time away. The marked key always has its label.
+func (p *painter) inTrain(r role, o *object, size, room float64, apart time.Duration) look {
+	l := p.labelled(r, o, size)
+	isShort := l.width <= shortNameW && apart >= ampleRoom
+	if l.width <= room || isShort || apart >= aloneRoom || o.key == p.view.Marked {
+		return l
+	}
+	return dot(r, o, min(room, largestDot))
 }
 
 // showChanges draws the objects on their way from the API server to the cache and the handler.
@@ -71,9 +79,6 @@ func (p tripPainter) showChanges() {
 		if age >= atBranch && age < cacheLag && p.showsStoring() {
 			// It stops outside the Indexer, where the object then glows, so that it crosses no other object.
 			to := pt(p.door.X, p.door.Y-p.token/2+p.pad/2)
-			if p.arrangement == tall {
-				to = pt(p.door.X-p.transitW/2, p.door.Y)
-			}
 			way := []point{p.onMainTrack(c, atBranch), p.branch, to}
 			p.showChange(roleStoring, c, along(way, share(age-atBranch, cacheLag-atBranch)))
 		}
@@ -108,13 +113,20 @@ func (p tripPainter) showChange(r role, c *change, at point) {
 		p.pass(look{role: r, n: c.listed}, c.serial, at, func(canvas *draw.Canvas) { paintStack(canvas, c.listed) })
 		return
 	}
-	p.passToken(p.versionLook(p.changeLook(r, c), c), c.serial, at)
+	l := p.versionLook(p.changeLook(r, c), c)
+	at.X = max(at.X, l.width/2+1)
+	if p.arrangement == tall {
+		at.X = min(at.X, p.view.W-l.width/2-1)
+	} else { // a long name must not reach into the dirty set
+		at.X = min(at.X, p.beforeGate(l.width).X)
+	}
+	p.passOnTrack(l, c.serial, at)
 }
 
 // showStation draws the objects that wait in a part of a paused informer.
 func (p tripPainter) showStation(label int, waiting []*object, box rect) {
 	if len(waiting) == 1 {
-		p.passToken(p.fitted(roleEvent, waiting[0], p.token, max(box.W, shortestNameW)), label, box.Centre())
+		p.passToken(p.lookIn(roleEvent, waiting[0], p.token, box.W+2*p.pad), label, box.Centre())
 	} else if len(waiting) > 1 {
 		p.passLabel(label, len(waiting), box.Centre(), func(c *draw.Canvas) { paintStack(c, len(waiting)) })
 	}
@@ -123,7 +135,7 @@ func (p tripPainter) showStation(label int, waiting []*object, box rect) {
 // paintStack draws many objects that travel together, such as a list.
 func paintStack(c *draw.Canvas, n int) {
 	count := draw.Bold(draw.Number(n))
-	w := max(diagram.SmallToken, diagram.TextWidth(diagram.LabelSize, count)+8)
+	w := max(diagram.SmallToken, textWidth(diagram.LabelSize, count)+8)
 	for _, offset := range [...]float64{4, 0, -4} {
 		paintRect(c, around(pt(offset, -offset), w, diagram.SmallToken), 4, draw.Text, draw.Bg).StrokeWidth = 1.5
 	}
@@ -137,7 +149,7 @@ func (p tripPainter) isShown(t *trip) bool {
 	}
 	isStillMember := t.from == inProcessing && t.object.bits != 0
 	lacksEntry := (t.from == inHeap || t.to == inHeap) && t.object.delay == nil
-	coversCrowd := p.hasCrowd && t.to == gone && t.worker >= p.ownColumns()
+	coversCrowd := p.hasCrowd && t.to == gone && t.worker >= p.ownRows()
 	return !isStillMember && !lacksEntry && !coversCrowd
 }
 
@@ -146,62 +158,90 @@ func (p tripPainter) showTrips() {
 	for _, t := range p.g.plan.trips {
 		if p.isShown(t) {
 			l, at := p.tokenOn(t)
-			if p.hasRows {
-				p.passOnTrack(l, t.serial, at)
-			} else {
-				p.passToken(l, t.serial, at)
-			}
+			p.passToken(l, t.serial, at)
 		}
 	}
 }
 
 // tokenOn returns the look and the place of a trip's own token.
 func (p tripPainter) tokenOn(t *trip) (look, point) {
-	isFromOutside := t.from == atHandler || t.from == outside
-	if isFromOutside && (p.isRecorded || p.isChain) {
+	if t.to == atGate || t.to == behindHeap {
 		return p.requestOn(t)
 	}
-	done := t.covered(p.g.clock(Lag))
-	if t.to == atGate {
-		room := p.transitW
-		if t.from == inHeap && p.arrangement != tall { // it passes between the Indexer and the dirty set
-			room = min(shortNameW, p.dirty.X-diagram.GateGap-max(p.cacheArea.Right(), p.tableArea.Right()))
-		}
-		l := p.fitted(roleTrip, t.object, p.token, room)
-		l.style = asKey | asRequest
-		if p.hasWrites && t.object.failures > 0 {
-			l.style |= asFailed
-		}
-		return l, along(p.toGate(t, p.beforeGate(l.width)), done)
-	}
-	l := p.heldLook(roleTrip, t.object)
+	l := p.memberLook(roleTrip, t.object)
 	l.n, l.style = 0, asKey|asFailed
 	if t.hasSucceeded {
 		l.style = asKey
 	}
-	way := p.toHeap(t.worker)
+	door := (p.sets.Processing.Bottom() + p.sets.Heap.Y) / 2
+	way := p.toHeap(t.worker, l.width, door)
 	if t.to == gone {
 		l.style = asKey | asPale
 		return l, way[0]
 	}
-	if t.from == beforeHeap {
+	if t.from == beforeHeap { // its key stays in the sets, and it is too close to them for a label
+		l = l.asDot(heapDot)
 		l.style |= asRequest
-		way = way[len(way)-1:]
+		way = []point{pt(p.sets.GetX(), door)}
 	}
-	if t.to == inHeap { // a new leaf is the last of its level, so that row is free
+	if t.to == inHeap { // a new entry is the last of its line, so that line is free
 		slot := p.delayedAt(t.object.delay)
-		way = append(way, pt(p.heapDoor().X, slot.Y), slot)
+		way = append(way, pt(way[len(way)-1].X, slot.Y), slot)
 	}
-	return l, along(way, done)
+	return l, along(way, t.covered(p.g.clock(Lag)))
 }
 
-// toGate returns the way of an Add to its stop before the gate.
-func (p tripPainter) toGate(t *trip, stop point) []point {
-	x := min(p.retryX, stop.X)
-	if t.from == atHandler {
-		from := p.handler.Centre()
-		return []point{from, pt(from.X, p.laneY), stop}
+// requestOn returns the look and the place of a call such as Add. It stays outside the sets, and travels without its
+// label where that has no room.
+func (p tripPainter) requestOn(t *trip) (look, point) {
+	l := p.labelled(roleTrip, t.object, p.sets.Token)
+	l.style = asKey | asRequest
+	if p.hasWrites && t.from == inHeap && t.object.failures > 0 {
+		l.style |= asFailed
 	}
-	root := p.heapSlot(0).Centre()
-	return []point{p.delayedAt(t.object.delay), root, pt(x, root.Y), pt(x, p.laneY), stop}
+	small := l.asDot(min(largestDot, 2*(p.sets.Dirty.X-p.sets.Junction().X)))
+	way := p.toJunction(t)
+	if t.to == behindHeap {
+		way = append(way, pt(p.sets.Junction().X, p.heapExitY()))
+	} else {
+		way = append(way, pt(max(p.sets.Junction().X, p.beforeGate(small.width).X), p.sets.Gate().Y))
+	}
+	at := along(way, t.covered(p.g.clock(Lag)))
+	beside := pt(min(at.X, p.beforeGate(l.width).X), at.Y)
+	switch {
+	case t.from == inHeap && at.X-l.width/2 >= p.sets.Heap.X: // it has not left the heap's box
+		return l, at
+	case p.arrangement == tall:
+		isAboveSets := at.Y+l.size/2 <= p.sets.Dirty.Y && at.X >= l.width/2 && at.X+l.width/2 <= p.view.W
+		if isAboveSets && at.Y < p.workqueue.Y {
+			return l, at
+		}
+	case t.from == inHeap || t.to == behindHeap: // it passes the informer's objects
+		if beside.X-l.width/2 >= p.informer.Right()-p.pad {
+			return l, beside
+		}
+	default:
+		return l, beside
+	}
+	return small, at
+}
+
+// toJunction returns the way of a call up to the junction before the gate.
+func (p tripPainter) toJunction(t *trip) []point {
+	in := p.sets.Junction()
+	switch {
+	case t.from == inHeap:
+		root := p.slots[0].Centre()
+		return []point{p.delayedAt(t.object.delay), root, pt(in.X, root.Y), in}
+	case t.from != atHandler:
+	case !p.hasRows:
+		if !p.isRecorded || t.informer == p.g.recorded.Opened {
+			return p.fromInformer()
+		}
+	default:
+		if row, _ := p.rowOf(t.informer); row.y > 0 {
+			return p.fromRow(row)
+		}
+	}
+	return []point{in}
 }

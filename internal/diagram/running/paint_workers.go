@@ -3,43 +3,29 @@ package running
 import (
 	"math"
 	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
 )
-
-// heldLook returns the look of a key in a worker's column.
-func (p *painter) heldLook(r role, o *object) look {
-	return p.keyLook(r, o, p.heldSize(), p.heldRoom(r))
-}
 
 // showHeld draws the key of a worker, which can still be on its way through the lane.
 func (p *painter) showHeld(o *object, worker int) {
-	l, now := p.heldLook(roleHeld, o), p.g.clock(Lag)
-	held, both := pt(p.column(worker), p.heldY), pt(p.column(worker), p.bothY)
-	switch t := p.legOf(o); {
-	case t == nil && o.is(trace.Dirty):
-		p.showMember(l, both)
-	case t == nil:
-		p.showMember(l, held)
-	case t.to == inBoth:
-		p.showMember(l, mix(held, both, t.covered(now)))
+	l, row := p.memberLook(roleHeld, o), p.rowFor(worker)
+	t := p.legOf(o)
+	if t == nil {
+		p.showMember(l, p.sets.Seat(row, l.width, o.is(trace.Dirty)))
+		return
+	}
+	switch done := t.covered(p.g.clock(Lag)); t.to {
+	case inBoth:
+		p.showMember(l, mix(p.sets.Seat(row, l.width, false), p.sets.Seat(row, l.width, true), done))
+	case inQueue:
+		p.showMember(l, p.entering(t, l, p.seatBefore(o.arriving, l.width)))
 	default:
-		queued := p.keyLook(roleHeld, o, p.token, p.line.room)
-		head := pt(max(p.lane.X, p.laneEnd()-p.stillAhead(o.arriving)-queued.width)+queued.width/2, p.laneY)
-		if t.to == inQueue {
-			p.showMember(queued, p.entering(t, queued, head))
-			return
-		}
-		if p.isLive && p.keysOnTheirWay() > 1 { // they share one track, and long names would cover each other
-			l = p.keyLook(roleHeld, o, p.heldSize(), min(l.width, shortNameW))
-		}
-		at := along(append([]point{head}, p.toWorker(worker)...), t.covered(now))
-		if !p.isLive { // showMember does that if the token keeps its name
-			at.X = min(at.X, p.dirty.Right()-l.width/2)
-		}
-		p.showMember(l, at)
+		p.showMember(l, along(p.sets.ToRow(p.seatBefore(t, l.width), row, l.width), done))
 	}
 }
 
@@ -54,8 +40,11 @@ func (p *painter) showWorkers() {
 		p.showCards()
 		p.showWrites()
 	}
+	if p.hasCrowd {
+		p.showCrowd()
+	}
 	for i, w := range p.g.queue.workers {
-		if w.key == nil || i >= p.ownColumns() {
+		if w.key == nil || i >= p.ownRows() {
 			continue
 		}
 		p.showHeld(w.key, i)
@@ -78,7 +67,7 @@ func (p *painter) showWorkers() {
 	}
 }
 
-// showLitTracks lights the way from the gate to each key that an Add is lifting into the dirty set.
+// showLitTracks lights the way from the gate to each key that an Add is moving into the dirty set.
 func (p *painter) showLitTracks() {
 	for i, w := range p.g.queue.workers {
 		if w.key == nil {
@@ -86,53 +75,69 @@ func (p *painter) showLitTracks() {
 		}
 		if t := p.legOf(w.key); t != nil && t.to == inBoth {
 			p.pass(look{role: roleLit, object: w.key, owner: w.key.owner, n: i}, i, point{}, func(c *draw.Canvas) {
-				way := append([]point{pt(p.dirty.X, p.laneY)}, p.toBoth(i)...)
-				diagram.PaintTrack(c, p.token/10, way...).Stroke = w.key.owner.ink()
+				s := &p.sets
+				seat := s.Seat(p.rowFor(i), s.Token, true)
+				diagram.PaintTrack(c, s.Token/10, s.Gate(), s.BehindGate(), pt(s.BehindGate().X, seat.Y), seat).Stroke = w.key.owner.ink()
 			})
 		}
 	}
 }
 
-func (p *painter) paintWorkers(c *draw.Canvas) {
-	if p.hasWrites { // showCards names the workers
-		p.paintTitle(c, pt(p.reconcile.X+p.pad+2, p.titleLine(p.reconcile).Y), "diagram.reconcile")
-		for i := range p.columns {
-			p.workerCard(i).Paint(c)
+// paintReconcileBox draws the column of the cards, which turns into the strip if there is one.
+func (p *painter) paintReconcileBox(c *draw.Canvas) {
+	column, strip := p.cards, p.strip
+	if strip.H == 0 {
+		flow.ReconcileBox.Paint(c, column).FillAlpha = 0.6
+		return
+	}
+	top := pt(column.Centre().X, column.Y)
+	box := c.Path(diagram.Rounded(
+		top, pt(column.Right(), column.Y), pt(column.Right(), strip.Bottom()), pt(strip.X, strip.Bottom()),
+		pt(strip.X, strip.Y), pt(column.X, strip.Y), pt(column.X, column.Y), top).Close(), flow.ReconcileBox.Edge, 1.5)
+	box.Fill, box.FillAlpha = flow.ReconcileBox.Fill, 0.6
+}
+
+// paintReconcileTitle names the box, and says if its workers are simulated.
+func (p *painter) paintReconcileTitle(c *draw.Canvas) {
+	note := draw.Regular("")
+	if p.isReal() {
+		name, _, _ := strings.Cut(c.Msg("live.simulated"), "  ")
+		note.Text = strings.Trim(name, "*")
+	}
+	if p.titlesStrip {
+		at := pt(p.strip.X+p.pad+2, p.strip.Centre().Y+p.title/3)
+		if p.hasWrites {
+			at.Y = p.writeLabelY()
+		}
+		if beside := p.paintTitle(c, at, "diagram.reconcile"); note.Text != "" {
+			paintSmall(c, beside, draw.Start, note.Text)
 		}
 		return
 	}
-	at := pt(p.reconcile.X+p.pad+2, p.reconcile.Centre().Y+p.title/3)
-	if p.arrangement == wide && p.view.Live && !p.hasLowReconcile() {
-		at = p.titleLine(p.reconcile)
+	name, at := draw.Bold(strings.Trim(c.Msg("diagram.reconcile"), "*")), pt(p.cards.Centre().X, p.titleLine(p.cards).Y)
+	size := p.title
+	if textWidth(size, name) > p.cards.W-8 {
+		size = p.label
 	}
-	const titleAndNoteW = 140
-	isStacked := p.view.Live && p.workerCard(0).X-at.X < titleAndNoteW
-	if isStacked {
-		at.Y = p.reconcile.Centre().Y - 2
+	c.Words(at.X, at.Y, size, draw.Middle, draw.Text, name)
+	if note.Text != "" {
+		paintSmall(c, pt(at.X, at.Y+lineH), draw.Middle, note.Text)
 	}
-	beside := p.paintTitle(c, at, "diagram.reconcile")
-	if isStacked {
-		beside = pt(at.X, at.Y+p.label)
-	}
-	if p.view.Live {
-		end := p.workerCard(0).X
-		if p.hasLowReconcile() && p.hasSlots {
-			end = p.settingsSlot.X
+}
+
+func (p *painter) paintWorkers(c *draw.Canvas) {
+	p.paintReconcileTitle(c)
+	for i := range p.sets.Rows {
+		card, name := p.workerCard(i), "W"+strconv.Itoa(i+1)
+		if p.hasWrites || i >= p.ownRows() { // its words change
+			card.Paint(c)
+			continue
 		}
-		p.heading(c, beside, end-beside.X, "", c.Msg("live.simulated"))
-	}
-	for i := range p.columns {
-		card, number := p.workerCard(i), strconv.Itoa(i+1)
-		for _, name := range []string{number, "W" + number} {
-			if diagram.TextWidth(p.label, draw.Bold(name)) <= card.W-2 {
-				card.Name = name
-			}
-		}
-		card.Name = p.tourCardName(card.Name)
+		card.Name = p.tourCardName(name)
 		first := len(c.Out)
 		card.Paint(c)
 		frame := &c.Out[first]
-		frame.ID = "base:W" + number
+		frame.ID = "base:" + name
 		if i >= min(p.g.queue.size, p.g.plan.workers) { // it is about to start or to leave
 			frame.Fill = draw.None
 			frame.Dash = [2]float64{3, 3}

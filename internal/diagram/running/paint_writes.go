@@ -11,8 +11,8 @@ import (
 
 // paintWriteTrack draws the track from the workers to the API server.
 func (p *painter) paintWriteTrack(c *draw.Canvas) {
-	diagram.PaintTrack(c, p.rail, p.toServer(p.column(p.columns-1))...)
-	sign := pt(p.reconcile.X+p.pad+6, p.writeY)
+	diagram.PaintTrack(c, p.rail, p.toServer(0)...)
+	sign := pt(p.strip.X+p.pad+6, p.writeY)
 	paintChevron(c, sign, draw.Left)
 	if p.arrangement == wide {
 		paintSmall(c, pt(p.watchGap().X, p.writeY-p.token/2-4), draw.Middle, c.Msg("running.writes"))
@@ -32,9 +32,13 @@ func (p *painter) showWrites() {
 			p.showWriteLabel(w)
 		}
 		if now < w.arrives {
-			way := p.toServer(p.workerCard(w.holder.worker).X - min(p.nameWidth(w.object), p.widestInTransit())/2)
-			l := p.inTrain(roleWrite, w.object, diagram.Length(way), w.arrives-w.leaves, w.room)
-			p.passOnTrack(l, w.serial, along(way, share(now-w.leaves, w.arrives-w.leaves)))
+			way := p.toServer(w.holder.worker)
+			l := p.onLongTrack(roleWrite, w.object, diagram.Length(way), w.arrives-w.leaves, w.room)
+			at := along(way, share(now-w.leaves, w.arrives-w.leaves))
+			if at.Y < p.strip.Y { // it passes the cards of other workers
+				l = l.asDot(heapDot)
+			}
+			p.passOnTrack(l, w.serial, at)
 			continue
 		}
 		if !isDeskTaken && now < w.echoed {
@@ -45,7 +49,7 @@ func (p *painter) showWrites() {
 }
 
 func (p *painter) showArrived(w *write) {
-	l := p.fitted(roleWrite, w.object, p.token, p.widestInTransit())
+	l := p.lookIn(roleWrite, w.object, p.token, 2*p.desk.X-4)
 	if p.g.now >= w.answered && w.verdict != "" {
 		l.style = asPale
 		ink := draw.Text2
@@ -63,19 +67,21 @@ func (p *painter) showArrived(w *write) {
 	p.passToken(l, w.serial, p.desk)
 }
 
-// showWriteLabel names a write beside its track. It drops the parts at the end that do not fit.
+func (p *painter) writeLabelY() float64 { return p.strip.Y + p.note + p.pad/3 - 1 }
+
+// showWriteLabel names a write above its track. It drops the parts at the end that do not fit.
 func (p *painter) showWriteLabel(w *write) {
-	const titleEms, separator = 6, " · "
-	at := pt(p.reconcile.X+titleEms*p.title, p.writeY-p.token/2-p.pad/2-2)
-	room := p.workerCard(0).X - at.X - p.pad
-	if p.arrangement == tall {
-		at, room = pt(p.reconcile.X+p.pad+2, p.reconcile.Bottom()-6), p.reconcile.W-2*p.pad-4
+	const titleEms, separator = 5, " · "
+	at := pt(p.strip.X+p.pad+2, p.writeLabelY())
+	if p.titlesStrip {
+		at.X += titleEms * p.title
 	}
+	room := p.cards.Centre().X - at.X - p.rail - p.pad
 	p.pass(look{role: roleLabel, size: writeLabel, text: w.label}, writeLabel, at, func(c *draw.Canvas) {
 		label := draw.Plain(w.label)
 		for strings.Contains(label, separator) && draw.TextWidth(label, p.note, false, false) > room {
 			label = label[:strings.LastIndex(label, separator)]
 		}
-		c.Words(0, 0, p.note, draw.Start, draw.Text, draw.Regular(draw.Ellipsis(label, room, p.note, false, false)))
+		c.Words(0, 0, p.note, draw.Start, draw.Text, draw.Regular(draw.Leading(label, room, p.note)))
 	})
 }

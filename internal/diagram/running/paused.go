@@ -13,12 +13,11 @@ import (
 // It has no events, so do not advance it. children has the states of the other informers of a chain.
 func (g *Graph) Paused(s *state.State, at time.Duration, children ...*state.State) *Graph {
 	paused := New(nil)
-	paused.like = g
+	paused.resemble(g)
 	paused.now = at
 	paused.plan.motion = None
 	paused.plan.workers = g.plan.workers
 	paused.painter = &painter{}
-	paused.neverFails = g.neverFails
 	copyOf := func(id trace.ID) *object { return paused.copyOf(0, s, id) }
 	paused.queue.load(s, copyOf, g.plan.takes)
 	paused.queue.size = g.plan.workers
@@ -57,7 +56,7 @@ func (g *Graph) copyOf(row int, s *state.State, id trace.ID) *object {
 	} else {
 		known = like.objects.meet(key, "")
 	}
-	o := &object{key: key, owner: known.owner, serial: known.serial, names: known.names, facts: cmp.Or(facts, noFacts)}
+	o := &object{key: key, owner: known.owner, serial: known.serial, facts: cmp.Or(facts, noFacts)}
 	o.row, o.changedAt = row, known.changedAt
 	if like.chain == nil && o.facts.Revision != "" {
 		o.owner = like.revisionOf(key, o.facts)
@@ -155,7 +154,7 @@ func (c *cache) nameLike(other *cache) {
 	}
 }
 
-func (q *workqueue) load(s *state.State, objectOf func(trace.ID) *object, takes time.Duration) {
+func (q *drawnQueue) load(s *state.State, objectOf func(trace.ID) *object, takes time.Duration) {
 	for _, k := range s.Keys {
 		if k.Bits == 0 && k.Failures == 0 {
 			continue

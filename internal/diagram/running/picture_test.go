@@ -13,12 +13,11 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/internal/diagram/motiontest"
 )
 
 // inked returns the area that words cover in our own font.
 func inked(s draw.Shape) rect {
-	w := diagram.TextWidth(s.Size, s.Runs...)
+	w := textWidth(s.Size, s.Runs...)
 	return rect{X: s.X - w*float64(s.Anchor)/2, Y: s.Y - 0.7*s.Size, W: w, H: 0.7 * s.Size}.Inset(layout.Even(1, 0))
 }
 
@@ -254,12 +253,14 @@ func TestAReloadKeepsAColourAlthoughOtherOwnersHaveGone(t *testing.T) {
 	}
 }
 
-func TestShortNamesKeepWhatDiffers(t *testing.T) {
+func TestAShortenedNameKeepsWhatDiffers(t *testing.T) {
 	r := newRun(t, 1)
-	r.createNamed([]string{"customer-portal-eu-gateway", "customer-portal-us-gateway"})
+	names := []string{"customer-portal-of-the-region-eu-gateway-for-mobile-clients", "customer-portal-of-the-region-us-gateway-for-mobile-clients"}
+	r.SetKeys([]string{"shop/" + names[0], "shop/" + names[1]})
+	r.createNamed(names)
 	r.start()
 	for i, want := range []string{"eu-", "us-"} {
-		if got := r.Legend().Token(r.pods[i]).Fit(diagram.SmallToken, 100).Label; !strings.Contains(got, want) {
+		if got := r.Token(r.pods[i]).Label; !strings.Contains(got, want) {
 			t.Errorf("%s is shortened to %s", r.pods[i], got)
 		}
 	}
@@ -269,11 +270,11 @@ func TestNoWorkerIsBelowTheSettings(t *testing.T) {
 	for _, v := range []View{laptop, view(940, 400, "en", true), view(1318, 436, "en", false), view(960, 420, "en", false)} {
 		r := newRun(t, 1)
 		r.create("web-7d4b9c6f5", 3)
-		_, settings := Slots(v)
 		for workers := 2; workers <= 10; workers++ {
 			r.set(workers, time.Second, 0)
 			r.wait(2 * Lag)
-			if card := motiontest.Zone(r.Frame(v).Shapes, "base:W1"); card.X < settings.Right() {
+			_, settings := r.Slots(v)
+			if card := r.painter.workerCard(workers - 1); card.Overlaps(settings) {
 				t.Errorf("width %v, %d workers: the card %v is below %v", v.W, workers, card, settings)
 			}
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/workqueue"
 )
 
 type (
@@ -66,7 +67,7 @@ type metrics struct {
 }
 
 var (
-	roomy = metrics{token: 30, rail: 9, pad: 12, title: 18, label: 15, note: 14}
+	roomy = metrics{token: diagram.LargeToken, rail: 8, pad: 12, title: 18, label: 15, note: 14}
 	tight = metrics{token: diagram.SmallToken, rail: 6, pad: 5, title: 14, label: 13, note: 13}
 )
 
@@ -75,12 +76,18 @@ const lineH = 17
 
 // cast is what the boxes make room for.
 type cast struct {
-	columns int     // workers
-	pods    int     // in the API server's box
-	nameW   float64 // the width of the widest token, px
+	workers int
+	keyW    keyWidths
+
+	// These describe the objects in a simulated API server.
+	pods, owners int
+	replicas     int // the most that an owner has
+
+	isLive       bool // the objects are real, and the workers are simulated
+	hasSmallHeap bool // no key can enter it
+	indexCount   int  // without empty ones
 	controllerCast
 	tourCast
-	liveCast
 }
 
 // places says where everything stands.
@@ -89,13 +96,16 @@ type places struct {
 	metrics
 	cast
 
-	server, informer, workqueue, reconcile rect
-	serverSlot, settingsSlot               rect
+	server, informer, workqueue rect
+	serverSlot, settingsSlot    rect
+
+	// The Reconcile box is a column of cards. A strip below the other boxes makes it an L, unless its height is 0.
+	cards, strip rect
+	titlesStrip  bool // the box has its title in the strip
 
 	source     point // the start of the main track
 	serverArea rect  // for its objects
 	titleInset float64
-	transitW   float64 // of the widest token on the main track
 
 	informerPlaces
 	queuePlaces
@@ -104,131 +114,261 @@ type places struct {
 	chainPlaces
 }
 
-// Slots returns the room for the page's own controls in the API server's box and in the Reconcile box.
-// Both are empty unless the view is wide.
-func Slots(v View) (server, settings layout.Rect) {
-	p := place(v, cast{controllerCast: controllerCast{hasSlots: v.Live}})
+func arrangementOf(w, h float64) arrangement {
+	switch {
+	case w < 600:
+		return tall
+	case w < 940 || h < 380:
+		return compact
+	}
+	return wide
+}
+
+// HasSlots reports whether a graph of some size has room for the page's own controls.
+func HasSlots(w, h float64) bool { return arrangementOf(w, h) == wide }
+
+// Slots returns that room in the API server's box and in the Reconcile box. Both are empty unless the view is wide.
+func (g *Graph) Slots(v View) (server, settings layout.Rect) {
+	p := g.painterFor(v)
 	return p.serverSlot, p.settingsSlot
 }
 
 func place(v View, c cast) *places {
-	p := &places{cast: c}
-	switch {
-	case v.W < 600:
-		p.placeTall(v)
-	case v.W < 940 || v.H < 380:
-		p.placeCompact(v)
-	default:
-		p.placeWide(v)
-	}
-	if p.part != 0 {
-		p.placeTour(v)
-		p.placeTourInformer()
-		p.placeQueue()
-		p.placeTourWords()
-		return p
+	p := &places{cast: c, arrangement: arrangementOf(v.W, v.H)}
+	p.metrics = p.metricsFor(v)
+	p.titleInset = p.pad + 2
+	p.sets.Spec = p.specFor(v, p.token)
+	if p.arrangement == tall {
+		p.placeDownwards(v)
+	} else {
+		p.placeAcross(v)
 	}
 	if p.hasWrites {
-		p.placeController(v)
-	} else if p.isLive {
-		p.placeLive(v)
+		p.placeWrites()
 	}
-	if p.isChain {
+	switch {
+	case p.isChain:
 		p.placeChain(v)
-	} else {
-		p.placeInformer(v.Live)
+	case p.hasRows:
+		p.placeRows()
+	default:
+		p.placeInformer(v)
 	}
-	p.placeQueue()
-	if p.arrangement == wide {
+	if p.part != 0 {
+		p.placeTourWords()
+	} else if p.arrangement == wide {
 		p.placeSlots(v.Live)
 	}
 	return p
 }
 
-// placeRow puts the informer and the workqueue beside the API server. share is the informer's part of their width.
-func (p *places) placeRow(v View, serverW, gap, share, bottom float64) {
-	p.server = between(1, 1, serverW, v.H-1)
-	split := serverW + gap + (v.W-serverW-2*gap)*share
-	p.informer = between(serverW+gap, 1, split, bottom)
-	p.workqueue = between(split+gap*0.8, 1, v.W-1, bottom)
-	p.titleInset = p.pad + 2
+// roomyW is the width from which a wide graph has its largest tokens and margins, px.
+const roomyW = 1150
+
+func (p *places) metricsFor(v View) metrics {
+	if p.arrangement != wide {
+		return tight
+	}
+	m := roomy
+	if v.W < roomyW {
+		m.token, m.pad = 28, 8
+	}
+	if v.Live { // a cluster has many objects
+		m.token, m.pad = 26, min(m.pad, 10)
+	}
+	if p.part != 0 && p.part < IndexPart {
+		m.token = 36
+	}
+	return m
 }
 
-func (p *places) placeWide(v View) {
-	const reconcileH, gap, trackY = 74, 40, 84
-	p.arrangement = wide
-	p.metrics = roomy
-	serverW, share := 146.0, 0.465
-	if p.hasSlots {
-		serverW, share = 220, 0.51
+// stripH returns the height of the Reconcile box below the other boxes, or 0 if it has nothing to show there.
+func (p *places) stripH(v View) float64 {
+	isWide := p.arrangement == wide
+	switch {
+	case p.hasWrites: // their label, and their track
+		return p.note + p.token + p.pad - 3
+	case p.showsResults():
+		return p.token + p.pad + 3
+	case !isWide, p.part != 0:
+		return 0
+	case p.hasSlots:
+		return 44
+	case !v.Live: // the home page's sliders have their labels above them
+		return 60
 	}
-	if v.W < 1150 {
-		p.token = 26
-		p.pad = 8
-		share = 0.49
+	return 0
+}
+
+// cardsW returns the width of the Reconcile box beside the workqueue.
+func (p *places) cardsW(v View) float64 {
+	saysMore := p.hasWrites || p.part != 0 // a card has more than its worker's name
+	switch {
+	case p.arrangement == wide && (saysMore || v.W >= roomyW):
+		return 100
+	case p.arrangement == wide, saysMore:
+		return 78
 	}
-	p.placeRow(v, serverW, gap, share, v.H-reconcileH-12)
-	p.reconcile = between(p.informer.X, v.H-reconcileH, v.W-1, v.H-1)
-	p.source = pt(73, trackY)
-	p.transitW = 108
-	p.serverArea = between(8, trackY+36, serverW-7, p.informer.Bottom())
+	return 66
+}
+
+// placeAcross puts the four boxes side by side.
+func (p *places) placeAcross(v View) {
+	gap, leastInformer := 6.0, 160.0
+	if p.arrangement == wide {
+		gap, leastInformer = 18, 320
+	}
+	serverGap := gap
+	if p.arrangement == wide && !p.isLive { // for the word "watch"
+		serverGap = 40
+	}
+	if p.hasRows { // for the track that joins the handlers
+		gap = max(gap, 14)
+		leastInformer += 50
+	}
+	p.cards = between(v.W-1-p.cardsW(v), 1, v.W-1, v.H-1)
+	// The keys in the workqueue need their labels more than the API server's objects do.
+	shared := p.cards.X - p.pad - gap - leastInformer - serverGap
+	p.server = between(1, 1, p.serverW(v, shared-p.leastQueueW(v)), v.H-1)
+	left, right, bottom := p.server.Right()+serverGap, p.cards.X-p.pad, v.H-1
+	if h := p.stripH(v); h > 0 {
+		p.strip = between(left, bottom-h, v.W-1, bottom)
+		bottom = p.strip.Y - min(8, p.pad)
+	}
+	both := right - left - gap
+	queueW := p.fitKeys(v, p.usualQueueW(both), both-leastInformer)
+	p.informer = between(left, 1, right-queueW-gap, bottom)
+	p.workqueue = between(right-queueW, 1, right, bottom)
+	p.placeQueue(v)
+
+	p.source = pt(math.Round(p.server.Centre().X), p.sets.Gate().Y)
+	p.serverArea = between(4, p.source.Y+14, p.server.Right()-3, v.H-6)
+	if p.arrangement == wide {
+		p.serverArea = between(8, p.source.Y+28, p.server.Right()-7, bottom)
+	}
+	// Without its sliders, as in a picture, the home page's strip would be empty.
+	p.titlesStrip = p.strip.H > 0 && p.part == 0 && !v.Live
+	if p.titlesStrip {
+		p.cards = between(p.cards.X, p.sets.Processing.Y, p.cards.Right(), p.cards.Bottom())
+	}
+}
+
+// serverW returns the x of the API server's right side. Names move it up to a limit.
+func (p *places) serverW(v View, limit float64) float64 {
+	usual, widest, listH := 84.0, 156.0, v.H-80
+	if p.arrangement == wide {
+		usual, widest, listH = 146, 0.21*v.W, v.H-180
+	}
+	widest = max(usual, min(widest, limit))
+	keyW := p.keyW.oneLine
+	switch {
+	case p.arrangement == wide && p.hasSlots:
+		return 178
+	case p.arrangement == wide && p.isLive:
+		return 108
+	case p.arrangement == wide && p.hasWrites: // an object waits there for its answer
+		return min(max(usual, keyW+16), widest, 0.16*v.W)
+	case p.pods == 0:
+		return usual - 6
+	}
+	// A list of whole names comes first. If that is too large, the Pods are dots beside their owners' names.
+	columns := math.Ceil(float64(p.pods) / max(1, math.Floor(listH/(diagram.SmallToken+2))))
+	if listW := columns*(keyW+cellGap) + 2*p.pad + 6; listW <= widest {
+		return max(usual, listW)
+	}
+	return math.Round(min(widest, keyW+float64(p.replicas)*diagram.SmallToken+2*p.pad+6))
+}
+
+// usualQueueW returns the workqueue's part of the width that it shares with the informer, if its keys are short.
+func (p *places) usualQueueW(both float64) float64 {
+	const widestBesideCluster = 380
+	switch {
+	case p.part != 0:
+		return both - p.tourInformerW(both)
+	case p.isLive:
+		return min(widestBesideCluster, both*0.36)
+	case p.hasWrites:
+		return both * 0.46
+	}
+	return both * 0.52
+}
+
+// placeDownwards puts the boxes below each other. Only the cards are beside the workqueue.
+func (p *places) placeDownwards(v View) {
+	const gap, trackGap, bareCardsW, titleH = 6, 14, 42, 22
+	left, bottom := 1.0, v.H-1
+	if p.hasWrites {
+		left = gutter
+	}
+	room := v.W - 1 - left - p.pad
+	cardsW, stripH := p.cardsW(v), p.stripH(v)
+	if p.fitKeys(v, room-cardsW, room-cardsW); p.queueW(p.sets.Spec) > room-cardsW { // the keys need the width of the title
+		cardsW, stripH, p.titlesStrip = bareCardsW, max(stripH, titleH), true
+		p.sets.Spec = p.specFor(v, p.token)
+		p.fitKeys(v, room-cardsW, room-cardsW)
+	}
+	if stripH > 0 {
+		p.strip = between(left, bottom-stripH, v.W-1, bottom)
+		bottom = p.strip.Y - p.pad
+	}
+	p.server = between(1, 1, v.W-1, p.tallServerH(v))
+	p.serverArea = between(6, 26, v.W-6, p.server.Bottom()-6)
+	top := p.server.Bottom() + gap
+	informerH := p.tallInformerH(v, bottom-top-trackGap, left+room-cardsW)
+	p.informer = between(left, top, v.W-1, top+informerH)
+	p.workqueue = between(left, p.informer.Bottom()+trackGap, left+room-cardsW, bottom)
+	p.cards = between(v.W-1-cardsW, p.workqueue.Y, v.W-1, v.H-1)
+	if !p.has(QueuePart) { // the informer's box includes the lane
+		p.informer.W = p.workqueue.W
+		p.cards = between(p.cards.X, top, v.W-1, v.H-1)
+	}
+	p.placeQueue(v)
+	p.titleInset = p.sets.Junction().X - left + 14
+	p.source = pt(p.sets.Junction().X+2, p.server.Centre().Y)
+	if p.pods > 0 {
+		p.source.Y = p.informer.Y + p.rail
+	}
+}
+
+func (p *places) tallServerH(v View) float64 {
+	const bare, frame, mostLines, rosterLineH, mostRosterLines = 30, 33, 2, 18, 6
+	if p.pods == 0 {
+		return bare
+	}
+	linesOf := func(n int, w float64) float64 { return math.Ceil(float64(n) / max(1, math.Floor((v.W-12)/w))) }
+	if lines := linesOf(p.pods, p.keyW.oneLine+cellGap); lines <= mostLines {
+		return frame + lines*(p.token+4)
+	}
+	lines := linesOf(p.owners, p.keyW.oneLine+float64(p.replicas)*smallestRosterPitch)
+	return frame + min(lines, mostRosterLines)*rosterLineH
+}
+
+// tallInformerH returns the informer's part of the height that it shares with a workqueue of some width.
+func (p *places) tallInformerH(v View, both, queueW float64) float64 {
+	if p.part != 0 {
+		return p.tourInformerH()
+	}
+	const mostRows, least, usual = 4, 164, 200
+	size := workqueue.Size{LaneRows: 1, Rows: min(p.workers, mostRows), HeapH: p.leastHeapH(queueW - p.sets.Entry() - 2*p.pad)}
+	spare := both - p.sets.Height(size) - p.queueInsets().Top - p.queueInsets().Bottom
+	if v.Live { // a cluster has more objects than keys in its queue
+		return max(usual, spare-max(0, spare-300)*0.4)
+	}
+	return max(least, min(spare, usual))
 }
 
 func (p *places) placeSlots(isLive bool) {
-	s, r := p.server, p.reconcile
-	right := p.workersFrom - p.pad
+	s, r := p.server, p.strip
 	if isLive {
 		p.serverSlot = between(s.X+8, p.source.Y+24, s.Right()-8, s.Bottom()-8)
 		if p.isChain { // the names of the tracks are above it
 			p.serverSlot = between(s.X+8, p.rows[len(p.rows)-1].y+18, s.Right()-8, s.Bottom()-8)
 		}
-		p.settingsSlot = between(r.X+p.titleInset, r.Bottom()-36, right, r.Bottom()-8)
-		if p.hasLowReconcile() {
-			p.settingsSlot = between(max(right-settingsW, r.X+reconcileTitleW), r.Centre().Y-14, right, r.Centre().Y+14)
-		}
+		p.settingsSlot = between(r.X+p.titleInset, r.Centre().Y-14, r.Right()-p.titleInset, r.Centre().Y+14)
 		return
 	}
-	const titleW, sliders = 112, 520
-	p.serverSlot = between(s.X+13, r.Y+13, s.Right()-13, r.Bottom()-11)
-	spare := max(0, right-r.X-titleW-sliders) / 2
-	p.settingsSlot = between(r.X+titleW+spare, r.Y+13, right-spare, r.Bottom()-11)
-}
-
-func (p *places) placeCompact(v View) {
-	const trackY, podsInColumn = 59, 6
-	serverW := 84.0
-	if p.pods > podsInColumn || p.pods > 0 && p.nameW > serverW {
-		serverW = 124
-	}
-	p.arrangement = compact
-	p.metrics = tight
-	reconcileH := min(44, v.H/7)
-	p.placeRow(v, serverW, 10, 0.47, v.H-reconcileH-6)
-	p.informer.H = p.server.H
-	p.reconcile = between(p.workqueue.X, v.H-reconcileH, v.W-1, v.H-1)
-	p.source = pt(serverW/2, trackY)
-	p.transitW = 76
-	p.serverArea = between(4, trackY+22, serverW-3, v.H-6)
-}
-
-func (p *places) placeTall(v View) {
-	const trackX, gap, reconcileH = 32, 7, 36
-	p.arrangement = tall
-	p.metrics = tight
-	p.titleInset = 2*trackX + 1
-	p.transitW = 2*trackX - 4
-	serverH, queueH := 80.0, 214+max(0, v.H-560)*0.4
-	if float64(p.pods)*(p.nameW+cellGap) > v.W-12 {
-		serverH += p.token // for a second row
-	}
-	p.source = pt(trackX, serverH-9)
-	if v.Live {
-		serverH = 30
-		p.source.Y = serverH / 2
-	}
-	p.server = between(1, 1, v.W-1, serverH)
-	p.reconcile = between(1, v.H-reconcileH, v.W-1, v.H-1)
-	p.workqueue = between(1, p.reconcile.Y-gap-queueH, v.W-1, p.reconcile.Y-gap)
-	p.informer = between(1, serverH+gap, v.W-1, p.workqueue.Y-gap)
-	p.serverArea = between(6, 26, v.W-6, serverH-24)
+	const titleW, sliders = 124, 560
+	p.serverSlot = between(s.X+13, r.Y+5, s.Right()-13, r.Bottom()-5)
+	spare := max(0, r.W-titleW-p.titleInset-sliders) / 2
+	p.settingsSlot = between(r.X+titleW+spare, r.Y+5, r.Right()-p.titleInset-spare, r.Bottom()-5)
 }

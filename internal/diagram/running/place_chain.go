@@ -12,7 +12,6 @@ type chainPlaces struct {
 	tableArea  rect    // for the rows, below the names of the columns
 	aisle      float64 // at the left of each column, for the objects on their way to a row
 	trackPitch float64
-	addW       float64 // the widest Add between the handlers and the gate
 }
 
 // placeChain puts the tracks above the caches, which stand side by side.
@@ -33,7 +32,7 @@ func (p *places) placeChain(v View) {
 	lastY := firstY + float64(p.informers-1)*p.trackPitch
 	table := between(p.informer.X+inset, lastY+p.trackPitch/2+5, p.informer.Right()-inset, p.informer.Bottom()-inset)
 	p.tableArea = table.Inset(layout.Insets{Top: p.label + 6, Bottom: 2})
-	for i, column := range columnsOf(table, p.informers, v.Selected != "") {
+	for i, column := range columnsOf(table, p.informers, p.aisle+largestDot+p.keyW.oneLine+countW, v.Selected != "") {
 		p.rows = append(p.rows, rowPlaces{
 			name: pt(column.X+p.aisle, column.Y+p.label+1), y: firstY + float64(i)*p.trackPitch,
 			branchX: column.X + math.Ceil(p.aisle/2), cache: column,
@@ -42,18 +41,21 @@ func (p *places) placeChain(v View) {
 	p.placeChainHandlers(v)
 }
 
+// countW is the room for the counts of a top owner, such as "10/12", px.
+const countW = 30
+
 // columnsOf shares the width of a table. The names of the top owners come first, and then the last kind, which
 // usually has the most objects. A selected family needs a name in every column.
-func columnsOf(table rect, n int, isSelected bool) (columns []rect) {
+func columnsOf(table rect, n int, namesW float64, isSelected bool) (columns []rect) {
 	const gap, widestNames, narrowestNames, narrowest, widestMiddle = 2, 320, 178, 42, 260
 	others, middles := float64(n-1), float64(n-2)
-	first := min(max(table.W*(0.56-0.1*others), narrowestNames), widestNames, table.W*0.56)
+	first := min(max(table.W*(0.5-0.1*others), namesW), widestNames, table.W*0.56)
 	spare := (table.W - 440) * (0.22 + 0.44*middles) // for all columns in the middle
 	middle := min(max(narrowest, spare/max(1, middles)), widestMiddle, (table.W-first)/others)
 	if isSelected {
 		first = table.W / (float64(n) + 0.4)
 		middle = first
-		if first < narrowestNames { // only hashes fit anyway
+		if first < narrowestNames { // the names wrap anyway
 			middle = first * 0.8
 		}
 	}
@@ -83,7 +85,6 @@ func (p *places) placeChainHandlers(v View) {
 	if p.arrangement == wide { // an Add needs room for its name before the gate
 		right = min(right-p.pad, max(right-addRoom, last.branchX+handlerW+50))
 		p.handlersX = right + p.pad + 4
-		p.addW = p.workqueue.X - right + p.pad
 	}
 	for i := range p.rows {
 		row := &p.rows[i]

@@ -66,7 +66,7 @@ func (p *painter) placeFamilies(c *draw.Canvas) []*familyRow {
 func (p *painter) chooseRows(c *draw.Canvas, height float64) map[string]*familyRow {
 	ch, chosen := p.g.chain, map[string]*familyRow{}
 	take := func(f *family) (fits bool) {
-		row := p.measureRow(c, f, height)
+		row := p.measureRow(c, f)
 		if row.box.H > height && len(chosen) > 0 {
 			return false
 		}
@@ -98,40 +98,43 @@ func (p *painter) cellArea(column int, top float64) rect {
 	return between(p.rows[column].name.X, top, p.rows[column].cache.Right()-3, top+p.table.pitch)
 }
 
-// measureRow returns a row with its texts and its height, which is at most the whole table's.
-func (p *painter) measureRow(c *draw.Canvas, f *family, height float64) *familyRow {
+// measureRow returns a row with its texts and its height.
+func (p *painter) measureRow(c *draw.Canvas, f *family) *familyRow {
 	row := &familyRow{family: f, box: p.tableArea}
 	row.box.H = p.table.pitch
 	if f.key == Unowned {
 		return row
 	}
 	p.placeWords(c, row)
-	row.names = p.namesOf(f, p.rows[0].cache.Right()-p.nameX()-2)
+	row.names = p.namesOf(c, f, p.rows[0].cache.Right()-p.nameX()-2)
 	if row.hasWordsBelow {
 		row.box.H += textLineH
-	}
-	// Only a name that is far longer than a DNS label can fill the table. It keeps both of its ends.
-	if most := max(2, 1+int((max(height, p.tableArea.H-p.table.pitch)-row.box.H)/textLineH)); len(row.names) > most {
-		row.names = append(row.names[:most-1], row.names[len(row.names)-1])
-		last := []rune(row.names[most-2].Text)
-		row.names[most-2].Text = string(last[:max(0, len(last)-2)]) + "…"
 	}
 	row.box.H += textLineH * float64(len(row.names)-1)
 	return row
 }
 
-// namesOf returns the lines of a top owner's name, after its namespace if the name alone is ambiguous. A name breaks
-// in the same places whether it is bold or not, so that the row keeps its height.
-func (p *painter) namesOf(f *family, room float64) (lines []draw.Run) {
-	name := f.name
+// namesOf returns the lines of a top owner's label. It breaks in the same places whether it is bold or not, so that
+// the row keeps its height. A marked row is bold, unless that would take the room of its counts.
+func (p *painter) namesOf(c *draw.Canvas, f *family, room float64) (lines []draw.Run) {
+	name, count := p.name(f.name), ""
 	if f.hasNamesake {
-		name = f.key
+		name = p.name(f.key)
 	}
-	for _, line := range wrapName(draw.Plain(name), room, diagram.LabelSize, true) {
-		lines = append(lines, draw.Run{Text: line, Bold: f.condition != quiet})
+	if top := f.top(); top != nil {
+		name, count = p.labelOf(top), countOf(c, top.facts)
+	}
+	texts := draw.WrapName(draw.Bold(name), diagram.LabelSize, room)
+	last, free := texts[len(texts)-1], room-smallWidth(count)-countGap-2
+	losesCount := count != "" && smallWidth(last) <= free && textWidth(diagram.LabelSize, draw.Bold(last)) > free
+	for _, line := range texts {
+		lines = append(lines, draw.Run{Text: line, Bold: f.condition != quiet && !losesCount})
 	}
 	return lines
 }
+
+// countGap is the least distance between the name of a top owner and its counts, px.
+const countGap = 4
 
 // placeWords chooses the longest reason that leaves the last column's objects their room.
 func (p *painter) placeWords(c *draw.Canvas, row *familyRow) {
@@ -143,7 +146,7 @@ func (p *painter) placeWords(c *draw.Canvas, row *familyRow) {
 	last := len(p.rows) - 1
 	room, cellsW := p.cellArea(last, 0).W-wordsInset, float64(len(row.members[last]))*(p.table.marker()+cellGap)
 	row.words = longestIn(room-cellsW, diagram.LabelSize, forms...)
-	if diagram.TextWidth(diagram.LabelSize, row.words...) > room-min(cellsW, leastForCells) {
+	if textWidth(diagram.LabelSize, row.words...) > room-min(cellsW, leastForCells) {
 		row.hasWordsBelow = true
 		row.words = fitRuns(longestIn(p.tableArea.Right()-p.nameX()-4, diagram.LabelSize, forms...), p.tableArea.Right()-p.nameX()-4)
 	}
@@ -152,18 +155,15 @@ func (p *painter) placeWords(c *draw.Canvas, row *familyRow) {
 // wordsInset is the distance between the objects of a row and its words, px.
 const wordsInset = 5
 
-// fitRuns shortens the longest run of a text until the text fits.
+// fitRuns drops words from the end of a text until it fits.
 func fitRuns(runs []draw.Run, room float64) []draw.Run {
-	excess := diagram.TextWidth(diagram.LabelSize, runs...) - room
-	if excess <= 0 {
-		return runs
-	}
-	longest := &runs[0]
-	for i := range runs {
-		if len(runs[i].Text) > len(longest.Text) {
-			longest = &runs[i]
+	const boldness = 1.08 // how much wider bold letters are
+	for len(runs) > 0 && textWidth(diagram.LabelSize, runs...) > room {
+		last := runs[len(runs)-1]
+		runs = runs[:len(runs)-1]
+		if last.Text = draw.Leading(last.Text, (room-textWidth(diagram.LabelSize, runs...))/boldness, diagram.LabelSize); last.Text != "" {
+			return append(runs, last)
 		}
 	}
-	longest.Text = draw.Ellipsis(longest.Text, diagram.TextWidth(diagram.LabelSize, *longest)-excess, diagram.LabelSize, longest.Bold, false)
 	return runs
 }

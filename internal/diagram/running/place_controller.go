@@ -14,7 +14,6 @@ type controllerCast struct {
 	hasRows       bool
 	isChain       bool
 	hasPriorities bool
-	hasCrowd      bool // the last column stands for several workers
 	informers     int
 }
 
@@ -37,37 +36,15 @@ type rowPlaces struct {
 // maxRows is the most informers that get a row.
 const maxRows = 4
 
-// A few real workers always have a card each. For more, each card needs some width of the whole graph.
-const fewWorkers, pxPerColumn = 3, 310
-
 // gutter is the room for the track of the writes beside a tall graph, px.
 const gutter = 14
 
-// placeController moves the boxes apart for the tracks of a whole controller.
-func (p *places) placeController(v View) {
-	switch p.arrangement {
-	case compact:
-		const reconcileH = 50
-		p.placeRow(v, 78, 14, 0.44, v.H-reconcileH-5)
-		p.reconcile = between(p.informer.X, v.H-reconcileH, v.W-1, v.H-1)
-		p.source.X = p.server.Centre().X
-	case tall:
-		const gap, reconcileH = 14, 72
-		p.reconcile = between(gutter, v.H-reconcileH, v.W-1, v.H-1)
-		p.workqueue = between(gutter, p.reconcile.Y-5-p.workqueue.H, v.W-1, p.reconcile.Y-5)
-		p.informer = between(gutter, p.informer.Y, v.W-1, p.workqueue.Y-gap)
-		p.source.X += gutter - 1
-	}
-	p.writeY = p.reconcile.Bottom() - p.token/2 - math.Ceil(p.pad*0.7)
-	if p.arrangement == tall {
-		p.writeY -= lineH + 2 // for the label
-	}
+// placeWrites lays the track of the writes through the strip of the Reconcile box.
+func (p *places) placeWrites() {
+	p.writeY = p.strip.Bottom() - p.token/2 - math.Floor(p.pad/3)
 	p.desk = p.source
 	if p.arrangement != tall {
 		p.desk.Y = p.writeY
-	}
-	if p.hasRows {
-		p.placeRows()
 	}
 }
 
@@ -114,19 +91,14 @@ func (p *places) toRow(r rowPlaces) []point {
 }
 
 // fromRow returns the track from a row's handler to the junction before the gate.
-func (p *places) fromRow(r rowPlaces) []point {
-	y := p.laneY
-	if p.arrangement == tall {
-		y = math.Round((p.informer.Bottom() + p.workqueue.Y) / 2)
-	}
-	return []point{r.handler.Centre(), pt(p.handlersX, r.y), pt(p.handlersX, y), pt(p.retryX, y), pt(p.retryX, p.laneY)}
-}
+func (p *places) fromRow(r rowPlaces) []point { return p.fromHandler(r.handler.Centre(), p.handlersX) }
 
-// toServer returns the track of the writes, from some x in the Reconcile box.
-func (p *places) toServer(from float64) []point {
-	x := p.desk.X
+// toServer returns the track of the writes, from the card of a worker.
+func (p *places) toServer(worker int) []point {
+	card, x := p.workerCard(worker), p.desk.X
 	if p.arrangement == tall {
 		x = gutter/2 - 1
 	}
-	return []point{pt(from, p.writeY), pt(x, p.writeY), pt(x, p.desk.Y), p.desk}
+	from := pt(math.Round(card.Centre().X), card.Bottom())
+	return []point{from, pt(from.X, p.writeY), pt(x, p.writeY), pt(x, p.desk.Y), p.desk}
 }

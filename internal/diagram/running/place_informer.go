@@ -16,80 +16,99 @@ type informerPlaces struct {
 	legendArea         rect
 }
 
-func (p *places) placeInformer(isLive bool) {
-	if p.arrangement == tall {
-		p.placeInformerDownwards(isLive)
-		return
-	}
+// placeInformer puts the stations on the main track, and the Indexer below them.
+func (p *places) placeInformer(v View) {
 	box, y := p.informer.Inset(layout.Even(p.pad, p.pad)), p.source.Y
-	h := p.token + p.pad
-	endW := max(56, box.W*0.15)
-	p.reflector = around(pt(box.X+endW/2+2, y), endW, h)
-	p.handler = around(pt(box.Right()-endW/2-2, y), endW, h)
-	p.branch = pt(math.Round(box.X+box.W*0.62), y)
-	p.fifo = between(p.reflector.Right()+1.5*p.pad, y-h/2, p.branch.X-2.5*p.pad, y+h/2)
-	p.indexer = between(box.X, y+h/2+2.8*p.pad, box.Right(), box.Bottom())
+	stations, h := box, p.token+p.pad
+	if p.arrangement == tall { // the names of the stations are beside the title, and the track returns at the right
+		const titleW, returnW = 66, 11
+		y = p.informer.Y + p.label + 10 + math.Floor(h/2)
+		box.W -= returnW
+		stations = box.Inset(layout.Insets{Left: p.titleInset + titleW})
+	}
+	endW := max(50, min(72, stations.W*0.18))
+	p.reflector = around(pt(stations.X+endW/2+2, y), endW, h)
+	p.handler = around(pt(stations.Right()-endW/2-1, y), endW, h)
+	middle := p.handler.X - p.reflector.Right()
+	p.branch = pt(math.Round(p.handler.X-max(6, middle*0.26-5)), y)
+	p.fifo = between(p.reflector.Right()+max(4, middle*0.08), y-h/2, p.branch.X-max(6, middle*0.12), y+h/2)
+	if !p.hasStations() {
+		p.reflector = around(pt(p.informer.X+p.titleInset, y), 0, 0)
+		p.branch.X = math.Round((p.reflector.X + p.handler.X) / 2)
+		p.fifo = around(mix(p.reflector.Centre(), p.branch, 0.5), 0, 0)
+	}
+	p.indexer = between(box.X, y+h/2+2*p.pad, box.Right(), box.Bottom())
+	p.door = pt(p.branch.X, p.indexer.Y)
 
 	inner := p.indexer.Inset(layout.Even(p.pad-1, p.pad/2))
-	legendH := float64(lineH)
-	if inner.H > 170 || inner.H > 148 && p.pods > fewPods {
-		legendH *= 2
-	}
-	bottom := p.indexer.Bottom() - (p.pad - tight.pad)
-	share := 0.5
-	if inner.W > 400 && isLive {
-		share = 0.44
-	} else if inner.W < 300 && !isLive {
-		share = 0.58
-	}
-	split := inner.X + inner.W*share
-	p.legendArea = between(inner.X, bottom-legendH, inner.Right(), bottom)
-	p.indexes = between(inner.X, inner.Y, split-p.pad+2, p.legendArea.Y)
-	p.cacheArea = between(split, inner.Y, inner.Right(), p.legendArea.Y)
-	p.door = pt(p.branch.X, p.indexer.Y)
-	if p.isLive && p.arrangement == wide {
-		p.placeIndexesBelow(inner)
+	switch {
+	case p.part != 0:
+		p.placeTourIndexer(inner)
+	case v.Live:
+		p.placeClusterIndexer(inner)
+	default:
+		p.placeSmallIndexer(inner)
 	}
 }
 
-// placeIndexesBelow gives the store and the indices the whole width of the Indexer, so that several indices can stand
-// side by side.
-func (p *places) placeIndexesBelow(inner rect) {
-	const lowestStore = 60 // px: its title, some dots and their scale
-	share := 0.34
-	if p.indexCount <= 1 { // the store has owners or Nodes, which need room for their names and counts
-		share = 0.62
+// placeSmallIndexer puts the index of a simulation beside the store, or below it if the names need the width.
+func (p *places) placeSmallIndexer(inner rect) {
+	const leastIndexW, indexH, roomyH = 100, 4*lineH + 4, 170
+	if p.arrangement == wide && inner.H > roomyH {
+		inner.H -= lineH
+		p.legendArea = rect{X: inner.X, Y: inner.Bottom(), W: inner.W, H: lineH}
 	}
-	split := inner.Y + max(lowestStore, (inner.H-p.legendArea.H)*share)
+	storeW := p.keyW.oneLine + float64(p.replicas)*smallestRosterPitch
+	if gap := 2 * p.pad; storeW+gap+leastIndexW <= inner.W {
+		split := inner.X + max(storeW, (inner.W-gap)*0.5)
+		p.cacheArea = between(inner.X, inner.Y, split, inner.Bottom())
+		p.indexes = between(split+gap, inner.Y, inner.Right(), inner.Bottom())
+		return
+	}
+	split := inner.Bottom() - min(indexH, inner.H*0.6)
 	p.cacheArea = between(inner.X, inner.Y, inner.Right(), split)
-	p.legendArea = between(inner.X, split, inner.Right(), split+p.legendArea.H)
-	p.indexes = between(inner.X, p.legendArea.Bottom()+p.pad/2, inner.Right(), inner.Bottom())
+	p.indexes = between(inner.X+2, split, inner.Right(), inner.Bottom())
 }
 
-// fewPods is the number of Pods whose owners fit in one line of the legend.
-const fewPods = 5
-
-func (p *places) placeInformerDownwards(isLive bool) {
-	const labelsW = 125
-	box, x := p.informer, p.source.X
-	side := p.token + 6
+// placeClusterIndexer gives the store and the indices the whole width, because their names are long.
+func (p *places) placeClusterIndexer(inner rect) {
+	const lowestStore = 56 // px: its title, some dots and their scale
 	legendH := float64(lineH)
-	if box.H > 180 && p.pods > fewPods {
+	if inner.H > 170 {
 		legendH *= 2
 	}
-	p.reflector = around(pt(x, box.Y+42), p.transitW-6, side)
-	p.handler = around(pt(x, box.Bottom()-legendH-21), p.transitW-6, side)
-	p.branch = pt(x, p.handler.Y-16)
-	p.fifo = between(p.reflector.X, p.reflector.Bottom()+8, p.reflector.Right(), p.branch.Y-14)
-	p.legendArea = between(box.X+p.titleInset, box.Bottom()-legendH-3, box.Right()-p.pad, box.Bottom()-3)
-	p.indexer = between(box.X+labelsW, box.Y+p.pad, box.Right()-p.pad, p.legendArea.Y-1)
-	p.door = pt(p.indexer.X, p.branch.Y)
-
-	inner := p.indexer.Inset(layout.Even(p.pad, 2))
-	split := inner.Y + inner.H*0.45
-	if isLive {
-		split = inner.Y + inner.H*0.56
+	storeH := inner.H - legendH
+	switch {
+	case p.indexCount == 0: // at most the name of an empty index
+		storeH -= lineH + p.pad
+	case p.indexCount == 1 || inner.H < 200:
+		storeH *= 0.62
+	default:
+		storeH *= 0.42
 	}
+	split := inner.Y + max(lowestStore, storeH)
 	p.cacheArea = between(inner.X, inner.Y, inner.Right(), split)
-	p.indexes = between(inner.X, split, inner.Right(), inner.Bottom())
+	p.legendArea = between(inner.X, split, inner.Right(), split+legendH)
+	p.indexes = between(inner.X+2, p.legendArea.Bottom()+p.pad/2, inner.Right(), inner.Bottom())
+}
+
+// fromServer returns the way of a change to the Reflector.
+func (p *places) fromServer() []point {
+	to := p.reflector.Centre()
+	return []point{p.source, pt(p.source.X, to.Y), to}
+}
+
+// fromHandler returns the track from a handler to the junction before the gate. It turns at some x.
+func (p *places) fromHandler(handler point, x float64) []point {
+	in := p.sets.Junction()
+	y := in.Y
+	if p.arrangement == tall {
+		y = math.Round((p.informer.Bottom() + p.workqueue.Y) / 2)
+	}
+	return []point{handler, pt(x, handler.Y), pt(x, y), pt(in.X, y), in}
+}
+
+// fromInformer is fromHandler for the graph of one informer.
+func (p *places) fromInformer() []point {
+	return p.fromHandler(p.handler.Centre(), p.informer.Right()-8)
 }

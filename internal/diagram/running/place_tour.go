@@ -1,16 +1,14 @@
 package running
 
-import (
-	"math"
-
-	"github.com/informerscope/informerscope/internal/diagram/layout"
-)
+import "github.com/informerscope/informerscope/internal/diagram/layout"
 
 // tourCast is what the boxes make room for in the tour. Elsewhere, it is zero.
 type tourCast struct {
 	part       Part
 	isOff      bool
 	hasOverlap bool
+
+	hasShortInformer bool // in a narrow view, the stops about the workqueue need the room
 }
 
 // has reports whether a part is drawn.
@@ -25,16 +23,14 @@ func (c tourCast) showsResults() bool {
 	return c.part == InformerPart || c.part == ProcessingPart || c.part == HeapPart
 }
 
+// showsOverlap reports whether the way of a key that changes during its reconcile is drawn. The real queue has it
+// before the tour explains it, so an earlier stop draws it if the reader's click sends a key that way.
+func (c tourCast) showsOverlap() bool { return c.hasOverlap || c.has(ProcessingPart) }
+
 type tourPlaces struct {
-	reconcileBox rect // on a phone, it has a second row for the results
-	resultsArea  rect
-	remarkArea   rect
-
-	hasShortInformer bool // in a narrow view, the stops about the workqueue need the room
+	resultsArea rect
+	remarkArea  rect
 }
-
-// tourPitch is the least width of a worker's column in the tour, px. Its card says more than its name.
-const tourPitch = 68
 
 // hasStations reports whether the Reflector and the FIFO are drawn. Otherwise, they are points on the track.
 func (p *places) hasStations() bool { return !p.hasShortInformer && p.has(InformerPart) }
@@ -45,142 +41,58 @@ func (p *places) showsStoring() bool {
 	return p.has(InformerPart) && (!p.hasShortInformer || p.arrangement == wide)
 }
 
-// placeTour shares the room between the informer and the workqueue.
-func (p *places) placeTour(v View) {
-	const roomForAll = 1150 // px
-	isAboutQueue := p.part > InformerPart && p.part < IndexPart
-	p.hasShortInformer = isAboutQueue && v.W < roomForAll
-	if p.arrangement == tall {
-		p.placeTourDownwards(v)
-		return
+// tourInformerW returns the informer's part of the width that it shares with the workqueue.
+func (p *places) tourInformerW(both float64) float64 {
+	short, whole := 118.0, 214.0
+	if p.arrangement == wide {
+		short, whole = 220, 400
 	}
-	if p.part < IndexPart {
-		width, wholeWidth, gap := 128.0, 244.0, 8.0
-		if p.arrangement == wide {
-			width, wholeWidth, gap = 232, 440, 32
-			p.token = 36
-		}
-		if !p.hasShortInformer {
-			width = wholeWidth
-		}
-		p.informer = between(p.informer.X, 1, p.informer.X+width, p.workqueue.Bottom())
-		p.workqueue = between(p.informer.Right()+gap, 1, v.W-1, p.workqueue.Bottom())
-		p.reconcile = between(p.informer.X, p.reconcile.Y, v.W-1, v.H-1)
-	} else { // the Indexer gets the whole height
-		if p.arrangement == compact {
-			p.narrowServer(100)
-		}
-		p.informer.H = p.server.H
-		p.reconcile = between(p.workqueue.X, p.reconcile.Y, v.W-1, v.H-1)
+	switch {
+	case p.part == IndexPart:
+		return max(whole+20, both/2)
+	case p.hasShortInformer:
+		return short
 	}
-	p.reconcileBox = p.reconcile
+	return min(whole, both*0.56)
 }
 
-// narrowServer gives a part of the API server's width to the informer.
-func (p *places) narrowServer(width float64) {
-	spare := p.server.W - width
-	p.server.W -= spare
-	p.serverArea.W -= spare
-	p.source.X -= spare / 2
-	p.informer = p.informer.Inset(layout.Insets{Left: -spare})
-}
-
-func (p *places) placeTourDownwards(v View) {
-	const gap, reconcileH, resultsH = 7, 36, 32
-	informerH, bottom := 88.0, v.H-1
-	switch p.part {
-	case InformerPart:
-		informerH = 150
-	case IndexPart:
-		informerH = 236
-	}
-	if p.showsResults() {
-		bottom -= resultsH
-	}
-	p.informer.H = informerH
-	p.reconcile = between(1, bottom-reconcileH, v.W-1, bottom)
-	p.reconcileBox = between(1, p.reconcile.Y, v.W-1, v.H-1)
-	p.workqueue = between(1, p.informer.Bottom()+gap, v.W-1, p.reconcile.Y-gap)
-}
-
-// placeTourInformer places the handler and the Indexer, and the Reflector and the FIFO if they are drawn.
-func (p *places) placeTourInformer() {
-	box := p.informer.Inset(layout.Even(p.pad, p.pad))
-	if p.arrangement == tall {
-		const labelsW = 130
-		x := p.source.X
-		p.reflector = around(pt(x, p.informer.Y), 0, 0)
-		p.handler = around(pt(x, box.Bottom()-15), p.transitW-6, p.token+6)
-		p.branch = pt(x, p.handler.Y-14)
-		p.indexer = between(p.informer.X+labelsW, box.Y, box.Right(), box.Bottom())
-		p.door = pt(p.indexer.X, p.branch.Y)
-	} else {
-		y, w, h := p.source.Y, 2*p.token+8, p.token+p.pad
-		p.reflector = around(pt(p.informer.X, y), 0, 0)
-		p.handler = around(pt(box.Right()-w/2, y), w, h)
-		p.branch = pt(math.Round(box.X+(p.handler.X-box.X)*0.55), y)
-		p.indexer = between(box.X, y+h/2+2.8*p.pad, box.Right(), box.Bottom())
-		p.door = pt(p.branch.X, p.indexer.Y)
-	}
-	p.fifo = around(mix(p.reflector.Centre(), p.handler.Centre(), 0.5), 0, 0)
-	if p.hasStations() {
-		p.placeTourStations(box)
-	}
-	p.cacheArea = p.indexer.Inset(layout.Even(p.pad-1, p.pad/2))
+// tourInformerH returns the informer's height on a phone.
+func (p *places) tourInformerH() float64 {
 	if p.part == IndexPart {
-		p.placeTourIndexer(p.cacheArea)
+		return 232
 	}
-}
-
-// placeTourStations puts the Reflector and the FIFO on the track, before the branch to the cache.
-func (p *places) placeTourStations(box rect) {
-	h := p.handler
-	if p.arrangement == tall {
-		p.reflector = around(pt(p.source.X, p.informer.Y+42), h.W, h.H)
-		p.fifo = between(h.X, p.reflector.Bottom()+8, h.Right(), p.branch.Y-14)
-		return
-	}
-	p.branch.X = math.Round(box.X + box.W*0.66)
-	p.door.X = p.branch.X
-	p.reflector = between(box.X+2, h.Y, box.X+2+max(h.W, 58), h.Bottom())
-	p.fifo = between(p.reflector.Right()+2*p.pad, h.Y, p.branch.X-2.5*p.pad, h.Bottom())
+	return 122
 }
 
 func (p *places) placeTourIndexer(inner rect) {
-	bottom := inner.Bottom() - p.title - p.pad
-	p.remarkArea = between(inner.X, bottom, inner.Right(), inner.Bottom())
-	if p.arrangement == tall {
-		split := inner.Y + 3*p.token + 10
-		p.cacheArea = between(inner.X, inner.Y, inner.Right(), split)
-		p.indexes = between(inner.X+2, split+4, inner.Right(), bottom)
+	p.cacheArea = inner
+	if p.part != IndexPart {
 		return
 	}
-	split := inner.X + inner.W*0.5
-	if p.arrangement == compact { // the cache keeps its names, and the index has dots
-		split = inner.X + inner.W*0.385
-	}
-	p.indexes = between(inner.X+2, inner.Y+2, split-p.pad, bottom)
-	p.cacheArea = between(split, inner.Y, inner.Right(), bottom)
+	const indexW = 88 // px, with dots
+	bottom := inner.Bottom() - p.title - p.pad
+	p.remarkArea = between(inner.X, bottom, inner.Right(), inner.Bottom())
+	split := inner.Right() - max(indexW, (inner.W-130)*0.72)
+	p.cacheArea = between(inner.X, inner.Y, split-p.pad/2, bottom)
+	p.indexes = between(split, inner.Y+2, inner.Right()-2, bottom)
 }
 
-// placeTourWords places the remark and the results, in the room that the later parts will take.
+// placeTourWords puts the results in the Reconcile box, and the remark in the room that the heap will take.
 func (p *places) placeTourWords() {
-	const titleEms = 5.4
-	r := p.reconcile
-	p.resultsArea = between(r.X+p.pad+titleEms*p.title, r.Y, p.workerCard(0).X-2*p.pad, r.Bottom())
-	if p.arrangement == tall {
-		p.resultsArea = between(r.X+p.pad+2, r.Bottom(), r.Right()-p.pad, p.reconcileBox.Bottom())
+	p.resultsArea = p.strip.Inset(layout.Even(p.pad+2, 0))
+	if p.part >= HeapPart {
+		return
 	}
-	switch {
-	case p.part == InformerPart: // no key can take the overlap, and the informer leaves little width
-		p.remarkArea = between(p.lane.X, p.lane.Bottom()+p.pad/2, p.getX-p.token, p.getY-p.token/2)
-	case p.part < HeapPart:
-		p.remarkArea = between(p.workqueue.X+2*p.pad+2, p.heapArea.Y, p.heapArea.Right(), p.heapArea.Bottom())
+	p.remarkArea = p.sets.Heap.Inset(layout.Insets{Left: 2, Right: 2})
+	p.sets.Heap = rect{}
+	if hasTwoLines := p.remarkArea.H >= 2*lineH; !hasTwoLines && p.strip.H > 0 {
+		p.resultsArea.W *= 0.44
+		p.remarkArea = between(p.resultsArea.Right()+p.pad, p.strip.Y, p.strip.Right()-p.pad, p.strip.Bottom())
 	}
 }
 
-// pastHeap returns the way of a key that is retried at once, from its worker to the lane.
-func (p *places) pastHeap(worker int) []point {
-	x := p.column(worker)
-	return []point{pt(x, p.heldY), pt(x, p.getY), pt(p.retryX, p.getY), pt(p.retryX, p.laneY)}
+// pastHeap returns the way of a key of some width that is retried at once, from its worker to the junction.
+func (p *places) pastHeap(worker int, w float64) []point {
+	y, in := p.heapExitY(), p.sets.Junction()
+	return append(p.toHeap(worker, w, y), pt(in.X, y), in)
 }

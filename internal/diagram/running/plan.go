@@ -246,6 +246,7 @@ const (
 	closeLate = time.Second
 	maxLate   = 2 * time.Second // a change that would be later has no token
 	ampleRoom = 500 * time.Millisecond
+	aloneRoom = handlerLag // no other token is on its track
 )
 
 // pace returns the change of a beat, with the time at which it leaves.
@@ -262,7 +263,7 @@ func (p *plan) pace(f *feed, b *beat) *change {
 		p.sampled(c.leaves)
 		return c
 	}
-	c.room = ampleRoom
+	c.room = aloneRoom
 	if p.chain != nil { // each row has its own train, and a cause leaves before its effect
 		c.leaves = max(p.queueTime(b.at), p.lastLeaves+closeGap)
 	}

@@ -24,7 +24,7 @@ type Recording interface {
 type Identity struct {
 	Name, Owner string
 	Ink         draw.Ink // a token's ink, draw.Neutral if it belongs to no key, or draw.None to let the graph choose
-	// IsChild says that it is no key. Its colour names its owner, so its short name need only differ from its siblings'.
+	// IsChild says that it is no key, so the workqueue needs no room for its name.
 	IsChild bool
 	Facts   *Facts // of a real object, if they are known
 	Row     int    // in a chain
@@ -100,10 +100,19 @@ type recorded struct {
 // It uses the colours of like, which can be nil.
 func NewRecorded(r Recording, like *Graph) *Graph {
 	g := New(nil)
-	g.like = like
-	g.neverFails = like != nil && like.neverFails
+	if like != nil {
+		g.resemble(like)
+	}
 	g.recorded = &recorded{Recording: r}
 	return g
+}
+
+// resemble gives a new graph the colours, the labels and the arrangement of another.
+func (g *Graph) resemble(like *Graph) {
+	g.like = like
+	g.neverFails = like.neverFails
+	g.objects.labels = like.objects.labels
+	g.objects.widest = like.objects.widest
 }
 
 // Workers returns the number of workers.
@@ -191,21 +200,14 @@ func (g *Graph) meet(id Identity) *object {
 	switch {
 	case g.chain != nil:
 		o = g.chain.meet(g.objects, id.Row, id.Name, id.Facts)
-	case o == nil && id.IsChild:
-		owner := g.ownerOf(id)
-		o = g.objects.add(id.Name, owner, owner.namesForChild())
 	case o == nil:
-		o = g.objects.add(id.Name, g.ownerOf(id), g.Legend())
+		o = g.objects.add(id.Name, g.ownerOf(id), !id.IsChild)
 	case o.owner.isNeutral && id.Ink.IsToken() && !g.recorded.IsOpened: // an opened cache is sorted by owner
 		g.objects.setExists(o, false)
 		o.owner.known--
 		o.owner = g.ownerOf(id)
 		o.owner.known++
 		g.recorded.version++
-	}
-	if !id.IsChild && o.names != g.Legend() { // a growing recording has made it a key
-		_ = o
-		o.names, o.nameW, o.fitted = g.Legend(), 0, nil
 	}
 	o.used = max(o.used, g.now)
 	return o

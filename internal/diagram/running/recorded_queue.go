@@ -104,7 +104,7 @@ func (g *Graph) setBits(o *object, k state.Key) {
 }
 
 // remove takes a key out of the queue, and returns the position that it had, or -1.
-func (q *workqueue) remove(o *object) int {
+func (q *drawnQueue) remove(o *object) int {
 	at := slices.Index(q.keys, o)
 	if at == 0 {
 		q.keys = q.keys[1:]
@@ -116,7 +116,7 @@ func (q *workqueue) remove(o *object) int {
 }
 
 // insert puts a key where a state's queue has it.
-func (q *workqueue) insert(o *object, queue []trace.ID, id trace.ID) {
+func (q *drawnQueue) insert(o *object, queue []trace.ID, id trace.ID) {
 	at := len(queue) - 1
 	if at >= 0 && queue[at] != id {
 		at = slices.Index(queue, id)
@@ -125,14 +125,14 @@ func (q *workqueue) insert(o *object, queue []trace.ID, id trace.ID) {
 	q.keys = slices.Insert(q.keys, max(0, min(at, len(q.keys))), o)
 }
 
-func (q *workqueue) release(held *object, idle worker) {
+func (q *drawnQueue) release(held *object, idle worker) {
 	if held.worker < len(q.workers) && q.workers[held.worker].key == held {
 		q.workers[held.worker] = idle
 	}
 }
 
 // freeWorker returns the index of an actor, or the next free one if the trace does not number its workers.
-func (q *workqueue) freeWorker(s *state.State, actor uint16) int {
+func (q *drawnQueue) freeWorker(s *state.State, actor uint16) int {
 	const mostWorkers = 1 << 12
 	n := workerIndex(s.Recorder().ActorName(actor)) % mostWorkers
 	for n < len(q.workers) && q.workers[n].key != nil {
@@ -151,7 +151,7 @@ func (g *Graph) loadQueue() {
 			o.twin.bits, o.twin.arriving = 0, nil
 		}
 	}
-	*q = workqueue{size: r.Workers}
+	*q = drawnQueue{size: r.Workers}
 	if r.HasNoQueue {
 		return
 	}

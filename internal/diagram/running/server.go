@@ -12,6 +12,9 @@ type server struct {
 	version int
 	changes int
 
+	owners, replicas int // see ownerCounts
+	countedAt        int // the version of those
+
 	isClosed   bool
 	awaitsList bool          // the last request was for a streaming list
 	cutAt      time.Duration // when a closed watch counts as cut
@@ -48,4 +51,13 @@ func (g *Graph) applyToServer(b *beat) {
 		staysStale := s.isClosed && s.awaitsList
 		s.isClosed = hasFailed || staysStale || b.Op == trace.ReflClosed
 	}
+}
+
+// ownerCounts returns how many owners the objects have, and the most objects that one owner has.
+func (s *server) ownerCounts() (owners, replicas int) {
+	if s.owners == 0 || s.countedAt != s.version {
+		rows, longest := byOwner(s.objects.sorted())
+		s.owners, s.replicas, s.countedAt = len(rows), longest, s.version
+	}
+	return s.owners, s.replicas
 }

@@ -117,7 +117,7 @@ func (p *plan) planRetryAtOnce(b *beat, k *plannedKey) (t *trip, ok bool) {
 }
 
 // observe notes a beat that the workqueue has applied.
-func (t *tour) observe(b *beat, q *workqueue) {
+func (t *tour) observe(b *beat, q *drawnQueue) {
 	o := b.object
 	switch b.Op {
 	case trace.QueueAdd:

@@ -23,13 +23,13 @@ func TourFault(g *Graph, frame []draw.Shape) string {
 		}
 	}
 	faults := []string{
-		countFault(frame, "lane", p.lane, p.lane.Inset(layout.Even(-1, -lineH))),
+		countFault(frame, "lane", p.sets.Lane, p.sets.Lane.Inset(layout.Even(-1, -lineH))),
 		gridFault(frame, "zone:server"), gridFault(frame, "zone:store"), nameFault(frame), remarkFault(p, frame),
 	}
 	if p.has(HeapPart) {
-		faults = append(faults, countFault(frame, "heap", p.heapArea, p.heapArea))
+		faults = append(faults, countFault(frame, "heap", p.sets.Heap, p.sets.Heap))
 	}
-	if key := motiontest.Twice(frame, p.dirty, p.processing); key != "" && p.has(min(max(p.part, QueuePart), ProcessingPart)) {
+	if key := motiontest.Twice(frame, p.sets.Dirty, p.sets.Processing); key != "" && p.has(min(max(p.part, QueuePart), ProcessingPart)) {
 		faults = append(faults, key+" is in the sets twice")
 	}
 	return cmp.Or(faults...)
@@ -37,7 +37,7 @@ func TourFault(g *Graph, frame []draw.Shape) string {
 
 // remarkFault compares the remark with the tokens.
 func remarkFault(p *painter, frame []draw.Shape) string {
-	r, inLane := p.said, bodies(frame, p.lane)
+	r, inLane := p.said, bodies(frame, p.sets.Lane)
 	drawn, stated := 0, r.n
 	switch r.id {
 	case "slow.handler":
@@ -58,7 +58,7 @@ func remarkFault(p *painter, frame []draw.Shape) string {
 		drawn = len(slices.DeleteFunc(inLane, func(s draw.Shape) bool { return s.X <= first.X }))
 	case "twice":
 		stated = 2
-		drawn = len(slices.DeleteFunc(bodies(frame, p.processing.Inset(layout.Insets{Top: p.heldY - p.processing.Y - 1})), func(s draw.Shape) bool { return s.Key != r.key }))
+		drawn = len(slices.DeleteFunc(bodies(frame, p.sets.Processing), func(s draw.Shape) bool { return s.Key != r.key }))
 	default:
 		return ""
 	}

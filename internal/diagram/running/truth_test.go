@@ -78,7 +78,7 @@ func checkCache(t *testing.T, g *Graph, f diagram.Frame, s *state.State) {
 func checkWorkqueue(t *testing.T, g *Graph, f diagram.Frame, s *state.State) {
 	t.Helper()
 	queued := keysOf(passing(f, roleQueued))
-	for _, dot := range bodies(g.painter.backlog.shapes, g.painter.lane) {
+	for _, dot := range bodies(g.painter.backlog.shapes, g.painter.sets.Lane) {
 		queued = append(queued, dot.Key)
 	}
 	var held, delayed []trace.ID
@@ -87,7 +87,7 @@ func checkWorkqueue(t *testing.T, g *Graph, f diagram.Frame, s *state.State) {
 			held = append(held, w.Key)
 		}
 	}
-	for _, w := range s.Heap[:min(len(s.Heap), g.painter.heapSlots())] {
+	for _, w := range s.Heap[:min(len(s.Heap), len(g.painter.slots))] {
 		carries := func(t *trip) bool {
 			return t.object.key == s.Text(w.Key) && t.isUnderway(g.clock(Lag)) && (t.from == inHeap || t.to == inHeap)
 		}
@@ -101,13 +101,11 @@ func checkWorkqueue(t *testing.T, g *Graph, f diagram.Frame, s *state.State) {
 	}
 	for i, token := range passing(f, roleHeld) {
 		k := s.Look(held[i])
-		y := g.painter.heldY
-		if k.Bits&trace.Dirty != 0 {
-			y = g.painter.bothY
-		}
+		row := workerIndex(s.Recorder().ActorName(k.Actor))
+		seat := g.painter.sets.Seat(row, token.Shapes[0].W, k.Bits&trace.Dirty != 0)
 		travels := g.painter.legOf(g.objects.byKey[s.Text(k.ID)]) != nil
-		if x := g.painter.column(workerIndex(s.Recorder().ActorName(k.Actor))); pt(token.DX, token.DY) != pt(x, y) && !travels {
-			t.Fatalf("at %v, %s is at %v, %v, want %v, %v", g.now, s.Text(k.ID), token.DX, token.DY, x, y)
+		if pt(token.DX, token.DY) != seat && !travels {
+			t.Fatalf("at %v, %s is at %v, %v, want %v", g.now, s.Text(k.ID), token.DX, token.DY, seat)
 		}
 	}
 	for i, token := range passing(f, roleQueued) {
@@ -175,7 +173,7 @@ func TestAChangeTravelsToAWorkerWithoutAJump(t *testing.T) {
 		r.do("update %s", r.pods[0])
 		r.Frame(v)
 		p := r.painter
-		parts := []rect{p.server, p.reflector, p.fifo, p.handler, p.lane, p.processing, p.heapArea}
+		parts := []rect{p.server, p.reflector, p.fifo, p.handler, p.sets.Lane, p.sets.Processing, p.sets.Heap}
 		var visited []int
 		var last point
 		for range 700 {
@@ -294,7 +292,7 @@ func TestNoKeyStaysInTransitWithoutMotion(t *testing.T) {
 	r.wait(10 * ms)
 	r.SetMotion(None)
 	r.wait(10 * ms)
-	if held := passing(r.Frame(laptop), roleHeld); len(held) != 1 || held[0].DY != r.painter.heldY {
+	if held := passing(r.Frame(laptop), roleHeld); len(held) != 1 || held[0].DY != r.painter.sets.RowY(0) {
 		t.Errorf("the worker holds %v", held)
 	}
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 )
 
-// workqueue is the queue, its sets, its delay heap and the workers, as drawn.
-type workqueue struct {
+// drawnQueue is the queue, its sets, its delay heap and the workers, as drawn.
+type drawnQueue struct {
 	keys    []*object
 	served  int     // Gets
 	gets    []*trip // the latest, after which the queue moves up
@@ -20,7 +20,7 @@ type workqueue struct {
 
 	lastAt, lastCause time.Duration // of the last beat and its event
 
-	version  int // of a recording's keys
+	version  int // changes with the keys
 	reorders int // how often a key has entered or left in the middle
 }
 
@@ -33,7 +33,7 @@ type worker struct {
 	task         *Task         // in the tour
 }
 
-func (q *workqueue) busy() (n int) {
+func (q *drawnQueue) busy() (n int) {
 	for _, w := range q.workers {
 		if w.key != nil {
 			n++
@@ -42,13 +42,13 @@ func (q *workqueue) busy() (n int) {
 	return n
 }
 
-func (q *workqueue) push(o *object, arriving *trip) {
+func (q *drawnQueue) push(o *object, arriving *trip) {
 	o.ticket = q.served + len(q.keys)
 	o.arriving = arriving
 	q.keys = append(q.keys, o)
 }
 
-func (q *workqueue) hand(n int, w worker) {
+func (q *drawnQueue) hand(n int, w worker) {
 	for len(q.workers) <= n {
 		q.workers = append(q.workers, worker{})
 	}
@@ -72,6 +72,7 @@ func (g *Graph) eventTime() time.Duration {
 
 func (g *Graph) applyToQueue(b *beat) {
 	q, o := &g.queue, b.object
+	q.version++
 	q.lastAt = b.at
 	q.lastCause = time.Duration(b.At)
 	g.movesUntil(b.at + Lag + pulseTime)

@@ -7,7 +7,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
-	"github.com/informerscope/informerscope/internal/diagram"
 )
 
 // ExtentAttribute returns the attribute of the look's only element that a Keyframe's Extent sets, and the text that
@@ -70,7 +69,7 @@ func (l Look) Group(id, theme string) svgwriter.Node {
 	for i := range l {
 		for _, element := range l[i : i+1].Elements(svgwriter.Options{Theme: theme, Prefix: id + "s" + strconv.Itoa(i)}) {
 			if l[i].Kind == draw.Words {
-				fixWidth(&element, &l[i], diagram.TextWidth(l[i].Size, l[i].Runs...))
+				fixWidth(&element, &l[i], draw.Width(l[i].Runs, l[i].Size))
 			}
 			group.Children = append(group.Children, element)
 		}

@@ -16,7 +16,6 @@ const (
 	largestText  = 18.0
 	smallestText = 14.0
 	leading      = 1.25 // times the size
-	tokenSize    = 28
 	gap          = 8
 	footerLine   = 20
 )
@@ -58,10 +57,11 @@ func (t *take) paintSentence() []draw.Shape {
 	room := t.top - gap
 	left, middle := 0.0, room/2-t.top
 	if t.label != "" {
-		token := t.player.Legend().Token(t.label).Fit(tokenSize, t.Size.W/4)
+		token := t.player.Token(t.label)
 		token.IsKey = true
-		token.Paint(&c, layout.Point{X: token.Width(tokenSize) / 2, Y: middle}, tokenSize)
-		left = token.Width(tokenSize) + gap
+		const size = diagram.LargeToken // a long label has two lines
+		token.Paint(&c, layout.Point{X: token.Width(size) / 2, Y: middle}, size)
+		left = token.Width(size) + gap
 	}
 	for size := largestText; ; size-- {
 		lines, isCut := wrap(t.words(), len(t.sentence.Lead), t.textWidth()-left-size, size, int(room/(size*leading)))
@@ -88,7 +88,7 @@ func wrap(s string, bold int, width, size float64, maxLines int) (lines [][]draw
 		return []draw.Run{draw.Bold(line[:bold]), draw.Regular(line[bold:])}
 	}
 	breaker := linebreak.Breaker{Rule: linebreak.BetweenWords}
-	breaker.Fits = func(line string) bool { return diagram.TextWidth(size, styled(line)...) <= width }
+	breaker.Fits = func(line string) bool { return draw.Width(styled(line), size) <= width }
 	for s != "" && len(lines) < maxLines {
 		line, rest := breaker.CutToFit(s)
 		lines = append(lines, styled(line))
@@ -103,21 +103,23 @@ func wrap(s string, bold int, width, size float64, maxLines int) (lines [][]draw
 
 func (t *take) paintFooter() []draw.Shape {
 	var c draw.Canvas
-	c.Fitted(0, t.Size.H+footerLine, smallestText, t.Size.W, draw.Start, draw.Text2, draw.Regular(replay.Footer(t.player, t.Lang)))
+	footer := draw.Leading(replay.Footer(t.player, t.Lang), t.Size.W, smallestText)
+	c.Words(0, t.Size.H+footerLine, smallestText, draw.Start, draw.Text2, draw.Regular(footer))
 	return c.Out
 }
 
 func (t *take) paintNote() []draw.Shape {
 	var c draw.Canvas
-	note := func(width float64) draw.Run {
-		return draw.Bold(draw.Ellipsis(t.Note, width, smallestText, true, false))
+	note := func(width float64) []draw.Run {
+		lines, _ := wrap(t.Note, len(t.Note), width-smallestText, smallestText, 1)
+		return lines[0]
 	}
 	switch {
 	case t.Note == "":
 	case t.isNarrow():
-		c.Words(0, t.Size.H+2*footerLine, smallestText, draw.Start, draw.Text2, note(t.Size.W))
+		c.Words(0, t.Size.H+2*footerLine, smallestText, draw.Start, draw.Text2, note(t.Size.W)...)
 	default:
-		c.Words(t.Size.W, t.Size.H+footerLine, smallestText, draw.End, draw.Text2, note(t.Size.W*.4))
+		c.Words(t.Size.W, t.Size.H+footerLine, smallestText, draw.End, draw.Text2, note(t.Size.W*.4)...)
 	}
 	return c.Out
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
-	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/figure/animation"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
@@ -123,7 +122,7 @@ func TestALongSentenceStaysAboveTheGraph(t *testing.T) {
 			shown.sentence = replay.Sentence{Lead: strings.Repeat(word, 9), Rest: strings.Repeat(word, 400)}
 			shapes := shown.paintSentence()
 			for _, s := range shapes {
-				right := s.X + math.Max(s.W, diagram.TextWidth(s.Size, s.Runs...))
+				right := s.X + math.Max(s.W, draw.Width(s.Runs, s.Size))
 				if right > size.W+margin || s.Y-s.Size < -shown.top-margin || s.Y > 0 {
 					t.Errorf("%v: %v ends at %.0f, %.0f", size, s.Runs, right, s.Y)
 				}

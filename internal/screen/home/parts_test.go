@@ -38,7 +38,7 @@ func TestAClickOnANameExplainsThatPart(t *testing.T) {
 			}
 			name, at := s.Runs[0].Text, layout.Point{X: s.X, Y: s.Y - 4}
 			if s.Anchor == draw.Start {
-				at.X += diagram.TextWidth(diagram.LabelSize, s.Runs[0]) / 2
+				at.X += draw.Width([]draw.Run{s.Runs[0]}, diagram.LabelSize) / 2
 			}
 			var onTop running.Area
 			for _, area := range areas {

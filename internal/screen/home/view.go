@@ -5,7 +5,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
-	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
@@ -88,7 +87,7 @@ func (m *Model) sentenceLine(env Env) *dom.Node {
 	s, t := m.sentence(), env.Text
 	token := dom.Span().Class("front-token").Hidden(s.Key == "")
 	if s.Key != "" {
-		named := m.demo.Graph().Legend().Token(s.Key).Fit(diagram.SmallToken, env.Size.W/5)
+		named := m.demo.Graph().Token(s.Key)
 		token.Role("img").Aria("label", s.Key).Title(s.Key).Style("background", svgwriter.Var(named.Ink)).Text(named.Label)
 	}
 	hold, release := env.send(holdSentence{true}), env.send(holdSentence{false})

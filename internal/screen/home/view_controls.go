@@ -16,7 +16,7 @@ func (m *Model) sliderRow(env Env) *dom.Node {
 	})
 	server, reconcile := dom.Div().Body(inputs[0]), dom.Div().Body(inputs[1:]...)
 	row := dom.Div().Class("front-sliders").Body(server, reconcile)
-	if serverSlot, reconcileSlot := running.Slots(m.view(env)); serverSlot.W > 0 {
+	if serverSlot, reconcileSlot := m.demo.Graph().Slots(m.view(env)); serverSlot.W > 0 {
 		row.Class("slotted")
 		place(server, serverSlot, env.Size)
 		place(reconcile, reconcileSlot, env.Size)

@@ -234,7 +234,4 @@ func GraphSize(stageW, stageH, unit float64) (w, h float64) {
 }
 
 // HasSlots reports whether a graph of a size has room for the list of changes and the settings.
-func HasSlots(w, h float64) bool {
-	changes, _ := running.Slots(running.View{W: w, H: h, Live: true})
-	return changes.W > 0
-}
+func HasSlots(w, h float64) bool { return running.HasSlots(w, h) }

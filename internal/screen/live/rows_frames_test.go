@@ -83,7 +83,7 @@ func (p picture) marker(token string) *draw.Shape {
 
 // inkOf returns the place of the letters of a text, without the slack for other fonts.
 func inkOf(shape *draw.Shape) layout.Rect {
-	w := diagram.TextWidth(shape.Size, shape.Runs...)
+	w := draw.Width(shape.Runs, shape.Size)
 	left := shape.X - w*[...]float64{draw.Start: 0, draw.Middle: 0.5, draw.End: 1}[shape.Anchor]
 	return layout.Rect{X: left, Y: shape.Y - 0.7*shape.Size, W: w, H: 0.75 * shape.Size}
 }

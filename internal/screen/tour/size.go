@@ -16,7 +16,7 @@ const (
 )
 
 var tallH = map[running.Part]float64{
-	running.InformerPart: 470, running.QueuePart: 400, running.DirtyPart: 400, running.ProcessingPart: 440, running.HeapPart: 440, running.IndexPart: 556,
+	running.InformerPart: 440, running.QueuePart: 410, running.DirtyPart: 410, running.ProcessingPart: 470, running.HeapPart: 450, running.IndexPart: 530,
 }
 
 // GraphSize returns the size of a part's graph where the home page has another. Part 0 is the home page's graph.

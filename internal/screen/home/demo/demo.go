@@ -47,6 +47,11 @@ func newSeeded(names []string, s Settings, seed uint64) (*Demo, error) {
 		h.At -= warmUp
 		d.narrator.observe(h)
 	}
+	keys := make([]string, len(pods))
+	for i, p := range pods {
+		keys[i] = p.key
+	}
+	d.graph.SetKeys(keys)
 	for _, p := range pods {
 		d.graph.Own(p.key, p.owner)
 	}
