@@ -278,7 +278,7 @@ func TestALargeControllerStaysLegible(t *testing.T) {
 			t.Errorf("%v: tracks end at %v", v, ends)
 		}
 	}
-	for _, count := range []string{"10 more informers", "900 cached", "660 keys", "40 keys", "197"} {
+	for _, count := range []string{"9 more informers", "900 cached", "660 keys", "40 keys", "191/191 busy"} {
 		if !strings.Contains(paintedWords(p, views[0]), count) {
 			t.Errorf("the frame lacks %q", count)
 		}

@@ -2,6 +2,7 @@ package replay
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"flag"
 	"fmt"
@@ -90,7 +91,7 @@ func pausedFault(p *Player, oracle *state.System) string {
 		return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
 	}
 	fromRight := slices.DeleteFunc(slices.Clone(shapes), func(s draw.Shape) bool { return s.H < diagram.SmallToken })
-	slices.SortStableFunc(fromRight, func(a, b draw.Shape) int { return int(b.X - a.X) })
+	slices.SortStableFunc(fromRight, func(a, b draw.Shape) int { return cmp.Or(cmp.Compare(a.Y, b.Y), cmp.Compare(b.X, a.X)) })
 	lane := motiontest.KeysIn(fromRight, motiontest.Zone(shapes, "zone:queue"))
 	switch n := len(lane); {
 	case n < min(few, len(want.Queued)) || n > len(want.Queued) || !slices.Equal(lane, want.Queued[:n]):

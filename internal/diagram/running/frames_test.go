@@ -22,7 +22,7 @@ func FrameFault(frame []draw.Shape) string {
 	if lane.W == 0 || heap.W == 0 {
 		return "the lane or the heap is missing"
 	}
-	aroundLane := lane.Inset(layout.Even(-1, -lineH))
+	aroundLane := lane.Inset(layout.Insets{Left: -1, Right: -1, Top: -lineH, Bottom: -2 * lineH})
 	return cmp.Or(
 		motiontest.SetFault(frame, false),
 		countFault(frame, "lane", lane, aroundLane), countFault(frame, "heap", heap, heap),
@@ -82,19 +82,27 @@ func gridFault(frame []draw.Shape, zone string) string {
 	return ""
 }
 
-// nameFault reports a label that stands for two keys, or that is wider than its token.
+// nameFault reports a label that stands for two keys or is wider than its token, or a key with two labels.
 func nameFault(frame []draw.Shape) string {
-	keys := map[string]string{}
-	for i := range frame[1:] {
-		body, label := &frame[i], &frame[i+1]
-		if !diagram.IsBody(body) || body.H < diagram.SmallToken {
+	keys, labels := map[string]string{}, map[string]string{}
+	for i := range frame {
+		body := &frame[i]
+		if !diagram.IsBody(body) || body.H < diagram.SmallToken || i+1 == len(frame) || frame[i+1].Kind != draw.Words {
 			continue
 		}
-		name := wordsOf(*label)
-		if cmp.Or(keys[name], body.Key) != body.Key || textWidth(label.Size, label.Runs...) > body.W {
-			return fmt.Sprintf("the label %q of %s is ambiguous or too wide", name, body.Key)
+		name := ""
+		for _, line := range frame[i+1:] {
+			if line.Kind != draw.Words || line.Key != body.Key {
+				break
+			}
+			if name += line.Runs[0].Text; draw.Width(line.Runs, line.Size) > body.W {
+				return fmt.Sprintf("the label %q of %s is too wide", name, body.Key)
+			}
 		}
-		keys[name] = body.Key
+		if cmp.Or(keys[name], body.Key) != body.Key || cmp.Or(labels[body.Key], name) != name {
+			return fmt.Sprintf("the label %q of %s is ambiguous, or not its only one", name, body.Key)
+		}
+		keys[name], labels[body.Key] = body.Key, name
 	}
 	return ""
 }

@@ -67,7 +67,7 @@ func (g *Graph) Frame(v View) diagram.Frame {
 	if g.tour != nil {
 		return p.tourFrame()
 	}
-	p.update(&p.scenery, stamp{g.server.version, g.queue.size, g.plan.workers}, p.paintScenery)
+	p.update(&p.scenery, stamp{g.server.version, g.queue.size, g.plan.workers, len(v.Notice)}, p.paintScenery)
 	if p.isChain {
 		p.showChain()
 	} else if p.hasRows {

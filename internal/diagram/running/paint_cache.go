@@ -37,7 +37,7 @@ func (p *painter) showCache() {
 	}
 	p.update(&p.cacheLayer, version, func(c *draw.Canvas) {
 		p.placeCache(c, isQuiet)
-		p.update(&p.ownerLayer, stamp{store.version, int(p.cachedSize())}, p.paintLegend) // it decides which dots are pale
+		p.ownerLayer.shapes = p.paint(8, p.paintLegend) // it decides which dots are pale
 		p.paintCache(c)
 	})
 	for _, m := range store.marks {
@@ -168,12 +168,14 @@ func (p *painter) cachedSize() float64 {
 	return p.cacheGrid.size
 }
 
-// recedes reports whether an owner's dots are pale. Many owners share each colour in a large cluster, so only
-// those in the legend stand out.
+// hasPaleOwners reports whether so many owners share each colour that only the dots of those in the legend stand out.
+func (p *painter) hasPaleOwners() bool {
+	return len(p.g.cache.owners) > 2*draw.TokenColours && !p.cacheGrid.hasLabels()
+}
+
+// recedes reports whether an owner's dots are pale.
 func (p *painter) recedes(o *owner) bool {
-	all := p.g.cache.owners
-	isCrowded := len(all) > 2*draw.TokenColours && !p.cacheGrid.hasLabels() && p.cacheRoster == nil
-	return isCrowded && !all[o].isNamed
+	return len(p.named) > 0 && p.hasPaleOwners() && !p.g.cache.owners[o].isNamed
 }
 
 // cachedSample returns the object that each cell shows. An owner in the legend gets a cell, however small it is.

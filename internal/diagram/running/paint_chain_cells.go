@@ -150,7 +150,10 @@ func (p *painter) linesOf(c *draw.Canvas, o *object, style cellStyle, room float
 	}
 	names := []string{p.nameInRow(o)}
 	if style.label == wholeName || o.row == 0 {
-		names = draw.WrapName(draw.Regular(p.labelOf(o)), diagram.LabelSize, room)
+		names[0] = p.labelOf(o)
+	}
+	if p.view.Selected != "" {
+		names = draw.WrapName(draw.Regular(names[0]), diagram.LabelSize, room)
 	}
 	for _, name := range names {
 		lines = append(lines, []draw.Run{draw.Regular(name)})

@@ -32,7 +32,8 @@ func (p *painter) paintEdge(c *draw.Canvas, index int) {
 
 // delayedAt returns the place of an entry, which can be on its way to another slot.
 func (p *painter) delayedAt(d *delay) point {
-	return mix(p.slotOf(d.from).Centre(), p.slotOf(d.index).Centre(), p.progress(p.g.clock(Lag)-d.movedAt))
+	to := p.slotOf(d.index).Centre()
+	return mix(to, p.slotOf(d.from).Centre(), 1-p.progress(p.g.clock(Lag)-d.movedAt))
 }
 
 // carryEntries notes which entries are in transit. It returns how many are outside the heap's box, and how many
@@ -104,7 +105,9 @@ func (p *painter) showDelay(d *delay, l look, at point) {
 	l.role = roleRing
 	l.n = min(steps-1, int(math.Ceil(steps*share(left, d.due-d.since))))
 	p.pass(l, d.key.serial, at, func(c *draw.Canvas) { p.tokenOf(l).PaintDelay(c, point{}, l.size, float64(l.n)/steps) })
-	p.showTimeLeft(d, l, at)
+	if hasArrived := at.X == p.slotOf(d.index).Centre().X; hasArrived {
+		p.showTimeLeft(d, l, at)
+	}
 }
 
 // showTimeLeft writes what is left of a delay beside its token, or below a leaf of the tree.

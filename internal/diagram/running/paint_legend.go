@@ -93,7 +93,7 @@ func (p *painter) paintOwners(c *draw.Canvas, named []*group) (fits bool) {
 		more = "+" + draw.Number(len(all)-len(named))
 	}
 	// A reader must not take another owner's Pod for one of those that are named.
-	if more != "" && p.isLive && len(all) > draw.TokenColours {
+	if more != "" && p.isLive && len(all) > draw.TokenColours && (area.H > lineH || !p.hasPaleOwners()) {
 		more = c.Msg("running.owners.sharing", "count", draw.Number(len(all)-len(named)))
 	}
 	for _, owned := range named {

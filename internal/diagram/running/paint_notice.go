@@ -7,13 +7,15 @@ import (
 
 // paintPlate writes a few words that can cover a track. at is on their middle line.
 func paintPlate(c *draw.Canvas, at point, anchor draw.Anchor, words string, ink draw.Ink) {
-	w := textWidth(diagram.LabelSize, draw.Bold(words)) + 10
+	w := plateW(words)
 	if anchor == draw.End {
 		at.X -= w / 2
 	}
 	paintRect(c, around(at, w, lineH+2), 5, draw.Plate, ink)
 	c.Words(at.X, at.Y+4.5, diagram.LabelSize, draw.Middle, ink, draw.Bold(words))
 }
+
+func plateW(words string) float64 { return textWidth(diagram.LabelSize, draw.Bold(words)) + 10 }
 
 // showNotice says in the workqueue's corner why the picture is not the whole truth.
 func (p *painter) showNotice(corner point) {

@@ -138,12 +138,12 @@ func (p *painter) showInRoster(o *object) bool {
 		if textWidth(diagram.LabelSize, name) > row.nameBox.W {
 			name.Bold = false
 		}
-		if row.members[0].owner != o.owner || textWidth(diagram.LabelSize, name) > row.nameBox.W {
+		if row.members[0].owner != o.owner || len(row.lines) > 1 || textWidth(diagram.LabelSize, name) > row.nameBox.W {
 			continue
 		}
 		p.pass(look{role: roleLabel, size: markedName, object: o}, markedName, point{}, func(c *draw.Canvas) {
 			paintRect(c, row.nameBox.Inset(layout.Even(-1, 0)), 0, draw.Plate, draw.None)
-			row.paintName(c, name)
+			row.paintLine(c, 0, name)
 		})
 		return true
 	}
@@ -188,8 +188,9 @@ func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
 	if !isResting && t.Label != "" && c.Out[first].Stroke == draw.None {
 		setApart(&c.Out[first])
 	}
-	if badge := first + 2; badge < len(c.Out) && c.Out[badge].Stroke == draw.None {
-		setApart(&c.Out[badge])
+	isBadge := func(s draw.Shape) bool { return s.Kind != draw.Words }
+	if i := slices.IndexFunc(c.Out[first+1:], isBadge); i >= 0 && t.Label != "" && c.Out[first+1+i].Stroke == draw.None {
+		setApart(&c.Out[first+1+i])
 	}
 	isUnfollowed := p.view.Followed != "" && t.Key != p.view.Followed
 	if l.style&asPale == 0 && !isUnfollowed {
@@ -198,7 +199,9 @@ func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
 	body := c.Out[first]
 	c.Out[first].Alpha = paleAlpha
 	if t.Label != "" {
-		c.Out[first+1].Fill = draw.Text2
+		for i := first + 1; i < len(c.Out) && c.Out[i].Kind == draw.Words; i++ {
+			c.Out[i].Fill = draw.Text2
+		}
 		body.Fill = draw.Plate // so that no track shows through
 		body.Stroke = draw.None
 		c.Out = slices.Insert(c.Out, first, body)

@@ -54,7 +54,7 @@ func (p *painter) paintTourScenery(c *draw.Canvas) {
 
 // isUnexplained reports whether a shape of the shared workqueue belongs to a part that the tour has not reached.
 func (p *painter) isUnexplained(s draw.Shape) bool {
-	isProcessing := s.Kind == draw.Rect && s.X == p.sets.Processing.X && s.W == p.sets.Processing.W
+	isProcessing := s.Kind == draw.Rect && s.Y == p.sets.Processing.Y && s.W == p.sets.Processing.W
 	return s.ID == diagram.GateID && !p.has(DirtyPart) || isProcessing && !p.has(ProcessingPart)
 }
 

@@ -60,11 +60,12 @@ func (p *painter) paintRemark(c *draw.Canvas) {
 	if p.saidWords == "" {
 		return
 	}
-	const leading = 1.25
+	const leading = 1.2
 	area, size := p.remarkArea, p.title
 	if p.arrangement == wide && p.hasShortInformer {
 		size += 4
 	}
+	size = max(diagram.LabelSize, min(size, math.Floor(area.H/2/leading)))
 	lines := draw.Wrap(p.saidWords, area.W, area.W, size, true, max(1, int(area.H/(leading*size))))
 	for i, line := range lines {
 		y := area.Centre().Y + (float64(i)-float64(len(lines)-1)/2)*leading*size + size/3

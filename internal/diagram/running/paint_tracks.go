@@ -52,10 +52,10 @@ func (p *painter) paintTracks(c *draw.Canvas) {
 	if p.hasWrites {
 		p.paintWriteTrack(c)
 	}
-	p.sets.PaintTracks(c, p.heapExitY(), p.workerCard(0).X)
 	if p.lacks(HeapPart) {
 		diagram.PaintTrack(c, p.rail, p.pastHeap(0, 0)[1:]...)
 	}
+	p.sets.PaintTracks(c, p.heapExitY(), p.workerCard(0).X)
 	diagram.PaintLane(c, p.sets.Lane).ID = "zone:" + pipeline.QueuePart
 	if p.hasWrites {
 		paintSeat(c, p.desk, p.token)

@@ -44,11 +44,11 @@ func (p tripPainter) changeLook(r role, c *change) look {
 }
 
 // inTrain returns a token with its label, unless it would cover its neighbours on a track. They are some px and some
-// time away. The marked key always has its label.
+// time away. A short label, and that of the marked key, can touch them in a station.
 func (p *painter) inTrain(r role, o *object, size, room float64, apart time.Duration) look {
 	l := p.labelled(r, o, size)
-	isShort := l.width <= shortNameW && apart >= ampleRoom
-	if l.width <= room || isShort || apart >= aloneRoom || o.key == p.view.Marked {
+	mayTouch := apart >= ampleRoom && (l.width <= shortNameW || o.key == p.view.Marked)
+	if l.width <= room || mayTouch || apart >= aloneRoom {
 		return l
 	}
 	return dot(r, o, min(room, largestDot))
@@ -149,8 +149,20 @@ func (p tripPainter) isShown(t *trip) bool {
 	}
 	isStillMember := t.from == inProcessing && t.object.bits != 0
 	lacksEntry := (t.from == inHeap || t.to == inHeap) && t.object.delay == nil
-	coversCrowd := p.hasCrowd && t.to == gone && t.worker >= p.ownRows()
-	return !isStillMember && !lacksEntry && !coversCrowd
+	return !isStillMember && !lacksEntry && (t.to != gone || p.isSeatFree(t.worker))
+}
+
+// isSeatFree reports whether a worker's row has room for a key that is done. The next key can already be near.
+func (p tripPainter) isSeatFree(worker int) bool {
+	workers := p.g.queue.workers
+	if worker >= p.ownRows() {
+		return false
+	}
+	if worker >= len(workers) || workers[worker].key == nil {
+		return true
+	}
+	next := p.legOf(workers[worker].key)
+	return next != nil && (next.to == inQueue || next.to == inProcessing && next.covered(p.g.clock(Lag)) < 0.5)
 }
 
 // showTrips draws the Adds on their way to the gate, and the keys that leave their workers.

@@ -200,9 +200,12 @@ func (p *places) stripH(v View) float64 {
 	return 0
 }
 
+// Where the keys need the width of the Reconcile box's title, that title is in a strip. These are px.
+const bareCardsW, titleStripH = 40, 22
+
 // cardsW returns the width of the Reconcile box beside the workqueue.
 func (p *places) cardsW(v View) float64 {
-	saysMore := p.hasWrites || p.part != 0 // a card has more than its worker's name
+	saysMore := p.hasWrites || p.part != 0 && p.part < IndexPart // a card has more than its worker's name
 	switch {
 	case p.arrangement == wide && (saysMore || v.W >= roomyW):
 		return 100
@@ -223,13 +226,20 @@ func (p *places) placeAcross(v View) {
 		serverGap = 40
 	}
 	if p.hasRows { // for the track that joins the handlers
-		gap = max(gap, 14)
-		leastInformer += 50
+		gap = max(gap, 12)
+		leastInformer += 40
+	}
+	if p.isChain { // its rows have the names, too
+		leastInformer = max(leastInformer, 286)
 	}
 	p.cards = between(v.W-1-p.cardsW(v), 1, v.W-1, v.H-1)
 	// The keys in the workqueue need their labels more than the API server's objects do.
 	shared := p.cards.X - p.pad - gap - leastInformer - serverGap
 	p.server = between(1, 1, p.serverW(v, shared-p.leastQueueW(v)), v.H-1)
+	needsTitleW := p.isChain && p.arrangement == compact && p.server.Right()+p.leastQueueW(v) > shared
+	if needsTitleW {
+		p.cards = between(v.W-1-bareCardsW, 1, v.W-1, v.H-1)
+	}
 	left, right, bottom := p.server.Right()+serverGap, p.cards.X-p.pad, v.H-1
 	if h := p.stripH(v); h > 0 {
 		p.strip = between(left, bottom-h, v.W-1, bottom)
@@ -239,6 +249,10 @@ func (p *places) placeAcross(v View) {
 	queueW := p.fitKeys(v, p.usualQueueW(both), both-leastInformer)
 	p.informer = between(left, 1, right-queueW-gap, bottom)
 	p.workqueue = between(right-queueW, 1, right, bottom)
+	if needsTitleW {
+		p.strip, p.titlesStrip = between(p.workqueue.X, bottom-titleStripH, v.W-1, bottom), true
+		p.workqueue.H -= titleStripH + p.pad
+	}
 	p.placeQueue(v)
 
 	p.source = pt(math.Round(p.server.Centre().X), p.sets.Gate().Y)
@@ -247,8 +261,8 @@ func (p *places) placeAcross(v View) {
 		p.serverArea = between(8, p.source.Y+28, p.server.Right()-7, bottom)
 	}
 	// Without its sliders, as in a picture, the home page's strip would be empty.
-	p.titlesStrip = p.strip.H > 0 && p.part == 0 && !v.Live
-	if p.titlesStrip {
+	if p.strip.H > 0 && p.part == 0 && !v.Live {
+		p.titlesStrip = true
 		p.cards = between(p.cards.X, p.sets.Processing.Y, p.cards.Right(), p.cards.Bottom())
 	}
 }
@@ -286,7 +300,7 @@ func (p *places) usualQueueW(both float64) float64 {
 	case p.part != 0:
 		return both - p.tourInformerW(both)
 	case p.isLive:
-		return min(widestBesideCluster, both*0.36)
+		return min(widestBesideCluster, both*0.34)
 	case p.hasWrites:
 		return both * 0.46
 	}
@@ -295,7 +309,7 @@ func (p *places) usualQueueW(both float64) float64 {
 
 // placeDownwards puts the boxes below each other. Only the cards are beside the workqueue.
 func (p *places) placeDownwards(v View) {
-	const gap, trackGap, bareCardsW, titleH = 6, 14, 42, 22
+	const gap, trackGap = 6, 14
 	left, bottom := 1.0, v.H-1
 	if p.hasWrites {
 		left = gutter
@@ -303,7 +317,7 @@ func (p *places) placeDownwards(v View) {
 	room := v.W - 1 - left - p.pad
 	cardsW, stripH := p.cardsW(v), p.stripH(v)
 	if p.fitKeys(v, room-cardsW, room-cardsW); p.queueW(p.sets.Spec) > room-cardsW { // the keys need the width of the title
-		cardsW, stripH, p.titlesStrip = bareCardsW, max(stripH, titleH), true
+		cardsW, stripH, p.titlesStrip = bareCardsW, max(stripH, titleStripH), true
 		p.sets.Spec = p.specFor(v, p.token)
 		p.fitKeys(v, room-cardsW, room-cardsW)
 	}

@@ -47,17 +47,14 @@ const countW = 30
 // columnsOf shares the width of a table. The names of the top owners come first, and then the last kind, which
 // usually has the most objects. A selected family needs a name in every column.
 func columnsOf(table rect, n int, namesW float64, isSelected bool) (columns []rect) {
-	const gap, widestNames, narrowestNames, narrowest, widestMiddle = 2, 320, 178, 42, 260
+	const gap, widestNames, narrowest, widestMiddle = 2, 320, 42, 260
 	others, middles := float64(n-1), float64(n-2)
 	first := min(max(table.W*(0.5-0.1*others), namesW), widestNames, table.W*0.56)
 	spare := (table.W - 440) * (0.22 + 0.44*middles) // for all columns in the middle
 	middle := min(max(narrowest, spare/max(1, middles)), widestMiddle, (table.W-first)/others)
 	if isSelected {
-		first = table.W / (float64(n) + 0.4)
+		first = table.W / (float64(n) + 0.7)
 		middle = first
-		if first < narrowestNames { // the names wrap anyway
-			middle = first * 0.8
-		}
 	}
 	x := table.X
 	for i := range n {

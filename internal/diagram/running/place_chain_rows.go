@@ -114,8 +114,7 @@ func (p *painter) measureRow(c *draw.Canvas, f *family) *familyRow {
 	return row
 }
 
-// namesOf returns the lines of a top owner's label. It breaks in the same places whether it is bold or not, so that
-// the row keeps its height. A marked row is bold, unless that would take the room of its counts.
+// namesOf returns the lines of a top owner's label. A marked row is bold, unless that would take the room of its counts.
 func (p *painter) namesOf(c *draw.Canvas, f *family, room float64) (lines []draw.Run) {
 	name, count := p.name(f.name), ""
 	if f.hasNamesake {
@@ -124,11 +123,17 @@ func (p *painter) namesOf(c *draw.Canvas, f *family, room float64) (lines []draw
 	if top := f.top(); top != nil {
 		name, count = p.labelOf(top), countOf(c, top.facts)
 	}
-	texts := draw.WrapName(draw.Bold(name), diagram.LabelSize, room)
+	texts, isBold := draw.WrapName(draw.Bold(name), diagram.LabelSize, room), f.condition != quiet
 	last, free := texts[len(texts)-1], room-smallWidth(count)-countGap-2
-	losesCount := count != "" && smallWidth(last) <= free && textWidth(diagram.LabelSize, draw.Bold(last)) > free
+	switch {
+	case !isBold || count == "" || textWidth(diagram.LabelSize, draw.Bold(last)) <= free:
+	case smallWidth(last) <= free:
+		isBold = false
+	case p.arrangement == wide: // elsewhere, another line would fold a row
+		texts = draw.WrapName(draw.Bold(name), diagram.LabelSize, free)
+	}
 	for _, line := range texts {
-		lines = append(lines, draw.Run{Text: line, Bold: f.condition != quiet && !losesCount})
+		lines = append(lines, draw.Run{Text: line, Bold: isBold})
 	}
 	return lines
 }

@@ -40,7 +40,9 @@ func (p *places) heapHeadingW() float64 {
 func (p *places) leastHeapH(w float64) float64 {
 	oneRow := p.sets.Token + ringRoom + 4
 	switch {
-	case p.hasSmallHeap, !p.has(HeapPart) && !p.lacks(HeapPart):
+	case p.part != 0 && p.part < HeapPart: // the remark takes what is left
+		return 1
+	case p.hasSmallHeap:
 		return lowHeapH
 	case p.heapHeadingW()+p.sets.KeyW+ringRoom+moreW <= w:
 		return oneRow
@@ -117,4 +119,9 @@ func (p *places) placeList(top, keyW float64) {
 func (p *places) slotOf(index int) heapSlot { return p.slots[min(index, len(p.slots)-1)] }
 
 // heapExitY returns the height at which keys leave the heap.
-func (p *places) heapExitY() float64 { return p.slots[0].Centre().Y }
+func (p *places) heapExitY() float64 {
+	if p.lacks(HeapPart) { // the track passes below the name
+		return p.sets.Heap.Bottom() - min(p.sets.Heap.H/4, p.sets.Token)
+	}
+	return p.slots[0].Centre().Y
+}

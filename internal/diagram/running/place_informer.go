@@ -37,7 +37,7 @@ func (p *places) placeInformer(v View) {
 		p.branch.X = math.Round((p.reflector.X + p.handler.X) / 2)
 		p.fifo = around(mix(p.reflector.Centre(), p.branch, 0.5), 0, 0)
 	}
-	p.indexer = between(box.X, y+h/2+2*p.pad, box.Right(), box.Bottom())
+	p.indexer = between(box.X, y+h/2+p.indexerGap(), box.Right(), box.Bottom())
 	p.door = pt(p.branch.X, p.indexer.Y)
 
 	inner := p.indexer.Inset(layout.Even(p.pad-1, p.pad/2))
@@ -111,4 +111,12 @@ func (p *places) fromHandler(handler point, x float64) []point {
 // fromInformer is fromHandler for the graph of one informer.
 func (p *places) fromInformer() []point {
 	return p.fromHandler(p.handler.Centre(), p.informer.Right()-8)
+}
+
+// indexerGap returns the distance from the stations to the Indexer.
+func (p *places) indexerGap() float64 {
+	if p.arrangement == wide && p.part == InformerPart { // each station has a note below it
+		return lineH + 8
+	}
+	return 2 * p.pad
 }

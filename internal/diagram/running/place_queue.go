@@ -34,7 +34,7 @@ func (p *places) queueInsets() layout.Insets {
 
 // queueW returns the width of the narrowest box in which every key has its label.
 func (p *places) queueW(s workqueue.Spec) float64 {
-	const headingEms = 8 // the headings of the lane and the rows need that much beside short keys
+	const headingEms = 7.3 // the headings of the lane and the rows need that much beside short keys
 	insets := p.queueInsets()
 	s.KeyW = max(s.KeyW, headingEms*p.label)
 	return insets.Left + s.Width(1) + insets.Right
@@ -80,7 +80,7 @@ func (p *places) placeQueue(v View) {
 		if least := min(p.workers, 2); size.Rows < least {
 			size.Rows, size.HeapH = least, lowHeapH
 		}
-		if s.Height(size) > area.H+p.queueInsets().Bottom {
+		if s.Height(size) > area.H {
 			size.Rows = 1
 		}
 	}
@@ -91,10 +91,7 @@ func (p *places) placeQueue(v View) {
 	if air := math.Floor((size.HeapH + area.H - s.Height(size) - fullTreeH) / float64(size.Rows)); air > 0 {
 		s.Pitch = s.RowH() + min(air, mostAir)
 	}
-	size.HeapH = max(lowHeapH, size.HeapH+area.H-s.Height(size))
-	if p.hasSmallHeap {
-		size.HeapH = min(size.HeapH, 2*lowHeapH)
-	}
+	size.HeapH = max(1, size.HeapH+area.H-s.Height(size))
 	p.sets = s.Place(area, size)
 	p.laneRows, p.hasCrowd, p.rail = size.LaneRows, size.Rows < p.workers, s.Rail()
 	p.placeHeap()
@@ -102,7 +99,7 @@ func (p *places) placeQueue(v View) {
 
 // wantedLaneRows returns the rows in which the lane has tokens for a usual queue, in a workqueue of some width.
 func (p *places) wantedLaneRows(w float64) int {
-	const usualQueue, mostRows, mostRowsWithoutHeap = 6, 3, 6
+	const usualQueue, mostRows, mostRowsWithoutHeap = 6, 3, 4
 	keys := 2 * usualQueue
 	if p.pods > 0 {
 		keys = min(p.pods, usualQueue)
@@ -136,7 +133,7 @@ func (p *places) rowFor(worker int) int { return min(worker, p.sets.Rows-1) }
 
 // keyRoom returns the width of the widest key that has a label in the sets.
 func (p *places) keyRoom() float64 {
-	return p.sets.Processing.Inset(p.sets.RowsPad()).W
+	return max(0, p.sets.Processing.Inset(p.sets.RowsPad()).W)
 }
 
 // beforeGate returns where an Add of some width stops.

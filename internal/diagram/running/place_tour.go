@@ -49,7 +49,7 @@ func (p *places) tourInformerW(both float64) float64 {
 	}
 	switch {
 	case p.part == IndexPart:
-		return max(whole+20, both/2)
+		return max(whole+30, both/2)
 	case p.hasShortInformer:
 		return short
 	}
@@ -69,7 +69,7 @@ func (p *places) placeTourIndexer(inner rect) {
 	if p.part != IndexPart {
 		return
 	}
-	const indexW = 88 // px, with dots
+	const indexW = 86 // px, with dots
 	bottom := inner.Bottom() - p.title - p.pad
 	p.remarkArea = between(inner.X, bottom, inner.Right(), inner.Bottom())
 	split := inner.Right() - max(indexW, (inner.W-130)*0.72)

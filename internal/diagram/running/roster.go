@@ -17,8 +17,9 @@ type roster struct {
 
 type rosterRow struct {
 	name    string
+	lines   []string // of name
 	members []*object
-	nameBox rect // the room for the name
+	nameBox rect // the room for the name's first line
 }
 
 // The least distances in a roster, px.
@@ -39,68 +40,92 @@ func byOwner(all []*object) (rows []rosterRow, longest int) {
 	return rows, longest
 }
 
-// rosterOf returns the roster with the largest dots, or nil if the names do not fit. largest limits the pitch.
+// rosterOf returns a roster, or nil if the names do not fit. largest limits the distance between two dots.
 func (p *painter) rosterOf(c *draw.Canvas, all []*object, area rect, largest float64) *roster {
-	const gap = 6
-	if len(all) > largeCache {
+	if len(all) > largeCache || len(all) == 0 {
 		return nil
 	}
 	rows, longest := byOwner(all)
-	nameW := 0.0
 	for i := range rows {
 		row := &rows[i]
 		row.name = p.ownerName(c, row.members[0].owner)
 		if len(row.members) == 1 && p.pods > 0 { // the author has named this Pod
 			row.name = p.labelOf(row.members[0])
 		}
-		nameW = max(nameW, smallWidth(row.name)+gap)
 	}
-	var best struct {
-		cell    rect
-		lines   int
-		pitch   float64
-		isBelow bool // the dots are below their name
+	r := &roster{rows: rows, at: make(map[*object]point, len(all))}
+	if r.placeBeside(area, float64(longest), largest) || r.placeBelow(area, float64(longest), largest) {
+		return r
 	}
-	for columns := 1; float64(columns)*(nameW-gap) <= area.W && columns <= len(rows); columns++ {
-		lines := (len(rows) + columns - 1) / columns
-		w, h := math.Floor((area.W+gap)/float64(columns))-gap, math.Floor(area.H/float64(lines))
-		beside := math.Floor(min(largest, h, (w-nameW)/float64(longest)))
-		below := math.Floor(min(largest, h-rosterLineH, w/float64(longest)))
-		if beside > best.pitch && h >= rosterLineH {
-			best.cell, best.lines, best.pitch, best.isBelow = rect{W: w, H: min(h, largest+4)}, lines, beside, false
-		}
-		if below > best.pitch && best.pitch < smallestRosterPitch && nameW-gap <= w {
-			best.cell, best.lines, best.pitch, best.isBelow = rect{W: w, H: below + rosterLineH}, lines, below, true
-		}
-	}
-	if best.pitch < smallestRosterPitch {
-		return nil
-	}
-	r := &roster{rows: rows, at: make(map[*object]point, len(all)), bottom: area.Y + float64(best.lines)*best.cell.H}
-	r.dot = min(best.pitch-math.Ceil(best.pitch/7), diagram.SmallToken-2)
-	dotsX := min(nameW+largest, best.cell.W-float64(longest)*best.pitch)
-	for i := range rows {
-		cell := best.cell
-		cell.X, cell.Y = area.X+float64(i/best.lines)*(cell.W+gap), area.Y+float64(i%best.lines)*cell.H
-		rows[i].nameBox = rect{X: cell.X, Y: cell.Centre().Y - rosterLineH/2, W: dotsX - 2, H: rosterLineH}
-		first := pt(cell.X+dotsX+best.pitch/2, cell.Centre().Y)
-		if best.isBelow {
-			rows[i].nameBox = rect{X: cell.X, Y: cell.Y, W: cell.W, H: rosterLineH}
-			first = pt(cell.X+best.pitch/2, cell.Bottom()-best.pitch/2)
-		}
-		for j, o := range rows[i].members {
-			r.at[o] = pt(first.X+float64(j)*best.pitch, first.Y)
-		}
-	}
-	return r
+	return nil
 }
 
-func (row rosterRow) paintName(c *draw.Canvas, name draw.Run) {
-	c.Words(row.nameBox.X, row.nameBox.Centre().Y+4.3, diagram.LabelSize, draw.Start, draw.Text, name)
+// placeBeside puts the dots beside their names, in as many columns as make them largest. It reports whether they fit.
+func (r *roster) placeBeside(area rect, longest, largest float64) bool {
+	const gap = 6
+	nameW := 0.0
+	for _, row := range r.rows {
+		nameW = max(nameW, smallWidth(row.name)+gap)
+	}
+	var cell rect
+	pitch, lines := 0.0, 0
+	for columns := 1; float64(columns)*nameW < area.W && columns <= len(r.rows); columns++ {
+		n := (len(r.rows) + columns - 1) / columns
+		w, h := math.Floor((area.W+gap)/float64(columns))-gap, math.Floor(area.H/float64(n))
+		if fitting := math.Floor(min(largest, h, (w-nameW)/longest)); fitting > pitch && h >= rosterLineH {
+			cell, pitch, lines = rect{W: w, H: min(h, largest+4)}, fitting, n
+		}
+	}
+	if pitch < smallestRosterPitch {
+		return false
+	}
+	dotsX := min(nameW+largest, cell.W-longest*pitch) // the label of a Pod is longer than its owner's name
+	for i := range r.rows {
+		row := &r.rows[i]
+		x, y := area.X+float64(i/lines)*(cell.W+gap), area.Y+(float64(i%lines)+0.5)*cell.H
+		row.lines, row.nameBox = []string{row.name}, rect{X: x, Y: y - rosterLineH/2, W: dotsX - 2, H: rosterLineH}
+		r.placeDots(row, pt(x+dotsX, y), pitch)
+	}
+	r.bottom = area.Y + float64(lines)*cell.H
+	return true
+}
+
+// placeBelow puts the dots below their names, which can have several lines. It reports whether they fit.
+func (r *roster) placeBelow(area rect, longest, largest float64) bool {
+	free := area.H
+	for i := range r.rows {
+		r.rows[i].lines = draw.WrapName(draw.Regular(r.rows[i].name), diagram.LabelSize, area.W)
+		free -= rosterLineH * float64(len(r.rows[i].lines))
+	}
+	pitch := math.Floor(min(largest, free/float64(len(r.rows)), area.W/longest))
+	if pitch < smallestRosterPitch {
+		return false
+	}
+	r.bottom = area.Y
+	for i := range r.rows {
+		row := &r.rows[i]
+		row.nameBox = rect{X: area.X, Y: r.bottom, W: area.W, H: rosterLineH}
+		r.bottom += rosterLineH*float64(len(row.lines)) + pitch
+		r.placeDots(row, pt(area.X, r.bottom-pitch/2), pitch)
+	}
+	return true
+}
+
+func (r *roster) placeDots(row *rosterRow, start point, pitch float64) {
+	r.dot = min(pitch-math.Ceil(pitch/7), diagram.SmallToken-2)
+	for i, o := range row.members {
+		r.at[o] = pt(start.X+(float64(i)+0.5)*pitch, start.Y)
+	}
+}
+
+func (row rosterRow) paintLine(c *draw.Canvas, line int, words draw.Run) {
+	c.Words(row.nameBox.X, row.nameBox.Centre().Y+4.3+float64(line)*rosterLineH, diagram.LabelSize, draw.Start, draw.Text, words)
 }
 
 func (r *roster) paintNames(c *draw.Canvas) {
 	for _, row := range r.rows {
-		row.paintName(c, draw.Regular(row.name))
+		for i, line := range row.lines {
+			row.paintLine(c, i, draw.Regular(line))
+		}
 	}
 }

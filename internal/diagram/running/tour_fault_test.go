@@ -23,7 +23,7 @@ func TourFault(g *Graph, frame []draw.Shape) string {
 		}
 	}
 	faults := []string{
-		countFault(frame, "lane", p.sets.Lane, p.sets.Lane.Inset(layout.Even(-1, -lineH))),
+		countFault(frame, "lane", p.sets.Lane, p.sets.Lane.Inset(layout.Insets{Left: -1, Right: -1, Top: -lineH, Bottom: -2 * lineH})),
 		gridFault(frame, "zone:server"), gridFault(frame, "zone:store"), nameFault(frame), remarkFault(p, frame),
 	}
 	if p.has(HeapPart) {

@@ -146,13 +146,13 @@ func wordsIn(f diagram.Frame, prefix string) []draw.Shape {
 	})
 }
 
-func TestTheDoneTrackFirstAppearsWithTheProcessingSet(t *testing.T) {
+func TestTheOverlapFirstAppearsWithTheProcessingSet(t *testing.T) {
 	eachTour(t, func(t *testing.T, part running.Part, isOn bool) {
 		run := trial.Show(trial.NewScript(part, tour.Seed), isOn, running.None)
 		run.AdvanceTo(time.Minute)
-		isDrawn := len(wordsIn(run.Graph.Frame(tourView(part, demo.Wide, "en")), "Done")) > 0
+		isDrawn := len(wordsIn(run.Graph.Frame(tourView(part, demo.Wide, "en")), "both")) > 0
 		if want := part > running.ProcessingPart || part == running.ProcessingPart && isOn; isDrawn != want {
-			t.Errorf("the track is drawn: %t", isDrawn)
+			t.Errorf("the overlap is drawn: %t", isDrawn)
 		}
 	})
 }

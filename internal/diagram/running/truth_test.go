@@ -117,6 +117,7 @@ func checkWorkqueue(t *testing.T, g *Graph, f diagram.Frame, s *state.State) {
 }
 
 func TestEveryPartShowsAStateOfTheCore(t *testing.T) {
+	roomy := view(1318, 720, "en", true) // every worker has a row, and every key a token or a dot
 	for seed := range uint64(9) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r, random := newRun(t, seed), rand.New(rand.NewPCG(seed, 1))
@@ -129,7 +130,7 @@ func TestEveryPartShowsAStateOfTheCore(t *testing.T) {
 				r.wait(50 * ms)
 				stored.upTo(&r.plan.toCache)
 				queued.upTo(&r.plan.toQueue)
-				f := r.Frame(laptop)
+				f := r.Frame(roomy)
 				checkCache(t, r.Graph, f, stored.State)
 				checkWorkqueue(t, r.Graph, f, queued.State)
 				checkLag(t, r.Graph)
@@ -139,8 +140,8 @@ func TestEveryPartShowsAStateOfTheCore(t *testing.T) {
 				if i%50 == 0 {
 					head.upTo(&beats{})
 					paused := r.Paused(head.State, r.now)
-					checkCache(t, paused, paused.Frame(laptop), head.State)
-					checkWorkqueue(t, paused, paused.Frame(laptop), head.State)
+					checkCache(t, paused, paused.Frame(roomy), head.State)
+					checkWorkqueue(t, paused, paused.Frame(roomy), head.State)
 				}
 				r.stir(random)
 			}
@@ -176,6 +177,7 @@ func TestAChangeTravelsToAWorkerWithoutAJump(t *testing.T) {
 		parts := []rect{p.server, p.reflector, p.fifo, p.handler, p.sets.Lane, p.sets.Processing, p.sets.Heap}
 		var visited []int
 		var last point
+		var lastW float64
 		for range 700 {
 			r.wait(10 * ms)
 			f := r.Frame(v)
@@ -184,10 +186,11 @@ func TestAChangeTravelsToAWorkerWithoutAJump(t *testing.T) {
 				t.Fatalf("width %v, at %v: %d tokens, want 1", v.W, r.now, len(tokens))
 			}
 			at, body := pt(tokens[0].DX, tokens[0].DY), tokens[0].Shapes[0]
-			if jump := math.Hypot(at.X-last.X, at.Y-last.Y); visited != nil && jump > 20 {
+			growth := math.Abs(body.W-lastW) / 2 // a dot that gets its label keeps one of its ends
+			if jump := math.Hypot(max(0, math.Abs(at.X-last.X)-growth), at.Y-last.Y); visited != nil && jump > 20 {
 				t.Fatalf("width %v, at %v: the token jumps %.0f px", v.W, r.now, jump)
 			}
-			last = at
+			last, lastW = at, body.W
 			part := slices.IndexFunc(parts, layout.Square(at, 1).Overlaps)
 			if part < 0 {
 				continue

@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
 	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/figure/clipfile"
 	"github.com/informerscope/informerscope/internal/kube/health"
 )
 
@@ -180,7 +181,7 @@ func TestUnusualWorkloadsStayDistinctAndInsideTheirRows(t *testing.T) {
 		items []item
 		want  map[string]string // a text, by row
 	}{
-		"63 characters":  {slices.Concat(workload(long+"a", 2), workload(long+"b", 2)), map[string]string{"shop/" + long + "a": long + "a", "shop/" + long + "b": long + "b"}},
+		"63 characters":  {slices.Concat(workload(long+"a", 2), workload(long+"b", 2)), map[string]string{"shop/" + long + "a": "agent-a", "shop/" + long + "b": "agent-b"}},
 		"two namespaces": {slices.Concat(workload("web", 1), namesake), map[string]string{"shop/web": "shop/web", "staging/web": "staging/web"}},
 		"300 Pods":       {workload("web", 300), map[string]string{"shop/web": "300"}},
 		"ten revisions":  {revisions, map[string]string{"shop/canary": "canary"}},
@@ -239,18 +240,25 @@ func TestAnEventTravelsToItsPlaceInTheRow(t *testing.T) {
 	}
 }
 
-func TestTheIndicesOfPodsHaveTheRoomOfAnIdleHeap(t *testing.T) {
+func TestTheLaneHasTheRoomOfAnIdleHeap(t *testing.T) {
 	s := (&shop{items: twelveWorkloads()}).connect(t, Link{Resource: "pods"})
-	area := func(id string) float64 {
-		zone := motiontest.Zone(s.shapes(), id)
-		return zone.W * zone.H
-	}
-	idle := area(diagram.HeapZone)
-	if indices := area("zone:index"); indices < 10*idle {
-		t.Errorf("the indices have %.0f px², and the heap %.0f", indices, idle)
-	}
-	if s.send(Knob{"failure", 0.5}); area(diagram.HeapZone) < 3*idle {
+	height := func(id string) float64 { return motiontest.Zone(s.shapes(), id).H }
+	lane, heap := height("zone:queue"), height(diagram.HeapZone)
+	if s.send(Knob{"failure", 0.5}); height(diagram.HeapZone) <= heap || height("zone:queue") >= lane {
 		t.Error("the heap stays small, although reconciles can fail")
+	}
+}
+
+func TestAMarkedRowKeepsItsCountAndAClipHasAllRows(t *testing.T) {
+	s := troubledShop(t, twelveWorkloads())
+	s.put(deployment("order-fulfillment-worker", rolling(2, 1, "2")))
+	s.settle()
+	for w := 940.0; w <= usualW; w += 6 {
+		s.picture([2]float64{w, usualH}).wantInRow(t, "shop/order-fulfillment-worker", "2/2")
+	}
+	v := s.graphView(clipfile.Wide.W, clipfile.Wide.H)
+	if rows := (picture{resting: s.graph.Frame(v).Shapes}).rows(); len(rows) != len(twelveNames) {
+		t.Errorf("at the size of a clip, the rows are %q", rows)
 	}
 }
 
