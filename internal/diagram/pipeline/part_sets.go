@@ -23,11 +23,14 @@ func (d queueParts) queueSpec() workqueue.Spec {
 	if d.needsOverlap() {
 		s.BothW = draw.Width(flow.Rich(d.say(diagram.BothTitle)), d.style.Size)
 	}
+	if d.v.roomy() && d.inChapter(func(step Step) bool { return step.State.Returned() }) { // for the sign beside the leg
+		s.Approach = math.Ceil(draw.TextWidth("Done", d.style.Size, false, false) - s.Rail()/2)
+	}
 	if d.v.narrow() || !d.startsAtQueue() || d.v.Plan == OnlySets {
 		return s
 	}
 	// An Add waits before the gate, with its name if that leaves the lane its room.
-	s.Approach = math.Round(d.v.W / 22)
+	s.Approach = max(s.Approach, math.Round(d.v.W/22))
 	if named := s.KeyW - s.Token; s.Width(2)+named < d.v.W*0.75 {
 		s.Approach = max(s.Approach, named)
 	}
@@ -50,11 +53,14 @@ func (d queueParts) shownRows(level layout.Level) (rows []int) {
 	for _, h := range d.held {
 		n = max(n, h.row+1)
 	}
-	most := MaxSlots + 1
-	if level >= layout.Compact {
+	most := 3
+	switch {
+	case level >= layout.Compact:
 		most = 16
-	} else if level >= layout.FiveLines {
+	case level >= layout.FiveLines:
 		most = 8
+	case level > layout.Count || d.v.Controls.hasQueueSlots():
+		most = MaxSlots + 1
 	}
 	add := func(row int) {
 		if (n <= most || len(rows) < most-1) && !slices.Contains(rows, row) {
@@ -118,7 +124,8 @@ func (d queueParts) putRows(f *flow.Flow) {
 		at := d.sets.Seat(row, w, h.dirty)
 		h.Put(f, at, h.place())
 		if hasStatus && needed <= f.Room.W {
-			f.Canvas.Words(at.X+w/2+statusGap, at.Y-5, f.Style.Size, draw.Start, draw.Text, status).ID = h.ID
+			x := max(at.X+w/2, f.Room.X+d.m.token/2) + statusGap // it clears the empty seat
+			f.Canvas.Words(x, at.Y-5, f.Style.Size, draw.Start, draw.Text, status).ID = h.ID
 		}
 	}
 	d.putCrowd(f, crowd, len(rows)-1)

@@ -22,6 +22,9 @@ func (d queueParts) cardH() float64 {
 // cardW returns the width of a card that holds the name of any worker, px.
 func (d queueParts) cardW() float64 {
 	w := d.cardH() * 1.5
+	if d.v.narrow() {
+		w = d.cardH() + 8
+	}
 	for i := range d.s.Workers {
 		w = max(w, draw.TextWidth(d.label(d.s.Workers[i].Name), d.style.Size, true, false)+6)
 	}
@@ -62,7 +65,7 @@ func (d queueParts) workers() {
 		}
 		for row := 0; f.Canvas != nil && row < len(d.rows); row++ {
 			r := layout.Rect{X: f.Room.X, Y: d.sets.RowY(row) - d.cardH()/2, W: cardW, H: d.cardH()}
-			if f.Room.W < usedW+2*cardW { // nothing else stands in the rows
+			if f.Room.W < usedW+cardW { // nothing else stands in the rows
 				r.X += math.Floor((f.Room.W - usedW) / 2)
 			}
 			d.putWorker(f, row, r)
