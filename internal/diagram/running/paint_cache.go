@@ -61,7 +61,7 @@ func (p *painter) showCache() {
 func (p *painter) placeCache(c *draw.Canvas, isQuiet bool) {
 	all := p.g.cache.objects.sorted()
 	area := p.cacheArea.Inset(layout.Insets{Top: p.headingH() + 1})
-	whole := area.Union(p.legendArea)
+	whole := area
 	if len(all) > diagram.GridOf(area, p.dotPitch()).Cells {
 		area.H -= lineH // for the scale
 	}
@@ -74,13 +74,7 @@ func (p *painter) placeCache(c *draw.Canvas, isQuiet bool) {
 	isTooFine := isQuiet || p.noteW != oldNoteW
 	p.cacheRoster = nil
 	if withRoom.Cells == 0 {
-		if !p.view.Live { // its legend is not below the store
-			whole = area
-		}
-		const fewOwners = 2 // the legend names them, and their Pods keep their cells during a rollout
-		if len(p.g.cache.owners) > fewOwners {
-			p.cacheRoster = p.rosterOf(c, all, whole.Inset(layout.Insets{Left: 2}), largestDot+cellGap)
-		}
+		p.cacheRoster = p.rosterInCache(c, all, whole)
 		withRoom = dotCells(diagram.FitGrid(area, len(all)*3/2, largestDot+cellGap, p.dotPitch()))
 		isTooFine = oldNoteW > 0 || isQuiet && diagram.FitGrid(area, len(all)*2, largestDot+cellGap, p.dotPitch()).Pitch > old.Pitch
 	}
@@ -99,6 +93,23 @@ func (p *painter) placeCache(c *draw.Canvas, isQuiet bool) {
 	if isSmall {
 		p.seats.assign(all)
 	}
+}
+
+// rosterInCache returns the objects as dots beside names, or nil if there is no room for the names.
+func (p *painter) rosterInCache(c *draw.Canvas, all []*object, area rect) *roster {
+	const pitch = largestDot + cellGap
+	const fewOwners = 2 // the legend names them, and their Pods keep their cells during a rollout
+	area = area.Inset(layout.Insets{Left: 2})
+	if p.view.Live { // the names replace the legend
+		area.H += p.legendArea.H
+		if r := p.rosterByObject(c, all, area, pitch); r != nil {
+			return r
+		}
+	}
+	if len(p.g.cache.owners) <= fewOwners {
+		return nil
+	}
+	return p.rosterByOwner(c, all, area, pitch)
 }
 
 // namedCache returns cells that show names, or the zero value in a crowd. A real cluster gets spare cells, because a

@@ -153,7 +153,12 @@ func (p *painter) linesOf(c *draw.Canvas, o *object, style cellStyle, room float
 		names[0] = p.labelOf(o)
 	}
 	if p.view.Selected != "" {
-		names = draw.WrapName(draw.Regular(names[0]), diagram.LabelSize, room)
+		// A child's whole name is worth several lines only if they end at its hyphens.
+		wrapped := draw.WrapName(draw.Regular(names[0]), diagram.LabelSize, room)
+		endsInWord := func(line string) bool { return !draw.EndsNamePart(rune(line[len(line)-1])) }
+		if o.row == 0 || style.label == ownPart || !slices.ContainsFunc(wrapped[:len(wrapped)-1], endsInWord) {
+			names = wrapped
+		}
 	}
 	for _, name := range names {
 		lines = append(lines, []draw.Run{draw.Regular(name)})

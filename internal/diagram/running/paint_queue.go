@@ -76,6 +76,9 @@ func (p *painter) showMember(l look, at point) {
 func (p *painter) backlogW() float64 {
 	const least = 28 // px
 	w := diagram.LaneRows(p.sets.Lane, p.sets.Token).W
+	if p.laneRows > 2 { // the other rows have enough labels
+		return w
+	}
 	return math.Floor(max(least, min(w*0.34, w-p.sets.KeyW-diagram.TokenGap)))
 }
 
@@ -151,11 +154,16 @@ func (p *painter) seatBefore(get *trip, w float64) point {
 // showQueue draws the keys of the queue.
 func (p *painter) showQueue() {
 	keys := p.g.queue.keys
+	var ahead rect // the token before this one
 	for i, o := range keys[:p.line.named] {
 		l, at := p.memberLook(roleQueued, o), p.line.seats[len(p.line.leavers)+i]
 		if t := p.legOf(o); t != nil && p.line.named == len(keys) {
 			at = p.entering(t, l, at)
+			if t.from == atGate && at.Y == ahead.Centre().Y { // it does not catch up
+				at.X = min(at.X, max(p.entersFrom(t, l).X, ahead.X-diagram.TokenGap-l.width/2))
+			}
 		}
+		ahead = layout.Around(at, l.width, l.size)
 		p.showMember(l, at)
 	}
 	p.line.scale = p.showBacklog(keys[p.line.named:])
@@ -167,8 +175,7 @@ func (p *painter) entering(t *trip, l look, to point) point {
 	var way []point
 	switch t.from {
 	case atGate:
-		from := p.beforeGate(l.width)
-		way = []point{pt(max(from.X, l.width/2), from.Y)}
+		way = []point{p.entersFrom(t, l)}
 	case inProcessing:
 		way = p.pastHeap(t.worker, l.width)
 	default:
@@ -177,6 +184,15 @@ func (p *painter) entering(t *trip, l look, to point) point {
 	// It changes to its row at the entrance, so that it passes no key that is ahead of it.
 	entrance := min(to.X, p.sets.Lane.X+l.width/2)
 	return along(append(way, pt(entrance, p.sets.Gate().Y), pt(entrance, to.Y), to), t.covered(p.g.clock(Lag)))
+}
+
+// entersFrom returns where an Add turns solid. One that has come as a dot grows to the right.
+func (p *painter) entersFrom(t *trip, l look) point {
+	at := p.beforeGate(l.width)
+	if isRetry := t.change == nil && !p.isRecorded; isRetry || p.arrangement == tall {
+		at.X = max(at.X, p.sets.Junction().X-largestDot/2+l.width/2)
+	}
+	return at
 }
 
 func (p *painter) showQueueLabels() {

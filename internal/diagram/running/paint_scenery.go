@@ -102,7 +102,7 @@ func (p *painter) paintPods(c *draw.Canvas) {
 	pods, panel := p.g.server.objects.sorted(), p.serverArea
 	p.serverGrid, p.serverRoster = namedCells(panel, p.pods, p.token, 8, p.keyW, 0), nil
 	if p.serverGrid.Cells == 0 {
-		p.serverRoster = p.rosterOf(c, pods, panel.Inset(layout.Even(p.pad/2, 0)), diagram.SmallToken+2)
+		p.serverRoster = p.rosterByOwner(c, pods, panel.Inset(layout.Even(p.pad/2, 0)), diagram.SmallToken+2)
 		p.serverGrid = dotCells(diagram.FitGrid(panel, p.pods, p.token+2, smallestPitch))
 	}
 	panel.H = p.serverGrid.At(p.pods-1).Y + p.serverGrid.Pitch/2 - panel.Y

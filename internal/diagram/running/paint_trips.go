@@ -114,11 +114,11 @@ func (p tripPainter) showChange(r role, c *change, at point) {
 		return
 	}
 	l := p.versionLook(p.changeLook(r, c), c)
-	at.X = max(at.X, l.width/2+1)
-	if p.arrangement == tall {
+	switch {
+	case p.arrangement != tall: // a long label must not reach into the dirty set
+		at.X = min(max(at.X, l.width/2+1), p.beforeGate(l.width).X)
+	case at.Y >= p.branch.Y:
 		at.X = min(at.X, p.view.W-l.width/2-1)
-	} else { // a long name must not reach into the dirty set
-		at.X = min(at.X, p.beforeGate(l.width).X)
 	}
 	p.passOnTrack(l, c.serial, at)
 }

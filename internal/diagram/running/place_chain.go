@@ -48,6 +48,7 @@ const countW = 30
 // usually has the most objects. A selected family needs a name in every column.
 func columnsOf(table rect, n int, namesW float64, isSelected bool) (columns []rect) {
 	const gap, widestNames, narrowest, widestMiddle = 2, 320, 42, 260
+	const roomyTable = 600
 	others, middles := float64(n-1), float64(n-2)
 	first := min(max(table.W*(0.5-0.1*others), namesW), widestNames, table.W*0.56)
 	spare := (table.W - 440) * (0.22 + 0.44*middles) // for all columns in the middle
@@ -55,6 +56,10 @@ func columnsOf(table rect, n int, namesW float64, isSelected bool) (columns []re
 	if isSelected {
 		first = table.W / (float64(n) + 0.7)
 		middle = first
+		if table.W < roomyTable { // only the top owner has its whole name
+			first = table.W / (float64(n) + 0.2)
+			middle = first * 0.85
+		}
 	}
 	x := table.X
 	for i := range n {

@@ -38,7 +38,7 @@ func (p *places) heapHeadingW() float64 {
 
 // leastHeapH returns the height at which a heap of some width has a token for its first key.
 func (p *places) leastHeapH(w float64) float64 {
-	oneRow := p.sets.Token + ringRoom + 4
+	oneRow := p.sets.Token + ringRoom + 2
 	switch {
 	case p.part != 0 && p.part < HeapPart: // the remark takes what is left
 		return 1
@@ -92,7 +92,7 @@ func (p *places) placeTree(y, keyW float64) {
 // placeList fills the heap with tokens line by line, and the rest of its last line with dots.
 func (p *places) placeList(top, keyW float64) {
 	box, token := p.sets.Heap, p.sets.Token
-	line := between(box.X+ringRoom, top+2, box.Right()-ringRoom/2, top+2+token+ringRoom)
+	line := between(box.X+ringRoom, top+1, box.Right()-ringRoom/2, top+1+token+ringRoom)
 	if line.Bottom() > box.Bottom() { // the only line is beside the heading
 		line = between(p.headingEnd, box.Y, box.Right()-moreW, box.Bottom())
 	}

@@ -81,7 +81,9 @@ func (p *places) placeClusterIndexer(inner rect) {
 	switch {
 	case p.indexCount == 0: // at most the name of an empty index
 		storeH -= lineH + p.pad
-	case p.indexCount == 1 || inner.H < 200:
+	case p.indexCount == 1:
+		storeH = max(storeH*0.62, storeH-4*lineH)
+	case inner.H < 200:
 		storeH *= 0.62
 	default:
 		storeH *= 0.42

@@ -69,7 +69,10 @@ func (p *places) placeQueue(v View) {
 		size.HeapH = p.leastHeapH(area.W - s.Entry())
 		return area.H - s.Height(size)
 	}
-	if small := p.specFor(v, diagram.SmallToken); spare() < 0 && small.Width(1) <= max(area.W, s.Width(1)) {
+	const narrowestTwoLines = 100 // px; with less room, a second line helps no label
+	small := p.specFor(v, diagram.SmallToken)
+	losesNoLabel := small.Width(1) <= max(area.W, s.Width(1)) || s.Width(1)-s.KeyW+narrowestTwoLines > area.W
+	if spare() < 0 && losesNoLabel {
 		*s = small
 	}
 	if spare() < 0 {

@@ -2,6 +2,7 @@ package running
 
 import (
 	"math"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -40,9 +41,9 @@ func byOwner(all []*object) (rows []rosterRow, longest int) {
 	return rows, longest
 }
 
-// rosterOf returns a roster, or nil if the names do not fit. largest limits the distance between two dots.
-func (p *painter) rosterOf(c *draw.Canvas, all []*object, area rect, largest float64) *roster {
-	if len(all) > largeCache || len(all) == 0 {
+// rosterByOwner returns a roster, or nil if the names do not fit. largest limits the distance between two dots.
+func (p *painter) rosterByOwner(c *draw.Canvas, all []*object, area rect, largest float64) *roster {
+	if len(all) > largeCache {
 		return nil
 	}
 	rows, longest := byOwner(all)
@@ -53,7 +54,27 @@ func (p *painter) rosterOf(c *draw.Canvas, all []*object, area rect, largest flo
 			row.name = p.labelOf(row.members[0])
 		}
 	}
-	r := &roster{rows: rows, at: make(map[*object]point, len(all))}
+	return rosterOf(rows, longest, area, largest)
+}
+
+// rosterByObject is rosterByOwner with a row for each object, which also has the counts of a workload.
+func (p *painter) rosterByObject(c *draw.Canvas, all []*object, area rect, largest float64) *roster {
+	const mostRows = 24
+	if len(all) > mostRows {
+		return nil
+	}
+	rows := make([]rosterRow, len(all))
+	for i, o := range all {
+		rows[i] = rosterRow{name: strings.TrimSpace(p.labelOf(o) + " " + countOf(c, o.facts)), members: all[i : i+1]}
+	}
+	return rosterOf(rows, 1, area, largest)
+}
+
+func rosterOf(rows []rosterRow, longest int, area rect, largest float64) *roster {
+	if len(rows) == 0 {
+		return nil
+	}
+	r := &roster{rows: rows, at: map[*object]point{}}
 	if r.placeBeside(area, float64(longest), largest) || r.placeBelow(area, float64(longest), largest) {
 		return r
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
+	"github.com/informerscope/informerscope/internal/text/linebreak"
 )
 
 // ExtentAttribute returns the attribute of the look's only element that a Keyframe's Extent sets, and the text that
@@ -69,12 +70,25 @@ func (l Look) Group(id, theme string) svgwriter.Node {
 	for i := range l {
 		for _, element := range l[i : i+1].Elements(svgwriter.Options{Theme: theme, Prefix: id + "s" + strconv.Itoa(i)}) {
 			if l[i].Kind == draw.Words {
-				fixWidth(&element, &l[i], draw.Width(l[i].Runs, l[i].Size))
+				fixWidth(&element, &l[i], widthInOurFont(&l[i]))
 			}
 			group.Children = append(group.Children, element)
 		}
 	}
 	return group
+}
+
+// widthInOurFont returns the width of a text without the slack that the ruler leaves for wider fonts, px.
+func widthInOurFont(s *draw.Shape) (px float64) {
+	const slack = 1.12 // only Latin letters have any
+	for i, run := range s.Runs {
+		w := draw.Width(s.Runs[i:i+1], s.Size)
+		if !strings.ContainsFunc(run.Text, linebreak.IsWide) {
+			w /= slack
+		}
+		px += w
+	}
+	return px
 }
 
 func (k Keyframe) offset() string { return number(k.X) + " " + number(k.Y) }

@@ -64,7 +64,7 @@ func (t *take) paintSentence() []draw.Shape {
 		left = token.Width(size) + gap
 	}
 	for size := largestText; ; size-- {
-		lines, isCut := wrap(t.words(), len(t.sentence.Lead), t.textWidth()-left-size, size, int(room/(size*leading)))
+		lines, isCut := wrap(t.words(), len(t.sentence.Lead), t.Size.W-left-size, size, int(room/(size*leading)))
 		if isCut && size > smallestText {
 			continue
 		}

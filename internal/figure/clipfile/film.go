@@ -83,14 +83,6 @@ func (t *take) shoot(at time.Duration) diagram.Frame {
 	return shot.Frame
 }
 
-// textWidth returns the room for a line. The sentences of a film fill their lines, and an image can get a wider font.
-func (t *take) textWidth() float64 {
-	if t.camera != nil {
-		return 0.9 * t.Size.W
-	}
-	return t.Size.W
-}
-
 // footerRows returns how many rows each line of a film's footer can wrap into.
 func (t *take) footerRows() int {
 	if t.isNarrow() {
@@ -103,7 +95,7 @@ func (t *take) paintFooterLines() []draw.Shape {
 	var c draw.Canvas
 	y, bold := t.Size.H, len(t.footerLines[0])
 	for _, line := range t.footerLines {
-		rows, _ := wrap(line, bold, t.textWidth(), smallestText, t.footerRows())
+		rows, _ := wrap(line, bold, t.Size.W, smallestText, t.footerRows())
 		for _, row := range rows {
 			y += footerLine
 			c.Words(0, y, smallestText, draw.Start, draw.Text, row...)

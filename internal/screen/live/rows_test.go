@@ -12,6 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
+	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/figure/clipfile"
 	"github.com/informerscope/informerscope/internal/kube/health"
@@ -256,8 +257,15 @@ func TestAMarkedRowKeepsItsCountAndAClipHasAllRows(t *testing.T) {
 	for w := 940.0; w <= usualW; w += 6 {
 		s.picture([2]float64{w, usualH}).wantInRow(t, "shop/order-fulfillment-worker", "2/2")
 	}
-	v := s.graphView(clipfile.Wide.W, clipfile.Wide.H)
-	if rows := (picture{resting: s.graph.Frame(v).Shapes}).rows(); len(rows) != len(twelveNames) {
+	s.send(Toggle{})
+	s.copyHistory(s.now.Seq)
+	player := s.playback.player
+	clip, err := player.Clip(player.Now()-time.Second, player.Now())
+	if err != nil {
+		t.Fatal(err)
+	}
+	frame := clip.Start().Frame(replay.View{W: clipfile.Wide.W, H: clipfile.Wide.H, Lang: "en"})
+	if rows := (picture{resting: frame.Shapes}).rows(); len(rows) != len(twelveNames) {
 		t.Errorf("at the size of a clip, the rows are %q", rows)
 	}
 }
