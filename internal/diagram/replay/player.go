@@ -96,7 +96,21 @@ func newPlayer(src Source, controller analysis.ControllerID) *Player {
 	p := &Player{src: src, facts: f, cast: newCast(src, f, controller)}
 	p.graph = running.NewRecorded(p.cast, src.Like)
 	p.graph.UseColours(src.Colours)
+	p.makeRoom()
 	return p
+}
+
+// makeRoom measures the first keys of the controller, so that the boxes do not move when those keys appear.
+func (p *Player) makeRoom() {
+	const measured = 128 // keys
+	if !p.cast.hasQueue() {
+		return
+	}
+	a := p.src.Analysis
+	keys := a.Controllers[p.cast.controller].Keys
+	for _, key := range keys[:min(len(keys), measured)] {
+		p.graph.MakeRoom(p.cast.Key(a.Keys[key].Name).Name)
+	}
 }
 
 // Source returns what the player plays.

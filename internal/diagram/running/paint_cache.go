@@ -73,8 +73,10 @@ func (p *painter) placeCache(c *draw.Canvas, isQuiet bool) {
 	}
 	isTooFine := isQuiet || p.noteW != oldNoteW
 	p.cacheRoster = nil
-	if withRoom.Cells == 0 {
-		p.cacheRoster = p.rosterInCache(c, all, whole)
+	if p.noteW == 0 {
+		p.cacheRoster = p.rosterInCache(c, all, whole, withRoom.Cells > 0)
+	}
+	if withRoom.Cells == 0 || p.cacheRoster != nil {
 		withRoom = dotCells(diagram.FitGrid(area, len(all)*3/2, largestDot+cellGap, p.dotPitch()))
 		isTooFine = oldNoteW > 0 || isQuiet && diagram.FitGrid(area, len(all)*2, largestDot+cellGap, p.dotPitch()).Pitch > old.Pitch
 	}
@@ -95,21 +97,25 @@ func (p *painter) placeCache(c *draw.Canvas, isQuiet bool) {
 	}
 }
 
-// rosterInCache returns the objects as dots beside names, or nil if there is no room for the names.
-func (p *painter) rosterInCache(c *draw.Canvas, all []*object, area rect) *roster {
+// rosterInCache returns the objects as dots beside names, or nil. If tokens with labels fit, a roster replaces them
+// only to add the counts of workloads.
+func (p *painter) rosterInCache(c *draw.Canvas, all []*object, area rect, tokensFit bool) (r *roster) {
 	const pitch = largestDot + cellGap
 	const fewOwners = 2 // the legend names them, and their Pods keep their cells during a rollout
 	area = area.Inset(layout.Insets{Left: 2})
 	if p.view.Live { // the names replace the legend
 		area.H += p.legendArea.H
-		if r := p.rosterByObject(c, all, area, pitch); r != nil {
-			return r
-		}
 	}
-	if len(p.g.cache.owners) <= fewOwners {
-		return nil
+	if len(all) > 0 && all[0].facts.Counts != "" {
+		r = p.rosterByObject(c, all, area, pitch, true)
 	}
-	return p.rosterByOwner(c, all, area, pitch)
+	if r == nil && !tokensFit && p.view.Live {
+		r = p.rosterByObject(c, all, area, pitch, false)
+	}
+	if r == nil && !tokensFit && len(p.g.cache.owners) > fewOwners {
+		r = p.rosterByOwner(c, all, area, pitch)
+	}
+	return r
 }
 
 // namedCache returns cells that show names, or the zero value in a crowd. A real cluster gets spare cells, because a

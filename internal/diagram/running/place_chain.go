@@ -57,8 +57,8 @@ func columnsOf(table rect, n int, namesW float64, isSelected bool) (columns []re
 		first = table.W / (float64(n) + 0.7)
 		middle = first
 		if table.W < roomyTable { // only the top owner has its whole name
-			first = table.W / (float64(n) + 0.2)
-			middle = first * 0.85
+			first = table.W / (float64(n) + 0.4)
+			middle = first * 0.8
 		}
 	}
 	x := table.X

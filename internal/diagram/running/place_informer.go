@@ -81,10 +81,10 @@ func (p *places) placeClusterIndexer(inner rect) {
 	switch {
 	case p.indexCount == 0: // at most the name of an empty index
 		storeH -= lineH + p.pad
-	case p.indexCount == 1:
-		storeH = max(storeH*0.62, storeH-4*lineH)
 	case inner.H < 200:
 		storeH *= 0.62
+	case p.indexCount == 1: // the store has workloads or Nodes, which need room for their counts
+		storeH *= 0.75
 	default:
 		storeH *= 0.42
 	}

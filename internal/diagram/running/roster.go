@@ -2,7 +2,6 @@ package running
 
 import (
 	"math"
-	"strings"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -57,15 +56,18 @@ func (p *painter) rosterByOwner(c *draw.Canvas, all []*object, area rect, larges
 	return rosterOf(rows, longest, area, largest)
 }
 
-// rosterByObject is rosterByOwner with a row for each object, which also has the counts of a workload.
-func (p *painter) rosterByObject(c *draw.Canvas, all []*object, area rect, largest float64) *roster {
+// rosterByObject is rosterByOwner with a row for each object, which can also have the counts of a workload.
+func (p *painter) rosterByObject(c *draw.Canvas, all []*object, area rect, largest float64, hasCounts bool) *roster {
 	const mostRows = 24
 	if len(all) > mostRows {
 		return nil
 	}
 	rows := make([]rosterRow, len(all))
 	for i, o := range all {
-		rows[i] = rosterRow{name: strings.TrimSpace(p.labelOf(o) + " " + countOf(c, o.facts)), members: all[i : i+1]}
+		rows[i] = rosterRow{name: p.labelOf(o), members: all[i : i+1]}
+		if count := countOf(c, o.facts); hasCounts && count != "" {
+			rows[i].name += " · " + count
+		}
 	}
 	return rosterOf(rows, 1, area, largest)
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
@@ -83,12 +84,19 @@ func (m *Model) Figure(env Env) *dom.Node {
 	)
 }
 
+// longestBeside is the width of the widest token that stands beside the sentence in a narrow view, px. A wider one
+// is its first word.
+const longestBeside = 72
+
 func (m *Model) sentenceLine(env Env) *dom.Node {
 	s, t := m.sentence(), env.Text
 	token := dom.Span().Class("front-token").Hidden(s.Key == "")
 	if s.Key != "" {
 		named := m.demo.Graph().Token(s.Key)
 		token.Role("img").Aria("label", s.Key).Title(s.Key).Style("background", svgwriter.Var(named.Ink)).Text(named.Label)
+		if isLong := named.Width(diagram.SmallToken) > longestBeside; isLong {
+			token.Class("long")
+		}
 	}
 	hold, release := env.send(holdSentence{true}), env.send(holdSentence{false})
 	why := dom.A().DataSet("act", "why").Href(env.Href("lesson", s.Lesson)).Body(dom.Text(t("front.why")), chevron())
