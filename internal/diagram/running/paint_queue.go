@@ -252,6 +252,7 @@ func (p *painter) showLaneNote() {
 // paintBelowLane writes the first form of a note that fits beside the name of the processing set, which it can cover.
 func (p *painter) paintBelowLane(c *draw.Canvas, forms ...string) {
 	_, _, line := p.sets.Headings()
+	line.W -= p.getSignW()
 	words := firstThatFits(line.W-p.processingNameW(c)-4, forms...)
 	if words == "" {
 		return

@@ -216,7 +216,7 @@ func (p *painter) paintQueueLabels(c *draw.Canvas) {
 		p.heading(c, pt(p.queueLabelX(), p.laneLabelY()), 0, pipeline.QueuePart, c.Msg(diagram.LaneTitle))
 	}
 	if p.has(ProcessingPart) {
-		room := p.keyRoom() - getSignW
+		room := p.keyRoom() - p.getSignW()
 		p.heading(c, p.processingLabel(), room, zone(pipeline.ProcessingPart), c.Msg(p.processingTitle()))
 	}
 	if _, both, _ := p.sets.Headings(); p.has(ProcessingPart) && both.W > 0 {

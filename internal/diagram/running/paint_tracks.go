@@ -74,8 +74,14 @@ func paintChevron(c *draw.Canvas, at point, direction float64) {
 	diagram.Chevron(c, at, direction, size)
 }
 
-// getSignW is the room for the word "Get" beside its track, px.
-const getSignW = 26
+// getSignW returns the room for the word "Get" beside its track, px. It is 0 if a long queue's scale can need that room.
+func (p *painter) getSignW() float64 {
+	const signW, roomForBoth = 26, 200
+	if p.arrangement != wide || p.view.Live && p.keyRoom() < roomForBoth {
+		return 0
+	}
+	return signW
+}
 
 // hasErrorSign reports whether the track into the heap has its name. A real worker also delays keys without an error.
 func (p *painter) hasErrorSign() bool {
@@ -102,7 +108,7 @@ func (p *painter) paintSigns(c *draw.Canvas) {
 	if !p.hasRows {
 		paintChevron(c, gap, draw.Right)
 	}
-	if p.has(QueuePart) {
+	if p.has(QueuePart) && p.getSignW() > 0 {
 		paintSmall(c, pt(s.GetX()-p.rail-1, p.processingLabel().Y), draw.End, "Get")
 	}
 	if p.has(QueuePart) && s.Approach > 0 {

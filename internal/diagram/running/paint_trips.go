@@ -117,7 +117,9 @@ func (p tripPainter) showChange(r role, c *change, at point) {
 	switch {
 	case p.arrangement != tall: // a long label must not reach into the dirty set
 		at.X = min(max(at.X, l.width/2+1), p.beforeGate(l.width).X)
-	case at.Y >= p.branch.Y:
+	case at.Y < p.informer.Y+l.size/2: // it would cover the API server's objects
+		l = l.asDot(heapDot)
+	default:
 		at.X = min(at.X, p.view.W-l.width/2-1)
 	}
 	p.passOnTrack(l, c.serial, at)

@@ -136,8 +136,8 @@ func TestEachRolloutGetsAnotherColourAndIsForgotten(t *testing.T) {
 		if resembles(int(was-draw.TokenInk(0)), int(next-draw.TokenInk(0))) || r.Legend().Ink(old) != was {
 			t.Fatalf("rollout %d replaces %v with %v", i, was, next)
 		}
-		if words := wordsOf(r.Frame(laptop).Shapes...); !strings.Contains(words, "|"+owner+"|") {
-			t.Fatalf("the cache lacks the row of %s: %s", owner, words)
+		if words := wordsOf(r.Frame(laptop).Shapes...); !strings.Contains(words, "|"+owner) {
+			t.Fatalf("the cache does not name %s: %s", owner, words)
 		}
 		r.wait(10 * time.Second)
 	}

@@ -340,7 +340,7 @@ func (p *places) placeDownwards(v View) {
 	p.titleInset = p.sets.Junction().X - left + 14
 	p.source = pt(p.sets.Junction().X+2, p.server.Centre().Y)
 	if p.pods > 0 {
-		p.source.Y = p.server.Bottom() - 4
+		p.source.Y = p.server.Bottom() - 2.5
 	}
 }
 

@@ -90,8 +90,9 @@ func inkOf(shape *draw.Shape) layout.Rect {
 
 // atRest returns the picture without the tokens that were elsewhere in an earlier one. They may pass over a label.
 func (p picture) atRest(earlier []draw.Shape) picture {
+	gateX := motiontest.Zone(p.resting, diagram.GateID).X
 	hasMoved := func(s draw.Shape) bool {
-		isWaitingAdd := s.Fill == draw.Plate // before the gate
+		isWaitingAdd := s.Fill == draw.Plate || s.X < gateX
 		return isWaitingAdd || !slices.ContainsFunc(earlier, func(old draw.Shape) bool { return old.Key == s.Key && old.X == s.X && old.Y == s.Y })
 	}
 	return picture{p.resting, slices.DeleteFunc(slices.Clone(p.passing), hasMoved)}
