@@ -51,6 +51,10 @@ func (p *painter) paintScenery(c *draw.Canvas) {
 	if p.hasSlots && p.arrangement == wide {
 		flow.PaintSlot(c, pipeline.ChangesSlot, p.serverSlot)
 		flow.PaintSlot(c, pipeline.SettingsSlot, p.settingsSlot)
+		note, at := draw.Rich(c.Msg("live.simulated"), draw.Text2, p.note), pt(p.strip.X+p.titleInset, p.strip.Centre().Y+5)
+		if p.isReal() && at.X+textWidth(p.note, note...) <= p.settingsSlot.X {
+			c.Words(at.X, at.Y, p.note, draw.Start, draw.Text, note...)
+		}
 	}
 }
 

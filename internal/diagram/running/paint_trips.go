@@ -234,6 +234,9 @@ func (p tripPainter) requestOn(t *trip) (look, point) {
 		if beside.X-l.width/2 >= p.informer.Right()-p.pad {
 			return l, beside
 		}
+	case p.isChain && t.from == atHandler: // it starts behind the handler, whose label stays readable
+		beside.X = min(max(at.X, p.rows[0].handler.Right()+l.width/2), p.beforeGate(l.width).X)
+		return l, beside
 	default:
 		return l, beside
 	}

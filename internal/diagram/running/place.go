@@ -193,7 +193,7 @@ func (p *places) stripH(v View) float64 {
 	case !isWide, p.part != 0:
 		return 0
 	case p.hasSlots:
-		return 44
+		return 48
 	case !v.Live: // the home page's sliders have their labels above them
 		return 60
 	}
@@ -378,7 +378,8 @@ func (p *places) placeSlots(isLive bool) {
 		if p.isChain { // the names of the tracks are above it
 			p.serverSlot = between(s.X+8, p.rows[len(p.rows)-1].y+18, s.Right()-8, s.Bottom()-8)
 		}
-		p.settingsSlot = between(r.X+p.titleInset, r.Centre().Y-14, r.Right()-p.titleInset, r.Centre().Y+14)
+		const settingsW = 620
+		p.settingsSlot = between(max(r.X+p.titleInset, r.Right()-settingsW), r.Centre().Y-14, r.Right()-p.titleInset, r.Centre().Y+14)
 		return
 	}
 	const titleW, sliders = 124, 560
