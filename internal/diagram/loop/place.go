@@ -2,6 +2,7 @@ package loop
 
 import (
 	"math"
+	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
@@ -51,25 +52,35 @@ func (m *metrics) hasRoomForBadges() bool { return m.air > 0 }
 
 // places says where the parts and the tracks are. The loop runs clockwise: up through the API server, right
 // through an informer, down through the queue, and left through Reconcile. On a phone, the API server is at the
-// top, and the queue is beside Reconcile. A part that is not drawn has the zero rectangle.
+// top, and the queue is beside or above Reconcile. A part that is not drawn has the zero rectangle.
 type places struct {
 	metrics
 	demand
-	w, h     float64
-	vertical bool
+	w, h float64
+	arrangement
 
-	server, outside  rect // outside holds the kinds that stand for other systems
-	manager          rect // all of the following
-	informers        rect
-	channelBox       rect
-	queue, reconcile rect
-	lanes            [MaxInformers]lane // by row
-	queueParts       [MaxControllers]queuePlaces
+	server, outside rect // outside holds the kinds that stand for other systems
+	manager         rect // all of the following
+	informers       rect
+	channelBox      rect
+	queue           rect
+	reconcile       rect               // its part with the reads and writes
+	arm             rect               // its part with the workers, at the right of the queue
+	lanes           [MaxInformers]lane // by row
+	queueParts      [MaxControllers]queuePlaces
 
 	// The vertical tracks. Except on a phone, writes and watches share one.
-	writeX, watchX, readX, addX, getX float64
+	writeX, watchX, readX, addX, returnX float64
 
 	workerY float64 // of the track through Reconcile
+}
+
+// arrangement says how the layout has given way to the names.
+type arrangement struct {
+	isSqueezed bool // the small print gets no width of its own
+	isBare     bool // the sets of the workqueues have no headings, and titles share their lines
+	vertical   bool // the API server is above the informers
+	isTower    bool // and Reconcile is below the queue
 }
 
 type lane struct{ objects, informer rect }
@@ -115,7 +126,7 @@ func arrange(v View, d *demand) *places {
 func (t *tree) atHeight(h float64) *tree {
 	at := *t.places
 	at.h = h
-	other := &tree{places: &at, controls: t.controls, isCropped: h < t.h}
+	other := &tree{places: &at, controls: t.controls, least: t.least, isCropped: h < t.h}
 	other.build()
 	return other
 }
@@ -125,26 +136,90 @@ func (t *tree) contentH() float64 {
 	const unlimited = 1e4
 	at := *t.places
 	at.h = unlimited
-	full := &tree{places: &at, controls: t.controls, isCropped: true}
+	full := &tree{places: &at, controls: t.controls, least: t.least, isCropped: true}
 	full.build()
 	full.root.Shrink()
 	return min(full.root.Rect.H, t.root.Rect.H)
 }
 
-// largestTree returns the parts with the largest tokens and labels that suit the room.
+// largestTree returns the parts with the largest tokens and labels that suit the room. If the names need more width,
+// it drops small print, and then stacks the boxes.
 func largestTree(v View, d *demand) (t *tree) {
-	for _, m := range [...]metrics{largeMetrics, tallMetrics, mediumMetrics, smallMetrics, tightMetrics} {
-		if v.Intro.Kind != "" {
-			m = introMetrics
+	try := func(m metrics, a arrangement) {
+		if d.twoLines {
+			m.token = max(m.token, diagram.TwoLineToken(minText))
+			m.gutter = max(m.gutter, m.token+2)
 		}
-		t = &tree{places: &places{metrics: m, demand: *d, vertical: v.Layout == scene.Phone}, controls: &v.Controls}
+		t = &tree{places: &places{metrics: m, demand: *d, arrangement: a}, controls: &v.Controls}
+		if a.vertical && v.Layout != scene.Phone { // it grows taller anyway, so its objects keep some fields
+			t.least = layout.TwoLines
+		}
 		t.w, t.h = v.size()
 		t.build()
-		if t.suits() {
-			break
+	}
+	isPhone := v.Layout == scene.Phone
+	if d.forIntro {
+		try(introMetrics, arrangement{vertical: isPhone})
+		return t
+	}
+	w, h := v.size()
+	// The playground's slots exist only in the wide arrangement, which then grows wider.
+	mayStack := !v.Controls.hasSlots()
+	for _, m := range [...]metrics{largeMetrics, tallMetrics, mediumMetrics, smallMetrics, tightMetrics} {
+		if try(m, arrangement{vertical: isPhone}); t.w <= w && t.suits() {
+			return t
 		}
 	}
+	if t.w > w {
+		try(tightMetrics, arrangement{isSqueezed: true, vertical: isPhone})
+	}
+	if lacksHeight := t.root.Rect.H > h || t.fieldless() > 0; t.w <= w && lacksHeight {
+		const mostOverflow = 1.1 // of the height; a stage scales that down to labels of 12 px
+		headed, bare := t, t.arrangement
+		bare.isBare = true
+		try(tightMetrics, bare)
+		// The headings go only if that makes the diagram nearly fit, or gives the objects a line for their fields.
+		helps := headed.root.Rect.H > h || t.fieldless() < headed.fieldless()
+		if t.w > w || t.root.Rect.H > mostOverflow*h || !helps {
+			t = headed
+		}
+	}
+	if t.w <= w || !mayStack {
+		return t
+	}
+	wide := t
+	if !isPhone {
+		try(smallMetrics, arrangement{vertical: true})
+	}
+	if t.w > w {
+		try(smallMetrics, arrangement{vertical: true, isTower: true})
+	}
+	// A stage scales down what does not fit, and a little more width can cost less than much more height.
+	if v.Layout == scene.Wide && max(wide.w/w, wide.root.Rect.H/h) < max(t.w/w, t.root.Rect.H/h) {
+		return wide
+	}
 	return t
+}
+
+// fieldless returns how many lists of objects have no line for their fields.
+func (t *tree) fieldless() (count int) {
+	for _, n := range slices.Concat(t.objects[:], t.caches[:]) {
+		if n != nil && n.Level == layout.Count {
+			count++
+		}
+	}
+	return count
+}
+
+// cacheLevel returns the detail of the cache that has the least.
+func (t *tree) cacheLevel() layout.Level {
+	level := layout.Cards
+	for _, n := range t.caches {
+		if n != nil {
+			level = min(level, n.Level)
+		}
+	}
+	return level
 }
 
 // suits reports whether the parts have enough room at the tree's metrics. The largest must show everything.
@@ -152,21 +227,13 @@ func (t *tree) suits() bool {
 	const leastW, leastH = 760, 330
 	widths := t.root.Widths()
 	hasRoom := t.w >= max(leastW, widths.Floor) && t.h >= max(leastH, t.root.Rect.H)
-	isWhole, level := t.w >= widths.Whole, layout.Cards
-	for _, n := range t.caches {
-		if n != nil {
-			level = min(level, n.Level)
-		}
-	}
-	if t.queueNode.Rect.H < t.queuesH(0)+float64(t.queues)*(t.lineH+4) { // the dirty set would lose its name
-		return false
-	}
-	switch t.metrics {
-	case largeMetrics:
+	isWhole, level := t.w >= widths.Whole, t.cacheLevel()
+	switch t.titleSize {
+	case largeMetrics.titleSize:
 		return hasRoom && isWhole && level == layout.Cards
-	case tallMetrics:
+	case tallMetrics.titleSize:
 		return hasRoom && level == layout.Cards
-	case smallMetrics:
+	case smallMetrics.titleSize:
 		return t.h >= t.root.Rect.H && level == layout.Cards
 	}
 	return hasRoom && level >= layout.TwoLines
@@ -178,11 +245,11 @@ func (t *tree) assign() {
 	half := t.gutter / 2
 	t.h = t.root.Rect.H
 	t.server = t.serverNode.Rect
-	t.queue = t.queueNode.Rect
+	t.queue = t.queueNode.Inner()
 	t.reconcile = t.reconcileNode.Inner()
 	first, last := t.grid[0][0].Inner(), t.grid[len(t.grid)-1][1].Inner()
 	t.informers = first.Union(last)
-	t.manager = t.informers.Union(t.queue).Union(t.reconcile)
+	t.manager = t.informers.Union(t.queueNode.Rect).Union(t.reconcile)
 	if t.channel {
 		t.channelBox = between(first.X, last.Y, first.Right()-t.gutter, last.Bottom())
 	}
@@ -198,13 +265,15 @@ func (t *tree) assign() {
 		t.outside = t.outsideNode.Inner()
 	}
 	t.readX = first.Right() - half
-	t.writeX = t.server.Right() - half - 4
+	t.writeX = t.server.Right() - half - t.air/2
 	t.watchX = t.writeX
-	t.workerY = t.reconcile.Y + t.gutter + 4 + 1.5*t.air + half
+	t.workerY = t.reconcile.Bottom() - t.trackInset()
 	if t.vertical {
 		t.writeX = outsideFrame + 4
-		t.watchX = t.writeX + t.token - 2
-		t.workerY += t.titleH - 3
+		t.watchX = t.writeX + diagram.SmallToken - 2
 	}
 	t.placeQueues()
+	if t.forIntro {
+		t.placeIntro()
+	}
 }
