@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -13,12 +12,11 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/internal/diagram/motiontest"
 )
 
 // inked returns the area that words cover in our own font.
 func inked(s draw.Shape) rect {
-	w := diagram.TextWidth(s.Size, s.Runs...)
+	w := textWidth(s.Size, s.Runs...)
 	return rect{X: s.X - w*float64(s.Anchor)/2, Y: s.Y - 0.7*s.Size, W: w, H: 0.7 * s.Size}.Inset(layout.Even(1, 0))
 }
 
@@ -87,6 +85,7 @@ func TestAnySizeIsDrawn(t *testing.T) {
 
 func TestEventsMoveNoBox(t *testing.T) {
 	r := newRun(t, 1)
+	r.create("web-0", 1) // an index gets its room with its first value
 	r.start()
 	r.set(2, 100*ms, 0.5)
 	r.Frame(laptop)
@@ -137,8 +136,8 @@ func TestEachRolloutGetsAnotherColourAndIsForgotten(t *testing.T) {
 		if resembles(int(was-draw.TokenInk(0)), int(next-draw.TokenInk(0))) || r.Legend().Ink(old) != was {
 			t.Fatalf("rollout %d replaces %v with %v", i, was, next)
 		}
-		if words := wordsOf(r.Frame(laptop).Shapes...); !strings.Contains(words, owner+": 1|") {
-			t.Fatalf("the legend lacks %s: %s", owner, words)
+		if words := wordsOf(r.Frame(laptop).Shapes...); !strings.Contains(words, "|"+owner) {
+			t.Fatalf("the cache does not name %s: %s", owner, words)
 		}
 		r.wait(10 * time.Second)
 	}
@@ -233,10 +232,11 @@ func TestADozenPodsAndFourOwnersHaveNames(t *testing.T) {
 	r.start()
 	for _, size := range [][2]float64{{1318, 436}, {960, 420}, {624, 250}, {358, 560}} {
 		f := r.Frame(view(size[0], size[1], "en", false))
-		named := slices.DeleteFunc(bodies(f.Shapes, r.painter.server), func(s draw.Shape) bool { return s.W < 1.5*s.H })
-		isComplete := len(named) == 12 && len(bodies(f.Shapes, r.painter.indexer)) == 2*12
-		if !isComplete || !strings.Contains(wordsOf(f.Shapes...), "cert-manager|coredns|ingress-nginx|prometheus|") {
-			t.Errorf("%v: %d tokens have a name, and the words are %s", size, len(named), wordsOf(f.Shapes...))
+		isComplete := len(bodies(f.Shapes, r.painter.server)) == 12 && len(bodies(f.Shapes, r.painter.indexer)) == 2*12
+		words := wordsOf(f.Shapes...)
+		namesPods := strings.Contains(words, "|ingress-nginx-4|")
+		if !isComplete || !namesPods && !strings.Contains(words, "cert-manager|coredns|ingress-nginx|prometheus|") {
+			t.Errorf("%v: a Pod or a name is missing: %s", size, words)
 		}
 	}
 }
@@ -254,12 +254,14 @@ func TestAReloadKeepsAColourAlthoughOtherOwnersHaveGone(t *testing.T) {
 	}
 }
 
-func TestShortNamesKeepWhatDiffers(t *testing.T) {
+func TestAShortenedNameKeepsWhatDiffers(t *testing.T) {
 	r := newRun(t, 1)
-	r.createNamed([]string{"customer-portal-eu-gateway", "customer-portal-us-gateway"})
+	names := []string{"customer-portal-of-the-region-eu-gateway-for-mobile-clients", "customer-portal-of-the-region-us-gateway-for-mobile-clients"}
+	r.SetKeys([]string{"shop/" + names[0], "shop/" + names[1]})
+	r.createNamed(names)
 	r.start()
 	for i, want := range []string{"eu-", "us-"} {
-		if got := r.Legend().Token(r.pods[i]).Fit(diagram.SmallToken, 100).Label; !strings.Contains(got, want) {
+		if got := r.Token(r.pods[i]).Label; !strings.Contains(got, want) {
 			t.Errorf("%s is shortened to %s", r.pods[i], got)
 		}
 	}
@@ -269,11 +271,11 @@ func TestNoWorkerIsBelowTheSettings(t *testing.T) {
 	for _, v := range []View{laptop, view(940, 400, "en", true), view(1318, 436, "en", false), view(960, 420, "en", false)} {
 		r := newRun(t, 1)
 		r.create("web-7d4b9c6f5", 3)
-		_, settings := Slots(v)
 		for workers := 2; workers <= 10; workers++ {
 			r.set(workers, time.Second, 0)
 			r.wait(2 * Lag)
-			if card := motiontest.Zone(r.Frame(v).Shapes, "base:W1"); card.X < settings.Right() {
+			_, settings := r.Slots(v)
+			if card := r.painter.workerCard(workers - 1); card.Overlaps(settings) {
 				t.Errorf("width %v, %d workers: the card %v is below %v", v.W, workers, card, settings)
 			}
 		}

@@ -78,7 +78,7 @@ func checkCache(t *testing.T, g *Graph, f diagram.Frame, s *state.State) {
 func checkWorkqueue(t *testing.T, g *Graph, f diagram.Frame, s *state.State) {
 	t.Helper()
 	queued := keysOf(passing(f, roleQueued))
-	for _, dot := range bodies(g.painter.backlog.shapes, g.painter.lane) {
+	for _, dot := range bodies(g.painter.backlog.shapes, g.painter.sets.Lane) {
 		queued = append(queued, dot.Key)
 	}
 	var held, delayed []trace.ID
@@ -87,7 +87,7 @@ func checkWorkqueue(t *testing.T, g *Graph, f diagram.Frame, s *state.State) {
 			held = append(held, w.Key)
 		}
 	}
-	for _, w := range s.Heap[:min(len(s.Heap), g.painter.heapSlots())] {
+	for _, w := range s.Heap[:min(len(s.Heap), len(g.painter.slots))] {
 		carries := func(t *trip) bool {
 			return t.object.key == s.Text(w.Key) && t.isUnderway(g.clock(Lag)) && (t.from == inHeap || t.to == inHeap)
 		}
@@ -101,13 +101,11 @@ func checkWorkqueue(t *testing.T, g *Graph, f diagram.Frame, s *state.State) {
 	}
 	for i, token := range passing(f, roleHeld) {
 		k := s.Look(held[i])
-		y := g.painter.heldY
-		if k.Bits&trace.Dirty != 0 {
-			y = g.painter.bothY
-		}
+		row := workerIndex(s.Recorder().ActorName(k.Actor))
+		seat := g.painter.sets.Seat(row, token.Shapes[0].W, k.Bits&trace.Dirty != 0)
 		travels := g.painter.legOf(g.objects.byKey[s.Text(k.ID)]) != nil
-		if x := g.painter.column(workerIndex(s.Recorder().ActorName(k.Actor))); pt(token.DX, token.DY) != pt(x, y) && !travels {
-			t.Fatalf("at %v, %s is at %v, %v, want %v, %v", g.now, s.Text(k.ID), token.DX, token.DY, x, y)
+		if pt(token.DX, token.DY) != seat && !travels {
+			t.Fatalf("at %v, %s is at %v, %v, want %v", g.now, s.Text(k.ID), token.DX, token.DY, seat)
 		}
 	}
 	for i, token := range passing(f, roleQueued) {
@@ -119,6 +117,7 @@ func checkWorkqueue(t *testing.T, g *Graph, f diagram.Frame, s *state.State) {
 }
 
 func TestEveryPartShowsAStateOfTheCore(t *testing.T) {
+	roomy := view(1318, 720, "en", true) // every worker has a row, and every key a token or a dot
 	for seed := range uint64(9) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r, random := newRun(t, seed), rand.New(rand.NewPCG(seed, 1))
@@ -131,7 +130,7 @@ func TestEveryPartShowsAStateOfTheCore(t *testing.T) {
 				r.wait(50 * ms)
 				stored.upTo(&r.plan.toCache)
 				queued.upTo(&r.plan.toQueue)
-				f := r.Frame(laptop)
+				f := r.Frame(roomy)
 				checkCache(t, r.Graph, f, stored.State)
 				checkWorkqueue(t, r.Graph, f, queued.State)
 				checkLag(t, r.Graph)
@@ -141,8 +140,8 @@ func TestEveryPartShowsAStateOfTheCore(t *testing.T) {
 				if i%50 == 0 {
 					head.upTo(&beats{})
 					paused := r.Paused(head.State, r.now)
-					checkCache(t, paused, paused.Frame(laptop), head.State)
-					checkWorkqueue(t, paused, paused.Frame(laptop), head.State)
+					checkCache(t, paused, paused.Frame(roomy), head.State)
+					checkWorkqueue(t, paused, paused.Frame(roomy), head.State)
 				}
 				r.stir(random)
 			}
@@ -175,9 +174,10 @@ func TestAChangeTravelsToAWorkerWithoutAJump(t *testing.T) {
 		r.do("update %s", r.pods[0])
 		r.Frame(v)
 		p := r.painter
-		parts := []rect{p.server, p.reflector, p.fifo, p.handler, p.lane, p.processing, p.heapArea}
+		parts := []rect{p.server, p.reflector, p.fifo, p.handler, p.sets.Lane, p.sets.Processing, p.sets.Heap}
 		var visited []int
 		var last point
+		var lastW float64
 		for range 700 {
 			r.wait(10 * ms)
 			f := r.Frame(v)
@@ -186,10 +186,11 @@ func TestAChangeTravelsToAWorkerWithoutAJump(t *testing.T) {
 				t.Fatalf("width %v, at %v: %d tokens, want 1", v.W, r.now, len(tokens))
 			}
 			at, body := pt(tokens[0].DX, tokens[0].DY), tokens[0].Shapes[0]
-			if jump := math.Hypot(at.X-last.X, at.Y-last.Y); visited != nil && jump > 20 {
+			growth := math.Abs(body.W-lastW) / 2 // a dot that gets its label keeps one of its ends
+			if jump := math.Hypot(max(0, math.Abs(at.X-last.X)-growth), at.Y-last.Y); visited != nil && jump > 20 {
 				t.Fatalf("width %v, at %v: the token jumps %.0f px", v.W, r.now, jump)
 			}
-			last = at
+			last, lastW = at, body.W
 			part := slices.IndexFunc(parts, layout.Square(at, 1).Overlaps)
 			if part < 0 {
 				continue
@@ -294,7 +295,7 @@ func TestNoKeyStaysInTransitWithoutMotion(t *testing.T) {
 	r.wait(10 * ms)
 	r.SetMotion(None)
 	r.wait(10 * ms)
-	if held := passing(r.Frame(laptop), roleHeld); len(held) != 1 || held[0].DY != r.painter.heldY {
+	if held := passing(r.Frame(laptop), roleHeld); len(held) != 1 || held[0].DY != r.painter.sets.RowY(0) {
 		t.Errorf("the worker holds %v", held)
 	}
 }

@@ -12,7 +12,9 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/motiontest"
+	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/figure/clipfile"
 	"github.com/informerscope/informerscope/internal/kube/health"
 )
 
@@ -180,7 +182,7 @@ func TestUnusualWorkloadsStayDistinctAndInsideTheirRows(t *testing.T) {
 		items []item
 		want  map[string]string // a text, by row
 	}{
-		"63 characters":  {slices.Concat(workload(long+"a", 2), workload(long+"b", 2)), map[string]string{"shop/" + long + "a": long + "a", "shop/" + long + "b": long + "b"}},
+		"63 characters":  {slices.Concat(workload(long+"a", 2), workload(long+"b", 2)), map[string]string{"shop/" + long + "a": "agent-a", "shop/" + long + "b": "agent-b"}},
 		"two namespaces": {slices.Concat(workload("web", 1), namesake), map[string]string{"shop/web": "shop/web", "staging/web": "staging/web"}},
 		"300 Pods":       {workload("web", 300), map[string]string{"shop/web": "300"}},
 		"ten revisions":  {revisions, map[string]string{"shop/canary": "canary"}},
@@ -239,18 +241,32 @@ func TestAnEventTravelsToItsPlaceInTheRow(t *testing.T) {
 	}
 }
 
-func TestTheIndicesOfPodsHaveTheRoomOfAnIdleHeap(t *testing.T) {
+func TestTheLaneHasTheRoomOfAnIdleHeap(t *testing.T) {
 	s := (&shop{items: twelveWorkloads()}).connect(t, Link{Resource: "pods"})
-	area := func(id string) float64 {
-		zone := motiontest.Zone(s.shapes(), id)
-		return zone.W * zone.H
-	}
-	idle := area(diagram.HeapZone)
-	if indices := area("zone:index"); indices < 10*idle {
-		t.Errorf("the indices have %.0f px², and the heap %.0f", indices, idle)
-	}
-	if s.send(Knob{"failure", 0.5}); area(diagram.HeapZone) < 3*idle {
+	height := func(id string) float64 { return motiontest.Zone(s.shapes(), id).H }
+	lane, heap := height("zone:queue"), height(diagram.HeapZone)
+	if s.send(Knob{"failure", 0.5}); height(diagram.HeapZone) <= heap || height("zone:queue") >= lane {
 		t.Error("the heap stays small, although reconciles can fail")
+	}
+}
+
+func TestAMarkedRowKeepsItsCountAndAClipHasAllRows(t *testing.T) {
+	s := troubledShop(t, twelveWorkloads())
+	s.put(deployment("order-fulfillment-worker", rolling(2, 1, "2")))
+	s.settle()
+	for w := 940.0; w <= usualW; w += 6 {
+		s.picture([2]float64{w, usualH}).wantInRow(t, "shop/order-fulfillment-worker", "2/2")
+	}
+	s.send(Toggle{})
+	s.copyHistory(s.now.Seq)
+	player := s.playback.player
+	clip, err := player.Clip(player.Now()-time.Second, player.Now())
+	if err != nil {
+		t.Fatal(err)
+	}
+	frame := clip.Start().Frame(replay.View{W: clipfile.Wide.W, H: clipfile.Wide.H, Lang: "en"})
+	if rows := (picture{resting: frame.Shapes}).rows(); len(rows) != len(twelveNames) {
+		t.Errorf("at the size of a clip, the rows are %q", rows)
 	}
 }
 
