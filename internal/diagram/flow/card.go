@@ -36,7 +36,7 @@ type Card struct {
 	Dashed     bool // its frame is dashed
 
 	em              [fields]float64 // the width of each field at a size of 1 px
-	dotFor string // the label that its token has no room for
+	dotFor          string          // the label that its token has no room for
 	footnote        *Text
 	footnoteHasName bool
 }

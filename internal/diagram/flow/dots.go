@@ -129,8 +129,8 @@ func (l *List) pinnedW(f *Flow) (w float64) {
 // dotsWith says which items of a list have no dot, and where the dots start.
 type dotsWith struct {
 	among, above []*Card // tokens
-	first int // the position of the first dot
-	fromRight bool
+	first        int     // the position of the first dot
+	fromRight    bool
 }
 
 func (l *List) paintDots(f *Flow, g dotGrid, r layout.Rect, with dotsWith) {

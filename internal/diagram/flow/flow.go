@@ -64,11 +64,10 @@ type Style struct {
 	Token  float64 // the height of a token, px
 	Widest float64 // the width of the widest token, px; 0 if it is unknown
 	Say    func(key string, args ...string) string
-	Names  Names
 	Links  bool // the reader can click a count to see the items
 	// InMotion says that the state is only passed through, so a token can be wider than its lane.
 	InMotion bool
-	W float64 // of the whole diagram, px; such a token stays inside
+	W        float64 // of the whole diagram, px; such a token stays inside
 }
 
 // Count returns the message that counts n hidden items.

@@ -78,7 +78,7 @@ func fill(sizes []float64, spare float64, goal func(int) float64) float64 {
 	for i, size := range sizes {
 		missing = append(missing, max(0, goal(i)-size))
 	}
-	most := FairShare(missing, max(0, spare))
+	most := fairShare(missing, max(0, spare))
 	for i, size := range sizes {
 		given := max(0, min(goal(i)-size, most))
 		sizes[i] += given

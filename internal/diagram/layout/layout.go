@@ -39,8 +39,8 @@ func (w Widths) plus(other Widths) Widths {
 	return Widths{w.Floor + other.Floor, w.Whole + other.Whole, w.Want + other.Want}
 }
 
-// FairShare returns the most that any of some widths can get so that all fit in a room. It sorts widths.
-func FairShare(widths []float64, room float64) float64 {
+// fairShare returns the most that any of some widths can get so that all fit in a room. It sorts widths.
+func fairShare(widths []float64, room float64) float64 {
 	slices.Sort(widths)
 	for len(widths) > 1 && widths[0] <= room/float64(len(widths)) {
 		room -= widths[0]

@@ -82,6 +82,6 @@ func (p *painter) showWriteLabel(w *write) {
 		for strings.Contains(label, separator) && draw.TextWidth(label, p.note, false, false) > room {
 			label = label[:strings.LastIndex(label, separator)]
 		}
-		c.Words(0, 0, p.note, draw.Start, draw.Text, draw.Regular(draw.Leading(label, room, p.note)))
+		c.Words(0, 0, p.note, draw.Start, draw.Text, draw.FirstWords([]draw.Run{draw.Regular(label)}, p.note, room)...)
 	})
 }

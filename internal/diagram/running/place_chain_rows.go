@@ -162,13 +162,8 @@ const wordsInset = 5
 
 // fitRuns drops words from the end of a text until it fits.
 func fitRuns(runs []draw.Run, room float64) []draw.Run {
-	const boldness = 1.08 // how much wider bold letters are
-	for len(runs) > 0 && textWidth(diagram.LabelSize, runs...) > room {
-		last := runs[len(runs)-1]
-		runs = runs[:len(runs)-1]
-		if last.Text = draw.Leading(last.Text, (room-textWidth(diagram.LabelSize, runs...))/boldness, diagram.LabelSize); last.Text != "" {
-			return append(runs, last)
-		}
+	if runs = draw.FirstWords(runs, diagram.LabelSize, room); draw.Width(runs, diagram.LabelSize) > room {
+		return nil
 	}
 	return runs
 }

@@ -103,8 +103,8 @@ func wrap(s string, bold int, width, size float64, maxLines int) (lines [][]draw
 
 func (t *take) paintFooter() []draw.Shape {
 	var c draw.Canvas
-	footer := draw.Leading(replay.Footer(t.player, t.Lang), t.Size.W, smallestText)
-	c.Words(0, t.Size.H+footerLine, smallestText, draw.Start, draw.Text2, draw.Regular(footer))
+	footer := draw.FirstWords([]draw.Run{draw.Regular(replay.Footer(t.player, t.Lang))}, smallestText, t.Size.W)
+	c.Words(0, t.Size.H+footerLine, smallestText, draw.Start, draw.Text2, footer...)
 	return c.Out
 }
 

@@ -35,14 +35,15 @@ func readmePicture(t *testing.T, lang string) string {
 		d.AdvanceTo(time.Duration(ms) * time.Millisecond)
 		s := d.Sentence()
 		var line draw.Canvas
-		token := d.Graph().Legend().Token(s.Key).Fit(28, diagram.MaxTokenW)
+		token := d.Graph().Legend().Token(s.Key)
 		token.IsKey = true
-		at := layout.Point{X: 26, Y: 24}
+		at := layout.Point{X: 12 + token.Width(28)/2, Y: 24}
 		token.PaintOutline(&line, at, 28, 2.5, draw.Text)
 		token.Paint(&line, at, 28)
 		fact := draw.Run{Text: say(s.ID, s.Args...), Bold: true}
 		consequence := draw.Run{Text: say("play.between") + say(s.ID+".so", s.Args...)}
-		line.Fitted(58, 30, 19, width-58, draw.Start, draw.Text, fact, consequence)
+		x := 30 + token.Width(28)
+		line.Prose(x, 30, 19, width-x, draw.Start, draw.Text, fact, consequence)
 
 		view.Marked = s.Key
 		f := d.Graph().Frame(view)
