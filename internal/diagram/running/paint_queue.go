@@ -72,14 +72,15 @@ func (p *painter) showMember(l look, at point) {
 	p.passToken(l, o.serial, at)
 }
 
+const leastBacklogW = 28 // px
+
 // backlogW returns the width at the end of the lane that has dots if the queue is long.
 func (p *painter) backlogW() float64 {
-	const least = 28 // px
 	w := diagram.LaneRows(p.sets.Lane, p.sets.Token).W
 	if p.laneRows > 2 { // the other rows have enough labels
 		return w
 	}
-	return math.Floor(max(least, min(w*0.34, w-p.sets.KeyW-diagram.TokenGap)))
+	return math.Floor(max(leastBacklogW, min(w*0.34, w-p.sets.KeyW-diagram.TokenGap)))
 }
 
 // placeLine finds the seats of the keys that have a token in the lane.
@@ -243,23 +244,17 @@ func (p *painter) showLaneNote() {
 			}
 		case smallWidth(all) <= room && !p.lacks(DirtyPart):
 			paintSmall(c, pt(left, p.laneLabelY()), draw.Start, all)
-		default:
-			p.paintBelowLane(c, all, notes[0])
+		case p.line.scale > 1: // the count of low priorities would seem to be about the workers there
+			p.paintBelowLane(c, notes[0])
 		}
 	})
 }
 
-// paintBelowLane writes the first form of a note that fits beside the name of the processing set, which it can cover.
-func (p *painter) paintBelowLane(c *draw.Canvas, forms ...string) {
+// paintBelowLane writes a note beside the name of the processing set.
+func (p *painter) paintBelowLane(c *draw.Canvas, note string) {
 	_, _, line := p.sets.Headings()
 	line.W -= p.getSignW()
-	words := firstThatFits(line.W-p.processingNameW(c)-4, forms...)
-	if words == "" {
-		return
-	}
-	line = line.Inset(layout.Insets{Left: p.processingNameW(c) + 2, Top: 2, Bottom: 2})
-	paintRect(c, line, 4, draw.Plate, draw.None)
-	paintSmall(c, pt(line.Right()-1, line.Bottom()-4), draw.End, words)
+	paintSmall(c, pt(line.Right()-1, p.processingLabel().Y), draw.End, firstThatFits(line.W-p.processingNameW(c)-2, note))
 }
 
 // showBacklog draws the end of a long queue as columns of dots, and returns how many keys each stands for.

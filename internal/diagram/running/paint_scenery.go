@@ -220,7 +220,11 @@ func (p *painter) paintQueueLabels(c *draw.Canvas) {
 		p.heading(c, pt(p.queueLabelX(), p.laneLabelY()), 0, pipeline.QueuePart, c.Msg(diagram.LaneTitle))
 	}
 	if p.has(ProcessingPart) {
+		const roomyLane = 320 // px
 		room := p.keyRoom() - p.getSignW()
+		if p.view.Live && p.sets.Lane.W < roomyLane { // the scale of a long queue can need this line
+			room = 0
+		}
 		p.heading(c, p.processingLabel(), room, zone(pipeline.ProcessingPart), c.Msg(p.processingTitle()))
 	}
 	if _, both, _ := p.sets.Headings(); p.has(ProcessingPart) && both.W > 0 {

@@ -29,13 +29,16 @@ func (p *places) specFor(v View, token float64) workqueue.Spec {
 
 // queueInsets returns the distance from the workqueue's box to its parts.
 func (p *places) queueInsets() layout.Insets {
-	return layout.Insets{Left: p.pad - 3, Top: p.title + math.Round(p.pad*1.3) + 1, Right: p.pad - 1, Bottom: p.pad - 1}
+	return layout.Insets{Left: p.pad - 3, Top: p.title + math.Round(p.pad*1.3) - 1, Right: p.pad - 1, Bottom: p.pad - 1}
 }
 
 // queueW returns the width of the narrowest box in which every key has its label.
 func (p *places) queueW(s workqueue.Spec) float64 {
 	const headingEms = 7.3 // the headings of the lane and the rows need that much beside short keys
 	insets := p.queueInsets()
+	if p.hasPriorities { // without the overlap, the lane is no wider than the rows
+		s.KeyW += leastBacklogW + diagram.TokenGap
+	}
 	s.KeyW = max(s.KeyW, headingEms*p.label)
 	return insets.Left + s.Width(1) + insets.Right
 }
