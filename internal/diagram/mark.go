@@ -22,11 +22,30 @@ func MarkLastTrip(still []draw.Shape, moves []Move) []draw.Shape {
 	for i, m := range all {
 		repeats := slices.ContainsFunc(trips, func(later Move) bool { return later.To == m.To })
 		if m.Shapes[0].Key == all[chosen].Shapes[0].Key && !repeats && !endsAtAnother(m, all[:i], still) {
-			m.Path, m.Mark = pieces(m.marked(), func(r layout.Rect) bool { return isOnTrack(r, still) }), nil
+			heap := leftHeap(m, still)
+			m.Path, m.Mark = pieces(m.marked(), func(r layout.Rect) bool { return isOnTrack(r, still) && !heap.Contains(r.Centre()) }), nil
 			trips = append(trips, m)
 		}
 	}
 	return marked(still, trips)
+}
+
+// leftHeap returns the delay heap if a trip ends in it at a place that its key no longer has, or else the zero value.
+func leftHeap(trip Move, still []draw.Shape) layout.Rect {
+	if len(trip.Path) == 0 {
+		return layout.Rect{}
+	}
+	last := trip.Path[len(trip.Path)-1]
+	end, heap := layout.Point{X: last.X, Y: last.Y}, layout.Rect{}
+	for i := range still {
+		s := &still[i]
+		if s.ID == HeapZone && Bounds(s).Contains(end) {
+			heap = Bounds(s)
+		} else if IsBody(s) && s.Key == trip.Shapes[0].Key && Bounds(s).Contains(end) {
+			return layout.Rect{}
+		}
+	}
+	return heap
 }
 
 // endsAtAnother reports whether a trip's way ends at the token of another key, which came later from another place.

@@ -59,7 +59,11 @@ func (l Lane) wrap(f *Flow, frame layout.Rect, reserve func(h float64)) {
 		reserve(frame.H)
 	}
 	for _, at := range [...]position{beside, bare} {
-		if n, rows := l.seated(f, frame.W, at, most); n == len(l.Cards) && l.isComplete() {
+		allowed := most
+		if at == beside && l.bareWidth(f) <= frame.W { // one row shows the order best
+			allowed = 1
+		}
+		if n, rows := l.seated(f, frame.W, at, allowed); n == len(l.Cards) && l.isComplete() {
 			grow(rows)
 			l.putTokens(f, frame, at, n)
 			if at == bare {
@@ -215,6 +219,10 @@ func (l Lane) ask(f *Flow) {
 		if widest = max(widest, w); !c.Token.Done && !c.Ghost { // an item that has left can be a dot
 			floor = max(floor, w)
 		}
+		floor = max(floor, min(draw.TextWidth(c.Verb, f.Style.Size, false, false), longestWord))
+		if c.KeepNote && l.Total <= maxLabelled {
+			f.Ask(0, min(c.Footnote(len(l.Cards) > 1).Width(f), longestLine), 0)
+		}
 	}
 	want, _ := l.labelledBelow(f)
 	if l.Total > maxLabelled {
@@ -237,7 +245,7 @@ func (c *Card) cell(f *Flow, m label, at position) float64 {
 		token += RingGap + 1
 	}
 	if at == beside && m.lines > 0 {
-		return token + m.w + textGap
+		return token + m.w + textGap + 2
 	}
 	return max(token, m.w+gap)
 }
@@ -292,7 +300,7 @@ func (l Lane) putTokens(f *Flow, frame layout.Rect, at position, n int) {
 		centre := layout.Point{X: math.Round(cell.Centre().X), Y: frame.Y + f.Style.LaneH()/2 + float64(row)*l.pitch(f)}
 		if at == beside && m.lines > 0 {
 			centre.X = math.Round(cell.X + c.cell(f, label{}, bare)/2)
-			cell = layout.Rect{X: cell.Right() - m.w - textGap + 1, Y: centre.Y - m.height()/2, W: m.w}
+			cell = layout.Rect{X: cell.Right() - m.w - textGap + 2, Y: centre.Y - m.height()/2, W: m.w}
 		}
 		if item := c.Put(f, centre, l.Place); row > 0 {
 			item.Siding = l.siding(f, frame, centre)
@@ -323,7 +331,7 @@ func (s ShortLane) Set(f *Flow) {
 	l := Lane{List: s.List, ExitLeft: true}
 	frame := l.room(f, f.Style.LaneH(), false)
 	if f.asking {
-		if l.Total <= maxLabelled {
+		if len(l.Cards) <= s.Tokens {
 			f.laneW = max(f.laneW, l.bareWidth(f))
 		}
 		f.Ask(l.widest(f)+tokenGap+2*endPad(f)+wordGap+leastForTitle, 0, 0)

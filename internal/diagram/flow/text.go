@@ -24,6 +24,9 @@ type Text struct {
 	words                     []word
 }
 
+// A part makes no room for a longer word, which is a name, or for a longer line, px.
+const longestWord, longestLine = 96.0, 120.0
+
 // word is a piece of a run. A line can break before it unless it is glued.
 type word struct {
 	draw.Run
@@ -54,7 +57,6 @@ func (t *Text) Set(f *Flow) {
 	if t.Width(f) == 0 {
 		return
 	}
-	const longestWord, longestLine = 96.0, 120.0 // longer words are names, and longer lines may wrap
 	f.Ask(min(t.widestWord, longestWord), t.widestWord, min(t.width, longestLine))
 	if t.Grow > 0 { // the title of a box stays in one line
 		f.Ask(t.width, 0, 0)

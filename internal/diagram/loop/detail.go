@@ -15,6 +15,8 @@ type Detail struct {
 	NoHandlers   bool // a handler has no description, unless it is the step's subject
 	NoGeneration bool // objects do not show metadata.generation
 	FieldOwners  bool // objects on the API server show who owns each field
+	// NoProcessing leaves the processing set untitled, because the course introduces that term later.
+	NoProcessing bool
 	// NoLowPriority hides the priority that controller-runtime gives to the keys of a list or a resync.
 	NoLowPriority bool
 }

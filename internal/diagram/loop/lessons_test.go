@@ -46,7 +46,7 @@ func boxAround(t *testing.T, shapes []draw.Shape, label string) (box draw.Shape)
 func TestTheFirstLessonHasTheBoxesOfStartHere(t *testing.T) {
 	line := lesson(t, "control-loop")
 	const explainsHandler = 3 // the step
-	unexplained := regexp.MustCompile(`FIFO|predicate|delayed|generation|handler|For\(`)
+	unexplained := regexp.MustCompile(`FIFO|predicate|processing|delayed|generation|handler|For\(`)
 	for n := 1; n <= line.Last(); n++ {
 		for _, lang := range []string{"en", "zh"} {
 			for _, layout := range layouts {

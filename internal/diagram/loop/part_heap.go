@@ -51,7 +51,7 @@ func (p controllerPainter) paintHeap(c *controller, q *queuePlaces) {
 			c.Delayed = s.total == 1 // rings would touch each other
 			return c
 		}
-		p.paintTokens(crowd, room.Inset(layout.Even(flow.RingGap, flow.RingGap)), tokenGap, false, nil)
+		p.paintDelayedCrowd(crowd, room.Inset(layout.Even(flow.RingGap, flow.RingGap)))
 		summary = p.keyCount(s.total)
 		if note := s.card(max(s.pinned, 0)).notes[0]; s.total <= maxLabelled {
 			summary = [][]draw.Run{line(grey(note)), line(grey(lastWords(note)))}
@@ -63,6 +63,25 @@ func (p controllerPainter) paintHeap(c *controller, q *queuePlaces) {
 	}
 	heading := rect{X: q.Heap.X + 7, Y: q.Heap.Y + 1, W: q.Heap.W - 11, H: p.lineH}
 	p.paintHeading(heading, s.place, summary, p.partName(diagram.HeapTitle), p.partName("diagram.heap.short"))
+}
+
+// paintDelayedCrowd draws keys without their times. If there is room below them, it gives the scale of their dots and
+// the time of the key that matters most.
+func (p controllerPainter) paintDelayedCrowd(s tokenList, room rect) {
+	const lines = 3
+	tokens := room
+	if p.seats(s, room, tokenGap) == nil && room.H > 2*p.token+lines*p.lineH {
+		tokens.H -= lines * p.lineH
+	}
+	used, per := p.paintTokens(s, tokens, tokenGap, false, nil)
+	words := room.Inset(layout.Insets{Top: used + 3})
+	if per > 1 && p.linesIn(words.H) > 0 && fits(words.W, p.scale(per)...) {
+		p.write(words, draw.Start, p.scale(per))
+		words = words.Inset(layout.Insets{Top: p.lineH})
+	}
+	if c, n := s.card(max(s.pinned, 0)), p.linesIn(words.H); s.total > maxLabelled && n > 0 {
+		p.putLabel(&c, words, p.footnote(c, words.W, min(n, 2)))
+	}
 }
 
 // paintTimedKeys draws each key beside its time, as a tree or else in rows. It returns false if neither fits.

@@ -67,6 +67,9 @@ func (p controllerPainter) paintHeadings(c *controller, q *queuePlaces, ready to
 	dirty, both, processing := q.Headings()
 	rest := p.paintHeading(dirty, ready.place, p.dirtySummary(c, ready, per), p.partName(diagram.DirtyTitle))
 	p.write(rest, draw.End, p.laneTitle(ready, rest.W))
+	if p.Detail.NoProcessing {
+		return
+	}
 	processing = p.centred(processing).Inset(layout.Even(-headingReach, 0))
 	if title := p.partName(diagram.ProcessingTitle); fits(processing.W, title...) {
 		p.write(p.centred(both), draw.Middle, line(grey(p.partName(diagram.BothTitle)[0].Text)))

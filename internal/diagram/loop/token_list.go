@@ -208,7 +208,7 @@ func (p *painter) paintDots(s tokenList, r rect, fromRight bool, way siding) (us
 
 // dotScale returns the largest distance at which the dots of n items fit in r, and how many items a dot stands for.
 func dotScale(n int, r rect) (pitch float64, per int) {
-	const mostDots = 100
+	const mostDots = 200
 	capacity := 0
 	for _, pitch = range [...]float64{16, 12, 8} {
 		if capacity = min(mostDots, int(r.W/pitch)*int(r.H/pitch)); n <= capacity {

@@ -93,7 +93,9 @@ func (d delayParts) heapFigure() flow.Block {
 		heading.Gloss = flow.Rich("  " + d.say(d.limiter+".short"))
 	}
 	blocks := []flow.Block{flow.Heading(heading), d.tree()}
-	if isBelowRows := d.inChapter(hasTakenKey) || d.v.Plan != Heap; isBelowRows && d.v.low() && !d.v.narrow() {
+	hasAxis := d.v.Plan == Heap && d.inChapter(hasTakenKey)
+	lacksHeight := hasAxis || d.v.Plan == All || d.inChapter(hasSeveralWorkers)
+	if lacksHeight && d.v.low() && !d.v.narrow() {
 		// The workers' rows need the height, so the title stands beside the keys.
 		lane := flow.Lane{List: d.delayed(), ExitLeft: true, Open: true}
 		lane.Title = heading
@@ -111,6 +113,8 @@ func (d delayParts) heapFigure() flow.Block {
 	}
 	return flow.Sequence(blocks...)
 }
+
+func hasSeveralWorkers(step Step) bool { return len(step.State.Workers) > 1 }
 
 func hasTakenKey(step Step) bool { return step.State.Walked(trace.QueueGet) }
 

@@ -46,6 +46,9 @@ func (d queueParts) workers() {
 			below = append(below, d.statusNote(worker, status, level))
 		}
 	})
+	if len(d.s.Workers) > MaxSlots+1 { // some can lack a row
+		below = append(below, d.busyCount())
+	}
 	if d.v.Plan != OnlySets {
 		d.part(notesPart).Add(append(below, d.otherNotes()...)...)
 	}

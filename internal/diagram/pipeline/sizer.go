@@ -111,6 +111,11 @@ func (z *Sizer) Height(v View) float64 {
 		grown := place(shared.steps, layout.Compact, nil).Rect
 		shared.fullHeight = max(v.H, min(math.Ceil(grown.H*v.W/grown.W), maxHeight))
 	}
+	taller := v
+	taller.H = shared.fullHeight
+	if v.low() && !taller.low() { // the parts then take their usual forms, which are higher
+		shared.fullHeight = z.Height(taller)
+	}
 	return shared.fullHeight
 }
 

@@ -169,7 +169,7 @@ func drawIn(r room, shown stepview.Step) picture {
 	shown.Loop.NoBadges = true
 	if shown.Line.IsLoop() {
 		moment := shown.Line.Loop(shown.N, 0)
-		shown.Loop.Crop = loop.ContentHeight(moment, shown.Selection.Apply(moment, shown.Loop))
+		shown.Loop.Crop = min(loop.ContentHeight(moment, shown.Selection.Apply(moment, shown.Loop)), tallest)
 	} else {
 		// The chapter's layout would keep room for later steps, and that room can give an answer away.
 		chapter := v.Options.Sizer

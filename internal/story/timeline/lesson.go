@@ -64,7 +64,9 @@ func detailOf(run *scenarios.Run) loop.Detail {
 	if l.Details != nil {
 		detail := loop.NamedDetail(l.Details)
 		index := scenarios.Index()
-		detail.NoLowPriority = slices.Contains(index.CorePath, index.Find(l.ID)) // only branches explain priorities
+		position := slices.Index(index.CorePath, index.Find(l.ID))
+		detail.NoLowPriority = position >= 0 // only branches explain priorities
+		detail.NoProcessing = position >= 0 && position < slices.Index(index.CorePath, index.Find("dirty-and-processing"))
 		return detail
 	}
 	var subjects, captions strings.Builder
