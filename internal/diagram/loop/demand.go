@@ -212,5 +212,8 @@ func (m *metrics) tokenRows(n int, w, room, gap float64) (least, all int) {
 	if w < longName {
 		return 1, all
 	}
-	return min(all, mostForced), all
+	if all > mostForced { // fewer rows would not save them from being dots
+		return 2, all
+	}
+	return all, all
 }

@@ -156,7 +156,8 @@ func (p controllerPainter) paintLane(s tokenList, q *queuePlaces) (per int) {
 	room := q.Lane.Inset(layout.Even(pad, pad))
 	p.stop(s.place, pt(room.Right()-p.token/2, y))
 	first := len(p.flow.Items)
-	_, per = p.paintTokens(s, room, diagram.TokenGap, true, nil)
+	rest, below := p.paintHead(s, room)
+	_, per = p.paintTokens(rest, below, diagram.TokenGap, true, nil)
 	for i := first; i < len(p.flow.Items); i++ {
 		if it := &p.flow.Items[i]; it.At.Y != y { // it enters a later row from the left
 			x := room.X + it.Rect.W/2
@@ -164,6 +165,27 @@ func (p controllerPainter) paintLane(s tokenList, q *queuePlaces) (per int) {
 		}
 	}
 	return per
+}
+
+// paintHead names the first keys of a lane that cannot name them all. It returns the others, with the last two rows.
+func (p controllerPainter) paintHead(s tokenList, room rect) (rest tokenList, below rect) {
+	lastRows := 2 * (p.token + diagram.TokenGap)
+	above, head := room.Inset(layout.Insets{Bottom: lastRows}), s
+	if above.H < p.token || p.seats(s, room, diagram.TokenGap) != nil {
+		return s, room
+	}
+	for head.total = min(s.total, maxLabelled); head.total > 0 && p.seats(head, above, diagram.TokenGap) == nil; {
+		head.total--
+	}
+	if head.total == 0 {
+		return s, room
+	}
+	used, _ := p.paintTokens(head, above, diagram.TokenGap, true, nil)
+	rest = s
+	rest.total, rest.pinned = s.total-head.total, max(-1, s.pinned-head.total)
+	rest.key = func(i int) trace.ID { return s.key(head.total + i) }
+	rest.card = func(i int) card { return s.card(head.total + i) }
+	return rest, room.Inset(layout.Insets{Top: used + diagram.TokenGap})
 }
 
 func (p controllerPainter) paintQueueTitle(i int, q *queuePlaces) {

@@ -183,6 +183,9 @@ func cardOf(place string) string { return strings.Replace(place, workerPlace, ca
 
 // steer keeps a key in its workqueue's sets, and any other token in the diagram and out of those sets.
 func (p *painter) steer(h *hop, trip *diagram.Trip) {
+	if trip.Mark == nil { // the track lights up, and not the way of a wide token's middle
+		trip.Mark = trip.Way
+	}
 	if i := p.controllerIndex(h.holder.component); i >= 0 && trip.Token.IsKey && !p.isIntro() {
 		dirty := p.queueParts[i].Dirty
 		trip.Way = p.riding(trip.Token, trip.Way, dirty.X, dirty.Right())
@@ -194,7 +197,7 @@ func (p *painter) steer(h *hop, trip *diagram.Trip) {
 	}
 	leavesCard := trip.Way[0].X == p.returnX && len(trip.Way) > 2
 	if leavesCard && p.returnX+half > p.w+scene.Margin { // it has room only below the queue
-		trip.Mark, trip.Way = trip.Way, slices.Clone(trip.Way[1:])
+		trip.Way = slices.Clone(trip.Way[1:])
 		trip.Way[0].X = p.w - half
 	}
 	trip.Way = p.riding(trip.Token, trip.Way, -scene.Margin, p.w+scene.Margin)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/figure/program/steps"
 	"github.com/informerscope/informerscope/internal/story/tell"
@@ -112,7 +113,8 @@ func prepared(pairs []string, value func(string) string) []string {
 // resultText returns what stands beside a line of the program.
 func resultText(m steps.Message, worker, lang string) string {
 
-	result := phrase(m, lang, tell.Name, text.Visible)
+	name := func(s string) string { return tell.Middle(text.Visible(s), diagram.LongestName) } // it is plain text
+	result := phrase(m, lang, name, text.Visible)
 	if worker == "" || result == "" {
 		return result
 	}

@@ -154,7 +154,8 @@ func (s *sheet) viewOf(l *scenarios.Lesson, plan string, world *sim.World, shown
 // drawCropped draws a step in the layout that takes less paper together with its question.
 func drawCropped(shown stepview.Step) picture {
 	beside, above := drawIn(narrow, shown), drawIn(wide, shown)
-	if beside.height() <= min(above.height()+questionH, tallest) {
+	savesPaper := beside.height() <= min(above.height()+questionH, tallest)
+	if neitherFits := above.height() > tallest; savesPaper || neitherFits && beside.height() < above.height() {
 		return beside
 	}
 	return above
