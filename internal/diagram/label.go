@@ -137,7 +137,7 @@ func emOf(text string) float64 { return draw.TextWidth(text, 1, true, false) }
 func measure(text string) label {
 	const (
 		longestLine = 11.0 // em, about 19 letters; a shorter text keeps one line
-		widestHalf = 12.0 // em; a break after a hyphen is not worth a wider line
+		widestHalf  = 12.0 // em; a break after a hyphen is not worth a wider line
 	)
 	l := label{text: text, em: emOf(text)}
 	if l.em <= longestLine {

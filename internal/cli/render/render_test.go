@@ -28,13 +28,13 @@ var sizes = regexp.MustCompile(`width="(\d+)" height="(\d+)" font-family`)
 
 func TestRenderDrawsAStepAsSVG(t *testing.T) {
 	for args, want := range map[string]struct{ size, words string }{
-		"S02 --step 3":                                  {"912 528", "another reconcile"},
-		"S02 --step 3 --layout embed":                   {"656 283", "another reconcile"},
-		"S02 --step 3 --layout phone":                   {"338 294", "another reconcile"},
-		"S14 --view all":                                {"952 433", "an object"},
-		"S14 --lang zh --view all":                      {"952 414", "工作队列"},
-		"S17 --engine classic --step 4":                 {"912 437", "DeltaFIFO"},
-		"../check/testdata/check/holds.iq --theme dark": {"912 457", "#10151c"},
+		"S02 --step 3":                                  {"912 406", "another reconcile"},
+		"S02 --step 3 --layout embed":                   {"656 257", "another reconcile"},
+		"S02 --step 3 --layout phone":                   {"338 290", "another reconcile"},
+		"S14 --view all":                                {"952 494", "an object"},
+		"S14 --lang zh --view all":                      {"952 472", "工作队列"},
+		"S17 --engine classic --step 4":                 {"912 498", "DeltaFIFO"},
+		"../check/testdata/check/holds.iq --theme dark": {"912 346", "#10151c"},
 	} {
 		code, svg, stderr := command(t, "", append([]string{"render", "-o", "-"}, strings.Fields(args)...)...)
 		if code != 0 || stderr != "" {
@@ -107,8 +107,8 @@ func TestRenderWritesPNG(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if b := img.Bounds(); strings.HasSuffix(name, "step.png") && (b.Dx() != 912 || b.Dy() != 528) {
-			t.Errorf("%s is %v, want 912×528", name, b)
+		if b := img.Bounds(); strings.HasSuffix(name, "step.png") && (b.Dx() != 912 || b.Dy() != 406) {
+			t.Errorf("%s is %v, want 912×406", name, b)
 		}
 		if c := color.RGBAModel.Convert(img.At(2, 2)).(color.RGBA); strings.HasSuffix(name, "step.png") && c != (color.RGBA{0x10, 0x15, 0x1c, 0xff}) {
 			t.Errorf("the dark background is %v", c)

@@ -79,6 +79,7 @@ func (l *rateLimiter) stairs(s *sheet, room int64, focus trace.ID) []stair {
 // paintBackoff draws a step for each failure count, and every key on its step.
 func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
 	const narrowest, titleH, lowest = usualTokenH + 2, 30, 6
+	const mostAbove = 4 // names that stand above each other
 	groundW := s.groundW()
 	s.frame(r, delayBox).ID = "zone:backoff"
 	title := "closeup.limiter.backoff"
@@ -105,7 +106,7 @@ func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
 		tallest -= lineH
 	}
 	if s.growth() > usualTokenH && l.failing > 1 { // names on neighbouring steps stand above each other
-		tallest = max(tallest/3, tallest+lineH-float64(min(l.failing, 4)-1)*(s.tokenH+2))
+		tallest = max(tallest/3, tallest+lineH-float64(min(l.failing, mostAbove)-1)*(s.tokenH+2))
 	}
 	tops := make([]layout.Rect, len(stairs)) // the room above each step
 	forgotten := -1
@@ -146,11 +147,16 @@ func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
 			delays[i], counts[i] = stair{first: k.Failures, last: k.Failures}.labels(s)
 		}
 	}
-	if lit >= 0 { // the call's key gets its place first
-		crowd.pile(tops[lit], stairs[lit].keys)
+	// The call's key gets its place first. But a few wide names all have room, and would cover the stems of lower steps.
+	first := lit
+	if allHaveRoom := l.failing <= mostAbove; allHaveRoom && s.growth() > usualTokenH {
+		first = -1
+	}
+	if first >= 0 {
+		crowd.pile(tops[first], stairs[first].keys)
 	}
 	for i, st := range stairs {
-		if i != lit && st.keys != nil {
+		if i != first && st.keys != nil {
 			crowd.pile(tops[i], st.keys)
 		}
 	}

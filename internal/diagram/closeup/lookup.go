@@ -107,7 +107,6 @@ func (l Lookup) Outcome(say func(key string, args ...string) string) string {
 	return say(returned, "n", draw.Number(len(l.Found)+len(l.Values))) + say(examined, "n", draw.Number(l.Examined))
 }
 
-
 // entries returns the names of the entries that the lookup read.
 func (l Lookup) entries() (names []string) {
 	if !l.Shown || l.Entry() == "" {

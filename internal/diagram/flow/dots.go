@@ -62,16 +62,16 @@ func (l *List) dots(f *Flow, r layout.Rect, fromRight bool, first int) (per int)
 	room := r.W
 	for i := range l.Cards {
 		c := &l.Cards[i]
-		hasRoom := c.tokenW(f)+tokenGap+leastForDots*(1+float64(len(tokens))/2) <= room
+		hasRoom := c.roomAmongDots(f)+leastForDots*(1+float64(len(tokens))/2) <= room
 		takesToken := above == nil && (l.Largest == 0 || tokens == nil) && (!f.isCramped() || c.tokenW(f) <= f.Style.Token)
 		if c.Pinned && c.Index >= first && hasRoom && takesToken {
 			tokens = append(tokens, c)
-			room -= c.tokenW(f) + tokenGap
+			room -= c.roomAmongDots(f)
 		}
 	}
 	namesHead := l.NamesHead && first == 0 && above == nil && !f.isCramped()
 	if head := l.Cards; namesHead && len(head) > 0 && !slices.Contains(tokens, &head[0]) {
-		rest := room - head[0].tokenW(f) - tokenGap
+		rest := room - head[0].roomAmongDots(f)
 		keepsEveryDot := l.Total > maxLabelled && rest >= 2*leastForDots || f.fitDots(l.Total, rest, r.H, len(tokens)+1).per == 1
 		if rest >= leastForDots && keepsEveryDot {
 			tokens, room = slices.Insert(tokens, 0, &head[0]), rest
@@ -104,7 +104,7 @@ func (l *List) putCount(f *Flow, per int) {
 func (l *List) needsOwnRow(f *Flow, width float64, first int) *Card {
 	for i := range l.Cards {
 		if c := &l.Cards[i]; c.Pinned && !c.Ghost && (first == 0 || c.Index >= first) {
-			leavesNoRoom := c.tokenW(f) <= width && c.tokenW(f)+tokenGap+leastForDots > width
+			leavesNoRoom := c.tokenW(f) <= width && c.roomAmongDots(f)+leastForDots > width
 			if l.Largest == 0 && !f.isCramped() && leavesNoRoom {
 				return c
 			}
@@ -115,6 +115,14 @@ func (l *List) needsOwnRow(f *Flow, width float64, first int) *Card {
 }
 
 func (f *Flow) isCramped() bool { return f.Part != nil && f.IsCramped }
+
+// roomAmongDots returns the width of a token with its margins, px. A dot must not touch its second outline.
+func (c *Card) roomAmongDots(f *Flow) float64 {
+	if c.Focus || c.Delayed {
+		return c.tokenW(f) + 2*tokenGap
+	}
+	return c.tokenW(f) + tokenGap
+}
 
 // pinnedW returns the width of the widest pinned token, px.
 func (l *List) pinnedW(f *Flow) (w float64) {
@@ -149,7 +157,7 @@ func (l *List) paintDots(f *Flow, g dotGrid, r layout.Rect, with dotsWith) {
 	// putTokens draws the tokens up to a position, and reports whether one is at that position.
 	putTokens := func(position int) bool {
 		for len(pending) > 0 && (!inPlace || pending[0].Index <= position) {
-			pitch := pending[0].tokenW(f) + tokenGap
+			pitch := pending[0].roomAmongDots(f)
 			pending[0].Put(f, layout.Point{X: x(used + pitch/2), Y: trackY}, l.Place)
 			pending = pending[1:]
 			used += pitch

@@ -159,8 +159,12 @@ func (g Grid) putLabelled(f *Flow, r layout.Rect, at position, put bool) (height
 		}
 		cell = max(cell, m.w)
 	}
-	pitch := math.Ceil((cell+wordGap)/cellStep) * cellStep
-	if 2*cell+wordGap <= r.W {
+	apart := wordGap
+	if at == beside { // a label must be nearer to its own token than to the next
+		apart *= 2
+	}
+	pitch := math.Ceil((cell+apart)/cellStep) * cellStep
+	if 2*cell+apart <= r.W {
 		pitch = min(pitch, r.W-cell)
 	}
 	perRow := 1 + int(max(0, r.W-cell)/pitch)

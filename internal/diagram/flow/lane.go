@@ -79,10 +79,12 @@ func (l Lane) wrap(f *Flow, frame layout.Rect, reserve func(h float64)) {
 		l.footnotes(f, f.limit())
 		return
 	}
-	const mostRowsOfCrowd = 3
+	if l.Total > 2*maxLabelled { // more names would say little about so many
+		most = min(most, 3)
+	}
 	crowd := l
 	crowd.List = l.present()
-	named, rows := crowd.seated(f, frame.W, bare, min(most, mostRowsOfCrowd)-1)
+	named, rows := crowd.seated(f, frame.W, bare, most-1)
 	if named == l.Total { // only its ghosts had no room
 		grow(rows)
 		crowd.putTokens(f, frame, bare, named)
@@ -245,7 +247,7 @@ func (c *Card) cell(f *Flow, m label, at position) float64 {
 		token += RingGap + 1
 	}
 	if at == beside && m.lines > 0 {
-		return token + m.w + textGap + 2
+		return token + m.w + 2*textGap // it must be nearer to its own token than to the next
 	}
 	return max(token, m.w+gap)
 }
@@ -300,7 +302,7 @@ func (l Lane) putTokens(f *Flow, frame layout.Rect, at position, n int) {
 		centre := layout.Point{X: math.Round(cell.Centre().X), Y: frame.Y + f.Style.LaneH()/2 + float64(row)*l.pitch(f)}
 		if at == beside && m.lines > 0 {
 			centre.X = math.Round(cell.X + c.cell(f, label{}, bare)/2)
-			cell = layout.Rect{X: cell.Right() - m.w - textGap + 2, Y: centre.Y - m.height()/2, W: m.w}
+			cell = layout.Rect{X: cell.Right() - m.w - 2*textGap + 3, Y: centre.Y - m.height()/2, W: m.w}
 		}
 		if item := c.Put(f, centre, l.Place); row > 0 {
 			item.Siding = l.siding(f, frame, centre)

@@ -81,7 +81,7 @@ func (l *List) room(f *Flow, h float64, hasRows bool) layout.Rect {
 	// Below the title, the tokens have the whole width. Beside it, they could take more rows than that saves.
 	beside := r.W - titleW - wordGap
 	abreast := func(w float64) int { return int((w + tokenGap) / pitch) }
-	isCramped := abreast(beside) == 0 && abreast(r.W) > 0 || beside < 2*f.pitch()-tokenGap
+	isCramped := abreast(beside-RingGap-1-tokenGap) == 0 && abreast(r.W) > 0 || beside < 2*f.pitch()-tokenGap
 	savesRows := hasRows && l.Largest == 0 && abreast(beside) == 1 && abreast(r.W) > 1
 	if isCramped || savesRows {
 		title := *l.Title

@@ -56,7 +56,8 @@ func (p *painter) cardLines(c *card, width float64, n int) [][]draw.Run {
 			}
 			pieces := wrapped(run, width)
 			isWhole := !slices.ContainsFunc(pieces, func(piece []draw.Run) bool { return !fits(width, piece...) })
-			if isWhole && len(lines)+len(pieces) <= n {
+			const readable = 48 // px; in less, even short words would break
+			if isWhole && width >= readable && len(lines)+len(pieces) <= n {
 				return append(lines, pieces...)
 			}
 			if lines != nil && c.alarmed {

@@ -212,8 +212,8 @@ func (m *metrics) tokenRows(n int, w, room, gap float64) (least, all int) {
 	if w < longName {
 		return 1, all
 	}
-	if all > mostForced { // fewer rows would not save them from being dots
+	if hasDotsBeside := room >= w+2*dotsW; all > mostForced && hasDotsBeside { // a third row would not save them from being dots
 		return 2, all
 	}
-	return all, all
+	return min(all, mostForced), all
 }

@@ -167,10 +167,13 @@ func (p controllerPainter) paintLane(s tokenList, q *queuePlaces) (per int) {
 	return per
 }
 
-// paintHead names the first keys of a lane that cannot name them all. It returns the others, with the last two rows.
+// paintHead names the first keys of a lane that cannot name them all. It returns the others, with the last rows.
 func (p controllerPainter) paintHead(s tokenList, room rect) (rest tokenList, below rect) {
-	lastRows := 2 * (p.token + diagram.TokenGap)
-	above, head := room.Inset(layout.Insets{Bottom: lastRows}), s
+	lastRow := layout.Insets{Bottom: p.token + diagram.TokenGap}
+	above, head := room.Inset(lastRow), s
+	if above.Inset(lastRow).H >= p.token {
+		above = above.Inset(lastRow)
+	}
 	if above.H < p.token || p.seats(s, room, diagram.TokenGap) != nil {
 		return s, room
 	}

@@ -33,7 +33,7 @@ func (a *arranger) sets() *layout.Node {
 // withWorkers puts the Reconcile box at the right of the sets.
 func (a *arranger) withWorkers(sets *layout.Node) *layout.Node {
 	pad := layout.Even(a.pad.Left, 1)
-	if a.v.narrow() || !a.v.roomy() && a.v.Controls.Worker.Len() > 0 {
+	if lacksWidth := a.v.narrow() || !a.v.roomy() && a.v.Controls.Worker.Len() > 0; lacksWidth {
 		pad = layout.Even(3, 1)
 	}
 	workers := a.part(WorkersPart, pad)

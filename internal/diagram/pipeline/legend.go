@@ -94,7 +94,6 @@ func (d *description) tokenAs(key trace.ID, inLegend string) diagram.Token {
 	return token
 }
 
-
 // labelled returns the token of a key with its label.
 func (d *description) labelled(key string) diagram.Token {
 	token := d.legend.Token(key)

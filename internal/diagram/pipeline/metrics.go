@@ -97,6 +97,5 @@ func (d *description) measureKeys() {
 	}
 }
 
-
 // laneTop returns the distance from the top of a box to the lanes of the main track.
 func (m metrics) laneTop() float64 { return m.box.Top + m.station.Top + flow.HeadingH }

@@ -194,13 +194,13 @@ func (d delayParts) failures() *flow.Text {
 	var counts []string
 	for i := 0; i < len(d.s.Keys) && len(counts) < d.keys.Failing; i++ {
 		if k := &d.s.Keys[i]; k.Failures > 0 {
-			counts = append(counts, d.name(k.ID)+" "+draw.Int(k.Failures))
+			counts = append(counts, d.name(k.ID)+" ("+draw.Int(k.Failures)+")")
 		}
 	}
 	if d.Prev != nil && len(d.s.Keys) <= maxListed {
 		for _, k := range d.s.Keys {
 			if before, _ := d.Prev.Key(k.ID); before.Failures > 0 && k.Failures == 0 {
-				counts = append(counts, d.name(k.ID)+" "+draw.Int(before.Failures)+" → 0")
+				counts = append(counts, d.name(k.ID)+" ("+draw.Int(before.Failures)+" → 0)")
 			}
 		}
 	}

@@ -47,7 +47,7 @@ func (d queueParts) workers() {
 		}
 	})
 	if len(d.s.Workers) > MaxSlots+1 { // some can lack a row
-		below = append(below, d.busyCount())
+		below = append(below, flow.From(layout.OneLine, d.busyCount()))
 	}
 	if d.v.Plan != OnlySets {
 		d.part(notesPart).Add(append(below, d.otherNotes()...)...)

@@ -63,7 +63,7 @@ type layoutKey struct {
 	base, cap        int64
 	links, branched  bool
 	lookups, cropped bool
-	narrow bool
+	narrow           bool
 	controls         Controls
 }
 

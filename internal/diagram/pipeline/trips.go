@@ -261,6 +261,7 @@ func departing(item flow.Item, after *Diagram) string {
 // change shows a state that no token brings, and returns when.
 func (t *planner) change(after *Diagram, leaving ...string) float64 {
 	at := t.End + diagram.SettleMs/2
+	t.extendLanes(after, at-diagram.SettleMs)
 	t.settle(after, leaving, at)
 	t.show(after, at)
 	t.End = at + diagram.SettleMs/2
@@ -282,7 +283,7 @@ func (t *planner) bring(train []trip, after *Diagram, leaving []string) (changed
 		t.previous, t.departed = tr.hop, start+float64(i)*diagram.TrainMs
 	}
 	t.extendAisle(train, start)
-	t.extendLanes(train, after, start)
+	t.extendLanes(after, start)
 	changed = t.Bring(arrivals, start)
 	t.settle(after, leaving, changed)
 	if share, crosses := t.laneCrossing(&train[0], after); crosses && len(train) == 1 {

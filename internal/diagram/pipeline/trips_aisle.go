@@ -86,12 +86,14 @@ func (t *planner) extendAisle(train []trip, at float64) {
 	t.Show(t.held, max(at, t.Shown()))
 }
 
-// extendLanes gives the lanes the rows of the next state from a time on, so that a train can travel to them.
-func (t *planner) extendLanes(train []trip, after *Diagram, at float64) {
-	isLane := func(s *draw.Shape) bool { return s.Part == diagram.TrackMark && s.Kind == draw.Rect && s.Fill == draw.Plate }
+// extendLanes gives the lanes the rows of the next state from a time on, so that tokens can move to them.
+func (t *planner) extendLanes(after *Diagram, at float64) {
+	isLane := func(s *draw.Shape) bool {
+		return s.Part == diagram.TrackMark && s.Kind == draw.Rect && s.Fill == draw.Plate
+	}
 	for i := range after.Shapes {
 		next := &after.Shapes[i]
-		if !isLane(next) || !slices.ContainsFunc(train, func(tr trip) bool { return diagram.Bounds(next).Contains(tr.target.At) }) {
+		if !isLane(next) {
 			continue
 		}
 		isLower := func(s draw.Shape) bool { return isLane(&s) && s.X == next.X && s.Y == next.Y && s.H < next.H }

@@ -122,11 +122,17 @@ func (t *planner) recount(part string, after *Diagram, at float64) {
 		return all
 	}
 	next := counts(after.Shapes)
+	hasScale := func(s draw.Shape) bool { return s.ID == flow.MorePrefix+part && len(s.Runs) > 1 }
+	if slices.ContainsFunc(t.held, hasScale) { // its dots stay, and need it
+		return
+	}
 	if slices.EqualFunc(counts(t.held), next, func(a, b draw.Shape) bool { return slices.Equal(a.Runs, b.Runs) }) {
 		return
 	}
 	isReplaced := func(s draw.Shape) bool { // a count can take the line of a note
-		covers := func(count draw.Shape) bool { return diagram.Bounds(&count).Overlaps(diagram.Bounds(&s).Inset(layout.Even(1, 1))) }
+		covers := func(count draw.Shape) bool {
+			return diagram.Bounds(&count).Overlaps(diagram.Bounds(&s).Inset(layout.Even(1, 1)))
+		}
 		return isCount(&s) || s.Kind == draw.Words && s.Key == "" && slices.ContainsFunc(next, covers)
 	}
 	t.held = append(slices.DeleteFunc(slices.Clone(t.held), isReplaced), next...)
@@ -156,5 +162,3 @@ func (d *Diagram) lane() layout.Rect {
 	}
 	return layout.Rect{}
 }
-
-

@@ -44,7 +44,8 @@ func (p *places) placeDownwards(v View) {
 }
 
 func (p *places) tallServerH(v View) float64 {
-	const bare, frame, mostLines, rosterLineH, mostRosterLines = 30, 33, 2, 18, 6
+	const bare, frame, mostLines, rosterLineH, usualRosterLines = 30, 33, 2, 18, 6
+	const usualH = 660 // px; a higher graph has room for more owners
 	if p.pods == 0 {
 		return bare
 	}
@@ -53,7 +54,7 @@ func (p *places) tallServerH(v View) float64 {
 		return frame + lines*(p.token+4)
 	}
 	lines := linesOf(p.owners, p.keyW.oneLine+float64(p.replicas)*smallestRosterPitch)
-	return frame + min(lines, mostRosterLines)*rosterLineH
+	return frame + min(lines, usualRosterLines+math.Floor(max(0, v.H-usualH)/rosterLineH))*rosterLineH
 }
 
 // tallInformerH returns the informer's part of the height that it shares with a workqueue of some width.

@@ -95,6 +95,8 @@ func (p *places) placeList(top, keyW float64) {
 	line := between(box.X+ringRoom, top+1, box.Right()-ringRoom/2, top+1+token+ringRoom)
 	if line.Bottom() > box.Bottom() { // the only line is beside the heading
 		line = between(p.headingEnd, box.Y, box.Right()-moreW, box.Bottom())
+	} else { // the second ring of a marked key must clear the heading
+		line.Y += min(ringRoom/2, box.Bottom()-line.Bottom())
 	}
 	x := line.X
 	for line.H >= token+ringRoom && keyW+ringRoom <= line.W {

@@ -43,7 +43,7 @@ func TestAnImageGrowsToShowLongNamesWithTheirNodes(t *testing.T) {
 			words := draw.Lines(slices.DeleteFunc(slices.Clone(shapes), isOnToken))
 			nodes := strings.Count(words, "nodeName: ip-10-0-")
 			names := strings.Count(draw.Lines(shapes), "*7d9f8b6c5d-x2k4p*") // the second line of each token
-			tokens := 0 // in the store and in both indexes
+			tokens := 0                                                      // in the store and in both indexes
 			for _, s := range shapes {
 				if diagram.IsBody(&s) && s.W >= diagram.SmallToken-1 && strings.HasSuffix(s.Key, "x2k4p") {
 					tokens++

@@ -104,7 +104,7 @@ func (p *Page) ViewEnv() Env {
 		Lang:       p.Lang(),
 		Text:       p.T,
 		Palette:    p.Palette(),
-		Size:       p.GraphSize(),
+		Size:       p.ownGraphSize(),
 		Embed:      p.Hash.Embed,
 		Still:      p.Window.Reduced || p.Hash.Frame.Motion == "none",
 		NoSentence: p.Hash.Frame.Narrate == "off",

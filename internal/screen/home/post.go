@@ -37,9 +37,9 @@ func Preview(link demo.Link, lang string) *standalone.Doc {
 		return f
 	}
 	app := route.Hash{Page: PageName, Embed: true, Lang: lang, Home: link}
-	step := standalone.NewPreview("", t("front.alt"), app.String(), figure(demo.Compact), figure(Narrowed(demo.Tall)))
+	step := standalone.NewPreview("", t("front.alt"), app.String(), figure(demo.Compact.For(link)), figure(Narrowed(demo.Tall.For(link))))
 	step.Number = 1
-	screen := &standalone.Screen{Height: "calc(" + string(fluidHeight(standalone.WideFrom)) + " + 32px)"} // in a post, the graph has no margins and is larger
+	screen := &standalone.Screen{Height: "calc(" + string(fluidHeight(standalone.WideFrom, link)) + " + 32px)"} // in a post, the graph has no margins and is larger
 	for i, s := range demo.Sliders {
 		if !link.Hidden[i] {
 			screen.Sliders = append(screen.Sliders, previewSlider(s, link.Settings(), t))
@@ -62,7 +62,7 @@ func previewSlider(s demo.Slider, current demo.Settings, t Text) standalone.Slid
 
 // Film returns the running graph as a short clip.
 func Film(link demo.Link, lang string) clipfile.Film {
-	sizeOf := func(size demo.Size) clipfile.Size { return clipfile.Size{W: size.W, H: size.H} }
+	sizeOf := func(size demo.Size) clipfile.Size { return clipfile.Size{W: size.W, H: size.For(link).H} }
 	return clipfile.Film{
 		Title: text.In(lang, "front.title"), Length: postClip, Still: postClip,
 		Wide: sizeOf(demo.Medium), Low: sizeOf(demo.Compact), Phone: sizeOf(demo.Tall),

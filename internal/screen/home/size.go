@@ -26,6 +26,18 @@ func SizeFor(w, h float64) demo.Size {
 	return demo.SizeFor(w)
 }
 
+// embedSize is like SizeFor, but the graph grows for a link's workers and names as far as its frame is higher than usual.
+func embedSize(w, h float64, own demo.Link) demo.Size {
+	grownBy := (demo.Compact.For(own).H - demo.Compact.H) * w / demo.Compact.W
+	size := SizeFor(w, h-grownBy)
+	room := (h - aroundFlat) * size.W / w
+	if size == demo.Tall {
+		room = (h - aroundTall) * size.W / min(w, maxTallWidth)
+	}
+	size.H = max(size.H, min(size.For(own).H, math.Floor(room)))
+	return size
+}
+
 // EmbedHeight returns the height at which an embed of a width shows everything.
 func EmbedHeight(w float64) int {
 	size := demo.SizeFor(w)
@@ -37,12 +49,13 @@ func EmbedHeight(w float64) int {
 }
 
 // FluidHeight is EmbedHeight for a column of any width.
-func FluidHeight() link.Height { return fluidHeight(int(demo.Compact.From)) }
+func FluidHeight() link.Height { return fluidHeight(int(demo.Compact.From), demo.Link{}) }
 
 // fluidHeight is tall below a width. In a frame below lowWindow, the graph is also flat at a smaller width than usual.
-func fluidHeight(flatFrom int) link.Height {
-	flat := demo.Compact
+func fluidHeight(flatFrom int, own demo.Link) link.Height {
+	flat, tall := demo.Compact.For(own), demo.Tall.For(own)
+	highest := int(math.Ceil(maxTallWidth*tall.H/tall.W)) + aroundTall
 	ifFlat := fmt.Sprintf("%.0fcqw + %dpx", 100*flat.H/flat.W, aroundFlat)
-	ifTall := fmt.Sprintf("min(%.0fcqw + %dpx,%dpx)", 100*demo.Tall.H/demo.Tall.W, aroundTall-embedMargins, EmbedHeight(flat.From-1))
+	ifTall := fmt.Sprintf("min(%.0fcqw + %dpx,%dpx)", 100*tall.H/tall.W, aroundTall-embedMargins, highest)
 	return link.Height(ifFlat).Below(flatFrom, link.Height(ifTall))
 }

@@ -14,6 +14,14 @@ func (p *Page) GraphSize() demo.Size {
 	return SizeFor(p.Window.W, p.Window.H)
 }
 
+// ownGraphSize is GraphSize for the page's own graph, which can have a link's names.
+func (p *Page) ownGraphSize() demo.Size {
+	if p.Hash.Embed && !p.IsSlide() {
+		return embedSize(p.Window.W, p.Window.H, p.Hash.Home)
+	}
+	return p.GraphSize()
+}
+
 // SlideKey implements [screen.Slide]. The graph cannot go back, so a remote's other button plays and pauses.
 func (*Page) SlideKey(name string) screen.Msg {
 	switch name {

@@ -142,9 +142,9 @@ func effectsOf(m Moment, events []trace.Event) (x callEffects) {
 		case trace.StorePut, trace.StoreDel:
 			x.write = e.Op
 		case trace.IndexDel:
-			x.left = append(x.left, Name(s.Text(e.Val)))
+			x.left = append(x.left, entryName(s.Text(e.Val)))
 		case trace.IndexAdd:
-			x.joined = append(x.joined, Name(s.Text(e.Val)))
+			x.joined = append(x.joined, entryName(s.Text(e.Val)))
 		}
 	}
 	return x

@@ -137,7 +137,7 @@ func routineOf(m Moment, events []trace.Event) routine {
 			}
 			r.written[e.Key] = true
 		case trace.IndexAdd:
-			r.entries = append(r.entries, Name(s.Text(e.Val)))
+			r.entries = append(r.entries, entryName(s.Text(e.Val)))
 		case trace.HandlerAdd:
 			r.registered = append(r.registered, Name(s.Recorder().Parts()[e.Part].Name))
 		case trace.HeapDue:

@@ -11,6 +11,12 @@ import (
 // Name returns the label of a name for which there is no legend, such as a worker, a handler or an index value.
 func Name(name string) string { return new(diagram.Names).Label(name) }
 
+// entryName returns an index entry such as "byNode=n1", with the labels of its index and its value.
+func entryName(entry string) string {
+	index, value, _ := strings.Cut(entry, "=")
+	return Name(index) + "=" + Name(value)
+}
+
 // Label returns the text of a key's token in the diagram, or "" for no key.
 func (m Moment) Label(key trace.ID) string {
 	s := m.State

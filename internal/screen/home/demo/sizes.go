@@ -1,5 +1,11 @@
 package demo
 
+import (
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+)
+
 // Size is a size at which the home page draws the graph, which it then scales to fit.
 type Size struct {
 	Name string
@@ -25,4 +31,27 @@ func SizeFor(width float64) Size {
 		}
 	}
 	return Tall
+}
+
+// For returns the size with the height that a link's own workers and names need. The large sizes have it already.
+func (s Size) For(l Link) Size {
+	const workerH, ownerH, ownerAboveDotsH, listTop = 31, 18, 29, 100 // px
+	const usualOwners = 4
+	if s.Name != Compact.Name && s.Name != Tall.Name {
+		return s
+	}
+	workers := l.Settings().Workers
+	s.H += workerH * float64(max(0, workers-Defaults.Workers))
+	if l.Names == "" {
+		return s
+	}
+	names := strings.Split(l.Names, ",")
+	// Each worker's row, two rows of the lane and the heap get higher.
+	s.H += workerH + float64(max(workers, Defaults.Workers)+3)*(diagram.NewLegend(names).TokenSize(diagram.SmallToken, 0)-diagram.SmallToken)
+	if s.Name == Tall.Name { // the API server lists the owners above the other boxes
+		s.H += ownerH * float64(max(0, len(names)-usualOwners))
+		return s
+	}
+	s.H = max(s.H, listTop+ownerAboveDotsH*float64(len(names)))
+	return s
 }
