@@ -78,11 +78,14 @@ func metricsOf(v View) metrics {
 // longName is the width of a token above which the layout changes for its name, px.
 const longName = 90
 
+// HasLongNames reports whether the keys of a legend need more room than those of a lesson.
+func HasLongNames(legend *diagram.Legend) bool { return legend.Widest(diagram.SmallToken, 0) > longName }
+
 // measureKeys gives the tokens the height that their labels need, and finds the widest.
 func (d *description) measureKeys() {
 	m, size := &d.m, d.v.TextSize
 	const snug = 26 // px; a long label does not grow with its token, so the rows need the height more
-	if d.legend.Widest(m.token, size) > longName {
+	if HasLongNames(d.legend) {
 		m.token = min(m.token, snug)
 	}
 	m.token = d.legend.TokenSize(m.token, size)

@@ -196,7 +196,7 @@ func (p *painter) placeSets() {
 	// The rows share the spare height.
 	_, now := p.fit(held)
 	spare := held.Inner().H - max(now.Height, content.Height(held.Inner().W, held.Level))
-	if air := min(math.Floor(spare/float64(max(now.Rows, content.rows(held)))), p.m.token*0.75); air > 0 {
+	if air := min(math.Floor(spare/float64(max(now.Rows, content.rows(held)))), p.m.token*1.25); air > 0 {
 		sets.CardH = sets.RowH() + air - 4
 	}
 	p.sets = sets

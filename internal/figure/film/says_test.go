@@ -39,7 +39,7 @@ func TestThePictureAloneSaysWhatHappened(t *testing.T) {
 		{"drain-leaves-work", 2, "wide", "ShutDownWithDrain", "returns at once"},
 		{"drain-leaves-work", 9, "wide", "ShutDownWithDrain returns at once", ""},
 		{"backoff-ladder", 7, "embed", "AddRateLimited(a): 160 ms Done(a)", ""},
-		{"gone-relist", 1, "phone", "p1 OnAdd @5 ✓ p2 OnAdd @7 ✓ p4 OnAdd @8 ✓", ""},
+		{"gone-relist", 1, "phone", "OnAdd p1@5 ✓ OnAdd p2@7 ✓ OnAdd p4@8 ✓", ""},
 		{"list-or-stream", 2, "wide", "p6 @16", "+3"},
 		{"too-early", 1, "embed", "listing", "last rv"},
 		{"inside-the-heap", 12, "wide", "No timer is set", "due: Add("},

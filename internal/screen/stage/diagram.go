@@ -42,6 +42,11 @@ func (cv *Canvas) diagramOptions(v scene.View) (o pipeline.Options) {
 	if v.Detail.Recent && cv.Layout() == "wide" { // a real cluster needs room more than large text
 		zoom = 0.8
 	}
+	if !cv.IsStreaming() && cv.Head() != nil && pipeline.HasLongNames(cv.Head().Line.Legend()) {
+		// Names need room more than a projector needs still larger text. A diagram with few items enlarges itself.
+		const projectorText = 18 // px
+		zoom = min(zoom, projectorText/(v.MinText()*cv.scaleOnStage(v)))
+	}
 	o.W, o.H = cv.roomOnStage(v, zoom)
 	o.H = cv.Figure.roomForListeners(v, o)
 	o.Links = cv.Layout() != "embed"
@@ -69,11 +74,16 @@ func (cv *Canvas) naturalOptions(v scene.View) pipeline.Options {
 	return v.Options
 }
 
+// scaleOnStage returns the factor at which a view of its natural size fits the stage.
+func (st *Stage) scaleOnStage(v scene.View) float64 {
+	w, h := v.Size()
+	return min(st.Window.BoxW/(w+2*scene.Margin), st.Window.BoxH/(h+2*scene.Margin))
+}
+
 // roomOnStage returns the size at which a view fills the stage. A zoom below 1 gives more room and smaller text.
 func (st *Stage) roomOnStage(v scene.View, zoom float64) (w, h float64) {
 	stageW, stageH := st.Window.BoxW, st.Window.BoxH
-	w, h = v.Size()
-	scale := zoom * min(stageW/(w+2*scene.Margin), stageH/(h+2*scene.Margin))
+	scale := zoom * st.scaleOnStage(v)
 	scale = max(scale, (v.MinText()-1)/v.MinText())
 	if st.AttendsOnPhone() { // the text keeps its full size
 		scale = max(scale, 1)

@@ -147,7 +147,7 @@ func TestSubjectsShowWhatTheirCaptionsSay(t *testing.T) {
 			step int
 			want string
 		}{
-			"worker-panics": {6, "p1"}, "forget-and-done": {6, "a 1 → 0"}, "retry-keeps-priority": {5, "priority 0"},
+			"worker-panics": {6, "p1"}, "forget-and-done": {6, "a (1 → 0)"}, "retry-keeps-priority": {5, "priority 0"},
 			"first-light": {7, "p2@7 removed"}, "pipeline-under-load": {10, "p1@13 removed"}, "resync-is-not-relist": {6, "p3@8 removed"},
 			"never-forgotten": {5, "failure count of key a is 12"},
 		}[l.ID]
