@@ -126,7 +126,7 @@ func departure() *diagram.Playback {
 		dots.Box(float64(i%20*8), float64(i/20*8), 4, 4, 2, draw.TokenInk(i), draw.None, 0)
 	}
 	dots.Out[210].ID = "leaves"
-	diagram.Token{Tag: "a", Ink: draw.TokenInk(0)}.Paint(&token, layout.Point{X: 20.3, Y: 20}, diagram.SmallToken)
+	diagram.Token{Label: "a", Ink: draw.TokenInk(0)}.Paint(&token, layout.Point{X: 20.3, Y: 20}, diagram.SmallToken)
 	return diagram.NewPlayback(dots.Out, []diagram.Move{
 		{Kind: diagram.Travel, DurMs: 1000, Shapes: token.Out, Path: draw.From(20.3, 20).To(90, 47).Segs},
 		{Kind: diagram.Hide, ID: "leaves", StartMs: 500, DurMs: 500},

@@ -221,8 +221,3 @@ func cardText(name, note string) (runs []draw.Run) {
 	}
 	return runs
 }
-
-// cardWidth returns the width at which a card with a square token has its text in one line.
-func (s *sheet) cardWidth(name, note string) float64 {
-	return math.Ceil(s.tokenH + cardMargins + s.width(cardText(name, note)...) + 2)
-}

@@ -79,7 +79,9 @@ func metricsOf(v View) metrics {
 const longName = 90
 
 // HasLongNames reports whether the keys of a legend need more room than those of a lesson.
-func HasLongNames(legend *diagram.Legend) bool { return legend.Widest(diagram.SmallToken, 0) > longName }
+func HasLongNames(legend *diagram.Legend) bool {
+	return legend.Widest(diagram.SmallToken, 0) > longName
+}
 
 // measureKeys gives the tokens the height that their labels need, and finds the widest.
 func (d *description) measureKeys() {

@@ -4,16 +4,17 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/text/columns"
 )
 
-// sentenceName shortens a user's name, and drops its namespace.
+// sentenceName returns the label of a user's name, without its namespace.
 func sentenceName(key string) string {
 	if _, name, _ := strings.Cut(key, "/"); name != "" && !analysis.IsStructKey(key) {
 		key = name
 	}
-	return sentenceExcerpt(key, sentenceNameColumns)
+	return new(diagram.Names).Label(strings.Join(strings.Fields(key), " "))
 }
 
 // sentenceExcerpt puts a user's text on one line of some columns. It keeps more of the end, where a wrapped error
