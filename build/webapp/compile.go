@@ -57,7 +57,7 @@ func inlining() []string {
 	for _, tree := range []string{"runtime", "internal", "math", "sync", "unicode", "slices", "strings"} {
 		flags = append(flags, "-gcflags="+tree+"/...=")
 	}
-	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "internal/diagram", "core/load", "internal/canvas/draw", "wasm/painter"} {
+	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "core/load", "internal/canvas/draw", "wasm/painter"} {
 		flags = append(flags, "-gcflags="+module+"/"+pkg+"=")
 	}
 	return append(flags, "-gcflags="+ebitengine+"=")
