@@ -13,6 +13,7 @@ import (
 // rateLimiter draws the per-key backoff, the token bucket, and the delays that both gave for the latest call.
 type rateLimiter struct {
 	callH     float64 // that the longest call needs beyond one line, px
+	partsH    float64 // that the steps and the bucket need, px
 	failing   int     // the most keys that have failures at one time
 	highest   int64   // failure count in the chapter
 	longest   int64   // delay in the chapter, ns
@@ -126,6 +127,7 @@ func (l *rateLimiter) measure(chapter []*sheet) (w, h float64) {
 	if l.isStacked(s) {
 		h = 2*h - l.barsH(s) - 20
 	}
+	l.partsH = h - l.barsH(s)
 	return 630 + 3*s.growth(), h
 }
 
@@ -155,6 +157,10 @@ func (l *rateLimiter) paint(s *sheet) {
 	hasBackoff, hasBucket := s.limiterParts()
 	r := s.room
 	r.H -= l.barsH(s)
+	if l.isStacked(s) { // a higher stack shows nothing more, and a question's answers would cover the bucket
+		const mostStretch = 1.2
+		r.H = min(r.H, mostStretch*l.partsH)
+	}
 	steps, bucket := r, r
 	if l.isStacked(s) && r.H < 2*lowestPart { // the bars still give the bucket's delay
 		hasBucket = false

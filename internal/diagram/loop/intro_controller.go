@@ -62,6 +62,9 @@ func (p controllerPainter) paintIntroQueue(c *controller, q *queuePlaces) {
 	p.paintLane(ready, q)
 	diagram.PaintGate(&p.stations, q.Gate(), rightwards, p.token)
 	heading, _, _ := q.Headings()
+	if !p.vertical { // the set has no line for a heading, so the count follows the title
+		heading = between(p.queue.X+p.queueTitleW+3*p.pad, p.queue.Y, p.queue.Right()-p.pad, p.queue.Y+p.titleH)
+	}
 	p.paintHeading(heading, ready.place, p.keyCount(ready.total+c.heldCount()), nil)
 	held, top := p.introHeld(), q.BehindGate()
 	p.branch(held, pt(top.X, held.Y), top)

@@ -29,6 +29,9 @@ const (
 // spec returns the sizes of a controller's workqueue.
 func (l *places) spec(d queueDemand) workqueue.Spec {
 	s := workqueue.Spec{Token: l.token, KeyW: max(l.keyW, l.token), CardH: 26 + l.air/2, IsBare: l.isBare}
+	if l.forIntro && !l.vertical { // "Start here" has not introduced the sets, and must fit a phone that is held sideways
+		s.IsBare = true
+	}
 	s.Approach = l.token/2 + lanePad - s.Entry()/2 // an Add on the track stays outside the dirty set
 	if d.holdsDirty && !l.forIntro {
 		s.BothW = l.bothW

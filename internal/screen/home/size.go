@@ -28,8 +28,11 @@ func SizeFor(w, h float64) demo.Size {
 
 // embedSize is like SizeFor, but the graph grows for a link's workers and names as far as its frame is higher than usual.
 func embedSize(w, h float64, own demo.Link) demo.Size {
-	grownBy := (demo.Compact.For(own).H - demo.Compact.H) * w / demo.Compact.W
-	size := SizeFor(w, h-grownBy)
+	size := SizeFor(w, h)
+	if size == demo.Tall { // a flat frame that has grown still gets the flat graph
+		grownBy := (demo.Compact.For(own).H - demo.Compact.H) * w / demo.Compact.W
+		size = SizeFor(w, h-grownBy)
+	}
 	room := (h - aroundFlat) * size.W / w
 	if size == demo.Tall {
 		room = (h - aroundTall) * size.W / min(w, maxTallWidth)

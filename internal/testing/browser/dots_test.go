@@ -47,7 +47,7 @@ func TestAxeFindsNothingAmongDots(t *testing.T) {
 
 func TestTheKeyboardReachesEveryDot(t *testing.T) {
 	t.Parallel()
-	const keys = 14
+	const keys, firstDot = 30, 14 // the keys before it are tokens
 	p := Open(t, Serve(t).URL+"/#"+backlog(keys, "W1 Get"), Options{Width: 390, Height: 844, ReducedMotion: true}).Ready()
 	says := func(key, position int) {
 		t.Helper()
@@ -58,31 +58,32 @@ func TestTheKeyboardReachesEveryDot(t *testing.T) {
 	}
 	p.Wait(`document.querySelector('[data-token=cursor]')`)
 	Eval[bool](p, `(document.querySelector('[data-token=cursor]').focus(), true)`)
-	for key := 2; key <= keys; key++ {
+	for key := firstDot; key <= keys; key++ {
 		says(key, key-1)
 		p.Key(kb.ArrowDown)
 	}
-	says(2, 1)
+	says(firstDot, firstDot-1)
 
 	// The focus stays on the key, and its text stays true, while the dots become tokens.
-	for range keys - 1 {
+	for range keys - firstDot {
 		p.Key(kb.ArrowLeft)
 		p.Settle()
-		says(2, 2)
+		says(firstDot, firstDot)
 	}
 	// So does a token's focus while the tokens become dots.
-	Eval[bool](p, `(document.querySelector('[data-token="key:k1"]').focus(), true)`)
-	for range keys - 2 {
+	Eval[bool](p, `(document.querySelector('[data-token="key:k15"]').focus(), true)`)
+	for range keys - 15 {
 		p.Key(kb.ArrowRight)
 		p.Settle()
-		says(1, 1)
+		says(15, 15)
 	}
+	p.Wait(`document.activeElement.dataset.token === "cursor"`)
 
 	p.Key(kb.ArrowDown)
-	says(2, 2)
+	says(16, 16)
 	p.Key(kb.Enter)
-	has(p, ".inspect h2", "k2")
-	p.Wait(`document.querySelector('[data-token="key:k2"]')`) // it has become a token
+	has(p, ".inspect h2", "k16")
+	p.Wait(`document.querySelector('[data-token="key:k16"]')`) // it has become a token
 }
 
 func TestTheCardFollowsAFocusedDot(t *testing.T) {

@@ -45,5 +45,5 @@ func TestALessonOpenedFromTheCourseShowsItsOwnDiagram(t *testing.T) {
 	p.Wait(`document.querySelector('.course ol')`)
 	p.Settle()
 	p.Follow("s=forgotten-done")
-	p.Wait(diagram + `.includes('in both') && !` + diagram + `.includes('Widget')`)
+	p.Wait(diagram + `.includes('needs a reconcile') && !` + diagram + `.includes('Widget')`)
 }

@@ -271,8 +271,8 @@ func TestTheShareDialogKeepsTheFocusAndSaysWhatItCopied(t *testing.T) {
 	}
 	p.Click("file-png")
 	p.Wait(`files.length === 2 && files[1].blob.type === 'image/png' && files[1].blob.size > 10000`)
-	if size := Eval[[]int](p, `createImageBitmap(files[1].blob).then(b => [b.width, b.height])`); len(size) != 2 || size[0] != 1760 || size[1] != 992 {
-		t.Errorf("the PNG has %v px, want 1760 × 992", size)
+	if size := Eval[[]int](p, `createImageBitmap(files[1].blob).then(b => [b.width, b.height])`); len(size) != 2 || size[0] != 1760 || size[1] != 748 {
+		t.Errorf("the PNG has %v px, want 1760 × 748", size)
 	}
 	// Its letters are the page's: without the fonts it is another picture.
 	p.Wait(`document.fonts.status === 'loaded'`)

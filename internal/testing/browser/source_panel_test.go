@@ -24,12 +24,12 @@ func TestNextLineKeepsTheLineAndTheDiagramInView(t *testing.T) {
 		p.Click("next-line")
 		p.Wait(lineInView("228"))
 		p.Settle()
-		_, processingY := tokenAt(p, "a")
+		processingX, processingY := tokenAt(p, "a")
 		p.Key("nnnn")
 		p.Wait(lineInView("244"))
 		p.Settle()
-		if _, bothY := tokenAt(p, "a"); bothY >= processingY || bothY < 0 {
-			t.Errorf("%d px: the key went from y=%.0f to y=%.0f, want it in view and in the dirty set above", c.width, processingY, bothY)
+		if bothX, bothY := tokenAt(p, "a"); bothX >= processingX || bothY < 0 {
+			t.Errorf("%d px: the key went from %.0f,%.0f to %.0f,%.0f, want it in view and in the dirty set at its left", c.width, processingX, processingY, bothX, bothY)
 		}
 		isBelow := Eval[bool](p, `document.querySelector('.source-lines').getBoundingClientRect().top >= stage.getBoundingClientRect().bottom`)
 		if isBelow != c.isBelow || Eval[bool](p, `document.documentElement.scrollWidth > innerWidth`) {
