@@ -47,7 +47,7 @@ func (p *Panels) Table() *dom.Node {
 	to := min(from+rowsPage, len(all))
 	nameW := 130.0 // px, beyond which a key's name has two lines
 	if len(cols) > 4 {
-		nameW = 70
+		nameW = 95
 	}
 	head := dom.Each(cols, func(i int) *dom.Node { return dom.Th().Scope("col").Text(p.T("table." + cols[i])) })
 	spacer := func(rows int) *dom.Node {

@@ -126,7 +126,8 @@ func TestTheEditorsButtonsKeepTheirPlaces(t *testing.T) {
 			p.Follow("p=edit&lang=" + lang + "&speed=2")
 			has(p, "[data-act=drafts]", map[string]string{"en": "Drafts", "zh": "草稿"}[lang])
 			p.Settle()
-			Eval[bool](p, `(document.querySelector('#edit-copy').scrollIntoView({block: 'nearest'}), true)`)
+			// The browser would return to the previous window's scroll position once the page is long enough.
+			Eval[bool](p, `(scrollTo(0, 0), document.querySelector('#edit-copy').scrollIntoView({block: 'nearest'}), true)`)
 			before := Eval[string](p, places)
 			typesInto(p, "Add payments/checkout\nW1 GetAdd tea")
 			has(p, ".marks", "2")
