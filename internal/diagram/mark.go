@@ -78,10 +78,10 @@ func marked(shapes []draw.Shape, trips []Move) []draw.Shape {
 		way := draw.Shape{Kind: draw.Path, Part: TrackMark, Segs: pieces(m.marked(), missesLabels), RoundCap: true}
 		way.Stroke = cmp.Or(body.Stroke, body.Fill)
 		way.StrokeWidth = body.H / 10
-		isFree := func(tip layout.Rect) bool { // of tokens, and of a trip that could go the other way
+		isFree := func(tip layout.Rect) bool { // of tokens, of labels, and of a trip that could go the other way
 			isShared := func(other Move) bool { return other.To != m.To && pieces(other.marked(), tip.Overlaps) != nil }
 			isCovered := func(s draw.Shape) bool { return s.Key != "" && Bounds(&s).Overlaps(tip) }
-			return !slices.ContainsFunc(trips, isShared) && !slices.ContainsFunc(shapes, isCovered)
+			return missesLabels(tip) && !slices.ContainsFunc(trips, isShared) && !slices.ContainsFunc(shapes, isCovered)
 		}
 		head := way
 		head.Segs = arrowhead(way.Segs, body.H, isFree)

@@ -147,7 +147,8 @@ func (t *planner) laneCrossing(tr *trip, d *Diagram) (share float64, crosses boo
 	obstacle, length := []layout.Rect{d.lane()}, diagram.Length(tr.Way)
 	px := diagram.Token{}.Clearance(tr.Way, 1, obstacle)
 	if tr.From == QueuePart {
-		px = length - diagram.Token{}.Clearance(diagram.Reversed(tr.Way), 1, []layout.Rect{t.shown.lane()})
+		drawn := Diagram{Shapes: t.held, stops: t.shown.stops} // the lane can have grown for the next state
+		px = length - diagram.Token{}.Clearance(diagram.Reversed(tr.Way), 1, []layout.Rect{drawn.lane()})
 	}
 	return diagram.TimeAt(px / length), true
 }
