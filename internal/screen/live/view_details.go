@@ -110,7 +110,6 @@ func (p *sidePanel) busiest(part Parts) *dom.Node {
 }
 
 func (p *sidePanel) ranking() *dom.Node {
-	const maxName = 36
 	ranking, _ := p.Busiest()
 	rows := dom.Each(ranking, func(i int) *dom.Node {
 		o := ranking[i]
@@ -123,7 +122,7 @@ func (p *sidePanel) ranking() *dom.Node {
 			name = p.State().Name(id)
 		}
 		return dom.Li().Body(
-			dom.Button().Type("button").Title(text.Visible(o.Name)).Text(tell.Middle(text.Visible(o.Name), maxName)).OnClick(dom.Send(Pick{name})),
+			dom.Button().Type("button").Text(text.Visible(o.Name)).OnClick(dom.Send(Pick{name})),
 			dom.Span().Text(strconv.Itoa(o.N)),
 			dom.Small().Text(strings.Join(fields, p.t("join.list"))),
 		)
