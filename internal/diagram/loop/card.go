@@ -9,6 +9,9 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
+// staleReach is the distance from a stale token to its dashed outline, px.
+const staleReach = 3
+
 // card is a token with its label.
 type card struct {
 	flow.Card

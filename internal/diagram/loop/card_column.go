@@ -3,6 +3,7 @@ package loop
 import (
 	"math"
 
+	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
@@ -67,6 +68,9 @@ func (p *painter) labelBeside(c *card, r rect, n int) {
 
 // labelBelow writes a card's notes below its token, and its version beside the token if it fits there.
 func (p *painter) labelBelow(c *card, beside, below rect) {
+	if c.Edge != draw.None {
+		below.Y += staleReach - 1
+	}
 	rest := *c
 	if fits(beside.W, c.title()...) {
 		p.labelBeside(&card{Card: c.Card}, beside, 1)

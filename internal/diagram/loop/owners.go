@@ -74,7 +74,7 @@ func (p sourcePainter) paintOwner(owner, child ownedCard, offset float64) {
 	x := p.server.X + p.pad + offset
 	way := []point{child.at, pt(x, child.at.Y), pt(x, owner.at.Y), owner.at}
 	if p.vertical {
-		y := child.at.Y - 6 + offset/2
+		y := min(child.at.Y, owner.at.Y) - 6 + offset/2 // the owner's label is below its token
 		way[1], way[2] = pt(child.at.X, y), pt(owner.at.X, y)
 	}
 	s := p.back.Path(diagram.Rounded(way...), owner.ink, 1.75)

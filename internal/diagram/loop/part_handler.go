@@ -82,7 +82,7 @@ func (p sourcePainter) paintHandler(r *row, h *handler, area rect, fromY float64
 	if p.view.Intro.Kind != "" {
 		return
 	}
-	words := p.below(area.X, area.Right(), y, area.Bottom())
+	words := p.below(area.X, area.Right(), y, area.Bottom()-2) // clear of the informer's frame
 	var lines [][]draw.Run
 	if p.describesHandlers(r) {
 		lines = p.handlerLines(h, words.W, p.linesIn(words.H))

@@ -75,7 +75,10 @@ func (p controllerPainter) paintHeadings(c *controller, q *queuePlaces, ready to
 		p.write(p.centred(both), draw.Middle, line(grey(p.partName(diagram.BothTitle)[0].Text)))
 		p.write(processing, draw.Start, title)
 	} else { // the set's name matters more than the overlap's
-		p.write(processing.Inset(layout.Insets{Left: -both.W}), draw.End, title)
+		w := draw.Width(title, minText)
+		words := rect{X: processing.Right() - w, Y: processing.Y, W: w, H: processing.H}
+		box(&p.stations, words.Inset(layout.Even(-1, 0)), 4, draw.Plate, draw.None) // hides the edge of the overlap
+		p.write(words, draw.End, title)
 	}
 }
 

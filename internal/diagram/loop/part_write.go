@@ -48,7 +48,7 @@ func (l *places) writeRoom() rect {
 	if l.isTower {
 		bottom = r.Bottom() - l.stripH() - 1
 	}
-	top := r.Y + l.readY(r.W) + l.token/2
+	top := r.Y + l.readY(r.W) + l.token/2 + staleReach
 	if l.hasTallBlock() {
 		top = l.stateRoom().Bottom() + 1
 	}
@@ -99,7 +99,7 @@ func (p controllerPainter) paintWrite() {
 			widest = max(widest, draw.Width(runs, p.size))
 		}
 		room = between(room.X, words.Y-1, room.X+min(room.W, widest+2*p.pad), room.Bottom()+1)
-		if plate := box(&p.back, room, 6, draw.Plate, draw.None); isSubject {
+		if plate := box(&p.stations, room, 6, draw.Plate, draw.None); isSubject { // an uncached read passes below it
 			plate.Fill = draw.Lit
 		}
 		p.outlineIf(isSubject, room, 6)
