@@ -82,7 +82,7 @@ func (p sourcePainter) paintHandler(r *row, h *handler, area rect, fromY float64
 	if p.view.Intro.Kind != "" {
 		return
 	}
-	words := p.below(area.X, area.Right(), y, area.Bottom()-2) // clear of the informer's frame
+	words := p.below(area.X, area.Right(), y, area.Bottom())
 	var lines [][]draw.Run
 	if p.describesHandlers(r) {
 		lines = p.handlerLines(h, words.W, p.linesIn(words.H))
@@ -121,10 +121,21 @@ func (p sourcePainter) paintHandler(r *row, h *handler, area rect, fromY float64
 		title = firstFitting(area.W, append(title, more), line(grey(clean(h.Kind)), more), line(more))
 	}
 	p.write(p.above(area.X, area.Right(), y), draw.Middle, title)
-	p.write(words, draw.Middle, lines...)
+	p.writeAboveFrame(words, lines)
 	exit := pt(area.Right()+p.pad, y)
 	p.legs = append(p.legs, leg{op: trace.NoteTake, listener: h.Listener, badge: badge},
 		leg{op: trace.Enqueue, component: h.To, listener: h.Listener, badge: exit}, leg{op: trace.HandlerMap, listener: h.Listener, badge: exit})
+}
+
+// writeAboveFrame centres lines in a room that ends at a frame. Lines that fill the room move closer to keep off it.
+func (p sourcePainter) writeAboveFrame(room rect, lines [][]draw.Run) {
+	const clearance = 2 // px
+	lines = lines[:min(len(lines), p.linesIn(room.H))]
+	pitch := min(p.lineH, (room.H-clearance-p.lineH)/float64(max(1, len(lines)-1)))
+	for _, runs := range lines {
+		p.write(room, draw.Middle, runs)
+		room.Y += pitch
+	}
 }
 
 func (h *handler) isUnmapped() bool {

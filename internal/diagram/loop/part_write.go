@@ -48,7 +48,7 @@ func (l *places) writeRoom() rect {
 	if l.isTower {
 		bottom = r.Bottom() - l.stripH() - 1
 	}
-	top := r.Y + l.readY(r.W) + l.token/2 + staleReach
+	top := r.Y + l.readY(r.W) + l.token/2
 	if l.hasTallBlock() {
 		top = l.stateRoom().Bottom() + 1
 	}
@@ -93,6 +93,13 @@ func (p controllerPainter) paintWrite() {
 		return
 	}
 	words.Y = words.Bottom() - float64(len(lines))*p.lineH
+	overlap := room.Y + staleReach - words.Y
+	touchesOutline := overlap > 0 && p.wasStale(p.shownRead())
+	hasBadgeBelow := isWrite && p.effect(p.lastWrite) == analysis.Rejected
+	if touchesOutline && !hasBadgeBelow {
+		words.Y += overlap
+		room.H += overlap
+	}
 	p.emphasise(isSubject, part{what: writePart}, func() {
 		widest := 0.0
 		for _, runs := range lines {

@@ -67,7 +67,7 @@ func (t *tree) buildReconcile() {
 	}
 	const narrowest = 112 // px, for a write's method
 	t.reconcileNode = t.wrappingPart(max(narrowest, t.widestObject()+2*t.pad), 1.7*narrowest, func(w float64) (least, full float64) {
-		least = t.readY(w) + t.token/2 + staleReach + 2*t.lineH + diagram.BadgeReach - 1 + t.air + t.token/2 + t.trackInset()
+		least = t.readY(w) + t.token/2 + 2*t.lineH + diagram.BadgeReach - 1 + t.air + t.token/2 + t.trackInset()
 		if t.hasTallBlock() {
 			least += 2*t.lineH + 4
 		} else if t.isTower { // the workers' states have their own line
