@@ -63,7 +63,9 @@ func (l *List) dots(f *Flow, r layout.Rect, fromRight bool, first int) (per int)
 	for i := range l.Cards {
 		c := &l.Cards[i]
 		hasRoom := c.roomAmongDots(f)+leastForDots*(1+float64(len(tokens))/2) <= room
-		takesToken := above == nil && (l.Largest == 0 || tokens == nil) && (!f.isCramped() || c.tokenW(f) <= f.Style.Token)
+		allowsAnother := l.Largest == 0 || tokens == nil
+		isNarrowEnough := !f.isCramped() || c.tokenW(f) <= f.Style.Token
+		takesToken := above == nil && allowsAnother && isNarrowEnough
 		if c.Pinned && c.Index >= first && hasRoom && takesToken {
 			tokens = append(tokens, c)
 			room -= c.roomAmongDots(f)

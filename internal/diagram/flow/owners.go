@@ -73,7 +73,7 @@ func (g Grid) putOwners(f *Flow, r layout.Rect, put bool) (height float64) {
 	}
 	indent := g.ownersW(f) + gap
 	isBeside := indent+fewDots*ownerPitch <= r.W
-	if !isBeside {
+	if !isBeside { // the name stays whole, so the dots go below it
 		indent = 0
 	}
 	perRow := max(1, int((r.W-indent)/ownerPitch))
@@ -88,13 +88,13 @@ func (g Grid) putOwners(f *Flow, r layout.Rect, put bool) (height float64) {
 		dots := 0
 		for _, i := range o.items {
 			c := cards[i]
-			if c != nil && c.Pinned {
+			if c != nil && c.Pinned { // it already has a token above the rows
 				continue
 			}
 			at := layout.Point{X: r.X + indent + (float64(dots%perRow)+0.5)*ownerPitch, Y: r.Y + height + (float64(dots/perRow)+0.5)*ownerPitch + 1}
 			switch dots++; {
-			case !paints:
-			case c == nil:
+			case !paints: // only the height is wanted
+			case c == nil: // a long list has cards only for some of its items
 				l.Dot(i).Paint(f.Canvas, at, ownerDot)
 			default:
 				c.Token.Paint(f.Canvas, at, ownerDot)

@@ -41,6 +41,7 @@ func (d queueParts) heldKeys() (held []heldKey) {
 		held = append(held, h)
 		return &held[len(held)-1].Card
 	}
+	// A busy worker's key is in its row. After Done without Get, two workers can have the same one.
 	for i, w := range d.s.Workers {
 		if k, _ := d.s.Key(w.Key); d.isWorking(w) && k.Bits&trace.Processing != 0 {
 			if c := add(k, w.Actor, i); d.isDuplicate(k) {
@@ -48,6 +49,7 @@ func (d queueParts) heldKeys() (held []heldKey) {
 			}
 		}
 	}
+	// The other keys of the set still wait for Done. One whose row is taken gets a row below the workers.
 	extra := 0
 	for _, key := range d.keys.Processing {
 		if copies[key] > 0 {
@@ -60,12 +62,13 @@ func (d queueParts) heldKeys() (held []heldKey) {
 			extra++
 		}
 		switch c := add(k, k.Actor, row); {
-		case d.v.HoldsSeveral:
+		case d.v.HoldsSeveral: // a program may call Done later, so this is no fault
 			c.Status = d.say("stage.left")
 		case !d.ended():
 			markViolation(c, d.say("stage.left"))
 		}
 	}
+	// A free row shows the outline of the last key that its worker finished, or Done would leave no sign.
 	for _, e := range slices.Backward(d.events) {
 		if e.Op != trace.QueueDone && e.Op != trace.QueueStray {
 			continue

@@ -49,7 +49,8 @@ func (t *planner) keepInside(tr *diagram.Trip, d *Diagram) {
 		tr.Mark = tr.Way
 	}
 	left, right := 0.0, d.W
-	if sets := d.queue.Dirty; sets.W > 0 && (tr.From == QueuePart || tr.From == ProcessingPart || tr.From == BothPart) {
+	startsInSets := tr.From == QueuePart || tr.From == ProcessingPart || tr.From == BothPart
+	if sets := d.queue.Dirty; sets.W > 0 && startsInSets {
 		left, right = sets.X, sets.Right()
 	}
 	tr.Way = slices.Clone(diagram.Between(tr.Way, w, t.Token, left, right))
@@ -101,7 +102,8 @@ func (t *planner) extendLanes(after *Diagram, at float64) {
 			t.held = slices.Clone(t.held)
 			t.held[now].H = next.H
 			isCovered := func(s draw.Shape) bool {
-				return s.Kind == draw.Words && s.Key == "" && s.ID == "" && diagram.Bounds(&s).Overlaps(diagram.Bounds(next))
+				isPlainLabel := s.Kind == draw.Words && s.Key == "" && s.ID == ""
+				return isPlainLabel && diagram.Bounds(&s).Overlaps(diagram.Bounds(next))
 			}
 			t.held = slices.DeleteFunc(t.held, isCovered)
 			t.Show(t.held, max(at, t.Shown()))

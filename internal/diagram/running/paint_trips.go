@@ -164,7 +164,11 @@ func (p tripPainter) isSeatFree(worker int) bool {
 		return true
 	}
 	next := p.legOf(workers[worker].key)
-	return next != nil && (next.to == inQueue || next.to == inProcessing && next.covered(p.g.clock(Lag)) < 0.5)
+	if next == nil {
+		return false
+	}
+	isEarlyInGet := next.to == inProcessing && next.covered(p.g.clock(Lag)) < 0.5
+	return next.to == inQueue || isEarlyInGet
 }
 
 // showTrips draws the Adds on their way to the gate, and the keys that leave their workers.
