@@ -16,6 +16,8 @@ type form struct {
 	typed    load.Typed
 }
 
+func newForm(q load.Question) form { return form{q.Settings(), map[string]string{}, load.Typed{}} }
+
 func readForm(h route.Hash) (f form, problems []tell.Problem) {
 	name := route.Own(h, route.LoadQuestion)
 	question, isKnown := load.QuestionOf(name)
@@ -26,7 +28,7 @@ func readForm(h route.Hash) (f form, problems []tell.Problem) {
 		}
 		problems = badParameter(route.LoadQuestion, name, strings.Join(names, ", "))
 	}
-	f = form{question.Settings(), map[string]string{}, load.Typed{}}
+	f = newForm(question)
 	for i := range load.Fields {
 		if value := route.Own(h, load.Fields[i].Name); value != "" {
 			f.set(&load.Fields[i], value)
@@ -76,6 +78,9 @@ func (f *form) question() load.Question {
 	q, _ := load.QuestionOf(f.settings.Question)
 	return q
 }
+
+// isEdited reports whether the form differs from its question's example.
+func (f *form) isEdited() bool { return len(f.refused) > 0 || f.settings != f.question().Settings() }
 
 // hidesProblem reports whether the field to correct is one of those in Settings.
 func (f *form) hidesProblem() bool {

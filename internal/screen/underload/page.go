@@ -19,7 +19,7 @@ type Page struct {
 	modes func() *dom.Node
 
 	form          form
-	others        map[string]form // the user's work on each question
+	others        map[string]form // each question as the user left it
 	showsSettings bool
 
 	study   *load.Study // nil while the form has a problem

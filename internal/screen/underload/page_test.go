@@ -176,3 +176,60 @@ func TestNoticesFollowTheFormAndItsLink(t *testing.T) {
 		t.Errorf("a notice stays after the correction: %s", got)
 	}
 }
+
+// choose follows the link to a question.
+func (p *Page) choose(question string) {
+	link := domtest.Find("data-act", "question-"+question, p.body()).Get("href")
+	p.Update(screen.Leave{})
+	p.app.Hash, _ = route.Parse(link)
+	p.Update(screen.Open{})
+}
+
+func TestEveryQuestionKeepsTheUsersController(t *testing.T) {
+	mine := map[string]string{"objects": "80", "workers": "3", "qps": "20", "max-delay": "1m"}
+	for _, from := range load.Questions {
+		for _, to := range load.Questions {
+			p := opened("p=load&load.question=" + from.Name)
+			for name, value := range mine {
+				p.enter(name, value)
+			}
+			before := p.form.settings
+			p.choose(to.Name)
+			got, example := p.form.settings, to.Settings()
+			for name, want := range mine {
+				if value := load.FieldOf(name).Get(&got); value != want {
+					t.Errorf("from %s to %s, %s is %s, want %s", from.Name, to.Name, name, value, want)
+				}
+			}
+			if got.Work != before.Work || got.Start != example.Start || got.Outage != example.Outage {
+				t.Errorf("from %s to %s, the settings are %+v", from.Name, to.Name, got)
+			}
+			if p.choose(from.Name); p.form.settings != before {
+				t.Errorf("back from %s, the settings are %+v, want %+v", to.Name, p.form.settings, before)
+			}
+		}
+	}
+}
+
+func TestAQuestionKeepsItsOwnOutageAndQueue(t *testing.T) {
+	p := opened("p=load&load.question=outage&load.objects=50&load.outage=5m&load.queue=client-go")
+	before := p.form.settings
+	if p.choose("restart"); p.form.settings.Outage != 0 {
+		t.Errorf("the restart has an outage of %v", p.form.settings.Outage)
+	}
+	if p.choose("outage"); p.form.settings != before {
+		t.Errorf("the settings are %+v, want %+v", p.form.settings, before)
+	}
+}
+
+func TestAnExampleIsNotCalledTheUsersSettings(t *testing.T) {
+	p := opened("p=load&load.question=outage")
+	p.choose("slow-keys")
+	if got := domtest.Text(p.finish().body()); p.form.isEdited() || strings.Contains(got, "Your settings") {
+		t.Errorf("without an edit, the page says %s", got)
+	}
+	p.enter("workers", "3")
+	if got := domtest.Text(p.finish().body()); !strings.Contains(got, "Your settings") || strings.Contains(got, "Example settings") {
+		t.Errorf("after an edit, the page says %s", got)
+	}
+}

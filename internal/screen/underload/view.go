@@ -52,10 +52,7 @@ func (p *Page) state() string {
 func (p *Page) toolbar() *dom.Node {
 	questions := dom.Nav().Class("load-questions").Aria("label", p.t("load.questions"))
 	for _, q := range load.Questions {
-		work, isKept := p.others[q.Name]
-		if !isKept {
-			work.settings = q.Settings()
-		}
+		work := p.formFor(q)
 		link := dom.A().DataSet("act", "question-"+q.Name).Title(p.t("load.question." + q.Name + ".about"))
 		if q.Name == p.form.settings.Question {
 			work = p.form
@@ -90,7 +87,7 @@ func (p *Page) headline(problem *load.Problem) *dom.Node {
 func (p *Page) facts() *dom.Node {
 	facts := dom.P()
 	if p.study != nil && p.study.Base != nil {
-		label := dom.B().Text(p.t("load.row.base") + p.t("join.colon"))
+		label := dom.B().Text(p.baseRow().Label + p.t("join.colon"))
 		facts.Body(label, dom.Text(loadsummary.Join(p.t, loadsummary.FactsOf(p.t, p.study.Base)...)))
 	}
 	folder := ""

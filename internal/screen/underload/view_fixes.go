@@ -19,7 +19,7 @@ func (p *Page) fixes() *dom.Node {
 	}
 	header := loadsummary.Header(p.t)
 	column := func(name string) *dom.Node { return dom.Th().Scope("col").Text(name) }
-	group := dom.TBody().Body(p.row("", loadsummary.BaseRow(p.t, p.study.Base)))
+	group := dom.TBody().Body(p.row("", p.baseRow()))
 	columns := dom.Tr().Body(
 		column(p.t("load.fixes")),
 		column(header.Wait).Title(p.t("load.column.wait.about")),
@@ -39,6 +39,15 @@ func (p *Page) fixes() *dom.Node {
 		group.Append(p.row(trial.Name, row))
 	}
 	return section.Body(table, p.details())
+}
+
+// baseRow calls the settings the user's only if they differ from the question's example.
+func (p *Page) baseRow() loadsummary.Row {
+	row := loadsummary.BaseRow(p.t, p.study.Base)
+	if !p.form.isEdited() {
+		row.Label = p.t("load.row.example")
+	}
+	return row
 }
 
 func (p *Page) row(name string, row loadsummary.Row) *dom.Node {

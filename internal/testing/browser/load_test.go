@@ -35,6 +35,11 @@ func TestLoadLeadsFromAQuestionToItsFix(t *testing.T) {
 	enterLoad(p, "objects", "10,000")
 	has(p, "#load-answer", "waits 33 min")
 	has(p, "[data-effect=none]", "16 workers")
+	p.Click("question-restart")
+	has(p, "#load-answer", "10,000")
+	p.Click("question-client-limit")
+	has(p, "#load-answer", "waits 33 min")
+	p.Wait(loadIsReady)
 
 	focusHomeControl(p, "[name=load-fix]")
 	p.Key(kb.ArrowDown)
