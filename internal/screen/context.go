@@ -32,10 +32,11 @@ type Context struct {
 	// WithClass reports whether the user is an attendee on the presenter's screen. It can be nil.
 	WithClass func() bool
 
-	IsOpen   bool       // the first link has been opened
-	URL      string     // the fragment that was last read or written
-	LastLive route.Hash // the objects that the Live view watched last
-	Runs     int        // counts connections, so that a late response can be dropped
+	IsOpen      bool       // the first link has been opened
+	IsFirstPage bool       // and no other since, as after a reload
+	URL         string     // the fragment that was last read or written
+	LastLive    route.Hash // the objects that the Live view watched last
+	Runs        int        // counts connections, so that a late response can be dropped
 
 	Said      tell.Saying // the notice
 	Bad       bool        // the notice is an error

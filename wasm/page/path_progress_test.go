@@ -49,7 +49,7 @@ func TestAReaderOfAnOlderPathKeepsEveryTick(t *testing.T) {
 		t.Errorf("the course continues with %q, want the tour", got)
 	}
 
-	p.Course.CompleteTour()
+	p.Course.StepTour(1, 1)
 	if got := tickedRows(p.view()); len(got) != len(want)+1 || !slices.Contains(got, "tour") {
 		t.Errorf("after the tour, the course ticks %v", got)
 	}

@@ -25,8 +25,10 @@ import (
 const editorLink = "#p=edit&edit.show=steps"
 
 func (b *tab) finishLesson(id string) {
-	b.visit("#predict=0&s=" + id)
-	b.send(screen.Key{Name: "End"})
+	b.visit("#s=" + id)
+	for !b.page.Head().Last() {
+		b.send(screen.Key{Name: "ArrowRight"}, quiz.Answer{})
+	}
 }
 
 func (b *tab) wantLessons(t *testing.T, want ...string) {

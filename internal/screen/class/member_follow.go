@@ -43,7 +43,7 @@ func (mb *Member) follow(to Follow) {
 		if to.Vote >= 0 {
 			mb.Lesson.Answered(gate, answerStep, to.Vote)
 		} else {
-			mb.Ask.Told = answerStep
+			mb.Lesson.Told(gate, answerStep)
 		}
 	}
 	mb.Ask.Open = mb.roomAsks()

@@ -62,20 +62,20 @@ func (p *Pages) Screens() map[string]screen.Screen {
 	return map[string]screen.Screen{
 		"course":  page("course", "course", p.list),
 		"result":  page("result", "result", p.result),
-		teachPage: watching[screen.Changed]{page("teach", "teach", p.teach), p.wantTaughtNotes},
-		recapPage: watching[screen.Open]{page(recapPage, "lab", p.recap), p.completeRecap},
+		teachPage: watching{page("teach", "teach", p.teach), p.wantTaughtNotes},
+		recapPage: page(recapPage, "lab", p.recap),
 		labPage:   page(labPage, "lab", p.lab),
 	}
 }
 
-// watching is a static screen that calls a function after each message of type M.
-type watching[M screen.Msg] struct {
+// watching is a static screen that calls a function after each change.
+type watching struct {
 	screen.Static
 	changed func()
 }
 
-func (w watching[M]) Update(msg screen.Msg) bool {
-	_, ok := msg.(M)
+func (w watching) Update(msg screen.Msg) bool {
+	_, ok := msg.(screen.Changed)
 	if ok {
 		w.changed()
 	}

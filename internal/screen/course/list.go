@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/progress"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/search"
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -75,7 +76,7 @@ func (p *Pages) courseRow(l *scenarios.Lesson) *dom.Node {
 // list lists the core path and then its branches, with what the
 // reader has done, a search, and a way to begin anew.
 func (p *Pages) list() []*dom.Node {
-	_, right, asked, _ := p.Score()
+	total := progress.Sum(p.Progress().Rows())
 	var branches, taken int
 	for _, l := range scenarios.InOrder() {
 		if corepath.Position(l) == 0 {
@@ -95,7 +96,7 @@ func (p *Pages) list() []*dom.Node {
 			dom.Elem("progress").Attr("max", strconv.Itoa(corepath.Length())).Attr("value", strconv.Itoa(p.CoreScore())).Aria("label", p.T("course.progress")),
 			dom.Span().DataSet("role", "progress").Aria("live", "polite").Text(p.CoreCount()),
 			dom.Span().Class("quiet").DataSet("role", "branches").Hidden(taken == 0).Text(p.T("core.branches.count", "n", strconv.Itoa(taken), "of", strconv.Itoa(branches))),
-			dom.Span().Class("quiet").Hidden(asked == 0).Text(p.T("course.score", "n", strconv.Itoa(right), "of", strconv.Itoa(asked))),
+			dom.Span().Class("quiet").Hidden(total.Asked == 0).Text(p.CountOf("course.score", total.Right, total.Asked)),
 			p.resetButton(),
 			undo,
 		),
@@ -139,17 +140,18 @@ func (p *Pages) list() []*dom.Node {
 	return out
 }
 
-// exerciseList is that of a part of the course, ticked where the reader has reached the goal.
+// exerciseList is that of a part of the course, with the outcome of each exercise that the user has worked on.
 func (p *Pages) exerciseList(all []*scenarios.Exercise) *dom.Node {
 	rows := make([]*dom.Node, len(all))
 	for i, x := range all {
-		tick := dom.Span().Class("tick")
-		if p.Progress().Exercises[x.ID] {
-			tick = tick.Role("img").Aria("label", p.T("course.done")).Text("✓")
+		work := p.Progress().Exercises[x.ID]
+		note := p.after(x.Before())
+		if work != (progress.Work{}) { // the outcome matters more than the lessons to take first
+			note = p.T(work.Outcome())
 		}
 		rows[i] = dom.Li().Body(dom.A().Href(p.Href(route.Hash{Page: "play", Exercise: x.ID})).DataSet("exercise", x.ID).Body(
 			dom.Span().Class("what").Body(dom.B().Body(dom.Markup(x.Text(p.Lang(), "title"))...), dom.Text(" "), dom.Span().Body(dom.Markup(x.Text(p.Lang(), "goal"))...)),
-			dom.Span().Class("meta").Body(dom.Span().Class("before").Text(p.after(x.Before()))), tick))
+			dom.Span().Class("meta").Body(dom.Span().Class("before").Text(note)), p.Ticked(work.Counts())))
 	}
 	return dom.Div().Class("exercises").Hidden(len(all) == 0).Body(dom.H3().Text(p.T("ex.list")), dom.Ol().Body(rows...))
 }

@@ -15,16 +15,26 @@ const progressKey = "informerscope.done"
 
 // RecordQuiz records an answer of the current quiz, and with the last answer its score.
 func (co *Course) RecordQuiz(q quiz.Model, answer quiz.Record) {
-	done := co.Progress()
-	// A teacher's own questions and quizzes are not part of the course.
-	changed := answer.Question.Lesson.Ours() && done.Marks.Answer(answer.Question, answer.Right)
-	answer.Final = answer.Final && quiz.IsScored(q.Of)
-	if answer.Final {
-		score := progress.Score{Right: q.Right(), Asked: len(q.Questions)}
-		done.Quizzes[q.Of] = done.Quizzes[q.Of].With(score)
+	co.Earn(func(done *progress.Record) {
+		// A teacher's own questions and quizzes are not part of the course.
+		if answer.Question.Lesson.Ours() {
+			done.Answer(answer.Question, answer.Option)
+		}
+		if answer.Final && quiz.IsScored(q.Of) {
+			done.Quizzes[q.Of] = done.Quizzes[q.Of].With(progress.Score{Right: q.Right(), Asked: len(q.Questions)})
+		}
+	})
+}
+
+// Earn changes the progress, and stores it if it differs. It does nothing on a projector, where the work is the class's.
+func (co *Course) Earn(change func(*progress.Record)) {
+	if co.InRoom() {
+		return
 	}
-	if changed || answer.Final {
-		co.KeepProgress()
+	done := co.Progress()
+	before := done.String()
+	if change(done); done.String() != before {
+		co.keepProgress()
 	}
 }
 
@@ -37,8 +47,8 @@ func (co *Course) Progress() *progress.Record {
 	return co.done
 }
 
-// KeepProgress stores the changes that the current message has made to [Course.Progress].
-func (co *Course) KeepProgress() {
+// keepProgress stores the changes that the current message has made to [Course.Progress].
+func (co *Course) keepProgress() {
 	co.stored.Write(&co.Context, progressKey, co.Progress().String())
 }
 
@@ -51,11 +61,11 @@ func (ForgetAll) do(co *Course) {
 		co.erasedWork = nil
 	}
 	co.done = progress.Parse("")
-	co.KeepProgress()
+	co.keepProgress()
 	keys := quiz.AttemptKeys()
 	for _, x := range scenarios.Exercises() {
 		key := progress.ExerciseKey(x.ID)
-		keys = append(append(keys, key), drafts.Keys(key)...)
+		keys = append(append(keys, key, key+progress.OwnWorkSuffix), drafts.Keys(key)...)
 	}
 	for _, key := range keys {
 		if work := co.Kept(key); work != "" {
@@ -79,26 +89,11 @@ func (UndoReset) do(co *Course) {
 		}
 	}
 	co.erased, co.erasedWork = nil, nil
-	co.KeepProgress()
+	co.keepProgress()
 }
 
 // CanUndoReset reports whether UndoReset has progress to restore.
 func (co *Course) CanUndoReset() bool { return co.erased != nil }
-
-// Score counts the completed lessons, their right answers and all their answers. next is the first lesson that is not
-// completed, or nil.
-func (co *Course) Score() (done, right, asked int, next *scenarios.Lesson) {
-	for _, l := range scenarios.InOrder() {
-		if s, ok := co.Progress().Lessons[l.ID]; ok {
-			done++
-			right += s.Right
-			asked += s.Asked
-		} else if next == nil {
-			next = l
-		}
-	}
-	return done, right, asked, next
-}
 
 // ResultText returns the user's results as plain text.
 func (co *Course) ResultText() string {
@@ -145,29 +140,20 @@ type ToggleLabDone struct{}
 
 func (ToggleLabDone) do(co *Course) {
 	co.Progress().Lab = !co.Progress().Lab
-	co.KeepProgress()
+	co.keepProgress()
 }
 
-// CompleteStart marks "Start here" as completed.
-func (co *Course) CompleteStart() {
-	if !co.InRoom() && !co.Progress().Start {
-		co.Progress().Start = true
-		co.KeepProgress()
-	}
+// StepStart records step n of "Start here", whose steps go from 1 to last.
+func (co *Course) StepStart(n, last int) {
+	co.Earn(func(done *progress.Record) { done.StepStart(n, last) })
 }
 
-// CompleteTour marks the tour as completed.
-func (co *Course) CompleteTour() {
-	if !co.InRoom() && !co.Progress().Tour {
-		co.Progress().Tour = true
-		co.KeepProgress()
-	}
+// StepTour records the use of switch n of the tour, whose switches go from 1 to last.
+func (co *Course) StepTour(n, last int) {
+	co.Earn(func(done *progress.Record) { done.StepTour(n, last) })
 }
 
-// completeRecap marks the recap as completed.
-func (co *Course) completeRecap() {
-	if !co.InRoom() && !co.Progress().Recap {
-		co.Progress().Recap = true
-		co.KeepProgress()
-	}
-}
+// completeRecap is the click on the link that follows the recap's rules.
+type completeRecap struct{}
+
+func (completeRecap) do(co *Course) { co.Earn(func(done *progress.Record) { done.Recap = true }) }

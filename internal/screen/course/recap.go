@@ -23,5 +23,5 @@ func (v labView) recap() []*dom.Node {
 }
 
 func (p *Pages) recap() []*dom.Node {
-	return append(p.labView().recap(), dom.Div().Class("onward").Body(p.onwardLink("go")))
+	return append(p.labView().recap(), dom.Div().Class("onward").Body(p.onwardLink("go").OnClick(dom.Send(completeRecap{}))))
 }

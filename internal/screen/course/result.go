@@ -51,5 +51,19 @@ func (p *Pages) result() []*dom.Node {
 	if refused != nil {
 		out = append(out, dom.Textarea().ID("share-file").Attr("readonly", "true").Rows(12).Aria("label", p.T("share.text")).Text(p.Tell(refused)))
 	}
-	return out
+	return append(out, dom.H2().Text(p.T("ex.list")), p.outcomes(all))
+}
+
+// outcomes names each exercise and its outcome, in the order of the course.
+func (p *Pages) outcomes(parts []progress.Row) *dom.Node {
+	rows := dom.TBody()
+	for _, part := range parts {
+		for _, x := range part.Part.Exercises() {
+			work := p.Progress().Exercises[x.ID]
+			link := dom.A().Href(p.Href(route.Hash{Page: "play", Exercise: x.ID})).Body(dom.Markup(x.Text(p.Lang(), "title"))...)
+			row := dom.Tr().DataSet("exercise", x.ID).DataSet("tried", work != progress.Work{})
+			rows.Append(row.Body(dom.Th().Scope("row").Body(link), dom.Td().Text(p.T(work.Outcome()))))
+		}
+	}
+	return dom.Table().Class("result outcomes").Body(rows)
 }

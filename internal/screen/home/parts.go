@@ -1,6 +1,7 @@
 package home
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
@@ -52,6 +53,8 @@ func (e explanation) words(env Env) string {
 type Parts struct {
 	Areas []running.Area
 	Open  string // the part that is explained, or ""
+	// Instead replaces the explanation of the open part, unless it is "".
+	Instead string
 	// OnClick returns the handler that sends a message.
 	OnClick func(Explain) dom.Handler
 }
@@ -96,7 +99,7 @@ func (p Parts) Panel(env Env) *dom.Node {
 	return status.Body(panel.Body(
 		dom.B().Text(t("running.part."+p.Open)),
 		closeButton,
-		dom.P().Body(slices.Concat(dom.Markup(about.words(env)), []*dom.Node{dom.Text(" "), lesson})...),
+		dom.P().Body(slices.Concat(dom.Markup(cmp.Or(p.Instead, about.words(env))), []*dom.Node{dom.Text(" "), lesson})...),
 	))
 }
 

@@ -109,6 +109,7 @@ func (p *Page) endOn(place string) *dom.Node {
 		news = "✓ " + p.T("course.done")
 	}
 	body := []*dom.Node{dom.P().Body(dom.B().Text(news+" "), dom.Span().Class("quiet").Text(p.Course.CoreCount()))}
+	body = append(body, p.remainder()...)
 	if wrong := len(p.Wrong()); wrong > 0 {
 		body = append(body, p.retry(p.T("ask.missed", "n", strconv.Itoa(wrong)), false))
 	}

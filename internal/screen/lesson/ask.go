@@ -28,10 +28,8 @@ func (p *Page) Answered(g *scenarios.Gate, step, option int) {
 	}
 	p.Ask.Answered[step] = option + 1
 	p.Send(Answered{Gate: g.ID, Step: step, Option: option})
-	q := quiz.Question{Lesson: p.Head().Lesson, Step: step, Gate: g}
-	if !p.InRoom() && q.Lesson.Ours() && p.Course.Progress().Marks.Answer(q, option == 0) {
-		p.Course.KeepProgress()
-	}
+	p.record(g, option)
+	p.keepAnswers()
 }
 
 // Retry repeats a wrongly answered question: the one whose answer is shown, or else the first.

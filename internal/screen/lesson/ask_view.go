@@ -112,12 +112,12 @@ func (p *Page) questionHeard(q quiz.Question) string {
 // verdict returns the result of an answer, with its explanation and the score.
 func (p *Page) verdict(g *scenarios.Gate, picked int) []*dom.Node {
 	score := ""
-	if of := len(p.Ask.Answered); of > 0 {
+	if s := p.score(); s.Asked > 0 {
 		key := "ask.first"
 		if p.Course.IsAttendee() { // the presenter can have reopened a question from an earlier visit
 			key = "ask.score"
 		}
-		score = p.CountOf(key, p.Ask.Right, of)
+		score = p.CountOf(key, s.Right, s.Asked)
 	}
 	label := p.T("ask.again")
 	left := len(p.Wrong())

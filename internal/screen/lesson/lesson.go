@@ -12,7 +12,6 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/course"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/files"
-	"github.com/informerscope/informerscope/internal/screen/progress"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/story/tell"
@@ -43,6 +42,7 @@ type Class interface {
 func (p *Page) Update(msg screen.Msg) bool {
 	switch m := msg.(type) {
 	case screen.Stay:
+		p.dropErasedAnswers()
 		return p.Stay(m.Was)
 	case screen.Open, stage.Rerun:
 		p.open()
@@ -92,11 +92,12 @@ func (p *Page) open() {
 		p.Say(screen.Refusal(err), true)
 		return
 	}
+	p.SetHead(head)
 	if was == nil || was.Lesson == nil || was.Lesson.On(found.Queue()) != found {
-		p.Ask = stage.Ask{}
+		p.recallAnswers()
 	}
 	p.Ask.Open = false
-	p.SetHead(head)
+	p.dropErasedAnswers()
 	if p.Hash.File && len(head.Run.Failures) > 0 {
 		p.Say(func(t tell.Teller) string { return t.Failures(head.Run.Failures) }, true)
 	}
@@ -129,14 +130,14 @@ func (p *Page) Next() {
 	if p.asks() {
 		return
 	}
-	skipsQuestion := p.QuestionOpen()
+	skipsQuestion, skipped := p.QuestionOpen(), p.Gate()
 	if skipsQuestion && !p.maySkip() {
 		p.pointAtQuestion()
 		return
 	}
 	p.Story.Next()
 	if skipsQuestion {
-		p.Ask.Told = p.Head().Step
+		p.Told(skipped, p.Head().Step)
 	}
 }
 
@@ -181,18 +182,6 @@ func (p *Page) Tale() string {
 		return p.Turns.turnCaption()
 	}
 	return p.Teller().Tale(p.Here())
-}
-
-// Reached marks a lesson as completed when its last step is shown.
-func (p *Page) Reached() {
-	h := p.Head()
-	isComplete := p.showsLesson() && h.Last() && h.Lesson.Ours()
-	if p.InRoom() || !isComplete {
-		return
-	}
-	if p.Course.Progress().Finish(h.Lesson.ID, progress.Score{Right: p.Ask.Right, Asked: len(p.Ask.Answered)}) {
-		p.Course.KeepProgress()
-	}
 }
 
 // Ended reports whether the end of a lesson is shown.

@@ -21,8 +21,9 @@ const (
 // draft is the user's work on an exercise or a controller. The zero value is no work.
 type draft struct {
 	applied
-	typed string // the editor's text, if it differs from the program that runs
-	told  bool   // the work started from the solution
+	typed    string // the editor's text, if it differs from the program that runs
+	told     bool   // the work started from the solution
+	borrowed bool   // the work started from someone's link
 }
 
 // applied is the part of a draft that a link carries too.
@@ -41,12 +42,15 @@ func (d draft) String() string {
 	if d.told {
 		values.Set("told", "1")
 	}
+	if d.borrowed {
+		values.Set("borrowed", "1")
+	}
 	return values.Encode()
 }
 
 func parseDraft(stored string) draft {
 	values, _ := url.ParseQuery(stored) // it returns the values that are not damaged
-	return draft{applied{values.Get("program"), values.Get("z"), values.Get("if")}, values.Get("typed"), values.Has("told")}
+	return draft{applied{values.Get("program"), values.Get("z"), values.Get("if")}, values.Get("typed"), values.Has("told"), values.Has("borrowed")}
 }
 
 func isPreset(program string) bool { return loopplay.Source(program) != program }
@@ -90,7 +94,7 @@ func linkedWork(h route.Hash, x *scenarios.Exercise) applied {
 
 func (p *Page) currentDraft() draft {
 	x := p.Head().Exercise
-	d := draft{applied: linkedWork(p.ShownHash(false), x), told: x != nil && p.Practice.Told}
+	d := draft{applied: linkedWork(p.ShownHash(false), x), told: x != nil && p.Practice.Told, borrowed: x != nil && p.Practice.Borrowed}
 	if p.HasLoop() && p.Loop.Editor.Text != p.linkedSource(x) {
 		d.typed = p.Loop.Editor.Text
 	}
@@ -121,7 +125,7 @@ func (p *Page) keepDraft() {
 		return
 	}
 	p.saveToList(key, d)
-	p.draft, p.hasChanged = d, true
+	p.draft = d
 	keep := effect.Keep{Name: key, Text: d.String(), Tab: p.Hash.File}
 	if len(keep.Text) > maxDraft {
 		p.Send(screen.NotStored{Name: key})

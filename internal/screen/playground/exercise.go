@@ -23,7 +23,14 @@ type Practice struct {
 	Reached bool
 	At      int // the step at which it was reached
 	Used    int // calls until then
+	// Borrowed is true if the work did not start from nothing or from the user's own, but from someone's link.
+	Borrowed bool
+
+	recorded applied // the work that recordWork saw last
 }
+
+// isOwn reports whether the work is all the user's.
+func (is Practice) isOwn() bool { return !is.Told && !is.Borrowed }
 
 type (
 	// Hint shows the next hint of the exercise.
@@ -37,12 +44,14 @@ type (
 func (Hint) do(ex *Exercise) {
 	if h := ex.Head(); h != nil && h.Exercise != nil {
 		ex.Practice.Hints = min(ex.Practice.Hints+1, h.Exercise.Hints)
+		ex.record()
 	}
 }
 
 func (Solve) do(ex *Exercise) {
 	ex.solve()
 	if ex.Practice.Told && ex.Head() != nil {
+		ex.record()
 		ex.draft = ex.currentDraft() // looking at the solution leaves the user's own attempt in the storage
 	}
 }
@@ -118,9 +127,12 @@ func newExercise(x *scenarios.Exercise, engine string) (*stage.Playhead, error) 
 	return h, nil
 }
 
-// startPractice resets the progress, and checks whether the link's commands have reached the goal.
+// startPractice finds out whose work the link has, and whether its commands have reached the goal.
 func (ex *Exercise) startPractice() {
 	ex.Practice = Practice{Told: ex.draft.told}
+	if ex.Head().Exercise != nil {
+		ex.recall()
+	}
 	if h := ex.Head(); h.Fixing() {
 		ex.checkGoal()
 	} else if h.Exercise != nil {
@@ -147,10 +159,8 @@ func (ex *Exercise) checkGoalAt(n int, s *state.State) {
 	ex.Practice.Reached = true
 	ex.Practice.At = n
 	ex.Practice.Used = ex.used(n)
-	counts := !ex.InRoom() && !ex.Practice.Told && !ex.Hash.File
-	if done := ex.Course.Progress().Exercises; counts && !done[h.Exercise.ID] {
-		done[h.Exercise.ID] = true
-		ex.Course.KeepProgress()
+	if ex.Practice.isOwn() {
+		ex.record()
 	}
 }
 
@@ -191,7 +201,7 @@ func (ex *Exercise) Achieved() string {
 	switch {
 	case !ex.Practice.Reached:
 		return ""
-	case ex.Practice.Told:
+	case !ex.Practice.isOwn():
 		return ex.T("ex.told")
 	case ex.Head().Fixing():
 		return ex.T("loop.exercise.passed")

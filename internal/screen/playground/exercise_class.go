@@ -17,14 +17,6 @@ func (p *Page) HasDraft(x *scenarios.Exercise) bool {
 	return key != "" && p.Kept(key) != ""
 }
 
-// HasSolved reports whether the user's own work has reached the goal of the open exercise.
-func (p *Page) HasSolved() bool {
-	if !p.InExercise() || !p.Practice.Reached || p.Practice.Told {
-		return false
-	}
-	return p.hasChanged || p.HasDraft(p.Head().Exercise)
-}
-
 // SharedState implements [screen.Shared].
 func (p *Page) SharedState() url.Values {
 	if !p.InExercise() || p.Practice.Hints == 0 && !p.Practice.Told {
@@ -44,6 +36,9 @@ func (p *Page) SetSharedState(state url.Values) {
 	if !p.HasDraft(x) {
 		p.Practice.Told = state.Get("told") == "true"
 		p.draft = p.currentDraft()
+	}
+	if p.Practice.Told {
+		p.Exercise.record()
 	}
 }
 

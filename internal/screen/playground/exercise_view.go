@@ -56,7 +56,7 @@ func (ex *Exercise) goal() *dom.Node {
 		return button.Hidden(true)
 	}
 	mark := ""
-	if ex.Practice.Reached {
+	if ex.Practice.Reached && ex.Practice.isOwn() {
 		mark = "✓ "
 	}
 	return button.Aria("expanded", ex.Tools.Goal).Body(dom.B().Text(mark+ex.T("ex.goal")), dom.Text(" "), dom.Span().Body(dom.Markup(ex.Head().Exercise.Text(ex.Lang(), "goal"))...)).
@@ -89,10 +89,11 @@ func (ex *Exercise) panel() *dom.Node {
 	}
 	return dom.Section().Class("exercise").Body(
 		ex.taskOn("embed"),
-		dom.P().DataSet("role", "reached").Hidden(!is.Reached).Body(dom.Span().Class("tick").Aria("hidden", true).Text("✓ "), dom.B().Text(ex.Achieved())),
+		dom.P().DataSet("role", "reached").Hidden(!is.Reached).Body(dom.Span().Class("tick").Hidden(!is.isOwn()).Aria("hidden", true).Text("✓ "), dom.B().Text(ex.Achieved())),
 		ex.solutionExplanation(x),
 		onward,
 		progress,
+		dom.P().DataSet("role", "borrowed").Hidden(!is.Borrowed || is.Reached || !ex.earns()).Text(ex.T("ex.borrowed")),
 		dom.Div().Aria("live", "polite").Body(dom.Ol().Hidden(len(hints) == 0).Body(hints...)),
 		dom.Div().Class("tools").Role("group").Aria("label", ex.T("ex.kick")).Body(ex.helpButtons()...).Append(ex.draftsMenu(), next),
 		ex.neededLessons(x),
@@ -105,6 +106,6 @@ func (ex *Exercise) helpButtons() []*dom.Node {
 	return []*dom.Node{
 		screen.Press("hint", ex.CountOf("ex.hint", min(given+1, all), all), Hint{}).Disabled(given == all),
 		screen.Press("solve", ex.T("ex.solve"), Solve{}),
-		screen.Press("anew", ex.T("ex.anew"), Anew{}).Disabled(ex.Head().Session.Branch().Last() == 0),
+		screen.Press("anew", ex.T("ex.anew"), Anew{}).Disabled(ex.Head().Session.Branch().Last() == 0 && ex.Practice.isOwn()),
 	}
 }

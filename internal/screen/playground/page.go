@@ -31,11 +31,9 @@ type Page struct {
 	Exercise *Exercise
 	Branches *Branches
 
-	actions *Controls // of the last render, or nil
-	parked  parkedModes
-	draft   draft // as it was opened or last stored
-	// hasChanged is true once the user has changed the draft. The browser stores it after the message.
-	hasChanged    bool
+	actions       *Controls // of the last render, or nil
+	parked        parkedModes
+	draft         draft        // as it was opened or last stored
 	list          *drafts.List // see draftList
 	isStartedOver bool         // the next change begins another draft
 	listName      string
@@ -61,6 +59,7 @@ func (p *Page) Update(msg screen.Msg) bool {
 		p.open()
 	case screen.Changed:
 		p.keepDraft()
+		p.Exercise.recordWork()
 	case discardTyped:
 		p.discardTyped()
 	case drafts.Chosen:

@@ -31,7 +31,7 @@ func (p *Page) Headline() (kick, rest, line string) {
 	} else if x := p.Head().Exercise; x != nil {
 		kick = p.T("ex.kick")
 		rest = x.Text(p.Lang(), "title")
-		if p.Practice.Reached { // a phone shows the goal below the picture
+		if p.Practice.Reached && p.Practice.isOwn() { // a phone shows the goal below the picture
 			rest = p.T("ex.titled", "title", rest)
 		}
 	}

@@ -67,7 +67,7 @@ func (p *Page) startPlay() {
 // beginPlay starts the link's session. If either is true, its commands may have been written for either queue.
 func (p *Page) beginPlay(either bool) {
 	p.SetHead(nil)
-	p.draft, p.hasChanged = draft{}, false
+	p.draft = draft{}
 	head, err := p.newPlay()
 	if err != nil {
 		p.Say(screen.Refusal(err), true)

@@ -17,14 +17,23 @@ const (
 	tourWord       = "s.tour"
 	recapWord      = "s.recap"
 	labWord        = "s.lab"
-	exercisePrefix = "ex." // ex.ID
+	exercisePrefix = "ex." // ex.ID, if it counts as solved
+	workPrefix     = "x."  // x.ID:HINTS/FLAGS, if there is more to say
+	stepsPrefix    = "w."  // w.ID:BITS in hexadecimal, where ID can be startWord or tourWord
 	marksPrefix    = "q."  // q.LESSON:+QUESTION,-QUESTION
 	quizPrefix     = "t."  // t.ID:RIGHT/ASKED/TIMES
 )
 
+// The flags of a [Work].
+const (
+	triedFlag  = "t"
+	shownFlag  = "v"
+	solvedFlag = "s"
+)
+
 // Parse reads the result of [Record.String]. It skips words that are malformed or name nothing in the course.
 func Parse(text string) *Record {
-	r := &Record{Lessons: map[string]Score{}, Exercises: map[string]bool{}, Quizzes: map[string]Attempts{}, Marks: Marks{}}
+	r := &Record{Lessons: map[string]Score{}, Exercises: map[string]Work{}, Quizzes: map[string]Attempts{}, Marks: Marks{}, steps: map[string]uint64{}}
 	for word := range strings.FieldsSeq(text) {
 		if word == startWord {
 			r.Start = true
@@ -36,6 +45,10 @@ func Parse(text string) *Record {
 			r.Lab = true
 		} else if id, ok := strings.CutPrefix(word, exercisePrefix); ok {
 			r.parseExercise(id)
+		} else if rest, ok := strings.CutPrefix(word, workPrefix); ok {
+			r.parseWork(rest)
+		} else if rest, ok := strings.CutPrefix(word, stepsPrefix); ok {
+			r.parseSteps(rest)
 		} else if rest, ok := strings.CutPrefix(word, marksPrefix); ok {
 			r.parseMarks(rest)
 		} else if rest, ok := strings.CutPrefix(word, quizPrefix); ok {
@@ -57,7 +70,38 @@ func lessonWithID(id string) *coursefile.Summary {
 
 func (r *Record) parseExercise(id string) {
 	if scenarios.ExerciseNamed(id) != nil {
-		r.Exercises[id] = true
+		r.Exercises[id] = Work{Solved: true} // its other word follows
+	}
+}
+
+func (r *Record) parseWork(text string) {
+	id, rest, _ := strings.Cut(text, ":")
+	hints, flags, _ := strings.Cut(rest, "/")
+	if x := scenarios.ExerciseNamed(id); x != nil {
+		has := func(flag string) bool { return strings.Contains(flags, flag) }
+		r.addWork(id, Work{Hints: min(numberOrZero(hints), x.Hints), Tried: has(triedFlag), Shown: has(shownFlag), Solved: has(solvedFlag)})
+	}
+}
+
+func (w Work) flags() (flags string) {
+	if w.Tried {
+		flags += triedFlag
+	}
+	if w.Shown {
+		flags += shownFlag
+	}
+	if w.Solved {
+		flags += solvedFlag
+	}
+	return flags
+}
+
+func (r *Record) parseSteps(text string) {
+	id, digits, _ := strings.Cut(text, ":")
+	bits, err := strconv.ParseUint(digits, 16, 64)
+	isKnown := id == startWord || id == tourWord || lessonWithID(id) != nil
+	if err == nil && isKnown {
+		r.steps[id] |= bits
 	}
 }
 
@@ -87,7 +131,7 @@ func (r *Record) parseMarks(text string) {
 				continue
 			}
 			switch mark := Mark(word[0]); mark {
-			case Right, Forgotten, Wrong, Corrected:
+			case Right, Forgotten, Wrong, Corrected, Shown:
 				r.Marks.set(l.ID, question, mark)
 			}
 		}
@@ -130,8 +174,16 @@ func (r *Record) String() string {
 	for id, s := range r.Lessons {
 		words = append(words, fmt.Sprintf("%s:%d/%d", id, s.Right, s.Asked))
 	}
-	for id := range r.Exercises {
-		words = append(words, exercisePrefix+id)
+	for id, w := range r.Exercises {
+		if w.Counts() {
+			words = append(words, exercisePrefix+id)
+		}
+		if w != (Work{Solved: true}) {
+			words = append(words, fmt.Sprintf("%s%s:%d/%s", workPrefix, id, w.Hints, w.flags()))
+		}
+	}
+	for id, bits := range r.steps {
+		words = append(words, stepsPrefix+id+":"+strconv.FormatUint(bits, 16))
 	}
 	for id, a := range r.Quizzes {
 		words = append(words, fmt.Sprintf("%s%s:%d/%d/%d", quizPrefix, id, a.Right, a.Asked, a.Times))

@@ -15,14 +15,22 @@ const (
 	Forgotten Mark = '!' // right at first, and now wrong
 	Wrong     Mark = '-' // the first and the last answer
 	Corrected Mark = '~' // wrong at first, and now right
+	Shown     Mark = '*' // the user has seen the answer without giving one, so no later answer is right at first
 )
+
+func (m Mark) isAnswer() bool { return m != Unasked && m != Shown }
 
 func (m Mark) firstWasRight() bool { return m == Right || m == Forgotten }
 
-// after returns the mark after another answer.
-func (m Mark) after(right bool) Mark {
+// after returns the mark after another answer, which can be [quiz.Skipped].
+func (m Mark) after(option int) Mark {
+	right := option == 0
 	firstWasRight := m.firstWasRight() || m == Unasked && right
 	switch {
+	case option == quiz.Skipped && m.isAnswer():
+		return m
+	case option == quiz.Skipped:
+		return Shown
 	case firstWasRight && right:
 		return Right
 	case firstWasRight:
@@ -33,7 +41,7 @@ func (m Mark) after(right bool) Mark {
 	return Wrong
 }
 
-// Marks has the marks of the answered questions, by lesson id and question id.
+// Marks has the marks of the questions, by lesson id and question id.
 type Marks map[string]map[string]Mark
 
 // Of returns the mark of a question.
@@ -52,13 +60,6 @@ func (m Marks) AllMissed() (missed []quiz.Question) {
 	return missed
 }
 
-// Answer records an answer, and reports whether the mark changed.
-func (m Marks) Answer(q quiz.Question, right bool) bool {
-	before := m.Of(q)
-	m.set(q.Lesson.ID, q.Gate.ID, before.after(right))
-	return m.Of(q) != before
-}
-
 func (m Marks) set(lesson, question string, mark Mark) {
 	if m[lesson] == nil {
 		m[lesson] = map[string]Mark{}
@@ -66,10 +67,12 @@ func (m Marks) set(lesson, question string, mark Mark) {
 	m[lesson][question] = mark
 }
 
-// FirstTry returns the score of the first answers to a lesson's questions.
-func (m Marks) FirstTry(l *scenarios.Lesson) Score {
-	score := Score{Asked: len(m[l.ID])}
+// firstTry returns the score of the first answers to a lesson's questions.
+func (m Marks) firstTry(l *scenarios.Lesson) (score Score) {
 	for _, mark := range m[l.ID] {
+		if mark.isAnswer() {
+			score.Asked++
+		}
 		if mark.firstWasRight() {
 			score.Right++
 		}

@@ -1,6 +1,8 @@
 package progress
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -26,6 +28,8 @@ func TestProgressIsKeptAsText(t *testing.T) {
 		"t.class-queue:6/8/3 t.class-none:6/8/3":                                                                   "t.class-queue:6/8/3",
 		"t.queue:6/8/3 t.informer:1/2/1":                                                                           "t.informer:1/2/1 t.queue:6/8/3",
 		"t.queue:9/8/3 t.informer:6/8 t.none:1/1/1 t.missed:1/1/1 t.:1/1/1 t.controller:1/1/0 t.queue-more:1/99/1": "",
+		"w.bookmark:6 w.bookmark:10 w.s.tour:2 w.none:2 w.pages:xyz w.pages:fffffffffffffffff":                     "w.bookmark:16 w.s.tour:2",
+		"x.two-hold-a:1/s x.none:1/s x.nothing-new:-1/ x.lost-for-good:0/vs":                                       "ex.two-hold-a x.lost-for-good:0/vs x.two-hold-a:1/s",
 		"bookmark:1/2 q.\x00 t.queue:x/y/z ex.nothing ex.two-hold-a":                                               "bookmark:1/2 ex.two-hold-a",
 	} {
 		if got := Parse(text).String(); got != want {
@@ -39,20 +43,18 @@ func TestTheFirstAnswerStaysKnownAndTheLastOneCountsForARepeat(t *testing.T) {
 	l := scenarios.Find("bookmark")
 	q := quiz.Questions(l)[0]
 	for _, c := range []struct {
-		answers string // g is a good one, b is not
+		answers string // g is a good one, b is not, and s shows the answer
 		mark    Mark
 		first   int
 		missed  bool
-	}{{"g", Right, 1, false}, {"b", Wrong, 0, true}, {"bg", Corrected, 0, false}, {"gb", Forgotten, 1, true}, {"gbg", Right, 1, false}, {"bgb", Wrong, 0, true}, {"bb", Wrong, 0, true}} {
+	}{{"g", Right, 1, false}, {"b", Wrong, 0, true}, {"bg", Corrected, 0, false}, {"gb", Forgotten, 1, true}, {"gbg", Right, 1, false}, {"bgb", Wrong, 0, true}, {"bb", Wrong, 0, true},
+		{"sg", Corrected, 0, false}, {"gs", Right, 1, false}, {"sb", Wrong, 0, true}} {
 		p := Parse("")
-		for i, a := range c.answers {
+		for _, a := range c.answers {
 			p = Parse(p.String()) // as after a reload
-			was := p.Marks.Of(q)
-			if news := p.Marks.Answer(q, a == 'g'); news != (p.Marks.Of(q) != was) {
-				t.Errorf("%s: answer %d is news: %v", c.answers, i, news)
-			}
+			p.Answer(q, map[rune]int{'b': 1, 's': quiz.Skipped}[a])
 		}
-		score := p.Marks.FirstTry(l)
+		score := p.First(l)
 		first, asked := score.Right, score.Asked
 		if p.Marks.Of(q) != c.mark || first != c.first || asked != 1 || p.Marks.Missed(q) != c.missed {
 			t.Errorf("%s: mark %c, right at first %d of %d, missed %v; want %c, %d of 1, %v", c.answers, p.Marks.Of(q), first, asked, p.Marks.Missed(q), c.mark, c.first, c.missed)
@@ -70,11 +72,11 @@ func TestAllThatCanBeKeptIsSmall(t *testing.T) {
 		for _, l := range part.Lessons {
 			p.Lessons[l.ID] = Score{9, 9}
 			for _, q := range quiz.Questions(l) {
-				p.Marks.Answer(q, false)
+				p.Answer(q, 1)
 			}
 		}
 		for _, x := range part.Exercises() {
-			p.Exercises[x.ID] = true
+			p.Exercises[x.ID] = Work{Solved: true, Hints: x.Hints}
 		}
 	}
 	text := p.String()
@@ -102,19 +104,87 @@ func TestAQuizKeepsTheLargestShareOfRightAnswers(t *testing.T) {
 
 func TestTheReportTotalsThePartsAndListsMissedQuestions(t *testing.T) {
 	r := Parse("dirty-and-processing:1/2 bookmark:0/0 q.bookmark:+news,~ends t.queue:6/8/1")
-	r.Marks.Answer(quiz.Questions(scenarios.Find("dirty-and-processing"))[1], false)
+	r.Answer(quiz.Questions(scenarios.Find("dirty-and-processing"))[1], 1)
 	teller := tell.Teller{Say: text.For("en").Text, Lang: "en"}
 	report := r.Report(teller, "2026-01-02", "https://example.org/", func(l *scenarios.Lesson) string { return l.ID })
 	parts, total, _ := strings.Cut(report, "\nTotal\n")
 	if !strings.Contains(parts, "best quiz score: 6 / 8\n") || strings.Contains(total, "best quiz score") {
 		t.Errorf("want the quiz's score in its part, and none in the total:\n%s", report)
 	}
-	for _, want := range []string{"lessons completed: 2 / ", "correct on first try: 1 / 3\n", "  dirty-and-processing: W1 calls Done(a)"} {
+	for _, want := range []string{"lessons completed: 2 / ", "correct on first try: 2 / 4\n", "  dirty-and-processing: W1 calls Done(a)"} {
 		if !strings.Contains(total, want) {
 			t.Errorf("the total lacks %q:\n%s", want, total)
 		}
 	}
 	if strings.Contains(total, "bookmark") {
 		t.Errorf("a corrected question is listed as missed:\n%s", total)
+	}
+}
+
+func TestTheFirstSolutionFixesTheOutcome(t *testing.T) {
+	steps := map[rune]Work{'t': {Tried: true}, 'h': {Hints: 1}, 'v': {Shown: true}, 's': {Solved: true}}
+	for work, want := range map[string]string{
+		"": "untried", "t": "tried", "h": "tried", "tv": "shown", "vt": "shown",
+		"ts": "solved", "shv": "solved", "hs": "hinted", "hsv": "hinted", "vs": "repeated",
+	} {
+		r := Parse("")
+		for _, step := range work {
+			r.Practise("two-hold-a", steps[step])
+			r = Parse(r.String())
+		}
+		got := r.Exercises["two-hold-a"]
+		if got.Outcome() != "result."+want || got.Counts() != (want == "solved" || want == "hinted") {
+			t.Errorf("%q is %s and counts: %v, want %s", work, got.Outcome(), got.Counts(), want)
+		}
+	}
+}
+
+func TestAScoreWithoutMarksIsNotImprovedByASecondAttempt(t *testing.T) {
+	l := scenarios.Find("dirty-and-processing")
+	r := Parse(l.ID + ":1/2") // as release 77551e4 stored it
+	for _, q := range quiz.Questions(l) {
+		r.Answer(q, 0)
+		if r = Parse(r.String()); r.First(l) != (Score{1, 2}) || r.Marks.AllMissed() != nil {
+			t.Errorf("after a right answer, the score is %v in %q", r.First(l), r)
+		}
+	}
+}
+
+func TestEveryReleasesProgressOpensWhole(t *testing.T) {
+	files, _ := filepath.Glob("../../../tools/compat/testdata/stored/*/progress.txt")
+	if len(files) < 2 {
+		t.Fatalf("the fixtures are %q", files)
+	}
+	for _, file := range append(files, "testdata/with-outcomes.txt") {
+		data, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r := Parse(string(data))
+		kept, want := " "+r.String()+" ", Row{}
+		for word := range strings.FieldsSeq(string(data)) {
+			if !strings.Contains(kept, " "+word+" ") {
+				t.Errorf("%s: %s is lost", file, word)
+			}
+			if strings.HasPrefix(word, exercisePrefix) {
+				want.Practised++
+			} else if !strings.Contains(word, ".") {
+				want.Done++
+				want.Asked += numberOrZero(word[len(word)-1:])
+			}
+		}
+		if got := Sum(r.Rows()); got.Done != want.Done || got.Practised != want.Practised || got.Asked < want.Asked {
+			t.Errorf("%s has %d lessons, %d exercises and %d answers, want %+v", file, got.Done, got.Practised, got.Asked, want)
+		}
+	}
+}
+
+func TestTheStepsOfEveryLessonFitTheRecord(t *testing.T) {
+	for _, l := range scenarios.List() {
+		for _, queue := range l.Queues {
+			if steps := len(l.On(queue).Items) - 1; steps > MaxSteps || steps != len(l.Items)-1 {
+				t.Errorf("%s has %d steps on %s", l.ID, steps, queue)
+			}
+		}
 	}
 }

@@ -4,31 +4,26 @@
 // can only grow.
 package progress
 
-import (
-	"github.com/informerscope/informerscope/internal/screen/quiz"
-	"github.com/informerscope/informerscope/scenarios"
-)
+import "github.com/informerscope/informerscope/internal/screen/quiz"
 
 // Record is the progress of one user. Use [Parse] to make one.
 type Record struct {
-	Lessons   map[string]Score // the lessons whose last step was reached
-	Exercises map[string]bool  // solved without the solution
+	// Lessons has the completed lessons. A score is read only if the lesson's marks lack answers; see [Record.First].
+	Lessons   map[string]Score
+	Exercises map[string]Work
 	Quizzes   map[string]Attempts
 	Start     bool // "Start here" is completed
-	Tour      bool // the last stop of the tour was reached
-	Recap     bool // the recap was opened
+	Tour      bool // every switch of the tour was used
+	Recap     bool // the user went on from the recap
 	Lab       bool // the user marked the lab as completed
 	Marks     Marks
+
+	// steps has a bit for each step that the user has taken, until its lesson or page is completed.
+	steps map[string]uint64
 }
 
 // Missed reports whether the last answer to a question was wrong.
 func (r *Record) Missed(q quiz.Question) bool { return r.Marks.Missed(q) }
-
-// First returns how many questions of a lesson were right at the first try, and how many were answered.
-func (r *Record) First(l *scenarios.Lesson) (right, asked int) {
-	score := r.Marks.FirstTry(l)
-	return score.Right, score.Asked
-}
 
 // Has reports whether a lesson is completed.
 func (r *Record) Has(id string) bool {
@@ -36,28 +31,14 @@ func (r *Record) Has(id string) bool {
 	return ok
 }
 
-// Finish records a completed lesson, and reports whether the progress changed.
-func (r *Record) Finish(id string, s Score) bool {
-	if r.Has(id) && !s.Beats(r.Lessons[id]) {
-		return false
-	}
-	r.Lessons[id] = s
-	return true
-}
-
 // Any reports whether anything was done.
 func (r *Record) Any() bool {
 	anyPage := r.Start || r.Tour || r.Recap || r.Lab
-	return anyPage || len(r.Lessons)+len(r.Exercises)+len(r.Quizzes)+len(r.Marks) > 0
+	return anyPage || len(r.Lessons)+len(r.Exercises)+len(r.Quizzes)+len(r.Marks)+len(r.steps) > 0
 }
 
 // Score counts the answered questions, and the right answers.
 type Score struct{ Right, Asked int }
-
-// Beats reports whether s replaces an earlier score of a lesson: it has more answers, or more right ones.
-func (s Score) Beats(earlier Score) bool {
-	return s.Asked > earlier.Asked || s.Asked == earlier.Asked && s.Right > earlier.Right
-}
 
 // Attempts is the best score of a quiz, and how often the quiz was taken.
 type Attempts struct{ Right, Asked, Times int }
@@ -73,6 +54,3 @@ func (a Attempts) With(s Score) Attempts {
 	a.Times = min(a.Times+1, maxTimes)
 	return a
 }
-
-// ExerciseKey names the user's work on an exercise in the browser's storage.
-func ExerciseKey(id string) string { return "informerscope.exercise." + id }

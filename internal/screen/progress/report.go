@@ -26,13 +26,13 @@ func (r *Record) Rows() (rows []Row) {
 			if _, ok := r.Lessons[l.ID]; ok {
 				row.Done++
 			}
-			right, asked := r.First(l)
-			row.Right += right
-			row.Asked += asked
+			first := r.First(l)
+			row.Right += first.Right
+			row.Asked += first.Asked
 		}
 		for _, x := range part.Exercises() {
 			row.Of++
-			if r.Exercises[x.ID] {
+			if r.Exercises[x.ID].Counts() {
 				row.Practised++
 			}
 		}
@@ -73,7 +73,7 @@ func fraction(n, of int) string {
 	return strconv.Itoa(n) + " / " + strconv.Itoa(of)
 }
 
-// Report returns the rows, their total and the missed questions as plain text. site is the web app's URL.
+// Report returns the rows, their total, the exercises and the missed questions as plain text. site is the web app's URL.
 func (r *Record) Report(t tell.Teller, date, site string, lessonTitle func(*scenarios.Lesson) string) string {
 	var b strings.Builder
 	write := func(title string, row Row) {
@@ -88,6 +88,12 @@ func (r *Record) Report(t tell.Teller, date, site string, lessonTitle func(*scen
 		write(strconv.Itoa(i+1)+"  "+t.Say("course."+row.Part.ID), row)
 	}
 	write(t.Say("result.all"), Sum(rows))
+	b.WriteString("\n" + t.Say("ex.list") + "\n")
+	for _, row := range rows {
+		for _, x := range row.Part.Exercises() {
+			b.WriteString("  " + text.Plain(x.Text(t.Lang, "title")) + ": " + t.Say(r.Exercises[x.ID].Outcome()) + "\n")
+		}
+	}
 	for i, q := range r.Marks.AllMissed() {
 		if i == 0 {
 			b.WriteString("\n" + t.Say("result.missing") + "\n")

@@ -100,7 +100,7 @@ func (p *Page) TakeVote(q Question, option int) {
 		return
 	}
 	p.Model.Picked[i] = option
-	p.Course.RecordQuiz(p.Model, Record{Question: q, Right: option == 0})
+	p.Course.RecordQuiz(p.Model, Record{Question: q, Option: option})
 	p.keepAttempt()
 	p.linkResult()
 }

@@ -57,7 +57,7 @@ type (
 // Record is the effect that adds an answer to the user's progress.
 type Record struct {
 	Question Question
-	Right    bool
+	Option   int // or Skipped
 	// Final is true if the answer completes an attempt whose score counts.
 	Final bool
 }
@@ -108,12 +108,12 @@ func (m *Model) answer(env Env, option int) []effect.Effect {
 	}
 	m.Picked = append(m.Picked, option)
 	focus := effect.Focus{ID: NextID} // the button that had the focus is gone
-	if env.InRoom || option == Skipped {
+	if env.InRoom {
 		return []effect.Effect{focus}
 	}
 	complete := len(m.Picked) == len(m.Questions)
 	scored := !m.Repeat && !m.Presented(env) && m.Of != route.MissedQuiz
-	return []effect.Effect{Record{Question: q, Right: option == 0, Final: complete && scored}, focus}
+	return []effect.Effect{Record{Question: q, Option: option, Final: complete && scored}, focus}
 }
 
 // Key returns the message of a key, or nil. A digit answers, and the keys of a presenter's remote go on.

@@ -132,7 +132,25 @@ func (p *Page) keepAttempt() {
 		p.Emit(effect.Keep{Name: p.attemptKey(), Text: p.Model.stored(), Tab: true})
 	} else {
 		p.attempt.Write(p.Context, p.attemptKey(), p.Model.stored())
+		p.Emit(effect.Keep{Name: p.attemptKey() + tabSuffix, Text: p.Model.stored(), Tab: true})
 	}
+}
+
+// tabSuffix names a tab's own copy of its attempt.
+const tabSuffix = ".tab"
+
+// storedAttempts returns the attempts that the page can continue, best first. All tabs share the last one. If that has
+// another seed, it has replaced this tab's attempt, which is then still in the tab's copy.
+func (p *Page) storedAttempts() []Model {
+	text, _ := p.attempt.Read(p.Context, p.attemptKey())
+	shared, ok := restore(p.QuizEnv(), p.Hash.Of, text)
+	if !ok {
+		return nil
+	}
+	if own, ok := restore(p.QuizEnv(), p.Hash.Of, p.Kept(p.attemptKey()+tabSuffix)); ok && own.Seed != shared.Seed {
+		return []Model{own, shared}
+	}
+	return []Model{shared}
 }
 
 // linkResult puts the seed of a finished quiz into the address, which would otherwise start the next quiz.
@@ -175,8 +193,7 @@ func (p *Page) open() {
 		return
 	}
 	p.unfolded, p.attempt = 0, screen.Stored{}
-	text, _ := p.attempt.Read(p.Context, p.attemptKey())
-	if last, ok := restore(p.QuizEnv(), h.Of, text); ok {
+	for _, last := range p.storedAttempts() {
 		_, isUnfinished := last.Current()
 		if h.Seed == last.Seed || h.Seed == 0 && isUnfinished {
 			h.Seed = last.Seed

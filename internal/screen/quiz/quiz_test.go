@@ -64,7 +64,7 @@ func TestAnAttemptIsScoredOnceAndItsRetryIsNot(t *testing.T) {
 		u.answer(0)
 	}
 	for i, r := range u.records {
-		if want := (Record{u.Questions[i], i > 0, i == MaxQuestions-1}); r != want {
+		if want := (Record{u.Questions[i], u.Picked[i], i == MaxQuestions-1}); r != want {
 			t.Errorf("record %d is %+v, want %+v", i, r, want)
 		}
 	}
@@ -77,7 +77,7 @@ func TestAnAttemptIsScoredOnceAndItsRetryIsNot(t *testing.T) {
 
 	u.click("quiz-again")
 	u.answer(0)
-	if want := []Record{{Question: first, Right: true}}; !slices.Equal(u.records[MaxQuestions:], want) {
+	if want := []Record{{Question: first}}; !slices.Equal(u.records[MaxQuestions:], want) {
 		t.Errorf("the retry records %+v, want %+v", u.records[MaxQuestions:], want)
 	}
 	if u.offers("quiz-again") {

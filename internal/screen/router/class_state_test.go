@@ -233,7 +233,7 @@ func TestTheTallyNeverStopsThePresenter(t *testing.T) {
 func TestAClassQuizIsOneQuiz(t *testing.T) {
 	c, presenter, attendee := newClass(t)
 	for _, q := range quiz.Questions(scenarios.PathNamed("queue").Lessons()...)[4:] {
-		attendee.Course.Progress().Marks.Answer(q, false) // on their own, these come first
+		attendee.Course.Progress().Answer(q, 1) // on their own, these come first
 	}
 	c.do(presenter, screen.Opened{Hash: "#p=quiz&of=class-queue&present=1"})
 	if !slices.Equal(attendee.Quiz.Model.Questions, presenter.Quiz.Model.Questions) {

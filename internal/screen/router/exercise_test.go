@@ -71,7 +71,7 @@ func TestEveryExerciseCanBeReachedByItsButtons(t *testing.T) {
 					p.Update(start, stage.Proceed{})
 				}
 			}
-			if !p.Playground.Practice.Reached || p.Playground.Practice.Used != calls || !p.Course.Progress().Exercises[x.ID] {
+			if !p.Playground.Practice.Reached || p.Playground.Practice.Used != calls || !p.Course.Progress().Exercises[x.ID].Counts() {
 				t.Errorf("%s on %s, by its buttons: %+v, want it reached with %d calls and kept; %q, %q", x.ID, engine, p.Playground.Practice, calls, p.Hash, p.Notice())
 			}
 			if _, rest, _ := p.Mode().Headline(); !strings.HasSuffix(rest, "✓ solved") {
@@ -112,7 +112,7 @@ func TestTheSolutionPlaysToItsEndAndIsNoSuccess(t *testing.T) {
 			p.Update(start, stage.Arrived{})
 			p.Update(start, effect.Rang{Name: "play"})
 		}
-		if p.Head().Playing || !p.Head().Last() || !p.Playground.Practice.Reached || !p.Playground.Practice.Told || p.Course.Progress().Exercises[x.ID] {
+		if p.Head().Playing || !p.Head().Last() || !p.Playground.Practice.Reached || !p.Playground.Practice.Told || p.Course.Progress().Exercises[x.ID].Counts() {
 			t.Errorf("%s: the solution stands at step %d of %d, playing %v, %+v, kept %v; want its end, reached and not kept",
 				x.ID, p.Head().Step, p.Head().Line.Last(), p.Head().Playing, p.Playground.Practice, p.Course.Progress())
 		}

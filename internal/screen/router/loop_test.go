@@ -173,13 +173,14 @@ func TestFixTheControllerExercises(t *testing.T) {
 		if p.Playground.Practice.Reached || p.Head().Step != p.Head().BaseRun.Failures[0].Step {
 			t.Errorf("%s: the starter does not stop at its first failure", x.ID)
 		}
-		if follow(p, playground.Solve{}); !p.Playground.Practice.Reached || p.Course.Progress().Exercises[x.ID] {
+		if follow(p, playground.Solve{}); !p.Playground.Practice.Reached || p.Course.Progress().Exercises[x.ID].Counts() {
 			t.Errorf("%s: showing the solution must pass without counting as progress", x.ID)
 		}
 		if follow(p, playground.Anew{}); p.Playground.Practice.Reached || p.Loop.Panel().Editor.Text != x.Starter() {
 			t.Errorf("%s: starting over keeps the solution", x.ID)
 		}
-		if follow(p, stage.LoopAction{Action: loopplay.Type, Value: x.Fixed()}, stage.LoopAction{Action: loopplay.Apply}); !p.Course.Progress().Exercises[x.ID] {
+		p = opened("#ex=" + x.ID) // another user, who has not seen the solution
+		if follow(p, stage.LoopAction{Action: loopplay.Type, Value: x.Fixed()}, stage.LoopAction{Action: loopplay.Apply}); !p.Course.Progress().Exercises[x.ID].Counts() {
 			t.Errorf("%s: the fix does not complete the exercise", x.ID)
 		}
 		if _, _, line := p.Mode().Headline(); strings.Count(line, "You have fixed the controller") != 1 {

@@ -43,6 +43,7 @@ func (r *Router) open(m screen.Opened) {
 		return // the shell reports the first link twice
 	}
 	first := !r.IsOpen
+	r.IsFirstPage = first
 	r.IsOpen = true
 	r.Opening = true
 	r.hasSaidNotStored = false

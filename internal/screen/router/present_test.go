@@ -85,7 +85,7 @@ func TestARoomsAnswersAreNotTheTeachers(t *testing.T) {
 	if p.Update(start, stage.Seek{N: 3}); p.InRoom() || own() != "" {
 		t.Errorf("in a room: %v, kept %q", p.InRoom(), own())
 	}
-	if p.Update(start, stage.Seek{N: 99}); own() == "" {
+	if p.Update(start, stage.Next{}); own() == "" {
 		t.Error("what the reader does alone is not kept")
 	}
 }

@@ -19,21 +19,6 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-func TestTheBetterResultOfALessonCounts(t *testing.T) {
-	p := progress.Parse("")
-	for _, c := range []struct {
-		s    progress.Score
-		want bool
-	}{{progress.Score{Right: 0, Asked: 0}, true}, {progress.Score{Right: 0, Asked: 2}, true}, {progress.Score{Right: 1, Asked: 2}, true}, {progress.Score{Right: 1, Asked: 2}, false}, {progress.Score{Right: 1, Asked: 1}, false}, {progress.Score{Right: 2, Asked: 2}, true}} {
-		if got := p.Finish("bookmark", c.s); got != c.want {
-			t.Errorf("finish(%v) = %t, want %t", c.s, got, c.want)
-		}
-	}
-	if got := p.String(); got != "bookmark:2/2" {
-		t.Errorf("the best is %q, want bookmark:2/2", got)
-	}
-}
-
 func TestTheCourseFindsInAnyCaseAndLanguage(t *testing.T) {
 	for query, want := range map[string]string{
 		"RESYNC REPAIRS":              "resync-repairs-nothing",
@@ -187,18 +172,18 @@ func TestALinkWithAPlaceIsKeptByTheID(t *testing.T) {
 func TestTheResultAsText(t *testing.T) {
 	p := newPlayer()
 	l := scenarios.Find("dirty-and-processing")
-	p.Course.Progress().Finish(l.ID, progress.Score{Right: 1, Asked: 2})
-	p.Course.Progress().Marks.Answer(quiz.Questions(l)[0], true)
-	p.Course.Progress().Marks.Answer(quiz.Questions(l)[1], false)
+	p.Course.Progress().Lessons[l.ID] = progress.Score{}
+	p.Course.Progress().Answer(quiz.Questions(l)[0], 0)
+	p.Course.Progress().Answer(quiz.Questions(l)[1], 1)
 	p.Course.Progress().Quizzes["queue"] = progress.Attempts{Right: 6, Asked: 8, Times: 1}
-	p.Course.Progress().Exercises["two-hold-a"] = true
+	p.Course.Progress().Exercises["two-hold-a"] = progress.Work{Solved: true, Hints: 1}
 	p.Update(start, screen.Opened{Hash: "#p=result"})
 	got := p.Course.ResultText()
 	part := scenarios.Course()[0]
 	for _, want := range []string{
 		"2026-11-28\nhttps://example.org/\n", "1  Workqueue basics\n", fmt.Sprintf("lessons completed: 1 / %d\n", len(part.Lessons)),
 		"correct on first try: 1 / 2\n", "best quiz score: 6 / 8\n", fmt.Sprintf("exercises solved: 1 / %d\n", len(part.Exercises())),
-		"Total\n", fmt.Sprintf("lessons completed: 1 / %d\n", len(scenarios.List())), "  One key, in two sets at once: W1 calls Done(a)",
+		": solved with hints\n", ": not tried\n", "Total\n", fmt.Sprintf("lessons completed: 1 / %d\n", len(scenarios.List())), "  One key, in two sets at once: W1 calls Done(a)",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("the result does not say %q:\n%s", want, got)
@@ -234,10 +219,12 @@ func TestLessonCountsOnEitherQueue(t *testing.T) {
 		p.Course.Progress().Tour = true
 		p.Course.Progress().Recap = true
 		for _, core := range corepath.Lessons() {
-			p.Course.Progress().Finish(core.ID, progress.Score{})
+			p.Course.Progress().Lessons[core.ID] = progress.Score{}
 		}
-		p.Update(start, screen.Opened{Hash: route.Hash{Page: "lesson", Lesson: l.ID, Queue: queue, Step: len(l.Items) - 2, Predict: "0"}.String()})
-		p.Update(start, stage.Proceed{})
+		p.Update(start, screen.Opened{Hash: route.Hash{Page: "lesson", Lesson: l.ID, Queue: queue}.String()})
+		for !p.Head().Last() {
+			follow(p, stage.Next{}, quiz.Answer{})
+		}
 		if next, _ := p.Course.Onward(); !p.Course.Progress().Has(l.ID) || !strings.Contains(next, "s=own-write") {
 			t.Errorf("on %s the progress is %q and the next lesson is %q", queue, p.Course.Progress(), next)
 		}

@@ -26,8 +26,8 @@ type Mode interface {
 	Back()
 	Toggle()
 	Seek(step int)
-	// Reached is called when the playhead has moved to another step.
-	Reached()
+	// Stepped is called when the playhead has moved one step forward.
+	Stepped()
 
 	State() *state.State
 	Time() int64 // of the diagram, ns
@@ -133,7 +133,7 @@ func (Idle) Heard() string                           { return "" }
 func (Idle) About() string                           { return "" }
 func (Idle) Link(*route.Hash)                        {}
 func (Idle) Features() Features                      { return Features{} }
-func (Idle) Reached()                                {}
+func (Idle) Stepped()                                {}
 func (Idle) PipelineControls() pipeline.Controls     { return pipeline.Controls{} }
 func (Idle) LoopControls(scene.Layout) loop.Controls { return loop.Controls{} }
 func (Idle) LoopCommands() []loopplay.Group          { return nil }

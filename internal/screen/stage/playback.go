@@ -212,9 +212,9 @@ func (st *Stage) GoTo(n int) {
 	}
 	st.Ask.Open = false
 	h.Seek(n)
-	st.Mode().Reached()
 	switch {
 	case n == was+1:
+		st.Mode().Stepped()
 		st.Walked = Walk{What: "step", From: from, Events: h.Events(), wait: wait}
 	case n == was-1 && !wasAtLine && !wasAtSwap:
 		st.Walked = Walk{What: "back", From: from, Events: h.Line.Events(was)}

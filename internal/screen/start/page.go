@@ -17,7 +17,7 @@ type Page struct {
 type Course interface {
 	Teaching() bool
 	Onward() (link, title string)
-	CompleteStart()
+	StepStart(n, last int)
 }
 
 // Update implements [screen.Screen].
@@ -75,8 +75,8 @@ func (p *Page) next(n int) {
 		p.Follow(link)
 	}
 	p.Hash.Step = min(n+1, last)
-	if p.Hash.Step == last {
-		p.Course.CompleteStart()
+	if n < last {
+		p.Course.StepStart(n+1, last)
 	}
 }
 

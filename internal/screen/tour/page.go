@@ -31,7 +31,7 @@ type Page struct {
 
 // Course is what the tour needs from the course, which keeps the user's progress.
 type Course interface {
-	CompleteTour()
+	StepTour(n, last int)
 	Onward() (link, title string)
 	Teaching() bool
 	HasShownStop() bool
@@ -75,7 +75,8 @@ func (p *Page) Update(msg screen.Msg) bool {
 	switch msg := msg.(type) {
 	case screen.Stay: // a link that changes only the language or the theme keeps the run
 		stays := p.isOpen() && msg.Was.Step == p.Hash.Step
-		if stays && msg.Was.Own != p.Hash.Own {
+		isRestyled := msg.Was.Theme != p.Hash.Theme || msg.Was.Lang != p.Hash.Lang
+		if stays && (p.Hash.Own != "" || !isRestyled) {
 			p.followSwitch()
 		}
 		return stays
@@ -129,9 +130,6 @@ func (p *Page) open() {
 		return
 	}
 	p.whole = home.New(demo.Link{})
-	if !p.Hash.Embed {
-		p.Course.CompleteTour()
-	}
 }
 
 // followSwitch sets the switch as the link says.
@@ -167,6 +165,9 @@ func (p *Page) updateModel(msg screen.Msg) bool {
 	case Flip:
 		m.idle = 0
 		m.flip()
+		if !p.Hash.Embed {
+			p.Course.StepTour(p.position()+1, len(stops)-1) // the last stop has no switch
+		}
 	case change:
 		m.click(msg.key)
 	case restart:
@@ -179,8 +180,16 @@ func (p *Page) updateModel(msg screen.Msg) bool {
 	return true
 }
 
-// Link implements [screen.Screen]. The link already has the stop, and does not follow the reader's switch.
-func (*Page) Link(*route.Hash) {}
+// Link implements [screen.Screen]. The link already has the stop.
+func (p *Page) Link(h *route.Hash) {
+	if p.model == nil {
+		return
+	}
+	route.SetOwn(h, switchParameter, "")
+	if p.model.isOn {
+		route.SetOwn(h, switchParameter, "1")
+	}
+}
 
 // Key implements [screen.Keyed].
 func (p *Page) Key(name string) screen.Msg {

@@ -68,8 +68,8 @@ func TestNextShowsEachStopWithoutAndThenWithItsPart(t *testing.T) {
 				t.Errorf("%s does not say how client-go works: %q", id, notice)
 			}
 			a.send(domtest.Click(t, "data-act", "next", a.body()...))
-			if a.Course.Completed(corepath.Tour) {
-				t.Errorf("the tour is completed at %s", id)
+			if isLast := id == "index"; a.Course.Completed(corepath.Tour) != isLast {
+				t.Errorf("the tour is completed at %s: %v", id, !isLast)
 			}
 			notice, numbers = domtest.Text(a.find("id", "tour-notice")), domtest.Text(a.find("class", "tour-numbers"))
 			if a.find("role", "switch").Get("aria-checked") != "true" || notice == say("standin") || strings.Contains(numbers, "?") {
@@ -254,6 +254,39 @@ func TestEveryPartOfTheLastStopIsInAnEarlierOneAndExplainsItself(t *testing.T) {
 	for _, part := range partsOf(open("#p=tour&step=all")) {
 		if !slices.Contains(introduced, part) {
 			t.Errorf("%s first appears at the last stop", part)
+		}
+	}
+}
+
+func TestAReloadKeepsTheSwitch(t *testing.T) {
+	for _, id := range withSwitch {
+		a := open("#p=tour&step=" + id)
+		for _, want := range []string{"true", "false"} {
+			a.send(tour.Flip{})
+			if a = open(a.URL); a.find("data-act", "switch").Get("aria-checked") != want {
+				t.Errorf("%s opens with the switch not %s", a.URL, want)
+			}
+		}
+	}
+}
+
+func TestAPartsExplanationPromisesNothingThatIsSwitchedOff(t *testing.T) {
+	promises := map[string][]string{"dirty": {"queued only"}, "processing": {"so Get never gives", "never on the same key"}}
+	for id, words := range promises {
+		for _, isOn := range []bool{false, true} {
+			a, all := open("#p=tour&step="+id), ""
+			if isOn {
+				a.send(tour.Flip{})
+			}
+			for _, part := range []string{"workqueue", "queue", "workers"} {
+				a.send(home.Explain{Part: part})
+				all += domtest.Text(a.body()...)
+			}
+			for _, promise := range words {
+				if strings.Contains(all, promise) != isOn {
+					t.Errorf("%s, on: %v: %q is said: %v", id, isOn, promise, !isOn)
+				}
+			}
 		}
 	}
 }

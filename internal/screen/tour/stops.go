@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/tour/trial"
@@ -74,6 +75,17 @@ func (s *stop) notice(t Text, isOn bool) string {
 		return "`" + trial.RegisterIndex + "`"
 	}
 	return s.say(t, "real")
+}
+
+// instead returns the explanation of an area of the graph that behaves differently while the stop's part is off, or "".
+// The usual explanations describe client-go's workqueue, which has both sets.
+func (s *stop) instead(t Text, area string) string {
+	lacksMerging := s.part == running.DirtyPart && (area == pipeline.QueuePart || area == running.WorkqueueArea)
+	lacksExclusion := s.part == running.ProcessingPart && (area == pipeline.QueuePart || area == pipeline.WorkersPart)
+	if lacksMerging || lacksExclusion {
+		return s.say(t, "instead")
+	}
+	return ""
 }
 
 // measure is a number that compares two runs. Its name is the message "tour.measure." and its id.

@@ -54,6 +54,9 @@ func (p *Page) graph(size demo.Size) *dom.Node {
 		Areas: m.run.Graph.Areas(viewOf(m.run, size, p.Lang(), p.T)), Open: p.explained,
 		OnClick: func(explain home.Explain) dom.Handler { return dom.Send(explain) },
 	}
+	if !m.isOn {
+		parts.Instead = m.instead(p.T, p.explained)
+	}
 	return dom.Div().Class("front-graph").Body(stage, pods, parts.Buttons(env), parts.Panel(env), resume)
 }
 

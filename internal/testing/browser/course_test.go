@@ -12,7 +12,7 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// walkToTheEnd steps through the lesson that is open.
+// walkToTheEnd steps through the lesson that is open, and answers its questions.
 func walkToTheEnd(p *Page) {
 	p.T.Helper()
 	p.Ready()
@@ -21,7 +21,12 @@ func walkToTheEnd(p *Page) {
 			return
 		}
 		p.Click("step")
-		p.Wait(fmt.Sprintf("document.querySelector('[data-role=position]').textContent.includes('step %d of ')", step))
+		arrived := fmt.Sprintf("document.querySelector('[data-role=position]').textContent.includes('step %d of ')", step)
+		p.Wait(arrived + " || document.querySelector('#question')")
+		if !Eval[bool](p, arrived) {
+			p.Key("1")
+			p.Wait(arrived)
+		}
 	}
 	p.T.Error("the lesson does not end after 20 steps")
 }
@@ -29,7 +34,7 @@ func walkToTheEnd(p *Page) {
 func TestALessonLeadsToTheNextAndTheCourseRemembersIt(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
-	p := Open(t, site.URL+"/#s=three-adds-one-job&lang=en&predict=0", Options{ReducedMotion: true})
+	p := Open(t, site.URL+"/#s=three-adds-one-job&lang=en", Options{ReducedMotion: true})
 	walkToTheEnd(p)
 	if text := Eval[string](p, "document.querySelector('.end:not([hidden])').innerText + document.querySelector('[data-act=next]').innerText"); !strings.Contains(text, "1 of ") || !strings.Contains(text, "One key, ") {
 		t.Errorf("at the end stands %q, want how many are done, and the next title", text)
@@ -116,8 +121,13 @@ func TestALinkToTheLastStepDoesNotSayDone(t *testing.T) {
 	p.Wait("document.querySelector('.end').hidden")
 	p.Click("step")
 	p.Wait("document.querySelector('.end:not([hidden]) p')")
+	has(p, ".end:not([hidden])", "take every step and answer every question")
+	p.Click("resume")
+	p.Wait("document.querySelector('[data-role=position]').textContent.includes('step 0 of ')")
+	walkToTheEnd(p)
+	p.Wait("document.querySelector('.end:not([hidden]) p')")
 	if text := Eval[string](p, end); !strings.HasPrefix(text, "✓ Completed. 1 of ") {
-		t.Errorf("stepped to, the end says %q, want done, and 1 done", text)
+		t.Errorf("after every step, the end says %q, want done, and 1 done", text)
 	}
 }
 

@@ -167,14 +167,15 @@ func TestFullStorageKeepsTheProgressThatItHas(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
 	p := Open(t, site.URL+"/"+fifthStep, Options{}).Ready()
-	p.Key(kb.End)
+	p.Key(kb.ArrowLeft)
+	p.Key(kb.ArrowRight)
 	const stored = `localStorage.getItem("informerscope.done")`
 	p.Wait(stored)
 	before := Eval[string](p, stored)
 	Eval[bool](p, "{"+fillStorage+"}; true")
 	p.Follow("s=three-adds-one-job&predict=0")
 	p.Reload()
-	p.Key(kb.End)
+	p.Key(kb.ArrowRight)
 	p.Wait(`["dirty-and-processing", "three-adds-one-job"].every((id) => informerscopeStorage.local.get("informerscope.done").includes(id))`)
 	if got := Eval[string](p, stored); got != before {
 		t.Errorf("the stored progress is %q, and was %q", got, before)

@@ -24,9 +24,9 @@ func TestTwoTabsKeepProgressAndDrafts(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
 	finish := func(p *Page, lesson string) {
-		p.Follow("predict=0&s=" + lesson)
-		p.Key(kb.End)
-		p.Wait(`localStorage['informerscope.done'].includes('` + lesson + `')`)
+		p.Follow("lang=en&s=" + lesson)
+		walkToTheEnd(p)
+		has(p, ".end:not([hidden])", "Completed.")
 	}
 	const progress = "[data-role=progress]"
 	a := Open(t, site.URL+"/#p=course&lang=en", Options{ReducedMotion: true})

@@ -117,7 +117,8 @@ func TestEveryStopOfTheTourFits(t *testing.T) {
 		width, height int
 	}{
 		{"", ".tour", 1366, 768},
-		{"", ".tour-turn, .tour-switch, .tour-figure > .front-graph", 390, 844},
+		{"", ".tour-turn, .tour-switch, .tour-numbers, .tour-figure > .front-graph", 390, 844},
+		{"", ".tour-turn, .tour-switch, .tour-numbers", 390, 664}, // less the browser's bars
 		{"", ".tour-turn, .tour-switch, .tour-numbers", 640, 360},
 		{"embed&", ".tour:not([data-stop=all])", 640, 360},
 		{"embed&", ".tour", 374, tour.EmbedHeight(374)},
