@@ -16,6 +16,8 @@ type Gate struct {
 	// Lesson.Options.
 	Question string
 	Options  []string
+	// Sealed is true in an attendee's copy that lacks the answer. Any of its options can be the right one.
+	Sealed bool
 }
 
 // Order is how the options are shown: shuffled, and the same for every reader and language.

@@ -204,6 +204,12 @@ func (p *parser) bodyLine() error {
 		return p.named(text[1:], "a caption", p.beat)
 	case strings.HasPrefix(text, "?! "):
 		return p.why(text[3:])
+	case text == sealedLine && p.gate != nil:
+		p.gate.Sealed = true
+		return nil
+	case text == hiddenLine && !p.group:
+		p.begin("…")
+		return nil
 	case strings.HasPrefix(text, "? "):
 		return p.named(text[2:], "a question", p.question)
 	case strings.HasPrefix(text, "| ") || text == "|":
