@@ -19,6 +19,8 @@ const (
 	FollowerPace   = 4       // messages a second
 	PresenterPace  = 50      // messages a second: a key that is held down repeats thirty times
 
+	freeReturns = 4 // of one attendee in a minute, which JoinsPerMinute does not count
+
 	joinPatience  = 20 * time.Second       // until the first message: a phone that has just loaded the page is busy
 	writePatience = 15 * time.Second       // how long a page may take nothing
 	followerRest  = 125 * time.Millisecond // between two views of a follower: a slider that is dragged must not flood a phone
@@ -39,6 +41,9 @@ func (b *bucket) take(now time.Time, rate, burst float64) bool {
 	b.used++
 	return true
 }
+
+// giveBack undoes one take.
+func (b *bucket) giveBack() { b.used = max(0, b.used-1) }
 
 func (b *bucket) left(now time.Time, rate, burst float64) float64 {
 	if now.After(b.at) {

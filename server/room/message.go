@@ -26,6 +26,8 @@ type message struct {
 	At       *int    `json:"at"`
 	On       *bool   `json:"on"`
 	Digest   *string `json:"digest"`
+	Poll     *string `json:"poll"` // optional in a show, whose question otherwise ends with its step
+	Ballots  *string `json:"ballots"`
 
 	Data json.RawMessage `json:"data"` // only the web app reads it
 }
@@ -44,6 +46,8 @@ var fields = map[string][]string{
 	"cue":    {"data"},               // what the speaker views show
 	"file":   {"digest", "data"},     // a scenario that the next link names
 	"solved": {"at"},                 // the exercise that was shown at the step with that number
+
+	"poll": {"poll", "options", "data", "ballots"}, // what a poll is about, and the ballots that the presenter has kept
 }
 
 // parse reads a message, or says that it is none.
@@ -60,11 +64,11 @@ func parse(frame []byte) (m message, ok bool) {
 		return message{}, false
 	}
 	want, ok := fields[m.Type]
-	ok = ok && (m.Seat == nil || m.Type == "join")
+	ok = ok && (m.Seat == nil || m.Type == "join") && (m.Poll == nil || len(*m.Poll) <= maxPollID)
 	for name, has := range map[string]bool{
 		"code": m.Code != nil, "lead": m.Lead != nil, "link": m.Link != nil, "options": m.Options != nil,
 		"question": m.Question != nil, "option": m.Option != nil, "at": m.At != nil, "on": m.On != nil,
-		"digest": m.Digest != nil, "data": m.Data != nil,
+		"digest": m.Digest != nil, "data": m.Data != nil, "poll": m.Poll != nil && m.Type != "show", "ballots": m.Ballots != nil,
 	} {
 		ok = ok && has == slices.Contains(want, name)
 	}
@@ -75,7 +79,7 @@ func parse(frame []byte) (m message, ok bool) {
 	return m, ok && (m.Digest == nil || digestForm.MatchString(*m.Digest))
 }
 
-func (m message) isUpload() bool { return m.Type == "cue" || m.Type == "file" }
+func (m message) isUpload() bool { return m.Type == "cue" || m.Type == "file" || m.Type == "poll" }
 
 var linkForm = regexp.MustCompile(`^[A-Za-z0-9._~%&=+-]*$`)
 
@@ -91,7 +95,7 @@ var Shown = []string{"p", "s", "step", "part", "view", "lanes", "engine", "queue
 
 // within are those that lead the eye within a step.
 var within = []string{"part", "func", "line", "view", "lanes", "key", "zone", "informer", "controller", "tab", "cache", "time", "range", "state", "unseen",
-	"stop"} // a saved plan can renumber its stops during a vote
+	"stop"} // a saved plan can renumber its stops
 
 func goodLink(link string) bool {
 	if len(link) > MaxLink || !linkForm.MatchString(link) {
@@ -136,8 +140,9 @@ type View struct {
 	Type     string `json:"type"` // "follower" or "presenter"
 	At       int    `json:"at"`   // the number of the step that is shown; 0 before there is one
 	Link     string `json:"link"`
-	Led      bool   `json:"led"`      // the presenter is there
-	Question int    `json:"question"` // its number; 0 when none is open
+	Led      bool   `json:"led"`            // the presenter is there
+	Question int    `json:"question"`       // its number; 0 when none is open
+	Poll     string `json:"poll,omitempty"` // the presenter's name for that vote, which outlasts a restart
 	Options  int    `json:"options"`
 	Revealed bool   `json:"revealed"`
 	Votes    []int  `json:"votes,omitempty"` // for each option; for followers once they are revealed
@@ -148,6 +153,8 @@ type View struct {
 	Before    int `json:"before,omitempty"`   // at the step before
 	Browsing  int `json:"browsing,omitempty"` // the Followers who browse on their own
 	Solved    int `json:"solved,omitempty"`   // the Followers who have solved the exercise that is shown
+
+	Results []Result `json:"results,omitempty"`
 
 	Speaker     ID      `json:"speaker,omitempty"` // the speaker view that joined last; 0 if none is connected
 	Presses     []Press `json:"presses,omitempty"` // the latest of the speaker views

@@ -4,6 +4,7 @@ import (
 	"crypto/rand"
 	"crypto/subtle"
 	"net/netip"
+	"strconv"
 	"strings"
 	"time"
 )
@@ -20,7 +21,7 @@ const (
 	Malformed    Refusal = "Malformed"
 	NotPresenter Refusal = "NotPresenter"
 	TooFast      Refusal = "TooFast"
-	Taken        Refusal = "Taken" // another page presents now
+	Taken        Refusal = "Taken" // another page presents now, or has the attendee's seat
 	Silent       Refusal = "Silent"
 )
 
@@ -48,18 +49,6 @@ func Code() string {
 // ID is one connection's place in the room.
 type ID uint64
 
-// person is one who is in the room.
-type person struct {
-	vote int // the option; -1 is none
-	lost int // the number of the step; 0 is nowhere
-	pace bucket
-
-	browsing    bool   // and so does not follow the presenter
-	solvedAt    int    // the number of the step at which the attendee solved an exercise, or 0
-	seat        string // empty if the client did not ask for one
-	connections int
-}
-
 // Room is the state of a class. It is not safe for concurrent use.
 type Room struct {
 	code, secret string
@@ -73,12 +62,14 @@ type Room struct {
 	wrong        bucket
 	speakers     speakers
 	material     material
+	files        files
 
-	at, question, asked int // numbers: of the step, of the open question (0 none), of the last that was
-	exerciseFrom        int // the number of the first step of the exercise that is shown
-	link                string
-	options             int
-	frozen              []int // the votes as they were revealed; nil before
+	at, asked    int     // numbers: of the step, and of the newest poll
+	exerciseFrom int     // the number of the first step of the exercise that is shown
+	link         string  // as the presenter has sent it
+	publicLink   string  // as attendees get it
+	polls        []*poll // in the order in which they were last open
+	open         *poll   // nil if no question is open
 
 	news, forPresenter int // versions of the views
 	frames             [2]struct {
@@ -104,19 +95,23 @@ func (r *Room) Knock(from netip.Addr, now time.Time) error {
 	return nil
 }
 
-// Join takes the first message of a connection that has knocked, nil for none, and gives it a place. A presenter takes
-// the place of the one before, whose connection is over; 0 is none.
+// Join takes the first message of a connection that has knocked, nil for none, and gives it a place. A presenter or a
+// returning attendee takes the place of the earlier connection, which is over; 0 is none.
 func (r *Room) Join(frame []byte, from netip.Addr, now time.Time) (id, over ID, err error) {
 	r.joining--
 	caller := r.callers.of(from, now)
 	m, ok := parse(frame)
 	claimsSecret := ok && m.Lead != nil
 	presents := claimsSecret && same(*m.Lead, r.secret) // and is locked out by nobody
+	holder := r.holderOf(m.Seat)
+	isBack := ok && holder != nil && same(strings.ToUpper(*m.Code), r.code)
+	replaces := isBack && holder.conn != 0
 	switch {
 	case presents && m.Type == "speak":
 		id, err = r.joinSpeaker()
 		return id, 0, err
-	case presents:
+	case presents, replaces:
+	case isBack && len(r.followers) < MaxFollowers: // others' wrong codes must not keep an attendee out
 	case caller.wrong.left(now, WrongPerMinute/60., WrongPerMinute) < 1, r.wrong.left(now, WrongInAll/60., WrongInAll) < 1:
 		return 0, 0, TooManyTries
 	case frame == nil:
@@ -132,18 +127,28 @@ func (r *Room) Join(frame []byte, from netip.Addr, now time.Time) (id, over ID, 
 	}
 	r.next++
 	if !presents {
-		p := r.attendee(m.Seat)
-		p.connections++
-		p.browsing = false // until the new connection says so
-		r.followers[r.next] = p
-		r.forPresenter++
-		return r.next, 0, nil
+		if !isBack {
+			holder = r.admit(m.Seat)
+		} else if holder.returns.take(now, freeReturns/60., freeReturns) { // a school's network can drop everyone at once
+			caller.joins.giveBack()
+		}
+		return r.next, r.connect(holder, r.next), nil
 	}
 	over, r.presenter, r.presents = r.presenter, r.next, bucket{}
-	r.material.planIsDue = true
+	r.material.planIsDue, r.files.areDue = true, true
 	r.speakers.version++
 	r.changed()
 	return r.next, over, nil
+}
+
+// connect gives an attendee a connection, and returns the one that it replaces, or 0.
+func (r *Room) connect(p *person, id ID) (over ID) {
+	over, p.conn = p.conn, id
+	delete(r.followers, over)
+	r.followers[id] = p
+	p.browsing, p.files = false, "" // until the new connection says so, and has had them
+	r.forPresenter++
+	return over
 }
 
 func same(a, b string) bool { return subtle.ConstantTimeCompare([]byte(a), []byte(b)) == 1 }
@@ -158,7 +163,10 @@ func (r *Room) Leave(id ID) {
 	case r.isSpeaker(id):
 		r.leaveSpeaker(id)
 	case r.followers[id] != nil:
-		r.followers[id].connections--
+		p := r.followers[id]
+		if p.conn = 0; p.isGuest && r.takesVotes() { // it would vote again under another name
+			delete(r.open.ballots, p.voterIn(r.open))
+		}
 		delete(r.followers, id)
 		r.forPresenter++
 	}
@@ -183,26 +191,31 @@ func (r *Room) Take(id ID, frame []byte, now time.Time) error {
 	case isPresenters && p != nil:
 		return NotPresenter
 	case m.Type == "file":
-		r.material.add(*m.Digest, m.Data)
+		r.files.sent.add(file{digest: *m.Digest, data: m.Data})
+	case m.Type == "poll":
+		poll := r.pollNamed(*m.Poll, *m.Options)
+		poll.about = m.Data
+		poll.restore(*m.Ballots)
+		r.forPresenter++
 	case m.Type == "cue":
 		r.speakers.cue = m.Data
 		r.speakers.version++
 	case m.Type == "show":
-		r.show(*m.Link, *m.Options)
+		r.show(*m.Link, *m.Options, m.Poll)
 	case m.Type == "reveal":
-		if *m.Question == r.question && r.question != 0 && r.frozen == nil {
-			r.frozen = r.votes()
+		if r.takesVotes() && *m.Question == r.open.number {
+			r.open.isRevealed = true
 			r.changed()
 		}
 	case p == nil:
 		return Malformed // the presenter does not vote
 	case m.Type == "vote":
 		switch {
-		case *m.Question != r.question || r.frozen != nil: // it came too late
-		case *m.Option >= r.options:
+		case !r.takesVotes() || *m.Question != r.open.number: // it came too late
+		case *m.Option >= r.open.options:
 			return Malformed
 		default:
-			p.vote = *m.Option
+			r.open.cast(p.voterIn(r.open), *m.Option)
 			r.forPresenter++
 		}
 	case m.Type == "browse":
@@ -230,58 +243,59 @@ func (r *Room) Take(id ID, frame []byte, now time.Time) error {
 	return nil
 }
 
-// show shows a moment. A question stays the same while its step is shown and it is open.
-func (r *Room) show(link string, options int) {
-	moved := place(link) != place(r.link) || r.at == 0
-	if !moved && link == r.link && options == r.options {
-		return
-	}
-	if moved {
+// show shows a moment. If it has options, it opens the poll with that name, or else one that lasts as long as the step.
+func (r *Room) show(link string, options int, name *string) {
+	if place(link) != place(r.link) || r.at == 0 {
 		r.at++
 	}
 	if exercise(link) != exercise(r.link) {
 		r.exerciseFrom = r.at
 	}
-	if moved || options != r.options {
-		r.question, r.frozen = 0, nil
-		if options > 0 {
-			r.asked++
-			r.question = r.asked
-		}
-		for p := range r.attendees() {
-			p.vote = -1
-		}
+	var open *poll
+	switch {
+	case options == 0:
+	case name != nil && *name != "":
+		open = r.pollNamed(*name, options)
+	case r.open != nil && place(link) == place(r.link) && r.open.options == options:
+		open = r.open
+	default:
+		open = r.pollNamed(strconv.Itoa(r.asked+1), options)
 	}
-	r.link, r.options = link, options
+	public := r.files.publish(link)
+	if link == r.link && public == r.publicLink && open == r.open {
+		return
+	}
+	r.link, r.publicLink = link, public
+	r.openPoll(open)
 	r.changed()
 }
+
+func (r *Room) takesVotes() bool { return r.open != nil && !r.open.isRevealed }
 
 func (r *Room) changed() { r.news++; r.forPresenter++ }
 
 func (r *Room) hasSolved(p *person) bool { return r.exerciseFrom > 0 && p.solvedAt >= r.exerciseFrom }
 
-func (r *Room) votes() []int {
-	if r.frozen != nil || r.options == 0 {
-		return r.frozen
-	}
-	votes := make([]int, r.options)
-	for p := range r.attendees() {
-		if p.vote >= 0 {
-			votes[p.vote]++
-		}
-	}
-	return votes
-}
-
 // View is what one in the room is to see.
 func (r *Room) View(id ID) View {
-	v := View{V: Version, Type: "follower", At: r.at, Link: r.link, Led: r.presenter != 0, Question: r.question, Options: r.options, Revealed: r.frozen != nil, Votes: r.frozen}
+	v := View{V: Version, Type: "follower", At: r.at, Link: r.publicLink, Led: r.presenter != 0}
+	absent := 0 // voters without a seat, who have not returned since a restart
+	if p := r.open; p != nil {
+		v.Question, v.Poll, v.Options, v.Revealed = p.number, p.id, p.options, p.isRevealed
+		absent = len(p.ballots)
+		if p.isRevealed || id == r.presenter {
+			v.Votes = p.votes()
+		}
+	}
 	if id != r.presenter {
 		return v
 	}
-	v.Type, v.Votes = "presenter", r.votes()
+	v.Type, v.Link, v.Results = "presenter", r.link, r.results()
 	v.Speaker, v.Presses, v.PlanProblem = r.speakers.newest, r.speakers.presses, r.material.planProblem
 	for p := range r.attendees() {
+		if r.voteOf(p) >= 0 {
+			absent--
+		}
 		if r.participating(p) {
 			v.Followers++
 			if p.browsing {
@@ -299,6 +313,7 @@ func (r *Room) View(id ID) View {
 			v.Before++
 		}
 	}
+	v.Followers += absent
 	return v
 }
 
@@ -315,10 +330,10 @@ func (r *Room) Frame(id ID) (frame []byte, version int) {
 		f.of, f.text = of, r.View(id).frame()
 	}
 	if id == r.presenter {
-		return r.material.withPlan(r.frames[i].text), of
+		return r.material.withPlan(r.files.forPresenter(r.link, r.frames[i].text)), of
 	}
-	if p := r.followers[id]; p != nil && p.seat != "" {
-		return p.withSeat(r.frames[i].text), of
+	if p := r.followers[id]; p != nil && !p.isGuest {
+		return r.files.forAttendee(p, r.withSeat(p, r.frames[i].text)), of
 	}
 	return r.frames[i].text, of
 }

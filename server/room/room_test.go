@@ -401,6 +401,12 @@ func TestCountsAreRightWhateverHappens(t *testing.T) {
 					want.Before++
 				}
 			}
+			for option, present := range tally() { // those who have left still count in a revealed vote
+				want.Followers += want.Votes[option] - present
+			}
+			if question > 0 {
+				want.Poll = fmt.Sprint(question)
+			}
 			if !reflect.DeepEqual(v, want) {
 				t.Fatalf("seed %d: view = %+v, want %+v\n%s", seed, v, want, strings.Join(script, "\n"))
 			}

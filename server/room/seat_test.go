@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 )
@@ -50,6 +51,54 @@ func TestResponsesOutliveTheConnection(t *testing.T) {
 	}
 	must(t, r, p, show, "s=a&step=2", 2)
 	check("next question", 0, 0, 0, 0)
+}
+
+func TestAReturningAttendeeReplacesTheirConnection(t *testing.T) {
+	r, p, _ := class(t, 0)
+	var seats []string
+	var first []ID
+	for range MaxFollowers {
+		id, seat := takeSeat(t, r, "", noon)
+		first, seats = append(first, id), append(seats, seat)
+	}
+	for range WrongPerMinute { // someone in the same network guesses codes
+		_, _ = enter(r, `{"v":1,"type":"join","code":"WRONG2"}`, here, noon)
+	}
+	// The network drops everyone twice, and the server has not noticed that the old connections are dead.
+	for range 2 {
+		for _, seat := range seats {
+			if _, got := takeSeat(t, r, seat, noon); got != seat {
+				t.Fatalf("the seat %s has become %s", seat, got)
+			}
+		}
+	}
+	if err := r.Take(first[0], fmt.Appendf(nil, lost, 0, true), noon); err != Taken {
+		t.Errorf("a replaced connection gets %v", err)
+	}
+	r.Leave(first[1])
+	if v := r.View(p); v.Followers != MaxFollowers {
+		t.Errorf("the class has %d attendees, want %d", v.Followers, MaxFollowers)
+	}
+}
+
+func TestOnlyItsOwnSeatAndTheCodeReplaceAConnection(t *testing.T) {
+	r, p, _ := class(t, 0)
+	must(t, r, p, show, "s=a&step=1", 2)
+	id, seat := takeSeat(t, r, "", noon)
+	for _, guess := range []string{"", "1", fmt.Sprint(id), seat[:len(seat)-1], strings.ToLower(seat), strings.Repeat("A", len(seat))} {
+		takeSeat(t, r, guess, noon)
+	}
+	for _, frame := range []string{`{"v":1,"type":"join","code":"WRONG2","seat":%q}`, `{"v":1,"type":"join","seat":%q}`} {
+		if _, err := enter(r, fmt.Sprintf(frame, seat), here, noon); err == nil {
+			t.Errorf("%s has joined", frame)
+		}
+	}
+	must(t, r, id, vote, 1, 1)
+	for other := range r.next + 1 {
+		if frame, _ := r.Frame(other); other != id && strings.Contains(string(frame), seat) {
+			t.Errorf("connection %d learns another's seat: %s", other, frame)
+		}
+	}
 }
 
 func TestSolutionsCountWhileTheirExerciseIsShown(t *testing.T) {

@@ -88,11 +88,13 @@ func TestEachRoleSendsOnlyItsOwnMessages(t *testing.T) {
 func TestTheOldestScenarioMakesRoom(t *testing.T) {
 	r, presenter, _ := class(t, 0)
 	must(t, r, presenter, upload, 0, "small")
+	must(t, r, presenter, show, fmt.Sprintf("src=file&files=%032x", 0), 0)
 	if got := string(r.File(fmt.Sprintf("%032x", 0))); got != `"small"` {
 		t.Fatalf("the file is %s", got)
 	}
 	for n := 1; n <= 3; n++ {
-		r.material.add(fmt.Sprintf("%032x", n), make([]byte, MaxUpload-1))
+		r.files.sent.add(file{digest: fmt.Sprintf("%032x", n), data: make([]byte, MaxUpload-1)})
+		must(t, r, presenter, show, fmt.Sprintf("src=file&files=%032x", n), 0)
 	}
 	for n, want := range []bool{false, false, true, true} {
 		if has := r.File(fmt.Sprintf("%032x", n)) != nil; has != want {

@@ -1,19 +1,20 @@
 package class
 
 import (
+	"slices"
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
-// Ballot returns the open question with its votes.
-func (s Screen) Ballot(q quiz.Question, lang string) *dom.Node {
-	return s.ballot(q, lang, q.Gate.Order(), dom.P().Body(dom.B().Body(q.Heading(lang)...)))
+// Ballot returns the open question with its votes. choices has its options in the order in which votes number them.
+func (s Screen) Ballot(q quiz.Question, lang string, choices []int) *dom.Node {
+	return s.ballot(q, lang, choices, q.Gate.Order(), dom.P().Body(dom.B().Body(q.Heading(lang)...)))
 }
 
 // ballot lists the options in an order, below a heading that can be nil.
-func (s Screen) ballot(q quiz.Question, lang string, order []int, heading *dom.Node) *dom.Node {
+func (s Screen) ballot(q quiz.Question, lang string, choices, order []int, heading *dom.Node) *dom.Node {
 	say, voting := s.Env.Say, s.Voting(s.Env)
 	votes, total := s.Votes(s.Env)
 	if s.Projected && !s.View.Revealed {
@@ -22,13 +23,14 @@ func (s Screen) ballot(q quiz.Question, lang string, order []int, heading *dom.N
 	texts := q.Lesson.Options(lang, q.Gate.ID)
 	options := dom.Div().Class("tools")
 	for position, option := range order {
+		choice := slices.Index(choices, option)
 		b := quiz.OptionButton(position, texts[option]).OnClick(dom.Send(quiz.Answer{Option: option}))
 		if votes != nil {
-			b.Append(dom.Span().Class("votes").Text(say("class.votes", "n", strconv.Itoa(votes[option]))))
-			b.Style("--part", strconv.Itoa(100*votes[option]/max(total, 1))+"%")
+			b.Append(dom.Span().Class("votes").Text(say("class.votes", "n", strconv.Itoa(votes[choice]))))
+			b.Style("--part", strconv.Itoa(100*votes[choice]/max(total, 1))+"%")
 		}
 		if voting {
-			b.Aria("pressed", s.Vote == option)
+			b.Aria("pressed", s.Vote == choice)
 		}
 		options.Append(b)
 	}

@@ -22,6 +22,8 @@ const (
 
 var question = quiz.Questions(scenarios.Find("dirty-and-processing"))[0]
 
+var choices = []int{0, 1, 2, 3}
+
 // classroom connects tabs to the server's room without a network.
 type classroom struct {
 	t    *testing.T
@@ -107,7 +109,7 @@ func (b *tab) present(link string, asking bool) {
 
 func (b *tab) click(attribute, value string) {
 	b.in.t.Helper()
-	b.send(domtest.Click(b.in.t, attribute, value, b.Bar(), b.Ballot(question, "en"), b.CodeDialog()))
+	b.send(domtest.Click(b.in.t, attribute, value, b.Bar(), b.Ballot(question, "en", choices), b.CodeDialog()))
 }
 
 func (b *tab) wantLine(key string) {
@@ -157,7 +159,7 @@ func TestVotesAreHiddenUntilRevealedAndThenFinal(t *testing.T) {
 	}
 	presenter.Projected = true
 	tabs := []*tab{presenter, attendee}
-	showsVotes := func(b *tab) bool { return domtest.Find("class", "votes", b.Ballot(question, "en")) != nil }
+	showsVotes := func(b *tab) bool { return domtest.Find("class", "votes", b.Ballot(question, "en", choices)) != nil }
 	if slices.ContainsFunc(tabs, showsVotes) {
 		t.Error("the projector or the attendee shows the votes before they are revealed")
 	}

@@ -108,6 +108,7 @@ func (m *Model) receive(env Env, frame []byte) (effects []effect.Effect) {
 		Room
 		private
 	}
+	received.Seat.Vote = NoVote
 	isRepeated := m.State == Here && string(frame) == m.lastFrame
 	if isRepeated || json.Unmarshal(frame, &received) != nil || received.V != protocolVersion {
 		return skipRender()
@@ -121,16 +122,16 @@ func (m *Model) receive(env Env, frame []byte) (effects []effect.Effect) {
 	if m.Speaks {
 		return []effect.Effect{Cued{received.Cue}}
 	}
-	if room.Question != before.View.Question {
-		m.Vote = NoVote
+	if received.Files != nil {
+		effects = append(effects, filesSent{received.Files})
 	}
 	m.hasBegun = m.hasBegun || room.Link != ""
 	isNewConnection := before.State != Here
 	if isNewConnection {
 		m.link, m.options, m.sentBrowsing, m.sentSolved = "", 0, false, false
-		effects = m.restoreSeat(frame, isFirst)
 	}
 	if m.Leads {
+		effects = append(effects, resultsSent{received.Results})
 		m.announce(env)
 		if received.Plan != nil {
 			effects = append(effects, planSent{string(received.Plan)})
@@ -147,27 +148,25 @@ func (m *Model) receive(env Env, frame []byte) (effects []effect.Effect) {
 		return append(effects, m.newPresses(isNewConnection)...)
 	}
 	if isNewConnection {
-		effects = append(effects, m.resend()...)
+		effects = append(effects, m.takeSeat(received.Seat, before.View.At)...)
 	}
+	effects = append(effects, m.syncVote(received.Seat.Vote, isNewConnection || room.Question != before.View.Question)...)
 	return append(effects, m.follow(before, isNewConnection)...)
 }
 
-// restoreSeat reads this tab's seat from the first frame of a connection. After a reload, the
-// server knows the responses. After a server restart, the seat is new and old responses are void.
-func (m *Model) restoreSeat(frame []byte, reloaded bool) []effect.Effect {
-	var v struct {
-		Seat struct {
-			ID           string
-			Vote, LostAt int
-		}
+// takeSeat reads this tab's seat from the first frame of a connection. wasAt is the step of the previous frame.
+func (m *Model) takeSeat(s seat, wasAt int) (effects []effect.Effect) {
+	// The server may not have heard the attendee's last word, unless the class has moved on or the server has restarted.
+	isSameStep := wasAt > 0 && wasAt == m.View.At && s.ID == m.seat
+	if !isSameStep {
+		m.LostAt = s.LostAt
+	} else if m.LostAt != s.LostAt {
+		effects = m.sendLost()
 	}
-	if json.Unmarshal(frame, &v) != nil || v.Seat.ID == "" {
-		return nil
+	if s.ID == m.seat {
+		return effects
 	}
-	if !reloaded && v.Seat.ID == m.seat {
-		return nil
-	}
-	m.seat, m.Vote, m.LostAt = v.Seat.ID, v.Seat.Vote, v.Seat.LostAt
+	m.seat = s.ID
 	return []effect.Effect{effect.Keep{Tab: true, Name: SeatKey, Text: m.seat}}
 }
 
@@ -183,6 +182,9 @@ func (m *Model) disconnected(env Env, reason string) (effects []effect.Effect) {
 		}
 		return m.end("class.ended")
 	case "Taken":
+		if !m.Leads { // a copy of this tab has its seat
+			return m.end(seatTaken)
+		}
 		return m.end(takenOver)
 	case "NotPresenter", "Malformed":
 		return m.end("class.fault")
@@ -200,8 +202,11 @@ func (m *Model) disconnected(env Env, reason string) (effects []effect.Effect) {
 	return append(effects, effect.Timer{Name: Timer, After: backoff + jitter})
 }
 
-// takenOver is the message for a presenter whose link was opened in another tab.
-const takenOver = "class.taken"
+// The messages for a presenter and for an attendee whose place another tab has taken.
+const (
+	takenOver = "class.taken"
+	seatTaken = "attendee.taken"
+)
 
 func (m *Model) end(why string) []effect.Effect {
 	m.State, m.Why = Over, why

@@ -3,6 +3,7 @@ package class
 import (
 	"encoding/json"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -14,7 +15,8 @@ import (
 )
 
 // A link is too short for the presenter's own scenario. The presenter sends the scenario to the server, the link has
-// its digest, and attendees download it once.
+// its digest, and attendees get it once. After the digest, the link can name a question. The server then seals the
+// scenario there, and attendees get only that copy, under its own digest.
 
 const (
 	// filesParam precedes the digests in a link, before its state.
@@ -70,16 +72,20 @@ func (s *shelf) find(digest string) *ownFile {
 	return f
 }
 
-func digestsIn(link string) []string {
+func digestsIn(link string) (digests []string) {
 	place, _ := splitState(link)
 	_, list, _ := strings.Cut(place, filesParam)
-	return strings.FieldsFunc(list, func(r rune) bool { return r == '.' })
+	for _, name := range strings.FieldsFunc(list, func(r rune) bool { return r == '.' }) {
+		digest, _, _ := strings.Cut(name, "-")
+		digests = append(digests, digest)
+	}
+	return digests
 }
 
-// ownScenario returns the scenario on the stage, unless it is built in or has a URL.
+// ownScenario returns the scenario on the stage, unless it is built in, or has a URL and nothing to seal.
 func (mb *Member) ownScenario() (f plan.File, ok bool) {
 	switch {
-	case !mb.Playing() || mb.Hash.Src != "":
+	case !mb.Playing() || mb.Hash.Src != "" && !mb.hasQuestions():
 		return plan.File{}, false
 	case mb.Shows(mb.Editor):
 		text, prose := mb.Editor.ShownScenario()
@@ -90,20 +96,61 @@ func (mb *Member) ownScenario() (f plan.File, ok bool) {
 	return plan.File{}, false
 }
 
-// sharedDigests returns the digests of the scenarios that attendees need for the screen.
-func (mb *Member) sharedDigests() (digests []string) {
+func (mb *Member) hasQuestions() bool {
+	l := mb.LessonShown()
+	return l != nil && quiz.Questions(l) != nil
+}
+
+// sharedFiles returns the digests of the scenarios that attendees need for the screen, with their seals.
+func (mb *Member) sharedFiles() (names []string) {
 	if f, ok := mb.ownScenario(); ok {
-		return []string{mb.shelf.put(f).digest}
+		name := mb.shelf.put(f).digest
+		if q, ok := mb.nextQuestion(); ok {
+			name = sealedAt(name, q, scenarios.SealRest)
+		}
+		return []string{name}
 	}
 	if !mb.Shows(mb.Quiz) {
 		return nil
 	}
-	for _, q := range mb.Quiz.Model.Questions {
-		if f, ok := mb.fileOf(q); ok && !slices.Contains(digests, f.digest) {
-			digests = append(digests, f.digest)
+	m := &mb.Quiz.Model
+	for i, q := range m.Questions {
+		seal := scenarios.SealLater
+		if i < len(m.Picked) {
+			seal = scenarios.SealAnswered
+		} else if i == m.At {
+			seal = scenarios.SealOpen
+		}
+		if f, ok := mb.fileOf(q); ok {
+			names = append(names, sealedAt(f.digest, q, seal))
 		}
 	}
-	return digests
+	return names
+}
+
+func sealedAt(digest string, q quiz.Question, seal scenarios.Seal) string {
+	return digest + "-" + strconv.Itoa(q.Step) + string(seal)
+}
+
+// nextQuestion returns the first question whose answer the stage has not reached. An exercise asks none.
+func (mb *Member) nextQuestion() (q quiz.Question, ok bool) {
+	l, step := mb.lessonOnStage()
+	if l == nil || l.Exercise() != nil {
+		return q, false
+	}
+	if s := mb.Head().Session; s != nil { // attendees replay every branch of a what-if
+		for _, b := range s.Branches()[1:] {
+			if b.Parent == 0 {
+				step = max(step, b.Step)
+			}
+		}
+	}
+	for _, q := range quiz.Questions(l) {
+		if q.Step > step {
+			return q, true
+		}
+	}
+	return q, false
 }
 
 func (mb *Member) fileOf(q quiz.Question) (*ownFile, bool) {
@@ -124,12 +171,25 @@ func (mb *Member) sendFiles(link string) {
 		if slices.Contains(mb.shelf.sent, digest) {
 			continue
 		}
+		mb.shelf.sent = append(mb.shelf.sent, digest) // a quiz can name it twice
 		f := mb.shelf.find(digest)
 		mb.carry(mb.Model.send(map[string]any{"type": "file", "digest": digest, "data": f.public}))
 		mb.keepFile(f.File)
 	}
 	if len(digests) > 0 {
 		mb.shelf.sent = digests
+	}
+}
+
+// shelve takes the scenarios that have come with a frame.
+func (mb *Member) shelve(files []plan.File) {
+	if mb.Model.Leads { // the presenter's own copy has the comments
+		mb.restoreFile()
+	}
+	for _, f := range files {
+		if mb.shelf.find(f.Digest()) == nil {
+			mb.shelf.add(f, f)
+		}
 	}
 }
 
@@ -160,10 +220,6 @@ func (mb *Member) GotFile(digest string, m effect.Got) {
 		s.add(f, f)
 	}
 	if mb.Model == nil || s.awaited == nil || !mb.Model.Follows {
-		return
-	}
-	if !isWhole && mb.Model.Leads { // it must not keep the presenter from showing something else
-		s.awaited = nil
 		return
 	}
 	if !isWhole {

@@ -46,18 +46,21 @@ func (m *Model) Present(env Env, link string) []effect.Effect {
 	} else if env.Asking && env.Options <= plan.MaxAnswers { // the server would end the connection for more
 		options = env.Options
 	}
-	if link == m.link && options == m.options {
+	isSamePoll := env.Poll == m.poll
+	if link == m.link && options == m.options && isSamePoll {
 		return nil
 	}
 	place, _, _ := strings.Cut(link, stateParam)
 	before, _, _ := strings.Cut(m.link, stateParam)
-	isSameScreen := place == before && options == m.options
+	isSameScreen := place == before && options == m.options && isSamePoll
 	if wait := stateRest - env.Now.Sub(m.sentAt); isSameScreen && wait > 0 {
 		return []effect.Effect{effect.Timer{Name: showTimer, After: min(wait, stateRest)}}
 	}
 	m.link, m.options, m.sentAt = link, options, env.Now
-	m.hasTallied = m.hasTallied && isSameScreen
-	return m.send(map[string]any{"type": "show", "link": link, "options": options})
+	if !isSamePoll {
+		m.poll, m.askedAt, m.hasTallied = env.Poll, env.Now, false
+	}
+	return m.send(map[string]any{"type": "show", "link": link, "options": options, "poll": m.poll})
 }
 
 // reportSolved tells the server once that an attendee has solved the presenter's exercise.

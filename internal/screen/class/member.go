@@ -30,7 +30,8 @@ type Member struct {
 
 	kept        place // what the presenter stored last
 	shelf       shelf
-	poll        poll
+	asking      asking
+	class       int        // the number of the class that the user teaches, or 0
 	sentPlan    *plan.Plan // the server's, or nil
 	planProblem string     // as the server said it last
 }
@@ -40,12 +41,12 @@ func (mb *Member) Ballot(q quiz.Question) *dom.Node {
 	if mb.Model == nil || mb.HasWandered() {
 		return nil
 	}
-	return mb.ClassScreen().Ballot(q, mb.Lang())
+	return mb.ClassScreen().Ballot(q, mb.Lang(), mb.choices(q))
 }
 
 // QuizBallot implements [quiz.Class].
 func (mb *Member) QuizBallot(q quiz.Question, order []int) *dom.Node {
-	return mb.ClassScreen().ballot(q, mb.Lang(), order, nil)
+	return mb.ClassScreen().ballot(q, mb.Lang(), mb.choices(q), order, nil)
 }
 
 // EnterClass joins the class that the link named. An embedded page is in no class.
@@ -74,11 +75,7 @@ func (mb *Member) ClassEnv() Env {
 func (mb *Member) Update(msg screen.Msg) bool {
 	switch m := msg.(type) {
 	case quiz.Answer:
-		isVote := mb.Voting()
-		if isVote {
-			mb.Apply(m)
-		}
-		return isVote
+		return mb.takeAnswer(m)
 	case stage.Next, quiz.Next:
 		return mb.takeStep(msg)
 	case StateChanged:
@@ -101,6 +98,10 @@ func (mb *Member) takeStep(step screen.Msg) bool {
 	if _, isQuiz := step.(quiz.Next); isQuiz && mb.FollowsState() {
 		return true // the presenter moves the quiz on
 	}
+	if q, ok := mb.openQuestion(); ok && mb.isWithheld(q) { // a skip would count as the attendee's answer
+		mb.sayWithheld()
+		return true
+	}
 	effects, ok := mb.Model.tally(mb.ClassEnv())
 	mb.carry(effects)
 	return ok
@@ -113,8 +114,8 @@ func (mb *Member) Apply(msg any) {
 		return
 	}
 	if lost, ok := msg.(Disconnected); ok && mb.Model.Leads && !mb.Model.isStale(lost) {
-		mb.kept = place{}   // so that it is stored again with the current time
-		mb.shelf.sent = nil // the server may restart
+		mb.kept = place{}                       // so that it is stored again with the current time
+		mb.shelf.sent, mb.asking.sent = nil, "" // the server may restart
 	}
 	mb.carry(mb.Model.Update(mb.ClassEnv(), msg))
 }
@@ -138,6 +139,10 @@ func (mb *Member) carry(effects []effect.Effect) {
 			mb.follow(e)
 		case planSent:
 			mb.readPlan(e.json)
+		case resultsSent:
+			mb.record(e.results)
+		case filesSent:
+			mb.shelve(e.files)
 		case planDue:
 			mb.usePlan()
 		case Pressed, Cued:

@@ -4,7 +4,10 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/plan"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/route"
+	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -14,17 +17,15 @@ func (mb *Member) roomAsks() bool { return mb.Gate() != nil && mb.Model.RoomAsks
 
 // follow shows the presenter's screen. If that is the step after a vote, it says whether the vote was right.
 func (mb *Member) follow(to Follow) {
+	q, wasOpen := mb.openQuestion()
 	if to.Link != "" && mb.awaitFiles(to) {
-		mb.Ask.Open = false // the class's question is no longer this one
 		return
 	}
-	head := mb.Head()
-	gate := mb.Gate()
-	answerStep := -1
-	if to.VoteEnded && mb.QuestionOpen() {
-		answerStep = head.Step + 1
+	picked := "" // by its text, because the file with the answer has the options in another order
+	if wasOpen && to.VoteEnded && to.Vote >= 0 && to.Vote < len(q.Gate.Options) {
+		picked = q.Gate.Options[mb.choices(q)[to.Vote]]
 	}
-	question, isQuiz := mb.Quiz.OpenQuestion()
+	wasInQuiz, score := mb.Shows(mb.Quiz), mb.Ask
 	if to.Link != "" {
 		shown := mb.Hash.Turn
 		mb.openShared(to.Link, mb.display())
@@ -32,21 +33,40 @@ func (mb *Member) follow(to Follow) {
 			mb.PlayTurn()
 		}
 	}
-	hasFinalVote := to.VoteEnded && to.Vote >= 0
-	if isQuiz && hasFinalVote && mb.Shows(mb.Quiz) {
-		mb.Quiz.TakeVote(question, to.Vote)
-	}
 	if mb.Model.View.Question > 0 { // a vote ends the attendee's own action
 		mb.EndTurn()
 	}
-	if answerStep >= 0 && mb.Head() == head && head.Step == answerStep {
-		if to.Vote >= 0 {
-			mb.Lesson.Answered(gate, answerStep, to.Vote)
-		} else {
-			mb.Lesson.Told(gate, answerStep)
-		}
+	switch {
+	case !wasOpen || !to.VoteEnded:
+	case wasInQuiz && mb.Shows(mb.Quiz):
+		mb.Quiz.TakeVote(q, picked)
+	case !wasInQuiz:
+		mb.showVerdict(q, picked, score)
 	}
 	mb.Ask.Open = mb.roomAsks()
+}
+
+// showVerdict says whether an attendee's vote was right, if the step after its question is shown. score is the state
+// of the lesson's questions during the vote.
+func (mb *Member) showVerdict(q quiz.Question, picked string, score stage.Ask) {
+	l, step := mb.lessonOnStage()
+	if l == nil || step != q.Step {
+		return
+	}
+	gate := l.Items[step].Gate
+	if gate == nil || plan.Question(q).Key() != (plan.Question{Lesson: l, Gate: gate}).Key() {
+		return
+	}
+	if q.Gate.Sealed { // the step has come with another file, but continues the same lesson
+		mb.Ask = score
+		mb.Head().Seek(step - 1)
+		mb.GoTo(step)
+	}
+	if option := slices.Index(gate.Options, picked); option >= 0 {
+		mb.Lesson.Answered(gate, step, option)
+	} else {
+		mb.Lesson.Told(gate, step)
+	}
 }
 
 // openShared opens the presenter's link with the display settings of another link.
@@ -136,18 +156,20 @@ func (mb *Member) Sync() {
 	if c == nil || c.Speaks {
 		return
 	}
+	env := mb.ClassEnv()
 	if c.Leads {
+		if c.hasJoined { // until then, the screen is not yet the class's
+			env.Poll = mb.syncPoll()
+		}
 		mb.keepPlace()
 		mb.tellPlanProblem()
 	}
 	switch {
 	case c.State != Here:
-	case c.Leads && mb.shelf.awaited != nil: // the presenter is about to return to the class's screen
 	case c.Leads:
 		link := mb.SharedLink()
 		mb.sendFiles(link)
-		mb.carry(c.Present(mb.ClassEnv(), link))
-		mb.recordVotes()
+		mb.carry(c.Present(env, link))
 	default:
 		mb.carry(c.Observe(mb.place(), !mb.ByItself))
 		mb.carry(c.reportSolved(mb.hasSolved()))
@@ -160,5 +182,5 @@ func (mb *Member) hasSolved() bool {
 		return false
 	}
 	h, _ := route.Parse(mb.Model.View.Link)
-	return mb.showsExerciseOf(h) && slices.Equal(digestsIn(mb.Model.View.Link), mb.sharedDigests())
+	return mb.showsExerciseOf(h) && slices.Equal(digestsIn(mb.Model.View.Link), mb.sharedFiles())
 }

@@ -53,8 +53,8 @@ func (mb *Member) SharedLink() string {
 		h.Token = "" // it is the name of an object in the cluster
 	}
 	fragment := strings.Trim(h.String(), "#&")
-	if digests := mb.sharedDigests(); len(digests) > 0 {
-		fragment += filesParam + strings.Join(digests, ".")
+	if names := mb.sharedFiles(); len(names) > 0 {
+		fragment += filesParam + strings.Join(names, ".")
 	}
 	if len(state) > 0 {
 		fragment += stateParam + url.QueryEscape(state.Encode())
@@ -80,7 +80,7 @@ func (mb *Member) sharedHash() route.Hash {
 	_, isOwn := mb.ownScenario()
 	switch {
 	case isOwn: // attendees download it as their own file
-		h.Lesson, h.File, h.Packed, h.Prose = "", true, "", ""
+		h.Lesson, h.File, h.Src, h.Packed, h.Prose = "", true, "", "", ""
 	case h.File && h.Src == "":
 		return route.Hash{}
 	}

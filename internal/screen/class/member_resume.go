@@ -22,6 +22,8 @@ type place struct {
 	Address string `json:"address"` // with the display settings
 	Shared  string `json:"shared"`  // "" if attendees cannot follow the screen
 	Asking  bool   `json:"asking"`
+	Poll    string `json:"poll,omitempty"`
+	Class   int    `json:"class,omitempty"` // its number
 	Code    string `json:"code"`
 	Plan    string `json:"plan,omitempty"` // the file of the server's plan
 	Time    int64  `json:"time"`           // in Unix seconds
@@ -31,10 +33,11 @@ type place struct {
 func (mb *Member) keepPlace() {
 	c := mb.Model
 	isAboutToResume := !c.hasJoined && (c.State != Over || mb.Hash.Page == "home") // an outdated link opens the home page
-	if isAboutToResume || mb.shelf.awaited != nil || c.Why == takenOver {
+	if isAboutToResume || c.Why == takenOver {
 		return
 	}
 	now := place{Address: mb.CurrentLink(), Shared: mb.SharedLink(), Asking: mb.QuestionOpen(), Code: c.Code, Plan: mb.serverPlan()}
+	now.Poll, now.Class = mb.asking.Tally.Vote, mb.class
 	if now == mb.kept {
 		return
 	}
@@ -42,6 +45,16 @@ func (mb *Member) keepPlace() {
 	now.Time = mb.Now.Unix()
 	text, _ := json.Marshal(now) // of strings and numbers
 	mb.Emit(effect.Keep{Name: PlaceKey, Text: string(text)})
+}
+
+func (mb *Member) storedPlace() (last place) {
+	_ = json.Unmarshal([]byte(mb.Kept(PlaceKey)), &last) // another browser has no place
+	return last
+}
+
+// continuePoll makes a presenter who has just opened the page go on with a poll, unless its class has ended since.
+func (mb *Member) continuePoll(name string) {
+	mb.asking.Tally.Vote, mb.class = name, mb.storedPlace().Class
 }
 
 // resume takes a presenter who has just opened the page to the class's link. If there is none, because the server has
@@ -55,15 +68,12 @@ func (mb *Member) resume(shared string) {
 		}
 		return
 	}
+	mb.continuePoll(mb.Model.View.Poll)
 	fragment, _ := splitState(shared)
 	h, _ := route.Parse(fragment)
 	isSamePage := h.Page == mb.Hash.Page && h.Of == mb.Hash.Of
 	isReloaded := isSamePage && (mb.Shows(mb.Quiz) || mb.sharedHash() == h)
 	if isFirstScreen || isReloaded && fragment != shared {
-		mb.restoreFile()
-		if isFirstScreen && mb.awaitFiles(Follow{Link: shared}) { // the presenter has moved to another browser
-			return
-		}
 		mb.openShared(shared, mb.display())
 	}
 	mb.Ask.Open = mb.SharedLink() == shared && mb.roomAsks()
@@ -77,14 +87,15 @@ func (mb *Member) display() route.Hash {
 
 // resumeStored reports whether the presenter has a recent place, in the same plan if the server has one.
 func (mb *Member) resumeStored() bool {
-	var last place
-	if json.Unmarshal([]byte(mb.Kept(PlaceKey)), &last) != nil || mb.Now.Sub(time.Unix(last.Time, 0)) > maxBreak {
+	last := mb.storedPlace()
+	if mb.Now.Sub(time.Unix(last.Time, 0)) > maxBreak {
 		return false
 	}
 	if mb.sentPlan != nil && last.Plan != mb.serverPlan() {
 		return false
 	}
 	mb.restoreFile()
+	mb.continuePoll(last.Poll)
 	address, _ := route.Parse(last.Address)
 	mb.openShared(cmp.Or(last.Shared, last.Address), address.Elsewhere())
 	mb.Ask.Open = last.Asking && mb.Gate() != nil
@@ -94,9 +105,7 @@ func (mb *Member) resumeStored() bool {
 
 // withOwnComments returns the controller of a shared link as the presenter wrote it, if this browser still has that.
 func (mb *Member) withOwnComments(program string) string {
-	var last place
-	_ = json.Unmarshal([]byte(mb.Kept(PlaceKey)), &last) // another browser has no place
-	address, _ := route.Parse(last.Address)
+	address, _ := route.Parse(mb.storedPlace().Address)
 	if address.WithoutComments().Program == program {
 		return address.Program
 	}

@@ -6,6 +6,7 @@
 package class
 
 import (
+	"encoding/json"
 	"strings"
 	"time"
 
@@ -14,11 +15,12 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
-// The keys in the tab's storage. boot.js writes all but SeatKey.
+// The keys in the tab's storage. boot.js writes all but SeatKey and heldKey.
 const (
 	CodeKey   = "informerscope.class"
 	SecretKey = "informerscope.lead"
 	SeatKey   = "informerscope.seat"
+	heldKey   = "informerscope.held"
 	tokenKey  = "informerscope.token"
 )
 
@@ -40,6 +42,7 @@ type Room struct {
 	Link      string `json:"link"`
 	Led       bool   `json:"led"`
 	Question  int    `json:"question"`
+	Poll      string `json:"poll"`
 	Options   int    `json:"options"`
 	Revealed  bool   `json:"revealed"`
 	Votes     []int  `json:"votes"`
@@ -63,7 +66,7 @@ type Model struct {
 	Why     string // the message that explains Away or Over
 	Follows bool   // false while an attendee looks around
 	View    Room
-	Vote    int  // an option, or NoVote
+	Vote    int  // one of [Member.choices], or NoVote
 	LostAt  int  // the View.At at which the attendee was lost, or 0
 	Large   bool // the dialog with the code is open
 	Run     int  // identifies the current connection; see [Connect]
@@ -77,6 +80,8 @@ type Model struct {
 
 	link              string // that the presenter sent last, or the place that an attendee was taken to
 	options           int    // that the presenter sent with link
+	poll              string // that the presenter sent with link
+	held              held
 	sentBrowsing      bool   // the server knows that this attendee does not follow
 	leftDuring        string // the exercise that the presenter showed when this attendee stopped following, or ""
 	sentSolved        bool   // the server knows that this attendee has solved the presenter's exercise
@@ -85,6 +90,7 @@ type Model struct {
 	hasNewCode        bool   // the presenter continues a class that had another code
 
 	sentAt     time.Time // of link
+	askedAt    time.Time // when the presenter opened the poll
 	hasTallied bool      // the presenter has asked for the votes of the open question
 
 	announced   string // to the presenter's screen reader
@@ -99,6 +105,8 @@ type Env struct {
 	Options int
 	// Asking is true while the host shows that question.
 	Asking bool
+	// Poll names the presenter's vote on it.
+	Poll string
 }
 
 // The messages of the user. A [quiz.Answer] is a vote if the attendee is [Model.Voting].
@@ -150,6 +158,7 @@ func Join(stored func(key string) string) (*Model, []effect.Effect) {
 	m.secret = stored(SecretKey)
 	m.seat = stored(SeatKey)
 	m.Leads = m.secret != ""
+	_ = json.Unmarshal([]byte(stored(heldKey)), &m.held) // there is none outside a vote
 	return m, connect()
 }
 
@@ -196,6 +205,7 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 
 func (m *Model) leave(env Env) []effect.Effect {
 	effects := []effect.Effect{effect.StopTimer(Timer), Disconnect{}, effect.Keep{Tab: true, Name: CodeKey}, effect.Keep{Tab: true, Name: SecretKey}}
+	effects = append(effects, m.hold(held{})...)
 	if m.Leads {
 		effects = append(effects, effect.Keep{Name: PlaceKey})
 	}

@@ -3,6 +3,7 @@ package class
 import (
 	"encoding/json"
 
+	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
@@ -24,12 +25,33 @@ type (
 	planSent struct{ json string }
 	// planDue follows it, after a [Resume].
 	planDue struct{}
+	// resultsSent is for the presenter: these are the latest polls.
+	resultsSent struct{ results []result }
+	// filesSent has scenarios that the link needs.
+	filesSent struct{ files []plan.File }
 )
 
 // private is the part of a frame that is not kept in the [Room].
 type private struct {
-	Cue  json.RawMessage `json:"cue"`
-	Plan json.RawMessage `json:"plan"`
+	Cue     json.RawMessage `json:"cue"`
+	Plan    json.RawMessage `json:"plan"`
+	Files   []plan.File
+	Results []result
+	Seat    seat
+}
+
+// result is a poll as the server has counted it.
+type result struct {
+	About    poll
+	Votes    []int
+	Revealed bool
+	Ballots  string
+}
+
+// seat is what the server knows of this attendee.
+type seat struct {
+	ID           string
+	Vote, LostAt int
 }
 
 // newPresses returns the effects of the presses since the previous view. Those from before a connection are out of date.

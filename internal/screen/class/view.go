@@ -31,10 +31,12 @@ func (s Screen) Bar() *dom.Node {
 		)
 	}
 	rejoin := "class.again"
-	if over {
+	if over && s.Leads {
 		rejoin = "class.here"
+	} else if over {
+		rejoin = "attendee.here"
 	}
-	canRejoin := s.State == Away || s.Why == takenOver
+	canRejoin := s.State == Away || s.Why == takenOver || s.Why == seatTaken
 	return bar.Append(
 		button("class-again", say(rejoin), "", Rejoin{}).Hidden(!canRejoin),
 		button("class-leave", say("class.leave"), "", Leave{}),

@@ -31,8 +31,6 @@ type plans struct {
 	builtIn         *plan.Plan // the one that was asked for last
 	builtInID, lang string
 	hasNotes        bool
-
-	files map[*scenarios.Lesson]plan.File // of the questions of a quiz, which can outlast a version of the plan
 }
 
 // OwnPlan returns the teacher's own plan, or nil. An attendee has none, even in the teacher's browser.
@@ -42,6 +40,9 @@ func (co *Course) OwnPlan() *plan.Plan {
 	}
 	if !co.plans.isRestored {
 		co.plans.own, co.plans.isRestored = plan.Decode(co.Kept(planKey)), true
+		if co.plans.own != nil { // a release has stored it without ids
+			co.plans.own.Identify(nil)
+		}
 	}
 	return co.plans.own
 }
@@ -199,6 +200,7 @@ func (co *Course) StopFile() *plan.File {
 func (co *Course) TakePlan(p *plan.Plan) {
 	was := co.PlanPlace()
 	wasShown := was.ID == route.OwnPlan && co.ShowsStop(was.Stop())
+	p.Identify(co.OwnPlan())
 	co.plans.own, co.plans.isRestored, co.plans.problem = p, true, ""
 	keep := effect.Keep{Name: planKey, Text: p.JSON()}
 	if len(keep.Text) > maxKeptPlan {
@@ -208,64 +210,36 @@ func (co *Course) TakePlan(p *plan.Plan) {
 	if was.ID != route.OwnPlan {
 		return
 	}
-	now := Place{Plan: p, ID: was.ID, N: 1 + successor(was, p)}
+	now := Place{Plan: p, ID: was.ID, N: 1 + p.IndexOf(was.Stop().ID)}
+	isKept := now.N > 0
+	if !isKept {
+		now.N = min(was.N, len(p.Stops))
+	}
 	co.Hash.Stop = now.N
-	if !wasShown || was.Stop().ShowsSameAs(now.Stop()) {
+	if !wasShown || isKept && was.Stop().ShowsSameAs(now.Stop()) {
 		return
 	}
 	reopen := now.Hash()
-	isEdited := now.Stop().Name == was.Stop().Name && reopen.Lesson == co.Hash.Lesson
-	if isEdited && co.Head() != nil {
-		reopen.Step = max(reopen.Step, co.Head().Step)
+	before, after := was.Stop().Lesson(), now.Stop().Lesson()
+	isOtherLesson := before == nil || after == nil || before != after && after.Ours()
+	isEdited := isKept && !isOtherLesson && co.Head() != nil
+	wasAsking, hadVerdict := co.QuestionOpen(), co.HasVerdict()
+	if isEdited {
+		reopen.Step = max(reopen.Step, plan.SameStep(before, after, co.LessonStep(), wasAsking))
 	}
-	wasAsking := co.QuestionOpen()
 	co.URL = "" // an edited scenario has the same link
 	co.OpenNow(reopen)
 	co.Ask.Open = isEdited && wasAsking && co.Gate() != nil
+	if isEdited && hadVerdict {
+		co.Ask.Told = reopen.Step
+	}
 }
 
-// successor returns the index of a stop in a later version of its plan. The stop can have been moved, renamed, edited or removed.
-func successor(was Place, p *plan.Plan) int {
-	const sameScreen, sameName = 2, 1
-	best, bestScore := min(was.N, len(p.Stops))-1, 0
-	distance := func(i int) int { return max(i+1-was.N, was.N-i-1) }
-	for i, s := range p.Stops {
-		score := 0
-		if s.ShowsSameAs(was.Stop()) {
-			score += sameScreen
-		}
-		if s.Name == was.Stop().Name {
-			score += sameName
-		}
-		if score > bestScore || score == bestScore && distance(i) < distance(best) {
-			best, bestScore = i, score
-		}
-	}
-	return best
-}
-
-// OwnQuestions returns the questions of the open quiz of the teacher's own plan.
-func (co *Course) OwnQuestions() (all []quiz.Question) {
-	at := co.PlanPlace()
-	if at.ID != route.OwnPlan {
-		return nil
-	}
-	if co.plans.files == nil {
-		co.plans.files = map[*scenarios.Lesson]plan.File{}
-	}
-	for _, s := range at.Plan.Stops[:at.N] {
-		if s.File != nil {
-			co.plans.files[s.Lesson()] = *s.File
-		}
-	}
-	for _, q := range at.Plan.QuizQuestions(at.N) {
-		all = append(all, quiz.Question(q))
-	}
-	return all
-}
-
-// FileOf returns the file of a result of OwnQuestions. ok is false for a built-in lesson.
+// FileOf returns the file of a question of the teacher's own plan. ok is false for a built-in lesson.
 func (co *Course) FileOf(q quiz.Question) (f plan.File, ok bool) {
-	f, ok = co.plans.files[q.Lesson]
-	return f, ok
+	id, _, _ := strings.Cut(plan.Question(q).Key(), "/")
+	if i := co.OwnPlan().IndexOf(id); i >= 0 && co.OwnPlan().Stops[i].File != nil {
+		return *co.OwnPlan().Stops[i].File, true
+	}
+	return f, false
 }

@@ -5,6 +5,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/text"
@@ -39,7 +40,7 @@ func (p *Page) where() string {
 	case p.Hash.Embed: // it has no header, for which the next lesson would be parsed
 		return ""
 	case p.Hash.File:
-		return text.Visible(p.Files.File().Name)
+		return text.Visible(plan.FileName(p.Files.File().Name))
 	case !p.Head().Lesson.Ours():
 		return p.T("gallery.title")
 	}

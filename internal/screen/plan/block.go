@@ -104,15 +104,16 @@ func (p *Plan) QuizQuestions(n int) (all []Question) {
 	seen := map[string]bool{}
 	for _, s := range p.Stops[:n] {
 		for _, q := range s.Questions() {
-			if !seen[q.ID()] {
-				all, seen[q.ID()] = append(all, q), true
+			// Two stops can show the same scenario.
+			if id := q.Lesson.ID + "/" + q.Gate.ID + "/" + s.script(); !seen[id] {
+				all, seen[id] = append(all, q), true
 			}
 		}
 	}
 	return all
 }
 
-// ID identifies a question. Teachers' scenarios can share their ids, so the id of such a question depends on its text.
+// ID identifies a question by what it asks. Teachers' scenarios can share their ids, so the id of such a question depends on its text.
 func (q Question) ID() string {
 	id := q.Lesson.ID + "/" + q.Gate.ID
 	if q.Lesson.Ours() {
@@ -189,7 +190,7 @@ func (r *reader) translationOf(b *figure.Block) (string, error) {
 // useNameAsTitle puts the stop's heading on the projector, unless the scenario has a title. The parser refuses a second one.
 func (s *Stop) useNameAsTitle() {
 	titled := *s.File
-	titled.Text = "title: " + s.Name + "\n" + titled.Text
+	titled.Text = s.titleLine() + titled.Text
 	if l, err := titled.Parse(); err == nil && s.Name != "" {
 		s.File, s.own = &titled, l
 	}

@@ -4,9 +4,7 @@ package plan
 
 import (
 	"cmp"
-	"encoding/hex"
 	"encoding/json"
-	"hash/fnv"
 	"slices"
 	"strings"
 
@@ -31,6 +29,8 @@ type Plan struct {
 
 // Stop is one screen of a class.
 type Stop struct {
+	// ID identifies a stop of the teacher's own plan across its versions. See [Plan.Identify].
+	ID    string `json:"id,omitempty"`
 	Name  string `json:"name"`
 	Notes string `json:"notes,omitempty"` // as Markdown
 	// Link opens the stop at its first step.
@@ -51,13 +51,8 @@ type File struct {
 	Prose string `json:"prose,omitempty"`
 }
 
-// Digest returns 32 hexadecimal digits that identify the file's content. Only a presenter shares files, so the hash
-// need not resist forgery.
-func (f File) Digest() string {
-	sum := fnv.New128a()
-	sum.Write([]byte(f.Name + "\x00" + f.Text + "\x00" + f.Prose))
-	return hex.EncodeToString(sum.Sum(nil))
-}
+// Digest identifies the file's content.
+func (f File) Digest() string { return scenarios.Digest(f.Name, f.Text, f.Prose) }
 
 // WithoutComments returns the file as attendees get it.
 func (f File) WithoutComments() File {

@@ -34,19 +34,23 @@ type attempt struct {
 	Reorder   bool     `json:"reorder,omitempty"`
 }
 
-func (q Question) id() string { return plan.Question(q).ID() }
+func (q Question) id() string { return plan.Question(q).Key() }
 
 // stored returns the attempt for the browser's storage, or "" if the seed alone describes it.
 func (m Model) stored() string {
 	if len(m.Picked) == 0 && !m.Repeat {
 		return ""
 	}
+	text, _ := json.Marshal(m.attempt()) // of numbers and strings
+	return string(text)
+}
+
+func (m Model) attempt() attempt {
 	a := attempt{Seed: m.Seed, Picked: m.Picked, At: m.At, Repeat: m.Repeat, Reorder: m.Reorder}
 	for _, q := range m.Questions {
 		a.Questions = append(a.Questions, q.id())
 	}
-	text, _ := json.Marshal(a) // of numbers and strings
-	return string(text)
+	return a
 }
 
 // restore is the reverse of stored. ok is false if the text is damaged, or if the course no longer has its questions.
@@ -55,27 +59,36 @@ func restore(env Env, id, stored string) (m Model, ok bool) {
 	if json.Unmarshal([]byte(stored), &a) != nil {
 		return Model{}, false
 	}
-	return a.model(id, questionsOf(env, id))
+	return a.model(id, knownQuestions(env, id))
 }
 
 // model returns the attempt at the quiz with an id, which has some known questions. ok is false if the attempt is not valid.
 func (a attempt) model(id string, known []Question) (m Model, ok bool) {
 	isAtLastAnswer := a.At >= 0 && (a.At == len(a.Picked) || a.At == len(a.Picked)-1)
-	if !isAtLastAnswer || len(a.Questions) == 0 || len(a.Picked) > len(a.Questions) {
+	if !isAtLastAnswer || len(a.Picked) > len(a.Questions) {
 		return Model{}, false
 	}
-	m = Model{Of: id, Seed: a.Seed, Picked: a.Picked, At: a.At, Repeat: a.Repeat, Reorder: a.Reorder}
-	for _, name := range a.Questions {
-		i := slices.IndexFunc(known, func(q Question) bool { return q.id() == name })
-		if i < 0 {
+	m = Model{Of: id, Seed: a.Seed, At: a.At, Repeat: a.Repeat, Reorder: a.Reorder}
+	for n, name := range a.Questions {
+		i := slices.IndexFunc(known, func(q Question) bool { return plan.Question(q).IsNamed(name) })
+		isAnswered := n < len(a.Picked)
+		fits := i >= 0 && (!isAnswered || Skipped <= a.Picked[n] && a.Picked[n] < len(known[i].Gate.Options))
+		if !fits && id != ownQuiz {
 			return Model{}, false
+		}
+		// A teacher can remove a question or its answers from the plan, and the class goes on with the others.
+		if i < 0 {
+			if n < a.At {
+				m.At--
+			}
+			continue
 		}
 		m.Questions = append(m.Questions, known[i])
-	}
-	for i, option := range m.Picked {
-		if option < Skipped || option >= len(m.Questions[i].Gate.Options) {
-			return Model{}, false
+		if isAnswered && fits {
+			m.Picked = append(m.Picked, a.Picked[n])
+		} else if isAnswered {
+			m.Picked = append(m.Picked, Skipped)
 		}
 	}
-	return m, true
+	return m, len(m.Questions) > 0
 }

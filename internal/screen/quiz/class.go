@@ -24,6 +24,8 @@ type Class interface {
 	QuizResults([]Question) *dom.Node
 	// SharedLessons returns the presenter's own scenarios that the screen needs.
 	SharedLessons() []*scenarios.Lesson
+	// ClassNumber identifies the class that the user teaches, or is 0.
+	ClassNumber() int
 }
 
 // isForRoom reports whether the attempt is a class's, and not the user's own.
@@ -43,10 +45,7 @@ func (p *Page) Moment() int { return p.Model.At + len(p.Model.Picked) }
 // SharedState implements [screen.Shared]. It names the questions, because the seed alone does not choose them.
 func (p *Page) SharedState() url.Values {
 	m := &p.Model
-	state := url.Values{}
-	for _, q := range m.Questions {
-		state.Add("q", q.id())
-	}
+	state := url.Values{"q": m.attempt().Questions}
 	state.Set("at", strconv.Itoa(m.At))
 	state.Set("answered", strconv.Itoa(len(m.Picked)))
 	state.Set("reorder", strconv.FormatBool(m.Reorder))
@@ -63,11 +62,13 @@ func (p *Page) SetSharedState(state url.Values) {
 	}
 	shared := attempt{Seed: p.Hash.Seed, Questions: state["q"], At: at, Reorder: state.Get("reorder") == "true"}
 	var own attempt
-	if json.Unmarshal([]byte(p.Kept(p.attemptKey())), &own) != nil || !slices.Equal(own.Questions, shared.Questions) {
-		own = attempt{}
-	}
+	_ = json.Unmarshal([]byte(p.Kept(p.attemptKey())), &own) // a damaged one has no answers
 	shared.Picked = slices.Repeat([]int{Skipped}, answered)
-	copy(shared.Picked, own.Picked)
+	for i, id := range shared.Questions[:min(answered, len(shared.Questions))] {
+		if n := slices.Index(own.Questions, id); n >= 0 && n < len(own.Picked) {
+			shared.Picked[i] = own.Picked[n]
+		}
+	}
 	if m, ok := shared.model(p.Hash.Of, p.sharedQuestions(shared.Questions)); ok {
 		p.Model = m
 		p.unfolded, _ = strconv.Atoi(state.Get("unfolded"))
@@ -79,9 +80,8 @@ func (p *Page) SetSharedState(state url.Values) {
 // sharedQuestions returns the questions among which the presenter has chosen those with some ids. An attendee has no plan
 // to take them from.
 func (p *Page) sharedQuestions(ids []string) []Question {
-	known := questionsOf(p.QuizEnv(), p.Hash.Of)
-	if p.Hash.Of != ownQuiz {
-		return known
+	if env := p.QuizEnv(); p.Hash.Of != ownQuiz || env.own != nil {
+		return knownQuestions(env, p.Hash.Of)
 	}
 	lessons := p.Class.SharedLessons()
 	for _, id := range ids[:min(len(ids), MaxQuestions)] {
@@ -90,13 +90,54 @@ func (p *Page) sharedQuestions(ids []string) []Question {
 			lessons = append(lessons, l)
 		}
 	}
-	return append(known, Questions(lessons...)...)
+	return Questions(lessons...)
+}
+
+// stopName tells the quizzes of the teacher's own plan apart. A class's quiz keeps its name if a save moves it.
+func (p *Page) stopName() string {
+	own, n := p.Course.OwnPlan(), p.Hash.Stop
+	if !p.isForRoom() {
+		return strconv.Itoa(n)
+	}
+	if own == nil || n < 1 || n > len(own.Stops) {
+		return ""
+	}
+	return own.Stops[n-1].ID
+}
+
+// followPlan keeps the quiz at its question when the teacher saves the plan.
+func (p *Page) followPlan() {
+	env := p.QuizEnv()
+	if env.own == nil || env.own == p.plan {
+		return
+	}
+	p.plan = env.own
+	if m, ok := p.Model.attempt().model(ownQuiz, knownQuestions(env, ownQuiz)); ok {
+		p.Model = m
+	} else {
+		p.Model = Start(env, ownQuiz, p.Model.Seed)
+	}
+}
+
+// Forget drops the attempt of a class that has ended.
+func (p *Page) Forget() {
+	if !p.Shows(p) {
+		p.Model = Model{}
+		return
+	}
+	p.Model, p.unfolded = Start(p.QuizEnv(), p.Model.Of, p.Model.Seed), 0
+	p.keepAttempt()
 }
 
 // TakeVote makes an attendee's vote the answer to a question, if the class has finished that question.
-func (p *Page) TakeVote(q Question, option int) {
-	i := slices.Index(p.Model.Questions, q)
-	if i < 0 || i >= len(p.Model.Picked) {
+func (p *Page) TakeVote(asked Question, picked string) {
+	i := p.Model.answerTo(asked)
+	if i < 0 {
+		return
+	}
+	q := p.Model.Questions[i]
+	option := slices.Index(q.Gate.Options, picked)
+	if option < 0 { // the teacher has changed the answers
 		return
 	}
 	p.Model.Picked[i] = option

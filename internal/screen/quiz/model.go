@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
@@ -24,7 +25,8 @@ type Env struct {
 	// Teaching lets Next reveal the answer of an open question.
 	Teaching bool
 
-	own func() []Question // those of the quiz of a teacher's own plan
+	own     *plan.Plan // the teacher's, or nil
+	ownStop int        // the number of the open quiz in it
 }
 
 // Model is the state of one attempt at a quiz.
@@ -100,7 +102,7 @@ func focusQuestion() []effect.Effect { return []effect.Effect{effect.Focus{ID: Q
 func (m *Model) answer(env Env, option int) []effect.Effect {
 	q, asked := m.Current()
 	_, answered := m.Answered()
-	if !asked || answered {
+	if !asked || answered || q.Gate.Sealed {
 		return nil
 	}
 	if option < Skipped || option >= len(q.Gate.Options) {
@@ -153,6 +155,14 @@ func (m Model) Answered() (picked int, ok bool) {
 		return 0, false
 	}
 	return m.Picked[m.At], true
+}
+
+// HasAnswered reports whether the attempt has the answer to a question.
+func (m Model) HasAnswered(q Question) bool { return m.answerTo(q) >= 0 }
+
+// answerTo returns the index of a question in Picked, or -1. The question can be from another version of its file.
+func (m Model) answerTo(q Question) int {
+	return slices.IndexFunc(m.Questions[:len(m.Picked)], func(other Question) bool { return other.id() == q.id() })
 }
 
 // Presented reports whether the quiz is on a projector or had an answer revealed. It then has no score.

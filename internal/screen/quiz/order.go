@@ -17,6 +17,9 @@ func (m Model) Order(q Question) []int {
 		seed = -seed
 	}
 	order := q.Gate.OrderOf(seed)
+	if m.Of == ownQuiz && !q.Lesson.Ours() { // attendees do not know which of a teacher's answers is right
+		return order
+	}
 	wrong := slices.DeleteFunc(slices.Clone(order), func(option int) bool { return option == 0 })
 	// The questions get their positions in an order that the class does not see, so the next one cannot be guessed.
 	dealt := slices.Clone(m.Questions)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/screen/plan"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
@@ -20,6 +21,7 @@ type Page struct {
 
 	unfolded int           // how many of the closing questions show their answers
 	attempt  screen.Stored // under attemptKey
+	plan     *plan.Plan    // the version of the teacher's own plan that Model is from
 }
 
 // Course is what a quiz needs from the course, which keeps the user's progress.
@@ -30,7 +32,7 @@ type Course interface {
 	Teaching() bool
 	Onward() (link, title string)
 	WantNotes()
-	OwnQuestions() []Question
+	OwnPlan() *plan.Plan
 	Note(id string) (n scenarios.Note, loaded, failed bool)
 	DrawQuestion(elementID string, q Question)
 }
@@ -45,6 +47,7 @@ func (p *Page) Update(msg screen.Msg) bool {
 	case screen.Open:
 		p.open()
 	case screen.Changed:
+		p.followPlan()
 		if Plan(p.Hash.Of) != nil && p.Model.Presented(p.QuizEnv()) {
 			p.Course.WantNotes() // for the closing questions
 		}
@@ -68,7 +71,11 @@ func (p *Page) Key(name string) screen.Msg {
 }
 
 func (p *Page) QuizEnv() Env {
-	return Env{Missed: p.Course.Missed, InRoom: p.isForRoom(), Teaching: p.Course.Teaching() || p.Class.IsPresenter(), own: p.Course.OwnQuestions}
+	env := Env{Missed: p.Course.Missed, InRoom: p.isForRoom(), Teaching: p.Course.Teaching() || p.Class.IsPresenter()}
+	if p.Hash.Of == ownQuiz {
+		env.own, env.ownStop = p.Course.OwnPlan(), p.Hash.Stop
+	}
+	return env
 }
 
 func (p *Page) updateModel(msg any) {
@@ -115,14 +122,15 @@ func (p *Page) FollowOtherTabs() bool {
 	return true
 }
 
-// attemptKey names the attempt in the browser's storage. A projector's attempt is not the teacher's own.
+// attemptKey names the attempt in the browser's storage. A projector's attempt belongs to one class, and is not the
+// teacher's own.
 func (p *Page) attemptKey() string {
 	key := attemptPrefix + p.Hash.Of
 	if p.Hash.Of == ownQuiz { // a plan can have several
-		key += "." + strconv.Itoa(p.Hash.Stop)
+		key += "." + p.stopName()
 	}
 	if p.isForRoom() {
-		key += ".room"
+		key += ".room" + strconv.Itoa(p.Class.ClassNumber())
 	}
 	return key
 }

@@ -75,11 +75,27 @@ func Title(say tell.Say, id string) string {
 }
 
 // questionsOf returns the questions that a quiz chooses from.
-func questionsOf(env Env, id string) []Question {
+func questionsOf(env Env, id string) (all []Question) {
 	if id == ownQuiz && env.own != nil {
-		return env.own()
+		for _, q := range env.own.QuizQuestions(min(env.ownStop, len(env.own.Stops))) {
+			all = append(all, Question(q))
+		}
+		return all
 	}
 	return Questions(lessonsOf(id)...)
+}
+
+// knownQuestions returns the questions that an attempt can have. A teacher can move a stop below its quiz meanwhile.
+func knownQuestions(env Env, id string) (all []Question) {
+	if id != ownQuiz || env.own == nil {
+		return questionsOf(env, id)
+	}
+	for _, s := range env.own.Stops {
+		for _, q := range s.Questions() {
+			all = append(all, Question(q))
+		}
+	}
+	return all
 }
 
 // lessonsOf returns the lessons that a quiz takes its questions from.

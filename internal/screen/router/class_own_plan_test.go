@@ -215,7 +215,7 @@ func TestAPlanAndItsResultsSurviveAReloadAndARestart(t *testing.T) {
 		t.Fatalf("the hardest question reopens at %s", presenter.Hash)
 	}
 	c.do(attendee, quiz.Answer{Option: 0})
-	if got, want := presenter.results(), []string{"Own invoice#1 0/1", "Own refund#1 1/1", "Own invoice#2 1/1"}; !slices.Equal(got, want) {
+	if got, want := presenter.results(), []string{"Own invoice#1 0/1", "Own refund#1 1/2", "Own invoice#2 1/1"}; !slices.Equal(got, want) {
 		t.Errorf("the results are %q, want %q", got, want)
 	}
 }
@@ -298,8 +298,12 @@ func TestTheLargestScenarioReachesAttendees(t *testing.T) {
 	}
 	text += chapters.String()
 	c.drop(presenter, "large.iq", text)
-	if c.press(presenter, 2); presenter.Class.Unshared() || !attendee.Class.Voting() || attendee.Files.File().Text != text {
-		t.Errorf("the presenter reads %q and %q, and the attendee is at %s", presenter.Class.ClassScreen().Line(), presenter.Notice(), attendee.Hash)
+	if c.press(presenter, 2); presenter.Class.Unshared() || !attendee.Class.Voting() {
+		t.Fatalf("the presenter reads %q and %q, and the attendee is at %s", presenter.Class.ClassScreen().Line(), presenter.Notice(), attendee.Hash)
+	}
+	c.do(attendee, attendee.picks("W1"))
+	if c.press(presenter, 2); attendee.Files.File().Text != text || attendee.Ask.Right != 1 {
+		t.Errorf("after the answer, the attendee is at %s with %+v", attendee.Hash, attendee.Ask)
 	}
 }
 

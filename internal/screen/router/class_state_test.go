@@ -2,6 +2,7 @@ package router_test
 
 import (
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -30,7 +31,10 @@ func (c *classroom) do(p *inRoom, messages ...screen.Msg) {
 	}
 }
 
-func (p *inRoom) shared() string { return p.Class.SharedLink() }
+var filesInLink = regexp.MustCompile(`&files=[^&]*`)
+
+// shared returns the shared link without its files, of which attendees have sealed copies.
+func (p *inRoom) shared() string { return filesInLink.ReplaceAllString(p.Class.SharedLink(), "") }
 
 func (p *inRoom) state() url.Values { return p.Current().(screen.Shared).SharedState() }
 
@@ -218,6 +222,7 @@ func TestTheTallyNeverStopsThePresenter(t *testing.T) {
 	}
 	c.do(presenter, screen.Opened{Hash: "#s=dirty-and-processing&step=5"})
 	for range 3 { // the server no longer answers
+		c.now = c.now.Add(time.Second)
 		presenter.Update(c.now, pageDown)
 	}
 	if presenter.Head().Step != 6 {

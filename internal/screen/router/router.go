@@ -126,6 +126,7 @@ func (r *Router) handle(msg screen.Msg) bool {
 // sync lets each part compare its state with that after the previous message. So the address, the picture, the
 // scrubber and the elements are each updated at most once for a message.
 func (r *Router) sync() {
+	r.Class.Prepare()
 	r.Editor.SyncAudience()
 	r.Home.Sync()
 	r.Loop.Sync()

@@ -16,7 +16,7 @@ func (r *Router) storageChanged() {
 	r.Editor.RescueDraft()
 	r.Playground.RescueDraft()
 	r.Quiz.FollowOtherTabs()
-	r.Quiet = true
+	r.Quiet = !r.Class.HasNewClass() // the projector must not keep the answers of the previous class
 	r.Emit(effect.Render{})
 }
 

@@ -142,7 +142,7 @@ func (d *Desk) linkTo(id string) (h route.Hash, found bool) {
 	for _, at := range []course.Place{d.place, {Plan: d.OwnPlan(), ID: route.OwnPlan}} {
 		for at.N = 1; at.Plan != nil && at.N <= len(at.Plan.Stops); at.N++ {
 			for _, q := range at.Stop().Questions() {
-				if h = at.Hash(); q.ID() == id {
+				if h = at.Hash(); at.Stop().KeyOf(q) == id || q.IsNamed(id) {
 					h.Step = q.Step - 1
 					return h, true
 				}
@@ -159,7 +159,7 @@ func (d *Desk) linkTo(id string) (h route.Hash, found bool) {
 		return h, false
 	}
 	for _, q := range quiz.Questions(l) {
-		if plan.Question(q).ID() == id {
+		if plan.Question(q).IsNamed(id) {
 			h.Step = q.Step - 1
 			return h, true
 		}

@@ -1,11 +1,13 @@
-// Package votes keeps the results of classes in the presenter's browser. They are counts: the server tells the
-// presenter nothing about who has voted.
+// Package votes keeps the results of classes in the presenter's browser. They are counts: the presenter cannot
+// tell who has voted, or whether two ballots are from one attendee.
 package votes
 
 import (
 	"cmp"
 	"encoding/json"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/screen"
@@ -35,10 +37,19 @@ type Tally struct {
 	Options  []Option `json:"options"` // in the order in which they were shown
 	// Round counts the votes on this question in the class, from 1. The quiz counts its own.
 	Round int `json:"round"`
-	// Vote identifies the vote among all that servers have held.
+	// Vote identifies the vote. See [Log.Begin].
 	Vote string `json:"vote"`
 	// IsFinal is true once the class has seen the votes or the answer.
 	IsFinal bool `json:"isFinal,omitempty"`
+	// Ballots is what a restarted server needs to continue the vote. Only the server reads it.
+	Ballots string `json:"ballots,omitempty"`
+}
+
+// Result is a tally with its class.
+type Result struct {
+	Tally       Tally
+	Class       int    // its number
+	File, Title string // of its plan
 }
 
 // Option is an answer with its votes.
@@ -58,14 +69,10 @@ func (t Tally) Count() (right, all int) {
 	return right, all
 }
 
-// hasSameVotes reports whether two tallies are the same state of one vote.
-func (t Tally) hasSameVotes(other Tally) bool {
-	return t.Vote == other.Vote && t.IsFinal == other.IsFinal && slices.Equal(t.Options, other.Options)
-}
-
 // Class has the results of one class.
 type Class struct {
-	File    string  `json:"file,omitempty"` // of its plan
+	Number  int     `json:"number,omitempty"` // one more than that of the class before
+	File    string  `json:"file,omitempty"`   // of its plan
 	Title   string  `json:"title,omitempty"`
 	Started int64   `json:"started"` // in Unix seconds
 	Active  int64   `json:"active"`  // the time of the last step or vote; 0 if the presenter has ended the class
@@ -92,9 +99,8 @@ type stored struct {
 // Log is the results of all classes.
 type Log struct {
 	*screen.Context
-	classes  []Class
-	stored   screen.Stored // the text of classes
-	recorded Tally         // by the last call of Record
+	classes []Class
+	stored  screen.Stored // the text of classes
 }
 
 // Classes returns the classes, oldest first. Another tab can have added to them.
@@ -133,8 +139,14 @@ func (l *Log) Touch(file, title string) *Class {
 	c := l.Current(file)
 	isNew := c == nil
 	if isNew {
+		number := l.Number(file)
+		for _, over := range l.classes {
+			for i := range over.Tallies {
+				over.Tallies[i].Ballots = ""
+			}
+		}
 		l.classes = slices.DeleteFunc(l.classes, func(c Class) bool { return len(c.Tallies) == 0 })
-		l.classes = append(l.classes[max(0, len(l.classes)+1-MaxClasses):], Class{Started: l.Now.Unix()})
+		l.classes = append(l.classes[max(0, len(l.classes)+1-MaxClasses):], Class{Number: number, Started: l.Now.Unix()})
 		c = &l.classes[len(l.classes)-1]
 	}
 	if isNew || l.Now.Sub(time.Unix(c.Active, 0)) >= touchEvery {
@@ -152,37 +164,89 @@ func (l *Log) End() {
 	}
 }
 
+// WasEnded reports whether the presenter has ended the last class.
+func (l *Log) WasEnded() bool {
+	classes := l.Classes()
+	return len(classes) > 0 && classes[len(classes)-1].Active == 0
+}
+
+// Number returns the number of the class that is going on, or else of the one that the next step begins.
+func (l *Log) Number(file string) int {
+	if c := l.Current(file); c != nil {
+		return max(c.Number, 1) // a release has stored classes without numbers
+	}
+	if len(l.classes) == 0 {
+		return 1
+	}
+	return max(l.classes[len(l.classes)-1].Number, 1) + 1
+}
+
+// Begin returns the name of the vote on a question that has just opened. That name starts with subject. A vote that was
+// left before the class saw the votes or the answer goes on.
+func (l *Log) Begin(file, subject string) string {
+	if l.Current(file) != nil {
+		for _, t := range l.Touch(file, "").Tallies { // so that the class does not end during the vote
+			if !t.IsFinal && strings.HasPrefix(t.Vote, subject) {
+				return t.Vote
+			}
+		}
+	}
+	return subject + strconv.FormatInt(l.Now.UnixNano(), 36)
+}
+
+// find returns the tally of a vote, or nil.
+func (l *Log) find(vote string) *Tally {
+	for _, c := range l.Classes() {
+		if i := slices.IndexFunc(c.Tallies, func(t Tally) bool { return t.Vote == vote }); i >= 0 {
+			return &c.Tallies[i]
+		}
+	}
+	return nil
+}
+
+// Ballots returns the [Tally.Ballots] of a vote, or "".
+func (l *Log) Ballots(vote string) string {
+	if t := l.find(vote); t != nil {
+		return t.Ballots
+	}
+	return ""
+}
+
+// Close notes that the class has seen the answer of a vote.
+func (l *Log) Close(vote string) {
+	if t := l.find(vote); t != nil && !t.IsFinal {
+		t.IsFinal = true
+		l.store()
+	}
+}
+
 // Record stores the current state of a vote. A vote without any ballots is no result.
-func (l *Log) Record(file, title string, t Tally) {
+func (l *Log) Record(r Result) {
+	t := r.Tally
 	if _, all := t.Count(); all == 0 {
 		return
 	}
-	// A tab that has heard nothing new must not undo what another tab has stored since.
-	if t.hasSameVotes(l.recorded) {
-		return
-	}
-	l.recorded = t
-	c := l.Touch(file, title)
-	earlier := -1
-	for i, other := range c.Tallies {
-		if other.Question == t.Question && other.InQuiz == t.InQuiz {
-			earlier = i
-		}
-	}
-	switch t.Round = 1; {
-	case earlier < 0:
-		c.Tallies = append(c.Tallies, t)
-	case c.Tallies[earlier].Vote != t.Vote && c.Tallies[earlier].IsFinal:
-		// The class knows the answer now, so its first result is the one that a teacher learns from.
-		t.Round = c.Tallies[earlier].Round + 1
-		c.Tallies = append(c.Tallies, t)
-	default: // it is the same vote, or the earlier one was cut short, as by a restart
-		was := &c.Tallies[earlier]
-		t.Round, t.IsFinal = was.Round, t.IsFinal || was.IsFinal
-		if t.hasSameVotes(*was) {
+	was := l.find(t.Vote)
+	if was == nil {
+		if r.Class != l.Number(r.File) { // it is from another browser's class, or from one that is no longer kept
 			return
 		}
-		*was = t
+		c := l.Touch(r.File, r.Title)
+		t.Round = 1
+		for _, other := range c.Tallies {
+			if other.Question == t.Question && other.InQuiz == t.InQuiz {
+				t.Round = other.Round + 1
+			}
+		}
+		c.Tallies = append(c.Tallies, t)
+		l.store()
+		return
 	}
-	l.store()
+	t.Round, t.IsFinal = was.Round, t.IsFinal || was.IsFinal
+	hasSameWords := t.Text == was.Text && t.Stop == was.Stop
+	hasSameState := t.IsFinal == was.IsFinal && t.Ballots == was.Ballots
+	if !hasSameWords || !hasSameState || !slices.Equal(t.Options, was.Options) {
+		*was = t
+		l.store()
+	}
 }

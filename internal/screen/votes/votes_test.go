@@ -45,6 +45,9 @@ func tally(question, vote string, right, wrong int, isFinal bool) Tally {
 	return Tally{Question: question, Text: question, Vote: vote, IsFinal: isFinal, Options: []Option{{Text: "no", Votes: wrong}, {Text: "yes", Votes: right, IsRight: true}}}
 }
 
+// record stores a tally in the class that is going on.
+func record(l *Log, file string, t Tally) { l.Record(Result{Tally: t, Class: l.Number(file), File: file}) }
+
 func TestVotesAreKeptByClassAndRound(t *testing.T) {
 	b := &browser{now: time.Date(2027, 1, 5, 9, 0, 0, 0, time.UTC)}
 	for _, step := range []struct {
@@ -54,39 +57,54 @@ func TestVotesAreKeptByClassAndRound(t *testing.T) {
 		tally Tally
 		want  []string
 	}{
-		{"nobody has voted", 0, "a.md", tally("q", "1/1", 0, 0, false), nil},
-		{"the first vote", 0, "a.md", tally("q", "1/1", 1, 0, false), []string{"a.md q#1=1/1"}},
-		{"a changed vote", 0, "a.md", tally("q", "1/1", 0, 1, false), []string{"a.md q#1=0/1"}},
-		{"a restart", time.Minute, "a.md", tally("q", "2/1", 0, 0, false), []string{"a.md q#1=0/1"}},
-		{"the vote is repeated", 0, "a.md", tally("q", "2/1", 1, 2, true), []string{"a.md q#1=1/3"}},
-		{"a reload", 0, "a.md", tally("q", "2/1", 1, 2, false), []string{"a.md q#1=1/3"}},
-		{"the question is reopened", 50 * time.Minute, "a.md", tally("q", "2/5", 3, 0, true), []string{"a.md q#1=1/3 q#2=3/3"}},
-		{"a detour", 50 * time.Minute, "", tally("r", "2/6", 1, 0, true), []string{"a.md q#1=1/3 q#2=3/3 r#1=1/1"}},
-		{"another plan", 0, "b.md", tally("q", "2/7", 2, 0, true), []string{"a.md q#1=1/3 q#2=3/3 r#1=1/1", "b.md q#1=2/2"}},
-		{"the next week", 168 * time.Hour, "b.md", tally("q", "3/1", 0, 4, true), []string{"a.md q#1=1/3 q#2=3/3 r#1=1/1", "b.md q#1=2/2", "b.md q#1=0/4"}},
+		{"nobody has voted", 0, "a.md", tally("q", "1", 0, 0, false), nil},
+		{"the first vote", 0, "a.md", tally("q", "1", 1, 0, false), []string{"a.md q#1=1/1"}},
+		{"a changed vote", 0, "a.md", tally("q", "1", 0, 1, false), []string{"a.md q#1=0/1"}},
+		{"more votes", 0, "a.md", tally("q", "1", 1, 2, true), []string{"a.md q#1=1/3"}},
+		{"the question is reopened", 50 * time.Minute, "a.md", tally("q", "2", 3, 0, true), []string{"a.md q#1=1/3 q#2=3/3"}},
+		{"a detour", 50 * time.Minute, "", tally("r", "3", 1, 0, true), []string{"a.md q#1=1/3 q#2=3/3 r#1=1/1"}},
+		{"another plan", 0, "b.md", tally("q", "4", 2, 0, true), []string{"a.md q#1=1/3 q#2=3/3 r#1=1/1", "b.md q#1=2/2"}},
+		{"a late ballot", 0, "b.md", tally("r", "3", 1, 1, true), []string{"a.md q#1=1/3 q#2=3/3 r#1=1/2", "b.md q#1=2/2"}},
+		{"the next week", 168 * time.Hour, "b.md", tally("q", "5", 0, 4, true), []string{"a.md q#1=1/3 q#2=3/3 r#1=1/2", "b.md q#1=2/2", "b.md q#1=0/4"}},
 	} {
 		b.now = b.now.Add(step.after)
-		b.newTab(func(l *Log) { l.Record(step.file, "", step.tally) })
+		b.newTab(func(l *Log) { record(l, step.file, step.tally) })
 		if got := b.summary(); !slices.Equal(got, step.want) {
 			t.Fatalf("%s: got %q, want %q", step.what, got, step.want)
 		}
 	}
 	for i := range MaxClasses {
 		b.newTab(func(l *Log) { l.End() })
-		b.newTab(func(l *Log) { l.Record("c.md", "", tally("q", fmt.Sprint("4/", i), 1, 0, true)) })
+		b.newTab(func(l *Log) { record(l, "c.md", tally("q", fmt.Sprint("6/", i), 1, 0, true)) })
 	}
 	if got := b.summary(); len(got) != MaxClasses || got[0] != "c.md q#1=1/1" {
 		t.Errorf("%d classes are kept, from %q", len(got), got[0])
 	}
 }
 
-func TestAnOpenTabNeitherHidesNorRestoresResults(t *testing.T) {
+func TestAVoteGoesOnUntilItIsFinalOrItsClassEnds(t *testing.T) {
+	b := &browser{now: time.Date(2027, 1, 5, 9, 0, 0, 0, time.UTC)}
+	for what, end := range map[string]func(*Log){"the answer": func(l *Log) { l.Close("the answer/1") }, "a new class": (*Log).End} {
+		subject, vote := what+"/", what+"/1"
+		b.newTab(func(l *Log) { record(l, "a.md", tally("q", vote, 1, 0, false)) })
+		b.newTab(func(l *Log) {
+			if got := l.Begin("a.md", subject); got != vote {
+				t.Errorf("before %s, the vote is %q", what, got)
+			}
+			if end(l); l.Begin("a.md", subject) == vote {
+				t.Errorf("after %s, the vote goes on", what)
+			}
+		})
+	}
+}
+
+func TestAnOpenTabDoesNotHideTheResultsOfAnother(t *testing.T) {
 	b := &browser{now: time.Date(2027, 1, 5, 9, 0, 0, 0, time.UTC)}
 	open := &Log{Context: &screen.Context{Now: b.now, Env: screen.Env{Kept: func(string) string { return b.stored }}}}
-	record := func(t Tally) {
+	inOpenTab := func(t Tally) {
 		open.Messages++
 		open.Effects = nil
-		open.Record("a.md", "", t)
+		record(open, "a.md", t)
 		for _, e := range open.Effects {
 			b.stored = e.(effect.Keep).Text
 		}
@@ -97,13 +115,12 @@ func TestAnOpenTabNeitherHidesNorRestoresResults(t *testing.T) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
-	record(tally("q", "1/1", 1, 0, false))
-	b.newTab(func(l *Log) { l.Record("a.md", "", tally("q", "1/1", 5, 2, true)) })
-	record(tally("q", "1/1", 1, 0, false)) // it has heard of no more votes
-	record(tally("r", "1/2", 1, 0, true))
+	inOpenTab(tally("q", "1", 1, 0, false))
+	b.newTab(func(l *Log) { record(l, "a.md", tally("q", "1", 5, 2, true)) })
+	inOpenTab(tally("r", "2", 1, 0, true))
 	want("a.md q#1=5/7 r#1=1/1")
 	b.stored = "" // the user clears the site's data
-	record(tally("s", "1/3", 1, 0, true))
+	inOpenTab(tally("s", "3", 1, 0, true))
 	want("a.md s#1=1/1")
 }
 
@@ -138,4 +155,9 @@ func TestFormat1StaysReadable(t *testing.T) {
 			t.Errorf("got %+v", c)
 		}
 	})
+	b.now = time.Unix(1799142400, 0) // the teacher has upgraded during that class
+	b.newTab(func(l *Log) { record(l, "week3.md", tally("q", "1", 1, 0, true)) })
+	if got, want := b.summary(), []string{"week3.md backoff-ladder/fourth#2=9/23 q#1=1/1"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
 }

@@ -3,21 +3,17 @@
 package browser
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/chromedp/chromedp/kb"
-	"github.com/coder/websocket"
 
 	"github.com/informerscope/informerscope/internal/testing/baseline"
 	"github.com/informerscope/informerscope/server/room"
@@ -32,29 +28,6 @@ type timedClass struct {
 	took      []time.Duration
 }
 
-var sharedFile = regexp.MustCompile(`files=([0-9a-f]{32})`)
-
-// connect joins a class, and calls got with each view.
-func connect(t *testing.T, origin, first string, got func(room.View)) {
-	conn, _, err := websocket.Dial(t.Context(), origin+"/informerscope/v1/class", &websocket.DialOptions{
-		HTTPHeader: http.Header{"Origin": {origin}},
-	})
-	if err != nil || conn.Write(t.Context(), websocket.MessageText, []byte(first)) != nil {
-		t.Fatalf("join: %v", err)
-	}
-	conn.SetReadLimit(room.MaxUpload)
-	go func() {
-		for {
-			var v room.View
-			_, frame, err := conn.Read(t.Context())
-			if err != nil || json.Unmarshal(frame, &v) != nil {
-				return
-			}
-			got(v)
-		}
-	}()
-}
-
 func newTimedClass(t *testing.T, presenterLink string) *timedClass {
 	c := &timedClass{presenter: Open(t, presenterLink, Options{Width: 1366, Height: 768, ReducedMotion: true}), arrived: make(chan time.Time, 4*benchAttendees)}
 	origin, _, _ := strings.Cut(presenterLink, "/#")
@@ -63,9 +36,13 @@ func newTimedClass(t *testing.T, presenterLink string) *timedClass {
 	for range benchAttendees {
 		var link, file string
 		client := &http.Client{Transport: &http.Transport{}}
-		connect(t, origin, `{"v":1,"type":"join","code":"ABC234","seat":""}`, func(v room.View) {
+		connect(t, origin, `{"v":1,"type":"join","code":"ABC234","seat":""}`, func(v room.View, frame string) {
 			// A step has arrived only when its scenario has too.
-			if m := sharedFile.FindStringSubmatch(v.Link); m != nil && m[1] != file {
+			m := sharedFile.FindStringSubmatch(v.Link)
+			if m != nil && strings.Contains(frame, `"files":[`) {
+				file = m[1]
+			}
+			if m != nil && m[1] != file {
 				file = m[1]
 				if resp, err := client.Get(origin + "/informerscope/v1/class/files/" + file); err == nil {
 					_, _ = io.Copy(io.Discard, resp.Body)
@@ -85,6 +62,9 @@ func newTimedClass(t *testing.T, presenterLink string) *timedClass {
 // step measures the time from PageDown until the last attendee has the step.
 func (c *timedClass) step(t *testing.T) {
 	time.Sleep(400 * time.Millisecond) // longer than every rest of the server and the presenter
+	if Eval[bool](c.presenter, `document.querySelector('.ask.voting') !== null`) {
+		time.Sleep(time.Second) // nobody votes, so a sooner press is a double tap
+	}
 	for len(c.arrived) > 0 {
 		<-c.arrived
 	}
@@ -105,45 +85,46 @@ func (c *timedClass) percentile(p int) time.Duration {
 	return slices.Sorted(slices.Values(c.took))[len(c.took)*p/100]
 }
 
-// A step of a plan with 40 stops reaches 200 attendees within 1.2 times the time of release 2f4f3834, which plays the
-// same lessons from a built-in plan. INFORMERSCOPE_BASELINE names a binary in a built checkout of that release.
+// A step of a plan with 40 stops reaches 200 attendees as soon as in the baseline. INFORMERSCOPE_BASELINE names a binary
+// of release 08dd1d12 or later.
 func TestAStepOfAPlanArrivesAsSoonAsInTheBaseline(t *testing.T) {
+	const steps, noise = 40, 1.2
 	earlier := baseline.Require(t)
-	stop := func(n int, block string) string {
-		return fmt.Sprintf("## Stop %d\n\n```informerscope\n%s\n```\n\n%s\n\n", n, block, strings.Repeat("A note. ", 100))
-	}
-	var lessons, own strings.Builder
-	for n := range 40 {
-		lessons.WriteString(stop(n, "lesson: "+[]string{"first-light", "gone-relist", "resync-is-not-relist", "pipeline-under-load"}[n%4]))
-		own.WriteString(stop(n, fmt.Sprintf("Add key-%d\nW1 Get\nW1 Done", n)))
-	}
-	withPlan := func(source string) *timedClass {
-		file := filepath.Join(t.TempDir(), "plan.md")
-		if err := os.WriteFile(file, []byte(source), 0o644); err != nil {
-			t.Fatal(err)
-		}
-		links, _ := teachPlan(t, binary(t), file, "127.0.0.1:0")
-		origin, fragment, _ := strings.Cut(links["present"], "/#")
-		_, secret, _ := strings.Cut(fragment, "lead=")
-		connect(t, origin, `{"v":1,"type":"speak","code":"ABC234","lead":"`+secret+`"}`, func(room.View) {})
-		return newTimedClass(t, links["present"])
-	}
-	cmd := exec.Command(earlier, "serve", "--demo", "--class", "--class-code", "ABC234", "--listen", "127.0.0.1:0")
-	cmd.Dir = filepath.Dir(earlier)
-	before := newTimedClass(t, strings.Fields(startCommand(t, cmd))[1]+"&p=lesson&s=first-light&of=informer")
-	now, withOwn := withPlan(lessons.String()), withPlan(own.String())
-	// The baseline's plan has an exercise after its third lesson.
-	for Eval[bool](before.presenter, `!location.hash.includes('resync') || !location.hash.includes('step=5')`) {
-		for _, c := range []*timedClass{before, now, withOwn} {
-			c.step(t)
-		}
-	}
-	for _, p := range []int{50, 90} {
-		was := before.percentile(p)
-		t.Logf("percentile %d of %d steps: %v in the baseline, ratio %.2f with the same lessons, and %.2f with a new own scenario every four steps",
-			p, len(now.took), was, now.percentile(p).Seconds()/was.Seconds(), withOwn.percentile(p).Seconds()/was.Seconds())
-	}
-	if 10*now.percentile(50) > 12*before.percentile(50) {
-		t.Error("want a median of at most 1.2 times the baseline's")
+	for name, block := range map[string]func(n int) string{
+		"built-in lessons": func(n int) string {
+			return "lesson: " + []string{"first-light", "gone-relist", "resync-is-not-relist", "pipeline-under-load"}[n%4]
+		},
+		"own questions": func(n int) string {
+			return fmt.Sprintf("Add key-%d\n? who Who gets it? => W1 | W2\nW1 Get\nW1 Done", n)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var source strings.Builder
+			for n := range 40 {
+				fmt.Fprintf(&source, "## Stop %d\n\n```informerscope\n%s\n```\n\n%s\n\n", n, block(n), strings.Repeat("A note. ", 100))
+			}
+			file := filepath.Join(t.TempDir(), "plan.md")
+			if err := os.WriteFile(file, []byte(source.String()), 0o644); err != nil {
+				t.Fatal(err)
+			}
+			teach := func(command string) *timedClass {
+				links, _ := teachPlan(t, command, file, "127.0.0.1:0")
+				origin, fragment, _ := strings.Cut(links["present"], "/#")
+				_, secret, _ := strings.Cut(fragment, "lead=")
+				connect(t, origin, `{"v":1,"type":"speak","code":"ABC234","lead":"`+secret+`"}`, func(room.View, string) {})
+				return newTimedClass(t, links["present"])
+			}
+			before, now := teach(earlier), teach(binary(t))
+			for range steps {
+				before.step(t)
+				now.step(t)
+			}
+			for _, p := range []int{50, 90} {
+				t.Logf("percentile %d of %d steps: %v in the baseline, %v now", p, steps, before.percentile(p), now.percentile(p))
+			}
+			if now.percentile(50).Seconds() > noise*before.percentile(50).Seconds() {
+				t.Errorf("want a median of at most %v times the baseline's", noise)
+			}
+		})
 	}
 }

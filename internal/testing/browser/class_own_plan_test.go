@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp/kb"
 )
@@ -88,6 +89,7 @@ func TestTheGuidesPlanRunsFromAPhoneThroughAReloadAndARestart(t *testing.T) {
 		attendee.Wait(option)
 		Eval[bool](attendee, `(`+option+`.click(), true)`)
 		has(speaker, ".speaker-tally", "1 of 1")
+		time.Sleep(afterDoubleTap)
 	}
 	advanceTo("Close the vote")
 	has(speaker, ".speaker-notes", "billed twice")

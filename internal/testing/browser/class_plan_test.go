@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+	"time"
 
 	"github.com/chromedp/chromedp/kb"
 
@@ -75,6 +76,7 @@ func TestARemoteRunsAClassAcrossARestart(t *testing.T) {
 		phone.Wait(`document.querySelector('.votes-here [data-answer="2"]')`)
 		phone.Key("2")
 		has(p, ".ask .hint", "1 of 1")
+		time.Sleep(afterDoubleTap)
 		p.Key(kb.PageDown)
 		p.Wait(votes + `.startsWith('01')`)
 		phone.Wait(votes + `.startsWith('01')`)
