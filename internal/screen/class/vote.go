@@ -75,7 +75,9 @@ func (m *Model) Votes(env Env) (votes []int, total int) {
 }
 
 // hasCurrentPoll is false while the server's last view is of another poll than the presenter has sent last.
-func (m *Model) hasCurrentPoll() bool { return m.poll == "" || m.View.Poll == "" || m.poll == m.View.Poll }
+func (m *Model) hasCurrentPoll() bool {
+	return m.poll == "" || m.View.Poll == "" || m.poll == m.View.Poll
+}
 
 // CanReveal reports whether there are votes that only the presenter sees.
 func (m *Model) CanReveal(env Env) bool {

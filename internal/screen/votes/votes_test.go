@@ -46,7 +46,9 @@ func tally(question, vote string, right, wrong int, isFinal bool) Tally {
 }
 
 // record stores a tally in the class that is going on.
-func record(l *Log, file string, t Tally) { l.Record(Result{Tally: t, Class: l.Number(file), File: file}) }
+func record(l *Log, file string, t Tally) {
+	l.Record(Result{Tally: t, Class: l.Number(file), File: file})
+}
 
 func TestVotesAreKeptByClassAndRound(t *testing.T) {
 	b := &browser{now: time.Date(2027, 1, 5, 9, 0, 0, 0, time.UTC)}

@@ -13,7 +13,6 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
-	"time"
 
 	"github.com/chromedp/chromedp/kb"
 
