@@ -51,6 +51,8 @@ type picture struct {
 	w, h   float64
 	side   string // the engine or the queue, in a comparison
 	alt    string
+	// isPartial is true if labels are left out, because they could give an answer away.
+	isPartial bool
 }
 
 // scale returns the factor at which the picture's smallest label is just legible.
@@ -103,26 +105,34 @@ func runsOf(l *scenarios.Lesson, link route.Hash) (runs []run) {
 func (s *sheet) drawStep(runs []run, step, last int) (pictures []picture) {
 	for _, r := range runs {
 		// A comparison has only graphs, and a sequence's rows would print the answers to earlier questions.
-		allowsSequence := r.side == "" && !s.answersUpTo(r.Lesson, last)
+		allowsSequence := r.side == "" && s.firstAnswer(r.Lesson, last) == 0
 		if allowsSequence && r.Lesson.ViewAt(step, r.link.View) == viewname.Sequence {
-			pictures = append(pictures, s.drawSequence(r, step, last))
+			pictures = append(pictures, s.withoutAnswers(s.drawSequence(r, step, last)))
 			continue
 		}
-		selection := loop.Selection{Informer: r.link.Informer, Controller: r.link.Controller, Plan: r.link.GraphPlan()}
-		line := r.Line.Open(step, selection)
-		usual := r.Lesson.GraphView()
-		if r.Line.IsLoop() {
-			usual = pipeline.All // if the link opens one of the loop's pipelines
+		pic := drawCropped(s.graphAt(r, step))
+		if answer := s.firstAnswer(r.Lesson, step); answer > 0 {
+			pic = pic.withOnly(labelsAt(s.graphAt(r, answer-1)))
 		}
-		v := s.viewOf(r.Lesson, cmp.Or(selection.Plan, usual), r.World, line.At(step))
-		v.Detail.Asked = r.Run.Asks(step)
-		shown := stepview.At(line, step, v, s.lang)
-		shown.Selection = selection
-		pic := drawCropped(shown)
 		pic.side = r.side
-		pictures = append(pictures, pic)
+		pictures = append(pictures, s.withoutAnswers(pic))
 	}
 	return pictures
+}
+
+// graphAt returns the graph that the stage would show at a step.
+func (s *sheet) graphAt(r run, step int) stepview.Step {
+	selection := loop.Selection{Informer: r.link.Informer, Controller: r.link.Controller, Plan: r.link.GraphPlan()}
+	line := r.Line.Open(step, selection)
+	usual := r.Lesson.GraphView()
+	if r.Line.IsLoop() {
+		usual = pipeline.All // if the link opens one of the loop's pipelines
+	}
+	v := s.viewOf(r.Lesson, cmp.Or(selection.Plan, usual), r.World, line.At(step))
+	v.Detail.Asked = r.Run.Asks(step)
+	shown := stepview.At(line, step, v, s.lang)
+	shown.Selection = selection
+	return shown
 }
 
 func (s *sheet) drawSequence(r run, step, last int) picture {

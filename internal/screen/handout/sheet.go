@@ -37,6 +37,8 @@ type question struct {
 	number  int    // on the sheet, from 1
 	caption string // of the step before the question, as markup; "" if it could give an answer away
 	figures []picture
+
+	startsPage bool // on paper
 }
 
 // newSheet returns a sheet without figures. drawNext adds those.
@@ -63,9 +65,8 @@ func newSheet(p *plan.Plan, lang string, say tell.Say) *sheet {
 	if s.isPrintable(p.Title) && p.Title != say("plan.untitled") {
 		s.title = p.Title
 	}
-	for _, pt := range s.parts {
-		pt.heading = s.headingOf(pt)
-	}
+	s.nameParts()
+	s.breakPages()
 	return s
 }
 

@@ -2,6 +2,7 @@ package handout
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -54,10 +55,33 @@ const longAnswer = 3
 
 // isPrintable reports whether a heading gives no answer of the sheet away.
 func (s *sheet) isPrintable(heading string) bool {
-	heading = words(heading)
-	return strings.TrimSpace(heading) != "" && !slices.ContainsFunc(s.spoilers, func(spoiler string) bool {
-		return heading == spoiler || len(strings.Fields(spoiler)) >= longAnswer && strings.Contains(heading, spoiler)
+	isEmpty := strings.TrimSpace(words(heading)) == ""
+	return !isEmpty && !slices.Contains(s.spoilers, words(heading)) && !s.hasLongSpoiler(heading)
+}
+
+// hasLongSpoiler reports whether a text contains a spoiler that is too long to be there by chance.
+func (s *sheet) hasLongSpoiler(said string) bool {
+	said = words(said)
+	return slices.ContainsFunc(s.spoilers, func(spoiler string) bool {
+		return strings.Contains(said, spoiler) && len(strings.Fields(spoiler)) >= longAnswer
 	})
+}
+
+// nameParts gives each part its heading. Several lessons can have one topic, so a repeated topic gets a number.
+func (s *sheet) nameParts() {
+	total, seen := map[string]int{}, map[string]int{}
+	for _, pt := range s.parts {
+		pt.heading = s.headingOf(pt)
+		total[pt.heading]++
+	}
+	for _, pt := range s.parts {
+		topic := pt.heading
+		isReplaced := topic != "" && topic != pt.Name
+		if isReplaced && total[topic] > 1 {
+			seen[topic]++
+			pt.heading = s.say("handout.topic", "topic", topic, "n", strconv.Itoa(seen[topic]), "of", strconv.Itoa(total[topic]))
+		}
+	}
 }
 
 // headingOf returns the stop's name. If that could give an answer away, it returns the lesson's topic, or "".
@@ -95,7 +119,10 @@ func (s *sheet) captionOf(q plan.Question, runs []run) string {
 		l, engine = runs[0].Lesson, runs[0].Engine
 	}
 	caption := l.Said(s.lang, l.Items[q.Step-1].Beat, engine)
-	if !s.answersUpTo(q.Lesson, q.Step-1) {
+	if s.firstAnswer(q.Lesson, q.Step-1) == 0 {
+		if s.hasLongSpoiler(text.Plain(caption)) { // such as the answer of another stop
+			return ""
+		}
 		return caption
 	}
 	lead, rest, hasLead := strings.Cut(strings.TrimPrefix(caption, "**"), "**")
@@ -110,14 +137,34 @@ func (s *sheet) captionOf(q plan.Question, runs []run) string {
 	return ""
 }
 
-// answersUpTo reports whether a lesson's steps up to last answer a question of the sheet.
-func (s *sheet) answersUpTo(l *scenarios.Lesson, last int) bool {
+// firstAnswer returns the first of a lesson's steps up to last that answers a question of the sheet, or 0.
+func (s *sheet) firstAnswer(l *scenarios.Lesson, last int) int {
 	for step, item := range l.Items[:last+1] {
 		if item.Gate != nil && s.asked[plan.Question{Lesson: l, Step: step, Gate: item.Gate}.ID()] {
-			return true
+			return step
 		}
 	}
-	return false
+	return 0
+}
+
+// breakPages starts a new page at each question whose own words contain the answer to an earlier one on its page.
+// Those words cannot be left out.
+func (s *sheet) breakPages() {
+	var onPage []*question
+	for _, pt := range s.parts {
+		for _, q := range pt.questions {
+			asked := words(text.Plain(q.Lesson.Text(s.lang, q.Gate.ID)))
+			q.startsPage = slices.ContainsFunc(onPage, func(earlier *question) bool {
+				right := words(text.Plain(earlier.Lesson.Options(s.lang, earlier.Gate.ID)[0]))
+				isRelated := earlier.Lesson == q.Lesson || len(strings.Fields(right)) >= longAnswer
+				return isRelated && strings.Contains(asked, right)
+			})
+			if q.startsPage {
+				onPage = nil
+			}
+			onPage = append(onPage, q)
+		}
+	}
 }
 
 // excerpt is a part of a caption. A caption's lead is its bold first sentence.

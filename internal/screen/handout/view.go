@@ -95,7 +95,11 @@ func (s *sheet) questionView(q *question) *dom.Node {
 	asked := dom.P().Class("asked").Body(dom.B().Text(s.numbered("handout.question", q.number)), dom.Text(" "))
 	asked.Append(dom.Markup(q.Lesson.Text(s.lang, q.Gate.ID))...)
 	caption := dom.P().Class("caption").Hidden(q.caption == "").Body(dom.Markup(q.caption)...)
-	return s.block(fmt.Sprint("q", q.number), q.figures, caption, asked, options).DataSet("question", strconv.Itoa(q.number))
+	block := s.block(fmt.Sprint("q", q.number), q.figures, caption, asked, options).DataSet("question", strconv.Itoa(q.number))
+	if q.startsPage {
+		block.Class("new-page")
+	}
+	return block
 }
 
 func (s *sheet) withoutQuestions(pt *part) *dom.Node {
@@ -132,7 +136,11 @@ func (s *sheet) block(id string, pictures []picture, words ...*dom.Node) *dom.No
 		if pic.side != "" {
 			shown.Append(dom.Elem("figcaption").Text(s.sideName(pic.side)))
 		}
-		out.Append(shown.Append(drawing))
+		shown.Append(drawing)
+		if pic.isPartial {
+			shown.Append(dom.Small().Text(s.say("handout.partial")))
+		}
+		out.Append(shown)
 	}
 	if len(pictures) > 1 || len(pictures) == 1 && pictures[0].w > narrow.w {
 		out.Class("stacked")
