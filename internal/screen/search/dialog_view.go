@@ -79,8 +79,8 @@ func (d *Dialog) SearchForm(id, initial string, changed func(string) screen.Msg)
 	return dom.Div().Class("search").Body(field)
 }
 
-// SearchResults says how sure the search is. Then it lists the answer, steps, related questions, exercises and
-// glossary entries. An answer that matches no better than the lessons follows the steps.
+// SearchResults lists the topics, steps, functions, exercises and glossary entries that match a query. It
+// presents none of them as the answer, because a query can have all the words of its opposite.
 func (d *Dialog) SearchResults(query string) *dom.Node {
 	if !ondemand.Search.Available() {
 		return dom.Div().Class("results").Body(d.downloadStatus(query))
@@ -88,90 +88,73 @@ func (d *Dialog) SearchResults(query string) *dom.Node {
 	r := Find(query)
 	named := funcsearch.Find(query)
 	marked := highlighted(query)
-	var status, steps, questions, exercises, functions []*dom.Node
+	var topics, steps, exercises, functions []*dom.Node
 	for _, hit := range named.Hits {
 		functions = append(functions, d.funcResult(hit))
 	}
+	for _, t := range r.AllTopics() {
+		topics = append(topics, d.topicResult(t, marked))
+	}
 	for _, s := range r.Steps[:min(len(r.Steps), maxResults)] {
 		steps = append(steps, d.stepResult(s, marked))
-	}
-	closest, others := r.Closest()
-	answerLeads := closest != nil && !r.LessonsLead
-	for _, t := range others {
-		questions = append(questions, d.relatedQuestion(t, marked))
 	}
 	for _, x := range r.Exercises {
 		exercises = append(exercises, dom.Li().Body(dom.A().DataSet("exercise", x.ID).Body(
 			dom.B().Body(marked(x.Text(d.Lang(), "title"))...), dom.Span().Class("quote").Body(marked(x.Text(d.Lang(), "goal"))...)).
 			Attr("href", d.Href(route.Hash{Page: "play", Exercise: x.ID}))))
 	}
-	heading := d.T("search.related")
-	asked := tell.Middle(text.Visible(query), screen.MaxAsked)
-	found := len(r.Topics) + len(r.Related) + len(steps) + len(exercises) + len(r.Terms)
-	onlyFunctions := found == 0 && len(functions) > 0
-	switch {
-	case named.Leads && !r.Covered(), onlyFunctions:
-		status = append(status, dom.P().Class("sr").Text(d.Count("search.count", len(functions))))
-	case found == 0 && strings.TrimSpace(query) != "":
-		status = append(status, dom.P().Class("gap").Body(dom.B().Text(d.T("search.nothing", "q", asked)), dom.Text(d.T("search.advice"))))
-	case r.Unsure && answerLeads: // the answer has a visible warning
-		status = append(status, dom.P().Class("sr").Text(d.T("search.unsure")))
-	case r.Unsure && found > 0:
-		status = append(status, dom.P().Class("unsure").Body(dom.B().Text(d.T("search.unsure"))))
-	case r.Covered():
-		heading = d.T("page.lessons")
-		status = append(status, dom.P().Class("sr").Text(d.Count("search.count", len(steps)+len(exercises)+len(functions))))
-	}
-	for _, t := range r.Topics {
-		status = append(status, d.topicResult(t, marked))
-	}
-	body := []*dom.Node{dom.Div().Role("status").Body(status...)}
+	body := []*dom.Node{d.resultCount(query, len(topics)+len(steps)+len(exercises)+len(functions)+len(r.Terms))}
 	terms := r.Terms
 	sources := screen.List("h2", d.T("search.functions"), "hits", functions)
 	if named.Leads {
-		body = append(sources, body...)
+		body = append(body, sources...)
 		sources = nil
 	}
 	if r.Defines {
 		body = append(body, d.Inspector.Entries(terms[:1]))
 		terms = terms[1:]
 	}
-	var answer []*dom.Node
-	if closest != nil {
-		answer = append(answer, d.closestAnswer(closest, marked))
+	first := screen.List("h2", d.T("search.topics"), "hits", topics)
+	second := screen.List("h2", d.T("page.lessons"), "hits", steps)
+	if r.LessonsLead && len(r.Topics) == 0 {
+		first, second = second, first
 	}
-	lessons := screen.List("h2", heading, "hits", steps)
-	related := screen.List("h2", d.T("search.questions"), "hits", questions)
-	lists := slices.Concat(answer, lessons, related)
-	if r.LessonsLead {
-		lists = slices.Concat(lessons, answer, related)
-	} else if r.Unsure { // a question is quicker to judge than a step
-		lists = slices.Concat(answer, related, lessons)
-	}
-	stepsLead := !named.Leads && !answerLeads && len(steps) > 0
-	if r.Unsure && stepsLead {
-		lists[0].Class("sr") // "Closest matches" replaces the first heading
-	}
-	body = slices.Concat(body, lists, sources)
-	body = append(body, screen.List("h2", d.T("ex.list"), "hits", exercises)...)
+	body = slices.Concat(body, first, second, sources, screen.List("h2", d.T("ex.list"), "hits", exercises))
 	if len(terms) > 0 {
 		body = append(body, dom.H2().Text(d.T("lookup.glossary")), d.Inspector.Entries(terms))
 	}
 	return dom.Div().Class("results").Body(body...)
 }
 
+// resultCount tells a screen reader how many results there are. It is visible only if there are none.
+func (d *Dialog) resultCount(query string, count int) *dom.Node {
+	status := dom.Div().Role("status")
+	switch {
+	case count > 0:
+		return status.Body(dom.P().Class("sr").Text(d.Count("search.count", count)))
+	case strings.TrimSpace(query) == "":
+		return status
+	}
+	asked := tell.Middle(text.Visible(query), screen.MaxAsked)
+	return status.Body(dom.P().Class("gap").Body(dom.B().Text(d.T("search.nothing", "q", asked)), dom.Text(d.T("search.advice"))))
+}
+
 func (d *Dialog) stepResult(s Step, marked func(string) []*dom.Node) *dom.Node {
-	title := ""
 	place := d.T("start.title")
 	quote := s.Caption(d.Lang())
-	if s.Lesson == nil {
-		title = s.StartTitle(d.Lang())
-	} else {
-		title = d.LessonTitle(s.Lesson)
+	if s.Lesson != nil {
 		place = d.Count("search.step", s.N)
 		quote = cmp.Or(quote, s.Lesson.Text(d.Lang(), "question"))
 	}
-	return dom.Li().Body(d.stepLink(s, dom.B().Body(marked(title)...), dom.Small().Text(" "+place), dom.Span().Class("quote").Body(marked(quote)...)))
+	return dom.Li().Body(d.stepLink(s, dom.B().Body(marked(d.stepTitle(s))...), dom.Small().Text(" "+place), dom.Span().Class("quote").Body(marked(quote)...)))
+}
+
+// stepTitle returns the title of a step's lesson.
+func (d *Dialog) stepTitle(s Step) string {
+	if s.Lesson == nil {
+		return s.StartTitle(d.Lang())
+	}
+	return d.LessonTitle(s.Lesson)
 }
 
 // funcResult links to the step in which a function runs.
@@ -189,69 +172,46 @@ func (d *Dialog) funcResult(hit funcsearch.Hit) *dom.Node {
 	return dom.Li().Body(link.Body(dom.B().Text(cmp.Or(hit.Mechanism, hit.Func.Name)), dom.Small().Text(" "+about), place))
 }
 
-// topicResult names a topic, with its short answer and links to its screen and its finding.
+// topicResult shows a topic's own question with its stored answer, and the links that go with it. This is the
+// only place in the app that shows a stored answer.
 func (d *Dialog) topicResult(t TopicMatch, marked func(string) []*dom.Node) *dom.Node {
 	title := t.Title(d.Lang())
 	note := t.Note(d.Lang())
-	class := "answer"
-	var body []*dom.Node
-	switch {
-	case t.Coverage != Covered:
-		title = d.T("search."+string(t.Coverage), "topic", title)
-		class = "gap"
-	case note != "" && t.Screen == "":
-		title = d.T("search.answer", "topic", title)
-	case note == "" && t.As != "" && !strings.Contains(title, t.As):
+	// Without an answer, only the name that matched says why the topic is listed.
+	if note == "" && !strings.Contains(title, t.As) {
 		title = d.T("search.topic.as", "topic", title, "as", t.As)
-		class = "topic"
-	case note == "":
-		title = d.T("search.topic", "topic", title)
-		class = "topic"
 	}
-	if class == "topic" {
-		body = marked(title)
-	} else {
-		body = []*dom.Node{dom.B().Text(title), dom.Text(note)}
+	body := []*dom.Node{dom.B().Body(marked(title)...)}
+	if t.Coverage != Covered {
+		body = append(body, dom.Small().Text(" "+d.T("search."+string(t.Coverage))))
+	}
+	if note != "" {
+		body = append(body, dom.Span().Class("quote").Text(note))
+	}
+	return dom.Li().DataSet("topic", t.ID).Body(append(body, d.topicLinks(t.Topic)...)...)
+}
+
+// topicLinks returns the links to a topic's step, screen, load and finding.
+func (d *Dialog) topicLinks(t *Topic) (links []*dom.Node) {
+	if t.shown() {
+		step := t.Steps[0]
+		links = append(links, d.stepLink(step, dom.Markup(d.T("search.watch", "title", d.stepTitle(step)))...))
 	}
 	if t.Screen != "" {
 		link := d.PageLink(t.Screen)
 		if t.Screen == viewerlink.ChangesPage {
 			link = d.ChangesLink(viewerlink.Sample)
 		}
-		body = append(body, dom.A().DataSet("to", t.Screen).Text(d.T("search.open")).Attr("href", link))
+		links = append(links, dom.A().DataSet("to", t.Screen).Text(d.T("search.open")).Attr("href", link))
 	}
 	if t.Load != nil {
-		body = append(body, t.Load.Anchor(&d.Context))
+		links = append(links, t.Load.Anchor(&d.Context))
 	}
 	if t.Finding != "" {
 		manual := strings.Replace(findingsURL, "LANG/", strings.TrimPrefix(d.Lang()+"/", "en/"), 1)
-		body = append(body, dom.A().Target("_blank").Rel("noopener").Text(d.T("search.finding", "kind", t.Finding)).Attr("href", manual+"#"+t.Finding))
+		links = append(links, dom.A().Target("_blank").Rel("noopener").Text(d.T("search.finding", "kind", t.Finding)).Attr("href", manual+"#"+t.Finding))
 	}
-	return dom.P().Class(class).DataSet("topic", t.ID).Body(body...)
-}
-
-// closestAnswer shows the answer of a topic that only resembles the query, under a warning and the topic's own question.
-func (d *Dialog) closestAnswer(t *Topic, marked func(string) []*dom.Node) *dom.Node {
-	head := []*dom.Node{dom.P().Class("caveat").Text(d.T("search.closest")), dom.H2().Text(t.Title(d.Lang()))}
-	return dom.Section().Class("closest").DataSet("topic", t.ID).Body(append(head, d.answerBody(t, marked)...)...)
-}
-
-// relatedQuestion shows a topic's question. Its answer is folded, because another answer matches better.
-func (d *Dialog) relatedQuestion(t *Topic, marked func(string) []*dom.Node) *dom.Node {
-	body := append([]*dom.Node{dom.Summary().Text(t.Title(d.Lang()))}, d.answerBody(t, marked)...)
-	return dom.Li().Class("topic").DataSet("topic", t.ID).Body(dom.Details().Body(body...))
-}
-
-// answerBody returns a topic's short answer, and the links to the load and the step that show it.
-func (d *Dialog) answerBody(t *Topic, marked func(string) []*dom.Node) []*dom.Node {
-	body := []*dom.Node{dom.P().Class("quote").Text(t.Note(d.Lang()))}
-	if t.Load != nil {
-		body = append(body, t.Load.Anchor(&d.Context))
-	}
-	if t.Coverage != Told {
-		body = append(body, dom.Ul().Class("hits").Body(d.stepResult(t.Steps[0], marked)))
-	}
-	return body
+	return links
 }
 
 // highlighted returns a function that renders markup and marks the words that match query.

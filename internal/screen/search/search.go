@@ -1,10 +1,10 @@
-// Package search finds the answer to a question, in English or Chinese, or reports that it has none.
+// Package search finds the lessons and stored answers that match a query in English or Chinese.
 //
 // It indexes "Start here", the lessons, the exercises, the glossary and the topics, which are in the
 // lessons' files and in topics.txt.
 // Topics add what users type and lessons do not say: API names, error messages, symptoms, findings
-// and screens. They also give short answers, and name subjects that no lesson covers, so that a
-// chance match is not presented as an answer. Words are stemmed and mapped through synonyms.txt,
+// and screens. They also give short answers, and name subjects that no lesson covers.
+// Words are stemmed and mapped through synonyms.txt,
 // and rare words count more than common ones.
 //
 // The package does no I/O and is safe for concurrent use.
@@ -34,7 +34,7 @@ const (
 	laterStep        = 0.9  // discount for each further step of a topic or lesson of a glossary entry
 )
 
-// Results holds the answer to a query. Each list is ordered best first.
+// Results holds what a query matches. Each list is ordered best first.
 type Results struct {
 	// Topics has the topic that the query asks about, if the evidence is strong.
 	Topics []TopicMatch
@@ -68,14 +68,13 @@ func (r Results) Covered() bool {
 	return len(r.Steps)+len(r.Exercises) > 0 && !r.Unsure
 }
 
-// Closest returns the related question whose answer is shown unfolded, and the other related questions.
-// closest is nil if there is none, or if the query's own topic has a short answer.
-func (r Results) Closest() (closest *Topic, others []*Topic) {
-	isAnswered := len(r.Topics) > 0 && r.Topics[0].Note("en") != ""
-	if isAnswered || len(r.Related) == 0 {
-		return nil, r.Related
+// AllTopics returns Topics and Related as one list, best first.
+func (r Results) AllTopics() []TopicMatch {
+	all := slices.Clone(r.Topics)
+	for _, t := range r.Related {
+		all = append(all, TopicMatch{Topic: t})
 	}
-	return r.Related[0], r.Related[1:]
+	return all
 }
 
 func (t *Topic) shown() bool {

@@ -79,12 +79,8 @@ func TestPrint(t *testing.T) {
 		for i, s := range r.Steps[:min(3, len(r.Steps))] {
 			fmt.Printf("  %d. %s: %s\n", i+1, stepID(s), s.Caption("en"))
 		}
-		closest, others := r.Closest()
-		if closest != nil {
-			fmt.Printf("  closest question %s: %s | %s\n", closest.ID, closest.Title("en"), closest.Note("en"))
-		}
-		for _, topic := range others {
-			fmt.Printf("  related question %s: %s [folded: %s]\n", topic.ID, topic.Title("en"), topic.Note("en"))
+		for _, topic := range r.Related {
+			fmt.Printf("  related question %s: %s | %s\n", topic.ID, topic.Title("en"), topic.Note("en"))
 		}
 	}
 }

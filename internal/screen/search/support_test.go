@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/scenarios"
 )
 
 // citation is a text in a pinned library that supports a short answer.
@@ -113,6 +114,18 @@ func TestCitationsAreInThePinnedLibraries(t *testing.T) {
 			}
 			if data, err := os.ReadFile(filepath.Join(dirs[c.module], c.file)); err != nil || !strings.Contains(string(data), c.quote) {
 				t.Errorf("%s: %s/%s lacks %q (%v)", topic, c.module, c.file, c.quote, err)
+			}
+		}
+	}
+}
+
+// A query can match the opposite of a stored question, so a bare yes or no would mislead anyone who skims.
+func TestAnAnswerStartsWithItsFact(t *testing.T) {
+	bare := regexp.MustCompile(`^(?:(?:Yes|No|Not|Never|Usually not|Often it does not)\b[^.:,]{0,12}[.:,]|(?:通常|默认)?(?:是的?|不是|不?会|不?可以|不?能|不?需要|没有)[。，：])`)
+	for _, topic := range topics() {
+		for _, lang := range scenarios.Languages {
+			if note := topic.Note(lang); bare.MatchString(note) {
+				t.Errorf("%s: %q makes sense only after its question", topic.ID, note)
 			}
 		}
 	}

@@ -16,7 +16,7 @@ const (
 	minRivalShare = 0.7 // of the best score, for a topic that casts doubt on a weak match
 )
 
-// sure reports whether the evidence is strong enough to present the best match as the answer.
+// sure reports whether the evidence is strong enough to list the best match first, and to open it on Enter.
 func sure(matches []match) bool {
 	return (matches[0].answers() || unrivaled(matches)) && !contested(matches)
 }

@@ -56,28 +56,6 @@ func TestNormalize(t *testing.T) {
 	}
 }
 
-func TestTheBestAnswerIsNeverFolded(t *testing.T) {
-	opened := 0
-	for _, file := range []string{"queries.txt", "paraphrases.txt"} {
-		eachQuery(t, file, func(query string, _ []string) {
-			r := Find(query)
-			closest, folded := r.Closest()
-			hasOwnAnswer := len(r.Topics) > 0 && r.Topics[0].Note("en") != ""
-			switch {
-			case hasOwnAnswer && closest != nil:
-				t.Errorf("%q opens %s beside its own answer", query, closest.ID)
-			case !hasOwnAnswer && len(r.Related) > 0 && (closest != r.Related[0] || slices.Contains(folded, closest)):
-				t.Errorf("%q folds its best answer, %s", query, r.Related[0].ID)
-			case closest != nil:
-				opened++
-			}
-		})
-	}
-	if opened == 0 {
-		t.Error("no query opens a related question")
-	}
-}
-
 // internal/testing/conformance/priority/answers_test.go checks these answers against controller-runtime.
 func TestQuestionsAboutRequeuesAreAnswered(t *testing.T) {
 	for query, want := range map[string]string{

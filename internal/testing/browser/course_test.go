@@ -81,7 +81,7 @@ func TestHeaderSearchOpensTheMatchingStep(t *testing.T) {
 	p.Shortcut('/')
 	p.Wait(focused)
 	p.Key("CreateOrUpdate")
-	p.Wait("document.querySelector('#lookup .gap')?.innerText.startsWith('Short answer, not shown in a lesson: What do CreateOrUpdate')")
+	p.Wait("document.querySelector('#lookup .hits [data-topic]')?.innerText.startsWith('What do CreateOrUpdate')")
 	p.Click("lookup-close")
 	p.Wait(closed)
 
