@@ -129,12 +129,12 @@ func (s *State) queue(e *trace.Event) {
 	case trace.QueueRaise:
 		s.raise(k, e)
 	case trace.QueueFetch:
-		s.setAdds(k, k.Adds+1)
+		s.countAdd(k, e.Actor)
 		h := heap{of: s.Heap, index: s.heapIndex}
 		h.take(e.Key)
 		s.Heap, s.heapIndex = h.of, h.index
 	case trace.QueueAdd:
-		s.setAdds(k, k.Adds+1)
+		s.countAdd(k, e.Actor)
 		if k.due {
 			k.ByHeap, k.due = k.ByHeap+1, false
 		}
@@ -288,7 +288,7 @@ func (s *State) fifo(e *trace.Event) {
 		d.Type, d.RV, d.List = trace.DeltaReplacedAll, s.Text(e.Val), s.rec.Refs(e)
 		f.Tape = append(f.Tape, d)
 	case trace.FIFOBegin:
-		f.Busy, f.Held = true, e.Locked()
+		f.Busy, f.Held, f.actor = true, e.Locked(), e.Actor
 		if f.Engine().Trays {
 			if len(f.Trays) > 0 {
 				f.Out = f.Trays[0].Deltas
@@ -401,6 +401,7 @@ func (s *State) listener(e *trace.Event) {
 			return
 		}
 		l.take()
+		l.actor = e.Actor
 		s.Calls = bounded(append(s.Calls, Call{Handler: l.Name, Note: l.Hand, At: e.At}), MaxCalls)
 		s.CallCount++
 	case trace.NoteDone:

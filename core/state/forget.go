@@ -91,6 +91,9 @@ func (s *State) Forget(live *trace.Live) {
 		if gone(k) {
 			s.Past.Adds, s.Past.Passes = s.Past.Adds+k.Adds, s.Past.Passes+k.Passes
 			s.setAdds(&k, 0)
+			if k.IsHandled {
+				s.handlerAdds.Keys--
+			}
 			s.setBits(&k, 0)
 			s.setFailures(&k, 0, 0)
 		}

@@ -61,7 +61,8 @@ type State struct {
 	walked   [4]uint64 // one bit an op, so that a rail is drawn once it was used
 	returned bool      // a Done sent a key to the back of the queue
 
-	totals Totals // of Keys
+	totals      Totals // of Keys
+	handlerAdds HandlerAdds
 
 	rec *trace.Recorder
 	// index is key → place in Keys. Copies share it, since they fold the same events, and it only
@@ -75,19 +76,20 @@ type State struct {
 
 // Key is one key of the work queue.
 type Key struct {
-	ID       trace.ID
-	Bits     uint8  // trace.Queued, Dirty, Processing
-	Actor    uint16 // who processes it
-	Since    int64  // when it was queued, or handed out
-	Priority int64  // of its entry in the queue; 0 where it has none
-	turn     uint64 // of its entry: among equal priorities the lower goes first
-	Failures int64  // as the limiter counts
-	Delay    int64  // the limiter's last answer, ns
-	Adds     int    // Add calls in all
-	ByHeap   int    // those of them that the delay heap made, once a wait was over
-	Merged   int    // Add calls since the last hand-out that changed nothing or only raised the key
-	Passes   int    // how often it was handed out
-	due      bool   // its wait is over: what adds it next is the delay heap
+	ID        trace.ID
+	Bits      uint8  // trace.Queued, Dirty, Processing
+	Actor     uint16 // who processes it
+	Since     int64  // when it was queued, or handed out
+	Priority  int64  // of its entry in the queue; 0 where it has none
+	turn      uint64 // of its entry: among equal priorities the lower goes first
+	Failures  int64  // as the limiter counts
+	Delay     int64  // the limiter's last answer, ns
+	Adds      int    // Add calls in all
+	ByHeap    int    // those of them that the delay heap made, once a wait was over
+	IsHandled bool   // an event handler has made one of them
+	Merged    int    // Add calls since the last hand-out that changed nothing or only raised the key
+	Passes    int    // how often it was handed out
+	due       bool   // its wait is over: what adds it next is the delay heap
 }
 
 // Wait is one entry of the delay heap.
@@ -128,8 +130,9 @@ type FIFO struct {
 	Tape      []Delta
 	Trays     []Tray // of an engine with trays
 	Out       []Delta
-	Busy      bool // something is handed out
-	Held      bool // and the FIFO is locked meanwhile
+	Busy      bool   // something is handed out
+	Held      bool   // and the FIFO is locked meanwhile
+	actor     uint16 // of the last Pop
 	Left      int64
 	Populated bool
 	Synced    bool
@@ -203,7 +206,8 @@ type Listener struct {
 	Period      int64 // the one it got; 0 is never
 	Due         int64 // when its next resync is due, ns; of no meaning where Period is 0
 
-	ringRead, ringDoubled int // see RingPosition
+	ringRead, ringDoubled int    // see RingPosition
+	actor                 uint16 // of its last call
 }
 
 // Reflector is what the list/watch loop is doing.

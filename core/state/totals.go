@@ -15,6 +15,29 @@ type Totals struct {
 	Processing []trace.ID // in the order in which they were taken; do not modify it
 }
 
+// HandlerAdds counts the Add calls of the informer's event handlers.
+type HandlerAdds struct {
+	Calls int // including those for forgotten keys
+	Keys  int // that the state still has
+}
+
+// HandlerAdds returns the counts in constant time. They are zero if the trace does not say who called Add.
+func (s *State) HandlerAdds() HandlerAdds { return s.handlerAdds }
+
+func (s *State) countAdd(k *Key, actor uint16) {
+	s.setAdds(k, k.Adds+1)
+	// An informer that is not shared has no listeners, and calls its handler inside Pop.
+	isHandler := actor == s.FIFO.actor || slices.ContainsFunc(s.Listeners, func(l Listener) bool { return l.actor == actor })
+	if actor == 0 || !isHandler {
+		return
+	}
+	s.handlerAdds.Calls++
+	if !k.IsHandled {
+		k.IsHandled = true
+		s.handlerAdds.Keys++
+	}
+}
+
 // Totals returns the totals in constant time.
 func (s *State) Totals() Totals {
 	totals := s.totals

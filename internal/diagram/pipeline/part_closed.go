@@ -160,9 +160,16 @@ func (d closedParts) addsText() *flow.Text {
 		perSecond := func(rate float64) string { return draw.Number(int(math.Round(rate))) }
 		return d.text("diagram.rates", "n", perSecond(d.v.Adds), "m", perSecond(d.v.Gets))
 	}
+	if d.hasInformer() { // the text is in its box, so the calls of the user, a worker and the delay heap do not count
+		adds := d.s.HandlerAdds()
+		if adds.Calls == 0 {
+			return &flow.Text{}
+		}
+		return d.text("diagram.adds", "n", draw.Number(adds.Calls), "m", draw.Number(adds.Keys))
+	}
 	const mostKeys, shortName = 5, 12 // a name is in bytes
 	totals := d.text("diagram.adds", "n", draw.Number(d.keys.Adds), "m", draw.Number(len(d.s.Keys)))
-	if len(d.s.Keys) > mostKeys || d.hasInformer() {
+	if len(d.s.Keys) > mostKeys {
 		return totals
 	}
 	var calls []string
