@@ -89,10 +89,21 @@ func (c Command) String() string {
 		afterName := min(slices.Index(words, c.Verb)+2, len(words))
 		words = slices.Insert(words, afterName, "kind="+c.Kind)
 	}
-	if c.Times > 1 {
-		word("x" + strconv.Itoa(c.Times))
+	// A last word such as the key x86 would be read as the count.
+	needsCount := verbs[c.Verb] != nil && !c.isCall() && looksLikeCount(words[len(words)-1])
+	if c.Times > 1 || needsCount {
+		word("x" + strconv.Itoa(max(c.Times, 1)))
 	}
 	return strings.Join(words, " ")
+}
+
+func looksLikeCount(word string) bool {
+	digits, ok := strings.CutPrefix(word, "x")
+	if !ok {
+		return false
+	}
+	_, err := strconv.Atoi(digits)
+	return err == nil
 }
 
 // Called is what a step of the command is called, where result is what it gives, "" where nobody says.

@@ -59,13 +59,11 @@ func parseCommand(text string) (Command, error) {
 	if len(words) == 0 {
 		return c, fmt.Errorf("sim: empty command: expected a verb such as %s", usual)
 	}
-	if n := len(words) - 1; n > 0 && len(words[n]) > 1 && words[n][0] == 'x' {
-		if times, err := strconv.Atoi(words[n][1:]); err == nil {
-			if times < 1 || times > MaxTimes {
-				return c, fmt.Errorf("sim: %q: expected x1 to x%d", words[n], MaxTimes)
-			}
-			c.Times, words = times, words[:n]
+	if n := len(words) - 1; n > 0 && looksLikeCount(words[n]) {
+		if c.Times, _ = strconv.Atoi(words[n][1:]); c.Times < 1 || c.Times > MaxTimes {
+			return Command{}, fmt.Errorf("sim: %q: expected x1 to x%d", words[n], MaxTimes)
 		}
+		words = words[:n]
 	}
 	// "error(410)" and "heal error(410)" carry their status in brackets.
 	for i, word := range words {
@@ -156,11 +154,7 @@ type Line struct {
 // ParseInline reads commands as links carry them: "Add a; W1 Get; +2s W1 Done a".
 func ParseInline(text string) ([]Line, error) {
 	var lines []Line
-	for i, part := range strings.Split(text, ";") {
-		part = strings.TrimSpace(part)
-		if part == "" {
-			continue
-		}
+	for i, part := range SplitInline(text) {
 		l, err := ParseLine(part)
 		if err != nil {
 			return nil, fmt.Errorf("command %d: %w", i+1, err)
@@ -168,6 +162,37 @@ func ParseInline(text string) ([]Line, error) {
 		lines = append(lines, l)
 	}
 	return lines, nil
+}
+
+// SplitInline returns the commands in the text that ParseInline reads. `\;` is a semicolon inside a command.
+func SplitInline(text string) (commands []string) {
+	command := ""
+	for part := range strings.SplitSeq(text+" ", ";") {
+		if head, isEscaped := strings.CutSuffix(part, `\`); isEscaped {
+			command += head + ";"
+			continue
+		}
+		if command = strings.TrimSpace(command + part); command != "" {
+			commands = append(commands, command)
+		}
+		command = ""
+	}
+	return commands
+}
+
+// JoinInline is the inverse of SplitInline.
+func JoinInline(commands []string) string {
+	var text strings.Builder
+	for i, command := range commands {
+		if i > 0 {
+			text.WriteString("; ")
+		}
+		text.WriteString(strings.ReplaceAll(command, ";", `\;`))
+		if strings.HasSuffix(command, `\`) { // it would escape the separator
+			text.WriteByte(' ')
+		}
+	}
+	return text.String()
 }
 
 // ParseLine reads a command that may begin with the time to pass before it: "+2s W1 Done a".

@@ -47,10 +47,10 @@ func TestSwitchingTheModeKeepsTheWorkOfBoth(t *testing.T) {
 		return slices.Repeat([]screen.Msg{playground.RunCommand{Command: sim.Command{Verb: "Add", Key: key}}}, n)
 	}
 	for name, commands := range map[string][]screen.Msg{
-		"short":                 add("a", 2),
-		"too many for a link":   add("a", 510),
-		"too long for a link":   add(strings.Repeat("a", 200), 90),
-		"too long when escaped": add(strings.Repeat("键", 60), 40),
+		"short":               add("a", 2),
+		"many":                add("a", 510),
+		"packed":              add(strings.Repeat("a", 200), 90),
+		"packed when escaped": add(strings.Repeat("键", 60), 40),
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := shownAt(1400, "#p=play", append(commands, stage.Back{})...)

@@ -1,6 +1,7 @@
 package playground
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -12,22 +13,12 @@ import (
 	"github.com/informerscope/informerscope/internal/text"
 )
 
-// maxInline bounds the commands of a link to a playground.
-const maxInline = 500
-
 // carryOut does the commands of a link where the shown future ends, or begins another one
 // with them after step fork of it, when that is not negative. Commands that were meant for either queue are asked for as
 // this one has them. It reports whether all went well, and else says what did not.
 func (br *Branches) carryOut(lines string, fork int, either bool) bool {
 	s := br.Head().Session
-	for i, part := range strings.Split(lines, ";") {
-		if part = strings.TrimSpace(part); part == "" {
-			continue
-		}
-		if i >= maxInline {
-			br.Say(tell.Message("play.long", "n", strconv.Itoa(maxInline)), true)
-			return false
-		}
+	for i, part := range sim.SplitInline(lines) {
 		l, err := sim.ParseLineFor(br.Structure(), part)
 		if either {
 			l.Command = l.Command.On(br.Head().Queue())
@@ -130,6 +121,29 @@ func (br *Branches) ranked() bool {
 	return false
 }
 
+// admit makes room for a command in the session's link. It returns nil, or why no link could repeat the command.
+func (br *Branches) admit(l sim.Line) tell.Saying {
+	written := l.String()
+	// A key can look like another argument, as prio=1 does.
+	read, err := sim.ParseLineFor(br.Structure(), written)
+	if isMisread := err != nil || read.Key != l.Key || read.String() != written; isMisread {
+		return tell.Message("playground.key.unusable", "key", tell.Middle(text.Visible(cmp.Or(l.Key, written)), screen.MaxShown))
+	}
+	const extra = 32 // for a separator, a wait, and the name of the actor that takes a step
+	needed := len(written) + extra
+	// Measuring takes as long as the session is, so it waits until the last measure is used up.
+	if br.Tools.linkRoom < needed {
+		var h route.Hash
+		br.keepPlay(&h)
+		br.Tools.linkRoom = route.RoomAfter(h.Inline + h.If)
+	}
+	if br.Tools.linkRoom < needed {
+		return tell.Message("playground.full")
+	}
+	br.Tools.linkRoom -= needed
+	return nil
+}
+
 // kept is what a playground's link was written from.
 type kept struct {
 	line            *timeline.Timeline
@@ -138,7 +152,6 @@ type kept struct {
 }
 
 // keepPlay writes the session into the hash: every future, and where the playhead stands.
-// What is too long for a link is left out.
 func (br *Branches) keepPlay(h *route.Hash) {
 	s := br.Head().Session
 	is := kept{line: br.Head().Line, last: br.Head().Line.Last(), i: s.Shown(), of: len(s.Branches())}
@@ -153,9 +166,6 @@ func (br *Branches) keepPlay(h *route.Hash) {
 	if br.Head().Base == nil {
 		b := s.Branches()[0]
 		h.Inline = route.Inline(b.Commands(0, b.Last()))
-	}
-	if br.Tools.Lost = len(h.Inline) > route.MaxValue || len(h.If) > route.MaxValue; br.Tools.Lost {
-		h.Inline, h.If = "", ""
 	}
 	is.inline, is.futures = h.Inline, h.If
 	br.Tools.kept = is

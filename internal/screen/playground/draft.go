@@ -120,8 +120,7 @@ func (p *Page) keepDraft() {
 		return
 	}
 	d := p.currentDraft()
-	lacksCommands := x != nil && p.Tools.Lost
-	if d == p.draft || lacksCommands {
+	if d == p.draft {
 		return
 	}
 	p.saveToList(key, d)

@@ -49,6 +49,15 @@ func (c *Controls) controls(g Group) (ids []string) {
 // menu to its "…", or to the first button of the same slot, or to a related slot. An open menu takes the
 // focus from its "…".
 func (c *Controls) Refocus(was Focused) string {
+	wasInForm := was.ID == idPrefix+ownKeyField || was.ID == idPrefix+addOwnKey
+	switch {
+	case c.OwnKey && wasInForm:
+		return was.ID
+	case c.OwnKey:
+		return idPrefix + ownKeyField
+	case wasInForm: // the menu that opened the field gets the focus back
+		was = Focused{ID: idPrefix + KeyChoice, Slot: was.Slot}
+	}
 	if c.Menu == was.Slot && !was.InMenu && c.firstInMenu() != "" {
 		return c.firstInMenu()
 	}

@@ -1,6 +1,7 @@
 package playground
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
+	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -154,8 +156,14 @@ func (fm *Forms) headerLine() (s settings.Settings, err error) {
 		return s, fmt.Errorf("%q: expected a line such as %s: %s", fm.FormLine(), fm.Tools.Form.Header, fm.Settings().Get(fm.Tools.Form.Header))
 	}
 	s = fm.Settings().With(key, value)
-	err = settings.Check(s, fm.Head().Engine)
-	return s, err
+	if err := settings.Check(s, fm.Head().Engine); err != nil {
+		return s, err
+	}
+	_, problems := route.Parse(route.Hash{Page: "play", Set: s.String()}.String())
+	if problems != nil || strings.Contains(value, ";") {
+		return s, errors.New(fm.T("playground.setting.unusable"))
+	}
+	return s, nil
 }
 
 // Verbs are those of a group that the playground offers: an exercise leaves out what it does not

@@ -10,12 +10,13 @@ import (
 type Model struct {
 	Part     string // the ID of the part whose actions are listed below the diagram
 	Menu     string // the slot whose rare actions are shown
+	OwnKey   bool   // the field for an own key is open
 	Settings bool   // the side panel shows the settings
 
 	Objects map[string]string // for each kind, the object that a control loop's actions change
 }
 
-// The messages of the view. Update handles the first four, and the host handles the others.
+// The messages of the view. Update handles the first five, and the host handles the others.
 type (
 	// ShowPart lists the actions of a part.
 	ShowPart struct{ ID string }
@@ -25,11 +26,15 @@ type (
 	ToggleSettings struct{}
 	// ChooseObject picks the object of a kind in a control loop.
 	ChooseObject struct{ Kind, Name string }
+	// AskForKey opens the field for an own key.
+	AskForKey struct{}
 
 	// Do runs a command.
 	Do struct{ Command sim.Command }
 	// Choose picks a value of a Choice.
 	Choose struct{ What, Value string }
+	// AddOwnKey adds a typed key, which the other actions are then about.
+	AddOwnKey struct{ Key string }
 	// Undo takes the last action back.
 	Undo struct{}
 	// ToggleCode shows or hides the code.
@@ -38,10 +43,12 @@ type (
 	AllCommands struct{}
 )
 
-// Update applies a message of the view. Every message but ShowMenu closes the menu.
+// Update applies a message of the view. It closes the menu and the field that the message does not open.
 func (m *Model) Update(msg any) {
-	m.Menu = ""
+	m.Menu, m.OwnKey = "", false
 	switch msg := msg.(type) {
+	case AskForKey:
+		m.OwnKey = true
 	case ShowPart:
 		m.Part = msg.ID
 	case ShowMenu:

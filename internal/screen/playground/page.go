@@ -197,13 +197,6 @@ func (p *Page) Link(h *route.Hash) {
 	}
 }
 
-// IsSame tells "Start over" from a session that is too long for a link. Their links differ only in the step.
-func (p *Page) IsSame(was route.Hash) bool {
-	rewinds := p.Hash.Step == 0 && was.Step > 0
-	startsOver := p.Tools.Lost && p.Hash.IsSandbox() && rewinds
-	return p.Story.IsSame(was) && !startsOver
-}
-
 // UndoKey returns the message for Ctrl+Z, Ctrl+Shift+Z or Ctrl+Y (Cmd on a Mac) in the playground, or nil.
 func (p *Page) UndoKey(k screen.Key) screen.Msg {
 	hasSession := p.Shows(p) && p.Head() != nil && p.Head().Session != nil

@@ -5,11 +5,13 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
 // Buttons are the actions in and below the diagram.
@@ -61,6 +63,12 @@ func (bt *Buttons) update(m any) bool {
 	}
 	switch m := m.(type) {
 	case ShowPart, ShowMenu, ToggleSettings, ChooseObject:
+	case AskForKey:
+		bt.Emit(effect.Select{ID: idPrefix + ownKeyField})
+	case AddOwnKey:
+		if !bt.addOwnKey(m.Key) {
+			return true // the field stays open, with its text
+		}
 	case Do:
 		bt.Tools.controls.Part = bt.Controls().ListedPart() // the list must not follow the suggestion any longer
 		bt.press(m.Command)
@@ -138,6 +146,11 @@ func (bt *Buttons) Keys() []string {
 		if len(keys) < maxChoices {
 			keys = append(keys, newest.Text(k.ID))
 		}
+	}
+	// The user's own key can be past the limit.
+	isKnown := func(k state.Key) bool { return newest.Text(k.ID) == bt.Tools.Key }
+	if !slices.Contains(keys, bt.Tools.Key) && slices.ContainsFunc(newest.Keys, isKnown) {
+		keys = append(keys, bt.Tools.Key)
 	}
 	more := []string{"a", "b", "c", "d"}
 	if bt.Head().Exercise != nil && bt.Head().World.Cluster() != nil {
@@ -257,7 +270,8 @@ func (p *Page) TakesLookups() bool {
 
 // CloseMenu closes the open menu of actions, and reports whether there was one.
 func (bt *Buttons) CloseMenu() bool {
-	wasOpen := bt.HasActions() && bt.Tools.controls.Menu != ""
-	bt.Tools.controls.Menu = ""
+	controls := &bt.Tools.controls
+	wasOpen := bt.HasActions() && (controls.Menu != "" || controls.OwnKey)
+	controls.Update(ShowMenu{})
 	return wasOpen
 }

@@ -162,11 +162,7 @@ func (p *Page) playLoop(m stage.LoopAction) bool {
 // runCommands runs a typed line, up to the first command that fails.
 func (p *Page) runCommands(line string) {
 	h := p.Head()
-	for command := range strings.SplitSeq(line, ";") { // links separate commands in the same way
-		command = strings.TrimSpace(command)
-		if command == "" {
-			continue
-		}
+	for _, command := range sim.SplitInline(line) {
 		l, err := sim.ParseLine(loopplay.Respell(h.World.Loop().Program(), command))
 		if err != nil && !loopplay.IsCommand(command) {
 			p.Say(tell.Message("loop.play.help"), command != "help")

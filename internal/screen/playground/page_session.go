@@ -21,13 +21,13 @@ type Tools struct {
 	Pod  string
 	Rest tell.Saying // instead of the headline at the newest step: why Step did nothing
 
-	Lost     bool // the session is too long for a link
 	Settings bool // the settings are expanded
 	Goal     bool // a phone shows all of the exercise's goal
 	Form     Form
 
-	earlier earlier // before the settings were changed last
-	kept    kept
+	earlier  earlier // before the settings were changed last
+	kept     kept
+	linkRoom int // bytes of commands that surely still fit into the link
 
 	controls Model
 	titles   objectTitles
@@ -43,6 +43,10 @@ func (p *Page) Give(l sim.Line) {
 	p.Stop()
 	h.Playing = false
 	p.Tools.controls.Menu = ""
+	if why := p.Branches.admit(l); why != nil {
+		p.Say(why, true)
+		return
+	}
 	if _, err := h.Session.Do(h.Step, l); err != nil {
 		p.Say(screen.Unable(err), true)
 		return
@@ -152,8 +156,11 @@ func (p *Page) act() bool {
 		p.Tools.Rest = far
 		return false
 	}
-	p.Tools.Rest = nil
-	if _, err := h.Session.Do(h.Step, sim.Line{Command: sim.Command{Verb: "step"}}); err != nil {
+	step := sim.Line{Command: sim.Command{Verb: "step"}}
+	if p.Tools.Rest = p.Branches.admit(step); p.Tools.Rest != nil {
+		return false
+	}
+	if _, err := h.Session.Do(h.Step, step); err != nil {
 		p.Tools.Rest = screen.Unable(err)
 		return false
 	}

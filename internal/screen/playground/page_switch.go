@@ -9,7 +9,7 @@ import (
 )
 
 // parked is the work that the user left in one of the playground's modes. It holds the session itself,
-// because a link has no room for a long session or for text that was not applied.
+// because a link has no room for text that was not applied, or for Redo.
 type parked struct {
 	hash   route.Hash
 	head   *stage.Playhead
@@ -38,7 +38,7 @@ func (p *Page) Park() {
 	if !p.Hash.IsSandbox() || p.Head() == nil {
 		return
 	}
-	hash, _ := route.Parse(p.Hash.String()) // without the values that are too long for a link
+	hash, _ := route.Parse(p.Hash.String()) // as the link to it will be read
 	own, _ := p.parked.of(p.Hash)
 	*own = parked{hash, p.Head(), p.Tools, p.Loop.Editor}
 }

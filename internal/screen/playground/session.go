@@ -1,8 +1,6 @@
 package playground
 
 import (
-	"strings"
-
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/screen/playground/settings"
@@ -69,10 +67,7 @@ func reconcile(w *sim.World, worker string) error {
 // such as a call by a worker who is not there, is passed over and returned. A queue without priorities is
 // asked without.
 func Replay(s *timeline.Session, steps [][]sim.Timed) (passed []string) {
-	for part := range strings.SplitSeq(route.Inline(route.Asked(steps, sim.PriorityQueue)), "; ") { // as they were meant
-		if part == "" {
-			continue
-		}
+	for _, part := range route.Lines(route.Asked(steps, sim.PriorityQueue)) { // as they were meant
 		l, err := sim.ParseLine(part)
 		if err == nil {
 			l.Command = l.Command.On(s.Branch().World.Config().Queue)

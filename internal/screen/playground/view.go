@@ -139,10 +139,19 @@ func (c *Controls) action(g Group, a Action) *dom.Node {
 func (c *Controls) choice(g Group) *dom.Node {
 	choice := g.Choice
 	menu := dom.Select().DataSet("act", choice.What).Aria("label", c.Say("playground.choose."+choice.What))
+	isTyping := c.OwnKey && g.takesOwnKey()
 	for i, value := range choice.Values {
-		menu.Append(dom.Option().Value(value).Selected(value == choice.Chosen).Text(choice.Labels[i]))
+		menu.Append(dom.Option().Value(value).Selected(value == choice.Chosen && !isTyping).Text(choice.Labels[i]))
 	}
-	inGroup(menu, g).OnChange(dom.Typed(func(value string) dom.Msg { return Choose{choice.What, value} }))
+	if g.takesOwnKey() {
+		menu.Append(dom.Option().Value(ownKeyOption).Selected(isTyping).Text(c.Say("playground.key.own")))
+	}
+	inGroup(menu, g).OnChange(dom.Typed(func(value string) dom.Msg {
+		if value == ownKeyOption {
+			return AskForKey{}
+		}
+		return Choose{choice.What, value}
+	}))
 	fitsSelect := !slices.ContainsFunc(choice.Labels, func(label string) bool { return pickerWidth(label) > selectLabelW+arrowW })
 	if fitsSelect {
 		return menu.Style("--w", number(minChoiceW))
@@ -150,8 +159,12 @@ func (c *Controls) choice(g Group) *dom.Node {
 	return overLabel(menu, choice.Labels[max(0, slices.Index(choice.Values, choice.Chosen))], choice.room())
 }
 
-// menu returns a group's rare actions if they are shown, after a backdrop that closes them.
+// menu returns a group's rare actions or its field if they are shown, after a backdrop that closes them.
 func (c *Controls) menu(g Group) []*dom.Node {
+	backdrop := dom.Div().Class("backdrop").OnClick(dom.Send(ShowMenu{}))
+	if c.OwnKey && g.takesOwnKey() {
+		return []*dom.Node{backdrop, c.ownKeyForm(g)}
+	}
 	if c.Menu != g.Slot || !g.hasRare() {
 		return nil
 	}
@@ -164,5 +177,5 @@ func (c *Controls) menu(g Group) []*dom.Node {
 	if c.HasForm {
 		menu.Append(inGroup(screen.Press(allCommands, c.Say("playground.all"), AllCommands{}), g).Class("quiet"))
 	}
-	return []*dom.Node{dom.Div().Class("backdrop").OnClick(dom.Send(ShowMenu{})), menu}
+	return []*dom.Node{backdrop, menu}
 }

@@ -48,8 +48,10 @@ func Asked(steps [][]sim.Timed, queue string) [][]sim.Timed {
 }
 
 // Inline formats commands for a link. A wait at the end of a step becomes a run command.
-func Inline(steps [][]sim.Timed) string {
-	var parts []string
+func Inline(steps [][]sim.Timed) string { return sim.JoinInline(Lines(steps)) }
+
+// Lines returns each command of Inline.
+func Lines(steps [][]sim.Timed) (parts []string) {
 	for _, step := range steps {
 		var wait time.Duration
 		var end int64
@@ -66,5 +68,5 @@ func Inline(steps [][]sim.Timed) string {
 			parts = append(parts, "run t="+time.Duration(end).String())
 		}
 	}
-	return strings.Join(parts, "; ")
+	return parts
 }

@@ -157,8 +157,8 @@ func (h Hash) String() string {
 	}
 	put("set", h.Set)
 	put("program", h.Program)
-	put("z", h.Inline)
-	put("if", h.If)
+	put("z", packedIfLong(h.Inline))
+	put("if", packedIfLong(h.If))
 	put("turn", h.Turn)
 	if h.Src == "" && h.Packed == "" && h.File {
 		put("src", "file")

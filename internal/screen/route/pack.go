@@ -5,6 +5,7 @@ import (
 	"compress/flate"
 	"encoding/base64"
 	"io"
+	"net/url"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
@@ -22,6 +23,27 @@ func Pack(content string) string {
 	_, _ = w.Write([]byte(content))
 	_ = w.Close()
 	return base64.RawURLEncoding.EncodeToString(packed.Bytes())
+}
+
+// packedMark starts a packed value of z or if. No command or branch starts with it.
+const packedMark = "~"
+
+// packedIfLong returns commands as a link has them. They stay readable for as long as they fit.
+func packedIfLong(commands string) string {
+	if len(url.QueryEscape(commands)) <= MaxValue {
+		return commands
+	}
+	return packedMark + Pack(commands)
+}
+
+// RoomAfter returns how many more bytes of commands a link surely has room for, however badly they compress.
+func RoomAfter(commands string) int {
+	const capacity = MaxValue*3/4 - 1<<10 // before Base64, and with a reserve for the steps of an interleaving
+	size := len(commands)
+	if size > capacity/2 {
+		size = len(Pack(commands)) * 3 / 4
+	}
+	return min(capacity-size, scenarios.MaxBytes-MaxValue-len(commands))
 }
 
 // unpack returns the text in such a parameter. ok is false for a damaged link, and for a trace.

@@ -57,6 +57,12 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 			bad("link.unreadable", Short(name), value, "")
 			continue
 		}
+		if packed, isPacked := strings.CutPrefix(text, packedMark); isPacked && (name == "z" || name == "if") {
+			var ok bool
+			if text, ok = unpack(packed); !ok {
+				bad("link.unreadable", name, value, "")
+			}
+		}
 		values[name] = text
 	}
 	one := func(name string, of []string, into *string) {

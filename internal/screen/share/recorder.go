@@ -150,7 +150,7 @@ func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, p
 	if wide.Lesson.Turns.IsPlayable() {
 		doc.Play = &standalone.Play{}
 	}
-	fitsLink := !rc.OwnFile() && !rc.Playground.Tools.Lost && max(len(link.Packed), len(link.Prose)) <= route.MaxValue
+	fitsLink := !rc.OwnFile() && max(len(link.Packed), len(link.Prose)) <= route.MaxValue
 	app, _, _ = strings.Cut(app, "?") // a query can hold a token
 	for n := from; n <= to; n++ {
 		step := standalone.Step{Number: n, Wide: wide.figure(n), Narrow: narrow.figure(n)}

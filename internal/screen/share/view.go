@@ -161,9 +161,6 @@ func (dl *Dialog) View() *dom.Node {
 		return d
 	}
 	note := ""
-	if dl.Playground.Tools.Lost && dl.Has().Commands {
-		note = dl.T("share.lost")
-	}
 	if dl.Has().Editor && dl.Editor.Model.Long {
 		note = dl.T("edit.long")
 	} else if dl.Has().Editor && dl.Editor.Model.Alone {

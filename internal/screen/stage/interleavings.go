@@ -2,7 +2,6 @@ package stage
 
 import (
 	"strconv"
-	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
@@ -123,7 +122,7 @@ func (ex *Explorer) whatIfWith(replay interleavings.Replay) {
 	}
 	if to, ok := ex.WhatIf(); ok {
 		to.Step = replay.Step
-		to.If = strconv.Itoa(replay.Step) + ":" + strings.Join(commands, "; ")
+		to.If = strconv.Itoa(replay.Step) + ":" + sim.JoinInline(commands)
 		ex.Visit(to)
 	}
 }
