@@ -95,6 +95,9 @@ func (p *plane) kubectlWithInput(line, input string) {
 	}
 }
 
+// slowShutdown is the grace period of a Pod that stays until a test deletes it with --force.
+const slowShutdown = 3600
+
 // runKubelet moves every scheduled Pod one step further, several times a second.
 func (p *plane) runKubelet(ctx context.Context) {
 	pods := p.core.Pods(metav1.NamespaceDefault)
@@ -105,6 +108,9 @@ func (p *plane) runKubelet(ctx context.Context) {
 		}
 		// A write that loses a race with a controller is repeated in the next round.
 		for _, pod := range list.Items {
+			if pod.DeletionTimestamp != nil && *pod.DeletionGracePeriodSeconds == slowShutdown {
+				continue
+			}
 			if pod.DeletionTimestamp != nil {
 				_ = pods.Delete(ctx, pod.Name, metav1.DeleteOptions{GracePeriodSeconds: new(int64), Preconditions: &metav1.Preconditions{UID: &pod.UID}})
 			} else if advance(&pod) {

@@ -168,13 +168,15 @@ func (r *reading) readWorkload() {
 	}
 	allReady := r.replicas("ready", ready, wanted, Good)
 	delay, _ := number(r.spec, "minReadySeconds")
-	if _, reported := number(r.status, available); allReady && (reported || delay > 0) {
+	// kubectl rollout status does not wait for a StatefulSet's minReadySeconds.
+	needsAvailable := r.kind != "StatefulSet.apps" && (r.counts(available) || delay > 0)
+	if allReady && needsAvailable {
 		r.replicas("available", available, wanted, Neutral)
 	}
 	revision := stringAt(r.status, "currentRevision")
 	isSettled := revision != "" && revision == cmp.Or(stringAt(r.status, "updateRevision"), revision)
 	rollsOut := r.kind != "ReplicaSet.apps" && r.kind != "ReplicationController" && stringAt(r.spec, "updateStrategy", "type") != "OnDelete"
-	if _, reported := number(r.status, updated); rollsOut && (reported || !isSettled) {
+	if rollsOut && (r.counts(updated) || !isSettled) {
 		partition, _ := number(r.spec, "updateStrategy", "rollingUpdate", "partition")
 		r.replicas("updated", updated, wanted-partition, Neutral)
 	}
@@ -182,8 +184,8 @@ func (r *reading) readWorkload() {
 	if total > wanted {
 		r.add(Fact{Kind: FactReplicas, Name: "total", Value: decimal(total), Wanted: decimal(wanted), Signal: Bad})
 	}
-	current, reported := number(r.status, updated)
-	isRolling := r.kind == "Deployment.apps" && reported && total > current
+	current, _ := number(r.status, updated)
+	isRolling := r.kind == "Deployment.apps" && r.counts(updated) && total > current
 	if isRolling {
 		r.add(Fact{Kind: FactReplicas, Name: "old", Value: decimal(total - current), Wanted: "0", Signal: Doubt})
 	}

@@ -45,7 +45,7 @@ func (o object) health(group, kind string, deleting bool) health.Status {
 	case Ref{Group: "batch", Kind: "Job"}:
 		return o.jobHealth(deleting)
 	case Ref{Group: "batch", Kind: "CronJob"}:
-		return o.cronJobHealth()
+		return o.cronJobHealth(deleting)
 	}
 	return o.generalHealth(group, kind)
 }

@@ -21,21 +21,32 @@ func (o object) jobHealth(deleting bool) health.Status {
 		s.Since = unix(changedAt(failed))
 	case deleting:
 		s.Reason = "Terminating"
-	case holds(conditionOf(o.status, "Suspended")):
-		s.Reason = "Suspended"
 	case holds(aboutToFail): // the Job has failed, and its last Pods are stopping
 		s.State, s.Reason = health.Failing, cmp.Or(oneWord(stringAt(aboutToFail, "reason")), "FailureTarget")
 		s.Since = unix(changedAt(aboutToFail))
 	case holds(conditionOf(o.status, "SuccessCriteriaMet")):
 		s.Reason = "SuccessCriteriaMet"
+	case flag(o.spec, "suspend"), holds(conditionOf(o.status, "Suspended")): // the condition follows the spec
+		s.Reason = health.Suspended
 	default:
 		s = o.withJobWait(s)
 	}
 	return s
 }
 
-func (o object) cronJobHealth() health.Status {
-	s := o.generalHealth("batch", "CronJob")
-	s.Counts, s.Have = health.Active, len(list(o.status, "active"))
+// cronJobHealth judges a CronJob by its last run. It claims no state before the first run, or during a run.
+func (o object) cronJobHealth(deleting bool) health.Status {
+	scheduled, succeeded := Time(o.status, "lastScheduleTime"), Time(o.status, "lastSuccessfulTime")
+	s := health.Status{Counts: health.Active, Have: len(list(o.status, "active")), LastSuccess: unix(succeeded)}
+	switch {
+	case deleting:
+	case flag(o.spec, "suspend"):
+		s.State, s.Reason = health.NotReady, health.Suspended
+	case s.Have > 0:
+	case succeeded.Before(scheduled): // the status does not say when the failures began
+		s.State, s.Reason = health.Failing, health.LastRunUnsuccessful
+	case !succeeded.IsZero():
+		s.State = health.Ready
+	}
 	return s
 }

@@ -131,7 +131,7 @@ func (o object) withWorkloadWait(s health.Status) health.Status {
 	if !isDated || s.Outdated || flag(o.spec, "paused") {
 		return s
 	}
-	if s.Reason == health.NoPods {
+	if s.Reason == health.NoPods || s.Reason == health.Recreate {
 		// The counts can omit Pods that are still shutting down.
 		return waiting(s, o.lastChange(), o.podGracePeriod())
 	}

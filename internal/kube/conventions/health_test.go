@@ -203,13 +203,24 @@ func TestJobHealth(t *testing.T) {
 		{"failed without a reason", withCondition("Failed", "True", ""), one + "state: failing, reason: Failed, ended: true"},
 		{"about to fail", withCondition("FailureTarget", "True", "DeadlineExceeded"), one + "state: failing, reason: DeadlineExceeded"},
 		{"suspended", withCondition("Suspended", "True", ""), one + "state: notReady, reason: Suspended"},
+		{"just suspended", "spec: {suspend: true}, status: {active: 1}", one + "state: notReady, reason: Suspended"},
 		{"resumed", withCondition("Suspended", "False", ""), one + "state: notReady, reason: Running"},
 		{"deleted", beingDeleted + "status: {}", one + "state: deleting, reason: Terminating"},
 	})
+	const (
+		firstRun, secondRun   = `lastScheduleTime: "2026-01-01T00:00:00Z", `, `lastScheduleTime: "2026-01-01T01:00:00Z", `
+		success, hasSucceeded = `lastSuccessfulTime: "2026-01-01T00:00:05Z"`, "counts: active, lastSuccess: 1767225605, "
+	)
 	checkHealth(t, "batch", "CronJob", []healthCase{
 		{"never run", "status: {}", "counts: active"},
 		{"running", "status: {active: [{name: a}, {name: b}]}", "counts: active, have: 2"},
-		{"succeeded", `status: {lastScheduleTime: "2026-01-01T00:00:00Z", lastSuccessfulTime: "2026-01-01T00:00:05Z"}`, "counts: active, state: ready"},
+		{"succeeded", "status: {" + firstRun + success + "}", hasSucceeded + "state: ready"},
+		{"running again", "status: {active: [{name: a}], " + secondRun + success + "}", hasSucceeded + "have: 1"},
+		{"failed after a success", "status: {" + secondRun + success + "}", hasSucceeded + "state: failing, reason: LastRunUnsuccessful"},
+		{"never succeeded", "status: {" + secondRun + "}", "counts: active, state: failing, reason: LastRunUnsuccessful"},
+		{"suspended", "spec: {suspend: true}, status: {}", "counts: active, state: notReady, reason: Suspended"},
+		{"suspended after a failure", "spec: {suspend: true}, status: {" + secondRun + "}", "counts: active, state: notReady, reason: Suspended"},
+		{"deleted", beingDeleted + "spec: {suspend: true}, status: {}", "counts: active, state: deleting"},
 	})
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/informerscope/informerscope/internal/kube/health"
+	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
 const (
@@ -28,7 +29,18 @@ func (o object) deploymentHealth() health.Status {
 	if hasOldReplicas && flag(o.spec, "paused") {
 		s.Reason = health.Paused
 	}
-	s = o.withWorkloadState(s, o.replicaStatus())
+	r := o.replicaStatus()
+	r.mustBeAvailable = max(s.Wanted, s.Updated) // kubectl also waits for the Pods that scaling down has yet to remove
+	// Once the old Pods are shutting down, the status of a Recreate rollout has no trace of them or of the new template.
+	recreates := hasText(rawjson.Lookup(o.spec, "strategy"), "type", "Recreate") && !flag(o.spec, "paused")
+	isBetweenPods := recreates && s.Wanted > 0 && r.existing == 0
+	if isBetweenPods && progress != "" && !holds(conditionOf(o.status, "ReplicaFailure")) {
+		s.Rolling, r.isBetweenPods = true, true
+		if !isProgressing {
+			s.Reason = health.Recreate
+		}
+	}
+	s = o.withWorkloadState(s, r)
 	if progress == health.DeadlineExceeded && !s.Outdated { // a new template gets a new deadline
 		s.State, s.Reason = health.Failing, progress
 		s = waiting(s, changedAt(progressing).Add(-progressDeadline(o.spec)), 0)
@@ -65,14 +77,20 @@ func (o object) statefulSetHealth() health.Status {
 	if partition > 0 {
 		s.Rolling = s.Rolling && s.Updated < existing-partition
 	}
+	// The revisions also differ until scaling down has removed the last old Pod.
+	if s.Updated >= s.Wanted && s.Have >= s.Wanted {
+		s.Rolling = false
+	}
 	// After a rollback, the revisions are equal although some Pods have a third one.
-	_, reportsUpdated := number(o.status, "updatedReplicas")
-	r.lacksUpdates = reportsUpdated && o.replacesPods() && s.Updated < s.Wanted-partition
-	hasOldPods := hasTwoRevisions && s.Updated < existing
+	countsUpdated := o.counts("updatedReplicas")
+	r.lacksUpdates = countsUpdated && o.replacesPods() && s.Updated < s.Wanted-partition
+	r.mustBeAvailable = 0 // kubectl does not wait for a StatefulSet's minReadySeconds
+	hasOldPods := (hasTwoRevisions || countsUpdated) && s.Updated < existing
+	isAtPartition := hasTwoRevisions && partition > 0 && !s.Rolling
 	switch {
 	case hasOldPods && !o.replacesPods():
 		s.Reason = health.OnDelete
-	case hasOldPods && partition > 0 && !s.Rolling:
+	case hasOldPods && isAtPartition:
 		s.Reason = health.Partitioned
 	}
 	return o.withWorkloadState(s, r)
@@ -83,7 +101,7 @@ func (o object) daemonSetHealth() health.Status {
 		Have: countAt(o.status, "numberReady"), Updated: countAt(o.status, "updatedNumberScheduled"),
 		Revision: stringAt(o.meta, "annotations", templateGenerationAnnotation)}
 	// Only an old Pod proves a rollout. A missing or unready Pod looks the same after a Node has joined.
-	r := replicaStatus{existing: countAt(o.status, "currentNumberScheduled"), availableField: "numberAvailable"}
+	r := replicaStatus{existing: countAt(o.status, "currentNumberScheduled"), availableField: "numberAvailable", mustBeAvailable: s.Wanted}
 	hasOldPods := r.existing > s.Updated
 	s.Rolling = hasOldPods && o.replacesPods()
 	if hasOldPods && !o.replacesPods() {
@@ -106,9 +124,17 @@ func (o object) replacesPods() bool { return stringAt(o.spec, "updateStrategy", 
 
 // replicaStatus holds what the kinds of workloads report in different fields.
 type replicaStatus struct {
-	existing       int    // Pods
-	availableField string // of the status
-	lacksUpdates   bool   // the controller has yet to replace or create some Pods
+	existing        int    // Pods
+	availableField  string // of the status
+	mustBeAvailable int    // Pods
+	lacksUpdates    bool   // the controller has yet to replace or create some Pods
+	isBetweenPods   bool   // a rollout has removed all old Pods before it creates the new ones
+}
+
+// counts reports whether a workload's status has a count, which can be 0. The API omits a count of 0, so a missing
+// field is unknown only in a status that no controller has written, such as an excerpt.
+func (o object) counts(field string) bool {
+	return rawjson.Lookup(o.status, field) != nil || countAt(o.status, "observedGeneration") > 0
 }
 
 // withWorkloadState returns s with the state that follows from its counts and its rollout.
@@ -117,26 +143,28 @@ func (o object) withWorkloadState(s health.Status, r replicaStatus) health.Statu
 	observed, isReported := number(o.status, "observedGeneration")
 	generation, _ := number(o.meta, "generation")
 	s.Outdated = isReported && observed < generation
-	// The field is omitted while it is 0. Without minReadySeconds, a ready Pod is available.
-	_, reportsAvailable := number(o.status, r.availableField)
-	countsAvailable := reportsAvailable || countAt(o.spec, "minReadySeconds") > 0
-	lacksAvailable := countsAvailable && countAt(o.status, r.availableField) < s.Wanted
+	isUnobserved := !isReported && generation > 0
+	countsAvailable := o.counts(r.availableField) || countAt(o.spec, "minReadySeconds") > 0
+	lacksAvailable := countsAvailable && countAt(o.status, r.availableField) < r.mustBeAvailable
 	if failure := conditionOf(o.status, "ReplicaFailure"); holds(failure) {
 		s.State, s.Reason, s.Since = health.Failing, "ReplicaFailure", unix(changedAt(failure))
 		return s
 	}
 	s.State = health.NotReady
 	// OnDelete and Partitioned do not explain a Pod that is not ready.
-	if s.Have < s.Wanted && s.Reason != health.Paused {
+	if s.Have < s.Wanted && s.Reason != health.Paused && s.Reason != health.Recreate {
 		s.Reason = ""
 	}
 	switch {
 	case s.Outdated: // the counts prove nothing
+	case r.isBetweenPods:
 	case s.Wanted > 0 && r.existing+s.Have == 0:
 		s.Reason = health.NoPods
-	case s.Have < s.Wanted, s.Rolling, r.lacksUpdates:
+	case s.Have < s.Wanted, s.Rolling, r.lacksUpdates, isUnobserved:
 	case lacksAvailable:
-		s.Reason = cmp.Or(s.Reason, health.NotAvailable)
+		if s.Have >= r.mustBeAvailable {
+			s.Reason = cmp.Or(s.Reason, health.NotAvailable)
+		}
 	default:
 		s.State = health.Ready
 		return s
@@ -146,5 +174,5 @@ func (o object) withWorkloadState(s health.Status, r replicaStatus) health.Statu
 
 // replicaStatus returns that of any workload but a DaemonSet.
 func (o object) replicaStatus() replicaStatus {
-	return replicaStatus{existing: countAt(o.status, "replicas"), availableField: "availableReplicas"}
+	return replicaStatus{existing: countAt(o.status, "replicas"), availableField: "availableReplicas", mustBeAvailable: countOrOne(o.spec, "replicas")}
 }

@@ -48,6 +48,8 @@ type Status struct {
 	Since int64 `json:"since,omitempty"`
 	// Allowance is the seconds that the next step may take by design, such as a Pod's grace period.
 	Allowance int64 `json:"allowance,omitempty"`
+	// LastSuccess is when a Job of a CronJob last succeeded, in Unix seconds. It is 0 if none has.
+	LastSuccess int64 `json:"lastSuccess,omitempty"`
 }
 
 // The reasons of a workload.
@@ -57,6 +59,11 @@ const (
 	Paused       = "Paused"       // a Deployment keeps old Pods until it is resumed
 	OnDelete     = "OnDelete"     // old Pods stay until somebody deletes them
 	Partitioned  = "Partitioned"  // a StatefulSet keeps old Pods below its partition
+	Recreate     = "Recreate"     // a Deployment starts no Pod until its old ones have gone
+	Suspended    = "Suspended"    // a Job or a CronJob starts nothing until it is resumed
+
+	// LastRunUnsuccessful is a CronJob whose last scheduled Job has failed, or was deleted before it succeeded.
+	LastRunUnsuccessful = "LastRunUnsuccessful"
 
 	// DeadlineExceeded is a Deployment whose rollout has made no progress for progressDeadlineSeconds.
 	DeadlineExceeded = "ProgressDeadlineExceeded"
@@ -95,6 +102,21 @@ func (s Status) AllPods() int {
 func (s Status) IsHeld() bool {
 	keepsOldPods := s.Reason == Paused || s.Reason == OnDelete || s.Reason == Partitioned
 	return s.Counts == Replicas && keepsOldPods
+}
+
+// HasMovedOnFrom reports whether a Pod or a Job that has failed is only a record of the past for its owner.
+// Kubernetes keeps such objects for days.
+func (s Status) HasMovedOnFrom(failed Status) bool {
+	switch {
+	// A workload replaces a failed Pod at once, so the Pod never explains a missing replica.
+	case s.Counts == Replicas, s.State == Finished, s.Reason == Suspended:
+		return true
+	case s.Counts == Completions: // another Pod is trying again
+		return s.State == NotReady && s.Reason != NoPods
+	case s.LastSuccess != 0:
+		return s.LastSuccess > failed.Since
+	}
+	return s.Counts == Active && s.State == Ready
 }
 
 // Counts is the meaning of Status.Have.

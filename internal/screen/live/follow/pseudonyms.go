@@ -35,7 +35,7 @@ var commonWords = strings.Fields(`Pending Running Succeeded Failed Unknown Activ
 	Ready ContainersReady Initialized PodScheduled PodReadyToStartContainers DisruptionTarget Progressing ReplicaFailure Complete Suspended
 	MemoryPressure DiskPressure PIDPressure NetworkUnavailable
 	CrashLoopBackOff ImagePullBackOff ErrImagePull Error OOMKilled Evicted Unschedulable NotReady ProgressDeadlineExceeded BackoffLimitExceeded
-	ContainerCreating PodInitializing CreateContainerConfigError Completed NoPods NotAvailable Paused OnDelete Partitioned`)
+	ContainerCreating PodInitializing CreateContainerConfigError Completed NoPods NotAvailable Paused OnDelete Partitioned Recreate LastRunUnsuccessful`)
 
 // NewPseudonyms returns the pseudonyms for objects of a kind, which can be empty.
 func NewPseudonyms(kind string) *Pseudonyms {
