@@ -41,7 +41,7 @@ type member struct {
 	row         int
 	isListed    bool // in its row
 	changedAt   time.Duration
-	notedAt     time.Duration // when it was last scaled, or finished a rollout
+	notedAt     time.Duration // when it was last scaled, finished a rollout, or failed as a Pod
 	wanted      int           // the replicas before that
 	newest      *object       // its child with the latest revision, such as a Deployment's current ReplicaSet
 	hasNamesake bool          // a top owner in another namespace has the same name
@@ -86,6 +86,8 @@ func (c *chain) meet(all *objects, row int, key string, f *Facts) *object {
 
 func (f *Facts) isScaledToZero() bool { return f.Counts == health.Replicas && f.Wanted+f.Have == 0 }
 
+func (f *Facts) isFailedPod() bool { return f.Ended && f.State == health.Failing && f.Counts == "" }
+
 // applyToChain changes a cache.
 func (g *Graph) applyToChain(b *beat) {
 	c, o := g.chain, b.object
@@ -105,11 +107,12 @@ func (g *Graph) applyToChain(b *beat) {
 	isUpdate := wasCached && at > 0
 	isScaled := isUpdate && before.Counts == health.Replicas && before.Wanted != o.facts.Wanted
 	hasRolled := isUpdate && before.Rolling && !o.facts.Rolling
+	podHasFailed := isUpdate && !before.Ended && o.facts.isFailedPod()
 	switch {
 	case !o.cached:
 		o.deletedAt = b.at
 		c.expiring = append(c.expiring, mark{object: o, until: b.at + markTime})
-	case isScaled || hasRolled:
+	case isScaled || hasRolled || podHasFailed:
 		o.notedAt, o.wanted = at, before.Wanted
 		c.expiring = append(c.expiring, mark{object: o, until: b.at + scaleNoteTime})
 		g.movesUntil(b.at + cacheLag + scaleNoteTime + cacheTick)

@@ -56,7 +56,8 @@ func (f *family) judge(all *objects, now time.Time, clock time.Duration) (j judg
 		switch state := o.facts.State; {
 		case o.facts.IsStuck(now):
 			found = stuck
-		case state == health.Failing && f.hasRecovered(all, o):
+		case state == health.Failing && o.isPast(all, clock):
+		case o.row == 0 && o.facts.Reason == health.Suspended: // it can stay so for months
 		case state == health.Failing:
 			found = failing
 		case state == health.NotReady, state == health.Deleting, o.hasNews(clock):
@@ -103,27 +104,23 @@ func (o *object) explainsMoreThan(other *object, now time.Time) bool {
 	return o.row == other.row && o.facts.Age(now) > other.facts.Age(now)
 }
 
-// hasRecovered reports whether a failed Pod or Job is only a record of the past. Kubernetes keeps such objects after
-// their owner has replaced them.
-func (f *family) hasRecovered(all *objects, o *object) bool {
-	if !o.facts.Ended {
+// isPast reports whether an owner has moved on from a Pod or a Job that has failed.
+func (o *object) isPast(all *objects, clock time.Duration) bool {
+	parent := all.byKey[o.facts.Parent]
+	if !o.facts.Ended || parent == nil {
+		return false
+	}
+	// A Node can reject one Pod after another, and only those Pods say why. A later scale is not their doing.
+	if o.hasNews(clock) && parent.facts.State == health.NotReady && parent.notedAt <= o.notedAt {
 		return false
 	}
 	for range MaxChain {
-		parent := all.byKey[o.facts.Parent]
-		if parent == nil {
-			return false
-		}
-		hasAllReplicas := parent.facts.Counts == health.Replicas && parent.facts.State == health.Ready
-		if hasAllReplicas || parent.facts.State == health.Finished {
+		if parent.facts.HasMovedOnFrom(o.facts.Status) {
 			return true
 		}
-		if parent.facts.Counts == health.Active { // the name of a CronJob's Job ends with its time
-			return slices.ContainsFunc(f.members[o.row], func(later *object) bool {
-				return later.facts.State == health.Finished && compareNames(later.key, o.key) > 0
-			})
+		if o, parent = parent, all.byKey[parent.facts.Parent]; parent == nil {
+			break
 		}
-		o = parent
 	}
 	return false
 }

@@ -71,6 +71,7 @@ func (p *painter) changeOf(c *draw.Canvas, f *family) string {
 			return c.Msg("running.row.scaled", "from", draw.Number(o.wanted), "to", draw.Number(o.facts.Wanted))
 		case p.hasNews(o) && o.facts.IsComplete():
 			return c.Msg(rolloutMessage(o))
+		case o.facts.isFailedPod() && !p.hasNews(o): // an evicted Pod stays for days
 		case o.facts.Evicted && o.facts.Node != "":
 			return c.Msg("running.note.evicted", "node", p.name(o.facts.Node))
 		}

@@ -106,7 +106,7 @@ func (p *painter) noteOf(c *draw.Canvas, o *object, isBrief bool) []draw.Run {
 		return nil
 	case f.Cordoned:
 		return []draw.Run{strong(c.Msg("running.state.cordoned"))}
-	case f.Reason == "Unschedulable":
+	case f.Reason == "Unschedulable", f.Reason == health.Suspended:
 		return []draw.Run{strong(f.Reason)}
 	case f.Counts == "", f.Counts == health.Active && f.Have == 0:
 		return nil

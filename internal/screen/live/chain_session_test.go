@@ -28,6 +28,7 @@ const chainInfo = `{"source":"cluster","start":{"resource":"pods"},"resources":[
 	{"group":"apps","version":"v1","resource":"replicasets","kind":"ReplicaSet","namespaced":true},
 	{"group":"apps","version":"v1","resource":"statefulsets","kind":"StatefulSet","namespaced":true},
 	{"group":"batch","version":"v1","resource":"jobs","kind":"Job","namespaced":true},
+	{"group":"batch","version":"v1","resource":"cronjobs","kind":"CronJob","namespaced":true},
 	{"group":"example.com","version":"v1","resource":"fleets","kind":"Fleet"}]`
 
 // item is an object of any kind, in the namespace shop unless its kind has none.
@@ -39,6 +40,10 @@ type item struct {
 }
 
 func (o item) isClusterWide() bool { return o.resource == "nodes" || o.resource == "fleets" }
+
+func (o item) isSameAs(other item) bool {
+	return o.resource == other.resource && o.name == other.name && o.namespace == other.namespace
+}
 
 func (o item) summary() string {
 	namespace := cmp.Or(o.namespace, "shop")
@@ -173,7 +178,7 @@ func (s *shop) openWatch(w effect.Watch) {
 func (s *shop) tell(kind string, o item) {
 	s.rv++
 	o.rv = s.rv
-	s.items = slices.DeleteFunc(s.items, func(old item) bool { return old.resource == o.resource && old.name == o.name })
+	s.items = slices.DeleteFunc(s.items, o.isSameAs)
 	if kind != "DELETED" {
 		s.items = append(s.items, o)
 	}
@@ -190,7 +195,7 @@ func (s *shop) tell(kind string, o item) {
 func (s *shop) put(all ...item) {
 	for _, o := range all {
 		kind := "ADDED"
-		if slices.ContainsFunc(s.items, func(old item) bool { return old.resource == o.resource && old.name == o.name }) {
+		if slices.ContainsFunc(s.items, o.isSameAs) {
 			kind = "MODIFIED"
 		}
 		s.tell(kind, o)

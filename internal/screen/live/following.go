@@ -22,6 +22,7 @@ type changeList struct {
 	held bool              // the pointer or the focus is in the list, so its rows must not move
 
 	updatedAt time.Duration
+	view      history.View // of the rows
 }
 
 func (c *changeList) latest() *history.Change {
@@ -32,6 +33,9 @@ func (c *changeList) latest() *history.Change {
 }
 
 func (l *Live) updateList() {
+	if view := l.view(); view != l.list.view {
+		l.list = changeList{view: view}
+	}
 	if l.list.held {
 		return
 	}
@@ -40,7 +44,7 @@ func (l *Live) updateList() {
 		rows = heldRows
 	}
 	now := time.Duration(l.Moment())
-	latest := l.log.Latest(now, rows)
+	latest := l.log.Latest(now, rows, l.list.view)
 	replacesAll := len(l.list.rows) > 0 && !slices.Contains(latest, l.list.latest())
 	if replacesAll && now-l.list.updatedAt < newsEvery { // nobody could read the rows
 		return
@@ -101,7 +105,7 @@ func (m Hold) apply(l *Live) {
 // holdList adds older changes below those that are listed, which keep their places.
 func (p *playhead) holdList() {
 	if latest := p.list.latest(); latest != nil {
-		all := p.log.Latest(latest.At, heldRows)
+		all := p.log.Latest(latest.At, heldRows, p.list.view)
 		if at := slices.Index(all, latest); at >= 0 {
 			p.list.rows = all[at:]
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
+	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/kube/health"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/internal/story/tell"
@@ -19,6 +20,7 @@ const newsEvery = time.Second
 type news struct {
 	history.Pending
 	burst    history.Burst
+	view     history.View  // that the news is about
 	at       time.Duration // when burst was found; 0 if it was not
 	cached   int           // objects
 	versions string        // the last resourceVersion of each informer
@@ -38,18 +40,18 @@ type narrator struct {
 
 // updateNews finds the news of the moment that is shown.
 func (n *narrator) updateNews() {
-	now := time.Duration(n.Moment())
-	if last := &n.news; last.at > 0 && now-last.at < newsEvery && !last.isQuiet() {
+	now, view := time.Duration(n.Moment()), n.live.view()
+	isBeingRead := n.news.at > 0 && now-n.news.at < newsEvery && !n.news.isQuiet()
+	if isBeingRead && view == n.news.view {
 		return
 	}
-	n.news = news{burst: n.log.Burst(now), at: now}
-	top := ""
-	if story := n.news.burst.Story; story.Plot != history.NoPlot && !n.news.isQuiet() {
-		top = story.Subject.Top
+	n.news = news{burst: n.log.Burst(now, view), view: view, at: now}
+	var current history.Burst
+	if !n.news.isQuiet() {
+		current = n.news.burst
 	}
 	states := n.states()
-	n.news.Pending = n.log.Pending(states, n.clusterTime(), top)
-	n.news.Problems = n.problemsOfTheView(n.news.Problems)
+	n.news.Pending = n.log.Pending(states, n.clusterTime(), view, current)
 	for _, s := range states {
 		n.news.versions += s.Refl.RV + " "
 		n.news.cached += len(s.Store.Items)
@@ -89,17 +91,37 @@ func (n *narrator) newsLine() string {
 		return n.t("live.news.relisted", "kinds", w.Of(b.Of).Plural(), "time", n.timeOfDay(b.Relisted))
 	case story.Plot == history.Run && story.Subject.Facts.State == health.Failing:
 		return n.fit(change, n.live.whyLine(story.Subject.Informer, story.Subject.Key))
+	// An old failure would be taken for the result of the operation.
+	case !n.news.isQuiet() && story.Plot != history.NoPlot:
+		return n.fit(change, n.eventsLine())
 	case !n.news.isQuiet():
 		return n.fit(change, n.eventsLine(), n.endedLine())
 	case change != "":
-		return n.fit(change, n.endedLine())
+		return change
 	}
-	line := n.cachedLine()
-	if b.Events > 0 {
-		line = n.t("live.quiet", "time", n.timeOfDay(b.Last))
+	line := n.quietLine()
+	if len(n.news.Problems) > 0 { // a command for another object would be taken for the remedy
+		failed := n.news.Problems[0]
+		return n.fit(line, n.endedLine(), n.live.whyLine(failed.Informer, failed.Key))
 	}
-	line = n.fit(line, n.endedLine())
 	return n.fit(line, n.invitation(line))
+}
+
+// quietLine says that nothing in the view is changing.
+func (n *narrator) quietLine() string {
+	top, row := n.log.Informers[0], n.news.view.Row
+	w := n.live.words().Of(top)
+	switch b := n.news.burst; {
+	case row != "" && row != running.Unowned:
+		line := n.t("live.quiet.selected", "what", w.Object(row))
+		if state := w.State(top.FactsIn(n.states()[0], row)); state != "" {
+			return n.join(line, n.t("live.failing.sentence", "news", draw.Plain(state)))
+		}
+		return line
+	case b.IsLatest:
+		return n.t("live.quiet", "time", n.timeOfDay(b.Last))
+	}
+	return n.cachedLine()
 }
 
 // changeLine says in bold what is changing, or returns "". The story has no plot if kubectl has no word for it.

@@ -21,22 +21,6 @@ func isPartOf(p history.Problem, story history.Story) bool {
 	return isSubject || p.Top != "" && p.Top == story.Subject.Top
 }
 
-// problemsOfTheView drops the problems of workloads that have no row, such as a StatefulSet's Pod among Deployments.
-// It moves that of the selected workload to the front.
-func (n *narrator) problemsOfTheView(all []history.Problem) []history.Problem {
-	if len(n.live.troubledKinds()) == 0 { // otherwise the objects may be all that the view can show
-		all = slices.DeleteFunc(all, history.Problem.HasForeignOwner)
-	}
-	if at := slices.IndexFunc(all, n.isSelected); at > 0 {
-		return slices.Concat(all[at:at+1], all[:at], all[at+1:])
-	}
-	return all
-}
-
-func (n *narrator) isSelected(p history.Problem) bool {
-	return p.Top != "" && p.Top == n.live.selectedRow()
-}
-
 // hasProblem reports whether the workload of a story is failing or stuck.
 func (n *narrator) hasProblem(story history.Story) bool {
 	return slices.ContainsFunc(n.news.Problems, func(p history.Problem) bool { return !p.HasEnded() && isPartOf(p, story) })
@@ -50,8 +34,11 @@ func (n *narrator) problemToName(story history.Story) (_ history.Problem, ok boo
 	first := n.news.Problems[0]
 	// A failed Pod or Job stays for days, so it is news only when it happens. The story of a Job says so itself.
 	isTold := story.Plot == history.Run && story.Subject.Facts.State == health.Failing
-	isRecent := !n.news.isQuiet() && (isPartOf(first, story) || n.isOnlyFailureNews())
-	return first, !first.HasEnded() || isRecent && !isTold
+	if first.HasEnded() {
+		isRecent := first.IsNews && (isPartOf(first, story) || n.isOnlyFailureNews())
+		return first, isRecent && !isTold
+	}
+	return first, !isTold || !isPartOf(first, story)
 }
 
 // isOnlyFailureNews reports whether the latest events say no more than that an object is failing.
@@ -72,10 +59,36 @@ func (n *narrator) isUnrelatedNews() bool {
 	return !n.news.isQuiet() && b.Story.Plot == history.NoPlot && b.Latest.HasNoKey()
 }
 
+// hint offers the command that explains a problem. The zero value offers none.
+type hint struct{ plain, named string }
+
+// after returns the hint that follows the problem and then some sentences. If those are about other objects, the hint
+// says which one it is for.
+func (h hint) after(others ...string) string {
+	if strings.Join(others, "") == "" {
+		return h.plain
+	}
+	return h.named
+}
+
+func (n *narrator) hintFor(p history.Problem) hint {
+	command := n.live.commandSpan(history.Why(p.Informer, p.Key))
+	if command == "" {
+		return hint{}
+	}
+	h := hint{plain: n.live.whyLine(p.Informer, p.Key)}
+	name := n.live.words().Of(p.Informer).Name(p.Key)
+	if p.Top != "" {
+		name = n.live.words().Of(n.log.Informers[0]).Name(p.Top)
+	}
+	h.named = n.t(n.live.whyMessage()+".named", "name", name, "command", command)
+	return h
+}
+
 // problemLine names a problem, and the change beside it, which can be empty. It counts the other problems, and gives
 // the command that explains this one, as far as there is room.
 func (n *narrator) problemLine(p history.Problem, change string, story history.Story) string {
-	w, why := n.live.words(), n.live.whyLine(p.Informer, p.Key)
+	w, why := n.live.words(), n.hintFor(p)
 	isOwn := isPartOf(p, story)
 	isNewElsewhere := !isOwn && p.Age > 0 && p.Age < history.QuietAfter
 	if n.isOnlyFailureNews() { // those events are the problem's own
@@ -96,42 +109,39 @@ func (n *narrator) problemLine(p history.Problem, change string, story history.S
 		if n.isUnrelatedNews() && story.Plot == history.NoPlot { // it must not take the room of the other problems
 			change = ""
 		}
-		return n.withOthers(n.join(lead, strings.ReplaceAll(change, "**", "")), why)
+		return n.withOthers(n.join(lead, strings.ReplaceAll(change, "**", "")), why, change)
 	}
 	after := func(naming history.Naming) string {
 		return n.join(change, n.t("live.failing.sentence", "news", w.Problem(p, naming)))
 	}
 	if !isOwn {
-		return n.withOthers(after(history.ByName), why)
+		return n.withOthers(after(history.ByName), why, "")
 	}
 	// The change has named the workload, and the command names the object.
-	if line := n.join(after(history.ByCount), n.othersLine(n.news.Problems[1:]), why); why != "" && n.fits(line) {
+	others := n.othersLine(n.news.Problems[1:])
+	if line := n.join(after(history.ByCount), others, why.after(others)); why.plain != "" && n.fits(line) {
 		return line
 	}
 	if line := after(history.ByObject); n.fits(line) {
-		return n.withOthers(line, "")
+		return n.withOthers(line, hint{}, "")
 	}
-	return n.withOthers(after(history.ByCount), "")
+	return n.withOthers(after(history.ByCount), hint{}, "")
 }
 
 // withOthers appends the problems after the first one to a line, and then a command, as far as there is room.
-// A failure must not hide that another workload is stuck, so that one is named too.
-func (n *narrator) withOthers(line, command string) string {
+// A failure must not hide that another workload is stuck, so that one is named too. change is the part of
+// the line that follows the first problem.
+func (n *narrator) withOthers(line string, why hint, change string) string {
 	first, others := n.news.Problems[0], n.news.Problems[1:]
-	if n.isSelected(first) { // its command matters more than the count
-		if whole := n.join(line, n.othersLine(others), command); n.fits(whole) {
-			return whole
-		}
-		return n.fit(line, command)
-	}
 	at := slices.IndexFunc(others, func(p history.Problem) bool { return !p.IsFailing && !p.IsOutside() })
 	if first.IsFailing && at >= 0 {
 		named := n.join(line, n.t("live.failing.sentence", "news", n.live.words().Problem(others[at], history.ByName)))
 		if named = n.join(named, n.othersLine(slices.Concat(others[:at], others[at+1:]))); n.fits(named) {
-			return n.fit(named, command)
+			return n.fit(named, why.named)
 		}
 	}
-	return n.fit(line, n.othersLine(others), command)
+	count := n.othersLine(others)
+	return n.fit(line, count, why.after(change, count))
 }
 
 // othersLine counts those of some problems that are current.
@@ -151,13 +161,7 @@ func (n *narrator) othersLine(others []history.Problem) string {
 }
 
 // endedLine counts the problems of a view that has no current one.
-func (n *narrator) endedLine() string {
-	objects := 0
-	for _, p := range n.news.Problems {
-		objects += p.Alike
-	}
-	return n.countLine("live.failing.all", objects)
-}
+func (n *narrator) endedLine() string { return n.countLine("live.failing.all", n.news.Failed) }
 
 func (n *narrator) countLine(message string, count int) string {
 	if count == 0 {

@@ -209,17 +209,6 @@ func TestUnusualWorkloadsStayDistinctAndInsideTheirRows(t *testing.T) {
 	}
 }
 
-func TestAPodThatItsWorkloadHasReplacedDoesNotMarkTheRow(t *testing.T) {
-	evicted := pod("web-66d47686b4-x2k4p", health.Status{State: health.Failing, Reason: "Evicted", Ended: true})
-	s := (&shop{items: append(workload("web", 2), evicted)}).connect(t, Link{})
-	if p := s.picture(usualSize); strings.Contains(p.wordsIn(p.row("shop/web")), "Evicted") || !s.look(evicted).isRed {
-		t.Errorf("the row says %q, and the Pod is drawn as %+v", p.wordsIn(p.row("shop/web")), s.look(evicted))
-	}
-	s.put(replicaSet("web-66d47686b4", replicated(1, 2, "1")), deployment("web", replicated(1, 2, "1")))
-	s.settle()
-	s.picture(usualSize).wantInRow(t, "shop/web", "Evicted")
-}
-
 func TestAnEventTravelsToItsPlaceInTheRow(t *testing.T) {
 	s := (&shop{items: twelveWorkloads()}).connect(t, Link{})
 	changed := pod("payments-api-66d47686b4-b0003", pending)

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/kube/health"
 	"github.com/informerscope/informerscope/internal/screen/live/feed"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
@@ -29,10 +30,19 @@ func (n *narrator) suggestedCommand() string {
 	if n.live.Info.Source != "cluster" {
 		return ""
 	}
-	s := n.states()[0]
+	s, row := n.states()[0], n.news.view.Row
+	items := s.Store.Items[:min(len(s.Store.Items), maxSearched)]
+	if row != "" { // a change to any other object would not be shown
+		id, _ := s.Find(row)
+		item, isStored := s.Store.Get(id)
+		if !isStored {
+			return ""
+		}
+		items = []state.Item{item}
+	}
 	var keys []string // "" for an object that is not to be changed
 	hasUnreadySample := false
-	for _, item := range s.Store.Items[:min(len(s.Store.Items), maxSearched)] {
+	for _, item := range items {
 		key := s.Text(item.Key)
 		state := n.log.Informers[0].Facts(item.Object).State
 		switch {
@@ -47,7 +57,7 @@ func (n *narrator) suggestedCommand() string {
 	if hasUnreadySample {
 		return ""
 	}
-	if sample, ok := samples[n.live.Res.String()]; ok && n.live.Link.Selector == "" {
+	if sample, ok := samples[n.live.Res.String()]; ok && n.live.Link.Selector == "" && row == "" {
 		return n.sampleCommand(sample, keys)
 	}
 	at := slices.IndexFunc(keys, func(key string) bool { return key != "" && history.IsShellSafe(key) && !isSystemObject(key) })
@@ -60,7 +70,7 @@ func (n *narrator) suggestedCommand() string {
 		namespace, name = "", keys[at]
 	}
 	// Writing the same value again would change nothing.
-	version := s.Recorder().Object(s.Store.Items[at].Object).RV
+	version := s.Recorder().Object(items[at].Object).RV
 	if !history.IsShellSafe(version) {
 		return ""
 	}

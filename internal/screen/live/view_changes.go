@@ -60,7 +60,7 @@ func (p *playhead) changeRow(c *history.Change, w history.Words) *dom.Node {
 		facts = append(facts, text.Visible(w.Field(f)))
 	}
 	if len(facts) == 0 && c.OwnerName != "" {
-		facts = append(facts, p.t("live.changes.owner", "name", text.Visible(c.OwnerName)))
+		facts = append(facts, p.t("live.changes.owner", "name", text.Visible(c.OwnerLabel())))
 	}
 	detail := ""
 	if len(facts) > 0 {
@@ -77,7 +77,7 @@ func (p *playhead) changeRow(c *history.Change, w history.Words) *dom.Node {
 		tag = p.t("live.changes.merged")
 		class += " merged"
 	}
-	name := text.Visible(c.Name())
+	name := text.Visible(c.Informer.Label(c.Key))
 	if len(p.clients) > 1 {
 		name = w.Of(c.Informer).Singular() + " " + name
 	}

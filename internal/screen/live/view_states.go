@@ -38,11 +38,14 @@ func (l *Live) whyLine(of *history.Informer, key string) string {
 	if command == "" {
 		return ""
 	}
-	message := "live.why"
+	return l.t(l.whyMessage(), "command", command)
+}
+
+func (l *Live) whyMessage() string {
 	if l.Info.Source != "cluster" { // the command reads the current context
-		message = "live.why.elsewhere"
+		return "live.why.elsewhere"
 	}
-	return l.t(message, "command", command)
+	return "live.why"
 }
 
 // mostStateRows is the number of objects that the list of states has.

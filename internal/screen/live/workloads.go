@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
@@ -19,8 +20,8 @@ type (
 func (m selectRow) apply(l *Live) {
 	l.Link.Workload = m.key
 	if l.world != nil {
-		l.news.at = 0 // the headline leads with the selected workload
 		l.updateNews()
+		l.updateList()
 	}
 }
 
@@ -37,6 +38,12 @@ func (l *Live) selectedRow() string {
 		return namespace + "/" + key
 	}
 	return key
+}
+
+// view returns what the headline and the list of changes are about.
+func (l *Live) view() history.View {
+	// If a kind cannot be watched, the objects of other workloads may be all that the graph can show.
+	return history.View{Row: l.selectedRow(), WithForeign: len(l.troubledKinds()) > 0}
 }
 
 const (

@@ -37,6 +37,9 @@ func (k Look) object(c *history.Change) string {
 }
 
 func (k Look) named(n *history.Informer, key string) string {
+	if hasNamesake := n.Label(key) != keyname.Short(key); hasNamesake && k.Names == nil {
+		return k.Of(n).Object(key)
+	}
 	if k.Names == nil && k.Legend != nil {
 		return k.Of(n).Singular() + " `" + k.Legend.Label(key) + "`"
 	}

@@ -40,14 +40,16 @@ type Burst struct {
 	Relisted time.Duration
 	// Dropped is true if the log no longer has the changes of this time.
 	Dropped bool
+	// IsLatest is false if a change outside the view has come after the burst.
+	IsLatest bool
 }
 
 // Tally counts the objects of one owner.
 type Tally struct {
 	Kind, Name     string
 	Added, Deleted int
-	AddedName      string // of one of those objects
-	DeletedName    string
+	AddedKey       string // of one of those objects
+	DeletedKey     string
 	Top            string // the key that those objects have enqueued
 
 	namespace string
@@ -59,15 +61,15 @@ func (t *Tally) count(c *Change) {
 	t.Top = c.Top
 	if c.Type == trace.WatchAdded {
 		t.Added++
-		t.AddedName = c.Name()
+		t.AddedKey = c.Key
 	} else {
 		t.Deleted++
-		t.DeletedName = c.Name()
+		t.DeletedKey = c.Key
 	}
 }
 
-// Burst returns the burst that ends at or before a time.
-func (l *Log) Burst(now time.Duration) (b Burst) {
+// Burst returns the burst of a view that ends at or before a time.
+func (l *Log) Burst(now time.Duration, v View) (b Burst) {
 	changes := l.upTo(now)
 	if len(changes) == 0 {
 		b.Dropped = l.count > len(l.changes)
@@ -75,9 +77,11 @@ func (l *Log) Burst(now time.Duration) (b Burst) {
 	lastNumber := 0
 	if n := len(changes); n > 0 {
 		lastNumber = changes[n-1].Number
-		burst := latestBurst(changes)
-		b.summarise(burst)
+	}
+	if burst := l.latestBurst(changes, v); len(burst) > 0 {
+		b.IsLatest = burst[len(burst)-1].Number == lastNumber
 		b.Story = l.storyOf(burst)
+		b.summarise(burst)
 	}
 	if l.relistedAt <= now && lastNumber == l.relistedAfter {
 		b.Relisted, b.Of = l.relistedAt, cmp.Or(l.relisted, b.Of)
@@ -85,23 +89,32 @@ func (l *Log) Burst(now time.Duration) (b Burst) {
 	return b
 }
 
-func latestBurst(changes []*Change) []*Change {
-	last := len(changes) - 1
-	first := last
-	for first > 0 && last-first+1 < maxBurstChanges {
-		earlier := changes[first-1].At
-		if changes[first].At-earlier > burstPause || changes[last].At-earlier > maxBurst {
-			break
+// latestBurst returns the last changes of a view, oldest first. The next call overwrites the result.
+func (l *Log) latestBurst(changes []*Change, v View) []*Change {
+	burst := l.burst[:0]
+	for _, c := range slices.Backward(changes) {
+		if n := len(burst); n > 0 {
+			isEarlier := burst[n-1].At-c.At > burstPause || burst[0].At-c.At > maxBurst
+			if isEarlier || n == maxBurstChanges {
+				break
+			}
 		}
-		first--
+		if v.hasChange(c) {
+			burst = append(burst, c)
+		}
 	}
-	return changes[first:]
+	for i, j := 0, len(burst)-1; i < j; i, j = i+1, j-1 {
+		burst[i], burst[j] = burst[j], burst[i]
+	}
+	l.burst = burst
+	return burst
 }
 
+// summarise overwrites changes.
 func (b *Burst) summarise(changes []*Change) {
 	b.Events, b.First, b.Last = len(changes), changes[0].At, changes[len(changes)-1].At
 	if slices.ContainsFunc(changes, func(c *Change) bool { return !c.HasNoKey() }) { // the chain comes first
-		changes = slices.DeleteFunc(slices.Clone(changes), (*Change).HasNoKey)
+		changes = slices.DeleteFunc(changes, (*Change).HasNoKey)
 	}
 	b.Latest = changes[len(changes)-1]
 	b.Of = b.Latest.Informer
@@ -113,7 +126,7 @@ func (b *Burst) summarise(changes []*Change) {
 			b.Of = c.Informer
 		}
 	}
-	changes = slices.DeleteFunc(slices.Clone(changes), func(c *Change) bool { return c.Informer != b.Of })
+	changes = slices.DeleteFunc(changes, func(c *Change) bool { return c.Informer != b.Of })
 	owners := map[Tally]int{}     // positions in b.Owners, by identity
 	counted := map[string]bool{}  // keys
 	deleting := map[string]bool{} // keys

@@ -36,6 +36,8 @@ type Change struct {
 	// Group is shared by all changes that one reconcile covers. It is nil until the handler has added the key.
 	Group *Group
 
+	isForeign bool // see Informer.isForeign
+
 	paths  []string // of the fields that changed
 	values []byte   // a JSON object with the new value of some paths
 }
@@ -45,9 +47,6 @@ type Group struct {
 	First int // the Number of the first change
 	Size  int
 }
-
-// Name returns the object's name without its namespace.
-func (c *Change) Name() string { return c.Key[strings.IndexByte(c.Key, '/')+1:] }
 
 // Namespace returns the object's namespace, or "".
 func (c *Change) Namespace() string { return c.Key[:max(strings.IndexByte(c.Key, '/'), 0)] }

@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/kube/health"
 	"github.com/informerscope/informerscope/internal/kube/rawjson"
 )
 
@@ -45,6 +46,9 @@ type Informer struct {
 	unfinished map[trace.ID]bool         // the versions that fail, wait or roll out
 	createdAt  map[string]time.Duration  // by key, for objects that an event has added
 	stored     map[string]*running.Facts // by key, as the store has them now
+	names      map[string]int            // the number of stored objects with each name
+	owners     map[string]ownerName      // by name
+	mayRoll    map[string]bool           // the keys whose last version was rolling, or had a spec that was not observed
 	pending    []notification            // that the handler has not taken
 	handling   *Change                   // of the notification that it took last, or nil
 	links      []link
@@ -69,7 +73,7 @@ func (n *Informer) Prefix() string {
 // Listed notes the objects of a list, before the informer gets them.
 func (n *Informer) Listed(objects ...*cluster.Object) {
 	for _, o := range objects {
-		n.noteVersion(o, 0)
+		n.noteVersion(o, 0, n.factsOf(o))
 	}
 }
 
@@ -77,6 +81,7 @@ func (n *Informer) Listed(objects ...*cluster.Object) {
 func (n *Informer) Relisted(at time.Duration) {
 	n.log.relistedAt, n.log.relistedAfter, n.log.relisted = at, n.log.count, n
 	clear(n.createdAt)
+	clear(n.mayRoll)
 }
 
 // Add notes a watch event, before the informer gets it. frame is the line that the server sent, and paths are
@@ -87,13 +92,18 @@ func (n *Informer) Add(at time.Duration, kind int64, o *cluster.Object, paths []
 		n.createdAt[key] = at
 	}
 	c := &Change{At: at, Type: kind, Key: key, Informer: n, OwnerKind: o.OwnerKind, OwnerName: o.Owner, paths: paths}
-	c.Object = n.noteVersion(o, n.createdAt[key])
-	c.Facts = n.Facts(c.Object)
+	c.Facts = n.factsOf(o)
+	if c.Facts.Reason == health.Recreate && !n.mayRoll[key] {
+		c.Facts = withoutRollout(c.Facts)
+	}
+	c.Object = n.noteVersion(o, n.createdAt[key], c.Facts)
+	c.isForeign = n.isForeign(c.Facts)
 	if frame = bytes.TrimSpace(frame); kind == trace.WatchModified && rawjson.IsCompact(frame) {
 		c.values = slices.Clone(rawjson.Lookup(frame, "values"))
 	}
 	if kind == trace.WatchDeleted {
 		delete(n.createdAt, key)
+		delete(n.mayRoll, key)
 	}
 	n.byObject[c.Object] = c
 	n.log.append(c)
@@ -116,12 +126,16 @@ func (n *Informer) scan() {
 			}
 		case trace.StorePut:
 			key := n.rec.Text(e.Key)
+			was := n.stored[key]
 			if c := n.byObject[e.Val]; c != nil && c.Was == nil {
-				c.Was = n.stored[key]
+				c.Was = was
+			}
+			if was == nil {
+				n.names[nameOf(key)]++
 			}
 			n.stored[key] = n.Facts(e.Val)
 		case trace.StoreDel:
-			delete(n.stored, n.rec.Text(e.Key))
+			n.unstore(n.rec.Text(e.Key))
 		case trace.NotePush:
 			n.notified(e)
 		case trace.NoteTake:
@@ -138,6 +152,17 @@ func (n *Informer) scan() {
 		}
 	}
 	n.scanned = n.rec.Len()
+}
+
+func (n *Informer) unstore(key string) {
+	if n.stored[key] == nil {
+		return
+	}
+	delete(n.stored, key)
+	name := nameOf(key)
+	if n.names[name]--; n.names[name] == 0 {
+		delete(n.names, name)
+	}
 }
 
 func (n *Informer) notified(e trace.Event) {
@@ -165,6 +190,7 @@ func (n *Informer) handle(e trace.Event) {
 	c := note.change
 	if c != nil {
 		c.Handled, c.Top = e.Seq, key
+		c.isForeign = key == "" && n.isForeign(note.facts) // an owner may have arrived since Add
 	}
 	if n.Index == 0 || key == "" {
 		return

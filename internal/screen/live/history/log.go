@@ -23,6 +23,7 @@ type Log struct {
 	Enqueue func(key string) (add uint64)
 
 	changes []*Change
+	burst   []*Change // see latestBurst
 	count   int
 	rate    rate
 	facts   map[factsKey]*running.Facts
@@ -44,6 +45,7 @@ func (l *Log) Watch(rec *trace.Recorder, kind Kind) *Informer {
 	n := &Informer{
 		Kind: kind, Index: len(l.Informers), log: l, rec: rec, byObject: map[trace.ID]*Change{}, versions: map[trace.ID]version{},
 		unfinished: map[trace.ID]bool{}, createdAt: map[string]time.Duration{}, stored: map[string]*running.Facts{},
+		names: map[string]int{}, owners: map[string]ownerName{}, mayRoll: map[string]bool{},
 	}
 	l.Informers = append(l.Informers, n)
 	return n
@@ -90,13 +92,13 @@ func (l *Log) upTo(now time.Duration) []*Change {
 	return l.changes[:sort.Search(len(l.changes), func(i int) bool { return l.changes[i].At > now })]
 }
 
-// Latest returns the last n changes that had reached the FIFO at a time, newest first.
-func (l *Log) Latest(now time.Duration, n int) (latest []*Change) {
+// Latest returns the last n changes of a view that had reached the FIFO at a time, newest first.
+func (l *Log) Latest(now time.Duration, n int, v View) (latest []*Change) {
 	for _, c := range slices.Backward(l.upTo(now)) {
 		if len(latest) == n {
 			break
 		}
-		if c.Pushed != 0 {
+		if c.Pushed != 0 && v.hasChange(c) {
 			latest = append(latest, c)
 		}
 	}

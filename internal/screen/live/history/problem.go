@@ -23,6 +23,10 @@ type Problem struct {
 	Alike     int           // the objects with the same kind and reason, including that one
 	IsFailing bool          // otherwise it is stuck
 	Age       time.Duration // 0 if it is not known
+	IsNews    bool          // it is a Pod or a Job that has failed during the burst's operation
+
+	isLastRun bool // it is a failed Job, and its CronJob has not succeeded since
+	isForeign bool // see Informer.isForeign
 }
 
 // Count returns the number of workloads or other objects that have the problem.
@@ -39,6 +43,8 @@ type Pending struct {
 	Problems []Problem
 	// Rollout is one of a workload that has no problem. It has NoPlot if there is none.
 	Rollout Story
+	// Failed counts the Pods and Jobs that have failed for good.
+	Failed int
 }
 
 // isUnfinished reports whether a version can be part of a Pending.
@@ -46,9 +52,13 @@ func isUnfinished(f *running.Facts) bool {
 	return f.State == health.Failing || f.Since != 0 || f.Rolling
 }
 
-// Pending looks at one state of each informer. now is the cluster's time. Among problems that are equally
-// serious, that of the workload with the key top comes first.
-func (l *Log) Pending(states []*state.State, now time.Time, top string) (p Pending) {
+// Pending looks at a view in one state of each informer. now is the cluster's time. Among problems that are equally
+// serious, that of the burst's workload comes first. The burst can be empty.
+func (l *Log) Pending(states []*state.State, now time.Time, v View, b Burst) (p Pending) {
+	top := ""
+	if b.Story.Plot != NoPlot {
+		top = b.Story.Subject.Top
+	}
 	var objects []Problem
 	var rolling []*Change
 	for i, n := range l.Informers {
@@ -63,11 +73,24 @@ func (l *Log) Pending(states []*state.State, now time.Time, top string) (p Pendi
 			if stored, _ := n.versionIn(states[i], key); stored != version {
 				continue
 			}
-			if hasProblem {
-				objects = append(objects, Problem{n, key, f, l.workloadOf(states[0], n, key, f), 1, !f.IsStuck(now), f.Age(now)})
-			} else {
-				rolling = append(rolling, &Change{Informer: n, Key: key, Facts: f, Top: l.workloadOf(states[0], n, key, f)})
+			row, isForeign := l.rowOf(n, key, f), n.isForeign(f)
+			if !v.has(row, isForeign) {
+				continue
 			}
+			if _, isStored := l.Informers[0].versionIn(states[0], row); !isStored {
+				row = ""
+			}
+			if !hasProblem {
+				rolling = append(rolling, &Change{Informer: n, Key: key, Facts: f, Top: row})
+				continue
+			}
+			o := Problem{Informer: n, Key: key, Facts: f, Top: row, Alike: 1, IsFailing: !f.IsStuck(now), Age: f.Age(now), isForeign: isForeign}
+			o.isLastRun = l.isLastRun(states, f)
+			if c := n.byObject[version]; o.HasEnded() {
+				p.Failed++
+				o.IsNews = c != nil && b.Events > 0 && c.At >= max(b.First, b.Story.began)
+			}
+			objects = append(objects, o)
 		}
 	}
 	p.Problems = joinProblems(objects)
@@ -85,18 +108,33 @@ func (n *Informer) versionIn(s *state.State, key string) (version trace.ID, isSt
 	return item.Object, isKnown && isStored
 }
 
-// workloadOf returns the key of an object's top owner if the view is a chain and the state first has that owner.
-func (l *Log) workloadOf(first *state.State, n *Informer, key string, f *running.Facts) string {
-	if len(l.Informers) == 1 {
+// FactsIn returns the facts of the object that a state's store has. They are empty if it has none.
+func (n *Informer) FactsIn(s *state.State, key string) *running.Facts {
+	if version, isStored := n.versionIn(s, key); isStored {
+		return n.Facts(version)
+	}
+	return noFacts
+}
+
+// rowOf returns the key of an object's top owner if the view is a chain, and otherwise "".
+func (l *Log) rowOf(n *Informer, key string, f *running.Facts) string {
+	switch {
+	case len(l.Informers) == 1:
 		return ""
+	case n.Index == 0:
+		return key
 	}
-	if n.Index > 0 {
-		key = l.TopOwner(f)
+	return l.TopOwner(f)
+}
+
+// isLastRun reports whether a Job has a CronJob in some states, which has not moved on from it.
+func (l *Log) isLastRun(states []*state.State, job *running.Facts) bool {
+	if job.Counts != health.Completions || job.Parent == "" {
+		return false
 	}
-	if _, isStored := l.Informers[0].versionIn(first, key); !isStored {
-		return ""
-	}
-	return key
+	n, key := l.Find(job.Parent)
+	owner := n.FactsIn(states[n.Index], key)
+	return owner.Counts == health.Active && !owner.HasMovedOnFrom(job.Status)
 }
 
 // joinProblems turns the problems of single objects into those of workloads and of groups.
@@ -132,30 +170,27 @@ func joinProblems(objects []Problem) (all []Problem) {
 // IsOutside reports whether the problem is in a chain, but in none of its workloads.
 func (p Problem) IsOutside() bool { return p.Top == "" && p.Informer.Index > 0 }
 
-// HasForeignOwner reports whether the object is in a chain, but belongs to a kind that is not.
-func (p Problem) HasForeignOwner() bool {
-	return p.IsOutside() && p.Facts.Parent == "" && p.Facts.Group != ""
-}
-
 // problemSort is what the objects have in common that a sentence counts together.
 type problemSort struct {
 	informer  *Informer
 	state     health.State
 	reason    string
 	hasEnded  bool
+	isNews    bool
 	isForeign bool
 }
 
 func (p Problem) sort() problemSort {
-	return problemSort{p.Informer, p.Facts.State, p.Facts.Reason, p.HasEnded(), p.HasForeignOwner()}
+	return problemSort{p.Informer, p.Facts.State, p.Facts.Reason, p.HasEnded(), p.IsNews, p.isForeign}
 }
 
 // HasEnded reports whether the problem is a Pod or a Job that has failed for good. It can stay for days.
-func (p Problem) HasEnded() bool { return p.IsFailing && p.Facts.Ended }
+// A Job remains a current problem until its CronJob has succeeded again.
+func (p Problem) HasEnded() bool { return p.IsFailing && p.Facts.Ended && !p.isLastRun }
 
 // rank is lowest for the problem to look at first.
 func (p Problem) rank(top string) (rank int) {
-	for _, later := range []bool{p.HasEnded(), p.IsOutside(), !p.IsFailing, top == "" || p.Top != top} {
+	for _, later := range []bool{p.HasEnded(), p.HasEnded() && !p.IsNews, p.IsOutside(), !p.IsFailing, top == "" || p.Top != top} {
 		rank *= 2
 		if later {
 			rank++

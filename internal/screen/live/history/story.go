@@ -29,6 +29,7 @@ type Story struct {
 	From       int     // the replicas before a Scale
 	Evicted    int     // Pods
 	IsRollback bool
+	began      time.Duration // of a Scale, or of the last stage of a Rollout; 0 if it is not known
 }
 
 // settleTime is how long the Pods of a finished operation can still come and go.
@@ -76,7 +77,9 @@ func (s *Story) take(c *Change) {
 		s.Subject = c
 		s.Evicted++
 	case plot == Scale:
-		*s = Story{Plot: plot, Subject: c, From: c.Was.Wanted}
+		*s = Story{Plot: plot, Subject: c, From: c.Was.Wanted, began: c.At}
+	case plot == Rollout:
+		*s = Story{Plot: plot, Subject: c, began: c.At}
 	case plot != NoPlot:
 		*s = Story{Plot: plot, Subject: c, Evicted: 1}
 	case s.Plot == NoPlot:

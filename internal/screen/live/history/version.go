@@ -31,14 +31,30 @@ const maxSharedFacts = 4096
 
 var noFacts = &running.Facts{}
 
-func (n *Informer) noteVersion(o *cluster.Object, createdAt time.Duration) trace.ID {
+func (n *Informer) noteVersion(o *cluster.Object, createdAt time.Duration, f *running.Facts) trace.ID {
 	id := cluster.Ref(n.rec, o)
-	v := version{o.Phase, o.Fields[DeletingPath] != "", createdAt, n.factsOf(o)}
+	v := version{o.Phase, o.Fields[DeletingPath] != "", createdAt, f}
 	n.versions[id] = v
 	if isUnfinished(v.facts) {
 		n.unfinished[id] = true
 	}
+	n.noteOwner(o.OwnerKind, o.Namespace, o.Owner)
+	switch {
+	case f.Counts != health.Replicas:
+	case f.Rolling, f.Outdated && f.Reason != health.NoPods:
+		n.mayRoll[o.Key()] = true
+	case len(n.mayRoll) > 0:
+		delete(n.mayRoll, o.Key())
+	}
 	return id
+}
+
+// withoutRollout corrects a Deployment that has no Pods for a moment, as when it is scaled up from 0. Its status
+// looks like that of a Recreate rollout, but no change of the template has come before.
+func withoutRollout(f *running.Facts) *running.Facts {
+	plain := *f
+	plain.Rolling, plain.Reason = false, health.NoPods
+	return &plain
 }
 
 // Facts returns those of a version. The result is never nil.
@@ -146,6 +162,14 @@ func (l *Log) Find(token string) (n *Informer, key string) {
 
 // TopOwner returns the key of the first informer that owns an object, by the other informers' caches, or "".
 func (l *Log) TopOwner(f *running.Facts) string {
+	if f = l.highestOwned(f); f == nil || !f.IsParentKey {
+		return ""
+	}
+	return f.Parent
+}
+
+// highestOwned follows an object's owners as far as the children's caches go. It returns nil if an owner is missing.
+func (l *Log) highestOwned(f *running.Facts) *running.Facts {
 	for range 2 * running.MaxChain { // owners can form a cycle
 		if f == nil || f.IsParentKey || f.Parent == "" {
 			break
@@ -153,10 +177,7 @@ func (l *Log) TopOwner(f *running.Facts) string {
 		n, key := l.Find(f.Parent)
 		f = n.stored[key]
 	}
-	if f == nil || !f.IsParentKey {
-		return ""
-	}
-	return f.Parent
+	return f
 }
 
 // Status is what a card says about an object.

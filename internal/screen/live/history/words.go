@@ -20,6 +20,8 @@ type Words struct {
 	// Selected is true if the watch has a label selector. An object that is added or deleted may then only
 	// have had its labels changed.
 	Selected bool
+
+	of *Informer // see Of; a sentence that names an object needs it
 }
 
 // Code returns a name as a code span.
@@ -104,13 +106,13 @@ func (w Words) News(b Burst) string {
 		clauses = append(clauses, w.owner(owner, repeatsKind))
 	}
 	for _, unowned := range []struct {
-		key, name string
-		n         int
-	}{{"live.news.added", b.Unowned.AddedName, b.Unowned.Added}, {w.deletedKey(), b.Unowned.DeletedName, b.Unowned.Deleted}} {
+		key, object string
+		n           int
+	}{{"live.news.added", b.Unowned.AddedKey, b.Unowned.Added}, {w.deletedKey(), b.Unowned.DeletedKey, b.Unowned.Deleted}} {
 		if len(clauses) == mostClauses {
 			others += unowned.n
 		} else if unowned.n > 0 {
-			clauses = append(clauses, w.Say(unowned.key, "n", strconv.Itoa(unowned.n), "what", w.objects(unowned.n, unowned.name)))
+			clauses = append(clauses, w.Say(unowned.key, "n", strconv.Itoa(unowned.n), "what", w.objects(unowned.n, unowned.object)))
 		}
 	}
 	unmentioned, deleting := b.Modified, b.Deleting
@@ -156,16 +158,22 @@ func (w Words) deletedKey() string {
 	return "live.news.deleted"
 }
 
+// Name returns the label of an object as a code span. Call it on the result of Of.
+func (w Words) Name(key string) string { return labelCode(w.of.Label(key)) }
+
+// Object returns the kind and the name of an object. Call it on the result of Of.
+func (w Words) Object(key string) string { return w.Singular() + " " + w.Name(key) }
+
 // objects names one object, and counts several.
-func (w Words) objects(n int, name string) string {
+func (w Words) objects(n int, key string) string {
 	if n == 1 {
-		return w.Singular() + " " + Code(name)
+		return w.Object(key)
 	}
 	return w.Count(n)
 }
 
 func (w Words) owner(t Tally, repeatsKind bool) string {
-	name := Code(t.Name)
+	name := labelCode(w.of.ownerLabel(t.Kind, t.namespace, t.Name))
 	if !repeatsKind && t.Kind != "" { // the replay of an older trace has no kinds
 		name = draw.Plain(t.Kind) + " " + name
 	}
@@ -179,7 +187,7 @@ func (w Words) owner(t Tally, repeatsKind bool) string {
 }
 
 func (w Words) modified(c *Change) string {
-	what, fields := w.objects(1, c.Name()), c.Fields()
+	what, fields := w.Object(c.Key), c.Fields()
 	switch {
 	case len(fields) == 0:
 		return w.Say("live.news.modified", "what", what)

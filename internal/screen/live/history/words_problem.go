@@ -25,19 +25,20 @@ const (
 func (w Words) Problem(p Problem, naming Naming) string {
 	w = w.Of(p.Informer)
 	w.Selected = false
+	top := w.Of(p.Informer.log.Informers[0])
 	n, what, reason := p.Alike, w.Count(p.Alike), w.reason(p)
 	isOfWorkload := p.Top != "" && (naming == ByWorkload || naming == ByName)
 	switch {
 	// The reason of a stuck Pod, such as Terminating, could be taken for the workload's.
 	case isOfWorkload && naming == ByName && p.Facts.State == health.Failing:
-		n, what = 1, Code(nameOf(p.Top))
+		n, what = 1, top.Name(p.Top)
 	case isOfWorkload && p.Informer.Index > 0:
 		if reason != "" {
 			reason = w.Say("live.stuck.part", "reason", reason, "what", what)
 		}
-		n, what = 1, w.Of(p.Informer.log.Informers[0]).objects(1, nameOf(p.Top))
+		n, what = 1, top.Object(p.Top)
 	case naming != ByCount:
-		what = w.objects(n, nameOf(p.Key))
+		what = w.objects(n, p.Key)
 	}
 	key := "live.failing.reason"
 	// An age in seconds would change the headline while it is read.
@@ -75,5 +76,3 @@ func (w Words) reason(p Problem) string {
 	}
 	return w.Say("live.stuck.rollout")
 }
-
-func nameOf(key string) string { return key[strings.IndexByte(key, '/')+1:] }

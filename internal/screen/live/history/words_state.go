@@ -12,7 +12,7 @@ import (
 
 // Of returns the words for the objects of an informer.
 func (w Words) Of(n *Informer) Words {
-	w.Kind, w.Resource = n.Kind.Name, n.Kind.Plural
+	w.Kind, w.Resource, w.of = n.Kind.Name, n.Kind.Plural, n
 	return w
 }
 
@@ -45,7 +45,7 @@ func (w Words) Tell(s Story) string {
 	case Run:
 		key = runKey(f)
 	case Removal:
-		return w.Say("live.news.sentence", "news", w.Say(w.deletedKey(), "n", "1", "what", w.objects(1, c.Name())))
+		return w.Say("live.news.sentence", "news", w.Say(w.deletedKey(), "n", "1", "what", w.Object(c.Key)))
 	case Eviction:
 		key = "evicted"
 	case Cordon:
@@ -55,7 +55,7 @@ func (w Words) Tell(s Story) string {
 		}
 	}
 	n := max(1, s.Evicted)
-	return w.Say("live.story."+key, "what", w.objects(n, c.Name()), "n", strconv.Itoa(n), "node", Code(f.Node), "reason", Code(f.Reason),
+	return w.Say("live.story."+key, "what", w.objects(n, c.Key), "n", strconv.Itoa(n), "node", Code(f.Node), "reason", Code(f.Reason),
 		"from", draw.Number(s.From), "wanted", draw.Number(f.Wanted), "have", draw.Number(f.Have), "updated", draw.Number(min(f.Updated, f.AllPods())),
 		"all", draw.Number(f.AllPods()))
 }
@@ -66,7 +66,7 @@ func runKey(f *running.Facts) string {
 		return "run.failed"
 	case f.State == health.Finished:
 		return "run.done"
-	case f.Reason == "Suspended":
+	case f.Reason == health.Suspended:
 		return "run.suspended"
 	}
 	return "run"
@@ -78,7 +78,7 @@ func (w Words) State(f *running.Facts) string {
 	switch {
 	case f.Evicted && f.Node != "":
 		parts = append(parts, w.Say("running.note.evicted", "node", f.Node))
-	case f.Reason != "":
+	case f.Reason != "" && f.Reason != health.Recreate:
 		parts = append(parts, f.Reason)
 	case f.Rolling:
 		parts = append(parts, w.Say("running.note.rollout"))
@@ -89,7 +89,10 @@ func (w Words) State(f *running.Facts) string {
 	if f.IsHeld() {
 		parts = append(parts, w.Say("live.stuck.updated", "updated", draw.Number(f.Updated), "all", draw.Number(f.AllPods())))
 	}
-	isObvious := f.Counts == health.Replicas && (f.State == health.Ready || f.State == health.NotReady)
+	// "1 of 1 ready" alone would hide that a StatefulSet's Pod has an abandoned template.
+	isExplained := f.Have < f.Wanted || len(parts) > 1
+	isInCounts := f.State == health.Ready || f.State == health.NotReady && isExplained
+	isObvious := f.Counts == health.Replicas && isInCounts || f.Reason == health.Suspended
 	if f.State != health.Unknown && !isObvious {
 		parts = append(parts, w.Say("running.state."+running.StateName(f.State)))
 	}
