@@ -157,7 +157,7 @@ func (r *reading) replicas(name, field string, wanted int64, reached Signal) (is
 
 func (r *reading) readWorkload() {
 	r.specFlag("paused", Doubt)
-	ready, available, updated := "readyReplicas", "availableReplicas", "updatedReplicas"
+	ready, available, updated := "readyReplicas", "availableReplicas", r.updatedField()
 	wanted, known := number(r.spec, "replicas")
 	if r.kind == "DaemonSet.apps" {
 		ready, available, updated = "numberReady", "numberAvailable", "updatedNumberScheduled"

@@ -66,7 +66,7 @@ func (o object) replicaSetHealth() health.Status {
 
 func (o object) statefulSetHealth() health.Status {
 	s := o.replicaCounts()
-	s.Revision = stringAt(o.status, "updateRevision")
+	s.Revision, s.Updated = stringAt(o.status, "updateRevision"), countAt(o.status, o.updatedField())
 	// The counts alone cannot tell a rollout from scaling down, because updatedReplicas omits terminating Pods.
 	current := stringAt(o.status, "currentRevision")
 	hasTwoRevisions := current != "" && s.Revision != "" && current != s.Revision
@@ -117,6 +117,16 @@ func (o object) daemonSetHealth() health.Status {
 func (o object) replicaCounts() health.Status {
 	return health.Status{Counts: health.Replicas, Wanted: countOrOne(o.spec, "replicas"),
 		Have: countAt(o.status, "readyReplicas"), Updated: countAt(o.status, "updatedReplicas")}
+}
+
+// updatedField returns the field of a status that counts the Pods of the latest template. If a StatefulSet has one
+// revision, its two counts mean the same, and older controllers wrote only currentReplicas.
+func (o object) updatedField() string {
+	hasOneRevision := stringAt(o.status, "currentRevision") == stringAt(o.status, "updateRevision")
+	if hasOneRevision && countAt(o.status, "currentReplicas") > countAt(o.status, "updatedReplicas") {
+		return "currentReplicas"
+	}
+	return "updatedReplicas"
 }
 
 // replacesPods reports whether the controller of a StatefulSet or a DaemonSet replaces old Pods by itself.

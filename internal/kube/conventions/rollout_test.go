@@ -28,6 +28,7 @@ func TestAWorkloadIsReadyIfRolloutStatusReturns(t *testing.T) {
 	}{
 		{"complete", "StatefulSet", rolls, updated + settled, true, false, ""},
 		{"rolled back, with the abandoned Pod", "StatefulSet", rolls, one + settled, false, false, ""},
+		{"counted only as current", "StatefulSet", "replicas: 1", one + "currentReplicas: 1, " + settled, true, false, ""},
 		{"within minReadySeconds", "StatefulSet", rolls + ", minReadySeconds: 60", "replicas: 1, readyReplicas: 1, availableReplicas: 0, updatedReplicas: 1, " + settled, true, false, ""},
 		{"scaled to 0", "StatefulSet", "replicas: 0", "replicas: 0, " + settled, true, false, ""},
 		{"complete", "Deployment", recreate, updated + finished, true, false, ""},
