@@ -75,6 +75,11 @@ func TestTheChangesOfOtherKindsOfWorkloadsAreNoNews(t *testing.T) {
 	s.settle()
 	s.wantLead("The informers have cached")
 	wantNoneOf(t, s.plainHeadline()+s.listed(), "db", "canary")
+
+	s = (&shop{items: []item{cronJob("backup", ready)}}).connect(t, Link{Resource: cronJobChain})
+	s.put(item{resource: "jobs", name: "migrate", Status: health.Status{State: health.NotReady, Reason: "Running", Counts: health.Completions, Wanted: 1}})
+	s.settle()
+	wantNoneOf(t, s.plainHeadline()+s.listed(), "migrate")
 }
 
 func TestANameThatExistsTwiceHasItsNamespace(t *testing.T) {

@@ -28,11 +28,14 @@ func (v View) hasChange(c *Change) bool {
 	return isPlaced && v.has(c.Top, c.isForeign)
 }
 
-// isForeign reports whether the owners of an object lead to a kind that the chain does not have.
+// isForeign reports whether the owners of an object lead to a kind that the chain does not have, or to a workload
+// that has no row, such as a Job without a CronJob.
 func (n *Informer) isForeign(f *running.Facts) bool {
 	if n.Index == 0 {
 		return false
 	}
-	f = n.log.highestOwned(f)
-	return f != nil && f.Parent == "" && f.Group != ""
+	if f = n.log.highestOwned(f); f == nil || f.Parent != "" {
+		return false
+	}
+	return f.Group != "" || f.Counts != ""
 }
