@@ -100,7 +100,7 @@ var (
 	ErrForbidden = &Problem{"UpstreamForbidden", http.StatusForbidden, metav1.StatusReasonForbidden,
 		"the kubeconfig's user is not allowed to read this resource in this scope", "request get, list and watch permissions, or choose another namespace", 0}
 	ErrCredentials = &Problem{"UpstreamCredentials", http.StatusBadGateway, "UpstreamCredentials",
-		"the API server rejected the kubeconfig's credentials", "log in to the cluster again; no restart is needed", 5}
+		"the API server rejected the kubeconfig's credentials", "log in to the cluster again, or correct the context's user in the kubeconfig; no restart is needed", 5}
 	ErrThrottled = &Problem{"UpstreamThrottled", http.StatusTooManyRequests, metav1.StatusReasonTooManyRequests,
 		"the API server is throttling requests", "wait and retry", 5}
 	ErrUnreachable = &Problem{"UpstreamUnreachable", http.StatusServiceUnavailable, metav1.StatusReasonServiceUnavailable,
@@ -110,7 +110,7 @@ var (
 	ErrSlow = &Problem{"UpstreamSlow", http.StatusGatewayTimeout, metav1.StatusReasonTimeout,
 		"the API server did not respond within a minute", "retry, or start informerscope with --only-namespaces or --metadata-only to fetch less data", 5}
 	ErrTLS = &Problem{"UpstreamTLS", http.StatusBadGateway, "UpstreamTLS",
-		"the API server's TLS certificate could not be verified", "renew the certificate, or update the kubeconfig's certificate authority", 5}
+		"the API server's TLS certificate could not be verified", "renew the certificate, or update the kubeconfig's certificate authority and restart informerscope", 5}
 	ErrNotKubernetes = &Problem{"UpstreamNotKubernetes", http.StatusBadGateway, "UpstreamNotKubernetes",
 		"the server in the kubeconfig did not return a Kubernetes API response", "check the server's URL in the kubeconfig, and log in if your network has a login portal", 5}
 	ErrIncomplete = &Problem{"UpstreamIncomplete", http.StatusBadGateway, "UpstreamIncomplete",

@@ -13,7 +13,6 @@ import (
 	"golang.org/x/time/rate"
 	apiversion "k8s.io/apimachinery/pkg/version"
 
-	"github.com/informerscope/informerscope/server/execplugin"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
 )
@@ -28,7 +27,7 @@ const (
 
 // Cluster is a hub.Upstream. Its methods may be called concurrently.
 type Cluster struct {
-	client            *http.Client
+	login             login
 	base              *url.URL
 	context           string
 	namespace         string
@@ -39,8 +38,7 @@ type Cluster struct {
 	log               *slog.Logger
 	listTime          time.Duration
 	headersTime       time.Duration
-	limiter           *rate.Limiter      // nil if there is no limit
-	plugin            *execplugin.Plugin // nil if there is none
+	limiter           *rate.Limiter // nil if there is no limit
 
 	mu         sync.Mutex
 	state      gate.State

@@ -12,7 +12,7 @@ func TestConnectingLeavesTheDefaultClientAlone(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if c.client.CheckRedirect == nil || http.DefaultClient.CheckRedirect != nil {
+	if c.login.current.Load().client.CheckRedirect == nil || http.DefaultClient.CheckRedirect != nil {
 		t.Error("only the cluster's own client must refuse redirects")
 	}
 }

@@ -32,6 +32,7 @@ func loadInCluster(o Options, dir string) (*Cluster, error) {
 		return nil, configErrorf("--in-cluster: %v: check the files mounted at %s", oneLine(err), dir)
 	}
 	c.context = "in-cluster"
+	c.login.source = func() (*rest.Config, error) { return nil, ErrNotRenewable }
 	c.log.Info("using cluster", "context", c.context, "server", cfg.Host, "auth", authKind(cfg))
 	return c, c.resolve(o.ResourceNames)
 }

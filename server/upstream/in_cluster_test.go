@@ -14,7 +14,6 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
 )
 
@@ -56,8 +55,8 @@ func TestInAClusterTheServiceAccountReads(t *testing.T) {
 		t.Errorf("info = %+v", info)
 	}
 	token.Store("second")
-	if _, err := c.List(context.Background(), pods, hub.ListFrom{}); !errors.Is(err, gate.ErrCredentials) {
-		t.Errorf("List() with a token that is not taken any more = %v, want %v", err, gate.ErrCredentials)
+	if _, err := c.List(context.Background(), pods, hub.ListFrom{}); !errors.Is(err, ErrNotRenewable) {
+		t.Errorf("List() with a token that is not taken any more = %v, want %v", err, ErrNotRenewable)
 	}
 }
 

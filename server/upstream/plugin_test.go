@@ -33,9 +33,13 @@ func TestMain(m *testing.M) {
 	if file == "" {
 		os.Exit(m.Run())
 	}
-	switch does, _ := os.ReadFile(file); string(does) {
+	const credential = `{"apiVersion":"client.authentication.k8s.io/v1","kind":"ExecCredential","status":{"token":%q}}`
+	content, _ := os.ReadFile(file)
+	switch does, token, _ := strings.Cut(string(content), " "); does {
 	case "works":
-		fmt.Printf(`{"apiVersion":"client.authentication.k8s.io/v1","kind":"ExecCredential","status":{"token":%q}}`, secret)
+		fmt.Printf(credential, secret)
+	case "token":
+		fmt.Printf(credential, token)
 	case "fails":
 		fmt.Println(secret)
 		os.Exit(1)
@@ -186,7 +190,7 @@ func TestRequestsDoNotWaitForAPluginThatHangs(t *testing.T) {
 
 func TestRequestsDoNotWaitForARefreshThatHangs(t *testing.T) {
 	c := withPlugin(t, "", "works", "Never", Options{RequestTimeout: time.Second})
-	if err := c.plugin.SignIn(); err != nil {
+	if err := c.login.current.Load().plugin.SignIn(); err != nil {
 		t.Fatal(err)
 	}
 	c.tell(t, "hangs")

@@ -11,7 +11,7 @@ import (
 
 // do sends req, and gives up when its context ends. The client itself would wait for an exec credential plugin.
 // If the plugin is the cause of the failure, the error is an *execplugin.Error.
-func (c *Cluster) do(req *http.Request) (*http.Response, error) {
+func (c *credentials) do(req *http.Request) (*http.Response, error) {
 	if c.plugin == nil {
 		return c.send(req)
 	}
@@ -44,7 +44,7 @@ func (c *Cluster) do(req *http.Request) (*http.Response, error) {
 }
 
 // blamePlugin replaces a request's result if the plugin is the cause of its failure.
-func (c *Cluster) blamePlugin(t *trip, resp *http.Response, err error) (*http.Response, error) {
+func (c *credentials) blamePlugin(t *trip, resp *http.Response, err error) (*http.Response, error) {
 	_, started := t.duration()
 	if failure, ok := errors.AsType[*url.Error](err); ok && !started {
 		return nil, c.plugin.Explain(failure.Err)
@@ -56,7 +56,7 @@ func (c *Cluster) blamePlugin(t *trip, resp *http.Response, err error) (*http.Re
 	return resp, err
 }
 
-func (c *Cluster) send(req *http.Request) (*http.Response, error) {
+func (c *credentials) send(req *http.Request) (*http.Response, error) {
 	resp, err := c.client.Do(req)
 	if err == nil && req.Context().Err() != nil {
 		// A stalled server can react to the cancellation with an empty 200, which says nothing about the request.

@@ -111,8 +111,8 @@ func (c *Cluster) heardFrom(p *gate.Problem) {
 
 // classify says what kind of trouble kept a request from being answered.
 func classify(err error) *gate.Problem {
-	if failure, ok := errors.AsType[*execplugin.Error](err); ok {
-		return failure.Problem
+	if p, ok := errors.AsType[*gate.Problem](err); ok { // from the plugin, or from reading the kubeconfig again
+		return p
 	}
 	var verify *tls.CertificateVerificationError
 	var authority x509.UnknownAuthorityError
