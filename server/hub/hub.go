@@ -48,7 +48,11 @@ func New(ctx context.Context, up Upstream, log *slog.Logger) *Hub {
 	if log == nil {
 		log = slog.New(slog.DiscardHandler)
 	}
-	return &Hub{ctx: ctx, up: up, log: log, sentinel: sentinel, silence: silence, linger: linger, feeds: map[Collection]*feed{}}
+	h := &Hub{ctx: ctx, up: up, log: log, sentinel: sentinel, silence: silence, linger: linger, feeds: map[Collection]*feed{}}
+	if r, ok := up.(Renewer); ok {
+		go h.retryAfterRenewals(r.Renewed())
+	}
+	return h
 }
 
 // Info implements gate.Source.

@@ -23,6 +23,12 @@ type Upstream interface {
 	Watch(ctx context.Context, c Collection, rv string) (Watch, error)
 }
 
+// Renewer is an Upstream whose credentials can stop working, and work again.
+type Renewer interface {
+	// Renewed receives a value when a request succeeds after the credentials have failed.
+	Renewed() <-chan struct{}
+}
+
 // Collection is what a feed follows.
 type Collection struct {
 	Resource  gate.Resource

@@ -46,6 +46,7 @@ type Cluster struct {
 	heard      time.Time // when the state was last confirmed
 	clock      clusterClock
 	version    string
+	isRejected bool    // the credentials have failed, and no request has succeeded since
 	discovered catalog // only resources that are served
 	// unconfirmed is set if the state is "down" because of a failure that may affect only one resource.
 	unconfirmed bool

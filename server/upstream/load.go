@@ -108,6 +108,7 @@ func connect(cfg *rest.Config, o Options) (*Cluster, error) {
 	}
 	c.state.State = "unknown"
 	c.login.current.Store(first)
+	c.login.renewed = make(chan struct{}, 1)
 	return c, nil
 }
 

@@ -80,6 +80,7 @@ type credentialSource func() (*rest.Config, error)
 type login struct {
 	source  credentialSource
 	current atomic.Pointer[credentials]
+	renewed chan struct{} // see Renewed
 
 	mu       sync.Mutex // held while the source is read
 	readAt   time.Time
@@ -136,4 +137,21 @@ func (c *Cluster) renew(failed *credentials) (*credentials, error) {
 	l.current.Store(renewed)
 	c.log.Info("using new credentials from the kubeconfig", "context", c.context, "auth", authKind(cfg))
 	return renewed, nil
+}
+
+// Renewed implements hub.Renewer.
+func (c *Cluster) Renewed() <-chan struct{} { return c.login.renewed }
+
+// noteCredentials takes the result of a request, which is nil for a success. The caller holds c.mu.
+func (c *Cluster) noteCredentials(p *gate.Problem) {
+	switch {
+	case p != nil:
+		c.isRejected = c.isRejected || p.Reason == gate.ErrCredentials.Reason
+	case c.isRejected:
+		c.isRejected = false
+		select {
+		case c.login.renewed <- struct{}{}:
+		default: // the earlier value is still unread
+		}
+	}
 }

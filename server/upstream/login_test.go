@@ -192,7 +192,11 @@ func TestRejectedCredentialsAreReplacedFromTheKubeconfig(t *testing.T) {
 				user, renewed := logins[to](h, "secret-2")
 				h.configure(s.entry(""), user)
 				s.accept(renewed)
+				early := len(h.Renewed())
 				h.wantList("after the login", nil)
+				if early != 0 || len(h.Renewed()) != 1 {
+					t.Errorf("Renewed has %d values before the login, and %d after it", early, len(h.Renewed()))
+				}
 				if state := h.Info(t.Context()).Upstream.State; state != "up" || s.as != "reader" {
 					t.Errorf("the cluster is %q, and the impersonated user %q", state, s.as)
 				}

@@ -101,6 +101,7 @@ func (c *Cluster) heardFrom(p *gate.Problem) {
 	if serverWorks {
 		c.warned = ""
 	}
+	c.noteCredentials(p)
 	c.heard = time.Now()
 	now.Since = c.heard.UTC()
 	if c.state.State == now.State {
