@@ -24,7 +24,7 @@ type renamer struct {
 func addRenamedLive(copied *Source, src Source, rename func(role, text string) string) {
 	r := &renamer{rename: rename, names: map[string]string{}}
 	copied.IsChain, copied.Start, copied.Workers = src.IsChain, src.Start, src.Workers
-	copied.Selected = src.Selected
+	copied.From, copied.Selected = src.From, src.Selected
 	if src.Selected != running.Unowned {
 		copied.Selected = r.text("key", src.Selected)
 	}

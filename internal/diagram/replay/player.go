@@ -31,6 +31,7 @@ type Source struct {
 	Facts    map[trace.ID]*running.Facts // by object
 	IsChain  bool                        // the informers are the first components, and own each other in that order
 	Start    time.Time                   // the cluster's time at the recorded time 0
+	From     time.Duration               // the first moment; the events up to it rebuild the state, and are not played
 	Workers  int
 	Selected string         // the key of the only workload that is shown, or ""
 	Colours  map[string]int // see running.Graph.Colours
@@ -126,7 +127,8 @@ func (p *Player) Span() (from, to time.Duration) {
 	if a.Event(first).Op == trace.Gap { // it stands for the segments that were not read
 		first++
 	}
-	return p.timeOf(first), time.Duration(a.End())
+	to = time.Duration(a.End())
+	return max(p.timeOf(first), min(p.src.From, to)), to
 }
 
 func (p *Player) timeOf(seq analysis.Seq) time.Duration { return time.Duration(p.src.Analysis.At(seq)) }

@@ -46,11 +46,13 @@ type savedLine struct {
 
 	Headline
 
-	Version int            `json:"version,omitempty"`
-	Count   int            `json:"count,omitempty"` // of the lines before the end
-	Start   time.Time      `json:"start,omitzero"`
-	Workers int            `json:"workers,omitempty"`
-	Colours map[string]int `json:"colours,omitempty"`
+	Version  int            `json:"version,omitempty"`
+	Count    int            `json:"count,omitempty"` // of the lines before the end
+	Start    time.Time      `json:"start,omitzero"`
+	From     time.Duration  `json:"from,omitempty"`
+	Selected string         `json:"selected,omitempty"`
+	Workers  int            `json:"workers,omitempty"`
+	Colours  map[string]int `json:"colours,omitempty"`
 }
 
 // objectVersion identifies a version of an object.
@@ -86,6 +88,7 @@ func Attachments(rec *trace.Recorder, look Source, headlines []Headline) ([]json
 		lines = append(lines, savedLine{Live: headlineLine, Headline: h})
 	}
 	end := savedLine{Live: endLine, Version: savedVersion, Count: len(lines), Start: look.Start.UTC(), Workers: look.Workers}
+	end.From, end.Selected = look.From, look.Selected
 	if look.Like != nil && !look.IsChain { // a chain's colours follow from its names
 		end.Colours = look.Like.Colours()
 	}

@@ -42,6 +42,13 @@ func Saved(rec *trace.Recorder) (*Source, error) {
 	}
 	src.Analysis, src.System = analysis.Of(rec), state.NewSystem(rec)
 	src.Facts, src.Headline = readStates(rec, lines[stateLine]), readHeadlines(lines[headlineLine])
+	src.From = end.From
+	if headlines := lines[headlineLine]; src.From == 0 && len(headlines) > 0 { // files of 08dd1d12 have only this
+		src.From = headlines[0].At
+	}
+	if src.IsChain {
+		src.Selected = end.Selected
+	}
 	return src, nil
 }
 

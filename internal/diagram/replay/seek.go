@@ -47,10 +47,16 @@ func (p *Player) Seek(at time.Duration) {
 func (p *Player) SeekEvent(seq analysis.Seq) {
 	from, _ := p.Span()
 	seq = min(seq, p.facts.last)
+	if p.src.From > 0 { // a state that is half rebuilt has never existed
+		seq = max(seq, p.seqAt(from))
+	}
 	p.jump(seq, max(from, p.timeOf(seq)))
 }
 
 func (p *Player) jump(seq analysis.Seq, now time.Duration) {
+	if now != p.now {
+		p.graph.ForgetChanges()
+	}
 	p.seeks, p.news = p.seeks+1, 0
 	p.mode = min(p.mode, playing)
 	p.load(seq, now)

@@ -141,6 +141,19 @@ func (g *Graph) Load(c Controller, seq uint64) {
 	}
 }
 
+// ForgetChanges ends what the rows of a chain say about recent changes. Call it before Load goes to another time.
+func (g *Graph) ForgetChanges() {
+	if g.chain == nil {
+		return
+	}
+	for _, o := range g.objects.byKey {
+		o.changedAt = 0
+	}
+	for _, f := range g.chain.byKey {
+		f.changedAt = 0
+	}
+}
+
 // Describe updates the workers and the informers of a controller whose recording grows.
 func (g *Graph) Describe(c Controller) {
 	g.recorded.Controller, g.recorded.isCounted = c, false

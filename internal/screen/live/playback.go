@@ -53,9 +53,15 @@ func (l *Live) copyAll() (*history.Copy, replay.Source) {
 	states := l.statesAt(l.line.Step(first).At - 1)
 	states[0] = l.line.At(first)
 	copied := l.log.Copy(states)
+	// The history of each informer begins at its own time, and the view is known only when all have begun.
+	from := l.line.Step(first).At
+	for _, s := range states {
+		from = max(from, s.At)
+	}
 	return copied, replay.Source{
 		Like: l.graph, Label: l.t("live.source." + l.Info.Source), Facts: copied.Facts, IsChain: l.isChain(),
 		Start: l.clusterTime().Add(-time.Duration(l.Moment())), Workers: l.graph.Workers(), Headline: l.headlineAt,
+		From: time.Duration(from), Selected: l.selectedRow(),
 	}
 }
 

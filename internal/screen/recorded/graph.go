@@ -1,11 +1,13 @@
 package recorded
 
 import (
+	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/screen"
@@ -33,6 +35,9 @@ type graph struct {
 
 // mark rings a key, or none.
 type mark struct{ key string }
+
+// selectRow shows only one workload of a chain. An empty key shows all of them.
+type selectRow struct{ key string }
 
 // Offer puts the graph into page if it is shown. dispatch runs a function on the page's loop.
 func (p *Page) Offer(page *graphhost.Page, dispatch func(func() (render bool))) {
@@ -83,17 +88,27 @@ func (g *graph) Frame(stage graphhost.Size) (diagram.Frame, graphhost.Size) {
 	return f, size
 }
 
-func (g *graph) keyAt(e dom.Event) string {
+// clicked returns the message for a click on a token, or else on a row of a chain.
+func (g *graph) clicked(e dom.Event) dom.Msg {
 	box := browser.Element(stageID).Call("getBoundingClientRect")
 	x, y := e.Get("clientX").Float()-box.Get("left").Float(), e.Get("clientY").Float()-box.Get("top").Float()
 	scale := box.Get("width").Float() / g.width
-	return keymark.At(g.shapes, x/scale, y/scale, "")
+	x, y = x/scale, y/scale
+	key := keymark.At(g.shapes, x, y, "")
+	for _, s := range g.shapes {
+		row, isRow := strings.CutPrefix(s.ID, flow.RowPrefix)
+		left, top, right, bottom := s.Bounds()
+		if key == "" && isRow && max(left-x, x-right, top-y, y-bottom) <= 0 {
+			return selectRow{row}
+		}
+	}
+	return mark{key}
 }
 
 // body returns the page, with some links above the sentence.
 func (g *graph) body(links ...*dom.Node) []*dom.Node {
 	stage := dom.Div().ID(stageID).Class("stage").Attr("style", svgwriter.Vars(g.app.Palette())).Aria("hidden", true)
-	stage.OnClick(func(e dom.Event) dom.Msg { return mark{g.keyAt(e)} })
+	stage.OnClick(g.clicked)
 	subject := dom.Span().Text(g.app.T("replayer.about"))
 	if g.marked != "" {
 		subject.Body(dom.Code().Text(text.Visible(g.marked)))

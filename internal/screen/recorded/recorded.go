@@ -34,6 +34,10 @@ func (p *Page) Update(msg screen.Msg) bool {
 		p.closeGraph()
 	case switchView:
 		p.switchView()
+	case selectRow:
+		if p.graph != nil {
+			p.graph.Player.Select(m.key)
+		}
 	case mark:
 		if p.graph != nil {
 			p.graph.marked = m.key

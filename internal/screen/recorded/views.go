@@ -138,6 +138,9 @@ func (p *Page) Key(name string) screen.Msg {
 	if p.graph == nil {
 		return nil
 	}
+	if name == "Escape" && !p.graph.IsClipping() && p.graph.Player.Source().Selected != "" {
+		return selectRow{}
+	}
 	return p.graph.Key(name)
 }
 
