@@ -26,7 +26,7 @@ func TestTheAppsScriptsAndStylesAreJoinedInOrder(t *testing.T) {
 	if len(linked) > 6 {
 		t.Errorf("the page links to %q, which needs more than six connections", linked)
 	}
-	for name, want := range map[string]string{"app/joined.js": "address.js storage.js link.js preview.js clip.js home-preview.js download.js programs.js enlarge.js boot.js post-frame.js", "app/joined.css": "app.css page.css class.css speaker.css access.css start.css home.css tour.css live.css replayer.css load.css source.css lab.css figure.css present.css handout.css"} {
+	for name, want := range map[string]string{"app/joined.js": "address.js storage.js link.js preview.js clip.js home-preview.js download.js programs.js enlarge.js token.js boot.js post-frame.js", "app/joined.css": "app.css page.css class.css speaker.css access.css start.css home.css tour.css live.css replayer.css load.css source.css lab.css figure.css present.css handout.css"} {
 		if got := strings.Join(strings.Fields(strings.ReplaceAll(string(files[name]), "app/", "")), " "); got != want {
 			t.Errorf("%s holds %q, want %q", name, got, want)
 		}

@@ -61,6 +61,12 @@
       parts = [...query.filter((part) => !HOST_PARAMETER.test(part)), ...parts.filter(Boolean)];
       url.search = query.filter((part) => HOST_PARAMETER.test(part)).join("&");
     }
+    // Shared links keep the query string, so the access token must leave it. That of a signed file's URL is not ours.
+    const token = split(url.search).find((part) => part.startsWith("token="));
+    if (token && url.pathname.endsWith("/")) {
+      url.search = split(url.search).filter((part) => part !== token).join("&");
+      parts = [token, ...parts.filter(Boolean)];
+    }
     // The URL of an iframe comes from markup, not from a sentence.
     if (window.parent === window) parts.push(trimPunctuation(parts.pop() ?? ""));
     url.hash = parts.join("&");

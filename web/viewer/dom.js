@@ -235,6 +235,7 @@
         field.value = "";
       }
     });
+    root.addEventListener("tokenaccepted", () => host.send("reload")); // token.js
     root.addEventListener("close", (event) => host.send(closest(event, "dialog")?.dataset.close ?? ""), true);
     document.addEventListener("keydown", (event) => {
       if (!root.isConnected || event.ctrlKey || event.metaKey || event.altKey || event.isComposing || document.querySelector("dialog[open]")) return;

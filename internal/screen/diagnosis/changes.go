@@ -169,6 +169,10 @@ func (a *App) failChanges(problem changeview.Problem) {
 
 func (a *App) updateChanges(m Msg) {
 	c := &a.changes
+	if m.Action == "reload" { // the tab has a new token
+		a.loadChanges(0)
+		return
+	}
 	effect := c.model.Update(m.Action, m.Value, m.X)
 	// In an iframe, a link with a finding would show only that finding.
 	if effect&(changeview.SaveLink|changeview.PushLink) != 0 && !a.place.Embed {

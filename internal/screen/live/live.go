@@ -86,6 +86,7 @@ type Live struct {
 
 	down             tell.Saying // why the server does not answer
 	downAt           time.Time
+	needsToken       bool // the server has refused the tab's access token, or the tab has none
 	missingNamespace string
 	transport
 

@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/replayer"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
@@ -40,7 +41,7 @@ func (s stream) GraphKey() any               { return s.Live.GraphKey() }
 func (s stream) ScrubKeyFor(plan string) any { return s.Live.ScrubKeyFor(plan) }
 func (s stream) Inspect()                    { s.page.Apply(Inspect{}) }
 
-func (s stream) SelectRow(key string) { s.page.Apply(selectRow{key}) }
+func (s stream) SelectRow(key string) { s.page.navigate(selectRow{key}) }
 
 func (s stream) ListRows() {
 	s.page.Apply(listRows{})
@@ -69,6 +70,7 @@ func (p *Page) Apply(m any) (quiet bool) {
 	link := linkOf(*h)
 	l.Link = link
 	before, wasAsking := l.FollowedStep(), l.isAsking()
+	neededToken := l.needsToken
 	effects, quiet := l.Update(m)
 	if _, isLeaving := m.(Close); !isLeaving { // the link is then that of the next view
 		l.nameDefault(link)
@@ -85,10 +87,27 @@ func (p *Page) Apply(m any) (quiet bool) {
 	if l.isAsking() && !wasAsking && !h.Embed { // an iframe must not take the host page's focus
 		p.Emit(effect.Focus{ID: answerID, Stay: true})
 	}
+	isLockedOut := l.needsToken && !l.Ready
+	if isLockedOut && !neededToken && !h.Embed {
+		p.Emit(effect.Focus{ID: control.TokenID, Stay: true})
+	}
 	p.placeHead()
 	p.syncControls()
 	p.animateStep(before)
 	return quiet
+}
+
+// navigate applies a message that chooses other objects. The browser's Back button returns to the earlier ones.
+func (p *Page) navigate(m any) {
+	was := p.Hash
+	p.Apply(m)
+	isSame := p.Hash.Watched() == was.Watched() && p.Hash.Workload == was.Workload
+	if isSame || p.Hash.Embed { // the history of an iframe belongs to its host page
+		return
+	}
+	p.Opening = true // the new link must not replace the one to which Back returns
+	p.URL = p.CurrentLink()
+	p.Emit(effect.Visit{Hash: p.URL})
 }
 
 func linkOf(h route.Hash) Link {
@@ -149,6 +168,9 @@ func (p *Page) Update(m screen.Msg) bool {
 		if p.Model == nil || m.Was.Watched() != p.Hash.Watched() {
 			return false
 		}
+		if m.Was.Workload != p.Hash.Workload {
+			p.Apply(selectRow{p.Hash.Workload})
+		}
 		// A key without a resource is a Pod's, which the default chain cannot inspect.
 		link := linkOf(p.Hash)
 		if p.Model.isChain() {
@@ -163,7 +185,9 @@ func (p *Page) Update(m screen.Msg) bool {
 		p.open()
 	case stage.ScrubHit:
 		p.Apply(SeekAt{X: m.X, Width: m.Width})
-	case Choose, Knob, Find, Select, Skip, SetIndexes:
+	case Choose, Select, selectRow:
+		p.navigate(m)
+	case Knob, Find, Skip, SetIndexes:
 		p.Apply(m)
 	case ownMsg:
 		p.Quiet = p.Apply(m)

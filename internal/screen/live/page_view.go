@@ -15,7 +15,7 @@ func (p *Page) View() screen.View {
 	if !p.Model.DetailsOpen() && p.Source.SourcePanel() == nil {
 		v.Class = " no-details"
 	}
-	if p.Model.isAsking() {
+	if p.Model.awaitsInput() {
 		v.Class += " asking"
 	}
 	if p.controls != nil {
@@ -48,6 +48,9 @@ func (p *Page) heading() *dom.Node {
 		headline = p.controls.Sentence()
 	}
 	if question := p.Model.namespaceQuestion(); question != nil {
+		headline = question
+	}
+	if question := p.Model.tokenQuestion(); question != nil {
 		headline = question
 	}
 	bar := dom.Div().Class("kick").Body(scope, p.changesTab())

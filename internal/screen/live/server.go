@@ -94,6 +94,7 @@ func (l *Live) greeted(m effect.Got) {
 	switch {
 	case m.Code == 200 && json.Unmarshal(m.Body, &info) == nil && json.Unmarshal(m.Body, &scope) == nil:
 		l.Info, l.scope, l.down = info, scope, nil
+		l.needsToken = false
 		l.clusterClock.set(info, l.env.Now())
 		if !l.Ready {
 			l.Ready = true
@@ -113,6 +114,7 @@ func (l *Live) greeted(m effect.Got) {
 	case m.Code == 0:
 		l.lost(m.Reason)
 	case m.Code == 401:
+		l.needsToken = true
 		l.fail(tell.Message("live.token"))
 	case m.Code == 404:
 		l.fail(tell.Message("live.static"))

@@ -24,7 +24,7 @@ func (l *Live) InfoKey() string {
 		barred = append(barred, l.barred(r))
 	}
 	return fmt.Sprint(l.Ready, l.Info.Resources, l.Info.Insecure, l.Namespaces, l.Warnings(), l.scope.Actions, barred, l.troubleTexts(),
-		l.resources(), l.Res.Namespace, l.foundChains, l.env.Teller().Tell(l.access.question))
+		l.resources(), l.Res.Namespace, l.foundChains, l.needsToken, l.env.Teller().Tell(l.access.question))
 }
 
 func (ToggleDetails) apply(l *Live) {

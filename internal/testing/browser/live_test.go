@@ -149,8 +149,8 @@ func TestLiveShowsNoLessonWhileItCannotConnect(t *testing.T) {
 	withoutToken, _, _ := strings.Cut(startServer(t, "--demo", "--token", "blue-whale-42"), "#")
 	p := Open(t, withoutToken+"#s=control-loop", Options{Width: 1366, Height: 768, Allow: []string{"Failed to load resource"}}).Ready()
 	Eval[bool](p, `(location.hash = '#p=live', true)`)
-	has(p, headline, "requires an access token")
-	for end := time.Now().Add(patience); Colours(p.Shot("unconnected"), image.Rect(100, 200, 1200, 600)) > 1; {
+	has(p, headline, "Enter the access token")
+	for end := time.Now().Add(patience); Colours(p.Shot("unconnected"), image.Rect(100, 300, 1200, 600)) > 1; {
 		if time.Now().After(end) {
 			t.Fatal("the stage is not empty")
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/watches/changes"
 	"github.com/informerscope/informerscope/internal/screen/diagnosis/frame"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	viewerlink "github.com/informerscope/informerscope/internal/ui/link"
 )
@@ -165,7 +166,8 @@ func (v view) start(page *dom.Node) {
 		return
 	}
 	if v.problem == Unauthorized {
-		page.Add("p.v-notice", v.Say("view.unauthorized")).Set("role", "alert")
+		v.askForToken(page)
+		return
 	}
 	page.Add("p", v.Say("view.start"))
 	page.Add("pre", watchCommand)
@@ -173,6 +175,11 @@ func (v view) start(page *dom.Node) {
 	page.Add("pre", kubectlCommand)
 	page.Add("div.v-bar", "").Add("label.file", text.In(v.Lang, "viewer.start.file")).Add("input", "").Set("type", "file")
 	page.Add("a", v.Say("view.start.sample")).Set("href", v.env.SampleLink)
+}
+
+func (v view) askForToken(box *dom.Node) {
+	box.Add("p.v-notice", v.Say("view.unauthorized")).Set("role", "alert")
+	box.Append(control.Token(text.For(v.Lang).Text))
 }
 
 // headlined returns the finding that the headline is about, or nil.
@@ -233,7 +240,9 @@ func (v view) headline(f *changes.Finding) string {
 }
 
 func (v view) notices(box *dom.Node) {
-	if v.problem != "" {
+	if v.problem == Unauthorized {
+		v.askForToken(box)
+	} else if v.problem != "" {
 		box.Add("p.v-notice", v.Say("view.disconnected")).Set("role", "alert")
 	}
 	if v.missing() {

@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/diagnosis/frame"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/text"
+	"github.com/informerscope/informerscope/internal/ui/control"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/link"
 )
@@ -181,6 +182,7 @@ func (v *view) start(in *dom.Node) {
 		return
 	case current:
 		in.Add("p.v-notice", v.problemText()).Set("role", "alert")
+		v.askForToken(in)
 		v.processPicker(in)
 	case link.IsURL(v.wanted.Source):
 		v.consent(in)
@@ -210,6 +212,13 @@ func (v *view) start(in *dom.Node) {
 	v.caseLinks(in)
 }
 
+// askForToken adds the token's field if the server has refused the tab's token.
+func (v *view) askForToken(in *dom.Node) {
+	if v.problem == "unauthorized" {
+		in.Append(control.Token(text.For(v.Lang).Text))
+	}
+}
+
 func (v *view) problemText() string {
 	if v.problem == "shut" || v.problem == "barred" {
 		return v.fileMessage(v.problem)
@@ -236,6 +245,7 @@ func (v *view) notices(in *dom.Node) {
 		if v.problem == "full" && v.source == link.Server && v.caughtUp {
 			button(p, "v-link", v.t("newest"), "reload", 0)
 		}
+		v.askForToken(alerts)
 	} else if v.file.TruncatedAt > 0 {
 		alerts.Add("p.v-notice", v.t("truncated"))
 	}

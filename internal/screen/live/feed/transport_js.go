@@ -10,9 +10,9 @@ import (
 )
 
 // Browser is the Transport of a page: fetch for Get, the API server's own WebSocket watch
-// for Watch. Token is sent as the Authorization header and as the WebSocket subprotocol;
-// empty sends none.
-type Browser struct{ Token string }
+// for Watch. The result of Token is sent as the Authorization header and as the WebSocket subprotocol;
+// empty sends none. It changes when the user enters a token.
+type Browser struct{ Token func() string }
 
 // listLimit is how long a LIST may take, and idleLimit how long an open watch may be silent.
 const (
@@ -37,8 +37,8 @@ func (b Browser) Get(path string, done func(int, []byte, string)) func() {
 		return v
 	}
 	headers := map[string]any{"Accept": "application/json"}
-	if b.Token != "" {
-		headers["Authorization"] = "Bearer " + b.Token
+	if token := b.Token(); token != "" {
+		headers["Authorization"] = "Bearer " + token
 	}
 	timer := time.AfterFunc(listLimit, func() {
 		abort.Call("abort")
@@ -159,8 +159,8 @@ func (b Browser) Talk(path string, opened func(), event func([]byte), closed fun
 // openSocket reports false if the browser throws, as some do under a Content-Security-Policy.
 func (b Browser) openSocket(path string) (socket js.Value, allowed bool) {
 	protocols := []any{}
-	if b.Token != "" {
-		protocols = append(protocols, "base64url.bearer.authorization.k8s.io."+base64.RawURLEncoding.EncodeToString([]byte(b.Token)), "base64.binary.k8s.io")
+	if token := b.Token(); token != "" {
+		protocols = append(protocols, "base64url.bearer.authorization.k8s.io."+base64.RawURLEncoding.EncodeToString([]byte(token)), "base64.binary.k8s.io")
 	}
 	allowed = app.Try(func() {
 		address := js.Global().Get("URL").New(path, js.Global().Get("document").Get("baseURI"))
@@ -232,8 +232,8 @@ func (b Browser) Stream(path string, opened func(), event func([]byte), closed f
 		next()
 	})
 	headers := map[string]any{"Accept": "application/json"}
-	if b.Token != "" {
-		headers["Authorization"] = "Bearer " + b.Token
+	if token := b.Token(); token != "" {
+		headers["Authorization"] = "Bearer " + token
 	}
 	js.Global().Call("fetch", path, map[string]any{"headers": headers, "signal": abort.Get("signal"),
 		"cache": "no-store", "credentials": "same-origin"}).Call("then", answer, broken)
