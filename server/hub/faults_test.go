@@ -238,7 +238,7 @@ var faults = []fault{
 		}
 		s.put("c")
 		s.file("ca.crt", string(s.authority()), 0o600)
-		wait(6 * time.Minute) // client-go reads it again every 5 min
+		wait(time.Minute)
 		c.saw(want2("ADDED c@103"))
 		if s.trouble() != "" || s.info().Upstream.State != "up" {
 			t.Errorf("after it: %q, %+v", s.trouble(), s.info().Upstream)

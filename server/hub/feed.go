@@ -28,11 +28,12 @@ const (
 
 // feed is one collection: what it holds now, and the chain of what happened to it.
 type feed struct {
-	hub    *Hub
-	what   Collection
-	begin  string // a resourceVersion to begin at: of a client that was here before us
-	end    context.CancelFunc
-	oldest atomic.Uint64 // the seq of chain.first: who stands before it has fallen out of the window
+	hub     *Hub
+	what    Collection
+	begin   string // a resourceVersion to begin at: of a client that was here before us
+	end     context.CancelFunc
+	renewed chan struct{} // see wake
+	oldest  atomic.Uint64 // the seq of chain.first: who stands before it has fallen out of the window
 
 	mu      sync.Mutex
 	over    context.CancelFunc // ends the history that is followed
@@ -92,7 +93,7 @@ func newEvent(rv uint64) *event {
 }
 
 func newFeed(h *Hub, what Collection, begin string) *feed {
-	f := &feed{hub: h, what: what, begin: begin, changed: make(chan struct{})}
+	f := &feed{hub: h, what: what, begin: begin, changed: make(chan struct{}), renewed: make(chan struct{}, 1)}
 	f.first = newEvent(0)
 	f.last = f.first
 	return f

@@ -1,6 +1,7 @@
 package hub
 
 import (
+	"context"
 	"time"
 
 	"github.com/informerscope/informerscope/server/gate"
@@ -20,7 +21,7 @@ func (h *Hub) retryAfterRenewals(renewed <-chan struct{}) {
 		}
 		h.mu.Lock()
 		for _, f := range h.feeds {
-			f.retryIfRejected()
+			f.wake()
 		}
 		h.mu.Unlock()
 		select {
@@ -31,11 +32,37 @@ func (h *Hub) retryAfterRenewals(renewed <-chan struct{}) {
 	}
 }
 
-// retryIfRejected starts a new Reflector if the credentials have failed. The feed keeps its objects.
-func (f *feed) retryIfRejected() {
+// wake ends the pause of untilAccepted.
+func (f *feed) wake() {
+	if !f.isRejected() {
+		return
+	}
+	select {
+	case f.renewed <- struct{}{}:
+	default: // it is already due
+	}
+}
+
+// isRejected reports whether the feed's last request has failed because of the credentials.
+func (f *feed) isRejected() bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.trouble != nil && f.trouble.Reason == gate.ErrCredentials.Reason {
-		f.over()
+	return f.trouble != nil && f.trouble.Reason == gate.ErrCredentials.Reason
+}
+
+// untilAccepted repeats a request while the credentials fail. The Reflector would do that too, but nothing can end
+// its backoff except a relist, which ends the clients' watches.
+func untilAccepted[T any](ctx context.Context, f *feed, request func() (T, error)) (T, error) {
+	for backoff := pauses(); ; {
+		result, err := request()
+		if err == nil || ctx.Err() != nil || !f.isRejected() {
+			return result, err
+		}
+		select {
+		case <-time.After(backoff.Step()):
+		case <-f.renewed:
+		case <-ctx.Done():
+			return result, ctx.Err()
+		}
 	}
 }

@@ -56,9 +56,14 @@ func (s *source) Watch(o metav1.ListOptions) (watch.Interface, error) {
 	return s.WatchWithContext(context.Background(), o)
 }
 
-// ListWithContext implements cache.ListerWithContext. The first list is asked for at the version that a
-// client stands at, if one does: it need not list again because we were started anew.
+// ListWithContext implements cache.ListerWithContext.
 func (s *source) ListWithContext(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
+	return untilAccepted(ctx, s.feed, func() (runtime.Object, error) { return s.tryList(ctx, o) })
+}
+
+// tryList requests a page once. The first list is asked for at the version that a
+// client stands at, if one does: it need not list again because we were started anew.
+func (s *source) tryList(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
 	f := s.feed
 	from := ListFrom{RV: o.ResourceVersion, Limit: o.Limit, Continue: o.Continue, cache: f}
 	page, err := Page{}, error(gate.ErrExpired)
@@ -96,11 +101,18 @@ func (s *source) WatchWithContext(ctx context.Context, o metav1.ListOptions) (wa
 	}
 	if s.watched {
 		// Who does not answer this will not open a watch either, and is asked once.
-		switch turned, err := s.turned(ctx); {
+		turned, err := untilAccepted(ctx, s.feed, func() (bool, error) {
+			turned, err := s.turned(ctx)
+			if err != nil {
+				err = s.failed(ctx, err, true)
+			}
+			return turned, err
+		})
+		switch {
 		case turned:
 			return nil, context.Canceled
 		case err != nil:
-			return nil, s.failed(ctx, err, true)
+			return nil, err
 		}
 	}
 	s.watched = true

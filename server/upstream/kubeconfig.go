@@ -29,6 +29,7 @@ type kubeContext struct {
 	name, namespace string
 	auth            string // see authKind
 	cluster         clusterIdentity
+	authorityFile   string // "" if the certificate authority is inline
 	config          *rest.Config
 }
 
@@ -67,7 +68,7 @@ func (k *kubeconfig) read() (kubeContext, error) {
 	if err != nil {
 		return kubeContext{}, k.unusable(name, err)
 	}
-	auth := authKind(cfg)
+	auth, authorityFile := authKind(cfg), cfg.CAFile
 	if err := inlineFiles(cfg); err != nil {
 		return kubeContext{}, k.unusable(name, err)
 	}
@@ -78,7 +79,7 @@ func (k *kubeconfig) read() (kubeContext, error) {
 		server: strings.TrimRight(cfg.Host, "/"), serverName: cfg.ServerName, authority: strings.TrimSpace(string(cfg.CAData)),
 		proxy: raw.Clusters[raw.Contexts[name].Cluster].ProxyURL, insecure: cfg.Insecure,
 	}
-	return kubeContext{name: name, namespace: raw.Contexts[name].Namespace, auth: auth, cluster: cluster, config: cfg}, nil
+	return kubeContext{name: name, namespace: raw.Contexts[name].Namespace, auth: auth, cluster: cluster, authorityFile: authorityFile, config: cfg}, nil
 }
 
 func (k *kubeconfig) unusable(context string, err error) error {
@@ -102,9 +103,9 @@ func inlineFiles(cfg *rest.Config) error {
 	return nil
 }
 
-// sourceFor returns the source of new credentials for the cluster of first.
-func (k *kubeconfig) sourceFor(first kubeContext) credentialSource {
-	cluster, hadCredentials := first.cluster, first.auth != noAuth
+// sourceFor returns the source of new credentials for the cluster of a context.
+func (k *kubeconfig) sourceFor(last kubeContext) credentialSource {
+	user := hashUser(last.config)
 	return func() (*rest.Config, error) {
 		if k.isPipe() {
 			return nil, ErrNotRenewable
@@ -113,14 +114,23 @@ func (k *kubeconfig) sourceFor(first kubeContext) credentialSource {
 		switch {
 		case err != nil:
 			return nil, fmt.Errorf("%w: %w", ErrKubeconfigUnusable, err)
-		case now.cluster != cluster:
+		// The credentials of a cluster that has been created again differ, and those of a rotation do not.
+		case now.hasRotatedAuthority(last) && hashUser(now.config) == user:
+		case now.cluster != last.cluster:
 			return nil, ErrOtherCluster
 		// A file that is cut short can be valid. Anonymous requests get 403, so the file would never be read again.
-		case now.auth == noAuth && hadCredentials:
+		case now.auth == noAuth && last.auth != noAuth:
 			return nil, fmt.Errorf("%w: its user has no credentials", ErrKubeconfigUnusable)
 		}
+		last, user = now, hashUser(now.config)
 		return now.config, nil
 	}
+}
+
+// hasRotatedAuthority reports whether the clusters differ at most in the content of their authority's file.
+func (c kubeContext) hasRotatedAuthority(before kubeContext) bool {
+	before.cluster.authority = c.cluster.authority
+	return c.authorityFile != "" && c.authorityFile == before.authorityFile && c.cluster == before.cluster
 }
 
 // isPipe reports whether a file can be read only once, as with --kubeconfig <(command). Another read could block.

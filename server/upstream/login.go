@@ -1,7 +1,9 @@
 package upstream
 
 import (
+	"bytes"
 	"crypto/sha256"
+	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -37,9 +39,10 @@ func rejected(id, obstacle, next string) *gate.Problem {
 
 // credentials is a client that authenticates in one way.
 type credentials struct {
-	client *http.Client
-	plugin *execplugin.Plugin // nil if there is none
-	hash   [sha256.Size]byte  // see hashUser
+	client    *http.Client
+	plugin    *execplugin.Plugin // nil if there is none
+	hash      [sha256.Size]byte  // see hashUser
+	authority []byte             // that the client trusts
 }
 
 // hashUser returns a hash of everything in cfg that says who the user is.
@@ -70,7 +73,7 @@ func newCredentials(cfg *rest.Config) (*credentials, error) {
 	// For a plain HTTP server, client-go returns http.DefaultClient, which must not change.
 	client := new(*shared)
 	client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse } // a login page is no cluster
-	return &credentials{client: client, plugin: plugin, hash: hash}, nil
+	return &credentials{client: client, plugin: plugin, hash: hash, authority: cfg.CAData}, nil
 }
 
 // credentialSource returns the present configuration for the same cluster. Its error wraps a *gate.Problem.
@@ -93,7 +96,8 @@ func (c *Cluster) do(req *http.Request) (*http.Response, error) {
 	resp, err := used.do(req.Clone(req.Context())) // a plugin's transport writes its token into the request
 	isRejected := err == nil && resp.StatusCode == http.StatusUnauthorized
 	_, hasPluginFailed := errors.AsType[*execplugin.Error](err)
-	if !isRejected && !hasPluginFailed {
+	_, isUntrusted := errors.AsType[x509.UnknownAuthorityError](err) // the authority's file may have been rotated
+	if !isRejected && !hasPluginFailed && !isUntrusted {
 		return resp, err
 	}
 	renewed, obstacle := c.renew(used)
@@ -126,8 +130,11 @@ func (c *Cluster) renew(failed *credentials) (*credentials, error) {
 	}
 	cfg, err := l.source()
 	l.readAt, l.obstacle = time.Now(), err
-	if err != nil || hashUser(cfg) == failed.hash {
+	if err != nil {
 		return nil, err
+	}
+	if hashUser(cfg) == failed.hash && bytes.Equal(cfg.CAData, failed.authority) {
+		return nil, nil
 	}
 	renewed, err := newCredentials(cfg)
 	if err != nil {

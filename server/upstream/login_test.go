@@ -55,6 +55,7 @@ func newStrictServer(t *testing.T, accepted string) *strictServer {
 		answer(w, 200, `{"metadata":{"resourceVersion":"5"},"items":[]}`)
 	}))
 	s.TLS, s.EnableHTTP2 = &tls.Config{ClientAuth: tls.RequestClientCert}, true
+	s.Config.ErrorLog = slog.NewLogLogger(slog.DiscardHandler, 0)
 	s.StartTLS()
 	t.Cleanup(s.Close)
 	return s
@@ -234,6 +235,23 @@ func TestCredentialsStayWithTheirCluster(t *testing.T) {
 		h.configure(fmt.Sprintf("{server: %q, certificate-authority: %q}", s.URL+"/", h.write("ca.crt", string(s.authority()))), user)
 		s.accept(renewed)
 		h.wantList(kind+" for the first cluster", nil)
+	}
+}
+
+func TestARotatedAuthorityFileIsUsedOnlyWithTheSameCredentials(t *testing.T) {
+	for token, want := range map[string]error{"old": nil, "new": gate.ErrTLS} {
+		h, s := newHome(t), newStrictServer(t, token)
+		earlier, _ := selfSigned(t, "an earlier authority")
+		cluster := fmt.Sprintf("{server: %q, certificate-authority: %q}", s.URL, h.write("ca.crt", earlier))
+		h.configure(cluster, "{token: old}")
+		h.load(Options{})
+		h.wantList("before the rotation", gate.ErrTLS)
+		h.write("ca.crt", string(s.authority()))
+		h.configure(cluster, "{token: "+token+"}")
+		h.wantList("with the "+token+" token", want)
+		if want != nil && s.shown() != nil {
+			t.Errorf("another cluster at the same address was shown %q", s.shown())
+		}
 	}
 }
 
