@@ -59,7 +59,7 @@ func (d closedParts) closedInformer() {
 	}
 	p.Add(d.boxTitle("", "loop.part.informer"))
 	if !d.v.narrow() {
-		handlers := d.station(d.text("diagram.handlers.name"), &flow.List{Place: callerPlace})
+		handlers := d.station(d.text("diagram.handlers.name"), &flow.List{Place: handlersPlace})
 		if d.showsCluster() { // the branch to the store comes first
 			handlers = flow.Indented(d.m.aisle, handlers)
 		}

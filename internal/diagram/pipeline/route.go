@@ -18,7 +18,10 @@ func (d *Diagram) standIn(place string) string {
 	_, hasQueue := d.stops[QueuePart]
 	isInInformer := place == ReflectorPart || place == FIFOPart || place == StorePart
 	isUndrawnHandler := hasCaller && hasQueue && strings.HasPrefix(place, "handler ")
-	if isClosed && isInInformer || isUndrawnHandler {
+	switch {
+	case isClosed && (isInInformer || isUndrawnHandler):
+		return handlersPlace
+	case isUndrawnHandler:
 		return callerPlace
 	}
 	return ""

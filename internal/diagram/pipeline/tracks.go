@@ -13,9 +13,10 @@ import (
 
 // Places that are not parts. The others have the name of their part, or are "handler NAME" or "index NAME=VALUE".
 const (
-	callerPlace   = "caller" // where an Add comes from if no handler or worker is drawn for it
-	bypassPlace   = "bypass" // where an Add comes from if the callers' track leads through the delay heap
-	gatePlace     = "gate"   // where an Add is merged or admitted
+	callerPlace   = "caller"          // where an Add comes from if no handler or worker is drawn for it
+	handlersPlace = "closed informer" // stands for all that is inside a closed Informer
+	bypassPlace   = "bypass"          // where an Add comes from if the callers' track leads through the delay heap
+	gatePlace     = "gate"            // where an Add is merged or admitted
 	fifoKeysPlace = "fifo keys"
 )
 

@@ -21,8 +21,8 @@ func (p *painter) mainTrack() {
 	end := start
 	if p.nodes[InformerBox] != nil {
 		end = p.informerTracks(y, queue.W > 0)
-		p.stop(callerPlace, point(informer.Right(), y))
 	}
+	p.stop(callerPlace, point(informer.Right(), y))
 	switch {
 	case queue.W == 0:
 		p.track(start, end)
@@ -179,7 +179,8 @@ func (p *painter) downwardTrack() {
 	p.branch(top, handlerParts[:]...)
 	p.processLoopInHeading()
 	informer, queue := p.first(InformerBox, closedInformer), p.first(QueueBox, closedQueue)
-	p.stop(callerPlace, point(x, max(top.Y, informer.Bottom()-p.m.gutter/2)))
+	p.stop(handlersPlace, point(x, max(top.Y, informer.Bottom()-p.m.gutter/2)))
+	p.stop(callerPlace, point(x, max(top.Y, informer.Bottom())))
 	if p.v.Plan == Store {
 		p.stop(FIFOPart, top)
 	}

@@ -153,7 +153,7 @@ func (c *Controls) choice(g Group) *dom.Node {
 		return Choose{choice.What, value}
 	}))
 	fitsSelect := !slices.ContainsFunc(choice.Labels, func(label string) bool { return pickerWidth(label) > selectLabelW+arrowW })
-	if fitsSelect {
+	if fitsSelect && !isTyping { // the option that opens the field is too long
 		return menu.Style("--w", number(minChoiceW))
 	}
 	return overLabel(menu, choice.Labels[max(0, slices.Index(choice.Values, choice.Chosen))], choice.room())
