@@ -27,10 +27,7 @@ const (
 	Wrapper  = "wrapper"
 )
 
-// TopicKinds are the kinds of entries that search reads.
-var TopicKinds = []string{Topic, Symptom, Overview, Wrapper}
-
-var kinds = append([]string{Part, Core, Action, Load}, TopicKinds...)
+var kinds = []string{Part, Core, Action, Load, Topic, Symptom, Overview, Wrapper}
 
 // fieldsOf returns the keys that an entry of a kind can have.
 func fieldsOf(kind string) []string {

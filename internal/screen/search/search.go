@@ -1,7 +1,7 @@
 // Package search finds the lessons and stored answers that match a query in English or Chinese.
 //
-// It indexes "Start here", the lessons, the exercises, the glossary and the topics, which are in the
-// lessons' files and in topics.txt.
+// It indexes "Start here", the lessons, the exercises, the glossary and the topics, which are in
+// topics.txt.
 // Topics add what users type and lessons do not say: API names, error messages, symptoms, findings
 // and screens. They also give short answers, and name subjects that no lesson covers.
 // Words are stemmed and mapped through synonyms.txt,

@@ -4,6 +4,9 @@ import (
 	"maps"
 	"slices"
 	"testing"
+
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
 func TestSymptomsAgreeWithTheTopics(t *testing.T) {
@@ -14,6 +17,14 @@ func TestSymptomsAgreeWithTheTopics(t *testing.T) {
 	for i, got := range Symptoms() {
 		if !maps.Equal(got.texts, want[i].texts) || got.Steps[0] != want[i].Steps[0] {
 			t.Errorf("symptom %s differs from topic %s", got.ID, want[i].ID)
+		}
+	}
+}
+
+func TestALessonsFileHasNoTopicButSymptoms(t *testing.T) {
+	for _, l := range scenarios.List() {
+		for _, entry := range l.CourseSection("en").Of(coursefile.Topic, coursefile.Overview, coursefile.Wrapper) {
+			t.Errorf("%s:%d: search does not read %s here: move it to topics.txt", l.File, entry.Line, entry.ID)
 		}
 	}
 }

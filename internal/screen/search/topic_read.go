@@ -15,7 +15,7 @@ import (
 
 var topics = sync.OnceValue(builtInTopics)
 
-// builtInTopics returns the topics of the lessons and of topics.txt, sorted by their order fields. It
+// builtInTopics returns the lessons' symptoms and the topics of topics.txt, sorted by their order fields. It
 // panics on an error, because the files are embedded and a test reads them.
 func builtInTopics() (all []*Topic) {
 	add := func(topics []*Topic, err error) {
@@ -25,7 +25,7 @@ func builtInTopics() (all []*Topic) {
 		all = append(all, topics...)
 	}
 	for _, l := range scenarios.List() {
-		add(lessonTopics(l))
+		add(lessonSymptoms(l))
 	}
 	add(parseTopics(topicsFile))
 	slices.SortStableFunc(all, byOrder)
@@ -63,9 +63,9 @@ func withFirstStep(entry coursefile.Entry) coursefile.Entry {
 	return entry
 }
 
-// lessonTopics reads the topics in a lesson's file and its translations.
-func lessonTopics(l *scenarios.Lesson) (all []*Topic, err error) {
-	for _, entry := range l.CourseSection("en").Of(coursefile.TopicKinds...) {
+// lessonSymptoms reads the symptoms in a lesson's file and its translations.
+func lessonSymptoms(l *scenarios.Lesson) (all []*Topic, err error) {
+	for _, entry := range l.CourseSection("en").Of(coursefile.Symptom) {
 		t, err := lessonTopic(l, entry)
 		if err != nil {
 			return nil, err

@@ -28,7 +28,7 @@ var (
 		patterns: []string{"internal/text/locales/zh.json", "internal/text/locales/*/zh.json", "scenarios/*.zh.*", "scenarios/lessons/*.zh.md", "scenarios/exercises/*.zh.md"}}
 	// Source has the Go files that the code panel shows beside a step.
 	Source = &Bundle{File: "dist/source.txt", patterns: []string{"core/cluster/*.go", "core/machine/*.go", "core/sim/*.go", "core/sim/internal/*/*.go"}, marker: "// trace: "}
-	// Search has the search topics that belong to no lesson, and the synonyms.
+	// Search has the search topics and the synonyms.
 	Search = &Bundle{File: "dist/search.txt", patterns: []string{"internal/screen/search/topics.txt", "internal/screen/search/synonyms.txt"}}
 
 	// All lists the bundles.
