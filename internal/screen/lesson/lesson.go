@@ -160,6 +160,11 @@ func (p *Page) Headline() (kick, rest, line string) {
 	if p.QuestionOpen() { // a title often states the answer
 		kick = stage.Numbered(corepath.OwnNumber(in), p.T("lesson.question"))
 		rest = ""
+		// After its bold point, a generated caption says what follows, which is often what the question asks.
+		isGenerated := p.Head().Run.Steps[p.Head().Step].Beat == ""
+		if end := strings.LastIndex(line, "**"); isGenerated && end > 0 {
+			line = line[:end+len("**")]
+		}
 	}
 	gate, picked := p.Verdict()
 	wasJustAnswered := gate != nil && picked >= 0 && !p.QuestionOpen()

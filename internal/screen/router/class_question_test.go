@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/screen/stage"
 	"github.com/informerscope/informerscope/internal/screen/votes"
 	"github.com/informerscope/informerscope/internal/ui/domtest"
@@ -170,6 +171,18 @@ func TestAttendeesGetAnAnswerOnlyWhenItIsShown(t *testing.T) {
 	}
 }
 
+func TestAPhonesCaptionDoesNotAnswerTheVote(t *testing.T) {
+	c, presenter, _ := classWithPlan(t, ownStop("invoice"))
+	attendee := c.enter(false, "#")
+	c.do(attendee, router.Resized{W: 390, H: 844, BoxW: 390, BoxH: 400})
+	c.press(presenter, 3)
+	_, _, before := attendee.Lesson.Headline()
+	c.press(presenter, 1)
+	if _, _, line := attendee.Lesson.Headline(); !strings.Contains(before, "Done") || strings.Contains(line, "Done") || !strings.HasPrefix(before, line) {
+		t.Errorf("the caption %q is %q during the vote", before, line)
+	}
+}
+
 func TestASealedCopyIsNotGradedAfterItsReaderHasLeft(t *testing.T) {
 	c, _, _ := classWithPlan(t, twoQuestions)
 	attendee := c.enter(false, "#")
@@ -258,7 +271,7 @@ func TestANewClassStartsClean(t *testing.T) {
 	}
 }
 
-func TestADoubleTapDoesNotCloseAVote(t *testing.T) {
+func TestADoubleTapOrAHeldKeyDoesNotCloseAVote(t *testing.T) {
 	for _, gap := range []time.Duration{0, 200 * time.Millisecond, 900 * time.Millisecond} {
 		c, presenter, _ := classWithPlan(t, ownStop("a"), stopText("Quiz", "screen: quiz"))
 		attendee := c.enter(false, "#")
@@ -266,7 +279,7 @@ func TestADoubleTapDoesNotCloseAVote(t *testing.T) {
 			c.press(presenter, before)
 			c.says(presenter, pageDown)
 			c.now = c.now.Add(gap - time.Second)
-			c.do(presenter, pageDown)
+			c.do(presenter, pageDown, screen.Key{Name: "PageDown", Repeat: true})
 			if c.settle(); !attendee.Class.Voting() || attendee.Class.Model.View.Revealed {
 				t.Fatalf("two taps within %v lead to %+v", gap, attendee.Class.Model.View)
 			}

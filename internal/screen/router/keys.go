@@ -126,6 +126,9 @@ func (r *Router) meaning(k screen.Key) screen.Msg {
 		return m
 	}
 	if m := r.screenKey(name); m != nil {
+		if _, isAsked := r.Quiz.OpenQuestion(); isAsked && k.Repeat { // a key that is held down would close the vote
+			return screen.Nothing{}
+		}
 		return m
 	}
 	if m := r.Inspector.ZoneKey(name); m != nil {

@@ -86,7 +86,7 @@ func TestAVoteStaysOpenAndSecretThroughASaveAReloadAndARestart(t *testing.T) {
 	links, stop := teachPlan(t, binary(t), file, "127.0.0.1:0")
 	origin, _, _ := strings.Cut(links["follow"], "/#")
 	received := wiretap(t, origin)
-	quiet := []string{"WebSocket connection", "ERR_CONNECTION_REFUSED"}
+	quiet := []string{"WebSocket connection", "ERR_CONNECTION_REFUSED", "status of 400"} // a page asks why its socket was refused
 	projector := Open(t, links["present"], Options{Width: 1366, Height: 768, ReducedMotion: true, Allow: quiet})
 	phone := Open(t, links["follow"]+"&lang=zh", Options{Width: 390, Height: 844, ReducedMotion: true, Allow: quiet})
 	laptop := Open(t, links["follow"]+"&theme=dark", Options{Width: 1366, Height: 768, ReducedMotion: true, Allow: quiet})
