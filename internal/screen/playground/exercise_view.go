@@ -93,11 +93,23 @@ func (ex *Exercise) panel() *dom.Node {
 		ex.solutionExplanation(x),
 		onward,
 		progress,
-		dom.P().DataSet("role", "borrowed").Hidden(!is.Borrowed || is.Reached || !ex.earns()).Text(ex.T("ex.borrowed")),
+		ex.creditNote(),
 		dom.Div().Aria("live", "polite").Body(dom.Ol().Hidden(len(hints) == 0).Body(hints...)),
 		dom.Div().Class("tools").Role("group").Aria("label", ex.T("ex.kick")).Body(ex.helpButtons()...).Append(ex.draftsMenu(), next),
 		ex.neededLessons(x),
 	)
+}
+
+// creditNote says why the open work does not count, unless the result of a finished solution says so.
+func (ex *Exercise) creditNote() *dom.Node {
+	note, is := dom.P().DataSet("role", "no-credit"), ex.Practice
+	switch {
+	case is.isOwn() && ex.stored().Shown:
+		return note.Text(ex.T("ex.seen"))
+	case is.Borrowed && !is.Reached && ex.earns():
+		return note.Text(ex.T("ex.borrowed"))
+	}
+	return note.Hidden(true)
 }
 
 // helpButtons returns the buttons for a hint, for the solution and for starting over.

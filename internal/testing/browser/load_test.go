@@ -36,7 +36,7 @@ func TestLoadLeadsFromAQuestionToItsFix(t *testing.T) {
 	has(p, "#load-answer", "waits 33 min")
 	has(p, "[data-effect=none]", "16 workers")
 	p.Click("question-restart")
-	has(p, "#load-answer", "10,000")
+	p.Wait(`location.hash.includes("question=restart") && document.querySelector("#load-objects").value === "10000"`)
 	p.Click("question-client-limit")
 	has(p, "#load-answer", "waits 33 min")
 	p.Wait(loadIsReady)

@@ -26,10 +26,12 @@ func TestTwoTabsCreditOnlyTheStudentsOwnWork(t *testing.T) {
 	p.Reload()
 	has(p, "[data-role=reached]", "This is one solution.")
 	outcome(results, "two-hold-a", "solution shown")
+	p.Click("anew")
+	has(p, "[data-role=no-credit]", "You have seen the solution")
 
 	// Someone's link that lacks only the last call.
 	p.Follow("ex=owed-while-held&z=Add+a;W1+Get&lang=en")
-	has(p, "[data-role=borrowed]", "does not count")
+	has(p, "[data-role=no-credit]", "does not count")
 	p.Click("add")
 	has(p, "[data-role=reached]", "This is one solution.")
 	outcome(results, "owed-while-held", "tried, not solved")
@@ -52,7 +54,7 @@ func TestTwoTabsCreditOnlyTheStudentsOwnWork(t *testing.T) {
 	p.Key(kb.End)
 	has(p, ".end:not([hidden])", "This is the last step.")
 	p.Click("resume")
-	at(p, 0, 8, "en")
+	at(p, 0, 10, "en")
 	walkToTheEnd(p)
 	p.Follow("s=dirty-and-processing&step=6&lang=en")
 	p.Reload()
