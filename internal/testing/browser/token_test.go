@@ -4,6 +4,7 @@ package browser
 
 import (
 	"fmt"
+	"net/http"
 	"net/url"
 	"os"
 	"os/exec"
@@ -93,11 +94,19 @@ func TestTheTokenLeavesEveryPartOfTheURL(t *testing.T) {
 
 func TestTheTokenCanBeEnteredInASandboxedFrame(t *testing.T) {
 	t.Parallel()
-	origin, _, _ := strings.Cut(startServer(t, "--demo", "--token", accessToken), "#")
-	p := Open(t, origin+"#p=course", refusals)
-	p.Wait(`window.informerscope.running > 0`)
-	Eval[bool](p, `(document.body.prepend(Object.assign(document.createElement('iframe'),
-		{id: 'live', width: 900, height: 600, sandbox: 'allow-scripts allow-same-origin', src: '/#embed&p=live'})), true)`)
+	origin, _ := serveDemo(t, func(w http.ResponseWriter, r *http.Request) bool {
+		needsToken := r.URL.Path == "/informerscope/v1/info" || r.URL.Path == "/api"
+		switch {
+		case r.URL.Path == "/host": // the app's own policy allows no frames
+			fmt.Fprint(w, `<!doctype html><iframe id=live width=900 height=600 sandbox="allow-scripts allow-same-origin" src="/#embed&p=live"></iframe>`)
+		case needsToken && r.Header.Get("Authorization") != "Bearer "+accessToken:
+			w.WriteHeader(http.StatusUnauthorized)
+		default:
+			return false
+		}
+		return true
+	})
+	p := Open(t, origin+"/host", refusals)
 	const field = `live.contentDocument.getElementById('access-token')`
 	p.Wait(field)
 	Eval[bool](p, `(`+field+`.focus(), true)`)
