@@ -256,8 +256,8 @@ lint-all: $(STATICCHECK) $(ACTIONLINT)
 	GOOS=js GOARCH=wasm $(STATICCHECK) ./wasm/... ./internal/screen/live/feed
 	GOOS=js GOARCH=wasm $(GO) vet -tags browser ./internal/ui/app
 	GOOS=js GOARCH=wasm $(STATICCHECK) -tags browser ./internal/ui/app
-	$(GO) vet -tags ondemand ./core ./internal/text/ondemand ./internal/screen/course/builtincourse ./scenarios ./internal/text/locales
-	$(STATICCHECK) -tags ondemand -tests=false -checks inherit,-U1000 ./core ./internal/text/ondemand ./internal/screen/course/builtincourse ./scenarios ./internal/text/locales
+	$(GO) vet -tags ondemand ./core ./internal/text/ondemand ./internal/figure/catalog ./internal/screen/course/builtincourse ./scenarios ./internal/text/locales
+	$(STATICCHECK) -tags ondemand -tests=false -checks inherit,-U1000 ./core ./internal/text/ondemand ./internal/figure/catalog ./internal/screen/course/builtincourse ./scenarios ./internal/text/locales
 	cd examples && $(GO) mod tidy -diff
 	cd lab && $(GO) mod tidy -diff
 	for module in $(MODULES); do \

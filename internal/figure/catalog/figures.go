@@ -4,15 +4,11 @@ package catalog
 
 import (
 	"cmp"
-	"embed"
 	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/scenarios"
 )
-
-//go:embed scenarios
-var files embed.FS
 
 // Figure is one illustration. Its scenario marks the step for a still image with "!".
 type Figure struct {
@@ -125,17 +121,25 @@ func (f Figure) load() (string, *scenarios.Lesson, error) {
 	if err != nil {
 		return "", nil, err
 	}
-	for _, lang := range scenarios.Languages[1:] {
-		name := "scenarios/" + f.ID + "." + lang + ".md"
-		translation, err := files.ReadFile(name)
-		if err == nil {
-			err = l.Translate(name, lang, string(translation))
-		}
-		if err != nil {
-			return "", nil, err
-		}
+	if err := f.translate(l); err != nil {
+		return "", nil, err
 	}
 	return string(source), l, nil
+}
+
+// translate adds the translations that are available to the figure's scenario.
+func (f Figure) translate(l *scenarios.Lesson) error {
+	for _, lang := range scenarios.Languages[1:] {
+		name := "scenarios/" + f.ID + "." + lang + ".md"
+		translation, err := readTranslation(name)
+		if err == nil && translation != "" {
+			err = l.Translate(name, lang, translation)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // renamingHints go in the header of the scenario that an author edits, by language.

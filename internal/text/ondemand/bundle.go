@@ -23,9 +23,10 @@ type Bundle struct {
 }
 
 var (
-	// Translations has the Chinese messages and lessons.
+	// Translations has the Chinese messages, lessons and figures.
 	Translations = &Bundle{File: "dist/translations.txt",
-		patterns: []string{"internal/text/locales/zh.json", "internal/text/locales/*/zh.json", "scenarios/*.zh.*", "scenarios/lessons/*.zh.md", "scenarios/exercises/*.zh.md"}}
+		patterns: []string{"internal/text/locales/zh.json", "internal/text/locales/*/zh.json", "scenarios/*.zh.*", "scenarios/lessons/*.zh.md", "scenarios/exercises/*.zh.md",
+			"internal/figure/catalog/scenarios/*.zh.md"}}
 	// Source has the Go files that the code panel shows beside a step.
 	Source = &Bundle{File: "dist/source.txt", patterns: []string{"core/cluster/*.go", "core/machine/*.go", "core/sim/*.go", "core/sim/internal/*/*.go"}, marker: "// trace: "}
 	// Search has the search topics and the synonyms.

@@ -44,7 +44,7 @@ func TestTheBundleHasEveryTranslatedFileOfTheApp(t *testing.T) {
 	module := os.DirFS("../../..")
 	got := roundTrip(t, Translations).files
 	count := 0
-	for _, root := range []string{"scenarios", "internal/text/locales"} {
+	for _, root := range []string{"scenarios", "internal/text/locales", "internal/figure/catalog"} {
 		err := fs.WalkDir(module, root, func(name string, _ fs.DirEntry, err error) error {
 			translated := strings.Contains(name, ".zh.") || path.Base(name) == "zh.json"
 			elsewhere := strings.HasPrefix(name, "scenarios/notes/") || strings.Contains(name, "/testdata/")
