@@ -31,6 +31,8 @@ type Context struct {
 	OnStage func() *state.State
 	// WithClass reports whether the user is an attendee on the presenter's screen. It can be nil.
 	WithClass func() bool
+	// InVote reports whether the user is an attendee whose class votes on a question. It can be nil.
+	InVote func() bool
 
 	IsOpen      bool       // the first link has been opened
 	IsFirstPage bool       // and no other since, as after a reload

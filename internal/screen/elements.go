@@ -97,3 +97,12 @@ func WithFrames(e effect.Shoot, theme string, next func() ([]draw.Shape, time.Du
 	}
 	return e
 }
+
+// AfterVote returns the text that stands in for a tool with which an attendee could find the answer to the open vote,
+// or nil if there is no such vote.
+func (c *Context) AfterVote() *dom.Node {
+	if c.InVote == nil || !c.InVote() {
+		return nil
+	}
+	return dom.P().Role("status").Text(c.T("attendee.afterVote"))
+}

@@ -23,7 +23,7 @@ func (mb *Member) Prepare() {
 	if mb.IsAttendee() && mb.Model.State == Here {
 		mb.carry(mb.Model.Observe(mb.place(), !mb.ByItself))
 	}
-	if mb.heldPoll() == "" {
+	if !mb.IsInVote() {
 		return
 	}
 	if mb.passesVote() && mb.shelf.awaited == nil {
@@ -76,6 +76,9 @@ func (mb *Member) heldPoll() string {
 	return mb.Model.held.Poll
 }
 
+// IsInVote reports whether an attendee waits for the answer to the class's question.
+func (mb *Member) IsInVote() bool { return mb.heldPoll() != "" }
+
 // isHeld reports whether the class votes on a question of a built-in lesson. See [Member.subject].
 func (mb *Member) isHeld(q quiz.Question) bool {
 	return q.Lesson != nil && !mb.Hash.File && strings.HasPrefix(mb.heldPoll(), q.Lesson.ID+"/"+q.Gate.ID+"/")
@@ -83,7 +86,7 @@ func (mb *Member) isHeld(q quiz.Question) bool {
 
 // isWithheld reports whether only the presenter can show the answer to a question on the screen.
 func (mb *Member) isWithheld(q quiz.Question) bool {
-	isInQuiz := mb.Shows(mb.Quiz) && mb.heldPoll() != ""
+	isInQuiz := mb.Shows(mb.Quiz) && mb.IsInVote()
 	return q.Gate.Sealed || isInQuiz || mb.isHeld(q)
 }
 

@@ -286,3 +286,30 @@ func TestADoubleTapOrAHeldKeyDoesNotCloseAVote(t *testing.T) {
 		}
 	}
 }
+
+func TestSearchAndShareWaitForTheEndOfAVote(t *testing.T) {
+	c, presenter, attendee := classAt(t, "#s=backoff-ladder&step=4")
+	tools := func() (shown int) {
+		attendee.Share.State.Open = true
+		defer func() { attendee.Share.State.Open = false }()
+		for _, isShown := range []bool{
+			strings.Contains(domtest.Text(attendee.Search.SearchResults("backoff doubles")), "40"),
+			strings.Contains(domtest.Text(attendee.Share.View()), ".iq"),
+			attendee.Explorer.HasOrders(),
+		} {
+			if isShown {
+				shown++
+			}
+		}
+		return shown
+	}
+	if shown := tools(); shown != 3 {
+		t.Fatalf("before the vote, the attendee has %d of 3 tools", shown)
+	}
+	if c.press(presenter, 1); !attendee.QuestionOpen() || tools() != 0 {
+		t.Fatalf("during the vote, the attendee has %d tools", tools())
+	}
+	if c.press(presenter, 2); tools() != 3 {
+		t.Errorf("after the vote, the attendee has %d of 3 tools", tools())
+	}
+}

@@ -108,7 +108,7 @@ func (r *Router) addParts() {
 	r.Course.IsAttendee = r.Class.IsAttendee
 	r.Lesson.Class = r.Class
 	r.Quiz.Class = r.Class
-	r.WithClass = r.Class.IsWithPresenter
+	r.WithClass, r.InVote = r.Class.IsWithPresenter, r.Class.IsInVote
 	r.Files.Editor, r.Files.KeepPlace = r.Editor, r.Course.KeepPlace
 
 	r.handlers = []func(screen.Msg) bool{

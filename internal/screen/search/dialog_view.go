@@ -82,6 +82,9 @@ func (d *Dialog) SearchForm(id, initial string, changed func(string) screen.Msg)
 // SearchResults lists the topics, steps, functions, exercises and glossary entries that match a query. It
 // presents none of them as the answer, because a query can have all the words of its opposite.
 func (d *Dialog) SearchResults(query string) *dom.Node {
+	if wait := d.AfterVote(); wait != nil {
+		return dom.Div().Class("results").Body(wait)
+	}
 	if !ondemand.Search.Available() {
 		return dom.Div().Class("results").Body(d.downloadStatus(query))
 	}

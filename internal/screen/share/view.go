@@ -180,8 +180,11 @@ func (dl *Dialog) View() *dom.Node {
 	body := dom.Div().Class("inner").Body(
 		dom.H2().ID("share-title").Body(dom.Text(title), dom.Button().Type("button").Class("close").DataSet("act", "share-close").Aria("label", dl.T("page.close")).Text("×").
 			OnClick(dom.Send(CloseShare{}))),
-		dom.P().Class("quiet").Text(dl.about()),
 	)
+	if wait := dl.AfterVote(); wait != nil { // the files have every step
+		return d.Body(body.Append(wait))
+	}
+	body.Append(dom.P().Class("quiet").Text(dl.about()))
 	switch {
 	case dl.Home.Model != nil:
 		body.Append(dl.Home.Model.ShareFields(dl.T))

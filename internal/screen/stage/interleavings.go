@@ -27,7 +27,8 @@ type Explorer struct {
 func (ex *Explorer) HasOrders() bool {
 	h := ex.Head()
 	isSimulated := ex.Detailed() && (h.Run != nil || h.Session != nil)
-	return isSimulated && !h.Fixing() && !ex.Hash.Embed
+	isAllowed := !ex.Hash.Embed && ex.AfterVote() == nil // they run the steps after a question
+	return isSimulated && !h.Fixing() && isAllowed
 }
 
 // OrdersHint returns the lesson's hint about interleavings at this step, or "".
