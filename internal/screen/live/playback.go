@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/internal/screen/replayer"
 	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/story/timeline"
 )
 
 // nearPresent is how far behind the present a playback can end and still return to it. The last tokens need a few
@@ -45,6 +46,15 @@ func (openPlayback) apply(l *Live) {
 	}
 }
 
+// listedAt returns when an informer had its first list, in ns. It returns 0 if it has none yet.
+func listedAt(line *timeline.Timeline) int64 {
+	if !line.Head().FIFO.Synced {
+		return 0
+	}
+	first := line.First()
+	return line.Step(first + sort.Search(line.Last()-first, func(i int) bool { return line.At(first + i).FIFO.Synced })).At
+}
+
 // copyAll returns a copy of the history, and the optional fields of its player's source.
 func (l *Live) copyAll() (*history.Copy, replay.Source) {
 	l.advance()
@@ -53,10 +63,13 @@ func (l *Live) copyAll() (*history.Copy, replay.Source) {
 	states := l.statesAt(l.line.Step(first).At - 1)
 	states[0] = l.line.At(first)
 	copied := l.log.Copy(states)
-	// The history of each informer begins at its own time, and the view is known only when all have begun.
+	// The history of each informer begins at its own time, and the view is known only when all have begun and listed.
 	from := l.line.Step(first).At
-	for _, s := range states {
+	for i, s := range states {
 		from = max(from, s.At)
+		if !s.FIFO.Synced {
+			from = max(from, listedAt(l.clients[i].line))
+		}
 	}
 	return copied, replay.Source{
 		Like: l.graph, Label: l.t("live.source." + l.Info.Source), Facts: copied.Facts, IsChain: l.isChain(),

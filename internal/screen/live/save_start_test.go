@@ -12,6 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/replay"
 	"github.com/informerscope/informerscope/internal/kube/health"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
 // openFor returns a watch of twelve workloads that has been open for a time, in which busy was called every second.
@@ -126,6 +127,37 @@ func TestASavedTraceKeepsTheSelectedWorkload(t *testing.T) {
 		p.Seek(time.Hour)
 		if got := p.Source().Selected; got != want || strings.Contains(wordsIn(p), "Show all (11 more)") != (want != "") {
 			t.Errorf("%+v: the file selects %q, and says %q", link, got, wordsIn(p))
+		}
+	}
+}
+
+func TestAShortHistoryStartsWhenEveryKindHasItsList(t *testing.T) {
+	s := &shop{watches: map[string]effect.Watch{}}
+	for i := range 12 {
+		s.items = append(s.items, workload(fmt.Sprint("web-", i), 3)...)
+	}
+	for i := range s.items {
+		s.rv++
+		s.items[i].rv = s.rv
+	}
+	var late []effect.Watch
+	s.server = func(e Effect) bool {
+		if w, ok := e.(effect.Watch); ok && !strings.Contains(w.URL, "/deployments") {
+			late = append(late, w)
+			return true
+		}
+		return s.serve(e)
+	}
+	s.session.connect(t, Link{Resource: deploymentChain})
+	for _, w := range late {
+		s.elapse(time.Second)
+		s.openWatch(w)
+	}
+	s.elapse(10 * time.Second)
+	for _, p := range s.players() {
+		p.Seek(0)
+		if cached := p.Counts().Cached; len(late) != 2 || cached != 12*5 {
+			t.Errorf("with %d late lists, the caches start with %d objects", len(late), cached)
 		}
 	}
 }
