@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
 // paintChain draws the track, the handler and the empty cache of each kind.
@@ -28,9 +29,8 @@ func (p *painter) paintChain(c *draw.Canvas) {
 		}
 		paintRect(c, row.cache, 8, draw.Plate, draw.Line)
 		if p.arrangement == wide {
-			kind := p.g.chain.rows[i].Kind
-			kind = firstThatFits(p.server.W-2*p.pad, p.name(kind), initialsOf(kind))
-			paintSmall(c, pt(p.watchX-p.pad, row.y+4.5), draw.End, kind)
+			kind, end := p.kindLabel(i)
+			paintSmall(c, end, draw.End, kind)
 		}
 		if p.arrangement == wide || i == 1 {
 			p.paintChainHandler(c, i)
@@ -88,6 +88,19 @@ func (p *painter) paintChainLegend(c *draw.Canvas) {
 		end.X -= legendGap
 	}
 	p.paintStateLegend(c, &p.g.chain.states, left, end)
+}
+
+// kindLabel returns the name of a row's kind in the API server's box, and the end of its baseline.
+func (p *painter) kindLabel(row int) (string, layout.Point) {
+	kind := p.g.chain.rows[row].Kind
+	return firstThatFits(p.server.W-2*p.pad, p.name(kind), initialsOf(kind)), pt(p.watchX-p.pad, p.rows[row].y+4.5)
+}
+
+// reachesFirstKind reports whether some lines of small print would cover the first kind's name.
+func (p *painter) reachesFirstKind(start layout.Point, lines []string) bool {
+	kind, end := p.kindLabel(0)
+	isLevel := start.Y+float64(len(lines)-1)*(lineH-2) > end.Y-diagram.LabelSize
+	return isLevel && start.X+smallWidth(p.view.Source) > end.X-smallWidth(kind)
 }
 
 // troubleWords names the kinds that have each trouble, unless all have the same.

@@ -89,6 +89,11 @@ func (p *painter) paintServer(c *draw.Canvas) {
 	if mostLines := [...]int{wide: 2, compact: 8, tall: 1}; len(lines) > mostLines[p.arrangement] { // it is small print
 		lines = nil
 	}
+	// In a wide chain, the box also names each kind beside its track.
+	namesKinds := p.isChain && p.arrangement == wide && len(p.rows) > 0
+	if namesKinds && p.reachesFirstKind(source, lines) {
+		lines = nil
+	}
 	for i, line := range lines {
 		paintSmall(c, pt(source.X, source.Y+float64(i)*(lineH-2)), draw.Start, line)
 	}
