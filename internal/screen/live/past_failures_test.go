@@ -79,7 +79,7 @@ func TestACronJobFailsUntilItHasSucceededAgain(t *testing.T) {
 	next := jobOf("sync", "2", health.Status{State: health.NotReady, Reason: "Running"})
 	before, after := openedAt.Add(-time.Hour).Unix(), openedAt.Add(-time.Minute).Unix()
 	unsuccessful := health.Status{State: health.Failing, Reason: health.LastRunUnsuccessful}
-	const fails, isOver = "CronJob sync has been failing for 10 min: BackoffLimitExceeded (1 Job). To see why, run informerscope why job/sync-1", "The informers have cached"
+	const fails, isOver = "CronJob sync is failing: BackoffLimitExceeded (1 Job). To see why, run informerscope why job/sync-1", "The informers have cached"
 	for _, c := range []struct {
 		items         []item
 		row, headline string

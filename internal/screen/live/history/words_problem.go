@@ -41,8 +41,9 @@ func (w Words) Problem(p Problem, naming Naming) string {
 		what = w.objects(n, p.Key)
 	}
 	key := "live.failing.reason"
-	// An age in seconds would change the headline while it is read.
-	hasAge := p.Age >= time.Minute && !p.HasEnded()
+	// An age in seconds would change the headline while it is read. That of a CronJob's last run does not say when the
+	// failures began.
+	hasAge := p.Age >= time.Minute && !p.Facts.Ended
 	switch {
 	case !p.IsFailing:
 		key = "live.stuck.reason"
