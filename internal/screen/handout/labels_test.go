@@ -106,3 +106,11 @@ func TestBuiltInPlansHaveDistinctHeadings(t *testing.T) {
 		}
 	}
 }
+
+func TestAHeadingIsReplacedHoweverItSpellsAnAnswer(t *testing.T) {
+	for _, heading := range []string{"Backoff: 10, 20, 40ms", "40 MS next", "退避：40ms"} {
+		if got := drawn(t, read(t, block(heading, "lesson: backoff-ladder")), "en").parts[0].heading; got == heading {
+			t.Errorf("%q stands above the question whose answer is 40 ms", got)
+		}
+	}
+}

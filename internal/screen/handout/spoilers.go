@@ -34,7 +34,12 @@ func (s *sheet) addSpoilers(q plan.Question) {
 // so that a search finds only whole words.
 func words(s string) string {
 	var b strings.Builder
+	previous := ' '
 	for _, r := range strings.ToLower(s) {
+		if isUnit := unicode.IsDigit(previous) && unicode.IsLetter(r); isUnit { // 40ms is 40 ms
+			b.WriteByte(' ')
+		}
+		previous = r
 		switch {
 		case isHan(r):
 			b.WriteString(" " + string(r) + " ")
