@@ -100,8 +100,8 @@ func (mb *Member) passesVote() bool {
 		return !mb.Model.Follows || h.Of != vote.Of || !isAsked
 	case h.Page == "handout", h.Page == "teach": // they list answers
 		return true
-	case h.File && vote.File: // the copy is sealed, but a what-if could run the hidden step
-		return h.Page != vote.Page
+	case h.File && vote.File: // the copy is sealed, but a what-if or a call could run the hidden step
+		return h.Page != vote.Page || mb.InTurn()
 	}
 	l, step := mb.lessonOnStage()
 	if l == nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/class"
+	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/router"
 	"github.com/informerscope/informerscope/internal/screen/stage"
@@ -58,7 +59,7 @@ func TestNoRouteTakesAnAttendeePastAnOpenQuestion(t *testing.T) {
 			{stage.Next{}, stage.Next{}}, {stage.Proceed{}, stage.Proceed{}}, {key("0")}, {key("End")}, {key("PageDown"), key("PageDown")},
 			{screen.Key{Name: "ArrowRight", Shift: true}}, {key("p"), key("PageDown"), key("PageDown")}, {stage.Toggle{}},
 			{stage.Seek{N: stop.step + 1}}, {key("g"), stage.Seek{N: 5}}, {stage.Back{}, stage.Next{}, stage.Next{}, stage.Next{}},
-			{stage.WhatIf{}, stage.Next{}}, {open("#%s&step=5")}, {open("#%s&predict=0&step=2"), stage.Next{}, stage.Next{}},
+			{stage.WhatIf{}, stage.Next{}}, {stage.Back{}, calls.Call{Commands: "W2 Get"}}, {open("#%s&step=5")}, {open("#%s&predict=0&step=2"), stage.Next{}, stage.Next{}},
 			{open("#p=play&%s&step=5")}, {open("#p=handout&%s")}, {screen.Opened{Hash: "#p=edit&s=dirty-and-processing"}},
 			{screen.Opened{Hash: "#p=quiz&of=class-queue"}}, {screen.Opened{Hash: "#p=teach&of=queue"}},
 		} {
