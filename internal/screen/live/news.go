@@ -100,6 +100,11 @@ func (n *narrator) newsLine() string {
 		return change
 	}
 	line := n.quietLine()
+	// An old failure would be taken for the reason why the selected workload is not ready.
+	top, row := n.log.Informers[0], n.news.view.Row
+	if isWaiting := top.FactsIn(n.states()[0], row).State == health.NotReady; isWaiting && len(n.news.Problems) > 0 {
+		return n.fit(line, n.live.whyLine(top, row))
+	}
 	if len(n.news.Problems) > 0 { // a command for another object would be taken for the remedy
 		failed := n.news.Problems[0]
 		return n.fit(line, n.endedLine(), n.live.whyLine(failed.Informer, failed.Key))

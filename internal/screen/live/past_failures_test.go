@@ -47,6 +47,11 @@ func TestAnOldEvictedPodIsNoPartOfAScaleUp(t *testing.T) {
 	s = twoWorkloads(append(scaleUp, evicted)...).connect(t, Link{})
 	s.picture(usualSize).wantInRow(t, "shop/web", "ContainerCreating")
 
+	s.send(selectRow{"shop/web"})
+	s.elapse(time.Second)
+	s.wantHeadline("informerscope why deploy")
+	wantNoneOf(t, s.plainHeadline(), evicted.name, "fail")
+
 	// The eviction and the scale-up are in one burst.
 	s = twoWorkloads(pod(evicted.name, ready)).connect(t, Link{})
 	s.put(evicted)
