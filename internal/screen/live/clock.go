@@ -7,6 +7,27 @@ type clusterClock struct {
 	ahead     time.Duration // of the browser's
 	isUnknown bool
 	stoppedAt time.Time // by the browser's clock: since when the caches are stale, or zero
+	outages   []outage  // that have ended, oldest first
+}
+
+// outage is a time in which the caches were stale, by the browser's clock.
+type outage struct{ from, to time.Time }
+
+// maxOutages limits those that are remembered. The oldest makes room.
+const maxOutages = 64
+
+// staleSince returns when the caches became stale, if they were at the moment that is shown, or else the zero time.
+func (p *playhead) staleSince() time.Time {
+	c, shown := p.clusterClock, p.began.Add(time.Duration(p.Moment()))
+	for _, o := range c.outages {
+		if !shown.Before(o.from) && shown.Before(o.to) {
+			return o.from
+		}
+	}
+	if shown.Before(c.stoppedAt) {
+		return time.Time{}
+	}
+	return c.stoppedAt
 }
 
 // clockJitter is how much two readings of the cluster's time differ without any clock having been set.
@@ -45,9 +66,11 @@ func (l *Live) stopClockIfStale() {
 		isCutOff := l.down != nil || c.isRetrying()
 		isStale = isStale || isCutOff && c.line.Head().FIFO.Synced
 	}
-	if c := &l.clusterClock; !isStale {
-		c.stoppedAt = time.Time{}
-	} else if c.stoppedAt.IsZero() {
+	switch c := &l.clusterClock; {
+	case isStale && c.stoppedAt.IsZero():
 		c.stoppedAt = l.env.Now()
+	case !isStale && !c.stoppedAt.IsZero():
+		c.outages = append(c.outages[max(0, len(c.outages)+1-maxOutages):], outage{c.stoppedAt, l.env.Now()})
+		c.stoppedAt = time.Time{}
 	}
 }

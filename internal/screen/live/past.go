@@ -32,8 +32,8 @@ func (l *Live) headlineAt(at time.Duration, lang string) string {
 	return l.newPast().headline(at, lang)
 }
 
-// headline returns "" for a moment that has left the history, or at which the watch had a problem: an error can
-// have an address or a path.
+// headline returns "" for a moment that has left the history, or at which the watch had a problem. It gives no
+// reason for stale data, because an error can have an address or a path.
 func (p past) headline(at time.Duration, lang string) string {
 	if int64(at) < p.line.Step(p.firstStep()).At {
 		return ""
@@ -51,6 +51,9 @@ func (p past) headline(at time.Duration, lang string) string {
 		return text.In(lang, key, args...)
 	}
 	p.env.Teller = func() tell.Teller { return teller }
+	if since := p.staleSince(); !since.IsZero() {
+		return strings.TrimSpace(teller.Say("live.stale", "time", tell.TimeOfDay(since), "why", ""))
+	}
 	if !isHealthy(p.facts()) {
 		return ""
 	}

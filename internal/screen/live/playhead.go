@@ -342,6 +342,9 @@ func (l *Live) facts() tell.Live {
 	if l.Frozen() && int64(noticed.Sub(l.began)) > l.Moment() {
 		down = nil
 	}
+	if since := l.staleSince(); l.Frozen() && down == nil && !since.IsZero() { // an earlier outage, whose reason is gone
+		down, known = tell.Verbatim(""), since
+	}
 	return tell.Live{State: shown, Now: l.Moment(), Ready: l.Ready, Down: down, DownAt: known, Context: l.Info.Context, Version: l.Info.Version,
 		Resource: resource.String(), Name: resource.Name, Namespace: l.Res.Namespace, Wide: l.hasNoNamespace(), TooMany: l.TooMany, Most: feed.MaxSummaries,
 		Loading: c.plan.count, Workers: l.Workers}

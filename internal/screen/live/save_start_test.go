@@ -161,3 +161,27 @@ func TestAShortHistoryStartsWhenEveryKindHasItsList(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOutageStaysInTheHistory(t *testing.T) {
+	s := twoWorkloads().connect(t, Link{})
+	moment := func() time.Duration { return time.Duration(s.Moment()) - 10*time.Second }
+	isStale := map[time.Duration]bool{}
+	for _, trouble := range []string{"", "UpstreamCredentials", "", "UpstreamUnreachable", ""} {
+		s.info = ""
+		if trouble != "" {
+			s.info = `,"feeds":[{"resource":"deployments.apps","state":"stale","trouble":"` + trouble + `"}]`
+		}
+		s.send(effect.Rang{Name: RetryTimer})
+		s.elapse(30 * time.Second)
+		isStale[moment()] = trouble != ""
+	}
+	s.put(pod(webPod, ready))
+	s.elapse(time.Second)
+	for name, p := range s.players() {
+		for at, want := range isStale {
+			if got := headlineOf(p, at, "en"); strings.HasPrefix(got, "Showing stale data") != want || strings.Contains(got, "credentials") {
+				t.Errorf("at %v, %s says %q; stale: %t", at, name, got, want)
+			}
+		}
+	}
+}
