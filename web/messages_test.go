@@ -40,8 +40,11 @@ func TestTheLessonsProgramOmitsOnlyUnusedMessages(t *testing.T) {
 
 	// The program imports these files, but the linker drops the functions that look the messages up.
 	unlinked := map[string]string{
-		"changes/words.go":   "watches/changes.Words.",
-		"explain/finding.go": "explain.(*Explainer).Summary",
+		"changes/words.go":    "watches/changes.Words.",
+		"explain/finding.go":  "explain.(*Explainer).Summary",
+		"explain/faults.go":   "explain.(*Explainer).Fault",
+		"explain/overview.go": "explain.(*Explainer).Overview",
+		"explain/steps.go":    "explain.(*Explainer).Steps",
 	}
 	for _, function := range unlinked {
 		if bytes.Contains(lessons, []byte(function)) || !bytes.Contains(diagnosis, []byte(function)) {
@@ -50,7 +53,6 @@ func TestTheLessonsProgramOmitsOnlyUnusedMessages(t *testing.T) {
 	}
 	// These files complete a prefix only to the keys that match.
 	completions := map[string]*regexp.Regexp{
-		"explain/explain.go":    regexp.MustCompile(`^analysis\.([^f]|f[^i]|fi[^n])`), // all but the findings
 		"search/index.go":       regexp.MustCompile(`^(changes|analysis\.finding)\.[^.]+\.title$`),
 		"course/teach_cases.go": regexp.MustCompile(`^viewer\.case-\d+$`),
 	}
@@ -60,6 +62,13 @@ func TestTheLessonsProgramOmitsOnlyUnusedMessages(t *testing.T) {
 			continue
 		}
 		for _, literal := range stringsIn(readFile(t, path)) {
+			// Package explain puts this prefix before the keys in its source.
+			if strings.HasPrefix(name, "explain/") && literal == "analysis." {
+				continue
+			}
+			if strings.HasPrefix(name, "explain/") && !strings.HasPrefix(literal, "analysis.") {
+				literal = "analysis." + literal
+			}
 			for key := range omitted {
 				completes := strings.HasPrefix(key, literal) && (completions[name] == nil || completions[name].MatchString(key))
 				if key == literal || completes {
