@@ -90,16 +90,18 @@ func (c Command) String() string {
 		words = slices.Insert(words, afterName, "kind="+c.Kind)
 	}
 	// A last word such as the key x86 would be read as the count.
-	needsCount := verbs[c.Verb] != nil && !c.isCall() && looksLikeCount(words[len(words)-1])
+	needsCount := verbs[c.Verb] != nil && !c.isCall() && endsWithCount(words)
 	if c.Times > 1 || needsCount {
 		word("x" + strconv.Itoa(max(c.Times, 1)))
 	}
 	return strings.Join(words, " ")
 }
 
-func looksLikeCount(word string) bool {
-	digits, ok := strings.CutPrefix(word, "x")
-	if !ok {
+// endsWithCount reports whether the last word of a command is read as its count. In "Add x86", it is the key.
+func endsWithCount(words []string) bool {
+	digits, ok := strings.CutPrefix(words[len(words)-1], "x")
+	isOnlyKey := len(words) == 2 && words[0] == "Add"
+	if !ok || isOnlyKey || len(words) == 1 {
 		return false
 	}
 	_, err := strconv.Atoi(digits)

@@ -59,7 +59,7 @@ func parseCommand(text string) (Command, error) {
 	if len(words) == 0 {
 		return c, fmt.Errorf("sim: empty command: expected a verb such as %s", usual)
 	}
-	if n := len(words) - 1; n > 0 && looksLikeCount(words[n]) {
+	if n := len(words) - 1; endsWithCount(words) {
 		if c.Times, _ = strconv.Atoi(words[n][1:]); c.Times < 1 || c.Times > MaxTimes {
 			return Command{}, fmt.Errorf("sim: %q: expected x1 to x%d", words[n], MaxTimes)
 		}
