@@ -264,6 +264,8 @@ func TestVotesOfTwoHundredComeTogether(t *testing.T) {
 	for _, conn := range conns[:50] {
 		_ = conn.CloseNow()
 	}
+	// Those who have voted count for as long as their votes are shown.
+	tell(t, presenter, `{"v":1,"type":"show","link":"p=lesson&s=a&step=4","options":0}`)
 	viewUntil(t, presenter, "fifty less", func(v room.View) bool { return v.Followers == people-50 })
 }
 
