@@ -1,10 +1,11 @@
 package state
 
 import (
-	"slices"
+	"cmp"
 	"sort"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
 // checkpointEvents is the least number of a component's events between two checkpoints. A large state
@@ -189,7 +190,7 @@ func (y *System) window(components []trace.ComponentID, seq uint64, radius int) 
 	for _, c := range components {
 		add(y.tracks[c].events)
 	}
-	slices.Sort(events)
+	listsort.Stable(events, cmp.Compare) // a few sorted runs, which it only merges
 	base, last = y.rec.Oldest()-1, y.indexed
 	at := len(events) - len(after(events, seq))
 	if end := at + radius; end < len(events) {

@@ -1,11 +1,13 @@
 package pipeline
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
 // rulerGauge shows resource versions in order, evenly spaced. A version of 0 is left out.
@@ -30,7 +32,9 @@ func (u rulerGauge) named() []int64 {
 func (u rulerGauge) ticks() []int64 {
 	const most = 6
 	named := u.named()
-	ticks := slices.Compact(slices.Sorted(slices.Values(slices.Concat(u.Writes[max(0, len(u.Writes)-most):], named))))
+	ticks := slices.Concat(u.Writes[max(0, len(u.Writes)-most):], named)
+	listsort.Stable(ticks, cmp.Compare)
+	ticks = slices.Compact(ticks)
 	for len(ticks) > most {
 		oldest := slices.IndexFunc(ticks, func(rv int64) bool { return !slices.Contains(named, rv) })
 		ticks = slices.Delete(ticks, oldest, oldest+1)

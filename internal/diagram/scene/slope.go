@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/outline"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
 // Which version of one object does each place have? Places stand under each other in the
@@ -146,7 +148,7 @@ func columns(holders []Holder, versions []int64) []int64 {
 			rvs = append(rvs, rv)
 		}
 	}
-	slices.Sort(rvs)
+	listsort.Stable(rvs, cmp.Compare)
 	return rvs[max(0, len(rvs)-maxVersions):]
 }
 

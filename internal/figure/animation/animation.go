@@ -3,12 +3,14 @@
 package animation
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
 // FrameTime is how long a GIF or a WebM shows each frame of a motion. A token's hop gets about seven frames.
@@ -75,7 +77,7 @@ func (a *Animation) Play(still []draw.Shape, moves []diagram.Move) {
 			changes = append(changes, start, end)
 		}
 	}
-	slices.Sort(changes)
+	listsort.Stable(changes, cmp.Compare)
 	changes = slices.Compact(changes)
 	for i, end := range changes[1:] {
 		start := changes[i]
