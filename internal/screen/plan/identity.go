@@ -2,6 +2,7 @@ package plan
 
 import (
 	"cmp"
+	"encoding/json"
 	"slices"
 	"strconv"
 	"strings"
@@ -61,6 +62,15 @@ func (s *Stop) setID(id string) {
 	if s.ID = id; s.File != nil {
 		s.File.Name, s.own = id+"/"+s.File.Name, nil
 	}
+}
+
+// MarshalJSON stores the stop's scenario under the name that its author gave it. [Decode] adds the stop's id again.
+func (s Stop) MarshalJSON() ([]byte, error) {
+	type fields Stop
+	if s.File != nil {
+		s.File = &File{Name: FileName(s.File.Name), Text: s.File.Text, Prose: s.File.Prose}
+	}
+	return json.Marshal(fields(s))
 }
 
 // FileName returns the name of a scenario without the id of its stop.

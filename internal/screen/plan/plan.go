@@ -85,6 +85,11 @@ func Decode(text string) *Plan {
 	if len(p.Stops) == 0 || slices.Contains(p.Stops, nil) {
 		return nil
 	}
+	for _, s := range p.Stops {
+		if s.ID != "" {
+			s.setID(s.ID)
+		}
+	}
 	return &p
 }
 
