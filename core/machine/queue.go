@@ -14,17 +14,18 @@ import "github.com/informerscope/informerscope/core/trace"
 //     (kubernetes/kubernetes#141079). Two workers may then hold it at once.
 //   - A drain ends when no worker holds a key, even with keys left in the line.
 //
-// The zero Queue works and is silent. Source: client-go util/workqueue, queue.go (v0.37).
+// The zero Queue works and is silent. Source: client-go util/workqueue, queue.go (v0.38).
 type Queue[T comparable] struct {
 	namer[T]
 	keys       table[T, pass]
 	line       line[T]
 	order      Order[T] // nil: line
-	special    bool     // there is an order or an observer: one test a call for who has neither
+	special    bool     // there is an order, an observer or a pause: other queues pay one test for each call
 	last       uint32   // 1 + the slot handed out last: most often the next to be done
 	processing int
 	shut       bool
 	drain      bool
+	paused     bool
 }
 
 // Order is a line of the caller's own, such as one with priorities. Its methods are called
@@ -93,7 +94,7 @@ func (q *Queue[T]) added(at uint32, before uint8) Wake {
 	// trace: queue.add
 	q.push(at)
 	q.emit(trace.QueueAdd, at, before&^trace.Queued)
-	return WakeGetter
+	return q.wakeGetter()
 }
 
 // merged: one pass is owed already, and covers this Add as well.
@@ -125,7 +126,7 @@ func (q *Queue[T]) TryGet() (T, Got) {
 
 // trySpecial is TryGet for a special queue.
 func (q *Queue[T]) trySpecial() (T, Got) {
-	if q.Len() == 0 {
+	if q.Len() == 0 || q.paused {
 		return q.nothing()
 	}
 	var at uint32
@@ -216,10 +217,10 @@ func (q *Queue[T]) done(at uint32, before uint8) Wake {
 	if before&trace.Processing == 0 {
 		// trace: queue.stray
 		q.emit(trace.QueueStray, at, before)
-		return WakeGetter
+		return q.wakeGetter()
 	}
 	q.emit(trace.QueueDone, at, before&^trace.Queued)
-	return WakeGetter
+	return q.wakeGetter()
 }
 
 // drop forgets a key that is neither owed a pass nor worked on, unless it is in the line.
@@ -259,8 +260,8 @@ func (q *Queue[T]) unknown(op trace.Op, k T) {
 	}
 }
 
-// ShutDown ends the queue: Add does nothing from now on, getters get what is left and then
-// GotShutDown. With drain the caller waits while MustDrain says so; a later ShutDown
+// ShutDown ends the queue: Add does nothing from now on, getters get what is left, unless the queue
+// is paused, and then GotShutDown. With drain the caller waits while MustDrain says so; a later ShutDown
 // without drain releases it.
 func (q *Queue[T]) ShutDown(drain bool) Wake {
 	q.Begin()

@@ -36,6 +36,9 @@ func (w *World) picture(origin int64) []string {
 	}
 	out := []string{bucket, "line " + strings.Join(line, " "), "bits " + strings.Join(bits, " "), "heap " + strings.Join(heap, " "),
 		"failures " + strings.Join(fails, " "), fmt.Sprintf("shut %v", w.q.down())}
+	if w.q.paused() {
+		out = append(out, "paused")
+	}
 	for _, k := range w.workers {
 		text := fmt.Sprintf("worker %s blocked=%v", k.name, k.blocked)
 		if k.has {

@@ -46,6 +46,7 @@ type workQueue interface {
 	shutDown(drain bool)
 	mustDrain() bool
 	down() bool
+	paused() bool
 	len() int // of the line
 	// takes reports whether a Get would return at once.
 	takes() bool
@@ -149,8 +150,9 @@ func (q *rateLimited) done(key string)     { q.queue.Done(key) }
 func (q *rateLimited) shutDown(drain bool) { q.queue.ShutDown(drain) }
 func (q *rateLimited) mustDrain() bool     { return q.queue.MustDrain() }
 func (q *rateLimited) down() bool          { return q.queue.ShuttingDown() }
+func (q *rateLimited) paused() bool        { return q.queue.Paused() }
 func (q *rateLimited) len() int            { return q.queue.Len() }
-func (q *rateLimited) takes() bool         { return q.queue.Len() > 0 || q.down() }
+func (q *rateLimited) takes() bool         { return q.queue.Len() > 0 && !q.paused() || q.down() }
 func (q *rateLimited) next() (int64, bool) { return q.heap.Next() }
 
 func (q *rateLimited) fire(now int64) {
@@ -191,6 +193,7 @@ func (q *withPriorities) done(key string)                 { q.queue.Done(key) }
 func (q *withPriorities) shutDown(bool)                   { q.queue.ShutDown() } // a drain waits for nobody
 func (q *withPriorities) mustDrain() bool                 { return false }
 func (q *withPriorities) down() bool                      { return q.queue.ShuttingDown() }
+func (q *withPriorities) paused() bool                    { return false }
 func (q *withPriorities) len() int                        { return q.queue.Len() }
 func (q *withPriorities) takes() bool                     { return q.queue.Takable() > 0 || q.down() }
 func (q *withPriorities) next() (int64, bool)             { return q.queue.Next() }

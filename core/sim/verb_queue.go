@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/sim/internal/steplabel"
 	"github.com/informerscope/informerscope/core/trace"
 )
@@ -80,6 +81,20 @@ var queueVerbs = []verb{
 		buttons: []Button{{Group: AtQueue, Act: "drain", Label: "…WithDrain", Said: "ShutDownWithDrain"}},
 	},
 	{
+		name: "Pause", form: formNone, who: anybody, help: "make Get block, even if keys are queued; needs client-go 0.38",
+		named: "Pause()", queue: ClientGoQueue, late: true,
+		allow:   canPause,
+		do:      func(w *World, _ Command) error { w.q.(*rateLimited).queue.Pause(); return nil },
+		buttons: []Button{{Group: AtQueue, Act: "pause-queue"}},
+	},
+	{
+		name: "Resume", form: formNone, who: anybody, help: "let Get return keys again after Pause",
+		named: "Resume()", queue: ClientGoQueue, late: true,
+		allow:   canPause,
+		do:      func(w *World, _ Command) error { w.q.(*rateLimited).queue.Resume(); return nil },
+		buttons: []Button{{Group: AtQueue, Act: "resume-queue"}},
+	},
+	{
 		name: "ok", at: AtWorker, form: formNone, who: aWorker, help: "the reconcile succeeds: call Forget and Done",
 		named: "{who} succeeds",
 		allow: holdsAKey,
@@ -126,6 +141,14 @@ func canGet(w *World, c Command, bad badly) error {
 func downOnce(w *World, _ Command, bad badly) error {
 	if w.cfg.Queue == PriorityQueue && w.q.down() {
 		return bad("the priority queue panics if it is shut down twice: remove this command")
+	}
+	return nil
+}
+
+// canPause refuses Pause and Resume beside an informer of a client-go version that lacks them.
+func canPause(w *World, c Command, bad badly) error {
+	if e := machine.EngineNamed(w.cfg.Engine); e != nil && e.Since < machine.PauseSince {
+		return bad("client-go %s has no %s: use the engine %s, or remove the command", e.ClientGo, c.Verb, machine.EngineOf(machine.PauseSince).Name)
 	}
 	return nil
 }
@@ -196,6 +219,9 @@ func (w *World) noKey(k *worker, bad badly) error {
 func (w *World) howToWake(k *worker) string {
 	if w.q.takes() {
 		return "write " + k.name + " step first, which lets its Get return"
+	}
+	if w.q.paused() {
+		return "write Resume first"
 	}
 	isDirty := map[string]bool{}
 	w.q.each(func(key string, bits uint8, _ int, _ bool) { isDirty[key] = bits&trace.Dirty != 0 })

@@ -110,6 +110,9 @@ func (s *State) queue(e *trace.Event) {
 		s.Shut, s.Drain = true, e.Drain()
 		s.Waits = s.Drain && slices.ContainsFunc(s.Keys, func(k Key) bool { return k.Bits&trace.Processing != 0 })
 		return
+	case trace.QueuePause, trace.QueueResume:
+		s.Paused = e.Op == trace.QueuePause
+		return
 	case trace.QueueBlocked, trace.QueueOver:
 		if w := s.at(e.Actor); w != nil {
 			w.Blocked = e.Op == trace.QueueBlocked

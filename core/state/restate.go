@@ -311,6 +311,9 @@ func (r restater) queue(delay restater) {
 			r.priority(k.ID, k.Priority, k.Bits)
 		}
 	}
+	if s.Paused {
+		r.emit(s.At, trace.Event{Op: trace.QueuePause})
+	}
 	if s.Shut {
 		r.emit(s.At, trace.Event{Op: trace.QueueShut, A: int64(bit(s.Drain))})
 	}

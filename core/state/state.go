@@ -27,6 +27,7 @@ type State struct {
 	Queue  []trace.ID
 	Heap   []Wait // a binary heap in its array, as client-go keeps it: see heap.go
 	Bucket Bucket // of the limiter
+	Paused bool   // Get hands out no key
 	Shut   bool
 	Drain  bool
 	Waits  bool // main, inside ShutDownWithDrain

@@ -18,7 +18,7 @@ const (
 	CaseOwed      Case = "owed"      // Add: a worker is on the key, so it waits for Done
 	CaseMerged    Case = "merged"    // Add: a pass was owed already. FIFO: the key had deltas already
 	CaseClean     Case = "clean"     // Done: nothing is owed
-	CaseAgain     Case = "again"     // Done: the owed key went to the back of the line. Factory: an earlier call did the work
+	CaseAgain     Case = "again"     // Done: the owed key went to the back of the line. Factory, Pause, Resume: the call changes nothing
 	CaseFree      Case = "free"      // Done: the key has stood in the line already, and can be taken now
 	CaseUnknown   Case = "unknown"   // Done, Forget: of a key that nobody is on, or that has no failures
 	CaseReplaces  Case = "replaces"  // FIFO: the delta took the place of the key's newest
@@ -71,7 +71,7 @@ func (e *Event) Case() Case {
 		if e.Due() <= e.At {
 			return CaseReady
 		}
-	case FactoryInformer, FactoryStart:
+	case FactoryInformer, FactoryStart, QueuePause, QueueResume:
 		if e.After != 0 {
 			return CaseAgain
 		}

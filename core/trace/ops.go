@@ -13,8 +13,8 @@ const (
 	QueueGet     // Get handed the head of the line to Actor
 	QueueDone    // Done was called: After has Queued when the owed key went to the back
 	QueueStray   // Done of a key that was queued, not processing: it is pushed a second time
-	QueueBlocked // Get found nothing; Actor waits
-	QueueOver    // Get told Actor that the queue is shut down, and nothing is in it
+	QueueBlocked // Get found nothing, or the queue is paused; Actor waits
+	QueueOver    // Get told Actor that the queue is shut down: it is empty or paused
 	QueueDropped // Add after shutdown: ignored
 	QueueShut    // ShutDown, or ShutDownWithDrain when A is 1
 
@@ -133,6 +133,9 @@ const (
 	// OtherKind fires when something happens to an object or the informer of the kind Val, which is not the kind
 	// that the other ops describe. Before is an index into its cases, A a resourceVersion, and Actor a handler.
 	OtherKind
+
+	QueuePause  // Pause was called; After is 1 if the queue was already paused
+	QueueResume // Resume was called; After is 1 if the queue was not paused
 
 	ops
 )
@@ -349,6 +352,9 @@ var opInfos = [...]Info{
 	Structure:    {Name: "structure", Group: GroupStory, Weight: 1, Folds: true, Val: "name", After: "knownObjects emitReplaced"},
 	DirectCall:   {Name: "call", Group: GroupStory, Weight: 2, Folds: true, A: "list", B: "count", Val: "method", After: "resumed"},
 	DirectReturn: {Name: "return", Group: GroupStory, Weight: 1, Folds: true, A: "list", B: "count", Val: "outcome"},
+
+	QueuePause:  {Name: "queue.pause", Group: GroupQueue, Weight: 79, Folds: true, After: "again", Cases: []Case{CaseAgain}},
+	QueueResume: {Name: "queue.resume", Group: GroupQueue, Weight: 79, Folds: true, After: "again", Cases: []Case{CaseAgain}},
 }
 
 // An op whose row is missing at the end does not compile; one in between fails the test.
