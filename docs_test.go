@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/listing/upstream"
+	"github.com/informerscope/informerscope/scenarios/versions"
 )
 
 // tracked returns the source files of the module. It does not use git, so it also works in an archive.
@@ -33,17 +34,20 @@ func tracked(t *testing.T) (names []string) {
 	return names
 }
 
-// The version of client-go is spelled once, in internal/listing/upstream; older ones in scenarios/versions. go.mod asks for it, prose and
-// comments agree with it, and nothing else of the program spells it.
+// The newest and the minimum version of client-go are spelled once, in internal/listing/upstream; older ones in
+// scenarios/versions. go.mod asks for the minimum, prose and comments name the newest, and no other code spells one.
 func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 	mod, err := os.ReadFile("go.mod")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, name := range []string{"client-go", "api", "apimachinery"} {
-		if want := "k8s.io/" + name + " " + upstream.ClientGoVersion + "\n"; !strings.Contains(string(mod), want) {
-			t.Errorf("go.mod does not ask for %s: set upstream.ClientGoVersion to what it asks for, or the other way round", strings.TrimSpace(want))
+		if want := "k8s.io/" + name + " " + upstream.MinimumClientGo + "\n"; !strings.Contains(string(mod), want) {
+			t.Errorf("go.mod does not ask for %s: set upstream.MinimumClientGo to what it asks for, or the other way round", strings.TrimSpace(want))
 		}
+	}
+	if !slices.Contains(versions.All, upstream.MinimumClientGo) || versions.All[len(versions.All)-1] != upstream.ClientGoVersion {
+		t.Errorf("versions.All is %s: want it to have %s and to end with %s", versions.All, upstream.MinimumClientGo, upstream.ClientGoVersion)
 	}
 	version := regexp.MustCompile(`\bv0\.\d\d\.\d+\b`)
 	comment := regexp.MustCompile(`(^|\s)//.*`)
@@ -53,6 +57,8 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 		"internal/cli/runcmd/commands_test.go", "internal/cli/runcmd/types_test.go", "internal/diagnosis/analysis/markdown/markdown_test.go"}
 	// The line numbers in users' files keep their version after an upgrade.
 	otherVersions = append(otherVersions, "internal/listing/upstream/numbering.go", "internal/listing/upstream/numbering_test.go")
+	// Only these files describe what the library is built with.
+	namesMinimum := []string{"docs/guides/go-library.md", "docs/zh/guides/go-library.md"}
 	for _, name := range tracked(t) {
 		ext := path.Ext(name)
 		if slices.Contains(otherVersions, name) {
@@ -66,7 +72,8 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 			continue // removed, and not committed yet
 		}
 		for _, m := range named.FindAllStringSubmatch(string(text), -1) {
-			if m[1] != upstream.ClientGoVersion {
+			isMinimum := m[1] == upstream.MinimumClientGo && slices.Contains(namesMinimum, name)
+			if m[1] != upstream.ClientGoVersion && !isMinimum {
 				t.Errorf("%s says client-go %s, want %s", name, m[1], upstream.ClientGoVersion)
 			}
 		}

@@ -8,7 +8,6 @@ import (
 	"go/parser"
 	"go/token"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -16,6 +15,8 @@ import (
 
 	"github.com/informerscope/informerscope/core"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/listing/extract"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 // stands is what stands in client-go's line.
@@ -187,11 +188,10 @@ var nowhere = map[trace.Op]string{
 
 // Of a new client-go this names each line that has moved, and where what stood in it is now.
 func TestEachOriginIsTheLineOfClientGo(t *testing.T) {
-	out, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "k8s.io/client-go").Output()
+	dir, err := extract.Dir(t.Context(), upstream.ClientGo)
 	if err != nil {
 		t.Fatal(err)
 	}
-	dir := strings.TrimSpace(string(out))
 	met := map[string]bool{}
 	for _, o := range core.Origins() {
 		if core.OfRuntime(o.File) { // conformance/priority reads them

@@ -7,11 +7,13 @@ import (
 	"go/parser"
 	"go/token"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/listing/extract"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 var (
@@ -32,11 +34,10 @@ func TestTheReadingGuideNamesWhatExists(t *testing.T) {
 	_, guide, _ := strings.Cut(string(text), "## Follow one update")
 	guide, _, _ = strings.Cut(guide, "\n## ")
 
-	out, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "k8s.io/client-go").Output()
+	clientGo, err := extract.Dir(t.Context(), upstream.ClientGo)
 	if err != nil {
 		t.Fatalf("cannot find client-go: %v", err)
 	}
-	clientGo := strings.TrimSpace(string(out))
 	theirs := declaredIn(t, clientGo+"/tools/cache/*.go", clientGo+"/util/workqueue/*.go")
 	ours := declaredIn(t, "machine/*.go", "cache/*.go", "workqueue/*.go")
 

@@ -23,11 +23,11 @@ var All = []Version{
 	"v0.34.13",
 	"v0.35.10",
 	"v0.36.6",
+	"v0.37.4",
 	upstream.ClientGoVersion,
-	"v0.38.0",
 }
 
-// Newest is the version that this module requires, upstream.ClientGoVersion. All can have later ones.
+// Newest is the last of All, upstream.ClientGoVersion. This module can require an earlier one.
 func Newest() Version { return upstream.ClientGoVersion }
 
 // oldest is the first minor version whose handlers are told of the initial list, which the oracle needs.

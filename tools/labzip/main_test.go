@@ -41,8 +41,8 @@ func TestTheEmbeddedArchiveIsCurrent(t *testing.T) {
 			t.Errorf("%s differs in %s: run make lab-zip", name, archive)
 		}
 	}
-	if !bytes.Contains(files["lab/go.mod"], []byte("k8s.io/client-go "+upstream.ClientGoVersion)) {
-		t.Errorf("lab/go.mod does not use client-go %s", upstream.ClientGoVersion)
+	if !bytes.Contains(files["lab/go.mod"], []byte("k8s.io/client-go "+upstream.MinimumClientGo)) {
+		t.Errorf("lab/go.mod does not use client-go %s", upstream.MinimumClientGo)
 	}
 }
 

@@ -18,11 +18,14 @@ type Module struct {
 	Repository          string // on GitHub
 }
 
-// The pinned versions, which package scenarios exports.
+// The newest versions, which the lessons teach and the listings show. No other place states them.
 const (
-	ClientGoVersion          = "v0.37.2"
-	ControllerRuntimeVersion = "v0.25.2"
+	ClientGoVersion          = "v0.38.0"
+	ControllerRuntimeVersion = "v0.25.3"
 )
+
+// MinimumClientGo is the version that go.mod requires, and so the one that this module's own code is built with.
+const MinimumClientGo = "v0.37.4"
 
 // The libraries, which have the same licence and copyright holder.
 var (

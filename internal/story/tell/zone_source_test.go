@@ -9,12 +9,12 @@ import (
 	"go/parser"
 	gotoken "go/token"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/diagram/scene"
+	"github.com/informerscope/informerscope/internal/listing/extract"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -22,13 +22,9 @@ import (
 // The fields that a zone shows are those of client-go, by name, type and line; those of the
 // API server are our cluster's.
 func TestZonesShowFieldsOfClientGo(t *testing.T) {
-	out, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}} {{.Version}}", "k8s.io/client-go").Output()
+	dir, err := extract.Dir(t.Context(), upstream.ClientGo)
 	if err != nil {
 		t.Fatal(err)
-	}
-	dir, version, _ := strings.Cut(strings.TrimSpace(string(out)), " ")
-	if version != upstream.ClientGoVersion {
-		t.Errorf("the page shows fields of client-go %s, the module is %s", upstream.ClientGoVersion, version)
 	}
 	shown := 0
 	optional, err := scenarios.Parse("a.iq", "id: a\nengines: ordered\nhandlers: h1\nchannels: on\nlimiter: fast=1s slow=2s attempts=1\n\nstart\n")
