@@ -50,9 +50,14 @@ func TypedNewDelayingQueue[T comparable]() TypedDelayingInterface[T] {
 	return NewTypedDelayingQueue[T]()
 }
 
-// NewTypedDelayingQueueWithConfig returns a delaying queue as config says.
+// NewTypedDelayingQueueWithConfig returns a delaying queue as config says. It is Pausable unless
+// config.Queue is set and is not.
 func NewTypedDelayingQueueWithConfig[T comparable](config TypedDelayingQueueConfig[T]) TypedDelayingInterface[T] {
-	return newDelaying(config)
+	q := newDelaying(config)
+	if inner, ok := q.TypedInterface.(Pausable); ok {
+		return &pausableDelaying[T]{q, inner}
+	}
+	return q
 }
 
 // delaying is a queue with a heap of waiting items beside it. Over a queue of this package

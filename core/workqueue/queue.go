@@ -21,7 +21,8 @@ type TypedInterface[T comparable] interface {
 	Get() (item T, shutdown bool)
 	// Done ends the processing of item. If it was added meanwhile it waits again.
 	Done(item T)
-	// ShutDown ends the queue: nothing is added any more, Get hands out what is left.
+	// ShutDown ends the queue: nothing is added any more, Get hands out what is left, unless
+	// the queue is paused.
 	ShutDown()
 	// ShutDownWithDrain is ShutDown that waits until no item is being processed. A call of
 	// ShutDown ends the waiting. It does not wait for items no worker has taken.
@@ -165,8 +166,8 @@ func (q *Typed[T]) Len() int {
 	return q.queue.Len()
 }
 
-// Get waits for an item and takes it. When the queue is shut down and empty it returns the
-// zero item and true.
+// Get waits for an item and takes it. If the queue is shut down, and is empty or paused, it
+// returns the zero item and true.
 func (q *Typed[T]) Get() (item T, shutdown bool) {
 	q.mu.Lock()
 	if q.slow {

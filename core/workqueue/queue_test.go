@@ -251,7 +251,7 @@ func TestFakeClockStepFires(t *testing.T) {
 func TestBucketGoesByTheClockOfItsQueue(t *testing.T) {
 	fake := clocktesting.NewFakeClock(time.Unix(0, 0))
 	l := DefaultTypedControllerRateLimiter[int]()
-	q := NewTypedRateLimitingQueueWithConfig(NewTypedWithMaxWaitRateLimiter(l, time.Hour), TypedRateLimitingQueueConfig[int]{Clock: fake}).(*rateLimiting[int])
+	q := NewTypedRateLimitingQueueWithConfig(NewTypedWithMaxWaitRateLimiter(l, time.Hour), TypedRateLimitingQueueConfig[int]{Clock: fake}).(*pausableRateLimiting[int])
 	wait := func(k int) time.Duration { return Ask(q.limiter, q.clock, k) }
 	for k := range 100 {
 		if d := wait(k); d != 5*time.Millisecond {

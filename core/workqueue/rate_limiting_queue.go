@@ -3,6 +3,7 @@ package workqueue
 import (
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/trace"
+	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 )
 
@@ -20,6 +21,8 @@ type TypedRateLimitingInterface[T comparable] interface {
 // TypedRateLimitingQueueConfig says how a rate limiting queue is made. The zero value is a
 // queue without a name on the real clock.
 type TypedRateLimitingQueueConfig[T comparable] struct {
+	// Logger is the Logger of the delaying queue. It is not used if DelayingQueue is set.
+	Logger *klog.Logger
 	// Name names the queue in metrics; without a name there are none.
 	Name string
 	// MetricsProvider makes the metrics; nil is the one of SetProvider, if any.
@@ -39,19 +42,23 @@ func NewTypedRateLimitingQueue[T comparable](rateLimiter TypedRateLimiter[T]) Ty
 	return NewTypedRateLimitingQueueWithConfig(rateLimiter, TypedRateLimitingQueueConfig[T]{})
 }
 
-// NewTypedRateLimitingQueueWithConfig returns a queue as config says.
+// NewTypedRateLimitingQueueWithConfig returns a queue as config says. It is Pausable unless
+// config.DelayingQueue is set and is not.
 func NewTypedRateLimitingQueueWithConfig[T comparable](rateLimiter TypedRateLimiter[T], config TypedRateLimitingQueueConfig[T]) TypedRateLimitingInterface[T] {
 	if config.Clock == nil {
 		config.Clock = clock.RealClock{}
 	}
 	if config.DelayingQueue == nil {
-		config.DelayingQueue = newDelaying(TypedDelayingQueueConfig[T]{Name: config.Name,
+		config.DelayingQueue = NewTypedDelayingQueueWithConfig(TypedDelayingQueueConfig[T]{Logger: config.Logger, Name: config.Name,
 			MetricsProvider: config.MetricsProvider, Clock: config.Clock, Trace: config.Trace})
 	}
 	q := &rateLimiting[T]{TypedDelayingInterface: config.DelayingQueue, limiter: rateLimiter, clock: config.Clock}
 	if config.Trace != nil {
 		config.Trace.join(nil, config.Clock)
 		q.trace, q.tap, q.keyer = config.Trace, config.Trace.Part(config.Name, "limiter"), KeyerOf[T](config.Trace)
+	}
+	if inner, ok := config.DelayingQueue.(Pausable); ok {
+		return &pausableRateLimiting[T]{q, inner}
 	}
 	return q
 }
