@@ -114,6 +114,7 @@ func newEngineQueue(options InformerOptions, store *cache) (Queue, *line, func()
 		Transformer:     options.Transform,
 		Identifier:      options.Identifier,
 		MetricsProvider: options.InformerMetricsProvider,
+		RepeatKeys:      engine.Repeats,
 	}
 	o.AtomicEvents, o.UnlockWhileProcessing, o.EmitDeltaTypeBookmark = engine.Atomic, engine.Unlock, engine.Atomic
 	if !engine.Atomic {

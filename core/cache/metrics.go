@@ -36,7 +36,8 @@ type InformerMetricsProvider interface {
 	NewQueuedItemMetric(id InformerNameAndResource) GaugeMetric
 	// NewProcessingLatencyMetric observes how long processing took, in seconds.
 	NewProcessingLatencyMetric(id InformerNameAndResource) HistogramMetric
-	// NewStoreResourceVersionMetric is set to the store's resourceVersion, its last 15 digits.
+	// NewStoreResourceVersionMetric is set to the store's resourceVersion, its last 15 digits. It is
+	// called when the store first has a value for it, so that no 0 is published before the first list.
 	NewStoreResourceVersionMetric(id InformerNameAndResource) GaugeMetric
 }
 
@@ -76,6 +77,19 @@ func informerProvider(id InformerNameAndResource, own InformerMetricsProvider) I
 	providers.Lock()
 	defer providers.Unlock()
 	return providers.informer
+}
+
+// lazyGauge creates its gauge on the first Set. The store's lock guards it.
+type lazyGauge struct {
+	create func() GaugeMetric
+	gauge  GaugeMetric
+}
+
+func (g *lazyGauge) Set(value float64) {
+	if g.gauge == nil {
+		g.gauge = g.create()
+	}
+	g.gauge.Set(value)
 }
 
 // setVersion sets gauge, unless it is nil or rv no number. A float64 holds 15 digits.

@@ -29,6 +29,10 @@ type RealFIFOOptions struct {
 	MetricsProvider InformerMetricsProvider
 	// EmitDeltaTypeBookmark lets Bookmark queue a Bookmark. Only with AtomicEvents.
 	EmitDeltaTypeBookmark bool
+
+	// RepeatKeys lets a batch of PopBatch hold several changes of one object, oldest first, as client-go
+	// does from v0.38. client-go has no such field.
+	RepeatKeys bool
 }
 
 // RealFIFO is a Queue of changes: each stands by itself, in the order of arrival. Informers
@@ -76,6 +80,7 @@ func NewRealFIFOWithOptions(opts RealFIFOOptions) *RealFIFO {
 	f.init(name, opts.Logger, opts.KeyFunction, opts.Transformer)
 	c := f.config(opts.KnownObjects)
 	c.Atomic, c.Unlock, c.Batch = opts.AtomicEvents, opts.UnlockWhileProcessing, machine.FullBatch
+	c.Repeats = opts.RepeatKeys
 	f.tape = machine.NewRealFIFO(c)
 	f.fifo = f.tape
 	if p := informerProvider(opts.Identifier, opts.MetricsProvider); p != nil {
@@ -107,8 +112,8 @@ func (f *RealFIFO) Pop(process PopProcessFunc) (interface{}, error) {
 func (f *RealFIFO) one() (machine.Batch[any], machine.Got) { return f.tape.BeginBatch(1) }
 
 // PopBatch waits for a change and takes it with those behind it, up to 1000, as long as their
-// objects differ. A ReplacedAll, SyncAll or Bookmark comes alone, and the first list does not
-// share a batch with what follows.
+// objects differ or RepeatKeys is set. A ReplacedAll, SyncAll or Bookmark comes alone, and the first
+// list does not share a batch with what follows.
 func (f *RealFIFO) PopBatch(processBatch ProcessBatchFunc, processSingle PopProcessFunc) error {
 	return f.pop(f.tape.Begin, func(b machine.Batch[any]) error {
 		if b.Txn {

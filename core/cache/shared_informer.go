@@ -121,7 +121,8 @@ func (s *sharedIndexInformer) start(ctx context.Context) (*Reflector, *intake) {
 		in.queued, in.latency = p.NewQueuedItemMetric(id), p.NewProcessingLatencyMetric(id)
 	}
 	logger := klog.FromContext(ctx)
-	s.reflector = NewReflectorWithOptions(s.listerWatcher, s.example, in, ReflectorOptions{
+	lw := NewShardedListWatch(s.listerWatcher, s.options.ShardSelector)
+	s.reflector = NewReflectorWithOptions(lw, s.example, in, ReflectorOptions{
 		Logger: &logger, ResyncPeriod: time.Duration(resync), TypeDescription: s.options.ObjectDescription, Clock: s.clock,
 		DisableWatchList: s.options.DisableWatchList,
 	})

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"k8s.io/apimachinery/pkg/sharding"
 	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 )
@@ -91,8 +92,7 @@ type HandlerOptions struct {
 }
 
 // SharedIndexInformerOptions say how a shared informer is made. The zero value is an
-// informer without resync and indices on the real clock, with the engine client-go has
-// today.
+// informer without resync and indices on the real clock, with EngineAtomic.
 type SharedIndexInformerOptions struct {
 	// ResyncPeriod is how often handlers that name no period of their own hear of every
 	// stored object; 0 is never, for all handlers.
@@ -107,6 +107,8 @@ type SharedIndexInformerOptions struct {
 	// InformerMetricsProvider gets the metrics of an informer with an Identifier; nil is
 	// nobody.
 	InformerMetricsProvider InformerMetricsProvider
+	// ShardSelector limits the informer to one shard, with NewShardedListWatch; nil is all objects.
+	ShardSelector sharding.Selector
 
 	// Engine is the kind of queue between API server and copy. client-go chooses it by
 	// feature gates.

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/klog/v2"
@@ -135,16 +136,30 @@ type SyncResult struct {
 }
 
 // AsError names what has not synced and wraps Err; nil when all have synced.
-func (c SyncResult) AsError() error {
-	if c.Err == nil {
+func (c SyncResult) AsError() error { return syncError(c.Synced, c.Err) }
+
+// GVRSyncResult is SyncResult for client-go's dynamic and metadata factories, which have an informer for
+// each resource.
+type GVRSyncResult struct {
+	// Err is the cause of the context, or nil if all informers have synced.
+	Err error
+	// Synced says for each resource whether its informer has synced.
+	Synced map[schema.GroupVersionResource]bool
+}
+
+// AsError names the resources that have not synced and wraps Err. It returns nil if Err is nil.
+func (c GVRSyncResult) AsError() error { return syncError(c.Synced, c.Err) }
+
+func syncError[K comparable](synced map[K]bool, cause error) error {
+	if cause == nil {
 		return nil
 	}
 	var missing []string
-	for t, synced := range c.Synced {
-		if !synced {
-			missing = append(missing, t.String())
+	for informer, ok := range synced {
+		if !ok {
+			missing = append(missing, fmt.Sprint(informer))
 		}
 	}
 	slices.Sort(missing)
-	return fmt.Errorf("failed to sync all caches: %s: %w", strings.Join(missing, ", "), c.Err)
+	return fmt.Errorf("failed to sync all caches: %s: %w", strings.Join(missing, ", "), cause)
 }

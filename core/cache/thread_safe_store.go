@@ -59,8 +59,8 @@ type ThreadSafeStoreTransaction struct {
 type ThreadSafeStoreWithTransaction interface {
 	ThreadSafeStore
 	// Transaction makes the changes in order; no reader sees one without the others. The
-	// last object's resourceVersion becomes the store's. It panics when an index function
-	// fails; then nothing has changed.
+	// last object's resourceVersion becomes the store's. It panics if an index function
+	// fails for the last change of a key; then nothing has changed.
 	Transaction(fns ...ThreadSafeStoreTransaction)
 }
 
@@ -71,7 +71,7 @@ type ThreadSafeStoreOption = func(*threadSafeMap)
 func WithThreadSafeStoreMetrics(identifier InformerNameAndResource, metricsProvider InformerMetricsProvider) ThreadSafeStoreOption {
 	return func(c *threadSafeMap) {
 		if p := informerProvider(identifier, metricsProvider); p != nil {
-			c.version = p.NewStoreResourceVersionMetric(identifier)
+			c.version = &lazyGauge{create: func() GaugeMetric { return p.NewStoreResourceVersionMetric(identifier) }}
 		}
 	}
 }
@@ -169,12 +169,30 @@ func (c *threadSafeMap) Transaction(txns ...ThreadSafeStoreTransaction) {
 	rv, ok := versionOf(txns[len(txns)-1].Object)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if err := c.index.Transact(changes); err != nil {
+	err := c.index.Transact(changes)
+	if err != nil {
+		// Nothing has changed. The index function may have failed for an object that is overwritten.
+		err = c.index.Transact(lastChanges(changes))
+	}
+	if err != nil {
 		panic(err)
 	}
 	if ok {
 		c.fresh(rv)
 	}
+}
+
+// lastChanges returns the last change of each key, in order.
+func lastChanges(changes []machine.Change[any]) (kept []machine.Change[any]) {
+	seen := map[string]bool{}
+	for _, change := range slices.Backward(changes) {
+		if !seen[change.Key] {
+			seen[change.Key] = true
+			kept = append(kept, change)
+		}
+	}
+	slices.Reverse(kept)
+	return kept
 }
 
 // Replace makes items the whole content.

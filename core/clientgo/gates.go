@@ -5,9 +5,9 @@ import (
 	"github.com/informerscope/informerscope/core/cache/gated"
 )
 
-// ByFeatureGates sets engine and way of listing as client-go's feature gates say, which environment
-// variables such as KUBE_FEATURE_WatchListClient=false set. The Sources of this package do so for the
-// informers of a factory; its options, such as WithEngine, go before.
+// ByFeatureGates sets the engine and the initial list mode of the linked client-go, as package gated
+// does. The Sources of this package call it for the informers of a factory. The factory's options, such as
+// WithEngine, take precedence.
 func ByFeatureGates(o *cache.SharedIndexInformerOptions) {
 	o.Engine, o.DisableWatchList = gated.Engine(), gated.Lists()
 }

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/sharding"
 	"k8s.io/apimachinery/pkg/util/wait"
 )
 
@@ -57,6 +58,7 @@ type SharedInformerFactory struct {
 	options   cache.SharedIndexInformerOptions
 	name      *cache.InformerName
 	transform cache.TransformFunc
+	shard     sharding.Selector
 
 	mu        sync.Mutex
 	order     []Resource // in which informers were asked for
@@ -136,6 +138,12 @@ func (f *SharedInformerFactory) get(r Resource, build func(resync time.Duration)
 	i := build(resync)
 	if f.transform != nil {
 		_ = i.SetTransform(f.transform) // fails only for an informer newFunc has started
+	}
+	if f.shard != nil {
+		// An informer that cannot be limited panics here. Otherwise it would handle the objects of all shards.
+		if err := i.(cache.Shardable).SetShardSelector(f.shard); err != nil {
+			panic(fmt.Errorf("informers: cannot limit %v to a shard: %w", r, err))
+		}
 	}
 	f.informers[r], f.order = i, append(f.order, r)
 	return i

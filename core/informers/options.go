@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/sharding"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/utils/clock"
 )
@@ -35,6 +36,12 @@ func WithTransform(transform cache.TransformFunc) SharedInformerOption {
 	return func(f *SharedInformerFactory) { f.transform = transform }
 }
 
+// WithShardSelector limits all informers to one shard. See cache.NewShardedListWatch. An informer that you
+// create for InformerFor must be cache.Shardable.
+func WithShardSelector(selector sharding.Selector) SharedInformerOption {
+	return func(f *SharedInformerFactory) { f.shard = selector }
+}
+
 // WithCustomResyncConfig gives the types of some objects a resync period of their own.
 func WithCustomResyncConfig(resync map[metav1.Object]time.Duration) SharedInformerOption {
 	return func(f *SharedInformerFactory) {
@@ -59,7 +66,7 @@ func WithInformerName(name *cache.InformerName) SharedInformerOption {
 	return func(f *SharedInformerFactory) { f.name = name }
 }
 
-// WithEngine chooses how informers work inside; the default is what client-go does today.
+// WithEngine chooses how informers work inside; the default is the Source's.
 func WithEngine(e cache.Engine) SharedInformerOption {
 	return func(f *SharedInformerFactory) { f.options.Engine = e }
 }

@@ -1,7 +1,7 @@
-// Package gated makes what core/cache makes, with engine and way of listing as client-go's feature gates
-// say, which environment variables such as KUBE_FEATURE_WatchListClient=false set. The constructors have
-// the signatures of client-go's own, so that they can stand in their place; gates are read when one is
-// called.
+// Package gated has core/cache's constructors with the engine and the initial list mode of the linked
+// client-go: its version and its feature gates select them. Environment variables such as
+// KUBE_FEATURE_InOrderInformers=false set the gates. The constructors have the signatures of client-go's
+// own, so that they can stand in their place; gates are read when one is called.
 //
 // core/cache itself links none of client-go and is told by options.
 package gated
@@ -14,15 +14,17 @@ import (
 	"k8s.io/client-go/features"
 )
 
-// Engine is the one that the gates choose.
+// Engine is the one that the gates choose. With AtomicFIFO, it is EngineCoalesced from client-go v0.38.
 // With AtomicFIFO a batch is always handed out whole and with the FIFO free, whatever
 // InOrderInformersBatchProcess and UnlockWhileProcessingFIFO say.
-// Source: client-go tools/cache, controller.go (v0.37).
+// Source: client-go tools/cache, controller.go (v0.38).
 func Engine() cache.Engine {
 	on := features.FeatureGates().Enabled
 	switch {
 	case !on(features.InOrderInformers):
 		return cache.EngineClassic
+	case on(features.AtomicFIFO) && repeatsKeys():
+		return cache.EngineCoalesced
 	case on(features.AtomicFIFO):
 		return cache.EngineAtomic
 	case on(features.InOrderInformersBatchProcess):
@@ -31,8 +33,9 @@ func Engine() cache.Engine {
 	return cache.EngineOrdered
 }
 
-// Lists reports whether the gates have reflectors start with a LIST.
-// Source: client-go tools/cache, reflector.go (v0.37).
+// Lists reports whether the gates have reflectors start with a LIST. From client-go v0.38,
+// KUBE_FEATURE_WatchListClient=false has no effect.
+// Source: client-go tools/cache, reflector.go (v0.38).
 func Lists() bool { return !features.FeatureGates().Enabled(features.WatchListClient) }
 
 // New is cache.New.
@@ -43,6 +46,17 @@ func New(c *cache.Config) cache.Controller {
 		config.ProcessBatch = nil
 	}
 	return cache.New(&config)
+}
+
+// NewRealFIFO is cache.NewRealFIFO.
+func NewRealFIFO(keyFunc cache.KeyFunc, knownObjects cache.KeyListerGetter, transformer cache.TransformFunc) *cache.RealFIFO {
+	return NewRealFIFOWithOptions(cache.RealFIFOOptions{KeyFunction: keyFunc, KnownObjects: knownObjects, Transformer: transformer})
+}
+
+// NewRealFIFOWithOptions is cache.NewRealFIFOWithOptions.
+func NewRealFIFOWithOptions(opts cache.RealFIFOOptions) *cache.RealFIFO {
+	opts.RepeatKeys = repeatsKeys()
+	return cache.NewRealFIFOWithOptions(opts)
 }
 
 // NewReflector is cache.NewReflector.
