@@ -55,6 +55,8 @@ RACE_PARTIAL_PACKAGES = ./internal/cli/analyze ./internal/site ./wasm/page
 RACE_PARTIAL_TESTS    = Anonymised|InterruptedExport|UnavailableAPI|OwnLessonsBecomePages|MouseAndFinger|EachEffectIsDone
 # The library and the proxy, which the gate tests with -race.
 RACE_CORE_PACKAGES = $(addprefix ./core/,cache informers priorityqueue workqueue) $(addprefix ./server/,gate hub room upstream)
+# Packages that users compile with their own client-go, and those that read what these write.
+NEWEST_PACKAGES = $(addprefix ./core/,cache/... clientgo informers priorityqueue trace workqueue) ./internal/diagnosis/input ./internal/recorder/instrument/hookruntime
 TAGS = browser cluster bench gallery install others snippets release slow soak versions
 # make test covers the main job: the core, the lessons, the diagram, the screens and the proxy.
 MAIN_PACKAGES = core core/% scenarios internal/text internal/canvas/% internal/diagram internal/diagram/% internal/story/% internal/figure/film \
@@ -80,7 +82,7 @@ endif
 # Fewer garbage collections in the Go tools save another tenth.
 LESS_GC = env GOGC=400 GOMEMLIMIT=3GiB
 # In these targets, the tests and the programs that they start also collect garbage less often.
-LESS_GC_TARGETS = compat compat-all dependencies lab lint-all next node oracles recorder test-cluster test-pinned-cluster unit-modules unit-slow vet-platforms weight
+LESS_GC_TARGETS = compat compat-all dependencies lab lint-all node oracles recorder test-cluster test-pinned-cluster unit-modules unit-newest unit-newest-all unit-slow vet-platforms weight
 $(LESS_GC_TARGETS): export GOGC = 400
 $(LESS_GC_TARGETS): export GOMEMLIMIT = 3GiB
 # make lint-all vets the tests. A third process uses the time in which a test waits. With empty caches, tests
@@ -89,7 +91,7 @@ GO_TEST = $(GO) test -vet=off -timeout 45m -p $(shell echo $$(($$(getconf _NPROC
 RACE_TEST = tools/retry-detector-crash $(GO_TEST) -race
 
 .PHONY: help help-all vet-platforms run command install test test-all test-slow test-cluster test-pinned-cluster dependencies check compat compat-all docs pictures snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
-        wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-quick unit-rest unit-modules unit-slow oracles race race-core node npm weight vendored other-browsers clean
+        wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-quick unit-rest unit-modules unit-newest unit-newest-all unit-slow oracles race race-core node npm weight vendored other-browsers clean
 
 MAIN_TARGETS = run|install|wasm|test|test-all|check|compat|docs|pictures|lessons|site|npm-package|cluster|help-all
 # $(call list-targets,PATTERN) describes the targets whose names match.
@@ -172,7 +174,7 @@ bench: weight ## benchmark the core and the web app; updates docs/benchmarks.md
 	@tools/need node chromium
 	GOOS=js GOARCH=wasm $(GO) test -exec="$(CURDIR)/tools/node-exec" -run '^$$' -bench "TenThousand|Seek" ./internal/diagram/scene ./internal/story/timeline
 	$(GO) test -tags 'browser bench' -count=1 -v -timeout 30m -run 'FirstPicture|LongestTask|FrameCost|TestTiming|LoadTiming|LiveIsCheap|LiveIndexByImage' ./internal/testing/browser
-	$(GO) test ./internal/testing/conformance -run TestBenchTable -tags bench -count=1 -timeout 60m -v
+	tools/with-newest $(GO) test ./internal/testing/conformance -run TestBenchTable -tags bench -count=1 -timeout 60m -v
 	cd internal/testing/conformance/priority && $(GO) test -run TestBenchTable -tags bench -count=1 -timeout 60m -v
 
 bench-server: wasm ## compare the server with kubectl proxy; updates docs/benchmarks.md
@@ -184,10 +186,10 @@ bench-page: wasm ## compare load time with reveal.js, Mermaid and Excalidraw (in
 	$(GO) test -tags 'browser bench' -count=1 -v -timeout 30m -run BenchPage ./internal/testing/browser
 
 conformance: ## compare the core with client-go and controller-runtime on N random scripts
-	@mkdir -p .bin
-	$(GO) test -c -o .bin/conformance.test ./internal/testing/conformance
-	cd internal/testing/conformance && ../../.bin/conformance.test -test.run 'ClientGo|Fold' -seed=$(SEED) -scripts=$(N)
+	tools/with-newest $(GO) -C internal/testing/conformance $(RANDOM_SCRIPTS)
+	$(GO) -C internal/testing/conformance $(RANDOM_SCRIPTS)
 	cd internal/testing/conformance/priority && $(GO) test -count=1 -timeout 0 -v -run ControllerRuntime . -seed=$(SEED) -scripts=$(N)
+conformance: RANDOM_SCRIPTS = test -timeout 0 -run 'ClientGo|Fold' -seed=$(SEED) -scripts=$(N)
 
 versions: ## run the lessons on each supported client-go version; updates docs/versions.md
 	$(GO) test -tags versions -count=1 -timeout 90m -v -run TableHolds ./scenarios/versions -versions all -scripts $(SCRIPTS) -versions.update
@@ -305,6 +307,14 @@ unit-modules:
 		(cd $$module && $(GO_TEST) -short ./...) || exit 1; \
 	done
 	cd lab && $(GO_TEST) -short ./selftest ./internal/...
+
+# The comparison with the newest client-go. make test has the one with the minimum that go.mod requires.
+unit-newest:
+	tools/with-newest $(GO_TEST) -short ./internal/testing/conformance
+
+# The same at full length, and the library's own tests, which compile Kubernetes' typed clients again.
+unit-newest-all:
+	tools/with-newest $(GO_TEST) ./internal/testing/conformance $(NEWEST_PACKAGES)
 
 # What make test shortens or leaves out, and the modules that hold only tests.
 unit-slow: npm

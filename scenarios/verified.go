@@ -36,9 +36,10 @@ type Proof struct {
 // On names the library and all its versions on which the lesson holds.
 func (p Proof) On() string { return p.Name + " " + p.Versions }
 
-// ProofLine is a line of verified.txt, verified.priority.txt or verified.loop.txt.
-func (l *Lesson) ProofLine(engine string, compared int) string {
-	return fmt.Sprintf("%s %s %s %d %s", l.ID, engine, l.Library().Version, compared, l.Fingerprint())
+// ProofLine is a line of verified.txt, verified.priority.txt or verified.loop.txt. version is that of the
+// library which ran the lesson.
+func (l *Lesson) ProofLine(engine, version string, compared int) string {
+	return fmt.Sprintf("%s %s %s %d %s", l.ID, engine, version, compared, l.Fingerprint())
 }
 
 // Verified returns the proof that the lesson, as it stands here, holds on the library of the queue

@@ -3,15 +3,19 @@ package scenarios
 import (
 	"strings"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 func TestEveryLessonIsVerifiedOnEveryEngineItLists(t *testing.T) {
 	for _, l := range List() {
 		for _, engine := range l.Engines {
 			p, ok := l.Verified(engine)
-			if l.Unverified == "" && (!ok || p.Library != l.Library() || p.Compared == 0) {
-				t.Errorf("%s on %s: %+v, %t; run go test ./internal/testing/conformance -run TestEveryLessonHoldsOnClientGo -lessons.update, "+
-					"or, in internal/testing/conformance/priority, -run TestEveryLessonHoldsOnControllerRuntime, or, in its loop directory, -run Files", l.ID, engine, p, ok)
+			// The newest client-go cannot run every engine. internal/testing/conformance checks which version does.
+			isCurrent := p.Library == l.Library() || p.Library == Library{"client-go", upstream.MinimumClientGo}
+			isProven := ok && isCurrent && p.Compared > 0
+			if l.Unverified == "" && !isProven {
+				t.Errorf("%s on %s: %+v, %t; run make proofs", l.ID, engine, p, ok)
 			}
 		}
 	}

@@ -1,4 +1,4 @@
-.PHONY: recorder recorder-versions bench-hooks bench-hot-loop bench-release bench-fakes bench-provoke next newest
+.PHONY: recorder recorder-versions bench-hooks bench-hot-loop bench-release bench-fakes bench-provoke newest
 
 TAGS += recorder trials
 
@@ -26,16 +26,6 @@ bench-fakes: ## compare the CPU time of the fake-client tests in the directory S
 
 bench-provoke: ## compare the time of the example's tests with and without --provoke
 	$(GO) test -tags trials -run '^$$' -bench ProvokedSuite -benchtime 3x -timeout 30m ./internal/cli/runcmd
-
-# The module's own client-go stays as it is. This uses the next one with a copy of go.mod.
-NEXT_CLIENT_GO = v0.38.0
-
-next: ## compile the library with the next client-go, and run a few tests with it
-	@mkdir -p .bin
-	cp go.mod .bin/next.mod && cp go.sum .bin/next.sum
-	$(GO) get -modfile=.bin/next.mod k8s.io/client-go@$(NEXT_CLIENT_GO)
-	$(GO) build -modfile=.bin/next.mod -mod=mod ./core/cache/... ./core/clientgo/... ./core/informers/... ./core/workqueue/...
-	$(GO) test -modfile=.bin/next.mod -mod=mod ./core/trace ./internal/diagnosis/input ./internal/recorder/instrument/hookruntime
 
 newest: ## test the hooks on the newest published client-go and controller-runtime, including prereleases
 	$(GO) test -count=1 -v -timeout 30m -tags recorder -run NewestPublished ./internal/cli/runcmd -prereleases

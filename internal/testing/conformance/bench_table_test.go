@@ -19,7 +19,6 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/testing/docsection"
 	"github.com/informerscope/informerscope/internal/testing/hardware"
 )
@@ -129,7 +128,7 @@ func TestBenchTable(t *testing.T) {
 	if *rowsFlag != "" {
 		return
 	}
-	head := fmt.Sprintf("Measured with `make bench` on %s, k8s.io/client-go %s.\n\n", hardware.Describe(), upstream.ClientGoVersion)
+	head := fmt.Sprintf("Measured with `make bench` on %s, k8s.io/client-go %s.\n\n", hardware.Describe(), linked)
 	if err := docsection.Write("../../../docs/benchmarks.md", "library", head+selectRows(t, out.String())); err != nil {
 		t.Error(err)
 	}

@@ -54,11 +54,15 @@ var apiMore = map[string]string{
 	"InformerOptions.Clock":                       "the clock is injected",
 	"InformerOptions.DisableWatchList":            "client-go has a feature gate",
 	"InformerOptions.Engine":                      "client-go has feature gates",
+	"RealFIFOOptions.RepeatKeys":                  "client-go's version decides",
 	"ReflectorOptions.DisableWatchList":           "client-go has a feature gate",
 	"SharedIndexInformerOptions.Clock":            "the clock is injected",
 	"SharedIndexInformerOptions.DisableWatchList": "client-go has a feature gate",
 	"SharedIndexInformerOptions.Engine":           "client-go has feature gates",
 }
+
+// apiMoved names methods of client-go's interfaces that ours has in a separate interface (I42).
+var apiMoved = map[string]string{"SetShardSelector": "Shardable"}
 
 // TestCacheHasTheAPIOfClientGos compares all that tools/cache exports with core/cache: kinds,
 // signatures, fields, method sets and constants, by their types as the compiler sees them. A
@@ -200,8 +204,12 @@ func (d *apiDiff) named(name string, a, b *types.TypeName) {
 	}
 	x, y := d.members(a.Type()), d.members(b.Type())
 	for _, member := range slices.Sorted(maps.Keys(x)) {
-		if y[member] != x[member] {
-			d.note("%s.%s: client-go %s, ours %s", name, member, x[member], cmp.Or(y[member], "none"))
+		got := y[member]
+		if separate := apiMoved[member]; separate != "" {
+			got = d.members(d.ours.Scope().Lookup(separate).Type())[member]
+		}
+		if got != x[member] {
+			d.note("%s.%s: client-go %s, ours %s", name, member, x[member], cmp.Or(got, "none"))
 		}
 	}
 	for _, member := range slices.Sorted(maps.Keys(y)) {
@@ -212,7 +220,8 @@ func (d *apiDiff) named(name string, a, b *types.TypeName) {
 		if d.more == nil {
 			d.more = map[string]bool{}
 		}
-		if d.more[full] = true; apiMore[full] == "" && !strings.Contains(y[member], "method") {
+		d.more[full] = true
+		if linksNewest && apiMore[full] == "" && !strings.Contains(y[member], "method") {
 			d.note("%s: ours only, not in apiMore", full)
 		}
 	}

@@ -2,6 +2,7 @@ package conformance
 
 import (
 	ours "github.com/informerscope/informerscope/core/cache"
+	"github.com/informerscope/informerscope/core/cache/gated"
 	theirs "k8s.io/client-go/tools/cache"
 )
 
@@ -16,6 +17,12 @@ func oursEngineOptions(e engine) ours.InformerOptions {
 	}
 	return ours.InformerOptions{Engine: kind}
 }
+
+// The batches of a RealFIFO depend on the version of client-go, which package gated follows.
+var (
+	theirsNewRealFIFO = theirs.NewRealFIFOWithOptions
+	oursNewRealFIFO   = gated.NewRealFIFOWithOptions
+)
 
 // The stores of a Reflector that transform; the method's type is each side's own.
 type theirsTransformingStore struct{ *writtenStore }

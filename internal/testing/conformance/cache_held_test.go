@@ -9,7 +9,6 @@ import (
 	"testing/synctest"
 	"weak"
 
-	"github.com/informerscope/informerscope/core/machine"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kube "k8s.io/apimachinery/pkg/runtime"
@@ -62,7 +61,7 @@ func TestClientGoHoldsAListBesideItsStore(t *testing.T) {
 	const size, page = 6, 2
 	for _, stream := range []bool{false, true} {
 		standing := features.FeatureGates()
-		features.ReplaceFeatureGates(gatesOf(*machine.Newest(), stream))
+		features.ReplaceFeatureGates(gatesOf(*linked.Engine(), stream))
 		synctest.Test(t, func(t *testing.T) {
 			held, requests := &heldObjects{}, 0
 			more := make(chan struct{}) // lets one more page or event through

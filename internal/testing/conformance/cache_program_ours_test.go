@@ -151,7 +151,7 @@ func newOursQueue(o queueOptions) program {
 		transform = changeObject
 	}
 	if o.real {
-		q.queue = cache.NewRealFIFOWithOptions(cache.RealFIFOOptions{KnownObjects: known, Transformer: transform, AtomicEvents: o.atomic,
+		q.queue = oursNewRealFIFO(cache.RealFIFOOptions{KnownObjects: known, Transformer: transform, AtomicEvents: o.atomic,
 			UnlockWhileProcessing: o.unlock, EmitDeltaTypeBookmark: o.atomic && !o.noBookmarks})
 	} else {
 		q.queue = cache.NewDeltaFIFOWithOptions(cache.DeltaFIFOOptions{KnownObjects: known, Transformer: transform, EmitDeltaTypeReplaced: !o.legacy})

@@ -104,7 +104,11 @@ func reflectorScript(o reflectorOptions, seed uint64) []string {
 		case n < 97:
 			call := g.pick("add", "update", "delete", "replace", "resync", "bookmark")
 			if call == "replace" && !o.list {
-				continue // client-go leaves the watch of a refused streaming list open: I29
+				// client-go leaves the watch open if the store panics, and before v0.38 also if it refuses: I29.
+				if linked.Minor() >= 38 {
+					g.add("refuse replace")
+				}
+				continue
 			}
 			// A panic that comes out of one cycle, or of a resync, ends client-go's program.
 			if panics := !one && call != "resync"; panics && g.IntN(2) == 0 {
@@ -158,7 +162,7 @@ func TestInformersWithOneHandlerDoAsClientGos(t *testing.T) {
 	t.Logf("-seed=%d", seed())
 	for _, e := range engines() {
 		features.ReplaceFeatureGates(e.gates)
-		for i := range share(3000, 8) {
+		for i := range share(3000, len(engines())) {
 			o := informerOptions{engine: e, transform: i%5 == 0}
 			if i%3 == 0 {
 				o.resync = 7350 * time.Millisecond

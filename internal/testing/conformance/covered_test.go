@@ -13,8 +13,6 @@ import (
 	"time"
 
 	"k8s.io/klog/v2"
-
-	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 // The random tests share two flags, so that make conformance can run all of them longer:
@@ -105,7 +103,7 @@ func coverage() string {
 	covered.Lock()
 	defer covered.Unlock()
 	var b strings.Builder
-	fmt.Fprintf(&b, "\nRan on ours and on client-go %s, and compared after each step (-seed=%d):\n", upstream.ClientGoVersion, seed())
+	fmt.Fprintf(&b, "\nRan on ours and on client-go %s, and compared after each step (-seed=%d):\n", linked, seed())
 	var components []string
 	for c := range covered.scripts {
 		components = append(components, c)

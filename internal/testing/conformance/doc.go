@@ -7,6 +7,9 @@
 // and written to a folder of testdata; every script there is replayed by every test run.
 // docs/deviations.md lists where ours differs on purpose, and a test holds each.
 //
+// The tests run twice: on the client-go that go.mod requires, and under tools/with-newest on the newest
+// one. Each run compares the engines and calls that its client-go has; linked_test.go selects them.
+//
 // Files are named for what they compare:
 //
 //	queue_*     core/workqueue, limiters and metrics included

@@ -106,7 +106,7 @@ func newOurFIFO(m fifoMode) *ourFIFO {
 	s := newShelf()
 	c := machine.FIFOConfig[*pod]{
 		Meta:       machine.Meta[*pod]{Key: (*pod).name, RV: func(p *pod) string { return p.rv }},
-		LegacySync: m.legacy, Atomic: m.atomic, Batch: m.batch, Unlock: m.unlock,
+		LegacySync: m.legacy, Atomic: m.atomic, Batch: m.batch, Unlock: m.unlock, Repeats: linked.Engine().Repeats,
 	}
 	if m.transform {
 		c.Transform = (*pod).changed

@@ -17,9 +17,9 @@ func TestInformersDoAsClientGosInRandomScripts(t *testing.T) {
 	t.Logf("-seed=%d", seed())
 	for _, e := range engines() {
 		features.ReplaceFeatureGates(e.gates)
-		for i := range share(1200, 8) {
+		for i := range share(1200, len(engines())) {
 			script := informerScript(rand.New(rand.NewPCG(seed(), i)))
-			coverLines("informer machines, 8 engines", script)
+			coverLines("informer machines", script)
 			differs := func(s []string) string { return runsDiffer(e, s, runOurs(e, s), runTheirs(t, e, s, true)) }
 			checkInformerScript(t, e, i, script, differs)
 		}

@@ -46,10 +46,12 @@ func gatesOf(e machine.Engine, stream bool) gates {
 	return g
 }
 
+// engines returns those that the linked client-go can be compared with, in both list modes.
 func engines() []engine {
 	var all []engine
 	for _, start := range []string{"list", "stream"} {
-		for _, e := range machine.Engines {
+		for _, name := range comparedHere(machine.EngineNames()) {
+			e := *machine.EngineNamed(name)
 			stream := start == "stream"
 			all = append(all, engine{Engine: e, name: e.Name + ", " + start, gates: gatesOf(e, stream), stream: stream})
 		}
@@ -58,8 +60,8 @@ func engines() []engine {
 }
 
 // client-go's gates are as they were at each engine's last version, or stand as they are today.
-func TestTheNewestEngineIsClientGosDefault(t *testing.T) {
-	newest := machine.Newest()
+func TestTheEngineOfTheVersionIsClientGosDefault(t *testing.T) {
+	newest := linked.Engine()
 	for _, name := range []features.Feature{features.InOrderInformers, features.InOrderInformersBatchProcess, features.AtomicFIFO, features.UnlockWhileProcessingFIFO} {
 		if got, want := features.FeatureGates().Enabled(name), newest.Gate(string(name)); got != want {
 			t.Errorf("client-go has %s=%t by itself, the engine %s %t", name, got, newest.Name, want)

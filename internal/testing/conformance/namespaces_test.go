@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/scenarios/versions"
 )
 
 func TestEveryFigureMatchesClientGo(t *testing.T) {
@@ -38,11 +37,11 @@ func differences(t *testing.T, text string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if why := versions.Newest().MissingCall(l); why != "" {
+	if why := linked.MissingCall(l); why != "" {
 		t.Skipf("%s, so TestDirectCallsMatchOtherVersions checks it", why)
 	}
 	var found strings.Builder
-	for _, engine := range l.Engines {
+	for _, engine := range comparedHere(l.Engines) {
 		seen := verify(t, func(format string, args ...any) { fmt.Fprintf(&found, format+"\n", args...) }, l, engine)
 		if seen.Compared() == 0 {
 			t.Errorf("nothing was compared on %s", engine)
@@ -53,7 +52,7 @@ func differences(t *testing.T, text string) string {
 
 // The name web is unique until the second namespace appears.
 const twoNamespaces = `id: own
-engines: classic atomic
+engines: classic atomic coalesced
 workers: W1
 indexes: namespace nodeName
 server: shop/web@1/n1 shop/db@2/n2

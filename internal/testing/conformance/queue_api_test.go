@@ -63,7 +63,7 @@ func TestWorkqueueHasTheAPIOfClientGos(t *testing.T) {
 		if !ours.Scope().Lookup(name).Exported() || theirs.Scope().Lookup(name) != nil {
 			continue
 		}
-		if queueMore[name] == "" {
+		if linksNewest && queueMore[name] == "" {
 			t.Errorf("%s: ours only, not in queueMore", name)
 		}
 		t.Logf("more: %s: %s", name, queueMore[name])

@@ -27,7 +27,7 @@ func TestFoldOfEventsIsTheQueue(t *testing.T) {
 		var done []string
 		for range 100 {
 			k := scriptKeys[r.IntN(len(scriptKeys)):][:1]
-			switch n := r.IntN(101); {
+			switch n := r.IntN(109); {
 			case n < 30:
 				q.Add(k)
 			case n < 50:
@@ -45,6 +45,10 @@ func TestFoldOfEventsIsTheQueue(t *testing.T) {
 				if k, ok := d.Expire(rec.At); ok {
 					q.Add(k)
 				}
+			case n < 103:
+				q.Pause()
+			case n < 108:
+				q.Resume()
 			default:
 				q.ShutDown(true)
 			}
@@ -80,7 +84,7 @@ func lookFolded(rec *trace.Recorder, s *state.State) string {
 		heap = append(heap, fmt.Sprint(rec.Text(w.Key), w.Due, w.Order))
 	}
 	slices.Sort(keys)
-	return fmt.Sprint(line, keys, heap, s.Shut, s.Drain)
+	return fmt.Sprint(line, keys, heap, s.Shut, s.Drain, s.Paused)
 }
 
 func lookMachines(q *machine.Queue[string], d *machine.Delay[string], l *machine.Exponential[string]) string {
@@ -108,5 +112,5 @@ func lookMachines(q *machine.Queue[string], d *machine.Delay[string], l *machine
 	}
 	slices.Sort(keys)
 	drain := q.ShuttingDown() // this test always drains
-	return fmt.Sprint(line, keys, heap, q.ShuttingDown(), drain)
+	return fmt.Sprint(line, keys, heap, q.ShuttingDown(), drain, q.Paused())
 }

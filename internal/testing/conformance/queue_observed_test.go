@@ -36,6 +36,10 @@ func (w *observed) do(o queueOp) {
 		w.Done(o.key)
 	case "shut":
 		w.ShutDown()
+	case "pause":
+		w.pausable().Pause()
+	case "resume":
+		w.pausable().Resume()
 	case "get":
 		w.call("get", func() string {
 			k, shutdown := w.Get()

@@ -12,7 +12,7 @@ import (
 //
 //	queue fifo | queue plug | limited <limiter> | metered | untyped <how>
 //	add a | after a 5ms | limited a | forget a
-//	get | done a | sleep 5ms | shut | drain
+//	get | done a | sleep 5ms | shut | drain | pause | resume
 type queueScript struct {
 	header string
 	ops    []queueOp
@@ -60,7 +60,7 @@ func parseQueueScript(text string) (queueScript, error) {
 					o.key = arg
 				}
 			}
-			if !strings.Contains(" add after limited forget get done sleep shut drain ", " "+o.verb+" ") {
+			if !strings.Contains(" add after limited forget get done sleep shut drain pause resume ", " "+o.verb+" ") {
 				return s, fmt.Errorf("line %d: unknown operation %q", i+1, line)
 			}
 			s.ops = append(s.ops, o)
@@ -94,6 +94,10 @@ type weight struct {
 }
 
 func (s queueScript) fill(r *rand.Rand, weights []weight) queueScript {
+	// A pause makes most of a script's Get calls block, so half of the scripts have none.
+	if hasPause && r.IntN(2) == 0 {
+		weights = append(weights, weight{"pause", 6}, weight{"resume", 8})
+	}
 	total := 0
 	for _, w := range weights {
 		total += w.n

@@ -18,6 +18,14 @@ type queueSide struct {
 	metrics                func() string // nil without metrics
 }
 
+// pausable panics if the queue is not Pausable. client-go's is only if hasPause.
+func (s queueSide) pausable() ours.Pausable {
+	if untyped, ok := s.TypedInterface.(asStrings); ok {
+		return untyped.untypedLimited.(ours.Pausable)
+	}
+	return s.TypedInterface.(ours.Pausable)
+}
+
 func limitedSide(q ours.TypedRateLimitingInterface[string]) queueSide {
 	return queueSide{
 		TypedInterface: q,

@@ -5,13 +5,14 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 )
 
-// Add, Get, Done, ShutDown and ShutDownWithDrain in any order answer as client-go's do.
+// Add, Get, Done, Pause, Resume, ShutDown and ShutDownWithDrain in any order answer as client-go's do.
 func TestQueueAnswersAsClientGoDoes(t *testing.T) {
 	randomScripts(t, "work queue", int(scripts(10_000)), randomQueueScript)
 }
@@ -36,6 +37,9 @@ func TestKeptQueueScripts(t *testing.T) {
 			s, err := parseQueueScript(string(text))
 			if err != nil {
 				t.Fatalf("%s: %v", file, err)
+			}
+			if !hasPause {
+				s.ops = slices.DeleteFunc(s.ops, func(o queueOp) bool { return o.verb == "pause" || o.verb == "resume" })
 			}
 			if diff := compareQueues(t, s); diff != "" {
 				t.Errorf("%s:\n%s", file, diff)

@@ -15,7 +15,7 @@ import (
 )
 
 // What is folded from a Trace, drained now and then, is the queue as its callers see it: how
-// many wait and in which order, who failed how often, and whether it is shut down.
+// many wait and in which order, who failed how often, and whether it is paused or shut down.
 func TestFoldOfATraceIsTheQueue(t *testing.T) {
 	t.Logf("-seed=%d", seed())
 	for i := range scripts(300) {
@@ -30,8 +30,10 @@ func TestFoldOfATraceIsTheQueue(t *testing.T) {
 			q := newObserved(side)
 			defer q.end()
 			folded, drained := state.New(into), uint64(0)
+			paused := false
 			for n, o := range s.ops {
 				q.do(o)
+				paused = o.verb == "pause" || paused && o.verb != "resume"
 				if o.verb == "sleep" {
 					time.Sleep(o.d)
 				}
@@ -51,6 +53,9 @@ func TestFoldOfATraceIsTheQueue(t *testing.T) {
 						t.Errorf("run %d, line %d: %q failed %d times, folded %d", i, n, into.Text(k.ID), want, k.Failures)
 					}
 				}
+				if folded.Paused != paused {
+					t.Fatalf("run %d, line %d, %s: paused %v, folded %v", i, n, o, paused, folded.Paused)
+				}
 				if len(folded.Queue) != q.Len() || folded.Shut != q.ShuttingDown() {
 					t.Fatalf("run %d, line %d, %s: %d wait, shut down %v; folded %d, %v\n%s",
 						i, n, o, q.Len(), q.ShuttingDown(), len(folded.Queue), folded.Shut, into.WriteText())
@@ -58,6 +63,13 @@ func TestFoldOfATraceIsTheQueue(t *testing.T) {
 			}
 			if now := int64(time.Since(q.start)); !folded.Shut && slices.ContainsFunc(folded.Heap, func(w state.Wait) bool { return w.Due <= now }) {
 				t.Errorf("run %d: folded, a key waits that is due", i)
+			}
+			// Blocked calls of Get take the first keys.
+			side.pausable().Resume()
+			synctest.Wait()
+			seen.Drain(into)
+			for _, e := range into.Since(drained + 1) {
+				folded.Apply(e)
 			}
 			var order []trace.ID // what Get will hand out, if nothing comes between
 			order = append(order, folded.Queue...)

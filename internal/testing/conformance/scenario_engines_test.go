@@ -13,8 +13,7 @@ import (
 // holds on the others, too, and ours does there what client-go does.
 func TestEveryLessonHoldsOnTheEnginesThatItDoesNotList(t *testing.T) {
 	ran := map[string]int{}
-	lessons, _ := ofClientGo()
-	for _, l := range lessons {
+	for _, l := range ofClientGo() {
 		if slices.Contains(l.Engines, "workqueue") {
 			continue
 		}
@@ -23,7 +22,7 @@ func TestEveryLessonHoldsOnTheEnginesThatItDoesNotList(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, e := range machine.Engines {
-			if slices.Contains(l.Engines, e.Name) {
+			if slices.Contains(l.Engines, e.Name) || !canRun(linked, e.Name) {
 				continue
 			}
 			t.Run(l.ID+"/"+e.Name, func(t *testing.T) {

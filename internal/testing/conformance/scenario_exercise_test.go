@@ -14,7 +14,7 @@ func TestEveryExerciseIsReachedOnClientGo(t *testing.T) {
 		if x.Program() != nil {
 			continue // priority/loop runs it on controller-runtime
 		}
-		for _, engine := range x.Engines {
+		for _, engine := range comparedHere(x.Engines) {
 			t.Run(x.ID+"/"+engine, func(t *testing.T) {
 				run, _, err := versions.Play(x.Lesson, engine)
 				if err != nil {

@@ -26,7 +26,7 @@ func TestEveryFigureHoldsOnClientGo(t *testing.T) {
 			t.Logf("%s is a control loop, so TestScenarioFiles in priority/loop checks it", f.ID)
 			continue
 		}
-		if why := versions.Newest().MissingCall(l); why != "" {
+		if why := linked.MissingCall(l); why != "" {
 			t.Logf("%s: %s, so TestDirectCallsMatchOtherVersions checks it", f.ID, why)
 			continue
 		}
@@ -34,7 +34,7 @@ func TestEveryFigureHoldsOnClientGo(t *testing.T) {
 			t.Logf("%s is unverified: %s", f.ID, l.Unverified)
 			continue
 		}
-		for _, engine := range l.Engines {
+		for _, engine := range comparedHere(l.Engines) {
 			seen := verify(t, t.Errorf, l, engine)
 			if seen.Compared() == 0 {
 				t.Errorf("%s on %s: nothing was compared", f.ID, engine)
@@ -50,7 +50,7 @@ func TestRandomFieldsAndLookupsHoldOnClientGo(t *testing.T) {
 	if testing.Short() {
 		seeds = 3
 	}
-	for _, engine := range machine.EngineNames() {
+	for _, engine := range comparedHere(machine.EngineNames()) {
 		for seed := range seeds {
 			l, text, err := versions.Random(machine.EngineNamed(engine), seed, withFields)
 			if err != nil {

@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"os"
 	"strings"
 	"testing"
 
@@ -21,38 +22,72 @@ import (
 
 var lessonsUpdate = flag.Bool("lessons.update", false, "write scenarios/verified.txt, the proof that the lessons hold on client-go")
 
-// ofClientGo are the lessons that client-go can be asked about.
-func ofClientGo() (lessons []*scenarios.Lesson, runs int) {
+// ofClientGo are the lessons that the linked client-go can be asked about.
+func ofClientGo() (lessons []*scenarios.Lesson) {
 	for _, l := range scenarios.List() {
-		if l = l.On(sim.ClientGoQueue); l.Program() == nil && l.Unverified == "" && l.Queue() == sim.ClientGoQueue {
+		l = l.On(sim.ClientGoQueue)
+		if versions.Skipped(l, sim.ClientGoQueue) == "" && linked.MissingCall(l) == "" {
 			lessons = append(lessons, l)
-			runs += len(l.Engines)
 		}
 	}
-	return lessons, runs
+	return lessons
 }
 
+// The proof for an engine comes from the newest client-go that can run it. Each run checks and updates its
+// own lines of the file.
 func TestEveryLessonHoldsOnClientGo(t *testing.T) {
+	const file = "../../../scenarios/verified.txt"
 	var proof []string
-	lessons, runs := ofClientGo()
-	for _, l := range lessons {
-		for _, engine := range l.Engines {
+	notRun := 0 // of this run's proofs
+	for _, l := range ofClientGo() {
+		for _, engine := range comparedHere(l.Engines) {
+			proves := newestRun(engine) == linked
+			if proves {
+				notRun++
+			}
 			t.Run(l.ID+"/"+engine, func(t *testing.T) {
 				seen := verify(t, t.Errorf, l, engine)
 				if len(seen) == 0 || engine == "workqueue" && seen["metrics"] == 0 {
 					t.Errorf("%s on %s: hardly anything could be compared with client-go: %s", l.ID, engine, seen)
 				}
-				proof = append(proof, l.ProofLine(engine, seen.Compared()))
+				if proves {
+					proof = append(proof, l.ProofLine(engine, string(linked), seen.Compared()))
+					notRun--
+				}
 				t.Logf("%s %s on %s, compared with client-go: %s", l.Number, l.ID, engine, seen)
 			})
 		}
 	}
-	versions.Prove(t.Errorf, "../../../scenarios/verified.txt", proof, runs, *lessonsUpdate && !t.Failed())
+	proof = withOtherRuns(t, file, proof)
+	versions.Prove(t.Errorf, file, proof, len(proof)+notRun, *lessonsUpdate && !t.Failed())
+}
+
+// withOtherRuns returns this run's lines of the proof and those that the file has from the other runs.
+func withOtherRuns(t *testing.T, file string, own []string) (all []string) {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, v := range runs {
+		if v == linked {
+			all = append(all, own...)
+			continue
+		}
+		for line := range strings.Lines(string(text)) {
+			if strings.Contains(line, " "+string(v)+" ") {
+				all = append(all, strings.TrimSuffix(line, "\n"))
+			}
+		}
+	}
+	return all
 }
 
 // verify runs a lesson on ours and on client-go and says what differs.
 func verify(t *testing.T, say versions.Complain, l *scenarios.Lesson, engine string) versions.Seen {
 	t.Helper()
+	if !canRun(linked, engine) {
+		t.Fatalf("client-go %s cannot work like the engine %s: select engines with comparedHere", linked, engine)
+	}
 	run, steps, err := versions.Play(l, engine)
 	if err != nil {
 		t.Fatal(err)
@@ -63,7 +98,7 @@ func verify(t *testing.T, say versions.Complain, l *scenarios.Lesson, engine str
 // compare says where client-go does something else than what ours has played.
 func compare(t *testing.T, say versions.Complain, run *scenarios.Run, steps []versions.Rested) versions.Seen {
 	t.Helper()
-	o := versions.Connect(versions.Newest(), sim.ClientGoQueue, func(in io.Reader, out io.Writer) { oracle.Serve(t, in, out) })
+	o := versions.Connect(linked, sim.ClientGoQueue, func(in io.Reader, out io.Writer) { oracle.Serve(t, in, out) })
 	defer o.Close()
 	seen := versions.Seen{}
 	if err := o.Compare(say, run, steps, seen); err != nil {
@@ -71,6 +106,9 @@ func compare(t *testing.T, say versions.Complain, run *scenarios.Run, steps []ve
 	}
 	return seen
 }
+
+// atomicEngine is the engine with an atomic FIFO that the linked client-go can run.
+var atomicEngine = linked.Engine().Name
 
 // The comparison is worth something only if it can fail: each of these lessons says one
 // thing that client-go does not do.
@@ -81,28 +119,28 @@ func TestAWrongLessonFailsOnClientGo(t *testing.T) {
 		{"dirty-and-processing", "workqueue", "W1 Get => b", "W1 Get => a", "client-go: W1 Get => b"},
 		{"backoff-ladder", "workqueue", "heap=[a@38m30.715s]", "heap=[a@38m30.716s]", "client-go says heap=[a@38m30.715s]"},
 		{"backoff-ladder", "workqueue", "rq={a:20}", "rq={a:19}", "client-go says rq={a:20}"},
-		{"first-light", "atomic", "I={n2:[p2 p1]}", "I={n1:[p1] n2:[p2]}", "client-go says I={n2:{p1 p2}}"},
+		{"first-light", atomicEngine, "I={n2:[p2 p1]}", "I={n1:[p1] n2:[p2]}", "client-go says I={n2:{p1 p2}}"},
 		{"first-light", "classic", "calls=[OnUpdate(p1@5 p1@11)]  S={p1@11 p2@7}", "S={p1@5 p2@7}", "client-go says S={p1@11 p2@7}"},
 		{"first-light", "ordered", "S={p1@11}  I={n2:[p1]}  rv=12", "rv=11", "client-go says rv=12"},
 		{"two-fifos", "classic", "F=[p1:[Added@11 Updated@12]]", "F=[p1:[Updated@12]]", "client-go's FIFO has [p1:[Added@11 Updated@12]]"},
-		{"resync-asked-late", "atomic", "late:1m0s@1m10s}\n\n== waits", "late:10s@20s}\n\n== waits", "client-go says resync={early:1m0s@1m0s late:1m0s@1m10s}"},
+		{"resync-asked-late", atomicEngine, "late:1m0s@1m10s}\n\n== waits", "late:10s@20s}\n\n== waits", "client-go says resync={early:1m0s@1m0s late:1m0s@1m10s}"},
 		{"index-fails", "ordered", "I={n1:[p2] n2:[p1] p1:[p1] p2:[p2]}", "I={n1:[p1 p2] p1:[p1] p2:[p2]}", "client-go says I={n1:{p2} n2:{p1} p1:{p1} p2:{p2}}"},
 		{"index-fails", "classic", "S={p0@12 p1@11 p2@7}", "S={p1@11 p2@7}", "client-go says S={p0@12 p1@11 p2@7}"},
-		{"late-index", "atomic", "byName=.metadata.name => stopped", "byName=.metadata.name => added", "client-go: add-index byName=.metadata.name => stopped"},
+		{"late-index", atomicEngine, "byName=.metadata.name => stopped", "byName=.metadata.name => added", "client-go: add-index byName=.metadata.name => stopped"},
 		{"resync-asked-late", "ordered", "hasty:1s@7m1s", "hasty:1ms@7m0.001s", "client-go says resync={early:1m0s@8m0s hasty:1s@7m1s}"},
 		{"worker-panics", "classic", "p={p1}  heap=[]  rq={}  panic=[]\n\n? stuck", "p={}  heap=[]  rq={}  panic=[]\n\n? stuck", "client-go says p={p1}"},
-		{"worker-panics", "atomic", "heap=[]  rq={}  panic=[]\n\nstep p2 changes", "heap=[]  rq={p2:1}  panic=[]\n\nstep p2 changes", "client-go says rq={}"},
+		{"worker-panics", atomicEngine, "heap=[]  rq={}  panic=[]\n\nstep p2 changes", "heap=[]  rq={p2:1}  panic=[]\n\nstep p2 changes", "client-go says rq={}"},
 		{"worker-panics", "ordered", "panic=[p1]\n\nstep the process restarts", "panic=[]\n\nstep the process restarts", "client-go says panic=[p1]"},
-		{"list-or-stream", "atomic", "wire={requests:4 most:2}", "wire={requests:3 most:2}", "client-go says wire={requests:4 most:2}"},
+		{"list-or-stream", atomicEngine, "wire={requests:4 most:2}", "wire={requests:3 most:2}", "client-go says wire={requests:4 most:2}"},
 		{"list-or-stream", "classic", "wire={requests:1 most:1}  S={p1@11 p2@12 p3", "wire={requests:1 most:6}  S={p1@11 p2@12 p3", "client-go says wire={requests:1 most:1}"},
 		{"transform-fails", "classic", "rv=13  calls=[]", "rv=12  calls=[]", "client-go says rv=13"},
-		{"transform-drops", "atomic", "node={}  I={}  synced", "node={p1:n1}  I={}  synced", "client-go says node={}"},
-		{"touching-the-cache", "atomic", "S={p1@5}  node={p1:n9}", "S={p1@5}  node={p1:n1}", "client-go says node={p1:n9}"},
+		{"transform-drops", atomicEngine, "node={}  I={}  synced", "node={p1:n1}  I={}  synced", "client-go says node={}"},
+		{"touching-the-cache", atomicEngine, "S={p1@5}  node={p1:n9}", "S={p1@5}  node={p1:n1}", "client-go says node={p1:n9}"},
 		{"touching-the-cache", "classic", "panic=[p1]  S={p1@11}", "panic=[]  S={p1@11}", "client-go says panic=[p1]"},
 		{"lost-lease", "classic", "d={}  p={p2:W1}  S={p1@5 p2@7}", "d={}  p={p2:W1}  S={p1@20 p2@7}", "client-go says S={p1@5 p2@7}"},
-		{"lost-lease", "atomic", "W1 Get => p2", "W1 Get => shutdown", "client-go: W1 Get => p2"},
+		{"lost-lease", atomicEngine, "W1 Get => p2", "W1 Get => shutdown", "client-go: W1 Get => p2"},
 		{"gone-relist", "classic", "within 0.8s..1.6s", "within 1h..2h", "client-go: its LIST came after"},
-		{"gone-relist", "atomic", "S={p1@5 p3@51 p4@53}  I=", "S={p1@5 p2@7 p3@51 p4@53}  I=", "client-go says S={p1@5 p3@51 p4@53}"},
+		{"gone-relist", atomicEngine, "S={p1@5 p3@51 p4@53}  I=", "S={p1@5 p2@7 p3@51 p4@53}  I=", "client-go says S={p1@5 p3@51 p4@53}"},
 	} {
 		text, err := scenarios.Files(c.id + ".iq")
 		if err != nil {
@@ -129,11 +167,11 @@ func TestAWrongLessonFailsOnClientGo(t *testing.T) {
 // fails for and syncs, and what comes through again is stored. A transform that drops what it
 // fails without does so twice of a streaming list.
 func TestATransformOfAStreamingListIsAsClientGos(t *testing.T) {
-	for _, engine := range []string{"classic", "ordered", "atomic"} {
+	for _, engine := range []string{"classic", "ordered", atomicEngine} {
 		l, err := scenarios.Parse("stream.iq", `id: stream
 title: stream
 question: stream?
-engines: classic ordered atomic
+engines: classic ordered atomic coalesced
 handlers: h1=observe
 indexes: byNode=.spec.nodeName
 transform: fail=.spec.nodeName=n9 drop=.spec.nodeName
@@ -174,11 +212,11 @@ S={p2@11}  rv=12  calls=[OnDelete(p1@12)]
 // A list with an object that an index function fails for: what stands in the store when the program
 // ends is what client-go has stored by then.
 func TestAListThatAnIndexFunctionFailsForIsStoredAsClientGos(t *testing.T) {
-	for _, engine := range []string{"classic", "ordered", "atomic"} {
+	for _, engine := range []string{"classic", "ordered", atomicEngine} {
 		l, err := scenarios.Parse("torn.iq", `id: torn
 title: torn
 question: torn?
-engines: classic ordered atomic
+engines: classic ordered atomic coalesced
 indexes: byNode=.spec.nodeName!
 server: rv=10 p1@5/n1 p2@7 p3@8/n1
 start: list
@@ -190,7 +228,7 @@ run until idle
 ----
 panic=[p2]
 classic,ordered: S={p1@5 p2@7}
-atomic: S={p1@5 p2@7 p3@8}
+atomic,coalesced: S={p1@5 p2@7 p3@8}
 `)
 		if err != nil {
 			t.Fatal(err)
@@ -212,7 +250,7 @@ func TestAWrongWorldFailsOnClientGo(t *testing.T) {
 		wrong  func(steps []versions.Rested)
 		want   []string
 	}{
-		"first-light": {"atomic", func(steps []versions.Rested) {
+		"first-light": {atomicEngine, func(steps []versions.Rested) {
 			steps[5].Calls = map[string][]string{"h1": {"OnUpdate(p1@5 p1@12)"}}
 			steps[2].API = []string{"WATCH(9)"}
 			steps[2].Views["F"] = "[]"

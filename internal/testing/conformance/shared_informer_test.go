@@ -23,9 +23,9 @@ func TestSharedInformersDoAsClientGosInRandomScripts(t *testing.T) {
 	t.Logf("-seed=%d", seed())
 	for _, e := range engines() {
 		features.ReplaceFeatureGates(e.gates)
-		for i := range share(10_000, 8) {
+		for i := range share(10_000, len(engines())) {
 			script := informerScript(rand.New(rand.NewPCG(seed(), i|1<<32)))
-			coverLines("shared informer, 8 engines", script)
+			coverLines("shared informer", script)
 			differs := func(s []string) string {
 				return runsDiffer(e, s, runShared(t, e, s), runTheirs(t, e, s, false))
 			}

@@ -267,7 +267,7 @@ func TestEveryLessonHoldsOnControllerRuntime(t *testing.T) {
 	for _, l := range all {
 		for _, engine := range l.Engines {
 			t.Run(l.ID+"/"+engine, func(t *testing.T) {
-				proof = append(proof, l.ProofLine(engine, checkOnControllerRuntime(t, l, engine).Compared()))
+				proof = append(proof, l.ProofLine(engine, l.Library().Version, checkOnControllerRuntime(t, l, engine).Compared()))
 			})
 		}
 	}

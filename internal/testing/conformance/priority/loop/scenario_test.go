@@ -128,7 +128,7 @@ func TestScenarioFiles(t *testing.T) {
 				compared += simulate(t, l.On(queue)).verify(t)
 			}
 			if lesson := scenarios.Find(l.ID); lesson != nil && lesson.Fingerprint() == l.Fingerprint() {
-				proof = append(proof, l.ProofLine(l.Engines[len(l.Engines)-1], compared))
+				proof = append(proof, l.ProofLine(l.Engines[len(l.Engines)-1], l.Library().Version, compared))
 			}
 		})
 	}
