@@ -47,6 +47,8 @@ var stands = map[string]string{
 	"queue.done":         "q.processing.Delete(item)",
 	"queue.done again":   "q.queue.Push(item)",
 	"queue.stray":        "q.queue.Push(item)",
+	"queue.pause":        "q.paused = true",
+	"queue.resume":       "q.paused = false",
 	"queue.shut":         "q.shuttingDown = true",
 	"queue.shut drain":   "q.shuttingDown = true",
 

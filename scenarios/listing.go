@@ -17,7 +17,7 @@ import (
 type mention struct {
 	line, step int              // in the scenario
 	functions  []*upstream.Func // of a note, only the one that has its line
-	sourceLine int              // of a note
+	source     upstream.Line    // of a note
 	id         string           // of a note's text; "" if the line selects the function
 }
 
@@ -108,9 +108,9 @@ func (p *parser) placeNote(name, cited, id string) error {
 	if err != nil {
 		return err
 	}
-	f, line, err := upstream.Locate(parts, cited)
+	line, err := upstream.Locate(parts, cited)
 	if err == nil {
-		p.l.mentions = append(p.l.mentions, mention{p.line, len(p.l.Items) - 1, []*upstream.Func{f}, line, id})
+		p.l.mentions = append(p.l.mentions, mention{p.line, len(p.l.Items) - 1, []*upstream.Func{line.Func}, line, id})
 	}
 	return err
 }
@@ -136,7 +136,7 @@ func (r *Run) Author(n int, lang string) (author upstream.Author) {
 				selected = append(selected, funcNames(m.functions)...)
 			default:
 				annotated = append(annotated, m.functions[0].Name)
-				author.Notes = append(author.Notes, upstream.Note{Func: m.functions[0], Line: m.sourceLine, Text: r.Lesson.Text(lang, m.id)})
+				author.Notes = append(author.Notes, upstream.Note{Func: m.functions[0], Line: m.source.Number, Text: r.Lesson.Text(lang, m.id), Removed: m.source.Removed})
 			}
 		}
 		author.Func = cmp.Or(strings.Join(selected, ","), strings.Join(annotated, ","), author.Func)
@@ -152,7 +152,7 @@ func (l *Lesson) sharedMentions() (lines string) {
 		case m.id == "":
 			lines += "@@func " + strings.Join(funcNames(m.functions), " ") + "\n\n"
 		default:
-			lines += "@@note " + m.functions[0].Name + ":" + m.functions[0].Cite(m.sourceLine) + " " + l.Text("en", m.id) + "\n\n"
+			lines += "@@note " + m.functions[0].Name + ":" + cmp.Or(m.source.Removed, m.functions[0].Cite(m.source.Number)) + " " + l.Text("en", m.id) + "\n\n"
 		}
 	}
 	return lines
@@ -191,7 +191,7 @@ func (l *Lesson) FuncWarnings(lang string, called func(*Run) [][]string) []*Erro
 // funcOptions offers the functions' names, each followed by a suffix.
 func funcOptions(suffix string) (all []Option) {
 	for _, f := range upstream.Funcs {
-		all = append(all, Option{f.Name + suffix, f.File + ":" + strconv.Itoa(f.First) + "–" + strconv.Itoa(f.Last)})
+		all = append(all, Option{f.Name + suffix, f.File + ":" + strconv.Itoa(f.First) + "–" + strconv.Itoa(f.Last) + "@" + f.Module().Version})
 	}
 	return all
 }

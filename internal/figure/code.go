@@ -69,14 +69,14 @@ func (c Code) checkLine() error {
 	if _, err := strconv.Atoi(number); err != nil {
 		return c.problem(NewProblem("code.syntax"))
 	}
-	_, _, why := upstream.Locate(upstream.Find(c.Func), cited)
+	_, why := upstream.Locate(upstream.Find(c.Func), cited)
 	if why == nil {
 		return nil
 	}
 	if !hasVersion {
 		var ranges *Problem
 		for _, f := range upstream.Find(c.Func) {
-			one := NewProblem("code.lines", "func", f.Name, "first", f.First, "last", f.Last, "module", f.Module())
+			one := NewProblem("code.lines", "func", f.Name, "first", f.First, "last", f.Last, "module", f.Module(), "version", f.Module().Version)
 			if ranges != nil {
 				one = NewProblem("and", "first", ranges, "second", one)
 			}

@@ -51,18 +51,18 @@ func outline(l listing.Listing) string {
 
 func TestRowsOfAdd(t *testing.T) {
 	s := addWhileProcessing(t, file(), upstream.Author{})
-	noted := addWhileProcessing(t, file(), upstream.Author{Notes: []upstream.Note{{Func: s.Func(0), Line: 237, Text: "mine"}}})
+	noted := addWhileProcessing(t, file(), upstream.Author{Notes: []upstream.Note{{Func: s.Func(0), Line: 256, Text: "mine"}}})
 	for want, got := range map[string]listing.Listing{
-		"227 228+ 229+ 230+ 231- 232 233+ 236… 240 244+ 245* 246+ 247 249- 250- 251": s.At(0, listing.Options{}),
-		"227 228+ 229+ 230* 231- 232 233> 236… 240 244> 245> 246> 247 249- 250- 251": s.At(3, listing.Options{}),
-		"227 228… 237- 238… 245* 246+ 247…":                                          noted.At(0, listing.Options{MaxRows: 7}),
+		"246 247+ 248+ 249+ 250- 251 252+ 255… 259 263+ 264* 265+ 266 268- 269- 270": s.At(0, listing.Options{}),
+		"246 247+ 248+ 249* 250- 251 252> 255… 259 263> 264> 265> 266 268- 269- 270": s.At(3, listing.Options{}),
+		"246 247… 256- 257… 264* 265+ 266…":                                          noted.At(0, listing.Options{MaxRows: 7}),
 	} {
 		if outline(got) != want {
 			t.Errorf("got  %s\nwant %s", outline(got), want)
 		}
 	}
-	if rows := s.At(0, listing.Options{Lang: "en", Unfolded: true}).Rows; len(rows) != 25 || rows[245-227].Note != "true: W1 holds a" {
-		t.Errorf("%d rows, and the note %q", len(rows), rows[245-227].Note)
+	if rows := s.At(0, listing.Options{Lang: "en", Unfolded: true}).Rows; len(rows) != 25 || rows[264-246].Note != "true: W1 holds a" {
+		t.Errorf("%d rows, and the note %q", len(rows), rows[264-246].Note)
 	}
 }
 
@@ -137,8 +137,21 @@ func TestNoMarkedLineIsInsideAConditionThatIsShownAsFalse(t *testing.T) {
 }
 
 func TestAnAuthorsNoteGetsTheHighlight(t *testing.T) {
-	s := addWhileProcessing(t, file(), upstream.Author{Notes: []upstream.Note{{Func: upstream.Named("Typed.Add"), Line: 230, Text: "mine"}}})
-	if line := s.Stop(0).Line; line != 230 {
+	s := addWhileProcessing(t, file(), upstream.Author{Notes: []upstream.Note{{Func: upstream.Named("Typed.Add"), Line: 249, Text: "mine"}}})
+	if line := s.Stop(0).Line; line != 249 {
 		t.Errorf("line %d is highlighted", line)
+	}
+}
+
+func TestANoteOnARemovedLineSaysSo(t *testing.T) {
+	l, err := scenarios.Parse("x.iq", "id: x\nengines: atomic\nserver: a@1\n\nstep sync {\nstart\nrun until idle\n}\n@@note PopBatch:533 A key repeats.\n")
+	if err != nil || l.HasUnplacedNotes() {
+		t.Fatal(err, l.Warnings("en"))
+	}
+	run, _ := l.Run("atomic")
+	rows := steps(t, file(), l, "atomic", run.Author(1, "en"))[1].At(0, listing.Options{Lang: "en"}).Rows
+	const want = "(About line 533 of v0.37.2, since removed.) A key repeats."
+	if !slices.ContainsFunc(rows, func(r listing.Row) bool { return r.Number == 521 && r.Author == want }) {
+		t.Errorf("no row has the note %q: %v", want, rows)
 	}
 }

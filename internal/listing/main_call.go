@@ -85,11 +85,11 @@ func (s *Step) chooseMain(p preference, wanted []*upstream.Func) bool {
 
 // preferAuthorsLine highlights the last annotated line that the main call runs, unless its own line has a note.
 func (s *Step) preferAuthorsLine() {
-	if s.authorsNote(s.Func(0), s.Stop(0).Line) != "" {
+	if s.hasNote(s.Func(0), s.Stop(0).Line) {
 		return
 	}
 	for _, position := range s.Positions(s.Main) {
-		if s.authorsNote(s.Func(position), s.Stop(position).Line) != "" {
+		if s.hasNote(s.Func(position), s.Stop(position).Line) {
 			s.decides = s.index(position)
 		}
 	}

@@ -15,7 +15,7 @@ func (s *Step) rows(position int, lines []Line, lang string) []Row {
 	for i, line := range lines {
 		code := strings.TrimLeft(line.Text, "\t")
 		rows[i] = Row{Number: f.First + i, Indent: len(line.Text) - len(code), Text: code, State: Skipped}
-		rows[i].Author = s.authorsNote(f, f.First+i)
+		rows[i].Author = s.authorsNote(f, f.First+i, lang)
 	}
 	repeated := 0 // the indentation of a loop's body while it is in a later iteration
 	for i, stop := range s.Walk.Stops {

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/listing/walk"
+	"github.com/informerscope/informerscope/internal/text"
 )
 
 // Step is the lines of one step that Next line visits. A position counts them from 1. Position 0 is the whole
@@ -30,7 +31,7 @@ func NewStep(lib *Library, w *walk.Walk, view string, author upstream.Author) *S
 	for i, stop := range w.Stops {
 		f := w.Calls[stop.Call].Func
 		lines := lib.Lines(f)
-		isFolded := lines != nil && lines[stop.Line-f.First].Kind == Telemetry && s.authorsNote(f, stop.Line) == ""
+		isFolded := lines != nil && lines[stop.Line-f.First].Kind == Telemetry && !s.hasNote(f, stop.Line)
 		if !isFolded || stop.Op != trace.None {
 			s.visited = append(s.visited, i)
 		}
@@ -90,10 +91,10 @@ func (s *Step) Funcs() (funcs []*upstream.Func) {
 	return funcs
 }
 
-// visits returns the positions of a line in any of some functions.
-func (s *Step) visits(funcs []*upstream.Func, line int) (positions []int) {
+// visits returns the positions of a line.
+func (s *Step) visits(f *upstream.Func, line int) (positions []int) {
 	for position := 1; position <= s.Len(); position++ {
-		if s.Stop(position).Line == line && slices.Contains(funcs, s.Func(position)) {
+		if s.Stop(position).Line == line && s.Func(position) == f {
 			positions = append(positions, position)
 		}
 	}
@@ -108,7 +109,7 @@ func (s *Step) Link(position int) string {
 	}
 	f, line := s.Func(position), s.Stop(position).Line
 	link := f.Name + ":" + f.Cite(line)
-	if earlier := slices.Index(s.visits([]*upstream.Func{f}, line), position); earlier > 0 {
+	if earlier := slices.Index(s.visits(f, line), position); earlier > 0 {
 		link += ":" + strconv.Itoa(earlier+1)
 	}
 	return link
@@ -120,25 +121,32 @@ func (s *Step) Find(link string) int {
 	if len(parts) < 3 {
 		return 0
 	}
-	funcs := upstream.Find(parts[0])
-	_, line, err := upstream.Locate(funcs, parts[1])
+	line, err := upstream.Locate(upstream.Find(parts[0]), parts[1])
 	if err != nil {
 		return 0
 	}
 	visit, _ := strconv.Atoi(parts[2])
-	positions := s.visits(funcs, line)
+	positions := s.visits(line.Func, line.Number)
 	if visit < 1 || visit > len(positions) {
 		return 0
 	}
 	return positions[visit-1]
 }
 
-func (s *Step) authorsNote(f *upstream.Func, line int) string {
+func (s *Step) hasNote(f *upstream.Func, line int) bool { return s.authorsNote(f, line, "") != "" }
+
+// authorsNote joins the author's notes on a line. One about a removed line says so, because it may not be true of
+// the line that it stands beside.
+func (s *Step) authorsNote(f *upstream.Func, line int, lang string) string {
 	var texts []string
 	for _, note := range s.notes {
-		if note.Func == f && note.Line == line {
-			texts = append(texts, note.Text)
+		if note.Func != f || note.Line != line {
+			continue
 		}
+		if number, version, isRemoved := strings.Cut(note.Removed, "@"); isRemoved {
+			texts = append(texts, text.In(lang, "listing.removed", "line", number, "version", version))
+		}
+		texts = append(texts, note.Text)
 	}
 	return strings.Join(texts, " ")
 }

@@ -72,7 +72,7 @@ func fifoEngine(s *state.State) (name, code string) {
 
 var storeZone = Zone{
 	Name: "store", Title: "zone.store.name", Groups: []trace.Group{trace.GroupStore, trace.GroupWorker}, code: "Index.put",
-	behind: []Struct{{"tools/cache/thread_safe_store.go", 256, "cache.threadSafeMap", []Field{
+	behind: []Struct{{"tools/cache/thread_safe_store.go", 257, "cache.threadSafeMap", []Field{
 		{Name: "items", Type: "map[string]interface{}", of: noted("S")},
 		{Name: "rv", Type: "string", of: valued(func(s *state.State) string { return strconv.Quote(s.StoreRV) })},
 	}, nil}},
@@ -80,7 +80,7 @@ var storeZone = Zone{
 
 var indexZone = Zone{
 	Name: "index", Title: "zone.index.none", Groups: []trace.Group{trace.GroupIndex}, code: "Index.join",
-	behind: []Struct{{"tools/cache/thread_safe_store.go", 94, "cache.storeIndex", []Field{
+	behind: []Struct{{"tools/cache/thread_safe_store.go", 95, "cache.storeIndex", []Field{
 		{Name: "indexers", Type: "Indexers", of: valued(indexers)},
 		{Name: "indices", Type: "Indices", of: valued(func(s *state.State) string { return s.IndexView(true) })},
 	}, nil}},
@@ -97,7 +97,7 @@ func indexers(s *state.State) string {
 
 var handlersZone = Zone{
 	Name: "handlers", Title: "zone.handler.name", Groups: []trace.Group{trace.GroupHandler}, code: "Listener.Push",
-	behind: []Struct{{"tools/cache/shared_informer.go", 1353, "cache.processorListener", []Field{
+	behind: []Struct{{"tools/cache/shared_informer.go", 1411, "cache.processorListener", []Field{
 		{Name: "pendingNotifications", Type: "buffer.RingGrowing", of: ofEach(func(l *state.Listener) string { return strconv.Itoa(len(l.Ring())) })},
 		{Name: "requestedResyncPeriod", Type: "time.Duration", of: ofEach(func(l *state.Listener) string { return state.Duration(requested(l)) })},
 		{Name: "resyncPeriod", Type: "time.Duration", of: ofEach(func(l *state.Listener) string { return state.Duration(l.Period) })},

@@ -13,7 +13,7 @@ var queueZone = Zone{
 }
 
 // workqueue is the struct that queue, dirty and processing are fields of.
-var workqueue = Struct{"util/workqueue/queue.go", 190, "workqueue.Typed", []Field{
+var workqueue = Struct{"util/workqueue/queue.go", 208, "workqueue.Typed", []Field{
 	{Name: "queue", Type: "Queue[t]", of: noted("q")},
 	{Name: "dirty", Type: "sets.Set[t]", of: noted("d")},
 	{Name: "processing", Type: "sets.Set[t]", of: atWork},
@@ -43,7 +43,7 @@ var processingZone = Zone{
 var heapZone = Zone{
 	Name: "heap", Title: "zone.heap", Groups: []trace.Group{trace.GroupHeap, trace.GroupLimiter}, code: "Delay.AddAfter",
 	behind: []Struct{
-		{"util/workqueue/delaying_queue.go", 276, "delayingType.waitingLoop", []Field{
+		{"util/workqueue/delaying_queue.go", 307, "delayingType.waitingLoop", []Field{
 			{Name: "waitingForQueue", Type: "*waitForPriorityQueue[T]", of: noted("array")},
 			{Name: "waitingEntryByData", Type: "map[T]*waitFor[T]", of: listed("{}", func(s *state.State, add func(string)) {
 				for _, w := range s.Heap {
@@ -51,7 +51,7 @@ var heapZone = Zone{
 				}
 			})},
 		}, workqueue.when},
-		{"util/workqueue/delaying_queue.go", 162, "delayingType", []Field{
+		{"util/workqueue/delaying_queue.go", 176, "delayingType", []Field{
 			{Name: "waitingForAddCh", Type: "chan *waitFor[T]", of: noted("chan")},
 		}, func(s *state.State) bool { return s.Channels.On && !s.Priorities() }},
 		priorityqueue,
@@ -60,7 +60,7 @@ var heapZone = Zone{
 			{Name: "baseDelay", Type: "time.Duration", of: func(_ *state.State, d Detail) string { return lasting(d.Base) }},
 			{Name: "maxDelay", Type: "time.Duration", of: func(_ *state.State, d Detail) string { return lasting(d.Cap) }},
 		}, func(s *state.State) bool { return !s.FastSlow.Valid() }},
-		{"util/workqueue/default_rate_limiters.go", 156, "TypedItemFastSlowRateLimiter", []Field{
+		{"util/workqueue/default_rate_limiters.go", 157, "TypedItemFastSlowRateLimiter", []Field{
 			{Name: "failures", Type: "map[T]int", of: noted("rq")},
 			{Name: "maxFastAttempts", Type: "int", of: valued(func(s *state.State) string { return strconv.Itoa(s.FastSlow.Attempts) })},
 			{Name: "fastDelay", Type: "time.Duration", of: valued(func(s *state.State) string { return s.FastSlow.Fast.String() })},

@@ -34,42 +34,66 @@ func TestEveryLineThatWasListedCanBeLocated(t *testing.T) {
 	}
 }
 
-// checkLines checks that the first line of an old function is found, and every line if its text is unchanged.
+// checkLines checks that each line of an old function is found, and at its old place if the text is unchanged.
 func checkLines(old Func, version string) error {
+	f := Named(old.Name)
 	for line := old.First; line <= old.Last; line++ {
-		f, got, err := Locate(Find(old.Name), fmt.Sprint(line, "@", version))
+		got, err := Locate(Find(old.Name), fmt.Sprint(line, "@", version))
 		if err != nil {
 			return err
 		}
-		if want := f.First + line - old.First; got != want {
-			return fmt.Errorf("line %d is now %d, not %d", line, want, got)
-		}
-		if f.Sum != old.Sum {
-			break
+		keepsPlace := f != nil && f.Sum == old.Sum || line == old.First
+		if want := got.Func.First + line - old.First; keepsPlace && got.Number != want {
+			return fmt.Errorf("line %d is now %d, not %d", line, want, got.Number)
 		}
 	}
 	return nil
 }
 
-func TestCitedLinesSurviveAnUpgrade(t *testing.T) {
-	listed, known := ClientGo, renumberings
-	t.Cleanup(func() { ClientGo, renumberings = listed, known })
+func TestANewVersionNeedsAMapping(t *testing.T) {
+	listed := ClientGo
+	t.Cleanup(func() { ClientGo = listed })
 	ClientGo.Version = "v0.99.0"
 	if checkLines(*Named("Typed.Add"), listed.Version) == nil {
 		t.Error("a new version passes without a mapping")
 	}
+}
 
-	// The function moves down by five lines, and two lines replace line 15.
-	f := &Func{Name: "F", First: 15, Last: 26}
-	renumberings = []renumbering{{module: ClientGo.Path, from: "v0.37.2", to: "v0.99.0", moves: map[string][]move{"F": {{10, 14, 15}, {16, 20, 22}}}}}
-	for cited, want := range map[string]int{"10": 15, "16": 22, "16@v0.37.2": 22, "16@v0.99.0": 16, "15": 0, "21": 0, "16@v0.50.0": 0} {
-		if _, got, err := Locate([]*Func{f}, cited); got != want || (err == nil) != (want > 0) {
-			t.Errorf("%s: got line %d and %v, want %d", cited, got, err, want)
+func TestCitedLinesSurviveAnUpgrade(t *testing.T) {
+	for cited, want := range map[string]string{
+		"Typed.Add:245":                 "264",
+		"Typed.Add:245@v0.37.2":         "264",
+		"Typed.Add:249":                 "268", // both versions have the line
+		"Typed.Add:249@v0.38.0":         "249",
+		"Typed.Add:264":                 "264", // only the later version has it
+		"Typed.Pause:330":               "330",
+		"Typed.Get:268":                 "287", // rewritten
+		"threadSafeMap.Transaction:286": "296", // the call of addLocked
+		"threadSafeMap.Transaction:288": "296",
+		"RealFIFO.PopBatch:533":         "521 533@v0.37.2", // removed
+		"reconcileHandler:515@v0.25.2":  "515",
+		"Typed.Add:264@v0.37.2":         "Typed.Add has no line 264",
+		"Typed.Add:271":                 "as in Typed.Add:246@v0.38.0",
+		"Typed.Add:245@v0.50.0":         "are unknown",
+	} {
+		name, line, _ := strings.Cut(cited, ":")
+		found, err := Locate(Find(name), line)
+		got := strings.TrimSpace(fmt.Sprint(found.Number, " ", found.Removed))
+		if got != want && (err == nil || !strings.Contains(err.Error(), want)) {
+			t.Errorf("%s: got %s and %v, want %s", cited, got, err, want)
 		}
 	}
-	for line, want := range map[int]string{15: "10", 20: "20@v0.99.0", 26: "20"} {
-		if got := f.Cite(line); got != want {
-			t.Errorf("line %d is cited as %s, want %s", line, got, want)
+	if got := Named("Typed.Add").Cite(264); got != "245" {
+		t.Errorf("a line that links know as 245 is cited as %s", got)
+	}
+}
+
+func TestEveryCitationLeadsBackToItsLine(t *testing.T) {
+	for _, f := range Funcs {
+		for line := f.First; line <= f.Last; line++ {
+			if got, err := Locate([]*Func{f}, f.Cite(line)); got != (Line{Func: f, Number: line}) {
+				t.Errorf("%s:%d is cited as %s, which is %v, %v", f.Name, line, f.Cite(line), got, err)
+			}
 		}
 	}
 }

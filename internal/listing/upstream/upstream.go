@@ -149,4 +149,6 @@ type Note struct {
 	Func *Func
 	Line int
 	Text string
+	// Removed is the Removed of the Line that the author cited.
+	Removed string
 }

@@ -16,13 +16,13 @@ func (w queueWalk) addAfter() {
 	path := ""
 	switch {
 	case e.Op == trace.QueueDropped:
-		path = "251+* 252!"
+		path = "282+* 283!"
 	case e.Op == trace.HeapNow:
-		path = "251- 255 258+* 259!"
+		path = "282- 286 289+* 290!"
 	case e.Op == trace.HeapSend:
-		path = "251- 255 258- 263 266!*"
+		path = "282- 286 289- 294 297!*"
 	case setsReadyTime(e):
-		path = "251- 255 258- 263 266>*"
+		path = "282- 286 289- 294 297>*"
 	default:
 		return
 	}
@@ -30,7 +30,7 @@ func (w queueWalk) addAfter() {
 	w.run(path, "delay", state.Duration(e.Due()-e.At), "at", state.Duration(e.Due()))
 	if e.Op == trace.HeapNow {
 		w.queueAdd()
-		w.run("260")
+		w.run("291")
 	}
 	w.leave()
 	if setsReadyTime(e) { // the scenario does not show the channel, so the loop receives at once
@@ -46,28 +46,28 @@ func (w queueWalk) waitingLoop(e trace.Event) {
 	w.call().Leads = !setsReadyTime(e)
 	if e.Op != trace.HeapDue || w.wakesByTimer(e) {
 		w.wake(e)
-		w.run("290 291- 295", "now", state.Duration(e.At))
+		w.run("321 322- 326", "now", state.Duration(e.At))
 	}
 	for w.reachesReadyKey(e) {
 		w.describeEntry(w.peek(0))
-		w.run("298+ 299 300- 304>* 305")
+		w.run("329+ 330 331- 335>* 336")
 		w.skip()
 		w.queueAdd()
-		w.run("306")
+		w.run("337")
 	}
 	if len(w.s.Heap) == 0 {
-		w.run("298- 310 311- 320")
+		w.run("329- 341 342- 351")
 		return
 	}
 	first := w.s.Heap[0]
 	if first.Due <= e.At {
 		return // another goroutine runs before the loop pops this key
 	}
-	w.run("298+ 299 300+ 301 310 311+", "at", state.Duration(first.Due), "delay", state.Duration(first.Due-e.At))
-	if w.test("312", hasTimer) {
-		w.run("313")
+	w.run("329+ 330 331+ 332 341 342+", "at", state.Duration(first.Due), "delay", state.Duration(first.Due-e.At))
+	if w.test("343", hasTimer) {
+		w.run("344")
 	}
-	w.run("315 316 317 320")
+	w.run("346 347 348 351")
 }
 
 // hasHadTimer reports whether a key has left the heap before e. The loop keeps the variable of that timer.
@@ -101,29 +101,29 @@ func (w queueWalk) reachesReadyKey(first trace.Event) bool {
 func (w queueWalk) wake(e trace.Event) {
 	switch why := w.s.Case(e); {
 	case e.Op == trace.HeapDue:
-		w.run("327")
+		w.run("358")
 	case why == trace.CaseTimer:
-		w.run("327!")
+		w.run("358!")
 	case why == trace.CaseHeartbeat:
-		w.run("324!*")
+		w.run("355!*")
 	case why == trace.CaseChannel:
 		w.skip()
-		w.receiveEntry("330> 331+ 332*", "330> 331- 334*")
+		w.receiveEntry("361> 362+ 363*", "361> 362- 365*")
 		w.drainChannel()
 	default:
 		w.describeEntry(e)
-		w.run("330 331+ 332*")
+		w.run("361 362+ 363*")
 		w.heapInsert()
 		w.drainChannel()
 	}
 }
 
 func (w queueWalk) drainChannel() {
-	w.run("337")
+	w.run("368")
 	for w.peek(0).Op == trace.HeapReceive && !w.IsCut {
-		w.receiveEntry("338+ 339 340> 341+ 342*", "338+ 339 340> 341- 344*")
+		w.receiveEntry("369+ 370 371> 372+ 373*", "369+ 370 371> 372- 375*")
 	}
-	w.run("338+ 339 346 347 338-")
+	w.run("369+ 370 377 378 369-")
 }
 
 // receiveEntry runs one of two paths for the next entry of the channel.
@@ -155,13 +155,13 @@ func (w queueWalk) heapInsert() {
 	defer w.leave()
 	w.describeEntry(e)
 	existing, _ := w.s.Waiting(e.Key)
-	w.run("357", "old", state.Duration(existing.Due))
+	w.run("388", "old", state.Duration(existing.Due))
 	switch e.Op {
 	case trace.HeapAdd:
-		w.run("358- 367!* 368")
+		w.run("389- 398!* 399")
 	case trace.HeapEarlier:
-		w.run("358+ 359+* 360 361! 364")
+		w.run("389+ 390+* 391 392! 395")
 	default:
-		w.run("358+ 359-* 364!")
+		w.run("389+ 390-* 395!")
 	}
 }

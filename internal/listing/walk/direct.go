@@ -46,13 +46,13 @@ func (w fifoWalk) callFIFO(call state.DirectCall, key trace.ID) {
 	case "Pop":
 		w.directPop(call.Outcome)
 	case "Close":
-		w.whole("DeltaFIFO.Close", 0, "318 319 320!* 321")
+		w.whole("DeltaFIFO.Close", 0, "319 320 321!* 322")
 	case "IsClosed":
-		w.whole("DeltaFIFO.IsClosed", 0, "545 546 547", "result", string(call.Outcome))
+		w.whole("DeltaFIFO.IsClosed", 0, "546 547 548", "result", string(call.Outcome))
 	case "HasSynced":
-		w.whole("DeltaFIFO.hasSynced_locked", 0, "370", "result", string(call.Outcome))
+		w.whole("DeltaFIFO.hasSynced_locked", 0, "371", "result", string(call.Outcome))
 	case "KeyOf":
-		w.whole("DeltaFIFO.KeyOf", key, "327- 333- 336", "full", w.s.Text(key))
+		w.whole("DeltaFIFO.KeyOf", key, "328- 334- 337", "full", w.s.Text(key))
 	default:
 		w.Reason = "method-removed"
 	}
@@ -65,13 +65,13 @@ func (w fifoWalk) directPop(outcome state.Outcome) {
 		w.set("key", w.s.Name(key))
 	} else {
 		w.enter("DeltaFIFO.Pop", key)
-		w.run("563 564 565")
+		w.run("564 565 566")
 	}
 	switch outcome {
 	case state.OutcomeBlocked:
-		w.run("566+ 570- 574*")
+		w.run("567+ 571- 575*")
 	case state.OutcomeClosed:
-		w.returns("566+ 570+* 571")
+		w.returns("567+ 571+* 572")
 	case state.OutcomeRequeued:
 		w.takeFirstKey()
 		w.call().Remark, w.call().Version = "requeue-removed", classicVersion
@@ -79,7 +79,7 @@ func (w fifoWalk) directPop(outcome state.Outcome) {
 		w.takeFirstKey()
 		w.call().Leads = true
 		w.writeKnownObjects()
-		w.returns("606!")
+		w.returns("607!")
 	}
 }
 
@@ -116,9 +116,9 @@ func (w storeWalk) callIndexer(call state.DirectCall, object trace.Ref) {
 	case "GetByKey":
 		w.getByKey(object.Key)
 	case "List":
-		w.listItems("threadSafeMap.List", "367 368 369", "370/next 371", "370/end 373")
+		w.listItems("threadSafeMap.List", "371 372 373", "374/next 375", "374/end 377")
 	case "ListKeys":
-		w.listItems("threadSafeMap.ListKeys", "379 380 381", "382/next 383", "382/end 385")
+		w.listItems("threadSafeMap.ListKeys", "383 384 385", "386/next 387", "386/end 389")
 	}
 }
 
@@ -143,7 +143,7 @@ func (w storeWalk) getByKey(key trace.ID) {
 	w.enter("threadSafeMap.Get", key)
 	item, isStored := w.s.Store.Get(key)
 	w.set("rv", w.rvOf(item.Object))
-	w.either(isStored, "360 361 362!* 363", "360 361 362!*/none 363")
+	w.either(isStored, "364 365 366!* 367", "364 365 366!*/none 367")
 	w.leave()
 	w.returns("363")
 }

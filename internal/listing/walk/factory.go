@@ -8,26 +8,26 @@ import (
 // informerFor adds InformerFor of a factory without a transform.
 func (w *walker) informerFor(e trace.Event) {
 	w.enter("sharedInformerFactory.InformerFor", 0)
-	w.run("245 246 248 249", "type", w.s.Text(e.Val), "caller", w.s.Recorder().ActorName(e.Actor))
+	w.run("255 256 258 259", "type", w.s.Text(e.Val), "caller", w.s.Recorder().ActorName(e.Actor))
 	if e.Case() == trace.CaseAgain {
-		w.returns("250+* 251!")
+		w.returns("260+* 261!")
 		return
 	}
 	resync := w.ahead(trace.FactoryResync)
 	w.set("period", state.Duration(resync.Period()))
-	w.either(resync.After != 0, "250- 254 255-*", "250- 254 255+ 256")
-	w.run("259 260- 263!")
+	w.either(resync.After != 0, "260- 264 265-*", "260- 264 265+ 266")
+	w.run("269 270- 273- 276!")
 	w.cause(trace.FactoryResync)
-	w.returns("265")
+	w.returns("278")
 }
 
 func (w *walker) startFactory() {
 	w.enter("sharedInformerFactory.StartWithContext", 0)
-	w.run("168 169 171-")
+	w.run("178 179 181-")
 	for w.peek(0).Op == trace.FactoryStart {
 		e := w.peek(0)
-		w.run("175/next", "type", w.s.Text(e.Val))
-		w.either(e.Case() == trace.CaseAgain, "176-!", "176+ 177* 180!")
+		w.run("185/next", "type", w.s.Text(e.Val))
+		w.either(e.Case() == trace.CaseAgain, "186-!", "186+ 187* 190!")
 		for w.peek(0).Op == trace.OtherKind {
 			w.skip()
 		}
@@ -39,5 +39,5 @@ func (w *walker) startFactory() {
 			}
 		}
 	}
-	w.returns("175/end")
+	w.returns("185/end")
 }

@@ -6,10 +6,11 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 )
 
-// The versions to which the remarks about other engines refer: the last classic one and the first coalesced one.
+// The versions to which the remarks about other engines refer: the last classic one, and the last one
+// whose batches hold each key once.
 var (
-	classicVersion   = minorRelease(machine.EngineNamed("ordered").Since - 1)
-	coalescedVersion = minorRelease(machine.Coalesced.Since)
+	classicVersion     = minorRelease(machine.EngineNamed("ordered").Since - 1)
+	uniqueBatchVersion = minorRelease(machine.EngineNamed("coalesced").Since - 1)
 )
 
 func minorRelease(minor int) string { return "v0." + decimal(int64(minor)) + ".0" }
@@ -48,7 +49,7 @@ func (w fifoWalk) replace() bool {
 func (w fifoWalk) checkSynced() {
 	name, synced, waiting := "RealFIFO.checkSynced_locked", "246 247+ 249 250", "246 247-*"
 	if w.isClassic() {
-		name, synced, waiting = "DeltaFIFO.checkSynced_locked", "376 377+ 379 380", "376 377-*"
+		name, synced, waiting = "DeltaFIFO.checkSynced_locked", "377 378+ 380 381", "377 378-*"
 	}
 	call := w.enter(name, 0)
 	call.Remark = "has-synced"

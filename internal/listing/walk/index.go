@@ -26,7 +26,7 @@ func (w storeWalk) updateIndices(c change, rebuilt map[string]bool) {
 	}
 	w.enter("storeIndex.updateIndices", c.key)
 	if crash := w.ahead(trace.Crash); crash.Key == c.key && c.new != 0 {
-		w.failIndex("227/next 228", c)
+		w.failIndex("228/next 229", c)
 		return
 	}
 	var updates []indexUpdate
@@ -34,10 +34,10 @@ func (w storeWalk) updateIndices(c change, rebuilt map[string]bool) {
 		updates = append(updates, w.indexUpdate(index, c, rebuilt))
 	}
 	for _, u := range updates {
-		w.run("227/next 228", "index", u.index)
+		w.run("228/next 229", "index", u.index)
 		w.updateSingleIndex(u)
 	}
-	w.either(len(updates) > 0, "227/end", "227/none")
+	w.either(len(updates) > 0, "228/end", "228/none")
 	w.leave()
 }
 
@@ -47,9 +47,9 @@ func (w storeWalk) failIndex(path string, c change) {
 	index, _, _ := strings.Cut(quoted, `"`)
 	w.run(path, "index", index, "key", w.s.Name(c.key))
 	w.enter("storeIndex.updateSingleIndex", c.key).Leads = true
-	w.run("175 176 177-", "index", index)
-	w.either(c.old != 0, "182+ 183 184/failing 185-", "182- 189")
-	w.run("192+ 193 194/failing 195+ 196")
+	w.run("176 177 178-", "index", index)
+	w.either(c.old != 0, "183+ 184 185/failing 186-", "183- 190")
+	w.run("193+ 194 195/failing 196+ 197")
 	w.cause(trace.Crash)
 	w.leave()
 }
@@ -59,11 +59,11 @@ func (w storeWalk) updateSingleIndex(u indexUpdate) {
 	values := []string{"index", u.index, "old", listed(u.oldValues), "new", listed(u.newValues)}
 	w.enter(name, u.key)
 	defer w.leave()
-	w.run("175 176 177-", values...)
-	w.either(u.old != 0, "182+ 183 184 185-", "182- 189")
-	w.either(u.new != 0, "192+ 193 194 195- 202", "192- 199 202")
+	w.run("176 177 178-", values...)
+	w.either(u.old != 0, "183+ 184 185 186-", "183- 190")
+	w.either(u.new != 0, "193+ 194 195 196- 203", "193- 200 203")
 	if exists, isKnown := w.indexExists(u); isKnown {
-		w.either(exists, "203-", "203+ 204 205")
+		w.either(exists, "204-", "204+ 205 206")
 	} else {
 		w.suspend()
 		w.stretch(name, u.key)
@@ -73,20 +73,22 @@ func (w storeWalk) updateSingleIndex(u indexUpdate) {
 	if w.wasMutated() {
 		w.call().Remark = "index-after-mutation"
 	}
-	if w.either(len(u.newValues) == 1 && slices.Equal(u.oldValues, u.newValues), "208+* 210", "208-") {
+	if slices.Equal(u.oldValues, u.newValues) {
+		w.either(len(u.newValues) == 1, "209+* 211", "209+*/list 211")
 		return
 	}
+	w.run("209-")
 	for i, value := range u.oldValues {
-		w.run("213/next 214", "value", visible(value), "left", listed(u.oldValues[:i+1]))
+		w.run("214/next 215", "value", visible(value), "left", listed(u.oldValues[:i+1]))
 		w.deleteKeyFromIndex(u, value, slices.Contains(u.oldValues[:i], value))
 	}
-	w.run("213/end")
+	w.run("214/end")
 	for i, value := range u.newValues {
-		w.run("216/next", "value", visible(value))
-		w.either(slices.Contains(u.oldValues, value), "217/kept", "217")
+		w.run("217/next", "value", visible(value))
+		w.either(slices.Contains(u.oldValues, value), "218/kept", "218")
 		w.addKeyToIndex(u, value, slices.Contains(u.newValues[:i], value))
 	}
-	w.run("216/end")
+	w.run("217/end")
 }
 
 // wasMutated reports whether a cached object was changed in place. client-go's indexes can then hold stale
@@ -104,6 +106,9 @@ func (w storeWalk) indexExists(u indexUpdate) (exists, isKnown bool) {
 	if u.old != 0 || len(w.s.Store.Items) > 1 {
 		return true, true
 	}
+	if w.hasOverwritten() { // the events cannot tell whether an object has ever reached client-go's store
+		return false, false
+	}
 	emptied := w.latest(func(e trace.Event) bool {
 		return e.Op == trace.StoreDel || e.Op == trace.IndexDeclare && strings.HasPrefix(w.s.Text(e.Val), u.index+"=")
 	})
@@ -119,6 +124,26 @@ func (w storeWalk) indexExists(u indexUpdate) (exists, isKnown bool) {
 		return e.Op == trace.FIFOReplace && e.B == 0 && rec.Event(e.Seq+1).Op != trace.FIFOInit
 	})
 	return true, emptyRelist.Op == trace.None && rec.Oldest() == 1
+}
+
+// hasOverwritten reports whether a transaction of this process has written a key twice.
+func (w storeWalk) hasOverwritten() bool {
+	written := map[trace.ID]bool{}
+	for _, d := range w.s.FIFO.Out {
+		if written[d.Key] && fifoWalk(w).isTransaction() {
+			return true
+		}
+		written[d.Key] = true
+	}
+	clear(written)
+	return w.s.Engine().Repeats && w.latest(func(e trace.Event) bool {
+		if e.Op == trace.Step {
+			clear(written)
+		}
+		isRepeat := isWrite(e) && written[e.Key]
+		written[e.Key] = written[e.Key] || isWrite(e)
+		return isRepeat
+	}).Op != trace.None
 }
 
 // otherKeys returns how many keys besides one are in an entry.
@@ -159,9 +184,9 @@ func (w storeWalk) deleteKeyFromIndex(u indexUpdate, value string, isRepeated bo
 		w.call().Remark = "entry-kept"
 	}
 	w.set("value", visible(value), "count", strconv.Itoa(others))
-	if !w.either(isRepeated && others == 0, "242 243+ 244", "242 243- 246") {
+	if !w.either(isRepeated && others == 0, "243 244+ 245", "243 244- 247") {
 		w.causeEntry(trace.IndexDel, entry, u.key)
-		w.either(others == 0, "250+ 251*", "250-")
+		w.either(others == 0, "251+ 252*", "251-")
 	}
 	w.leave()
 }
@@ -176,7 +201,7 @@ func (w storeWalk) addKeyToIndex(u indexUpdate, value string, isRepeated bool) {
 	if !w.wasMutated() {
 		w.enter("storeIndex.addKeyToIndex", u.key)
 		w.set("value", visible(value))
-		w.either(exists, "233 234- 238", "233 234+ 235 236 238")
+		w.either(exists, "234 235- 239", "234 235+ 236 237 239")
 		w.leave()
 	}
 	w.causeEntry(trace.IndexAdd, entry, u.key)
@@ -186,33 +211,33 @@ func (w storeWalk) addIndexers() {
 	if w.isStopped() {
 		w.Reason = "informer-stopped"
 		if !w.s.FIFO.Busy && len(w.s.FIFO.Trays) == 0 { // client-go refuses only after the last Pop
-			w.whole("sharedIndexInformer.AddIndexers", 0, "960 961 963+* 964")
+			w.whole("sharedIndexInformer.AddIndexers", 0, "1016 1017 1019+* 1020")
 		}
 		return
 	}
 	w.enter("threadSafeMap.AddIndexers", 0)
 	if w.comes(trace.Crash) {
-		w.failIndex("503 504 506- 511/next 512/next 513", change{key: w.ahead(trace.Crash).Key})
+		w.failIndex("507 508 510- 515/next 516/next 517", change{key: w.ahead(trace.Crash).Key})
 		return
 	}
 	if !w.comes(trace.IndexDeclare) {
-		w.returns("503 504 506+* 507")
+		w.returns("507 508 510+* 511")
 		return
 	}
 	var index state.Indexer
 	index.Name, index.Path, _ = strings.Cut(w.s.Text(w.ahead(trace.IndexDeclare).Val), "=")
-	w.run("503 504 506-", "index", index.Name)
+	w.run("507 508 510-", "index", index.Name)
 	rebuilt := map[string]bool{}
 	for _, item := range w.s.Store.Items {
 		if w.IsCut {
 			break
 		}
-		w.run("511/next 512/next 513*", "key", w.s.Name(item.Key))
+		w.run("515/next 516/next 517*", "key", w.s.Name(item.Key))
 		first := len(w.Calls)
 		w.updateSingleIndex(w.indexUpdate(index, change{key: item.Key, new: item.Object}, rebuilt))
 		w.Calls[first].Leads = false
-		w.run("512/end")
+		w.run("516/end")
 	}
 	w.call().Leads = true
-	w.returns("511/end 517!")
+	w.returns("515/end 521!")
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/notes"
@@ -38,26 +39,33 @@ step test {
 
 func TestInformerNotesCarryTheValues(t *testing.T) {
 	const (
-		relist = "partition; delete b; create c n1; heal error(410); run until list"
-		images = "update a | spec: {containers: [{image: z}, {image: x}]}; update a | spec: {containers: [{image: x}]}"
+		relist  = "partition; delete b; create c n1; heal error(410); run until list"
+		repeats = "hold controller; update a n2; update b; update a n3; run until idle; release controller"
+		images  = "update a | spec: {containers: [{image: z}, {image: x}]}; update a | spec: {containers: [{image: x}]}"
 	)
 	lib := must(listing.Parse(listing.Pack(notes.All(), nil)))
 	for _, c := range []struct{ engine, commands, line, want string }{
-		{"classic", relist, "Replace:636", "keys = [a]; keys = [a c]"},
-		{"classic", relist, "Replace:670", "true: a is listed; false: b is not listed"},
-		{"classic", relist, "Replace:677", "last known: b@2"},
+		{"classic", relist, "Replace:637", "keys = [a]; keys = [a c]"},
+		{"classic", relist, "Replace:671", "true: a is listed; false: b is not listed"},
+		{"classic", relist, "Replace:678", "last known: b@2"},
 		{"ordered", relist, "addToItems_locked:284", "Deleted b@2 goes last; Replaced a@1 goes last; Replaced c@4 goes last"},
-		{"atomic", relist, "processReplacedAllInfo:1000", "the cache becomes [a c]"},
-		{"atomic", relist, "addKeyToIndex:234", "true: n1 has no entry; false: n1 has an entry"},
-		{"atomic", relist, "watch:605", `WATCH from version "4"`},
-		{"classic", "hold controller; update a; delete a", "queueActionInternalLocked:526", "a: [Updated]; a: [Updated Deleted]"},
-		{"classic", "restart; start", "Pop:581", "initial keys left: 1; initial keys left: 0"},
+		{"atomic", relist, "processReplacedAllInfo:1025", "the cache becomes [a c]"},
+		{"atomic", relist, "addKeyToIndex:235", "true: n1 has no entry; false: n1 has an entry"},
+		{"atomic", relist, "watch:606", `WATCH from version "4"`},
+		{"classic", "hold controller; update a; delete a", "queueActionInternalLocked:527", "a: [Updated]; a: [Updated Deleted]"},
+		{"classic", "restart; start", "Pop:582", "initial keys left: 1; initial keys left: 0"},
 		{"ordered", "restart; start", "Pop:415", "initial deltas left: 1; initial deltas left: 0"},
-		{"atomic", images, "updateSingleIndex:184", "old: [n1]; old: []; old: [n1]; old: [z x]"},
-		{"atomic", images, "updateSingleIndex:217", "a joins z; a joins x; a is back in x"},
-		{"classic", "update a n2; delete a", "deleteKeyFromIndex:250", "true: no key is left; false: keys left: 1"},
-		{"classic", "update a", "processDeltas:860", "a: @1 → @3"},
-		{"atomic", "update a; run until idle; update b", "pop:1471", "now in the ring: 1; now in the ring: 2"},
+		{"atomic", images, "updateSingleIndex:185", "old: [n1]; old: []; old: [n1]; old: [z x]"},
+		{"atomic", images, "updateSingleIndex:218", "a joins z; a joins x; a is back in x"},
+		{"coalesced", repeats, "PopBatch:521", "a joins the batch; b joins the batch; a joins the batch again"},
+		{"coalesced", repeats, "processDeltasInBatch:953", "a: @1 → @3; b: @2 → @4; a: @3 → @5"},
+		{"coalesced", repeats, "Transaction:291", "true: a is written again later; false: the last write of b; false: the last write of a"},
+		{"coalesced", repeats, "updateLocked:328", "b@2; a@1"},
+		{"coalesced", repeats, "deleteKeyFromIndex:247", "a leaves n1"},
+		{"atomic", repeats, "PopBatch:523", "taken: 2, up to the second a; deltas taken: 1"},
+		{"classic", "update a n2; delete a", "deleteKeyFromIndex:251", "true: no key is left; false: keys left: 1"},
+		{"classic", "update a", "processDeltas:864", "a: @1 → @3"},
+		{"atomic", "update a; run until idle; update b", "pop:1529", "now in the ring: 1; now in the ring: 2"},
 		{"atomic", "create c; create d; create e; run until idle; List", "ListAll:55", "found: [a b c d …]"},
 	} {
 		w := informerWalk(c.engine, c.commands)
@@ -77,13 +85,14 @@ func TestABranchOfAnotherVersionHasARemark(t *testing.T) {
 	for _, c := range []struct{ engine, commands, remark, version string }{
 		{"classic", "restart; start", "synced-after-pop", "v0.32"},
 		{"classic", "update a; reflector read; stop", "pops-after-stop", "v0.32"},
-		{"coalesced", "update a; update a; reflector read; reflector read", "batch-repeats-key", "v0.38"},
+		{"batched", "update a; update a; reflector read; reflector read", "batch-ends-at-repeat", "v0.37"},
+		{"atomic", "update a; update a; reflector read; reflector read", "batch-ends-at-repeat", "v0.37"},
 	} {
 		hasRemark := func(call walk.Call) bool { return call.Remark == c.remark && call.Version == c.version+".0" }
 		if !slices.ContainsFunc(informerWalk(c.engine, c.commands).Calls, hasRemark) {
 			t.Errorf("%s on %s: no call has the remark %s about %s", c.commands, c.engine, c.remark, c.version)
 		}
-		if slices.ContainsFunc(informerWalk("atomic", c.commands).Calls, hasRemark) {
+		if slices.ContainsFunc(informerWalk("coalesced", c.commands).Calls, hasRemark) {
 			t.Errorf("%s: the pinned version's engine has the remark %s", c.commands, c.remark)
 		}
 	}
@@ -91,13 +100,13 @@ func TestABranchOfAnotherVersionHasARemark(t *testing.T) {
 
 func TestTheDiagramChangesAtTheLineThatWrites(t *testing.T) {
 	writers := map[trace.Op]string{
-		trace.FIFOPush: "queueActionInternalLocked:524 queueActionInternalLocked:526 dedupDeltas:451 addToItems_locked:284",
-		trace.StorePut: "updateLocked:325 Replace:396",
-		trace.StoreDel: "deleteLocked:355 Replace:396",
-		trace.IndexAdd: "addKeyToIndex:238 updateSingleIndex:217 Replace:396",
-		trace.IndexDel: "deleteKeyFromIndex:246 updateSingleIndex:214 updateSingleIndex:217 Replace:396",
-		trace.NotePush: "pop:1468 pop:1471",
-		trace.ReflRV:   "list:780 watchList:905 handleAnyWatch:1075",
+		trace.FIFOPush: "queueActionInternalLocked:525 queueActionInternalLocked:527 dedupDeltas:452 addToItems_locked:284",
+		trace.StorePut: "updateLocked:329 Replace:400",
+		trace.StoreDel: "deleteLocked:359 Replace:400",
+		trace.IndexAdd: "addKeyToIndex:239 updateSingleIndex:218 Replace:400",
+		trace.IndexDel: "deleteKeyFromIndex:247 updateSingleIndex:215 updateSingleIndex:218 Replace:400",
+		trace.NotePush: "pop:1526 pop:1529",
+		trace.ReflRV:   "list:781 watchList:906 handleAnyWatch:1076",
 	}
 	eachTimeline(append(linecheck.Published(t), linecheck.Rare(t)...), func(name string, line *timeline.Timeline) {
 		for n := 1; n <= line.Last() && !line.IsLoop(); n++ {
@@ -116,10 +125,59 @@ func TestTheDiagramChangesAtTheLineThatWrites(t *testing.T) {
 					}
 					continue
 				}
+				if skipsWrite(w, line.At(n).Name(e.Key)) && strings.Contains(got, "Locked:") {
+					continue // see TestASkippedWriteIsNeverDrawn
+				}
 				if !slices.Contains(strings.Fields(writers[e.Op]), got) {
 					t.Errorf("%s, step %d: %s shows at %s, want one of %s", name, n, e.Op, got, writers[e.Op])
 				}
 			}
 		}
 	})
+}
+
+// skipsWrite reports whether a transaction of a walk skips a write of a key.
+func skipsWrite(w *walk.Walk, key string) bool {
+	return slices.ContainsFunc(w.Stops, func(stop walk.Stop) bool {
+		return w.Calls[stop.Call].Func.Name == "threadSafeMap.Transaction" && stop.Line == 292 && valueOf(stop, "key") == key
+	})
+}
+
+// contents returns each object and each index entry of the store.
+func contents(s *state.State) (all []string) {
+	for _, item := range s.Store.Items {
+		all = append(all, s.Name(item.Key)+"@"+s.Recorder().Object(item.Object).RV)
+	}
+	for _, entry := range s.Index {
+		for _, key := range entry.Keys {
+			all = append(all, entry.Name+":"+s.Name(key))
+		}
+	}
+	slices.Sort(all)
+	return all
+}
+
+func TestASkippedWriteIsNeverDrawn(t *testing.T) {
+	lessons := linecheck.Rare(t)
+	l := lessons[slices.IndexFunc(lessons, func(l *scenarios.Lesson) bool { return l.ID == "informer-repeated-keys" })]
+	line := timeline.Played(must(l.Run("coalesced")))
+	for n := 1; n <= line.Last(); n++ {
+		s, w, after := line.At(n-1).Clone(), stepview.Walk(line, n), contents(line.At(n))
+		if !skipsWrite(w, "a") {
+			t.Errorf("step %d skips no write", n)
+		}
+		possible := append(contents(s), after...)
+		for _, e := range walk.InSourceOrder(s, line.Events(n)) {
+			s.Apply(e)
+			isDrawn := slices.ContainsFunc(w.Stops, func(stop walk.Stop) bool { return stop.Moment.Seq == e.Seq })
+			for _, shown := range contents(s) {
+				if isDrawn && !slices.Contains(possible, shown) {
+					t.Errorf("step %d: a line shows %s, which client-go never stores", n, shown)
+				}
+			}
+		}
+		if got := contents(s); !slices.Equal(got, after) {
+			t.Errorf("step %d ends with %v, want %v", n, got, after)
+		}
+	}
 }

@@ -24,7 +24,7 @@ func (w queueWalk) addRateLimited(e trace.Event) {
 		return
 	}
 	w.enter("rateLimitingType.AddRateLimited", e.Key)
-	w.run("138", "delay", state.Duration(when.Wait()))
+	w.run("158", "delay", state.Duration(when.Wait()))
 	w.limiterWhen()
 	w.addAfter()
 	w.leave()
@@ -49,10 +49,10 @@ func (w queueWalk) limiterWhen() {
 		return
 	}
 	w.enter("TypedMaxOfRateLimiter.When", when.Key)
-	w.run("223 224 225/key", "delay", state.Duration(own.delay))
+	w.run("224 225 226/key", "delay", state.Duration(own.delay))
 	w.perKeyWhen(when, own)
-	w.run("226+ 227", "longest", "0s")
-	w.run("224 225/bucket", "delay", state.Duration(tokenDelay), "longest", state.Duration(own.delay))
+	w.run("227+ 228", "longest", "0s")
+	w.run("225 226/bucket", "delay", state.Duration(tokenDelay), "longest", state.Duration(own.delay))
 	w.enter("TypedBucketRateLimiter.When", when.Key)
 	if tokenDelay > 0 {
 		w.run("69!/empty", "delay", state.Duration(tokenDelay))
@@ -60,10 +60,10 @@ func (w queueWalk) limiterWhen() {
 		w.run("69!")
 	}
 	w.leave()
-	if w.test("226", tokenDelay > own.delay) {
-		w.run("227")
+	if w.test("227", tokenDelay > own.delay) {
+		w.run("228")
 	}
-	w.run("224 231!*", "delay", state.Duration(when.Wait()))
+	w.run("225 232!*", "delay", state.Duration(when.Wait()))
 	w.leave()
 }
 
@@ -77,9 +77,9 @@ type perKey struct {
 // that do take different paths.
 func (w queueWalk) perKeyDelay(when trace.Event, tokenDelay int64) (answer perKey, known bool) {
 	if l := w.s.FastSlow; l.Valid() {
-		answer = perKey{function: "TypedItemFastSlowRateLimiter.When", path: "182 183 185 187+* 188", delay: l.Delay(when.Failures())}
+		answer = perKey{function: "TypedItemFastSlowRateLimiter.When", path: "183 184 186 188+* 189", delay: l.Delay(when.Failures())}
 		if when.Failures() > int64(l.Attempts) {
-			answer.path = "182 183 185 187-* 191"
+			answer.path = "183 184 186 188-* 192"
 		}
 		return answer, true
 	}
@@ -122,7 +122,7 @@ func (w queueWalk) perKeyWhen(when trace.Event, answer perKey) {
 func (w queueWalk) limiterForget(e trace.Event) {
 	name, path := "TypedItemExponentialFailureRateLimiter.Forget", "145 146 148!*"
 	if w.s.FastSlow.Valid() {
-		name, path = "TypedItemFastSlowRateLimiter.Forget", "202 203 205!*"
+		name, path = "TypedItemFastSlowRateLimiter.Forget", "203 204 206!*"
 	} else if len(w.backoffs) == 0 {
 		w.call().Remark = "limiter-unknown"
 		w.applyAtLastStop()
@@ -131,14 +131,14 @@ func (w queueWalk) limiterForget(e trace.Event) {
 	hasBucket := w.s.Bucket.Burst > 0
 	if hasBucket {
 		w.enter("TypedMaxOfRateLimiter.Forget", e.Key)
-		w.run("256 257/key")
+		w.run("257 258/key")
 	}
 	key, _ := w.s.Key(e.Key)
 	w.enter(name, e.Key)
 	w.run(path, "failures", strconv.FormatInt(key.Failures, 10))
 	w.leave()
 	if hasBucket {
-		w.run("256 257/bucket 256")
+		w.run("257 258/bucket 257")
 		w.leave()
 	}
 }

@@ -31,20 +31,20 @@ func (w listenerWalk) notify(path string, c change) {
 	w.run(path, "key", w.s.Name(c.key), "old", old, "rv", rv)
 	isSync := c.new != 0 && old == rv
 	w.enter("sharedProcessor.distribute", c.key).Leads = true
-	w.run("1237 1238 1244-")
+	w.run("1295 1296 1302-")
 	for _, l := range w.s.Listeners {
 		if l.Gone {
 			continue
 		}
-		w.run("1248/next 1249", "handler", l.Name)
+		w.run("1306/next 1307", "handler", l.Name)
 		if e := w.ahead(trace.NotePush); e.Part == l.Part && e.Key == c.key {
-			w.either(isSync, "1253 1255", "1250 1252")
+			w.either(isSync, "1311 1313", "1308 1310")
 			w.listenerAdd(e)
 		} else {
-			w.run("1256*")
+			w.run("1314*")
 		}
 	}
-	w.returns("1248/end")
+	w.returns("1306/end")
 }
 
 // listenerAdd adds the send on addCh, and the turn of pop that receives the notification.
@@ -52,13 +52,13 @@ func (w listenerWalk) listenerAdd(e trace.Event) {
 	l := w.listenerOf(e)
 	w.enter("processorListener.add", e.Key)
 	w.set("handler", l.Name)
-	w.either(e.After&trace.NoteInitial != 0, "1438+ 1439 1441", "1438- 1441")
+	w.either(e.After&trace.NoteInitial != 0, "1496+ 1497 1499", "1496- 1499")
 	w.stretch("processorListener.pop", e.Key)
 	w.call().Leads = w.s.Channels.On
 	w.set("handler", l.Name, "count", strconv.Itoa(len(l.Pending)))
-	isFirst := w.either(len(l.Pending) == 0, "1462 1463- 1466+ 1468", "1462 1463- 1466- 1471")
+	isFirst := w.either(len(l.Pending) == 0, "1520 1521- 1524+ 1526", "1520 1521- 1524- 1529")
 	w.causeUpTo(e.Seq)
-	w.either(isFirst, "1469", "1472")
+	w.either(isFirst, "1527", "1530")
 	w.suspend()
 	w.leave()
 }
@@ -87,10 +87,10 @@ func (w listenerWalk) runHandler(e trace.Event) {
 	}
 	w.set("handler", l.Name, "left", decimal(done.Outstanding()))
 	if note := w.listenerOf(e).Hand; note.Kind == trace.NoteAdd {
-		w.either(note.Flags&trace.NoteInitial != 0, "1510+ 1511", "1510-")
+		w.either(note.Flags&trace.NoteInitial != 0, "1568+ 1569", "1568-")
 		w.cause(trace.NoteSynced)
 	}
-	w.run("1518")
+	w.run("1576")
 	w.causeUpTo(done.Seq)
 }
 
@@ -98,21 +98,21 @@ func (w listenerWalk) runHandler(e trace.Event) {
 func (w listenerWalk) callHandler(l state.Listener) {
 	note, ring := l.Pending[0], l.Ring()
 	w.stretch("processorListener.pop", note.Key)
-	w.run("1453! 1455 1456", "handler", l.Name, "count", strconv.Itoa(len(ring)-1))
-	w.either(len(ring) > 0, "1457+ 1458", "1457- 1460")
+	w.run("1511! 1513 1514", "handler", l.Name, "count", strconv.Itoa(len(ring)-1))
+	w.either(len(ring) > 0, "1515+ 1516", "1515- 1518")
 	w.suspend()
 	w.stretch("processorListener.run", note.Key)
 	w.set("handler", l.Name, "rv", decimal(note.RV), "old", decimal(note.Old))
 	if len(ring) <= tracedBacklog { // otherwise, a branch can depend on whether pop was faster
-		w.run("1487 1488- 1492 1494 1495 1496 1497-")
+		w.run("1545 1546- 1550 1552 1553 1554 1555-")
 	}
 	switch note.Kind {
 	case trace.NoteAdd:
-		w.run("1505 1508 1509")
+		w.run("1563 1566 1567")
 	case trace.NoteUpdate:
-		w.run("1505 1506 1507")
+		w.run("1563 1564 1565")
 	default:
-		w.either(note.Flags&trace.NoteUnknown != 0, "1505 1513 1514/tombstone", "1505 1513 1514")
+		w.either(note.Flags&trace.NoteUnknown != 0, "1563 1571 1572/tombstone", "1563 1571 1572")
 	}
 	w.Stops[len(w.Stops)-1].Op = trace.NoteTake // the handler's call explains the event better than the send
 }
@@ -123,22 +123,22 @@ func (w listenerWalk) addHandler(e trace.Event) {
 	w.call().Leads = true
 	period := w.peek(1)
 	w.set("period", state.Duration(period.Period()))
-	w.either(period.Op == trace.HandlerPeriod && period.Period() > 0, "1030", "1030/never")
-	isRunning := w.either(w.s.Refl.State != "", "1032- 1042 1043 1045!", "1032+ 1033!")
+	w.either(period.Op == trace.HandlerPeriod && period.Period() > 0, "1088", "1088/never")
+	isRunning := w.either(w.s.Refl.State != "", "1090- 1100 1101 1103!", "1090+ 1091!")
 	for _, next := range w.rest() {
 		if next.Part == e.Part && (next.Op == trace.HandlerPeriod || next.Op == trace.HandlerDue) {
 			w.causeUpTo(next.Seq)
 		}
 	}
 	if !isRunning {
-		w.returns("1034")
+		w.returns("1092")
 		return
 	}
 	for _, item := range w.s.Store.Items {
-		w.run("1046/next 1055*", "key", w.s.Name(item.Key))
+		w.run("1104/next 1113*", "key", w.s.Name(item.Key))
 		w.listenerAdd(w.ahead(trace.NotePush))
 	}
-	w.returns("1046/end 1059+ 1060 1063")
+	w.returns("1104/end 1117+ 1118 1121")
 }
 
 func (w listenerWalk) removeHandler(e trace.Event) {
@@ -149,31 +149,31 @@ func (w listenerWalk) removeHandler(e trace.Event) {
 			return
 		}
 		w.enter("sharedProcessor.removeListener", 0)
-		w.run("1211 1212 1214 1215- 1217- 1220- 1225!", "handler", l.Name)
-		isRunning := w.either(w.s.Refl.State != "", "1227+ 1228 1233", "1227- 1230 1233")
+		w.run("1269 1270 1272 1273- 1275- 1278- 1283!", "handler", l.Name)
+		isRunning := w.either(w.s.Refl.State != "", "1285+ 1286 1291", "1285- 1288 1291")
 		w.leave()
 		if !isRunning {
 			return
 		}
 	}
 	w.stretch("processorListener.pop", 0)
-	w.returns("1462/closed 1463+ 1464", "handler", l.Name, "count", strconv.Itoa(len(l.Pending)))
+	w.returns("1520/closed 1521+ 1522", "handler", l.Name, "count", strconv.Itoa(len(l.Pending)))
 	w.causeUpTo(e.Seq)
 }
 
 // shouldResync asks each listener whether its resync is due.
 func (w listenerWalk) shouldResync() {
 	w.enter("sharedProcessor.shouldResync", 0)
-	w.run("1307 1308 1310 1311")
+	w.run("1365 1366 1368 1369")
 	for _, l := range w.s.Listeners {
 		if l.Gone {
 			continue
 		}
 		e := w.ahead(trace.HandlerDue)
-		w.run("1312/next 1315 1316", "handler", l.Name, "due", state.Duration(e.Due()))
-		if w.either(e.Part == l.Part, "1318+ 1319 1320", "1318-") {
+		w.run("1370/next 1373 1374", "handler", l.Name, "due", state.Duration(e.Due()))
+		if w.either(e.Part == l.Part, "1376+ 1377 1378", "1376-") {
 			w.causeUpTo(e.Seq)
 		}
 	}
-	w.returns("1312/end 1323")
+	w.returns("1370/end 1381")
 }

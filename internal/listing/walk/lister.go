@@ -20,29 +20,29 @@ func (w storeWalk) lookUp() {
 	values := []string{"index", index, "value", visible(value), "keys", w.refNames(found), "count", decimal(query.B)}
 	switch query.Before {
 	case trace.LookupValues:
-		w.whole("threadSafeMap.ListIndexFuncValues", 0, "492 493 495!!", values...)
+		w.whole("threadSafeMap.ListIndexFuncValues", 0, "496 497 499!!", values...)
 	case trace.LookupIndexers:
 		var names []string
 		for _, x := range w.s.Indexers {
 			names = append(names, x.Name)
 		}
-		w.whole("threadSafeMap.GetIndexers", 0, "499!!", "names", listed(names))
+		w.whole("threadSafeMap.GetIndexers", 0, "503!!", "names", listed(names))
 	case trace.LookupObject:
 		w.indexByObject(query, found, append(values, "key", w.s.Name(query.Key)))
 	case trace.LookupKeys:
 		w.enter("threadSafeMap.IndexKeys", 0).Leads = true
-		if w.keysByIndex("481 482 484", hasIndex, values) {
-			w.either(hasIndex, "485- 488*", "485+* 486")
+		if w.keysByIndex("485 486 488", hasIndex, values) {
+			w.either(hasIndex, "489- 492*", "489+* 490")
 			w.leave()
 		}
 	case trace.LookupByIndex:
 		w.enter("threadSafeMap.ByIndex", 0).Leads = true
-		if !w.keysByIndex("463 464 466", hasIndex, values) {
+		if !w.keysByIndex("467 468 470", hasIndex, values) {
 			return
 		}
-		if w.either(hasIndex, "467- 470", "467+* 468") {
-			w.forEach(found, "471/next 472*")
-			w.run("471/end 475")
+		if w.either(hasIndex, "471- 474", "471+* 472") {
+			w.forEach(found, "475/next 476*")
+			w.run("475/end 479")
 		}
 		w.leave()
 	default:
@@ -56,10 +56,10 @@ func (w storeWalk) lookUp() {
 // indexByObject adds Index and getKeysFromIndex.
 func (w storeWalk) indexByObject(query trace.Event, found []trace.Ref, values []string) {
 	w.enter("threadSafeMap.Index", 0)
-	w.run("420 421 423", values...)
+	w.run("424 425 427", values...)
 	if query.After&trace.LookupNoIndex != 0 {
-		w.whole("storeIndex.getKeysFromIndex", 0, "106 107+* 108!!", values...)
-		w.returns("424+* 425")
+		w.whole("storeIndex.getKeysFromIndex", 0, "107 108+* 109!!", values...)
+		w.returns("428+* 429")
 		return
 	}
 	if w.endsAfterMutation() {
@@ -72,21 +72,21 @@ func (w storeWalk) indexByObject(query trace.Event, found []trace.Ref, values []
 		computed = strings.Split(lines, "\n")
 	}
 	w.set(values...)
-	w.run("106 107- 111* 112- 115 117", "values", listed(computed))
-	if !w.either(len(computed) == 1, "118+ 121", "118- 125") {
+	w.run("107 108- 112* 113- 116 118", "values", listed(computed))
+	if !w.either(len(computed) == 1, "119+ 122", "119- 126") {
 		for _, value := range computed {
-			w.run("126/next", "value", visible(value))
+			w.run("127/next", "value", visible(value))
 			for _, key := range w.entryKeys(index + "=" + value) {
-				w.run("127/next 128", "key", w.s.Name(key))
+				w.run("128/next 129", "key", w.s.Name(key))
 			}
-			w.run("127/end")
+			w.run("128/end")
 		}
-		w.run("126/end")
+		w.run("127/end")
 	}
-	w.returns("133!!")
-	w.run("424- 428")
-	w.forEach(found, "429/next 430*")
-	w.returns("429/end 432")
+	w.returns("134!!")
+	w.run("428- 432")
+	w.forEach(found, "433/next 434*")
+	w.returns("433/end 436")
 }
 
 // keysByIndex adds a caller's path and getKeysByIndex. It reports whether client-go finds the simulator's keys.
@@ -97,7 +97,7 @@ func (w storeWalk) keysByIndex(path string, hasIndex bool, values []string) bool
 	}
 	w.enter("storeIndex.getKeysByIndex", 0)
 	w.set(values...)
-	w.either(hasIndex, "137 138- 142 143!!", "137 138+* 139!!")
+	w.either(hasIndex, "138 139- 143 144!!", "138 139+* 140!!")
 	w.leave()
 	return true
 }

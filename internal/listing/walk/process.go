@@ -12,15 +12,6 @@ func (w fifoWalk) popsBatches() bool { return w.s.Engine().Batch > 1 }
 // isTransaction reports whether the popped deltas go to processDeltasInBatch.
 func (w fifoWalk) isTransaction() bool { return w.popsBatches() && len(w.s.FIFO.Out) > 1 }
 
-// repeatsKey reports whether the popped batch has a key twice, which the pinned version does not allow.
-func (w fifoWalk) repeatsKey() bool {
-	keys := map[trace.ID]bool{}
-	for _, d := range w.s.FIFO.Out {
-		keys[d.Key] = true
-	}
-	return w.isTransaction() && len(keys) < len(w.s.FIFO.Out)
-}
-
 func (w fifoWalk) isFIFOEmpty() bool { return len(w.s.FIFO.Tape)+len(w.s.FIFO.Trays) == 0 }
 
 // beginPop adds one turn of processLoop, up to the first delta.
@@ -43,19 +34,15 @@ func (w fifoWalk) beginPop() {
 	}
 	if !w.isTransaction() {
 		w.enter("sharedIndexInformer.handleDeltas", 0)
-		w.run("1067 1068 1070+")
+		w.run("1125 1126 1128+")
 	}
 }
 
 // endPop adds the return from Pop.
 func (w fifoWalk) endPop() {
-	if w.repeatsKey() {
-		w.Reason = "batch-repeats-key"
-		return
-	}
 	if w.isClassic() {
 		w.proceed("DeltaFIFO.Pop")
-		w.run("606!")
+		w.run("607!")
 		w.cause(trace.FIFOSynced)
 		w.leave()
 	} else {
@@ -71,7 +58,7 @@ func (w fifoWalk) endPop() {
 	case w.isFIFOEmpty():
 		w.enter("DeltaFIFO.Pop", 0)
 		w.remarkOnDrain()
-		w.returns("563 564 565 566+ 570+* 571")
+		w.returns("564 565 566 567+ 571+* 572")
 	}
 }
 
@@ -86,7 +73,7 @@ func (w fifoWalk) stopProcessLoop() {
 	}
 	name, closed := "RealFIFO.Pop", "394+ 398+* 399"
 	if w.isClassic() {
-		name, closed = "DeltaFIFO.Pop", "566+ 570+* 571"
+		name, closed = "DeltaFIFO.Pop", "567+ 571+* 572"
 	} else if w.popsBatches() {
 		name, closed = "RealFIFO.PopBatch", "490+ 494+* 495"
 	}
@@ -100,15 +87,13 @@ func (w fifoWalk) stopProcessLoop() {
 func (w fifoWalk) process() {
 	deltas := w.s.FIFO.Out
 	switch at := w.processedDeltas(); {
-	case w.repeatsKey():
-		w.Reason = "batch-repeats-key"
 	case w.isTransaction():
 		w.processBatch(deltas)
 	case at >= len(deltas):
 		w.Reason = "informer-not-traced"
 	case at == 0:
 		w.proceed("sharedIndexInformer.handleDeltas")
-		w.run("1071", "deltas", listed(deltaTypes(deltas)))
+		w.run("1129", "deltas", listed(deltaTypes(deltas)))
 		if w.processDelta(deltas, at) {
 			w.leave()
 		}
@@ -143,87 +128,95 @@ func (w fifoWalk) processDelta(deltas []state.Delta, at int) bool {
 		w.proceed("processDeltas")
 	}
 	w.call().Leads = true
-	w.run("833/next 834 836", "key", w.s.Name(d.Key), "delta", w.describe(d), "rv", d.RV)
+	w.run("837/next 838 840", "key", w.s.Name(d.Key), "delta", w.describe(d), "rv", d.RV)
 	switch d.Type {
 	case trace.DeltaReplacedAll:
-		w.run("837 838 839- 842")
+		w.run("841 842 843- 846")
 		w.processReplacedAll(d)
 	case trace.DeltaSyncAll:
-		w.run("845 846 847- 850", "known", w.storedNames())
+		w.run("849 850 851- 854", "known", w.storedNames())
 		for _, item := range w.s.Store.Items {
-			listenerWalk(w).notify("851/next 852", w.changeTo(item.Key, item.Object))
+			listenerWalk(w).notify("855/next 856", w.changeTo(item.Key, item.Object))
 		}
-		w.returns("851/end 854")
+		w.returns("855/end 858")
 		return true
 	case trace.DeltaBookmark:
-		w.run("872 873 874- 877")
+		w.run("876 877 878- 881")
 		w.cause(trace.StoreRV)
 	case trace.DeltaDeleted:
-		w.run("867 868")
+		w.run("871 872")
 		storeWalk(w).storeDelete(d)
-		listenerWalk(w).notify("871", change{key: d.Key})
+		listenerWalk(w).notify("875", change{key: d.Key})
 	default:
 		c := w.changeTo(d.Key, d.Object)
-		w.either(c.old != 0, "855 856+ 857", "855 856- 862")
+		w.either(c.old != 0, "859 860+ 861", "859 860- 866")
 		storeWalk(w).storePut(c)
-		listenerWalk(w).notify(c.choose("865", "860", ""), c)
+		listenerWalk(w).notify(c.choose("869", "864", ""), c)
 	}
 	if w.hasPanicked() || at < len(deltas)-1 {
 		return false
 	}
-	w.returns("833/end 880")
+	w.returns("837/end 884")
 	return true
 }
 
 func (w fifoWalk) processBatch(deltas []state.Delta) {
 	w.enter("processDeltasInBatch", 0).Leads = true
-	w.run("901 902 903 904-")
+	w.run("912 913 914 915- 930 931")
 	var changes []change
+	inBatch := map[trace.ID]trace.ID{} // each key's newest object, or 0 after its deletion
 	for _, d := range deltas {
 		c := w.changeTo(d.Key, d.Object)
+		old, isSeen := inBatch[d.Key]
+		if isSeen {
+			c.old = old
+		}
+		w.run("932/next 933 934 935- 939", "key", w.s.Name(d.Key), "delta", w.describe(d), "old", w.rvOf(c.old))
 		if d.Type == trace.DeltaDeleted {
 			c.new = 0
+		} else {
+			w.either(isSeen, "940 941 942- 945", "940 941 942+ 943 945")
 		}
+		w.run(c.choose("946- 956 960 961", "946+ 947 951 952", "965 966 967 971 972"))
 		changes = append(changes, c)
-		w.run("917/next 918 919", "key", w.s.Name(d.Key), "delta", w.describe(d))
-		w.run(c.choose("920 922- 932 936 937", "920 922+ 923 927 928", "941 942 946 947"))
+		inBatch[d.Key] = c.new
 	}
-	w.run("917/end 955", "count", strconv.Itoa(len(deltas)))
+	w.run("932/end 980", "count", strconv.Itoa(len(deltas)))
 	storeWalk(w).transaction(changes, deltas[len(deltas)-1])
 	if w.hasPanicked() {
 		return
 	}
-	w.run("956-")
+	w.run("981-")
 	for _, c := range changes {
-		listenerWalk(w).notify(c.choose("966/next 967 938", "966/next 967 929", "966/next 967 948"), c)
+		listenerWalk(w).notify(c.choose("991/next 992 962", "991/next 992 953", "991/next 992 973"), c)
 	}
-	w.returns("966/end 969")
+	w.returns("991/end 994")
 }
 
 func (w fifoWalk) processReplacedAll(d state.Delta) {
 	w.enter("processReplacedAllInfo", 0).Leads = true
-	w.run("973 974 978 980")
+	w.run("998 999 1003 1005")
 	var deletions, changes []change
 	w.reconcileReplacement(replacement{list: d.List, callback: func(key trace.ID, isDeleted bool) {
 		if isDeleted {
 			deletions = append(deletions, change{key: key})
-			w.run("982 983")
+			w.run("1007 1008")
 			return
 		}
 		changes = append(changes, w.changeTo(key, d.List[len(changes)].Object))
-		w.either(w.isStored(key), "987+ 988 992", "987- 990 992")
+		w.either(w.isStored(key), "1012+ 1013 1017", "1012- 1015 1017")
 	}})
-	w.run("995- 1000", "keys", w.refNames(d.List))
+	w.run("1020- 1025", "keys", w.refNames(d.List))
 	storeWalk(w).storeReplace(d)
 	if w.hasPanicked() {
 		return
 	}
 	for _, c := range deletions {
-		listenerWalk(w).notify("1004/next 1005", c)
+		listenerWalk(w).notify("1029/next 1030", c)
 	}
-	w.run("1004/end")
+	w.run("1029/end")
 	for _, c := range changes {
-		listenerWalk(w).notify(c.choose("1008/next 1009- 1012", "1008/next 1009+ 1010", ""), c)
+		listenerWalk(w).notify(c.choose("1033/next 1034- 1037", "1033/next 1034+ 1035", ""), c)
 	}
-	w.returns("1008/end 1015")
+	w.returns("1033/end 1040")
 }

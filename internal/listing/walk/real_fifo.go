@@ -47,9 +47,9 @@ func (w fifoWalk) addToItems() {
 func (w fifoWalk) realBookmark(rv string) {
 	w.enter("RealFIFO.Bookmark", 0)
 	w.set("rv", rv)
-	if w.either(w.s.Engine().Atomic, "586- 589 590 592", "586+* 587") {
+	if w.either(w.s.Engine().Atomic, "569- 572 573 575", "569+* 570") {
 		w.cause(trace.FIFOMark)
-		w.run("596 597")
+		w.run("579 580")
 	}
 	w.leave()
 }
@@ -58,21 +58,21 @@ func (w fifoWalk) realReplace() bool {
 	failed := w.comes(trace.FIFORefuse)
 	isAtomic := w.s.Engine().Atomic
 	w.enter("RealFIFO.Replace", 0).Leads = !failed && !isAtomic // if atomic, it only passes the list on
-	w.run("605 606 608", "count", strconv.Itoa(w.s.Refl.InHand))
-	if w.either(isAtomic, "609+ 610", "609- 612") {
+	w.run("588 589 591", "count", strconv.Itoa(w.s.Refl.InHand))
+	if w.either(isAtomic, "592+ 593", "592- 595") {
 		w.addReplacedAll(w.peek(0))
 	} else {
 		w.queueReplacement(failed)
 	}
 	if failed {
-		w.returns("620+ 621")
+		w.returns("603+ 604")
 		return false
 	}
 	w.set("left", strconv.Itoa(len(w.s.FIFO.Tape)))
-	if w.either(!w.s.FIFO.Populated, "620- 624+ 625 626! 627", "620- 624-") {
+	if w.either(!w.s.FIFO.Populated, "603- 607+ 608 609! 610", "603- 607-") {
 		w.checkSynced()
 	}
-	w.returns("630")
+	w.returns("613")
 	return true
 }
 
@@ -101,7 +101,7 @@ func (w fifoWalk) queueReplacement(failed bool) {
 		}
 	}
 	r.callback = func(_ trace.ID, isDeleted bool) {
-		w.either(isDeleted, "614", "617")
+		w.either(isDeleted, "597", "600")
 		w.addToItems()
 	}
 	w.reconcileReplacement(r)
@@ -111,24 +111,24 @@ func (w fifoWalk) realResync() {
 	isAtomic := w.s.Engine().Atomic
 	w.enter("RealFIFO.Resync", 0).Leads = !isAtomic
 	defer w.leave()
-	if w.either(isAtomic, "741 742 744+ 745", "741 742 744- 748- 752") {
+	if w.either(isAtomic, "724 725 727+ 728", "724 725 727- 731- 735") {
 		w.whole("RealFIFO.addResyncToItemsLocked", 0, "325! 329 330 332")
 		return
 	}
 	isQueued := map[trace.ID]bool{}
 	for _, d := range w.s.FIFO.Tape {
 		isQueued[d.Key] = true
-		w.run("753/next 754 755- 758", "key", w.s.Name(d.Key))
+		w.run("736/next 737 738- 741", "key", w.s.Name(d.Key))
 	}
-	w.run("753/end 761", "known", w.storedNames())
+	w.run("736/end 744", "known", w.storedNames())
 	for _, item := range w.s.Store.Items {
-		w.run("762/next", "key", w.s.Name(item.Key))
-		if !w.either(isQueued[item.Key], "767+ 768!", "767- 771 772- 775- 780") {
+		w.run("745/next", "key", w.s.Name(item.Key))
+		if !w.either(isQueued[item.Key], "750+ 751!", "750- 754 755- 758- 763") {
 			w.addToItems()
-			w.run("781-")
+			w.run("764-")
 		}
 	}
-	w.run("762/end 786")
+	w.run("745/end 769")
 }
 
 // realPop adds Pop up to its call of the process function.
@@ -145,44 +145,41 @@ func (w fifoWalk) realPop(e trace.Event) {
 // popBatch adds PopBatch up to its call of a process function.
 func (w fifoWalk) popBatch(e trace.Event) {
 	fifo := &w.s.FIFO
-	call := w.enter("RealFIFO.PopBatch", e.Key)
-	w.run("487 488 490- 501 502 503 504", "initial", strconv.FormatBool(!fifo.Synced))
-	if w.collectBatch() < int(e.Deltas()) {
-		call.Remark, call.Version = "batch-repeats-key", coalescedVersion
-		w.cause(trace.FIFOBegin)
-		return
+	w.enter("RealFIFO.PopBatch", e.Key)
+	w.run("487 488 490- 501 502 503", "initial", strconv.FormatBool(!fifo.Synced))
+	w.set("count", decimal(e.Deltas()))
+	if w.either(w.collectBatch(), "523!*/older 527", "523! 527") {
+		w.call().Remark, w.call().Version = "batch-ends-at-repeat", uniqueBatchVersion
 	}
-	w.run("540! 544", "count", decimal(e.Deltas()))
-	w.either(len(fifo.Tape) > tracedDepth, "556+ 557 558 564- 567- 570 571 573", "556- 573")
-	isSingle := w.either(len(fifo.Out) == 1, "575+ 576", "575- 580")
+	w.either(len(fifo.Tape) > tracedDepth, "539+ 540 541 547- 550- 553 554 556", "539- 556")
+	isSingle := w.either(len(fifo.Out) == 1, "558+ 559", "558- 563")
 	w.whileProcessing()
-	w.either(isSingle, "577", "581")
+	w.either(isSingle, "560", "564")
 }
 
-// collectBatch adds the loop of PopBatch, and returns the size of the pinned version's batch.
-func (w fifoWalk) collectBatch() int {
+// collectBatch adds the loop of PopBatch. It reports whether an older engine ends the batch at a repeated key,
+// for which the listed version has no lines.
+func (w fifoWalk) collectBatch() (endsAtRepeat bool) {
 	fifo := &w.s.FIFO
 	inBatch := map[trace.ID]bool{}
 	for i, d := range fifo.Tape[:min(len(fifo.Tape), machine.FullBatch)] {
 		w.set("key", w.s.Name(d.Key), "delta", w.describe(d))
-		if w.either(fifo.Left > 0 && i >= int(fifo.Left), "510+ 511+ 512", "510+ 511- 514") {
-			return i
+		endsFirstList := fifo.Left > 0 && i >= int(fifo.Left)
+		if inBatch[d.Key] && !endsFirstList && !w.s.Engine().Repeats {
+			return true
+		}
+		if w.either(endsFirstList, "508+ 509+ 510", "508+ 509- 512") {
+			return false
 		}
 		if d.Type >= trace.DeltaReplacedAll {
-			w.either(i == 0, "515+ 516+ 518 505 507 521", "515+ 516- 521")
-			return max(i, 1)
+			w.either(i == 0, "513+ 514+ 516 504 506 519", "513+ 514- 519")
+			return false
 		}
-		w.run("515- 523 524-")
-		if inBatch[d.Key] && w.s.Engine().Repeats {
-			return i
-		}
-		if w.either(inBatch[d.Key], "533+ 535", "533- 537 538 505 507") {
-			return i
-		}
+		w.either(inBatch[d.Key], "513- 521/again 504 506", "513- 521 504 506")
 		inBatch[d.Key] = true
 	}
-	w.run("510-")
-	return len(inBatch)
+	w.run("508-")
+	return false
 }
 
 func (w fifoWalk) whileProcessing() {
@@ -195,7 +192,7 @@ func (w fifoWalk) whileProcessing() {
 func (w fifoWalk) endRealPop() {
 	name, initial, later := "RealFIFO.Pop", "448! 414+ 415! 416", "448! 414-"
 	if w.popsBatches() {
-		name, initial, later = "RealFIFO.PopBatch", "545+! 546! 547", "545-!"
+		name, initial, later = "RealFIFO.PopBatch", "528+! 529! 530", "528-!"
 	}
 	w.proceed(name)
 	w.proceed("RealFIFO.whileProcessing_locked")

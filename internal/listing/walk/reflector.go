@@ -22,16 +22,16 @@ func (w reflectorWalk) isStreaming() bool { return w.s.Refl.State == "WatchListi
 // listAndWatch adds the start of a cycle, up to its first request.
 func (w reflectorWalk) listAndWatch() {
 	w.stretch("Reflector.RunWithContext", 0)
-	w.run("429")
+	w.run("431")
 	w.enter("Reflector.ListAndWatchWithContext", 0).Leads = true
-	w.run("471 472 473 474 475 477")
-	if !w.either(w.comes(trace.ReflWatch), "483+ 484", "483-") {
+	w.run("473 474 475 476 477")
+	if !w.either(w.comes(trace.ReflWatch), "479+ 480", "479-") {
 		w.requestList()
 		return
 	}
 	w.enter("Reflector.watchList", 0)
-	w.run("805 806 807 808 809 810 814 831 832")
-	w.either(w.s.FIFO.Transform != "", "833+ 834 835 838 839", "833- 838 839")
+	w.run("806 807 808 809 810 811 815 832 833")
+	w.either(w.s.FIFO.Transform != "", "834+ 835 836 839 840", "834- 839 840")
 	w.requestStream()
 }
 
@@ -43,14 +43,14 @@ func (w reflectorWalk) request(op trace.Op, path string) {
 }
 
 func (w reflectorWalk) requestList() {
-	w.run("500+ 501", "rv", strconv.Quote(w.s.Text(w.ahead(trace.ReflList).Val)))
+	w.run("499+ 500", "rv", strconv.Quote(w.s.Text(w.ahead(trace.ReflList).Val)))
 	w.enter("Reflector.list", 0)
-	w.request(trace.ReflList, "675 676 678 679 680 681 682 683 684 685")
-	w.run("737")
+	w.request(trace.ReflList, "676 677 679 680 681 682 683 684 685 686")
+	w.run("738")
 }
 
 func (w reflectorWalk) requestStream() {
-	w.request(trace.ReflWatch, "840 841 844 847 848 849 853 854 861 863")
+	w.request(trace.ReflWatch, "841 842 845 848 849 850 854 855 862 864")
 }
 
 // backOff runs a path whose last line waits for the backoff.
@@ -65,14 +65,14 @@ func (w reflectorWalk) endCycle(hasError bool) {
 	w.suspend()
 	w.proceed("Reflector.RunWithContext")
 	if hasError {
-		w.run("430")
+		w.run("432")
 	}
-	w.backOff("432")
+	w.backOff("434")
 }
 
 func (w reflectorWalk) listFailed() {
 	w.proceed("Reflector.ListAndWatchWithContext")
-	w.run("502+* 503")
+	w.run("501+* 502")
 	w.endCycle(true)
 }
 
@@ -92,18 +92,18 @@ func (w reflectorWalk) listAnswered() {
 	w.set("error", w.faultName(e), "count", decimal(e.A))
 	switch {
 	case e.Op == trace.None:
-		w.request(trace.ReflList, "694/page")
+		w.request(trace.ReflList, "695/page")
 	case e.Code() == 0:
-		w.run("742/listed")
+		w.run("743/listed")
 		w.cause(trace.ReflListed)
-		w.run("745 746-")
+		w.run("746 747-")
 	case !w.comes(trace.ReflList):
-		w.returns("742! 745 746+* 747")
+		w.returns("743! 746 747+* 748")
 		w.listFailed()
 	case wasLaterPage && e.Code() == machine.FaultExpired:
-		w.request(trace.ReflList, "694/whole")
+		w.request(trace.ReflList, "695/whole")
 	default:
-		w.request(trace.ReflList, "720+!* 721 728")
+		w.request(trace.ReflList, "721+!* 722 729")
 	}
 }
 
@@ -114,28 +114,28 @@ func (w reflectorWalk) storeList() {
 		return
 	}
 	w.stretch("Reflector.list", 0)
-	w.run("764 765 766- 769 770 771 772- 775 776", "count", strconv.Itoa(w.s.Refl.InHand))
+	w.run("765 766 767- 770 771 772 773- 776 777", "count", strconv.Itoa(w.s.Refl.InHand))
 	if !fifoWalk(w).replace() {
-		w.returns("777")
+		w.returns("778")
 		w.listFailed()
 		return
 	}
-	w.setLastSync("779 780")
-	w.returns("781 782")
-	w.enterWatch("502- 507 508")
+	w.setLastSync("780 781")
+	w.returns("782 783")
+	w.enterWatch("501- 506 507")
 	w.requestWatch()
 }
 
 func (w reflectorWalk) storeStream() {
 	w.stretch("Reflector.watchList", 0)
-	w.run("893 894 899 901", "count", strconv.Itoa(w.s.Refl.InHand))
+	w.run("894 895 900 902", "count", strconv.Itoa(w.s.Refl.InHand))
 	if !fifoWalk(w).replace() { // the transform has accepted each object before
 		return
 	}
-	w.setLastSync("904 905")
-	w.returns("907")
-	w.enterWatch("485- 489- 500- 507 508")
-	w.run("572 574 579 583 586 587- 620")
+	w.setLastSync("905 906")
+	w.returns("908")
+	w.enterWatch("481- 485- 499- 506 507")
+	w.run("573 575 580 584 587 588- 621")
 	w.cause(trace.ReflState)
 	w.awaitEvents()
 }
@@ -154,17 +154,17 @@ func (w reflectorWalk) setLastSync(path string) {
 func (w reflectorWalk) streamFailed(retry, giveUp string) {
 	switch {
 	case w.comes(trace.ReflArm):
-		w.backOff("815+* 816 817")
+		w.backOff("816+* 817 818")
 	case w.comes(trace.ReflWatch):
-		w.run("815- 820+* 825 826")
+		w.run("816- 821+* 826 827")
 		w.run(retry)
 		w.requestStream()
 	default:
-		w.run("815- 820- 828")
+		w.run("816- 821- 829")
 		w.returns(giveUp)
 		w.proceed("Reflector.ListAndWatchWithContext")
 		w.call().Leads = true
-		w.run("485- 489+ 490 494* 496")
+		w.run("481- 485+ 486 490* 492- 495")
 		w.requestList()
 	}
 }
@@ -203,14 +203,14 @@ func (w reflectorWalk) resync() {
 		return
 	}
 	w.stretch("Reflector.startResync", 0)
-	w.run("522!", "period", state.Duration(timer.For()))
-	isDue := w.either(w.comes(trace.HandlerDue), "526+", "526-*")
+	w.run("521!", "period", state.Duration(timer.For()))
+	isDue := w.either(w.comes(trace.HandlerDue), "525+", "525-*")
 	listenerWalk(w).shouldResync()
 	if isDue {
-		w.run("527 528*")
+		w.run("526 527*")
 		w.resyncFIFO()
 	}
-	w.run("533 534")
+	w.run("532 533")
 }
 
 func (w reflectorWalk) resyncFIFO() {
@@ -228,7 +228,7 @@ func (w reflectorWalk) stopInformer() {
 	}
 	if w.s.Refl.Open && !w.s.Refl.Whole {
 		w.stretch("handleAnyWatch", 0)
-		w.run("1002* 1003")
+		w.run("1003* 1004")
 		w.cause(trace.ReflState)
 		w.suspend()
 	}

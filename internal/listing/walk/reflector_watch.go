@@ -11,17 +11,17 @@ func (w reflectorWalk) enterWatch(path string) {
 	w.run(path)
 	w.cause(trace.ReflArm)
 	w.enter("Reflector.watch", 0)
-	w.run("562 563 564 565 566")
+	w.run("563 564 565 566 567")
 }
 
 // requestWatch adds a turn of watch's loop. It follows a list, so its version is neither "" nor "0".
 func (w reflectorWalk) requestWatch() {
-	w.request(trace.ReflWatch, "572 574 579 583 586 587+ 588 589 599- 605")
+	w.request(trace.ReflWatch, "573 575 580 584 587 588+ 589 590 600- 606")
 }
 
 func (w reflectorWalk) awaitEvents() {
 	w.enter("handleAnyWatch", 0)
-	w.run("986 987 988 989 990 991 992 993 1000 1001")
+	w.run("987 988 989 990 991 992 993 994 1001 1002")
 }
 
 // watchAnswered adds the lines after a response to a WATCH.
@@ -30,10 +30,10 @@ func (w reflectorWalk) watchAnswered() {
 	if w.isStreaming() {
 		w.proceed("Reflector.watchList")
 		w.set("error", w.faultName(e))
-		if w.either(e.Code() == 0, "864-! 870", "864+! 865") {
+		if w.either(e.Code() == 0, "865-! 871", "865+! 866") {
 			w.awaitEvents()
 		} else {
-			w.streamFailed("866", "868")
+			w.streamFailed("867", "869")
 		}
 		return
 	}
@@ -41,12 +41,12 @@ func (w reflectorWalk) watchAnswered() {
 	w.set("error", w.faultName(e))
 	switch e.Code() {
 	case 0:
-		w.run("606-! 620")
+		w.run("607-! 621")
 		w.awaitEvents()
 	case machine.FaultThrottle, machine.FaultRefused:
-		w.backOff("606+! 607+* 608 609")
+		w.backOff("607+! 608+* 609 610")
 	default:
-		w.run("606+! 607-* 616")
+		w.run("607+! 608-* 617")
 		w.endCycle(true)
 	}
 }
@@ -62,29 +62,29 @@ func (w reflectorWalk) watchEvent() {
 	w.stretch("handleAnyWatch", max(e.Key, refusal.Key))
 	kind, _ := e.TypeName()
 	w.set("type", kind, "rv", decimal(e.RV()))
-	w.either(w.comes(trace.FIFOPush), "1006!>", "1006!") // no state has the object between the watch and the FIFO
-	w.run("1007- 1010- 1013+ 1014- 1019- 1027- 1031 1032- 1036 1037")
+	w.either(w.comes(trace.FIFOPush), "1007!>", "1007!") // no state has the object between the watch and the FIFO
+	w.run("1008- 1011- 1014+ 1015- 1020- 1028- 1032 1033- 1037 1038")
 	if e.Type() == trace.WatchBookmark {
 		w.watchBookmark(e)
 	} else {
 		w.watchChange(e, refusal.Op != trace.None)
 	}
 	if !w.isStreaming() {
-		w.setLastSync("1075")
-		w.run("1076 1077- 1083")
-	} else if w.either(e.Case() == trace.CaseEnd, "1075/stream 1076 1077+* 1078 1079 1080 1081", "1075/stream 1076 1077- 1083") {
+		w.setLastSync("1076")
+		w.run("1077 1078- 1084")
+	} else if w.either(e.Case() == trace.CaseEnd, "1076/stream 1077 1078+* 1079 1080 1081 1082", "1076/stream 1077 1078- 1084") {
 		w.suspend()
 		w.stretch("Reflector.watchList", 0)
-		w.run("877- 887+ 888")
+		w.run("878- 888+ 889")
 	}
 }
 
 // changePaths has the lines that hand an object to the FIFO or to a streaming list's temporary store, and the
 // lines after a failure and after a success.
 var changePaths = [...]struct{ fifo, stream, failed, stored string }{
-	{"1038 1039*", "1038 1039*/stream", "1040+* 1041", "1040-"},
-	{"1043 1044 1045*", "1043 1044 1045*/stream", "1046+* 1047", "1046-"},
-	{"1049 1053 1054*", "1049 1053 1054*/stream", "1055+* 1056", "1055-"},
+	{"1039 1040*", "1039 1040*/stream", "1041+* 1042", "1041-"},
+	{"1044 1045 1046*", "1044 1045 1046*/stream", "1047+* 1048", "1047-"},
+	{"1050 1054 1055*", "1050 1054 1055*/stream", "1056+* 1057", "1056-"},
 }
 
 func (w reflectorWalk) watchChange(e trace.Event, isRefused bool) {
@@ -104,10 +104,10 @@ func (w reflectorWalk) watchChange(e trace.Event, isRefused bool) {
 }
 
 func (w reflectorWalk) watchBookmark(e trace.Event) {
-	w.either(e.Case() == trace.CaseEnd, "1058 1060 1061+ 1062", "1058* 1060 1061-")
-	if w.either(!w.isStreaming() && !w.isClassic(), "1065+ 1066", "1065-") {
+	w.either(e.Case() == trace.CaseEnd, "1059 1061 1062+ 1063", "1059* 1061 1062-")
+	if w.either(!w.isStreaming() && !w.isClassic(), "1066+ 1067", "1066-") {
 		fifoWalk(w).realBookmark(decimal(e.RV()))
-		w.run("1067-")
+		w.run("1068-")
 	}
 }
 
@@ -116,32 +116,32 @@ func (w reflectorWalk) watchEnded(e trace.Event) {
 	hasError := e.Op == trace.ReflEvent || e.Val != 0
 	w.stretch("handleAnyWatch", 0)
 	if e.Op == trace.ReflEvent {
-		w.run("1006! 1007- 1010+* 1011!", "type", "ERROR", "error", w.faultName(e))
+		w.run("1007! 1008- 1011+* 1012!", "type", "ERROR", "error", w.faultName(e))
 	} else {
-		w.run("1006!/closed 1007+* 1008 1089")
-		w.either(hasError, "1090+* 1091", "1090- 1093 1094")
+		w.run("1007!/closed 1008+* 1009 1090")
+		w.either(hasError, "1091+* 1092", "1091- 1094 1095")
 	}
 	w.suspend()
 	if w.isStreaming() {
 		w.stretch("Reflector.watchList", 0)
 		w.set("error", w.faultName(e))
-		if w.either(hasError, "877+ 878 879- 882", "877- 887-") {
-			w.streamFailed("883", "885")
+		if w.either(hasError, "878+ 879 880- 883", "878- 888-") {
+			w.streamFailed("884", "886")
 		} else {
 			w.requestStream()
 		}
 		return
 	}
 	w.stretch("Reflector.watch", 0)
-	w.run("642 643", "error", w.faultName(e))
+	w.run("643 644", "error", w.faultName(e))
 	switch {
 	case !hasError:
-		w.run("644-")
+		w.run("645-")
 		w.requestWatch()
 	case e.Code() == machine.FaultThrottle:
-		w.backOff("644+ 645+ 646 652* 653 654")
+		w.backOff("645+ 646+ 647 653* 654 655")
 	default:
-		w.either(e.Code() == machine.FaultExpired, "644+ 645+ 646 647* 651 667", "644+ 645+ 646 663* 664 667")
+		w.either(e.Code() == machine.FaultExpired, "645+ 646+ 647 648* 652 668", "645+ 646+ 647 664* 665 668")
 		w.endCycle(false)
 	}
 }

@@ -25,56 +25,56 @@ func (w fifoWalk) reconcileReplacement(r replacement) {
 		w.findDeletions(r)
 	}
 	for _, ref := range r.list {
-		w.run("728/next 729", "key", w.s.Name(ref.Key))
+		w.run("711/next 712", "key", w.s.Name(ref.Key))
 		w.callBack(r, ref.Key, false)
 	}
-	w.either(r.failed, "730", "728/end 734")
+	w.either(r.failed, "713", "711/end 717")
 	w.leave()
 }
 
 func (w fifoWalk) findDeletions(r replacement) {
-	w.run("647")
-	w.forEach(r.list, "648/next 649 650- 653")
-	w.run("648/end 656 657", "keys", w.refNames(r.list))
+	w.run("630")
+	w.forEach(r.list, "631/next 632 633- 636")
+	w.run("631/end 639 640", "keys", w.refNames(r.list))
 	inList := keySet(r.list)
 	newest := map[trace.ID]int64{} // the type of each queued key's last delta
 	var queued []trace.ID
 	for _, d := range r.queued {
-		w.run("658/next 659 660-", "delta", w.describe(d))
-		if w.either(newest[d.Key] == 0, "664+ 665 667", "664- 667") {
+		w.run("641/next 642 643-", "delta", w.describe(d))
+		if w.either(newest[d.Key] == 0, "647+ 648 650", "647- 650") {
 			queued = append(queued, d.Key)
 		}
 		newest[d.Key] = d.Type
 	}
-	w.run("658/end")
+	w.run("641/end")
 	for _, key := range queued {
-		w.run("674/next", "key", w.s.Name(key))
+		w.run("657/next", "key", w.s.Name(key))
 		switch {
 		case inList[key]:
-			w.run("675+ 676")
+			w.run("658+ 659")
 		case newest[key] == trace.DeltaDeleted:
-			w.run("675- 682 684+ 685")
+			w.run("658- 665 667+ 668")
 		default:
-			w.run("675- 682 684- 689 691*")
+			w.run("658- 665 667- 672 674*")
 			w.callBack(r, key, true)
-			w.run("695-")
+			w.run("678-")
 		}
 	}
-	w.run("674/end 701", "known", w.storedNames())
+	w.run("657/end 684", "known", w.storedNames())
 	for _, item := range w.s.Store.Items {
-		w.run("702/next", "key", w.s.Name(item.Key))
+		w.run("685/next", "key", w.s.Name(item.Key))
 		switch {
 		case inList[item.Key]:
-			w.run("703+ 704")
+			w.run("686+ 687")
 		case newest[item.Key] != 0:
-			w.run("703- 706+ 707")
+			w.run("686- 689+ 690")
 		default:
-			w.run("703- 706- 710 711- 714- 718*", "rv", w.rvOf(item.Object))
+			w.run("686- 689- 693 694- 697- 701*", "rv", w.rvOf(item.Object))
 			w.callBack(r, item.Key, true)
-			w.run("722-")
+			w.run("705-")
 		}
 	}
-	w.run("702/end")
+	w.run("685/end")
 }
 
 // callBack runs the closure, whose lines belong to the caller. Its calls count as those of reconcileReplacement.

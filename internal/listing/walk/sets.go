@@ -7,12 +7,12 @@ import "github.com/informerscope/informerscope/core/trace"
 func setsAfter(function string, line int) uint8 {
 	switch function {
 	case "Typed.Get":
-		if line == 280 {
+		if line == 300 {
 			return trace.Dirty | trace.Processing
 		}
 		return trace.Dirty
 	case "Typed.Add":
-		if line == 244 {
+		if line == 263 {
 			return trace.Dirty
 		}
 	case "priorityqueue.handleReadyItems":

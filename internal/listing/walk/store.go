@@ -79,17 +79,17 @@ func (w storeWalk) storePut(c change) {
 	w.set("full", w.s.Text(c.key))
 	if w.either(isAdd, "256 257- 260- 266", "272 273- 276- 282") {
 		w.enter("threadSafeMap.Add", c.key)
-		w.run("302")
+		w.run("310")
 	}
 	w.enter("threadSafeMap.Update", c.key)
-	w.run("310 311 312 313 314", "rv", w.rvOf(c.new))
+	w.run("314 315 316 317 318", "rv", w.rvOf(c.new))
 	w.updateLocked(c)
 	if w.hasPanicked() {
 		return
 	}
-	w.run("315+ 316")
+	w.run("319+ 320")
 	w.cause(trace.StoreRV)
-	w.returns("317+ 318")
+	w.returns("321+ 322")
 	if isAdd {
 		w.leave()
 	}
@@ -99,7 +99,9 @@ func (w storeWalk) storePut(c change) {
 
 func (w storeWalk) updateLocked(c change) {
 	w.enter("threadSafeMap.updateLocked", c.key)
-	w.run(c.choose("324/none 325! 326", "324 325! 326", ""), "old", w.rvOf(c.old), "rv", w.rvOf(c.new))
+	w.run(c.choose("328/none 329!", "328 329!", ""), "old", w.rvOf(c.old), "rv", w.rvOf(c.new))
+	w.causeLastWrite(c.key)
+	w.run("330")
 	w.updateIndices(c, nil)
 	if !w.hasPanicked() {
 		w.leave()
@@ -110,11 +112,11 @@ func (w storeWalk) storeDelete(d state.Delta) {
 	w.enter("cache.Delete", d.Key)
 	w.run("288 289- 292", "full", w.s.Text(d.Key))
 	w.enter("threadSafeMap.DeleteWithObject", d.Key)
-	w.run("334 335 336 337+ 338 339 341 342 343", "rv", d.RV)
+	w.run("338 339 340 341+ 342 343 345 346 347", "rv", d.RV)
 	w.deleteLocked(w.changeTo(d.Key, 0))
-	if w.either(!d.Unknown, "344+ 345", "344-") {
+	if w.either(!d.Unknown, "348+ 349", "348-") {
 		w.cause(trace.StoreRV)
-		w.run("346+ 347")
+		w.run("350+ 351")
 	}
 	w.leave()
 	w.returns("293")
@@ -122,20 +124,44 @@ func (w storeWalk) storeDelete(d state.Delta) {
 
 func (w storeWalk) deleteLocked(c change) {
 	w.enter("threadSafeMap.deleteLocked", c.key)
-	if w.either(c.old != 0, "353+ 354", "353-*") {
+	if w.either(c.old != 0, "357+ 358", "357-*") {
 		w.updateIndices(c, nil)
-		w.run("355!")
+		w.run("359!")
 	}
+	w.causeLastWrite(c.key)
 	w.leave()
+}
+
+// causeLastWrite makes the latest line bring about all the writes of a key in a transaction. The simulator has
+// events for each of them, but client-go applies only the last one.
+func (w storeWalk) causeLastWrite(key trace.ID) {
+	if !fifoWalk(w).isTransaction() {
+		return
+	}
+	for _, e := range w.rest() {
+		if e.Key == key && isWrite(e) {
+			w.causeUpTo(e.Seq)
+		}
+	}
 }
 
 // transaction adds the changes of a batch. The last delta sets the store's resourceVersion.
 func (w storeWalk) transaction(changes []change, last state.Delta) {
 	w.enter("threadSafeMap.Transaction", 0)
-	w.run("270- 273 274 275 276 277 278 281", "rv", last.RV)
-	for _, c := range changes {
-		w.run("283/next 284", "key", w.s.Name(c.key))
-		w.run(c.choose("285 286", "287 288", "289 290"))
+	w.run("271- 274 275 276 279", "rv", last.RV)
+	lastWrite := map[trace.ID]int{}
+	for i, c := range changes {
+		lastWrite[c.key] = i
+		w.run("280/next 281", "key", w.s.Name(c.key), "at", decimal(int64(i)))
+	}
+	w.run("280/end 283 284 285 288")
+	for i, c := range changes {
+		w.set("key", w.s.Name(c.key))
+		if w.either(lastWrite[c.key] != i, "290/next 291+* 292", "290/next 291- 294") {
+			continue
+		}
+		c = w.changeTo(c.key, c.new) // the store has seen none of the key's earlier writes
+		w.run(c.choose("295 296/none", "295 296", "297 298"))
 		if c.new == 0 {
 			w.deleteLocked(c)
 		} else {
@@ -145,9 +171,9 @@ func (w storeWalk) transaction(changes []change, last state.Delta) {
 			return
 		}
 	}
-	if w.either(!last.Unknown, "283/end 293+ 294", "283/end 293-") {
+	if w.either(!last.Unknown, "290/end 301+ 302", "290/end 301-") {
 		w.cause(trace.StoreRV)
-		w.run("295+ 296")
+		w.run("303+ 304")
 	}
 	w.leave()
 }
@@ -159,22 +185,22 @@ func (w storeWalk) storeReplace(d state.Delta) {
 		w.call().Remark = "indexes-rebuilt"
 	}
 	w.set("keys", w.refNames(d.List), "rv", visible(d.RV))
-	w.either(d.RV != "", "389 390 391+ 392 394 395 396", "389 390 391- 394 395 396")
+	w.either(d.RV != "", "393 394 395+ 396 398 399 400", "393 394 395- 398 399 400")
 	for _, e := range w.rest() {
 		if group := e.Op.Group(); e.Key != 0 && (group == trace.GroupStore || group == trace.GroupIndex) {
 			w.causeUpTo(e.Seq)
 		}
 	}
-	w.run("397")
+	w.run("401")
 	w.cause(trace.StoreRV)
-	w.run("398+ 399 402")
+	w.run("402+ 403 406")
 	rebuilt := map[string]bool{}
 	for _, ref := range d.List {
-		w.run("403/next 404", "key", w.s.Name(ref.Key))
+		w.run("407/next 408", "key", w.s.Name(ref.Key))
 		w.updateIndices(change{key: ref.Key, new: ref.Object}, rebuilt)
 		if w.hasPanicked() {
 			return
 		}
 	}
-	w.returns("403/end")
+	w.returns("407/end")
 }

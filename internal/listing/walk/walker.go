@@ -90,7 +90,8 @@ func (w *walker) set(pairs ...string) { w.top().values = append(w.top().values, 
 //	249!       the line brings about the next event; repeat the mark for more events
 //	276>       a token sets out, and waits on its track until the next !
 //	245*       the line explains the outcome
-//	296+/stray the variant of the note, which comes last
+//	296+/stray the variant of the note, which comes last; an older version reaches a line with the variant
+//	           "older" through lines that the listed version lacks
 func (w *walker) run(path string, pairs ...string) {
 	w.set(pairs...)
 	for _, word := range strings.Fields(path) {

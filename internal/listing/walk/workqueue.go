@@ -37,6 +37,12 @@ func (w queueWalk) queueCall(e trace.Event) {
 		w.queueGet(e)
 	case trace.QueueDone, trace.QueueStray:
 		w.queueDone(e)
+	case trace.QueuePause:
+		w.whole("Typed.Pause", 0, "327 328 330!*")
+	case trace.QueueResume:
+		w.enter("Typed.Resume", 0)
+		w.either(w.s.Paused, "335 336 338- 341!* 342", "335 336 338+* 339!")
+		w.leave()
 	case trace.QueueShut:
 		w.queueShutDown(e)
 	case trace.Step:
@@ -49,7 +55,7 @@ func (w queueWalk) queueCall(e trace.Event) {
 		w.addRateLimited(e)
 	case trace.LimitForget:
 		w.enter("rateLimitingType.Forget", e.Key)
-		w.run("146")
+		w.run("166")
 		w.limiterForget(e)
 		w.leave()
 	}
@@ -64,41 +70,43 @@ func (w queueWalk) queueAdd() {
 	w.enter("Typed.Add", e.Key)
 	defer w.leave()
 	if e.Op == trace.QueueDropped {
-		w.run("228> 229 230+* 231!")
+		w.run("247> 248 249+* 250!")
 		return
 	}
-	w.run("228> 229 230-")
+	w.run("247> 248 249-")
 	w.describeQueue(e)
 	switch e.Before &^ trace.Queued {
 	case trace.Dirty | trace.Processing:
-		w.run("233+* 236- 239!")
+		w.run("252+* 255- 258!")
 	case trace.Dirty:
-		w.run("233+* 236+ 237 239!")
+		w.run("252+* 255+ 256 258!")
 	case trace.Processing:
 		key, _ := w.s.Key(e.Key)
 		if worker := w.workerOf(key.Actor); worker.Busy && worker.Key == e.Key {
-			w.run("233- 242 244! 245+* 246", "worker", worker.Name)
+			w.run("252- 261 263! 264+* 265", "worker", worker.Name)
 		} else {
-			w.run("233- 242 244! 245+*/abandoned 246")
+			w.run("252- 261 263! 264+*/abandoned 265")
 		}
 	default:
-		w.either(len(w.s.Queue) == 0, "233- 242 244> 245- 249!*/front 250", "233- 242 244> 245- 249!* 250")
+		w.either(len(w.s.Queue) == 0, "252- 261 263> 264- 268!*/front", "252- 261 263> 264- 268!*")
+		w.either(w.s.Paused, "269/paused", "269")
 	}
 }
 
 func (w queueWalk) queueGet(e trace.Event) {
 	if waited := w.enterGet("Typed.Get", e); !waited {
-		w.run("266 267")
+		w.run("285 286")
 	}
 	defer w.leave()
 	switch e.Op {
 	case trace.QueueBlocked:
-		w.run("268+ 269!*")
+		w.either(w.s.Paused, "287+/paused 288!*", "287+ 288!*")
 	case trace.QueueOver:
-		w.run("268-/shut 271+* 273!")
+		w.set("length", strconv.Itoa(len(w.s.Queue)))
+		w.either(len(w.s.Queue) > 0, "287-/shut 290+*/paused 293!", "287-/shut 290+* 293!")
 	default:
 		w.describeQueue(e)
-		w.run("268- 271- 276> 278 280>* 281! 283")
+		w.run("287- 290- 296> 298 300>* 301! 303")
 	}
 }
 
@@ -116,21 +124,23 @@ func (w queueWalk) queueDone(e trace.Event) {
 	w.enter("Typed.Done", e.Key)
 	defer w.leave()
 	w.describeQueue(e)
-	w.run("290 291 293")
+	w.run("310 311 313")
 	switch e.Before &^ trace.Queued {
 	case trace.Dirty | trace.Processing:
-		w.either(len(w.s.Queue) == 0, "295> 296+ 297!*/front 298", "295> 296+ 297!* 298")
+		w.either(len(w.s.Queue) == 0, "315> 316+ 317!*/front", "315> 316+ 317!*")
+		w.either(w.s.Paused, "318/paused", "318")
 		return
 	case trace.Dirty:
-		w.run("295/stray 296+/stray 297!* 298")
+		w.run("315/stray 316+/stray 317!*")
+		w.either(w.s.Paused, "318/paused", "318")
 		return
 	case trace.Processing:
-		w.run("295! 296-*")
+		w.run("315! 316-*")
 	default:
-		w.run("295!*/stray 296-")
+		w.run("315!*/stray 316-")
 	}
-	if w.test("299", len(w.s.Totals().Processing) == 0) {
-		w.run("300")
+	if w.test("319", len(w.s.Totals().Processing) == 0) {
+		w.run("320")
 	}
 }
 
@@ -143,33 +153,33 @@ func (w queueWalk) queueShutDown(e trace.Event) {
 	defer w.leave()
 	earlier := w.latest(func(e trace.Event) bool { return e.Op == trace.QueueShut && !e.Drain() })
 	if earlier.Op != trace.None {
-		w.run("241!/again")
+		w.run("255!/again")
 		return
 	}
-	w.run("241 242")
+	w.run("255 256")
 	w.enter("Typed.ShutDown", 0)
-	w.run("308 309")
+	w.run("351 352")
 	if !w.s.Shut {
-		w.run("310")
+		w.run("353")
 	}
-	w.run("313 314 316 317!* 318")
+	w.run("356 357 359 360!* 361")
 	w.leave()
-	w.run("243 244")
+	w.run("257 258")
 }
 
 func (w queueWalk) drain() {
 	w.enter("Typed.ShutDownWithDrain", 0)
 	defer w.leave()
-	w.run("328 329")
+	w.run("373 374")
 	if !w.s.Shut {
-		w.run("330")
+		w.run("375")
 	}
-	w.run("332 333 335 336! 337")
+	w.run("377 378 380 381! 382")
 	if w.s.Waits {
 		w.call().Open = true
-		w.run("339+* 340", "processing", w.members(trace.Processing, trace.Event{}))
+		w.run("384+* 385", "processing", w.members(trace.Processing, trace.Event{}))
 	} else {
-		w.run("339-*")
+		w.run("384-*")
 	}
 }
 
@@ -180,9 +190,9 @@ func (w queueWalk) drainReturns(step trace.Event) {
 	}
 	w.enter("Typed.ShutDownWithDrain", 0).Resumed = true
 	if w.s.Drain {
-		w.run("339-!")
+		w.run("384-!")
 	} else {
-		w.run("339-!/cancelled")
+		w.run("384-!/cancelled")
 	}
 	w.leave()
 }

@@ -16,6 +16,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/listing/extract"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
@@ -33,8 +34,15 @@ func Instrumented(t *testing.T, module string) bool {
 	if _, subtests, ok := strings.Cut(flag.Lookup("test.run").Value.String(), "/"); ok {
 		pattern += "/" + subtests
 	}
+	listed := upstream.ClientGo
+	if module != listed.Path {
+		listed = upstream.ControllerRuntime
+	}
+	cached, err := extract.Dir(t.Context(), listed)
+	check(t, err)
+	dir := copyModule(t, cached)
 	cmd := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-tags=versions", "-timeout=30m",
-		"-overlay="+overlay(t, module), "-run="+pattern, fmt.Sprint("-v=", testing.Verbose()))
+		"-mod=mod", "-modfile="+modFile(t, module, dir), "-overlay="+overlay(t, module, dir), "-run="+pattern, fmt.Sprint("-v=", testing.Verbose()))
 	cmd.Env = append(os.Environ(), moduleVariable+"="+module)
 	out, err := cmd.CombinedOutput()
 	t.Logf("%s", out)
@@ -44,10 +52,23 @@ func Instrumented(t *testing.T, module string) bool {
 	return false
 }
 
-// overlay returns the file that makes the go command use the instrumented module.
-func overlay(t *testing.T, module string) string {
-	dir := copyModule(t, goOutput(t, "list", "-m", "-f={{.Dir}}", module))
-	contents := map[string]string{goOutput(t, "env", "GOMOD"): goOutput(t, "mod", "edit", "-print", "-replace="+module+"="+dir) + "\n"}
+// modFile returns a copy of go.mod that takes a module from dir. The listed version can be newer than the one that
+// go.mod requires, so the go command must be free to raise the other requirements.
+func modFile(t *testing.T, module, dir string) string {
+	from, to := filepath.Dir(goOutput(t, "env", "GOMOD")), t.TempDir()
+	for _, name := range []string{"go.mod", "go.sum"} {
+		text, err := os.ReadFile(filepath.Join(from, name))
+		check(t, err)
+		check(t, os.WriteFile(filepath.Join(to, name), text, 0o644))
+	}
+	file := filepath.Join(to, "go.mod")
+	goOutput(t, "mod", "edit", "-replace="+module+"="+dir, file)
+	return file
+}
+
+// overlay returns the file that makes the go command instrument the module in dir.
+func overlay(t *testing.T, module, dir string) string {
+	contents := map[string]string{}
 	names := map[string]map[int]string{}
 	for _, f := range upstream.Funcs {
 		if f.Module().Path != module {

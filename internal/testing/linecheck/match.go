@@ -1,6 +1,7 @@
 package linecheck
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -21,8 +22,14 @@ func claims(w *walk.Walk, from, to int) []claim {
 	for i, call := range w.Calls {
 		all[i] = claim{Call: call, from: from, to: to}
 	}
+	continued := map[int]int{} // by call, the index of the claim that has its later lines
 	for _, stop := range w.Stops {
-		c := &all[stop.Call]
+		if stop.Variant == "older" { // the listed version runs other lines before this one
+			continued[stop.Call] = len(all)
+			all = append(all, claim{Call: w.Calls[stop.Call], from: from, to: to})
+			all[stop.Call].Open, all[len(all)-1].Resumed = true, true
+		}
+		c := &all[cmp.Or(continued[stop.Call], stop.Call)]
 		c.lines = append(c.lines, line{number: stop.Line, mark: stop.Branch})
 		c.paths = append(c.paths, stop.Path)
 	}

@@ -16,7 +16,10 @@ import (
 	"github.com/informerscope/informerscope/scenarios/versions"
 )
 
-const randomSeed = 1
+const (
+	randomSeed         = 1
+	randomPausedQueues = 8
+)
 
 // Published returns the lessons and the gallery's figures.
 func Published(t *testing.T) []*scenarios.Lesson {
@@ -56,7 +59,12 @@ func Scenarios(t *testing.T) []*scenarios.Lesson {
 		all = append(all, parse(t, "random.iq", randomcalls.Scenario(seed, true)))
 	}
 	for number := range 2 * len(randomQueues) * len(randomLimiters) {
-		all = append(all, randomQueue(t, number))
+		all = append(all, randomQueue(t, number, randomCalls))
+	}
+	for number := range randomPausedQueues {
+		l := randomQueue(t, number*len(randomQueues), slices.Concat(randomCalls, pauseCalls)) // of client-go
+		l.ID += "-paused"
+		all = append(all, l)
 	}
 	return all
 }
@@ -72,17 +80,18 @@ var (
 	randomLimiters = []string{"base=5ms max=20ms", "base=5ms max=1s qps=5 burst=1", "fast=5ms slow=50ms attempts=1", "fast=5ms slow=50ms attempts=2 qps=10 burst=2"}
 	randomCalls    = []string{"Add KEY", "Add KEY prio=5", "AddAfter KEY 0s", "AddAfter KEY 15ms", "AddAfter KEY 90ms", "AddAfter KEY 40ms prio=9",
 		"AddRateLimited KEY", "AddRateLimited KEY", "Forget KEY", "Done KEY", "Done KEY", "W1 Get", "W1 Get", "W1 Get"}
+	pauseCalls = []string{"Pause", "Pause", "Resume", "Resume"}
 )
 
 // randomQueue returns random calls of a workqueue, which shuts down near the end. It leaves out those that the
 // simulator refuses. Each call has its own microseconds, so that no two keys are ready at the same time.
-func randomQueue(t *testing.T, number int) *scenarios.Lesson {
+func randomQueue(t *testing.T, number int, choices []string) *scenarios.Lesson {
 	const calls, shutDownAt = 50, 42
 	r := rand.New(rand.NewPCG(randomSeed, uint64(number)))
 	text := fmt.Sprintf("id: random-queue-%d\nworkers: W1\n%s\nlimiter: %s\n", number,
 		randomQueues[number%len(randomQueues)], randomLimiters[number%len(randomLimiters)])
 	for i := range calls {
-		call := strings.Replace(randomCalls[r.IntN(len(randomCalls))], "KEY", string(rune('a'+r.IntN(3))), 1)
+		call := strings.Replace(choices[r.IntN(len(choices))], "KEY", string(rune('a'+r.IntN(3))), 1)
 		if i == shutDownAt {
 			call = "ShutDown"
 		}

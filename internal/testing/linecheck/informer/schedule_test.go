@@ -14,6 +14,7 @@ import (
 
 	"k8s.io/utils/clock"
 
+	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/testing/linecheck"
@@ -22,7 +23,7 @@ import (
 // pause holds a goroutine before the first line of each of its actions.
 func (d *driver) pause(f *linecheck.Frame, line int) {
 	switch fmt.Sprint(f.Function, ":", line) {
-	case "Reflector.list:764", "Reflector.watchList:893":
+	case "Reflector.list:765", "Reflector.watchList:894":
 		select {
 		case <-d.reflector:
 		case <-d.ctx.Done():
@@ -30,23 +31,43 @@ func (d *driver) pause(f *linecheck.Frame, line int) {
 		}
 	case "controller.processLoop:244":
 		d.wait(d.loop)
-	case "processDeltas:833":
+	case "RealFIFO.PopBatch:501":
+		*field[int](f.Key, "batchSize") = d.batchLimit()
+	case "RealFIFO.PopBatch:523":
+		*field[int](f.Key, "batchSize") = machine.FullBatch
+	case "processDeltas:837":
 		if d.deltasDone > 0 && d.deltasDone < len(d.s.FIFO.Out) {
 			d.wait(d.controller)
 		}
 		d.deltasDone++
-	case "sharedIndexInformer.handleDeltas:1071", "sharedIndexInformer.handleBatchDeltas:1077",
-		"DeltaFIFO.Pop:606", "RealFIFO.whileProcessing_locked:464":
+	case "sharedIndexInformer.handleDeltas:1129", "sharedIndexInformer.handleBatchDeltas:1135",
+		"DeltaFIFO.Pop:607", "RealFIFO.whileProcessing_locked:464":
 		d.wait(d.controller)
-	case "DeltaFIFO.Close:318", "RealFIFO.Close:189":
+	case "DeltaFIFO.Close:319", "RealFIFO.Close:189":
 		if d.s.FIFO.Held { // synctest.Wait would not return while a goroutine waits for a mutex
 			d.wait(d.unlocked)
 		}
-	case "processorListener.add:1438", "processorListener.pop:1445", "processorListener.run:1479":
+	case "processorListener.add:1496", "processorListener.pop:1503", "processorListener.run:1537":
 		f.Key = handlerOf(f.Key) // see nameListeners
-	case "processorListener.run:1487":
+	case "processorListener.run:1545":
 		d.wait(f.Key.(*handler).turn)
 	}
+}
+
+// batchLimit returns the batch size with which the listed version ends the next batch where the engine does. No
+// feature gate makes it stop at a repeated key.
+func (d *driver) batchLimit() int {
+	fifo, seen := &d.s.FIFO, map[trace.ID]bool{}
+	for i, delta := range fifo.Tape {
+		if d.s.Engine().Repeats || delta.Key == 0 {
+			break
+		}
+		if seen[delta.Key] && i != int(fifo.Left) {
+			return min(i, machine.FullBatch)
+		}
+		seen[delta.Key] = true
+	}
+	return machine.FullBatch
 }
 
 func (p *program) wait(turn chan struct{}) {
