@@ -29,7 +29,7 @@ func (l *Lesson) OnAnySide() *Lesson {
 	}
 	open := *l
 	if headerIn(l.lines, "engines") == nil && l.Engines[0] != "workqueue" {
-		open.Engines = sim.AllEngines()
+		open.Engines = sim.Engines()
 	}
 	if l.headers["queue"] == 0 {
 		open.Queues = sim.Queues()

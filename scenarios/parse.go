@@ -574,7 +574,7 @@ func (p *parser) finish() error {
 		return p.fail("there are no steps: add one after the blank line, such as Add a")
 	case slices.Contains(l.Engines, "workqueue") && len(l.Engines) > 1:
 		p.line = p.header["engines"]
-		return p.fail("engines: workqueue has no informer and cannot be combined with other engines: use it alone, or use any of %s", strings.Join(sim.AllEngines(), ", "))
+		return p.fail("engines: workqueue has no informer and cannot be combined with other engines: use it alone, or use any of %s", strings.Join(sim.Engines(), ", "))
 	}
 	return nil
 }

@@ -55,7 +55,7 @@ func (p *parser) noHeader(text, key string, pair bool) error {
 var queueLabels = strings.NewReplacer("priority queue", sim.PriorityQueue, "priorityqueue", sim.PriorityQueue, "priority-queue", sim.PriorityQueue,
 	"优先级队列", sim.PriorityQueue, "优先队列", sim.PriorityQueue, "client-go workqueue", sim.ClientGoQueue, "client-go queue", sim.ClientGoQueue)
 
-var engines = append([]string{"workqueue"}, sim.AllEngines()...)
+var engines = append([]string{"workqueue"}, sim.Engines()...)
 
 func (p *parser) set(key, value string) (err error) {
 	l, words := p.l, strings.Fields(value)
@@ -88,7 +88,7 @@ func (p *parser) set(key, value string) (err error) {
 		l.Tags = words
 	case "engines":
 		l.Engines = words
-		return p.listed(key, words, engines, "workqueue, or any of "+strings.Join(sim.AllEngines(), ", "))
+		return p.listed(key, words, engines, "workqueue, or any of "+strings.Join(sim.Engines(), ", "))
 	case "queue":
 		words = strings.Fields(queueLabels.Replace(strings.ToLower(value)))
 		l.Queues = queueAliases(words)

@@ -27,31 +27,24 @@ type Engine struct {
 	Gates []string
 }
 
-// Engines are those up to the client-go that this module requires, the oldest first. Read only.
-// Source: client-go features/known_features.go (v0.37), tools/cache (v0.32 to v0.37).
+// Engines lists the engines, the oldest first. Read only.
+// Source: client-go features/known_features.go (v0.38), tools/cache (v0.32 to v0.38).
 var Engines = [...]Engine{
 	{Name: "classic", ClientGo: "up to 0.32", Trays: true, Drains: true},
 	{Name: "ordered", ClientGo: "0.33 and 0.34", Since: 33, Gates: []string{"InOrderInformers"}},
 	{Name: "batched", ClientGo: "0.35", Since: 35, Formerly: "ordered in batches", Batch: FullBatch,
 		Gates: []string{"InOrderInformers", "InOrderInformersBatchProcess"}},
-	{Name: "atomic", ClientGo: "0.36 and later", Since: 36, Atomic: true, Batch: FullBatch, Unlock: true,
+	{Name: "atomic", ClientGo: "0.36 and 0.37", Since: 36, Atomic: true, Batch: FullBatch, Unlock: true,
+		Gates: []string{"InOrderInformers", "InOrderInformersBatchProcess", "AtomicFIFO", "UnlockWhileProcessingFIFO"}},
+	{Name: "coalesced", ClientGo: "0.38", Since: 38, Atomic: true, Batch: FullBatch, Unlock: true, Repeats: true,
 		Gates: []string{"InOrderInformers", "InOrderInformersBatchProcess", "AtomicFIFO", "UnlockWhileProcessingFIFO"}},
 }
 
-// Coalesced is the engine of client-go v0.38. It is not in Engines, because no feature gate makes
-// the client-go that this module requires work like it. Read only.
-// Source: client-go tools/cache, the_real_fifo.go and thread_safe_store.go (v0.38).
-var Coalesced = Engine{Name: "coalesced", ClientGo: "0.38 and later", Since: 38, Atomic: true, Batch: FullBatch, Unlock: true, Repeats: true,
-	Gates: Newest().Gates}
-
-// Newest is the engine of the client-go that this module requires.
+// Newest returns the default engine, which is that of the newest tested client-go.
 func Newest() *Engine { return &Engines[len(Engines)-1] }
 
 // EngineOf is what client-go does by itself in a minor version, 33 of v0.33.13.
 func EngineOf(minor int) *Engine {
-	if minor >= Coalesced.Since {
-		return &Coalesced
-	}
 	i := len(Engines) - 1
 	for i > 0 && Engines[i].Since > minor {
 		i--
@@ -61,9 +54,6 @@ func EngineOf(minor int) *Engine {
 
 // EngineNamed is the engine of that name, or nil.
 func EngineNamed(name string) *Engine {
-	if name == Coalesced.Name {
-		return &Coalesced
-	}
 	for i := range Engines {
 		if e := &Engines[i]; e.Name == name || e.Formerly == name && name != "" {
 			return e

@@ -90,13 +90,10 @@ type Config struct {
 	audit  bool            // the World serves an exploration of Program and records no events
 }
 
-// Engines returns the names of the engines up to Newest, the oldest first.
+// Engines returns the names of the engines, the oldest first.
 func Engines() []string { return machine.EngineNames() }
 
-// AllEngines returns Engines and those of later client-go versions.
-func AllEngines() []string { return append(Engines(), machine.Coalesced.Name) }
-
-// Newest is the name of the default engine, which is that of the client-go that this module requires.
+// Newest is the name of the default engine, which is that of the newest tested client-go.
 func Newest() string { return machine.Newest().Name }
 
 // World owns the machines and all time. It is not safe for concurrent use.
@@ -199,7 +196,7 @@ func New(cfg Config) (*World, error) {
 		}
 	case cfg.Engine == "workqueue":
 	case e == nil:
-		return nil, fmt.Errorf("sim: unknown engine %q: expected workqueue, %s", cfg.Engine, either(AllEngines()))
+		return nil, fmt.Errorf("sim: unknown engine %q: expected workqueue, %s", cfg.Engine, either(Engines()))
 	default:
 		w.cfg.Engine = e.Name
 		var server *cluster.Cluster

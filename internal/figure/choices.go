@@ -50,7 +50,7 @@ func Choices(name string) (values []string) {
 	case "format":
 		return FormatNames(true)
 	case "engine":
-		return sim.AllEngines()
+		return sim.Engines()
 	case "queue":
 		return sim.Queues()
 	case "lanes": // and the names of the run's own parties

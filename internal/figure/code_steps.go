@@ -89,11 +89,11 @@ func (c Code) neverRuns(shown *film.Film, look film.Look) error {
 
 // engineHint names an engine on which the scenario runs the function, or returns nil.
 func engineHint(shown *film.Film, look film.Look) *Problem {
-	if shown.Run.World == nil || !slices.Contains(sim.AllEngines(), shown.Run.Engine) {
+	if shown.Run.World == nil || !slices.Contains(sim.Engines(), shown.Run.Engine) {
 		return nil
 	}
 	lesson := *shown.Lesson
-	lesson.Engines = sim.AllEngines()
+	lesson.Engines = sim.Engines()
 	for _, engine := range lesson.Engines {
 		other, _ := film.Record(&lesson, engine) // the steps before an error count
 		if other == nil || stepsThatRun(other, look) == nil {

@@ -85,7 +85,7 @@ func (d *drafter) withHeaderAdvice(err error, l *scenarios.Lesson, engine, queue
 	case l.Ours(), d.isGallery:
 	case slices.Contains(sim.Queues(), queue) && !slices.Contains(l.Queues, queue):
 		return badOption("queue", "compare.header", "why", err, "header", "queue: "+strings.Join(listed(o.Queue), " "))
-	case slices.Contains(sim.AllEngines(), engine) && !slices.Contains(l.Engines, engine):
+	case slices.Contains(sim.Engines(), engine) && !slices.Contains(l.Engines, engine):
 		return badOption("engine", "compare.header", "why", err, "header", "engines: "+strings.Join(listed(o.Engine), " "))
 	}
 	return err

@@ -207,7 +207,7 @@ func (r reference) Keys() (groups []keys) {
 
 // Engines are what client-go has had inside its informers.
 func (r reference) Engines() (rows []row) {
-	for _, e := range sim.AllEngines() {
+	for _, e := range sim.Engines() {
 		rows = append(rows, row{e, strings.TrimLeft(strings.TrimPrefix(r.T("engine."+e), e), ":： "), ""})
 	}
 	return rows

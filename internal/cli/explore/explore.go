@@ -72,7 +72,7 @@ the unexplored interleavings may still contain problems.`,
 	set := cmd.Flags()
 	set.SortFlags = false
 	set.StringVar(&f.start, "step", "", "`number` or id of the step to start from (default: 0, the initial state)")
-	set.StringVar(&f.engine, "engine", "", "`engine` to run on: "+strings.Join(sim.AllEngines(), ", ")+" (default: the lesson's newest engine)")
+	set.StringVar(&f.engine, "engine", "", "`engine` to run on: "+strings.Join(sim.Engines(), ", ")+" (default: the lesson's newest engine)")
 	set.StringVar(&f.queue, "queue", "", cli.QueueHelp)
 	set.StringVar(&f.variant, "variant", "", "`name` of the controller variant to start with (default: the scenario's own)")
 	set.IntVar(&f.states, "states", usualStates, fmt.Sprintf("maximum number of states to explore, up to %d", sim.MostStates))

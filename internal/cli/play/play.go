@@ -75,7 +75,7 @@ ran, and ">" the line that decides the outcome. --func prints only that function
 	}
 	set := cmd.Flags()
 	set.SortFlags = false
-	set.StringVar(&f.engine, "engine", "", "`engine` to run on: "+strings.Join(sim.AllEngines(), ", ")+" (default: the lesson's newest engine)")
+	set.StringVar(&f.engine, "engine", "", "`engine` to run on: "+strings.Join(sim.Engines(), ", ")+" (default: the lesson's newest engine)")
 	set.StringVar(&f.queue, "queue", "", cli.QueueHelp)
 	set.StringVar(&f.lang, "lang", "en", "caption `language`: "+strings.Join(text.Langs(), ", "))
 	f.code.Add(cmd, "print the source of client-go that each step runs")

@@ -57,8 +57,7 @@ func TestAClickOnANameExplainsThatPart(t *testing.T) {
 }
 
 func TestEachPartHasTheLessonsExplanation(t *testing.T) {
-	engines := sim.AllEngines()
-	world, err := sim.New(sim.Config{Engine: engines[len(engines)-1], Cluster: true})
+	world, err := sim.New(sim.Config{Engine: sim.Newest(), Cluster: true})
 	if err != nil {
 		t.Fatal(err)
 	}

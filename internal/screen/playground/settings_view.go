@@ -54,7 +54,7 @@ func (fm *Forms) settingsPanel() *dom.Node {
 	}
 	body = append(body,
 		fm.workersSetting(s.Count()),
-		fm.setting("engine", fm.T("page.engine"), sim.AllEngines(), h.Engine, same,
+		fm.setting("engine", fm.T("page.engine"), sim.Engines(), h.Engine, same,
 			func(v string) screen.Msg { return Settle{Engine: v, Settings: fm.Settings()} }),
 		fm.queueSetting(fm.Comparison.Turns()),
 		fm.besideButton(),

@@ -22,7 +22,7 @@ import (
 
 var (
 	views    = slices.Concat([]string{""}, viewname.All, []string{Graph})
-	engines  = append([]string{"", "workqueue"}, sim.AllEngines()...)
+	engines  = append([]string{"", "workqueue"}, sim.Engines()...)
 	queues   = append([]string{""}, sim.Queues()...)
 	themes   = []string{"", "light", "dark", "hc"}
 	codes    = []string{"", "0", "1", OwnCode, sourcepanel.Tab}

@@ -9,7 +9,7 @@ import "embed"
 //go:embed en.json analysis/en.json cli/en.json code/en.json course/en.json diagram/en.json finding/en.json
 //go:embed front/en.json index/en.json input/en.json lesson/en.json links/en.json live/en.json
 //go:embed loop/en.json mechanisms/en.json narration/en.json replay/en.json running/en.json source/en.json
-//go:embed standalone/en.json stuck/en.json titles/en.json trace/en.json translations/en.json versions/en.json
+//go:embed standalone/en.json stuck/en.json titles/en.json trace/en.json translations/en.json
 //go:embed calls/en.json closeup/en.json direct/en.json listing/en.json why/en.json screen-*/en.json
 //go:embed clip/en.json figure/en.json history/en.json menu/en.json outcome/en.json sequence/en.json
 var files embed.FS

@@ -44,9 +44,8 @@ type world struct {
 }
 
 func newWorld(seed uint64) (*world, error) {
-	engines := sim.AllEngines()
 	simulated, err := sim.New(sim.Config{
-		Engine: engines[len(engines)-1], Cluster: true, Seed: seed,
+		Engine: sim.Newest(), Cluster: true, Seed: seed,
 		Handlers: []string{"h1=enqueue"}, Indexes: []string{"byNode=.spec.nodeName"},
 		Base: firstBackoff, Max: maxBackoff, MaxEvents: 4 * keptEvents,
 	})

@@ -48,8 +48,7 @@ type reconcile struct {
 
 // NewRun returns a run at time 0.
 func NewRun(s *Script, isOn bool) *Run {
-	engines := sim.AllEngines()
-	config := sim.Config{Engine: engines[len(engines)-1], Cluster: true, Workers: []string{}, Handlers: []string{"h1=observe"}}
+	config := sim.Config{Engine: sim.Newest(), Cluster: true, Workers: []string{}, Handlers: []string{"h1=observe"}}
 	if isOn || s.Part != running.IndexPart {
 		config.Indexes = []string{"byNode=.spec.nodeName"}
 	}
