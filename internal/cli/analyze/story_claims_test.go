@@ -104,3 +104,13 @@ func TestFailureInATestHelper(t *testing.T) {
 	record(t, s.Rec)
 	expect(t, map[string]string{"why rec --test web": "0 Test failed: TestWeb · a_test.go:47 → a_test.go:24", "analyze rec --anonymise": "0 .test (pid"})
 }
+
+func TestStoryOfAKeyInAPausedQueue(t *testing.T) {
+	s := synthetic.NewShop()
+	s.Widget.Pause()
+	s.Create("shop/web")
+	s.Sleep(time.Minute)
+	record(t, s.Rec)
+	expect(t, map[string]string{"why rec shop/web": "0 It is in the queue, which is paused."})
+	refute(t, map[string]string{"why rec shop/web": "worker"})
+}

@@ -158,6 +158,8 @@ func (a *Analysis) apply(e *trace.Event) {
 	case trace.QueueShut:
 		c := a.controller(a.Rec.ComponentOf(e.Part))
 		a.Controllers[c].shut = cmp.Or(a.Controllers[c].shut, a.seq)
+	case trace.QueuePause, trace.QueueResume:
+		a.pause(e)
 	case trace.LimitWhen, trace.LimitForget:
 		a.limit(e)
 	case trace.QueueGet:
@@ -232,8 +234,8 @@ func (a *Analysis) restate(e *trace.Event) {
 		}
 	case trace.StorePut:
 		a.store(e)
-	case trace.Annotation:
-		a.annotateQueue(e)
+	case trace.QueuePause:
+		a.pause(e)
 	}
 }
 

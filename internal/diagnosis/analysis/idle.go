@@ -74,8 +74,9 @@ func (a *Analysis) handlerLags(c ControllerID, before int64) bool {
 	return false
 }
 
-// ObservedAfter returns how long a controller ran after an event, in ns. It is negative if the controller
-// shut down earlier.
+// ObservedAfter returns how long a controller ran after an event, in ns. It does not run while its queue is paused.
+// The result is negative if the controller shut down earlier.
 func (a *Analysis) ObservedAfter(c ControllerID, seq Seq) int64 {
-	return a.Until(a.Controllers[c].shut) - a.At(seq)
+	shut := a.Controllers[c].shut
+	return a.Until(shut) - a.At(seq) - a.PausedTime(c, seq, shut)
 }

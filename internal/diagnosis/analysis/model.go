@@ -51,6 +51,7 @@ type Controller struct {
 	First ControllerID
 
 	namedBy trace.ComponentID // the layer whose name it has, if any
+	pauses  []pauseEdge
 	controllerState
 }
 

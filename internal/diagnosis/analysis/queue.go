@@ -8,8 +8,7 @@ import (
 
 type controllerState struct {
 	running  int
-	awaiting int // running reconciles that wait for their own write
-	paused   bool
+	awaiting int   // running reconciles that wait for their own write
 	busy     int64 // the total time with a running reconcile, up to since
 	since    int64
 	shut     Seq
@@ -19,14 +18,14 @@ type controllerState struct {
 }
 
 // busyAt returns the total time up to now in which some reconcile was working and the queue was not paused.
-func (c *controllerState) busyAt(now int64) int64 {
-	if c.running > c.awaiting && !c.paused {
+func (c *Controller) busyAt(now int64) int64 {
+	if c.running > c.awaiting && !c.isPaused() {
 		return c.busy + now - c.since
 	}
 	return c.busy
 }
 
-func (c *controllerState) addRunning(n int, now int64) {
+func (c *Controller) addRunning(n int, now int64) {
 	c.busy, c.since = c.busyAt(now), now
 	c.running += n
 }
@@ -360,4 +359,5 @@ func (a *Analysis) resetController(id ControllerID, at Seq) {
 		key.keyState = keyState{}
 	}
 	c.controllerState = controllerState{}
+	a.setPaused(id, false, at) // a snapshot restates a pause that goes on
 }

@@ -8,18 +8,13 @@ type writeWait struct {
 	since, total int64 // ns
 }
 
-// annotateQueue reads the recorder's remarks about why a queue's keys wait. A paused queue and a
-// reconcile that waits for its own write are not short of workers.
+// annotateQueue reads the recorder's remarks about why a queue's keys wait. A queue whose reconcile waits
+// for its own write is not short of workers.
 func (a *Analysis) annotateQueue(e *trace.Event) {
 	if !a.Recorded() || e.Part == 0 {
 		return
 	}
-	switch remark := a.Rec.Text(e.Val); remark {
-	case "Pause", "Resume":
-		id := a.controller(a.Rec.ComponentOf(e.Part))
-		c := &a.Controllers[id]
-		c.addRunning(0, e.At)
-		c.paused = remark == "Pause"
+	switch a.Rec.Text(e.Val) {
 	case "AwaitWrite":
 		a.awaitWrite(a.running(e), 1, e.At)
 	case "SawWrite":

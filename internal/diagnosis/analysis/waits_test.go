@@ -16,7 +16,6 @@ func TestDeliberateWaitsAreNotBusyWorkers(t *testing.T) {
 		work, queued time.Duration
 	}{
 		{"", "", time.Minute, time.Minute},
-		{"Pause", "Resume", time.Minute, 0},
 		{"AwaitWrite", "SawWrite", 0, 0},
 		{"AwaitWrite", "", 0, 0},
 	} {

@@ -138,6 +138,9 @@ func (p *Player) Condition() Condition {
 	return Exact
 }
 
+// isQueuePaused reports whether the program has paused its queue. That is no Condition, because the picture is exact.
+func (p *Player) isQueuePaused() bool { return p.src.Analysis.PausedAt(p.cast.controller, p.seq) }
+
 // conditionAfter returns what an event means for the controller, or Exact.
 func (p *Player) conditionAfter(seq analysis.Seq) Condition {
 	e := p.src.Analysis.Event(seq)

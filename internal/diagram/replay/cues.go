@@ -77,7 +77,7 @@ func (s *cast) repairs(seq analysis.Seq) bool { return len(s.a.Gaps) > 0 && s.a.
 
 func (s *cast) describeQueue(c *cue) bool {
 	switch c.Op {
-	case trace.QueueShut:
+	case trace.QueueShut, trace.QueuePause, trace.QueueResume:
 		c.move = noticeMove
 		return true
 	case trace.QueueAdd, trace.QueueFetch, trace.HeapAdd, trace.HeapEarlier, trace.HeapIgnored:

@@ -40,6 +40,8 @@ func (p *Player) Frame(v View) diagram.Frame {
 	}
 	if c := p.Condition(); c != Exact {
 		view.Notice = view.Text("running.notice." + notices[c])
+	} else if p.isQueuePaused() {
+		view.Notice = view.Text("running.notice.paused")
 	}
 	p.graph.SetCut(p.failingWatches())
 	p.frame = p.graph.Frame(view)

@@ -154,6 +154,28 @@ func TestTheFrameNamesWhatIsMissing(t *testing.T) {
 	}
 }
 
+func TestTheFrameNamesAPause(t *testing.T) {
+	o := newOperator()
+	o.apply("shop/web", 0)
+	o.c.Pause()
+	o.sites.Deliver(o.sites.Put("shop/blog"))
+	o.Sleep(time.Minute)
+	o.c.Resume()
+	o.c.Start("shop/blog").Succeed()
+	p := New(sourceOf(o.Rec), 1)
+	var seen []bool
+	for p.Play(); p.NeedsFrames(); p.Tick(5 * tickTime) {
+		isNamed := strings.Contains(paintedWords(p, views[2]), "queue paused")
+		if isNamed && p.Now() > time.Second && p.Counts().Processing > 0 {
+			t.Fatal("a worker takes a key while the frame says that the queue is paused")
+		}
+		seen = slices.Compact(append(seen, isNamed))
+	}
+	if !slices.Equal(seen, []bool{false, true, false}) {
+		t.Errorf("the frames named the pause: %v", seen)
+	}
+}
+
 func TestStepsGoBothWays(t *testing.T) {
 	p := New(sampleSource(t), 1)
 	p.Seek(5 * time.Second)

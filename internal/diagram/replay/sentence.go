@@ -53,17 +53,18 @@ type narratedMoment struct {
 
 // narratedSetting is the part of a moment that no sentence outlasts.
 type narratedSetting struct {
-	a          *analysis.Analysis
-	controller analysis.ControllerID
-	condition  Condition
-	focus      Example // see Player.Focus
-	isPlaying  bool
-	lang       string
+	a             *analysis.Analysis
+	controller    analysis.ControllerID
+	condition     Condition
+	isQueuePaused bool
+	focus         Example // see Player.Focus
+	isPlaying     bool
+	lang          string
 }
 
 // Sentence returns the sentence for the moment that a player shows. It is cheap enough for every frame.
 func (n *Narrator) Sentence(p *Player, lang string) Sentence {
-	setting := narratedSetting{p.Source().Analysis, p.Controller(), p.Condition(), p.focused(), p.IsPlaying(), lang}
+	setting := narratedSetting{p.Source().Analysis, p.Controller(), p.Condition(), p.isQueuePaused(), p.focused(), p.IsPlaying(), lang}
 	moment := narratedMoment{setting, p.passedSeq(), p.Now(), p.Played(), p.Counts()}
 	n.findings, n.moments = p.src.Findings, p.findingMoments()
 	if headline := n.headline.update(p, moment); headline != (Sentence{}) {

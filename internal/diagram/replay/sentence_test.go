@@ -18,6 +18,7 @@ import (
 // narratedEvent returns the paused moment after an event, with the counts of state.System.
 func narratedEvent(a *analysis.Analysis, y *state.System, c analysis.ControllerID, seq analysis.Seq) narratedMoment {
 	m := narratedMoment{narratedSetting: narratedSetting{a: a, controller: c, lang: "en"}, seq: seq, now: time.Duration(a.At(seq))}
+	m.isQueuePaused = a.PausedAt(c, seq)
 	s := y.At(a.Controllers[c].Component, uint64(seq))
 	m.counts.Queued, m.counts.Delayed = len(s.Queue), len(s.Heap)
 	for _, key := range s.Keys {
@@ -130,6 +131,14 @@ func TestSentenceSaysWhatHappened(t *testing.T) {
 				s.Create(fmt.Sprint(web, i))
 			}
 			s.Widget.Start(web)
+			s.Sleep(sentenceLull)
+		},
+		"The queue is paused, so Get returns no key. 9 keys are in the queue.": func(s shop) {
+			for i := range 9 {
+				s.Create(fmt.Sprint(web, i))
+			}
+			s.Widget.Start(web)
+			s.Widget.Pause()
 			s.Sleep(sentenceLull)
 		},
 		"1 key is in the queue. No reconcile is running.": func(s shop) { s.Sleep(time.Minute) },

@@ -321,7 +321,9 @@ func (s *narration) lasting(recent recentTopics) topic {
 		return topic{kind: topicLong, key: r.Key, reconcile: oldest}
 	}
 	declared := s.a.Rec.Components()[s.a.Controllers[s.controller].Component].Workers
-	if busy := s.counts.Processing; busy >= max(1, declared) && s.counts.Queued >= busy+sentenceBacklog {
+	busy := s.counts.Processing
+	isBacklog := busy >= max(1, declared) && s.counts.Queued >= busy+sentenceBacklog
+	if isBacklog && !s.isQueuePaused {
 		return s.countsAs(topicBacklog)
 	}
 	return topic{}

@@ -107,6 +107,8 @@ func (s *narration) wordPanic(t topic) string {
 
 func (s *narration) wordState(t topic) (lead, rest string) {
 	switch {
+	case s.isQueuePaused:
+		return s.say("state.paused"), s.count("state.queued", t.queued)
 	case t.queued > 0:
 		return s.count("state.queued", t.queued), cmp.Or(s.count("state.processing", t.processing), s.say("state.noWorker"))
 	case t.processing > 0:

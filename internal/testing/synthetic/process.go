@@ -251,6 +251,12 @@ func (c *Controller) move(e trace.Event, cause uint64, set, unset uint8) uint64 
 // Add enqueues a key from outside any handler.
 func (c *Controller) Add(key string) { c.enqueue(key, 0, c.site("poll", 20)) }
 
+// Pause pauses the queue.
+func (c *Controller) Pause() { c.p.Emit(trace.Event{Op: trace.QueuePause, Part: c.Queue}, 0, 0) }
+
+// Resume ends a pause.
+func (c *Controller) Resume() { c.p.Emit(trace.Event{Op: trace.QueueResume, Part: c.Queue}, 0, 0) }
+
 func (c *Controller) enqueue(key string, scope uint64, site trace.ID) {
 	id := c.p.Rec.Intern(key)
 	c.move(trace.Event{Op: trace.QueueAdd, Key: id}, c.p.Emit(trace.Event{Op: trace.Enqueue, Part: c.Queue, Key: id}, scope, site), trace.Dirty, 0)

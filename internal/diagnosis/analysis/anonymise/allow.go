@@ -36,7 +36,7 @@ var allowList = map[string]string{
 	"why":    `backoff resync`,
 	"link":   `up partition endless unmarked`,
 	"what":   `expect observe satisfied unsatisfied expired delete`,
-	"text":   `created pending lag paused resumed sleep loop Pause Resume AwaitWrite SawWrite APIReader.Get APIReader.List`,
+	"text":   `created pending lag paused resumed sleep loop AwaitWrite SawWrite APIReader.Get APIReader.List`,
 }
 
 // ownMessages are the reasons and notices that Informerscope writes into a trace.

@@ -1,6 +1,7 @@
 package cut
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -26,11 +27,13 @@ func (s *selection) events(yield func(trace.Event) bool) {
 		if e.Op == trace.StorePut {
 			versions[version{e.Part, e.Key, e.A}] = true
 		}
-		if !isSetting(&e) && e.Op != trace.TestBegin {
+		isEarlierPause := isPause(&e) && e.At < s.Since
+		if !isSetting(&e) && !isEarlierPause && e.Op != trace.TestBegin {
 			start = min(start, e.At)
 		}
 		kept = append(kept, e)
 	}
+	kept = withoutEarlierPauses(kept, start)
 	for _, e := range append(s.earlierVersions(), kept...) {
 		if e.At = max(e.At, start); !yield(e) {
 			return
@@ -47,6 +50,23 @@ func isSetting(e *trace.Event) bool {
 		e.Op == trace.FaultPlan
 }
 
+func isPause(e *trace.Event) bool { return e.Op == trace.QueuePause || e.Op == trace.QueueResume }
+
+// withoutEarlierPauses removes the calls of Pause and Resume before a time, except for a Pause that still applies then.
+func withoutEarlierPauses(events []trace.Event, start int64) []trace.Event {
+	isEarlier := func(e *trace.Event) bool { return isPause(e) && e.At < start }
+	latest := map[uint16]uint64{} // by part
+	for _, e := range events {
+		if isEarlier(&e) {
+			latest[e.Part] = e.Seq
+		}
+	}
+	return slices.DeleteFunc(events, func(e trace.Event) bool {
+		stillApplies := e.Op == trace.QueuePause && latest[e.Part] == e.Seq
+		return isEarlier(&e) && !stillApplies
+	})
+}
+
 // keeps decides on an event. Versions holds the versions that have been kept so far.
 func (s *selection) keeps(e *trace.Event, versions map[version]bool) bool {
 	rec, cause := s.Rec, s.Rec.CauseOf(e.Seq)
@@ -57,6 +77,8 @@ func (s *selection) keeps(e *trace.Event, versions map[version]bool) bool {
 		return s.kept[e.Seq] || isRequeue
 	case isSetting(e):
 		return true
+	case isPause(e): // it can begin long before the cut
+		return s.everything || s.controllers[s.ControllerOf(rec.ComponentOf(e.Part))]
 	case e.Op == trace.ObjectDiff && versions[version{e.Part, e.Key, trace.Number(rec.Object(e.Val).RV)}]:
 		return true
 	case cause != 0 && e.Op != trace.NotePush && !s.everything, cause != 0 && e.At < s.Since, cause != 0 && s.decided[cause]:

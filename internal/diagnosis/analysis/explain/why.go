@@ -53,6 +53,9 @@ func (x *Explainer) Why(id analysis.ReconcileID) Answer {
 	answer.Wait = Step{Stage: StageQueue, Title: x.say("wait.none"), Detail: x.count("wait.merged", len(causes)), Confidence: analysis.Exact, Seq: r.Start}
 	if wait := x.a.At(r.Start) - x.a.At(r.Ready); wait > 0 {
 		answer.Wait.Title = x.say("wait", "time", Duration(wait))
+		if paused := x.a.PausedTime(x.a.ControllerOfReconcile(id), r.Ready, r.Start); paused > 0 {
+			answer.Wait.Title = x.say("wait.paused", "time", Duration(wait), "paused", Duration(paused))
+		}
 	}
 	return answer
 }

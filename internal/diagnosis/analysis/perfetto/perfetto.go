@@ -160,6 +160,11 @@ func (w *writer) process() {
 		}
 		w.flow(c.Kind.String(), c.Confidence, from, reconciles[c.Reconcile])
 	}
+	for id, c := range w.Controllers {
+		for from, to := range w.Pauses(analysis.ControllerID(id)) {
+			w.slice(c.Name+" queue", "pause", "paused", from, to, nil)
+		}
+	}
 	for _, gap := range w.Gaps {
 		w.slice("missing events", "gap", text(gap.Reason), max(gap.Seq-1, 1), gap.Seq, nil)
 	}

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"maps"
 	"testing"
+	"time"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
@@ -73,5 +74,25 @@ func TestControlLoopLessonsHaveFlowArrows(t *testing.T) {
 		if phases["X"] == 0 || phases["s"] == 0 || phases["s"] != phases["f"] {
 			t.Errorf("%s has the phases %v, want slices and complete arrows", l.ID, phases)
 		}
+	}
+}
+
+func TestAPauseIsASlice(t *testing.T) {
+	p := synthetic.New()
+	web := p.Controller("web")
+	web.Pause()
+	p.Sleep(time.Minute)
+	web.Resume()
+	p.Sleep(time.Minute)
+	var out bytes.Buffer
+	if err := Write(&out, Process{Analysis: analysis.Of(p.Rec)}); err != nil {
+		t.Fatal(err)
+	}
+	var file struct{ TraceEvents []entry }
+	if err := json.Unmarshal(out.Bytes(), &file); err != nil {
+		t.Fatal(err)
+	}
+	if last := file.TraceEvents[len(file.TraceEvents)-1]; last.Name != "paused" || int(last.Duration/1e6) != 60 {
+		t.Errorf("the last entry is %+v", last)
 	}
 }

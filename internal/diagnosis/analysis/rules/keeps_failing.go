@@ -108,7 +108,7 @@ func reportFailures(p *Pass, series []analysis.ReconcileID, next analysis.Reconc
 	n := analysis.Finding{Count: len(series), Reconcile: last, Write: p.FailedWrite(last), Duration: p.ObservedAfter(p.ControllerOfReconcile(last), began)}
 	ended := p.At(p.Reconciles[next].Start)
 	if next != 0 {
-		n.Duration = ended - p.At(began)
+		n.Duration = ended - p.At(began) - p.PausedTime(p.ControllerOfReconcile(last), began, p.Reconciles[next].Start)
 	}
 	if n.Duration < minFailing {
 		return

@@ -43,7 +43,8 @@ type queueTally struct {
 	last    analysis.ReconcileID
 	lowest  int64 // when a worker last took a key with a negative priority, in ns
 
-	// An episode is a series of long waits that overlap, apart from those that a list causes.
+	// An episode is a series of long waits that overlap, apart from those that a list or a pause causes.
+	// Its times leave out the pauses.
 	episodeStart, episodeEnd, longestEpisode int64
 	overtakings                              int  // waits longer than overtaken
 	starving                                 bool // some key makes no progress
@@ -53,7 +54,8 @@ func (t *queueTally) add(p *Pass, w waiter) {
 	if w.Blocked-p.HeldTime(w.Ready, p.Reconciles[w.reconcile].Start) <= longWait { // a worker may poll a cache that is held
 		return
 	}
-	now, ready := p.Until(p.Reconciles[w.reconcile].Start), p.At(w.Ready)
+	controller, start := p.Keys[w.key].Controller, p.Reconciles[w.reconcile].Start
+	now, ready := p.Until(start), p.At(w.Ready)
 	last := &p.Reconciles[t.last]
 	w.overtaken = last.Priority > w.Priority && last.Ready > w.Ready
 	t.waiters = append(t.waiters, w)
@@ -65,9 +67,11 @@ func (t *queueTally) add(p *Pass, w waiter) {
 			t.starving = true
 		}
 	}
-	if listed {
+	if listed || p.PausedAt(controller, w.Ready) {
 		return
 	}
+	now -= p.PausedTime(controller, 0, start)
+	ready -= p.PausedTime(controller, 0, w.Ready)
 	if t.episodeEnd == 0 || ready > t.episodeEnd {
 		t.episodeStart = now
 	}
@@ -129,7 +133,7 @@ func saturationEvidence(p *Pass, n *analysis.Finding, o analysis.Occurrence) []a
 		return sort.Search(len(all), func(i int) bool { return p.Reconciles[all[i]].Start >= seq })
 	}
 	others := startedBy(cmp.Or(r.Start, analysis.Latest)) - startedBy(o.Seq)
-	wait := p.Until(r.Start) - p.At(o.Seq)
+	wait := p.Until(r.Start) - p.At(o.Seq) - p.PausedTime(n.Controller, o.Seq, r.Start)
 	steps := []analysis.Step{{Cause: cmp.Or(p.FirstCause(o.Reconcile), o.Cause)}, {Fault: "wait", Remark: &analysis.Remark{Message: "busy",
 		Args: append(timeArg(wait), "n", explain.Count(others)), Actor: evidence.Controller, Controller: n.Controller, Seq: o.Seq, Duration: wait}}}
 	if o.Reconcile != 0 {

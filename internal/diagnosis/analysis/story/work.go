@@ -172,13 +172,20 @@ func (s *telling) next(w *worker) (kind, words string) {
 		wait = now - w.at(r.End)
 	}
 	words = s.say("next."+kind, "t", explain.Duration(wait))
-	if w.isDirect() {
+	isPaused := w.PausedAt(w.controller, w.end)
+	switch {
+	case w.isDirect():
 		words = s.say("next.direct")
-	} else if kind == "queued" && hasStopped {
+	case kind == "queued" && hasStopped:
 		words = s.say("next.queued.stopped")
+	case kind == "queued" && isPaused:
+		words = s.say("next.queued.paused")
+	case kind == "delayed" && isPaused:
+		words = s.say("next.delayed.paused", "t", explain.Duration(wait))
 	}
 	if w.last == 0 {
-		if len(w.Controllers[w.controller].Reconciles) == 0 && kind != "idle" && !w.Rec.Process.Cut {
+		isUnread := len(w.Controllers[w.controller].Reconciles) == 0 && !isPaused
+		if isUnread && kind != "idle" && !w.Rec.Process.Cut {
 			added := w.x.Cause(w.Keys[w.keys[0]].Causes[0])[0]
 			words = explain.Join(s.say("next.unread"), added.Title, added.Detail)
 		}
