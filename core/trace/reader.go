@@ -120,6 +120,20 @@ func (d *reader) addDiff(id int64, diff Diff) {
 	d.diffs.set(id, ID(d.r.AddDiff(diff)))
 }
 
+// pauseOf returns the op that an annotation stands for, or None. Older recorders wrote Pause and Resume as annotations.
+func (d *reader) pauseOf(part, remark ID) Op {
+	if d.err != nil || d.r.Process.Start == "" || d.r.parts[part].Kind != "queue" {
+		return None
+	}
+	switch d.r.Text(remark) {
+	case "Pause":
+		return QueuePause
+	case "Resume":
+		return QueueResume
+	}
+	return None
+}
+
 // markMissing records a Gap for the events between two segments.
 func (d *reader) markMissing(at int64) {
 	d.run.count = d.r.next - d.run.seq

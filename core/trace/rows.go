@@ -213,6 +213,10 @@ func (d *reader) eventRow() error {
 		if c[colA] == 1 && d.err == nil { // older releases stored the command with its values
 			val = r.Intern(commandline.WithoutValues(r.Text(val)))
 		}
+	case Annotation:
+		if paused := d.pauseOf(part, val); paused != None {
+			op, val = paused, 0
+		}
 	case WriteDone:
 		c[colB] = int64(d.message(d.lookup(&d.texts, "text", c[colB])))
 	}

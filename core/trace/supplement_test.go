@@ -37,3 +37,14 @@ func TestValuesThatAnOlderHeaderOmits(t *testing.T) {
 		}
 	}
 }
+
+func TestPausesThatAnOlderRecorderWroteAsAnnotations(t *testing.T) {
+	var got []string
+	r := mustRead(t, fileText(t, "testdata/pause.jsonl")).Recorder
+	for e := range r.Range(1, r.Len()) {
+		got = append(got, strings.TrimSpace(e.Op.String()+" "+r.Text(e.Val)))
+	}
+	if want := "queue.pause, annotation AwaitWrite, queue.resume, annotation Pause"; strings.Join(got, ", ") != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -4,6 +4,7 @@ package runcmd
 
 import (
 	"flag"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -12,8 +13,11 @@ var prereleases = flag.Bool("prereleases", false, "ask the module proxy for the 
 
 func TestReplayOnTheNewestSupportedVersion(t *testing.T) {
 	v := supported[len(supported)-1]
-	p := v.project(t).with("informer")
+	p := v.project(t).with("informer").with("queue")
 	p.checkInformerReplay("shared", v.fifo, "-mod=mod")
+	if !slices.ContainsFunc(p.checkQueueReplay("-mod=mod"), func(s queueState) bool { return s.Paused }) {
+		t.Error("the queue was paused at no checkpoint")
+	}
 }
 
 func TestNewestPublishedVersions(t *testing.T) {

@@ -113,7 +113,7 @@ func TestBurstOnRealAPIServer(t *testing.T) {
 		}
 	}
 	batched := slices.ContainsFunc(events(a.Rec, trace.FIFOBegin), func(e trace.Event) bool { return e.A > 1 })
-	paused := slices.ContainsFunc(events(a.Rec, trace.Annotation), func(e trace.Event) bool { return a.Rec.Text(e.Val) == "Pause" })
+	paused := len(events(a.Rec, trace.QueuePause)) == 1
 	if len(writers) != 10 || a.Inconsistent() != 0 || !batched || !paused {
 		t.Errorf("%d writers, %d inconsistent events, batched=%t, paused=%t", len(writers), a.Inconsistent(), batched, paused)
 	}

@@ -149,14 +149,13 @@ func events(rec *trace.Recorder, op trace.Op) []trace.Event {
 type queueState struct {
 	Queue, Dirty, Processing, Delayed []string
 	Failures, Priorities              map[string]int64
-	Unordered, HeapKnown              bool
+	Unordered, HeapKnown, Paused      bool
 }
 
 // checkQueueReplay compares the replayed queue with the real one at each checkpoint: once from
-// the start of the recording, and once from the snapshot of the checkpoint's segment.
-func (p project) checkQueueReplay(flags ...string) {
+// the start of the recording, and once from the snapshot of the checkpoint's segment. It returns the real states.
+func (p project) checkQueueReplay(flags ...string) (want []queueState) {
 	stdout, names := p.record(slices.Concat([]string{"--max-mb=2", "go", "run"}, flags, []string{"./queue"})...)
-	var want []queueState
 	p.must(json.Unmarshal([]byte(stdout), &want))
 	recordings, compared := []*trace.Recorder{p.load(names...)}, 0
 	for _, name := range names {
@@ -177,6 +176,7 @@ func (p project) checkQueueReplay(flags ...string) {
 	if len(names) < 2 || compared != 2*len(want) {
 		p.Errorf("made %d comparisons for %d checkpoints in %d segments", compared, len(want), len(names))
 	}
+	return want
 }
 
 func (p project) compareQueue(where string, s *state.State, want queueState) {
@@ -201,6 +201,9 @@ func (p project) compareQueue(where string, s *state.State, want queueState) {
 	p.compare(where+": queue", got.Queue, want.Queue, want.Unordered)
 	p.compare(where+": dirty", got.Dirty, want.Dirty, true)
 	p.compare(where+": processing", got.Processing, want.Processing, true)
+	if s.Paused != want.Paused {
+		p.Fatalf("%s: paused is %t, want %t", where, s.Paused, want.Paused)
+	}
 	if want.HeapKnown {
 		p.compare(where+": delayed", got.Delayed, want.Delayed, true)
 	}

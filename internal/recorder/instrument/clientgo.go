@@ -49,7 +49,8 @@ var ClientGo = &Library{Module: clientGoModule, Package: workqueueDir, Oldest: 2
 		{in: "Type.Get|Typed.Get", at: "q.metrics.get(item)", after: onQueue("Get(item)") + "; " + onBegin("q", "item")},
 		{in: "Type.Done|Typed.Done", at: "q.metrics.done(item)", after: "if q.hooks != nil { _, d := q.dirty[item]; q.hooks.Done(item, d) }"},
 		{in: "Type.*|Typed.*", at: "q.shuttingDown =", after: onQueue("ShutDown(q.drain)")},
-		{in: "Typed.*", at: "q.paused =", only: "Pausable", after: onQueue("Pause(q.paused)")},
+		{in: "Typed.Pause", at: "q.cond.L.Unlock()", only: "Pausable", after: onQueue("Pause(true)")},
+		{in: "Typed.Resume", at: "q.cond.L.Unlock()", only: "Pausable", after: onQueue("Pause(false)")},
 		{in: "Type.ShuttingDown|Typed.ShuttingDown", before: onQueue("Identify()")},
 	}},
 	{path: "util/workqueue/delaying_queue.go", rules: []rule{

@@ -35,15 +35,15 @@ const rateLimiters = "BucketRateLimiter.*|TypedBucketRateLimiter.*|ItemExponenti
 var programFiles = []file{
 	{path: "util/workqueue/queue.go", rules: []rule{
 		{in: "Type.*|Typed.*", callsOf: "q.hooks"},
-		{in: "Type.Get|Typed.Get", at: "q.cond.Wait()", before: onEffect("blocked", `""`)},
+		{in: "Type.Get|Typed.Get", at: "q.cond.Wait()", before: onEffect("blocked", `""`), after: onLocked},
 		{in: "Type.*|Typed.*", at: "q.cond.L.Lock()", after: onLocked},
 	}},
 	{path: "util/workqueue/delaying_queue.go", rules: []rule{
-		{in: "delayingType.*", callsOf: "q.hooks"},
+		{in: "delayingType.*|pausableDelayingType.*", callsOf: "q.hooks"},
 		{in: "delayingType.AddAfter", at: "q.metrics.retry()", after: "if hook.Program != nil { defer hook.Program.AwaitDelay(q.hooks, hookCall) }"},
 	}},
 	{path: "util/workqueue/rate_limiting_queue.go", rules: []rule{
-		{in: "rateLimitingType.*", callsOf: "q.hooks"},
+		{in: "rateLimitingType.*|pausableRateLimitingType.*", callsOf: "q.hooks"},
 	}},
 	{path: "util/workqueue/default_rate_limiters.go", rules: []rule{
 		{in: rateLimiters, callsOf: "r"},

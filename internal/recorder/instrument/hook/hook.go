@@ -72,7 +72,7 @@ type QueueHooks interface {
 	Begin(item any)
 	Done(item any, requeued bool)
 	ShutDown(drain bool)
-	// Pause reports a call of Pause or, if paused is false, of Resume.
+	// Pause reports a call of Pause or, if paused is false, of Resume. The call may change nothing.
 	Pause(paused bool)
 
 	AddAfter(item any, delay time.Duration) (call any)

@@ -44,6 +44,8 @@ const (
 	opReflWatchUp      = 52
 	opReflEvent        = 53
 	opReflClosed       = 54
+	opQueuePause       = 82
+	opQueueResume      = 83
 	opGap              = 128
 	opSnapshot         = 129
 	opObjectDiff       = 130

@@ -311,6 +311,20 @@ func (q *queueMirror) ShutDown(drain bool) {
 	}
 }
 
+func (q *queueMirror) Pause(paused bool) {
+	defer q.r.lock().unlock()
+	op := int64(opQueueResume)
+	if paused {
+		op = opQueuePause
+	}
+	changesNothing := q.paused == paused
+	q.paused = paused
+	if q.part.id == 0 {
+		q.register()
+	}
+	q.r.emit(traceEvent{op: op, part: &q.part, after: bitIf(changesNothing, 1)})
+}
+
 func (q *queueMirror) sortedEntries() []*queueEntry {
 	entries := make([]*queueEntry, 0, len(q.entries))
 	for _, e := range q.entries {
@@ -369,7 +383,7 @@ func (q *queueMirror) restate() {
 		r.emit(traceEvent{op: opQueueShut, part: &q.part, a: bitIf(q.drain, 1)})
 	}
 	if q.paused {
-		q.emitPause()
+		r.emit(traceEvent{op: opQueuePause, part: &q.part})
 	}
 	if q.heap != &q.part && q.heap.id != 0 && r.snapshot(q.heap, 0) {
 		restate(delays)

@@ -4,28 +4,9 @@ import "context"
 
 // The annotations of a queue that explain why its keys wait. Package analysis reads them.
 const (
-	remarkPause      = "Pause"
-	remarkResume     = "Resume"
 	remarkAwaitWrite = "AwaitWrite"
 	remarkSawWrite   = "SawWrite"
 )
-
-func (q *queueMirror) Pause(paused bool) {
-	defer q.r.lock().unlock()
-	if q.paused != paused {
-		q.paused = paused
-		q.register()
-		q.emitPause()
-	}
-}
-
-func (q *queueMirror) emitPause() {
-	remark := remarkResume
-	if q.paused {
-		remark = remarkPause
-	}
-	q.r.emit(traceEvent{op: opAnnotation, part: &q.part, val: q.r.text(remark)})
-}
 
 // AwaitWrite records only the waits of reconciles.
 func (r *recorder) AwaitWrite(ctx context.Context) func() {

@@ -37,12 +37,59 @@ type subject struct {
 // wrapper hides the queue's type from the hooks.
 type wrapper struct{ workqueue.Interface }
 
+// pausable is workqueue.Pausable, which older versions lack.
+type pausable interface {
+	Pause()
+	Resume()
+}
+
+type pausableWrapper struct {
+	wrapper
+	pausable
+}
+
+func wrap(q workqueue.Interface) workqueue.Interface {
+	if p, ok := q.(pausable); ok {
+		return pausableWrapper{wrapper{q}, p}
+	}
+	return wrapper{q}
+}
+
+// pausers returns the layers of the queue that can pause it.
+func (q *subject) pausers() (layers []pausable) {
+	for _, layer := range []any{q.base, q.delaying, q.RateLimitingInterface} {
+		if p, ok := layer.(pausable); ok {
+			layers = append(layers, p)
+		}
+	}
+	return layers
+}
+
+func (q *subject) resume() {
+	for _, layer := range q.pausers() {
+		layer.Resume()
+	}
+}
+
 func newSubject() *subject {
 	q := &subject{base: workqueue.New()}
-	q.delaying = workqueue.NewDelayingQueueWithConfig(workqueue.DelayingQueueConfig{Queue: wrapper{q.base}, Clock: &q.clock})
+	q.delaying = workqueue.NewDelayingQueueWithConfig(workqueue.DelayingQueueConfig{Queue: wrap(q.base), Clock: &q.clock})
 	q.RateLimitingInterface = workqueue.NewRateLimitingQueueWithDelayingInterface(q.delaying, workqueue.NewItemExponentialFailureRateLimiter(time.Second, time.Minute))
 	q.AddAfter("never", 1e6*time.Hour)
 	return q
+}
+
+// pauseOrResume calls one of the two methods on any layer.
+func (q *subject) pauseOrResume(random *rand.Rand) {
+	layers := q.pausers()
+	if layers == nil {
+		return
+	}
+	if layer := layers[random.Intn(len(layers))]; random.Intn(2) == 0 {
+		layer.Pause()
+	} else {
+		layer.Resume()
+	}
 }
 
 func (q *subject) operate(random *rand.Rand, key string) {
@@ -82,6 +129,8 @@ func (q *subject) inspect(s *state, mark func()) {
 	for i := 0; i < queue.Len(); i++ {
 		s.Queue = append(s.Queue, fmt.Sprint(queue.Index(i)))
 	}
+	paused := field(q.base, "paused")
+	s.Paused = paused.IsValid() && paused.Bool()
 	s.Dirty, s.Processing = keysOf(field(q.base, "dirty")), keysOf(field(q.base, "processing"))
 }
 

@@ -21,7 +21,7 @@ const workers, rounds, keys = 4, 12, 24
 type state struct {
 	Queue, Dirty, Processing, Delayed []string
 	Failures, Priorities              map[string]int
-	Unordered, HeapKnown              bool
+	Unordered, HeapKnown, Paused      bool
 }
 
 func field(object any, name string) reflect.Value {
@@ -49,6 +49,9 @@ func produce(q *subject, seed, count int) {
 			defer producers.Done()
 			for i := 0; i < count; i++ {
 				q.operate(random, key(random.Intn(keys)))
+				if random.Intn(8) == 0 {
+					q.pauseOrResume(random)
+				}
 				runtime.Gosched()
 			}
 		}(rand.New(rand.NewSource(int64(seed*3 + p))))
@@ -77,6 +80,7 @@ func main() {
 			}(rand.New(rand.NewSource(int64(-round*workers - w))))
 		}
 		produce(q, round, 150)
+		q.resume()
 		stop.Store(true)
 		var items []any
 		for w := 0; w < workers; w++ {
@@ -97,6 +101,7 @@ func main() {
 			q.Done(item)
 		}
 		if round%2 == 1 {
+			q.resume()
 			q.inspectHeap(&s)
 		}
 		states = append(states, s)

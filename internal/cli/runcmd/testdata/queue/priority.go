@@ -62,4 +62,8 @@ func (q *subject) inspect(s *state, mark func()) {
 	s.Dirty, s.Processing = s.Queue, keysOf(field(q.PriorityQueue, "locked"))
 }
 
+func (q *subject) pauseOrResume(*rand.Rand) {}
+
+func (q *subject) resume() {}
+
 func (q *subject) inspectHeap(*state) {}
