@@ -20,6 +20,7 @@ type call struct {
 	returned bool
 	panicked bool
 	waited   bool
+	woke     bool    // the recording says when it took the lock again
 	heard    *action // the list or the watch event that a Reflector passes on with this call
 }
 
@@ -150,6 +151,7 @@ func (x *reader) effect(record program.Record, top openCall, now action) {
 	case record.Name == "locked":
 		if top.call.of == main.of && !main.hasPopped() {
 			top.action.moveTo(now)
+			main.woke = main.waited
 		}
 	default:
 		// A Pop takes effect before its process function runs, and a lister reads before it filters.
@@ -167,7 +169,8 @@ func (x *reader) end(record program.Record, top openCall, now action) {
 	if top.action.call != c {
 		return
 	}
-	if c.waited && len(c.effects)+len(top.action.events) == 0 { // a shutdown has woken it
+	isWokenByShutdown := c.waited && len(c.effects)+len(top.action.events) == 0
+	if isWokenByShutdown && !c.woke {
 		top.action.moveTo(now)
 	}
 	if c.Name == "ShutDownWithDrain" {

@@ -2,8 +2,10 @@ package steps
 
 import (
 	"cmp"
+	"fmt"
 	"strconv"
 
+	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/figure/program"
 )
@@ -12,10 +14,21 @@ import (
 func (s *structure) describeRealFIFO(scene *Scene) {
 	scene.fifoKind = "ordered"
 	if s.Atomic {
-		scene.fifoKind = "atomic"
+		scene.fifoKind = atomicEngine(scene.ClientGo).Name
 	}
 	s.shareCaptions(scene, "Add Update Delete Replace Replace.empty Resync Resync.empty Resync.ignored Pop.blocked")
 	scene.Wording["direct.joins"] = say("RealFIFO.joins")
+}
+
+// atomicEngine returns the engine of a RealFIFO with atomic events in a version of client-go. A copy without a
+// version counts as the newest.
+func atomicEngine(version string) *machine.Engine {
+	var minor int
+	_, _ = fmt.Sscanf(version, "v0.%d", &minor)
+	if e := machine.EngineOf(minor); e.Atomic {
+		return e
+	}
+	return machine.Newest()
 }
 
 // keylessDelta returns the fact of a delta that a RealFIFO queues for a whole list, a resync or a bookmark.

@@ -15,9 +15,10 @@ import (
 // informerState is the part of a structure that only an informer has.
 type informerState struct {
 	runs      bool
-	popper    int64          // the goroutine that pops the FIFO
-	listeners []uint16       // their parts, in the order of their first events
-	unwatched map[string]int // by key: the program's writes that the watch has not delivered yet
+	popper    int64                   // the goroutine that pops the FIFO
+	listeners []uint16                // their parts, in the order of their first events
+	applied   map[uint64]appliedWrite // see appliedWrites
+	unwatched map[string]int          // by key: the program's writes that the watch has not delivered yet
 }
 
 // handlerCall is a handler that is running.
@@ -28,11 +29,12 @@ type handlerCall struct {
 
 // informerWork is a step in which an informer works by itself.
 type informerWork struct {
-	informer *structure
-	step     Step
-	facts    []fact
-	first    *action
-	changes  []Message // about the fields of an updated object
+	informer    *structure
+	step        Step
+	facts       []fact
+	first       *action
+	changes     []Message // about the fields of an updated object
+	overwritten []string  // the keys that a batch has held several times
 }
 
 func (r *run) castInformer(s *structure) {
@@ -55,6 +57,7 @@ func (r *run) castInformer(s *structure) {
 		}
 		if listeners == 1 { // the diagram does not name it, and it may have no buffer
 			scene.Wording["outcome.calls"], scene.Wording["outcome.pending"] = say("handler.gets"), say("handler.pending")
+			scene.Wording["outcome.slow"] = say("handler.slow")
 		}
 		if queues != nil {
 			scene.View = "all"
@@ -67,7 +70,7 @@ func (r *run) castInformer(s *structure) {
 // showSource makes an informer or a Reflector part of a scene, with the server that it watches. box names the
 // message for the title of its box.
 func (r *run) showSource(scene *Scene, s *structure, box string) {
-	scene.informer, s.unwatched = s, map[string]int{}
+	scene.informer, s.unwatched, s.applied = s, map[string]int{}, r.appliedWrites(s)
 	s.showIn(scene)
 	scene.tap(serverPart)
 	// The recording has neither every write nor the length of a backoff.
@@ -155,6 +158,13 @@ func (r *run) informerFacts(s *structure, events []trace.Event) (facts []fact) {
 			continue
 		}
 		f := r.factOf(e)
+		write, isApplied := s.applied[e.Seq]
+		if isWrite := e.Op == trace.StorePut || e.Op == trace.StoreDel; isWrite && !isApplied {
+			continue
+		}
+		if e.Op == trace.StorePut {
+			f.b = write.replaces
+		}
 		if e.Op.Group() == trace.GroupIndex && strings.HasPrefix(f.text, lookup.NamespaceIndex+"=") && !s.readsNamespaces() {
 			continue // a factory gives every informer this index
 		}
@@ -209,6 +219,7 @@ func (r *run) informerEvents(s *structure, a *action) {
 		r.work = &informerWork{informer: s, first: a, step: Step{Scene: s.scene}}
 	}
 	r.work.facts = append(r.work.facts, facts...)
+	r.work.overwritten = append(r.work.overwritten, r.overwrittenKeys(s, a.events)...)
 	if !has(r.work.facts, trace.ReflListed) {
 		r.work.changes = append(r.work.changes, r.changedFields(a.events)...)
 	}
@@ -284,6 +295,9 @@ func (r *run) closeWork(isLast bool) {
 		created := r.SiteOf(r.Trace.Components()[w.informer.component()].Site)
 		if w.step.Label == "" && created != nil && has(w.facts, trace.ReflListed) {
 			w.step.Lines = []Line{{Site: *created, Method: "Run", Starts: true, Result: say("result.listed")}}
+		}
+		if w.overwritten != nil { // the changed fields are those between two versions, of which the cache never had one
+			w.changes = []Message{say("overwritten").about(w.overwritten...)}
 		}
 		w.step.After = append(w.changes, w.step.After...)
 		if i := slices.IndexFunc(w.facts, func(f fact) bool { return f.op == trace.ReflEvent && f.key != "" }); i >= 0 && !w.streams() {

@@ -73,8 +73,8 @@ func (r *run) objectOf(id trace.ID) *trace.Object {
 // isDrawn reports whether an op changes a picture. The others serve the analysis of a controller.
 func isDrawn(op trace.Op) bool { return op < trace.Gap }
 
-// emitQueueEvents records an action's events, with the step's time in place of the recorded ones.
-func (r *run) emitQueueEvents(q *structure, a *action, actor string) {
+// emitQueueEvents records an action's events, with the step's time in place of the recorded ones. It returns the last.
+func (r *run) emitQueueEvents(q *structure, a *action, actor string) (last fact) {
 	for _, e := range a.events {
 		if !isDrawn(e.Op) {
 			continue
@@ -93,7 +93,9 @@ func (r *run) emitQueueEvents(q *structure, a *action, actor string) {
 			}
 		}
 		r.emit(q, f)
+		last = f
 	}
+	return last
 }
 
 // dueAfter returns the end of a delay. Rounding makes the times of two calls equal, and the later one must still
@@ -138,14 +140,14 @@ func (r *run) queueCall(a *action) {
 	case a.kind == drains:
 		r.drained(a, step(say("result.returned")))
 	case a.kind == blocks:
-		r.change(a, q, step(say("result.blocked")), fact{op: trace.QueueBlocked, part: queuePart, actor: actor})
+		r.getWithoutKey(a, step(say("result.blocked")), fact{op: trace.QueueBlocked, part: queuePart, actor: actor})
 	case c.Name == "Get" && c.result(1).Text == "true":
-		r.change(a, q, step(say("result.shutdown")), fact{op: trace.QueueOver, part: queuePart, actor: actor})
+		r.getWithoutKey(a, step(say("result.shutdown")), fact{op: trace.QueueOver, part: queuePart, actor: actor})
 	case slices.ContainsFunc(a.events, func(e trace.Event) bool { return isDrawn(e.Op) }):
 		if r.start(scene, a) {
 			hadFailed := scene.failures(c.argument(0).Key) > 0
 			holder := scene.holderOf(c.argument(0).Key)
-			r.emitQueueEvents(q, a, actor)
+			last := r.emitQueueEvents(q, a, actor)
 			r.noteDrain(a)
 			shown := step(r.queueResult(a, hadFailed))
 			if isOverdue(a) {
@@ -154,7 +156,7 @@ func (r *run) queueCall(a *action) {
 			if c.Name == "Done" && holder != "" && holder != actor {
 				shown.After = []Message{say("done.elsewhere", "worker", holder)}
 			}
-			r.add(shown)
+			r.add(scene.tellPause(shown, last))
 		}
 	default:
 		result, caption := quietResult(c, scene)
@@ -166,6 +168,11 @@ func (r *run) queueCall(a *action) {
 		}
 		r.addRead(a, shown, func() {})
 	}
+}
+
+// getWithoutKey adds the step of a Get that blocks or returns shutdown.
+func (r *run) getWithoutKey(a *action, step Step, outcome fact) {
+	r.change(a, a.call.of, step.Scene.tellPause(step, outcome), outcome)
 }
 
 // change adds a step that consists of some facts.
@@ -229,6 +236,11 @@ func (r *run) queueResult(a *action, hadFailed bool) (result Message) {
 		case trace.QueueShut:
 			if result = say("result.queue.shut"); a.call.of.drainer != 0 {
 				result = say("result.blocked")
+			}
+		case trace.QueuePause, trace.QueueResume:
+			result = say("result." + e.Op.String())
+			if e.Case() == trace.CaseAgain {
+				result = say("result.unchanged")
 			}
 		case trace.HeapAdd, trace.HeapEarlier:
 			result = say("result.delayed", "t", waitText(delayOf(a)))
@@ -297,7 +309,6 @@ func (r *run) queueEvents(q *structure, a *action) {
 		}
 	}
 	if r.start(scene, a) {
-		r.emitQueueEvents(q, a, actor)
-		r.add(step)
+		r.add(scene.tellPause(step, r.emitQueueEvents(q, a, actor)))
 	}
 }
