@@ -23,7 +23,7 @@ func TestDocsShowTheFigureOfTheGuidesProgram(t *testing.T) {
 	goBlock := regexp.MustCompile("(?ms)^```go\n(.*?)^```$")
 	for lang, folder := range map[string]string{"en": "../../../docs", "zh": "../../../docs/zh"} {
 		t.Run(lang, func(t *testing.T) {
-			p := pinned(t)
+			p := listed(t)
 			docs, err := filepath.Abs(folder)
 			p.must(err)
 			source := goBlock.FindStringSubmatch(p.read(filepath.Join(docs, "guides/go-program.md")))

@@ -24,6 +24,8 @@ func (s *Scene) tellPause(step Step, e fact) Step {
 		own = say("paused.drain")
 	case e.op == trace.QueueShut && queued > 0:
 		own = say("paused.shut", "n", strconv.Itoa(queued))
+	case e.op == trace.QueueShut:
+		own = say("paused.shut.empty")
 	case e.op.Bits() && e.after&^e.before&trace.Queued != 0: // the key has joined the queue
 		step.After = append(step.After, say("paused.queued"))
 	}
