@@ -56,7 +56,9 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 	otherVersions := []string{"internal/recorder/gobuild/gobuild_test.go", "internal/cli/runcmd/modes_test.go", "internal/cli/runcmd/versions_test.go",
 		"internal/cli/runcmd/commands_test.go", "internal/cli/runcmd/types_test.go", "internal/diagnosis/analysis/markdown/markdown_test.go"}
 	// The line numbers in users' files keep their version after an upgrade.
-	otherVersions = append(otherVersions, "internal/listing/upstream/numbering.go", "internal/listing/upstream/numbering_test.go")
+	otherVersions = append(otherVersions, "internal/listing/upstream/numbering.go", "internal/listing/upstream/numbering_test.go",
+		"internal/listing/listing_test.go", "internal/listing/release/release.go", "internal/listing/extract/patch_test.go",
+		"internal/figure/programfigure/walk_test.go")
 	// Only these files describe what the library is built with.
 	namesMinimum := []string{"docs/guides/go-library.md", "docs/zh/guides/go-library.md"}
 	for _, name := range tracked(t) {

@@ -52,12 +52,12 @@ func TestAnAuthorChoosesFunctionsAndAddsNotes(t *testing.T) {
 	if err := l.Translate("x.zh.md", "zh", "# Typed.Add：245：2\n再来。\n"); err != nil {
 		t.Fatal(err)
 	}
-	const shared = "|Typed.Add:245 " + literalNote
+	const shared = "|Typed.Add:264 " + literalNote
 	for step, want := range map[int]string{
 		-1: "Typed.Add,Typed.Done" + shared,
 		0:  "Typed.Add,Typed.Done" + shared,
-		2:  "Typed.Get" + shared + "|Typed.Get:266 加锁",
-		3:  "Typed.Add" + shared + "|Typed.Add:245 再来。",
+		2:  "Typed.Get" + shared + "|Typed.Get:285 加锁",
+		3:  "Typed.Add" + shared + "|Typed.Add:264 再来。",
 	} {
 		if got := authorOf(t, l, step, "zh"); got != want {
 			t.Errorf("step %d: got %q, want %q", step, got, want)
@@ -81,7 +81,7 @@ func TestTheNameOfASplitFunctionMeansItsParts(t *testing.T) {
 		t.Fatal(err)
 	}
 	const part = "storeIndex.updateSingleIndex"
-	for step, want := range []string{part + ",storeIndex.updateIndices", part + "|" + part + ":190 Here."} {
+	for step, want := range []string{part + ",storeIndex.updateIndices", part + "|" + part + ":191 Here."} {
 		if got := authorOf(t, l, step, "en"); got != want {
 			t.Errorf("step %d: got %q, want %q", step, got, want)
 		}
@@ -109,7 +109,7 @@ func TestErrorsInFunctionsAndNotes(t *testing.T) {
 
 func TestANoteThatCannotBePlacedIsAWarning(t *testing.T) {
 	for line, want := range map[string][2]string{
-		"@@note Typed.Add:252 Late.":       {"its lines are 227 to 251 of util/workqueue/queue.go", "第 227 到 251 行"},
+		"@@note Typed.Add:271 Late.":       {"its lines are 246 to 270 of util/workqueue/queue.go", "第 246 到 270 行"},
 		"@@note Typed.Add:3 Relative.":     {"Typed.Add has no line 3", "没有第 3 行"},
 		"@@note Typed.Dnoe:245 Typo.":      {`did you mean "Typed.Done"`, "没有函数"},
 		"@@note Typed.Add:245@v9.9.9 New.": {`"v9.9.9" are unknown`, "无法识别"},

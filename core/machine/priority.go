@@ -18,7 +18,7 @@ import "github.com/informerscope/informerscope/core/trace"
 // ShutDown ends everything at once: what is ready is left undone, and nobody waits for who
 // works.
 //
-// The zero Priority works and is silent. Source: sigs.k8s.io/controller-runtime v0.25.2,
+// The zero Priority works and is silent. Source: sigs.k8s.io/controller-runtime v0.25.3,
 // pkg/controller/priorityqueue.
 //
 // How it is kept: an entry is a slot of the table. Ready ones stand in a lane for their

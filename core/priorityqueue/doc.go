@@ -25,5 +25,5 @@
 // that is emptied a little later; there is no goroutine but for metrics and the log; the clock is
 // the caller's; and the deviations are listed in docs/deviations.md.
 //
-// Source: sigs.k8s.io/controller-runtime v0.25.2, pkg/controller/priorityqueue.
+// Source: sigs.k8s.io/controller-runtime v0.25.3, pkg/controller/priorityqueue.
 package priorityqueue

@@ -19,7 +19,7 @@ const (
 func Queues() []string { return []string{ClientGoQueue, PriorityQueue} }
 
 // LowPriority is what controller-runtime's handlers give the keys of the first list and of
-// resyncs. Source: sigs.k8s.io/controller-runtime v0.25.2, pkg/handler/eventhandler.go.
+// resyncs. Source: sigs.k8s.io/controller-runtime v0.25.3, pkg/handler/eventhandler.go.
 const LowPriority = -100
 
 // On is the command as a queue is asked for it: client-go's has no priorities, so there they are left out, and on the

@@ -1,8 +1,9 @@
 package figure
 
 import (
+	"fmt"
+	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
@@ -63,21 +64,24 @@ func stepsThatRun(shown *film.Film, look film.Look) (steps []int) {
 func (c Code) neverRuns(shown *film.Film, look film.Look) error {
 	wanted := upstream.Find(c.Func)
 	var funcs []string
-	var lines []int
+	lines := map[int]string{} // the option's value for each line, which can be the number of an earlier version
 	for n := range shown.Last() + 1 {
 		source := shown.Source(n, look)
 		for _, f := range source.Funcs() {
 			funcs = append(funcs, f.Name)
 		}
 		for position := 1; position <= source.Len(); position++ {
-			if slices.Contains(wanted, source.Func(position)) {
-				lines = append(lines, source.Stop(position).Line)
+			if f, line := source.Func(position), source.Stop(position).Line; slices.Contains(wanted, f) {
+				lines[line] = f.Cite(line)
 			}
 		}
 	}
-	if lines != nil {
-		slices.Sort(lines)
-		return c.problem(NewProblem("code.no-stop", "lines", list(slices.Compact(lines))))
+	if len(lines) > 0 {
+		var cited []string
+		for _, line := range slices.Sorted(maps.Keys(lines)) {
+			cited = append(cited, lines[line])
+		}
+		return c.problem(NewProblem("code.no-stop", "lines", list(cited)))
 	}
 	slices.Sort(funcs)
 	var others any = strings.Join(slices.Compact(funcs), ", ")
@@ -108,11 +112,11 @@ func engineHint(shown *film.Film, look film.Look) *Problem {
 	return nil
 }
 
-func list(numbers []int) string {
+func list[T int | string](numbers []T) string {
 	const limit = 40
 	var words []string
 	for _, n := range numbers[:min(limit, len(numbers))] {
-		words = append(words, strconv.Itoa(n))
+		words = append(words, fmt.Sprint(n))
 	}
 	if len(numbers) > limit {
 		words = append(words, "…")

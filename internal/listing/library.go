@@ -6,7 +6,10 @@
 package listing
 
 import (
+	"cmp"
 	"errors"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/listing/upstream"
@@ -36,7 +39,7 @@ type Line struct {
 // Library holds the text of the functions, and the notes. A function can lack its text. The zero value has
 // neither, so its listings show only links.
 type Library struct {
-	lines map[string][]Line    // by function
+	lines map[string][]Line    // by function and checksum
 	notes map[string][2]string // English and Chinese, by function and key
 }
 
@@ -48,7 +51,10 @@ const separator = "\f"
 func Pack(notes string, lines map[*upstream.Func][]Line) string {
 	var b strings.Builder
 	b.WriteString(upstream.Notice + "\n" + separator + notes + separator)
-	for _, f := range upstream.Funcs {
+	inOrder := func(a, b *upstream.Func) int {
+		return cmp.Or(cmp.Compare(a.File, b.File), cmp.Compare(a.First, b.First), cmp.Compare(a.Sum, b.Sum))
+	}
+	for _, f := range slices.SortedFunc(maps.Keys(lines), inOrder) {
 		if lines[f] == nil {
 			continue
 		}
@@ -61,7 +67,7 @@ func Pack(notes string, lines map[*upstream.Func][]Line) string {
 	return b.String()
 }
 
-// Parse reads the content of File. It ignores a function of another version, which a stale cache can serve.
+// Parse reads the content of File.
 func Parse(packed string) (*Library, error) {
 	parts := strings.Split(strings.ReplaceAll(packed, "\r\n", "\n"), separator)
 	last := len(parts) - 1
@@ -71,19 +77,22 @@ func Parse(packed string) (*Library, error) {
 	lib := &Library{lines: map[string][]Line{}, notes: parseNotes(parts[1])}
 	for _, part := range parts[2:last] {
 		head, body, _ := strings.Cut(part, "\n")
-		name, sum, _ := strings.Cut(head, " ")
 		var lines []Line
 		for _, row := range strings.Split(body, "\n") {
 			if row != "" {
 				lines = append(lines, Line{Kind(row[0]), row[1:]})
 			}
 		}
-		if f := upstream.Named(name); f != nil && f.Sum == sum && len(lines) == f.Last-f.First+1 {
-			lib.lines[name] = lines
-		}
+		lib.lines[head] = lines
 	}
 	return lib, nil
 }
 
-// Lines returns the lines of a function from its First to its Last, or nil.
-func (lib *Library) Lines(f *upstream.Func) []Line { return lib.lines[f.Name] }
+// Lines returns the lines of a function from its First to its Last, or nil. It never returns the text of another
+// version, which a stale cache can serve.
+func (lib *Library) Lines(f *upstream.Func) []Line {
+	if lines := lib.lines[f.Name+" "+f.Sum]; len(lines) == f.Last-f.First+1 {
+		return lines
+	}
+	return nil
+}

@@ -64,8 +64,9 @@ func (s *Step) At(position int, o Options) Listing {
 	}
 	stop := s.Stop(position)
 	call := s.Walk.Calls[stop.Call]
-	f, module := call.Func, call.Func.Module()
-	l := Listing{Func: f, URL: f.URL(stop.Line), Remark: s.lib.Remark(o.Lang, call.Remark)}
+	f := cmp.Or(call.Own, call.Func)
+	module := f.Module()
+	l := Listing{Func: f, URL: f.URL(stop.Line + stop.Shift), Remark: s.lib.Remark(o.Lang, call.Remark)}
 	l.Credit = module.Name + " " + module.Version + " · " + f.File + " · " + upstream.Licence
 	for at := call.Caller; at >= 0; at = s.Walk.Calls[at].Caller {
 		l.Callers = slices.Insert(l.Callers, 0, s.Walk.Calls[at].Func.Name)
@@ -85,13 +86,13 @@ func (s *Step) At(position int, o Options) Listing {
 		l.Remark, l.RemarkURL = text.In(o.Lang, "listing.missing", "module", module.Name), ""
 		return l
 	}
-	l.Rows = s.rows(position, lines, o.Lang)
+	l.Rows = s.rows(position, f, lines, o.Lang)
 	if !o.Unfolded {
 		l.Rows = fold(l.Rows, lines)
 	}
 	if call.Resumed {
 		first := slices.IndexFunc(s.Walk.Stops, func(other walk.Stop) bool { return other.Call == stop.Call })
-		l.Rows[0].Note = text.In(o.Lang, "listing.resumed", "line", strconv.Itoa(s.Walk.Stops[first].Line))
+		l.Rows[0].Note = text.In(o.Lang, "listing.resumed", "line", strconv.Itoa(s.Walk.Stops[first].Line+s.Walk.Stops[first].Shift))
 	}
 	if !call.Open {
 		markUnreached(l.Rows, lines, text.In(o.Lang, "listing.unreached"))

@@ -97,7 +97,7 @@ func TestOnlyLinesThatRanAreMarked(t *testing.T) {
 func TestAnotherVersionsTextIsNotShown(t *testing.T) {
 	stale := strings.Replace(file(), upstream.Named("Typed.Add").Sum, "00000000", 1)
 	l := addWhileProcessing(t, stale, upstream.Author{}).At(0, listing.Options{Lang: "en"})
-	if l.Rows != nil || !strings.Contains(l.Remark, "link") || !strings.HasSuffix(l.URL, "#L245") {
+	if l.Rows != nil || !strings.Contains(l.Remark, "link") || !strings.HasSuffix(l.URL, "#L264") {
 		t.Errorf("got %d rows, %q and %s", len(l.Rows), l.Remark, l.URL)
 	}
 }

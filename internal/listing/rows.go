@@ -4,13 +4,14 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/text"
 )
 
 // rows returns a row for each line of a position's function. A loop shows one iteration, so that its notes agree:
 // the one with the highlighted line, or else the one nearest to it. Lines of other iterations are Context.
-func (s *Step) rows(position int, lines []Line, lang string) []Row {
-	f, current := s.Func(position), s.index(position)
+func (s *Step) rows(position int, f *upstream.Func, lines []Line, lang string) []Row {
+	current := s.index(position)
 	rows := make([]Row, len(lines))
 	for i, line := range lines {
 		code := strings.TrimLeft(line.Text, "\t")
@@ -22,7 +23,8 @@ func (s *Step) rows(position int, lines []Line, lang string) []Row {
 		if stop.Call != s.Walk.Stops[current].Call {
 			continue
 		}
-		row := &rows[stop.Line-f.First]
+		at := stop.Line + stop.Shift - f.First
+		row := &rows[at]
 		hasRun := i <= current || position == 0 && stop.Moment.Seq <= s.end.Seq
 		if hasRun {
 			row.Times++
@@ -33,7 +35,7 @@ func (s *Step) rows(position int, lines []Line, lang string) []Row {
 			repeated = 0
 		}
 		if startsIteration && i <= current {
-			forgetIteration(rows[stop.Line-f.First:])
+			forgetIteration(rows[at:])
 		} else if startsIteration && repeated == 0 {
 			repeated = row.Indent
 		}

@@ -30,6 +30,12 @@ function sourcePanel(steps, { all, open, move }) {
     });
   }
 
+  /** @type {(position: Position) => string} Returns the highlighted line as the listing numbers it. */
+  const place = ({ head: [name], row }) => name && `${name}:${Number(data.Funcs[name][0]) + row}`;
+
+  /** @type {(line: string | null) => (position: Position) => unknown} A link has a lasting name, or the listed version. */
+  const isAt = (line) => (p) => p.link && (line === p.link || line === `${place(p)}@${data.Funcs[p.head[0]][1].split(" ")[1]}`);
+
   /** @type {(parent: Element, tag: string, text?: string) => HTMLElement} */
   const add = (parent, tag, text = "") => parent.appendChild(Object.assign(document.createElement(tag), { textContent: text }));
 
@@ -92,13 +98,13 @@ function sourcePanel(steps, { all, open, move }) {
 
   /** @type {(to: number, fromMark?: number) => void} */
   function go(to, fromMark) {
-    const { mark, link } = positions[current][to];
+    const { mark } = positions[current][to];
     at = to;
     main.dataset.source = "true";
     draw();
     open();
     if (mark !== fromMark) travel(fromMark ?? (to ? mark : Infinity), to ? mark : Infinity);
-    said.textContent = link + " " + all(".current > :not(i)", lines).map((e) => e.textContent).join(" ");
+    said.textContent = place(positions[current][to]) + " " + all(".current > :not(i)", lines).map((e) => e.textContent).join(" ");
   }
 
   /** @param {number} by */
@@ -160,10 +166,10 @@ function sourcePanel(steps, { all, open, move }) {
       return hasRest;
     },
     /** @param {string | null} line Returns the index of the first step that runs it, or -1. */
-    find: (line) => positions.findIndex((step) => step.some(({ link }) => link && link === line)),
+    find: (line) => positions.findIndex((step) => step.some(isAt(line))),
     /** @param {string | null} line */
     follow(line) {
-      if (line) go(Math.max(0, positions[current].findIndex(({ link }) => link === line)));
+      if (line) go(Math.max(0, positions[current].findIndex(isAt(line))));
     },
   };
 }

@@ -28,7 +28,7 @@ const (
 	minPoll = time.Millisecond // a shorter RequeueAfter is a busy loop
 )
 
-// Defaults of controller-runtime v0.25.2.
+// Defaults of controller-runtime v0.25.3.
 const (
 	lowPriority      = -100
 	cacheSyncTimeout = int64(2 * time.Minute)

@@ -40,7 +40,7 @@ func TestAListingAlignsItsNotes(t *testing.T) {
 func TestPlayPrintsOnlyTheChosenFunction(t *testing.T) {
 	for args, hasAdd := range map[string]bool{"--code": true, "--func=Done": false} {
 		_, out, stderr := clitest.Run(t, Command(nil), "", "play", "dirty-and-processing", args)
-		hasDone := strings.Contains(out, "  |  290 ") && strings.Contains(out, upstream.LicenceURL)
+		hasDone := strings.Contains(out, "  |  310 ") && strings.Contains(out, upstream.LicenceURL)
 		if !hasDone || strings.Contains(out, "Typed.Add") != hasAdd {
 			t.Errorf("%s: has Done with its licence: %t; want Add: %t; %s", args, hasDone, hasAdd, stderr)
 		}
@@ -51,7 +51,7 @@ func TestWithoutTheTextPlayWarnsAndPrintsTheLink(t *testing.T) {
 	t.Setenv("PATH", "")
 	t.Setenv("GOMODCACHE", t.TempDir())
 	code, out, stderr := clitest.Run(t, Command(nil), "", "play", "dirty-and-processing", "--code")
-	if code != 0 || !strings.Contains(stderr, "warning:") || !strings.Contains(out, upstream.Named("Typed.Add").URL(245)) {
+	if code != 0 || !strings.Contains(stderr, "warning:") || !strings.Contains(out, upstream.Named("Typed.Add").URL(264)) {
 		t.Errorf("got exit code %d and %q; want 0, a warning and the link", code, stderr)
 	}
 }

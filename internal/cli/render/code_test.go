@@ -21,12 +21,13 @@ func renderOut(t *testing.T, stdin, args string) string {
 
 func TestAnImageShowsTheFunctionWithItsLicence(t *testing.T) {
 	for args, want := range map[string]string{
-		"S02 --step 3 --code":                  "queue.go#L245",
-		"S02 --func Type.Get":                  "Typed.Get",
-		"S02 --line Add:230":                   "queue.go#L230",
-		"S02 --code --animate --from 1 --to 2": "Typed.Get",
-		"waiting-loop --func waitingLoop":      "delaying_queue.go",
-		"status-loop --func reconcileHandler":  upstream.ControllerRuntime.Version,
+		"S02 --step 3 --code":                            "queue.go#L264",
+		"S02 --func Type.Get":                            "Typed.Get",
+		"S02 --line Add:249@" + upstream.ClientGoVersion: "queue.go#L249",
+		"S02 --line Add:230":                             "queue.go#L249",
+		"S02 --code --animate --from 1 --to 2":           "Typed.Get",
+		"waiting-loop --func waitingLoop":                "delaying_queue.go",
+		"status-loop --func reconcileHandler":            upstream.ControllerRuntime.Version,
 	} {
 		words := clitest.WellFormed(t, renderOut(t, "", args))
 		for _, want := range []string{want, "The Kubernetes Authors", upstream.LicenceURL} {
@@ -49,7 +50,7 @@ func TestALineHasItsOwnDiagram(t *testing.T) {
 		return diagram
 	}
 	if diagramAt("245") == diagramAt("249") || diagramAt("249") != diagramAt("250") {
-		t.Error("want the diagram to change at line 249, which queues the key, and not at line 250")
+		t.Error("want the diagram to change at the line that queues the key, and not at the next one")
 	}
 }
 
@@ -83,7 +84,7 @@ func TestListingFlagsExplainTheirErrors(t *testing.T) {
 		"two-fifos --func DeltaFIFO.Pop":         "use --engine classic",
 		"indexer --func DeltaFIFO.Pop":           "engines: classic",
 		"S02 --line 245":                         "expected a function and a line",
-		"S02 --line Typed.Add:9":                 "Typed.Add has lines 227 to 251",
+		"S02 --line Typed.Add:9":                 "Typed.Add has lines 246 to 270",
 		"S02 --line Typed.Add:231":               "choose one of 228, 229, 230, 233",
 		"S02 --line Typed.Add:245 --animate":     "only to a single image",
 		"S02 --line Typed.Add:245 --format html": "add #line=Typed.Add:245",

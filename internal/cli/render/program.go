@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/program"
 	"github.com/informerscope/informerscope/internal/figure/programfigure"
+	"github.com/informerscope/informerscope/internal/listing/extract"
 )
 
 // openProgram reads the recording of "informerscope run --figure".
@@ -25,7 +26,11 @@ func (f *flags) openProgram(name string) (*programfigure.Figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	return programfigure.New(recording)
+	shown, err := programfigure.New(recording)
+	if err == nil {
+		shown.FindPatch(extract.Patch)
+	}
+	return shown, err
 }
 
 // savesProgram reports whether "run --figure" names a file for a block, instead of a picture.

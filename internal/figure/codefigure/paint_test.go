@@ -73,7 +73,7 @@ func addStep(t *testing.T, lib *listing.Library) *listing.Step {
 func TestWithoutTextAPictureShowsTheLink(t *testing.T) {
 	a, step := NewLayout(374, 448, false), addStep(t, &listing.Library{})
 	shapes, _ := a.Still(step, 0, "en")
-	if got, want := drawnText(t, a, shapes), upstream.Named("Typed.Add").URL(249); !strings.Contains(got, want) {
+	if got, want := drawnText(t, a, shapes), upstream.Named("Typed.Add").URL(268); !strings.Contains(got, want) {
 		t.Errorf("got %q, want %s", got, want)
 	}
 }

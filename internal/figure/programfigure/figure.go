@@ -3,19 +3,16 @@
 package programfigure
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
 	"github.com/informerscope/informerscope/internal/figure/film"
 	"github.com/informerscope/informerscope/internal/figure/program"
 	"github.com/informerscope/informerscope/internal/figure/program/steps"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
-	"github.com/informerscope/informerscope/internal/listing/upstream"
-	"github.com/informerscope/informerscope/internal/listing/walk"
+	"github.com/informerscope/informerscope/internal/listing/release"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/story/timeline"
 	"github.com/informerscope/informerscope/scenarios"
@@ -30,6 +27,7 @@ type Figure struct {
 	program         *steps.Program
 	scenes          map[*steps.Scene]*film.Film
 	told            map[*steps.Scene]*timeline.Timeline // see toldLine
+	release         *release.Release                    // of the program's client-go; nil if the listings do not apply to it
 	onPage, inImage []excerpt                           // by step
 	last            int                                 // the last step that is drawn
 }
@@ -52,6 +50,7 @@ func New(recording *program.Recording) (*Figure, error) {
 	for _, s := range p.Scenes {
 		f.scenes[s], f.told[s] = f.sceneFilm(s, title), f.toldLine(s)
 	}
+	f.release = release.Known(f.clientGo())
 	f.Film = film.Directed(f.Scene(0), f)
 	return f, nil
 }
@@ -118,19 +117,6 @@ func (f *Figure) ViewsInstead(view string) []string {
 	return nil
 }
 
-// Walk implements codefigure.Program. The listings are those of one version of client-go.
-func (f *Figure) Walk(n int) *walk.Walk {
-	step, line := f.program.Steps[n], f.Scene(n).Line
-	before := line.At(n - 1)
-	w := &walk.Walk{Start: walk.Moment{Seq: before.Seq}}
-	if step.Walks && step.Scene.ClientGo == upstream.ClientGoVersion {
-		own := slices.DeleteFunc(line.Events(n), func(e trace.Event) bool { return e.Seq > step.OwnEnd })
-		w = walk.Of(before, walk.InSourceOrder(before, own))
-	}
-	w.End = walk.Moment{Seq: line.Step(n).End}
-	return w
-}
-
 // EndAt makes an earlier step the last one that the figure shows, so that its caption says so.
 func (f *Figure) EndAt(n int) { f.last = n }
 
@@ -161,10 +147,8 @@ func (f *Figure) Notices(lang string) (notices []string) {
 	if f.program.Undrawn != nil {
 		notices = append(notices, f.undrawnNotice(lang))
 	}
-	isOther := func(s *steps.Scene) bool { return s.ClientGo != upstream.ClientGoVersion }
-	if i := slices.IndexFunc(f.program.Scenes, isOther); i >= 0 {
-		notices = append(notices, "readers cannot step into client-go, because the program uses "+cmp.Or(f.program.Scenes[i].ClientGo, "its own copy")+
-			" and the listings are those of "+upstream.ClientGoVersion)
+	if notice := f.versionNotice(); notice != "" {
+		notices = append(notices, notice)
 	}
 	return notices
 }

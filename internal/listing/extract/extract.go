@@ -7,10 +7,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/notes"
+	"github.com/informerscope/informerscope/internal/listing/release"
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
@@ -26,7 +28,7 @@ func WithoutText() string { return listing.Pack(notes.All(), nil) }
 func complete(ctx context.Context, known *listing.Library) (packed string, problems []error) {
 	lines := map[*upstream.Func][]listing.Line{}
 	dirs := map[upstream.Module]string{} // "" for a missing module
-	for _, f := range upstream.Funcs {
+	for _, f := range slices.Concat(upstream.Funcs, release.Rewritten()) {
 		lines[f] = known.Lines(f)
 		if lines[f] != nil {
 			continue
@@ -46,6 +48,8 @@ func complete(ctx context.Context, known *listing.Library) (packed string, probl
 	return listing.Pack(notes.All(), lines), problems
 }
 
+func checksum(source string) string { return fmt.Sprintf("%.4x", sha256.Sum256([]byte(source))) }
+
 func read(dir string, f *upstream.Func) ([]listing.Line, error) {
 	file := filepath.Join(dir, f.File)
 	content, err := os.ReadFile(file)
@@ -54,7 +58,7 @@ func read(dir string, f *upstream.Func) ([]listing.Line, error) {
 	}
 	all := strings.SplitAfter(string(content), "\n")
 	source := strings.Join(all[min(f.First-1, len(all)):min(f.Last, len(all))], "")
-	if sum := fmt.Sprintf("%.4x", sha256.Sum256([]byte(source))); sum != f.Sum {
+	if sum := checksum(source); sum != f.Sum {
 		return nil, fmt.Errorf("the listing of %s shows only a link: %s:%d has the checksum %s, expected %s", f.Name, file, f.First, sum, f.Sum)
 	}
 	return classify(source)

@@ -39,7 +39,7 @@ func TestOnlyABuiltFileWorksWithoutTheModules(t *testing.T) {
 		var warnings strings.Builder
 		lib := Library(t.Context(), fstest.MapFS{listing.File: {Data: []byte(content)}}, &warnings)
 		hasText := lib.Lines(upstream.Named("Typed.Add")) != nil
-		warned := strings.Count(warnings.String(), "run: go mod download k8s.io/client-go@") == 1
+		warned := strings.Count(warnings.String(), "run: go mod download k8s.io/client-go@"+upstream.ClientGoVersion) == 1
 		if hasText != wantText || warned == wantText {
 			t.Errorf("a file of %d bytes: has text = %t, with the warnings %q", len(content), hasText, &warnings)
 		}

@@ -23,11 +23,10 @@ const downloadTimeout = time.Minute
 func Dir(ctx context.Context, m upstream.Module) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, downloadTimeout)
 	defer cancel()
-	cache, query := moduleCache(ctx), m.Path+"@"+m.Version
-	dir := filepath.Join(cache, query)
-	if exists(dir) && !exists(filepath.Join(cache, "cache", "download", m.Path, "@v", m.Version+".partial")) {
+	if dir := cachedDir(ctx, m); dir != "" {
 		return dir, nil
 	}
+	query := m.Path + "@" + m.Version
 	out, err := runGo(ctx, "mod", "download", "-json", query)
 	var result struct{ Dir, Error string }
 	err = cmp.Or(ctx.Err(), err, json.Unmarshal(out, &result))
@@ -39,6 +38,16 @@ func Dir(ctx context.Context, m upstream.Module) (string, error) {
 		return "", fmt.Errorf("the source of %s is missing, so its listings show only links: %w; to get it, run: go mod download %s", m.Name, err, query)
 	}
 	return result.Dir, nil
+}
+
+// cachedDir returns a module's folder if the module cache has all of it, or "".
+func cachedDir(ctx context.Context, m upstream.Module) string {
+	cache := moduleCache(ctx)
+	dir := filepath.Join(cache, m.Path+"@"+m.Version)
+	if !exists(dir) || exists(filepath.Join(cache, "cache", "download", m.Path, "@v", m.Version+".partial")) {
+		return ""
+	}
+	return dir
 }
 
 func exists(name string) bool {

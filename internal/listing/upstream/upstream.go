@@ -54,6 +54,7 @@ type Func struct {
 	First, Last int      // the lines of func and of the closing brace
 	Sum         string   // the checksum of those lines
 	Older       []string // its names in earlier versions
+	Version     string   // "" unless this is the function as another version has it
 }
 
 // Module returns the library that has the function.
@@ -61,7 +62,11 @@ func (f *Func) Module() Module {
 	if strings.HasPrefix(f.File, "pkg/") {
 		return ControllerRuntime
 	}
-	return ClientGo
+	m := ClientGo
+	if f.Version != "" {
+		m.Version = f.Version
+	}
+	return m
 }
 
 // Names returns the current name and the older ones.
@@ -91,7 +96,7 @@ func readTables() (funcs []*Func) {
 			} else if len(words) > 1 {
 				first, _ := strconv.Atoi(words[1])
 				last, _ := strconv.Atoi(words[2])
-				funcs = append(funcs, &Func{words[0], file, first, last, words[3], words[4:]})
+				funcs = append(funcs, &Func{words[0], file, first, last, words[3], words[4:], ""})
 			}
 		}
 	}

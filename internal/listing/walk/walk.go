@@ -33,11 +33,14 @@ type Call struct {
 	Leads   bool   // it explains the step better than the functions that it calls
 	Remark  string // the name of a remark about the whole call, if any
 	Version string // an older version to which the remark refers, if any
+	// Own is Func as a recorded program's version has it, or nil. The listing then shows that text.
+	Own *upstream.Func
 }
 
 // Stop is a statement that ran.
 type Stop struct {
 	Call, Line int
+	Shift      int      // from Line to the same line of the call's Own
 	Branch     string   // "+" if its condition held, "-" if not, or ""
 	Path       string   // the path that has the line, so that tests can tell which paths they have checked
 	Variant    string   // selects one of several notes for the line and branch

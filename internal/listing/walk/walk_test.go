@@ -122,7 +122,7 @@ func TestEveryNoteIsReachedAndFilled(t *testing.T) {
 	for problem, where := range problems {
 		t.Errorf("%s: %s", where, problem)
 	}
-	code := readAll("*.go", "../../story/stepview/walk.go")
+	code := readAll("*.go", "../../story/stepview/walk.go", "../release/release.go")
 	for key := range all {
 		remark, isRemark := strings.CutPrefix(key, "remarks:")
 		if !reached[key] && !(isRemark && strings.Contains(code, strconv.Quote(remark))) {

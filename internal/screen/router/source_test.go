@@ -121,7 +121,7 @@ func TestOnlyAnOpenPanelDownloadsTheListings(t *testing.T) {
 func TestAFailedDownloadLeavesTheLinkAndCanBeRepeated(t *testing.T) {
 	p := opened("#s=dirty-and-processing&step=3", effect.Got{What: stage.ListingsWhat, Code: 404, Body: []byte("not found")})
 	l := p.Source.SourcePanel().Step.At(0, listings.Options{Lang: "en"})
-	if !p.Source.SourcePanel().Failed || l.Rows != nil || !strings.HasSuffix(l.URL, "queue.go#L245") {
+	if !p.Source.SourcePanel().Failed || l.Rows != nil || !strings.HasSuffix(l.URL, "queue.go#L264") {
 		t.Errorf("got %+v, want only a link", l)
 	}
 	if !slices.ContainsFunc(p.Update(noon, sourcepanel.Retry{}), func(e effect.Shell) bool { _, ok := e.(effect.Get); return ok }) {
@@ -135,7 +135,7 @@ func TestAFileThatArrivesLaterOpensAtItsLineWithItsNote(t *testing.T) {
 	panel := p.Source.SourcePanel()
 	rows := panel.Step.At(panel.Position, listings.Options{Lang: "en"}).Rows
 	row := rows[slices.IndexFunc(rows, func(r listings.Row) bool { return r.State == listings.Current })]
-	if row.Number != 244 || row.Author != "<b>{key}</b>" || !strings.Contains(row.Note, "web") {
+	if row.Number != 263 || row.Author != "<b>{key}</b>" || !strings.Contains(row.Note, "web") {
 		t.Errorf("line %d has the notes %q and %q", row.Number, row.Note, row.Author)
 	}
 }

@@ -64,5 +64,6 @@ func readProgram(name string, data []byte) (figure.Program, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
+	shown.FindPatch(extract.Patch)
 	return shown, nil
 }

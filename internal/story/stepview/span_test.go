@@ -102,7 +102,7 @@ func TestTheHeapHasItsNewRootAtTheLineThatPops(t *testing.T) {
 	run, _ := l.Run(l.Engines[0])
 	line := timeline.Played(run)
 	stops := Walk(line, 4).Stops
-	pop := stops[slices.IndexFunc(stops, func(stop walk.Stop) bool { return stop.Line == 304 })].Moment
+	pop := stops[slices.IndexFunc(stops, func(stop walk.Stop) bool { return stop.Line == 335 })].Moment
 	place := func(shapes []draw.Shape) [2]float64 {
 		s := shapes[slices.IndexFunc(shapes, func(s draw.Shape) bool { return diagram.IsBody(&s) && s.Key == "a" && s.ID != "" })]
 		return [2]float64{s.X, s.Y}

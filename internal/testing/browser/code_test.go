@@ -74,7 +74,7 @@ func TestTheCodeFoldsAway(t *testing.T) {
 	expanded(false)
 	p.Click("code")
 	expanded(true)
-	p.Wait(lineInView("249"))
+	p.Wait(lineInView("268"))
 	p.Wait(`location.hash.includes('code=client-go')`)
 	p.Click("state")
 	expanded(false)

@@ -22,11 +22,11 @@ func TestNextLineKeepsTheLineAndTheDiagramInView(t *testing.T) {
 		p.Wait(`document.querySelector('.source .current')?.innerText.includes('W1') === true`)
 		Eval[bool](p, `(document.querySelector('[data-act=next-line]').scrollIntoView({block: 'center'}), true)`)
 		p.Click("next-line")
-		p.Wait(lineInView("228"))
+		p.Wait(lineInView("247"))
 		p.Settle()
 		processingX, processingY := tokenAt(p, "a")
 		p.Key("nnnn")
-		p.Wait(lineInView("244"))
+		p.Wait(lineInView("263"))
 		p.Settle()
 		if bothX, bothY := tokenAt(p, "a"); bothX >= processingX || bothY < 0 {
 			t.Errorf("%d px: the key went from %.0f,%.0f to %.0f,%.0f, want it in view and in the dirty set at its left", c.width, processingX, processingY, bothX, bothY)

@@ -19,6 +19,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/listing/extract"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/screen/export"
 	"github.com/informerscope/informerscope/internal/screen/route"
 )
@@ -92,6 +93,8 @@ func TestAStandaloneFilesSourcePanel(t *testing.T) {
 	const isBelow = `(([d, s, c]) => d.bottom <= c.top && c.bottom <= s.top && s.height > 150 && s.bottom <= innerHeight && s.right <= innerWidth)(
 		[".shown figure", "#source", ".controls"].map((s) => document.querySelector(s).getBoundingClientRect()))`
 	path, _, _ := standaloneFile(t, "dirty-and-processing")
+	asListed := Open(t, "file://"+path+"#step=3&line=Typed.Add:264@"+upstream.ClientGoVersion, Options{Width: 700, Height: 800})
+	asListed.Wait(shownStep(3) + ` && ` + fileLine + ` === "Typed.Add:245"`)
 	p := Open(t, "file://"+path+"#step=3&line=Typed.Add:245", Options{Width: 390, Height: 820, Dark: true, Before: axeSource(t)})
 	p.Wait(shownStep(3) + ` && ` + fileLine + ` === "Typed.Add:245" && ` + isBelow)
 	if found := p.violations(); len(found) > 0 {

@@ -104,7 +104,7 @@ func (e *encoder) position(s *listing.Step, position, mark int) stop {
 		rows[i] = strings.ToUpper(stateLetters[row.State])
 	}
 	e.addFunc(l)
-	encoded.Row = s.Stop(position).Line - l.Func.First
+	encoded.Row = s.Stop(position).Line + s.Stop(position).Shift - l.Func.First
 	for _, row := range l.Rows {
 		i := row.Number - l.Func.First
 		rows[i] = stateLetters[row.State] + row.Note

@@ -59,7 +59,7 @@ func main() {
 	}
 	for _, f := range upstream.Funcs {
 		for _, name := range f.Names() {
-			fmt.Printf("function %s names %s\tlines %d to %d\n", name, f.Name, f.First, f.Last)
+			fmt.Printf("function %s names %s\tlines %s to %s\n", name, f.Name, f.Cite(f.First), f.Cite(f.Last))
 		}
 	}
 }
@@ -175,7 +175,7 @@ func (a app) printState(name string) {
 	fmt.Printf("%s: state\t%s\n", name, a.Shown().Line("q", "d", "p", "F", "S", "I", "found", "synced"))
 }
 
-// printListing prints the function in the source panel, and the author's notes with their line numbers.
+// printListing prints the function in the source panel, and the author's notes with the lasting names of their lines.
 func (a app) printListing(name string) {
 	panel := a.Source.SourcePanel()
 	if panel == nil || panel.Step == nil || panel.Step.Func(panel.Position) == nil {
@@ -185,7 +185,7 @@ func (a app) printListing(name string) {
 	fmt.Printf("%s: listing\t%s", name, shown.Func.Name)
 	for _, row := range shown.Rows {
 		if row.Author != "" {
-			fmt.Printf(" %d=%q", row.Number, row.Author)
+			fmt.Printf(" %s=%q", shown.Func.Cite(row.Number), row.Author)
 		}
 	}
 	fmt.Println()
