@@ -131,3 +131,27 @@ func TestStoreThatFailsGivesTombstonesWithoutObject(t *testing.T) {
 		t.Errorf("Pop = %v, %v, want a tombstone without an object", popped, err)
 	}
 }
+
+func TestABatchRepeatsAKeyOnlyIfAsked(t *testing.T) {
+	for repeat, want := range map[bool]int{false: 2, true: 3} {
+		q := NewRealFIFOWithOptions(RealFIFOOptions{AtomicEvents: true, RepeatKeys: repeat})
+		for _, name := range []string{"web", "db", "web"} {
+			_ = q.Update(thing("a", name, "1"))
+		}
+		popped := 0
+		_ = q.PopBatch(func(deltas []Delta, _ bool) error { popped = len(deltas); return nil }, nil)
+		if popped != want {
+			t.Errorf("with RepeatKeys %t, the batch has %d deltas, want %d", repeat, popped, want)
+		}
+	}
+}
+
+func TestAFailedResyncReturnsItsCause(t *testing.T) {
+	cause := errors.New("no key")
+	known := NewStore(MetaNamespaceKeyFunc)
+	_ = known.Add(thing("a", "web", "1"))
+	q := NewRealFIFO(func(any) (string, error) { return "", cause }, known, nil)
+	if err := q.Resync(); !errors.Is(err, cause) {
+		t.Errorf("Resync returned %v, want it to wrap %v", err, cause)
+	}
+}

@@ -3,6 +3,7 @@ package cache
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -72,6 +73,36 @@ func TestFailingIndexFunctionLeavesTheStoreAsItWas(t *testing.T) {
 	if err := s.Add(thing("a", "later", "4")); err != nil || podNames(s.List()) != "good later" {
 		t.Errorf("after all that: Add = %v, store %q, want nil, good later", err, podNames(s.List()))
 	}
+}
+
+func TestATransactionIndexesOnlyTheLastVersionOfAnObject(t *testing.T) {
+	byVersion := func(o any) ([]string, error) {
+		rv := o.(metav1.Object).GetResourceVersion()
+		if rv == "1" {
+			return nil, errors.New("wrong")
+		}
+		return []string{rv}, nil
+	}
+	s := NewIndexer(MetaNamespaceKeyFunc, Indexers{"version": byVersion})
+	s.(TransactionStore).Transaction(Transaction{thing("a", "web", "1"), TransactionTypeAdd},
+		Transaction{thing("a", "db", "2"), TransactionTypeAdd}, Transaction{thing("a", "web", "3"), TransactionTypeUpdate})
+	same(t, "objects", podNames(s.List()), "db web")
+	same(t, "index values", s.ListIndexFuncValues("version"), "[2 3]")
+}
+
+func TestUnchangedIndexValuesCostNoAllocation(t *testing.T) {
+	values := []string{"x", "y", "z"}
+	s := NewThreadSafeStore(Indexers{"i": func(any) ([]string, error) { return values, nil }}, nil)
+	web := thing("a", "web", "1")
+	for _, values = range [][]string{{"x", "y", "z"}, {"z", "w", "x"}} {
+		s.Update("web", web)
+		if n := testing.AllocsPerRun(10, func() { s.Update("web", web) }); n != 0 {
+			t.Errorf("an update that keeps the values %v allocates %v times", values, n)
+		}
+	}
+	values = []string{"z", "z", "x"} // as many values as before, and each was there
+	s.Update("web", web)
+	same(t, "index values", slices.Sorted(slices.Values(s.ListIndexFuncValues("i"))), "[x z]")
 }
 
 // S08: an object that is changed in place and stored again moves to its new value.
@@ -160,13 +191,17 @@ type gauge struct{ value float64 }
 func (g *gauge) Set(v float64)     { g.value = v }
 func (g *gauge) Observe(v float64) { g.value++ }
 
-type gauges struct{ queued, latency, version gauge }
+type gauges struct {
+	queued, latency, version gauge
+	versionsCreated          int
+}
 
 func (g *gauges) NewQueuedItemMetric(InformerNameAndResource) GaugeMetric { return &g.queued }
 func (g *gauges) NewProcessingLatencyMetric(InformerNameAndResource) HistogramMetric {
 	return &g.latency
 }
 func (g *gauges) NewStoreResourceVersionMetric(InformerNameAndResource) GaugeMetric {
+	g.versionsCreated++
 	return &g.version
 }
 
@@ -197,8 +232,15 @@ func TestMetricsAreOfReservedIdentities(t *testing.T) {
 	if published.queued.value != 2 || q.Name() != "group" {
 		t.Errorf("queued = %v in %q, want 2 in group", published.queued.value, q.Name())
 	}
+	if published.versionsCreated != 0 {
+		t.Error("an empty store publishes a resourceVersion")
+	}
 	_, _ = q.Pop(func(interface{}, bool) error { return nil })
+	s.Bookmark("1")
 	_ = s.Add(thing("a", "p1", "1234567890123456789"))
+	if published.versionsCreated != 1 {
+		t.Errorf("the resourceVersion's gauge was created %d times, want once", published.versionsCreated)
+	}
 	if published.queued.value != 1 || published.latency.value != 1 || published.version.value != 567890123456789 || none.version.value != 0 {
 		t.Errorf("published %+v, none %+v", published, none)
 	}
@@ -240,7 +282,7 @@ func TestKeysAndEngines(t *testing.T) {
 			t.Errorf("key of %v = %q, want %q", values, got, want)
 		}
 	}
-	for _, e := range []Engine{EngineAtomic, EngineOrdered, EngineOrderedBatches, EngineClassic} {
+	for _, e := range []Engine{EngineAtomic, EngineOrdered, EngineOrderedBatches, EngineClassic, EngineCoalesced} {
 		if got, err := ParseEngine(e.String()); err != nil || got != e {
 			t.Errorf("ParseEngine(%v) = %v, %v", e, got, err)
 		}

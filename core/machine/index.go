@@ -152,7 +152,14 @@ func (x *Index[O]) place(at uint32, v [][]string) {
 	if v == nil {
 		return
 	}
-	single := len(x.more) == 0 || x.more[at] == nil
+	single := true
+	if len(x.more) > 0 {
+		many := x.more[at]
+		if many != nil && x.unchanged(many, v) {
+			return
+		}
+		single = many == nil
+	}
 	for i := 0; single && i < len(v); i++ {
 		single = len(v[i]) <= 1
 	}

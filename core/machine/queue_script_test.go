@@ -20,7 +20,7 @@ import (
 //
 //	limiter exponential <base> <max> | fastslow <fast> <slow> <attempts> | bucket <a second> <burst>
 //	at <time>            now is so long after the start; keys that are due are added
-//	add k | get | done k | shut | drain
+//	add k | get | done k | shut | drain | pause | resume
 //	after k <wait> | limited k | forget k
 func TestQueueScripts(t *testing.T) { eachScript(t, "testdata/queue", runScript) }
 
@@ -118,6 +118,11 @@ func (w *world) do(f []string) (string, error) {
 			wake += ", must drain"
 		}
 		return wake, nil
+	case "pause":
+		w.queue.Pause()
+		return "", nil
+	case "resume":
+		return wakeText(w.queue.Resume()), nil
 	case "after":
 		d, err := time.ParseDuration(args[1])
 		return w.after(args[0], int64(d)), err

@@ -44,6 +44,11 @@ func benchObjects(n, shift int) []any {
 func benchNode(o any) ([]string, error)  { return []string{o.(*benchObject).node}, nil }
 func benchLabel(o any) ([]string, error) { return []string{o.(*benchObject).label}, nil }
 
+func benchMany(obj any) ([]string, error) {
+	o := obj.(*benchObject)
+	return []string{o.node, o.label, o.Namespace, "all"}, nil
+}
+
 func theirEmptyStore() benchStore {
 	return theirs.NewIndexer(benchObjectKey, theirs.Indexers{"node": benchNode, "label": benchLabel, "namespace": theirs.MetaNamespaceIndexFunc})
 }
@@ -78,6 +83,13 @@ func init() {
 	benchRows = append(benchRows,
 		row("Indexer.Update, same values, 3 indices, 100k objects", 1.8, update(0)),
 		row("Indexer.Update changing 2 of 3 indices", 3, update(1)),
+		benchRow{work: "Indexer.Update, same 4 values in 1 index, 100k objects", bar: 1.5,
+			theirs: func() (func(), int) {
+				return update(0)(filled(theirs.NewIndexer(benchObjectKey, theirs.Indexers{"many": benchMany}), benchObjects(benchSize, 0)))
+			},
+			ours: func() (func(), int) {
+				return update(0)(filled(ours.NewIndexer(benchObjectKey, ours.Indexers{"many": benchMany}), benchObjects(benchSize, 0)))
+			}},
 		row("Indexer.ByIndex, 1000 hits", 4, func(s benchStore) (func(), int) {
 			return func() {
 				for i := range 1000 {
@@ -107,7 +119,8 @@ func init() {
 		benchRow{work: "RealFIFO Add+Pop", bar: 1.5, runs: 9,
 			theirs: func() (func(), int) { return addPop(theirTape()) },
 			ours:   func() (func(), int) { return addPop(ourTape()) }},
-		benchRow{work: "RealFIFO Add, PopBatch of 1000", bar: 2,
+		// From v0.38, client-go computes no keys in PopBatch. What is left of the work is the same on both sides.
+		benchRow{work: "RealFIFO Add, PopBatch of 1000", bar: 2, untuned: true,
 			theirs: func() (func(), int) { return addPopBatch(theirTape()) },
 			ours:   func() (func(), int) { return addPopBatch(ourTape()) }},
 		benchRow{work: "DeltaFIFO Add+Pop", bar: 1.3, runs: 9,
@@ -193,7 +206,7 @@ func theirTape() (add func(any) error, pop, batch func()) {
 }
 
 func ourTape() (add func(any) error, pop, batch func()) {
-	f := ours.NewRealFIFOWithOptions(ours.RealFIFOOptions{KeyFunction: benchObjectKey, AtomicEvents: true})
+	f := oursNewRealFIFO(ours.RealFIFOOptions{KeyFunction: benchObjectKey, AtomicEvents: true})
 	return f.Add, func() { _, _ = f.Pop(processed) }, func() { _ = f.PopBatch(func([]ours.Delta, bool) error { return nil }, processed) }
 }
 

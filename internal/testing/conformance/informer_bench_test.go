@@ -25,7 +25,7 @@ func init() {
 				return theirBatches(cache.NewRealFIFOWithOptions(cache.RealFIFOOptions{KeyFunction: benchKey, AtomicEvents: true}))
 			},
 			ours: func() (func(), int) {
-				return ourBatches(machine.NewRealFIFO(machine.FIFOConfig[*thing]{Meta: benchMeta(), Atomic: true, Batch: machine.FullBatch}))
+				return ourBatches(machine.NewRealFIFO(machine.FIFOConfig[*thing]{Meta: benchMeta(), Atomic: true, Batch: machine.FullBatch, Repeats: linked.Engine().Repeats}))
 			}},
 		benchRow{work: "DeltaFIFO add+pop, machine", bar: 4, noAllocs: true,
 			theirs: func() (func(), int) {

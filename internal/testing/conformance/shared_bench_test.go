@@ -13,6 +13,7 @@ import (
 	"time"
 
 	ours "github.com/informerscope/informerscope/core/cache"
+	"github.com/informerscope/informerscope/core/cache/gated"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -28,9 +29,13 @@ func init() {
 	for _, listeners := range slices.Sorted(maps.Keys(bars)) {
 		bar, events := bars[listeners], 300_000/(listeners+4)
 		benchRows = append(benchRows, benchRow{work: fmt.Sprintf("deliver one event, handlers: %d", listeners), bar: bar, runs: 7,
-			theirs: func() (func(), int) { return distribution(listeners, events, theirShared) },
-			ours:   func() (func(), int) { return distribution(listeners, events, ourShared) }})
+			theirs: func() (func(), int) { return distribution(1000, listeners, events, theirShared) },
+			ours:   func() (func(), int) { return distribution(1000, listeners, events, ourShared) }})
 	}
+	// From v0.38, client-go stores only the last version of an object in a batch.
+	benchRows = append(benchRows, benchRow{work: "deliver one event of 3 hot pods, 1 handler", bar: 3, runs: 7,
+		theirs: func() (func(), int) { return distribution(3, 1, 60_000, theirShared) },
+		ours:   func() (func(), int) { return distribution(3, 1, 60_000, ourShared) }})
 	for _, stream := range []bool{true, false} {
 		name := "list"
 		if stream {
@@ -189,7 +194,7 @@ func ourShared(ctx context.Context, s *benchServer, handlers []*counter) any {
 	if s.whole {
 		indexers["app"], indexers[ours.NamespaceIndex] = byApp, ours.MetaNamespaceIndexFunc
 	}
-	i := ours.NewSharedIndexInformer(s, &corev1.Pod{}, 0, indexers)
+	i := gated.NewSharedIndexInformer(s, &corev1.Pod{}, 0, indexers)
 	for _, h := range handlers {
 		_, _ = i.AddEventHandler(h)
 	}
@@ -198,8 +203,7 @@ func ourShared(ctx context.Context, s *benchServer, handlers []*counter) any {
 }
 
 // distribution measures how long it takes until every handler has heard of every event.
-func distribution(listeners, events int, make_ sharedMaker) (func(), int) {
-	const pods = 1000
+func distribution(pods, listeners, events int, make_ sharedMaker) (func(), int) {
 	s := &benchServer{events: make(chan watch.Event, 100)}
 	for i := range pods {
 		s.pods = append(s.pods, benchPod(i, 1))
