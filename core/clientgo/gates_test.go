@@ -16,22 +16,33 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/features"
 	clientcache "k8s.io/client-go/tools/cache"
+	"k8s.io/client-go/util/workqueue"
 )
 
 type gates map[features.Feature]bool
 
 func (g gates) Enabled(f features.Feature) bool { return g[f] }
 
+// since38 reports whether the linked client-go is v0.38 or later, whose queues can pause.
+func since38() bool {
+	_, ok := any((*workqueue.Typed[string])(nil)).(interface{ Pause() })
+	return ok
+}
+
 func TestTheGatesChooseEngineAndWayOfListing(t *testing.T) {
 	standing := features.FeatureGates()
 	t.Cleanup(func() { features.ReplaceFeatureGates(standing) })
+	atomic := cache.EngineAtomic
+	if since38() {
+		atomic = cache.EngineCoalesced
+	}
 	for _, c := range []struct {
 		gates gates
 		want  cache.Engine
 		list  bool
 	}{
-		{gates{features.WatchListClient: true, features.InOrderInformers: true, features.InOrderInformersBatchProcess: true, features.AtomicFIFO: true, features.UnlockWhileProcessingFIFO: true}, cache.EngineAtomic, false},
-		{gates{features.InOrderInformers: true, features.AtomicFIFO: true}, cache.EngineAtomic, true},
+		{gates{features.WatchListClient: true, features.InOrderInformers: true, features.InOrderInformersBatchProcess: true, features.AtomicFIFO: true, features.UnlockWhileProcessingFIFO: true}, atomic, false},
+		{gates{features.InOrderInformers: true, features.AtomicFIFO: true}, atomic, true},
 		{gates{features.InOrderInformers: true, features.InOrderInformersBatchProcess: true}, cache.EngineOrderedBatches, true},
 		{gates{features.InOrderInformers: true}, cache.EngineOrdered, true},
 		{gates{features.AtomicFIFO: true, features.WatchListClient: true}, cache.EngineClassic, false},
@@ -66,7 +77,11 @@ func asks(t *testing.T, start func(ctx context.Context, list func(), open func()
 // The environment of a program is read as client-go reads it, so this runs in a process of its own.
 func TestTheEnvironmentIsReadAsByClientGo(t *testing.T) {
 	if os.Getenv("GATES_CHILD") == "" {
-		for env, want := range map[string]string{"": "WATCH", "KUBE_FEATURE_WatchListClient=false": "LIST"} {
+		switchedOff := "LIST"
+		if since38() {
+			switchedOff = "WATCH" // the gate is locked
+		}
+		for env, want := range map[string]string{"": "WATCH", "KUBE_FEATURE_WatchListClient=false": switchedOff} {
 			cmd := exec.Command(os.Args[0], "-test.run", "^"+t.Name()+"$", "-test.v")
 			cmd.Env = append(os.Environ(), "GATES_CHILD=1", env)
 			out, err := cmd.CombinedOutput()

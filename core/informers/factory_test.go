@@ -21,6 +21,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/sharding"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 )
 
@@ -359,6 +360,28 @@ func TestInformersMayBeAskedForWhileOthersStart(t *testing.T) {
 		result := factory.WaitForCacheSyncWithContext(ctx)
 		if err := result.AsError(); err != nil || len(result.Synced) != 50 {
 			t.Errorf("%d informers have synced, %v; want 50", len(result.Synced), err)
+		}
+	})
+}
+
+func TestAShardSelectorLimitsEveryInformer(t *testing.T) {
+	// The hash of "other" is below that of "default".
+	onlyOther := sharding.NewSelector(sharding.ShardRangeRequirement{Key: "object.metadata.namespace",
+		Start: "0x" + sharding.HashField("other"), End: "0x" + sharding.HashField("default")})
+	options := []informers.SharedInformerOption{informers.WithShardSelector(onlyOther)}
+	inBubble(t, full, options, func(t *testing.T, m *inMemory, factory *informers.SharedInformerFactory, ctx context.Context) {
+		typed := informers.For[*corev1.Pod](factory, podsResource).Informer()
+		own := factory.InformerFor(&corev1.Pod{}, func(s informers.Source, _ time.Duration) cache.SharedIndexInformer {
+			return cache.NewTypedSharedIndexInformer[*unstructured.Unstructured](cache.NewSharedIndexInformer(s.ListerWatcher(podsResource, ""), nil, 0, nil))
+		})
+		start(t, factory, ctx)
+		m.create("pods", cluster.Object{Namespace: "default", Name: "new"})
+		m.create("pods", cluster.Object{Namespace: "other", Name: "new"})
+		synctest.Wait()
+		for _, informer := range []cache.SharedIndexInformer{typed, own} {
+			if got, want := keys(informer.GetStore()), "[other/new other/web]"; got != want {
+				t.Errorf("%T has %s, want %s", informer, got, want)
+			}
 		}
 	})
 }
