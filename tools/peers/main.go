@@ -70,13 +70,13 @@ func runDropin(args []string) error {
 // howTo says how the program in dir is run on the core that work names, in lines to be pasted: make dropin is
 // called elsewhere, and a folder may have a space in its name.
 func howTo(dir, work string) string {
-	return fmt.Sprintf(`%s contains client-go %s with Informerscope's core. Your files are unchanged.
+	return fmt.Sprintf(`%s contains your client-go with Informerscope's core. Your files are unchanged.
 
 Go to your module:                       cd %s
 Run it, or its tests, on this core:      GOWORK=%s go run .
 Run it on stock client-go:               go run .
 Remove the copy:                         rm -r %s
-`, filepath.Dir(work), dropin.Version, shellWord(dir), shellWord(work), shellWord(filepath.Dir(work)))
+`, filepath.Dir(work), shellWord(dir), shellWord(work), shellWord(filepath.Dir(work)))
 }
 
 // shellWord is s as a shell takes it, whatever stands in it.

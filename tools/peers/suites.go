@@ -15,12 +15,14 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/tools/peers/dropin"
 )
 
 // suite is the tests of one module.
 type suite struct {
 	name, version string
+	clientGo      string // the version that the suite runs on
 	packages      []string
 	// place makes the two folders to test in, and the arguments of go test there.
 	place func(r *runner, s suite) (theirs, ours place, err error)
@@ -54,19 +56,24 @@ func suites(root string) ([]suite, error) {
 	if err != nil {
 		return nil, err
 	}
+	kubernetes, err := required(filepath.Join(root, "tools/cluster/go.mod"), "k8s.io/kubernetes")
+	if err != nil {
+		return nil, err
+	}
 	const cg = "k8s.io/client-go/"
 	return []suite{
-		{name: "client-go", version: dropin.Version, place: placeClientGo,
+		{name: "client-go", version: upstream.ClientGoVersion, clientGo: upstream.ClientGoVersion, place: placeClientGo,
 			packages: []string{cg + "tools/cache/...", cg + "util/workqueue", cg + "informers/...", cg + "dynamic/...", cg + "metadata/...", cg + "tools/leaderelection/...", cg + "tools/watch", cg + "tools/record", cg + "tools/events"},
 			cut:      []string{cg + "tools/cache", cg + "util/workqueue"}},
-		{name: "controller-runtime", version: controllerRuntime, place: placeControllerRuntime, packages: []string{"./..."}, envtest: true,
+		// controller-runtime compiles only with the client-go that this repository's modules require.
+		{name: "controller-runtime", version: controllerRuntime, clientGo: upstream.MinimumClientGo, place: placeControllerRuntime, packages: []string{"./..."}, envtest: true,
 			without: func(p listed) string {
 				if p.short() == "pkg/envtest" || p.short() == "pkg/internal/testing/controlplane" {
 					return "they test envtest itself, which uses no informer or workqueue"
 				}
 				return ""
 			}},
-		{name: "kubernetes", version: "v1" + strings.TrimPrefix(dropin.Version, "v0"), place: placeKubernetes, packages: []string{"k8s.io/kubernetes/pkg/controller/..."}},
+		{name: "kubernetes", version: kubernetes, clientGo: "v0" + strings.TrimPrefix(kubernetes, "v1"), place: placeKubernetes, packages: []string{"k8s.io/kubernetes/pkg/controller/..."}},
 	}, nil
 }
 
@@ -77,6 +84,7 @@ func required(mod, module string) (string, error) {
 		return "", err
 	}
 	for line := range strings.Lines(string(text)) {
+		line, _, _ = strings.Cut(line, "//")
 		if f := strings.Fields(line); len(f) >= 2 && f[len(f)-2] == module {
 			return f[len(f)-1], nil
 		}
@@ -93,12 +101,12 @@ type runner struct {
 
 // clientGo writes client-go with our core and its tests into the cache, and with the fault. What is there
 // already is left as it is, so that a build or a test that goes on is not disturbed.
-func (r *runner) clientGo() (string, error) {
-	from, err := dropin.Fetched()
+func (r *runner) clientGo(version string) (string, error) {
+	from, err := dropin.Fetched(version)
 	if err != nil {
 		return "", err
 	}
-	into := filepath.Join(r.cache, r.side(), "client-go") // so named that reflectors are called after who makes them
+	into := filepath.Join(r.cache, r.side(), version, "client-go") // so named that reflectors are called after who makes them
 	fresh := into + ".fresh"
 	if err := os.RemoveAll(fresh); err != nil {
 		return "", err
@@ -158,11 +166,11 @@ func mirror(from, into string) error {
 
 // placeClientGo makes modules of nothing but a require: what is compiled serves the other suites, too.
 func placeClientGo(r *runner, s suite) (theirs, ours place, err error) {
-	clientGo, err := r.clientGo()
+	clientGo, err := r.clientGo(s.clientGo)
 	if err != nil {
 		return
 	}
-	from, err := dropin.Fetched()
+	from, err := dropin.Fetched(s.clientGo)
 	if err != nil {
 		return
 	}
@@ -196,7 +204,7 @@ func (r *runner) side() string {
 }
 
 func placeControllerRuntime(r *runner, s suite) (theirs, ours place, err error) {
-	clientGo, err := r.clientGo()
+	clientGo, err := r.clientGo(s.clientGo)
 	if err != nil {
 		return
 	}
@@ -220,7 +228,7 @@ func placeControllerRuntime(r *runner, s suite) (theirs, ours place, err error) 
 		}
 		return p, os.WriteFile(filepath.Join(dir, name+".sum"), sum, 0o644)
 	}
-	if theirs, err = side("theirs", "k8s.io/client-go "+dropin.Version); err == nil {
+	if theirs, err = side("theirs", "k8s.io/client-go "+s.clientGo); err == nil {
 		ours, err = side(r.side(), clientGo)
 	}
 	return
@@ -229,7 +237,7 @@ func placeControllerRuntime(r *runner, s suite) (theirs, ours place, err error) 
 // placeKubernetes makes modules of nothing but a require: the staging folders that Kubernetes' own go.mod
 // replaces are modules of the same release.
 func placeKubernetes(r *runner, s suite) (theirs, ours place, err error) {
-	clientGo, err := r.clientGo()
+	clientGo, err := r.clientGo(s.clientGo)
 	if err != nil {
 		return
 	}
@@ -237,7 +245,7 @@ func placeKubernetes(r *runner, s suite) (theirs, ours place, err error) {
 	if err != nil {
 		return
 	}
-	theirs, err = kubernetesModule(filepath.Join(r.cache, "kubernetes", "theirs"), from, s.version, "k8s.io/client-go "+dropin.Version)
+	theirs, err = kubernetesModule(filepath.Join(r.cache, "kubernetes", "theirs"), from, s.version, "k8s.io/client-go "+s.clientGo)
 	if err == nil {
 		ours, err = kubernetesModule(filepath.Join(r.cache, "kubernetes", r.side()), from, s.version, clientGo)
 	}

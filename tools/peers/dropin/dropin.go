@@ -12,12 +12,12 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/mod/semver"
+
 	"github.com/informerscope/informerscope/internal/listing/upstream"
 )
 
 const (
-	// Version is the client-go that the core stands in for.
-	Version = upstream.ClientGoVersion
 	// Folder is what a program gets; it holds all that was written.
 	Folder = ".informerscope"
 
@@ -26,6 +26,9 @@ const (
 	// within is the folder of this module's packages in a copy of client-go.
 	within = "informerscope/"
 )
+
+// The drop-in supports the minor versions of client-go from oldest to newest.
+var oldest, newest = semver.MajorMinor(upstream.MinimumClientGo), semver.MajorMinor(upstream.ClientGoVersion)
 
 // replaced are the packages of client-go that become aliases, each of one of ours, and what goes by
 // feature gates.
@@ -47,10 +50,11 @@ func Program(root, dir string) (work string, err error) {
 	if dir, err = moduleOf(dir); err != nil {
 		return "", err
 	}
-	if err := fits(dir); err != nil {
+	version, err := requiredVersion(dir)
+	if err != nil {
 		return "", err
 	}
-	from, err := Fetched()
+	from, err := Fetched(version)
 	if err != nil {
 		return "", err
 	}
@@ -97,7 +101,7 @@ func proven(dir, into, work string) error {
 		return fmt.Errorf("go list %s: %w", cache, err)
 	}
 	if got := strings.TrimSpace(string(out)); !strings.HasPrefix(got, into) {
-		return fmt.Errorf("with %s, the program loads %s from %s: check whether it is a module in your workspace. The drop-in replaces release %s", work, cache, got, Version)
+		return fmt.Errorf("with %s, the program loads %s from %s: check whether it is a module in your workspace", work, cache, got)
 	}
 	return nil
 }
@@ -137,11 +141,11 @@ func moduleOf(dir string) (string, error) {
 	return filepath.Dir(mod), nil
 }
 
-// fits says why client-go in the module of dir cannot be the one that the core stands in for.
-func fits(dir string) error {
+// requiredVersion returns the version of client-go in the module of dir, or why the drop-in does not support it.
+func requiredVersion(dir string) (string, error) {
 	out, err := run(dir, "mod", "edit", "-json")
 	if err != nil {
-		return err
+		return "", err
 	}
 	type module struct{ Path, Version string }
 	var mod struct {
@@ -150,10 +154,10 @@ func fits(dir string) error {
 		Replace []struct{ Old, New module }
 	}
 	if err := json.Unmarshal(out, &mod); err != nil {
-		return err
+		return "", err
 	}
 	if mod.Module.Path == clientGo {
-		return fmt.Errorf("%s is %s itself: specify a program that uses it", dir, clientGo)
+		return "", fmt.Errorf("%s is %s itself: specify a program that uses it", dir, clientGo)
 	}
 	var version, how string
 	for _, r := range mod.Require {
@@ -162,28 +166,28 @@ func fits(dir string) error {
 		}
 	}
 	if version == "" {
-		return fmt.Errorf("%s does not require %s, so there is nothing to replace. If the program imports it, run go mod tidy first",
+		return "", fmt.Errorf("%s does not require %s, so there is nothing to replace. If the program imports it, run go mod tidy first",
 			filepath.Join(dir, "go.mod"), clientGo)
 	}
 	for _, r := range mod.Replace {
 		if r.Old.Path == clientGo && (r.Old.Version == "" || r.Old.Version == version) {
 			if r.New.Version == "" {
-				return fmt.Errorf("%s replaces %s with the directory %s, but the drop-in needs release %s: remove that replace directive and try again",
-					filepath.Join(dir, "go.mod"), clientGo, r.New.Path, Version)
+				return "", fmt.Errorf("%s replaces %s with the directory %s, but the drop-in needs a release: remove that replace directive and try again",
+					filepath.Join(dir, "go.mod"), clientGo, r.New.Path)
 			}
 			version, how = r.New.Version, "replaces it with"
 		}
 	}
-	if version != Version {
-		return fmt.Errorf("%s %s %s %s, but the drop-in needs %s: run go get %s@%s and try again",
-			filepath.Join(dir, "go.mod"), how, clientGo, version, Version, clientGo, Version)
+	if minor := semver.MajorMinor(version); semver.Compare(minor, oldest) < 0 || semver.Compare(minor, newest) > 0 {
+		return "", fmt.Errorf("%s %s %s %s, but the drop-in needs %s to %s: run go get %s@%s and try again",
+			filepath.Join(dir, "go.mod"), how, clientGo, version, oldest, newest, clientGo, upstream.ClientGoVersion)
 	}
-	return nil
+	return version, nil
 }
 
-// Fetched is the folder of client-go in the module cache; it is fetched when it is not there.
-func Fetched() (string, error) {
-	out, err := run(os.TempDir(), "mod", "download", "-json", clientGo+"@"+Version)
+// Fetched is the folder of a version of client-go in the module cache; it is fetched when it is not there.
+func Fetched(version string) (string, error) {
+	out, err := run(os.TempDir(), "mod", "download", "-json", clientGo+"@"+version)
 	if err != nil {
 		return "", fmt.Errorf("%w\nThe module is downloaded from the module proxy: check go env GOPROXY and your connection", err)
 	}
@@ -259,12 +263,35 @@ func ClientGo(root, from, into string, tests bool) error {
 	if err := core(root, into); err != nil {
 		return err
 	}
+	if err := matchSharedInformer(into); err != nil {
+		return err
+	}
 	for _, r := range replaced {
 		if err := replace(root, into, r.theirs, r.ours, r.gated); err != nil {
 			return fmt.Errorf("%s: %w", r.theirs, err)
 		}
 	}
 	return nil
+}
+
+// matchSharedInformer adds SetShardSelector to the SharedInformer in the copy of the core, if the client-go in
+// dir has it there. From v0.38, generated factories call it. Before that, a program's own informers lack it.
+func matchSharedInformer(dir string) error {
+	theirs, err := os.ReadFile(filepath.Join(dir, "tools/cache/shared_informer.go"))
+	if err != nil || !bytes.Contains(theirs, []byte("SetShardSelector(")) {
+		return err
+	}
+	file := filepath.Join(dir, within, "core/cache/shared_informer_api.go")
+	ours, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	const head = "type SharedInformer interface {\n"
+	before, after, ok := strings.Cut(string(ours), head)
+	if !ok {
+		return fmt.Errorf("%s does not declare SharedInformer", file)
+	}
+	return os.WriteFile(file, []byte(before+head+"\tShardable\n"+after), 0o644)
 }
 
 // Copy copies a module out of the module cache, so that it can be written to.

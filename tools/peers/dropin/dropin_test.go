@@ -121,6 +121,35 @@ func TestAProgramRunsOnTheCoreWithoutAnEdit(t *testing.T) {
 	}
 }
 
+// The newest client-go's factories call SetShardSelector on a SharedInformer, and its users pause their queues.
+func TestAProgramOfTheNewestClientGoRunsOnTheCore(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles another client-go")
+	}
+	dir := program(t)
+	write(t, dir, "newest.go", `package main
+
+import (
+	"k8s.io/client-go/tools/cache"
+	"k8s.io/client-go/util/workqueue"
+)
+
+var _ = cache.SharedIndexInformer.SetShardSelector
+
+func init() { workqueue.NewTypedDelayingQueue[string]().(workqueue.Pausable).Pause() }
+`)
+	if _, err := run(dir, "get", clientGo+"/tools/cache@"+upstream.ClientGoVersion); err != nil {
+		t.Fatal(err)
+	}
+	work, err := Program(repository, dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, want := goRun(t, dir, work), "worked on default/a\n"+clientGo+"/informerscope/core/cache "; !strings.Contains(got, want) {
+		t.Errorf("the program printed\n%s\nwant it to contain\n%s", got, want)
+	}
+}
+
 // A workspace and a vendor folder of the program's own stay as they are, and what they say holds.
 func TestAWorkspaceIsTakenOver(t *testing.T) {
 	dir := program(t)
@@ -156,7 +185,8 @@ func TestWhatCannotBeDoneIsSaid(t *testing.T) {
 		{file, "is not a directory: specify a Go module, as in make dropin DIR=path/to/program"},
 		{t.TempDir(), "is not in a Go module: specify the directory that contains your program's go.mod"},
 		{mod(""), "does not require k8s.io/client-go"},
-		{mod("require k8s.io/client-go v1.5.2"), "requires k8s.io/client-go v1.5.2, but the drop-in needs " + upstream.ClientGoVersion + ": run go get k8s.io/client-go@" + upstream.ClientGoVersion},
+		{mod("require k8s.io/client-go v0.9.0"), "requires k8s.io/client-go v0.9.0, but the drop-in needs"},
+		{mod("require k8s.io/client-go v1.5.2"), "requires k8s.io/client-go v1.5.2, but the drop-in needs " + oldest + " to " + newest + ": run go get k8s.io/client-go@" + upstream.ClientGoVersion},
 		{mod("require k8s.io/client-go " + upstream.ClientGoVersion + "\nreplace k8s.io/client-go => ../fork"), "replaces k8s.io/client-go with the directory ../fork"},
 		{mod("require k8s.io/client-go " + upstream.ClientGoVersion + "\nreplace k8s.io/client-go => k8s.io/client-go v1.5.2"), "replaces it with k8s.io/client-go v1.5.2"},
 		{taken, "already exists and was not created by make dropin: move it first"},
