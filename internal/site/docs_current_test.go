@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/command"
 	"github.com/informerscope/informerscope/internal/cli/sitecmd"
 	"github.com/informerscope/informerscope/internal/site"
+	"github.com/informerscope/informerscope/internal/site/flaghelp"
 	"github.com/informerscope/informerscope/internal/testing/golden"
 )
 
@@ -60,7 +61,7 @@ func TestTheCommandPageHasEveryFlag(t *testing.T) {
 				text += section(title)
 			}
 		}
-		for line := range strings.Lines(cmd.LocalFlags().FlagUsages()) {
+		for line := range strings.Lines(flaghelp.Usages(cmd.LocalFlags())) {
 			if help := strings.Join(strings.Fields(line), " "); !strings.Contains(text, help) {
 				t.Errorf("the section of %s lacks %q", cmd.Name(), help)
 			}

@@ -8,6 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"github.com/informerscope/informerscope/internal/site/flaghelp"
 )
 
 // maxExamples limits the examples of a command in the manual. --help prints them all.
@@ -117,7 +119,7 @@ func (r reference) describeFlags(cmd *cobra.Command, translations map[string]str
 		}
 	})
 	if r.Lang == "en" {
-		return flagList{Text: kept.FlagUsages()}
+		return flagList{Text: flaghelp.Usages(kept)}
 	}
 	kept.VisitAll(func(f *pflag.Flag) {
 		value, usage := pflag.UnquoteUsage(f)

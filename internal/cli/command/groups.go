@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"github.com/informerscope/informerscope/internal/site/flaghelp"
 )
 
 // groups are the sections of the help, one for each use of Informerscope. The help lists the
@@ -15,7 +17,10 @@ var groups = []struct{ title, commands string }{
 	{"Debug a controller:", "run build analyze open export"},
 }
 
-func init() { cobra.AddTemplateFunc("inGroupOrder", inGroupOrder) }
+func init() {
+	cobra.AddTemplateFunc("inGroupOrder", inGroupOrder)
+	cobra.AddTemplateFunc("flagUsages", flaghelp.Usages)
+}
 
 // inGroupOrder sorts commands for the help. Completion and error messages keep cobra's alphabetical order.
 func inGroupOrder(commands []*cobra.Command) []*cobra.Command {
@@ -29,7 +34,8 @@ func inGroupOrder(commands []*cobra.Command) []*cobra.Command {
 }
 
 func addGroups(root *cobra.Command) {
-	root.SetUsageTemplate(strings.Replace(root.UsageTemplate(), "$cmds := .Commands", "$cmds := inGroupOrder .Commands", 1))
+	changes := strings.NewReplacer("$cmds := .Commands", "$cmds := inGroupOrder .Commands", ".FlagUsages", " | flagUsages")
+	root.SetUsageTemplate(changes.Replace(root.UsageTemplate()))
 	for _, group := range groups {
 		root.AddGroup(&cobra.Group{ID: group.title, Title: group.title})
 		for _, cmd := range root.Commands() {
