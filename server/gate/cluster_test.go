@@ -298,7 +298,7 @@ func TestARealClusterThroughTheGate(t *testing.T) {
 			t.Errorf("LIST while the API server is away = %d, %d s old (%v), want what is known, and its age\n%s", resp.StatusCode, stale, err, body)
 		}
 		info := r.info(t)
-		if info.Upstream.State != "down" || info.Upstream.Reason != "UpstreamUnreachable" || info.Upstream.Next == "" || info.Version != "v1.37.2" && info.Version != "" {
+		if info.Upstream.State != "down" || info.Upstream.Reason != "UpstreamUnreachable" || info.Upstream.Next == "" || info.Version != "v1.38.0" && info.Version != "" {
 			t.Errorf("info = %+v, want down with a reason", info)
 		}
 		if resp, _ := r.get(t, "/readyz"); resp.StatusCode != 200 {
@@ -338,7 +338,7 @@ func TestARealClusterThroughTheGate(t *testing.T) {
 				t.Fatalf("the stream ended with %v", err)
 			}
 		}
-		if info := r.info(t); info.Upstream.State != "up" || info.Version != "v1.37.2" {
+		if info := r.info(t); info.Upstream.State != "up" || info.Version != "v1.38.0" {
 			t.Errorf("info = %+v, want up", info)
 		}
 		// Pod a's version is older than our first list: 410 within 200.

@@ -22,10 +22,10 @@ func TestVersionsComeFromTheModuleOfThisCheckout(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if v.kubernetes != "v1.37.2" || v.etcd != "v3.7.0" {
-		t.Errorf("readVersions(%s) = kubernetes %s, etcd %s, want v1.37.2 and v3.7.0", module, v.kubernetes, v.etcd)
+	if v.kubernetes != "v1.38.0" || v.etcd != "v3.7.4" {
+		t.Errorf("readVersions(%s) = kubernetes %s, etcd %s, want v1.38.0 and v3.7.4", module, v.kubernetes, v.etcd)
 	}
-	if prefix := "kubernetes-v1.37.2-etcd-v3.7.0-"; !strings.HasPrefix(v.key(), prefix) {
+	if prefix := "kubernetes-v1.38.0-etcd-v3.7.4-"; !strings.HasPrefix(v.key(), prefix) {
 		t.Errorf("key() = %q, want it to start with %q", v.key(), prefix)
 	}
 }

@@ -237,8 +237,8 @@ func TestVersionIsTheOneInTheModule(t *testing.T) {
 	}
 	defer resp.Body.Close()
 	body, err := io.ReadAll(resp.Body)
-	if err != nil || resp.StatusCode != http.StatusOK || !strings.Contains(string(body), `"v1.37.2"`) {
-		t.Errorf("GET /version = %s, %v: %s, want 200 and v1.37.2", resp.Status, err, body)
+	if err != nil || resp.StatusCode != http.StatusOK || !strings.Contains(string(body), `"v1.38.0"`) {
+		t.Errorf("GET /version = %s, %v: %s, want 200 and v1.38.0", resp.Status, err, body)
 	}
 }
 

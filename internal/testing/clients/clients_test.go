@@ -157,7 +157,7 @@ func TestOthersReadUsAsAnAPIServer(t *testing.T) {
 			{"get pods,namespaces -o name", []string{"pod/a", "namespace/default"}},
 			{"get deployments.apps -o yaml", []string{"kind: List"}},
 			{"get --raw /api/v1/pods?limit=1", []string{`"kind":"PodList"`}},
-			{"get --raw /version", []string{`"gitVersion":"v1.37.2"`}},
+			{"get --raw /version", []string{`"gitVersion":"v1.38.0"`}},
 			{"api-resources", []string{"deployments", "apps/v1"}},
 			{"wait pod/a --for jsonpath={.status.phase}=Pending --timeout 10s", []string{"pod/a condition met"}},
 		} {
