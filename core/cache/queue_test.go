@@ -132,6 +132,7 @@ func TestStoreThatFailsGivesTombstonesWithoutObject(t *testing.T) {
 	}
 }
 
+// Q13: by default, the keys of a batch are distinct.
 func TestABatchRepeatsAKeyOnlyIfAsked(t *testing.T) {
 	for repeat, want := range map[bool]int{false: 2, true: 3} {
 		q := NewRealFIFOWithOptions(RealFIFOOptions{AtomicEvents: true, RepeatKeys: repeat})

@@ -17,7 +17,7 @@ import (
 // a change after the copy shows it. One handler has one notification at a time, in order;
 // between handlers there is no order. An object that was deleted and made anew while the
 // informer could not see it is one update, from the old UID to the new.
-// Source: client-go tools/cache, shared_informer.go (v0.37).
+// Source: client-go tools/cache, shared_informer.go (v0.38).
 type SharedInformer interface {
 	// AddEventHandler is AddEventHandlerWithOptions without options.
 	AddEventHandler(handler ResourceEventHandler) (ResourceEventHandlerRegistration, error)

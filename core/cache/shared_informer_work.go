@@ -11,7 +11,7 @@ import (
 
 // workPause is how long the informer rests after a panic of an index function, where
 // programs have switched off that a panic ends them.
-// Source: client-go tools/cache, controller.go (v0.37).
+// Source: client-go tools/cache, controller.go (v0.38).
 const workPause = time.Second
 
 // work processes batches until ctx is cancelled, or the queue is closed and empty.

@@ -75,6 +75,7 @@ func TestFailingIndexFunctionLeavesTheStoreAsItWas(t *testing.T) {
 	}
 }
 
+// S25: an index function may fail for a version that the same transaction overwrites.
 func TestATransactionIndexesOnlyTheLastVersionOfAnObject(t *testing.T) {
 	byVersion := func(o any) ([]string, error) {
 		rv := o.(metav1.Object).GetResourceVersion()

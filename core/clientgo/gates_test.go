@@ -29,6 +29,7 @@ func since38() bool {
 	return ok
 }
 
+// I43, I44: only with AtomicFIFO does the engine depend on the version.
 func TestTheGatesChooseEngineAndWayOfListing(t *testing.T) {
 	standing := features.FeatureGates()
 	t.Cleanup(func() { features.ReplaceFeatureGates(standing) })

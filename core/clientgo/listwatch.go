@@ -18,7 +18,7 @@ type Getter interface {
 
 // NewListWatchFromClient lists and watches a resource of a namespace, "" is all, limited by
 // fieldSelector.
-// Source: client-go tools/cache, listwatch.go (v0.37).
+// Source: client-go tools/cache, listwatch.go (v0.38).
 func NewListWatchFromClient(c Getter, resource string, namespace string, fieldSelector fields.Selector) *cache.ListWatch {
 	return NewFilteredListWatchFromClient(c, resource, namespace, func(o *metav1.ListOptions) {
 		o.FieldSelector = fieldSelector.String()

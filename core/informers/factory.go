@@ -47,7 +47,7 @@ func (r Resource) String() string {
 
 // SharedInformerFactory holds one informer for each resource and type. It is safe for
 // concurrent use; NewSharedInformerFactory makes one.
-// Source: client-go informers, factory.go; dynamic/dynamicinformer (v0.37).
+// Source: client-go informers, factory.go; dynamic/dynamicinformer (v0.38).
 type SharedInformerFactory struct {
 	source    Source
 	resync    time.Duration

@@ -385,3 +385,19 @@ func TestAShardSelectorLimitsEveryInformer(t *testing.T) {
 		}
 	})
 }
+
+// I45: a factory does not return an informer with the objects of all shards.
+func TestAShardedFactoryRefusesARunningInformer(t *testing.T) {
+	options := []informers.SharedInformerOption{informers.WithShardSelector(sharding.Everything())}
+	inBubble(t, full, options, func(t *testing.T, m *inMemory, factory *informers.SharedInformerFactory, ctx context.Context) {
+		running := cache.NewSharedIndexInformer(full(m).ListerWatcher(podsResource, ""), nil, 0, nil)
+		go running.RunWithContext(ctx)
+		synctest.Wait()
+		defer func() {
+			if got := fmt.Sprint(recover()); !strings.Contains(got, "to a shard: informer has already started") {
+				t.Errorf("InformerFor panicked with %q, want the reason", got)
+			}
+		}()
+		factory.InformerFor(&corev1.Pod{}, func(informers.Source, time.Duration) cache.SharedIndexInformer { return running })
+	})
+}
