@@ -167,7 +167,7 @@ func (g *goRewriter) queueCommand(i int, c goCall) (string, error) {
 		g.keys.bind(i, c)
 		return c.method, nil
 	case len(c.names) > 0:
-	case len(c.args) == 0 && (c.method == "ShutDown" || c.method == "ShutDownWithDrain"):
+	case len(c.args) == 0 && slices.Contains([]string{"ShutDown", "ShutDownWithDrain", "Pause", "Resume"}, c.method):
 		return c.method, nil
 	case len(c.args) == 1 && takesKey:
 		key, err := g.key(i, c)

@@ -24,6 +24,7 @@ func meaning(t *testing.T, text string) []any {
 func TestGoLinesReadLikeCommands(t *testing.T) {
 	for _, c := range []struct{ goLines, commands string }{
 		{`q.Add("tea")⏎q.Get()⏎q.Done("tea")⏎q.ShutDown()`, "Add tea⏎W1 Get⏎Done tea⏎ShutDown"},
+		{`q.Add("a")⏎q.Pause()⏎q.(workqueue.Pausable).Resume()`, "Add a⏎Pause⏎Resume"},
 		{`queue.Add("default/web")⏎queue.ShutDownWithDrain()`, "Add default/web⏎ShutDownWithDrain"},
 		{`c.queue.AddRateLimited("a")⏎c.queue.AddAfter("b", 5*time.Second)`, "AddRateLimited a⏎AddAfter b 5s"},
 		{"// first⏎⏎q.Add(`a`); // it's (a)⏎\t//second⏎\tq.Add( 12 );⏎q.Add(“b”)//c", "Add a⏎Add 12⏎Add b"},

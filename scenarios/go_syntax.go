@@ -32,6 +32,7 @@ var (
 
 // readGoCall splits a line's text into the parts of a call.
 func readGoCall(text string) (c goCall, ok bool) {
+	text = strings.Replace(text, ".(workqueue.Pausable).", ".", 1) // a queue's interface lacks Pause and Resume
 	open := strings.IndexAny(text, "(（")
 	if open < 0 {
 		return c, false

@@ -85,14 +85,14 @@ var queueVerbs = []verb{
 		named: "Pause()", queue: ClientGoQueue, late: true,
 		allow:   canPause,
 		do:      func(w *World, _ Command) error { w.q.(*rateLimited).queue.Pause(); return nil },
-		buttons: []Button{{Group: AtQueue, Act: "pause-queue"}},
+		buttons: []Button{{Group: AtQueue, Act: "pause-queue", Label: "Pause()"}},
 	},
 	{
 		name: "Resume", form: formNone, who: anybody, help: "let Get return keys again after Pause",
 		named: "Resume()", queue: ClientGoQueue, late: true,
 		allow:   canPause,
 		do:      func(w *World, _ Command) error { w.q.(*rateLimited).queue.Resume(); return nil },
-		buttons: []Button{{Group: AtQueue, Act: "resume-queue"}},
+		buttons: []Button{{Group: AtQueue, Act: "resume-queue", Label: "Resume()"}},
 	},
 	{
 		name: "ok", at: AtWorker, form: formNone, who: aWorker, help: "the reconcile succeeds: call Forget and Done",
@@ -148,7 +148,7 @@ func downOnce(w *World, _ Command, bad badly) error {
 // canPause refuses Pause and Resume beside an informer of a client-go version that lacks them.
 func canPause(w *World, c Command, bad badly) error {
 	if e := machine.EngineNamed(w.cfg.Engine); e != nil && e.Since < machine.PauseSince {
-		return bad("client-go %s has no %s: use the engine %s, or remove the command", e.ClientGo, c.Verb, machine.EngineOf(machine.PauseSince).Name)
+		return bad("the engine %s has no %s: use the engine %s, or remove the command", e.Name, c.Verb, machine.EngineOf(machine.PauseSince).Name)
 	}
 	return nil
 }

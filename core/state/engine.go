@@ -31,6 +31,12 @@ func (f *FIFO) Engine() machine.Engine {
 	return engineOf(f.Kind)
 }
 
+// CanPause reports whether the queue has Pause and Resume: it is client-go's, and no informer is of an older version.
+func (s *State) CanPause() bool {
+	engine := s.Engine()
+	return !s.Priorities() && (engine.Name == "" || engine.Since >= machine.PauseSince)
+}
+
 // engineOf is the engine of a name; of one that is not known here, only its name is.
 func engineOf(name string) machine.Engine {
 	if e := machine.EngineNamed(name); e != nil {

@@ -42,6 +42,7 @@ func TestTheStateChangesWithTheOpsThatFold(t *testing.T) {
 	fold(s)
 	busy := s.Clone()
 	fifo.Numbers(trace.FIFOBegin, 0, 1, 0)
+	queue.Emit(trace.QueuePause, 0) // for Resume to end
 	fold(s)
 	popped := s.Clone()
 

@@ -163,6 +163,7 @@ type shot struct {
 	n      int
 	values []string // by views
 	synced bool
+	paused bool
 	calls  [2]string // handler calls and API calls of the step
 }
 
@@ -173,7 +174,7 @@ func (p *teller) shoot(n int) *shot {
 	}
 	s := p.film.At(n)
 	calls, api := p.film.Since(n)
-	p.last = &shot{n: n, synced: s.FIFO.Synced, calls: [2]string{s.View("calls", calls, api), s.View("api", calls, api)}}
+	p.last = &shot{n: n, synced: s.FIFO.Synced, paused: s.Paused, calls: [2]string{s.View("calls", calls, api), s.View("api", calls, api)}}
 	for _, view := range views {
 		p.last.values = append(p.last.values, p.field(s, view))
 	}
@@ -227,6 +228,9 @@ func (p *teller) state(s *shot) string {
 	if s.synced {
 		parts = append(parts, "synced")
 	}
+	if s.paused {
+		parts = append(parts, "paused")
+	}
 	return strings.Join(parts, "  ")
 }
 
@@ -254,6 +258,9 @@ func (p *teller) changes(old, now *shot) string {
 	}
 	if old.synced != now.synced {
 		parts = append(parts, fmt.Sprintf("synced %v → %v", old.synced, now.synced))
+	}
+	if old.paused != now.paused {
+		parts = append(parts, fmt.Sprintf("paused %v → %v", old.paused, now.paused))
 	}
 	if len(parts) == 0 {
 		return p.ink.paint(quiet, p.say("cli.same"))

@@ -239,6 +239,7 @@ func (p Pipeline) running() bool { return p.State.Crash == "" }
 func (p Pipeline) queue() Group {
 	at := func(act string) Action { return p.action(sim.AtQueue, act).when(p.running()) }
 	isOpen := p.running() && !p.State.Shut
+	canPause := p.running() && p.State.CanPause()
 	part := p.part(pipeline.QueuePart)
 	return Group{Slot: part.ID, Part: part, Name: part.Label, Choice: p.choice(KeyChoice, p.Keys, p.Key), Actions: p.allowed(
 		at("add"),
@@ -246,6 +247,8 @@ func (p Pipeline) queue() Group {
 		at("add-limited").rarely(),
 		at("forget").rarely(),
 		at("done").rarely(),
+		at("pause-queue").when(canPause && !p.State.Paused).rarely(),
+		at("resume-queue").when(canPause && p.State.Paused).rarely(),
 		at("shutdown").when(isOpen).rarely(),
 		at("drain").when(isOpen).rarely(),
 		at("restart").rarely(),

@@ -41,7 +41,7 @@ func (dl *Dialog) isEmptyAt(n int) bool {
 	isActive := func(w state.Worker) bool { return w.Busy || w.Blocked }
 	hasFailed := func(k state.Key) bool { return k.Failures > 0 }
 	hasKeys := len(s.Queue)+len(s.Heap) > 0 || slices.ContainsFunc(s.Workers, isActive) || slices.ContainsFunc(s.Keys, hasFailed)
-	if hasKeys || s.Shut {
+	if hasKeys || s.Shut || s.Paused {
 		return false
 	}
 	if slices.Contains([]string{pipeline.Workqueue, pipeline.Heap, pipeline.Tree, "limiter"}, dl.Plan()) {

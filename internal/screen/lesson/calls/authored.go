@@ -50,7 +50,7 @@ func (o *offer) proposes(verb string) bool {
 // shows reports whether the view draws the effect of a verb.
 func (o *offer) shows(verb string) bool {
 	isAmong := func(verbs string) bool { return slices.Contains(strings.Fields(verbs), verb) }
-	isQueues := isAmong("Add AddAfter AddRateLimited Forget Get GetWithPriority Done ok fail ShutDown ShutDownWithDrain")
+	isQueues := isAmong("Add AddAfter AddRateLimited Forget Get GetWithPriority Done ok fail ShutDown ShutDownWithDrain Pause Resume")
 	isWrite := isAmong("create update delete")
 	if o.State.Structure.Name != "" {
 		return true
@@ -87,6 +87,8 @@ func (o *offer) authored() {
 			o.workerCalls(c.Verb)
 		case hasQueue && isKeyed:
 			o.keyedCalls(c)
+		case c.Verb == "Pause", c.Verb == "Resume":
+			o.togglePause()
 		case isMethod && c.Body == "" && !strings.Contains(c.Text, separator):
 			c.Actor, c.Times, c.RV = "", 0, ""
 			o.add(shortened(c.String()), c.String())

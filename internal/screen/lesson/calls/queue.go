@@ -40,6 +40,17 @@ func (o *offer) wake() []string {
 	return nil
 }
 
+// togglePause offers Resume on a paused queue, and Pause on any other.
+func (o *offer) togglePause() {
+	verb, more := "Pause", []string(nil)
+	if o.State.Paused {
+		verb, more = "Resume", o.wake()
+	}
+	if !o.proposes(verb) {
+		o.add(verb+"()", append([]string{verb}, more...)...)
+	}
+}
+
 // workers offers the next call of each worker. A figure without workers gets its first.
 func (o *offer) workers() {
 	get := "Get"
