@@ -202,8 +202,10 @@ func (d *driver) ofQueue(cmd sim.Command) bool {
 		return true
 	}
 	return len(d.config.Workers) > 0 && cmd.Verb != "mutate" && cmd.Verb != "read" &&
-		(cmd.Key != "" || cmd.Verb == "ShutDown" || slices.Contains(d.config.Workers, cmd.Actor))
+		(cmd.Key != "" || cmd.Verb == "ShutDown" || isPause(cmd) || slices.Contains(d.config.Workers, cmd.Actor))
 }
+
+func isPause(cmd sim.Command) bool { return cmd.Verb == "Pause" || cmd.Verb == "Resume" }
 
 // says is what a command of the queue is asked about.
 func says(cmd sim.Command) string {

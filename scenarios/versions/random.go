@@ -19,7 +19,7 @@ import (
 func Random(e *machine.Engine, seed uint64, number int) (l *scenarios.Lesson, text string, err error) {
 	g := &gen{r: rand.New(rand.NewPCG(seed, uint64(number)))}
 	if number%2 == 0 {
-		err = g.queue()
+		err = g.queue(e.Since >= machine.PauseSince)
 	} else if number%6 == 5 {
 		err = g.fields(e.Name)
 	} else {
@@ -112,7 +112,8 @@ const (
 
 // queue has two workers who take and return keys; one at most waits in Get, since of several any may be
 // the one that gets the next key. No two keys are due in the same moment, which client-go leaves open.
-func (g *gen) queue() error {
+// With pauses, it also calls Pause and Resume, and goes on after ShutDown, where a pause changes what Get returns.
+func (g *gen) queue(pauses bool) error {
 	if err := g.begin("engines: workqueue\nworkers: W1 W2", "q=[x]  d={x}  p={x}  heap=[x]  rq={x}"); err != nil {
 		return err
 	}
@@ -148,21 +149,32 @@ func (g *gen) queue() error {
 			}
 			line = "ShutDown"
 		}
+		if pauses && g.r.IntN(5) == 0 {
+			line = g.pauseCall(i)
+		}
 		result, done, err := g.step(wait, line)
 		if err != nil {
 			return err
 		}
-		if line == "ShutDown" && done {
+		if line == "ShutDown" && done && !pauses {
 			return nil
 		}
 		if strings.HasSuffix(line, " Get") && result == "blocked" {
 			waits = worker
 		}
-		if waits != "" && g.held(waits) != "" {
+		if g.state.Shut || waits != "" && g.held(waits) != "" {
 			waits = ""
 		}
 	}
 	return nil
+}
+
+// pauseCall returns Pause or Resume for step i. Late in a script, it shuts a paused queue down.
+func (g *gen) pauseCall(i int) string {
+	if g.state.Paused && !g.state.Shut && i > randomSteps/2 {
+		return []string{"ShutDown", "ShutDownWithDrain", "Resume"}[g.r.IntN(3)]
+	}
+	return []string{"Pause", "Resume"}[g.r.IntN(2)]
 }
 
 // held is the key that a worker has in hand, "" for none.

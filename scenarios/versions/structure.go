@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
@@ -18,15 +19,17 @@ const removedIn = 33
 
 var removedMethods = []string{"AddIfNotPresent", "Get", "GetByKey", "List", "ListKeys"}
 
-// MissingCall says which call of a lone DeltaFIFO a version does not have, or returns "".
+// MissingCall says which call of a lesson a version does not have, or returns "".
 func (v Version) MissingCall(l *scenarios.Lesson) string {
-	if l.Structure() != state.LoneFIFO || v.Minor() < removedIn {
-		return ""
-	}
 	for _, item := range l.Items {
 		for _, call := range item.Calls {
-			if c := call.Command; slices.Contains(removedMethods, c.Verb) || c.Verb == "Pop" && c.Text != "" {
+			c := call.Command
+			isRemoved := slices.Contains(removedMethods, c.Verb) || c.Verb == "Pop" && c.Text != ""
+			switch {
+			case isRemoved && l.Structure() == state.LoneFIFO && v.Minor() >= removedIn:
 				return fmt.Sprintf("%s needs client-go 0.%d or earlier", c, removedIn-1)
+			case isPause(c) && v.Minor() < machine.PauseSince:
+				return fmt.Sprintf("%s needs client-go 0.%d", c.Verb, machine.PauseSince)
 			}
 		}
 	}

@@ -196,6 +196,8 @@ func (q *queue) calls(l line, w *worker) map[string]func(key any) {
 		"panic":          func(key any) { q.panics(key, w, l.args["text"]) },
 		"quit":           func(any) { w.has, w.shut = false, true }, // nothing is called
 		"ShutDown":       func(any) { q.ShutDown() },
+		"Pause":          func(any) { q.RateLimitingInterface.(pausable).Pause() },
+		"Resume":         func(any) { q.RateLimitingInterface.(pausable).Resume() },
 		"Get": func(any) {
 			w.blocks = true
 			go func() {
@@ -213,6 +215,16 @@ func (q *queue) calls(l line, w *worker) map[string]func(key any) {
 		},
 	}
 }
+
+// pausable is workqueue.Pausable, which older versions lack.
+type pausable interface {
+	Pause()
+	Resume()
+}
+
+// Pause and Resume let client-go's rate limiting queue reach its delaying queue.
+func (h *heap) Pause()  { h.DelayingInterface.(pausable).Pause() }
+func (h *heap) Resume() { h.DelayingInterface.(pausable).Resume() }
 
 func (q *queue) done(key any) {
 	q.Done(key)
