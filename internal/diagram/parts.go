@@ -74,6 +74,19 @@ func PaintGate(c *draw.Canvas, at layout.Point, direction, size float64) {
 	bar.ID, bar.Part = GateID, BoxMark
 }
 
+// PauseID is the ID of the sign of a paused queue.
+const PauseID = "paused"
+
+// PaintPause draws the sign that stops Get, for tokens of some size: two bars on a plate.
+func PaintPause(c *draw.Canvas, at layout.Point, size float64) {
+	side := size * 0.7
+	plate := c.Box(at.X-side/2, at.Y-side/2, side, side, side/4, draw.Text2, draw.None, 0)
+	plate.ID, plate.Part = PauseID, BoxMark
+	for _, left := range []float64{-0.24, 0.07} {
+		c.Box(at.X+left*side, at.Y-side*0.27, side*0.17, side*0.54, 1, draw.Bg, draw.None, 0).Part = BoxMark
+	}
+}
+
 // PaintHeapBox draws the pale box of the delay heap. Paint it after the tracks, so that they end at its edge.
 func PaintHeapBox(c *draw.Canvas, r layout.Rect) {
 	paintRect(c, r, SetRadius, draw.Plate, draw.None, 0).Part = TrackMark

@@ -132,7 +132,7 @@ func (d footerParts) calls() (list []call, idle bool) {
 // callNames are the calls that are told, by what follows "stage.told." in their messages.
 var callNames = map[trace.Op]string{
 	trace.QueueAdd: "add", trace.QueueFetch: "add", trace.QueueGet: "get", trace.QueueDone: "done", trace.QueueStray: "done", trace.QueueBlocked: "blocked",
-	trace.QueueOver: "over", trace.QueueDropped: "dropped", trace.QueueShut: "shut",
+	trace.QueueOver: "over", trace.QueueDropped: "dropped", trace.QueueShut: "shut", trace.QueuePause: "pause", trace.QueueResume: "resume",
 	trace.HeapAdd: "after", trace.HeapEarlier: "earlier", trace.HeapIgnored: "ignored", trace.HeapDue: "due", trace.LimitForget: "forget",
 	trace.ReflList: "list", trace.ReflWatch: "watch", trace.ReflEvent: "event", trace.ReflClosed: "closed", trace.HandlerDel: "remove",
 	trace.WorkerPanic: "panic", trace.Restart: "restart",

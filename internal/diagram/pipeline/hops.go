@@ -204,6 +204,14 @@ func (r *hopReader) deleted(e trace.Event) {
 }
 
 func (r *hopReader) unindexed(e trace.Event) {
+	// If a batch holds a key twice, the key never joins the entries of its earlier version.
+	to := IndexPart + " " + r.s.Text(e.Val)
+	if r.s.Engine().Repeats && len(r.s.FIFO.Out) > 1 {
+		if i := slices.IndexFunc(r.hops, func(h hop) bool { return h.key == e.Key && h.to == to }); i >= 0 {
+			r.hops = slices.Delete(r.hops, i, i+1)
+			return
+		}
+	}
 	r.entries = append(slices.DeleteFunc(r.entries, func(old trace.Event) bool { return old.Key != e.Key }), e)
 }
 
@@ -217,7 +225,9 @@ func (r *hopReader) indexed(e trace.Event) {
 			from = IndexPart + " " + r.s.Text(old.Val)
 		}
 	}
-	keyHop(from, IndexPart+" "+entry)(r, e)
+	if to := IndexPart + " " + entry; to != from { // otherwise a batch has undone its own change
+		keyHop(from, to)(r, e)
+	}
 }
 
 func (r *hopReader) notified(e trace.Event) {

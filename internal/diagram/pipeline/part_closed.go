@@ -106,6 +106,7 @@ func (d closedParts) closedQueue() {
 	} else {
 		p.Add(d.boxTitle("", "loop.part.queue"), flow.Func(d.onMainTrack), space(flow.HeadingH), lane)
 	}
+	d.notePause(p)
 	p.Add(flow.From(layout.OneLine, flow.Sequence(d.counts(false)...)))
 	p.Add(flow.Slot(QueuePart, d.v.Controls.Queue), flow.Slot(HeapPart, d.v.Controls.Heap))
 	d.link(p, Workqueue)
@@ -116,10 +117,18 @@ func (d closedParts) queueSummary() {
 	p := d.part(countsPart)
 	p.Zone = QueuePart
 	p.Add(flow.Heading(d.title(QueuePart, "diagram.queue.name")), flow.Lane{List: queueParts(d).queued(), Round: true})
+	d.notePause(p)
 	if len(d.keys.Processing)+d.keys.Dirty > 0 {
 		p.Add(d.counts(true)[1:]...)
 	}
 	p.Add(flow.Slot(QueuePart, d.v.Controls.Queue))
+}
+
+// notePause says why the keys wait, in a view that lacks the track of Get.
+func (d closedParts) notePause(p *flow.Part) {
+	if d.s.Paused && !d.ended() {
+		p.Add(d.text("stage.paused"))
+	}
 }
 
 // link adds the label that opens a closed box. If both boxes do not fit, it shows the plan of this box alone.

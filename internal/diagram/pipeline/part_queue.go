@@ -109,6 +109,9 @@ func (d queueParts) locked(key trace.ID) bool {
 
 // takable returns the key that Get returns after n others, or 0.
 func (d queueParts) takable(n int) trace.ID {
+	if d.s.Paused {
+		return 0
+	}
 	for _, key := range d.s.Queue {
 		if d.locked(key) {
 			continue
@@ -131,12 +134,16 @@ func (d queueParts) queueTitle(priorities int) *flow.Text {
 	switch {
 	case d.ended():
 		return whole("stage.queue.ended.short")
+	case d.s.Shut && d.s.Paused && len(queue) > 0: // a drain would not wait for these keys either
+		return whole("stage.queue.paused.shut")
 	case d.s.Shut && d.s.Waits && len(d.keys.Processing) > 0:
 		return whole("stage.queue.drain", "n", draw.Number(len(d.keys.Processing)))
 	case d.s.Shut && len(queue) > 0:
 		return whole("stage.queue.shut")
 	case d.s.Shut:
 		return whole("stage.queue.over")
+	case d.s.Paused:
+		return whole("stage.queue.paused")
 	case len(queue) == 0:
 		return whole(diagram.LaneTitle)
 	case len(queue) > longQueue:

@@ -87,6 +87,9 @@ func (p *painter) setTracks() {
 	if p.s.Shut {
 		p.cross(sets.Gate(), "gate")
 	}
+	if p.s.Paused && p.s.Crash == "" {
+		p.signs = append(p.signs, func() { diagram.PaintPause(&p.Canvas, point(x, in.Y), p.m.token) })
+	}
 }
 
 // setSigns names the tracks of Get and Done where there is room.

@@ -47,6 +47,22 @@ func TestTripsFollowTheEvents(t *testing.T) {
 	}
 }
 
+func TestABatchMovesAKeyOnlyToItsLastEntry(t *testing.T) {
+	const header = "engines: coalesced\nindexes: byNode=.spec.nodeName\n" + informerHeader
+	for last, want := range map[string][]string{"n3": {"p1 index byNode=n1>index byNode=n3"}, "n1": nil} {
+		commands := "start; run until idle; hold controller; update p1 n2; update p1 " + last + "; run until idle | controller pop; controller store"
+		var got []string
+		for trip := range strings.SplitSeq(lastMotion(t, 0, Store, header, commands).Itinerary(), ", ") {
+			if strings.Contains(trip, "byNode") {
+				got = append(got, trip)
+			}
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("from n1 over n2 to %s: the trips to the index are %q, want %q", last, got, want)
+		}
+	}
+}
+
 func TestTheHandlerTurnsASquareIntoACircle(t *testing.T) {
 	trips := lastMotion(t, 0, All, "engines: atomic\n"+informerHeader, "start; run until idle | update p1@11; run until idle").Trips()
 	for i, trip := range trips {

@@ -18,6 +18,7 @@ var workqueue = Struct{"util/workqueue/queue.go", 208, "workqueue.Typed", []Fiel
 	{Name: "dirty", Type: "sets.Set[t]", of: noted("d")},
 	{Name: "processing", Type: "sets.Set[t]", of: atWork},
 	{Name: "shuttingDown", Type: "bool", of: whetherShut},
+	{Name: "paused", Type: "bool", of: valued(func(s *state.State) string { return strconv.FormatBool(s.Paused) })},
 }, func(s *state.State) bool { return !s.Priorities() }}
 
 // atWork lists the keys that workers hold, whetherShut says if the queue is shut down: both queues have such fields.

@@ -90,7 +90,8 @@ const (
 	Blocked              // a call waits
 	Dirty
 	Delayed
-	Stale // a cache differs from the API server
+	Paused // a queue hands out no key
+	Stale  // a cache differs from the API server
 )
 
 // Bar is a state of a lane's party that lasts from one place to another.

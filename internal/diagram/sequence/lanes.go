@@ -156,6 +156,8 @@ func (b Bar) shape(x, y, h float64) draw.Shape {
 		s.Fill, s.Stroke = draw.Lit, cmp.Or(b.Ink, draw.Dirty)
 	case Delayed:
 		s.Fill, s.Stroke, s.Dash = draw.WaitTint, cmp.Or(b.Ink, draw.Wait), [2]float64{3, 2}
+	case Paused:
+		s.Fill, s.Stroke = draw.Text2, draw.Text2
 	case Stale:
 		s.Fill, s.FillAlpha, s.Stroke = draw.Err, .3, draw.Err
 	}

@@ -121,7 +121,7 @@ func (s stepState) partOf(e trace.Event) string {
 		return "store"
 	case trace.QueueBlocked, trace.QueueOver:
 		return "worker " + actor
-	case trace.QueueShut, trace.QueueDropped:
+	case trace.QueueShut, trace.QueueDropped, trace.QueuePause, trace.QueueResume:
 		return "queue"
 	case trace.HeapDue, trace.HeapNow, trace.WorkerPanic:
 		return "key " + key

@@ -104,8 +104,9 @@ func (s *Story) bars(a *arrangement, rows []row, words *wording) (bars []sequenc
 			own = united(own)
 		}
 		for _, bar := range own {
-			bar.Name = words.text([...]string{"bar.held", "bar.blocked", "bar.dirty", "bar.delayed", "bar.stale"}[bar.State])
-			if isCrowded && !isCache { // it must not pass for the bar of the key beside it
+			bar.Name = words.text([...]string{"bar.held", "bar.blocked", "bar.dirty", "bar.delayed", "bar.paused", "bar.stale"}[bar.State])
+			isOfKeys := !isCache && bar.State != sequence.Paused
+			if isCrowded && isOfKeys { // it must not pass for the bar of the key beside it
 				bar.Name, bar.Ink = words.text("bar.any", "name", bar.Name), draw.None
 			}
 			bars = append(bars, bar)

@@ -72,13 +72,13 @@ func randomScenario(seed uint64) string {
 	}
 	worker := func() string { return pick("W1", "W2", "W3") }
 	queue := func() string {
-		return pick("Add "+key(), "Add "+key()+" x3", "AddAfter "+key()+" "+pick("1s", "3s"), "AddRateLimited "+key(), "+1s", "Done "+key(),
+		return pick("Add "+key(), "Add "+key()+" x3", "AddAfter "+key()+" "+pick("1s", "3s"), "AddRateLimited "+key(), "+1s", "Done "+key(), pick("Pause", "Resume", "Resume"),
 			worker()+" Get", worker()+" Get", worker()+" Get", worker()+" "+pick("Done", "ok", "fail", "read", "read", "panic caught", "quit"))
 	}
 	text, next := "workers: W1 W2 W3\nqueue: "+pick("client-go", "priority")+"\n\n", queue
 	switch seed % 3 {
 	case 1:
-		text = "id: random\nworkers: W1 W2 W3\nhandlers: h1 slow=2s\nserver: a@1 b@2\nengines: " + pick("classic", "ordered", "atomic") + "\n" +
+		text = "id: random\nworkers: W1 W2 W3\nhandlers: h1 slow=2s\nserver: a@1 b@2\nengines: " + pick("classic", "ordered", "atomic", "coalesced") + "\n" +
 			pick("start: stream", "pages: 1", "resync: 5s", "seed: 1") + "\n\nstart\nrun until synced\n"
 		next = func() string {
 			return pick(queue(), queue(), pick("create ", "update ", "update ", "delete ")+key(), "update "+key()+" "+pick("n1", "n2"),

@@ -14,11 +14,12 @@ import (
 // reader makes the rows of a story, one event at a time.
 type reader struct {
 	*Story
-	rec    *trace.Recorder
-	isLoop bool // the trace has components
-	e      trace.Event
-	step   int
-	action uint64 // the latest Step event
+	rec        *trace.Recorder
+	isLoop     bool // the trace has components
+	e          trace.Event
+	step       int
+	action     uint64 // the latest Step event
+	transition uint64 // the first event of the latest atomic change
 
 	isWorker  map[uint16]bool
 	openSpans map[spanKey]int // indexes into spans
@@ -89,6 +90,9 @@ func (r *reader) giveUp(first, last uint64) {
 
 func (r *reader) read() {
 	e := &r.e
+	if e.Flag&trace.First != 0 {
+		r.transition = e.Seq
+	}
 	if r.direct != 0 && e.Op != trace.DirectReturn { // the call's own row tells its effects
 		r.directEffect()
 		return

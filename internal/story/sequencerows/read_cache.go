@@ -83,8 +83,24 @@ func (r *reader) store(f *informer) {
 		}
 	}
 	w.isRemoval = isDeleted
+	r.skipEarlier(f)
 	if ended := r.compare(f, e.Key); ended != nil && e.At-ended.since >= leastWait {
 		w.notes(say("stale.for", "t", duration(e.At-ended.since)))
+	}
+}
+
+// skipEarlier corrects the row of a write that the current one overwrites in the same transaction. From client-go
+// 0.38, a batch can hold a key twice, and the cache never holds the earlier version.
+func (r *reader) skipEarlier(f *informer) {
+	if i := f.written[r.e.Key]; i != 0 && r.rows[i-1].first >= r.transition {
+		earlier := &r.rows[i-1]
+		earlier.label[0].id = "skips"
+		if earlier.isRemoval {
+			earlier.label = say("skips.removal")
+		}
+	}
+	if last := r.lastRow(); last != nil && last.first == r.e.Seq {
+		f.written[r.e.Key] = len(r.rows)
 	}
 }
 

@@ -90,6 +90,8 @@ func (r *reader) queueEvent() {
 		call.isFault = true
 	case trace.QueueShut:
 		r.add(sequence.Call, r.actor(), r.queue(), say("method", "method", [...]string{"ShutDown", "ShutDownWithDrain"}[e.A&1]))
+	case trace.QueuePause, trace.QueueResume:
+		r.pause()
 	case trace.LimitWhen:
 		r.backoff()
 	case trace.LimitForget:
@@ -101,6 +103,28 @@ func (r *reader) queueEvent() {
 		r.begin(r.queue(), sequence.Dirty, r.subject())
 	} else if e.Op.Bits() {
 		r.end(r.queue(), sequence.Dirty, e.Key)
+	}
+}
+
+// pause reads a call of Pause or Resume.
+func (r *reader) pause() {
+	method := "Resume"
+	if r.e.Op == trace.QueuePause {
+		method = "Pause"
+		r.begin(r.queue(), sequence.Paused, r.subject())
+	} else {
+		r.end(r.queue(), sequence.Paused, 0)
+	}
+	call := r.add(sequence.Call, r.actor(), r.queue(), say("method", "method", method))
+	if r.e.Case() == trace.CaseAgain {
+		call.notes(say("unchanged"))
+	}
+}
+
+// notePause explains a Get that returns no key.
+func (r *reader) notePause(get *row) {
+	if _, isPaused := r.openSpans[spanKey{r.queue(), sequence.Paused, 0}]; isPaused {
+		get.notes(say("paused"))
 	}
 }
 
@@ -216,11 +240,11 @@ func (r *reader) workerEvent() {
 		r.get()
 	case trace.QueueBlocked:
 		if !r.isLoop { // a controller's idle workers always wait in Get
-			r.add(sequence.Call, r.actor(), r.queue(), say("get.blocks"))
+			r.notePause(r.add(sequence.Call, r.actor(), r.queue(), say("get.blocks")))
 			r.begin(r.actor(), sequence.Blocked, r.subject())
 		}
 	case trace.QueueOver:
-		r.add(sequence.Call, r.queue(), r.actor(), say("get.shutdown"))
+		r.notePause(r.add(sequence.Call, r.queue(), r.actor(), say("get.shutdown")))
 		r.end(r.actor(), sequence.Blocked, 0)
 	case trace.QueueDone, trace.QueueStray:
 		r.done()

@@ -26,6 +26,7 @@ type informer struct {
 	flights   []flight
 	arrivals  map[trace.ID][]int // the rows of the watch events that the cache has not stored, from 1
 	cached    map[trace.ID]int64 // resourceVersions
+	written   map[trace.ID]int   // the row of each key's latest write, from 1
 	staleKeys int
 }
 
@@ -40,7 +41,7 @@ type flight struct {
 func (r *reader) informer() *informer {
 	id := r.component()
 	if r.informers[id] == nil {
-		f := &informer{id: id, resource: r.rec.ResourceOf(id), arrivals: map[trace.ID][]int{}, cached: map[trace.ID]int64{}}
+		f := &informer{id: id, resource: r.rec.ResourceOf(id), arrivals: map[trace.ID][]int{}, cached: map[trace.ID]int64{}, written: map[trace.ID]int{}}
 		f.reflector, f.cache = party{role: sequence.Reflector, name: r.kind(id)}, party{role: sequence.Cache, name: r.kind(id)}
 		if !strings.HasSuffix(r.structure, "FIFO") { // a FIFO's store is another party
 			f.cache.of = r.structure

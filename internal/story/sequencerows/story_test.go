@@ -45,6 +45,27 @@ func told(t *testing.T, text string, c sequencerows.Choice) string {
 	return strings.ReplaceAll(strings.Join(lines, "\n"), "\u00a0", " ")
 }
 
+func TestTheCacheSkipsAnOverwrittenVersion(t *testing.T) {
+	const batch = "\n\nstart\nrun until synced\nhold controller\ncreate a\nupdate a\nrun until idle\nrelease controller\nrun until idle\n"
+	for engine, want := range map[string]string{
+		"coalesced": "skip a @2: the batch changes it again, sent in row 4.\nReflector to Cache: store a @3",
+		"atomic":    "store a @2",
+	} {
+		if got := told(t, "id: x\nengines: "+engine+batch, sequencerows.Choice{}); !strings.Contains(got, want) {
+			t.Errorf("on %s, the rows lack %q:\n%s", engine, want, got)
+		}
+	}
+}
+
+func TestAPauseExplainsItsGets(t *testing.T) {
+	got := told(t, "Add a\nPause\nPause\nW1 Get\nShutDown\nW1 Get\n", sequencerows.Choice{})
+	for _, want := range []string{"Pause; no effect.", "Get blocks; the queue is paused.", "Get → shut down; the queue is paused."} {
+		if !strings.Contains(got, want) {
+			t.Errorf("the rows lack %q:\n%s", want, got)
+		}
+	}
+}
+
 func TestRows(t *testing.T) {
 	for _, c := range []struct {
 		name, scenario string

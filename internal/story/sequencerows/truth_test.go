@@ -93,8 +93,8 @@ var words = map[trace.Op]string{
 	trace.WriteSend: "Create|Update|Patch|Apply|Delete", trace.CacheGet: "Get", trace.WorkerRead: "Get", trace.CacheList: "List", trace.CacheWait: "",
 	trace.IndexLookup: "Index|List", trace.StoreTouch: "changes the cached", trace.Annotation: "Get|List", trace.HandlerAdd: "AddEventHandler",
 	trace.ReflList: "LIST", trace.ReflWatch: "WATCH", trace.ReflPage: "object|page", trace.ReflListed: "", trace.ReflWatchUp: "", trace.ReflClosed: "closes",
-	trace.ReflEvent: "ADDED|MODIFIED|DELETED|BOOKMARK|4|5", trace.StorePut: "store|ADDED|MODIFIED", trace.StoreDel: "remove|DELETED",
-	trace.NoteTake: "OnAdd|OnUpdate|OnDelete", trace.DirectCall: "",
+	trace.ReflEvent: "ADDED|MODIFIED|DELETED|BOOKMARK|4|5", trace.StorePut: "store|skip|ADDED|MODIFIED", trace.StoreDel: "remove|skip the removal|DELETED",
+	trace.NoteTake: "OnAdd|OnUpdate|OnDelete", trace.DirectCall: "", trace.QueuePause: "Pause", trace.QueueResume: "Resume",
 }
 
 var unfilled = regexp.MustCompile(`sequence\.|\{\w+\}`)
@@ -214,6 +214,9 @@ func (d drawn) statesAt(system *replay, seq uint64, isAlive []bool) (counts [seq
 		}
 		s := system.At(trace.ComponentID(id), seq)
 		counts[sequence.Delayed] += len(s.Heap)
+		if s.Paused {
+			counts[sequence.Paused]++
+		}
 		for _, k := range s.Keys {
 			if k.Bits&trace.Dirty != 0 {
 				counts[sequence.Dirty]++
@@ -287,4 +290,4 @@ func (d drawn) checkBars(isWhole bool, seen map[string]int) (problems []string) 
 }
 
 var roleOf = map[sequence.State]sequence.Role{sequence.Held: sequence.Worker, sequence.Blocked: sequence.Worker, sequence.Dirty: sequence.Queue,
-	sequence.Delayed: sequence.Queue, sequence.Stale: sequence.Cache}
+	sequence.Delayed: sequence.Queue, sequence.Paused: sequence.Queue, sequence.Stale: sequence.Cache}

@@ -25,6 +25,10 @@ func specialMessages(s *state.State, e trace.Event) []string {
 		return []string{"play.stop.drains"}
 	case stops && s.FIFO.Busy:
 		return []string{"play.stop.finishes"}
+	case s.Paused && e.Op == trace.QueueBlocked, s.Paused && e.Op == trace.QueueShut:
+		return []string{"paused." + e.Op.String()}
+	case s.Paused && e.Op == trace.QueueOver && len(s.Queue) > 0:
+		return []string{"paused.queue.over"}
 	}
 	return nil
 }
@@ -54,10 +58,19 @@ func holdsIn(s *state.State, e trace.Event) bool {
 		return !isStopped(s)
 	case trace.QueueBlocked:
 		isBlocked := slices.ContainsFunc(s.Workers, func(w state.Worker) bool { return w.Actor == e.Actor && w.Blocked })
-		return isBlocked && (len(s.Queue) == 0 || s.Priorities())
+		return isBlocked && withholdsKeys(s)
+	case trace.QueueOver:
+		return withholdsKeys(s)
+	case trace.QueuePause:
+		return s.Paused
+	case trace.QueueResume:
+		return !s.Paused
 	}
 	return true
 }
+
+// withholdsKeys reports whether a Get can come back without a key. A priority queue skips locked keys.
+func withholdsKeys(s *state.State) bool { return len(s.Queue) == 0 || s.Paused || s.Priorities() }
 
 // effect is a set of things that events do to a key.
 type effect uint8

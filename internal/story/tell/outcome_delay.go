@@ -181,8 +181,11 @@ func delayEnded(st *step, events []trace.Event) string {
 	return statement
 }
 
-// withStanding explains a statement by the key that is due next, or by a key that a worker blocks.
+// withStanding explains a statement by a pause, by the key that is due next, or by a key that a worker blocks.
 func (st *step) withStanding(statement string) string {
+	if st.s.Paused && len(st.s.Queue) > 0 {
+		return st.withReason(statement, "standing.paused")
+	}
 	if len(st.s.Heap) > 0 && st.s.Heap[0].Due > st.m.now() {
 		next := st.s.Heap[0]
 		return st.withReason(statement, "standing.delayed", "key", inCode(st.m.Label(next.Key)), "left", text.Time(next.Due-st.m.now()))

@@ -99,7 +99,7 @@ func shutDown(st *step, events []trace.Event) string {
 	slices.Reverse(since)
 	keys, n := st.keys(withOps(since, trace.QueueGet))
 	switch dropped := withOps(since, trace.QueueDropped); {
-	case n == 0:
+	case n == 0, len(st.s.Queue) > 0: // a pause has kept the workers from taking all keys
 		return st.t.op(st.m, e)
 	case len(dropped) > 0:
 		return st.say("drained.dropped", "actor", st.actor(e), "keys", keys, "key", inCode(st.m.argument(dropped[0].Key)))
@@ -114,14 +114,14 @@ func workerQuit(st *step, events []trace.Event) string {
 func blockedByHeldKey(st *step, events []trace.Event) string {
 	e := latest(events)
 	w, isDirty := st.heldWorker(e)
-	if !isDirty {
+	if !isDirty || st.s.Paused {
 		return ""
 	}
 	return st.say("blocked.held", "actor", st.actor(e), "key", inCode(st.m.Label(w.Key)), "worker", Name(w.Name))
 }
 
 func blocked(st *step, events []trace.Event) string {
-	if len(st.s.Heap) > 0 {
+	if len(st.s.Heap) > 0 && !st.s.Paused {
 		return st.withStanding(lastEvent(st, events))
 	}
 	return lastEvent(st, events)
@@ -264,10 +264,14 @@ func queued(st *step, events []trace.Event) string {
 		}
 		added = matching(added, func(e trace.Event) bool { return !hasEnded[e.Key] })
 	}
+	statement := st.forKeys(added, "queued.many")
 	if keys, n := st.keys(added); n > 0 && len(matching(added, st.isByHandler)) == len(added) {
-		return st.say("enqueued", "keys", keys, "n", strconv.Itoa(n))
+		statement = st.say("enqueued", "keys", keys, "n", strconv.Itoa(n))
 	}
-	return st.forKeys(added, "queued.many")
+	if st.s.Paused && statement != "" { // the reader expects a worker to wake up
+		return st.withStanding(statement)
+	}
+	return statement
 }
 
 // when returns a statement if it applies, and otherwise "".

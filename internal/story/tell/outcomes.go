@@ -54,6 +54,8 @@ var outcomes = []outcome{
 
 	// The workqueue does not simply do what was called.
 	explained(shutDown, trace.QueueShut, trace.QueueOver),
+	explained(lastEvent, trace.QueuePause),
+	brief(lastEvent, trace.QueueResume),
 	explained(backoff, trace.LimitWhen),
 	explained(secondDelay, trace.HeapIgnored, trace.HeapEarlier, trace.QueueFetch),
 	explained(lastEvent, trace.QueueRaise),

@@ -29,10 +29,11 @@ func Far(s *state.State, next sim.Actor, wait time.Duration) Saying {
 	}
 	var held Saying
 	for _, w := range s.Workers {
+		isIdle := !w.Busy && !w.Blocked
 		switch {
 		case w.Busy && held == nil:
 			held = with("play.far.held", w, w.Key)
-		case !w.Busy && !w.Blocked && len(s.Queue) > 0:
+		case isIdle && len(s.Queue) > 0 && !s.Paused:
 			return with("play.far.queued", w, s.Queue[0])
 		}
 	}

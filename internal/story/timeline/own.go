@@ -135,6 +135,8 @@ var unwritten = []struct {
 	word, call string
 }{
 	{trace.QueueShut, "drain", "ShutDownWithDrain"},
+	{trace.QueuePause, "queue", "Pause"},
+	{trace.QueueResume, "queue", "Resume"},
 	{trace.HandlerDel, "listener", "RemoveEventHandler"},
 	{trace.FIFOTransform, "fifo", "SetTransform"},
 	{trace.StoreTouch, "store", "obj.Spec.NodeName = …"},
