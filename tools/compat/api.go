@@ -55,6 +55,7 @@ func (c checkout) apiChanges(listing string) ([]string, error) {
 		return nil, err
 	}
 	changes := slices.DeleteFunc(incompatibleChanges(released, current), countsNewOps)
+	changes = slices.DeleteFunc(changes, addsEngines)
 	return slices.DeleteFunc(changes, changesInternalType), nil
 }
 
@@ -74,6 +75,14 @@ func incompatibleChanges(released, current []*types.Package) (messages []string)
 func countsNewOps(message string) bool {
 	var released, current int
 	_, err := fmt.Sscanf(message, "core/trace.NumOps: value changed from %d to %d", &released, &current)
+	return err == nil && current > released
+}
+
+// addsEngines reports whether a change only lengthens the array machine.Engines, which gets a row for each
+// client-go that works differently.
+func addsEngines(message string) bool {
+	var released, current int
+	_, err := fmt.Sscanf(message, "core/machine.Engines: changed from [%d]Engine to [%d]Engine", &released, &current)
 	return err == nil && current > released
 }
 
