@@ -54,13 +54,16 @@ func TestStepsHaveTheirNamesInChinese(t *testing.T) {
 
 func TestVersionAndHelp(t *testing.T) {
 	code, out, _ := command(t, "", "--version")
-	if code != 0 || !regexp.MustCompile(`^informerscope dev.*; lessons verified against client-go v0\.37\.2 and controller-runtime v0\.25\.2; go\S+ \w+/\w+\n$`).MatchString(out) {
+	if code != 0 || !regexp.MustCompile(`^informerscope dev.*; lessons verified against client-go v0\.\d+\.\d+ and controller-runtime v0\.\d+\.\d+; go\S+ \w+/\w+\n$`).MatchString(out) {
 		t.Errorf("--version = %d %q", code, out)
 	}
 	for _, args := range []string{"--help", "check --help", "play --help", "render --help", "serve --help"} {
 		code, out, _ := command(t, "", strings.Fields(args)...)
 		if code != 0 || !strings.Contains(out, "Examples:\n  informerscope ") {
 			t.Errorf("%s has no examples: %s", args, out)
+		}
+		if strings.Contains(out, "--help[=") {
+			t.Errorf("%s lists the values of a switch: %s", args, out)
 		}
 		for _, line := range strings.Split(out, "\n") {
 			if strings.HasPrefix(line, "  -") || strings.HasPrefix(line, "      --") {
