@@ -16,13 +16,20 @@ import (
 	"github.com/informerscope/informerscope/internal/testing/figuretext"
 )
 
-// pausedFigure runs a program, and checks what holds for every step of a queue that can pause.
+// pausedFigure runs a program, and checks what holds for every step of a queue that can pause. The pictures are
+// those of the saved run.
 func (p project) pausedFigure(args ...string) ([]figuretext.Step, *programfigure.Figure) {
 	p.Helper()
 	p.must(os.RemoveAll(filepath.Join(p.dir, "rec")))
 	stdout := p.do(figureArgs(append([]string{"go", "run"}, args...)...)...)
 	figuretext.CheckResults(p, p.figure(), stdout)
 	recording, err := program.Read(filepath.Join(p.dir, "rec"))
+	p.must(err)
+	recorded, err := programfigure.New(recording)
+	p.must(err)
+	saved, err := recorded.Saved()
+	p.must(err)
+	recording, err = program.Parse("figure.json", saved)
 	p.must(err)
 	shown, err := programfigure.New(recording)
 	p.must(err)
@@ -69,7 +76,7 @@ func TestFiguresOfAPausedQueue(t *testing.T) {
 		"keeps the 2 queued keys", "The queue stays shut down", "Pause pauses a queue that is shut down", "keeps the queued key", "shut down and empty")
 	steps, _ = p.pausedFigure("./figures/pause", "crew")
 	p.checkCaptions(steps, "W3 blocks in Get", "ends. The key goes to the back of the queue. The queue is paused", "waits in Get: W1, W2, W3",
-		"The queue is paused, so Get does not return it", "ShutDownWithDrain waits for the keys that workers hold", "ShutDownWithDrain returns", "Len returns 3")
+		"The queue is paused, so Get does not return it", "ShutDownWithDrain waits for the keys that workers hold", "keeps the 3 queued keys")
 }
 
 func TestFigureOfAnInformerWithAPausedQueue(t *testing.T) {

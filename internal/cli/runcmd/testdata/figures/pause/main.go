@@ -1,8 +1,10 @@
 package main
 
 import (
+	"bytes"
 	"fmt"
 	"os"
+	"runtime"
 	"sync"
 	"time"
 
@@ -20,8 +22,13 @@ type queue interface {
 	workqueue.Pausable
 }
 
-// settle gives the other goroutines time to block.
-func settle() { time.Sleep(30 * time.Millisecond) }
+// awaitBlocked returns when so many goroutines wait in Get.
+func awaitBlocked(n int) {
+	stacks := make([]byte, 1<<20)
+	for bytes.Count(stacks[:runtime.Stack(stacks, true)], []byte("[sync.Cond.Wait")) != n {
+		time.Sleep(time.Millisecond)
+	}
+}
 
 func get(q queue) (key string, ok bool) {
 	key, isShutDown := q.Get()
@@ -67,22 +74,28 @@ func crew(q queue) {
 				q.Done(key)
 			}
 		})
-		settle()
 	}
-	q.AddAfter(checkout, 10*time.Millisecond)
-	settle()
+	awaitBlocked(3)
+	q.AddAfter(checkout, 250*time.Millisecond)
+	for q.Len() < 2 {
+		time.Sleep(50 * time.Millisecond)
+	}
 	q.Resume()
-	settle()
+	awaitBlocked(1)
 	q.Add(cart)
 	q.Add(checkout)
 	q.Pause()
 	q.Add(search)
 	finish <- true
-	settle()
-	time.AfterFunc(60*time.Millisecond, func() { finish <- true })
+	awaitBlocked(2)
+	go func() {
+		for !q.ShuttingDown() {
+			time.Sleep(time.Millisecond)
+		}
+		finish <- true
+	}()
 	q.ShutDownWithDrain()
 	workers.Wait()
-	fmt.Println("Len returns", q.Len())
 }
 
 func main() {

@@ -46,13 +46,11 @@ func main() {
 
 	pods.Add(pod(search, "node-0"))
 	<-busy
-	for _, node := range []string{"node-1", "node-2", "node-3"} {
-		if node == "node-1" {
-			pods.Add(pod(cart, node))
-		} else {
-			pods.Modify(pod(cart, node))
-		}
-		time.Sleep(30 * time.Millisecond)
+	pods.Add(pod(cart, "node-1"))
+	pods.Modify(pod(cart, "node-2"))
+	pods.Modify(pod(cart, "node-3"))
+	for informer.LastSyncResourceVersion() != "4" {
+		time.Sleep(time.Millisecond)
 	}
 	close(goOn)
 	for range 4 {
