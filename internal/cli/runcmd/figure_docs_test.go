@@ -31,6 +31,7 @@ func TestDocsShowTheFigureOfTheGuidesProgram(t *testing.T) {
 				t.Fatal("the guide has no Go block")
 			}
 			p.write("queue/main.go", source[1]) // the folder's name is the figure's title
+			p.do("go", "list", "-mod=mod", "-deps", "./queue")
 			t.Chdir(filepath.Join(p.dir, "queue"))
 
 			figures := render.Figures{}
