@@ -22,6 +22,8 @@ type Run struct {
 	Steps []Step
 	// Failures are the expectations that did not hold, in order; a correct lesson has none.
 	Failures []Failure
+	// Woken has the lines whose Get makes no new call, because it only lets a blocked one return.
+	Woken []int
 
 	stepStart int // in a control loop, where the latest step begins in the history
 	halts     int // loops reported so far
@@ -189,7 +191,7 @@ func (r *Run) call(n int, c *Call, most uint64) error {
 	w, l := r.World, r.Lesson
 	err := w.Wait(c.Wait)
 	if err == nil {
-		err = r.doAwake(c.Command)
+		err = r.doAwake(c.Command, c.Line)
 	}
 	if r.Recorder.Len() > most {
 		advice := "shorten the scenario"
@@ -217,13 +219,16 @@ func (r *Run) call(n int, c *Call, most uint64) error {
 
 // doAwake runs a command. If it is the next call of a worker whose blocked Get can return, that Get returns first, as
 // it would in a program.
-func (r *Run) doAwake(c sim.Command) error {
+func (r *Run) doAwake(c sim.Command, line int) error {
 	w := r.World
 	isGet := c.Verb == "Get" || c.Verb == "GetWithPriority"
 	// A lesson that is written in full can let any worker name a key, to stage a bug.
 	needsToRun := slices.Contains(workerCalls, c.Verb) && (c.Key == "" || r.Lesson.IsShort())
 	if !w.Wakes(c.Actor) || !isGet && !needsToRun {
 		return w.Do(c)
+	}
+	if isGet {
+		r.Woken = append(r.Woken, line)
 	}
 	if err := w.Do(sim.Command{Actor: c.Actor, Verb: "step"}); err != nil || isGet {
 		return err

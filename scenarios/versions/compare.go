@@ -129,7 +129,11 @@ func against(say Complain, run *scenarios.Run, steps []Rested, theirs *driver, s
 			return // client-go has already done the work that the stop interrupts; onFIFO compares the rest
 		}
 		for i := range it.Calls {
-			if err := theirs.do(&it.Calls[i]); err != nil {
+			call := it.Calls[i]
+			if slices.Contains(run.Woken, call.Line) { // client-go's blocked Get returns by itself
+				call.Command.Verb = "step"
+			}
+			if err := theirs.do(&call); err != nil {
 				say("%s:%d: on %s, %s: %s: %v", l.File, it.Calls[i].Line, engine, it.Calls[i].Command, l.Library().Name, err)
 				return
 			}

@@ -176,10 +176,21 @@ func TestAnOracleIsAskedForNoGateThatItDoesNotHave(t *testing.T) {
 	worksAsEngines(t, o) // and is as it was
 }
 
+func TestAGetOfABlockedWorkerIsNoSecondCall(t *testing.T) {
+	const text = "W1 Get => blocked\nAdd a\nAdd b\nW1 Get => a\n----\nq=[b]\n"
+	l, err := scenarios.Parse("x.iq", text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if out, err := Try(inProcess(t), l, text); err != nil || out.Differs != "" || out.Seen["Get"] != 2 {
+		t.Errorf("compared %s: %q, %v", out.Seen, out.Differs, err)
+	}
+}
+
 func TestRandomScriptsHoldOnTheOracleOfThisClientGo(t *testing.T) {
 	o, compared := inProcess(t), Seen{}
 	for i := range 30 {
-		l, text, err := Random(machine.Newest(), 7, i)
+		l, text, err := Random(o.Version.Engine(), 7, i)
 		if err != nil {
 			t.Fatal(err)
 		}
