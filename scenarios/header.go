@@ -42,7 +42,7 @@ var headers = []Header{
 	{Key: "track", Help: "topic: workqueue (default) or informer", Example: "informer"},
 	{Key: "level", Help: "difficulty: 1 core (default), 2 practice or 3 pitfall", Example: "2"},
 	{Key: "tags", Help: "search keywords", Example: "retry backoff"},
-	{Key: "engines", Help: "informer implementations to run on: classic (client-go up to 0.32), ordered (0.33 and 0.34), batched (0.35), atomic (0.36 and later), coalesced (the batches of 0.38 and later); workqueue has no informer (default: workqueue, or atomic if a line needs an informer)", Example: "ordered atomic"},
+	{Key: "engines", Help: "informer implementations to run on: classic (client-go up to 0.32), ordered (0.33 and 0.34), batched (0.35), atomic (0.36 and 0.37), coalesced (0.38); workqueue has no informer (default: workqueue, or coalesced if a line needs an informer)", Example: "ordered atomic"},
 	{Key: "queue", Help: "workqueue implementation: client-go (default), priority (also written controller-runtime) or both; the first is shown initially", Example: "client-go priority",
 		Fields: []sim.Field{{Name: "queue", Of: sim.Queues(), Usual: sim.PriorityQueue, Must: true}}},
 	{Key: "view", Help: "part of the diagram to show: all, workqueue, fifo, store or heap, or one of the close-ups tree, index, replace, listener, limiter, factory and listwatch; sequence draws all steps as a sequence diagram (default: all with an informer, otherwise workqueue)", Example: "all"},

@@ -285,7 +285,7 @@ func TestAFigureFollowsTheOptionsOfItsBlock(t *testing.T) {
 		t.Errorf("a comparison has the figures %q", sides)
 	}
 	compared := domtest.Text(drawn(t, read(t, block("A", "lesson: two-fifos\nengine: classic, atomic")), "en").front()...)
-	if !has(compared, "client-go up to 0.32") || !has(compared, "client-go 0.36 and later") {
+	if !has(compared, "client-go up to 0.32") || !has(compared, "client-go 0.36 and 0.37") {
 		t.Errorf("a comparison does not name its sides: %q", compared)
 	}
 }
