@@ -99,10 +99,10 @@ func TestProblemsWithFieldsNameTheirLine(t *testing.T) {
 	const images = "indexes: .spec.containers[*].image\n\ncreate p1 | spec: {containers: [{env: [], image: nginx:1.27}]}\n"
 	for text, want := range map[string]string{
 		"indexes: a=.spec.containers[].image\n\nstart":                                          `error x.iq:2: indexes: path ".spec.containers[].image": expected [*], a position or a filter (did you mean ".spec.containers[*].image"?)`,
-		"indexes: a=.metadata.labels\n\n" + pod:                                                 `error x.iq:2: on atomic: index "a": .metadata.labels is a map with the keys a.io/b, tier`,
-		"transform: fail=.metadata.labels=x\n\n" + pod:                                          `error x.iq:2: on atomic: transform: .metadata.labels is a map`,
-		"indexes: a=.spec\nserver: p1@2/n1\n\nstart":                                            `error x.iq:2: on atomic: server: index "a": .spec is a map with the keys nodeName`,
-		"\n" + pod + "add-index a=.metadata.labels":                                             `error x.iq:6: on atomic: index "a"`,
+		"indexes: a=.metadata.labels\n\n" + pod:                                                 `error x.iq:2: on coalesced: index "a": .metadata.labels is a map with the keys a.io/b, tier`,
+		"transform: fail=.metadata.labels=x\n\n" + pod:                                          `error x.iq:2: on coalesced: transform: .metadata.labels is a map`,
+		"indexes: a=.spec\nserver: p1@2/n1\n\nstart":                                            `error x.iq:2: on coalesced: server: index "a": .spec is a map with the keys nodeName`,
+		"\n" + pod + "add-index a=.metadata.labels":                                             `error x.iq:6: on coalesced: index "a"`,
 		"\n" + pod + "# note\n|  spec: {}\nList":                                                "error x.iq:7: invalid YAML",
 		"\nList -l a=(":                                                                         "error x.iq:3: List -l a=(: expected a label selector",
 		"\n" + pod + "|  spec: {}":                                                              "warning x.iq:6: these lines set no fields",
@@ -118,7 +118,7 @@ func TestProblemsWithFieldsNameTheirLine(t *testing.T) {
 		images + "create p2\n| spec:\n| containers: []":                                         "warning x.iq:7: a Pod has no such field here",
 		"indexes: .spec.containers[*].image\n\n" + pod + "|   spec: {containers: [{image: a}]}": "warning x.iq:7: a Pod has no such field here, so check its name and indentation: did you mean .spec?",
 		images + "create p2\nspec:\ncontainers: []":                                             `error x.iq:7: "containers: []" is not a step: indent this line`,
-		images + "add-index byImage=.spec.containers[*]":                                        "error x.iq:5: on atomic: index \"byImage\": .spec.containers[*] is a map with the keys env, image: add one of them, as in .spec.containers[*].image",
+		images + "add-index byImage=.spec.containers[*]":                                        "error x.iq:5: on coalesced: index \"byImage\": .spec.containers[*] is a map with the keys env, image: add one of them, as in .spec.containers[*].image",
 		images + "ByIndex image nginx":                                                          "warning x.iq:5: no object in this scenario has this value, only nginx:1.27: correct",
 		images + "ByIndex image nginx => 0":                                                     "",
 		images + "IndexKeys image nginx\n----\nfound={}":                                        "",

@@ -72,6 +72,8 @@ type Lesson struct {
 	config sim.Config
 
 	impliesHandlers bool // a short scenario declares none
+	impliesEngine   bool // it has an informer and names no engine
+	fellBack        bool // see FellBack
 
 	program    *script.Program
 	warnings   []warning

@@ -108,7 +108,8 @@ func (p *parser) declare(lines []string) (err error) {
 	for _, line := range script.UncheckedWrites(l.config.Program) {
 		l.warnings = append(l.warnings, warning{line: line, kind: "unchecked"})
 	}
-	l.Track, l.Engines, l.Queues = "informer", []string{sim.Newest()}, []string{sim.PriorityQueue}
+	l.Track, l.Queues = "informer", []string{sim.PriorityQueue}
+	p.implyEngine()
 	return nil
 }
 

@@ -67,17 +67,12 @@ func (x *Exercise) Attempt(text string) (*Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, err := l.Begin(l.Engines[len(l.Engines)-1], attemptEvents)
-	for err == nil && p.More() {
-		err = p.Next()
-	}
+	_, engine := l.OnEngine("")
+	run, err := l.play(engine, attemptEvents, nil)
 	if at := (*Error)(nil); errors.As(err, &at) {
 		at.Line = 0 // a line of the test, which the learner does not edit
 	}
-	if p == nil {
-		return nil, err
-	}
-	return p.Run, err
+	return run, err
 }
 
 // withControllers returns the exercise's lesson with the learner's version of Starter.

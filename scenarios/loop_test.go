@@ -169,7 +169,7 @@ func TestExploreFindsEachBugAndAcceptsItsFix(t *testing.T) {
 }
 
 func TestExploreKeepsAWriteWithItsWorker(t *testing.T) {
-	const head = "id: x\nengines: atomic\nworkers: W1\nhandlers: h1\nserver: rv=10 p1@5\n\nstart\nrun until idle\nW1 Get\nW1 read\n"
+	const head = "id: x\nworkers: W1\nhandlers: h1\nserver: rv=10 p1@5\n\nstart\nrun until idle\nW1 Get\nW1 read\n"
 	const stale = "W1 reads p1 from a cache that lacks its own write"
 	for steps, want := range map[string]bool{
 		"update p1\nrun until idle\nW1 read => p1@11\nW1 ok": true,

@@ -377,6 +377,7 @@ func (p *parser) say(id, text string) error {
 
 // tells sees that the lesson has an engine or a queue of that name.
 func (p *parser) tells(name, where string) error {
+	p.nameEngine(name)
 	if slices.Contains(p.l.names(), name) {
 		return nil
 	}
@@ -533,7 +534,7 @@ func (p *parser) finish() error {
 	l := p.l
 	restoreSequence := p.hideSequence()
 	if p.header["engines"] == 0 && l.program == nil && l.needsInformer() {
-		l.Engines = []string{sim.Newest()}
+		p.implyEngine()
 	}
 	if p.header["view"] == 0 && l.Engines[0] != "workqueue" {
 		l.View = "all"

@@ -87,7 +87,7 @@ func (p *parser) set(key, value string) (err error) {
 	case "tags":
 		l.Tags = words
 	case "engines":
-		l.Engines = words
+		l.Engines, l.impliesEngine = words, false
 		return p.listed(key, words, engines, "workqueue, or any of "+strings.Join(sim.Engines(), ", "))
 	case "queue":
 		words = strings.Fields(queueLabels.Replace(strings.ToLower(value)))

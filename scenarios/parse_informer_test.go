@@ -48,7 +48,7 @@ func TestImpossibleVersionsAreRefused(t *testing.T) {
 func TestDefaultEngineSuitsTheCommands(t *testing.T) {
 	for text, want := range map[string]string{
 		"\nAdd a": "workqueue", "handlers: h1\n\nAdd a": "workqueue", "engines: workqueue\n\nstart": "workqueue",
-		"\nstart": "atomic", "\ncreate a": "atomic", "server: a\n\nAdd a": "atomic",
+		"\nstart": "coalesced", "\ncreate a": "coalesced", "server: a\n\nAdd a": "coalesced",
 	} {
 		if got := parsed(t, "id: x\n"+text).Engines[0]; got != want {
 			t.Errorf("%q runs on %s, want %s", text, got, want)

@@ -85,6 +85,10 @@ func (p *parser) finishStructure() error {
 	}
 	unused := append([]string{foreign}, pipelineHeaders...)
 	engines := []string{sim.StructureEngine(structure)}
+	// The engines with a RealFIFO and atomic events have the same Indexer.
+	if structure == state.LoneIndexer && slices.Equal(l.Engines, []string{FallbackEngine}) {
+		engines = l.Engines
+	}
 	if !slices.Equal(l.Engines, engines) {
 		unused = append(unused, "engines")
 	}
@@ -97,7 +101,7 @@ func (p *parser) finishStructure() error {
 			return p.fail("%s does not apply to a lone %s: remove this line", key, structure)
 		}
 	}
-	l.Engines, l.View = engines, view
+	l.Engines, l.View, l.impliesEngine = engines, view, false
 	if p.header["track"] == 0 {
 		l.Track = "informer"
 	}

@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
@@ -19,7 +20,7 @@ func (l *Lesson) On(queue string) *Lesson {
 	if queue == l.Queue() || !slices.Contains(l.Queues, queue) {
 		return l
 	}
-	if of := l.origin(); queue == of.Queue() {
+	if of := l.origin(); queue == of.Queue() && l.impliesEngine == of.impliesEngine {
 		return of
 	}
 	return l.moved(queue)
@@ -30,6 +31,7 @@ func (l *Lesson) moved(queue string) *Lesson {
 	of := l.origin()
 	other := *of
 	other.of = of
+	other.Engines, other.impliesEngine, other.fellBack, other.warnings = l.Engines, l.impliesEngine, l.fellBack, l.warnings
 	other.stand(queue)
 	return &other
 }
@@ -98,6 +100,16 @@ func (l *Lesson) Sides() (all []Side) {
 		}
 	}
 	return all
+}
+
+// ComparedEngines returns the engines to show side by side. A built-in lesson leaves out atomic, whose column would
+// repeat that of coalesced, unless a caption tells the two apart.
+func (l *Lesson) ComparedEngines() []string {
+	differs := func(id string) bool { return strings.HasSuffix(id, "/coalesced") }
+	if !l.Ours() || slices.ContainsFunc(l.order, differs) {
+		return l.Engines
+	}
+	return slices.DeleteFunc(slices.Clone(l.Engines), func(engine string) bool { return engine == "atomic" })
 }
 
 // Runs plays the lesson on each of its engines with each of its queues, until one refuses a command.

@@ -85,7 +85,11 @@ type Seen func(n int, s *state.State, calls, api int, r *Run)
 
 // Play is Run that calls seen, when it is not nil, after each step.
 func (l *Lesson) Play(engine string, seen Seen) (*Run, error) {
-	p, err := l.Begin(engine, l.eventLimit())
+	return l.play(engine, l.eventLimit(), seen)
+}
+
+func (l *Lesson) play(engine string, most uint64, seen Seen) (*Run, error) {
+	p, err := l.Begin(engine, most)
 	if err != nil {
 		if p == nil {
 			return nil, err

@@ -17,6 +17,7 @@ type warning struct {
 var warningTexts = map[string]string{
 	"finalizers": "{word} has no effect: delete removes the object immediately; to simulate finalizers, declare a controller and use kubectl create Pod p1 finalizers=NAME",
 	"unchecked":  "Go would discard this call's error, but the simulator returns it: check it with if err := …; err != nil, or discard it with _ = …",
+	"engine":     "this scenario passes only on client-go 0.36 and 0.37, and runs on those: add the header engines: atomic",
 	"subject":    "the subject {word} matches no key, handler or worker in this scenario: check the name",
 	"func":       "{word} does not run in this scenario, so its listing never appears: check the name, the engine and the queue",
 	"step-func":  "{word} does not run in the step above: move this line below the step that calls it",

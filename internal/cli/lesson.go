@@ -71,10 +71,13 @@ func Film(cmd *cobra.Command, name, engine, queue, lang string) (f *film.Film, s
 		}
 		return film.FromTrace(filepath.Base(name), t.Recorder), t.Source, nil
 	}
-	Warn(cmd.ErrOrStderr(), l, lang)
 	stop := heartbeat.Start(cmd.ErrOrStderr(), name, lang)
 	f, err = figure.Run(l, engine, queue)
 	stop()
+	if f != nil && f.Lesson.FellBack() {
+		l = f.Lesson
+	}
+	Warn(cmd.ErrOrStderr(), l, lang)
 	return f, source, translated(AsUsage(err), lang)
 }
 

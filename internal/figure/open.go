@@ -111,13 +111,17 @@ func (d *drafter) usualFilm() (*film.Film, error) {
 	if err != nil {
 		return nil, err
 	}
+	if o.Compares() {
+		o.Engine, o.Queue = "", ""
+	}
+	f, err := Run(l, o.Engine, o.Queue)
+	if f != nil && f.Lesson.FellBack() {
+		l = f.Lesson
+	}
 	for _, warning := range Warnings(l, o.Lang) {
 		d.warn(warning.Error())
 	}
-	if o.Compares() {
-		return Run(l, "", "")
-	}
-	return Run(l, o.Engine, o.Queue)
+	return f, err
 }
 
 // checkProgram refuses the options that would change how a program ran.

@@ -42,10 +42,14 @@ func Choose(l *scenarios.Lesson, engine, queue string) (on *scenarios.Lesson, ch
 	if queue == "controller-runtime" {
 		queue = sim.PriorityQueue
 	}
-	usual := l.Engines[len(l.Engines)-1]
-	if engine != "" || queue != "" {
+	_, usual := l.OnEngine("")
+	switch {
+	case engine == "" && l.FellBack(): // it stays there on every queue
+		l = l.OnAnySide().OnEngines(usual)
+	case engine != "" || queue != "":
 		l = l.OnAnySide()
 	}
+	l, _ = l.OnEngine(engine)
 	notOffered := func(option, value string, offered []string) error {
 		return badOption(option, "run.side", "value", strconv.Quote(value), "values", strings.Join(offered, ", "), "near", near(value, offered))
 	}
@@ -64,11 +68,16 @@ const analysisBytesPerEvent = 64
 // Run runs a scenario. If it fails part way, Run returns the completed steps together with the error, unless there is
 // no memory to show them.
 func Run(l *scenarios.Lesson, engine, queue string) (*film.Film, error) {
-	l, engine, err := Choose(l, engine, queue)
+	l, chosen, err := Choose(l, engine, queue)
 	if err != nil {
 		return nil, err
 	}
-	f, err := film.Record(l, engine)
+	var f *film.Film
+	if engine == "" {
+		f, err = film.Open(l)
+	} else {
+		f, err = film.Record(l, chosen)
+	}
 	if f != nil && l.Program() != nil && memory.Lacks(int64(f.Run.Recorder.Len())*analysisBytesPerEvent) {
 		tooLarge := &scenarios.Error{File: l.File, Text: "the run needs more memory than is available: " + loopengine.LoadAdvice}
 		return nil, cmp.Or[error](err, tooLarge)

@@ -271,11 +271,7 @@ func noteValues(cmd *cobra.Command, what string) {
 }
 
 func simulate(lesson *scenarios.Lesson) ([]*trace.File, error) {
-	lesson, engine, err := cli.On(lesson, "", "")
-	if err != nil {
-		return nil, err
-	}
-	f, err := film.Record(lesson, engine)
+	f, err := film.Open(lesson)
 	if err != nil {
 		return nil, err
 	}

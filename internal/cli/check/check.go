@@ -292,7 +292,16 @@ func (f flags) checkOne(s cli.Script, out, stdout, progress io.Writer) (good boo
 	}
 	l = onEngines(l, f.blockEngines)
 	stop := heartbeat.Start(progress, s.Name, "en")
-	runs, failures, err := play(l)
+	type outcome struct {
+		lesson   *scenarios.Lesson
+		runs     []*scenarios.Run
+		failures []scenarios.Failure
+	}
+	played, err := scenarios.WithFallback(l, func(l *scenarios.Lesson) (outcome, bool, error) {
+		runs, failures, err := play(l)
+		return outcome{l, runs, failures}, err == nil && len(failures) == 0, err
+	})
+	l, runs, failures := played.lesson, played.runs, played.failures
 	stop()
 	changed := 0
 	if f.update && err == nil {

@@ -240,3 +240,15 @@ func TestCheckFailsOnANoteThatCannotBePlaced(t *testing.T) {
 		t.Errorf("check = %d:\n%s", code, stdout)
 	}
 }
+
+func TestCheckGivesTheEnginesLineOfAScenarioThatFallsBack(t *testing.T) {
+	const steps = "start\nrun until idle\ncreate p1@11\nupdate p1@12\nreflector read\nreflector read\ncontroller pop\n----\n"
+	code, stdout, _ := command(t, steps+"F=[p1:Updated@12]\n", "check", "-")
+	if code != 0 || !strings.Contains(stdout, "7 steps on atomic") || !strings.Contains(stdout, "add the header engines: atomic") {
+		t.Errorf("check = %d:\n%s", code, stdout)
+	}
+	code, stdout, _ = command(t, steps+"F=[p9:Added@1]\n", "check", "-")
+	if code != 1 || !strings.Contains(stdout, "coalesced") || strings.Contains(stdout, "atomic") {
+		t.Errorf("if both engines fail, check = %d:\n%s", code, stdout)
+	}
+}

@@ -118,12 +118,10 @@ func (c checker) checkBlock(page posts.Page, b *post.Block) (verdict, error) {
 
 // onEngines returns a short scenario on the engines that its block draws. render has accepted the option.
 func onEngines(l *scenarios.Lesson, option string) *scenarios.Lesson {
-	if option == "" || !l.IsShort() {
+	if l, _ = l.OnEngine(option); option == "" || !l.IsShort() {
 		return l
 	}
-	drawn := *l
-	drawn.Engines = slices.DeleteFunc(slices.Clone(l.OnAnySide().Engines), func(engine string) bool { return !strings.Contains(option, engine) })
-	return &drawn
+	return l.OnEngines(slices.DeleteFunc(slices.Clone(l.OnAnySide().Engines), func(engine string) bool { return !strings.Contains(option, engine) })...)
 }
 
 // scenarioIn returns the text of a file, or "" if it is not a scenario.

@@ -110,7 +110,7 @@ func (f *flags) explore(cmd *cobra.Command, name string) error {
 		return err
 	}
 	cli.Warn(cmd.ErrOrStderr(), l, "en")
-	l, engine, err := cli.On(l, f.engine, f.queue)
+	l, _, err = cli.On(l, f.engine, f.queue)
 	if err != nil {
 		return err
 	}
@@ -119,7 +119,7 @@ func (f *flags) explore(cmd *cobra.Command, name string) error {
 			return cli.Usagef("--variant: %v", err)
 		}
 	}
-	run, err := l.Run(engine)
+	run, err := l.Open(f.engine)
 	// Steps that were written for the bug, such as run until write, may be impossible with the fix.
 	if err != nil && (f.variant == "" || f.start != "" || run == nil) {
 		return err

@@ -126,7 +126,7 @@ func TestPlayReadsFilesAndStandardInput(t *testing.T) {
 
 // A lesson on controller-runtime's queue alone says so: its engine does not.
 func TestAQueueThatIsNotClientGosIsNamed(t *testing.T) {
-	for args, want := range map[string]string{"6.1": "\non atomic · queue: priority\n", "6.4": "\non priority\n", "1.1": "\non workqueue\n"} {
+	for args, want := range map[string]string{"6.1": "\non coalesced · queue: priority\n", "6.4": "\non priority\n", "1.1": "\non workqueue\n"} {
 		if code, out, errs := command(t, "", "play", args); code != 0 || !strings.Contains(out, want) {
 			t.Errorf("play %s = %d %s, says\n%.200s\nwant %q in it", args, code, errs, out, want)
 		}
@@ -138,7 +138,7 @@ func TestPlayNamesWhatItDoesNotKnow(t *testing.T) {
 		"play first-ligt":                         "informerscope: first-ligt: no such file or lesson (did you mean \"first-light\"?); to list the lessons, run: informerscope play\n",
 		"play 6.99":                               "informerscope: 6.99: no such file or lesson; to list the lessons, run: informerscope play\n",
 		"play S02 --engine classic":               "informerscope: --engine \"classic\": this lesson runs on workqueue\n",
-		"play S14 --engine orderd":                "informerscope: --engine \"orderd\": this lesson runs on classic, ordered, atomic (did you mean \"ordered\"?)\n",
+		"play S14 --engine orderd":                "informerscope: --engine \"orderd\": this lesson runs on classic, ordered, atomic, coalesced (did you mean \"ordered\"?)\n",
 		"play .":                                  "informerscope: . is a directory: specify a file\n",
 		"play S02 --lang xx":                      "informerscope: --lang \"xx\": expected en, zh\n",
 		"play nope.iq":                            "informerscope: nope.iq: no such file or directory\n",

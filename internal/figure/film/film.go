@@ -27,6 +27,14 @@ type Film struct {
 // mark is how many calls there were before a step.
 type mark struct{ calls, api int }
 
+// Open is Record on the lesson's default engine, or on its fallback.
+func Open(l *scenarios.Lesson) (*Film, error) {
+	return scenarios.WithFallback(l, func(l *scenarios.Lesson) (*Film, bool, error) {
+		f, err := Record(l.OnEngine(""))
+		return f, err == nil && len(f.Run.Failures) == 0, err
+	})
+}
+
 // Record plays the lesson on an engine. What was refused on the way comes as an error, with
 // the film up to there; the film is nil only when there is nothing to see at all.
 func Record(l *scenarios.Lesson, engine string) (*Film, error) {
@@ -51,6 +59,10 @@ func (f *Film) Name(n int, lang string) string { return f.Lesson.Label(lang, f.R
 // Beat is the caption of step n, with its marks. A step without a caption gets a generated one, as in
 // the web app.
 func (f *Film) Beat(n int, lang string) string {
+	return tell.WithVersion(f.caption(n, lang), f.Lesson, lang)
+}
+
+func (f *Film) caption(n int, lang string) string {
 	switch {
 	case f.director != nil:
 		return f.director.Caption(n, lang)

@@ -12,6 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/codefigure"
 	"github.com/informerscope/informerscope/internal/story/emphasis"
 	"github.com/informerscope/informerscope/internal/story/stepview"
+	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/story/timeline"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
@@ -89,6 +90,10 @@ func (f *Film) Frame(n int, k Look) Picture {
 		p.Shapes[i] = s.Shifted(edge, edge)
 	}
 	p.W, p.H = p.W+2*edge, p.H+2*edge
+	if f.Lesson.FellBack() { // an image has no caption that could name the version
+		p.H += saidLead
+		p.words(edge, p.H-edge-4, 14, draw.Run{Text: tell.FallbackVersion(k.Lang), Ink: draw.Text3})
+	}
 	return p
 }
 

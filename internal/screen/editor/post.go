@@ -164,12 +164,12 @@ func (m *Model) runBlock(env Env) {
 	if options.Compares() {
 		options.Engine = ""
 	}
-	l, engine, err := figure.Choose(file, options.Engine, "")
+	l, _, err := figure.Choose(file, options.Engine, "")
 	if err != nil {
 		m.draw(env, false)
 		return
 	}
-	m.begin(env, l, engine)
+	m.beginOn(env, l, options.Engine)
 }
 
 // finishBlock draws the block after its run, which is nil if it could not start.

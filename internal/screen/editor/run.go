@@ -41,6 +41,10 @@ type runner struct {
 	source  staged           // of a run for the host's diagram
 	work    int              // of the current or the last run
 	pending []scenarios.Side // of RunAll, starting with the current run
+
+	fallback *scenarios.Lesson  // runs next if the current run fails
+	failed   *scenarios.Playing // on the default engine, while the fallback runs
+	failure  error              // of failed
 }
 
 func (m *Model) run(env Env) {
@@ -79,11 +83,17 @@ func (m *Model) parseAndRun(env Env) {
 // startOn starts a run of File for the host's diagram. The user's engine and queue come before those of a block.
 func (m *Model) startOn(env Env, source staged) {
 	m.runner.source = source
-	engine := cmp.Or(env.Engine, source.engine)
-	if !slices.Contains(m.File.Engines, engine) {
-		engine = newestEngine(m.File)
+	m.beginOn(env, m.File.On(cmp.Or(env.Queue, source.queue)), cmp.Or(env.Engine, source.engine))
+}
+
+// beginOn starts a single run on the named engine, or else on the default with the fallback.
+func (m *Model) beginOn(env Env, l *scenarios.Lesson, name string) {
+	l, engine := l.OnEngine(name)
+	m.runner.fallback, m.runner.failed, m.runner.failure = nil, nil, nil
+	if engine != name {
+		m.runner.fallback = l.Fallback()
 	}
-	m.start(env, scenarios.Side{Engine: engine, Queue: m.File.On(cmp.Or(env.Queue, source.queue)).Queue()})
+	m.begin(env, l, engine)
 }
 
 func (m *Model) setFile(file *scenarios.Lesson) {
@@ -162,6 +172,21 @@ func (m *Model) runBatch(env Env) {
 func (m *Model) finish(env Env, err error) {
 	run := m.runner.current
 	m.runner.current = nil
+	// This is scenarios.WithFallback in parts, because a run must not block the page.
+	r := &m.runner
+	passed := err == nil && len(run.Failures) == 0
+	switch fallback := r.fallback; {
+	case len(r.pending) > 0, run == nil:
+	case !passed && fallback != nil:
+		r.fallback, r.failed, r.failure = nil, run, err
+		m.begin(env, fallback, scenarios.FallbackEngine)
+		return
+	case !passed && r.failed != nil:
+		run, err = r.failed, r.failure
+	case passed && r.failed != nil:
+		m.File = run.Lesson
+	}
+	r.fallback, r.failed, r.failure = nil, nil, nil
 	var failures []scenarios.Failure
 	if run != nil {
 		failures = run.Failures

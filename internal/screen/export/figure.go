@@ -32,7 +32,7 @@ func RunFigure(of catalog.Figure, lang string) (*Figure, error) {
 		return nil, err
 	}
 	f := &Figure{Figure: of, Source: source, Title: l.Title, Cover: catalog.Cover(l), look: film.Look{Lang: lang, Layout: figure.EmbedLayout}}
-	if f.film, err = film.Record(l, l.Engines[len(l.Engines)-1]); err != nil {
+	if f.film, err = film.Open(l); err != nil {
 		return nil, err
 	}
 	f.Caption = f.film.Beat(f.Cover, lang)

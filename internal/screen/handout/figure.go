@@ -82,7 +82,7 @@ type run struct {
 func runsOf(l *scenarios.Lesson, link route.Hash) (runs []run) {
 	sides := strings.Split(link.Compare, ",")
 	if link.Compare == "all" {
-		sides = l.Engines
+		sides = l.ComparedEngines()
 	}
 	for _, side := range sides {
 		engine, queue := cmp.Or(side, link.Engine), link.Queue
@@ -90,7 +90,7 @@ func runsOf(l *scenarios.Lesson, link route.Hash) (runs []run) {
 			engine, queue = link.Engine, side
 		}
 		// Reading the plan has reported both errors. The question is still printed.
-		on, engine, err := figure.Choose(l, engine, queue)
+		on, _, err := figure.Choose(l, engine, queue)
 		if err != nil {
 			continue
 		}
@@ -148,6 +148,9 @@ func (s *sheet) drawSequence(r run, step, last int) picture {
 func (s *sheet) drawExercise(x *scenarios.Exercise, link route.Hash) []picture {
 	if x.Program() != nil {
 		return nil
+	}
+	if link.Engine == "" {
+		x = x.Settled()
 	}
 	on, engine, err := figure.Choose(x.Lesson, link.Engine, link.Queue)
 	if err != nil {

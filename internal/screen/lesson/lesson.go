@@ -186,7 +186,7 @@ func (p *Page) Tale() string {
 	if p.InTurn() && p.Head().Part == 0 {
 		return p.Turns.turnCaption()
 	}
-	return p.Teller().Tale(p.Here())
+	return tell.WithVersion(p.Teller().Tale(p.Here()), p.Head().Lesson, p.Lang())
 }
 
 // Ended reports whether the end of a lesson is shown.

@@ -219,11 +219,11 @@ func (r *reader) lessonLink(stop *Stop, l *scenarios.Lesson, o figure.Options) (
 		h.Compare = strings.ReplaceAll(cmp.Or(h.Engine, h.Queue), " ", "")
 		h.Engine, h.Queue = "", ""
 	}
-	on, engine, err := figure.Choose(l, h.Engine, h.Queue)
+	on, _, err := figure.Choose(l, h.Engine, h.Queue)
 	if err != nil {
 		return h, err
 	}
-	run, err := on.Run(engine)
+	run, err := on.Open(h.Engine)
 	switch {
 	case err != nil:
 		return h, err

@@ -40,13 +40,14 @@ func (br *Branches) carryOut(lines string, fork int, either bool) bool {
 	return true
 }
 
-// takeFutures brings up the other futures of a link, or of another queue.
-func (br *Branches) takeFutures(lines string, either bool) {
+// takeFutures brings up the other futures of a link, or of another queue. It returns false if one does not fit
+// the run.
+func (br *Branches) takeFutures(lines string, either bool) bool {
 	s, show := br.Head().Session, -1
 	for _, line := range strings.Split(lines, "\n") {
 		f, ok := route.ParseFuture(line)
 		if !ok {
-			return // Parse has named it
+			return true // Parse has named it
 		}
 		if f.Commands == "" {
 			if f.Shown {
@@ -60,27 +61,28 @@ func (br *Branches) takeFutures(lines string, either bool) {
 		i, err := strconv.Atoi(f.Parent)
 		if err != nil || i < 0 || i >= len(s.Branches()) {
 			br.Say(tell.Message("play.badFuture", "n", text.Visible(f.Parent), "of", strconv.Itoa(len(s.Branches())-1)), true)
-			return
+			return false
 		}
 		s.Show(i)
 		if br.Head().Base != nil && i == 0 && route.IsStepID(f.Step) {
 			n, problems := route.FindStep(br.Head().Base, "if", f.Step)
 			if problems != nil {
 				br.ReportLink(problems)
-				return
+				return false
 			}
 			f.Step = strconv.Itoa(n)
 		}
 		at, err := strconv.Atoi(f.Step)
 		if err != nil || at < 0 || at > s.Branch().Last() {
 			br.Say(tell.Message("play.badIf", "name", tell.Saying(func(tell.Teller) string { return br.Comparison.BranchName(i) }), "at", text.Visible(f.Step), "of", strconv.Itoa(s.Branch().Last())), true)
-			return
+			return false
 		}
 		if !br.carryOut(f.Commands, at, either) {
-			return
+			return false
 		}
 	}
 	s.Show(show)
+	return true
 }
 
 // futures prints the other futures as links carry them.

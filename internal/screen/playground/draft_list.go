@@ -83,7 +83,7 @@ func (p *Page) openDraft(d drafts.Draft) {
 	p.draftList().Add(d)
 	p.Emit(effect.Keep{Name: key, Text: d.With, Tab: h.File})
 	p.rest()
-	p.beginPlay(false)
+	p.replayLink()
 }
 
 // deleteDraft also deletes the draft where it is the last work.

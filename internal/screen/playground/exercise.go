@@ -101,17 +101,18 @@ func (ex *Exercise) restart() bool {
 
 // openExercise starts an exercise of either kind.
 func (ex *Exercise) openExercise(x *scenarios.Exercise, engine string) (*stage.Playhead, error) {
-	if x.Program() != nil {
+	if engine == "" {
+		x = x.Settled()
+	}
+	on, engine := x.OnEngine(engine)
+	if x = on.Exercise(); x.Program() != nil {
 		return ex.openProgram(x)
 	}
 	return newExercise(x, engine)
 }
 
-// newExercise returns the playhead at the start of an exercise, on an engine that the exercise supports.
+// newExercise returns the playhead at the start of an exercise.
 func newExercise(x *scenarios.Exercise, engine string) (*stage.Playhead, error) {
-	if !slices.Contains(x.Engines, engine) {
-		engine = x.Engines[len(x.Engines)-1]
-	}
 	w, err := x.Begin(engine)
 	if err != nil {
 		return nil, err

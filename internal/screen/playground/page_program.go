@@ -23,10 +23,13 @@ import (
 const maxReplayEvents = 20_000
 
 // runProgram starts a playground with the declarations, or tests them if there is an exercise.
-func runProgram(x *scenarios.Exercise, source string) (*stage.Playhead, error) {
+func (p *Page) runProgram(x *scenarios.Exercise, source string) (*stage.Playhead, error) {
 	h := &stage.Playhead{Engine: sim.Newest(), Speed: 1, Exercise: x}
 	if x == nil {
-		w, err := loopplay.Start(source)
+		if p.Hash.Engine == scenarios.FallbackEngine {
+			h.Engine = p.Hash.Engine
+		}
+		w, err := loopplay.Start(source, h.Engine)
 		if err != nil {
 			return nil, err
 		}
@@ -36,7 +39,7 @@ func runProgram(x *scenarios.Exercise, source string) (*stage.Playhead, error) {
 		if err != nil {
 			return nil, err
 		}
-		h.BaseRun = run
+		h.BaseRun, h.Engine = run, run.Engine
 		h.Session = timeline.NewSession(run.World, timeline.Played(run), stage.Points(run), true)
 	}
 	h.Follow(0)
@@ -54,14 +57,14 @@ func (p *Page) openProgram(x *scenarios.Exercise) (h *stage.Playhead, err error)
 	}
 	e := &p.Loop.Editor
 	e.Replace(cmp.Or(loopplay.Source(p.Hash.Program), fallback))
-	h, e.Err = runProgram(x, e.Text)
+	h, e.Err = p.runProgram(x, e.Text)
 	if e.Err == nil {
 		return h, nil
 	}
 	e.Open = true
 	p.Hash.Inline = ""
 	p.Hash.If = ""
-	return runProgram(x, fallback)
+	return p.runProgram(x, fallback)
 }
 
 // applyProgram runs the editor's text. A playground replays its commands; an exercise goes to the first
@@ -73,7 +76,7 @@ func (p *Page) applyProgram() {
 	if len(url.QueryEscape(e.Text)) > route.MaxValue {
 		e.Err = errors.New(p.T("loop.play.tooLong"))
 	} else {
-		h, e.Err = runProgram(old.Exercise, e.Text)
+		h, e.Err = p.runProgram(old.Exercise, e.Text)
 	}
 	if e.Err != nil {
 		return

@@ -65,17 +65,38 @@ func (p *Page) startPlay() {
 		p.Hash.Set = settings.WithObjects(p.Forms.Settings()).String()
 		p.Hash.View = pipeline.Workqueue
 	}
-	p.beginPlay(false)
+	p.replayLink()
+}
+
+// replayLink starts the link's session. A link or a draft that names no engine may have been written for the
+// fallback engine. If its commands are refused there too, the page shows the default's error.
+func (p *Page) replayLink() {
+	link, said, bad := p.Hash, p.Said, p.Bad
+	replay := func(engine string) bool {
+		p.Hash = link
+		p.Hash.Engine = engine
+		p.Say(said, bad)
+		return p.beginPlay(false)
+	}
+	if p.beginPlay(false) || link.Engine != "" || p.Head().Engine != sim.Newest() {
+		return
+	}
+	if !replay(scenarios.FallbackEngine) {
+		replay("")
+	} else if p.Notice() == "" {
+		p.Say(tell.Message("play.link.fallback", "version", tell.FallbackVersion(p.Lang())), false)
+	}
 }
 
 // beginPlay starts the link's session. If either is true, its commands may have been written for either queue.
-func (p *Page) beginPlay(either bool) {
+// It returns false if a command was refused.
+func (p *Page) beginPlay(either bool) (replayed bool) {
 	p.SetHead(nil)
 	p.draft = draft{}
 	head, err := p.newPlay()
 	if err != nil {
 		p.Say(screen.Refusal(err), true)
-		return
+		return true
 	}
 	p.SetHead(head)
 	if p.Tools.Form.Find != "" {
@@ -93,10 +114,8 @@ func (p *Page) beginPlay(either bool) {
 		p.Tools.Pod = head.Now.Text(objects[0].Key)
 		p.Tools.Key = p.Tools.Pod
 	}
-	if head.Base == nil {
-		p.Branches.carryOut(p.Hash.Inline, -1, either)
-	}
-	p.Branches.takeFutures(p.Hash.If, either)
+	replayed = head.Base != nil || p.Branches.carryOut(p.Hash.Inline, -1, either)
+	replayed = p.Branches.takeFutures(p.Hash.If, either) && replayed
 	at := p.Hash.Step
 	if at == route.Newest {
 		at = head.Session.Branch().Last()
@@ -107,6 +126,7 @@ func (p *Page) beginPlay(either bool) {
 	}
 	p.Exercise.startPractice()
 	p.showDraft()
+	return replayed
 }
 
 func (p *Page) newPlay() (*stage.Playhead, error) {

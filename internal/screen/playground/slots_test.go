@@ -95,7 +95,7 @@ func TestTheControlLoopOffersEverySuggestionAndCoversNothing(t *testing.T) {
 		}
 	}
 	for i, program := range programs {
-		w, err := loopplay.Start(loopplay.Source(program))
+		w, err := loopplay.Start(loopplay.Source(program), sim.Newest())
 		if err != nil && program != loopplay.Sample {
 			continue // the lesson is about a manager that cannot start
 		} else if err != nil {

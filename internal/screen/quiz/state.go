@@ -18,7 +18,7 @@ const MaxViewLength = 200
 // State describes the diagram of a question for a screen reader, in the notation of scenarios. It leaves
 // out empty parts, and returns nil if the lesson cannot run.
 func (q Question) State(lang string) (views []scenarios.View) {
-	run, err := q.Lesson.Run(q.Lesson.Engines[len(q.Lesson.Engines)-1])
+	run, err := q.Lesson.Open("")
 	if err != nil {
 		return nil
 	}

@@ -54,7 +54,7 @@ func TestASmallEmbedDrawsEveryItemOfTheSubject(t *testing.T) {
 	}{
 		{"s=two-fifos&step=5&engine=classic", "delta:", 4},
 		{"s=two-fifos&step=5&engine=atomic", "delta:", 4},
-		{"s=two-fifos&step=5&compare=all", "delta:", 12},
+		{"s=two-fifos&step=5&compare=all", "delta:", 16},
 		{"s=slow-handler&step=3", "run:", 2},
 		{"s=slow-handler&step=3", "pop:slow", 1},
 		{"s=slow-handler&step=3", "slot:slow:", 4},

@@ -98,7 +98,7 @@ func TestALinkComparesWhatThereIsOrIsTold(t *testing.T) {
 		"#p=play&z=Add+a&compare=all":                        "client-go priority",
 		"#p=play&z=Add+a&compare=client-go,priority":         "client-go priority",
 		"#p=play&s=dirty-and-processing&step=2&compare=all":  "client-go priority",
-		"#s=half-replaced&step=2&compare=all":                "classic ordered batched atomic",
+		"#s=half-replaced&step=2&compare=all":                "classic ordered batched coalesced",
 		"#s=add-ends-the-wait&step=2&compare=all":            "priority client-go",
 		"#p=play&z=Add+a&compare=classic,atomic":             `The link has compare="classic,atomic", but this page can compare only `,
 		"#s=add-ends-the-wait&step=2&compare=classic,atomic": `The link has compare="classic,atomic", but this page can compare only `,

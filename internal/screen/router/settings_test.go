@@ -45,7 +45,7 @@ func TestSettingsMakeTheWorldTheyName(t *testing.T) {
 		t.Errorf("the world is %+v", w)
 	}
 	w = played(t, "", "", "").Session.Branch().World.Config()
-	if w.Engine != "atomic" || len(w.Workers) != 2 || w.QPS != 0 || !slices.Equal(w.Indexes, []string{"byNode=.spec.nodeName"}) {
+	if w.Engine != "coalesced" || len(w.Workers) != 2 || w.QPS != 0 || !slices.Equal(w.Indexes, []string{"byNode=.spec.nodeName"}) {
 		t.Errorf("the default world is %+v", w)
 	}
 	// The limiter is the one that waits: the first failure of the slow one takes 1 s.

@@ -113,7 +113,13 @@ func (cp *Comparison) report(problem tell.Problem) {
 func (cp *Comparison) OnlyBeside() {
 	asked := cp.Hash.Compare
 	canCompare := cp.Head() != nil && cp.Has().Comparison
-	if asked == "" || !canCompare || cp.isCompared() {
+	if asked == "" || !canCompare {
+		return
+	}
+	if names := cp.Names(); names != nil {
+		if !slices.Contains(names, "atomic") { // the column of coalesced stands for both
+			cp.Hash.Zone = strings.Replace(cp.Hash.Zone, "|atomic", "|coalesced", 1)
+		}
 		return
 	}
 	wrong := tell.Problem{Key: "link.beside.none", Name: "compare", Value: strconv.Quote(asked)}
@@ -170,7 +176,11 @@ func (cp *Comparison) Names() []string {
 	if cp.Hash.Compare == "" || cp.HasLoop() || !cp.Has().Comparison {
 		return nil
 	}
-	for _, names := range [][]string{cp.Engines(), cp.Queues()} {
+	engines := cp.Engines()
+	if engines != nil && cp.Hash.Compare == "all" {
+		engines = cp.Head().Lesson.ComparedEngines()
+	}
+	for _, names := range [][]string{engines, cp.Queues()} {
 		var out []string
 		for _, n := range names {
 			if cp.Hash.Compare == "all" || slices.Contains(strings.Split(cp.Hash.Compare, ","), n) {

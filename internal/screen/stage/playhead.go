@@ -1,7 +1,6 @@
 package stage
 
 import (
-	"slices"
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
@@ -47,14 +46,11 @@ var Speeds = []float64{0.25, 0.5, 1, 2, 4, 8}
 
 // NewLesson runs a lesson to its end, and seeks to a step. The default engine is the last that the lesson lists.
 func NewLesson(l *scenarios.Lesson, engine string, step int) (*Playhead, error) {
-	if engine == "" || !slices.Contains(l.Engines, engine) {
-		engine = l.Engines[len(l.Engines)-1]
-	}
-	run, err := l.Run(engine)
+	run, err := l.Open(engine)
 	if err != nil {
 		return nil, err
 	}
-	h := &Playhead{Lesson: l, Run: run, Engine: engine, World: run.World, Speed: 1}
+	h := &Playhead{Lesson: run.Lesson, Run: run, Engine: run.Engine, World: run.World, Speed: 1}
 	h.Line = timeline.Played(run)
 	h.Seek(step)
 	return h, nil
@@ -74,7 +70,7 @@ func NewWhatIf(l *scenarios.Lesson, engine string, step int) (*Playhead, error) 
 	if err != nil {
 		return nil, err
 	}
-	h.Base = l
+	h.Base = h.Lesson
 	h.BaseRun = h.Run
 	h.Lesson = nil
 	h.Run = nil

@@ -32,9 +32,9 @@ func TestEnginesStandSideBySideAtTheSameStep(t *testing.T) {
 	p.Click("step")
 	at(p, 4, 6, "en")
 	for engine, want := range map[string]string{
-		"classic": "classic | [p3:[Replaced@51] p2:[Deleted(DFSU)@7]] | {p1@5 p2@7} | [OnUpdate(p1@5 p1@5)]",
-		"ordered": "ordered | [p1:Replaced@5 p3:Replaced@51] | {p1@5} | [OnDelete(DFSU p2@7)]",
-		"atomic":  "atomic | [] | {p1@5 p3@51} | [OnDelete(DFSU p2@7)]",
+		"classic":   "classic | [p3:[Replaced@51] p2:[Deleted(DFSU)@7]] | {p1@5 p2@7} | [OnUpdate(p1@5 p1@5)]",
+		"ordered":   "ordered | [p1:Replaced@5 p3:Replaced@51] | {p1@5} | [OnDelete(DFSU p2@7)]",
+		"coalesced": "coalesced | [] | {p1@5 p3@51} | [OnDelete(DFSU p2@7)]",
 	} {
 		if got := column(engine); got != want {
 			t.Errorf("step 4: %s, want %s", got, want)

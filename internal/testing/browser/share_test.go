@@ -139,7 +139,7 @@ func TestABadFileIsAnsweredInWordsAndThePictureStays(t *testing.T) {
 	has(p, headline, "a goes to the back of the queue.")
 	for _, c := range []struct{ name, text, want string }{
 		{"x.iq", "id: x\n\nupdat p1\n", `x.iq could not be opened. Line 3: “unknown verb "updat" (did you mean "update"?)”.`},
-		{"x.iq", "id: x\nengines: workqueue\n\nstart\n", "Line 4, on workqueue: “start: the workqueue engine has no informer: use the engine classic, ordered, batched or atomic”."},
+		{"x.iq", "id: x\nengines: workqueue\n\nstart\n", "Line 4, on workqueue: “start: the workqueue engine has no informer: use the engine classic, ordered, batched, atomic or coalesced”."},
 		{"x.iq", "id: x\nengines: fast\n\nAdd a\n", "fast"},
 		{"x.iq", "", "Line 1: “the file is empty: expected header lines"},
 		{"x.jsonl", `{"format":"informerscope-trace","version":9}`, "version 9"},

@@ -97,25 +97,25 @@ func TestAZoneExplainsItselfEverywhere(t *testing.T) {
 
 	q := Open(t, site.URL+"/#s=half-replaced&compare=all&predict=0&step=3", Options{ReducedMotion: true}).Ready()
 	at(q, 3, 6, "en")
-	for i, engine := range []string{"classic", "ordered", "batched", "atomic"} {
+	for i, engine := range []string{"classic", "ordered", "batched", "coalesced"} {
 		if engine == "batched" {
 			continue // as ordered
 		}
 		q.Key(string(rune('1' + i)))
 		sheetShows(q, "FIFO, "+engine)
-		want := map[string]string{"classic": "DeltaFIFO", "ordered": "RealFIFO", "atomic": "RealFIFO"}[engine]
-		if text := Eval[string](q, sheet+`.innerText`); !strings.Contains(text, "cache."+want) || engine == "atomic" != strings.Contains(text, "ReplacedAll") {
+		want := map[string]string{"classic": "DeltaFIFO", "ordered": "RealFIFO", "coalesced": "RealFIFO"}[engine]
+		if text := Eval[string](q, sheet+`.innerText`); !strings.Contains(text, "cache."+want) || engine == "coalesced" != strings.Contains(text, "ReplacedAll") {
 			t.Errorf("the FIFO of %s is explained by %q", engine, text)
 		}
 		left := Eval[float64](q, sheet+`.getBoundingClientRect().left`)
-		if engine == "atomic" != (left < 100) {
+		if engine == "coalesced" != (left < 100) {
 			t.Errorf("the sheet of %s stands at %v px", engine, left)
 		}
 	}
 	q.Shot("zone-compare")
 	// A question takes the place, and its keys.
 	Eval[bool](q, `(location.hash = '#s=half-replaced&compare=all&step=3&zone=fifo%7Catomic', true)`)
-	sheetShows(q, "FIFO, atomic")
+	sheetShows(q, "FIFO, coalesced")
 	q.Key(kb.ArrowRight)
 	q.Wait(`[...document.querySelectorAll('.ask [data-answer]')].some(b => b.checkVisibility())`)
 	sheetShows(q, "")

@@ -56,11 +56,11 @@ func Declarations(l *scenarios.Lesson) string {
 }
 
 // Start returns a simulation of the declarations whose caches have synced.
-func Start(source string) (*sim.World, error) {
+func Start(source, engine string) (*sim.World, error) {
 	if _, err := script.Parse(source); err != nil { // sim.New takes an empty text for a single pipeline
 		return nil, err
 	}
-	w, err := sim.New(sim.Config{Program: source, Engine: sim.Newest(), Queue: sim.PriorityQueue})
+	w, err := sim.New(sim.Config{Program: source, Engine: engine, Queue: sim.PriorityQueue})
 	if err != nil {
 		return nil, err
 	}
