@@ -17,7 +17,10 @@ func TestAFigureOnTheFallbackEngineNamesItsVersions(t *testing.T) {
 		{"format: svg\nplain: true\n", "F=[]", false},
 	} {
 		d := mustDraw(t, c.options+steps+"----\n"+c.assertion+"\n")
-		names := strings.Contains(string(d.Files[0].Data), "client-go 0.36 and 0.37")
+		names := false
+		for _, f := range d.Files {
+			names = names || strings.Contains(string(f.Data), "client-go 0.36 and 0.37")
+		}
 		warns := strings.Contains(strings.Join(d.Warnings, "\n"), "engines: atomic")
 		if names != c.isNamed || warns != c.isNamed {
 			t.Errorf("%q with %s: names the versions: %t, warnings: %q", c.options, c.assertion, names, d.Warnings)
