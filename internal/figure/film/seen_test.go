@@ -34,7 +34,9 @@ func TestEveryStepIsSeen(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			films = append(films, f)
+			if slices.Contains(l.ComparedEngines(), engine) {
+				films = append(films, f)
+			}
 			before, changes := map[scene.Layout]string{}, changeLog{}
 			for n := range f.Last() + 1 {
 				s := f.Line.At(n)
