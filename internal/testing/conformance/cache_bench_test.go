@@ -83,7 +83,7 @@ func init() {
 	benchRows = append(benchRows,
 		row("Indexer.Update, same values, 3 indices, 100k objects", 1.8, update(0)),
 		row("Indexer.Update changing 2 of 3 indices", 3, update(1)),
-		benchRow{work: "Indexer.Update, same 4 values in 1 index, 100k objects", bar: 1.5,
+		benchRow{work: "Indexer.Update, same 4 values in 1 index, 100k objects", bar: 1.2,
 			theirs: func() (func(), int) {
 				return update(0)(filled(theirs.NewIndexer(benchObjectKey, theirs.Indexers{"many": benchMany}), benchObjects(benchSize, 0)))
 			},

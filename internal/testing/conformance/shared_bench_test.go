@@ -33,7 +33,7 @@ func init() {
 			ours:   func() (func(), int) { return distribution(1000, listeners, events, ourShared) }})
 	}
 	// From v0.38, client-go stores only the last version of an object in a batch.
-	benchRows = append(benchRows, benchRow{work: "deliver one event of 3 hot pods, 1 handler", bar: 3, runs: 7,
+	benchRows = append(benchRows, benchRow{work: "deliver one event of 3 hot pods, 1 handler", bar: 2.5, runs: 7,
 		theirs: func() (func(), int) { return distribution(3, 1, 60_000, theirShared) },
 		ours:   func() (func(), int) { return distribution(3, 1, 60_000, ourShared) }})
 	for _, stream := range []bool{true, false} {
