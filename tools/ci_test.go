@@ -128,6 +128,10 @@ func TestModulesThatUseClientGoShareItsCompiledPackages(t *testing.T) {
 		if theirs["k8s.io/client-go"] == "" {
 			continue
 		}
+		// The pinned Kubernetes can be newer than the library's minimum, and then has nothing to share.
+		if dir == "tools/cluster" && theirs["k8s.io/client-go"] != ours["k8s.io/client-go"] {
+			continue
+		}
 		compared++
 		for name, version := range theirs {
 			if want := ours[name]; want != "" && version != want && version != replaced {

@@ -107,7 +107,8 @@ func TestTheWorkflowRunsEveryStage(t *testing.T) {
 	if !slices.Equal(listed, all) {
 		t.Errorf("--list gives %v, but --all runs %v", listed, all)
 	}
-	partOf := map[string]string{"browser-main": "browser-rest", "cluster-smoke": "test-cluster", "unit-rest": "unit-slow", "race-core": "race", "compat": "compat-all"}
+	partOf := map[string]string{"browser-main": "browser-rest", "cluster-smoke": "test-cluster", "unit-rest": "unit-slow", "race-core": "race", "compat": "compat-all",
+		"unit-newest": "unit-newest-all"}
 	gate, _ := runCI(t, "")
 	for _, stage := range gate {
 		if !slices.Contains(all, stage) && !slices.Contains(all, partOf[stage]) {
