@@ -96,7 +96,7 @@ func TestUntestedLibrariesAreRecordedWithANotice(t *testing.T) {
 	p := pinned(t).with("tiny")
 	p.do("go", "mod", "vendor")
 	goMod, vendored := p.read(p.dir+"/go.mod"), p.read(p.dir+"/vendor/modules.txt")
-	const current, fork = "k8s.io/client-go " + upstream.ClientGoVersion, "k8s.io/client-go " + upstream.ClientGoVersion + " => example.com/fork v1.0.0"
+	const current, fork = "k8s.io/client-go " + upstream.MinimumClientGo, "k8s.io/client-go " + upstream.MinimumClientGo + " => example.com/fork v1.0.0"
 	expect := func(notice string) {
 		t.Helper()
 		dir := t.TempDir()
