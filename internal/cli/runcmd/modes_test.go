@@ -75,13 +75,13 @@ func TestBuildModes(t *testing.T) {
 			return "go -C tiny run -modfile=../other.mod . a"
 		},
 		"workspace": func(p *project) string {
-			p.do("go", "mod", "edit", "-replace=k8s.io/client-go=k8s.io/client-go@"+upstream.ClientGoVersion)
+			p.do("go", "mod", "edit", "-replace=k8s.io/client-go=k8s.io/client-go@"+upstream.MinimumClientGo)
 			p.do("go", "work", "init", ".")
 			p.do("go", "list", "-deps", "./tiny")
 			return "go run ./tiny a"
 		},
 		"replace with a version": func(p *project) string {
-			p.do("go", "mod", "edit", "-replace=k8s.io/client-go@"+upstream.ClientGoVersion+"=k8s.io/client-go@"+upstream.ClientGoVersion)
+			p.do("go", "mod", "edit", "-replace=k8s.io/client-go@"+upstream.MinimumClientGo+"=k8s.io/client-go@"+upstream.MinimumClientGo)
 			return "go run ./tiny a"
 		},
 		"replace with a directory": func(p *project) string {
@@ -137,7 +137,7 @@ func TestMakefile(t *testing.T) {
 `)
 	stdout, names := p.record("make", "-s", "--no-print-directory", "run") // an outer make can ask for those lines
 	p.wantKeys(names, "a")
-	if stdout != "k8s.io/client-go "+upstream.ClientGoVersion+"\n" || strings.Contains(p.read(p.dir+"/vendor/modules.txt")+fmt.Sprint(p.listing()), "informerscope") {
+	if stdout != "k8s.io/client-go "+upstream.MinimumClientGo+"\n" || strings.Contains(p.read(p.dir+"/vendor/modules.txt")+fmt.Sprint(p.listing()), "informerscope") {
 		t.Errorf("the hooks leaked into go list or the vendor directory; output %q", stdout)
 	}
 }
@@ -207,7 +207,7 @@ func TestErrorsNameTheCause(t *testing.T) {
 			p.write("vendor/k8s.io/client-go/util/workqueue/queue.go", "package workqueue")
 			return "true"
 		},
-		upstream.ClientGoVersion + " => ./staging, which is a fork": func(p project) string {
+		upstream.MinimumClientGo + " => ./staging, which is a fork": func(p project) string {
 			p.forkClientGo()
 			p.write("staging/util/workqueue/queue.go", "package workqueue")
 			return "go run ./tiny"
