@@ -91,6 +91,17 @@ func (x *Exercise) Settled() *Exercise {
 	return run.Lesson.exercise
 }
 
+// withSettledEngine returns the scenario on the engine that Open chooses. A part of the scenario could choose another.
+func (l *Lesson) withSettledEngine() *Lesson {
+	if !l.impliesEngine {
+		return l
+	}
+	if run, _ := l.Open(""); run != nil && run.Lesson.fellBack {
+		return run.Lesson
+	}
+	return l
+}
+
 // implyEngine selects the default engine, until a header, a caption or an assertion names one.
 func (p *parser) implyEngine() {
 	p.l.Engines, p.l.impliesEngine = []string{sim.Newest()}, true

@@ -97,3 +97,21 @@ func TestAnExerciseRunsWhereItsSolutionPasses(t *testing.T) {
 		}
 	}
 }
+
+func TestASealedCopyKeepsTheEngineThatALaterStepChooses(t *testing.T) {
+	const question = "? pop What does the next Pop take? => one delta | nothing\n\n"
+	for rest, want := range map[string]string{"----\nF=[p1:Updated@12]\n": "atomic", "----\nF=[]\n": "coalesced"} {
+		l, err := Parse("x.iq", strings.Replace(repeatedKey, "controller pop", question+"controller pop", 1)+rest)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, _, err := l.Sealed(len(l.Items)-1, SealRest)
+		if err != nil {
+			t.Fatal(err)
+		}
+		sealed, err := Parse("x.iq", text)
+		if err != nil || !slices.Equal(sealed.Engines, []string{want}) {
+			t.Errorf("the copy does not run on %s (%v):\n%s", want, err, text)
+		}
+	}
+}

@@ -41,6 +41,7 @@ func (l *Lesson) Sealed(step int, seal Seal) (text, prose string, err error) {
 	if step < 1 || step >= len(l.Items) || l.Items[step].Gate == nil {
 		return "", "", errors.New("scenarios: the step has no question to seal")
 	}
+	l = l.withSettledEngine()
 	s := sealer{Lesson: l, step: step, seal: seal, shown: step - 1}
 	if seal == SealLater {
 		s.shown = 0
@@ -49,7 +50,8 @@ func (l *Lesson) Sealed(step int, seal Seal) (text, prose string, err error) {
 	// Where no header says it, the hidden commands must stay, although without their results and captions.
 	cut, bare := s.lines(false), s.lines(true)
 	workers, others := s.headers()
-	for _, lines := range [][]string{slices.Concat(workers, cut), slices.Concat(workers, others, cut), slices.Concat(others, cut), bare} {
+	for _, lines := range [][]string{slices.Concat(workers, cut), slices.Concat(workers, others, cut), slices.Concat(others, cut), bare,
+		slices.Concat(s.header("engines", l.Engines...), bare)} {
 		text = strings.Join(slices.Concat(s.title(), lines), "\n") + "\n"
 		if sealed, err := Parse(l.File, text); err == nil && s.startsLike(sealed) {
 			return text, s.translation(sealed), nil
@@ -201,7 +203,7 @@ func (s sealer) title() []string { return s.header("title", s.titles["en"]) }
 // headers returns the lines that say what the scenario takes from its steps.
 func (s sealer) headers() (workers, others []string) {
 	if s.program != nil {
-		return nil, nil
+		return nil, s.header("engines", s.Engines...)
 	}
 	if s.Structure() != "" {
 		return nil, slices.Concat(s.header("structure", s.Structure()), s.header("indexes", s.config.Indexes...))
