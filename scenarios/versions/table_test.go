@@ -14,7 +14,7 @@ import (
 // These tests need oracles: the first time they are fetched and built, half a minute of CPU each.
 
 var (
-	versionsFlag = flag.String("versions", "", "versions of client-go to run the lessons on, with blanks between; all is each of All; without it, the oldest, ours and the newest")
+	versionsFlag = flag.String("versions", "", "versions of client-go to run the lessons on, with blanks between; all is each of All; without it, the oldest and the two newest")
 	scriptsFlag  = flag.Int("scripts", 60, "random scripts on each version")
 	seedFlag     = flag.Uint64("seed", 1, "seed of the random scripts")
 	write        = flag.Bool("versions.update", false, "write the table: docs/versions.md, its translations and scenarios/versions.txt; wants -versions all")
@@ -23,7 +23,7 @@ var (
 // What the lessons say holds on the real client-go of the oldest and the newest version, or the table
 // says why not; and random scripts hold on both.
 func TestTheTableHolds(t *testing.T) {
-	versions := []Version{All[0], Newest(), All[len(All)-1]}
+	versions := []Version{All[0], All[len(All)-2], Newest()}
 	if *versionsFlag == "all" {
 		versions = All
 	} else if *versionsFlag != "" {

@@ -15,6 +15,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/scenarios/versions/oracle"
 )
@@ -114,7 +115,7 @@ func TestALessonSaysWhichVersionsDoOtherwise(t *testing.T) {
 
 // inProcess is the oracle of the client-go that this test is linked with.
 func inProcess(t *testing.T) *Oracle {
-	o := Connect(Newest(), sim.ClientGoQueue, func(in io.Reader, out io.Writer) { oracle.Serve(t, in, out) })
+	o := Connect(upstream.MinimumClientGo, sim.ClientGoQueue, func(in io.Reader, out io.Writer) { oracle.Serve(t, in, out) })
 	t.Cleanup(o.Close)
 	return o
 }
@@ -140,7 +141,7 @@ func TestEveryLessonHoldsOnTheOracleOfThisClientGo(t *testing.T) {
 			t.Errorf("%s: the metrics of its queue were not compared: %s", l.ID, out.Seen)
 		}
 	}
-	if _, streams, err := o.facts(machine.Newest()); err != nil || streams != (Newest().Minor() >= streamsSince) {
+	if _, streams, err := o.facts(o.Version.Engine()); err != nil || streams != (o.Version.Minor() >= streamsSince) {
 		t.Errorf("informers stream %t (%v)", streams, err)
 	}
 }
@@ -150,8 +151,12 @@ func worksAsEngines(t *testing.T, o *Oracle) {
 	t.Helper()
 	for i := range machine.Engines {
 		e := &machine.Engines[i]
+		isLater := e.Since > o.Version.Minor()
+		if isLater && slices.Equal(e.Gates, o.Version.Engine().Gates) { // no gate selects it
+			continue
+		}
 		fifo, _, err := o.facts(e)
-		if e.Since > o.Version.Minor() {
+		if isLater {
 			if !errors.As(err, &refused{}) || !strings.Contains(err.Error(), "this client-go has no feature gate") {
 				t.Errorf("%s, asked to work as %s: %v, want that it has no such gate", o.Version, e.Name, err)
 			}

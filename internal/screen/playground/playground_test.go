@@ -187,7 +187,7 @@ func TestAnActionIsShownOnlyWhenItIsPossible(t *testing.T) {
 func TestEveryButtonOfTheSimulatorIsReachable(t *testing.T) {
 	for _, plan := range append([]string{"phone"}, scene.Plans...) {
 		var commands []sim.Command
-		for _, command := range []string{"W1 Get", "partition"} {
+		for _, command := range []string{"W1 Get", "partition", "Pause"} {
 			s := fresh(t, "Add a", command)
 			if s.isPhone = plan == "phone"; !s.isPhone {
 				s.plan = plan

@@ -1,6 +1,7 @@
 package router_test
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"slices"
 	"strconv"
@@ -28,9 +29,11 @@ func offered(p *router.Router) (names []string) {
 	return names
 }
 
-func verbNames() (names []string) {
+func verbNames(queue string) (names []string) {
 	for _, v := range sim.Verbs() {
-		names = append(names, v.Name)
+		if v.Queue == "" || v.Queue == queue {
+			names = append(names, v.Name)
+		}
 	}
 	return names
 }
@@ -38,12 +41,16 @@ func verbNames() (names []string) {
 // Every verb of the language has a form in the playground. As it opens it says a command of the verb
 // that can be read, and so it does after anything was filled in: what is done is what is written.
 func TestEveryVerbHasAFormThatSaysWhatItDoes(t *testing.T) {
-	p := opened("#p=play&set=queue:priority&z=Add+a;+create+p1+n1")
-	if got, want := offered(p), verbNames(); !slices.Equal(got, want) {
-		t.Fatalf("the playground has forms for %q, the language has %q", got, want)
+	pages := map[string]*router.Router{}
+	for _, queue := range sim.Queues() {
+		pages[queue] = opened("#p=play&set=queue:" + queue + "&z=Add+a;+create+p1+n1")
+		if got, want := offered(pages[queue]), verbNames(queue); !slices.Equal(got, want) {
+			t.Fatalf("with the queue %s, the playground has forms for %q, the language has %q", queue, got, want)
+		}
 	}
 	r := rand.New(rand.NewPCG(1, 1))
 	for _, v := range sim.Verbs() {
+		p := pages[cmp.Or(v.Queue, sim.PriorityQueue)]
 		p.Update(noon, playground.OpenForm{Verb: v.Name})
 		for round := range 30 {
 			if round > 0 {
