@@ -4,7 +4,12 @@
 // knows nothing of its position. Fit gives each part as much detail as the room allows.
 package layout
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/text/listsort"
+)
 
 // Level is how much detail a part shows. A higher level shows more.
 type Level int
@@ -41,7 +46,7 @@ func (w Widths) plus(other Widths) Widths {
 
 // fairShare returns the most that any of some widths can get so that all fit in a room. It sorts widths.
 func fairShare(widths []float64, room float64) float64 {
-	slices.Sort(widths)
+	listsort.Stable(widths, cmp.Compare)
 	for len(widths) > 1 && widths[0] <= room/float64(len(widths)) {
 		room -= widths[0]
 		widths = widths[1:]

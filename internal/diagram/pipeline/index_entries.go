@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
 // maxValues is how many values of one index are drawn, besides the pinned ones.
@@ -48,7 +49,7 @@ func collectIndexes(s *state.State, entry string, keys []trace.ID) []shownIndex 
 			}
 		}
 		in.Entries = append(in.Entries, in.Pinned...)
-		slices.SortFunc(in.Entries, byName)
+		listsort.Stable(in.Entries, byName)
 		all[i] = in
 	}
 	return all

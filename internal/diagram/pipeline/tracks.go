@@ -1,6 +1,7 @@
 package pipeline
 
 import (
+	"cmp"
 	"maps"
 	"math"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
 // Places that are not parts. The others have the name of their part, or are "handler NAME" or "index NAME=VALUE".
@@ -119,7 +121,7 @@ func (p *painter) rows(part string) (ys []float64) {
 			ys = append(ys, item.At.Y)
 		}
 	}
-	slices.Sort(ys)
+	listsort.Stable(ys, cmp.Compare)
 	return slices.Compact(ys)
 }
 

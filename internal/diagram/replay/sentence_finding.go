@@ -7,7 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
-	"github.com/informerscope/informerscope/internal/text/columns"
+	"github.com/informerscope/informerscope/internal/text/linebreak"
 	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
@@ -121,7 +121,7 @@ func (s *narration) wordFinding(m findingMoment) (lead, rest, quoted string) {
 	}
 	lead = sentenceExcerpt(lead, sentenceColumns)
 	isAboutError := f.Error != 0 && f.Error == s.a.ErrorAt(&s.a.Reconciles[o.Reconcile], s.seq)
-	if isAboutError && columns.Width(lead) < sentenceColumns/2 { // it says more than the title
+	if isAboutError && linebreak.Columns(lead) < sentenceColumns/2 { // it says more than the title
 		return lead, "", s.a.Rec.Text(f.Error)
 	}
 	return lead, rest, ""

@@ -6,7 +6,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/text"
-	"github.com/informerscope/informerscope/internal/text/columns"
+	"github.com/informerscope/informerscope/internal/text/linebreak"
 )
 
 // sentenceName returns the label of a user's name, without its namespace.
@@ -21,16 +21,16 @@ func sentenceName(key string) string {
 // has its cause and a generated name differs.
 func sentenceExcerpt(s string, room int) string {
 	s = text.Visible(strings.Join(strings.Fields(s), " "))
-	if columns.Width(s) <= room {
+	if linebreak.Columns(s) <= room {
 		return s
 	}
 	runes := []rune(s)
 	head, tail, used := 0, len(runes), 1
 	for ; used < room*2/5; head++ {
-		used += columns.Width(string(runes[head]))
+		used += linebreak.Columns(string(runes[head]))
 	}
-	for ; used+columns.Width(string(runes[tail-1])) <= room; tail-- {
-		used += columns.Width(string(runes[tail-1]))
+	for ; used+linebreak.Columns(string(runes[tail-1])) <= room; tail-- {
+		used += linebreak.Columns(string(runes[tail-1]))
 	}
 	start, end := string(runes[:head]), string(runes[tail:])
 	// Cut between words, if that loses little.

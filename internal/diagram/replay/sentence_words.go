@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/explain"
 	"github.com/informerscope/informerscope/internal/text"
-	"github.com/informerscope/informerscope/internal/text/columns"
+	"github.com/informerscope/informerscope/internal/text/linebreak"
 )
 
 // Lengths in columns. A Chinese character takes two.
@@ -43,7 +43,7 @@ func (s *narration) word(t topic) Sentence {
 		lead, rest = s.wordDeletion(&s.a.Calls[t.call], &s.a.Changes[t.change])
 	case topicFailure, topicResult:
 		lead, quoted = s.wordResult(t.reconcile, "result"), s.a.Rec.Text(s.a.ErrorAt(r, s.seq))
-		if columns.Width(lead+quoted) >= sentenceColumns && r.Outcome == analysis.Failed { // the error matters more
+		if linebreak.Columns(lead+quoted) >= sentenceColumns && r.Outcome == analysis.Failed { // the error matters more
 			lead = s.wordResult(t.reconcile, "brief")
 		}
 	case topicHandled:
@@ -69,8 +69,8 @@ func (s *narration) word(t topic) Sentence {
 		lead, rest = s.wordState(t)
 	}
 	note := s.noteOn(t)
-	room := sentenceColumns - columns.Width(lead+note) - 1
-	if columns.Width(rest) > room {
+	room := sentenceColumns - linebreak.Columns(lead+note) - 1
+	if linebreak.Columns(rest) > room {
 		rest = ""
 	}
 	if quoted != "" {

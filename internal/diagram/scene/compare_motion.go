@@ -1,10 +1,12 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
 // CompareTrips is like Trips, for two pictures of Compare. Both lists must have the same engines in the same order.
@@ -54,7 +56,7 @@ func mergeHolds(holds [][]diagram.Move, stills [][]draw.Shape) (merged []diagram
 	for _, m := range slices.Concat(holds...) {
 		ends = append(ends, m.StartMs+m.DurMs)
 	}
-	slices.Sort(ends)
+	listsort.Stable(ends, cmp.Compare)
 	start := 0.0
 	for _, end := range ends {
 		if end-start < sameMs {

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/text"
-	"github.com/informerscope/informerscope/internal/text/columns"
+	"github.com/informerscope/informerscope/internal/text/linebreak"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -92,5 +92,5 @@ func (a answer) lines() float64 {
 
 // wrapped returns the number of lines that a text takes at a width.
 func wrapped(s string, width int) int {
-	return (columns.Width(s) + width - 1) / width
+	return (linebreak.Columns(s) + width - 1) / width
 }

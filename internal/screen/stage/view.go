@@ -11,7 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/story/keycolour"
 	"github.com/informerscope/informerscope/internal/text"
-	"github.com/informerscope/informerscope/internal/text/columns"
+	"github.com/informerscope/informerscope/internal/text/linebreak"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/keymark"
 	"github.com/informerscope/informerscope/internal/ui/link"
@@ -130,7 +130,7 @@ const shortCaption = 145
 
 // captionClass returns "long" for a caption that needs smaller type in an embed.
 func captionClass(caption string) string {
-	if columns.Width(text.Plain(caption)) > shortCaption {
+	if linebreak.Columns(text.Plain(caption)) > shortCaption {
 		return "long"
 	}
 	return "short"

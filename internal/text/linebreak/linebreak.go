@@ -110,3 +110,14 @@ func (b Breaker) CutToFit(s string) (line, rest string) {
 	b.Rule = Anywhere
 	return b.Cut(s)
 }
+
+// Columns estimates the length of a text on a page, in Latin letters. A wide character counts as two.
+func Columns(text string) (n int) {
+	for _, r := range text {
+		n++
+		if IsWide(r) {
+			n++
+		}
+	}
+	return n
+}

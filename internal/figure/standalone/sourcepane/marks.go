@@ -1,6 +1,7 @@
 package sourcepane
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/listing/walk"
 	"github.com/informerscope/informerscope/internal/story/stepview"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
 // frame is a picture with what it says, apart from its emphasis.
@@ -148,7 +150,7 @@ func (m *marker) pauses(moment walk.Moment) []float64 {
 	if moment.Toward != 0 {
 		times = append(times, m.waitsIn(moment.Sets)...)
 	}
-	slices.Sort(times)
+	listsort.Stable(times, cmp.Compare)
 	return slices.Compact(times)
 }
 

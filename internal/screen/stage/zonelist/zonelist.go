@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
 // PageSize is the number of rows in a page.
@@ -121,7 +122,7 @@ func (l *lister) deltas(group string, deltas []state.Delta) {
 func (l *lister) indexes(only string) {
 	byName := func(a, b state.Posting) int { return strings.Compare(a.Name, b.Name) }
 	values := slices.Clone(l.s.Index)
-	slices.SortFunc(values, byName)
+	listsort.Stable(values, byName)
 	for _, value := range values {
 		if only != "" && !strings.HasPrefix(value.Name, only+"=") {
 			continue
