@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
 // Bounds of what a State remembers for the story; the counts beside them go on.
@@ -382,7 +383,7 @@ func (s *State) Waiting(id trace.ID) (Wait, bool) {
 func (s *State) Sorted() []Wait {
 	heap := slices.Clone(s.Heap)
 	priorities := s.Priorities()
-	slices.SortFunc(heap, func(a, b Wait) int {
+	listsort.Stable(heap, func(a, b Wait) int {
 		if priorities && a.Due == b.Due && a.Key != b.Key {
 			x, _ := s.Key(a.Key)
 			y, _ := s.Key(b.Key)

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
 // timeSpan returns the stretch of time that holds the step and all its ready times, ns.
@@ -42,7 +43,7 @@ func (h *delayHeap) paintClock(s *sheet, r layout.Rect, entries []state.Wait) {
 	s.Line(now, y-14, now, y+10, draw.Text, 2)
 	s.Path(draw.From(now-5, y-17).H(now+5).To(now, y-10).Close(), draw.None, 0).Fill = draw.Text
 	entries = slices.Clone(entries)
-	slices.SortFunc(entries, func(a, b state.Wait) int { return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Order, b.Order)) })
+	listsort.Stable(entries, func(a, b state.Wait) int { return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Order, b.Order)) })
 	var tickEnd, tokenEnd, labelEnd float64 // what would overlap is left out
 	for _, w := range entries {
 		at, due := x(w.Due), instant(w.Due)

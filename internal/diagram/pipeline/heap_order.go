@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
 // maxSorted limits the delayed keys that are sorted for one diagram. It exceeds the number of dots in a lane.
@@ -28,7 +29,7 @@ func dueOrderOf(s *state.State) *dueOrder {
 	for i := 0; i < len(s.Heap); i += o.stride {
 		o.sorted = append(o.sorted, s.Heap[i])
 	}
-	slices.SortFunc(o.sorted, compareDue)
+	listsort.Stable(o.sorted, compareDue)
 	return o
 }
 

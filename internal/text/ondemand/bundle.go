@@ -30,7 +30,8 @@ var (
 	// Source has the Go files that the code panel shows beside a step.
 	Source = &Bundle{File: "dist/source.txt", patterns: []string{"core/cluster/*.go", "core/machine/*.go", "core/sim/*.go", "core/sim/internal/*/*.go"}, marker: "// trace: "}
 	// Search has the search topics and the synonyms.
-	Search = &Bundle{File: "dist/search.txt", patterns: []string{"internal/screen/search/topics.txt", "internal/screen/search/synonyms.txt"}}
+	Search = &Bundle{File: "dist/search.txt", patterns: []string{"internal/screen/search/topics.txt", "internal/screen/search/synonyms.txt",
+		"internal/screen/search/funcsearch/places.txt"}}
 
 	// All lists the bundles.
 	All = []*Bundle{Translations, Source, Search}

@@ -1,7 +1,6 @@
 package funcsearch
 
 import (
-	_ "embed"
 	"strconv"
 	"strings"
 	"sync"
@@ -20,12 +19,8 @@ type Place struct {
 	Step          int
 }
 
-// table has a line for each function: its name, a lesson or figure, the engine, the queue and the step.
-// "make docs" writes it.
-//
-//go:embed places.txt
-var table string
-
+// places reads the table, which has a line for each function: its name, a lesson or figure, the engine, the queue
+// and the step. "make docs" writes it.
 var places = sync.OnceValue(func() (all []Place) {
 	for line := range strings.Lines(table) {
 		words := strings.Fields(line)
