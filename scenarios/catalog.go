@@ -2,11 +2,11 @@ package scenarios
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/text/lazy"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
 
@@ -54,7 +54,7 @@ func summarize(file, text string) *coursefile.Summary {
 
 // newIndex sorts the lessons, and sets the part and the place of each.
 func newIndex(lessons []*coursefile.Summary) coursefile.Index {
-	slices.SortStableFunc(lessons, func(a, b *coursefile.Summary) int {
+	listsort.Stable(lessons, func(a, b *coursefile.Summary) int {
 		return cmp.Or(cmp.Compare(len(a.Number), len(b.Number)), strings.Compare(a.Number, b.Number))
 	})
 	x := coursefile.Index{

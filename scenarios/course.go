@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/text/listsort"
 	"github.com/informerscope/informerscope/internal/text/suggest"
 	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
@@ -90,7 +91,7 @@ func grouped(lessons []*coursefile.Summary, kind string, ids []string) []coursef
 	}
 	for i, id := range ids {
 		parts[i].ID = id
-		slices.SortStableFunc(parts[i].Lessons, func(a, b *coursefile.Summary) int { return cmp.Compare(order[a], order[b]) })
+		listsort.Stable(parts[i].Lessons, func(a, b *coursefile.Summary) int { return cmp.Compare(order[a], order[b]) })
 	}
 	return parts
 }

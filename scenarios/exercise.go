@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 	"github.com/informerscope/informerscope/internal/text/pasted"
 	"github.com/informerscope/informerscope/internal/text/suggest"
 )
@@ -341,7 +342,7 @@ func practised() (all []*Exercise) {
 		all = append(all, x)
 	}
 	index := Index()
-	slices.SortStableFunc(all, func(a, b *Exercise) int {
+	listsort.Stable(all, func(a, b *Exercise) int {
 		return index.Position(a.After[0]) - index.Position(b.After[0])
 	})
 	return all

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/kube/health"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
 // cellStyle is one way to draw the objects that a family has in one column.
@@ -98,7 +99,7 @@ func inRowOrder(members []*object) []*object {
 		return 0
 	}
 	sorted := slices.Clone(members)
-	slices.SortStableFunc(sorted, func(a, b *object) int {
+	listsort.Stable(sorted, func(a, b *object) int {
 		switch {
 		case a.isRevision() && b.isRevision():
 			return compareNames(b.facts.Revision, a.facts.Revision)

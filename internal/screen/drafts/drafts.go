@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/screen"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
 // Limit is the number of drafts in a [List]. The one that was saved longest ago makes room.
@@ -78,7 +79,7 @@ func (l *List) all() (slots []*slot) {
 		}
 		slots = append(slots, s)
 	}
-	slices.SortStableFunc(slots, func(a, b *slot) int { return cmp.Compare(b.Saved, a.Saved) })
+	listsort.Stable(slots, func(a, b *slot) int { return cmp.Compare(b.Saved, a.Saved) })
 	return slots
 }
 

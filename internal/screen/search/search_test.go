@@ -218,7 +218,7 @@ func TestParseTopicsErrors(t *testing.T) {
 		"topic: x\nsteps: pages@nope":    `no step "nope"`,
 		"topic: x\nsteps: pages@end/odd": `queue "odd"`,
 	} {
-		if _, err := parseTopics(text); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := parseTopics(text, nil); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %s", text, err, want)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen/course/lessonload"
 	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/scenarios/coursefile"
 )
@@ -27,8 +28,8 @@ func builtInTopics() (all []*Topic) {
 	for _, l := range scenarios.List() {
 		add(lessonSymptoms(l))
 	}
-	add(parseTopics(topicsFile))
-	slices.SortStableFunc(all, byOrder)
+	add(parseTopics(topicsFile, all))
+	listsort.Stable(all, byOrder)
 	return all
 }
 
@@ -48,7 +49,7 @@ func builtInSymptoms() (all []*Topic) {
 			all = append(all, t)
 		}
 	}
-	slices.SortStableFunc(all, byOrder)
+	listsort.Stable(all, byOrder)
 	return all
 }
 
@@ -92,8 +93,8 @@ func lessonTopic(l *scenarios.Lesson, english coursefile.Entry) (*Topic, error) 
 	return t, nil
 }
 
-// parseTopics reads the text of topics.txt.
-func parseTopics(file string) (all []*Topic, err error) {
+// parseTopics reads the text of topics.txt, and returns its topics. A symptom entry adds its fields to one of symptoms.
+func parseTopics(file string, symptoms []*Topic) (all []*Topic, err error) {
 	from := origin{file: "topics.txt", langs: scenarios.Languages}
 	var section coursefile.Section
 	for i, line := range strings.Split(file, "\n") {
@@ -103,10 +104,18 @@ func parseTopics(file string) (all []*Topic, err error) {
 	}
 	for _, entry := range section {
 		t := newTopic(entry)
+		if t.symptom {
+			i := slices.IndexFunc(symptoms, func(s *Topic) bool { return s.ID == t.ID })
+			if i < 0 {
+				return nil, fmt.Errorf("%s: no lesson has the symptom %q", from.file, t.ID)
+			}
+			t = symptoms[i]
+		} else {
+			all = append(all, t)
+		}
 		if err := t.read(from, entry); err != nil {
 			return nil, err
 		}
-		all = append(all, t)
 	}
 	return all, nil
 }

@@ -5,9 +5,7 @@ package locales
 import (
 	"bytes"
 	"encoding/json"
-	"io/fs"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/informerscope/informerscope/internal/text/ondemand"
@@ -19,9 +17,9 @@ func JSON(lang string) (data []byte, ok bool) {
 	if data == nil {
 		return nil, false
 	}
-	names, _ := fs.Glob(files, "*/en.json")
-	for _, name := range names {
-		if more := read(strings.TrimSuffix(name, "en.json") + lang + ".json"); more != nil {
+	features, _ := files.ReadDir(".")
+	for _, feature := range features {
+		if more := read(feature.Name() + "/" + lang + ".json"); more != nil {
 			data = join(data, more)
 		}
 	}

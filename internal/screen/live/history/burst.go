@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
 // A burst is the latest changes without a pause between them.
@@ -185,5 +186,5 @@ func (b *Burst) findModified(changes []*Change, counted map[string]bool) {
 			b.Modified[at] = c
 		}
 	}
-	slices.SortStableFunc(b.Modified, func(x, y *Change) int { return x.rank() - y.rank() })
+	listsort.Stable(b.Modified, func(x, y *Change) int { return x.rank() - y.rank() })
 }
