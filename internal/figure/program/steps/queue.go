@@ -40,6 +40,16 @@ func (r *run) showQueue(scene *Scene, q *structure) {
 	q.limiter.showIn(scene)
 }
 
+// hasDelayHeap reports whether the recording knows of a delaying queue around a queue.
+func (r *run) hasDelayHeap(q *structure) bool {
+	for i, part := range r.Trace.Parts() {
+		if part.Kind == "heap" && r.Trace.ComponentOf(uint16(i)) == q.component() {
+			return true
+		}
+	}
+	return false
+}
+
 // factOf returns an event of the process's trace.
 func (r *run) factOf(e trace.Event) fact {
 	f := fact{op: e.Op, part: partKey{kind: r.Trace.Parts()[e.Part].Kind}, key: r.Trace.Text(e.Key),
@@ -150,6 +160,9 @@ func (r *run) queueCall(a *action) {
 			last := r.emitQueueEvents(q, a, actor)
 			r.noteDrain(a)
 			shown := step(r.queueResult(a, hadFailed))
+			if c.Name == "ShutDown" && !r.hasDelayHeap(q) { // the listing starts in the delaying queue
+				shown.Walks = false
+			}
 			if isOverdue(a) {
 				shown = shown.explain(say("overdue", "method", c.Name, "t", waitText(delayOf(a))).about(arguments...))
 			}
