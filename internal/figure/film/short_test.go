@@ -9,8 +9,9 @@ import (
 
 func TestShortScenariosLeadWithTheOutcome(t *testing.T) {
 	for steps, want := range map[string]string{
-		"create a;update a":                               "**The cache now has `a@3`.** The handler `h1` gets OnUpdate(`a`).",
-		"step both {;create a;delete a;}":                 "**The cache no longer has `a`.**",
+		"create a;update a": "**The cache now has `a@3`.** The handler `h1` gets OnUpdate(`a`).",
+		"engines: atomic;step both {;create a;delete a;}": "**The cache no longer has `a`.**",
+		"step both {;create a;delete a;}":                 "**One PopBatch takes 2 deltas from the FIFO.** The handler",
 		"create a;resync":                                 "**A resync calls OnUpdate for the unchanged `a`.**",
 		"hold controller;create a":                        "**The Added delta for `a` goes into the FIFO.**",
 		"handlers: x y=3s;create a;delete a":              "**`y` has one notification pending, and `x` has none.**",

@@ -155,8 +155,26 @@ func (st *step) groupedDeltas(preferred trace.ID) string {
 }
 
 func removed(st *step, events []trace.Event) string {
-	keys, _ := st.keys(events)
-	return st.say("removed", "names", keys)
+	if len(events) <= mostSearched {
+		events = matching(events, st.wasCached)
+	}
+	keys, n := st.keys(events)
+	return when(n > 0, st.say("removed", "names", keys))
+}
+
+// wasCached reports whether readers could see the object of a removal. They cannot if one batch adds and deletes it.
+func (st *step) wasCached(removal trace.Event) bool {
+	if removal.Flag&trace.First != 0 || !st.s.Engine().Repeats {
+		return true
+	}
+	isAdded := false
+	st.earlier(removal, func(e trace.Event) bool {
+		if e.Key == removal.Key && (e.Op == trace.StorePut || e.Op == trace.StoreDel) {
+			isAdded = e.Op == trace.StorePut && e.Old() == 0
+		}
+		return e.Flag&trace.First != 0
+	})
+	return !isAdded
 }
 
 func stored(st *step, events []trace.Event) string {
