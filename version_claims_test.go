@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/machine"
+	"github.com/informerscope/informerscope/internal/listing/upstream"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/scenarios/versions"
@@ -78,7 +79,7 @@ func TestNoClaimOutlivesTheNewestVersion(t *testing.T) {
 func TestClaimsAboutLaterVersionsAreFound(t *testing.T) {
 	const always, afterUpgrade, never = "always", "after an upgrade", "never"
 	for line, want := range map[string]string{
-		"client-go 0.36 and later": always, `"0.36+",`: always, "client-go v0.36.1 and newer": always, "0.36 及以后": always,
+		"client-go 0.36 and later": always, `"0.36+",`: always, "client-go " + upstream.ClientGoVersion + " and newer": always, "0.36 及以后": always,
 		"since 0.99": always, "Since client-go 0.33, informers": afterUpgrade, "从 0.35 起": afterUpgrade, "v0.27 or later": afterUpgrade,
 		"From 0.33 to 0.37": never, "up to 0.32": never, "w*0.35+growth": never, "controller-runtime 0.23 及以上": never,
 	} {

@@ -16,7 +16,7 @@ var labels = map[string]string{
 	"question.slow-keys":    "Slow keys|慢 key",
 	"start.create":          "objects are created|新建对象",
 	"start.restart":         "controller restarts|控制器重启",
-	"queue.client-go":       "client-go v0.37|client-go v0.37|client-go's queue|client-go queue|client-go 的队列",
+	"queue.client-go":       "client-go v0.38|client-go v0.37|client-go's queue|client-go queue|client-go 的队列",
 	"queue.priority":        "priority queue|优先级队列|the priority queue|controller-runtime|优先队列",
 	"poll-priority.kept":    "as before|保持不变",
 	"poll-priority.low":     "low (-100)|低（-100）|低",

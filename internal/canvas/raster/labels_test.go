@@ -2,6 +2,7 @@ package raster
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -165,6 +166,9 @@ func TestEveryLabelFitsWhereEnginesStandSideBySide(t *testing.T) {
 		for i := range all[0].states {
 			var engines []scene.Engine
 			for n, s := range all {
+				if !slices.Contains(l.ComparedEngines(), l.Engines[n]) {
+					continue
+				}
 				e := scene.Engine{Name: l.Engines[n], State: s.states[i], Prev: s.states[max(i-1, 0)]}
 				before, pops := s.Line.RoundPart(i, 0)
 				e.Before = before
