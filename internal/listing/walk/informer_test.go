@@ -58,7 +58,7 @@ func TestInformerNotesCarryTheValues(t *testing.T) {
 		{"atomic", images, "updateSingleIndex:185", "old: [n1]; old: []; old: [n1]; old: [z x]"},
 		{"atomic", images, "updateSingleIndex:218", "a joins z; a joins x; a is back in x"},
 		{"coalesced", repeats, "PopBatch:521", "a joins the batch; b joins the batch; a joins the batch again"},
-		{"coalesced", repeats, "processDeltasInBatch:953", "a: @1 → @3; b: @2 → @4; a: @3 → @5"},
+		{"coalesced", repeats, "processDeltasInBatch:953", "later, for a: @1 → @3; later, for b: @2 → @4; later, for a: @3 → @5"},
 		{"coalesced", repeats, "Transaction:291", "true: a is written again later; false: the last write of b; false: the last write of a"},
 		{"coalesced", repeats, "updateLocked:328", "b@2; a@1"},
 		{"coalesced", repeats, "deleteKeyFromIndex:247", "a leaves n1"},
