@@ -37,7 +37,7 @@ func TestVersionsAreReadAsPeopleWriteThem(t *testing.T) {
 // takes the engine of a version.
 func TestEnginesSayTheVersionsOfTheirRange(t *testing.T) {
 	for i, e := range machine.Engines {
-		from, to := fmt.Sprintf("0.%d", e.Since), ""
+		from, to := fmt.Sprintf("0.%d", e.Since), Newest().Short()
 		if i+1 < len(machine.Engines) {
 			to = fmt.Sprintf("0.%d", machine.Engines[i+1].Since-1)
 		}
@@ -45,8 +45,6 @@ func TestEnginesSayTheVersionsOfTheirRange(t *testing.T) {
 		switch {
 		case i == 0:
 			want = "up to " + to
-		case to == "":
-			want = from + " and later"
 		case from != to:
 			want = from + " and " + to
 		}

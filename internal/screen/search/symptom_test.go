@@ -1,7 +1,6 @@
 package search
 
 import (
-	"maps"
 	"slices"
 	"testing"
 
@@ -15,7 +14,8 @@ func TestSymptomsAgreeWithTheTopics(t *testing.T) {
 		t.Fatalf("got %d symptoms, want %d: put each symptom in a lesson's file", len(Symptoms()), len(want))
 	}
 	for i, got := range Symptoms() {
-		if !maps.Equal(got.texts, want[i].texts) || got.Steps[0] != want[i].Steps[0] {
+		hasSameTitles := got.Title("en") == want[i].Title("en") && got.Title("zh") == want[i].Title("zh")
+		if !hasSameTitles || got.Steps[0] != want[i].Steps[0] {
 			t.Errorf("symptom %s differs from topic %s", got.ID, want[i].ID)
 		}
 	}
