@@ -7,7 +7,7 @@ import (
 )
 
 var (
-	flagLine    = regexp.MustCompile(`(?m)^  (?:(-\w), |    )(--[\w-]+)( \S+)?  .*$`)
+	flagLine    = regexp.MustCompile(`(?m)^  (?:(-\w), |    )(--[\w-]+)(?:\[=true\|false\])?( \S+)?  .*$`)
 	flagDefault = regexp.MustCompile(`\(default ([^()]+)\)$`)
 	commandLine = regexp.MustCompile(`(?m)^([a-z][\w-]*)\t`)
 )

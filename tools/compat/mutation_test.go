@@ -157,7 +157,7 @@ func TestCatchesDroppedDetails(t *testing.T) {
 func TestCatchesMisreadAuthoredFiles(t *testing.T) {
 	slow(t)
 	c := mutate(t, "core/load/questions.go", `Burst: +10,`, "Burst: 20,")
-	maps.Copy(c.overlay, mutate(t, "scenarios/*.go", `Line: m\.sourceLine`, "$0 + 1").overlay)
+	maps.Copy(c.overlay, mutate(t, "scenarios/*.go", `Line: m\.source\.Number`, "$0 + 1").overlay)
 	maps.Copy(c.overlay, mutate(t, "scenarios/parse_header.go", `LegacySync = .*`, "LegacySync = false").overlay)
 	meaning := checkNamed(t, "authored-ba6ce9cb")
 	meaning.list = func(c cli) (string, error) { return c.probe("authored", c.files) } // without the command

@@ -76,7 +76,11 @@ func lessons() {
 				fmt.Printf("%s ?%s\n", l.ID, item.Gate.ID)
 			}
 		}
-		for _, side := range l.Sides() {
+		sides := l.Sides()
+		if older := l.Fallback(); older != nil { // released links name that engine
+			sides = append(sides, older.Sides()...)
+		}
+		for _, side := range sides {
 			for n := range l.Items {
 				open(p, fmt.Sprintf("#s=%s&engine=%s&queue=%s&step=%d", l.ID, side.Engine, side.Queue, n))
 			}
