@@ -11,13 +11,17 @@ import (
 
 	"github.com/informerscope/informerscope/internal/cli/outfile"
 	"github.com/informerscope/informerscope/internal/diagnosis/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/site/flaghelp"
 )
+
+func init() { cobra.AddTemplateFunc("flagUsages", flaghelp.Usages) }
 
 // Run runs the command without the process and returns the exit code: 0, 2 for a UsageError,
 // 1 for every other error, which is printed to stderr in one line.
 func Run(ctx context.Context, root *cobra.Command, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	root.SilenceErrors, root.SilenceUsage = true, true
 	root.SetVersionTemplate("{{.Version}}\n")
+	root.SetUsageTemplate(strings.ReplaceAll(root.UsageTemplate(), ".FlagUsages", " | flagUsages"))
 	root.SetFlagErrorFunc(badFlag)
 	root.SetArgs(append([]string{}, args...)) // nil would be the arguments of the process
 	root.SetIn(stdin)

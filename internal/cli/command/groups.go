@@ -5,8 +5,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-
-	"github.com/informerscope/informerscope/internal/site/flaghelp"
 )
 
 // groups are the sections of the help, one for each use of Informerscope. The help lists the
@@ -17,10 +15,7 @@ var groups = []struct{ title, commands string }{
 	{"Debug a controller:", "run build analyze open export"},
 }
 
-func init() {
-	cobra.AddTemplateFunc("inGroupOrder", inGroupOrder)
-	cobra.AddTemplateFunc("flagUsages", flaghelp.Usages)
-}
+func init() { cobra.AddTemplateFunc("inGroupOrder", inGroupOrder) }
 
 // inGroupOrder sorts commands for the help. Completion and error messages keep cobra's alphabetical order.
 func inGroupOrder(commands []*cobra.Command) []*cobra.Command {
@@ -34,8 +29,7 @@ func inGroupOrder(commands []*cobra.Command) []*cobra.Command {
 }
 
 func addGroups(root *cobra.Command) {
-	changes := strings.NewReplacer("$cmds := .Commands", "$cmds := inGroupOrder .Commands", ".FlagUsages", " | flagUsages")
-	root.SetUsageTemplate(changes.Replace(root.UsageTemplate()))
+	root.SetUsageTemplate(strings.Replace(root.UsageTemplate(), "$cmds := .Commands", "$cmds := inGroupOrder .Commands", 1))
 	for _, group := range groups {
 		root.AddGroup(&cobra.Group{ID: group.title, Title: group.title})
 		for _, cmd := range root.Commands() {
