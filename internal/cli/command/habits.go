@@ -81,6 +81,7 @@ const recordingHint = "%s is a recording. To see it, run: informerscope open %[1
 
 var inputKinds = []inputKind{
 	{isSample, takesRecording + " record watch", recordingHint}, // a CRD can have the name
+	{isSavedFigure, "render", "%s is the saved figure of a program. To draw it, run: informerscope render %[1]s -o figure.html"},
 	{isProgram, "analyze why export open render", recordingHint},
 	{isRecording, "analyze why export open", recordingHint},
 	{isLesson, "analyze why export open play render check explore", "%s is a lesson or a scenario. To play it, run: informerscope play %[1]s"},
@@ -132,6 +133,11 @@ func isRecording(cmd *cobra.Command, path string) bool {
 }
 
 func isProgram(_ *cobra.Command, path string) bool { return program.IsRecording(path) }
+
+func isSavedFigure(cmd *cobra.Command, path string) bool {
+	_, isDir := isFile(path)
+	return !isDir && isProgram(cmd, path)
+}
 
 func isSample(_ *cobra.Command, name string) bool { return sample.Is(name) }
 

@@ -66,3 +66,12 @@ func TestEveryReaderTakesTheRecordingOfAFigure(t *testing.T) {
 		t.Errorf("render: got %d %s", code, stderr)
 	}
 }
+
+func TestASavedFigureIsSentToRender(t *testing.T) {
+	const file = "../render/testdata/saved-v1/workers.json"
+	for _, name := range []string{"play", "check", "analyze"} {
+		if code, _, stderr := command(t, "", name, file); code == 0 || !strings.Contains(stderr, "informerscope render "+file+" -o figure.html") {
+			t.Errorf("%s: got %d %s", name, code, stderr)
+		}
+	}
+}
