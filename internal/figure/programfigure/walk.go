@@ -28,7 +28,7 @@ func (f *Figure) Walk(n int) *walk.Walk {
 	w := &walk.Walk{Start: walk.Moment{Seq: before.Seq}}
 	if step.Walks && f.release != nil && step.Scene.ClientGo == f.clientGo() {
 		own := slices.DeleteFunc(line.Events(n), func(e trace.Event) bool { return e.Seq > step.OwnEnd })
-		if lines := walk.Of(before, walk.InSourceOrder(before, own)); f.release.Adapt(lines) {
+		if lines := walk.OfProgram(before, own, step.MayBePlain); f.release.Adapt(lines) {
 			w = lines
 		}
 	}

@@ -100,3 +100,26 @@ func TestAProgramOfAnUnknownVersionHasNoLines(t *testing.T) {
 		}
 	}
 }
+
+func TestShutDownStepsIntoNoDelayingQueueThatAProgramMayLack(t *testing.T) {
+	recording, err := program.Read("../../cli/render/testdata/saved-v1/workers.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	f, err := New(recording)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var called []string
+	for n, step := range f.program.Steps {
+		if step.Method != "ShutDown" {
+			continue
+		}
+		for _, call := range f.Walk(n).Calls {
+			called = append(called, call.Func.Name)
+		}
+	}
+	if !slices.Equal(called, []string{"Typed.ShutDown"}) {
+		t.Errorf("ShutDown steps into %q", called)
+	}
+}

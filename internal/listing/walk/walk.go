@@ -67,6 +67,13 @@ func Of(before *state.State, events []trace.Event, backoffs ...Backoff) *Walk {
 	return w.pipeline(before)
 }
 
+// OfProgram is Of for the events of a recorded program. If mayBePlain is set, the walk has only lines that run with
+// and without a delaying queue.
+func OfProgram(before *state.State, events []trace.Event, mayBePlain bool) *Walk {
+	w := &walker{events: InSourceOrder(before, events), mayBePlain: mayBePlain}
+	return w.pipeline(before)
+}
+
 // pipeline walks the events of one informer and one workqueue.
 func (w *walker) pipeline(before *state.State) *Walk {
 	w.s = before.Apart()

@@ -21,6 +21,7 @@ type walker struct {
 	waiting []int // the stops since a token set out
 
 	priorities bool      // the queue is controller-runtime's
+	mayBePlain bool      // client-go's queue may lack the delaying queue around it
 	backoffs   []Backoff // the settings that the rate limiter can have
 	loop       *loop     // nil unless controller-runtime runs the workers
 }

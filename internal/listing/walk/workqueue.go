@@ -149,22 +149,33 @@ func (w queueWalk) queueShutDown(e trace.Event) {
 		w.drain()
 		return
 	}
+	earlier := w.latest(func(e trace.Event) bool { return e.Op == trace.QueueShut && !e.Drain() })
+	isRepeated := earlier.Op != trace.None
+	if w.mayBePlain {
+		if !isRepeated { // a delaying queue passes on only the first call
+			w.plainShutDown()
+		}
+		return
+	}
 	w.enter("delayingType.ShutDown", 0)
 	defer w.leave()
-	earlier := w.latest(func(e trace.Event) bool { return e.Op == trace.QueueShut && !e.Drain() })
-	if earlier.Op != trace.None {
+	if isRepeated {
 		w.run("255!/again")
 		return
 	}
 	w.run("255 256")
+	w.plainShutDown()
+	w.run("257 258")
+}
+
+func (w queueWalk) plainShutDown() {
 	w.enter("Typed.ShutDown", 0)
+	defer w.leave()
 	w.run("351 352")
 	if !w.s.Shut {
 		w.run("353")
 	}
 	w.run("356 357 359 360!* 361")
-	w.leave()
-	w.run("257 258")
 }
 
 func (w queueWalk) drain() {

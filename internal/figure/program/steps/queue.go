@@ -160,9 +160,7 @@ func (r *run) queueCall(a *action) {
 			last := r.emitQueueEvents(q, a, actor)
 			r.noteDrain(a)
 			shown := step(r.queueResult(a, hadFailed))
-			if c.Name == "ShutDown" && !r.hasDelayHeap(q) { // the listing starts in the delaying queue
-				shown.Walks = false
-			}
+			shown.MayBePlain = !r.hasDelayHeap(q)
 			if isOverdue(a) {
 				shown = shown.explain(say("overdue", "method", c.Name, "t", waitText(delayOf(a))).about(arguments...))
 			}

@@ -44,6 +44,8 @@ type Step struct {
 	// Walks says that the step's events up to OwnEnd tell which lines of client-go ran. Later ones are an informer's.
 	Walks  bool
 	OwnEnd uint64
+	// MayBePlain says that the recording does not tell whether the step's queue is a delaying one.
+	MayBePlain bool
 	// Repeats counts the further calls, right after this one, that read the same result on the same line.
 	Repeats int
 }
