@@ -201,8 +201,13 @@ func (d *driver) ofQueue(cmd sim.Command) bool {
 	if !d.inf {
 		return true
 	}
-	return len(d.config.Workers) > 0 && cmd.Verb != "mutate" && cmd.Verb != "read" &&
-		(cmd.Key != "" || cmd.Verb == "ShutDown" || isPause(cmd) || slices.Contains(d.config.Workers, cmd.Actor))
+	hasQueue := len(d.config.Workers) > 0
+	usesCache := cmd.Verb == "mutate" || cmd.Verb == "read"
+	if !hasQueue || usesCache {
+		return false
+	}
+	affectsAllKeys := cmd.Verb == "ShutDown" || isPause(cmd)
+	return cmd.Key != "" || affectsAllKeys || slices.Contains(d.config.Workers, cmd.Actor)
 }
 
 func isPause(cmd sim.Command) bool { return cmd.Verb == "Pause" || cmd.Verb == "Resume" }

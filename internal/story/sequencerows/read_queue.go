@@ -116,7 +116,7 @@ func (r *reader) pause() {
 		r.end(r.queue(), sequence.Paused, 0)
 	}
 	call := r.add(sequence.Call, r.actor(), r.queue(), say("method", "method", method))
-	if r.e.Case() == trace.CaseAgain {
+	if r.e.Case() == trace.CaseAgain { // pauses do not nest, so a repeated call does nothing
 		call.notes(say("unchanged"))
 	}
 }

@@ -25,6 +25,7 @@ func specialMessages(s *state.State, e trace.Event) []string {
 		return []string{"play.stop.drains"}
 	case stops && s.FIFO.Busy:
 		return []string{"play.stop.finishes"}
+	// The usual messages say that the queue is empty, or that Get still returns the queued keys.
 	case s.Paused && e.Op == trace.QueueBlocked, s.Paused && e.Op == trace.QueueShut:
 		return []string{"paused." + e.Op.String()}
 	case s.Paused && e.Op == trace.QueueOver && len(s.Queue) > 0:
