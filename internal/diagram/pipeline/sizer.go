@@ -38,7 +38,7 @@ type Sizer struct {
 
 // Limits of a Sizer.
 const (
-	maxLayouts  = 4
+	maxLayouts  = 6    // a figure is wide and narrow, and each measures up to two layouts before it draws a third
 	maxHeight   = 1400 // px, of a diagram that grows to fit
 	maxPeaks    = 6    // states that a layout without a chapter is sized for
 	quietPeriod = 20e9 // ns
