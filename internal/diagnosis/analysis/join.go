@@ -29,7 +29,8 @@ const (
 //     if the returned version was known before the request. Otherwise it is probable, because a no-op can
 //     return another client's version that the cache has not seen.
 //   - A delete that returns a Status, or the removal of the last finalizer, is exact, by UID. It is probable
-//     if the informer has a selector or relisted, and for the finalizers of Pods and Namespaces.
+//     if the informer has a selector or relisted. The finalizers of Pods and Namespaces are joined like any
+//     update from Kubernetes 1.38, and are probable before it.
 //   - The delete of an unscheduled Pod is exact for DELETED, and probable for the MODIFIED event before it.
 //   - An update that takes an object out of a selector is joined like any update; see LeftSelector.
 //   - A delete of a collection, an eviction or a binding is probable, by namespace or name, within eventWindow.
@@ -163,7 +164,12 @@ func (a *Analysis) LeftSelector(id ChangeID) bool {
 			return true
 		}
 	}
-	return v.write != 0 && a.Writes[v.write].Verb != trace.VerbDelete
+	w := &a.Writes[v.write]
+	if v.write == 0 || w.Verb == trace.VerbDelete {
+		return false
+	}
+	// From Kubernetes 1.38, an update that removes the last finalizer returns the version of the deletion.
+	return a.Event(w.Answered).After&trace.WriteFinalized == 0
 }
 
 // EnteredSelector reports whether an addition to the cache is known to be an update of an existing object.

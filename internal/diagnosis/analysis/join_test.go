@@ -67,6 +67,10 @@ func TestWriteToEvent(t *testing.T) {
 		{"last finalizer", "Widget", "", update, 200, deleting(old), trace.WriteFinalized, []version{removed(102)}, "changed exact, own exact"},
 		{"last finalizer, cache behind", "Widget", "", patch, 200, deleting(next), trace.WriteFinalized, []version{next, removed(103)}, "changed exact, other exact, own exact"},
 		{"last finalizer of a Pod", "Pod", "", update, 200, deleting(old), trace.WriteFinalized, []version{removed(102)}, "changed probable, own probable"},
+		// From Kubernetes 1.38, the response has the version of the DELETED event.
+		{"last finalizer on 1.38", "Widget", "", update, 200, deleting(next), trace.WriteFinalized, []version{removed(102)}, "changed exact, own exact"},
+		{"last finalizer of a Pod on 1.38", "Pod", "", update, 200, deleting(next), trace.WriteFinalized, []version{removed(102)}, "changed exact, own exact"},
+		{"last finalizer of a selected Pod on 1.38", "Pod", "a=b", patch, 200, deleting(next), trace.WriteFinalized, []version{removed(102)}, "changed probable, own probable"},
 		{"Pod in its grace period", "Pod", "", update, 200, deleting(next), trace.WriteFinalized, []version{next, removed(103)}, "changed exact, own exact, other exact"},
 		{"delete collection", "Widget", "", request{Verb: trace.VerbDeleteCollection, Key: "shop"}, 200, version{}, 0, []version{next, removed(103)}, "changed probable, other exact, own probable"},
 		{"delete another collection", "Widget", "", request{Verb: trace.VerbDeleteCollection, Key: "sho"}, 200, version{}, 0, []version{removed(102)}, "changed probable, other exact"},
