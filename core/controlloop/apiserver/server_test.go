@@ -42,7 +42,9 @@ func TestLifecycle(t *testing.T) {
 	}
 	expect(t, s.Delete("Widget", "a"), "200")
 	expect(t, s.Update(o.WithFinalizer("g")), "422Invalid")
-	expect(t, s.Update(o.WithoutFinalizer("f")), "200 DELETED a rv=5 gen=3")
+	if last := expect(t, s.Update(o.WithoutFinalizer("f")), "200 DELETED a rv=5 gen=3"); last.RV != 5 {
+		t.Errorf("the response has the version %d, want that of the deletion", last.RV)
+	}
 	expect(t, s.Update(o), "404NotFound")
 	if first.RV != 1 || !slices.Equal(fingerprint, first.AppendFingerprint(nil)) {
 		t.Errorf("a write modified an earlier version: %+v", first)

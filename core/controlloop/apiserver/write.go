@@ -164,7 +164,9 @@ func (s *Server) update(sent *Object, status bool) Response {
 	}
 	if o.Deleting && len(o.Finalizers) == 0 {
 		// The update is never stored, so watchers see the object with its finalizer.
-		return Response{Code: 200, Object: o, Events: []Event{s.remove(old)}}
+		removal := s.remove(old)
+		o.RV = removal.Object.RV // up to Kubernetes 1.37, the response has the old version
+		return Response{Code: 200, Object: o, Events: []Event{removal}}
 	}
 	return Response{Code: 200, Object: o, Events: []Event{s.store(old, o)}}
 }
