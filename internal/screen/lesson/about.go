@@ -104,12 +104,18 @@ func (p *Page) endOn(place string) *dom.Node {
 	if p.AskPlace() != place || !p.Ended() {
 		return dom.Div().Class("end").Hidden(true)
 	}
+	resume := p.resumeLink()
+	if resume != nil && p.Layout() == "phone" { // a second row would cover the diagram
+		return dom.Div().Class("end").Body(dom.P().Body(dom.B().Text(p.T("lesson.incomplete.short")+p.T("play.between")), resume))
+	}
 	news := p.T("course.last")
 	if p.Course.Progress().Has(pl.Lesson.ID) && !p.Hash.File {
 		news = "✓ " + p.T("course.done")
 	}
 	body := []*dom.Node{dom.P().Body(dom.B().Text(news+" "), dom.Span().Class("quiet").Text(p.Course.CoreCount()))}
-	body = append(body, p.remainder()...)
+	if resume != nil {
+		body = append(body, dom.P().Class("toquiz").Body(dom.Text(p.T("lesson.incomplete")+p.T("play.between")), resume))
+	}
 	if wrong := len(p.Wrong()); wrong > 0 {
 		body = append(body, p.retry(p.T("ask.missed", "n", strconv.Itoa(wrong)), false))
 	}

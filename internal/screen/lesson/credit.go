@@ -51,8 +51,8 @@ func (p *Page) score() progress.Score {
 	return progress.Score{Right: p.Ask.Right, Asked: len(p.Ask.Answered)}
 }
 
-// remainder links to the first thing that the user must still do to complete the lesson, if there is one.
-func (p *Page) remainder() []*dom.Node {
+// resumeLink links to the first thing that the user must still do to complete the lesson. It is nil if there is none.
+func (p *Page) resumeLink() *dom.Node {
 	if !p.earns() {
 		return nil
 	}
@@ -65,8 +65,7 @@ func (p *Page) remainder() []*dom.Node {
 	if to.Predict == "0" {
 		to.Predict = ""
 	}
-	link := dom.A().DataSet("act", "resume").Href(to.String()).Text(p.Count("lesson.resume", to.Step))
-	return []*dom.Node{dom.P().Class("toquiz").Body(dom.Text(p.T("lesson.incomplete")+p.T("play.between")), link)}
+	return dom.A().DataSet("act", "resume").Href(to.String()).Text(p.Count("lesson.resume", to.Step))
 }
 
 // A tab stores the answers of its visit to a lesson, so that a reload or Back neither hides their results nor asks
