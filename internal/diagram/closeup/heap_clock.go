@@ -58,9 +58,11 @@ func (h *delayHeap) paintClock(s *sheet, r layout.Rect, entries []state.Wait) {
 			s.step.Key(w.Key).Paint(&s.Canvas, point(at, y), dot)
 		}
 		tokenEnd = at + dot
-		if half := s.width(draw.Regular(due)) / 2; at-half >= max(labelEnd, left-24) {
-			s.note(point(at, y+21), draw.Middle, due)
-			labelEnd = at + half + 2
+		half := s.width(draw.Regular(due)) / 2
+		centre := min(at, r.Right()-half) // a long time at the axis's end would leave the picture
+		if centre-half >= max(labelEnd, left-24) {
+			s.note(point(centre, y+21), draw.Middle, due)
+			labelEnd = centre + half + 2
 		}
 	}
 }

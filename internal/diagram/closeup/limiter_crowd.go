@@ -85,6 +85,7 @@ func (c *stairCrowd) dots(column layout.Rect, keys []trace.ID) {
 	count := draw.Inked("+"+draw.Number(counted), draw.Text2)
 	if place, found := c.find(column, c.width(count), lineH-4); found {
 		c.taken = append(c.taken, place)
+		c.Box(place.X, place.Y, place.W, place.H, 0, draw.Plate, draw.None, 0) // hides a grid line
 		c.label(place.Centre(), draw.Middle, count).ID = id
 	} else {
 		c.uncounted += counted
