@@ -79,6 +79,9 @@ func TestTheGuidesPlanRunsFromAPhoneThroughAReloadAndARestart(t *testing.T) {
 		const shown = `document.querySelector('.speaker-contents').innerText`
 		for !strings.Contains(Eval[string](speaker, `document.querySelector('.speaker-next').innerText`), next) {
 			before := strconv.Quote(Eval[string](speaker, shown))
+			if strings.Contains(before, "Close the vote") {
+				time.Sleep(time.Second) // a press soon after a question has opened, also by a reload, is a double tap
+			}
 			speaker.Click("speaker-next")
 			speaker.Wait(shown + ` !== ` + before)
 		}

@@ -74,6 +74,7 @@ func TestNothingCoversTheDiagramOrTheCaption(t *testing.T) {
 		p.Emulate(Options{Width: c.w, Height: c.h, DPR: 1, ReducedMotion: true})
 		Eval[bool](p, `(location.hash = 's=owns&`+c.link+`') !== ''`)
 		p.Wait(`document.querySelector('.app.loop:not([class*=tone-])')`)
+		p.Follow("s=duplicate-children&step=0&" + c.link) // a new visit forgets the last answer
 		Eval[bool](p, `(location.hash = 's=duplicate-children&step=3&`+c.link+`') !== ''`)
 		p.Wait(`document.querySelector('.app.tone-dirty')`)
 		check("step")

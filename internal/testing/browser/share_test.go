@@ -166,9 +166,9 @@ func TestRefusalsSpeakTheReadersLanguage(t *testing.T) {
 	open(p, "x.iq", "id: x\nroot: y\n\nAdd a\n", false)
 	has(p, ".notice", `无法打开 x.iq。第 2 行：“未知的头部键 "root"：应为 id, number, title,`)
 	for hash, want := range map[string]string{
-		"#lang=zh&s=three-adds-one-job&view=top":  text.In("zh", "link.other", "name", "view", "value", `"top"`, "want", "all、workqueue、fifo、store、heap、tree、index、replace、listener、limiter、factory、listwatch") + text.In("zh", "link.rest"),
+		"#lang=zh&s=three-adds-one-job&view=top":  text.In("zh", "link.other", "name", "view", "value", `"top"`, "want", "all、workqueue、fifo、store、heap、tree、index、replace、listener、limiter、factory、listwatch、sequence、graph") + text.In("zh", "link.rest"),
 		"#lang=zh&s=three-adds-one-job&step=x":    `链接中有 step="x"，但本课没有这个步骤 ID。`,
-		"#lang=en&s=three-adds-one-job&view=top":  `The URL parameter view="top" is not valid. Valid values: all, workqueue, fifo, store, heap, tree, index, replace, listener, limiter, factory, listwatch. The other URL parameters were applied.`,
+		"#lang=en&s=three-adds-one-job&view=top":  `The URL parameter view="top" is not valid. Valid values: all, workqueue, fifo, store, heap, tree, index, replace, listener, limiter, factory, listwatch, sequence, graph. The other URL parameters were applied.`,
 		"#lang=zh&s=three-adds-one-jop&engine=fa": "three-adds-one-job",
 	} {
 		Eval[bool](p, fmt.Sprintf(`(location.hash = %q, true)`, hash))

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/scenarios"
@@ -58,6 +59,9 @@ func TestAQuestionDoesNotCoverTheSubject(t *testing.T) {
 				link = "embed&" + link
 			}
 			at := fmt.Sprintf("%s at %dx%d", link, size.w, size.h)
+			// A visit that starts at step 0 forgets the answer given in the last window.
+			p.Follow("p=course")
+			p.Follow(strings.Split(link, "&step=")[0])
 			p.Follow(link)
 			p.Wait(fmt.Sprintf("document.querySelector('.app.%s')", size.layout))
 			check(at)

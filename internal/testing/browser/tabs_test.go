@@ -83,6 +83,6 @@ func TestTheEditorSaysThatItsDraftIsNotSaved(t *testing.T) {
 	chooseDraft(p, "older")
 
 	p.Follow("predict=0&s=first-light&lang=en")
-	p.Key(kb.End)
+	p.Key(kb.ArrowRight)
 	has(p, ".notice", "Your latest work is not saved")
 }
