@@ -17,6 +17,9 @@ func (r recorders) state(step *standalone.Step) *standalone.State {
 	head, turn, link := *p.Head(), p.Detour, p.Hash.Turn
 	lesson := p.LessonHead()
 	s := &standalone.State{Key: fmt.Sprintf("%p", lesson.Line.Sizer(lesson.Step)) + p.Lesson.Turns.CallsFigure().Fingerprint()}
+	if step.Wide.IsSequence { // it also shows the calls that have led to the state
+		s.Key += fmt.Sprint(lesson.Step, " ", link)
+	}
 	add := func(label, commands string, isExtra bool) {
 		s.Calls = append(s.Calls, standalone.Call{Label: label, Commands: commands, IsExtra: isExtra, Press: func() (standalone.Result, bool) {
 			p.SetHead(&head)
