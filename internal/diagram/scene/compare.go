@@ -312,7 +312,8 @@ func (c *column) frameCell(r rect4, s, last *state.State, key string, isNamed bo
 		label[len(label)-1].Text = "@" + draw.Tail(trace.Number(now.RV))
 	}
 	w := max(usualW, token.Width(size)+tokenGap+draw.Width(label, cellText))
-	x := c.putToken(token, max(r.x0, r.cx()-w/2), r.cy(), size)
+	const overhang = 2 // a wide token and its version use the margins on both sides of the cell
+	x := c.putToken(token, max(r.x0-overhang, r.cx()-w/2), r.cy(), size)
 	c.Prose(x, r.cy()+cellText*.34, cellText, r.x1+tokenGap-x, draw.Start, draw.Text, label...)
 }
 
