@@ -17,6 +17,7 @@ var sources = map[string]struct{ pinnedIn, folders string }{
 	"k8s.io/client-go":               {".", "discovery rest tools"},
 	"k8s.io/apimachinery":            {".", "pkg"},
 	"k8s.io/apiserver":               {"tools/cluster", "pkg/admission/plugin/namespace pkg/endpoints pkg/registry pkg/storage"},
+	"k8s.io/apiextensions-api":       {"tools/cluster", ""},
 	"k8s.io/apiextensions-apiserver": {"tools/cluster", "pkg/apiserver"},
 	"k8s.io/kubernetes":              {"tools/cluster", "plugin/pkg/admission/gc"},
 	"sigs.k8s.io/controller-runtime": {"internal/testing/conformance/priority", "pkg"},
