@@ -82,11 +82,17 @@ func phase(m *Move, ms float64) float64 {
 
 // Position returns the point of a move's path at a time. A Travel eases in and out, exactly like the CSS
 // function cubic-bezier(0.333, 0, 0.667, 1). A Slide eases out.
-func Position(m *Move, ms float64) (x, y float64) {
-	if len(m.Path) == 1 {
-		return m.Path[0].X, m.Path[0].Y
+func Position(m *Move, ms float64) (x, y float64) { return Positions(m)(ms) }
+
+// Positions is Position for many times. It measures the path only once.
+func Positions(m *Move) func(ms float64) (x, y float64) {
+	route := routeOf(m)
+	return func(ms float64) (x, y float64) {
+		if route == nil {
+			return m.Path[0].X, m.Path[0].Y
+		}
+		return route.At(progress(m, ms))
 	}
-	return outline.Walk(m.Path, progress(m, ms))
 }
 
 // progress returns the part of its path that a move has covered.

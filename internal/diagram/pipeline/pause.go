@@ -37,10 +37,10 @@ func pauseOf(shapes []draw.Shape, trip *diagram.Move, sets uint8) (ms float64) {
 			mustHold[&shapes[i]] = sets&set != 0
 		}
 	}
-	best := math.Inf(-1)
+	best, position := math.Inf(-1), diagram.Positions(trip)
 	for i := 1.0; i < samples; i++ {
 		at := trip.StartMs + trip.DurMs*i/samples
-		x, y := diagram.Position(trip, at)
+		x, y := position(at)
 		margin := min(enoughPx, math.Hypot(x-fromX, y-fromY), math.Hypot(x-toX, y-toY))
 		for s, holds := range mustHold {
 			clearance := insideBy(s, x, y)
