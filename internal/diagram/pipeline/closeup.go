@@ -38,7 +38,7 @@ func (v View) resolve(step Step) (View, *closeup.Figure) {
 	v.Plan = z.Drawn(v.Plan)
 	chapter := z.chapter()
 	if chapter == nil {
-		chapter = []Step{*cmp.Or(v.Within, &step)}
+		chapter = []Step{v.whole(step)}
 	}
 	last := chapter[len(chapter)-1]
 	isPlain := v.Live == nil && last.State != nil // a close-up knows no pseudonyms
@@ -88,7 +88,7 @@ func closeUpStep(step Step, v View) closeup.Step {
 }
 
 func drawCloseUp(f *closeup.Figure, step Step, v View) *Diagram {
-	whole := closeUpStep(*cmp.Or(v.Within, &step), v)
+	whole := closeUpStep(v.whole(step), v)
 	now := min(whole.Now, max(step.Now, step.State.At))
 	shapes := f.Paint(whole, step.State, now)
 	for i := 0; step.State.Crash != "" && i < len(shapes) && shapes[i].ID != "broken"; i++ {
@@ -98,5 +98,5 @@ func drawCloseUp(f *closeup.Figure, step Step, v View) *Diagram {
 }
 
 func closeUpTrips(f *closeup.Figure, step Step, events []trace.Event, v View) []diagram.Move {
-	return f.Trips(closeUpStep(*cmp.Or(v.Within, &step), v), step.Prev, events)
+	return f.Trips(closeUpStep(v.whole(step), v), step.Prev, events)
 }

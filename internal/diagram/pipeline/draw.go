@@ -43,10 +43,9 @@ func Draw(step Step, v View) *Diagram {
 		// A step of the Live view can end within a call, so none of its lines is known to show its end.
 		isEnd := step.State.Seq == whole.State.Seq && step.Now >= whole.Now && v.Live == nil
 		if !isEnd {
-			last, root := z.place(*whole, v)
-			return (&planner{last: last, root: root}).draw(step.State, step.Now)
+			return v.plannerFor(step).draw(step.State, step.Now)
 		}
-		step = *whole
+		step = whole.Step
 	}
 	if z.Steps == nil { // a running system changes its state in place
 		return paint(z.place(step, v))

@@ -85,7 +85,7 @@ type Options struct {
 	Controls Controls
 	Lookups  bool // the reader can select an index value
 
-	Within *Step // if set, the state is one on the way to the end of this step, and takes its layout
+	Within *Whole // if set, the state is one on the way to the end of this step, and takes its layout
 }
 
 // Diagram is a painted step. Scale it to its room: it is smaller if it has few items, and larger if even

@@ -22,11 +22,11 @@ func Trips(step Step, events []trace.Event, v View) []diagram.Move {
 	if figure != nil {
 		return closeUpTrips(figure, step, events, v)
 	}
-	last, root := v.Sizer.place(*cmp.Or(v.Within, &step), v)
-	t := &planner{last: last, root: root, still: Draw(step, v), events: events, s: step.Prev.Apart()}
+	t := v.plannerFor(step)
+	t.still, t.events, t.s = Draw(step, v), events, step.Prev.Apart()
 	t.Token = t.still.token
 	all := keepHops(readBeats(step.Prev, events), t.shows)
-	beats := sampleBeats(all, last.pinned)
+	beats := sampleBeats(all, t.last.pinned)
 	t.isSample = countTrips(beats) < countTrips(all)
 	if hasGaps := step.State.Seq-step.Prev.Seq != uint64(len(events)); hasGaps && len(beats) > 0 {
 		whole := beat{end: len(events)} // the states in between are unknown
@@ -49,6 +49,7 @@ type planner struct {
 	diagram.Schedule
 	last     *description // the end of the step
 	root     *layout.Node // which every state shares
+	within   *Whole       // or nil
 	still    *Diagram
 	isSample bool // some trips are left out
 
@@ -90,7 +91,11 @@ func (t *planner) draw(s *state.State, now int64) *Diagram {
 	step.State = s
 	step.Now = now
 	step.motion = t
-	return paint(describe(step, t.last.v, t.last.namespace), t.root)
+	fresh := func() *Diagram { return paint(describe(step, t.last.v, t.last.namespace), t.root) }
+	if t.within == nil || t.isSample { // the states of a sample have a note that others lack
+		return fresh()
+	}
+	return t.within.diagramOf(s, now, fresh)
 }
 
 func (t *planner) show(d *Diagram, at float64) {
