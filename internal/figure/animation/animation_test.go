@@ -69,8 +69,8 @@ func TestEveryPaintedFieldTellsShapesApart(t *testing.T) {
 			v.Set(reflect.ValueOf(1).Convert(v.Type()))
 		}
 		isPainted := !slices.Contains([]string{"ID", "Zone", "Part", "Piece"}, field.Name)
-		if isPainted && bytes.Equal(appendLook(nil, &s), appendLook(nil, &draw.Shape{})) {
-			t.Errorf("appendLook ignores %s", field.Name)
+		if isPainted && bytes.Equal(AppendLook(nil, &s), appendLook(nil, &draw.Shape{})) {
+			t.Errorf("AppendLook ignores %s", field.Name)
 		}
 	}
 }

@@ -118,7 +118,7 @@ func Sample(ms int, frame func(ms int) diagram.Frame) *Clip {
 // which is the quickest to paint. Add keeps each resting shape once, which suits a layer that changes often.
 type Sampler struct {
 	clip  *Clip
-	looks map[string]int // by appendLook
+	looks map[string]int // by AppendLook
 	order list.List      // an empty element, and then each *Sprite
 	last  []sampled      // the parts of the last frame
 
@@ -209,7 +209,7 @@ func (s *Sampler) intern(look Look) (index int, extent float64) {
 	look, extent = look.withoutExtent()
 	var key []byte
 	for i := range look {
-		key = appendLook(key, &look[i])
+		key = AppendLook(key, &look[i])
 	}
 	index, known := s.looks[string(key)]
 	if !known {

@@ -60,7 +60,7 @@ func (s *stack) reuse(shapes []draw.Shape, effects [][]*Effect) []*layer {
 	var look []byte
 	best := []*match{nil} // best[n] is the lowest top of n matches in order
 	for i := range shapes {
-		look = appendLook(look[:0], &shapes[i])
+		look = AppendLook(look[:0], &shapes[i])
 		candidates := s.byLook[string(look)]
 		if len(candidates) > 1 {
 			sort.Slice(candidates, func(a, b int) bool { return candidates[a].depth > candidates[b].depth })
@@ -84,9 +84,10 @@ func (s *stack) reuse(shapes []draw.Shape, effects [][]*Effect) []*layer {
 }
 
 // LookOf returns a string that is equal for shapes that look the same and belong to the same key.
-func LookOf(s *draw.Shape) string { return string(appendLook(nil, s)) }
+func LookOf(s *draw.Shape) string { return string(AppendLook(nil, s)) }
 
-func appendLook(b []byte, s *draw.Shape) []byte {
+// AppendLook appends the result of LookOf to b.
+func AppendLook(b []byte, s *draw.Shape) []byte {
 	b = append(b, byte(s.Kind), byte(s.Fill), byte(s.Stroke), byte(s.Hatch), byte(s.Anchor), bit(s.RoundCap))
 	b = appendNumbers(b, s.X, s.Y, s.W, s.H, s.R, s.Frac, s.Size, s.Alpha, s.FillAlpha, s.StrokeAlpha, s.StrokeWidth, s.Dash[0], s.Dash[1],
 		s.HatchPitch, s.HatchWidth, s.HatchAlpha, s.ClipX, s.ClipY, s.ClipW, s.ClipH, s.ClipR)

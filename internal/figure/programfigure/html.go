@@ -26,7 +26,10 @@ func (f *Figure) Doc(from, to int, look film.Look) *standalone.Doc {
 	}
 	wide, narrow := look, look
 	wide.Layout, narrow.Layout = "embed", "phone"
-	var sources []sourcepane.Step
+	var pane *sourcepane.Pane
+	if look.Code != nil {
+		pane = sourcepane.New(look.Code.Library, look.Lang)
+	}
 	longest := f.longestResults(from, to, look.Lang)
 	for n := from; n <= to; n++ {
 		caption := f.Caption(n, look.Lang)
@@ -41,14 +44,14 @@ func (f *Figure) Doc(from, to int, look film.Look) *standalone.Doc {
 		}
 		if look.Code != nil {
 			views.Source = f.Film.Source(n, look)
-			sources = append(sources, views)
+			pane.Mark(&step, views)
 			step.Code = f.code(n, views.Source, longest, look.Lang)
 			doc.CodeFirst = doc.CodeFirst || len(step.Code.Lines) > 0
 		}
-		doc.Steps = append(doc.Steps, step)
+		doc.Add(step)
 	}
 	if look.Code != nil {
-		sourcepane.Add(doc, look.Code.Library, sources)
+		pane.AddTo(doc)
 	}
 	if doc.Source != nil && doc.CodeFirst {
 		doc.Source.Opens, doc.Source.Other = look.Code.Func != "", text.In(look.Lang, "program.back")

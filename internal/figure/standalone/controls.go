@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
@@ -32,7 +31,7 @@ func (d *Doc) controls(in *dom.Node) *dom.Node {
 		play.Set("data-replay", d.t("standalone.replay"))
 	}
 	addButton(menu, "code", d.t("loop.tab.code"))
-	if slices.ContainsFunc(d.Steps, func(s Step) bool { return diagram.Stops(s.Wide.Moves) != nil }) {
+	if slices.ContainsFunc(d.Steps, func(s Step) bool { return s.Wide.printed != nil && s.Wide.printed.hasStops }) {
 		addButton(menu, "swap", d.t("closeup.heap.next"))
 	}
 	menu.Add("a", d.t("viewer.full")).Set("id", "full").Set("target", "_blank").Set("rel", "noopener")

@@ -1,6 +1,7 @@
 package standalone
 
 import (
+	"iter"
 	"math"
 	"slices"
 	"strconv"
@@ -22,16 +23,20 @@ type Figure struct {
 	W, H   float64
 	Label  string         // for screen readers
 	Moves  []diagram.Move // from the previous step
-	Marks  []Mark
+	Marks  iter.Seq[Mark] // or nil; it draws each mark when asked, because a step can have a thousand
 	Values []Value
 	Clip   *animation.Clip // leads to Shapes instead of Moves
 
 	IsSequence bool            // see SequenceOf
 	rows       func() []string // of a sequence, for screen readers
+	printed    *printedFigure  // nil until the figure has its markup
 }
 
 // ms returns the length of the figure's motion.
 func (f Figure) ms() int {
+	if f.printed != nil {
+		return f.printed.ms
+	}
 	if f.Clip != nil {
 		return f.Clip.Ms
 	}
@@ -43,9 +48,9 @@ const FocusID = "focus"
 
 func round(v float64) string { return strconv.Itoa(int(math.Round(v))) }
 
-// add adds the figure as SVG, and returns the shape of each element. The prefix keeps its ids apart from those of
+// svg returns the figure as SVG, and the shape of each element. The prefix keeps its ids apart from those of
 // other figures.
-func (f Figure) add(in *dom.Node, class, prefix string, all *tables) []*draw.Shape {
+func (f Figure) svg(class, prefix string, all *tables) (*dom.Node, []*draw.Shape) {
 	a := f.animation()
 	tree, drawn := f.tree(a, prefix)
 	all.paints.compact(&tree)
@@ -54,7 +59,7 @@ func (f Figure) add(in *dom.Node, class, prefix string, all *tables) []*draw.Sha
 		addStepLinks(&tree, f.Shapes)
 		tree.Children = all.shared.elements(tree.Children)
 	}
-	svg := in.AddSVG(&tree).Set("class", class).Set("aria-label", f.Label)
+	svg := dom.Drawing(&tree).Set("class", class).Set("aria-label", f.Label)
 	svg.Set("style", "--natural:"+round(f.H+2*scene.Margin)+"px")
 	if a.Ms() > 0 {
 		svg.Set("data-ms", strconv.Itoa(a.Ms()))
@@ -69,7 +74,7 @@ func (f Figure) add(in *dom.Node, class, prefix string, all *tables) []*draw.Sha
 	if stops != nil {
 		svg.Set("data-stops", strings.Join(stops, "\n"))
 	}
-	return drawn
+	return svg, drawn
 }
 
 func (f Figure) tree(a *animation.Animation, prefix string) (svg svgwriter.Node, drawn []*draw.Shape) {

@@ -9,36 +9,76 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
-// keysOf returns the keys that have a token in some step.
-func keysOf(steps ...Step) keycolour.Keys {
-	var shapes [][]draw.Shape
-	for _, step := range steps {
-		shapes = append(shapes, step.Wide.Shapes)
-		for _, m := range step.Wide.Moves {
-			shapes = append(shapes, m.Shapes)
-		}
-	}
-	return KeysIn(shapes...)
+// keyInk is a key with the colour of its token.
+type keyInk struct {
+	key string
+	ink draw.Ink
 }
 
-// KeysIn returns the keys of the tokens in some pictures, with their colours.
-func KeysIn(pictures ...[]draw.Shape) keycolour.Keys {
-	var keys []string
-	inks := map[string]draw.Ink{}
-	for _, shapes := range pictures {
-		for i := range shapes {
-			s := &shapes[i]
-			if !diagram.IsBody(s) || inks[s.Key] != draw.None {
-				continue
-			}
-			keys = append(keys, s.Key)
-			inks[s.Key] = s.Stroke
-			if s.Fill.IsToken() {
-				inks[s.Key] = s.Fill
-			}
+// keysOf returns the keys that have a token in some step.
+func keysOf(steps ...Step) keycolour.Keys {
+	var all keyList
+	for i := range steps {
+		for _, k := range steps[i].Wide.keys() {
+			all.add(k)
 		}
 	}
-	return keycolour.New(keys, func(key string) draw.Ink { return inks[key] })
+	return all.colours()
+}
+
+// KeysIn returns the keys of the tokens in a picture, with their colours.
+func KeysIn(shapes []draw.Shape) keycolour.Keys {
+	var all keyList
+	all.addTokens(shapes)
+	return all.colours()
+}
+
+// keys returns the keys that have a token in the figure or in its motion.
+func (f *Figure) keys() []keyInk {
+	if f.printed != nil {
+		return f.printed.keys
+	}
+	var all keyList
+	all.addTokens(f.Shapes)
+	for i := range f.Moves {
+		all.addTokens(f.Moves[i].Shapes)
+	}
+	return all.inOrder
+}
+
+// keyList collects keys, each with the first colour that it has.
+type keyList struct {
+	inOrder []keyInk
+	inks    map[string]draw.Ink
+}
+
+func (l *keyList) add(k keyInk) {
+	if l.inks == nil {
+		l.inks = map[string]draw.Ink{}
+	}
+	if l.inks[k.key] == draw.None {
+		l.inOrder, l.inks[k.key] = append(l.inOrder, k), k.ink
+	}
+}
+
+func (l *keyList) addTokens(shapes []draw.Shape) {
+	for i := range shapes {
+		switch s := &shapes[i]; {
+		case !diagram.IsBody(s):
+		case s.Fill.IsToken():
+			l.add(keyInk{s.Key, s.Fill})
+		default:
+			l.add(keyInk{s.Key, s.Stroke})
+		}
+	}
+}
+
+func (l *keyList) colours() keycolour.Keys {
+	keys := make([]string, len(l.inOrder))
+	for i, k := range l.inOrder {
+		keys[i] = k.key
+	}
+	return keycolour.New(keys, func(key string) draw.Ink { return l.inks[key] })
 }
 
 // addCaption adds a caption whose keys have the colours of their tokens.

@@ -1,6 +1,7 @@
 package standalone
 
 import (
+	"iter"
 	"strconv"
 	"strings"
 
@@ -20,41 +21,45 @@ type Mark struct {
 	Trips []float64
 }
 
-// markTable collects the marks of all figures, and the shapes that only their pictures have.
+// markTable collects the shapes that only the pictures of marks have.
 type markTable struct {
-	figures []string
 	spares  []svgwriter.Node
 	spareOf map[string]int // by animation.LookOf
 }
 
-// add appends the marks of a figure whose elements draw some shapes. A mark is At, From, To and Trips, and then a
+// encode returns the marks of a figure whose elements draw some shapes. A mark is At, From, To and Trips, and then a
 // bar and its picture.
-func (t *markTable) add(marks []Mark, drawn []*draw.Shape) {
-	own := map[string]int{}
-	for i := 0; marks != nil && i < len(drawn); i++ {
+func (t *markTable) encode(marks iter.Seq[Mark], drawn []*draw.Shape) string {
+	if marks == nil {
+		return ""
+	}
+	own := make(map[string]int, len(drawn))
+	for i := range drawn {
 		if drawn[i].Hatch == draw.None { // a hatch takes a second element
 			own[animation.LookOf(drawn[i])] = i
 		}
 	}
 	var encoded []string
-	for _, mark := range marks {
+	for mark := range marks {
 		var times []int
 		for _, ms := range append([]float64{mark.At, mark.From, mark.To}, mark.Trips...) {
 			times = append(times, animation.Round(ms))
 		}
 		encoded = append(encoded, joinTimes(times)+"|"+t.picture(withoutLinks(mark.Shapes), own))
 	}
-	t.figures = append(t.figures, strings.Join(encoded, ","))
+	return strings.Join(encoded, ",")
 }
 
 // picture lists the elements of some shapes. "f" is the figure's next element, and "s" is the next spare one. A
 // number before the letter skips so many.
 func (t *markTable) picture(shapes []draw.Shape, own map[string]int) string {
 	var b strings.Builder
+	var look []byte
 	next := map[byte]int{}
 	for i := range shapes {
-		look, list := animation.LookOf(&shapes[i]), byte('f')
-		index, isOwn := own[look]
+		look = animation.AppendLook(look[:0], &shapes[i])
+		list := byte('f')
+		index, isOwn := own[string(look)]
 		if !isOwn {
 			index, list = t.spare(look, &shapes[i]), 's'
 		}
@@ -71,8 +76,8 @@ func (t *markTable) picture(shapes []draw.Shape, own map[string]int) string {
 }
 
 // spare returns the index of a shape's spare element, or -1 if the shape is invisible.
-func (t *markTable) spare(look string, s *draw.Shape) int {
-	if index, isKnown := t.spareOf[look]; isKnown {
+func (t *markTable) spare(look []byte, s *draw.Shape) int {
+	if index, isKnown := t.spareOf[string(look)]; isKnown {
 		return index
 	}
 	index := len(t.spares)
@@ -86,12 +91,25 @@ func (t *markTable) spare(look string, s *draw.Shape) int {
 	}
 	setKey(&element, s)
 	t.spares = append(t.spares, element)
-	t.spareOf[look] = index
+	if t.spareOf == nil {
+		t.spareOf = map[string]int{}
+	}
+	t.spareOf[string(look)] = index
 	return index
 }
 
-func (t *markTable) template(p *paints) *dom.Node {
-	tree := svgwriter.Node{Name: "svg", Children: t.spares}
-	p.compact(&tree)
-	return dom.New("template").Set("data-marks", strings.Join(t.figures, ";")).Append(dom.Drawing(&tree))
+// template returns the spare elements, with the marks of some printed steps.
+func (t *markTable) template(steps []Step, p *paints) *dom.Node {
+	var figures []string
+	for i := range steps {
+		if s := &steps[i]; s.Card == nil {
+			figures = append(figures, s.Wide.printed.marks, s.Narrow.printed.marks)
+		}
+	}
+	svg := dom.SVG("svg")
+	for i := range t.spares {
+		p.compact(&t.spares[i])
+		svg.Append(dom.Drawing(&t.spares[i]).Printed())
+	}
+	return dom.New("template").Set("data-marks", strings.Join(figures, ";")).Append(svg)
 }

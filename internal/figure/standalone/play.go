@@ -27,7 +27,8 @@ type State struct {
 type Call struct {
 	Label, Commands string
 	IsExtra         bool // only the web app computes its result
-	Press           func() (Result, bool)
+	// Press keeps a simulation and its layouts alive, so a Play sets it to nil once it no longer needs it.
+	Press func() (Result, bool)
 
 	result int // its number in Play.results, from 1; 0 if it has not been computed
 }
@@ -75,8 +76,16 @@ func (p *Play) add(s *State, depth int) int {
 		return i
 	}
 	p.states, p.depths = append(p.states, s), append(p.depths, depth)
+	if p.appTakesOver(depth) {
+		for i := range s.Calls {
+			s.Calls[i].Press = nil
+		}
+	}
 	return len(p.states) - 1
 }
+
+// appTakesOver reports whether the web app computes the calls of a state that some presses lead to.
+func (p *Play) appTakesOver(depth int) bool { return depth > 0 && p.IsContinued }
 
 // Len returns the number of results so far.
 func (p *Play) Len() int { return len(p.results) }
@@ -86,8 +95,7 @@ func (p *Play) Compute(n int) bool {
 	for p != nil && p.state < len(p.states) {
 		calls, depth := p.states[p.state].Calls, p.depths[p.state]
 		hasUsualDepth := depth >= Presses && (p.Shallow || p.work >= spareWork)
-		appTakesOver := depth > 0 && p.IsContinued
-		hasEnough := hasUsualDepth || appTakesOver
+		hasEnough := hasUsualDepth || p.appTakesOver(depth)
 		switch {
 		case hasEnough || p.work >= maxWork || depth == maxDepth:
 			return false
@@ -105,22 +113,24 @@ func (p *Play) Compute(n int) bool {
 			p.results = append(p.results, encoded{pieces, p.add(r.Then, depth+1)})
 			calls[p.call].result = len(p.results)
 		}
+		calls[p.call].Press = nil
 		p.call++
 		n--
 	}
 	return false
 }
 
+var cutter = strings.NewReplacer("<tspan", "<tspan", "</t", "</t", "<", "\x00<")
+
 // encode cuts the markup of a result before each element, and numbers the pieces.
 func (p *Play) encode(r *Result) (pieces []int) {
 	if p.pieceOf == nil {
 		p.pieceOf = map[string]int{}
 	}
-	cutter := strings.NewReplacer("<tspan", "<tspan", "</t", "</t", "<", "\x00<")
 	for piece := range strings.SplitSeq(cutter.Replace(r.markup(&p.paints))[1:], "\x00") {
 		i, isKnown := p.pieceOf[piece]
 		if !isKnown {
-			i = len(p.pieces)
+			i, piece = len(p.pieces), strings.Clone(piece) // a substring would keep the whole markup
 			p.pieces, p.pieceOf[piece] = append(p.pieces, piece), i
 		}
 		pieces = append(pieces, i)
@@ -149,9 +159,9 @@ func (r *Result) Continuation() Continuation {
 
 func (r *Result) markup(p *paints) string {
 	item := dom.New("li").Set("style", roomFor(r.Step).css())
-	all := &tables{keys: keysOf(r.Step), paints: *p}
-	r.picture(item, "p", all)
-	*p = all.paints
+	step := r.Step // its markup is valid only with these paints
+	step.print("p", &tables{paints: p})
+	step.picture(item, keysOf(step))
 	return item.HTML()
 }
 

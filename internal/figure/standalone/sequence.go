@@ -103,14 +103,15 @@ func dependsOnStep(element *svgwriter.Node) bool {
 	return element.Name == "g" || element.Name == "defs"
 }
 
-// rows adds the list that a screen reader gets instead of the drawing.
-func (p *sharedParts) rows(figure *dom.Node, rows []string) {
+// rows returns the list that a screen reader gets instead of the drawing, or nil if there are no rows.
+func (p *sharedParts) rows(rows []string) *dom.Node {
 	if len(rows) == 0 {
-		return
+		return nil
 	}
 	attribute, isFirst := p.find(strings.Join(rows, "\n"))
-	list := figure.Add("ol.sr rows", "").Set(attribute.Name, attribute.Value)
+	list := dom.New("ol.sr rows").Set(attribute.Name, attribute.Value)
 	for i := 0; isFirst && i < len(rows); i++ {
 		list.Add("li", rows[i])
 	}
+	return list
 }

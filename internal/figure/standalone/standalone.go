@@ -33,6 +33,9 @@ type Doc struct {
 	Play        *Play   // optional
 	Screen      *Screen // optional
 	Post        *Post   // nil in one HTML file
+
+	all        *tables // see Doc.tables
+	heldShapes int     // see Doc.Add
 }
 
 // Step is one step. Everything but Caption is optional.
@@ -68,14 +71,6 @@ type Option struct {
 // Spans parses the markup of a caption, and removes characters that hide or reorder text.
 func Spans(caption string) []text.Span { return text.Spans(text.Isolated(caption)) }
 
-// tables is what the steps of a file share.
-type tables struct {
-	keys   keycolour.Keys
-	paints paints
-	marks  markTable
-	shared sharedParts
-}
-
 // content is the markup of a figure.
 type content struct {
 	main, controls *dom.Node
@@ -95,13 +90,11 @@ func (d *Doc) content(tag string) (c content) {
 		c.main.Set("data-rest", strconv.Itoa(d.Rest.Step)).Flag("data-autoplay", d.playsItself())
 	}
 	list := c.main.Add("ol", "").Set("start", strconv.Itoa(d.Steps[0].Number))
-	all := &tables{keys: keysOf(d.Steps...), marks: markTable{spareOf: map[string]int{}}}
-	if d.Play != nil {
-		all.paints.declarations = slices.Clone(d.Play.paints.declarations)
-	}
-	times := d.timing()
+	all, keys, times := d.tables(), keysOf(d.Steps...), d.timing()
 	for i := range d.Steps {
-		times.set(d.step(list, &d.Steps[i], all), d, i)
+		item := d.step(&d.Steps[i], keys)
+		times.set(item, d, i)
+		list.Append(item)
 	}
 	if d.Screen != nil {
 		d.Screen.inputs(c.main)
@@ -113,7 +106,7 @@ func (d *Doc) content(tag string) (c content) {
 	}
 	if d.Source != nil {
 		d.source(c.main)
-		c.code = all.marks.template(&all.paints).HTML() + `<script type="application/json" id="listings">` + d.Source.Data + "</script>"
+		c.code = all.marks.template(d.Steps, all.paints).HTML() + `<script type="application/json" id="listings">` + d.Source.Data + "</script>"
 	}
 	c.style = all.paints.css()
 	return c
@@ -144,14 +137,15 @@ func addSpans(in *dom.Node, spans []text.Span) {
 	}
 }
 
-func (d *Doc) step(list *dom.Node, s *Step, all *tables) *dom.Node {
+func (d *Doc) step(s *Step, keys keycolour.Keys) *dom.Node {
 	number := strconv.Itoa(s.Number)
-	item := list.Add("li", "").Set("data-step", number).Set("data-name", s.ID)
+	item := dom.New("li").Set("data-step", number).Set("data-name", s.ID)
 	item.Set("data-position", d.t("bio.step", "n", number, "m", strconv.Itoa(d.Last)))
 	if s.AppLink != "" {
 		item.Set("data-app-link", s.AppLink)
 	}
-	s.picture(item, number, all)
+	s.print(number, d.tables())
+	s.picture(item, keys)
 	if len(s.Code.Lines) > 0 {
 		d.code(item, &s.Code)
 	}
@@ -164,19 +158,17 @@ func (d *Doc) step(list *dom.Node, s *Step, all *tables) *dom.Node {
 	return item
 }
 
-// picture adds the caption and the figures. The number keeps their ids apart from those of other steps.
-func (s *Step) picture(item *dom.Node, number string, all *tables) {
+// picture adds the caption and the printed figures.
+func (s *Step) picture(item *dom.Node, keys keycolour.Keys) {
 	figure := item.Add("figure", "")
-	addCaption(item.Add("p.caption"+map[draw.Ink]string{draw.Proc: " proc", draw.Err: " err"}[s.Tone], ""), all.keys.Split(s.Caption))
+	addCaption(item.Add("p.caption"+map[draw.Ink]string{draw.Proc: " proc", draw.Err: " err"}[s.Tone], ""), keys.Split(s.Caption))
 	if s.Wide.IsSequence {
 		figure.Set("class", "sequence")
-		all.shared.rows(figure, s.Wide.rows())
 	}
 	if s.Card != nil {
 		figure.Append(s.Card)
 	} else {
-		all.marks.add(s.Wide.Marks, s.Wide.add(figure, "wide", "w"+number, all))
-		all.marks.add(s.Narrow.Marks, s.Narrow.add(figure, "narrow", "n"+number, all))
+		figure.Append(s.Wide.printed.rows, s.Wide.printed.svg, s.Narrow.printed.svg)
 	}
 }
 

@@ -141,7 +141,6 @@ func (rc *Recorder) height(from, to int, playable bool) string {
 // buttons for calls.
 func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, playable bool) *standalone.Doc {
 	rc.SetRange(from, to)
-	var sources []sourcepane.Step
 	doc := &standalone.Doc{Lang: rc.Lang(), Title: text.Visible(text.Plain(rc.Mode().Title())), Last: rc.Head().Line.Last()}
 	wide := rc.recorder(from, true)
 	narrow := rc.recorder(from, false)
@@ -149,6 +148,10 @@ func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, p
 	wide.Exporting, narrow.Exporting = !playable, !playable
 	if wide.Lesson.Turns.IsPlayable() {
 		doc.Play = &standalone.Play{}
+	}
+	var pane *sourcepane.Pane
+	if code != nil {
+		pane = sourcepane.New(code.Library, doc.Lang)
 	}
 	fitsLink := !rc.OwnFile() && max(len(link.Packed), len(link.Prose)) <= route.MaxValue
 	app, _, _ = strings.Cut(app, "?") // a query can hold a token
@@ -170,17 +173,17 @@ func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, p
 		if app != "" && fitsLink {
 			step.Link = app + link.String()
 		}
-		doc.Steps = append(doc.Steps, step)
 		if doc.Play != nil {
 			doc.Play.Start(recorders{wide, narrow}.state(&step))
 		}
 		if code != nil {
 			source := code.Step(wide.Head().Line, n, wide.Plan(), doc.Lang)
-			sources = append(sources, sourcepane.Step{Source: source, Wide: wide.Canvas.ShownStep(), Narrow: narrow.Canvas.ShownStep()})
+			pane.Mark(&step, sourcepane.Step{Source: source, Wide: wide.Canvas.ShownStep(), Narrow: narrow.Canvas.ShownStep()})
 		}
+		doc.Add(step)
 	}
 	if code != nil {
-		sourcepane.Add(doc, code.Library, sources)
+		pane.AddTo(doc)
 	}
 	hasFirstTwo := from == 0 && to > 0
 	if hasFirstTwo && !rc.captionsStepZero() && doc.Steps[0].Question == nil {

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -61,6 +62,7 @@ func TestAStandaloneFileHasTheListingAndTheDiagramOfEachLine(t *testing.T) {
 			t.Fatal(err)
 		}
 		figure, marks := doc.Steps[1].Wide, 0
+		all := slices.Collect(figure.Marks)
 		previous := 0
 		for _, stop := range data.Steps[1][1:] {
 			link, rows, _ := strings.Cut(Eval[string](p, fileLine+` + "\n" + `+fileRows), "\n")
@@ -72,7 +74,7 @@ func TestAStandaloneFileHasTheListingAndTheDiagramOfEachLine(t *testing.T) {
 				t.Fatalf("%s at %s shows\n%swant\n%s", id, link, rows, want)
 			}
 			if stop.Mark > marks {
-				mark := figure.Marks[marks]
+				mark := all[marks]
 				if mark.Shapes == nil {
 					mark.Shapes = diagram.At(diagram.MarkLastTrip(figure.Shapes, figure.Moves), figure.Moves, mark.At)
 				}
@@ -82,8 +84,8 @@ func TestAStandaloneFileHasTheListingAndTheDiagramOfEachLine(t *testing.T) {
 			previous = position
 			press(p, "#next-line")
 		}
-		if marks < 3 || marks != len(figure.Marks) {
-			t.Errorf("%s: Next line visits %d of %d marks", id, marks, len(figure.Marks))
+		if marks < 3 || marks != len(all) {
+			t.Errorf("%s: Next line visits %d of %d marks", id, marks, len(all))
 		}
 	}
 }

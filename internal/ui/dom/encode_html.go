@@ -15,7 +15,18 @@ func (e *Node) HTML() string {
 	return b.String()
 }
 
+// printedTag is the tag of a node whose text is markup. No element can have it.
+const printedTag = "#printed"
+
+// Printed returns a node that has the same [Node.HTML] as a tree, in a fraction of the memory. It has no other use:
+// do not change it or mount it.
+func (e *Node) Printed() *Node { return &Node{tag: printedTag, text: strings.Clone(e.HTML())} }
+
 func (e *Node) writeHTML(b *strings.Builder) {
+	if e.tag == printedTag {
+		b.WriteString(e.text)
+		return
+	}
 	if e.part != nil {
 		e.part.Render().writeHTML(b)
 		return
@@ -24,13 +35,19 @@ func (e *Node) writeHTML(b *strings.Builder) {
 		b.WriteString(Escape(e.text))
 		return
 	}
-	b.WriteString("<" + e.tag)
+	write(b, "<", e.tag)
 	for _, a := range e.attrs {
-		b.WriteString(" " + a.name + `="` + Escape(a.value) + `"`)
+		write(b, " ", a.name, `="`, Escape(a.value), `"`)
 	}
 	b.WriteString(">")
 	for _, child := range e.children {
 		child.writeHTML(b)
 	}
-	b.WriteString("</" + e.tag + ">")
+	write(b, "</", e.tag, ">")
+}
+
+func write(b *strings.Builder, texts ...string) {
+	for _, text := range texts {
+		b.WriteString(text)
+	}
 }

@@ -44,17 +44,10 @@ type encoder struct {
 	lib    *listing.Library
 	lang   string
 	latest map[string][]string // the rows of each function's previous listing
-
-	moments [][]walk.Moment // of each step: its start, and one for each mark
 }
 
-func encode(lib *listing.Library, steps []Step, lang string) *encoder {
-	e := &encoder{lib: lib, lang: lang, latest: map[string][]string{}}
-	e.Funcs = map[string][]string{}
-	for _, step := range steps {
-		e.step(step.Source, positionsOf(step.Source))
-	}
-	return e
+func newEncoder(lib *listing.Library, lang string) *encoder {
+	return &encoder{data: data{Funcs: map[string][]string{}}, lib: lib, lang: lang, latest: map[string][]string{}}
 }
 
 // positionsOf returns all positions of a step, or those of its main call if the step exceeds standalone.MaxLines.
@@ -69,7 +62,8 @@ func positionsOf(s *listing.Step) (positions []int) {
 	return positions
 }
 
-func (e *encoder) step(s *listing.Step, positions []int) {
+// step adds some positions of a step. It returns the moment at which the step starts, and one for each mark.
+func (e *encoder) step(s *listing.Step, positions []int) []walk.Moment {
 	encoded := []stop{e.position(s, 0, 0)}
 	moments := []walk.Moment{s.Walk.Start}
 	first, last := 0, 0
@@ -89,7 +83,7 @@ func (e *encoder) step(s *listing.Step, positions []int) {
 	}
 	e.Steps = append(e.Steps, encoded)
 	e.Entries = append(e.Entries, [3]int{first, last, s.Len() - len(positions)})
-	e.moments = append(e.moments, moments)
+	return moments
 }
 
 func (e *encoder) position(s *listing.Step, position, mark int) stop {

@@ -2,8 +2,10 @@ package sourcepane
 
 import (
 	"cmp"
+	"iter"
+	"maps"
 	"slices"
-	"strconv"
+	"sync"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -14,60 +16,91 @@ import (
 	"github.com/informerscope/informerscope/internal/text/listsort"
 )
 
-// frame is a picture with what it says, apart from its emphasis.
-type frame struct {
-	shapes         []draw.Shape
-	tokens, labels []string // sorted
+// frame is what a picture says, apart from its emphasis and the order of its shapes.
+type frame struct{ tokens, labels items }
+
+// item is a token's body or a label, at a place in whole px.
+type item struct {
+	x, y int32
+	fill draw.Ink
+	text string // a token's key
+}
+
+// items counts equal items.
+type items struct {
+	counts map[item]int
+	sum    int32 // of the places; it tells most pictures apart without a look at each item
+}
+
+func (s *items) add(it item) {
+	s.counts[it]++
+	s.sum += it.x<<12 + it.y
+}
+
+func (s items) equal(other items) bool {
+	return s.sum == other.sum && maps.Equal(s.counts, other.counts)
 }
 
 func frameOf(shapes []draw.Shape) *frame {
-	f := &frame{shapes: shapes}
+	f := &frame{items{counts: make(map[item]int, len(shapes)/2)}, items{counts: map[item]int{}}}
 	for i := range shapes {
 		s := &shapes[i]
-		place := strconv.Itoa(int(s.X+0.3)) + "," + strconv.Itoa(int(s.Y+0.3)) + " "
+		it := item{x: int32(s.X + 0.3), y: int32(s.Y + 0.3)}
 		if diagram.IsBody(s) {
-			f.tokens = append(f.tokens, place+s.Key+s.Fill.String())
+			it.text, it.fill = s.Key, s.Fill
+			f.tokens.add(it)
 		} else if s.Kind == draw.Words {
 			for _, run := range s.Runs {
-				place += run.Text
+				it.text += run.Text
 			}
-			f.labels = append(f.labels, place)
+			f.labels.add(it)
 		}
 	}
-	slices.Sort(f.tokens)
-	slices.Sort(f.labels)
 	return f
 }
 
 // marker finds the moments of a step in the motion that a figure has anyway. A second motion would double the file.
 type marker struct {
-	figure  *standalone.Figure
-	step    stepview.Step
-	moments map[walk.Moment]*frame
-	times   map[float64]*frame
-	spans   map[[2]walk.Moment][]diagram.Move
-	waits   map[uint8][]float64 // where the trips pause, by Moment.Sets
+	figure standalone.Figure
+	trips  []diagram.Move // of the figure
+	times  map[float64]*frame
+	pauses map[pauseKind][]float64
 }
 
-func newMarker(figure *standalone.Figure, step stepview.Step) *marker {
-	return &marker{figure, step, map[walk.Moment]*frame{}, map[float64]*frame{}, map[[2]walk.Moment][]diagram.Move{}, map[uint8][]float64{}}
+// pauseKind is all that the times at which a motion could show a moment depend on.
+type pauseKind struct {
+	tokenWaits bool
+	sets       uint8 // see walk.Moment
 }
 
-// mark gives the figure a mark for each moment after the first, which is the start of the step.
-func (m *marker) mark(moments []walk.Moment) {
-	reached, wasFound := 0.0, true
-	unused := trips(m.figure.Moves)
-	for i, moment := range moments[1:] {
-		previous := moments[i]
-		wanted := m.trips(previous, moment)
-		mark, isFound := m.find(moment, reached)
-		if wasFound && isFound && m.departures(reached, mark.At) <= len(wanted) {
-			mark.From, mark.To = reached, mark.At
-		} else if previous.Toward == 0 && moment.Toward == 0 {
-			unused = borrow(&mark, wanted, unused, reached)
+// marks returns a figure's mark for each moment after the first, which is the start of the step.
+func marks(figure standalone.Figure, step stepview.Step, moments []walk.Moment) iter.Seq[standalone.Mark] {
+	if len(moments) < 2 {
+		return nil
+	}
+	return func(yield func(standalone.Mark) bool) {
+		m := &marker{figure, trips(figure.Moves), map[float64]*frame{}, map[pauseKind][]float64{}}
+		spans, unused := step.Spans(), slices.Clone(m.trips)
+		reached, wasFound := 0.0, true
+		for i, moment := range moments[1:] {
+			previous := moments[i]
+			pic := spans.Between(previous, moment)
+			// Planning the trips costs several drawings, and most marks do without them.
+			wanted := sync.OnceValue(func() []diagram.Move { return tripsBetween(pic, previous, moment) })
+			mark, isFound := m.find(pic.Shapes, moment, reached)
+			departures := m.departures(reached, mark.At)
+			followsMotion := wasFound && isFound && (departures == 0 || departures <= len(wanted()))
+			isAtRest := previous.Toward == 0 && moment.Toward == 0
+			if followsMotion {
+				mark.From, mark.To = reached, mark.At
+			} else if isAtRest && len(unused) > 0 {
+				unused = borrow(&mark, wanted(), unused, reached)
+			}
+			if !yield(mark) {
+				return
+			}
+			reached, wasFound = max(reached, mark.At), isFound
 		}
-		m.figure.Marks = append(m.figure.Marks, mark)
-		reached, wasFound = max(reached, mark.At), isFound
 	}
 }
 
@@ -75,24 +108,19 @@ func trips(moves []diagram.Move) []diagram.Move {
 	return slices.DeleteFunc(slices.Clone(moves), func(m diagram.Move) bool { return m.From == "" })
 }
 
-// trips returns the trips that the app shows between two moments, or none if they are far apart.
-func (m *marker) trips(from, to walk.Moment) []diagram.Move {
+// tripsBetween returns the trips that the app shows in the span of two moments, or none if they are far apart.
+func tripsBetween(span diagram.Picture, from, to walk.Moment) []diagram.Move {
 	const mostEvents = 40
-	key := [2]walk.Moment{from, to}
-	if _, isKnown := m.spans[key]; !isKnown {
-		pic := m.step.Span(from, to)
-		m.spans[key], m.moments[to] = nil, frameOf(pic.Shapes)
-		if to.Seq-from.Seq <= mostEvents {
-			m.spans[key] = trips(pic.Trips())
-		}
+	if to.Seq-from.Seq > mostEvents {
+		return nil
 	}
-	return m.spans[key]
+	return trips(span.Trips())
 }
 
 // departures returns how many tokens set out between two times.
 func (m *marker) departures(from, to float64) (n int) {
-	for _, trip := range trips(m.figure.Moves) {
-		if from <= trip.StartMs && trip.StartMs+1 < to {
+	for i := range m.trips {
+		if start := m.trips[i].StartMs; from <= start && start+1 < to {
 			n++
 		}
 	}
@@ -119,20 +147,22 @@ func borrow(mark *standalone.Mark, wanted, unused []diagram.Move, earliest float
 	return unused
 }
 
-// find looks for a time from earliest on at which the tokens stand as they do at a moment that trips has drawn.
-// The mark has its own picture unless the labels are the same too.
-func (m *marker) find(moment walk.Moment, earliest float64) (mark standalone.Mark, isFound bool) {
-	want := m.moments[moment]
-	mark.Shapes = want.shapes
-	for _, ms := range m.pauses(moment) {
+// find looks for a time from earliest on at which the tokens stand as they do in the picture of a moment.
+// The mark has that picture unless the labels are the same too.
+func (m *marker) find(shapes []draw.Shape, moment walk.Moment, earliest float64) (mark standalone.Mark, isFound bool) {
+	want := frameOf(shapes)
+	mark.Shapes = shapes
+	for _, ms := range m.pausesFor(moment) {
+		if ms < earliest {
+			continue
+		}
 		if m.times[ms] == nil {
 			m.times[ms] = frameOf(diagram.At(m.figure.Shapes, m.figure.Moves, ms))
-			m.times[ms].shapes = nil // a long file has thousands of frames
 		}
 		got := m.times[ms]
 		switch {
-		case ms < earliest || !slices.Equal(got.tokens, want.tokens):
-		case slices.Equal(got.labels, want.labels):
+		case !got.tokens.equal(want.tokens):
+		case got.labels.equal(want.labels):
 			return standalone.Mark{At: ms}, true
 		case !isFound:
 			mark.At, isFound = ms, true
@@ -141,24 +171,20 @@ func (m *marker) find(moment walk.Moment, earliest float64) (mark standalone.Mar
 	return mark, isFound
 }
 
-// pauses returns the times at which the motion could show a moment.
-func (m *marker) pauses(moment walk.Moment) []float64 {
+// pausesFor returns the times at which the motion could show a moment.
+func (m *marker) pausesFor(moment walk.Moment) []float64 {
+	kind := pauseKind{moment.Toward != 0, moment.Sets}
+	if times, isKnown := m.pauses[kind]; isKnown {
+		return times
+	}
 	times := []float64{0}
 	for _, move := range m.figure.Moves {
 		times = append(times, move.StartMs+move.DurMs)
 	}
-	if moment.Toward != 0 {
-		times = append(times, m.waitsIn(moment.Sets)...)
+	for i := 0; kind.tokenWaits && i < len(m.trips); i++ {
+		times = append(times, pipeline.Pause(m.figure.Shapes, m.trips[i:i+1], kind.sets))
 	}
 	listsort.Stable(times, cmp.Compare)
-	return slices.Compact(times)
-}
-
-func (m *marker) waitsIn(sets uint8) []float64 {
-	if m.waits[sets] == nil {
-		for _, trip := range trips(m.figure.Moves) {
-			m.waits[sets] = append(m.waits[sets], pipeline.Pause(m.figure.Shapes, []diagram.Move{trip}, sets))
-		}
-	}
-	return m.waits[sets]
+	m.pauses[kind] = slices.Compact(times)
+	return m.pauses[kind]
 }

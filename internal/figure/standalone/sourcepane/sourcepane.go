@@ -3,7 +3,6 @@ package sourcepane
 
 import (
 	"encoding/json"
-	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/figure/codefigure"
@@ -20,28 +19,41 @@ type Step struct {
 	Wide, Narrow stepview.Step
 }
 
-// Add adds the panel to a file with the given steps, unless they run no function.
-func Add(doc *standalone.Doc, lib *listing.Library, steps []Step) {
-	if !slices.ContainsFunc(steps, func(s Step) bool { return s.Source.Len() > 0 }) {
+// Pane collects the source of a file's steps.
+type Pane struct {
+	*encoder
+	listings []standalone.Code
+	isLoop   bool
+	hasLines bool // some step runs a function
+}
+
+// New returns a panel without steps.
+func New(lib *listing.Library, lang string) *Pane { return &Pane{encoder: newEncoder(lib, lang)} }
+
+// Mark adds the source of the file's next step, and gives the step's figures their marks.
+func (p *Pane) Mark(to *standalone.Step, step Step) {
+	p.isLoop, p.hasLines = step.Wide.Line.IsLoop(), p.hasLines || step.Source.Len() > 0
+	moments := p.step(step.Source, positionsOf(step.Source))
+	head := p.Heads[p.Steps[len(p.Steps)-1][0].Head]
+	p.listings = append(p.listings, textOf(step.Source.At(0, listing.Options{Lang: p.lang}), head))
+	if !to.Wide.IsSequence { // a sequence is the same at every line of its step
+		to.Wide.Marks, to.Narrow.Marks = marks(to.Wide, step.Wide, moments), marks(to.Narrow, step.Narrow, moments)
+	}
+}
+
+// AddTo adds the panel to the file that has the marked steps, unless they run no function.
+func (p *Pane) AddTo(doc *standalone.Doc) {
+	if !p.hasLines {
 		return
 	}
-	doc.Source = &standalone.Source{Notice: upstream.Notice, Copyright: codefigure.Copyright, Opens: true}
+	doc.Source = &standalone.Source{Notice: upstream.Notice, Copyright: codefigure.Copyright, Opens: true, Listings: p.listings}
 	doc.Source.Name, doc.Source.Other = upstream.ClientGo.Name, text.In(doc.Lang, "code.tab.own")
-	if steps[0].Wide.Line.IsLoop() {
+	if p.isLoop {
 		doc.Source.Name, doc.Source.Other = text.In(doc.Lang, "loop.tab.source"), "Reconcile"
 		doc.Source.Opens = len(doc.Steps[0].Code.Lines) == 0
 	}
-	e := encode(lib, steps, doc.Lang)
-	data, _ := json.Marshal(e.data) // it has only strings and numbers
+	data, _ := json.Marshal(p.data) // it has only strings and numbers
 	doc.Source.Data = string(data)
-	for i, step := range steps {
-		doc.Source.Listings = append(doc.Source.Listings, textOf(step.Source.At(0, listing.Options{Lang: doc.Lang}), e.Heads[e.Steps[i][0].Head]))
-		if doc.Steps[i].Wide.IsSequence { // it is the same at every line of its step
-			continue
-		}
-		newMarker(&doc.Steps[i].Wide, step.Wide).mark(e.moments[i])
-		newMarker(&doc.Steps[i].Narrow, step.Narrow).mark(e.moments[i])
-	}
 }
 
 // textOf returns the texts that the panel shows for a listing with some head.

@@ -42,16 +42,19 @@ func TestEachMarkShowsWhatTheAppShowsAtItsLine(t *testing.T) {
 	for _, id := range []string{"dirty-and-processing", "two-fifos", "two-indexes"} {
 		doc, steps := lessonFile(t, id, lib)
 		moving := 0
-		for i, moments := range encode(lib, steps, "en").moments {
-			figure := &doc.Steps[i].Wide
-			newMarker(figure, steps[i].Wide).mark(moments)
-			for j, mark := range figure.Marks {
+		e := newEncoder(lib, "en")
+		for i, step := range steps {
+			figure, moments := doc.Steps[i].Wide, e.step(step.Source, positionsOf(step.Source))
+			if len(moments) == 1 {
+				continue
+			}
+			for j, mark := range slices.Collect(marks(figure, step.Wide, moments)) {
 				if mark.Shapes == nil {
 					mark.Shapes = diagram.At(figure.Shapes, figure.Moves, mark.At)
 				}
 				got, want := frameOf(mark.Shapes), frameOf(steps[i].Wide.Span(moments[j+1], moments[j+1]).Shapes)
-				if !slices.Equal(got.tokens, want.tokens) || !slices.Equal(got.labels, want.labels) {
-					t.Errorf("%s, step %d: mark %d shows %q, want %q", id, i+1, j, got.labels, want.labels)
+				if !got.tokens.equal(want.tokens) || !got.labels.equal(want.labels) {
+					t.Errorf("%s, step %d: mark %d shows %v, want %v", id, i+1, j, got.labels, want.labels)
 				}
 				if mark.To > mark.From {
 					moving++
@@ -68,9 +71,10 @@ func TestAFileHasEveryLineOfAStepWithinTheLimit(t *testing.T) {
 	lib := extract.Library(t.Context(), nil, io.Discard)
 	for id, wantsLimit := range map[string]bool{"dirty-and-processing": false, "first-light": false, "everyone-waits": true} {
 		_, steps := lessonFile(t, id, lib)
-		e := encode(lib, steps, "en")
+		e := newEncoder(lib, "en")
 		isLimited := false
 		for i, step := range steps {
+			e.step(step.Source, positionsOf(step.Source))
 			kept, omitted := len(e.Steps[i])-1, e.Entries[i][2]
 			if kept > standalone.MaxLines || kept+omitted != step.Source.Len() {
 				t.Errorf("%s, step %d: %d of %d lines are kept, and %d are reported as omitted", id, i+1, kept, step.Source.Len(), omitted)
@@ -86,7 +90,11 @@ func TestAFileHasEveryLineOfAStepWithinTheLimit(t *testing.T) {
 func TestWithoutTheTextAFileHasTheLink(t *testing.T) {
 	lib := &listing.Library{}
 	doc, steps := lessonFile(t, "dirty-and-processing", lib)
-	Add(doc, lib, steps)
+	pane := New(lib, "en")
+	for i, step := range steps {
+		pane.Mark(&doc.Steps[i], step)
+	}
+	pane.AddTo(doc)
 	for _, want := range []string{"Follow the link", upstream.ClientGo.FileURL("util/workqueue/queue.go")} {
 		if !strings.Contains(doc.Source.Data, want) {
 			t.Errorf("the file lacks %q", want)
