@@ -52,7 +52,7 @@ func TestATokenWaitsInExactlyTheSetsThatHoldItsKey(t *testing.T) {
 	eachChange(t, func(l *scenarios.Lesson, s Step, function string, from walk.Moment, stop walk.Stop) {
 		pic := s.Span(from, stop.Moment)
 		s.Events = s.Line.Events(s.N)
-		moves, pause := s.trip(stop.Moment)
+		moves, pause := s.Spans().trip(stop.Moment)
 		if pause == 0 {
 			return
 		}
