@@ -465,6 +465,7 @@
       progress(0.02);
       const go = new Go();
       const wasm = await load(go.importObject);
+      times.module = wasm.module; // drawer.js runs it again in a worker
       await bundles;
       times.fetched = performance.now();
       stopNoting();

@@ -25,6 +25,7 @@
    */
 
   const SCRIPTS = ["viewer/dom.js", "viewer/graph.js", "viewer/source.js", "viewer/diagnosis-client.js", "viewer/diagnosis.js"], STYLES = ["viewer/viewer.css", "viewer/graph.css", "viewer/changes.css"];
+  const DRAWER_SCRIPTS = ["viewer/diagnosis-client.js", "app/drawer.js"];
 
   // These texts cannot come from the program that is missing.
   const WORDS = {
@@ -194,6 +195,21 @@
       return data.length > 1 || data.some((item) => !(item instanceof File)) ? data : items.slice(0, 1);
     }
 
+    /** @type {Promise<any> | undefined} The result of informerscopeDrawer in drawer.js. */
+    let loadedDrawer;
+    /** Draws the editor's figures in a Web Worker. Without its scripts, the lessons program draws them itself. */
+    const drawer = {
+      /** @param {string} request */
+      draw(request) {
+        const scripts = boot.single ? [] : DRAWER_SCRIPTS;
+        loadedDrawer ??= Promise.all(scripts.map((name) => import(new URL(boot.web + name, document.baseURI).href)))
+          .then(() => /** @type {any} */ (window).informerscopeDrawer(boot), () => null);
+        return loadedDrawer.then((d) => d?.draw(request) ?? { kind: "no-worker" });
+      },
+      drop: () => void loadedDrawer?.then((d) => d?.drop()),
+      end: () => void loadedDrawer?.then((d) => d?.end()),
+    };
+
     for (const name of /** @type {const} */ (["dragover", "drop"])) {
       addEventListener(name, (event) => {
         if (!event.dataTransfer?.types.includes("Files")) return;
@@ -209,7 +225,7 @@
     });
 
     return {
-      onDiagnosis, route, offer, show, convert,
+      onDiagnosis, route, offer, show, convert, drawer,
       /**
        * Makes a watch that the lessons program shows the file of the link rec=file.
        * @param {File} file

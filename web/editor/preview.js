@@ -104,11 +104,11 @@ function followPage() {
 
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", followPage);
 
-/** @param {HTMLElement & {figure?: string}} area The editor's text area, on which the app leaves each Preview as JSON. */
+/** @param {HTMLElement & {figure?: string | null, player?: string}} area The app leaves the two parts of each Preview on it, as JSON. */
 export function previewFigures(area) {
   function update() {
     const host = document.getElementById("edit-figure");
-    if (host && area.figure) void show(host, JSON.parse(area.figure));
+    if (host && area.player) void show(host, { ...JSON.parse(area.player), figure: JSON.parse(area.figure ?? "null") });
   }
   area.addEventListener("figure", update);
   area.addEventListener("language", followPage); // the app also sends it for a new theme

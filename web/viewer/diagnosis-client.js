@@ -1,5 +1,6 @@
 // Starts the diagnosis program and sends it requests. It prefers a Web Worker, so that reading a large
-// file does not block the page. Package internal/screen/diagnosis lists the messages.
+// file does not block the page. Package internal/screen/diagnosis lists the messages. web/app/drawer.js starts
+// the editor's worker in the same way.
 (() => {
   "use strict";
 
@@ -81,16 +82,18 @@
    * @param {object} options
    * @param {string} options.web The folder of the app's files.
    * @param {boolean} options.single Whether the document contains them.
-   * @param {Promise<Blob>} options.program
+   * @param {Promise<Blob | WebAssembly.Module>} options.program
+   * @param {boolean} [options.needsWorker] Fails instead of running the program on the page's thread.
    * @param {AbortSignal} options.signal Ends the program.
    * @param {() => void} options.onRedraw Called during long work.
    * @param {(error: Error) => void} options.onCrash
    */
-  async function connect({ web, single, program, signal, onRedraw, onCrash }) {
+  async function connect({ web, single, program, needsWorker, signal, onRedraw, onCrash }) {
     const url = new URL(web + SCRIPT, document.baseURI).href;
-    const connecting = (single || self.origin === "null" ? startBlobWorker(url) : startWorker(url)).catch(() => startInPage(url));
+    const connecting = (single || self.origin === "null" ? startBlobWorker(url) : startWorker(url))
+      .catch((error) => (needsWorker ? Promise.reject(error) : startInPage(url)));
     signal.addEventListener("abort", () => connecting.then(({ close }) => close(), () => {}));
-    const [{ port }, blob] = await Promise.all([connecting, program]);
+    const [{ port }, binary] = await Promise.all([connecting, program]);
     signal.throwIfAborted();
 
     /** @type {Map<number, { done: (reply: any) => void, fail: (error: Error) => void }>} */
@@ -121,7 +124,7 @@
     };
     await new Promise((done, fail) => {
       pending.set(0, { done, fail });
-      port.postMessage({ program: blob });
+      port.postMessage({ program: binary });
     });
 
     /**

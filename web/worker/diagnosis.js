@@ -1,5 +1,6 @@
-// Runs the diagnosis program (wasm/diagnosis) for diagnosis-client.js. The build appends this file to Go's
-// wasm_exec.js. It is the script of a Web Worker, and runs in the page where a worker is not allowed.
+// Runs a program for diagnosis-client.js: wasm/diagnosis, or the lessons program when it draws the editor's figures.
+// The build appends this file to Go's wasm_exec.js. It is the script of a Web Worker, and runs in the page where a
+// worker is not allowed.
 (() => {
   "use strict";
 
@@ -13,6 +14,16 @@
    * @property {(id: number, reply: string, view: string, data: Uint8Array) => void} reply
    * @property {() => Promise<unknown>} turn Asks for a redraw, and resolves once waiting requests have been served.
    */
+
+  /**
+   * The lessons program links Ebitengine, which sets up a canvas when Go starts, and panics without a document. In a
+   * worker nothing paints with it, so it gets a document that ignores every call.
+   */
+  function addEmptyDocument() {
+    /** @type {any} */
+    const ignored = new Proxy(() => {}, { get: () => ignored, set: () => true, apply: () => ignored });
+    Object.assign(scope, { window: ignored, document: ignored, Document: class { get hidden() { return true; } } });
+  }
 
   /**
    * Starts the program that the first message brings, and passes the other messages to it.
@@ -43,11 +54,14 @@
       return write.call(scope.fs, fd, bytes);
     };
 
-    /** @param {Blob} program */
+    /** @param {Blob | WebAssembly.Module} program */
     async function start(program) {
       const go = new scope.Go();
       try {
-        const { instance } = await WebAssembly.instantiate(await program.arrayBuffer(), go.importObject);
+        const isLessons = program instanceof WebAssembly.Module; // the page has compiled it
+        if (isLessons) addEmptyDocument();
+        const module = isLessons ? program : await WebAssembly.compile(await program.arrayBuffer());
+        const instance = await WebAssembly.instantiate(module, go.importObject);
         scope.informerscopePort = port;
         go.run(instance).then(() => crashed("the program ended"), crashed);
         page.postMessage({ started: true });
@@ -65,6 +79,7 @@
         crashed(error);
       }
     };
+    page.onmessageerror = () => page.postMessage({ failure: "the worker cannot read a message" });
     page.postMessage({ listening: true });
   }
 

@@ -6,7 +6,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/load/loadfile"
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/screen/editor/preview"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/text/pasted"
 	"github.com/informerscope/informerscope/internal/ui/effect"
@@ -101,13 +100,14 @@ func (m *Model) blockCopied(ok bool) {
 		m.Said = tell.Message("share.selected")
 		return
 	}
-	m.copying, m.Said = "", m.Copied()
+	m.copying = ""
+	m.Said = func(t tell.Teller) string { return t.Tell(m.Copied()) } // the check can end after the copy
 	m.emit(effect.Focus{ID: copyID, Stay: true})
 }
 
 // Copied returns what to say when [Model.CodeBlock] has been copied. It warns of a block that a post may reject.
 func (m *Model) Copied() tell.Saying {
-	isDrawDue := m.InPost() && (m.post.isDue || m.post.limit == preview.Slow)
+	isDrawDue := m.InPost() && (m.post.isDue || m.post.pending != nil || m.post.isUndrawn())
 	switch {
 	case len(m.Marks) > 0:
 		return tell.Message("edit.copied.broken")

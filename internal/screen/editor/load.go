@@ -32,6 +32,7 @@ func (p *Page) loadLink(text string) string {
 func (p *Page) typed(msg Typed) {
 	before := p.Model.Text
 	p.Apply(msg)
+	p.syncDrawer() // the router skips Sync for a key
 	if p.Model.InPost() || loadfile.Is(before) {
 		return
 	}

@@ -94,7 +94,7 @@ type (
 	Fill struct{}
 	// RunAll runs the text on every engine and queue that it lists, and on the queue that it does not list.
 	RunAll struct{}
-	// Stop ends a long run.
+	// Stop ends a long run or drawing.
 	Stop struct{}
 	// Save asks the host to download the scenario ("iq") or the translation ("md"). Update ignores it.
 	Save struct{ What string }
@@ -163,7 +163,10 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 	case audienceChanged:
 		m.audienceChanged(env)
 	case drawSlowly:
-		m.draw(env, true)
+		m.post.demanded, m.Said = m.Text, nil
+		m.parseAndRun(env)
+	case Drawn:
+		m.drawn(msg)
 	case copyBlock:
 		m.copyBlock(env)
 	case BlockCopied:
@@ -253,7 +256,7 @@ func (m *Model) typed(msg Typed) {
 		return
 	}
 	m.Text, m.Shown, m.runner.current = msg.Text, false, nil
-	m.isUnchecked = true
+	m.isUnchecked, m.post.pending = true, nil
 	m.changed()
 	m.runLater()
 }

@@ -26,6 +26,7 @@ type Page struct {
 
 	drafts      ownDrafts
 	downloads   downloads
+	drawer      drawer
 	annotations string // after the previous message
 	asked       string // the scenario that the stage's answers belong to
 }
@@ -38,7 +39,7 @@ func (p *Page) View() screen.View {
 	if p.Model.InPost() {
 		figure := s.postPreview(p.Window.W <= phoneWidth, p.PictureTheme() == "dark")
 		heading := dom.P().Class("sr").Role("heading").Aria("level", 1).Text(v.Title) // an h1 here has the size of a caption
-		v.Head = dom.Div().Class("head").Body(heading, dom.Div().Class("kick").Body(choice), figure)
+		v.Head = dom.Div().Class("head").Body(heading, dom.Div().Class("kick").Body(choice, s.drawingProgress()), figure)
 		v.Class = " in-post"
 		return v
 	}
@@ -89,6 +90,7 @@ func (p *Page) Features() stage.Features {
 
 // Sync marks the current line and the problems in the text, if they have changed.
 func (p *Page) Sync() {
+	p.syncDrawer()
 	if marked := p.marked(); marked != p.annotations {
 		p.annotations = marked
 		p.Emit(Annotate{Text: marked})
@@ -126,7 +128,7 @@ func (p *Page) editorEnv() Env {
 	env := Env{Lang: p.Lang(), Engine: p.Hash.Engine, Queue: p.Hash.Queue, MaxLoopEvents: editLoopEvents}
 	env.HasAudience = p.hasAudience()
 	if p.Figures != nil {
-		env.Figures = &Figures{Host: *p.Figures, Listings: p.listings}
+		env.Figures = &Figures{HasTexts: p.hasTexts}
 	}
 	return env
 }
@@ -151,7 +153,7 @@ func (p *Page) Update(msg screen.Msg) bool {
 		p.startOver()
 	case drafts.Chosen:
 		p.openDraft(m.Draft)
-	case choosePreview, drawSlowly, copyBlock, BlockCopied:
+	case choosePreview, drawSlowly, Drawn, copyBlock, BlockCopied:
 		p.Apply(msg)
 	case quiz.Answer, lesson.Retry:
 		return p.Page.Update(msg)

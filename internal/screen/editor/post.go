@@ -1,12 +1,10 @@
 package editor
 
 import (
-	"encoding/json"
 	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/figure"
-	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/screen/editor/preview"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/story/tell"
@@ -18,15 +16,14 @@ import (
 // The editor has two previews. "Steps" reads the text as a scenario file, and plays it on the host's diagram. "Post"
 // reads it as a code block, and shows the figure that a post gets. This file has the second.
 
-// maxDrawWork is the work of a run above which its figure is drawn only on request, because drawing cannot yield.
+// maxDrawWork is the work of a run above which its figure is drawn only on request, because it needs much time and memory.
 const maxDrawWork = 2 * batchWork
 
 // Figures is what the preview of a post needs from the host.
 type Figures struct {
-	Host figure.Host
-	// Listings returns client-go's source for a figure in a language. It returns nil, and starts the downloads, if the
-	// host still lacks the source or the language. The host then sends [Downloaded].
-	Listings func(lang string) *listing.Library
+	// HasTexts reports whether the host has client-go's source and the texts of a language. If not, the host starts
+	// the downloads, and later sends [Downloaded].
+	HasTexts func(lang string) bool
 }
 
 // post is the state of the preview of a post.
@@ -41,8 +38,11 @@ type post struct {
 	isDue       bool   // the figure waits for downloads
 	isSlow      bool   // the run was long, or has reached the editor's limit
 
-	drawing  *figure.Drawing // of the last block that could be drawn
-	isStale  bool            // that is not the current block
+	pending  *preview.Request // what the host is drawing, or nil
+	demanded string           // the text that the user wants drawn, however long it takes
+
+	picture  *preview.Picture // of the last block that could be drawn
+	isStale  bool             // the current block has no figure to replace it
 	limit    preview.Limit
 	warnings []preview.Message
 }
@@ -50,26 +50,14 @@ type post struct {
 type (
 	// choosePreview selects the figure of a post, or else the steps.
 	choosePreview struct{ isPost bool }
-	// drawSlowly draws a figure that the editor has skipped.
+	// drawSlowly draws a figure that the editor has skipped, stopped or lost.
 	drawSlowly struct{}
-	// Downloaded says that the host has received a file that [Figures.Listings] waited for.
+	// Downloaded says that the host has received a file that [Figures.HasTexts] waited for.
 	Downloaded struct{}
 
-	// ShowFigure is the effect that replaces the interactive figure. nil removes it.
-	ShowFigure struct{ Figure *preview.Interactive }
 	// LeaveDiagram is the effect that removes the host's diagram.
 	LeaveDiagram struct{}
 )
-
-func (ShowFigure) String() string { return "show figure" }
-
-// JSON returns the figure for web/editor/preview.js, with its player and the messages that the script shows.
-func (e ShowFigure) JSON(player *preview.Player, say tell.Say) string {
-	encoded, _ := json.Marshal(map[string]any{ // it has only strings
-		"figure": e.Figure, "player": player, "title": say("edit.post.title"), "noScreen": say("edit.post.screen"),
-	})
-	return string(encoded)
-}
 
 // InPost reports whether the editor shows the figure of a post.
 func (m *Model) InPost() bool { return m.post.isShown }
@@ -133,11 +121,11 @@ func (m *Model) selectPreview(env Env) {
 	p.readsBlock = canShowBlock && (p.isChosen || p.block.hasOptions())
 	playsSteps := p.readsBlock && p.hasAudience && !p.block.hasNoSteps()
 	p.isShown = env.Figures != nil && p.readsBlock && !playsSteps
-	p.isDue, p.isSlow, p.warnings = false, false, nil
+	p.isDue, p.isSlow, p.warnings, p.pending = false, false, nil, nil
 	if p.isShown == wasShown {
 		return
 	}
-	p.drawing, p.limit = nil, ""
+	p.picture, p.limit = nil, ""
 	if p.isShown {
 		m.emit(LeaveDiagram{})
 	} else {
@@ -145,17 +133,17 @@ func (m *Model) selectPreview(env Env) {
 	}
 }
 
-// runBlock runs the block's own scenario before it is drawn. Unlike drawing, a run yields to the page, has a limit
-// and tests the assertions. Its errors are left to the drawing, which has the post's messages.
+// runBlock runs the block's own scenario before it is drawn. Unlike drawing, a run has a limit, tests the
+// assertions and serves the completions. Its errors are left to the drawing, which has the post's messages.
 func (m *Model) runBlock(env Env) {
 	b := m.post.block
 	if !b.hasSteps() {
-		m.draw(env, false)
+		m.draw(env)
 		return
 	}
 	file, err := figure.Parse("", b.numberedScenario())
 	if err != nil {
-		m.draw(env, false)
+		m.draw(env)
 		return
 	}
 	m.setFile(file)
@@ -166,7 +154,7 @@ func (m *Model) runBlock(env Env) {
 	}
 	l, _, err := figure.Choose(file, options.Engine, "")
 	if err != nil {
-		m.draw(env, false)
+		m.draw(env)
 		return
 	}
 	m.beginOn(env, l, options.Engine)
@@ -181,33 +169,7 @@ func (m *Model) finishBlock(env Env, run *scenarios.Playing, err error) {
 	if err == nil {
 		m.Shown, m.shownText, m.shownRun = true, m.Text, run.Run
 	}
-	m.draw(env, false)
-}
-
-// draw replaces the figure. After an error the last figure stays, and is marked as such.
-func (m *Model) draw(env Env, isPatient bool) {
-	p := &m.post
-	if p.block.second != 0 {
-		p.isStale, p.limit = true, ""
-		m.addMessage(p.block.second, tell.Message("edit.post.second"))
-		return
-	}
-	listings := env.Figures.Listings(p.block.lang(env.Lang))
-	if p.isDue = listings == nil; p.isDue {
-		p.isStale = true
-		return
-	}
-	result := preview.Result{Limit: preview.Slow}
-	if isPatient || !p.isSlow {
-		result = preview.Draw(preview.Request{Text: m.Text, Lang: env.Lang, Host: env.Figures.Host, Listings: listings, IsPatient: isPatient})
-	}
-	p.limit, p.warnings, p.isStale = result.Limit, result.Warnings, result.Error != nil
-	if result.Error != nil {
-		m.addMessage(result.Error.Line, tell.Verbatim(visibleLines(result.Error.Text)))
-		return
-	}
-	p.drawing = result.Drawing
-	m.emit(ShowFigure{preview.InteractiveOf(p.drawing)})
+	m.draw(env)
 }
 
 // lang returns the language of the block's figure.

@@ -2,7 +2,6 @@ package editor
 
 import (
 	"github.com/informerscope/informerscope/internal/figure/standalone"
-	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/editor/preview"
 	"github.com/informerscope/informerscope/internal/text/ondemand"
@@ -20,8 +19,8 @@ type downloads struct {
 	player                 *preview.Player // nil after a failure, which leaves the figure's image
 }
 
-// listings implements [Figures.Listings].
-func (p *Page) listings(lang string) *listing.Library {
+// hasTexts implements [Figures.HasTexts].
+func (p *Page) hasTexts(lang string) bool {
 	p.Source.WantListings()
 	if !p.downloads.isRequested {
 		p.downloads.isRequested = true
@@ -29,10 +28,7 @@ func (p *Page) listings(lang string) *listing.Library {
 	}
 	// The router downloads the translations whenever the editor is open.
 	hasLang := lang != screen.Translation || ondemand.Translations.Available()
-	if !hasLang || !p.downloads.hasAnswer {
-		return nil
-	}
-	return p.Source.Panel.Library
+	return hasLang && p.downloads.hasAnswer && p.Source.Panel.Library != nil
 }
 
 // GotPlayer takes the response to the request [PlayerWhat].
@@ -41,6 +37,3 @@ func (p *Page) GotPlayer(m effect.Got) {
 	p.downloads.player, _ = preview.ReadPlayer(string(m.Body), p.Env.Web) // without a player, the preview says that it shows the image
 	p.Notify(Downloaded{})
 }
-
-// FigureJSON returns an effect's figure for web/editor/preview.js.
-func (p *Page) FigureJSON(e ShowFigure) string { return e.JSON(p.downloads.player, p.T) }

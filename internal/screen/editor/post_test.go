@@ -2,6 +2,7 @@ package editor_test
 
 import (
 	"context"
+	"encoding/json"
 	"os"
 	"regexp"
 	"slices"
@@ -46,6 +47,10 @@ type tab struct {
 	*router.Router
 	t      *testing.T
 	figure *preview.Interactive
+
+	isSlow    bool               // the test answers each drawing itself
+	drawing   *editor.DrawFigure // the last one, unless it was dropped
+	hasDrawer bool
 }
 
 func openTab(t *testing.T, link string, stored map[string]string) *tab {
@@ -59,7 +64,13 @@ func (b *tab) do(msg screen.Msg) {
 	for _, e := range b.Update(time.Time{}, msg) {
 		switch e := e.(type) {
 		case editor.ShowFigure:
-			b.figure = e.Figure
+			b.figure, _ = e.Figure.(*preview.Interactive)
+		case editor.DrawFigure:
+			b.drawing, b.hasDrawer = &e, true
+		case editor.DropDrawing:
+			b.drawing = nil
+		case editor.EndDrawer:
+			b.drawing, b.hasDrawer = nil, false
 		case editor.SetText:
 			b.Editor.Model.Text = e.Text
 		case effect.Get:
@@ -69,6 +80,20 @@ func (b *tab) do(msg screen.Msg) {
 			}
 		}
 	}
+	if b.drawing != nil && !b.isSlow {
+		b.do(b.answer(*b.drawing))
+	}
+}
+
+// answer draws a block as the worker does.
+func (b *tab) answer(e editor.DrawFigure) editor.Drawn {
+	request, _ := json.Marshal(e.Request)
+	result, encoded := b.Editor.Drawer().Answer(string(request))
+	var interactive *preview.Interactive
+	if err := json.Unmarshal([]byte(encoded), &interactive); err != nil {
+		b.t.Fatal(err)
+	}
+	return editor.Drawn{Request: e.Request, Result: preview.ReadResult(result), Figure: interactive}
 }
 
 func listings() *listing.Library {

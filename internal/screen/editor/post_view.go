@@ -1,10 +1,6 @@
 package editor
 
 import (
-	"net/url"
-	"slices"
-
-	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/screen/editor/preview"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
@@ -36,29 +32,32 @@ func (s Screen) postPreview(isPhone, isDark bool) *dom.Node {
 		note = say("edit.post.loading")
 	case p.limit != "":
 		note = say(string(p.limit))
-	case p.isStale && p.drawing != nil:
+	case p.isStale && p.picture != nil:
 		note = say("edit.post.stale")
 	case p.isStale:
 		note = say("edit.post.none")
 	}
-	return dom.Elem("edit-post").DataSet("stale", p.isStale).Body(
+	return dom.Elem("edit-post").DataSet("stale", p.isStale).Aria("busy", p.pending != nil || s.runner.current != nil).Body(
 		dom.P().Class("limit").Role("status").Body(
 			dom.Text(note),
-			button("draw-slowly", say("edit.post.draw"), drawSlowly{}).Hidden(p.limit != preview.Slow)),
+			button("draw-slowly", say("edit.post.draw"), drawSlowly{}).Hidden(!p.isUndrawn())),
 		dom.Elem("edit-figure").ID(FigureID),
-		dom.P().Class("quiet").Hidden(p.drawing == nil || p.drawing.Script == "").Text(say("edit.post.image")),
-		image(p.drawing, isPhone, isDark))
+		dom.P().Class("quiet").Hidden(p.picture == nil || !p.picture.IsInteractive).Text(say("edit.post.image")),
+		image(p.picture, isPhone, isDark))
 }
 
-// image returns the image that a reader of the post would get.
-func image(d *figure.Drawing, isPhone, isDark bool) *dom.Node {
-	if d == nil {
+// drawingProgress shows that a figure is being drawn. The style sheet delays it, so that a short wait shows nothing.
+func (s Screen) drawingProgress() *dom.Node {
+	say := s.Teller.Say
+	return dom.Span().Class("drawing").Hidden(s.post.pending == nil).Body(
+		dom.Elem("progress").Aria("label", say("edit.post.drawing")).Title(say("edit.post.drawing")),
+		button("stop-drawing", say("edit.stop"), Stop{}))
+}
+
+func image(p *preview.Picture, isPhone, isDark bool) *dom.Node {
+	if p == nil {
 		return nil
 	}
-	shown := d.Images[slices.IndexFunc(d.Images, func(i figure.Image) bool {
-		fitsWidth, fitsTheme := isPhone || !i.Phone, isDark || !i.Dark
-		return fitsWidth && fitsTheme
-	})]
-	svg := d.Files[slices.IndexFunc(d.Files, func(f figure.File) bool { return f.Name == shown.Name })].Data
-	return dom.Img().Attr("alt", d.Alt).Attr("width", shown.W).Attr("height", shown.H).Attr("src", "data:image/svg+xml,"+url.PathEscape(string(svg)))
+	shown := p.ImageFor(isPhone, isDark)
+	return dom.Img().Attr("alt", p.Alt).Attr("width", shown.W).Attr("height", shown.H).Attr("src", shown.URL)
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/core/load/loadfile"
+	"github.com/informerscope/informerscope/internal/screen/editor/preview"
 	"github.com/informerscope/informerscope/internal/screen/files"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/ui/effect"
@@ -124,6 +125,9 @@ func (m *Model) stop() {
 	m.emit(effect.StopTimer(RunTimer))
 	m.isUnchecked = true
 	m.Said = tell.Message("edit.stopped")
+	if p := &m.post; m.InPost() {
+		p.pending, p.limit, p.isStale = nil, preview.Slow, true
+	}
 }
 
 func (m *Model) start(env Env, side scenarios.Side) {

@@ -23,12 +23,12 @@ var (
 	sheetLink  = regexp.MustCompile(`<link rel="stylesheet" href="web/([^"]+)">`)
 	scriptLink = regexp.MustCompile(`<script src="web/([^"]+)"( defer)?></script>`)
 	otherLink  = regexp.MustCompile(`<link rel="(?:preload|icon)"[^>]*>\n?`)
-	lessonLink = regexp.MustCompile(`<[^>]*"web/(app/(preview|clip|home-preview)\.js|app/(start|home|tour)\.css|dist/wasm_exec\.js)".*\n`)
+	lessonLink = regexp.MustCompile(`<[^>]*"web/(app/(preview|clip|home-preview|drawer)\.js|app/(start|home|tour)\.css|dist/wasm_exec\.js)".*\n`)
 	fontURL    = regexp.MustCompile(`url\(\.\./(fonts/[^)]+)\)`)
 )
 
-// diagnosisLinks are the files that programs.js otherwise loads with the diagnosis program.
-const diagnosisLinks = `<link rel="stylesheet" href="web/viewer/viewer.css">
+// workerLinks are the files that programs.js otherwise loads with the diagnosis program, or with the editor's worker.
+const workerLinks = `<link rel="stylesheet" href="web/viewer/viewer.css">
 <link rel="stylesheet" href="web/viewer/graph.css">
 <link rel="stylesheet" href="web/viewer/changes.css">
 <script src="web/viewer/dom.js"></script>
@@ -36,6 +36,7 @@ const diagnosisLinks = `<link rel="stylesheet" href="web/viewer/viewer.css">
 <script src="web/viewer/source.js"></script>
 <script src="web/viewer/diagnosis-client.js"></script>
 <script src="web/viewer/diagnosis.js"></script>
+<script src="web/app/drawer.js"></script>
 <script src="web/` + apparchive.Worker + `"></script>
 `
 
@@ -52,11 +53,11 @@ func Page(index []byte, web fs.FS, files []File) (string, error) {
 	}
 	page := otherLink.ReplaceAllString(string(index), "")
 	hasLessons := slices.ContainsFunc(files, func(f File) bool { return f.Name == apparchive.Wasm })
+	if _, err := fs.Stat(web, apparchive.Worker); err == nil {
+		page = strings.Replace(page, "</head>", workerLinks+"</head>", 1)
+	}
 	if !hasLessons {
 		page = lessonLink.ReplaceAllString(page, "")
-	}
-	if _, err := fs.Stat(web, apparchive.Worker); err == nil {
-		page = strings.Replace(page, "</head>", diagnosisLinks+"</head>", 1)
 	}
 	page = sheetLink.ReplaceAllStringFunc(page, func(link string) string {
 		css := string(read(sheetLink.FindStringSubmatch(link)[1]))

@@ -17,6 +17,7 @@ type Bundle struct {
 
 	patterns  []string // match its files, relative to the root of the module
 	marker    string   // a text that its files must contain, if any
+	packed    string
 	names     []string
 	files     map[string]string
 	listeners []func()
@@ -97,7 +98,7 @@ func (b *Bundle) unpack(packed string) error {
 	if last < 2 || parts[0] != "" || parts[last] != "" {
 		return errors.New(b.File + " is incomplete")
 	}
-	b.files = map[string]string{}
+	b.packed, b.files = packed, map[string]string{}
 	for _, part := range parts[1:last] {
 		name, content, _ := strings.Cut(part, "\n")
 		b.names, b.files[name] = append(b.names, name), content
@@ -107,6 +108,9 @@ func (b *Bundle) unpack(packed string) error {
 
 // OnLoad registers a function for Load to call. Call it from an init function.
 func (b *Bundle) OnLoad(f func()) { b.listeners = append(b.listeners, f) }
+
+// Packed returns what Load has read, or "".
+func (b *Bundle) Packed() string { return b.packed }
 
 // Names returns the paths in the module of the files that Load has read.
 func (b *Bundle) Names() []string { return b.names }

@@ -28,18 +28,23 @@ const (
 	PNGAsSVG Limit = "edit.post.png"
 	GIFAsSVG Limit = "edit.post.gif"
 	NoGIF    Limit = "edit.post.no-gif"
-	Slow     Limit = "edit.post.slow" // Request.IsPatient draws it
+	Slow     Limit = "edit.post.slow"    // Request.IsPatient draws it
+	Crashed  Limit = "edit.post.crashed" // the program that drew it has ended
 )
 
 // Request is a block to draw.
 type Request struct {
 	Text string // with or without its fences
 	Lang string // of the errors, and of a block that sets none
+	// IsPatient simulates a load to its end, however long that takes.
+	IsPatient bool
+}
+
+// Drawer draws blocks.
+type Drawer struct {
 	// Host needs only Record, Screen and LoadPreview.
 	Host     figure.Host
 	Listings *listing.Library
-	// IsPatient simulates a load to its end, however long the page then does not respond.
-	IsPatient bool
 }
 
 // Message is an error or a warning of a post. Line is 0 if it concerns a whole block that has no fence.
@@ -50,7 +55,7 @@ type Message struct {
 
 // Result is a block's figure or its error. With a Limit, it can have neither.
 type Result struct {
-	Drawing  *figure.Drawing
+	Picture  *Picture
 	Error    *Message
 	Warnings []Message
 	Limit    Limit
@@ -59,19 +64,20 @@ type Result struct {
 // name stands for the post in messages, and starts the names of the figure's files.
 const name = "block"
 
-// Draw draws a block.
-func Draw(r Request) Result {
+// Draw draws a block. The drawing is nil unless the result has a picture.
+func (d Drawer) Draw(r Request) (Result, *figure.Drawing) {
 	r.Lang = cmp.Or(r.Lang, "en")
 	b, _ := figure.ReadAlone(r.Text)
-	result, lang := r.draw(b)
+	result, drawing, lang := d.draw(r, b)
 	if result.Error != nil && lang != r.Lang {
 		// The block's language would also be that of its error, but the author reads the app's.
 		b.Settings["lang"] = r.Lang
-		if translated, _ := r.draw(b); translated.Error != nil {
-			return translated
+		if translated, _, _ := d.draw(r, b); translated.Error != nil {
+			return translated, nil
 		}
 	}
-	return result
+	result.Picture = pictureOf(drawing)
+	return result, drawing
 }
 
 // Check returns the mistake in a block's options, or nil. It does not read the scenario or a file.
@@ -86,39 +92,39 @@ func Check(b *figure.Block, lang string) *Message {
 }
 
 // draw also returns the language of the figure.
-func (r Request) draw(b *figure.Block) (result Result, lang string) {
+func (d Drawer) draw(r Request, b *figure.Block) (result Result, drawing *figure.Drawing, lang string) {
 	b.File = name
 	c := &conditions{Context: context.Background(), isPatient: r.IsPatient || !loadfile.Is(b.Scenario)}
 	job, err := b.Job(figure.Options{}, r.Lang, c, ".")
 	if err == nil {
 		job.Name = name
-		if result.Drawing, err = figure.Draw(c, job, r.host(c)); err != nil {
+		if drawing, err = figure.Draw(c, job, d.host(c)); err != nil {
 			err = job.Explain(err)
 		}
 	}
 	switch {
 	case err != nil && c.stoppedBy != "":
-		return Result{Limit: c.stoppedBy}, job.Options.Lang
+		return Result{Limit: c.stoppedBy}, nil, job.Options.Lang
 	case err != nil:
 		message := locate(err.Error())
-		return Result{Error: &message}, job.Options.Lang
+		return Result{Error: &message}, nil, job.Options.Lang
 	}
-	for _, warning := range result.Drawing.Warnings {
+	for _, warning := range drawing.Warnings {
 		result.Warnings = append(result.Warnings, locate(b.Locate(warning)))
 	}
 	if result.Limit = c.painted; result.Limit == GIFAsSVG {
 		// The GIF has passed its checks, but has no content.
 		job.Options.Format, job.Options.Animate = figure.SVG, true
-		if result.Drawing, err = figure.Draw(c, job, r.host(c)); err != nil {
+		if drawing, err = figure.Draw(c, job, d.host(c)); err != nil {
 			result.Limit = NoGIF
 		}
 	}
-	return result, job.Options.Lang
+	return result, drawing, job.Options.Lang
 }
 
-func (r Request) host(c *conditions) figure.Host {
-	host := r.Host
-	host.Listings = func() (*listing.Library, []string) { return cmp.Or(r.Listings, &listing.Library{}), nil }
+func (d Drawer) host(c *conditions) figure.Host {
+	host := d.Host
+	host.Listings = func() (*listing.Library, []string) { return cmp.Or(d.Listings, &listing.Library{}), nil }
 	host.NewPainter = func() (figure.Painter, error) { return svgPainter{&c.painted}, nil }
 	host.ReadTrace = func(*input.File) (*input.Trace, error) { return nil, c.stop(NoTraces) }
 	// The page has the player, and is itself the app that continues a figure's calls.

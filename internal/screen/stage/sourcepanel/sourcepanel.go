@@ -18,6 +18,7 @@ type Model struct {
 	Library *listing.Library // nil until the download ends
 	Failed  bool             // the download failed, so Library is empty
 
+	Packed   string        // the file that Library was read from
 	Step     *listing.Step // nil while the panel is closed or loading
 	Position int           // in Step
 	Unfolded bool
@@ -46,7 +47,7 @@ func (m *Model) Load(packed string) {
 	if m.Failed {
 		lib = &listing.Library{}
 	}
-	m.Library = lib
+	m.Library, m.Packed = lib, packed
 }
 
 // Target returns the position to which a move leads, or 0 if it leaves the step. From the whole step, it
