@@ -103,6 +103,10 @@ func listings() *listing.Library {
 
 func (b *tab) write(text string) {
 	b.do(editor.Typed{Text: text, Line: 1})
+	b.finishRun()
+}
+
+func (b *tab) finishRun() {
 	for b.HasTimer(editor.RunTimer) {
 		b.do(effect.Rang{Name: editor.RunTimer})
 	}
@@ -276,7 +280,8 @@ func TestALargeBlockIsDrawnOnRequest(t *testing.T) {
 	if b.figure != nil {
 		t.Fatal("the block was drawn at once")
 	}
-	if b.click("draw-slowly"); b.figure == nil {
+	b.click("draw-slowly")
+	if b.finishRun(); b.figure == nil {
 		t.Errorf("there is no figure: %s %q", b.note(), b.problems())
 	}
 }
