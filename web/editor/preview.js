@@ -7,8 +7,18 @@
  * @typedef {{scripts: string[], style: string, fonts: Record<string, string>}} Player
  * @typedef {{element: string, markup: Record<string, string>}} Figure
  * @typedef {{figure: Figure | null, player: Player | null, title: string, noScreen: string}} Preview
- * @typedef {{frame: HTMLIFrameElement, loaded: Promise<void>, preview: Preview}} Stage
+ * @typedef {object} Stage
+ * @property {HTMLIFrameElement} frame
+ * @property {Promise<void>} loaded
+ * @property {Preview} newest
+ * @property {Preview} preview The one that is shown.
+ * @property {Record<string, string | Element>} markup Of that figure, by the name of its script.
  */
+
+/** The length of the markup that one task parses. A long figure has megabytes. */
+const SLICE = 100_000;
+
+const nextTask = () => new Promise((done) => setTimeout(done));
 
 /** @type {WeakMap<Element, Stage>} By the element that holds the iframe. */
 const stages = new WeakMap();
@@ -64,7 +74,7 @@ async function loadPlayer(stage, player) {
   page.write("<!doctype html><body style='margin:0;padding:4px;overflow:hidden'>");
   page.close();
   await Promise.all(urls.map((url) => loadScript(page, url)));
-  view.loadMarkup = async (/** @type {string} */ url) => stage.preview.figure?.markup[url.slice(url.lastIndexOf("/") + 1)];
+  view.loadMarkup = async (/** @type {string} */ url) => stage.markup[url.slice(url.lastIndexOf("/") + 1)];
   view.figureApp = (/** @type {Element} */ _element, /** @type {HTMLElement} */ root) => ownApp(root, stage.preview);
   view.defineFigure(player.style, player.fonts);
   new view.ResizeObserver(() => frame.style.height = page.body.offsetHeight + "px").observe(page.body);
@@ -77,6 +87,47 @@ function followTheme(frame) {
 }
 
 /**
+ * Parses the markup of one element in slices, so that the page takes keys in between.
+ * @param {Document} page
+ * @param {string} markup
+ * @param {() => boolean} isWanted
+ * @returns {Promise<Element | null>} null if it is no longer wanted
+ */
+async function parseInSlices(page, markup, isWanted) {
+  const parser = page.implementation.createHTMLDocument();
+  parser.write("<!doctype html><body><div>");
+  // The parser goes on filling this element, so its nodes need not change their document all at once.
+  const holder = page.adoptNode(parser.body.children[0]);
+  for (let at = 0; at < markup.length && isWanted(); at += SLICE) {
+    await nextTask();
+    parser.write(markup.slice(at, at + SLICE));
+  }
+  parser.close();
+  await nextTask();
+  return isWanted() ? holder.firstElementChild : null;
+}
+
+/**
+ * Replaces the figure of a stage, unless a newer one arrives first.
+ * @param {Stage} stage
+ * @param {Document} page
+ * @param {Preview} preview
+ */
+async function replaceFigure(stage, page, preview) {
+  const holder = Object.assign(page.createElement("div"), { innerHTML: preview.figure?.element ?? "" });
+  /** @type {Stage["markup"]} */
+  const markup = { ...preview.figure?.markup }, script = holder.querySelector("informerscope-figure")?.getAttribute("src");
+  if (script) {
+    const root = await parseInSlices(page, String(markup[script]), () => stage.newest === preview);
+    if (!root) return;
+    markup[script] = root;
+  }
+  Object.assign(stage, { preview, markup });
+  followTheme(stage.frame);
+  page.body.replaceChildren(...holder.childNodes);
+}
+
+/**
  * Shows a figure. If the player cannot start, the figure's image stays visible.
  * @param {HTMLElement} host
  * @param {Preview} preview
@@ -85,16 +136,18 @@ async function show(host, preview) {
   let stage = stages.get(host);
   if (!stage?.frame.isConnected) {
     if (!preview.figure || !preview.player) return;
-    stage = { frame: host.appendChild(document.createElement("iframe")), loaded: Promise.resolve(), preview };
+    stage = { frame: host.appendChild(document.createElement("iframe")), loaded: Promise.resolve(), newest: preview, preview, markup: {} };
     stage.loaded = loadPlayer(stage, preview.player);
     stages.set(host, stage);
   }
-  stage.preview = preview;
+  stage.newest = preview;
   stage.frame.title = preview.title;
+  host.toggleAttribute("data-outdated", true);
   const hasPlayer = await stage.loaded.then(() => true, () => false), page = stage.frame.contentDocument;
-  if (!hasPlayer || !page || stage.preview !== preview) return;
-  followTheme(stage.frame);
-  page.body.innerHTML = preview.figure?.element ?? "";
+  if (!hasPlayer || !page || stage.newest !== preview) return;
+  await replaceFigure(stage, page, preview);
+  if (stage.newest !== preview) return;
+  host.toggleAttribute("data-outdated", false);
   host.toggleAttribute("data-ready", Boolean(preview.figure));
 }
 

@@ -30,9 +30,11 @@ function loadMarkup(url) {
  * @param {CSSStyleSheet} sheet
  */
 async function mountFigure(element, sheet) {
-  const url = new URL(element.getAttribute("src") ?? "", document.baseURI).href, markup = await loadMarkup(url);
+  const url = new URL(element.getAttribute("src") ?? "", document.baseURI).href;
+  const markup = /** @type {string | Element} The editor has parsed it already. */ (await loadMarkup(url)), isText = typeof markup === "string";
   const shadow = element.shadowRoot ?? element.attachShadow({ mode: "open" });
-  shadow.innerHTML = markup + '<span class="sr" id="page-colour"></span><slot></slot>';
+  shadow.innerHTML = (isText ? markup : "") + '<span class="sr" id="page-colour"></span><slot></slot>';
+  if (!isText) shadow.prepend(markup);
   const [root, pageColour] = /** @type {HTMLElement[]} */ ([...shadow.children]);
   if (element.isConnected && !root.querySelector("style")?.sheet) {
     root.remove();

@@ -4,6 +4,7 @@ package browser
 
 import (
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -75,6 +76,21 @@ func TestTheEditorKeepsTheTextIfItsWorkerDies(t *testing.T) {
 	typesInto(p, "lang: zh\ncode: true\nAdd coffee") // the next worker needs the texts again
 	previewShows(p, "coffee")
 	p.Wait(inPreview + `.querySelector('[lang^=zh].coding') && /\p{Script=Han}/u.test(` + inPreview + `.querySelector('.shown .caption').textContent)`)
+}
+
+func TestThePreviewParsesALongFigureWhole(t *testing.T) {
+	t.Parallel()
+	p := editor(t, "&lang=en", Options{})
+	typesInto(p, "code: false\nplayable: false\n"+strings.Repeat("Add 咖啡\nW1 Get\nW1 Done\n", 6))
+	previewShows(p, "咖啡")
+	const parsedAtOnce = `(() => {
+		const markup = JSON.parse(document.querySelector('#edit-text').figure).markup['block.js'];
+		const whole = ` + inPreview + `.ownerDocument.createElement('div');
+		whole.innerHTML = markup;
+		const pictures = (root) => [...root.querySelectorAll('li[data-step] svg')].map(svg => svg.querySelectorAll('*').length + svg.textContent).join();
+		return markup.length > 200000 && pictures(whole) === pictures(` + inPreview + `);
+	})()`
+	p.Wait(parsedAtOnce)
 }
 
 func TestTheEditorDrawsWithoutAWorker(t *testing.T) {
