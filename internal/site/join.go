@@ -3,7 +3,11 @@ package site
 import (
 	"bytes"
 	"fmt"
+	"path"
 	"regexp"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/figure/standalone"
 )
 
 // appCSS has the fonts and colours, which the site's pages share with the app.
@@ -28,7 +32,9 @@ var linkedFile = regexp.MustCompile(`"web/([^"]+)"`)
 func isJoined(index []byte, name string) bool {
 	for _, j := range joins {
 		if bytes.Contains(j.run.Find(index), []byte(`"web/`+name+`"`)) {
-			return name != appCSS // see page.AppCSS
+			// The editor's preview loads the player's scripts one by one.
+			isInPlayer := path.Ext(name) == ".js" && slices.Contains(standalone.AssetFiles(), name)
+			return name != appCSS && !isInPlayer // see page.AppCSS
 		}
 	}
 	return false
