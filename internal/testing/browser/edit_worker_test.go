@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/chromedp/chromedp/kb"
 )
 
 // countsWorkers keeps the number of workers that the page has started, and of those that it has not ended.
@@ -44,8 +46,7 @@ func TestTheEditorTakesKeysDuringAnEndlessDrawing(t *testing.T) {
 	previewShows(p, "tea")
 
 	Eval[bool](p, `(`+inRich+`.focus(), true)`)
-	p.Shortcut('a')
-	p.Key("Add coffee")
+	p.Key(strings.Repeat(kb.Backspace, len("endless")) + "coffee")
 	previewShows(p, "coffee")
 	p.Wait(`!` + showsProgress + ` && workers.alive <= 1 && workers.started > 1`)
 
@@ -116,5 +117,8 @@ func TestTheEditorHasAWorkerOnASiteAndInItsOfflineCopy(t *testing.T) {
 		p.Wait(editText + ` !== ''`)
 		typesInto(p, "Add coffee")
 		p.Wait(`window.drawnByWorker?.includes('coffee') && document.querySelector('edit-post > img')?.src.includes('coffee')`)
+		if isSite := strings.HasPrefix(app, url); isSite { // the offline copy shows only the image
+			previewShows(p, "coffee")
+		}
 	}
 }
