@@ -69,7 +69,7 @@ func TestEveryPaintedFieldTellsShapesApart(t *testing.T) {
 			v.Set(reflect.ValueOf(1).Convert(v.Type()))
 		}
 		isPainted := !slices.Contains([]string{"ID", "Zone", "Part", "Piece"}, field.Name)
-		if isPainted && bytes.Equal(AppendLook(nil, &s), appendLook(nil, &draw.Shape{})) {
+		if isPainted && bytes.Equal(AppendLook(nil, &s), AppendLook(nil, &draw.Shape{})) {
 			t.Errorf("AppendLook ignores %s", field.Name)
 		}
 	}
