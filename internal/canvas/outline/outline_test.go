@@ -128,7 +128,7 @@ func TestBordersAreHalfTheWidthAway(t *testing.T) {
 func TestWalkGoesByLength(t *testing.T) {
 	path := []Seg{{Op: 'M'}, {Op: 'L', X: 10}, {Op: 'L', X: 100}, {Op: 'Q', X1: 110, X: 120}}
 	for part := range 11 {
-		if x, y := Walk(path, float64(part)/10); math.Abs(x-12*float64(part)) > .01 || y != 0 {
+		if x, y := NewRoute(path).At(float64(part) / 10); math.Abs(x-12*float64(part)) > .01 || y != 0 {
 			t.Errorf("%d/10 of 120 px is at %v, %v", part, x, y)
 		}
 	}

@@ -34,6 +34,3 @@ func (r *Route) At(t float64) (x, y float64) {
 	p := r.points[len(r.points)-1]
 	return p.X, p.Y
 }
-
-// Walk is the place at part t of the length of a path.
-func Walk(path []Seg, t float64) (x, y float64) { return NewRoute(path).At(t) }
