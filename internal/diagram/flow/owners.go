@@ -60,10 +60,14 @@ func (l *List) hasOwners(f *Flow, width float64) bool {
 func (g Grid) putOwners(f *Flow, r layout.Rect, put bool) (height float64) {
 	const fewDots = 3
 	l := g.present()
-	cards := map[int]*Card{}
+	paints := put && f.Canvas != nil
+	cards := map[int]*Card{} // the height depends only on the pinned ones
 	for i := range l.Cards {
 		c := &l.Cards[i]
-		if cards[c.Index] = c; !c.Pinned {
+		if paints || c.Pinned {
+			cards[c.Index] = c
+		}
+		if !c.Pinned {
 			continue
 		}
 		if put {
@@ -77,7 +81,6 @@ func (g Grid) putOwners(f *Flow, r layout.Rect, put bool) (height float64) {
 		indent = 0
 	}
 	perRow := max(1, int((r.W-indent)/ownerPitch))
-	paints := put && f.Canvas != nil
 	for _, o := range g.owners {
 		if paints {
 			f.Canvas.Words(r.X, r.Y+height+baseline-2, f.Style.Size, draw.Start, draw.Text2, draw.Regular(o.name))

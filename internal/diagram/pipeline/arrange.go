@@ -37,6 +37,7 @@ type arranger struct {
 	v     View
 	steps []*description
 	parts map[string]*samples
+	trunk map[string]*samples // of the first steps, if the others are a branch
 }
 
 func newArranger(steps []*description) *arranger {
@@ -59,6 +60,9 @@ func (a *arranger) samples(name string) *samples {
 				s.laneW = max(s.laneW, p.NamedLaneW())
 			}
 		}
+	}
+	if trunk := a.trunk[name]; trunk != nil && trunk.laneW == s.laneW {
+		s.trunk = trunk
 	}
 	a.parts[name] = s
 	return s

@@ -33,8 +33,10 @@ func (s Script) Drawn(plan string) string {
 // resolve returns the view with the plan that draws a step. If that is a close-up, it also returns its figure.
 // A run that lacks the structure gets the plan around it.
 func (v View) resolve(step Step) (View, *closeup.Figure) {
-	z := cmp.Or(v.Sizer, &Sizer{})
-	v.Sizer = z
+	if v.Sizer == nil {
+		v.Sizer = &Sizer{}
+	}
+	z := v.Sizer
 	v.Plan = z.Drawn(v.Plan)
 	chapter := z.chapter()
 	if chapter == nil {

@@ -46,7 +46,7 @@ type description struct {
 	sets         *workqueue.Places // set when the step is painted, if its layout has the sets
 	rows         []int             // of those places; see shownRows
 	legend       *diagram.Legend
-	fits         map[*layout.Node]fitted
+	fits         map[string]fitted // by part
 }
 
 func describe(step Step, v View, namespace string) *description {
@@ -70,7 +70,7 @@ func newDescription(step Step, v View) *description {
 	}
 	s := step.State
 	d := &description{Step: step, s: s, v: v, parts: map[string]*flow.Part{}, unused: map[string]bool{}, subjects: map[string]bool{}}
-	d.fits = map[*layout.Node]fitted{}
+	d.fits = map[string]fitted{}
 	d.legend = v.legend(s)
 	if d.m = metricsOf(v); step.inMotion() {
 		d.m, d.style = step.motion.last.m, step.motion.last.style

@@ -21,6 +21,7 @@ func (d *description) workerRows() int { return max(1, len(d.s.Workers)) }
 
 // heldKeys returns the keys in the processing set, and the outlines of those that this step finished.
 func (d queueParts) heldKeys() (held []heldKey) {
+	held = slices.Grow(held, len(d.keys.Processing))
 	copies := map[trace.ID]int{}
 	taken := map[int]bool{-1: true}
 	rowOf := func(actor uint16) int {

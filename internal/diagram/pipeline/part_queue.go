@@ -165,7 +165,9 @@ func (d queueParts) queued() *flow.List {
 	list.Dot = func(i int) diagram.Token { return d.queueDot(keys[i]) }
 	hasPriorities := len(keys) > 0 && d.priority(keys[0]) != d.priority(keys[len(keys)-1])
 	seen := map[trace.ID]int{}
-	for _, i := range d.sample(len(keys), func(key trace.ID) int { return slices.Index(keys, key) }) {
+	positions := d.sample(len(keys), func(key trace.ID) int { return slices.Index(keys, key) })
+	list.Cards = slices.Grow(list.Cards, len(positions))
+	for _, i := range positions {
 		k, _ := d.s.Key(keys[i])
 		c := d.keyCard(k, d.holders(k)+seen[k.ID])
 		c.Index = i

@@ -17,6 +17,7 @@ type samples struct {
 	laneW         float64 // see flow.Part.LaneW
 	subject, used bool
 	measured      []*measurement
+	trunk         *samples       // of a branch: it has the first parts, and measures them for all branches
 	spec          workqueue.Spec // of the processing set
 }
 
@@ -24,7 +25,13 @@ type samples struct {
 type measurement struct {
 	width   float64
 	known   [layout.Cards + 1]bool
-	results []flow.Result // by level, then by sample
+	results []extent // by level, then by sample
+}
+
+// extent is what a layout needs of a flow.Result.
+type extent struct {
+	Height                        float64
+	Hidden, Broken, Rows, Omitted int32
 }
 
 func (s *samples) Widths() layout.Widths { return s.widths }
@@ -40,29 +47,34 @@ func (s *samples) Height(width float64, level layout.Level) (h float64) {
 func (s *samples) rows(n *layout.Node) int {
 	rows := 1
 	for _, r := range s.measure(n.Inner().W, n.Level) {
-		rows = max(rows, r.Rows)
+		rows = max(rows, int(r.Rows))
 	}
 	return rows
 }
 
-func (s *samples) measure(width float64, level layout.Level) []flow.Result {
+func (s *samples) measure(width float64, level layout.Level) []extent {
 	at := slices.IndexFunc(s.measured, func(m *measurement) bool { return m.width == width })
 	if at < 0 {
 		at = len(s.measured)
-		s.measured = append(s.measured, &measurement{width: width, results: make([]flow.Result, int(layout.Cards+1)*len(s.parts))})
+		s.measured = append(s.measured, &measurement{width: width, results: make([]extent, int(layout.Cards+1)*len(s.parts))})
 	}
 	m := s.measured[at]
-	of := func(level layout.Level) []flow.Result { return m.results[int(level)*len(s.parts):][:len(s.parts)] }
+	of := func(level layout.Level) []extent { return m.results[int(level)*len(s.parts):][:len(s.parts)] }
 	if m.known[level] {
 		return of(level)
 	}
 	onlyMoreLines := level > layout.TwoLines && level < layout.Compact && m.known[level-1]
-	for i, p := range s.parts {
+	first := 0
+	if s.trunk != nil {
+		first = copy(of(level), s.trunk.measure(width, level))
+	}
+	for i := first; i < len(s.parts); i++ {
 		if onlyMoreLines && of(level - 1)[i].Hidden == 0 {
 			of(level)[i] = of(level - 1)[i]
 		} else {
-			p.LaneW = s.laneW
-			of(level)[i] = p.Measure(width, level)
+			s.parts[i].LaneW = s.laneW
+			r := s.parts[i].Measure(width, level)
+			of(level)[i] = extent{r.Height, int32(r.Hidden), int32(r.Broken), int32(r.Rows), int32(r.Omitted)}
 		}
 	}
 	m.known[level] = true
@@ -75,8 +87,11 @@ const omittedFigure = 20
 // place returns the arrangement of the steps that loses least. Every part gets at least the level least. If
 // current is not nil, its arrangement stays unless another is clearly better.
 func place(steps []*description, least layout.Level, current *layout.Node) *layout.Node {
+	return newArranger(steps).place(least, current)
+}
+
+func (a *arranger) place(least layout.Level, current *layout.Node) *layout.Node {
 	const rearranging = 12
-	a := newArranger(steps)
 	options := a.options()
 	sort.SliceStable(options, func(i, j int) bool { return options[i].cost < options[j].cost })
 	var best *layout.Node

@@ -1,7 +1,6 @@
 package pipeline
 
 import (
-	"math"
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
@@ -19,6 +18,7 @@ type Sizer struct {
 	Steps   func() []Step // the steps of a chapter
 	Enlarge bool          // a diagram with few items is drawn larger
 	Outer   Outer         // nil unless the pipeline belongs to a control loop
+	Pool    *Pool         // or nil
 	Script
 
 	legend     *diagram.Legend
@@ -34,26 +34,25 @@ type Sizer struct {
 	steps    []Step
 	layouts  []*sharedLayout // the most recent last
 	figures  map[layoutKey]*closeup.Figure
+	heights  map[heightKey]float64
 }
 
 // Limits of a Sizer.
 const (
 	maxLayouts  = 6    // a figure is wide and narrow, and each measures up to two layouts before it draws a third
-	maxHeight   = 1400 // px, of a diagram that grows to fit
 	maxPeaks    = 6    // states that a layout without a chapter is sized for
 	quietPeriod = 20e9 // ns
 )
 
 // sharedLayout is a layout with the steps that it was made for.
 type sharedLayout struct {
-	key           layoutKey
-	namespace     string
-	steps         []*description
-	root          *layout.Node
-	fullHeight    float64                 // see Sizer.Height; 0 until it is known
-	contentHeight float64                 // the same for Sizer.ContentHeight
-	grewAt        int64                   // ns
-	own           map[uint64]*layout.Node // of the steps that do not suit root, by sequence number
+	key       layoutKey
+	namespace string
+	steps     []*description
+	root      *layout.Node
+	parts     map[string]*samples     // of steps, for the layouts of branches
+	grewAt    int64                   // ns
+	own       map[uint64]*layout.Node // of the steps that do not suit root, by sequence number
 }
 
 // layoutKey is the part of a view that a layout depends on.
@@ -81,6 +80,7 @@ func (z *Sizer) chapter() []Step {
 	if z.steps == nil && z.Steps != nil {
 		z.steps = z.Steps()
 	}
+	z.Pool.use(z)
 	return z.steps
 }
 
@@ -91,69 +91,6 @@ func (z *Sizer) With(other Step) *Sizer {
 		z.branched = &Sizer{Outer: z.Outer, Script: z.Script, Steps: func() []Step { return append([]Step{other}, z.chapter()...) }}
 	}
 	return z.branched
-}
-
-// Height returns the height at which every step of the chapter shows all its items, up to maxHeight.
-func (z *Sizer) Height(v View) float64 {
-	v.Sizer = z
-	v, figure := v.resolve(Step{})
-	if figure != nil {
-		return max(v.H, min(figure.FullHeight, maxHeight))
-	}
-	shared := z.layoutFor(v)
-	if shared.root == nil || shared.fullHeight > 0 {
-		return max(v.H, shared.fullHeight)
-	}
-	shared.fullHeight = max(v.H, shared.root.Rect.H)
-	lacksSubject := slices.ContainsFunc(shared.steps, func(d *description) bool { return d.lacksSubject(shared.root) })
-	closesBox := v.Plan == All && (shared.root.Find(closedInformer) != nil || shared.root.Find(closedQueue) != nil)
-	if lacksSubject || closesBox || !v.holds(shared.root) || hides(shared.root) {
-		grown := place(shared.steps, layout.Compact, nil).Rect
-		shared.fullHeight = max(v.H, min(math.Ceil(grown.H*v.W/grown.W), maxHeight))
-	}
-	taller := v
-	taller.H = shared.fullHeight
-	if v.low() && !taller.low() { // the parts then take their usual forms, which are higher
-		shared.fullHeight = z.Height(taller)
-	}
-	return shared.fullHeight
-}
-
-// ContentHeight returns how much of the view's height the fullest step of the chapter needs.
-func (z *Sizer) ContentHeight(v View) (h float64) {
-	v.Sizer, v.Crop = z, v.H
-	v, figure := v.resolve(Step{})
-	if figure != nil {
-		return min(v.H, math.Ceil(figure.FullHeight*v.W/figure.W))
-	}
-	shared := z.layoutFor(v)
-	if shared.contentHeight > 0 {
-		return shared.contentHeight
-	}
-	for _, d := range shared.steps {
-		root := shared.root
-		if !d.suits(root) {
-			_, root = z.place(d.Step, v)
-		}
-		h = max(h, root.Rect.H*v.W/root.Rect.W)
-	}
-	shared.contentHeight = min(v.H, math.Ceil(h))
-	return shared.contentHeight
-}
-
-// hides reports whether a layout leaves out items or figures that more height might show.
-func hides(root *layout.Node) (found bool) {
-	nodes := byName(root)
-	for _, n := range nodes {
-		if content, isPart := n.Content.(*samples); isPart {
-			for _, p := range content.parts {
-				_, r := fitLevel(p, n)
-				countsItems := r.Hidden > 0 && p.Measure(n.Inner().W, layout.Compact).Hidden == 0
-				found = found || countsItems || r.Omitted > 0
-			}
-		}
-	}
-	return found
 }
 
 // omittedNamespace returns the namespace that a view of some steps leaves out. A comparison has no
@@ -184,7 +121,8 @@ func (z *Sizer) layoutFor(v View) *sharedLayout {
 		shared.steps = append(shared.steps, describe(step, v, shared.namespace))
 	}
 	if shared.steps != nil {
-		shared.root = place(shared.steps, layout.Count, nil)
+		a := newArranger(shared.steps)
+		shared.root, shared.parts = a.place(layout.Count, nil), a.parts
 	}
 	return shared
 }
@@ -285,16 +223,19 @@ func (s *sharedLayout) outgrown(d *description) bool {
 
 // fitted is how a part of a step fits a node.
 type fitted struct {
+	node   *layout.Node
 	level  layout.Level
 	result flow.Result
 }
 
-// fit is fitLevel for a part of the step, computed once.
+// fit is fitLevel for a part of the step. It remembers only the latest node of each part, because a node keeps its
+// layout alive, and every branch tries the chapter's steps in a layout of its own.
 func (d *description) fit(n *layout.Node) (layout.Level, flow.Result) {
-	f, known := d.fits[n]
-	if !known {
+	f := d.fits[n.Name]
+	if f.node != n {
+		f.node = n
 		f.level, f.result = fitLevel(d.parts[n.Name], n)
-		d.fits[n] = f
+		d.fits[n.Name] = f
 	}
 	return f.level, f.result
 }

@@ -34,6 +34,8 @@ func (z *Sizer) branchLayout(shared *sharedLayout, v View) {
 		fits = fits && !trunk.outgrown(d)
 	}
 	if !fits {
-		shared.root = place(shared.steps, layout.Count, trunk.root)
+		a := newArranger(shared.steps)
+		a.trunk = trunk.parts
+		shared.root = a.place(layout.Count, trunk.root)
 	}
 }

@@ -46,7 +46,10 @@ func (v View) pipeline() pipeline.View {
 // FullHeight returns the height at which the chapter of Options.Sizer shows all its items. It is at least the
 // natural height.
 func (v View) FullHeight() float64 {
-	return cmp.Or(v.Options.Sizer, &pipeline.Sizer{}).Height(v.pipeline())
+	if v.Options.Sizer == nil {
+		return new(pipeline.Sizer).Height(v.pipeline())
+	}
+	return v.Options.Sizer.Height(v.pipeline())
 }
 
 // ContentHeight returns how much of the view's height the chapter of Options.Sizer needs. Options.Sizer must be set.

@@ -1,8 +1,6 @@
 package scene
 
 import (
-	"cmp"
-
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -14,7 +12,9 @@ import (
 func Trips(before, after *state.State, events []trace.Event, v View) []diagram.Move {
 	v.Prev = before
 	step, view := v.step(after), v.pipeline()
-	view.Sizer = cmp.Or(view.Sizer, &pipeline.Sizer{})
+	if view.Sizer == nil {
+		view.Sizer = &pipeline.Sizer{}
+	}
 	moves := pipeline.Trips(step, events, view)
 	return diagram.ScaleMoves(moves, v.scaleOf(pipeline.Draw(step, view)))
 }

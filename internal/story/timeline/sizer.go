@@ -84,6 +84,7 @@ func (t *Timeline) findChapters(run *scenarios.Run) {
 // cutChapters divides the steps into stretches that share a Sizer. A lesson's own chapters often have only three
 // steps, and the boxes would move too often.
 func (t *Timeline) cutChapters(asks func(step int) bool) {
+	pool := &pipeline.Pool{}
 	for len(t.chapters) <= t.Last() {
 		first := len(t.chapters)
 		end := min(t.Last()+1, first+maxSharedSteps)
@@ -92,7 +93,7 @@ func (t *Timeline) cutChapters(asks func(step int) bool) {
 			script := t.script(n)
 			if byPlan[script.Plan] == nil {
 				steps := func() []pipeline.Step { return t.chapterSteps(first, end, script.Plan, asks) }
-				byPlan[script.Plan] = &pipeline.Sizer{Enlarge: true, Outer: t.sizer.Outer, Script: script, Steps: steps}
+				byPlan[script.Plan] = &pipeline.Sizer{Enlarge: true, Outer: t.sizer.Outer, Script: script, Steps: steps, Pool: pool}
 			}
 			t.chapters = append(t.chapters, byPlan[script.Plan])
 		}
