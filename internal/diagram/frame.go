@@ -1,6 +1,8 @@
 package diagram
 
 import (
+	"slices"
+
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/canvas/outline"
 )
@@ -18,6 +20,11 @@ func At(still []draw.Shape, moves []Move, ms float64) []draw.Shape {
 // Resting returns a copy of the state that is shown at a time, without the tokens in transit. It changes only
 // when a Hold or a Hide starts or ends.
 func Resting(still []draw.Shape, moves []Move, ms float64) []draw.Shape {
+	return AppendResting(nil, still, moves, ms)
+}
+
+// AppendResting appends the result of Resting to shapes.
+func AppendResting(shapes, still []draw.Shape, moves []Move, ms float64) []draw.Shape {
 	const roomForTokens = 16
 	hidden := map[string]bool{}
 	for i := range moves {
@@ -29,7 +36,7 @@ func Resting(still []draw.Shape, moves []Move, ms float64) []draw.Shape {
 			hidden[m.ID] = true
 		}
 	}
-	shapes := make([]draw.Shape, 0, len(still)+roomForTokens)
+	shapes = slices.Grow(shapes, len(still)+roomForTokens)
 	for i := range still {
 		if !hidden[still[i].ID] {
 			shapes = append(shapes, still[i])

@@ -23,7 +23,8 @@ type Node struct {
 type Attr struct{ Name, Value string }
 
 func node(name string, attrs ...string) Node {
-	n := Node{Name: name}
+	const roomForPaint = 4 // attributes
+	n := Node{Name: name, Attrs: make([]Attr, 0, len(attrs)/2+roomForPaint)}
 	for i := 0; i+1 < len(attrs); i += 2 {
 		n.set(attrs[i], attrs[i+1])
 	}
@@ -38,6 +39,9 @@ func (n *Node) add(child Node) { n.Children = append(n.Children, child) }
 
 // num prints with at most two decimals.
 func num(v float64) string {
+	if whole := int32(v); float64(whole) == v {
+		return strconv.Itoa(int(whole))
+	}
 	s := strconv.FormatFloat(v, 'f', 2, 64)
 	s = strings.TrimRight(strings.TrimRight(s, "0"), ".")
 	if s == "-0" {

@@ -1,12 +1,14 @@
 package svgwriter
 
 import (
+	"cmp"
 	"fmt"
 	"image/color"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 )
@@ -52,15 +54,19 @@ var names = map[draw.Ink]string{
 }
 
 // Var returns the CSS value of an ink, "var(--i-dirty)"; "none" for None.
-func Var(i draw.Ink) string {
-	if n, ok := names[i]; ok {
-		return "var(--i-" + n + ")"
+func Var(i draw.Ink) string { return cmp.Or(vars[i], "none") }
+
+// vars has the CSS value of each ink that paints.
+var vars = func() (all [math.MaxUint8 + 1]string) {
+	for i, name := range names {
+		all[i] = "var(--i-" + name + ")"
 	}
-	if i.IsToken() {
-		return "var(--i-" + i.String() + ")"
+	for n := range draw.TokenColours {
+		i := draw.TokenInk(n)
+		all[i] = "var(--i-" + i.String() + ")"
 	}
-	return "none"
-}
+	return all
+}()
 
 // Vars returns the CSS declarations of a palette: "--i-bg:#ffffff;--i-panel:…".
 func Vars(p draw.Palette) string {
@@ -92,9 +98,10 @@ func Tree(shapes []draw.Shape, o Options) Node {
 	}
 	m := o.Margin
 	d := &drawing{fixed: o.Fixed, pal: Palette(o.Theme), prefix: o.Prefix, patterns: map[string]string{}, clips: map[string]string{}}
-	body := Node{Name: "g"}
-	for _, s := range d.pal.Suit(shapes) {
-		first := len(body.Children)
+	body := Node{Name: "g", Children: make([]Node, 0, len(shapes))}
+	shapes = d.pal.Suit(shapes)
+	for k := range shapes {
+		s, first := &shapes[k], len(body.Children)
 		d.shape(&body, s)
 		for i := first; o.IDs && s.ID != "" && i < len(body.Children); i++ {
 			body.Children[i].set("data-id", s.ID)
@@ -169,7 +176,7 @@ func (d *drawing) ink(i draw.Ink) string {
 	return hex(d.pal.Color(i))
 }
 
-func (d *drawing) shape(to *Node, s draw.Shape) {
+func (d *drawing) shape(to *Node, s *draw.Shape) {
 	if s.Kind == draw.Words {
 		to.add(d.words(s))
 		return
@@ -211,7 +218,7 @@ func (d *drawing) shape(to *Node, s draw.Shape) {
 }
 
 // finish sets what every element shares and appends it.
-func (d *drawing) finish(to *Node, n Node, s draw.Shape) {
+func (d *drawing) finish(to *Node, n Node, s *draw.Shape) {
 	if s.Alpha > 0 && s.Alpha < 1 {
 		n.num("opacity", s.Alpha)
 	}
@@ -222,7 +229,7 @@ func (d *drawing) finish(to *Node, n Node, s draw.Shape) {
 }
 
 // element is the outline of s without paint.
-func (d *drawing) element(s draw.Shape) Node {
+func (d *drawing) element(s *draw.Shape) Node {
 	switch s.Kind {
 	case draw.Circle:
 		return node("circle", "cx", num(s.X), "cy", num(s.Y), "r", num(s.R))
@@ -257,7 +264,7 @@ func (d *drawing) element(s draw.Shape) Node {
 }
 
 // pattern returns the id of the hatch of s.
-func (d *drawing) pattern(s draw.Shape) string {
+func (d *drawing) pattern(s *draw.Shape) string {
 	key := strconv.Itoa(int(s.Hatch)) + "/" + num(s.HatchPitch) + "/" + num(s.HatchWidth)
 	if id, ok := d.patterns[key]; ok {
 		return id
@@ -273,7 +280,7 @@ func (d *drawing) pattern(s draw.Shape) string {
 }
 
 // clip returns the id of the clip of s.
-func (d *drawing) clip(s draw.Shape) string {
+func (d *drawing) clip(s *draw.Shape) string {
 	key := num(s.ClipX) + "/" + num(s.ClipY) + "/" + num(s.ClipW) + "/" + num(s.ClipH) + "/" + num(s.ClipR)
 	if id, ok := d.clips[key]; ok {
 		return id
@@ -287,9 +294,11 @@ func (d *drawing) clip(s draw.Shape) string {
 }
 
 // hasLooseSpace reports whether a run has white space that a viewer would collapse or trim.
-func hasLooseSpace(r draw.Run) bool { return r.Text != strings.Join(strings.Fields(r.Text), " ") }
+func hasLooseSpace(r draw.Run) bool {
+	return strings.ContainsFunc(r.Text, unicode.IsSpace) && r.Text != strings.Join(strings.Fields(r.Text), " ")
+}
 
-func (d *drawing) words(s draw.Shape) Node {
+func (d *drawing) words(s *draw.Shape) Node {
 	n := node("text", "x", num(s.X), "y", num(s.Y), "font-size", num(s.Size))
 	if slices.ContainsFunc(s.Runs, hasLooseSpace) {
 		n.set("xml:space", "preserve")

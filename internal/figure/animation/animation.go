@@ -79,9 +79,10 @@ func (a *Animation) Play(still []draw.Shape, moves []diagram.Move) {
 	}
 	listsort.Stable(changes, cmp.Compare)
 	changes = slices.Compact(changes)
+	var shapes []draw.Shape
 	for i, end := range changes[1:] {
 		start := changes[i]
-		shapes := diagram.Resting(still, moves, float64(start))
+		shapes = diagram.AppendResting(shapes[:0], still, moves, float64(start))
 		a.show(a.resting.place(withEffects(shapes, moves, effects, float64(start))), a.ms+start, a.ms+end)
 	}
 	a.ms += total

@@ -39,7 +39,7 @@ func (c *Code) isFar(i int) bool {
 }
 
 func (d *Doc) code(in *dom.Node, c *Code) {
-	box := in.Add("section.code", "").Set("role", "group").Set("aria-label", d.t("loop.tab.code"))
+	box := dom.New("section.code").Set("role", "group").Set("aria-label", d.t("loop.tab.code"))
 	if d.IsProgram {
 		box.Set("data-into", c.Into)
 	}
@@ -50,6 +50,7 @@ func (d *Doc) code(in *dom.Node, c *Code) {
 		row.Flag("data-far", c.isFar(i))
 	}
 	box.Add("footer", "").Add("button.unfold", d.t("listing.unfold"))
+	in.Append(box.Printed()) // a listing has hundreds of nodes, and every step has one
 }
 
 // longChain matches a word that may be wider than a listing.

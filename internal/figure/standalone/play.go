@@ -1,6 +1,7 @@
 package standalone
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -21,6 +22,12 @@ const (
 type State struct {
 	Key   string // states with the same key are merged
 	Calls []Call
+}
+
+func (s *State) dropPresses() {
+	for i := range s.Calls {
+		s.Calls[i].Press = nil
+	}
 }
 
 // Call is a button, or an index value if it has no label.
@@ -77,9 +84,7 @@ func (p *Play) add(s *State, depth int) int {
 	}
 	p.states, p.depths = append(p.states, s), append(p.depths, depth)
 	if p.appTakesOver(depth) {
-		for i := range s.Calls {
-			s.Calls[i].Press = nil
-		}
+		s.dropPresses()
 	}
 	return len(p.states) - 1
 }
@@ -118,6 +123,18 @@ func (p *Play) Compute(n int) bool {
 		n--
 	}
 	return false
+}
+
+// finish computes the remaining results. p can be nil.
+func (p *Play) finish() {
+	if p == nil {
+		return
+	}
+	p.Compute(math.MaxInt)
+	for _, s := range p.states {
+		s.dropPresses()
+	}
+	p.state = len(p.states)
 }
 
 var cutter = strings.NewReplacer("<tspan", "<tspan", "</t", "</t", "<", "\x00<")

@@ -4,7 +4,6 @@
 package standalone
 
 import (
-	"math"
 	"slices"
 	"strconv"
 	"time"
@@ -80,7 +79,7 @@ type content struct {
 
 // content returns the figure in an element with the given tag.
 func (d *Doc) content(tag string) (c content) {
-	d.Play.Compute(math.MaxInt)
+	d.Play.finish()
 	c.main = dom.New(tag+".main").Set("tabindex", "-1").Set("style", roomFor(d.Steps...).css())
 	c.main.Set("data-opening", strconv.Itoa(d.Opening)).Flag("data-code-first", d.CodeFirst)
 	if d.IsProgram {
