@@ -2,6 +2,7 @@ package stepview
 
 import (
 	"math"
+	"reflect"
 	"slices"
 	"testing"
 
@@ -51,7 +52,6 @@ func TestATokenWaitsInExactlyTheSetsThatHoldItsKey(t *testing.T) {
 	checked := 0
 	eachChange(t, func(l *scenarios.Lesson, s Step, function string, from walk.Moment, stop walk.Stop) {
 		pic := s.Span(from, stop.Moment)
-		s.Events = s.Line.Events(s.N)
 		moves, pause := s.Spans().trip(stop.Moment)
 		if pause == 0 {
 			return
@@ -116,4 +116,17 @@ func TestTheHeapHasItsNewRootAtTheLineThatPops(t *testing.T) {
 			t.Errorf("%s slides again after the line", m.ID)
 		}
 	}
+}
+
+func TestASeriesOfSpansDrawsWhatEachSpanDrawsAlone(t *testing.T) {
+	var spans *Spans
+	eachChange(t, func(l *scenarios.Lesson, s Step, _ string, from walk.Moment, stop walk.Stop) {
+		if spans == nil || spans.step.Line != s.Line || spans.step.N != s.N {
+			spans = s.Spans()
+		}
+		got, want := spans.Between(from, stop.Moment), s.Span(from, stop.Moment)
+		if !reflect.DeepEqual(got.Shapes, want.Shapes) || !reflect.DeepEqual(got.Trips(), want.Trips()) {
+			t.Errorf("%s, step %d: line %d differs", l.ID, s.N, stop.Line)
+		}
+	})
 }

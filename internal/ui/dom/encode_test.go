@@ -21,6 +21,9 @@ func TestEncodings(t *testing.T) {
 	if got := root.HTML(); got != wantHTML {
 		t.Errorf("got  %s\nwant %s", got, wantHTML)
 	}
+	if got := Div().Append(root.Printed()).HTML(); got != "<div>"+wantHTML+"</div>" {
+		t.Errorf("a printed tree becomes %s", got)
+	}
 	if got := root.TextContent(); got != "<\"\n!abpart" {
 		t.Errorf("the text is %q", got)
 	}
