@@ -2,6 +2,7 @@ package main
 
 import (
 	"archive/zip"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -72,6 +73,20 @@ func (b bundle) build(modules string) (api.BuildResult, error) {
 		return result, fmt.Errorf("%s: %s", b.file, result.Errors[0].Text)
 	}
 	return result, nil
+}
+
+// minify shortens a classic script or a style sheet. The script's top-level names stay, because other scripts use them.
+func minify(code, extension string) (string, error) {
+	options := api.TransformOptions{Loader: api.LoaderCSS, Charset: api.CharsetUTF8, MinifyWhitespace: true}
+	if extension == ".js" {
+		options.Loader, options.Target = api.LoaderJS, api.ES2022
+		options.MinifyIdentifiers, options.MinifySyntax = true, true
+	}
+	result := api.Transform(code, options)
+	if len(result.Errors) > 0 {
+		return "", errors.New(result.Errors[0].Text)
+	}
+	return string(result.Code), nil
 }
 
 func isLicence(name string) bool { return strings.TrimSuffix(path.Base(name), ".md") == "LICENSE" }

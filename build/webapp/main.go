@@ -126,7 +126,10 @@ func writeTemplate() error {
 	if err != nil {
 		return err
 	}
-	parts, err := standalone.ReadAssets(os.DirFS("web"))
+	parts, err := standalone.ReadSources(os.DirFS("web"))
+	if err == nil {
+		parts, err = parts.Minified(minify)
+	}
 	if err != nil {
 		return err
 	}

@@ -56,7 +56,8 @@ func writeNpmFolder(ctx context.Context, unpatched bool) error {
 
 // filesForNode returns the files of the folder web that the program reads.
 func filesForNode(web fs.FS) []string {
-	names := append(standalone.AssetFiles(), "dist/wasm_exec.js", listing.File)
+	names := append(standalone.AssetFiles(), standalone.AssetsFile, "dist/wasm_exec.js", listing.File)
+	names = append(names, standalone.CommonFontFiles...)
 	for _, b := range ondemand.All {
 		names = append(names, b.File)
 	}

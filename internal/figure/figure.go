@@ -32,6 +32,7 @@ type Figure struct {
 
 	Script, Player, Height string // of an interactive figure
 	App                    string `json:",omitempty"` // the URL of the web app that continues it, relative to Script
+	Fonts                  string `json:",omitempty"` // the file of Host.Fonts, if the figure needs it
 
 	// A link to ID, a dash and one of Steps moves the figure to that step.
 	ID    string   `json:",omitempty"`
@@ -72,6 +73,8 @@ type Host struct {
 	Record func(Take) *standalone.Doc
 	// Player returns the script that the interactive figures of posts share.
 	Player func() (File, error)
+	// Fonts returns the script with the whole fonts. It is nil if the player has them.
+	Fonts func() (File, error)
 	// App returns the copy of the web app that they share. After an error, they do without it.
 	App func() (App, error)
 	// Screen returns the home page or a stop of the tour. An error is a *Problem.

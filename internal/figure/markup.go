@@ -67,7 +67,8 @@ func (f *Figure) Markup(folder string) string {
 	if f.Script == "" {
 		return "<p>" + f.anchors() + picture.String() + "</p>"
 	}
-	element := standalone.Element{Script: folder + f.Script, App: f.App, Height: f.Height}
+	element := standalone.Element{Script: folder + f.Script, App: f.App, Fonts: f.Fonts, Height: f.Height}
+	_, element.HasNarrow = f.Sizes[standalone.NarrowFile(f.Script)]
 	if f.Player != "" {
 		element.Player = folder + f.Player
 	}

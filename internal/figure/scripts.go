@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"slices"
 
 	"github.com/informerscope/informerscope/core/load/loadfile"
 	"github.com/informerscope/informerscope/internal/diagnosis/input"
@@ -29,6 +30,20 @@ func (d *drafter) addScripts() error {
 	files := doc.Files(d.Name)
 	d.add(append(files, player)...)
 	d.out.Script, d.out.Player, d.out.Height = files[0].Name, player.Name, doc.Height()
+	return d.addFonts(files)
+}
+
+// addFonts adds the whole fonts if the scripts of a figure have characters that the player's fonts lack.
+func (d *drafter) addFonts(scripts []File) error {
+	if d.host.Fonts == nil || !slices.ContainsFunc(scripts, standalone.NeedsWholeFonts) {
+		return nil
+	}
+	fonts, err := d.host.Fonts()
+	if err != nil {
+		return err
+	}
+	d.add(fonts)
+	d.out.Fonts = fonts.Name
 	return nil
 }
 

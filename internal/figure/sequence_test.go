@@ -140,8 +140,8 @@ func TestABlockIgnoresADefaultSequenceThatItCannotUse(t *testing.T) {
 
 func TestTheStepsOfASequenceShareOneDrawing(t *testing.T) {
 	markup := markupOf(t, mustDraw(t, "playable: false\n"+manySteps(10)), "f.js")
-	if n := strings.Count(wordsOf(markup), "Add key-7|"); n != 2 {
-		t.Errorf("a row is drawn %d times, want once for each layout", n)
+	if n := strings.Count(wordsOf(markup), "Add key-7|"); n != 1 {
+		t.Errorf("a row is drawn %d times in one layout", n)
 	}
 	if n := len(regexp.MustCompile(`<li>[^<]*Add key-7`).FindAllString(markup, -1)); n != 1 {
 		t.Errorf("a row is listed %d times", n)

@@ -117,10 +117,11 @@ async function replaceFigure(stage, page, preview) {
   const holder = Object.assign(page.createElement("div"), { innerHTML: preview.figure?.element ?? "" });
   /** @type {Stage["markup"]} */
   const markup = { ...preview.figure?.markup }, script = holder.querySelector("informerscope-figure")?.getAttribute("src");
-  if (script) {
-    const root = await parseInSlices(page, String(markup[script]), () => stage.newest === preview);
+  const layouts = script ? [script, script.replace(/\.js$/, "-narrow.js")].filter((name) => name in markup) : [];
+  for (const name of layouts) {
+    const root = await parseInSlices(page, String(markup[name]), () => stage.newest === preview);
     if (!root) return;
-    markup[script] = root;
+    markup[name] = root;
   }
   Object.assign(stage, { preview, markup });
   followTheme(stage.frame);

@@ -9,7 +9,7 @@ const FOLDER = "informerscope-figures";
 /** The command's records in that folder. */
 const RECORDS = ".posts";
 
-const FIGURE_FILE = /^(?:.+-\d{2,}-)?([0-9a-f]{16})(?:-calls|-code|-dark|-phone)*\.(js|svg|png|gif)$/;
+const FIGURE_FILE = /^(?:.+-\d{2,}-)?([0-9a-f]{16})(?:-calls|-code|-narrow|-dark|-phone)*\.(js|svg|png|gif)$/;
 const SHARED_FILE = /^(?:app|player)-([0-9a-f]{12})[-.]/;
 
 /** @type {Record<string, Buffer>} How each kind of a figure's file starts. */

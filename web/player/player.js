@@ -29,7 +29,7 @@ function figurePlayer(root, host) {
   const isAtEnd = () => current === steps.length - 1 && !calls?.shown();
   /** At the end of a figure, Step goes back to its first step, for a reader who wants each sentence. */
   const startsOver = () => hasRest && isAtEnd() && playback.opening < current;
-  const stepLabel = next.textContent, hasCode = all(".lines").length > 0, hasSource = all("#source").length > 0;
+  const stepLabel = next.textContent, hasCode = all(".code").length > 0, hasSource = all("#source").length > 0;
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
   let current = 0, asking = false, coding = main.dataset.codeFirst === "true", trying = false, nextLabel = stepLabel, timer = 0, listingTop = 0;
   /** @type {ReturnType<typeof stepMotion> | null} */
@@ -359,13 +359,13 @@ function figurePlayer(root, host) {
     show(index, true);
   }
 
-  for (const button of all(".unfold")) {
-    button.onclick = () => {
-      root.classList.add("unfolded");
-      all(".lines", shown())[0].focus({ preventScroll: true });
-      fit();
-    };
+  /** Shows the lines of a listing that the narrow layout has folded. */
+  function unfoldAll() {
+    root.classList.add("unfolded");
+    all(".lines", shown())[0].focus({ preventScroll: true });
+    fit();
   }
+
   swap?.addEventListener("click", () => {
     if (swap.parentElement === menu) menu.parentElement?.after(swap); // The reader will press it again.
     swap.focus({ preventScroll: true });
@@ -416,6 +416,7 @@ function figurePlayer(root, host) {
   root.addEventListener("click", ({ target }) => {
     if (!calls && target instanceof SVGElement && target.dataset.call) return loadPanel("calls", target);
     if (target instanceof SVGElement && target.dataset.go) return goToRow(target.dataset.go);
+    if (target instanceof HTMLElement && target.closest(".unfold")) return unfoldAll();
     const folded = target instanceof HTMLElement && target.closest(".lines button")?.closest("p");
     if (folded) return unfold(folded);
     const pictures = target instanceof HTMLElement && target.closest("[data-then]")?.getAttribute("data-then");
@@ -468,7 +469,7 @@ function figurePlayer(root, host) {
   }
 
   return {
-    playback, pause, fit, indexOf,
+    playback, pause, fit, render, indexOf,
     /** Stops, and ends the motion. */
     stop() {
       playback.stop();

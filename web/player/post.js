@@ -1,27 +1,35 @@
 // <informerscope-figure> plays a figure in a post. See internal/figure/standalone/post.go. A page can hold posts that
 // different releases rendered, and the first player serves all that it knows. A later player gives its own figures
 // another element. Raise VERSION, and data-player in post.go, if a figure needs something that older players lack.
-/* global autoplay, clipPainter, figureApp, figurePlayer, followColour, followLinks, framePainter, releaseFocusAfterClicks, screenPanel, stepLinkedIn -- from the other standalone scripts */
-/* exported defineFigure */
+/* global addFonts, autoplay, clipPainter, figureApp, figureParts, figurePlayer, followColour, followLinks, framePainter, isNear, loadWholeFonts, nearObserver, releaseFocusAfterClicks, rootOf, screenPanel, stepLinkedIn -- from the other standalone scripts */
+/* exported defineFigure, loadImage */
 "use strict";
 
-const VERSION = 4;
+const VERSION = 5;
 
 /**
- * Returns the markup in a script of a figure.
- * @param {string} url
- * @returns {Promise<string>}
+ * Shows the image of an element whose figure is not mounted. Tab stops at the element, which brings it near the window.
+ * @param {HTMLElement} element
+ * @param {CSSStyleSheet} sheet
  */
-function loadMarkup(url) {
-  const script = Object.assign(document.createElement("script"), { src: url });
-  return new Promise((resolve, reject) => {
-    script.onload = script.onerror = () => {
-      script.remove();
-      if (script.dataset.markup) resolve(script.dataset.markup);
-      else reject(new Error("Informerscope cannot load " + url));
-    };
-    document.head.append(script);
-  });
+function showImage(element, sheet) {
+  const shadow = element.shadowRoot ?? element.attachShadow({ mode: "open" });
+  shadow.replaceChildren(document.createElement("slot"));
+  shadow.adoptedStyleSheets = [sheet];
+  element.tabIndex = 0;
+}
+
+/** @param {HTMLElement} element Passes its place in the order of Tab, and the focus, on to its controls. */
+function handOverFocus(element) {
+  const firstControl = /** @type {HTMLElement | null | undefined} */ (element.shadowRoot?.querySelector(".controls > button:not([hidden])"));
+  const hasKeyboardFocus = element.matches(":focus-visible");
+  element.removeAttribute("tabindex"); // Chromium then blurs the element, and any control in it
+  if (hasKeyboardFocus) firstControl?.focus({ preventScroll: true });
+}
+
+/** @param {Element} element Loads its image, which print needs even if it is hidden or far from the window. */
+function loadImage(element) {
+  for (const image of element.querySelectorAll("img")) image.loading = "eager";
 }
 
 /**
@@ -31,17 +39,18 @@ function loadMarkup(url) {
  */
 async function mountFigure(element, sheet) {
   const url = new URL(element.getAttribute("src") ?? "", document.baseURI).href;
-  const markup = /** @type {string | Element} The editor has parsed it already. */ (await loadMarkup(url)), isText = typeof markup === "string";
-  const shadow = element.shadowRoot ?? element.attachShadow({ mode: "open" });
-  shadow.innerHTML = (isText ? markup : "") + '<span class="sr" id="page-colour"></span><slot></slot>';
-  if (!isText) shadow.prepend(markup);
+  const parts = figureParts(element, url), { fonts } = element.dataset;
+  const [markup] = await Promise.all([parts.first(), fonts && loadWholeFonts(new URL(fonts, url).href)]);
+  const shadow = /** @type {ShadowRoot} */ (element.shadowRoot); // from showImage
+  shadow.innerHTML = '<span class="sr" id="page-colour"></span><slot></slot>';
+  shadow.prepend(rootOf(markup));
   const [root, pageColour] = /** @type {HTMLElement[]} */ ([...shadow.children]);
   if (element.isConnected && !root.querySelector("style")?.sheet) {
     root.remove();
     throw new Error("Informerscope shows only an image, because the page's Content-Security-Policy lacks style-src 'unsafe-inline'");
   }
   shadow.adoptedStyleSheets = [sheet];
-  for (const image of element.querySelectorAll("img")) image.loading = "eager"; // It is now hidden, but print needs it.
+  loadImage(element);
   root.style.setProperty("--reserved", element.style.height);
 
   // Start before reading any style. Until then every step is visible, and the browser would lay them all out.
@@ -53,11 +62,12 @@ async function mountFigure(element, sheet) {
     changed: () => screen?.update(),
     played: () => autoplay.changed(element),
     painter: (svg) => (svg.hasAttribute("data-clip") ? clipPainter(root, svg) : framePainter(svg)),
-    // A figure that was drawn in the page names each of its parts.
-    load: async (part) => root.insertAdjacentHTML("beforeend", await loadMarkup(element.dataset[part] ?? url.replace(/\.js(?=\?|$)/, `-${part}.js`))),
+    load: (part) => parts.loadPanel(root, part),
   });
   player.start(new URLSearchParams({ step: stepLinkedIn(element) }));
   if (app && root.querySelector("#inputs")) screen = screenPanel(root, app, player);
+  parts.followWidth(root, player.render);
+  handOverFocus(element);
 
   if (element.closest(".informerscope-slide")) releaseFocusAfterClicks(shadow); // web/npm/markdown-it.cjs
 
@@ -96,12 +106,12 @@ function defineFigure(style, fonts) {
  * @param {Record<string, string>} fonts
  */
 function define(name, style, fonts) {
-  const sheet = new CSSStyleSheet();
+  const sheet = new CSSStyleSheet(), imageSheet = new CSSStyleSheet();
   sheet.replaceSync(style);
-  // Fonts belong to the whole page, so ours have a name that the page does not use.
-  for (const [weight, base64] of Object.entries(fonts)) {
-    document.fonts.add(new FontFace("informerscope-text", Uint8Array.from(atob(base64), (c) => c.charCodeAt(0)), { weight }));
-  }
+  imageSheet.replaceSync("@media print { :host { height: auto !important; overflow: visible !important; } }");
+  addFonts(fonts);
+
+  const observer = nearObserver((figure) => figure instanceof Figure && figure.mount());
 
   class Figure extends HTMLElement {
     static version = VERSION;
@@ -112,12 +122,34 @@ function define(name, style, fonts) {
     #mounted;
 
     connectedCallback() {
-      const mounting = (this.#mounting ??= mountFigure(this, sheet));
+      observer.observe(this);
+      if (this.#mounted) autoplay.add(this, this.#mounted.player);
+      if (this.#mounting) return;
+      showImage(this, imageSheet);
+      // The observer reports only after the next frame. In a microtask, all figures are measured in one layout.
+      queueMicrotask(() => {
+        const isWanted = this.isConnected && (stepLinkedIn(this) || isNear(this));
+        if (isWanted) this.mount();
+      });
+    }
+
+    /** Starts to load the figure, unless it has started already. */
+    mount() {
+      if (!this.#mounting) this.#await(mountFigure(this, sheet));
+    }
+
+    /** @param {ReturnType<typeof mountFigure>} mounting */
+    #await(mounting) {
+      this.#mounting = mounting;
       mounting.then((mounted) => {
         if (mounting !== this.#mounting) return; // the element has another figure by now
         this.#mounted = mounted;
         if (this.isConnected) autoplay.add(this, mounted.player);
-      }, console.error); // the image stays
+      }, (cause) => {
+        console.error(cause);
+        // The image stays. The reader may be back online when the figure next comes near.
+        if (mounting === this.#mounting) this.#mounting = undefined;
+      });
     }
 
     /**
@@ -127,30 +159,41 @@ function define(name, style, fonts) {
      * @param {string | null} src
      */
     attributeChangedCallback(_name, old, src) {
-      if (!this.#mounting || old === src) return;
+      if (old === src) return;
+      if (!this.#mounting) return void (this.isConnected && this.connectedCallback());
       const remount = () => {
-        this.disconnectedCallback();
-        this.shadowRoot?.replaceChildren(document.createElement("slot")); // the new image
-        if (this.shadowRoot) this.shadowRoot.adoptedStyleSheets = [];
+        this.#release();
+        this.#mounted = undefined;
+        showImage(this, imageSheet);
         return mountFigure(this, sheet);
       };
       // The earlier figure can still be loading, and must not arrive last.
-      this.#mounting = this.#mounting.then(remount, remount);
-      this.connectedCallback();
+      this.#await(this.#mounting.then(remount, remount));
     }
 
     disconnectedCallback() {
+      observer.unobserve(this);
+      this.#release();
+    }
+
+    #release() {
       autoplay.remove(this);
       this.#mounted?.screen?.end();
     }
 
     /** @param {string} step Goes to it, and reports whether the figure has it. */
     follow(step) {
-      const index = this.#mounted?.player.indexOf(step) ?? -1;
-      if (index >= 0) this.#mounted?.player.go(index);
+      if (!this.#mounted) {
+        this.mount();
+        this.#mounting?.then(() => this.#mounted && this.follow(step), () => {}); // #await reports a failure
+        return true; // a link has a target only if the figure has its step
+      }
+      const index = this.#mounted.player.indexOf(step);
+      if (index >= 0) this.#mounted.player.go(index);
       return index >= 0;
     }
   }
   customElements.define(name, Figure);
   followLinks((figure, step) => figure instanceof Figure && figure.follow(step));
+  addEventListener("beforeprint", () => document.querySelectorAll(name).forEach(loadImage));
 }

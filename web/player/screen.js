@@ -13,7 +13,10 @@ const { informerscopeClip: mountClip } = /** @type {any} */ (window); // from cl
  * @returns {(ms: number) => void}
  */
 function clipPainter(root, svg) {
-  const index = [...root.querySelectorAll("svg[data-clip]")].indexOf(svg), clip = JSON.parse(root.querySelector("#clips")?.textContent ?? "")[index];
+  // A figure of an earlier release has one list for both layouts.
+  const layout = svg.getAttribute("class"), own = root.querySelector("#clips-" + layout), list = own ?? root.querySelector("#clips");
+  const index = [...root.querySelectorAll(own ? `svg.${layout}[data-clip]` : "svg[data-clip]")].indexOf(svg);
+  const clip = JSON.parse(list?.textContent ?? "")[index];
   const stage = svg.appendChild(document.createElementNS("http://www.w3.org/2000/svg", "g"));
   const draw = mountClip(stage, clip, false);
   stage.classList.add("clip");

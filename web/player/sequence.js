@@ -1,5 +1,5 @@
 // The steps of a sequence diagram. The attributes come from internal/figure/standalone/sequence.go.
-/* exported sequenceRows */
+/* exported scrollerOf, sequenceRows */
 "use strict";
 
 /**
@@ -107,11 +107,12 @@ function headsOf(svg) {
 
 /**
  * Returns the box that scrolls a figure. Some themes scroll their column and not the window.
- * @param {Element} part of the figure
+ * @param {Element} part of the figure, or an element of the page
  * @returns {Element | Window}
  */
 function scrollerOf(part) {
-  let box = /** @type {ShadowRoot} */ (part.getRootNode()).host.parentElement;
+  const root = part.getRootNode();
+  let box = (root instanceof ShadowRoot ? root.host : part).parentElement;
   for (; box && box !== document.documentElement; box = box.parentElement) {
     const scrolls = /auto|scroll/.test(getComputedStyle(box).overflowY);
     if (scrolls && box.scrollHeight > box.clientHeight + 1) return box;

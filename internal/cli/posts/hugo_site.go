@@ -86,7 +86,7 @@ func (r *Run) pruneStatic(ctx context.Context, static store, in *Folder) error {
 }
 
 // hashedName matches the name of a figure's file, the player, the app's files and a record.
-var hashedName = regexp.MustCompile(`^(.+-\d\d+-)?[0-9a-f]{16}(-calls|-code|-dark|-phone)*\.(js|json|svg|png|gif)$|^(app|player)-[0-9a-f]{12}[-.]`)
+var hashedName = regexp.MustCompile(`^(.+-\d\d+-)?[0-9a-f]{16}(-calls|-code|-narrow|-dark|-phone)*\.(js|json|svg|png|gif)$|^(app|player)-[0-9a-f]{12}[-.]`)
 
 // hashedFiles returns the paths in a store of the files that have one of our names.
 func hashedFiles(s store) (paths []string) {

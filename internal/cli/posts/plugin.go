@@ -196,7 +196,7 @@ func (s store) readFigure(record string) *figure.Figure {
 func (s store) writeFigure(record string, d *figure.Drawing) error {
 	for _, file := range d.Files {
 		// All figures have the same player and app, and a name stands for its content.
-		isShared := file.Name == d.Player || strings.HasPrefix(file.Name, "app-")
+		isShared := file.Name == d.Player || file.Name == d.Fonts || strings.HasPrefix(file.Name, "app-")
 		if isShared && s.isComplete(&figure.Figure{Sizes: map[string]int{file.Name: len(file.Data)}}) {
 			continue
 		}

@@ -19,8 +19,12 @@ func Job(job figure.Job, salt string) string {
 }
 
 // Player returns the script that all figures share, with their styles and fonts. Its name has its hash.
-func Player(a standalone.Assets) standalone.File {
-	data := a.PlayerWith("")
+func Player(a standalone.Assets) standalone.File { return shared("player-%x.js", a.PlayerWith("")) }
+
+// Fonts returns the script with the fonts alone. Its name has its hash.
+func Fonts(a standalone.Assets) standalone.File { return shared("player-%x-fonts.js", a.FontsScript()) }
+
+func shared(nameFormat string, data []byte) standalone.File {
 	hash := sha256.Sum256(data)
-	return standalone.File{Name: fmt.Sprintf("player-%x.js", hash[:6]), Data: data}
+	return standalone.File{Name: fmt.Sprintf(nameFormat, hash[:6]), Data: data}
 }

@@ -3,14 +3,17 @@ package standalone
 import (
 	"encoding/base64"
 	"errors"
+	"fmt"
+	"hash/fnv"
 	"io/fs"
+	"path"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
 )
 
-// AssetsFile is where the build puts Assets.String for the web app, relative to the folder web.
+// AssetsFile is where the build puts the minified Assets, relative to the folder web.
 const AssetsFile = "dist/standalone.txt"
 
 // The parts of Assets.
@@ -37,7 +40,7 @@ var assetFiles = [assetCount]string{
 	playerScript: "player/diagram.js player/controls.js player/motion.js player/play.js player/autoplay.js player/sequence.js player/player.js",
 	fileStyle:    "player/file.css",
 	fileScript:   "player/file.js",
-	postScript:   "app/clip.js player/app.js player/screen.js player/links.js player/slide.js player/post.js",
+	postScript:   "app/clip.js player/app.js player/screen.js player/links.js player/slide.js player/near.js player/parts.js player/fonts.js player/post.js",
 	startStyle:   "app/start.css",
 	sourceStyle:  "player/source.css",
 	sourceScript: "player/marks.js player/source.js",
@@ -47,7 +50,7 @@ var assetFiles = [assetCount]string{
 	boldFont:     "fonts/source-sans-3-latin-700-normal.woff2",
 }
 
-const fontCredit = "/* Source Sans 3, © Adobe, SIL Open Font License 1.1 */"
+const fontCredit = "/* From Source Sans 3, © Adobe, SIL Open Font License 1.1 */"
 
 // Assets are the parts that all figures share. The fonts are in base64.
 type Assets [assetCount]string
@@ -55,8 +58,43 @@ type Assets [assetCount]string
 // separator follows each part of AssetsFile, so that a truncated download does not parse.
 const separator = "\f"
 
-// ReadAssets reads the assets from the folder web. The web app need not be built.
-func ReadAssets(web fs.FS) (a Assets, err error) {
+// ReadAssets reads the assets from the folder web. They are minified if the web app has been built from the same
+// sources.
+func ReadAssets(web fs.FS) (Assets, error) {
+	sources, err := ReadSources(web)
+	if err != nil {
+		return Assets{}, err
+	}
+	content, _ := fs.ReadFile(web, AssetsFile) // a missing file does not parse
+	if built, err := ParseAssets(string(content)); err == nil && strings.HasPrefix(built[playerScript], sources.checksum()) {
+		return built, nil
+	}
+	return sources, nil
+}
+
+// Minified returns the result of [ReadSources] for AssetsFile. minify gets each script and style sheet with its
+// extension, and must keep the names at the top level of a script.
+func (a Assets) Minified(minify func(code, extension string) (string, error)) (small Assets, err error) {
+	for part, code := range a {
+		if extension := path.Ext(assetFiles[part]); extension == ".woff2" {
+			small[part] = code
+		} else if small[part], err = minify(code, extension); err != nil {
+			return Assets{}, fmt.Errorf("%s: %w", assetFiles[part], err)
+		}
+	}
+	small[playerScript] = a.checksum() + small[playerScript]
+	return small, nil
+}
+
+// checksum returns a comment that changes with the assets.
+func (a Assets) checksum() string {
+	sum := fnv.New64a()
+	sum.Write([]byte(a.String()))
+	return fmt.Sprintf("/* %x */", sum.Sum64())
+}
+
+// ReadSources is like [ReadAssets], but never minified.
+func ReadSources(web fs.FS) (a Assets, err error) {
 	for part, names := range assetFiles {
 		for name := range strings.FieldsSeq(names) {
 			data, err := fs.ReadFile(web, name)

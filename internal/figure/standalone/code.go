@@ -39,18 +39,18 @@ func (c *Code) isFar(i int) bool {
 }
 
 func (d *Doc) code(in *dom.Node, c *Code) {
-	box := dom.New("section.code").Set("role", "group").Set("aria-label", d.t("loop.tab.code"))
+	box := in.Add("section.code", "").Set("role", "group").Set("aria-label", d.t("loop.tab.code"))
 	if d.IsProgram {
 		box.Set("data-into", c.Into)
 	}
 	box.Add("h2", c.Title)
-	lines := box.Add("div.lines", "").Set("tabindex", "0").Set("role", "group").Set("aria-label", c.Title).Set("translate", "no")
+	lines := dom.New("div.lines").Set("tabindex", "0").Set("role", "group").Set("aria-label", c.Title).Set("translate", "no")
 	d.lines(lines, c.Lines)
 	for i, row := range lines.Children() {
 		row.Flag("data-far", c.isFar(i))
 	}
+	box.Append(lines.Printed()) // a listing has hundreds of nodes, and every step has one
 	box.Add("footer", "").Add("button.unfold", d.t("listing.unfold"))
-	in.Append(box.Printed()) // a listing has hundreds of nodes, and every step has one
 }
 
 // longChain matches a word that may be wider than a listing.

@@ -57,7 +57,7 @@ func (f Figure) svg(class, prefix string, all *tables) (*dom.Node, []*draw.Shape
 	addValues(&tree, f.Values)
 	if f.IsSequence {
 		addStepLinks(&tree, f.Shapes)
-		tree.Children = all.shared.elements(tree.Children)
+		tree.Children = all.shared.elements(class, tree.Children)
 	}
 	svg := dom.Drawing(&tree).Set("class", class).Set("aria-label", f.Label)
 	svg.Set("style", "--natural:"+round(f.H+2*scene.Margin)+"px")

@@ -36,30 +36,11 @@ func (a Assets) PlayerLook() (style string, fonts map[string]string) {
 	return style, map[string]string{"400": a[regularFont], "700": a[boldFont]}
 }
 
-// Files returns the scripts of a figure, which belong in one folder. The first is name.js. The others load when the
-// reader opens the calls or the code.
-func (d *Doc) Files(name string) []File {
-	c := d.content("div")
-	c.main.Set("role", "group").Set("aria-label", d.Title)
-	first := "<style>" + c.style + "</style>" + c.main.HTML() + d.clips()
-	if d.CodeFirst {
-		first, c.code = first+c.code, ""
-	}
-	files := []File{markupFile(name, `<div lang="`+d.t("standalone.lang")+`" data-theme="`+d.theme()+`">`+first+"</div>")}
-	if c.calls != "" {
-		files = append(files, markupFile(name+"-calls", c.calls))
-	}
-	if c.code != "" {
-		files = append(files, markupFile(name+"-code", c.code))
-	}
-	return files
-}
-
 // byteOrderMark makes a browser read a script as UTF-8, whatever the encoding of the page is.
 const byteOrderMark = "\ufeff"
 
 func markupFile(name, markup string) File {
-	return File{name + ".js", []byte(byteOrderMark + "document.currentScript.dataset.markup = " + jsString(markup))}
+	return File{name, []byte(byteOrderMark + "document.currentScript.dataset.markup = " + jsString(markup))}
 }
 
 func jsString(s string) string {
@@ -74,6 +55,8 @@ func jsString(s string) string {
 type Element struct {
 	Script, Player string // URLs; without Player, the page must load the player itself
 	App            string // the URL of the web app, relative to Script; optional
+	Fonts          string // the URL of [Assets.FontsScript], relative to Script; optional
+	HasNarrow      bool   // the narrow layout is in the script [NarrowFile]
 	Height         string // the result of [Doc.Height]
 	Anchors        string // HTML of the targets of links, which stand before the figure
 	Fallback       string // HTML that shows without scripts, in print and in feeds
@@ -81,14 +64,20 @@ type Element struct {
 
 // HTML returns one line. The attribute data-player is the oldest player that knows all of the figure's markup.
 func (e Element) HTML() string {
-	escape, app, player := link.Attribute.Replace, "", ""
+	escape, optional, player := link.Attribute.Replace, "", ""
 	if e.Player != "" {
 		// When a theme swaps pages with PJAX or Swup, it runs only the scripts that have these marks.
 		player = `<script async src="` + escape(e.Player) + `" data-pjax data-swup-reload-script></script>`
 	}
 	if e.App != "" {
-		app = ` data-app="` + escape(e.App) + `"`
+		optional = ` data-app="` + escape(e.App) + `"`
 	}
-	return container(e.Anchors + `<informerscope-figure src="` + escape(e.Script) + `" data-player="4"` + app + ` style="display:block;overflow:auto;height:` + e.Height + `">` +
+	if e.Fonts != "" {
+		optional += ` data-fonts="` + escape(e.Fonts) + `"`
+	}
+	if e.HasNarrow {
+		optional += ` data-narrow=""`
+	}
+	return container(e.Anchors + `<informerscope-figure src="` + escape(e.Script) + `" data-player="5"` + optional + ` style="display:block;overflow:auto;height:` + e.Height + `">` +
 		e.Fallback + `</informerscope-figure>` + player)
 }

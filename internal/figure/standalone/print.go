@@ -78,8 +78,8 @@ func (s *Step) print(number string, all *tables) {
 		rows = all.shared.rows(s.Wide.rows())
 	}
 	keys := s.Wide.keys()
-	s.Wide.print("wide", "w"+number, all)
-	s.Narrow.print("narrow", "n"+number, all)
+	s.Wide.print(wideLayout, "w"+number, all)
+	s.Narrow.print(narrowLayout, "n"+number, all)
 	s.Wide.printed.rows, s.Wide.printed.keys = rows, keys
 }
 

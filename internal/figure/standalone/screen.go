@@ -63,21 +63,23 @@ func (s *Screen) inputsHeight(width float64) float64 {
 	return inputRow * float64((inputs+columns-1)/columns)
 }
 
-// clips returns the data of the steps' clips, for web/player/screen.js.
-func (d *Doc) clips() string {
+// clips returns the data of the steps' clips in one layout, for web/player/screen.js.
+func (d *Doc) clips(layout string) string {
 	var all []any
 	for _, step := range d.Steps {
-		for _, f := range []Figure{step.Wide, step.Narrow} {
-			if f.Clip != nil {
-				all = append(all, f.Clip.Data(f.W, f.H, "clip"+strconv.Itoa(len(all))+"-", ""))
-			}
+		f := step.Wide
+		if layout == narrowLayout {
+			f = step.Narrow
+		}
+		if f.Clip != nil {
+			all = append(all, f.Clip.Data(f.W, f.H, layout+strconv.Itoa(len(all))+"-", ""))
 		}
 	}
 	if all == nil {
 		return ""
 	}
 	data, _ := json.Marshal(all) // it is plain data, and the result has no "<"
-	return `<script type="application/json" id="clips">` + string(data) + "</script>"
+	return `<script type="application/json" id="clips-` + layout + `">` + string(data) + "</script>"
 }
 
 // NewPreview returns a step of a screen's preview. link is the fragment that opens the app in the same state.

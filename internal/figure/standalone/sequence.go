@@ -71,7 +71,8 @@ func (p *sharedParts) find(content string) (attribute svgwriter.Attr, isFirst bo
 }
 
 // elements returns the children of a drawing, with a part for each run of elements that do not depend on the step.
-func (p *sharedParts) elements(children []svgwriter.Node) (result []svgwriter.Node) {
+// Layouts share no parts, because a post loads only one of them.
+func (p *sharedParts) elements(layout string, children []svgwriter.Node) (result []svgwriter.Node) {
 	for len(children) > 0 {
 		n := 0
 		for n < len(children) && !dependsOnStep(&children[n]) {
@@ -82,7 +83,7 @@ func (p *sharedParts) elements(children []svgwriter.Node) (result []svgwriter.No
 			continue
 		}
 		group := svgwriter.Node{Name: "g", Children: children[:n]}
-		attribute, isFirst := p.find(group.Print())
+		attribute, isFirst := p.find(layout + group.Print())
 		group.Attrs = []svgwriter.Attr{attribute}
 		if !isFirst {
 			group.Children = nil

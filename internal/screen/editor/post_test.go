@@ -388,7 +388,7 @@ func TestCompletionOffersCallsOptionsAndValues(t *testing.T) {
 }
 
 func TestThePlayerHasTheSourcesOfAPostsPlayer(t *testing.T) {
-	assets, err := standalone.ReadAssets(web)
+	assets, err := standalone.ReadSources(web)
 	if err != nil {
 		t.Fatal(err)
 	}

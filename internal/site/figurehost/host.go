@@ -31,7 +31,14 @@ func New(ctx context.Context, web fs.FS, fonts ...string) figure.Host {
 		Record: export.Record,
 		Player: sync.OnceValues(func() (figure.File, error) {
 			assets, err := standalone.ReadAssets(web)
+			if err == nil {
+				assets, err = assets.WithCommonFonts(web)
+			}
 			return filehash.Player(assets), err
+		}),
+		Fonts: sync.OnceValues(func() (figure.File, error) {
+			assets, err := standalone.ReadSources(web)
+			return filehash.Fonts(assets), err
 		}),
 		App:         sync.OnceValues(func() (figure.App, error) { return postapp.Read(web) }),
 		Screen:      export.Screen,

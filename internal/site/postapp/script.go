@@ -16,9 +16,13 @@ func Script(web fs.FS, app figure.App) (figure.File, error) {
 	if err != nil {
 		return figure.File{}, err
 	}
-	code, err := fs.ReadFile(web, "player/blocks.js")
-	if err != nil {
-		return figure.File{}, err
+	var code []byte
+	for _, name := range []string{"player/place.js", "player/blocks.js"} {
+		source, err := fs.ReadFile(web, name)
+		if err != nil {
+			return figure.File{}, err
+		}
+		code = append(code, source...)
 	}
 	messages := map[string]map[string]string{}
 	for _, lang := range text.Langs() {

@@ -56,14 +56,18 @@ func TestBenchPagePost(t *testing.T) {
 	s := &shelf{bundled: postPages(t), kept: map[string][]byte{}, slow: true}
 	srv := httptest.NewServer(s)
 	t.Cleanup(srv.Close)
-	pages := []entrant{
-		{name: "Six interactive figures", at: "figures.html", ready: figuresPlay},
-		{name: "Six Mermaid diagrams", at: "diagrams.html", ready: "window.diagram"},
+	// In a window of this height, the page loads all its figures at once.
+	const tall = 2000
+	const firstWindowPlays = `figures().length > 0 && figures().every((figure, n) => figure.getBoundingClientRect().top >= innerHeight || part(n, ".player .shown"))`
+	pages := [...]entrant{
+		{name: "Six interactive figures, all loaded", at: "figures.html", ready: figuresPlay, height: tall},
+		{name: "Six Mermaid diagrams", at: "diagrams.html", ready: "window.diagram", height: tall},
+		{name: "Six interactive figures, first window only", at: "figures.html", ready: firstWindowPlays},
 	}
-	const rounds = 5
-	var idle [2]reading
-	var ready [2][]float64
-	var shift [2]float64
+	const rounds, mermaid = 5, 1
+	var idle [len(pages)]reading
+	var ready [len(pages)][]float64
+	var shift [len(pages)]float64
 	for round := range rounds + 1 { // the first round compresses the files, and measures the idle page
 		for i, e := range pages {
 			e.picture, e.done = e.ready, e.ready
@@ -80,10 +84,15 @@ func TestBenchPagePost(t *testing.T) {
 	if t.Failed() {
 		return
 	}
-	table := "| Page | Download | Ready, median of 5 | Largest layout shift | Frames in 10 s idle |\n|---|---|---|---|---|\n"
-	for i, e := range pages {
+	var kB, median [len(pages)]float64
+	for i := range pages {
 		slices.Sort(ready[i])
-		table += fmt.Sprintf("| %s | %d kB | %.0f ms | %.3f | %d |\n", e.name, (idle[i].bytes+idle[i].later)/1000, ready[i][rounds/2], shift[i], idle[i].frames)
+		kB[i], median[i] = float64(idle[i].bytes+idle[i].later)/1000, ready[i][rounds/2]
+	}
+	table := "| Page | Download | Ratio | Ready, median of 5 | Ratio | Largest layout shift | Frames in 10 s idle |\n|---|---|---|---|---|---|---|\n"
+	for i, e := range pages {
+		table += fmt.Sprintf("| %s | %.0f kB | %.2f | %.0f ms | %.2f | %.3f | %d |\n",
+			e.name, kB[i], kB[i]/kB[mermaid], median[i], median[i]/median[mermaid], shift[i], idle[i].frames)
 	}
 	writeBenchTable(t, "post", table)
 }

@@ -39,6 +39,7 @@ type entrant struct {
 	press    string        // what is measured begins with this, once the page is ready
 	act      func(p *Page) // does something
 	done     string        // and this is true then
+	height   int64         // of the window, if it is not the usual one
 }
 
 const (
@@ -49,28 +50,28 @@ const (
 var entrants = []entrant{
 	{"Informerscope: a lesson in the full app", "site/v1/#s=dirty-and-processing&step=4&predict=0",
 		`document.querySelector("#boot-still img")?.naturalWidth > 0 || meter.triangles > 0`, `informerscope.running > 0 && meter.triangles > 0`, "",
-		func(p *Page) { p.Key(kb.ArrowRight) }, `document.querySelector("[data-role=position]").innerText.includes("5 of")`},
+		func(p *Page) { p.Key(kb.ArrowRight) }, `document.querySelector("[data-role=position]").innerText.includes("5 of")`, 0},
 	{"Informerscope: the web component before it is started", "element.html",
 		facade, `document.querySelector("informer-scope button")`, "",
-		func(p *Page) { Eval[bool](p, `(document.querySelector("informer-scope button").click(), true)`) }, pressed},
+		func(p *Page) { Eval[bool](p, `(document.querySelector("informer-scope button").click(), true)`) }, pressed, 0},
 	{"Informerscope: the web component, from the click that starts it", "element.html",
 		facade, pressed + `?.informerscope?.running > 0 && ` + pressed + `.meter.triangles > 0`, `document.querySelector("informer-scope button")`,
 		func(p *Page) {
 			Eval[bool](p, `document.querySelector("informer-scope").client.step().then(() => true)`)
 		},
-		pressed + `.document.querySelector("[data-role=position]").innerText.includes("5 of")`},
+		pressed + `.document.querySelector("[data-role=position]").innerText.includes("5 of")`, 0},
 	{"reveal.js: the lesson's diagrams as slides", "deck.html",
 		`deck.getCurrentSlide().querySelector("img").naturalWidth > 0`, `deck.isReady()`, "",
-		func(p *Page) { p.Key(kb.ArrowRight) }, `deck.getIndices().h === 1 && deck.getCurrentSlide().querySelector("img").naturalWidth > 0`},
+		func(p *Page) { p.Key(kb.ArrowRight) }, `deck.getIndices().h === 1 && deck.getCurrentSlide().querySelector("img").naturalWidth > 0`, 0},
 	{"Mermaid: a state diagram of a key", "mermaid.html",
 		`document.querySelector(".mermaid svg .node")`, `window.diagram`, "",
 		func(p *Page) {
 			Eval[bool](p, `document.querySelector(".mermaid .node .nodeLabel, .mermaid .node text").dispatchEvent(new MouseEvent("click", { bubbles: true }))`)
 		},
-		`document.querySelector("#said").textContent.trim() !== ""`},
+		`document.querySelector("#said").textContent.trim() !== ""`, 0},
 	{"Excalidraw: the diagram in a drawing editor", "drawing.html",
 		`document.querySelector("canvas.static")?.width > 300 && window.drawing?.getSceneElements().length > 5`, `document.querySelector("[data-testid=toolbar-rectangle]")`, "",
-		func(p *Page) { p.ClickAt(640, 600); p.Key("r") }, `document.querySelector("[data-testid=toolbar-rectangle]").checked`},
+		func(p *Page) { p.ClickAt(640, 600); p.Key("r") }, `document.querySelector("[data-testid=toolbar-rectangle]").checked`, 0},
 }
 
 // probe notes when the picture is there and when the page is ready, ms since it was asked for, in the frame
@@ -261,7 +262,7 @@ func (s *shelf) load(t *testing.T, url string, e entrant, rest bool) (r reading)
 	if e.press == "" {
 		before += `if (self === top) ` + noting("0")
 	}
-	p := Open(t, url+"/blank.html", Options{Before: before})
+	p := Open(t, url+"/blank.html", Options{Before: before, Width: 1280, Height: cmp.Or(e.height, 800)})
 	requests, sent := s.count()
 	busy := p.Busy() // which is counted from here on
 	p.Do(chromedp.Navigate(url + "/" + e.at))

@@ -39,7 +39,7 @@ func TestBenchPageTriedFigures(t *testing.T) {
 	p := Open(t, "about:blank", Options{Before: playProbes + spreadFigures(0)})
 	empty := browser()
 	runScript(p, fmt.Sprintf(`location = %q`, blog.URL))
-	p.Wait(`window.figures && ` + figuresPlay)
+	p.Wait(`window.figures && ` + allFiguresPlay)
 	table := "| Figures tried | Downloads of the app | Memory of the page | Against two |\n|---|---|---|---|\n"
 	table += fmt.Sprintf("| 0 | %d | %.0f MB | |\n", blog.downloads.Load(), browser()-empty)
 	var two float64

@@ -80,7 +80,7 @@ func TestFiguresPlayOnceWhenTheyComeIntoView(t *testing.T) {
 	page := figurePage(t, steps, steps+"\nW1 Get", "autoplay: false"+steps, "step: 2"+steps, question, "screen: home", "create soup")
 	blog := hostBlog(t, page)
 	p := Open(t, blog.URL, Options{Width: 720, Height: 1000, Before: playProbes + spreadFigures(1)})
-	p.Wait(figuresPlay)
+	p.Wait(allFiguresPlay)
 
 	// Two are in view, and the second waits on its last step.
 	p.Wait(`/^\d\+ 5 4 2 2 1 1$/.test(state())`)
@@ -116,7 +116,7 @@ func TestFiguresPlayOnceWhenTheyComeIntoView(t *testing.T) {
 	}
 
 	calm := Open(t, blog.URL, Options{Width: 720, Height: 1000, ReducedMotion: true, Before: playProbes})
-	calm.Wait(figuresPlay)
+	calm.Wait(allFiguresPlay)
 	assertIdle(calm)
 	calm.Wait(`state() === "4 5 4 2 3 1 1"`)
 }
@@ -173,7 +173,7 @@ func TestTryItContinuesOnTheApp(t *testing.T) {
 		return false
 	}))
 	p := Open(t, blog.URL, Options{Width: 720, Height: 700, ReducedMotion: true, Before: playProbes + spreadFigures(0) + axeSource(t)})
-	p.Wait(figuresPlay)
+	p.Wait(allFiguresPlay)
 	runScript(p, `part(0, "#try").click()`)
 	pressCall(p, 0, "Add web-2", "web-2 goes to the back")
 	p.Wait(`part(0, "#app-status").textContent.endsWith(" 2%")`) // the iframe has answered
@@ -303,7 +303,7 @@ func TestAFigureKeepsItsPlayerBesideAnOlderOne(t *testing.T) {
 	t.Parallel()
 	const olderPlayer = `customElements.define("informerscope-figure", class extends HTMLElement {});`
 	p := Open(t, "file://"+figurePage(t, "Add web\nW1 Get\nAdd web\nW1 Done\nW1 Get"), Options{Before: olderPlayer})
-	p.Wait(`document.querySelector("informerscope-figure-4")?.shadowRoot?.querySelector("#play.playing")`)
+	p.Wait(`document.querySelector("informerscope-figure-5")?.shadowRoot?.querySelector("#play.playing")`)
 }
 
 // exampleBlocks returns the blocks of the example post.

@@ -46,6 +46,9 @@ new PerformanceObserver((list) => list.getEntries().forEach((e) => shift += e.va
 
 const figuresPlay = `document.readyState !== "loading" && figures().length > 0 && figures().every((_, n) => part(n, ".player .shown"))`
 
+// allFiguresPlay is like figuresPlay, but also loads the figures that are far from the window.
+const allFiguresPlay = `(figures().forEach((figure) => figure.mount?.()), ` + figuresPlay + `)`
+
 func runScript(p *Page, statements string) {
 	p.T.Helper()
 	Eval[bool](p, `(() => { `+statements+`; return true; })()`)
@@ -60,7 +63,7 @@ func TestAPostReservesTheHeightOfItsFigures(t *testing.T) {
 	}
 	blocks = append(blocks, "screen: home", "screen: home\nsliders: fail\nlang: zh", "screen: tour\nstep: index\nlang: zh", "load: polling\nobjects: 300")
 	p := Open(t, "file://"+figurePage(t, blocks...), Options{Width: 360, Height: 2000, ReducedMotion: true, Before: figureProbes})
-	p.Wait(figuresPlay)
+	p.Wait(allFiguresPlay)
 	if shift := Eval[float64](p, `new Promise(requestAnimationFrame).then(() => shift)`); shift != 0 {
 		t.Errorf("the layout shift is %v", shift)
 	}
@@ -84,6 +87,9 @@ func TestAPostReservesTheHeightOfItsFigures(t *testing.T) {
 	})`
 	for _, width := range []int{280, 328, 358, 420, 559, 560, 680, 900} {
 		runScript(p, fmt.Sprintf(`document.querySelector("main").style = "width:%dpx"`, width))
+		if width >= 560 {
+			p.Wait(`figures().every((_, n) => part(n, "svg.wide"))`)
+		}
 		if found := Eval[[]string](p, `new Promise(requestAnimationFrame).then(() => `+problems+`)`); len(found) > 0 {
 			t.Errorf("in a column of %d px: %s", width, strings.Join(found, "; "))
 		}

@@ -87,7 +87,7 @@ func TestOtherBrowsersScrollThroughTheExamplePost(t *testing.T) {
 			blog := hostBlog(t, page)
 			w.open(blog.URL)
 			do(playProbes + spreadFigures(0) + `document.querySelector("main").style.width = "` + width + `px"`)
-			w.wait(figuresPlay + fmt.Sprintf(` && matchMedia("(prefers-reduced-motion)").matches === %v`, !moves))
+			w.wait(allFiguresPlay + fmt.Sprintf(` && matchMedia("(prefers-reduced-motion)").matches === %v`, !moves))
 			for n := range blocks {
 				do(fmt.Sprintf(`see(%d)`, n))
 				if moves {

@@ -281,7 +281,7 @@ func figureFiles(t *testing.T, site string) map[string]string {
 var (
 	figureURL = regexp.MustCompile(`informerscope-figures/([\w.-]+\.(?:js|svg|png|gif))`)
 	// A figure's first script loads these itself.
-	furtherScript = regexp.MustCompile(`-(?:calls|code)\.js$`)
+	furtherScript = regexp.MustCompile(`-(?:calls|code|narrow)\.js$`)
 )
 
 // checkExactFigures compares the figures' files in a built site with those that its other files name. The site must

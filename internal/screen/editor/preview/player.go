@@ -50,6 +50,7 @@ func InteractiveOf(d *figure.Drawing) *Interactive {
 		return nil
 	}
 	element := standalone.Element{Script: d.Script, App: d.App, Height: d.Height}
+	_, element.HasNarrow = d.Sizes[standalone.NarrowFile(d.Script)]
 	out := &Interactive{Element: element.HTML(), Markup: map[string]string{}}
 	for _, f := range d.Files {
 		// Such a script assigns one string.
