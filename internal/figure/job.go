@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"errors"
@@ -199,8 +200,12 @@ func (j *Job) readFiles(files fs.FS, dir string) (err error) {
 
 // ReadFile returns at most one byte more than limit. Its errors do not name the file.
 func ReadFile(files fs.FS, name string, limit int64) ([]byte, error) {
-	if info, err := fs.Stat(files, name); err == nil && !info.Mode().IsRegular() {
-		return nil, NewProblem("file.irregular")
+	var content bytes.Buffer
+	if info, err := fs.Stat(files, name); err == nil {
+		if !info.Mode().IsRegular() {
+			return nil, NewProblem("file.irregular")
+		}
+		content.Grow(int(min(info.Size(), limit)) + bytes.MinRead) // each read is costly in Node
 	}
 	f, err := files.Open(name)
 	switch {
@@ -212,7 +217,8 @@ func ReadFile(files fs.FS, name string, limit int64) ([]byte, error) {
 		return nil, cmp.Or(errors.Unwrap(err), err)
 	}
 	defer f.Close()
-	return io.ReadAll(io.LimitReader(f, limit+1))
+	_, err = content.ReadFrom(io.LimitReader(f, limit+1))
+	return content.Bytes(), err
 }
 
 // WriteIdentity adds salt, and all that decides the job's files, to a hash.

@@ -115,8 +115,12 @@ func (b *Batch) Discard() {
 // inspect returns the file that a name leads to, and its state, which is nil if it does not exist. It fails
 // for a file that the user may not write, because a rename would replace that file too.
 func inspect(name string) (target string, old fs.FileInfo, err error) {
-	target = linkTarget(name)
+	target = name
 	old, err = os.Lstat(target)
+	if err == nil && old.Mode().Type() == fs.ModeSymlink {
+		target = linkTarget(name)
+		old, err = os.Lstat(target)
+	}
 	if errors.Is(err, fs.ErrNotExist) {
 		return target, nil, nil
 	}

@@ -43,9 +43,12 @@ func (f File) Check() error {
 
 // judge returns the kind of the old file at target, and whether it must be kept.
 func (f File) judge(target string) (old Kind, keeps bool, err error) {
+	if f.Kind == Listed {
+		return "", false, nil
+	}
 	info, err := os.Lstat(target)
 	hasContent := err == nil && info.Mode().IsRegular() && info.Size() > 0
-	if !hasContent || f.Kind == Listed {
+	if !hasContent {
 		return "", false, nil
 	}
 	old, err = identify(target)

@@ -28,11 +28,7 @@ const (
 const maxCopyBytes = 16 << 20
 
 func readCopy(name string) ([]byte, error) {
-	target, err := filepath.EvalSymlinks(name)
-	if err != nil {
-		return nil, err
-	}
-	return figure.ReadFile(os.DirFS(filepath.Dir(target)), filepath.Base(target), maxCopyBytes)
+	return figure.ReadFile(os.DirFS(filepath.Dir(name)), filepath.Base(name), maxCopyBytes)
 }
 
 // sumOf ignores the kind of line breaks, which Git can change.
@@ -42,25 +38,36 @@ func sumOf(content []byte) string {
 
 // authorship tells our copies from an author's files.
 type authorship struct {
-	store   store
+	read    func(owner string) record
 	records func() map[string]record
 }
 
 func newAuthorship(s store) authorship {
-	return authorship{s, sync.OnceValue(s.records)}
+	return authorship{s.reader(), sync.OnceValue(s.records)}
 }
 
-// of returns the author of the file that a new copy would replace.
-func (a authorship) of(name string, fresh []byte) author {
-	// An empty file or a device has nothing to lose.
-	if info, err := os.Stat(name); err != nil || info.Size() == 0 && !info.IsDir() {
+// inspect adds the old file and its record to a new copy, and returns the author of that file.
+func (a authorship) inspect(o *output) author {
+	o.former = a.read(o.name)
+	info, err := os.Stat(o.name)
+	if err != nil {
 		return us
 	}
-	old, err := readCopy(name)
+	o.old, err = readCopy(o.name)
+	// An empty file or a device has nothing to lose.
+	if info.Size() == 0 && !info.IsDir() {
+		return us
+	}
 	if err != nil {
+		o.old = nil
 		return someone
 	}
-	rec, sum := a.store.read(name), sumOf(old)
+	return a.of(o.old, o.data, o.former)
+}
+
+// of returns the author of the content that a new copy would replace.
+func (a authorship) of(old, fresh []byte, rec record) author {
+	sum := sumOf(old)
 	switch {
 	// Nothing can be lost if we wrote this content, or would write it now.
 	case sum == sumOf(fresh), slices.Contains(rec.Sums, sum):
@@ -125,8 +132,5 @@ func (a authorship) isRenamedCopy(content []byte) bool {
 	return false
 }
 
-// isCopy reports whether a file of the input is a copy that we wrote into the store's output.
-func (s store) isCopy(name string) bool {
-	rec := s.read(name)
-	return len(rec.Sums) > 0 || rec.exists && rec.Version == 0
-}
+// isOfCopy reports whether the record's owner is a copy that we wrote into the store's output.
+func (r record) isOfCopy() bool { return len(r.Sums) > 0 || r.exists && r.Version == 0 }

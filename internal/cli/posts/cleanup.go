@@ -59,7 +59,7 @@ func (r *Run) deleteUnused(u update, updated map[string]record) {
 		case s.ownerOf(rec) == "" && len(rec.Replaced) == 0:
 			os.Remove(name)
 		default:
-			_ = writeRecord(name, rec) // the old record is still true, apart from files that are gone
+			_ = rec.write(name) // the old record is still true, apart from files that are gone
 		}
 	}
 }

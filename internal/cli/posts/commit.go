@@ -1,6 +1,7 @@
 package posts
 
 import (
+	"bytes"
 	"context"
 	"maps"
 	"os"
@@ -19,29 +20,37 @@ func (r *Run) commit(ctx context.Context, u update, all *result, staged *staging
 	}
 	records := u.newRecords(all, outputs)
 	for name, rec := range records {
-		if err := writeRecord(name, rec); err != nil {
+		if err := rec.write(name); err != nil {
 			return err
 		}
+		records[name] = rec
 	}
 	if err := u.store.addFigures(ctx, all, staged); err != nil {
 		return err
 	}
 	for _, o := range outputs {
-		if o.isKept {
-			continue
-		}
-		if err := write(o.name, o.data); err != nil {
+		if err := o.write(); err != nil {
 			return err
 		}
 	}
 	r.deleteUnused(u, records)
 	for name, rec := range records {
 		rec.Sums = rec.Sums[:min(1, len(rec.Sums))]
-		if err := writeRecord(name, rec); err != nil {
+		if err := rec.write(name); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (o output) write() error {
+	switch {
+	case o.source == "": // only a copy has been compared with the old file
+		return write(o.name, o.data)
+	case o.isKept, o.old != nil && bytes.Equal(o.old, o.data):
+		return nil
+	}
+	return replace(o.name, o.data)
 }
 
 // newRecords returns the records of an update's pages, by the name of their files.
@@ -55,8 +64,11 @@ func (u update) newRecords(all *result, outputs []output) map[string]record {
 	records := map[string]record{}
 	for _, page := range u.pages {
 		owner := u.owner(page)
-		former := u.store.read(owner)
 		written, isCopy := copies[owner]
+		name, former := u.store.recordFile(owner), written.former
+		if !isCopy {
+			former = readRecord(name)
+		}
 		if !isCopy && !former.exists && len(page.Blocks) == 0 {
 			continue
 		}
@@ -65,12 +77,12 @@ func (u update) newRecords(all *result, outputs []output) map[string]record {
 			records[filepath.Join(u.store.dir, recordsFolder, hash(former)+".json")] = record{Version: recordVersion, Figures: former.Figures}
 			former.Figures = nil
 		}
-		rec := record{Version: recordVersion, Figures: map[string]*figure.Figure{}, IsKept: written.isKept, WasVersion0: former.isFromVersion0()}
+		rec := record{Version: recordVersion, Figures: map[string]*figure.Figure{}, IsKept: written.isKept, WasVersion0: former.isFromVersion0(), stored: former.stored}
 		if isCopy || stamp(owner) != "" {
-			rec.Post = relative(u.store.dir, owner)
+			rec.Post = u.store.relative(u.store.dir, owner)
 		}
 		// mdBook can list one file as several chapters.
-		maps.Copy(rec.Figures, records[u.store.recordFile(owner)].Figures)
+		maps.Copy(rec.Figures, records[name].Figures)
 		for _, b := range page.Blocks {
 			if t := all.tasks[b]; t.figure != nil {
 				rec.Figures[t.name] = t.figure
@@ -78,12 +90,12 @@ func (u update) newRecords(all *result, outputs []output) map[string]record {
 		}
 		rec.Replaced = without(slices.Concat(former.files(), former.Replaced), rec.files())
 		if isCopy && !written.isKept {
-			rec.Source, rec.Sums = relative(u.store.dir, written.source), []string{sumOf(written.data)}
-			if old, err := readCopy(owner); err == nil {
-				rec.Sums = slices.Compact(append(rec.Sums, sumOf(old)))
+			rec.Source, rec.Sums = u.store.relative(u.store.dir, written.source), []string{sumOf(written.data)}
+			if written.old != nil {
+				rec.Sums = slices.Compact(append(rec.Sums, sumOf(written.old)))
 			}
 		}
-		records[u.store.recordFile(owner)] = rec
+		records[name] = rec
 	}
 	return records
 }

@@ -42,7 +42,7 @@ func (r *Run) Copy(ctx context.Context, in *Folder, out string) error {
 	}
 	in.skip, c.store = outDir, newStore(cmp.Or(r.AssetsDir, outDir))
 	pages, unread := in.Pages(r.warn)
-	if c.pages = slices.DeleteFunc(pages, c.isOutput); len(c.pages) == 0 {
+	if c.pages = c.withoutOutputs(pages); len(c.pages) == 0 {
 		return cmp.Or(unread, fmt.Errorf("%s is a directory without Markdown files, apart from any that render wrote: specify a post, a scenario or a trace", in.name))
 	}
 	if err := c.checkSources(); err != nil {
@@ -104,16 +104,21 @@ func (c *copier) target(p Page) string {
 	return filepath.Join(c.out, filepath.FromSlash(p.Path))
 }
 
-// isOutput reports whether a page is the copy that an earlier command wrote inside the input.
-func (c *copier) isOutput(p Page) bool {
-	if len(p.Blocks) > 0 || c.in.only != "" {
-		return false
+// withoutOutputs removes the copies that earlier commands wrote inside the input.
+func (c *copier) withoutOutputs(pages []Page) []Page {
+	if c.in.only != "" {
+		return pages
 	}
-	hasRecord := func(s store) bool { return s.isCopy(c.in.source(p)) }
-	if hasRecord(c.store) || slices.ContainsFunc(c.in.stores, hasRecord) {
-		return true
+	for _, s := range append([]store{c.store}, c.in.stores...) {
+		read := s.reader()
+		pages = slices.DeleteFunc(pages, func(p Page) bool { return len(p.Blocks) == 0 && read(c.in.source(p)).isOfCopy() })
 	}
-	if !hasFigures(p.Source()) {
+	return slices.DeleteFunc(pages, c.isUnrecordedCopy)
+}
+
+// isUnrecordedCopy reports whether a page has figures in place of its blocks, and warns of that.
+func (c *copier) isUnrecordedCopy(p Page) bool {
+	if len(p.Blocks) > 0 || !hasFigures(p.Source()) {
 		return false
 	}
 	c.warn(fmt.Sprintf("skipped %s: it already has drawn figures, and its copy could not find them", p.Name))
@@ -123,11 +128,25 @@ func (c *copier) isOutput(p Page) bool {
 // checkSources returns an error if a copy would replace a post with blocks, or its own source.
 func (c *copier) checkSources() error {
 	for _, page := range c.pages {
-		if name := c.target(page); isSameFile(name, c.in.source(page)) || ReadPost(name) != nil {
+		name := c.target(page)
+		if stamp(name) == "" {
+			continue
+		}
+		if isSameFile(name, c.in.source(page)) || hasBlocks(name) {
 			return cli.Usagef("the output would overwrite the post %s: choose another place with -o", name)
 		}
 	}
 	return nil
+}
+
+// hasBlocks reports whether a file can be read as a post with blocks.
+func hasBlocks(name string) bool {
+	content, err := readCopy(name)
+	if err != nil {
+		return false
+	}
+	p, err := post.Read(name, content, post.Any)
+	return err == nil && len(p.Blocks) > 0
 }
 
 // outputs returns the copies, or an error if one of them would replace an author's file.
@@ -138,9 +157,9 @@ func (c *copier) outputs(all *result) (copies []output, err error) {
 	for _, page := range c.pages {
 		name := c.target(page)
 		o := output{name: name, data: all.rewrite(page, c.url(c.store, name)), source: c.in.source(page)}
-		switch by := authors.of(name, o.data); {
+		switch by := authors.inspect(&o); {
 		case by == us:
-			if other := c.store.otherSource(c.store.read(name), o.source); other != "" && stamp(name) != "" {
+			if other := c.store.otherSource(o.former, o.source); other != "" && stamp(name) != "" {
 				c.warnings = append(c.warnings, fmt.Sprintf("%s was the copy of %s, and is now the copy of %s: to keep both, choose another place with -o", name, other, page.Name))
 			}
 		// An older folder can have our own copies without a record, so a refusal would stop it for ever. If -o names

@@ -33,7 +33,7 @@ func (r *Run) disown(ctx context.Context, s store, in *Folder, except []Page) er
 			continue
 		}
 		rec.Post = ""
-		if err := writeRecord(name, rec); err != nil {
+		if err := rec.write(name); err != nil {
 			return err
 		}
 	}

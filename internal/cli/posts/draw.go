@@ -78,6 +78,9 @@ func (r *Run) drawMissing(ctx context.Context, u update, staged *staging) (*resu
 	all, byName := &result{tasks: map[*post.Block]use{}}, map[string]*task{}
 	purpose := figure.InPost
 	for _, page := range u.pages {
+		if len(page.Blocks) == 0 {
+			continue
+		}
 		stored := u.store.read(u.owner(page)).Figures
 		for place, b := range page.Blocks {
 			progress.at++

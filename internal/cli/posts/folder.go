@@ -82,7 +82,7 @@ func (f *Folder) list() (paths []string, err error) {
 		case entry.IsDir() && (isIgnored || isSameFile(f.path(path), f.skip)):
 			return fs.SkipDir
 		case entry.IsDir() && entry.Name() == FiguresFolder:
-			f.stores = append(f.stores, store{f.path(path)})
+			f.stores = append(f.stores, storeAt(f.path(path)))
 			return fs.SkipDir
 		case len(paths) > maxPosts:
 			return fmt.Errorf("%s has more than %d Markdown files: name a folder inside it", f.name, maxPosts)
@@ -202,9 +202,12 @@ func isDir(name string) bool {
 }
 
 func isSameFile(a, b string) bool {
-	first, _ := os.Stat(a)
+	first, err := os.Stat(a)
+	if err != nil {
+		return false
+	}
 	second, _ := os.Stat(b)
-	return os.SameFile(first, second) // false if one is missing
+	return os.SameFile(first, second) // false if it is missing
 }
 
 // relative returns the path from a folder to a file, with slashes. Across drives, it is absolute.

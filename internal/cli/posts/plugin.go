@@ -56,7 +56,7 @@ type Shown struct {
 // Answer draws the blocks of one post for a plugin. A broken block does not affect the others. Answer calls starting
 // before it works on a block, so that the plugin can show the progress, and knows which one has ended the program.
 func (r *Run) Answer(ctx context.Context, q Request, starting func(block, blocks int)) *Response {
-	a := &answerer{Run: r, Request: q, store: store{q.Cache}}
+	a := &answerer{Run: r, Request: q, store: storeAt(q.Cache)}
 	a.out = Response{Blocks: []Shown{}, Files: []string{}, Records: []string{}, Read: []string{}, Warnings: []string{}, Errors: []string{}, IsFinal: true}
 	if err := a.answer(ctx, starting); err != nil {
 		// The whole post is at fault, so each block shows why.

@@ -59,7 +59,11 @@ type output struct {
 	name   string
 	data   []byte
 	source string // the post, if the file is its copy
+
+	// These describe the place of a copy, as it is before the command.
 	isKept bool   // the file that is there stays; see authorship
+	old    []byte // nil unless a file is there and can be read
+	former record
 }
 
 // publish draws the figures that the store lacks, and writes them with the outputs. If a block is broken, it writes
@@ -80,12 +84,14 @@ func (r *Run) publish(ctx context.Context, u update) (*result, error) {
 		return nil, err
 	}
 	// A refusal must leave no folder behind, and the lock needs one.
-	outputs, err := u.outputs(all)
-	if err != nil {
-		return nil, err
-	}
-	if hasNothing := len(outputs)+len(all.tasks) == 0 && !isDir(u.store.dir); hasNothing {
-		return all, nil
+	if !isDir(u.store.dir) {
+		outputs, err := u.outputs(all)
+		if err != nil {
+			return nil, err
+		}
+		if len(outputs)+len(all.tasks) == 0 {
+			return all, nil
+		}
 	}
 	unlock, err := u.store.lock(ctx, r.Log)
 	if err != nil {
@@ -100,7 +106,8 @@ func (r *Run) publish(ctx context.Context, u update) (*result, error) {
 			return nil, err
 		}
 	}
-	if outputs, err = u.outputs(all); err != nil {
+	outputs, err := u.outputs(all)
+	if err != nil {
 		return nil, err
 	}
 	return all, r.commit(ctx, u, all, staged, outputs)
@@ -113,7 +120,7 @@ func (r *Run) url(s store, file string) string {
 	if r.AssetsURL != "" {
 		return figuresURL(r.AssetsURL)
 	}
-	return inURL.Replace(relative(filepath.Dir(file), s.dir)) + "/"
+	return inURL.Replace(s.relative(filepath.Dir(file), s.dir)) + "/"
 }
 
 var inURL = strings.NewReplacer("%", "%25", "#", "%23", "?", "%3F", ":", "%3A")

@@ -47,6 +47,7 @@ type record struct {
 	WasVersion0 bool `json:",omitempty"`
 
 	exists bool
+	stored []byte // what its file holds
 }
 
 func (r record) isFromVersion0() bool { return r.exists && r.Version == 0 || r.WasVersion0 || r.IsKept }
@@ -61,12 +62,34 @@ func (r record) files() (names []string) {
 }
 
 // store is a folder of figures.
-type store struct{ dir string }
+type store struct {
+	dir     string
+	workDir string // asking for it takes system calls, and each post needs it several times
+}
 
-func newStore(parent string) store { return store{filepath.Join(parent, FiguresFolder)} }
+func newStore(parent string) store { return storeAt(filepath.Join(parent, FiguresFolder)) }
+
+func storeAt(dir string) store {
+	workDir, _ := os.Getwd() // without it, paths stay relative
+	return store{dir, workDir}
+}
+
+// relative is like the function of that name.
+func (s store) relative(folder, name string) string {
+	return relative(s.inWorkDir(folder), s.inWorkDir(name))
+}
+
+func (s store) inWorkDir(name string) string {
+	// On Windows, a path with only a drive or only a root is not absolute either.
+	isRooted := filepath.VolumeName(name) != "" || strings.HasPrefix(filepath.ToSlash(name), "/")
+	if isRooted {
+		return name
+	}
+	return filepath.Join(s.workDir, name)
+}
 
 func (s store) recordFile(owner string) string {
-	return filepath.Join(s.dir, recordsFolder, hash(relative(s.dir, owner))+".json")
+	return filepath.Join(s.dir, recordsFolder, hash(s.relative(s.dir, owner))+".json")
 }
 
 func (s store) read(owner string) record { return readRecord(s.recordFile(owner)) }
@@ -78,16 +101,44 @@ func readRecord(name string) (r record) {
 		return record{}
 	}
 	maps.DeleteFunc(r.Figures, func(_ string, f *figure.Figure) bool { return f == nil || len(f.Images) == 0 })
-	r.exists = true
+	r.exists, r.stored = true, data
 	return r
+}
+
+// recordNames returns the names of the files in the folder of records.
+func (s store) recordNames() map[string]bool {
+	folder := filepath.Join(s.dir, recordsFolder)
+	f, err := os.Open(folder)
+	if err != nil { // a new store has none
+		return nil
+	}
+	defer f.Close()
+	names, _ := f.Readdirnames(0) // it returns those that it could read
+	isListed := map[string]bool{}
+	for _, name := range names {
+		isListed[filepath.Join(folder, name)] = true
+	}
+	return isListed
+}
+
+// reader returns a function like read, for many posts. It knows only the records that exist now.
+func (s store) reader() func(owner string) record {
+	isListed := s.recordNames()
+	return func(owner string) record {
+		if len(isListed) == 0 {
+			return record{}
+		}
+		if name := s.recordFile(owner); isListed[name] {
+			return readRecord(name)
+		}
+		return record{}
+	}
 }
 
 // records returns every record, by the name of its file.
 func (s store) records() map[string]record {
 	all := map[string]record{}
-	entries, _ := os.ReadDir(filepath.Join(s.dir, recordsFolder)) // a new store has none
-	for _, entry := range entries {
-		name := filepath.Join(s.dir, recordsFolder, entry.Name())
+	for name := range s.recordNames() {
 		if r := readRecord(name); r.exists && strings.HasSuffix(name, ".json") {
 			all[name] = r
 		}
@@ -95,9 +146,14 @@ func (s store) records() map[string]record {
 	return all
 }
 
-func writeRecord(name string, r record) error {
+// write saves the record in a locked store, unless its file has this content.
+func (r *record) write(name string) error {
 	data, _ := json.Marshal(r) // it is plain data
-	return write(name, data)
+	if bytes.Equal(data, r.stored) {
+		return nil
+	}
+	r.stored = data
+	return replace(name, data)
 }
 
 // ownerOf returns the file that needs the figures of a record, or "" if it no longer exists.
@@ -114,6 +170,9 @@ func (s store) ownerOf(r record) string {
 
 // otherSource returns the post whose copy a record describes, if that still exists and is not source. Otherwise it returns "".
 func (s store) otherSource(r record, source string) string {
+	if r.Source == "" || r.Source == s.relative(s.dir, source) {
+		return ""
+	}
 	other := s.ownerOf(record{Post: r.Source})
 	if other == "" || isSameFile(other, source) {
 		return ""
@@ -156,8 +215,18 @@ func write(name string, data []byte) error {
 			return nil
 		}
 	}
+	return replace(name, data)
+}
+
+// replace writes a file in one step, and makes its folder if that is missing.
+func replace(name string, data []byte) error {
+	file := outfile.File{Name: name, Kind: outfile.Listed, Mode: outfile.Public}
+	err := file.Save(context.Background(), data)
+	if err == nil || isDir(filepath.Dir(name)) {
+		return err
+	}
 	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
 		return fmt.Errorf("%w: choose another folder for the output", err)
 	}
-	return outfile.File{Name: name, Kind: outfile.Listed, Mode: outfile.Public}.Save(context.Background(), data)
+	return file.Save(context.Background(), data)
 }
