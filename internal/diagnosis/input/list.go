@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"compress/flate"
 	"encoding/json"
+	"io"
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/kube/rawjson"
@@ -39,18 +41,25 @@ type document struct {
 	object fields // as far as it has been read, without the elements of its items
 	event  fields // nil unless the object is in a watch event
 
-	held      bytes.Buffer // a compact array without its closing bracket
+	held      bytes.Buffer // a compact array without its closing bracket; once released, the current item
 	heldLines []int
 	released  bool // items are no longer held
 
 	// The API server puts the kind only on the list. Items that need it wait in compressed form.
-	waiting int
+	waiting []int32 // their sizes
 	packed  chunks
 	packer  *flate.Writer
 }
 
 // addItem takes the valid JSON of the item that starts on a line.
 func (d *document) addItem(raw []byte, line int) error {
+	if d.released {
+		d.held.Reset()
+		if err := json.Compact(&d.held, raw); err != nil {
+			return err
+		}
+		return d.passItem(d.held.Bytes(), line)
+	}
 	separator := byte(',')
 	if len(d.heldLines) == 0 {
 		separator = '['
@@ -60,7 +69,7 @@ func (d *document) addItem(raw []byte, line int) error {
 	if err := json.Compact(&d.held, raw); err != nil {
 		return err
 	}
-	if d.released || d.held.Len() > maxHeld {
+	if d.held.Len() > maxHeld {
 		return d.release()
 	}
 	return nil
@@ -68,13 +77,12 @@ func (d *document) addItem(raw []byte, line int) error {
 
 // release passes on the held items as those of a list.
 func (d *document) release() error {
+	if d.released {
+		return nil
+	}
 	d.held.WriteByte(']')
 	items, lines := rawjson.Elements(d.held.Bytes()), d.heldLines
-	d.held.Reset()
-	if !d.released { // from now on it holds one item at a time
-		d.held = bytes.Buffer{}
-	}
-	d.heldLines, d.released = lines[:0], true
+	d.held, d.heldLines, d.released = bytes.Buffer{}, nil, true
 	for i, raw := range items {
 		if err := d.passItem(raw, lines[i]); err != nil {
 			return err
@@ -97,10 +105,10 @@ func (d *document) passItem(raw []byte, line int) error {
 	if d.packer == nil {
 		d.packer, _ = flate.NewWriter(&d.packed, flate.BestSpeed) // the level is valid
 	}
-	if err := checkCount(d.waiting + 1); err != nil && d.play != nil {
+	if err := checkCount(len(d.waiting) + 1); err != nil && d.play != nil {
 		return err
 	}
-	d.waiting++
+	d.waiting = append(d.waiting, int32(len(raw)))
 	_, err := d.packer.Write(raw)
 	return err
 }
@@ -168,13 +176,20 @@ func (d *document) finishList() error {
 	if err := d.release(); err != nil || d.packer == nil {
 		return err
 	}
-	err := d.packer.Close()
-	items := json.NewDecoder(flate.NewReader(&d.packed))
-	for ; d.waiting > 0 && err == nil; d.waiting-- {
-		var item fields
-		if err = items.Decode(&item); err == nil {
-			err = d.passObject(item, d.line)
+	if err := d.packer.Close(); err != nil {
+		return err
+	}
+	items, sizes := flate.NewReader(&d.packed), d.waiting
+	d.waiting = nil
+	var raw []byte
+	for _, size := range sizes {
+		raw = slices.Grow(raw[:0], int(size))[:size]
+		if _, err := io.ReadFull(items, raw); err != nil {
+			return err
+		}
+		if err := d.passObject(split(raw), d.line); err != nil {
+			return err
 		}
 	}
-	return err
+	return nil
 }

@@ -101,13 +101,33 @@ func Elements(array []byte) (all [][]byte) {
 
 // Lookup returns the value at path, or nil if it is absent or null.
 func Lookup(value []byte, path ...string) []byte {
-	if len(path) == 0 && string(value) != "null" {
-		return value
+	for _, name := range path {
+		value = fromMember(value, name)
 	}
-	for m := range Members(value) {
-		if string(m.Name()) == path[0] {
-			return Lookup(m.Value, path[1:]...)
+	// Only the last value is measured. Those around it can be most of the object.
+	if len(path) > 0 {
+		value = value[:valueLen(value)]
+	}
+	if string(value) == "null" {
+		return nil
+	}
+	return value
+}
+
+// fromMember takes text that starts with an object, and returns it from a member's value on, or nil.
+func fromMember(text []byte, name string) []byte {
+	if !StartsWith(text, '{') || StartsWith(text[1:], '}') {
+		return nil
+	}
+	for isLast := false; !isLast; isLast = !StartsWith(text, ',') {
+		key, rest := Next(text[1:])
+		if len(rest) == 0 {
+			break
 		}
+		if string(Unquote(key)) == name {
+			return rest[1:]
+		}
+		_, text = Next(rest[1:])
 	}
 	return nil
 }
