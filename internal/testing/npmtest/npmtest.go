@@ -35,6 +35,12 @@ func Installed(path string) string {
 // only Node, the shell and some other programs.
 func Install(t testing.TB, packages string, programs ...string) *Project {
 	t.Helper()
+	return InstallTarball(t, Tarball(), packages, programs...)
+}
+
+// InstallTarball is like Install for another build of our package.
+func InstallTarball(t testing.TB, tarball, packages string, programs ...string) *Project {
+	t.Helper()
 	p := &Project{Dir: filepath.Join(t.TempDir(), "我的 blog"), t: t}
 	if said, err := exec.Command("cp", "-RP", Installed(packages), p.Dir).CombinedOutput(); err != nil {
 		t.Fatalf("run tools/need %s: %v: %s", packages, err, said)
@@ -50,7 +56,7 @@ func Install(t testing.TB, packages string, programs ...string) *Project {
 		return strings.HasPrefix(setting, "PATH=") || strings.HasPrefix(setting, "NODE_ENV=")
 	}
 	p.env = append(slices.DeleteFunc(os.Environ(), isReplaced), "PATH="+bin, "ASTRO_TELEMETRY_DISABLED=1", "ASTRO_DISABLE_UPDATE_CHECK=true", "NO_UPDATE_NOTIFIER=1", "NO_COLOR=1")
-	p.Run(`npm install --prefer-offline --ignore-scripts --no-audit --no-fund "$0"`, Tarball())
+	p.Run(`npm install --prefer-offline --ignore-scripts --no-audit --no-fund "$0"`, tarball)
 	return p
 }
 
