@@ -5,6 +5,9 @@ const fs = require("node:fs");
 const { parentPort, workerData } = require("node:worker_threads");
 const { start } = require("./program.cjs");
 
+// Node throws for every missing file, and nothing prints those stacks, which take longer than the system call.
+Error.stackTraceLimit = 0;
+
 const { args, port } = workerData;
 const program = start({
   args,

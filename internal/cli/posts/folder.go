@@ -31,7 +31,7 @@ type Folder struct {
 	listed  []string          // the posts that Pages found
 	links   []string          // the symbolic links that list found, other than posts
 	stores  []store           // the folders of figures that list found
-	files   map[string]string // the stamp of each file, from just before it was read
+	files   map[string]string // the stamp of each file, from just before it was first read
 }
 
 // NewFolder returns a folder, or the folder of a single post.
@@ -49,12 +49,20 @@ func NewFolder(name string, dialect post.Dialect) (*Folder, error) {
 
 // Open implements fs.FS.
 func (f *Folder) Open(name string) (fs.File, error) {
-	f.files[name] = stamp(f.path(name))
+	if _, isStamped := f.files[name]; !isStamped {
+		f.files[name] = stamp(f.path(name))
+	}
 	return os.OpenInRoot(f.dir, filepath.FromSlash(name))
 }
 
 // Stat implements fs.StatFS. Unlike Open, it does not wait for a pipe.
-func (f *Folder) Stat(name string) (fs.FileInfo, error) { return os.Stat(f.path(name)) }
+func (f *Folder) Stat(name string) (fs.FileInfo, error) {
+	info, err := os.Stat(f.path(name))
+	if _, isStamped := f.files[name]; !isStamped && err == nil {
+		f.files[name] = stampOf(info)
+	}
+	return info, err
+}
 
 func (f *Folder) path(name string) string { return filepath.Join(f.dir, filepath.FromSlash(name)) }
 
@@ -193,8 +201,10 @@ func stamp(name string) string {
 	if err != nil {
 		return ""
 	}
-	return fmt.Sprint(info.Size(), info.ModTime().UnixNano())
+	return stampOf(info)
 }
+
+func stampOf(info fs.FileInfo) string { return fmt.Sprint(info.Size(), info.ModTime().UnixNano()) }
 
 func isDir(name string) bool {
 	info, err := os.Stat(name)

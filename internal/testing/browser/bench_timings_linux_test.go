@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope/internal/testing/timings"
 )
 
-var timingsFile = flag.String("timings", "", "write the table of TestTimings to this `file`")
+var timingsFile = flag.String("timings", os.DevNull, "write the table of TestTimings to this `file`")
 
 // withPlugin renders every post of the folder "in" with the markdown-it plugin.
 const withPlugin = `import fs from "node:fs";
@@ -43,12 +43,21 @@ func TestTimings(t *testing.T) {
 	project := npmtest.InstallTarball(t, tarball, "package", "time")
 	project.Write("build.mjs", withPlugin)
 	var table timings.Table
+	report := func() string {
+		return fmt.Sprintf("Measured with `make timings` on %s.\n\n%v", hardware.Describe(), &table)
+	}
+	save := func(t *testing.T) {
+		if err := os.WriteFile(*timingsFile, []byte(report()), 0o644); err != nil {
+			t.Error(err)
+		}
+	}
 	for _, feature := range timings.Features {
 		t.Run(feature.Name, func(t *testing.T) {
 			for _, through := range feature.Interfaces {
 				t.Run(string(through), func(t *testing.T) {
 					for _, size := range feature.Sizes() {
 						t.Run(fmt.Sprint(size), func(t *testing.T) {
+							defer save(t) // an interrupted run keeps its rows
 							timedRun{feature, size, command, project.For(t)}.addRows(t, &table, through)
 						})
 					}
@@ -56,13 +65,7 @@ func TestTimings(t *testing.T) {
 			}
 		})
 	}
-	report := fmt.Sprintf("Measured with `make timings` on %s.\n\n%v", hardware.Describe(), &table)
-	fmt.Print(report)
-	if *timingsFile != "" {
-		if err := os.WriteFile(*timingsFile, []byte(report), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
+	fmt.Print(report())
 }
 
 func (r timedRun) addRows(t *testing.T, table *timings.Table, through timings.Interface) {
