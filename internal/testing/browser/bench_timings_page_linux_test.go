@@ -83,10 +83,11 @@ func (r timedRun) scriptTag(t *testing.T) timings.Cost {
 func (r timedRun) editor(t *testing.T) timings.Cost {
 	p := Open(t, r.serve(t)+"#p=edit&lang=en", Options{ReducedMotion: true})
 	p.Wait(inPreview + `?.querySelector(".shown")`)
+	runScript(p, "window.firstFigure = "+inPreview)
+	const acceptsOffer = `(document.querySelector("[data-act=draw-slowly]:not([hidden])")?.click(), true)`
 	return pageCost(p, func() {
-		typesInto(p, "alt: Timed\n"+r.Blocks(r.size)[0])
-		p.Wait(`(document.querySelector("[data-act=draw-slowly]:not([hidden])")?.click(), document.querySelector("edit-post > img[alt=Timed]"))`)
-		p.Wait(inPreview + `?.querySelector(".shown")`)
+		typesInto(p, r.Blocks(r.size)[0])
+		p.Wait(acceptsOffer + ` && (figure => figure !== firstFigure && figure.querySelector(".shown"))(` + inPreview + `)`)
 	})
 }
 
