@@ -14,6 +14,7 @@ const { port1: reports, port2: port } = new MessageChannel();
 // The program uses the standard files directly. With these options, Node leaves them alone.
 const thread = new Worker(path.join(__dirname, "command-thread.cjs"), {
   workerData: { args: process.argv.slice(2), port }, transferList: [port], stdout: true, stderr: true, trackUnmanagedFds: false,
+  resourceLimits: { codeRangeSizeMb: 32 }, // the thread has little JavaScript, and the default takes 500 MB of `ulimit -v`
 });
 
 /** @type {string[]} The program may have deleted them already. */

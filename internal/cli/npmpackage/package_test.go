@@ -35,7 +35,7 @@ func TestThePackage(t *testing.T) {
 	p := npmtest.Install(t, "package")
 	for name, test := range map[string]func(*testing.T, *npmtest.Project){
 		"manifest": testManifest, "commands": testCommandsAgree, "refusals": testRefusals, "watch": testWatch, "lock": testLock, "plugins": testPlugins,
-		"interrupt": testInterrupt,
+		"interrupt": testInterrupt, "ulimit": testLimitedAddressSpace,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, p.For(t)) })
 	}
@@ -224,6 +224,11 @@ func testWatch(t *testing.T, p *npmtest.Project) {
 	if err := cmd.Wait(); err != nil {
 		t.Errorf("after Ctrl+C: %v", err)
 	}
+}
+
+func testLimitedAddressSpace(t *testing.T, p *npmtest.Project) {
+	p.Write("limited.md", block("Add a", "W1 Get"))
+	p.Run(`ulimit -v 4000000 && node_modules/.bin/informerscope render limited.md -o limited/`)
 }
 
 func testInterrupt(t *testing.T, p *npmtest.Project) {
