@@ -4,13 +4,16 @@ import (
 	"math"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
 // drawnStep is a diagram with everything that it depends on. An animation needs each diagram several times.
 type drawnStep struct {
-	key     stepKey
-	focus   string
-	diagram *Diagram
+	key         stepKey
+	focus       string
+	description *description
+	root        *layout.Node
+	diagram     *Diagram
 }
 
 type stepKey struct {
@@ -50,13 +53,22 @@ func Draw(step Step, v View) *Diagram {
 	if z.Steps == nil { // a running system changes its state in place
 		return paint(z.place(step, v))
 	}
+	if drawn := z.findDrawn(step, v); drawn != nil {
+		return drawn.diagram
+	}
+	d, root := z.place(step, v)
+	copy(z.drawn[1:], z.drawn[:])
+	z.drawn[0] = drawnStep{stepKeyOf(step, v), v.Focus, d, root, paint(d, root)}
+	return z.drawn[0].diagram
+}
+
+// findDrawn returns a step that was drawn lately, or nil.
+func (z *Sizer) findDrawn(step Step, v View) *drawnStep {
 	key := stepKeyOf(step, v)
-	for _, drawn := range z.drawn {
-		if drawn.key == key && drawn.focus == v.Focus {
-			return drawn.diagram
+	for i := range z.drawn {
+		if drawn := &z.drawn[i]; drawn.key == key && drawn.focus == v.Focus {
+			return drawn
 		}
 	}
-	copy(z.drawn[1:], z.drawn[:])
-	z.drawn[0] = drawnStep{key, v.Focus, paint(z.place(step, v))}
-	return z.drawn[0].diagram
+	return nil
 }

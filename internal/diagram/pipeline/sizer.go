@@ -158,25 +158,20 @@ func (d *description) suits(root *layout.Node) bool { return d.v.holds(root) && 
 // a few items has to have all its labels.
 func (d *description) isHeldBy(root *layout.Node) bool {
 	const few = 8
-	nodes := byName(root)
-	if d.lacksSubject(root) || d.lacksLeg(nodes) {
-		return false
-	}
-	for name, n := range nodes {
-		if p := d.parts[name]; p != nil {
+	isHeld := !d.lacksSubject(root) && !d.lacksLeg(root)
+	root.Walk(func(n *layout.Node) {
+		if p := d.parts[n.Name]; isHeld && p != nil {
 			_, r := d.fit(n)
 			cutsSubject := p.Subject && r.Hidden > 0 && r.Hidden <= few && !d.v.roomy()
-			if r.Height > n.Inner().H+1 || cutsSubject {
-				return false
-			}
+			isHeld = r.Height <= n.Inner().H+1 && !cutsSubject
 		}
-	}
-	return true
+	})
+	return isHeld
 }
 
 // lacksLeg reports whether a layout has the sets, but not the overlap that the step needs.
-func (d *description) lacksLeg(nodes map[string]*layout.Node) bool {
-	held := nodes[ProcessingPart]
+func (d *description) lacksLeg(root *layout.Node) bool {
+	held := root.Find(ProcessingPart)
 	return held != nil && held.Content.(*samples).spec.BothW < d.spec.BothW
 }
 
@@ -218,7 +213,7 @@ func (s *sharedLayout) outgrown(d *description) bool {
 			return true
 		}
 	}
-	return d.lacksSubject(s.root) || d.lacksLeg(nodes)
+	return d.lacksSubject(s.root) || d.lacksLeg(s.root)
 }
 
 // fitted is how a part of a step fits a node.

@@ -41,7 +41,11 @@ func (v View) plannerFor(step Step) *planner {
 		w = &Whole{Step: step}
 	}
 	if w.last == nil {
-		w.last, w.root = v.Sizer.place(w.Step, v)
+		if drawn := v.Sizer.findDrawn(w.Step, v); drawn != nil {
+			w.last, w.root = drawn.description, drawn.root
+		} else {
+			w.last, w.root = v.Sizer.place(w.Step, v)
+		}
 	}
 	return &planner{last: w.last, root: w.root, within: v.Within}
 }
