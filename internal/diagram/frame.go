@@ -13,17 +13,20 @@ func At(still []draw.Shape, moves []Move, ms float64) []draw.Shape {
 	if ms >= Total(moves)-rounding {
 		return still
 	}
+	return Redraw(nil, still, moves, ms)
+}
+
+// Redraw is like At, but overwrites an earlier result of Redraw, or nil. It never returns the still itself.
+func Redraw(earlier, still []draw.Shape, moves []Move, ms float64) []draw.Shape {
+	if ms >= Total(moves)-rounding {
+		return append(earlier[:0], still...)
+	}
 	ms = max(ms, 0)
-	return AppendPassing(changed(Resting(still, moves, ms), moves, ms), moves, ms)
+	return AppendPassing(changed(AppendResting(earlier[:0], still, moves, ms), moves, ms), moves, ms)
 }
 
-// Resting returns a copy of the state that is shown at a time, without the tokens in transit. It changes only
+// AppendResting appends the state that is shown at a time, without the tokens in transit. It changes only
 // when a Hold or a Hide starts or ends.
-func Resting(still []draw.Shape, moves []Move, ms float64) []draw.Shape {
-	return AppendResting(nil, still, moves, ms)
-}
-
-// AppendResting appends the result of Resting to shapes.
 func AppendResting(shapes, still []draw.Shape, moves []Move, ms float64) []draw.Shape {
 	const roomForTokens = 16
 	hidden := map[string]bool{}

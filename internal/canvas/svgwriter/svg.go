@@ -34,8 +34,6 @@ type Options struct {
 	Fixed bool
 	// Prefix keeps ids of patterns and clips apart when pictures share a page.
 	Prefix string
-	// IDs writes the ID of each shape as the attribute data-id of its elements.
-	IDs bool
 }
 
 // Fonts as the page names them; a reader without them gets the system's.
@@ -88,6 +86,17 @@ func SVG(shapes []draw.Shape, o Options) string { return Tree(shapes, o).Print()
 
 // Tree returns shapes as an svg element.
 func Tree(shapes []draw.Shape, o Options) Node {
+	pointers := make([]*draw.Shape, len(shapes))
+	for i := range shapes {
+		pointers[i] = &shapes[i]
+	}
+	root, _ := TreeWithSources(pointers, o)
+	return root
+}
+
+// TreeWithSources is like Tree. For each child of the root, it also returns the index of the shape that the child
+// draws, or -1.
+func TreeWithSources(shapes []*draw.Shape, o Options) (root Node, sources []int) {
 	w, h := o.W, o.H
 	if w == 0 || h == 0 {
 		ew, eh := extent(shapes)
@@ -99,15 +108,16 @@ func Tree(shapes []draw.Shape, o Options) Node {
 	m := o.Margin
 	d := &drawing{fixed: o.Fixed, pal: Palette(o.Theme), prefix: o.Prefix, patterns: map[string]string{}, clips: map[string]string{}}
 	body := Node{Name: "g", Children: make([]Node, 0, len(shapes))}
-	shapes = d.pal.Suit(shapes)
-	for k := range shapes {
-		s, first := &shapes[k], len(body.Children)
+	for i, s := range shapes {
+		if d.pal.Two() { // only such a palette changes a shape
+			s = &d.pal.Suit([]draw.Shape{*s})[0]
+		}
 		d.shape(&body, s)
-		for i := first; o.IDs && s.ID != "" && i < len(body.Children); i++ {
-			body.Children[i].set("data-id", s.ID)
+		for len(sources) < len(body.Children) {
+			sources = append(sources, i)
 		}
 	}
-	root := node("svg", "xmlns", "http://www.w3.org/2000/svg", "viewBox", num(-m)+" "+num(-m)+" "+num(w+2*m)+" "+num(h+2*m),
+	root = node("svg", "xmlns", "http://www.w3.org/2000/svg", "viewBox", num(-m)+" "+num(-m)+" "+num(w+2*m)+" "+num(h+2*m),
 		"width", num(w+2*m), "height", num(h+2*m), "font-family", Sans, "role", "img")
 	if o.Title != "" {
 		root.add(Node{Name: "title", Text: o.Title})
@@ -124,8 +134,9 @@ func Tree(shapes []draw.Shape, o Options) Node {
 	if o.Bg {
 		root.add(node("rect", "x", num(-m), "y", num(-m), "width", num(w+2*m), "height", num(h+2*m), "fill", d.ink(draw.Bg)))
 	}
-	root.Children = append(root.Children, body.Children...)
-	return root
+	sources = append(slices.Repeat([]int{-1}, len(root.Children)), sources...)
+	root.Children = slices.Insert(body.Children, 0, root.Children...)
+	return root, sources
 }
 
 // Palette returns the colours of a theme of Options; "auto" has those of light, where
@@ -150,7 +161,7 @@ func style(theme string) string {
 }
 
 // extent is the lower right corner of what the shapes cover.
-func extent(shapes []draw.Shape) (w, h float64) {
+func extent(shapes []*draw.Shape) (w, h float64) {
 	for _, s := range shapes {
 		x0, y0, x1, y1 := s.Bounds()
 		_, _ = x0, y0

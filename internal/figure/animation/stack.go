@@ -84,7 +84,7 @@ func (s *stack) reuse(shapes []draw.Shape, effects [][]*Effect) []*layer {
 }
 
 // LookOf returns a string that is equal for shapes that look the same and belong to the same key.
-func LookOf(s *draw.Shape) string { return string(AppendLook(nil, s)) }
+func LookOf(s *draw.Shape) string { return string(AppendLook(make([]byte, 0, 256), s)) }
 
 // AppendLook appends the result of LookOf to b.
 func AppendLook(b []byte, s *draw.Shape) []byte {

@@ -2,7 +2,6 @@ package animation
 
 import (
 	"slices"
-	"strconv"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/canvas/svgwriter"
@@ -21,19 +20,15 @@ type Format interface {
 // Tree returns an svg element that shows the still. Adjacent shapes with the same timing share a group.
 func (a *Animation) Tree(o svgwriter.Options, format Format) svgwriter.Node {
 	layers := append(slices.Clip(a.resting.layers), a.passing...)
-	shapes := make([]draw.Shape, len(layers))
+	shapes := make([]*draw.Shape, len(layers))
 	for i, l := range layers {
-		shapes[i] = l.shape
-		shapes[i].ID = strconv.Itoa(i)
+		shapes[i] = &l.shape
 	}
-	o.IDs = true
-	root := svgwriter.Tree(shapes, o)
+	root, sources := svgwriter.TreeWithSources(shapes, o)
 	var children, run []svgwriter.Node
 	current := timing{visible: []int{0, a.ms}, inStill: true}
-	for _, element := range root.Children {
-		if last := len(element.Attrs) - 1; last >= 0 && element.Attrs[last].Name == "data-id" {
-			i, _ := strconv.Atoi(element.Attrs[last].Value) // it is the index from above
-			element.Attrs = element.Attrs[:last]
+	for n, element := range root.Children {
+		if i := sources[n]; i >= 0 {
 			format.Shape(&element, &layers[i].shape)
 			if next := layers[i].timing; !next.equal(current) {
 				children = append(children, a.group(run, current, format)...)

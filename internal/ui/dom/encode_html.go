@@ -11,6 +11,8 @@ func Escape(text string) string { return escaper.Replace(text) }
 // the parts. It supports no void elements.
 func (e *Node) HTML() string {
 	var b strings.Builder
+	size := e.size()
+	b.Grow(size + size/16) // for the escapes
 	e.writeHTML(&b)
 	return b.String()
 }
@@ -20,7 +22,19 @@ const printedTag = "#printed"
 
 // Printed returns a node that has the same [Node.HTML] as a tree, in a fraction of the memory. It has no other use:
 // do not change it or mount it.
-func (e *Node) Printed() *Node { return &Node{tag: printedTag, text: strings.Clone(e.HTML())} }
+func (e *Node) Printed() *Node { return &Node{tag: printedTag, text: e.HTML()} }
+
+// size returns about how long the markup is, without its escapes and its parts.
+func (e *Node) size() int {
+	n := len(e.text) + 2*len(e.tag) + len("<></>")
+	for _, a := range e.attrs {
+		n += len(a.name) + len(a.value) + len(` =""`)
+	}
+	for _, child := range e.children {
+		n += child.size()
+	}
+	return n
+}
 
 func (e *Node) writeHTML(b *strings.Builder) {
 	if e.tag == printedTag {

@@ -65,6 +65,7 @@ type marker struct {
 	trips  []diagram.Move // of the figure
 	times  map[float64]*frame
 	pauses map[pauseKind][]float64
+	latest []draw.Shape // of the frame that was added to times last
 }
 
 // pauseKind is all that the times at which a motion could show a moment depend on.
@@ -79,7 +80,7 @@ func marks(figure standalone.Figure, step stepview.Step, moments []walk.Moment) 
 		return nil
 	}
 	return func(yield func(standalone.Mark) bool) {
-		m := &marker{figure, trips(figure.Moves), map[float64]*frame{}, map[pauseKind][]float64{}}
+		m := &marker{figure: figure, trips: trips(figure.Moves), times: map[float64]*frame{}, pauses: map[pauseKind][]float64{}}
 		spans, unused := step.Spans(), slices.Clone(m.trips)
 		reached, wasFound := 0.0, true
 		for i, moment := range moments[1:] {
@@ -157,7 +158,8 @@ func (m *marker) find(shapes []draw.Shape, moment walk.Moment, earliest float64)
 			continue
 		}
 		if m.times[ms] == nil {
-			m.times[ms] = frameOf(diagram.At(m.figure.Shapes, m.figure.Moves, ms))
+			m.latest = diagram.Redraw(m.latest, m.figure.Shapes, m.figure.Moves, ms)
+			m.times[ms] = frameOf(m.latest)
 		}
 		got := m.times[ms]
 		switch {
