@@ -5,7 +5,6 @@ import (
 	"iter"
 	"maps"
 	"slices"
-	"sync"
 
 	"github.com/informerscope/informerscope/internal/canvas/draw"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -86,16 +85,19 @@ func marks(figure standalone.Figure, step stepview.Step, moments []walk.Moment) 
 		for i, moment := range moments[1:] {
 			previous := moments[i]
 			pic := spans.Between(previous, moment)
-			// Planning the trips costs several drawings, and most marks do without them.
-			wanted := sync.OnceValue(func() []diagram.Move { return tripsBetween(pic, previous, moment) })
 			mark, isFound := m.find(pic.Shapes, moment, reached)
 			departures := m.departures(reached, mark.At)
-			followsMotion := wasFound && isFound && (departures == 0 || departures <= len(wanted()))
-			isAtRest := previous.Toward == 0 && moment.Toward == 0
-			if followsMotion {
+			isInMotion := wasFound && isFound
+			canBorrow := previous.Toward == 0 && moment.Toward == 0 && len(unused) > 0
+			// Planning the trips costs several drawings, and most marks do without them.
+			var wanted []diagram.Move
+			if isInMotion && departures > 0 || !isInMotion && canBorrow {
+				wanted = tripsBetween(pic, previous, moment)
+			}
+			if isInMotion && departures <= len(wanted) {
 				mark.From, mark.To = reached, mark.At
-			} else if isAtRest && len(unused) > 0 {
-				unused = borrow(&mark, wanted(), unused, reached)
+			} else if canBorrow {
+				unused = borrow(&mark, wanted, unused, reached)
 			}
 			if !yield(mark) {
 				return
