@@ -41,6 +41,7 @@ func (t *markTable) encode(marks iter.Seq[Mark], drawn []*draw.Shape) string {
 	}
 	var encoded []string
 	for mark := range marks {
+		letCollectorRun()
 		var times []int
 		for _, ms := range append([]float64{mark.At, mark.From, mark.To}, mark.Trips...) {
 			times = append(times, animation.Round(ms))

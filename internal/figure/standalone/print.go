@@ -1,6 +1,7 @@
 package standalone
 
 import (
+	"runtime"
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -26,6 +27,7 @@ type printedFigure struct {
 // Add appends a step. Set the figures and Play first: a long Doc replaces the shapes, moves and marks of its steps by
 // markup as it grows.
 func (d *Doc) Add(s Step) {
+	letCollectorRun()
 	d.Steps = append(d.Steps, s)
 	d.heldShapes += s.Wide.countShapes() + s.Narrow.countShapes()
 	if d.heldShapes <= maxHeldShapes {
@@ -39,6 +41,10 @@ func (d *Doc) Add(s Step) {
 	}
 	d.heldShapes = 0
 }
+
+// letCollectorRun yields to the garbage collector. WebAssembly has one thread and no preemption, so a collection can
+// stay unfinished while a goroutine never waits, and all garbage stays with it.
+func letCollectorRun() { runtime.Gosched() }
 
 func (f *Figure) countShapes() int {
 	n := len(f.Shapes)
@@ -84,6 +90,7 @@ func (s *Step) print(number string, all *tables) {
 }
 
 func (f *Figure) print(class, prefix string, all *tables) {
+	letCollectorRun()
 	svg, drawn := f.svg(class, prefix, all)
 	f.printed = &printedFigure{svg: svg.Printed(), marks: all.marks.encode(f.Marks, drawn), ms: f.ms(), hasStops: diagram.Stops(f.Moves) != nil}
 }
