@@ -2,6 +2,7 @@ package pipeline
 
 import (
 	"math"
+	"runtime"
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram/layout"
@@ -27,6 +28,9 @@ func (z *Sizer) remembered(key heightKey, measure func() float64) float64 {
 	}
 	h, isKnown := z.heights[key]
 	if !isKnown {
+		// A long run measures all its chapters at once. WebAssembly has no preemption, so without a pause the garbage
+		// collector may not finish.
+		runtime.Gosched()
 		h = measure()
 		if z.heights == nil || len(z.heights) >= maxHeights {
 			z.heights = map[heightKey]float64{}
