@@ -46,8 +46,8 @@ func sizeOf(b *testing.B, dir string) (megabytes float64) {
 	return megabytes
 }
 
-// BenchmarkBesideD2 compares CPU times, with empty caches. The targets are below 1 for size/d2, at most 1 for
-// first/d2, at most 1.5 for ten/d2, and near 1 for peak100/peak10.
+// BenchmarkBesideD2 compares CPU times, with empty caches. The targets are below 1 for size/d2, at most 0.5 for
+// first/d2 and ten/d2, and near 1 for peak100/peak10.
 func BenchmarkBesideD2(b *testing.B) {
 	p, withPlugin := npmtest.Install(b, "d2"), npmtest.Install(b, "package")
 	p.Write("draw.mjs", withD2)
