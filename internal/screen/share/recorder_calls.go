@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/figure/calls"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
-	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
 )
 
 // recorders are the players of a file's layouts. The first one also gives the caption.

@@ -4,10 +4,10 @@ import (
 	"net/url"
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/figure/calls"
 	"github.com/informerscope/informerscope/internal/figure/codefigure"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/home/demo"
-	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
