@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -21,6 +22,11 @@ type catalog struct {
 // Index returns the course's table of contents without parsing a lesson. [Find] parses one lesson, and [List],
 // [InOrder] and [Course] parse all. The type is internal to this module, and its API can change.
 func Index() coursefile.Index { return course.Get().index }
+
+// IsOnCorePath reports whether l is one of the course's lessons that a beginner takes in order. l can be nil.
+func (l *Lesson) IsOnCorePath() bool {
+	return l != nil && l.Ours() && slices.Contains(Index().CorePath, Index().Find(l.ID))
+}
 
 func readCatalog() catalog {
 	entries, err := files.ReadDir(strings.TrimSuffix(lessonFolder, "/"))

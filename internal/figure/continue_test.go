@@ -11,8 +11,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/figure/catalog"
-	"github.com/informerscope/informerscope/internal/screen/export"
-	"github.com/informerscope/informerscope/internal/screen/share"
+	"github.com/informerscope/informerscope/internal/figure/tryit"
 )
 
 // stored is the data of a figure's calls.
@@ -55,7 +54,7 @@ type response struct {
 func ask(t *testing.T, job string, step int, presses []string, key string) (r response) {
 	t.Helper()
 	request, _ := json.Marshal(map[string]any{"job": job, "step": step, "presses": presses, "key": key})
-	if err := json.Unmarshal([]byte(export.Continue(string(request))), &r); err != nil {
+	if err := json.Unmarshal([]byte(tryit.Continue(string(request))), &r); err != nil {
 		t.Fatal(err)
 	}
 	return r
@@ -139,11 +138,11 @@ func TestTheAppRefusesWhatItCannotContinue(t *testing.T) {
 			t.Errorf("the key %q gives %q, %s", key, r.Commands, r.Error)
 		}
 	}
-	most := slices.Repeat([]string{"W1 Get", "W1 Done", "Add a", "Add a"}, share.MaxContinued/4)
+	most := slices.Repeat([]string{"W1 Get", "W1 Done", "Add a", "Add a"}, tryit.MaxPresses/4)
 	if r := ask(t, job, 1, most, ""); r.Error != "" || len(r.Calls) == 0 {
 		t.Errorf("the last allowed call gives %s", r.Error)
 	}
-	if r := ask(t, job, 1, append(most, "Add a"), ""); !strings.Contains(r.Error, fmt.Sprint(share.MaxContinued)) {
+	if r := ask(t, job, 1, append(most, "Add a"), ""); !strings.Contains(r.Error, fmt.Sprint(tryit.MaxPresses)) {
 		t.Errorf("one call too many gives %q", r.Error)
 	}
 	for _, bad := range []string{"", "{}", `{"Scenario":"load: polling"}`, `{"BuiltIn":"gone"}`, `{"Scenario":"{\"kind\":\"List\",\"items\":[]}"}`} {

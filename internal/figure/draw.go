@@ -120,10 +120,15 @@ func (d *drafter) open() (err error) {
 	}
 	d.resolveLastStep()
 	d.out.Name = d.film.Lesson.ID
+	d.skipGalleryStart()
+	return nil
+}
+
+// skipGalleryStart leaves out the empty step with which the gallery's figures start, unless the author asks for it.
+func (d *drafter) skipGalleryStart() {
 	if d.isGallery {
 		d.Options.From = cmp.Or(d.Options.From, strconv.Itoa(catalog.FirstStep))
 	}
-	return nil
 }
 
 func (d *drafter) checkFormatInPost() error {

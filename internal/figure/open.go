@@ -26,9 +26,7 @@ func (e *unreadableError) Error() string { return e.name + ": " + e.cause.Error(
 // read finds out what the source is. It sets d.scenario for text, and d.trace for a trace.
 func (d *drafter) read() (err error) {
 	s := d.Source
-	if gallery, isFigure := catalog.Find(s.BuiltIn); isFigure {
-		d.isGallery, d.Source.Name = true, ScenarioName
-		d.scenario, err = gallery.Source(d.Options.Lang)
+	if err := d.readGallery(); err != nil || d.isGallery {
 		return err
 	}
 	if s.Film != nil {
@@ -60,6 +58,15 @@ func (d *drafter) read() (err error) {
 		return NewProblem("source.large", "file", s.Name, "size", scenarios.MaxBytes)
 	}
 	return nil
+}
+
+// readGallery gets the scenario of the source, if that is one of the gallery's figures.
+func (d *drafter) readGallery() (err error) {
+	if gallery, isFigure := catalog.Find(d.Source.BuiltIn); isFigure {
+		d.isGallery, d.Source.Name = true, ScenarioName
+		d.scenario, err = gallery.Source(d.Options.Lang)
+	}
+	return err
 }
 
 func (d *drafter) isLoad() bool { return d.Source.Load != nil || loadfile.Is(d.scenario) }
@@ -107,7 +114,11 @@ func (d *drafter) usualFilm() (*film.Film, error) {
 		}
 		return film.FromTrace(path.Base(s.Name), d.trace.Recorder), nil
 	}
-	l, err := d.lesson()
+	translation, err := s.translation()
+	if err != nil {
+		return nil, &unreadableError{translationOf(s.Name, o.Lang), err}
+	}
+	l, err := d.lesson(translation)
 	if err != nil {
 		return nil, err
 	}
@@ -139,7 +150,7 @@ func (d *drafter) checkProgram() error {
 	return nil
 }
 
-func (d *drafter) lesson() (*scenarios.Lesson, error) {
+func (d *drafter) lesson(translation string) (*scenarios.Lesson, error) {
 	s := d.Source
 	if s.BuiltIn != "" && !d.isGallery {
 		if x := scenarios.ExerciseNamed(s.BuiltIn); x != nil {
@@ -158,15 +169,10 @@ func (d *drafter) lesson() (*scenarios.Lesson, error) {
 		d.scenario += "\n\n@@view " + d.Options.View + "\n"
 		l, err = Parse(s.Name, d.scenario)
 	}
-	if err != nil || len(s.Translation) == 0 {
+	if err != nil || translation == "" {
 		return l, err
 	}
-	name := translationOf(s.Name, d.Options.Lang)
-	translation, err := s.translation()
-	if err != nil {
-		return nil, &unreadableError{name, err}
-	}
-	return l, l.Translate(name, d.Options.Lang, translation)
+	return l, l.Translate(translationOf(s.Name, d.Options.Lang), d.Options.Lang, translation)
 }
 
 // translation returns the text of the source's translation, or "".

@@ -80,7 +80,11 @@ func (d *drafter) connectApp(doc *standalone.Doc) {
 	case !isOwn:
 		d.out.App = o.App()
 	case d.host.App != nil:
-		app, err := d.host.App()
+		kind := AppForCalls
+		if doc.Screen != nil {
+			kind = AppWithScreens
+		}
+		app, err := d.host.App(kind)
 		d.out.IsProvisional = d.out.IsProvisional || err != nil
 		d.out.App = app.URL
 		d.add(app.Files...)
@@ -96,50 +100,3 @@ func (d *drafter) connectApp(doc *standalone.Doc) {
 		doc.Post.Job = d.continuation()
 	}
 }
-
-// continued is the job of a figure as the web app needs it. Published figures have it as JSON, and a hosted app of a
-// later release reads it, so add fields but do not rename them.
-type continued struct {
-	BuiltIn, Name, Scenario, Translation string `json:",omitempty"`
-	Lang, View, From, To, Engine, Queue  string `json:",omitempty"`
-	Informer, Controller, Key, Lanes     string `json:",omitempty"`
-}
-
-func (d *drafter) continuation() string {
-	s, o := d.Source, d.Options
-	c := continued{
-		BuiltIn: s.BuiltIn, Name: s.Name,
-		Lang: o.Lang, View: o.View, From: o.From, To: o.To, Engine: o.Engine, Queue: o.Queue,
-		Informer: o.Informer, Controller: o.Controller, Key: o.Key, Lanes: o.Lanes,
-	}
-	if s.BuiltIn == "" {
-		c.Scenario, c.Translation = d.publicTexts()
-	}
-	job, _ := json.Marshal(c) // it has only strings
-	return string(job)
-}
-
-// Resume runs the scenario of a published figure again, for the calls of its reader. job is standalone.Post.Job.
-func Resume(job string) (Take, error) {
-	var c continued
-	if err := json.Unmarshal([]byte(job), &c); err != nil {
-		return Take{}, err
-	}
-	d := &drafter{ctx: context.Background(), Job: Job{Purpose: OneFile}}
-	d.host.ReadTrace = func(*input.File) (*input.Trace, error) { return nil, errNoCalls }
-	d.Source = Source{BuiltIn: c.BuiltIn, Name: cmp.Or(c.Name, ScenarioName), Data: []byte(c.Scenario), Translation: []byte(c.Translation)}
-	d.Options = Options{
-		Format: HTML, Playable: On, Lang: cmp.Or(c.Lang, "en"), View: c.View, From: c.From, To: c.To, Engine: c.Engine, Queue: c.Queue,
-		Informer: c.Informer, Controller: c.Controller, Key: c.Key, Lanes: c.Lanes,
-	}
-	if loadfile.Is(c.Scenario) {
-		return Take{}, errNoCalls
-	}
-	if err := d.open(); err != nil {
-		return Take{}, err
-	}
-	from, to, err := d.Options.Range(d.film.Run, standalone.MaxSteps)
-	return d.take(from, to), err
-}
-
-var errNoCalls = errors.New("only a scenario takes calls")

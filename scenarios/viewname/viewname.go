@@ -17,6 +17,17 @@ const (
 // Sequence is the view that draws the order of events instead of one moment.
 const Sequence = "sequence"
 
+// Graph is the view of a link that asks for the graph, where a scenario would open the sequence.
+const Graph = "graph"
+
+// GraphPart returns the part of the graph that a view names, or "".
+func GraphPart(view string) string {
+	if view == Sequence || view == Graph {
+		return ""
+	}
+	return view
+}
+
 // All lists every view.
 var All = []string{"all", "workqueue", "fifo", "store", "heap", Tree, Index, Replace, Listener, Limiter, Factory, ListWatch, Sequence}
 

@@ -85,7 +85,7 @@ class AppFrame {
   }
 
   /**
-   * @param {object} request See continue.go and block.go in internal/screen/export.
+   * @param {object} request See internal/figure/tryit/continue.go and internal/screen/export/block.go.
    * @param {"continue" | "draw"} kind
    */
   async ask(request, kind = "continue") {

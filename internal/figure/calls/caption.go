@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/story/tell"
 )
 
 var (
@@ -21,8 +22,14 @@ var captionOps = map[string][][]trace.Op{
 	"listwatch": {{trace.ReflListed, trace.ReflWatch}, {trace.ReflEvent}},
 }
 
-// CaptionOps returns the ops that the caption of a press should tell, or nil for the usual ones.
-func (f Figure) CaptionOps(events []trace.Event) []trace.Op {
+// Caption describes the last press by what the view shows of it. m is the step of that press.
+func (f Figure) Caption(t tell.Teller, m tell.Moment) string {
+	m.Only = f.opsToTell(m.Line.PartEvents(m.Step, m.Part))
+	return t.Caption(m)
+}
+
+// opsToTell returns the ops that the caption of a press should tell, or nil for the usual ones.
+func (f Figure) opsToTell(events []trace.Event) []trace.Op {
 	if f.State.Crash != "" {
 		return nil
 	}

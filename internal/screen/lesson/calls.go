@@ -94,16 +94,6 @@ func (tn *Turns) CallsFigure() calls.Figure {
 	return calls.Figure{Lesson: tn.LessonHead().Run, Run: h.Run, Step: h.Step, State: h.Whole, View: tn.Canvas.DrawnPlan(), Say: tn.PlainT}
 }
 
-// pressCaption describes the last press by what the view shows of it.
-func (tn *Turns) pressCaption() string {
-	t := tn.Teller()
-	m := tn.Here()
-	if ops := tn.CallsFigure().CaptionOps(tn.Head().Events()); ops != nil {
-		m.Only = ops
-	}
-	return t.Caption(m)
-}
-
 // PressCall adds a step with the commands of each press, or says why it cannot. Undo takes them back together.
 func (tn *Turns) PressCall(presses ...string) bool {
 	commands := strings.Join(presses, "\n")

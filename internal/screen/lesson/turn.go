@@ -48,7 +48,7 @@ func (tn *Turns) Update(msg screen.Msg) bool {
 // turnCaption names the action while it plays, and then describes its result.
 func (tn *Turns) turnCaption() string {
 	if tn.IsPressed() {
-		return tn.pressCaption()
+		return tn.CallsFigure().Caption(tn.Teller(), tn.Here())
 	}
 	if tn.Motion.Long {
 		return "**" + tn.Detour.Action.LabelIn(tn.Lang()) + "…**"

@@ -19,7 +19,7 @@ type Hash struct {
 	Lesson    string // s
 	Step      int    // 0 is before the first, Newest the last there is
 	Part      int    // of the step, from 1; 0 is the whole step
-	View      string // "", one of viewname.All, or Graph
+	View      string // "", one of viewname.All, or viewname.Graph
 	Lanes     string // the parties that the sequence shows, in order
 	Engine    string
 	Queue     string // "client-go", "priority"
@@ -71,12 +71,7 @@ type Hash struct {
 }
 
 // GraphPlan returns the part of the graph that the link names, or "".
-func (h *Hash) GraphPlan() string {
-	if h.View == viewname.Sequence || h.View == Graph {
-		return ""
-	}
-	return h.View
-}
+func (h *Hash) GraphPlan() string { return viewname.GraphPart(h.View) }
 
 // Replays reports whether the link has playground commands.
 func (h Hash) Replays() bool { return h.isPlayground() && (h.Inline != "" || h.If != "") }

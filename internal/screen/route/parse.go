@@ -21,7 +21,7 @@ import (
 )
 
 var (
-	views    = slices.Concat([]string{""}, viewname.All, []string{Graph})
+	views    = slices.Concat([]string{""}, viewname.All, []string{viewname.Graph})
 	engines  = append([]string{"", "workqueue"}, sim.Engines()...)
 	queues   = append([]string{""}, sim.Queues()...)
 	themes   = []string{"", "light", "dark", "hc"}
@@ -208,9 +208,6 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	h.Present = values["present"] == "1"
 	return h, problems
 }
-
-// Graph is the value of the parameter view that shows the graph of a scenario whose header asks for the sequence.
-const Graph = "graph"
 
 // OwnCode is the value of the parameter code that shows the sample controller.
 const OwnCode = "own"

@@ -18,6 +18,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/domtest"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 const twoKeys = "id: mine\n\nAdd invoice\n\nW1 Get\n\nAdd refund\n\nW2 Get\n\nW1 Done invoice\n"
@@ -136,7 +137,7 @@ func TestAScenarioThatAsksForTheSequenceCanShowItsGraph(t *testing.T) {
 			t.Fatalf("%.40q opens without rows, and with the notice %q", source, p.Notice())
 		}
 		p.Update(noon, stage.ToggleSequence{})
-		if p.Hash.View != route.Graph || seenAndHeard(p) != seenAndHeard(plain) {
+		if p.Hash.View != viewname.Graph || seenAndHeard(p) != seenAndHeard(plain) {
 			t.Errorf("%.40q with view=%s shows\n%s\nwant\n%s", source, p.Hash.View, seenAndHeard(p), seenAndHeard(plain))
 		}
 		if block := p.Share.CodeBlock(); block == "" || strings.Contains(block, "view: sequence") {

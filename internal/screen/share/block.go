@@ -14,6 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // This file offers what is shown as a code block for a post.
@@ -42,7 +43,7 @@ func (dl *Dialog) CodeBlock() string {
 		return ""
 	}
 	// No option asks for a control loop's graph, so the block must be the scenario without its view.
-	dropsView := dl.HasLoop() && dl.Hash.View == route.Graph
+	dropsView := dl.HasLoop() && dl.Hash.View == viewname.Graph
 	if h.Lesson != nil && !dl.Hash.File && !dropsView {
 		source := "lesson: "
 		if _, isFigure := catalog.Find(h.Lesson.ID); isFigure {
@@ -163,7 +164,7 @@ func (dl *Dialog) shownOptions(l *scenarios.Lesson) (lines []string) {
 	}
 	view := h.View
 	// A saved session names the whole diagram, whichever part the playground shows.
-	if (isSession || view == route.Graph) && !dl.HasLoop() {
+	if (isSession || view == viewname.Graph) && !dl.HasLoop() {
 		view = dl.PicturePlan()
 	}
 	if slices.Contains(figure.Choices("view"), view) {

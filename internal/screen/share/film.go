@@ -17,7 +17,6 @@ import (
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/replayer"
-	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/story/tell"
 	"github.com/informerscope/informerscope/internal/text"
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -89,7 +88,7 @@ func (dl *Dialog) filmed() (of film.Story, ok bool) {
 		look.View, look.Informer = viewname.Sequence, ""
 		look.Key, look.Lanes = dl.Sequence.Filter()
 	}
-	look.OnlyGraphs = dl.Hash.View == route.Graph
+	look.OnlyGraphs = dl.Hash.View == viewname.Graph
 	if h.Run != nil && h.Lesson != nil {
 		if dl.Hash.View == "" { // each step has the view that its author chose
 			look.View = ""

@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/figure/pace"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/figure/standalone/sourcepane"
+	"github.com/informerscope/informerscope/internal/figure/tryit"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/lesson"
 	"github.com/informerscope/informerscope/internal/screen/playground"
@@ -80,7 +81,7 @@ func (rc *Recorder) figure(n int) standalone.Figure {
 // recordedFigure returns the diagram at the playhead, with the motion of the last walk.
 func (rc *Recorder) recordedFigure() standalone.Figure {
 	if step := rc.Canvas.ShownStep(); step.View.Plan == viewname.Sequence {
-		return rc.sequenceFigure(step)
+		return standalone.SequenceOf(step, rc.from, rc.to)
 	}
 	pic := rc.Canvas.Draw(rc.Canvas.PictureKey())
 	f := standalone.Figure{Shapes: pic.Shapes, W: pic.W, H: pic.H, Label: pic.Step.Summary()}
@@ -88,7 +89,9 @@ func (rc *Recorder) recordedFigure() standalone.Figure {
 		f.Label = text.Plain(rc.Caption(rc.Head().Step))
 	}
 	f.Label = cmp.Or(f.Label, rc.Mode().Title())
-	f.Values = rc.recordedValues(f)
+	if rc.Mode().TakesLookups() {
+		f.Values = tryit.Values(f.Shapes)
+	}
 	if rc.Walked.What != "" {
 		f.Moves = pic.Step.Trips()
 	}
@@ -123,7 +126,7 @@ func (rc *Recorder) standaloneQuestion(gate *scenarios.Gate) *standalone.Questio
 // height returns the result of [standalone.Doc.Height] for a range of steps. It draws only the last step, because
 // no other is taller.
 func (rc *Recorder) height(from, to int, playable bool) string {
-	rc.SetRange(from, to)
+	rc.from, rc.to = from, to
 	wide, narrow := rc.recorder(from, true), rc.recorder(from, false)
 	wide.Exporting, narrow.Exporting = !playable, !playable
 	var doc standalone.Doc
@@ -140,7 +143,7 @@ func (rc *Recorder) height(from, to int, playable bool) string {
 // Record is like [Dialog.Standalone], but takes the listings, or nil for none. A playable file of a lesson also has
 // buttons for calls.
 func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, playable bool) *standalone.Doc {
-	rc.SetRange(from, to)
+	rc.from, rc.to = from, to
 	doc := &standalone.Doc{Lang: rc.Lang(), Title: text.Visible(text.Plain(rc.Mode().Title())), Last: rc.Head().Line.Last()}
 	wide := rc.recorder(from, true)
 	narrow := rc.recorder(from, false)
@@ -153,6 +156,7 @@ func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, p
 	if code != nil {
 		pane = sourcepane.New(code.Library, doc.Lang)
 	}
+	calls := wide.callsFigure()
 	fitsLink := !rc.OwnFile() && max(len(link.Packed), len(link.Prose)) <= route.MaxValue
 	app, _, _ = strings.Cut(app, "?") // a query can hold a token
 	for n := from; n <= to; n++ {
@@ -174,7 +178,7 @@ func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, p
 			step.Link = app + link.String()
 		}
 		if doc.Play != nil {
-			doc.Play.Start(recorders{wide, narrow}.state(&step))
+			doc.Play.Start(calls.State(n, &step))
 		}
 		if code != nil {
 			source := code.Step(wide.Head().Line, n, wide.Plan(), doc.Lang)
@@ -191,6 +195,15 @@ func (rc *Recorder) Record(from, to int, app string, code *codefigure.Options, p
 	}
 	doc.Rest = restOf(rc.Head().Lesson, doc.Steps)
 	return doc
+}
+
+// callsFigure returns the open scenario as a figure that takes calls.
+func (rc *Recorder) callsFigure() *tryit.Figure {
+	h := rc.Hash
+	return &tryit.Figure{
+		Run: rc.Head().Run, Line: rc.Head().Line.Source(), From: rc.from,
+		Lang: rc.Lang(), View: h.View, Informer: h.Informer, Controller: h.Controller, Key: h.Token, Lanes: h.Lanes,
+	}
 }
 
 // restOf returns where the file of a short scenario or a built-in figure rests. It returns nil for what a reader

@@ -9,7 +9,6 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/diagram/scene"
-	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
@@ -93,28 +92,15 @@ func (lp *Loop) loopView() loop.View {
 		v.W, v.H = lp.roomOnStage(scene.View{Layout: v.Layout}, 1)
 	}
 	v.Controls = lp.Mode().LoopControls(v.Layout)
-	v.Closed = corepath.Position(lp.Head().Lesson) > 0 // the path has other lessons for the inside of the boxes
-	v.NoBadges = lp.Ask.Open && lp.Gate() != nil       // a question hides the panel that explains them
+	v.Closed = lp.Head().Lesson.IsOnCorePath()   // the path has other lessons for the inside of the boxes
+	v.NoBadges = lp.Ask.Open && lp.Gate() != nil // a question hides the panel that explains them
 	v.Why = lp.loopTab() == loopplay.WhyTab && lp.showsTabs()
 	if v.Why && lp.causeAt == lp.Head().Now.Seq {
 		v.Cause = lp.cause
 	}
 	if lp.InFigure {
-		v = lp.fitToFigure(v)
+		v = stepview.Step{Line: lp.Head().Line, N: lp.Head().Step, Selection: lp.selection()}.LoopInColumn(v)
 	}
-	return v
-}
-
-// fitToFigure gives a view the width of a post's column, and the height of its contents.
-func (lp *Loop) fitToFigure(v loop.View) loop.View {
-	const wideH, narrowH = 310, 520 // px; the default heights suit a 16:9 iframe and a phone's screen
-	v.W, _ = loop.Size(v.Layout)
-	v.H = wideH
-	if v.Layout == scene.Phone {
-		v.W, v.H = minRoomW, narrowH
-	}
-	m := lp.Head().Line.Source().Loop(lp.Head().Step, 0)
-	v.Crop = loop.ContentHeight(m, lp.selection().Apply(m, v))
 	return v
 }
 

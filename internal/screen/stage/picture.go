@@ -1,7 +1,6 @@
 package stage
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -128,28 +127,10 @@ func (cv *Canvas) Focus() string {
 	if d := cv.Loop.shownLoop(); d != nil {
 		return loop.Hit{Kind: "key", Component: d.Why.Controller, Key: cv.Shown().Text(d.Why.Key)}.ID()
 	}
-	if id, ok := cv.KeyCalled(cv.Hash.Token); ok {
-		return pipeline.KeyID(cv.Shown(), id)
+	if h := cv.Head(); h != nil && !cv.IsStreaming() {
+		return stepview.Focus(h.Line, h.Step, h.Part, cv.Shown(), cv.Hash.Token, &cv.Listed)
 	}
-	if cv.Hash.Token != "" {
-		return "key:" + cv.Hash.Token // it is not there yet
-	}
-	if cv.IsStreaming() || cv.Head() == nil || cv.Head().First() {
-		return ""
-	}
-	subject := strings.TrimPrefix(cv.Head().Line.Step(cv.Head().Step).Subject, "!")
-	if name, named := strings.CutPrefix(subject, "key "); named && cv.Head().Part == 0 {
-		name, _, _ = strings.Cut(name, ",")
-		if id, ok := cv.KeyCalled(name); ok {
-			return pipeline.KeyID(cv.Shown(), id)
-		}
-	}
-	for _, e := range slices.Backward(cv.Head().Events()) {
-		if e.Key != 0 {
-			return pipeline.KeyID(cv.Head().Now, e.Key)
-		}
-	}
-	return ""
+	return stepview.Focus(nil, 0, 0, cv.Shown(), cv.Hash.Token, &cv.Listed)
 }
 
 // Zones returns the picture's zones, in the order of their shortcuts.

@@ -81,7 +81,7 @@ func (st *Stage) PicturePlan() string {
 func (st *Stage) showGraph(plan string) {
 	st.Hash.View = plan
 	if st.ShowsSequence() {
-		st.Hash.View = route.Graph
+		st.Hash.View = viewname.Graph
 	}
 }
 
@@ -128,7 +128,7 @@ func (sq *Sequence) Choice() *dom.Node {
 	}
 	isShown := sq.ShowsSequence()
 	return dom.Div().Class("pictures").Role("group").Aria("label", sq.T("play.view")).
-		Hidden(!sq.OffersSequence()).Body(option(route.Graph, !isShown), option(viewname.Sequence, isShown))
+		Hidden(!sq.OffersSequence()).Body(option(viewname.Graph, !isShown), option(viewname.Sequence, isShown))
 }
 
 // toggle returns one button in the place of Choice, for the layouts that have no row above the caption.

@@ -10,15 +10,14 @@ import (
 	"github.com/informerscope/informerscope/core"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagram/loop"
-	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/route"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
+	"github.com/informerscope/informerscope/internal/story/stepview"
 	"github.com/informerscope/informerscope/internal/story/tell"
+	"github.com/informerscope/informerscope/internal/story/timeline"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/scenarios/viewname"
 )
 
 // Stage is the playhead, and the parts that show it.
@@ -138,19 +137,11 @@ func (st *Stage) Detailed() bool {
 
 // Plan returns the part of the graph that is shown, or that the sequence replaces.
 func (st *Stage) Plan() string {
-	plan := cmp.Or(st.Hash.GraphPlan(), st.Mode().DefaultPlan())
-	if st.ShowsLoop() {
-		return loop.Plan
-	} else if st.HasLoop() {
-		plan = cmp.Or(st.Hash.GraphPlan(), pipeline.All)
+	var line *timeline.Timeline
+	if st.Detailed() {
+		line = st.Head().Line
 	}
-	if s := st.Shown(); s != nil && s.Structure.Name != "" {
-		return cmp.Or(viewname.OfStructure(s.Structure.Name), plan)
-	}
-	if s := st.Shown(); plan == pipeline.Tree && s != nil && s.Priorities() { // it has no array
-		return pipeline.Heap
-	}
-	return plan
+	return stepview.Plan(line, st.Shown(), st.Hash.GraphPlan(), st.Mode().DefaultPlan())
 }
 
 // LessonShown returns the open lesson, the lesson of a what-if, or nil.
