@@ -3,13 +3,18 @@
 package web
 
 import (
+	"archive/zip"
 	"bytes"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/site/apparchive"
+	"github.com/informerscope/informerscope/internal/site/postapp"
 )
 
 // sizeAlarm is the download size of a program, in bytes, above which a large import is the likely cause.
@@ -28,6 +33,56 @@ func TestEachProgramIsBelowTheSizeAlarm(t *testing.T) {
 				t.Errorf("want at most %d bytes; look for new imports with go list -deps", sizeAlarm)
 			}
 		})
+	}
+}
+
+// tryItAlarm is the download of "Try it" with gzip, in bytes, above which a screen or a reader of files is the likely cause.
+const tryItAlarm = 3_700_000
+
+func TestTryItIsBelowItsSizeAlarm(t *testing.T) {
+	app, err := postapp.Read(os.DirFS("."), figure.AppForCalls)
+	if err != nil {
+		t.Fatal(err)
+	}
+	english, chinese := 0, 0
+	for _, f := range app.Files {
+		size := len(f.Data)
+		if filepath.Ext(f.Name) != ".gz" {
+			size = len(apparchive.Gzip(f.Data))
+		}
+		chinese += size
+		if !strings.Contains(f.Name, "translations") {
+			english += size
+		}
+	}
+	t.Logf("%d bytes with gzip, and %d in Chinese", english, chinese)
+	if english > tryItAlarm {
+		t.Errorf("want at most %d bytes; look for new imports with go list -deps", tryItAlarm)
+	}
+}
+
+// Otherwise each render would spend most of its time on them.
+func TestTheArchiveHasTheCompressedFilesOfPosts(t *testing.T) {
+	packed := readFile(t, apparchive.Archive)
+	stored, err := zip.NewReader(bytes.NewReader(packed), int64(len(packed)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, kind := range []figure.AppKind{figure.AppForCalls, figure.AppWithScreens} {
+		app, err := postapp.Read(apparchive.Mount(os.DirFS("."), packed), kind)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, f := range app.Files {
+			const small = 30_000 // bytes; compressing such a file takes a few milliseconds
+			name := strings.SplitN(f.Name, "-", 3)
+			if filepath.Ext(f.Name) != ".gz" || len(f.Data) < small {
+				continue
+			}
+			if _, err := fs.Stat(stored, "dist/"+name[2]); err != nil {
+				t.Errorf("%s has %d bytes: %v", f.Name, len(f.Data), err)
+			}
+		}
 	}
 }
 

@@ -64,7 +64,7 @@ func inlining() []string {
 }
 
 // programs maps the package of each WebAssembly program to its file, relative to the folder web.
-var programs = map[string]string{"wasm": apparchive.Wasm, "wasm/diagnosis": apparchive.Diagnosis}
+var programs = map[string]string{"wasm": apparchive.Wasm, "wasm/diagnosis": apparchive.Diagnosis, "wasm/figure": apparchive.Figure}
 
 // built is the folder in which link leaves its programs.
 const built = work + "/programs/"

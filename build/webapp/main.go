@@ -141,7 +141,7 @@ func writeTemplate() error {
 
 // pack writes the .br and .gz copies of the large files, and then the archive that binaries embed.
 func pack(quality int) error {
-	names := []string{apparchive.Wasm, apparchive.Diagnosis, apparchive.Report, "dist/editor.js", "dist/film.js", ondemand.Translations.File, ondemand.Source.File, ondemand.Search.File}
+	names := []string{apparchive.Wasm, apparchive.Diagnosis, apparchive.Figure, apparchive.Report, "dist/editor.js", "dist/film.js", ondemand.Translations.File, ondemand.Source.File, ondemand.Search.File}
 	previews, err := fs.Glob(os.DirFS("web"), "dist/stills/home/*.json") // the first motion waits for one of them
 	if err != nil {
 		return err

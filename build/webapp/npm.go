@@ -8,6 +8,7 @@ import (
 	"path"
 	"path/filepath"
 
+	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/listing"
 	"github.com/informerscope/informerscope/internal/site/postapp"
@@ -33,18 +34,8 @@ func writeNpmFolder(ctx context.Context, unpatched bool) error {
 		return err
 	}
 	web := os.DirFS("web")
-	app, err := postapp.Read(web)
-	if err != nil {
-		return err
-	}
-	script, err := postapp.Script(web, app)
-	if err != nil {
-		return err
-	}
 	problems := []error{os.CopyFS(npmFolder, os.DirFS("web/npm")), write(npmFolder+"/dist/program.wasm", t.rewriter(unpatched)(wasm))}
-	for _, f := range append(app.Files, script) {
-		problems = append(problems, write(filepath.Join(npmFolder, postapp.Made, f.Name), f.Data))
-	}
+	problems = append(problems, writeApp(web, figure.AppForCalls), writeApp(web, figure.AppWithScreens))
 	for _, name := range filesForNode(web) {
 		data, err := fs.ReadFile(web, name)
 		problems = append(problems, err, write(filepath.Join(npmFolder, name), data))
@@ -52,6 +43,25 @@ func writeNpmFolder(ctx context.Context, unpatched bool) error {
 	// These only check the package's own source.
 	problems = append(problems, os.Remove(npmFolder+"/hosts.d.ts"), os.Remove(npmFolder+"/protocol.d.cts"))
 	return errors.Join(problems...)
+}
+
+// writeApp writes one of the web app's copies for posts.
+func writeApp(web fs.FS, kind figure.AppKind) error {
+	app, err := postapp.Read(web, kind)
+	if err != nil {
+		return err
+	}
+	if kind == figure.AppWithScreens { // a page without a build step can have any block
+		script, err := postapp.Script(web, app)
+		if err != nil {
+			return err
+		}
+		app.Files = append(app.Files, script)
+	}
+	for _, f := range app.Files {
+		err = errors.Join(err, write(filepath.Join(npmFolder, postapp.Made(kind), f.Name), f.Data))
+	}
+	return err
 }
 
 // filesForNode returns the files of the folder web that the program reads.

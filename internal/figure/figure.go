@@ -76,7 +76,7 @@ type Host struct {
 	// Fonts returns the script with the whole fonts. It is nil if the player has them.
 	Fonts func() (File, error)
 	// App returns the copy of the web app that they share. After an error, they do without it.
-	App func() (App, error)
+	App func(AppKind) (App, error)
 	// Screen returns the home page or a stop of the tour. An error is a *Problem.
 	Screen func(Screen, Options) (Shown, error)
 	// LoadPreview returns the preview of a load, with the runs that its picture compares.
@@ -92,6 +92,14 @@ type Host struct {
 	// Anonymise returns a trace with pseudonyms.
 	Anonymise func(*trace.Recorder) *trace.Recorder
 }
+
+// AppKind says how much of the web app a figure needs.
+type AppKind int
+
+const (
+	AppForCalls    AppKind = iota // only the program behind "Try it"
+	AppWithScreens                // about twice as large
+)
 
 // App is the web app in a folder of figures.
 type App struct {

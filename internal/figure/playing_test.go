@@ -161,10 +161,27 @@ func TestWhichFiguresGetTheApp(t *testing.T) {
 	}
 }
 
+func TestOnlyAScreenGetsTheWholeApp(t *testing.T) {
+	for text, want := range map[string]string{
+		"Add a": "figure", "figure: indexer": "figure", "lesson: owns\nplayable: true\nto: 1": "figure",
+		"screen: tour": "app", "screen: home": "app", "load: polling\nobjects: 100\n": "app",
+	} {
+		var programs []string
+		for name := range mustDraw(t, text).Sizes {
+			if name, isProgram := strings.CutSuffix(name, ".wasm.gz"); isProgram {
+				programs = append(programs, name[strings.LastIndex(name, "-")+1:])
+			}
+		}
+		if len(programs) != 1 || programs[0] != want {
+			t.Errorf("%q gets the programs %q, want %s", text, programs, want)
+		}
+	}
+}
+
 func TestAFigureDoesWithoutAnAppThatCannotBeBuilt(t *testing.T) {
 	job, _ := jobOf("Add a", "en")
 	broken := figurehost.New(t.Context(), os.DirFS("../../web"))
-	broken.App = func() (figure.App, error) { return figure.App{}, errors.New("no Go") }
+	broken.App = func(figure.AppKind) (figure.App, error) { return figure.App{}, errors.New("no Go") }
 	d, err := figure.Draw(t.Context(), job, broken)
 	if err != nil {
 		t.Fatal(err)

@@ -1,14 +1,8 @@
 package figure
 
 import (
-	"cmp"
-	"context"
-	"encoding/json"
-	"errors"
 	"slices"
 
-	"github.com/informerscope/informerscope/core/load/loadfile"
-	"github.com/informerscope/informerscope/internal/diagnosis/input"
 	"github.com/informerscope/informerscope/internal/figure/standalone"
 )
 

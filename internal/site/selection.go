@@ -67,7 +67,7 @@ func (s *site) omitsWebFile(name string) bool {
 	if name == apparchive.Page || name == "app/post-files.js" { // only render uses them
 		return true
 	}
-	if name == labFile {
+	if name == labFile || name == apparchive.Figure {
 		return s.EmbedOnly
 	}
 	rest, isStill := strings.CutPrefix(name, "dist/stills/")

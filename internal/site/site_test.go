@@ -26,7 +26,7 @@ import (
 func built(t *testing.T) fs.FS {
 	t.Helper()
 	all := fstest.MapFS{"dist/app.wasm": {Data: []byte("\x00asm")}, "dist/wasm_exec.js": {Data: []byte("// Go's")},
-		"dist/diagnosis.wasm": {Data: []byte("\x00asm")}, "dist/diagnosis-worker.js": {Data: []byte("// Go's")}}
+		"dist/diagnosis.wasm": {Data: []byte("\x00asm")}, "dist/figure.wasm": {Data: []byte("\x00asm")}, "dist/diagnosis-worker.js": {Data: []byte("// Go's")}}
 	for _, name := range []string{"dist/stills/home.svg", "dist/stills/home.zh.svg", "dist/stills/dirty-and-processing/5.svg"} {
 		all[name] = &fstest.MapFile{Data: []byte("<svg/>")}
 	}

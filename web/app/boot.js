@@ -6,11 +6,12 @@
   const t0 = performance.now();
   // This file's own folder, "web/" or, on a site, "web-" with the sum of all that is in it.
   const WEB = (document.currentScript.getAttribute("src") || "web/app/boot.js").replace(/(app\/)?[^/]*$/, "");
-  const PROGRAM = WEB + "dist/app.wasm", STILLS = WEB + "dist/stills/";
+  const PROGRAM = WEB + "dist/app.wasm", CALLS_PROGRAM = WEB + "dist/figure.wasm", STILLS = WEB + "dist/stills/";
 
   // The one page that holds everything, for a stick, carries its files as text: packed, in base64.
   const single = "single" in document.currentScript.dataset;
   const report = document.currentScript.dataset.single === "report";
+  const onlyCalls = document.currentScript.dataset.single === "calls"; // see internal/site/postapp
   if (single) {
     const far = window.fetch;
     // Uint8Array.from with a callback is many times slower on a program of several megabytes.
@@ -88,10 +89,11 @@
   if (lang && lang !== "auto") root.lang = lang;
   const embed = hash.has("embed") && !["0", "false"].includes(hash.get("embed"));
   if (embed) root.dataset.embed = "";
+  const servesCalls = embed && parent !== window && hash.get("p") === "calls"; // in the hidden iframe of a post
   const preferred = storage.local.get("informerscope.lang") || navigator.language;
   const zh = lang && lang !== "auto" ? lang.startsWith("zh") : /^zh/i.test(preferred);
 
-  const times = (window.informerscope = { t0, web: WEB, still: 0, fetched: 0, running: 0 });
+  const times = (window.informerscope = { t0, web: WEB, servesCalls, still: 0, fetched: 0, running: 0 });
 
   let downloaded;
   times.diagnosis = new Promise((done) => { downloaded = done; }); // the file that a site keeps for offline use
@@ -248,7 +250,11 @@
   let program = null;
   function download() {
     if (typeof WebAssembly !== "object") return;
-    program = window.informerscopeDownload({ url: PROGRAM, inline: single, after: pictured(150), onProgress: (part) => progress(part * 0.9) });
+    const get = (url) => window.informerscopeDownload({ url, inline: single, after: pictured(150), onProgress: (part) => progress(part * 0.9) });
+    if (onlyCalls) program = get(CALLS_PROGRAM);
+    // A site for embeds and the offline cache lack the smaller program, and the whole one can answer calls too.
+    else if (servesCalls && !single) program = get(CALLS_PROGRAM).catch(() => get(PROGRAM));
+    else program = get(PROGRAM);
     program.catch(() => {}); // start() tells
   }
   if (lessonsFirst) download();

@@ -6,7 +6,6 @@
 
   const { informerscope: boot } = /** @type {any} */ (window), link = new URLSearchParams(location.hash.slice(1));
   if (parent === window || !link.has("embed")) return;
-  boot.servesCalls = link.get("p") === "calls";
 
   /** @type {MessagePort | undefined} */
   let figure;

@@ -165,18 +165,26 @@ type buildsOnFirstUse interface {
 }
 
 // appForPosts returns figure.Host.App. Posts render without the app too, so a failure is only a warning.
-func (f *flags) appForPosts(cmd *cobra.Command) func() (figure.App, error) {
-	return sync.OnceValues(func() (app figure.App, err error) {
-		web := f.web
-		if source, canBuild := web.(buildsOnFirstUse); canBuild {
-			web, err = source.Built(cmd)
+func (f *flags) appForPosts(cmd *cobra.Command) func(figure.AppKind) (figure.App, error) {
+	built := sync.OnceValues(func() (func(figure.AppKind) (figure.App, error), error) {
+		source, canBuild := f.web.(buildsOnFirstUse)
+		if !canBuild {
+			return postapp.Cached(f.web), nil
 		}
+		web, err := source.Built(cmd)
+		return postapp.Cached(web), err
+	})
+	var warning sync.Once
+	return func(kind figure.AppKind) (app figure.App, err error) {
+		read, err := built()
 		if err == nil {
-			app, err = postapp.Read(web)
+			app, err = read(kind)
 		}
 		if err != nil && cmd.Context().Err() == nil {
-			fmt.Fprintf(cmd.ErrOrStderr(), "warning: the figures have no web app, so Try it ends after a few calls and screens have no sliders: %v; add --app=false to leave it out without this warning\n", err)
+			warning.Do(func() {
+				fmt.Fprintf(cmd.ErrOrStderr(), "warning: the figures have no web app, so Try it ends after a few calls and screens have no sliders: %v; add --app=false to leave it out without this warning\n", err)
+			})
 		}
 		return app, err
-	})
+	}
 }

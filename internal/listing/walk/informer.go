@@ -49,25 +49,41 @@ func (w *walker) informer(e trace.Event) {
 	}
 }
 
-// informerActions has the simulator's actions by their label. Each function starts after the Step event.
-var informerActions = map[string]func(*walker){
-	"start":             by(reflectorWalk.listAndWatch),
-	"start-factory":     (*walker).startFactory,
-	"stop":              by(reflectorWalk.stopInformer),
-	"add-index":         by(storeWalk.addIndexers),
-	"reflector list":    by(reflectorWalk.listAnswered),
-	"reflector replace": by(reflectorWalk.storeList),
-	"reflector watch":   by(reflectorWalk.watchAnswered),
-	"reflector read":    by(reflectorWalk.watchEvent),
-	"reflector closed":  by(reflectorWalk.watchEvent),
-	"reflector timer":   by(reflectorWalk.backoffEnded),
-	"resync resync":     by(reflectorWalk.resync),
-	"controller pop":    by(fifoWalk.beginPop),
-	"controller store":  by(fifoWalk.process),
-	"controller end":    by(fifoWalk.endPop),
+// informerWalk returns the walk of one of the simulator's actions, or nil. Each starts after the Step event. A table
+// would link every walk into programs that show no code.
+func informerWalk(label string) func(*walker) {
+	switch label {
+	case "start":
+		return by(reflectorWalk.listAndWatch)
+	case "start-factory":
+		return (*walker).startFactory
+	case "stop":
+		return by(reflectorWalk.stopInformer)
+	case "add-index":
+		return by(storeWalk.addIndexers)
+	case "reflector list":
+		return by(reflectorWalk.listAnswered)
+	case "reflector replace":
+		return by(reflectorWalk.storeList)
+	case "reflector watch":
+		return by(reflectorWalk.watchAnswered)
+	case "reflector read", "reflector closed":
+		return by(reflectorWalk.watchEvent)
+	case "reflector timer":
+		return by(reflectorWalk.backoffEnded)
+	case "resync resync":
+		return by(reflectorWalk.resync)
+	case "controller pop":
+		return by(fifoWalk.beginPop)
+	case "controller store":
+		return by(fifoWalk.process)
+	case "controller end":
+		return by(fifoWalk.endPop)
+	}
+	return nil
 }
 
-// by adapts the method of one component's walk for informerActions.
+// by adapts the method of one component's walk for informerWalk.
 func by[W ~struct{ *walker }](action func(W)) func(*walker) {
 	return func(w *walker) { action(W{w}) }
 }
@@ -76,7 +92,7 @@ func (w *walker) informerAction(label string) {
 	if strings.HasPrefix(label, "add-index ") {
 		label = "add-index"
 	}
-	if action := informerActions[label]; action != nil {
+	if action := informerWalk(label); action != nil {
 		w.skip()
 		for w.peek(0).Op == trace.ServerLink { // the response has used up a planned error
 			w.skip()

@@ -38,7 +38,7 @@ var web = os.DirFS("../../../web")
 // commandHost is the host of render, without a copy of the web app.
 var commandHost = sync.OnceValue(func() figure.Host {
 	h := figurehost.New(context.Background(), web)
-	h.App = func() (figure.App, error) { return figure.App{URL: "app.html"}, nil }
+	h.App = func(figure.AppKind) (figure.App, error) { return figure.App{URL: "app.html"}, nil }
 	return h
 })
 

@@ -70,7 +70,7 @@ func drawBlock(asked string, listings *listing.Library) (*figure.Drawing, error)
 	drawing, err := figure.DrawGuarded(context.Background(), job, figure.Host{
 		Record: Record, Screen: Screen, LoadPreview: underload.Preview,
 		Player:     func() (figure.File, error) { return figure.File{Name: "player.js"}, nil }, // the page has it already
-		App:        func() (figure.App, error) { return figure.App{URL: r.App}, nil },
+		App:        func(figure.AppKind) (figure.App, error) { return figure.App{URL: r.App}, nil },
 		Listings:   func() (*listing.Library, []string) { return listings, nil },
 		NewPainter: func() (figure.Painter, error) { return nil, figure.NewProblem("page.pixels") },
 		ReadTrace:  func(*input.File) (*input.Trace, error) { return nil, figure.NewProblem("page.trace") },

@@ -3,8 +3,11 @@ package apparchive
 import (
 	"archive/zip"
 	"bytes"
+	"compress/gzip"
+	"io"
 	"io/fs"
 	"math/rand/v2"
+	"slices"
 	"sync"
 	"testing"
 	"testing/fstest"
@@ -13,7 +16,6 @@ import (
 )
 
 func TestArchiveReturnsEveryEncoding(t *testing.T) {
-	// Posts name their files by a hash, so a .gz copy must not depend on how many bytes are written at a time.
 	wasm, random := make([]byte, 300_000), rand.New(rand.NewPCG(1, 2))
 	for i := range wasm {
 		wasm[i] = byte(random.IntN(8))
@@ -25,6 +27,7 @@ func TestArchiveReturnsEveryEncoding(t *testing.T) {
 	web := fstest.MapFS{
 		"boot.js": {Data: []byte("boot")}, "dist/stills/a/0.svg": {Data: []byte("<svg/>")},
 		Wasm: {Data: wasm}, Wasm + ".br": {Data: br.Bytes()}, Wasm + ".gz": {Data: Gzip(wasm)},
+		Diagnosis: {Data: wasm}, Diagnosis + ".br": {Data: br.Bytes()},
 	}
 	archive, err := Pack(web)
 	if err != nil || Verify(archive) != nil {
@@ -36,13 +39,24 @@ func TestArchiveReturnsEveryEncoding(t *testing.T) {
 			t.Errorf("%s: %d bytes, %v; want %d bytes", name, len(got), err, len(want.Data))
 		}
 	}
+	derived, err := mounted.Open(Diagnosis + ".gz")
+	if err != nil {
+		t.Fatal(err)
+	}
+	plain, err := gzip.NewReader(derived)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, err := io.ReadAll(plain); err != nil || !bytes.Equal(got, wasm) {
+		t.Errorf("the derived .gz copy has %d bytes, %v", len(got), err)
+	}
 	dist, _ := fs.Sub(mounted, "dist")
-	if err := fstest.TestFS(dist, "app.wasm", "app.wasm.gz", "app.wasm.br", "stills/a/0.svg"); err != nil {
+	if err := fstest.TestFS(dist, "app.wasm", "app.wasm.gz", "app.wasm.br", "diagnosis.wasm.gz", "stills/a/0.svg"); err != nil {
 		t.Error(err)
 	}
 	stored, _ := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
-	if names, _ := fs.Glob(stored, Wasm+"*"); len(names) != 1 || names[0] != Wasm+".br" {
-		t.Errorf("the archive stores %v, want only the .br copy", names)
+	if names, _ := fs.Glob(stored, "dist/*.wasm*"); !slices.Equal(names, []string{Wasm + ".br", Wasm + ".gz", Diagnosis + ".br"}) {
+		t.Errorf("the archive stores %v, want the .br copies, and the .gz copy that posts get", names)
 	}
 	if Verify(archive[:len(archive)/2]) == nil {
 		t.Error("Verify accepts a truncated archive")

@@ -73,7 +73,8 @@ func openFolder(files fs.FS, dir string) (fs.File, error) {
 			continue
 		}
 		for _, name := range []string{plain, plain + ".gz"} {
-			if derived, ok := derivedCopy(files, path.Join(dir, name)); ok {
+			isStored := slices.ContainsFunc(stored, func(e fs.DirEntry) bool { return e.Name() == name })
+			if derived, ok := derivedCopy(files, path.Join(dir, name)); ok && !isStored {
 				entries = append(entries, fs.FileInfoToDirEntry(derived))
 			}
 		}

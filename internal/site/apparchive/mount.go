@@ -45,10 +45,11 @@ func (m *mounted) Stat(name string) (fs.FileInfo, error) {
 	if err != nil {
 		return nil, err
 	}
-	if derived, ok := derivedCopy(archive, name); ok {
+	info, err := fs.Stat(archive, name)
+	if derived, ok := derivedCopy(archive, name); err != nil && ok {
 		return derived, nil
 	}
-	return fs.Stat(archive, name)
+	return info, err
 }
 
 // Open implements fs.FS. Files can seek, which http.FileServerFS requires.

@@ -9,6 +9,7 @@ import (
 	"io"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/andybalholm/brotli"
@@ -19,6 +20,7 @@ const (
 	Archive   = "dist/.packed.zip"
 	Wasm      = "dist/app.wasm" // the lessons program
 	Diagnosis = "dist/diagnosis.wasm"
+	Figure    = "dist/figure.wasm"         // behind "Try it" in a post
 	Worker    = "dist/diagnosis-worker.js" // runs Diagnosis
 	Page      = "dist/page.txt"            // a copy of index.html, for the app beside the figures of posts
 	Report    = "dist/report.txt"          // the template of an HTML report; web/viewer/diagnosis.js names it too
@@ -33,17 +35,23 @@ func BrotliWriter(w io.Writer, level int) *brotli.Writer {
 	return brotli.NewWriterOptions(w, brotli.WriterOptions{Quality: level, LGWin: 24})
 }
 
-// Gzip returns the content of the .gz copy of a file.
+// Gzip returns the content of the .gz copy of a file, at the highest level.
 func Gzip(data []byte) []byte {
 	var out bytes.Buffer
-	w := gzip.NewWriter(&out)
-	_, _ = w.Write(data) // writing to memory does not fail
+	w, _ := gzip.NewWriterLevel(&out, gzip.BestCompression) // the level is valid
+	_, _ = w.Write(data)                                    // writing to memory does not fail
 	_ = w.Close()
 	return out.Bytes()
 }
 
-// Pack returns an archive of the folder dist in web, without hidden files. Of a file that has a .br copy, it
-// stores only that copy, from which [Mount] derives the others. The same files always give the same bytes.
+// forPosts are the .gz copies that "render" writes beside figures, and must not wait for.
+var forPosts = []string{
+	Wasm + ".gz", Figure + ".gz", "dist/translations.txt.gz", "dist/source.txt.gz", "dist/search.txt.gz", "dist/listings.txt.gz",
+}
+
+// Pack returns an archive of the folder dist in web, without hidden files. Of a file that has a .br copy, it stores
+// that copy, from which [Mount] derives the others, and the .gz copy if posts need it. The same files always give the
+// same bytes.
 func Pack(web fs.FS) ([]byte, error) {
 	var out bytes.Buffer
 	archive := zip.NewWriter(&out)
@@ -51,7 +59,7 @@ func Pack(web fs.FS) ([]byte, error) {
 		if err != nil || d.IsDir() || strings.HasPrefix(d.Name(), ".") {
 			return err
 		}
-		if _, isDerived := derivedCopy(web, name); isDerived {
+		if _, isDerived := derivedCopy(web, name); isDerived && !slices.Contains(forPosts, name) {
 			return nil
 		}
 		data, err := fs.ReadFile(web, name)

@@ -56,6 +56,7 @@
   // The app runs either in this page or in the web component of a lesson page.
   // On a page of the manual, window.informerscope can be a heading with that id.
   function cacheApp(app) {
+    if (app?.servesCalls) return; // its program cannot show the app
     app?.up?.then(() => send({ binary: app.wasm }));
     app?.diagnosis?.then((binary) => send({ binary }));
   }

@@ -40,7 +40,7 @@ func New(ctx context.Context, web fs.FS, fonts ...string) figure.Host {
 			assets, err := standalone.ReadSources(web)
 			return filehash.Fonts(assets), err
 		}),
-		App:         sync.OnceValues(func() (figure.App, error) { return postapp.Read(web) }),
+		App:         postapp.Cached(web),
 		Screen:      export.Screen,
 		LoadPreview: underload.Preview,
 		Listings:    sync.OnceValues(func() (*listing.Library, []string) { return extract.Listings(ctx, web) }),

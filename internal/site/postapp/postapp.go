@@ -1,5 +1,5 @@
-// Package postapp makes the copy of the web app that stands beside the figures of posts. It has one compressed copy of
-// the lessons program, and no subfolders. web/app/post-files.js tells the app where its files are.
+// Package postapp makes the copies of the web app that stand beside the figures of posts. A copy has one compressed
+// program, and no subfolders. web/app/post-files.js tells the app where its files are.
 package postapp
 
 import (
@@ -9,6 +9,7 @@ import (
 	"path"
 	"regexp"
 	"strings"
+	"sync"
 
 	"github.com/informerscope/informerscope/internal/figure"
 	"github.com/informerscope/informerscope/internal/listing"
@@ -16,13 +17,22 @@ import (
 	"github.com/informerscope/informerscope/internal/text/ondemand"
 )
 
-// fetched are the files that the app fetches in a post, or after a link in it has opened a lesson.
-var fetched = []string{
-	apparchive.Wasm, ondemand.Translations.File, ondemand.Source.File, ondemand.Search.File, listing.File, "dist/stills/notes.en.json", "dist/stills/notes.zh.json",
+// contents says what a kind of copy has.
+type contents struct {
+	made    string   // the folder in which the npm package has this copy, instead of the built app
+	fetched []string // the files that it fetches in a post, or after a link in it has opened a lesson
+	mode    string   // the value of data-single, for boot.js
 }
 
-// Made is a folder in which the npm package has the result of Read, instead of the built app.
-const Made = "browser"
+var kinds = map[figure.AppKind]contents{
+	figure.AppForCalls: {made: "calls", mode: "calls", fetched: []string{apparchive.Figure, ondemand.Translations.File}},
+	figure.AppWithScreens: {made: "browser", fetched: []string{
+		apparchive.Wasm, ondemand.Translations.File, ondemand.Source.File, ondemand.Search.File, listing.File, "dist/stills/notes.en.json", "dist/stills/notes.zh.json",
+	}},
+}
+
+// Made returns the folder in which the npm package has the result of Read.
+func Made(kind figure.AppKind) string { return kinds[kind].made }
 
 // pageExtension is not .html, because hosts with clean URLs redirect such a page. "docusaurus serve" loses the site's
 // base path when it does.
@@ -45,40 +55,57 @@ type builder struct {
 	err   error
 }
 
-// Read returns the app's files. web is the folder web, with the built app.
-func Read(web fs.FS) (figure.App, error) {
-	if made, _ := fs.Glob(web, Made+"/app-*"); len(made) > 0 {
+// Cached returns a function that reads each kind of copy at most once. It is safe for concurrent use.
+func Cached(web fs.FS) func(figure.AppKind) (figure.App, error) {
+	readers := map[figure.AppKind]func() (figure.App, error){}
+	for kind := range kinds {
+		readers[kind] = sync.OnceValues(func() (figure.App, error) { return Read(web, kind) })
+	}
+	return func(kind figure.AppKind) (figure.App, error) { return readers[kind]() }
+}
+
+// Read returns the files of a copy. web is the folder web, with the built app.
+func Read(web fs.FS, kind figure.AppKind) (figure.App, error) {
+	if made, _ := fs.Glob(web, Made(kind)+"/app-*"); len(made) > 0 {
 		return readMade(web, made)
 	}
 	b := &builder{web: web}
 	page := unneeded.ReplaceAllString(string(b.read(apparchive.Page)), "")
-	script, style := b.read("app/post-files.js"), []byte{}
+	script := b.read("app/post-files.js")
 	for _, m := range scriptLink.FindAllStringSubmatch(page, -1) {
 		script = append(script, b.read(m[1])...)
 	}
+	b.add(".js", script)
+	for _, name := range kinds[kind].fetched {
+		b.add("-"+path.Base(name)+".gz", b.gzipped(name))
+	}
+	// With data-single, the app expects no previews and no other copies of its files.
+	links := `<link rel="icon" href="data:,">
+<meta name="robots" content="noindex">
+<script src="` + prefix + `.js" data-single="` + kinds[kind].mode + `"></script>
+`
+	if kind == figure.AppWithScreens { // the other copy shows nothing
+		b.addStyle(page)
+		links += `<link rel="stylesheet" href="` + prefix + `.css">` + "\n"
+	}
+	page = sheetLink.ReplaceAllString(scriptLink.ReplaceAllString(page, ""), "")
+	b.add(pageExtension, []byte(strings.Replace(page, "</head>", links+"</head>", 1)))
+	if b.err != nil {
+		return figure.App{}, b.err
+	}
+	return b.named(), nil
+}
+
+// addStyle adds the style sheets of a page as one file, and their fonts.
+func (b *builder) addStyle(page string) {
+	var style []byte
 	for _, m := range sheetLink.FindAllStringSubmatch(page, -1) {
 		style = append(style, b.read(m[1])...)
 	}
 	for _, m := range fontURL.FindAllSubmatch(style, -1) {
 		b.add("-"+string(m[1]), b.read("fonts/"+string(m[1])))
 	}
-	for _, name := range fetched {
-		b.add("-"+path.Base(name)+".gz", b.gzipped(name))
-	}
-	// With data-single, the app expects no previews and no other copies of its files.
-	links := `<link rel="icon" href="data:,">
-<meta name="robots" content="noindex">
-<script src="` + prefix + `.js" data-single></script>
-<link rel="stylesheet" href="` + prefix + `.css">
-</head>`
-	page = sheetLink.ReplaceAllString(scriptLink.ReplaceAllString(page, ""), "")
-	b.add(".js", script)
 	b.add(".css", fontURL.ReplaceAll(style, []byte("url("+prefix+"-$1)")))
-	b.add(pageExtension, []byte(strings.Replace(page, "</head>", links, 1)))
-	if b.err != nil {
-		return figure.App{}, b.err
-	}
-	return b.named(), nil
 }
 
 func readMade(web fs.FS, names []string) (app figure.App, err error) {

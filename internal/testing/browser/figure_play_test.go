@@ -204,6 +204,10 @@ func TestTryItContinuesOnTheApp(t *testing.T) {
 	p.Wait(`state().startsWith("1 ")`)
 	assertIdle(p)
 
+	if n := blog.downloads.Load(); n != 1 {
+		t.Errorf("the calls downloaded %d programs", n)
+	}
+
 	// The screens start with what the reader has chosen, and each takes the place of the app before it.
 	const inApp = `((n, selector) => part(n, ".running iframe")?.contentDocument.querySelector(selector))`
 	runScript(p, `see(2); const slider = part(2, "[name=workers]"); slider.value = 4; for (const type of ["input", "change"]) slider.dispatchEvent(new Event(type, { bubbles: true }))`)
@@ -220,8 +224,8 @@ func TestTryItContinuesOnTheApp(t *testing.T) {
 	p.Wait(`part(1, "#results")`)
 	runScript(p, `part(1, "#calls input").value = "pie"; part(1, "#calls form").requestSubmit()`)
 	p.Wait(`caption(1).includes("pie") && !part(3, "iframe")`)
-	if n := blog.downloads.Load(); n != 1 {
-		t.Errorf("the app was downloaded %d times", n)
+	if n := blog.downloads.Load(); n != 2 {
+		t.Errorf("got %d downloads, want one for the calls and one for the screens", n)
 	}
 }
 
@@ -284,7 +288,20 @@ func TestAFigureSaysWhyTheAppCannotStart(t *testing.T) {
 
 func TestTryItContinuesOnAHostedApp(t *testing.T) {
 	t.Parallel()
-	app := Serve(t)
+	// It needs only its own program. A site for embeds lacks that one.
+	for _, missing := range []string{"app.wasm", "figure.wasm"} {
+		t.Run("without "+missing, func(t *testing.T) {
+			t.Parallel()
+			app := Serve(t)
+			for _, suffix := range []string{"", ".gz"} {
+				app.File("/web/dist/"+missing+suffix, http.StatusNotFound, "text/plain", "")
+			}
+			tryOnHostedApp(t, app)
+		})
+	}
+}
+
+func tryOnHostedApp(t *testing.T, app *Site) {
 	index, err := os.ReadFile(filepath.Join(Root(t), "index.html"))
 	if err != nil {
 		t.Fatal(err)

@@ -129,7 +129,7 @@ func (d Drawer) host(c *conditions) figure.Host {
 	host.ReadTrace = func(*input.File) (*input.Trace, error) { return nil, c.stop(NoTraces) }
 	// The page has the player, and is itself the app that continues a figure's calls.
 	host.Player = func() (figure.File, error) { return figure.File{Name: "player.js"}, nil }
-	host.App = func() (figure.App, error) { return figure.App{URL: "app.html"}, nil }
+	host.App = func(figure.AppKind) (figure.App, error) { return figure.App{URL: "app.html"}, nil }
 	return host
 }
 
