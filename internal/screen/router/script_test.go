@@ -355,6 +355,8 @@ var unscripted = []string{
 	// Only views send these.
 	"editor.Save", "calls.Call", "calls.Undo", "calls.Leave", "calls.Toggle", "codefigure.Place", "replayer.ToggleClip", "votes.Reopen",
 	"drafts.Chosen", "drafts.Delete",
+	// It has a whole drawing. The editor's own tests answer with one.
+	"editor.Drawn",
 }
 
 // Each message of the screens has a word, so that a script can give it.
