@@ -18,7 +18,7 @@ import (
 func blocksPage(t *testing.T, blocks ...string) string {
 	t.Helper()
 	web := os.DirFS(filepath.Join(Root(t), "web"))
-	app, err := postapp.Read(web)
+	app, err := postapp.Read(web, figure.AppWithScreens)
 	if err != nil {
 		t.Fatal(err)
 	}
