@@ -7,7 +7,7 @@ GO         ?= go
 STILLS     ?=
 # Set to false to leave the source of client-go and controller-runtime out of make wasm.
 LISTINGS   ?=
-# Brotli quality for make wasm, from 0 to 11 (default: 9, as in releases).
+# Brotli quality for make wasm, from 0 to 11 (default: 9; releases use 10).
 BROTLI     ?=
 # Arguments for make run.
 SERVE      ?= serve --demo

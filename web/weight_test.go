@@ -5,6 +5,7 @@ package web
 import (
 	"archive/zip"
 	"bytes"
+	"fmt"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -17,18 +18,29 @@ import (
 	"github.com/informerscope/informerscope/internal/site/postapp"
 )
 
-// sizeAlarm is the download size of a program, in bytes, above which a large import is the likely cause.
-// It includes 115 kB for the parsers of Markdown and TOML, with which the app reads a class plan.
-const sizeAlarm = 5_615_000
+// releaseLevel is the Brotli level of the programs in a release.
+const releaseLevel = 10
+
+// sizeAlarm is the download size of a program in a release, in bytes, above which a large import is the likely cause.
+const sizeAlarm = 5_100_000
 
 func TestEachProgramIsBelowTheSizeAlarm(t *testing.T) {
+	for _, script := range []string{"../tools/release/run", "../tools/release/tag"} {
+		if want := fmt.Sprint("wasm BROTLI=", releaseLevel); !bytes.Contains(readFile(t, script), []byte(want)) {
+			t.Errorf("%s lacks %q", script, want)
+		}
+	}
 	for _, name := range []string{apparchive.Wasm, apparchive.Diagnosis} {
 		t.Run(filepath.Base(name), func(t *testing.T) {
 			t.Parallel()
 			wasm := readFile(t, name)
-			// make test writes the .br copy at a lower level than a release does.
-			packed := packedSize(t, wasm, apparchive.BrotliLevel)
-			t.Logf("%d bytes, %d at Brotli %d", len(wasm), packed, apparchive.BrotliLevel)
+			// The release's level takes a minute. A program that passes at the build's lower one can do without it.
+			if built := len(readFile(t, name+".br")); built <= sizeAlarm {
+				t.Logf("%d bytes, %d with Brotli as built", len(wasm), built)
+				return
+			}
+			packed := packedSize(t, wasm, releaseLevel)
+			t.Logf("%d bytes, %d at Brotli %d", len(wasm), packed, releaseLevel)
 			if packed > sizeAlarm {
 				t.Errorf("want at most %d bytes; look for new imports with go list -deps", sizeAlarm)
 			}

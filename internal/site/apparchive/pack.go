@@ -26,7 +26,8 @@ const (
 	Report    = "dist/report.txt"          // the template of an HTML report; web/viewer/diagnosis.js names it too
 )
 
-// BrotliLevel is the level of the .br copies that releases ship.
+// BrotliLevel is the level of the .br copies in a build that a user waits for. Releases use the next level, which makes
+// them a tenth smaller and takes five times as long.
 const BrotliLevel = 9
 
 // BrotliWriter returns the compressor of a WebAssembly program. Its window is the largest that browsers accept,

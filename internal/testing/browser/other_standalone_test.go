@@ -102,8 +102,8 @@ func TestOtherBrowsersScrollThroughTheExamplePost(t *testing.T) {
 				w.wait(fmt.Sprintf(`%s(%d)`, tryFigure, n))
 				w.picture(fmt.Sprintf("example-%s-%v-tried-%d", width, moves, n))
 			}
-			if n := blog.downloads.Load(); n != 1 {
-				t.Errorf("the app was downloaded %d times", n)
+			if n := blog.downloads.Load(); n != 2 {
+				t.Errorf("got %d downloads, want one for the screen and one for the calls", n)
 			}
 		}
 	}
