@@ -108,14 +108,21 @@ func gzipped(data []byte, level int) []byte {
 	return b.Bytes()
 }
 
-// gzippedWasm returns a binary or a part in gzip format. It reuses the build's copy if the checksum
-// in the gzip trailer shows that the copy is current.
+// gzippedWasm returns a binary or a part in gzip format.
 func (s *site) gzippedWasm(name string, wasm []byte) []byte {
+	if gz := s.builtGzip(name, wasm); gz != nil {
+		return gz
+	}
+	return gzipped(wasm, s.gzipLevel())
+}
+
+// builtGzip returns the build's .gz copy of a binary, or nil unless the checksum in its trailer shows that it is current.
+func (s *site) builtGzip(name string, wasm []byte) []byte {
 	gz, err := fs.ReadFile(s.Web, name+".gz")
 	if err == nil && len(gz) > 8 && binary.LittleEndian.Uint32(gz[len(gz)-8:]) == crc32.ChecksumIEEE(wasm) {
 		return gz
 	}
-	return gzipped(wasm, s.gzipLevel())
+	return nil
 }
 
 // Size is the number of all bytes.

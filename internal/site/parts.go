@@ -28,13 +28,26 @@ type binaryPart struct {
 	Adler uint32 `json:"adler"` // the file's Adler-32 checksum
 }
 
+// isOversized reports whether a binary needs parts, because the site would have too large a copy of it.
+func (s *site) isOversized(name string, binary []byte) bool {
+	if len(binary) <= maxUnsplit {
+		return false
+	}
+	if s.Copies != OneCopy {
+		return true
+	}
+	// The site has only the .gz copy. Whole, it compiles while it downloads, and the build has already compressed it.
+	gz := s.builtGzip(name, binary)
+	return gz == nil || len(gz) > maxFileSize
+}
+
 // splitBinaries replaces each oversized binary in files with parts of about equal size. It returns
 // the parts in order, by the base name of their binary.
-func splitBinaries(files map[string][]byte) map[string][]binaryPart {
+func (s *site) splitBinaries(files map[string][]byte) map[string][]binaryPart {
 	parts := map[string][]binaryPart{}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		binary := files[name]
-		if path.Ext(name) != ".wasm" || len(binary) <= maxUnsplit {
+		if path.Ext(name) != ".wasm" || !s.isOversized(name, binary) {
 			continue
 		}
 		delete(files, name)

@@ -30,7 +30,7 @@ func TestOnlyOversizedBinariesAreSplit(t *testing.T) {
 	zeros := make([]byte, 2*maxUnsplit)
 	for size, want := range map[int]int{maxUnsplit: 0, maxUnsplit + 1: 2, 2*maxUnsplit - 3: 2, 2 * maxUnsplit: 3} {
 		files := map[string][]byte{wasmFile: zeros[:size]}
-		parts := splitBinaries(files)["app.wasm"]
+		parts := (&site{Options: Options{Copies: Uncompressed}}).splitBinaries(files)["app.wasm"]
 		if len(parts) != want || len(files) != max(want, 1) {
 			t.Errorf("%d bytes: got %d parts and %d files, want %d parts", size, len(parts), len(files), want)
 		}
@@ -125,6 +125,19 @@ func TestNoFileExceedsTheLimitOfStaticHosts(t *testing.T) {
 				t.Error("the home page links to single.html, which was omitted")
 			}
 		})
+	}
+}
+
+func TestABinaryStaysWholeIfItsOnlyCopyFits(t *testing.T) {
+	o, large := options(t), make([]byte, maxFileSize+1)
+	built := gzipped(large, 1)
+	o.EmbedOnly, o.Copies, o.Only = true, OneCopy, []string{}
+	o.Web.(fstest.MapFS)[wasmFile].Data = large
+	o.Web.(fstest.MapFS)[wasmFile+".gz"] = &fstest.MapFile{Data: built}
+	tree := mustMake(t, o)
+	copies := slices.DeleteFunc(tree.Names(), func(name string) bool { return !strings.Contains(name, "/dist/app.") })
+	if len(copies) != 1 || !bytes.Equal(tree.Get(copies[0]), built) {
+		t.Errorf("the site has %q, want only the build's .gz copy", copies)
 	}
 }
 

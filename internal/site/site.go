@@ -263,7 +263,7 @@ func (s *site) program() error {
 	for _, j := range joins {
 		sum.Write(all[j.name]) // their content also depends on the index
 	}
-	s.parts = splitBinaries(all)
+	s.parts = s.splitBinaries(all)
 	sum.Write(s.partsJSON())
 	folder := "web-" + hex.EncodeToString(sum.Sum(nil)[:8]) + "/"
 	s.app = v1 + folder
