@@ -14,6 +14,7 @@ import (
 type candidate struct {
 	Call
 	verb, actor string // of its main command
+	isTried     bool   // each try replays the scenario
 	isChosen    bool
 }
 
@@ -65,10 +66,11 @@ func (o *offer) choose() (chosen []Call) {
 			if round == filling {
 				isDue = fits
 			}
-			if c.isChosen || !isDue || total == maxWithExtra {
+			if c.isTried || !isDue || total == maxWithExtra {
 				continue
 			}
-			if c.isChosen = o.hasEffect(c.Commands); !c.isChosen {
+			c.isTried, c.isChosen = true, o.hasEffect(c.Commands)
+			if !c.isChosen {
 				continue
 			}
 			covered, total, c.IsExtra = append(covered, c.verb), total+1, !fits
