@@ -29,7 +29,9 @@ func (s *site) withFigures(ctx context.Context, d docPage, p page, text string) 
 	}
 	read.Lang = p.Lang
 	renderer := figurehost.New(ctx, s.Web)
-	renderer.App = func(postfigure.AppKind) (postfigure.App, error) { return postfigure.App{URL: up(docFiguresFolder) + v1}, nil } // the site's own
+	renderer.App = func(postfigure.AppKind) (postfigure.App, error) {
+		return postfigure.App{URL: up(docFiguresFolder) + v1}, nil
+	} // the site's own
 	markup := make([]string, len(read.Blocks))
 	var work []func() error
 	for i, b := range read.Blocks {
