@@ -232,8 +232,8 @@ func TestSnippetAdaptersPublishTheApp(t *testing.T) {
 			if said, err := p.shell(p.builds[0]).CombinedOutput(); err != nil {
 				t.Fatalf("%v\n%s", err, said)
 			}
-			if programs, _ := filepath.Glob(filepath.Join(p.dir, p.out, "informerscope-figures/*.wasm*")); len(programs) != 1 {
-				t.Errorf("the site has the programs %q", programs)
+			if programs, _ := filepath.Glob(filepath.Join(p.dir, p.out, "informerscope-figures/*.wasm*")); len(programs) != 2 {
+				t.Errorf("the site has the programs %q, want one for the calls and one for the screen", programs)
 			}
 			files := http.StripPrefix("/blog", http.FileServer(http.Dir(filepath.Join(p.dir, p.out))))
 			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
