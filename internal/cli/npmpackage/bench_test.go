@@ -24,7 +24,7 @@ for (let i = 0; i < process.argv[2]; i++) {
 process.exit(0);`
 	withOurs = `import MarkdownIt from "markdown-it";
 import plugin from "informerscope/markdown-it";
-const md = new MarkdownIt().use(plugin);
+const md = new MarkdownIt().use(plugin, { assetsDir: "public" });
 for (let i = 0; i < process.argv[2]; i++) {
   if (!md.render("~~~informerscope\nAdd k" + i + "\nAdd db\nW1 Get\nAdd k" + i + "\nW1 Done\n~~~").includes("<informerscope-figure")) process.exit(1);
 }

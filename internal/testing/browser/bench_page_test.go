@@ -283,9 +283,11 @@ func (s *shelf) load(t *testing.T, url string, e entrant, rest bool) (r reading)
 		time.Sleep(3 * time.Second)
 		// The figures of a post play once, and the page is idle after that.
 		const plays = `[...document.querySelectorAll("informerscope-figure")].some((f) => f.shadowRoot?.querySelector("#play.playing"))`
-		for Eval[bool](p, plays) {
-			p.Wait("!" + plays)
-			time.Sleep(4 * time.Second) // the next figure waits before it starts
+		// The next figure waits before it starts, so one look can fall between two of them.
+		for played := time.Now(); time.Since(played) < 3*time.Second; time.Sleep(200 * time.Millisecond) {
+			if Eval[bool](p, plays) {
+				played = time.Now()
+			}
 		}
 		busy, was := p.Busy(), Eval[int](p, frames)
 		time.Sleep(10 * time.Second)
