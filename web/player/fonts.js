@@ -10,7 +10,9 @@ const wholeFonts = new Map();
 function addFonts(fonts) {
   // Fonts belong to the whole page, so ours have a name that the page does not use.
   for (const [weight, base64] of Object.entries(fonts)) {
-    document.fonts.add(new FontFace("informerscope-text", Uint8Array.from(atob(base64), (c) => c.charCodeAt(0)), { weight }));
+    const binary = atob(base64), bytes = new Uint8Array(binary.length);
+    for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i); // Uint8Array.from is many times slower
+    document.fonts.add(new FontFace("informerscope-text", bytes, { weight }));
   }
 }
 

@@ -42,9 +42,11 @@ async function mountFigure(element, sheet) {
   const parts = figureParts(element, url), { fonts } = element.dataset;
   const [markup] = await Promise.all([parts.first(), fonts && loadWholeFonts(new URL(fonts, url).href)]);
   const shadow = /** @type {ShadowRoot} */ (element.shadowRoot); // from showImage
+  const root = /** @type {HTMLElement} */ (rootOf(markup));
+  followColour(root, getComputedStyle(element).color); // once the figure is in the page, this would style it twice
   shadow.innerHTML = '<span class="sr" id="page-colour"></span><slot></slot>';
-  shadow.prepend(rootOf(markup));
-  const [root, pageColour] = /** @type {HTMLElement[]} */ ([...shadow.children]);
+  const pageColour = /** @type {HTMLElement} */ (shadow.firstElementChild);
+  shadow.prepend(root);
   if (element.isConnected && !root.querySelector("style")?.sheet) {
     root.remove();
     throw new Error("Informerscope shows only an image, because the page's Content-Security-Policy lacks style-src 'unsafe-inline'");
@@ -78,7 +80,7 @@ async function mountFigure(element, sheet) {
   };
   pageColour.ontransitionend = followPage;
   new ResizeObserver(followPage).observe(pageColour); // a hidden element has no transitions
-  followPage();
+  screen?.update();
   return { player, screen };
 }
 
