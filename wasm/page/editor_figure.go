@@ -37,7 +37,7 @@ func (p *Page) drawFigure(e editor.DrawFigure) {
 	answer := func(result string, interactive any) {
 		p.say(editor.Drawn{Request: e.Request, Result: preview.ReadResult(result), Figure: interactive})
 	}
-	browser.Settled(drawer().Call("draw", request), func(outcome app.Value) {
+	browser.Settled(drawer().Call("draw", "preview", request), func(outcome app.Value) {
 		switch outcome.Get("kind").String() {
 		case "drawn":
 			answer(outcome.Get("result").String(), outcome.Get("figure"))

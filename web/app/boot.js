@@ -5,7 +5,8 @@
   "use strict";
   const t0 = performance.now();
   // This file's own folder, "web/" or, on a site, "web-" with the sum of all that is in it.
-  const WEB = (document.currentScript.getAttribute("src") || "web/app/boot.js").replace(/(app\/)?[^/]*$/, "");
+  // An inline script has no folder, and neither has the copy beside a post. Both answer for "web/" themselves.
+  const WEB = (document.currentScript.getAttribute("src") ?? "").replace(/(app\/)?[^/]*$/, "") || "web/";
   const PROGRAM = WEB + "dist/app.wasm", CALLS_PROGRAM = WEB + "dist/figure.wasm", STILLS = WEB + "dist/stills/";
 
   // The one page that holds everything, for a stick, carries its files as text: packed, in base64.

@@ -1,5 +1,6 @@
-// Draws the editor's figures in a Web Worker, so that the page answers each key. The worker runs the lessons program
-// that the page has already compiled; wasm/drawer_js.go is its side, and wasm/page/editor_figure.go is the caller.
+// Draws figures in a Web Worker, so that the page answers each key and scrolls. The worker runs the lessons program that
+// the page has already compiled, and wasm/drawer_js.go is its side. The callers are wasm/page/editor_figure.go for the
+// editor, and post-frame.js for the script tag.
 (() => {
   "use strict";
 
@@ -12,7 +13,7 @@
 
   /**
    * @typedef {{kind: "drawn", result: string, figure: string} | {kind: "dropped" | "crashed" | "no-worker"}} Outcome
-   * @typedef {{request: string, done: (outcome: Outcome) => void}} Job
+   * @typedef {{action: "preview" | "block", request: string, done: (outcome: Outcome) => void}} Job
    * @typedef {{call: (request: {action: string, value: string}) => Promise<{value: string, view: string}>}} Client
    * @typedef {{client: Promise<Client>, stop: AbortController, texts: Set<string>}} Thread
    */
@@ -66,7 +67,7 @@
         await sendTexts(own);
         if (job !== wanted) return { kind: "dropped" }; // the text has changed while the worker started
         running = { job, since: performance.now() };
-        const { value, view } = await client.call({ action: "draw", value: job.request });
+        const { value, view } = await client.call({ action: job.action, value: job.request });
         if (performance.now() - running.since > MAX_REUSED) endThread();
         return { kind: "drawn", result: value, figure: view };
       } catch (error) {
@@ -104,12 +105,13 @@
     return {
       /**
        * Draws a block instead of any earlier one.
+       * @param {Job["action"]} action
        * @param {string} request
        * @returns {Promise<Outcome>}
        */
-      draw: (request) => new Promise((done) => {
+      draw: (action, request) => new Promise((done) => {
         drop();
-        wanted = { request, done };
+        wanted = { action, request, done };
         if (!isServing) void serve();
       }),
       drop,

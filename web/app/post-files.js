@@ -31,7 +31,7 @@
   }
 
   window.fetch = async (url, options) => {
-    if (!String(url).startsWith("dist/")) return plainFetch(url, options);
+    if (!String(url).startsWith("web/dist/")) return plainFetch(url, options);
     const response = await fetchOnce(prefix + String(url).split("/").pop() + ".gz");
     // download.js decompresses the program itself, so that it can show the progress.
     if (!response.ok || String(url).endsWith(".wasm")) return response;

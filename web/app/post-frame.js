@@ -30,16 +30,25 @@
   /** @type {Promise<void> | undefined} */
   let textsLoaded;
 
-  /** @param {string} request Draws a code block, which can need any of the app's texts. It returns nothing if it fails. */
-  async function draw(request) {
+  /** Loads the texts that a code block can need, for the worker and for this page's program, which draws for print. */
+  async function loadTexts() {
     const read = async (/** @type {string} */ file) => {
       const response = await fetch(boot.web + file);
       if (!response.ok) throw new Error(`${file}: ${response.status}`);
       return response.text();
     };
+    const [translations, listings] = await Promise.all([read("dist/translations.txt"), read("dist/listings.txt")]);
+    boot.loadTexts(translations, listings);
+    boot.packedText = (/** @type {"translations" | "listings"} */ name) => ({ translations, listings })[name];
+  }
+
+  /** @param {string} request Draws a code block. It returns nothing if it fails. */
+  async function draw(request) {
     try {
-      await (textsLoaded ??= Promise.all([read("dist/translations.txt"), read("dist/listings.txt")]).then((texts) => boot.loadTexts(...texts)));
-      return boot.drawBlock(request);
+      await (textsLoaded ??= loadTexts());
+      // This iframe shares the thread of the post, which a drawing would block for seconds.
+      const outcome = await boot.programs.drawer.draw("block", request);
+      return outcome.kind === "no-worker" ? boot.drawBlock(request) : outcome.figure;
     } catch (error) {
       return console.error(error);
     }

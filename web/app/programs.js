@@ -197,14 +197,17 @@
 
     /** @type {Promise<any> | undefined} The result of informerscopeDrawer in drawer.js. */
     let loadedDrawer;
-    /** Draws the editor's figures in a Web Worker. Without its scripts, the lessons program draws them itself. */
+    /** Draws figures in a Web Worker. Without its scripts, the lessons program draws them itself. */
     const drawer = {
-      /** @param {string} request */
-      draw(request) {
+      /**
+       * @param {"preview" | "block"} action See wasm/drawer_js.go.
+       * @param {string} request
+       */
+      draw(action, request) {
         const scripts = boot.single ? [] : DRAWER_SCRIPTS;
         loadedDrawer ??= Promise.all(scripts.map((name) => import(new URL(boot.web + name, document.baseURI).href)))
           .then(() => /** @type {any} */ (window).informerscopeDrawer(boot), () => null);
-        return loadedDrawer.then((d) => d?.draw(request) ?? { kind: "no-worker" });
+        return loadedDrawer.then((d) => d?.draw(action, request) ?? { kind: "no-worker" });
       },
       drop: () => void loadedDrawer?.then((d) => d?.drop()),
       end: () => void loadedDrawer?.then((d) => d?.end()),

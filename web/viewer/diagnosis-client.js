@@ -1,6 +1,6 @@
 // Starts the diagnosis program and sends it requests. It prefers a Web Worker, so that reading a large
 // file does not block the page. Package internal/screen/diagnosis lists the messages. web/app/drawer.js starts
-// the editor's worker in the same way.
+// the worker for figures in the same way.
 (() => {
   "use strict";
 
@@ -43,7 +43,7 @@
 
   /**
    * A page without an origin, which is a local file or a sandboxed iframe, can start a worker only from a blob.
-   * @param {string} url
+   * @param {string} url It is relative, so that web/app/post-files.js knows it.
    */
   async function startBlobWorker(url) {
     const text = document.querySelector("script[data-worker]")?.textContent ?? await (await fetch(url)).text();
@@ -90,7 +90,7 @@
    */
   async function connect({ web, single, program, needsWorker, signal, onRedraw, onCrash }) {
     const url = new URL(web + SCRIPT, document.baseURI).href;
-    const connecting = (single || self.origin === "null" ? startBlobWorker(url) : startWorker(url))
+    const connecting = (single || self.origin === "null" ? startBlobWorker(web + SCRIPT) : startWorker(url))
       .catch((error) => (needsWorker ? Promise.reject(error) : startInPage(url)));
     signal.addEventListener("abort", () => connecting.then(({ close }) => close(), () => {}));
     const [{ port }, binary] = await Promise.all([connecting, program]);

@@ -1,4 +1,4 @@
-// Runs a program for diagnosis-client.js: wasm/diagnosis, or the lessons program when it draws the editor's figures.
+// Runs a program for diagnosis-client.js: wasm/diagnosis, or the lessons program when it draws figures.
 // The build appends this file to Go's wasm_exec.js. It is the script of a Web Worker, and runs in the page where a
 // worker is not allowed.
 (() => {

@@ -43,7 +43,7 @@ func TestTheWebAppIsBuiltOnlyWhenACommandNeedsIt(t *testing.T) {
 
 func TestAPostGetsTheAppThatIsBuiltOnFirstUse(t *testing.T) {
 	t.Chdir(t.TempDir())
-	built, err := apparchive.Pack(fstest.MapFS{apparchive.Wasm: {Data: []byte("program")}, apparchive.Figure: {}, apparchive.Page: {Data: informerscope.IndexHTML}, "dist/wasm_exec.js": {},
+	built, err := apparchive.Pack(fstest.MapFS{apparchive.Wasm: {Data: []byte("program")}, apparchive.Figure: {}, apparchive.Worker: {}, apparchive.Page: {Data: informerscope.IndexHTML}, "dist/wasm_exec.js": {},
 		"dist/translations.txt": {}, "dist/source.txt": {}, "dist/search.txt": {}, listing.File: {}, "dist/stills/notes.en.json": {}, "dist/stills/notes.zh.json": {}})
 	if err != nil {
 		t.Fatal(err)

@@ -21,13 +21,15 @@ import (
 type contents struct {
 	made    string   // the folder in which the npm package has this copy, instead of the built app
 	fetched []string // the files that it fetches in a post, or after a link in it has opened a lesson
+	scripts []string // those that the page would import when it needs them
 	mode    string   // the value of data-single, for boot.js
 }
 
 var kinds = map[figure.AppKind]contents{
 	figure.AppForCalls: {made: "calls", mode: "calls", fetched: []string{apparchive.Figure, ondemand.Translations.File}},
-	figure.AppWithScreens: {made: "browser", fetched: []string{
-		apparchive.Wasm, ondemand.Translations.File, ondemand.Source.File, ondemand.Search.File, listing.File, "dist/stills/notes.en.json", "dist/stills/notes.zh.json",
+	figure.AppWithScreens: {made: "browser", scripts: []string{"viewer/diagnosis-client.js", "app/drawer.js"}, fetched: []string{
+		apparchive.Wasm, apparchive.Worker, ondemand.Translations.File, ondemand.Source.File, ondemand.Search.File, listing.File,
+		"dist/stills/notes.en.json", "dist/stills/notes.zh.json",
 	}},
 }
 
@@ -74,6 +76,9 @@ func Read(web fs.FS, kind figure.AppKind) (figure.App, error) {
 	script := b.read("app/post-files.js")
 	for _, m := range scriptLink.FindAllStringSubmatch(page, -1) {
 		script = append(script, b.read(m[1])...)
+	}
+	for _, name := range kinds[kind].scripts {
+		script = append(script, b.read(name)...)
 	}
 	b.add(".js", script)
 	for _, name := range kinds[kind].fetched {

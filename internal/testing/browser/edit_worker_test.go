@@ -17,10 +17,15 @@ const countsWorkers = `window.workers = {started: 0, alive: 0};
 		terminate() { super.terminate(); workers.alive-- }
 	};`
 
+// keepsDrawings gives the top window the last figure that a worker has drawn.
+const keepsDrawings = `window.Worker = class extends Worker {
+		constructor(...all) { super(...all); this.addEventListener("message", ({data}) => { if (data.view) top.drawnByWorker = data.view }) }
+	};`
+
 // faultyWorker precedes the worker's script. It never finishes a block with the key "endless", and fails on "fatal".
 const faultyWorker = `addEventListener("message", (event) => {
 	const { action, value } = event.data;
-	if (action !== "draw") return;
+	if (action !== "preview") return;
 	while (value.includes("endless"));
 	if (value.includes("fatal")) { event.stopImmediatePropagation(); postMessage({ failure: "out of memory", kind: "memory" }) }
 });
@@ -109,11 +114,8 @@ func TestTheEditorDrawsWithoutAWorker(t *testing.T) {
 func TestTheEditorHasAWorkerOnASiteAndInItsOfflineCopy(t *testing.T) {
 	t.Parallel()
 	dir, url := writtenSite(t)
-	const countsDrawings = `window.Worker = class extends Worker {
-		constructor(...all) { super(...all); this.addEventListener("message", ({data}) => { if (data.view) window.drawnByWorker = data.view }) }
-	};`
 	for _, app := range []string{url + "v1/", "file://" + filepath.ToSlash(filepath.Join(dir, "single.html"))} {
-		p := Open(t, app+"#p=edit&lang=en", Options{Before: countsDrawings, Allow: []string{"file:"}}).Ready()
+		p := Open(t, app+"#p=edit&lang=en", Options{Before: keepsDrawings, Allow: []string{"file:"}}).Ready()
 		p.Wait(editText + ` !== ''`)
 		typesInto(p, "Add coffee")
 		p.Wait(`window.drawnByWorker?.includes('coffee') && document.querySelector('edit-post > img')?.src.includes('coffee')`)

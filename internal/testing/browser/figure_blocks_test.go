@@ -5,12 +5,14 @@ package browser
 import (
 	"fmt"
 	"os"
+	"path"
 	"path/filepath"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/informerscope/informerscope/internal/figure"
+	"github.com/informerscope/informerscope/internal/figure/standalone"
 	"github.com/informerscope/informerscope/internal/site/postapp"
 )
 
@@ -77,4 +79,34 @@ func TestTheScriptTagDrawsBlocksAsTheyComeNear(t *testing.T) {
 	}
 	runScript(p, `text(29).scrollIntoView()`)
 	p.Wait(`stepAt(29)`)
+}
+
+func TestTheScriptTagDrawsInAWorkerIfItCan(t *testing.T) {
+	t.Parallel()
+	url := hostBlog(t, blocksPage(t, "lang: zh\nAdd coffee\nW1 Get")).URL
+	const isDrawn = `/\p{Script=Han}/u.test(part(0, ".player .shown .caption")?.textContent) && part(0, "#code:not([hidden])")`
+
+	p := Open(t, url, Options{ReducedMotion: true, Before: playProbes + keepsDrawings})
+	p.Wait(isDrawn + ` && window.drawnByWorker?.includes("coffee")`)
+	assertIdle(p)
+
+	const hasNoWorker = `window.Worker = class { constructor() { throw new Error("no worker") } };`
+	Open(t, url, Options{ReducedMotion: true, Before: playProbes + hasNoWorker, Allow: []string{"no worker"}}).Wait(isDrawn)
+}
+
+// A link in a screen of a post opens that copy of the app as a page of its own.
+func TestTheAppBesideAPostFindsItsFiles(t *testing.T) {
+	t.Parallel()
+	post := blocksPage(t)
+	apps, _ := filepath.Glob(filepath.Join(filepath.Dir(post), "app-*.htm"))
+	folder, _ := path.Split(hostBlog(t, post).URL)
+	// The copy has no player, so its editor shows images.
+	options := Options{ReducedMotion: true, Before: keepsDrawings, Allow: []string{path.Base(standalone.AssetsFile)}}
+	p := Open(t, folder+filepath.Base(apps[0])+"#s=dirty-and-processing&step=1&code=client-go&lang=en", options).Ready()
+	p.Wait(`document.querySelector('.source-lines')?.textContent.includes('.shuttingDown')`)
+
+	p.Follow("p=edit&lang=zh")
+	p.Wait(editText + ` !== '' && document.body.innerText.includes('复制代码块')`)
+	typesInto(p, "Add coffee")
+	p.Wait(`document.querySelector('edit-post > img')?.src.includes('coffee') && window.drawnByWorker`)
 }
