@@ -77,6 +77,8 @@ type Host struct {
 	Fonts func() (File, error)
 	// App returns the copy of the web app that they share. After an error, they do without it.
 	App func(AppKind) (App, error)
+	// AppIsRunning says that the page of the figure has that app already, so the figure stores no results of calls.
+	AppIsRunning bool
 	// Screen returns the home page or a stop of the tour. An error is a *Problem.
 	Screen func(Screen, Options) (Shown, error)
 	// LoadPreview returns the preview of a load, with the runs that its picture compares.

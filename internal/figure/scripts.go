@@ -90,7 +90,7 @@ func (d *drafter) connectApp(doc *standalone.Doc) {
 	doc.Post.HasApp = true
 	if doc.Play != nil {
 		// A hosted app can be too old to continue, so such a figure keeps all its results.
-		doc.Play.IsContinued = isOwn
+		doc.Play.IsContinued, doc.Play.AppIsRunning = isOwn, d.host.AppIsRunning
 		doc.Post.Job = d.continuation()
 	}
 }

@@ -59,10 +59,11 @@ func (p *paints) classOf(declarations []byte) string {
 	return class
 }
 
-func (p *paints) css() string {
+// css returns the rules of the classes from a number on.
+func (p *paints) css(from int) string {
 	var b strings.Builder
-	for i, declarations := range p.declarations {
-		b.WriteString("." + p.prefix + "p" + strconv.Itoa(i) + "{" + declarations + "}")
+	for i, declarations := range p.declarations[from:] {
+		b.WriteString("." + p.prefix + "p" + strconv.Itoa(from+i) + "{" + declarations + "}")
 	}
 	return b.String()
 }

@@ -52,6 +52,8 @@ type Play struct {
 	Shallow bool // stop after Presses, even if spareWork allows more
 	// IsContinued stops after one press, because the web app computes the others while the reader makes them.
 	IsContinued bool
+	// AppIsRunning leaves the first press of a continued figure to the app too, because the reader waits for no download.
+	AppIsRunning bool
 
 	states  []*State
 	depths  []int // by state: the presses that lead to it
@@ -90,7 +92,7 @@ func (p *Play) add(s *State, depth int) int {
 }
 
 // appTakesOver reports whether the web app computes the calls of a state that some presses lead to.
-func (p *Play) appTakesOver(depth int) bool { return depth > 0 && p.IsContinued }
+func (p *Play) appTakesOver(depth int) bool { return p.IsContinued && (depth > 0 || p.AppIsRunning) }
 
 // Len returns the number of results so far.
 func (p *Play) Len() int { return len(p.results) }
@@ -125,11 +127,8 @@ func (p *Play) Compute(n int) bool {
 	return false
 }
 
-// finish computes the remaining results. p can be nil.
+// finish computes the remaining results.
 func (p *Play) finish() {
-	if p == nil {
-		return
-	}
 	p.Compute(math.MaxInt)
 	for _, s := range p.states {
 		s.dropPresses()
@@ -167,7 +166,7 @@ type Continuation struct {
 func (r *Result) Continuation() Continuation {
 	p := paints{prefix: "c"}
 	c := Continuation{Markup: r.markup(&p), Calls: [][2]string{}}
-	c.Style = p.css()
+	c.Style = p.css(0)
 	for _, call := range r.Then.Calls {
 		c.Calls = append(c.Calls, [2]string{call.Label, call.Commands})
 	}

@@ -66,7 +66,7 @@ type tables struct {
 func (d *Doc) tables() *tables {
 	if d.all == nil {
 		d.all = &tables{paints: &paints{}}
-		if d.Play != nil { // the steps and the results of calls have one style sheet
+		if d.Play != nil { // the steps and the results of calls share their classes
 			d.all.paints = &d.Play.paints
 		}
 	}

@@ -72,3 +72,20 @@ func TestAPlayDropsThePressesThatItWillNotMake(t *testing.T) {
 		t.Errorf("the states %q keep their press, want only the one that is still to come", kept)
 	}
 }
+
+func TestARunningAppMakesTheFirstPressToo(t *testing.T) {
+	for _, c := range []struct {
+		play    Play
+		results int
+	}{
+		{Play{IsContinued: true}, 1},
+		{Play{IsContinued: true, AppIsRunning: true}, 0},
+		{Play{AppIsRunning: true}, 1}, // the figure is for another app, or for none
+	} {
+		press := func() (Result, bool) { return Result{Step: crowdedStep(0), Then: &State{Key: "after"}}, true }
+		c.play.Start(&State{Calls: []Call{{Commands: "Add a", Press: press}}})
+		if c.play.finish(); c.play.Len() != c.results {
+			t.Errorf("continued: %v, running: %v: %d results, want %d", c.play.IsContinued, c.play.AppIsRunning, c.play.Len(), c.results)
+		}
+	}
+}

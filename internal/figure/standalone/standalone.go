@@ -79,7 +79,6 @@ type content struct {
 
 // content returns the figure in an element with the given tag.
 func (d *Doc) content(tag string) (c content) {
-	d.Play.finish()
 	c.main = dom.New(tag+".main").Set("tabindex", "-1").Set("style", roomFor(d.Steps...).css())
 	c.main.Set("data-opening", strconv.Itoa(d.Opening)).Flag("data-code-first", d.CodeFirst)
 	if d.IsProgram {
@@ -101,13 +100,18 @@ func (d *Doc) content(tag string) (c content) {
 	c.controls = d.controls(c.main)
 	if d.Play != nil {
 		d.calls(c.main)
-		c.calls = `<script type="application/json" id="results">` + d.Play.data(d.Post) + "</script>"
 	}
 	if d.Source != nil {
 		d.source(c.main)
 		c.code = all.marks.template(d.Steps, all.paints).HTML() + `<script type="application/json" id="listings">` + d.Source.Data + "</script>"
 	}
-	c.style = all.paints.css()
+	c.style = all.paints.css(0)
+	// The results come last, so that the steps are the same without them, and their own styles load with them.
+	if d.Play != nil {
+		ofSteps := len(all.paints.declarations)
+		d.Play.finish()
+		c.calls = "<style>" + all.paints.css(ofSteps) + `</style><script type="application/json" id="results">` + d.Play.data(d.Post) + "</script>"
+	}
 	return c
 }
 

@@ -68,7 +68,7 @@ func drawBlock(asked string, listings *listing.Library) (*figure.Drawing, error)
 	}
 	job.Name = "figure"
 	drawing, err := figure.DrawGuarded(context.Background(), job, figure.Host{
-		Record: Record, Screen: Screen, LoadPreview: underload.Preview,
+		Record: Record, Screen: Screen, LoadPreview: underload.Preview, AppIsRunning: true,
 		Player:     func() (figure.File, error) { return figure.File{Name: "player.js"}, nil }, // the page has it already
 		App:        func(figure.AppKind) (figure.App, error) { return figure.App{URL: r.App}, nil },
 		Listings:   func() (*listing.Library, []string) { return listings, nil },

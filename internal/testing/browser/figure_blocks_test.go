@@ -88,6 +88,7 @@ func TestTheScriptTagDrawsInAWorkerIfItCan(t *testing.T) {
 
 	p := Open(t, url, Options{ReducedMotion: true, Before: playProbes + keepsDrawings})
 	p.Wait(isDrawn + ` && window.drawnByWorker?.includes("coffee")`)
+	p.Wait(tryFigure + "(0)")
 	assertIdle(p)
 
 	const hasNoWorker = `window.Worker = class { constructor() { throw new Error("no worker") } };`

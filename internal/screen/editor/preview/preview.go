@@ -130,6 +130,7 @@ func (d Drawer) host(c *conditions) figure.Host {
 	// The page has the player, and is itself the app that continues a figure's calls.
 	host.Player = func() (figure.File, error) { return figure.File{Name: "player.js"}, nil }
 	host.App = func(figure.AppKind) (figure.App, error) { return figure.App{URL: "app.html"}, nil }
+	host.AppIsRunning = true
 	return host
 }
 
