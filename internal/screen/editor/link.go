@@ -38,6 +38,14 @@ func (m *Model) Carried() (text, translation string, ok bool) {
 	return m.link.text, m.link.translation, m.Origin == "" && isOwn
 }
 
+// skipRenderOfKey leaves the page as it is, unless its URL has or names the text from before the key. A reload would open
+// that text instead of the draft.
+func (m *Model) skipRenderOfKey() {
+	if isInURL := m.Origin != "" || m.link.text != ""; !isInURL {
+		m.emit(effect.SkipRender{})
+	}
+}
+
 func (m *Model) shareLater() {
 	m.link.stale = true
 	m.emit(effect.Timer{Name: ShareTimer, After: shareDelay})

@@ -250,7 +250,7 @@ func (m *Model) runLater() {
 }
 
 func (m *Model) typed(msg Typed) {
-	m.emit(effect.SkipRender{})
+	m.skipRenderOfKey()
 	m.Line = msg.Line
 	if msg.Text == m.Text {
 		return

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/editor/preview"
 	"github.com/informerscope/informerscope/internal/ui/domtest"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
 // openSlowTab shows the example's figure, and leaves each later drawing to the test.
@@ -101,5 +102,23 @@ func TestTheDrawerEndsWhenNoFigureShows(t *testing.T) {
 	}
 	if b.click("preview-steps"); b.hasDrawer {
 		t.Error("the drawer outlives the preview of the post")
+	}
+}
+
+func TestAKeyTakesTheEarlierTextOutOfTheURLAtOnce(t *testing.T) {
+	shared := openTab(t, "#p=edit", nil)
+	shared.write("Add a")
+	shared.do(effect.Rang{Name: editor.ShareTimer})
+	shared.do(editor.Compressed{N: 1, Text: "packed"})
+	for earlier, b := range map[string]*tab{"packed": shared, "two-fifos": openTab(t, "#p=edit&s=two-fifos", nil)} {
+		if !strings.Contains(b.URL, earlier) {
+			t.Fatalf("the URL %q lacks %q", b.URL, earlier)
+		}
+		if b.do(editor.Typed{Text: "Add ab", Line: 1}); strings.Contains(b.URL, earlier) {
+			t.Errorf("a reload of %q would not open the draft", b.URL)
+		}
+		if b.do(editor.Typed{Text: "Add abc", Line: 1}); !b.Quiet {
+			t.Error("the next key renders the page too")
+		}
 	}
 }

@@ -46,7 +46,7 @@ func (m *Model) updateTranslation(msg any) {
 	case Translate:
 		m.toggleTranslation()
 	case TypedTranslation:
-		m.emit(effect.SkipRender{})
+		m.skipRenderOfKey()
 		if msg.Text != m.Prose && !m.Asks {
 			m.Prose = msg.Text
 			m.changed() // or else a reload would restore the lesson's own translation
