@@ -40,7 +40,7 @@ func TestBenchPageTriedFigures(t *testing.T) {
 	empty := browser()
 	runScript(p, fmt.Sprintf(`location = %q`, blog.URL))
 	p.Wait(`window.figures && ` + allFiguresPlay)
-	table := "| Figures tried | Downloads of the app | Memory of the page | Against two |\n|---|---|---|---|\n"
+	table := "| Figures tried | Downloads of the app | Memory of the page | Relative to two figures |\n|---|---|---|---|\n"
 	table += fmt.Sprintf("| 0 | %d | %.0f MB | |\n", blog.downloads.Load(), browser()-empty)
 	var two float64
 	for n := range blocks {
