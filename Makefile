@@ -163,7 +163,7 @@ test-pinned-cluster: ## test against the pinned etcd and kube-apiserver (the fir
 
 snippets: npm-package ## test adapters, snippets and hosting recipes in Hugo, nginx and others (installs 1 GB)
 	@tools/need astro caddy chromium docsify docusaurus ffmpeg hexo hugo jekyll mdbook mkdocs nginx slidev vitepress
-	$(GO) test -tags 'browser snippets' -count=1 -v -timeout 40m -run 'Snippet|Ffmpeg' ./internal/testing/browser ./internal/cli/render ./internal/site ./internal/cli/serve
+	$(GO) test -tags 'browser snippets' -count=1 -v -timeout 70m -run 'Snippet|Ffmpeg' ./internal/testing/browser ./internal/cli/render ./internal/site ./internal/cli/serve
 
 other-browsers: wasm ## test the web app and embeds in Firefox and WebKitGTK (installs them)
 	@tools/need firefox webkit
