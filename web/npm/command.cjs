@@ -28,10 +28,17 @@ function readReports() {
   }
 }
 
+/** @param {string} lock Reports whether it is this command's. The thread can end before it writes the process's number. */
+async function isOurs(lock) {
+  const LONGEST_WRITE = 500; // ms, in which a running command fills a lock that it has just created
+  if (!fs.readFileSync(lock, "utf8")) await new Promise((wake) => setTimeout(wake, LONGEST_WRITE));
+  return ["", String(process.pid)].includes(fs.readFileSync(lock, "utf8"));
+}
+
 /** @param {string} file */
-function deleteTemporary(file) {
+async function deleteTemporary(file) {
   try {
-    const isAnothersLock = path.basename(file) === ".lock" && fs.readFileSync(file, "utf8") !== String(process.pid);
+    const isAnothersLock = path.basename(file) === ".lock" && !(await isOurs(file));
     if (!isAnothersLock) fs.rmSync(file, { recursive: true, force: true });
   } catch {
     // It is gone or cannot be deleted, and the others still can be.
@@ -50,7 +57,7 @@ async function interrupt(signal) {
   thread.removeAllListeners("exit");
   await Promise.race([thread.terminate(), new Promise((wake) => setTimeout(wake, LONGEST_STOP))]);
   readReports();
-  for (const file of temporaries) deleteTemporary(file);
+  for (const file of temporaries) await deleteTemporary(file);
   // The shell must see that the signal has ended the command.
   process.removeAllListeners(signal);
   process.kill(process.pid, signal);
